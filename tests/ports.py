@@ -1,24 +1,44 @@
-"""Ports for clusters of tests that run side by side. REQUIRES: tools/ is on the path."""
+"""Ports for clusters of tests that run side by side. REQUIRES: tools/ is on the path.
 
-import os
+That nobody listens on a port does not make it free: another test may be about to start its node, or may have killed it
+for a while. So a process reserves ports, ten at a time, by taking a name in the kernel's abstract namespace of sockets.
+The name is free again when the process ends, however it does. integration/node_process.cc takes the same names.
+"""
+
+import atexit
+import contextlib
 import socket
 
 from live import config
 
+BLOCK = 10
+# Above those of tools/run and the benchmarks; with the peers' ports, below what the kernel takes for outgoing connections.
+FIRST_PORTS = range(26000, 31700, BLOCK)
+_reserved = contextlib.ExitStack()
+atexit.register(_reserved.close)
+
+
+def ports_of(port, nodes):
+    """All ports of a cluster whose node 1 serves clients at `port`."""
+    peers = port + config.PEER_PORT_OFFSET
+    return [*range(port, port + nodes), *range(peers, peers + nodes * config.peer_ports(nodes))]
+
+
+def _reserve(ports):
+    """All of them, or none and an OSError."""
+    with contextlib.ExitStack() as names:
+        for block in sorted({port // BLOCK for port in ports}):
+            names.enter_context(socket.socket(socket.AF_UNIX)).bind(f"\0paxosstore-test-ports-{block}")
+        for port in ports:
+            with socket.socket() as probe:
+                probe.bind(("127.0.0.1", port))
+        _reserved.push(names.pop_all())
+
 
 def free_port(nodes=3):
-    """Node 1's port for three nodes, or six; a block of its own for each process, so that tests may run side by side. Below
-    what the kernel takes for outgoing connections, and what other tests take: a dead node's port stays free."""
-    start, size, blocks = (30000, 10, 170) if nodes == 3 else (26000, 100, 10)
-    first = os.getpid() % blocks
-    for block in range(first, first + blocks):
-        port = start + block % blocks * size
-        peers = port + config.PEER_PORT_OFFSET
-        try:
-            for wanted in [*range(port, port + nodes), *range(peers, peers + nodes * config.peer_ports(nodes))]:
-                with socket.socket() as probe:
-                    probe.bind(("127.0.0.1", wanted))
+    """Node 1's port. No other test gets a port of this cluster while this process lives."""
+    for port in FIRST_PORTS:
+        with contextlib.suppress(OSError):
+            _reserve(ports_of(port, nodes))
             return port
-        except OSError:
-            continue
     raise AssertionError("no free ports")

@@ -5,10 +5,12 @@
 #include <gtest/gtest.h>
 #include <poll.h>
 #include <sys/socket.h>
+#include <sys/un.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <csignal>
+#include <cstddef>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
@@ -35,19 +37,31 @@ bool CanListen(uint16_t port) {
   return free;
 }
 
+// Until this process ends. False: another test has the block. tests/ports.py tells why and how.
+bool Reserve(int block) {
+  const std::string name = '\0' + ("paxosstore-test-ports-" + std::to_string(block));
+  sockaddr_un address{};
+  address.sun_family = AF_UNIX;
+  name.copy(address.sun_path, name.size());
+  const auto length = static_cast<socklen_t>(offsetof(sockaddr_un, sun_path) + name.size());
+  const int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  const bool reserved = bind(fd, reinterpret_cast<sockaddr*>(&address), length) == 0;
+  if (!reserved) close(fd);
+  return reserved;
+}
+
 }  // namespace
 
-// Below the range that the kernel takes for outgoing connections, so that a port found free stays
-// so; spread by process id, so that tests that run side by side rarely look at the same ones.
 uint16_t FreePorts(uint16_t count) {
-  static uint32_t next = static_cast<uint32_t>(getpid()) * 97;
-  for (;;) {
-    const uint16_t first = static_cast<uint16_t>(10'000 + next % 20'000);
-    next += count;
-    bool free = true;
+  constexpr uint16_t kBlock = 10;
+  EXPECT_LE(count, kBlock);
+  for (uint16_t first = 10'000; first < 17'000; first += kBlock) {
+    bool free = Reserve(first / kBlock);
     for (uint16_t i = 0; i < count; ++i) free = free && CanListen(static_cast<uint16_t>(first + i));
     if (free) return first;
   }
+  ADD_FAILURE() << "no free ports";
+  return 0;
 }
 
 NodeProcess::NodeProcess(const std::vector<std::string>& arguments) {

@@ -113,11 +113,8 @@ class RealNodesTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.folder = tempfile.TemporaryDirectory(prefix="three-nodes-")
+        cls.addClassCleanup(cls.folder.cleanup)
         cls.nodes = RealNodes(cls.binary, cls.folder.name)
+        cls.addClassCleanup(cls.nodes.end)  # also if they never serve
         cls.nodes.start(1, 2, 3)
         cls.nodes.ask(1, ("RPUSH", "warm", "up"))  # once all have met
-
-    @classmethod
-    def tearDownClass(cls):
-        cls.nodes.end()
-        cls.folder.cleanup()
