@@ -8,7 +8,7 @@ find_package(spdlog REQUIRED)
 find_package(CLI11 REQUIRED)
 find_package(nlohmann_json REQUIRED)
 # None of these tells CMake of itself in a way that all Debian packages of it have.
-foreach(name isal lz4 zstd)
+foreach(name isal lz4 sodium zstd)
   string(TOUPPER ${name} upper)
   find_path(PAXOSSTORE_${upper}_INCLUDE NAMES ${name}.h isa-l.h REQUIRED)
   find_library(PAXOSSTORE_${upper}_LIBRARY ${name} REQUIRED)

@@ -8,7 +8,7 @@
 namespace paxosstore::scenarios {
 namespace {
 
-constexpr uint32_t kNodesMax = 5;
+constexpr uint32_t kNodesMax = 6;
 
 template <typename Io>
 void BindTargets(const Io& io, uint32_t* nodes) {

@@ -211,6 +211,7 @@ void BindScenario(const Io& io, sim::Scenario* scenario) {
     sub.Number("search_one_seed_in", 0, 1'000'000, &scenario->search_one_seed_in);
     sub.Number("power_cut_probe_one_in", 0, 1'000'000, &scenario->probe.one_boundary_in);
     sub.Number("power_cut_images_max", 1, 100'000, &scenario->probe.images_max);
+    sub.Flag("full_pace", &scenario->world.full_pace);
   });
   BindScript(io, scenario);
   BindRestrictions(io, &scenario->only);

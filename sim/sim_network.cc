@@ -152,6 +152,24 @@ bool NetworkModel::blocked(NodeId from, NodeId to) { return LinkOf(from, to).blo
 void NetworkModel::ResetConnection(NodeId from, NodeId to) {
   ++LinkOf(from, to).connection;
   Dial(from, to);
+  for (uint32_t shard = 0; const Port* port = FindPort(from, ShardId(shard)); ++shard) {
+    if (port->endpoint == nullptr || port->endpoint->on_break_ == nullptr) continue;
+    queue_->Schedule(queue_->now(), port->actor, EventKind::kWorld, [this, from, shard, to] {
+      SimNetwork* const endpoint = FindPort(from, ShardId(shard))->endpoint;
+      if (endpoint != nullptr && endpoint->on_break_ != nullptr) endpoint->on_break_(to);
+    });
+  }
+}
+
+Instant NetworkModel::ConnectedFrom(NodeId node) {
+  Instant from = queue_->now();
+  if (node.value() >= nodes_) return from;
+  for (uint32_t other = 1; other < nodes_; ++other) {
+    for (const Link* link : {&LinkOf(node, NodeId(other)), &LinkOf(NodeId(other), node)}) {
+      from = std::max({from, link->connected_at, link->resumes_at});
+    }
+  }
+  return from;
 }
 
 void NetworkModel::Dial(NodeId from, NodeId to) {

@@ -78,6 +78,8 @@ class NetworkModel {
   // Loses all frames in transit from `from` to `to`, and those that are sent until the nodes are
   // connected again.
   void ResetConnection(NodeId from, NodeId to);
+  // From when on all links of the node carry messages again, as far as they are not blocked.
+  Instant ConnectedFrom(NodeId node);
   // The node was silent for longer than kHeldMax, so the others have given up their connections.
   void EndSilence(NodeId node);
   // This ratio of frames arrives with a flipped bit. As in production, the receiver's checksum
@@ -215,6 +217,8 @@ class SimNetwork : public Network {
   // Only for links with limited bandwidth; other links send everything at once.
   uint64_t Underway(NodeId to) const override;
   void SetHandler(Handler handler) override;
+  // Hears of resets. Of a node that has died it does not: its machine may have lost power.
+  void SetBreakHandler(BreakHandler handler) override { on_break_ = std::move(handler); }
 
  private:
   friend class NetworkModel;
@@ -227,6 +231,7 @@ class SimNetwork : public Network {
   const ActorId actor_;
   const Life life_;
   Handler handler_;
+  BreakHandler on_break_;
 };
 
 }  // namespace paxosstore::sim

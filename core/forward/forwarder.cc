@@ -12,15 +12,13 @@
 namespace paxosstore {
 namespace {
 
-// Of the objects whose versions are remembered.
-constexpr size_t kVersionsMax = 100'000, kNameBytesMax = 256;
 constexpr Duration kAfterAll = Milliseconds(5);
 constexpr size_t kDoublingsMax = 5;
 constexpr Duration kAfterRefusedWatch = Milliseconds(50);
 constexpr Duration kListAgainAfter = Milliseconds(60);
 constexpr const char* kShuttingDown = "this node is shutting down";
-// The low bits of a round.
-constexpr uint64_t kAttemptsMax = 256;
+// For the answer of a slow replica, when nothing else can tell what became of a write.
+constexpr Duration kLastWait = Milliseconds(250);
 
 // A replica that is connected has so long for a write before another one competes with it, and a
 // millisecond more for so many bytes.
@@ -35,6 +33,8 @@ int64_t BytesOf(const Request& request) {
   return static_cast<int64_t>(bytes);
 }
 
+Result Unknown(std::string reason) { return {Outcome::kUnknown, {}, EntryId(), std::move(reason)}; }
+
 bool MayWrite(const Request& request) {
   return std::ranges::any_of(request.commands,
                              [](const model::Command& command) { return command.MayWrite(); });
@@ -46,7 +46,11 @@ Forwarder::Forwarder(Context context, Duration request_timeout)
     : context_(context),
       request_timeout_(request_timeout),
       listing_(ListingContext()),
-      waiting_(WaitingContext()) {
+      waiting_({context_.executor, context_.random,
+                [this](Request request, ResultFn done) {
+                  PassOn(std::move(request), std::nullopt, std::move(done));
+                },
+                [](absl::FunctionRef<void()> work) { work(); }}) {
   // An answer to an earlier life of this process must not pass for one to ours.
   if (!PLANTED_BUG(kPassedOnNumbersReused)) {
     last_number_ = context_.random->Next(Draw::kClient) / (2 * kAttemptsMax);
@@ -56,10 +60,12 @@ Forwarder::Forwarder(Context context, Duration request_timeout)
     if (const auto* reply = std::get_if<ForwardReply>(&message.body)) Receive(from, *reply);
     if (const auto* reply = std::get_if<ListReply>(&message.body)) listing_.Receive(from, *reply);
   });
+  context_.network->SetBreakHandler([this](NodeId node) { OnBreak(node); });
 }
 
 Forwarder::~Forwarder() {
   context_.network->SetHandler(nullptr);
+  context_.network->SetBreakHandler(nullptr);
   for (auto& [number, passed] : passed_) context_.executor->Cancel(passed.timer);
   for (auto& [object, timer] : watches_) context_.executor->Cancel(timer);
 }
@@ -73,14 +79,6 @@ ObjectListing::Context Forwarder::ListingContext() {
           },
           kListAgainAfter,
           request_timeout_};
-}
-
-Waiting::Context Forwarder::WaitingContext() {
-  return {context_.executor, context_.random,
-          [this](Request request, ResultFn done) {
-            PassOn(std::move(request), std::nullopt, std::move(done));
-          },
-          [](absl::FunctionRef<void()> work) { work(); }};
 }
 
 void Forwarder::Submit(Request request, ResultFn done) {
@@ -185,28 +183,16 @@ void Forwarder::PassOn(Request request, std::optional<EntryId> newer_than, Resul
   passed.writes = MayWrite(request);
   passed.order = passed.writes ? context_.placement->OrderOf(request.object)
                                : context_.placement->NearestFirst(context_.self, request.object);
+  passed.left_out = passed.writes ? &for_writes_ : &for_reads_;
+  passed.named_here = passed.writes && request.id.client == ClientId(0);
+  if (passed.named_here) request.id = names_.Take(request.object);
   request.waiter = 0;
   passed.query = {0, std::move(request), newer_than};
-  if (passed.writes && passed.query.request.id.client == ClientId(0)) GiveName(passed);
   passed.done = std::move(done);
   passed.begun = context_.clock->Now();
+  const bool moves_on_soon = !passed.query.request.id.first && !newer_than.has_value();
+  passed.left_out->Arrange(passed.order, /*may_try=*/moves_on_soon, passed.begun);
   Ask(number);
-}
-
-void Forwarder::GiveName(Passed& passed) {
-  if (free_names_.empty()) {
-    const uint64_t client = context_.random->Next(Draw::kClient) | RequestId::kByReplica;
-    free_names_.push_back({ClientId(client)});
-  }
-  const Name name = free_names_.back();
-  free_names_.pop_back();
-  Request& request = passed.query.request;
-  const auto known = versions_.find(request.object);
-  request.id = {name.client, name.sequence + 1,
-                known == versions_.end() ? EntryId() : known->second};
-  // Without one the replica itself knows a version from before the first attempt.
-  request.id.first = request.id.since == EntryId();
-  passed.named_here = true;
 }
 
 void Forwarder::Ask(uint64_t number) {
@@ -216,6 +202,7 @@ void Forwarder::Ask(uint64_t number) {
   passed.asked = passed.order[passed.position++ % replicas];
   passed.asked_at = context_.clock->Now();
   const uint64_t attempt = passed.attempts++ % kAttemptsMax;
+  passed.in_doubt.set(attempt);
   ForwardQuery query = passed.query;
   query.round = number * kAttemptsMax + attempt;
   if (PLANTED_BUG(kPassedOnUnderNewName) && attempt > 0) {
@@ -261,8 +248,27 @@ void Forwarder::OnTimer(uint64_t number) {
         context_.executor->After(PatienceFor(passed), [this, number] { OnTimer(number); });
     return;
   }
+  passed.left_out->OnSilence(passed.asked, passed.asked_at, context_.clock->Now());
   passed.maybe_done = true;
-  const Result silence{Outcome::kUnknown, {}, EntryId(), "no replica of the object has answered"};
+  GiveUpAttempt(number);
+}
+
+void Forwarder::OnBreak(NodeId node) {
+  std::vector<uint64_t> cut_off;  // whoever is answered may begin new requests
+  for (const auto& [number, passed] : passed_) {
+    if (passed.asked == node) cut_off.push_back(number);
+  }
+  for (const uint64_t number : cut_off) {
+    Passed& passed = passed_.at(number);
+    context_.executor->Cancel(passed.timer);
+    if (!PLANTED_BUG(kBrokenTakenForRefusal)) passed.maybe_done = true;
+    GiveUpAttempt(number);
+  }
+}
+
+void Forwarder::GiveUpAttempt(uint64_t number) {
+  const Passed& passed = passed_.at(number);
+  const Result silence = Unknown("no replica of the object has answered");
   // A first attempt that comes very late would act again, when the object has forgotten what
   // another replica did under this name. Only a version from before it could tell.
   if (passed.writes && passed.query.request.id.first) return End(number, silence);
@@ -272,6 +278,7 @@ void Forwarder::OnTimer(uint64_t number) {
 void Forwarder::AskNext(uint64_t number, const Result& because) {
   Passed& passed = passed_.at(number);
   const size_t replicas = passed.order.size();
+  passed.asked = NodeId();
   while (passed.position % replicas != 0 && !CanAskNext(passed)) ++passed.position;
   const bool all_asked = passed.position % replicas == 0;
   const bool all_refuse = all_asked && !passed.maybe_done;
@@ -293,9 +300,13 @@ void Forwarder::Receive(NodeId from, const ForwardReply& reply) {
   const auto found = passed_.find(number);
   if (found == passed_.end()) return;
   Passed& passed = found->second;
-  const bool newest = reply.round % kAttemptsMax == (passed.attempts - 1) % kAttemptsMax;
+  const uint64_t attempt = reply.round % kAttemptsMax;
+  const bool newest = attempt == (passed.attempts - 1) % kAttemptsMax;
   if (newest && !passed.query.newer_than.has_value()) {
     patience_.Note(from, context_.clock->Now() - passed.asked_at);
+    // Also with a disk that stands still a replica refuses fast.
+    if (reply.result.outcome == Outcome::kOk)
+      passed.left_out->OnAnswer(from, context_.clock->Now());
   }
   const Result& result = reply.result;
   switch (result.outcome) {
@@ -303,17 +314,17 @@ void Forwarder::Receive(NodeId from, const ForwardReply& reply) {
       return End(number, result);
     case Outcome::kExpired:
       // Not done by this attempt. Of an earlier one nobody knows.
-      if (passed.maybe_done) return End(number, {Outcome::kUnknown, {}, EntryId(), result.reason});
-      if (!passed.named_here) return End(number, result);
-      // The version that was known here is too old for a busy object.
-      passed.query.request.id.since = EntryId();
-      passed.query.request.id.first = true;
-      break;
+      if (!passed.named_here)
+        return End(number, passed.maybe_done ? Unknown(result.reason) : result);
+      passed.in_doubt.reset(attempt);
+      if (passed.query.request.id.first) break;
+      return OnVersionTooOld(number, result.reason);
     case Outcome::kUnknown:
       passed.maybe_done = true;
       if (passed.writes && passed.query.request.id.first) return End(number, result);
       break;
     case Outcome::kRefused:
+      passed.in_doubt.reset(attempt);
       if (result.for_good && !passed.maybe_done) return End(number, result);
       break;
   }
@@ -322,20 +333,35 @@ void Forwarder::Receive(NodeId from, const ForwardReply& reply) {
   AskNext(number, result);
 }
 
+// Once no attempt can have acted, the write begins anew, and its replica fills in a newer version.
+void Forwarder::OnVersionTooOld(uint64_t number, const std::string& reason) {
+  Passed& passed = passed_.at(number);
+  context_.executor->Cancel(passed.timer);
+  if (passed.in_doubt.any() || passed.attempts >= kAttemptsMax) {
+    passed.asked = NodeId();
+    passed.timer =
+        context_.executor->After(std::min(kLastWait, request_timeout_ / 4),
+                                 [this, number, reason] { End(number, Unknown(reason)); });
+    return;
+  }
+  passed.maybe_done = false;
+  passed.query.request.id.first = true;
+  passed.left_out->Arrange(passed.order, /*may_try=*/false, context_.clock->Now());
+  passed.position = 0;
+  Ask(number);
+}
+
 void Forwarder::End(uint64_t number, Result result) {
   const auto found = passed_.find(number);
   Passed passed = std::move(found->second);
   passed_.erase(found);
   context_.executor->Cancel(passed.timer);
   const Request& request = passed.query.request;
-  if (result.outcome == Outcome::kOk && request.object.size() <= kNameBytesMax) {
-    if (versions_.size() >= kVersionsMax) versions_.clear();
-    EntryId& version = versions_[request.object];
-    version = std::max(version, result.version);
-  }
+  if (result.outcome == Outcome::kOk) names_.Learn(request.object, result.version);
   // An attempt that is still under way must not be taken for an older request of the next one.
-  if (passed.named_here && passed.attempts == 1) {
-    free_names_.push_back({request.id.client, request.id.sequence});
+  if (passed.named_here &&
+      (passed.attempts == 1 || (!passed.maybe_done && result.outcome == Outcome::kOk))) {
+    names_.GiveBack(request.id);
   }
   std::move(passed.done)(std::move(result));
   if (draining_) CheckDrained();

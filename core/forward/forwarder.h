@@ -1,11 +1,13 @@
 // Passes on what clients ask of a shard of which this node has no replica.
 //
 // Reads go to the replica in the node's own zone first, writes to the one that serves the object
-// first, so that replicas do not compete. If one refuses, or is silent for longer than it usually
-// takes, the next one is asked under the same name. So nothing acts twice, and a replica that has
-// failed costs one such pause. A request that came without a name gets one here. A write whose
-// first replica falls silent goes to another one only if a version of the object was known before;
-// otherwise nobody can tell what became of it.
+// first, so that replicas do not compete. If one refuses, loses its connection, or is silent for
+// longer than it usually takes, the next one is asked under the same name. So nothing acts twice.
+// Later requests do not wait for a silent replica again (left_out.h).
+//
+// A request that came without a name gets one here, with the newest version of its object that is
+// known here (RequestId::since). If the object has forgotten requests since then, the write stays
+// with one replica; if that one fails, nobody can tell what became of it.
 //
 // What one connection asks about one object goes one after the other: two replicas, or a second
 // attempt, could turn the order round.
@@ -15,6 +17,7 @@
 #ifndef PAXOSSTORE_CORE_FORWARD_FORWARDER_H_
 #define PAXOSSTORE_CORE_FORWARD_FORWARDER_H_
 
+#include <bitset>
 #include <cstdint>
 #include <deque>
 #include <map>
@@ -23,6 +26,8 @@
 #include <utility>
 #include <vector>
 
+#include "core/forward/left_out.h"
+#include "core/forward/request_names.h"
 #include "core/replica/group/patience.h"
 #include "core/replica/group/placement.h"
 #include "core/replica/message.h"
@@ -38,7 +43,7 @@ namespace paxosstore {
 
 class Forwarder final : public ShardService {
  public:
-  // All pointers must outlive the forwarder. It sets the network's handler.
+  // All pointers must outlive the forwarder. It sets the network's handlers.
   struct Context {
     NodeId self;
     ShardId shard;
@@ -64,12 +69,8 @@ class Forwarder final : public ShardService {
   uint64_t open() const { return passed_.size(); }
 
  private:
-  // A client id of this node. Requests under one id must not overlap, so each one under way has its
-  // own.
-  struct Name {
-    ClientId client;
-    uint64_t sequence = 0;
-  };
+  // The low bits of a round.
+  static constexpr uint64_t kAttemptsMax = 256;
   struct Passed {
     ForwardQuery query;
     ResultFn done;
@@ -77,11 +78,13 @@ class Forwarder final : public ShardService {
     Placement::Nodes order;
     size_t position = 0;  // in the order, of the one to be asked next; counted on in every round
     uint64_t attempts = 0;
-    NodeId asked;
+    NodeId asked;  // 0: nobody owes an answer
     Instant asked_at;
     bool writes = false;
+    LeftOut* left_out = nullptr;  // for writes, or for reads
     bool named_here = false;
     bool maybe_done = false;  // an earlier attempt was not answered, or not certainly refused
+    std::bitset<kAttemptsMax> in_doubt;  // attempts that have not been refused
     TimerId timer;
   };
 
@@ -90,12 +93,10 @@ class Forwarder final : public ShardService {
   using Line = std::deque<std::pair<Request, ResultFn>>;
 
   ObjectListing::Context ListingContext();
-  Waiting::Context WaitingContext();
   void BeginInLine(const LineName& name, Request request, ResultFn done);
   void NextInLine(const LineName& name);
   void Begin(Request request, ResultFn done);
   void PassOn(Request request, std::optional<EntryId> newer_than, ResultFn done);
-  void GiveName(Passed& passed);
   void Watch(const std::string& object, EntryId newer_than);
   void Ask(uint64_t number);
   bool CanAskNext(const Passed& passed) const;
@@ -104,18 +105,20 @@ class Forwarder final : public ShardService {
   void Receive(NodeId from, const ForwardReply& reply);
   void AskNext(uint64_t number, const Result& because);
   void OnTimer(uint64_t number);
+  void OnBreak(NodeId node);
+  void GiveUpAttempt(uint64_t number);
+  void OnVersionTooOld(uint64_t number, const std::string& reason);
   void End(uint64_t number, Result result);
   void CheckDrained();
 
   const Context context_;
   const Duration request_timeout_;
   Patience patience_{Milliseconds(2), Milliseconds(200)};
+  LeftOut for_reads_, for_writes_;  // with a slow disk a replica still reads fast
   // By number; the round of a question is the number and the attempt.
   std::map<uint64_t, Passed> passed_;
   uint64_t last_number_ = 0;
-  std::vector<Name> free_names_;
-  // By object: a version that was current at some time, so that a repeated write can be recognised.
-  std::map<std::string, EntryId> versions_;
+  RequestNames names_{context_.random};
   ObjectListing listing_;
   Waiting waiting_;
   std::map<LineName, Line> lines_;

@@ -153,6 +153,10 @@ bool Objects::MayStillBeWritten(Object& object, const ProtocolStep::Send& send) 
 
 void Objects::Do(Object& object, ProtocolStep::Send& send) {
   if (MayStillBeWritten(object, send) && !PLANTED_BUG(kLargeSentAgain)) return;
+  if (PLANTED_BUG(kWritesAskFewest) && !send.again && object.log().attempting()) {
+    const Group& group = members_->group;
+    if ((group.IndexOf(send.to) + group.size - group.self) % group.size >= group.Majority()) return;
+  }
   send.message.object = object.name;
   members_->Send(send.to, std::make_shared<const Message>(std::move(send.message)));
 }
@@ -218,7 +222,7 @@ void Objects::StartRead(Object& object) {
   ++core_->stats.quick_reads;
   ProtocolStep step;
   object.protocol.StartRead(core_->NextRound(), /*settles=*/object.reading.empty(),
-                            members_->Silent(), step);
+                            MUTATE(kSilentAskedFirst, members_->Silent(), ReplicaSet()), step);
   Do(object, step);
   core_->events->OnActivity(object);
 }

@@ -201,6 +201,7 @@ void Shard::Impl::Receive(NodeId from, const ReadQuery& query) {
 }
 
 void Shard::Impl::Receive(NodeId from, const ReadReply& reply) {
+  members.HearAnswer(from);
   Object* object = objects.Find(reply.object);
   if (object == nullptr) return;
   ProtocolStep step;

@@ -26,6 +26,7 @@ using Frame = std::shared_ptr<const Payload>;
 class Network {
  public:
   using Handler = absl::AnyInvocable<void(NodeId from, Frame frame)>;
+  using BreakHandler = absl::AnyInvocable<void(NodeId node)>;
 
   virtual ~Network() = default;
   // May drop the frame at any time and for any reason: unknown peer, no connection, full queue.
@@ -39,6 +40,9 @@ class Network {
   // Frames that arrive before a handler is set are dropped. The handler runs on the shard's
   // executor.
   virtual void SetHandler(Handler handler) = 0;
+  // Hears when the connection to a node has broken: what was sent may or may not have arrived. Only
+  // a hint; messages are lost without it too. Runs on the shard's executor, never inside Send.
+  virtual void SetBreakHandler(BreakHandler) {}
 };
 
 }  // namespace paxosstore

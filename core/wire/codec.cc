@@ -142,6 +142,8 @@ void FrameWriter::AddHello(const Hello& hello) {
   out.set_host(hello.place.host);
   out.set_peer_port(hello.place.peer_port);
   out.set_resp_port(hello.place.resp_port);
+  out.set_challenge(hello.challenge);
+  for (const std::string& proof : hello.proofs) out.add_proofs(proof);
   CHECK(packet.AppendToString(&frames_));
   Seal();
 }
@@ -210,7 +212,9 @@ absl::Status PacketReader::Decode(std::string_view payload, DecodedPacket* packe
                           in.process(),
                           SpokenUpto(in),
                           ReadUpto(in),
-                          {in.host(), in.peer_port(), in.resp_port()}};
+                          {in.host(), in.peer_port(), in.resp_port()},
+                          in.challenge(),
+                          {in.proofs().begin(), in.proofs().end()}};
   }
   if (scratch_->has_piece()) return AddPiece(*scratch_->mutable_piece(), packet);
   packet->messages.reserve(static_cast<size_t>(scratch_->messages_size()));

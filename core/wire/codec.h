@@ -31,7 +31,6 @@ namespace paxosstore {
 // Builds that do not announce their newest data format read this one.
 inline constexpr uint32_t kUnannouncedDataFormat = 6;
 
-// The identity of the sender: the first packet in each direction.
 // Where a shard is reached, as its node's configuration says.
 struct Place {
   std::string host;
@@ -40,6 +39,7 @@ struct Place {
   friend bool operator==(const Place&, const Place&) = default;
 };
 
+// The identity of the sender: the first packet in each direction.
 struct Hello {
   uint64_t cluster = 0;
   NodeId node;
@@ -50,6 +50,9 @@ struct Hello {
   uint16_t speaks_upto = kProtocolVersion;       // the newest version that the sender knows
   uint32_t reads_upto = kUnannouncedDataFormat;  // the newest data format that the sender reads
   Place place = {};
+  // That the sender knows the cluster's secret: net/transport/cluster_secret.h.
+  std::string challenge = {};
+  std::vector<std::string> proofs = {};
   friend bool operator==(const Hello&, const Hello&) = default;
 };
 

@@ -38,6 +38,13 @@ bool IsForListeners(std::string_view command) {
                              [&](std::string_view name) { return SameWord(command, name); });
 }
 
+// As commands on keys do.
+bool LoadsStore(const ServerCommand& command) {
+  constexpr std::string_view kNames[] = {"exec",  "watch",     "keys",     "scan",
+                                         "hscan", "randomkey", "flushall", "flushdb"};
+  return std::ranges::find(kNames, command.name) != std::end(kNames);
+}
+
 Reply OnlyForListenersError(std::string_view command) {
   return Reply::Error("ERR Can't execute '" + absl::AsciiStrToLower(model::Quotable(command)) +
                       "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed "
@@ -87,7 +94,8 @@ Connection::~Connection() = default;
 
 void Connection::CheckIdle() {
   const Duration timeout = core_->options.idle_timeout;
-  if (timeout <= Seconds(0) || replies_.size() > 0 || session_.subscriptions > 0) return;
+  if (timeout <= Seconds(0) || replies_.size() > 0 || in_line_ || session_.subscriptions > 0)
+    return;
   if (core_->clock->Now() - session_.last_command > timeout) Close();
 }
 
@@ -117,10 +125,39 @@ void Connection::OnRead(error_code error, size_t bytes) {
 }
 
 bool Connection::MustWait() const {
-  return session_.closing || session_.waits.has_value() || barrier_ != nullptr ||
+  return session_.closing || in_line_ || session_.waits.has_value() || barrier_ != nullptr ||
          (after_barrier_ && replies_.size() > 0) ||
-         replies_.size() >= core_->options.pipeline_max ||
+         replies_.size() >= core_->options.pipeline_max || core_->admission->IsUsedUp(share_) ||
          output_bytes() >= core_->options.output_pause_bytes;
+}
+
+// What does not load the store goes ahead: operators have to see a node that is overloaded. A
+// pipeline that has begun is not refused, nor is a transaction.
+void Connection::Admit() {
+  Admission& admission = *core_->admission;
+  if (turn_left_ == 0 && admission.IsOpen()) turn_left_ = Admission::kTurn;
+  turned_away_ = false;
+  if (turn_left_ > 0) {
+    --turn_left_;
+    return Run(argv_);
+  }
+  const ServerCommand* const command = FindServerCommand(argv_[0]);
+  const bool loads = session_.transaction.open
+                         ? SameWord(argv_[0], "exec")
+                         : MayRun(session_, argv_) && (command == nullptr || LoadsStore(*command));
+  const bool is_newcomer = command == nullptr && share_.in_flight == 0 && !held_back_;
+  turned_away_ = loads && is_newcomer && admission.IsOverdue(session_.last_command);
+  if (!loads || turned_away_) return Run(argv_);
+  in_line_ = true;
+  admission.Join(core_->clock->Now(), [self = Ptr(this)] { self->TakeTurn(); });
+}
+
+void Connection::TakeTurn() {
+  in_line_ = false;
+  if (closed_) return;
+  turn_left_ = Admission::kTurn;
+  Admit();
+  if (!closed_) Pump();
 }
 
 void Connection::Pump() {
@@ -134,6 +171,8 @@ void Connection::Pump() {
     const ParseStatus status = parser_.Next(bytes, argv_);
     in_.Take(in_.bytes().size() - bytes.size());
     if (status == ParseStatus::kNeedMore) {
+      held_back_ = false;
+      turn_left_ = 0;
       if (!reading_) Read();
       return;
     }
@@ -145,8 +184,10 @@ void Connection::Pump() {
       session_.closing = true;
       break;
     }
-    Run(argv_);
+    Admit();
   }
+  held_back_ = true;
+  turn_left_ = 0;
   // Otherwise nobody would notice that the client has gone.
   constexpr size_t kReadAheadMax = 64 << 10;
   if (session_.waits.has_value() && !reading_ && in_.bytes().size() < kReadAheadMax) Read();
@@ -183,6 +224,10 @@ void Connection::Run(std::vector<std::string>& argv) {
   }
   // The name is gone, whatever becomes of the command: the next one must not get its answer.
   const RequestId id = std::exchange(session_.request_id, std::nullopt).value_or(RequestId());
+  if (turned_away_) {
+    ++core_->counters.commands_refused;
+    return Fill(Reserve(), OverloadedError());
+  }
   auto parsed = model::ParseCommand(std::move(argv));
   if (auto* error = std::get_if<Reply>(&parsed)) return Fill(Reserve(), std::move(*error));
   RunData(std::move(std::get<model::Command>(parsed)), id);
@@ -191,6 +236,7 @@ void Connection::Run(std::vector<std::string>& argv) {
 void Connection::RunServer(const ServerCommand& command, const std::vector<std::string>& argv) {
   session_.last_command_name = command.name;
   if (argv.size() > 1 && !command.subcommands.empty()) session_.last_command_name += "|" + argv[1];
+  loads_ = LoadsStore(command);
   Call call{*core_, *this, argv};
   OptionalReply reply = RunServerCommand(command, call);
   if (!reply.has_value()) return;
@@ -204,6 +250,7 @@ void Connection::RunServer(const ServerCommand& command, const std::vector<std::
 
 void Connection::RunData(model::Command command, const RequestId& id) {
   session_.last_command_name = command.spec->name;
+  loads_ = true;
   const auto object = CommonObject(command);
   if (object.has_value()) {
     if (auto moved = MovedError(core_->options, core_->node, *object)) {
@@ -233,11 +280,18 @@ void Connection::Submit(model::Command command, std::string_view object, const R
   Begun begun{session_.last_command, std::string(command.spec->name), std::string(command.Key(0))};
   request.commands.push_back(std::move(command));
   if (may_wait) return SubmitWaiting(std::move(request));
+  core_->admission->Begin(share_);
   core_->backend->Submit(std::move(request), [self = Ptr(this), ticket = Reserve(),
                                               begun = std::move(begun)](Result result) {
-    self->NoteIfSlow(begun);
+    self->OnAnswered(begun);
     self->Finish(ticket, std::move(result));
   });
+}
+
+void Connection::OnAnswered(const Begun& begun) {
+  if (begun.loads) core_->admission->End(share_);
+  if (held_back_ && !closed_) SchedulePump();
+  NoteIfSlow(begun);
 }
 
 void Connection::NoteIfSlow(const Begun& begun) {
@@ -273,9 +327,10 @@ void Connection::Finish(ReplyQueue::Ticket ticket, Result result) {
 }
 
 Answer Connection::Defer() {
-  Begun begun{session_.last_command, session_.last_command_name, {}};
+  if (loads_) core_->admission->Begin(share_);
+  Begun begun{session_.last_command, session_.last_command_name, {}, loads_};
   return [self = Ptr(this), ticket = Reserve(), begun = std::move(begun)](Reply reply) {
-    self->NoteIfSlow(begun);
+    self->OnAnswered(begun);
     if (!self->closed_) self->Fill(ticket, std::move(reply));
   };
 }
@@ -369,7 +424,8 @@ void Connection::CloseIfSlow() {
 }
 
 void Connection::CloseIfDone() {
-  if (session_.closing && barrier_ == nullptr && replies_.size() == 0 && output_bytes() == 0) {
+  if (session_.closing && !in_line_ && barrier_ == nullptr && replies_.size() == 0 &&
+      output_bytes() == 0) {
     Close();
   }
 }

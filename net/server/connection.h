@@ -54,6 +54,7 @@ class Connection final
     Instant at;
     std::string name;
     std::string key;
+    bool loads = true;  // it counts in `share_`
   };
 
   void Read();
@@ -61,6 +62,9 @@ class Connection final
   // Executes the received commands until it needs more bytes or has to wait.
   void Pump();
   bool MustWait() const;
+  // Runs the command in argv_, now or when it is this connection's turn; or refuses it.
+  void Admit();
+  void TakeTurn();
   void Run(std::vector<std::string>& argv);
   void RunServer(const ServerCommand& command, const std::vector<std::string>& argv);
   void RunData(model::Command command, const RequestId& id);
@@ -70,6 +74,7 @@ class Connection final
   ReplyQueue::Ticket Reserve();
   void Fill(ReplyQueue::Ticket ticket, model::Reply reply);
   void Finish(ReplyQueue::Ticket ticket, Result result);
+  void OnAnswered(const Begun& begun);
   void NoteIfSlow(const Begun& begun);
   void SchedulePump();
 
@@ -92,6 +97,12 @@ class Connection final
   std::vector<std::string> barrier_argv_;
   bool after_barrier_ = false;  // it has begun, and holds up the later ones until it is answered
 
+  Admission::Share share_;
+  uint32_t turn_left_ = 0;    // commands
+  bool in_line_ = false;      // with the command in argv_
+  bool turned_away_ = false;  // the current command
+  bool loads_ = false;        // the current command goes to the store
+  bool held_back_ = false;    // it had to wait with commands that have arrived
   ReplyQueue replies_;
   std::string out_;  // replies since the last write started
   std::string writing_;

@@ -14,6 +14,7 @@
 #include "core/model/reply.h"
 #include "core/runtime/clock.h"
 #include "core/runtime/executor.h"
+#include "net/server/admission.h"
 #include "net/server/backend.h"
 #include "net/server/options.h"
 #include "net/server/relay.h"
@@ -58,7 +59,8 @@ struct ServerCounters {
   uint64_t connections_rejected = 0;  // too many
   uint64_t connections_closed_slow = 0;
   uint64_t commands = 0;
-  uint64_t errors = 0;  // error replies
+  uint64_t commands_refused = 0;  // because of overload
+  uint64_t errors = 0;            // error replies
   uint64_t protocol_errors = 0;
   uint64_t bytes_in = 0;
   uint64_t bytes_out = 0;
@@ -73,6 +75,7 @@ struct ServerCore {
   std::shared_ptr<spdlog::logger> log;
   Instant started;
   ServerCounters counters;
+  std::unique_ptr<Admission> admission;
   // By id, so CLIENT LIST shows them in the order of their connection.
   absl::btree_map<uint64_t, Client*> clients;
   uint64_t next_client_id = 1;

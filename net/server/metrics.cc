@@ -71,6 +71,7 @@ std::string MetricsText(const ServerCore& core, const BackendSnapshot& snapshot)
   counted("rejected_connections_total", "refused, because there were too many",
           server.connections_rejected);
   counted("commands_total", "commands of clients", server.commands);
+  counted("refused_commands_total", "because too many clients waited", server.commands_refused);
   counted("errors_total", "error replies", server.errors);
   counted("client_bytes_in_total", "bytes from clients", server.bytes_in);
   counted("client_bytes_out_total", "bytes to clients", server.bytes_out);

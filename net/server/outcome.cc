@@ -52,6 +52,10 @@ std::optional<Reply> MovedError(const ServerOptions& options, const NodeFacts& n
                       std::to_string(peer.port));
 }
 
+Reply OverloadedError() {
+  return Reply::Error("OVERLOADED not done: too many clients wait at this node; try again later");
+}
+
 Reply ClusterDownError() {
   return Reply::Error(
       "CLUSTERDOWN not done: this node does not reach a majority of the nodes at the moment");

@@ -28,6 +28,8 @@ std::optional<model::Reply> MovedError(const ServerOptions& options, const NodeF
 
 // For a request that was refused before it was tried.
 model::Reply ClusterDownError();
+// See admission.h.
+model::Reply OverloadedError();
 
 }  // namespace paxosstore::net
 

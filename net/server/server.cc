@@ -18,6 +18,7 @@ using boost::system::error_code;
 
 constexpr Duration kTickEvery = Seconds(1);
 constexpr Duration kAcceptRetry = Milliseconds(100);
+constexpr int kAcceptedAtOnce = 256;
 constexpr Duration kWarnEvery = Seconds(60);
 
 std::vector<Connection*> ConnectionsOf(const ServerCore& core) {
@@ -37,6 +38,7 @@ Server::Server(AsioExecutor* loop, Clock* clock, std::shared_ptr<spdlog::logger>
   core_.executor = loop;
   core_.log = std::move(log);
   core_.started = clock->Now();
+  core_.admission = std::make_unique<Admission>(loop, &core_.options);
   core_.users = std::make_unique<Users>(loop, core_.options.users);
 }
 
@@ -76,6 +78,7 @@ void Server::Accept() {
     if (!*alive || error == boost::asio::error::operation_aborted) return;
     if (!error) {
       OnAccept(std::move(socket));
+      AcceptWaiting();
       return Accept();
     }
     // As long as it lasts, it would be said ten times a second.
@@ -86,6 +89,16 @@ void Server::Accept() {
     }
     retry_ = core_.executor->After(kAcceptRetry, [this] { Accept(); });
   });
+}
+
+// On a busy node a turn of the loop is long. With one in each, new clients would wait for minutes.
+void Server::AcceptWaiting() {
+  error_code error;
+  acceptor_.non_blocking(true, error);
+  for (int i = 0; i < kAcceptedAtOnce && !error; ++i) {
+    Socket socket = acceptor_.accept(error);
+    if (!error) OnAccept(std::move(socket));
+  }
 }
 
 void Server::OnAccept(Socket socket) {

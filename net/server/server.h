@@ -46,6 +46,7 @@ class Server {
 
  private:
   void Accept();
+  void AcceptWaiting();
   void OnAccept(Socket socket);
   void ScheduleTick();
 

@@ -8,6 +8,8 @@ namespace paxosstore::net {
 
 namespace {
 
+constexpr size_t kRefusalMax = 200;
+
 // FNV-1a: stable over builds and processes, unlike the hashes of the libraries.
 uint64_t Fnv1a(std::string_view bytes) {
   uint64_t hash = 0xcbf29ce484222325;
@@ -20,6 +22,18 @@ uint64_t Fnv1a(std::string_view bytes) {
 
 }  // namespace
 
+Hello Identity::ToChallenge() const {
+  Hello hello = ToHello();
+  hello.challenge = secret.Challenge();
+  return hello;
+}
+
+Hello Identity::ToProof(Role mine, const Greetings& greetings) const {
+  Hello hello = ToHello();
+  hello.proofs = secret.Proofs(mine, greetings);
+  return hello;
+}
+
 uint64_t ClusterHash(std::string_view name, const std::vector<NodeId>& nodes, uint32_t shards) {
   std::string bytes;
   PutBytes(bytes, name);
@@ -30,7 +44,13 @@ uint64_t ClusterHash(std::string_view name, const std::vector<NodeId>& nodes, ui
 
 std::string HelloFault(const Hello& hello, const Identity& me,
                        const std::vector<NodeId>& expected) {
-  if (!hello.refusal.empty()) return "refused this node: " + hello.refusal;
+  if (!hello.refusal.empty()) {
+    // Anybody may have sent it, and it goes into the log.
+    std::string why = hello.refusal.substr(0, kRefusalMax);
+    std::ranges::replace_if(
+        why, [](char c) { return c < ' ' || c > '~'; }, '?');
+    return "refused this node: " + why;
+  }
   if (hello.cluster != me.cluster) {
     return "it belongs to another cluster (name, members, zones or number of shards differ)";
   }

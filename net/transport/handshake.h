@@ -1,5 +1,5 @@
 // The handshake of a new connection: what each side says about itself, and how the other side
-// checks it. Pure.
+// checks it.
 #ifndef PAXOSSTORE_NET_TRANSPORT_HANDSHAKE_H_
 #define PAXOSSTORE_NET_TRANSPORT_HANDSHAKE_H_
 
@@ -10,6 +10,7 @@
 
 #include "core/base/ids.h"
 #include "core/wire/codec.h"
+#include "net/transport/cluster_secret.h"
 
 namespace paxosstore::net {
 
@@ -22,8 +23,11 @@ struct Identity {
   uint64_t process = 0;  // drawn at random at the start
   uint32_t reads_upto = kUnannouncedDataFormat;
   Place place = {};
+  ClusterSecret secret = {};
 
   Hello ToHello() const { return ToRefusal({}); }
+  Hello ToChallenge() const;
+  Hello ToProof(Role mine, const Greetings& greetings) const;
   Hello ToRefusal(std::string why) const {
     return {cluster,          self,       shard, incarnation, std::move(why), process,
             kProtocolVersion, reads_upto, place};

@@ -66,7 +66,15 @@ void Incoming::Accept() {
 }
 
 void Incoming::OnAccept(Socket socket) {
-  if (connections_.size() >= kConnectionsMax) return;  // closes it
+  if (connections_.size() >= kConnectionsMax) {
+    // A stranger goes, or idle connections would keep all nodes out: the oldest of those that have
+    // come least far.
+    const auto stranger = std::ranges::min_element(connections_, {}, [](const Connection& each) {
+      return std::pair(each.peer != NodeId(), each.challenged.has_value());
+    });
+    if (stranger->peer != NodeId()) return;  // closes it
+    Refuse(*stranger, "it never said who it is", "no hello came in time");
+  }
   auto link = std::make_shared<Link>(std::move(socket), executor_, stats_, this);
   connections_.push_back({link, NodeId(), 0});
   link->Start();
@@ -85,11 +93,9 @@ void Incoming::Remove(const Link& link) {
 void Incoming::OnPacket(Link& link, DecodedPacket& packet) {
   Connection* connection = Find(link);
   if (connection->peer == NodeId()) {
-    if (!packet.hello.has_value()) {
-      return Refuse(*connection, "it sent something before its hello", "hello expected first");
-    }
-    Welcome(*connection, *packet.hello);
-    return;
+    if (packet.hello.has_value()) return Shake(*connection, *packet.hello);
+    if (connection->challenged.has_value() && packet.messages.empty()) return;  // a heartbeat
+    return Refuse(*connection, "it sent something before its hello", "hello expected first");
   }
   // A hello later on is a refusal: the peer did not like ours.
   if (packet.hello.has_value() && !packet.hello->refusal.empty()) {
@@ -100,10 +106,28 @@ void Incoming::OnPacket(Link& link, DecodedPacket& packet) {
   if (!packet.messages.empty()) on_messages_(connection->peer, packet.messages);
 }
 
-void Incoming::Welcome(Connection& connection, const Hello& hello) {
+// Nothing that a hello says has any effect before its sender has proved itself.
+void Incoming::Shake(Connection& connection, const Hello& hello) {
+  std::optional<Greetings>& challenged = connection.challenged;
   std::string fault = HelloFault(hello, me_, peers_);
-  if (fault.empty()) fault = TwinFault(hello);
+  const bool both_have_keys = !hello.challenge.empty() && !me_.secret.keys.empty();
+  if (fault.empty() && !challenged.has_value() && both_have_keys) {
+    challenged = {hello, me_.ToChallenge()};
+    return connection.link->SendHello(challenged->listener);
+  }
+  if (fault.empty()) {
+    fault = challenged.has_value()
+                ? me_.secret.ProofFault(Role::kDialler, *challenged, hello.proofs)
+                : me_.secret.UnprovenFault(connection.link->OnLoopback());
+  }
+  const Hello& first = challenged.has_value() ? challenged->dialler : hello;
+  if (fault.empty()) fault = TwinFault(first);
   if (!fault.empty()) return Refuse(connection, fault, "this node says: " + fault);
+  Welcome(connection, first);
+}
+
+// `hello` is a copy: connections move when one is removed.
+void Incoming::Welcome(Connection& connection, Hello hello) {
   // A node has one connection to us: an older one is a leftover of a broken path or an earlier
   // life.
   std::vector<std::shared_ptr<Link>> older;
@@ -111,7 +135,10 @@ void Incoming::Welcome(Connection& connection, const Hello& hello) {
     if (other.peer == hello.node) older.push_back(other.link);
   }
   connection.peer = hello.node;
-  connection.link->SendHello(me_.ToHello());
+  connection.link->Trust();
+  connection.link->SendHello(connection.challenged.has_value()
+                                 ? me_.ToProof(Role::kListener, *connection.challenged)
+                                 : me_.ToHello());
   for (const auto& link : older) {
     link->Close();
     Remove(*link);
@@ -154,8 +181,10 @@ void Incoming::OnClosed(Link& link, std::string_view reason) {
   if (connection->peer == NodeId()) {
     // So that another version of this program learns ours, and can say so in its log.
     link.SendHello(me_.ToRefusal(std::string(reason)));
-    log_->warn("shard {}: closed the connection from {}, which has not said who it is: {}",
-               me_.shard.value(), link.remote(), reason);
+    log_->log(reason == last_fault_ ? spdlog::level::debug : spdlog::level::warn,
+              "shard {}: closed the connection from {}, which has not said who it is: {}",
+              me_.shard.value(), link.remote(), reason);
+    last_fault_ = reason;
   } else {
     log_->info("shard {}: connection from node {} at {} ended: {}", me_.shard.value(),
                connection->peer.value(), link.remote(), reason);

@@ -5,6 +5,7 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -45,15 +46,17 @@ class Incoming : public Link::Owner {
  private:
   struct Connection {
     std::shared_ptr<Link> link;
-    NodeId peer;  // 0: no hello yet
+    NodeId peer;  // 0: the handshake is not done yet
     int ticks_without_hello = 0;
+    std::optional<Greetings> challenged = {};  // its proof is to come
   };
 
   void Accept();
   void OnAccept(Socket socket);
   void OnPacket(Link& link, DecodedPacket& packet) override;
   void OnClosed(Link& link, std::string_view reason) override;
-  void Welcome(Connection& connection, const Hello& hello);
+  void Shake(Connection& connection, const Hello& hello);
+  void Welcome(Connection& connection, Hello hello);
   std::string TwinFault(const Hello& hello);
   void Refuse(Connection& connection, const std::string& fault, const std::string& answer);
   Connection* Find(const Link& link);

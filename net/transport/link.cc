@@ -16,6 +16,7 @@ using boost::system::error_code;
 
 // Buffers that grew past this in a burst are given back.
 constexpr size_t kOutKeptMax = size_t{1} << 20;
+constexpr uint64_t kHandshakeBytesMax = 16 << 10;
 constexpr int kUnsentMax = 256 << 10;
 // Written in one turn at most, give or take a frame: a fast peer takes a large value as quickly as
 // it is given.
@@ -45,6 +46,15 @@ Link::Link(Socket socket, Executor* executor, TransportStats* stats, Owner* owne
              sizeof(unsent_max));
 }
 
+bool Link::OnLoopback() const {
+  namespace ip = boost::asio::ip;
+  error_code error;
+  const ip::address address = socket_.remote_endpoint(error).address();
+  if (error) return false;
+  if (address.is_v4() || !address.to_v6().is_v4_mapped()) return address.is_loopback();
+  return ip::make_address_v4(ip::v4_mapped, address.to_v6()).is_loopback();
+}
+
 void Link::Start() { Read(); }
 
 // One buffer for all that has come: a read may bring many frames. Asio tries the call at once only
@@ -68,7 +78,10 @@ void Link::OnRead(size_t bytes) {
   stats_->bytes_received += bytes;
   heard_since_tick_ = true;
   reader_.Fill(bytes);
-  if (DeliverFrames()) Read();
+  received_ += bytes;
+  if (!DeliverFrames()) return;
+  if (!trusted_ && received_ > kHandshakeBytesMax) return Fail("too many bytes for a handshake");
+  Read();
 }
 
 bool Link::DeliverFrames() {

@@ -38,6 +38,8 @@ class Link : public std::enable_shared_from_this<Link> {
 
   // Starts to read. Call once.
   void Start();
+  // The handshake is done. Until then the other end may send only a few bytes.
+  void Trust() { trusted_ = true; }
   // False if the message was not added: the queue is full, or the message is too long (both are
   // counted).
   bool Send(const Message& message, size_t queue_bytes_max);
@@ -55,6 +57,7 @@ class Link : public std::enable_shared_from_this<Link> {
   size_t queued() const { return writer_.bytes() + out_.size() - written_; }
   // "10.0.0.2:7002".
   const std::string& remote() const { return remote_; }
+  bool OnLoopback() const;
 
  private:
   void Read();
@@ -76,6 +79,8 @@ class Link : public std::enable_shared_from_this<Link> {
   FrameReader reader_;
   PacketReader decoder_;
   DecodedPacket packet_;
+  bool trusted_ = false;
+  uint64_t received_ = 0;  // bytes
 
   FrameWriter writer_;  // messages since the last write started
   std::string out_;     // the current write

@@ -75,24 +75,37 @@ void Outgoing::Greet(Socket socket) {
   state_ = State::kGreeting;
   dialling_.reset();
   link_ = std::make_shared<Link>(std::move(socket), context_.executor, context_.stats, this);
-  link_->SendHello(me_.ToHello());
+  greetings_.dialler = me_.ToChallenge();
+  link_->SendHello(greetings_.dialler);
   link_->Start();
 }
 
 void Outgoing::OnPacket(Link& link, DecodedPacket& packet) {
   if (state_ == State::kUp) return;  // a heartbeat
   if (!packet.hello.has_value()) return GiveUp("it sent something before its hello");
-  const std::string fault = HelloFault(*packet.hello, me_, {node_});
-  if (fault.empty()) return ComeUp(*packet.hello);
+  const Hello& hello = *packet.hello;
+  std::string fault = HelloFault(hello, me_, {node_});
+  if (fault.empty() && state_ == State::kProving) {
+    fault = me_.secret.ProofFault(Role::kListener, greetings_, hello.proofs);
+  } else if (fault.empty()) {
+    greetings_.listener = hello;
+    if (!hello.challenge.empty()) {
+      state_ = State::kProving;
+      return link.SendHello(me_.ToProof(Role::kDialler, greetings_));
+    }
+    fault = me_.secret.UnprovenFault(link.OnLoopback());
+  }
+  if (fault.empty()) return ComeUp();
   ++context_.stats->refusals;
-  if (packet.hello->refusal.empty()) link.SendHello(me_.ToRefusal("this node says: " + fault));
+  if (hello.refusal.empty()) link.SendHello(me_.ToRefusal("this node says: " + fault));
   GiveUp(fault);
 }
 
-void Outgoing::ComeUp(const Hello& hello) {
+void Outgoing::ComeUp() {
+  const Hello& hello = greetings_.listener;
   context_.executor->Cancel(timer_);
   state_ = State::kUp;
-  hello_ = hello;
+  link_->Trust();
   wait_ = options_.redial_min;
   reasons_logged_.clear();
   ++context_.stats->connects;
@@ -120,6 +133,7 @@ void Outgoing::GiveUp(std::string_view reason) {
   if (link_ != nullptr) std::exchange(link_, nullptr)->Close();
   if (!was_up && places_.TryOther()) addresses_.clear();
   timer_ = context_.executor->After(NextWait(), [this] { Dial(); });
+  if (was_up && context_.broken) context_.broken(node_);
 }
 
 // Between half and all of the current wait, so that nodes that lost each other at one moment do not
@@ -133,7 +147,7 @@ Duration Outgoing::NextWait() {
 }
 
 void Outgoing::Nudge(const Hello& hello) {
-  if (up() && hello.process == hello_.process) return;
+  if (up() && hello.process == greetings_.listener.process) return;
   if (places_.Hear(hello.place) && up()) GiveUp("another process has taken its place");
   DialSoon();
 }

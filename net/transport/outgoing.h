@@ -4,6 +4,8 @@
 //   waiting --timer--> dialling --connected--> greeting --its hello--> up
 //      ^-------------------+-----------------------+-----------------+   on any failure
 //
+// Nodes with a secret prove it between greeting and up (cluster_secret.h).
+//
 // While it is not up, messages are dropped. The protocol sends them again if they still matter, and
 // old messages should not arrive late. The wait before a new attempt doubles from `redial_min` to
 // `redial_max`, with jitter. It ends early when the other node connects to this one.
@@ -65,6 +67,8 @@ class Outgoing : public std::enable_shared_from_this<Outgoing>, public Link::Own
     std::atomic<uint32_t>* peers_up;
     // The node is not where it was configured to be.
     std::function<void(NodeId node, const Place& place)> moved = {};
+    // The connection was up, and is not any more.
+    std::function<void(NodeId node)> broken = {};
   };
   Outgoing(Context context, const Identity& me, PeerAddress peer, OutgoingOptions options);
 
@@ -79,11 +83,11 @@ class Outgoing : public std::enable_shared_from_this<Outgoing>, public Link::Own
   NodeId node() const { return node_; }
   bool up() const { return state_ == State::kUp; }
   // The newest data format that the other node reads; 0 while it is not up.
-  uint32_t reads_upto() const { return up() ? hello_.reads_upto : 0; }
+  uint32_t reads_upto() const { return up() ? greetings_.listener.reads_upto : 0; }
   uint64_t underway() const { return up() ? link_->queued() : 0; }
 
  private:
-  enum class State : uint8_t { kWaiting, kDialling, kGreeting, kUp, kStopped };
+  enum class State : uint8_t { kWaiting, kDialling, kGreeting, kProving, kUp, kStopped };
 
   uint16_t port() const { return static_cast<uint16_t>(places_.now().peer_port); }
   void Dial();
@@ -93,7 +97,7 @@ class Outgoing : public std::enable_shared_from_this<Outgoing>, public Link::Own
   void Greet(Socket socket);
   void OnPacket(Link& link, DecodedPacket& packet) override;
   void OnClosed(Link& link, std::string_view reason) override;
-  void ComeUp(const Hello& hello);
+  void ComeUp();
   // Ends the attempt or the connection. Connects again later.
   void GiveUp(std::string_view reason);
   Duration NextWait();
@@ -108,7 +112,7 @@ class Outgoing : public std::enable_shared_from_this<Outgoing>, public Link::Own
   Duration wait_;
   std::set<std::string> reasons_logged_;  // logged reasons for failed attempts, since the node was
                                           // last up
-  Hello hello_;                           // of the other node, while it is up
+  Greetings greetings_;                   // of the current connection
   TimerId timer_;
   NameLookup lookup_;
   Endpoints addresses_;  // the last known addresses

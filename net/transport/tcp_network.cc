@@ -29,9 +29,13 @@ absl::Status TcpNetwork::Listen(const std::string& host, uint16_t port) {
 
 void TcpNetwork::Start(const Identity& me, const std::vector<PeerAddress>& peers) {
   CHECK(outgoing_.empty());
-  const Outgoing::Context context{io_, executor_, random_, &stats_, log_.get(), &peers_up_, moved_};
-  const Outgoing::Context of_guests{io_,        executor_,   random_, &stats_,
-                                    log_.get(), &guests_up_, moved_};
+  const auto broken = [this](NodeId node) {
+    if (on_break_) on_break_(node);
+  };
+  const Outgoing::Context context{io_,        executor_,  random_, &stats_,
+                                  log_.get(), &peers_up_, moved_,  broken};
+  Outgoing::Context of_guests = context;
+  of_guests.peers_up = &guests_up_;
   std::vector<NodeId> nodes;
   for (const PeerAddress& peer : peers) {
     CHECK_NE(peer.node, me.self);

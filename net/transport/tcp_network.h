@@ -56,6 +56,7 @@ class TcpNetwork : public Network {
   bool Connected(NodeId to) const override;
   uint64_t Underway(NodeId to) const override;
   void SetHandler(Handler handler) override { handler_ = std::move(handler); }
+  void SetBreakHandler(BreakHandler handler) override { on_break_ = std::move(handler); }
 
   // The number of nodes to which messages can be sent now, without guests. Any thread may call
   // this.
@@ -78,6 +79,7 @@ class TcpNetwork : public Network {
   std::atomic<uint32_t> peers_up_ = 0;
   std::atomic<uint32_t> guests_up_ = 0;
   Handler handler_;
+  BreakHandler on_break_;
   MovedFn moved_;
   Incoming incoming_;
   std::vector<std::shared_ptr<Outgoing>> outgoing_;

@@ -143,6 +143,20 @@ ordered_json WaitsJson(const CampaignReport& report) {
   return rows;
 }
 
+ordered_json LatenciesJson(const CampaignReport& report) {
+  ordered_json rows = ordered_json::array();
+  for (size_t i = 0; i < report.latencies.size(); ++i) {
+    const sim::Latencies& row = report.latencies[i];
+    if (row == sim::Latencies()) continue;
+    rows.push_back({{"others", sim::kAilmentNames[i]},
+                    {"answers", row.answers},
+                    {"mean_us", row.mean().ns / 1000},
+                    {"slowest_us", row.slowest.ns / 1000},
+                    {"longest_gap_us", row.longest_gap.ns / 1000}});
+  }
+  return rows;
+}
+
 ordered_json Head(const CampaignReport& report) {
   ordered_json troubles = ordered_json::array();
   for (const Trouble trouble : TroublesOf(report)) troubles.push_back(InWords(trouble, report));
@@ -172,6 +186,7 @@ std::string CampaignJson(const CampaignReport& report) {
   json["canaries"] = CanariesJson(report.canaries);
   AddSometimes(report, &json);
   json["waits"] = WaitsJson(report);
+  json["latencies"] = LatenciesJson(report);
   json["timing"] = TimingJson(report);
   return json.dump(2, ' ', false, ordered_json::error_handler_t::replace) + "\n";
 }

@@ -12,11 +12,11 @@ std::string CampaignPage(const CampaignReport& report) {
   const std::string title =
       "Campaign " + Headline(report) + ": " + sim::Shortened(report.title, kTitleMax);
   const std::string style = std::string(kCampaignStyle) + std::string(kCoverageStyle);
-  const std::string body = "<main>\n" + VerdictSection(report) + FiguresSection(report) +
-                           ConfidenceSection(report) + FailuresSection(report) +
-                           ScenariosSection(report) + FaultsSection(report) + WaitsSection(report) +
-                           CoverageSection(report) + SometimesSection(report) +
-                           CanariesSection(report) + RepeatSection(report) + "</main>\n";
+  const std::string body =
+      "<main>\n" + VerdictSection(report) + FiguresSection(report) + ConfidenceSection(report) +
+      FailuresSection(report) + ScenariosSection(report) + FaultsSection(report) +
+      WaitsSection(report) + LatenciesSection(report) + CoverageSection(report) +
+      SometimesSection(report) + CanariesSection(report) + RepeatSection(report) + "</main>\n";
   return ToHtml({title, style, body});
 }
 

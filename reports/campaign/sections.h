@@ -17,6 +17,7 @@ std::string FailuresSection(const CampaignReport& report);
 std::string ScenariosSection(const CampaignReport& report);
 std::string FaultsSection(const CampaignReport& report);
 std::string WaitsSection(const CampaignReport& report);
+std::string LatenciesSection(const CampaignReport& report);
 std::string CoverageSection(const CampaignReport& report);
 std::string SometimesSection(const CampaignReport& report);
 std::string CanariesSection(const CampaignReport& report);

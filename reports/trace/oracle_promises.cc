@@ -34,7 +34,7 @@ constexpr std::array kPromises = {
     Row{"all requests end",
         "A node that runs answers each request once, and within its time limit."},
     Row{"no gap",
-        "As long as faults have spared a majority of the nodes that hold an object, each of these "
+        "A node that has been well for a while, together with a majority of an object's replicas, "
         "goes on answering, whatever becomes of the others."},
     Row{"progress after healing",
         "With enough nodes up and the network whole again, clients get their answers."},

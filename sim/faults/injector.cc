@@ -1,7 +1,6 @@
 #include "sim/faults/injector.h"
 
 #include <algorithm>
-#include <bit>
 #include <utility>
 
 #include "sim/faults/condition.h"
@@ -43,30 +42,8 @@ void Injector::ScheduleNext() {
 void Injector::Strike(const Fault& fault) {
   ++counts_[static_cast<size_t>(fault.kind)];
   if (observer_ != nullptr) observer_->OnFault(fault);
-  world_->no_gap().Strike(Struck(fault));
   Apply(fault);
-}
-
-uint32_t Injector::Struck(const Fault& fault) const {
-  if (!Injects(fault.kind)) return 0;
-  const uint32_t all = (1u << world_->options().nodes) - 1;
-  switch (fault.kind) {
-    case FaultKind::kPartition:
-    case FaultKind::kBlockOneWay: {
-      const int inside = std::popcount(fault.nodes & all),
-                outside = std::popcount(~fault.nodes & all);
-      if (inside == outside) return all;
-      return inside < outside ? fault.nodes & all : ~fault.nodes & all;
-    }
-    case FaultKind::kCrashZone:
-      return fault.nodes;
-    case FaultKind::kLinks:
-    case FaultKind::kCorruptFrames:
-    case FaultKind::kRing:
-      return all;
-    default:
-      return fault.node == NodeId() ? all : 1u << (fault.node.value() - 1);
-  }
+  diagnosis_.OnFault(fault);
 }
 
 bool Injector::listens() const {
@@ -243,6 +220,7 @@ void Injector::Heal() {
   armed_.assign(armed_.size(), Armed());
   if (observer_ != nullptr) observer_->OnHeal();
   world_->HealAll();
+  diagnosis_.OnHeal();
 }
 
 }  // namespace paxosstore::sim

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "sim/faults/diagnosis.h"
 #include "sim/faults/fault.h"
 #include "sim/faults/fault_observer.h"
 #include "sim/oracles/report.h"
@@ -52,9 +53,6 @@ class Injector {
   void ScheduleNext();
   void Strike(const Fault& fault);
   void Apply(const Fault& fault);
-  // Bit i: it strikes node i+1. Of two sides that lose each other, the smaller one counts as
-  // struck.
-  uint32_t Struck(const Fault& fault) const;
   // Each returns false if the fault is not of its kind.
   bool ApplyToProcess(const Fault& fault);
   bool ApplyToDisk(const Fault& fault);
@@ -67,6 +65,7 @@ class Injector {
 
   World* const world_;
   const FaultPlan plan_;
+  Diagnosis diagnosis_{world_};
   size_t next_ = 0;
   TimerId timer_;
   FaultCounts counts_{};

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "core/model/errors.h"
 
@@ -20,6 +22,22 @@ bool GivesExpiry(const model::Command& command, bool present) {
                      [](const auto& key) { return key.second.expires_at_ms != 0; });
 }
 
+// What is left of a reply after RESP3 and net/resp/reply_parser.h, which know fewer kinds.
+model::Reply AsParsed(model::Reply reply) {
+  using Kind = model::Reply::Kind;
+  for (model::Reply& item : reply.items) item = AsParsed(std::move(item));
+  if (reply.kind == Kind::kNullArray) reply.kind = Kind::kNull;
+  if (reply.kind == Kind::kSet) reply.kind = Kind::kArray;
+  if (reply.kind == Kind::kDouble) reply.kind = Kind::kBulk;
+  if (reply.kind == Kind::kKeyed) reply.kind = Kind::kMap;
+  if (reply.kind != Kind::kPairs) return reply;
+  std::vector<model::Reply> pairs;
+  for (size_t i = 0; i + 1 < reply.items.size(); i += 2) {
+    pairs.push_back(model::Reply::Array({reply.items[i], reply.items[i + 1]}));
+  }
+  return model::Reply::Array(std::move(pairs));
+}
+
 // Who has waited for a consumer group hears in other words that it is gone.
 bool IsAnswer(const model::Reply& answer, const model::Reply& expected) {
   return answer == expected ||
@@ -35,7 +53,10 @@ bool Replay(const Operation& operation, model::WholeState& state) {
     // A node that does not know the time refuses what needs it. Here the time is always known.
     if (answered && operation.replies[i] == model::NoTimeError()) continue;
     const model::Evaluation evaluation = model::Evaluate(operation.commands[i], state);
-    if (answered && !IsAnswer(operation.replies[i], evaluation.reply)) return false;
+    if (!answered || IsAnswer(operation.replies[i], evaluation.reply)) continue;
+    // Answers of real nodes come without a version.
+    if (operation.version != EntryId() || operation.replies[i] != AsParsed(evaluation.reply))
+      return false;
   }
   return true;
 }

@@ -3,31 +3,73 @@
 #include <algorithm>
 #include <string>
 
+#include "core/paxos/group.h"
+
 namespace paxosstore::sim {
 
-void NoGap::OnSilence(NodeId node, ShardId shard, Duration length) {
-  if (!judging_ || !IsSpared(node)) return;
+Instant NoGap::OwesFrom(NodeId node, ShardId shard) const {
+  if (!judging_) return Health::kForEver;
+  const auto fit_from = [this](NodeId one) {
+    const std::optional<Instant> well = health_->WellFrom(one);
+    return well.has_value() ? *well + bounds_.well_for : Instant();
+  };
   const Placement::Nodes& replicas = placement_->ReplicasOf(shard);
-  const auto spared = std::ranges::count_if(replicas, [this](NodeId one) { return IsSpared(one); });
-  if (2 * static_cast<size_t>(spared) <= replicas.size()) return;
-  longest_ = std::max(longest_, length);
-  if (length <= bound_) return;
-  judge_->Fail(kName, "node " + ToString(node) + " has answered nobody for " + ToString(length) +
-                          ", although no fault has struck it, nor a majority of those that hold "
-                          "what it is asked for");
+  std::array<Instant, kReplicasMax> fit;
+  fit.fill(Health::kForEver);
+  std::ranges::transform(replicas, fit.begin(), fit_from);
+  std::ranges::sort(fit);
+  return std::max(fit_from(node), fit[replicas.size() / 2]);
 }
 
-void Answers::End(bool done, Instant now) {
-  if (done) {
-    Check(now);
-    silent_since_ = now;
-    has_answered_ = true;
-  }
+void NoGap::Note(ShardId shard, Instant since, const Latencies& more) {
+  latencies_[static_cast<size_t>(health_->Among(placement_->ReplicasOf(shard), since))].Add(more);
+}
+
+Answers::Asked Answers::Begin(const Request& request, Instant now) {
+  if (open_++ == 0) silent_since_ = now;
+  return {now, std::ranges::any_of(request.commands, &model::Command::MayWrite), MayWait(request)};
+}
+
+void Answers::End(const Asked& asked, bool done, Instant now) {
+  if (done) Check(now);
   --open_;
+  if (!done) return;
+  if (has_answered_ && !asked.waits && no_gap_->OwesFrom(node_, shard_) <= asked.at) {
+    const Duration took = now - asked.at;
+    no_gap_->Note(shard_, asked.at, {.answers = 1, .sum = took, .slowest = took});
+    CheckPace(asked.writes, took);
+  }
+  silent_since_ = now;
+  has_answered_ = true;
 }
 
 void Answers::Check(Instant now) {
-  if (open_ > 0 && has_answered_) no_gap_->OnSilence(node_, shard_, now - silent_since_);
+  if (open_ == 0 || !has_answered_) return;
+  const Instant since = std::max(silent_since_, no_gap_->OwesFrom(node_, shard_));
+  if (since >= now) return;
+  no_gap_->Note(shard_, since, {.longest_gap = now - since});
+  if (now - since <= no_gap_->bounds_.silence) return;
+  no_gap_->judge_->Fail(
+      NoGap::kName,
+      "node " + ToString(node_) + " has answered nobody for " + ToString(now - since) +
+          ", although it is well, and so is a majority of those that hold what it is asked for");
+}
+
+// A read takes one round trip. A write takes two, and three syncs one after the other: the own
+// promise, another's promise, the accepts. Each may have to wait for one that has just begun.
+void Answers::CheckPace(bool writes, Duration took) {
+  const std::optional<GapBounds::Pace>& pace = no_gap_->bounds_.pace;
+  if (!pace.has_value()) return;
+  Duration bound = writes ? pace->round_trip * 2 + pace->sync * 6 : pace->round_trip;
+  if (!no_gap_->placement_->Holds(node_, shard_)) bound = bound + pace->round_trip;
+  std::bitset<kInARow>& slow = slow_[writes ? 1 : 0];
+  slow <<= 1;
+  slow[0] = took > bound;
+  if (slow.count() <= kInARow / 2) return;
+  no_gap_->judge_->Fail(NoGap::kName, std::string("most ") + (writes ? "writes" : "reads") +
+                                          " at node " + ToString(node_) + " take longer than " +
+                                          ToString(bound) + ", the last one " + ToString(took) +
+                                          ", although it is well, and so is a majority");
 }
 
 }  // namespace paxosstore::sim

@@ -1,70 +1,95 @@
-// Oracle "no gap": while a majority of an object's replicas has been spared by all faults so far,
-// each of these nodes goes on answering, whatever becomes of the others. There are no leases and no
+// Oracle "no gap": a node that has been well for a while, together with a majority of an object's
+// replicas, goes on answering, whatever becomes of the others. There are no leases and no
 // elections, so a fault elsewhere is no reason to wait.
 //
 // A single request may wait for proposers that compete with it. So the oracle looks at all requests
-// for one shard at one node together: while there are any, some answer has to come within the
-// bound.
+// for one shard at one node together: while there are any, some answer has to come within a bound.
+// Where clients rarely compete, a scenario can demand more: most answers take no longer than their
+// round trips and syncs.
 #ifndef PAXOSSTORE_SIM_ORACLES_NO_GAP_H_
 #define PAXOSSTORE_SIM_ORACLES_NO_GAP_H_
 
+#include <array>
+#include <bitset>
 #include <cstdint>
+#include <optional>
 
 #include "core/base/ids.h"
 #include "core/replica/group/placement.h"
+#include "core/replica/request.h"
 #include "core/runtime/time.h"
+#include "sim/oracles/health.h"
 #include "sim/oracles/judge.h"
 
 namespace paxosstore::sim {
+
+struct GapBounds {
+  Duration well_for;  // after an ailment, before anything is demanded
+  Duration silence;
+  // The longest that these take without faults.
+  struct Pace {
+    Duration round_trip, sync;
+  };
+  std::optional<Pace> pace = {};  // nothing: not demanded
+};
 
 class NoGap {
  public:
   static constexpr char kName[] = "no gap";
 
-  // Both must outlive this.
-  NoGap(Judge* judge, const Placement* placement, Duration bound)
-      : judge_(judge), placement_(placement), bound_(bound) {}
+  // All three must outlive this.
+  NoGap(Judge* judge, const Placement* placement, const Health* health, GapBounds bounds)
+      : judge_(judge), placement_(placement), health_(health), bounds_(bounds) {}
 
-  // All faults will be told. Without this call nothing is demanded.
+  // `health` will hear of all faults. Without this call nothing is demanded.
   void Begin() { judging_ = true; }
-  // A fault strikes these nodes. Bit i: node i+1.
-  void Strike(uint32_t nodes) { struck_ |= nodes; }
-  // Clients of `node` have waited so long for any answer about `shard`.
-  void OnSilence(NodeId node, ShardId shard, Duration length);
-  // Of those that were judged.
-  Duration longest() const { return longest_; }
+  // Of the requests that were judged.
+  const LatenciesByAilment& latencies() const { return latencies_; }
 
  private:
-  bool IsSpared(NodeId node) const { return (struck_ >> (node.value() - 1) & 1) == 0; }
+  friend class Answers;
+
+  // From when on `node` owes answers about `shard`. May lie in the future.
+  Instant OwesFrom(NodeId node, ShardId shard) const;
+  void Note(ShardId shard, Instant since, const Latencies& more);
 
   Judge* const judge_;
   const Placement* const placement_;
-  const Duration bound_;
+  const Health* const health_;
+  const GapBounds bounds_;
   bool judging_ = false;
-  uint32_t struck_ = 0;
-  Duration longest_;
+  LatenciesByAilment latencies_;
 };
 
 // The answers of one incarnation of one shard at one node.
 class Answers {
  public:
+  // Of so many reads in a row, or writes, at most half may be slow.
+  static constexpr size_t kInARow = 32;
+  struct Asked {
+    Instant at;
+    bool writes = false;
+    bool waits = false;  // for elements: its time says nothing
+  };
+
   Answers(NoGap* no_gap, NodeId node, ShardId shard)
       : no_gap_(no_gap), node_(node), shard_(shard) {}
 
-  void Begin(Instant now) {
-    if (open_++ == 0) silent_since_ = now;
-  }
+  Asked Begin(const Request& request, Instant now);
   // `done`: this was an answer, not a refusal.
-  void End(bool done, Instant now);
+  void End(const Asked& asked, bool done, Instant now);
   void Check(Instant now);
 
  private:
+  void CheckPace(bool writes, Duration took);
+
   NoGap* const no_gap_;
   const NodeId node_;
   const ShardId shard_;
   uint64_t open_ = 0;
   Instant silent_since_;
-  bool has_answered_ = false;  // a new cluster serves when all of its nodes have met
+  bool has_answered_ = false;                 // a new cluster serves when all of its nodes have met
+  std::array<std::bitset<kInARow>, 2> slow_;  // reads, writes
 };
 
 }  // namespace paxosstore::sim

@@ -222,7 +222,7 @@ RunReport Run::Report() {
   for (const NodeId node : world_.nodes()) report.damaged_nodes += world_.undamaged(node) ? 0 : 1;
   report.entries_chosen = world_.watch().ledger().EntriesChosen();
   report.probed_images = probe_.images();
-  report.longest_gap = world_.no_gap().longest();
+  report.latencies = world_.no_gap().latencies();
   report.clients = clients_.counters();
   report.faults = injector_.counts();
   report.network = world_.network().total();

@@ -13,6 +13,7 @@
 #include "sim/decisions.h"
 #include "sim/faults/injector.h"
 #include "sim/history/recorded_history.h"
+#include "sim/oracles/ailment.h"
 #include "sim/oracles/judge.h"
 #include "sim/sim_disk.h"
 #include "sim/sim_network.h"
@@ -41,7 +42,7 @@ struct RunReport {
   uint32_t damaged_nodes = 0;  // at the end
   uint64_t entries_chosen = 0;
   uint64_t probed_images = 0;  // of disks after possible power cuts
-  Duration longest_gap;        // see NoGap
+  LatenciesByAilment latencies;
   ClientCounters clients;
   FaultCounts faults{};
   LinkCounters network;

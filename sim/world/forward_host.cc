@@ -63,13 +63,13 @@ void ForwardHost::CheckRequests() {
 void ForwardHost::Submit(Request request, ResultFn done) {
   Process* const process = process_.get();
   const uint64_t ticket = process->requests.Begin(context_.queue->now());
-  process->answers.Begin(context_.queue->now());
-  process_->forwarder.Submit(
-      std::move(request), [this, process, ticket, done = std::move(done)](Result result) mutable {
-        process->requests.End(ticket);
-        process->answers.End(result.outcome == Outcome::kOk, context_.queue->now());
-        std::move(done)(std::move(result));
-      });
+  const Answers::Asked asked = process->answers.Begin(request, context_.queue->now());
+  process_->forwarder.Submit(std::move(request), [this, process, ticket, asked,
+                                                  done = std::move(done)](Result result) mutable {
+    process->requests.End(ticket);
+    process->answers.End(asked, result.outcome == Outcome::kOk, context_.queue->now());
+    std::move(done)(std::move(result));
+  });
 }
 
 }  // namespace paxosstore::sim

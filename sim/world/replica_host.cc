@@ -302,14 +302,14 @@ Generations ReplicaHost::generations() const { return process_->replica->generat
 void ReplicaHost::Submit(Request request, ResultFn done) {
   Process* const process = process_.get();
   const uint64_t ticket = process->requests.Begin(context_.queue->now());
-  process->answers.Begin(context_.queue->now());
+  const Answers::Asked asked = process->answers.Begin(request, context_.queue->now());
   // The callback cannot outlive the process: the shard drops it unrun at its end.
-  process_->replica->Submit(
-      std::move(request), [this, process, ticket, done = std::move(done)](Result result) mutable {
-        process->requests.End(ticket);
-        process->answers.End(result.outcome == Outcome::kOk, context_.queue->now());
-        std::move(done)(std::move(result));
-      });
+  process_->replica->Submit(std::move(request), [this, process, ticket, asked,
+                                                 done = std::move(done)](Result result) mutable {
+    process->requests.End(ticket);
+    process->answers.End(asked, result.outcome == Outcome::kOk, context_.queue->now());
+    std::move(done)(std::move(result));
+  });
 }
 
 void ReplicaHost::CheckRequests() {

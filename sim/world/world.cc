@@ -26,10 +26,15 @@ Placement PlacementFor(uint32_t count, uint32_t slices) {
 constexpr Duration kRequestCheckEvery = Seconds(1);
 
 // A message may have to be sent again and again, ever less often; on links that lose messages also
-// the next one.
-Duration GapBound(const WorldOptions& options) {
+// the next one. That a node is back, the others may only learn from its next heartbeat.
+GapBounds BoundsOf(const WorldOptions& options) {
   const Duration rarest = options.shard.resend_after * 16;
-  return options.link.loss.numerator == 0 ? rarest : rarest * 6;
+  GapBounds bounds{.well_for = std::max(rarest, options.shard.heartbeat_every),
+                   .silence = options.link.loss.numerator == 0 ? rarest : rarest * 6};
+  const auto longest = [](const LatencyModel& model) { return model.base + model.jitter; };
+  if (options.full_pace)
+    bounds.pace = {longest(options.link.latency) * 2, longest(options.disk.sync_latency)};
+  return bounds;
 }
 
 }  // namespace
@@ -44,7 +49,8 @@ World::World(uint64_t seed, WorldOptions options)
       judge_([this] {
         return Moment{queue_.now(), queue_.dispatched()};
       }),
-      no_gap_(&judge_, &placement_, GapBound(options_)),
+      health_(options_.nodes),
+      no_gap_(&judge_, &placement_, &health_, BoundsOf(options_)),
       history_(static_cast<uint32_t>(options_.objects.size())),
       watch_(&judge_, &history_, options_.nodes, [this](std::string_view object) {
         return placement_.ReplicasOf(placement_.ShardOfObject(object));
@@ -131,24 +137,35 @@ Frame World::CarryByWire(const Frame& frame, FrameNumber number, bool corrupt) {
 void World::Tell(NodeId node, NodeChange change, std::string_view why) {
   if (tracing()) Trace("n" + ToString(node) + " " + InWords(change, why));
   if (node_observer_ != nullptr) node_observer_->OnNode(node, change, why);
+  if (change == NodeChange::kServes) {
+    health_.Mend(node, Ailment::kPaused, now());
+    health_.Mend(node, Ailment::kDown, network_.ConnectedFrom(node));
+  } else if (change != NodeChange::kStarts && change != NodeChange::kResumes) {
+    health_.Ail(node, change == NodeChange::kPauses ? Ailment::kPaused : Ailment::kDown);
+  }
 }
 
 void World::CheckRequestsLater() {
   queue_.Schedule(now() + kRequestCheckEvery, kWorld, EventKind::kWorld, [this] {
-    for (Node& node : nodes_) {
-      for (auto& shard : node.shards) {
+    for (const NodeId node : placement_.nodes()) {
+      for (auto& shard : NodeAt(node).shards) {
         shard->CheckRequests();
-        NoteResident(*shard);
+        NoteStats(node, *shard);
       }
-      for (auto& forward : node.forwards) forward->CheckRequests();
+      for (auto& forward : NodeAt(node).forwards) forward->CheckRequests();
     }
     CheckRequestsLater();
   });
 }
 
-void World::NoteResident(const ReplicaHost& host) {
+void World::NoteStats(NodeId node, const ReplicaHost& host) {
   if (!host.serves()) return;
   const ShardStats stats = host.replica().stats();
+  // A disk may count as lost after a crash. Its node is well again when it votes on everything.
+  if (health_.WellFrom(node).has_value() &&
+      (stats.objects_recovering > 0 || !host.generations().knows_all)) {
+    health_.Ail(node, Ailment::kDamagedDisk, now() + kRequestCheckEvery);
+  }
   const uint64_t may_stay = uint64_t{options_.shard.resident_objects_max} + stats.queued;
   if (stats.resident_objects <= may_stay) return;
   resident_beyond_ = std::max(resident_beyond_, stats.resident_objects - may_stay);
@@ -230,6 +247,7 @@ void World::Resume(NodeId node) {
   Tell(node, NodeChange::kResumes);
   ForEachShard(node, [](ReplicaHost& shard) { shard.Resume(); });
   for (auto& forward : NodeAt(node).forwards) forward->Resume();
+  health_.Mend(node, Ailment::kPaused, network_.ConnectedFrom(node));
 }
 
 bool World::running(NodeId node) const { return NodeAt(node).shards.front()->running(); }

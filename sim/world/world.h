@@ -135,6 +135,7 @@ class World {
   DeterminismHash& hash() { return hash_; }
   NetworkModel& network() { return network_; }
   Judge& judge() { return judge_; }
+  Health& health() { return health_; }
   NoGap& no_gap() { return no_gap_; }
   Watch& watch() { return watch_; }
   History& history() { return history_; }
@@ -185,7 +186,7 @@ class World {
   // What the receiver decodes. A flipped bit has to be noticed.
   Frame CarryByWire(const Frame& frame, FrameNumber number, bool corrupt);
   void Tell(NodeId node, NodeChange change, std::string_view why = {});
-  void NoteResident(const ReplicaHost& host);
+  void NoteStats(NodeId node, const ReplicaHost& host);
   void CheckRequestsLater();
   // A store of the node has failed, or could not be opened.
   void OnStopped(NodeId node, const absl::Status& why, bool refused);
@@ -200,6 +201,7 @@ class World {
   const Placement placement_;
   MessageBytes bytes_;
   Judge judge_;
+  Health health_;
   NoGap no_gap_;
   History history_;
   Watch watch_;

@@ -33,6 +33,9 @@ struct WorldOptions {
   bool engines_differ = false;
   // Encode each message as for a connection, and decode it at the receiver. Slower.
   bool wire = false;
+  // Clients rarely compete, so most answers have to be as fast as without faults
+  // (oracles/no_gap.h).
+  bool full_pace = false;
   // Not null: decides which replicas run in other processes, built from other commits. It must
   // outlive the world.
   ReplicaMaker* guests = nullptr;

@@ -32,6 +32,13 @@ event { at: "4s" crash_zone { node: 1 node: 2 node: 3 } }
 event { at: "4s" when { does: "promises" } crash: 2 }
 phases { faults: "5s" grace: "1s" calm: "1s" }
 """
+ZONES = REQUESTS + f"""
+cluster {{ nodes: 6 }}
+workload {{ clients: 4 objects: 10 attempt_timeout: "{4 * SLOWNESS}s"
+           lists_of_ten: 2 sets_of_ten: 2 sorted_sets_of_ten: 2 streams_of_ten: 2 }}
+event {{ at: "2s" crash_zone {{ node: 1 node: 4 }} }}
+phases {{ faults: "4s" grace: "2s" calm: "2s" }}
+"""
 
 
 class RealRun(unittest.TestCase):
@@ -58,6 +65,11 @@ class RealRun(unittest.TestCase):
         self.assertRegex(said, r"kill process +1 ")
         self.assertIn("not done: crash: nobody sees the moment", said)
         self.assertEqual(os.listdir(self.folder), ["test.textproto"])
+
+    def test_every_type_of_data_outlives_a_zone(self):
+        code, said = self.run_real(ZONES)
+        self.assertEqual(code, 0, said)
+        self.assertRegex(said, r"crash zone +1 ")
 
     def test_a_system_that_forgets_is_found_out(self):
         server = shlex.join([sys.executable, os.path.join(HERE, "forgetful_server.py")])

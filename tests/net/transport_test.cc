@@ -1,6 +1,4 @@
 #include <gtest/gtest.h>
-#include <spdlog/logger.h>
-#include <spdlog/sinks/ostream_sink.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -10,7 +8,6 @@
 #include <boost/asio/write.hpp>
 #include <chrono>
 #include <memory>
-#include <sstream>
 #include <string>
 #include <thread>
 #include <vector>
@@ -19,68 +16,11 @@
 #include "core/wire/codec.h"
 #include "core/wire/frame.h"
 #include "net/asio_executor.h"
-#include "net/system_random.h"
 #include "net/transport/tcp_network.h"
-#include "tests/net/loop_fixture.h"
+#include "tests/net/transport_fixture.h"
 
 namespace paxosstore::net {
 namespace {
-
-using boost::asio::ip::tcp;
-
-constexpr uint64_t kCluster = 0xc1u;
-
-Frame Query(uint64_t round, std::string object = "k") {
-  return std::make_shared<Message>(ReadQuery{std::move(object), round, EntryId(0)});
-}
-
-// One shard's transport with a log that can be read and an inbox.
-struct Endpoint {
-  Endpoint(AsioExecutor* loop, uint32_t node, TcpNetworkOptions options = {})
-      : me{kCluster, NodeId(node), ShardId(0), Incarnation(1)},
-        log(std::make_shared<spdlog::logger>(
-            "test", std::make_shared<spdlog::sinks::ostream_sink_st>(lines))) {
-    log->set_level(spdlog::level::debug);
-    network =
-        std::make_unique<TcpNetwork>(&loop->context(), loop, &random, log, std::move(options));
-    network->SetHandler([this](NodeId from, Frame frame) {
-      rounds.push_back(std::get<ReadQuery>(static_cast<const Message&>(*frame).body).round);
-      senders.push_back(from);
-    });
-  }
-
-  // Listens on `port`, or on a free one.
-  void Listen(uint16_t port = 0) {
-    absl::Status status = network->Listen("127.0.0.1", port);
-    ASSERT_TRUE(status.ok()) << status.message();
-  }
-  PeerAddress address() const { return {me.self, "127.0.0.1", network->port()}; }
-  bool Logged(const std::string& text) const { return lines.str().find(text) != std::string::npos; }
-
-  Identity me;
-  std::ostringstream lines;
-  std::shared_ptr<spdlog::logger> log;
-  SystemRandom random;
-  std::unique_ptr<TcpNetwork> network;
-  std::vector<uint64_t> rounds;
-  std::vector<NodeId> senders;
-};
-
-// Two nodes that know each other.
-class TransportTest : public testing::Test {
- protected:
-  void Connect(Endpoint& a, Endpoint& b) {
-    a.Listen();
-    b.Listen();
-    a.network->Start(a.me, {b.address()});
-    b.network->Start(b.me, {a.address()});
-    ASSERT_TRUE(
-        RunUntil(loop_, [&] { return a.network->peers_up() == 1 && b.network->peers_up() == 1; }))
-        << a.lines.str() << b.lines.str();
-  }
-
-  AsioExecutor loop_;
-};
 
 TEST_F(TransportTest, MessagesOfOneTurnShareAWriteAndArriveInOrder) {
   Endpoint a(&loop_, 1), b(&loop_, 2);
@@ -145,6 +85,19 @@ TEST_F(TransportTest, ReconnectsAfterThePeerCameBack) {
   EXPECT_TRUE(a.Logged("(incarnation 2)"));
   a.network->Send(NodeId(2), Query(5));
   ASSERT_TRUE(RunUntil(loop_, [&] { return again.rounds.size() == 1; }));
+}
+
+TEST_F(TransportTest, ABrokenConnectionIsToldOnce) {
+  Endpoint a(&loop_, 1), b(&loop_, 2);
+  std::vector<NodeId> broken;
+  a.network->SetBreakHandler([&](NodeId node) {
+    EXPECT_FALSE(a.network->Connected(node));
+    broken.push_back(node);
+  });
+  Connect(a, b);
+  b.network.reset();
+  ASSERT_TRUE(RunUntil(loop_, [&] { return a.Logged("is not reachable"); }));
+  EXPECT_EQ(broken, std::vector<NodeId>{NodeId(2)});
 }
 
 // "silent" is a host of which the name servers say nothing while they do not answer.
@@ -276,30 +229,11 @@ TEST_F(TransportTest, WrongNodeOrShardIsRefused) {
             "it is node 4, expected 2 or 3");
   EXPECT_EQ(HelloFault({kCluster, NodeId(2), ShardId(1), Incarnation(1), ""}, me, peers),
             "it is shard 1, expected 0");
+  EXPECT_EQ(HelloFault(me.ToRefusal("no\nforged line"), me, peers),
+            "refused this node: no?forged line");
   EXPECT_NE(ClusterHash("a", peers, 1), ClusterHash("b", peers, 1));
   EXPECT_NE(ClusterHash("a", peers, 1), ClusterHash("a", peers, 2));
   EXPECT_NE(ClusterHash("a", peers, 1), ClusterHash("a", {NodeId(2)}, 1));
-}
-
-// What a test says to a node by a socket of its own, and what the node answers until it closes.
-std::string Answer(AsioExecutor& loop, uint16_t port, const std::string& bytes) {
-  tcp::socket socket(loop.context());
-  socket.connect({boost::asio::ip::address_v4::loopback(), port});
-  boost::asio::write(socket, boost::asio::buffer(bytes));
-  std::string answer;
-  std::array<char, 4096> chunk;
-  bool closed = false;
-  std::function<void()> read = [&] {
-    socket.async_read_some(boost::asio::buffer(chunk),
-                           [&](boost::system::error_code error, size_t n) {
-                             answer.append(chunk.data(), n);
-                             closed = bool(error);
-                             if (!closed) read();
-                           });
-  };
-  read();
-  EXPECT_TRUE(RunUntil(loop, [&] { return closed; }));
-  return answer;
 }
 
 TEST_F(TransportTest, AnotherProtocolVersionIsLoggedHereAndToldToTheOtherSide) {

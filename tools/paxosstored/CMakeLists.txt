@@ -1,7 +1,7 @@
 paxosstore_protobuf(paxosstored_config_proto config.proto)
 target_link_libraries(paxosstored_config_proto PUBLIC shard_proto)
 paxosstore_library(paxosstored_config
-  SOURCES config.cc machine_memory.cc
+  SOURCES config.cc machine_memory.cc secret_file.cc
   LINK core_base core_replica net_password_hash net_transport paxosstored_config_proto settings)
 paxosstore_commit(paxosstored_commit)
 paxosstore_library(paxosstored_version SOURCES version.cc LINK storage_log paxosstored_commit)

@@ -121,6 +121,8 @@ template <typename Io>
 void BindResp(const Io& io, net::ServerOptions* server) {
   io.Number("clients_max", 1, 1'000'000, &server->clients_max);
   io.Number("pipeline_max", 1, 1'000'000, &server->pipeline_max);
+  io.Number("in_flight_max", 1, 100'000'000, &server->in_flight_max);
+  io.Time("wait_max", Milliseconds(1), Seconds(3600), &server->wait_max);
   io.Size("bulk_max", 1 << 10, model::kValueBytesMax, &server->bulk_bytes_max);
   io.Size("output_max", 1 << 20, uint64_t{1} << 40, &server->output_bytes_max);
   io.Time("idle_timeout", Seconds(0), Seconds(1'000'000), &server->idle_timeout);
@@ -140,6 +142,7 @@ void BindPeers(const Io& io, net::TcpNetworkOptions* network) {
 template <typename Io>
 void BindSettings(const Io& io, bool any_size, NodeConfig* config) {
   config->shard.resident_bytes_max = MachineMemory() / 8 / config->ShardsHere();
+  config->server.in_flight_max *= config->shards;
   io.Sub("resp", true, [config](const Io& in) { BindResp(in, &config->server); });
   io.Sub("peers", true, [config](const Io& in) { BindPeers(in, &config->network); });
   settings::BindShard(io, {.shards = config->ShardsHere(), .simulated = any_size},
@@ -163,7 +166,10 @@ void Read(const FieldReader& whole, std::optional<uint32_t> self, bool any_size,
     in.Text("listen", &config.resp_listen);
     in.Each("users", &config.server.users, ReadUser);
   });
-  whole.Sub("peers", true, [&](const FieldReader& in) { in.Text("listen", &config.peer_listen); });
+  whole.Sub("peers", true, [&](const FieldReader& in) {
+    in.Text("listen", &config.peer_listen);
+    in.Text("secret_file", &config.secret_file);
+  });
   BindSettings(whole, any_size, &config);
 }
 

@@ -41,6 +41,8 @@ struct NodeConfig {
   uint32_t shards = 1;      // of each group of nodes that hold the same
   std::string resp_listen;
   std::string peer_listen;
+  std::string secret_file;    // empty: the usual one
+  net::ClusterSecret secret;  // not read with the configuration: see secret_file.h
   std::string log_level = "info";
   net::ServerOptions server;
   net::TcpNetworkOptions network;

@@ -17,6 +17,7 @@
 #include "tools/command_line/command_line.h"
 #include "tools/paxosstored/config.h"
 #include "tools/paxosstored/node.h"
+#include "tools/paxosstored/secret_file.h"
 #include "tools/paxosstored/version.h"
 
 namespace paxosstore {
@@ -46,6 +47,10 @@ This file configures a cluster of three nodes on one machine:
   redis-cli -p 7003 get greeting
   redis-cli -p 7001 info consensus
 
+Nodes on different machines need a common secret, in a file cluster.secret beside the configuration:
+
+  paxosstored --new-secret cluster.secret       # once; then copy it to all nodes
+
 A new cluster starts to serve when all of its nodes have contacted each other. The node logs to standard
 error; "ready:" means that it serves clients. SIGTERM and SIGINT stop the node after the requests in
 progress. SIGKILL loses nothing that was acknowledged.
@@ -63,6 +68,7 @@ Exit codes: 0 stopped by a signal, 1 failed (the last log line says why), 2 bad 
 
 struct Arguments {
   std::string config;
+  std::string new_secret;
   std::optional<uint32_t> node;
   bool check = false;
   bool hash_password = false;
@@ -107,6 +113,11 @@ int Serve(NodeConfig config) {
   std::signal(SIGPIPE, SIG_IGN);
   auto log = MakeLog(config.log_level);
   ReserveFiles(RaiseFileLimit(), *log, &config);
+  if (config.secret.accepts_unproven) {
+    log->warn(
+        "whoever reaches this node's peer ports may act as a node: remove the line \"unproven\" "
+        "from the secret's file once all nodes have a key");
+  }
   for (;;) {
     Node node(config, log);
     if (absl::Status status = node.Prepare(); !status.ok()) {
@@ -116,6 +127,19 @@ int Serve(NodeConfig config) {
     if (const std::optional<int> code = node.Run()) return *code;
     config.store.memory_lost = true;
   }
+}
+
+int Complain(const absl::Status& status, int exit_code) {
+  std::fprintf(stderr, "%s\n", std::string(status.message()).c_str());
+  return exit_code;
+}
+
+int MakeSecret(const std::string& path) {
+  if (const absl::Status made = WriteNewSecret(path); !made.ok())
+    return Complain(made, kExitFailure);
+  std::printf("%s: made. Each node needs it as %s beside its configuration.\n", path.c_str(),
+              kSecretFileName);
+  return 0;
 }
 
 // Reads the password from the standard input: a command line can be seen by others.
@@ -131,25 +155,23 @@ int PrintHash() {
     return kExitUsage;
   }
   const absl::StatusOr<std::string> hash = net::HashPassword(password);
-  if (!hash.ok()) {
-    std::fprintf(stderr, "%s\n", std::string(hash.status().message()).c_str());
-    return kExitFailure;
-  }
+  if (!hash.ok()) return Complain(hash.status(), kExitFailure);
   std::printf("resp { users { name: \"default\" hash: \"%s\" } }\n", hash->c_str());
   return 0;
 }
 
 int Run(const Arguments& arguments) {
   if (arguments.hash_password) return PrintHash();
+  if (!arguments.new_secret.empty()) return MakeSecret(arguments.new_secret);
   if (arguments.config.empty()) {
     std::fprintf(stderr, "--config is required; see --help\n");
     return kExitUsage;
   }
   auto config = LoadConfig(arguments.config, arguments.node, arguments.any_size);
-  if (!config.ok()) {
-    std::fprintf(stderr, "%s\n", std::string(config.status().message()).c_str());
-    return kExitUsage;
-  }
+  if (!config.ok()) return Complain(config.status(), kExitUsage);
+  absl::StatusOr<net::ClusterSecret> secret = LoadSecret(*config);
+  if (!secret.ok()) return Complain(secret.status(), kExitUsage);
+  config->secret = *std::move(secret);
   if (arguments.check) {
     std::printf("%s: ok: node %u of cluster '%s', %zu nodes, %u shard(s)\n", config->file.c_str(),
                 config->self.value(), config->cluster.c_str(), config->nodes.size(),
@@ -175,6 +197,9 @@ int Main(int argc, char** argv) {
             "Check the configuration, print what is wrong with it, and exit");
   line.Flag("--hash-password", &arguments.hash_password,
             "Read a password from the standard input, and print a user for the configuration");
+  line.Text("--new-secret", &arguments.new_secret,
+            "Make a file with a new secret for a cluster, and exit")
+      .Named("FILE");
   line.Flag(
       "--disk-restored", &arguments.disk_restored,
       "Needed at the first start after the data folder was restored from a backup or snapshot.\n"

@@ -29,7 +29,8 @@ void StartWithPeers(const NodeConfig& config, const Placement& placement, ShardI
                   incarnation,
                   process,
                   config.reads_upto,
-                  {self.host, self.peer_port + shard.value(), self.resp_port}},
+                  {self.host, self.peer_port + shard.value(), self.resp_port},
+                  config.secret},
                  peers);
 }
 

@@ -192,6 +192,11 @@ constexpr BugBudget kBudgets[] = {
     {BugNamed("kChosenPutsOffRead"), "one_node_suffers", 50},
     {BugNamed("kAnswersAnswered"), "", 0, "core_paxoslog_planted_test"},
     {BugNamed("kPassedOnOutOfOrder"), "", 0, "core_forward_test"},
+    {BugNamed("kSilentAskedFirst"), "one_node_limps", 50},
+    {BugNamed("kWritesAskFewest"), "one_disk_limps", 50},
+    {BugNamed("kPassedOnToSilent"), "one_zone_limps", 50},
+    {BugNamed("kSilentForEver"), "", 0, "core_forward_test"},
+    {BugNamed("kBrokenTakenForRefusal"), "", 0, "core_forward_test"},
 };
 
 }  // namespace

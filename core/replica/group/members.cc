@@ -69,6 +69,7 @@ void Members::ExpectAnswer(ReplicaIndex whom) {
   Peer& peer = peers_[whom];
   if (!peer.owes_answer) peer.asked_at = core_->Now();
   peer.owes_answer = true;
+  if (!peer.unanswered_at.has_value()) peer.unanswered_at = core_->Now();
 }
 
 void Members::Hear(NodeId from) {
@@ -81,6 +82,7 @@ void Members::Hear(NodeId from) {
 bool Members::Hear(NodeId from, Generation generation, const Heartbeat& beat) {
   Peer& peer = peers_[group.IndexOf(from)];
   peer.met = true;
+  peer.unanswered_at.reset();  // it gets another chance
   peer.heard_at = core_->Now();
   peer.hears_us = beat.hears;
   peer.votes = beat.votes && generation == generations.Of(from);
@@ -97,9 +99,15 @@ bool Members::IsSilent(ReplicaIndex replica) const {
   return !peer.votes || is_late || !core_->seam.network->Connected(node);
 }
 
+// A link may fail in one direction only.
+bool Members::IsDeaf(ReplicaIndex replica) const {
+  const std::optional<Instant>& since = peers_[replica].unanswered_at;
+  return since.has_value() && core_->Now() - *since > kAnswerTimeMost;
+}
+
 ReplicaSet Members::Silent() const {
   ReplicaSet silent;
-  for (ReplicaIndex i = 0; i < group.size; ++i) silent[i] = IsSilent(i);
+  for (ReplicaIndex i = 0; i < group.size; ++i) silent[i] = IsSilent(i) || IsDeaf(i);
   return silent;
 }
 

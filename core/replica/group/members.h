@@ -5,6 +5,7 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <utility>
 
 #include "core/paxos/group.h"
@@ -27,12 +28,13 @@ class Members {
   void SendToOthers(const Frame& frame);
   // `whom` should answer soon, from now on.
   void ExpectAnswer(ReplicaIndex whom);
-  void Hear(NodeId from);
+  void Hear(NodeId from);  // anything
+  void HearAnswer(NodeId from) { peers_[group.IndexOf(from)].unanswered_at.reset(); }
   // Handles a heartbeat of `from`. True if its votes count.
   bool Hear(NodeId from, Generation generation, const Heartbeat& beat);
 
   // Replicas that have not answered in their usual time, that are not connected, or that have lost
-  // their disk and are not yet of any help.
+  // their disk and are not yet of any help. Also those that talk, but do not seem to hear this one.
   ReplicaSet Silent() const;
   // False for a node that is no member, and for this one.
   bool IsSilent(NodeId node) const;
@@ -76,14 +78,16 @@ class Members {
  private:
   struct Peer {
     bool owes_answer = false;
-    Instant asked_at;  // when the oldest unanswered question was sent
-    Instant heard_at;  // at first, the start of this replica
-    bool met = false;  // this and the rest are from its last heartbeat
+    Instant asked_at;                      // when the oldest unanswered question was sent
+    std::optional<Instant> unanswered_at;  // the same, but other messages do not count as answers
+    Instant heard_at;                      // at first, the start of this replica
+    bool met = false;                      // this and the rest are from its last heartbeat
     bool hears_us = true;
     bool votes = true;
     bool has_room = true;
   };
   bool IsSilent(ReplicaIndex replica) const;
+  bool IsDeaf(ReplicaIndex replica) const;
   uint32_t CountPeers(bool (*counts)(const Peer&)) const;
 
   ShardCore* core_;

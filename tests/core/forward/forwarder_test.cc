@@ -31,6 +31,11 @@ class PlayedNetwork : public Network {
   bool Connected(NodeId to) const override { return !unconnected.contains(to); }
   uint64_t Underway(NodeId) const override { return underway; }
   void SetHandler(Handler handler) override { handler_ = std::move(handler); }
+  void SetBreakHandler(BreakHandler handler) override { on_break_ = std::move(handler); }
+  void Break(NodeId node) {
+    unconnected.insert(node);
+    on_break_(node);
+  }
   void Answer(const std::pair<NodeId, ForwardQuery>& question, Result result) {
     handler_(question.first, std::make_shared<const Message>(
                                  ForwardReply{question.second.round, std::move(result)}));
@@ -47,6 +52,7 @@ class PlayedNetwork : public Network {
 
  private:
   Handler handler_;
+  BreakHandler on_break_;
 };
 
 // At one of the three nodes that do not hold "k".
@@ -82,11 +88,6 @@ class ForwarderTest : public testing::Test {
     Question question = std::move(network_.asked.front());
     network_.asked.pop_front();
     return question;
-  }
-  // So that writes can be repeated at another replica.
-  void LearnVersion() {
-    Ask({"GET", "k"});
-    network_.Answer(Next(), Done(1));
   }
   void Run(Duration time) { queue_.RunUntil(queue_.now() + time); }
 
@@ -125,7 +126,6 @@ TEST_F(ForwarderTest, WritesWhereTheObjectIsServedFirstAndReadsInItsOwnZone) {
 }
 
 TEST_F(ForwarderTest, ASilentOrUnwillingReplicaIsFollowedByTheNextUnderTheSameName) {
-  LearnVersion();
   Ask({"INCR", "k"});
   const Question first = Next();
   EXPECT_NE(first.second.request.id.client, ClientId(0));
@@ -147,7 +147,6 @@ TEST_F(ForwarderTest, AsksAllReplicasInTheTimeOfARequest) {
   forwarder_.emplace(Forwarder::Context{self_, placement_.ShardOfObject("k"), &placement_, &clock_,
                                         &executor_, &network_, &random_},
                      Milliseconds(40));
-  LearnVersion();
   Ask({"INCR", "k"});
   Run(Milliseconds(39));
   std::set<NodeId> asked;
@@ -263,9 +262,47 @@ TEST_F(ForwarderTest, AWriteGoesToAnotherReplicaLaterUnlessTheConnectionBreaks) 
   const Question first = Next();
   Run(Milliseconds(50));
   EXPECT_TRUE(network_.asked.empty());
-  network_.unconnected = {first.first};
-  Run(Milliseconds(3));
-  EXPECT_EQ(network_.asked.size(), 1u);
+  network_.Break(first.first);
+  EXPECT_EQ(network_.asked.size(), 1u) << "at once";
+}
+
+TEST_F(ForwarderTest, AWriteWhoseConnectionBrokeMayHaveBeenDone) {
+  Ask({"INCR", "k"});
+  network_.Break(Next().first);
+  while (!answer_.has_value()) {
+    while (!network_.asked.empty()) network_.Answer(Next(), Refused());
+    Run(Milliseconds(1));
+  }
+  EXPECT_EQ(answer_->outcome, Outcome::kUnknown);
+}
+
+TEST_F(ForwarderTest, ASilentReplicaIsLeftOutUntilItAnswersATrial) {
+  const Placement::Nodes order = placement_.OrderOf("k");
+  const auto write = [this] { return Ask({"INCR", "k"}), Next(); };
+  write();
+  while (network_.asked.empty()) Run(Milliseconds(1));
+  network_.Answer(Next(), Done(1));
+  const Question beside = write();
+  EXPECT_EQ(beside.first, order[1]);
+  network_.Answer(beside, Done(2));
+  Run(LeftOut::kPauseLeast);
+  const Question trial = write();
+  EXPECT_EQ(trial.first, order[0]);
+  EXPECT_EQ(write().first, order[1]) << "one trial at a time";
+  network_.Answer(trial, Done(3));
+  EXPECT_EQ(write().first, order[0]);
+}
+
+TEST_F(ForwarderTest, OneSlowRequestLeavesNobodyOut) {
+  Ask({"INCR", "k"});
+  const NodeId preferred = Next().first;
+  Run(Milliseconds(1));
+  Ask({"INCR", "k"});
+  network_.Answer(Next(), Done(1));
+  while (network_.asked.empty()) Run(Milliseconds(1));
+  EXPECT_NE(Next().first, preferred);
+  Ask({"INCR", "k"});
+  EXPECT_EQ(Next().first, preferred);
 }
 
 // Otherwise three replicas would work on a large answer many times over.
@@ -282,7 +319,6 @@ TEST_F(ForwarderTest, WhoNeedsLongIsNotAskedAgainAndAgain) {
 }
 
 TEST_F(ForwarderTest, DoesNotRepeatWhatIsStillOnItsWay) {
-  LearnVersion();
   Ask({"SET", "k", std::string(1000, 'v')});
   Next();
   network_.underway = 1000;
@@ -302,11 +338,34 @@ TEST_F(ForwarderTest, AnOldVersionIsNoReasonToGiveUp) {
   network_.Answer(first, {Outcome::kExpired, {}, {}, "forgotten"});
   const Question second = Next();
   EXPECT_TRUE(second.second.request.id.first) << "certainly not done, so this is the first attempt";
+  EXPECT_EQ(second.first, first.first);
+}
+
+TEST_F(ForwarderTest, AWriteBeginsAnewOnlyWhenAllWhoWereAskedHaveRefusedIt) {
+  const Result expired{Outcome::kExpired, {}, {}, "forgotten"};
+  for (const bool slow_one_answers : {false, true}) {
+    Start();
+    Ask({"INCR", "k"});
+    const Question slow = Next();
+    while (network_.asked.empty()) Run(Milliseconds(1));
+    const Question fast = Next();
+    network_.Answer(fast, expired);
+    Run(slow_one_answers ? Milliseconds(100) : Seconds(1));
+    EXPECT_TRUE(network_.asked.empty());
+    if (slow_one_answers) {
+      network_.Answer(slow, expired);
+      const Question anew = Next();
+      EXPECT_EQ(anew.first, fast.first);
+      network_.Answer(anew, Done(50));
+    }
+    EXPECT_EQ(answer_->outcome, slow_one_answers ? Outcome::kOk : Outcome::kUnknown);
+  }
 }
 
 // It may arrive very late, after the object has forgotten what another replica did under its name.
 TEST_F(ForwarderTest, AWriteWithoutAnEarlierVersionGoesToOneReplicaOnly) {
   Ask({"INCR", "k"});
+  network_.Answer(Next(), {Outcome::kExpired, {}, {}, "forgotten"});
   const Question only = Next();
   EXPECT_TRUE(only.second.request.id.first);
   Run(Milliseconds(300));
@@ -393,6 +452,8 @@ INSTANTIATE_TEST_SUITE_P(
         {{"kPassedOnNumbersReused", "ForwarderTest.AnAnswerToAnEarlierLifeIsNotOurs"},
          {"kPassedOnUnderNewName",
           "ForwarderTest.ASilentOrUnwillingReplicaIsFollowedByTheNextUnderTheSameName"},
+         {"kSilentForEver", "ForwarderTest.ASilentReplicaIsLeftOutUntilItAnswersATrial"},
+         {"kBrokenTakenForRefusal", "ForwarderTest.AWriteWhoseConnectionBrokeMayHaveBeenDone"},
          {"kPassedOnOutOfOrder", "ForwarderTest.AConnectionSeesItsOwnWrites"}}),
     PlantedBugCases::NameOf);
 

@@ -55,6 +55,14 @@ TEST(CampaignJson, EveryRunThatFailedIsThere) {
   EXPECT_EQ(parsed["groups"][0]["stored"], report.groups[0].stored);
 }
 
+TEST(CampaignJson, LatenciesAreToldByAilment) {
+  CampaignReport report = Passed(2, 10);
+  report.latencies[static_cast<size_t>(sim::Ailment::kPaused)] = {
+      4, Microseconds(40), Microseconds(30), Microseconds(20)};
+  EXPECT_EQ(Parsed(report)["latencies"], json::parse(R"([{"others": "paused", "answers": 4,
+      "mean_us": 10, "slowest_us": 30, "longest_gap_us": 20}])"));
+}
+
 TEST(CampaignJson, TheVerdictIsThere) {
   CampaignReport report = Passed(2, 10);
   EXPECT_EQ(Parsed(report)["verdict"], "passed");

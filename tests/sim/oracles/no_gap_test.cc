@@ -5,50 +5,100 @@
 namespace paxosstore::sim {
 namespace {
 
-constexpr ShardId kShard{0};
-
 struct NoGapTest : testing::Test {
-  NoGapTest() { no_gap.Begin(); }
+  NoGapTest() {
+    no_gap.Begin();
+    Answer(0, 900);  // a new cluster may need time
+  }
+
+  static Instant At(int64_t ms) { return Instant() + Milliseconds(ms); }
+  // A read at node 1.
+  void Answer(int64_t from_ms, int64_t to_ms) {
+    answers.End(answers.Begin({}, At(from_ms)), /*done=*/true, At(to_ms));
+  }
+  const Latencies& While(Ailment ailment) const {
+    return no_gap.latencies()[static_cast<size_t>(ailment)];
+  }
 
   Judge judge{[] { return Moment(); }};
   const Placement placement{{NodeId(1), NodeId(2), NodeId(3)}, 1};
-  NoGap no_gap{&judge, &placement, Milliseconds(100)};
+  Health health{3};
+  NoGap no_gap{&judge,
+               &placement,
+               &health,
+               {.well_for = Milliseconds(500),
+                .silence = Milliseconds(100),
+                .pace = {{Milliseconds(2), Milliseconds(1)}}}};
+  Answers answers{&no_gap, NodeId(1), ShardId(0)};
 };
 
-TEST_F(NoGapTest, WhoIsSparedWithAMajorityMayNotBeSilent) {
-  no_gap.Strike(0b100);
-  no_gap.OnSilence(NodeId(3), kShard, Seconds(1));
-  EXPECT_FALSE(judge.failed()) << "node 3 is struck";
-  no_gap.OnSilence(NodeId(1), kShard, Milliseconds(100));
+TEST_F(NoGapTest, WhoIsWellWithAMajorityMayNotBeSilent) {
+  health.Ail(NodeId(3), Ailment::kDown);
+  Answer(1000, 1100);
   EXPECT_FALSE(judge.failed());
-  EXPECT_EQ(no_gap.longest(), Milliseconds(100));
-  no_gap.OnSilence(NodeId(1), kShard, Milliseconds(101));
+  Answer(2000, 2101);
   EXPECT_TRUE(judge.failed());
 }
 
-TEST_F(NoGapTest, WithoutAMajorityNothingIsDemanded) {
-  no_gap.Strike(0b100);
-  no_gap.Strike(0b010);
-  no_gap.OnSilence(NodeId(1), kShard, Seconds(1));
+TEST_F(NoGapTest, WhoAilsMayBeSilent) {
+  health.Ail(NodeId(1), Ailment::kSlowDisk);
+  Answer(1000, 5000);
   EXPECT_FALSE(judge.failed());
+}
+
+TEST_F(NoGapTest, AMajorityCountsAgainWhenItHasBeenWellForAWhile) {
+  health.Ail(NodeId(3), Ailment::kDown);
+  health.Ail(NodeId(2), Ailment::kPaused);
+  answers.Begin({}, At(1000));
+  answers.Check(At(3000));
+  health.Mend(NodeId(3), Ailment::kDown, At(3000));
+  answers.Check(At(3600));
+  EXPECT_FALSE(judge.failed());
+  answers.Check(At(3601));
+  EXPECT_TRUE(judge.failed());
+}
+
+TEST_F(NoGapTest, ANodeIsWellWhenItsLastAilmentHasEnded) {
+  health.Ail(NodeId(1), Ailment::kCutOff, Health::kForEver, /*cause=*/1);
+  health.Ail(NodeId(1), Ailment::kCutOff, Health::kForEver, /*cause=*/2);
+  health.Mend(NodeId(1), Ailment::kCutOff, At(10), /*cause=*/1);
+  EXPECT_EQ(health.WellFrom(NodeId(1)), Health::kForEver);
+  health.Mend(NodeId(1), Ailment::kCutOff, At(20));
+  health.Mend(NodeId(1), Ailment::kCutOff, At(30));
+  EXPECT_EQ(health.WellFrom(NodeId(1)), At(20));
 }
 
 TEST_F(NoGapTest, SilenceIsTheTimeBetweenTwoAnswersWhileSomebodyWaits) {
-  Answers answers(&no_gap, NodeId(1), kShard);
-  const auto at = [](int64_t ms) { return Instant() + Milliseconds(ms); };
-  answers.Begin(at(0));
-  answers.End(/*done=*/true, at(900));
-  EXPECT_EQ(no_gap.longest(), Duration()) << "a new cluster may need time";
-  answers.Begin(at(1000));
-  answers.Begin(at(1005));
-  answers.End(/*done=*/true, at(1010));
-  answers.End(/*done=*/false, at(1020));
-  answers.Begin(at(1030));
-  answers.Check(at(1060));
-  EXPECT_EQ(no_gap.longest(), Milliseconds(30)) << "between 1020 and 1030 nobody waited";
+  const Answers::Asked first = answers.Begin({}, At(1000)), second = answers.Begin({}, At(1005));
+  answers.End(first, /*done=*/true, At(1010));
+  answers.End(second, /*done=*/false, At(1020));
+  answers.Begin({}, At(1030));
+  answers.Check(At(1060));
+  EXPECT_EQ(While(Ailment::kNone).longest_gap, Milliseconds(30))
+      << "between 1020 and 1030 nobody waited";
   EXPECT_FALSE(judge.failed());
-  answers.Check(at(1200));
+  answers.Check(At(1200));
   EXPECT_TRUE(judge.failed());
+}
+
+TEST_F(NoGapTest, HalfOfTheAnswersMayBeSlowAndNoMore) {
+  for (int i = 0; i < 100; ++i) Answer(1000 + 10 * i, 1002 + 10 * i + i % 2);
+  EXPECT_FALSE(judge.failed());
+  Answer(3000, 3003);
+  EXPECT_TRUE(judge.failed());
+}
+
+TEST_F(NoGapTest, LatenciesAreKeptByWhatAilsTheOthers) {
+  health.Ail(NodeId(3), Ailment::kPaused, At(2000));
+  Answer(1000, 1002);
+  Answer(1010, 1014);
+  health.Ail(NodeId(3), Ailment::kSlowDisk, At(2000));
+  Answer(1020, 1021);
+  Answer(3000, 3001);
+  EXPECT_EQ(While(Ailment::kPaused),
+            (Latencies{2, Milliseconds(6), Milliseconds(4), Milliseconds(4)}));
+  EXPECT_EQ(While(Ailment::kSeveral).answers, 1u);
+  EXPECT_EQ(While(Ailment::kNone).answers, 1u);
 }
 
 }  // namespace

@@ -2,6 +2,9 @@
 
 #include <gmock/gmock.h>
 
+#include <algorithm>
+#include <array>
+
 namespace paxosstore::sim {
 namespace {
 
@@ -54,6 +57,41 @@ TEST(Cluster, RequestsOfOneObjectShareEntriesAndKeepTheirOrder) {
     EXPECT_EQ(ToString(answers[i].replies[0]), "(integer) " + std::to_string(i + 1));
   }
   EXPECT_LE(answers.back().version, EntryId(3));
+}
+
+TEST(Cluster, OfThoseWhoCompareAndSetAtOnceExactlyOneSucceeds) {
+  Cluster cluster;
+  EXPECT_EQ(cluster.Ask(n1, "SET k 0"), "OK");
+  for (int seen = 0; seen < 100; ++seen) {
+    const std::string line = "SET k " + std::to_string(seen + 1) + " IFEQ " + std::to_string(seen);
+    int successes = 0;
+    for (const Cluster::Answer& answer :
+         {cluster.Begin(n1, line), cluster.Begin(n2, line), cluster.Begin(n3, line)}) {
+      ASSERT_TRUE(cluster.RunUntil([&] { return answer->has_value(); }, Seconds(10)));
+      successes += (*answer)->replies.at(0) == model::Reply::Ok() ? 1 : 0;
+    }
+    ASSERT_EQ(successes, 1) << line;
+  }
+  EXPECT_EQ(cluster.Ask(n2, "GET k"), "\"100\"");
+}
+
+// Each client sends its next write within a millisecond after its answer.
+TEST(Cluster, NodesThatHammerOneKeyAllGetOnInEverySecond) {
+  Cluster cluster;
+  std::array<Cluster::Answer, 3> open;
+  for (int second = 0; second < 5; ++second) {
+    std::array<int, 3> done{};
+    for (uint32_t step = 0; step < 3000; ++step) {
+      cluster.RunFor(Microseconds(333));
+      const uint32_t i = step % 3;
+      if (open[i] != nullptr && !open[i]->has_value()) continue;
+      if (open[i] != nullptr && (*open[i])->outcome == Outcome::kOk) ++done[i];
+      open[i] = cluster.Begin(NodeId(i + 1), "INCR k");
+    }
+    EXPECT_THAT(done, testing::Each(testing::Gt(std::ranges::max(done) / 3)))
+        << "second " << second;
+  }
+  EXPECT_LE(cluster.stats().prepares, 3 * cluster.stats().writes);
 }
 
 TEST(Cluster, WritesGoOnWhileOneOfThreeIsDown) {

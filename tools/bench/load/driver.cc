@@ -161,9 +161,8 @@ bool Driver::NextBatch(Nanos now, Nanos& start) {
 
 bool Driver::NextDue(Nanos now, Nanos& start) {
   if (due_ > now) return false;
-  batch_.assign(1, workload_.Next());
-  start = due_;
-  due_ += static_cast<Nanos>(1e9 / options_.rate);
+  NextBatch(due_, start);
+  due_ += static_cast<Nanos>(1e9 * options_.pipeline / options_.rate);
   return true;
 }
 

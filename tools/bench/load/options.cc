@@ -87,10 +87,6 @@ std::optional<Options> ParseOptions(int argc, char** argv, int& exit_code) {
     exit_code = line.Refuse("--command", "etcd has no incr");
     return std::nullopt;
   }
-  if (options.rate > 0 && options.pipeline > 1) {
-    exit_code = line.Refuse("--rate", "goes with --pipeline 1 only");
-    return std::nullopt;
-  }
   return options;
 }
 

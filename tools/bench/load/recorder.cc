@@ -21,6 +21,7 @@ Nanos Now() {
 void Recorder::Begin(Nanos now) {
   latency_.Clear();
   errors_.clear();
+  intervals_.clear();
   absent_ = 0;
   failed_ = 0;
   begin_ = end_ = last_ = now;
@@ -28,6 +29,10 @@ void Recorder::Begin(Nanos now) {
 }
 
 void Recorder::Answer(Outcome outcome, std::string_view text, Nanos start, Nanos now) {
+  intervals_.resize(static_cast<size_t>((now - begin_) / kInterval) + 1);
+  Interval& interval = intervals_.back();
+  ++(outcome == Outcome::kError ? interval.errors : interval.completed);
+  interval.slowest = std::max(interval.slowest, now - start);
   if (outcome == Outcome::kError) {
     Error(text, 1);
     return;

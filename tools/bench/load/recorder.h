@@ -7,6 +7,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "tools/bench/load/histogram.h"
 
@@ -24,6 +25,13 @@ enum class Outcome : uint8_t {
 
 class Recorder {
  public:
+  // The answers that came in one part of the time.
+  static constexpr Nanos kInterval = 100'000'000;
+  struct Interval {
+    uint64_t completed = 0, errors = 0;
+    Nanos slowest = 0;
+  };
+
   // Deletes everything and starts to measure at `now`.
   void Begin(Nanos now);
   // `start` is when the request was sent, or at a fixed rate, when it should have been sent.
@@ -39,8 +47,10 @@ class Recorder {
   Nanos longest_gap() const { return longest_gap_; }
   const Histogram& latency() const { return latency_; }
   const std::map<std::string, uint64_t>& errors() const { return errors_; }
+  const std::vector<Interval>& intervals() const { return intervals_; }
 
  private:
+  std::vector<Interval> intervals_;
   Histogram latency_;
   std::map<std::string, uint64_t> errors_;
   uint64_t absent_ = 0;

@@ -71,6 +71,11 @@ std::string JsonReport(const Options& options, const Driver& driver) {
   }
   latency["max"] = Micros(r.latency().max());
   latency["mean"] = r.latency().mean() / 1e3;
+  for (const Recorder::Interval& interval : r.intervals()) {
+    json["every_100_ms"].push_back({{"completed", interval.completed},
+                                    {"errors", interval.errors},
+                                    {"slowest_ms", Seconds(interval.slowest) * 1e3}});
+  }
   return json.dump() + "\n";
 }
 

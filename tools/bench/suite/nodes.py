@@ -3,6 +3,7 @@
 import os
 import shutil
 
+from live import config
 from live.cluster import Cluster
 
 
@@ -10,18 +11,24 @@ class Nodes:
     name = "paxosstore"
     protocol = "resp"
 
-    def __init__(self, folder, first_port, binary, count=3, settings=""):
+    def __init__(self, folder, first_port, binary, count=3, settings="", shards=1):
         self._cluster = Cluster(folder)
         self._cluster.create(count, first_port, binary, small_segments=False)
-        for node in self._cluster.nodes:
-            with open(node.config_file, "a", encoding="utf-8") as file:
-                file.write(settings)
+        nodes = self._cluster.nodes
+        for i, node in enumerate(nodes):
+            node.peer_port = nodes[0].peer_port + i * shards * config.peer_ports(count)
+        for node in nodes:
+            with open(node.config_file, "w", encoding="utf-8") as file:
+                file.write(f"{config.text(node, nodes, small_segments=False)}shards: {shards}\n{settings}")
 
     def start(self):
         self._cluster.start(self._cluster.nodes)
 
     def ports(self):
         return [node.port for node in self._cluster.nodes]
+
+    def kill(self, number):
+        self._cluster.kill(self._cluster.node(number))
 
     def lose(self, number):
         """The node is killed, and its disk is empty."""

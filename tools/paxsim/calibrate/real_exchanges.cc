@@ -99,7 +99,9 @@ class RealEnd {
       exchange_.Arrive(1 - end_, query.round, clock_.now());
     });
     incarnation_ = incarnation_.Next();
-    network_->Start({1, me.node, ShardId(0), incarnation_}, {places_[1 - end_].address});
+    net::Identity identity{1, me.node, ShardId(0), incarnation_};
+    identity.secret.keys = {"the two ends are not on loopback"};
+    network_->Start(identity, {places_[1 - end_].address});
   }
 
   void SendForEver() {

@@ -91,7 +91,7 @@ reports::RunRecord RecordOf(const sim::RunReport& report, const std::string& pat
   run.not_done = report.clients.not_done;
   run.entries = report.entries_chosen;
   run.probed_images = report.probed_images;
-  run.longest_gap = report.longest_gap;
+  run.latencies = report.latencies;
   run.faults = report.faults;
   run.sometimes = report.sometimes;
   return run;

@@ -102,6 +102,7 @@ void ReportBuilder::AddHonest(const reports::RunRecord& run) {
     AddRun(run, &report_.scenarios[row->second]);
     report_.timing.scenario_cpu_us[row->second] += run.cpu_us;
   }
+  for (size_t i = 0; i < run.latencies.size(); ++i) report_.latencies[i].Add(run.latencies[i]);
   sim::AddSometimes(run.sometimes, &sometimes_);
   if (!run.failure.has_value()) return;
   const std::string signature = sim::SignatureOf(*run.failure);

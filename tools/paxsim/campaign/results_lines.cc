@@ -22,6 +22,28 @@ std::string Crc32c(std::string_view bytes) {
   return absl::StrFormat("%08x", crc.checksum());
 }
 
+// By ailment: [answers, their sum, the slowest, the longest gap], times in nanoseconds.
+Json LatenciesJson(const sim::LatenciesByAilment& all) {
+  Json json = Json::object();
+  for (size_t i = 0; i < all.size(); ++i) {
+    if (all[i] == sim::Latencies()) continue;
+    json[std::string(sim::kAilmentNames[i])] = {all[i].answers, all[i].sum.ns, all[i].slowest.ns,
+                                                all[i].longest_gap.ns};
+  }
+  return json;
+}
+
+sim::LatenciesByAilment LatenciesFrom(const Json& json) {
+  sim::LatenciesByAilment all;
+  for (size_t i = 0; i < all.size(); ++i) {
+    const auto row = json.find(std::string(sim::kAilmentNames[i]));
+    if (row == json.end()) continue;
+    all[i] = {row->at(0), Nanoseconds(row->at(1)), Nanoseconds(row->at(2)),
+              Nanoseconds(row->at(3))};
+  }
+  return all;
+}
+
 std::string Sealed(const Json& json) {
   std::string line = json.dump(-1, ' ', false, Json::error_handler_t::replace);
   const std::string crc = Crc32c(line);
@@ -100,7 +122,7 @@ reports::RunRecord RunFrom(const Json& json) {
   run.not_done = json.value("not_done", uint64_t{0});
   run.entries = json.value("entries", uint64_t{0});
   run.probed_images = json.value("probed_images", uint64_t{0});
-  run.longest_gap = Nanoseconds(json.value("longest_gap_ns", int64_t{0}));
+  run.latencies = LatenciesFrom(json.value("latencies", Json::object()));
   run.rerun = json.value("rerun", false);
   return run;
 }
@@ -189,7 +211,7 @@ std::string RunLine(const reports::RunRecord& run) {
   json["not_done"] = run.not_done;
   json["entries"] = run.entries;
   json["probed_images"] = run.probed_images;
-  json["longest_gap_ns"] = run.longest_gap.ns;
+  json["latencies"] = LatenciesJson(run.latencies);
   json["rerun"] = run.rerun;
   json["faults"] = Named(run.faults, FaultName);
   json["sometimes"] = Named(run.sometimes, SometimesName);

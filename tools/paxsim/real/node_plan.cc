@@ -7,6 +7,7 @@
 
 #include "absl/strings/str_replace.h"
 #include "core/base/status_macros.h"
+#include "core/paxos/group.h"
 #include "settings/shard_settings.h"
 #include "settings/text_file.h"
 #include "tools/paxosstored/config.pb.h"
@@ -17,6 +18,7 @@ namespace {
 // Every node has a host of its own, so all use the same ports.
 constexpr uint16_t kClientPort = 7001;
 constexpr uint16_t kPeerPort = 8001;
+constexpr char kKey[] = "only for the nodes of a test on one machine\n";
 
 absl::StatusOr<NodePlan> PlaceOf(const std::string& folder, size_t number,
                                  const std::string& host) {
@@ -43,6 +45,9 @@ std::string ConfigText(const sim::Scenario& scenario, const std::vector<std::str
     node->set_host(hosts[i]);
     node->set_peer_port(kPeerPort);
     node->set_resp_port(kClientPort);
+    // As in the simulator.
+    if (hosts.size() > kReplicasMax)
+      node->set_zone("zone-" + std::to_string(i % Placement::kZones));
   }
   sim::WorldOptions world = scenario.world;
   config.set_shards(world.shards);
@@ -50,6 +55,16 @@ std::string ConfigText(const sim::Scenario& scenario, const std::vector<std::str
                       {&world.shard, &world.store, &world.engines});
   return "# Node " + std::to_string(self) + " of the scenario " + scenario.name + "\n" +
          settings::WriteLines(config);
+}
+
+absl::Status WritePrivately(const std::string& path, const std::string& text) {
+  std::ofstream file(path);
+  file << text;
+  file.close();
+  std::error_code error;
+  std::filesystem::permissions(path, std::filesystem::perms{0600}, error);
+  if (file.good() && !error) return absl::OkStatus();
+  return absl::UnavailableError(path + ": cannot be written");
 }
 
 // With its own defaults.
@@ -78,11 +93,11 @@ absl::StatusOr<std::vector<NodePlan>> PlanNodes(const sim::Scenario& scenario,
   for (size_t self = 1; self <= hosts.size(); ++self) {
     ASSIGN_OR_RETURN(NodePlan plan, PlaceOf(folder, self, hosts[self - 1]));
     const std::string path = plan.folder + "/node.textproto";
-    std::ofstream file(path);
     // The store makes a folder of its own: an empty one that it finds may be a lost disk.
-    file << ConfigText(scenario, hosts, self, plan.data + "/store");
-    file.close();
-    if (!file.good()) return absl::UnavailableError(path + ": cannot be written");
+    RETURN_IF_ERROR(WritePrivately(path, ConfigText(scenario, hosts, self, plan.data + "/store")));
+    // The other program may be older than secrets.
+    RETURN_IF_ERROR(WritePrivately(plan.folder + "/cluster.secret",
+                                   std::string(kKey) + (other_binary.empty() ? "" : "unproven\n")));
     plan.argv = {binary, "--config", path, "--any-size"};
     plan.other_binary = other_binary;
     plans.push_back(std::move(plan));

@@ -24,6 +24,18 @@ TEST(Members, SilentIsWhoHasOwedAnAnswerForLong) {
   replica.Run(Nanoseconds(1));
   EXPECT_EQ(members.Silent(), ReplicaSet(0b010));
   members.Hear(n2);
+  members.HearAnswer(n2);
+  EXPECT_TRUE(members.Silent().none());
+}
+
+TEST(Members, WhoTalksButDoesNotAnswerIsNotAskedUntilItsNextHeartbeat) {
+  LoneReplica replica;
+  Members& members = replica.members;
+  members.ExpectAnswer(1);
+  replica.Run(Members::kAnswerTimeMost * 2);
+  members.Hear(n2);
+  EXPECT_EQ(members.Silent(), ReplicaSet(0b010));
+  members.Hear(n2, Generation(), Healthy());
   EXPECT_TRUE(members.Silent().none());
 }
 
@@ -34,6 +46,7 @@ TEST(Members, WhoAnswersFastIsSilentSoon) {
     members.ExpectAnswer(1);
     replica.Run(Microseconds(200));
     members.Hear(n2);
+    members.HearAnswer(n2);
   }
   members.ExpectAnswer(1);
   replica.Run(Milliseconds(1));

@@ -48,7 +48,7 @@ reports::RunRecord SomeRun(uint64_t seed) {
   run.not_done = 7;
   run.entries = 8;
   run.probed_images = 9;
-  run.longest_gap = Milliseconds(10);
+  run.latencies[2] = {3, Milliseconds(12), Milliseconds(11), Milliseconds(10)};
   run.rerun = true;
   run.ended_ms = 10;
   for (size_t i = 0; i < run.faults.size(); ++i) run.faults[i] = i;

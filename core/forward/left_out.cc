@@ -1,0 +1,33 @@
+#include "core/forward/left_out.h"
+
+#include <algorithm>
+
+#include "core/base/planted_bug.h"
+
+namespace paxosstore {
+
+void LeftOut::OnAnswer(NodeId node, Instant now) { replicas_[node] = {now, {}, {}}; }
+
+void LeftOut::OnSilence(NodeId node, Instant asked_at, Instant now) {
+  Replica& replica = replicas_[node];
+  // If it has answered others meanwhile, the request is slow and not the replica.
+  if (replica.answered_at > asked_at || replica.pause != Duration()) return;
+  if (PLANTED_BUG(kPassedOnToSilent)) return;
+  replica.pause = kPauseLeast;
+  replica.trial_at = now + replica.pause;
+}
+
+void LeftOut::Arrange(Placement::Nodes& order, bool may_try, Instant now) {
+  for (size_t i = 0; i < order.size(); ++i) {
+    Replica& first = replicas_[order.front()];
+    if (first.pause == Duration()) return;
+    if (may_try && now >= first.trial_at && !PLANTED_BUG(kSilentForEver)) {
+      first.pause = std::min(first.pause * 2, kPauseMost);
+      first.trial_at = now + first.pause;
+      return;
+    }
+    std::rotate(order.begin(), order.begin() + 1, order.end());
+  }
+}
+
+}  // namespace paxosstore

@@ -1,0 +1,67 @@
+// How much the clients of a node may have under way. With more than it can work on, a store gets
+// slower, not faster: answers come late, so messages are sent again. Three rules prevent that:
+//
+//   - Long pipelines share the node equally. A connection that has used up its share is not read
+//     until some of its commands are answered.
+//   - While the node is full, connections wait in a line, and each has a short turn.
+//   - While the first one in the line has waited too long, newcomers are refused at once.
+//
+// Of each connection only one turn counts towards "full". So a few long pipelines on an object that
+// hangs keep nobody out.
+#ifndef PAXOSSTORE_NET_SERVER_ADMISSION_H_
+#define PAXOSSTORE_NET_SERVER_ADMISSION_H_
+
+#include <cstdint>
+#include <deque>
+
+#include "core/runtime/executor.h"
+#include "core/runtime/time.h"
+#include "net/server/options.h"
+
+namespace paxosstore::net {
+
+class Admission {
+ public:
+  // Commands. With fewer at a time, system calls would take much of the node's time.
+  static constexpr uint32_t kTurn = 16;
+  // Of one connection.
+  struct Share {
+    uint32_t in_flight = 0;
+  };
+
+  // Both must outlive this.
+  Admission(Executor* executor, const ServerOptions* options)
+      : executor_(executor), options_(options) {}
+  ~Admission() { executor_->Cancel(call_); }
+
+  // A command goes to the store, and is answered.
+  void Begin(Share& share);
+  void End(Share& share);
+  bool IsUsedUp(const Share& share) const;
+
+  // A connection may take a turn without waiting.
+  bool IsOpen() const { return line_.empty() && !IsFull(); }
+  bool IsOverdue(Instant now) const;
+  // `turn` runs later, on the executor. REQUIRES: !IsOpen().
+  void Join(Instant now, Work turn);
+
+ private:
+  struct Waiting {
+    Instant since;
+    Work turn;
+  };
+  bool IsFull() const { return in_turns_ >= options_->in_flight_max; }
+  void CallSoon();
+  void CallSome();
+
+  Executor* executor_;
+  const ServerOptions* options_;
+  uint64_t in_turns_ = 0;  // commands under way, at most kTurn of each connection
+  uint64_t busy_ = 0;      // connections with commands under way
+  std::deque<Waiting> line_;
+  TimerId call_;
+};
+
+}  // namespace paxosstore::net
+
+#endif  // PAXOSSTORE_NET_SERVER_ADMISSION_H_

@@ -1,0 +1,78 @@
+#include "net/transport/cluster_secret.h"
+
+#include <sodium.h>
+
+#include "absl/strings/escaping.h"
+#include "core/base/check.h"
+#include "core/base/codec.h"
+
+namespace paxosstore::net {
+namespace {
+
+const unsigned char* Unsigned(const std::string& bytes) {
+  return reinterpret_cast<const unsigned char*>(bytes.data());
+}
+
+std::string RandomBytes() {
+  CHECK(sodium_init() >= 0);
+  std::string bytes(32, '\0');
+  randombytes_buf(bytes.data(), bytes.size());
+  return bytes;
+}
+
+std::string Hmac(const std::string& key, const std::string& text) {
+  crypto_auth_hmacsha256_state state;
+  crypto_auth_hmacsha256_init(&state, Unsigned(key), key.size());
+  crypto_auth_hmacsha256_update(&state, Unsigned(text), text.size());
+  std::string mac(crypto_auth_hmacsha256_BYTES, '\0');
+  crypto_auth_hmacsha256_final(&state, reinterpret_cast<unsigned char*>(mac.data()));
+  return mac;
+}
+
+// Part of the protocol between nodes: other versions have to make the same bytes.
+std::string Transcript(Role prover, const Greetings& greetings) {
+  std::string text;
+  PutBytes(text, prover == Role::kDialler ? "paxosstore dialler" : "paxosstore listener");
+  for (const Hello* hello : {&greetings.dialler, &greetings.listener}) {
+    PutVarint(text, hello->cluster);
+    PutVarint(text, hello->node.value());
+    PutVarint(text, hello->shard.value());
+    PutVarint(text, hello->process);
+    PutBytes(text, hello->place.host);
+    PutVarint(text, hello->place.peer_port);
+    PutVarint(text, hello->place.resp_port);
+    PutBytes(text, hello->challenge);
+  }
+  return text;
+}
+
+}  // namespace
+
+std::string ClusterSecret::Challenge() const { return keys.empty() ? "" : RandomBytes(); }
+
+std::vector<std::string> ClusterSecret::Proofs(Role prover, const Greetings& greetings) const {
+  std::vector<std::string> proofs;
+  for (const std::string& key : keys) proofs.push_back(Hmac(key, Transcript(prover, greetings)));
+  return proofs;
+}
+
+std::string ClusterSecret::ProofFault(Role prover, const Greetings& greetings,
+                                      const std::vector<std::string>& proofs) const {
+  for (const std::string& right : Proofs(prover, greetings)) {
+    for (const std::string& proof : proofs) {
+      if (proof.size() != right.size()) continue;
+      if (sodium_memcmp(proof.data(), right.data(), right.size()) == 0) return {};
+    }
+  }
+  return "it has another secret; give all nodes the same file cluster.secret";
+}
+
+std::string ClusterSecret::UnprovenFault(bool on_loopback) const {
+  if (accepts_unproven || (keys.empty() && on_loopback)) return {};
+  if (!keys.empty()) return "it has no secret; give all nodes the same file cluster.secret";
+  return "it is not on loopback, and there is no secret here; paxosstored --new-secret makes one";
+}
+
+std::string NewKey() { return absl::BytesToHexString(RandomBytes()); }
+
+}  // namespace paxosstore::net

@@ -1,0 +1,42 @@
+// Which node ails from what, and since when it has been well.
+#ifndef PAXOSSTORE_SIM_ORACLES_HEALTH_H_
+#define PAXOSSTORE_SIM_ORACLES_HEALTH_H_
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "core/base/ids.h"
+#include "sim/oracles/ailment.h"
+
+namespace paxosstore::sim {
+
+class Health {
+ public:
+  static constexpr Instant kForEver{INT64_MAX / 2};
+
+  // Of the nodes 1 to `nodes`.
+  explicit Health(size_t nodes) : spells_(nodes + 1) {}
+
+  // `cause` tells apart faults of one family that begin and end by themselves.
+  void Ail(NodeId node, Ailment ailment, Instant until = kForEver, uint64_t cause = 0);
+  // What was to last for ever ends `at`. Without `cause`: whatever has caused it.
+  void Mend(NodeId node, Ailment ailment, Instant at, std::optional<uint64_t> cause = {});
+
+  // Nothing if the node has never ailed. May lie in the future.
+  std::optional<Instant> WellFrom(NodeId node) const;
+  // What has ailed any of `nodes` at `since` or later.
+  Ailment Among(const std::vector<NodeId>& nodes, Instant since) const;
+
+ private:
+  struct Spell {
+    Ailment ailment;
+    uint64_t cause;
+    Instant until;
+  };
+  std::vector<std::vector<Spell>> spells_;  // by node; the last one of each cause
+};
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_ORACLES_HEALTH_H_

@@ -1,0 +1,109 @@
+// net/server/admission.h, as clients see it.
+#include <gtest/gtest.h>
+
+#include "absl/strings/str_join.h"
+#include "tests/net/server_fixture.h"
+
+namespace paxosstore::net {
+namespace {
+
+std::string Times(size_t count, const std::string& text) {
+  std::string all;
+  for (size_t i = 0; i < count; ++i) all += text;
+  return all;
+}
+
+class OverloadTest : public ServerTest {
+ protected:
+  void Start(uint32_t in_flight_max, Duration wait_max) {
+    ServerOptions options;
+    options.in_flight_max = in_flight_max;
+    options.wait_max = wait_max;
+    StartServer(options);
+    backend_.hold = true;
+  }
+  // A new connection whose commands the server has read.
+  Wire& Sends(const std::string& commands) {
+    Wire& wire = *wires_.emplace_back(Connect());
+    EXPECT_TRUE(Says(wire, "PING\r\n" + commands, "+PONG\r\n"));
+    return wire;
+  }
+  // Answers what is under way. The objects of what is under way then, in its order.
+  std::string NextRound() {
+    backend_.objects.clear();
+    while (!backend_.held.empty()) backend_.Release(0);
+    Settle();
+    return absl::StrJoin(backend_.objects, "");
+  }
+
+  std::vector<std::unique_ptr<Wire>> wires_;
+};
+
+TEST_F(OverloadTest, ALongPipelineKeepsNobodyOutAndGivesUpHalfOfTheNode) {
+  Start(64, Seconds(3600));
+  Sends(Times(200, "GET a\r\n"));
+  Sends(Times(200, "GET b\r\n"));
+  EXPECT_EQ(absl::StrJoin(backend_.objects, ""), Times(64, "a") + Times(32, "b"));
+  for (int i = 0; i < 40; ++i) backend_.Release(0);
+  Settle();
+  EXPECT_EQ(backend_.held.size(), 64u);
+}
+
+TEST_F(OverloadTest, ConnectionsOfAFullNodeTakeTurns) {
+  Start(16, Seconds(3600));
+  Sends(Times(100, "GET a\r\n"));
+  Sends(Times(100, "GET b\r\n"));
+  Sends("GET c\r\n");
+  EXPECT_EQ(backend_.held.size(), 16u);
+  EXPECT_EQ(NextRound(), Times(16, "b"));
+  EXPECT_EQ(NextRound(), "c" + Times(16, "a"));
+  EXPECT_EQ(NextRound(), Times(16, "b"));
+}
+
+TEST_F(OverloadTest, NewcomersAreRefusedAndPipelinesAreFinished) {
+  Start(1, Nanoseconds(1));
+  Wire& loader = Sends("");
+  loader.Send(Times(40, "SET l 1\r\n"));
+  ASSERT_TRUE(RunUntil(loop_, [&] { return !backend_.held.empty(); }));
+  Sends(Times(40, "GET b\r\n"));
+  Wire& late = Sends("");
+  EXPECT_TRUE(
+      Says(late, "INCR n\r\n",
+           "-OVERLOADED not done: too many clients wait at this node; try again later\r\n"));
+  while (!NextRound().empty()) continue;
+  backend_.hold = false;
+  EXPECT_TRUE(Says(late, "INCR n\r\n", ":1\r\n"));
+  EXPECT_EQ(loader.got, "+PONG\r\n" + Times(40, "+OK\r\n"));
+}
+
+// Otherwise whoever tries passwords could keep all others out.
+TEST_F(OverloadTest, OnlyWhatHasToWaitForItsTurnTakesRoom) {
+  Start(1, Seconds(3600));
+  for (const char* command : {"INFO\r\n", "WATCH a\r\n", "WATCH b\r\n"}) Sends(command);
+  EXPECT_EQ(absl::StrJoin(backend_.objects, ""), "a");
+  EXPECT_EQ(NextRound(), "b");
+}
+
+TEST_F(OverloadTest, TheLineGoesOnWhenConnectionsAreClosed) {
+  Start(1, Seconds(3600));
+  for (const char* command : {"GET a\r\n", "GET b\r\n", "GET c\r\n"}) Sends(command);
+  EXPECT_TRUE(Says(Sends(""), "CLIENT KILL ID 1\r\nCLIENT KILL ID 2\r\n", ":1\r\n:1\r\n"));
+  EXPECT_EQ(NextRound(), "c");
+}
+
+TEST_F(ServerTest, WhatIsAnsweredOrWaitsForElementsTakesNoRoom) {
+  ServerOptions options;
+  options.in_flight_max = 1;
+  StartServer(options);
+  auto waiter = Connect(), other = Connect();
+  EXPECT_TRUE(Says(*waiter, "MSET a 1 b 2\r\nDBSIZE\r\nMULTI\r\nINCR a\r\nEXEC\r\n",
+                   "+OK\r\n:2\r\n+OK\r\n+QUEUED\r\n*1\r\n:2\r\n"));
+  backend_.hold = true;
+  waiter->Send("BLPOP q 0\r\n");
+  ASSERT_TRUE(RunUntil(loop_, [&] { return backend_.held.size() == 1; }));
+  backend_.hold = false;
+  EXPECT_TRUE(Says(*other, "INCR n\r\n", ":1\r\n"));
+}
+
+}  // namespace
+}  // namespace paxosstore::net

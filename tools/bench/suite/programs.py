@@ -1,0 +1,17 @@
+"""Where the programs are that a benchmark runs."""
+
+import os
+import subprocess
+import sys
+
+TOOLS = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+
+
+def binaries(given, rivals=False):
+    """The folder of paxosstored and paxosstore-load: the given one, or else they are built. `rivals`: installs those too."""
+    if given:
+        return os.path.abspath(given)
+    if rivals:
+        subprocess.run([os.path.join(TOOLS, "setup"), "--bench"], check=True)
+    subprocess.run([os.path.join(TOOLS, "build"), "release", "paxosstored", "paxosstore-load"], stdout=sys.stderr, check=True)
+    return os.path.join(os.path.dirname(TOOLS), "build", "release", "bin")
