@@ -141,6 +141,7 @@ void Link::ScheduleFlush() {
 
 // Tries at once rather than asking first whether the socket is writable: it nearly always is.
 void Link::Flush() {
+  if (closed_) return;  // `stats_` may be gone
   const uint64_t before = stats_->bytes_sent;
   while (!closed_ && !waiting_writable_) {
     if (stats_->bytes_sent - before > kFlushedAtOnce) return ScheduleFlush();
