@@ -113,19 +113,25 @@ void Copier::OnTimer() {
   std::vector<Object*> late;
   Instant next = now + core_->options.resend_after * 16;
   for (Object& object : copies_->list()) {
-    if (object.copying->ask_at <= now) late.push_back(&object);
-    next = std::min(next, std::max(object.copying->ask_at, now));
+    if (object.copying->ask_at <= now) {
+      late.push_back(&object);
+    } else {
+      next = std::min(next, object.copying->ask_at);
+    }
   }
   for (Object* object : late) {
     // The one asked last has not answered, unless we have been waiting on purpose.
     if (object->copying->round != 0) {
+      // Maybe there is nothing to copy any more. Then nobody will ever help.
+      if (applier_->BringUp(*object) == Applier::Level::kFailed) return;
+      if (!object->copying.has_value()) continue;
       SOMETIMES(kCopyAskedNext);
       object->copying->donor = (object->copying->donor + 1) % members_->group.size;
       object->copying->patience = object->copying->patience * 2;
     }
     AskDonor(*object);
   }
-  if (!copies_->list().empty() && late.empty()) Arm(next - now);
+  if (!copies_->list().empty()) Arm(next - now);
 }
 
 void Copier::Receive(NodeId from, const ElementsReply& reply) {

@@ -151,6 +151,25 @@ TEST(Copier, DamagedElementsAreCopiedFromTheOthers) {
   EXPECT_EQ(asked[0].second.since, EntryId());
 }
 
+// Seed 3107163 of hashes_nobody_asks_for: the copy went on for ever, and requests waited for it.
+TEST(Copier, ACopyEndsIfTheObjectIsDeletedMeanwhile) {
+  BehindReplica replica(/*has_first=*/false);
+  replica.Run(Seconds(1));
+  replica.copier.Prepare(replica.k(), /*wanted=*/true);
+  replica.Learn("k", 6, storage::MakeElementsValue(6, "", Value::Elements::kNone));
+  replica.Run(ShardOptions().resend_after);
+  EXPECT_FALSE(replica.k().copying.has_value());
+  EXPECT_EQ(replica.looked_again, 1);
+}
+
+TEST(Copier, ACopyEndsIfTheDamageIsReportedAfterTheObjectWasDeleted) {
+  CopyingReplica replica;
+  replica.Learn("k", 6, storage::MakeElementsValue(6, "", Value::Elements::kNone));
+  replica.elements.copier.Replace(replica.k(), absl::DataLossError("a late comparison"));
+  replica.Run(ShardOptions().resend_after);
+  EXPECT_FALSE(replica.k().copying.has_value());
+}
+
 TEST(Copier, AloneLostElementsAreTheEnd) {
   CopyingReplica replica({}, /*nodes=*/1);
   replica.Put(5, "e", "5");
