@@ -76,6 +76,8 @@ constexpr EventRow kRows[] = {
     {"lose_file", FaultKind::kLoseFile, Shape::kCount},
     {"old_file", FaultKind::kOldFile, Shape::kCount},
     {"exchange_build", FaultKind::kExchangeBuild, Shape::kNode},
+    {"add_member", FaultKind::kAddMember, Shape::kNode},
+    {"remove_member", FaultKind::kRemoveMember, Shape::kNode},
 };
 
 template <typename Io>

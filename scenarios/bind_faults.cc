@@ -8,7 +8,7 @@
 namespace paxosstore::scenarios {
 namespace {
 
-constexpr uint32_t kNodesMax = 6;
+constexpr uint32_t kNodesMax = 8;
 
 template <typename Io>
 void BindTargets(const Io& io, uint32_t* nodes) {
@@ -89,6 +89,7 @@ void BindStorageFaults(const Io& io, sim::FaultSpec* spec) {
   BindFamily(io, "lost_writes", &spec->lost_writes);
   BindFamily(io, "misdirected_writes", &spec->misdirected_writes);
   BindFamily(io, "lost_files", &spec->lost_files);
+  BindFamily(io, "member_changes", &spec->member_changes);
   BindChance(io, "damage_anywhere", &spec->damage_anywhere);
   BindFamily(io, "lost_tails", &spec->lost_tails);
   BindFamily(io, "lying_syncs", &spec->lying_syncs);

@@ -17,8 +17,11 @@ namespace {
 
 template <typename Io>
 void BindCluster(const Io& io, sim::WorldOptions* world) {
-  io.Number("nodes", 1, 6, &world->nodes);
-  io.Check(world->nodes % 2 == 1 || world->nodes == 6, "nodes",
+  if (Io::kReads || world->founders > 0) io.Number("founders", 3, 5, &world->founders);
+  io.Number("nodes", 1, world->founders > 0 ? 8 : 6, &world->nodes);
+  io.Check(world->founders != 4 && world->founders <= world->nodes, "founders",
+           "have to be 3 or 5 of the nodes");
+  io.Check(world->founders > 0 || world->nodes % 2 == 1 || world->nodes == 6, "nodes",
            "the number of nodes has to be 1, 3 or 5, or 6 for three zones");
   io.Number("shards", 1, 16, &world->shards);
 }
@@ -153,6 +156,19 @@ void CheckDamage(const Io& io, const sim::Scenario& scenario) {
            "has to name an oracle where faults exceed what is promised, and nothing is repaired");
 }
 
+template <typename Io>
+void CheckMemberChanges(const Io& io, const sim::Scenario& scenario) {
+  bool changes = scenario.faults.member_changes.on();
+  for (const sim::Fault& event : scenario.events) {
+    changes |=
+        event.kind == sim::FaultKind::kAddMember || event.kind == sim::FaultKind::kRemoveMember;
+  }
+  io.Check(!changes || scenario.world.founders > 0, "cluster",
+           "has to name its `founders` where members change");
+  io.Check(!changes || scenario.world.store.repair, "repair",
+           "has to be true where members change");
+}
+
 // Purposes of which nothing is by chance are named in a list of their own.
 template <typename Io>
 void BindRestrictions(const Io& io, std::vector<sim::Restriction>* all) {
@@ -216,6 +232,7 @@ void BindScenario(const Io& io, sim::Scenario* scenario) {
   BindScript(io, scenario);
   BindRestrictions(io, &scenario->only);
   CheckDamage(io, *scenario);
+  CheckMemberChanges(io, *scenario);
 }
 
 template void BindScenario(const FieldReader&, sim::Scenario*);

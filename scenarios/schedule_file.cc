@@ -17,6 +17,9 @@ void BindWorld(const Io& io, World* world) {
   io.Number("alarms", 0, 100, &world->alarms);
   io.Number("crashes", 0, 100, &world->crashes);
   io.Number("lost_disks", 0, 1, &world->lost_disks);
+  if (Io::kReads || world->added > 0) io.Number("added", 0, world->replicas - 1, &world->added);
+  if (Io::kReads || world->removed > 0)
+    io.Number("removed", 0, world->replicas - 1, &world->removed);
   io.Number("marks", 0, 100, &world->marks);
   io.Flag("owned", &world->owned);
   io.Check(world->replicas % 2 == 1, "replicas", "is 1, 3 or 5");

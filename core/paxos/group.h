@@ -46,6 +46,18 @@ struct Group {
   }
 };
 
+// What was kept by the indexes of `before`, by those of `after`. New members get `fresh`.
+template <typename T>
+std::array<T, kReplicasMax> Regrouped(const std::array<T, kReplicasMax>& kept, const Group& before,
+                                      const Group& after, const T& fresh = {}) {
+  std::array<T, kReplicasMax> moved;
+  moved.fill(fresh);
+  for (ReplicaIndex i = 0; i < after.size; ++i) {
+    if (before.Contains(after.nodes[i])) moved[i] = kept[before.IndexOf(after.nodes[i])];
+  }
+  return moved;
+}
+
 }  // namespace paxosstore
 
 #endif  // PAXOSSTORE_CORE_PAXOS_GROUP_H_

@@ -47,6 +47,11 @@ Instance::Instance(const Group* group, AcceptorState recovered)
   durable_ = actual_;
 }
 
+void Instance::Regroup(const Group* group) {
+  group_ = group;
+  if (!PLANTED_BUG(kViewsKeptOverChange)) views_ = {};
+}
+
 const AcceptorState& Instance::Slot(ReplicaIndex replica) const {
   if (replica != group_->self) return views_[replica];
   return MUTATE(kOwnVoteCountedEarly, durable_, actual_);

@@ -69,6 +69,8 @@ class Instance {
   [[nodiscard]] bool MergeAcceptRequest(const SentState& request);
   // Discards what `replica` has said about its state.
   void ForgetView(ReplicaIndex replica) { views_[replica] = AcceptorState(); }
+  // Counts among other members from now on, and only what they say from now on.
+  void Regroup(const Group* group);
   // Merges into the view only, for reports that ask for no vote (reads).
   [[nodiscard]] bool MergeView(ReplicaIndex from, const SentState& state);
 

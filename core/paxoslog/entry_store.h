@@ -60,6 +60,11 @@ struct EntryRecord {
   bool recovering = false;
 };
 
+// It says only that the entry before is chosen.
+inline bool IsMark(const EntryRecord& record) {
+  return record.previous_is_chosen && record.promised.IsNone();
+}
+
 // Changes `state` as `record` says. This defines the meaning of records. CHECKs what
 // EntryStore::Write requires.
 void ApplyRecord(const EntryRecord& record, LogState* state);

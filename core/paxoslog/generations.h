@@ -11,6 +11,8 @@
 
 #include "boost/container/flat_map.hpp"
 #include "core/base/ids.h"
+#include "core/paxoslog/configuration.h"
+#include "core/runtime/random.h"
 
 namespace paxosstore {
 
@@ -30,7 +32,15 @@ struct Generations {
   boost::container::flat_map<NodeId, Generation> others;
   // How much of the others' logs was durable in these generations, as they reported.
   boost::container::flat_map<NodeId, uint64_t> logs;
+  // Who the others are, once the members have changed. It is written with the rest, because an
+  // empty disk stops being one at the moment when its node becomes a member.
+  Configuration configuration;
+  // In this configuration the replica has last taken over all objects.
+  ConfigurationId taken_over;
 
+  void NumberBlank(Random& random) {
+    if (blank == kBlankWithoutNumber) blank = random.Next(Draw::kPeerChoice) | 2;
+  }
   void Meet(NodeId other, uint64_t its_blank) {
     if (blank != 0 && its_blank != 0) met_blank[other] = its_blank;
   }

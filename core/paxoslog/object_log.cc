@@ -44,6 +44,23 @@ void ObjectLog::Disregard(ReplicaIndex replica) {
   holds_[replica] = Ballot();
 }
 
+void ObjectLog::Regroup(const Group* group, NodeId fixed_owner, Effects& fx) {
+  group_ = group;
+  fixed_owner_ = fixed_owner;
+  pending_.Regroup(group);
+  owed_.fill(false);
+  holds_.fill(Ballot());
+  if (attempt_.has_value() && !attempt_->preempted) Resend(fx);
+}
+
+void ObjectLog::RepeatPromise(Ballot promised, Effects& fx) {
+  CHECK(!recovering_);
+  if (promised <= pending_.actual().promised) return;
+  pending_.IssuePrepare(promised);
+  PersistPending(EntryRecord::Kind::kPromise, fx);
+  CheckPreempted(fx);
+}
+
 // --- what this replica undertakes
 
 void ObjectLog::Propose(ValuePtr value, Effects& fx) {

@@ -83,6 +83,12 @@ class ObjectLog {
   void Trust(Ballot promised, Effects& fx);
   // The replica has begun a new generation: discards what it said before.
   void Disregard(ReplicaIndex replica);
+  // The members have changed. The own votes stay; the others have to tell theirs again. The
+  // arguments are as for the constructor.
+  void Regroup(const Group* group, NodeId fixed_owner, Effects& fx);
+  // Makes the promise of another replica at the pending entry its own, unless that is higher.
+  // REQUIRES: not recovering().
+  void RepeatPromise(Ballot promised, Effects& fx);
 
   // Tries to get `value` chosen at the pending entry. Another value may be chosen instead: compare
   // the ids. REQUIRES: MayPropose() and not recovering(), as for StartTrial. Uses the promises of a

@@ -8,11 +8,11 @@
 #include "core/replica/planted_jitter.h"
 
 namespace paxosstore {
-Duration BackoffDelay(const ShardCore& core, const Object& object, Duration mean) {
+Duration BackoffDelay(const ShardCore& core, const Object& object, bool preferred, Duration mean) {
   if (PLANTED_BUG(kFixedBackoff)) return core.options.backoff;
   if (BUGGIFY(kNoBackoff)) return {};
   const Shard::Context& seam = core.seam;
-  if (seam.placement->PreferredReplica(object.name) == seam.self) mean = mean / 4;
+  if (preferred) mean = mean / 4;
   mean = mean + PlantedJitter(object);
   const auto spread = static_cast<uint64_t>(std::max<int64_t>(mean.ns, 1));
   return mean / 2 + Nanoseconds(static_cast<int64_t>(seam.random->Below(Draw::kBackoff, spread)));

@@ -9,7 +9,7 @@ namespace paxosstore {
 
 // A random time around `mean`. The preferred replica of the object waits only a quarter as long. So
 // one of two proposers that collide repeatedly gets through.
-Duration BackoffDelay(const ShardCore& core, const Object& object, Duration mean);
+Duration BackoffDelay(const ShardCore& core, const Object& object, bool preferred, Duration mean);
 
 }  // namespace paxosstore
 

@@ -95,6 +95,10 @@ std::string Show(const ForwardReply& m) {
          " as of " + ToString(m.result.version);
 }
 
+std::string Show(const MembersNotice& m) {
+  return "members of " + ToString(m.configuration) + (m.taken_over ? ", has taken over" : "");
+}
+
 std::string Show(const Heartbeat& m) {
   std::string text = "heartbeat log " + std::to_string(m.log_upto) + ", knows generation " +
                      ToString(m.known) + " log " + std::to_string(m.known_upto);
@@ -107,7 +111,9 @@ std::string Show(const Heartbeat& m) {
 }  // namespace
 
 std::string ToString(const Message& message) {
-  return std::visit([](const auto& body) { return Show(body); }, message.body);
+  std::string text = std::visit([](const auto& body) { return Show(body); }, message.body);
+  if (message.configuration == ConfigurationId()) return text;
+  return text + " (configuration " + ToString(message.configuration) + ")";
 }
 
 }  // namespace paxosstore

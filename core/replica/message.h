@@ -11,6 +11,7 @@
 #include "core/base/ids.h"
 #include "core/elements/storage_engine.h"
 #include "core/paxos/paxos_message.h"
+#include "core/paxoslog/configuration.h"
 #include "core/replica/request.h"
 #include "core/runtime/network.h"
 #include "core/runtime/time.h"
@@ -160,11 +161,18 @@ struct ForwardReply {
   Result result;
 };
 
+// "These are the members." See membership/reconfiguration.h.
+struct MembersNotice {
+  Configuration configuration;
+  bool taken_over = false;  // the sender has taken over all objects in it
+};
+
 struct Message final : Payload {
-  Generation generation;  // of the sender
+  Generation generation;          // of the sender
+  ConfigurationId configuration;  // by which the sender counts
   std::variant<PaxosMessage, ReadQuery, ReadReply, VersionDigest, ListQuery, ListReply,
                ElementsQuery, ElementsReply, RejoinQuery, RejoinReply, CompareQuery, CompareReply,
-               Heartbeat, VersionDigestReply, ForwardQuery, ForwardReply>
+               Heartbeat, VersionDigestReply, ForwardQuery, ForwardReply, MembersNotice>
       body;
 
   Message() = default;

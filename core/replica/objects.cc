@@ -43,16 +43,30 @@ Object* Objects::Get(std::string_view name) {
   if (stored->recovering && core_->seam.observer != nullptr) {
     core_->seam.observer->OnRecovering(name, stored->chosen);
   }
-  // Whoever has forgotten something may have used its right at entry 1.
-  const Generations& generations = members_->generations;
-  const bool may_own_first = generations.own == Generation() && generations.knows_all;
-  const NodeId owner = may_own_first ? core_->seam.placement->PreferredReplica(name) : NodeId();
   Object& object = resident_.Add(std::make_unique<Object>(
-      std::string(name), ObjectProtocol(&members_->group, &core_->pace, *std::move(stored), owner),
+      std::string(name),
+      ObjectProtocol(&members_->group, &core_->pace, *std::move(stored), OwnerOfFirstEntry(name)),
       core_->seam.engine));
   object.live_in_store = live;
   core_->events->OnLoaded(object);
   return core_->failed ? nullptr : &object;
+}
+
+// Whoever has forgotten something may have used its right already. After a change of members, so
+// may the replica that was preferred before.
+NodeId Objects::OwnerOfFirstEntry(std::string_view name) const {
+  const Generations& generations = members_->generations;
+  if (generations.own != Generation() || !generations.knows_all) return NodeId();
+  if (members_->configuration.changed() && !PLANTED_BUG(kFirstEntryOwnedAnew)) return NodeId();
+  return members_->Preferred(name);
+}
+
+void Objects::Regroup() {
+  ForEach([this](Object& object) {
+    ProtocolStep step;
+    object.protocol.Regroup(&members_->group, OwnerOfFirstEntry(object.name), step);
+    Do(object, step);
+  });
 }
 
 uint64_t Objects::live_keys() const {
@@ -215,7 +229,8 @@ Duration Objects::TimeFor(const Object& object, const ProtocolStep::SetAlarm& se
   const NodeId proposer = object.log().pending().actual().accepted.replica;
   const bool left_behind = set.alarm != Alarm::kRetry && members_->IsSilent(proposer);
   if (left_behind) SOMETIMES(kProposerNotAwaited);
-  return left_behind ? Duration() : BackoffDelay(*core_, object, set.wait.mean);
+  const bool preferred = members_->Preferred(object.name) == core_->seam.self;
+  return left_behind ? Duration() : BackoffDelay(*core_, object, preferred, set.wait.mean);
 }
 
 void Objects::StartRead(Object& object) {

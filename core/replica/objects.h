@@ -47,10 +47,14 @@ class Objects {
   // No notice is needed: the next proposal tells the others about the previous entry.
   void ForgetNotice(Object& object) { notices_.Forget(object); }
 
+  // The members have changed.
+  void Regroup();
+
   // In memory and in the store.
   uint64_t live_keys() const;
 
  private:
+  NodeId OwnerOfFirstEntry(std::string_view name) const;
   bool ClaimFormatOf(const ValuePtr& value);
   void Do(Object& object, Effects::Write& write);
   bool MayStillBeWritten(Object& object, const ProtocolStep::Send& send);

@@ -15,6 +15,7 @@
 #include "core/replica/group/members.h"
 #include "core/replica/group/recovery.h"
 #include "core/replica/group/rejoining.h"
+#include "core/replica/membership/reconfiguration.h"
 #include "core/replica/objects.h"
 #include "core/replica/pending_watch.h"
 #include "core/replica/requests/requests.h"
@@ -28,7 +29,8 @@ class Shard::Impl final : private ShardEvents {
   Impl(Context context, const ShardOptions& options);
   ~Impl() { *core.alive = false; }
 
-  bool stopped() const { return core.failed || draining_; }
+  bool stopped() const { return core.failed || draining_ || members.group.size == 0; }
+  const char* WhyStopped() const;
   void Drain(absl::AnyInvocable<void() &&> drained);
   ShardStats stats() const;
 
@@ -38,26 +40,28 @@ class Shard::Impl final : private ShardEvents {
   ObjectElements elements;
   Requests requests;
   Recovery recovery;
+  Reconfiguration reconfiguration;
 
  private:
   void OnTurnEnd() override;
-  void OnFailure() override { requests.RefuseAll(); }
+  void OnFailure() override { requests.RefuseAll("the store has failed"); }
   void OnForgotten() override;
   void OnVoting() override;
-  void OnLoaded(Object& object) override { elements.applier.OnLoaded(object); }
+  void OnLoaded(Object& object) override;
   void OnChosen(Object& object) override;
   void OnRecovered(Object& object) override { inventory_.OnRecovered(object); }
   void OnActivity(Object& object) override { requests.deadlines.Update(object); }
   void Advance(Object& object) override;
   void LookAgain(Object& object) override { requests.queue.LookAgain(object); }
 
+  void OnMembers();
+  void TakePart();
   EntryStoreHooks StoreHooks();
   void ReceiveFrame(NodeId from, const Frame& frame);
   void Receive(NodeId from, const PaxosMessage& message);
   void Receive(NodeId from, const ReadQuery& query);
   void Receive(NodeId from, const ReadReply& reply);
   void Receive(NodeId from, const ForwardQuery& query);
-  void Receive(NodeId from, const ListQuery& query);
   void CheckDrained();
 
   Heartbeats heartbeats_;
@@ -66,6 +70,7 @@ class Shard::Impl final : private ShardEvents {
   DamagedFiles damaged_;
   AntiEntropy anti_entropy_;
   PendingWatch pending_;
+  bool takes_part_ = false;
   bool draining_ = false;
   absl::AnyInvocable<void() &&> drained_;
 };
@@ -77,6 +82,10 @@ Shard::Impl::Impl(Context context, const ShardOptions& options)
       elements(&core, &members, &objects),
       requests(&core, &members, &objects, &elements.copier),
       recovery(&core, &members, &objects),
+      reconfiguration(&core, &members, &objects, &requests,
+                      {[this] { OnMembers(); },
+                       [this](NodeId from, const Frame& frame) { ReceiveFrame(from, frame); },
+                       [this] { return recovery.MakesDo(); }}),
       heartbeats_(&core, &members),
       rejoining_(&core, &members, &objects, &heartbeats_),
       inventory_(&core, &members, &objects, &recovery),
@@ -86,6 +95,30 @@ Shard::Impl::Impl(Context context, const ShardOptions& options)
   core.seam.network->SetHandler([this, alive = core.alive](NodeId from, const Frame& frame) {
     if (*alive) ReceiveFrame(from, frame);
   });
+  OnMembers();
+  reconfiguration.Start();
+}
+
+// At the start, and after each change.
+void Shard::Impl::OnMembers() {
+  const Configuration& now = members.configuration;
+  if (now.changed() && core.seam.on_members != nullptr) core.seam.on_members(now);
+  if (now.WasRemoved(core.seam.self)) {
+    SOMETIMES(kRemoved);
+    core.failed = true;
+    return requests.RefuseAll(WhyStopped());
+  }
+  if (members.group.size == 0) return;
+  requests.listing.Regroup(now.Nodes(), core.seam.self);
+  if (!std::exchange(takes_part_, true)) return TakePart();
+  rejoining_.Regroup();
+  inventory_.Regroup();
+  elements.comparer.Regroup();
+  elements.copier.Regroup();
+  objects.Regroup();
+}
+
+void Shard::Impl::TakePart() {
   if (members.group.size > 1) core.seam.store->SetHooks(StoreHooks());
   if (!members.generations.announced) rejoining_.Begin();
   anti_entropy_.Start();
@@ -111,9 +144,15 @@ void Shard::Impl::OnVoting() {
   for (Object& object : requests.deadlines.active()) LookAgain(object);
 }
 
+void Shard::Impl::OnLoaded(Object& object) {
+  elements.applier.OnLoaded(object);
+  if (!core.failed) reconfiguration.Look(object);
+}
+
 void Shard::Impl::OnChosen(Object& object) {
   elements.OnChosen(object);
   if (!core.failed) requests.OnChosen(object);
+  if (!core.failed) reconfiguration.Look(object);
 }
 
 void Shard::Impl::Advance(Object& object) {
@@ -143,12 +182,14 @@ EntryStoreHooks Shard::Impl::StoreHooks() {
 void Shard::Impl::ReceiveFrame(NodeId from, const Frame& frame) {
   if (core.failed || from == core.seam.self) return;
   const auto& message = static_cast<const Message&>(*frame);
+  Turn turn(&core);
+  if (!reconfiguration.Admits(from, frame)) return;
   if (const auto* query = std::get_if<ForwardQuery>(&message.body)) return Receive(from, *query);
   if (!members.group.Contains(from)) {
-    if (const auto* query = std::get_if<ListQuery>(&message.body)) Receive(from, *query);
+    if (const auto* query = std::get_if<ListQuery>(&message.body)) inventory_.Receive(from, *query);
     return;
   }
-  Turn turn(&core);
+  rejoining_.Follow(from, message.generation);
   if (const auto* beat = std::get_if<Heartbeat>(&message.body)) {
     return heartbeats_.Receive(from, message.generation, *beat);
   }
@@ -173,7 +214,8 @@ void Shard::Impl::ReceiveFrame(NodeId from, const Frame& frame) {
     void operator()(const RejoinQuery& m) const { shard->rejoining_.Receive(from, m); }
     void operator()(const RejoinReply& m) const { shard->rejoining_.Receive(from, m); }
     void operator()(const ForwardReply&) const {}  // for those that hold no objects here
-    // Both heard above.
+    // All heard above.
+    void operator()(const MembersNotice&) const {}
     void operator()(const ForwardQuery&) const {}
     void operator()(const Heartbeat&) const {}
   };
@@ -231,18 +273,20 @@ void Shard::Impl::Receive(NodeId from, const ForwardQuery& query) {
                          });
 }
 
-void Shard::Impl::Receive(NodeId from, const ListQuery& query) {
-  if (const std::optional<ListReply> reply = inventory_.Answer(query)) {
-    core.seam.network->Send(from, std::make_shared<const Message>(*reply));
-  }
-}
-
 // --- the end
+
+const char* Shard::Impl::WhyStopped() const {
+  if (members.configuration.WasRemoved(core.seam.self))
+    return "this node was removed from the cluster";
+  if (core.failed) return "this shard has stopped";
+  return draining_ ? "this node is shutting down" : "this node is no member of the cluster yet";
+}
 
 void Shard::Impl::Drain(absl::AnyInvocable<void() &&> drained) {
   Turn turn(&core);
   draining_ = true;
   requests.expiry.Stop();
+  reconfiguration.Stop();
   requests.waiting.RefuseAll("this node is shutting down");
   drained_ = std::move(drained);
 }
@@ -273,11 +317,12 @@ ShardStats Shard::Impl::stats() const {
   stats.resident_objects = objects.resident().size();
   stats.resident_bytes = objects.resident().bytes();
   stats.disk_full = !core.seam.store->HasRoom();
-  stats.voters = members.CountVoters();
+  stats.voters = members.configuration.Find(core.seam.self) == nullptr ? 0 : members.CountVoters();
   stats.objects_recovering = core.seam.store->counts().recovering;
   if (stats.objects_recovering == 0) stats.recovering.clear();
   stats.awaited = rejoining_.Awaited();
-  const bool complete = members.generations.knows_all && anti_entropy_.found_little();
+  const bool complete = members.generations.knows_all && anti_entropy_.found_little() &&
+                        reconfiguration.has_taken_over();
   stats.shards_incomplete = members.group.size == 1 || complete ? 0 : 1;
   stats.quarantine_files = damaged_.files().files.size();
   stats.quarantine_bytes = damaged_.files().bytes;
@@ -293,9 +338,7 @@ Shard::~Shard() = default;
 void Shard::Submit(Request request, ResultFn done) {
   CHECK(!request.commands.empty());
   if (impl_->stopped()) {
-    return impl_->requests.queue.RefuseLater(std::move(done), impl_->core.failed
-                                                                  ? "this shard has stopped"
-                                                                  : "this node is shutting down");
+    return impl_->requests.queue.RefuseLater(std::move(done), impl_->WhyStopped());
   }
   impl_->requests.Submit(std::move(request), std::move(done));
 }
@@ -315,6 +358,13 @@ bool Shard::Recover(const std::optional<std::string>& object) {
   if (!object.has_value()) return impl_->recovery.MakeDoWithAny();
   return impl_->stopped() || impl_->recovery.MakeDo(*object);
 }
+
+absl::Status Shard::ChangeMembers(const MemberChange& change) {
+  if (impl_->stopped()) return absl::UnavailableError(impl_->WhyStopped());
+  return impl_->reconfiguration.Change(change);
+}
+
+Membership Shard::membership() const { return impl_->reconfiguration.membership(); }
 
 void Shard::Drain(absl::AnyInvocable<void() &&> drained) { impl_->Drain(std::move(drained)); }
 

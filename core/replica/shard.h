@@ -15,6 +15,7 @@
 #include "core/model/limits.h"
 #include "core/paxoslog/entry_store.h"
 #include "core/replica/group/placement.h"
+#include "core/replica/membership/member_change.h"
 #include "core/replica/observer.h"
 #include "core/replica/shard_service.h"
 #include "core/replica/shard_stats.h"
@@ -36,7 +37,7 @@ struct ShardOptions {
   uint32_t anti_entropy_objects = 256;        // objects in each step
   uint32_t scrub_objects = 64;           // objects in each step that are read back, to find damage
   uint32_t expire_objects = 2000;        // expired objects checked every tenth of a second
-  uint32_t inventory_rate = 10'000;      // objects checked per second after a lost disk
+  uint32_t inventory_rate = 10'000;      // objects a second, after a lost disk or new members
   uint32_t compare_bytes = 256 << 10;    // elements compared with other replicas in each step
   uint32_t queue_per_object_max = 4096;  // waiting requests; more are refused at once
   uint32_t queue_total_max = 100'000;
@@ -75,6 +76,12 @@ class Shard final : public ShardService {
     // everything again. The code kAborted means that the disk is in an older state than the other
     // replicas remember: open it with StoreOptions::memory_lost.
     absl::AnyInvocable<void(absl::Status)> on_failure;
+    // The members are not the founders. Called at the start and after each change, before anything
+    // is sent to them. It must not call the shard. A shard that was removed answers nobody any
+    // more.
+    absl::AnyInvocable<void(const Configuration&)> on_members = nullptr;
+    // False: the cluster is known to exist. Founders with empty disks are no new one then.
+    bool may_found = true;
   };
 
   // All pointers must outlive the shard. The shard sets the network's handler.
@@ -97,6 +104,11 @@ class Shard final : public ShardService {
   // for all such objects found in the next seconds. False: the object is not recovering here, or
   // none is. Give the command to all replicas, and repeat it until all return false.
   bool Recover(const std::optional<std::string>& object);
+
+  // Adds or removes a member. Call it again and again, at any member, while it returns Unavailable.
+  // OK: the change is made. FailedPrecondition: it is not allowed. Both errors give the reason.
+  absl::Status ChangeMembers(const MemberChange& change);
+  Membership membership() const;
 
   // For a clean shutdown: refuses every new request, and runs `drained` when the current ones have
   // ended.

@@ -193,6 +193,12 @@ absl::Status Read(const wire::ForwardReply& in, ForwardReply& out) {
   return absl::OkStatus();
 }
 
+absl::Status Read(const wire::MembersNotice& in, MembersNotice& out) {
+  ASSIGN_OR_RETURN(out.configuration, DecodeConfiguration(in.configuration()));
+  out.taken_over = in.taken_over();
+  return absl::OkStatus();
+}
+
 template <typename Body, typename Wire>
 absl::Status ReadAs(const Wire& in, Message& out) {
   return Read(in, out.body.emplace<Body>());
@@ -204,7 +210,7 @@ int BodiesOf(const wire::Message& in) {
          int{in.has_elements_query()} + int{in.has_elements_reply()} + int{in.has_rejoin_query()} +
          int{in.has_rejoin_reply()} + int{in.has_compare_query()} + int{in.has_compare_reply()} +
          int{in.has_heartbeat()} + int{in.has_version_digest_reply()} +
-         int{in.has_forward_query()} + int{in.has_forward_reply()};
+         int{in.has_forward_query()} + int{in.has_forward_reply()} + int{in.has_members_notice()};
 }
 
 absl::Status ReadBody(const wire::Message& in, Message& out) {
@@ -222,6 +228,7 @@ absl::Status ReadBody(const wire::Message& in, Message& out) {
   if (in.has_compare_reply()) return ReadAs<CompareReply>(in.compare_reply(), out);
   if (in.has_forward_query()) return ReadAs<ForwardQuery>(in.forward_query(), out);
   if (in.has_forward_reply()) return ReadAs<ForwardReply>(in.forward_reply(), out);
+  if (in.has_members_notice()) return ReadAs<MembersNotice>(in.members_notice(), out);
   if (in.has_heartbeat()) return ReadAs<Heartbeat>(in.heartbeat(), out);
   return ReadAs<VersionDigestReply>(in.version_digest_reply(), out);
 }
@@ -232,6 +239,7 @@ absl::StatusOr<std::shared_ptr<const Message>> FromWire(const wire::Message& in)
   if (BodiesOf(in) != 1) return Malformed("not exactly one known body");
   auto message = std::make_shared<Message>();
   message->generation = Generation(in.generation());
+  message->configuration = ConfigurationId(in.configuration());
   RETURN_IF_ERROR(ReadBody(in, *message));
   return std::shared_ptr<const Message>(std::move(message));
 }

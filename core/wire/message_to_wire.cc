@@ -182,6 +182,10 @@ struct BodyToWire {
     to.set_reason(in.result.reason);
     to.set_for_good(in.result.for_good);
   }
+  void operator()(const MembersNotice& in) const {
+    out.mutable_members_notice()->set_configuration(Encode(in.configuration));
+    out.mutable_members_notice()->set_taken_over(in.taken_over);
+  }
   void operator()(const Heartbeat& in) const {
     wire::Heartbeat& to = *out.mutable_heartbeat();
     to.set_log_upto(in.log_upto);
@@ -199,6 +203,7 @@ struct BodyToWire {
 
 void ToWire(const Message& message, wire::Message& out) {
   out.set_generation(message.generation.value());
+  out.set_configuration(message.configuration.value());
   std::visit(BodyToWire{out}, message.body);
 }
 

@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "absl/functional/any_invocable.h"
 #include "core/replica/request.h"
@@ -50,6 +51,12 @@ class Backend {
   // Shard::Recover.
   using RecoverFn = absl::AnyInvocable<void(bool recovering) &&>;
   virtual void Recover(std::optional<std::string> object, RecoverFn done) = 0;
+  // Shard::membership of each shard that the node holds.
+  using MembershipsFn = absl::AnyInvocable<void(std::vector<Membership>) &&>;
+  virtual void Memberships(MembershipsFn done) = 0;
+  // Shard::ChangeMembers of one of these, by its index there; Unavailable unless it is still at
+  // `seen`.
+  virtual void ChangeMembers(size_t held, ConfigurationId seen, MemberChange change, Done done) = 0;
 
   // False: no request for `object` (or for some object) can succeed now, because fewer than a
   // majority of its replicas are connected.

@@ -22,12 +22,6 @@ struct Source {
 };
 
 // "2,3".
-std::string NodesText(const std::vector<NodeId>& nodes) {
-  std::string text;
-  for (const NodeId node : nodes) text += (text.empty() ? "" : ",") + ToString(node);
-  return text;
-}
-
 std::string ServerSection(const Source& from) {
   const NodeFacts& node = from.core.node;
   const int64_t uptime = (from.core.clock->Now() - from.core.started).ns / 1'000'000'000;

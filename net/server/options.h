@@ -70,9 +70,10 @@ struct NodeFacts {
     NodeId id;
     std::string host;
     uint16_t port = 0;  // for clients
-    friend bool operator==(const Peer&, const Peer&) = default;
+    uint16_t peer_port = 0;
+    friend auto operator<=>(const Peer&, const Peer&) = default;
   };
-  std::vector<Peer> all;  // also this one; ascending
+  std::vector<Peer> all;  // the members, as far as it is known where they are; ascending
   // REQUIRES: it is one of them.
   const Peer& Find(NodeId id) const {
     const auto found = std::ranges::find(all, id, &Peer::id);

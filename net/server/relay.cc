@@ -120,19 +120,20 @@ Relay::Relay(AsioExecutor* loop, const NodeFacts& node, const Users& users) : lo
   if (users.needed()) {
     greeting_ = InProtocol({"AUTH", std::string(Users::kNode), users.node_password()});
   }
-  for (const NodeFacts::Peer& peer : node.all) {
-    if (peer.id != node.self) wires_[peer.id] = std::make_shared<Wire>(loop, peer, greeting_);
-  }
+  Follow(node);
 }
 
 Relay::~Relay() {
   for (const auto& [node, wire] : wires_) wire->Stop();
 }
 
-void Relay::Move(const NodeFacts::Peer& peer) {
-  std::shared_ptr<Wire>& wire = wires_.at(peer.id);
-  wire->Stop();
-  wire = std::make_shared<Wire>(loop_, peer, greeting_);
+void Relay::Follow(const NodeFacts& node) {
+  auto before = std::exchange(wires_, {});
+  for (const NodeFacts::Peer& peer : node.all) {
+    if (peer.id == node.self || wires_.insert(before.extract(peer)).inserted) continue;
+    wires_[peer] = std::make_shared<Wire>(loop_, peer, greeting_);
+  }
+  for (const auto& [gone, wire] : before) wire->Stop();
 }
 
 void Relay::Send(const std::string& channel, const std::string& message) {

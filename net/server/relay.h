@@ -22,15 +22,15 @@ class Relay {
   Relay(const Relay&) = delete;
   Relay& operator=(const Relay&) = delete;
 
-  // The node is somewhere else now.
-  void Move(const NodeFacts::Peer& peer);
+  // Nodes have moved, or were added or removed.
+  void Follow(const NodeFacts& node);
   void Send(const std::string& channel, const std::string& message);
 
  private:
   class Wire;
   AsioExecutor* loop_;
   std::string greeting_;
-  std::map<NodeId, std::shared_ptr<Wire>> wires_;
+  std::map<NodeFacts::Peer, std::shared_ptr<Wire>> wires_;
 };
 
 }  // namespace paxosstore::net

@@ -65,12 +65,9 @@ void Server::Start(Backend* backend, Incarnation incarnation) {
   ScheduleTick();
 }
 
-bool Server::MovePeer(const NodeFacts::Peer& peer) {
-  const auto known = std::ranges::find(core_.node.all, peer.id, &NodeFacts::Peer::id);
-  if (*known == peer) return false;
-  *known = peer;
-  if (core_.relay != nullptr) core_.relay->Move(peer);
-  return true;
+void Server::SetNodes(std::vector<NodeFacts::Peer> all) {
+  core_.node.all = std::move(all);
+  if (core_.relay != nullptr) core_.relay->Follow(core_.node);
 }
 
 void Server::Accept() {

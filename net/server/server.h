@@ -35,8 +35,8 @@ class Server {
   uint16_t metrics_port() const { return metrics_.port(); }
   // `backend` must outlive the server.
   void Start(Backend* backend, Incarnation incarnation);
-  // Another node is reached there from now on, by clients and by this one. False: that was known.
-  bool MovePeer(const NodeFacts::Peer& peer);
+  // Replaces NodeFacts::all: nodes have moved, or were added or removed.
+  void SetNodes(std::vector<NodeFacts::Peer> all);
   void SetDataFormats(DataFormats formats) { core_.node.data_formats = std::move(formats); }
 
   // Accepts no new clients. Connected ones are still served.

@@ -126,6 +126,12 @@ OptionalReply ClusterKeySlot(Call& call);
 OptionalReply ClusterMyId(Call& call);
 OptionalReply ClusterRecover(Call& call);
 OptionalReply ClusterInfo(Call& call);
+// member_commands.cc
+OptionalReply ClusterAddNode(Call& call);
+OptionalReply ClusterMembers(Call& call);
+OptionalReply ClusterRemoveNode(Call& call);
+// "1,2,3"
+std::string NodesText(const std::vector<NodeId>& nodes);
 // cluster_commands.cc
 OptionalReply ClusterNodes(Call& call);
 OptionalReply ClusterShards(Call& call);

@@ -66,11 +66,15 @@ constexpr ServerCommand kPubsubCommands[] = {
 };
 
 constexpr ServerCommand kClusterCommands[] = {
+    {"addnode", -7, kAdmin, "cluster", "0.3.0",
+     "A step of `paxosctl cluster add`: repeated until it answers 1.", ClusterAddNode},
     {"deliver", 4, kQuick, "cluster", "0.3.0",
      "Publishes to the clients of this node alone: what nodes say to each other.", ClusterDeliver},
     {"info", 2, kStale, "cluster", "3.0.0", "State of the cluster as this node sees it.",
      ClusterInfo},
     {"keyslot", 3, kStale, "cluster", "3.0.0", "Hash slot of a key.", ClusterKeySlot},
+    {"members", 2, kStale, "cluster", "0.3.0",
+     "The members as this node sees them, for `paxosctl cluster`.", ClusterMembers},
     {"myid", 2, kStale, "cluster", "3.0.0", "This node's id.", ClusterMyId},
     {"nodes", 2, kStale, "cluster", "3.0.0",
      "The nodes of the configuration, in Redis's lines; not whether they are up.", ClusterNodes},
@@ -78,6 +82,8 @@ constexpr ServerCommand kClusterCommands[] = {
      "Makes do with what is left of keys that most nodes have forgotten; see paxosctl "
      "recover-keys.",
      ClusterRecover},
+    {"removenode", 3, kAdmin, "cluster", "0.3.0",
+     "A step of `paxosctl cluster remove`: repeated until it answers 1.", ClusterRemoveNode},
     {"shards", 2, kStale, "cluster", "7.0.0", "Which nodes serve which slots: all serve all.",
      ClusterShards},
     {"slots", 2, kStale, "cluster", "3.0.0",

@@ -70,6 +70,17 @@ struct CountJoin {
   }
 };
 
+struct MembershipsJoin {
+  Backend::MembershipsFn done;
+  size_t waiting;
+  std::vector<Membership> all;
+
+  void Take(size_t index, const Membership& part) {
+    all[index] = part;
+    if (--waiting == 0) std::move(done)(std::move(all));
+  }
+};
+
 struct RecoverJoin {
   Backend::RecoverFn done;
   size_t waiting;
@@ -162,6 +173,29 @@ void ShardBackend::Recover(std::optional<std::string> object, RecoverFn done) {
   }
 }
 
+void ShardBackend::Memberships(MembershipsFn done) {
+  const std::vector<Slice> held = Held();
+  auto join = std::make_shared<MembershipsJoin>(
+      MembershipsJoin{std::move(done), held.size(), std::vector<Membership>(held.size())});
+  for (size_t i = 0; i < held.size(); ++i) {
+    held[i].executor->Post([shard = held[i].shard, home = home_, i, join]() mutable {
+      home->Post([join = std::move(join), i, part = shard->membership()] { join->Take(i, part); });
+    });
+  }
+}
+
+void ShardBackend::ChangeMembers(size_t held, ConfigurationId seen, MemberChange change,
+                                 Done done) {
+  const Slice slice = Held().at(held);
+  slice.executor->Post(
+      [shard = slice.shard, home = home_, seen, change, done = std::move(done)]() mutable {
+        const absl::Status status = shard->membership().configuration.id == seen
+                                        ? shard->ChangeMembers(change)
+                                        : absl::UnavailableError("the members have just changed");
+        home->Post([done = std::move(done), status]() mutable { std::move(done)(status); });
+      });
+}
+
 void ShardBackend::Snapshot(SnapshotFn done) {
   const std::vector<Slice> held = Held();
   auto join = std::make_shared<SnapshotJoin>();
@@ -177,6 +211,7 @@ void ShardBackend::Snapshot(SnapshotFn done) {
 }
 
 uint32_t ShardBackend::Replicas(const Slice& slice) const {
+  if (slice.members != nullptr) return *slice.members;
   const auto shard = static_cast<uint32_t>(&slice - slices_.data());
   return static_cast<uint32_t>(placement_->ReplicasOf(ShardId(shard)).size());
 }

@@ -28,6 +28,7 @@ class ShardBackend : public Backend {
     Shard* shard = nullptr;
     const storage::EngineSet* engines = nullptr;
     const std::atomic<uint32_t>* voters = nullptr;  // ShardStats::voters
+    const std::atomic<uint32_t>* members = nullptr;
   };
   // One slice for each shard, in the order of their ids. The server runs on `home`. All must
   // outlive the backend. Destroy them only when no loop runs.
@@ -35,6 +36,8 @@ class ShardBackend : public Backend {
 
   void Submit(Request request, ResultFn done) override;
   void Recover(std::optional<std::string> object, RecoverFn done) override;
+  void Memberships(MembershipsFn done) override;
+  void ChangeMembers(size_t held, ConfigurationId seen, MemberChange change, Done done) override;
   void Snapshot(SnapshotFn done) override;
   void CountKeys(CountFn done) override;
   void ListObjects(uint32_t shard, std::string after, uint32_t limit, ObjectPageFn done) override;

@@ -24,6 +24,8 @@ struct Identity {
   uint32_t reads_upto = kUnannouncedDataFormat;
   Place place = {};
   ClusterSecret secret = {};
+  // Nodes of the cluster may connect of which this one has not heard (TcpNetwork::SetMembers).
+  bool members_change = false;
 
   Hello ToHello() const { return ToRefusal({}); }
   Hello ToChallenge() const;

@@ -86,6 +86,10 @@ Incoming::Connection* Incoming::Find(const Link& link) {
   return it == connections_.end() ? nullptr : &*it;
 }
 
+bool Incoming::Has(NodeId node) const {
+  return std::ranges::count(connections_, node, &Connection::peer) > 0;
+}
+
 void Incoming::Remove(const Link& link) {
   std::erase_if(connections_, [&link](const Connection& c) { return c.link.get() == &link; });
 }
@@ -109,7 +113,8 @@ void Incoming::OnPacket(Link& link, DecodedPacket& packet) {
 // Nothing that a hello says has any effect before its sender has proved itself.
 void Incoming::Shake(Connection& connection, const Hello& hello) {
   std::optional<Greetings>& challenged = connection.challenged;
-  std::string fault = HelloFault(hello, me_, peers_);
+  const bool may_visit = me_.members_change && hello.node != me_.self && hello.node != NodeId();
+  std::string fault = HelloFault(hello, me_, may_visit ? std::vector{hello.node} : peers_);
   const bool both_have_keys = !hello.challenge.empty() && !me_.secret.keys.empty();
   if (fault.empty() && !challenged.has_value() && both_have_keys) {
     challenged = {hello, me_.ToChallenge()};
@@ -149,16 +154,17 @@ void Incoming::Welcome(Connection& connection, Hello hello) {
   on_hello_(hello);
 }
 
-// A process that was followed by another one and comes back: both run. They would push each other
-// out for ever.
+// A process comes back while the one that followed it is connected: both run. They would push each
+// other out for ever.
 std::string Incoming::TwinFault(const Hello& hello) {
   std::vector<uint64_t>& known = processes_[hello.node];
   if (hello.process == 0 || (!known.empty() && known.back() == hello.process)) return {};
   const bool came_back = std::ranges::find(known, hello.process) != known.end();
-  if (came_back) {
+  if (came_back && Has(hello.node)) {
     return "another process says that it is node " + ToString(hello.node) +
            " too: one of them has to be stopped";
   }
+  std::erase(known, hello.process);
   if (known.size() >= kProcessesKept) known.erase(known.begin());
   known.push_back(hello.process);
   return {};

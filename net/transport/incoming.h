@@ -42,6 +42,8 @@ class Incoming : public Link::Owner {
   void Start(const Identity& me, std::vector<NodeId> peers, OnMessages on_messages,
              OnHello on_hello);
   void Tick(int silent_ticks_max);
+  // Whether there is a connection from this node.
+  bool Has(NodeId node) const;
 
  private:
   struct Connection {

@@ -33,6 +33,14 @@ void Outgoing::Stop() {
   if (link_ != nullptr) std::exchange(link_, nullptr)->Close();
 }
 
+void Outgoing::CountIn(std::atomic<uint32_t>* peers_up) {
+  if (up()) {
+    peers_up->fetch_add(1, std::memory_order_relaxed);
+    context_.peers_up->fetch_sub(1, std::memory_order_relaxed);
+  }
+  context_.peers_up = peers_up;
+}
+
 void Outgoing::Dial() {
   state_ = State::kDialling;
   ++attempt_;
@@ -160,7 +168,10 @@ void Outgoing::DialSoon() {
 }
 
 void Outgoing::Send(const Message& message) {
-  if (state_ != State::kUp) {
+  // An older program would take it for a message of the founders.
+  const bool too_old =
+      message.configuration != ConfigurationId() && reads_upto() < kDataFormatOfMembers;
+  if (state_ != State::kUp || too_old) {
     ++context_.stats->dropped_unconnected;
     return;
   }

@@ -79,6 +79,8 @@ class Outgoing : public std::enable_shared_from_this<Outgoing>, public Link::Own
   void Tick(int silent_ticks_max);
   // The other node has connected to this one, so it is alive: connect now.
   void Nudge(const Hello& hello);
+  // Replaces Context::peers_up.
+  void CountIn(std::atomic<uint32_t>* peers_up);
 
   NodeId node() const { return node_; }
   bool up() const { return state_ == State::kUp; }

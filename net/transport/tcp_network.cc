@@ -2,6 +2,7 @@
 
 #include <spdlog/logger.h>
 
+#include <algorithm>
 #include <utility>
 
 #include "core/base/check.h"
@@ -29,25 +30,44 @@ absl::Status TcpNetwork::Listen(const std::string& host, uint16_t port) {
 
 void TcpNetwork::Start(const Identity& me, const std::vector<PeerAddress>& peers) {
   CHECK(outgoing_.empty());
+  known_.me = me;
+  for (const PeerAddress& peer : peers) known_.peers.push_back(peer.node);
+  incoming_.Start(
+      me, known_.peers, [this](NodeId from, auto& messages) { OnMessages(from, messages); },
+      [this](const Hello& hello) { OnHello(hello); });
+  for (const PeerAddress& peer : peers) Dial(peer);
+  ScheduleTick();
+}
+
+void TcpNetwork::SetMembers(const std::vector<PeerAddress>& members) {
+  known_.peers.clear();
+  for (const PeerAddress& member : members) {
+    known_.peers.push_back(member.node);
+    if (member.port != 0 && Find(member.node) == nullptr) Dial(member);
+  }
+  for (const auto& peer : outgoing_)
+    peer->CountIn(IsVisitor(peer->node()) ? &guests_up_ : &peers_up_);
+}
+
+bool TcpNetwork::IsVisitor(NodeId node) const {
+  return std::ranges::count(known_.peers, node) == 0;
+}
+
+void TcpNetwork::Dial(const PeerAddress& peer) {
+  CHECK_NE(peer.node, known_.me.self);
   const auto broken = [this](NodeId node) {
     if (on_break_) on_break_(node);
   };
-  const Outgoing::Context context{io_,        executor_,  random_, &stats_,
-                                  log_.get(), &peers_up_, moved_,  broken};
-  Outgoing::Context of_guests = context;
-  of_guests.peers_up = &guests_up_;
-  std::vector<NodeId> nodes;
-  for (const PeerAddress& peer : peers) {
-    CHECK_NE(peer.node, me.self);
-    nodes.push_back(peer.node);
-    outgoing_.push_back(
-        std::make_shared<Outgoing>(peer.guest ? of_guests : context, me, peer, options_.outgoing));
-  }
-  incoming_.Start(
-      me, std::move(nodes), [this](NodeId from, auto& messages) { OnMessages(from, messages); },
-      [this](const Hello& hello) { Find(hello.node)->Nudge(hello); });
-  for (const auto& peer : outgoing_) peer->Start();
-  ScheduleTick();
+  auto* const up = peer.guest || IsVisitor(peer.node) ? &guests_up_ : &peers_up_;
+  const Outgoing::Context context{io_, executor_, random_, &stats_, log_.get(), up, moved_, broken};
+  outgoing_.push_back(std::make_shared<Outgoing>(context, known_.me, peer, options_.outgoing));
+  outgoing_.back()->Start();
+}
+
+void TcpNetwork::OnHello(const Hello& hello) {
+  if (Outgoing* peer = Find(hello.node)) return peer->Nudge(hello);
+  Dial({hello.node, hello.place.host, static_cast<uint16_t>(hello.place.peer_port)});
+  if (moved_) moved_(hello.node, hello.place);
 }
 
 // A few peers: a scan beats any map.
@@ -81,7 +101,10 @@ uint64_t TcpNetwork::Underway(NodeId to) const {
 
 std::vector<std::pair<NodeId, uint32_t>> TcpNetwork::DataFormats() const {
   std::vector<std::pair<NodeId, uint32_t>> formats;
-  for (const auto& peer : outgoing_) formats.emplace_back(peer->node(), peer->reads_upto());
+  for (const NodeId node : known_.peers) {
+    const Outgoing* peer = Find(node);
+    formats.emplace_back(node, peer == nullptr ? 0 : peer->reads_upto());
+  }
   return formats;
 }
 
@@ -94,6 +117,11 @@ void TcpNetwork::ScheduleTick() {
   tick_ = executor_->After(options_.heartbeat_every, [this] {
     for (const auto& peer : outgoing_) peer->Tick(options_.silent_heartbeats_max);
     incoming_.Tick(options_.silent_heartbeats_max);
+    std::erase_if(outgoing_, [this](const auto& peer) {
+      const bool gone = IsVisitor(peer->node()) && !incoming_.Has(peer->node());
+      if (gone) peer->Stop();
+      return gone;
+    });
     ScheduleTick();
   });
 }

@@ -50,6 +50,10 @@ class TcpNetwork : public Network {
   void OnMoved(MovedFn moved) { moved_ = std::move(moved); }
   // Call this next, once: starts to accept connections and to connect.
   void Start(const Identity& me, const std::vector<PeerAddress>& peers);
+  // These are the peers from now on. Of one without a port, this node waits to hear. Any other node
+  // that connects is a visitor: it is answered, and forgotten when it has gone. It may be about to
+  // be added, or not know yet that it was removed. REQUIRES: Identity::members_change.
+  void SetMembers(const std::vector<PeerAddress>& members);
 
   // REQUIRES: `frame` is a core/replica/message.h Message.
   void Send(NodeId to, Frame frame) override;
@@ -58,8 +62,8 @@ class TcpNetwork : public Network {
   void SetHandler(Handler handler) override { handler_ = std::move(handler); }
   void SetBreakHandler(BreakHandler handler) override { on_break_ = std::move(handler); }
 
-  // The number of nodes to which messages can be sent now, without guests. Any thread may call
-  // this.
+  // The number of nodes to which messages can be sent now, without guests and visitors. Any thread
+  // may call this.
   uint32_t peers_up() const { return peers_up_.load(std::memory_order_relaxed); }
   const TransportStats& stats() const { return stats_; }
   // The newest data format that each other node reads, as it has announced; 0: it is not connected.
@@ -67,6 +71,9 @@ class TcpNetwork : public Network {
 
  private:
   Outgoing* Find(NodeId node) const;
+  bool IsVisitor(NodeId node) const;
+  void Dial(const PeerAddress& peer);
+  void OnHello(const Hello& hello);
   void OnMessages(NodeId from, std::vector<std::shared_ptr<const Message>>& messages);
   void ScheduleTick();
 
@@ -81,6 +88,10 @@ class TcpNetwork : public Network {
   Handler handler_;
   BreakHandler on_break_;
   MovedFn moved_;
+  struct {
+    Identity me;
+    std::vector<NodeId> peers;
+  } known_;
   Incoming incoming_;
   std::vector<std::shared_ptr<Outgoing>> outgoing_;
   TimerId tick_;

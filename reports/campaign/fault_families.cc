@@ -21,6 +21,8 @@ Struck StruckBy(sim::FaultKind kind) {
     case sim::FaultKind::kCrashDuringStart:
     case sim::FaultKind::kCrashZone:
     case sim::FaultKind::kExchangeBuild:
+    case sim::FaultKind::kAddMember:
+    case sim::FaultKind::kRemoveMember:
       return Struck::kProcess;
     case sim::FaultKind::kPartition:
     case sim::FaultKind::kBlockOneWay:

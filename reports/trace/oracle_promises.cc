@@ -17,6 +17,9 @@ constexpr std::array kPromises = {
     Row{"chosen never forgotten",
         "A chosen value stays on so many platters that every later majority meets it: never have "
         "so many nodes come back without it that they could choose anew."},
+    Row{"changes of members end",
+        "Once the faults are over, each change of members that was asked for is made or refused, "
+        "and every member takes over all objects."},
     Row{"one value per ballot",
         "A ballot belongs to one proposer, and that one proposes one value with it: equal ballots "
         "of an entry carry equal values, on platters and in messages."},

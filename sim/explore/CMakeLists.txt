@@ -1,3 +1,4 @@
-paxosstore_library(sim_explore PLANTED SOURCES explorer.cc schedule.cc schedule_recorder.cc small_replica.cc state_space.cc LINK
-                       sim_oracles core_replica
-                           absl::flat_hash_map absl::flat_hash_set absl::function_ref)
+paxosstore_library(sim_explore PLANTED
+  SOURCES explorer.cc schedule.cc schedule_recorder.cc
+  PLANTED_SOURCES small_replica.cc state_space.cc
+  LINK sim_oracles core_replica absl::flat_hash_map absl::flat_hash_set absl::function_ref)

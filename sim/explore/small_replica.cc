@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/base/planted_bug.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -54,17 +55,24 @@ void Append(const Message& message, StateWords* words) {
 
 }  // namespace
 
+Configuration SmallWorldLimits::ConfigurationOf(uint32_t id) const {
+  Configuration made;
+  made.id = ConfigurationId(id);
+  for (uint32_t node = 1; node <= MembersIn(id); ++node) made.members.push_back({NodeId(node)});
+  return made;
+}
+
 void SentMessage::AppendTo(StateWords* words) const {
   words->Add(NodeId(static_cast<uint32_t>(from) + 1));
   words->Add(NodeId(static_cast<uint32_t>(to) + 1));
-  words->Add(uint64_t{generation});
+  words->Add(uint64_t{message.configuration.value()} << 32 | generation);
   Append(message, words);
 }
 
 SmallReplica::SmallReplica(const SmallWorldLimits* limits, ReplicaIndex self)
     : limits_(limits),
       self_(self),
-      group_(MakeGroup(limits->replicas, self, 1)),
+      group_(MakeGroup(limits->MembersIn(0), self, 1)),
       protocol_(group_.get(), &kPace, LogState(), NodeId(limits->owned ? 1 : 0)) {}
 
 uint32_t SmallReplica::RequestsMax() const {
@@ -84,6 +92,7 @@ uint64_t SmallReplica::NextRound() {
 }
 
 void SmallReplica::Send(ReplicaIndex to, Message message, Output* out) {
+  message.configuration = ConfigurationId(configuration_);
   out->told.emplace_back(SendReport{node(), group_->nodes[to], message});
   out->sent.push_back({self_, to, generation_, std::move(message)});
 }
@@ -146,6 +155,11 @@ void SmallReplica::Advance(Output* out) {
     ProtocolStep step;
     const bool may_read = protocol_.MayRead(step);
     Do(step, out);
+    if (may_read && takeover_ == Takeover::kReads) {
+      takeover_ = Takeover::kSyncs;
+      if (MayMark()) MarkChosen(out);
+      EndTakeoverIfDurable();
+    }
     if (may_read && client_ == Client::kUnderWay && !writes()) {
       Answer(protocol_.log().chosen(), out);
     }
@@ -210,6 +224,7 @@ void SmallReplica::Sync(Output* out) {
   unsynced_.erase(unsynced_.begin());
   ApplyRecord(write.record, &disk_);
   out->told.emplace_back(DurableReport{node(), write.record});
+  EndTakeoverIfDurable();
   if (!write.state.has_value()) return;
   ProtocolStep step;
   protocol_.MarkDurable(write.record.entry, *write.state, step);
@@ -271,9 +286,19 @@ void SmallReplica::Start() {
   client_ = Client::kIdle;
   proposed_ = {};
   proposed_at_ = {};
-  group_ = MakeGroup(limits_->replicas, self_, uint64_t{generation_} << 32 | incarnation_);
-  const bool owned = limits_->owned && generation_ == 0;
-  protocol_ = ObjectProtocol(group_.get(), &kPace, disk_, NodeId(owned ? 1 : 0));
+  takeover_ = Takeover::kIdle;
+  RenewGroup();
+  protocol_ = ObjectProtocol(group_.get(), &kPace, disk_, OwnerOfFirstEntry());
+}
+
+void SmallReplica::RenewGroup() {
+  group_ = MakeGroup(limits_->MembersIn(configuration_), self_,
+                     uint64_t{generation_} << 32 | incarnation_);
+}
+
+NodeId SmallReplica::OwnerOfFirstEntry() const {
+  if (!limits_->owned || generation_ > 0) return NodeId();
+  return NodeId(configuration_ == 0 ? 1 : MUTATE(kFirstEntryOwnedAnew, 0, 2));
 }
 
 void SmallReplica::PutAside(ReplicaIndex other, uint32_t generation) {
@@ -286,6 +311,45 @@ void SmallReplica::Recover(Output* out) {
   ProtocolStep step;
   protocol_.StartRecovery(NextRound(), /*make_do=*/false, step);
   Do(step, out);
+}
+
+// --- changes of members, as in core/replica/membership
+
+bool SmallReplica::Hears(const SentMessage& sent) const {
+  if (sent.to != self_ || sent.from >= group_->size || sent.generation != heard_as_[sent.from])
+    return false;
+  return sent.message.configuration.value() == configuration_;
+}
+
+void SmallReplica::Regroup(Output* out) {
+  out->told.emplace_back(CountsBy{node(), ++configuration_});
+  takeover_ = Takeover::kIdle;
+  if (!is_member()) return;
+  RenewGroup();
+  ProtocolStep step;
+  protocol_.Regroup(group_.get(), OwnerOfFirstEntry(), step);
+  Do(step, out);
+}
+
+// After the last change it would lead nowhere.
+bool SmallReplica::MayTakeOver() const {
+  return taken_over_ < configuration_ && configuration_ < limits_->changes() &&
+         takeover_ == Takeover::kIdle && !protocol_.reading() && client_ != Client::kUnderWay;
+}
+
+void SmallReplica::TakeOver(Output* out) {
+  takeover_ = Takeover::kReads;
+  ProtocolStep step;
+  protocol_.StartRead(NextRound(), /*settles=*/false, {}, step);
+  protocol_.TakeOverWithRead();
+  Do(step, out);
+  Advance(out);
+}
+
+void SmallReplica::EndTakeoverIfDurable() {
+  if (takeover_ != Takeover::kSyncs || !unsynced_.empty()) return;
+  takeover_ = Takeover::kIdle;
+  taken_over_ = configuration_;
 }
 
 void SmallReplica::AppendTo(StateWords* words) const {
@@ -306,6 +370,7 @@ void SmallReplica::AppendTo(StateWords* words) const {
   words->Add(uint64_t{incarnation_} << 32 | generation_);
   words->Add(uint64_t{rounds_} << 32 | proposals_);
   words->Add(uint64_t{asked_} << 8 | static_cast<uint64_t>(client_));
+  words->Add(uint64_t{configuration_} << 32 | taken_over_ << 8 | static_cast<uint64_t>(takeover_));
   words->Add(proposed_);
   words->Add(proposed_at_);
   words->ForEach(*group_, [&](ReplicaIndex i) { words->Add(uint64_t{heard_as_[i]}); });

@@ -37,6 +37,15 @@ struct SmallWorldLimits {
   uint32_t marks = 0;       // times that a replica stores that an entry is chosen, without being
                             // about to write anything else
   bool owned = true;        // replica 1 owns entry 1 and may use the fast path there
+  // The last replicas join one by one; then the last ones go one by one. Not with lost disks.
+  uint32_t added = 0, removed = 0;
+
+  uint32_t changes() const { return added + removed; }
+  // The members are the first so many replicas.
+  uint32_t MembersIn(uint32_t configuration) const {
+    return replicas - (configuration < added ? added - configuration : configuration - added);
+  }
+  Configuration ConfigurationOf(uint32_t id) const;
 };
 
 // A message in transit. It stays there: it may arrive late, repeatedly, or never.
@@ -54,7 +63,12 @@ class SmallReplica {
   struct Forgotten {
     NodeId node;
   };
-  using Told = std::variant<Report, Forgotten>;
+  // `node` counts by this configuration from now on.
+  struct CountsBy {
+    NodeId node;
+    uint32_t configuration;
+  };
+  using Told = std::variant<Report, Forgotten, CountsBy>;
   struct Output {
     std::vector<SentMessage> sent;
     std::vector<Told> told;  // reports, in order
@@ -75,6 +89,11 @@ class SmallReplica {
   // Messages of `other` count only if they are of this generation.
   uint32_t heard_as(ReplicaIndex other) const { return heard_as_[other]; }
   bool MayRecover() const { return forgets_votes() && !protocol_.asks_witnesses(); }
+  uint32_t configuration() const { return configuration_; }
+  bool is_member() const { return self_ < limits_->MembersIn(configuration_); }
+  bool Hears(const SentMessage& sent) const;
+  bool MayTakeOver() const;
+  uint32_t taken_over() const { return taken_over_; }  // in this configuration
 
   // --- events. REQUIRES: the matching function above returns true.
   void Ask(Output* out);  // the client asks
@@ -88,17 +107,24 @@ class SmallReplica {
   void PutAside(ReplicaIndex other, uint32_t generation);
   // REQUIRES: all others have discarded what this replica said.
   void Recover(Output* out);
+  // The next configuration has become durable here.
+  void Regroup(Output* out);
+  void TakeOver(Output* out);
 
   void AppendTo(StateWords* words) const;
 
  private:
   enum class Client : uint8_t { kIdle, kWaits, kUnderWay };
+  enum class Takeover : uint8_t { kIdle, kReads, kSyncs };
 
   bool writes() const { return self_ < limits_->writers; }
   uint32_t RequestsMax() const;
   bool forgets_votes() const { return protocol_.log().recovering(); }
-  NodeId node() const { return group_->SelfId(); }
+  NodeId node() const { return NodeId(static_cast<uint32_t>(self_) + 1); }
   void Start();
+  void RenewGroup();
+  NodeId OwnerOfFirstEntry() const;
+  void EndTakeoverIfDurable();
   uint64_t NextRound();
   void CarryOut(ProtocolStep step, Output* out);
   void Do(ProtocolStep& step, Output* out);
@@ -118,6 +144,8 @@ class SmallReplica {
   std::array<uint32_t, kReplicasMax> heard_as_{};
   uint32_t rounds_ = 0, proposals_ = 0;  // in this incarnation
   uint32_t asked_ = 0;                   // by the client, so far
+  uint32_t configuration_ = 0, taken_over_ = 0;
+  Takeover takeover_ = Takeover::kIdle;
   Client client_ = Client::kIdle;
   ProposalId proposed_;  // the client's current proposal
   EntryId proposed_at_;

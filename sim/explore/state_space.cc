@@ -6,13 +6,15 @@
 #include <variant>
 
 #include "core/base/check.h"
+#include "core/base/planted_bug.h"
 #include "sim/run/check_guard.h"
 
 namespace paxosstore::sim {
 namespace {
 
 void Append(const EntryTrack& entry, size_t nodes, StateWords* words) {
-  words->Add(uint64_t{entry.chosen} | uint64_t{entry.content_seen} << 1);
+  words->Add(uint64_t{entry.chosen} | uint64_t{entry.content_seen} << 1 |
+             uint64_t{entry.chosen_in} << 8);
   words->Add(entry.chosen_at);
   words->Add(entry.chosen_id);
   std::vector<AcceptTrack> accepts(entry.accepts.begin(), entry.accepts.end());
@@ -23,8 +25,9 @@ void Append(const EntryTrack& entry, size_t nodes, StateWords* words) {
   for (const AcceptTrack& accept : accepts) {
     words->Add(accept.ballot);
     words->Add(accept.id);
-    words->ForEach(all,
-                   [&](ReplicaIndex i) { words->Add(uint64_t{accept.durable_nodes} >> i & 1); });
+    words->ForEach(all, [&](ReplicaIndex i) {
+      words->Add((uint64_t{accept.durable_nodes} >> i & 1) << accept.since[i]);
+    });
   }
   words->ForEach(all, [&](ReplicaIndex i) { words->Add(entry.durable_promise[i]); });
 }
@@ -40,7 +43,7 @@ void Append(const ObjectTrack& track, size_t nodes, StateWords* words) {
     words->Add(node.memory_accepted);
     words->Add(node.known_chosen << 32 | node.held_chosen);
     words->Add(node.held_accept);
-    words->Add(uint64_t{node.recovering});
+    words->Add(uint64_t{node.recovering} | uint64_t{track.members.counts_by[i]} << 8);
   });
 }
 
@@ -93,9 +96,11 @@ std::vector<StateWords::Places> OrdersFrom(size_t first, size_t replicas) {
 
 StateSpace::StateSpace(const SmallWorldLimits* limits)
     : limits_(limits),
-      orders_(OrdersFrom(limits->writers + limits->readers, limits->replicas)),
+      orders_(
+          OrdersFrom(limits->changes() > 0 ? limits->replicas : limits->writers + limits->readers,
+                     limits->replicas)),
       judge_([] { return Moment(); }),
-      watch_(&judge_, &no_history_, limits->replicas) {
+      watch_(&judge_, &no_history_, limits->MembersIn(0)) {
   for (ReplicaIndex i = 0; i < limits->replicas; ++i) {
     SmallReplica replica(limits, i);
     StateWords words;
@@ -122,7 +127,7 @@ void StateSpace::ForEachMessage(const State& state, ReplicaIndex at, const Messa
   Inbox& inbox = InboxOf(state.replicas[at]);
   ForEachIn(sets_.items[state.messages], but, [&](uint32_t number) {
     const SentMessage& sent = messages_.items[number];
-    if (sent.to == at && sent.generation == replica.heard_as(sent.from)) {
+    if (replica.is_member() && replica.Hears(sent)) {
       return visit(Move{Move::Kind::kDeliver, static_cast<uint8_t>(at), number});
     }
     Insert(number, &inbox.ignored);
@@ -134,6 +139,9 @@ void StateSpace::ForEachInput(const State& state, ReplicaIndex at,
                               absl::FunctionRef<void(Move)> visit) {
   const SmallReplica& replica = replicas_.items[state.replicas[at]];
   const auto self = static_cast<uint8_t>(at);
+  if (MayBeChosen(state, replica.configuration() + 1)) visit({Move::Kind::kRegroup, self});
+  if (!replica.is_member()) return;
+  if (replica.MayTakeOver()) visit({Move::Kind::kTakeOver, self});
   if (replica.WantsToAsk()) visit({Move::Kind::kAsk, self});
   if (replica.unsynced() > 0) visit({Move::Kind::kSync, self});
   if (state.marks < limits_->marks && replica.MayMark()) visit({Move::Kind::kMark, self});
@@ -152,6 +160,19 @@ void StateSpace::ForEachInput(const State& state, ReplicaIndex at,
     }
   }
   if (replica.MayRecover() && AllHavePutAside(state, at)) visit({Move::Kind::kRecover, self});
+}
+
+// How the members agree on it is left out: that is a write like any other.
+bool StateSpace::MayBeChosen(const State& state, uint32_t configuration) const {
+  if (configuration > limits_->changes()) return false;
+  const uint32_t before = configuration - 1, members = limits_->MembersIn(before);
+  uint32_t ready = 0;
+  for (ReplicaIndex i = 0; i < members; ++i) {
+    const SmallReplica& replica = replicas_.items[state.replicas[i]];
+    if (MUTATE(kChangeBeforeTakeover, replica.taken_over(), replica.configuration()) >= before)
+      ++ready;
+  }
+  return 2 * ready > members;
 }
 
 bool StateSpace::AllHavePutAside(const State& state, ReplicaIndex lost) const {
@@ -272,6 +293,12 @@ StateSpace::Reaction StateSpace::MakeReaction(uint32_t number, const Move& move,
       case Move::Kind::kRecover:
         replica.Recover(&reaction.output);
         break;
+      case Move::Kind::kRegroup:
+        replica.Regroup(&reaction.output);
+        break;
+      case Move::Kind::kTakeOver:
+        replica.TakeOver(&reaction.output);
+        break;
     }
   } catch (const CheckFailed& failed) {
     reaction.check = failed.message;
@@ -348,6 +375,8 @@ uint32_t StateSpace::Judge(uint32_t history, const Reaction& reaction,
   for (const SmallReplica::Told& one : reaction.output.told) {
     if (const auto* report = std::get_if<Report>(&one)) {
       Tell(watch_, *report);
+    } else if (const auto* counts = std::get_if<SmallReplica::CountsBy>(&one)) {
+      watch_.OnMembers(counts->node, track, limits_->ConfigurationOf(counts->configuration));
     } else {
       watch_.OnForgotten(std::get<SmallReplica::Forgotten>(one).node, track);
     }
@@ -460,6 +489,10 @@ std::string StateSpace::Text(const Move& move) const {
       return who + " puts aside what n" + std::to_string(move.which + 1) + " said";
     case Move::Kind::kRecover:
       return who + " asks what it has voted on";
+    case Move::Kind::kRegroup:
+      return who + " counts by the next members";
+    case Move::Kind::kTakeOver:
+      return who + " begins to take over";
   }
   return who;
 }

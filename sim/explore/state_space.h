@@ -38,6 +38,8 @@ struct Move {
     kLoseDisk,  // the same, and its disk is empty afterwards
     kPutAside,  // it discards what replica `which` said before that one lost its disk
     kRecover,   // all others have done so: it asks which votes it has forgotten
+    kRegroup,   // it counts by the next configuration
+    kTakeOver,  // it begins to take over the object from the members before
   };
   Kind kind = Kind::kAsk;
   uint8_t replica = 0;  // its index
@@ -138,6 +140,7 @@ class StateSpace {
   Reaction MakeReaction(uint32_t replica, const Move& move, uint32_t generation);
   void ForEachInput(const State& state, ReplicaIndex at, absl::FunctionRef<void(Move)> visit);
   bool AllHavePutAside(const State& state, ReplicaIndex lost) const;
+  bool MayBeChosen(const State& state, uint32_t configuration) const;
   Inbox& InboxOf(uint32_t replica);
   // Calls `visit` for the arrival of each message except `but`, one of the sets in the inbox.
   void ForEachMessage(const State& state, ReplicaIndex at, const MessageSet& but,

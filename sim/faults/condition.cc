@@ -23,6 +23,8 @@ Event Of(const StateReport& report) {
 
 Event Of(const DurableReport& report) {
   const EntryRecord& record = report.record;
+  if (IsMark(record))
+    return {Milestone::kStoresChosen, report.node, record.object, record.entry.Previous()};
   Milestone milestone = Milestone::kStoresPromise;
   if (record.kind == EntryRecord::Kind::kAccept) milestone = Milestone::kStoresAccept;
   if (record.kind == EntryRecord::Kind::kChosen) milestone = Milestone::kStoresChosen;

@@ -38,7 +38,7 @@ bool AreNoWorse(const LinkOptions& links, const LinkOptions& usual) {
 void Diagnosis::OnFault(const Fault& fault) {
   if (fault.kind == FaultKind::kSlowDisk) slowest_sync_ = std::max(slowest_sync_, fault.length);
   const uint32_t concerned = Concerned(fault, world_->options().nodes);
-  for (const NodeId node : world_->placement().nodes()) {
+  for (const NodeId node : world_->nodes()) {
     if ((concerned >> (node.value() - 1) & 1) != 0) OnFault(fault, node);
   }
 }
@@ -90,7 +90,7 @@ void Diagnosis::OnFault(const Fault& fault, NodeId node) {
 }
 
 void Diagnosis::OnHeal() {
-  for (const NodeId node : world_->placement().nodes()) {
+  for (const NodeId node : world_->nodes()) {
     for (const Ailment ailment :
          {Ailment::kCutOff, Ailment::kBadLinks, Ailment::kSlowDisk, Ailment::kFullDisk}) {
       world_->health().Mend(node, ailment, EndOf(node, ailment));

@@ -54,6 +54,8 @@ constexpr KindInfo kKinds[kFaultKinds] = {
     {"lose file", true, Harm::kDamage},
     {"old file", true, Harm::kDamage},
     {"exchange build", true},
+    {"add member", true},
+    {"remove member", true},
 };
 
 constexpr std::string_view kMilestoneNames[kMilestones] = {

@@ -69,8 +69,12 @@ enum class FaultKind : uint8_t {
 
   // The node stops and starts again from its other build, if it has one (sim/guest).
   kExchangeBuild,
+
+  // An operator asks for it until it is done (sim/world/operator.h).
+  kAddMember,
+  kRemoveMember,
 };
-inline constexpr size_t kFaultKinds = 42;
+inline constexpr size_t kFaultKinds = 44;
 std::string_view ToString(FaultKind kind);
 // Whether it starts a fault, rather than ending one.
 bool Injects(FaultKind kind);

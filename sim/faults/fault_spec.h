@@ -30,6 +30,7 @@ struct FaultSpec {
   Ratio crash_keeps_cache{1, 5};  // only the process dies
   Ratio crash_before_sync{1, 4};  // right after the node has asked for a sync
   FaultRate zone_outages;         // a zone loses power, or fewer than half of the nodes
+  FaultRate member_changes;       // one is added or removed; lengths do not count
   FaultRate pauses;
 
   // Network faults.

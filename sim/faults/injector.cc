@@ -101,6 +101,10 @@ bool Injector::ApplyToProcess(const Fault& fault) {
       return world_->Start(node), true;
     case FaultKind::kExchangeBuild:
       return world_->ExchangeBuild(node), true;
+    case FaultKind::kAddMember:
+      return operator_.Order(MemberChange::Kind::kAdd, node), true;
+    case FaultKind::kRemoveMember:
+      return operator_.Order(MemberChange::Kind::kRemove, node), true;
     case FaultKind::kPause:
       return world_->Pause(node), true;
     case FaultKind::kResume:

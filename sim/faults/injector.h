@@ -4,12 +4,15 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
+#include <string>
 #include <vector>
 
 #include "sim/faults/diagnosis.h"
 #include "sim/faults/fault.h"
 #include "sim/faults/fault_observer.h"
 #include "sim/oracles/report.h"
+#include "sim/world/operator.h"
 #include "sim/world/world.h"
 
 namespace paxosstore::sim {
@@ -35,6 +38,7 @@ class Injector {
   void Heal();
   const FaultCounts& counts() const { return counts_; }
   const FaultPlan& plan() const { return plan_; }
+  std::optional<std::string> FindUnfinishedChange() const { return operator_.FindUnfinished(); }
 
  private:
   // A crash that waits for its trigger.
@@ -66,6 +70,7 @@ class Injector {
   World* const world_;
   const FaultPlan plan_;
   Diagnosis diagnosis_{world_};
+  Operator operator_{world_};
   size_t next_ = 0;
   TimerId timer_;
   FaultCounts counts_{};

@@ -41,7 +41,8 @@ NodeId DrawDamaged(const FaultRate& rate, const PlanFrame& frame, RandomStream& 
 }
 
 uint32_t DrawMinority(const PlanFrame& frame, RandomStream& random) {
-  const uint32_t most = std::max((frame.nodes - 1) / 2, 1u);
+  // Of members that change, three may be left.
+  const uint32_t most = frame.founders > 0 ? 1 : std::max((frame.nodes - 1) / 2, 1u);
   uint32_t nodes = 0;
   for (uint64_t left = 1 + random.Below(most); left > 0; --left) {
     const NodeId node = DrawAmong(((1u << frame.nodes) - 1) & ~nodes, frame, random);
@@ -89,6 +90,7 @@ FaultPlan DrawPlan(uint64_t seed, const FaultSpec& spec, const PlanFrame& whole_
       {spec.rollbacks, "rollbacks", PlanRollbacks},
       {spec.wipes, "wipes", PlanWipes},
       {spec.lost_files, "lost files", PlanLostFiles},
+      {spec.member_changes, "member changes", PlanMemberChanges},
   };
   PlanFrame frame = whole_frame;
   RandomStream damage(SubSeed(seed, "damaged nodes"), nullptr);

@@ -18,6 +18,7 @@ struct PlanFrame {
   uint32_t nodes;
   LinkOptions normal_links;
   uint32_t damage_nodes = 0;  // nodes whose disks may be damaged; 0: any
+  uint32_t founders = 0;      // as in WorldOptions
 };
 
 // In order of time. A pure function of its arguments.
@@ -29,6 +30,8 @@ void SortPlan(FaultPlan& plan);
 // The families, each in its own file. They append faults in any order.
 void PlanCrashes(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
                  FaultPlan& plan);
+void PlanMemberChanges(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
+                       FaultPlan& plan);
 void PlanPauses(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
                 FaultPlan& plan);
 void PlanPartitions(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,

@@ -20,7 +20,9 @@ void PlanBadReads(const FaultRate& rate, FaultKind kind, uint64_t percent_max,
                   const PlanFrame& frame, RandomStream& random, FaultPlan& plan) {
   Instant at = frame.begin;
   for (Spell spell; NextSpell(rate, frame, random, at, spell);) {
-    Fault fault{.at = spell.begin, .kind = kind, .node = DrawNode(rate, frame, random)};
+    // Where members change, stores repair themselves: they give up what they cannot read.
+    const auto draw = frame.founders > 0 ? DrawDamaged : DrawNode;
+    Fault fault{.at = spell.begin, .kind = kind, .node = draw(rate, frame, random)};
     fault.amount = static_cast<int64_t>(1 + random.Below(percent_max));
     plan.push_back(fault);
     fault.at = spell.end;

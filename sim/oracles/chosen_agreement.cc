@@ -1,6 +1,7 @@
 #include "sim/oracles/chosen_agreement.h"
 
-#include <bit>
+#include <algorithm>
+#include <optional>
 #include <string>
 
 namespace paxosstore::sim {
@@ -10,15 +11,49 @@ std::string Place(const ObjectTrack& object, EntryId entry) {
   return object.name + " entry " + ToString(entry) + ": ";
 }
 
+// A vote counts in the configuration in which it was given, and in later ones. But after the one in
+// which a value was chosen, only while it is held: those who were outvoted may be a majority there.
+std::optional<uint8_t> FirstWithMajority(const ObjectTrack& object, EntryId entry,
+                                         const EntryTrack& track, const AcceptTrack& accept) {
+  for (uint8_t id = 0; id < object.members.configurations.size(); ++id) {
+    const std::vector<NodeId>& nodes = object.members.configurations[id];
+    const auto votes = std::ranges::count_if(nodes, [&](NodeId node) {
+      const size_t i = IndexOf(node);
+      if ((accept.durable_nodes >> i & 1) == 0 || accept.since[i] > id) return false;
+      if (!track.chosen || id <= track.chosen_in) return true;
+      return object.nodes[i].held_chosen + 1 == entry.value() &&
+             object.nodes[i].held_accept == accept.ballot;
+    });
+    if (2 * votes > std::ssize(nodes)) return id;
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 void ChosenAgreement::OnDurableAccept(const ObjectTrack& object, EntryId entry, EntryTrack& track,
                                       NodeId node, AcceptTrack& accept) {
-  accept.durable_nodes |= static_cast<uint8_t>(1u << IndexOf(node));
-  const auto holders = static_cast<size_t>(std::popcount(accept.durable_nodes));
-  if (2 * holders <= object.replicas.size()) return;
+  const size_t index = IndexOf(node);
+  if ((accept.durable_nodes >> index & 1) == 0)
+    accept.since[index] = object.members.counts_by[index];
+  accept.durable_nodes |= static_cast<uint8_t>(1u << index);
+  Count(object, entry, track, accept);
+}
+
+void ChosenAgreement::OnNewMembers(ObjectTrack& object) {
+  for (size_t i = 0; i < object.entries.size(); ++i) {
+    EntryTrack& track = object.entries[i];
+    for (const AcceptTrack& accept : track.accepts) Count(object, EntryId(i + 1), track, accept);
+  }
+}
+
+void ChosenAgreement::Count(const ObjectTrack& object, EntryId entry, EntryTrack& track,
+                            const AcceptTrack& accept) {
+  const std::optional<uint8_t> configuration = FirstWithMajority(object, entry, track, accept);
+  if (!configuration.has_value()) return;
   if (!track.chosen) {
     track.chosen = true;
+    track.chosen_in = *configuration;
     track.chosen_id = accept.id;
     track.chosen_at = accept.ballot;
     if (on_chosen_) on_chosen_(object, entry, track);

@@ -31,6 +31,8 @@ class ChosenAgreement {
   // The platter of `node` now holds this accept.
   void OnDurableAccept(const ObjectTrack& object, EntryId entry, EntryTrack& track, NodeId node,
                        AcceptTrack& accept);
+  // Among the newest members, votes may be a majority that were none.
+  void OnNewMembers(ObjectTrack& object);
   // `node` takes `stamp` for chosen; `how` says how it knows ("learnt", "recovered").
   void OnClaim(const ObjectTrack& object, EntryId entry, EntryTrack& track, NodeId node,
                const ValueStamp& stamp, std::string_view how);
@@ -39,6 +41,9 @@ class ChosenAgreement {
                  ProposalId id, std::string_view how);
 
  private:
+  void Count(const ObjectTrack& object, EntryId entry, EntryTrack& track,
+             const AcceptTrack& accept);
+
   Judge* const judge_;
   ChosenHook on_chosen_;
 };

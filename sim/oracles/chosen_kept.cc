@@ -32,7 +32,7 @@ void ChosenKept::OnDurable(ObjectTrack& object, NodeId id, const EntryRecord& re
   Advance(node, record.entry.value() - 1);
   const bool current = node.held_chosen + 1 == record.entry.value();
   if (current && record.kind == EntryRecord::Kind::kAccept) node.held_accept = record.accepted;
-  if (std::exchange(node.recovering, false)) Check(object, id);
+  if (std::exchange(node.recovering, false)) Check(object, id, "is back");
 }
 
 void ChosenKept::OnRecovered(ObjectTrack& object, NodeId node, const LogState& state) {
@@ -40,25 +40,29 @@ void ChosenKept::OnRecovered(ObjectTrack& object, NodeId node, const LogState& s
   back.held_chosen = state.chosen.value();
   back.held_accept = state.pending.accepted;
   back.recovering = state.recovering;
-  Check(object, node);
+  Check(object, node, "is back");
 }
 
-void ChosenKept::Check(const ObjectTrack& object, NodeId back) {
+void ChosenKept::OnNewMembers(const ObjectTrack& object, NodeId node) {
+  Check(object, node, "changes the members");
+}
+
+void ChosenKept::Check(const ObjectTrack& object, NodeId back, const char* occasion) {
   const uint64_t entry = NewestChosen(object);
   if (entry == 0) return;
   const EntryTrack& track = object.entries[entry - 1];
   size_t without = 0;
-  for (const NodeId replica : object.replicas) {
+  for (const NodeId replica : object.members.newest()) {
     const NodeTrack& node = object.nodes[IndexOf(replica)];
     without += node.recovering || Holds(node, entry, track) ? 0 : 1;
   }
-  if (2 * without <= object.replicas.size()) return;
-  judge_->Fail(kName, object.name + " entry " + std::to_string(entry) + ": node " + ToString(back) +
-                          " is back at version " +
-                          std::to_string(object.nodes[IndexOf(back)].held_chosen) + ", and " +
-                          std::to_string(without) + " of " +
-                          std::to_string(object.replicas.size()) + " nodes do not hold value " +
-                          ToString(track.chosen_id) + ", which was chosen");
+  if (2 * without <= object.members.newest().size()) return;
+  judge_->Fail(
+      kName, object.name + " entry " + std::to_string(entry) + ": node " + ToString(back) + " " +
+                 occasion + " at version " +
+                 std::to_string(object.nodes[IndexOf(back)].held_chosen) + ", and " +
+                 std::to_string(without) + " of " + std::to_string(object.members.newest().size()) +
+                 " nodes do not hold value " + ToString(track.chosen_id) + ", which was chosen");
 }
 
 }  // namespace paxosstore::sim

@@ -28,9 +28,11 @@ class ChosenKept {
   void OnDurable(ObjectTrack& object, NodeId node, const EntryRecord& record);
   // `node` has restarted and holds exactly this.
   void OnRecovered(ObjectTrack& object, NodeId node, const LogState& state);
+  // `node` is the first to count by the newest members.
+  void OnNewMembers(const ObjectTrack& object, NodeId node);
 
  private:
-  void Check(const ObjectTrack& object, NodeId back);
+  void Check(const ObjectTrack& object, NodeId back, const char* occasion);
 
   Judge* const judge_;
 };

@@ -2,6 +2,8 @@
 
 #include <isa-l/crc64.h>
 
+#include <algorithm>
+
 namespace paxosstore::sim {
 namespace {
 
@@ -21,6 +23,16 @@ AcceptTrack* EntryTrack::Find(Ballot ballot) {
     if (accept.ballot == ballot) return &accept;
   }
   return nullptr;
+}
+
+bool MembersTrack::Note(NodeId node, const Configuration& configuration) {
+  const auto id = static_cast<uint8_t>(configuration.id.value());
+  counts_by[IndexOf(node)] = std::max(counts_by[IndexOf(node)], id);
+  const bool is_first = id == configurations.size();
+  if (is_first) configurations.push_back(configuration.Nodes());
+  CHECK_MSG(id < configurations.size() && configurations[id] == configuration.Nodes(),
+            "node " + ToString(node) + " alone counts by " + ToString(configuration));
+  return is_first;
 }
 
 EntryTrack& ObjectTrack::At(EntryId entry) {
@@ -44,9 +56,10 @@ ObjectTrack& Ledger::Of(std::string_view object) {
   ObjectTrack& added = objects_.emplace_back();
   added.name = std::string(object);
   if (replicas_of_) {
-    added.replicas = replicas_of_(object);
+    added.members = replicas_of_(object);
   } else {
-    for (uint32_t i = 1; i <= nodes_; ++i) added.replicas.push_back(NodeId(i));
+    std::vector<NodeId>& all = added.members.configurations.emplace_back();
+    for (uint32_t i = 1; i <= nodes_; ++i) all.push_back(NodeId(i));
   }
   return added;
 }

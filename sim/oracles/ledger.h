@@ -20,10 +20,11 @@
 #include "core/base/ids.h"
 #include "core/paxos/acceptor_state.h"
 #include "core/paxos/group.h"
+#include "core/paxoslog/configuration.h"
 
 namespace paxosstore::sim {
 
-inline constexpr size_t kNodesMax = 6;
+inline constexpr size_t kNodesMax = 8;
 
 inline size_t IndexOf(NodeId node) { return node.value() - 1; }
 
@@ -40,6 +41,7 @@ struct AcceptTrack {
   Ballot ballot;
   ProposalId id;
   uint8_t durable_nodes = 0;  // bit i: the platter of node i+1 has ever held this accept
+  std::array<uint8_t, kNodesMax> since{};  // the configuration by which the node counted then
 };
 
 struct EntryTrack {
@@ -48,6 +50,7 @@ struct EntryTrack {
   bool chosen = false;
   ProposalId chosen_id;       // if chosen
   Ballot chosen_at;           // if chosen: the ballot that first had a majority
+  uint8_t chosen_in = 0;      // if chosen: the configuration of this majority
   bool content_seen = false;  // some replica has shown the content of the chosen value
   uint64_t digest = 0;
 
@@ -67,9 +70,19 @@ struct NodeTrack {
   bool recovering = false;   // the node restarted and knows that it may have forgotten votes
 };
 
+// The nodes that hold the objects of one shard, over the whole run.
+struct MembersTrack {
+  std::vector<std::vector<NodeId>> configurations;  // by id: all by which some node has counted
+  std::array<uint8_t, kNodesMax> counts_by{};       // the newest of them, for each node
+
+  const std::vector<NodeId>& newest() const { return configurations.back(); }
+  // `node` counts by this one now. True if it is the first to do so.
+  bool Note(NodeId node, const Configuration& configuration);
+};
+
 struct ObjectTrack {
   std::string name;
-  std::vector<NodeId> replicas;     // the nodes that hold it
+  MembersTrack members;
   std::vector<EntryTrack> entries;  // entry e is at index e-1
   std::array<NodeTrack, kNodesMax> nodes{};
 
@@ -79,7 +92,7 @@ struct ObjectTrack {
 class Ledger {
  public:
   // Tells which nodes hold an object. Null: all.
-  using ReplicasOf = std::function<std::vector<NodeId>(std::string_view object)>;
+  using ReplicasOf = std::function<MembersTrack(std::string_view object)>;
   Ledger(size_t nodes, ReplicasOf replicas_of)
       : nodes_(nodes), replicas_of_(std::move(replicas_of)) {}
 

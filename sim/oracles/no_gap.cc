@@ -2,27 +2,47 @@
 
 #include <algorithm>
 #include <string>
+#include <utility>
 
 #include "core/paxos/group.h"
 
 namespace paxosstore::sim {
 
-Instant NoGap::OwesFrom(NodeId node, ShardId shard) const {
-  if (!judging_) return Health::kForEver;
-  const auto fit_from = [this](NodeId one) {
-    const std::optional<Instant> well = health_->WellFrom(one);
-    return well.has_value() ? *well + bounds_.well_for : Instant();
-  };
-  const Placement::Nodes& replicas = placement_->ReplicasOf(shard);
+void NoGap::OnMembers(ShardId shard, std::vector<NodeId> members, Instant now) {
+  const Instant not_before = std::min(MajorityFrom(shard), now + bounds_.well_for);
+  changed_[shard] = {std::move(members), not_before};
+}
+
+const std::vector<NodeId>& NoGap::MembersOf(ShardId shard) const {
+  const auto changed = changed_.find(shard);
+  return changed == changed_.end() ? placement_->ReplicasOf(shard) : changed->second.members;
+}
+
+Instant NoGap::FitFrom(NodeId node) const {
+  const std::optional<Instant> well = health_->WellFrom(node);
+  return well.has_value() ? *well + bounds_.well_for : Instant();
+}
+
+Instant NoGap::MajorityFrom(ShardId shard) const {
+  const std::vector<NodeId>& members = MembersOf(shard);
   std::array<Instant, kReplicasMax> fit;
   fit.fill(Health::kForEver);
-  std::ranges::transform(replicas, fit.begin(), fit_from);
+  std::ranges::transform(members, fit.begin(), [this](NodeId node) { return FitFrom(node); });
   std::ranges::sort(fit);
-  return std::max(fit_from(node), fit[replicas.size() / 2]);
+  const auto changed = changed_.find(shard);
+  return std::max(fit[members.size() / 2],
+                  changed == changed_.end() ? Instant() : changed->second.not_before);
+}
+
+Instant NoGap::OwesFrom(NodeId node, ShardId shard) const {
+  const bool is_outside =
+      changed_.contains(shard) && std::ranges::count(MembersOf(shard), node) == 0;
+  if (!judging_ || is_outside) return Health::kForEver;
+  return std::max(FitFrom(node), MajorityFrom(shard));
 }
 
 void NoGap::Note(ShardId shard, Instant since, const Latencies& more) {
-  latencies_[static_cast<size_t>(health_->Among(placement_->ReplicasOf(shard), since))].Add(more);
+  latencies_[static_cast<size_t>(health_->Among(MembersOf(shard), since))].Add(more);
 }
 
 Answers::Asked Answers::Begin(const Request& request, Instant now) {
@@ -61,7 +81,7 @@ void Answers::CheckPace(bool writes, Duration took) {
   const std::optional<GapBounds::Pace>& pace = no_gap_->bounds_.pace;
   if (!pace.has_value()) return;
   Duration bound = writes ? pace->round_trip * 2 + pace->sync * 6 : pace->round_trip;
-  if (!no_gap_->placement_->Holds(node_, shard_)) bound = bound + pace->round_trip;
+  if (std::ranges::count(no_gap_->MembersOf(shard_), node_) == 0) bound = bound + pace->round_trip;
   std::bitset<kInARow>& slow = slow_[writes ? 1 : 0];
   slow <<= 1;
   slow[0] = took > bound;

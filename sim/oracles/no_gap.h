@@ -12,7 +12,9 @@
 #include <array>
 #include <bitset>
 #include <cstdint>
+#include <map>
 #include <optional>
+#include <vector>
 
 #include "core/base/ids.h"
 #include "core/replica/group/placement.h"
@@ -43,12 +45,18 @@ class NoGap {
 
   // `health` will hear of all faults. Without this call nothing is demanded.
   void Begin() { judging_ = true; }
+  // These hold the shard from now on. That is no reason for a gap.
+  void OnMembers(ShardId shard, std::vector<NodeId> members, Instant now);
   // Of the requests that were judged.
   const LatenciesByAilment& latencies() const { return latencies_; }
 
  private:
   friend class Answers;
 
+  const std::vector<NodeId>& MembersOf(ShardId shard) const;
+  // From when on a majority of the shard is fit.
+  Instant MajorityFrom(ShardId shard) const;
+  Instant FitFrom(NodeId node) const;
   // From when on `node` owes answers about `shard`. May lie in the future.
   Instant OwesFrom(NodeId node, ShardId shard) const;
   void Note(ShardId shard, Instant since, const Latencies& more);
@@ -57,6 +65,11 @@ class NoGap {
   const Placement* const placement_;
   const Health* const health_;
   const GapBounds bounds_;
+  struct Changed {
+    std::vector<NodeId> members;
+    Instant not_before;  // the earlier members may have had an excuse
+  };
+  std::map<ShardId, Changed> changed_;
   bool judging_ = false;
   LatenciesByAilment latencies_;
 };

@@ -43,6 +43,12 @@ void Watch::OnChosen(NodeId node, std::string_view name, EntryId entry, const Va
   }
 }
 
+void Watch::OnMembers(NodeId node, ObjectTrack& object, const Configuration& configuration) {
+  if (!object.members.Note(node, configuration)) return;
+  agreement_.OnNewMembers(object);
+  kept_.OnNewMembers(object, node);
+}
+
 void Watch::OnDurableState(NodeId node, ObjectTrack& object, EntryId entry, Ballot promised,
                            Ballot accepted, const ValuePtr& value) {
   EntryTrack& track = object.At(entry);

@@ -51,6 +51,8 @@ class Watch {
   // --- From the replicas (ShardObserver) ---
   void OnState(NodeId node, std::string_view object, EntryId entry, const AcceptorState& state);
   void OnChosen(NodeId node, std::string_view object, EntryId entry, const Value& value);
+  // `node` counts by this configuration from now on.
+  void OnMembers(NodeId node, ObjectTrack& object, const Configuration& configuration);
 
   // --- From the platters ---
   void OnDurable(NodeId node, const EntryRecord& record);

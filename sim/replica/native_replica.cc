@@ -42,7 +42,8 @@ void NativeReplica::OnOpened(const absl::Status& status) {
       .store = stores_.entries.get(),
       .engine = stores_.engine.get(),
       .observer = events_,
-      .on_failure = [this](const absl::Status& why) { events_->OnStopped(why, false); }};
+      .on_failure = [this](const absl::Status& why) { events_->OnStopped(why, false); },
+      .on_members = [this](const Configuration& now) { events_->OnMembers(now); }};
   shard_ = std::make_unique<Shard>(std::move(context), options_);
   events_->OnServing();
 }

@@ -54,6 +54,7 @@ class NativeReplica final : public Replica {
   }
 
   Shard* shard() const { return shard_.get(); }
+  const EntryStore& entries() const { return *stores_.entries; }
   StorageEngine& engine() const { return *stores_.engine; }
 
  private:

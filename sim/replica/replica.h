@@ -30,6 +30,8 @@ class ReplicaEvents : public ShardObserver {
   virtual void OnStopped(const absl::Status& why, bool refused) = 0;
   // The engine has reported that it holds the object durably, as of this entry.
   virtual void OnEngineTold(std::string_view object, EntryId entry) = 0;
+  // Shard::Context::on_members. A guest does not tell.
+  virtual void OnMembers(const Configuration&) {}
 };
 
 struct ReplicaOptions {

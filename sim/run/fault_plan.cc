@@ -10,9 +10,9 @@ constexpr Instant kFaultsBegin{Milliseconds(200).ns};
 }  // namespace
 
 FaultPlan PlanFaults(const Scenario& scenario, uint64_t seed) {
-  FaultPlan plan = DrawPlan(
-      seed, scenario.faults,
-      {kFaultsBegin, Instant{} + scenario.fault_time, scenario.world.nodes, scenario.world.link});
+  FaultPlan plan = DrawPlan(seed, scenario.faults,
+                            {kFaultsBegin, Instant{} + scenario.fault_time, scenario.world.nodes,
+                             scenario.world.link, /*damage_nodes=*/0, scenario.world.founders});
   plan.insert(plan.end(), scenario.events.begin(), scenario.events.end());
   SortPlan(plan);
   return plan;

@@ -126,6 +126,9 @@ bool Run::Converge() {
       difference = "an operation has not ended";
       continue;
     }
+    oracle = Operator::kName;
+    difference = injector_.FindUnfinishedChange();
+    if (difference.has_value()) continue;
     oracle = kConvergenceName;
     difference = world_.FindDivergence();
     if (!difference.has_value()) {

@@ -47,7 +47,8 @@ void DrawFaults(RandomStream& random, FaultSpec* faults) {
 }
 
 void DrawCluster(RandomStream& random, WorldOptions* world) {
-  world->nodes = random.Below(3) == 0 ? 5 : 3;
+  (world->founders > 0 ? world->founders : world->nodes) = random.Below(3) == 0 ? 5 : 3;
+  world->nodes = std::max(world->nodes, world->founders);
   world->shards = static_cast<uint32_t>(1 + random.Below(2));
   if (random.Below(3) == 0) world->shard.batch_commands_max = 1 + random.Below(3);
   if (random.Below(4) == 0) world->shard.queue_per_object_max = 1 + random.Below(4);

@@ -74,6 +74,8 @@ void Teller::Tell(const StateReport& report) {
 void Teller::Tell(const DurableReport& report) {
   const EntryRecord& record = report.record;
   const std::string disk = "the disk of " + Name(report.node) + " holds ";
+  if (IsMark(record))
+    return Say(disk + "that " + Of(record.object, record.entry.Previous()) + " is chosen");
   const std::string where = " of " + Of(record.object, record.entry);
   Held& held = disk_[{record.object, record.entry, report.node}];
   switch (record.kind) {

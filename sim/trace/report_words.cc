@@ -29,6 +29,8 @@ std::string Words(const ChosenReport& r) {
 std::string Words(const DurableReport& r) {
   const std::string where = Of(r.record.object, r.record.entry);
   const std::string who = "the disk of " + Name(r.node) + " comes to hold ";
+  if (IsMark(r.record))
+    return who + "that " + Of(r.record.object, r.record.entry.Previous()) + " is chosen";
   switch (r.record.kind) {
     case EntryRecord::Kind::kPromise:
       return who + "the promise " + ToString(r.record.promised) + " for " + where;
@@ -72,6 +74,7 @@ Subject About(const Heartbeat&) { return {}; }
 Subject About(const VersionDigestReply&) { return {}; }
 Subject About(const ForwardQuery& m) { return {m.request.object, {}}; }
 Subject About(const ForwardReply&) { return {}; }
+Subject About(const MembersNotice&) { return {}; }
 
 Subject About(const StateReport& r) { return {r.object, r.entry}; }
 Subject About(const ChosenReport& r) { return {r.object, r.entry}; }

@@ -10,6 +10,8 @@ std::string Text(Ballot ballot) { return ballot.IsNone() ? "" : ToString(ballot)
 
 // What a record tells, from the platter's side.
 std::string WordsOf(const EntryRecord& record, const std::string& value) {
+  if (IsMark(record))
+    return "stores that entry " + ToString(record.entry.Previous()) + " is chosen";
   switch (record.kind) {
     case EntryRecord::Kind::kPromise:
       return "stores the promise " + ToString(record.promised);

@@ -64,6 +64,7 @@ struct BodySize {
     }
     return bytes;
   }
+  uint64_t operator()(const MembersNotice& m) const { return Encode(m.configuration).size(); }
   uint64_t operator()(const ForwardReply& m) const {
     return model::EncodeReplies(m.result.replies).size();
   }

@@ -126,7 +126,18 @@ void ReplicaHost::OnStopped(const absl::Status& status, bool refused) {
 absl::Status ReplicaHost::OnOpened() {
   memory_lost_ = false;
   if (!generations().announced) FollowNewLog();
+  if (!disk_.damaged() && generations().knows_all && generations().configuration.id < counted_by_) {
+    context_.judge->Fail(DurableBeforeVisible::kName,
+                         ActorName(node_, shard_) + " has counted by configuration " +
+                             ToString(counted_by_) + ", which its disk does not hold");
+  }
+  counted_by_ = generations().configuration.id;
   return CheckRecovered();
+}
+
+void ReplicaHost::OnMembers(const Configuration& configuration) {
+  counted_by_ = configuration.id;
+  context_.on_members(node_, shard_, configuration);
 }
 
 void ReplicaHost::OnServing() { context_.on_serving(node_); }
@@ -201,6 +212,12 @@ bool ReplicaHost::RotBesideLog(uint32_t bits) {
 
 // A log that has lost something goes on behind a gap.
 void ReplicaHost::FollowNewLog() {
+  // Where that is, the platter cannot tell if the store has misread it, or a header was not
+  // written.
+  if (const NativeReplica* opened = native()) {
+    return platter_.Resume(opened->entries().incarnation(),
+                           storage::Sequence(opened->entries().durable_upto()));
+  }
   const Attested now = WhatIsAttested();
   platter_.Resume(now.incarnation(), now.last());
 }

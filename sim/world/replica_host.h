@@ -50,6 +50,8 @@ struct HostContext {
   std::function<void(NodeId)> on_sync_asked;
   // A shard of the node starts to serve.
   std::function<void(NodeId)> on_serving;
+  // A shard of the node counts by other members than the founders.
+  std::function<void(NodeId, ShardId, const Configuration&)> on_members;
 
   // The longest time that a request may take.
   Duration RequestBound() const;
@@ -128,6 +130,7 @@ class ReplicaHost final : public Door, private ReplicaEvents {
   void OnServing() override;
   void OnStopped(const absl::Status& status, bool refused) override;
   void OnEngineTold(std::string_view object, EntryId entry) override;
+  void OnMembers(const Configuration& configuration) override;
   std::unique_ptr<Replica> MakeReplica(Process* process);
   NativeReplica* native() const;
   void CheckEngine(const ObjectTrack& object);
@@ -159,6 +162,7 @@ class ReplicaHost final : public Door, private ReplicaEvents {
   bool old_disk_ = false;       // the disk was rolled back, and the store is not told
   bool found_old_ = false;      // by the other replicas, and this one cannot repair itself
   uint64_t errors_before_ = 0;  // the disk's errors before this incarnation
+  ConfigurationId counted_by_;
   Instant paused_at_;
   ShardStats ended_;
   std::unique_ptr<Process> process_;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <functional>
 #include <utility>
 
 #include "core/replica/message.h"
@@ -45,7 +46,8 @@ World::World(uint64_t seed, WorldOptions options)
       queue_(&hash_),
       decisions_(seed, &hash_),
       network_(&queue_, &decisions_),
-      placement_(PlacementFor(options_.nodes, options_.shards)),
+      placement_(PlacementFor(options_.founders > 0 ? options_.founders : options_.nodes,
+                              options_.shards)),
       judge_([this] {
         return Moment{queue_.now(), queue_.dispatched()};
       }),
@@ -53,8 +55,11 @@ World::World(uint64_t seed, WorldOptions options)
       no_gap_(&judge_, &placement_, &health_, BoundsOf(options_)),
       history_(static_cast<uint32_t>(options_.objects.size())),
       watch_(&judge_, &history_, options_.nodes, [this](std::string_view object) {
-        return placement_.ReplicasOf(placement_.ShardOfObject(object));
+        return members_[placement_.ShardOfObject(object).value()];
       }) {
+  for (uint32_t i = 1; i <= options_.nodes; ++i) ids_.emplace_back(i);
+  for (uint32_t s = 0; s < placement_.shards(); ++s)
+    members_.push_back({{placement_.ReplicasOf(ShardId(s))}});
   for (const std::string& object : options_.objects) watch_.Intern(object);
   network_.SetAllLinks(options_.link);
   network_.set_frame_size(
@@ -85,13 +90,14 @@ World::World(uint64_t seed, WorldOptions options)
                             },
                             [this](NodeId node) {
                               if (serving(node)) Tell(node, NodeChange::kServes);
-                            }};
-  for (const NodeId node : placement_.nodes()) {
+                            },
+                            std::bind_front(&World::OnMembers, this)};
+  for (const NodeId node : nodes()) {
     Node& made = nodes_.emplace_back();
     made.clock = std::make_unique<SimClock>(&queue_);
     for (uint32_t s = 0; s < placement_.shards(); ++s) {
       const ShardId shard(s);
-      if (!placement_.Holds(node, shard)) {
+      if (!Holds(node, shard)) {
         made.forwards.push_back(
             std::make_unique<ForwardHost>(context, node, shard, made.clock.get()));
         made.hosts.push_back(nullptr);
@@ -115,6 +121,16 @@ void World::OnSend(NodeId from, NodeId to, const Message& message) {
   if (tracing()) Trace("n" + ToString(from) + " -> n" + ToString(to) + "  " + ToString(message));
   watch_.OnSend(from, to, message);
   if (on_send_) on_send_(from);
+}
+
+void World::OnMembers(NodeId node, ShardId shard, const Configuration& configuration) {
+  if (tracing()) Trace("n" + ToString(node) + " counts by " + ToString(configuration));
+  if (members_[shard.value()].Note(node, configuration))
+    no_gap_.OnMembers(shard, configuration.Nodes(), now());
+  for (ObjectTrack& object : watch_.ledger().objects()) {
+    if (placement_.ShardOfObject(object.name) == shard)
+      watch_.OnMembers(node, object, configuration);
+  }
 }
 
 Frame World::CarryByWire(const Frame& frame, FrameNumber number, bool corrupt) {
@@ -147,7 +163,7 @@ void World::Tell(NodeId node, NodeChange change, std::string_view why) {
 
 void World::CheckRequestsLater() {
   queue_.Schedule(now() + kRequestCheckEvery, kWorld, EventKind::kWorld, [this] {
-    for (const NodeId node : placement_.nodes()) {
+    for (const NodeId node : nodes()) {
       for (auto& shard : NodeAt(node).shards) {
         shard->CheckRequests();
         NoteStats(node, *shard);
@@ -196,7 +212,7 @@ void World::EndAndRestart(NodeId node, bool refused) {
 // --- processes
 
 void World::StartAll() {
-  for (const NodeId node : placement_.nodes()) Start(node);
+  for (const NodeId node : nodes()) Start(node);
 }
 
 void World::Start(NodeId node) {
@@ -268,7 +284,7 @@ bool World::undamaged(NodeId node) const {
 }
 
 bool World::majority_undamaged() const {
-  const std::vector<NodeId>& all = placement_.nodes();
+  const std::vector<NodeId>& all = nodes();
   const auto whole =
       std::count_if(all.begin(), all.end(), [this](NodeId node) { return undamaged(node); });
   return 2 * static_cast<size_t>(whole) > all.size();
@@ -276,7 +292,7 @@ bool World::majority_undamaged() const {
 
 std::vector<ReplicaAbility> World::Abilities() const {
   std::vector<ReplicaAbility> abilities;
-  for (const NodeId node : placement_.nodes()) {
+  for (const NodeId node : nodes()) {
     Ability ability = Ability::kVotes;
     if (paused(node)) ability = Ability::kPaused;
     if (!running(node)) ability = Ability::kDown;
@@ -295,8 +311,8 @@ void World::Partition(const std::vector<std::vector<NodeId>>& sides) {
     }
     return size_t{0};
   };
-  for (const NodeId from : placement_.nodes()) {
-    for (const NodeId to : placement_.nodes()) {
+  for (const NodeId from : nodes()) {
+    for (const NodeId to : nodes()) {
       if (from == to) continue;
       const bool together = side_of(from) != 0 && side_of(from) == side_of(to);
       network_.SetBlocked(from, to, !together);
@@ -307,7 +323,7 @@ void World::Partition(const std::vector<std::vector<NodeId>>& sides) {
 void World::BlockOneWay(NodeId from, NodeId to) { network_.SetBlocked(from, to, true); }
 
 void World::Isolate(NodeId node) {
-  for (const NodeId other : placement_.nodes()) {
+  for (const NodeId other : nodes()) {
     if (other == node) continue;
     network_.SetBlocked(node, other, true);
     network_.SetBlocked(other, node, true);
@@ -343,7 +359,7 @@ void World::FailNextSync(NodeId node) {
 
 void World::HealAll() {
   HealNetwork();
-  for (const NodeId node : placement_.nodes()) {
+  for (const NodeId node : nodes()) {
     SetDrift(node, PartsPerMillion(0));
     SetDisk(node, options_.disk);
     ForEachShard(node, [](ReplicaHost& shard) { shard.disk().ClearFaults(); });
@@ -378,7 +394,7 @@ ReplicaHost& World::host(NodeId node, ShardId shard) { return *NodeAt(node).host
 std::vector<ShardId> World::ShardsOf(NodeId node) const {
   std::vector<ShardId> shards;
   for (uint32_t s = 0; s < placement_.shards(); ++s) {
-    if (placement_.Holds(node, ShardId(s))) shards.push_back(ShardId(s));
+    if (Holds(node, ShardId(s))) shards.push_back(ShardId(s));
   }
   return shards;
 }
@@ -393,7 +409,7 @@ ReplicaHost& World::HostOf(NodeId node, const std::string& object) {
 
 std::optional<std::vector<ReplicaState>> World::Replicas(const std::string& object) {
   std::vector<ReplicaState> replicas;
-  for (const NodeId node : placement_.ReplicasOf(placement_.ShardOfObject(object))) {
+  for (const NodeId node : MembersOf(placement_.ShardOfObject(object))) {
     if (!undamaged(node)) continue;
     const DiskModel::QuietReads quiet(&HostOf(node, object).disk());
     if (!HostOf(node, object).serves()) return std::nullopt;
@@ -407,7 +423,7 @@ std::optional<std::vector<ReplicaState>> World::Replicas(const std::string& obje
 std::optional<std::string> World::FindOpenRequest() const {
   // What was proposed stays open until a majority answers.
   if (!majority_undamaged()) return std::nullopt;
-  for (const NodeId node : placement_.nodes()) {
+  for (const NodeId node : nodes()) {
     if (!undamaged(node)) continue;
     for (const auto& host : NodeAt(node).shards) {
       const uint64_t queued = host->serves() ? host->replica().stats().queued : 0;

@@ -129,7 +129,16 @@ class World {
   uint64_t seed() const { return seed_; }
   const WorldOptions& options() const { return options_; }
   const Placement& placement() const { return placement_; }
-  std::vector<NodeId> nodes() const { return placement_.nodes(); }
+  // Also those that are no members.
+  const std::vector<NodeId>& nodes() const { return ids_; }
+  // The newest configuration by which any node has counted, and its members.
+  ConfigurationId ConfigurationOf(ShardId shard) const {
+    return ConfigurationId(
+        static_cast<uint32_t>(members_[shard.value()].configurations.size() - 1));
+  }
+  const std::vector<NodeId>& MembersOf(ShardId shard) const {
+    return members_[shard.value()].newest();
+  }
   EventQueue& queue() { return queue_; }
   Decisions& decisions() { return decisions_; }
   DeterminismHash& hash() { return hash_; }
@@ -149,7 +158,10 @@ class World {
   // Where clients of `node` ask for `object`, whether the node holds it or not.
   Door& DoorOf(NodeId node, const std::string& object);
   bool Holds(NodeId node, const std::string& object) const {
-    return placement_.Holds(node, placement_.ShardOfObject(object));
+    return Holds(node, placement_.ShardOfObject(object));
+  }
+  bool Holds(NodeId node, ShardId shard) const {
+    return !placement_.HasZones() || placement_.Holds(node, shard);
   }
   // A shard on an undamaged disk that has not answered all requests. Nothing if there is none, or
   // if too few disks are undamaged to answer any.
@@ -183,6 +195,7 @@ class World {
     for (auto& shard : NodeAt(node).shards) verb(*shard);
   }
   void OnSend(NodeId from, NodeId to, const Message& message);
+  void OnMembers(NodeId node, ShardId shard, const Configuration& configuration);
   // What the receiver decodes. A flipped bit has to be noticed.
   Frame CarryByWire(const Frame& frame, FrameNumber number, bool corrupt);
   void Tell(NodeId node, NodeChange change, std::string_view why = {});
@@ -199,6 +212,8 @@ class World {
   Decisions decisions_;
   NetworkModel network_;
   const Placement placement_;
+  std::vector<NodeId> ids_;
+  std::vector<MembersTrack> members_;  // by shard
   MessageBytes bytes_;
   Judge judge_;
   Health health_;

@@ -18,6 +18,8 @@ namespace paxosstore::sim {
 
 struct WorldOptions {
   uint32_t nodes = 3;
+  // Not 0: only so many are members at first, and the others wait to be added. There are no zones.
+  uint32_t founders = 0;
   uint32_t shards = 1;
   ShardOptions shard;
   storage::StoreOptions store;

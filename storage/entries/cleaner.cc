@@ -138,6 +138,8 @@ absl::Status Cleaner::CopyByObject() {
     const absl::Status copied = CopyObject(object);
     if (absl::IsDataLoss(copied)) {
       mend_(object);
+      // Memory may have had a newer entry. Then the damaged one has just become one that is kept.
+      directory_->ReleaseIn(object, segment);
     } else if (!copied.ok()) {
       return copied;
     }

@@ -145,6 +145,7 @@ absl::StatusOr<std::unique_ptr<LogEntryStore>> LogEntryStore::Recover(Disk* disk
   } else if (found->directory->size() > 0) {
     memory->generations.blank = 0;
   }
+  if (!memory->generations.knows_all) memory->generations.taken_over = {};
   std::unique_ptr<LogEntryStore> store(
       new LogEntryStore(disk, executor, options, *std::move(found), *std::move(memory)));
   store->memory_damaged_ = memory_damaged;

@@ -17,7 +17,7 @@ constexpr std::string_view kUnfinishedName = "memory-new";
 constexpr size_t kReservedBytes = 512;
 constexpr size_t kChecked = 12;  // magic and checksum come before
 constexpr uint64_t kNotAnnounced = 1, kNotAllKnown = 2, kBlankDisks = 4, kNumbered = 8,
-                   kLogsHeard = 16, kLogEnd = 32, kFlagsEnd = 64;
+                   kLogsHeard = 16, kLogEnd = 32, kMembersChanged = 64, kFlagsEnd = 128;
 
 constexpr std::string_view kName = MemoryFile::kName;
 
@@ -35,7 +35,8 @@ std::string EncodeMemory(const StoredMemory& memory) {
                          (blank_disks ? kBlankDisks : 0) |
                          (memory.number == MemoryNumber() ? 0 : kNumbered) |
                          (generations.logs.empty() ? 0 : kLogsHeard) |
-                         (memory.log_end == LogEnd() ? 0 : kLogEnd));
+                         (memory.log_end == LogEnd() ? 0 : kLogEnd) |
+                         (generations.configuration.changed() ? kMembersChanged : 0));
   PutVarint(checked, memory.generations.own.value());
   PutVarint(checked, memory.whole_from.value());
   PutVarint(checked, memory.generations.others.size());
@@ -66,6 +67,10 @@ std::string EncodeMemory(const StoredMemory& memory) {
       PutVarint(checked, listed.slot);
       PutVarint(checked, listed.bytes);
     }
+  }
+  if (generations.configuration.changed()) {
+    PutBytes(checked, Encode(generations.configuration));
+    PutVarint(checked, generations.taken_over.value());
   }
   std::string out(kMagic);
   PutFixed32(out, Crc32c(checked));
@@ -114,6 +119,12 @@ absl::StatusOr<StoredMemory> DecodeMemory(std::string_view bytes) {
       memory.log_end.slots.push_back({slot, in.Varint()});
     }
   }
+  if ((flags & kMembersChanged) != 0) {
+    absl::StatusOr<Configuration> configuration = DecodeConfiguration(in.Bytes());
+    if (!configuration.ok()) return Damaged("is malformed");
+    memory.generations.configuration = *std::move(configuration);
+    memory.generations.taken_over = ConfigurationId(static_cast<uint32_t>(in.Varint()));
+  }
   if (!in.Finished() || flags >= kFlagsEnd) return Damaged("is malformed");
   return memory;
 }
@@ -130,7 +141,7 @@ absl::StatusOr<StoredMemory> MemoryFile::Read() const {
 }
 
 void MemoryFile::Write(const StoredMemory& memory, Done durable) {
-  if (file_ != nullptr) {
+  if (std::exchange(writing_, true)) {
     next_ = std::make_unique<StoredMemory>(memory);
     next_durable_.push_back(std::move(durable));
     return;
@@ -163,6 +174,7 @@ void MemoryFile::Install(const absl::Status& synced, Done durable) {
   disk_->SyncDirectory(
       alive_.Guard([this, status, durable = std::move(durable)](const absl::Status& named) mutable {
         file_.reset();
+        writing_ = false;
         Reserve();
         if (next_ != nullptr) {
           const std::unique_ptr<StoredMemory> next = std::move(next_);

@@ -47,6 +47,7 @@ class MemoryFile {
   void Install(const absl::Status& synced, Done durable);
 
   Disk* const disk_;
+  bool writing_ = false;        // also while the error is on its way that a full disk made no file
   std::unique_ptr<File> file_;  // being written
   // Waits until the current write has finished.
   std::unique_ptr<StoredMemory> next_;

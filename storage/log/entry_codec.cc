@@ -207,7 +207,7 @@ bool ForEachEntryRecord(RecordType type, std::string_view payload,
     return false;
   }
   if (chosen != nullptr) visit(ChosenRecord(*state, std::move(chosen)));
-  const bool pending = !state->promised.IsNone();
+  const bool pending = !state->promised.IsNone() || state->previous_is_chosen;
   if (type != RecordType::kChosen && pending) visit(PendingRecord(*state, std::move(accepted)));
   return true;
 }

@@ -84,9 +84,10 @@ absl::StatusOr<Salvaged> Salvage(std::vector<FoundSlot>* slots, LogMark mark,
   for (const FoundSlot& found : *slots) {
     std::vector<uint64_t> groups;
     const bool newer = found.header.has_value() && found.header->segment >= whole_from;
-    if (newer || found.fresh) continue;
+    // One that looks unused has groups if the write of its header was lost.
+    if (newer || (found.fresh && whole_from != kNothingIsWhole)) continue;
     // It may be free; or the header is damaged that says what is in it.
-    found.slot.damaged = whole_from == kNothingIsWhole;
+    found.slot.damaged = whole_from == kNothingIsWhole && !found.fresh;
     RETURN_IF_ERROR(salvager.Hear(found.slot, &groups, {}));
   }
   return salvager.Result();

@@ -222,8 +222,8 @@ std::string SixNodes(const std::string& zones) {
 TEST(ConfigTest, SixNodesLieInThreeZonesWhateverTheirNames) {
   const auto config = ParseConfig(SixNodes("cbacba"), "n", std::nullopt);
   ASSERT_TRUE(config.ok()) << config.status().message();
-  EXPECT_EQ(config->NodeIdsByZone(), (std::vector<NodeId>{NodeId(1), NodeId(4), NodeId(2),
-                                                          NodeId(5), NodeId(3), NodeId(6)}));
+  EXPECT_EQ(config->FoundersByZone(), (std::vector<NodeId>{NodeId(1), NodeId(4), NodeId(2),
+                                                           NodeId(5), NodeId(3), NodeId(6)}));
   EXPECT_EQ(config->ShardsHere(), 4u);
   EXPECT_EQ(config->AllShards(), 8u);
   EXPECT_EQ(config->MakePlacement().shards(), 8u);

@@ -55,6 +55,15 @@ class MemoryBackend : public Backend {
     if (!object.has_value()) recovering.clear();
     Answer([done = std::move(done), some]() mutable { std::move(done)(some); });
   }
+  // tests/integration/members_test.py changes members.
+  void Memberships(MembershipsFn done) override {
+    Answer([done = std::move(done)]() mutable { std::move(done)(std::vector<Membership>(1)); });
+  }
+  void ChangeMembers(size_t, ConfigurationId, MemberChange, Done done) override {
+    Answer([done = std::move(done)]() mutable {
+      std::move(done)(absl::UnavailableError("not here"));
+    });
+  }
   void Snapshot(SnapshotFn done) override {
     BackendSnapshot snapshot;
     snapshot.shards = stats;

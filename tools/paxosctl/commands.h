@@ -18,6 +18,8 @@ inline constexpr int kSound = 0;
 inline constexpr int kDamaged = 1;
 inline constexpr int kUnreadable = 2;  // or bad usage
 
+void AddClusterJoin(const Command& cluster);
+void AddClusterChanges(const Command& cluster);
 void AddLogDump(const Command& log);
 void AddLogVerify(const Command& log);
 void AddEngineStats(const Command& engine);

@@ -9,6 +9,7 @@
 
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
+#include "tools/paxosctl/cluster_view.h"
 #include "tools/paxosctl/commands.h"
 #include "tools/paxosctl/node_info.h"
 #include "tools/paxosctl/output.h"
@@ -96,7 +97,7 @@ void PrintAwaitedPrograms(const std::vector<NodeHealth>& nodes) {
 }
 
 absl::StatusOr<int> Health(const std::string& file) {
-  ASSIGN_OR_RETURN(const NodeConfig config, LoadConfig(file, std::nullopt));
+  ASSIGN_OR_RETURN(const NodeConfig config, LoadCurrentConfig(file));
   const std::vector<NodeHealth> nodes = AskAll(config);
   Table table({"node", "votes", "keys", "to restore", "in quarantine", "trouble"});
   size_t whole = 0, serving = 0;

@@ -17,6 +17,7 @@ constexpr char kTeach[] = R"(
 PATH is the data_dir of a node, the folder of one of its shards (data_dir/shard-0), or a file in that folder.
 
   paxosctl health node-1.textproto                         is the cluster healthy? is it safe to stop a node now?
+  paxosctl cluster --help                                  add, remove or replace a node
   paxosctl export /var/lib/paxosstore > keys.resp          all keys as commands, for redis-cli --pipe
   paxosctl recover --help                                  when too many disks are lost
   paxosctl recover-keys node-1.textproto                   when too many copies of some keys are lost
@@ -28,11 +29,31 @@ Each command explains more with --help.
 
 Exit codes: 0 no damage, 1 damage found, 2 bad usage or an unreadable file.)";
 
+constexpr char kTeachCluster[] = R"(
+A fourth node. The first line runs on a member, the next two on the new machine:
+
+  paxosctl cluster token node.textproto --out token
+  paxosctl cluster join 10.0.0.1:7001 --token token --node 4 --host 10.0.0.4 --data-dir /var/lib/paxosstore --out node.textproto
+  paxosstored --config node.textproto
+  paxosctl cluster add 10.0.0.1:7001 10.0.0.4:7001
+  paxosctl cluster remove 10.0.0.1:7001 2       if node 4 is to take the place of node 2
+
+A cluster has three to five members. No other node is restarted. For a machine that is dead,
+use `replace` instead of `join`, and neither add nor remove; this also works with zones.
+
+Exit codes: 0 done, 1 not finished or a node does not answer (try again), 2 refused.)";
+
 int Main(int argc, char** argv) {
   CommandLine line(kAbout, "paxosctl");
   line.Version("paxosctl " + FullVersion());
   const Command log = line.Add("log", "The log of a shard: dump, verify");
   const Command engine = line.Add("engine", "The storage engines of a shard: stats");
+  const Command cluster = line.Add(
+      "cluster",
+      "Changes the members while the cluster serves: token, join, add, remove, replace, status");
+  cluster.Footer(kTeachCluster);
+  AddClusterJoin(cluster);
+  AddClusterChanges(cluster);
   AddLogDump(log);
   AddLogVerify(log);
   AddEngineStats(engine);

@@ -8,6 +8,7 @@
 #include "core/base/status_macros.h"
 #include "core/elements/element_batch.h"
 #include "core/model/key_table.h"
+#include "core/replica/membership/members_object.h"
 #include "tools/paxosctl/data_folder.h"
 #include "tools/paxosstored/data_identity.h"
 
@@ -207,6 +208,7 @@ absl::Status ForEachNewest(const CopiesOfShard& copies,
   for (std::set<std::string> names = NamesAfter(copies, ""); !names.empty();
        names = NamesAfter(copies, *names.rbegin())) {
     for (const std::string& name : names) {
+      if (IsMembersObject(name)) continue;
       Finder finder(copies, name);
       ASSIGN_OR_RETURN(const bool written, finder.Find());
       if (written) RETURN_IF_ERROR(visit(finder.found()));

@@ -30,7 +30,8 @@ absl::StatusOr<std::string> AskNode(const std::string& host, uint16_t port,
   }
   redisSetTimeout(client.get(), kPatience);
   // As redis-cli takes it. What is wrong with it shows in the answer to the command.
-  if (const char* password = std::getenv("REDISCLI_AUTH")) {
+  const char* const password = std::getenv("REDISCLI_AUTH");
+  if (password != nullptr) {
     const std::unique_ptr<redisReply, Free> ignored(
         static_cast<redisReply*>(redisCommand(client.get(), "AUTH %s", password)));
   }
@@ -46,14 +47,17 @@ absl::StatusOr<std::string> AskNode(const std::string& host, uint16_t port,
   if (reply->type == REDIS_REPLY_INTEGER) return std::to_string(reply->integer);
   const std::string text(reply->str, reply->len);
   if (text.starts_with("NOAUTH")) {
-    return absl::UnavailableError("the node wants a password: put it into REDISCLI_AUTH");
+    return absl::UnavailableError(password == nullptr
+                                      ? "the node wants a password: put it into REDISCLI_AUTH"
+                                      : "the password in REDISCLI_AUTH is wrong");
   }
   if (reply->type != REDIS_REPLY_STRING) return absl::UnavailableError(text);
   return text;
 }
 
-absl::StatusOr<NodeInfo> NodeInfo::Ask(const std::string& host, uint16_t port) {
-  ASSIGN_OR_RETURN(const std::string text, AskNode(host, port, {"INFO"}));
+absl::StatusOr<NodeInfo> NodeInfo::Ask(const std::string& host, uint16_t port,
+                                       const std::vector<std::string>& words) {
+  ASSIGN_OR_RETURN(const std::string text, AskNode(host, port, words));
   NodeInfo info;
   std::istringstream lines(text);
   for (std::string line; std::getline(lines, line);) {

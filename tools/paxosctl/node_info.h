@@ -18,7 +18,10 @@ namespace paxosstore::paxosctl {
 
 class NodeInfo {
  public:
-  [[nodiscard]] static absl::StatusOr<NodeInfo> Ask(const std::string& host, uint16_t port);
+  // `words`: a command that answers in this form.
+  [[nodiscard]] static absl::StatusOr<NodeInfo> Ask(const std::string& host, uint16_t port,
+                                                    const std::vector<std::string>& words = {
+                                                        "INFO"});
 
   // Empty or 0 if the node does not report the field.
   std::string Text(const std::string& field) const;

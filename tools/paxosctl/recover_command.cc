@@ -68,14 +68,24 @@ absl::StatusOr<std::vector<DataIdentity>> WhoseData(const Order& order) {
   return sources;
 }
 
-// Nodes whose data is whole: two folders of one node prove no more than one does.
-size_t WholeNodes(const std::vector<DataIdentity>& sources,
+// The newest that any copy knows.
+Configuration LastMembers(const DataIdentity& identity, const CopiesOfShard& copies) {
+  Configuration last = Configuration::OfFounders(identity.members);
+  for (const auto& copy : copies) {
+    const Configuration& known = copy->entries().generations().configuration;
+    if (known.id > last.id) last = known;
+  }
+  return last;
+}
+
+// Members whose data is whole: two folders of one node prove no more than one does.
+size_t WholeNodes(const Configuration& last, const std::vector<DataIdentity>& sources,
                   const std::vector<CopiesOfShard>& shards) {
   std::set<NodeId> nodes;
   for (size_t i = 0; i < sources.size(); ++i) {
     const bool whole = std::ranges::none_of(
         shards, [i](const CopiesOfShard& copies) { return copies[i]->incomplete(); });
-    if (whole) nodes.insert(sources[i].node);
+    if (whole && last.Find(sources[i].node) != nullptr) nodes.insert(sources[i].node);
   }
   return nodes.size();
 }
@@ -87,8 +97,8 @@ size_t CountNodes(const std::vector<DataIdentity>& sources) {
 }
 
 // What nobody but the operator can decide.
-bool Agrees(const Order& order, const std::vector<DataIdentity>& sources, size_t whole) {
-  const size_t members = sources[0].members.size();
+bool Agrees(const Order& order, const std::vector<DataIdentity>& sources, size_t members,
+            size_t whole) {
   absl::PrintF("cluster '%s' had %u nodes; here is the whole data of %u of them\n",
                sources[0].cluster, members, whole);
   absl::PrintF("%s\n", 2 * whole > members
@@ -124,11 +134,22 @@ absl::StatusOr<int> Recover(const Order& order) {
   RETURN_IF_ERROR(CheckOrder(order));
   ASSIGN_OR_RETURN(const std::vector<DataIdentity> sources, WhoseData(order));
   ASSIGN_OR_RETURN(const std::vector<CopiesOfShard> shards, OpenCopies(order.from));
-  const size_t whole = WholeNodes(sources, shards);
-  if (!Agrees(order, sources, whole)) return absl::CancelledError("nothing has been done");
+  // During a change the shards differ. Then the one counts of which least is here.
+  std::vector<Configuration> lasts;
+  for (const CopiesOfShard& copies : shards) lasts.push_back(LastMembers(sources[0], copies));
+  const Configuration last = std::ranges::min(lasts, {}, [&](const Configuration& one) {
+    return 2 * static_cast<int64_t>(WholeNodes(one, sources, shards)) - std::ssize(one.members);
+  });
+  if (order.nodes.empty() && last.members.size() % 2 == 0) {
+    return absl::InvalidArgumentError(
+        "--nodes: is needed; the old cluster had four, and a new one has 3 or 5");
+  }
+  const size_t whole = WholeNodes(last, sources, shards);
+  if (!Agrees(order, sources, last.members.size(), whole))
+    return absl::CancelledError("nothing has been done");
   DataIdentity identity = sources[0];
   identity.cluster = order.cluster;
-  if (!order.nodes.empty()) identity.members.clear();
+  identity.members = order.nodes.empty() ? last.Nodes() : std::vector<NodeId>();
   for (const uint32_t node : order.nodes) identity.members.emplace_back(node);
   std::ranges::sort(identity.members);
   ASSIGN_OR_RETURN(const NewClusterReport report, MakeNewCluster(shards, identity, order.to));
@@ -144,6 +165,7 @@ absl::StatusOr<int> Recover(const Order& order) {
     absl::PrintF("%s/node-%u: the data_dir of node %u\n", order.to, node.value(), node.value());
   }
   absl::PrintF("In all configurations now: cluster: \"%s\"\n", order.cluster);
+  if (last.changed()) absl::PrintF("They name exactly these nodes, and no `founders`.\n");
   const bool all_there =
       report.incomplete.empty() && report.unreadable.empty() && whole == CountNodes(sources);
   return all_there ? kSound : kDamaged;

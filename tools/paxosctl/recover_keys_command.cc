@@ -11,6 +11,7 @@
 #include "absl/strings/str_join.h"
 #include "absl/strings/str_split.h"
 #include "core/base/status_macros.h"
+#include "tools/paxosctl/cluster_view.h"
 #include "tools/paxosctl/commands.h"
 #include "tools/paxosctl/node_info.h"
 #include "tools/paxosstored/config.h"
@@ -83,7 +84,7 @@ absl::StatusOr<bool> TellAll(const NodeConfig& config, const std::vector<std::st
 }
 
 absl::StatusOr<int> RecoverKeys(const KeysOrder& order) {
-  ASSIGN_OR_RETURN(const NodeConfig config, LoadConfig(order.file, std::nullopt));
+  ASSIGN_OR_RETURN(const NodeConfig config, LoadCurrentConfig(order.file));
   ASSIGN_OR_RETURN(const Recovering recovering, AskForRecovering(config));
   if (recovering.objects == 0 && !recovering.incomplete) {
     absl::PrintF("No key is recovering.\n");

@@ -79,13 +79,24 @@ bool CheckZones(const FieldReader& whole, const NodeConfig& config) {
   return equal;
 }
 
+void ReadFounders(const FieldReader& whole, NodeConfig& config) {
+  std::vector<uint32_t> given;
+  whole.Numbers("founders", &given);
+  const std::set<uint32_t> ids(given.begin(), given.end());
+  const bool known_size = ids.empty() || ids.size() == 3 || ids.size() == 5;
+  whole.Check(known_size && ids.size() == given.size() && !ids.contains(0), "founders",
+              "expected 3 or 5 different ids, from 1");
+  for (const uint32_t id : ids) config.founders.emplace_back(id);
+  whole.Flag("joins", &config.joins);
+}
+
 void ReadNodes(const FieldReader& whole, NodeConfig& config) {
   whole.Each("nodes", &config.nodes, ReadNode);
   std::sort(config.nodes.begin(), config.nodes.end(),
             [](const auto& a, const auto& b) { return a.id < b.id; });
   const size_t count = config.nodes.size();
-  const bool known_size =
-      count == 1 || count == 3 || count == 5 || count == 6 || count == 9 || count == 12;
+  const bool known_size = !config.founders.empty() || count == 1 || count == 3 || count == 5 ||
+                          count == 6 || count == 9 || count == 12;
   whole.Check(
       known_size, "nodes",
       std::to_string(count) + " nodes; a cluster has 3 or 5 (or 1), or 6, 9 or 12 in zones");
@@ -158,6 +169,7 @@ void Read(const FieldReader& whole, std::optional<uint32_t> self, bool any_size,
   whole.Text("cluster", &config.cluster);
   whole.Text("data_dir", &config.data_dir);
   whole.Number("shards", 1, kShardsMax, &config.shards);
+  ReadFounders(whole, config);
   if (whole.Has("nodes")) {
     ReadNodes(whole, config);
     ReadSelf(whole, self, config);
@@ -175,11 +187,14 @@ void Read(const FieldReader& whole, std::optional<uint32_t> self, bool any_size,
 
 }  // namespace
 
+const NodeConfig::Node* NodeConfig::Find(NodeId id) const {
+  const auto found = std::ranges::find(nodes, id, &Node::id);
+  return found == nodes.end() ? nullptr : &*found;
+}
+
 const NodeConfig::Node& NodeConfig::Self() const {
-  const auto it = std::find_if(nodes.begin(), nodes.end(),
-                               [this](const Node& node) { return node.id == self; });
-  CHECK(it != nodes.end());
-  return *it;
+  CHECK(Find(self) != nullptr);
+  return *Find(self);
 }
 
 std::vector<NodeId> NodeConfig::NodeIds() const {
@@ -199,15 +214,15 @@ std::array<std::vector<NodeId>, 3> NodeConfig::Zones() const {
   return zones;
 }
 
-std::vector<NodeId> NodeConfig::NodeIdsByZone() const {
-  if (!HasZones()) return NodeIds();
+std::vector<NodeId> NodeConfig::FoundersByZone() const {
+  if (!HasZones()) return founders.empty() ? NodeIds() : founders;
   std::vector<NodeId> ids;
   for (const std::vector<NodeId>& zone : Zones()) ids.insert(ids.end(), zone.begin(), zone.end());
   return ids;
 }
 
 Placement NodeConfig::MakePlacement() const {
-  return HasZones() ? Placement(Zones(), shards) : Placement(NodeIds(), shards);
+  return HasZones() ? Placement(Zones(), shards) : Placement(FoundersByZone(), shards);
 }
 
 uint32_t NodeConfig::ShardsHere() const {

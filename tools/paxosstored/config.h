@@ -37,8 +37,10 @@ struct NodeConfig {
   std::string cluster;
   NodeId self;
   std::string data_dir;
-  std::vector<Node> nodes;  // ascending by id
-  uint32_t shards = 1;      // of each group of nodes that hold the same
+  std::vector<Node> nodes;       // ascending by id
+  std::vector<NodeId> founders;  // ascending; empty: all `nodes`
+  bool joins = false;
+  uint32_t shards = 1;  // of each group of nodes that hold the same
   std::string resp_listen;
   std::string peer_listen;
   std::string secret_file;    // empty: the usual one
@@ -52,12 +54,14 @@ struct NodeConfig {
   uint32_t reads_upto = storage::kDataFormat;  // tests play a later program
 
   const Node& Self() const;
+  // Null if the file does not name it.
+  const Node* Find(NodeId id) const;
   std::vector<NodeId> NodeIds() const;
-  bool HasZones() const { return nodes.size() > 5; }
+  bool HasZones() const { return founders.empty() && nodes.size() > 5; }
   // The node ids of each zone. The zone with the smallest id comes first, whatever their names are.
   std::array<std::vector<NodeId>, 3> Zones() const;
-  // Those of the first zone, then those of the next. Without zones as NodeIds.
-  std::vector<NodeId> NodeIdsByZone() const;
+  // Those of the first zone, then those of the next; without zones ascending.
+  std::vector<NodeId> FoundersByZone() const;
   Placement MakePlacement() const;
   uint32_t NodesOfZone() const { return static_cast<uint32_t>(nodes.size() / Placement::kZones); }
   // How many shards each node holds, and how many there are.

@@ -41,7 +41,7 @@ std::string Whose(const DataIdentity& of) {
 }
 
 std::string Whose(const NodeConfig& config) {
-  return Whose(DataIdentity{config.self, config.cluster, config.NodeIdsByZone(), config.shards,
+  return Whose(DataIdentity{config.self, config.cluster, config.FoundersByZone(), config.shards,
                             config.HasZones()});
 }
 
@@ -148,8 +148,10 @@ absl::StatusOr<uint32_t> ClaimDataFolder(const NodeConfig& config) {
         text_if_new);
   }
   if (theirs.whose != ours) {
-    return absl::FailedPreconditionError(path + ": the folder is that of " + theirs.whose +
-                                         "; the configuration says " + ours);
+    const bool others = ParseWhose(theirs.whose)->members != config.FoundersByZone();
+    return absl::FailedPreconditionError(
+        path + ": the folder is that of " + theirs.whose + "; the configuration says " + ours +
+        (others ? ". To change members, use paxosctl cluster" : ""));
   }
   if (theirs.format >= storage::kOldestDataFormat && theirs.format <= config.reads_upto) {
     return theirs.format;

@@ -1,6 +1,6 @@
 // The identity of a data folder.
 //
-// The content of a disk is valid only for one node, with one set of members and one number of
+// The content of a disk is valid only for one node, with one set of founders and one number of
 // shards. These decide which replica may use the fast path at entry 1, and in which shard an object
 // is. If a folder were opened as another node's, or after the members were edited, the node would
 // vote on things that it never saw. So the first start writes the identity before any data, and
@@ -22,7 +22,7 @@ namespace paxosstore {
 struct DataIdentity {
   NodeId node;
   std::string cluster;
-  std::vector<NodeId> members;
+  std::vector<NodeId> members;  // with which the cluster was founded
   uint32_t shards = 0;
   bool zoned = false;  // `members` has the nodes of the first zone, then those of the next
   friend bool operator==(const DataIdentity&, const DataIdentity&) = default;

@@ -135,7 +135,7 @@ int Complain(const absl::Status& status, int exit_code) {
 }
 
 int MakeSecret(const std::string& path) {
-  if (const absl::Status made = WriteNewSecret(path); !made.ok())
+  if (const absl::Status made = WriteNewPrivateFile(path, net::NewKey() + "\n"); !made.ok())
     return Complain(made, kExitFailure);
   std::printf("%s: made. Each node needs it as %s beside its configuration.\n", path.c_str(),
               kSecretFileName);

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <csignal>
 #include <filesystem>
+#include <functional>
 #include <map>
 #include <utility>
 
@@ -19,6 +20,8 @@ namespace {
 constexpr Duration kJoinMax = Seconds(1);
 constexpr Duration kJoinPoll = Milliseconds(2);
 constexpr Duration kDrainMax = Seconds(3);
+// The members may not know it yet.
+constexpr Duration kTellOfRemovalFor = Milliseconds(2500);
 constexpr Duration kLookForNewerPrograms = Seconds(1);
 
 }  // namespace
@@ -30,18 +33,21 @@ Node::Node(NodeConfig config, std::shared_ptr<spdlog::logger> log)
       data_format_(&config_, log_) {
   config_.store.format_to_write = [this] { return data_format_.now(); };
   config_.store.raise_format = [this](uint32_t format) { return data_format_.Claim(format); };
+  const auto holds = [this](uint32_t shard) {
+    return !placement_.HasZones() || placement_.Holds(config_.self, ShardId(shard));
+  };
   for (uint32_t s = 0; s < placement_.shards(); ++s) {
-    if (!placement_.Holds(config_.self, ShardId(s))) continue;
+    if (!holds(s)) continue;
     hosts_.push_back(std::make_unique<ShardHost>(&config_, &placement_, ShardId(s), log_));
   }
-  const auto moved = [this](NodeId node, const Place& place) { OnMoved(node, place); };
-  hosts_.front()->network().OnMoved(moved);
+  const auto moved = [this](ShardId shard) { return std::bind_front(&Node::OnMoved, this, shard); };
+  hosts_.front()->network().OnMoved(moved(hosts_.front()->id()));
   for (uint32_t s = 0; s < placement_.shards(); ++s) {
-    const bool held = placement_.Holds(config_.self, ShardId(s));
+    const bool held = holds(s);
     forwards_.push_back(
         held ? nullptr
              : std::make_unique<ForwardHost>(&config_, &placement_, ShardId(s), &home(), log_));
-    if (!held) forwards_.back()->network().OnMoved(moved);
+    if (!held) forwards_.back()->network().OnMoved(moved(ShardId(s)));
   }
 }
 
@@ -67,14 +73,12 @@ absl::Status Node::Prepare() {
   RETURN_IF_ERROR(data_format_.LeaveUnwritable());
   net::NodeFacts facts;
   facts.self = config_.self;
-  facts.placement = &placement_;
+  facts.placement = &book_.routes();
   facts.cluster = config_.cluster;
   facts.data_dir = config_.data_dir;
   facts.config_file = config_.file;
   facts.version = FullVersion();
-  for (const NodeConfig::Node& node : config_.nodes) {
-    facts.all.push_back({node.id, node.host, node.resp_port});
-  }
+  facts.all = book_.peers();
   server_ = std::make_unique<net::Server>(&home(), &clock_, log_, config_.server, facts);
   RETURN_IF_ERROR(server_->Listen(config_.resp_listen, config_.Self().resp_port));
   if (const uint16_t port = config_.Self().metrics_port; port != 0) {
@@ -90,6 +94,9 @@ std::optional<int> Node::Run() {
     host->Start({[this] { home().Post([this] { OnShardOpen(); }); },
                  [this](absl::Status status) {
                    home().Post([this, status = std::move(status)] { Fail(status); });
+                 },
+                 [this, shard = host->id()](const Configuration& now) {
+                   home().Post([this, shard, now] { OnMembers(shard, now); });
                  }});
   }
   for (const auto& host : hosts_) host->Join();
@@ -104,11 +111,12 @@ void Node::WatchSignals() {
 }
 
 void Node::OnShardOpen() {
-  if (++opened_ < hosts_.size() || stopping_) return;
+  if (++shards_.opened < hosts_.size() || stopping_) return;
   std::vector<net::ShardBackend::Slice> slices(placement_.shards());
   for (const auto& host : hosts_) {
-    slices[host->id().value()] = {&host->shard(), &host->network(), &host->loop(),
-                                  &host->shard(), &host->engines(), &host->voters()};
+    slices[host->id().value()] = {&host->shard(),  &host->network(), &host->loop(),
+                                  &host->shard(),  &host->engines(), &host->voters(),
+                                  &host->members()};
   }
   for (uint32_t s = 0; s < placement_.shards(); ++s) {
     if (forwards_[s] == nullptr) continue;
@@ -139,10 +147,22 @@ void Node::Serve() {
              config_.Self().resp_port, config_.peer_listen, config_.Self().peer_port);
 }
 
-void Node::OnMoved(NodeId node, const Place& place) {
-  const net::NodeFacts::Peer peer{node, place.host, static_cast<uint16_t>(place.resp_port)};
-  if (!server_->MovePeer(peer)) return;
+void Node::OnMoved(ShardId shard, NodeId node, const Place& place) {
+  const net::NodeFacts::Peer peer{node, place.host, static_cast<uint16_t>(place.resp_port),
+                                  static_cast<uint16_t>(place.peer_port - shard.value())};
+  if (!book_.Move(peer)) return;
+  server_->SetNodes(book_.peers());
+  if (config_.Find(node) == nullptr) return;
   log_->info("node {} has moved: clients find it at {}:{}", node.value(), peer.host, peer.port);
+}
+
+void Node::OnMembers(ShardId shard, const Configuration& now) {
+  if (shard == ShardId(0)) {
+    book_.SetMembers(now);
+    server_->SetNodes(book_.peers());
+  }
+  if (!now.WasRemoved(config_.self) || ++shards_.removed < hosts_.size()) return;
+  BeginShutdown("this node was removed from the cluster, and never serves again");
 }
 
 // The connections on the home loop reach all other nodes.
@@ -187,9 +207,11 @@ void Node::BeginShutdown(const std::string& why) {
 }
 
 void Node::OnDrained() {
-  if (++drained_ < placement_.shards()) return;
+  if (++shards_.drained < placement_.shards()) return;
   log_->info("stopped");
-  StopAll();
+  if (shards_.removed < hosts_.size()) return StopAll();
+  server_->CloseAll();
+  home().After(kTellOfRemovalFor, [this] { StopAll(); });
 }
 
 void Node::Fail(const absl::Status& status) {

@@ -4,7 +4,8 @@
 //   Prepare: folders, locks, ports      an error here or during recovery: exit 1
 //   recover: all shards read their disks in parallel
 //   join:    wait until a majority is connected, for at most a second
-//   serve:   until SIGTERM or SIGINT, or until a store fails (exit 1: it may not vote any more)
+//   serve:   until SIGTERM or SIGINT, until it is removed from the cluster, or until a store fails
+//            (exit 1: it may not vote any more)
 //   drain:   finish current requests, for at most three seconds; then exit 0
 #ifndef PAXOSSTORE_TOOLS_PAXOSSTORED_NODE_H_
 #define PAXOSSTORE_TOOLS_PAXOSSTORED_NODE_H_
@@ -18,6 +19,7 @@
 #include "absl/status/status.h"
 #include "net/server/server.h"
 #include "net/server/shard_backend.h"
+#include "tools/paxosstored/address_book.h"
 #include "tools/paxosstored/config.h"
 #include "tools/paxosstored/folder_format.h"
 #include "tools/paxosstored/forward_host.h"
@@ -40,7 +42,8 @@ class Node {
 
   // All of these run on the home loop.
   void OnShardOpen();
-  void OnMoved(NodeId node, const Place& place);
+  void OnMoved(ShardId shard, NodeId node, const Place& place);
+  void OnMembers(ShardId shard, const Configuration& now);
   FolderFormat::Announced DataFormatsOfOthers() const;
   void JoinThenServe();
   void WatchDataFormat();
@@ -54,6 +57,7 @@ class Node {
   NodeConfig config_;
   std::shared_ptr<spdlog::logger> log_;
   Placement placement_;
+  AddressBook book_{config_};
   FolderFormat data_format_;
   net::SystemClock clock_;
   std::vector<std::unique_ptr<ShardHost>> hosts_;
@@ -62,8 +66,9 @@ class Node {
   std::unique_ptr<net::ShardBackend> backend_;
   std::unique_ptr<net::Server> server_;
 
-  size_t opened_ = 0;
-  size_t drained_ = 0;
+  struct {
+    size_t opened = 0, removed = 0, drained = 0;
+  } shards_;
   Instant joining_since_;
   bool stopping_ = false;
   std::optional<int> exit_code_ = 0;

@@ -79,15 +79,14 @@ absl::StatusOr<net::ClusterSecret> LoadSecret(const NodeConfig& config) {
   return ParseSecret(text, path);
 }
 
-absl::Status WriteNewSecret(const std::string& path) {
+absl::Status WriteNewPrivateFile(const std::string& path, const std::string& text) {
   const auto failed = [&path] {
     return absl::UnavailableError(path + ": cannot be made: " + std::strerror(errno));
   };
   const int file = open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
   if (file < 0) return failed();
-  const std::string line = net::NewKey() + "\n";
   const bool written =
-      write(file, line.data(), line.size()) == std::ssize(line) && fsync(file) == 0;
+      write(file, text.data(), text.size()) == std::ssize(text) && fsync(file) == 0;
   const absl::Status status = written ? absl::OkStatus() : failed();
   close(file);
   if (!written) unlink(path.c_str());

@@ -19,8 +19,8 @@ inline constexpr char kSecretFileName[] = "cluster.secret";
 // Errors name the file and the line, never a key. No file is no error if the configuration names
 // none, and no other node has an address beyond loopback.
 absl::StatusOr<net::ClusterSecret> LoadSecret(const NodeConfig& config);
-// Makes a file with a new key, which only its owner can read. An error if it exists.
-absl::Status WriteNewSecret(const std::string& path);
+// Makes a file which only its owner can read. An error if it exists.
+absl::Status WriteNewPrivateFile(const std::string& path, const std::string& text);
 
 }  // namespace paxosstore
 

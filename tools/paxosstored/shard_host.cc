@@ -54,7 +54,7 @@ void ShardHost::OpenStore() {
   opening_since_ = clock_.Now();
   storage::StoreOptions options = config_->store;
   options.salt = random_.Next(Draw::kKnob);
-  options.repair = config_->nodes.size() > 1;
+  options.repair = placement_->nodes().size() > 1;
   storage::EngineOptions engines = config_->engines;
   engines.bitcask.salt = engines.main_delta.salt = random_.Next(Draw::kKnob);
   EngineHooks hooks;
@@ -79,7 +79,11 @@ void ShardHost::OnStoreOpen(absl::Status status) {
              folder(), (clock_.Now() - opening_since_).ns / 1'000'000,
              stores_.entries->incarnation().value());
   const Generations& generations = stores_.entries->generations();
-  if (generations.blank != 0) {
+  if (!generations.configuration.changed() && !placement_->Holds(config_->self, id_)) {
+    log_->info(
+        "shard {}: waits to hear that this node is a member; `paxosctl cluster add` makes it one",
+        id_.value());
+  } else if (generations.blank != 0) {
     log_->info(
         "shard {}: its folder is empty; whether this node is new, or has lost its disk, is known "
         "once all other nodes have answered",
@@ -107,13 +111,24 @@ void ShardHost::AwaitOthers(Instant deadline) {
 }
 
 void ShardHost::Serve() {
+  count_.members = static_cast<uint32_t>(placement_->ReplicasOf(id_).size());
+  StartWithPeers(*config_, *placement_, id_, stores_.entries->incarnation(),
+                 random_.Next(Draw::kKnob) | 1, network_.get());
   shard_ = std::make_unique<Shard>(
       Shard::Context{config_->self, id_, placement_, &clock_, &loop_, network_.get(), &random_,
                      stores_.entries.get(), stores_.engine.get(), nullptr,
-                     [this](absl::Status status) { events_.failed(std::move(status)); }},
+                     [this](absl::Status status) { events_.failed(std::move(status)); },
+                     [this](const Configuration& now) { OnMembers(now); },
+                     /*may_found=*/!config_->joins},
       config_->shard);
-  StartWithPeers(*config_, *placement_, id_, stores_.entries->incarnation(),
-                 random_.Next(Draw::kKnob) | 1, network_.get());
+}
+
+void ShardHost::OnMembers(const Configuration& now) {
+  log_->info("shard {}: the members are those of {}", id_.value(), ToString(now));
+  count_.members = static_cast<uint32_t>(now.members.size());
+  count_.voters = UINT32_MAX;  // a new member had none
+  FollowMembers(*config_, now, id_, network_.get());
+  events_.members(now);
 }
 
 // Clients are told by each answer; whoever reads only the log is told once.
@@ -157,7 +172,7 @@ void ShardHost::WatchCopies(uint64_t told, uint64_t before) {
 // Clients are not refused for what may be over in a moment: it has to be seen twice.
 void ShardHost::WatchVoters(uint32_t before) {
   const uint32_t now = shard_->stats().voters;
-  voters_ = std::max(before, now);
+  count_.voters = std::max(before, now);
   loop_.After(kLookForVoters, [this, now] { WatchVoters(now); });
 }
 

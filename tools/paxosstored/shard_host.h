@@ -40,6 +40,7 @@ class ShardHost {
   struct Events {
     absl::AnyInvocable<void() &&> opened;
     absl::AnyInvocable<void(absl::Status)> failed;
+    absl::AnyInvocable<void(const Configuration&)> members;  // Shard::Context::on_members
   };
   // Starts the thread, which recovers the store and then serves.
   void Start(Events events);
@@ -58,12 +59,14 @@ class ShardHost {
   const storage::EngineSet& engines() const { return *stores_.engine; }
   Incarnation incarnation() const { return stores_.entries->incarnation(); }
   // A recent value of ShardStats::voters. May be read from any thread.
-  const std::atomic<uint32_t>& voters() const { return voters_; }
+  const std::atomic<uint32_t>& voters() const { return count_.voters; }
+  const std::atomic<uint32_t>& members() const { return count_.members; }
 
  private:
   void OpenStore();
   void OnStoreOpen(absl::Status status);
   void Serve();
+  void OnMembers(const Configuration& now);
   void AwaitOthers(Instant deadline);
   void WatchRoom(bool had_room);
   void WatchQuarantine(uint64_t files_before);
@@ -86,7 +89,10 @@ class ShardHost {
   std::unique_ptr<net::TcpNetwork> network_;
   storage::Stores stores_;
   std::unique_ptr<Shard> shard_;
-  std::atomic<uint32_t> voters_{UINT32_MAX};  // until the others have had time to answer
+  struct {
+    std::atomic<uint32_t> voters{UINT32_MAX};  // until the others have had time to answer
+    std::atomic<uint32_t> members{0};
+  } count_;
   std::thread thread_;
 };
 

@@ -18,6 +18,9 @@ namespace paxosstore {
 // `process`: see net::Identity.
 void StartWithPeers(const NodeConfig& config, const Placement& placement, ShardId shard,
                     Incarnation incarnation, uint64_t process, net::TcpNetwork* network);
+// After a change of members. Where the file says that a node is goes before where it was added.
+void FollowMembers(const NodeConfig& config, const Configuration& members, ShardId shard,
+                   net::TcpNetwork* network);
 
 }  // namespace paxosstore
 

@@ -197,6 +197,20 @@ constexpr BugBudget kBudgets[] = {
     {BugNamed("kPassedOnToSilent"), "one_zone_limps", 50},
     {BugNamed("kSilentForEver"), "", 0, "core_forward_test"},
     {BugNamed("kBrokenTakenForRefusal"), "", 0, "core_forward_test"},
+    {BugNamed("kCopyOutlivesObject"), "", 0, "core_replica_elements_test"},
+    {BugNamed("kOlderConfigurationHeard"), "", 0, "sim_members_test"},
+    {BugNamed("kConfigurationNotSynced"), "", 0, "sim_members_test"},
+    {BugNamed("kViewsKeptOverChange"), "members_come_and_go", 50},
+    {BugNamed("kFirstEntryOwnedAnew"), "", 0, "sim_members_test"},
+    {BugNamed("kChangeNotCompared"), "", 0, "sim_members_test"},
+    {BugNamed("kChangeBeforeTakeover"), "members_come_and_go", 50},
+    {BugNamed("kTakeoverEndsEarly"), "", 0, "sim_members_test"},
+    {BugNamed("kTakeoverLeavesPromises"), "", 0, "sim_members_test"},
+    {BugNamed("kTakeoverNotFlushed"), "", 0, "sim_members_test"},
+    {BugNamed("kAnyEmptyDiskJoins"), "new_member_loses_its_disk", 150},
+    {BugNamed("kRejoinsAmongFormerMembers"), "", 0, "sim_members_test"},
+    {BugNamed("kGenerationsNotHandedOn"), "", 0, "sim_members_test"},
+    {BugNamed("kEarlyMessagesDropped"), "", 0, "sim_members_test"},
 };
 
 }  // namespace

@@ -1,6 +1,7 @@
 // paxsim explore: every schedule of a small world.
 #include <unistd.h>
 
+#include <algorithm>
 #include <chrono>
 #include <cstdio>
 #include <fstream>
@@ -71,9 +72,14 @@ int Store(const ExploreFlags& flags, sim::Schedule schedule, const Invocation& i
 
 int Execute(const ExploreFlags& flags, const Invocation& invocation) {
   if (flags.world.writers + flags.world.readers > flags.world.replicas ||
-      flags.world.replicas % 2 == 0) {
+      (flags.world.replicas % 2 == 0 && flags.world.changes() == 0)) {
     std::fprintf(stderr,
                  "--replicas: 1, 3 or 5, and as many as --writers and --readers at least\n");
+    return kBadUsage;
+  }
+  const bool none_left = std::max(flags.world.added, flags.world.removed) >= flags.world.replicas;
+  if (none_left || (flags.world.changes() > 0 && flags.world.lost_disks > 0)) {
+    std::fprintf(stderr, "--added, --removed: fewer than --replicas, and not with --lost-disks\n");
     return kBadUsage;
   }
   if (const auto code = SwitchBugOn(flags.bug, "--bug", invocation)) return *code;
@@ -155,6 +161,12 @@ void AddExplore(const Command& app, const Invocation& invocation) {
                  "Number of times that a replica stores that an entry is chosen before it has "
                  "anything else to write",
                  0, 10);
+  explore.Number("--added", &flags->world.added,
+                 "So many of the replicas become members later, one by one; then any number of "
+                 "replicas is allowed",
+                 0, 4);
+  explore.Number("--removed", &flags->world.removed,
+                 "So many members are removed after that, one by one", 0, 4);
   explore.Text("--bug", &flags->bug, "Run with this planted bug (`paxsim bugs --list`)");
   explore.Number("--states-max", &flags->states_max, "Stop after about this many states", 1);
   explore.Text("--out", &flags->out, "Write a schedule that breaks a promise to this file");

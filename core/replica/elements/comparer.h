@@ -25,6 +25,8 @@ class Comparer {
   void CompareSome();
   void Receive(NodeId from, const CompareQuery& query);
   void Receive(NodeId from, const CompareReply& reply);
+  // The members have changed: the current comparison is given up.
+  void Regroup() { piece_.round = 0; }
 
  private:
   bool NextObject();

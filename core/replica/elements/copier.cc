@@ -95,6 +95,13 @@ void Copier::AskDonor(Object& object) {
   Arm(wait);
 }
 
+void Copier::Regroup() {
+  for (Object& object : copies_->list()) {
+    object.copying->donor %= members_->group.size;
+    AskDonor(object);
+  }
+}
+
 void Copier::Arm(Duration delay) {
   const Instant at = core_->Now() + delay;
   if (timer_ != TimerId()) {
@@ -123,7 +130,8 @@ void Copier::OnTimer() {
     // The one asked last has not answered, unless we have been waiting on purpose.
     if (object->copying->round != 0) {
       // Maybe there is nothing to copy any more. Then nobody will ever help.
-      if (applier_->BringUp(*object) == Applier::Level::kFailed) return;
+      if (!PLANTED_BUG(kCopyOutlivesObject)) applier_->BringUp(*object);
+      if (core_->failed) return;
       if (!object->copying.has_value()) continue;
       SOMETIMES(kCopyAskedNext);
       object->copying->donor = (object->copying->donor + 1) % members_->group.size;
@@ -191,7 +199,9 @@ void Copier::Finish(Object& object, const ElementsReply& reply, const ElementCop
   if (!reply.entries.empty()) {
     ++core_->stats.copied_by_entries;
   } else {
-    ++(reply.since == EntryId() ? core_->stats.copied_by_image : core_->stats.copied_by_changes);
+    // An image of several pieces ends with the changes since its first one.
+    const bool had_none = core_->seam.engine->Applied(object.name) == EntryId();
+    ++(had_none ? core_->stats.copied_by_image : core_->stats.copied_by_changes);
   }
   SOMETIMES(kCopyEnded);
   if (step.entry > core_->seam.engine->Applied(object.name)) {

@@ -26,6 +26,8 @@ class Copier {
   void Replace(Object& object, const absl::Status& status);
   void Start(Object& object, bool wanted);
   void Receive(NodeId from, const ElementsReply& reply);
+  // The members have changed.
+  void Regroup();
 
  private:
   void DoWithout(Object& object);

@@ -27,6 +27,9 @@ class ClusterTime {
   // Nothing if this replica has heard too few clocks since its start, or if the only two contradict
   // each other. `own` is the time of the own wall clock.
   std::optional<WallTime> Now(const Group& group, WallTime own, Instant now) const;
+  void Regroup(const Group& before, const Group& after) {
+    heard_ = Regrouped(heard_, before, after);
+  }
 
  private:
   // Of one replica: how far its wall clock was ahead of the own monotonic clock.

@@ -4,6 +4,7 @@
 
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/replica/membership/members_object.h"
 
 namespace paxosstore {
 namespace {
@@ -29,7 +30,8 @@ ListReply NamesHeld(const EntryStore& store, const ListQuery& query) {
     store.Visit(reply.upto, wanted, [&](const EntryStore::Summary& s) {
       ++seen;
       reply.upto = s.object;
-      const bool may_have_keys = s.live_keys > 0 || s.pending || s.recovering;
+      const bool may_have_keys =
+          (s.live_keys > 0 || s.pending || s.recovering) && !IsMembersObject(s.object);
       if (!query.with_keys || may_have_keys) reply.objects.emplace_back(s.object);
     });
     looked_at += seen;
@@ -49,7 +51,10 @@ std::optional<ListReply> Inventory::Answer(const ListQuery& query) const {
 
 void Inventory::Receive(NodeId from, const ListQuery& query) {
   const std::optional<ListReply> reply = Answer(query);
-  if (reply.has_value()) members_->Send(from, std::make_shared<const Message>(*reply));
+  if (!reply.has_value()) return;
+  const auto message = std::make_shared<const Message>(*reply);
+  if (members_->group.Contains(from)) return members_->Send(from, message);
+  core_->seam.network->Send(from, message);  // it passes requests on
 }
 
 void Inventory::Continue() {
@@ -120,8 +125,9 @@ void Inventory::BeginSome() {
   }
   const bool last = round_->open.upper_bound(round_->begun) == round_->open.end();
   core_->seam.executor->After(Seconds(1) * objects / std::max(core_->options.inventory_rate, 1u),
-                              core_->Guarded([this, last] {
-                                if (round_ == nullptr) return;
+                              core_->Guarded([this, last, among = members_->configuration.id] {
+                                if (round_ == nullptr || among != members_->configuration.id)
+                                  return;
                                 if (!last) return BeginSome();
                                 round_->resting = false;
                                 Continue();
@@ -140,6 +146,16 @@ void Inventory::End() {
   round_.reset();
   members_->generations.knows_all = true;
   members_->WriteGenerations([] {});
+  // Those that were only asked about are in no list, and in no store where anti-entropy would look.
+  objects_->ForEach([this](Object& object) {
+    if (!object.log().recovering() || object.log().chosen() != EntryId()) return;
+    const absl::StatusOr<LogState> stored = core_->seam.store->Load(object.name);
+    if (!stored.ok() || stored->recovering) return;
+    ProtocolStep step;
+    object.protocol.Trust(step);
+    objects_->Do(object, step);
+    core_->events->LookAgain(object);
+  });
 }
 
 }  // namespace paxosstore

@@ -39,6 +39,8 @@ class Inventory {
   // False if this replica did not ask for the reply here.
   bool Receive(const ListReply& reply);
   void OnRecovered(const Object& object);
+  // The members have changed: it begins again.
+  void Regroup() { round_.reset(); }
 
  private:
   struct Round {

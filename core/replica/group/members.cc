@@ -14,22 +14,34 @@ namespace {
 // So many heartbeats may be missed.
 constexpr int64_t kMissedMax = 5;
 
-Group MakeGroup(const Shard::Context& seam) {
-  Group group;
-  const Placement::Nodes& replicas = seam.placement->ReplicasOf(seam.shard);
-  CHECK(replicas.size() <= kReplicasMax);
-  for (NodeId node : replicas) group.nodes[group.size++] = node;
-  group.self = group.IndexOf(seam.self);
-  return group;
-}
-
 }  // namespace
 
-Members::Members(ShardCore* core)
-    : group(MakeGroup(core->seam)), generations(core->seam.store->generations()), core_(core) {
-  spoken_as.fill(generations.own);
-  for (Peer& peer : peers_) peer.heard_at = core_->Now();
+Members::Members(ShardCore* core) : generations(core->seam.store->generations()), core_(core) {
+  const Shard::Context& seam = core->seam;
+  Regroup(generations.configuration.changed()
+              ? generations.configuration
+              : Configuration::OfFounders(seam.placement->ReplicasOf(seam.shard)));
   BeginGeneration();
+}
+
+void Members::Regroup(Configuration next) {
+  CHECK(next.members.size() <= kReplicasMax);
+  configuration = std::move(next);
+  if (configuration.Find(core_->seam.self) == nullptr) return;
+  const Group before = std::exchange(group, Group{.incarnation = group.incarnation});
+  for (const Member& member : configuration.members) group.nodes[group.size++] = member.id;
+  group.self = group.IndexOf(core_->seam.self);
+  Peer unmet;
+  unmet.heard_at = core_->Now();
+  peers_ = Regrouped(peers_, before, group, unmet);
+  spoken_as = Regrouped(spoken_as, before, group, generations.own);
+  time_.Regroup(before, group);
+}
+
+NodeId Members::Preferred(std::string_view object) const {
+  const Placement& placement = *core_->seam.placement;
+  if (!configuration.changed()) return placement.PreferredReplica(object);
+  return group.nodes[SlotOfObject(object) / placement.shards() % group.size];
 }
 
 void Members::BeginGeneration() {
@@ -43,17 +55,21 @@ void Members::BeginGeneration() {
 }
 
 void Members::CheckInvariants() const {
-  CHECK(group.Contains(core_->seam.self) && group.size % 2 == 1);
+  CHECK(group.size == 0 || group.SelfId() == core_->seam.self);
+  CHECK(configuration.changed() || configuration.members.size() % 2 == 1);
   // A new generation counts once it is durable.
   CHECK_LE(group.incarnation,
            MakeIncarnation(generations.own.value(), core_->seam.store->incarnation().value()));
 }
 
 void Members::Send(NodeId to, Frame frame) {
+  if (!group.Contains(to)) return;
   ++core_->stats.messages_sent;
-  if (const Generation known = spoken_as[group.IndexOf(to)]; known != Generation()) {
+  const Generation known = spoken_as[group.IndexOf(to)];
+  if (known != Generation() || configuration.changed()) {
     auto marked = std::make_shared<Message>(static_cast<const Message&>(*frame));
     marked->generation = known;
+    marked->configuration = configuration.id;
     frame = std::move(marked);
   }
   core_->seam.network->Send(to, std::move(frame));
@@ -142,6 +158,14 @@ bool Members::Votes() const { return generations.knows_all; }
 uint32_t Members::CountVoters() const {
   return (Votes() ? 1 : 0) +
          CountPeers([](const Peer& peer) { return peer.hears_us && peer.votes; });
+}
+
+bool Members::SurelyVotes(NodeId node) const {
+  if (node == core_->seam.self) return Votes();
+  if (!group.Contains(node)) return false;
+  const Peer& peer = peers_[group.IndexOf(node)];
+  return peer.met && peer.hears_us && peer.votes && core_->seam.network->Connected(node) &&
+         core_->Now() - peer.heard_at < core_->options.heartbeat_every * 2;
 }
 
 // What adds data needs a majority that can take it: what is left of a full disk is for finishing

@@ -6,6 +6,7 @@
 #include <array>
 #include <cstdint>
 #include <optional>
+#include <string_view>
 #include <utility>
 
 #include "core/paxos/group.h"
@@ -24,6 +25,12 @@ class Members {
 
   explicit Members(ShardCore* core);
 
+  // From now on majorities are counted among these. REQUIRES: it is durable.
+  void Regroup(Configuration next);
+  // The member that backs off least when proposers compete for the object.
+  NodeId Preferred(std::string_view object) const;
+
+  // Drops what is for a node that is no member any more.
   void Send(NodeId to, Frame frame);
   void SendToOthers(const Frame& frame);
   // `whom` should answer soon, from now on.
@@ -48,6 +55,8 @@ class Members {
   // count, as far as this one knows.
   bool Votes() const;
   uint32_t CountVoters() const;
+  // Its votes count, and that is no guess: it has said so just now.
+  bool SurelyVotes(NodeId node) const;
   // Too few disks have space for new data.
   bool TooFewHaveRoom() const;
   // True if this replica ignores the message because its disk is full and the others can do without
@@ -66,7 +75,8 @@ class Members {
   // Starts a new generation. Everything that is numbered within a generation starts again.
   void BeginGeneration();
 
-  Group group;
+  Configuration configuration;  // that counts; a newer one in `generations` is not durable yet
+  Group group;                  // of its members; empty until this node has become one
   Generations generations;
   std::array<Generation, kReplicasMax> spoken_as{};  // the own generation that each of the others
                                                      // knows

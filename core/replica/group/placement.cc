@@ -84,7 +84,7 @@ Placement::Placement(const std::array<Nodes, kZones>& zones, uint32_t slices)
 // a mini-cluster each pattern has slots that follow each other, so clients need to know few ranges.
 const Placement::Pattern& Placement::PatternOf(uint32_t slot) const {
   const size_t count = patterns_.size();
-  if (zones_[0].empty()) {
+  if (!HasZones()) {
     const size_t turn = slot / slices_;
     return patterns_[MUTATE(kOwnerDerivedAnew, turn, turn + 1) % count];
   }

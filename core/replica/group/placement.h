@@ -9,6 +9,8 @@
 //
 // The objects of one group of nodes form the shards of this group. All shards of the cluster are
 // numbered; a node runs those of the groups to which it belongs.
+//
+// This is how a cluster is founded. Without zones its members can change later (../membership).
 #ifndef PAXOSSTORE_CORE_REPLICA_GROUP_PLACEMENT_H_
 #define PAXOSSTORE_CORE_REPLICA_GROUP_PLACEMENT_H_
 
@@ -33,12 +35,13 @@ class Placement {
   // More would have more patterns than there are slots.
   static constexpr size_t kNodesOfZoneMax = 4;
 
-  // Every node holds every object. REQUIRES: ascending nodes, 1, 3 or 5 of them; slices > 0.
+  // Every node holds every object. REQUIRES: ascending nodes; slices > 0.
   Placement(Nodes nodes, uint32_t slices);
   // A mini-cluster. REQUIRES: zones of equal size, at most kNodesOfZoneMax; slices > 0.
   Placement(const std::array<Nodes, kZones>& zones, uint32_t slices);
 
   const Nodes& nodes() const { return nodes_; }  // all, ascending
+  bool HasZones() const { return !zones_[0].empty(); }
   uint32_t shards() const { return static_cast<uint32_t>(groups_.size()) * slices_; }
   // The nodes that hold the objects of a shard, ascending.
   const Nodes& ReplicasOf(ShardId shard) const { return groups_[shard.value() / slices_]; }

@@ -19,9 +19,7 @@ void Rejoining::Begin() {
   }
   Generations& generations = members_->generations;
   SOMETIMES_IF(generations.blank == 0, kMemoryLost);
-  if (generations.blank == Generations::kBlankWithoutNumber) {
-    generations.blank = core_->seam.random->Next(Draw::kPeerChoice) | 2;
-  }
+  generations.NumberBlank(*core_->seam.random);
   generations.announced = false;
   members_->rejoining = true;
   attempt_ = std::make_unique<Attempt>();
@@ -57,7 +55,8 @@ void Rejoining::Receive(NodeId from, const RejoinReply& reply) {
 
 void Rejoining::CheckReplies() {
   Generation newest;
-  bool agreed = true, is_new = members_->generations.blank != 0;
+  const bool may_found = core_->seam.may_found && !members_->generations.configuration.changed();
+  bool agreed = true, is_new = may_found && members_->generations.blank != 0;
   for (ReplicaIndex i = 0; i < members_->group.size; ++i) {
     if (i == members_->group.self) continue;
     const std::optional<Attempt::Reply>& reply = attempt_->replies[i];
@@ -152,6 +151,17 @@ void Rejoining::PutAside(NodeId other, Generation generation) {
   if (PLANTED_BUG(kEarlierGenerationBelieved)) return;
   const ReplicaIndex index = members_->group.IndexOf(other);
   objects_->ForEach([index](Object& object) { object.protocol.Disregard(index); });
+}
+
+void Rejoining::Regroup() {
+  if (attempt_ != nullptr) attempt_->replies.fill(std::nullopt);
+}
+
+void Rejoining::Follow(NodeId from, Generation generation) {
+  if (!members_->configuration.changed() || PLANTED_BUG(kGenerationsNotHandedOn)) return;
+  if (generation <= members_->generations.Of(from)) return;
+  PutAside(from, generation);
+  members_->WriteGenerations([] {});
 }
 
 bool Rejoining::Disregards(NodeId from, const Message& message) const {

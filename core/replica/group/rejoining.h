@@ -37,6 +37,10 @@ class Rejoining {
   void Begin();
   void Receive(NodeId from, const RejoinQuery& query);
   void Receive(NodeId from, const RejoinReply& reply);
+  // The members have changed: all of the new ones have to answer.
+  void Regroup();
+  // `from` has spoken as this generation. It may have begun it before this node was a member.
+  void Follow(NodeId from, Generation generation);
   // True for a message of an outdated generation.
   bool Disregards(NodeId from, const Message& message) const;
   // This replica cannot take part until it has heard from these.

@@ -1,5 +1,7 @@
 #include "core/replica/protocol/object_protocol.h"
 
+#include <algorithm>
+
 #include "core/base/buggify.h"
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
@@ -66,6 +68,7 @@ bool ObjectProtocol::MayRead(ProtocolStep& step) {
   const bool trial_was_clear = !all_current && read_->clear_at == version;
   if (trial_was_clear) SOMETIMES(kReadEndedByTrial);
   if (all_current || trial_was_clear || PLANTED_BUG(kReadWithoutMajority)) {
+    if (read_->takes_over && !PLANTED_BUG(kTakeoverLeavesPromises)) RepeatPromises(step);
     read_.reset();
     if (!log_.attempting()) StopAlarm(step);
     return true;
@@ -85,6 +88,16 @@ bool ObjectProtocol::MayRead(ProtocolStep& step) {
     Set(Alarm::kResend, ForAnswer(), step);
   }
   return false;
+}
+
+void ObjectProtocol::RepeatPromises(ProtocolStep& step) {
+  Ballot highest;
+  for (const ReadRound::Report& report : read_->reports) {
+    if (report.chosen == log_.chosen()) highest = std::max(highest, report.promised);
+  }
+  Effects fx;
+  log_.RepeatPromise(highest, fx);
+  Add(std::move(fx), /*again=*/false, step);
 }
 
 ReadReply ObjectProtocol::Answer(const ReadQuery& query) const {
@@ -142,7 +155,8 @@ void ObjectProtocol::Receive(NodeId from, const ReadReply& reply, ProtocolStep& 
       reading() && (read_->number == reply.round || PLANTED_BUG(kAnswerToOtherQuestion));
   if (!asked) SOMETIMES(kReadAnswerStale);
   if (asked && !reply.recovering) {
-    read_->reports[group_->IndexOf(from)] = {true, reply.chosen, !reply.pending.accepted.IsNone()};
+    read_->reports[group_->IndexOf(from)] = {true, reply.chosen, !reply.pending.accepted.IsNone(),
+                                             reply.pending.promised};
   }
   if (asked && reply.recovering && !read_->all_asked) {
     SOMETIMES(kReadAskedRecovering);
@@ -174,6 +188,17 @@ void ObjectProtocol::MarkDurable(EntryId entry, const AcceptorState& state, Prot
 void ObjectProtocol::Disregard(ReplicaIndex replica) {
   log_.Disregard(replica);
   if (asks_witnesses()) recovery_->reports[replica] = {};
+}
+
+void ObjectProtocol::Regroup(const Group* group, NodeId fixed_owner, ProtocolStep& step) {
+  group_ = group;
+  Effects fx;
+  log_.Regroup(group, fixed_owner, fx);
+  Add(std::move(fx), /*again=*/false, step);
+  if (asks_witnesses()) AskWitnesses(recovery_->round, step);
+  if (!reading()) return;
+  read_->reports.fill({});
+  AskOthers(/*all=*/true, {}, step);
 }
 
 // What the log asks for, and what follows from it for the read and the alarm.
@@ -254,6 +279,8 @@ bool ObjectProtocol::Witness(NodeId from, const ReadReply& reply, bool make_do,
 }
 
 void ObjectProtocol::Trust(ProtocolStep& step) {
+  recovery_.reset();
+  StopAlarm(step);
   Effects fx;
   log_.Trust(Ballot(), fx);
   Add(std::move(fx), /*again=*/false, step);

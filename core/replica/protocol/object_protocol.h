@@ -55,6 +55,9 @@ class ObjectProtocol {
   // Whether the newest entry here was the newest of all replicas at some moment since StartRead. If
   // so, the read is over. REQUIRES: reading().
   bool MayRead(ProtocolStep& step);
+  // At the end of the read that has just started, this replica repeats the promises of those that
+  // have answered (membership/takeover.h).
+  void TakeOverWithRead() { read_->takes_over = true; }
   // No request waits for the read any more.
   void AbandonRead() { read_.reset(); }
 
@@ -82,6 +85,8 @@ class ObjectProtocol {
   EntryRecord ChosenMark() { return log_.ChosenMark(); }
   // The replica has begun a new generation: discards what it said before.
   void Disregard(ReplicaIndex replica);
+  // The members have changed: asks the new ones whatever is open. Arguments as for the constructor.
+  void Regroup(const Group* group, NodeId fixed_owner, ProtocolStep& step);
   // The alarm went off. False if there was nothing left to do.
   bool OnAlarm(ProtocolStep& step);
 
@@ -103,6 +108,7 @@ class ObjectProtocol {
   void Add(Effects&& fx, bool again, ProtocolStep& step);
   void OnChosen(ProtocolStep& step);
   void AskOthers(bool all, ReplicaSet silent, ProtocolStep& step);
+  void RepeatPromises(ProtocolStep& step);
   void AskWitnesses(uint64_t round, ProtocolStep& step);
   void Set(Alarm alarm, Wait wait, ProtocolStep& step);
   void StopAlarm(ProtocolStep& step);

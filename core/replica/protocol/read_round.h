@@ -17,9 +17,11 @@ struct ReadRound {
     bool here = false;
     EntryId chosen;
     bool pending = false;  // an accepted value at chosen+1
+    Ballot promised = {};  // there; matters only if the round takes over
   };
   uint64_t number = 0;
-  bool settles = false;  // no request reads: the round only finishes a pending entry
+  bool settles = false;     // no request reads: the round only finishes a pending entry
+  bool takes_over = false;  // see ObjectProtocol::TakeOverWithRead
   std::array<Report, kReplicasMax> reports;
   bool all_asked = false;
   // A trial that started for an earlier round may have got its promises before this round started.
@@ -31,11 +33,12 @@ struct ReadRound {
   void AppendTo(const Group& group, StateWords* words) const {
     words->Add(number);
     words->Add(uint64_t{settles} | uint64_t{all_asked} << 1 | uint64_t{trial_begun} << 2 |
-               uint64_t{clear_at.has_value()} << 3);
+               uint64_t{clear_at.has_value()} << 3 | uint64_t{takes_over} << 4);
     words->Add(clear_at.value_or(EntryId()));
     words->ForEach(group, [&](ReplicaIndex i) {
       words->Add(uint64_t{reports[i].here} | uint64_t{reports[i].pending} << 1);
       words->Add(reports[i].chosen);
+      if (takes_over) words->Add(reports[i].promised);
     });
   }
 };

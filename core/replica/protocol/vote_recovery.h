@@ -54,8 +54,8 @@ struct VoteRecovery {
 };
 
 // The number of other, not recovering replicas that is needed so that every majority includes one
-// of them.
-inline size_t WitnessesMin(const Group& group) { return group.size - group.Majority() + 1; }
+// of them. Of four members these are three: two may have been a majority before the last change.
+inline size_t WitnessesMin(const Group& group) { return group.size / 2 + 1; }
 
 }  // namespace paxosstore
 

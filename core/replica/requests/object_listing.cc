@@ -45,6 +45,13 @@ void ObjectListing::Receive(NodeId from, const ListReply& reply) {
   EndIfComplete(reply.round);
 }
 
+void ObjectListing::Regroup(std::vector<NodeId> replicas, NodeId self) {
+  context_.replicas = std::move(replicas);
+  for (auto& [round, listing] : listings_) {
+    std::erase_if(listing.replies, [self](const auto& reply) { return reply.first != self; });
+  }
+}
+
 void ObjectListing::RefuseAll(const std::string& why) {
   while (!listings_.empty()) End(listings_.begin()->first, ObjectPage::Refused(why));
 }

@@ -40,6 +40,8 @@ class ObjectListing {
   // a replica. `done` runs later, never inside the call.
   void Next(ListQuery query, std::optional<std::pair<NodeId, ListReply>> own, ObjectPageFn done);
   void Receive(NodeId from, const ListReply& reply);
+  // These hold the objects now, and have to answer again; all but `self`.
+  void Regroup(std::vector<NodeId> replicas, NodeId self);
   void RefuseAll(const std::string& why);
 
  private:
@@ -55,7 +57,7 @@ class ObjectListing {
   void EndIfComplete(uint64_t round);
   void End(uint64_t round, ObjectPage page);
 
-  const Context context_;
+  Context context_;
   std::map<uint64_t, Listing> listings_;  // by round
 };
 

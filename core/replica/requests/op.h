@@ -16,9 +16,10 @@ struct Op {
   Request request;
   ResultFn done;  // null when answered: the request has timed out, but its proposal is still open
   Instant deadline;
-  bool expire = false;    // removes the expired keys; has no commands, and no client waits
-  bool writes = false;    // may change the object, so it is proposed at once
-  bool proposed = false;  // may have been chosen: nobody knows yet
+  bool expire = false;      // removes the expired keys; has no commands, and no client waits
+  bool takes_over = false;  // a read without commands, for membership/takeover.h
+  bool writes = false;      // may change the object, so it is proposed at once
+  bool proposed = false;    // may have been chosen: nobody knows yet
   // A read of very many elements is evaluated in pieces (long_reads.h). This shows at the first
   // attempt.
   enum class Pieces : uint8_t { kIfLong, kSeveral, kOne } pieces = Pieces::kIfLong;

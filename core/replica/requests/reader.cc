@@ -1,5 +1,6 @@
 #include "core/replica/requests/reader.h"
 
+#include <algorithm>
 #include <iterator>
 #include <utility>
 
@@ -26,6 +27,7 @@ void Reader::Start(Object& object, std::vector<OpPtr> ops) {
   object.reading = std::move(ops);
   if (object.reading.size() > 1) SOMETIMES(kReadSharedRound);
   objects_->StartRead(object);
+  if (std::ranges::any_of(object.reading, &Op::takes_over)) object.protocol.TakeOverWithRead();
   Check(object);
 }
 

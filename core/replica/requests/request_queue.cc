@@ -47,6 +47,10 @@ void RequestQueue::PutBack(Object& object, std::vector<OpPtr> ops) {
 void RequestQueue::Finish(OpPtr op, Result result) {
   --size_;
   if (op->expire) return;
+  if (op->takes_over) {
+    if (op->done != nullptr) Answer(*op, std::move(result));
+    return;
+  }
   ShardStats& stats = core_->stats;
   if (result.outcome == Outcome::kOk) ++(op->writes ? stats.writes : stats.reads);
   if (result.outcome == Outcome::kUnknown) ++stats.unknown;

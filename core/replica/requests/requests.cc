@@ -131,12 +131,12 @@ void Requests::OnChosen(Object& object) {
   changes.OnChosen(object);
 }
 
-void Requests::RefuseAll() {
-  listing.RefuseAll("the store has failed");
-  waiting.RefuseAll("the store has failed");
-  long_reads_.RefuseAll("the store has failed");
-  const auto refuse = [this](OpPtr& op, Outcome outcome) {
-    queue.Refuse(std::move(op), outcome, "the store has failed");
+void Requests::RefuseAll(const char* why) {
+  listing.RefuseAll(why);
+  waiting.RefuseAll(why);
+  long_reads_.RefuseAll(why);
+  const auto refuse = [this, why](OpPtr& op, Outcome outcome) {
+    queue.Refuse(std::move(op), outcome, why);
   };
   objects_->ForEach([&](Object& object) {
     for (OpPtr& op : std::exchange(object.queue, {})) refuse(op, Outcome::kRefused);

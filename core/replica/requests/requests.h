@@ -31,8 +31,8 @@ class Requests {
   void Advance(Object& object);
   // The object has a newer chosen entry.
   void OnChosen(Object& object);
-  // The store has failed. Requests that were proposed may take effect; all others certainly do not.
-  void RefuseAll();
+  // The shard stops. Requests that were proposed may take effect; all others certainly do not.
+  void RefuseAll(const char* why);
   // True if no request is in progress.
   bool idle() { return deadlines.active().empty() && !queue.LooksAgain() && long_reads_.empty(); }
 

@@ -12,6 +12,7 @@
 #include "core/base/sometimes.h"
 #include "core/model/key_table.h"
 #include "core/model/reply_codec.h"
+#include "core/replica/membership/members_object.h"
 
 namespace paxosstore {
 namespace {
@@ -161,7 +162,7 @@ ValuePtr Writer::MakeValue(Object& object) {
     MoveKeysToElements(object.state, object.elements);
   }
   const model::StoredKeys keys = CountKeys(object.state);
-  value->live_keys = static_cast<uint32_t>(keys.count);
+  value->live_keys = IsMembersObject(object.name) ? 0 : static_cast<uint32_t>(keys.count);
   if (keys.expiring > 0) {
     value->expiry = {static_cast<uint32_t>(keys.expiring), SecondsOf(keys.first_expiry_ms)};
   }

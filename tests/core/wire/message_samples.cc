@@ -136,6 +136,9 @@ std::string All(const Request& request) {
 bool Same(const ForwardQuery& a, const ForwardQuery& b) {
   return a.round == b.round && All(a.request) == All(b.request) && a.newer_than == b.newer_than;
 }
+bool Same(const MembersNotice& a, const MembersNotice& b) {
+  return a.configuration == b.configuration && a.taken_over == b.taken_over;
+}
 bool Same(const ForwardReply& a, const ForwardReply& b) {
   const auto all = [](const Result& r) {
     return std::tuple(r.outcome, r.replies, r.version, r.reason, r.for_good);
@@ -206,11 +209,15 @@ std::vector<Message> AllKinds() {
   all.emplace_back(ForwardReply{9, {Outcome::kRefused, {}, {}, "too late", true}});
   all.emplace_back(ForwardQuery{1, request, EntryId(9)});
   all.emplace_back(ListReply{3, {"x"}, false, "y", UINT64_MAX});
+  Configuration members = Configuration::OfFounders({NodeId(1), NodeId(3), NodeId(4)});
+  members.id = ConfigurationId(2);
+  all.emplace_back(MembersNotice{members, true}).configuration = members.id;
   return all;
 }
 
 bool Same(const Message& a, const Message& b) {
-  return a.generation == b.generation && a.body.index() == b.body.index() &&
+  return a.generation == b.generation && a.configuration == b.configuration &&
+         a.body.index() == b.body.index() &&
          std::visit(
              [&b](const auto& body) {
                return Same(body, std::get<std::decay_t<decltype(body)>>(b.body));

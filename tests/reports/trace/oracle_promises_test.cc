@@ -55,9 +55,10 @@ TEST(OraclePromises, NoOracleOfTheSimulatorIsMissing) {
 
 // If this fails, the test above does not see all names any more.
 TEST(OraclePromises, AllNamesAreLiteralsOrConstantsOfThatForm) {
-  EXPECT_THAT(InTheSources().others,
-              testing::IsSubsetOf({"kName", "oracle", "ChosenAgreement::kName", "NoGap::kName",
-                                   "kEngineKeepsName"}));
+  EXPECT_THAT(
+      InTheSources().others,
+      testing::IsSubsetOf({"kName", "oracle", "ChosenAgreement::kName",
+                           "DurableBeforeVisible::kName", "NoGap::kName", "kEngineKeepsName"}));
 }
 
 TEST(OraclePromises, NobodyPromisesUnderAnUnknownName) { EXPECT_EQ(PromiseOf("no such"), ""); }

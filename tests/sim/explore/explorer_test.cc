@@ -4,10 +4,12 @@
 
 #include <gtest/gtest.h>
 
+#include <set>
 #include <string>
 
 #include "core/base/planted_bug.h"
 #include "sim/explore/schedule.h"
+#include "sim/explore/state_space.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -114,6 +116,73 @@ constexpr SmallWorldLimits kOwner{
     .writers = 1, .writes = 3, .entries = 2, .alarms = 0, .crashes = 1};
 constexpr SmallWorldLimits kTwoEntries{.entries = 2, .alarms = 1, .crashes = 0};
 constexpr SmallWorldLimits kLostDisk{.alarms = 0, .crashes = 0, .lost_disks = 1};
+constexpr SmallWorldLimits kOneAdded{.alarms = 0, .crashes = 0, .added = 1};
+constexpr SmallWorldLimits kTwoAdded{.writers = 1, .alarms = 0, .crashes = 0, .added = 2};
+
+TEST(MembersInASmallWorld, ChangeWithoutBreakingAPromise) {
+  for (const SmallWorldLimits& world :
+       {SmallWorldLimits{.replicas = 4, .writers = 1, .alarms = 0, .crashes = 1, .added = 1},
+        SmallWorldLimits{.writers = 1, .alarms = 1, .crashes = 0, .removed = 2},
+        SmallWorldLimits{.alarms = 0, .crashes = 0, .added = 2}}) {
+    const Exploration found = Explore(world, Always);
+    EXPECT_FALSE(found.failure.has_value()) << found.failure->what;
+    EXPECT_TRUE(found.complete);
+  }
+}
+
+// Three become five: too many states for all of them, so this is one schedule. Replica 1 (counted
+// from 0) has the promise of replica 2 and falls silent, while the others choose among five.
+std::optional<Failure> AnOldProposerReturns() {
+  using Kind = Move::Kind;
+  const SmallWorldLimits world{.replicas = 5, .alarms = 3, .crashes = 0, .added = 2};
+  StateSpace space(&world);
+  StateSpace::State state = space.First();
+  std::optional<Failure> failure;
+  const auto each = [&](const std::set<uint8_t>& replicas, Kind kind) {
+    for (const uint8_t replica : replicas) state = space.Make(state, {kind, replica}, &failure);
+  };
+  std::set<uint32_t> delivered;
+  const auto hear = [&](const std::set<uint8_t>& replicas, const std::set<size_t>& from) {
+    while (!failure.has_value()) {
+      std::optional<Move> next;
+      space.ForEachMove(state, [&](const Move& move, const auto&, const auto&) {
+        const bool arrives = move.kind == Kind::kDeliver &&
+                             from.contains(space.message(move.which).from) &&
+                             !delivered.contains(move.which);
+        if (!next && replicas.contains(move.replica) && (arrives || move.kind == Kind::kSync))
+          next = move;
+      });
+      if (!next.has_value()) return;
+      if (next->kind == Kind::kDeliver) delivered.insert(next->which);
+      state = space.Make(state, *next, &failure);
+    }
+  };
+  each({1}, Kind::kAsk);
+  hear({1, 2}, {1});
+  each({0, 2, 3, 4}, Kind::kRegroup);
+  each({0, 2, 3}, Kind::kTakeOver);
+  each({0, 2, 3}, Kind::kAlarm);
+  hear({0, 2, 3}, {0, 2, 3});
+  each({0, 3, 4}, Kind::kRegroup);
+  each({0}, Kind::kAsk);
+  hear({0, 3, 4}, {0, 3, 4});
+  EXPECT_EQ(state.answered, 1);
+  hear({1}, {2});
+  each({1}, Kind::kRegroup);
+  each({1}, Kind::kRegroup);
+  hear({0, 1}, {0, 1});
+  return failure;
+}
+
+TEST(MembersInASmallWorld, HaveToTakeOverPromises) {
+  EXPECT_FALSE(AnOldProposerReturns().has_value());
+  internal_planted_bug::active = BugNamed("kTakeoverLeavesPromises");
+  const std::optional<Failure> failure = AnOldProposerReturns();
+  internal_planted_bug::active = PlantedBug::kNone;
+  ASSERT_TRUE(failure.has_value());
+  EXPECT_NE(failure->what.find("chosen at 1.1: 1/1/1, but accepted m=1.2 n=1.2"), std::string::npos)
+      << failure->what;
+}
 
 #define CASE(name, world) \
   Case { #name, BugNamed("k" #name), world }
@@ -133,7 +202,8 @@ INSTANTIATE_TEST_SUITE_P(
                     CASE(PromiseHidesValue, kTwoWrite), CASE(PromiseNotSynced, kTwoWrite),
                     CASE(QuorumIsHalf, kTwoWrite), CASE(ReadIgnoresPending, kTwoRead),
                     CASE(ReadWithoutMajority, kOneWritesOneReads),
-                    CASE(ReplicaCountedTwice, kTwoWrite)),
+                    CASE(ReplicaCountedTwice, kTwoWrite), CASE(FirstEntryOwnedAnew, kOneAdded),
+                    CASE(ChangeBeforeTakeover, kTwoAdded)),
     [](const testing::TestParamInfo<Case>& c) { return std::string(c.param.name); });
 
 }  // namespace

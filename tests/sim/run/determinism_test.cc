@@ -91,8 +91,13 @@ TEST(Run, StopsAtTheTimeItIsTold) {
 
 TEST(Run, EveryFaultFamilyOccursSomewhere) {
   FaultCounts sum{};
-  for (uint64_t seed = 1; seed <= 12; ++seed) {
-    const RunReport report = RunScenario(AllBearableFaults(), seed);
+  Scenario growing = AllFaults();
+  growing.world.nodes = 5;
+  growing.world.founders = 3;
+  growing.world.store.repair = true;
+  growing.faults.member_changes.every = Milliseconds(300);
+  for (uint64_t seed = 0; seed <= 12; ++seed) {
+    const RunReport report = RunScenario(seed == 0 ? growing : AllBearableFaults(), seed);
     EXPECT_FALSE(report.failure.has_value()) << seed << ": " << report.failure->what;
     for (size_t i = 0; i < sum.size(); ++i) sum[i] += report.faults[i];
   }

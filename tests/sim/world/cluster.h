@@ -20,13 +20,24 @@ inline const NodeId n1(1), n2(2), n3(3), n4(4), n5(5);
 class Cluster : public World {
  public:
   explicit Cluster(uint32_t nodes = 3, uint64_t seed = 1, bool repair = false)
-      : World(seed, Options(nodes, repair)) {
+      : Cluster(Options(nodes, repair), seed) {}
+  Cluster(WorldOptions options, uint64_t seed) : World(seed, std::move(options)) {
     StartAll();
     EXPECT_TRUE(RunUntil([this] { return AllServe(); }, Seconds(1)));
   }
   ~Cluster() {
     if (may_fail_) return;
     EXPECT_FALSE(judge().failed()) << judge().failure()->what;
+  }
+  static WorldOptions Options(uint32_t nodes, bool repair) {
+    WorldOptions options;
+    options.nodes = nodes;
+    options.store.repair = repair;
+    options.store.segment_bytes = 64 << 10;
+    options.shard.object_bytes_max = 32 << 10;
+    options.objects = {"k"};
+    options.engines_differ = true;
+    return options;
   }
   // What the oracles say of this one is asked for, or of no interest.
   void MayFail() { may_fail_ = true; }
@@ -95,16 +106,6 @@ class Cluster : public World {
     request.id = id;
     ReplicaHost& host = HostOf(node, request.object);
     host.Submit(std::move(request), std::move(done));
-  }
-  static WorldOptions Options(uint32_t nodes, bool repair) {
-    WorldOptions options;
-    options.nodes = nodes;
-    options.store.repair = repair;
-    options.store.segment_bytes = 64 << 10;
-    options.shard.object_bytes_max = 32 << 10;
-    options.objects = {"k"};
-    options.engines_differ = true;
-    return options;
   }
   // ... and, where nodes mend themselves, know that the cluster is a new one.
   bool AllServe() {

@@ -13,5 +13,6 @@ def binaries(given, rivals=False):
         return os.path.abspath(given)
     if rivals:
         subprocess.run([os.path.join(TOOLS, "setup"), "--bench"], check=True)
-    subprocess.run([os.path.join(TOOLS, "build"), "release", "paxosstored", "paxosstore-load"], stdout=sys.stderr, check=True)
+    subprocess.run([os.path.join(TOOLS, "build"), "release", "paxosstored", "paxosctl", "paxosstore-load"],
+                   stdout=sys.stderr, check=True)
     return os.path.join(os.path.dirname(TOOLS), "build", "release", "bin")

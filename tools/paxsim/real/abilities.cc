@@ -35,6 +35,8 @@ Needs NeedsOf(FaultKind kind) {
     case FaultKind::kWipeDisk:
     case FaultKind::kLoseFile:
     case FaultKind::kOldFile:
+    case FaultKind::kAddMember:
+    case FaultKind::kRemoveMember:
       return Needs::kOurFiles;
     case FaultKind::kDrift:
     case FaultKind::kJumpWall:

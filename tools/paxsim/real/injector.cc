@@ -25,6 +25,7 @@ void Injector::Tick(Instant now) {
     done_.push_back(fault);
     Apply(fault, now);
   }
+  operator_.Tick();
 }
 
 void Injector::Apply(const Fault& fault, Instant now) {
@@ -61,6 +62,9 @@ bool Injector::ApplyToProcess(const Fault& fault, Instant now) {
       return dies_after_start_[fault.node.value()] = fault.length, true;
     case FaultKind::kRestart:
       return Start(fault.node, now), true;
+    case FaultKind::kAddMember:
+    case FaultKind::kRemoveMember:
+      return operator_.Order(fault), true;
     case FaultKind::kPause:
       return cluster_->Pause(fault.node), true;
     case FaultKind::kResume:

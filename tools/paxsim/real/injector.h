@@ -10,6 +10,7 @@
 #include "tools/paxsim/real/disks.h"
 #include "tools/paxsim/real/links.h"
 #include "tools/paxsim/real/machine_faults.h"
+#include "tools/paxsim/real/operator.h"
 
 namespace paxosstore::paxsim::real {
 
@@ -34,6 +35,7 @@ class Injector {
   const sim::FaultCounts& counts() const { return counts_; }
   // With the times at which they happened.
   const sim::FaultPlan& done() const { return done_; }
+  const Operator& changes() const { return operator_; }
 
  private:
   void Apply(const sim::Fault& fault, Instant now);
@@ -48,6 +50,7 @@ class Injector {
   Disks* const disks_;
   MachineFaults* const machines_;
   Links* const links_;
+  Operator operator_{cluster_};
   sim::FaultPlan plan_;
   size_t next_ = 0;
   std::vector<std::optional<Duration>> dies_after_start_;  // by node

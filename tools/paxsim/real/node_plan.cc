@@ -45,8 +45,9 @@ std::string ConfigText(const sim::Scenario& scenario, const std::vector<std::str
     node->set_host(hosts[i]);
     node->set_peer_port(kPeerPort);
     node->set_resp_port(kClientPort);
+    if (i < scenario.world.founders) config.add_founders(node->id());
     // As in the simulator.
-    if (hosts.size() > kReplicasMax)
+    if (hosts.size() > kReplicasMax && scenario.world.founders == 0)
       node->set_zone("zone-" + std::to_string(i % Placement::kZones));
   }
   sim::WorldOptions world = scenario.world;
@@ -100,6 +101,7 @@ absl::StatusOr<std::vector<NodePlan>> PlanNodes(const sim::Scenario& scenario,
                                    std::string(kKey) + (other_binary.empty() ? "" : "unproven\n")));
     plan.argv = {binary, "--config", path, "--any-size"};
     plan.other_binary = other_binary;
+    plan.founder = scenario.world.founders == 0 || self <= scenario.world.founders;
     plans.push_back(std::move(plan));
   }
   return plans;

@@ -19,6 +19,7 @@ struct NodePlan {
   std::string other_binary;              // of every second start; empty: the same one
   std::vector<std::string> environment;  // more of it: "NAME=value"
   Address address;                       // for clients
+  bool founder = true;                   // else it waits to be added
 };
 
 // Makes the folders `folder`/node-1 ... and writes the configurations. Node i has the address

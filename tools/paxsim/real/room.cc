@@ -33,15 +33,15 @@ void Room::Step(Instant now) {
 }
 
 std::optional<NodeId> Room::FindSilent() const {
-  for (const NodeId node : cluster_.nodes()) {
+  for (const NodeId node : injector_.changes().members()) {
     if (!WhyNotServing(cluster_.plan(node).address).empty()) return node;
   }
   return std::nullopt;
 }
 
-std::vector<Address> Room::Addresses() const {
+std::vector<Address> Room::Addresses(const std::vector<NodeId>& nodes) const {
   std::vector<Address> addresses;
-  for (const NodeId node : cluster_.nodes()) addresses.push_back(cluster_.plan(node).address);
+  for (const NodeId node : nodes) addresses.push_back(cluster_.plan(node).address);
   return addresses;
 }
 

@@ -37,7 +37,7 @@ class Room {
   void Heal() { injector_.Heal(); }
   // The first node that does not answer; nothing: all do.
   std::optional<NodeId> FindSilent() const;
-  std::vector<Address> Addresses() const;
+  std::vector<Address> Addresses(const std::vector<NodeId>& nodes) const;
 
   Cluster& cluster() { return cluster_; }
   const Injector& injector() const { return injector_; }

@@ -10,6 +10,7 @@
 #include "core/base/status_macros.h"
 #include "sim/oracles/convergence.h"
 #include "sim/run/run.h"
+#include "sim/world/operator.h"
 #include "tools/paxsim/real/final_reads.h"
 #include "tools/paxsim/real/interruption.h"
 #include "tools/paxsim/real/load.h"
@@ -31,7 +32,7 @@ class Run {
       : scenario_(scenario),
         room_(room),
         progress_(scenario.fault_time + scenario.grace + scenario.calm_time),
-        load_(scenario, seed, room->Addresses()),
+        load_(scenario, seed, room->Addresses(room->cluster().nodes())),
         judge_([this] { return sim::Moment{load_.now()}; }) {}
 
   void Faults();
@@ -41,7 +42,11 @@ class Run {
 
  private:
   void PassUntil(Instant end, const char* what);
+  void WaitForChanges();
   void WaitUntilAllServe();
+  std::vector<Address> Members() const {
+    return room_->Addresses(room_->injector().changes().members());
+  }
 
   const sim::Scenario& scenario_;
   Room* const room_;
@@ -63,13 +68,24 @@ void Run::Faults() { PassUntil(Instant{} + scenario_.fault_time, "clients and fa
 
 void Run::Calm() {
   room_->Heal();
+  WaitForChanges();
   WaitUntilAllServe();
   PassUntil(Instant{} + scenario_.fault_time + scenario_.grace + scenario_.calm_time,
             "clients, no faults");
   load_.Stop();
-  if (const std::optional<ShardStats> counters = AskForCounters(room_->Addresses())) {
+  if (const std::optional<ShardStats> counters = AskForCounters(Members())) {
     report_.figures = Figures{*counters, room_->CountSyncs(), {}};
   }
+}
+
+void Run::WaitForChanges() {
+  const Operator& changes = room_->injector().changes();
+  const Instant deadline = load_.now() + kServeMax;
+  while (!changes.idle() && load_.now() < deadline && !Interrupted()) {
+    PassUntil(load_.now() + Milliseconds(50), "members change");
+  }
+  if (changes.idle()) return;
+  judge_.Fail(sim::Operator::kName, "paxosctl says:\n" + LastLines(changes.log(), kLogLinesShown));
 }
 
 void Run::WaitUntilAllServe() {
@@ -90,7 +106,7 @@ void Run::WaitUntilAllServe() {
 
 void Run::ReadBack() {
   if (judge_.failed() || !MajorityUndamaged(room_->injector().done(), scenario_)) return;
-  FinalReads reads(room_->Addresses(), &load_.commands(), &load_.history());
+  FinalReads reads(Members(), &load_.commands(), &load_.history());
   const Instant deadline = load_.now() + std::max(scenario_.convergence_max, kServeMax);
   for (uint32_t object = 0; object < load_.history().whole().objects(); ++object) {
     if (load_.history().whole().of(object).empty() || Interrupted()) continue;

@@ -12,6 +12,7 @@ INSTANTIATE_TEST_SUITE_P(
         {"kCopyEndsWithOnePass", "ElementCopy.WhatItAppliesIsTheStateOfTheEntry"},
         {"kReleasedEarly", "Applier.KeepsEntriesInTheLogUntilTheEngineIsDurable"},
         {"kCopyRestsOnNothing", "Copier.BeginsAgainIfTheEngineHasLostWhatTheCopyRestsOn"},
+        {"kCopyOutlivesObject", "Copier.ACopyEndsIfTheObjectIsDeletedMeanwhile"},
         {"kElementsNotCompared", "Comparer.ElementsThatBothOthersHaveOtherwiseAreReplaced"},
     }),
     PlantedBugCases::NameOf);

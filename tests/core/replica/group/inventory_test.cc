@@ -55,6 +55,17 @@ TEST(Inventory, EndsWhenEnoughOthersHaveNamedAllTheirObjects) {
   EXPECT_TRUE(replica.store().generations().knows_all);
 }
 
+TEST(Inventory, AtItsEndObjectsThatNobodyHasAreVotedOn) {
+  ListingReplica replica;
+  const Object& asked_about = *replica.objects.Get("k");
+  replica.inventory.Continue();
+  for (int lists = 0; lists < 2; ++lists) {
+    EXPECT_TRUE(asked_about.log().recovering());
+    replica.List(replica.network.Take<ListQuery>().at(0).second, {}, /*finished=*/true);
+  }
+  EXPECT_FALSE(asked_about.log().recovering());
+}
+
 TEST(Inventory, GoesOnWhenTheNamedObjectsAreRecovered) {
   ListingReplica replica;
   replica.inventory.Continue();

@@ -53,7 +53,7 @@ class ServingReplica : public LoneReplica {
                        ProposalId before = {});
 
   void OnTurnEnd() override { requests.queue.HandOutResults(); }
-  void OnFailure() override { requests.RefuseAll(); }
+  void OnFailure() override { requests.RefuseAll("the store has failed"); }
   void OnLoaded(Object& object) override { elements.applier.OnLoaded(object); }
   void OnChosen(Object& object) override;
   void OnActivity(Object& object) override { requests.deadlines.Update(object); }

@@ -1,0 +1,57 @@
+// The members of a shard: the nodes among which its majorities are counted.
+// core/replica/membership/reconfiguration.h has the rules by which they change.
+#ifndef PAXOSSTORE_CORE_PAXOSLOG_CONFIGURATION_H_
+#define PAXOSSTORE_CORE_PAXOSLOG_CONFIGURATION_H_
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "absl/status/statusor.h"
+#include "core/base/ids.h"
+
+namespace paxosstore {
+
+// The data format since which members may change.
+inline constexpr uint32_t kDataFormatOfMembers = 9;
+// A change leaves at least so many: with two, one lost disk would stop everything.
+inline constexpr size_t kMembersMin = 3;
+
+struct Member {
+  NodeId id;
+  // Where it was when it was added. Empty for a founder, whom the nodes' files name.
+  std::string host = {};
+  uint16_t peer_port = 0, resp_port = 0;
+  // The number of the empty disk with which it was added (Generations::blank); 0: none.
+  uint64_t blank = 0;
+  Generation generation = {};  // it has reached this one at least
+  friend bool operator==(const Member&, const Member&) = default;
+};
+
+struct Configuration {
+  ConfigurationId id;
+  std::vector<Member> members;  // ascending
+  std::vector<NodeId> former;   // were removed, and never come back
+
+  static Configuration OfFounders(const std::vector<NodeId>& nodes);
+  // Whether the members have ever changed.
+  bool changed() const { return id != ConfigurationId(); }
+  // Null if it is no member.
+  const Member* Find(NodeId node) const;
+  bool WasRemoved(NodeId node) const;
+  std::vector<NodeId> Nodes() const;
+  friend bool operator==(const Configuration&, const Configuration&) = default;
+};
+
+// "configuration 2: 1 3 4"
+std::string ToString(const Configuration& configuration);
+// The same bytes on disk, in messages and as a value. REQUIRES: changed().
+std::string Encode(const Configuration& configuration);
+// InvalidArgument unless `bytes` is exactly one configuration that a change can lead to.
+absl::StatusOr<Configuration> DecodeConfiguration(std::string_view bytes);
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_CORE_PAXOSLOG_CONFIGURATION_H_

@@ -1,0 +1,33 @@
+// Each shard agrees on its members in an object of its own, which holds one string. No client can
+// reach it: the object of a key never has a {tag} in its name.
+#ifndef PAXOSSTORE_CORE_REPLICA_MEMBERSHIP_MEMBERS_OBJECT_H_
+#define PAXOSSTORE_CORE_REPLICA_MEMBERSHIP_MEMBERS_OBJECT_H_
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "core/paxos/value.h"
+#include "core/paxoslog/configuration.h"
+#include "core/replica/group/placement.h"
+#include "core/replica/request.h"
+
+namespace paxosstore {
+
+inline constexpr std::string_view kMembersObjectPrefix = "{members}";
+inline bool IsMembersObject(std::string_view name) {
+  return name.starts_with(kMembersObjectPrefix);
+}
+// The prefix and the first number with which the name belongs to this shard. REQUIRES: a placement
+// without zones.
+std::string MembersObjectOf(const Placement& placement, ShardId shard);
+
+// Writes `next` if the object still holds `now`.
+Request ReplaceConfiguration(const std::string& object, const Configuration& now,
+                             const Configuration& next);
+// What a value of this object says. Nothing for null.
+std::optional<Configuration> ConfigurationIn(const ValuePtr& value);
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_CORE_REPLICA_MEMBERSHIP_MEMBERS_OBJECT_H_

@@ -1,0 +1,240 @@
+#include "core/replica/membership/reconfiguration.h"
+
+#include <algorithm>
+#include <memory>
+#include <optional>
+#include <variant>
+
+#include "core/base/planted_bug.h"
+#include "core/base/sometimes.h"
+#include "core/base/status_macros.h"
+#include "core/replica/membership/members_object.h"
+
+namespace paxosstore {
+namespace {
+
+constexpr size_t kEarlyMax = 4096;
+constexpr Duration kTellAgainAfter = Milliseconds(5);
+
+}  // namespace
+
+Reconfiguration::Reconfiguration(ShardCore* core, Members* members, Objects* objects,
+                                 Requests* requests, Hooks hooks)
+    : core_(core),
+      members_(members),
+      objects_(objects),
+      requests_(requests),
+      hooks_(std::move(hooks)),
+      takeover_(core, members, objects, requests, [this] { TellAll(); }) {}
+
+void Reconfiguration::Start() {
+  TellAgainAndAgain();
+  if (core_->failed) return;
+  if (is_member()) {
+    takeover_.Start();
+    ChangeMayBeChosen();  // loads the object, which may be ahead of what was adopted
+    return;
+  }
+  members_->generations.NumberBlank(*core_->seam.random);
+  members_->WriteGenerations([this, blank = members_->generations.blank] { blank_ = blank; });
+}
+
+std::string Reconfiguration::ObjectName() const {
+  return MembersObjectOf(*core_->seam.placement, core_->seam.shard);
+}
+
+Membership Reconfiguration::membership() const {
+  const Configuration& now = members_->configuration;
+  Membership told{now,
+                  is_member() ? 0 : blank_,
+                  {},
+                  takeover_.objects_taken(),
+                  core_->seam.store->counts().objects};
+  for (const NodeId node : now.Nodes()) {
+    const auto said = taken_over_.find(node);
+    const bool has_said = said == taken_over_.end() ? !now.changed() : said->second >= now.id;
+    if (node == core_->seam.self ? takeover_.done() : has_said) told.taken_over.push_back(node);
+  }
+  return told;
+}
+
+// --- asking for a change
+
+absl::Status Reconfiguration::Change(const MemberChange& change) {
+  if (core_->seam.placement->HasZones()) {
+    return absl::FailedPreconditionError("the members of a cluster with zones cannot change yet");
+  }
+  const Configuration& now = members_->configuration;
+  ASSIGN_OR_RETURN(Configuration next, AfterChange(now, change));
+  if (next.id == now.id) return absl::OkStatus();
+  RETURN_IF_ERROR(MayChangeNow(next));
+  if (change.member.blank == Generations::kBlankWithoutNumber) {
+    return absl::UnavailableError("the new node had not finished its start");
+  }
+  if (change.member.blank != 0 && !core_->seam.network->Connected(change.member.id)) {
+    return absl::UnavailableError("the members do not reach the new node; their logs say why");
+  }
+  const Generations& known = members_->generations;
+  for (Member& member : next.members) {
+    const Generation newest = member.id == core_->seam.self ? known.own : known.Of(member.id);
+    member.generation = std::max(member.generation, newest);
+  }
+  if (!adopting() && !std::exchange(proposing_, true)) {
+    requests_->Queue(ReplaceConfiguration(ObjectName(), now, next),
+                     [this, alive = core_->alive](const Result&) {
+                       if (*alive) proposing_ = false;
+                     });
+  }
+  return absl::UnavailableError("the members have not agreed on it yet");
+}
+
+absl::Status Reconfiguration::MayChangeNow(const Configuration& next) const {
+  if (core_->seam.store->data_format() < kDataFormatOfMembers) {
+    return absl::UnavailableError(
+        "not all nodes have been seen with a program that can change members");
+  }
+  if (!core_->seam.store->HasRoom() || members_->TooFewHaveRoom()) {
+    return absl::UnavailableError("disks are full");
+  }
+  const bool taken_over = membership().taken_over.size() >= members_->group.Majority();
+  if (!taken_over && !PLANTED_BUG(kChangeBeforeTakeover)) {
+    return absl::UnavailableError("no majority has taken over all objects since the last change");
+  }
+  // Not a matter of safety. But members without a majority could not even take the change back. So
+  // a newcomer does not count: nobody has heard it yet.
+  const auto up = std::ranges::count_if(
+      next.Nodes(), [this](NodeId node) { return members_->SurelyVotes(node); });
+  if (2 * up <= std::ssize(next.members)) {
+    return absl::UnavailableError(
+        "too few of the other members are up to be a majority afterwards");
+  }
+  return absl::OkStatus();
+}
+
+// --- learning of it
+
+bool Reconfiguration::Admits(NodeId from, const Frame& frame) {
+  const auto& message = static_cast<const Message&>(*frame);
+  const ConfigurationId own = members_->configuration.id;
+  if (message.configuration < own && core_->Now() >= quiet_until_[from]) {
+    SOMETIMES(kOlderConfigurationRefused);
+    quiet_until_[from] = core_->Now() + kTellAgainAfter;
+    Tell(from);
+  }
+  if (const auto* notice = std::get_if<MembersNotice>(&message.body)) {
+    Receive(from, *notice);
+    return false;
+  }
+  if (message.configuration > own && !PLANTED_BUG(kOlderConfigurationHeard)) {
+    // Otherwise its sender would wait for a time-out. The notice may have been overtaken.
+    if (early_.size() < kEarlyMax && !PLANTED_BUG(kEarlyMessagesDropped))
+      early_.emplace_back(from, frame);
+    return false;
+  }
+  if (message.configuration < own && !PLANTED_BUG(kOlderConfigurationHeard)) return false;
+  if (members_->group.size == 0) return false;
+  // Who has lost its disk may have known of a change. Then the new member has heard its votes, and
+  // has to be among those who discard them.
+  const bool rejoins = std::holds_alternative<RejoinQuery>(message.body);
+  return !rejoins || !ChangeMayBeChosen() || hooks_.makes_do() ||
+         PLANTED_BUG(kRejoinsAmongFormerMembers);
+}
+
+bool Reconfiguration::ChangeMayBeChosen() {
+  if (core_->seam.placement->HasZones()) return false;
+  const std::string name = ObjectName();
+  bool stored = false;
+  core_->seam.store->Visit(kMembersObjectPrefix, 1,
+                           [&](const EntryStore::Summary& s) { stored |= s.object == name; });
+  if (!stored) return adopting();
+  const Object* object = objects_->Get(name);
+  if (object == nullptr || adopting()) return true;
+  const std::optional<Configuration> pending =
+      ConfigurationIn(object->log().pending().actual().value);
+  return pending.has_value() && pending->id > members_->configuration.id;
+}
+
+void Reconfiguration::Look(const Object& object) {
+  if (!IsMembersObject(object.name)) return;
+  if (const auto chosen = ConfigurationIn(object.log().chosen_value())) Adopt(*chosen);
+}
+
+void Reconfiguration::Receive(NodeId from, const MembersNotice& notice) {
+  // Who has lost its disk takes it back.
+  taken_over_[from] = notice.taken_over ? notice.configuration.id : ConfigurationId();
+  Adopt(notice.configuration);
+}
+
+void Reconfiguration::Adopt(const Configuration& newer) {
+  Generations& generations = members_->generations;
+  const NodeId self = core_->seam.self;
+  if (newer.id == generations.configuration.id) {
+    CHECK_MSG(
+        newer == generations.configuration,
+        "two sets of members: " + ToString(newer) + ", and " + ToString(generations.configuration));
+  }
+  const Member* const own = newer.Find(self);
+  if (newer.id <= generations.configuration.id || (own == nullptr && !newer.WasRemoved(self)))
+    return;
+  if (EntryStore& store = *core_->seam.store; store.data_format() < kDataFormatOfMembers) {
+    absl::Status raised = store.RaiseDataFormat(kDataFormatOfMembers);
+    if (!raised.ok()) return core_->Fail(std::move(raised));
+  }
+  const bool waits_with_empty_disk = own != nullptr && !is_member() && generations.blank != 0;
+  if (waits_with_empty_disk &&
+      (own->blank == generations.blank || PLANTED_BUG(kAnyEmptyDiskJoins))) {
+    SOMETIMES(kJoinedAsNew);
+    generations.announced = generations.knows_all = true;
+    generations.blank = 0;
+  }
+  for (const Member& member : newer.members) {
+    const bool is_news = member.id != self && member.generation > generations.Of(member.id);
+    if (is_news && !PLANTED_BUG(kGenerationsNotHandedOn))
+      generations.Begin(member.id, member.generation);
+  }
+  generations.configuration = newer;
+  const auto count_by = [this, newer] { CountBy(newer); };
+  members_->WriteGenerations(count_by);
+  if (PLANTED_BUG(kConfigurationNotSynced)) core_->seam.executor->Post(core_->Guarded(count_by));
+}
+
+void Reconfiguration::CountBy(const Configuration& durable) {
+  if (durable.id <= members_->configuration.id) return;
+  const std::vector<NodeId> before = members_->configuration.Nodes();
+  members_->Regroup(durable);
+  for (const NodeId node : before) {
+    if (durable.WasRemoved(node)) Tell(node);
+  }
+  hooks_.regrouped();
+  TellAgainAndAgain();
+  if (core_->failed) return;
+  takeover_.Start();
+  for (const auto& [from, frame] : std::exchange(early_, {})) hooks_.receive(from, frame);
+}
+
+// --- telling of it
+
+// A member that was away, or has lost its disk, may know none of the others.
+void Reconfiguration::TellAgainAndAgain() {
+  if (!members_->configuration.changed()) return;
+  TellAll();
+  core_->seam.executor->After(core_->options.heartbeat_every, [this, alive = core_->alive,
+                                                               id = members_->configuration.id] {
+    if (*alive && id == members_->configuration.id && !(core_->failed && is_member()))
+      TellAgainAndAgain();
+  });
+}
+
+void Reconfiguration::TellAll() {
+  for (const Member& member : members_->configuration.members) Tell(member.id);
+}
+
+void Reconfiguration::Tell(NodeId node) {
+  if (node == core_->seam.self) return;
+  auto notice = std::make_shared<Message>(MembersNotice{members_->configuration, takeover_.done()});
+  notice->configuration = members_->configuration.id;
+  ++core_->stats.messages_sent;
+  core_->seam.network->Send(node, std::move(notice));
+}
+
+}  // namespace paxosstore

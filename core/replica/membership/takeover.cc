@@ -1,0 +1,98 @@
+#include "core/replica/membership/takeover.h"
+
+#include <algorithm>
+#include <memory>
+
+#include "core/base/planted_bug.h"
+#include "core/base/sometimes.h"
+#include "core/replica/group/inventory.h"
+
+namespace paxosstore {
+namespace {
+
+// Clients wait behind so many.
+constexpr size_t kTakenAtOnce = 8;
+
+}  // namespace
+
+template <typename F>
+auto Takeover::InThisRun(F work) {
+  return [this, alive = core_->alive, run = run_, work = std::move(work)](auto... told) mutable {
+    if (!*alive || core_->failed || run != run_) return;
+    Turn turn(core_);
+    work(std::move(told)...);
+  };
+}
+
+void Takeover::Later(Duration delay, void (Takeover::*next)()) {
+  core_->seam.executor->After(delay, InThisRun([this, next] { (this->*next)(); }));
+}
+
+void Takeover::Start() {
+  Stop();
+  page_ = {};
+  taken_ = reading_ = 0;
+  if (!done()) List();
+}
+
+void Takeover::List() {
+  // The own list counts towards the majority.
+  if (!members_->generations.knows_all) return Later(core_->options.resend_after, &Takeover::List);
+  const ListQuery query{core_->NextRound(), page_.upto};
+  requests_->listing.Next(query, {{core_->seam.self, NamesHeld(*core_->seam.store, query)}},
+                          InThisRun([this](ObjectPage page) {
+                            if (!page.refused.empty()) return List();
+                            page_ = std::move(page);
+                            ReadSome();
+                          }));
+}
+
+void Takeover::ReadSome() {
+  if (page_.objects.empty()) {
+    return page_.finished || PLANTED_BUG(kTakeoverEndsEarly) ? Finish() : List();
+  }
+  if (!core_->seam.store->HasRoom()) return Later(core_->options.resend_after, &Takeover::ReadSome);
+  for (; reading_ < kTakenAtOnce && !page_.objects.empty(); ++reading_) {
+    Object* object = objects_->Get(page_.objects.back());
+    if (object == nullptr) return;
+    page_.objects.pop_back();
+    auto op = std::make_unique<Op>();
+    op->takes_over = true;
+    op->done = InThisRun([this, name = object->name](const Result& result) {
+      OnRead(name, result.outcome == Outcome::kOk);
+    });
+    requests_->queue.Add(*object, std::move(op));
+  }
+  next_at_ = core_->Now() + Seconds(1) * static_cast<int64_t>(reading_) /
+                                std::max(core_->options.inventory_rate, 1u);
+}
+
+// The read may have become part of a write of this replica. That is as good: the earlier members
+// never hear of its entry, so they have promised nothing after it.
+void Takeover::OnRead(std::string name, bool read) {
+  if (read) {
+    ++taken_;
+    Object* object = objects_->Find(name);
+    if (object != nullptr && object->log().needs_mark()) objects_->MarkChosen(*object);
+  } else {
+    page_.objects.push_back(std::move(name));
+  }
+  if (--reading_ > 0) return;
+  core_->seam.store->Barrier(core_->IfDurable(InThisRun(
+      [this] { Later(std::max(next_at_ - core_->Now(), Duration()), &Takeover::ReadSome); })));
+}
+
+void Takeover::Finish() {
+  auto write_down = InThisRun([this] {
+    members_->generations.taken_over = members_->configuration.id;
+    members_->WriteGenerations(InThisRun([this] {
+      SOMETIMES(kTakenOver);
+      done_in_ = members_->configuration.id;
+      ended_();
+    }));
+  });
+  if (PLANTED_BUG(kTakeoverNotFlushed)) return write_down();
+  core_->seam.engine->Flush(core_->IfDurable(std::move(write_down)));
+}
+
+}  // namespace paxosstore

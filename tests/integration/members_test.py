@@ -1,0 +1,190 @@
+#!/usr/bin/env python3
+"""usage: members_test.py PATH/TO/paxosstored PATH/TO/paxosctl
+
+"Adding and removing nodes" of docs/OPERATIONS.md, on real nodes with two shards and a secret.
+"""
+
+import os
+import pathlib
+import shutil
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+
+sys.dont_write_bytecode = True
+HERE = os.path.dirname(os.path.abspath(__file__))
+sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
+
+from live import config, resp, writer  # noqa: E402
+from patience import PATIENCE, REQUESTS  # noqa: E402
+from real_nodes import RealNodes  # noqa: E402
+
+SHARDS = 2
+FIELDS = 300
+
+
+class Machines(RealNodes):
+    """Six machines, each with its files in a folder of its own. The first three found the cluster."""
+
+    def config(self, number):
+        os.makedirs(os.path.join(self.folder, f"m{number}"), exist_ok=True)
+        return os.path.join(self.folder, f"m{number}", "node.textproto")
+
+    def ports(self, number):
+        """For nodes, and for clients."""
+        return self.port + config.PEER_PORT_OFFSET + (number - 1) * SHARDS, self.port + number - 1
+
+    def address(self, number):
+        return f"127.0.0.1:{self.ports(number)[1]}"
+
+    def configure(self, cluster, settings=""):
+        line = 'nodes {{ id: {} host: "127.0.0.1" peer_port: {} resp_port: {} }}\n'
+        nodes = "".join(line.format(i, *self.ports(i)) for i in (1, 2, 3))
+        for i in (1, 2, 3):
+            file = pathlib.Path(self.config(i))
+            file.write_text(f'cluster: "{cluster}" self: {i} data_dir: "{self.data(i)}"\n{nodes}{REQUESTS}{settings}', "utf-8")
+            file.with_name("cluster.secret").touch(0o600)
+            file.with_name("cluster.secret").write_text("k" * 32, "utf-8")
+
+
+class Members(unittest.TestCase):
+    binary = paxosctl = None
+
+    def setUp(self):
+        folder = self.enterContext(tempfile.TemporaryDirectory(prefix="members-"))
+        self.nodes = Machines(self.binary, folder, settings=f'shards: {SHARDS} store {{ segment_size: "1MiB" }}', count=6)
+        self.addCleanup(self.nodes.end)
+        self.nodes.start(1, 2, 3)
+        self.nodes.ask(1, *[("HSET", f"h{i % 4}", i, i) for i in range(4 * FIELDS)])
+        self.token = pathlib.Path(folder, "token")
+        self.ctl("cluster", "token", self.nodes.config(1), "--out", self.token)
+
+    def run_ctl(self, *words):
+        return subprocess.run([self.paxosctl, *map(str, words)], capture_output=True, text=True, errors="replace", check=False)
+
+    def ctl(self, *words, code=0):
+        done = self.run_ctl(*words)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return done.stderr if code == 2 else done.stdout
+
+    def wait_until(self, condition):
+        deadline = time.monotonic() + PATIENCE
+        while not condition():
+            self.assertLess(time.monotonic(), deadline)
+            time.sleep(0.05)
+
+    def files(self, verb, machine, node, asked=1, code=0):
+        peer_port, resp_port = self.nodes.ports(machine)
+        return self.ctl(
+            *("cluster", verb, self.nodes.address(asked), "--token", self.token, "--node", node, "--host", "127.0.0.1"),
+            *("--peer-port", peer_port, "--resp-port", resp_port),
+            *("--data-dir", self.nodes.data(machine), "--out", self.nodes.config(machine)),
+            code=code,
+        )
+
+    def join(self, node, asked=1):
+        self.files("join", node, node, asked)
+        self.nodes.start(node)
+        self.nodes.ask(node, ("PING",))
+
+    def add(self, node, asked=1):
+        self.join(node, asked)
+        return self.ctl("cluster", "add", self.nodes.address(asked), self.nodes.address(node))
+
+    def remove(self, node, asked, code=0):
+        return self.ctl("cluster", "remove", self.nodes.address(asked), node, code=code)
+
+    def check_hashes(self, node):
+        self.assertEqual([len(fields) for fields in self.nodes.ask(node, *[("HKEYS", f"h{i}") for i in range(4)])], [FIELDS] * 4)
+
+    def test_all_founders_are_exchanged_under_load(self):
+        load = writer.Writer("w", [self.nodes.ports(i)[1] for i in (3, 4)])
+        load.start()
+        self.addCleanup(load.stop)
+        self.assertIn("Four members", self.add(4))
+        self.add(5)
+        self.nodes.kill(1)
+        self.remove(1, asked=4)
+        self.remove(2, asked=2)
+        self.add(6, asked=5)
+        self.assertIn("removed: 1,2,3", self.remove(3, asked=6))
+        self.nodes.start(1)  # it knows nothing of all that
+        for node in (1, 2, 3):
+            self.assertEqual(self.nodes.running[node].wait(PATIENCE), 0)
+            self.assertIn("was removed from the cluster", self.nodes.log(node))
+        load.stop()
+        self.nodes.kill(4, 5, 6)
+        self.nodes.start(4, 6)  # the file of node 4 names neither 5 nor 6
+        self.check_hashes(6)
+        self.assertGreater(load.steps, 0)
+        self.assertEqual(writer.lost(load, self.nodes.ports(6)[1]), [])
+        self.assertEqual({slots[2][1] for slots in self.nodes.ask(4, ("CLUSTER", "SLOTS"))[0]}, {self.nodes.ports(i)[1] for i in (4, 5, 6)})
+        self.assertRegex(self.ctl("health", self.nodes.config(4), code=1), r"5 +down")
+
+    def test_the_list_of_members_is_no_key(self):
+        self.add(4)
+        self.assertEqual(self.nodes.try_once(4, *[("HLEN", f"h{i}") for i in range(4)]), [FIELDS] * 4, "it serves at once")
+        self.assertEqual(self.nodes.ask(4, ("DBSIZE",), ("KEYS", "*m*"), ("GET", "{members}0"), ("FLUSHALL",)), [4, [], None, "OK"])
+        self.remove(2, asked=4)
+        self.nodes.stop(1, 3, 4)
+        self.assertNotIn("members", self.ctl("export", self.nodes.data(4)))
+        made = self.ctl("recover", self.nodes.data(4), "--cluster", "new", "--to", self.nodes.data(9), "--yes")
+        self.assertRegex(made, r"(?s)node-1.*node-3.*node-4")
+
+    def test_a_change_that_was_broken_off_goes_on_or_is_taken_back(self):
+        def add_to_first_shard(node):
+            self.join(node)
+            told = dict(line.split(":", 1) for line in self.nodes.ask(node, ("CLUSTER", "MEMBERS"))[0].splitlines())
+            step = ("CLUSTER", "ADDNODE", node, "127.0.0.1", *self.nodes.ports(node), *told["blanks"].split(","))
+            self.wait_until(lambda: "not agreed on it yet" in str(self.nodes.try_once(1, step)))
+            self.wait_until(lambda: "ask for it again" in self.run_ctl("cluster", "status", self.nodes.address(1)).stdout)
+
+        add_to_first_shard(4)
+        self.ctl("cluster", "add", self.nodes.address(2), self.nodes.address(4))
+        add_to_first_shard(5)
+        self.nodes.kill(5)
+        self.remove(5, asked=4)
+        self.assertIn("configuration 3", self.ctl("cluster", "status", self.nodes.address(3)))
+
+    def test_a_dead_machine_is_replaced_and_an_added_one_loses_its_disk(self):
+        self.add(4)
+        self.assertIn("still answers", self.files("replace", 5, node=2, code=2))
+        self.nodes.kill(2)
+        self.files("replace", 5, node=2)
+        self.nodes.start(5)
+        self.wait_until(lambda: self.run_ctl("health", self.nodes.config(1)).returncode == 0)
+        self.nodes.kill(4)
+        shutil.rmtree(self.nodes.data(4))
+        self.nodes.start(4)
+        self.wait_until(lambda: self.run_ctl("health", self.nodes.config(1)).returncode == 0)
+        self.nodes.kill(1)
+        self.check_hashes(4)
+        self.check_hashes(5)
+
+    def test_a_replaced_machine_that_boots_once_does_not_lock_out_the_new_one(self):
+        self.nodes.kill(2)
+        self.files("replace", 5, node=2)
+        self.nodes.start(5)
+        self.check_hashes(5)
+        self.nodes.start(2)
+        self.wait_until(lambda: "one of them has to be stopped" in self.nodes.log(5))
+        self.nodes.kill(2)
+        self.nodes.ask(5, ("SET", "a", 1), ("SET", "b", 1))
+
+    def test_mistakes_are_refused(self):
+        self.assertIn("fewer than three", self.remove(3, asked=1, code=2))
+        self.assertIn("is a member", self.files("join", 4, node=2, code=2))
+        self.assertIn("expected host:port", self.ctl("cluster", "status", "nowhere", code=2))
+        self.join(4)
+        self.assertIn("CLUSTERDOWN", str(self.nodes.try_once(4, ("HLEN", "h0"))))
+        self.ctl("cluster", "add", self.nodes.address(4), self.nodes.address(1), code=1)
+        self.assertIsInstance(self.nodes.try_once(1, ("CLUSTER", "ADDNODE", 4, "a b", 1, 1, 0, 0))[0], resp.RespError)
+        self.token.write_text(self.token.read_text("utf-8")[:-9], "utf-8")
+        self.assertIn("cut off", self.files("join", 5, node=5, code=2))
+
+
+if __name__ == "__main__":
+    Members.binary, Members.paxosctl = sys.argv.pop(1), sys.argv.pop(1)
+    unittest.main()

@@ -1,0 +1,190 @@
+// paxosctl cluster token, join and replace: the files of a new machine.
+#include <google/protobuf/text_format.h>
+
+#include <filesystem>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "absl/strings/str_format.h"
+#include "core/base/status_macros.h"
+#include "settings/text_file.h"
+#include "tools/paxosctl/cluster_view.h"
+#include "tools/paxosctl/commands.h"
+#include "tools/paxosctl/join_token.h"
+#include "tools/paxosstored/config.pb.h"
+#include "tools/paxosstored/secret_file.h"
+
+namespace paxosstore::paxosctl {
+namespace {
+
+struct NewMachine {
+  bool replaces = false;
+  std::string address, token_file, host, data_dir, out;
+  uint32_t id = 0;
+  std::optional<uint16_t> peer_port, resp_port, metrics_port;
+};
+
+absl::StatusOr<int> WriteToken(const std::string& file, std::optional<uint32_t> node,
+                               const std::string& out) {
+  ASSIGN_OR_RETURN(const NodeConfig config, LoadConfig(file, node));
+  ASSIGN_OR_RETURN(const net::ClusterSecret secret, LoadSecret(config));
+  ASSIGN_OR_RETURN(const std::string text, settings::ReadText(file));
+  config::Config message;
+  google::protobuf::TextFormat::ParseFromString(text, &message);
+  message.set_self(config.self.value());
+  JoinToken token{settings::WriteLines(message), secret.accepts_unproven ? "unproven\n" : ""};
+  for (const std::string& key : secret.keys) token.secret += key + "\n";
+  RETURN_IF_ERROR(WriteNewPrivateFile(out, ToLine(token) + "\n"));
+  absl::PrintF("%s: made. Copy it to the new machine, for paxosctl cluster join or replace.\n",
+               out);
+  return kSound;
+}
+
+absl::Status CheckPlace(const NewMachine& machine, const NodeConfig& model, const Survey& survey) {
+  const NodeId id(machine.id);
+  const auto refuse = [id](const std::string& why) {
+    return absl::FailedPreconditionError("--node: node " + ToString(id) + " " + why);
+  };
+  if (const std::string name = survey.newest.info.Text("cluster_name"); name != model.cluster) {
+    return absl::FailedPreconditionError(absl::StrFormat(
+        "%s: is of cluster '%s', and the token of '%s'", machine.address, name, model.cluster));
+  }
+  if (survey.newest.WasRemoved(id)) return refuse("was removed, and an id is never used again");
+  for (const auto& [node, view] : survey.members) {
+    if (node.id != id) continue;
+    if (!machine.replaces)
+      return refuse("is a member: take another id, or paxosctl cluster replace");
+    return view.ok() ? refuse("still answers at " + AddressOf(node) + ": stop it for good first")
+                     : absl::OkStatus();
+  }
+  if (machine.replaces) return refuse("is no member: paxosctl cluster join is for new ones");
+  if (model.HasZones())
+    return refuse("cannot join: in a cluster with zones nodes can only be replaced");
+  return survey.members.size() == 1 ? refuse("cannot join a single node") : absl::OkStatus();
+}
+
+// The settings of `model`, whose text this is, without what belongs to its machine.
+std::string ConfigOf(const NewMachine& machine, const NodeConfig& model, const std::string& text,
+                     std::vector<NodeConfig::Node> nodes) {
+  config::Config message;
+  google::protobuf::TextFormat::ParseFromString(text, &message);
+  message.set_self(machine.id);
+  message.set_data_dir(machine.data_dir);
+  message.set_joins(true);
+  message.clear_founders();
+  for (const NodeId node : model.FoundersByZone()) {
+    if (!model.HasZones()) message.add_founders(node.value());
+  }
+  const auto is_any = [](const std::string& host) { return host == "0.0.0.0" || host == "::"; };
+  if (message.has_resp() && !is_any(model.resp_listen)) message.mutable_resp()->clear_listen();
+  if (message.has_peers() && !is_any(model.peer_listen)) message.mutable_peers()->clear_listen();
+  if (message.has_peers()) message.mutable_peers()->clear_secret_file();
+  std::erase_if(
+      nodes, [&](const auto& node) { return node.id == NodeId(machine.id) || node.host.empty(); });
+  const NodeConfig::Node& like = model.Self();
+  nodes.push_back({NodeId(machine.id),
+                   machine.host,
+                   machine.peer_port.value_or(like.peer_port),
+                   machine.resp_port.value_or(like.resp_port),
+                   {},
+                   machine.metrics_port.value_or(like.metrics_port)});
+  message.clear_nodes();
+  for (const NodeConfig::Node& node : nodes) {
+    config::Node& line = *message.add_nodes();
+    line.set_id(node.id.value());
+    line.set_host(node.host);
+    line.set_peer_port(node.peer_port);
+    line.set_resp_port(node.resp_port);
+    if (node.metrics_port != 0) line.set_metrics_port(node.metrics_port);
+    const NodeConfig::Node* named = model.Find(node.id);
+    if (named != nullptr && !named->zone.empty()) line.set_zone(named->zone);
+  }
+  return settings::WriteLines(message);
+}
+
+// Nodes on one machine may share the file.
+absl::Status WriteSecret(const NodeConfig& config, const std::string& secret) {
+  const std::string path = std::filesystem::path(config.file).parent_path() / kSecretFileName;
+  if (secret.empty()) return LoadSecret(config).status();
+  if (!std::filesystem::exists(path)) return WriteNewPrivateFile(path, secret);
+  ASSIGN_OR_RETURN(const net::ClusterSecret there, LoadSecret(config));
+  for (const std::string& key : there.keys) {
+    if (secret.find(key) != std::string::npos) return absl::OkStatus();
+  }
+  return absl::AlreadyExistsError(path + ": has another secret than the token; move it away");
+}
+
+absl::StatusOr<int> WriteFiles(const NewMachine& machine) {
+  ASSIGN_OR_RETURN(const std::string line, settings::ReadText(machine.token_file));
+  const absl::StatusOr<JoinToken> token = ParseJoinToken(line);
+  if (!token.ok()) {
+    return absl::InvalidArgumentError(machine.token_file + ": " +
+                                      std::string(token.status().message()));
+  }
+  ASSIGN_OR_RETURN(const NodeConfig model,
+                   ParseConfig(token->config, machine.token_file, std::nullopt));
+  ASSIGN_OR_RETURN(const ClusterView first, ClusterView::At(machine.address));
+  const Survey survey = Survey::From(first);
+  RETURN_IF_ERROR(CheckPlace(machine, model, survey));
+  const std::string text = ConfigOf(machine, model, token->config, survey.newest.Members());
+  ASSIGN_OR_RETURN(const NodeConfig config, ParseConfig(text, machine.out, std::nullopt));
+  RETURN_IF_ERROR(WriteSecret(config, token->secret));
+  RETURN_IF_ERROR(WriteNewPrivateFile(machine.out, text));
+  absl::PrintF("%s: made. Next:\n  paxosstored --config %s\n", machine.out,
+               ShellQuoted(machine.out));
+  if (machine.replaces) {
+    absl::PrintF("  paxosctl health %s    # until all is well\n", ShellQuoted(machine.out));
+    absl::PrintF("Start it before you replace another node: that one has to learn its address.\n");
+  } else {
+    absl::PrintF("  paxosctl cluster add %s %s\n", machine.address, AddressOf(config.Self()));
+  }
+  return kSound;
+}
+
+void AddNewMachine(const Command& command, bool replaces) {
+  const auto machine = std::make_shared<NewMachine>();
+  machine->replaces = replaces;
+  command.Text("ADDRESS", &machine->address, "host:port where clients reach any member").Required();
+  command.Text("--token", &machine->token_file, "The file with the join token")
+      .Named("FILE")
+      .Required();
+  command
+      .Number("--node", &machine->id,
+              replaces ? "The id of the dead node" : "An id that no node has had", 1)
+      .Required();
+  command.Text("--host", &machine->host, "The address or name by which others reach this machine")
+      .Required();
+  command.Text("--data-dir", &machine->data_dir, "The folder for its data").Required();
+  command
+      .Text("--out", &machine->out, "The configuration file to make; the secret is put beside it")
+      .Named("FILE")
+      .Required();
+  const std::string usual = "; left out: as on the node that made the token";
+  command.Number("--peer-port", &machine->peer_port, "For the other nodes" + usual, 1);
+  command.Number("--resp-port", &machine->resp_port, "For clients" + usual, 1);
+  command.Number("--metrics-port", &machine->metrics_port, "For Prometheus, 0: none" + usual);
+  command.Runs([machine] { return ExitCode(WriteFiles(*machine)); });
+}
+
+}  // namespace
+
+void AddClusterJoin(const Command& cluster) {
+  const auto file = std::make_shared<std::string>(), out = std::make_shared<std::string>();
+  const auto node = std::make_shared<std::optional<uint32_t>>();
+  const Command token = cluster.Add(
+      "token", "Makes a join token. It holds the cluster's secret: treat it as a password");
+  token.Text("FILE", file.get(), "The configuration file of a member").Required();
+  token.Number("--node", node.get(), "Its id, if the file has no `self`");
+  token.Text("--out", out.get(), "The file to make; only its owner can read it")
+      .Named("FILE")
+      .Required();
+  token.Runs([file, node, out] { return ExitCode(WriteToken(*file, *node, *out)); });
+  AddNewMachine(cluster.Add("join", "Writes the files of a new node, which can then be added"),
+                false);
+  AddNewMachine(
+      cluster.Add("replace", "Writes the files of a machine that takes the place of a dead node"),
+      true);
+}
+
+}  // namespace paxosstore::paxosctl

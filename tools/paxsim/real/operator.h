@@ -1,0 +1,43 @@
+// Adds and removes members with the paxosctl that lies beside the nodes' program.
+#ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_OPERATOR_H_
+#define PAXOSSTORE_TOOLS_PAXSIM_REAL_OPERATOR_H_
+
+#include <cstdint>
+#include <deque>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "sim/faults/fault.h"
+#include "tools/paxsim/real/cluster.h"
+#include "tools/paxsim/real/process.h"
+
+namespace paxosstore::paxsim::real {
+
+class Operator {
+ public:
+  explicit Operator(const Cluster* cluster);
+
+  // After those before, until it is made or refused. REQUIRES: kAddMember or kRemoveMember.
+  void Order(const sim::Fault& change) { orders_.push_back(change); }
+  // Call it often.
+  void Tick();
+
+  bool idle() const { return orders_.empty(); }
+  const std::vector<NodeId>& members() const { return members_; }
+  // The file with what paxosctl has printed.
+  std::string log() const { return cluster_->plan(NodeId(1)).folder + "/../paxosctl.log"; }
+
+ private:
+  void Begin();
+
+  const Cluster* const cluster_;
+  std::vector<NodeId> members_;
+  std::deque<sim::Fault> orders_;
+  std::unique_ptr<Process> paxosctl_;
+  uint64_t attempts_ = 0;
+};
+
+}  // namespace paxosstore::paxsim::real
+
+#endif  // PAXOSSTORE_TOOLS_PAXSIM_REAL_OPERATOR_H_
