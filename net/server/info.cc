@@ -21,7 +21,6 @@ struct Source {
   const BackendSnapshot& snapshot;
 };
 
-// "2,3".
 std::string ServerSection(const Source& from) {
   const NodeFacts& node = from.core.node;
   const int64_t uptime = (from.core.clock->Now() - from.core.started).ns / 1'000'000'000;

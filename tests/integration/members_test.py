@@ -119,6 +119,7 @@ class Members(unittest.TestCase):
         self.nodes.start(4, 6)  # the file of node 4 names neither 5 nor 6
         self.check_hashes(6)
         self.assertGreater(load.steps, 0)
+        self.assertIsNone(load.gave_up)
         self.assertEqual(writer.lost(load, self.nodes.ports(6)[1]), [])
         self.assertEqual({slots[2][1] for slots in self.nodes.ask(4, ("CLUSTER", "SLOTS"))[0]}, {self.nodes.ports(i)[1] for i in (4, 5, 6)})
         self.assertRegex(self.ctl("health", self.nodes.config(4), code=1), r"5 +down")
@@ -172,6 +173,16 @@ class Members(unittest.TestCase):
         self.wait_until(lambda: "one of them has to be stopped" in self.nodes.log(5))
         self.nodes.kill(2)
         self.nodes.ask(5, ("SET", "a", 1), ("SET", "b", 1))
+
+    def test_founders_that_join_found_no_new_cluster_on_empty_folders(self):
+        self.nodes.kill(1, 2, 3)
+        self.nodes.configure("test", f'joins: true shards: {SHARDS} store {{ segment_size: "1MiB" }}')
+        for node in (1, 2, 3):
+            shutil.rmtree(self.nodes.data(node))
+        self.nodes.start(1, 2, 3)
+        for node in (1, 2, 3):
+            self.wait_until(lambda node=node: "awaited_nodes:\r" in self.nodes.ask(node, ("INFO",))[0])
+        self.assertIsInstance(self.nodes.try_once(1, ("HLEN", "h0"))[0], resp.RespError)
 
     def test_mistakes_are_refused(self):
         self.assertIn("fewer than three", self.remove(3, asked=1, code=2))

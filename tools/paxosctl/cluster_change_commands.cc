@@ -200,6 +200,8 @@ absl::StatusOr<int> AddNode(const ChangeOrder& order) {
     return absl::UnavailableError(AddressOf(node) +
                                   ": is not connected to any member; its log says why");
   }
+  if (info->Number("disk_full") > 0)
+    return absl::UnavailableError(AddressOf(node) + ": its disk is full");
   std::vector<std::string> words = {"CLUSTER",
                                     "ADDNODE",
                                     ToString(node.id),

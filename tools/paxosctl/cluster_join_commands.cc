@@ -51,12 +51,15 @@ absl::Status CheckPlace(const NewMachine& machine, const NodeConfig& model, cons
         "%s: is of cluster '%s', and the token of '%s'", machine.address, name, model.cluster));
   }
   if (survey.newest.WasRemoved(id)) return refuse("was removed, and an id is never used again");
-  for (const auto& [node, view] : survey.members) {
+  for (const NodeConfig::Node& node : survey.newest.Members()) {
     if (node.id != id) continue;
     if (!machine.replaces)
       return refuse("is a member: take another id, or paxosctl cluster replace");
-    return view.ok() ? refuse("still answers at " + AddressOf(node) + ": stop it for good first")
-                     : absl::OkStatus();
+    // An older program knows no CLUSTER MEMBERS, and lives all the same.
+    const absl::StatusOr<NodeInfo> info = NodeInfo::Ask(node.host, node.resp_port);
+    const bool lives = info.ok() && info->Number("node_id") == machine.id;
+    return lives ? refuse("still answers at " + AddressOf(node) + ": stop it for good first")
+                 : absl::OkStatus();
   }
   if (machine.replaces) return refuse("is no member: paxosctl cluster join is for new ones");
   if (model.HasZones())

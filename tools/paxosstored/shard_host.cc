@@ -133,6 +133,7 @@ void ShardHost::OnMembers(const Configuration& now) {
 
 // Clients are told by each answer; whoever reads only the log is told once.
 void ShardHost::WatchRoom(bool had_room) {
+  stores_.entries->LookForRoom();  // a node that waits to be added writes nothing
   const bool has_room = stores_.entries->HasRoom();
   if (had_room && !has_room) {
     log_->error(

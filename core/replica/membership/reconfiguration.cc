@@ -13,7 +13,8 @@
 namespace paxosstore {
 namespace {
 
-constexpr size_t kEarlyMax = 4096;
+// The disk may stand still for long. What is not kept meanwhile is sent again.
+constexpr size_t kEarlyMax = 4096, kEarlyValueBytesMax = 16 << 10;
 constexpr Duration kTellAgainAfter = Milliseconds(5);
 
 }  // namespace
@@ -127,7 +128,9 @@ bool Reconfiguration::Admits(NodeId from, const Frame& frame) {
   }
   if (message.configuration > own && !PLANTED_BUG(kOlderConfigurationHeard)) {
     // Otherwise its sender would wait for a time-out. The notice may have been overtaken.
-    if (early_.size() < kEarlyMax && !PLANTED_BUG(kEarlyMessagesDropped))
+    const auto* paxos = std::get_if<PaxosMessage>(&message.body);
+    const bool is_small = paxos == nullptr || ValueBytes(*paxos) <= kEarlyValueBytesMax;
+    if (is_small && early_.size() < kEarlyMax && !PLANTED_BUG(kEarlyMessagesDropped))
       early_.emplace_back(from, frame);
     return false;
   }

@@ -131,6 +131,13 @@ TEST(Members, TwoChangesAtOnceAreMadeOneAfterTheOther) {
   EXPECT_THAT(cluster.MembersOf(ShardId()), ElementsAre(n1, n2, n3, n4, n5));
 }
 
+TEST(Members, FoundersTakeOverFromEachOtherBeforeOneGoes) {
+  const Configuration founders = Configuration::OfFounders({n1, n2, n3, n4, n5});
+  const Configuration first = AfterChange(founders, Growing::Remove(n2)).value();
+  EXPECT_EQ(first.members, founders.members);
+  EXPECT_THAT(AfterChange(first, Growing::Remove(n2))->Nodes(), ElementsAre(n1, n3, n4, n5));
+}
+
 TEST(Members, PromisesAreTakenOver) {
   Growing cluster;
   ASSERT_EQ(cluster.Ask(n2, "SET k v"), "OK");
