@@ -234,10 +234,14 @@ bool Forwarder::MayBeAtWork(const Passed& passed) const {
   if (now >= passed.begun + request_timeout_) return false;
   if (context_.network->Underway(passed.asked) > 0) return true;
   if (!passed.writes || !context_.network->Connected(passed.asked)) return false;
-  if (passed.query.request.id.first) return true;
+  const Request& request = passed.query.request;
+  const Duration needs = kWriteTime + Milliseconds(BytesOf(request) / kBytesPerMillisecond);
+  if (request.id.first) {
+    // Nobody else can be asked. Who waits for an element would rather wait on than lose it.
+    return request.commands[0].WaitMs().has_value() ||
+           now - passed.begun < request_timeout_ / 2 + needs;
+  }
   const auto replicas = static_cast<int64_t>(passed.order.size());
-  const Duration needs =
-      kWriteTime + Milliseconds(BytesOf(passed.query.request) / kBytesPerMillisecond);
   return now - passed.asked_at < std::min(needs, request_timeout_ / (replicas + 1));
 }
 
@@ -314,10 +318,8 @@ void Forwarder::Receive(NodeId from, const ForwardReply& reply) {
       return End(number, result);
     case Outcome::kExpired:
       // Not done by this attempt. Of an earlier one nobody knows.
-      if (!passed.named_here)
-        return End(number, passed.maybe_done ? Unknown(result.reason) : result);
       passed.in_doubt.reset(attempt);
-      if (passed.query.request.id.first) break;
+      if (passed.named_here && passed.query.request.id.first) break;
       return OnVersionTooOld(number, result.reason);
     case Outcome::kUnknown:
       passed.maybe_done = true;
@@ -340,10 +342,12 @@ void Forwarder::OnVersionTooOld(uint64_t number, const std::string& reason) {
   if (passed.in_doubt.any() || passed.attempts >= kAttemptsMax) {
     passed.asked = NodeId();
     passed.timer =
-        context_.executor->After(std::min(kLastWait, request_timeout_ / 4),
+        context_.executor->After(std::clamp(kLastWait, request_timeout_ / 12, request_timeout_ / 4),
                                  [this, number, reason] { End(number, Unknown(reason)); });
     return;
   }
+  // Who has named it may have made attempts that are not known here.
+  if (!passed.named_here) return End(number, {Outcome::kExpired, {}, EntryId(), reason});
   passed.maybe_done = false;
   passed.query.request.id.first = true;
   passed.left_out->Arrange(passed.order, /*may_try=*/false, context_.clock->Now());

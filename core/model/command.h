@@ -73,7 +73,8 @@ struct Evaluation {
 Evaluation Evaluate(const Command& command, ObjectState& state, ElementOverlay& elements);
 
 // A read of up to `most` keys of the object, from one on, in the order of their names: name, type,
-// name, type ... Clients have no such command.
+// name, type ... A last name without a type: it stopped early, go on from there. Clients have no
+// such command.
 Command ListKeys(std::string object, std::string from, uint64_t most);
 
 // A read of the fields of a hash from one on, in the order of their bytes: field, value, field ...
@@ -82,6 +83,7 @@ Command FieldsFrom(std::string key, std::string from, uint64_t most);
 
 // A read that tells the ContentOf a key. Clients have no such command.
 Command LookAt(std::string key);
+bool IsLookAt(const Command& command);
 
 // Removes all keys of the object (FLUSHALL). Its time and its count of collections stay. Clients
 // have no such command.

@@ -89,19 +89,19 @@ void Keyspace::Copy(const std::string& from, const std::string& to) {
   }
 }
 
-std::vector<std::pair<std::string, KeyType>> Keyspace::FindFrom(std::string_view from,
-                                                                size_t most) {
-  std::vector<std::pair<std::string, KeyType>> found;
+Keyspace::Found Keyspace::FindFrom(std::string_view from, size_t most) {
+  Found found;
   std::vector<std::string> expired;
   table_.ScanFrom(from, [&](std::string_view key, const KeyEntry& entry) {
     if (entry.expires_at_ms != 0 && IsPast(entry.expires_at_ms)) {
       expired.emplace_back(key);
     } else {
-      found.emplace_back(key, entry.type);
+      found.keys.emplace_back(key, entry.type);
     }
-    return found.size() < most && expired.size() < kExpiredAtOnce;
+    return found.keys.size() < most && expired.size() < kExpiredAtOnce;
   });
   for (const std::string& key : expired) Live(key);
+  if (expired.size() == kExpiredAtOnce) found.rest = expired.back();
   return found;
 }
 

@@ -38,7 +38,11 @@ class Keyspace {
   // For reading. Null if there is no such key. Valid until the next call.
   const KeyEntry* Find(std::string_view key) { return Live(key); }
   // The names and types of up to `most` keys, from `from` on in the order of their names.
-  std::vector<std::pair<std::string, KeyType>> FindFrom(std::string_view from, size_t most);
+  struct Found {
+    std::vector<std::pair<std::string, KeyType>> keys;
+    std::optional<std::string> rest;  // it has removed kExpiredAtOnce keys, and stopped here
+  };
+  Found FindFrom(std::string_view from, size_t most);
   // For changing in place. Null if there is no such key; otherwise records a change.
   KeyEntry* FindForChange(std::string_view key);
   // For writing: the string at `key`. If there was no string, a new one (empty, without expiry).

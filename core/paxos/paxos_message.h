@@ -31,6 +31,14 @@ struct SentChosen {
   ValuePtr value;
 };
 
+// "My writes have been passed over since this entry: propose nothing for so long." It matters only
+// for who writes next (core/replica/requests/fairness.h).
+struct EntryClaim {
+  EntryId since;
+  uint32_t pause_us = 0;
+  friend bool operator==(const EntryClaim&, const EntryClaim&) = default;
+};
+
 // The one message of the protocol: "this is my state, and this is what I believe yours is" (DESIGN
 // section "Paxos").
 struct PaxosMessage {
@@ -44,6 +52,8 @@ struct PaxosMessage {
   // An entry that the sender knows to be chosen: the one before `entry`, or a newer one if the
   // receiver is behind.
   std::optional<SentChosen> chosen;
+  // Comes alone. A program that does not know claims sees a message that says nothing.
+  std::optional<EntryClaim> claim;
 };
 
 // The size of all values in the message.

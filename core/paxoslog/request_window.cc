@@ -11,6 +11,11 @@
 namespace paxosstore {
 namespace {
 
+constexpr size_t kSmallAnswerBytes = 1 << 10;
+// What an answer that is not small may add to all later entries together, and to its own.
+constexpr size_t kCarriedBytesMax = 256 << 10;
+constexpr size_t kAnswerBytesMax = 4 << 20;
+
 absl::Status Malformed() {
   return absl::InvalidArgumentError("request window: malformed encoding");
 }
@@ -50,6 +55,17 @@ void RequestWindow::RememberClient(ClientSlot slot, size_t slots_max) {
     CHECK_LE(clients_.front().entry, floor_);
     clients_.erase(clients_.begin());
   }
+}
+
+void RequestWindow::EvictLargeAnswers(EntryId entry) {
+  std::erase_if(clients_, [&](const ClientSlot& slot) {
+    const size_t bytes = slot.answer.size();
+    if (bytes <= kSmallAnswerBytes) return false;
+    const uint64_t age = entry.value() - slot.entry.value();
+    if (bytes <= kAnswerBytesMax && age <= kCarriedBytesMax / bytes) return false;
+    floor_ = std::max(floor_, slot.entry);
+    return true;
+  });
 }
 
 void RequestWindow::RememberProposal(ProposalId id) {

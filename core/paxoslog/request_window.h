@@ -47,6 +47,9 @@ class RequestWindow {
   // Replaces the client's slot. If there are more than `slots_max` slots (at least 1), the oldest
   // are evicted.
   void RememberClient(ClientSlot slot, size_t slots_max);
+  // Every entry carries all answers again. So large ones are evicted early, the larger the sooner:
+  // one of 10 kB after 26 entries, one of 1 MB after its own. `entry` is the one being made.
+  void EvictLargeAnswers(EntryId entry);
   void RememberProposal(ProposalId id);
 
   std::string Encode() const;

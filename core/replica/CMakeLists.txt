@@ -8,6 +8,7 @@ paxosstore_library(core_replica PLANTED
     group/damaged_files.cc group/heartbeats.cc group/inventory.cc group/members.cc group/placement.cc group/rejoining.cc
     membership/members_object.cc membership/reconfiguration.cc membership/takeover.cc
     objects.cc pending_watch.cc planted_jitter.cc protocol/object_protocol.cc protocol/vote_recovery.cc
-    requests/deadlines.cc requests/evaluator.cc requests/expiry.cc requests/long_reads.cc requests/reader.cc requests/request_queue.cc
+    requests/deadlines.cc requests/evaluator.cc requests/expiry.cc requests/fairness.cc
+    requests/long_reads.cc requests/reader.cc requests/request_queue.cc
     requests/requests.cc requests/waiting.cc requests/writer.cc resident_objects.cc shard.cc shard_core.cc
   LINK core_elements core_paxoslog core_model absl::flat_hash_map absl::hash absl::inlined_vector Boost::headers)

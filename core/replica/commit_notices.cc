@@ -21,13 +21,15 @@ void CommitNotices::Owe(Object& object) {
 
 void CommitNotices::SendAll() {
   armed_ = false;
-  while (!owed_.empty()) {
-    Object& object = owed_.front();
-    owed_.pop_front();
-    PaxosMessage notice = object.log().MakeNotice(/*with_value=*/false);
-    notice.object = object.name;
-    members_->SendToOthers(std::make_shared<const Message>(std::move(notice)));
-  }
+  while (!owed_.empty()) Send(owed_.front());
+}
+
+void CommitNotices::Send(Object& object) {
+  if (!IsLinked<NoticeTag>(object)) return;
+  Forget(object);
+  PaxosMessage notice = object.log().MakeNotice(/*with_value=*/false);
+  notice.object = object.name;
+  members_->SendToOthers(std::make_shared<const Message>(std::move(notice)));
 }
 
 }  // namespace paxosstore

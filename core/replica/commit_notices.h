@@ -14,6 +14,8 @@ class CommitNotices {
   CommitNotices(ShardCore* core, Members* members) : core_(core), members_(members) {}
 
   void Owe(Object& object);
+  // Without the usual delay. Nothing if none is owed.
+  void Send(Object& object);
   void Forget(Object& object) { Unlink<NoticeTag>(object); }
 
  private:

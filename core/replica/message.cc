@@ -24,6 +24,7 @@ std::string Show(const PaxosMessage& m) {
   }
   if (m.accept_request.has_value()) text += " accept request(" + Show(*m.accept_request) + ")";
   if (m.chosen.has_value()) text += " chosen(" + Show(*m.chosen) + ")";
+  if (m.claim.has_value()) text += " claim(since " + ToString(m.claim->since) + ")";
   return text;
 }
 

@@ -37,6 +37,24 @@ struct Copying {
   Duration patience = {};
 };
 
+// Who waits to write an object that several replicas want (requests/fairness.h).
+struct Contention {
+  struct Own {
+    EntryId since;             // the first entry that went to another replica
+    Instant at;                // ... and when
+    uint32_t passed_over = 0;  // how often since
+    Duration pause = {};       // that the last claim asked for
+    Instant claim_at = {};     // no further claim before
+  };
+  struct Other {
+    NodeId node;
+    EntryId since;
+    Instant until;
+  };
+  std::optional<Own> own;
+  std::vector<Other> others;
+};
+
 namespace intrusive = boost::intrusive;
 struct RecencyTag;
 struct ActiveTag;
@@ -90,12 +108,14 @@ struct Object : ListHook<RecencyTag>,
   boost::container::deque<OpPtr> queue;  // in the order of arrival
   std::optional<Batch> batch;
   std::vector<OpPtr> reading;  // requests that wait for the current read
+  Rare<Contention> contention;
 
   // The decoded newest chosen value. While a batch is open: the decoded value that the batch
   // proposes.
   model::ObjectState state;
   RequestWindow window;
   std::optional<EntryId> decoded;  // the version of `state` and `window`
+  bool changed = false;            // commands have changed `state` or `elements` since
 
   // The object's elements in the engine, and the changes of commands to them. While a batch is
   // open, these are the changes that it proposes.

@@ -46,6 +46,8 @@ class Objects {
   void Shrink();
   // No notice is needed: the next proposal tells the others about the previous entry.
   void ForgetNotice(Object& object) { notices_.Forget(object); }
+  // Another replica waits for the notice, if one is owed.
+  void SendNotice(Object& object) { notices_.Send(object); }
 
   // The members have changed.
   void Regroup();

@@ -223,6 +223,8 @@ void Shard::Impl::ReceiveFrame(NodeId from, const Frame& frame) {
 }
 
 void Shard::Impl::Receive(NodeId from, const PaxosMessage& message) {
+  if (message.claim.has_value())
+    return requests.fairness.Receive(from, message.object, *message.claim);
   if (message.entry == EntryId(0) && BUGGIFY(kNoticeIgnored)) return;
   Object* object = objects.Get(message.object);
   if (object == nullptr) return;

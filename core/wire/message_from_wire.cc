@@ -51,6 +51,7 @@ absl::Status Read(const wire::PaxosMessage& in, PaxosMessage& out) {
   if (in.has_accept_request())
     RETURN_IF_ERROR(Read(in.accept_request(), out.accept_request.emplace()));
   if (in.has_chosen()) RETURN_IF_ERROR(Read(in.chosen(), out.chosen));
+  if (in.has_claim()) out.claim = {EntryId(in.claim().since()), in.claim().pause_us()};
   return absl::OkStatus();
 }
 

@@ -48,6 +48,9 @@ struct BodyToWire {
     Set(in.view, to.mutable_view());
     if (in.accept_request.has_value()) Set(*in.accept_request, to.mutable_accept_request());
     if (in.chosen.has_value()) Set(*in.chosen, to.mutable_chosen());
+    if (!in.claim.has_value()) return;
+    to.mutable_claim()->set_since(in.claim->since.value());
+    to.mutable_claim()->set_pause_us(in.claim->pause_us);
   }
   void operator()(const ReadQuery& in) const {
     wire::ReadQuery& to = *out.mutable_read_query();

@@ -9,13 +9,15 @@ namespace paxosstore::net {
 
 std::span<char> ByteQueue::Space() {
   const size_t held = end_ - begin_;
-  // Past kBytesMax only for what the parser refuses to take in pieces, which is bounded itself.
-  size_t wanted = was_full_ ? std::min(2 * capacity_, kBytesMax) : capacity_;
+  // Moving so much at every read would take quadratic time.
+  if (held > kBytesMax && end_ < capacity_) return {buffer_.get() + end_, capacity_ - end_};
+  // Past kBytesMax only while that much is held, which the caller bounds.
+  size_t wanted = std::min(was_full_ ? 2 * capacity_ : capacity_, kBytesMax);
   if (held >= wanted / 2) wanted = std::max(wanted, 2 * held);
-  if (wanted > capacity_) {
-    std::unique_ptr<char[]> larger(new char[wanted]);
-    std::memcpy(larger.get(), buffer_.get() + begin_, held);
-    buffer_ = std::move(larger);
+  if (wanted != capacity_) {
+    std::unique_ptr<char[]> other(new char[wanted]);
+    std::memcpy(other.get(), buffer_.get() + begin_, held);
+    buffer_ = std::move(other);
     capacity_ = wanted;
   } else if (begin_ > 0) {
     std::memmove(buffer_.get(), buffer_.get() + begin_, held);

@@ -100,6 +100,12 @@ void Connection::CheckIdle() {
 }
 
 void Connection::Read() {
+  if (reading_) return;
+  if (input_ended_) {
+    session_.closing = true;
+    StopWaiting();  // nobody may be there to take an element
+    return CloseIfDone();
+  }
   reading_ = true;
   const std::span<char> space = in_.Space();
   socket_.async_read_some(boost::asio::buffer(space.data(), space.size()),
@@ -110,14 +116,9 @@ void Connection::Read() {
 }
 
 void Connection::OnRead(error_code error, size_t bytes) {
-  if (error == boost::asio::error::eof) {
-    // What was asked before is still answered: "printf 'PING\r\n' | nc" expects it. But nobody may
-    // be there to take an element.
-    session_.closing = true;
-    StopWaiting();
-    return CloseIfDone();
-  }
-  if (error) return Close();
+  // What was asked before the end is still answered: "printf 'PING\r\n' | nc" expects it.
+  input_ended_ = error == boost::asio::error::eof;
+  if (error && !input_ended_) return Close();
   core_->counters.bytes_in += bytes;
   session_.last_command = core_->clock->Now();
   in_.Fill(bytes);
@@ -173,8 +174,8 @@ void Connection::Pump() {
     if (status == ParseStatus::kNeedMore) {
       held_back_ = false;
       turn_left_ = 0;
-      if (!reading_) Read();
-      return;
+      CountReadAhead(0);
+      return Read();
     }
     if (status == ParseStatus::kError) {
       ++core_->counters.protocol_errors;
@@ -188,10 +189,22 @@ void Connection::Pump() {
   }
   held_back_ = true;
   turn_left_ = 0;
-  // Otherwise nobody would notice that the client has gone.
-  constexpr size_t kReadAheadMax = 64 << 10;
-  if (session_.waits.has_value() && !reading_ && in_.bytes().size() < kReadAheadMax) Read();
+  ReadAhead();
   CloseIfDone();
+}
+
+// A client that waits for an element may be gone, and that shows only behind its commands. Many
+// clients send a whole pipeline before they read anything.
+void Connection::ReadAhead() {
+  if (closed_ || session_.closing || session_.user.empty()) return;
+  CountReadAhead(in_.bytes().size());
+  constexpr size_t kAlwaysReadAhead = 64 << 10;
+  if (read_ahead_ > kAlwaysReadAhead && core_->read_ahead > core_->options.read_ahead_max) return;
+  if (session_.waits.has_value() || (waiting_writable_ && !input_ended_)) Read();
+}
+
+void Connection::CountReadAhead(size_t bytes) {
+  core_->read_ahead += bytes - std::exchange(read_ahead_, bytes);
 }
 
 void Connection::Run(std::vector<std::string>& argv) {
@@ -276,7 +289,9 @@ void Connection::Submit(model::Command command, std::string_view object, const R
   request.object = object;
   request.connection = session_.id;
   request.id = id;
-  const bool may_wait = command.WaitMs().has_value();
+  // The first attempt may have taken the last element. Only the log knows, so it is asked at once.
+  const bool takes_again = id.client != ClientId(0) && !id.first && command.MayWrite();
+  const bool may_wait = command.WaitMs().has_value() && !takes_again;
   Begun begun{session_.last_command, std::string(command.spec->name), std::string(command.Key(0))};
   request.commands.push_back(std::move(command));
   if (may_wait) return SubmitWaiting(std::move(request));
@@ -399,7 +414,7 @@ void Connection::Flush() {
     core_->counters.bytes_out += n;
     written_ += n;
   }
-  if (!reading_ && !MustWait()) SchedulePump();
+  if ((held_back_ || !reading_) && !MustWait()) SchedulePump();
   CloseIfDone();
 }
 
@@ -407,6 +422,7 @@ void Connection::WaitWritable() {
   CloseIfSlow();
   if (closed_) return;
   waiting_writable_ = true;
+  ReadAhead();
   socket_.async_wait(Socket::wait_write, [self = Ptr(this)](error_code error) {
     self->waiting_writable_ = false;
     if (self->closed_) return;
@@ -443,6 +459,7 @@ void Connection::StopWaiting() {
 void Connection::Close() {
   if (closed_) return;
   closed_ = true;
+  CountReadAhead(0);
   StopWaiting();
   core_->subscriptions.RemoveAll(session_.id);
   core_->monitors.erase(session_.id);

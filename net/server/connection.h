@@ -58,6 +58,8 @@ class Connection final
   };
 
   void Read();
+  void ReadAhead();
+  void CountReadAhead(size_t bytes);
   void OnRead(boost::system::error_code error, size_t bytes);
   // Executes the received commands until it needs more bytes or has to wait.
   void Pump();
@@ -91,6 +93,7 @@ class Connection final
   ServerCore* core_;
   RequestParser parser_;
   ByteQueue in_;
+  size_t read_ahead_ = 0;  // its part of ServerCore::read_ahead
   std::vector<std::string> argv_;
   // The current command that waits for all earlier ones (ServerCommand::barrier).
   const ServerCommand* barrier_ = nullptr;
@@ -109,6 +112,7 @@ class Connection final
   size_t written_ = 0;  // of writing_
 
   bool reading_ = false;
+  bool input_ended_ = false;
   bool pump_scheduled_ = false;
   bool flush_scheduled_ = false;
   bool waiting_writable_ = false;

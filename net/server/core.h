@@ -79,6 +79,7 @@ struct ServerCore {
   // By id, so CLIENT LIST shows them in the order of their connection.
   absl::btree_map<uint64_t, Client*> clients;
   uint64_t next_client_id = 1;
+  size_t read_ahead = 0;  // bytes of commands that wait in connections
   uint64_t next_waiter = 1;
   std::unique_ptr<Users> users;
   SlowLog slow_log;

@@ -30,8 +30,8 @@ struct KeyJoin {
   void Take(Part& part, Result result) {
     if (result.outcome == Outcome::kOk) {
       std::vector<model::Reply>& items = result.replies.at(0).items;
-      for (size_t i = 0; i + 1 < items.size(); i += 2) {
-        if (part.keys.size() == kKeysOfObject) {
+      for (size_t i = 0; i < items.size(); i += 2) {
+        if (part.keys.size() == kKeysOfObject || i + 1 == items.size()) {
           part.rest = std::move(items[i].text);
           break;
         }

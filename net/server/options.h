@@ -32,10 +32,13 @@ struct ServerOptions {
   Duration wait_max = Milliseconds(250);
   // Longest argument of a command; at most model::kValueBytesMax.
   size_t bulk_bytes_max = model::kValueBytesMax;
-  // Unread replies of a client: above the first limit its socket is not read, above the second it
+  // Unread replies of a client: above the first limit its commands wait, above the second it
   // is closed.
   size_t output_pause_bytes = size_t{1} << 20;
   size_t output_bytes_max = size_t{256} << 20;
+  // Bytes of commands that are received while their clients do not read, or wait for an element;
+  // for all clients together.
+  size_t read_ahead_max = size_t{256} << 20;
   // Closes a client that has been idle this long; 0: never.
   Duration idle_timeout;
   // Splits DEL UNLINK EXISTS TOUCH MGET MSET on keys of several objects into one request per

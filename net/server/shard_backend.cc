@@ -189,10 +189,13 @@ void ShardBackend::ChangeMembers(size_t held, ConfigurationId seen, MemberChange
   const Slice slice = Held().at(held);
   slice.executor->Post(
       [shard = slice.shard, home = home_, seen, change, done = std::move(done)]() mutable {
-        const absl::Status status = shard->membership().configuration.id == seen
-                                        ? shard->ChangeMembers(change)
-                                        : absl::UnavailableError("the members have just changed");
-        home->Post([done = std::move(done), status]() mutable { std::move(done)(status); });
+        absl::Status status = shard->membership().configuration.id == seen
+                                  ? shard->ChangeMembers(change)
+                                  : absl::UnavailableError("the members have just changed");
+        // Moved, not shared: the thread sanitizer cannot see how Abseil counts references.
+        home->Post([done = std::move(done), status = std::move(status)]() mutable {
+          std::move(done)(status);
+        });
       });
 }
 

@@ -26,6 +26,7 @@ struct Transaction {
   std::vector<Queued> commands;
   size_t bytes = 0;  // of their arguments
   std::vector<SeenKey> watched;
+  bool watch_failed = false;  // then some key may have changed unseen
 
   // Takes a command for EXEC: QUEUED, or an error.
   model::Reply Queue(std::vector<std::string> argv);

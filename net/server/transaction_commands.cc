@@ -43,6 +43,7 @@ struct WatchJoin {
       transaction->watched.push_back(
           {std::move(key), std::move(result.replies.at(0).text), result.version});
     } else {
+      transaction->watch_failed = true;
       error = OutcomeError(result, backend->QuorumReachable());
     }
     if (--waiting == 0) std::move(answer)(std::move(error).value_or(Reply::Ok()));
@@ -60,12 +61,15 @@ OptionalReply Multi(Call& call) {
 
 OptionalReply Discard(Call& call) {
   call.client.session().request_id.reset();
-  const Transaction transaction = std::exchange(call.client.session().transaction, {});
-  return transaction.open ? Reply::Ok() : Reply::Error("ERR DISCARD without MULTI");
+  Transaction& transaction = call.client.session().transaction;
+  if (!transaction.open) return Reply::Error("ERR DISCARD without MULTI");
+  transaction = {};
+  return Reply::Ok();
 }
 
 OptionalReply Unwatch(Call& call) {
   call.client.session().transaction.watched.clear();
+  call.client.session().transaction.watch_failed = false;
   return Reply::Ok();
 }
 
@@ -73,13 +77,17 @@ OptionalReply Watch(Call& call) {
   Transaction& transaction = call.client.session().transaction;
   if (transaction.open) return Reply::Error("ERR WATCH inside MULTI is not allowed");
   Backend* backend = call.core.backend;
-  if (!backend->QuorumReachable()) return ClusterDownError();
+  if (!backend->QuorumReachable()) {
+    transaction.watch_failed = true;
+    return ClusterDownError();
+  }
   // The answer keeps the client, and with it the transaction.
   auto join = std::make_shared<WatchJoin>(
       WatchJoin{&transaction, call.client.Defer(), backend, call.argv.size() - 1, std::nullopt});
   for (size_t i = 1; i < call.argv.size(); ++i) {
     Request request;
     request.object = ObjectOfKey(call.argv[i]);
+    request.connection = call.client.session().id;  // the reads behind it must not overtake it
     request.commands.push_back(model::LookAt(call.argv[i]));
     backend->Submit(std::move(request), [join, key = call.argv[i]](Result result) mutable {
       join->Take(std::move(key), std::move(result));
@@ -91,11 +99,13 @@ OptionalReply Watch(Call& call) {
 OptionalReply Exec(Call& call) {
   const RequestId id =
       std::exchange(call.client.session().request_id, std::nullopt).value_or(RequestId());
+  if (!call.client.session().transaction.open) return Reply::Error("ERR EXEC without MULTI");
   Transaction transaction = std::exchange(call.client.session().transaction, {});
-  if (!transaction.open) return Reply::Error("ERR EXEC without MULTI");
   if (transaction.broken) {
     return Reply::Error("EXECABORT Transaction discarded because of previous errors.");
   }
+  if (transaction.watch_failed)
+    return Reply::Error("EXECABORT Transaction discarded because WATCH has failed.");
   const std::optional<std::string> object = transaction.CommonObject();
   if (!object.has_value()) return CrossSlotError();
   Request request;

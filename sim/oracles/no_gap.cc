@@ -52,6 +52,7 @@ Answers::Asked Answers::Begin(const Request& request, Instant now) {
 
 void Answers::End(const Asked& asked, bool done, Instant now) {
   if (done) Check(now);
+  if (has_answered_ && !asked.waits) CheckWait(asked, now);
   --open_;
   if (!done) return;
   if (has_answered_ && !asked.waits && no_gap_->OwesFrom(node_, shard_) <= asked.at) {
@@ -73,6 +74,15 @@ void Answers::Check(Instant now) {
       NoGap::kName,
       "node " + ToString(node_) + " has answered nobody for " + ToString(now - since) +
           ", although it is well, and so is a majority of those that hold what it is asked for");
+}
+
+void Answers::CheckWait(const Asked& asked, Instant now) {
+  const Instant since = std::max(asked.at, no_gap_->OwesFrom(node_, shard_));
+  if (since >= now || now - since <= no_gap_->bounds_.request) return;
+  no_gap_->judge_->Fail(NoGap::kName, std::string(asked.writes ? "a write" : "a read") +
+                                          " at node " + ToString(node_) + " has waited for " +
+                                          ToString(now - since) +
+                                          ", although the node is well, and so is a majority");
 }
 
 // A read takes one round trip. A write takes two, and three syncs one after the other: the own

@@ -2,10 +2,9 @@
 // replicas, goes on answering, whatever becomes of the others. There are no leases and no
 // elections, so a fault elsewhere is no reason to wait.
 //
-// A single request may wait for proposers that compete with it. So the oracle looks at all requests
-// for one shard at one node together: while there are any, some answer has to come within a bound.
-// Where clients rarely compete, a scenario can demand more: most answers take no longer than their
-// round trips and syncs.
+// While a node has requests for a shard, some answer has to come within a bound. Each single
+// request has a wider bound, since it may wait behind others. Where clients rarely compete, a
+// scenario can demand more: most answers take no longer than their round trips and syncs.
 #ifndef PAXOSSTORE_SIM_ORACLES_NO_GAP_H_
 #define PAXOSSTORE_SIM_ORACLES_NO_GAP_H_
 
@@ -27,7 +26,8 @@ namespace paxosstore::sim {
 
 struct GapBounds {
   Duration well_for;  // after an ailment, before anything is demanded
-  Duration silence;
+  Duration silence;   // between two answers
+  Duration request;   // until one request ends
   // The longest that these take without faults.
   struct Pace {
     Duration round_trip, sync;
@@ -94,6 +94,7 @@ class Answers {
   void Check(Instant now);
 
  private:
+  void CheckWait(const Asked& asked, Instant now);
   void CheckPace(bool writes, Duration took);
 
   NoGap* const no_gap_;

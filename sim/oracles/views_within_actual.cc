@@ -1,18 +1,43 @@
 #include "sim/oracles/views_within_actual.h"
 
+#include <algorithm>
 #include <string>
+#include <utility>
 
 namespace paxosstore::sim {
+namespace {
+
+bool HasHeld(EntryTrack& track, NodeId node, const SentState& view) {
+  if (view.promised > track.durable_promise[IndexOf(node)]) return false;
+  if (view.accepted.IsNone()) return true;
+  const AcceptTrack* accept = track.Find(view.accepted);
+  return accept != nullptr && (accept->durable_nodes >> IndexOf(node) & 1) != 0;
+}
+
+}  // namespace
+
+void ViewsWithinActual::OnForgotten(NodeId node, const ObjectTrack& object) {
+  const auto& configurations = object.members.configurations;
+  const size_t own = object.members.counts_by[IndexOf(node)];
+  std::vector<NodeId> removed;
+  for (size_t earlier = 0; earlier < own; ++earlier) {
+    for (const NodeId other : configurations[earlier]) {
+      if (std::ranges::count(configurations[own], other) == 0) removed.push_back(other);
+    }
+  }
+  if (!removed.empty()) untold_.push_back({object.name, node, std::move(removed), object.entries});
+}
 
 void ViewsWithinActual::OnSentView(const ObjectTrack& object, EntryId entry, EntryTrack& track,
                                    NodeId node, NodeId of, const SentState& view) {
-  const Ballot promise = track.durable_promise[IndexOf(of)];
-  bool holds = view.promised <= promise;
-  if (!view.accepted.IsNone()) {
-    const AcceptTrack* accept = track.Find(view.accepted);
-    holds = holds && accept != nullptr && (accept->durable_nodes >> IndexOf(of) & 1) != 0;
+  if (HasHeld(track, of, view)) return;
+  for (Untold& untold : untold_) {
+    const bool applies = untold.object == object.name && untold.forgetful == of &&
+                         std::ranges::count(untold.removed, node) > 0 &&
+                         entry.value() <= untold.entries.size();
+    if (applies && HasHeld(untold.entries[entry.value() - 1], of, view)) return;
   }
-  if (holds) return;
+  const Ballot promise = track.durable_promise[IndexOf(of)];
   judge_->Fail(kName, object.name + " entry " + ToString(entry) + ": node " + ToString(node) +
                           " believes m=" + ToString(view.promised) +
                           " n=" + ToString(view.accepted) + " of node " + ToString(of) +

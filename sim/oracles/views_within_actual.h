@@ -1,7 +1,15 @@
 // Oracle "views within actual": a replica's view of another replica never exceeds what that
-// replica's platter has held.
+// replica's platter has held. Once a replica has announced that it has forgotten its votes, they no
+// longer count as held.
+//
+// It announces this to the members. A node that was removed before, and has not heard of that, may
+// go on believing these votes, but no others. It can decide nothing new with them: DESIGN
+// section 7.
 #ifndef PAXOSSTORE_SIM_ORACLES_VIEWS_WITHIN_ACTUAL_H_
 #define PAXOSSTORE_SIM_ORACLES_VIEWS_WITHIN_ACTUAL_H_
+
+#include <string>
+#include <vector>
 
 #include "core/paxos/paxos_message.h"
 #include "sim/oracles/judge.h"
@@ -18,9 +26,19 @@ class ViewsWithinActual {
   // `node` sends `view` as its view of `of`.
   void OnSentView(const ObjectTrack& object, EntryId entry, EntryTrack& track, NodeId node,
                   NodeId of, const SentState& view);
+  // Call this before the votes of `node` are taken out of `object`.
+  void OnForgotten(NodeId node, const ObjectTrack& object);
 
  private:
+  struct Untold {
+    std::string object;
+    NodeId forgetful;
+    std::vector<NodeId> removed;
+    std::vector<EntryTrack> entries;  // as they were before
+  };
+
   Judge* const judge_;
+  std::vector<Untold> untold_;
 };
 
 }  // namespace paxosstore::sim

@@ -118,6 +118,7 @@ void Watch::OnRecovering(NodeId node, std::string_view object, EntryId chosen) {
 // As if the platter had never held anything of the object. What a majority held is chosen all the
 // same.
 void Watch::OnForgotten(NodeId node, ObjectTrack& object) {
+  views_.OnForgotten(node, object);
   for (EntryTrack& entry : object.entries) {
     entry.durable_promise[IndexOf(node)] = {};
     for (AcceptTrack& accept : entry.accepts) {

@@ -152,7 +152,11 @@ absl::Status ReplicaHost::CheckRecovered() {
     // The shard finds that out by itself, and gives the object up.
     if (absl::IsDataLoss(state.status()) && context_.options->store.repair) continue;
     if (!state.ok()) return state.status();
-    if (old_disk_) context_.watch->OnOldDisk(node_, object, *state);
+    // One that knows of its loss is judged when it has told the others: OnAnnounced.
+    if (old_disk_ && !state->recovering) context_.watch->OnOldDisk(node_, object, *state);
+    // Power may have failed between the sync of that announcement and its callback (seed 3180376 of
+    // copy_interrupted).
+    if (state->recovering && generations().announced) context_.watch->OnForgotten(node_, object);
     context_.watch->OnRecovered(node_, object, *state);
     CheckEngine(object);
   }

@@ -30,8 +30,10 @@ constexpr Duration kRequestCheckEvery = Seconds(1);
 // the next one. That a node is back, the others may only learn from its next heartbeat.
 GapBounds BoundsOf(const WorldOptions& options) {
   const Duration rarest = options.shard.resend_after * 16;
+  const Duration silence = options.link.loss.numerator == 0 ? rarest : rarest * 6;
   GapBounds bounds{.well_for = std::max(rarest, options.shard.heartbeat_every),
-                   .silence = options.link.loss.numerator == 0 ? rarest : rarest * 6};
+                   .silence = silence,
+                   .request = silence * 2};
   const auto longest = [](const LatencyModel& model) { return model.base + model.jitter; };
   if (options.full_pace)
     bounds.pace = {longest(options.link.latency) * 2, longest(options.disk.sync_latency)};

@@ -98,16 +98,14 @@ void Directory::VisitExpired(uint32_t by_s, size_t limit,
   }
 }
 
-void Directory::CheckGoesOn(const ObjectState& from, const ObjectState& to) {
-  if (from.recovering || to.recovering) return;  // something was lost
-  CHECK_GE(to.chosen, from.chosen);
-  if (to.chosen > from.chosen) return;
-  CHECK_GE(to.promised, from.promised);
-  CHECK_GE(to.accepted, from.accepted);
+bool Directory::GoesOn(const ObjectState& from, const ObjectState& to) {
+  if (from.recovering || to.recovering) return true;  // something was lost
+  if (to.chosen != from.chosen) return to.chosen > from.chosen;
+  return to.promised >= from.promised && to.accepted >= from.accepted;
 }
 
 void Directory::Update(Object& object, const ObjectState& state) {
-  CheckGoesOn(object.state_, state);
+  CHECK(GoesOn(object.state_, state));
   KeepOrDrop(object, state);
   const uint32_t expired = FirstExpiry(object.state_), expires = FirstExpiry(state);
   if (expired != expires && expired != 0) by_expiry_.erase({expired, &object});

@@ -52,8 +52,10 @@ class Directory {
   // The object; a new one has an empty state. Its address never changes.
   Object& FindOrAdd(std::string_view name);
   // If `state` has a newer entry that depends on earlier ones, keeps the previous newest entry. If
-  // the newest entry depends on no earlier one, drops all kept entries.
+  // the newest entry depends on no earlier one, drops all kept entries. REQUIRES: GoesOn.
   void Update(Object& object, const ObjectState& state);
+  // False if `to` takes back an entry or a vote. A file of an earlier log can say such a thing.
+  static bool GoesOn(const ObjectState& from, const ObjectState& to);
   // Call it once after the last change of a bulk load, before Visit. Forgets kept entries in
   // segments before `oldest`, because they had been released.
   void FinishLoading(SegmentNumber oldest);
@@ -124,7 +126,6 @@ class Directory {
   };
 
   std::string_view KeepName(std::string_view name);
-  static void CheckGoesOn(const ObjectState& from, const ObjectState& to);
   void KeepOrDrop(Object& object, const ObjectState& next);
   template <typename Gone>
   void Drop(Object& object, Gone gone);

@@ -63,6 +63,12 @@ std::optional<HintEntry> DecodeHintEntry(SegmentNumber segment, Decoder& in) {
   return entry;
 }
 
+bool MayApply(const HintEntry& entry, const Directory& directory) {
+  const Directory::Object* object = directory.Find(entry.state.object);
+  return object == nullptr || entry.newest.segment == SegmentNumber() ||
+         Directory::GoesOn(object->state(), StateOf(entry.state, entry.newest));
+}
+
 void ApplyHintEntry(const HintEntry& entry, Directory& directory) {
   Directory::Object& object = directory.FindOrAdd(entry.state.object);
   if (entry.newest.segment != SegmentNumber()) {

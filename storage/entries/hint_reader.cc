@@ -74,6 +74,9 @@ std::optional<SegmentSummary> HintReader::Replay(const Slot& slot, const Segment
   const std::optional<std::vector<HintEntry>> entries =
       DecodeEntries(*hint, std::string_view(*bytes).substr(kHintHeaderBytes));
   if (!entries.has_value()) return std::nullopt;
+  for (const HintEntry& entry : *entries) {
+    if (!MayApply(entry, *directory_)) return std::nullopt;
+  }
   for (const HintEntry& entry : *entries) ApplyHintEntry(entry, *directory_);
   return SegmentSummary{AlignGroup(hint->end), hint->last_incarnation, hint->oldest};
 }

@@ -25,7 +25,11 @@ absl::Status Replay(const RecordView& view, Directory& directory) {
   if (view.type == RecordType::kKept) return ReplayKept(view, directory);
   const std::optional<StateRecord> record = DecodeState(view.payload);
   if (!record.has_value()) return absl::DataLossError("record is malformed");
-  directory.Update(directory.FindOrAdd(record->object), StateOf(*record, view.location));
+  Directory::Object& object = directory.FindOrAdd(record->object);
+  const ObjectState state = StateOf(*record, view.location);
+  if (!Directory::GoesOn(object.state(), state))
+    return absl::DataLossError("record is older than the one before it");
+  directory.Update(object, state);
   return absl::OkStatus();
 }
 

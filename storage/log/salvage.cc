@@ -67,9 +67,12 @@ absl::StatusOr<Salvaged> Salvage(std::vector<FoundSlot>* slots, LogMark mark,
   std::map<SegmentNumber, FoundSlot> old;
   std::vector<FoundSlot> rest;
   for (FoundSlot& found : *slots) {
-    const bool is_old = found.header.has_value() && found.header->segment < whole_from &&
-                        !old.contains(found.header->segment);
-    if (is_old) {
+    // A log that began anew uses its numbers again, and then a file of the earlier one comes back.
+    if (found.header.has_value() && old.contains(found.header->segment)) {
+      found.header.reset();
+      found.slot.damaged = true;
+    }
+    if (found.header.has_value() && found.header->segment < whole_from) {
       old.emplace(found.header->segment, std::move(found));
     } else {
       rest.push_back(std::move(found));
@@ -83,11 +86,11 @@ absl::StatusOr<Salvaged> Salvage(std::vector<FoundSlot>* slots, LogMark mark,
   }
   for (const FoundSlot& found : *slots) {
     std::vector<uint64_t> groups;
-    const bool newer = found.header.has_value() && found.header->segment >= whole_from;
+    const bool newer = found.header.has_value();
     // One that looks unused has groups if the write of its header was lost.
     if (newer || (found.fresh && whole_from != kNothingIsWhole)) continue;
     // It may be free; or the header is damaged that says what is in it.
-    found.slot.damaged = whole_from == kNothingIsWhole && !found.fresh;
+    found.slot.damaged |= whole_from == kNothingIsWhole && !found.fresh;
     RETURN_IF_ERROR(salvager.Hear(found.slot, &groups, {}));
   }
   return salvager.Result();

@@ -21,7 +21,8 @@ struct Salvaged {
 
 // Removes the slots of segments below `whole_from` from `*slots`, and calls `replay` for their
 // records. Slots without a segment header stay in `*slots` and are used again. The numbers in their
-// group headers still count for the result.
+// group headers still count for the result. Of two slots with the same segment number, the second
+// loses its header and counts as damaged.
 absl::StatusOr<Salvaged> Salvage(std::vector<FoundSlot>* slots, LogMark mark,
                                  SegmentNumber whole_from, ReplayFn replay);
 

@@ -154,7 +154,9 @@ class Operations(unittest.TestCase):
     def check_that_node_1_has_forgotten(self, value):
         self.nodes.start(1, 3)  # neither knows what has been acknowledged since node 3 went
         time.sleep(HEARD)
-        self.assertIn("no majority answered", str(self.nodes.try_once(3, ("SET", "key1", "y"))[0]))
+        # A slow build gets so much time that node 3 does not even try any more.
+        refusal = "no majority answered" if SLOWNESS == 1 else "does not reach a majority"
+        self.assertIn(refusal, str(self.nodes.try_once(3, ("SET", "key1", "y"))[0]))
         self.nodes.start(2)
         self.health(MAY_TAKE_ONE_DOWN)
         self.assertEqual(self.nodes.ask(3, ("GET", "key1")), [value])

@@ -40,6 +40,11 @@ class Queues(unittest.TestCase):
         self.assertEqual(waiter.answer(), ["queue", "a"])
         self.assertEqual(self.nodes.ask(3, ("EXISTS", "queue")), [0])
 
+    def test_who_asks_again_gets_the_element_that_was_taken_for_it(self):
+        self.nodes.ask(1, ("RPUSH", "queue", "a"))
+        for node, again in ((1, ()), (2, ("AGAIN",))):
+            self.assertEqual(self.nodes.ask(node, ("CLIENT", "ONCE", 5, 1, *again), ("BLPOP", "queue", 0))[1], ["queue", "a"])
+
     def test_waiting_ends_in_time(self):
         began = time.monotonic()
         self.assertIsNone(Waiter(self.nodes, 2, "BLPOP", "queue", "0.3").answer())
@@ -48,6 +53,7 @@ class Queues(unittest.TestCase):
     def test_nothing_is_taken_for_a_client_that_has_gone(self):
         waiter = Waiter(self.nodes, 1, "BLPOP", "queue", "0")
         time.sleep(0.3)
+        waiter.client._socket.sendall(resp.encode(("SET", "k", "x" * 500_000)))  # pylint: disable=protected-access
         waiter.client._socket.shutdown(socket.SHUT_RDWR)  # pylint: disable=protected-access
         waiter.answer()
         time.sleep(0.3)

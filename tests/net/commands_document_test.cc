@@ -23,6 +23,18 @@ error texts are those of Redis 7.0, in RESP2 and RESP3. `COMMAND DOCS` tells the
 Each key, or all keys that share a `{tag}`, is one object, on which the nodes agree entry by entry. A command is atomic,
 and linearizable: it sees every write that was answered before it began. A command on keys with different tags is refused
 with `CROSSSLOT`, unless the table says otherwise.
+
+These differences from Redis concern several commands:
+
+- **Pipelines** keep their order within each object. Commands on different objects run side by side, so other clients may
+  see the later one first. For all clients that send before they read, a node holds up to 256 MiB of commands.
+- **`WATCH`** on a collection, or on a key without a tag, takes any write to its object for a change. A string or missing
+  key with a tag is compared by its value: a change that was undone is not seen.
+- **Cursors** of `SCAN` and `HSCAN` belong to the node that gave them, which remembers the last 10,000. Any other cursor
+  begins anew. `KEYS`, `SCAN`, `HSCAN`, `RANDOMKEY`, `DBSIZE` and `FLUSHALL` are not possible in `MULTI` or in a script.
+- **A blocking command** may answer `UNKNOWN` when a node fails or stalls. Then an element may be gone, as with a broken
+  connection; `BLMOVE` and consumer groups keep it. After `CLIENT ONCE` it may answer nil before its time: go on with the
+  next number.
 )";
 
 std::string Row(std::string_view name, std::string_view summary, std::string_view differs) {

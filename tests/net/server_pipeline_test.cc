@@ -70,7 +70,7 @@ TEST_F(ServerTest, WholeServerCommandsWaitForEarlierOnesAndHoldUpLaterOnes) {
   ASSERT_TRUE(RunUntil(loop_, [&] { return wire->got == "+OK\r\n:1\r\n+OK\r\n"; })) << wire->got;
 }
 
-TEST_F(ServerTest, ClientThatDoesNotReadIsNotReadFromEither) {
+TEST_F(ServerTest, TheCommandsOfAClientThatDoesNotReadWait) {
   ServerOptions options;
   options.output_pause_bytes = 100'000;
   options.pipeline_max = 64;
@@ -85,6 +85,7 @@ TEST_F(ServerTest, ClientThatDoesNotReadIsNotReadFromEither) {
   constexpr size_t kGets = 600;  // 30 MB of replies
   for (size_t i = 0; i < kGets; ++i) commands += "GET k\r\n";
   boost::asio::write(deaf, boost::asio::buffer(commands));
+  deaf.shutdown(Tcp::socket::shutdown_send);  // which drops none of them
   size_t before = 0;
   // Until nothing more happens.
   ASSERT_TRUE(RunUntil(loop_, [&] {

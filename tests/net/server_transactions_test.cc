@@ -55,6 +55,17 @@ TEST_F(ServerTest, AWatchedKeyThatChangesStopsTheTransaction) {
                    "slot: give all of them the same {tag}\r\n"));
 }
 
+TEST_F(ServerTest, NoMistakeLeavesATransactionUnguarded) {
+  auto wire = Connect();
+  EXPECT_TRUE(Says(
+      *wire, "WATCH a\r\nEXEC\r\nDISCARD\r\nSET a 1\r\nMULTI\r\nEXEC\r\n",
+      "+OK\r\n-ERR EXEC without MULTI\r\n-ERR DISCARD without MULTI\r\n+OK\r\n+OK\r\n*-1\r\n"));
+  backend_.outcome = Outcome::kRefused;
+  EXPECT_TRUE(Says(*wire, "WATCH a\r\nMULTI\r\nEXEC\r\nMULTI\r\nEXEC\r\n",
+                   "-OVERLOADED not done: because\r\n+OK\r\n"
+                   "-EXECABORT Transaction discarded because WATCH has failed.\r\n+OK\r\n*0\r\n"));
+}
+
 TEST_F(ServerTest, ANameIsForOneCommandWhateverBecomesOfIt) {
   auto wire = Connect();
   backend_.quorum = false;

@@ -1,6 +1,8 @@
 // A store that may repair itself goes on after what its disk has done to it.
 #include <gtest/gtest.h>
 
+#include <random>
+
 #include "storage/log/slot.h"
 #include "tests/storage/machine.h"
 
@@ -27,6 +29,60 @@ TEST(Repair, ALogOpensThoughItsSegmentHeaderWasNeverWritten) {
   }
   ASSERT_EQ(machine.Open(), absl::OkStatus());
   EXPECT_TRUE(machine.store().Load("k")->recovering);
+}
+
+// Files are lost, rot, or come back from any earlier time, also from before an earlier repair.
+class Decay {
+ public:
+  Decay(Machine* machine, uint64_t seed) : machine_(machine), random_(seed) {}
+
+  uint64_t Below(uint64_t bound) { return random_() % bound; }
+  void Strike() {
+    sim::DiskModel& disk = machine_->disk();
+    const bool wiped = Below(4) == 0;
+    for (const std::string& name : disk.DurableNames()) {
+      std::string bytes = *disk.DurableContents(name, 0, machine_->options().segment_bytes);
+      earlier_.emplace_back(name, bytes);
+      if (wiped || Below(6) == 0) {
+        machine_->RemoveFile(name);
+      } else if (!bytes.empty() && Below(6) == 0) {
+        bytes[Below(std::min<uint64_t>(bytes.size(), 512))] ^= 0x10;
+        machine_->StoreFile(name, bytes);
+      }
+    }
+    for (uint64_t files = Below(3); files > 0 && !earlier_.empty(); --files) {
+      const auto& [name, bytes] = earlier_[Below(earlier_.size())];
+      machine_->StoreFile(name, bytes);
+    }
+  }
+
+ private:
+  Machine* machine_;
+  std::mt19937_64 random_;
+  std::vector<std::pair<std::string, std::string>> earlier_;
+};
+
+// Seed 3162168 of members_under_everything was one such case: two files with one segment number.
+TEST(Repair, ALogOpensAndKeepsNewRecordsWhateverBecameOfItsFiles) {
+  for (uint64_t seed = 1; seed <= 500; ++seed) {
+    Machine machine(seed, Repairing());
+    Decay decay(&machine, seed);
+    uint64_t entry = 0;
+    for (int life = 0; life < 8; ++life) {
+      SCOPED_TRACE(testing::Message() << "seed " << seed << ", life " << life);
+      ASSERT_EQ(machine.Open(), absl::OkStatus());
+      for (uint64_t writes = 1 + decay.Below(12); writes > 0; --writes) {
+        ++entry;
+        const ValuePtr value = MakeValue(entry, std::string(decay.Below(2000), 'v'));
+        ASSERT_EQ(machine.WriteDurably(Chosen("k", entry, value)), absl::OkStatus());
+      }
+      machine.Crash();
+      ASSERT_EQ(machine.Open(), absl::OkStatus());
+      ASSERT_EQ(machine.store().Load("k").value_or(LogState()).chosen, EntryId(entry));
+      machine.Crash();
+      decay.Strike();
+    }
+  }
 }
 
 // Seed 3144397 of members_under_everything.

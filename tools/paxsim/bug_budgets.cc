@@ -211,6 +211,13 @@ constexpr BugBudget kBudgets[] = {
     {BugNamed("kRejoinsAmongFormerMembers"), "", 0, "sim_members_test"},
     {BugNamed("kGenerationsNotHandedOn"), "", 0, "sim_members_test"},
     {BugNamed("kEarlyMessagesDropped"), "", 0, "sim_members_test"},
+    {BugNamed("kOwnerNeverYields"), "hot_key", 50},
+    {BugNamed("kYieldsForEver"), "", 0, "core_replica_requests_test"},
+    {BugNamed("kYieldsToYounger"), "", 0, "core_replica_requests_test"},
+    {BugNamed("kReadAwaitsLaterWrites"), "", 0, "core_replica_requests_test"},
+    {BugNamed("kWrittenBehindWatch"), "", 0, "core_replica_requests_test"},
+    {BugNamed("kWatchComparesValue"), "", 0, "core_replica_requests_test"},
+    {BugNamed("kFailedExecIsAnEntry"), "", 0, "core_replica_requests_test"},
 };
 
 }  // namespace

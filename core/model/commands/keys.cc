@@ -38,10 +38,12 @@ Reply EvaluateLookAt(const Command& command, Keyspace& keys) {
 Reply EvaluateListKeys(const Command& command, Keyspace& keys) {
   const auto most = static_cast<size_t>(ParseInt64(command.args[2]).value_or(0));
   std::vector<Reply> items;
-  for (auto& [key, type] : keys.FindFrom(command.args[1], most)) {
+  Keyspace::Found found = keys.FindFrom(command.args[1], most);
+  for (auto& [key, type] : found.keys) {
     items.push_back(Reply::Bulk(std::move(key)));
     items.push_back(Reply::Bulk(std::string(ToString(type))));
   }
+  if (found.rest.has_value()) items.push_back(Reply::Bulk(*std::move(found.rest)));
   return Reply::Array(std::move(items));
 }
 
@@ -58,6 +60,8 @@ Command LookAt(std::string key) {
       EvaluateLookAt};
   return {&kSpec, {std::move(key)}};
 }
+
+bool IsLookAt(const Command& command) { return command.spec->evaluate == EvaluateLookAt; }
 
 Command ListKeys(std::string object, std::string from, uint64_t most) {
   static constexpr CommandSpec kSpec = {

@@ -15,6 +15,10 @@ constexpr uint8_t kBackoffDoublingsMax = 5;
 // What links and disks carry at least: an answer to a large value takes longer.
 constexpr uint64_t kBytesPerMillisecond = 100 << 10;
 
+ReadRound::Report OwnReport(const ObjectLog& log) {
+  return {true, log.chosen(), log.HoldsPendingValue()};
+}
+
 }  // namespace
 
 // --- reading
@@ -24,6 +28,7 @@ void ObjectProtocol::StartRead(uint64_t round, bool settles, ReplicaSet silent,
   read_.emplace();
   read_->number = round;
   read_->settles = settles;
+  read_->reports[group_->self] = OwnReport(log_);
   resends_ = 0;
   if (!PLANTED_BUG(kReadWithoutMajority)) AskOthers(/*all=*/BUGGIFY(kAskAll), silent, step);
   if (!log_.attempting()) Set(Alarm::kResend, {Wait::Kind::kHedge, {}}, step);
@@ -51,19 +56,19 @@ void ObjectProtocol::AskOthers(bool all, ReplicaSet silent, ProtocolStep& step) 
 //   its version is older           current: it cannot have accepted anything after ours
 //   the same, nothing accepted     current
 //   the same, a value accepted     pending: that may be chosen, or become so
-// (A newer version has become ours before we come here.)
+// (A newer version has become ours before we come here.) The own report is from the start of the
+// read. While another replica writes without a break, there is always some later value pending.
 bool ObjectProtocol::MayRead(ProtocolStep& step) {
   const EntryId version = log_.chosen();
+  if (PLANTED_BUG(kReadAwaitsLaterWrites)) read_->reports[group_->self] = OwnReport(log_);
+  const auto blocks = [&](const ReadRound::Report& report) {
+    return report.chosen == version && report.pending && !PLANTED_BUG(kReadIgnoresPending);
+  };
   size_t current = 0, pending = 0;
-  for (ReplicaIndex i = 0; i < group_->size; ++i) {
-    ReadRound::Report report = read_->reports[i];
-    if (i == group_->self) report = {true, version, log_.HoldsPendingValue()};
-    if (!report.here) continue;
-    const bool blocks =
-        report.chosen == version && report.pending && !PLANTED_BUG(kReadIgnoresPending);
-    ++(blocks ? pending : current);
+  for (const ReadRound::Report& report : read_->reports) {
+    if (report.here) ++(blocks(report) ? pending : current);
   }
-  const bool self_blocks = log_.HoldsPendingValue() && !PLANTED_BUG(kReadIgnoresPending);
+  const bool self_blocks = blocks(read_->reports[group_->self]);
   const bool all_current = current >= group_->Majority() && !self_blocks;
   const bool trial_was_clear = !all_current && read_->clear_at == version;
   if (trial_was_clear) SOMETIMES(kReadEndedByTrial);
@@ -198,6 +203,7 @@ void ObjectProtocol::Regroup(const Group* group, NodeId fixed_owner, ProtocolSte
   if (asks_witnesses()) AskWitnesses(recovery_->round, step);
   if (!reading()) return;
   read_->reports.fill({});
+  read_->reports[group_->self] = OwnReport(log_);
   AskOthers(/*all=*/true, {}, step);
 }
 

@@ -1,5 +1,6 @@
 #include "core/replica/requests/evaluator.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "core/base/check.h"
@@ -35,20 +36,32 @@ bool Evaluator::Decode(Object& object) {
 void Evaluator::ForgetChanges(Object& object) {
   const ValuePtr& value = object.log().chosen_value();
   const bool has = value != nullptr && value->elements != Value::Elements::kNone;
+  object.changed = false;
   object.held.Forget();
   object.elements = ElementOverlay(has ? &object.held : nullptr);
 }
 
 namespace {
 
-// The head of a collection does not tell whether its elements have changed.
+// The version is that of the object. So a string that shares it with other keys is compared by its
+// value alone. The head of a collection does not tell whether its elements have changed.
+bool GoesByVersion(const Object& object, const SeenKey& seen) {
+  const bool has_no_tag = seen.key == object.name && !PLANTED_BUG(kWatchComparesValue);
+  return has_no_tag || !model::TellsAll(seen.content);
+}
+
 bool IsAsSeen(Object& object, const SeenKey& seen) {
   if (ContentOf(object.state, object.elements, seen.key) != seen.content) return false;
-  if (model::TellsAll(seen.content)) return true;
-  return object.log().chosen() == seen.version && !object.elements.changed();
+  return !GoesByVersion(object, seen) || (object.log().chosen() == seen.version && !object.changed);
 }
 
 }  // namespace
+
+bool Evaluator::IsOutdated(const Object& object, const Request& request) {
+  return std::ranges::any_of(request.unchanged, [&](const SeenKey& seen) {
+    return GoesByVersion(object, seen) && object.log().chosen() > seen.version;
+  });
+}
 
 bool Evaluator::Run(Object& object, const Op& op, std::vector<model::Reply>& replies) {
   const bool bounded = !op.writes && op.pieces != Op::Pieces::kOne;
@@ -57,7 +70,9 @@ bool Evaluator::Run(Object& object, const Op& op, std::vector<model::Reply>& rep
   for (const SeenKey& seen : op.request.unchanged) {
     if (!IsAsSeen(object, seen)) return false;
   }
-  return RunCommands(op.request, object.state, object.elements, replies);
+  const bool changes = RunCommands(op.request, object.state, object.elements, replies);
+  object.changed |= changes;
+  return changes;
 }
 
 bool Evaluator::ReadsTooMuch(const Object& object) {

@@ -29,6 +29,8 @@ class Evaluator {
   // A request that already took effect gets its first answer. If nobody knows any more whether it
   // did, it expires. False if the request has to be evaluated.
   bool AnswerRepeated(Object& object, OpPtr& op);
+  // Whether a key that the request watches has changed in a way that cannot be undone.
+  static bool IsOutdated(const Object& object, const Request& request);
 
  private:
   ShardCore* core_;

@@ -21,6 +21,17 @@ size_t BytesOf(const std::vector<model::Reply>& replies) {
   return bytes;
 }
 
+// If so, it is removed from the decoded state.
+bool NamesExpiredKey(Object& object, const Request& request) {
+  for (const model::Command& command : request.commands) {
+    for (const std::string_view key : command.Keys()) {
+      if (Evaluate(model::LookAt(std::string(key)), object.state, object.elements).changed)
+        return true;
+    }
+  }
+  return false;
+}
+
 }  // namespace
 
 void Reader::Start(Object& object, std::vector<OpPtr> ops) {
@@ -74,13 +85,17 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
     if (evaluator_->AnswerRepeated(object, *op)) continue;  // meanwhile, by another attempt
     object.state.stamp_ms = members_->TimeOrNone();
     std::vector<model::Reply> replies;
-    const bool changed = evaluator_->Run(object, **op, replies);
+    bool changed = evaluator_->Run(object, **op, replies);
     if (Evaluator::ReadsTooMuch(object)) {
       object.decoded.reset();
       CHECK(evaluator_->Decode(object));  // as just before
       object.state.stamp_ms = members_->TimeOrNone();
-      long_reads_->Start(object, std::move(*op));
-      continue;
+      // A snapshot cannot put an expiry into the log.
+      changed = changed || NamesExpiredKey(object, (*op)->request);
+      if (!changed) {
+        long_reads_->Start(object, std::move(*op));
+        continue;
+      }
     }
     if (!object.elements.status().ok()) {
       put_back(op);

@@ -6,6 +6,16 @@
 #include "core/base/sometimes.h"
 
 namespace paxosstore {
+namespace {
+
+// The answer to a named request may be a remembered one, and clients choose the names.
+bool IsAnswerToAnother(const Request& request, const Result& result) {
+  if (request.id.client == ClientId(0) || result.outcome != Outcome::kOk) return false;
+  if (result.replies.empty()) return request.unchanged.empty();
+  return result.replies.size() != request.commands.size();
+}
+
+}  // namespace
 
 void RequestQueue::Add(Object& object, OpPtr op) {
   op->deadline = core_->Now() + core_->options.request_timeout;
@@ -50,6 +60,13 @@ void RequestQueue::Finish(OpPtr op, Result result) {
   if (op->takes_over) {
     if (op->done != nullptr) Answer(*op, std::move(result));
     return;
+  }
+  if (IsAnswerToAnother(op->request, result)) {
+    result = {Outcome::kRefused,
+              {},
+              EntryId(),
+              "this name was used for another request",
+              /*for_good=*/true};
   }
   ShardStats& stats = core_->stats;
   if (result.outcome == Outcome::kOk) ++(op->writes ? stats.writes : stats.reads);

@@ -55,13 +55,14 @@ Requests::Requests(ShardCore* core, Members* members, Objects* objects, Copier* 
              work();
            }}),
       changes(core, objects),
+      fairness(core, members, objects),
       core_(core),
       members_(members),
       objects_(objects),
       evaluator_(core, objects, &queue),
       long_reads_(core, objects, &queue),
       reader_(core, members, objects, copier, &queue, &evaluator_, &long_reads_),
-      writer_(core, members, objects, copier, &queue, &evaluator_, &reader_) {}
+      writer_(core, members, objects, copier, &queue, &evaluator_, &reader_, &fairness) {}
 
 void Requests::ListObjects(const std::string& after, uint32_t limit, ObjectPageFn done) {
   if (!members_->generations.knows_all) {
@@ -125,7 +126,8 @@ void Requests::Advance(Object& object) {
 }
 
 void Requests::OnChosen(Object& object) {
-  if (object.batch.has_value()) writer_.Settle(object);
+  const bool won = object.batch.has_value() && writer_.Settle(object);
+  if (!core_->failed) fairness.OnChosen(object, won);
   if (object.decoded != object.log().chosen()) object.decoded.reset();
   waiting.OnChosen(object.name);
   changes.OnChosen(object);

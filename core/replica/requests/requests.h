@@ -42,6 +42,7 @@ class Requests {
   ObjectListing listing;
   Waiting waiting;
   ChangeWatch changes;
+  Fairness fairness;
 
  private:
   ShardCore* core_;

@@ -14,6 +14,8 @@ namespace paxosstore {
 namespace {
 
 constexpr Duration kAfterRefusal = Milliseconds(50);
+// However short its time, a waiter gets what is there already.
+constexpr Duration kForFirstAnswer = Seconds(1);
 // Whose time is over waits no longer for a majority that does not come.
 constexpr int kLateAttemptsMax = 5;
 
@@ -100,6 +102,7 @@ void Waiting::Serve(const std::string& object) {
   ++crowd.open;
   std::set<std::string> sources;
   for (const WaiterPtr& waiter : crowd.waiters) {
+    waiter->asked_for = true;
     for (std::string& source : SourcesOf(waiter->request.commands[0])) {
       sources.insert(std::move(source));
     }
@@ -118,7 +121,7 @@ void Waiting::Take(const std::string& object, const model::Command& look, const 
     const std::list<WaiterPtr> waiters = crowd.waiters;
     for (const WaiterPtr& waiter : waiters) {
       // Whose time has come meanwhile is asking the log by itself.
-      if (waiter->seen.has_value() || waiter->taking) continue;
+      if ((waiter->seen.has_value() && !waiter->over) || waiter->taking) continue;
       End(object, waiter, {result.outcome, {}, {}, result.reason});
     }
     if (!crowd.waiters.empty()) ServeAfter(kAfterRefusal, object);
@@ -131,13 +134,9 @@ void Waiting::Take(const std::string& object, const model::Command& look, const 
   const Levels all = levels;
   const std::list<WaiterPtr> waiters = crowd.waiters;
   for (const WaiterPtr& waiter : waiters) {
-    if (waiter->taking) continue;
+    // To a later waiter the answer would be stale. It is looked at next time.
+    if (waiter->taking || !waiter->asked_for) continue;
     model::Command& command = waiter->request.commands[0];
-    // Who came after the question was asked is looked at next time.
-    if (!std::ranges::all_of(SourcesOf(command),
-                             [&](const std::string& source) { return levels.contains(source); })) {
-      continue;
-    }
     // Where an earlier attempt may have acted, its version stays. With a newer one, another element
     // would be taken when the object has forgotten the first.
     RequestId& id = waiter->request.id;
@@ -152,6 +151,7 @@ void Waiting::Take(const std::string& object, const model::Command& look, const 
       waiter->seen = result.version;
       Levels untouched = all;
       waiter->passed_over = FindsOne(command, untouched, /*or_wrong_type=*/false);
+      if (waiter->over) OnTime(object, waiter);
     }
   }
 }
@@ -169,21 +169,7 @@ void Waiting::Attempt(const std::string& object, const WaiterPtr& waiter) {
 void Waiting::OnAttempt(const std::string& object, const WaiterPtr& waiter, Result result) {
   waiter->taking = false;
   if (waiter->done == nullptr) return;  // ended meanwhile
-  if (result.outcome == Outcome::kUnknown) {
-    SOMETIMES(kTakenAgain);
-    waiter->unknown = true;
-    if (PLANTED_BUG(kTakenUnderNewName)) ++waiter->request.id.sequence;
-    if (waiter->over && ++waiter->late_attempts > kLateAttemptsMax) {
-      return End(object, waiter, std::move(result));
-    }
-    return Attempt(object, waiter);
-  }
-  if (result.outcome != Outcome::kOk) {
-    // This attempt was certainly not done; of an earlier one nobody can tell any more.
-    const bool lost = result.outcome == Outcome::kExpired && waiter->MayHaveActed();
-    return waiter->over || lost ? End(object, waiter, std::move(result))
-                                : ServeAfter(kAfterRefusal, object);
-  }
+  if (result.outcome != Outcome::kOk) return OnFailedAttempt(object, waiter, std::move(result));
   waiter->unknown = false;  // this is the answer under its name, whichever attempt acted
   const std::string& text = result.replies.at(0).text;
   const bool is_gone = result.replies[0].kind == model::Reply::Kind::kError &&
@@ -192,6 +178,7 @@ void Waiting::OnAttempt(const std::string& object, const WaiterPtr& waiter, Resu
     result.replies[0] = model::GroupIsGoneError();
   }
   const bool nothing = result.replies.at(0).kind == model::Reply::Kind::kNullArray;
+  if (nothing && waiter->stopped.has_value()) return End(object, waiter, *waiter->stopped);
   if (!nothing || waiter->named || waiter->over) return End(object, waiter, std::move(result));
   SOMETIMES(kSomebodyElseTookIt);
   waiter->seen = result.version;
@@ -199,9 +186,31 @@ void Waiting::OnAttempt(const std::string& object, const WaiterPtr& waiter, Resu
   ++waiter->request.id.sequence;
 }
 
+void Waiting::OnFailedAttempt(const std::string& object, const WaiterPtr& waiter, Result result) {
+  if (result.outcome == Outcome::kUnknown) waiter->unknown = true;
+  // This attempt was certainly not done; of an earlier one nobody can tell any more.
+  const bool lost = result.outcome == Outcome::kExpired && waiter->MayHaveActed();
+  const bool refused = result.outcome == Outcome::kRefused;
+  const bool late = waiter->over && (refused || ++waiter->late_attempts > kLateAttemptsMax);
+  if (lost || late || result.for_good || waiter->stopped.has_value()) {
+    return End(object, waiter, std::move(result));
+  }
+  if (refused) return ServeAfter(kAfterRefusal, object);
+  if (result.outcome == Outcome::kUnknown) {
+    SOMETIMES(kTakenAgain);
+    if (PLANTED_BUG(kTakenUnderNewName)) ++waiter->request.id.sequence;
+  }
+  if (result.outcome == Outcome::kExpired) {
+    if (!std::exchange(waiter->outrun, true)) return ServeAfter({}, object);
+    // So busy an object outruns any version. Without one, this attempt cannot be repeated.
+    waiter->request.id.first = true;
+  }
+  Attempt(object, waiter);
+}
+
 void Waiting::OnTime(const std::string& object, const WaiterPtr& waiter) {
   if (waiter->done == nullptr) return;
-  waiter->over = true;
+  const bool was_over = std::exchange(waiter->over, true);
   if (waiter->taking) return;
   // Its client may have asked another replica meanwhile, which took an element under the same name.
   // Only the log knows.
@@ -210,7 +219,11 @@ void Waiting::OnTime(const std::string& object, const WaiterPtr& waiter) {
       waiter->named ? PLANTED_BUG(kTimeoutNotInLog) : !waiter->passed_over && !waiter->unknown;
   if (!is_certain) return Attempt(object, waiter);
   if (waiter->seen.has_value()) return End(object, waiter, NothingAt(*waiter->seen));
-  End(object, waiter, {Outcome::kRefused, {}, EntryId(), "timed out: no majority answered"});
+  if (was_over)
+    return End(object, waiter,
+               {Outcome::kRefused, {}, EntryId(), "timed out: no majority answered"});
+  waiter->timer = context_.executor->After(
+      kForFirstAnswer, InTurn([this, object, waiter] { OnTime(object, waiter); }));
 }
 
 void Waiting::FinishOne(const std::string& object) {
@@ -242,7 +255,9 @@ bool Waiting::Stop(const std::string& object, uint64_t number, bool with_error) 
   const auto waiter = std::ranges::find_if(
       found->second.waiters, [&](const WaiterPtr& one) { return one->request.waiter == number; });
   if (waiter == found->second.waiters.end()) return false;
-  End(object, WaiterPtr(*waiter), Stopped((*waiter)->seen.value_or(EntryId()), with_error));
+  const WaiterPtr one = *waiter;
+  one->stopped = Stopped(one->seen.value_or(EntryId()), with_error);
+  if (!one->taking) End(object, one, *one->stopped);
   return true;
 }
 

@@ -48,7 +48,7 @@ class Waiting {
   // The object has a newer chosen entry.
   void OnChosen(const std::string& object);
   // Ends the waiter with this number (Request::waiter): as after its time, or with an error. False
-  // if there is none.
+  // if there is none. An element that is being taken for it is still delivered.
   bool Stop(const std::string& object, uint64_t waiter, bool with_error);
   // What such a waiter is answered. `seen`: at that version there was nothing for it.
   static Result Stopped(EntryId seen, bool with_error);
@@ -62,10 +62,13 @@ class Waiting {
     bool named = false;    // by its client, who may repeat it elsewhere under the same name
     bool unknown = false;  // what became of an earlier attempt under this name
     bool taking = false;
-    bool over = false;            // its time has come, while it was taking
-    int late_attempts = 0;        // after its time, with an unknown outcome
-    std::optional<EntryId> seen;  // at that version there was nothing for it
-    bool passed_over = false;     // there was something, but somebody else was sent for it
+    bool outrun = false;            // an attempt came with a version that was too old already
+    bool asked_for = false;         // it was there when the last question was asked
+    bool over = false;              // its time has come, before its answer was known
+    std::optional<Result> stopped;  // while it was taking: the answer, unless it gets something
+    int late_attempts = 0;          // after its time, with an unknown outcome
+    std::optional<EntryId> seen;    // at that version there was nothing for it
+    bool passed_over = false;       // there was something, but somebody else was sent for it
 
     bool MayHaveActed() const { return named || unknown; }
   };
@@ -81,6 +84,7 @@ class Waiting {
   void Take(const std::string& object, const model::Command& look, const Result& result);
   void Attempt(const std::string& object, const WaiterPtr& waiter);
   void OnAttempt(const std::string& object, const WaiterPtr& waiter, Result result);
+  void OnFailedAttempt(const std::string& object, const WaiterPtr& waiter, Result result);
   void OnTime(const std::string& object, const WaiterPtr& waiter);
   void FinishOne(const std::string& object);
   void ServeAfter(Duration pause, const std::string& object);

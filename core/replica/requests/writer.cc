@@ -27,6 +27,12 @@ bool IsTracked(const Op& op) { return op.request.id.client != ClientId(0) && op.
 
 bool IsLongRead(const OpPtr& op) { return op->pieces == Op::Pieces::kSeveral; }
 
+bool Writes(const OpPtr& op) { return op->writes; }
+
+bool IsWatch(const OpPtr& op) {
+  return !op->writes && std::ranges::any_of(op->request.commands, model::IsLookAt);
+}
+
 }  // namespace
 
 void Writer::StartNext(Object& object) {
@@ -35,8 +41,16 @@ void Writer::StartNext(Object& object) {
   const bool one = object.too_large || IsLongRead(*begin) || BUGGIFY(kOneAtATime);
   const size_t count =
       one ? 1 : std::min<size_t>(object.queue.size(), core_->options.batch_commands_max);
-  const auto last = std::find_if(begin + 1, begin + static_cast<ptrdiff_t>(count), IsLongRead);
-  const bool writes = std::any_of(begin, last, [](const OpPtr& op) { return op->writes; });
+  auto last = std::find_if(begin + 1, begin + static_cast<ptrdiff_t>(count), IsLongRead);
+  // WATCH is told the number of its entry, so it has to see the state at the end of that entry.
+  if (!PLANTED_BUG(kWrittenBehindWatch)) {
+    last = std::find_if(std::find_if(begin, last, IsWatch), last, Writes);
+  }
+  const bool writes = std::any_of(begin, last, Writes);
+  if (writes && fairness_->Yields(object)) {
+    SOMETIMES(kYielded);
+    return objects_->SendNotice(object);
+  }
   if (writes) {
     ProtocolStep step;
     const bool may_propose = object.protocol.MayPropose(step);
@@ -99,6 +113,14 @@ void Writer::TryBatch(Object& object, std::vector<OpPtr> ops) {
 bool Writer::AddToBatch(Object& object, Batch& batch, OpPtr op) {
   std::vector<model::Reply> replies;
   const RequestId& id = op->request.id;
+  // No attempt of it can act any more, so nothing has to be remembered. An entry for it would make
+  // the transactions of others fail, and theirs the next one of this client. (Older programs
+  // compare strings by value, so there an attempt still could act.)
+  const bool all_compare_versions = core_->seam.store->data_format() >= kDataFormatOfMembers;
+  if (all_compare_versions && Evaluator::IsOutdated(object, op->request) &&
+      !PLANTED_BUG(kFailedExecIsAnEntry)) {
+    op->writes = false;
+  }
   const bool tracked = IsTracked(*op);
   const RequestWindow::ClientSlot* slot = tracked ? object.window.FindClient(id.client) : nullptr;
   bool changed = false;
@@ -129,6 +151,7 @@ void Writer::Propose(Object& object, Batch batch) {
   if (const ValuePtr& last = object.log().chosen_value(); last != nullptr) {
     object.window.RememberProposal(last->id);
   }
+  object.window.EvictLargeAnswers(batch.entry);
   ValuePtr value = MakeValue(object);
   if (TooLarge(object, *value)) return RefuseTooLarge(object, std::move(batch));
   object.too_large = false;
@@ -205,7 +228,7 @@ void Writer::RefuseTooLarge(Object& object, Batch batch) {
   if (!object.queue.empty()) StartNext(object);
 }
 
-void Writer::Settle(Object& object) {
+bool Writer::Settle(Object& object) {
   Batch batch = *std::move(object.batch);
   std::optional<model::ObjectState> lost;
   if (PLANTED_BUG(kEvaluatedOnLostState)) lost = object.state;
@@ -215,12 +238,13 @@ void Writer::Settle(Object& object) {
     for (OpPtr& op : batch.ops) {
       queue_->Refuse(std::move(op), Outcome::kUnknown, "the store has failed");
     }
-    return;
+    return false;
   }
   if (!won) {
     SOMETIMES(kBatchLost);
     if (lost.has_value()) object.state = *std::move(lost);
-    return queue_->PutBack(object, std::move(batch.ops));
+    queue_->PutBack(object, std::move(batch.ops));
+    return false;
   }
   for (size_t i = 0; i < batch.ops.size(); ++i) {
     Op& op = *batch.ops[i];
@@ -231,6 +255,7 @@ void Writer::Settle(Object& object) {
     queue_->Finish(std::move(batch.ops[i]),
                    Result{Outcome::kOk, std::move(batch.replies[i]), batch.entry, {}});
   }
+  return true;
 }
 
 // Afterwards the object's state is that of the newest entry, in any case.

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "core/replica/requests/fairness.h"
 #include "core/replica/requests/reader.h"
 
 namespace paxosstore {
@@ -14,21 +15,22 @@ namespace paxosstore {
 class Writer {
  public:
   Writer(ShardCore* core, Members* members, Objects* objects, Copier* copier, RequestQueue* queue,
-         Evaluator* evaluator, Reader* reader)
+         Evaluator* evaluator, Reader* reader, const Fairness* fairness)
       : core_(core),
         members_(members),
         objects_(objects),
         copier_(copier),
         queue_(queue),
         evaluator_(evaluator),
-        reader_(reader) {}
+        reader_(reader),
+        fairness_(fairness) {}
 
   // Starts with the requests that have waited longest. REQUIRES: there are some, and neither a read
   // nor a batch is in progress.
   void StartNext(Object& object);
-  // An entry was chosen at the batch's entry or later. Finds out whether it is the batch's value.
+  // An entry was chosen at the batch's entry or later. True if the batch's value was chosen.
   // REQUIRES: there is a batch.
-  void Settle(Object& object);
+  bool Settle(Object& object);
 
  private:
   void TryBatch(Object& object, std::vector<OpPtr> ops);
@@ -46,6 +48,7 @@ class Writer {
   RequestQueue* queue_;
   Evaluator* evaluator_;
   Reader* reader_;
+  const Fairness* fairness_;
   uint64_t proposals_ = 0;  // the number of the last ProposalId in this incarnation
 };
 

@@ -457,6 +457,25 @@ INSTANTIATE_TEST_SUITE_P(
          {"kPassedOnOutOfOrder", "ForwarderTest.AConnectionSeesItsOwnWrites"}}),
     PlantedBugCases::NameOf);
 
+TEST_F(ForwarderTest, AWriteThatCannotGoElsewhereEndsAfterHalfOfItsTime) {
+  Ask({"INCR", "k"}, {ClientId(7), 1, EntryId(), /*first=*/true});
+  Run(Milliseconds(1500));
+  EXPECT_FALSE(answer_.has_value());
+  Run(Milliseconds(250));
+  EXPECT_EQ(answer_.value().outcome, Outcome::kUnknown);
+}
+
+// The slow replica has the only copy of the answer, perhaps an element of a queue.
+TEST_F(ForwarderTest, AnAnswerIsAwaitedThoughAnotherReplicaHasForgottenIt) {
+  Ask({"LPOP", "k"}, {ClientId(7), 1, EntryId(3)});
+  const Question slow = Next();
+  Run(Milliseconds(250));
+  network_.Answer(Next(), {Outcome::kExpired, {}, {}, "forgotten"});
+  EXPECT_FALSE(answer_.has_value());
+  network_.Answer(slow, Done(4));
+  EXPECT_EQ(answer_.value().outcome, Outcome::kOk);
+}
+
 TEST_F(ForwarderTest, AClientsOwnNameIsKept) {
   Ask({"INCR", "k"}, {ClientId(5), 9, EntryId(), /*first=*/true});
   const RequestId first = Next().second.request.id;

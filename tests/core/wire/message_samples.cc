@@ -60,7 +60,7 @@ bool Same(const std::optional<SentChosen>& a, const std::optional<SentChosen>& b
 }
 bool Same(const PaxosMessage& a, const PaxosMessage& b) {
   return a.object == b.object && a.entry == b.entry && a.state == b.state && a.view == b.view &&
-         a.accept_request == b.accept_request && Same(a.chosen, b.chosen);
+         a.accept_request == b.accept_request && Same(a.chosen, b.chosen) && a.claim == b.claim;
 }
 bool Same(const ReadQuery& a, const ReadQuery& b) {
   return a.object == b.object && a.round == b.round && a.chosen == b.chosen;
@@ -212,6 +212,9 @@ std::vector<Message> AllKinds() {
   Configuration members = Configuration::OfFounders({NodeId(1), NodeId(3), NodeId(4)});
   members.id = ConfigurationId(2);
   all.emplace_back(MembersNotice{members, true}).configuration = members.id;
+  PaxosMessage claim;
+  claim.claim = {EntryId(7), UINT32_MAX};
+  all.emplace_back(claim);
   return all;
 }
 

@@ -92,6 +92,29 @@ TEST_F(ViewsTest, RejectsAViewAboveTheOthersPromise) {
   ExpectFailure(ViewsWithinActual::kName);
 }
 
+// Node 3 is removed. Then node 2 forgets a promise.
+struct ForgottenViewsTest : WatchTest {
+  ForgottenViewsTest() {
+    ObjectTrack& object = watch_.ledger().Of("k");
+    DurablePromise(2, 1, At(1, 3));
+    watch_.OnMembers(NodeId(2), object,
+                     {ConfigurationId(1), {{NodeId(1)}, {NodeId(2)}}, {NodeId(3)}});
+    watch_.OnForgotten(NodeId(2), object);
+  }
+};
+
+TEST_F(ForgottenViewsTest, AMemberMayNotBelieveIt) {
+  Send(1, 2, StateMessage(1, {}, {At(1, 3), {}, nullptr}));
+  ExpectFailure(ViewsWithinActual::kName);
+}
+
+TEST_F(ForgottenViewsTest, TheRemovedNodeMayBelieveItButNoMore) {
+  Send(3, 2, StateMessage(1, {}, {At(1, 3), {}, nullptr}));
+  ExpectFine();
+  Send(3, 2, StateMessage(1, {}, {At(2, 3), {}, nullptr}));
+  ExpectFailure(ViewsWithinActual::kName);
+}
+
 TEST_F(ViewsTest, RejectsAViewOfAVoteThatWasNotGiven) {
   ChooseFirst();
   DurablePromise(3, 1, At(1, 1));

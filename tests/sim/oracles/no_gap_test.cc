@@ -28,6 +28,7 @@ struct NoGapTest : testing::Test {
                &health,
                {.well_for = Milliseconds(500),
                 .silence = Milliseconds(100),
+                .request = Milliseconds(200),
                 .pace = {{Milliseconds(2), Milliseconds(1)}}}};
   Answers answers{&no_gap, NodeId(1), ShardId(0)};
 };
@@ -78,6 +79,15 @@ TEST_F(NoGapTest, SilenceIsTheTimeBetweenTwoAnswersWhileSomebodyWaits) {
       << "between 1020 and 1030 nobody waited";
   EXPECT_FALSE(judge.failed());
   answers.Check(At(1200));
+  EXPECT_TRUE(judge.failed());
+}
+
+TEST_F(NoGapTest, OneRequestMayNotStarveWhileOthersAreAnswered) {
+  const Answers::Asked first = answers.Begin({}, At(1000)), second = answers.Begin({}, At(1000));
+  for (int ms = 1000; ms < 1200; ms += 50) Answer(ms, ms + 1);
+  answers.End(first, /*done=*/true, At(1200));
+  EXPECT_FALSE(judge.failed());
+  answers.End(second, /*done=*/false, At(1201));
   EXPECT_TRUE(judge.failed());
 }
 

@@ -94,6 +94,23 @@ TEST(Cluster, NodesThatHammerOneKeyAllGetOnInEverySecond) {
   EXPECT_LE(cluster.stats().prepares, 3 * cluster.stats().writes);
 }
 
+// Node 1 always has its next entry ready, so it never needs a prepare.
+TEST(Cluster, ANodeThatWritesWithoutABreakStarvesNoOther) {
+  for (const uint32_t nodes : {3u, 5u}) {
+    Cluster cluster(nodes);
+    for (int i = 0; i < 100; ++i) {
+      const Instant began = cluster.now();
+      const Cluster::Answer answer = cluster.Begin(n2, i % 2 == 0 ? "GET k" : "INCR k");
+      while (cluster.now() - began < Milliseconds(50)) {
+        cluster.Begin(n1, "INCR k");
+        cluster.RunFor(Microseconds(100));
+      }
+      ASSERT_TRUE(answer->has_value()) << nodes << " nodes, request " << i;
+      EXPECT_EQ((*answer)->outcome, Outcome::kOk);
+    }
+  }
+}
+
 TEST(Cluster, WritesGoOnWhileOneOfThreeIsDown) {
   Cluster cluster;
   EXPECT_EQ(cluster.Ask(n1, "SET k a"), "OK");

@@ -3,6 +3,7 @@
 #define FUSE_USE_VERSION 31
 #include <fuse3/fuse.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 
 #include <algorithm>
 #include <cerrno>
@@ -121,11 +122,16 @@ absl::StatusOr<std::unique_ptr<RecordedDevice>> RecordedDevice::Mount(std::strin
 RecordedDevice::RecordedDevice(std::unique_ptr<Recording> recording)
     : recording_(std::move(recording)) {}
 
-// Its thread ends with the mount.
+// The thread ends after its next request. Only then may the descriptor that it reads be closed.
 RecordedDevice::~RecordedDevice() {
   fuse_exit(recording_->session);
-  fuse_unmount(recording_->session);
+  std::thread waker([this] {
+    struct statvfs ignored;
+    statvfs(recording_->folder.c_str(), &ignored);  // ends with the mount at the latest
+  });
   recording_->server.join();
+  fuse_unmount(recording_->session);
+  waker.join();
   fuse_destroy(recording_->session);
 }
 

@@ -28,6 +28,13 @@ INSTANTIATE_TEST_SUITE_P(
         {"kDeadlinesAskedOnce", "Deadlines.OnlyWhatWasNotProposedIsRefused"},
         {"kOwnClockDecides", "Expiry.RemovesNothingUntilEnoughClocksAreHeard"},
         {"kExpiredOnlyIfAsked", "Expiry.ThePreferredReplicaRemovesKeysUnasked"},
+        {"kOwnerNeverYields", "Fairness.AClaimEndsWithTheEntryOfItsSender"},
+        {"kYieldsForEver", "Fairness.AClaimEndsSoonWhateverItAsksFor"},
+        {"kYieldsToYounger", "Fairness.WhoHasWaitedLongerComesFirst"},
+        {"kReadAwaitsLaterWrites", "Reader.DoesNotWaitForAWriteThatBeganAfterIt"},
+        {"kWrittenBehindWatch", "Watching.OfTheWritesThatArriveWithItOnlyTheLaterOnesCount"},
+        {"kWatchComparesValue", "Watching.AKeyWithoutATagIsComparedByVersion"},
+        {"kFailedExecIsAnEntry", "Watching.ANamedTransactionThatFailsDisturbsNoOther"},
     }),
     PlantedBugCases::NameOf);
 

@@ -58,6 +58,18 @@ TEST(Reader, TakesTheNewerEntryThatAnotherReplicaHas) {
   EXPECT_EQ(answer, "\"new\"");
 }
 
+TEST(Reader, DoesNotWaitForAWriteThatBeganAfterIt) {
+  ServingReplica replica;
+  const std::string& answer = replica.Ask("GET k");
+  replica.Run(Milliseconds(1));
+  ReadReply nothing;
+  nothing.object = "k";
+  nothing.round = replica.network.Take<ReadQuery>().at(0).second.round;
+  ASSERT_TRUE(replica.Accept("k", 1, storage::MakeValue(1, "")).log().HoldsPendingValue());
+  replica.Hear(n2, nothing);
+  EXPECT_EQ(answer, "(nil)");
+}
+
 TEST(Reader, AReadThatFindsAnExpiredKeyNeedsAnEntry) {
   ServingReplica replica;
   replica.HearHealthyOthers();
@@ -108,6 +120,24 @@ TEST(Reader, ALongReadSeesNothingThatWasWrittenAfterIt) {
   EXPECT_EQ(written, "(integer) 1");
   EXPECT_EQ(after, "[]");
   EXPECT_EQ(Quotes(before), 2 * 5000);
+}
+
+TEST(Reader, ALongReadOfABusyObjectMayMeetAnExpiredKey) {
+  ServingReplica replica;
+  FillLongHash(replica);
+  replica.HearHealthyOthers();
+  replica.AskAndExchange("SET {long}t v PX 10");
+  replica.Run(Milliseconds(10));
+  const auto parse = [](std::vector<std::string> words) {
+    return std::get<model::Command>(model::ParseCommand(std::move(words)));
+  };
+  Result read;
+  replica.requests.Submit({"long", {parse({"HVALS", "long"}), parse({"GET", "{long}t"})}, {}},
+                          [&](Result result) { read = std::move(result); });
+  replica.AskAndExchange("DEL long");
+  ASSERT_EQ(read.outcome, Outcome::kOk) << read.reason;
+  EXPECT_EQ(read.replies.at(0).items.size(), 5000u);
+  EXPECT_EQ(read.replies.at(1), model::Reply::Null());
 }
 
 TEST(Reader, ALongReadBetweenWritesHoldsNeitherUp) {

@@ -38,41 +38,6 @@ TEST(Requests, ListsWaitUntilAllNodesReadThem) {
   EXPECT_EQ(replica.AskAndExchange("RPUSH l a"), "(integer) 1");
 }
 
-// What a client saw by WATCH, and whether its transaction is done after these commands of others.
-bool IsDoneAfter(const std::string& watched, const std::vector<std::string>& others) {
-  ServingReplica replica;
-  replica.AskAndExchange("SET {t}text v");
-  replica.AskAndExchange("RPUSH {t}list a b");
-  const auto submit = [&](Request request) {
-    std::optional<Result> result;
-    replica.requests.Submit(std::move(request), [&](Result got) { result = std::move(got); });
-    replica.Exchange();
-    EXPECT_EQ(result.value().outcome, Outcome::kOk);
-    return *std::move(result);
-  };
-  const Result seen = submit({"t", {model::LookAt(watched)}, {}});
-  for (const std::string& command : others) replica.AskAndExchange(command);
-  Request transaction{
-      "t", {std::get<model::Command>(model::ParseCommand({"SET", "{t}done", "1"}))}, {}};
-  transaction.unchanged.push_back({watched, seen.replies.at(0).text, seen.version});
-  const bool done = !submit(std::move(transaction)).replies.empty();
-  EXPECT_EQ(replica.AskAndExchange("EXISTS {t}done"), done ? "(integer) 1" : "(integer) 0");
-  return done;
-}
-
-TEST(Requests, AreDoneOnlyIfWatchedKeysAreAsTheyWere) {
-  EXPECT_TRUE(IsDoneAfter("{t}text", {}));
-  EXPECT_TRUE(IsDoneAfter("{t}text", {"SET {t}other v", "LPOP {t}list"}));
-  EXPECT_FALSE(IsDoneAfter("{t}text", {"SET {t}text w"}));
-  EXPECT_FALSE(IsDoneAfter("{t}text", {"DEL {t}text"}));
-  EXPECT_FALSE(IsDoneAfter("{t}text", {"PEXPIREAT {t}text 99999999999999"}));
-  EXPECT_TRUE(IsDoneAfter("{t}none", {"SET {t}other v"}));
-  EXPECT_FALSE(IsDoneAfter("{t}none", {"SET {t}none v"}));
-  EXPECT_TRUE(IsDoneAfter("{t}list", {"GET {t}text"}));
-  EXPECT_FALSE(IsDoneAfter("{t}list", {"LSET {t}list 0 x"}));
-  EXPECT_FALSE(IsDoneAfter("{t}list", {"DEL {t}list", "RPUSH {t}list a b"}));
-}
-
 TEST(Requests, TooManyForOneObjectAreRefusedUntilSomeHaveEnded) {
   ShardOptions options;
   options.queue_per_object_max = 2;

@@ -110,6 +110,47 @@ TEST(Waiting, NothingIsTakenForAClientThatHasGone) {
   EXPECT_EQ(replica.AskAndExchange("LLEN l"), "(integer) 1");
 }
 
+TEST(Waiting, WhoIsStoppedWhileItTakesAnElementGetsIt) {
+  PatientReplica replica;
+  replica.AskAndExchange("RPUSH l a");
+  const std::string& answer = replica.Begin("BLPOP l 0", 1);
+  replica.Run(Microseconds(1));
+  EXPECT_TRUE(replica.DeliverSent()) << "the question what there is";
+  EXPECT_TRUE(replica.requests.waiting.Stop("l", 1, false));
+  replica.Settle();
+  EXPECT_EQ(answer, "[\"l\", \"a\"]");
+}
+
+TEST(Waiting, AShortTimeIsEnoughForWhatIsThere) {
+  PatientReplica replica;
+  replica.AskAndExchange("RPUSH l a");
+  const std::string& first = replica.Begin("BLPOP l 0.001", 1);
+  const std::string& second = replica.Begin("BLPOP l 0.001", 2);
+  replica.Run(Milliseconds(10));
+  replica.Settle();
+  EXPECT_EQ(first + second, "[\"l\", \"a\"](nil)");
+}
+
+TEST(Waiting, WhatWasAddedBeforeAReaderCameIsNotNewToIt) {
+  PatientReplica replica;
+  const std::string& early = replica.Begin("XREAD BLOCK 0 STREAMS s $", 1);
+  replica.Run(Microseconds(1));
+  replica.Ask("XADD s 1-1 a b");
+  const std::string& late = replica.Begin("XREAD BLOCK 0 STREAMS s $", 2);
+  replica.Settle();
+  EXPECT_NE(early, "");
+  EXPECT_EQ(late, "");
+}
+
+TEST(Waiting, MoreWaitersThanAnObjectRemembersAreServedWithoutAPause) {
+  ShardOptions options;
+  options.request_window = 1;
+  PatientReplica replica(options);
+  for (uint64_t i = 1; i <= 4; ++i) replica.Wait("BLPOP l 0", i);
+  replica.Push("RPUSH l a b c d");
+  EXPECT_EQ(replica.waited.back(), "[\"l\", \"d\"]");
+}
+
 TEST(Waiting, AnIdleWaiterSendsNothing) {
   PatientReplica replica;
   replica.Wait("BLPOP l 0", 1);

@@ -36,6 +36,17 @@ TEST(Writer, AnEntryHasOnlyTheKeysThatChange) {
   EXPECT_EQ(replica.objects.Find("t")->log().chosen_value()->elements, Value::Elements::kNone);
 }
 
+TEST(Writer, ALargeAnswerIsNotCarriedByLaterEntriesAndStillActsOnce) {
+  ServingReplica replica;
+  const RequestId name{ClientId(1), 1, EntryId()};
+  replica.AskAndExchange("RPUSH l " + std::string(300'000, 'x'));
+  EXPECT_EQ(replica.AskAndExchange("LPOP l", name).size(), 300'002u);
+  EXPECT_EQ(replica.AskAndExchange("LPOP l", name).size(), 300'002u);
+  replica.AskAndExchange("RPUSH l a");
+  EXPECT_LT(replica.objects.Find("l")->log().chosen_value()->window.size(), 100u);
+  EXPECT_EQ(replica.AskAndExchange("LPOP l", name), "expired");
+}
+
 TEST(Writer, KeysStayInTheHeadUntilAllNodesReadThemElsewhere) {
   ServingReplica replica;
   replica.data_format = model::kDataFormatOfStoredKeys - 1;

@@ -1,0 +1,81 @@
+#include "core/replica/requests/fairness.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "core/base/planted_bug.h"
+
+namespace paxosstore {
+namespace {
+
+// A disk that lags so many records behind the object would only hold the others up.
+constexpr uint32_t kWritesInFlightMax = 64;
+
+Contention& ContentionOf(Object& object) {
+  return object.contention.has_value() ? *object.contention : object.contention.emplace();
+}
+
+bool CouldPropose(const Object& object) {
+  return !object.log().recovering() && !object.copying.has_value() &&
+         object.writes_in_flight <= kWritesInFlightMax;
+}
+
+}  // namespace
+
+void Fairness::OnChosen(Object& object, bool won) {
+  const bool waits = !won && std::ranges::any_of(object.queue, &Op::writes);
+  if (waits) PassOver(object);
+  if (!object.contention.has_value()) return;
+  Contention& contention = *object.contention;
+  if (!waits) contention.own.reset();
+  std::erase_if(contention.others, [&](const Contention::Other& other) {
+    return other.node == object.log().chosen_value()->id.proposer &&
+           other.since < object.log().chosen();
+  });
+  if (!waits && contention.others.empty()) object.contention.reset();
+}
+
+void Fairness::PassOver(Object& object) {
+  const Instant now = core_->Now();
+  std::optional<Contention::Own>& own = ContentionOf(object).own;
+  if (!own.has_value()) own = Contention::Own{.since = object.log().chosen(), .at = now};
+  if (++own->passed_over < kPassedOverMax || now < own->claim_at || !CouldPropose(object)) return;
+  const Duration pause =
+      own->pause == Duration() ? now - own->at + core_->options.backoff : own->pause * 2;
+  own->pause = std::min(pause, PauseMax());
+  own->claim_at = now + own->pause * 3;
+  ++core_->stats.claims;
+  PaxosMessage message;
+  message.object = object.name;
+  message.claim = {own->since, static_cast<uint32_t>(own->pause.ns / 1000)};
+  members_->SendToOthers(std::make_shared<const Message>(std::move(message)));
+}
+
+void Fairness::Receive(NodeId from, const std::string& name, const EntryClaim& claim) {
+  Object* object = objects_->Find(name);
+  if (object == nullptr || PLANTED_BUG(kOwnerNeverYields)) return;
+  const Duration pause = std::min(Microseconds(claim.pause_us), PauseMax());
+  const Instant until = core_->Now() + pause;
+  std::vector<Contention::Other>& others = ContentionOf(*object).others;
+  std::erase_if(others, [&](const Contention::Other& other) { return other.node == from; });
+  others.push_back({from, claim.since, until});
+  if (PLANTED_BUG(kYieldsForEver)) return;
+  core_->seam.executor->After(pause, core_->Guarded([this, name, until] {
+    Object* claimed = objects_->Find(name);
+    if (claimed == nullptr || !claimed->contention.has_value()) return;
+    const auto ended = [&](const Contention::Other& other) { return other.until <= until; };
+    if (std::erase_if(claimed->contention->others, ended) > 0) core_->events->LookAgain(*claimed);
+  }));
+}
+
+bool Fairness::Yields(const Object& object) const {
+  if (!object.contention.has_value()) return false;
+  const std::optional<Contention::Own>& own = object.contention->own;
+  return std::ranges::any_of(object.contention->others, [&](const Contention::Other& other) {
+    return !own.has_value() || PLANTED_BUG(kYieldsToYounger) ||
+           std::pair(other.since, other.node) < std::pair(own->since, core_->seam.self);
+  });
+}
+
+}  // namespace paxosstore

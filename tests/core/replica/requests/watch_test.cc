@@ -1,0 +1,100 @@
+// WATCH and EXEC, as a shard sees them.
+#include <gtest/gtest.h>
+
+#include "tests/core/replica/requests/serving_replica.h"
+
+namespace paxosstore {
+namespace {
+
+// All keys belong to the object `t`.
+class WatchingClient {
+ public:
+  WatchingClient(ServingReplica* replica, std::string key)
+      : replica_(replica), key_(std::move(key)) {
+    replica_->requests.Submit({"t", {model::LookAt(key_)}, {}},
+                              [this](Result seen) { seen_ = std::move(seen); });
+  }
+
+  // Whether the transaction is done. REQUIRES: the WATCH is answered.
+  bool Exec(RequestId id = {}) {
+    Request transaction{
+        "t", {std::get<model::Command>(model::ParseCommand({"SET", "{t}done", "1"}))}, id};
+    transaction.unchanged.push_back({key_, seen_.replies.at(0).text, seen_.version});
+    std::optional<Result> result;
+    replica_->requests.Submit(std::move(transaction), [&](Result got) { result = std::move(got); });
+    replica_->Exchange();
+    EXPECT_EQ(result.value().outcome, Outcome::kOk);
+    const bool done = !result->replies.empty();
+    EXPECT_EQ(replica_->AskAndExchange("EXISTS {t}done"), done ? "(integer) 1" : "(integer) 0");
+    return done;
+  }
+
+ private:
+  ServingReplica* replica_;
+  std::string key_;
+  Result seen_;
+};
+
+// Whether a transaction is done after these commands of other clients.
+bool IsDoneAfter(const std::string& watched, const std::vector<std::string>& others) {
+  ServingReplica replica;
+  replica.AskAndExchange("SET {t}text v");
+  replica.AskAndExchange("RPUSH {t}list a b");
+  WatchingClient client(&replica, watched);
+  replica.Exchange();
+  for (const std::string& command : others) replica.AskAndExchange(command);
+  return client.Exec();
+}
+
+TEST(Watching, ATransactionIsDoneOnlyIfTheKeysAreAsTheyWere) {
+  EXPECT_TRUE(IsDoneAfter("{t}text", {}));
+  EXPECT_TRUE(IsDoneAfter("{t}text", {"SET {t}other v", "LPOP {t}list"}));
+  EXPECT_FALSE(IsDoneAfter("{t}text", {"SET {t}text w"}));
+  EXPECT_FALSE(IsDoneAfter("{t}text", {"DEL {t}text"}));
+  EXPECT_FALSE(IsDoneAfter("{t}text", {"PEXPIREAT {t}text 99999999999999"}));
+  EXPECT_TRUE(IsDoneAfter("{t}none", {"SET {t}other v"}));
+  EXPECT_FALSE(IsDoneAfter("{t}none", {"SET {t}none v"}));
+  EXPECT_TRUE(IsDoneAfter("{t}list", {"GET {t}text"}));
+  EXPECT_FALSE(IsDoneAfter("{t}list", {"LSET {t}list 0 x"}));
+  EXPECT_FALSE(IsDoneAfter("{t}list", {"DEL {t}list", "RPUSH {t}list a b"}));
+}
+
+TEST(Watching, AKeyWithoutATagIsComparedByVersion) {
+  EXPECT_TRUE(IsDoneAfter("t", {"GET t", "DEL t"}));
+  EXPECT_FALSE(IsDoneAfter("t", {"SET t v", "DEL t"}));
+}
+
+TEST(Watching, SeesWritesThatShareTheEntryOfTheTransaction) {
+  ServingReplica replica;
+  WatchingClient client(&replica, "t");
+  replica.Exchange();
+  replica.Ask("SET t v");
+  replica.Ask("DEL t");
+  EXPECT_FALSE(client.Exec());
+}
+
+TEST(Watching, OfTheWritesThatArriveWithItOnlyTheLaterOnesCount) {
+  for (const bool written_later : {false, true}) {
+    ServingReplica replica;
+    replica.Ask("HSET t n 1");
+    WatchingClient client(&replica, "t");
+    if (written_later) replica.Ask("HSET t n 2");
+    replica.Exchange();
+    EXPECT_EQ(client.Exec(), !written_later);
+  }
+}
+
+// What a node passes on always has a name.
+TEST(Watching, ANamedTransactionThatFailsDisturbsNoOther) {
+  ServingReplica replica;
+  WatchingClient late(&replica, "t");
+  replica.AskAndExchange("SET t v");
+  WatchingClient timely(&replica, "t");
+  replica.Exchange();
+  EXPECT_FALSE(late.Exec({ClientId(7), 1, EntryId()}));
+  EXPECT_TRUE(timely.Exec({ClientId(8), 1, EntryId()}));
+  EXPECT_TRUE(timely.Exec({ClientId(8), 1, EntryId()})) << "sent again: the first answer";
+}
+
+}  // namespace
+}  // namespace paxosstore
