@@ -78,6 +78,7 @@ constexpr EventRow kRows[] = {
     {"exchange_build", FaultKind::kExchangeBuild, Shape::kNode},
     {"add_member", FaultKind::kAddMember, Shape::kNode},
     {"remove_member", FaultKind::kRemoveMember, Shape::kNode},
+    {"move_slots", FaultKind::kMoveSlots, Shape::kCount},
 };
 
 template <typename Io>

@@ -17,12 +17,14 @@ namespace {
 
 template <typename Io>
 void BindCluster(const Io& io, sim::WorldOptions* world) {
-  if (Io::kReads || world->founders > 0) io.Number("founders", 3, 5, &world->founders);
+  if (Io::kReads || world->founders > 0) io.Number("founders", 3, 6, &world->founders);
   io.Number("nodes", 1, world->founders > 0 ? 8 : 6, &world->nodes);
   io.Check(world->founders != 4 && world->founders <= world->nodes, "founders",
-           "have to be 3 or 5 of the nodes");
+           "have to be 3, 5 or 6 of the nodes");
   io.Check(world->founders > 0 || world->nodes % 2 == 1 || world->nodes == 6, "nodes",
            "the number of nodes has to be 1, 3 or 5, or 6 for three zones");
+  if (Io::kReads || world->groups > 0) io.Number("groups", 1, 8, &world->groups);
+  io.Check(world->groups == 0 || world->founders == 3, "groups", "need 3 `founders`");
   io.Number("shards", 1, 16, &world->shards);
 }
 
@@ -160,8 +162,9 @@ template <typename Io>
 void CheckMemberChanges(const Io& io, const sim::Scenario& scenario) {
   bool changes = scenario.faults.member_changes.on();
   for (const sim::Fault& event : scenario.events) {
-    changes |=
-        event.kind == sim::FaultKind::kAddMember || event.kind == sim::FaultKind::kRemoveMember;
+    changes |= event.kind == sim::FaultKind::kAddMember ||
+               event.kind == sim::FaultKind::kRemoveMember ||
+               event.kind == sim::FaultKind::kMoveSlots;
   }
   io.Check(!changes || scenario.world.founders > 0, "cluster",
            "has to name its `founders` where members change");

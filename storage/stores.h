@@ -4,6 +4,7 @@
 #define PAXOSSTORE_STORAGE_STORES_H_
 
 #include <memory>
+#include <string_view>
 
 #include "absl/status/statusor.h"
 #include "core/paxoslog/entry_store.h"
@@ -25,6 +26,9 @@ struct Stores {
                                                 const StoreOptions& options,
                                                 const EngineOptions& engines, EngineHooks hooks,
                                                 Done opened);
+
+// Whether the log or an engine has made a file of this name.
+bool IsStoreFile(std::string_view name);
 
 }  // namespace paxosstore::storage
 

@@ -1,4 +1,5 @@
 # Nodes that hold no replica of an object pass its requests on.
 paxosstore_library(core_forward PLANTED
-  PLANTED_SOURCES forwarder.cc left_out.cc
+  SOURCES route.cc
+  PLANTED_SOURCES forwarder.cc left_out.cc lines.cc router.cc shard_folder.cc tenancy.cc
   LINK core_replica)

@@ -1,11 +1,11 @@
 #include "core/forward/forwarder.h"
 
 #include <algorithm>
+#include <functional>
 #include <memory>
 #include <utility>
 #include <variant>
 
-#include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/replica/requests/change_watch.h"
 
@@ -40,17 +40,28 @@ bool MayWrite(const Request& request) {
                              [](const model::Command& command) { return command.MayWrite(); });
 }
 
+ObjectListing::Context ListingOf(const Forwarder::Context& context, Duration timeout) {
+  const auto ask = [context](NodeId to, const ListQuery& query) {
+    const auto message = std::make_shared<Message>(query);
+    if (!PLANTED_BUG(kListedAmongFounders)) message->configuration = context.route->members.id;
+    if (to != context.route->self) context.network->Send(to, message);
+  };
+  return {context.clock, context.executor, context.route->members.Nodes(),
+          ask,           kListAgainAfter,  timeout};
+}
+
 }  // namespace
 
 Forwarder::Forwarder(Context context, Duration request_timeout)
     : context_(context),
       request_timeout_(request_timeout),
-      listing_(ListingContext()),
+      listing_(ListingOf(context, request_timeout)),
       waiting_({context_.executor, context_.random,
                 [this](Request request, ResultFn done) {
                   PassOn(std::move(request), std::nullopt, std::move(done));
                 },
-                [](absl::FunctionRef<void()> work) { work(); }}) {
+                [](absl::FunctionRef<void()> work) { work(); }}),
+      lines_(std::bind_front(&Forwarder::Begin, this)) {
   // An answer to an earlier life of this process must not pass for one to ours.
   if (!PLANTED_BUG(kPassedOnNumbersReused)) {
     last_number_ = context_.random->Next(Draw::kClient) / (2 * kAttemptsMax);
@@ -58,9 +69,12 @@ Forwarder::Forwarder(Context context, Duration request_timeout)
   context_.network->SetHandler([this](NodeId from, const Frame& frame) {
     const auto& message = static_cast<const Message&>(*frame);
     if (const auto* reply = std::get_if<ForwardReply>(&message.body)) Receive(from, *reply);
+    if (message.configuration != context_.route->members.id) return;
     if (const auto* reply = std::get_if<ListReply>(&message.body)) listing_.Receive(from, *reply);
   });
-  context_.network->SetBreakHandler([this](NodeId node) { OnBreak(node); });
+  context_.network->SetBreakHandler([this](NodeId node) {
+    GiveUpAttempts([node](const Passed& passed) { return passed.asked == node; });
+  });
 }
 
 Forwarder::~Forwarder() {
@@ -70,44 +84,18 @@ Forwarder::~Forwarder() {
   for (auto& [object, timer] : watches_) context_.executor->Cancel(timer);
 }
 
-ObjectListing::Context Forwarder::ListingContext() {
-  return {context_.clock,
-          context_.executor,
-          context_.placement->ReplicasOf(context_.shard),
-          [this](NodeId to, const ListQuery& query) {
-            context_.network->Send(to, std::make_shared<const Message>(query));
-          },
-          kListAgainAfter,
-          request_timeout_};
-}
-
 void Forwarder::Submit(Request request, ResultFn done) {
-  if (request.connection == 0) return Begin(std::move(request), std::move(done));
-  const LineName name{request.connection, request.object};
-  const auto [line, is_new] = lines_.try_emplace(name);
-  if (is_new || PLANTED_BUG(kPassedOnOutOfOrder)) {
-    return BeginInLine(name, std::move(request), std::move(done));
-  }
-  line->second.emplace_back(std::move(request), std::move(done));
+  lines_.Add(std::move(request), std::move(done));
 }
 
-void Forwarder::BeginInLine(const LineName& name, Request request, ResultFn done) {
-  Begin(std::move(request), [this, name, done = std::move(done)](Result result) mutable {
-    std::move(done)(std::move(result));
-    NextInLine(name);
+void Forwarder::OnNewMembers() {
+  const Configuration& members = context_.route->members;
+  listing_.Regroup(members.Nodes(), NodeId());
+  // One that has left answers what it was asked, but sees no more changes.
+  GiveUpAttempts([&members](const Passed& passed) {
+    return passed.query.newer_than.has_value() && passed.asked != NodeId() &&
+           members.Find(passed.asked) == nullptr;
   });
-}
-
-void Forwarder::NextInLine(const LineName& name) {
-  const auto line = lines_.find(name);
-  if (line == lines_.end()) return;
-  if (line->second.empty()) {
-    lines_.erase(line);
-    return;
-  }
-  auto [request, done] = std::move(line->second.front());
-  line->second.pop_front();
-  BeginInLine(name, std::move(request), std::move(done));
 }
 
 void Forwarder::Begin(Request request, ResultFn done) {
@@ -125,18 +113,12 @@ void Forwarder::Begin(Request request, ResultFn done) {
 bool Forwarder::StopWaiting(const std::string& object, uint64_t waiter, bool with_error) {
   if (waiting_.Stop(object, waiter, with_error)) return true;
   // It may not have begun to wait. If it did later, an element would be taken for nobody.
-  for (auto& [name, line] : lines_) {
-    const auto found = std::ranges::find_if(line, [&](const auto& next) {
-      return next.first.waiter == waiter && name.second == object;
-    });
-    if (found == line.end()) continue;
-    context_.executor->Post([done = std::move(found->second), with_error]() mutable {
-      std::move(done)(Waiting::Stopped(EntryId(), with_error));
-    });
-    line.erase(found);
-    return true;
-  }
-  return false;
+  ResultFn done = lines_.Withdraw(object, waiter);
+  if (done == nullptr) return false;
+  context_.executor->Post([done = std::move(done), with_error]() mutable {
+    std::move(done)(Waiting::Stopped(EntryId(), with_error));
+  });
+  return true;
 }
 
 void Forwarder::ListObjects(const std::string& after, uint32_t limit, ObjectPageFn done) {
@@ -177,12 +159,9 @@ void Forwarder::Watch(const std::string& object, EntryId seen) {
 }
 
 void Forwarder::PassOn(Request request, std::optional<EntryId> newer_than, ResultFn done) {
-  CHECK(!context_.placement->Holds(context_.self, context_.shard));
   const uint64_t number = ++last_number_;
   Passed& passed = passed_[number];
   passed.writes = MayWrite(request);
-  passed.order = passed.writes ? context_.placement->OrderOf(request.object)
-                               : context_.placement->NearestFirst(context_.self, request.object);
   passed.left_out = passed.writes ? &for_writes_ : &for_reads_;
   passed.named_here = passed.writes && request.id.client == ClientId(0);
   if (passed.named_here) request.id = names_.Take(request.object);
@@ -190,8 +169,16 @@ void Forwarder::PassOn(Request request, std::optional<EntryId> newer_than, Resul
   passed.query = {0, std::move(request), newer_than};
   passed.done = std::move(done);
   passed.begun = context_.clock->Now();
-  const bool moves_on_soon = !passed.query.request.id.first && !newer_than.has_value();
-  passed.left_out->Arrange(passed.order, /*may_try=*/moves_on_soon, passed.begun);
+  AskFirst(number);
+}
+
+void Forwarder::AskFirst(uint64_t number) {
+  Passed& passed = passed_.at(number);
+  passed.among = context_.route->members.id;
+  passed.order = context_.route->OrderOf(passed.query.request.object, passed.writes);
+  passed.position = 0;
+  const bool moves_on_soon = !passed.query.request.id.first && !passed.query.newer_than.has_value();
+  passed.left_out->Arrange(passed.order, /*may_try=*/moves_on_soon, context_.clock->Now());
   Ask(number);
 }
 
@@ -212,15 +199,15 @@ void Forwarder::Ask(uint64_t number) {
   passed.timer = context_.executor->After(PatienceFor(passed), [this, number] { OnTimer(number); });
 }
 
-// In the time of a request all replicas can be asked. Who is asked a second time may only need
-// long: an answer can be large. So the time doubles with every round.
+// Who is asked a second time may only need long: an answer can be large. So the time grows with
+// every round. But in the time of a request all replicas can be asked, also in a late one.
 Duration Forwarder::PatienceFor(const Passed& passed) const {
   const size_t replicas = passed.order.size();
-  const Duration first =
-      std::min(patience_.For(passed.asked), request_timeout_ / static_cast<int64_t>(replicas + 1));
   const size_t round = std::min((passed.position - 1) / replicas, kDoublingsMax);
+  const Duration grown = patience_.For(passed.asked) * (int64_t{1} << 3 * round);
+  const Duration most = request_timeout_ / static_cast<int64_t>(replicas + 1);
   const Duration held = passed.query.newer_than.has_value() ? ChangeWatch::kMost : Duration();
-  return first * (int64_t{1} << 3 * round) + held;
+  return (PLANTED_BUG(kPatienceGrowsForEver) && round > 0 ? grown : std::min(grown, most)) + held;
 }
 
 bool Forwarder::CanAskNext(const Passed& passed) const {
@@ -257,10 +244,10 @@ void Forwarder::OnTimer(uint64_t number) {
   GiveUpAttempt(number);
 }
 
-void Forwarder::OnBreak(NodeId node) {
+void Forwarder::GiveUpAttempts(absl::FunctionRef<bool(const Passed&)> is_cut_off) {
   std::vector<uint64_t> cut_off;  // whoever is answered may begin new requests
   for (const auto& [number, passed] : passed_) {
-    if (passed.asked == node) cut_off.push_back(number);
+    if (is_cut_off(passed)) cut_off.push_back(number);
   }
   for (const uint64_t number : cut_off) {
     Passed& passed = passed_.at(number);
@@ -283,10 +270,14 @@ void Forwarder::AskNext(uint64_t number, const Result& because) {
   Passed& passed = passed_.at(number);
   const size_t replicas = passed.order.size();
   passed.asked = NodeId();
+  const bool in_time = context_.clock->Now() - passed.begun < request_timeout_;
+  const bool has_moved =
+      passed.among != context_.route->members.id && !PLANTED_BUG(kPassedOnToFormer);
+  if (in_time && has_moved) return AskFirst(number);
   while (passed.position % replicas != 0 && !CanAskNext(passed)) ++passed.position;
   const bool all_asked = passed.position % replicas == 0;
   const bool all_refuse = all_asked && !passed.maybe_done;
-  if (!all_refuse && context_.clock->Now() - passed.begun < request_timeout_) {
+  if (!all_refuse && in_time) {
     if (!all_asked) return Ask(number);
     const size_t round = std::min(passed.position / replicas, kDoublingsMax);
     passed.timer = context_.executor->After(kAfterAll * (int64_t{1} << round),
@@ -350,9 +341,7 @@ void Forwarder::OnVersionTooOld(uint64_t number, const std::string& reason) {
   if (!passed.named_here) return End(number, {Outcome::kExpired, {}, EntryId(), reason});
   passed.maybe_done = false;
   passed.query.request.id.first = true;
-  passed.left_out->Arrange(passed.order, /*may_try=*/false, context_.clock->Now());
-  passed.position = 0;
-  Ask(number);
+  AskFirst(number);
 }
 
 void Forwarder::End(uint64_t number, Result result) {

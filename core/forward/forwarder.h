@@ -9,9 +9,6 @@
 // known here (RequestId::since). If the object has forgotten requests since then, the write stays
 // with one replica; if that one fails, nobody can tell what became of it.
 //
-// What one connection asks about one object goes one after the other: two replicas, or a second
-// attempt, could turn the order round.
-//
 // Who waits for elements (BLPOP) waits here, and nothing is taken before it is sent for: so a node
 // that fails takes no element with it. A replica tells when the object has changed.
 #ifndef PAXOSSTORE_CORE_FORWARD_FORWARDER_H_
@@ -19,15 +16,17 @@
 
 #include <bitset>
 #include <cstdint>
-#include <deque>
 #include <map>
 #include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "absl/functional/function_ref.h"
 #include "core/forward/left_out.h"
+#include "core/forward/lines.h"
 #include "core/forward/request_names.h"
+#include "core/forward/route.h"
 #include "core/replica/group/patience.h"
 #include "core/replica/group/placement.h"
 #include "core/replica/message.h"
@@ -45,9 +44,7 @@ class Forwarder final : public ShardService {
  public:
   // All pointers must outlive the forwarder. It sets the network's handlers.
   struct Context {
-    NodeId self;
-    ShardId shard;
-    const Placement* placement;
+    const Route* route;
     Clock* clock;
     Executor* executor;
     Network* network;
@@ -66,6 +63,9 @@ class Forwarder final : public ShardService {
   // For a clean shutdown: refuses what comes, ends those who wait, and runs `drained` when the rest
   // has ended.
   void Drain(Work drained);
+  // Route::members has changed.
+  void OnNewMembers();
+  bool HasEarlier(const Request& request) const { return lines_.HasEarlier(request); }
   uint64_t open() const { return passed_.size(); }
 
  private:
@@ -75,6 +75,7 @@ class Forwarder final : public ShardService {
     ForwardQuery query;
     ResultFn done;
     Instant begun;
+    ConfigurationId among;  // whose members are in the order
     Placement::Nodes order;
     size_t position = 0;  // in the order, of the one to be asked next; counted on in every round
     uint64_t attempts = 0;
@@ -88,16 +89,10 @@ class Forwarder final : public ShardService {
     TimerId timer;
   };
 
-  // Of one connection about one object: one is under way, and these come after it.
-  using LineName = std::pair<uint64_t, std::string>;
-  using Line = std::deque<std::pair<Request, ResultFn>>;
-
-  ObjectListing::Context ListingContext();
-  void BeginInLine(const LineName& name, Request request, ResultFn done);
-  void NextInLine(const LineName& name);
   void Begin(Request request, ResultFn done);
   void PassOn(Request request, std::optional<EntryId> newer_than, ResultFn done);
   void Watch(const std::string& object, EntryId newer_than);
+  void AskFirst(uint64_t number);
   void Ask(uint64_t number);
   bool CanAskNext(const Passed& passed) const;
   Duration PatienceFor(const Passed& passed) const;
@@ -105,7 +100,7 @@ class Forwarder final : public ShardService {
   void Receive(NodeId from, const ForwardReply& reply);
   void AskNext(uint64_t number, const Result& because);
   void OnTimer(uint64_t number);
-  void OnBreak(NodeId node);
+  void GiveUpAttempts(absl::FunctionRef<bool(const Passed&)> is_cut_off);
   void GiveUpAttempt(uint64_t number);
   void OnVersionTooOld(uint64_t number, const std::string& reason);
   void End(uint64_t number, Result result);
@@ -121,7 +116,7 @@ class Forwarder final : public ShardService {
   RequestNames names_{context_.random};
   ObjectListing listing_;
   Waiting waiting_;
-  std::map<LineName, Line> lines_;
+  Lines lines_;
   // By object for which somebody waits: when to watch it again, if all have refused.
   std::map<std::string, TimerId> watches_;
   bool draining_ = false;

@@ -22,6 +22,17 @@ constexpr Incarnation MakeIncarnation(uint64_t generation, uint64_t opening) {
 }
 constexpr uint64_t OpeningOf(Incarnation incarnation) { return incarnation.value() & UINT32_MAX; }
 
+// A node that is added may have been a member before, and remembers nothing of it. So it begins
+// with a generation, and with rounds of ballots, beyond all that earlier configurations have seen.
+inline constexpr ConfigurationId kLastConfiguration(UINT16_MAX);
+constexpr Generation FirstGeneration(ConfigurationId added_in) {
+  return Generation(added_in.value() << 16);
+}
+inline constexpr uint64_t kRoundsOfConfiguration = 1'000'000'000;
+constexpr uint64_t RoundsBefore(Incarnation incarnation) {
+  return (incarnation.value() >> 48) * kRoundsOfConfiguration;
+}
+
 struct Group {
   std::array<NodeId, kReplicasMax> nodes{};
   size_t size = 0;

@@ -59,6 +59,8 @@ const AcceptorState& Instance::Slot(ReplicaIndex replica) const {
 
 Ballot Instance::FreshBallot() const {
   uint64_t round = actual_.promised.round;
+  if (!PLANTED_BUG(kBallotReusedAfterReturn))
+    round = std::max(round, RoundsBefore(group_->incarnation));
   for (size_t i = 0; i < group_->size; ++i) round = std::max(round, views_[i].promised.round);
   return {round + 1, MUTATE(kEqualBallots, group_->SelfId(), group_->nodes[0])};
 }

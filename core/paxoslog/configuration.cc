@@ -7,6 +7,10 @@
 
 namespace paxosstore {
 
+bool IsZoneName(std::string_view name) {
+  return name.size() <= 64 && std::ranges::none_of(name, [](unsigned char c) { return c < ' '; });
+}
+
 Configuration Configuration::OfFounders(const std::vector<NodeId>& nodes) {
   Configuration founders;
   for (const NodeId node : nodes) founders.members.push_back({node});
@@ -46,6 +50,8 @@ std::string Encode(const Configuration& configuration) {
   }
   PutVarint(out, configuration.former.size());
   for (const NodeId node : configuration.former) PutVarint(out, node.value());
+  if (configuration.data_format < kDataFormatOfMoves) return out;
+  for (const Member& member : configuration.members) PutBytes(out, member.zone);
   return out;
 }
 
@@ -71,6 +77,11 @@ absl::StatusOr<Configuration> DecodeConfiguration(std::string_view bytes) {
   for (uint64_t left = in.Varint(); left > 0 && in.ok(); --left) {
     out.former.emplace_back(static_cast<uint32_t>(in.Varint()));
     if (out.Find(out.former.back()) != nullptr) return malformed();
+  }
+  if (in.Finished()) {
+    out.data_format = kDataFormatOfMembers;
+  } else {
+    for (Member& member : out.members) member.zone = in.Bytes();
   }
   // This also finds numbers that are too large for their fields.
   if (Encode(out) != bytes) return malformed();

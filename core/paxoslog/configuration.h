@@ -16,8 +16,13 @@ namespace paxosstore {
 
 // The data format since which members may change.
 inline constexpr uint32_t kDataFormatOfMembers = 9;
+// ... and since which they have zones, and may leave a shard and return to it.
+inline constexpr uint32_t kDataFormatOfMoves = 10;
 // A change leaves at least so many: with two, one lost disk would stop everything.
 inline constexpr size_t kMembersMin = 3;
+
+// At most 64 bytes, and no control characters.
+bool IsZoneName(std::string_view name);
 
 struct Member {
   NodeId id;
@@ -27,13 +32,15 @@ struct Member {
   // The number of the empty disk with which it was added (Generations::blank); 0: none.
   uint64_t blank = 0;
   Generation generation = {};  // it has reached this one at least
+  std::string zone = {};       // empty for a founder too
   friend bool operator==(const Member&, const Member&) = default;
 };
 
 struct Configuration {
   ConfigurationId id;
-  std::vector<Member> members;  // ascending
-  std::vector<NodeId> former;   // were removed, and never come back
+  std::vector<Member> members;                // ascending
+  std::vector<NodeId> former;                 // have left the cluster, and never come back
+  uint32_t data_format = kDataFormatOfMoves;  // of the program that made it
 
   static Configuration OfFounders(const std::vector<NodeId>& nodes);
   // Whether the members have ever changed.

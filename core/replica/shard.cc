@@ -1,5 +1,6 @@
 #include "core/replica/shard.h"
 
+#include <algorithm>
 #include <iterator>
 #include <utility>
 #include <variant>
@@ -103,7 +104,7 @@ Shard::Impl::Impl(Context context, const ShardOptions& options)
 void Shard::Impl::OnMembers() {
   const Configuration& now = members.configuration;
   if (now.changed() && core.seam.on_members != nullptr) core.seam.on_members(now);
-  if (now.WasRemoved(core.seam.self)) {
+  if (now.changed() && !reconfiguration.is_member()) {
     SOMETIMES(kRemoved);
     core.failed = true;
     return requests.RefuseAll(WhyStopped());
@@ -183,12 +184,12 @@ void Shard::Impl::ReceiveFrame(NodeId from, const Frame& frame) {
   if (core.failed || from == core.seam.self) return;
   const auto& message = static_cast<const Message&>(*frame);
   Turn turn(&core);
-  if (!reconfiguration.Admits(from, frame)) return;
+  // Who asks for a client need not be a member.
   if (const auto* query = std::get_if<ForwardQuery>(&message.body)) return Receive(from, *query);
-  if (!members.group.Contains(from)) {
-    if (const auto* query = std::get_if<ListQuery>(&message.body)) inventory_.Receive(from, *query);
-    return;
-  }
+  if (!reconfiguration.Admits(from, frame)) return;
+  const auto* listing = std::get_if<ListQuery>(&message.body);
+  if (listing != nullptr && listing->with_keys) return inventory_.Receive(from, *listing);
+  if (!members.group.Contains(from)) return;
   rejoining_.Follow(from, message.generation);
   if (const auto* beat = std::get_if<Heartbeat>(&message.body)) {
     return heartbeats_.Receive(from, message.generation, *beat);
@@ -264,7 +265,7 @@ void Shard::Impl::Receive(NodeId from, const ForwardQuery& query) {
         from, std::make_shared<const Message>(ForwardReply{round, std::move(result)}));
   };
   const auto refuse = [&](const char* why) { answer({Outcome::kRefused, {}, EntryId(), why}); };
-  if (draining_) return refuse("this node is shutting down");
+  if (stopped()) return refuse(WhyStopped());
   if (members.CountVoters() < members.group.Majority()) {
     return refuse("the nodes that hold it do not reach a majority of each other");
   }
@@ -280,8 +281,8 @@ void Shard::Impl::Receive(NodeId from, const ForwardQuery& query) {
 const char* Shard::Impl::WhyStopped() const {
   if (members.configuration.WasRemoved(core.seam.self))
     return "this node was removed from the cluster";
-  if (core.failed) return "this shard has stopped";
-  return draining_ ? "this node is shutting down" : "this node is no member of the cluster yet";
+  if (!reconfiguration.is_member()) return "this node does not hold it";
+  return core.failed ? "this shard has stopped" : "this node is shutting down";
 }
 
 void Shard::Impl::Drain(absl::AnyInvocable<void() &&> drained) {
@@ -319,7 +320,7 @@ ShardStats Shard::Impl::stats() const {
   stats.resident_objects = objects.resident().size();
   stats.resident_bytes = objects.resident().bytes();
   stats.disk_full = !core.seam.store->HasRoom();
-  stats.voters = members.configuration.Find(core.seam.self) == nullptr ? 0 : members.CountVoters();
+  stats.voters = reconfiguration.is_member() ? members.CountVoters() : 0;
   stats.objects_recovering = core.seam.store->counts().recovering;
   if (stats.objects_recovering == 0) stats.recovering.clear();
   stats.awaited = rejoining_.Awaited();
@@ -367,6 +368,27 @@ absl::Status Shard::ChangeMembers(const MemberChange& change) {
 }
 
 Membership Shard::membership() const { return impl_->reconfiguration.membership(); }
+
+bool Shard::is_member() const { return impl_->reconfiguration.is_member(); }
+
+bool Shard::has_taken_over() const { return impl_->reconfiguration.has_taken_over(); }
+
+bool Shard::HasEarlier(const Request& request) const {
+  const Object* object = impl_->objects.Peek(request.object);
+  if (object == nullptr || request.connection == 0) return false;
+  const auto has = [&request](const auto& ops) {
+    return std::ranges::any_of(
+        ops, [&request](const OpPtr& op) { return op->request.connection == request.connection; });
+  };
+  return has(object->queue) || has(object->reading) ||
+         (object->batch.has_value() && has(object->batch->ops));
+}
+
+bool Shard::DismissWaiters() {
+  if (!impl_->requests.idle()) return false;
+  impl_->requests.waiting.RefuseAll("this node gives the key away");
+  return true;
+}
 
 void Shard::Drain(absl::AnyInvocable<void() &&> drained) { impl_->Drain(std::move(drained)); }
 

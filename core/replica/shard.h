@@ -77,11 +77,13 @@ class Shard final : public ShardService {
     // replicas remember: open it with StoreOptions::memory_lost.
     absl::AnyInvocable<void(absl::Status)> on_failure;
     // The members are not the founders. Called at the start and after each change, before anything
-    // is sent to them. It must not call the shard. A shard that was removed answers nobody any
+    // is sent to them. It must not call the shard. A shard that has left answers nobody any
     // more.
     absl::AnyInvocable<void(const Configuration&)> on_members = nullptr;
     // False: the cluster is known to exist. Founders with empty disks are no new one then.
     bool may_found = true;
+    // The node is known to be no member. With an empty disk it is none then, even as a founder.
+    bool waits_to_be_added = false;
   };
 
   // All pointers must outlive the shard. The shard sets the network's handler.
@@ -109,6 +111,13 @@ class Shard final : public ShardService {
   // OK: the change is made. FailedPrecondition: it is not allowed. Both errors give the reason.
   absl::Status ChangeMembers(const MemberChange& change);
   Membership membership() const;
+  bool is_member() const;
+  bool has_taken_over() const;
+  // Whether a request of the same connection about the same object has not ended.
+  bool HasEarlier(const Request& request) const;
+  // Refuses those who wait for elements. Does nothing, and returns false, while a request is under
+  // way.
+  bool DismissWaiters();
 
   // For a clean shutdown: refuses every new request, and runs `drained` when the current ones have
   // ended.

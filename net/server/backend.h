@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "absl/functional/any_invocable.h"
+#include "core/forward/router.h"
 #include "core/replica/request.h"
 #include "core/replica/shard.h"
 #include "net/transport/stats.h"
@@ -51,12 +52,13 @@ class Backend {
   // Shard::Recover.
   using RecoverFn = absl::AnyInvocable<void(bool recovering) &&>;
   virtual void Recover(std::optional<std::string> object, RecoverFn done) = 0;
-  // Shard::membership of each shard that the node holds.
+  // Tenancy::membership of each shard.
   using MembershipsFn = absl::AnyInvocable<void(std::vector<Membership>) &&>;
   virtual void Memberships(MembershipsFn done) = 0;
-  // Shard::ChangeMembers of one of these, by its index there; Unavailable unless it is still at
-  // `seen`.
-  virtual void ChangeMembers(size_t held, ConfigurationId seen, MemberChange change, Done done) = 0;
+  // Runs a step of `paxosctl cluster` on the thread of this shard.
+  using StepFn = absl::AnyInvocable<model::Reply(Router&) &&>;
+  virtual void TakeStep(uint32_t shard, StepFn step,
+                        absl::AnyInvocable<void(model::Reply) &&> done) = 0;
 
   // False: no request for `object` (or for some object) can succeed now, because fewer than a
   // majority of its replicas are connected.

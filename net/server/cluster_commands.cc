@@ -69,9 +69,9 @@ Reply PeerOfShard(const NodeFacts::Peer& node, bool first) {
 OptionalReply ClusterSlots(Call& call) {
   const NodeFacts& facts = call.core.node;
   std::vector<Reply> ranges;
-  for (const Placement::SlotRange& slots : facts.placement->SlotRanges()) {
+  for (const Placement::SlotRange& slots : facts.SlotRanges()) {
     std::vector<Reply> range = {Reply::Integer(slots.first), Reply::Integer(slots.last)};
-    for (const NodeId node : *slots.order) range.push_back(PeerOf(facts.Find(node)));
+    for (const NodeId node : slots.order) range.push_back(PeerOf(facts.Find(node)));
     ranges.push_back(Reply::Array(std::move(range)));
   }
   return Reply::Array(std::move(ranges));
@@ -80,9 +80,9 @@ OptionalReply ClusterSlots(Call& call) {
 OptionalReply ClusterShards(Call& call) {
   const NodeFacts& facts = call.core.node;
   std::vector<Reply> shards;
-  for (const Placement::SlotRange& slots : facts.placement->SlotRanges()) {
+  for (const Placement::SlotRange& slots : facts.SlotRanges()) {
     std::vector<Reply> members;
-    for (const NodeId node : *slots.order) {
+    for (const NodeId node : slots.order) {
       members.push_back(PeerOfShard(facts.Find(node), members.empty()));
     }
     shards.push_back(
@@ -95,12 +95,13 @@ OptionalReply ClusterShards(Call& call) {
 
 OptionalReply ClusterNodes(Call& call) {
   const NodeFacts& facts = call.core.node;
+  const std::vector<Placement::SlotRange> ranges = facts.SlotRanges();
   std::string lines;
   for (const NodeFacts::Peer& node : facts.all) {
     absl::StrAppendFormat(&lines, "%s %s:%u@%u %smaster - 0 0 1 connected", IdText(node.id),
                           node.host, node.port, node.port, node.id == facts.self ? "myself," : "");
-    for (const Placement::SlotRange& slots : facts.placement->SlotRanges()) {
-      if (slots.order->front() == node.id) {
+    for (const Placement::SlotRange& slots : ranges) {
+      if (slots.order.front() == node.id) {
         absl::StrAppendFormat(&lines, " %u-%u", slots.first, slots.last);
       }
     }

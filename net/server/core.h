@@ -16,6 +16,7 @@
 #include "core/runtime/executor.h"
 #include "net/server/admission.h"
 #include "net/server/backend.h"
+#include "net/server/node_facts.h"
 #include "net/server/options.h"
 #include "net/server/relay.h"
 #include "net/server/scan_cursors.h"

@@ -1,4 +1,5 @@
 // DBSIZE FLUSHALL WAIT TIME: the server as a whole.
+#include <algorithm>
 #include <chrono>
 #include <utility>
 
@@ -43,7 +44,9 @@ OptionalReply Wait(Call& call) {
   const auto timeout = ParseInteger(call.argv[2]);
   if (!timeout.has_value()) return Reply::Error("ERR timeout is not an integer or out of range");
   if (*timeout < 0) return Reply::Error("ERR timeout is negative");
-  const size_t holders = call.core.node.placement->ReplicasOf(ShardId(0)).size();
+  size_t holders = SIZE_MAX;
+  for (const Placement::SlotRange& slots : call.core.node.SlotRanges())
+    holders = std::min(holders, slots.order.size());
   return Reply::Integer(static_cast<int64_t>(holders / 2));
 }
 

@@ -1,13 +1,11 @@
-// CLUSTER MEMBERS, ADDNODE and REMOVENODE: what `paxosctl cluster` says to nodes.
-//
-// Each shard agrees on its members by itself. So that all end with the same ones, the first shard
-// decides, and takes no further change before the others have followed.
+// CLUSTER MEMBERS, PREPARE, STEPBACK and CHANGE: what `paxosctl cluster` says to nodes. Each shard
+// agrees on its members by itself, so each step is about one shard. TRYAGAIN means: repeat it.
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_format.h"
-#include "absl/strings/str_join.h"
 #include "net/server/server_command.h"
 
 namespace paxosstore::net {
@@ -25,96 +23,67 @@ uint32_t NumberUpTo(uint32_t most, const std::string& word) {
   return absl::SimpleAtoi(word, &number) && number <= most ? number : 0;
 }
 
-// REQUIRES: `after` follows `before`.
-MemberChange ChangeBetween(const Configuration& before, const Configuration& after) {
-  for (const Member& member : after.members) {
-    if (before.Find(member.id) == nullptr) return {MemberChange::Kind::kAdd, member};
-  }
-  // Among founders, the first step of every removal is the same.
-  return {MemberChange::Kind::kRemove,
-          {before.changed() ? after.former.back() : after.members[0].id}};
-}
-
-Reply ChangeReply(const absl::Status& status) {
+Reply StepReply(const absl::Status& status) {
   if (status.ok()) return Reply::Integer(1);
   return Reply::Error((absl::IsUnavailable(status) ? "TRYAGAIN " : "ERR ") +
                       std::string(status.message()));
 }
 
-struct ShardChange {
-  size_t shard;
-  MemberChange change;
-};
-
-// The next step towards `wanted`. An earlier change that was broken off comes first.
-absl::StatusOr<ShardChange> NextChange(const std::vector<Membership>& shards,
-                                       const MemberChange& wanted) {
-  const Configuration& first = shards[0].configuration;
-  for (size_t i = 1; i < shards.size(); ++i) {
-    const Configuration& now = shards[i].configuration;
-    if (now.id == first.id) continue;
-    if (now.id.Next() != first.id)
-      return absl::UnavailableError("this node has not heard of all changes yet");
-    const MemberChange open = ChangeBetween(now, first);
-    if (open.kind == MemberChange::Kind::kRemove || open.member.id == wanted.member.id)
-      return ShardChange{i, open};
-    return absl::UnavailableError("node " + ToString(open.member.id) +
-                                  " is added to some shards only: add it again, or remove it");
-  }
-  const bool all_ready = std::ranges::all_of(shards, [](const Membership& shard) {
-    return 2 * shard.taken_over.size() > shard.configuration.members.size();
-  });
-  if (all_ready || AfterChange(first, wanted).value_or(first) == first)
-    return ShardChange{0, wanted};
-  return absl::UnavailableError("the members still take over after the last change");
+// At the shard that the command names first.
+OptionalReply TakeStep(Call& call, Backend::StepFn step) {
+  uint32_t shard = 0;
+  if (!absl::SimpleAtoi(call.argv[2], &shard) || shard >= call.core.backend->shards())
+    return Reply::Error("ERR expected the number of a shard");
+  call.core.backend->TakeStep(
+      shard, std::move(step),
+      [answer = call.client.Defer()](Reply reply) mutable { std::move(answer)(std::move(reply)); });
+  return std::nullopt;
 }
 
-// `blanks`: for each shard, if a node is added.
-OptionalReply AskForChange(Call& call, const MemberChange& change,
-                           const std::vector<uint64_t>& blanks) {
-  Done answer = [reply = call.client.Defer()](const absl::Status& status) mutable {
-    std::move(reply)(ChangeReply(status));
-  };
-  call.core.backend->Memberships(
-      [backend = call.core.backend, change, blanks,
-       answer = std::move(answer)](const std::vector<Membership>& shards) mutable {
-        absl::StatusOr<ShardChange> next = NextChange(shards, change);
-        if (!next.ok()) return std::move(answer)(next.status());
-        next->change.member.blank = blanks.empty() ? 0 : blanks[next->shard];
-        backend->ChangeMembers(next->shard, shards[next->shard].configuration.id, next->change,
-                               std::move(answer));
-      });
-  return std::nullopt;
+// host peer_port resp_port zone blank
+bool ReadNewMember(const Call& call, Member* member) {
+  if (call.argv.size() != 11) return false;
+  member->host = call.argv[6];
+  member->peer_port =
+      static_cast<uint16_t>(NumberUpTo(UINT16_MAX + 1 - call.core.backend->shards(), call.argv[7]));
+  member->resp_port = static_cast<uint16_t>(NumberUpTo(UINT16_MAX, call.argv[8]));
+  member->zone = call.argv[9];
+  const bool is_host =
+      !member->host.empty() && member->host.size() <= kHostBytesMax &&
+      std::ranges::all_of(member->host, [](char c) { return c > ' ' && c <= '~'; });
+  return is_host && member->peer_port != 0 && member->resp_port != 0 && IsZoneName(member->zone) &&
+         absl::SimpleAtoi(call.argv[10], &member->blank) && member->blank != 0;
+}
+
+// "0-2047,4096-6143" for each group.
+std::map<uint32_t, std::string> SlotsOfGroups(const Placement& placement) {
+  std::map<uint32_t, std::string> slots;
+  for (uint32_t first = 0, next = 0; first < kSlots; first = next) {
+    const uint32_t group = placement.GroupOfSlot(first);
+    while (next < kSlots && placement.GroupOfSlot(next) == group) ++next;
+    std::string& text = slots[group];
+    absl::StrAppendFormat(&text, "%s%u-%u", text.empty() ? "" : ",", first, next - 1);
+  }
+  return slots;
 }
 
 // In the form of INFO.
 std::string MembersText(const NodeFacts& node, const std::vector<Membership>& shards) {
-  const Configuration& first = shards[0].configuration;
-  // A node is a member as long as any shard counts on it.
-  const Configuration& widest = std::ranges::max_element(shards, {}, [](const Membership& shard) {
-                                  return shard.configuration.members.size();
-                                })->configuration;
-  const std::vector<NodeId> members =
-      node.placement->HasZones() ? node.placement->nodes() : widest.Nodes();
-  std::vector<uint64_t> blanks;
-  uint64_t objects = 0, taken = 0;
-  bool followed = true, taken_over = true;
-  for (const Membership& shard : shards) {
-    const bool done = std::ranges::count(shard.taken_over, node.self) > 0;
-    blanks.push_back(shard.blank);
-    objects += shard.objects;
-    taken += done ? shard.objects : shard.objects_taken;
-    followed &= shard.configuration.id == first.id;
-    taken_over &= done;
+  std::string text =
+      absl::StrFormat("cluster_name:%s\r\nnode_id:%u\r\nshards:%u\r\ngroups:%u\r\n", node.cluster,
+                      node.self.value(), shards.size(), node.placement->groups());
+  for (size_t i = 0; i < shards.size(); ++i) {
+    const Membership& shard = shards[i];
+    absl::StrAppendFormat(&text, "shard_%u:%u %s %u %u %u %s\r\n", i,
+                          shard.configuration.id.value(), NodesText(shard.configuration.Nodes()),
+                          std::ranges::count(shard.taken_over, node.self), shard.objects_taken,
+                          shard.objects, NodesText(shard.configuration.former));
   }
-  std::string text = absl::StrFormat(
-      "cluster_name:%s\r\nnode_id:%u\r\nconfiguration:%u\r\nmembers:%s\r\nformer:%s\r\n"
-      "shards_followed:%d\r\ntaken_over:%d\r\nobjects:%u\r\nobjects_taken:%u\r\nblanks:%s\r\n",
-      node.cluster, node.self.value(), first.id.value(), NodesText(members),
-      NodesText(widest.former), followed, taken_over, objects, taken, absl::StrJoin(blanks, ","));
+  for (const auto& [group, slots] : SlotsOfGroups(*node.placement))
+    absl::StrAppendFormat(&text, "group_%u:%s\r\n", group, slots);
   for (const NodeFacts::Peer& peer : node.all) {
-    absl::StrAppendFormat(&text, "node_%u:%s %u %u\r\n", peer.id.value(), peer.host, peer.peer_port,
-                          peer.port);
+    absl::StrAppendFormat(&text, "node_%u:%s %u %u %s\r\n", peer.id.value(), peer.host,
+                          peer.peer_port, peer.port, peer.zone);
   }
   return text;
 }
@@ -135,30 +104,36 @@ OptionalReply ClusterMembers(Call& call) {
   return std::nullopt;
 }
 
-// CLUSTER ADDNODE id host peer_port resp_port blank...
-OptionalReply ClusterAddNode(Call& call) {
-  const uint32_t shards = call.core.backend->shards();
-  const Member member{NodeId(NumberUpTo(kNodeIdMax, call.argv[2])), call.argv[3],
-                      static_cast<uint16_t>(NumberUpTo(UINT16_MAX + 1 - shards, call.argv[4])),
-                      static_cast<uint16_t>(NumberUpTo(UINT16_MAX, call.argv[5]))};
-  const bool is_host = !member.host.empty() && member.host.size() <= kHostBytesMax &&
-                       std::ranges::all_of(member.host, [](char c) { return c > ' ' && c <= '~'; });
-  bool valid = is_host && member.id != NodeId() && member.peer_port != 0 && member.resp_port != 0;
-  std::vector<uint64_t> blanks(call.argv.size() - 6);
-  for (size_t i = 0; i < blanks.size(); ++i)
-    valid &= absl::SimpleAtoi(call.argv[6 + i], &blanks[i]);
-  if (!valid || blanks.size() != shards) {
-    return Reply::Error(
-        "ERR expected id, host, peer port, client port, and a number for each shard; use paxosctl "
-        "cluster add");
-  }
-  return AskForChange(call, {MemberChange::Kind::kAdd, member}, blanks);
+// CLUSTER PREPARE shard
+OptionalReply ClusterPrepare(Call& call) {
+  return TakeStep(call, [](Router& router) {
+    const absl::StatusOr<uint64_t> blank = router.tenancy().Prepare();
+    return blank.ok() ? Reply::Bulk(std::to_string(*blank)) : StepReply(blank.status());
+  });
 }
 
-OptionalReply ClusterRemoveNode(Call& call) {
-  const NodeId node(NumberUpTo(kNodeIdMax, call.argv[2]));
-  if (node == NodeId()) return Reply::Error("ERR expected the id of a node");
-  return AskForChange(call, {MemberChange::Kind::kRemove, {node}}, {});
+// CLUSTER STEPBACK shard
+OptionalReply ClusterStepBack(Call& call) {
+  return TakeStep(call, [](Router& router) { return Reply::Integer(router.StepBack() ? 1 : 0); });
+}
+
+// CLUSTER CHANGE shard configuration add|remove|release id [host peer_port resp_port zone blank]
+OptionalReply ClusterChange(Call& call) {
+  using Kind = MemberChange::Kind;
+  const std::string& verb = call.argv[4];
+  MemberChange change{verb == "add"      ? Kind::kAdd
+                      : verb == "remove" ? Kind::kRemove
+                                         : Kind::kRelease,
+                      {NodeId(NumberUpTo(kNodeIdMax, call.argv[5]))}};
+  const bool is_whole = verb == "add"
+                            ? ReadNewMember(call, &change.member)
+                            : call.argv.size() == 6 && (verb == "remove" || verb == "release");
+  uint32_t seen = 0;
+  if (!is_whole || change.member.id == NodeId() || !absl::SimpleAtoi(call.argv[3], &seen))
+    return Reply::Error("ERR this is no change of members; use paxosctl cluster");
+  return TakeStep(call, [seen, change](Router& router) {
+    return StepReply(router.tenancy().ChangeMembers(ConfigurationId(seen), change));
+  });
 }
 
 }  // namespace paxosstore::net

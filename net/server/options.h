@@ -1,17 +1,13 @@
-// The settings of the RESP server, and the facts about its node.
+// The settings of the RESP server.
 #ifndef PAXOSSTORE_NET_SERVER_OPTIONS_H_
 #define PAXOSSTORE_NET_SERVER_OPTIONS_H_
 
-#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <string>
 #include <vector>
 
-#include "core/base/check.h"
-#include "core/base/ids.h"
 #include "core/model/limits.h"
-#include "core/replica/group/placement.h"
 #include "core/runtime/time.h"
 
 namespace paxosstore::net {
@@ -49,40 +45,6 @@ struct ServerOptions {
   bool pass_on = true;
   // If there are any, clients have to say who they are (AUTH).
   std::vector<User> users;
-};
-
-// The data format of the node's folder, and what the newest one waits for.
-struct DataFormats {
-  uint32_t now = 0;
-  uint32_t newest = 0;          // that this node reads
-  std::vector<NodeId> awaited;  // have not announced yet that they read it too
-};
-
-// For INFO, HELLO and CLUSTER.
-struct NodeFacts {
-  NodeId self;
-  const Placement* placement = nullptr;  // outlives the server
-  Incarnation incarnation;
-  std::string cluster;
-  std::string data_dir;
-  std::string config_file;
-  std::string version;
-  uint16_t port = 0;
-  DataFormats data_formats;
-  struct Peer {
-    NodeId id;
-    std::string host;
-    uint16_t port = 0;  // for clients
-    uint16_t peer_port = 0;
-    friend auto operator<=>(const Peer&, const Peer&) = default;
-  };
-  std::vector<Peer> all;  // the members, as far as it is known where they are; ascending
-  // REQUIRES: it is one of them.
-  const Peer& Find(NodeId id) const {
-    const auto found = std::ranges::find(all, id, &Peer::id);
-    CHECK(found != all.end());
-    return *found;
-  }
 };
 
 }  // namespace paxosstore::net

@@ -1,5 +1,6 @@
 #include "net/server/outcome.h"
 
+#include <algorithm>
 #include <string>
 
 #include "core/base/check.h"
@@ -45,9 +46,10 @@ Reply CrossSlotError() {
 
 std::optional<Reply> MovedError(const ServerOptions& options, const NodeFacts& node,
                                 std::string_view object) {
-  const Placement& placement = *node.placement;
-  if (options.pass_on || placement.Holds(node.self, placement.ShardOfObject(object))) return {};
-  const NodeFacts::Peer& peer = node.Find(placement.PreferredReplica(object));
+  if (options.pass_on) return {};
+  const Placement::Nodes order = node.OrderOf(object);
+  if (std::ranges::count(order, node.self) > 0) return {};
+  const NodeFacts::Peer& peer = node.Find(order.front());
   return Reply::Error("MOVED " + std::to_string(SlotOfObject(object)) + " " + peer.host + ":" +
                       std::to_string(peer.port));
 }

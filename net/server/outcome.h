@@ -8,6 +8,7 @@
 
 #include "core/model/reply.h"
 #include "core/replica/request.h"
+#include "net/server/node_facts.h"
 #include "net/server/options.h"
 
 namespace paxosstore::net {

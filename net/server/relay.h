@@ -9,7 +9,7 @@
 #include <string>
 
 #include "net/asio_executor.h"
-#include "net/server/options.h"
+#include "net/server/node_facts.h"
 #include "net/server/users.h"
 
 namespace paxosstore::net {

@@ -65,7 +65,8 @@ void Server::Start(Backend* backend, Incarnation incarnation) {
   ScheduleTick();
 }
 
-void Server::SetNodes(std::vector<NodeFacts::Peer> all) {
+void Server::SetNodes(std::vector<NodeFacts::Peer> all, NodeFacts::Holders holders) {
+  core_.node.holders = std::move(holders);
   core_.node.all = std::move(all);
   if (core_.relay != nullptr) core_.relay->Follow(core_.node);
 }

@@ -35,8 +35,8 @@ class Server {
   uint16_t metrics_port() const { return metrics_.port(); }
   // `backend` must outlive the server.
   void Start(Backend* backend, Incarnation incarnation);
-  // Replaces NodeFacts::all: nodes have moved, or were added or removed.
-  void SetNodes(std::vector<NodeFacts::Peer> all);
+  // Nodes or slots have moved, or nodes were added or removed.
+  void SetNodes(std::vector<NodeFacts::Peer> all, NodeFacts::Holders holders);
   void SetDataFormats(DataFormats formats) { core_.node.data_formats = std::move(formats); }
 
   // Accepts no new clients. Connected ones are still served.

@@ -127,9 +127,10 @@ OptionalReply ClusterMyId(Call& call);
 OptionalReply ClusterRecover(Call& call);
 OptionalReply ClusterInfo(Call& call);
 // member_commands.cc
-OptionalReply ClusterAddNode(Call& call);
+OptionalReply ClusterChange(Call& call);
 OptionalReply ClusterMembers(Call& call);
-OptionalReply ClusterRemoveNode(Call& call);
+OptionalReply ClusterPrepare(Call& call);
+OptionalReply ClusterStepBack(Call& call);
 // "1,2,3"
 std::string NodesText(const std::vector<NodeId>& nodes);
 // cluster_commands.cc

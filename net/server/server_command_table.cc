@@ -66,8 +66,9 @@ constexpr ServerCommand kPubsubCommands[] = {
 };
 
 constexpr ServerCommand kClusterCommands[] = {
-    {"addnode", -7, kAdmin, "cluster", "0.3.0",
-     "A step of `paxosctl cluster add`: repeated until it answers 1.", ClusterAddNode},
+    {"change", -6, kAdmin, "cluster", "0.3.0",
+     "A step of `paxosctl cluster`: a node becomes a member of a shard, or leaves it.",
+     ClusterChange},
     {"deliver", 4, kQuick, "cluster", "0.3.0",
      "Publishes to the clients of this node alone: what nodes say to each other.", ClusterDeliver},
     {"info", 2, kStale, "cluster", "3.0.0", "State of the cluster as this node sees it.",
@@ -78,17 +79,21 @@ constexpr ServerCommand kClusterCommands[] = {
     {"myid", 2, kStale, "cluster", "3.0.0", "This node's id.", ClusterMyId},
     {"nodes", 2, kStale, "cluster", "3.0.0",
      "The nodes of the configuration, in Redis's lines; not whether they are up.", ClusterNodes},
+    {"prepare", 3, kAdmin, "cluster", "0.3.0",
+     "A step of `paxosctl cluster`: this node makes an empty replica of a shard.", ClusterPrepare},
     {"recover", -2, kAdmin, "cluster", "0.1.0",
      "Makes do with what is left of keys that most nodes have forgotten; see paxosctl "
      "recover-keys.",
      ClusterRecover},
-    {"removenode", 3, kAdmin, "cluster", "0.3.0",
-     "A step of `paxosctl cluster remove`: repeated until it answers 1.", ClusterRemoveNode},
     {"shards", 2, kStale, "cluster", "7.0.0", "Which nodes serve which slots: all serve all.",
      ClusterShards},
     {"slots", 2, kStale, "cluster", "3.0.0",
      "The same for older clients. Each node comes first for an equal part of the slots.",
      ClusterSlots},
+    {"stepback", 3, kAdmin, "cluster", "0.3.0",
+     "A step of `paxosctl cluster`: this node passes on the requests of a shard that it is to "
+     "leave.",
+     ClusterStepBack},
 };
 
 constexpr ServerCommand kScriptCommands[] = {

@@ -1,7 +1,6 @@
-// The shards of the cluster as a Backend. Each shard that the node holds runs on the loop of its
-// own thread; what the others are asked is passed on from the loop of the RESP server. A request
-// for a shard on that loop is a direct call. A request for another shard is posted to its loop, and
-// the result is posted back.
+// The shards of the cluster as a Backend. Each runs on the loop of some thread. A request for a
+// shard on the loop of the RESP server is a direct call. A request for another shard is posted to
+// its loop, and the result is posted back.
 #ifndef PAXOSSTORE_NET_SERVER_SHARD_BACKEND_H_
 #define PAXOSSTORE_NET_SERVER_SHARD_BACKEND_H_
 
@@ -10,25 +9,28 @@
 #include <vector>
 
 #include "core/replica/group/placement.h"
-#include "core/replica/shard.h"
 #include "core/runtime/executor.h"
 #include "net/server/backend.h"
 #include "net/transport/tcp_network.h"
-#include "storage/engines/engine_set.h"
+#include "storage/stores.h"
 
 namespace paxosstore::net {
 
 class ShardBackend : public Backend {
  public:
+  // Recent figures of a shard, which any thread may read.
+  struct Reach {
+    std::atomic<bool> is_member = false;
+    std::atomic<uint32_t> members = 0;
+    std::atomic<uint32_t> voters =
+        UINT32_MAX;  // ShardStats::voters, once the others have had time to answer
+  };
   struct Slice {
-    ShardService* service;
+    Router* router;
     const TcpNetwork* network;
-    Executor* executor;  // any thread may call Post
-    // These are null for a shard that this node does not hold.
-    Shard* shard = nullptr;
-    const storage::EngineSet* engines = nullptr;
-    const std::atomic<uint32_t>* voters = nullptr;  // ShardStats::voters
-    const std::atomic<uint32_t>* members = nullptr;
+    Executor* executor;             // any thread may call Post
+    const storage::Stores* stores;  // empty while the node does not hold the shard
+    const Reach* reach;
   };
   // One slice for each shard, in the order of their ids. The server runs on `home`. All must
   // outlive the backend. Destroy them only when no loop runs.
@@ -37,7 +39,8 @@ class ShardBackend : public Backend {
   void Submit(Request request, ResultFn done) override;
   void Recover(std::optional<std::string> object, RecoverFn done) override;
   void Memberships(MembershipsFn done) override;
-  void ChangeMembers(size_t held, ConfigurationId seen, MemberChange change, Done done) override;
+  void TakeStep(uint32_t shard, StepFn step,
+                absl::AnyInvocable<void(model::Reply) &&> done) override;
   void Snapshot(SnapshotFn done) override;
   void CountKeys(CountFn done) override;
   void ListObjects(uint32_t shard, std::string after, uint32_t limit, ObjectPageFn done) override;
@@ -48,9 +51,9 @@ class ShardBackend : public Backend {
 
  private:
   const Slice& SliceOf(std::string_view object) const;
-  std::vector<Slice> Held() const;
-  uint32_t Replicas(const Slice& slice) const;
-  bool Reaches(const Slice& slice, uint32_t replicas) const;
+  // Runs `ask(slice)` on each shard's loop, and `done` with all answers on the server's.
+  template <typename Ask, typename AllDone>
+  void AskAll(Ask ask, AllDone done);
 
   const Placement* placement_;
   Executor* home_;

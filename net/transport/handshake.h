@@ -24,7 +24,7 @@ struct Identity {
   uint32_t reads_upto = kUnannouncedDataFormat;
   Place place = {};
   ClusterSecret secret = {};
-  // Nodes of the cluster may connect of which this one has not heard (TcpNetwork::SetMembers).
+  // Nodes of the cluster may connect of which this one has not heard (TcpNetwork::SetPeers).
   bool members_change = false;
 
   Hello ToHello() const { return ToRefusal({}); }

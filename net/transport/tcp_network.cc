@@ -31,26 +31,38 @@ absl::Status TcpNetwork::Listen(const std::string& host, uint16_t port) {
 void TcpNetwork::Start(const Identity& me, const std::vector<PeerAddress>& peers) {
   CHECK(outgoing_.empty());
   known_.me = me;
-  for (const PeerAddress& peer : peers) known_.peers.push_back(peer.node);
+  std::vector<NodeId> expected;
+  for (const PeerAddress& peer : peers) expected.push_back(peer.node);
   incoming_.Start(
-      me, known_.peers, [this](NodeId from, auto& messages) { OnMessages(from, messages); },
+      me, std::move(expected), [this](NodeId from, auto& messages) { OnMessages(from, messages); },
       [this](const Hello& hello) { OnHello(hello); });
-  for (const PeerAddress& peer : peers) Dial(peer);
+  SetPeers(peers);
   ScheduleTick();
 }
 
-void TcpNetwork::SetMembers(const std::vector<PeerAddress>& members) {
-  known_.peers.clear();
-  for (const PeerAddress& member : members) {
-    known_.peers.push_back(member.node);
-    if (member.port != 0 && Find(member.node) == nullptr) Dial(member);
+void TcpNetwork::SetPeers(const std::vector<PeerAddress>& peers) {
+  known_.peers = peers;
+  for (const PeerAddress& peer : peers) {
+    if (peer.port != 0 && Find(peer.node) == nullptr) Dial(peer);
   }
-  for (const auto& peer : outgoing_)
-    peer->CountIn(IsVisitor(peer->node()) ? &guests_up_ : &peers_up_);
+  for (const auto& peer : outgoing_) peer->CountIn(CounterOf(peer->node()));
+}
+
+std::vector<NodeId> TcpNetwork::Reachable() const {
+  std::vector<NodeId> nodes;
+  for (const auto& peer : outgoing_) {
+    if (peer->up()) nodes.push_back(peer->node());
+  }
+  return nodes;
 }
 
 bool TcpNetwork::IsVisitor(NodeId node) const {
-  return std::ranges::count(known_.peers, node) == 0;
+  return std::ranges::count(known_.peers, node, &PeerAddress::node) == 0;
+}
+
+std::atomic<uint32_t>* TcpNetwork::CounterOf(NodeId node) {
+  const auto peer = std::ranges::find(known_.peers, node, &PeerAddress::node);
+  return peer == known_.peers.end() || peer->guest ? &guests_up_ : &peers_up_;
 }
 
 void TcpNetwork::Dial(const PeerAddress& peer) {
@@ -58,7 +70,7 @@ void TcpNetwork::Dial(const PeerAddress& peer) {
   const auto broken = [this](NodeId node) {
     if (on_break_) on_break_(node);
   };
-  auto* const up = peer.guest || IsVisitor(peer.node) ? &guests_up_ : &peers_up_;
+  auto* const up = CounterOf(peer.node);
   const Outgoing::Context context{io_, executor_, random_, &stats_, log_.get(), up, moved_, broken};
   outgoing_.push_back(std::make_shared<Outgoing>(context, known_.me, peer, options_.outgoing));
   outgoing_.back()->Start();
@@ -101,9 +113,9 @@ uint64_t TcpNetwork::Underway(NodeId to) const {
 
 std::vector<std::pair<NodeId, uint32_t>> TcpNetwork::DataFormats() const {
   std::vector<std::pair<NodeId, uint32_t>> formats;
-  for (const NodeId node : known_.peers) {
-    const Outgoing* peer = Find(node);
-    formats.emplace_back(node, peer == nullptr ? 0 : peer->reads_upto());
+  for (const PeerAddress& known : known_.peers) {
+    const Outgoing* peer = Find(known.node);
+    formats.emplace_back(known.node, peer == nullptr ? 0 : peer->reads_upto());
   }
   return formats;
 }

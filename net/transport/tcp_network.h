@@ -53,7 +53,9 @@ class TcpNetwork : public Network {
   // These are the peers from now on. Of one without a port, this node waits to hear. Any other node
   // that connects is a visitor: it is answered, and forgotten when it has gone. It may be about to
   // be added, or not know yet that it was removed. REQUIRES: Identity::members_change.
-  void SetMembers(const std::vector<PeerAddress>& members);
+  void SetPeers(const std::vector<PeerAddress>& peers);
+  // Guests and visitors too.
+  std::vector<NodeId> Reachable() const;
 
   // REQUIRES: `frame` is a core/replica/message.h Message.
   void Send(NodeId to, Frame frame) override;
@@ -72,6 +74,7 @@ class TcpNetwork : public Network {
  private:
   Outgoing* Find(NodeId node) const;
   bool IsVisitor(NodeId node) const;
+  std::atomic<uint32_t>* CounterOf(NodeId node);
   void Dial(const PeerAddress& peer);
   void OnHello(const Hello& hello);
   void OnMessages(NodeId from, std::vector<std::shared_ptr<const Message>>& messages);
@@ -90,7 +93,7 @@ class TcpNetwork : public Network {
   MovedFn moved_;
   struct {
     Identity me;
-    std::vector<NodeId> peers;
+    std::vector<PeerAddress> peers;
   } known_;
   Incoming incoming_;
   std::vector<std::shared_ptr<Outgoing>> outgoing_;

@@ -23,6 +23,7 @@ Struck StruckBy(sim::FaultKind kind) {
     case sim::FaultKind::kExchangeBuild:
     case sim::FaultKind::kAddMember:
     case sim::FaultKind::kRemoveMember:
+    case sim::FaultKind::kMoveSlots:
       return Struck::kProcess;
     case sim::FaultKind::kPartition:
     case sim::FaultKind::kBlockOneWay:

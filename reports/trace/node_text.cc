@@ -61,7 +61,7 @@ std::string NodeText(sim::World& world, NodeId node) {
           Count(world.host(node, ShardId(0)).starts(), "time") + "\n";
   text += "  clock    " + ClockText(world, node) + "\n";
   text += "  links    " + LinkText(world, node) + "\n";
-  for (uint32_t s = 0; s < world.options().shards; ++s) {
+  for (uint32_t s = 0; s < world.placement().shards(); ++s) {
     sim::ReplicaHost& host = world.host(node, ShardId(s));
     text += "  shard " + std::to_string(s) + QueueText(host) + "\n";
     text += DiskText(host.disk(), world.now());

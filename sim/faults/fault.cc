@@ -56,6 +56,7 @@ constexpr KindInfo kKinds[kFaultKinds] = {
     {"exchange build", true},
     {"add member", true},
     {"remove member", true},
+    {"move slots", true},
 };
 
 constexpr std::string_view kMilestoneNames[kMilestones] = {

@@ -73,8 +73,9 @@ enum class FaultKind : uint8_t {
   // An operator asks for it until it is done (sim/world/operator.h).
   kAddMember,
   kRemoveMember,
+  kMoveSlots,  // those of group `amount` go to the node, from the one of its zone
 };
-inline constexpr size_t kFaultKinds = 44;
+inline constexpr size_t kFaultKinds = 45;
 std::string_view ToString(FaultKind kind);
 // Whether it starts a fault, rather than ending one.
 bool Injects(FaultKind kind);

@@ -102,9 +102,11 @@ bool Injector::ApplyToProcess(const Fault& fault) {
     case FaultKind::kExchangeBuild:
       return world_->ExchangeBuild(node), true;
     case FaultKind::kAddMember:
-      return operator_.Order(MemberChange::Kind::kAdd, node), true;
+      return operator_.Add(node), true;
     case FaultKind::kRemoveMember:
-      return operator_.Order(MemberChange::Kind::kRemove, node), true;
+      return operator_.Remove(node), true;
+    case FaultKind::kMoveSlots:
+      return operator_.Move(static_cast<uint32_t>(fault.amount), node), true;
     case FaultKind::kPause:
       return world_->Pause(node), true;
     case FaultKind::kResume:

@@ -19,6 +19,7 @@ struct PlanFrame {
   LinkOptions normal_links;
   uint32_t damage_nodes = 0;  // nodes whose disks may be damaged; 0: any
   uint32_t founders = 0;      // as in WorldOptions
+  uint32_t groups = 0;        // of slots, if the nodes lie in zones
 };
 
 // In order of time. A pure function of its arguments.

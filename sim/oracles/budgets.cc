@@ -29,7 +29,7 @@ uint64_t HighestRound(const Ledger& ledger) {
   for (const ObjectTrack& object : ledger.objects()) {
     for (const EntryTrack& entry : object.entries) {
       for (const Ballot& promise : entry.durable_promise)
-        highest = std::max(highest, promise.round);
+        highest = std::max(highest, promise.round % kRoundsOfConfiguration);
     }
   }
   return highest;

@@ -35,9 +35,7 @@ Instant NoGap::MajorityFrom(ShardId shard) const {
 }
 
 Instant NoGap::OwesFrom(NodeId node, ShardId shard) const {
-  const bool is_outside =
-      changed_.contains(shard) && std::ranges::count(MembersOf(shard), node) == 0;
-  if (!judging_ || is_outside) return Health::kForEver;
+  if (!judging_) return Health::kForEver;
   return std::max(FitFrom(node), MajorityFrom(shard));
 }
 

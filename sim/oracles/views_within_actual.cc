@@ -28,12 +28,20 @@ void ViewsWithinActual::OnForgotten(NodeId node, const ObjectTrack& object) {
   if (!removed.empty()) untold_.push_back({object.name, node, std::move(removed), object.entries});
 }
 
+void ViewsWithinActual::OnDeleted(NodeId node, const ObjectTrack& object) {
+  const auto& configurations = object.members.configurations;
+  size_t left_in = object.members.counts_by[IndexOf(node)];
+  while (left_in > 0 && std::ranges::count(configurations[left_in - 1], node) == 0) --left_in;
+  untold_.push_back({object.name, node, {}, object.entries, left_in});
+}
+
 void ViewsWithinActual::OnSentView(const ObjectTrack& object, EntryId entry, EntryTrack& track,
                                    NodeId node, NodeId of, const SentState& view) {
   if (HasHeld(track, of, view)) return;
   for (Untold& untold : untold_) {
-    const bool applies = untold.object == object.name && untold.forgetful == of &&
-                         std::ranges::count(untold.removed, node) > 0 &&
+    const bool is_untold = std::ranges::count(untold.removed, node) > 0 ||
+                           object.members.counts_by[IndexOf(node)] < untold.left_in;
+    const bool applies = untold.object == object.name && untold.forgetful == of && is_untold &&
                          entry.value() <= untold.entries.size();
     if (applies && HasHeld(untold.entries[entry.value() - 1], of, view)) return;
   }

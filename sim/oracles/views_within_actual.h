@@ -4,7 +4,8 @@
 //
 // It announces this to the members. A node that was removed before, and has not heard of that, may
 // go on believing these votes, but no others. It can decide nothing new with them: DESIGN
-// section 7.
+// section 7. The same holds for a node that has not heard that another one has given the shard
+// away.
 #ifndef PAXOSSTORE_SIM_ORACLES_VIEWS_WITHIN_ACTUAL_H_
 #define PAXOSSTORE_SIM_ORACLES_VIEWS_WITHIN_ACTUAL_H_
 
@@ -28,6 +29,8 @@ class ViewsWithinActual {
                   NodeId of, const SentState& view);
   // Call this before the votes of `node` are taken out of `object`.
   void OnForgotten(NodeId node, const ObjectTrack& object);
+  // The same, when it has deleted them because it is no member.
+  void OnDeleted(NodeId node, const ObjectTrack& object);
 
  private:
   struct Untold {
@@ -35,6 +38,7 @@ class ViewsWithinActual {
     NodeId forgetful;
     std::vector<NodeId> removed;
     std::vector<EntryTrack> entries;  // as they were before
+    size_t left_in = 0;               // the configuration, if it has deleted them
   };
 
   Judge* const judge_;

@@ -127,6 +127,12 @@ void Watch::OnForgotten(NodeId node, ObjectTrack& object) {
   }
 }
 
+void Watch::OnDeleted(NodeId node, ObjectTrack& object) {
+  views_.OnDeleted(node, object);
+  OnForgotten(node, object);
+  promises_.OnRecovering(object, node, EntryId());
+}
+
 void Watch::OnOldDisk(NodeId node, ObjectTrack& object, const LogState& state) {
   OnForgotten(node, object);
   promises_.OnRecovering(object, node, state.chosen);

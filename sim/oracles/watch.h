@@ -65,6 +65,8 @@ class Watch {
   void OnRecovering(NodeId node, std::string_view object, EntryId chosen);
   // All others have discarded what `node` had said about the object, which it does not remember.
   void OnForgotten(NodeId node, ObjectTrack& object);
+  // `node` has given the object's shard away, and has deleted it.
+  void OnDeleted(NodeId node, ObjectTrack& object);
 
   // `node` continues from an earlier state of its disk and does not know it.
   void OnOldDisk(NodeId node, ObjectTrack& object, const LogState& state);

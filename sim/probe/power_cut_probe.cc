@@ -25,7 +25,7 @@ PowerCutProbe::PowerCutProbe(World* world, const ProbeOptions& options)
   if (options_.one_boundary_in == 0) return;
   world_->watch().set_state_book(&book_);
   for (const NodeId node : world_->nodes()) {
-    for (const ShardId shard : world_->ShardsOf(node)) {
+    for (const ShardId shard : world_->shards()) {
       const Machine machine{node, shard};
       world_->host(node, machine.shard).disk().set_on_boundary([this, machine] {
         AtBoundary(machine);
@@ -38,7 +38,7 @@ PowerCutProbe::~PowerCutProbe() {
   if (options_.one_boundary_in == 0) return;
   world_->watch().set_state_book(nullptr);
   for (const NodeId node : world_->nodes()) {
-    for (const ShardId shard : world_->ShardsOf(node)) {
+    for (const ShardId shard : world_->shards()) {
       world_->host(node, shard).disk().set_on_boundary(nullptr);
     }
   }
@@ -49,6 +49,8 @@ void PowerCutProbe::AtBoundary(const Machine& machine) {
   if (random.Below(options_.one_boundary_in) != 0 || world_->judge().failed()) return;
   // What a disk has damaged behind everybody's back is not for recovery to bring back.
   if (world_->host(machine.node, machine.shard).disk().damaged()) return;
+  // A node that has left deletes its replica.
+  if (std::ranges::count(world_->MembersOf(machine.shard), machine.node) == 0) return;
   ++boundaries_;
   const Aside aside;
   Probe(machine, random);

@@ -1,13 +1,31 @@
 #include "sim/replica/native_replica.h"
 
 #include <utility>
+#include <vector>
 
 namespace paxosstore::sim {
 
 void NativeReplica::Start(const ReplicaOptions& options) {
-  options_ = options.shard;
+  options_ = options;
+  const auto all_nodes = [this] {
+    std::vector<NodeId> nodes;
+    for (const auto& [node, zone] : seam_.zones) nodes.push_back(node);
+    return nodes;
+  };
+  router_.emplace(
+      Route{seam_.self, seam_.shard, seam_.placement, seam_.zones},
+      Router::Context{seam_.clock, seam_.executor, seam_.network, seam_.random, seam_.disk},
+      options.shard,
+      Tenancy::Hooks{[this] { Open(); }, [this] { Close(); }, [](const Configuration&) {},
+                     all_nodes, storage::IsStoreFile});
+  router_->tenancy().Start();
+  options_.store.memory_lost = false;  // a store that is opened later is a new one
+  if (!router_->tenancy().opening()) BeginToServe();
+}
+
+void NativeReplica::Open() {
   absl::StatusOr<storage::Stores> stores =
-      storage::OpenStores(seam_.disk, seam_.executor, options.store, options.engines, MakeHooks(),
+      storage::OpenStores(seam_.disk, seam_.executor, options_.store, options_.engines, MakeHooks(),
                           [this](const absl::Status& status) { OnOpened(status); });
   if (!stores.ok()) return events_->OnStopped(stores.status(), true);
   stores_ = *std::move(stores);
@@ -37,19 +55,31 @@ void NativeReplica::OnOpened(const absl::Status& status) {
       .placement = seam_.placement,
       .clock = seam_.clock,
       .executor = seam_.executor,
-      .network = seam_.network,
+      .network = router_->network_of_replica(),
       .random = seam_.random,
       .store = stores_.entries.get(),
       .engine = stores_.engine.get(),
       .observer = events_,
       .on_failure = [this](const absl::Status& why) { events_->OnStopped(why, false); },
       .on_members = [this](const Configuration& now) { events_->OnMembers(now); }};
-  shard_ = std::make_unique<Shard>(std::move(context), options_);
-  events_->OnServing();
+  shard_ = std::make_unique<Shard>(router_->tenancy().Complete(std::move(context)), options_.shard);
+  router_->tenancy().Attach(shard_.get());
+  BeginToServe();
+}
+
+void NativeReplica::Close() {
+  events_->OnClosed();
+  shard_.reset();
+  stores_.engine.reset();
+  stores_.entries.reset();
+}
+
+void NativeReplica::BeginToServe() {
+  if (!std::exchange(serves_, true)) events_->OnServing();
 }
 
 void NativeReplica::Submit(Request request, ResultFn done) {
-  shard_->Submit(std::move(request), std::move(done));
+  router_->Submit(std::move(request), std::move(done));
 }
 
 ShardStats NativeReplica::stats() const {

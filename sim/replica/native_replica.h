@@ -2,9 +2,12 @@
 #ifndef PAXOSSTORE_SIM_REPLICA_NATIVE_REPLICA_H_
 #define PAXOSSTORE_SIM_REPLICA_NATIVE_REPLICA_H_
 
+#include <map>
 #include <memory>
+#include <optional>
 #include <string>
 
+#include "core/forward/router.h"
 #include "core/replica/group/placement.h"
 #include "core/runtime/clock.h"
 #include "core/runtime/disk.h"
@@ -26,6 +29,7 @@ struct ReplicaSeam {
   Disk* disk;
   Network* network;
   Random* random;
+  std::map<NodeId, std::string> zones = {};  // of all nodes; empty: there are only the founders
 };
 
 // Makes replicas that do not run in this process.
@@ -41,7 +45,8 @@ class NativeReplica final : public Replica {
   NativeReplica(const ReplicaSeam& seam, ReplicaEvents* events) : seam_(seam), events_(events) {}
 
   void Start(const ReplicaOptions& options) override;
-  bool serves() const override { return shard_ != nullptr; }
+  bool serves() const override { return serves_; }
+  bool holds() const override { return shard_ != nullptr; }
   void Submit(Request request, ResultFn done) override;
   ShardStats stats() const override;
   Generations generations() const override { return stores_.entries->generations(); }
@@ -53,17 +58,23 @@ class NativeReplica final : public Replica {
     return shard_->InspectElements(object);
   }
 
+  Router& router() { return *router_; }
   Shard* shard() const { return shard_.get(); }
   const EntryStore& entries() const { return *stores_.entries; }
   StorageEngine& engine() const { return *stores_.engine; }
 
  private:
+  void Open();
   EngineHooks MakeHooks();
   void OnOpened(const absl::Status& status);
+  void Close();
+  void BeginToServe();
 
   const ReplicaSeam seam_;
   ReplicaEvents* const events_;
-  ShardOptions options_;
+  ReplicaOptions options_;
+  bool serves_ = false;
+  std::optional<Router> router_;
   storage::Stores stores_;
   std::unique_ptr<Shard> shard_;  // destroyed first, because it stands on the stores
 };

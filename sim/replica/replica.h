@@ -32,6 +32,8 @@ class ReplicaEvents : public ShardObserver {
   virtual void OnEngineTold(std::string_view object, EntryId entry) = 0;
   // Shard::Context::on_members. A guest does not tell.
   virtual void OnMembers(const Configuration&) {}
+  // The node has given the shard away. Its store is closed, and will be deleted.
+  virtual void OnClosed() {}
 };
 
 struct ReplicaOptions {
@@ -47,9 +49,11 @@ class Replica {
  public:
   virtual ~Replica() = default;
 
-  // Opens the store. The shard serves when that is durable. Call it once.
+  // Opens the store, if the node holds the shard. It serves when that is durable. Call it once.
   virtual void Start(const ReplicaOptions& options) = 0;
   virtual bool serves() const = 0;
+  // It serves, and has a store. Without one it passes requests on.
+  virtual bool holds() const { return serves(); }
   // REQUIRES: serves().
   virtual void Submit(Request request, ResultFn done) = 0;
   virtual ShardStats stats() const = 0;  // all 0 before it serves
@@ -64,7 +68,7 @@ class Replica {
   virtual EntryId Applied(const std::string& object) const = 0;
   // The log may have made all elements of the object anew, or removed them, after this entry.
   virtual bool MayBeMadeAnew(const std::string& object, EntryId after) const = 0;
-  // The object as the shard has it. REQUIRES for both: serves().
+  // The object as the shard has it. REQUIRES for both: holds().
   virtual LogState Inspect(const std::string& object) const = 0;
   virtual Shard::Elements InspectElements(const std::string& object) const = 0;
   // False: it cannot answer these two.

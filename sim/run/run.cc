@@ -165,7 +165,7 @@ void Run::CheckBudgets() {
   spent.operations = clients_.counters().attempts;
   spent.objects = world_.watch().ledger().objects().size();
   spent.starts = world_.starts();
-  spent.shards = uint64_t{options.nodes} * options.shards;
+  spent.shards = uint64_t{options.nodes} * world_.placement().shards();
   spent.time = world_.now() - Instant();
   spent.messages = world_.network().total().sent;
   spent.highest_round = HighestRound(world_.watch().ledger());

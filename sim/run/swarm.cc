@@ -47,7 +47,8 @@ void DrawFaults(RandomStream& random, FaultSpec* faults) {
 }
 
 void DrawCluster(RandomStream& random, WorldOptions* world) {
-  (world->founders > 0 ? world->founders : world->nodes) = random.Below(3) == 0 ? 5 : 3;
+  const uint32_t size = random.Below(3) == 0 ? 5 : 3;
+  if (!HasZones(*world)) (world->founders > 0 ? world->founders : world->nodes) = size;
   world->nodes = std::max(world->nodes, world->founders);
   world->shards = static_cast<uint32_t>(1 + random.Below(2));
   if (random.Below(3) == 0) world->shard.batch_commands_max = 1 + random.Below(3);

@@ -26,7 +26,7 @@ SyncRecorder::~SyncRecorder() { Listen(nullptr); }
 void SyncRecorder::Listen(SyncObserver* observer) {
   World& world = book_->world();
   for (const NodeId node : world.nodes()) {
-    for (const ShardId shard : world.ShardsOf(node)) {
+    for (const ShardId shard : world.shards()) {
       ReplicaHost& host = world.host(node, shard);
       nodes_[host.actor()] = node;
       host.disk().set_sync_observer(observer);

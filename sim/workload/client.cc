@@ -128,7 +128,7 @@ void Client::SendAttempt(NodeId node) {
   const std::string& object = world().options().objects[handle_.object];
   // An event of the replica: it waits while that is paused, and a crash takes it.
   world().queue().Schedule(world().now() + Travel(attempts_.back(), false),
-                           world().DoorOf(node, object).actor(), EventKind::kClient,
+                           world().HostOf(node, object).actor(), EventKind::kClient,
                            [this, attempt] { Arrive(attempt); });
 }
 
@@ -154,13 +154,13 @@ void Client::Arrive(uint32_t index) {
   if (context_.observer != nullptr) context_.observer->OnArrival({number_, index});
   const Attempt& attempt = attempts_[index];
   Request request = MakeRequest(attempt);
-  Door& door = world().DoorOf(attempt.node, request.object);
-  if (!door.serves()) {  // nobody listens there
+  ReplicaHost& host = world().HostOf(attempt.node, request.object);
+  if (!host.serves()) {  // nobody listens there
     Result refused;
     refused.outcome = Outcome::kRefused;
     return Answer(index, std::move(refused));
   }
-  door.Submit(std::move(request),
+  host.Submit(std::move(request),
               [this, index](Result result) { Answer(index, std::move(result)); });
 }
 
@@ -169,7 +169,7 @@ void Client::Answer(uint32_t index, Result result) {
   Attempt& attempt = attempts_[index];
   if (context_.observer != nullptr) context_.observer->OnReply({number_, index}, result);
   const std::string& object = world().options().objects[attempt.handle.object];
-  if (result.outcome == Outcome::kOk && world().Holds(attempt.node, object)) {
+  if (result.outcome == Outcome::kOk) {
     world().watch().OnAnswer(attempt.node, object, result.version);
   }
   attempt.result = std::move(result);

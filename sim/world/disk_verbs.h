@@ -12,7 +12,7 @@ namespace paxosstore::sim {
 // Calls `fn(host)` for each shard of the node.
 template <typename Fn>
 void ForEachHost(World& world, NodeId node, Fn fn) {
-  for (uint32_t s = 0; s < world.options().shards; ++s) fn(world.host(node, ShardId(s)));
+  for (const ShardId shard : world.shards()) fn(world.host(node, shard));
 }
 
 // --- Damage that a store can detect: it may refuse to continue, but must not be wrong ---

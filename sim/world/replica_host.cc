@@ -88,7 +88,8 @@ std::unique_ptr<Replica> ReplicaHost::MakeReplica(Process* process) {
                          &process->executor,
                          process->disk.get(),
                          process->network.get(),
-                         &random_};
+                         &random_,
+                         ZonesOf(*context_.options)};
   ReplicaEvents* const events = this;
   std::unique_ptr<Replica> guest;
   const bool may = may_be_guest_ && context_.options->guests != nullptr;
@@ -125,6 +126,7 @@ void ReplicaHost::OnStopped(const absl::Status& status, bool refused) {
 
 absl::Status ReplicaHost::OnOpened() {
   memory_lost_ = false;
+  if (given_away_ && !generations().configuration.changed()) ForgetDeleted();
   if (!generations().announced) FollowNewLog();
   if (!disk_.damaged() && generations().knows_all && generations().configuration.id < counted_by_) {
     context_.judge->Fail(DurableBeforeVisible::kName,
@@ -140,7 +142,26 @@ void ReplicaHost::OnMembers(const Configuration& configuration) {
   context_.on_members(node_, shard_, configuration);
 }
 
-void ReplicaHost::OnServing() { context_.on_serving(node_); }
+void ReplicaHost::OnServing() {
+  memory_lost_ = false;
+  context_.on_serving(node_);
+}
+
+// A power cut may still bring the replica back, and then all is demanded of it as before.
+void ReplicaHost::OnClosed() {
+  given_away_ = true;
+  AddSinceStart(process_->replica->stats(), &ended_);
+}
+
+void ReplicaHost::ForgetDeleted() {
+  given_away_ = false;
+  counted_by_ = {};
+  engine_told_.clear();
+  for (ObjectTrack& object : context_.watch->ledger().objects()) {
+    if (context_.placement->ShardOfObject(object.name) == shard_)
+      context_.watch->OnDeleted(node_, object);
+  }
+}
 
 // What the store holds now, beside what the platter was known to hold.
 absl::Status ReplicaHost::CheckRecovered() {
@@ -316,6 +337,9 @@ NativeReplica* ReplicaHost::native() const {
   return process_ == nullptr ? nullptr : dynamic_cast<NativeReplica*>(process_->replica.get());
 }
 
+Router* ReplicaHost::router() const {
+  return native() != nullptr && serves() ? &native()->router() : nullptr;
+}
 Shard* ReplicaHost::shard() const { return native() == nullptr ? nullptr : native()->shard(); }
 StorageEngine& ReplicaHost::engine() const { return native()->engine(); }
 Generations ReplicaHost::generations() const { return process_->replica->generations(); }

@@ -27,7 +27,6 @@
 #include "sim/sim_executor.h"
 #include "sim/sim_network.h"
 #include "sim/world/attested.h"
-#include "sim/world/door.h"
 #include "sim/world/world_options.h"
 #include "storage/log/group_reader.h"
 
@@ -57,7 +56,7 @@ struct HostContext {
   Duration RequestBound() const;
 };
 
-class ReplicaHost final : public Door, private ReplicaEvents {
+class ReplicaHost final : private ReplicaEvents {
  public:
   // The incarnation of `node` cannot continue: its store has failed, or could not be opened
   // (`refused`). The process must end.
@@ -83,17 +82,20 @@ class ReplicaHost final : public Door, private ReplicaEvents {
 
   bool running() const { return process_ != nullptr; }
   bool paused() const { return context_.queue->paused(actor_); }
-  // The store is open and the shard serves.
-  bool serves() const override;
+  // Requests are taken: by an open store, or to be passed on.
+  bool serves() const;
+  bool holds() const { return running() && replica().holds(); }
   // REQUIRES: running().
   const Replica& replica() const;
-  // For tests. Null unless the shard serves, in this process.
+  // For operators and tests. Null unless the shard serves, in this process.
+  Router* router() const;
+  // The same, and also null if the node does not hold it.
   Shard* shard() const;
   // For tests that change the engine without the shard. REQUIRES: shard() != nullptr.
   StorageEngine& engine() const;
   Generations generations() const;
   // The oracles observe client requests that are submitted here. REQUIRES: serves().
-  void Submit(Request request, ResultFn done) override;
+  void Submit(Request request, ResultFn done);
   void CheckRequests();
 
   // Flips `bits` bits of one attested commit group. False if there is none.
@@ -110,7 +112,7 @@ class ReplicaHost final : public Door, private ReplicaEvents {
   // See disk_verbs.h. REQUIRES: !running().
   void LoseFile(uint32_t which, bool old);
 
-  ActorId actor() const override { return actor_; }
+  ActorId actor() const { return actor_; }
   DiskModel& disk() { return disk_; }
   const DiskModel& disk() const { return disk_; }
   uint64_t starts() const { return starts_; }
@@ -131,6 +133,8 @@ class ReplicaHost final : public Door, private ReplicaEvents {
   void OnStopped(const absl::Status& status, bool refused) override;
   void OnEngineTold(std::string_view object, EntryId entry) override;
   void OnMembers(const Configuration& configuration) override;
+  void OnClosed() override;
+  void ForgetDeleted();
   std::unique_ptr<Replica> MakeReplica(Process* process);
   NativeReplica* native() const;
   void CheckEngine(const ObjectTrack& object);
@@ -161,6 +165,7 @@ class ReplicaHost final : public Door, private ReplicaEvents {
   bool memory_lost_ = false;    // the disk was rolled back, and the store must be told
   bool old_disk_ = false;       // the disk was rolled back, and the store is not told
   bool found_old_ = false;      // by the other replicas, and this one cannot repair itself
+  bool given_away_ = false;     // since the last empty store was opened
   uint64_t errors_before_ = 0;  // the disk's errors before this incarnation
   ConfigurationId counted_by_;
   Instant paused_at_;

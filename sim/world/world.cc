@@ -1,7 +1,6 @@
 #include "sim/world/world.h"
 
 #include <algorithm>
-#include <array>
 #include <functional>
 #include <utility>
 
@@ -12,17 +11,6 @@
 
 namespace paxosstore::sim {
 namespace {
-
-// Six nodes are a mini-cluster: node i lies in zone (i - 1) mod 3.
-Placement PlacementFor(uint32_t count, uint32_t slices) {
-  Placement::Nodes nodes;
-  std::array<Placement::Nodes, Placement::kZones> zones;
-  for (uint32_t i = 0; i < count; ++i) {
-    nodes.push_back(NodeId(i + 1));
-    zones[i % zones.size()].push_back(NodeId(i + 1));
-  }
-  return count > kReplicasMax ? Placement(zones, slices) : Placement(std::move(nodes), slices);
-}
 
 constexpr Duration kRequestCheckEvery = Seconds(1);
 
@@ -48,8 +36,7 @@ World::World(uint64_t seed, WorldOptions options)
       queue_(&hash_),
       decisions_(seed, &hash_),
       network_(&queue_, &decisions_),
-      placement_(PlacementFor(options_.founders > 0 ? options_.founders : options_.nodes,
-                              options_.shards)),
+      placement_(PlacementOf(options_)),
       judge_([this] {
         return Moment{queue_.now(), queue_.dispatched()};
       }),
@@ -97,20 +84,10 @@ World::World(uint64_t seed, WorldOptions options)
   for (const NodeId node : nodes()) {
     Node& made = nodes_.emplace_back();
     made.clock = std::make_unique<SimClock>(&queue_);
-    for (uint32_t s = 0; s < placement_.shards(); ++s) {
-      const ShardId shard(s);
-      if (!Holds(node, shard)) {
-        made.forwards.push_back(
-            std::make_unique<ForwardHost>(context, node, shard, made.clock.get()));
-        made.hosts.push_back(nullptr);
-        made.doors.push_back(made.forwards.back().get());
-        continue;
-      }
+    for (const ShardId shard : shards()) {
       made.shards.push_back(std::make_unique<ReplicaHost>(
           context, node, shard, made.clock.get(),
           [this, node](const absl::Status& why, bool refused) { OnStopped(node, why, refused); }));
-      made.hosts.push_back(made.shards.back().get());
-      made.doors.push_back(made.shards.back().get());
     }
   }
   CheckRequestsLater();
@@ -170,14 +147,13 @@ void World::CheckRequestsLater() {
         shard->CheckRequests();
         NoteStats(node, *shard);
       }
-      for (auto& forward : NodeAt(node).forwards) forward->CheckRequests();
     }
     CheckRequestsLater();
   });
 }
 
 void World::NoteStats(NodeId node, const ReplicaHost& host) {
-  if (!host.serves()) return;
+  if (!host.holds()) return;
   const ShardStats stats = host.replica().stats();
   // A disk may count as lost after a crash. Its node is well again when it votes on everything.
   if (health_.WellFrom(node).has_value() &&
@@ -223,7 +199,6 @@ void World::Start(NodeId node) {
   if (on_start_) on_start_(node);
   ++NodeAt(node).lives;
   ForEachShard(node, [](ReplicaHost& shard) { shard.Start(); });
-  for (auto& forward : NodeAt(node).forwards) forward->Start();
 }
 
 void World::Crash(NodeId node) {
@@ -231,7 +206,6 @@ void World::Crash(NodeId node) {
   Tell(node, NodeChange::kLosesPower);
   ++NodeAt(node).lives;
   ForEachShard(node, [](ReplicaHost& shard) { shard.Crash(); });
-  for (auto& forward : NodeAt(node).forwards) forward->End();
 }
 
 void World::KillProcess(NodeId node) {
@@ -239,7 +213,6 @@ void World::KillProcess(NodeId node) {
   Tell(node, NodeChange::kIsKilled);
   ++NodeAt(node).lives;
   ForEachShard(node, [](ReplicaHost& shard) { shard.KillProcess(); });
-  for (auto& forward : NodeAt(node).forwards) forward->End();
 }
 
 void World::Restart(NodeId node) {
@@ -257,14 +230,12 @@ void World::Pause(NodeId node) {
   if (!running(node) || paused(node)) return;
   Tell(node, NodeChange::kPauses);
   ForEachShard(node, [](ReplicaHost& shard) { shard.Pause(); });
-  for (auto& forward : NodeAt(node).forwards) forward->Pause();
 }
 
 void World::Resume(NodeId node) {
   if (!paused(node)) return;
   Tell(node, NodeChange::kResumes);
   ForEachShard(node, [](ReplicaHost& shard) { shard.Resume(); });
-  for (auto& forward : NodeAt(node).forwards) forward->Resume();
   health_.Mend(node, Ailment::kPaused, network_.ConnectedFrom(node));
 }
 
@@ -391,22 +362,10 @@ bool World::RunUntil(absl::FunctionRef<bool()> condition, Duration limit) {
 
 // --- asking
 
-ReplicaHost& World::host(NodeId node, ShardId shard) { return *NodeAt(node).hosts[shard.value()]; }
-
-std::vector<ShardId> World::ShardsOf(NodeId node) const {
-  std::vector<ShardId> shards;
-  for (uint32_t s = 0; s < placement_.shards(); ++s) {
-    if (Holds(node, ShardId(s))) shards.push_back(ShardId(s));
-  }
-  return shards;
-}
-
-Door& World::DoorOf(NodeId node, const std::string& object) {
-  return *NodeAt(node).doors[placement_.ShardOfObject(object).value()];
-}
-
-ReplicaHost& World::HostOf(NodeId node, const std::string& object) {
-  return host(node, placement_.ShardOfObject(object));
+std::vector<ShardId> World::shards() const {
+  std::vector<ShardId> all;
+  for (uint32_t s = 0; s < placement_.shards(); ++s) all.emplace_back(s);
+  return all;
 }
 
 std::optional<std::vector<ReplicaState>> World::Replicas(const std::string& object) {
@@ -414,7 +373,7 @@ std::optional<std::vector<ReplicaState>> World::Replicas(const std::string& obje
   for (const NodeId node : MembersOf(placement_.ShardOfObject(object))) {
     if (!undamaged(node)) continue;
     const DiskModel::QuietReads quiet(&HostOf(node, object).disk());
-    if (!HostOf(node, object).serves()) return std::nullopt;
+    if (!HostOf(node, object).holds()) return std::nullopt;
     const Replica& replica = HostOf(node, object).replica();
     if (!replica.CanBeCompared()) continue;
     replicas.push_back({node, replica.Inspect(object), replica.InspectElements(object)});

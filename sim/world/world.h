@@ -35,7 +35,6 @@
 #include "sim/oracles/watch.h"
 #include "sim/sim_clock.h"
 #include "sim/sim_network.h"
-#include "sim/world/forward_host.h"
 #include "sim/world/node_observer.h"
 #include "sim/world/replica_host.h"
 #include "sim/world/supervisor.h"
@@ -148,21 +147,13 @@ class World {
   NoGap& no_gap() { return no_gap_; }
   Watch& watch() { return watch_; }
   History& history() { return history_; }
-  // REQUIRES: the node holds the shard's objects.
-  ReplicaHost& host(NodeId node, ShardId shard);
-  // The shards that the node holds.
-  std::vector<ShardId> ShardsOf(NodeId node) const;
+  // Every node has a host for every shard, whether it holds its objects or not.
+  ReplicaHost& host(NodeId node, ShardId shard) { return *NodeAt(node).shards[shard.value()]; }
+  ReplicaHost& HostOf(NodeId node, const std::string& object) {
+    return host(node, placement_.ShardOfObject(object));
+  }
+  std::vector<ShardId> shards() const;
   const SimClock& clock(NodeId node) const { return *NodeAt(node).clock; }
-  // The host of `object` on `node`. REQUIRES: the node holds the object.
-  ReplicaHost& HostOf(NodeId node, const std::string& object);
-  // Where clients of `node` ask for `object`, whether the node holds it or not.
-  Door& DoorOf(NodeId node, const std::string& object);
-  bool Holds(NodeId node, const std::string& object) const {
-    return Holds(node, placement_.ShardOfObject(object));
-  }
-  bool Holds(NodeId node, ShardId shard) const {
-    return !placement_.HasZones() || placement_.Holds(node, shard);
-  }
   // A shard on an undamaged disk that has not answered all requests. Nothing if there is none, or
   // if too few disks are undamaged to answer any.
   std::optional<std::string> FindOpenRequest() const;
@@ -182,11 +173,8 @@ class World {
   struct Node {
     std::unique_ptr<SimClock> clock;
     Supervisor supervisor;
-    uint64_t lives = 0;                                  // the number of its starts and ends
-    std::vector<std::unique_ptr<ReplicaHost>> shards;    // that it holds
-    std::vector<std::unique_ptr<ForwardHost>> forwards;  // the others
-    std::vector<ReplicaHost*> hosts;                     // by shard; null if it does not hold it
-    std::vector<Door*> doors;                            // by shard
+    uint64_t lives = 0;  // the number of its starts and ends
+    std::vector<std::unique_ptr<ReplicaHost>> shards;
   };
   Node& NodeAt(NodeId node) { return nodes_[node.value() - 1]; }
   const Node& NodeAt(NodeId node) const { return nodes_[node.value() - 1]; }

@@ -3,6 +3,7 @@
 #define PAXOSSTORE_SIM_WORLD_WORLD_OPTIONS_H_
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -18,9 +19,12 @@ namespace paxosstore::sim {
 
 struct WorldOptions {
   uint32_t nodes = 3;
-  // Not 0: only so many are members at first, and the others wait to be added. There are no zones.
+  // Not 0: only so many are members at first, and the others wait to be added. Six are a
+  // mini-cluster.
   uint32_t founders = 0;
-  uint32_t shards = 1;
+  // Not 0: the slots of 3 or 5 founders form so many groups, and the nodes lie in three zones.
+  uint32_t groups = 0;
+  uint32_t shards = 1;  // of each group
   ShardOptions shard;
   storage::StoreOptions store;
   storage::EngineOptions engines = SmallEngines();
@@ -44,6 +48,11 @@ struct WorldOptions {
   // Keep a log of everything that decides the run, to find the first difference between two runs.
   bool record = false;
 };
+
+// With zones, node i lies in zone (i - 1) mod 3. Otherwise each node is a zone of its own.
+bool HasZones(const WorldOptions& options);
+std::map<NodeId, std::string> ZonesOf(const WorldOptions& options);
+Placement PlacementOf(const WorldOptions& options);
 
 }  // namespace paxosstore::sim
 

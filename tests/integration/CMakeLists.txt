@@ -52,6 +52,7 @@ python_test(redis_cli_test 120 $<TARGET_FILE:paxosstored>)
 python_test(redis_py_test 120 $<TARGET_FILE:paxosstored>)
 python_test(scripts_test 120 $<TARGET_FILE:paxosstored>)
 python_test(members_test 300 $<TARGET_FILE:paxosstored> $<TARGET_FILE:paxosctl>)
+python_test(moves_test 300 $<TARGET_FILE:paxosstored> $<TARGET_FILE:paxosctl>)
 python_test(secret_test 120 $<TARGET_FILE:paxosstored>)
 python_test(large_values_test 120 $<TARGET_FILE:paxosstored>)
 # It counts what a node sends in the time that two others need for a value: beside other tests they need much longer.

@@ -5,96 +5,26 @@
 """
 
 import os
-import pathlib
 import shutil
-import subprocess
 import sys
-import tempfile
-import time
 import unittest
 
 sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
-from live import config, resp, writer  # noqa: E402
-from patience import PATIENCE, REQUESTS  # noqa: E402
-from real_nodes import RealNodes  # noqa: E402
+from live import resp, writer  # noqa: E402
+from machines import MachinesTest  # noqa: E402
+from patience import PATIENCE  # noqa: E402
 
 SHARDS = 2
 FIELDS = 300
 
 
-class Machines(RealNodes):
-    """Six machines, each with its files in a folder of its own. The first three found the cluster."""
-
-    def config(self, number):
-        os.makedirs(os.path.join(self.folder, f"m{number}"), exist_ok=True)
-        return os.path.join(self.folder, f"m{number}", "node.textproto")
-
-    def ports(self, number):
-        """For nodes, and for clients."""
-        return self.port + config.PEER_PORT_OFFSET + (number - 1) * SHARDS, self.port + number - 1
-
-    def address(self, number):
-        return f"127.0.0.1:{self.ports(number)[1]}"
-
-    def configure(self, cluster, settings=""):
-        line = 'nodes {{ id: {} host: "127.0.0.1" peer_port: {} resp_port: {} }}\n'
-        nodes = "".join(line.format(i, *self.ports(i)) for i in (1, 2, 3))
-        for i in (1, 2, 3):
-            file = pathlib.Path(self.config(i))
-            file.write_text(f'cluster: "{cluster}" self: {i} data_dir: "{self.data(i)}"\n{nodes}{REQUESTS}{settings}', "utf-8")
-            file.with_name("cluster.secret").touch(0o600)
-            file.with_name("cluster.secret").write_text("k" * 32, "utf-8")
-
-
-class Members(unittest.TestCase):
-    binary = paxosctl = None
-
+class Members(MachinesTest):
     def setUp(self):
-        folder = self.enterContext(tempfile.TemporaryDirectory(prefix="members-"))
-        self.nodes = Machines(self.binary, folder, settings=f'shards: {SHARDS} store {{ segment_size: "1MiB" }}', count=6)
-        self.addCleanup(self.nodes.end)
-        self.nodes.start(1, 2, 3)
+        self.found(f"shards: {SHARDS}")
         self.nodes.ask(1, *[("HSET", f"h{i % 4}", i, i) for i in range(4 * FIELDS)])
-        self.token = pathlib.Path(folder, "token")
-        self.ctl("cluster", "token", self.nodes.config(1), "--out", self.token)
-
-    def run_ctl(self, *words):
-        return subprocess.run([self.paxosctl, *map(str, words)], capture_output=True, text=True, errors="replace", check=False)
-
-    def ctl(self, *words, code=0):
-        done = self.run_ctl(*words)
-        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
-        return done.stderr if code == 2 else done.stdout
-
-    def wait_until(self, condition):
-        deadline = time.monotonic() + PATIENCE
-        while not condition():
-            self.assertLess(time.monotonic(), deadline)
-            time.sleep(0.05)
-
-    def files(self, verb, machine, node, asked=1, code=0):
-        peer_port, resp_port = self.nodes.ports(machine)
-        return self.ctl(
-            *("cluster", verb, self.nodes.address(asked), "--token", self.token, "--node", node, "--host", "127.0.0.1"),
-            *("--peer-port", peer_port, "--resp-port", resp_port),
-            *("--data-dir", self.nodes.data(machine), "--out", self.nodes.config(machine)),
-            code=code,
-        )
-
-    def join(self, node, asked=1):
-        self.files("join", node, node, asked)
-        self.nodes.start(node)
-        self.nodes.ask(node, ("PING",))
-
-    def add(self, node, asked=1):
-        self.join(node, asked)
-        return self.ctl("cluster", "add", self.nodes.address(asked), self.nodes.address(node))
-
-    def remove(self, node, asked, code=0):
-        return self.ctl("cluster", "remove", self.nodes.address(asked), node, code=code)
 
     def check_hashes(self, node):
         self.assertEqual([len(fields) for fields in self.nodes.ask(node, *[("HKEYS", f"h{i}") for i in range(4)])], [FIELDS] * 4)
@@ -137,8 +67,9 @@ class Members(unittest.TestCase):
     def test_a_change_that_was_broken_off_goes_on_or_is_taken_back(self):
         def add_to_first_shard(node):
             self.join(node)
-            told = dict(line.split(":", 1) for line in self.nodes.ask(node, ("CLUSTER", "MEMBERS"))[0].splitlines())
-            step = ("CLUSTER", "ADDNODE", node, "127.0.0.1", *self.nodes.ports(node), *told["blanks"].split(","))
+            peer_port, resp_port = self.nodes.ports(node)
+            blank = self.nodes.ask(node, ("CLUSTER", "PREPARE", 0))[0]
+            step = ("CLUSTER", "CHANGE", 0, node - 4, "add", node, "127.0.0.1", peer_port, resp_port, "", blank)
             self.wait_until(lambda: "not agreed on it yet" in str(self.nodes.try_once(1, step)))
             self.wait_until(lambda: "ask for it again" in self.run_ctl("cluster", "status", self.nodes.address(1)).stdout)
 
@@ -147,7 +78,7 @@ class Members(unittest.TestCase):
         add_to_first_shard(5)
         self.nodes.kill(5)
         self.remove(5, asked=4)
-        self.assertIn("configuration 3", self.ctl("cluster", "status", self.nodes.address(3)))
+        self.assertIn("removed: 5", self.ctl("cluster", "status", self.nodes.address(3)))
 
     def test_a_dead_machine_is_replaced_and_an_added_one_loses_its_disk(self):
         self.add(4)
@@ -176,7 +107,7 @@ class Members(unittest.TestCase):
 
     def test_founders_that_join_found_no_new_cluster_on_empty_folders(self):
         self.nodes.kill(1, 2, 3)
-        self.nodes.configure("test", f'joins: true shards: {SHARDS} store {{ segment_size: "1MiB" }}')
+        self.nodes.configure("test", f"joins: true shards: {SHARDS}")
         for node in (1, 2, 3):
             shutil.rmtree(self.nodes.data(node))
         self.nodes.start(1, 2, 3)
@@ -189,9 +120,10 @@ class Members(unittest.TestCase):
         self.assertIn("is a member", self.files("join", 4, node=2, code=2))
         self.assertIn("expected host:port", self.ctl("cluster", "status", "nowhere", code=2))
         self.join(4)
-        self.assertIn("CLUSTERDOWN", str(self.nodes.try_once(4, ("HLEN", "h0"))))
-        self.ctl("cluster", "add", self.nodes.address(4), self.nodes.address(1), code=1)
-        self.assertIsInstance(self.nodes.try_once(1, ("CLUSTER", "ADDNODE", 4, "a b", 1, 1, 0, 0))[0], resp.RespError)
+        self.assertEqual(self.nodes.ask(4, ("HLEN", "h0")), [FIELDS], "it passes requests on")
+        self.assertIn("holds nothing", self.remove(4, asked=1, code=2))
+        for step in (("CHANGE", 0, 0, "add", 4, "a b", 1, 1, "", 2), ("CHANGE", 0, 0, "swap", 2), ("PREPARE", SHARDS), ("STEPBACK", -1)):
+            self.assertRegex(str(self.nodes.try_once(1, ("CLUSTER", *step))[0]), "^ERR")
         self.token.write_text(self.token.read_text("utf-8")[:-9], "utf-8")
         self.assertIn("cut off", self.files("join", 5, node=5, code=2))
 

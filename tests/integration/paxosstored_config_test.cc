@@ -230,7 +230,14 @@ TEST(ConfigTest, SixNodesLieInThreeZonesWhateverTheirNames) {
   for (const std::string wrong : {"aabbc ", "aaabbc", "aabbcd", "      "}) {
     EXPECT_THAT(ErrorOf(SixNodes(wrong)), HasSubstr("6 nodes need three zones with 2 nodes each"));
   }
-  EXPECT_THAT(ErrorOf(SixNodes("abc")), HasSubstr("a cluster of 3 nodes has no zones"));
+  EXPECT_THAT(ErrorOf(SixNodes("cbacba") + "groups: 2"), HasSubstr("begins with 3 or 5"));
+}
+
+TEST(ConfigTest, ThreeNodesMayHaveAZoneEachAndSeveralGroups) {
+  EXPECT_EQ(ParseConfig(SixNodes("abc") + "groups: 8 shards: 2", "n", std::nullopt)->AllShards(),
+            16u);
+  for (const std::string wrong : {"aab", "ab "})
+    EXPECT_THAT(ErrorOf(SixNodes(wrong)), HasSubstr("a `zone` of its own, or none"));
 }
 
 TEST(ConfigTest, AllErrorsAreReportedAtOnce) {

@@ -59,9 +59,9 @@ class MemoryBackend : public Backend {
   void Memberships(MembershipsFn done) override {
     Answer([done = std::move(done)]() mutable { std::move(done)(std::vector<Membership>(1)); });
   }
-  void ChangeMembers(size_t, ConfigurationId, MemberChange, Done done) override {
+  void TakeStep(uint32_t, StepFn, absl::AnyInvocable<void(model::Reply) &&> done) override {
     Answer([done = std::move(done)]() mutable {
-      std::move(done)(absl::UnavailableError("not here"));
+      std::move(done)(model::Reply::Error("TRYAGAIN not here"));
     });
   }
   void Snapshot(SnapshotFn done) override {

@@ -1,169 +1,124 @@
-// paxosctl cluster status, add and remove.
-#include <unistd.h>
-
+// paxosctl cluster status, add, remove, move-slots and rebalance.
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
 #include <memory>
+#include <set>
 #include <string>
-#include <thread>
 #include <utility>
 #include <vector>
 
+#include "absl/strings/numbers.h"
 #include "absl/strings/str_format.h"
 #include "absl/strings/str_split.h"
-#include "absl/strings/strip.h"
 #include "core/base/status_macros.h"
-#include "tools/paxosctl/cluster_view.h"
+#include "tools/paxosctl/cluster_mover.h"
 #include "tools/paxosctl/commands.h"
 #include "tools/paxosctl/output.h"
 
 namespace paxosstore::paxosctl {
 namespace {
 
-using Steady = std::chrono::steady_clock;
-
 constexpr int kUnfinished = 1;
-constexpr std::chrono::milliseconds kAskEvery{50};
-constexpr uint64_t kBarWidth = 20;
 
 struct ChangeOrder {
-  std::string address, newcomer;
-  uint32_t node = 0;
+  std::string address;
+  std::vector<std::string> nodes;
+  std::vector<uint32_t> ids, groups;
+  std::string slots;
   uint32_t patience_s = 30;
+  bool dry_run = false;
 };
 
-// Shows what is waited for: on a terminal in one line, else in one every two seconds.
-class Waiting {
- public:
-  explicit Waiting(const ChangeOrder& order) : patience_(order.patience_s) {}
-  ~Waiting() {
-    if (terminal_) std::fprintf(stderr, "\r\033[K");
-  }
-  void NoteProgress(uint64_t objects) {
-    if (std::exchange(objects_, objects) != objects) got_on_ = Steady::now();
-  }
-  // Pauses. DeadlineExceeded if nothing has got on for too long.
-  absl::Status For(const std::string& what) {
-    const Steady::time_point now = Steady::now();
-    if (now - got_on_ > patience_) return absl::DeadlineExceededError(what);
-    if (terminal_ || now - shown_ > std::chrono::seconds(2)) {
-      shown_ = now;
-      std::fprintf(stderr, terminal_ ? "\r\033[K%s" : "%s\n", what.c_str());
-    }
-    std::this_thread::sleep_for(kAskEvery);
-    return absl::OkStatus();
-  }
+// --- status
 
- private:
-  const bool terminal_ = isatty(STDERR_FILENO) != 0;
-  const std::chrono::seconds patience_;
-  Steady::time_point got_on_ = Steady::now(), shown_ = got_on_;
-  uint64_t objects_ = 0;
-};
-
-// What a member still has to do; empty: nothing.
-std::string WorkLeft(const Survey& survey, const ClusterView& view) {
-  if (view.configuration() < survey.newest.configuration())
-    return "has not heard of the last change";
-  if (view.info.Number("shards_followed") == 0)
-    return "not all shards have made the last change: ask for it again";
-  if (view.info.Number("taken_over") == 0)
-    return "has taken over " + view.info.Text("objects_taken") + " objects";
+std::string StateOf(const Survey& survey, NodeId node) {
+  if (!survey[node].view.ok()) return "down: " + std::string(survey[node].view.status().message());
+  for (size_t shard = 0; shard < survey.shards().size(); ++shard) {
+    const std::string left = survey.shards()[shard].Has(node) ? WorkLeft(survey, shard, node) : "";
+    if (!left.empty()) return "shard " + std::to_string(shard) + ": " + left;
+  }
   return {};
 }
 
+bool IsOnItsWay(const Survey& survey, const Layout& layout, size_t shard) {
+  const std::vector<NodeId>& members = survey.shards()[shard].members;
+  std::set<std::string> zones;
+  for (const NodeId node : members) zones.insert(layout.zones.at(node));
+  const auto has_left = [&](NodeId node) { return layout.leaving.contains(node); };
+  return zones.size() < members.size() || std::ranges::any_of(members, has_left) ||
+         !std::ranges::equal(members, layout.groups[survey.GroupOf(shard)]);
+}
+
+// "0-2047"; of many ranges the first and the number of slots.
+std::string ShortSlots(const std::string& slots) {
+  const auto more = std::ranges::count(slots, ',');
+  return more < 2
+             ? slots
+             : absl::StrFormat("%s and %d more ranges", slots.substr(0, slots.find(',')), more);
+}
+
 int PrintStatus(const Survey& survey) {
-  absl::PrintF("cluster '%s', configuration %u\n", survey.newest.info.Text("cluster_name"),
-               survey.newest.configuration());
-  Table table({"node", "address", "objects", "state"});
+  const Layout layout = LayoutOf(survey);
+  absl::PrintF("cluster '%s'\n", survey.first().cluster());
+  Table nodes({"node", "zone", "address", "groups", "objects", "state"});
   bool complete = true;
-  for (const auto& [node, view] : survey.members) {
-    const std::string left =
-        view.ok() ? WorkLeft(survey, *view) : "down: " + std::string(view.status().message());
-    complete &= left.empty();
-    table.Add({ToString(node.id), AddressOf(node), view.ok() ? view->info.Text("objects") : "",
-               left.empty() ? "member" : left});
+  for (const NodeId id : survey.Members()) {
+    const auto& [node, view] = survey[id];
+    uint64_t objects = 0;
+    for (size_t shard = 0; view.ok() && shard < view->shards.size(); ++shard)
+      objects += view->shards[shard].objects;
+    const auto groups = std::ranges::count_if(
+        layout.groups, [id](const auto& group) { return group.contains(id); });
+    const std::string state = StateOf(survey, id);
+    complete &= state.empty();
+    nodes.Add({ToString(id), node.zone.empty() ? "-" : node.zone, AddressOf(node),
+               std::to_string(groups), view.ok() ? std::to_string(objects) : "",
+               state.empty() ? "member" : state});
   }
-  absl::PrintF("%s", table.Text());
-  if (const std::string former = survey.newest.info.Text("former"); !former.empty())
-    absl::PrintF("removed: %s\n", former);
-  if (survey.members.size() == 4)
+  Table groups({"group", "nodes", "slots"});
+  for (uint32_t group = 0; group < layout.groups.size(); ++group)
+    groups.Add({std::to_string(group), ListOf(layout.groups[group]),
+                ShortSlots(survey.first().SlotsOf(group))});
+  absl::PrintF("%s%s", nodes.Text(), layout.groups.size() > 1 ? "\n" + groups.Text() : "");
+  if (!layout.leaving.empty()) absl::PrintF("removed: %s\n", ListOf(layout.leaving));
+  for (size_t shard = 0; shard < survey.shards().size(); ++shard) {
+    if (!IsOnItsWay(survey, layout, shard)) continue;
+    absl::PrintF("A change is under way, or was broken off: then ask for it again.\n");
+    return kUnfinished;
+  }
+  if (std::ranges::any_of(layout.groups, [](const auto& group) { return group.size() == 4; }))
     absl::PrintF("Four members survive one failure, as three do. Five survive two.\n");
   return complete ? kSound : kUnfinished;
 }
 
-// Says `words` to one member after the other, but not to the one that they are about.
-absl::Status AskUntilMade(const ChangeOrder& order, NodeId about,
-                          const std::vector<std::string>& words, Survey* survey) {
-  Waiting waiting(order);
-  std::string why = "no other member answers";
-  for (;;) {
-    for (const auto& [node, view] : survey->members) {
-      if (node.id == about || !view.ok() || view->configuration() < survey->newest.configuration())
-        continue;
-      const absl::Status answer = AskNode(node.host, node.resp_port, words).status();
-      if (answer.ok()) return answer;
-      absl::string_view text = answer.message();
-      if (absl::ConsumePrefix(&text, "ERR ")) return absl::FailedPreconditionError(text);
-      if (absl::ConsumePrefix(&text, "TRYAGAIN ")) why = std::string(text);
-      RETURN_IF_ERROR(waiting.For(why));
-    }
-    RETURN_IF_ERROR(waiting.For(why));
-    uint64_t taken = 0;  // after an earlier change
-    for (const auto& [node, view] : survey->members) {
-      if (view.ok() && view->info.Number("taken_over") == 0)
-        taken += view->info.Number("objects_taken");
-    }
-    waiting.NoteProgress(taken);
-    *survey = Survey::From(survey->newest);
-  }
-}
+// --- changes
 
-// Until a majority has taken over, and all others that answer. `needed` has to answer.
-absl::Status AwaitTakeover(const ChangeOrder& order, NodeId needed, Survey* survey) {
-  Waiting waiting(order);
-  const Steady::time_point began = Steady::now();
-  uint64_t at_first = UINT64_MAX;
-  for (;;) {
-    *survey = Survey::From(survey->newest);
-    uint64_t all = 1, least = UINT64_MAX, done = 0;
-    std::string slowest;
-    for (const auto& [node, view] : survey->members) {
-      if (view.ok()) all = std::max(all, view->info.Number("objects"));
-      const bool has = view.ok() && WorkLeft(*survey, *view).empty();
-      done += has ? 1 : 0;
-      const bool has_begun = view.ok() && view->configuration() == survey->newest.configuration();
-      const uint64_t taken = has_begun ? view->info.Number("objects_taken") : 0;
-      if (has || (!view.ok() && node.id != needed) || taken >= least) continue;
-      least = taken;
-      slowest = "node " + ToString(node.id) + (view.ok() ? " takes over" : " is down");
-    }
-    if (slowest.empty()) {
-      if (2 * done > survey->members.size()) return absl::OkStatus();
-      RETURN_IF_ERROR(waiting.For("no majority of the members answers"));
-      continue;
-    }
-    waiting.NoteProgress(least);
-    all = std::max(all, least);
-    at_first = std::min(at_first, least);
-    std::string line = absl::StrFormat("%s [%-*s] %u of %u objects", slowest, int{kBarWidth},
-                                       std::string(kBarWidth * least / all, '#'), least, all);
-    const auto ms = static_cast<uint64_t>((Steady::now() - began) / std::chrono::milliseconds(1));
-    if (least > at_first)
-      absl::StrAppendFormat(&line, ", about %u s left",
-                            ms * (all - least) / (least - at_first) / 1000 + 1);
-    RETURN_IF_ERROR(waiting.For(line));
+absl::StatusOr<int> CarryOut(const ChangeOrder& order, const Layout& target, Survey* survey) {
+  for (const NodeId node : survey->Members()) {
+    if (absl::IsUnimplemented((*survey)[node].view.status()))
+      return absl::FailedPreconditionError("node " + ToString(node) +
+                                           " runs an older program: upgrade it first");
   }
-}
-
-absl::StatusOr<int> MakeChange(const ChangeOrder& order, Survey survey, NodeId node,
-                               const std::vector<std::string>& words) {
-  const bool is_first = survey.newest.configuration() == 0;
-  RETURN_IF_ERROR(AskUntilMade(order, node, words, &survey));
-  RETURN_IF_ERROR(AwaitTakeover(order, node, &survey));
-  PrintStatus(survey);
-  if (is_first && survey.newest.configuration() > 0) {
+  const Layout now = LayoutOf(*survey);
+  for (size_t group = 0; group < now.groups.size(); ++group) {
+    if (now.groups[group] == target.groups[group]) continue;
+    absl::PrintF("group %u (slots %s): nodes %s -> %s\n", group,
+                 ShortSlots(survey->first().SlotsOf(static_cast<uint32_t>(group))),
+                 ListOf(now.groups[group]), ListOf(target.groups[group]));
+  }
+  if (now.groups == target.groups)
+    absl::PrintF("All groups of slots are where they belong already.\n");
+  if (order.dry_run) return kSound;
+  std::fflush(stdout);
+  const auto is_as_founded = [survey] {
+    return std::ranges::all_of(survey->shards(),
+                               [](const ShardView& shard) { return shard.configuration == 0; });
+  };
+  const bool was_as_founded = is_as_founded();
+  RETURN_IF_ERROR(MoveTo(target, std::chrono::seconds(order.patience_s), survey));
+  PrintStatus(*survey);
+  if (was_as_founded && !is_as_founded()) {
     absl::PrintF(
         "Now put `joins: true` into the founders' files; no restart is needed.\n"
         "Else they would found a new cluster if all of them were started with empty folders.\n");
@@ -171,62 +126,109 @@ absl::StatusOr<int> MakeChange(const ChangeOrder& order, Survey survey, NodeId n
   return kSound;
 }
 
-// Clusters can have the same name. A node that waits proves the rest when the members connect to
-// it.
-bool MayBelong(const ClusterView& newcomer, const ClusterView& cluster) {
-  const NodeId id = newcomer.self();
-  if (newcomer.info.Text("cluster_name") != cluster.info.Text("cluster_name")) return false;
-  if (!cluster.IsMember(id)) return !newcomer.IsMember(id);
-  return AddressOf(cluster.Where(id)) == AddressOf(newcomer.Where(id));
-}
-
-absl::StatusOr<int> AddNode(const ChangeOrder& order) {
-  ASSIGN_OR_RETURN(const ClusterView first, ClusterView::At(order.address));
-  ASSIGN_OR_RETURN(const ClusterView newcomer, ClusterView::At(order.newcomer));
-  const Survey survey = Survey::From(first);
-  const NodeConfig::Node node = newcomer.Where(newcomer.self());
-  if (!first.IsMember(first.self())) {
-    return absl::UnavailableError(order.address +
-                                  ": is no member; the new node's address comes second");
+// `word`: the id of a member, or the address of any node. Clusters can have the same name: a new
+// node proves the rest when it connects to the members.
+absl::StatusOr<NodeId> Meet(const std::string& word, Survey* survey) {
+  if (uint32_t id = 0; absl::SimpleAtoi(word, &id)) {
+    if (survey->Members().contains(NodeId(id))) return NodeId(id);
+    return absl::FailedPreconditionError("node " + word +
+                                         " holds nothing: name it by its address, host:port");
   }
-  if (!MayBelong(newcomer, survey.newest)) {
-    return absl::FailedPreconditionError(order.newcomer +
+  ASSIGN_OR_RETURN(const ClusterView view, ClusterView::At(word));
+  const NodeConfig::Node node = view.Where(view.self());
+  const bool is_member = survey->Members().contains(node.id);
+  if (view.cluster() != survey->first().cluster() ||
+      view.shards.size() != survey->shards().size() ||
+      (is_member && AddressOf((*survey)[node.id].node) != AddressOf(node))) {
+    return absl::FailedPreconditionError(word +
                                          ": is of another cluster, or another member has its id");
   }
-  if (survey.newest.IsMember(node.id))
-    absl::PrintF("Node %u is a member already.\n", node.id.value());
   const absl::StatusOr<NodeInfo> info = NodeInfo::Ask(node.host, node.resp_port);
-  if (!info.ok() || info->Number("peers_up") == 0) {
+  if (!info.ok() || info->Number("peers_up") == 0)
     return absl::UnavailableError(AddressOf(node) +
                                   ": is not connected to any member; its log says why");
-  }
-  if (info->Number("disk_full") > 0)
-    return absl::UnavailableError(AddressOf(node) + ": its disk is full");
-  std::vector<std::string> words = {"CLUSTER",
-                                    "ADDNODE",
-                                    ToString(node.id),
-                                    node.host,
-                                    std::to_string(node.peer_port),
-                                    std::to_string(node.resp_port)};
-  for (const absl::string_view blank : absl::StrSplit(newcomer.info.Text("blanks"), ','))
-    words.emplace_back(blank);
-  return MakeChange(order, survey, node.id, words);
+  survey->Include(view);
+  return node.id;
 }
 
-absl::StatusOr<int> RemoveNode(const ChangeOrder& order) {
-  ASSIGN_OR_RETURN(const ClusterView first, ClusterView::At(order.address));
-  return MakeChange(order, Survey::From(first), NodeId(order.node),
-                    {"CLUSTER", "REMOVENODE", std::to_string(order.node)});
+// Adds them to the zones of `layout`.
+absl::StatusOr<std::set<NodeId>> MeetAll(const ChangeOrder& order, Survey* survey, Layout* layout) {
+  std::set<NodeId> nodes;
+  for (const std::string& word : order.nodes) {
+    ASSIGN_OR_RETURN(const NodeId node, Meet(word, survey));
+    nodes.insert(node);
+  }
+  *layout = LayoutOf(*survey);
+  for (const NodeId node : nodes) layout->zones[node] = ZoneOf((*survey)[node].node);
+  return nodes;
+}
+
+absl::StatusOr<int> AddNodes(const ChangeOrder& order) {
+  ASSIGN_OR_RETURN(Survey survey, Survey::From(order.address));
+  Layout layout;
+  ASSIGN_OR_RETURN(const std::set<NodeId> joining, MeetAll(order, &survey, &layout));
+  RETURN_IF_ERROR(layout.Balance(joining));
+  return CarryOut(order, layout, &survey);
+}
+
+absl::StatusOr<int> RemoveNodes(const ChangeOrder& order) {
+  ASSIGN_OR_RETURN(Survey survey, Survey::From(order.address));
+  Layout layout = LayoutOf(survey);
+  for (const uint32_t id : order.ids) {
+    const NodeId node(id);
+    if (!layout.zones.contains(node) && !layout.leaving.contains(node))
+      return absl::FailedPreconditionError(
+          "node " + ToString(node) + " is no member: it holds nothing, and can simply be stopped");
+    layout.leaving.insert(node);
+  }
+  RETURN_IF_ERROR(layout.Balance());
+  return CarryOut(order, layout, &survey);
+}
+
+// "5" or "0-2047". False if it is neither.
+bool ParseRange(absl::string_view text, uint32_t* first, uint32_t* last) {
+  const std::vector<absl::string_view> ends = absl::StrSplit(text, '-');
+  return ends.size() <= 2 && absl::SimpleAtoi(ends.front(), first) &&
+         absl::SimpleAtoi(ends.back(), last) && *first <= *last && *last < kSlots;
+}
+
+absl::StatusOr<std::set<uint32_t>> GroupsToMove(const ChangeOrder& order, const ClusterView& view) {
+  if (order.groups.empty() == order.slots.empty())
+    return absl::InvalidArgumentError("say what is to move: either --slots or --groups");
+  std::set<uint32_t> groups(order.groups.begin(), order.groups.end());
+  if (!groups.empty()) {
+    if (*groups.rbegin() < view.groups()) return groups;
+    return absl::InvalidArgumentError("--groups: the cluster has those from 0 to " +
+                                      std::to_string(view.groups() - 1));
+  }
+  uint32_t from = 0, to = 0, first = 0, last = 0;
+  if (!ParseRange(order.slots, &from, &to))
+    return absl::InvalidArgumentError("--slots: expected a slot or a range, within 0-16383");
+  for (uint32_t group = 0; group < view.groups(); ++group) {
+    for (const absl::string_view range : absl::StrSplit(view.SlotsOf(group), ',')) {
+      if (ParseRange(range, &first, &last) && first <= to && from <= last) groups.insert(group);
+    }
+  }
+  return groups;
+}
+
+absl::StatusOr<int> MoveSlots(const ChangeOrder& order) {
+  ASSIGN_OR_RETURN(Survey survey, Survey::From(order.address));
+  ASSIGN_OR_RETURN(const std::set<uint32_t> groups, GroupsToMove(order, survey.first()));
+  Layout layout;
+  ASSIGN_OR_RETURN(const std::set<NodeId> nodes, MeetAll(order, &survey, &layout));
+  RETURN_IF_ERROR(layout.MoveGroups(groups, nodes));
+  return CarryOut(order, layout, &survey);
 }
 
 absl::StatusOr<int> ShowStatus(const ChangeOrder& order) {
-  ASSIGN_OR_RETURN(const ClusterView first, ClusterView::At(order.address));
-  return PrintStatus(Survey::From(first));
+  ASSIGN_OR_RETURN(const Survey survey, Survey::From(order.address));
+  return PrintStatus(survey);
 }
 
 int ExitCodeOfChange(const absl::StatusOr<int>& ended) {
   const int code = ExitCode(ended);
-  if (absl::IsDeadlineExceeded(ended.status())) {
+  if (absl::IsDeadlineExceeded(ended.status()) || absl::IsAborted(ended.status())) {
     std::fprintf(
         stderr,
         "The change is not finished, and may still be made. The same command goes on with it.\n");
@@ -243,21 +245,32 @@ void AddClusterChanges(const Command& cluster) {
                        absl::StatusOr<int> (*run)(const ChangeOrder&)) {
     const Command command = cluster.Add(name, about);
     command.Text("ADDRESS", &order->address, "host:port where clients reach any member").Required();
-    if (run != ShowStatus)
+    if (run != ShowStatus) {
       command.Number("--patience", &order->patience_s,
                      "Give up after so many seconds without progress", 1);
+      command.Flag("--dry-run", &order->dry_run, "Only show what would move");
+    }
     command.Runs([order, run] { return ExitCodeOfChange(run(*order)); });
     return command;
   };
-  add("add", "Makes a running new node a member, and waits until it holds everything", AddNode)
-      .Text("NEW", &order->newcomer, "host:port where clients reach the new node")
+  add("add",
+      "Gives running new nodes their share of their zones' slots; in a new zone, a further replica",
+      AddNodes)
+      .Texts("NEW", &order->nodes, "host:port where clients reach each new node")
       .Required();
-  add("remove",
-      "Removes a member, living or dead, and waits until those that are up hold everything",
-      RemoveNode)
-      .Number("NODE", &order->node, "Its id", 1)
+  add("remove", "Removes nodes for good; others of their zones get their slots", RemoveNodes)
+      .Numbers("NODE", &order->ids, "Their ids")
       .Required();
-  add("status", "Shows the members, and how far the last change has come", ShowStatus);
+  const Command move = add("move-slots", "Moves whole groups of slots to other nodes", MoveSlots);
+  move.Texts("TO", &order->nodes,
+             "Ids or addresses. One or two nodes replace those of their zones; three to five "
+             "replace all")
+      .Required();
+  move.Text("--slots", &order->slots, "All groups move that have one of these: 5061, or 0-4095");
+  move.Numbers("--groups", &order->groups, "These move, by the numbers that `status` shows");
+  add("rebalance", "Gives the nodes of each zone equally many groups of slots", AddNodes);
+  add("status", "Shows which nodes hold which slots, and how far the last change has come",
+      ShowStatus);
 }
 
 }  // namespace paxosstore::paxosctl

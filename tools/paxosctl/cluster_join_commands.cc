@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "absl/strings/str_format.h"
@@ -20,7 +21,7 @@ namespace {
 
 struct NewMachine {
   bool replaces = false;
-  std::string address, token_file, host, data_dir, out;
+  std::string address, token_file, host, zone, data_dir, out;
   uint32_t id = 0;
   std::optional<uint16_t> peer_port, resp_port, metrics_port;
 };
@@ -46,13 +47,14 @@ absl::Status CheckPlace(const NewMachine& machine, const NodeConfig& model, cons
   const auto refuse = [id](const std::string& why) {
     return absl::FailedPreconditionError("--node: node " + ToString(id) + " " + why);
   };
-  if (const std::string name = survey.newest.info.Text("cluster_name"); name != model.cluster) {
+  if (const std::string name = survey.first().cluster(); name != model.cluster) {
     return absl::FailedPreconditionError(absl::StrFormat(
         "%s: is of cluster '%s', and the token of '%s'", machine.address, name, model.cluster));
   }
-  if (survey.newest.WasRemoved(id)) return refuse("was removed, and an id is never used again");
-  for (const NodeConfig::Node& node : survey.newest.Members()) {
-    if (node.id != id) continue;
+  if (survey.Former().contains(id)) return refuse("was removed, and an id is never used again");
+  const std::set<NodeId> members = survey.Members();
+  if (members.contains(id)) {
+    const NodeConfig::Node& node = survey[id].node;
     if (!machine.replaces)
       return refuse("is a member: take another id, or paxosctl cluster replace");
     // An older program knows no CLUSTER MEMBERS, and lives all the same.
@@ -62,35 +64,35 @@ absl::Status CheckPlace(const NewMachine& machine, const NodeConfig& model, cons
                  : absl::OkStatus();
   }
   if (machine.replaces) return refuse("is no member: paxosctl cluster join is for new ones");
-  if (model.HasZones())
-    return refuse("cannot join: in a cluster with zones nodes can only be replaced");
-  return survey.members.size() == 1 ? refuse("cannot join a single node") : absl::OkStatus();
+  if (machine.zone.empty() && !survey[*members.begin()].node.zone.empty())
+    return absl::InvalidArgumentError(
+        "--zone: is needed; `paxosctl cluster status` shows those that there are");
+  return members.size() == 1 ? refuse("cannot join a single node") : absl::OkStatus();
 }
 
 // The settings of `model`, whose text this is, without what belongs to its machine.
 std::string ConfigOf(const NewMachine& machine, const NodeConfig& model, const std::string& text,
-                     std::vector<NodeConfig::Node> nodes) {
+                     const Survey& survey) {
   config::Config message;
   google::protobuf::TextFormat::ParseFromString(text, &message);
   message.set_self(machine.id);
   message.set_data_dir(machine.data_dir);
   message.set_joins(true);
   message.clear_founders();
-  for (const NodeId node : model.FoundersByZone()) {
-    if (!model.HasZones()) message.add_founders(node.value());
-  }
+  for (const NodeId node : model.FoundersByZone()) message.add_founders(node.value());
   const auto is_any = [](const std::string& host) { return host == "0.0.0.0" || host == "::"; };
   if (message.has_resp() && !is_any(model.resp_listen)) message.mutable_resp()->clear_listen();
   if (message.has_peers() && !is_any(model.peer_listen)) message.mutable_peers()->clear_listen();
   if (message.has_peers()) message.mutable_peers()->clear_secret_file();
-  std::erase_if(
-      nodes, [&](const auto& node) { return node.id == NodeId(machine.id) || node.host.empty(); });
+  std::vector<NodeConfig::Node> nodes;
+  for (const NodeId node : survey.Members()) {
+    if (node != NodeId(machine.id) && !survey[node].node.host.empty())
+      nodes.push_back(survey[node].node);
+  }
   const NodeConfig::Node& like = model.Self();
-  nodes.push_back({NodeId(machine.id),
-                   machine.host,
-                   machine.peer_port.value_or(like.peer_port),
+  nodes.push_back({NodeId(machine.id), machine.host, machine.peer_port.value_or(like.peer_port),
                    machine.resp_port.value_or(like.resp_port),
-                   {},
+                   machine.replaces ? survey[NodeId(machine.id)].node.zone : machine.zone,
                    machine.metrics_port.value_or(like.metrics_port)});
   message.clear_nodes();
   for (const NodeConfig::Node& node : nodes) {
@@ -100,8 +102,7 @@ std::string ConfigOf(const NewMachine& machine, const NodeConfig& model, const s
     line.set_peer_port(node.peer_port);
     line.set_resp_port(node.resp_port);
     if (node.metrics_port != 0) line.set_metrics_port(node.metrics_port);
-    const NodeConfig::Node* named = model.Find(node.id);
-    if (named != nullptr && !named->zone.empty()) line.set_zone(named->zone);
+    if (!node.zone.empty()) line.set_zone(node.zone);
   }
   return settings::WriteLines(message);
 }
@@ -127,10 +128,9 @@ absl::StatusOr<int> WriteFiles(const NewMachine& machine) {
   }
   ASSIGN_OR_RETURN(const NodeConfig model,
                    ParseConfig(token->config, machine.token_file, std::nullopt));
-  ASSIGN_OR_RETURN(const ClusterView first, ClusterView::At(machine.address));
-  const Survey survey = Survey::From(first);
+  ASSIGN_OR_RETURN(const Survey survey, Survey::From(machine.address));
   RETURN_IF_ERROR(CheckPlace(machine, model, survey));
-  const std::string text = ConfigOf(machine, model, token->config, survey.newest.Members());
+  const std::string text = ConfigOf(machine, model, token->config, survey);
   ASSIGN_OR_RETURN(const NodeConfig config, ParseConfig(text, machine.out, std::nullopt));
   RETURN_IF_ERROR(WriteSecret(config, token->secret));
   RETURN_IF_ERROR(WriteNewPrivateFile(machine.out, text));
@@ -158,6 +158,9 @@ void AddNewMachine(const Command& command, bool replaces) {
       .Required();
   command.Text("--host", &machine->host, "The address or name by which others reach this machine")
       .Required();
+  if (!replaces)
+    command.Text("--zone", &machine->zone,
+                 "Its zone, if the nodes have zones: one that exists, or a new one");
   command.Text("--data-dir", &machine->data_dir, "The folder for its data").Required();
   command
       .Text("--out", &machine->out, "The configuration file to make; the secret is put beside it")

@@ -20,7 +20,19 @@ std::vector<NodeId> NodesIn(const std::string& list) {
   return nodes;
 }
 
+ShardView ParseShard(const std::string& line) {
+  ShardView shard;
+  std::string members, former;
+  std::istringstream(line) >> shard.configuration >> members >> shard.taken_over >>
+      shard.objects_taken >> shard.objects >> former;
+  shard.members = NodesIn(members);
+  shard.former = NodesIn(former);
+  return shard;
+}
+
 }  // namespace
+
+bool ShardView::Has(NodeId node) const { return std::ranges::count(members, node) > 0; }
 
 std::string AddressOf(const NodeConfig::Node& node) {
   return node.host.empty() ? "?" : node.host + ":" + std::to_string(node.resp_port);
@@ -42,57 +54,95 @@ absl::StatusOr<ClusterView> ClusterView::At(const std::string& address) {
 absl::StatusOr<ClusterView> ClusterView::At(const NodeConfig::Node& node) {
   ClusterView view;
   ASSIGN_OR_RETURN(view.info, NodeInfo::Ask(node.host, node.resp_port, {"CLUSTER", "MEMBERS"}));
-  if (node.id == NodeId() || node.id == view.self()) return view;
-  return absl::UnavailableError("node " + ToString(view.self()) + " answers there");
-}
-
-bool ClusterView::IsMember(NodeId node) const {
-  return std::ranges::count(NodesIn(info.Text("members")), node) > 0;
-}
-
-bool ClusterView::WasRemoved(NodeId node) const {
-  return std::ranges::count(NodesIn(info.Text("former")), node) > 0;
+  if (node.id != NodeId() && node.id != view.self())
+    return absl::UnavailableError("node " + ToString(view.self()) + " answers there");
+  for (uint64_t i = 0; i < view.info.Number("shards"); ++i)
+    view.shards.push_back(ParseShard(view.info.Text("shard_" + std::to_string(i))));
+  if (view.groups() == 0 || view.shards.size() < view.groups())
+    return absl::UnimplementedError("it runs an older program");
+  return view;
 }
 
 NodeConfig::Node ClusterView::Where(NodeId node) const {
   NodeConfig::Node where{node, {}};
-  std::istringstream(info.Text("node_" + ToString(node))) >> where.host >> where.peer_port >>
-      where.resp_port;
+  std::istringstream line(info.Text("node_" + ToString(node)));
+  std::getline((line >> where.host >> where.peer_port >> where.resp_port).ignore(), where.zone);
   return where;
 }
 
-std::vector<NodeConfig::Node> ClusterView::Members() const {
-  std::vector<NodeConfig::Node> members;
-  for (const NodeId node : NodesIn(info.Text("members"))) members.push_back(Where(node));
-  return members;
+absl::StatusOr<Survey> Survey::From(const std::string& address) {
+  ASSIGN_OR_RETURN(ClusterView first, ClusterView::At(address));
+  return Survey(std::move(first));
 }
 
-Survey Survey::From(const ClusterView& first) {
-  const auto progress = [](const ClusterView& view) {
-    return std::pair(view.configuration(), view.info.Number("shards_followed"));
-  };
-  Survey survey{first, {}};
-  for (const NodeConfig::Node& node : first.Members()) {
-    absl::StatusOr<ClusterView> view = ClusterView::At(node);
-    if (view.ok() && view->info.Text("cluster_name") != first.info.Text("cluster_name")) {
-      view = absl::UnavailableError("a node of another cluster answers there");
-    }
-    if (view.ok() && progress(*view) > progress(first)) return From(*view);
-    survey.members.push_back({node, std::move(view)});
+Survey::Survey(ClusterView first) : first_(std::move(first)), shards_(first_.shards) { AskAgain(); }
+
+void Survey::Include(const ClusterView& view) { Ask(view.Where(view.self())); }
+
+void Survey::AskAgain() {
+  const std::map<NodeId, Asked> before = std::exchange(asked_, {});
+  for (const auto& [node, asked] : before) {
+    if (!asked.node.host.empty()) Ask(asked.node);
   }
-  return survey;
+  // Those who answer may know of further members, and where they are.
+  const auto where = [this](NodeId node) {
+    NodeConfig::Node found = first_.Where(node);
+    for (const auto& [other, asked] : asked_) {
+      if (found.host.empty() && asked.view.ok()) found = asked.view->Where(node);
+    }
+    return found;
+  };
+  for (bool more = true; std::exchange(more, false);) {
+    for (const NodeId node : Members()) {
+      const auto asked = asked_.find(node);
+      if (asked != asked_.end() && (!asked->second.node.host.empty() || where(node).host.empty()))
+        continue;
+      Ask(where(node));
+      more = true;
+    }
+  }
 }
 
-absl::StatusOr<NodeConfig> LoadCurrentConfig(const std::string& file) {
+void Survey::Ask(NodeConfig::Node node) {
+  absl::StatusOr<ClusterView> view = absl::UnavailableError("nobody knows where it is");
+  if (!node.host.empty()) view = ClusterView::At(node);
+  if (view.ok() && (view->cluster() != first_.cluster() || view->shards.size() != shards_.size())) {
+    view = absl::UnavailableError("a node of another cluster answers there");
+  }
+  for (size_t i = 0; view.ok() && i < shards_.size(); ++i) {
+    if (view->shards[i].configuration > shards_[i].configuration) shards_[i] = view->shards[i];
+  }
+  if (view.ok()) node.zone = view->Where(node.id).zone;
+  asked_.insert_or_assign(node.id, Asked{node, std::move(view)});
+}
+
+std::set<NodeId> Survey::Members() const {
+  std::set<NodeId> nodes;
+  for (const ShardView& shard : shards_) nodes.insert(shard.members.begin(), shard.members.end());
+  return nodes;
+}
+
+std::set<NodeId> Survey::Former() const {
+  std::set<NodeId> nodes;
+  for (const ShardView& shard : shards_) nodes.insert(shard.former.begin(), shard.former.end());
+  return nodes;
+}
+
+absl::StatusOr<NodeConfig> LoadCurrentConfig(const std::string& file, std::set<NodeId>* unaware) {
   ASSIGN_OR_RETURN(NodeConfig config, LoadConfig(file, std::nullopt));
   for (const NodeConfig::Node& node : config.nodes) {
     const absl::StatusOr<ClusterView> view = ClusterView::At(node);
-    if (!view.ok() || view->info.Text("cluster_name") != config.cluster) continue;
+    if (!view.ok() || view->cluster() != config.cluster) continue;
+    const Survey survey(*view);
     std::vector<NodeConfig::Node> members;
-    for (const auto& [told, answer] : Survey::From(*view).members) {
+    for (const NodeId id : survey.Members()) {
       // From here, the address in the file may be the only one that works.
-      const NodeConfig::Node* named = config.Find(told.id);
-      members.push_back(answer.ok() || named == nullptr ? told : *named);
+      const NodeConfig::Node* named = config.Find(id);
+      members.push_back(survey[id].view.ok() || named == nullptr ? survey[id].node : *named);
+      for (size_t i = 0; unaware != nullptr && survey[id].view.ok() && i < survey.shards().size();
+           ++i) {
+        if (survey.shards()[i].Has(id) && !survey[id].view->shards[i].Has(id)) unaware->insert(id);
+      }
     }
     config.nodes = std::move(members);
     break;

@@ -3,6 +3,8 @@
 #define PAXOSSTORE_TOOLS_PAXOSCTL_CLUSTER_VIEW_H_
 
 #include <cstdint>
+#include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -11,6 +13,16 @@
 #include "tools/paxosstored/config.h"
 
 namespace paxosstore::paxosctl {
+
+struct ShardView {
+  uint32_t configuration = 0;
+  std::vector<NodeId> members, former;
+  // Of the node that tells.
+  bool taken_over = false;
+  uint64_t objects_taken = 0, objects = 0;
+
+  bool Has(NodeId node) const;
+};
 
 // What one node tells.
 struct ClusterView {
@@ -21,34 +33,65 @@ struct ClusterView {
   static absl::StatusOr<ClusterView> At(const NodeConfig::Node& node);
 
   NodeId self() const { return NodeId(static_cast<uint32_t>(info.Number("node_id"))); }
-  uint64_t configuration() const { return info.Number("configuration"); }
-  bool IsMember(NodeId node) const;
-  bool WasRemoved(NodeId node) const;
-  // The host is empty if the node does not know it.
+  std::string cluster() const { return info.Text("cluster_name"); }
+  uint32_t groups() const { return static_cast<uint32_t>(info.Number("groups")); }
+  // "0-2047,4096-6143"
+  std::string SlotsOf(uint32_t group) const { return info.Text("group_" + std::to_string(group)); }
+  // With its zone. The host is empty if the node does not know it.
   NodeConfig::Node Where(NodeId node) const;
-  std::vector<NodeConfig::Node> Members() const;
 
   NodeInfo info;
+  std::vector<ShardView> shards;
 };
 
 // What all members tell.
-struct Survey {
-  // Asks the members of `first`, and those of any newer configuration that they know.
-  static Survey From(const ClusterView& first);
-
-  ClusterView newest;
+class Survey {
+ public:
   struct Asked {
     NodeConfig::Node node;
     absl::StatusOr<ClusterView> view;
   };
-  std::vector<Asked> members;  // of `newest`
+
+  // Asks the members that `first` knows, and those that these know. Errors as ClusterView::At.
+  static absl::StatusOr<Survey> From(const std::string& address);
+  explicit Survey(ClusterView first);
+  // From now on this node is asked too.
+  void Include(const ClusterView& view);
+  void AskAgain();
+
+  const ClusterView& first() const { return first_; }
+  // The newest configuration of each.
+  const std::vector<ShardView>& shards() const { return shards_; }
+  uint32_t GroupOf(size_t shard) const { return static_cast<uint32_t>(shard / Slices()); }
+  size_t Slices() const { return shards_.size() / first_.groups(); }
+  // Of any shard.
+  std::set<NodeId> Members() const;
+  std::set<NodeId> Former() const;
+  // REQUIRES: it is or was a member, or was included.
+  const Asked& operator[](NodeId node) const { return asked_.at(node); }
+
+ private:
+  void Ask(NodeConfig::Node node);
+
+  ClusterView first_;
+  std::vector<ShardView> shards_;
+  std::map<NodeId, Asked> asked_;
 };
 
 // LoadConfig, with the nodes that are members now, and where they are now, if any node tells.
-absl::StatusOr<NodeConfig> LoadCurrentConfig(const std::string& file);
+// `unaware` gets those that do not know of some shard that they are its members.
+absl::StatusOr<NodeConfig> LoadCurrentConfig(const std::string& file,
+                                             std::set<NodeId>* unaware = nullptr);
 
 // "10.0.0.1:7001"
 std::string AddressOf(const NodeConfig::Node& node);
+// "1,2,3"
+template <typename Nodes>
+std::string ListOf(const Nodes& nodes) {
+  std::string text;
+  for (const NodeId node : nodes) text += (text.empty() ? "" : ",") + ToString(node);
+  return text;
+}
 
 }  // namespace paxosstore::paxosctl
 

@@ -3,6 +3,7 @@
 #include <chrono>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <thread>
 #include <vector>
@@ -57,10 +58,13 @@ std::vector<NodeHealth> AskAll(const NodeConfig& config) {
 }
 
 // What keeps a node from being complete; empty: nothing.
-std::string Trouble(const NodeConfig& config, const NodeHealth& node) {
+std::string Trouble(const NodeConfig& config, const NodeHealth& node,
+                    const std::set<NodeId>& unaware) {
   if (!node.info.has_value()) return "down: " + node.error;
   const std::string cluster = node.info->Text("cluster_name");
   if (cluster != config.cluster) return "belongs to another cluster: '" + cluster + "'";
+  // With an empty disk it misses nothing, until the others have told it.
+  if (unaware.contains(NodeId(node.id))) return "has not heard yet what it is to hold";
   const std::string awaited = node.info->Text("awaited_nodes");
   if (!awaited.empty()) return "cannot take part before it has heard from node " + awaited;
   if (node.info->Number("quorum_reachable") == 0) return "reaches no majority";
@@ -97,13 +101,14 @@ void PrintAwaitedPrograms(const std::vector<NodeHealth>& nodes) {
 }
 
 absl::StatusOr<int> Health(const std::string& file) {
-  ASSIGN_OR_RETURN(const NodeConfig config, LoadCurrentConfig(file));
+  std::set<NodeId> unaware;
+  ASSIGN_OR_RETURN(const NodeConfig config, LoadCurrentConfig(file, &unaware));
   const std::vector<NodeHealth> nodes = AskAll(config);
   Table table({"node", "votes", "keys", "to restore", "in quarantine", "trouble"});
   size_t whole = 0, serving = 0;
   bool restoring = false;
   for (const NodeHealth& node : nodes) {
-    const std::string trouble = Trouble(config, node);
+    const std::string trouble = Trouble(config, node, unaware);
     if (trouble.empty()) ++whole;
     if (!node.info.has_value()) {
       table.Add({std::to_string(node.id), "", "", "", "", trouble});

@@ -38,8 +38,13 @@ A fourth node. The first line runs on a member, the next two on the new machine:
   paxosctl cluster add 10.0.0.1:7001 10.0.0.4:7001
   paxosctl cluster remove 10.0.0.1:7001 2       if node 4 is to take the place of node 2
 
-A cluster has three to five members. No other node is restarted. For a machine that is dead,
-use `replace` instead of `join`, and neither add nor remove; this also works with zones.
+With zones, give `join` a --zone. Then new nodes take their share of the slots:
+
+  paxosctl cluster add 10.0.0.1:7001 10.0.0.4:7001 10.0.0.5:7001 10.0.0.6:7001
+  paxosctl cluster move-slots 10.0.0.1:7001 4 --slots 5061
+
+No other node is restarted. For a machine that is dead, use `replace` instead of `join`,
+and neither add nor remove.
 
 Exit codes: 0 done, 1 not finished or a node does not answer (try again), 2 refused.)";
 

@@ -175,15 +175,17 @@ std::set<std::string> NamesAfter(const CopiesOfShard& copies, const std::string&
 
 absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(const std::vector<std::string>& data_dirs) {
   std::vector<CopiesOfShard> shards;
+  bool is_spread = false;
   for (const std::string& data_dir : data_dirs) {
     ASSIGN_OR_RETURN(const DataPath path, ResolveDataPath(data_dir));
     if (!path.file.empty()) return absl::InvalidArgumentError(data_dir + ": is no folder");
     const absl::StatusOr<DataIdentity> identity = ReadDataIdentity(data_dir);
-    if (identity.ok() && identity->shards != path.shards.size()) {
+    if (identity.ok() && identity->AllShards() != path.shards.size()) {
       return absl::InvalidArgumentError(data_dir + ": has " + std::to_string(path.shards.size()) +
-                                        " of " + std::to_string(identity->shards) +
+                                        " of " + std::to_string(identity->AllShards()) +
                                         " shards: find the others first");
     }
+    is_spread |= identity.ok() && identity->AllShards() > identity->shards;
     if (!shards.empty() && path.shards.size() != shards.size()) {
       return absl::InvalidArgumentError(data_dir + ": has another number of shards than " +
                                         data_dirs[0]);
@@ -199,6 +201,11 @@ absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(const std::vector<std::str
       ASSIGN_OR_RETURN(std::unique_ptr<ReplicaCopy> copy, ReplicaCopy::Open(path.shards[i]));
       shards[i].push_back(std::move(copy));
     }
+  }
+  for (size_t i = 0; is_spread && i < shards.size(); ++i) {
+    if (std::ranges::any_of(shards[i], &ReplicaCopy::held)) continue;
+    return absl::InvalidArgumentError("other nodes hold shard " + std::to_string(i) +
+                                      ": give the folders of all nodes of a zone");
   }
   return shards;
 }

@@ -22,7 +22,7 @@ namespace paxosstore::paxosctl {
 // The copies of one shard, from any nodes.
 using CopiesOfShard = std::vector<std::unique_ptr<ReplicaCopy>>;
 // The copies of each shard in these data_dirs. FailedPrecondition if a node is running in one of
-// them. InvalidArgument if a shard is missing.
+// them. InvalidArgument if a shard is missing, or if only other nodes hold it.
 [[nodiscard]] absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(
     const std::vector<std::string>& data_dirs);
 

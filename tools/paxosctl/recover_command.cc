@@ -53,7 +53,8 @@ absl::StatusOr<std::vector<DataIdentity>> WhoseData(const Order& order) {
           folder + ": is of a cluster with zones, from which no new one can be made yet");
     }
     const bool fits =
-        sources.empty() || (one.cluster == sources[0].cluster && one.shards == sources[0].shards);
+        sources.empty() || (one.cluster == sources[0].cluster && one.shards == sources[0].shards &&
+                            one.groups == sources[0].groups);
     if (!fits) {
       return absl::InvalidArgumentError(folder + ": is of another cluster than " + order.from[0]);
     }
@@ -83,8 +84,10 @@ size_t WholeNodes(const Configuration& last, const std::vector<DataIdentity>& so
                   const std::vector<CopiesOfShard>& shards) {
   std::set<NodeId> nodes;
   for (size_t i = 0; i < sources.size(); ++i) {
-    const bool whole = std::ranges::none_of(
-        shards, [i](const CopiesOfShard& copies) { return copies[i]->incomplete(); });
+    const bool whole = std::ranges::none_of(shards, [&](const CopiesOfShard& copies) {
+      return copies[i]->incomplete() &&
+             LastMembers(sources[0], copies).Find(sources[i].node) != nullptr;
+    });
     if (whole && last.Find(sources[i].node) != nullptr) nodes.insert(sources[i].node);
   }
   return nodes.size();
@@ -137,6 +140,9 @@ absl::StatusOr<int> Recover(const Order& order) {
   // During a change the shards differ. Then the one counts of which least is here.
   std::vector<Configuration> lasts;
   for (const CopiesOfShard& copies : shards) lasts.push_back(LastMembers(sources[0], copies));
+  Configuration anywhere;
+  for (const Configuration& one : lasts)
+    anywhere.members.insert(anywhere.members.end(), one.members.begin(), one.members.end());
   const Configuration last = std::ranges::min(lasts, {}, [&](const Configuration& one) {
     return 2 * static_cast<int64_t>(WholeNodes(one, sources, shards)) - std::ssize(one.members);
   });
@@ -166,8 +172,8 @@ absl::StatusOr<int> Recover(const Order& order) {
   }
   absl::PrintF("In all configurations now: cluster: \"%s\"\n", order.cluster);
   if (last.changed()) absl::PrintF("They name exactly these nodes, and no `founders`.\n");
-  const bool all_there =
-      report.incomplete.empty() && report.unreadable.empty() && whole == CountNodes(sources);
+  const bool all_there = report.incomplete.empty() && report.unreadable.empty() &&
+                         WholeNodes(anywhere, sources, shards) == CountNodes(sources);
   return all_there ? kSound : kDamaged;
 }
 

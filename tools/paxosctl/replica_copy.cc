@@ -3,10 +3,12 @@
 #include <utility>
 
 #include "core/base/status_macros.h"
+#include "core/forward/shard_folder.h"
 #include "storage/bitcask/bitcask_engine.h"
 #include "storage/log/slot.h"
 #include "storage/lsm/lsm_engine.h"
 #include "storage/main_delta/main_delta_engine.h"
+#include "storage/stores.h"
 
 namespace paxosstore::paxosctl {
 
@@ -15,6 +17,8 @@ absl::StatusOr<std::unique_ptr<ReplicaCopy>> ReplicaCopy::Open(const std::string
   copy->folder_ = folder;
   ASSIGN_OR_RETURN(copy->disk_, ReadOnlyDisk::Open(folder));
   Disk* disk = copy->disk_.get();
+  const ShardFolder beside(disk, storage::IsStoreFile);
+  copy->held_ = beside.HasReplica() && !beside.deleting();
   Executor* executor = &copy->executor_;
   storage::StoreOptions options;
   options.repair = options.keep_votes = true;
@@ -32,7 +36,7 @@ absl::StatusOr<std::unique_ptr<ReplicaCopy>> ReplicaCopy::Open(const std::string
 
 bool ReplicaCopy::incomplete() const {
   const Generations& generations = entries_->generations();
-  return !generations.announced || !generations.knows_all;
+  return !held_ || !generations.announced || !generations.knows_all;
 }
 
 }  // namespace paxosstore::paxosctl

@@ -25,11 +25,14 @@ class ReplicaCopy {
   // The replica did not have everything, or some of its data is unreadable: another copy may be
   // better.
   bool incomplete() const;
+  // False: the node never had the shard, or has given it away.
+  bool held() const { return held_; }
 
  private:
   ReplicaCopy() = default;
 
   std::string folder_;
+  bool held_ = false;
   std::unique_ptr<ReadOnlyDisk> disk_;
   NoExecutor executor_;
   std::unique_ptr<EntryStore> entries_;

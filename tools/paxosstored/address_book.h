@@ -1,13 +1,15 @@
-// Which nodes this one names to its clients, and where they are.
+// Which nodes the cluster has, where they are, and which slots they hold, as far as this node
+// knows.
 #ifndef PAXOSSTORE_TOOLS_PAXOSSTORED_ADDRESS_BOOK_H_
 #define PAXOSSTORE_TOOLS_PAXOSSTORED_ADDRESS_BOOK_H_
 
 #include <map>
+#include <set>
 #include <vector>
 
 #include "core/paxoslog/configuration.h"
 #include "core/replica/group/placement.h"
-#include "net/server/options.h"
+#include "net/server/node_facts.h"
 #include "tools/paxosstored/config.h"
 
 namespace paxosstore {
@@ -16,25 +18,28 @@ class AddressBook {
  public:
   using Peer = net::NodeFacts::Peer;
 
-  explicit AddressBook(const NodeConfig& config);
+  // Both must outlive the book.
+  AddressBook(const NodeConfig* config, const Placement* placement);
 
   // The node itself says that it is there. False: that was known.
-  bool Move(const Peer& peer);
-  void SetMembers(const Configuration& now);
+  bool Move(Peer peer);
+  void SetMembers(ShardId shard, const Configuration& now);
 
-  // This node, and the members of which it knows where they are; ascending.
-  const std::vector<Peer>& peers() const { return peers_; }
-  // How clients are to spread over them.
-  const Placement& routes() const { return routes_; }
+  // Of any shard.
+  std::set<NodeId> Members() const;
+  // It has left some shard for good, and holds no other one.
+  bool WasRemoved(NodeId node) const;
+  // For clients: NodeFacts::all and NodeFacts::holders.
+  std::vector<Peer> Peers() const;
+  net::NodeFacts::Holders Holders() const;
+  // For shards: the members, and all others in the file. What the file says goes first.
+  std::vector<Peer> ToDial() const;
 
  private:
-  void Update();
-
-  const NodeId self_;
-  Placement routes_;
-  std::vector<NodeId> members_;
+  const NodeConfig* const config_;
+  const Placement* const placement_;
+  std::vector<Configuration> shards_;
   std::map<NodeId, Peer> known_;
-  std::vector<Peer> peers_;
 };
 
 }  // namespace paxosstore

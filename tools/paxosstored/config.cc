@@ -3,6 +3,7 @@
 #include <google/protobuf/text_format.h>
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <set>
 #include <utility>
@@ -32,6 +33,7 @@ void ReadNode(const FieldReader& in, NodeConfig::Node* node) {
   in.Number("resp_port", 1, 65'535, &resp_port);
   in.Number("metrics_port", 1, 65'535, &metrics_port);
   in.Text("zone", &node->zone);
+  in.Check(IsZoneName(node->zone), "zone", "has more than 64 bytes, or control characters");
   node->id = NodeId(id);
   node->peer_port = static_cast<uint16_t>(peer_port);
   node->resp_port = static_cast<uint16_t>(resp_port);
@@ -64,10 +66,13 @@ bool CheckZones(const FieldReader& whole, const NodeConfig& config) {
   const size_t count = config.nodes.size();
   std::map<std::string, size_t> zones;
   for (const NodeConfig::Node& node : config.nodes) ++zones[node.zone];
-  if (!config.HasZones()) {
-    const bool none = zones.size() == 1 && zones.contains("");
-    whole.Check(none, "nodes", "a cluster of " + std::to_string(count) + " nodes has no zones");
-    return none;
+  if (!config.founders.empty()) return true;
+  if (!config.FoundedInZones()) {
+    const bool apart = zones.size() == (zones.contains("") ? 1 : count);
+    whole.Check(apart, "nodes",
+                "each of " + std::to_string(count) +
+                    " nodes holds everything: give each a `zone` of its own, or none");
+    return apart;
   }
   const bool equal = zones.size() == Placement::kZones && !zones.contains("") &&
                      std::ranges::all_of(zones, [&config](const auto& zone) {
@@ -79,14 +84,21 @@ bool CheckZones(const FieldReader& whole, const NodeConfig& config) {
   return equal;
 }
 
+bool IsSizeOfCluster(size_t nodes) {
+  return nodes == 3 || nodes == 5 || nodes == 6 || nodes == 9 || nodes == 12;
+}
+
 void ReadFounders(const FieldReader& whole, NodeConfig& config) {
   std::vector<uint32_t> given;
   whole.Numbers("founders", &given);
   const std::set<uint32_t> ids(given.begin(), given.end());
-  const bool known_size = ids.empty() || ids.size() == 3 || ids.size() == 5;
+  const bool known_size = ids.empty() || IsSizeOfCluster(ids.size());
   whole.Check(known_size && ids.size() == given.size() && !ids.contains(0), "founders",
-              "expected 3 or 5 different ids, from 1");
-  for (const uint32_t id : ids) config.founders.emplace_back(id);
+              "expected 3, 5, 6, 9 or 12 different ids, from 1");
+  if (known_size && ids.size() == given.size()) {
+    for (const uint32_t id : given) config.founders.emplace_back(id);
+  }
+  if (!config.FoundedInZones()) std::ranges::sort(config.founders);
   whole.Flag("joins", &config.joins);
 }
 
@@ -95,8 +107,7 @@ void ReadNodes(const FieldReader& whole, NodeConfig& config) {
   std::sort(config.nodes.begin(), config.nodes.end(),
             [](const auto& a, const auto& b) { return a.id < b.id; });
   const size_t count = config.nodes.size();
-  const bool known_size = !config.founders.empty() || count == 1 || count == 3 || count == 5 ||
-                          count == 6 || count == 9 || count == 12;
+  const bool known_size = !config.founders.empty() || count == 1 || IsSizeOfCluster(count);
   whole.Check(
       known_size, "nodes",
       std::to_string(count) + " nodes; a cluster has 3 or 5 (or 1), or 6, 9 or 12 in zones");
@@ -104,6 +115,8 @@ void ReadNodes(const FieldReader& whole, NodeConfig& config) {
     whole.Check(config.nodes[i].id != config.nodes[i - 1].id, "nodes",
                 "id " + ToString(config.nodes[i].id) + " occurs twice");
   }
+  whole.Check(config.groups == 1 || config.CountFounders() == 3 || config.CountFounders() == 5,
+              "groups", "is only for a cluster that begins with 3 or 5 nodes");
   if (known_size && CheckZones(whole, config)) CheckPorts(whole, config);
 }
 
@@ -169,6 +182,8 @@ void Read(const FieldReader& whole, std::optional<uint32_t> self, bool any_size,
   whole.Text("cluster", &config.cluster);
   whole.Text("data_dir", &config.data_dir);
   whole.Number("shards", 1, kShardsMax, &config.shards);
+  whole.Number("groups", 1, kShardsMax, &config.groups);
+  whole.Number("threads", 1, 1024, &config.threads);
   ReadFounders(whole, config);
   if (whole.Has("nodes")) {
     ReadNodes(whole, config);
@@ -203,34 +218,30 @@ std::vector<NodeId> NodeConfig::NodeIds() const {
   return ids;
 }
 
-std::array<std::vector<NodeId>, 3> NodeConfig::Zones() const {
-  std::array<std::vector<NodeId>, 3> zones;
-  std::vector<std::string> names;  // in the order of their first nodes
-  for (const Node& node : nodes) {
-    const auto found = std::ranges::find(names, node.zone);
-    zones.at(static_cast<size_t>(found - names.begin())).push_back(node.id);
-    if (found == names.end()) names.push_back(node.zone);
-  }
-  return zones;
-}
-
 std::vector<NodeId> NodeConfig::FoundersByZone() const {
-  if (!HasZones()) return founders.empty() ? NodeIds() : founders;
-  std::vector<NodeId> ids;
-  for (const std::vector<NodeId>& zone : Zones()) ids.insert(ids.end(), zone.begin(), zone.end());
+  if (!founders.empty()) return founders;
+  std::vector<NodeId> ids = NodeIds();
+  const auto first_of_zone = [this](NodeId id) {
+    return std::ranges::find(nodes, Find(id)->zone, &Node::zone)->id;
+  };
+  std::ranges::stable_sort(ids, {}, first_of_zone);
   return ids;
 }
 
 Placement NodeConfig::MakePlacement() const {
-  return HasZones() ? Placement(Zones(), shards) : Placement(FoundersByZone(), shards);
+  const std::vector<NodeId> ids = FoundersByZone();
+  if (!FoundedInZones()) return Placement(ids, shards, groups);
+  std::array<Placement::Nodes, Placement::kZones> zones;
+  for (size_t i = 0; i < ids.size(); ++i) zones[i / NodesOfZone()].push_back(ids[i]);
+  return Placement(zones, shards);
 }
 
 uint32_t NodeConfig::ShardsHere() const {
-  return HasZones() ? shards * NodesOfZone() * NodesOfZone() : shards;
+  return shards * (FoundedInZones() ? NodesOfZone() * NodesOfZone() : groups);
 }
 
 uint32_t NodeConfig::AllShards() const {
-  return HasZones() ? ShardsHere() * NodesOfZone() : shards;
+  return FoundedInZones() ? ShardsHere() * NodesOfZone() : ShardsHere();
 }
 
 absl::StatusOr<NodeConfig> ParseConfig(const std::string& text, const std::string& file,
@@ -256,6 +267,7 @@ std::string DefaultSettings() {
   config::Config message;
   NodeConfig config;
   message.set_shards(config.shards);
+  message.set_groups(config.groups);
   BindSettings(settings::FieldWriter(&message), false, &config);
   std::string text;
   google::protobuf::TextFormat::PrintToString(message, &text);

@@ -6,7 +6,6 @@
 #ifndef PAXOSSTORE_TOOLS_PAXOSSTORED_CONFIG_H_
 #define PAXOSSTORE_TOOLS_PAXOSSTORED_CONFIG_H_
 
-#include <array>
 #include <optional>
 #include <string>
 #include <vector>
@@ -38,9 +37,11 @@ struct NodeConfig {
   NodeId self;
   std::string data_dir;
   std::vector<Node> nodes;       // ascending by id
-  std::vector<NodeId> founders;  // ascending; empty: all `nodes`
+  std::vector<NodeId> founders;  // as FoundersByZone; empty: all `nodes`
   bool joins = false;
-  uint32_t shards = 1;  // of each group of nodes that hold the same
+  uint32_t shards = 1;   // of each group of slots
+  uint32_t groups = 1;   // unless FoundedInZones
+  uint32_t threads = 0;  // 0: by the processors
   std::string resp_listen;
   std::string peer_listen;
   std::string secret_file;    // empty: the usual one
@@ -57,14 +58,17 @@ struct NodeConfig {
   // Null if the file does not name it.
   const Node* Find(NodeId id) const;
   std::vector<NodeId> NodeIds() const;
-  bool HasZones() const { return founders.empty() && nodes.size() > 5; }
-  // The node ids of each zone. The zone with the smallest id comes first, whatever their names are.
-  std::array<std::vector<NodeId>, 3> Zones() const;
-  // Those of the first zone, then those of the next; without zones ascending.
+  // As a mini-cluster of 6, 9 or 12.
+  bool FoundedInZones() const { return CountFounders() > 5; }
+  uint32_t CountFounders() const {
+    return static_cast<uint32_t>(founders.empty() ? nodes.size() : founders.size());
+  }
+  // Those of the first zone, then those of the next; 3 or 5 ascending. The zone with the smallest
+  // id comes first, whatever their names are.
   std::vector<NodeId> FoundersByZone() const;
   Placement MakePlacement() const;
-  uint32_t NodesOfZone() const { return static_cast<uint32_t>(nodes.size() / Placement::kZones); }
-  // How many shards each node holds, and how many there are.
+  uint32_t NodesOfZone() const { return CountFounders() / Placement::kZones; }
+  // How many shards each founder holds at first, and how many there are.
   uint32_t ShardsHere() const;
   uint32_t AllShards() const;
 };

@@ -36,13 +36,16 @@ std::string Whose(const DataIdentity& of) {
     if (of.zoned && i > 0 && i % (of.members.size() / Placement::kZones) == 0) members += " /";
     members += " " + ToString(of.members[i]);
   }
-  return "node " + ToString(of.node) + " of cluster '" + of.cluster + "', members" + members +
-         ", shards " + std::to_string(of.shards);
+  // An older program reads this as part of the name: so it refuses the folder, and does not call it
+  // damaged.
+  const std::string groups = of.groups > 1 ? ", groups '" + std::to_string(of.groups) + "'" : "";
+  return "node " + ToString(of.node) + " of cluster '" + of.cluster + "'" + groups + ", members" +
+         members + ", shards " + std::to_string(of.shards);
 }
 
 std::string Whose(const NodeConfig& config) {
   return Whose(DataIdentity{config.self, config.cluster, config.FoundersByZone(), config.shards,
-                            config.HasZones()});
+                            config.FoundedInZones(), config.groups});
 }
 
 std::string TextOf(const std::string& whose, uint32_t format) {
@@ -90,16 +93,17 @@ absl::Status Write(const std::string& folder, const std::string& text) {
   return Sync(folder, O_RDONLY | O_DIRECTORY);
 }
 
-// A cluster's name may hold anything, so it ends at the last place that it can.
+// A cluster's name may hold anything, so it ends where the rest fits.
 std::optional<DataIdentity> ParseWhose(const std::string& text) {
-  static const std::regex& form =
-      *new std::regex("node (\\d+) of cluster '(.*)', members((?: \\d+| /)+), shards (\\d+)");
+  static const std::regex& form = *new std::regex(
+      "node (\\d+) of cluster '(.*?)'(?:, groups '(\\d{1,2})')?, members((?: \\d+| /)+), shards "
+      "(\\d+)");
   std::smatch part;
   if (!std::regex_match(text, part, form)) return std::nullopt;
   DataIdentity identity;
   identity.node = NodeId(static_cast<uint32_t>(std::stoul(part[1])));
   identity.cluster = part[2];
-  std::istringstream members(part[3]);
+  std::istringstream members(part[4]);
   for (std::string word; members >> word;) {
     if (word == "/") {
       identity.zoned = true;
@@ -107,11 +111,17 @@ std::optional<DataIdentity> ParseWhose(const std::string& text) {
       identity.members.emplace_back(static_cast<uint32_t>(std::stoul(word)));
     }
   }
-  identity.shards = static_cast<uint32_t>(std::stoul(part[4]));
+  identity.shards = static_cast<uint32_t>(std::stoul(part[5]));
+  if (part[3].matched) identity.groups = static_cast<uint32_t>(std::stoul(part[3]));
   return identity;
 }
 
 }  // namespace
+
+uint32_t DataIdentity::AllShards() const {
+  const auto of_zone = static_cast<uint32_t>(members.size() / Placement::kZones);
+  return shards * (zoned ? of_zone * of_zone * of_zone : groups);
+}
 
 absl::StatusOr<DataIdentity> ReadDataIdentity(const std::string& folder) {
   const std::string path = folder + "/" + kFile;

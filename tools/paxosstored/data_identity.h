@@ -25,6 +25,9 @@ struct DataIdentity {
   std::vector<NodeId> members;  // with which the cluster was founded
   uint32_t shards = 0;
   bool zoned = false;  // `members` has the nodes of the first zone, then those of the next
+  uint32_t groups = 1;
+
+  uint32_t AllShards() const;
   friend bool operator==(const DataIdentity&, const DataIdentity&) = default;
 };
 // Reads the identity of a folder with data of any format. FailedPrecondition if there is none.

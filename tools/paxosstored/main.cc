@@ -90,8 +90,9 @@ uint64_t RaiseFileLimit() {
 // ends.
 void ReserveFiles(uint64_t files, spdlog::logger& log, NodeConfig* config) {
   constexpr uint64_t kBesideTables = 64;
-  const uint64_t wanted =
-      kBesideTables + config->ShardsHere() * (config->engines.lsm.open_tables + kBesideTables);
+  const uint64_t wanted = kBesideTables +
+                          config->ShardsHere() * (config->engines.lsm.open_tables + kBesideTables) +
+                          config->AllShards() * 2 * config->nodes.size();
   const uint64_t left = files - std::min(wanted, files / 2);
   config->server.clients_limit =
       static_cast<uint32_t>(std::min<uint64_t>(left, config->server.clients_limit));

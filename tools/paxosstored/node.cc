@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <functional>
 #include <map>
+#include <thread>
 #include <utility>
 
 #include "core/base/status_macros.h"
@@ -33,26 +34,38 @@ Node::Node(NodeConfig config, std::shared_ptr<spdlog::logger> log)
       data_format_(&config_, log_) {
   config_.store.format_to_write = [this] { return data_format_.now(); };
   config_.store.raise_format = [this](uint32_t format) { return data_format_.Claim(format); };
-  const auto holds = [this](uint32_t shard) {
-    return !placement_.HasZones() || placement_.Holds(config_.self, ShardId(shard));
-  };
-  for (uint32_t s = 0; s < placement_.shards(); ++s) {
-    if (!holds(s)) continue;
-    hosts_.push_back(std::make_unique<ShardHost>(&config_, &placement_, ShardId(s), log_));
-  }
-  const auto moved = [this](ShardId shard) { return std::bind_front(&Node::OnMoved, this, shard); };
-  hosts_.front()->network().OnMoved(moved(hosts_.front()->id()));
-  for (uint32_t s = 0; s < placement_.shards(); ++s) {
-    const bool held = holds(s);
-    forwards_.push_back(
-        held ? nullptr
-             : std::make_unique<ForwardHost>(&config_, &placement_, ShardId(s), &home(), log_));
-    if (!held) forwards_.back()->network().OnMoved(moved(ShardId(s)));
-  }
+  MakeHosts();
 }
 
-Node::~Node() {
-  for (const auto& host : hosts_) host->Join();
+// Shards are dealt out to the threads: first those that this node has founded, which need them
+// most.
+void Node::MakeHosts() {
+  const uint32_t processors = std::max(std::thread::hardware_concurrency(), 1u);
+  const uint32_t threads =
+      std::min(config_.threads == 0 ? processors : config_.threads, placement_.shards());
+  while (loops_.size() < threads) loops_.push_back(std::make_unique<net::AsioExecutor>());
+  std::vector<ShardId> shards;
+  for (uint32_t s = 0; s < placement_.shards(); ++s) shards.emplace_back(s);
+  std::ranges::stable_partition(
+      shards, [this](ShardId shard) { return placement_.Holds(config_.self, shard); });
+  hosts_.resize(shards.size());
+  for (size_t i = 0; i < shards.size(); ++i) {
+    const ShardId shard = shards[i];
+    ShardHost::Events events{[this](Incarnation incarnation) {
+                               home().Post([this, incarnation] { OnShardReady(incarnation); });
+                             },
+                             [this](absl::Status status) {
+                               home().Post([this, status = std::move(status)] { Fail(status); });
+                             },
+                             [this, shard](const Configuration& now) {
+                               home().Post([this, shard, now] { OnMembers(shard, now); });
+                             }};
+    hosts_[shard.value()] = std::make_unique<ShardHost>(
+        &config_, &placement_, shard, loops_[i % threads].get(), log_, std::move(events));
+  }
+  shards_.first = shards.front();
+  hosts_[shards_.first.value()]->network().OnMoved(
+      std::bind_front(&Node::OnMoved, this, shards_.first));
 }
 
 absl::Status Node::Prepare() {
@@ -64,21 +77,18 @@ absl::Status Node::Prepare() {
   }
   RETURN_IF_ERROR(data_format_.ClaimFolder());
   for (const auto& host : hosts_) RETURN_IF_ERROR(host->Prepare());
-  for (const auto& forward : forwards_) {
-    if (forward != nullptr) RETURN_IF_ERROR(forward->Prepare());
-  }
   log_->info("paxosstored {}: node {} of cluster '{}', {} nodes, {} shard(s), data in {}",
              FullVersion(), config_.self.value(), config_.cluster, config_.nodes.size(),
              hosts_.size(), config_.data_dir);
   RETURN_IF_ERROR(data_format_.LeaveUnwritable());
   net::NodeFacts facts;
   facts.self = config_.self;
-  facts.placement = &book_.routes();
+  facts.placement = &placement_;
   facts.cluster = config_.cluster;
   facts.data_dir = config_.data_dir;
   facts.config_file = config_.file;
   facts.version = FullVersion();
-  facts.all = book_.peers();
+  facts.all = book_.Peers();
   server_ = std::make_unique<net::Server>(&home(), &clock_, log_, config_.server, facts);
   RETURN_IF_ERROR(server_->Listen(config_.resp_listen, config_.Self().resp_port));
   if (const uint16_t port = config_.Self().metrics_port; port != 0) {
@@ -90,16 +100,10 @@ absl::Status Node::Prepare() {
 
 std::optional<int> Node::Run() {
   joining_since_ = clock_.Now();
-  for (const auto& host : hosts_) {
-    host->Start({[this] { home().Post([this] { OnShardOpen(); }); },
-                 [this](absl::Status status) {
-                   home().Post([this, status = std::move(status)] { Fail(status); });
-                 },
-                 [this, shard = host->id()](const Configuration& now) {
-                   home().Post([this, shard, now] { OnMembers(shard, now); });
-                 }});
-  }
-  for (const auto& host : hosts_) host->Join();
+  for (const auto& host : hosts_) host->Start(NodesToDial());
+  std::vector<std::thread> threads;
+  for (const auto& loop : loops_) threads.emplace_back([&loop] { loop->Run(); });
+  for (std::thread& thread : threads) thread.join();
   return exit_code_;
 }
 
@@ -110,19 +114,11 @@ void Node::WatchSignals() {
   });
 }
 
-void Node::OnShardOpen() {
-  if (++shards_.opened < hosts_.size() || stopping_) return;
-  std::vector<net::ShardBackend::Slice> slices(placement_.shards());
-  for (const auto& host : hosts_) {
-    slices[host->id().value()] = {&host->shard(),  &host->network(), &host->loop(),
-                                  &host->shard(),  &host->engines(), &host->voters(),
-                                  &host->members()};
-  }
-  for (uint32_t s = 0; s < placement_.shards(); ++s) {
-    if (forwards_[s] == nullptr) continue;
-    forwards_[s]->Start(hosts_.front()->incarnation());
-    slices[s] = {&forwards_[s]->forwarder(), &forwards_[s]->network(), &home()};
-  }
+void Node::OnShardReady(Incarnation incarnation) {
+  shards_.incarnation = std::max(shards_.incarnation, incarnation);
+  if (++shards_.ready < hosts_.size() || stopping_) return;
+  std::vector<net::ShardBackend::Slice> slices;
+  for (const auto& host : hosts_) slices.push_back(host->slice());
   backend_ = std::make_unique<net::ShardBackend>(&placement_, &home(), std::move(slices));
   JoinThenServe();
 }
@@ -142,7 +138,7 @@ void Node::Serve() {
         "no majority of the nodes is reachable yet: commands on keys are refused until then");
   }
   WatchDataFormat();
-  server_->Start(backend_.get(), hosts_.front()->incarnation());
+  server_->Start(backend_.get(), shards_.incarnation);
   log_->info("ready: clients are served at {}:{}, peers at {}:{}", config_.resp_listen,
              config_.Self().resp_port, config_.peer_listen, config_.Self().peer_port);
 }
@@ -151,32 +147,32 @@ void Node::OnMoved(ShardId shard, NodeId node, const Place& place) {
   const net::NodeFacts::Peer peer{node, place.host, static_cast<uint16_t>(place.resp_port),
                                   static_cast<uint16_t>(place.peer_port - shard.value())};
   if (!book_.Move(peer)) return;
-  server_->SetNodes(book_.peers());
+  server_->SetNodes(book_.Peers(), book_.Holders());
   if (config_.Find(node) == nullptr) return;
   log_->info("node {} has moved: clients find it at {}:{}", node.value(), peer.host, peer.port);
 }
 
 void Node::OnMembers(ShardId shard, const Configuration& now) {
-  if (shard == ShardId(0)) {
-    book_.SetMembers(now);
-    server_->SetNodes(book_.peers());
-  }
-  if (!now.WasRemoved(config_.self) || ++shards_.removed < hosts_.size()) return;
-  BeginShutdown("this node was removed from the cluster, and never serves again");
+  book_.SetMembers(shard, now);
+  shards_.have_moved = true;
+  server_->SetNodes(book_.Peers(), book_.Holders());
+  const ShardHost::Nodes nodes = NodesToDial();
+  for (const auto& host : hosts_) host->SetNodes(nodes);
+  if (book_.WasRemoved(config_.self))
+    BeginShutdown("this node was removed from the cluster, and never serves again");
 }
 
-// The connections on the home loop reach all other nodes.
+ShardHost::Nodes Node::NodesToDial() const {
+  return {book_.ToDial(), shards_.have_moved || !config_.founders.empty()};
+}
+
 FolderFormat::Announced Node::DataFormatsOfOthers() const {
   std::map<NodeId, uint32_t> formats;
-  const auto add = [&formats](const net::TcpNetwork& network) {
-    for (const auto& [node, format] : network.DataFormats()) {
-      uint32_t& known = formats[node];
-      known = std::max(known, format);
-    }
-  };
-  add(hosts_.front()->network());
-  for (const auto& forward : forwards_) {
-    if (forward != nullptr) add(forward->network());
+  for (const NodeId node : book_.Members()) {
+    if (node != config_.self) formats[node] = 0;
+  }
+  for (const auto& [node, format] : hosts_[shards_.first.value()]->network().DataFormats()) {
+    if (formats.contains(node)) formats[node] = format;
   }
   return {formats.begin(), formats.end()};
 }
@@ -196,9 +192,6 @@ void Node::BeginShutdown(const std::string& why) {
   for (const auto& host : hosts_) {
     host->Drain([this] { home().Post([this] { OnDrained(); }); });
   }
-  for (const auto& forward : forwards_) {
-    if (forward != nullptr) forward->forwarder().Drain([this] { OnDrained(); });
-  }
   home().After(kDrainMax, [this] {
     log_->warn("some requests have not ended within {} s; stopping without them",
                kDrainMax.ns / 1'000'000'000);
@@ -209,7 +202,7 @@ void Node::BeginShutdown(const std::string& why) {
 void Node::OnDrained() {
   if (++shards_.drained < placement_.shards()) return;
   log_->info("stopped");
-  if (shards_.removed < hosts_.size()) return StopAll();
+  if (!book_.WasRemoved(config_.self)) return StopAll();
   server_->CloseAll();
   home().After(kTellOfRemovalFor, [this] { StopAll(); });
 }
@@ -229,7 +222,7 @@ void Node::Fail(const absl::Status& status) {
 
 void Node::StopAll() {
   server_->CloseAll();
-  for (const auto& host : hosts_) host->Stop();
+  for (const auto& loop : loops_) loop->Stop();
 }
 
 }  // namespace paxosstore

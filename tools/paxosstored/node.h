@@ -1,5 +1,5 @@
-// A production node: the shards that it holds, each on its own thread, and on the first one's loop
-// the RESP server and what passes on requests for the other shards.
+// A production node: a host for each shard of the cluster, on a few threads. The first thread also
+// runs the RESP server.
 //
 //   Prepare: folders, locks, ports      an error here or during recovery: exit 1
 //   recover: all shards read their disks in parallel
@@ -22,7 +22,6 @@
 #include "tools/paxosstored/address_book.h"
 #include "tools/paxosstored/config.h"
 #include "tools/paxosstored/folder_format.h"
-#include "tools/paxosstored/forward_host.h"
 #include "tools/paxosstored/shard_host.h"
 
 namespace paxosstore {
@@ -30,7 +29,6 @@ namespace paxosstore {
 class Node {
  public:
   Node(NodeConfig config, std::shared_ptr<spdlog::logger> log);
-  ~Node();
 
   [[nodiscard]] absl::Status Prepare();
   // Returns the exit code. Returns nothing if the data folder is an old one: start again with
@@ -38,12 +36,14 @@ class Node {
   std::optional<int> Run();
 
  private:
-  net::AsioExecutor& home() { return hosts_.front()->loop(); }
+  net::AsioExecutor& home() { return *loops_.front(); }
+  void MakeHosts();
 
   // All of these run on the home loop.
-  void OnShardOpen();
+  void OnShardReady(Incarnation incarnation);
   void OnMoved(ShardId shard, NodeId node, const Place& place);
   void OnMembers(ShardId shard, const Configuration& now);
+  ShardHost::Nodes NodesToDial() const;
   FolderFormat::Announced DataFormatsOfOthers() const;
   void JoinThenServe();
   void WatchDataFormat();
@@ -57,17 +57,20 @@ class Node {
   NodeConfig config_;
   std::shared_ptr<spdlog::logger> log_;
   Placement placement_;
-  AddressBook book_{config_};
+  AddressBook book_{&config_, &placement_};
   FolderFormat data_format_;
   net::SystemClock clock_;
-  std::vector<std::unique_ptr<ShardHost>> hosts_;
-  std::vector<std::unique_ptr<ForwardHost>> forwards_;  // by shard; null for those that are held
+  std::vector<std::unique_ptr<net::AsioExecutor>> loops_;
+  std::vector<std::unique_ptr<ShardHost>> hosts_;  // by shard
   std::unique_ptr<boost::asio::signal_set> signals_;
   std::unique_ptr<net::ShardBackend> backend_;
   std::unique_ptr<net::Server> server_;
 
   struct {
-    size_t opened = 0, removed = 0, drained = 0;
+    size_t ready = 0, drained = 0;
+    ShardId first;            // it runs on the home loop, and is connected to all nodes
+    Incarnation incarnation;  // the highest one
+    bool have_moved = false;
   } shards_;
   Instant joining_since_;
   bool stopping_ = false;

@@ -1,99 +1,91 @@
-// One shard of the node: its loop and thread, its disk and store, its network, and the Shard that
-// uses them.
+// One shard of the cluster at this node: its folder, its network, the Router that clients use, and,
+// while the node holds the shard, its stores and its replica.
 #ifndef PAXOSSTORE_TOOLS_PAXOSSTORED_SHARD_HOST_H_
 #define PAXOSSTORE_TOOLS_PAXOSSTORED_SHARD_HOST_H_
 
-#include <atomic>
 #include <memory>
-#include <thread>
+#include <optional>
+#include <string>
+#include <vector>
 
 #include "absl/functional/any_invocable.h"
 #include "absl/status/status.h"
-#include "core/replica/group/placement.h"
-#include "core/replica/shard.h"
+#include "core/forward/router.h"
 #include "net/asio_executor.h"
+#include "net/server/shard_backend.h"
 #include "net/system_clock.h"
 #include "net/system_random.h"
 #include "net/transport/tcp_network.h"
 #include "storage/posix/posix_disk.h"
 #include "storage/stores.h"
 #include "tools/paxosstored/config.h"
+#include "tools/paxosstored/shard_news.h"
 
 namespace paxosstore {
 
 class ShardHost {
  public:
-  // `config` and `placement` must outlive the host.
+  // These run on the shard's loop.
+  struct Events {
+    absl::AnyInvocable<void(Incarnation) &&> ready;          // 0: it has no store
+    absl::AnyInvocable<void(absl::Status)> failed;           // instead of that, or later
+    absl::AnyInvocable<void(const Configuration&)> members;  // Tenancy::Hooks::on_members
+  };
+  // As PeersOf takes them.
+  struct Nodes {
+    std::vector<net::NodeFacts::Peer> all;
+    bool may_have_moved = false;
+  };
+
+  // All pointers must outlive the host. Make and destroy it while the loop is not running.
   ShardHost(const NodeConfig* config, const Placement* placement, ShardId shard,
-            std::shared_ptr<spdlog::logger> log);
-  // REQUIRES: the thread has been joined.
-  ~ShardHost();
+            net::AsioExecutor* loop, std::shared_ptr<spdlog::logger> log, Events events);
   ShardHost(const ShardHost&) = delete;
   ShardHost& operator=(const ShardHost&) = delete;
 
   // Locks the data folder, checks that its formats are known, and takes the port. Call this before
-  // the thread starts.
+  // the loop runs.
   [[nodiscard]] absl::Status Prepare();
 
-  // Either `opened` or `failed` runs, on this shard's thread. `failed` may also run later, when the
-  // store fails.
-  struct Events {
-    absl::AnyInvocable<void() &&> opened;
-    absl::AnyInvocable<void(absl::Status)> failed;
-    absl::AnyInvocable<void(const Configuration&)> members;  // Shard::Context::on_members
-  };
-  // Starts the thread, which recovers the store and then serves.
-  void Start(Events events);
-  // May be called from any thread. `drained` runs on the shard's thread when no request is in
-  // progress any more.
-  void Drain(absl::AnyInvocable<void() &&> drained);
-  // May be called from any thread.
-  void Stop() { loop_.Stop(); }
-  void Join();
+  // These may be called from any thread. Start recovers the store, if there is one, and then
+  // serves.
+  void Start(Nodes nodes);
+  void SetNodes(Nodes nodes);
+  // `drained` runs on the shard's loop when no request is in progress any more.
+  void Drain(Work drained);
 
-  net::AsioExecutor& loop() { return loop_; }
-  net::TcpNetwork& network() { return *network_; }
-  // REQUIRES: `opened` has run.
-  Shard& shard() { return *shard_; }
-  ShardId id() const { return id_; }
-  const storage::EngineSet& engines() const { return *stores_.engine; }
-  Incarnation incarnation() const { return stores_.entries->incarnation(); }
-  // A recent value of ShardStats::voters. May be read from any thread.
-  const std::atomic<uint32_t>& voters() const { return count_.voters; }
-  const std::atomic<uint32_t>& members() const { return count_.members; }
+  net::TcpNetwork& network() { return network_; }
+  // REQUIRES: prepared.
+  net::ShardBackend::Slice slice() { return {&*router_, &network_, loop_, &stores_, &reach_}; }
 
  private:
   void OpenStore();
   void OnStoreOpen(absl::Status status);
-  void Serve();
-  void OnMembers(const Configuration& now);
+  void CloseStore();
+  void Connect(Incarnation incarnation);
+  void FollowRoute();
   void AwaitOthers(Instant deadline);
-  void WatchRoom(bool had_room);
-  void WatchQuarantine(uint64_t files_before);
-  void WatchCopies(uint64_t told, uint64_t before);
   void WatchVoters(uint32_t before);
-  std::string folder() const;
+  void WatchNews();
+  const Route& route() { return router_->tenancy().route(); }
 
-  const NodeConfig* config_;
-  const Placement* placement_;
-  const ShardId id_;
-  std::shared_ptr<spdlog::logger> log_;
+  const NodeConfig* const config_;
+  Route first_route_;
+  net::AsioExecutor* const loop_;
+  ShardNews news_;
   Events events_;
-  Instant opening_since_;
+  Nodes nodes_;
+  bool is_connected_ = false;
+  net::ShardBackend::Reach reach_;
 
   // In the order of their dependencies.
-  net::AsioExecutor loop_;
   net::SystemClock clock_;
   net::SystemRandom random_;
   std::unique_ptr<storage::PosixDisk> disk_;
-  std::unique_ptr<net::TcpNetwork> network_;
+  net::TcpNetwork network_;
+  std::optional<Router> router_;
   storage::Stores stores_;
   std::unique_ptr<Shard> shard_;
-  struct {
-    std::atomic<uint32_t> voters{UINT32_MAX};  // until the others have had time to answer
-    std::atomic<uint32_t> members{0};
-  } count_;
-  std::thread thread_;
 };
 
 }  // namespace paxosstore

@@ -1,51 +1,46 @@
 #include "tools/paxosstored/shard_peers.h"
 
-#include <vector>
+#include <map>
+#include <string>
 
 #include "net/transport/handshake.h"
 
 namespace paxosstore {
 
-absl::Status ListenForPeers(const NodeConfig& config, ShardId shard, net::TcpNetwork* network) {
-  return network->Listen(config.peer_listen,
-                         static_cast<uint16_t>(config.Self().peer_port + shard.value()));
-}
-
-void StartWithPeers(const NodeConfig& config, const Placement& placement, ShardId shard,
-                    Incarnation incarnation, uint64_t process, net::TcpNetwork* network) {
-  std::vector<net::PeerAddress> peers;
-  for (const NodeConfig::Node& node : config.nodes) {
-    const bool guest = placement.HasZones() && !placement.Holds(node.id, shard);
-    if (node.id == config.self || (guest && !placement.Holds(config.self, shard))) continue;
-    const auto port = static_cast<uint16_t>(node.peer_port + shard.value());
-    peers.push_back({node.id, node.host, port, guest});
-  }
-  const uint64_t cluster =
-      net::ClusterHash(config.cluster, config.FoundersByZone(), placement.shards());
+net::Identity IdentityOf(const NodeConfig& config, ShardId shard, Incarnation incarnation,
+                         uint64_t process) {
+  // Two groups of one shard are not one group of two.
+  const std::string name =
+      config.cluster + (config.groups > 1 ? "\n" + std::to_string(config.groups) : "");
   const NodeConfig::Node& self = config.Self();
-  network->Start({cluster,
-                  config.self,
-                  shard,
-                  incarnation,
-                  process,
-                  config.reads_upto,
-                  {self.host, self.peer_port + shard.value(), self.resp_port},
-                  config.secret,
-                  /*members_change=*/!placement.HasZones() && placement.nodes().size() > 1},
-                 peers);
+  return {net::ClusterHash(name, config.FoundersByZone(), config.AllShards()),
+          config.self,
+          shard,
+          incarnation,
+          process,
+          config.reads_upto,
+          {self.host, self.peer_port + shard.value(), self.resp_port},
+          config.secret,
+          /*members_change=*/config.CountFounders() > 1};
 }
 
-void FollowMembers(const NodeConfig& config, const Configuration& members, ShardId shard,
-                   net::TcpNetwork* network) {
-  std::vector<net::PeerAddress> peers;
-  for (const Member& member : members.members) {
-    if (member.id == config.self) continue;
-    const NodeConfig::Node* named = config.Find(member.id);
-    const uint16_t first = named != nullptr ? named->peer_port : member.peer_port;
-    peers.push_back({member.id, named != nullptr ? named->host : member.host,
-                     static_cast<uint16_t>(first == 0 ? 0 : first + shard.value())});
+std::vector<net::PeerAddress> PeersOf(const Route& route,
+                                      const std::vector<net::NodeFacts::Peer>& nodes,
+                                      bool may_have_moved) {
+  std::map<NodeId, net::PeerAddress> by_node;
+  for (const Member& member : route.members.members)
+    by_node[member.id] = {member.id, member.host, member.peer_port};
+  for (const net::NodeFacts::Peer& node : nodes) {
+    const bool guest = route.members.Find(node.id) == nullptr;
+    if (!guest || may_have_moved || route.NamesSelf())
+      by_node[node.id] = {node.id, node.host, node.peer_port, guest};
   }
-  network->SetMembers(peers);
+  std::vector<net::PeerAddress> peers;
+  for (auto& [node, peer] : by_node) {
+    if (peer.port != 0) peer.port += static_cast<uint16_t>(route.shard.value());
+    if (node != route.self) peers.push_back(peer);
+  }
+  return peers;
 }
 
 }  // namespace paxosstore

@@ -1,26 +1,26 @@
-// Connects the network of one shard: to the nodes that hold its objects, and, at those, also to the
-// ones that only pass requests on.
+// What the network of one shard says of itself, and whom it connects to: the members, and as guests
+// the nodes that pass requests on.
 #ifndef PAXOSSTORE_TOOLS_PAXOSSTORED_SHARD_PEERS_H_
 #define PAXOSSTORE_TOOLS_PAXOSSTORED_SHARD_PEERS_H_
 
 #include <cstdint>
+#include <vector>
 
-#include "absl/status/status.h"
-#include "core/replica/group/placement.h"
+#include "core/forward/route.h"
+#include "net/server/node_facts.h"
 #include "net/transport/tcp_network.h"
 #include "tools/paxosstored/config.h"
 
 namespace paxosstore {
 
-// Shard s has the node's port peer_port + s.
-[[nodiscard]] absl::Status ListenForPeers(const NodeConfig& config, ShardId shard,
-                                          net::TcpNetwork* network);
-// `process`: see net::Identity.
-void StartWithPeers(const NodeConfig& config, const Placement& placement, ShardId shard,
-                    Incarnation incarnation, uint64_t process, net::TcpNetwork* network);
-// After a change of members. Where the file says that a node is goes before where it was added.
-void FollowMembers(const NodeConfig& config, const Configuration& members, ShardId shard,
-                   net::TcpNetwork* network);
+// Shard s has the node's port peer_port + s. `process`: see net::Identity.
+net::Identity IdentityOf(const NodeConfig& config, ShardId shard, Incarnation incarnation,
+                         uint64_t process);
+// `nodes`: AddressBook::ToDial. A node that is no member needs guests only to hear where the shard
+// has gone.
+std::vector<net::PeerAddress> PeersOf(const Route& route,
+                                      const std::vector<net::NodeFacts::Peer>& nodes,
+                                      bool may_have_moved);
 
 }  // namespace paxosstore
 

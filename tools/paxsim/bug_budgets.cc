@@ -218,6 +218,22 @@ constexpr BugBudget kBudgets[] = {
     {BugNamed("kWrittenBehindWatch"), "", 0, "core_replica_requests_test"},
     {BugNamed("kWatchComparesValue"), "", 0, "core_replica_requests_test"},
     {BugNamed("kFailedExecIsAnEntry"), "", 0, "core_replica_requests_test"},
+    {BugNamed("kBallotReusedAfterReturn"), "", 0, "sim_members_test"},
+    {BugNamed("kSamePartnersAlways"), "", 0, "core_replica_group_test"},
+    {BugNamed("kRegionsIgnored"), "", 0, "core_replica_group_test"},
+    {BugNamed("kMoveEmptiesAZone"), "", 0, "core_replica_group_test"},
+    {BugNamed("kListedAmongFounders"), "", 0, "sim_members_test"},
+    {BugNamed("kPassedOnToFormer"), "", 0, "sim_members_test"},
+    {BugNamed("kRouteForgotten"), "", 0, "sim_members_test"},
+    {BugNamed("kHalfAReplicaOpened"), "", 0, "sim_members_test"},
+    {BugNamed("kReturnsAsFounder"), "", 0, "sim_members_test"},
+    {BugNamed("kOutsidersNotTold"), "", 0, "sim_members_test"},
+    {BugNamed("kLostReplicaNotMade"), "", 0, "sim_members_test"},
+    {BugNamed("kDeletedBeforeTakeover"), "", 0, "sim_members_test"},
+    {BugNamed("kMoveOvertakes"), "", 0, "sim_members_test"},
+    {BugNamed("kWaitersLeftBehind"), "", 0, "sim_members_test"},
+    {BugNamed("kLeavesWithOpenWrites"), "", 0, "sim_members_test"},
+    {BugNamed("kPatienceGrowsForEver"), "moves_under_everything", 300},
 };
 
 }  // namespace

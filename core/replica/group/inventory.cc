@@ -52,7 +52,8 @@ std::optional<ListReply> Inventory::Answer(const ListQuery& query) const {
 void Inventory::Receive(NodeId from, const ListQuery& query) {
   const std::optional<ListReply> reply = Answer(query);
   if (!reply.has_value()) return;
-  const auto message = std::make_shared<const Message>(*reply);
+  const auto message = std::make_shared<Message>(*reply);
+  message->configuration = members_->configuration.id;
   if (members_->group.Contains(from)) return members_->Send(from, message);
   core_->seam.network->Send(from, message);  // it passes requests on
 }

@@ -18,9 +18,10 @@ constexpr int64_t kMissedMax = 5;
 
 Members::Members(ShardCore* core) : generations(core->seam.store->generations()), core_(core) {
   const Shard::Context& seam = core->seam;
-  Regroup(generations.configuration.changed()
-              ? generations.configuration
-              : Configuration::OfFounders(seam.placement->ReplicasOf(seam.shard)));
+  std::vector<NodeId> founders = seam.placement->ReplicasOf(seam.shard);
+  if (seam.waits_to_be_added && generations.blank != 0) std::erase(founders, seam.self);
+  Regroup(generations.configuration.changed() ? generations.configuration
+                                              : Configuration::OfFounders(founders));
   BeginGeneration();
 }
 
@@ -41,7 +42,7 @@ void Members::Regroup(Configuration next) {
 NodeId Members::Preferred(std::string_view object) const {
   const Placement& placement = *core_->seam.placement;
   if (!configuration.changed()) return placement.PreferredReplica(object);
-  return group.nodes[SlotOfObject(object) / placement.shards() % group.size];
+  return group.nodes[placement.PreferredAmong(group.size, object)];
 }
 
 void Members::BeginGeneration() {
@@ -56,7 +57,7 @@ void Members::BeginGeneration() {
 
 void Members::CheckInvariants() const {
   CHECK(group.size == 0 || group.SelfId() == core_->seam.self);
-  CHECK(configuration.changed() || configuration.members.size() % 2 == 1);
+  CHECK(configuration.changed() || group.size == 0 || configuration.members.size() % 2 == 1);
   // A new generation counts once it is durable.
   CHECK_LE(group.incarnation,
            MakeIncarnation(generations.own.value(), core_->seam.store->incarnation().value()));

@@ -22,6 +22,18 @@ constexpr std::array<uint16_t, 256> kCrcTable = [] {
   return table;
 }();
 
+// One of 2·n orders: each node is the first in two, once before each of its neighbours.
+Placement::Nodes InTurn(Placement::Nodes nodes, size_t turn) {
+  std::rotate(nodes.begin(), nodes.begin() + static_cast<ptrdiff_t>(turn / 2), nodes.end());
+  if (turn % 2 == 1) std::reverse(nodes.begin() + 1, nodes.end());
+  return nodes;
+}
+
+// The first slot for which slot * parts / kSlots is `part`.
+uint32_t FirstSlot(size_t part, size_t parts) {
+  return static_cast<uint32_t>((part * kSlots + parts - 1) / parts);
+}
+
 }  // namespace
 
 uint16_t SlotOfObject(std::string_view object) {
@@ -33,20 +45,19 @@ uint16_t SlotOfObject(std::string_view object) {
   return crc % kSlots;
 }
 
-Placement::Placement(Nodes nodes, uint32_t slices) : nodes_(std::move(nodes)), slices_(slices) {
+Placement::Placement(Nodes nodes, uint32_t slices, uint32_t groups)
+    : nodes_(std::move(nodes)), slices_(slices), runs_(groups), groups_(groups, nodes_) {
   CHECK(!nodes_.empty());
   CHECK(slices_ > 0);
   for (size_t i = 1; i < nodes_.size(); ++i) CHECK(nodes_[i - 1] < nodes_[i]);
-  groups_.push_back(nodes_);
-  for (size_t first = 0; first < nodes_.size(); ++first) {
-    Pattern& pattern = patterns_.emplace_back(Pattern{0, nodes_});
-    std::rotate(pattern.order.begin(), pattern.order.begin() + static_cast<ptrdiff_t>(first),
-                pattern.order.end());
+  for (uint32_t group = 0; group < groups; ++group) {
+    for (size_t turn = 0; turn < 2 * nodes_.size(); turn += groups == 1 ? 2 : 1) {
+      patterns_.push_back({group, InTurn(nodes_, turn)});
+    }
   }
 }
 
-Placement::Placement(const std::array<Nodes, kZones>& zones, uint32_t slices)
-    : slices_(slices), zones_(zones) {
+Placement::Placement(const std::array<Nodes, kZones>& zones, uint32_t slices) : slices_(slices) {
   const size_t size = zones[0].size();
   CHECK(size > 0 && size <= kNodesOfZoneMax);
   CHECK(slices_ > 0);
@@ -78,13 +89,14 @@ Placement::Placement(const std::array<Nodes, kZones>& zones, uint32_t slices)
         {static_cast<uint32_t>(group),
          {zones[zone][place[zone]], zones[second][place[second]], zones[third][place[third]]}});
   }
+  runs_ = patterns_.size();
 }
 
-// Without zones it is a rule of older versions: who owns the first entry must never be in doubt. In
-// a mini-cluster each pattern has slots that follow each other, so clients need to know few ranges.
+// With one group it is a rule of older versions: who owns the first entry must never be in doubt.
+// Otherwise each pattern has slots that follow each other, so clients need to know few ranges.
 const Placement::Pattern& Placement::PatternOf(uint32_t slot) const {
   const size_t count = patterns_.size();
-  if (!HasZones()) {
+  if (runs_ == 1) {
     const size_t turn = slot / slices_;
     return patterns_[MUTATE(kOwnerDerivedAnew, turn, turn + 1) % count];
   }
@@ -107,24 +119,34 @@ const Placement::Nodes& Placement::OrderOf(std::string_view object) const {
   return PatternOf(SlotOfObject(object)).order;
 }
 
-Placement::Nodes Placement::NearestFirst(NodeId from, std::string_view object) const {
-  Nodes order = OrderOf(object);
-  for (const Nodes& zone : zones_) {
-    if (std::ranges::find(zone, from) == zone.end()) continue;
-    const auto near = std::ranges::find_first_of(order, zone);
-    std::rotate(order.begin(), near, near + 1);
-  }
-  return order;
+size_t Placement::TurnOf(size_t members, uint32_t slot) const {
+  if (runs_ == 1) return slot / slices_ % members * 2;
+  return slot * runs_ * 2 * members / kSlots % (2 * members);
 }
 
-std::vector<Placement::SlotRange> Placement::SlotRanges() const {
+Placement::Nodes Placement::OrderAmong(Nodes members, std::string_view object) const {
+  const size_t turn = TurnOf(members.size(), SlotOfObject(object));
+  return InTurn(std::move(members), turn);
+}
+
+size_t Placement::PreferredAmong(size_t count, std::string_view object) const {
+  return TurnOf(count, SlotOfObject(object)) / 2;
+}
+
+std::vector<Placement::SlotRange> Placement::SlotRanges(
+    const std::map<uint32_t, Nodes>& members) const {
   std::vector<SlotRange> ranges;
-  const auto count = static_cast<uint32_t>(patterns_.size());
-  for (uint32_t i = 0; i < count; ++i) {
-    // The first slot for which slot * count / kSlots is i.
-    const uint32_t first = (i * kSlots + count - 1) / count;
-    const uint32_t next = ((i + 1) * kSlots + count - 1) / count;
-    ranges.push_back({first, next - 1, &patterns_[i].order});
+  const size_t of_run = patterns_.size() / runs_;
+  for (size_t run = 0; run < runs_; ++run) {
+    const uint32_t group = patterns_[run * of_run].group;
+    const auto now = members.find(group);
+    const size_t turns = now == members.end() ? of_run : 2 * now->second.size();
+    for (size_t turn = 0; turn < turns; ++turn) {
+      const size_t part = run * turns + turn;
+      ranges.push_back({FirstSlot(part, runs_ * turns), FirstSlot(part + 1, runs_ * turns) - 1,
+                        group,
+                        now == members.end() ? patterns_[part].order : InTurn(now->second, turn)});
+    }
   }
   return ranges;
 }

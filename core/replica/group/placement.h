@@ -10,12 +10,14 @@
 // The objects of one group of nodes form the shards of this group. All shards of the cluster are
 // numbered; a node runs those of the groups to which it belongs.
 //
-// This is how a cluster is founded. Without zones its members can change later (../membership).
+// This is how a cluster is founded. A group keeps its slots for ever, but can move to other nodes
+// (../membership). So 3 or 5 founders may begin with several groups, and give some away later.
 #ifndef PAXOSSTORE_CORE_REPLICA_GROUP_PLACEMENT_H_
 #define PAXOSSTORE_CORE_REPLICA_GROUP_PLACEMENT_H_
 
 #include <array>
 #include <cstdint>
+#include <map>
 #include <string_view>
 #include <vector>
 
@@ -35,14 +37,17 @@ class Placement {
   // More would have more patterns than there are slots.
   static constexpr size_t kNodesOfZoneMax = 4;
 
-  // Every node holds every object. REQUIRES: ascending nodes; slices > 0.
-  Placement(Nodes nodes, uint32_t slices);
+  // Every node holds every object. REQUIRES: ascending nodes; slices > 0; groups > 0.
+  Placement(Nodes nodes, uint32_t slices, uint32_t groups = 1);
   // A mini-cluster. REQUIRES: zones of equal size, at most kNodesOfZoneMax; slices > 0.
   Placement(const std::array<Nodes, kZones>& zones, uint32_t slices);
 
   const Nodes& nodes() const { return nodes_; }  // all, ascending
-  bool HasZones() const { return !zones_[0].empty(); }
-  uint32_t shards() const { return static_cast<uint32_t>(groups_.size()) * slices_; }
+  uint32_t groups() const { return static_cast<uint32_t>(groups_.size()); }
+  // Group g has so many shards, from g * slices() on.
+  uint32_t slices() const { return slices_; }
+  uint32_t shards() const { return groups() * slices_; }
+  uint32_t GroupOfSlot(uint32_t slot) const { return PatternOf(slot).group; }
   // The nodes that hold the objects of a shard, ascending.
   const Nodes& ReplicasOf(ShardId shard) const { return groups_[shard.value() / slices_]; }
   bool Holds(NodeId node, ShardId shard) const;
@@ -51,17 +56,20 @@ class Placement {
   // The replicas of an object in the order in which they serve it: the preferred one first. It owns
   // the first entry, and backs off least when proposers compete.
   const Nodes& OrderOf(std::string_view object) const;
-  // The same as seen from a node that does not hold the object: the replica in its own zone first.
-  Nodes NearestFirst(NodeId from, std::string_view object) const;
   NodeId PreferredReplica(std::string_view object) const { return OrderOf(object).front(); }
+  // The same when its group has other `members` (ascending); and the index of the first of `count`.
+  Nodes OrderAmong(Nodes members, std::string_view object) const;
+  size_t PreferredAmong(size_t count, std::string_view object) const;
 
   // For clients that choose nodes by themselves: the parts of the slots, ascending, each with the
   // nodes in the order in which they are to be asked.
   struct SlotRange {
     uint32_t first, last;  // both included
-    const Nodes* order;
+    uint32_t group;
+    Nodes order;
   };
-  std::vector<SlotRange> SlotRanges() const;
+  // `members`: of each group, if they are not the founders.
+  std::vector<SlotRange> SlotRanges(const std::map<uint32_t, Nodes>& members = {}) const;
 
  private:
   struct Pattern {
@@ -69,10 +77,11 @@ class Placement {
     Nodes order;
   };
   const Pattern& PatternOf(uint32_t slot) const;
+  size_t TurnOf(size_t members, uint32_t slot) const;
 
   Nodes nodes_;
   uint32_t slices_;
-  std::array<Nodes, kZones> zones_;  // empty without zones
+  size_t runs_;  // equal parts of the slots, each within one group
   std::vector<Nodes> groups_;
   std::vector<Pattern> patterns_;
 };

@@ -15,8 +15,12 @@ absl::StatusOr<Configuration> AfterChange(const Configuration& now, const Member
   const Member* const known = now.Find(node);
   Configuration next = now;
   next.id = now.id.Next();
-  if (change.kind == MemberChange::Kind::kRemove) {
-    if (now.WasRemoved(node)) return now;
+  next.data_format = kDataFormatOfMoves;
+  if (next.id > kLastConfiguration)
+    return refuse("cannot come or go: the members have changed too often");
+  if (change.kind != MemberChange::Kind::kAdd) {
+    const bool for_good = change.kind == MemberChange::Kind::kRemove;
+    if (for_good ? now.WasRemoved(node) : known == nullptr) return now;
     if (known == nullptr) return refuse("is no member");
     if (now.members.size() <= kMembersMin) {
       return refuse("cannot go: fewer than three members would be left; add another one first");
@@ -25,7 +29,7 @@ absl::StatusOr<Configuration> AfterChange(const Configuration& now, const Member
     // over from each other first.
     if (!now.changed()) return next;
     std::erase(next.members, *known);
-    next.former.push_back(node);
+    if (for_good) next.former.push_back(node);
     return next;
   }
   if (known != nullptr) return now;
@@ -34,7 +38,9 @@ absl::StatusOr<Configuration> AfterChange(const Configuration& now, const Member
   if (now.members.size() == kReplicasMax) {
     return refuse("cannot join: there are five members; remove one first");
   }
-  next.members.insert(std::ranges::upper_bound(next.members, node, {}, &Member::id), change.member);
+  const auto added = next.members.insert(
+      std::ranges::upper_bound(next.members, node, {}, &Member::id), change.member);
+  added->generation = FirstGeneration(next.id);
   return next;
 }
 

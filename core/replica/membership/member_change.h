@@ -11,9 +11,13 @@
 namespace paxosstore {
 
 struct MemberChange {
-  enum class Kind : uint8_t { kAdd, kRemove };
+  enum class Kind : uint8_t {
+    kAdd,
+    kRemove,   // the node leaves the cluster, and keeps its files
+    kRelease,  // the node gives this shard away, deletes it, and may get it again
+  };
   Kind kind = Kind::kAdd;
-  Member member;  // to be removed, it needs only its id
+  Member member;  // to leave, it needs only its id
 };
 
 // The next configuration on the way; `now` itself if the change has been made. FailedPrecondition,

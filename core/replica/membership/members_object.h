@@ -18,8 +18,7 @@ inline constexpr std::string_view kMembersObjectPrefix = "{members}";
 inline bool IsMembersObject(std::string_view name) {
   return name.starts_with(kMembersObjectPrefix);
 }
-// The prefix and the first number with which the name belongs to this shard. REQUIRES: a placement
-// without zones.
+// The prefix and the first number with which the name belongs to this shard.
 std::string MembersObjectOf(const Placement& placement, ShardId shard);
 
 // Writes `next` if the object still holds `now`.

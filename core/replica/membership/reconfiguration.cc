@@ -37,7 +37,9 @@ void Reconfiguration::Start() {
     return;
   }
   members_->generations.NumberBlank(*core_->seam.random);
-  members_->WriteGenerations([this, blank = members_->generations.blank] { blank_ = blank; });
+  members_->WriteGenerations([this, blank = members_->generations.blank] {
+    if (!adopting()) blank_ = blank;
+  });
 }
 
 std::string Reconfiguration::ObjectName() const {
@@ -47,7 +49,7 @@ std::string Reconfiguration::ObjectName() const {
 Membership Reconfiguration::membership() const {
   const Configuration& now = members_->configuration;
   Membership told{now,
-                  is_member() ? 0 : blank_,
+                  is_member() || now.changed() ? 0 : blank_,
                   {},
                   takeover_.objects_taken(),
                   core_->seam.store->counts().objects};
@@ -62,9 +64,6 @@ Membership Reconfiguration::membership() const {
 // --- asking for a change
 
 absl::Status Reconfiguration::Change(const MemberChange& change) {
-  if (core_->seam.placement->HasZones()) {
-    return absl::FailedPreconditionError("the members of a cluster with zones cannot change yet");
-  }
   const Configuration& now = members_->configuration;
   ASSIGN_OR_RETURN(Configuration next, AfterChange(now, change));
   if (next.id == now.id) return absl::OkStatus();
@@ -90,7 +89,7 @@ absl::Status Reconfiguration::Change(const MemberChange& change) {
 }
 
 absl::Status Reconfiguration::MayChangeNow(const Configuration& next) const {
-  if (core_->seam.store->data_format() < kDataFormatOfMembers) {
+  if (core_->seam.store->data_format() < kDataFormatOfMoves) {
     return absl::UnavailableError(
         "not all nodes have been seen with a program that can change members");
   }
@@ -144,7 +143,6 @@ bool Reconfiguration::Admits(NodeId from, const Frame& frame) {
 }
 
 bool Reconfiguration::ChangeMayBeChosen() {
-  if (core_->seam.placement->HasZones()) return false;
   const std::string name = ObjectName();
   bool stored = false;
   core_->seam.store->Visit(kMembersObjectPrefix, 1,
@@ -177,10 +175,11 @@ void Reconfiguration::Adopt(const Configuration& newer) {
         "two sets of members: " + ToString(newer) + ", and " + ToString(generations.configuration));
   }
   const Member* const own = newer.Find(self);
-  if (newer.id <= generations.configuration.id || (own == nullptr && !newer.WasRemoved(self)))
-    return;
-  if (EntryStore& store = *core_->seam.store; store.data_format() < kDataFormatOfMembers) {
-    absl::Status raised = store.RaiseDataFormat(kDataFormatOfMembers);
+  const bool concerns_it = own != nullptr || is_member() || adopting();
+  if (newer.id <= generations.configuration.id || !concerns_it) return;
+  blank_ = Generations::kBlankWithoutNumber;  // it is used up
+  if (EntryStore& store = *core_->seam.store; store.data_format() < newer.data_format) {
+    absl::Status raised = store.RaiseDataFormat(newer.data_format);
     if (!raised.ok()) return core_->Fail(std::move(raised));
   }
   const bool waits_with_empty_disk = own != nullptr && !is_member() && generations.blank != 0;
@@ -189,6 +188,7 @@ void Reconfiguration::Adopt(const Configuration& newer) {
     SOMETIMES(kJoinedAsNew);
     generations.announced = generations.knows_all = true;
     generations.blank = 0;
+    generations.own = own->generation;
   }
   for (const Member& member : newer.members) {
     const bool is_news = member.id != self && member.generation > generations.Of(member.id);
@@ -204,9 +204,10 @@ void Reconfiguration::Adopt(const Configuration& newer) {
 void Reconfiguration::CountBy(const Configuration& durable) {
   if (durable.id <= members_->configuration.id) return;
   const std::vector<NodeId> before = members_->configuration.Nodes();
+  if (!is_member()) members_->BeginGeneration();
   members_->Regroup(durable);
   for (const NodeId node : before) {
-    if (durable.WasRemoved(node)) Tell(node);
+    if (durable.Find(node) == nullptr) Tell(node);
   }
   hooks_.regrouped();
   TellAgainAndAgain();

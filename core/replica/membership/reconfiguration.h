@@ -8,7 +8,7 @@
 //    stay, and are reported as before.
 // 3. The next change waits until a majority has taken over all objects (takeover.h).
 //
-// A replica that was removed serves nothing, but goes on telling the members: it may be the only
+// A replica that has left serves nothing, but goes on telling the members: it may be the only
 // one that knows.
 //
 // A new member votes at once, as one that has missed everything. But an empty disk may also be its
@@ -52,6 +52,7 @@ class Reconfiguration {
   // As Shard::ChangeMembers.
   absl::Status Change(const MemberChange& change);
   Membership membership() const;
+  bool is_member() const { return members_->configuration.Find(core_->seam.self) != nullptr; }
   bool has_taken_over() const { return takeover_.done(); }
 
   // Sees each message first. False: it is dealt with, and no other part may have it.
@@ -60,7 +61,6 @@ class Reconfiguration {
   void Look(const Object& object);
 
  private:
-  bool is_member() const { return members_->configuration.Find(core_->seam.self) != nullptr; }
   bool adopting() const {
     return members_->generations.configuration.id > members_->configuration.id;
   }

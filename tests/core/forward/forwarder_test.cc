@@ -62,15 +62,15 @@ class ForwarderTest : public testing::Test {
 
   ForwarderTest() {
     for (const NodeId node : placement_.nodes()) {
-      if (!placement_.Holds(node, placement_.ShardOfObject("k"))) self_ = node;
+      if (!placement_.Holds(node, placement_.ShardOfObject("k"))) route_.self = node;
+      route_.zones[node] = std::to_string(node.value() % Placement::kZones);
     }
     Start();
   }
 
   // Also again, as after a crash.
   void Start() {
-    forwarder_.emplace(Forwarder::Context{self_, placement_.ShardOfObject("k"), &placement_,
-                                          &clock_, &executor_, &network_, &random_},
+    forwarder_.emplace(Forwarder::Context{&route_, &clock_, &executor_, &network_, &random_},
                        Seconds(3));
   }
 
@@ -108,7 +108,7 @@ class ForwarderTest : public testing::Test {
       {Placement::Nodes{NodeId(1), NodeId(4)}, Placement::Nodes{NodeId(2), NodeId(5)},
        Placement::Nodes{NodeId(3), NodeId(6)}},
       1};
-  NodeId self_;
+  Route route_{NodeId(), placement_.ShardOfObject("k"), &placement_};
   std::optional<Forwarder> forwarder_;
   std::optional<Result> answer_;
 };
@@ -118,7 +118,7 @@ TEST_F(ForwarderTest, WritesWhereTheObjectIsServedFirstAndReadsInItsOwnZone) {
   EXPECT_EQ(Next().first, placement_.PreferredReplica("k"));
   Ask({"GET", "k"});
   const Question question = Next();
-  EXPECT_EQ(question.first.value() % 3, self_.value() % 3);
+  EXPECT_EQ(question.first.value() % 3, route_.self.value() % 3);
   network_.Answer(question, Done(7));
   ASSERT_TRUE(answer_.has_value());
   EXPECT_EQ(answer_->version, EntryId(7));
@@ -144,8 +144,7 @@ TEST_F(ForwarderTest, ASilentOrUnwillingReplicaIsFollowedByTheNextUnderTheSameNa
 }
 
 TEST_F(ForwarderTest, AsksAllReplicasInTheTimeOfARequest) {
-  forwarder_.emplace(Forwarder::Context{self_, placement_.ShardOfObject("k"), &placement_, &clock_,
-                                        &executor_, &network_, &random_},
+  forwarder_.emplace(Forwarder::Context{&route_, &clock_, &executor_, &network_, &random_},
                      Milliseconds(40));
   Ask({"INCR", "k"});
   Run(Milliseconds(39));

@@ -96,8 +96,13 @@ TEST(Run, EveryFaultFamilyOccursSomewhere) {
   growing.world.founders = 3;
   growing.world.store.repair = true;
   growing.faults.member_changes.every = Milliseconds(300);
-  for (uint64_t seed = 0; seed <= 12; ++seed) {
-    const RunReport report = RunScenario(seed == 0 ? growing : AllBearableFaults(), seed);
+  Scenario moving = growing;
+  moving.world.groups = 2;
+  for (uint64_t seed = 0; seed <= 13; ++seed) {
+    const RunReport report = RunScenario(seed == 0    ? growing
+                                         : seed == 13 ? moving
+                                                      : AllBearableFaults(),
+                                         seed);
     EXPECT_FALSE(report.failure.has_value()) << seed << ": " << report.failure->what;
     for (size_t i = 0; i < sum.size(); ++i) sum[i] += report.faults[i];
   }

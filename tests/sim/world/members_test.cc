@@ -25,7 +25,10 @@ class Growing : public Cluster {
   Shard& At(NodeId node) { return *host(node, ShardId()).shard(); }
   uint32_t CountsBy(NodeId node) { return At(node).membership().configuration.id.value(); }
   MemberChange Add(NodeId node) {
-    return {MemberChange::Kind::kAdd, {.id = node, .blank = At(node).membership().blank}};
+    absl::StatusOr<uint64_t> blank;
+    RunUntil([&] { return (blank = host(node, ShardId()).router()->tenancy().Prepare()).ok(); },
+             Seconds(1));
+    return {MemberChange::Kind::kAdd, {.id = node, .blank = blank.value()}};
   }
   static MemberChange Remove(NodeId node) { return {MemberChange::Kind::kRemove, {node}}; }
   // Why it was not made within two seconds; empty: it was.
@@ -61,7 +64,7 @@ TEST(Members, DataOutlivesAllFounders) {
   Growing cluster;
   for (int i = 0; i < 600; ++i)
     ASSERT_EQ(cluster.Ask(n1, "SET k" + std::to_string(i) + " v"), "OK");
-  EXPECT_EQ(cluster.Ask(n4, "GET k1"), "refused");
+  EXPECT_EQ(cluster.Ask(n4, "GET k1"), "\"v\"") << "it passes the request on";
   for (uint32_t old = 1; old <= 3; ++old) {
     ASSERT_EQ(cluster.Make(old == 1 ? n3 : n4, cluster.Add(NodeId(old + 3))), "");
     ASSERT_EQ(cluster.Make(n4, cluster.Remove(NodeId(old))), "");
@@ -69,7 +72,7 @@ TEST(Members, DataOutlivesAllFounders) {
   for (int i = 0; i < 600; ++i) ASSERT_EQ(cluster.Ask(n5, "GET k" + std::to_string(i)), "\"v\"");
   EXPECT_EQ(cluster.At(n5).live_keys(), 600u) << "the list of members is no key";
   cluster.StartAgain(n1);
-  EXPECT_THAT(cluster.Do(n1, "GET k1")->reason, HasSubstr("removed"));
+  EXPECT_TRUE(cluster.At(n1).membership().configuration.WasRemoved(n1)) << "it keeps its files";
 }
 
 TEST(Members, ChangesThatAreNotAllowedSayWhy) {
@@ -256,11 +259,18 @@ TEST(Members, NoWriteWaitsForATimeOut) {
 
 TEST(Members, OnlyAWholeConfigurationIsDecoded) {
   const Configuration whole{
-      ConfigurationId(3), {{n1}, {n3}, {n4, "host", 8001, 7001, UINT64_MAX, Generation(2)}}, {n2}};
+      ConfigurationId(3),
+      {{n1}, {n3}, {n4, "host", 8001, 7001, UINT64_MAX, Generation(2), "north"}},
+      {n2}};
   const std::string bytes = Encode(whole);
   EXPECT_EQ(DecodeConfiguration(bytes).value(), whole);
-  for (size_t size = 0; size < bytes.size(); ++size)
-    EXPECT_FALSE(DecodeConfiguration(bytes.substr(0, size)).ok());
+  Configuration older = whole;
+  older.data_format = kDataFormatOfMembers;
+  older.members.back().zone = "";
+  EXPECT_EQ(DecodeConfiguration(Encode(older)).value(), older);
+  for (size_t size = 0; size < bytes.size(); ++size) {
+    EXPECT_EQ(DecodeConfiguration(bytes.substr(0, size)).ok(), size == Encode(older).size());
+  }
   EXPECT_FALSE(DecodeConfiguration(bytes + "x").ok());
   EXPECT_FALSE(DecodeConfiguration(Encode(Configuration{whole.id, {{n1}, {n3}, {n3}}, {}})).ok());
   EXPECT_FALSE(DecodeConfiguration(Encode(Configuration{whole.id, whole.members, {n3}})).ok());

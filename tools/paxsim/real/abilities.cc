@@ -37,6 +37,7 @@ Needs NeedsOf(FaultKind kind) {
     case FaultKind::kOldFile:
     case FaultKind::kAddMember:
     case FaultKind::kRemoveMember:
+    case FaultKind::kMoveSlots:
       return Needs::kOurFiles;
     case FaultKind::kDrift:
     case FaultKind::kJumpWall:

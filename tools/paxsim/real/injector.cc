@@ -64,6 +64,7 @@ bool Injector::ApplyToProcess(const Fault& fault, Instant now) {
       return Start(fault.node, now), true;
     case FaultKind::kAddMember:
     case FaultKind::kRemoveMember:
+    case FaultKind::kMoveSlots:
       return operator_.Order(fault), true;
     case FaultKind::kPause:
       return cluster_->Pause(fault.node), true;

@@ -2,7 +2,9 @@
 
 namespace paxosstore::paxsim::real {
 
-uint32_t FirstClientActor(const sim::WorldOptions& world) { return 1 + world.nodes * world.shards; }
+uint32_t FirstClientActor(const sim::WorldOptions& world) {
+  return 1 + world.nodes * sim::PlacementOf(world).shards();
+}
 
 Load::Load(const sim::Scenario& scenario, uint64_t seed, const std::vector<Address>& nodes)
     : decisions_(seed, nullptr),

@@ -45,11 +45,17 @@ std::string ConfigText(const sim::Scenario& scenario, const std::vector<std::str
     node->set_host(hosts[i]);
     node->set_peer_port(kPeerPort);
     node->set_resp_port(kClientPort);
-    if (i < scenario.world.founders) config.add_founders(node->id());
-    // As in the simulator.
-    if (hosts.size() > kReplicasMax && scenario.world.founders == 0)
-      node->set_zone("zone-" + std::to_string(i % Placement::kZones));
+    if (sim::HasZones(scenario.world))
+      node->set_zone(sim::ZonesOf(scenario.world).at(NodeId(node->id())));
   }
+  // Zone by zone.
+  const size_t founders = scenario.world.founders,
+               zones = founders > kReplicasMax ? Placement::kZones : 1;
+  for (size_t zone = 0; zone < zones; ++zone) {
+    for (size_t i = zone; i < founders; i += zones)
+      config.add_founders(static_cast<uint32_t>(i + 1));
+  }
+  if (scenario.world.groups > 0) config.set_groups(scenario.world.groups);
   sim::WorldOptions world = scenario.world;
   config.set_shards(world.shards);
   settings::BindShard(settings::FieldWriter(&config), {.shards = world.shards, .simulated = true},

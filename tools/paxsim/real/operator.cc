@@ -20,7 +20,7 @@ void Operator::Tick() {
   const bool made = how == "exit code 0", refused = how == "exit code 2";
   if (made) {
     std::erase(members_, orders_.front().node);
-    if (orders_.front().kind == sim::FaultKind::kAddMember)
+    if (orders_.front().kind != sim::FaultKind::kRemoveMember)
       members_.push_back(orders_.front().node);
   }
   if (made || refused) orders_.pop_front();
@@ -31,17 +31,21 @@ void Operator::Begin() {
     return cluster_->plan(node).address.host + ":" +
            std::to_string(cluster_->plan(node).address.port);
   };
-  const NodeId node = orders_.front().node, asked = members_[attempts_++ % members_.size()];
-  const bool adds = orders_.front().kind == sim::FaultKind::kAddMember;
+  const sim::Fault& order = orders_.front();
+  const NodeId asked = members_[attempts_++ % members_.size()];
   const NodePlan& plan = cluster_->plan(asked);
-  const std::string program = std::filesystem::path(plan.argv[0]).replace_filename("paxosctl");
-  paxosctl_ = std::make_unique<Process>(
-      ProgramStart{{program, "cluster", adds ? "add" : "remove", address(asked),
-                    adds ? address(node) : ToString(node)},
-                   {},
-                   plan.folder,
-                   log(),
-                   /*network=*/-1});
+  std::vector<std::string> words = {
+      std::filesystem::path(plan.argv[0]).replace_filename("paxosctl"), "cluster"};
+  if (order.kind == sim::FaultKind::kAddMember) {
+    words.insert(words.end(), {"add", address(asked), address(order.node)});
+  } else if (order.kind == sim::FaultKind::kRemoveMember) {
+    words.insert(words.end(), {"remove", address(asked), ToString(order.node)});
+  } else {
+    words.insert(words.end(), {"move-slots", address(asked), address(order.node), "--groups",
+                               std::to_string(order.amount)});
+  }
+  paxosctl_ =
+      std::make_unique<Process>(ProgramStart{words, {}, plan.folder, log(), /*network=*/-1});
 }
 
 }  // namespace paxosstore::paxsim::real

@@ -1,4 +1,4 @@
-// Adds and removes members with the paxosctl that lies beside the nodes' program.
+// Adds and removes nodes, and moves slots, with the paxosctl that lies beside the nodes' program.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_OPERATOR_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_OPERATOR_H_
 
@@ -18,7 +18,8 @@ class Operator {
  public:
   explicit Operator(const Cluster* cluster);
 
-  // After those before, until it is made or refused. REQUIRES: kAddMember or kRemoveMember.
+  // After those before, until it is made or refused. REQUIRES: kAddMember, kRemoveMember or
+  // kMoveSlots.
   void Order(const sim::Fault& change) { orders_.push_back(change); }
   // Call it often.
   void Tick();

@@ -17,7 +17,8 @@ namespace {
 
 // Enough for what a store keeps free, the segments of its log, and the data of a run. It is memory.
 uint64_t SmallDiskBytes(const sim::WorldOptions& world) {
-  const uint64_t segments = world.shards * (world.store.spare_segments + uint64_t{3});
+  const uint64_t segments =
+      sim::PlacementOf(world).shards() * (world.store.spare_segments + uint64_t{3});
   return world.store.free_bytes_min + segments * world.store.segment_bytes + (64 << 20);
 }
 

@@ -109,8 +109,8 @@ class MiniClusterOf : public testing::TestWithParam<size_t> {
 TEST_P(MiniClusterOf, EveryObjectHasAReplicaInEachZone) {
   for (const Placement::SlotRange& range : placement_.SlotRanges()) {
     std::set<size_t> zones;
-    for (const NodeId node : *range.order) zones.insert(ZoneOf(node));
-    ASSERT_EQ(range.order->size(), Placement::kZones);
+    for (const NodeId node : range.order) zones.insert(ZoneOf(node));
+    ASSERT_EQ(range.order.size(), Placement::kZones);
     ASSERT_EQ(zones.size(), Placement::kZones);
   }
 }
@@ -120,8 +120,8 @@ TEST_P(MiniClusterOf, AFailedNodesLoadGoesInEqualPartsToTheOtherZones) {
   std::map<std::pair<NodeId, NodeId>, size_t> next;
   const std::vector<Placement::SlotRange> patterns = placement_.SlotRanges();
   for (const Placement::SlotRange& pattern : patterns) {
-    ++firsts[pattern.order->at(0)];
-    ++next[{pattern.order->at(0), pattern.order->at(1)}];
+    ++firsts[pattern.order.at(0)];
+    ++next[{pattern.order.at(0), pattern.order.at(1)}];
   }
   ASSERT_EQ(firsts.size(), 3 * size_);
   for (const auto& [node, count] : firsts) EXPECT_EQ(count * 3 * size_, patterns.size());
@@ -143,7 +143,7 @@ TEST_P(MiniClusterOf, RangesOfSlotsAreWhatTheObjectsGoBy) {
     const uint32_t slot = SlotOfObject(object);
     const auto range =
         std::ranges::find_if(ranges, [slot](const auto& one) { return slot <= one.last; });
-    ASSERT_EQ(placement_.OrderOf(object), *range->order);
+    ASSERT_EQ(placement_.OrderOf(object), range->order);
   }
 }
 

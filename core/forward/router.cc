@@ -1,0 +1,105 @@
+#include "core/forward/router.h"
+
+#include <memory>
+#include <variant>
+
+#include "core/base/planted_bug.h"
+
+namespace paxosstore {
+
+Router::Router(Route route, Context context, const ShardOptions& options, Tenancy::Hooks hooks)
+    : context_(context),
+      request_timeout_(options.request_timeout),
+      tenancy_(std::move(route), context.executor, context.network, context.disk,
+               options.heartbeat_every, Following(std::move(hooks))) {
+  context_.network->SetHandler(
+      [this](NodeId from, Frame frame) { Receive(from, std::move(frame)); });
+}
+
+Router::~Router() {
+  context_.network->SetHandler(nullptr);
+  context_.executor->Cancel(step_forward_);
+}
+
+Tenancy::Hooks Router::Following(Tenancy::Hooks hooks) {
+  hooks.on_members = [this, first = std::move(hooks.on_members)](const Configuration& now) {
+    first(now);
+    if (forwarder_.has_value()) forwarder_->OnNewMembers();
+    if (!tenancy_.route().NamesSelf()) context_.executor->Cancel(std::exchange(step_forward_, {}));
+  };
+  return hooks;
+}
+
+Forwarder& Router::forwarder() {
+  if (forwarder_.has_value()) return *forwarder_;
+  return forwarder_.emplace(Forwarder::Context{&tenancy_.route(), context_.clock, context_.executor,
+                                               &of_forwarder_, context_.random},
+                            request_timeout_);
+}
+
+bool Router::StaysHere(const Request& request) const {
+  if (PLANTED_BUG(kMoveOvertakes)) return serves_here();
+  if (serves_here()) return !forwarder_.has_value() || !forwarder_->HasEarlier(request);
+  return tenancy_.shard() != nullptr && tenancy_.shard()->HasEarlier(request);
+}
+
+void Router::Submit(Request request, ResultFn done) {
+  if (!StaysHere(request)) return forwarder().Submit(std::move(request), std::move(done));
+  if (!MayWait(request)) return tenancy_.shard()->Submit(std::move(request), std::move(done));
+  waiters_.insert(request.waiter);
+  tenancy_.shard()->Submit(request, [this, request, done = std::move(done)](Result result) mutable {
+    const bool is_wanted = !waiters_.extract(request.waiter).empty();
+    const bool moves =
+        result.outcome == Outcome::kRefused && !serves_here() && !PLANTED_BUG(kWaitersLeftBehind);
+    if (is_wanted && moves) return forwarder().Submit(std::move(request), std::move(done));
+    std::move(done)(std::move(result));
+  });
+}
+
+bool Router::StopWaiting(const std::string& object, uint64_t waiter, bool with_error) {
+  if (waiters_.erase(waiter) > 0)
+    return tenancy_.shard() != nullptr && tenancy_.shard()->StopWaiting(object, waiter, with_error);
+  return forwarder_.has_value() && forwarder_->StopWaiting(object, waiter, with_error);
+}
+
+void Router::ListObjects(const std::string& after, uint32_t limit, ObjectPageFn done) {
+  if (tenancy_.member() == nullptr) return forwarder().ListObjects(after, limit, std::move(done));
+  tenancy_.member()->ListObjects(
+      after, limit, [this, after, limit, done = std::move(done)](ObjectPage page) mutable {
+        if (page.refused.empty() || tenancy_.member() != nullptr)
+          return std::move(done)(std::move(page));
+        ListObjects(after, limit, std::move(done));
+      });
+}
+
+bool Router::StepBack() {
+  const bool is_alone = tenancy_.route().members.members.size() == 1;
+  if (tenancy_.member() == nullptr || is_alone || PLANTED_BUG(kLeavesWithOpenWrites)) return true;
+  context_.executor->Cancel(step_forward_);
+  step_forward_ = context_.executor->After(request_timeout_, [this] { step_forward_ = {}; });
+  return tenancy_.member()->DismissWaiters();
+}
+
+void Router::Drain(Work drained) {
+  forwarder().Drain([this, drained = std::move(drained)]() mutable {
+    if (tenancy_.member() == nullptr) return std::move(drained)();
+    tenancy_.member()->Drain(std::move(drained));
+  });
+}
+
+void Router::Receive(NodeId from, Frame frame) {
+  const auto& body = static_cast<const Message&>(*frame).body;
+  const auto* notice = std::get_if<MembersNotice>(&body);
+  if (notice != nullptr && !tenancy_.Receive(from, *notice)) return;
+  if (const auto* query = std::get_if<ForwardQuery>(&body); query != nullptr && !serves_here()) {
+    if (!tenancy_.route().NamesSelf()) tenancy_.Tell(from);
+    const Result refusal{Outcome::kRefused, {}, EntryId(), "the key is on its way to other nodes"};
+    return context_.network->Send(
+        from, std::make_shared<const Message>(ForwardReply{query->round, refusal}));
+  }
+  if (of_forwarder_.handler != nullptr) of_forwarder_.handler(from, frame);
+  if (tenancy_.shard() != nullptr && !std::holds_alternative<ForwardReply>(body))
+    of_replica_.handler(from, std::move(frame));
+}
+
+}  // namespace paxosstore

@@ -1,0 +1,101 @@
+#include "core/forward/shard_folder.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/base/codec.h"
+#include "core/base/crc32c.h"
+#include "core/base/planted_bug.h"
+
+namespace paxosstore {
+namespace {
+
+// storage/FORMAT.md has the bytes.
+constexpr std::string_view kDraft = "route-new", kMagic = "\x89PXRTE01";
+
+}  // namespace
+
+ShardFolder::ShardFolder(Disk* disk, IsReplicaFile is_replica_file)
+    : disk_(disk), is_replica_file_(is_replica_file) {
+  const absl::StatusOr<std::unique_ptr<File>> file = disk->Open(kFile, OpenMode::kExisting);
+  had_file_ = !absl::IsNotFound(file.status()) && !PLANTED_BUG(kRouteForgotten);
+  std::string bytes;
+  if (!had_file_ || !file.ok() || !(*file)->ReadAt(0, (*file)->Size().value_or(0), &bytes).ok())
+    return;
+  if (!bytes.starts_with(kMagic)) return;
+  Decoder in(std::string_view(bytes).substr(kMagic.size()));
+  const uint32_t checksum = in.Fixed32();
+  if (checksum != Crc32c(in.rest())) return;
+  const bool deletes = in.Varint() == 1;
+  members_ = DecodeConfiguration(in.rest()).value_or(Configuration());
+  if (deletes && members_.changed() && !PLANTED_BUG(kHalfAReplicaOpened)) phase_ = Phase::kDeletes;
+}
+
+std::string ShardFolder::Bytes() const {
+  std::string checked, bytes(kMagic);
+  PutVarint(checked, phase_ == Phase::kDeletes ? 1 : 0);
+  checked += Encode(members_);
+  PutFixed32(bytes, Crc32c(checked));
+  return bytes + checked;
+}
+
+bool ShardFolder::HasReplica() const {
+  const absl::StatusOr<std::vector<std::string>> names = disk_->List();
+  return !names.ok() || std::ranges::any_of(*names, is_replica_file_);
+}
+
+void ShardFolder::Remember(const Configuration& members) {
+  members_ = members;
+  Continue();
+}
+
+void ShardFolder::Delete() {
+  phase_ = Phase::kDeletes;
+  Continue();
+}
+
+void ShardFolder::Continue() {
+  if (syncing_ || !members_.changed()) return;
+  if (durable_ != Bytes()) return Write();
+  if (phase_ == Phase::kDeletes) return RemoveOne();
+  phase_ = Phase::kKeeps;
+}
+
+void ShardFolder::Write() {
+  durable_.clear();
+  // After a crash the name of an old draft may still belong to the file that it has become.
+  disk_->Remove(kDraft).IgnoreError();
+  absl::StatusOr<std::unique_ptr<File>> draft = disk_->Open(kDraft, OpenMode::kCreate);
+  if (!draft.ok() || !(*draft)->WriteAt(0, Bytes()).ok()) return;
+  draft_ = *std::move(draft);
+  syncing_ = true;
+  draft_->Sync([this, bytes = Bytes()](const absl::Status& synced) {
+    syncing_ = false;
+    if (synced.ok() && disk_->Rename(kDraft, kFile).ok())
+      SyncNames([this, bytes] { durable_ = bytes; });
+  });
+}
+
+// One at a time: a large file takes long, and other shards use this thread too.
+void ShardFolder::RemoveOne() {
+  const absl::StatusOr<std::vector<std::string>> names = disk_->List();
+  if (!names.ok()) return;
+  const auto next = std::ranges::find_if(*names, is_replica_file_);
+  if (next == names->end()) return SyncNames([this] { phase_ = Phase::kHasDeleted; });
+  if (disk_->Remove(*next).ok()) SyncNames([] {});
+}
+
+void ShardFolder::SyncNames(absl::AnyInvocable<void()> then) {
+  syncing_ = true;
+  disk_->SyncDirectory(
+      [this, alive = alive_, then = std::move(then)](const absl::Status& synced) mutable {
+        if (!*alive) return;
+        syncing_ = false;
+        draft_.reset();
+        if (!synced.ok()) return;
+        then();
+        Continue();
+      });
+}
+
+}  // namespace paxosstore

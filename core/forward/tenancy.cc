@@ -1,0 +1,157 @@
+#include "core/forward/tenancy.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "core/base/planted_bug.h"
+#include "core/base/sometimes.h"
+
+namespace paxosstore {
+namespace {
+
+// After a change. It doubles.
+constexpr Duration kFirstPause = Milliseconds(10);
+// No disk draws this number. So the replica joins as one that has lost its disk.
+constexpr uint64_t kNumberOfNoDisk = 4;
+
+}  // namespace
+
+Tenancy::Tenancy(Route route, Executor* executor, Network* network, Disk* disk, Duration tell_every,
+                 Hooks hooks)
+    : route_(std::move(route)),
+      executor_(executor),
+      network_(network),
+      tell_every_(tell_every),
+      hooks_(std::move(hooks)),
+      folder_(disk, hooks_.is_replica_file) {}
+
+Tenancy::~Tenancy() { executor_->Cancel(timer_); }
+
+void Tenancy::Start() {
+  Learn(Configuration(folder_.members()));
+  if (route_.NamesSelf() || folder_.HasReplica()) Open();
+}
+
+void Tenancy::Open() {
+  if (!folder_.deleting() && !std::exchange(is_open_, true)) hooks_.open();
+}
+
+Shard::Context Tenancy::Complete(Shard::Context context) {
+  context.may_found &= !folder_.had_file() && !route_.members.changed();
+  // Who has left and come back is no founder any more.
+  const Member* const own = route_.members.Find(route_.self);
+  context.waits_to_be_added =
+      own == nullptr || (own->blank != 0 && !PLANTED_BUG(kReturnsAsFounder));
+  context.on_members = [this,
+                        also = std::move(context.on_members)](const Configuration& now) mutable {
+    if (also != nullptr) also(now);
+    Learn(now);
+  };
+  return context;
+}
+
+void Tenancy::Attach(Shard* shard) { shard_ = shard; }
+
+absl::StatusOr<uint64_t> Tenancy::Prepare() {
+  if (route_.NamesSelf()) return absl::UnavailableError("it has not heard of the last change yet");
+  Open();
+  const uint64_t blank =
+      shard_ == nullptr ? Generations::kBlankWithoutNumber : shard_->membership().blank;
+  if (blank == 0 && !route_.members.changed())
+    return kNumberOfNoDisk;  // it was damaged while it waited
+  if (folder_.deleting() || blank == 0)
+    return absl::UnavailableError("it has not deleted its earlier replica yet");
+  if (shard_ != nullptr && shard_->stats().disk_full)
+    return absl::UnavailableError("its disk is full");
+  if (blank == Generations::kBlankWithoutNumber)
+    return absl::UnavailableError("it makes the files of a replica, if its disk has room");
+  return blank;
+}
+
+absl::Status Tenancy::ChangeMembers(ConfigurationId seen, const MemberChange& change) {
+  if (member() == nullptr || shard_->membership().configuration.id != seen)
+    return absl::UnavailableError("the members have just changed");
+  return shard_->ChangeMembers(change);
+}
+
+Membership Tenancy::membership() const {
+  if (member() != nullptr) {
+    Membership own = shard_->membership();
+    if (own.configuration.id == route_.members.id) return own;
+  }
+  return {route_.members, 0, {}};
+}
+
+// --- who the members are
+
+bool Tenancy::Receive(NodeId from, const MembersNotice& notice) {
+  Learn(notice.configuration);
+  if (notice.configuration.id < route_.members.id) return shard_ != nullptr && shard_->is_member();
+  if (!notice.taken_over || route_.members.Find(from) == nullptr) {
+    taken_over_.erase(from);
+  } else if (taken_over_.insert(from).second && MayDelete()) {
+    LookAfter(Duration());
+  }
+  return true;
+}
+
+void Tenancy::Learn(const Configuration& members) {
+  if (members.id <= route_.members.id) return;
+  route_.members = members;
+  taken_over_.clear();
+  folder_.Remember(members);
+  hooks_.on_members(members);
+  LookAfter(Duration());
+}
+
+void Tenancy::Tell(NodeId node) {
+  if (!route_.members.changed()) return;
+  const bool taken_over = std::ranges::count(membership().taken_over, route_.self) > 0;
+  const auto notice = std::make_shared<Message>(MembersNotice{route_.members, taken_over});
+  notice->configuration = route_.members.id;
+  network_->Send(node, notice);
+}
+
+// --- what follows from it
+
+void Tenancy::LookAfter(Duration pause) {
+  pause_ = pause;
+  executor_->Cancel(timer_);
+  timer_ = executor_->After(pause, [this] { Look(); });
+}
+
+void Tenancy::Look() {
+  LookAfter(std::min(std::max(pause_ * 2, kFirstPause), tell_every_));
+  for (const NodeId node : hooks_.audience()) {
+    if (node != route_.self && route_.members.Find(node) == nullptr &&
+        !PLANTED_BUG(kOutsidersNotTold))
+      Tell(node);
+  }
+  // Not at the first look: the replica's last answers may still be on their way to clients.
+  const bool could_before = std::exchange(may_delete_, MayDelete());
+  if (may_delete_ && !could_before) LookAfter(kFirstPause);
+  if (may_delete_ && could_before) {
+    SOMETIMES(kReplicaDeleted);
+    shard_ = nullptr;
+    is_open_ = false;
+    hooks_.close();
+    folder_.Delete();
+  }
+  folder_.Continue();
+  // It has lost its disk.
+  if (route_.NamesSelf() && !PLANTED_BUG(kLostReplicaNotMade)) Open();
+}
+
+bool Tenancy::MayDelete() const {
+  if (shard_ == nullptr || shard_->is_member() || route_.members.WasRemoved(route_.self))
+    return false;
+  const Membership own = shard_->membership();
+  if (own.blank != 0) return false;
+  // The change after the one in which it left has waited for the takeover.
+  if (route_.NamesSelf()) return own.configuration.changed();
+  return 2 * taken_over_.size() > route_.members.members.size() ||
+         PLANTED_BUG(kDeletedBeforeTakeover);
+}
+
+}  // namespace paxosstore

@@ -1,0 +1,40 @@
+#include "net/server/node_facts.h"
+
+#include <algorithm>
+
+#include "core/base/check.h"
+
+namespace paxosstore::net {
+namespace {
+
+// A new node may not have heard yet that the founders are gone.
+void KeepKnown(const NodeFacts& facts, Placement::Nodes& order) {
+  std::erase_if(order, [&](NodeId node) {
+    return std::ranges::count(facts.all, node, &NodeFacts::Peer::id) == 0;
+  });
+  if (order.empty()) order.push_back(facts.self);
+}
+
+}  // namespace
+
+const NodeFacts::Peer& NodeFacts::Find(NodeId id) const {
+  const auto found = std::ranges::find(all, id, &Peer::id);
+  CHECK(found != all.end());
+  return *found;
+}
+
+std::vector<Placement::SlotRange> NodeFacts::SlotRanges() const {
+  std::vector<Placement::SlotRange> ranges = placement->SlotRanges(holders);
+  for (Placement::SlotRange& range : ranges) KeepKnown(*this, range.order);
+  return ranges;
+}
+
+Placement::Nodes NodeFacts::OrderOf(std::string_view object) const {
+  const auto moved = holders.find(placement->GroupOfSlot(SlotOfObject(object)));
+  Placement::Nodes order = moved == holders.end() ? placement->OrderOf(object)
+                                                  : placement->OrderAmong(moved->second, object);
+  KeepKnown(*this, order);
+  return order;
+}
+
+}  // namespace paxosstore::net

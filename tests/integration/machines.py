@@ -1,0 +1,91 @@
+"""Real nodes that join and leave by paxosctl. REQUIRES: tools/ and tests/ are on the path."""
+
+import os
+import pathlib
+import subprocess
+import tempfile
+import time
+import unittest
+
+from live import config
+from patience import PATIENCE, REQUESTS
+from real_nodes import RealNodes
+
+SMALL = 'store { segment_size: "1MiB" }'
+
+
+class Machines(RealNodes):
+    """Nine machines, each with its files in a folder of its own. The first ones found the cluster."""
+
+    def __init__(self, binary, folder, settings, zones):
+        self.zones = zones
+        super().__init__(binary, folder, settings=settings, count=9)
+
+    def config(self, number):
+        os.makedirs(os.path.join(self.folder, f"m{number}"), exist_ok=True)
+        return os.path.join(self.folder, f"m{number}", "node.textproto")
+
+    def ports(self, number):
+        """For nodes, and for clients."""
+        return self.port + config.PEER_PORT_OFFSET + (number - 1) * config.peer_ports(9), self.port + number - 1
+
+    def address(self, number):
+        return f"127.0.0.1:{self.ports(number)[1]}"
+
+    def configure(self, cluster, settings=""):
+        line = 'nodes {{ id: {} host: "127.0.0.1" peer_port: {} resp_port: {} {} }}\n'
+        nodes = "".join(line.format(i, *self.ports(i), f'zone: "{zone}"' if zone else "") for i, zone in enumerate(self.zones, 1))
+        for i in range(1, len(self.zones) + 1):
+            file = pathlib.Path(self.config(i))
+            file.write_text(f'cluster: "{cluster}" self: {i} data_dir: "{self.data(i)}"\n{nodes}{REQUESTS}{SMALL} {settings}', "utf-8")
+            file.with_name("cluster.secret").touch(0o600)
+            file.with_name("cluster.secret").write_text("k" * 32, "utf-8")
+
+
+class MachinesTest(unittest.TestCase):
+    binary = paxosctl = None
+
+    def found(self, settings, zones=(None,) * 3):
+        """`zones`: of each founder."""
+        folder = self.enterContext(tempfile.TemporaryDirectory(prefix="machines-"))
+        self.nodes = Machines(self.binary, folder, settings, zones)
+        self.addCleanup(self.nodes.end)
+        self.nodes.start(*range(1, len(zones) + 1))
+        self.token = pathlib.Path(folder, "token")
+        self.ctl("cluster", "token", self.nodes.config(1), "--out", self.token)
+
+    def run_ctl(self, *words):
+        return subprocess.run([self.paxosctl, *map(str, words)], capture_output=True, text=True, errors="replace", check=False)
+
+    def ctl(self, *words, code=0):
+        done = self.run_ctl(*words)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return done.stderr if code == 2 else done.stdout
+
+    def wait_until(self, condition):
+        deadline = time.monotonic() + PATIENCE
+        while not condition():
+            self.assertLess(time.monotonic(), deadline)
+            time.sleep(0.05)
+
+    def files(self, verb, machine, node, asked=1, code=0, zone=None):
+        peer_port, resp_port = self.nodes.ports(machine)
+        return self.ctl(
+            *("cluster", verb, self.nodes.address(asked), "--token", self.token, "--node", node, "--host", "127.0.0.1"),
+            *("--peer-port", peer_port, "--resp-port", resp_port),
+            *("--data-dir", self.nodes.data(machine), "--out", self.nodes.config(machine)),
+            *(("--zone", zone) if zone else ()),
+            code=code,
+        )
+
+    def join(self, node, asked=1, zone=None):
+        self.files("join", node, node, asked, zone=zone)
+        self.nodes.start(node)
+        self.nodes.ask(node, ("PING",))
+
+    def add(self, node, asked=1):
+        self.join(node, asked)
+        return self.ctl("cluster", "add", self.nodes.address(asked), self.nodes.address(node))
+
+    def remove(self, node, asked, code=0):
+        return self.ctl("cluster", "remove", self.nodes.address(asked), node, code=code)

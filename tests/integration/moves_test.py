@@ -1,0 +1,120 @@
+#!/usr/bin/env python3
+"""usage: moves_test.py PATH/TO/paxosstored PATH/TO/paxosctl
+
+"Zones, and slots that move" of docs/OPERATIONS.md, on real nodes.
+"""
+
+import os
+import shutil
+import subprocess
+import sys
+import unittest
+
+sys.dont_write_bytecode = True
+HERE = os.path.dirname(os.path.abspath(__file__))
+sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
+
+from live import writer  # noqa: E402
+from machines import MachinesTest  # noqa: E402
+from patience import PATIENCE  # noqa: E402
+from real_nodes import Waiter  # noqa: E402
+
+KEYS = 400
+
+
+class Moves(MachinesTest):
+    def begin(self, settings, zones):
+        self.found(settings, zones)
+        self.nodes.ask(1, *[("HSET", f"h{i}", "f", i) for i in range(KEYS)])
+
+    def check_keys(self, node):
+        self.assertEqual(self.nodes.ask(node, *[("HGET", f"h{i}", "f") for i in range(KEYS)]), [str(i) for i in range(KEYS)])
+        self.assertEqual(len(self.nodes.ask(node, ("KEYS", "h*"))[0]), KEYS)
+
+    def cluster(self, verb, *words, asked=2, code=0):
+        return self.ctl("cluster", verb, self.nodes.address(asked), *words, code=code)
+
+    def replicas_on_disk(self, node):
+        data = self.nodes.data(node)
+        folders = [os.path.join(data, name) for name in os.listdir(data) if name.startswith("shard-")]
+        return sum(bool(set(os.listdir(folder)) - {"LOCK", "route"}) for folder in folders)
+
+    def holders(self, asked, slot):
+        ranges = self.nodes.ask(asked, ("CLUSTER", "SLOTS"))[0]
+        return next({int(node[2], 16) for node in nodes} for first, last, *nodes in ranges if first <= slot <= last)
+
+    def test_three_nodes_become_six_in_three_zones_and_three_again(self):
+        self.begin("groups: 4", "abc")
+        load = writer.Writer("w", [self.nodes.ports(i)[1] for i in (1, 4)])
+        load.start()
+        self.addCleanup(load.stop)
+        waiters = [Waiter(self.nodes, 1, "BLPOP", f"queue{i}", 0) for i in range(8)]
+        self.assertIn("--zone", self.files("join", 4, node=4, code=2))
+        for node, zone in zip((4, 5, 6), "abc"):
+            self.join(node, zone=zone)
+        self.cluster("add", *map(self.nodes.address, (4, 5, 6)))
+        self.wait_until(lambda: [self.replicas_on_disk(node) for node in range(1, 7)] == [2] * 6)
+        for i, waiter in enumerate(waiters):
+            self.nodes.ask(5, ("RPUSH", f"queue{i}", "job"))
+            self.assertEqual(waiter.answer(), [f"queue{i}", "job"])
+        self.wait_until(lambda: self.run_ctl("health", self.nodes.config(1)).returncode == 0)
+        self.nodes.kill(3, 6)
+        self.check_keys(4)
+        self.assertIn("other nodes hold shard", self.ctl("export", self.nodes.data(3), code=2))
+        self.assertEqual(self.ctl("export", self.nodes.data(3), self.nodes.data(6)).count("HSET"), KEYS)
+        self.nodes.start(3, 6)
+        self.cluster("remove", "1,2,3")
+        for node in (1, 2, 3):
+            self.assertEqual(self.nodes.running[node].wait(PATIENCE), 0)
+        load.stop()
+        self.assertIsNone(load.gave_up)
+        self.assertEqual(writer.lost(load, self.nodes.ports(6)[1]), [])
+        self.check_keys(5)
+
+    def test_a_mini_cluster_gets_three_more_nodes_although_the_command_is_killed(self):
+        self.begin("", "abcabc")
+        for node, zone in zip((7, 8, 9), "abc"):
+            self.join(node, zone=zone)
+        add = ["cluster", "add", *map(self.nodes.address, (1, 7, 8, 9))]
+        with subprocess.Popen([self.paxosctl, *add], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as first:
+            self.wait_until(lambda: "the members are those of" in self.nodes.log(7))
+            first.kill()
+        self.wait_until(lambda: self.run_ctl(*add).returncode == 0)
+        self.wait_until(lambda: sorted(self.replicas_on_disk(node) for node in (1, 4, 7)) == [2, 3, 3])
+        self.nodes.kill(7)
+        shutil.rmtree(self.nodes.data(7))
+        self.nodes.start(7)
+        self.wait_until(lambda: self.run_ctl("health", self.nodes.config(1)).returncode == 0)
+        self.nodes.kill(2, 5, 8)
+        self.check_keys(7)
+
+    def test_slots_move_to_another_region_and_back(self):
+        self.begin("groups: 2", ["eu/a", "eu/b", "eu/c"])
+        for node, zone in zip((4, 5, 6), "abc"):
+            self.join(node, zone=f"us/{zone}")
+        abroad = list(map(self.nodes.address, (4, 5, 6)))
+        self.assertIn("would hold nothing", self.cluster("add", *abroad, code=2))
+        self.assertIn("within 0-16383", self.cluster("move-slots", *abroad, "--slots", "9-16384", code=2))
+        self.assertIn("(slots 8192-16383): nodes 1,2,3 -> 4,5,6", self.cluster("move-slots", *abroad, "--slots", 9000, "--dry-run"))
+        self.assertEqual(self.holders(1, 9000), {1, 2, 3})
+        self.cluster("move-slots", *abroad, "--slots", 9000)
+        self.assertIn("where they belong already", self.cluster("rebalance"))
+        self.wait_until(lambda: self.holders(1, 9000) == {4, 5, 6} and self.holders(4, 0) == {1, 2, 3})
+        self.check_keys(1)
+        # Each region serves its own slots without the other one: those of "b" are 3300, of "a" 15495.
+        self.nodes.kill(1, 2, 3)
+        self.nodes.ask(4, ("SET", "a", "us"))
+        self.nodes.start(1, 2, 3)
+        self.nodes.kill(4, 5, 6)
+        self.nodes.ask(1, ("SET", "b", "eu"))
+        self.assertIn("CLUSTERDOWN", str(self.nodes.try_once(1, ("GET", "a"))))
+        self.nodes.start(4, 5, 6)
+        self.cluster("move-slots", 1, 2, 3, "--groups", 1)
+        self.nodes.kill(4, 5, 6)
+        self.check_keys(3)
+        self.assertEqual(self.nodes.ask(2, ("MGET", "a", "b"), ("DBSIZE",)), [["us", "eu"], KEYS + 2])
+
+
+if __name__ == "__main__":
+    Moves.binary, Moves.paxosctl = sys.argv.pop(1), sys.argv.pop(1)
+    unittest.main()
