@@ -39,7 +39,6 @@ constexpr uint64_t kStringsOnly = 1;
 constexpr uint64_t kWithCollections = 2;
 constexpr uint64_t kWithListsOrSets = 3;
 constexpr uint64_t kKeysAreElements = 4;
-constexpr uint64_t kKeysReservedMax = 64;
 // More than anyone can use up, and one more is still a number.
 constexpr uint64_t kCollectionMax = uint64_t{1} << 62;
 
@@ -159,8 +158,6 @@ bool DecodeStoredKeys(Decoder& in, StoredKeys& stored) {
 // False: the keys are not those of a state.
 bool DecodeKeys(Decoder& in, KeyEntries& keys) {
   const uint64_t count = in.Varint();
-  // The count is only a claim: room for more is made as the keys prove to be there.
-  keys.reserve(std::min<uint64_t>(count, kKeysReservedMax));
   for (uint64_t i = 0; i < count; ++i) {
     std::pair<std::string, KeyEntry> key(in.Bytes(), KeyEntry());
     if (!DecodeEntry(in, key.second)) return false;

@@ -19,9 +19,9 @@
 #include <string>
 #include <string_view>
 
+#include "absl/container/btree_map.h"
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
-#include "boost/container/flat_map.hpp"
 
 namespace paxosstore::model {
 
@@ -60,7 +60,8 @@ inline constexpr uint32_t kDataFormatOfStoredKeys = 8;
 // The stamp of a state while the current time is unknown.
 inline constexpr int64_t kNoTime = -1;
 
-using KeyEntries = boost::container::flat_map<std::string, KeyEntry, std::less<>>;
+// Mostly one. But a script may put very many into a new object, before they become elements.
+using KeyEntries = absl::btree_map<std::string, KeyEntry, std::less<>>;
 
 // The keys that are elements, in numbers.
 struct StoredKeys {
