@@ -81,7 +81,7 @@ std::string MembersText(const NodeFacts& node, const std::vector<Membership>& sh
   }
   for (const auto& [group, slots] : SlotsOfGroups(*node.placement))
     absl::StrAppendFormat(&text, "group_%u:%s\r\n", group, slots);
-  for (const NodeFacts::Peer& peer : node.all) {
+  for (const NodeFacts::Peer& peer : node.Everybody()) {
     absl::StrAppendFormat(&text, "node_%u:%s %u %u %s\r\n", peer.id.value(), peer.host,
                           peer.peer_port, peer.port, peer.zone);
   }

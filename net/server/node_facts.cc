@@ -17,6 +17,12 @@ void KeepKnown(const NodeFacts& facts, Placement::Nodes& order) {
 
 }  // namespace
 
+std::vector<NodeFacts::Peer> NodeFacts::Everybody() const {
+  std::vector<Peer> peers = all;
+  peers.insert(peers.end(), idle.begin(), idle.end());
+  return peers;
+}
+
 const NodeFacts::Peer& NodeFacts::Find(NodeId id) const {
   const auto found = std::ranges::find(all, id, &Peer::id);
   CHECK(found != all.end());

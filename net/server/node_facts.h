@@ -40,9 +40,12 @@ struct NodeFacts {
   };
   // This node, and those that hold anything, as far as it is known where they are; ascending.
   std::vector<Peer> all;
+  std::vector<Peer> idle;  // hold nothing, but may have clients
   using Holders = std::map<uint32_t, Placement::Nodes>;
   Holders holders;  // by group of slots, if they are not its founders
 
+  // `all` and `idle`.
+  std::vector<Peer> Everybody() const;
   // REQUIRES: it is one of `all`.
   const Peer& Find(NodeId id) const;
   // As those of Placement, but each order has only nodes of `all`, and one at least.

@@ -129,7 +129,7 @@ Relay::~Relay() {
 
 void Relay::Follow(const NodeFacts& node) {
   auto before = std::exchange(wires_, {});
-  for (const NodeFacts::Peer& peer : node.all) {
+  for (const NodeFacts::Peer& peer : node.Everybody()) {
     if (peer.id == node.self || wires_.insert(before.extract(peer)).inserted) continue;
     wires_[peer] = std::make_shared<Wire>(loop_, peer, greeting_);
   }

@@ -65,7 +65,9 @@ void Server::Start(Backend* backend, Incarnation incarnation) {
   ScheduleTick();
 }
 
-void Server::SetNodes(std::vector<NodeFacts::Peer> all, NodeFacts::Holders holders) {
+void Server::SetNodes(std::vector<NodeFacts::Peer> all, std::vector<NodeFacts::Peer> idle,
+                      NodeFacts::Holders holders) {
+  core_.node.idle = std::move(idle);
   core_.node.holders = std::move(holders);
   core_.node.all = std::move(all);
   if (core_.relay != nullptr) core_.relay->Follow(core_.node);

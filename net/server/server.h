@@ -36,7 +36,8 @@ class Server {
   // `backend` must outlive the server.
   void Start(Backend* backend, Incarnation incarnation);
   // Nodes or slots have moved, or nodes were added or removed.
-  void SetNodes(std::vector<NodeFacts::Peer> all, NodeFacts::Holders holders);
+  void SetNodes(std::vector<NodeFacts::Peer> all, std::vector<NodeFacts::Peer> idle,
+                NodeFacts::Holders holders);
   void SetDataFormats(DataFormats formats) { core_.node.data_formats = std::move(formats); }
 
   // Accepts no new clients. Connected ones are still served.

@@ -5,6 +5,7 @@
 """
 
 import os
+import pathlib
 import shutil
 import subprocess
 import sys
@@ -14,7 +15,7 @@ sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
-from live import writer  # noqa: E402
+from live import resp, writer  # noqa: E402
 from machines import MachinesTest  # noqa: E402
 from patience import PATIENCE  # noqa: E402
 from real_nodes import Waiter  # noqa: E402
@@ -110,9 +111,32 @@ class Moves(MachinesTest):
         self.assertIn("CLUSTERDOWN", str(self.nodes.try_once(1, ("GET", "a"))))
         self.nodes.start(4, 5, 6)
         self.cluster("move-slots", 1, 2, 3, "--groups", 1)
+        self.assertIn("still answers", self.files("join", 7, node=4, code=2, zone="us/a"))
+        with resp.Client(self.nodes.ports(4)[1], timeout=PATIENCE) as listener:
+            listener.call("SUBSCRIBE", "news")
+            self.nodes.ask(2, ("PUBLISH", "news", "also for nodes that hold nothing"))
+            self.wait_until(lambda: listener.call("PING")[0] == "message")
         self.nodes.kill(4, 5, 6)
         self.check_keys(3)
         self.assertEqual(self.nodes.ask(2, ("MGET", "a", "b"), ("DBSIZE",)), [["us", "eu"], KEYS + 2])
+
+    def test_of_five_members_none_goes_while_the_next_one_has_no_room(self):
+        self.begin("groups: 2", "abcde")
+        self.files("join", 6, node=6, zone="a")
+        file = pathlib.Path(self.nodes.config(6))
+        usual = file.read_text("utf-8")
+        file.write_text(usual.replace("store {", 'store { free_min: "1000GiB"'), "utf-8")
+        self.nodes.start(6)
+        self.nodes.ask(6, ("PING",))
+        self.assertIn("disk is full", self.run_ctl("cluster", "add", self.nodes.address(2), self.nodes.address(6), "--patience", 2).stderr)
+        self.assertEqual(self.holders(2, 0) | self.holders(2, 16383), {1, 2, 3, 4, 5})
+        self.assertEqual(self.replicas_on_disk(1), 2)
+        self.nodes.stop(6)
+        file.write_text(usual, "utf-8")
+        self.nodes.start(6)
+        self.nodes.ask(6, ("PING",))
+        self.assertIn("1,2,3,4,5 -> 2,3,4,5,6", self.cluster("add", self.nodes.address(6)))
+        self.check_keys(6)
 
 
 if __name__ == "__main__":

@@ -12,6 +12,7 @@
 #include "absl/strings/str_format.h"
 #include "absl/strings/str_split.h"
 #include "core/base/status_macros.h"
+#include "core/paxos/group.h"
 #include "tools/paxosctl/cluster_mover.h"
 #include "tools/paxosctl/commands.h"
 #include "tools/paxosctl/output.h"
@@ -46,6 +47,9 @@ bool IsOnItsWay(const Survey& survey, const Layout& layout, size_t shard) {
   std::set<std::string> zones;
   for (const NodeId node : members) zones.insert(layout.zones.at(node));
   const auto has_left = [&](NodeId node) { return layout.leaving.contains(node); };
+  const auto has_five = [](const auto& group) { return group.size() == kReplicasMax; };
+  if (members.size() == kReplicasMax - 1 && std::ranges::any_of(layout.groups, has_five))
+    return true;
   return zones.size() < members.size() || std::ranges::any_of(members, has_left) ||
          !std::ranges::equal(members, layout.groups[survey.GroupOf(shard)]);
 }

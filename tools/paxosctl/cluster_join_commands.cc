@@ -63,6 +63,11 @@ absl::Status CheckPlace(const NewMachine& machine, const NodeConfig& model, cons
     return lives ? refuse("still answers at " + AddressOf(node) + ": stop it for good first")
                  : absl::OkStatus();
   }
+  if (const NodeConfig::Node idle = survey.first().Where(id);
+      !idle.host.empty() && ClusterView::At(idle).ok()) {
+    return refuse("holds nothing, but still answers at " + AddressOf(idle) +
+                  ": stop it for good first");
+  }
   if (machine.replaces) return refuse("is no member: paxosctl cluster join is for new ones");
   if (machine.zone.empty() && !survey[*members.begin()].node.zone.empty())
     return absl::InvalidArgumentError(

@@ -162,6 +162,10 @@ class ShardMove {
                    {"add", ToString(node.id), node.host, std::to_string(node.peer_port),
                     std::to_string(node.resp_port), node.zone, blank});
     } else {
+      // Of five members one has to go first: but not before the next one is ready.
+      for (const NodeId next : wanted()) {
+        if (!now().Has(next)) RETURN_IF_ERROR(Say(next, "PREPARE").status());
+      }
       const bool is_busy = Say(node.id, "STEPBACK").value_or("1") == "0";
       if (is_busy && Steady::now() - asking_since_ < kStepBackMax)
         return absl::UnavailableError("node " + ToString(node.id) + " finishes its requests");

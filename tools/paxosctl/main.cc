@@ -54,8 +54,7 @@ int Main(int argc, char** argv) {
   const Command log = line.Add("log", "The log of a shard: dump, verify");
   const Command engine = line.Add("engine", "The storage engines of a shard: stats");
   const Command cluster = line.Add(
-      "cluster",
-      "Changes the members while the cluster serves: token, join, add, remove, replace, status");
+      "cluster", "Adds, removes and replaces nodes, and moves slots, while the cluster serves");
   cluster.Footer(kTeachCluster);
   AddClusterJoin(cluster);
   AddClusterChanges(cluster);

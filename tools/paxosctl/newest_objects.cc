@@ -202,10 +202,12 @@ absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(const std::vector<std::str
       shards[i].push_back(std::move(copy));
     }
   }
-  for (size_t i = 0; is_spread && i < shards.size(); ++i) {
+  for (size_t i = 0; i < shards.size(); ++i) {
     if (std::ranges::any_of(shards[i], &ReplicaCopy::held)) continue;
+    if (!is_spread && std::ranges::none_of(shards[i], &ReplicaCopy::has_moved))
+      continue;  // it was lost
     return absl::InvalidArgumentError("other nodes hold shard " + std::to_string(i) +
-                                      ": give the folders of all nodes of a zone");
+                                      ": give the folders of all nodes of a zone, in each region");
   }
   return shards;
 }

@@ -150,6 +150,14 @@ absl::StatusOr<int> Recover(const Order& order) {
     return absl::InvalidArgumentError(
         "--nodes: is needed; the old cluster had four, and a new one has 3 or 5");
   }
+  const auto is_elsewhere = [&last](const Configuration& one) {
+    return one.Nodes() != last.Nodes();
+  };
+  if (order.nodes.empty() && sources[0].groups > 1 && std::ranges::any_of(lasts, is_elsewhere)) {
+    return absl::InvalidArgumentError(
+        "--nodes: is needed; the groups of slots were on different nodes, and a new cluster has 3 "
+        "or 5");
+  }
   const size_t whole = WholeNodes(last, sources, shards);
   if (!Agrees(order, sources, last.members.size(), whole))
     return absl::CancelledError("nothing has been done");
@@ -171,6 +179,7 @@ absl::StatusOr<int> Recover(const Order& order) {
     absl::PrintF("%s/node-%u: the data_dir of node %u\n", order.to, node.value(), node.value());
   }
   absl::PrintF("In all configurations now: cluster: \"%s\"\n", order.cluster);
+  if (identity.groups > 1) absl::PrintF("They keep groups: %u\n", identity.groups);
   if (last.changed()) absl::PrintF("They name exactly these nodes, and no `founders`.\n");
   const bool all_there = report.incomplete.empty() && report.unreadable.empty() &&
                          WholeNodes(anywhere, sources, shards) == CountNodes(sources);

@@ -19,6 +19,7 @@ absl::StatusOr<std::unique_ptr<ReplicaCopy>> ReplicaCopy::Open(const std::string
   Disk* disk = copy->disk_.get();
   const ShardFolder beside(disk, storage::IsStoreFile);
   copy->held_ = beside.HasReplica() && !beside.deleting();
+  copy->has_moved_ = beside.members().changed();
   Executor* executor = &copy->executor_;
   storage::StoreOptions options;
   options.repair = options.keep_votes = true;

@@ -27,12 +27,13 @@ class ReplicaCopy {
   bool incomplete() const;
   // False: the node never had the shard, or has given it away.
   bool held() const { return held_; }
+  bool has_moved() const { return has_moved_; }
 
  private:
   ReplicaCopy() = default;
 
   std::string folder_;
-  bool held_ = false;
+  bool held_ = false, has_moved_ = false;
   std::unique_ptr<ReadOnlyDisk> disk_;
   NoExecutor executor_;
   std::unique_ptr<EntryStore> entries_;

@@ -58,6 +58,16 @@ std::vector<AddressBook::Peer> AddressBook::Peers() const {
   return peers;
 }
 
+std::vector<AddressBook::Peer> AddressBook::Idle() const {
+  const std::set<NodeId> members = Members();
+  std::vector<Peer> peers;
+  for (const auto& [node, peer] : known_) {
+    if (node != config_->self && !members.contains(node) && !WasRemoved(node))
+      peers.push_back(peer);
+  }
+  return peers;
+}
+
 net::NodeFacts::Holders AddressBook::Holders() const {
   net::NodeFacts::Holders holders;
   for (uint32_t group = 0; group < placement_->groups(); ++group) {

@@ -29,8 +29,9 @@ class AddressBook {
   std::set<NodeId> Members() const;
   // It has left some shard for good, and holds no other one.
   bool WasRemoved(NodeId node) const;
-  // For clients: NodeFacts::all and NodeFacts::holders.
+  // For clients: NodeFacts::all, idle and holders.
   std::vector<Peer> Peers() const;
+  std::vector<Peer> Idle() const;
   net::NodeFacts::Holders Holders() const;
   // For shards: the members, and all others in the file. What the file says goes first.
   std::vector<Peer> ToDial() const;

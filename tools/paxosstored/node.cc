@@ -89,6 +89,7 @@ absl::Status Node::Prepare() {
   facts.config_file = config_.file;
   facts.version = FullVersion();
   facts.all = book_.Peers();
+  facts.idle = book_.Idle();
   server_ = std::make_unique<net::Server>(&home(), &clock_, log_, config_.server, facts);
   RETURN_IF_ERROR(server_->Listen(config_.resp_listen, config_.Self().resp_port));
   if (const uint16_t port = config_.Self().metrics_port; port != 0) {
@@ -147,7 +148,7 @@ void Node::OnMoved(ShardId shard, NodeId node, const Place& place) {
   const net::NodeFacts::Peer peer{node, place.host, static_cast<uint16_t>(place.resp_port),
                                   static_cast<uint16_t>(place.peer_port - shard.value())};
   if (!book_.Move(peer)) return;
-  server_->SetNodes(book_.Peers(), book_.Holders());
+  server_->SetNodes(book_.Peers(), book_.Idle(), book_.Holders());
   if (config_.Find(node) == nullptr) return;
   log_->info("node {} has moved: clients find it at {}:{}", node.value(), peer.host, peer.port);
 }
@@ -155,7 +156,7 @@ void Node::OnMoved(ShardId shard, NodeId node, const Place& place) {
 void Node::OnMembers(ShardId shard, const Configuration& now) {
   book_.SetMembers(shard, now);
   shards_.have_moved = true;
-  server_->SetNodes(book_.Peers(), book_.Holders());
+  server_->SetNodes(book_.Peers(), book_.Idle(), book_.Holders());
   const ShardHost::Nodes nodes = NodesToDial();
   for (const auto& host : hosts_) host->SetNodes(nodes);
   if (book_.WasRemoved(config_.self))

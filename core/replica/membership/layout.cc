@@ -88,9 +88,14 @@ void BalanceZone(Layout& layout, const std::string& zone, Nodes nodes, const Nod
     return RegionOf(layout.zones.at(node)) == RegionOf(zone) || PLANTED_BUG(kRegionsIgnored);
   };
   const auto goes = [&](NodeId node) { return in_zone(node) && layout.leaving.contains(node); };
+  const bool others_have_five = std::ranges::any_of(layout.groups, [&](const Nodes& group) {
+    return group.size() == kReplicasMax && std::ranges::any_of(group, in_zone);
+  });
   std::vector<Nodes*> groups;
   for (Nodes& group : layout.groups) {
-    if (std::ranges::any_of(group, in_zone) || (is_new && std::ranges::all_of(group, in_region)))
+    // Of five members one goes first. That move may have been broken off.
+    const bool needs_one = is_new || (others_have_five && group.size() == kReplicasMax - 1);
+    if (std::ranges::any_of(group, in_zone) || (needs_one && std::ranges::all_of(group, in_region)))
       groups.push_back(&group);
     std::erase_if(group, goes);
   }
@@ -121,9 +126,9 @@ absl::Status Layout::Balance(const Nodes& joining) {
   const NodeId node = *idle.begin();
   if (leaving.contains(node)) return Refuse(node, "was removed, and an id is never used again");
   return Refuse(node, "would hold nothing: zone '" + zones.at(node) +
-                          "' has fewer groups of slots than nodes. The cluster has " +
+                          "' has fewer groups of slots than nodes (the cluster has " +
                           std::to_string(groups.size()) +
-                          " (setting `groups`); move-slots brings some to another region");
+                          ", see the setting `groups`). move-slots gives it those of another node");
 }
 
 absl::Status Layout::MoveGroups(const std::set<uint32_t>& moved, const Nodes& to) {
@@ -137,8 +142,8 @@ absl::Status Layout::MoveGroups(const std::set<uint32_t>& moved, const Nodes& to
     Nodes& group = groups.at(number);
     if (to.size() >= kMembersMin) group = to;
     for (const NodeId node : to) {
-      if (std::erase_if(group, [&](NodeId other) { return zones.at(other) == zones.at(node); }) ==
-          0) {
+      const auto in_its_zone = [&](NodeId other) { return zones.at(other) == zones.at(node); };
+      if (std::erase_if(group, in_its_zone) == 0 && group.size() != kReplicasMax - 1) {
         return Refuse(node, "has nobody to replace in zone '" + zones.at(node) +
                                 "': name all nodes that are to hold the slots");
       }

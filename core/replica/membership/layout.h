@@ -31,7 +31,7 @@ struct Layout {
   // of their region.
   [[nodiscard]] absl::Status Balance(const std::set<NodeId>& joining = {});
   // Three to five nodes become the only ones of these groups. One or two replace those of their
-  // zones.
+  // zones, or become the fifth.
   [[nodiscard]] absl::Status MoveGroups(const std::set<uint32_t>& moved,
                                         const std::set<NodeId>& to);
 

@@ -111,6 +111,16 @@ TEST(Layouts, AGroupHasAReplicaInEachZoneAtEveryStep) {
   EXPECT_EQ(now.id, ConfigurationId(6));
 }
 
+TEST(Layouts, AGroupThatHasLostTheFifthMemberOnItsWayGetsOneAgain) {
+  Layout layout{{Ids({2, 3, 4, 5}), Ids({1, 2, 3, 4, 5})}, {}, {}};
+  for (uint32_t id = 1; id <= 6; ++id) layout.zones[NodeId(id)] = "abcdea"[id - 1];
+  Layout moved = layout;
+  ASSERT_TRUE(layout.Balance(Ids({6})).ok());
+  EXPECT_EQ(layout.groups[0], Ids({2, 3, 4, 5, 6}));
+  ASSERT_TRUE(moved.MoveGroups({0}, Ids({6})).ok());
+  EXPECT_EQ(moved.groups, layout.groups);
+}
+
 TEST(Layouts, SlotsStayInTheirRegion) {
   Layout layout = ThreeFounders(4, "eu/");
   const Nodes abroad = Join(layout, 3, "us/");
