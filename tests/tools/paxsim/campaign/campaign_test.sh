@@ -169,10 +169,10 @@ expect ThePlainProgramHasNone 2 'has none' campaign --bug AcceptNotSynced --plai
 
 # --- canaries
 
-expect CanariesAreFound 0 'canaries: [0-9]+ of' campaign "${scenarios[@]}" --seeds 60 --canary 2 --out "$work/canaries"
+expect CanariesAreFound 0 'canaries: [0-9]+ of' campaign "${scenarios[@]}" --seeds 200 --canary 2 --out "$work/canaries"
 holds ByOraclesOfTheSimulator python3 -c "import json
 canaries = json.load(open('$work/canaries/summary.json'))['canaries']
-assert canaries['runs'] > 15 and canaries['found'] > 8, canaries"
+assert canaries['runs'] > 60 and canaries['found'] > 45, canaries"
 expect ThePlainProgramAsksItsSibling 0 'canaries: [0-9]+ of' campaign "${scenarios[@]}" --plain --seeds 16 --canary 2 --out "$work/plain"
 holds WhichFindsThem python3 -c "import json
 canaries = json.load(open('$work/plain/summary.json'))['canaries']
