@@ -5,7 +5,7 @@
 namespace paxosstore::net {
 
 void Admission::Begin(Share& share) {
-  if (share.in_flight == 0) ++busy_;
+  if (share.in_flight == 0 && ++busy_ == 1) ++busy_loops_;
   if (share.in_flight < kTurn) ++in_turns_;
   ++share.in_flight;
 }
@@ -13,12 +13,13 @@ void Admission::Begin(Share& share) {
 void Admission::End(Share& share) {
   --share.in_flight;
   if (share.in_flight < kTurn) --in_turns_;
-  if (share.in_flight == 0) --busy_;
+  if (share.in_flight == 0 && --busy_ == 0) --busy_loops_;
   CallSoon();
 }
 
 bool Admission::IsUsedUp(const Share& share) const {
-  return share.in_flight >= kTurn && share.in_flight * busy_ >= options_->in_flight_max;
+  return share.in_flight >= kTurn &&
+         share.in_flight * busy_ * busy_loops_ >= options_->in_flight_max;
 }
 
 bool Admission::IsOverdue(Instant now) const {

@@ -8,9 +8,15 @@
 //
 // Of each connection only one turn counts towards "full". So a few long pipelines on an object that
 // hangs keep nobody out.
+//
+// Each loop has an Admission and a line of its own. The loops that have commands under way share
+// the limit equally, so they need to know only how many they are. That number does not change while
+// the node is busy. When one more loop begins, the node is above the limit until the others are
+// down to their new parts.
 #ifndef PAXOSSTORE_NET_SERVER_ADMISSION_H_
 #define PAXOSSTORE_NET_SERVER_ADMISSION_H_
 
+#include <atomic>
 #include <cstdint>
 #include <deque>
 
@@ -29,9 +35,9 @@ class Admission {
     uint32_t in_flight = 0;
   };
 
-  // Both must outlive this.
-  Admission(Executor* executor, const ServerOptions* options)
-      : executor_(executor), options_(options) {}
+  // All must outlive this. `busy_loops` is the same for all loops, and begins with 0.
+  Admission(Executor* executor, const ServerOptions* options, std::atomic<uint32_t>* busy_loops)
+      : executor_(executor), options_(options), busy_loops_(*busy_loops) {}
   ~Admission() { executor_->Cancel(call_); }
 
   // A command goes to the store, and is answered.
@@ -50,12 +56,13 @@ class Admission {
     Instant since;
     Work turn;
   };
-  bool IsFull() const { return in_turns_ >= options_->in_flight_max; }
+  bool IsFull() const { return in_turns_ * busy_loops_ >= options_->in_flight_max; }
   void CallSoon();
   void CallSome();
 
   Executor* executor_;
   const ServerOptions* options_;
+  std::atomic<uint32_t>& busy_loops_;
   uint64_t in_turns_ = 0;  // commands under way, at most kTurn of each connection
   uint64_t busy_ = 0;      // connections with commands under way
   std::deque<Waiting> line_;

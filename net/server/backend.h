@@ -1,5 +1,5 @@
 // The interface of the RESP server to the store: all shards of the cluster, on whatever threads and
-// nodes they are. net/server/shard_backend.h and tests implement it.
+// nodes they are. Each loop has its own. net/server/shard_backend.h and tests implement it.
 #ifndef PAXOSSTORE_NET_SERVER_BACKEND_H_
 #define PAXOSSTORE_NET_SERVER_BACKEND_H_
 
@@ -35,7 +35,7 @@ class Backend {
 
   virtual ~Backend() = default;
 
-  // The functions with callbacks call back once, on the server's loop, and never inside the call.
+  // The functions with callbacks call back once, on the caller's loop, and never inside the call.
   // They never call back if the node is shut down first. The requests of one
   // connection to one object take effect in the order of the calls.
   virtual void Submit(Request request, ResultFn done) = 0;

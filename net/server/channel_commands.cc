@@ -1,9 +1,11 @@
 // SUBSCRIBE, PSUBSCRIBE and their opposites, PUBLISH, PUBSUB. The answers to the first four are
 // messages, as many as there are names.
+#include <set>
 #include <utility>
 
 #include "core/model/errors.h"
 #include "core/model/glob.h"
+#include "net/server/loops.h"
 #include "net/server/server_command.h"
 
 namespace paxosstore::net {
@@ -14,14 +16,14 @@ using Kind = Subscriptions::Kind;
 
 void Confirm(Call& call, std::string_view what, Reply name) {
   Session& session = call.client.session();
-  session.subscriptions = call.core.subscriptions.CountOf(session.id);
+  session.subscriptions = call.core.subscriptions.Lock()->CountOf(session.id);
   call.client.Push(Reply::Array({Reply::Bulk(std::string(what)), std::move(name),
                                  Reply::Integer(static_cast<int64_t>(session.subscriptions))}));
 }
 
 OptionalReply Add(Call& call, Kind kind, std::string_view what) {
   for (size_t i = 1; i < call.argv.size(); ++i) {
-    call.core.subscriptions.Add(kind, call.argv[i], call.client.session().id);
+    call.core.subscriptions.Lock()->Add(kind, call.argv[i], call.client.session().id);
     Confirm(call, what, Reply::Bulk(call.argv[i]));
   }
   return std::nullopt;
@@ -30,19 +32,20 @@ OptionalReply Add(Call& call, Kind kind, std::string_view what) {
 OptionalReply Remove(Call& call, Kind kind, std::string_view what) {
   const uint64_t client = call.client.session().id;
   std::vector<std::string> names(call.argv.begin() + 1, call.argv.end());
-  if (names.empty()) names = call.core.subscriptions.Of(kind, client);
+  if (names.empty()) names = call.core.subscriptions.Lock()->Of(kind, client);
   for (const std::string& name : names) {
-    call.core.subscriptions.Remove(kind, name, client);
+    call.core.subscriptions.Lock()->Remove(kind, name, client);
     Confirm(call, what, Reply::Bulk(name));
   }
   if (names.empty()) Confirm(call, what, Reply::Null());
   return std::nullopt;
 }
 
-// Returns how many got it.
+// To the clients of one loop. Returns how many got it.
 int64_t Deliver(ServerCore& core, const std::string& channel, const std::string& message) {
   int64_t count = 0;
-  for (const Subscriptions::Listener& listener : core.subscriptions.ListenersTo(channel)) {
+  const auto listeners = core.subscriptions.Lock()->ListenersTo(channel);
+  for (const Subscriptions::Listener& listener : listeners) {
     const auto client = core.clients.find(listener.client);
     if (client == core.clients.end()) continue;  // was too slow for the message before
     const std::vector<std::string> words =
@@ -55,6 +58,30 @@ int64_t Deliver(ServerCore& core, const std::string& channel, const std::string&
   return count;
 }
 
+// The other loops look for their listeners again: no message may follow an UNSUBSCRIBE.
+Reply DeliverToAll(Call& call, const std::string& channel, const std::string& message) {
+  int64_t count = Deliver(call.core, channel, message);
+  for (ServerCore& there : call.core.shared->cores) {
+    if (&there == &call.core) continue;
+    const int64_t listeners = std::ssize(there.subscriptions.Lock()->ListenersTo(channel));
+    if (listeners == 0) continue;
+    count += listeners;
+    TellLoop(call.core, call.client, there,
+             [channel, message](ServerCore& core) { Deliver(core, channel, message); });
+  }
+  return Reply::Integer(count);
+}
+
+// Those to which any client of the node listens.
+std::set<std::string> NamesInUse(SharedState& shared, Kind kind) {
+  std::set<std::string> names;
+  for (ServerCore& core : shared.cores) {
+    const auto subscriptions = core.subscriptions.Lock();
+    for (const auto& [name, clients] : subscriptions->clients(kind)) names.insert(name);
+  }
+  return names;
+}
+
 }  // namespace
 
 OptionalReply Subscribe(Call& call) { return Add(call, Kind::kChannel, "subscribe"); }
@@ -65,18 +92,19 @@ OptionalReply PatternUnsubscribe(Call& call) {
 }
 
 OptionalReply Publish(Call& call) {
-  if (call.core.relay != nullptr) call.core.relay->Send(call.argv[1], call.argv[2]);
-  return Reply::Integer(Deliver(call.core, call.argv[1], call.argv[2]));
+  TellLoop(call.core, call.client, call.core.shared->cores.front(),
+           [channel = call.argv[1], message = call.argv[2]](ServerCore& first) {
+             first.shared->relay->Send(channel, message);
+           });
+  return DeliverToAll(call, call.argv[1], call.argv[2]);
 }
 
-OptionalReply ClusterDeliver(Call& call) {
-  return Reply::Integer(Deliver(call.core, call.argv[2], call.argv[3]));
-}
+OptionalReply ClusterDeliver(Call& call) { return DeliverToAll(call, call.argv[2], call.argv[3]); }
 
 OptionalReply PubsubChannels(Call& call) {
   if (call.argv.size() > 3) return model::WrongArityError("pubsub|channels");
   std::vector<Reply> names;
-  for (const auto& [name, clients] : call.core.subscriptions.clients(Kind::kChannel)) {
+  for (const std::string& name : NamesInUse(*call.core.shared, Kind::kChannel)) {
     if (call.argv.size() == 3 && !model::MatchesGlob(name, call.argv[2])) continue;
     names.push_back(Reply::Bulk(name));
   }
@@ -84,11 +112,15 @@ OptionalReply PubsubChannels(Call& call) {
 }
 
 OptionalReply PubsubNumsub(Call& call) {
-  const auto& channels = call.core.subscriptions.clients(Kind::kChannel);
   std::vector<Reply> counts;
   for (size_t i = 2; i < call.argv.size(); ++i) {
-    const auto found = channels.find(call.argv[i]);
-    const size_t count = found == channels.end() ? 0 : found->second.size();
+    size_t count = 0;
+    for (ServerCore& core : call.core.shared->cores) {
+      const auto subscriptions = core.subscriptions.Lock();
+      const auto& channels = subscriptions->clients(Kind::kChannel);
+      const auto found = channels.find(call.argv[i]);
+      if (found != channels.end()) count += found->second.size();
+    }
     counts.push_back(Reply::Bulk(call.argv[i]));
     counts.push_back(Reply::Integer(static_cast<int64_t>(count)));
   }
@@ -96,8 +128,7 @@ OptionalReply PubsubNumsub(Call& call) {
 }
 
 OptionalReply PubsubNumpat(Call& call) {
-  const size_t patterns = call.core.subscriptions.clients(Kind::kPattern).size();
-  return Reply::Integer(static_cast<int64_t>(patterns));
+  return Reply::Integer(std::ssize(NamesInUse(*call.core.shared, Kind::kPattern)));
 }
 
 }  // namespace paxosstore::net

@@ -1,9 +1,12 @@
 // CLIENT: what connections know and do about each other.
 #include <algorithm>
+#include <map>
+#include <numeric>
 #include <utility>
 
 #include "absl/strings/str_format.h"
 #include "core/model/errors.h"
+#include "net/server/loops.h"
 #include "net/server/server_command.h"
 
 namespace paxosstore::net {
@@ -21,10 +24,24 @@ std::string Line(const ServerCore& core, const Client& client) {
   return absl::StrFormat(
       "id=%u addr=%s laddr=%s fd=-1 name=%s age=%d idle=%d flags=N db=0 sub=0 psub=0 ssub=0 "
       "multi=-1 omem=%u events=r cmd=%s user=%s redir=-1 resp=%d lib-name=%s lib-ver=%s "
-      "in-flight=%u tot-cmds=%u",
+      "in-flight=%u tot-cmds=%u thread=%u",
       s.id, s.address, s.local_address, s.name, SecondsSince(s.since, now),
       SecondsSince(s.last_command, now), client.output_bytes(), s.last_command_name, s.user,
-      s.protocol, s.library_name, s.library_version, client.in_flight(), s.commands);
+      s.protocol, s.library_name, s.library_version, client.in_flight(), s.commands, core.thread);
+}
+
+// The reply is what `say` makes of the answers of all loops.
+template <typename Ask, typename Say>
+OptionalReply FromAllLoops(Call& call, Ask ask, Say say) {
+  if (call.core.shared->cores.size() == 1) return say({ask(call.core)});
+  AskAllLoops(call.core, std::move(ask), [say, answer = call.client.Defer()](auto parts) mutable {
+    std::move(answer)(say(std::move(parts)));
+  });
+  return std::nullopt;
+}
+
+Reply SumOfCounts(const std::vector<int64_t>& counts) {
+  return Reply::Integer(std::reduce(counts.begin(), counts.end()));
 }
 
 bool IsPlain(std::string_view text) {
@@ -116,13 +133,22 @@ OptionalReply ClientList(Call& call) {
   } else if (argv.size() > 2) {
     return model::SyntaxError();
   }
-  std::string lines;
-  for (const auto& [id, client] : call.core.clients) {
-    if (type == TypeMatch::kNone) break;
-    if (!ids.empty() && std::find(ids.begin(), ids.end(), id) == ids.end()) continue;
-    lines += Line(call.core, *client) + "\n";
-  }
-  return Reply::Bulk(std::move(lines));
+  if (type == TypeMatch::kNone) return Reply::Bulk("");
+  using Lines = std::map<uint64_t, std::string>;  // by id: in the order of their connection
+  const auto list = [ids = std::move(ids)](const ServerCore& core) {
+    Lines lines;
+    for (const auto& [id, client] : core.clients) {
+      if (ids.empty() || std::ranges::count(ids, id) > 0) lines[id] = Line(core, *client);
+    }
+    return lines;
+  };
+  return FromAllLoops(call, list, [](std::vector<Lines> parts) {
+    Lines all;
+    for (Lines& part : parts) all.merge(part);
+    std::string text;
+    for (const auto& [id, line] : all) text += line + "\n";
+    return Reply::Bulk(std::move(text));
+  });
 }
 
 namespace {
@@ -169,14 +195,14 @@ std::optional<Reply> ReadKillOption(const std::string& name, const std::string& 
   return std::nullopt;
 }
 
-int64_t KillMatching(Call& call, const KillFilter& filter) {
+int64_t KillMatching(ServerCore& core, const KillFilter& filter, uint64_t me) {
   std::vector<Client*> victims;
-  for (const auto& [id, client] : call.core.clients) {
-    if (filter.Matches(client->session(), call.client.session().id)) victims.push_back(client);
+  for (const auto& [id, client] : core.clients) {
+    if (filter.Matches(client->session(), me)) victims.push_back(client);
   }
   for (Client* victim : victims) {
     // This connection still gets its reply.
-    if (victim == &call.client) {
+    if (victim->session().id == me) {
       victim->session().closing = true;
     } else {
       victim->Kill();
@@ -190,17 +216,24 @@ int64_t KillMatching(Call& call, const KillFilter& filter) {
 OptionalReply ClientKill(Call& call) {
   const std::vector<std::string>& argv = call.argv;
   KillFilter filter;
+  const auto kill = [&](Reply (*say)(const std::vector<int64_t>&)) {
+    const uint64_t me = call.client.session().id;
+    return FromAllLoops(
+        call, [filter, me](ServerCore& core) { return KillMatching(core, filter, me); }, say);
+  };
   if (argv.size() == 3) {
     filter.address = argv[2];
     filter.skip_me = false;
-    return KillMatching(call, filter) > 0 ? Reply::Ok() : Reply::Error("ERR No such client");
+    return kill([](const std::vector<int64_t>& counts) {
+      return std::ranges::max(counts) > 0 ? Reply::Ok() : Reply::Error("ERR No such client");
+    });
   }
   if (argv.size() % 2 != 0) return model::SyntaxError();
   for (size_t i = 2; i < argv.size(); i += 2) {
     auto fault = ReadKillOption(argv[i], argv[i + 1], filter);
     if (fault.has_value()) return fault;
   }
-  return Reply::Integer(KillMatching(call, filter));
+  return kill(SumOfCounts);
 }
 
 OptionalReply ClientReply(Call& call) {
@@ -236,12 +269,15 @@ OptionalReply ClientUnblock(Call& call) {
   if (call.argv.size() > 4 || (call.argv.size() == 4 && !with_error && !as_timeout)) {
     return Reply::Error("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
   }
-  const auto client = call.core.clients.find(static_cast<uint64_t>(*id));
-  if (client == call.core.clients.end()) return Reply::Integer(0);
-  const std::optional<Session::Waits>& waits = client->second->session().waits;
-  if (!waits.has_value()) return Reply::Integer(0);
-  call.core.backend->StopWaiting(waits->object, waits->number, with_error);
-  return Reply::Integer(1);
+  const auto unblock = [id = static_cast<uint64_t>(*id), with_error](ServerCore& core) -> int64_t {
+    const auto client = core.clients.find(id);
+    if (client == core.clients.end()) return 0;
+    const std::optional<Session::Waits>& waits = client->second->session().waits;
+    if (!waits.has_value()) return 0;
+    core.backend->StopWaiting(waits->object, waits->number, with_error);
+    return 1;
+  };
+  return FromAllLoops(call, unblock, SumOfCounts);
 }
 
 }  // namespace paxosstore::net

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 #include <functional>
-#include <map>
 #include <utility>
 
+#include "net/server/loops.h"
 #include "net/server/server_command.h"
 
 namespace paxosstore::net {
@@ -35,10 +35,10 @@ const std::vector<Setting>& Settings() {
       {"databases", Fixed("1"), nullptr},
       {"dir", [](const ServerCore& core) { return core.node.data_dir; }, nullptr},
       {"maxclients",
-       [](const ServerCore& core) { return std::to_string(core.options.clients_max); },
+       [](const ServerCore& core) { return std::to_string(core.shared->clients_max); },
        [](ServerCore& core, int64_t value) {
          if (value < 1 || value > core.options.clients_limit) return false;
-         core.options.clients_max = static_cast<uint32_t>(value);
+         core.shared->clients_max = static_cast<uint32_t>(value);
          return true;
        }},
       {"maxmemory", Fixed("0"), nullptr},
@@ -49,29 +49,31 @@ const std::vector<Setting>& Settings() {
       {"save", Fixed(""), nullptr},
       {"slowlog-log-slower-than",
        [](const ServerCore& core) {
-         const int64_t ns = core.slow_log.threshold.ns;
+         const int64_t ns = core.shared->slow_above.load().ns;
          return std::to_string(ns < 0 ? -1 : ns / 1000);
        },
        [](ServerCore& core, int64_t value) {
          constexpr int64_t kLongest = 1'000'000'000'000;
          if (value < -1 || value > kLongest) return false;
-         core.slow_log.threshold = value < 0 ? Duration() - Seconds(1) : Microseconds(value);
+         core.shared->slow_above = value < 0 ? Duration() - Seconds(1) : Microseconds(value);
          return true;
        }},
       {"slowlog-max-len",
-       [](const ServerCore& core) { return std::to_string(core.slow_log.size_max); },
+       [](const ServerCore& core) {
+         return std::to_string(core.shared->slow_log.Lock()->size_max);
+       },
        [](ServerCore& core, int64_t value) {
          if (value < 0 || value > 100'000) return false;
-         core.slow_log.size_max = static_cast<size_t>(value);
+         core.shared->slow_log.Lock()->size_max = static_cast<size_t>(value);
          return true;
        }},
       {"timeout",
        [](const ServerCore& core) {
-         return std::to_string(core.options.idle_timeout.ns / 1'000'000'000);
+         return std::to_string(core.shared->idle_timeout.load().ns / 1'000'000'000);
        },
        [](ServerCore& core, int64_t value) {
          if (value < 0 || value > 1'000'000'000) return false;
-         core.options.idle_timeout = Seconds(value);
+         core.shared->idle_timeout = Seconds(value);
          return true;
        }},
   };
@@ -157,8 +159,7 @@ std::optional<Reply> SetFault(const ServerCore& core, const std::string& name,
 }  // namespace
 
 OptionalReply ConfigGet(Call& call) {
-  std::map<std::string, std::string> all = {call.core.kept_settings.begin(),
-                                            call.core.kept_settings.end()};
+  auto all = call.core.shared->kept_settings.Lock().value;
   for (const KeptSetting& setting : kKept) all.emplace(setting.name, setting.usual);
   for (const Setting& setting : Settings()) all.emplace(setting.name, setting.get(call.core));
   std::vector<Reply> found;
@@ -185,7 +186,7 @@ OptionalReply ConfigSet(Call& call) {
   }
   for (size_t i = 2; i < argv.size(); i += 2) {
     if (const KeptSetting* const kept = FindKept(argv[i])) {
-      call.core.kept_settings[kept->name] = argv[i + 1];
+      call.core.shared->kept_settings.Lock().value[kept->name] = argv[i + 1];
       continue;
     }
     const Setting& setting = *FindSetting(argv[i]);
@@ -197,7 +198,9 @@ OptionalReply ConfigSet(Call& call) {
 }
 
 OptionalReply ConfigResetStat(Call& call) {
-  call.core.counters = ServerCounters{};
+  for (ServerCore& there : call.core.shared->cores) {
+    TellLoop(call.core, call.client, there, [](ServerCore& core) { core.counters = {}; });
+  }
   return Reply::Ok();
 }
 

@@ -74,7 +74,7 @@ std::string TextOf(const boost::asio::ip::tcp::endpoint& endpoint) {
 
 }  // namespace
 
-Connection::Connection(Socket socket, ServerCore* core)
+Connection::Connection(Socket socket, ServerCore* core, uint64_t id)
     : socket_(std::move(socket)),
       core_(core),
       parser_(RequestLimits{core->options.bulk_bytes_max, 2 * core->options.bulk_bytes_max}) {
@@ -82,18 +82,18 @@ Connection::Connection(Socket socket, ServerCore* core)
   socket_.set_option(boost::asio::ip::tcp::no_delay(true), ignored);
   socket_.set_option(boost::asio::socket_base::keep_alive(true), ignored);
   socket_.non_blocking(true, ignored);
-  session_.id = core_->next_client_id++;
+  session_.id = id;
   session_.address = TextOf(socket_.remote_endpoint(ignored));
   session_.local_address = TextOf(socket_.local_endpoint(ignored));
   session_.since = session_.last_command = core_->clock->Now();
-  if (!core_->users->needed()) session_.user = "default";
+  if (!core_->shared->users->needed()) session_.user = "default";
   core_->clients.emplace(session_.id, this);
 }
 
 Connection::~Connection() = default;
 
 void Connection::CheckIdle() {
-  const Duration timeout = core_->options.idle_timeout;
+  const Duration timeout = core_->shared->idle_timeout;
   if (timeout <= Seconds(0) || replies_.size() > 0 || in_line_ || session_.subscriptions > 0)
     return;
   if (core_->clock->Now() - session_.last_command > timeout) Close();
@@ -199,12 +199,13 @@ void Connection::ReadAhead() {
   if (closed_ || session_.closing || session_.user.empty()) return;
   CountReadAhead(in_.bytes().size());
   constexpr size_t kAlwaysReadAhead = 64 << 10;
-  if (read_ahead_ > kAlwaysReadAhead && core_->read_ahead > core_->options.read_ahead_max) return;
+  if (read_ahead_ > kAlwaysReadAhead && core_->shared->read_ahead > core_->options.read_ahead_max)
+    return;
   if (session_.waits.has_value() || (waiting_writable_ && !input_ended_)) Read();
 }
 
 void Connection::CountReadAhead(size_t bytes) {
-  core_->read_ahead += bytes - std::exchange(read_ahead_, bytes);
+  if (bytes != read_ahead_) core_->shared->read_ahead += bytes - std::exchange(read_ahead_, bytes);
 }
 
 void Connection::Run(std::vector<std::string>& argv) {
@@ -218,8 +219,8 @@ void Connection::Run(std::vector<std::string>& argv) {
     return Close();
   }
   if (!MayRun(session_, argv)) return Fill(Reserve(), NotAllowedError(session_));
-  if (!core_->monitors.empty()) TellMonitors(*core_, *this, argv);
-  core_->scripts.Resolve(argv);
+  if (core_->shared->monitors > 0) TellMonitors(*core_, *this, argv);
+  core_->shared->scripts.Resolve(argv);
   if (session_.transaction.open && !IsAboutTransactions(argv[0])) {
     return Fill(Reserve(), session_.transaction.Queue(std::move(argv)));
   }
@@ -311,7 +312,8 @@ void Connection::OnAnswered(const Begun& begun) {
 
 void Connection::NoteIfSlow(const Begun& begun) {
   const Duration took = core_->clock->Now() - begun.at;
-  if (!core_->slow_log.Wants(took)) return;
+  const Duration threshold = core_->shared->slow_above;
+  if (threshold < Duration() || took <= threshold) return;
   constexpr size_t kShownMax = 128;
   const auto now = std::chrono::system_clock::now().time_since_epoch();
   SlowCommand command{0,
@@ -321,12 +323,12 @@ void Connection::NoteIfSlow(const Begun& begun) {
                       session_.address,
                       session_.name};
   if (!begun.key.empty()) command.words.push_back(begun.key.substr(0, kShownMax));
-  core_->slow_log.Add(std::move(command));
+  core_->shared->slow_log.Lock()->Add(std::move(command));
 }
 
 // What comes behind it begins after its answer.
 void Connection::SubmitWaiting(Request request) {
-  request.waiter = core_->next_waiter++;
+  request.waiter = core_->shared->next_waiter++;
   session_.waits = {request.object, request.waiter};
   core_->backend->Submit(std::move(request), [self = Ptr(this), ticket = Reserve()](Result result) {
     self->session_.waits.reset();
@@ -347,6 +349,12 @@ Answer Connection::Defer() {
   return [self = Ptr(this), ticket = Reserve(), begun = std::move(begun)](Reply reply) {
     self->OnAnswered(begun);
     if (!self->closed_) self->Fill(ticket, std::move(reply));
+  };
+}
+
+Work Connection::Hold() {
+  return [self = Ptr(this), ticket = replies_.Reserve(RespVersion::kResp2, /*silent=*/true)] {
+    if (!self->closed_) self->Fill(ticket, Reply::Ok());
   };
 }
 
@@ -461,9 +469,10 @@ void Connection::Close() {
   closed_ = true;
   CountReadAhead(0);
   StopWaiting();
-  core_->subscriptions.RemoveAll(session_.id);
-  core_->monitors.erase(session_.id);
+  core_->subscriptions.Lock()->RemoveAll(session_.id);
+  StopMonitoring(*core_, session_.id);
   core_->clients.erase(session_.id);
+  --core_->sockets;
   error_code ignored;
   socket_.shutdown(Socket::shutdown_both, ignored);
   socket_.close(ignored);

@@ -30,7 +30,7 @@ class Connection final
       public boost::intrusive_ref_counter<Connection, boost::thread_safe_counter> {
  public:
   // Registers itself with `core`, which must outlive it.
-  Connection(Socket socket, ServerCore* core);
+  Connection(Socket socket, ServerCore* core, uint64_t id);
   ~Connection() override;
 
   void Start() { Read(); }
@@ -40,6 +40,7 @@ class Connection final
   void CloseFlushed();
 
   Answer Defer() override;
+  Work Hold() override;
   void Push(const model::Reply& message) override;
   void Kill() override { Close(); }
   size_t output_bytes() const override {
@@ -93,7 +94,7 @@ class Connection final
   ServerCore* core_;
   RequestParser parser_;
   ByteQueue in_;
-  size_t read_ahead_ = 0;  // its part of ServerCore::read_ahead
+  size_t read_ahead_ = 0;  // its part of SharedState::read_ahead
   std::vector<std::string> argv_;
   // The current command that waits for all earlier ones (ServerCommand::barrier).
   const ServerCommand* barrier_ = nullptr;

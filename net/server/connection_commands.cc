@@ -39,10 +39,10 @@ OptionalReply Select(Call& call) {
 }
 
 OptionalReply Reset(Call& call) {
-  call.core.subscriptions.RemoveAll(call.client.session().id);
-  call.core.monitors.erase(call.client.session().id);
+  call.core.subscriptions.Lock()->RemoveAll(call.client.session().id);
+  StopMonitoring(call.core, call.client.session().id);
   call.client.session().Reset();
-  call.client.session().user = call.core.users->needed() ? "" : "default";
+  call.client.session().user = call.core.shared->users->needed() ? "" : "default";
   return Reply::Simple("RESET");
 }
 
@@ -109,15 +109,15 @@ Reply Greeting(const Session& session) {
 OptionalReply Auth(Call& call) {
   const auto& argv = call.argv;
   if (argv.size() > 3) return model::SyntaxError();
-  if (argv.size() == 2 && !call.core.users->needed()) {
+  if (argv.size() == 2 && !call.core.shared->users->needed()) {
     return Reply::Error(
         "ERR AUTH <password> called without any password configured for the default user. Are you "
         "sure your configuration is correct?");
   }
   const std::string user = argv.size() == 2 ? "default" : argv[1];
   // The answer keeps the client, and with it the session.
-  call.core.users->Check(
-      user, argv.back(),
+  call.core.shared->users->Check(
+      call.core.executor, user, argv.back(),
       [session = &call.client.session(), user, answer = call.client.Defer()](bool right) mutable {
         if (right) session->user = std::move(user);
         std::move(answer)(right ? Reply::Ok() : WrongPasswordError());
@@ -155,15 +155,15 @@ OptionalReply HelloCommand(Call& call) {
   // The answer is in the protocol that the client asks for.
   const int before = std::exchange(session.protocol, protocol);
   Answer answer = call.client.Defer();
-  call.core.users->Check(options.login->user, options.login->password,
-                         [&session, before, apply, user = options.login->user,
-                          answer = std::move(answer)](bool right) mutable {
-                           session.protocol = before;
-                           if (!right) return std::move(answer)(WrongPasswordError());
-                           session.user = std::move(user);
-                           apply(session);
-                           std::move(answer)(Greeting(session));
-                         });
+  call.core.shared->users->Check(call.core.executor, options.login->user, options.login->password,
+                                 [&session, before, apply, user = options.login->user,
+                                  answer = std::move(answer)](bool right) mutable {
+                                   session.protocol = before;
+                                   if (!right) return std::move(answer)(WrongPasswordError());
+                                   session.user = std::move(user);
+                                   apply(session);
+                                   std::move(answer)(Greeting(session));
+                                 });
   return std::nullopt;
 }
 

@@ -1,12 +1,14 @@
-// Shared by all connections of a server: the store, the settings, the counters, the list of
-// clients. Used only on the server's loop.
+// What connections share: a ServerCore with those of their loop, and the SharedState with all.
+// Commands on keys need only their core and a few atomic numbers.
 #ifndef PAXOSSTORE_NET_SERVER_CORE_H_
 #define PAXOSSTORE_NET_SERVER_CORE_H_
 
+#include <atomic>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "absl/container/btree_map.h"
 #include "absl/container/btree_set.h"
@@ -14,8 +16,10 @@
 #include "core/model/reply.h"
 #include "core/runtime/clock.h"
 #include "core/runtime/executor.h"
+#include "net/asio_executor.h"
 #include "net/server/admission.h"
 #include "net/server/backend.h"
+#include "net/server/locked.h"
 #include "net/server/node_facts.h"
 #include "net/server/options.h"
 #include "net/server/relay.h"
@@ -44,6 +48,8 @@ class Client {
   const Session& session() const { return session_; }
   // Replaces the reply to the current command with a later one.
   virtual Answer Defer() = 0;
+  // Replies that are not begun yet wait until the result is called, on the client's loop.
+  virtual Work Hold() = 0;
   // Sends a message that is no reply to a command.
   virtual void Push(const model::Reply& message) = 0;
   // Closes the connection without waiting for replies.
@@ -67,30 +73,55 @@ struct ServerCounters {
   uint64_t bytes_out = 0;
 };
 
-struct ServerCore {
-  ServerOptions options;
+// What one thread writes often is kept this far from what others use.
+inline constexpr size_t kCacheLine = 64;
+
+struct SharedState;
+
+// Used only on its loop (see loops.h), except for the last group.
+struct alignas(kCacheLine) ServerCore {
+  ServerOptions options;  // as at the start: what CONFIG SET changes is in `shared`
   NodeFacts node;
   Backend* backend = nullptr;
   Clock* clock = nullptr;
-  Executor* executor = nullptr;
   std::shared_ptr<spdlog::logger> log;
   Instant started;
   ServerCounters counters;
   std::unique_ptr<Admission> admission;
-  // By id, so CLIENT LIST shows them in the order of their connection.
-  absl::btree_map<uint64_t, Client*> clients;
-  uint64_t next_client_id = 1;
-  size_t read_ahead = 0;  // bytes of commands that wait in connections
-  uint64_t next_waiter = 1;
+  absl::btree_map<uint64_t, Client*> clients;  // by id
+  absl::btree_set<uint64_t> monitors;          // numbers of clients
+  KeyPosition random_from;                     // where RANDOMKEY looks next
+
+  SharedState* shared = nullptr;
+  size_t thread = 0;  // its place in SharedState::cores
+  AsioExecutor* executor = nullptr;
+  std::atomic<size_t> sockets = 0;  // `clients`, and those that are on their way to this loop
+  std::atomic<bool> has_monitors = false;
+  // Other loops read it, because PUBLISH has to tell its count at once inside MULTI.
+  Locked<Subscriptions> subscriptions;
+};
+
+// Any loop may use it.
+struct SharedState {
+  explicit SharedState(size_t loops) : cores(loops) {}
+
+  std::vector<ServerCore> cores;  // one for each loop
+  std::unique_ptr<Relay> relay;   // used only on the first loop
   std::unique_ptr<Users> users;
-  SlowLog slow_log;
-  absl::btree_map<std::string, std::string> kept_settings;  // of CONFIG SET, without any effect
+  std::atomic<size_t> monitors = 0;
+
+  // Of CONFIG SET.
+  std::atomic<uint32_t> clients_max = 0;
+  std::atomic<Duration> idle_timeout;
+  std::atomic<Duration> slow_above = Milliseconds(10);  // for `slow_log`; negative: nothing is slow
+
+  alignas(kCacheLine) std::atomic<uint32_t> busy_loops = 0;  // see Admission
+  alignas(kCacheLine) std::atomic<size_t> read_ahead = 0;    // bytes of commands that wait
+  std::atomic<uint64_t> next_waiter = 1;
   ScriptCache scripts;
-  Subscriptions subscriptions;
-  absl::btree_set<uint64_t> monitors;  // numbers of clients
-  std::unique_ptr<Relay> relay;
-  KeyPosition random_from;  // where RANDOMKEY looks next
-  ScanCursors scan_cursors{SystemRandom().Next(Draw::kKnob)};
+  Locked<SlowLog> slow_log;
+  Locked<ScanCursors> scan_cursors{ScanCursors(SystemRandom().Next(Draw::kKnob))};
+  Locked<absl::btree_map<std::string, std::string>> kept_settings;  // set, without any effect
 };
 
 }  // namespace paxosstore::net

@@ -8,6 +8,7 @@
 #include "absl/strings/ascii.h"
 #include "absl/strings/escaping.h"
 #include "absl/strings/str_format.h"
+#include "net/server/figures.h"
 #include "net/server/server_command.h"
 
 namespace paxosstore::net {
@@ -18,6 +19,7 @@ namespace {
 
 struct Source {
   const ServerCore& core;
+  const ServerFigures& server;
   const BackendSnapshot& snapshot;
 };
 
@@ -34,14 +36,10 @@ std::string ServerSection(const Source& from) {
 }
 
 std::string ClientsSection(const Source& from) {
-  size_t in_flight = 0, waiting = 0;
-  for (const auto& [id, client] : from.core.clients) {
-    in_flight += client->in_flight();
-    if (client->session().waits.has_value()) ++waiting;
-  }
   return absl::StrFormat(
       "connected_clients:%u\r\nmaxclients:%u\r\nblocked_clients:%u\r\ncommands_in_flight:%u\r\n",
-      from.core.clients.size(), from.core.options.clients_max, waiting, in_flight);
+      from.server.clients, from.core.shared->clients_max.load(), from.server.waiting,
+      from.server.in_flight);
 }
 
 // Resident pages, of /proc/self/statm; 0 if that cannot be read.
@@ -62,7 +60,7 @@ std::string MemorySection(const Source&) {
 }
 
 std::string StatsSection(const Source& from) {
-  const ServerCounters& c = from.core.counters;
+  const ServerCounters& c = from.server.counters;
   return absl::StrFormat(
       "total_connections_received:%u\r\ntotal_commands_processed:%u\r\n"
       "total_net_input_bytes:%u\r\ntotal_net_output_bytes:%u\r\nrejected_connections:%u\r\n"
@@ -211,10 +209,11 @@ std::string InfoText(const Source& from, const std::vector<std::string>& asked) 
 
 OptionalReply Info(Call& call) {
   std::vector<std::string> asked(call.argv.begin() + 1, call.argv.end());
-  call.core.backend->Snapshot([answer = call.client.Defer(), core = &call.core,
-                               asked = std::move(asked)](const BackendSnapshot& snapshot) mutable {
-    std::move(answer)(Reply::Bulk(InfoText({*core, snapshot}, asked)));
-  });
+  CollectFigures(call.core,
+                 [answer = call.client.Defer(), core = &call.core, asked = std::move(asked)](
+                     const ServerFigures& server, const BackendSnapshot& snapshot) mutable {
+                   std::move(answer)(Reply::Bulk(InfoText({*core, server, snapshot}, asked)));
+                 });
   return std::nullopt;
 }
 

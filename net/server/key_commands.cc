@@ -95,8 +95,9 @@ OptionalReply Scan(Call& call) {
   if (!call.core.backend->QuorumReachable()) return ClusterDownError();
   ServerCore* core = &call.core;
   const auto count = static_cast<uint32_t>(std::min<uint64_t>(options.count, kObjectsAtOnce));
+  const KeyPosition from = core->shared->scan_cursors.Lock()->Find(*cursor);
   ReadKeys(
-      *core->backend, core->scan_cursors.Find(*cursor), count,
+      *core->backend, from, count,
       [core, answer = call.client.Defer(), pattern = std::string(options.pattern.value_or("*")),
        type = std::string(options.type.value_or(""))](KeyPage page) mutable {
         if (page.error.has_value()) return std::move(answer)(*std::move(page.error));
@@ -107,7 +108,8 @@ OptionalReply Scan(Call& call) {
             found.push_back(Reply::Bulk(std::move(key.name)));
           }
         }
-        const uint64_t next = page.next ? core->scan_cursors.Add(*std::move(page.next)) : 0;
+        const uint64_t next =
+            page.next ? core->shared->scan_cursors.Lock()->Add(*std::move(page.next)) : 0;
         std::move(answer)(model::CursorReply(next, std::move(found)));
       });
   return std::nullopt;
@@ -127,7 +129,7 @@ OptionalReply HashScan(Call& call) {
   if (!core->backend->QuorumReachable(request.object)) return ClusterDownError();
   const uint64_t count = std::min<uint64_t>(options.count, kFieldsAtOnce);
   request.commands.push_back(model::FieldsFrom(
-      call.argv[1], core->scan_cursors.Find(*cursor).key.value_or(""), count + 1));
+      call.argv[1], core->shared->scan_cursors.Lock()->Find(*cursor).key.value_or(""), count + 1));
   core->backend->Submit(std::move(request), [core, count, answer = call.client.Defer(),
                                              pattern = std::string(options.pattern.value_or("*"))](
                                                 Result result) mutable {
@@ -138,7 +140,7 @@ OptionalReply HashScan(Call& call) {
     if (told.kind == Reply::Kind::kError) return std::move(answer)(std::move(told));
     uint64_t next = 0;
     if (told.items.size() > 2 * count) {
-      next = core->scan_cursors.Add({0, "", std::move(told.items[2 * count].text)});
+      next = core->shared->scan_cursors.Lock()->Add({0, "", std::move(told.items[2 * count].text)});
       told.items.resize(2 * count);
     }
     std::vector<Reply> found;

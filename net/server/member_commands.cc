@@ -6,6 +6,7 @@
 
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_format.h"
+#include "net/server/loops.h"
 #include "net/server/server_command.h"
 
 namespace paxosstore::net {
@@ -96,11 +97,15 @@ std::string NodesText(const std::vector<NodeId>& nodes) {
   return text;
 }
 
+// The first loop is told of a new member before a shard names it. The others hear of it later.
 OptionalReply ClusterMembers(Call& call) {
-  call.core.backend->Memberships([&node = call.core.node, answer = call.client.Defer()](
-                                     const std::vector<Membership>& shards) mutable {
-    std::move(answer)(Reply::Bulk(MembersText(node, shards)));
-  });
+  call.core.backend->Memberships(
+      [&core = call.core, answer = call.client.Defer()](std::vector<Membership> shards) mutable {
+        const auto text = [shards = std::move(shards)](const ServerCore& first) {
+          return Reply::Bulk(MembersText(first.node, shards));
+        };
+        AskLoop(core, core.shared->cores.front(), text, std::move(answer));
+      });
   return std::nullopt;
 }
 

@@ -49,7 +49,8 @@ class Text {
 
 }  // namespace
 
-std::string MetricsText(const ServerCore& core, const BackendSnapshot& snapshot) {
+std::string MetricsText(const ServerCore& core, const ServerFigures& figures,
+                        const BackendSnapshot& snapshot) {
   Text text;
   const auto now = [&](const char* name, const char* help, uint64_t value) {
     text.Add(name, /*since_start=*/false, help, value);
@@ -65,8 +66,8 @@ std::string MetricsText(const ServerCore& core, const BackendSnapshot& snapshot)
   now("disk_full", "1: nothing is taken that adds data", snapshot.shards.disk_full ? 1 : 0);
   now("keys", "keys that this node holds", snapshot.live_keys);
   now("expiring_keys", "of them, those that will expire", snapshot.expiring_keys);
-  now("clients", "connected clients", core.clients.size());
-  const ServerCounters& server = core.counters;
+  now("clients", "connected clients", figures.clients);
+  const ServerCounters& server = figures.counters;
   counted("connections_total", "accepted connections of clients", server.connections);
   counted("rejected_connections_total", "refused, because there were too many",
           server.connections_rejected);
@@ -91,7 +92,7 @@ std::string MetricsText(const ServerCore& core, const BackendSnapshot& snapshot)
 // A request and its answer; then the connection is closed.
 class MetricsServer::Exchange : public std::enable_shared_from_this<Exchange> {
  public:
-  Exchange(Socket socket, const ServerCore* core) : stream_(std::move(socket)), core_(core) {}
+  Exchange(Socket socket, ServerCore* core) : stream_(std::move(socket)), core_(core) {}
 
   void Start() {
     stream_.expires_after(kExchangeMax);
@@ -107,8 +108,9 @@ class MetricsServer::Exchange : public std::enable_shared_from_this<Exchange> {
     if (request_.method() != http::verb::get || request_.target() != "/metrics") {
       return Send(http::status::not_found, "GET /metrics has the counters of this node\n");
     }
-    core_->backend->Snapshot([self = shared_from_this()](const BackendSnapshot& snapshot) {
-      self->Send(http::status::ok, MetricsText(*self->core_, snapshot));
+    CollectFigures(*core_, [self = shared_from_this()](const ServerFigures& figures,
+                                                       const BackendSnapshot& snapshot) {
+      self->Send(http::status::ok, MetricsText(*self->core_, figures, snapshot));
     });
   }
 
@@ -126,13 +128,13 @@ class MetricsServer::Exchange : public std::enable_shared_from_this<Exchange> {
   }
 
   Stream stream_;
-  const ServerCore* core_;
+  ServerCore* core_;
   boost::beast::flat_buffer buffer_{16 << 10};
   http::request<http::empty_body> request_;
   http::response<http::string_body> response_;
 };
 
-MetricsServer::MetricsServer(AsioExecutor* loop, const ServerCore* core)
+MetricsServer::MetricsServer(AsioExecutor* loop, ServerCore* core)
     : loop_(loop), core_(core), acceptor_(loop->context()) {}
 
 MetricsServer::~MetricsServer() {

@@ -9,18 +9,20 @@
 #include "absl/status/status.h"
 #include "net/asio_executor.h"
 #include "net/server/core.h"
+#include "net/server/figures.h"
 #include "net/transport/socket.h"
 
 namespace paxosstore::net {
 
 // Of the shards that the node holds, and of its server.
-std::string MetricsText(const ServerCore& core, const BackendSnapshot& snapshot);
+std::string MetricsText(const ServerCore& core, const ServerFigures& figures,
+                        const BackendSnapshot& snapshot);
 
 // Answers GET /metrics.
 class MetricsServer {
  public:
   // Both must outlive this. Destroy it on the loop, or while the loop is not running.
-  MetricsServer(AsioExecutor* loop, const ServerCore* core);
+  MetricsServer(AsioExecutor* loop, ServerCore* core);
   ~MetricsServer();
   MetricsServer(const MetricsServer&) = delete;
   MetricsServer& operator=(const MetricsServer&) = delete;
@@ -38,7 +40,7 @@ class MetricsServer {
   void Accept();
 
   AsioExecutor* loop_;
-  const ServerCore* core_;
+  ServerCore* core_;
   Listener acceptor_;
   TimerId retry_;
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);

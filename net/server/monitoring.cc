@@ -7,6 +7,7 @@
 
 #include "absl/strings/str_format.h"
 #include "core/model/errors.h"
+#include "net/server/loops.h"
 #include "net/server/server_command.h"
 
 namespace paxosstore::net {
@@ -14,8 +15,15 @@ namespace paxosstore::net {
 using model::Reply;
 
 OptionalReply Monitor(Call& call) {
-  call.core.monitors.insert(call.client.session().id);
+  if (call.core.monitors.insert(call.client.session().id).second) ++call.core.shared->monitors;
+  call.core.has_monitors = true;
   return Reply::Ok();
+}
+
+void StopMonitoring(ServerCore& core, uint64_t client) {
+  if (core.monitors.erase(client) == 0) return;
+  --core.shared->monitors;
+  core.has_monitors = !core.monitors.empty();
 }
 
 OptionalReply DebugLog(Call& call) {
@@ -25,7 +33,7 @@ OptionalReply DebugLog(Call& call) {
   return Reply::Ok();
 }
 
-void TellMonitors(ServerCore& core, const Client& from, const std::vector<std::string>& argv) {
+void TellMonitors(ServerCore& core, Client& from, const std::vector<std::string>& argv) {
   // They may hold secrets.
   constexpr std::string_view kHidden[] = {"auth", "hello", "config", "monitor"};
   if (std::ranges::any_of(kHidden,
@@ -37,10 +45,15 @@ void TellMonitors(ServerCore& core, const Client& from, const std::vector<std::s
   std::string line =
       absl::StrFormat("%d.%06d [0 %s]", us / 1'000'000, us % 1'000'000, from.session().address);
   for (const std::string& word : argv) line += " " + ToString(Reply::Bulk(word));
-  const std::vector<uint64_t> monitors(core.monitors.begin(), core.monitors.end());
-  for (const uint64_t monitor : monitors) {
-    const auto client = core.clients.find(monitor);
-    if (client != core.clients.end()) client->second->Push(Reply::Simple(line));
+  const auto show = [line = Reply::Simple(std::move(line))](ServerCore& at) {
+    const std::vector<uint64_t> monitors(at.monitors.begin(), at.monitors.end());
+    for (const uint64_t monitor : monitors) {
+      const auto client = at.clients.find(monitor);
+      if (client != at.clients.end()) client->second->Push(line);
+    }
+  };
+  for (ServerCore& there : core.shared->cores) {
+    if (there.has_monitors) TellLoop(core, from, there, show);
   }
 }
 

@@ -1,5 +1,6 @@
 #include "net/server/script_cache.h"
 
+#include <mutex>
 #include <utility>
 
 #include "absl/strings/ascii.h"
@@ -23,6 +24,7 @@ std::string Lower(std::string_view name) {
 std::string ScriptCache::Add(std::string source) {
   const std::string name = model::Sha1Hex(source);
   const size_t size = source.size() + 2 * name.size();
+  const std::lock_guard lock(mutex_);
   const auto [added, is_new] = sources_.emplace(name, std::move(source));
   if (!is_new) return name;
   known_.insert(added->second);
@@ -38,16 +40,28 @@ std::string ScriptCache::Add(std::string source) {
   return name;
 }
 
-bool ScriptCache::Has(std::string_view name) const { return sources_.contains(Lower(name)); }
+bool ScriptCache::Has(std::string_view name) const {
+  const std::shared_lock lock(mutex_);
+  return sources_.contains(Lower(name));
+}
 
-void ScriptCache::Clear() { *this = {}; }
+void ScriptCache::Clear() {
+  const std::lock_guard lock(mutex_);
+  known_.clear();
+  sources_.clear();
+  names_.clear();
+  bytes_ = 0;
+}
 
 void ScriptCache::Resolve(std::vector<std::string>& argv) {
   if (argv.size() < 3 || (argv[0][0] | 0x20) != 'e') return;
   const bool by_name = SameWord(argv[0], "evalsha") || SameWord(argv[0], "evalsha_ro");
+  if (!by_name && !SameWord(argv[0], "eval") && !SameWord(argv[0], "eval_ro")) return;
+  std::shared_lock lock(mutex_);
   if (!by_name) {
-    const bool evaluates = SameWord(argv[0], "eval") || SameWord(argv[0], "eval_ro");
-    if (evaluates && !known_.contains(argv[1])) Add(argv[1]);
+    if (known_.contains(argv[1])) return;
+    lock.unlock();
+    Add(argv[1]);
     return;
   }
   const auto found = sources_.find(Lower(argv[1]));

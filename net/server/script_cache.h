@@ -1,5 +1,6 @@
 // The scripts that this node has seen, by their SHA1. A client whose script is not here gets
-// NOSCRIPT and sends it whole; so any of them may be forgotten.
+// NOSCRIPT and sends it whole; so any of them may be forgotten. Any thread may use it; calls of
+// scripts that are here do not wait for each other.
 #ifndef PAXOSSTORE_NET_SERVER_SCRIPT_CACHE_H_
 #define PAXOSSTORE_NET_SERVER_SCRIPT_CACHE_H_
 
@@ -7,6 +8,7 @@
 #include <deque>
 #include <map>
 #include <set>
+#include <shared_mutex>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -25,6 +27,7 @@ class ScriptCache {
   void Resolve(std::vector<std::string>& argv);
 
  private:
+  mutable std::shared_mutex mutex_;  // for all below
   std::map<std::string, std::string> sources_;
   std::set<std::string_view> known_;  // the same, to find them without their names
   std::deque<std::string> names_;     // the oldest first

@@ -10,7 +10,7 @@ using model::Reply;
 OptionalReply ScriptExists(Call& call) {
   std::vector<Reply> known;
   for (size_t i = 2; i < call.argv.size(); ++i) {
-    known.push_back(Reply::Integer(call.core.scripts.Has(call.argv[i]) ? 1 : 0));
+    known.push_back(Reply::Integer(call.core.shared->scripts.Has(call.argv[i]) ? 1 : 0));
   }
   return Reply::Array(std::move(known));
 }
@@ -20,7 +20,7 @@ OptionalReply ScriptFlush(Call& call) {
   const bool good = argv.size() == 2 ||
                     (argv.size() == 3 && (SameWord(argv[2], "sync") || SameWord(argv[2], "async")));
   if (!good) return Reply::Error("ERR SCRIPT FLUSH only support SYNC|ASYNC option");
-  call.core.scripts.Clear();
+  call.core.shared->scripts.Clear();
   return Reply::Ok();
 }
 
@@ -30,7 +30,7 @@ OptionalReply ScriptKill(Call&) {
 
 OptionalReply ScriptLoad(Call& call) {
   if (auto error = model::CheckScript(call.argv[2])) return error;
-  return Reply::Bulk(call.core.scripts.Add(call.argv[2]));
+  return Reply::Bulk(call.core.shared->scripts.Add(call.argv[2]));
 }
 
 }  // namespace paxosstore::net

@@ -1,12 +1,14 @@
 #include "net/server/server.h"
 
 #include <spdlog/logger.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <boost/asio/buffer.hpp>
 #include <utility>
 #include <vector>
 
+#include "core/base/check.h"
 #include "net/server/connection.h"
 #include "net/transport/listen.h"
 
@@ -27,39 +29,76 @@ std::vector<Connection*> ConnectionsOf(const ServerCore& core) {
   return all;
 }
 
+void CloseConnections(ServerCore& core) {
+  for (Connection* connection : ConnectionsOf(core)) connection->CloseFlushed();
+}
+
+// A socket is watched by the loop that it was made for. On failure the result is closed.
+Socket MoveTo(AsioExecutor& loop, Socket socket) {
+  error_code error;
+  Socket moved(loop.context());
+  const auto protocol = socket.local_endpoint(error).protocol();
+  const int descriptor = socket.release(error);
+  if (!error && moved.assign(protocol, descriptor, error)) ::close(descriptor);
+  return moved;
+}
+
 }  // namespace
 
-Server::Server(AsioExecutor* loop, Clock* clock, std::shared_ptr<spdlog::logger> log,
-               ServerOptions options, NodeFacts node)
-    : acceptor_(loop->context()), metrics_(loop, &core_) {
-  core_.options = options;
-  core_.node = std::move(node);
-  core_.clock = clock;
-  core_.executor = loop;
-  core_.log = std::move(log);
-  core_.started = clock->Now();
-  core_.admission = std::make_unique<Admission>(loop, &core_.options);
-  core_.users = std::make_unique<Users>(loop, core_.options.users);
+Server::Server(const std::vector<AsioExecutor*>& loops, Clock* clock,
+               std::shared_ptr<spdlog::logger> log, ServerOptions options, NodeFacts node)
+    : shared_(loops.size()),
+      first_(shared_.cores.front()),
+      acceptor_(loops.front()->context()),
+      metrics_(loops.front(), &first_) {
+  shared_.users = std::make_unique<Users>(options.users);
+  shared_.clients_max = options.clients_max;
+  shared_.idle_timeout = options.idle_timeout;
+  const Instant now = clock->Now();
+  for (size_t i = 0; i < loops.size(); ++i) {
+    ServerCore& core = shared_.cores[i];
+    core.options = options;
+    core.node = node;
+    core.clock = clock;
+    core.log = log;
+    core.started = now;
+    core.admission = std::make_unique<Admission>(loops[i], &core.options, &shared_.busy_loops);
+    core.shared = &shared_;
+    core.thread = i;
+    core.executor = loops[i];
+  }
 }
 
 Server::~Server() {
   *alive_ = false;
-  core_.executor->Cancel(tick_);
-  core_.executor->Cancel(retry_);
-  CloseAll();
+  first_.executor->Cancel(tick_);
+  first_.executor->Cancel(retry_);
+  for (ServerCore& core : shared_.cores) CloseConnections(core);
+}
+
+template <typename Tell>
+void Server::OnEachLoop(Tell work) {
+  work(first_);
+  for (ServerCore& core : shared_.cores) {
+    if (&core != &first_) core.executor->Post([&core, work] { work(core); });
+  }
 }
 
 absl::Status Server::Listen(const std::string& host, uint16_t port) {
   absl::Status status = ListenOn(acceptor_, host, port);
-  if (status.ok()) core_.node.port = acceptor_.local_endpoint().port();
+  if (!status.ok()) return status;
+  OnEachLoop(
+      [port = acceptor_.local_endpoint().port()](ServerCore& core) { core.node.port = port; });
   return status;
 }
 
-void Server::Start(Backend* backend, Incarnation incarnation) {
-  core_.backend = backend;
-  core_.relay =
-      std::make_unique<Relay>(static_cast<AsioExecutor*>(core_.executor), core_.node, *core_.users);
-  core_.node.incarnation = incarnation;
+void Server::Start(const std::vector<Backend*>& backends, Incarnation incarnation) {
+  CHECK_EQ(backends.size(), shared_.cores.size());
+  shared_.relay = std::make_unique<Relay>(first_.executor, first_.node, *shared_.users);
+  OnEachLoop([backends, incarnation](ServerCore& core) {
+    core.backend = backends[core.thread];
+    core.node.incarnation = incarnation;
+  });
   Accept();
   metrics_.Start();
   ScheduleTick();
@@ -67,10 +106,16 @@ void Server::Start(Backend* backend, Incarnation incarnation) {
 
 void Server::SetNodes(std::vector<NodeFacts::Peer> all, std::vector<NodeFacts::Peer> idle,
                       NodeFacts::Holders holders) {
-  core_.node.idle = std::move(idle);
-  core_.node.holders = std::move(holders);
-  core_.node.all = std::move(all);
-  if (core_.relay != nullptr) core_.relay->Follow(core_.node);
+  OnEachLoop([all, idle, holders](ServerCore& core) {
+    core.node.idle = idle;
+    core.node.holders = holders;
+    core.node.all = all;
+  });
+  if (shared_.relay != nullptr) shared_.relay->Follow(first_.node);
+}
+
+void Server::SetDataFormats(DataFormats formats) {
+  OnEachLoop([formats](ServerCore& core) { core.node.data_formats = formats; });
 }
 
 void Server::Accept() {
@@ -82,12 +127,12 @@ void Server::Accept() {
       return Accept();
     }
     // As long as it lasts, it would be said ten times a second.
-    if (const Instant now = core_.clock->Now();
+    if (const Instant now = first_.clock->Now();
         accept_warned_ == Instant() || now - accept_warned_ > kWarnEvery) {
       accept_warned_ = now;
-      core_.log->warn("cannot accept clients: {}", error.message());
+      first_.log->warn("cannot accept clients: {}", error.message());
     }
-    retry_ = core_.executor->After(kAcceptRetry, [this] { Accept(); });
+    retry_ = first_.executor->After(kAcceptRetry, [this] { Accept(); });
   });
 }
 
@@ -102,32 +147,45 @@ void Server::AcceptWaiting() {
 }
 
 void Server::OnAccept(Socket socket) {
-  if (core_.clients.size() < core_.options.clients_max) {
-    ++core_.counters.connections;
-    boost::intrusive_ptr<Connection>(new Connection(std::move(socket), &core_))->Start();
-    return;
+  size_t sockets = 0;
+  ServerCore* least = &first_;
+  for (ServerCore& core : shared_.cores) {
+    sockets += core.sockets;
+    if (core.sockets < least->sockets) least = &core;
   }
-  ++core_.counters.connections_rejected;
+  if (sockets < shared_.clients_max) {
+    ++first_.counters.connections;
+    ++least->sockets;
+    const auto start = [least, id = next_client_id_++](Socket own) {
+      boost::intrusive_ptr<Connection>(new Connection(std::move(own), least, id))->Start();
+    };
+    if (least == &first_) return start(std::move(socket));
+    return least->executor->Post(
+        [start, moved = MoveTo(*least->executor, std::move(socket))]() mutable {
+          start(std::move(moved));
+        });
+  }
+  ++first_.counters.connections_rejected;
   error_code ignored;
   socket.non_blocking(true, ignored);
   socket.write_some(boost::asio::buffer("-ERR max number of clients reached\r\n", 36), ignored);
 }
 
 void Server::ScheduleTick() {
-  tick_ = core_.executor->After(kTickEvery, [this] {
-    for (Connection* connection : ConnectionsOf(core_)) connection->CheckIdle();
+  tick_ = first_.executor->After(kTickEvery, [this] {
+    OnEachLoop([](ServerCore& core) {
+      for (Connection* connection : ConnectionsOf(core)) connection->CheckIdle();
+    });
     ScheduleTick();
   });
 }
 
 void Server::StopAccepting() {
-  core_.executor->Cancel(retry_);
+  first_.executor->Cancel(retry_);
   error_code ignored;
   acceptor_.close(ignored);
 }
 
-void Server::CloseAll() {
-  for (Connection* connection : ConnectionsOf(core_)) connection->CloseFlushed();
-}
+void Server::CloseAll() { OnEachLoop(&CloseConnections); }
 
 }  // namespace paxosstore::net

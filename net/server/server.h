@@ -1,10 +1,11 @@
-// The RESP server of a node: accepts clients and serves them on one loop.
+// The RESP server of a node. Its first loop accepts clients, and gives each to the loop that has
+// the fewest. A connection stays on its loop.
 #ifndef PAXOSSTORE_NET_SERVER_SERVER_H_
 #define PAXOSSTORE_NET_SERVER_SERVER_H_
 
 #include <memory>
 #include <string>
-#include <utility>
+#include <vector>
 
 #include "absl/status/status.h"
 #include "net/asio_executor.h"
@@ -16,9 +17,9 @@ namespace paxosstore::net {
 
 class Server {
  public:
-  // All pointers must outlive the server. Create, use and destroy it on the loop, or while the loop
-  // is not running.
-  Server(AsioExecutor* loop, Clock* clock, std::shared_ptr<spdlog::logger> log,
+  // All pointers must outlive the server. Use it on the first loop. Create and destroy it while no
+  // other loop runs.
+  Server(const std::vector<AsioExecutor*>& loops, Clock* clock, std::shared_ptr<spdlog::logger> log,
          ServerOptions options, NodeFacts node);
   ~Server();
   Server(const Server&) = delete;
@@ -27,31 +28,36 @@ class Server {
   // Call this first, so that a used port is reported early. Clients that connect wait until Start.
   // Port 0 selects a free port.
   [[nodiscard]] absl::Status Listen(const std::string& host, uint16_t port);
-  uint16_t port() const { return core_.node.port; }
+  uint16_t port() const { return first_.node.port; }
   // The same for Prometheus (metrics.h).
   [[nodiscard]] absl::Status ListenForMetrics(const std::string& host, uint16_t port) {
     return metrics_.Listen(host, port);
   }
   uint16_t metrics_port() const { return metrics_.port(); }
-  // `backend` must outlive the server.
-  void Start(Backend* backend, Incarnation incarnation);
+  // A backend for each loop. They must outlive the server.
+  void Start(const std::vector<Backend*>& backends, Incarnation incarnation);
   // Nodes or slots have moved, or nodes were added or removed.
   void SetNodes(std::vector<NodeFacts::Peer> all, std::vector<NodeFacts::Peer> idle,
                 NodeFacts::Holders holders);
-  void SetDataFormats(DataFormats formats) { core_.node.data_formats = std::move(formats); }
+  void SetDataFormats(DataFormats formats);
 
   // Accepts no new clients. Connected ones are still served.
   void StopAccepting();
   // Sends the finished replies, as far as the sockets accept them, and closes all connections.
+  // The other loops do it before any work that is posted to them after this call.
   void CloseAll();
 
  private:
+  template <typename Tell>
+  void OnEachLoop(Tell work);
   void Accept();
   void AcceptWaiting();
   void OnAccept(Socket socket);
   void ScheduleTick();
 
-  ServerCore core_;
+  SharedState shared_;
+  ServerCore& first_;
+  uint64_t next_client_id_ = 1;
   Listener acceptor_;
   MetricsServer metrics_;
   TimerId tick_;

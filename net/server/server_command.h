@@ -72,7 +72,8 @@ OptionalReply ClusterDeliver(Call& call);
 // monitoring.cc
 OptionalReply Monitor(Call& call);
 OptionalReply DebugLog(Call& call);
-void TellMonitors(ServerCore& core, const Client& from, const std::vector<std::string>& argv);
+void StopMonitoring(ServerCore& core, uint64_t client);
+void TellMonitors(ServerCore& core, Client& from, const std::vector<std::string>& argv);
 // script_commands.cc
 OptionalReply ScriptExists(Call& call);
 OptionalReply ScriptFlush(Call& call);

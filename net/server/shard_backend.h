@@ -1,5 +1,5 @@
-// The shards of the cluster as a Backend. Each runs on the loop of some thread. A request for a
-// shard on the loop of the RESP server is a direct call. A request for another shard is posted to
+// The shards of the cluster as the Backend of one loop. Each shard runs on the loop of some thread.
+// A request for a shard on the same loop is a direct call. A request for another shard is posted to
 // its loop, and the result is posted back.
 #ifndef PAXOSSTORE_NET_SERVER_SHARD_BACKEND_H_
 #define PAXOSSTORE_NET_SERVER_SHARD_BACKEND_H_
@@ -32,7 +32,7 @@ class ShardBackend : public Backend {
     const storage::Stores* stores;  // empty while the node does not hold the shard
     const Reach* reach;
   };
-  // One slice for each shard, in the order of their ids. The server runs on `home`. All must
+  // One slice for each shard, in the order of their ids. It is used on `home`. All must
   // outlive the backend. Destroy them only when no loop runs.
   ShardBackend(const Placement* placement, Executor* home, std::vector<Slice> slices);
 
@@ -51,7 +51,7 @@ class ShardBackend : public Backend {
 
  private:
   const Slice& SliceOf(std::string_view object) const;
-  // Runs `ask(slice)` on each shard's loop, and `done` with all answers on the server's.
+  // Runs `ask(slice)` on each shard's loop, and `done` with all answers on `home_`.
   template <typename Ask, typename AllDone>
   void AskAll(Ask ask, AllDone done);
 

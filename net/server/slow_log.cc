@@ -27,7 +27,8 @@ OptionalReply SlowLogGet(Call& call) {
     count = *asked;
   }
   std::vector<Reply> found;
-  for (const SlowCommand& command : call.core.slow_log.commands()) {
+  const auto slow_log = call.core.shared->slow_log.Lock();
+  for (const SlowCommand& command : slow_log->commands()) {
     if (std::ssize(found) == count) break;
     found.push_back(Reply::Array(
         {Reply::Integer(static_cast<int64_t>(command.id)), Reply::Integer(command.unix_s),
@@ -38,11 +39,11 @@ OptionalReply SlowLogGet(Call& call) {
 }
 
 OptionalReply SlowLogLen(Call& call) {
-  return Reply::Integer(std::ssize(call.core.slow_log.commands()));
+  return Reply::Integer(std::ssize(call.core.shared->slow_log.Lock()->commands()));
 }
 
 OptionalReply SlowLogReset(Call& call) {
-  call.core.slow_log.Clear();
+  call.core.shared->slow_log.Lock()->Clear();
   return Reply::Ok();
 }
 

@@ -23,11 +23,8 @@ struct SlowCommand {
 
 class SlowLog {
  public:
-  // Commands that take longer than this are kept; negative: none.
-  Duration threshold = Milliseconds(10);
   size_t size_max = 128;
 
-  bool Wants(Duration took) const { return threshold >= Duration() && took > threshold; }
   // Gives it its id.
   void Add(SlowCommand command);
   void Clear() { commands_.clear(); }

@@ -1,4 +1,4 @@
-// Who listens to which channels at this node. What is published is in no log: whoever does not
+// Who listens to which channels on one loop. What is published is in no log: whoever does not
 // listen at that moment never gets it.
 #ifndef PAXOSSTORE_NET_SERVER_SUBSCRIPTIONS_H_
 #define PAXOSSTORE_NET_SERVER_SUBSCRIPTIONS_H_

@@ -19,7 +19,7 @@ bool SameSecret(std::string_view a, std::string_view b) {
 
 }  // namespace
 
-Users::Users(Executor* loop, const std::vector<User>& users) : loop_(loop) {
+Users::Users(const std::vector<User>& users) {
   std::string all;
   for (const User& user : users) hashes_[user.name] = user.hash;
   for (const auto& [name, hash] : hashes_) all += name + " " + hash + "\n";
@@ -39,25 +39,24 @@ std::string Users::Fingerprint(const std::string& name, const std::string& passw
   return model::Sha1Hex(secret_ + std::to_string(name.size()) + name + password);
 }
 
-void Users::Check(const std::string& name, const std::string& password, Done done) {
+void Users::Check(Executor* loop, const std::string& name, const std::string& password, Done done) {
   if (!needed()) return std::move(done)(name == "default");
   if (name == kNode) return std::move(done)(SameSecret(password, node_password_));
-  const auto known = right_.find(name);
-  std::string fingerprint = Fingerprint(name, password);
-  const bool again = known != right_.end() && SameSecret(known->second, fingerprint);
-  if (again) return std::move(done)(true);
   // A name that does not exist takes as long as a wrong password.
   const auto found = hashes_.find(name);
   const bool exists = found != hashes_.end();
+  std::string fingerprint = Fingerprint(name, password);
+  const bool again = exists && SameSecret(right_.Lock().value[name], fingerprint);
+  if (again) return std::move(done)(true);
   boost::asio::post(
-      *hasher_, [this, alive = alive_, loop = loop_, name, password, exists,
+      *hasher_, [this, alive = alive_, loop, name, password, exists,
                  hash = exists ? found->second : hashes_.begin()->second,
                  fingerprint = std::move(fingerprint), done = std::move(done)]() mutable {
         const bool right = SameSecret(CryptPassword(password, hash), hash) && exists;
         loop->Post([this, alive = std::move(alive), name = std::move(name),
                     fingerprint = std::move(fingerprint), done = std::move(done), right]() mutable {
           if (!*alive) return;
-          if (right) right_[name] = std::move(fingerprint);
+          if (right) right_.Lock().value[name] = std::move(fingerprint);
           std::move(done)(right);
         });
       });

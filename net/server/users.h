@@ -12,6 +12,7 @@
 #include "absl/functional/any_invocable.h"
 #include "boost/asio/thread_pool.hpp"
 #include "core/runtime/executor.h"
+#include "net/server/locked.h"
 #include "net/server/options.h"
 
 namespace paxosstore::net {
@@ -20,17 +21,17 @@ class Users {
  public:
   using Done = absl::AnyInvocable<void(bool right) &&>;
 
-  // `loop` must outlive this.
-  Users(Executor* loop, const std::vector<User>& users);
+  // Destroy it while no other loop runs.
+  explicit Users(const std::vector<User>& users);
   ~Users();
   Users(const Users&) = delete;
   Users& operator=(const Users&) = delete;
 
   bool needed() const { return !hashes_.empty(); }
-  // Whether the password is right. `done` runs on the loop, possibly inside the call. Hashing takes
-  // milliseconds on purpose, so a thread of its own does it. The last right password of each user
-  // is recognised at once.
-  void Check(const std::string& name, const std::string& password, Done done);
+  // Whether the password is right. `done` runs on `loop`, that of the caller, possibly inside the
+  // call. Hashing takes milliseconds on purpose, so a thread of its own does it. The last right
+  // password of each user is recognised at once.
+  void Check(Executor* loop, const std::string& name, const std::string& password, Done done);
 
   // The other nodes of the cluster say this when they bring messages (CLUSTER DELIVER). They have
   // the same users in their configuration.
@@ -40,11 +41,11 @@ class Users {
  private:
   std::string Fingerprint(const std::string& name, const std::string& password) const;
 
-  Executor* const loop_;
   std::map<std::string, std::string> hashes_;  // by name
   std::string node_password_;
-  std::string secret_;                        // of this process, for fingerprints
-  std::map<std::string, std::string> right_;  // the fingerprint of each user's last right password
+  std::string secret_;  // of this process, for fingerprints
+  // The fingerprint of each user's last right password.
+  Locked<std::map<std::string, std::string>> right_;
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
   std::unique_ptr<boost::asio::thread_pool> hasher_;
 };

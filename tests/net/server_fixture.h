@@ -162,10 +162,10 @@ class ServerTest : public testing::Test {
     facts.version = "0";
     auto log = std::make_shared<spdlog::logger>(
         "test", std::make_shared<spdlog::sinks::ostream_sink_st>(lines_));
-    server_ = std::make_unique<Server>(&loop_, &clock_, log, options, facts);
+    server_ = std::make_unique<Server>(std::vector{&loop_}, &clock_, log, options, facts);
     ASSERT_TRUE(server_->Listen("127.0.0.1", 0).ok());
     ASSERT_TRUE(!with_metrics || server_->ListenForMetrics("127.0.0.1", 0).ok());
-    server_->Start(&backend_, Incarnation(1));
+    server_->Start({&backend_}, Incarnation(1));
   }
   std::unique_ptr<Wire> Connect() {
     if (server_ == nullptr) StartServer();

@@ -91,6 +91,22 @@ TEST_F(OverloadTest, TheLineGoesOnWhenConnectionsAreClosed) {
   EXPECT_EQ(NextRound(), "c");
 }
 
+TEST(AdmissionTest, TheLoopsThatAreBusyShareTheLimit) {
+  AsioExecutor loop;
+  ServerOptions options;
+  options.in_flight_max = 2 * Admission::kTurn;
+  std::atomic<uint32_t> busy_loops = 0;
+  Admission one(&loop, &options, &busy_loops), other(&loop, &options, &busy_loops);
+  Admission::Share pipeline, single;
+  for (uint32_t i = 0; i < Admission::kTurn; ++i) one.Begin(pipeline);
+  EXPECT_TRUE(one.IsOpen() && !one.IsUsedUp(pipeline));
+  other.Begin(single);
+  EXPECT_TRUE(!one.IsOpen() && one.IsUsedUp(pipeline));
+  EXPECT_TRUE(other.IsOpen());
+  other.End(single);
+  EXPECT_TRUE(one.IsOpen());
+}
+
 TEST_F(ServerTest, WhatIsAnsweredOrWaitsForElementsTakesNoRoom) {
   ServerOptions options;
   options.in_flight_max = 1;

@@ -73,7 +73,7 @@ TEST_F(UsersTest, HelloTellsThePasswordAndChoosesTheProtocolTogether) {
 
 // They know the hashes, and prove it; with that they can do nothing else.
 TEST_F(UsersTest, OtherNodesOnlyBringMessages) {
-  const Users same(&loop_, {With("ann", "sesame"), With("default", "open")});
+  const Users same({With("ann", "sesame"), With("default", "open")});
   auto wire = Connect();
   EXPECT_TRUE(Says(*wire, "AUTH (node) x\r\n", kWrong));
   EXPECT_TRUE(Says(*wire, "AUTH (node) " + same.node_password() + "\r\n", "+OK\r\n"));

@@ -25,6 +25,13 @@ constexpr Duration kDrainMax = Seconds(3);
 constexpr Duration kTellOfRemovalFor = Milliseconds(2500);
 constexpr Duration kLookForNewerPrograms = Seconds(1);
 
+template <typename T, typename Owners>
+std::vector<T*> PointersTo(const Owners& owners) {
+  std::vector<T*> pointers;
+  for (const auto& owner : owners) pointers.push_back(owner.get());
+  return pointers;
+}
+
 }  // namespace
 
 Node::Node(NodeConfig config, std::shared_ptr<spdlog::logger> log)
@@ -90,7 +97,8 @@ absl::Status Node::Prepare() {
   facts.version = FullVersion();
   facts.all = book_.Peers();
   facts.idle = book_.Idle();
-  server_ = std::make_unique<net::Server>(&home(), &clock_, log_, config_.server, facts);
+  server_ = std::make_unique<net::Server>(PointersTo<net::AsioExecutor>(loops_), &clock_, log_,
+                                          config_.server, facts);
   RETURN_IF_ERROR(server_->Listen(config_.resp_listen, config_.Self().resp_port));
   if (const uint16_t port = config_.Self().metrics_port; port != 0) {
     RETURN_IF_ERROR(server_->ListenForMetrics(config_.resp_listen, port));
@@ -120,7 +128,9 @@ void Node::OnShardReady(Incarnation incarnation) {
   if (++shards_.ready < hosts_.size() || stopping_) return;
   std::vector<net::ShardBackend::Slice> slices;
   for (const auto& host : hosts_) slices.push_back(host->slice());
-  backend_ = std::make_unique<net::ShardBackend>(&placement_, &home(), std::move(slices));
+  for (const auto& loop : loops_) {
+    backends_.push_back(std::make_unique<net::ShardBackend>(&placement_, loop.get(), slices));
+  }
   JoinThenServe();
 }
 
@@ -129,17 +139,17 @@ void Node::OnShardReady(Incarnation incarnation) {
 void Node::JoinThenServe() {
   if (stopping_) return;
   const bool waited_enough = clock_.Now() - joining_since_ > kJoinMax;
-  if (backend_->QuorumReachable() || waited_enough) return Serve();
+  if (backends_.front()->QuorumReachable() || waited_enough) return Serve();
   home().After(kJoinPoll, [this] { JoinThenServe(); });
 }
 
 void Node::Serve() {
-  if (!backend_->QuorumReachable()) {
+  if (!backends_.front()->QuorumReachable()) {
     log_->warn(
         "no majority of the nodes is reachable yet: commands on keys are refused until then");
   }
   WatchDataFormat();
-  server_->Start(backend_.get(), shards_.incarnation);
+  server_->Start(PointersTo<net::Backend>(backends_), shards_.incarnation);
   log_->info("ready: clients are served at {}:{}, peers at {}:{}", config_.resp_listen,
              config_.Self().resp_port, config_.peer_listen, config_.Self().peer_port);
 }
@@ -223,7 +233,9 @@ void Node::Fail(const absl::Status& status) {
 
 void Node::StopAll() {
   server_->CloseAll();
-  for (const auto& loop : loops_) loop->Stop();
+  // Not at once: the other loops have yet to send their last replies.
+  for (const auto& loop : loops_) loop->Post([&loop] { loop->Stop(); });
+  home().Stop();
 }
 
 }  // namespace paxosstore

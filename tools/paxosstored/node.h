@@ -1,5 +1,5 @@
-// A production node: a host for each shard of the cluster, on a few threads. The first thread also
-// runs the RESP server.
+// A production node: a host for each shard of the cluster, on a few threads. Each thread also
+// serves a part of the clients; the first one accepts them.
 //
 //   Prepare: folders, locks, ports      an error here or during recovery: exit 1
 //   recover: all shards read their disks in parallel
@@ -63,7 +63,7 @@ class Node {
   std::vector<std::unique_ptr<net::AsioExecutor>> loops_;
   std::vector<std::unique_ptr<ShardHost>> hosts_;  // by shard
   std::unique_ptr<boost::asio::signal_set> signals_;
-  std::unique_ptr<net::ShardBackend> backend_;
+  std::vector<std::unique_ptr<net::ShardBackend>> backends_;  // by loop
   std::unique_ptr<net::Server> server_;
 
   struct {
