@@ -44,7 +44,8 @@ std::string NonZero(const char* name, const Counts& counters) {
 }
 
 std::string LinkHarm(const sim::LinkCounters& links) {
-  return NonZero("", {{links.corrupted, "corrupted"},
+  return NonZero("", {{links.between_regions, "between regions"},
+                      {links.corrupted, "corrupted"},
                       {links.reset, "lost by resets"},
                       {links.queued, "queued behind others"},
                       {links.overflowed, "lost behind others"}});

@@ -25,6 +25,10 @@ void BindCluster(const Io& io, sim::WorldOptions* world) {
            "the number of nodes has to be 1, 3 or 5, or 6 for three zones");
   if (Io::kReads || world->groups > 0) io.Number("groups", 1, 8, &world->groups);
   io.Check(world->groups == 0 || world->founders == 3, "groups", "need 3 `founders`");
+  if (Io::kReads || world->between_regions > Duration())
+    io.Time("between_regions", &world->between_regions);
+  io.Check(world->between_regions == Duration() || (world->groups > 0 && world->nodes == 6),
+           "between_regions", "needs `groups` and 6 `nodes`");
   io.Number("shards", 1, 16, &world->shards);
 }
 

@@ -46,6 +46,9 @@ void BindAntiEntropy(const Io& io, const Host& host, ShardOptions* shard) {
   io.Number("scrub_objects", 1, kMillion, &shard->scrub_objects);
   io.Size("compare_size", host.Bound(4 * kKiB, uint64_t{1}), 64 * kMiB, &shard->compare_bytes);
   io.Number("inventory_rate", 1, 100 * kMillion, &shard->inventory_rate);
+  // Older programs, such as guests, do not know it.
+  if (Io::kReads || shard->repair_slowdown_max != ShardOptions().repair_slowdown_max)
+    io.Number("repair_slowdown_max", 1, 1000, &shard->repair_slowdown_max);
 }
 
 template <typename Io>

@@ -120,7 +120,8 @@ void NetworkModel::Release(Link& link, NodeId from, NodeId to) {
     const Occasion occasion =
         link.moments.Next(StreamOf(flight.from, flight.shard, flight.to), now);
     RandomStream delay = decisions_->At(Purpose::kDelay, occasion);
-    const Duration latency = link.resumes_at - now + Sample(link.options.latency, delay);
+    const Duration latency =
+        link.resumes_at - now + link.distance + Sample(link.options.latency, delay);
     const ActorId receiver = FindPort(flight.to, flight.shard)->actor;
     Fly(std::move(flight), receiver, latency);
   }
@@ -250,6 +251,7 @@ LinkCounters NetworkModel::total() const {
     sum.reset += link.counters.reset;
     sum.overflowed += link.counters.overflowed;
     sum.queued += link.counters.queued;
+    sum.between_regions += link.counters.between_regions;
   }
   return sum;
 }
@@ -269,6 +271,7 @@ void NetworkModel::Send(NodeId from, ShardId shard, NodeId to, Frame frame) {
   if (on_send_) on_send_(from, shard, to, frame);
   Link& link = LinkOf(from, to);
   ++link.counters.sent;
+  if (link.distance > Duration()) ++link.counters.between_regions;
   const FrameNumber number = Begin(from, to, frame, false);
   const uint32_t stream = StreamOf(from, shard, to);
   const Occasion occasion = link.moments.Next(stream, queue_->now());
@@ -308,7 +311,8 @@ void NetworkModel::Launch(Link& link, const Occasion& occasion, NodeId from, Sha
   if (!transmission.has_value()) {
     return End(&link.counters.overflowed, number, FrameEnd::kOverflowed, false);
   }
-  Duration latency = *transmission + link.extra_latency + Sample(link.options.latency, delay);
+  Duration latency =
+      *transmission + link.distance + link.extra_latency + Sample(link.options.latency, delay);
   if (PLANTED_BUG(kNetworkKeepsOrder)) latency = *transmission + link.options.latency.base;
   latency = latency + WaitForTheOtherWay(from, to, delay);
   RandomStream reorder = decisions_->At(Purpose::kReorder, occasion);

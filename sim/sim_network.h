@@ -44,6 +44,7 @@ struct LinkCounters {
   uint64_t reset = 0;       // in transit when the connection was reset, or sent before the next one
   uint64_t overflowed = 0;  // more than a link with limited bandwidth may queue
   uint64_t queued = 0;      // sent frames that had to wait on a link with limited bandwidth
+  uint64_t between_regions = 0;  // of those that were sent
 };
 
 class SimNetwork;
@@ -85,6 +86,9 @@ class NetworkModel {
   // This ratio of frames arrives with a flipped bit. As in production, the receiver's checksum
   // rejects them and the connection is reset. (tests/net tests that it does reject them.)
   void SetCorruption(Ratio ratio) { corruption_ = ratio; }
+  // The nodes lie in different regions: for ever, everything from `from` to `to` takes so much
+  // longer.
+  void SetDistance(NodeId from, NodeId to, Duration far) { LinkOf(from, to).distance = far; }
   // Everything from `from` to `to` takes `extra` longer.
   void SetExtraLatency(NodeId from, NodeId to, Duration extra);
   // Frames from `from` to `to` are sent one after another, and each takes time according to its
@@ -153,7 +157,7 @@ class NetworkModel {
     uint32_t connection = 0;    // the number of resets so far
     Instant connected_at = {};  // what is sent earlier is lost
     Instant resumes_at = {};  // what is sent earlier arrives later: TCP tries again ever less often
-    Duration extra_latency = {};
+    Duration distance = {}, extra_latency = {};
     uint64_t bytes_per_second = 0;
     Instant free_at = {};  // when the link has sent everything, if its bandwidth is limited
   };

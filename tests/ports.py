@@ -31,6 +31,7 @@ def _reserve(ports):
             names.enter_context(socket.socket(socket.AF_UNIX)).bind(f"\0paxosstore-test-ports-{block}")
         for port in ports:
             with socket.socket() as probe:
+                probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)  # as the nodes do: ended connections do not count
                 probe.bind(("127.0.0.1", port))
         _reserved.push(names.pop_all())
 

@@ -29,6 +29,7 @@ class Router final : public ShardService {
   ~Router() override;
 
   Tenancy& tenancy() { return tenancy_; }
+  const Tenancy& tenancy() const { return tenancy_; }
   // For Shard::Context.
   Network* network_of_replica() { return &of_replica_; }
 

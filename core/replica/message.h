@@ -129,8 +129,13 @@ struct Heartbeat {
   bool votes = false;     // the others know about everything that the sender has forgotten
   bool has_room = false;  // there is space on its disk
   WallTime shown;         // by the sender's wall clock
-  bool first =
-      false;  // the sender has not received a heartbeat of the receiver yet: answer at once
+  bool first = false;     // the sender has had no heartbeat of the receiver yet: answer at once
+  // See group/repair_pace.h.
+  struct Repair {
+    bool is_under_way = false;  // at the sender
+    uint32_t slowdown = 1;      // the sender's clients need repair to take so many times as long
+    friend bool operator==(const Repair&, const Repair&) = default;
+  } repair = {};
 };
 
 // "I have forgotten votes. Discard what I said before this generation." Generation 0 asks: "Which

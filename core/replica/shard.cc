@@ -131,6 +131,7 @@ void Shard::Impl::TakePart() {
 
 void Shard::Impl::OnTurnEnd() {
   if (!core.failed) members.CheckInvariants();
+  if (core.repair.TakeNews() && !core.failed) heartbeats_.SendAll();
   objects.Shrink();
   if (draining_) CheckDrained();
   requests.queue.HandOutResults();
@@ -235,6 +236,7 @@ void Shard::Impl::Receive(NodeId from, const PaxosMessage& message) {
   ProtocolStep step;
   object->protocol.Receive(from, message, step);
   objects.CarryOut(*object, std::move(step));
+  if (!core.failed) recovery.LookAgain(*object);
   if (core.failed || !object->log().HoldsPendingValue() || object->log().attempting()) return;
   if (!held_before || entry_before != object->log().pending_entry()) pending_.Watch(*object);
 }
@@ -323,9 +325,11 @@ ShardStats Shard::Impl::stats() const {
   stats.voters = reconfiguration.is_member() ? members.CountVoters() : 0;
   stats.objects_recovering = core.seam.store->counts().recovering;
   if (stats.objects_recovering == 0) stats.recovering.clear();
+  stats.objects_behind += elements.CountLacking();
   stats.awaited = rejoining_.Awaited();
   const bool complete = members.generations.knows_all && anti_entropy_.found_little() &&
                         reconfiguration.has_taken_over();
+  stats.shards_held = reconfiguration.is_member() ? 1 : 0;
   stats.shards_incomplete = members.group.size == 1 || complete ? 0 : 1;
   stats.quarantine_files = damaged_.files().files.size();
   stats.quarantine_bytes = damaged_.files().bytes;

@@ -54,6 +54,7 @@ struct ShardOptions {
   uint32_t copy_piece_bytes = 128 << 10;    // elements of an object sent in one piece
   uint32_t copies_max = 16;                 // objects that are copied at the same time
   uint64_t copy_bytes_per_second = 16 << 20;  // for objects that no request waits for
+  uint32_t repair_slowdown_max = 16;  // while clients suffer (group/repair_pace.h); 1: never
   // Damaged files are kept until everything in them is restored. With more bytes than this, the
   // shard stops.
   uint64_t quarantine_bytes_max = uint64_t{4} << 30;

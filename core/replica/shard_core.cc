@@ -1,8 +1,15 @@
 #include "core/replica/shard_core.h"
 
+#include <algorithm>
+
 #include "core/base/sometimes.h"
 
 namespace paxosstore {
+namespace {
+
+constexpr Duration kPieceMax = Milliseconds(20);
+
+}  // namespace
 
 ShardCore::ShardCore(Shard::Context context, const ShardOptions& settings, ShardEvents* listener)
     : seam(std::move(context)),
@@ -10,6 +17,14 @@ ShardCore::ShardCore(Shard::Context context, const ShardOptions& settings, Shard
       pace{settings.resend_after, settings.backoff},
       events(listener),
       alive(std::make_shared<bool>(true)) {}
+
+Duration ShardCore::RestAfterRepair(Duration took, Duration least) {
+  // A piece that has waited for a disk or a node did not work all that time.
+  const Duration work = std::max(std::min(took, kPieceMax), least);
+  const Duration more = repair.TimeFor(Now(), work) - work;
+  if (more > Duration()) ++stats.repairs_slowed;
+  return std::max(least - took, Duration()) + more;
+}
 
 void ShardCore::Fail(absl::Status status) {
   if (failed) return;

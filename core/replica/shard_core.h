@@ -8,6 +8,7 @@
 #include <memory>
 #include <utility>
 
+#include "core/replica/group/repair_pace.h"
 #include "core/replica/protocol/object_protocol.h"
 #include "core/replica/shard.h"
 
@@ -43,6 +44,9 @@ struct ShardCore {
   Instant Now() const { return seam.clock->Now(); }
   // The number of a question. It was never used before, not even by an earlier incarnation.
   uint64_t NextRound() { return ++last_round; }
+  // How long to rest after a piece of repair that `took` so long, and with its rest may take no
+  // less than `least`.
+  Duration RestAfterRepair(Duration took, Duration least);
   // Latches. After a failure the store may or may not have the last writes. So nothing in memory
   // may be trusted or told any more.
   void Fail(absl::Status status);
@@ -59,6 +63,7 @@ struct ShardCore {
   const ObjectProtocol::Pace pace;
   ShardEvents* const events;
   ShardStats stats;  // only counters, not looked-up values
+  RepairPace repair{options.repair_slowdown_max, options.heartbeat_every * 2};
   uint64_t last_round = 0;
   bool failed = false;
   int turn_depth = 0;

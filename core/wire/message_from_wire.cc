@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <string>
 #include <utility>
 #include <variant>
@@ -160,6 +161,7 @@ absl::Status Read(const wire::CompareReply& in, CompareReply& out) {
 absl::Status Read(const wire::Heartbeat& in, Heartbeat& out) {
   out = {in.log_upto(), Generation(in.known()), in.known_upto(),         in.hears(),
          in.votes(),    in.has_room(),          WallTime{in.shown_ms()}, in.first()};
+  out.repair = {in.repairs(), std::max(in.repair_slowdown(), 1u)};
   return absl::OkStatus();
 }
 

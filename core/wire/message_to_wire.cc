@@ -199,6 +199,8 @@ struct BodyToWire {
     to.set_has_room(in.has_room);
     to.set_shown_ms(in.shown.ms);
     to.set_first(in.first);
+    to.set_repairs(in.repair.is_under_way);
+    if (in.repair.slowdown > 1) to.set_repair_slowdown(in.repair.slowdown);
   }
 };
 

@@ -4,8 +4,8 @@
 // among the nodes (Placement::SlotRanges); each part names the node first that serves it best. A
 // key that is always written through one node is written fastest.
 //
-// All nodes are told as connected, whether they are up or not: such clients find that out, and
-// every other node serves them too. INFO and paxosctl health tell what is the case.
+// Such clients keep to the first node, and ask again when it fails. So a node that is down is named
+// last, and its slots are those of the next one.
 #include <utility>
 
 #include "absl/strings/str_format.h"
@@ -56,12 +56,13 @@ Reply PeerOf(const NodeFacts::Peer& node) {
                        Reply::Bulk(IdText(node.id)), Reply::Array({})});
 }
 
-Reply PeerOfShard(const NodeFacts::Peer& node, bool first) {
+Reply PeerOfShard(const NodeFacts::Peer& node, bool first, bool is_down) {
   return Reply::Map({Reply::Bulk("id"), Reply::Bulk(IdText(node.id)), Reply::Bulk("port"),
                      Reply::Integer(node.port), Reply::Bulk("ip"), Reply::Bulk(node.host),
                      Reply::Bulk("endpoint"), Reply::Bulk(node.host), Reply::Bulk("role"),
                      Reply::Bulk(first ? "master" : "replica"), Reply::Bulk("replication-offset"),
-                     Reply::Integer(0), Reply::Bulk("health"), Reply::Bulk("online")});
+                     Reply::Integer(0), Reply::Bulk("health"),
+                     Reply::Bulk(is_down ? "failed" : "online")});
 }
 
 }  // namespace
@@ -83,7 +84,7 @@ OptionalReply ClusterShards(Call& call) {
   for (const Placement::SlotRange& slots : facts.SlotRanges()) {
     std::vector<Reply> members;
     for (const NodeId node : slots.order) {
-      members.push_back(PeerOfShard(facts.Find(node), members.empty()));
+      members.push_back(PeerOfShard(facts.Find(node), members.empty(), facts.down.contains(node)));
     }
     shards.push_back(
         Reply::Map({Reply::Bulk("slots"),
@@ -98,8 +99,10 @@ OptionalReply ClusterNodes(Call& call) {
   const std::vector<Placement::SlotRange> ranges = facts.SlotRanges();
   std::string lines;
   for (const NodeFacts::Peer& node : facts.all) {
-    absl::StrAppendFormat(&lines, "%s %s:%u@%u %smaster - 0 0 1 connected", IdText(node.id),
-                          node.host, node.port, node.port, node.id == facts.self ? "myself," : "");
+    const bool is_down = facts.down.contains(node.id);
+    absl::StrAppendFormat(&lines, "%s %s:%u@%u %smaster%s - 0 0 1 %sconnected", IdText(node.id),
+                          node.host, node.port, node.port, node.id == facts.self ? "myself," : "",
+                          is_down ? ",fail" : "", is_down ? "dis" : "");
     for (const Placement::SlotRange& slots : ranges) {
       if (slots.order.front() == node.id) {
         absl::StrAppendFormat(&lines, " %u-%u", slots.first, slots.last);

@@ -277,11 +277,12 @@ void Connection::RunData(model::Command command, const RequestId& id) {
     return Fill(Reserve(), CrossSlotError());
   }
   for (size_t i = 0; i < command.KeyCount(); ++i) {
-    if (auto moved = MovedError(core_->options, core_->node, ObjectOfKey(command.Key(i)))) {
+    const std::string_view its = ObjectOfKey(command.Key(i));
+    if (auto moved = MovedError(core_->options, core_->node, its)) {
       return Fill(Reserve(), *std::move(moved));
     }
+    if (!core_->backend->QuorumReachable(its)) return Fill(Reserve(), ClusterDownError());
   }
-  if (!core_->backend->QuorumReachable()) return Fill(Reserve(), ClusterDownError());
   FanOut(*core_->backend, command, session_.id, Defer());
 }
 

@@ -7,8 +7,9 @@
 namespace paxosstore::net {
 namespace {
 
-// A new node may not have heard yet that the founders are gone.
-void KeepKnown(const NodeFacts& facts, Placement::Nodes& order) {
+void Arrange(const NodeFacts& facts, Placement::Nodes& order) {
+  std::ranges::stable_partition(order, [&](NodeId node) { return !facts.down.contains(node); });
+  // A new node may not have heard yet that the founders are gone.
   std::erase_if(order, [&](NodeId node) {
     return std::ranges::count(facts.all, node, &NodeFacts::Peer::id) == 0;
   });
@@ -31,7 +32,7 @@ const NodeFacts::Peer& NodeFacts::Find(NodeId id) const {
 
 std::vector<Placement::SlotRange> NodeFacts::SlotRanges() const {
   std::vector<Placement::SlotRange> ranges = placement->SlotRanges(holders);
-  for (Placement::SlotRange& range : ranges) KeepKnown(*this, range.order);
+  for (Placement::SlotRange& range : ranges) Arrange(*this, range.order);
   return ranges;
 }
 
@@ -39,7 +40,7 @@ Placement::Nodes NodeFacts::OrderOf(std::string_view object) const {
   const auto moved = holders.find(placement->GroupOfSlot(SlotOfObject(object)));
   Placement::Nodes order = moved == holders.end() ? placement->OrderOf(object)
                                                   : placement->OrderAmong(moved->second, object);
-  KeepKnown(*this, order);
+  Arrange(*this, order);
   return order;
 }
 

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -41,6 +42,7 @@ struct NodeFacts {
   // This node, and those that hold anything, as far as it is known where they are; ascending.
   std::vector<Peer> all;
   std::vector<Peer> idle;  // hold nothing, but may have clients
+  std::set<NodeId> down;   // this node has not reached them for a moment
   using Holders = std::map<uint32_t, Placement::Nodes>;
   Holders holders;  // by group of slots, if they are not its founders
 
@@ -48,7 +50,8 @@ struct NodeFacts {
   std::vector<Peer> Everybody() const;
   // REQUIRES: it is one of `all`.
   const Peer& Find(NodeId id) const;
-  // As those of Placement, but each order has only nodes of `all`, and one at least.
+  // As those of Placement, but each order has only nodes of `all`, one at least, and those
+  // that are `down` last.
   std::vector<Placement::SlotRange> SlotRanges() const;
   Placement::Nodes OrderOf(std::string_view object) const;
 };

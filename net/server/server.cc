@@ -114,6 +114,10 @@ void Server::SetNodes(std::vector<NodeFacts::Peer> all, std::vector<NodeFacts::P
   if (shared_.relay != nullptr) shared_.relay->Follow(first_.node);
 }
 
+void Server::SetDown(std::set<NodeId> down) {
+  if (down != first_.node.down) OnEachLoop([down](ServerCore& core) { core.node.down = down; });
+}
+
 void Server::SetDataFormats(DataFormats formats) {
   OnEachLoop([formats](ServerCore& core) { core.node.data_formats = formats; });
 }

@@ -4,6 +4,7 @@
 #define PAXOSSTORE_NET_SERVER_SERVER_H_
 
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -39,6 +40,7 @@ class Server {
   // Nodes or slots have moved, or nodes were added or removed.
   void SetNodes(std::vector<NodeFacts::Peer> all, std::vector<NodeFacts::Peer> idle,
                 NodeFacts::Holders holders);
+  void SetDown(std::set<NodeId> down);
   void SetDataFormats(DataFormats formats);
 
   // Accepts no new clients. Connected ones are still served.

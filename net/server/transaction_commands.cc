@@ -77,7 +77,8 @@ OptionalReply Watch(Call& call) {
   Transaction& transaction = call.client.session().transaction;
   if (transaction.open) return Reply::Error("ERR WATCH inside MULTI is not allowed");
   Backend* backend = call.core.backend;
-  if (!backend->QuorumReachable()) {
+  for (size_t i = 1; i < call.argv.size(); ++i) {
+    if (backend->QuorumReachable(ObjectOfKey(call.argv[i]))) continue;
     transaction.watch_failed = true;
     return ClusterDownError();
   }

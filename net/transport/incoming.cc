@@ -14,8 +14,8 @@ namespace {
 using boost::asio::ip::tcp;
 using boost::system::error_code;
 
-// More than this many connections at once are not peers: something is knocking at random.
-constexpr size_t kConnectionsMax = 64;
+// More than this many at once that have not said who they are: something is knocking at random.
+constexpr ptrdiff_t kStrangersMax = 64;
 constexpr Duration kAcceptRetry = Milliseconds(100);
 constexpr Duration kWarnEvery = Seconds(60);
 constexpr size_t kProcessesKept = 8;
@@ -66,13 +66,14 @@ void Incoming::Accept() {
 }
 
 void Incoming::OnAccept(Socket socket) {
-  if (connections_.size() >= kConnectionsMax) {
+  // After a restart all nodes may come at once.
+  const ptrdiff_t strangers = std::ranges::count(connections_, NodeId(), &Connection::peer);
+  if (strangers >= kStrangersMax + std::ssize(peers_)) {
     // A stranger goes, or idle connections would keep all nodes out: the oldest of those that have
     // come least far.
     const auto stranger = std::ranges::min_element(connections_, {}, [](const Connection& each) {
       return std::pair(each.peer != NodeId(), each.challenged.has_value());
     });
-    if (stranger->peer != NodeId()) return;  // closes it
     Refuse(*stranger, "it never said who it is", "no hello came in time");
   }
   auto link = std::make_shared<Link>(std::move(socket), executor_, stats_, this);

@@ -36,6 +36,9 @@ constexpr std::array kPromises = {
         "that entry; and what was told as not done never takes effect."},
     Row{"all requests end",
         "A node that runs answers each request once, and within its time limit."},
+    Row{"requests stay in their region",
+        "What a node holds together with others of its region, it serves without a message to "
+        "another region."},
     Row{"no gap",
         "A node that has been well for a while, together with a majority of an object's replicas, "
         "goes on answering, whatever becomes of the others."},

@@ -274,6 +274,7 @@ void SmallReplica::LoseDisk(Output* out) {
   disk_ = {};
   disk_.recovering = true;
   ++generation_;
+  configuration_ = taken_over_ = 0;
   incarnation_ = 1;
   Start();
   out->told.emplace_back(RecoveredReport{node(), kObject, disk_});
@@ -334,7 +335,8 @@ void SmallReplica::Regroup(Output* out) {
 // After the last change it would lead nowhere.
 bool SmallReplica::MayTakeOver() const {
   return taken_over_ < configuration_ && configuration_ < limits_->changes() &&
-         takeover_ == Takeover::kIdle && !protocol_.reading() && client_ != Client::kUnderWay;
+         takeover_ == Takeover::kIdle && !protocol_.reading() && client_ != Client::kUnderWay &&
+         !forgets_votes();
 }
 
 void SmallReplica::TakeOver(Output* out) {

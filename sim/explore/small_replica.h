@@ -37,7 +37,7 @@ struct SmallWorldLimits {
   uint32_t marks = 0;       // times that a replica stores that an entry is chosen, without being
                             // about to write anything else
   bool owned = true;        // replica 1 owns entry 1 and may use the fast path there
-  // The last replicas join one by one; then the last ones go one by one. Not with lost disks.
+  // The last replicas join one by one; then the last ones go one by one.
   uint32_t added = 0, removed = 0;
 
   uint32_t changes() const { return added + removed; }

@@ -1,12 +1,12 @@
 #include "sim/explore/state_space.h"
 
 #include <algorithm>
-#include <bit>
 #include <span>
 #include <variant>
 
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
+#include "sim/explore/bits.h"
 #include "sim/run/check_guard.h"
 
 namespace paxosstore::sim {
@@ -51,34 +51,6 @@ void Append(const ObjectTrack& track, size_t nodes, StateWords* words) {
 uint32_t& At(uint32_t number, std::vector<uint32_t>* all) {
   if (number >= all->size()) all->resize(number + 1);
   return (*all)[number];
-}
-
-// --- sets of numbers, with a bit for each
-
-using Bits = std::vector<uint64_t>;
-
-void Insert(uint32_t number, Bits* bits) {
-  if (number / 64 >= bits->size()) bits->resize(number / 64 + 1);
-  (*bits)[number / 64] |= uint64_t{1} << number % 64;
-}
-
-bool IsWithin(const Bits& some, const Bits& all) {
-  if (some.size() > all.size()) return false;
-  for (size_t i = 0; i < some.size(); ++i) {
-    if ((some[i] & ~all[i]) != 0) return false;
-  }
-  return true;
-}
-
-// Ascending. `visit` may change `but`.
-template <typename Visit>
-void ForEachIn(const Bits& bits, const Bits& but, Visit visit) {
-  for (size_t i = 0; i < bits.size(); ++i) {
-    uint64_t rest = i < but.size() ? bits[i] & ~but[i] : bits[i];
-    for (; rest != 0; rest &= rest - 1) {
-      visit(static_cast<uint32_t>(i * 64 + static_cast<size_t>(std::countr_zero(rest))));
-    }
-  }
 }
 
 // Of all replicas from `first` on.
@@ -155,16 +127,18 @@ void StateSpace::ForEachInput(const State& state, ReplicaIndex at,
   if (state.lost_disks < limits_->lost_disks) visit({Move::Kind::kLoseDisk, self});
   for (uint32_t other = 0; other < limits_->replicas; ++other) {
     const uint32_t generation = replicas_.items[state.replicas[other]].generation();
-    if (other != at && generation > replica.heard_as(other)) {
+    const bool is_member = other < limits_->MembersIn(replica.configuration());
+    if (other != at && is_member && generation > replica.heard_as(other)) {
       visit({Move::Kind::kPutAside, self, other});
     }
   }
-  if (replica.MayRecover() && AllHavePutAside(state, at)) visit({Move::Kind::kRecover, self});
+  if (replica.MayRecover() && HasRejoined(state, at)) visit({Move::Kind::kRecover, self});
 }
 
 // How the members agree on it is left out: that is a write like any other.
 bool StateSpace::MayBeChosen(const State& state, uint32_t configuration) const {
   if (configuration > limits_->changes()) return false;
+  if (configuration <= state.agreed) return true;
   const uint32_t before = configuration - 1, members = limits_->MembersIn(before);
   uint32_t ready = 0;
   for (ReplicaIndex i = 0; i < members; ++i) {
@@ -175,9 +149,14 @@ bool StateSpace::MayBeChosen(const State& state, uint32_t configuration) const {
   return 2 * ready > members;
 }
 
-bool StateSpace::AllHavePutAside(const State& state, ReplicaIndex lost) const {
-  const uint32_t generation = replicas_.items[state.replicas[lost]].generation();
-  for (ReplicaIndex i = 0; i < limits_->replicas; ++i) {
+// All other members have discarded what it said. Among earlier members than it may have known that
+// does not end: one of them has accepted the change, and keeps silent (Reconfiguration::Admits).
+bool StateSpace::HasRejoined(const State& state, ReplicaIndex lost) const {
+  const SmallReplica& replica = replicas_.items[state.replicas[lost]];
+  if (replica.configuration() < state.agreed_at_loss && !PLANTED_BUG(kRejoinsAmongFormerMembers))
+    return false;
+  const uint32_t generation = replica.generation();
+  for (ReplicaIndex i = 0; i < limits_->MembersIn(replica.configuration()); ++i) {
     if (i != lost && replicas_.items[state.replicas[i]].heard_as(lost) != generation) return false;
   }
   return true;
@@ -329,6 +308,11 @@ StateSpace::State StateSpace::Next(const State& state, const Move& move, const R
   next.alarms += move.kind == Move::Kind::kAlarm ? 1 : 0;
   next.crashes += move.kind == Move::Kind::kCrash ? 1 : 0;
   next.lost_disks += move.kind == Move::Kind::kLoseDisk ? 1 : 0;
+  if (move.kind == Move::Kind::kLoseDisk) next.agreed_at_loss = state.agreed;
+  if (move.kind == Move::Kind::kRegroup && limits_->lost_disks > 0) {
+    const auto counted_by = static_cast<uint8_t>(replicas_.items[reaction.replica].configuration());
+    next.agreed = std::max(state.agreed, counted_by);
+  }
   next.marks += move.kind == Move::Kind::kMark ? 1 : 0;
   if (reaction.check.has_value()) {
     *failure = Failure{"check", *reaction.check, {}};

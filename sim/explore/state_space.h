@@ -53,6 +53,9 @@ class StateSpace {
     uint32_t messages = 0;                                       // a set of them
     uint32_t history = 0;                                        // the memory of the oracles
     uint8_t alarms = 0, crashes = 0, lost_disks = 0, marks = 0;  // so far
+    // With lost disks: the newest configuration by which any replica has counted; the same at the
+    // loss.
+    uint8_t agreed = 0, agreed_at_loss = 0;
     uint8_t answered = 0;                           // the newest version that a client has seen
     std::array<uint8_t, kReplicasMax> read_from{};  // the value of `answered` when the read there
                                                     // started
@@ -61,7 +64,7 @@ class StateSpace {
     template <typename H>
     friend H AbslHashValue(H h, const State& s) {
       return H::combine(std::move(h), s.replicas, s.messages, s.history, s.alarms, s.crashes,
-                        s.lost_disks, s.marks, s.answered, s.read_from);
+                        s.lost_disks, s.marks, s.agreed, s.agreed_at_loss, s.answered, s.read_from);
     }
   };
 
@@ -139,7 +142,7 @@ class StateSpace {
   const Reaction& React(uint32_t replica, const Move& move, uint32_t generation);
   Reaction MakeReaction(uint32_t replica, const Move& move, uint32_t generation);
   void ForEachInput(const State& state, ReplicaIndex at, absl::FunctionRef<void(Move)> visit);
-  bool AllHavePutAside(const State& state, ReplicaIndex lost) const;
+  bool HasRejoined(const State& state, ReplicaIndex lost) const;
   bool MayBeChosen(const State& state, uint32_t configuration) const;
   Inbox& InboxOf(uint32_t replica);
   // Calls `visit` for the arrival of each message except `but`, one of the sets in the inbox.

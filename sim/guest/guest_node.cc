@@ -1,6 +1,7 @@
 #include "sim/guest/guest_node.h"
 
 #include <algorithm>
+#include <array>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -8,6 +9,7 @@
 #include "absl/cleanup/cleanup.h"
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
+#include "core/paxos/group.h"
 #include "settings/shard_settings.h"
 #include "sim/guest/rare_points.h"
 #include "sim/guest/terms.h"
@@ -59,10 +61,22 @@ ReplicaOptions OptionsFrom(const guest::Begin& begin) {
   return options;
 }
 
-std::vector<NodeId> NodesOf(const guest::Begin& begin) {
-  std::vector<NodeId> nodes;
-  for (const uint32_t node : begin.nodes()) nodes.push_back(NodeId(node));
-  return nodes;
+Placement PlacementOf(const guest::Begin& begin) {
+  Placement::Nodes nodes;
+  std::array<Placement::Nodes, Placement::kZones> zones;
+  for (const uint32_t node : begin.nodes()) {
+    nodes.emplace_back(node);
+    zones[(node - 1) % zones.size()].emplace_back(node);
+  }
+  if (nodes.size() > kReplicasMax) return Placement(zones, begin.shards());
+  return Placement(std::move(nodes), begin.shards(), std::max(begin.groups(), 1u));
+}
+
+std::map<NodeId, std::string> ZonesOf(const guest::Begin& begin) {
+  std::map<NodeId, std::string> zones;
+  NodeId node;
+  for (const std::string& zone : begin.zones()) zones[node = node.Next()] = zone;
+  return zones;
 }
 
 }  // namespace
@@ -70,14 +84,14 @@ std::vector<NodeId> NodesOf(const guest::Begin& begin) {
 // Destroyed from the last member to the first: the replica before what it stands on.
 struct GuestNode::Life {
   Life(const guest::Begin& begin, GuestNode* node, SimulatorLink* link)
-      : placement(NodesOf(begin), begin.shards()),
+      : placement(PlacementOf(begin)),
         clock(link),
         executor(link),
         disk(link),
         network(link),
         draws(link),
         replica({NodeId(begin.node()), ShardId(begin.shard()), &placement, &clock, &executor, &disk,
-                 &network, &draws},
+                 &network, &draws, ZonesOf(begin)},
                 node) {}
 
   const Placement placement;
@@ -111,6 +125,10 @@ void GuestNode::OnTurn(const guest::Turn& turn, guest::Done* done) {
       return life_->network.Deliver(NodeId(turn.deliver().from()), turn.deliver().frames());
     case guest::Turn::kSubmit:
       return Submit(turn.submit());
+    case guest::Turn::kBroken:
+      return life_->network.OnBroken(NodeId(turn.broken()));
+    case guest::Turn::kStep:
+      return TakeStep(turn.step(), done);
     case guest::Turn::kLook:
       return Look(turn.look(), done);
     default:
@@ -146,6 +164,20 @@ void GuestNode::Submit(const guest::Submit& submit) {
                         });
 }
 
+void GuestNode::TakeStep(const guest::Step& step, guest::Done* done) {
+  Replica& replica = life_->replica;
+  if (step.kind() == guest::Step::STEP_BACK) return done->set_number(replica.StepBack() ? 1 : 0);
+  if (step.kind() == guest::Step::PREPARE) {
+    const absl::StatusOr<uint64_t> blank = replica.Prepare();
+    done->set_number(blank.value_or(0));
+    return ToMessage(blank.status(), done->mutable_status());
+  }
+  const MemberChange change{
+      static_cast<MemberChange::Kind>(step.kind() - guest::Step::ADD),
+      {.id = NodeId(step.node()), .blank = step.blank(), .zone = step.zone()}};
+  ToMessage(replica.ChangeMembers(ConfigurationId(step.seen()), change), done->mutable_status());
+}
+
 void GuestNode::Look(const guest::Look& look, guest::Done* done) const {
   const Replica& replica = life_->replica;
   switch (look.at()) {
@@ -154,7 +186,14 @@ void GuestNode::Look(const guest::Look& look, guest::Done* done) const {
       done->mutable_generations()->set_own(generations.own.value());
       done->mutable_generations()->set_announced(generations.announced);
       done->mutable_generations()->set_knows_all(generations.knows_all);
-      return;
+      return done->mutable_generations()->set_members(BytesOf(generations.configuration));
+    }
+    case guest::Look::STANDING: {
+      const Replica::Standing seen = replica.standing();
+      guest::Standing* const out = done->mutable_standing();
+      out->set_members(BytesOf(seen.members));
+      for (const NodeId node : seen.taken_over) out->add_taken_over(node.value());
+      return out->set_has_files(seen.has_files);
     }
     case guest::Look::COUNTERS:
       return ToMessage(replica.stats(), done);
@@ -238,6 +277,12 @@ void GuestNode::OnEngineTold(std::string_view object, EntryId entry) {
   Fill(object, entry, link_.Add()->mutable_told());
 }
 
+void GuestNode::OnMembers(const Configuration& configuration) {
+  link_.Add()->set_members(BytesOf(configuration));
+}
+
+void GuestNode::OnClosed() { link_.Ask(guest::Question::CLOSING); }
+
 bool GuestNode::Fires(BuggifyPoint point) {
   if (rare_choices_[static_cast<size_t>(point)] == 0) return false;
   guest::Question question;
@@ -275,6 +320,7 @@ void Guest::Greet(const guest::Hello& simulator) {
   hello->set_protocol(kGuestProtocol);
   hello->set_build(build_);
   hello->set_plays_many(true);
+  hello->set_moves(true);
   hello->mutable_cannot_tell()->Assign(cannot_tell_.begin(), cannot_tell_.end());
   hello->set_shared_memory(shares ? simulator.shared_memory() : 0);
   if (!pipe_.Write(acts)) std::_Exit(0);  // the simulator is gone

@@ -33,6 +33,7 @@ class GuestNode final : private ReplicaEvents, private BuggifySource {
   void Begin(const guest::Begin& begin);
   void End();
   void Submit(const guest::Submit& submit);
+  void TakeStep(const guest::Step& step, guest::Done* done);
   void Look(const guest::Look& look, guest::Done* done) const;
 
   void OnState(std::string_view object, EntryId entry, const AcceptorState& state) override;
@@ -45,6 +46,8 @@ class GuestNode final : private ReplicaEvents, private BuggifySource {
   void OnServing() override;
   void OnStopped(const absl::Status& why, bool refused) override;
   void OnEngineTold(std::string_view object, EntryId entry) override;
+  void OnMembers(const Configuration& configuration) override;
+  void OnClosed() override;
   bool Fires(BuggifyPoint point) override;
 
   SimulatorLink link_;

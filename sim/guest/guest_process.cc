@@ -82,6 +82,7 @@ absl::StatusOr<std::unique_ptr<GuestProcess>> GuestProcess::Start(const std::str
   const guest::Hello& is = acts.acts(0).done().hello();
   guest->build_ = is.build();
   guest->plays_many_ = is.plays_many();
+  guest->moves_ = is.moves();
   guest->cannot_tell_.assign(is.cannot_tell().begin(), is.cannot_tell().end());
   if (is.shared_memory() != 0) guest->pipe_.Share(std::move(boxes));
   if (is.protocol() != kGuestProtocol) {

@@ -36,6 +36,8 @@ class GuestProcess {
 
   // Several replicas at once.
   bool plays_many() const { return plays_many_; }
+  // In a cluster with zones, or one whose members change.
+  bool moves() const { return moves_; }
   const std::string& program() const { return program_; }
   // What the guest says that it is.
   const std::string& build() const { return build_; }
@@ -54,7 +56,7 @@ class GuestProcess {
   Pipe pipe_;
   std::string build_;
   std::vector<int> cannot_tell_;  // guest::Look::At
-  bool plays_many_ = false;
+  bool plays_many_ = false, moves_ = false;
   bool abandoned_ = false;
 };
 

@@ -1,10 +1,12 @@
 #include "sim/guest/guest_replica.h"
 
+#include <functional>
 #include <utility>
 
 #include "absl/cleanup/cleanup.h"
 #include "core/base/buggify.h"
 #include "core/base/check.h"
+#include "core/base/status_macros.h"
 #include "settings/shard_settings.h"
 #include "sim/guest/rare_points.h"
 #include "sim/guest/terms.h"
@@ -28,6 +30,12 @@ bool MakesRareChoice(const std::string& name) {
     if (known.name == name && RareChoices() != nullptr) return RareChoices()->Fires(known.point);
   }
   return false;
+}
+
+guest::Turn WithStep(guest::Turn turn, guest::Step::Kind kind, guest::Step step = {}) {
+  step.set_kind(kind);
+  *turn.mutable_step() = std::move(step);
+  return turn;
 }
 
 }  // namespace
@@ -78,7 +86,9 @@ void GuestReplica::Start(const ReplicaOptions& options) {
   begin->set_node(seam_.self.value());
   begin->set_shard(seam_.shard.value());
   for (const NodeId node : seam_.placement->nodes()) begin->add_nodes(node.value());
-  begin->set_shards(seam_.placement->shards());
+  begin->set_shards(seam_.placement->slices());
+  begin->set_groups(seam_.placement->groups());
+  for (const auto& [node, zone] : seam_.zones) begin->add_zones(zone);
   ReplicaOptions written = options;
   settings::BindShard(settings::FieldWriter(begin), settings::Host{begin->shards(), true},
                       {&written.shard, &written.store, &written.engines});
@@ -100,16 +110,43 @@ void GuestReplica::Run(uint64_t work, const absl::Status& status) {
   Play(turn);
 }
 
-Done GuestReplica::RunLater(uint64_t work) {
-  return [this, work](const absl::Status& status) { Run(work, status); };
-}
-
 void GuestReplica::Submit(Request request, ResultFn done) {
   guest::Turn turn = MakeTurn();
   ToMessage(request, turn.mutable_submit());
   turn.mutable_submit()->set_ticket(++last_request_);
   requests_.emplace(last_request_, std::move(done));
   Play(turn);
+}
+
+// --- the operator's steps
+
+absl::StatusOr<uint64_t> GuestReplica::Prepare() {
+  const guest::Done done = Play(WithStep(MakeTurn(), guest::Step::PREPARE));
+  RETURN_IF_ERROR(FromMessage(done.status()));
+  return done.number();
+}
+
+bool GuestReplica::StepBack() {
+  return Play(WithStep(MakeTurn(), guest::Step::STEP_BACK)).number() != 0;
+}
+
+absl::Status GuestReplica::ChangeMembers(ConfigurationId seen, const MemberChange& change) {
+  guest::Step step;
+  step.set_seen(seen.value());
+  step.set_node(change.member.id.value());
+  step.set_blank(change.member.blank);
+  step.set_zone(change.member.zone);
+  const auto kind =
+      static_cast<guest::Step::Kind>(guest::Step::ADD + static_cast<int>(change.kind));
+  return FromMessage(Play(WithStep(MakeTurn(), kind, std::move(step))).status());
+}
+
+Replica::Standing GuestReplica::standing() const {
+  const guest::Standing told = LookAt(guest::Look::STANDING).standing();
+  const auto founders = Configuration::OfFounders(seam_.placement->ReplicasOf(seam_.shard));
+  Standing seen{MembersFrom(told.members(), founders), {}, told.has_files()};
+  for (const uint32_t node : told.taken_over()) seen.taken_over.emplace_back(node);
+  return seen;
 }
 
 // --- the guest's acts
@@ -127,6 +164,12 @@ void GuestReplica::CarryOut(const guest::Act& act) {
         turn.mutable_deliver()->set_from(from.value());
         bytes_.Encode(static_cast<const Message&>(*frame),
                       turn.mutable_deliver()->mutable_frames());
+        Play(turn);
+      });
+    case guest::Act::kListenForBreaks:
+      return seam_.network->SetBreakHandler([this](NodeId node) {
+        guest::Turn turn = MakeTurn();
+        turn.set_broken(node.value());
         Play(turn);
       });
     case guest::Act::kPost:
@@ -147,9 +190,11 @@ void GuestReplica::CarryOut(const guest::Act& act) {
       CHECK(files_.at(act.write().file())->WriteAt(act.write().offset(), act.write().data()).ok());
       return;
     case guest::Act::kSync:
-      return files_.at(act.sync().file())->Sync(RunLater(act.sync().work()));
+      return files_.at(act.sync().file())
+          ->Sync(std::bind_front(&GuestReplica::Run, this, act.sync().work()));
     case guest::Act::kSyncDirectory:
-      return seam_.disk->SyncDirectory(RunLater(act.sync_directory()));
+      return seam_.disk->SyncDirectory(
+          std::bind_front(&GuestReplica::Run, this, act.sync_directory()));
     case guest::Act::kClose:
       files_.erase(act.close());
       return;
@@ -180,6 +225,8 @@ void GuestReplica::Tell(const guest::Act& act) {
       return events_->OnElementsDropped(act.dropped().object());
     case guest::Act::kTold:
       return events_->OnEngineTold(act.told().object(), EntryId(act.told().entry()));
+    case guest::Act::kMembers:
+      return events_->OnMembers(MembersFrom(act.members()));
     case guest::Act::kServing:
       serves_ = true;
       return events_->OnServing();
@@ -232,8 +279,15 @@ void GuestReplica::Answer(const Question& question, guest::Answer* answer) {
     case Question::UNDERWAY:
       return answer->set_number(
           seam_.network->Underway(NodeId(static_cast<uint32_t>(question.number()))));
-    case Question::OPENED:
-      return say(events_->OnOpened());
+    case Question::OPENED: {
+      const absl::Status opened = events_->OnOpened();
+      is_open_ = opened.ok();
+      return say(opened);
+    }
+    case Question::CLOSING:
+      events_->OnClosed();
+      is_open_ = false;
+      return;
     case Question::ANNOUNCED:
       return events_->OnAnnounced();
     case Question::RARE_CHOICE:
@@ -265,6 +319,7 @@ Generations GuestReplica::generations() const {
   generations.own = Generation(done.generations().own());
   generations.announced = done.generations().announced();
   generations.knows_all = done.generations().knows_all();
+  generations.configuration = MembersFrom(done.generations().members());
   return generations;
 }
 

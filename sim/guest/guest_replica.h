@@ -26,8 +26,13 @@ class GuestReplica final : public Replica {
 
   void Start(const ReplicaOptions& options) override;
   bool serves() const override { return serves_; }
+  bool holds() const override { return serves_ && is_open_; }
   void Submit(Request request, ResultFn done) override;
   ShardStats stats() const override;
+  absl::StatusOr<uint64_t> Prepare() override;
+  bool StepBack() override;
+  absl::Status ChangeMembers(ConfigurationId seen, const MemberChange& change) override;
+  Standing standing() const override;
   Generations generations() const override;
   absl::StatusOr<LogState> Load(const std::string& object) const override;
   EntryId Applied(const std::string& object) const override;
@@ -46,14 +51,13 @@ class GuestReplica final : public Replica {
   void Answer(const guest::Question& question, guest::Answer* answer);
   // What the guest has asked for with this number happens.
   void Run(uint64_t work, const absl::Status& status);
-  Done RunLater(uint64_t work);
 
   GuestProcess* const guest_;
   const std::string planted_bug_;
   const ReplicaSeam seam_;
   ReplicaEvents* const events_;
   mutable MessageBytes bytes_;
-  bool serves_ = false;
+  bool serves_ = false, is_open_ = false;
   absl::flat_hash_map<uint64_t, std::unique_ptr<File>> files_;
   uint64_t last_file_ = 0;
   absl::flat_hash_map<uint64_t, TimerId> timers_;  // by the guest's numbers

@@ -26,6 +26,9 @@ std::vector<std::string> Guests::Unjudged() const {
       unjudged.push_back(process->program() + ": " + oracle);
     }
   }
+  for (const std::string& program : left_out_)
+    unjudged.push_back(program +
+                       ": nothing; it is too old for zones and new members, and did not play");
   return unjudged;
 }
 
@@ -45,6 +48,13 @@ std::unique_ptr<Replica> Guests::Make(const ReplicaSeam& seam, ReplicaEvents* ev
     guest = Find({program->second, seam.self, seam.shard});
   }
   CHECK_MSG(guest.ok(), std::string(guest.status().message()));
+  // One that knows only founders with one group of slots would break every promise.
+  const bool is_plain =
+      seam.placement->groups() == 1 && seam.zones.size() <= seam.placement->nodes().size();
+  if (!is_plain && !(*guest)->moves()) {
+    left_out_.insert(program->second);
+    return nullptr;
+  }
   return std::make_unique<GuestReplica>(*guest, planted_bug_, seam, events);
 }
 

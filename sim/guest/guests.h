@@ -4,6 +4,7 @@
 
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <tuple>
 #include <utility>
@@ -38,6 +39,7 @@ class Guests final : public ReplicaMaker {
 
   std::string planted_bug_;
   std::map<NodeId, std::string> programs_;
+  std::set<std::string> left_out_;  // programs
   // They stay for the next run: to start one takes longer than many a run.
   std::map<Part, std::unique_ptr<GuestProcess>> processes_;
 };

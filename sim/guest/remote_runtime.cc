@@ -147,6 +147,11 @@ void RemoteNetwork::SetHandler(Handler handler) {
   link_->Add()->set_listen(true);
 }
 
+void RemoteNetwork::SetBreakHandler(BreakHandler handler) {
+  on_break_ = std::move(handler);
+  link_->Add()->set_listen_for_breaks(true);
+}
+
 void RemoteNetwork::Deliver(NodeId from, std::string_view frames) {
   absl::StatusOr<std::shared_ptr<const Message>> message = bytes_.Decode(frames);
   CHECK_MSG(message.ok(),

@@ -59,13 +59,16 @@ class RemoteNetwork final : public Network {
   void Send(NodeId to, Frame frame) override;
   uint64_t Underway(NodeId to) const override;
   void SetHandler(Handler handler) override;
+  void SetBreakHandler(BreakHandler handler) override;
   // A message has arrived.
   void Deliver(NodeId from, std::string_view frames);
+  void OnBroken(NodeId node) { on_break_(node); }
 
  private:
   SimulatorLink* const link_;
   MessageBytes bytes_;
   Handler handler_;
+  BreakHandler on_break_;
 };
 
 class RemoteRandom final : public Random {

@@ -76,7 +76,9 @@ void ToMessage(const Request& request, guest::Submit* out) {
   out->set_client(request.id.client.value());
   out->set_sequence(request.id.sequence);
   out->set_since(request.id.since.value());
+  out->set_first(request.id.first);
   out->set_waiter(request.waiter);
+  out->set_connection(request.connection);
   for (const model::Command& command : request.commands) {
     guest::Submit::Command* const words = out->add_commands();
     words->add_argv(std::string(command.spec->name));
@@ -90,6 +92,17 @@ void ToMessage(const ShardStats& stats, guest::Done* out) {
     added->set_name(counter.name);
     added->set_value(stats.*counter.value);
   }
+}
+
+std::string BytesOf(const Configuration& members) {
+  return members.changed() ? Encode(members) : std::string();
+}
+
+Configuration MembersFrom(const std::string& bytes, Configuration founders) {
+  if (bytes.empty()) return founders;
+  absl::StatusOr<Configuration> members = DecodeConfiguration(bytes);
+  CHECK_MSG(members.ok(), "members: " + std::string(members.status().message()));
+  return *std::move(members);
 }
 
 ValuePtr ValueFrom(const std::string& bytes) {
@@ -128,8 +141,9 @@ Result FromMessage(const guest::Result& in) {
 Request FromMessage(const guest::Submit& in) {
   Request request;
   request.object = in.object();
-  request.id = {ClientId(in.client()), in.sequence(), EntryId(in.since())};
+  request.id = {ClientId(in.client()), in.sequence(), EntryId(in.since()), in.first()};
   request.waiter = in.waiter();
+  request.connection = in.connection();
   for (const guest::Submit::Command& words : in.commands()) {
     auto parsed = model::ParseCommand({words.argv().begin(), words.argv().end()});
     auto* const command = std::get_if<model::Command>(&parsed);

@@ -23,9 +23,11 @@ void ToMessage(const LogState& state, guest::Object* out);
 void ToMessage(const Result& result, guest::Result* out);
 void ToMessage(const Request& request, guest::Submit* out);
 void ToMessage(const ShardStats& stats, guest::Done* out);
+std::string BytesOf(const Configuration& members);
 
 // CHECKs that the other end keeps the rules: it is a program of our own.
 ValuePtr ValueFrom(const std::string& bytes);
+Configuration MembersFrom(const std::string& bytes, Configuration founders = {});
 AcceptorState FromMessage(const guest::State& in);
 LogState FromMessage(const guest::Object& in);
 Result FromMessage(const guest::Result& in);

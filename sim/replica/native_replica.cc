@@ -86,6 +86,12 @@ ShardStats NativeReplica::stats() const {
   return shard_ == nullptr ? ShardStats() : shard_->stats();
 }
 
+Replica::Standing NativeReplica::standing() const {
+  Membership seen = router_->tenancy().membership();
+  return {std::move(seen.configuration), std::move(seen.taken_over),
+          shard_ != nullptr && shard_->membership().configuration.changed()};
+}
+
 absl::StatusOr<LogState> NativeReplica::Load(const std::string& object) const {
   return stores_.entries->Load(object);
 }

@@ -49,6 +49,12 @@ class NativeReplica final : public Replica {
   bool holds() const override { return shard_ != nullptr; }
   void Submit(Request request, ResultFn done) override;
   ShardStats stats() const override;
+  absl::StatusOr<uint64_t> Prepare() override { return router_->tenancy().Prepare(); }
+  bool StepBack() override { return router_->StepBack(); }
+  absl::Status ChangeMembers(ConfigurationId seen, const MemberChange& change) override {
+    return router_->tenancy().ChangeMembers(seen, change);
+  }
+  Standing standing() const override;
   Generations generations() const override { return stores_.entries->generations(); }
   absl::StatusOr<LogState> Load(const std::string& object) const override;
   EntryId Applied(const std::string& object) const override;

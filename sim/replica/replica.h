@@ -7,6 +7,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
@@ -30,10 +31,10 @@ class ReplicaEvents : public ShardObserver {
   virtual void OnStopped(const absl::Status& why, bool refused) = 0;
   // The engine has reported that it holds the object durably, as of this entry.
   virtual void OnEngineTold(std::string_view object, EntryId entry) = 0;
-  // Shard::Context::on_members. A guest does not tell.
-  virtual void OnMembers(const Configuration&) {}
+  // Shard::Context::on_members.
+  virtual void OnMembers(const Configuration& configuration) = 0;
   // The node has given the shard away. Its store is closed, and will be deleted.
-  virtual void OnClosed() {}
+  virtual void OnClosed() = 0;
 };
 
 struct ReplicaOptions {
@@ -53,10 +54,21 @@ class Replica {
   virtual void Start(const ReplicaOptions& options) = 0;
   virtual bool serves() const = 0;
   // It serves, and has a store. Without one it passes requests on.
-  virtual bool holds() const { return serves(); }
+  virtual bool holds() const = 0;
   // REQUIRES: serves().
   virtual void Submit(Request request, ResultFn done) = 0;
   virtual ShardStats stats() const = 0;  // all 0 before it serves
+
+  // --- The steps of an operator, as those of Tenancy and Router. REQUIRES: serves(). ---
+  virtual absl::StatusOr<uint64_t> Prepare() = 0;
+  virtual bool StepBack() = 0;
+  virtual absl::Status ChangeMembers(ConfigurationId seen, const MemberChange& change) = 0;
+  struct Standing {
+    Configuration members;
+    std::vector<NodeId> taken_over;  // members that have
+    bool has_files = false;          // of a replica that has seen a change of members
+  };
+  virtual Standing standing() const = 0;
 
   // --- For oracles. These functions change nothing. ---
 

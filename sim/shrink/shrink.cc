@@ -178,6 +178,7 @@ void Shrinker::Plain() {
     set([](Scenario& s) {
       s.world.nodes = 3;
       s.world.groups = 0;
+      s.world.between_regions = {};
       s.world.founders = std::min(s.world.founders, 3u);
       std::erase_if(s.events, [](const Fault& f) { return f.node.value() > 3; });
       for (Fault& fault : s.events) fault.nodes &= 7;

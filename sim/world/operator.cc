@@ -45,7 +45,9 @@ void Operator::Work() {
 std::optional<Layout> Operator::Plan(const Order& order) const {
   const std::map<NodeId, std::string> zones = ZonesOf(world_->options());
   const Placement& placement = world_->placement();
-  Layout layout{{}, {{order.node, zones.at(order.node)}}, removed_};
+  const std::set<NodeId> receivers = ReceiversWith(world_->options(), order.node);
+  Layout layout{{}, {}, removed_};
+  for (const NodeId node : receivers) layout.zones[node] = zones.at(node);
   for (uint32_t group = 0; group < placement.groups(); ++group) {
     const std::vector<NodeId>& members = world_->MembersOf(ShardId(group * placement.slices()));
     layout.groups.emplace_back(members.begin(), members.end());
@@ -54,28 +56,29 @@ std::optional<Layout> Operator::Plan(const Order& order) const {
   if (order.kind == Order::Kind::kRemove) layout.leaving.insert(order.node);
   const absl::Status possible =
       order.kind == Order::Kind::kMove
-          ? layout.MoveGroups({order.group % placement.groups()}, {order.node})
+          ? layout.MoveGroups({order.group % placement.groups()}, receivers)
       : order.kind == Order::Kind::kAdd ? layout.Balance({order.node})
                                         : layout.Balance();
   return possible.ok() ? std::optional(layout) : std::nullopt;
 }
 
-Router* Operator::Reach(NodeId node, ShardId shard) const {
-  return world_->paused(node) ? nullptr : world_->host(node, shard).router();
+Replica* Operator::Reach(NodeId node, ShardId shard) const {
+  ReplicaHost& host = world_->host(node, shard);
+  return host.serves() && !world_->paused(node) ? &host.replica() : nullptr;
 }
 
 absl::Status Operator::Ask(ShardId shard, MemberChange change) {
-  Router* const concerned = Reach(change.member.id, shard);
+  Replica* const concerned = Reach(change.member.id, shard);
   if (change.kind == MemberChange::Kind::kAdd) {
     if (concerned == nullptr) return absl::UnavailableError("it is down");
-    ASSIGN_OR_RETURN(change.member.blank, concerned->tenancy().Prepare());
+    ASSIGN_OR_RETURN(change.member.blank, concerned->Prepare());
   } else if (concerned != nullptr && !concerned->StepBack()) {
     return absl::UnavailableError("it has requests under way");
   }
   const std::vector<NodeId>& members = world_->MembersOf(shard);
-  Router* const asked = Reach(members[rounds_ % members.size()], shard);
+  Replica* const asked = Reach(members[rounds_ % members.size()], shard);
   if (asked == nullptr) return absl::UnavailableError("a member is down");
-  return asked->tenancy().ChangeMembers(world_->ConfigurationOf(shard), change);
+  return asked->ChangeMembers(world_->ConfigurationOf(shard), change);
 }
 
 std::optional<std::string> Operator::FindUnfinished() const {
@@ -85,18 +88,15 @@ std::optional<std::string> Operator::FindUnfinished() const {
     const std::vector<NodeId>& members = world_->MembersOf(shard);
     for (const NodeId node : world_->nodes()) {
       const std::string who = "shard " + ToString(shard) + ": node " + ToString(node);
-      Router* const router = Reach(node, shard);
-      if (router == nullptr) return who + " is down";
-      const Membership seen = router->tenancy().membership();
-      if (seen.configuration.Nodes() != members) return who + " does not know the members";
-      if (seen.configuration.Find(node) != nullptr) {
-        if (seen.taken_over != members)
-          return who + " does not know that all members have taken over";
-      } else if (const Shard* left = router->tenancy().shard();
-                 left != nullptr && !seen.configuration.WasRemoved(node)) {
-        if (left->membership().configuration.changed())
-          return who + " keeps what it has given away";
-      }
+      const Replica* const replica = Reach(node, shard);
+      if (replica == nullptr) return who + " is down";
+      const Replica::Standing seen = replica->standing();
+      if (seen.members.Nodes() != members) return who + " does not know the members";
+      const bool is_member = seen.members.Find(node) != nullptr;
+      if (is_member && seen.taken_over != members)
+        return who + " does not know that all members have taken over";
+      if (!is_member && seen.has_files && !seen.members.WasRemoved(node))
+        return who + " keeps what it has given away";
     }
   }
   return std::nullopt;

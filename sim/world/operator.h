@@ -24,7 +24,7 @@ class Operator {
   // Each is carried out after those before. One that is not possible then is dropped.
   void Add(NodeId node) { Take({Order::Kind::kAdd, node}); }
   void Remove(NodeId node) { Take({Order::Kind::kRemove, node}); }
-  // `node` takes the place of the one of its zone in this group of slots.
+  // `node` takes the place of the one of its zone in this group of slots (ReceiversWith).
   void Move(uint32_t group, NodeId node) { Take({Order::Kind::kMove, node, group}); }
   // A change that is not made yet, a member that has not taken over, or a replica that was given
   // away and is still there.
@@ -44,7 +44,7 @@ class Operator {
   std::optional<Layout> Plan(const Order& order) const;
   absl::Status Ask(ShardId shard, MemberChange change);
   // Null unless it serves and runs.
-  Router* Reach(NodeId node, ShardId shard) const;
+  Replica* Reach(NodeId node, ShardId shard) const;
 
   World* const world_;
   std::deque<Order> orders_;

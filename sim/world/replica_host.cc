@@ -332,6 +332,7 @@ void ReplicaHost::Resume() {
 bool ReplicaHost::serves() const { return process_ != nullptr && process_->replica->serves(); }
 
 const Replica& ReplicaHost::replica() const { return *process_->replica; }
+Replica& ReplicaHost::replica() { return *process_->replica; }
 
 NativeReplica* ReplicaHost::native() const {
   return process_ == nullptr ? nullptr : dynamic_cast<NativeReplica*>(process_->replica.get());

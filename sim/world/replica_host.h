@@ -87,7 +87,8 @@ class ReplicaHost final : private ReplicaEvents {
   bool holds() const { return running() && replica().holds(); }
   // REQUIRES: running().
   const Replica& replica() const;
-  // For operators and tests. Null unless the shard serves, in this process.
+  Replica& replica();
+  // For tests. Null unless the shard serves, in this process.
   Router* router() const;
   // The same, and also null if the node does not hold it.
   Shard* shard() const;

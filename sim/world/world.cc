@@ -18,7 +18,9 @@ constexpr Duration kRequestCheckEvery = Seconds(1);
 // the next one. That a node is back, the others may only learn from its next heartbeat.
 GapBounds BoundsOf(const WorldOptions& options) {
   const Duration rarest = options.shard.resend_after * 16;
-  const Duration silence = options.link.loss.numerator == 0 ? rarest : rarest * 6;
+  const Duration near = options.link.loss.numerator == 0 ? rarest : rarest * 6;
+  // While slots move to another region, proposers may lose a few rounds to each other over there.
+  const Duration silence = near + options.between_regions * 16;
   GapBounds bounds{.well_for = std::max(rarest, options.shard.heartbeat_every),
                    .silence = silence,
                    .request = silence * 2};
@@ -51,11 +53,12 @@ World::World(uint64_t seed, WorldOptions options)
     members_.push_back({{placement_.ReplicasOf(ShardId(s))}});
   for (const std::string& object : options_.objects) watch_.Intern(object);
   network_.SetAllLinks(options_.link);
+  if (options_.between_regions > Duration()) SeparateRegions();
   network_.set_frame_size(
       [](const Frame& frame) { return WireSize(static_cast<const Message&>(*frame)); });
   if (options_.record) hash_.StartRecording();
-  network_.set_on_send([this](NodeId from, ShardId, NodeId to, const Frame& frame) {
-    OnSend(from, to, static_cast<const Message&>(*frame));
+  network_.set_on_send([this](NodeId from, ShardId shard, NodeId to, const Frame& frame) {
+    OnSend(from, shard, to, static_cast<const Message&>(*frame));
   });
   if (options_.wire) {
     network_.set_carry([this](const Frame& frame, FrameNumber number, bool corrupt) {
@@ -95,10 +98,25 @@ World::World(uint64_t seed, WorldOptions options)
 
 World::~World() = default;
 
-void World::OnSend(NodeId from, NodeId to, const Message& message) {
+void World::SeparateRegions() {
+  const auto are_apart = [this](NodeId one, NodeId other) {
+    return InDifferentRegions(options_, one, other);
+  };
+  regions_.emplace(&judge_, are_apart);
+  for (const NodeId node : nodes()) {
+    for (const NodeId other : nodes()) {
+      if (are_apart(node, other)) network_.SetDistance(node, other, options_.between_regions);
+    }
+    for (const ShardId shard : shards())
+      regions_->OnMembers(node, shard, Configuration::OfFounders(MembersOf(shard)));
+  }
+}
+
+void World::OnSend(NodeId from, ShardId shard, NodeId to, const Message& message) {
   // First, so that the message an oracle rejects is seen.
   if (tracing()) Trace("n" + ToString(from) + " -> n" + ToString(to) + "  " + ToString(message));
   watch_.OnSend(from, to, message);
+  if (regions_.has_value()) regions_->OnSend(from, to, shard, ConfigurationOf(shard), message);
   if (on_send_) on_send_(from);
 }
 
@@ -106,6 +124,7 @@ void World::OnMembers(NodeId node, ShardId shard, const Configuration& configura
   if (tracing()) Trace("n" + ToString(node) + " counts by " + ToString(configuration));
   if (members_[shard.value()].Note(node, configuration))
     no_gap_.OnMembers(shard, configuration.Nodes(), now());
+  if (regions_.has_value()) regions_->OnMembers(node, shard, configuration);
   for (ObjectTrack& object : watch_.ledger().objects()) {
     if (placement_.ShardOfObject(object.name) == shard)
       watch_.OnMembers(node, object, configuration);
@@ -197,6 +216,7 @@ void World::Start(NodeId node) {
   if (running(node)) return;
   Tell(node, NodeChange::kStarts);
   if (on_start_) on_start_(node);
+  if (regions_.has_value()) regions_->OnStart(node);
   ++NodeAt(node).lives;
   ForEachShard(node, [](ReplicaHost& shard) { shard.Start(); });
 }

@@ -31,6 +31,7 @@
 #include "sim/oracles/convergence.h"
 #include "sim/oracles/judge.h"
 #include "sim/oracles/no_gap.h"
+#include "sim/oracles/regions.h"
 #include "sim/oracles/right_to_stall.h"
 #include "sim/oracles/watch.h"
 #include "sim/sim_clock.h"
@@ -182,7 +183,8 @@ class World {
   void ForEachShard(NodeId node, Verb verb) {
     for (auto& shard : NodeAt(node).shards) verb(*shard);
   }
-  void OnSend(NodeId from, NodeId to, const Message& message);
+  void SeparateRegions();
+  void OnSend(NodeId from, ShardId shard, NodeId to, const Message& message);
   void OnMembers(NodeId node, ShardId shard, const Configuration& configuration);
   // What the receiver decodes. A flipped bit has to be noticed.
   Frame CarryByWire(const Frame& frame, FrameNumber number, bool corrupt);
@@ -206,6 +208,7 @@ class World {
   Judge judge_;
   Health health_;
   NoGap no_gap_;
+  std::optional<Regions> regions_;  // if there are two
   History history_;
   Watch watch_;
   NodeHook on_send_;

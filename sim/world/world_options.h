@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -25,6 +26,9 @@ struct WorldOptions {
   // Not 0: the slots of 3 or 5 founders form so many groups, and the nodes lie in three zones.
   uint32_t groups = 0;
   uint32_t shards = 1;  // of each group
+  // Not 0: of six nodes, 4 to 6 are a second region, and messages between the two take so much
+  // longer. Needs `groups`.
+  Duration between_regions;
   ShardOptions shard;
   storage::StoreOptions store;
   storage::EngineOptions engines = SmallEngines();
@@ -52,6 +56,9 @@ struct WorldOptions {
 // With zones, node i lies in zone (i - 1) mod 3. Otherwise each node is a zone of its own.
 bool HasZones(const WorldOptions& options);
 std::map<NodeId, std::string> ZonesOf(const WorldOptions& options);
+// The nodes that get a group of slots which moves to `node`: with regions all of its region.
+std::set<NodeId> ReceiversWith(const WorldOptions& options, NodeId node);
+bool InDifferentRegions(const WorldOptions& options, NodeId one, NodeId other);
 Placement PlacementOf(const WorldOptions& options);
 
 }  // namespace paxosstore::sim

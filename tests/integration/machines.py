@@ -1,5 +1,6 @@
 """Real nodes that join and leave by paxosctl. REQUIRES: tools/ and tests/ are on the path."""
 
+import functools
 import os
 import pathlib
 import subprocess
@@ -9,9 +10,16 @@ import unittest
 
 from live import config
 from patience import PATIENCE, REQUESTS
+from ports import free_port
 from real_nodes import RealNodes
 
 SMALL = 'store { segment_size: "1MiB" }'
+
+
+@functools.cache
+def _first_port():
+    """Nine machines need many ports. So the tests of a process use the same ones, one after the other."""
+    return free_port(9)
 
 
 class Machines(RealNodes):
@@ -19,7 +27,7 @@ class Machines(RealNodes):
 
     def __init__(self, binary, folder, settings, zones):
         self.zones = zones
-        super().__init__(binary, folder, settings=settings, count=9)
+        super().__init__(binary, folder, settings=settings, count=9, port=_first_port())
 
     def config(self, number):
         os.makedirs(os.path.join(self.folder, f"m{number}"), exist_ok=True)

@@ -6,7 +6,9 @@
 
 import os
 import shutil
+import socketserver
 import sys
+import threading
 import unittest
 
 sys.dont_write_bytecode = True
@@ -51,7 +53,7 @@ class Members(MachinesTest):
         self.assertGreater(load.steps, 0)
         self.assertIsNone(load.gave_up)
         self.assertEqual(writer.lost(load, self.nodes.ports(6)[1]), [])
-        self.assertEqual({slots[2][1] for slots in self.nodes.ask(4, ("CLUSTER", "SLOTS"))[0]}, {self.nodes.ports(i)[1] for i in (4, 5, 6)})
+        self.assertEqual({node[1] for slots in self.nodes.ask(4, ("CLUSTER", "SLOTS"))[0] for node in slots[2:]}, {self.nodes.ports(i)[1] for i in (4, 5, 6)})
         self.assertRegex(self.ctl("health", self.nodes.config(4), code=1), r"5 +down")
 
     def test_the_list_of_members_is_no_key(self):
@@ -94,6 +96,25 @@ class Members(MachinesTest):
         self.nodes.kill(1)
         self.check_hashes(4)
         self.check_hashes(5)
+
+    def test_a_node_that_comes_back_empty_between_two_questions_of_health_is_not_well(self):
+        self.join(4)
+        self.wait_until(lambda: "quorum_reachable:1" in self.nodes.ask(4, ("INFO",))[0])
+        empty = self.nodes.ask(4, ("INFO",))[0].encode()
+        self.ctl("cluster", "add", self.nodes.address(1), self.nodes.address(4))
+        self.wait_until(lambda: self.run_ctl("health", self.nodes.config(1)).returncode == 0)
+        self.nodes.kill(4)
+
+        class AnswersOnlyInfo(socketserver.BaseRequestHandler):
+            def handle(self):
+                if b"INFO" in self.request.recv(1000):
+                    self.request.sendall(b"$%d\r\n%s\r\n" % (len(empty), empty))
+
+        socketserver.TCPServer.allow_reuse_address = True
+        node = self.enterContext(socketserver.TCPServer(("127.0.0.1", self.nodes.ports(4)[1]), AnswersOnlyInfo))
+        threading.Thread(target=node.serve_forever, daemon=True).start()
+        self.addCleanup(node.shutdown)
+        self.assertIn("has not heard yet", self.ctl("health", self.nodes.config(1), code=1))
 
     def test_a_replaced_machine_that_boots_once_does_not_lock_out_the_new_one(self):
         self.nodes.kill(2)

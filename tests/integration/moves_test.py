@@ -102,13 +102,14 @@ class Moves(MachinesTest):
         self.assertIn("where they belong already", self.cluster("rebalance"))
         self.wait_until(lambda: self.holders(1, 9000) == {4, 5, 6} and self.holders(4, 0) == {1, 2, 3})
         self.check_keys(1)
-        # Each region serves its own slots without the other one: those of "b" are 3300, of "a" 15495.
+        # Each region serves its own slots without the other one: those of "b" are 3300, of "c" 7365, of "a" 15495.
         self.nodes.kill(1, 2, 3)
         self.nodes.ask(4, ("SET", "a", "us"))
         self.nodes.start(1, 2, 3)
         self.nodes.kill(4, 5, 6)
         self.nodes.ask(1, ("SET", "b", "eu"))
-        self.assertIn("CLUSTERDOWN", str(self.nodes.try_once(1, ("GET", "a"))))
+        self.wait_until(lambda: "does not reach a majority" in str(self.nodes.try_once(1, ("GET", "a"))))
+        self.assertEqual(self.nodes.ask(1, ("MGET", "b", "c"), ("WATCH", "b")), [["eu", None], "OK"])
         self.nodes.start(4, 5, 6)
         self.cluster("move-slots", 1, 2, 3, "--groups", 1)
         self.assertIn("still answers", self.files("join", 7, node=4, code=2, zone="us/a"))
@@ -119,6 +120,40 @@ class Moves(MachinesTest):
         self.nodes.kill(4, 5, 6)
         self.check_keys(3)
         self.assertEqual(self.nodes.ask(2, ("MGET", "a", "b"), ("DBSIZE",)), [["us", "eu"], KEYS + 2])
+
+    def recover(self, *sources, groups, flags=()):
+        """Nodes 1 to 3 go on with a new cluster out of the data of `sources`."""
+        made = os.path.join(self.nodes.folder, "made")
+        told = self.ctl("recover", *map(self.nodes.data, sources), "--cluster", "new", "--to", made, "--yes", *flags)
+        self.assertIn(f"groups: {groups}", told)
+        self.nodes.zones = "abc"
+        self.nodes.configure("new", f"groups: {groups}")
+        for node in (1, 2, 3):
+            shutil.rmtree(self.nodes.data(node))
+            os.rename(os.path.join(made, f"node-{node}"), self.nodes.data(node))
+        self.nodes.start(1, 2, 3)
+        self.check_keys(1)
+        return told
+
+    def test_a_cluster_with_one_group_gets_more_and_then_grows(self):
+        self.begin("", "abc")
+        self.nodes.stop(1, 2, 3)
+        self.assertIn("Nothing is lost", self.recover(1, 2, 3, groups=4, flags=("--groups", 4)))
+        self.ctl("cluster", "token", self.nodes.config(1), "--out", self.token.with_name("new token"))
+        self.token = self.token.with_name("new token")
+        self.join(4, zone="a")
+        self.cluster("move-slots", self.nodes.address(4), "--groups", 0)
+        self.assertIn("1,2,3 -> 2,3,4", self.cluster("rebalance"))
+        self.wait_until(lambda: [self.replicas_on_disk(node) for node in (1, 4)] == [2, 2])
+        self.check_keys(4)
+
+    def test_two_zones_of_six_nodes_become_a_new_cluster(self):
+        self.begin("", "abcabc")
+        self.nodes.stop(1, 2, 3, 4, 5, 6)
+        whole_zone = ("recover", self.nodes.data(1), self.nodes.data(4), "--cluster", "new", "--to", self.nodes.data(9), "--yes")
+        self.assertIn("--nodes: is needed", self.ctl(*whole_zone, code=2))
+        self.assertIn("other nodes hold shard", self.ctl(*whole_zone[:2], *whole_zone[3:], code=2))
+        self.assertIn("Nothing is lost", self.recover(1, 4, 2, 5, groups=8, flags=("--nodes", "1,2,3")))
 
     def test_of_five_members_none_goes_while_the_next_one_has_no_room(self):
         self.begin("groups: 2", "abcde")

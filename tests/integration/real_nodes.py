@@ -15,8 +15,8 @@ from ports import free_port
 class RealNodes:
     """Three nodes, or six in three zones. Node i has its data in folder/d<i>, its configuration in folder/n<i>.textproto, its log in folder/n<i>.log."""
 
-    def __init__(self, binary, folder, cluster="test", settings="", count=3):
-        self.binary, self.folder, self.port = binary, folder, free_port(count)
+    def __init__(self, binary, folder, cluster="test", settings="", count=3, port=None):
+        self.binary, self.folder, self.port = binary, folder, port or free_port(count)
         self.numbers = range(1, count + 1)
         self.running = {}
         self.configure(cluster, settings)
@@ -79,6 +79,16 @@ class RealNodes:
                 pass
             if time.monotonic() > deadline:
                 raise AssertionError(f"node {number} answers {str(replies)[-300:]}\n{self.log(number)[-2000:]}")
+            time.sleep(0.05)
+
+    def await_down(self, number, down=()):
+        """Until node `number` tells clients that exactly these nodes are down."""
+        deadline = time.monotonic() + PATIENCE
+        while True:
+            lines = self.ask(number, ("CLUSTER", "NODES"))[0].splitlines()
+            if [int(line.split()[0], 16) for line in lines if "fail" in line] == list(down):
+                return
+            assert time.monotonic() < deadline, lines
             time.sleep(0.05)
 
 

@@ -69,6 +69,8 @@ class SixNodes(unittest.TestCase):
                     self.assertEqual(client.pipeline(commands)[1::2], [str(i) for i in range(20)])
 
     def test_clients_that_route_by_themselves_find_the_nodes(self):
+        for node in ALL:
+            self.nodes.await_down(node)
         slots = self.nodes.ask(1, ("CLUSTER", "SLOTS"))[0]
         for node in ALL:
             self.assertEqual(self.nodes.ask(node, ("CLUSTER", "SLOTS"))[0], slots)
@@ -84,6 +86,16 @@ class SixNodes(unittest.TestCase):
         for key in range(KEYS):
             self.assertTrue(client.set(f"r{key}", key))
         self.assertEqual([client.get(f"r{key}") for key in range(KEYS)], [str(key) for key in range(KEYS)])
+        self.nodes.kill(1)
+        for node in ALL[1:]:
+            self.nodes.await_down(node, [1])
+        # A new one: Debian's redis-py may fail by itself when it reads the topology again.
+        client = redis.cluster.RedisCluster("127.0.0.1", self.nodes.port + 2, decode_responses=True)
+        self.addCleanup(client.close)
+        self.assertEqual([client.get(f"r{key}") for key in range(KEYS)], [str(key) for key in range(KEYS)])
+        self.nodes.start(1)
+        self.nodes.await_down(2)
+        self.assertEqual(self.nodes.ask(2, ("CLUSTER", "SLOTS"))[0], slots)
 
     def test_who_waits_anywhere_is_served_from_anywhere(self):
         for queue in ("q1", "q2", "q3"):

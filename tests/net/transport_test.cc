@@ -7,6 +7,7 @@
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/write.hpp>
 #include <chrono>
+#include <deque>
 #include <memory>
 #include <string>
 #include <thread>
@@ -191,6 +192,25 @@ TEST_F(TransportTest, DeadPeerIsNoticedByItsSilence) {
   ASSERT_TRUE(RunUntil(loop_, [&] { return held.size() >= 2; }));
   EXPECT_TRUE(a.Logged("nothing heard from it any more")) << a.lines.str();
   stuck.close();
+}
+
+TEST_F(TransportTest, AHundredNodesConnectToOneAtOnce) {
+  TcpNetworkOptions patient;
+  patient.heartbeat_every = Seconds(3600);
+  Endpoint hub(&loop_, 1, patient);
+  hub.Listen();
+  std::deque<Endpoint> others;
+  std::vector<PeerAddress> addresses;
+  for (uint32_t node = 2; node <= 101; ++node) {
+    Endpoint& other = others.emplace_back(&loop_, node, patient);
+    other.Listen();
+    other.network->Start(other.me, {hub.address()});
+    addresses.push_back(other.address());
+  }
+  hub.network->Start(hub.me, addresses);
+  EXPECT_TRUE(RunUntil(loop_, [&] {
+    return std::ranges::all_of(others, [](Endpoint& one) { return one.network->peers_up() == 1; });
+  }));
 }
 
 TEST_F(TransportTest, IdleConnectionsStayUpByHeartbeats) {

@@ -48,7 +48,7 @@ jobs:
           git config --global --add safe.directory "$PWD"
           git worktree add ../before HEAD^
           (cd ../before && tools/build dev paxsim-guest)
-          build/dev/bin/paxsim campaign rolling_upgrade rolling_downgrade mixed_for_long --seeds 100 \
+          build/dev/bin/paxsim campaign rolling_upgrade rolling_downgrade mixed_for_long moves_while_upgrading --seeds 100 \
             --guest "all=$(realpath ../before)/build/dev/bin/paxsim-guest" | tee -a campaign.txt
       - name: Job summary
         if: always()

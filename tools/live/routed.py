@@ -12,6 +12,7 @@ from live import resp
 SLOTS = 16384
 _TIMEOUT = 2.0
 _REST = 0.2  # so long a node that cannot be reached is asked last
+_REFRESH = 0.5  # a node that is back gets its slots again
 _PATIENCE = 20.0
 
 
@@ -72,6 +73,8 @@ class Load:
                 time.sleep(0.002)
             self.longest = max(self.longest, time.monotonic() - began)
             self.acknowledged[number] = step + 1
+            if time.monotonic() > self._looked + _REFRESH:
+                self._look_again(gone=None)
             if self._stop.is_set():
                 return
 

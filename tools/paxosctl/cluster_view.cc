@@ -128,7 +128,8 @@ std::set<NodeId> Survey::Former() const {
   return nodes;
 }
 
-absl::StatusOr<NodeConfig> LoadCurrentConfig(const std::string& file, std::set<NodeId>* unaware) {
+absl::StatusOr<NodeConfig> LoadCurrentConfig(const std::string& file,
+                                             std::map<NodeId, uint64_t>* shards_of) {
   ASSIGN_OR_RETURN(NodeConfig config, LoadConfig(file, std::nullopt));
   for (const NodeConfig::Node& node : config.nodes) {
     const absl::StatusOr<ClusterView> view = ClusterView::At(node);
@@ -139,9 +140,8 @@ absl::StatusOr<NodeConfig> LoadCurrentConfig(const std::string& file, std::set<N
       // From here, the address in the file may be the only one that works.
       const NodeConfig::Node* named = config.Find(id);
       members.push_back(survey[id].view.ok() || named == nullptr ? survey[id].node : *named);
-      for (size_t i = 0; unaware != nullptr && survey[id].view.ok() && i < survey.shards().size();
-           ++i) {
-        if (survey.shards()[i].Has(id) && !survey[id].view->shards[i].Has(id)) unaware->insert(id);
+      for (const ShardView& shard : survey.shards()) {
+        if (shards_of != nullptr && shard.Has(id)) ++(*shards_of)[id];
       }
     }
     config.nodes = std::move(members);

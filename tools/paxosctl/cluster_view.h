@@ -79,9 +79,9 @@ class Survey {
 };
 
 // LoadConfig, with the nodes that are members now, and where they are now, if any node tells.
-// `unaware` gets those that do not know of some shard that they are its members.
+// `shards_of` then gets the number of shards that each of them is to hold.
 absl::StatusOr<NodeConfig> LoadCurrentConfig(const std::string& file,
-                                             std::set<NodeId>* unaware = nullptr);
+                                             std::map<NodeId, uint64_t>* shards_of = nullptr);
 
 // "10.0.0.1:7001"
 std::string AddressOf(const NodeConfig::Node& node);

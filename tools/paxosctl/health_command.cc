@@ -1,9 +1,9 @@
 // paxosctl health: how a running cluster is, and whether one more node may go.
 #include <algorithm>
 #include <chrono>
+#include <map>
 #include <memory>
 #include <optional>
-#include <set>
 #include <string>
 #include <thread>
 #include <vector>
@@ -22,8 +22,8 @@ namespace {
 constexpr char kHealthFooter[] = R"(
 FILE is the configuration file of any node of the cluster.
   votes        the number of nodes whose votes count, as this node sees it
-  to restore   objects that this node may have forgotten, or that differed in its last comparison with
-               another node. Until it is 0, these objects have fewer good copies than they should
+  to restore   objects that this node may have forgotten, whose elements it lacks, or that differed in its
+               last comparison with another node. Until it is 0, they have fewer good copies than they should
 
 Exit codes, for scripts that stop one node after another:
   0 every node is up and complete: it is safe to stop any one of them
@@ -57,14 +57,16 @@ std::vector<NodeHealth> AskAll(const NodeConfig& config) {
   return nodes;
 }
 
-// What keeps a node from being complete; empty: nothing.
-std::string Trouble(const NodeConfig& config, const NodeHealth& node,
-                    const std::set<NodeId>& unaware) {
+// What keeps a node that is to hold `shards` from being complete; empty: nothing. Only its one
+// answer counts: between two questions it may have started, or lost its disk.
+std::string Trouble(const NodeConfig& config, const NodeHealth& node, uint64_t shards) {
   if (!node.info.has_value()) return "down: " + node.error;
   const std::string cluster = node.info->Text("cluster_name");
   if (cluster != config.cluster) return "belongs to another cluster: '" + cluster + "'";
   // With an empty disk it misses nothing, until the others have told it.
-  if (unaware.contains(NodeId(node.id))) return "has not heard yet what it is to hold";
+  const bool tells = !node.info->Text("shards_held").empty();  // older programs do not
+  if (tells && node.info->Number("shards_held") < shards)
+    return "has not heard yet what it is to hold";
   const std::string awaited = node.info->Text("awaited_nodes");
   if (!awaited.empty()) return "cannot take part before it has heard from node " + awaited;
   if (node.info->Number("quorum_reachable") == 0) return "reaches no majority";
@@ -101,14 +103,14 @@ void PrintAwaitedPrograms(const std::vector<NodeHealth>& nodes) {
 }
 
 absl::StatusOr<int> Health(const std::string& file) {
-  std::set<NodeId> unaware;
-  ASSIGN_OR_RETURN(const NodeConfig config, LoadCurrentConfig(file, &unaware));
+  std::map<NodeId, uint64_t> shards_of;
+  ASSIGN_OR_RETURN(const NodeConfig config, LoadCurrentConfig(file, &shards_of));
   const std::vector<NodeHealth> nodes = AskAll(config);
   Table table({"node", "votes", "keys", "to restore", "in quarantine", "trouble"});
   size_t whole = 0, serving = 0;
   bool restoring = false;
   for (const NodeHealth& node : nodes) {
-    const std::string trouble = Trouble(config, node, unaware);
+    const std::string trouble = Trouble(config, node, shards_of[NodeId(node.id)]);
     if (trouble.empty()) ++whole;
     if (!node.info.has_value()) {
       table.Add({std::to_string(node.id), "", "", "", "", trouble});

@@ -19,8 +19,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// So much is written before it is waited for.
-constexpr uint64_t kWrittenAtOnce = 64 << 20;
+// So much is written to a shard before it is waited for.
+constexpr uint64_t kWrittenAtOnce = 16 << 20;
 
 // The store of one shard, made from nothing.
 class NewShard {
@@ -134,10 +134,12 @@ absl::StatusOr<NewClusterReport> MakeNewCluster(const std::vector<CopiesOfShard>
   if (error) return absl::UnavailableError("cannot make " + first + ": " + error.message());
   const Generations generations = NextGeneration(copies, identity);
   NewClusterReport report;
-  for (size_t i = 0; i < copies.size(); ++i) {
-    NewShard shard;
-    RETURN_IF_ERROR(shard.Open(first + "/shard-" + std::to_string(i)));
-    RETURN_IF_ERROR(ForEachNewest(copies[i], [&](const NewestObject& object) {
+  const Placement placement = identity.MakePlacement();
+  std::vector<NewShard> shards(placement.shards());
+  for (size_t i = 0; i < shards.size(); ++i)
+    RETURN_IF_ERROR(shards[i].Open(first + "/shard-" + std::to_string(i)));
+  for (const CopiesOfShard& old : copies) {
+    RETURN_IF_ERROR(ForEachNewest(old, [&](const NewestObject& object) {
       if (object.unreadable) {
         report.unreadable.push_back(object.name);
         return absl::OkStatus();
@@ -145,10 +147,11 @@ absl::StatusOr<NewClusterReport> MakeNewCluster(const std::vector<CopiesOfShard>
       ++report.objects;
       if (object.finished) ++report.finished;
       if (object.incomplete) report.incomplete.push_back(object.name);
-      return shard.Write(object);
+      return shards[placement.ShardOfObject(object.name).value()].Write(object);
     }));
-    RETURN_IF_ERROR(shard.Finish(generations));
   }
+  for (NewShard& shard : shards) RETURN_IF_ERROR(shard.Finish(generations));
+  shards.clear();
   RETURN_IF_ERROR(CopyToOthers(identity, to));
   return report;
 }

@@ -21,7 +21,8 @@ struct NewClusterReport {
 };
 
 // Makes the folder `to` with one data_dir for each member in `identity`: node-1, node-2, ...
-// Everything is durable when it returns. `copies` is by shard.
+// Everything is durable when it returns. `copies` is by shard of the old cluster; the new one may
+// have others.
 [[nodiscard]] absl::StatusOr<NewClusterReport> MakeNewCluster(
     const std::vector<CopiesOfShard>& copies, const DataIdentity& identity, const std::string& to);
 

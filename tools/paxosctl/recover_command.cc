@@ -34,6 +34,9 @@ paxosctl takes the newest state of each key in any of the folders. A write that 
 counts as done. The cluster gets a new name, so that it refuses a node that still runs on a disk of the old
 cluster. Move that folder away and start the node without it.
 
+The new cluster has 1, 3 or 5 nodes, also if the old one had more: `paxosctl cluster add` lets it grow again.
+With --groups this is also the way for a sound cluster that was founded with too few groups of slots.
+
 paxosctl only reads the given folders. Exit codes: 0 done, 1 done, but some data is incomplete, 2 nothing done.)";
 
 struct Order {
@@ -41,6 +44,7 @@ struct Order {
   std::string to;
   std::string cluster;
   std::vector<uint32_t> nodes;
+  uint32_t groups = 0;  // 0: as many as before
   bool yes = false;
 };
 
@@ -48,13 +52,9 @@ absl::StatusOr<std::vector<DataIdentity>> WhoseData(const Order& order) {
   std::vector<DataIdentity> sources;
   for (const std::string& folder : order.from) {
     ASSIGN_OR_RETURN(DataIdentity one, ReadDataIdentity(folder));
-    if (one.zoned) {
-      return absl::UnimplementedError(
-          folder + ": is of a cluster with zones, from which no new one can be made yet");
-    }
     const bool fits =
         sources.empty() || (one.cluster == sources[0].cluster && one.shards == sources[0].shards &&
-                            one.groups == sources[0].groups);
+                            one.groups == sources[0].groups && one.members == sources[0].members);
     if (!fits) {
       return absl::InvalidArgumentError(folder + ": is of another cluster than " + order.from[0]);
     }
@@ -69,28 +69,36 @@ absl::StatusOr<std::vector<DataIdentity>> WhoseData(const Order& order) {
   return sources;
 }
 
-// The newest that any copy knows.
-Configuration LastMembers(const DataIdentity& identity, const CopiesOfShard& copies) {
-  Configuration last = Configuration::OfFounders(identity.members);
-  for (const auto& copy : copies) {
-    const Configuration& known = copy->entries().generations().configuration;
-    if (known.id > last.id) last = known;
+// Of each shard, the newest that any copy knows.
+std::vector<Configuration> LastMembers(const Placement& placement,
+                                       const std::vector<CopiesOfShard>& shards) {
+  std::vector<Configuration> lasts;
+  for (uint32_t i = 0; i < shards.size(); ++i) {
+    Configuration& last =
+        lasts.emplace_back(Configuration::OfFounders(placement.ReplicasOf(ShardId(i))));
+    for (const auto& copy : shards[i]) {
+      const Configuration& known = copy->entries().generations().configuration;
+      if (known.id > last.id) last = known;
+    }
   }
-  return last;
+  return lasts;
 }
 
-// Members whose data is whole: two folders of one node prove no more than one does.
-size_t WholeNodes(const Configuration& last, const std::vector<DataIdentity>& sources,
-                  const std::vector<CopiesOfShard>& shards) {
+// Members of some shard whose data is whole: two folders of one node prove no more than one does.
+std::set<NodeId> WholeNodes(const std::vector<DataIdentity>& sources,
+                            const std::vector<CopiesOfShard>& shards,
+                            const std::vector<Configuration>& lasts) {
   std::set<NodeId> nodes;
-  for (size_t i = 0; i < sources.size(); ++i) {
-    const bool whole = std::ranges::none_of(shards, [&](const CopiesOfShard& copies) {
-      return copies[i]->incomplete() &&
-             LastMembers(sources[0], copies).Find(sources[i].node) != nullptr;
-    });
-    if (whole && last.Find(sources[i].node) != nullptr) nodes.insert(sources[i].node);
+  for (size_t source = 0; source < sources.size(); ++source) {
+    size_t held = 0, whole = 0;
+    for (size_t i = 0; i < shards.size(); ++i) {
+      if (lasts[i].Find(sources[source].node) == nullptr) continue;
+      ++held;
+      if (!shards[i][source]->incomplete()) ++whole;
+    }
+    if (held > 0 && whole == held) nodes.insert(sources[source].node);
   }
-  return nodes.size();
+  return nodes;
 }
 
 size_t CountNodes(const std::vector<DataIdentity>& sources) {
@@ -137,14 +145,15 @@ absl::StatusOr<int> Recover(const Order& order) {
   RETURN_IF_ERROR(CheckOrder(order));
   ASSIGN_OR_RETURN(const std::vector<DataIdentity> sources, WhoseData(order));
   ASSIGN_OR_RETURN(const std::vector<CopiesOfShard> shards, OpenCopies(order.from));
-  // During a change the shards differ. Then the one counts of which least is here.
-  std::vector<Configuration> lasts;
-  for (const CopiesOfShard& copies : shards) lasts.push_back(LastMembers(sources[0], copies));
-  Configuration anywhere;
-  for (const Configuration& one : lasts)
-    anywhere.members.insert(anywhere.members.end(), one.members.begin(), one.members.end());
+  const Placement old = sources[0].MakePlacement();
+  const std::vector<Configuration> lasts = LastMembers(old, shards);
+  const std::set<NodeId> whole = WholeNodes(sources, shards, lasts);
+  const auto count_whole = [&whole](const Configuration& one) {
+    return std::ranges::count_if(one.Nodes(), [&](NodeId node) { return whole.contains(node); });
+  };
+  // Where the shards differ, the one counts of which least is here.
   const Configuration last = std::ranges::min(lasts, {}, [&](const Configuration& one) {
-    return 2 * static_cast<int64_t>(WholeNodes(one, sources, shards)) - std::ssize(one.members);
+    return 2 * count_whole(one) - std::ssize(one.members);
   });
   if (order.nodes.empty() && last.members.size() % 2 == 0) {
     return absl::InvalidArgumentError(
@@ -153,19 +162,24 @@ absl::StatusOr<int> Recover(const Order& order) {
   const auto is_elsewhere = [&last](const Configuration& one) {
     return one.Nodes() != last.Nodes();
   };
-  if (order.nodes.empty() && sources[0].groups > 1 && std::ranges::any_of(lasts, is_elsewhere)) {
+  if (order.nodes.empty() && old.groups() > 1 && std::ranges::any_of(lasts, is_elsewhere)) {
     return absl::InvalidArgumentError(
         "--nodes: is needed; the groups of slots were on different nodes, and a new cluster has 3 "
         "or 5");
   }
-  const size_t whole = WholeNodes(last, sources, shards);
-  if (!Agrees(order, sources, last.members.size(), whole))
-    return absl::CancelledError("nothing has been done");
   DataIdentity identity = sources[0];
   identity.cluster = order.cluster;
   identity.members = order.nodes.empty() ? last.Nodes() : std::vector<NodeId>();
   for (const uint32_t node : order.nodes) identity.members.emplace_back(node);
   std::ranges::sort(identity.members);
+  identity.zoned = false;
+  identity.groups = order.groups > 0              ? order.groups
+                    : identity.members.size() > 1 ? old.groups()
+                                                  : 1;
+  if (identity.groups > 1 && identity.members.size() == 1)
+    return absl::InvalidArgumentError("--groups: is only for a cluster with 3 or 5 nodes");
+  if (!Agrees(order, sources, last.members.size(), static_cast<size_t>(count_whole(last))))
+    return absl::CancelledError("nothing has been done");
   ASSIGN_OR_RETURN(const NewClusterReport report, MakeNewCluster(shards, identity, order.to));
   absl::PrintF("%u objects; %u writes were taken to have been made that may not have been\n",
                report.objects, report.finished);
@@ -179,10 +193,12 @@ absl::StatusOr<int> Recover(const Order& order) {
     absl::PrintF("%s/node-%u: the data_dir of node %u\n", order.to, node.value(), node.value());
   }
   absl::PrintF("In all configurations now: cluster: \"%s\"\n", order.cluster);
-  if (identity.groups > 1) absl::PrintF("They keep groups: %u\n", identity.groups);
-  if (last.changed()) absl::PrintF("They name exactly these nodes, and no `founders`.\n");
-  const bool all_there = report.incomplete.empty() && report.unreadable.empty() &&
-                         WholeNodes(anywhere, sources, shards) == CountNodes(sources);
+  if (identity.groups > 1 || old.groups() > 1)
+    absl::PrintF("... and groups: %u\n", identity.groups);
+  if (last.changed() || sources[0].zoned)
+    absl::PrintF("They name exactly these nodes, and no `founders`.\n");
+  const bool all_there =
+      report.incomplete.empty() && report.unreadable.empty() && whole.size() == CountNodes(sources);
   return all_there ? kSound : kDamaged;
 }
 
@@ -198,6 +214,8 @@ void AddRecover(const Command& paxosctl) {
   command.Text("--cluster", &order->cluster, "The name of the new cluster").Required();
   command.Numbers("--nodes", &order->nodes,
                   "The ids of its nodes: 1, 3 or 5 of them; default: those of the old cluster");
+  command.Number("--groups", &order->groups, "Its groups of slots; default: as many as before", 1,
+                 64);
   command.Flag("--yes", &order->yes, "Do not ask for confirmation");
   command.Footer(kRecoverFooter);
   command.Runs([order] { return ExitCode(Recover(*order)); });

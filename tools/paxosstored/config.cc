@@ -10,6 +10,7 @@
 
 #include "core/base/check.h"
 #include "core/base/status_macros.h"
+#include "core/paxos/group.h"
 #include "net/server/password_hash.h"
 #include "settings/shard_settings.h"
 #include "settings/text_file.h"
@@ -228,12 +229,16 @@ std::vector<NodeId> NodeConfig::FoundersByZone() const {
   return ids;
 }
 
-Placement NodeConfig::MakePlacement() const {
-  const std::vector<NodeId> ids = FoundersByZone();
-  if (!FoundedInZones()) return Placement(ids, shards, groups);
+Placement PlacementOf(const std::vector<NodeId>& founders, uint32_t shards, uint32_t groups) {
+  if (founders.size() <= kReplicasMax) return Placement(founders, shards, groups);
   std::array<Placement::Nodes, Placement::kZones> zones;
-  for (size_t i = 0; i < ids.size(); ++i) zones[i / NodesOfZone()].push_back(ids[i]);
+  for (size_t i = 0; i < founders.size(); ++i)
+    zones[i * zones.size() / founders.size()].push_back(founders[i]);
   return Placement(zones, shards);
+}
+
+Placement NodeConfig::MakePlacement() const {
+  return PlacementOf(FoundersByZone(), shards, groups);
 }
 
 uint32_t NodeConfig::ShardsHere() const {

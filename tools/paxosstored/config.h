@@ -73,6 +73,9 @@ struct NodeConfig {
   uint32_t AllShards() const;
 };
 
+// `founders`: ascending, or zone by zone if they are more than five.
+Placement PlacementOf(const std::vector<NodeId>& founders, uint32_t shards, uint32_t groups);
+
 // `self` overrides the value in the file. InvalidArgument with one line for each error; NotFound if
 // the file cannot be read.
 // `any_size`: sizes and times may be those of a simulated node.

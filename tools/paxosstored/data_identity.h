@@ -28,6 +28,7 @@ struct DataIdentity {
   uint32_t groups = 1;
 
   uint32_t AllShards() const;
+  Placement MakePlacement() const { return PlacementOf(members, shards, groups); }
   friend bool operator==(const DataIdentity&, const DataIdentity&) = default;
 };
 // Reads the identity of a folder with data of any format. FailedPrecondition if there is none.

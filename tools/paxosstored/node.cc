@@ -24,6 +24,8 @@ constexpr Duration kDrainMax = Seconds(3);
 // The members may not know it yet.
 constexpr Duration kTellOfRemovalFor = Milliseconds(2500);
 constexpr Duration kLookForNewerPrograms = Seconds(1);
+// Clients are sent elsewhere when a node has not been reached for so long; or not yet at all.
+constexpr Duration kDownAfter = Milliseconds(200), kFirstContactMax = Seconds(3);
 
 template <typename T, typename Owners>
 std::vector<T*> PointersTo(const Owners& owners) {
@@ -149,6 +151,7 @@ void Node::Serve() {
         "no majority of the nodes is reachable yet: commands on keys are refused until then");
   }
   WatchDataFormat();
+  WatchOthers({});
   server_->Start(PointersTo<net::Backend>(backends_), shards_.incarnation);
   log_->info("ready: clients are served at {}:{}, peers at {}:{}", config_.resp_listen,
              config_.Self().resp_port, config_.peer_listen, config_.Self().peer_port);
@@ -193,6 +196,20 @@ void Node::WatchDataFormat() {
   data_format_.Follow(others, clock_.Now());
   server_->SetDataFormats({data_format_.now(), config_.reads_upto, data_format_.Awaited(others)});
   home().After(kLookForNewerPrograms, [this] { WatchDataFormat(); });
+}
+
+void Node::WatchOthers(std::map<NodeId, Instant> down_from) {
+  const Instant now = clock_.Now();
+  std::set<NodeId> down;
+  for (const NodeId node : book_.Members()) {
+    Instant& from = down_from.try_emplace(node, now + kFirstContactMax).first->second;
+    if (node == config_.self || hosts_[shards_.first.value()]->network().Connected(node))
+      from = now + kDownAfter;
+    if (now >= from) down.insert(node);
+  }
+  server_->SetDown(std::move(down));
+  home().After(kDownAfter / 2,
+               [this, known = std::move(down_from)]() mutable { WatchOthers(std::move(known)); });
 }
 
 void Node::BeginShutdown(const std::string& why) {

@@ -11,6 +11,7 @@
 #define PAXOSSTORE_TOOLS_PAXOSSTORED_NODE_H_
 
 #include <boost/asio/signal_set.hpp>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -47,6 +48,7 @@ class Node {
   FolderFormat::Announced DataFormatsOfOthers() const;
   void JoinThenServe();
   void WatchDataFormat();
+  void WatchOthers(std::map<NodeId, Instant> down_from);
   void Serve();
   void WatchSignals();
   void BeginShutdown(const std::string& why);

@@ -16,6 +16,7 @@ constexpr Duration kAwaitMax = Seconds(1);
 constexpr Duration kAwaitPoll = Milliseconds(2);
 constexpr Duration kLookForNews = Seconds(1);
 constexpr Duration kLookForVoters = Milliseconds(100);
+constexpr Duration kTimeToMeet = Milliseconds(500);
 
 }  // namespace
 
@@ -153,7 +154,7 @@ void ShardHost::Connect(Incarnation incarnation) {
   network_.Start(IdentityOf(*config_, route().shard, incarnation, random_.Next(Draw::kKnob) | 1),
                  {});
   FollowRoute();
-  WatchVoters(UINT32_MAX);
+  WatchVoters(UINT32_MAX, 0, clock_.Now());
   WatchNews();
 }
 
@@ -162,13 +163,16 @@ void ShardHost::FollowRoute() {
   if (is_connected_) network_.SetPeers(PeersOf(route(), nodes_.all, nodes_.may_have_moved));
 }
 
-// Clients are not refused for what may be over in a moment: it has to be seen twice.
-void ShardHost::WatchVoters(uint32_t before) {
+// Clients are not refused for what may be over in a moment: it has to be seen twice, and not just
+// after a node has connected.
+void ShardHost::WatchVoters(uint32_t before, uint32_t connected, Instant since) {
+  if (std::exchange(connected, network_.peers_up()) < network_.peers_up()) since = clock_.Now();
   const Shard* const member = router_->tenancy().member();
-  const uint32_t now = member == nullptr ? UINT32_MAX : member->stats().voters;
+  const bool is_known = member != nullptr && clock_.Now() - since >= kTimeToMeet;
+  const uint32_t now = is_known ? member->stats().voters : UINT32_MAX;
   reach_.voters = std::max(before, now);
   reach_.is_member = member != nullptr;
-  loop_->After(kLookForVoters, [this, now] { WatchVoters(now); });
+  loop_->After(kLookForVoters, [=, this] { WatchVoters(now, connected, since); });
 }
 
 }  // namespace paxosstore

@@ -65,7 +65,7 @@ class ShardHost {
   void Connect(Incarnation incarnation);
   void FollowRoute();
   void AwaitOthers(Instant deadline);
-  void WatchVoters(uint32_t before);
+  void WatchVoters(uint32_t before, uint32_t connected, Instant since);
   void WatchNews();
   const Route& route() { return router_->tenancy().route(); }
 

@@ -234,6 +234,13 @@ constexpr BugBudget kBudgets[] = {
     {BugNamed("kWaitersLeftBehind"), "", 0, "sim_members_test"},
     {BugNamed("kLeavesWithOpenWrites"), "", 0, "sim_members_test"},
     {BugNamed("kPatienceGrowsForEver"), "moves_under_everything", 300},
+    {BugNamed("kUsualLearntInRepair"), "", 0, "core_replica_group_test"},
+    {BugNamed("kRepairHeedsOwnClients"), "", 0, "sim_members_test"},
+    {BugNamed("kRepairSlowForNobody"), "", 0, "core_replica_group_test"},
+    {BugNamed("kLackingElementsUncounted"), "", 0, "sim_members_test"},
+    {BugNamed("kBackoffIgnoresDistance"), "", 0, "sim_members_test"},
+    {BugNamed("kRecoveryNeedsAPause"), "", 0, "sim_members_test"},
+    {BugNamed("kChosenPutsOffRecovery"), "", 0, "sim_members_test"},
 };
 
 }  // namespace

@@ -77,9 +77,8 @@ int Execute(const ExploreFlags& flags, const Invocation& invocation) {
                  "--replicas: 1, 3 or 5, and as many as --writers and --readers at least\n");
     return kBadUsage;
   }
-  const bool none_left = std::max(flags.world.added, flags.world.removed) >= flags.world.replicas;
-  if (none_left || (flags.world.changes() > 0 && flags.world.lost_disks > 0)) {
-    std::fprintf(stderr, "--added, --removed: fewer than --replicas, and not with --lost-disks\n");
+  if (std::max(flags.world.added, flags.world.removed) >= flags.world.replicas) {
+    std::fprintf(stderr, "--added, --removed: fewer than --replicas\n");
     return kBadUsage;
   }
   if (const auto code = SwitchBugOn(flags.bug, "--bug", invocation)) return *code;

@@ -53,7 +53,9 @@ Applier::Level Applier::BringUp(Object& object) {
   ElementBatch batch;
   if (Gather(object, applied, &batch)) return Give(object, chosen, batch);
   if (!core_->failed) GiveUpToGap(object, applied);
-  return core_->failed ? Level::kFailed : Level::kBehind;
+  if (core_->failed) return Level::kFailed;
+  if (!object.copying.has_value()) copies_->Enqueue(object.name);
+  return Level::kBehind;
 }
 
 // An entry is missing here. Those before it are applied all the same: maybe nobody else has them,

@@ -26,7 +26,8 @@ class Applier {
   // The object has just been loaded into memory. Checks that its log has the entries that the
   // engine still needs.
   void OnLoaded(Object& object);
-  // Applies the entries up to the newest chosen one, as far as this replica holds them.
+  // Applies the entries up to the newest chosen one, as far as this replica holds them. An object
+  // that stays behind waits for a copy.
   Level BringUp(Object& object);
   // Applies `batch`, which gives the elements of `entry`.
   Level Give(Object& object, EntryId entry, const ElementBatch& batch);

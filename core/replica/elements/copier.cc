@@ -201,7 +201,8 @@ void Copier::Finish(Object& object, const ElementsReply& reply, const ElementCop
   } else {
     // An image of several pieces ends with the changes since its first one.
     const bool had_none = core_->seam.engine->Applied(object.name) == EntryId();
-    ++(had_none ? core_->stats.copied_by_image : core_->stats.copied_by_changes);
+    ++(had_none || step.batch.clear ? core_->stats.copied_by_image
+                                    : core_->stats.copied_by_changes);
   }
   SOMETIMES(kCopyEnded);
   if (step.entry > core_->seam.engine->Applied(object.name)) {
@@ -218,8 +219,9 @@ void Copier::Finish(Object& object, const ElementsReply& reply, const ElementCop
 void Copier::AskOn(Object& object, uint64_t bytes) {
   Copying& copying = *object.copying;
   if (copying.wanted) return AskDonor(object);
-  const Duration pause = Nanoseconds(static_cast<int64_t>(
+  const Duration least = Nanoseconds(static_cast<int64_t>(
       bytes * 1'000'000'000 / std::max<uint64_t>(core_->options.copy_bytes_per_second, 1)));
+  const Duration pause = core_->RestAfterRepair({}, least);
   copying.round = 0;  // waiting on purpose
   copying.ask_at = core_->Now() + pause;
   Arm(pause);

@@ -1,8 +1,18 @@
 #include "core/replica/elements/object_elements.h"
 
+#include <algorithm>
+
 #include "core/base/buggify.h"
+#include "core/base/planted_bug.h"
 
 namespace paxosstore {
+namespace {
+
+// Before the next copies begin, and how many objects are looked at then.
+constexpr Duration kRestLeast = Milliseconds(2);
+constexpr int kLookedAtOnce = 32;
+
+}  // namespace
 
 void ObjectElements::OnChosen(Object& object) {
   const ValuePtr& value = object.log().chosen_value();
@@ -30,6 +40,34 @@ void ObjectElements::OnTimer() {
     object.unapplied.clear();
     if (copies.HasRoom()) copier.Start(object, /*wanted=*/false);
   }
+}
+
+void ObjectElements::CopyNextSoon() {
+  if (PLANTED_BUG(kBehindUntilAsked) || std::exchange(copies_next_, true)) return;
+  core_->seam.executor->After(
+      std::max(rested_at_ - core_->Now(), kRestLeast), core_->Guarded([this] {
+        if (copies.HasNext()) rested_at_ = core_->Now() + core_->RestAfterRepair({}, kRestLeast);
+        for (int i = 0; i < kLookedAtOnce && copies.HasNext() && !core_->failed; ++i) {
+          if (Object* object = objects_->Get(copies.TakeNext()))
+            copier.Prepare(*object, /*wanted=*/false);
+        }
+        copies_next_ = false;
+        if (copies.HasNext()) CopyNextSoon();
+      }));
+}
+
+uint64_t ObjectElements::CountLacking() const {
+  if (PLANTED_BUG(kLackingElementsUncounted)) return 0;
+  // That these are behind, the timer is about to find out.
+  const auto follows_gap = [this](const Object& object) {
+    if (object.copying.has_value() || object.unapplied.empty()) return false;
+    const EntryId applied = core_->seam.engine->Applied(object.name);
+    const auto& [first, value] = object.unapplied.front();
+    const bool rests_on_earlier = value->elements == Value::Elements::kChanged;
+    const EntryId from = rests_on_earlier ? applied : first.Previous();
+    return from.value() + object.unapplied.size() < object.log().chosen().value();
+  };
+  return copies.lacking() + static_cast<uint64_t>(std::ranges::count_if(unapplied_, follows_gap));
 }
 
 void ObjectElements::ApplyAll() {

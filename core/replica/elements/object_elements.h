@@ -16,12 +16,13 @@ namespace paxosstore {
 class ObjectElements {
  public:
   ObjectElements(ShardCore* core, Members* members, Objects* objects)
-      : copies(core),
+      : copies(core, [this] { CopyNextSoon(); }),
         applier(core, objects, &copies),
         copier(core, members, objects, &applier, &copies),
         donor(core, members, objects, &applier, &copier),
         comparer(core, members, objects, &applier, &copier),
-        core_(core) {}
+        core_(core),
+        objects_(objects) {}
 
   // The engine gets the new entry soon, together with the following ones.
   void OnChosen(Object& object);
@@ -30,6 +31,8 @@ class ObjectElements {
   // The engine reports this. From now on this replica keeps the older entries only for others that
   // may be a little behind.
   void OnDurable(std::string_view object, EntryId entry);
+  // The objects that are known to lack elements here.
+  uint64_t CountLacking() const;
 
   OpenCopies copies;
   Applier applier;
@@ -39,10 +42,13 @@ class ObjectElements {
 
  private:
   void OnTimer();
+  void CopyNextSoon();
 
   ShardCore* core_;
+  Objects* objects_;
   ObjectList<ApplyTag> unapplied_;  // objects with entries that the engine does not have yet
-  bool armed_ = false;
+  bool armed_ = false, copies_next_ = false;
+  Instant rested_at_;
 };
 
 }  // namespace paxosstore

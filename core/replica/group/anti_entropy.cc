@@ -132,7 +132,12 @@ ReplicaIndex AntiEntropy::ChoosePeer() {
 
 void AntiEntropy::Mend(const Page& page) {
   for (const std::string& name : page.behind) {
-    if (core_->failed || PLANTED_BUG(kBehindUntilAsked) || !elements_->copies.HasRoom()) break;
+    if (core_->failed || PLANTED_BUG(kBehindUntilAsked)) break;
+    if (!elements_->copies.HasRoom()) {
+      const Object* held = objects_->Peek(name);
+      if (held == nullptr || !held->copying.has_value()) elements_->copies.Enqueue(name);
+      continue;
+    }
     Object* object = objects_->Get(name);
     if (object == nullptr) return;
     elements_->copier.Prepare(*object, /*wanted=*/false);
@@ -290,21 +295,23 @@ void AntiEntropy::Receive(const VersionDigestReply& reply) {
   round_.differing += reply.differ;
   const uint32_t found = reply.differ + Settle();
   const bool much = !round_.found_little || found >= kMuch || (found > 0 && BUGGIFY(kHurryForOne));
-  if (much && !core_->failed && !PLANTED_BUG(kAntiEntropyNeverHurries)) HurryOn();
+  if (much && !core_->failed && !PLANTED_BUG(kAntiEntropyNeverHurries))
+    HurryOn(/*repairs=*/found > 0);
 }
 
 // Where there is much to mend, or nobody knows yet whether there is, the next step does not wait
 // for its time, but only until what this one has brought is durable: as fast as the links and the
 // disk, and never faster.
-void AntiEntropy::HurryOn() {
+void AntiEntropy::HurryOn(bool repairs) {
   SOMETIMES(kAntiEntropyHurried);
   step_.hurried = true;
   core_->seam.store->Barrier(
-      [this, alive = core_->alive, number = step_.number](const absl::Status& durable) {
+      [this, repairs, alive = core_->alive, number = step_.number](const absl::Status& durable) {
         if (!*alive || core_->failed || !durable.ok()) return;
         // As long as the other replica and the disk were busy with the step.
         const Duration took = core_->Now() - step_.begun;
-        core_->seam.executor->After(took, core_->Guarded([this, number] {
+        const Duration rest = repairs ? core_->RestAfterRepair(took, took * 2) : took;
+        core_->seam.executor->After(rest, core_->Guarded([this, number] {
           if (number == step_.number) NextStep();
         }));
       });

@@ -73,7 +73,7 @@ class AntiEntropy {
   bool MarkOrNote(const std::string& name);
   void Scrub();
   uint32_t Settle();
-  void HurryOn();
+  void HurryOn(bool repairs);
   void Compare(NodeId from, VersionDigest digest, std::vector<VersionDigest::Item> ours);
   std::vector<VersionDigest::Item> Held(std::string_view after, std::string_view upto,
                                         size_t limit) const;

@@ -40,11 +40,13 @@ void Heartbeats::Send(ReplicaIndex to) {
   beat.has_room = core_->seam.store->HasRoom();
   beat.shown = core_->seam.clock->WallNow();
   beat.first = !members_->HasMet(to);
+  beat.repair = core_->repair.Say(core_->Now());
   members_->Send(node, std::make_shared<const Message>(beat));
 }
 
 void Heartbeats::Receive(NodeId from, Generation generation, const Heartbeat& beat) {
   members_->Hear(from, generation, beat);
+  core_->repair.Hear(core_->Now(), from, beat.repair);
   // What this replica knows of it may be what it has to know before it votes.
   if (beat.first) Send(members_->group.IndexOf(from));
   // Also of a replica that does not know all objects yet: what it has voted on counts.

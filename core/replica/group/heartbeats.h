@@ -1,7 +1,7 @@
 // Each replica sends a heartbeat to each of the others once a second, and more often at first. It
 // says that the replica is there, whether it hears the receiver, whether it votes and has disk
-// space, what its clock shows, and how much of its log is durable. It also says what the sender
-// remembers about the receiver.
+// space, what its clock shows, how repair is to go on (repair_pace.h), and how much of its log is
+// durable. It also says what the sender remembers about the receiver.
 //
 // The last part reveals an old disk: an old copy of the data folder, a folder that was not mounted
 // for a while, or a log without its end. Such a disk looks intact by itself. But the others

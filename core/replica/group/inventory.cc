@@ -125,14 +125,14 @@ void Inventory::BeginSome() {
     round_->begun = *next;
   }
   const bool last = round_->open.upper_bound(round_->begun) == round_->open.end();
-  core_->seam.executor->After(Seconds(1) * objects / std::max(core_->options.inventory_rate, 1u),
-                              core_->Guarded([this, last, among = members_->configuration.id] {
-                                if (round_ == nullptr || among != members_->configuration.id)
-                                  return;
-                                if (!last) return BeginSome();
-                                round_->resting = false;
-                                Continue();
-                              }));
+  const Duration least = Seconds(1) * objects / std::max(core_->options.inventory_rate, 1u);
+  auto go_on = [this, last, among = members_->configuration.id] {
+    if (round_ == nullptr || among != members_->configuration.id) return;
+    if (!last) return BeginSome();
+    round_->resting = false;
+    Continue();
+  };
+  core_->seam.executor->After(core_->RestAfterRepair({}, least), core_->Guarded(go_on));
   Continue();
 }
 

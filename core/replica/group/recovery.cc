@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "core/base/planted_bug.h"
+
 namespace paxosstore {
 namespace {
 
@@ -19,7 +21,16 @@ void Recovery::Start(Object& object) {
 
 void Recovery::Receive(Object& object, NodeId from, const ReadReply& reply) {
   ProtocolStep step;
-  if (!object.protocol.Witness(from, reply, MakesDo(), step)) return;
+  if (object.protocol.Witness(from, reply, MakesDo(), step)) End(object, std::move(step));
+}
+
+void Recovery::LookAgain(Object& object) {
+  if (!object.protocol.asks_witnesses() || PLANTED_BUG(kRecoveryNeedsAPause)) return;
+  ProtocolStep step;
+  if (object.protocol.TrustIfWitnessed(MakesDo(), step)) End(object, std::move(step));
+}
+
+void Recovery::End(Object& object, ProtocolStep step) {
   objects_->CarryOut(object, std::move(step));
   if (!core_->failed) core_->events->Advance(object);
   if (!core_->failed) core_->events->OnRecovered(object);

@@ -21,6 +21,9 @@ class Recovery {
   void Start(Object& object);
   // A reply that may belong to a question of this part.
   void Receive(Object& object, NodeId from, const ReadReply& reply);
+  // A newer entry may be chosen, which the replies were waiting for. While somebody writes without
+  // a break, new replies would always name a later one.
+  void LookAgain(Object& object);
 
   // The operator's command, as for Shard::Recover: use what is left of the object, or of all
   // objects.
@@ -30,6 +33,8 @@ class Recovery {
   bool MakesDo() const { return core_->Now() < make_do_until_; }
 
  private:
+  void End(Object& object, ProtocolStep step);
+
   ShardCore* core_;
   Members* members_;
   Objects* objects_;

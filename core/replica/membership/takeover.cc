@@ -63,8 +63,9 @@ void Takeover::ReadSome() {
     });
     requests_->queue.Add(*object, std::move(op));
   }
-  next_at_ = core_->Now() + Seconds(1) * static_cast<int64_t>(reading_) /
-                                std::max(core_->options.inventory_rate, 1u);
+  read_at_ = core_->Now();
+  least_ =
+      Seconds(1) * static_cast<int64_t>(reading_) / std::max(core_->options.inventory_rate, 1u);
 }
 
 // The read may have become part of a write of this replica. That is as good: the earlier members
@@ -78,8 +79,12 @@ void Takeover::OnRead(std::string name, bool read) {
     page_.objects.push_back(std::move(name));
   }
   if (--reading_ > 0) return;
-  core_->seam.store->Barrier(core_->IfDurable(InThisRun(
-      [this] { Later(std::max(next_at_ - core_->Now(), Duration()), &Takeover::ReadSome); })));
+  core_->seam.store->Barrier(core_->IfDurable(InThisRun([this] { Rest(); })));
+}
+
+void Takeover::Rest() {
+  const Duration took = core_->Now() - read_at_;
+  Later(core_->RestAfterRepair(took, least_), &Takeover::ReadSome);
 }
 
 void Takeover::Finish() {

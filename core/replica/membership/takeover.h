@@ -7,8 +7,7 @@
 //
 // - the newest chosen entry, and the elements;
 // - the highest promise at the next entry. Its proposer may have collected a majority of the
-// earlier
-//   members, and rely on it that no lower ballot succeeds.
+//   earlier members, and rely on it that no lower ballot succeeds.
 //
 // Those who answer count by the new members already. So the earlier ones cannot decide anything
 // afterwards. Nothing is written for an object that is up to date.
@@ -52,6 +51,7 @@ class Takeover {
   void List();
   void ReadSome();
   void OnRead(std::string name, bool read);
+  void Rest();
   void Finish();
 
   ShardCore* core_;
@@ -63,7 +63,8 @@ class Takeover {
   uint64_t run_ = 0;
   ObjectPage page_;     // with the objects that are left of it
   size_t reading_ = 0;  // objects
-  Instant next_at_;     // when the next ones may be read
+  Instant read_at_;     // when that began
+  Duration least_;      // that they may take
   uint64_t taken_ = 0;
 };
 

@@ -229,8 +229,10 @@ void ObjectProtocol::Add(Effects&& fx, bool again, ProtocolStep& step) {
 void ObjectProtocol::OnChosen(ProtocolStep& step) {
   // Nobody waits for a round that only settles, and what it was to settle is settled.
   if (reading() && read_->settles) read_.reset();
-  // The questions of a read stay open. Otherwise others who write often enough would put off for
-  // ever that they are asked again.
+  // The questions of a recovery or a read stay open. Otherwise others who write often enough would
+  // put off for ever that they are asked again.
+  if (alarm_ == Alarm::kRecovery && asks_witnesses() && !PLANTED_BUG(kChosenPutsOffRecovery))
+    return;
   const bool asks_again = reading() && alarm_ == Alarm::kResend;
   const bool stops = PLANTED_BUG(kChosenPutsOffRead) || PLANTED_BUG(kChosenDisarmsReadTimer);
   if (!asks_again || stops) StopAlarm(step);
@@ -270,6 +272,11 @@ bool ObjectProtocol::Witness(NodeId from, const ReadReply& reply, bool make_do,
                              ProtocolStep& step) {
   if (!asks_witnesses() || recovery_->round != reply.round) return false;
   recovery_->reports[group_->IndexOf(from)] = {true, reply.recovering, reply.chosen, reply.pending};
+  return TrustIfWitnessed(make_do, step);
+}
+
+bool ObjectProtocol::TrustIfWitnessed(bool make_do, ProtocolStep& step) {
+  if (!asks_witnesses()) return false;
   std::optional<Ballot> promise = recovery_->PromiseToTrust(*group_, log_.chosen());
   if (!promise.has_value() && (make_do || recovery_->make_do)) {
     promise = recovery_->PromiseToMakeDo(*group_, log_.chosen());
@@ -351,9 +358,14 @@ Wait ObjectProtocol::ForAnswer() const {
               Milliseconds(static_cast<int64_t>(bytes / kBytesPerMillisecond))};
 }
 
+// The winner needs two round trips in peace. Between continents these take longer than any usual
+// backoff. That shows in how often messages were sent again. The wait ends when the entry is
+// chosen.
 Wait ObjectProtocol::Backoff() const {
   if (conflicts_ > 2) SOMETIMES(kBackoffGrew);
-  return {Wait::Kind::kBackoff, pace_->backoff * (int64_t{1} << conflicts_)};
+  const bool is_far = conflicts_ > 0 && resends_ > 0 && !PLANTED_BUG(kBackoffIgnoresDistance);
+  const Duration round_trips = is_far ? pace_->answer * (int64_t{1} << resends_) : Duration();
+  return {Wait::Kind::kBackoff, std::max(pace_->backoff * (int64_t{1} << conflicts_), round_trips)};
 }
 
 void ObjectProtocol::CheckInvariants() const {

@@ -99,6 +99,8 @@ class ObjectProtocol {
   void AskAgain(uint64_t round, bool awaited, ProtocolStep& step);
   // `from` has answered. True if this replica may vote again.
   bool Witness(NodeId from, const ReadReply& reply, bool make_do, ProtocolStep& step);
+  // The same for the answers so far. It is as if the last one had come now.
+  bool TrustIfWitnessed(bool make_do, ProtocolStep& step);
   // This replica has never voted on the object.
   void Trust(ProtocolStep& step);
   // CHECKs what holds at the end of a turn: also that whoever waits for answers will ask again.

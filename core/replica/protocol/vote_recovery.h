@@ -6,8 +6,7 @@
 // Let i be the newest entry that any of them knows to be chosen:
 //
 //   at i+1 one of them has accepted a value    the forgotten vote may have made it chosen, or may
-//   still
-//                                              do so: wait until this entry is chosen
+//                                              still do so: wait until this entry is chosen
 //   at i+1 some of them have promised          whoever collected our forgotten promise made its own
 //                                              durable first, and reports it: repeating the largest
 //                                              reported promise is enough

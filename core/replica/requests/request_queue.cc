@@ -68,6 +68,8 @@ void RequestQueue::Finish(OpPtr op, Result result) {
               "this name was used for another request",
               /*for_good=*/true};
   }
+  const Instant now = core_->Now();
+  core_->repair.NoteRequest(now, now - op->deadline + core_->options.request_timeout);
   ShardStats& stats = core_->stats;
   if (result.outcome == Outcome::kOk) ++(op->writes ? stats.writes : stats.reads);
   if (result.outcome == Outcome::kUnknown) ++stats.unknown;

@@ -116,7 +116,7 @@ bool Same(const CompareQuery& a, const CompareQuery& b) {
 bool Same(const Heartbeat& a, const Heartbeat& b) {
   return a.log_upto == b.log_upto && a.known == b.known && a.known_upto == b.known_upto &&
          a.hears == b.hears && a.votes == b.votes && a.has_room == b.has_room &&
-         a.shown == b.shown && a.first == b.first;
+         a.shown == b.shown && a.first == b.first && a.repair == b.repair;
 }
 
 bool Same(const CompareReply& a, const CompareReply& b) {
@@ -197,6 +197,7 @@ std::vector<Message> AllKinds() {
   all.emplace_back(CompareQuery{});
   all.emplace_back(CompareReply{});
   all.emplace_back(Heartbeat{});
+  all.emplace_back(Heartbeat{.known = {}, .shown = {}, .repair = {true, 16}});
   Request request;
   request.object = "k";
   request.commands.push_back(std::get<model::Command>(model::ParseCommand({"SET", "k", "v\n"})));

@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <set>
 #include <string>
 
@@ -123,55 +124,107 @@ TEST(MembersInASmallWorld, ChangeWithoutBreakingAPromise) {
   for (const SmallWorldLimits& world :
        {SmallWorldLimits{.replicas = 4, .writers = 1, .alarms = 0, .crashes = 1, .added = 1},
         SmallWorldLimits{.writers = 1, .alarms = 1, .crashes = 0, .removed = 2},
-        SmallWorldLimits{.alarms = 0, .crashes = 0, .added = 2}}) {
+        SmallWorldLimits{.alarms = 0, .crashes = 0, .added = 2},
+        SmallWorldLimits{.writers = 1, .alarms = 0, .crashes = 0, .lost_disks = 1, .added = 1}}) {
     const Exploration found = Explore(world, Always);
     EXPECT_FALSE(found.failure.has_value()) << found.failure->what;
     EXPECT_TRUE(found.complete);
   }
 }
 
-// Three become five: too many states for all of them, so this is one schedule. Replica 1 (counted
-// from 0) has the promise of replica 2 and falls silent, while the others choose among five.
+// One schedule of a world with too many states for all of them. Replicas are counted from 0.
+class Script {
+ public:
+  using Kind = Move::Kind;
+  using Replicas = std::set<uint8_t>;
+
+  explicit Script(SmallWorldLimits world) : world_(world) {}
+
+  // False if one of them cannot do it now.
+  bool Each(const Replicas& replicas, Kind kind, uint32_t which = 0) {
+    return std::ranges::all_of(replicas, [&](uint8_t replica) {
+      return MakeFirst([&](const Move& move) {
+        return move.replica == replica && move.kind == kind && move.which == which;
+      });
+    });
+  }
+  // Until they have heard all that these have said, and synced it.
+  void Hear(const Replicas& replicas, const std::set<size_t>& from) {
+    const auto fits = [&](const Move& move) {
+      const bool arrives = move.kind == Kind::kDeliver && !delivered_.contains(move.which) &&
+                           from.contains(space_.message(move.which).from);
+      return replicas.contains(move.replica) && (arrives || move.kind == Kind::kSync);
+    };
+    while (MakeFirst(fits)) {
+    }
+  }
+  int answered() const { return state_.answered; }
+
+  std::optional<Failure> failure;
+
+ private:
+  bool MakeFirst(absl::FunctionRef<bool(const Move&)> fits) {
+    std::optional<Move> next;
+    space_.ForEachMove(state_, [&](const Move& move, const auto&, const auto&) {
+      if (!next.has_value() && fits(move)) next = move;
+    });
+    if (!next.has_value() || failure.has_value()) return false;
+    if (next->kind == Kind::kDeliver) delivered_.insert(next->which);
+    state_ = space_.Make(state_, *next, &failure);
+    return true;
+  }
+
+  const SmallWorldLimits world_;
+  StateSpace space_{&world_};
+  StateSpace::State state_ = space_.First();
+  std::set<uint32_t> delivered_;
+};
+
+// Three become five. Replica 1 has the promise of replica 2 and falls silent, while the others
+// choose among five.
 std::optional<Failure> AnOldProposerReturns() {
   using Kind = Move::Kind;
-  const SmallWorldLimits world{.replicas = 5, .alarms = 3, .crashes = 0, .added = 2};
-  StateSpace space(&world);
-  StateSpace::State state = space.First();
-  std::optional<Failure> failure;
-  const auto each = [&](const std::set<uint8_t>& replicas, Kind kind) {
-    for (const uint8_t replica : replicas) state = space.Make(state, {kind, replica}, &failure);
-  };
-  std::set<uint32_t> delivered;
-  const auto hear = [&](const std::set<uint8_t>& replicas, const std::set<size_t>& from) {
-    while (!failure.has_value()) {
-      std::optional<Move> next;
-      space.ForEachMove(state, [&](const Move& move, const auto&, const auto&) {
-        const bool arrives = move.kind == Kind::kDeliver &&
-                             from.contains(space.message(move.which).from) &&
-                             !delivered.contains(move.which);
-        if (!next && replicas.contains(move.replica) && (arrives || move.kind == Kind::kSync))
-          next = move;
-      });
-      if (!next.has_value()) return;
-      if (next->kind == Kind::kDeliver) delivered.insert(next->which);
-      state = space.Make(state, *next, &failure);
-    }
-  };
-  each({1}, Kind::kAsk);
-  hear({1, 2}, {1});
-  each({0, 2, 3, 4}, Kind::kRegroup);
-  each({0, 2, 3}, Kind::kTakeOver);
-  each({0, 2, 3}, Kind::kAlarm);
-  hear({0, 2, 3}, {0, 2, 3});
-  each({0, 3, 4}, Kind::kRegroup);
-  each({0}, Kind::kAsk);
-  hear({0, 3, 4}, {0, 3, 4});
-  EXPECT_EQ(state.answered, 1);
-  hear({1}, {2});
-  each({1}, Kind::kRegroup);
-  each({1}, Kind::kRegroup);
-  hear({0, 1}, {0, 1});
-  return failure;
+  Script script({.replicas = 5, .alarms = 3, .crashes = 0, .added = 2});
+  script.Each({1}, Kind::kAsk);
+  script.Hear({1, 2}, {1});
+  script.Each({0, 2, 3, 4}, Kind::kRegroup);
+  script.Each({0, 2, 3}, Kind::kTakeOver);
+  script.Each({0, 2, 3}, Kind::kAlarm);
+  script.Hear({0, 2, 3}, {0, 2, 3});
+  script.Each({0, 3, 4}, Kind::kRegroup);
+  script.Each({0}, Kind::kAsk);
+  script.Hear({0, 3, 4}, {0, 3, 4});
+  EXPECT_EQ(script.answered(), 1);
+  script.Hear({1}, {2});
+  script.Each({1}, Kind::kRegroup);
+  script.Each({1}, Kind::kRegroup);
+  script.Hear({0, 1}, {0, 1});
+  return script.failure;
+}
+
+// Three become four. Replica 1 promises the newcomer, and then forgets that and the change.
+std::optional<Failure> ANewcomerHoldsAForgottenPromise() {
+  using Kind = Move::Kind;
+  Script script({.replicas = 4, .writers = 4, .crashes = 0, .lost_disks = 1, .added = 1});
+  EXPECT_TRUE(script.Each({1, 3}, Kind::kRegroup) && script.Each({3}, Kind::kAsk));
+  script.Hear({1, 3}, {1, 3});
+  EXPECT_TRUE(script.Each({1}, Kind::kLoseDisk) && script.Each({0, 2}, Kind::kPutAside, 1));
+  script.Each({1}, Kind::kRecover);
+  script.Hear({0, 1, 2}, {0, 1, 2});
+  script.Each({2}, Kind::kAsk);
+  script.Hear({1, 2}, {1, 2});
+  script.Each({0}, Kind::kRegroup);
+  script.Hear({0, 3}, {0, 3});
+  return script.failure;
+}
+
+TEST(MembersInASmallWorld, DoNotLetALostDiskRejoinAmongEarlierOnes) {
+  EXPECT_FALSE(ANewcomerHoldsAForgottenPromise().has_value());
+  internal_planted_bug::active = BugNamed("kRejoinsAmongFormerMembers");
+  const std::optional<Failure> failure = ANewcomerHoldsAForgottenPromise();
+  internal_planted_bug::active = PlantedBug::kNone;
+  ASSERT_TRUE(failure.has_value());
+  EXPECT_EQ(failure->oracle, "one chosen value") << failure->what;
 }
 
 TEST(MembersInASmallWorld, HaveToTakeOverPromises) {

@@ -5,11 +5,14 @@ import subprocess
 COLOURS = ("#0b6bcb", "#d9480f", "#2b8a3e")
 
 
-def draw(path, title, x_label, panels, marks=()):
+def draw(path, title, x_label, panels, marks=(), logarithmic=False):
     """`panels`: {label of the y axis: {name of a curve: [(x, y)]}}, one below the other. `marks`: [(x, what happens there)]."""
     lines = [f'set terminal svg size 760,{130 + 170 * len(panels)} background "white" font "sans,12"',
              f'set multiplot layout {len(panels)},1 title "{title}"', f'set xlabel "{x_label}"', "set yrange [0:*]", "set lmargin 11",
              'set grid lc "#cccccc"', "set border 3", "set tics nomirror", "set key above right", "set offsets 0,0,graph 0.1,0"]
+    if logarithmic:
+        lines += ["set logscale xy", "set yrange [*:*]", "set autoscale xfix", "unset offsets",
+                  'set format xy "%.0s%c"', "unset mxtics", "unset mytics"]
     for x, what in marks:
         lines += [f"set arrow from {x},graph 0 to {x},graph 1 nohead dt 2", f'set label " {what}" at {x},graph 0.93']
     for y_label, curves in panels.items():

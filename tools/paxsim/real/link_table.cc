@@ -49,7 +49,7 @@ bool LinkTable::Queue(Link& link, size_t bytes, Instant now, Duration* waits) {
 }
 
 Duration LinkTable::Travel(const Link& link) {
-  Duration time = Sample(link.options.latency, random_) + link.extra;
+  Duration time = Sample(link.options.latency, random_) + link.distance + link.extra;
   if (random_.Chance(link.options.reorder)) {
     ++counters_.reordered;
     time = time + random_.Between({}, link.options.reorder_delay_max);

@@ -28,6 +28,7 @@ class LinkTable {
 
   void SetAllLinks(const sim::LinkOptions& options);
   void SetBlocked(uint32_t from, uint32_t to, bool blocked) { At(from, to).blocked = blocked; }
+  void SetDistance(uint32_t from, uint32_t to, Duration far) { At(from, to).distance = far; }
   void SetExtraLatency(uint32_t from, uint32_t to, Duration extra) { At(from, to).extra = extra; }
   void SetBandwidth(uint32_t from, uint32_t to, uint64_t bytes_per_second) {
     At(from, to).bytes_per_second = bytes_per_second;
@@ -45,7 +46,7 @@ class LinkTable {
   struct Link {
     sim::LinkOptions options;
     bool blocked = false;
-    Duration extra = {};
+    Duration distance = {}, extra = {};
     uint64_t bytes_per_second = 0;  // 0: no limit
     Instant free_at = {};
     Instant resets_until = {};

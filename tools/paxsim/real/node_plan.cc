@@ -108,6 +108,7 @@ absl::StatusOr<std::vector<NodePlan>> PlanNodes(const sim::Scenario& scenario,
     plan.argv = {binary, "--config", path, "--any-size"};
     plan.other_binary = other_binary;
     plan.founder = scenario.world.founders == 0 || self <= scenario.world.founders;
+    plan.receivers = sim::ReceiversWith(scenario.world, NodeId(static_cast<uint32_t>(self)));
     plans.push_back(std::move(plan));
   }
   return plans;

@@ -2,6 +2,7 @@
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_NODE_PLAN_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_NODE_PLAN_H_
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -20,6 +21,7 @@ struct NodePlan {
   std::vector<std::string> environment;  // more of it: "NAME=value"
   Address address;                       // for clients
   bool founder = true;                   // else it waits to be added
+  std::set<NodeId> receivers = {};       // sim::ReceiversWith
 };
 
 // Makes the folders `folder`/node-1 ... and writes the configurations. Node i has the address

@@ -41,8 +41,9 @@ void Operator::Begin() {
   } else if (order.kind == sim::FaultKind::kRemoveMember) {
     words.insert(words.end(), {"remove", address(asked), ToString(order.node)});
   } else {
-    words.insert(words.end(), {"move-slots", address(asked), address(order.node), "--groups",
-                               std::to_string(order.amount)});
+    words.insert(words.end(), {"move-slots", address(asked)});
+    for (const NodeId node : cluster_->plan(order.node).receivers) words.push_back(address(node));
+    words.insert(words.end(), {"--groups", std::to_string(order.amount)});
   }
   paxosctl_ =
       std::make_unique<Process>(ProgramStart{words, {}, plan.folder, log(), /*network=*/-1});

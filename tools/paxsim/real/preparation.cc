@@ -75,6 +75,12 @@ absl::StatusOr<std::unique_ptr<Room>> PrepareRoom(const sim::Scenario& scenario,
   for (const std::string& line : Adapt(means, &faults)) Say(line);
   const sim::LinkOptions of_clients{scenario.workload.latency, scenario.workload.loss, {}, {}, {}};
   LinkTable links(seed, scenario.world.nodes, scenario.world.link, of_clients);
+  for (uint32_t from = 1; from <= scenario.world.nodes; ++from) {
+    for (uint32_t to = 1; to <= scenario.world.nodes; ++to) {
+      if (InDifferentRegions(scenario.world, NodeId(from), NodeId(to)))
+        links.SetDistance(from, to, scenario.world.between_regions);
+    }
+  }
   // In our own nodes it also counts syncs.
   const bool preloads = options.system.empty() ||
                         std::any_of(faults.begin(), faults.end(), [](const sim::Fault& fault) {

@@ -21,6 +21,8 @@ INSTANTIATE_TEST_SUITE_P(
         {"kAntiEntropySilent", "AntiEntropy.GivesWhatTheOtherLacksAndAsksForWhatItHas"},
         {"kBehindUntilAsked", "AntiEntropy.RestoresElementsThatNobodyAsksFor"},
         {"kNothingScrubbed", "AntiEntropy.ReadsTheDiskBackToFindWhatHasRotted"},
+        {"kUsualLearntInRepair", "RepairPace.NobodyGetsUsedToARepair"},
+        {"kRepairSlowForNobody", "RepairPace.WithoutClientsNothingWaits"},
     }),
     PlantedBugCases::NameOf);
 

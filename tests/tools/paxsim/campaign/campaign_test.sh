@@ -73,7 +73,7 @@ guest="$(dirname "$paxsim")/paxsim-guest"
 same_hash() { diff <("$paxsim" "$@" | grep 'hash of all') <("$paxsim" "$@" --guest "all=$guest" | grep 'hash of all'); }
 holds AGuestRunsTheSameCampaign same_hash campaign "${scenarios[@]}" --seeds 6 --canary 0 --rerun 3
 expect WhatIsNoGuestIsNamed 2 '/bin/true: is no guest' campaign "${scenarios[@]}" --guest 1=/bin/true
-expect ANodeThatNoClusterHasIsRefused 2 'NODE=PROGRAM' campaign "${scenarios[@]}" --guest "7=$guest"
+expect ANodeThatNoClusterHasIsRefused 2 'NODE=PROGRAM' campaign "${scenarios[@]}" --guest "9=$guest"
 expect AGuestWantsAProgram 2 'NODE=PROGRAM' campaign "${scenarios[@]}" --guest 1=
 expect AGuestWantsANode 2 'NODE=PROGRAM' campaign "${scenarios[@]}" --guest /bin/true
 

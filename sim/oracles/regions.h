@@ -1,0 +1,42 @@
+// Oracle "requests stay in their region": a replica whose members all lie in its own region sends
+// nothing to another one, but answers to what was passed on from there, and who the members are.
+// So nothing that its own clients ask leaves the region.
+#ifndef PAXOSSTORE_SIM_ORACLES_REGIONS_H_
+#define PAXOSSTORE_SIM_ORACLES_REGIONS_H_
+
+#include <functional>
+#include <map>
+#include <utility>
+
+#include "core/base/ids.h"
+#include "core/replica/message.h"
+#include "sim/oracles/judge.h"
+
+namespace paxosstore::sim {
+
+class Regions {
+ public:
+  static constexpr char kName[] = "requests stay in their region";
+  using AreApart = std::function<bool(NodeId, NodeId)>;
+
+  // `judge` must outlive this.
+  Regions(Judge* judge, AreApart are_apart) : judge_(judge), are_apart_(std::move(are_apart)) {}
+
+  // The replica counts by these members.
+  void OnMembers(NodeId node, ShardId shard, const Configuration& configuration);
+  // The node may have lost its disk, and not know where it belongs.
+  void OnStart(NodeId node);
+  // `newest`: by which any replica of the shard counts.
+  void OnSend(NodeId from, NodeId to, ShardId shard, ConfigurationId newest,
+              const Message& message);
+
+ private:
+  Judge* const judge_;
+  const AreApart are_apart_;
+  // Of replicas whose members are all in their region.
+  std::map<std::pair<NodeId, ShardId>, ConfigurationId> at_home_;
+};
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_ORACLES_REGIONS_H_

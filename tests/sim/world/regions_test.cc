@@ -1,0 +1,94 @@
+// Two regions, each the home of half of the slots.
+#include "sim/world/operator.h"
+#include "tests/core/replica/planted_bug_cases.h"
+#include "tests/sim/world/cluster.h"
+
+namespace paxosstore::sim {
+namespace {
+
+// "b" lives on nodes 1 to 3, "a" on nodes 4 to 6.
+class TwoRegions : public Cluster {
+ public:
+  explicit TwoRegions(Duration far) : Cluster(With(far), 1) {
+    operator_.Move(1, n4);
+    for (int i = 0; i < 600 && operator_.FindUnfinished().has_value(); ++i)
+      RunFor(Milliseconds(100));
+    EXPECT_EQ(operator_.FindUnfinished(), std::nullopt);
+    watch().set_tap([this](const Report& report) {
+      const auto* sent = std::get_if<SendReport>(&report);
+      if (sent != nullptr && InDifferentRegions(options(), sent->from, sent->to) &&
+          !std::holds_alternative<MembersNotice>(sent->message.body))
+        ++crossed;
+    });
+  }
+  // Of the slowest of 100 writes and as many reads.
+  Duration Count(NodeId node, const std::string& key) {
+    Duration slowest;
+    for (int i = 0; i < 200; ++i) {
+      const Instant begun = now();
+      EXPECT_EQ(Do(node, (i % 2 == 0 ? "INCR " : "GET ") + key)->outcome, Outcome::kOk);
+      slowest = std::max(slowest, now() - begun);
+    }
+    return slowest;
+  }
+
+  uint64_t crossed = 0;  // messages, but for those that tell of members
+
+ private:
+  static WorldOptions With(Duration far) {
+    WorldOptions options = Options(6, /*repair=*/true);
+    options.founders = 3;
+    options.groups = 2;
+    options.between_regions = far;
+    return options;
+  }
+
+  Operator operator_{this};
+};
+
+TEST(Regions, LocalRequestsNeedNothingOfTheOtherOne) {
+  TwoRegions cluster(Milliseconds(40));
+  EXPECT_LT(cluster.Count(n1, "b"), Milliseconds(40));
+  EXPECT_LT(cluster.Count(n4, "a"), Milliseconds(40));
+  cluster.Partition({{n1, n2, n3}, {n4, n5, NodeId(6)}});
+  cluster.RunFor(Seconds(10));
+  EXPECT_LT(cluster.Count(n2, "b"), Milliseconds(40));
+  EXPECT_LT(cluster.Count(n5, "a"), Milliseconds(40));
+  EXPECT_EQ(cluster.crossed, 0u);
+  EXPECT_EQ(cluster.Ask(n1, "GET a"), "refused");
+}
+
+TEST(Regions, ARemoteRequestCrossesOnceAndComesBack) {
+  for (const Duration far : {Milliseconds(5), Milliseconds(40), Milliseconds(150)}) {
+    SCOPED_TRACE(ToString(far));
+    TwoRegions cluster(far);
+    ASSERT_FALSE(HasFailure());
+    cluster.Count(n1, "a");  // it learns how far they are
+    cluster.crossed = 0;
+    EXPECT_LT(cluster.Count(n1, "a"), far * 2 + Milliseconds(10));
+    // After 200 ms a second replica is asked, however long answers usually take.
+    EXPECT_LE(cluster.crossed, (far < Milliseconds(100) ? 2 : 4) * 200u + 20);
+    EXPECT_EQ(cluster.Ask(n4, "GET a"), "\"200\"");
+  }
+}
+
+TEST(Regions, TheOracleNoticesAQuestionToTheOtherOne) {
+  Judge judge([] { return Moment(); });
+  Regions regions(&judge, [](NodeId one, NodeId other) { return (one <= n3) != (other <= n3); });
+  regions.OnMembers(n1, ShardId(), Configuration::OfFounders({n1, n2, n3}));
+  regions.OnSend(n1, n2, ShardId(), ConfigurationId(), Message(ReadQuery{}));
+  regions.OnSend(n1, n4, ShardId(), ConfigurationId(), Message(ForwardReply{}));
+  regions.OnSend(n4, n1, ShardId(), ConfigurationId(), Message(ForwardQuery{}));
+  EXPECT_FALSE(judge.failed());
+  regions.OnSend(n1, n4, ShardId(), ConfigurationId(), Message(ReadQuery{}));
+  EXPECT_TRUE(judge.failed());
+}
+
+INSTANTIATE_TEST_SUITE_P(Regions, PlantedBugCases,
+                         testing::Values(PlantedBugCase{
+                             "kBackoffIgnoresDistance",
+                             "Regions.ARemoteRequestCrossesOnceAndComesBack"}),
+                         PlantedBugCases::NameOf);
+
+}  // namespace
+}  // namespace paxosstore::sim
