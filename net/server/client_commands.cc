@@ -59,14 +59,21 @@ Reply NoSuchClientType(const std::string& type) {
   return Reply::Error("ERR Unknown client type '" + type + "'");
 }
 
-// Every connection is a normal one; the other types of Redis exist and are empty.
-enum class TypeMatch : uint8_t { kAll, kNone, kUnknown };
+// A client that listens to channels is of the type pubsub, any other a normal one. The other types
+// of Redis exist and are empty.
+enum class TypeMatch : uint8_t { kAll, kNormal, kPubsub, kNone, kUnknown };
 TypeMatch MatchType(std::string_view type) {
-  if (SameWord(type, "normal")) return TypeMatch::kAll;
-  for (const char* other : {"master", "slave", "replica", "pubsub"}) {
+  if (SameWord(type, "normal")) return TypeMatch::kNormal;
+  if (SameWord(type, "pubsub")) return TypeMatch::kPubsub;
+  for (const char* other : {"master", "slave", "replica"}) {
     if (SameWord(type, other)) return TypeMatch::kNone;
   }
   return TypeMatch::kUnknown;
+}
+
+bool IsOfType(const Session& session, TypeMatch type) {
+  return type == TypeMatch::kAll ||
+         type == (session.subscriptions > 0 ? TypeMatch::kPubsub : TypeMatch::kNormal);
 }
 
 }  // namespace
@@ -133,11 +140,11 @@ OptionalReply ClientList(Call& call) {
   } else if (argv.size() > 2) {
     return model::SyntaxError();
   }
-  if (type == TypeMatch::kNone) return Reply::Bulk("");
   using Lines = std::map<uint64_t, std::string>;  // by id: in the order of their connection
-  const auto list = [ids = std::move(ids)](const ServerCore& core) {
+  const auto list = [type, ids = std::move(ids)](const ServerCore& core) {
     Lines lines;
     for (const auto& [id, client] : core.clients) {
+      if (!IsOfType(client->session(), type)) continue;
       if (ids.empty() || std::ranges::count(ids, id) > 0) lines[id] = Line(core, *client);
     }
     return lines;
@@ -165,7 +172,7 @@ struct KillFilter {
   bool Matches(const Session& s, uint64_t me) const {
     return !(skip_me && s.id == me) && (!id.has_value() || *id == s.id) &&
            (address.empty() || address == s.address) &&
-           (local_address.empty() || local_address == s.local_address) && type == TypeMatch::kAll &&
+           (local_address.empty() || local_address == s.local_address) && IsOfType(s, type) &&
            (user.empty() || user == s.user);
   }
 };

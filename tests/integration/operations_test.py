@@ -5,6 +5,7 @@ What docs/OPERATIONS.md tells operators to do, done on real nodes; and what happ
 """
 
 import os
+import pathlib
 import re
 import shutil
 import subprocess
@@ -25,6 +26,14 @@ KEYS = 500
 SMALL = 'store { segment_size: "1MiB" }'
 # `paxosctl health`
 MAY_TAKE_ONE_DOWN, SERVES, DOES_NOT_SERVE = 0, 1, 2
+
+# A key of each type, as (how it is written, how it is read, what that gives); "%" is the key.
+EACH_TYPE = [("SET % v", "GET %", "v"), ("HSET % f v", "HGETALL %", ["f", "v"]), ("RPUSH % a b", "LRANGE % 0 -1", ["a", "b"]),
+             ("SADD % m", "SMEMBERS %", ["m"]), ("ZADD % 2 m", "ZRANGE % 0 -1 WITHSCORES", ["m", "2"]),
+             ("XADD % 1-1 f v", "XRANGE % - +", [["1-1", ["f", "v"]]])]
+# Keys that share a tag are stored in another way than those that are alone.
+TYPED = [(write.replace("%", key).split(), read.replace("%", key).split(), value)
+         for i, (write, read, value) in enumerate(EACH_TYPE) for key in (f"typed{i}", f"{{shared}}{i}")]
 
 HEARD = 2 * SLOWNESS  # seconds after which the nodes have told each other how they are
 
@@ -64,7 +73,7 @@ class Operations(unittest.TestCase):
         if not prefix:
             self.nodes.ask(number, ("TABLE.CREATE", "orders", "id", "INT64", "KEY", "who", "TEXT", "NOT", "NULL", "paid", "BOOL"),
                            ("TABLE.UPSERT", "orders", "id", 7, "who", "Ada"), ("SET", "", "no name"),
-                           ("SET", "session", "s", "EX", 10_000))
+                           ("SET", "session", "s", "EX", 10_000), *[write for write, _, _ in TYPED])
 
     def check(self, number, prefix=""):
         values = self.nodes.ask(number, *[("GET", f"{prefix}key{i}") for i in range(KEYS)])
@@ -76,6 +85,7 @@ class Operations(unittest.TestCase):
             self.assertEqual(row, ["id", 7, "who", "Ada", "paid", None])
             self.assertEqual(unnamed, "no name")
             self.assertGreater(left, 9_000)
+            self.assertEqual(self.nodes.ask(number, *[read for _, read, _ in TYPED]), [value for _, _, value in TYPED])
 
     def test_one_node_after_the_other_may_be_taken_down(self):
         self.nodes.start(1, 2, 3)
@@ -219,6 +229,28 @@ class Operations(unittest.TestCase):
         self.nodes.start(3)
         self.assertEqual(self.nodes.running.pop(3).wait(PATIENCE), 1)
         self.assertIn("the folder is that of node 3 of cluster 'shop'", self.nodes.log(3))
+
+    def test_recover_says_beforehand_that_elements_are_in_none_of_the_folders(self):
+        for number in self.nodes.numbers:
+            file = pathlib.Path(self.nodes.config(number))
+            file.write_text(file.read_text("utf-8").replace("consensus { ", 'consensus { copy_rate: "64KiB" '), "utf-8")
+        self.nodes.start(1, 2, 3)
+        self.health(MAY_TAKE_ONE_DOWN)
+        self.nodes.stop(3)
+        for i in range(100):
+            self.nodes.ask(1, ("HSET", "big", i, "v" * 100_000))
+        self.nodes.start(3)
+        self.nodes.stop(2)
+        shutil.rmtree(self.nodes.data(2))
+        self.nodes.start(2)
+        deadline = time.monotonic() + PATIENCE
+        while len(re.findall(r"(?m)^ *[23] +3 .*1 objects to restore", self.ctl("health", self.nodes.config(1)).stdout)) < 2:
+            self.assertLess(time.monotonic(), deadline)
+        self.nodes.stop(1, 2, 3)
+        said = self.ctl("recover", self.nodes.data(2), self.nodes.data(3), "--cluster", "new", "--to", self.nodes.data(9),
+                        stdin=subprocess.DEVNULL)
+        self.assertIn("1 objects are lost, or parts of them", said.stdout)
+        self.assertNotIn("Nothing is lost", said.stdout)
 
     def test_what_is_recovered_may_have_another_number_of_nodes(self):
         self.nodes.start(1, 2, 3)

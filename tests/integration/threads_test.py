@@ -124,7 +124,10 @@ class OneNode(ThreadsTest):
         self.assert_closed(c)
         self.assertRaisesRegex(resp.RespError, "No such client", b.call, "CLIENT", "KILL", "1.2.3.4:5")
         self.assertEqual(self.listed(self.connect(), "ID", 3, 6), [(6, 2)])
-        self.assertEqual(d.call("CLIENT", "KILL", "TYPE", "normal", "SKIPME", "no"), 5)
+        a.call("SUBSCRIBE", "news")
+        self.assertEqual(self.listed(b, "TYPE", "pubsub"), [(1, 0)])
+        self.assertEqual(d.call("CLIENT", "KILL", "TYPE", "normal", "SKIPME", "no"), 4)
+        self.assertEqual(self.connect().call("CLIENT", "KILL", "TYPE", "pubsub"), 1)
         for client in (a, b, d):
             self.assert_closed(client)
 

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/base/status_macros.h"
+#include "core/model/key_table.h"
 #include "tools/paxosctl/client_commands.h"
 #include "tools/paxosctl/commands.h"
 #include "tools/paxosctl/data_folder.h"
@@ -38,7 +39,7 @@ absl::StatusOr<int> Export(const std::vector<std::string>& paths) {
           "missing, or old\n",
           copies[0]->folder().c_str());
     }
-    RETURN_IF_ERROR(ForEachNewest(copies, [&](const NewestObject& object) {
+    RETURN_IF_ERROR(ForEachNewest(copies, [&](NewestObject object) {
       if (object.incomplete || object.unreadable) {
         code = kDamaged;
         std::fprintf(stderr, "paxosctl: %s: %s\n", Printable(object.name).c_str(),
@@ -46,6 +47,7 @@ absl::StatusOr<int> Export(const std::vector<std::string>& paths) {
       }
       if (object.unreadable) return absl::OkStatus();
       ++objects;
+      if (object.state.stored.count > 0) MoveKeysToHead(object.state, object.elements);
       return ForEachCommand(object, [&](const Words& words) {
         const std::string text = InProtocol(words);
         std::fwrite(text.data(), 1, text.size(), stdout);

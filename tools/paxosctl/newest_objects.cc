@@ -7,7 +7,6 @@
 
 #include "core/base/status_macros.h"
 #include "core/elements/element_batch.h"
-#include "core/model/key_table.h"
 #include "core/replica/membership/members_object.h"
 #include "tools/paxosctl/data_folder.h"
 #include "tools/paxosstored/data_identity.h"
@@ -49,10 +48,9 @@ class Finder {
     if (found_.value == nullptr) return false;
     ASSIGN_OR_RETURN(found_.state, model::DecodeObjectState(found_.value->payload));
     RETURN_IF_ERROR(FindElements());
-    if (found_.state.stored.count > 0) MoveKeysToHead(found_.state, found_.elements);
     return true;
   }
-  const NewestObject& found() const { return found_; }
+  NewestObject& found() { return found_; }
 
  private:
   absl::Status FindValue() {
@@ -213,14 +211,14 @@ absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(const std::vector<std::str
 }
 
 absl::Status ForEachNewest(const CopiesOfShard& copies,
-                           absl::FunctionRef<absl::Status(const NewestObject&)> visit) {
+                           absl::FunctionRef<absl::Status(NewestObject)> visit) {
   for (std::set<std::string> names = NamesAfter(copies, ""); !names.empty();
        names = NamesAfter(copies, *names.rbegin())) {
     for (const std::string& name : names) {
       if (IsMembersObject(name)) continue;
       Finder finder(copies, name);
       ASSIGN_OR_RETURN(const bool written, finder.Find());
-      if (written) RETURN_IF_ERROR(visit(finder.found()));
+      if (written) RETURN_IF_ERROR(visit(std::move(finder.found())));
     }
   }
   return absl::OkStatus();

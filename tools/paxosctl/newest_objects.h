@@ -30,7 +30,7 @@ struct NewestObject {
   std::string name;
   EntryId entry;
   ValuePtr value;
-  model::ObjectState state;  // decoded, with all keys
+  model::ObjectState state;  // decoded; the keys of a {tag} may be among the elements
   ElementOverlay elements;   // all of them
   bool finished = false;     // the value was accepted, but it may not have been chosen
   bool incomplete = false;   // no copy has all elements; these are the existing ones
@@ -40,7 +40,7 @@ struct NewestObject {
 // Calls `visit` for each object that was ever written, in the order of names, until it returns an
 // error.
 absl::Status ForEachNewest(const CopiesOfShard& copies,
-                           absl::FunctionRef<absl::Status(const NewestObject&)> visit);
+                           absl::FunctionRef<absl::Status(NewestObject)> visit);
 
 }  // namespace paxosstore::paxosctl
 

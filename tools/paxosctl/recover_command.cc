@@ -107,15 +107,32 @@ size_t CountNodes(const std::vector<DataIdentity>& sources) {
   return nodes.size();
 }
 
+// Objects of which parts are in none of the folders, though their logs may be whole.
+absl::StatusOr<uint64_t> CountBroken(const std::vector<CopiesOfShard>& shards) {
+  uint64_t broken = 0;
+  for (const CopiesOfShard& copies : shards) {
+    RETURN_IF_ERROR(ForEachNewest(copies, [&broken](const NewestObject& object) {
+      if (object.incomplete || object.unreadable) ++broken;
+      return absl::OkStatus();
+    }));
+  }
+  return broken;
+}
+
 // What nobody but the operator can decide.
 bool Agrees(const Order& order, const std::vector<DataIdentity>& sources, size_t members,
-            size_t whole) {
+            size_t whole, uint64_t broken) {
   absl::PrintF("cluster '%s' had %u nodes; here is the whole data of %u of them\n",
                sources[0].cluster, members, whole);
-  absl::PrintF("%s\n", 2 * whole > members
-                           ? "Nothing is lost that was acknowledged, if none of it is an old copy."
-                           : "What the others had acknowledged without these is lost for good: the "
-                             "last writes before these nodes went down, or were cut off.");
+  if (broken > 0)
+    absl::PrintF("%u objects are lost, or parts of them: no folder has all of them.\n", broken);
+  if (2 * whole <= members) {
+    absl::PrintF(
+        "What the others had acknowledged without these is lost for good: the last writes "
+        "before these nodes went down, or were cut off.\n");
+  } else if (broken == 0) {
+    absl::PrintF("Nothing is lost that was acknowledged, if none of it is an old copy.\n");
+  }
   return order.yes || SomebodyAgrees();
 }
 
@@ -178,7 +195,8 @@ absl::StatusOr<int> Recover(const Order& order) {
                                                   : 1;
   if (identity.groups > 1 && identity.members.size() == 1)
     return absl::InvalidArgumentError("--groups: is only for a cluster with 3 or 5 nodes");
-  if (!Agrees(order, sources, last.members.size(), static_cast<size_t>(count_whole(last))))
+  ASSIGN_OR_RETURN(const uint64_t broken, CountBroken(shards));
+  if (!Agrees(order, sources, last.members.size(), static_cast<size_t>(count_whole(last)), broken))
     return absl::CancelledError("nothing has been done");
   ASSIGN_OR_RETURN(const NewClusterReport report, MakeNewCluster(shards, identity, order.to));
   absl::PrintF("%u objects; %u writes were taken to have been made that may not have been\n",
