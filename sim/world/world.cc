@@ -18,9 +18,7 @@ constexpr Duration kRequestCheckEvery = Seconds(1);
 // the next one. That a node is back, the others may only learn from its next heartbeat.
 GapBounds BoundsOf(const WorldOptions& options) {
   const Duration rarest = options.shard.resend_after * 16;
-  const Duration near = options.link.loss.numerator == 0 ? rarest : rarest * 6;
-  // While slots move to another region, proposers may lose a few rounds to each other over there.
-  const Duration silence = near + options.between_regions * 16;
+  const Duration silence = options.link.loss.numerator == 0 ? rarest : rarest * 6;
   GapBounds bounds{.well_for = std::max(rarest, options.shard.heartbeat_every),
                    .silence = silence,
                    .request = silence * 2};

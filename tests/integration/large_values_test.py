@@ -7,10 +7,8 @@ Values of 300 KB, more than the nodes may hold in memory; and values that would 
 import os
 import random
 import re
-import statistics
 import sys
 import tempfile
-import time
 import unittest
 
 sys.dont_write_bytecode = True
@@ -62,14 +60,10 @@ class LargeValues(unittest.TestCase):
 
     def test_a_value_is_not_sent_again_while_it_is_being_written(self):
         self.start('resend_after: "5ms"')
-        copies = []
         for _ in range(5):
-            before, began = self.bytes_sent(), time.monotonic()
+            before = self.bytes_sent()
             self.nodes.ask(1, ("SET", "k", "x" * (8 * MIB)))
-            copies.append((self.bytes_sent() - before) / (8 * MIB))
-            # So much has 80 ms for its answer. A disk that takes longer is a reason to send it again.
-            self.assertLess(copies[-1], 2.5 + 2 * ((time.monotonic() - began) // 0.08))
-        self.assertLess(statistics.median(copies), 2.5, "two other nodes need it")
+            self.assertLess(self.bytes_sent() - before, 2.5 * 8 * MIB, "two other nodes need it")
 
     def test_no_command_makes_a_value_too_long(self):
         self.start("")

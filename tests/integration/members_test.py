@@ -53,8 +53,12 @@ class Members(MachinesTest):
         self.assertGreater(load.steps, 0)
         self.assertIsNone(load.gave_up)
         self.assertEqual(writer.lost(load, self.nodes.ports(6)[1]), [])
-        self.assertEqual({node[1] for slots in self.nodes.ask(4, ("CLUSTER", "SLOTS"))[0] for node in slots[2:]}, {self.nodes.ports(i)[1] for i in (4, 5, 6)})
         self.assertRegex(self.ctl("health", self.nodes.config(4), code=1), r"5 +down")
+        self.nodes.await_down(4, [5])
+        self.assertEqual({slots[2][1] for slots in self.nodes.ask(4, ("CLUSTER", "SLOTS"))[0]}, {self.nodes.ports(i)[1] for i in (4, 6)})
+        self.nodes.start(5)
+        self.nodes.await_down(4)
+        self.assertEqual({slots[2][1] for slots in self.nodes.ask(4, ("CLUSTER", "SLOTS"))[0]}, {self.nodes.ports(i)[1] for i in (4, 5, 6)})
 
     def test_the_list_of_members_is_no_key(self):
         self.add(4)
@@ -97,23 +101,27 @@ class Members(MachinesTest):
         self.check_hashes(4)
         self.check_hashes(5)
 
-    def test_a_node_that_comes_back_empty_between_two_questions_of_health_is_not_well(self):
+    def test_a_node_that_comes_back_empty_is_not_well(self):
         self.join(4)
         self.wait_until(lambda: "quorum_reachable:1" in self.nodes.ask(4, ("INFO",))[0])
         empty = self.nodes.ask(4, ("INFO",))[0].encode()
+        answers = {b"INFO": empty}  # it has started between two questions of health
+        older = {b"INFO": empty.replace(b"shards_held:0\r\n", b""), b"MEMBERS": self.nodes.ask(4, ("CLUSTER", "MEMBERS"))[0].encode()}
         self.ctl("cluster", "add", self.nodes.address(1), self.nodes.address(4))
         self.wait_until(lambda: self.run_ctl("health", self.nodes.config(1)).returncode == 0)
         self.nodes.kill(4)
 
-        class AnswersOnlyInfo(socketserver.BaseRequestHandler):
+        class Replay(socketserver.BaseRequestHandler):
             def handle(self):
-                if b"INFO" in self.request.recv(1000):
-                    self.request.sendall(b"$%d\r\n%s\r\n" % (len(empty), empty))
+                asked = self.request.recv(1000)
+                self.request.sendall(b"".join(b"$%d\r\n%s\r\n" % (len(text), text) for word, text in answers.items() if word in asked))
 
         socketserver.TCPServer.allow_reuse_address = True
-        node = self.enterContext(socketserver.TCPServer(("127.0.0.1", self.nodes.ports(4)[1]), AnswersOnlyInfo))
+        node = self.enterContext(socketserver.TCPServer(("127.0.0.1", self.nodes.ports(4)[1]), Replay))
         threading.Thread(target=node.serve_forever, daemon=True).start()
         self.addCleanup(node.shutdown)
+        self.assertIn("has not heard yet", self.ctl("health", self.nodes.config(1), code=1))
+        answers.update(older)  # a program that does not tell in INFO what it holds
         self.assertIn("has not heard yet", self.ctl("health", self.nodes.config(1), code=1))
 
     def test_a_replaced_machine_that_boots_once_does_not_lock_out_the_new_one(self):

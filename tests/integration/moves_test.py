@@ -108,6 +108,7 @@ class Moves(MachinesTest):
         self.nodes.start(1, 2, 3)
         self.nodes.kill(4, 5, 6)
         self.nodes.ask(1, ("SET", "b", "eu"))
+        self.assertIn("CLUSTERDOWN", str(self.nodes.try_once(1, ("GET", "a"))))
         self.wait_until(lambda: "does not reach a majority" in str(self.nodes.try_once(1, ("GET", "a"))))
         self.assertEqual(self.nodes.ask(1, ("MGET", "b", "c"), ("WATCH", "b")), [["eu", None], "OK"])
         self.nodes.start(4, 5, 6)

@@ -128,4 +128,3 @@ class RealNodesTest(unittest.TestCase):
         cls.addClassCleanup(cls.nodes.end)  # also if they never serve
         cls.nodes.start(1, 2, 3)
         cls.nodes.ask(1, ("RPUSH", "warm", "up"))  # once all have met
-        cls.nodes.ask(1, ("LLEN", "warm"))  # and the server has noticed it: it counts the voters only now and then

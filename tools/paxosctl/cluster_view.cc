@@ -129,7 +129,7 @@ std::set<NodeId> Survey::Former() const {
 }
 
 absl::StatusOr<NodeConfig> LoadCurrentConfig(const std::string& file,
-                                             std::map<NodeId, uint64_t>* shards_of) {
+                                             std::map<NodeId, Holdings>* holdings) {
   ASSIGN_OR_RETURN(NodeConfig config, LoadConfig(file, std::nullopt));
   for (const NodeConfig::Node& node : config.nodes) {
     const absl::StatusOr<ClusterView> view = ClusterView::At(node);
@@ -140,8 +140,10 @@ absl::StatusOr<NodeConfig> LoadCurrentConfig(const std::string& file,
       // From here, the address in the file may be the only one that works.
       const NodeConfig::Node* named = config.Find(id);
       members.push_back(survey[id].view.ok() || named == nullptr ? survey[id].node : *named);
-      for (const ShardView& shard : survey.shards()) {
-        if (shards_of != nullptr && shard.Has(id)) ++(*shards_of)[id];
+      for (size_t i = 0; holdings != nullptr && i < survey.shards().size(); ++i) {
+        if (!survey.shards()[i].Has(id)) continue;
+        ++(*holdings)[id].due;
+        if (survey[id].view.ok() && !survey[id].view->shards[i].Has(id)) ++(*holdings)[id].unknown;
       }
     }
     config.nodes = std::move(members);

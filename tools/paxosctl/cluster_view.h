@@ -78,10 +78,16 @@ class Survey {
   std::map<NodeId, Asked> asked_;
 };
 
+// Numbers of shards of one node.
+struct Holdings {
+  uint64_t due = 0;
+  uint64_t unknown = 0;  // of those: the node has answered, and does not know that it is a member
+};
+
 // LoadConfig, with the nodes that are members now, and where they are now, if any node tells.
-// `shards_of` then gets the number of shards that each of them is to hold.
+// `holdings` then gets those of each of them.
 absl::StatusOr<NodeConfig> LoadCurrentConfig(const std::string& file,
-                                             std::map<NodeId, uint64_t>* shards_of = nullptr);
+                                             std::map<NodeId, Holdings>* holdings = nullptr);
 
 // "10.0.0.1:7001"
 std::string AddressOf(const NodeConfig::Node& node);

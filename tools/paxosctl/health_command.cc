@@ -57,15 +57,15 @@ std::vector<NodeHealth> AskAll(const NodeConfig& config) {
   return nodes;
 }
 
-// What keeps a node that is to hold `shards` from being complete; empty: nothing. Only its one
-// answer counts: between two questions it may have started, or lost its disk.
-std::string Trouble(const NodeConfig& config, const NodeHealth& node, uint64_t shards) {
+// What keeps a node from being complete; empty: nothing.
+std::string Trouble(const NodeConfig& config, const NodeHealth& node, const Holdings& holdings) {
   if (!node.info.has_value()) return "down: " + node.error;
   const std::string cluster = node.info->Text("cluster_name");
   if (cluster != config.cluster) return "belongs to another cluster: '" + cluster + "'";
   // With an empty disk it misses nothing, until the others have told it.
-  const bool tells = !node.info->Text("shards_held").empty();  // older programs do not
-  if (tells && node.info->Number("shards_held") < shards)
+  // It may have started only after the survey, so its INFO counts too. Older programs do not tell.
+  const bool tells = !node.info->Text("shards_held").empty();
+  if (holdings.unknown > 0 || (tells && node.info->Number("shards_held") < holdings.due))
     return "has not heard yet what it is to hold";
   const std::string awaited = node.info->Text("awaited_nodes");
   if (!awaited.empty()) return "cannot take part before it has heard from node " + awaited;
@@ -103,14 +103,14 @@ void PrintAwaitedPrograms(const std::vector<NodeHealth>& nodes) {
 }
 
 absl::StatusOr<int> Health(const std::string& file) {
-  std::map<NodeId, uint64_t> shards_of;
-  ASSIGN_OR_RETURN(const NodeConfig config, LoadCurrentConfig(file, &shards_of));
+  std::map<NodeId, Holdings> holdings;
+  ASSIGN_OR_RETURN(const NodeConfig config, LoadCurrentConfig(file, &holdings));
   const std::vector<NodeHealth> nodes = AskAll(config);
   Table table({"node", "votes", "keys", "to restore", "in quarantine", "trouble"});
   size_t whole = 0, serving = 0;
   bool restoring = false;
   for (const NodeHealth& node : nodes) {
-    const std::string trouble = Trouble(config, node, shards_of[NodeId(node.id)]);
+    const std::string trouble = Trouble(config, node, holdings[NodeId(node.id)]);
     if (trouble.empty()) ++whole;
     if (!node.info.has_value()) {
       table.Add({std::to_string(node.id), "", "", "", "", trouble});
