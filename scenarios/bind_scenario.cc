@@ -24,11 +24,16 @@ void BindCluster(const Io& io, sim::WorldOptions* world) {
   io.Check(world->founders > 0 || world->nodes % 2 == 1 || world->nodes == 6, "nodes",
            "the number of nodes has to be 1, 3 or 5, or 6 for three zones");
   if (Io::kReads || world->groups > 0) io.Number("groups", 1, 8, &world->groups);
-  io.Check(world->groups == 0 || world->founders == 3, "groups", "need 3 `founders`");
+  const bool are_six = (world->founders > 0 ? world->founders : world->nodes) == 6;
+  io.Check(world->groups == 0 || world->founders == 3 || (are_six && world->groups == 8), "groups",
+           "need 3 `founders`, or are the 8 of six");
+  if (Io::kReads || world->parts > 0) io.Number("parts", 1, 16, &world->parts);
+  io.Check(world->parts == 0 || world->founders == 3 || are_six, "parts", "need 3 or 6 `founders`");
   if (Io::kReads || world->between_regions > Duration())
     io.Time("between_regions", &world->between_regions);
-  io.Check(world->between_regions == Duration() || (world->groups > 0 && world->nodes == 6),
-           "between_regions", "needs `groups` and 6 `nodes`");
+  io.Check(world->between_regions == Duration() ||
+               (world->groups + world->parts > 0 && world->founders == 3 && world->nodes == 6),
+           "between_regions", "needs `parts` or `groups`, 3 `founders` and 6 `nodes`");
   io.Number("shards", 1, 16, &world->shards);
 }
 

@@ -18,10 +18,10 @@ _reserved = contextlib.ExitStack()
 atexit.register(_reserved.close)
 
 
-def ports_of(port, nodes):
+def ports_of(port, nodes, shards=1):
     """All ports of a cluster whose node 1 serves clients at `port`."""
     peers = port + config.PEER_PORT_OFFSET
-    return [*range(port, port + nodes), *range(peers, peers + nodes * config.peer_ports(nodes))]
+    return [*range(port, port + nodes), *range(peers, peers + nodes * shards)]
 
 
 def _reserve(ports):
@@ -36,10 +36,10 @@ def _reserve(ports):
         _reserved.push(names.pop_all())
 
 
-def free_port(nodes=3):
+def free_port(nodes=3, shards=1):
     """Node 1's port. No other test gets a port of this cluster while this process lives."""
     for port in FIRST_PORTS:
         with contextlib.suppress(OSError):
-            _reserve(ports_of(port, nodes))
+            _reserve(ports_of(port, nodes, shards))
             return port
     raise AssertionError("no free ports")

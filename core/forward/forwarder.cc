@@ -40,13 +40,19 @@ bool MayWrite(const Request& request) {
                              [](const model::Command& command) { return command.MayWrite(); });
 }
 
+ObjectListing::Groups GroupsOf(const Configuration& members) {
+  ObjectListing::Groups groups;
+  for (const SlotGroup& group : members.GroupsIn(SlotSet::All())) groups.push_back(group.nodes);
+  return groups;
+}
+
 ObjectListing::Context ListingOf(const Forwarder::Context& context, Duration timeout) {
   const auto ask = [context](NodeId to, const ListQuery& query) {
     const auto message = std::make_shared<Message>(query);
     if (!PLANTED_BUG(kListedAmongFounders)) message->configuration = context.route->members.id;
     if (to != context.route->self) context.network->Send(to, message);
   };
-  return {context.clock, context.executor, context.route->members.Nodes(),
+  return {context.clock, context.executor, GroupsOf(context.route->members),
           ask,           kListAgainAfter,  timeout};
 }
 
@@ -90,11 +96,11 @@ void Forwarder::Submit(Request request, ResultFn done) {
 
 void Forwarder::OnNewMembers() {
   const Configuration& members = context_.route->members;
-  listing_.Regroup(members.Nodes(), NodeId());
+  listing_.Regroup(GroupsOf(members), NodeId());
   // One that has left answers what it was asked, but sees no more changes.
   GiveUpAttempts([&members](const Passed& passed) {
     return passed.query.newer_than.has_value() && passed.asked != NodeId() &&
-           members.Find(passed.asked) == nullptr;
+           !members.Holds(passed.asked, passed.query.request.object);
   });
 }
 
@@ -122,7 +128,14 @@ bool Forwarder::StopWaiting(const std::string& object, uint64_t waiter, bool wit
 }
 
 void Forwarder::ListObjects(const std::string& after, uint32_t limit, ObjectPageFn done) {
-  listing_.Next({++last_number_, after, limit, /*with_keys=*/true}, std::nullopt, std::move(done));
+  const Shard* const own = context_.own();
+  const ListQuery query{++last_number_, after, limit, /*with_keys=*/true};
+  std::optional<ObjectListing::Own> here;
+  if (own != nullptr && own->configuration().id == context_.route->members.id) {
+    if (std::optional<ListReply> reply = own->ListHeld(query))
+      here = {context_.route->self, *std::move(reply), own->has_taken_over()};
+  }
+  listing_.Next(query, std::move(here), std::move(done));
 }
 
 void Forwarder::Drain(Work drained) {

@@ -1,4 +1,4 @@
-// Passes on what clients ask of a shard of which this node has no replica.
+// Passes on what clients ask about objects that this node does not hold.
 //
 // Reads go to the replica in the node's own zone first, writes to the one that serves the object
 // first, so that replicas do not compete. If one refuses, loses its connection, or is silent for
@@ -16,6 +16,7 @@
 
 #include <bitset>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -32,6 +33,7 @@
 #include "core/replica/message.h"
 #include "core/replica/requests/object_listing.h"
 #include "core/replica/requests/waiting.h"
+#include "core/replica/shard.h"
 #include "core/replica/shard_service.h"
 #include "core/runtime/clock.h"
 #include "core/runtime/executor.h"
@@ -49,6 +51,8 @@ class Forwarder final : public ShardService {
     Executor* executor;
     Network* network;
     Random* random;
+    // The replica of this node, if it holds other objects of the shard. Listings include them.
+    std::function<const Shard*()> own = [] { return nullptr; };
   };
   // A request ends after `request_timeout` at the latest, unless it waits for elements.
   Forwarder(Context context, Duration request_timeout);

@@ -5,8 +5,7 @@
 namespace paxosstore {
 
 Placement::Nodes Route::OrderOf(std::string_view object, bool writes) const {
-  Placement::Nodes order = members.changed() ? placement->OrderAmong(members.Nodes(), object)
-                                             : placement->OrderOf(object);
+  Placement::Nodes order = placement->OrderOf(object, members);
   std::erase(order, self);
   const auto own = zones.find(self);
   if (writes || own == zones.end()) return order;

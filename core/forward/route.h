@@ -16,10 +16,11 @@ struct Route {
   ShardId shard;
   const Placement* placement;
   std::map<NodeId, std::string> zones = {};  // of this node and of the founders
-  Configuration members = Configuration::OfFounders(placement->ReplicasOf(shard));
+  Configuration members = placement->FoundersOf(shard);
 
   bool NamesSelf() const { return members.Find(self) != nullptr; }
-  // The other members in the order in which they are asked. Reads begin in this node's zone.
+  // The other replicas of the object in the order in which they are asked. Reads begin in this
+  // node's zone.
   Placement::Nodes OrderOf(std::string_view object, bool writes) const;
 };
 

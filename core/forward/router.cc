@@ -4,6 +4,7 @@
 #include <variant>
 
 #include "core/base/planted_bug.h"
+#include "core/replica/requests/requests.h"
 
 namespace paxosstore {
 
@@ -25,21 +26,34 @@ Tenancy::Hooks Router::Following(Tenancy::Hooks hooks) {
   hooks.on_members = [this, first = std::move(hooks.on_members)](const Configuration& now) {
     first(now);
     if (forwarder_.has_value()) forwarder_->OnNewMembers();
-    if (!tenancy_.route().NamesSelf()) context_.executor->Cancel(std::exchange(step_forward_, {}));
+    for (const SlotGroup& group : now.GroupsIn(SlotSet::All())) {
+      if (!group.Has(tenancy_.route().self)) stepped_back_ = stepped_back_ - group.slots;
+    }
   };
   return hooks;
 }
 
 Forwarder& Router::forwarder() {
   if (forwarder_.has_value()) return *forwarder_;
-  return forwarder_.emplace(Forwarder::Context{&tenancy_.route(), context_.clock, context_.executor,
-                                               &of_forwarder_, context_.random},
-                            request_timeout_);
+  return forwarder_.emplace(
+      Forwarder::Context{&tenancy_.route(), context_.clock, context_.executor, &of_forwarder_,
+                         context_.random, [this] { return tenancy_.member(); }},
+      request_timeout_);
+}
+
+bool Router::ServesHere(std::string_view object) const {
+  const Shard* const member = tenancy_.member();
+  const Route& route = tenancy_.route();
+  if (member == nullptr || !route.members.Holds(route.self, object)) return false;
+  if (!stepped_back_.empty() && stepped_back_.Contains(SlotOfObject(object))) return false;
+  const Configuration& durable = member->configuration();
+  return durable.id == route.members.id || durable.Holds(route.self, object);
 }
 
 bool Router::StaysHere(const Request& request) const {
-  if (PLANTED_BUG(kMoveOvertakes)) return serves_here();
-  if (serves_here()) return !forwarder_.has_value() || !forwarder_->HasEarlier(request);
+  if (PLANTED_BUG(kMoveOvertakes)) return ServesHere(request.object);
+  if (ServesHere(request.object))
+    return !forwarder_.has_value() || !forwarder_->HasEarlier(request);
   return tenancy_.shard() != nullptr && tenancy_.shard()->HasEarlier(request);
 }
 
@@ -49,8 +63,8 @@ void Router::Submit(Request request, ResultFn done) {
   waiters_.insert(request.waiter);
   tenancy_.shard()->Submit(request, [this, request, done = std::move(done)](Result result) mutable {
     const bool is_wanted = !waiters_.extract(request.waiter).empty();
-    const bool moves =
-        result.outcome == Outcome::kRefused && !serves_here() && !PLANTED_BUG(kWaitersLeftBehind);
+    const bool moves = result.outcome == Outcome::kRefused && !ServesHere(request.object) &&
+                       !PLANTED_BUG(kWaitersLeftBehind);
     if (is_wanted && moves) return forwarder().Submit(std::move(request), std::move(done));
     std::move(done)(std::move(result));
   });
@@ -63,21 +77,23 @@ bool Router::StopWaiting(const std::string& object, uint64_t waiter, bool with_e
 }
 
 void Router::ListObjects(const std::string& after, uint32_t limit, ObjectPageFn done) {
-  if (tenancy_.member() == nullptr) return forwarder().ListObjects(after, limit, std::move(done));
+  if (tenancy_.holder_of_all() == nullptr)
+    return forwarder().ListObjects(after, limit, std::move(done));
   tenancy_.member()->ListObjects(
       after, limit, [this, after, limit, done = std::move(done)](ObjectPage page) mutable {
-        if (page.refused.empty() || tenancy_.member() != nullptr)
+        if (page.refused.empty() || tenancy_.holder_of_all() != nullptr)
           return std::move(done)(std::move(page));
         ListObjects(after, limit, std::move(done));
       });
 }
 
-bool Router::StepBack() {
+bool Router::StepBack(const SlotSet& slots) {
   const bool is_alone = tenancy_.route().members.members.size() == 1;
   if (tenancy_.member() == nullptr || is_alone || PLANTED_BUG(kLeavesWithOpenWrites)) return true;
   context_.executor->Cancel(step_forward_);
-  step_forward_ = context_.executor->After(request_timeout_, [this] { step_forward_ = {}; });
-  return tenancy_.member()->DismissWaiters();
+  step_forward_ = context_.executor->After(request_timeout_, [this] { stepped_back_ = {}; });
+  stepped_back_ = slots.empty() ? SlotSet::All() : slots;
+  return tenancy_.member()->DismissWaiters(stepped_back_);
 }
 
 void Router::Drain(Work drained) {
@@ -91,9 +107,11 @@ void Router::Receive(NodeId from, Frame frame) {
   const auto& body = static_cast<const Message&>(*frame).body;
   const auto* notice = std::get_if<MembersNotice>(&body);
   if (notice != nullptr && !tenancy_.Receive(from, *notice)) return;
-  if (const auto* query = std::get_if<ForwardQuery>(&body); query != nullptr && !serves_here()) {
-    if (!tenancy_.route().NamesSelf()) tenancy_.Tell(from);
-    const Result refusal{Outcome::kRefused, {}, EntryId(), "the key is on its way to other nodes"};
+  if (const auto* query = std::get_if<ForwardQuery>(&body);
+      query != nullptr && !ServesHere(query->request.object)) {
+    const Route& route = tenancy_.route();
+    if (!route.members.Holds(route.self, query->request.object)) tenancy_.Tell(from);
+    const Result refusal{Outcome::kRefused, {}, EntryId(), kGivenAway};
     return context_.network->Send(
         from, std::make_shared<const Message>(ForwardReply{query->round, refusal}));
   }

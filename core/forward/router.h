@@ -1,6 +1,6 @@
 // One shard as the clients of a node see it, wherever it is: requests go to the node's replica
-// while that is a member, and are passed on otherwise. When this changes, what a connection asks
-// about an object keeps its way until all of it is answered, and so its order.
+// if that holds their object, and are passed on otherwise. When this changes, what a connection
+// asks about an object keeps its way until all of it is answered, and so its order.
 #ifndef PAXOSSTORE_CORE_FORWARD_ROUTER_H_
 #define PAXOSSTORE_CORE_FORWARD_ROUTER_H_
 
@@ -8,6 +8,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 
 #include "core/forward/forwarder.h"
@@ -37,10 +38,10 @@ class Router final : public ShardService {
   bool StopWaiting(const std::string& object, uint64_t waiter, bool with_error) override;
   void ListObjects(const std::string& after, uint32_t limit, ObjectPageFn done) override;
 
-  // A replica that leaves cannot tell what becomes of its open writes. So call this first, until it
-  // returns true: none is open, and for the time of a request new ones are passed on. The replica
-  // still votes.
-  bool StepBack();
+  // A replica that gives slots away cannot tell what becomes of its open writes. So call this
+  // first, until it returns true: none is open there, and for the time of a request new ones are
+  // passed on. The replica still votes. `slots`: as MemberChange::slots.
+  bool StepBack(const SlotSet& slots);
   // As Shard::Drain.
   void Drain(Work drained);
 
@@ -57,7 +58,7 @@ class Router final : public ShardService {
     Handler handler;
   };
 
-  bool serves_here() const { return step_forward_ == TimerId() && tenancy_.member() != nullptr; }
+  bool ServesHere(std::string_view object) const;
   bool StaysHere(const Request& request) const;
   Forwarder& forwarder();
   void Receive(NodeId from, Frame frame);
@@ -69,6 +70,7 @@ class Router final : public ShardService {
   Tenancy tenancy_;
   std::optional<Forwarder> forwarder_;  // once it was needed
   std::multiset<uint64_t> waiters_;     // at the replica, and not stopped
+  SlotSet stepped_back_;
   TimerId step_forward_;
 };
 

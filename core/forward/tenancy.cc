@@ -6,6 +6,7 @@
 
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/replica/membership/members_object.h"
 
 namespace paxosstore {
 namespace {
@@ -70,7 +71,7 @@ absl::StatusOr<uint64_t> Tenancy::Prepare() {
 }
 
 absl::Status Tenancy::ChangeMembers(ConfigurationId seen, const MemberChange& change) {
-  if (member() == nullptr || shard_->membership().configuration.id != seen)
+  if (member() == nullptr || shard_->configuration().id != seen)
     return absl::UnavailableError("the members have just changed");
   return shard_->ChangeMembers(change);
 }
@@ -80,7 +81,7 @@ Membership Tenancy::membership() const {
     Membership own = shard_->membership();
     if (own.configuration.id == route_.members.id) return own;
   }
-  return {route_.members, 0, {}};
+  return {route_.members, 0, {}, 0, 0, KeepersOf(*route_.placement, route_.shard, route_.members)};
 }
 
 // --- who the members are
@@ -150,7 +151,7 @@ bool Tenancy::MayDelete() const {
   if (own.blank != 0) return false;
   // The change after the one in which it left has waited for the takeover.
   if (route_.NamesSelf()) return own.configuration.changed();
-  return 2 * taken_over_.size() > route_.members.members.size() ||
+  return IsMajority({taken_over_.begin(), taken_over_.end()}, route_.members) ||
          PLANTED_BUG(kDeletedBeforeTakeover);
 }
 

@@ -1,9 +1,10 @@
 // Whether this node has a replica of a shard. A shard moves by changes of its members
-// (core/replica/membership): one node is added, and then another one is released.
+// (core/replica/membership): one node is added, and then another one is released. A replica that
+// keeps some of its slots stays open, and removes the rest (membership/leftovers.h).
 //
 //   none --Prepare--> empty --added--> member --released--> left --taken over--> none
 //
-// The files of a released replica are deleted when a majority of the members has taken over
+// The files of a released replica are deleted when a majority of each group has taken over
 // everything. Those of a node that was removed from the cluster stay.
 //
 // Members tell each other of changes. This tells all other nodes, and remembers what it is told.
@@ -62,6 +63,11 @@ class Tenancy {
   // Null unless it votes.
   Shard* member() const {
     return shard_ != nullptr && route_.NamesSelf() && shard_->is_member() ? shard_ : nullptr;
+  }
+  // Also null if the shard has several groups.
+  Shard* holder_of_all() const {
+    const bool is_one = member() != nullptr && shard_->configuration().groups.empty();
+    return is_one ? shard_ : nullptr;
   }
   // The replica's view, or only the members if it is not one of them.
   Membership membership() const;

@@ -4,6 +4,7 @@
 
 #include <array>
 #include <cstddef>
+#include <span>
 
 #include "core/base/check.h"
 #include "core/base/ids.h"
@@ -38,8 +39,11 @@ struct Group {
   size_t size = 0;
   ReplicaIndex self = 0;
   Incarnation incarnation;  // of this replica
+  // Its ballots have later rounds. It may have held the object before, and have removed it.
+  uint64_t rounds_before = 0;
 
   size_t Majority() const;
+  std::span<const NodeId> Nodes() const { return {nodes.data(), size}; }
   NodeId SelfId() const { return nodes[self]; }
   bool Contains(NodeId node) const { return Find(node) < size; }
   // REQUIRES: Contains(node).
@@ -56,18 +60,6 @@ struct Group {
     return index;
   }
 };
-
-// What was kept by the indexes of `before`, by those of `after`. New members get `fresh`.
-template <typename T>
-std::array<T, kReplicasMax> Regrouped(const std::array<T, kReplicasMax>& kept, const Group& before,
-                                      const Group& after, const T& fresh = {}) {
-  std::array<T, kReplicasMax> moved;
-  moved.fill(fresh);
-  for (ReplicaIndex i = 0; i < after.size; ++i) {
-    if (before.Contains(after.nodes[i])) moved[i] = kept[before.IndexOf(after.nodes[i])];
-  }
-  return moved;
-}
 
 }  // namespace paxosstore
 

@@ -61,6 +61,7 @@ Ballot Instance::FreshBallot() const {
   uint64_t round = actual_.promised.round;
   if (!PLANTED_BUG(kBallotReusedAfterReturn))
     round = std::max(round, RoundsBefore(group_->incarnation));
+  if (!PLANTED_BUG(kBallotReusedAfterRemoval)) round = std::max(round, group_->rounds_before);
   for (size_t i = 0; i < group_->size; ++i) round = std::max(round, views_[i].promised.round);
   return {round + 1, MUTATE(kEqualBallots, group_->SelfId(), group_->nodes[0])};
 }

@@ -1,11 +1,53 @@
 #include "core/paxoslog/configuration.h"
 
 #include <algorithm>
+#include <functional>
+#include <set>
 
 #include "core/base/codec.h"
 #include "core/paxos/group.h"
 
 namespace paxosstore {
+namespace {
+
+// False unless they are ascending, and of exactly the members.
+bool DecodeGroups(Decoder& in, Configuration& out) {
+  std::set<NodeId> holders;
+  for (uint64_t left = in.Varint(), next = 0; left > 0; --left) {
+    SlotGroup& group = out.groups.emplace_back();
+    group.slots.first = static_cast<uint32_t>(in.Varint());
+    group.slots.last = static_cast<uint32_t>(in.Varint());
+    group.since = ConfigurationId(static_cast<uint32_t>(in.Varint()));
+    const uint64_t count = in.Varint();
+    if (group.slots.first < next || group.slots.first > group.slots.last ||
+        group.slots.last >= kSlots || group.since > out.id || count < kMembersMin ||
+        count > kReplicasMax) {
+      return false;
+    }
+    next = group.slots.last + 1;
+    while (group.nodes.size() < count) group.nodes.emplace_back(static_cast<uint32_t>(in.Varint()));
+    if (std::ranges::adjacent_find(group.nodes, std::greater_equal()) != group.nodes.end())
+      return false;
+    holders.insert(group.nodes.begin(), group.nodes.end());
+  }
+  return out.groups.empty() || std::ranges::equal(holders, out.Nodes());
+}
+
+std::string InWords(const std::vector<NodeId>& nodes) {
+  std::string text;
+  for (const NodeId node : nodes) text += " " + ToString(node);
+  return text;
+}
+
+}  // namespace
+
+bool SlotGroup::Has(NodeId node) const { return std::ranges::count(nodes, node) > 0; }
+
+const SlotGroup* FindGroup(const std::vector<SlotGroup>& groups, uint32_t slot) {
+  const auto group =
+      std::ranges::lower_bound(groups, slot, {}, [](const auto& one) { return one.slots.last; });
+  return group != groups.end() && group->slots.first <= slot ? &*group : nullptr;
+}
 
 bool IsZoneName(std::string_view name) {
   return name.size() <= 64 && std::ranges::none_of(name, [](unsigned char c) { return c < ' '; });
@@ -30,10 +72,32 @@ std::vector<NodeId> Configuration::Nodes() const {
   return nodes;
 }
 
+std::vector<SlotGroup> Configuration::GroupsIn(const SlotSet& of_shard) const {
+  if (!groups.empty()) return groups;
+  std::vector<SlotGroup> whole;
+  for (const Slots& slots : of_shard.ranges()) whole.push_back({slots, Nodes(), id});
+  return whole;
+}
+
+std::vector<NodeId> Configuration::HoldersOf(std::string_view object) const {
+  if (groups.empty()) return Nodes();
+  const SlotGroup* const group = FindGroup(groups, SlotOfObject(object));
+  CHECK(group != nullptr);
+  return group->nodes;
+}
+
+bool Configuration::Holds(NodeId node, std::string_view object) const {
+  if (groups.empty()) return Find(node) != nullptr;
+  const SlotGroup* const group = FindGroup(groups, SlotOfObject(object));
+  return group != nullptr && group->Has(node);
+}
+
 std::string ToString(const Configuration& configuration) {
-  std::string text = "configuration " + ToString(configuration.id) + ":";
-  for (const Member& member : configuration.members) text += " " + ToString(member.id);
-  return text;
+  std::string text;
+  for (const SlotGroup& group : configuration.groups)
+    text += (text.empty() ? "" : ",") + InWords(group.nodes) + " (" + ToString(group.slots) + ")";
+  return "configuration " + ToString(configuration.id) + ":" +
+         (text.empty() ? InWords(configuration.Nodes()) : text);
 }
 
 std::string Encode(const Configuration& configuration) {
@@ -52,6 +116,15 @@ std::string Encode(const Configuration& configuration) {
   for (const NodeId node : configuration.former) PutVarint(out, node.value());
   if (configuration.data_format < kDataFormatOfMoves) return out;
   for (const Member& member : configuration.members) PutBytes(out, member.zone);
+  if (configuration.data_format < kDataFormatOfGroups) return out;
+  PutVarint(out, configuration.groups.size());
+  for (const SlotGroup& group : configuration.groups) {
+    PutVarint(out, group.slots.first);
+    PutVarint(out, group.slots.last);
+    PutVarint(out, group.since.value());
+    PutVarint(out, group.nodes.size());
+    for (const NodeId node : group.nodes) PutVarint(out, node.value());
+  }
   return out;
 }
 
@@ -61,7 +134,7 @@ absl::StatusOr<Configuration> DecodeConfiguration(std::string_view bytes) {
   Configuration out;
   out.id = ConfigurationId(static_cast<uint32_t>(in.Varint()));
   const uint64_t count = in.Varint();
-  if (!out.changed() || count < kMembersMin || count > kReplicasMax) return malformed();
+  if (!out.changed() || count < kMembersMin || count > bytes.size()) return malformed();
   out.members.resize(count);
   NodeId before;
   for (Member& member : out.members) {
@@ -83,6 +156,11 @@ absl::StatusOr<Configuration> DecodeConfiguration(std::string_view bytes) {
   } else {
     for (Member& member : out.members) member.zone = in.Bytes();
   }
+  if (!in.Finished()) {
+    out.data_format = kDataFormatOfGroups;
+    if (!DecodeGroups(in, out)) return malformed();
+  }
+  if (out.groups.empty() && count > kReplicasMax) return malformed();
   // This also finds numbers that are too large for their fields.
   if (Encode(out) != bytes) return malformed();
   return out;

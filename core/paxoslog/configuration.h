@@ -1,4 +1,4 @@
-// The members of a shard: the nodes among which its majorities are counted.
+// The members of a shard, and which of them hold which slots: among these, majorities are counted.
 // core/replica/membership/reconfiguration.h has the rules by which they change.
 #ifndef PAXOSSTORE_CORE_PAXOSLOG_CONFIGURATION_H_
 #define PAXOSSTORE_CORE_PAXOSLOG_CONFIGURATION_H_
@@ -11,6 +11,7 @@
 
 #include "absl/status/statusor.h"
 #include "core/base/ids.h"
+#include "core/base/slots.h"
 
 namespace paxosstore {
 
@@ -18,6 +19,8 @@ namespace paxosstore {
 inline constexpr uint32_t kDataFormatOfMembers = 9;
 // ... and since which they have zones, and may leave a shard and return to it.
 inline constexpr uint32_t kDataFormatOfMoves = 10;
+// ... and since which members may hold only some of its slots, and remove the objects of others.
+inline constexpr uint32_t kDataFormatOfGroups = 11;
 // A change leaves at least so many: with two, one lost disk would stop everything.
 inline constexpr size_t kMembersMin = 3;
 
@@ -36,11 +39,25 @@ struct Member {
   friend bool operator==(const Member&, const Member&) = default;
 };
 
+// Slots whose objects have the same replicas.
+struct SlotGroup {
+  Slots slots;
+  std::vector<NodeId> nodes;   // ascending
+  ConfigurationId since = {};  // in this one the nodes have last changed
+
+  bool Has(NodeId node) const;
+  friend bool operator==(const SlotGroup&, const SlotGroup&) = default;
+};
+// Null if none of them has the slot. REQUIRES: they are ascending.
+const SlotGroup* FindGroup(const std::vector<SlotGroup>& groups, uint32_t slot);
+
 struct Configuration {
   ConfigurationId id;
   std::vector<Member> members;                // ascending
   std::vector<NodeId> former;                 // have left the cluster, and never come back
-  uint32_t data_format = kDataFormatOfMoves;  // of the program that made it
+  uint32_t data_format = kDataFormatOfMoves;  // that it needs
+  // Ascending; each member is in one at least. Empty: every member holds all slots of the shard.
+  std::vector<SlotGroup> groups = {};
 
   static Configuration OfFounders(const std::vector<NodeId>& nodes);
   // Whether the members have ever changed.
@@ -49,10 +66,15 @@ struct Configuration {
   const Member* Find(NodeId node) const;
   bool WasRemoved(NodeId node) const;
   std::vector<NodeId> Nodes() const;
+  // `groups`, also if there is only one. `of_shard`: all slots of the shard.
+  std::vector<SlotGroup> GroupsIn(const SlotSet& of_shard) const;
+  // The nodes that hold the object, ascending. REQUIRES for both: it belongs to this shard.
+  std::vector<NodeId> HoldersOf(std::string_view object) const;
+  bool Holds(NodeId node, std::string_view object) const;
   friend bool operator==(const Configuration&, const Configuration&) = default;
 };
 
-// "configuration 2: 1 3 4"
+// "configuration 2: 1 3 4", or "configuration 2: 1 2 3 (0-99), 2 3 4 (100-16383)"
 std::string ToString(const Configuration& configuration);
 // The same bytes on disk, in messages and as a value. REQUIRES: changed().
 std::string Encode(const Configuration& configuration);

@@ -5,6 +5,10 @@
 namespace paxosstore {
 
 void ApplyRecord(const EntryRecord& record, LogState* state) {
+  if (record.kind == EntryRecord::Kind::kRemoved) {
+    *state = {};
+    return;
+  }
   if (record.kind == EntryRecord::Kind::kChosen) {
     CHECK(record.entry > state->chosen);
     CHECK(record.value != nullptr);

@@ -12,6 +12,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "absl/functional/any_invocable.h"
@@ -45,6 +46,8 @@ struct EntryRecord {
     // `entry` is chosen with `value`, and the acceptor state of entry+1 is empty. Replaces
     // everything older.
     kChosen = 3,
+    // The object is as if it had never been written. For one that other nodes hold now.
+    kRemoved = 4,
   };
   Kind kind = Kind::kPromise;
   std::string object;
@@ -59,6 +62,13 @@ struct EntryRecord {
   // Only with kChosen: the object is still recovering. Any other record ends this.
   bool recovering = false;
 };
+
+inline EntryRecord RemovalOf(std::string object) {
+  EntryRecord record;
+  record.kind = EntryRecord::Kind::kRemoved;
+  record.object = std::move(object);
+  return record;
+}
 
 // It says only that the entry before is chosen.
 inline bool IsMark(const EntryRecord& record) {
@@ -114,7 +124,7 @@ class EntryStore {
   // commits. After a failure, every `durable` gets the same error, now and later: the store has
   // latched, and the caller must stop and recover from disk. REQUIRES: for kPromise and kAccept,
   // record.entry is chosen+1 (or the pending entry+1 with previous_is_chosen); for kChosen, it is
-  // greater than chosen.
+  // greater than chosen; for kRemoved, the data format is kDataFormatOfGroups at least.
   virtual void Write(const EntryRecord& record, Done durable) = 0;
 
   // Discards a damaged object. From then on the object is recovering, nothing about it is known,
@@ -167,6 +177,7 @@ class EntryStore {
 
   // Calls `visit` for up to `limit` objects after `after`, in ascending order of their names (by
   // bytes). It visits all objects ever written, also those without live keys, and reads no values.
+  // One that was removed may be visited as an empty one.
   // With an empty `after` it starts at the first object, which may be the one with an empty name.
   struct Summary {
     std::string_view object;
@@ -194,6 +205,8 @@ class EntryStore {
     uint64_t expiring_keys = 0;
   };
   virtual Counts counts() const = 0;  // O(1)
+  // Counts::live_keys of these slots.
+  virtual uint64_t CountKeys(Slots slots) const = 0;
 };
 
 }  // namespace paxosstore

@@ -53,6 +53,12 @@ void ObjectLog::Regroup(const Group* group, NodeId fixed_owner, Effects& fx) {
   if (attempt_.has_value() && !attempt_->preempted) Resend(fx);
 }
 
+void ObjectLog::Retire() {
+  attempt_.reset();
+  Effects none;
+  Regroup(group_, NodeId(), none);
+}
+
 void ObjectLog::RepeatPromise(Ballot promised, Effects& fx) {
   CHECK(!recovering_);
   if (promised <= pending_.actual().promised) return;
@@ -369,11 +375,14 @@ void ObjectLog::Learn(EntryId entry, ValuePtr value, Ballot ballot, Effects& fx)
   }
   chosen_ = entry;
   chosen_ballot_ = ballot;
-  // Ownership is a property of the value. This incarnation: an earlier one may have issued the next
-  // entry already. While recovering, not even that is known: a lost disk counted its incarnations
-  // as well.
+  // Ownership is a property of the value. But the log must still have its attempt: a replica that
+  // has restarted, lost its disk or removed the object may have issued the next entry already.
+  const bool was_attempted =
+      attempt_.has_value() && attempt_->value != nullptr && attempt_->value->id == value->id;
+  const bool in_this_life = value->id.incarnation == group_->incarnation;
   fast_right_ = value->id.proposer == group_->SelfId() && !recovering_ &&
-                (value->id.incarnation == group_->incarnation || PLANTED_BUG(kOwnerOfEarlierLife));
+                (PLANTED_BUG(kOwnerOfEarlierLife) ||
+                 (in_this_life && (was_attempted || PLANTED_BUG(kOwnerAfterRemoval))));
   if (PLANTED_BUG(kOwnerByBallot)) fast_right_ = ballot.replica == group_->SelfId();
   chosen_value_ = std::move(value);
   pending_ = Instance(group_);

@@ -59,6 +59,7 @@ class ObjectLog {
   // at entry 1, because all replicas are certain to agree on it; NodeId(0) if there is none.
   ObjectLog(const Group* group, LogState recovered, NodeId fixed_owner);
 
+  const Group& group() const { return *group_; }
   EntryId chosen() const { return chosen_; }
   const ValuePtr& chosen_value() const { return chosen_value_; }
   EntryId pending_entry() const { return chosen_.Next(); }
@@ -86,6 +87,8 @@ class ObjectLog {
   // The members have changed. The own votes stay; the others have to tell theirs again. The
   // arguments are as for the constructor.
   void Regroup(const Group* group, NodeId fixed_owner, Effects& fx);
+  // This replica does not hold the object any more: it gives up its attempt, and answers nobody.
+  void Retire();
   // Makes the promise of another replica at the pending entry its own, unless that is higher.
   // REQUIRES: not recovering().
   void RepeatPromise(Ballot promised, Effects& fx);

@@ -1,14 +1,15 @@
 paxosstore_library(core_replica PLANTED
   SOURCES
-    commit_notices.cc elements/entry_effects.cc elements/held_entries.cc
-    membership/member_change.cc message.cc request.cc requests/change_watch.cc requests/object_listing.cc
+    elements/entry_effects.cc elements/held_entries.cc
+    group/held_groups.cc message.cc request.cc requests/change_watch.cc
   PLANTED_SOURCES
-    backoff.cc elements/applier.cc elements/comparer.cc elements/copier.cc elements/donor.cc elements/element_copy.cc
+    backoff.cc commit_notices.cc elements/applier.cc elements/comparer.cc elements/copier.cc elements/donor.cc elements/element_copy.cc
     elements/element_digest.cc elements/object_elements.cc group/anti_entropy.cc group/cluster_time.cc
     group/damaged_files.cc group/heartbeats.cc group/inventory.cc group/members.cc group/placement.cc group/rejoining.cc
-    group/recovery.cc group/repair_pace.cc membership/layout.cc membership/members_object.cc membership/reconfiguration.cc membership/takeover.cc
+    group/recovery.cc group/repair_pace.cc
+    membership/layout.cc membership/leftovers.cc membership/member_change.cc membership/members_object.cc membership/reconfiguration.cc membership/takeover.cc
     objects.cc pending_watch.cc planted_jitter.cc protocol/object_protocol.cc protocol/vote_recovery.cc
     requests/deadlines.cc requests/evaluator.cc requests/expiry.cc requests/fairness.cc
-    requests/long_reads.cc requests/reader.cc requests/request_queue.cc
+    requests/long_reads.cc requests/object_listing.cc requests/reader.cc requests/request_queue.cc
     requests/requests.cc requests/waiting.cc requests/writer.cc resident_objects.cc shard.cc shard_core.cc
   LINK core_elements core_paxoslog core_model absl::btree absl::flat_hash_map absl::hash absl::inlined_vector Boost::headers)

@@ -1,7 +1,11 @@
 #include "core/replica/commit_notices.h"
 
+#include <algorithm>
 #include <memory>
 #include <utility>
+#include <vector>
+
+#include "core/base/planted_bug.h"
 
 namespace paxosstore {
 namespace {
@@ -21,7 +25,24 @@ void CommitNotices::Owe(Object& object) {
 
 void CommitNotices::SendAll() {
   armed_ = false;
-  while (!owed_.empty()) Send(owed_.front());
+  std::vector<Object*> later;
+  while (!owed_.empty()) {
+    Object& object = owed_.front();
+    if (WouldOvertakeValue(object)) {
+      Forget(*later.emplace_back(&object));
+    } else {
+      Send(object);
+    }
+  }
+  for (Object* object : later) Owe(*object);
+}
+
+// Small messages pass large ones. Who gets the notice first asks for the value, and gets it twice.
+bool CommitNotices::WouldOvertakeValue(const Object& object) const {
+  if (core_->Now() >= object.written_by || PLANTED_BUG(kNoticeOvertakesValue)) return false;
+  return std::ranges::any_of(object.log().group().Nodes(), [this](NodeId node) {
+    return node != core_->seam.self && core_->seam.network->Underway(node) > 0;
+  });
 }
 
 void CommitNotices::Send(Object& object) {
@@ -29,7 +50,7 @@ void CommitNotices::Send(Object& object) {
   Forget(object);
   PaxosMessage notice = object.log().MakeNotice(/*with_value=*/false);
   notice.object = object.name;
-  members_->SendToOthers(std::make_shared<const Message>(std::move(notice)));
+  members_->SendToOthers(object.log().group(), std::make_shared<const Message>(std::move(notice)));
 }
 
 }  // namespace paxosstore

@@ -20,6 +20,7 @@ class CommitNotices {
 
  private:
   void SendAll();
+  bool WouldOvertakeValue(const Object& object) const;
 
   ShardCore* core_;
   Members* members_;

@@ -113,6 +113,14 @@ std::string Show(const Heartbeat& m) {
 
 }  // namespace
 
+const std::string* ObjectOf(const Message& message) {
+  const auto object_of = [](const auto& body) -> const std::string* {
+    if constexpr (requires { body.object; }) return &body.object;
+    return nullptr;
+  };
+  return std::visit(object_of, message.body);
+}
+
 std::string ToString(const Message& message) {
   std::string text = std::visit([](const auto& body) { return Show(body); }, message.body);
   if (message.configuration == ConfigurationId()) return text;

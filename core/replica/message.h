@@ -68,6 +68,8 @@ struct ListReply {
   bool finished = false;             // this was the last object
   std::string upto;                  // the last one that was looked at
   uint64_t live_keys = 0;            // of all objects
+  // With `with_keys`: those of each of Configuration::groups.
+  std::vector<uint64_t> keys_by_group = {};
 };
 
 // "My elements of this object are behind. Send me newer ones." The answer never waits for a disk.
@@ -185,6 +187,8 @@ struct Message final : Payload {
   explicit Message(Body b) : body(std::move(b)) {}
 };
 
+// The object that the message is about. Null if there is no single one.
+const std::string* ObjectOf(const Message& message);
 // One line, for traces and test failures.
 std::string ToString(const Message& message);
 

@@ -21,10 +21,12 @@ constexpr Duration kWritingAByte = Nanoseconds(50);  // on a slow disk
 // --- into memory, and out of it
 
 Object* Objects::Get(std::string_view name) {
+  const Group* const group = members_->groups.Of(name);
+  if (group == nullptr) return nullptr;
   if (Object* object = Find(name); object != nullptr) return object;
   EntryStore& store = *core_->seam.store;
   absl::StatusOr<LogState> stored = store.Load(name);
-  if (absl::IsDataLoss(stored.status()) && members_->group.size > 1 && store.Forget(name)) {
+  if (absl::IsDataLoss(stored.status()) && group->size > 1 && store.Forget(name)) {
     stored = store.Load(name);
     if (stored.ok()) {
       SOMETIMES(kObjectForgotten);
@@ -45,7 +47,7 @@ Object* Objects::Get(std::string_view name) {
   }
   Object& object = resident_.Add(std::make_unique<Object>(
       std::string(name),
-      ObjectProtocol(&members_->group, &core_->pace, *std::move(stored), OwnerOfFirstEntry(name)),
+      ObjectProtocol(group, &core_->pace, *std::move(stored), OwnerOfFirstEntry(name)),
       core_->seam.engine));
   object.live_in_store = live;
   core_->events->OnLoaded(object);
@@ -64,14 +66,31 @@ NodeId Objects::OwnerOfFirstEntry(std::string_view name) const {
 void Objects::Regroup() {
   ForEach([this](Object& object) {
     ProtocolStep step;
-    object.protocol.Regroup(&members_->group, OwnerOfFirstEntry(object.name), step);
+    if (const Group* group = members_->groups.Of(object.name)) {
+      object.protocol.Regroup(group, OwnerOfFirstEntry(object.name), step);
+    } else {
+      object.protocol.Retire(step);
+      object.unapplied.clear();
+      Unlink<ApplyTag>(object);
+      Unlink<SettleTag>(object);
+      notices_.Forget(object);
+    }
     Do(object, step);
   });
 }
 
-uint64_t Objects::live_keys() const {
-  return static_cast<uint64_t>(static_cast<int64_t>(core_->seam.store->counts().live_keys) +
-                               live_difference_);
+bool Objects::Evict(std::string_view name) {
+  Object* const object = Find(name);
+  if (object == nullptr) return true;
+  if (!object->Idle()) return false;
+  if (object->log().needs_mark()) MarkChosen(*object);
+  resident_.Remove(*object);
+  return true;
+}
+
+uint64_t Objects::CountKeys(Slots slots) const {
+  return static_cast<uint64_t>(static_cast<int64_t>(core_->seam.store->CountKeys(slots)) +
+                               live_difference_.Sum(slots));
 }
 
 void Objects::Shrink() {
@@ -168,7 +187,7 @@ bool Objects::MayStillBeWritten(Object& object, const ProtocolStep::Send& send) 
 void Objects::Do(Object& object, ProtocolStep::Send& send) {
   if (MayStillBeWritten(object, send) && !PLANTED_BUG(kLargeSentAgain)) return;
   if (PLANTED_BUG(kWritesAskFewest) && !send.again && object.log().attempting()) {
-    const Group& group = members_->group;
+    const Group& group = object.log().group();
     if ((group.IndexOf(send.to) + group.size - group.self) % group.size >= group.Majority()) return;
   }
   send.message.object = object.name;
@@ -178,10 +197,11 @@ void Objects::Do(Object& object, ProtocolStep::Send& send) {
 void Objects::Do(Object& object, const ProtocolStep::Ask& ask) {
   const auto query =
       std::make_shared<const Message>(ReadQuery{object.name, ask.round, object.log().chosen()});
-  for (ReplicaIndex i = 0; i < members_->group.size; ++i) {
+  const Group& group = object.log().group();
+  for (ReplicaIndex i = 0; i < group.size; ++i) {
     if (!ask.whom[i]) continue;
-    if (ask.for_read) members_->ExpectAnswer(i);
-    members_->Send(members_->group.nodes[i], query);
+    if (ask.for_read) members_->ExpectAnswer(group.nodes[i]);
+    members_->Send(group.nodes[i], query);
   }
 }
 
@@ -219,7 +239,7 @@ void Objects::AskWitnessesAgain(Object& object) {
 Duration Objects::TimeFor(const Object& object, const ProtocolStep::SetAlarm& set) const {
   switch (set.wait.kind) {
     case Wait::Kind::kHedge:
-      return members_->AnswerTime();
+      return members_->AnswerTime(object.log().group());
     case Wait::Kind::kAnswer:
       return BUGGIFY(kResendAtOnce) ? Microseconds(50) : set.wait.mean;
     case Wait::Kind::kBackoff:
@@ -236,8 +256,9 @@ Duration Objects::TimeFor(const Object& object, const ProtocolStep::SetAlarm& se
 void Objects::StartRead(Object& object) {
   ++core_->stats.quick_reads;
   ProtocolStep step;
-  object.protocol.StartRead(core_->NextRound(), /*settles=*/object.reading.empty(),
-                            MUTATE(kSilentAskedFirst, members_->Silent(), ReplicaSet()), step);
+  object.protocol.StartRead(
+      core_->NextRound(), /*settles=*/object.reading.empty(),
+      MUTATE(kSilentAskedFirst, members_->Silent(object.log().group()), ReplicaSet()), step);
   Do(object, step);
   core_->events->OnActivity(object);
 }
@@ -253,7 +274,8 @@ void Objects::Settle(Object& object) {
 void Objects::CountLive(Object& object) {
   const ValuePtr& value = object.log().chosen_value();
   const int64_t now = value == nullptr ? 0 : int64_t{value->live_keys} - object.live_in_store;
-  live_difference_ += now - object.live_difference;
+  if (now == object.live_difference) return;
+  live_difference_.Add(SlotOfObject(object.name), now - object.live_difference);
   object.live_difference = now;
 }
 

@@ -21,7 +21,7 @@ class Objects {
   Objects(ShardCore* core, Members* members)
       : core_(core), members_(members), notices_(core, members) {}
 
-  // Null after the store has failed.
+  // Null after the store has failed, and if this replica does not hold the object.
   Object* Get(std::string_view name);
   // Null unless the object is in memory. Peek does not count as a use.
   Object* Find(std::string_view name) { return resident_.Find(name); }
@@ -49,11 +49,13 @@ class Objects {
   // Another replica waits for the notice, if one is owed.
   void SendNotice(Object& object) { notices_.Send(object); }
 
-  // The members have changed.
+  // The members have changed. REQUIRES: no request waits for an object that was given away.
   void Regroup();
+  // Such an object leaves memory. False if it cannot yet.
+  bool Evict(std::string_view name);
 
   // In memory and in the store.
-  uint64_t live_keys() const;
+  uint64_t CountKeys(Slots slots) const;
 
  private:
   NodeId OwnerOfFirstEntry(std::string_view name) const;
@@ -75,7 +77,7 @@ class Objects {
   Members* members_;
   ResidentObjects resident_;
   CommitNotices notices_;
-  int64_t live_difference_ = 0;  // of the objects in memory, to what the store counts
+  SlotCounts live_difference_;  // of the objects in memory, to what the store counts
 };
 
 LogState StateOf(const ObjectLog& log);

@@ -32,6 +32,11 @@ Object& ResidentObjects::Add(std::unique_ptr<Object> object) {
   return added;
 }
 
+void ResidentObjects::Remove(Object& object) {
+  bytes_ -= object.weight;
+  by_name_.erase(by_name_.find(std::string_view(object.name)));
+}
+
 void ResidentObjects::Weigh(Object& object) {
   bytes_ -= object.weight;
   object.weight = object.Weigh();
@@ -52,8 +57,7 @@ void ResidentObjects::Shrink(size_t keep, uint64_t keep_bytes,
     }
     SOMETIMES(kLeftMemory);
     leaving(object);
-    bytes_ -= object.weight;
-    by_name_.erase(by_name_.find(std::string_view(object.name)));
+    Remove(object);
   }
 }
 

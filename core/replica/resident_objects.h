@@ -21,6 +21,7 @@ class ResidentObjects {
   // Does not count as a use.
   const Object* Peek(std::string_view name) const;
   Object& Add(std::unique_ptr<Object> object);
+  void Remove(Object& object);
   // The object's weight may have changed.
   void Weigh(Object& object);
   // Evicts idle objects until at most `keep` objects and `keep_bytes` bytes are left, or none of

@@ -30,7 +30,7 @@ class Shard::Impl final : private ShardEvents {
   Impl(Context context, const ShardOptions& options);
   ~Impl() { *core.alive = false; }
 
-  bool stopped() const { return core.failed || draining_ || members.group.size == 0; }
+  bool stopped() const { return core.failed || draining_ || members.groups.all().empty(); }
   const char* WhyStopped() const;
   void Drain(absl::AnyInvocable<void() &&> drained);
   ShardStats stats() const;
@@ -109,18 +109,18 @@ void Shard::Impl::OnMembers() {
     core.failed = true;
     return requests.RefuseAll(WhyStopped());
   }
-  if (members.group.size == 0) return;
-  requests.listing.Regroup(now.Nodes(), core.seam.self);
+  if (members.groups.all().empty()) return;
+  requests.Regroup();
   if (!std::exchange(takes_part_, true)) return TakePart();
   rejoining_.Regroup();
   inventory_.Regroup();
   elements.comparer.Regroup();
-  elements.copier.Regroup();
   objects.Regroup();
+  elements.copier.Regroup();
 }
 
 void Shard::Impl::TakePart() {
-  if (members.group.size > 1) core.seam.store->SetHooks(StoreHooks());
+  if (!members.groups.alone()) core.seam.store->SetHooks(StoreHooks());
   if (!members.generations.announced) rejoining_.Begin();
   anti_entropy_.Start();
   heartbeats_.Start();
@@ -190,13 +190,15 @@ void Shard::Impl::ReceiveFrame(NodeId from, const Frame& frame) {
   if (!reconfiguration.Admits(from, frame)) return;
   const auto* listing = std::get_if<ListQuery>(&message.body);
   if (listing != nullptr && listing->with_keys) return inventory_.Receive(from, *listing);
-  if (!members.group.Contains(from)) return;
+  if (!members.spoken_as.contains(from)) return;
   rejoining_.Follow(from, message.generation);
   if (const auto* beat = std::get_if<Heartbeat>(&message.body)) {
     return heartbeats_.Receive(from, message.generation, *beat);
   }
   if (rejoining_.Disregards(from, message)) return;
   members.Hear(from);
+  const std::string* const object = ObjectOf(message);
+  if (object != nullptr && !members.groups.Share(from, *object)) return;
   struct Dispatch {
     Shard::Impl* shard;
     NodeId from;
@@ -268,7 +270,9 @@ void Shard::Impl::Receive(NodeId from, const ForwardQuery& query) {
   };
   const auto refuse = [&](const char* why) { answer({Outcome::kRefused, {}, EntryId(), why}); };
   if (stopped()) return refuse(WhyStopped());
-  if (members.CountVoters() < members.group.Majority()) {
+  const Group* const group = members.groups.Of(query.request.object);
+  if (group == nullptr) return refuse(kGivenAway);
+  if (members.CountVoters(*group) < group->Majority()) {
     return refuse("the nodes that hold it do not reach a majority of each other");
   }
   if (!query.newer_than.has_value()) return requests.Submit(query.request, answer);
@@ -322,7 +326,9 @@ ShardStats Shard::Impl::stats() const {
   stats.resident_objects = objects.resident().size();
   stats.resident_bytes = objects.resident().bytes();
   stats.disk_full = !core.seam.store->HasRoom();
-  stats.voters = reconfiguration.is_member() ? members.CountVoters() : 0;
+  stats.voters = reconfiguration.is_member() ? UINT32_MAX : 0;
+  for (const Group* group : members.groups.all())
+    stats.voters = std::min(stats.voters, members.CountVoters(*group));
   stats.objects_recovering = core.seam.store->counts().recovering;
   if (stats.objects_recovering == 0) stats.recovering.clear();
   stats.objects_behind += elements.CountLacking();
@@ -330,7 +336,7 @@ ShardStats Shard::Impl::stats() const {
   const bool complete = members.generations.knows_all && anti_entropy_.found_little() &&
                         reconfiguration.has_taken_over();
   stats.shards_held = reconfiguration.is_member() ? 1 : 0;
-  stats.shards_incomplete = members.group.size == 1 || complete ? 0 : 1;
+  stats.shards_incomplete = members.groups.alone() || complete ? 0 : 1;
   stats.quarantine_files = damaged_.files().files.size();
   stats.quarantine_bytes = damaged_.files().bytes;
   return stats;
@@ -373,9 +379,26 @@ absl::Status Shard::ChangeMembers(const MemberChange& change) {
 
 Membership Shard::membership() const { return impl_->reconfiguration.membership(); }
 
+const Configuration& Shard::configuration() const { return impl_->members.configuration; }
+
 bool Shard::is_member() const { return impl_->reconfiguration.is_member(); }
 
 bool Shard::has_taken_over() const { return impl_->reconfiguration.has_taken_over(); }
+
+std::vector<uint32_t> Shard::VotersByGroup() const {
+  std::vector<uint32_t> voters;
+  for (const SlotGroup& group : configuration().groups) {
+    const Group* const held = impl_->members.groups.OfSlot(group.slots.first);
+    voters.push_back(held == nullptr ? 0 : impl_->members.CountVoters(*held));
+  }
+  return voters;
+}
+
+std::optional<ListReply> Shard::ListHeld(const ListQuery& query) const {
+  if (impl_->stopped() || !impl_->members.generations.knows_all) return std::nullopt;
+  const Context& seam = impl_->core.seam;
+  return ListShared(*seam.store, impl_->members, impl_->objects, seam.self, query);
+}
 
 bool Shard::HasEarlier(const Request& request) const {
   const Object* object = impl_->objects.Peek(request.object);
@@ -388,10 +411,14 @@ bool Shard::HasEarlier(const Request& request) const {
          (object->batch.has_value() && has(object->batch->ops));
 }
 
-bool Shard::DismissWaiters() {
-  if (!impl_->requests.idle()) return false;
-  impl_->requests.waiting.RefuseAll("this node gives the key away");
-  return true;
+bool Shard::DismissWaiters(const SlotSet& slots) {
+  const auto goes = [&slots](std::string_view name) { return slots.Contains(SlotOfObject(name)); };
+  Requests& requests = impl_->requests;
+  const bool is_busy = slots == SlotSet::All()
+                           ? !requests.idle()
+                           : std::ranges::any_of(requests.deadlines.active(), goes, &Object::name);
+  if (!is_busy) requests.waiting.Refuse(kGivenAway, goes);
+  return !is_busy;
 }
 
 void Shard::Drain(absl::AnyInvocable<void() &&> drained) { impl_->Drain(std::move(drained)); }
@@ -407,7 +434,7 @@ void Shard::OnEngineFailure(absl::Status status) {
 
 bool Shard::KnowsTime() const { return impl_->members.TimeOrNone() != model::kNoTime; }
 
-uint64_t Shard::live_keys() const { return impl_->objects.live_keys(); }
+uint64_t Shard::live_keys() const { return impl_->objects.CountKeys(Slots()); }
 
 uint64_t Shard::expiring_keys() const { return impl_->core.seam.store->counts().expiring_keys; }
 

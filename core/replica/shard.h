@@ -16,6 +16,7 @@
 #include "core/paxoslog/entry_store.h"
 #include "core/replica/group/placement.h"
 #include "core/replica/membership/member_change.h"
+#include "core/replica/message.h"
 #include "core/replica/observer.h"
 #include "core/replica/shard_service.h"
 #include "core/replica/shard_stats.h"
@@ -96,6 +97,7 @@ class Shard final : public ShardService {
 
   void Submit(Request request, ResultFn done) override;
   bool StopWaiting(const std::string& object, uint64_t waiter, bool with_error) override;
+  // REQUIRES: the shard has one group.
   void ListObjects(const std::string& after, uint32_t limit, ObjectPageFn done) override;
 
   // The engine reports this (EngineHooks).
@@ -108,17 +110,25 @@ class Shard final : public ShardService {
   // none is. Give the command to all replicas, and repeat it until all return false.
   bool Recover(const std::optional<std::string>& object);
 
-  // Adds or removes a member. Call it again and again, at any member, while it returns Unavailable.
-  // OK: the change is made. FailedPrecondition: it is not allowed. Both errors give the reason.
+  // Makes a change of members. Call it again and again, at any keeper, while it returns
+  // Unavailable. OK: the change is made. FailedPrecondition: it is not allowed. Both errors give
+  // the reason.
   absl::Status ChangeMembers(const MemberChange& change);
   Membership membership() const;
+  // By which it counts.
+  const Configuration& configuration() const;
   bool is_member() const;
   bool has_taken_over() const;
+  // How many replicas of each of Configuration::groups have votes that count; 0 for those of
+  // others.
+  std::vector<uint32_t> VotersByGroup() const;
+  // What it has to say to a ListQuery for clients. Nothing while it does not know all objects.
+  std::optional<ListReply> ListHeld(const ListQuery& query) const;
   // Whether a request of the same connection about the same object has not ended.
   bool HasEarlier(const Request& request) const;
-  // Refuses those who wait for elements. Does nothing, and returns false, while a request is under
-  // way.
-  bool DismissWaiters();
+  // Refuses those who wait for elements in these slots. Does nothing, and returns false, while a
+  // request is under way there.
+  bool DismissWaiters(const SlotSet& slots);
 
   // For a clean shutdown: refuses every new request, and runs `drained` when the current ones have
   // ended.

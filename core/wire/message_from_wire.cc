@@ -98,6 +98,7 @@ absl::Status Read(const wire::ListReply& in, ListReply& out) {
   out.finished = in.finished();
   out.upto = in.upto();
   out.live_keys = in.live_keys();
+  out.keys_by_group.assign(in.keys_by_group().begin(), in.keys_by_group().end());
   return absl::OkStatus();
 }
 

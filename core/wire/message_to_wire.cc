@@ -96,6 +96,7 @@ struct BodyToWire {
     to.set_finished(in.finished);
     to.set_upto(in.upto);
     to.set_live_keys(in.live_keys);
+    for (const uint64_t keys : in.keys_by_group) to.add_keys_by_group(keys);
   }
   void operator()(const ElementsQuery& in) const {
     wire::ElementsQuery& to = *out.mutable_elements_query();

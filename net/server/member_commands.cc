@@ -1,7 +1,7 @@
 // CLUSTER MEMBERS, PREPARE, STEPBACK and CHANGE: what `paxosctl cluster` says to nodes. Each shard
 // agrees on its members by itself, so each step is about one shard. TRYAGAIN means: repeat it.
 #include <algorithm>
-#include <map>
+#include <optional>
 #include <utility>
 
 #include "absl/strings/numbers.h"
@@ -41,9 +41,14 @@ OptionalReply TakeStep(Call& call, Backend::StepFn step) {
   return std::nullopt;
 }
 
+// The last word, if there is one more than `before`. Nothing if it is malformed.
+std::optional<SlotSet> SlotsAfter(size_t before, const Call& call) {
+  if (call.argv.size() == before) return SlotSet();
+  return call.argv.size() == before + 1 ? SlotSet::Parse(call.argv.back()) : std::nullopt;
+}
+
 // host peer_port resp_port zone blank
 bool ReadNewMember(const Call& call, Member* member) {
-  if (call.argv.size() != 11) return false;
   member->host = call.argv[6];
   member->peer_port =
       static_cast<uint16_t>(NumberUpTo(UINT16_MAX + 1 - call.core.backend->shards(), call.argv[7]));
@@ -53,35 +58,38 @@ bool ReadNewMember(const Call& call, Member* member) {
       !member->host.empty() && member->host.size() <= kHostBytesMax &&
       std::ranges::all_of(member->host, [](char c) { return c > ' ' && c <= '~'; });
   return is_host && member->peer_port != 0 && member->resp_port != 0 && IsZoneName(member->zone) &&
-         absl::SimpleAtoi(call.argv[10], &member->blank) && member->blank != 0;
+         absl::SimpleAtoi(call.argv[10], &member->blank) &&
+         (member->blank != 0 || call.argv.size() > 11);
 }
 
-// "0-2047,4096-6143" for each group.
-std::map<uint32_t, std::string> SlotsOfGroups(const Placement& placement) {
-  std::map<uint32_t, std::string> slots;
-  for (uint32_t first = 0, next = 0; first < kSlots; first = next) {
-    const uint32_t group = placement.GroupOfSlot(first);
-    while (next < kSlots && placement.GroupOfSlot(next) == group) ++next;
-    std::string& text = slots[group];
-    absl::StrAppendFormat(&text, "%s%u-%u", text.empty() ? "" : ",", first, next - 1);
-  }
-  return slots;
+// "0-99:1,2,3 100-16383:2,3,4"
+std::string GroupsText(const Configuration& members) {
+  std::string text;
+  for (const SlotGroup& group : members.groups)
+    text += (text.empty() ? "" : " ") + ToString(group.slots) + ":" + NodesText(group.nodes);
+  return text;
 }
 
 // In the form of INFO.
 std::string MembersText(const NodeFacts& node, const std::vector<Membership>& shards) {
   std::string text =
       absl::StrFormat("cluster_name:%s\r\nnode_id:%u\r\nshards:%u\r\ngroups:%u\r\n", node.cluster,
-                      node.self.value(), shards.size(), node.placement->groups());
+                      node.self.value(), shards.size(), node.placement->sets());
   for (size_t i = 0; i < shards.size(); ++i) {
     const Membership& shard = shards[i];
     absl::StrAppendFormat(&text, "shard_%u:%u %s %u %u %u %s\r\n", i,
                           shard.configuration.id.value(), NodesText(shard.configuration.Nodes()),
                           std::ranges::count(shard.taken_over, node.self), shard.objects_taken,
                           shard.objects, NodesText(shard.configuration.former));
+    if (shard.configuration.groups.empty()) continue;
+    absl::StrAppendFormat(&text, "slots_%u:%s\r\nkeepers_%u:%s\r\n", i,
+                          GroupsText(shard.configuration), i, NodesText(shard.keepers));
   }
-  for (const auto& [group, slots] : SlotsOfGroups(*node.placement))
-    absl::StrAppendFormat(&text, "group_%u:%s\r\n", group, slots);
+  for (uint32_t set = 0; set < node.placement->sets(); ++set) {
+    const ShardId first(set * node.placement->slices());
+    absl::StrAppendFormat(&text, "group_%u:%s\r\n", set, ToString(node.placement->SlotsOf(first)));
+  }
+  absl::StrAppendFormat(&text, "newest_data_format:%u\r\n", node.data_formats.newest);
   for (const NodeFacts::Peer& peer : node.Everybody()) {
     absl::StrAppendFormat(&text, "node_%u:%s %u %u %s\r\n", peer.id.value(), peer.host,
                           peer.peer_port, peer.port, peer.zone);
@@ -117,12 +125,16 @@ OptionalReply ClusterPrepare(Call& call) {
   });
 }
 
-// CLUSTER STEPBACK shard
+// CLUSTER STEPBACK shard [slots]
 OptionalReply ClusterStepBack(Call& call) {
-  return TakeStep(call, [](Router& router) { return Reply::Integer(router.StepBack() ? 1 : 0); });
+  const std::optional<SlotSet> slots = SlotsAfter(3, call);
+  if (!slots.has_value()) return Reply::Error("ERR expected slots, such as 0-99,200");
+  return TakeStep(
+      call, [slots](Router& router) { return Reply::Integer(router.StepBack(*slots) ? 1 : 0); });
 }
 
 // CLUSTER CHANGE shard configuration add|remove|release id [host peer_port resp_port zone blank]
+// [slots]
 OptionalReply ClusterChange(Call& call) {
   using Kind = MemberChange::Kind;
   const std::string& verb = call.argv[4];
@@ -130,9 +142,11 @@ OptionalReply ClusterChange(Call& call) {
                       : verb == "remove" ? Kind::kRemove
                                          : Kind::kRelease,
                       {NodeId(NumberUpTo(kNodeIdMax, call.argv[5]))}};
-  const bool is_whole = verb == "add"
-                            ? ReadNewMember(call, &change.member)
-                            : call.argv.size() == 6 && (verb == "remove" || verb == "release");
+  const std::optional<SlotSet> slots = SlotsAfter(verb == "add" ? 11 : 6, call);
+  const bool is_whole =
+      slots.has_value() &&
+      (verb == "add" ? ReadNewMember(call, &change.member) : verb == "remove" || verb == "release");
+  change.slots = slots.value_or(SlotSet());
   uint32_t seen = 0;
   if (!is_whole || change.member.id == NodeId() || !absl::SimpleAtoi(call.argv[3], &seen))
     return Reply::Error("ERR this is no change of members; use paxosctl cluster");

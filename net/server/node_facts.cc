@@ -37,9 +37,10 @@ std::vector<Placement::SlotRange> NodeFacts::SlotRanges() const {
 }
 
 Placement::Nodes NodeFacts::OrderOf(std::string_view object) const {
-  const auto moved = holders.find(placement->GroupOfSlot(SlotOfObject(object)));
-  Placement::Nodes order = moved == holders.end() ? placement->OrderOf(object)
-                                                  : placement->OrderAmong(moved->second, object);
+  const ShardId shard = placement->ShardOfObject(object);
+  const auto moved = holders.find(shard.value() / placement->slices());
+  Placement::Nodes order = placement->OrderOf(
+      object, moved == holders.end() ? placement->FoundersOf(shard) : moved->second);
   Arrange(*this, order);
   return order;
 }

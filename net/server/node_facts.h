@@ -43,8 +43,8 @@ struct NodeFacts {
   std::vector<Peer> all;
   std::vector<Peer> idle;  // hold nothing, but may have clients
   std::set<NodeId> down;   // this node has not reached them for a moment
-  using Holders = std::map<uint32_t, Placement::Nodes>;
-  Holders holders;  // by group of slots, if they are not its founders
+  using Holders = std::map<uint32_t, Configuration>;
+  Holders holders;  // as Placement::SlotRanges takes them
 
   // `all` and `idle`.
   std::vector<Peer> Everybody() const;

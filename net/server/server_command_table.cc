@@ -90,7 +90,7 @@ constexpr ServerCommand kClusterCommands[] = {
     {"slots", 2, kStale, "cluster", "3.0.0",
      "The same for older clients. Each node comes first for an equal part of the slots.",
      ClusterSlots},
-    {"stepback", 3, kAdmin, "cluster", "0.3.0",
+    {"stepback", -3, kAdmin, "cluster", "0.3.0",
      "A step of `paxosctl cluster`: this node passes on the requests of a shard that it is to "
      "leave.",
      ClusterStepBack},

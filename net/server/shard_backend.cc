@@ -66,14 +66,6 @@ BackendSnapshot SumOf(const std::vector<BackendSnapshot>& parts) {
   return sum;
 }
 
-bool Reaches(const ShardBackend::Slice& slice, uint32_t replicas) {
-  const uint32_t connected = slice.network->peers_up();
-  if (!slice.reach->is_member) return connected >= replicas;
-  return std::min(connected + 1, slice.reach->voters.load()) >= replicas;
-}
-
-uint32_t MajorityOf(const ShardBackend::Slice& slice) { return slice.reach->members / 2 + 1; }
-
 struct CountJoin {
   Backend::CountFn done;
   size_t waiting;
@@ -147,10 +139,10 @@ void ShardBackend::ListObjects(uint32_t shard, std::string after, uint32_t limit
   });
 }
 
-// Of what this node holds it knows the number. Of the rest it asks.
+// Of a shard that this node holds whole it knows the number. Of the rest it asks.
 void ShardBackend::CountKeys(CountFn done) {
   const auto count = [](const Slice& slice) {
-    const Shard* const shard = slice.router->tenancy().member();
+    const Shard* const shard = slice.router->tenancy().holder_of_all();
     const bool has_all = shard != nullptr && shard->has_taken_over();
     return has_all ? std::optional(shard->live_keys()) : std::nullopt;
   };
@@ -201,15 +193,12 @@ void ShardBackend::Snapshot(SnapshotFn done) {
   });
 }
 
-// Whoever passes a request on needs one replica: that one tells whether it reaches the others.
 bool ShardBackend::QuorumReachable(std::string_view object) const {
-  const Slice& slice = SliceOf(object);
-  return Reaches(slice, slice.reach->is_member ? MajorityOf(slice) : 1);
+  return SliceOf(object).reach->Reaches(object);
 }
 
 bool ShardBackend::QuorumReachable() const {
-  return std::ranges::all_of(slices_,
-                             [](const Slice& slice) { return Reaches(slice, MajorityOf(slice)); });
+  return std::ranges::all_of(slices_, [](const Slice& slice) { return slice.reach->ReachesAll(); });
 }
 
 }  // namespace paxosstore::net

@@ -4,13 +4,13 @@
 #ifndef PAXOSSTORE_NET_SERVER_SHARD_BACKEND_H_
 #define PAXOSSTORE_NET_SERVER_SHARD_BACKEND_H_
 
-#include <atomic>
 #include <cstdint>
 #include <vector>
 
 #include "core/replica/group/placement.h"
 #include "core/runtime/executor.h"
 #include "net/server/backend.h"
+#include "net/server/reach.h"
 #include "net/transport/tcp_network.h"
 #include "storage/stores.h"
 
@@ -18,13 +18,6 @@ namespace paxosstore::net {
 
 class ShardBackend : public Backend {
  public:
-  // Recent figures of a shard, which any thread may read.
-  struct Reach {
-    std::atomic<bool> is_member = false;
-    std::atomic<uint32_t> members = 0;
-    std::atomic<uint32_t> voters =
-        UINT32_MAX;  // ShardStats::voters, once the others have had time to answer
-  };
   struct Slice {
     Router* router;
     const TcpNetwork* network;

@@ -11,14 +11,14 @@
 
 #include "absl/container/flat_hash_map.h"
 #include "absl/container/inlined_vector.h"
-#include "sim/check/slot_set.h"
+#include "sim/check/open_set.h"
 
 namespace paxosstore::sim {
 
 struct Standing {
   uint32_t state = 0;
-  SlotSet must;  // open operations that still have to be done
-  SlotSet may;   // open operations that may still change something
+  OpenSet must;  // open operations that still have to be done
+  OpenSet may;   // open operations that may still change something
   // For each kind of unanswered operation: how many took effect. Missing numbers at the end are 0.
   absl::InlinedVector<uint32_t, 4> used;
 

@@ -28,7 +28,7 @@ class Search {
     uint32_t operation;  // one of them
     uint32_t kind;
     uint32_t size = 0;
-    SlotSet like;  // open ones of that kind: they go first
+    OpenSet like;  // open ones of that kind: they go first
   };
   // A way on which the operation that ends is not done yet.
   struct Detours {
@@ -64,9 +64,9 @@ class Search {
   std::vector<StepTraits> traits_;  // by operation
   const Usefulness usefulness_;
   std::vector<uint16_t> slot_of_;        // by operation, while open
-  uint32_t open_[SlotSet::kSlots] = {};  // by slot: the operation
-  SlotSet earlier_[SlotSet::kSlots];     // by slot: those alike that end before it
-  SlotSet taken_, readers_, always_;     // slots
+  uint32_t open_[OpenSet::kSlots] = {};  // by slot: the operation
+  OpenSet earlier_[OpenSet::kSlots];     // by slot: those alike that end before it
+  OpenSet taken_, readers_, always_;     // slots
   std::vector<Crowd> crowds_;
   absl::flat_hash_map<uint32_t, uint32_t> crowd_of_kind_;
   size_t crowds_max_ = 16;  // before those that are of no use any more are looked for
@@ -136,7 +136,7 @@ bool Search::Begin(uint32_t index) {
     return true;
   }
   const uint32_t slot = taken_.FirstFree();
-  if (slot == SlotSet::kSlots) return false;
+  if (slot == OpenSet::kSlots) return false;
   Open(index, slot);
   const bool writes = traits_[index].writes;
   for (Standing& standing : standings_) {
@@ -231,7 +231,7 @@ void Search::Continue(const Standing& from, bool idle, uint32_t ending, Detours*
   from.may.ForEach([&](uint32_t slot) {
     const uint32_t index = open_[slot];
     // One alike that ends earlier goes first; unless it may have been done, and this one was not.
-    const SlotSet& undone = from.must.Has(slot) ? from.must : from.may;
+    const OpenSet& undone = from.must.Has(slot) ? from.must : from.may;
     if ((idle && traits_[index].blind()) || undone.Meets(earlier_[slot])) return;
     Standing next = from;
     bool seen = false;

@@ -33,7 +33,7 @@ struct SearchResult {
   uint64_t spent = 0;  // the part of the budget that was used
 };
 
-// `budget` limits the number of situations that are checked. With more than SlotSet::kSlots
+// `budget` limits the number of situations that are checked. With more than OpenSet::kSlots
 // answered operations open at once, the result is undecided.
 SearchResult SearchLinearization(Steps& steps, uint64_t budget);
 

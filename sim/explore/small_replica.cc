@@ -12,12 +12,14 @@ namespace {
 // Nobody waits for a time in here.
 constexpr ObjectProtocol::Pace kPace{Milliseconds(1), Milliseconds(1)};
 
-std::shared_ptr<const Group> MakeGroup(uint32_t size, ReplicaIndex self, uint64_t incarnation) {
+std::shared_ptr<const Group> MakeGroup(uint32_t size, ReplicaIndex self, uint64_t incarnation,
+                                       uint64_t rounds_before = 0) {
   auto group = std::make_shared<Group>();
   for (uint32_t i = 0; i < size; ++i) group->nodes[i] = NodeId(i + 1);
   group->size = size;
   group->self = self;
   group->incarnation = Incarnation(incarnation);
+  group->rounds_before = rounds_before;
   return group;
 }
 
@@ -77,7 +79,7 @@ SmallReplica::SmallReplica(const SmallWorldLimits* limits, ReplicaIndex self)
 
 uint32_t SmallReplica::RequestsMax() const {
   if (writes()) return limits_->writes;
-  return self_ < limits_->writers + limits_->readers ? 1 : 0;
+  return rank() < limits_->writers + limits_->readers ? 1 : 0;
 }
 
 bool SmallReplica::WantsToAsk() const {
@@ -294,7 +296,8 @@ void SmallReplica::Start() {
 
 void SmallReplica::RenewGroup() {
   group_ = MakeGroup(limits_->MembersIn(configuration_), self_,
-                     uint64_t{generation_} << 32 | incarnation_);
+                     uint64_t{generation_} << 32 | incarnation_,
+                     limits_->returns ? configuration_ * kRoundsOfConfiguration : 0);
 }
 
 NodeId SmallReplica::OwnerOfFirstEntry() const {
@@ -325,9 +328,13 @@ bool SmallReplica::Hears(const SentMessage& sent) const {
 void SmallReplica::Regroup(Output* out) {
   out->told.emplace_back(CountsBy{node(), ++configuration_});
   takeover_ = Takeover::kIdle;
-  if (!is_member()) return;
-  RenewGroup();
   ProtocolStep step;
+  if (!is_member()) {
+    if (!limits_->returns) return;
+    client_ = Client::kIdle;
+    return protocol_.Retire(step);
+  }
+  RenewGroup();
   protocol_.Regroup(group_.get(), OwnerOfFirstEntry(), step);
   Do(step, out);
 }
@@ -346,6 +353,18 @@ void SmallReplica::TakeOver(Output* out) {
   protocol_.TakeOverWithRead();
   Do(step, out);
   Advance(out);
+}
+
+bool SmallReplica::MayRemove() const {
+  const bool comes_back = limits_->returns && self_ < limits_->MembersIn(limits_->changes());
+  const bool has_some = disk_.chosen != EntryId() || disk_.pending != AcceptorState();
+  return comes_back && !is_member() && has_some && unsynced_.empty();
+}
+
+void SmallReplica::Remove(Output* out) {
+  disk_ = {};
+  protocol_ = ObjectProtocol(group_.get(), &kPace, disk_, NodeId());
+  out->told.emplace_back(DurableReport{node(), RemovalOf(kObject)});
 }
 
 void SmallReplica::EndTakeoverIfDurable() {

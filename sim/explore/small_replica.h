@@ -40,9 +40,14 @@ struct SmallWorldLimits {
   // The last replicas join one by one; then the last ones go one by one.
   uint32_t added = 0, removed = 0;
 
-  uint32_t changes() const { return added + removed; }
+  // Then the one that went last comes back, as when its slot does. It may have removed the object
+  // meanwhile. In such a world the last replicas have the clients.
+  bool returns = false;
+
+  uint32_t changes() const { return added + removed + (returns ? 1 : 0); }
   // The members are the first so many replicas.
   uint32_t MembersIn(uint32_t configuration) const {
+    if (configuration > added + removed) return replicas - removed + 1;
     return replicas - (configuration < added ? added - configuration : configuration - added);
   }
   Configuration ConfigurationOf(uint32_t id) const;
@@ -93,6 +98,7 @@ class SmallReplica {
   bool is_member() const { return self_ < limits_->MembersIn(configuration_); }
   bool Hears(const SentMessage& sent) const;
   bool MayTakeOver() const;
+  bool MayRemove() const;
   uint32_t taken_over() const { return taken_over_; }  // in this configuration
 
   // --- events. REQUIRES: the matching function above returns true.
@@ -110,6 +116,8 @@ class SmallReplica {
   // The next configuration has become durable here.
   void Regroup(Output* out);
   void TakeOver(Output* out);
+  // Durably. REQUIRES: the members have taken over.
+  void Remove(Output* out);
 
   void AppendTo(StateWords* words) const;
 
@@ -117,7 +125,8 @@ class SmallReplica {
   enum class Client : uint8_t { kIdle, kWaits, kUnderWay };
   enum class Takeover : uint8_t { kIdle, kReads, kSyncs };
 
-  bool writes() const { return self_ < limits_->writers; }
+  size_t rank() const { return limits_->returns ? limits_->replicas - 1 - self_ : self_; }
+  bool writes() const { return rank() < limits_->writers; }
   uint32_t RequestsMax() const;
   bool forgets_votes() const { return protocol_.log().recovering(); }
   NodeId node() const { return NodeId(static_cast<uint32_t>(self_) + 1); }

@@ -112,6 +112,10 @@ void StateSpace::ForEachInput(const State& state, ReplicaIndex at,
   const SmallReplica& replica = replicas_.items[state.replicas[at]];
   const auto self = static_cast<uint8_t>(at);
   if (MayBeChosen(state, replica.configuration() + 1)) visit({Move::Kind::kRegroup, self});
+  if (replica.MayRemove() && MayBeChosen(state, replica.configuration() + 1))
+    visit({Move::Kind::kRemove, self});
+  if (!replica.is_member() && limits_->returns && replica.unsynced() > 0)
+    visit({Move::Kind::kSync, self});
   if (!replica.is_member()) return;
   if (replica.MayTakeOver()) visit({Move::Kind::kTakeOver, self});
   if (replica.WantsToAsk()) visit({Move::Kind::kAsk, self});
@@ -277,6 +281,9 @@ StateSpace::Reaction StateSpace::MakeReaction(uint32_t number, const Move& move,
         break;
       case Move::Kind::kTakeOver:
         replica.TakeOver(&reaction.output);
+        break;
+      case Move::Kind::kRemove:
+        replica.Remove(&reaction.output);
         break;
     }
   } catch (const CheckFailed& failed) {
@@ -477,6 +484,8 @@ std::string StateSpace::Text(const Move& move) const {
       return who + " counts by the next members";
     case Move::Kind::kTakeOver:
       return who + " begins to take over";
+    case Move::Kind::kRemove:
+      return who + " removes the object";
   }
   return who;
 }

@@ -40,6 +40,7 @@ struct Move {
     kRecover,   // all others have done so: it asks which votes it has forgotten
     kRegroup,   // it counts by the next configuration
     kTakeOver,  // it begins to take over the object from the members before
+    kRemove,    // it removes the object, which it has given away
   };
   Kind kind = Kind::kAsk;
   uint8_t replica = 0;  // its index

@@ -1,7 +1,6 @@
 #include "sim/guest/guest_node.h"
 
 #include <algorithm>
-#include <array>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -62,14 +61,12 @@ ReplicaOptions OptionsFrom(const guest::Begin& begin) {
 }
 
 Placement PlacementOf(const guest::Begin& begin) {
-  Placement::Nodes nodes;
-  std::array<Placement::Nodes, Placement::kZones> zones;
-  for (const uint32_t node : begin.nodes()) {
-    nodes.emplace_back(node);
-    zones[(node - 1) % zones.size()].emplace_back(node);
+  Placement::Nodes founders(begin.nodes().begin(), begin.nodes().end());
+  if (founders.size() > kReplicasMax) {
+    std::ranges::stable_sort(founders, {},
+                             [](NodeId node) { return (node.value() - 1) % Placement::kZones; });
   }
-  if (nodes.size() > kReplicasMax) return Placement(zones, begin.shards());
-  return Placement(std::move(nodes), begin.shards(), std::max(begin.groups(), 1u));
+  return Placement::Of(founders, begin.shards(), std::max(begin.groups(), 1u));
 }
 
 std::map<NodeId, std::string> ZonesOf(const guest::Begin& begin) {
@@ -166,15 +163,17 @@ void GuestNode::Submit(const guest::Submit& submit) {
 
 void GuestNode::TakeStep(const guest::Step& step, guest::Done* done) {
   Replica& replica = life_->replica;
-  if (step.kind() == guest::Step::STEP_BACK) return done->set_number(replica.StepBack() ? 1 : 0);
+  const SlotSet slots = SlotSet::Parse(step.slots()).value_or(SlotSet());
+  if (step.kind() == guest::Step::STEP_BACK)
+    return done->set_number(replica.StepBack(slots) ? 1 : 0);
   if (step.kind() == guest::Step::PREPARE) {
     const absl::StatusOr<uint64_t> blank = replica.Prepare();
     done->set_number(blank.value_or(0));
     return ToMessage(blank.status(), done->mutable_status());
   }
-  const MemberChange change{
-      static_cast<MemberChange::Kind>(step.kind() - guest::Step::ADD),
-      {.id = NodeId(step.node()), .blank = step.blank(), .zone = step.zone()}};
+  const MemberChange change{static_cast<MemberChange::Kind>(step.kind() - guest::Step::ADD),
+                            {.id = NodeId(step.node()), .blank = step.blank(), .zone = step.zone()},
+                            slots};
   ToMessage(replica.ChangeMembers(ConfigurationId(step.seen()), change), done->mutable_status());
 }
 
@@ -321,6 +320,7 @@ void Guest::Greet(const guest::Hello& simulator) {
   hello->set_build(build_);
   hello->set_plays_many(true);
   hello->set_moves(true);
+  hello->set_holds_parts(true);
   hello->mutable_cannot_tell()->Assign(cannot_tell_.begin(), cannot_tell_.end());
   hello->set_shared_memory(shares ? simulator.shared_memory() : 0);
   if (!pipe_.Write(acts)) std::_Exit(0);  // the simulator is gone

@@ -38,6 +38,7 @@ class GuestProcess {
   bool plays_many() const { return plays_many_; }
   // In a cluster with zones, or one whose members change.
   bool moves() const { return moves_; }
+  bool holds_parts() const { return holds_parts_; }
   const std::string& program() const { return program_; }
   // What the guest says that it is.
   const std::string& build() const { return build_; }
@@ -56,7 +57,7 @@ class GuestProcess {
   Pipe pipe_;
   std::string build_;
   std::vector<int> cannot_tell_;  // guest::Look::At
-  bool plays_many_ = false, moves_ = false;
+  bool plays_many_ = false, moves_ = false, holds_parts_ = false;
   bool abandoned_ = false;
 };
 

@@ -87,7 +87,7 @@ void GuestReplica::Start(const ReplicaOptions& options) {
   begin->set_shard(seam_.shard.value());
   for (const NodeId node : seam_.placement->nodes()) begin->add_nodes(node.value());
   begin->set_shards(seam_.placement->slices());
-  begin->set_groups(seam_.placement->groups());
+  begin->set_groups(seam_.placement->sets());
   for (const auto& [node, zone] : seam_.zones) begin->add_zones(zone);
   ReplicaOptions written = options;
   settings::BindShard(settings::FieldWriter(begin), settings::Host{begin->shards(), true},
@@ -126,8 +126,10 @@ absl::StatusOr<uint64_t> GuestReplica::Prepare() {
   return done.number();
 }
 
-bool GuestReplica::StepBack() {
-  return Play(WithStep(MakeTurn(), guest::Step::STEP_BACK)).number() != 0;
+bool GuestReplica::StepBack(const SlotSet& slots) {
+  guest::Step step;
+  step.set_slots(ToString(slots));
+  return Play(WithStep(MakeTurn(), guest::Step::STEP_BACK, std::move(step))).number() != 0;
 }
 
 absl::Status GuestReplica::ChangeMembers(ConfigurationId seen, const MemberChange& change) {
@@ -136,6 +138,7 @@ absl::Status GuestReplica::ChangeMembers(ConfigurationId seen, const MemberChang
   step.set_node(change.member.id.value());
   step.set_blank(change.member.blank);
   step.set_zone(change.member.zone);
+  step.set_slots(ToString(change.slots));
   const auto kind =
       static_cast<guest::Step::Kind>(guest::Step::ADD + static_cast<int>(change.kind));
   return FromMessage(Play(WithStep(MakeTurn(), kind, std::move(step))).status());
@@ -143,7 +146,7 @@ absl::Status GuestReplica::ChangeMembers(ConfigurationId seen, const MemberChang
 
 Replica::Standing GuestReplica::standing() const {
   const guest::Standing told = LookAt(guest::Look::STANDING).standing();
-  const auto founders = Configuration::OfFounders(seam_.placement->ReplicasOf(seam_.shard));
+  const Configuration& founders = seam_.placement->FoundersOf(seam_.shard);
   Standing seen{MembersFrom(told.members(), founders), {}, told.has_files()};
   for (const uint32_t node : told.taken_over()) seen.taken_over.emplace_back(node);
   return seen;

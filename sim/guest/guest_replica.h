@@ -30,7 +30,7 @@ class GuestReplica final : public Replica {
   void Submit(Request request, ResultFn done) override;
   ShardStats stats() const override;
   absl::StatusOr<uint64_t> Prepare() override;
-  bool StepBack() override;
+  bool StepBack(const SlotSet& slots) override;
   absl::Status ChangeMembers(ConfigurationId seen, const MemberChange& change) override;
   Standing standing() const override;
   Generations generations() const override;

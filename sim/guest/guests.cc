@@ -27,8 +27,9 @@ std::vector<std::string> Guests::Unjudged() const {
     }
   }
   for (const std::string& program : left_out_)
-    unjudged.push_back(program +
-                       ": nothing; it is too old for zones and new members, and did not play");
+    unjudged.push_back(
+        program +
+        ": nothing; it is too old for such zones or changes of members, and did not play");
   return unjudged;
 }
 
@@ -50,8 +51,9 @@ std::unique_ptr<Replica> Guests::Make(const ReplicaSeam& seam, ReplicaEvents* ev
   CHECK_MSG(guest.ok(), std::string(guest.status().message()));
   // One that knows only founders with one group of slots would break every promise.
   const bool is_plain =
-      seam.placement->groups() == 1 && seam.zones.size() <= seam.placement->nodes().size();
-  if (!is_plain && !(*guest)->moves()) {
+      seam.placement->sets() == 1 && seam.zones.size() <= seam.placement->nodes().size();
+  const bool has_parts = seam.parts_move || !seam.placement->FoundersOf(seam.shard).groups.empty();
+  if ((!is_plain && !(*guest)->moves()) || (has_parts && !(*guest)->holds_parts())) {
     left_out_.insert(program->second);
     return nullptr;
   }

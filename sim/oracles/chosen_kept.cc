@@ -28,6 +28,12 @@ bool Holds(const NodeTrack& node, uint64_t entry, const EntryTrack& track) {
 
 void ChosenKept::OnDurable(ObjectTrack& object, NodeId id, const EntryRecord& record) {
   NodeTrack& node = object.nodes[IndexOf(id)];
+  if (record.kind == EntryRecord::Kind::kRemoved) {
+    node.held_chosen = 0;
+    node.held_accept = {};
+    node.recovering = false;
+    return Check(object, id, "removes the object");
+  }
   if (record.kind == EntryRecord::Kind::kChosen) return Advance(node, record.entry.value());
   Advance(node, record.entry.value() - 1);
   const bool current = node.held_chosen + 1 == record.entry.value();

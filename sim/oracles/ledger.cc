@@ -25,14 +25,18 @@ AcceptTrack* EntryTrack::Find(Ballot ballot) {
   return nullptr;
 }
 
-bool MembersTrack::Note(NodeId node, const Configuration& configuration) {
-  const auto id = static_cast<uint8_t>(configuration.id.value());
+bool MembersTrack::Note(NodeId node, ConfigurationId configuration,
+                        const std::vector<NodeId>& holders) {
+  const auto id = static_cast<uint8_t>(configuration.value());
   counts_by[IndexOf(node)] = std::max(counts_by[IndexOf(node)], id);
   const bool is_first = id == configurations.size();
-  if (is_first) configurations.push_back(configuration.Nodes());
-  CHECK_MSG(id < configurations.size() && configurations[id] == configuration.Nodes(),
-            "node " + ToString(node) + " alone counts by " + ToString(configuration));
+  if (is_first) configurations.push_back(holders);
+  CHECK(id < configurations.size() && configurations[id] == holders);
   return is_first;
+}
+
+bool MembersTrack::IsHeldBy(NodeId node) const {
+  return std::ranges::count(configurations[counts_by[IndexOf(node)]], node) > 0;
 }
 
 EntryTrack& ObjectTrack::At(EntryId entry) {

@@ -70,14 +70,16 @@ struct NodeTrack {
   bool recovering = false;   // the node restarted and knows that it may have forgotten votes
 };
 
-// The nodes that hold the objects of one shard, over the whole run.
+// The nodes that hold one object, over the whole run.
 struct MembersTrack {
   std::vector<std::vector<NodeId>> configurations;  // by id: all by which some node has counted
   std::array<uint8_t, kNodesMax> counts_by{};       // the newest of them, for each node
 
   const std::vector<NodeId>& newest() const { return configurations.back(); }
   // `node` counts by this one now. True if it is the first to do so.
-  bool Note(NodeId node, const Configuration& configuration);
+  bool Note(NodeId node, ConfigurationId configuration, const std::vector<NodeId>& holders);
+  // By the configuration by which it counts.
+  bool IsHeldBy(NodeId node) const;
 };
 
 struct ObjectTrack {

@@ -8,14 +8,28 @@
 
 namespace paxosstore::sim {
 
-void NoGap::OnMembers(ShardId shard, std::vector<NodeId> members, Instant now) {
-  const Instant not_before = std::min(MajorityFrom(shard), now + bounds_.well_for);
-  changed_[shard] = {std::move(members), not_before};
+NoGap::NoGap(Judge* judge, const Placement* placement, const Health* health, GapBounds bounds)
+    : judge_(judge), health_(health), bounds_(bounds), holders_(placement->shards()) {
+  for (ShardId shard; shard.value() < placement->shards(); shard = shard.Next())
+    OnMembers(shard, placement->FoundersOf(shard), Instant());
 }
 
-const std::vector<NodeId>& NoGap::MembersOf(ShardId shard) const {
-  const auto changed = changed_.find(shard);
-  return changed == changed_.end() ? placement_->ReplicasOf(shard) : changed->second.members;
+void NoGap::OnMembers(ShardId shard, const Configuration& members, Instant now) {
+  std::vector<Holders> next;
+  for (const SlotGroup& group : members.GroupsIn(SlotSet::All())) {
+    Instant fit;
+    for (const Holders& earlier : holders_[shard.value()]) {
+      if (!(earlier.group.slots & SlotSet(group.slots)).empty())
+        fit = std::max(fit, MajorityFrom(earlier));
+    }
+    next.push_back({group, std::min(fit, now + bounds_.well_for)});
+  }
+  holders_[shard.value()] = std::move(next);
+}
+
+const NoGap::Holders& NoGap::HoldersOf(ShardId shard, uint32_t slot) const {
+  return *std::ranges::lower_bound(holders_[shard.value()], slot, {},
+                                   [](const Holders& one) { return one.group.slots.last; });
 }
 
 Instant NoGap::FitFrom(NodeId node) const {
@@ -23,50 +37,69 @@ Instant NoGap::FitFrom(NodeId node) const {
   return well.has_value() ? *well + bounds_.well_for : Instant();
 }
 
-Instant NoGap::MajorityFrom(ShardId shard) const {
-  const std::vector<NodeId>& members = MembersOf(shard);
+Instant NoGap::MajorityFrom(const Holders& holders) const {
+  const std::vector<NodeId>& members = holders.group.nodes;
   std::array<Instant, kReplicasMax> fit;
   fit.fill(Health::kForEver);
   std::ranges::transform(members, fit.begin(), [this](NodeId node) { return FitFrom(node); });
   std::ranges::sort(fit);
-  const auto changed = changed_.find(shard);
-  return std::max(fit[members.size() / 2],
-                  changed == changed_.end() ? Instant() : changed->second.not_before);
+  return std::max(fit[members.size() / 2], holders.not_before);
 }
 
-Instant NoGap::OwesFrom(NodeId node, ShardId shard) const {
+Instant NoGap::OwesFrom(NodeId node, ShardId shard, uint32_t slot) const {
   if (!judging_) return Health::kForEver;
-  return std::max(FitFrom(node), MajorityFrom(shard));
+  return std::max(FitFrom(node), MajorityFrom(HoldersOf(shard, slot)));
 }
 
-void NoGap::Note(ShardId shard, Instant since, const Latencies& more) {
-  latencies_[static_cast<size_t>(health_->Among(MembersOf(shard), since))].Add(more);
+void NoGap::Note(const Holders& holders, Instant since, const Latencies& more) {
+  latencies_[static_cast<size_t>(health_->Among(holders.group.nodes, since))].Add(more);
 }
 
 Answers::Asked Answers::Begin(const Request& request, Instant now) {
-  if (open_++ == 0) silent_since_ = now;
-  return {now, std::ranges::any_of(request.commands, &model::Command::MayWrite), MayWait(request)};
+  const uint32_t slot = SlotOfObject(request.object);
+  const SlotGroup& group = no_gap_->HoldersOf(shard_, slot).group;
+  const Asked asked{now, std::ranges::any_of(request.commands, &model::Command::MayWrite),
+                    MayWait(request), slot, group.slots.first};
+  // A group that was cut out of another one has served before.
+  const bool has_served =
+      group.since != ConfigurationId() &&
+      std::ranges::any_of(streams_, [](const auto& one) { return one.second.has_answered; });
+  Stream& stream = streams_[asked.stream];
+  stream.has_answered |= has_served;
+  if (stream.open.empty()) stream.silent_since = now;
+  stream.open.insert(slot);
+  return asked;
 }
 
 void Answers::End(const Asked& asked, bool done, Instant now) {
-  if (done) Check(now);
-  if (has_answered_ && !asked.waits) CheckWait(asked, now);
-  --open_;
+  Stream& stream = streams_.at(asked.stream);
+  if (done) Check(stream, now);
+  const bool is_judged = stream.has_answered && !asked.waits;
+  if (is_judged) CheckWait(asked, now);
+  stream.open.extract(asked.slot);
   if (!done) return;
-  if (has_answered_ && !asked.waits && no_gap_->OwesFrom(node_, shard_) <= asked.at) {
+  if (is_judged && no_gap_->OwesFrom(node_, shard_, asked.slot) <= asked.at) {
     const Duration took = now - asked.at;
-    no_gap_->Note(shard_, asked.at, {.answers = 1, .sum = took, .slowest = took});
-    CheckPace(asked.writes, took);
+    no_gap_->Note(no_gap_->HoldersOf(shard_, asked.slot), asked.at,
+                  {.answers = 1, .sum = took, .slowest = took});
+    CheckPace(asked, took);
   }
-  silent_since_ = now;
-  has_answered_ = true;
+  stream.silent_since = now;
+  stream.has_answered = true;
 }
 
 void Answers::Check(Instant now) {
-  if (open_ == 0 || !has_answered_) return;
-  const Instant since = std::max(silent_since_, no_gap_->OwesFrom(node_, shard_));
+  for (const auto& [first, stream] : streams_) Check(stream, now);
+}
+
+void Answers::Check(const Stream& stream, Instant now) {
+  if (stream.open.empty() || !stream.has_answered) return;
+  Instant since = stream.silent_since;
+  for (const uint32_t slot : stream.open)
+    since = std::max(since, no_gap_->OwesFrom(node_, shard_, slot));
   if (since >= now) return;
-  no_gap_->Note(shard_, since, {.longest_gap = now - since});
+  no_gap_->Note(no_gap_->HoldersOf(shard_, *stream.open.begin()), since,
+                {.longest_gap = now - since});
   if (now - since <= no_gap_->bounds_.silence) return;
   no_gap_->judge_->Fail(
       NoGap::kName,
@@ -75,7 +108,7 @@ void Answers::Check(Instant now) {
 }
 
 void Answers::CheckWait(const Asked& asked, Instant now) {
-  const Instant since = std::max(asked.at, no_gap_->OwesFrom(node_, shard_));
+  const Instant since = std::max(asked.at, no_gap_->OwesFrom(node_, shard_, asked.slot));
   if (since >= now || now - since <= no_gap_->bounds_.request) return;
   no_gap_->judge_->Fail(NoGap::kName, std::string(asked.writes ? "a write" : "a read") +
                                           " at node " + ToString(node_) + " has waited for " +
@@ -85,12 +118,13 @@ void Answers::CheckWait(const Asked& asked, Instant now) {
 
 // A read takes one round trip. A write takes two, and three syncs one after the other: the own
 // promise, another's promise, the accepts. Each may have to wait for one that has just begun.
-void Answers::CheckPace(bool writes, Duration took) {
+void Answers::CheckPace(const Asked& asked, Duration took) {
+  const bool writes = asked.writes;
   const std::optional<GapBounds::Pace>& pace = no_gap_->bounds_.pace;
   if (!pace.has_value()) return;
   Duration bound = writes ? pace->round_trip * 2 + pace->sync * 6 : pace->round_trip;
-  if (std::ranges::count(no_gap_->MembersOf(shard_), node_) == 0) bound = bound + pace->round_trip;
-  std::bitset<kInARow>& slow = slow_[writes ? 1 : 0];
+  if (!no_gap_->HoldersOf(shard_, asked.slot).group.Has(node_)) bound = bound + pace->round_trip;
+  std::bitset<kInARow>& slow = streams_.at(asked.stream).slow[writes ? 1 : 0];
   slow <<= 1;
   slow[0] = took > bound;
   if (slow.count() <= kInARow / 2) return;

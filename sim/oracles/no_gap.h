@@ -2,9 +2,9 @@
 // replicas, goes on answering, whatever becomes of the others. There are no leases and no
 // elections, so a fault elsewhere is no reason to wait.
 //
-// While a node has requests for a shard, some answer has to come within a bound. Each single
-// request has a wider bound, since it may wait behind others. Where clients rarely compete, a
-// scenario can demand more: most answers take no longer than their round trips and syncs.
+// While a node has requests for a group of a shard, some answer has to come within a bound. Each
+// single request has a wider bound, since it may wait behind others. Where clients rarely compete,
+// a scenario can demand more: most answers take no longer than their round trips and syncs.
 #ifndef PAXOSSTORE_SIM_ORACLES_NO_GAP_H_
 #define PAXOSSTORE_SIM_ORACLES_NO_GAP_H_
 
@@ -13,6 +13,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "core/base/ids.h"
@@ -40,36 +41,34 @@ class NoGap {
   static constexpr char kName[] = "no gap";
 
   // All three must outlive this.
-  NoGap(Judge* judge, const Placement* placement, const Health* health, GapBounds bounds)
-      : judge_(judge), placement_(placement), health_(health), bounds_(bounds) {}
+  NoGap(Judge* judge, const Placement* placement, const Health* health, GapBounds bounds);
 
   // `health` will hear of all faults. Without this call nothing is demanded.
   void Begin() { judging_ = true; }
   // These hold the shard from now on. That is no reason for a gap.
-  void OnMembers(ShardId shard, std::vector<NodeId> members, Instant now);
+  void OnMembers(ShardId shard, const Configuration& members, Instant now);
   // Of the requests that were judged.
   const LatenciesByAilment& latencies() const { return latencies_; }
 
  private:
   friend class Answers;
 
-  const std::vector<NodeId>& MembersOf(ShardId shard) const;
-  // From when on a majority of the shard is fit.
-  Instant MajorityFrom(ShardId shard) const;
+  struct Holders {
+    SlotGroup group;
+    Instant not_before;  // the earlier ones may have had an excuse
+  };
+  const Holders& HoldersOf(ShardId shard, uint32_t slot) const;
+  // From when on a majority of them is fit.
+  Instant MajorityFrom(const Holders& holders) const;
   Instant FitFrom(NodeId node) const;
-  // From when on `node` owes answers about `shard`. May lie in the future.
-  Instant OwesFrom(NodeId node, ShardId shard) const;
-  void Note(ShardId shard, Instant since, const Latencies& more);
+  // From when on `node` owes answers about the slot. May lie in the future.
+  Instant OwesFrom(NodeId node, ShardId shard, uint32_t slot) const;
+  void Note(const Holders& holders, Instant since, const Latencies& more);
 
   Judge* const judge_;
-  const Placement* const placement_;
   const Health* const health_;
   const GapBounds bounds_;
-  struct Changed {
-    std::vector<NodeId> members;
-    Instant not_before;  // the earlier members may have had an excuse
-  };
-  std::map<ShardId, Changed> changed_;
+  std::vector<std::vector<Holders>> holders_;  // by shard; ascending
   bool judging_ = false;
   LatenciesByAilment latencies_;
 };
@@ -83,6 +82,8 @@ class Answers {
     Instant at;
     bool writes = false;
     bool waits = false;  // for elements: its time says nothing
+    uint32_t slot = 0;
+    uint32_t stream = 0;  // the first slot of its group
   };
 
   Answers(NoGap* no_gap, NodeId node, ShardId shard)
@@ -94,16 +95,21 @@ class Answers {
   void Check(Instant now);
 
  private:
+  // The requests for one group.
+  struct Stream {
+    std::multiset<uint32_t> open;  // their slots
+    Instant silent_since;
+    bool has_answered = false;  // a new cluster serves when all of its nodes have met
+    std::array<std::bitset<kInARow>, 2> slow;  // reads, writes
+  };
+  void Check(const Stream& stream, Instant now);
   void CheckWait(const Asked& asked, Instant now);
-  void CheckPace(bool writes, Duration took);
+  void CheckPace(const Asked& asked, Duration took);
 
   NoGap* const no_gap_;
   const NodeId node_;
   const ShardId shard_;
-  uint64_t open_ = 0;
-  Instant silent_since_;
-  bool has_answered_ = false;                 // a new cluster serves when all of its nodes have met
-  std::array<std::bitset<kInARow>, 2> slow_;  // reads, writes
+  std::map<uint32_t, Stream> streams_;
 };
 
 }  // namespace paxosstore::sim

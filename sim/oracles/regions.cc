@@ -5,16 +5,33 @@
 
 namespace paxosstore::sim {
 
+namespace {
+
+bool ConcernsOtherGroups(NodeId from, const Configuration& members, const Message& message) {
+  if (members.groups.empty()) return false;
+  if (const auto* passed = std::get_if<ForwardQuery>(&message.body))
+    return !members.Holds(from, passed->request.object);
+  if (const auto* listing = std::get_if<ListQuery>(&message.body)) return listing->with_keys;
+  return std::holds_alternative<RejoinQuery>(message.body) ||
+         std::holds_alternative<RejoinReply>(message.body);
+}
+
+}  // namespace
+
 void Regions::OnMembers(NodeId node, ShardId shard, const Configuration& configuration) {
-  const auto is_far = [&](const Member& member) { return are_apart_(node, member.id); };
+  const auto is_far = [&](NodeId other) { return are_apart_(node, other); };
+  const auto reaches_out = [&](const SlotGroup& group) {
+    return group.Has(node) && std::ranges::any_of(group.nodes, is_far);
+  };
   at_home_.erase({node, shard});
-  if (configuration.Find(node) != nullptr && std::ranges::none_of(configuration.members, is_far))
-    at_home_[{node, shard}] = configuration.id;
+  if (configuration.Find(node) != nullptr &&
+      std::ranges::none_of(configuration.GroupsIn(SlotSet::All()), reaches_out))
+    at_home_[{node, shard}] = configuration;
 }
 
 void Regions::OnStart(NodeId node) {
   std::erase_if(at_home_, [node](const auto& replica) {
-    return replica.first.first == node && replica.second != ConfigurationId();
+    return replica.first.first == node && replica.second.changed();
   });
 }
 
@@ -25,7 +42,8 @@ void Regions::OnSend(NodeId from, NodeId to, ShardId shard, ConfigurationId newe
   const bool may_cross = std::holds_alternative<ForwardReply>(message.body) ||
                          std::holds_alternative<ListReply>(message.body) ||
                          std::holds_alternative<MembersNotice>(message.body);
-  if (may_cross || at_home == at_home_.end() || at_home->second != newest) return;
+  if (may_cross || at_home == at_home_.end() || at_home->second.id != newest) return;
+  if (ConcernsOtherGroups(from, at_home->second, message)) return;
   judge_->Fail(kName, "shard " + ToString(shard) + " is in the region of node " + ToString(from) +
                           ", which sends to node " + ToString(to) + ": " + ToString(message));
 }

@@ -1,6 +1,7 @@
-// Oracle "requests stay in their region": a replica whose members all lie in its own region sends
+// Oracle "requests stay in their region": a replica whose groups all lie in its own region sends
 // nothing to another one, but answers to what was passed on from there, and who the members are.
-// So nothing that its own clients ask leaves the region.
+// If other groups of its shard lie there, it also passes on what is asked about them, and rejoins
+// with their keepers. So nothing that its clients ask about its own slots leaves the region.
 #ifndef PAXOSSTORE_SIM_ORACLES_REGIONS_H_
 #define PAXOSSTORE_SIM_ORACLES_REGIONS_H_
 
@@ -33,8 +34,8 @@ class Regions {
  private:
   Judge* const judge_;
   const AreApart are_apart_;
-  // Of replicas whose members are all in their region.
-  std::map<std::pair<NodeId, ShardId>, ConfigurationId> at_home_;
+  // Of replicas whose groups are all in their region.
+  std::map<std::pair<NodeId, ShardId>, Configuration> at_home_;
 };
 
 }  // namespace paxosstore::sim

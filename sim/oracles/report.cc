@@ -16,6 +16,8 @@ std::string Text(const ChosenReport& r) {
   return Who("learns", r.node, r.object, r.entry) + " v=" + ToString(r.value.id);
 }
 std::string Text(const DurableReport& r) {
+  if (r.record.kind == EntryRecord::Kind::kRemoved)
+    return Who("durable removed", r.node, r.record.object, r.record.entry);
   const AcceptorState state{r.record.promised, r.record.accepted, r.record.value};
   const bool chosen = r.record.kind == EntryRecord::Kind::kChosen;
   return Who(chosen ? "durable chosen" : "durable", r.node, r.record.object, r.record.entry) + " " +

@@ -44,7 +44,7 @@ void Watch::OnChosen(NodeId node, std::string_view name, EntryId entry, const Va
 }
 
 void Watch::OnMembers(NodeId node, ObjectTrack& object, const Configuration& configuration) {
-  if (!object.members.Note(node, configuration)) return;
+  if (!object.members.Note(node, configuration.id, configuration.HoldersOf(object.name))) return;
   agreement_.OnNewMembers(object);
   kept_.OnNewMembers(object, node);
 }
@@ -80,6 +80,7 @@ void Watch::OnDurable(NodeId node, const EntryRecord& record) {
   if (tap_) tap_(DurableReport{node, record});
   ObjectTrack& object = ledger_.Of(record.object);
   kept_.OnDurable(object, node, record);
+  if (record.kind == EntryRecord::Kind::kRemoved) return OnDeleted(node, object);
   uint64_t& chosen = object.nodes[IndexOf(node)].durable_chosen;
   if (record.kind == EntryRecord::Kind::kChosen) {
     agreement_.OnClaim(object, record.entry, object.At(record.entry), node, StampOf(*record.value),

@@ -104,6 +104,7 @@ std::optional<std::string> PowerCutProbe::Judge(const Machine& machine, EntrySto
   uint64_t written = 0;
   for (size_t index = 0; index < objects.size(); ++index) {
     if (world_->placement().ShardOfObject(objects[index].name) != machine.shard) continue;
+    if (!objects[index].members.IsHeldBy(machine.node)) continue;
     const absl::StatusOr<LogState> state = store.Load(objects[index].name);
     if (!state.ok()) {
       return "cannot read " + objects[index].name + ": " + std::string(state.status().message());

@@ -30,6 +30,7 @@ struct ReplicaSeam {
   Network* network;
   Random* random;
   std::map<NodeId, std::string> zones = {};  // of all nodes; empty: there are only the founders
+  bool parts_move = false;                   // WorldOptions::parts
 };
 
 // Makes replicas that do not run in this process.
@@ -50,7 +51,7 @@ class NativeReplica final : public Replica {
   void Submit(Request request, ResultFn done) override;
   ShardStats stats() const override;
   absl::StatusOr<uint64_t> Prepare() override { return router_->tenancy().Prepare(); }
-  bool StepBack() override { return router_->StepBack(); }
+  bool StepBack(const SlotSet& slots) override { return router_->StepBack(slots); }
   absl::Status ChangeMembers(ConfigurationId seen, const MemberChange& change) override {
     return router_->tenancy().ChangeMembers(seen, change);
   }

@@ -61,7 +61,7 @@ class Replica {
 
   // --- The steps of an operator, as those of Tenancy and Router. REQUIRES: serves(). ---
   virtual absl::StatusOr<uint64_t> Prepare() = 0;
-  virtual bool StepBack() = 0;
+  virtual bool StepBack(const SlotSet& slots) = 0;
   virtual absl::Status ChangeMembers(ConfigurationId seen, const MemberChange& change) = 0;
   struct Standing {
     Configuration members;

@@ -10,10 +10,10 @@ constexpr Instant kFaultsBegin{Milliseconds(200).ns};
 }  // namespace
 
 FaultPlan PlanFaults(const Scenario& scenario, uint64_t seed) {
-  FaultPlan plan = DrawPlan(seed, scenario.faults,
-                            {kFaultsBegin, Instant{} + scenario.fault_time, scenario.world.nodes,
-                             scenario.world.link, /*damage_nodes=*/0, scenario.world.founders,
-                             HasZones(scenario.world) ? PlacementOf(scenario.world).groups() : 0});
+  FaultPlan plan = DrawPlan(
+      seed, scenario.faults,
+      {kFaultsBegin, Instant{} + scenario.fault_time, scenario.world.nodes, scenario.world.link,
+       /*damage_nodes=*/0, scenario.world.founders, CountMovables(scenario.world)});
   plan.insert(plan.end(), scenario.events.begin(), scenario.events.end());
   SortPlan(plan);
   return plan;

@@ -177,7 +177,7 @@ void Shrinker::Plain() {
   if (best_.scenario.world.nodes > 3) {
     set([](Scenario& s) {
       s.world.nodes = 3;
-      s.world.groups = 0;
+      s.world.groups = s.world.parts = 0;
       s.world.between_regions = {};
       s.world.founders = std::min(s.world.founders, 3u);
       std::erase_if(s.events, [](const Fault& f) { return f.node.value() > 3; });

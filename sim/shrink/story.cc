@@ -86,6 +86,8 @@ void Teller::Tell(const DurableReport& report) {
       held = {record.promised, record.accepted};
       return Say(disk + "the accept at " + ToString(record.accepted) + where + ", value " +
                  ToString(record.value->id));
+    case EntryRecord::Kind::kRemoved:
+      return Say(disk + "that " + record.object + " is removed");
     case EntryRecord::Kind::kChosen:
       return Say(disk + "that " + Of(record.object, record.entry) + " is chosen, value " +
                  ToString(record.value->id));

@@ -37,6 +37,8 @@ std::string Words(const DurableReport& r) {
     case EntryRecord::Kind::kAccept:
       return who + "the accept of value " + IdOf(r.record.value) + " at ballot " +
              ToString(r.record.accepted) + " for " + where;
+    case EntryRecord::Kind::kRemoved:
+      return who + "that " + r.record.object + " is removed";
     case EntryRecord::Kind::kChosen:
       return who + "that " + where + " is chosen: value " + IdOf(r.record.value);
   }

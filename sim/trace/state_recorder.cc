@@ -17,6 +17,8 @@ std::string WordsOf(const EntryRecord& record, const std::string& value) {
       return "stores the promise " + ToString(record.promised);
     case EntryRecord::Kind::kAccept:
       return "stores the accept of " + value + " at " + ToString(record.accepted);
+    case EntryRecord::Kind::kRemoved:
+      return "removes the object";
     case EntryRecord::Kind::kChosen:
       return "stores that " + value + " is chosen at entry " + ToString(record.entry);
   }
@@ -90,6 +92,7 @@ void StateRecorder::Hear(const ChosenReport& report) {
 }
 
 StateRecorder::Held StateRecorder::After(Held held, const EntryRecord& record) {
+  if (record.kind == EntryRecord::Kind::kRemoved) return {};
   const std::string value = book_->See(record.value);
   if (record.kind == EntryRecord::Kind::kChosen) {
     // A copy of what is there already says nothing of the entry after it.

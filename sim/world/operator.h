@@ -24,8 +24,8 @@ class Operator {
   // Each is carried out after those before. One that is not possible then is dropped.
   void Add(NodeId node) { Take({Order::Kind::kAdd, node}); }
   void Remove(NodeId node) { Take({Order::Kind::kRemove, node}); }
-  // `node` takes the place of the one of its zone in this group of slots (ReceiversWith).
-  void Move(uint32_t group, NodeId node) { Take({Order::Kind::kMove, node, group}); }
+  // `node` takes the place of the one of its zone for these slots (SlotsOfMovable, ReceiversWith).
+  void Move(uint32_t movable, NodeId node) { Take({Order::Kind::kMove, node, movable}); }
   // A change that is not made yet, a member that has not taken over, or a replica that was given
   // away and is still there.
   std::optional<std::string> FindUnfinished() const;
@@ -35,7 +35,7 @@ class Operator {
     enum class Kind : uint8_t { kAdd, kRemove, kMove };
     Kind kind;
     NodeId node;
-    uint32_t group = 0;
+    uint32_t movable = 0;
   };
 
   void Take(const Order& order);
@@ -43,6 +43,7 @@ class Operator {
   void Work();
   std::optional<Layout> Plan(const Order& order) const;
   absl::Status Ask(ShardId shard, MemberChange change);
+  std::optional<std::string> FindLeftover() const;
   // Null unless it serves and runs.
   Replica* Reach(NodeId node, ShardId shard) const;
 

@@ -89,7 +89,8 @@ std::unique_ptr<Replica> ReplicaHost::MakeReplica(Process* process) {
                          process->disk.get(),
                          process->network.get(),
                          &random_,
-                         ZonesOf(*context_.options)};
+                         ZonesOf(*context_.options),
+                         context_.options->parts > 0};
   ReplicaEvents* const events = this;
   std::unique_ptr<Replica> guest;
   const bool may = may_be_guest_ && context_.options->guests != nullptr;

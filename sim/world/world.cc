@@ -43,12 +43,10 @@ World::World(uint64_t seed, WorldOptions options)
       health_(options_.nodes),
       no_gap_(&judge_, &placement_, &health_, BoundsOf(options_)),
       history_(static_cast<uint32_t>(options_.objects.size())),
-      watch_(&judge_, &history_, options_.nodes, [this](std::string_view object) {
-        return members_[placement_.ShardOfObject(object).value()];
-      }) {
+      watch_(&judge_, &history_, options_.nodes, std::bind_front(&World::TrackOf, this)) {
   for (uint32_t i = 1; i <= options_.nodes; ++i) ids_.emplace_back(i);
   for (uint32_t s = 0; s < placement_.shards(); ++s)
-    members_.push_back({{placement_.ReplicasOf(ShardId(s))}});
+    members_.push_back({{placement_.FoundersOf(ShardId(s))}});
   for (const std::string& object : options_.objects) watch_.Intern(object);
   network_.SetAllLinks(options_.link);
   if (options_.between_regions > Duration()) SeparateRegions();
@@ -105,8 +103,7 @@ void World::SeparateRegions() {
     for (const NodeId other : nodes()) {
       if (are_apart(node, other)) network_.SetDistance(node, other, options_.between_regions);
     }
-    for (const ShardId shard : shards())
-      regions_->OnMembers(node, shard, Configuration::OfFounders(MembersOf(shard)));
+    for (const ShardId shard : shards()) regions_->OnMembers(node, shard, NewestOf(shard));
   }
 }
 
@@ -118,10 +115,22 @@ void World::OnSend(NodeId from, ShardId shard, NodeId to, const Message& message
   if (on_send_) on_send_(from);
 }
 
+MembersTrack World::TrackOf(std::string_view object) const {
+  const ShardMembers& of_shard = members_[placement_.ShardOfObject(object).value()];
+  MembersTrack track{{}, of_shard.counts_by};
+  for (const Configuration& one : of_shard.configurations)
+    track.configurations.push_back(one.HoldersOf(object));
+  return track;
+}
+
 void World::OnMembers(NodeId node, ShardId shard, const Configuration& configuration) {
   if (tracing()) Trace("n" + ToString(node) + " counts by " + ToString(configuration));
-  if (members_[shard.value()].Note(node, configuration))
-    no_gap_.OnMembers(shard, configuration.Nodes(), now());
+  auto& [known, counts_by] = members_[shard.value()];
+  const auto id = static_cast<uint8_t>(configuration.id.value());
+  counts_by[IndexOf(node)] = std::max(counts_by[IndexOf(node)], id);
+  if (id == known.size()) no_gap_.OnMembers(shard, known.emplace_back(configuration), now());
+  CHECK_MSG(id < known.size() && ToString(known[id]) == ToString(configuration),
+            "node " + ToString(node) + " alone counts by " + ToString(configuration));
   if (regions_.has_value()) regions_->OnMembers(node, shard, configuration);
   for (ObjectTrack& object : watch_.ledger().objects()) {
     if (placement_.ShardOfObject(object.name) == shard)
@@ -388,7 +397,7 @@ std::vector<ShardId> World::shards() const {
 
 std::optional<std::vector<ReplicaState>> World::Replicas(const std::string& object) {
   std::vector<ReplicaState> replicas;
-  for (const NodeId node : MembersOf(placement_.ShardOfObject(object))) {
+  for (const NodeId node : HoldersOf(object)) {
     if (!undamaged(node)) continue;
     const DiskModel::QuietReads quiet(&HostOf(node, object).disk());
     if (!HostOf(node, object).holds()) return std::nullopt;

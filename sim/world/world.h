@@ -12,6 +12,7 @@
 #ifndef PAXOSSTORE_SIM_WORLD_WORLD_H_
 #define PAXOSSTORE_SIM_WORLD_WORLD_H_
 
+#include <array>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -132,12 +133,13 @@ class World {
   // Also those that are no members.
   const std::vector<NodeId>& nodes() const { return ids_; }
   // The newest configuration by which any node has counted, and its members.
-  ConfigurationId ConfigurationOf(ShardId shard) const {
-    return ConfigurationId(
-        static_cast<uint32_t>(members_[shard.value()].configurations.size() - 1));
+  const Configuration& NewestOf(ShardId shard) const {
+    return members_[shard.value()].configurations.back();
   }
-  const std::vector<NodeId>& MembersOf(ShardId shard) const {
-    return members_[shard.value()].newest();
+  ConfigurationId ConfigurationOf(ShardId shard) const { return NewestOf(shard).id; }
+  std::vector<NodeId> MembersOf(ShardId shard) const { return NewestOf(shard).Nodes(); }
+  std::vector<NodeId> HoldersOf(std::string_view object) const {
+    return NewestOf(placement_.ShardOfObject(object)).HoldersOf(object);
   }
   EventQueue& queue() { return queue_; }
   Decisions& decisions() { return decisions_; }
@@ -177,6 +179,11 @@ class World {
     uint64_t lives = 0;  // the number of its starts and ends
     std::vector<std::unique_ptr<ReplicaHost>> shards;
   };
+  struct ShardMembers {
+    std::vector<Configuration> configurations;  // as in MembersTrack
+    std::array<uint8_t, kNodesMax> counts_by = {};
+  };
+  MembersTrack TrackOf(std::string_view object) const;
   Node& NodeAt(NodeId node) { return nodes_[node.value() - 1]; }
   const Node& NodeAt(NodeId node) const { return nodes_[node.value() - 1]; }
   template <typename Verb>
@@ -203,7 +210,7 @@ class World {
   NetworkModel network_;
   const Placement placement_;
   std::vector<NodeId> ids_;
-  std::vector<MembersTrack> members_;  // by shard
+  std::vector<ShardMembers> members_;  // by shard
   MessageBytes bytes_;
   Judge judge_;
   Health health_;

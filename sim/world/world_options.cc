@@ -1,8 +1,6 @@
 #include "sim/world/world_options.h"
 
 #include <algorithm>
-#include <array>
-#include <utility>
 
 namespace paxosstore::sim {
 namespace {
@@ -16,7 +14,7 @@ bool HasRegions(const WorldOptions& options) { return options.between_regions > 
 }  // namespace
 
 bool HasZones(const WorldOptions& options) {
-  return options.groups > 0 || CountFounders(options) > kReplicasMax;
+  return options.groups > 0 || options.parts > 0 || CountFounders(options) > kReplicasMax;
 }
 
 std::map<NodeId, std::string> ZonesOf(const WorldOptions& options) {
@@ -45,15 +43,25 @@ bool InDifferentRegions(const WorldOptions& options, NodeId one, NodeId other) {
          (one.value() <= Placement::kZones) != (other.value() <= Placement::kZones);
 }
 
+uint32_t CountMovables(const WorldOptions& options) {
+  if (!HasZones(options)) return 0;
+  return options.parts > 0 ? options.parts : std::max(options.groups, 1u);
+}
+
+SlotSet SlotsOfMovable(const WorldOptions& options, uint32_t number) {
+  number %= std::max(CountMovables(options), 1u);
+  if (options.parts > 0) return *Slots().Part(number, options.parts);
+  return PlacementOf(options).SlotsOf(ShardId(number * options.shards));
+}
+
 Placement PlacementOf(const WorldOptions& options) {
-  Placement::Nodes nodes;
-  std::array<Placement::Nodes, Placement::kZones> zones;
-  for (uint32_t i = 0; i < CountFounders(options); ++i) {
-    nodes.emplace_back(i + 1);
-    zones[i % zones.size()].emplace_back(i + 1);
+  const uint32_t count = CountFounders(options);
+  const uint32_t zones = count > kReplicasMax ? Placement::kZones : 1;
+  Placement::Nodes founders;
+  for (uint32_t zone = 0; zone < zones; ++zone) {
+    for (uint32_t i = zone; i < count; i += zones) founders.emplace_back(i + 1);
   }
-  if (nodes.size() > kReplicasMax) return Placement(zones, options.shards);
-  return Placement(std::move(nodes), options.shards, std::max(options.groups, 1u));
+  return Placement::Of(founders, options.shards, std::max(options.groups, 1u));
 }
 
 }  // namespace paxosstore::sim

@@ -23,11 +23,14 @@ struct WorldOptions {
   // Not 0: only so many are members at first, and the others wait to be added. Six are a
   // mini-cluster.
   uint32_t founders = 0;
-  // Not 0: the slots of 3 or 5 founders form so many groups, and the nodes lie in three zones.
+  // Not 0: the nodes lie in three zones, and there are so many sets of shards (Placement).
   uint32_t groups = 0;
-  uint32_t shards = 1;  // of each group
+  // Not 0: the same for the zones, and slots move in so many equal parts. Otherwise sets move
+  // whole.
+  uint32_t parts = 0;
+  uint32_t shards = 1;  // of each set
   // Not 0: of six nodes, 4 to 6 are a second region, and messages between the two take so much
-  // longer. Needs `groups`.
+  // longer. Needs zones.
   Duration between_regions;
   ShardOptions shard;
   storage::StoreOptions store;
@@ -59,6 +62,9 @@ std::map<NodeId, std::string> ZonesOf(const WorldOptions& options);
 // The nodes that get a group of slots which moves to `node`: with regions all of its region.
 std::set<NodeId> ReceiversWith(const WorldOptions& options, NodeId node);
 bool InDifferentRegions(const WorldOptions& options, NodeId one, NodeId other);
+// What moves at once: a part, or a set of shards. 0 without zones.
+uint32_t CountMovables(const WorldOptions& options);
+SlotSet SlotsOfMovable(const WorldOptions& options, uint32_t number);
 Placement PlacementOf(const WorldOptions& options);
 
 }  // namespace paxosstore::sim

@@ -185,7 +185,8 @@ absl::Status Cleaner::CopyState(const RecordView& record) {
   }
   Directory::Object* object = directory_->Find(state->object);
   if (object == nullptr || !RestsOn(object->state(), record.location.segment)) {
-    CHECK(object == nullptr || object->state().newest != record.location);
+    CHECK(object == nullptr || object->state().removed() ||
+          object->state().newest != record.location);
     return absl::OkStatus();
   }
   SOMETIMES(kCleanerMovedObject);

@@ -100,6 +100,7 @@ void Directory::VisitExpired(uint32_t by_s, size_t limit,
 
 bool Directory::GoesOn(const ObjectState& from, const ObjectState& to) {
   if (from.recovering || to.recovering) return true;  // something was lost
+  if (to.removed()) return true;
   if (to.chosen != from.chosen) return to.chosen > from.chosen;
   return to.promised >= from.promised && to.accepted >= from.accepted;
 }
@@ -110,13 +111,13 @@ void Directory::Update(Object& object, const ObjectState& state) {
   const uint32_t expired = FirstExpiry(object.state_), expires = FirstExpiry(state);
   if (expired != expires && expired != 0) by_expiry_.erase({expired, &object});
   if (expired != expires && expires != 0) by_expiry_.insert({expires, &object});
-  recovering_ += state.recovering ? 1 : 0;
-  recovering_ -= object.state_.recovering ? 1 : 0;
+  some_.recovering += uint64_t{state.recovering} - object.state_.recovering;
+  some_.removed += uint64_t{state.removed()} - object.state_.removed();
   expiring_keys_ += NewestExpiry(state).keys;
   expiring_keys_ -= NewestExpiry(object.state_).keys;
   usage_.Remove(object.state_);
-  live_keys_ += state.chosen_value.live_keys;
-  live_keys_ -= object.state_.chosen_value.live_keys;
+  const int64_t more = int64_t{state.chosen_value.live_keys} - object.state_.chosen_value.live_keys;
+  if (more != 0) live_keys_.Add(SlotOfObject(object.name()), more);
   object.state_ = state;
   usage_.Add(state);
   CHECK(!object.keeps_ || state.chosen_value.elements == Value::Elements::kChanged);

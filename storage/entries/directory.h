@@ -3,7 +3,7 @@
 //
 // A hash table finds objects, and a tree lists them in the order of their names. An object takes
 // about 200 bytes plus its name, and 24 bytes for each earlier entry that is kept. Objects and
-// names lie in large blocks and are never removed: a deleted object keeps its version.
+// names lie in large blocks and stay until the next start: a deleted key keeps its version.
 #ifndef PAXOSSTORE_STORAGE_ENTRIES_DIRECTORY_H_
 #define PAXOSSTORE_STORAGE_ENTRIES_DIRECTORY_H_
 
@@ -19,6 +19,7 @@
 #include "absl/functional/function_ref.h"
 #include "absl/strings/string_view.h"
 #include "core/base/ids.h"
+#include "core/base/slots.h"
 #include "storage/entries/kept_entries.h"
 #include "storage/entries/object_state.h"
 #include "storage/entries/segment_usage.h"
@@ -75,8 +76,12 @@ class Directory {
   const Object& object(uint64_t index) const { return objects_[index]; }
   Object& object(uint64_t index) { return objects_[index]; }
   // Counts keys in the chosen entries.
-  uint64_t live_keys() const { return live_keys_; }
-  uint64_t recovering() const { return recovering_; }
+  const SlotCounts& live_keys() const { return live_keys_; }
+  // Numbers of objects.
+  struct Some {
+    uint64_t recovering = 0, removed = 0;
+  };
+  const Some& some() const { return some_; }
   SegmentUsage& usage() { return usage_; }
   const SegmentUsage& usage() const { return usage_; }
   // Counts keys in the values accepted last, or else chosen.
@@ -142,8 +147,8 @@ class Directory {
   absl::flat_hash_map<const Object*, KeptEntries> kept_;  // looked up, never iterated
   bool loading_ = true;
   SegmentUsage usage_;
-  uint64_t live_keys_ = 0;
-  uint64_t recovering_ = 0;
+  SlotCounts live_keys_;
+  Some some_;
   uint64_t expiring_keys_ = 0;
 };
 

@@ -30,6 +30,8 @@ RecordType TypeOf(EntryRecord::Kind kind) {
       return RecordType::kPromise;
     case EntryRecord::Kind::kAccept:
       return RecordType::kAccept;
+    case EntryRecord::Kind::kRemoved:
+      return RecordType::kSnapshot;
     case EntryRecord::Kind::kChosen:
       break;
   }
@@ -81,8 +83,11 @@ absl::StatusOr<LogEntryStore::Found> LogEntryStore::Read(Disk* disk, const Store
     if (summary.has_value()) found.hinted.insert(segment.segment);
     return summary;
   };
+  auto begin_anew = [&] {
+    if (!PLANTED_BUG(kRemovedComesBack)) *found.directory = Directory();
+  };
   ASSIGN_OR_RETURN(found.log, RecoverLog(disk, MarkFromSalt(options.salt), {whole_from, salvage},
-                                         replay, replay_whole));
+                                         replay, replay_whole, begin_anew));
   const std::vector<LiveSegment>& segments = found.log.segments;
   found.directory->FinishLoading(segments.empty() ? SegmentNumber() : segments.front().number);
   if (whole_from != SegmentNumber()) ForgetWhatIsGone(segments, *found.directory);
@@ -242,7 +247,7 @@ void LogEntryStore::Write(const EntryRecord& record, Done durable) {
   StateRecord stored = Describe(object.name(), next);
   stored.previous_is_chosen = record.previous_is_chosen;
   ValueRef* place = nullptr;  // of the record's own value
-  if (record.kind != EntryRecord::Kind::kPromise) {
+  if (record.kind == EntryRecord::Kind::kAccept || record.kind == EntryRecord::Kind::kChosen) {
     const bool chosen = record.kind == EntryRecord::Kind::kChosen;
     StoredValue& inside = chosen ? stored.chosen_value : stored.accepted_value;
     place = chosen ? &next.chosen_value : &next.accepted_value;

@@ -65,8 +65,11 @@ class LogEntryStore : public EntryStore {
       uint32_t by_s, size_t limit,
       absl::FunctionRef<void(std::string_view object, uint32_t first_s)> visit) const override;
   Counts counts() const override {
-    return {directory_->size(), directory_->recovering(), directory_->live_keys(),
-            directory_->expiring_keys()};
+    return {directory_->size() - directory_->some().removed, directory_->some().recovering,
+            CountKeys(Slots()), directory_->expiring_keys()};
+  }
+  uint64_t CountKeys(Slots slots) const override {
+    return static_cast<uint64_t>(directory_->live_keys().Sum(slots));
   }
 
  private:

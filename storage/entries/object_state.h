@@ -34,12 +34,15 @@ struct ObjectState {
 
   bool pending() const { return !promised.IsNone(); }
   bool written() const { return newest.segment != SegmentNumber(); }
+  bool removed() const { return written() && chosen == EntryId() && !pending() && !recovering; }
 };
 
 // Calls `fn(location)` once for each record that the state depends on; for none if the state is
-// empty.
+// empty. The record of a removal need not be kept: segments are freed oldest first, so it outlives
+// all that it replaces.
 template <typename Fn>
 void ForEachRecordOf(const ObjectState& state, Fn fn) {
+  if (state.removed()) return;
   const Location& chosen = state.chosen_value.at;
   const Location& accepted = state.accepted_value.at;
   const bool holds_value = state.newest == chosen || state.newest == accepted;

@@ -55,6 +55,7 @@ void CheckAllowed(const ObjectState& state, const EntryRecord& record) {
 }  // namespace
 
 ObjectState Follow(const ObjectState& state, const EntryRecord& record) {
+  if (record.kind == EntryRecord::Kind::kRemoved) return {};
   CheckAllowed(state, record);
   ObjectState next = state;
   if (record.previous_is_chosen || record.kind == EntryRecord::Kind::kChosen) {
@@ -74,7 +75,7 @@ ObjectState Follow(const ObjectState& state, const EntryRecord& record) {
       next.accepted = record.accepted;
       next.accepted_value = RefTo(*record.value);
       break;
-    case EntryRecord::Kind::kPromise:
+    default:
       next.promised = record.promised;
       break;
   }

@@ -209,6 +209,8 @@ bool ForEachEntryRecord(RecordType type, std::string_view payload,
   if (chosen != nullptr) visit(ChosenRecord(*state, std::move(chosen)));
   const bool pending = !state->promised.IsNone() || state->previous_is_chosen;
   if (type != RecordType::kChosen && pending) visit(PendingRecord(*state, std::move(accepted)));
+  if (!pending && state->chosen == EntryId() && !state->recovering)
+    visit(RemovalOf(std::string(state->object)));
   return true;
 }
 

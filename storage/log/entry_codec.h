@@ -56,7 +56,7 @@ std::optional<std::string_view> InsideValue(const StateRecord& state, EntryId en
 
 // Calls `visit` for each EntryRecord that the caller of the store wrote. A snapshot restates a
 // state: it gives a kChosen if anything is chosen, and a kAccept or kPromise if anything is
-// pending. False if `payload` is malformed.
+// pending, or a kRemoved if it is empty. False if `payload` is malformed.
 bool ForEachEntryRecord(RecordType type, std::string_view payload,
                         absl::FunctionRef<void(const EntryRecord&)> visit);
 

@@ -41,12 +41,13 @@ class Recovery {
  public:
   // `before`: the last record of what was salvaged before `whole_from`.
   Recovery(SlotInventory inventory, SegmentNumber whole_from, Sequence before, ReplayFn replay,
-           ReplayWholeFn replay_whole)
+           ReplayWholeFn replay_whole, GapFn on_gap)
       : inventory_(std::move(inventory)),
         whole_from_(whole_from),
         before_(before),
         chain_reader_(inventory_.mark, replay),
-        replay_whole_(replay_whole) {}
+        replay_whole_(replay_whole),
+        on_gap_(on_gap) {}
 
   absl::StatusOr<RecoveredLog> Run() {
     RETURN_IF_ERROR(FindChain());
@@ -84,6 +85,7 @@ class Recovery {
   const Sequence before_;
   ChainReader chain_reader_;
   ReplayWholeFn replay_whole_;
+  GapFn on_gap_;
   SegmentNumber floor_;  // segments below are known to be free before the chain is read
   std::map<SegmentNumber, FoundSlot> chain_;
   std::map<SegmentNumber, uint64_t> ends_;
@@ -136,6 +138,7 @@ absl::Status Recovery::ReadChain() {
     const auto at = chain_.find(number);
     if (at == chain_.end()) {
       damages_.push_back({number, absl::OkStatus()});
+      on_gap_();
       continue;
     }
     const auto next = chain_.find(number.Next());
@@ -147,6 +150,7 @@ absl::Status Recovery::ReadChain() {
     ends_[number] = end_.offset;
     if (limit.has_value() && !end_.complete) {
       damages_.push_back({number, DamageError(slot.name, end_.offset, end_.why)});
+      on_gap_();
     }
   }
   return absl::OkStatus();
@@ -280,17 +284,18 @@ void AddSalvaged(Salvaged old, RecoveredLog* log) {
 }  // namespace
 
 absl::StatusOr<RecoveredLog> RecoverLog(Disk* disk, LogMark fallback_mark, const WholeLog& whole,
-                                        ReplayFn replay, ReplayWholeFn replay_whole) {
+                                        ReplayFn replay, ReplayWholeFn replay_whole, GapFn on_gap) {
   const bool accept_damage = whole.from == kNothingIsWhole;
   ASSIGN_OR_RETURN(SlotInventory inventory, TakeInventory(disk, fallback_mark, accept_damage));
   if (whole.from == SegmentNumber()) {
-    return Recovery(std::move(inventory), {}, {}, replay, replay_whole).Run();
+    return Recovery(std::move(inventory), {}, {}, replay, replay_whole, on_gap).Run();
   }
   ASSIGN_OR_RETURN(Salvaged old,
                    Salvage(&inventory.slots, inventory.mark, whole.from, whole.salvage));
   const SegmentNumber from = accept_damage ? old.newest.Next() : whole.from;
-  ASSIGN_OR_RETURN(RecoveredLog log,
-                   Recovery(std::move(inventory), from, old.last, replay, replay_whole).Run());
+  ASSIGN_OR_RETURN(
+      RecoveredLog log,
+      Recovery(std::move(inventory), from, old.last, replay, replay_whole, on_gap).Run());
   log.next_segment = std::max(log.next_segment, from);
   AddSalvaged(std::move(old), &log);
   return log;

@@ -46,8 +46,11 @@ struct RecoveredLog {
 };
 
 // Called for each record of the chain except kIncarnation, in order. This includes records of
-// segments that turn out to be free; newer records of the same objects follow them.
+// segments that turn out to be free; newer records of the same objects follow them, or a GapFn.
 using ReplayFn = absl::FunctionRef<absl::Status(const RecordView&)>;
+// A segment cannot be read to its end. If recovery succeeds, it is free, and so are all before it.
+// What they have said must be dropped: the record that removes one of their objects may be missing.
+using GapFn = absl::FunctionRef<void()>;
 
 // What recovery must know about a segment that it does not read.
 struct SegmentSummary {
@@ -70,7 +73,7 @@ inline constexpr SegmentNumber kNothingIsWhole{UINT32_MAX};
 // `fallback_mark` is the mark for a log that has no slot yet. Never returns DataLoss if
 // `whole.from` is kNothingIsWhole.
 absl::StatusOr<RecoveredLog> RecoverLog(Disk* disk, LogMark fallback_mark, const WholeLog& whole,
-                                        ReplayFn replay, ReplayWholeFn replay_whole);
+                                        ReplayFn replay, ReplayWholeFn replay_whole, GapFn on_gap);
 
 }  // namespace paxosstore::storage
 

@@ -60,7 +60,6 @@ class LargeValues(unittest.TestCase):
 
     def test_a_value_is_not_sent_again_while_it_is_being_written(self):
         self.start('resend_after: "5ms"')
-        os.sync()  # it runs alone, but the disk may still be busy with what other tests have left
         for _ in range(5):
             before = self.bytes_sent()
             self.nodes.ask(1, ("SET", "k", "x" * (8 * MIB)))

@@ -13,13 +13,14 @@ from patience import PATIENCE, REQUESTS
 from ports import free_port
 from real_nodes import RealNodes
 
+PEER_PORTS = 8  # of each machine, one for each shard
 SMALL = 'store { segment_size: "1MiB" }'
 
 
 @functools.cache
 def _first_port():
     """Nine machines need many ports. So the tests of a process use the same ones, one after the other."""
-    return free_port(9)
+    return free_port(9, PEER_PORTS)
 
 
 class Machines(RealNodes):
@@ -35,7 +36,7 @@ class Machines(RealNodes):
 
     def ports(self, number):
         """For nodes, and for clients."""
-        return self.port + config.PEER_PORT_OFFSET + (number - 1) * config.peer_ports(9), self.port + number - 1
+        return self.port + config.PEER_PORT_OFFSET + (number - 1) * PEER_PORTS, self.port + number - 1
 
     def address(self, number):
         return f"127.0.0.1:{self.ports(number)[1]}"

@@ -6,6 +6,7 @@
 
 import os
 import pathlib
+import re
 import shutil
 import subprocess
 import sys
@@ -40,12 +41,15 @@ class Moves(MachinesTest):
         folders = [os.path.join(data, name) for name in os.listdir(data) if name.startswith("shard-")]
         return sum(bool(set(os.listdir(folder)) - {"LOCK", "route"}) for folder in folders)
 
+    def keys_at(self, *nodes):
+        return [int(re.search(r"\nkeys:(\d+)", self.nodes.ask(node, ("INFO",))[0])[1]) for node in nodes]
+
     def holders(self, asked, slot):
         ranges = self.nodes.ask(asked, ("CLUSTER", "SLOTS"))[0]
         return next({int(node[2], 16) for node in nodes} for first, last, *nodes in ranges if first <= slot <= last)
 
     def test_three_nodes_become_six_in_three_zones_and_three_again(self):
-        self.begin("groups: 4", "abc")
+        self.begin("shards: 2", "abc")
         load = writer.Writer("w", [self.nodes.ports(i)[1] for i in (1, 4)])
         load.start()
         self.addCleanup(load.stop)
@@ -54,14 +58,14 @@ class Moves(MachinesTest):
         for node, zone in zip((4, 5, 6), "abc"):
             self.join(node, zone=zone)
         self.cluster("add", *map(self.nodes.address, (4, 5, 6)))
-        self.wait_until(lambda: [self.replicas_on_disk(node) for node in range(1, 7)] == [2] * 6)
+        self.assertEqual([self.holders(6, slot) for slot in range(0, 16384, 4096)], [{4, 5, 6}, {2, 3, 4}, {1, 3, 5}, {1, 2, 6}])
         for i, waiter in enumerate(waiters):
             self.nodes.ask(5, ("RPUSH", f"queue{i}", "job"))
             self.assertEqual(waiter.answer(), [f"queue{i}", "job"])
         self.wait_until(lambda: self.run_ctl("health", self.nodes.config(1)).returncode == 0)
         self.nodes.kill(3, 6)
         self.check_keys(4)
-        self.assertIn("other nodes hold shard", self.ctl("export", self.nodes.data(3), code=2))
+        self.assertIn("other nodes hold slots", self.ctl("export", self.nodes.data(3), code=2))
         self.assertEqual(self.ctl("export", self.nodes.data(3), self.nodes.data(6)).count("HSET"), KEYS)
         self.nodes.start(3, 6)
         self.cluster("remove", "1,2,3")
@@ -81,7 +85,9 @@ class Moves(MachinesTest):
             self.wait_until(lambda: "the members are those of" in self.nodes.log(7))
             first.kill()
         self.wait_until(lambda: self.run_ctl(*add).returncode == 0)
-        self.wait_until(lambda: sorted(self.replicas_on_disk(node) for node in (1, 4, 7)) == [2, 3, 3])
+        self.wait_until(lambda: sum(self.keys_at(*range(1, 10))) == 3 * KEYS)
+        self.assertLess(max(self.keys_at(*range(1, 10))), 0.4 * KEYS)
+        self.assertEqual(self.nodes.ask(7, ("DBSIZE",)), [KEYS])
         self.nodes.kill(7)
         shutil.rmtree(self.nodes.data(7))
         self.nodes.start(7)
@@ -90,15 +96,15 @@ class Moves(MachinesTest):
         self.check_keys(7)
 
     def test_slots_move_to_another_region_and_back(self):
-        self.begin("groups: 2", ["eu/a", "eu/b", "eu/c"])
+        self.begin("", ["eu/a", "eu/b", "eu/c"])
         for node, zone in zip((4, 5, 6), "abc"):
             self.join(node, zone=f"us/{zone}")
         abroad = list(map(self.nodes.address, (4, 5, 6)))
         self.assertIn("would hold nothing", self.cluster("add", *abroad, code=2))
         self.assertIn("within 0-16383", self.cluster("move-slots", *abroad, "--slots", "9-16384", code=2))
-        self.assertIn("(slots 8192-16383): nodes 1,2,3 -> 4,5,6", self.cluster("move-slots", *abroad, "--slots", 9000, "--dry-run"))
+        self.assertIn("slots 9000: nodes 1,2,3 -> 4,5,6", self.cluster("move-slots", *abroad, "--slots", 9000, "--dry-run"))
         self.assertEqual(self.holders(1, 9000), {1, 2, 3})
-        self.cluster("move-slots", *abroad, "--slots", 9000)
+        self.cluster("move-slots", *abroad, "--slots", "8192-16383")
         self.assertIn("where they belong already", self.cluster("rebalance"))
         self.wait_until(lambda: self.holders(1, 9000) == {4, 5, 6} and self.holders(4, 0) == {1, 2, 3})
         self.check_keys(1)
@@ -122,39 +128,44 @@ class Moves(MachinesTest):
         self.check_keys(3)
         self.assertEqual(self.nodes.ask(2, ("MGET", "a", "b"), ("DBSIZE",)), [["us", "eu"], KEYS + 2])
 
-    def recover(self, *sources, groups, flags=()):
-        """Nodes 1 to 3 go on with a new cluster out of the data of `sources`."""
+    def test_the_slots_of_a_dead_node_go_to_the_other_one_of_its_zone(self):
+        self.begin("", "abcabc")
+        self.nodes.kill(4)
+        self.cluster("remove", 4)
+        self.assertEqual(self.keys_at(1), [KEYS])
+        self.nodes.kill(2, 5)
+        self.check_keys(3)
+
+    def test_zones_from_before_data_format_11_keep_their_shards_and_grow(self):
+        self.begin("groups: 8", "abcabc")
+        self.nodes.stop(1, 2, 3, 4, 5, 6)
+        self.nodes.configure(re.search('cluster: "(.*?)"', pathlib.Path(self.nodes.config(1)).read_text("utf-8"))[1])
+        self.nodes.start(1, 2, 3, 4, 5, 6)
+        self.check_keys(1)
+        self.assertIn("add `groups: 8`", self.nodes.log(1))
+        self.assertEqual([self.replicas_on_disk(node) for node in range(1, 7)], [4] * 6)
+        self.join(7, zone="a")
+        self.cluster("add", self.nodes.address(7))
+        self.wait_until(lambda: sum(self.keys_at(1, 4, 7)) == KEYS)
+        self.assertLess(max(self.keys_at(1, 4, 7)), 0.4 * KEYS)
+        self.nodes.kill(2, 5)
+        self.check_keys(7)
+
+    def test_two_zones_of_six_nodes_become_a_new_cluster(self):
+        self.begin("", "abcabc")
+        self.nodes.stop(1, 2, 3, 4, 5, 6)
         made = os.path.join(self.nodes.folder, "made")
-        told = self.ctl("recover", *map(self.nodes.data, sources), "--cluster", "new", "--to", made, "--yes", *flags)
-        self.assertIn(f"groups: {groups}", told)
+        order = ("--cluster", "new", "--to", made, "--yes")
+        self.assertIn("--nodes: is needed", self.ctl("recover", *map(self.nodes.data, (1, 4)), *order, code=2))
+        self.assertIn("other nodes hold slots", self.ctl("recover", *map(self.nodes.data, (1, 2)), *order, code=2))
+        self.assertIn("Nothing is lost", self.ctl("recover", *map(self.nodes.data, (1, 4, 2, 5)), *order, "--nodes", "1,2,3"))
         self.nodes.zones = "abc"
-        self.nodes.configure("new", f"groups: {groups}")
+        self.nodes.configure("new")
         for node in (1, 2, 3):
             shutil.rmtree(self.nodes.data(node))
             os.rename(os.path.join(made, f"node-{node}"), self.nodes.data(node))
         self.nodes.start(1, 2, 3)
         self.check_keys(1)
-        return told
-
-    def test_a_cluster_with_one_group_gets_more_and_then_grows(self):
-        self.begin("", "abc")
-        self.nodes.stop(1, 2, 3)
-        self.assertIn("Nothing is lost", self.recover(1, 2, 3, groups=4, flags=("--groups", 4)))
-        self.ctl("cluster", "token", self.nodes.config(1), "--out", self.token.with_name("new token"))
-        self.token = self.token.with_name("new token")
-        self.join(4, zone="a")
-        self.cluster("move-slots", self.nodes.address(4), "--groups", 0)
-        self.assertIn("1,2,3 -> 2,3,4", self.cluster("rebalance"))
-        self.wait_until(lambda: [self.replicas_on_disk(node) for node in (1, 4)] == [2, 2])
-        self.check_keys(4)
-
-    def test_two_zones_of_six_nodes_become_a_new_cluster(self):
-        self.begin("", "abcabc")
-        self.nodes.stop(1, 2, 3, 4, 5, 6)
-        whole_zone = ("recover", self.nodes.data(1), self.nodes.data(4), "--cluster", "new", "--to", self.nodes.data(9), "--yes")
-        self.assertIn("--nodes: is needed", self.ctl(*whole_zone, code=2))
-        self.assertIn("other nodes hold shard", self.ctl(*whole_zone[:2], *whole_zone[3:], code=2))
-        self.assertIn("Nothing is lost", self.recover(1, 4, 2, 5, groups=8, flags=("--nodes", "1,2,3")))
 
     def test_of_five_members_none_goes_while_the_next_one_has_no_room(self):
         self.begin("groups: 2", "abcde")

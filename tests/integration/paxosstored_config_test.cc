@@ -197,7 +197,7 @@ TEST(ConfigTest, WrongValuesNameTheFieldAndSayWhatIsAllowed) {
 
 TEST(ConfigTest, ClustersThatCannotWorkAreRefused) {
   EXPECT_THAT(ErrorOf(kLeast + "nodes { id: 4 host: \"d\" peer_port: 1 resp_port: 2 }"),
-              HasSubstr("nodes: 4 nodes; a cluster has 3 or 5 (or 1), or 6, 9 or 12 in zones"));
+              HasSubstr("nodes: 4 nodes; a cluster has 3 or 5 (or 1), or 6, 9 ... 156 in zones"));
   EXPECT_THAT(ErrorOf(kLeast + "nodes { id: 1 host: \"d\" peer_port: 1 resp_port: 2 }"
                                "nodes { id: 5 host: \"e\" peer_port: 1 resp_port: 2 }"),
               HasSubstr("nodes: id 1 occurs twice"));
@@ -225,9 +225,15 @@ TEST(ConfigTest, SixNodesLieInThreeZonesWhateverTheirNames) {
   ASSERT_TRUE(config.ok()) << config.status().message();
   EXPECT_EQ(config->FoundersByZone(), (std::vector<NodeId>{NodeId(1), NodeId(4), NodeId(2),
                                                            NodeId(5), NodeId(3), NodeId(6)}));
-  EXPECT_EQ(config->ShardsHere(), 4u);
-  EXPECT_EQ(config->AllShards(), 8u);
-  EXPECT_EQ(config->MakePlacement().shards(), 8u);
+  EXPECT_EQ(config->ShardsHere(), 1u);
+  EXPECT_EQ(config->MakePlacement().shards(), 1u);
+  const auto older = ParseConfig(SixNodes("cbacba") + "groups: 8", "n", std::nullopt);
+  EXPECT_EQ(older->ShardsHere(), 4u);
+  EXPECT_EQ(older->MakePlacement().shards(), 8u);
+  std::string many;
+  while (many.size() < 156) many += "abc";
+  EXPECT_EQ(ParseConfig(SixNodes(many), "n", std::nullopt)->MakePlacement().nodes().size(), 156u);
+  EXPECT_THAT(ErrorOf(SixNodes(many + "abc")), HasSubstr("159 nodes; a cluster has"));
   for (const std::string wrong : {"aabbc ", "aaabbc", "aabbcd", "      "}) {
     EXPECT_THAT(ErrorOf(SixNodes(wrong)), HasSubstr("6 nodes need three zones with 2 nodes each"));
   }

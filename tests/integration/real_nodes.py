@@ -34,7 +34,7 @@ class RealNodes:
     def configure(self, cluster, settings=""):
         nodes = ""
         for i, zone in zip(self.numbers, config.zones(len(self.numbers))):
-            peer_port = self.port + config.PEER_PORT_OFFSET + (i - 1) * config.peer_ports(len(self.numbers))
+            peer_port = self.port + config.PEER_PORT_OFFSET + i - 1
             nodes += f'nodes {{ id: {i} host: "127.0.0.1" peer_port: {peer_port} resp_port: {self.port + i - 1} '
             nodes += f'zone: "{zone}" }}\n' if zone else "}\n"
         for number in self.numbers:

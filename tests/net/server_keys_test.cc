@@ -146,9 +146,10 @@ TEST_F(ServerTest, WhereNothingIsPassedOnClientsAreToldWhereAKeyIs) {
   std::string here, there;
   for (char key = 'a'; key <= 'z'; ++key) {
     const std::string name(1, key);
-    (placement_.Holds(NodeId(1), placement_.ShardOfObject(name)) ? here : there) = name;
+    (placement_.FoundersOf(ShardId()).Holds(NodeId(1), name) ? here : there) = name;
   }
-  const std::string node = std::to_string(placement_.PreferredReplica(there).value());
+  const std::string node =
+      std::to_string(placement_.PreferredReplica(there, placement_.FoundersOf(ShardId())).value());
   const std::string moved =
       "-MOVED " + std::to_string(SlotOfObject(there)) + " h" + node + ":" + node + "\r\n";
   EXPECT_TRUE(Says(*wire, "SET " + here + " 1\r\n", "+OK\r\n"));

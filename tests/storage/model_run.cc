@@ -123,6 +123,7 @@ EntryRecord ModelRun::MakeRecord(const std::string& object, const State& state,
     return MakeElementsValue(number, Payload(number, SizeOf(command.c)), elements, command.c % 4);
   };
   const bool can_promote = state.pending.value != nullptr;
+  if (command.b % 61 == 60) return RemovalOf(object);
   switch (command.b % 8) {
     case 0:
       return Promise(object, entry, ballot);
@@ -144,7 +145,10 @@ void ModelRun::Write(const Command& command) {
   const std::string object = "object-" + std::to_string(ObjectOf(command.a));
   State& state = now_[object];
   const EntryRecord record = MakeRecord(object, state, command);
-  if (record.kind == EntryRecord::Kind::kChosen) {
+  if (record.kind == EntryRecord::Kind::kRemoved) {
+    state = {};
+    released_.erase(object);
+  } else if (record.kind == EntryRecord::Kind::kChosen) {
     Choose(state, record.entry, record.value);
   } else {
     if (record.previous_is_chosen) Choose(state, record.entry.Previous(), state.pending.value);
@@ -289,10 +293,12 @@ void ModelRun::CompareNow() {
 }
 
 void ModelRun::CompareSummaries() {
-  uint64_t live_keys = 0;
+  uint64_t live_keys = 0, in_lower_half = 0, objects = 0;
   machine_.store().Visit("", 1000, [&](const EntryStore::Summary& summary) {
     const State& state = now_[std::string(summary.object)];
     live_keys += summary.live_keys;
+    in_lower_half += SlotOfObject(summary.object) < kSlots / 2 ? summary.live_keys : 0;
+    objects += summary.chosen != EntryId() || summary.pending ? 1 : 0;
     const uint32_t expected = state.chosen_value == nullptr ? 0 : state.chosen_value->live_keys;
     if (summary.chosen != state.chosen || summary.live_keys != expected ||
         summary.pending != !state.pending.promised.IsNone() ||
@@ -301,6 +307,9 @@ void ModelRun::CompareSummaries() {
     }
   });
   if (live_keys != machine_.store().counts().live_keys) Fail("live keys are miscounted");
+  if (in_lower_half != machine_.store().CountKeys({0, kSlots / 2 - 1}))
+    Fail("slots are miscounted");
+  if (objects != machine_.store().counts().objects) Fail("objects are miscounted");
 }
 
 bool ModelRun::Same(const State& a, const State& b) {

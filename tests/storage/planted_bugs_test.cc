@@ -60,14 +60,16 @@ TEST_P(StorageBug, IsFound) {
 
 #define CASE(name) \
   Case { BugNamed(#name), #name }
-INSTANTIATE_TEST_SUITE_P(
-    All, StorageBug,
-    testing::Values(CASE(kTornTailAccepted), CASE(kStaleGroupAccepted), CASE(kTailNotRewritten),
-                    CASE(kDurableBeforeSync), CASE(kSyncErrorForgotten), CASE(kGroupAttestsItself),
-                    CASE(kSlotReusedAtOnce), CASE(kCleanerFreesEarly), CASE(kPromiseNotLive),
-                    CASE(kKeptNotLive), CASE(kKeptNotRecovered), CASE(kDroppedEntriesStay),
-                    CASE(kKeptIsTheNext), CASE(kNewestReleased), CASE(kHintOfEarlierUse)),
-    [](const auto& one) { return std::string(one.param.name); });
+INSTANTIATE_TEST_SUITE_P(All, StorageBug,
+                         testing::Values(CASE(kTornTailAccepted), CASE(kStaleGroupAccepted),
+                                         CASE(kTailNotRewritten), CASE(kDurableBeforeSync),
+                                         CASE(kSyncErrorForgotten), CASE(kGroupAttestsItself),
+                                         CASE(kSlotReusedAtOnce), CASE(kCleanerFreesEarly),
+                                         CASE(kPromiseNotLive), CASE(kKeptNotLive),
+                                         CASE(kKeptNotRecovered), CASE(kDroppedEntriesStay),
+                                         CASE(kKeptIsTheNext), CASE(kNewestReleased),
+                                         CASE(kHintOfEarlierUse), CASE(kRemovedComesBack)),
+                         [](const auto& one) { return std::string(one.param.name); });
 
 // The model run has no bit rot; this bug needs it.
 TEST(StorageBugOfRot, AttestedDamageCutIsFound) {

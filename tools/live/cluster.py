@@ -71,7 +71,7 @@ class Cluster:
 
     def _shape(self, nodes, port, binary):
         first = port + config.PEER_PORT_OFFSET
-        self.nodes = [Node(i + 1, port + i, first + i * config.peer_ports(nodes), zone, self.folder)
+        self.nodes = [Node(i + 1, port + i, first + i, zone, self.folder)
                       for i, zone in enumerate(config.zones(nodes))]
         self.port = port
         self.binary = binary
@@ -169,7 +169,7 @@ class Cluster:
         configuration names."""
         shutil.rmtree(node.folder)
         os.makedirs(node.folder)
-        node.port, node.peer_port = port, port + config.PEER_PORT_OFFSET + len(self.nodes) * config.peer_ports(len(self.nodes))
+        node.port, node.peer_port = port, port + config.PEER_PORT_OFFSET + len(self.nodes)
         self._write(node)
         self.start([node])
 

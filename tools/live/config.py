@@ -12,11 +12,6 @@ def zones(nodes):
     return ["abc"[i % 3] if nodes > 5 else None for i in range(nodes)]
 
 
-def peer_ports(nodes):
-    """How many ports each node takes for the others."""
-    return (nodes // 3) ** 3 if nodes > 5 else 1
-
-
 def _quoted(text):
     return '"' + text.replace("\\", "\\\\").replace('"', '\\"') + '"'
 

@@ -73,7 +73,7 @@ def free_port(nodes):
     for port in range(17001, 24000, 200):
         peers = port + config.PEER_PORT_OFFSET
         try:
-            for wanted in [*range(port, port + 2 * nodes), *range(peers, peers + 2 * nodes * config.peer_ports(nodes))]:
+            for wanted in [*range(port, port + 2 * nodes), *range(peers, peers + 2 * nodes)]:
                 with socket.socket() as probe:
                     probe.bind(("127.0.0.1", wanted))
             return port

@@ -3,6 +3,7 @@
 #include <chrono>
 #include <cstdio>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -10,7 +11,6 @@
 
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_format.h"
-#include "absl/strings/str_split.h"
 #include "core/base/status_macros.h"
 #include "core/paxos/group.h"
 #include "tools/paxosctl/cluster_mover.h"
@@ -42,56 +42,61 @@ std::string StateOf(const Survey& survey, NodeId node) {
   return {};
 }
 
-bool IsOnItsWay(const Survey& survey, const Layout& layout, size_t shard) {
-  const std::vector<NodeId>& members = survey.shards()[shard].members;
-  std::set<std::string> zones;
-  for (const NodeId node : members) zones.insert(layout.zones.at(node));
+bool IsOnItsWay(const Survey& survey, const Layout& layout) {
   const auto has_left = [&](NodeId node) { return layout.leaving.contains(node); };
-  const auto has_five = [](const auto& group) { return group.size() == kReplicasMax; };
-  if (members.size() == kReplicasMax - 1 && std::ranges::any_of(layout.groups, has_five))
-    return true;
-  return zones.size() < members.size() || std::ranges::any_of(members, has_left) ||
-         !std::ranges::equal(members, layout.groups[survey.GroupOf(shard)]);
+  const auto has_five = [](const Layout::Part& part) { return part.nodes.size() == kReplicasMax; };
+  for (const Layout::Part& part : layout.parts) {
+    std::set<std::string> zones;
+    for (const NodeId node : part.nodes) zones.insert(layout.zones.at(node));
+    const bool lacks_fifth =
+        part.nodes.size() == kReplicasMax - 1 && std::ranges::any_of(layout.parts, has_five);
+    if (lacks_fifth || zones.size() < part.nodes.size() ||
+        std::ranges::any_of(part.nodes, has_left))
+      return true;
+  }
+  return std::ranges::any_of(survey.shards(), [&](const ShardView& shard) {
+    return !layout.DifferencesOf(shard.Groups()).empty();
+  });
 }
 
-// "0-2047"; of many ranges the first and the number of slots.
-std::string ShortSlots(const std::string& slots) {
-  const auto more = std::ranges::count(slots, ',');
+// "0-2047"; of many ranges the first, and how many more there are.
+std::string ShortSlots(const SlotSet& slots) {
+  const size_t more = slots.ranges().size() - 1;
   return more < 2
-             ? slots
-             : absl::StrFormat("%s and %d more ranges", slots.substr(0, slots.find(',')), more);
+             ? ToString(slots)
+             : absl::StrFormat("%s and %d more ranges", ToString(slots.ranges().front()), more);
 }
 
 int PrintStatus(const Survey& survey) {
   const Layout layout = LayoutOf(survey);
   absl::PrintF("cluster '%s'\n", survey.first().cluster());
-  Table nodes({"node", "zone", "address", "groups", "objects", "state"});
+  Table nodes({"node", "zone", "address", "slots", "objects", "state"});
   bool complete = true;
   for (const NodeId id : survey.Members()) {
     const auto& [node, view] = survey[id];
     uint64_t objects = 0;
     for (size_t shard = 0; view.ok() && shard < view->shards.size(); ++shard)
       objects += view->shards[shard].objects;
-    const auto groups = std::ranges::count_if(
-        layout.groups, [id](const auto& group) { return group.contains(id); });
+    uint32_t slots = 0;
+    for (const Layout::Part& part : layout.parts)
+      slots += part.nodes.contains(id) ? part.slots.size() : 0;
     const std::string state = StateOf(survey, id);
     complete &= state.empty();
     nodes.Add({ToString(id), node.zone.empty() ? "-" : node.zone, AddressOf(node),
-               std::to_string(groups), view.ok() ? std::to_string(objects) : "",
+               std::to_string(slots), view.ok() ? std::to_string(objects) : "",
                state.empty() ? "member" : state});
   }
   Table groups({"group", "nodes", "slots"});
-  for (uint32_t group = 0; group < layout.groups.size(); ++group)
-    groups.Add({std::to_string(group), ListOf(layout.groups[group]),
-                ShortSlots(survey.first().SlotsOf(group))});
-  absl::PrintF("%s%s", nodes.Text(), layout.groups.size() > 1 ? "\n" + groups.Text() : "");
+  for (size_t i = 0; i < layout.parts.size(); ++i)
+    groups.Add(
+        {std::to_string(i), ListOf(layout.parts[i].nodes), ShortSlots(layout.parts[i].slots)});
+  absl::PrintF("%s%s", nodes.Text(), layout.parts.size() > 1 ? "\n" + groups.Text() : "");
   if (!layout.leaving.empty()) absl::PrintF("removed: %s\n", ListOf(layout.leaving));
-  for (size_t shard = 0; shard < survey.shards().size(); ++shard) {
-    if (!IsOnItsWay(survey, layout, shard)) continue;
+  if (IsOnItsWay(survey, layout)) {
     absl::PrintF("A change is under way, or was broken off: then ask for it again.\n");
     return kUnfinished;
   }
-  if (std::ranges::any_of(layout.groups, [](const auto& group) { return group.size() == 4; }))
+  if (std::ranges::any_of(layout.parts, [](const auto& part) { return part.nodes.size() == 4; }))
     absl::PrintF("Four members survive one failure, as three do. Five survive two.\n");
   return complete ? kSound : kUnfinished;
 }
@@ -104,20 +109,20 @@ absl::StatusOr<int> CarryOut(const ChangeOrder& order, const Layout& target, Sur
       return absl::FailedPreconditionError("node " + ToString(node) +
                                            " runs an older program: upgrade it first");
   }
-  const Layout now = LayoutOf(*survey);
-  for (size_t group = 0; group < now.groups.size(); ++group) {
-    if (now.groups[group] == target.groups[group]) continue;
-    absl::PrintF("group %u (slots %s): nodes %s -> %s\n", group,
-                 ShortSlots(survey->first().SlotsOf(static_cast<uint32_t>(group))),
-                 ListOf(now.groups[group]), ListOf(target.groups[group]));
+  bool moves = false;
+  for (size_t shard = 0; shard < survey->shards().size(); shard += survey->Slices()) {
+    for (const Layout::Difference& way : target.DifferencesOf(survey->shards()[shard].Groups())) {
+      absl::PrintF("slots %s: nodes %s -> %s\n", ShortSlots(way.slots), ListOf(way.now),
+                   ListOf(way.wanted));
+      moves = true;
+    }
   }
-  if (now.groups == target.groups)
-    absl::PrintF("All groups of slots are where they belong already.\n");
+  if (!moves) absl::PrintF("All slots are where they belong already.\n");
   if (order.dry_run) return kSound;
   std::fflush(stdout);
   const auto is_as_founded = [survey] {
-    return std::ranges::all_of(survey->shards(),
-                               [](const ShardView& shard) { return shard.configuration == 0; });
+    return std::ranges::all_of(
+        survey->shards(), [](const ShardView& shard) { return !shard.configuration.changed(); });
   };
   const bool was_as_founded = is_as_founded();
   RETURN_IF_ERROR(MoveTo(target, std::chrono::seconds(order.patience_s), survey));
@@ -163,7 +168,10 @@ absl::StatusOr<std::set<NodeId>> MeetAll(const ChangeOrder& order, Survey* surve
     nodes.insert(node);
   }
   *layout = LayoutOf(*survey);
-  for (const NodeId node : nodes) layout->zones[node] = ZoneOf((*survey)[node].node);
+  for (const NodeId node : nodes) {
+    layout->zones[node] = ZoneOf((*survey)[node].node);
+    layout->may_cut &= MayHoldParts((*survey)[node]);
+  }
   return nodes;
 }
 
@@ -189,39 +197,30 @@ absl::StatusOr<int> RemoveNodes(const ChangeOrder& order) {
   return CarryOut(order, layout, &survey);
 }
 
-// "5" or "0-2047". False if it is neither.
-bool ParseRange(absl::string_view text, uint32_t* first, uint32_t* last) {
-  const std::vector<absl::string_view> ends = absl::StrSplit(text, '-');
-  return ends.size() <= 2 && absl::SimpleAtoi(ends.front(), first) &&
-         absl::SimpleAtoi(ends.back(), last) && *first <= *last && *last < kSlots;
-}
-
-absl::StatusOr<std::set<uint32_t>> GroupsToMove(const ChangeOrder& order, const ClusterView& view) {
+absl::StatusOr<SlotSet> SlotsToMove(const ChangeOrder& order, const Layout& layout) {
   if (order.groups.empty() == order.slots.empty())
     return absl::InvalidArgumentError("say what is to move: either --slots or --groups");
-  std::set<uint32_t> groups(order.groups.begin(), order.groups.end());
-  if (!groups.empty()) {
-    if (*groups.rbegin() < view.groups()) return groups;
-    return absl::InvalidArgumentError("--groups: the cluster has those from 0 to " +
-                                      std::to_string(view.groups() - 1));
-  }
-  uint32_t from = 0, to = 0, first = 0, last = 0;
-  if (!ParseRange(order.slots, &from, &to))
-    return absl::InvalidArgumentError("--slots: expected a slot or a range, within 0-16383");
-  for (uint32_t group = 0; group < view.groups(); ++group) {
-    for (const absl::string_view range : absl::StrSplit(view.SlotsOf(group), ',')) {
-      if (ParseRange(range, &first, &last) && first <= to && from <= last) groups.insert(group);
+  std::optional<SlotSet> slots = order.groups.empty() ? SlotSet::Parse(order.slots) : SlotSet();
+  if (!slots.has_value())
+    return absl::InvalidArgumentError("--slots: expected slots or ranges, within 0-16383");
+  for (const uint32_t group : order.groups) {
+    if (group >= layout.parts.size()) {
+      return absl::InvalidArgumentError("--groups: the cluster has those from 0 to " +
+                                        std::to_string(layout.parts.size() - 1));
     }
+    slots = *slots | layout.parts[group].slots;
   }
-  return groups;
+  return *slots;
 }
 
 absl::StatusOr<int> MoveSlots(const ChangeOrder& order) {
   ASSIGN_OR_RETURN(Survey survey, Survey::From(order.address));
-  ASSIGN_OR_RETURN(const std::set<uint32_t> groups, GroupsToMove(order, survey.first()));
+  ASSIGN_OR_RETURN(const SlotSet slots, SlotsToMove(order, LayoutOf(survey)));
   Layout layout;
   ASSIGN_OR_RETURN(const std::set<NodeId> nodes, MeetAll(order, &survey, &layout));
-  RETURN_IF_ERROR(layout.MoveGroups(groups, nodes));
+  RETURN_IF_ERROR(layout.Move(slots, nodes));
+  if (!order.groups.empty())
+    absl::PrintF("To repeat this, say --slots %s: groups get new numbers.\n", ToString(slots));
   return CarryOut(order, layout, &survey);
 }
 
@@ -265,14 +264,15 @@ void AddClusterChanges(const Command& cluster) {
   add("remove", "Removes nodes for good; others of their zones get their slots", RemoveNodes)
       .Numbers("NODE", &order->ids, "Their ids")
       .Required();
-  const Command move = add("move-slots", "Moves whole groups of slots to other nodes", MoveSlots);
+  const Command move = add("move-slots", "Moves slots to other nodes", MoveSlots);
   move.Texts("TO", &order->nodes,
              "Ids or addresses. One or two nodes replace those of their zones; three to five "
              "replace all")
       .Required();
-  move.Text("--slots", &order->slots, "All groups move that have one of these: 5061, or 0-4095");
-  move.Numbers("--groups", &order->groups, "These move, by the numbers that `status` shows");
-  add("rebalance", "Gives the nodes of each zone equally many groups of slots", AddNodes);
+  move.Text("--slots", &order->slots, "These move: 5061, or 0-4095,8192-9000");
+  move.Numbers("--groups", &order->groups,
+               "Or those of these groups, by the numbers that `status` shows");
+  add("rebalance", "Gives the nodes of each zone equally many slots", AddNodes);
   add("status", "Shows which nodes hold which slots, and how far the last change has come",
       ShowStatus);
 }

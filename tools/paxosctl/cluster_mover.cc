@@ -4,7 +4,9 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <iterator>
 #include <optional>
+#include <set>
 #include <thread>
 #include <utility>
 #include <vector>
@@ -64,16 +66,24 @@ class ShardMove {
       : target_(target),
         survey_(survey),
         shard_(shard),
-        first_(now()),
-        seen_(now().members),
-        steps_(std::max(StepsLeft(), size_t{1})) {}
+        distance_(DistanceOf(now())),
+        seen_(distance_),
+        before_(distance_) {
+    for (const Layout::Difference& way : target->DifferencesOf(now().Groups()))
+      std::ranges::set_difference(way.wanted, way.now, std::inserter(gaining_, gaining_.end()));
+  }
 
   // OK: it has arrived. Unavailable: what it waits for.
   absl::Status Step() {
-    if (!IsOwnWork()) return absl::AbortedError("somebody else changes the members");
-    if (std::exchange(seen_, now().members) != now().members) asked_ = {};
-    const std::optional<MemberChange> change = target_->NextChange(survey_->GroupOf(shard_), seen_);
-    // A node leaves only when those who stay hold everything.
+    const uint64_t left = DistanceOf(now());
+    if (left > seen_) return absl::AbortedError("somebody else changes the members");
+    if (left < seen_) {
+      before_ = std::exchange(seen_, left);
+      asked_ = {};
+    }
+    const std::optional<MemberChange> change =
+        target_->NextChange(now().configuration, now().slots);
+    // A node gives slots away only when those who stay hold everything.
     if (!change.has_value() || change->kind != MemberChange::Kind::kAdd)
       RETURN_IF_ERROR(AwaitTakeover());
     if (!change.has_value()) return absl::OkStatus();
@@ -86,54 +96,56 @@ class ShardMove {
   double Done() const {
     double taken = 1;
     uint64_t all = 1;
-    for (const NodeId node : now().members) all = std::max(all, Of(node).objects);
-    for (const NodeId node : wanted()) {
-      if (now().Has(node) && (*survey_)[node].view.ok() &&
-          !WorkLeft(*survey_, shard_, node).empty()) {
+    for (const NodeId node : now().configuration.Nodes()) all = std::max(all, Of(node).objects);
+    for (const NodeId node : now().configuration.Nodes()) {
+      if (Stays(node) && (*survey_)[node].view.ok() && !WorkLeft(*survey_, shard_, node).empty()) {
         taken =
             std::min(taken, static_cast<double>(Of(node).objects_taken) / static_cast<double>(all));
       }
     }
-    const auto steps = static_cast<double>(steps_);
-    return std::clamp((steps - static_cast<double>(StepsLeft()) - 1 + taken) / steps, 0.0, 1.0);
+    if (distance_ == 0) return taken;
+    const double left =
+        static_cast<double>(seen_) + (1 - taken) * static_cast<double>(before_ - seen_);
+    return 1 - left / static_cast<double>(distance_);
   }
 
  private:
   const ShardView& now() const { return survey_->shards()[shard_]; }
-  const std::set<NodeId>& wanted() const { return target_->groups[survey_->GroupOf(shard_)]; }
+  bool Stays(NodeId node) const {
+    return std::ranges::any_of(target_->parts, [&](const Layout::Part& part) {
+      return part.nodes.contains(node) && !(part.slots & now().slots).empty();
+    });
+  }
   // Empty unless the node answers, and has heard of the last change.
   ShardView Of(NodeId node) const {
     const absl::StatusOr<ClusterView>& view = (*survey_)[node].view;
-    return view.ok() && view->shards[shard_].configuration == now().configuration
+    return view.ok() && view->shards[shard_].configuration.id == now().configuration.id
                ? view->shards[shard_]
                : ShardView();
   }
-  size_t StepsLeft() const {
-    std::vector<NodeId> differ;
-    std::ranges::set_symmetric_difference(now().members, wanted(), std::back_inserter(differ));
-    return differ.size();
-  }
-  bool IsOwnWork() const {
-    std::vector<NodeId> differ;
-    std::ranges::set_symmetric_difference(now().members, seen_, std::back_inserter(differ));
-    const auto was_planned = [this](NodeId node) {
-      return now().Has(node) == wanted().contains(node);
-    };
-    return std::ranges::all_of(differ, was_planned);
+  // Replicas of slots that have to come or go.
+  uint64_t DistanceOf(const ShardView& shard) const {
+    uint64_t replicas = 0;
+    for (const Layout::Difference& way : target_->DifferencesOf(shard.Groups())) {
+      std::vector<NodeId> differ;
+      std::ranges::set_symmetric_difference(way.now, way.wanted, std::back_inserter(differ));
+      replicas += differ.size() * way.slots.size();
+    }
+    return replicas;
   }
 
   absl::Status AwaitTakeover() const {
-    if (now().configuration == 0) return absl::OkStatus();
-    size_t done = 0;
-    for (const NodeId node : now().members) {
+    if (!now().configuration.changed()) return absl::OkStatus();
+    std::vector<NodeId> done;
+    for (const NodeId node : now().configuration.Nodes()) {
       const bool is_up = (*survey_)[node].view.ok();
       const std::string left = is_up ? WorkLeft(*survey_, shard_, node) : "is down";
-      const bool is_awaited = wanted().contains(node) && (is_up || !first_.Has(node));
+      const bool is_awaited = Stays(node) && (is_up || gaining_.contains(node));
       if (is_awaited && !left.empty())
         return absl::UnavailableError("node " + ToString(node) + " " + left);
-      done += left.empty() ? 1 : 0;
+      if (left.empty()) done.push_back(node);
     }
-    return 2 * done > now().members.size()
+    return IsMajority(done, now().configuration)
                ? absl::OkStatus()
                : absl::UnavailableError("no majority of the members has taken over");
   }
@@ -153,28 +165,42 @@ class ShardMove {
     return absl::UnavailableError("node " + ToString(to) + " says: " + std::string(text));
   }
 
+  // The number of its empty disk; 0 if it holds some slots already.
+  absl::StatusOr<std::string> Prepare(NodeId id) const {
+    if (!now().Has(id)) return Say(id, "PREPARE");
+    const NodeConfig::Node& node = (*survey_)[id].node;
+    const absl::StatusOr<NodeInfo> info = NodeInfo::Ask(node.host, node.resp_port);
+    if (info.ok() && info->Number("disk_full") == 0) return "0";
+    return absl::UnavailableError("node " + ToString(id) +
+                                  (info.ok() ? " says: its disk is full" : " is down"));
+  }
+
   absl::Status AskFor(const MemberChange& change) {
     const NodeConfig::Node& node = (*survey_)[change.member.id].node;
-    std::vector<std::string> words = {std::to_string(now().configuration)};
+    std::vector<std::string> words = {ToString(now().configuration.id)}, slots;
+    if (!change.slots.empty()) slots.push_back(ToString(change.slots));
     if (change.kind == MemberChange::Kind::kAdd) {
-      ASSIGN_OR_RETURN(const std::string blank, Say(node.id, "PREPARE"));
+      ASSIGN_OR_RETURN(const std::string blank, Prepare(node.id));
       words.insert(words.end(),
                    {"add", ToString(node.id), node.host, std::to_string(node.peer_port),
                     std::to_string(node.resp_port), node.zone, blank});
     } else {
       // Of five members one has to go first: but not before the next one is ready.
-      for (const NodeId next : wanted()) {
-        if (!now().Has(next)) RETURN_IF_ERROR(Say(next, "PREPARE").status());
+      for (const Layout::Difference& way : target_->DifferencesOf(now().Groups())) {
+        for (const NodeId next : way.wanted) {
+          if (!way.now.contains(next)) RETURN_IF_ERROR(Prepare(next).status());
+        }
       }
-      const bool is_busy = Say(node.id, "STEPBACK").value_or("1") == "0";
+      const bool is_busy = Say(node.id, "STEPBACK", slots).value_or("1") == "0";
       if (is_busy && Steady::now() - asking_since_ < kStepBackMax)
         return absl::UnavailableError("node " + ToString(node.id) + " finishes its requests");
       words.insert(words.end(), {change.kind == MemberChange::Kind::kRemove ? "remove" : "release",
                                  ToString(node.id)});
     }
+    words.insert(words.end(), slots.begin(), slots.end());
     std::vector<NodeId> others;
-    for (const NodeId member : now().members) {
-      if (member != node.id && Of(member).Has(member)) others.push_back(member);
+    for (const NodeId keeper : now().keepers) {
+      if (keeper != node.id && Of(keeper).Has(keeper)) others.push_back(keeper);
     }
     if (others.empty()) return absl::UnavailableError("no other member answers");
     return Say(others[attempts_++ % others.size()], "CHANGE", words).status();
@@ -183,9 +209,9 @@ class ShardMove {
   const Layout* target_;
   const Survey* survey_;
   size_t shard_;
-  ShardView first_;
-  std::vector<NodeId> seen_;
-  size_t steps_;
+  uint64_t distance_;       // at first
+  uint64_t seen_, before_;  // after the last change, and before it
+  std::set<NodeId> gaining_;
   NodeId asked_;  // to come or to go
   Steady::time_point asking_since_;
   size_t attempts_ = 0;
@@ -197,19 +223,24 @@ std::string ZoneOf(const NodeConfig::Node& node) {
   return node.zone.empty() ? "of node " + ToString(node.id) : node.zone;
 }
 
+bool MayHoldParts(const Survey::Asked& node) {
+  return !node.view.ok() || node.view->info.Number("newest_data_format") >= kDataFormatOfGroups;
+}
+
 Layout LayoutOf(const Survey& survey) {
   Layout layout{{}, {}, survey.Former()};
-  for (size_t shard = 0; shard < survey.shards().size(); shard += survey.Slices()) {
-    layout.groups.emplace_back(survey.shards()[shard].members.begin(),
-                               survey.shards()[shard].members.end());
+  for (size_t shard = 0; shard < survey.shards().size(); shard += survey.Slices())
+    layout.Include(survey.shards()[shard].Groups());
+  for (const NodeId node : survey.Members()) {
+    layout.zones[node] = ZoneOf(survey[node].node);
+    layout.may_cut &= MayHoldParts(survey[node]);
   }
-  for (const NodeId node : survey.Members()) layout.zones[node] = ZoneOf(survey[node].node);
   return layout;
 }
 
 std::string WorkLeft(const Survey& survey, size_t shard, NodeId node) {
   const ShardView& own = survey[node].view->shards[shard];
-  if (own.configuration < survey.shards()[shard].configuration)
+  if (own.configuration.id < survey.shards()[shard].configuration.id)
     return "has not heard of the last change";
   return own.taken_over ? "" : "has taken over " + std::to_string(own.objects_taken) + " objects";
 }

@@ -15,6 +15,8 @@ namespace paxosstore::paxosctl {
 // The cluster as it is. A node that names no zone is one of its own.
 Layout LayoutOf(const Survey& survey);
 std::string ZoneOf(const NodeConfig::Node& node);
+// False if it is known to run a program that holds only whole shards.
+bool MayHoldParts(const Survey::Asked& node);
 
 // What this member of the shard still has to do after the last change; empty: nothing. REQUIRES: it
 // answers.

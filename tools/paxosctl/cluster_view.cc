@@ -20,19 +20,28 @@ std::vector<NodeId> NodesIn(const std::string& list) {
   return nodes;
 }
 
-ShardView ParseShard(const std::string& line) {
+ShardView ParseShard(const NodeInfo& info, uint64_t number, uint64_t set) {
+  const std::string name = "_" + std::to_string(number);
   ShardView shard;
+  uint32_t id = 0;
   std::string members, former;
-  std::istringstream(line) >> shard.configuration >> members >> shard.taken_over >>
+  std::istringstream(info.Text("shard" + name)) >> id >> members >> shard.taken_over >>
       shard.objects_taken >> shard.objects >> former;
-  shard.members = NodesIn(members);
-  shard.former = NodesIn(former);
+  shard.configuration = Configuration::OfFounders(NodesIn(members));
+  shard.configuration.id = ConfigurationId(id);
+  shard.configuration.former = NodesIn(former);
+  shard.slots = SlotSet::Parse(info.Text("group_" + std::to_string(set))).value_or(SlotSet());
+  std::istringstream groups(info.Text("slots" + name));
+  for (std::string slots, nodes; std::getline(groups >> std::ws, slots, ':') >> nodes;) {
+    if (const std::optional<SlotSet> range = SlotSet::Parse(slots))
+      shard.configuration.groups.push_back({range->ranges().front(), NodesIn(nodes)});
+  }
+  shard.keepers =
+      NodesIn(shard.configuration.groups.empty() ? members : info.Text("keepers" + name));
   return shard;
 }
 
 }  // namespace
-
-bool ShardView::Has(NodeId node) const { return std::ranges::count(members, node) > 0; }
 
 std::string AddressOf(const NodeConfig::Node& node) {
   return node.host.empty() ? "?" : node.host + ":" + std::to_string(node.resp_port);
@@ -56,10 +65,11 @@ absl::StatusOr<ClusterView> ClusterView::At(const NodeConfig::Node& node) {
   ASSIGN_OR_RETURN(view.info, NodeInfo::Ask(node.host, node.resp_port, {"CLUSTER", "MEMBERS"}));
   if (node.id != NodeId() && node.id != view.self())
     return absl::UnavailableError("node " + ToString(view.self()) + " answers there");
-  for (uint64_t i = 0; i < view.info.Number("shards"); ++i)
-    view.shards.push_back(ParseShard(view.info.Text("shard_" + std::to_string(i))));
-  if (view.groups() == 0 || view.shards.size() < view.groups())
+  const uint64_t shards = view.info.Number("shards");
+  if (view.sets() == 0 || shards < view.sets())
     return absl::UnimplementedError("it runs an older program");
+  for (uint64_t i = 0; i < shards; ++i)
+    view.shards.push_back(ParseShard(view.info, i, i / (shards / view.sets())));
   return view;
 }
 
@@ -110,7 +120,8 @@ void Survey::Ask(NodeConfig::Node node) {
     view = absl::UnavailableError("a node of another cluster answers there");
   }
   for (size_t i = 0; view.ok() && i < shards_.size(); ++i) {
-    if (view->shards[i].configuration > shards_[i].configuration) shards_[i] = view->shards[i];
+    if (view->shards[i].configuration.id > shards_[i].configuration.id)
+      shards_[i] = view->shards[i];
   }
   if (view.ok()) node.zone = view->Where(node.id).zone;
   asked_.insert_or_assign(node.id, Asked{node, std::move(view)});
@@ -118,13 +129,16 @@ void Survey::Ask(NodeConfig::Node node) {
 
 std::set<NodeId> Survey::Members() const {
   std::set<NodeId> nodes;
-  for (const ShardView& shard : shards_) nodes.insert(shard.members.begin(), shard.members.end());
+  for (const ShardView& shard : shards_) {
+    for (const Member& member : shard.configuration.members) nodes.insert(member.id);
+  }
   return nodes;
 }
 
 std::set<NodeId> Survey::Former() const {
   std::set<NodeId> nodes;
-  for (const ShardView& shard : shards_) nodes.insert(shard.former.begin(), shard.former.end());
+  for (const ShardView& shard : shards_)
+    nodes.insert(shard.configuration.former.begin(), shard.configuration.former.end());
   return nodes;
 }
 

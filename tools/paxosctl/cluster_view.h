@@ -15,13 +15,15 @@
 namespace paxosstore::paxosctl {
 
 struct ShardView {
-  uint32_t configuration = 0;
-  std::vector<NodeId> members, former;
+  Configuration configuration;  // of its members, only the ids
+  SlotSet slots;                // Placement::SlotsOf
+  std::vector<NodeId> keepers;
   // Of the node that tells.
   bool taken_over = false;
   uint64_t objects_taken = 0, objects = 0;
 
-  bool Has(NodeId node) const;
+  bool Has(NodeId node) const { return configuration.Find(node) != nullptr; }
+  std::vector<SlotGroup> Groups() const { return configuration.GroupsIn(slots); }
 };
 
 // What one node tells.
@@ -34,9 +36,7 @@ struct ClusterView {
 
   NodeId self() const { return NodeId(static_cast<uint32_t>(info.Number("node_id"))); }
   std::string cluster() const { return info.Text("cluster_name"); }
-  uint32_t groups() const { return static_cast<uint32_t>(info.Number("groups")); }
-  // "0-2047,4096-6143"
-  std::string SlotsOf(uint32_t group) const { return info.Text("group_" + std::to_string(group)); }
+  uint32_t sets() const { return static_cast<uint32_t>(info.Number("groups")); }  // of shards
   // With its zone. The host is empty if the node does not know it.
   NodeConfig::Node Where(NodeId node) const;
 
@@ -62,8 +62,7 @@ class Survey {
   const ClusterView& first() const { return first_; }
   // The newest configuration of each.
   const std::vector<ShardView>& shards() const { return shards_; }
-  uint32_t GroupOf(size_t shard) const { return static_cast<uint32_t>(shard / Slices()); }
-  size_t Slices() const { return shards_.size() / first_.groups(); }
+  size_t Slices() const { return shards_.size() / first_.sets(); }
   // Of any shard.
   std::set<NodeId> Members() const;
   std::set<NodeId> Former() const;

@@ -169,11 +169,48 @@ std::set<std::string> NamesAfter(const CopiesOfShard& copies, const std::string&
   return names;
 }
 
+absl::Status HeldByOthers(const std::string& what) {
+  return absl::InvalidArgumentError("other nodes hold " + what +
+                                    ": give the folders of all nodes of a zone, in each region");
+}
+
+// `nodes`: whose copies these are.
+absl::Status CheckAllSlotsAreHere(const std::vector<CopiesOfShard>& shards,
+                                  const std::vector<NodeId>& nodes,
+                                  const std::optional<Placement>& placement) {
+  const bool is_spread = placement.has_value() && placement->sets() > 1;
+  for (size_t i = 0; i < shards.size(); ++i) {
+    const Configuration last = LastMembers(
+        shards[i], placement.has_value() ? placement->FoundersOf(ShardId(static_cast<uint32_t>(i)))
+                                         : Configuration());
+    for (const SlotGroup& group : last.groups) {
+      bool is_here = false;
+      for (size_t source = 0; source < nodes.size(); ++source)
+        is_here |= group.Has(nodes[source]) && shards[i][source]->held();
+      if (!is_here) return HeldByOthers("slots " + ToString(group.slots));
+    }
+    if (std::ranges::any_of(shards[i], &ReplicaCopy::held)) continue;
+    if (!is_spread && std::ranges::none_of(shards[i], &ReplicaCopy::has_moved))
+      continue;  // it was lost
+    return HeldByOthers("shard " + std::to_string(i));
+  }
+  return absl::OkStatus();
+}
+
 }  // namespace
+
+Configuration LastMembers(const CopiesOfShard& copies, Configuration last) {
+  for (const auto& copy : copies) {
+    const Configuration& known = copy->entries().generations().configuration;
+    if (known.id > last.id) last = known;
+  }
+  return last;
+}
 
 absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(const std::vector<std::string>& data_dirs) {
   std::vector<CopiesOfShard> shards;
-  bool is_spread = false;
+  std::vector<NodeId> nodes;
+  std::optional<Placement> placement;
   for (const std::string& data_dir : data_dirs) {
     ASSIGN_OR_RETURN(const DataPath path, ResolveDataPath(data_dir));
     if (!path.file.empty()) return absl::InvalidArgumentError(data_dir + ": is no folder");
@@ -183,7 +220,8 @@ absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(const std::vector<std::str
                                         " of " + std::to_string(identity->AllShards()) +
                                         " shards: find the others first");
     }
-    is_spread |= identity.ok() && identity->AllShards() > identity->shards;
+    nodes.push_back(identity.ok() ? identity->node : NodeId());
+    if (identity.ok()) placement = identity->MakePlacement();
     if (!shards.empty() && path.shards.size() != shards.size()) {
       return absl::InvalidArgumentError(data_dir + ": has another number of shards than " +
                                         data_dirs[0]);
@@ -200,13 +238,7 @@ absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(const std::vector<std::str
       shards[i].push_back(std::move(copy));
     }
   }
-  for (size_t i = 0; i < shards.size(); ++i) {
-    if (std::ranges::any_of(shards[i], &ReplicaCopy::held)) continue;
-    if (!is_spread && std::ranges::none_of(shards[i], &ReplicaCopy::has_moved))
-      continue;  // it was lost
-    return absl::InvalidArgumentError("other nodes hold shard " + std::to_string(i) +
-                                      ": give the folders of all nodes of a zone, in each region");
-  }
+  RETURN_IF_ERROR(CheckAllSlotsAreHere(shards, nodes, placement));
   return shards;
 }
 

@@ -42,6 +42,9 @@ struct NewestObject {
 absl::Status ForEachNewest(const CopiesOfShard& copies,
                            absl::FunctionRef<absl::Status(NewestObject)> visit);
 
+// The newest configuration that any of them knows; `last` if none has changed.
+Configuration LastMembers(const CopiesOfShard& copies, Configuration last);
+
 }  // namespace paxosstore::paxosctl
 
 #endif  // PAXOSSTORE_TOOLS_PAXOSCTL_NEWEST_OBJECTS_H_

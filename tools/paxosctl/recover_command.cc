@@ -35,7 +35,6 @@ counts as done. The cluster gets a new name, so that it refuses a node that stil
 cluster. Move that folder away and start the node without it.
 
 The new cluster has 1, 3 or 5 nodes, also if the old one had more: `paxosctl cluster add` lets it grow again.
-With --groups this is also the way for a sound cluster that was founded with too few groups of slots.
 
 paxosctl only reads the given folders. Exit codes: 0 done, 1 done, but some data is incomplete, 2 nothing done.)";
 
@@ -44,7 +43,6 @@ struct Order {
   std::string to;
   std::string cluster;
   std::vector<uint32_t> nodes;
-  uint32_t groups = 0;  // 0: as many as before
   bool yes = false;
 };
 
@@ -69,18 +67,11 @@ absl::StatusOr<std::vector<DataIdentity>> WhoseData(const Order& order) {
   return sources;
 }
 
-// Of each shard, the newest that any copy knows.
-std::vector<Configuration> LastMembers(const Placement& placement,
-                                       const std::vector<CopiesOfShard>& shards) {
+std::vector<Configuration> LastMembersOfAll(const Placement& placement,
+                                            const std::vector<CopiesOfShard>& shards) {
   std::vector<Configuration> lasts;
-  for (uint32_t i = 0; i < shards.size(); ++i) {
-    Configuration& last =
-        lasts.emplace_back(Configuration::OfFounders(placement.ReplicasOf(ShardId(i))));
-    for (const auto& copy : shards[i]) {
-      const Configuration& known = copy->entries().generations().configuration;
-      if (known.id > last.id) last = known;
-    }
-  }
+  for (uint32_t i = 0; i < shards.size(); ++i)
+    lasts.push_back(LastMembers(shards[i], placement.FoundersOf(ShardId(i))));
   return lasts;
 }
 
@@ -163,40 +154,36 @@ absl::StatusOr<int> Recover(const Order& order) {
   ASSIGN_OR_RETURN(const std::vector<DataIdentity> sources, WhoseData(order));
   ASSIGN_OR_RETURN(const std::vector<CopiesOfShard> shards, OpenCopies(order.from));
   const Placement old = sources[0].MakePlacement();
-  const std::vector<Configuration> lasts = LastMembers(old, shards);
+  const std::vector<Configuration> lasts = LastMembersOfAll(old, shards);
   const std::set<NodeId> whole = WholeNodes(sources, shards, lasts);
-  const auto count_whole = [&whole](const Configuration& one) {
-    return std::ranges::count_if(one.Nodes(), [&](NodeId node) { return whole.contains(node); });
+  std::set<std::vector<NodeId>> groups;
+  for (const Configuration& one : lasts) {
+    for (const SlotGroup& group : one.GroupsIn(SlotSet::All())) groups.insert(group.nodes);
+  }
+  const auto count_whole = [&whole](const std::vector<NodeId>& nodes) {
+    return std::ranges::count_if(nodes, [&](NodeId node) { return whole.contains(node); });
   };
-  // Where the shards differ, the one counts of which least is here.
-  const Configuration last = std::ranges::min(lasts, {}, [&](const Configuration& one) {
-    return 2 * count_whole(one) - std::ssize(one.members);
-  });
-  if (order.nodes.empty() && last.members.size() % 2 == 0) {
+  // The group counts of which least is here.
+  const std::vector<NodeId> last = std::ranges::min(
+      groups, {}, [&](const auto& nodes) { return 2 * count_whole(nodes) - std::ssize(nodes); });
+  if (order.nodes.empty() && last.size() % 2 == 0) {
     return absl::InvalidArgumentError(
         "--nodes: is needed; the old cluster had four, and a new one has 3 or 5");
   }
-  const auto is_elsewhere = [&last](const Configuration& one) {
-    return one.Nodes() != last.Nodes();
-  };
-  if (order.nodes.empty() && old.groups() > 1 && std::ranges::any_of(lasts, is_elsewhere)) {
+  const bool is_spread = old.sets() > 1 || !lasts.front().groups.empty();
+  if (order.nodes.empty() && is_spread && groups.size() > 1) {
     return absl::InvalidArgumentError(
-        "--nodes: is needed; the groups of slots were on different nodes, and a new cluster has 3 "
-        "or 5");
+        "--nodes: is needed; the slots were on different nodes, and a new cluster has 3 or 5");
   }
   DataIdentity identity = sources[0];
   identity.cluster = order.cluster;
-  identity.members = order.nodes.empty() ? last.Nodes() : std::vector<NodeId>();
+  identity.members = order.nodes.empty() ? last : std::vector<NodeId>();
   for (const uint32_t node : order.nodes) identity.members.emplace_back(node);
   std::ranges::sort(identity.members);
   identity.zoned = false;
-  identity.groups = order.groups > 0              ? order.groups
-                    : identity.members.size() > 1 ? old.groups()
-                                                  : 1;
-  if (identity.groups > 1 && identity.members.size() == 1)
-    return absl::InvalidArgumentError("--groups: is only for a cluster with 3 or 5 nodes");
+  identity.groups = 1;
   ASSIGN_OR_RETURN(const uint64_t broken, CountBroken(shards));
-  if (!Agrees(order, sources, last.members.size(), static_cast<size_t>(count_whole(last)), broken))
+  if (!Agrees(order, sources, last.size(), static_cast<size_t>(count_whole(last)), broken))
     return absl::CancelledError("nothing has been done");
   ASSIGN_OR_RETURN(const NewClusterReport report, MakeNewCluster(shards, identity, order.to));
   absl::PrintF("%u objects; %u writes were taken to have been made that may not have been\n",
@@ -211,9 +198,8 @@ absl::StatusOr<int> Recover(const Order& order) {
     absl::PrintF("%s/node-%u: the data_dir of node %u\n", order.to, node.value(), node.value());
   }
   absl::PrintF("In all configurations now: cluster: \"%s\"\n", order.cluster);
-  if (identity.groups > 1 || old.groups() > 1)
-    absl::PrintF("... and groups: %u\n", identity.groups);
-  if (last.changed() || sources[0].zoned)
+  if (old.sets() > 1) absl::PrintF("... and no `groups`.\n");
+  if (std::ranges::any_of(lasts, &Configuration::changed) || sources[0].zoned)
     absl::PrintF("They name exactly these nodes, and no `founders`.\n");
   const bool all_there =
       report.incomplete.empty() && report.unreadable.empty() && whole.size() == CountNodes(sources);
@@ -232,8 +218,6 @@ void AddRecover(const Command& paxosctl) {
   command.Text("--cluster", &order->cluster, "The name of the new cluster").Required();
   command.Numbers("--nodes", &order->nodes,
                   "The ids of its nodes: 1, 3 or 5 of them; default: those of the old cluster");
-  command.Number("--groups", &order->groups, "Its groups of slots; default: as many as before", 1,
-                 64);
   command.Flag("--yes", &order->yes, "Do not ask for confirmation");
   command.Footer(kRecoverFooter);
   command.Runs([order] { return ExitCode(Recover(*order)); });

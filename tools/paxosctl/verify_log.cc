@@ -51,7 +51,7 @@ absl::Status AskRecovery(Disk* disk) {
   // What was lost before is known, and judged no more.
   ASSIGN_OR_RETURN(const storage::StoredMemory memory, storage::MemoryFile(disk).Read());
   const storage::WholeLog whole{memory.whole_from, replay};
-  return storage::RecoverLog(disk, storage::LogMark(), whole, replay, read_whole).status();
+  return storage::RecoverLog(disk, storage::LogMark(), whole, replay, read_whole, [] {}).status();
 }
 
 bool Tells(const LogReport& report, const absl::Status& status) {

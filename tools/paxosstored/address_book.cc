@@ -16,7 +16,7 @@ AddressBook::AddressBook(const NodeConfig* config, const Placement* placement)
     : config_(config), placement_(placement) {
   for (const NodeConfig::Node& node : config->nodes) known_[node.id] = PeerOf(node);
   for (uint32_t s = 0; s < placement->shards(); ++s)
-    shards_.push_back(Configuration::OfFounders(placement->ReplicasOf(ShardId(s))));
+    shards_.push_back(placement->FoundersOf(ShardId(s)));
 }
 
 bool AddressBook::Move(Peer peer) {
@@ -70,9 +70,9 @@ std::vector<AddressBook::Peer> AddressBook::Idle() const {
 
 net::NodeFacts::Holders AddressBook::Holders() const {
   net::NodeFacts::Holders holders;
-  for (uint32_t group = 0; group < placement_->groups(); ++group) {
-    const Configuration& first = shards_[group * placement_->slices()];
-    if (first.changed()) holders[group] = first.Nodes();
+  for (uint32_t set = 0; set < placement_->sets(); ++set) {
+    const Configuration& first = shards_[set * placement_->slices()];
+    if (first.changed()) holders[set] = first;
   }
   return holders;
 }

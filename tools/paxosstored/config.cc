@@ -3,7 +3,6 @@
 #include <google/protobuf/text_format.h>
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <set>
 #include <utility>
@@ -86,7 +85,8 @@ bool CheckZones(const FieldReader& whole, const NodeConfig& config) {
 }
 
 bool IsSizeOfCluster(size_t nodes) {
-  return nodes == 3 || nodes == 5 || nodes == 6 || nodes == 9 || nodes == 12;
+  return nodes == 5 || (nodes > 0 && nodes % Placement::kZones == 0 &&
+                        nodes <= Placement::kZones * Placement::kNodesOfZoneMax);
 }
 
 void ReadFounders(const FieldReader& whole, NodeConfig& config) {
@@ -95,7 +95,7 @@ void ReadFounders(const FieldReader& whole, NodeConfig& config) {
   const std::set<uint32_t> ids(given.begin(), given.end());
   const bool known_size = ids.empty() || IsSizeOfCluster(ids.size());
   whole.Check(known_size && ids.size() == given.size() && !ids.contains(0), "founders",
-              "expected 3, 5, 6, 9 or 12 different ids, from 1");
+              "expected 3, 5, or 6, 9 ... 156 different ids, from 1");
   if (known_size && ids.size() == given.size()) {
     for (const uint32_t id : given) config.founders.emplace_back(id);
   }
@@ -111,13 +111,16 @@ void ReadNodes(const FieldReader& whole, NodeConfig& config) {
   const bool known_size = !config.founders.empty() || count == 1 || IsSizeOfCluster(count);
   whole.Check(
       known_size, "nodes",
-      std::to_string(count) + " nodes; a cluster has 3 or 5 (or 1), or 6, 9 or 12 in zones");
+      std::to_string(count) + " nodes; a cluster has 3 or 5 (or 1), or 6, 9 ... 156 in zones");
   for (size_t i = 1; i < count; ++i) {
     whole.Check(config.nodes[i].id != config.nodes[i - 1].id, "nodes",
                 "id " + ToString(config.nodes[i].id) + " occurs twice");
   }
-  whole.Check(config.groups == 1 || config.CountFounders() == 3 || config.CountFounders() == 5,
-              "groups", "is only for a cluster that begins with 3 or 5 nodes");
+  const uint32_t of_zone = config.NodesOfZone();
+  const bool has_sets = config.FoundedInZones() ? config.groups == of_zone * of_zone * of_zone
+                                                : config.CountFounders() > 1;
+  whole.Check(config.groups == 1 || has_sets, "groups",
+              "is for a cluster that begins with 3 or 5 nodes; 6, 9 or 12 can have 8, 27 or 64");
   if (known_size && CheckZones(whole, config)) CheckPorts(whole, config);
 }
 
@@ -229,30 +232,20 @@ std::vector<NodeId> NodeConfig::FoundersByZone() const {
   return ids;
 }
 
-Placement PlacementOf(const std::vector<NodeId>& founders, uint32_t shards, uint32_t groups) {
-  if (founders.size() <= kReplicasMax) return Placement(founders, shards, groups);
-  std::array<Placement::Nodes, Placement::kZones> zones;
-  for (size_t i = 0; i < founders.size(); ++i)
-    zones[i * zones.size() / founders.size()].push_back(founders[i]);
-  return Placement(zones, shards);
-}
-
 Placement NodeConfig::MakePlacement() const {
-  return PlacementOf(FoundersByZone(), shards, groups);
+  return Placement::Of(FoundersByZone(), shards, groups);
 }
 
 uint32_t NodeConfig::ShardsHere() const {
-  return shards * (FoundedInZones() ? NodesOfZone() * NodesOfZone() : groups);
-}
-
-uint32_t NodeConfig::AllShards() const {
-  return FoundedInZones() ? ShardsHere() * NodesOfZone() : ShardsHere();
+  return FoundedInZones() ? shards * std::max(groups / NodesOfZone(), 1u) : AllShards();
 }
 
 absl::StatusOr<NodeConfig> ParseConfig(const std::string& text, const std::string& file,
-                                       std::optional<uint32_t> self, bool any_size) {
+                                       std::optional<uint32_t> self, bool any_size,
+                                       uint32_t groups) {
   config::Config message;
   NodeConfig config;
+  config.groups = groups;
   config.file = file;
   RETURN_IF_ERROR(settings::ReadFields(text, file, &message, [&](const FieldReader& whole) {
     Read(whole, self, any_size, config);
@@ -263,16 +256,15 @@ absl::StatusOr<NodeConfig> ParseConfig(const std::string& text, const std::strin
 }
 
 absl::StatusOr<NodeConfig> LoadConfig(const std::string& file, std::optional<uint32_t> self,
-                                      bool any_size) {
+                                      bool any_size, uint32_t groups) {
   ASSIGN_OR_RETURN(const std::string text, settings::ReadText(file));
-  return ParseConfig(text, file, self, any_size);
+  return ParseConfig(text, file, self, any_size, groups);
 }
 
 std::string DefaultSettings() {
   config::Config message;
   NodeConfig config;
   message.set_shards(config.shards);
-  message.set_groups(config.groups);
   BindSettings(settings::FieldWriter(&message), false, &config);
   std::string text;
   google::protobuf::TextFormat::PrintToString(message, &text);

@@ -39,8 +39,8 @@ struct NodeConfig {
   std::vector<Node> nodes;       // ascending by id
   std::vector<NodeId> founders;  // as FoundersByZone; empty: all `nodes`
   bool joins = false;
-  uint32_t shards = 1;   // of each group of slots
-  uint32_t groups = 1;   // unless FoundedInZones
+  uint32_t shards = 1;   // of each set
+  uint32_t groups = 1;   // sets of shards (Placement)
   uint32_t threads = 0;  // 0: by the processors
   std::string resp_listen;
   std::string peer_listen;
@@ -58,7 +58,7 @@ struct NodeConfig {
   // Null if the file does not name it.
   const Node* Find(NodeId id) const;
   std::vector<NodeId> NodeIds() const;
-  // As a mini-cluster of 6, 9 or 12.
+  // As a mini-cluster of 6, 9, 12 ...
   bool FoundedInZones() const { return CountFounders() > 5; }
   uint32_t CountFounders() const {
     return static_cast<uint32_t>(founders.empty() ? nodes.size() : founders.size());
@@ -70,20 +70,18 @@ struct NodeConfig {
   uint32_t NodesOfZone() const { return CountFounders() / Placement::kZones; }
   // How many shards each founder holds at first, and how many there are.
   uint32_t ShardsHere() const;
-  uint32_t AllShards() const;
+  uint32_t AllShards() const { return shards * groups; }
 };
-
-// `founders`: ascending, or zone by zone if they are more than five.
-Placement PlacementOf(const std::vector<NodeId>& founders, uint32_t shards, uint32_t groups);
 
 // `self` overrides the value in the file. InvalidArgument with one line for each error; NotFound if
 // the file cannot be read.
-// `any_size`: sizes and times may be those of a simulated node.
+// `any_size`: sizes and times may be those of a simulated node. `groups`: if the file does not say.
 absl::StatusOr<NodeConfig> LoadConfig(const std::string& file, std::optional<uint32_t> self,
-                                      bool any_size = false);
+                                      bool any_size = false, uint32_t groups = 1);
 // The same for a text. Errors use `file` as its name.
 absl::StatusOr<NodeConfig> ParseConfig(const std::string& text, const std::string& file,
-                                       std::optional<uint32_t> self, bool any_size = false);
+                                       std::optional<uint32_t> self, bool any_size = false,
+                                       uint32_t groups = 1);
 
 // Every setting that has a default, with it, as a part of such a file.
 std::string DefaultSettings();

@@ -37,8 +37,9 @@ std::string Whose(const DataIdentity& of) {
     members += " " + ToString(of.members[i]);
   }
   // An older program reads this as part of the name: so it refuses the folder, and does not call it
-  // damaged.
-  const std::string groups = of.groups > 1 ? ", groups '" + std::to_string(of.groups) + "'" : "";
+  // damaged. Zones without the words are from before format 11, and have a set for each group.
+  const std::string groups =
+      of.zoned != (of.groups > 1) ? ", groups '" + std::to_string(of.groups) + "'" : "";
   return "node " + ToString(of.node) + " of cluster '" + of.cluster + "'" + groups + ", members" +
          members + ", shards " + std::to_string(of.shards);
 }
@@ -112,16 +113,13 @@ std::optional<DataIdentity> ParseWhose(const std::string& text) {
     }
   }
   identity.shards = static_cast<uint32_t>(std::stoul(part[5]));
+  const auto of_zone = static_cast<uint32_t>(identity.members.size() / Placement::kZones);
+  if (identity.zoned) identity.groups = of_zone * of_zone * of_zone;
   if (part[3].matched) identity.groups = static_cast<uint32_t>(std::stoul(part[3]));
   return identity;
 }
 
 }  // namespace
-
-uint32_t DataIdentity::AllShards() const {
-  const auto of_zone = static_cast<uint32_t>(members.size() / Placement::kZones);
-  return shards * (zoned ? of_zone * of_zone * of_zone : groups);
-}
 
 absl::StatusOr<DataIdentity> ReadDataIdentity(const std::string& folder) {
   const std::string path = folder + "/" + kFile;

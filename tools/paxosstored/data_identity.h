@@ -24,11 +24,11 @@ struct DataIdentity {
   std::string cluster;
   std::vector<NodeId> members;  // with which the cluster was founded
   uint32_t shards = 0;
-  bool zoned = false;  // `members` has the nodes of the first zone, then those of the next
-  uint32_t groups = 1;
+  bool zoned = false;   // `members` has the nodes of the first zone, then those of the next
+  uint32_t groups = 1;  // sets of shards
 
-  uint32_t AllShards() const;
-  Placement MakePlacement() const { return PlacementOf(members, shards, groups); }
+  uint32_t AllShards() const { return shards * groups; }
+  Placement MakePlacement() const { return Placement::Of(members, shards, groups); }
   friend bool operator==(const DataIdentity&, const DataIdentity&) = default;
 };
 // Reads the identity of a folder with data of any format. FailedPrecondition if there is none.

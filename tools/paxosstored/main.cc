@@ -16,6 +16,7 @@
 #include "storage/log/file_format.h"
 #include "tools/command_line/command_line.h"
 #include "tools/paxosstored/config.h"
+#include "tools/paxosstored/data_identity.h"
 #include "tools/paxosstored/node.h"
 #include "tools/paxosstored/secret_file.h"
 #include "tools/paxosstored/version.h"
@@ -169,6 +170,17 @@ int Run(const Arguments& arguments) {
     return kExitUsage;
   }
   auto config = LoadConfig(arguments.config, arguments.node, arguments.any_size);
+  if (config.ok() && config->FoundedInZones() && config->groups == 1) {
+    const absl::StatusOr<DataIdentity> founded = ReadDataIdentity(config->data_dir);
+    if (founded.ok() && founded->zoned && founded->groups > 1 &&
+        founded->members == config->FoundersByZone()) {
+      std::fprintf(stderr,
+                   "%s: add `groups: %u`, as the data folder has it. Without it, the other nodes "
+                   "refuse this one after it has lost its disk\n",
+                   config->file.c_str(), founded->groups);
+      config = LoadConfig(arguments.config, arguments.node, arguments.any_size, founded->groups);
+    }
+  }
   if (!config.ok()) return Complain(config.status(), kExitUsage);
   absl::StatusOr<net::ClusterSecret> secret = LoadSecret(*config);
   if (!secret.ok()) return Complain(secret.status(), kExitUsage);

@@ -55,8 +55,9 @@ void Node::MakeHosts() {
   while (loops_.size() < threads) loops_.push_back(std::make_unique<net::AsioExecutor>());
   std::vector<ShardId> shards;
   for (uint32_t s = 0; s < placement_.shards(); ++s) shards.emplace_back(s);
-  std::ranges::stable_partition(
-      shards, [this](ShardId shard) { return placement_.Holds(config_.self, shard); });
+  std::ranges::stable_partition(shards, [this](ShardId shard) {
+    return placement_.FoundersOf(shard).Find(config_.self) != nullptr;
+  });
   hosts_.resize(shards.size());
   for (size_t i = 0; i < shards.size(); ++i) {
     const ShardId shard = shards[i];

@@ -39,7 +39,6 @@ absl::Status ShardHost::Prepare() {
   const auto on_members = [this](const Configuration& now) {
     news_.OnMembers(now);
     FollowRoute();
-    reach_.voters = UINT32_MAX;  // a new member had none
     events_.members(now);
   };
   router_.emplace(first_route_, Router::Context{&clock_, loop_, &network_, &random_, disk_.get()},
@@ -116,7 +115,7 @@ void ShardHost::OnStoreOpen(absl::Status status) {
   context.may_found = !config_->joins;
   shard_ = std::make_unique<Shard>(router_->tenancy().Complete(std::move(context)), config_->shard);
   router_->tenancy().Attach(shard_.get());
-  reach_.is_member = router_->tenancy().member() != nullptr;
+  reach_.Look(router_->tenancy(), /*has_met=*/false);
   news_.OnOpened(*stores_.entries, route().NamesSelf(), clock_.Now());
   news_.Look(shard_->stats());
   if (at_start) AwaitOthers(clock_.Now() + kAwaitMax);
@@ -154,25 +153,20 @@ void ShardHost::Connect(Incarnation incarnation) {
   network_.Start(IdentityOf(*config_, route().shard, incarnation, random_.Next(Draw::kKnob) | 1),
                  {});
   FollowRoute();
-  WatchVoters(UINT32_MAX, 0, clock_.Now());
+  WatchVoters(0, clock_.Now());
   WatchNews();
 }
 
 void ShardHost::FollowRoute() {
-  reach_.members = static_cast<uint32_t>(route().members.members.size());
   if (is_connected_) network_.SetPeers(PeersOf(route(), nodes_.all, nodes_.may_have_moved));
+  reach_.Look(router_->tenancy(), /*has_met=*/false);
 }
 
-// Clients are not refused for what may be over in a moment: it has to be seen twice, and not just
-// after a node has connected.
-void ShardHost::WatchVoters(uint32_t before, uint32_t connected, Instant since) {
+// A node that has just connected has not said yet whether it votes.
+void ShardHost::WatchVoters(uint32_t connected, Instant since) {
   if (std::exchange(connected, network_.peers_up()) < network_.peers_up()) since = clock_.Now();
-  const Shard* const member = router_->tenancy().member();
-  const bool is_known = member != nullptr && clock_.Now() - since >= kTimeToMeet;
-  const uint32_t now = is_known ? member->stats().voters : UINT32_MAX;
-  reach_.voters = std::max(before, now);
-  reach_.is_member = member != nullptr;
-  loop_->After(kLookForVoters, [=, this] { WatchVoters(now, connected, since); });
+  reach_.Look(router_->tenancy(), clock_.Now() - since >= kTimeToMeet);
+  loop_->After(kLookForVoters, [=, this] { WatchVoters(connected, since); });
 }
 
 }  // namespace paxosstore

@@ -65,7 +65,7 @@ class ShardHost {
   void Connect(Incarnation incarnation);
   void FollowRoute();
   void AwaitOthers(Instant deadline);
-  void WatchVoters(uint32_t before, uint32_t connected, Instant since);
+  void WatchVoters(uint32_t connected, Instant since);
   void WatchNews();
   const Route& route() { return router_->tenancy().route(); }
 
@@ -76,13 +76,13 @@ class ShardHost {
   Events events_;
   Nodes nodes_;
   bool is_connected_ = false;
-  net::ShardBackend::Reach reach_;
 
   // In the order of their dependencies.
   net::SystemClock clock_;
   net::SystemRandom random_;
   std::unique_ptr<storage::PosixDisk> disk_;
   net::TcpNetwork network_;
+  net::Reach reach_{&network_};
   std::optional<Router> router_;
   storage::Stores stores_;
   std::unique_ptr<Shard> shard_;

@@ -9,9 +9,10 @@ namespace paxosstore {
 
 net::Identity IdentityOf(const NodeConfig& config, ShardId shard, Incarnation incarnation,
                          uint64_t process) {
-  // Two groups of one shard are not one group of two.
+  // Two sets of one shard are not one set of two. Zones once implied their number.
+  const bool names_sets = config.FoundedInZones() != (config.groups > 1);
   const std::string name =
-      config.cluster + (config.groups > 1 ? "\n" + std::to_string(config.groups) : "");
+      config.cluster + (names_sets ? "\n" + std::to_string(config.groups) : "");
   const NodeConfig::Node& self = config.Self();
   return {net::ClusterHash(name, config.FoundersByZone(), config.AllShards()),
           config.self,

@@ -241,6 +241,20 @@ constexpr BugBudget kBudgets[] = {
     {BugNamed("kBackoffIgnoresDistance"), "", 0, "sim_members_test"},
     {BugNamed("kRecoveryNeedsAPause"), "", 0, "sim_members_test"},
     {BugNamed("kChosenPutsOffRecovery"), "", 0, "sim_members_test"},
+    {BugNamed("kTwoZonesPaired"), "", 0, "core_replica_group_test"},
+    {BugNamed("kBallotReusedAfterRemoval"), "", 0, "sim_members_test"},
+    {BugNamed("kOwnerAfterRemoval"), "", 0, "sim_members_test"},
+    {BugNamed("kRejoinsWithoutKeepers"), "", 0, "sim_members_test"},
+    {BugNamed("kInventoryOfOneGroup"), "", 0, "sim_members_test"},
+    {BugNamed("kOneGroupCompared"), "", 0, "sim_members_test"},
+    {BugNamed("kListedByOneGroup"), "", 0, "sim_members_test"},
+    {BugNamed("kReleaseNeedsNoTakeover"), "", 0, "sim_members_test"},
+    {BugNamed("kEarlierChangeNotTakenOver"), "", 0, "sim_members_test"},
+    {BugNamed("kKeepersSpeakForAll"), "", 0, "sim_members_test"},
+    {BugNamed("kRemovedBeforeTakeover"), "", 0, "sim_members_test"},
+    {BugNamed("kLeftoversStay"), "", 0, "sim_members_test"},
+    {BugNamed("kNoticeOvertakesValue"), "", 0, "core_replica_test"},
+    {BugNamed("kRemovedComesBack"), "", 0, "storage_planted_bugs_test"},
 };
 
 }  // namespace

@@ -81,6 +81,10 @@ int Execute(const ExploreFlags& flags, const Invocation& invocation) {
     std::fprintf(stderr, "--added, --removed: fewer than --replicas\n");
     return kBadUsage;
   }
+  if (flags.world.returns && flags.world.removed == 0) {
+    std::fprintf(stderr, "--returns: needs --removed\n");
+    return kBadUsage;
+  }
   if (const auto code = SwitchBugOn(flags.bug, "--bug", invocation)) return *code;
   ExploreProgress progress;
   const sim::Exploration found = sim::Explore(flags.world, [&](const sim::Exploration& so_far) {
@@ -166,6 +170,8 @@ void AddExplore(const Command& app, const Invocation& invocation) {
                  0, 4);
   explore.Number("--removed", &flags->world.removed,
                  "So many members are removed after that, one by one", 0, 4);
+  explore.Flag("--returns", &flags->world.returns,
+               "The one removed last comes back, and may have removed the object; it has a client");
   explore.Text("--bug", &flags->bug, "Run with this planted bug (`paxsim bugs --list`)");
   explore.Number("--states-max", &flags->states_max, "Stop after about this many states", 1);
   explore.Text("--out", &flags->out, "Write a schedule that breaks a promise to this file");

@@ -34,8 +34,9 @@ void Comparer::CompareSome() {
   piece_.digest = DigestOf(read->changes);
   piece_.told.fill(std::nullopt);
   piece_.round = core_->NextRound();
-  members_->SendToOthers(std::make_shared<const Message>(
-      CompareQuery{object->name, piece_.round, piece_.entry, after, piece_.upto}));
+  members_->SendToOthers(object->log().group(),
+                         std::make_shared<const Message>(CompareQuery{
+                             object->name, piece_.round, piece_.entry, after, piece_.upto}));
 }
 
 // False at the end: the next step begins anew.
@@ -85,14 +86,16 @@ std::optional<std::vector<StorageEngine::Change>> Comparer::Read(Object& object,
 
 void Comparer::Receive(NodeId from, const CompareReply& reply) {
   if (piece_.round == 0 || piece_.round != reply.round) return;
+  if (!members_->groups.Share(from, *piece_.object)) return;
+  const Group& group = *members_->groups.Of(*piece_.object);
   if (reply.digest == piece_.digest) {
     SOMETIMES(kElementsCompared);
     return;
   }
-  piece_.told[members_->group.IndexOf(from)] = reply.digest;
+  piece_.told[group.IndexOf(from)] = reply.digest;
   const auto agree =
       std::count(piece_.told.begin(), piece_.told.end(), std::optional(reply.digest));
-  if (static_cast<size_t>(agree) < members_->group.Majority()) return;
+  if (static_cast<size_t>(agree) < group.Majority()) return;
   piece_.round = 0;
   if (core_->seam.observer != nullptr) {
     core_->seam.observer->OnElementsDiffer(*piece_.object, piece_.entry);

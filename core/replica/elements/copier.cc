@@ -44,7 +44,7 @@ void Copier::Replace(Object& object, const absl::Status& status) {
 }
 
 void Copier::Start(Object& object, bool wanted) {
-  if (members_->group.size == 1) return DoWithout(object);
+  if (members_->groups.alone()) return DoWithout(object);
   if (object.copying.has_value()) {
     if (wanted && !object.copying->wanted) {
       object.copying->wanted = true;
@@ -59,7 +59,7 @@ void Copier::Start(Object& object, bool wanted) {
   const StorageEngine& engine = *core_->seam.engine;
   copies_->Begin(object,
                  {ElementCopy(engine.Applied(object.name), engine.ImportProgress(object.name)), 0,
-                  members_->group.self, core_->Now(), wanted});
+                  object.log().group().self, core_->Now(), wanted});
   AskDonor(object);
 }
 
@@ -77,14 +77,14 @@ void Copier::DoWithout(Object& object) {
 // The next of the others in turn that is not silent, unless the one asked last has just helped.
 void Copier::AskDonor(Object& object) {
   Copying& copying = *object.copying;
-  const Group& group = members_->group;
+  const Group& group = object.log().group();
   for (size_t i = 0; i < group.size && members_->IsSilent(group.nodes[copying.donor]); ++i) {
     copying.donor = (copying.donor + 1) % group.size;
   }
   if (copying.donor == group.self) copying.donor = (group.self + 1) % group.size;
   copying.round = core_->NextRound();
   const Duration most = core_->options.resend_after;
-  if (copying.patience == Duration()) copying.patience = members_->AnswerTime() * 4;
+  if (copying.patience == Duration()) copying.patience = members_->AnswerTime(group) * 4;
   const Duration wait = copying.wanted ? std::min(copying.patience, most) : most;
   copying.ask_at = core_->Now() + wait;
   ElementsQuery query = copying.copy.Query();
@@ -96,9 +96,14 @@ void Copier::AskDonor(Object& object) {
 }
 
 void Copier::Regroup() {
-  for (Object& object : copies_->list()) {
-    object.copying->donor %= members_->group.size;
-    AskDonor(object);
+  for (auto next = copies_->list().begin(); next != copies_->list().end();) {
+    Object& object = *next++;
+    if (members_->groups.Of(object.name) == nullptr) {
+      copies_->End(object);
+    } else {
+      object.copying->donor %= object.log().group().size;
+      AskDonor(object);
+    }
   }
 }
 
@@ -134,7 +139,7 @@ void Copier::OnTimer() {
       if (core_->failed) return;
       if (!object->copying.has_value()) continue;
       SOMETIMES(kCopyAskedNext);
-      object->copying->donor = (object->copying->donor + 1) % members_->group.size;
+      object->copying->donor = (object->copying->donor + 1) % object->log().group().size;
       object->copying->patience = object->copying->patience * 2;
     }
     AskDonor(*object);
@@ -150,7 +155,7 @@ void Copier::Receive(NodeId from, const ElementsReply& reply) {
   objects_->CarryOut(*object, std::move(step));
   if (core_->failed || !object->copying.has_value()) return;
   const Copying& copying = *object->copying;
-  if (copying.round != reply.round || copying.donor != members_->group.IndexOf(from)) return;
+  if (copying.round != reply.round || copying.donor != object->log().group().IndexOf(from)) return;
   Take(*object, reply);
 }
 

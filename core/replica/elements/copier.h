@@ -26,7 +26,7 @@ class Copier {
   void Replace(Object& object, const absl::Status& status);
   void Start(Object& object, bool wanted);
   void Receive(NodeId from, const ElementsReply& reply);
-  // The members have changed.
+  // The members have changed, and the objects know it.
   void Regroup();
 
  private:

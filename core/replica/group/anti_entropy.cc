@@ -25,11 +25,13 @@ constexpr uint64_t kScrubbedAtOnce = uint64_t{4} << 20;
 // Objects that are read, or given to another replica, before clients have a turn.
 constexpr size_t kReadAtOnce = 32;
 constexpr size_t kAnsweredAtOnce = 16;
+// For each object that a comparison may take in, so many of other groups are passed over.
+constexpr size_t kPassedOverMax = 16;
 
 }  // namespace
 
 void AntiEntropy::Start() {
-  if (members_->group.size < 2) return;
+  if (members_->groups.alone()) return;
   const Duration pause =
       BUGGIFY(kAntiEntropyAtOnce) ? Milliseconds(1) : core_->options.anti_entropy_every;
   core_->seam.executor->After(pause, core_->Guarded([this] {
@@ -48,7 +50,7 @@ void AntiEntropy::NextStep() {
   const size_t usual = size_t{core_->options.anti_entropy_objects} * (step_.hurried ? 2 : 1);
   VersionDigest digest;
   digest.round = step_.number = core_->NextRound();
-  digest.after = cursor_;
+  digest.after = digest.upto = cursor_;
   step_.reading = true;
   Read(std::move(digest), BUGGIFY(kAntiEntropyOneObject) ? 1 : usual);
 }
@@ -62,11 +64,11 @@ void AntiEntropy::GoOn(Instant begun, F next) {
 // Reads `left` more objects, some at a time, and tells another replica their versions.
 void AntiEntropy::Read(VersionDigest digest, size_t left) {
   const Instant begun = core_->Now();
-  Page page = ReadPage(digest.items.empty() ? cursor_ : digest.items.back().object,
-                       std::min(left, kReadAtOnce));
+  Page page = ReadPage(digest.upto, std::min(left, kReadAtOnce));
   Mend(page);
   if (core_->failed) return;
-  left -= page.items.size();
+  left -= std::min(left, page.seen);
+  digest.upto = page.upto;
   UseMemory(page.items);
   std::ranges::move(page.items, std::back_inserter(digest.items));
   if (page.last || left == 0) return Tell(std::move(digest), page.last);
@@ -83,6 +85,9 @@ void AntiEntropy::BeginRound() {
 AntiEntropy::Page AntiEntropy::ReadPage(std::string_view after, size_t objects) {
   Page page;
   core_->seam.store->Visit(after, objects, [&](const EntryStore::Summary& s) {
+    ++page.seen;
+    page.upto = s.object;
+    if (members_->groups.Of(s.object) == nullptr) return;
     page.items.push_back({std::string(s.object), s.chosen});
     if (s.recovering) page.recovering.emplace_back(s.object);
     if (s.pending) page.pending.emplace_back(s.object);
@@ -92,7 +97,7 @@ AntiEntropy::Page AntiEntropy::ReadPage(std::string_view after, size_t objects) 
     if (behind) page.behind.emplace_back(s.object);
     if (s.recovering || behind) damaged_->NoteMissing(s.object, s.chosen);
   });
-  page.last = page.items.size() < objects;
+  page.last = page.seen < objects;
   return page;
 }
 
@@ -110,24 +115,34 @@ void AntiEntropy::Tell(VersionDigest digest, bool last) {
   damaged_->Check(/*all_seen=*/last);
   if (core_->failed) return;
   step_.begun = core_->Now();
-  if (!digest.items.empty()) cursor_ = digest.items.back().object;
+  cursor_ = std::max(digest.after, digest.upto);
   if (last && !PLANTED_BUG(kAntiEntropyGoesRoundOnce)) cursor_ = std::string();
   digest.upto = cursor_;
-  members_->Send(members_->group.nodes[ChoosePeer()],
-                 std::make_shared<const Message>(std::move(digest)));
+  std::vector<NodeId> told;
+  for (const Group* group : members_->groups.all()) {
+    if (std::ranges::any_of(told, [group](NodeId node) { return group->Contains(node); })) continue;
+    const NodeId peer = told.emplace_back(ChoosePeer(*group));
+    VersionDigest shared = digest;
+    std::erase_if(shared.items, [&](const VersionDigest::Item& item) {
+      return !members_->groups.Share(peer, item.object);
+    });
+    members_->Send(peer, std::make_shared<const Message>(std::move(shared)));
+    if (PLANTED_BUG(kOneGroupCompared)) break;
+  }
+  step_.awaited = static_cast<uint32_t>(told.size());
+  step_.differing = 0;
 }
 
-ReplicaIndex AntiEntropy::ChoosePeer() {
-  const Group& group = members_->group;
+NodeId AntiEntropy::ChoosePeer(const Group& group) {
   const uint64_t drawn = core_->seam.random->Below(Draw::kPeerChoice, group.size - 1);
   // Rather one that answers. One that has lost its disk asks for itself what it lacks.
-  const ReplicaSet silent = members_->Silent();
+  const ReplicaSet silent = members_->Silent(group);
   const auto good = [&](ReplicaIndex i) {
-    return i != group.self && members_->Hears(i) && !silent[i];
+    return i != group.self && members_->Hears(group.nodes[i]) && !silent[i];
   };
   ReplicaIndex other = (group.self + 1 + drawn) % group.size;
   for (size_t i = 1; i < group.size && !good(other); ++i) other = (other + 1) % group.size;
-  return other == group.self ? (other + 1) % group.size : other;
+  return group.nodes[other == group.self ? (other + 1) % group.size : other];
 }
 
 void AntiEntropy::Mend(const Page& page) {
@@ -202,7 +217,7 @@ void AntiEntropy::Scrub() {
   // A turn for each: some are large.
   for (std::string& name : names) {
     core_->seam.executor->Post(core_->Guarded([this, name = std::move(name)] {
-      if (scrubbed_bytes_ >= kScrubbedAtOnce) return;
+      if (scrubbed_bytes_ >= kScrubbedAtOnce || members_->groups.Of(name) == nullptr) return;
       scrubbed_bytes_ += core_->seam.store->Scrub(name);
       if (scrubbed_bytes_ >= kScrubbedAtOnce) scrub_cursor_ = name;  // the others come next
     }));
@@ -211,25 +226,30 @@ void AntiEntropy::Scrub() {
 
 // --- what the others tell
 
+void AntiEntropy::Receive(NodeId from, const VersionDigest& digest) {
+  Page nothing_yet;
+  nothing_yet.upto = digest.after;
+  Compare(from, digest, std::move(nothing_yet));
+}
+
 // Reads more of what this replica has in the range of the digest, some at a time, and then answers.
-void AntiEntropy::Compare(NodeId from, VersionDigest digest,
-                          std::vector<VersionDigest::Item> ours) {
+void AntiEntropy::Compare(NodeId from, VersionDigest digest, Page page) {
   const Instant begun = core_->Now();
   // Twice what we would send ourselves is no digest of this range.
   const size_t limit = size_t{core_->options.anti_entropy_objects} * 2;
-  const size_t most = std::min(limit - ours.size(), kReadAtOnce);
-  std::vector<VersionDigest::Item> more =
-      Held(ours.empty() ? digest.after : ours.back().object, digest.upto, most);
-  const bool last = more.size() < most;
-  std::ranges::move(more, std::back_inserter(ours));
-  if (!last && ours.size() < limit) {
-    return GoOn(begun, [this, from, whole = std::move(digest), read = std::move(ours)]() mutable {
+  const bool last =
+      ReadShared(from, digest.upto, std::min(limit - page.items.size(), kReadAtOnce), page);
+  const bool enough = page.items.size() >= limit || page.seen >= limit * kPassedOverMax;
+  if (!last && !enough) {
+    return GoOn(begun, [this, from, whole = std::move(digest), read = std::move(page)]() mutable {
       Compare(from, std::move(whole), std::move(read));
     });
   }
+  std::vector<VersionDigest::Item>& ours = page.items;
+  UseMemory(ours);
   Answers answers{from, {digest.round, 0, {}}, {}};
   VersionDigestReply& reply = answers.reply;
-  if (ours.size() >= limit) reply.upto = ours.back().object;
+  if (enough) reply.upto = page.upto;
   const auto answer = [&](const std::string& name, EntryId its, EntryId own) {
     if (its != own) answers.left.push_back({name, its, own});
   };
@@ -260,14 +280,18 @@ void AntiEntropy::Answer(Answers answers) {
   GoOn(begun, [this, rest = std::move(answers)]() mutable { Answer(std::move(rest)); });
 }
 
-std::vector<VersionDigest::Item> AntiEntropy::Held(std::string_view after, std::string_view upto,
-                                                   size_t limit) const {
-  std::vector<VersionDigest::Item> ours;
-  core_->seam.store->Visit(after, limit, [&](const EntryStore::Summary& s) {
-    if (upto.empty() || s.object <= upto) ours.push_back({std::string(s.object), s.chosen});
+// Looks at the next objects after `page.upto`. True if there are no more up to `upto`.
+bool AntiEntropy::ReadShared(NodeId other, std::string_view upto, size_t objects,
+                             Page& page) const {
+  const size_t before = page.seen;
+  core_->seam.store->Visit(std::string(page.upto), objects, [&](const EntryStore::Summary& s) {
+    if (!upto.empty() && s.object > upto) return;
+    ++page.seen;
+    page.upto = s.object;
+    if (members_->groups.Share(other, s.object))
+      page.items.push_back({std::string(s.object), s.chosen});
   });
-  UseMemory(ours);
-  return ours;
+  return page.seen - before < objects;
 }
 
 // False if the object is being written just now: then some replica is always a little behind, and
@@ -291,9 +315,11 @@ bool AntiEntropy::Answer(NodeId to, const Difference& difference) {
 
 void AntiEntropy::Receive(const VersionDigestReply& reply) {
   if (reply.round != step_.number) return;
-  if (!reply.upto.empty()) cursor_ = reply.upto;
+  if (!reply.upto.empty() && (cursor_.empty() || reply.upto < cursor_)) cursor_ = reply.upto;
   round_.differing += reply.differ;
-  const uint32_t found = reply.differ + Settle();
+  step_.differing += reply.differ;
+  if (step_.awaited > 0 && --step_.awaited > 0) return;
+  const uint32_t found = std::exchange(step_.differing, 0) + Settle();
   const bool much = !round_.found_little || found >= kMuch || (found > 0 && BUGGIFY(kHurryForOne));
   if (much && !core_->failed && !PLANTED_BUG(kAntiEntropyNeverHurries))
     HurryOn(/*repairs=*/found > 0);

@@ -1,7 +1,8 @@
 // Anti-entropy: each step sends another replica the versions of the next few objects, in the order
 // of their names. A replica that is behind gets one message for each such object. This finds what
 // no access touches: missed entries, and pending ones whose proposer is gone. A step is small, so
-// that repair never starves clients.
+// that repair never starves clients. If this replica holds several groups, each of them has a
+// replica among those that get a digest.
 #ifndef PAXOSSTORE_CORE_REPLICA_GROUP_ANTI_ENTROPY_H_
 #define PAXOSSTORE_CORE_REPLICA_GROUP_ANTI_ENTROPY_H_
 
@@ -34,7 +35,7 @@ class AntiEntropy {
 
   // Starts the repeated steps.
   void Start();
-  void Receive(NodeId from, const VersionDigest& digest) { Compare(from, digest, {}); }
+  void Receive(NodeId from, const VersionDigest& digest);
   void Receive(const VersionDigestReply& reply);
   // The last comparison of all objects found almost no differences.
   bool found_little() const { return round_.found_little; }
@@ -42,7 +43,9 @@ class AntiEntropy {
  private:
   // Some consecutive objects, as the store knows them.
   struct Page {
-    std::vector<VersionDigest::Item> items;
+    std::vector<VersionDigest::Item> items;  // without what was given away
+    size_t seen = 0;                         // with it
+    std::string upto;
     std::vector<std::string> pending;
     std::vector<std::string> behind;      // objects whose elements are behind
     std::vector<std::string> recovering;  // objects with votes that this replica may have forgotten
@@ -68,15 +71,14 @@ class AntiEntropy {
   void Read(VersionDigest digest, size_t left);
   Page ReadPage(std::string_view after, size_t objects);
   void Tell(VersionDigest digest, bool last);
-  ReplicaIndex ChoosePeer();
+  NodeId ChoosePeer(const Group& group);
   void Mend(const Page& page);
   bool MarkOrNote(const std::string& name);
   void Scrub();
   uint32_t Settle();
   void HurryOn(bool repairs);
-  void Compare(NodeId from, VersionDigest digest, std::vector<VersionDigest::Item> ours);
-  std::vector<VersionDigest::Item> Held(std::string_view after, std::string_view upto,
-                                        size_t limit) const;
+  void Compare(NodeId from, VersionDigest digest, Page ours);
+  bool ReadShared(NodeId other, std::string_view upto, size_t objects, Page& page) const;
   void UseMemory(std::vector<VersionDigest::Item>& items) const;
   void Answer(Answers answers);
   bool Answer(NodeId to, const Difference& difference);
@@ -97,6 +99,8 @@ class AntiEntropy {
     Instant begun;
     uint64_t number = 0;
     std::vector<std::string> unsettled;  // unsettled objects found in it
+    uint32_t awaited = 0;                // replies
+    uint32_t differing = 0;              // objects, by the replies so far
     bool hurried = false;                // the step started early, because there was much to repair
     bool reading = false;                // its digest is not complete yet
   } step_;                               // the last one

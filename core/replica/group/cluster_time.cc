@@ -13,17 +13,19 @@ int64_t Ahead(WallTime shown, Instant now) { return shown.ms - now.ns / 1'000'00
 
 }  // namespace
 
-void ClusterTime::Hear(ReplicaIndex replica, WallTime shown, Instant now) {
+void ClusterTime::Hear(NodeId replica, WallTime shown, Instant now) {
   Heard& heard = heard_[replica];
   heard.ahead_ms[heard.count++ % Heard::kKept] = Ahead(shown, now);
 }
 
-std::optional<WallTime> ClusterTime::Now(const Group& group, WallTime own, Instant now) const {
-  if (group.size == 1 || PLANTED_BUG(kOwnClockDecides)) return own;
+std::optional<WallTime> ClusterTime::Now(std::span<const NodeId> others, WallTime own,
+                                         Instant now) const {
+  if (others.empty() || PLANTED_BUG(kOwnClockDecides)) return own;
   std::vector<int64_t> clocks = {Ahead(own, now)};
-  for (ReplicaIndex i = 0; i < group.size; ++i) {
-    const Heard& heard = heard_[i];
-    if (i == group.self || heard.count == 0) continue;
+  for (const NodeId other : others) {
+    const auto found = heard_.find(other);
+    if (found == heard_.end()) continue;
+    const Heard& heard = found->second;
     const auto known = std::span(heard.ahead_ms).first(std::min(heard.count, Heard::kKept));
     clocks.push_back(std::ranges::max(known));
   }

@@ -11,8 +11,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <span>
 
-#include "core/paxos/group.h"
+#include "boost/container/flat_map.hpp"
+#include "core/base/ids.h"
 #include "core/runtime/time.h"
 
 namespace paxosstore {
@@ -23,13 +25,10 @@ class ClusterTime {
   static constexpr int64_t kApartMaxMs = 10'000;
 
   // The wall clock of `replica` shows `shown` now.
-  void Hear(ReplicaIndex replica, WallTime shown, Instant now);
+  void Hear(NodeId replica, WallTime shown, Instant now);
   // Nothing if this replica has heard too few clocks since its start, or if the only two contradict
   // each other. `own` is the time of the own wall clock.
-  std::optional<WallTime> Now(const Group& group, WallTime own, Instant now) const;
-  void Regroup(const Group& before, const Group& after) {
-    heard_ = Regrouped(heard_, before, after);
-  }
+  std::optional<WallTime> Now(std::span<const NodeId> others, WallTime own, Instant now) const;
 
  private:
   // Of one replica: how far its wall clock was ahead of the own monotonic clock.
@@ -38,7 +37,7 @@ class ClusterTime {
     std::array<int64_t, kKept> ahead_ms = {};
     size_t count = 0;
   };
-  std::array<Heard, kReplicasMax> heard_;
+  boost::container::flat_map<NodeId, Heard> heard_;
 };
 
 }  // namespace paxosstore

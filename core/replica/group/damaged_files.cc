@@ -44,6 +44,7 @@ void DamagedFiles::Check(bool all_seen) {
 }
 
 bool DamagedFiles::IsBack(const std::string& name, EntryId chosen) {
+  if (members_->groups.Of(name) == nullptr) return true;  // it was given away meanwhile
   const Object* object = objects_->Get(name);
   if (object == nullptr || object->log().recovering()) return false;
   const ValuePtr& value = object->log().chosen_value();

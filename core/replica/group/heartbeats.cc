@@ -15,7 +15,7 @@ constexpr uint64_t kRecordsUnwritten = 100;
 }  // namespace
 
 void Heartbeats::Start() {
-  if (members_->group.size < 2) return;
+  if (members_->groups.alone()) return;
   core_->seam.store->LookForRoom();
   SendAll();
   WriteHeardLogs();
@@ -24,22 +24,19 @@ void Heartbeats::Start() {
 }
 
 void Heartbeats::SendAll() {
-  for (ReplicaIndex i = 0; i < members_->group.size; ++i) {
-    if (i != members_->group.self) Send(i);
-  }
+  for (const NodeId node : members_->groups.neighbours()) Send(node);
 }
 
-void Heartbeats::Send(ReplicaIndex to) {
-  const NodeId node = members_->group.nodes[to];
+void Heartbeats::Send(NodeId node) {
   Heartbeat beat;
   beat.log_upto = core_->seam.store->durable_upto();
   beat.known = members_->generations.Of(node);
   beat.known_upto = members_->generations.LogOf(node);
-  beat.hears = members_->Hears(to);
+  beat.hears = members_->Hears(node);
   beat.votes = members_->Votes();
   beat.has_room = core_->seam.store->HasRoom();
   beat.shown = core_->seam.clock->WallNow();
-  beat.first = !members_->HasMet(to);
+  beat.first = !members_->HasMet(node);
   beat.repair = core_->repair.Say(core_->Now());
   members_->Send(node, std::make_shared<const Message>(beat));
 }
@@ -48,7 +45,7 @@ void Heartbeats::Receive(NodeId from, Generation generation, const Heartbeat& be
   members_->Hear(from, generation, beat);
   core_->repair.Hear(core_->Now(), from, beat.repair);
   // What this replica knows of it may be what it has to know before it votes.
-  if (beat.first) Send(members_->group.IndexOf(from));
+  if (beat.first) Send(from);
   // Also of a replica that does not know all objects yet: what it has voted on counts.
   if (generation == members_->generations.Of(from)) {
     members_->generations.HearLog(from, beat.log_upto);
@@ -67,7 +64,7 @@ void Heartbeats::Receive(NodeId from, Generation generation, const Heartbeat& be
 void Heartbeats::WriteHeardLogs() {
   if (members_->rejoining) return;
   const Generations& written = core_->seam.store->generations();
-  const bool longer = std::ranges::any_of(members_->group.nodes, [&](NodeId node) {
+  const bool longer = std::ranges::any_of(members_->groups.neighbours(), [&](NodeId node) {
     return members_->generations.LogOf(node) > written.LogOf(node) + kRecordsUnwritten;
   });
   if (longer) members_->WriteGenerations([] {});

@@ -1,5 +1,5 @@
-// Each replica sends a heartbeat to each of the others once a second, and more often at first. It
-// says that the replica is there, whether it hears the receiver, whether it votes and has disk
+// Each replica sends a heartbeat to each of its neighbours once a second, and more often at first.
+// It says that the replica is there, whether it hears the receiver, whether it votes and has disk
 // space, what its clock shows, how repair is to go on (repair_pace.h), and how much of its log is
 // durable. It also says what the sender remembers about the receiver.
 //
@@ -25,7 +25,7 @@ class Heartbeats {
   void Receive(NodeId from, Generation generation, const Heartbeat& beat);
 
  private:
-  void Send(ReplicaIndex to);
+  void Send(NodeId node);
   void WriteHeardLogs();
 
   ShardCore* core_;

@@ -16,7 +16,8 @@ constexpr int64_t kStartedAtOnce = 16;
 
 }  // namespace
 
-ListReply NamesHeld(const EntryStore& store, const ListQuery& query) {
+ListReply NamesHeld(const EntryStore& store, const ListQuery& query,
+                    absl::FunctionRef<bool(std::string_view object)> counts) {
   ListReply reply;
   reply.round = query.round;
   reply.upto = query.after;
@@ -32,7 +33,8 @@ ListReply NamesHeld(const EntryStore& store, const ListQuery& query) {
       reply.upto = s.object;
       const bool may_have_keys =
           (s.live_keys > 0 || s.pending || s.recovering) && !IsMembersObject(s.object);
-      if (!query.with_keys || may_have_keys) reply.objects.emplace_back(s.object);
+      if ((!query.with_keys || may_have_keys) && counts(s.object))
+        reply.objects.emplace_back(s.object);
     });
     looked_at += seen;
     reply.finished = seen < wanted;
@@ -40,21 +42,25 @@ ListReply NamesHeld(const EntryStore& store, const ListQuery& query) {
   return reply;
 }
 
-// Whoever does not know all objects keeps silent: its list would pass for a complete one. Unless
-// the operator says that what there is has to do.
-std::optional<ListReply> Inventory::Answer(const ListQuery& query) const {
-  if (!members_->generations.knows_all && !recovery_->MakesDo()) return std::nullopt;
-  ListReply reply = NamesHeld(*core_->seam.store, query);
-  reply.live_keys = objects_->live_keys();
+ListReply ListShared(const EntryStore& store, const Members& members, const Objects& objects,
+                     NodeId other, const ListQuery& query) {
+  ListReply reply = NamesHeld(
+      store, query, [&](std::string_view object) { return members.groups.Share(other, object); });
+  reply.live_keys = objects.CountKeys(Slots());
+  if (!query.with_keys) return reply;
+  for (const SlotGroup& group : members.configuration.groups)
+    reply.keys_by_group.push_back(group.Has(other) ? objects.CountKeys(group.slots) : 0);
   return reply;
 }
 
+// Whoever does not know all objects keeps silent: its list would pass for a complete one. Unless
+// the operator says that what there is has to do.
 void Inventory::Receive(NodeId from, const ListQuery& query) {
-  const std::optional<ListReply> reply = Answer(query);
-  if (!reply.has_value()) return;
-  const auto message = std::make_shared<Message>(*reply);
+  if (!members_->generations.knows_all && !recovery_->MakesDo()) return;
+  const auto message = std::make_shared<Message>(ListShared(
+      *core_->seam.store, *members_, *objects_, query.with_keys ? core_->seam.self : from, query));
   message->configuration = members_->configuration.id;
-  if (members_->group.Contains(from)) return members_->Send(from, message);
+  if (members_->spoken_as.contains(from)) return members_->Send(from, message);
   core_->seam.network->Send(from, message);  // it passes requests on
 }
 
@@ -62,7 +68,7 @@ void Inventory::Continue() {
   if (members_->generations.knows_all || members_->rejoining) return;
   if (round_ == nullptr) {
     round_ = std::make_unique<Round>();
-    round_->done[members_->group.self] = true;
+    round_->asked = members_->configuration.members.front().id;
     return AskNext();
   }
   std::erase_if(round_->open, [this](const std::string& name) {
@@ -78,26 +84,39 @@ void Inventory::Continue() {
     return;
   }
   if (!round_->last_page) return AskForMore();
-  round_->done[round_->asked] = true;
-  const auto done = std::count(round_->done.begin(), round_->done.end(), true);
-  const size_t witnesses = static_cast<size_t>(done) - 1;  // without this replica
-  if (witnesses >= MUTATE(kInventoryOfOne, WitnessesMin(members_->group), 1)) return End();
+  round_->done.insert(round_->asked);
   AskNext();
 }
 
+bool Inventory::LacksWitnesses(const Group& group) const {
+  const auto witnesses = std::ranges::count_if(
+      group.Nodes(), [this](NodeId node) { return round_->done.contains(node); });
+  return static_cast<size_t>(witnesses) < MUTATE(kInventoryOfOne, WitnessesMin(group), 1);
+}
+
 void Inventory::AskNext() {
-  do {
-    round_->asked = (round_->asked + 1) % members_->group.size;
-  } while (round_->done[round_->asked]);
+  std::set<NodeId> needed;
+  for (const Group* group : members_->groups.all()) {
+    if (LacksWitnesses(*group)) {
+      needed.insert(group->Nodes().begin(), group->Nodes().end());
+    } else if (PLANTED_BUG(kInventoryOfOneGroup)) {
+      return End();
+    }
+  }
+  if (needed.empty()) return End();
+  std::erase_if(needed, [this](NodeId node) {
+    return node == core_->seam.self || round_->done.contains(node);
+  });
+  const auto next = needed.upper_bound(round_->asked);
+  round_->asked = next == needed.end() ? *needed.begin() : *next;
   AskForMore();
 }
 
 void Inventory::AskForMore() {
   round_->question = core_->NextRound();
   round_->answer_by = core_->Now() + core_->options.anti_entropy_every;
-  members_->Send(
-      members_->group.nodes[round_->asked],
-      std::make_shared<const Message>(ListQuery{round_->question, round_->cursors[round_->asked]}));
+  members_->Send(round_->asked, std::make_shared<const Message>(
+                                    ListQuery{round_->question, round_->cursors[round_->asked]}));
 }
 
 bool Inventory::Receive(const ListReply& reply) {
@@ -109,6 +128,7 @@ bool Inventory::Receive(const ListReply& reply) {
     if (!s.recovering) round_->open.erase(std::string(s.object));
   });
   if (!reply.objects.empty()) cursor = reply.objects.back();
+  cursor = std::max(cursor, reply.upto);
   round_->last_page = reply.finished;
   round_->question = 0;
   round_->resting = true;

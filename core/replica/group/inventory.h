@@ -9,10 +9,9 @@
 #ifndef PAXOSSTORE_CORE_REPLICA_GROUP_INVENTORY_H_
 #define PAXOSSTORE_CORE_REPLICA_GROUP_INVENTORY_H_
 
-#include <array>
 #include <cstdint>
+#include <map>
 #include <memory>
-#include <optional>
 #include <set>
 #include <string>
 
@@ -22,9 +21,14 @@
 
 namespace paxosstore {
 
-// The next objects in `store`. With `with_keys`, those that may have keys: a pending entry may make
-// one.
-ListReply NamesHeld(const EntryStore& store, const ListQuery& query);
+// The next objects in `store` that `counts`. With `with_keys`, only those that may have keys: a
+// pending entry may make one.
+ListReply NamesHeld(const EntryStore& store, const ListQuery& query,
+                    absl::FunctionRef<bool(std::string_view object)> counts);
+
+// The same for what this replica and `other` both hold, with the numbers of its keys.
+ListReply ListShared(const EntryStore& store, const Members& members, const Objects& objects,
+                     NodeId other, const ListQuery& query);
 
 class Inventory {
  public:
@@ -33,9 +37,8 @@ class Inventory {
 
   // Continues if no page is being processed.
   void Continue();
+  // Names what this replica holds: for clients all of it, else what it shares with the asker.
   void Receive(NodeId from, const ListQuery& query);
-  // What this replica has; nothing while it does not know all objects.
-  std::optional<ListReply> Answer(const ListQuery& query) const;
   // False if this replica did not ask for the reply here.
   bool Receive(const ListReply& reply);
   void OnRecovered(const Object& object);
@@ -44,16 +47,17 @@ class Inventory {
 
  private:
   struct Round {
-    uint64_t question = 0;                          // the current question; 0: none
-    bool resting = false;                           // pauses between questions: clients go first
-    Instant answer_by;                              // after this time, ask another replica
-    ReplicaIndex asked = 0;                         // the replica whose objects are being checked
-    std::array<std::string, kReplicasMax> cursors;  // the last name that each replica has sent
+    uint64_t question = 0;                  // the current question; 0: none
+    bool resting = false;                   // pauses between questions: clients go first
+    Instant answer_by;                      // after this time, ask another replica
+    NodeId asked;                           // the replica whose objects are being checked
+    std::map<NodeId, std::string> cursors;  // the last name that each replica has looked at
     bool last_page = false;
     std::set<std::string> open;  // objects of the page that are not checked, or not recovered yet
     std::string begun;           // up to this one, they are being checked
-    std::array<bool, kReplicasMax> done{};  // replicas whose objects were all seen
+    std::set<NodeId> done;       // replicas whose objects were all seen
   };
+  bool LacksWitnesses(const Group& group) const;
   void AskNext();
   void AskForMore();
   void BeginSome();

@@ -18,37 +18,36 @@ constexpr int64_t kMissedMax = 5;
 
 Members::Members(ShardCore* core) : generations(core->seam.store->generations()), core_(core) {
   const Shard::Context& seam = core->seam;
-  std::vector<NodeId> founders = seam.placement->ReplicasOf(seam.shard);
-  if (seam.waits_to_be_added && generations.blank != 0) std::erase(founders, seam.self);
-  Regroup(generations.configuration.changed() ? generations.configuration
-                                              : Configuration::OfFounders(founders));
+  Configuration founders = seam.placement->FoundersOf(seam.shard);
+  if (seam.waits_to_be_added && generations.blank != 0)
+    std::erase(founders.members, Member{seam.self});
+  Regroup(generations.configuration.changed() ? generations.configuration : founders);
   BeginGeneration();
 }
 
 void Members::Regroup(Configuration next) {
-  CHECK(next.members.size() <= kReplicasMax);
   configuration = std::move(next);
   if (configuration.Find(core_->seam.self) == nullptr) return;
-  const Group before = std::exchange(group, Group{.incarnation = group.incarnation});
-  for (const Member& member : configuration.members) group.nodes[group.size++] = member.id;
-  group.self = group.IndexOf(core_->seam.self);
-  Peer unmet;
-  unmet.heard_at = core_->Now();
-  peers_ = Regrouped(peers_, before, group, unmet);
-  spoken_as = Regrouped(spoken_as, before, group, generations.own);
-  time_.Regroup(before, group);
+  const auto peers_before = std::exchange(peers_, {});
+  const auto spoken_before = std::exchange(spoken_as, {});
+  for (const NodeId node : configuration.Nodes()) {
+    if (node == core_->seam.self) continue;
+    // Only neighbours send heartbeats.
+    peers_[node] =
+        groups.IsNeighbour(node) ? peers_before.at(node) : Peer{.heard_at = core_->Now()};
+    spoken_as[node] = spoken_before.contains(node) ? spoken_before.at(node) : generations.own;
+  }
+  groups.Regroup(configuration, core_->seam.self);
 }
 
 NodeId Members::Preferred(std::string_view object) const {
-  const Placement& placement = *core_->seam.placement;
-  if (!configuration.changed()) return placement.PreferredReplica(object);
-  return group.nodes[placement.PreferredAmong(group.size, object)];
+  return core_->seam.placement->PreferredReplica(object, configuration);
 }
 
 void Members::BeginGeneration() {
   const uint64_t generation = generations.own.value();
   const uint64_t opening = core_->seam.store->incarnation().value();
-  group.incarnation = MakeIncarnation(generation, opening);
+  groups.SetIncarnation(MakeIncarnation(generation, opening));
   // An answer to a question of an earlier incarnation must not pass for one to ours.
   if (!PLANTED_BUG(kReadRoundReused)) {
     core_->last_round = generation << 56 | (opening & 0xFFFFFF) << 32;
@@ -56,17 +55,19 @@ void Members::BeginGeneration() {
 }
 
 void Members::CheckInvariants() const {
-  CHECK(group.size == 0 || group.SelfId() == core_->seam.self);
-  CHECK(configuration.changed() || group.size == 0 || configuration.members.size() % 2 == 1);
+  for (const Group* group : groups.all()) {
+    CHECK(group->SelfId() == core_->seam.self && (configuration.changed() || group->size % 2 == 1));
+  }
   // A new generation counts once it is durable.
-  CHECK_LE(group.incarnation,
+  CHECK_LE(groups.incarnation(),
            MakeIncarnation(generations.own.value(), core_->seam.store->incarnation().value()));
 }
 
 void Members::Send(NodeId to, Frame frame) {
-  if (!group.Contains(to)) return;
+  const auto member = spoken_as.find(to);
+  if (member == spoken_as.end()) return;
   ++core_->stats.messages_sent;
-  const Generation known = spoken_as[group.IndexOf(to)];
+  const Generation known = member->second;
   if (known != Generation() || configuration.changed()) {
     auto marked = std::make_shared<Message>(static_cast<const Message&>(*frame));
     marked->generation = known;
@@ -76,78 +77,74 @@ void Members::Send(NodeId to, Frame frame) {
   core_->seam.network->Send(to, std::move(frame));
 }
 
-void Members::SendToOthers(const Frame& frame) {
+void Members::SendToOthers(const Group& group, const Frame& frame) {
   for (ReplicaIndex i = 0; i < group.size; ++i) {
     if (i != group.self) Send(group.nodes[i], frame);
   }
 }
 
-void Members::ExpectAnswer(ReplicaIndex whom) {
-  Peer& peer = peers_[whom];
+void Members::ExpectAnswer(NodeId whom) {
+  Peer& peer = peers_.at(whom);
   if (!peer.owes_answer) peer.asked_at = core_->Now();
   peer.owes_answer = true;
   if (!peer.unanswered_at.has_value()) peer.unanswered_at = core_->Now();
 }
 
 void Members::Hear(NodeId from) {
-  Peer& peer = peers_[group.IndexOf(from)];
+  Peer& peer = peers_.at(from);
   if (peer.owes_answer) patience_.Note(from, core_->Now() - peer.asked_at);
   peer.owes_answer = false;
   peer.heard_at = core_->Now();
 }
 
 bool Members::Hear(NodeId from, Generation generation, const Heartbeat& beat) {
-  Peer& peer = peers_[group.IndexOf(from)];
+  Peer& peer = peers_.at(from);
   peer.met = true;
   peer.unanswered_at.reset();  // it gets another chance
   peer.heard_at = core_->Now();
   peer.hears_us = beat.hears;
   peer.votes = beat.votes && generation == generations.Of(from);
   peer.has_room = beat.has_room;
-  time_.Hear(group.IndexOf(from), beat.shown, core_->Now());
+  time_.Hear(from, beat.shown, core_->Now());
   return peer.votes;
 }
 
-bool Members::IsSilent(ReplicaIndex replica) const {
-  if (replica == group.self) return false;
-  const Peer& peer = peers_[replica];
-  const NodeId node = group.nodes[replica];
+bool Members::IsSilent(NodeId node) const {
+  const auto found = peers_.find(node);
+  if (found == peers_.end()) return false;
+  const Peer& peer = found->second;
   const bool is_late = peer.owes_answer && core_->Now() - peer.asked_at > patience_.For(node);
   return !peer.votes || is_late || !core_->seam.network->Connected(node);
 }
 
-// A link may fail in one direction only.
-bool Members::IsDeaf(ReplicaIndex replica) const {
-  const std::optional<Instant>& since = peers_[replica].unanswered_at;
-  return since.has_value() && core_->Now() - *since > kAnswerTimeMost;
-}
-
-ReplicaSet Members::Silent() const {
+ReplicaSet Members::Silent(const Group& group) const {
   ReplicaSet silent;
-  for (ReplicaIndex i = 0; i < group.size; ++i) silent[i] = IsSilent(i) || IsDeaf(i);
+  for (ReplicaIndex i = 0; i < group.size; ++i) {
+    if (i == group.self) continue;
+    // A link may fail in one direction only.
+    const std::optional<Instant>& since = peers_.at(group.nodes[i]).unanswered_at;
+    const bool is_deaf = since.has_value() && core_->Now() - *since > kAnswerTimeMost;
+    silent[i] = is_deaf || IsSilent(group.nodes[i]);
+  }
   return silent;
 }
 
-bool Members::IsSilent(NodeId node) const {
-  return group.Contains(node) && IsSilent(group.IndexOf(node));
-}
-
-Duration Members::AnswerTime() const {
+Duration Members::AnswerTime(const Group& group) const {
   Duration longest = kAnswerTimeLeast;
-  for (ReplicaIndex i = 0; i < group.size; ++i) {
-    if (i != group.self && !IsSilent(i)) longest = std::max(longest, patience_.For(group.nodes[i]));
+  for (const NodeId node : group.Nodes()) {
+    if (node != group.SelfId() && !IsSilent(node)) longest = std::max(longest, patience_.For(node));
   }
   return longest;
 }
 
-bool Members::Hears(ReplicaIndex replica) const {
-  return core_->Now() - peers_[replica].heard_at < core_->options.heartbeat_every * kMissedMax;
+bool Members::Hears(NodeId node) const {
+  return core_->Now() - peers_.at(node).heard_at < core_->options.heartbeat_every * kMissedMax;
 }
 
-uint32_t Members::CountPeers(bool (*counts)(const Peer&)) const {
+uint32_t Members::CountPeers(const Group& group, bool (*counts)(const Peer&)) const {
   uint32_t count = 0;
-  for (ReplicaIndex i = 0; i < group.size; ++i) {
-    if (i != group.self && Hears(i) && counts(peers_[i])) ++count;
+  for (const NodeId node : group.Nodes()) {
+    if (node != group.SelfId() && counts(peers_.at(node)) && Hears(node)) ++count;
   }
   return count;
 }
@@ -156,37 +153,39 @@ uint32_t Members::CountPeers(bool (*counts)(const Peer&)) const {
 // Who has lost an object votes on all the rest.
 bool Members::Votes() const { return generations.knows_all; }
 
-uint32_t Members::CountVoters() const {
+uint32_t Members::CountVoters(const Group& group) const {
   return (Votes() ? 1 : 0) +
-         CountPeers([](const Peer& peer) { return peer.hears_us && peer.votes; });
+         CountPeers(group, [](const Peer& peer) { return peer.hears_us && peer.votes; });
 }
 
 bool Members::SurelyVotes(NodeId node) const {
   if (node == core_->seam.self) return Votes();
-  if (!group.Contains(node)) return false;
-  const Peer& peer = peers_[group.IndexOf(node)];
+  if (!groups.IsNeighbour(node))
+    return peers_.contains(node) && core_->seam.network->Connected(node);
+  const Peer& peer = peers_.at(node);
   return peer.met && peer.hears_us && peer.votes && core_->seam.network->Connected(node) &&
          core_->Now() - peer.heard_at < core_->options.heartbeat_every * 2;
 }
 
 // What adds data needs a majority that can take it: what is left of a full disk is for finishing
 // what is pending, and for deleting.
-bool Members::TooFewHaveRoom() const {
+bool Members::TooFewHaveRoom(const Group& group) const {
   if (PLANTED_BUG(kOthersRoomIgnored)) return false;
   const bool here = core_->seam.store->HasRoom();
-  if (here && CountPeers([](const Peer& peer) { return !peer.has_room; }) == 0) return false;
-  const uint32_t others = CountPeers([](const Peer& peer) { return peer.has_room; });
+  if (here && CountPeers(group, [](const Peer& peer) { return !peer.has_room; }) == 0) return false;
+  const uint32_t others = CountPeers(group, [](const Peer& peer) { return peer.has_room; });
   return others + (here ? 1 : 0) < group.Majority();
 }
 
 bool Members::LeftToOthers(const ObjectLog& log, const PaxosMessage& message) const {
-  if (core_->seam.store->HasRoom() || TooFewHaveRoom()) return false;
+  if (core_->seam.store->HasRoom() || TooFewHaveRoom(log.group())) return false;
   const ValuePtr& held = log.chosen_value();
   return ValueBytes(message) > (held == nullptr ? 0 : held->payload.size() + held->effects.size());
 }
 
 int64_t Members::TimeOrNone() const {
-  const std::optional<WallTime> time = time_.Now(group, core_->seam.clock->WallNow(), core_->Now());
+  const std::optional<WallTime> time =
+      time_.Now(groups.neighbours(), core_->seam.clock->WallNow(), core_->Now());
   return time.has_value() ? time->ms : model::kNoTime;
 }
 

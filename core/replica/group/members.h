@@ -3,15 +3,16 @@
 #ifndef PAXOSSTORE_CORE_REPLICA_GROUP_MEMBERS_H_
 #define PAXOSSTORE_CORE_REPLICA_GROUP_MEMBERS_H_
 
-#include <array>
 #include <cstdint>
 #include <optional>
 #include <string_view>
 #include <utility>
 
+#include "boost/container/flat_map.hpp"
 #include "core/paxos/group.h"
 #include "core/paxoslog/generations.h"
 #include "core/replica/group/cluster_time.h"
+#include "core/replica/group/held_groups.h"
 #include "core/replica/group/patience.h"
 #include "core/replica/message.h"
 #include "core/replica/protocol/protocol_step.h"
@@ -32,33 +33,34 @@ class Members {
 
   // Drops what is for a node that is no member any more.
   void Send(NodeId to, Frame frame);
-  void SendToOthers(const Frame& frame);
-  // `whom` should answer soon, from now on.
-  void ExpectAnswer(ReplicaIndex whom);
+  void SendToOthers(const Group& group, const Frame& frame);
+  // `whom` should answer soon, from now on. REQUIRES for all nodes below: they are members.
+  void ExpectAnswer(NodeId whom);
   void Hear(NodeId from);  // anything
-  void HearAnswer(NodeId from) { peers_[group.IndexOf(from)].unanswered_at.reset(); }
+  void HearAnswer(NodeId from) { peers_.at(from).unanswered_at.reset(); }
   // Handles a heartbeat of `from`. True if its votes count.
   bool Hear(NodeId from, Generation generation, const Heartbeat& beat);
 
   // Replicas that have not answered in their usual time, that are not connected, or that have lost
   // their disk and are not yet of any help. Also those that talk, but do not seem to hear this one.
-  ReplicaSet Silent() const;
+  ReplicaSet Silent(const Group& group) const;
   // False for a node that is no member, and for this one.
   bool IsSilent(NodeId node) const;
   // A little longer than a replica usually takes to answer, of those that are not silent.
-  Duration AnswerTime() const;
+  Duration AnswerTime(const Group& group) const;
   // Whether this replica has heard from it lately.
-  bool Hears(ReplicaIndex replica) const;
+  bool Hears(NodeId node) const;
   // Whether this replica has ever received a heartbeat from it.
-  bool HasMet(ReplicaIndex replica) const { return peers_[replica].met; }
+  bool HasMet(NodeId node) const { return peers_.at(node).met; }
   // Votes: whether this replica's votes count. CountVoters: how many replicas have votes that
   // count, as far as this one knows.
   bool Votes() const;
-  uint32_t CountVoters() const;
-  // Its votes count, and that is no guess: it has said so just now.
+  uint32_t CountVoters(const Group& group) const;
+  // Its votes count, and that is no guess: it has said so just now. Of a node that shares
+  // no group with this one, only the connection is known.
   bool SurelyVotes(NodeId node) const;
   // Too few disks have space for new data.
-  bool TooFewHaveRoom() const;
+  bool TooFewHaveRoom(const Group& group) const;
   // True if this replica ignores the message because its disk is full and the others can do without
   // it. The effect is that of a lost message. The replica catches up when it has space again.
   bool LeftToOthers(const ObjectLog& log, const PaxosMessage& message) const;
@@ -76,10 +78,10 @@ class Members {
   void BeginGeneration();
 
   Configuration configuration;  // that counts; a newer one in `generations` is not durable yet
-  Group group;                  // of its members; empty until this node has become one
+  HeldGroups groups;
   Generations generations;
-  std::array<Generation, kReplicasMax> spoken_as{};  // the own generation that each of the others
-                                                     // knows
+  // The own generation that each of the other members knows.
+  boost::container::flat_map<NodeId, Generation> spoken_as;
   bool rejoining = false;  // this replica has forgotten something, and the others do not know this
                            // yet
   bool beginning = false;  // a new cluster in which nobody has ever voted; this is being made
@@ -88,20 +90,19 @@ class Members {
  private:
   struct Peer {
     bool owes_answer = false;
-    Instant asked_at;                      // when the oldest unanswered question was sent
-    std::optional<Instant> unanswered_at;  // the same, but other messages do not count as answers
-    Instant heard_at;                      // at first, the start of this replica
-    bool met = false;                      // this and the rest are from its last heartbeat
+    Instant asked_at = {};  // when the oldest unanswered question was sent
+    std::optional<Instant> unanswered_at =
+        {};            // the same, but other messages do not count as answers
+    Instant heard_at;  // at first, the start of this replica
+    bool met = false;  // this and the rest are from its last heartbeat
     bool hears_us = true;
     bool votes = true;
     bool has_room = true;
   };
-  bool IsSilent(ReplicaIndex replica) const;
-  bool IsDeaf(ReplicaIndex replica) const;
-  uint32_t CountPeers(bool (*counts)(const Peer&)) const;
+  uint32_t CountPeers(const Group& group, bool (*counts)(const Peer&)) const;
 
   ShardCore* core_;
-  std::array<Peer, kReplicasMax> peers_;
+  boost::container::flat_map<NodeId, Peer> peers_;  // the other members
   Patience patience_{kAnswerTimeLeast, kAnswerTimeMost};
   ClusterTime time_;
 };

@@ -7,20 +7,10 @@
 
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
+#include "core/paxos/group.h"
 
 namespace paxosstore {
 namespace {
-
-// CRC16 with polynomial 0x1021, start 0, no reflection: the XMODEM variant.
-constexpr std::array<uint16_t, 256> kCrcTable = [] {
-  std::array<uint16_t, 256> table{};
-  for (uint32_t byte = 0; byte < 256; ++byte) {
-    uint32_t crc = byte << 8;
-    for (int bit = 0; bit < 8; ++bit) crc = (crc << 1) ^ ((crc & 0x8000) != 0 ? 0x1021 : 0);
-    table[byte] = static_cast<uint16_t>(crc);
-  }
-  return table;
-}();
 
 // One of 2·n orders: each node is the first in two, once before each of its neighbours.
 Placement::Nodes InTurn(Placement::Nodes nodes, size_t turn) {
@@ -29,47 +19,85 @@ Placement::Nodes InTurn(Placement::Nodes nodes, size_t turn) {
   return nodes;
 }
 
-// The first slot for which slot * parts / kSlots is `part`.
-uint32_t FirstSlot(size_t part, size_t parts) {
-  return static_cast<uint32_t>((part * kSlots + parts - 1) / parts);
+// Each order has slots that follow each other, so clients need to know few ranges.
+size_t TurnIn(const SlotGroup& group, uint32_t slot) {
+  return group.slots.PartOf(slot, 2 * static_cast<uint32_t>(group.nodes.size()));
+}
+
+void AddRanges(const SlotGroup& group, std::vector<Placement::SlotRange>& ranges) {
+  const uint32_t turns = 2 * static_cast<uint32_t>(group.nodes.size());
+  for (uint32_t turn = 0; turn < turns; ++turn) {
+    if (const std::optional<Slots> slots = group.slots.Part(turn, turns))
+      ranges.push_back({slots->first, slots->last, InTurn(group.nodes, turn)});
+  }
+}
+
+Placement::Nodes Ascending(Placement::Nodes nodes) {
+  std::ranges::sort(nodes);
+  return nodes;
 }
 
 }  // namespace
 
-uint16_t SlotOfObject(std::string_view object) {
-  uint16_t crc = 0;
-  for (char c : object) {
-    crc = static_cast<uint16_t>((crc << 8) ^
-                                kCrcTable[((crc >> 8) ^ static_cast<uint8_t>(c)) & 0xff]);
-  }
-  return crc % kSlots;
-}
-
-Placement::Placement(Nodes nodes, uint32_t slices, uint32_t groups)
-    : nodes_(std::move(nodes)), slices_(slices), runs_(groups), groups_(groups, nodes_) {
+Placement::Placement(Nodes nodes, uint32_t slices, uint32_t sets)
+    : nodes_(std::move(nodes)),
+      slices_(slices),
+      runs_(sets),
+      sets_(sets, {Configuration::OfFounders(nodes_)}) {
   CHECK(!nodes_.empty());
   CHECK(slices_ > 0);
   for (size_t i = 1; i < nodes_.size(); ++i) CHECK(nodes_[i - 1] < nodes_[i]);
-  for (uint32_t group = 0; group < groups; ++group) {
-    for (size_t turn = 0; turn < 2 * nodes_.size(); turn += groups == 1 ? 2 : 1) {
-      patterns_.push_back({group, InTurn(nodes_, turn)});
+  for (uint32_t set = 0; set < sets; ++set) {
+    for (size_t turn = 0; turn < 2 * nodes_.size(); turn += sets == 1 ? 2 : 1) {
+      patterns_.push_back({set, InTurn(nodes_, turn)});
     }
   }
+  DealOutSlots();
 }
 
-Placement::Placement(const std::array<Nodes, kZones>& zones, uint32_t slices) : slices_(slices) {
+Placement::Placement(const std::array<Nodes, kZones>& zones, uint32_t slices, uint32_t sets)
+    : slices_(slices) {
   const size_t size = zones[0].size();
-  CHECK(size > 0 && size <= kNodesOfZoneMax);
-  CHECK(slices_ > 0);
+  CHECK(size > 0 && size <= (sets == 1 ? kNodesOfZoneMax : kNodesOfZoneWithSetsMax));
+  CHECK(slices_ > 0 && (sets == 1 || sets == size * size * size));
   for (const Nodes& zone : zones) {
     CHECK_EQ(zone.size(), size);
     nodes_.insert(nodes_.end(), zone.begin(), zone.end());
   }
-  std::sort(nodes_.begin(), nodes_.end());
-  for (size_t group = 0; group < size * size * size; ++group) {
-    Nodes& nodes = groups_.emplace_back(Nodes{
-        zones[0][group / (size * size)], zones[1][group / size % size], zones[2][group % size]});
-    std::sort(nodes.begin(), nodes.end());
+  std::ranges::sort(nodes_);
+  sets == 1 ? FoundOneSet(zones) : FoundSetForEachGroup(zones);
+  DealOutSlots();
+}
+
+Placement Placement::Of(const Nodes& founders, uint32_t slices, uint32_t sets) {
+  if (founders.size() <= kReplicasMax) return Placement(founders, slices, sets);
+  std::array<Nodes, kZones> zones;
+  for (size_t i = 0; i < founders.size(); ++i)
+    zones[i * kZones / founders.size()].push_back(founders[i]);
+  return Placement(zones, slices, sets);
+}
+
+// A Latin square: any two nodes of different zones share exactly one of C² groups. In a group each
+// of the six orders has equally many slots.
+void Placement::FoundOneSet(const std::array<Nodes, kZones>& zones) {
+  Configuration founders = Configuration::OfFounders(nodes_);
+  founders.data_format = kDataFormatOfGroups;
+  const auto size = static_cast<uint32_t>(zones[0].size());
+  for (uint32_t i = 0; i < size * size; ++i) {
+    const uint32_t third = MUTATE(kTwoZonesPaired, i / size + i, i) % size;
+    founders.groups.push_back(
+        {*Slots().Part(i, size * size),
+         Ascending({zones[0][i / size], zones[1][i % size], zones[2][third]})});
+  }
+  sets_.push_back({std::move(founders)});
+  patterns_.push_back({0, {}});
+}
+
+void Placement::FoundSetForEachGroup(const std::array<Nodes, kZones>& zones) {
+  const size_t size = zones[0].size();
+  for (size_t set = 0; set < size * size * size; ++set) {
+    sets_.push_back({Configuration::OfFounders(Ascending(
+        {zones[0][set / (size * size)], zones[1][set / size % size], zones[2][set % size]}))});
   }
   // The first node and those of the two other zones, in every combination. Of the other two each is
   // the next in half of them; if C is odd, this takes two rounds.
@@ -84,16 +112,22 @@ Placement::Placement(const std::array<Nodes, kZones>& zones, uint32_t slices) : 
     place[second] = pair % size;
     place[third] = pair / size % size;
     if ((place[second] + place[third] + pair / pairs) % 2 == 1) std::swap(second, third);
-    const size_t group = (place[0] * size + place[1]) * size + place[2];
+    const size_t set = (place[0] * size + place[1]) * size + place[2];
     patterns_.push_back(
-        {static_cast<uint32_t>(group),
+        {static_cast<uint32_t>(set),
          {zones[zone][place[zone]], zones[second][place[second]], zones[third][place[third]]}});
   }
-  runs_ = patterns_.size();
+  runs_ = static_cast<uint32_t>(patterns_.size());
 }
 
-// With one group it is a rule of older versions: who owns the first entry must never be in doubt.
-// Otherwise each pattern has slots that follow each other, so clients need to know few ranges.
+void Placement::DealOutSlots() {
+  for (uint32_t run = 0; run < runs_; ++run) {
+    SlotSet& slots = sets_[patterns_[run * patterns_.size() / runs_].set].slots;
+    slots = slots | *Slots().Part(run, runs_);
+  }
+}
+
+// With one set it is a rule of older versions: who owns the first entry must never be in doubt.
 const Placement::Pattern& Placement::PatternOf(uint32_t slot) const {
   const size_t count = patterns_.size();
   if (runs_ == 1) {
@@ -103,51 +137,55 @@ const Placement::Pattern& Placement::PatternOf(uint32_t slot) const {
   return patterns_[slot * count / kSlots];
 }
 
-bool Placement::Holds(NodeId node, ShardId shard) const {
-  const Nodes& nodes = ReplicasOf(shard);
-  return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
-}
-
 // The slice and the preferred replica take different digits of the slot number, so that each
 // slice's load spreads over all nodes.
 ShardId Placement::ShardOfObject(std::string_view object) const {
   const uint32_t slot = SlotOfObject(object);
-  return ShardId(PatternOf(slot).group * slices_ + slot % slices_);
-}
-
-const Placement::Nodes& Placement::OrderOf(std::string_view object) const {
-  return PatternOf(SlotOfObject(object)).order;
+  return ShardId(PatternOf(slot).set * slices_ + slot % slices_);
 }
 
 size_t Placement::TurnOf(size_t members, uint32_t slot) const {
   if (runs_ == 1) return slot / slices_ % members * 2;
-  return slot * runs_ * 2 * members / kSlots % (2 * members);
+  return size_t{slot} * runs_ * 2 * members / kSlots % (2 * members);
 }
 
-Placement::Nodes Placement::OrderAmong(Nodes members, std::string_view object) const {
-  const size_t turn = TurnOf(members.size(), SlotOfObject(object));
-  return InTurn(std::move(members), turn);
+Placement::Nodes Placement::OrderOf(std::string_view object, const Configuration& now) const {
+  const uint32_t slot = SlotOfObject(object);
+  if (const SlotGroup* group = FindGroup(now.groups, slot))
+    return InTurn(group->nodes, TurnIn(*group, slot));
+  if (!now.changed()) return PatternOf(slot).order;
+  return InTurn(now.Nodes(), TurnOf(now.members.size(), slot));
 }
 
-size_t Placement::PreferredAmong(size_t count, std::string_view object) const {
-  return TurnOf(count, SlotOfObject(object)) / 2;
+NodeId Placement::PreferredReplica(std::string_view object, const Configuration& now) const {
+  const uint32_t slot = SlotOfObject(object);
+  if (const SlotGroup* group = FindGroup(now.groups, slot))
+    return group->nodes[TurnIn(*group, slot) / 2];
+  if (!now.changed()) return PatternOf(slot).order.front();
+  return now.members[TurnOf(now.members.size(), slot) / 2].id;
 }
 
 std::vector<Placement::SlotRange> Placement::SlotRanges(
-    const std::map<uint32_t, Nodes>& members) const {
+    const std::map<uint32_t, Configuration>& changed) const {
+  const auto newest = [&](uint32_t set) -> const Configuration& {
+    return changed.contains(set) ? changed.at(set) : sets_[set].founders;
+  };
   std::vector<SlotRange> ranges;
-  const size_t of_run = patterns_.size() / runs_;
-  for (size_t run = 0; run < runs_; ++run) {
-    const uint32_t group = patterns_[run * of_run].group;
-    const auto now = members.find(group);
-    const size_t turns = now == members.end() ? of_run : 2 * now->second.size();
-    for (size_t turn = 0; turn < turns; ++turn) {
-      const size_t part = run * turns + turn;
-      ranges.push_back({FirstSlot(part, runs_ * turns), FirstSlot(part + 1, runs_ * turns) - 1,
-                        group,
-                        now == members.end() ? patterns_[part].order : InTurn(now->second, turn)});
+  for (uint32_t set = 0; set < sets(); ++set) {
+    for (const SlotGroup& group : newest(set).groups) AddRanges(group, ranges);
+  }
+  const auto of_run = static_cast<uint32_t>(patterns_.size()) / runs_;
+  for (uint32_t run = 0; run < runs_; ++run) {
+    const Configuration& now = newest(patterns_[run * of_run].set);
+    const uint32_t turns = now.changed() ? 2 * static_cast<uint32_t>(now.members.size()) : of_run;
+    for (uint32_t turn = 0; turn < turns && now.groups.empty(); ++turn) {
+      const uint32_t part = run * turns + turn;
+      const Slots slots = *Slots().Part(part, runs_ * turns);
+      ranges.push_back({slots.first, slots.last,
+                        now.changed() ? InTurn(now.Nodes(), turn) : patterns_[part].order});
     }
   }
+  std::ranges::sort(ranges, {}, &SlotRange::first);
   return ranges;
 }
 

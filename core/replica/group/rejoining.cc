@@ -5,6 +5,7 @@
 
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/replica/membership/members_object.h"
 
 namespace paxosstore {
 
@@ -13,7 +14,7 @@ void Rejoining::Begin() {
     attempt_->again = true;
     return;
   }
-  if (members_->group.size == 1) {
+  if (members_->groups.alone()) {
     return core_->Fail(
         absl::DataLossError("the log has lost something, and no other replica has it"));
   }
@@ -28,12 +29,23 @@ void Rejoining::Begin() {
   members_->WriteGenerations([this] { AskAll(); });
 }
 
+std::set<NodeId> Rejoining::Others() const {
+  const Shard::Context& seam = core_->seam;
+  std::set<NodeId> others(members_->groups.neighbours().begin(),
+                          members_->groups.neighbours().end());
+  for (const NodeId keeper : KeepersOf(*seam.placement, seam.shard, members_->configuration)) {
+    if (keeper != seam.self && !PLANTED_BUG(kRejoinsWithoutKeepers)) others.insert(keeper);
+  }
+  return others;
+}
+
 // Anew with each time-out, since a reply counts only for its own question.
 void Rejoining::AskAll() {
   attempt_->round = core_->seam.random->Next(Draw::kPeerChoice);
-  attempt_->replies.fill(std::nullopt);
-  members_->SendToOthers(std::make_shared<const Message>(
-      RejoinQuery{attempt_->round, attempt_->generation, members_->generations.blank}));
+  attempt_->replies.clear();
+  const auto query = std::make_shared<const Message>(
+      RejoinQuery{attempt_->round, attempt_->generation, members_->generations.blank});
+  for (const NodeId node : Others()) members_->Send(node, query);
   core_->seam.executor->After(attempt_->patience, core_->Guarded([this, round = attempt_->round] {
     if (attempt_ == nullptr || attempt_->round != round) return;
     attempt_->patience = std::min(attempt_->patience * 2, core_->options.request_timeout);
@@ -43,29 +55,33 @@ void Rejoining::AskAll() {
 
 void Rejoining::Receive(NodeId from, const RejoinReply& reply) {
   if (attempt_ == nullptr || attempt_->round != reply.round || attempt_->finished) return;
-  const ReplicaIndex index = members_->group.IndexOf(from);
-  attempt_->replies[index] = {reply.known, reply.may_be_new};
+  attempt_->replies[from] = {reply.known, reply.may_be_new};
   Generations& generations = members_->generations;
   generations.Meet(from, reply.blank);
-  members_->spoken_as[index] = reply.known;
+  members_->spoken_as.at(from) = reply.known;
   // What was known of the others' own losses may be lost as well.
   if (reply.own > generations.Of(from)) generations.Begin(from, reply.own);
   CheckReplies();
 }
 
 void Rejoining::CheckReplies() {
-  Generation newest;
+  const auto& replies = attempt_->replies;
+  const auto may_be_new = [&](NodeId node) {
+    return replies.contains(node) &&
+           (replies.at(node).may_be_new || PLANTED_BUG(kEmptyDiskTakenForNew));
+  };
   const bool may_found = core_->seam.may_found && !members_->generations.configuration.changed();
-  bool agreed = true, is_new = may_found && members_->generations.blank != 0;
-  for (ReplicaIndex i = 0; i < members_->group.size; ++i) {
-    if (i == members_->group.self) continue;
-    const std::optional<Attempt::Reply>& reply = attempt_->replies[i];
-    if (!reply.has_value()) return;
-    newest = std::max(newest, reply->known);
-    agreed = agreed && reply->known == attempt_->generation;
-    is_new = is_new && (reply->may_be_new || PLANTED_BUG(kEmptyDiskTakenForNew));
+  if (may_found && members_->generations.blank != 0 &&
+      std::ranges::all_of(members_->groups.neighbours(), may_be_new)) {
+    return FinishAsNew();
   }
-  if (is_new) return FinishAsNew();
+  if (!Awaited().empty()) return;
+  Generation newest;
+  bool agreed = true;
+  for (const NodeId node : Others()) {
+    newest = std::max(newest, replies.at(node).known);
+    agreed = agreed && replies.at(node).known == attempt_->generation;
+  }
   if (agreed && attempt_->generation != Generation()) return Finish();
   attempt_->generation = std::max(newest, members_->generations.own).Next();
   AskAll();
@@ -82,6 +98,8 @@ void Rejoining::Finish() {
     SOMETIMES(kRejoined);
     const bool again = End();
     members_->BeginGeneration();
+    // Members that were not asked follow when they become neighbours.
+    for (auto& [node, known] : members_->spoken_as) known = members_->generations.own;
     if (again) return Begin();
     heartbeats_->SendAll();  // from now on its vote counts
     if (core_->seam.observer != nullptr) core_->seam.observer->OnAnnounced();
@@ -117,10 +135,10 @@ bool Rejoining::End() {
 }
 
 std::vector<NodeId> Rejoining::Awaited() const {
-  const Group& group = members_->group;
+  if (attempt_ == nullptr) return {};
   std::vector<NodeId> awaited;
-  for (ReplicaIndex i = 0; attempt_ != nullptr && i < group.size; ++i) {
-    if (i != group.self && !attempt_->replies[i].has_value()) awaited.push_back(group.nodes[i]);
+  for (const NodeId node : Others()) {
+    if (!attempt_->replies.contains(node)) awaited.push_back(node);
   }
   return awaited;
 }
@@ -130,15 +148,14 @@ std::vector<NodeId> Rejoining::Awaited() const {
 void Rejoining::Receive(NodeId from, const RejoinQuery& query) {
   Generations& generations = members_->generations;
   const Generation known = std::max(generations.Of(from), query.generation);
-  const ReplicaIndex index = members_->group.IndexOf(from);
   generations.Meet(from, query.blank);
   // The last one of a new cluster may have come: no need to wait for the next time-out.
-  if (generations.blank != 0 && !attempt_->replies[index].has_value()) {
+  if (generations.blank != 0 && !attempt_->replies.contains(from)) {
     members_->Send(from, std::make_shared<const Message>(RejoinQuery{
                              attempt_->round, attempt_->generation, generations.blank}));
   }
   auto reply = std::make_shared<const Message>(
-      RejoinReply{query.round, known, members_->spoken_as[index], generations.blank,
+      RejoinReply{query.round, known, members_->spoken_as.at(from), generations.blank,
                   generations.MayBeNew(from, query.blank)});
   if (query.generation < known || known == Generation()) return members_->Send(from, reply);
   if (known > generations.Of(from)) PutAside(from, known);
@@ -149,12 +166,14 @@ void Rejoining::PutAside(NodeId other, Generation generation) {
   SOMETIMES(kGenerationBegun);
   members_->generations.Begin(other, generation);
   if (PLANTED_BUG(kEarlierGenerationBelieved)) return;
-  const ReplicaIndex index = members_->group.IndexOf(other);
-  objects_->ForEach([index](Object& object) { object.protocol.Disregard(index); });
+  objects_->ForEach([other](Object& object) {
+    const Group& group = object.log().group();
+    if (group.Contains(other)) object.protocol.Disregard(group.IndexOf(other));
+  });
 }
 
 void Rejoining::Regroup() {
-  if (attempt_ != nullptr) attempt_->replies.fill(std::nullopt);
+  if (attempt_ != nullptr) attempt_->replies.clear();
 }
 
 void Rejoining::Follow(NodeId from, Generation generation) {

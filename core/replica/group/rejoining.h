@@ -14,12 +14,15 @@
 // this replica votes for something else. Objects that were not forgotten are served all the time.
 // What this replica says about them is true in any generation, so it uses the generation that each
 // receiver knows.
+//
+// The others are its neighbours, and the keepers of the configuration: only these can tell that it
+// has no further neighbours (../membership/members_object.h).
 #ifndef PAXOSSTORE_CORE_REPLICA_GROUP_REJOINING_H_
 #define PAXOSSTORE_CORE_REPLICA_GROUP_REJOINING_H_
 
-#include <array>
+#include <map>
 #include <memory>
-#include <optional>
+#include <set>
 #include <vector>
 
 #include "core/replica/group/heartbeats.h"
@@ -55,11 +58,12 @@ class Rejoining {
       Generation known;  // of this replica
       bool may_be_new = false;
     };
-    std::array<std::optional<Reply>, kReplicasMax> replies;  // answers in this round
-    bool finished = false;  // all others know; this is being made durable
-    bool again = false;     // something more was forgotten in the meantime
+    std::map<NodeId, Reply> replies;  // answers in this round
+    bool finished = false;            // all others know; this is being made durable
+    bool again = false;               // something more was forgotten in the meantime
   };
 
+  std::set<NodeId> Others() const;
   void AskAll();
   void CheckReplies();
   void Finish();

@@ -2,46 +2,127 @@
 
 #include <algorithm>
 #include <string>
+#include <utility>
 
+#include "core/base/planted_bug.h"
 #include "core/paxos/group.h"
 
 namespace paxosstore {
+namespace {
 
-absl::StatusOr<Configuration> AfterChange(const Configuration& now, const MemberChange& change) {
+using Kind = MemberChange::Kind;
+
+// Null: it is allowed.
+const char* WhyNot(const MemberChange& change, const SlotGroup& group) {
+  const size_t size = group.nodes.size();
+  if (change.kind != Kind::kAdd) {
+    return size > kMembersMin
+               ? nullptr
+               : "cannot go: fewer than three members would be left; add another one first";
+  }
+  if (size < kMembersMin) return "cannot join a single node";
+  return size < kReplicasMax ? nullptr : "cannot join: there are five members; remove one first";
+}
+
+std::vector<SlotGroup> Altered(const std::vector<SlotGroup>& before, const MemberChange& change,
+                               ConfigurationId next) {
+  std::vector<SlotGroup> groups;
+  for (const SlotGroup& group : before) {
+    SlotSet altered;
+    if (change.Alters(group))
+      altered = change.slots.empty() ? group.slots : change.slots & group.slots;
+    const SlotSet rest = group.slots - altered;
+    for (const Slots& slots : rest.ranges()) groups.push_back({slots, group.nodes, group.since});
+    std::vector<NodeId> nodes = group.nodes;
+    const NodeId node = change.member.id;
+    if (std::erase(nodes, node) == 0) nodes.insert(std::ranges::upper_bound(nodes, node), node);
+    const bool is_news = change.kind == Kind::kAdd || !PLANTED_BUG(kReleaseNeedsNoTakeover);
+    for (const Slots& slots : altered.ranges())
+      groups.push_back({slots, nodes, is_news ? next : group.since});
+  }
+  std::ranges::sort(groups, {}, [](const SlotGroup& group) { return group.slots.first; });
+  return groups;
+}
+
+// One that has just changed stays apart: only its objects have to be taken over.
+void JoinEqualGroups(Configuration& next) {
+  std::vector<SlotGroup> joined;
+  for (const SlotGroup& group : next.groups) {
+    SlotGroup* const last = joined.empty() ? nullptr : &joined.back();
+    if (last == nullptr || last->nodes != group.nodes ||
+        last->slots.last + 1 != group.slots.first ||
+        (last->since == next.id) != (group.since == next.id)) {
+      joined.push_back(group);
+    } else {
+      last->slots.last = group.slots.last;
+      last->since = std::max(last->since, group.since);
+    }
+  }
+  const auto has_all = [&next](const SlotGroup& group) { return group.nodes == next.Nodes(); };
+  if (std::ranges::all_of(joined, has_all)) joined.clear();
+  next.groups = std::move(joined);
+  if (!next.groups.empty()) next.data_format = kDataFormatOfGroups;
+}
+
+}  // namespace
+
+bool MemberChange::Alters(const SlotGroup& group) const {
+  return group.Has(member.id) != (kind == Kind::kAdd) &&
+         (slots.empty() || !(slots & group.slots).empty());
+}
+
+absl::StatusOr<Configuration> AfterChange(const Configuration& now, const MemberChange& change,
+                                          const SlotSet& of_shard) {
   const NodeId node = change.member.id;
   const auto refuse = [node](const std::string& why) {
     return absl::FailedPreconditionError("node " + ToString(node) + " " + why);
   };
-  const Member* const known = now.Find(node);
+  if (change.slots.empty() && !now.groups.empty())
+    return refuse(
+        "cannot come or go as a whole: the slots lie on different nodes; upgrade paxosctl");
+  const bool is_member = now.Find(node) != nullptr;
+  if (change.kind == Kind::kAdd && now.WasRemoved(node))
+    return refuse("was removed, and an id is never used again");
+  if (change.kind == Kind::kRemove && !is_member && !now.WasRemoved(node))
+    return refuse("is no member");
   Configuration next = now;
   next.id = now.id.Next();
-  next.data_format = kDataFormatOfMoves;
+  next.data_format = std::max(now.data_format, kDataFormatOfMoves);
+  next.groups = now.GroupsIn(of_shard);
+  bool alters = false;
+  for (SlotGroup& group : next.groups) {
+    // Founders that have lost a disk may lack elements, and nobody has asked them. So they all take
+    // over from each other, before any of them goes.
+    if (!now.changed()) group.since = next.id;
+    if (!change.Alters(group)) continue;
+    alters = true;
+    if (const char* why = WhyNot(change, group)) return refuse(why);
+  }
+  if (!alters) return now;
   if (next.id > kLastConfiguration)
     return refuse("cannot come or go: the members have changed too often");
-  if (change.kind != MemberChange::Kind::kAdd) {
-    const bool for_good = change.kind == MemberChange::Kind::kRemove;
-    if (for_good ? now.WasRemoved(node) : known == nullptr) return now;
-    if (known == nullptr) return refuse("is no member");
-    if (now.members.size() <= kMembersMin) {
-      return refuse("cannot go: fewer than three members would be left; add another one first");
-    }
-    // Founders that have lost a disk may lack elements, and nobody has asked them. So they take
-    // over from each other first.
-    if (!now.changed()) return next;
-    std::erase(next.members, *known);
-    if (for_good) next.former.push_back(node);
-    return next;
+  if (now.changed() || change.kind == Kind::kAdd)
+    next.groups = Altered(next.groups, change, next.id);
+  if (!is_member) {
+    const auto added = next.members.insert(
+        std::ranges::upper_bound(next.members, node, {}, &Member::id), change.member);
+    added->generation = FirstGeneration(next.id);
+  } else if (std::ranges::none_of(next.groups, [node](const auto& one) { return one.Has(node); })) {
+    std::erase(next.members, *now.Find(node));
+    if (change.kind == Kind::kRemove) next.former.push_back(node);
   }
-  if (known != nullptr) return now;
-  if (now.WasRemoved(node)) return refuse("was removed, and an id is never used again");
-  if (now.members.size() < kMembersMin) return refuse("cannot join a single node");
-  if (now.members.size() == kReplicasMax) {
-    return refuse("cannot join: there are five members; remove one first");
-  }
-  const auto added = next.members.insert(
-      std::ranges::upper_bound(next.members, node, {}, &Member::id), change.member);
-  added->generation = FirstGeneration(next.id);
+  JoinEqualGroups(next);
   return next;
+}
+
+bool IsMajority(const std::vector<NodeId>& nodes, const SlotGroup& group) {
+  const auto count = std::ranges::count_if(nodes, [&](NodeId node) { return group.Has(node); });
+  return 2 * count > std::ssize(group.nodes);
+}
+
+bool IsMajority(const std::vector<NodeId>& nodes, const Configuration& configuration) {
+  return std::ranges::all_of(configuration.GroupsIn(SlotSet::All()),
+                             [&](const SlotGroup& group) { return IsMajority(nodes, group); });
 }
 
 }  // namespace paxosstore

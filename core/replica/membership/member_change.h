@@ -10,27 +10,37 @@
 
 namespace paxosstore {
 
+// One node gets slots, or gives them away.
 struct MemberChange {
   enum class Kind : uint8_t {
     kAdd,
-    kRemove,   // the node leaves the cluster, and keeps its files
-    kRelease,  // the node gives this shard away, deletes it, and may get it again
+    kRemove,   // if it holds nothing afterwards, it leaves the cluster, and keeps its files
+    kRelease,  // it deletes their objects, and may get them again
   };
   Kind kind = Kind::kAdd;
-  Member member;  // to leave, it needs only its id
+  Member member;       // only a new one needs more than its id
+  SlotSet slots = {};  // empty: all, of a shard that has one group
+
+  bool Alters(const SlotGroup& group) const;
 };
 
 // The next configuration on the way; `now` itself if the change has been made. FailedPrecondition,
-// with the reason, if it is not allowed.
-absl::StatusOr<Configuration> AfterChange(const Configuration& now, const MemberChange& change);
+// with the reason, if it is not allowed. `of_shard`: Placement::SlotsOf.
+absl::StatusOr<Configuration> AfterChange(const Configuration& now, const MemberChange& change,
+                                          const SlotSet& of_shard = SlotSet::All());
+
+// Whether `nodes` has a majority of the group; of each group.
+bool IsMajority(const std::vector<NodeId>& nodes, const SlotGroup& group);
+bool IsMajority(const std::vector<NodeId>& nodes, const Configuration& configuration);
 
 // As one replica sees it.
 struct Membership {
   Configuration configuration;
-  uint64_t blank = 0;              // while it waits to be added: what Member::blank has to be
-  std::vector<NodeId> taken_over;  // members that have taken over all objects
-  uint64_t objects_taken = 0;      // by this one, so far
-  uint64_t objects = 0;            // that it holds
+  uint64_t blank = 0;                // while it waits to be added: what Member::blank has to be
+  std::vector<NodeId> taken_over;    // members that have taken over all objects
+  uint64_t objects_taken = 0;        // by this one, so far
+  uint64_t objects = 0;              // that it holds
+  std::vector<NodeId> keepers = {};  // members_object.h
 };
 
 }  // namespace paxosstore

@@ -17,6 +17,10 @@ std::string MembersObjectOf(const Placement& placement, ShardId shard) {
   }
 }
 
+std::vector<NodeId> KeepersOf(const Placement& placement, ShardId shard, const Configuration& now) {
+  return now.groups.empty() ? now.Nodes() : now.HoldersOf(MembersObjectOf(placement, shard));
+}
+
 Request ReplaceConfiguration(const std::string& object, const Configuration& now,
                              const Configuration& next) {
   std::vector<std::string> set = {"SET", "members", Encode(next)};

@@ -1,11 +1,13 @@
 // Each shard agrees on its members in an object of its own, which holds one string. No client can
-// reach it: the object of a key never has a {tag} in its name.
+// reach it: the object of a key never has a {tag} in its name. Like any object it has a slot, and
+// moves with it. The nodes that hold it are the *keepers* of the configuration.
 #ifndef PAXOSSTORE_CORE_REPLICA_MEMBERSHIP_MEMBERS_OBJECT_H_
 #define PAXOSSTORE_CORE_REPLICA_MEMBERSHIP_MEMBERS_OBJECT_H_
 
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "core/paxos/value.h"
 #include "core/paxoslog/configuration.h"
@@ -20,6 +22,7 @@ inline bool IsMembersObject(std::string_view name) {
 }
 // The prefix and the first number with which the name belongs to this shard.
 std::string MembersObjectOf(const Placement& placement, ShardId shard);
+std::vector<NodeId> KeepersOf(const Placement& placement, ShardId shard, const Configuration& now);
 
 // Writes `next` if the object still holds `now`.
 Request ReplaceConfiguration(const std::string& object, const Configuration& now,

@@ -26,7 +26,12 @@ Reconfiguration::Reconfiguration(ShardCore* core, Members* members, Objects* obj
       objects_(objects),
       requests_(requests),
       hooks_(std::move(hooks)),
-      takeover_(core, members, objects, requests, [this] { TellAll(); }) {}
+      takeover_(core, members, objects, requests,
+                [this] {
+                  TellAll();
+                  RemoveLeftovers();
+                }),
+      leftovers_(core, members, objects) {}
 
 void Reconfiguration::Start() {
   TellAgainAndAgain();
@@ -58,6 +63,7 @@ Membership Reconfiguration::membership() const {
     const bool has_said = said == taken_over_.end() ? !now.changed() : said->second >= now.id;
     if (node == core_->seam.self ? takeover_.done() : has_said) told.taken_over.push_back(node);
   }
+  told.keepers = KeepersOf(*core_->seam.placement, core_->seam.shard, now);
   return told;
 }
 
@@ -65,9 +71,10 @@ Membership Reconfiguration::membership() const {
 
 absl::Status Reconfiguration::Change(const MemberChange& change) {
   const Configuration& now = members_->configuration;
-  ASSIGN_OR_RETURN(Configuration next, AfterChange(now, change));
+  ASSIGN_OR_RETURN(Configuration next,
+                   AfterChange(now, change, core_->seam.placement->SlotsOf(core_->seam.shard)));
   if (next.id == now.id) return absl::OkStatus();
-  RETURN_IF_ERROR(MayChangeNow(next));
+  RETURN_IF_ERROR(MayChangeNow(change, next));
   if (change.member.blank == Generations::kBlankWithoutNumber) {
     return absl::UnavailableError("the new node had not finished its start");
   }
@@ -88,25 +95,33 @@ absl::Status Reconfiguration::Change(const MemberChange& change) {
   return absl::UnavailableError("the members have not agreed on it yet");
 }
 
-absl::Status Reconfiguration::MayChangeNow(const Configuration& next) const {
-  if (core_->seam.store->data_format() < kDataFormatOfMoves) {
+absl::Status Reconfiguration::MayChangeNow(const MemberChange& change,
+                                           const Configuration& next) const {
+  const Group* const keepers = members_->groups.Of(ObjectName());
+  if (keepers == nullptr) return absl::UnavailableError("other nodes keep the configuration");
+  if (core_->seam.store->data_format() < next.data_format) {
     return absl::UnavailableError(
-        "not all nodes have been seen with a program that can change members");
+        "not all nodes have been seen with a program that can make this change");
   }
-  if (!core_->seam.store->HasRoom() || members_->TooFewHaveRoom()) {
+  if (!core_->seam.store->HasRoom() || members_->TooFewHaveRoom(*keepers)) {
     return absl::UnavailableError("disks are full");
   }
-  const bool taken_over = membership().taken_over.size() >= members_->group.Majority();
-  if (!taken_over && !PLANTED_BUG(kChangeBeforeTakeover)) {
-    return absl::UnavailableError("no majority has taken over all objects since the last change");
+  const std::vector<NodeId> taken_over = membership().taken_over;
+  for (const SlotGroup& group : members_->configuration.GroupsIn(SlotSet::All())) {
+    const bool may = MUTATE(kKeepersSpeakForAll, IsMajority(taken_over, group),
+                            IsMajority(taken_over, SlotGroup{{}, membership().keepers}));
+    if (change.Alters(group) && !may && !PLANTED_BUG(kChangeBeforeTakeover))
+      return absl::UnavailableError("no majority has taken over all objects since the last change");
   }
   // Not a matter of safety. But members without a majority could not even take the change back. So
   // a newcomer does not count: nobody has heard it yet.
-  const auto up = std::ranges::count_if(
-      next.Nodes(), [this](NodeId node) { return members_->SurelyVotes(node); });
-  if (2 * up <= std::ssize(next.members)) {
-    return absl::UnavailableError(
-        "too few of the other members are up to be a majority afterwards");
+  std::vector<NodeId> up = next.Nodes();
+  std::erase_if(up, [this](NodeId node) { return !members_->SurelyVotes(node); });
+  for (const SlotGroup& group : next.GroupsIn(SlotSet::All())) {
+    if (group.since == next.id && !IsMajority(up, group)) {
+      return absl::UnavailableError(
+          "too few of the other members are up to be a majority afterwards");
+    }
   }
   return absl::OkStatus();
 }
@@ -134,7 +149,7 @@ bool Reconfiguration::Admits(NodeId from, const Frame& frame) {
     return false;
   }
   if (message.configuration < own && !PLANTED_BUG(kOlderConfigurationHeard)) return false;
-  if (members_->group.size == 0) return false;
+  if (members_->groups.all().empty()) return false;
   // Who has lost its disk may have known of a change. Then the new member has heard its votes, and
   // has to be among those who discard them.
   const bool rejoins = std::holds_alternative<RejoinQuery>(message.body);
@@ -147,7 +162,7 @@ bool Reconfiguration::ChangeMayBeChosen() {
   bool stored = false;
   core_->seam.store->Visit(kMembersObjectPrefix, 1,
                            [&](const EntryStore::Summary& s) { stored |= s.object == name; });
-  if (!stored) return adopting();
+  if (!stored || members_->groups.Of(name) == nullptr) return adopting();
   const Object* object = objects_->Get(name);
   if (object == nullptr || adopting()) return true;
   const std::optional<Configuration> pending =
@@ -164,6 +179,14 @@ void Reconfiguration::Receive(NodeId from, const MembersNotice& notice) {
   // Who has lost its disk takes it back.
   taken_over_[from] = notice.taken_over ? notice.configuration.id : ConfigurationId();
   Adopt(notice.configuration);
+  RemoveLeftovers();
+}
+
+void Reconfiguration::RemoveLeftovers() {
+  const Configuration& now = members_->configuration;
+  if (core_->failed || now.groups.empty() || !is_member()) return;
+  if (IsMajority(membership().taken_over, now) || PLANTED_BUG(kRemovedBeforeTakeover))
+    leftovers_.Remove();
 }
 
 void Reconfiguration::Adopt(const Configuration& newer) {
@@ -203,6 +226,9 @@ void Reconfiguration::Adopt(const Configuration& newer) {
 
 void Reconfiguration::CountBy(const Configuration& durable) {
   if (durable.id <= members_->configuration.id) return;
+  if (leftovers_.in_flight()) {
+    return core_->seam.store->Barrier(core_->IfDurable([this, durable] { CountBy(durable); }));
+  }
   const std::vector<NodeId> before = members_->configuration.Nodes();
   if (!is_member()) members_->BeginGeneration();
   members_->Regroup(durable);

@@ -1,12 +1,17 @@
 // Changes the members of a shard while it serves.
 //
-// 1. A change adds or removes one member, so that any two majorities before and after it overlap
-//    (Ongaro, "Consensus: Bridging Theory and Practice", 2014, section 4.1). The members agree on
+// 1. A change gives slots to one node, or takes them from it. So for each object any two
+//    majorities before and after it overlap
+//    (Ongaro, "Consensus: Bridging Theory and Practice", 2014, section 4.1). The keepers agree on
 //    it as on any write (members_object.h).
 // 2. A replica that learns of it makes it durable. Then it counts by the new members, and names
 //    their configuration in each message. It refuses messages that name an older one. Its own votes
 //    stay, and are reported as before.
-// 3. The next change waits until a majority has taken over all objects (takeover.h).
+// 3. The next change of a group waits until a majority of it has taken over all objects
+//    (takeover.h). So does the removal of what was given away (leftovers.h).
+//
+// Rule 2 seals a slot in its old group, also for objects that do not exist: once a majority of the
+// new group answers, every majority of the old one has a replica that refuses.
 //
 // A replica that has left serves nothing, but goes on telling the members: it may be the only
 // one that knows.
@@ -26,6 +31,7 @@
 
 #include "absl/status/status.h"
 #include "core/replica/group/members.h"
+#include "core/replica/membership/leftovers.h"
 #include "core/replica/membership/member_change.h"
 #include "core/replica/membership/takeover.h"
 #include "core/replica/objects.h"
@@ -65,7 +71,8 @@ class Reconfiguration {
     return members_->generations.configuration.id > members_->configuration.id;
   }
   std::string ObjectName() const;
-  absl::Status MayChangeNow(const Configuration& next) const;
+  absl::Status MayChangeNow(const MemberChange& change, const Configuration& next) const;
+  void RemoveLeftovers();
   bool ChangeMayBeChosen();
   void Receive(NodeId from, const MembersNotice& notice);
   void Adopt(const Configuration& newer);
@@ -80,6 +87,7 @@ class Reconfiguration {
   Requests* requests_;
   Hooks hooks_;
   Takeover takeover_;
+  Leftovers leftovers_;
   std::map<NodeId, ConfigurationId> taken_over_;       // by the others, as they have said
   std::map<NodeId, Instant> quiet_until_;              // towards those that are behind
   std::vector<std::pair<NodeId, Frame>> early_;        // of the configuration that is being adopted

@@ -32,19 +32,31 @@ void Takeover::Start() {
   Stop();
   page_ = {};
   taken_ = reading_ = 0;
-  if (!done()) List();
+  if (done()) return;
+  due_ = {};
+  const ConfigurationId last = MUTATE(kEarlierChangeNotTakenOver, members_->generations.taken_over,
+                                      members_->configuration.id.Previous());
+  for (const SlotGroup& group : members_->configuration.GroupsIn(SlotSet::All())) {
+    if (group.since > last && group.Has(core_->seam.self)) due_ = due_ | group.slots;
+  }
+  due_.empty() ? Finish() : List();
 }
 
 void Takeover::List() {
   // The own list counts towards the majority.
   if (!members_->generations.knows_all) return Later(core_->options.resend_after, &Takeover::List);
   const ListQuery query{core_->NextRound(), page_.upto};
-  requests_->listing.Next(query, {{core_->seam.self, NamesHeld(*core_->seam.store, query)}},
-                          InThisRun([this](ObjectPage page) {
-                            if (!page.refused.empty()) return List();
-                            page_ = std::move(page);
-                            ReadSome();
-                          }));
+  const NodeId self = core_->seam.self;
+  requests_->listing.Next(
+      query, {{self, ListShared(*core_->seam.store, *members_, *objects_, self, query)}},
+      InThisRun([this](ObjectPage page) {
+        if (!page.refused.empty()) return List();
+        page_ = std::move(page);
+        std::erase_if(page_.objects, [this](const std::string& name) {
+          return !due_.Contains(SlotOfObject(name));
+        });
+        ReadSome();
+      }));
 }
 
 void Takeover::ReadSome() {

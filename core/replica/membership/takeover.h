@@ -10,7 +10,8 @@
 //   earlier members, and rely on it that no lower ballot succeeds.
 //
 // Those who answer count by the new members already. So the earlier ones cannot decide anything
-// afterwards. Nothing is written for an object that is up to date.
+// afterwards. Nothing is written for an object that is up to date, and nothing is read of a group
+// that has not changed since the last takeover.
 #ifndef PAXOSSTORE_CORE_REPLICA_MEMBERSHIP_TAKEOVER_H_
 #define PAXOSSTORE_CORE_REPLICA_MEMBERSHIP_TAKEOVER_H_
 
@@ -61,6 +62,7 @@ class Takeover {
   std::function<void()> ended_;
   ConfigurationId done_in_ = members_->generations.taken_over;
   uint64_t run_ = 0;
+  SlotSet due_;
   ObjectPage page_;     // with the objects that are left of it
   size_t reading_ = 0;  // objects
   Instant read_at_;     // when that began

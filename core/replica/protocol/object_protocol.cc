@@ -207,6 +207,13 @@ void ObjectProtocol::Regroup(const Group* group, NodeId fixed_owner, ProtocolSte
   AskOthers(/*all=*/true, {}, step);
 }
 
+void ObjectProtocol::Retire(ProtocolStep& step) {
+  log_.Retire();
+  read_.reset();
+  recovery_.reset();
+  StopAlarm(step);
+}
+
 // What the log asks for, and what follows from it for the read and the alarm.
 void ObjectProtocol::Add(Effects&& fx, bool again, ProtocolStep& step) {
   for (Effects::Write& write : fx.writes) step.actions.emplace_back(std::move(write));

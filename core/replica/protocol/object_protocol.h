@@ -87,6 +87,8 @@ class ObjectProtocol {
   void Disregard(ReplicaIndex replica);
   // The members have changed: asks the new ones whatever is open. Arguments as for the constructor.
   void Regroup(const Group* group, NodeId fixed_owner, ProtocolStep& step);
+  // This replica does not hold the object any more: ends all that is open, until Regroup.
+  void Retire(ProtocolStep& step);
   // The alarm went off. False if there was nothing left to do.
   bool OnAlarm(ProtocolStep& step);
 

@@ -42,6 +42,7 @@ void Expiry::RemoveExpired() {
   const Shard::Context& seam = core_->seam;
   seam.store->VisitExpired(
       now_s, core_->options.expire_objects, [&](std::string_view name, uint32_t first_s) {
+        if (members_->groups.Of(name) == nullptr) return;
         const bool preferred = members_->Preferred(name) == seam.self;
         due.push_back({std::string(name), preferred || now_s - first_s >= kPatienceSeconds});
       });

@@ -49,7 +49,7 @@ void Fairness::PassOver(Object& object) {
   PaxosMessage message;
   message.object = object.name;
   message.claim = {own->since, static_cast<uint32_t>(own->pause.ns / 1000)};
-  members_->SendToOthers(std::make_shared<const Message>(std::move(message)));
+  members_->SendToOthers(object.log().group(), std::make_shared<const Message>(std::move(message)));
 }
 
 void Fairness::Receive(NodeId from, const std::string& name, const EntryClaim& claim) {

@@ -4,26 +4,30 @@
 #include <set>
 #include <utility>
 
+#include "core/base/planted_bug.h"
+
 namespace paxosstore {
 
 ObjectListing::~ObjectListing() {
   for (auto& [round, listing] : listings_) context_.executor->Cancel(listing.timer);
 }
 
-void ObjectListing::Next(ListQuery query, std::optional<std::pair<NodeId, ListReply>> own,
-                         ObjectPageFn done) {
+void ObjectListing::Next(ListQuery query, std::optional<Own> own, ObjectPageFn done) {
   const uint64_t round = query.round;
   Listing& listing = listings_[round];
   listing.query = std::move(query);
   listing.done = std::move(done);
   listing.deadline = context_.clock->Now() + context_.timeout;
-  if (own.has_value()) listing.replies.insert(*std::move(own));
+  if (own.has_value()) listing.replies[own->node] = std::move(own->reply);
+  if (own.has_value() && own->has_all) listing.has_all = own->node;
   Ask(listing);
   EndIfComplete(round);
 }
 
 void ObjectListing::Ask(Listing& listing) {
-  for (const NodeId node : context_.replicas) {
+  std::set<NodeId> replicas;
+  for (const auto& group : context_.groups) replicas.insert(group.begin(), group.end());
+  for (const NodeId node : replicas) {
     if (!listing.replies.contains(node)) context_.ask(node, listing.query);
   }
   listing.timer = context_.executor->After(context_.resend_after,
@@ -45,8 +49,8 @@ void ObjectListing::Receive(NodeId from, const ListReply& reply) {
   EndIfComplete(reply.round);
 }
 
-void ObjectListing::Regroup(std::vector<NodeId> replicas, NodeId self) {
-  context_.replicas = std::move(replicas);
+void ObjectListing::Regroup(Groups groups, NodeId self) {
+  context_.groups = std::move(groups);
   for (auto& [round, listing] : listings_) {
     std::erase_if(listing.replies, [self](const auto& reply) { return reply.first != self; });
   }
@@ -58,12 +62,19 @@ void ObjectListing::RefuseAll(const std::string& why) {
 
 void ObjectListing::EndIfComplete(uint64_t round) {
   const auto& replies = listings_.at(round).replies;
-  if (replies.size() <= context_.replicas.size() / 2) return;
+  const auto has_answered = [&replies](const std::vector<NodeId>& group) {
+    const auto count = std::ranges::count_if(group, [&](NodeId n) { return replies.contains(n); });
+    return 2 * count > std::ssize(group);
+  };
+  if (!MUTATE(kListedByOneGroup, std::ranges::all_of(context_.groups, has_answered),
+              std::ranges::any_of(context_.groups, has_answered))) {
+    return;
+  }
   // Only as far as all of them have looked.
   ObjectPage page;
   page.finished = true;
+  page.live_keys = CountKeys(listings_.at(round));
   for (const auto& [node, names] : replies) {
-    page.live_keys = std::max(page.live_keys, names.live_keys);
     if (names.finished) continue;
     page.upto = page.finished ? names.upto : std::min(page.upto, names.upto);
     page.finished = false;
@@ -76,6 +87,25 @@ void ObjectListing::EndIfComplete(uint64_t round) {
   }
   page.objects.assign(objects.begin(), objects.end());
   End(round, std::move(page));
+}
+
+// A replica may still be taking over, so the largest number counts.
+uint64_t ObjectListing::CountKeys(const Listing& listing) const {
+  uint64_t keys = 0;
+  for (size_t i = 0; i < context_.groups.size(); ++i) {
+    uint64_t of_group = 0;
+    for (const NodeId node : context_.groups[i]) {
+      const auto found = listing.replies.find(node);
+      if (found == listing.replies.end()) continue;
+      const ListReply& reply = found->second;
+      const uint64_t told =
+          i < reply.keys_by_group.size() ? reply.keys_by_group[i] : reply.live_keys;
+      of_group = node == listing.has_all ? told : std::max(of_group, told);
+      if (node == listing.has_all) break;
+    }
+    keys += of_group;
+  }
+  return keys;
 }
 
 void ObjectListing::End(uint64_t round, ObjectPage page) {

@@ -1,9 +1,9 @@
 // Lists the objects of a shard that may have keys, page by page, for commands on the whole key
 // space.
 //
-// It asks every replica, and takes what a majority names. This covers every acknowledged write,
-// because some replica of every majority knows it. The pages are no snapshot: an object that
-// appears meanwhile may be missing.
+// It asks every replica, and takes what a majority of each group names. This covers every
+// acknowledged write, because some replica of every majority knows it. The pages are no snapshot:
+// an object that appears meanwhile may be missing.
 #ifndef PAXOSSTORE_CORE_REPLICA_REQUESTS_OBJECT_LISTING_H_
 #define PAXOSSTORE_CORE_REPLICA_REQUESTS_OBJECT_LISTING_H_
 
@@ -23,10 +23,17 @@ namespace paxosstore {
 
 class ObjectListing {
  public:
+  using Groups = std::vector<std::vector<NodeId>>;
+  // What this node itself answers.
+  struct Own {
+    NodeId node;
+    ListReply reply;
+    bool has_all = false;  // of its groups: its numbers of keys count, and no others
+  };
   struct Context {
     Clock* clock;
     Executor* executor;
-    std::vector<NodeId> replicas;  // all that hold the objects
+    Groups groups;  // all that hold the objects
     std::function<void(NodeId to, const ListQuery& query)> ask;
     Duration resend_after;
     Duration timeout;
@@ -36,12 +43,11 @@ class ObjectListing {
   ObjectListing(const ObjectListing&) = delete;
   ObjectListing& operator=(const ObjectListing&) = delete;
 
-  // The answer to `query`, whose round is a new one. `own`: what this node itself answers, if it is
-  // a replica. `done` runs later, never inside the call.
-  void Next(ListQuery query, std::optional<std::pair<NodeId, ListReply>> own, ObjectPageFn done);
+  // The answer to `query`, whose round is a new one. `done` runs later, never inside the call.
+  void Next(ListQuery query, std::optional<Own> own, ObjectPageFn done);
   void Receive(NodeId from, const ListReply& reply);
   // These hold the objects now, and have to answer again; all but `self`.
-  void Regroup(std::vector<NodeId> replicas, NodeId self);
+  void Regroup(Groups groups, NodeId self);
   void RefuseAll(const std::string& why);
 
  private:
@@ -50,11 +56,13 @@ class ObjectListing {
     ObjectPageFn done;
     Instant deadline;
     std::map<NodeId, ListReply> replies;
+    NodeId has_all;
     TimerId timer;
   };
   void Ask(Listing& listing);
   void OnTimer(uint64_t round);
   void EndIfComplete(uint64_t round);
+  uint64_t CountKeys(const Listing& listing) const;
   void End(uint64_t round, ObjectPage page);
 
   Context context_;

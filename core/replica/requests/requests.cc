@@ -27,11 +27,17 @@ uint32_t NeedsDataFormat(const Request& request) {
   return format;
 }
 
+ObjectListing::Groups GroupsOf(const Members& members) {
+  ObjectListing::Groups groups;
+  for (const Group* group : members.groups.all())
+    groups.emplace_back(group->Nodes().begin(), group->Nodes().end());
+  return groups;
+}
+
 ObjectListing::Context ListingOf(ShardCore* core, Members* members) {
-  const Group& group = members->group;
   return {core->seam.clock,
           core->seam.executor,
-          {group.nodes.begin(), group.nodes.begin() + group.size},
+          GroupsOf(*members),
           [members](NodeId to, const ListQuery& query) {
             members->Send(to, std::make_shared<const Message>(query));
           },
@@ -72,9 +78,9 @@ void Requests::ListObjects(const std::string& after, uint32_t limit, ObjectPageF
     });
   }
   const ListQuery query{core_->NextRound(), after, limit, /*with_keys=*/true};
-  ListReply own = NamesHeld(*core_->seam.store, query);
-  own.live_keys = objects_->live_keys();
-  listing.Next(query, {{members_->group.SelfId(), std::move(own)}}, std::move(done));
+  const NodeId self = core_->seam.self;
+  listing.Next(query, {{self, ListShared(*core_->seam.store, *members_, *objects_, self, query)}},
+               std::move(done));
 }
 
 void Requests::Submit(Request request, ResultFn done) {
@@ -83,6 +89,8 @@ void Requests::Submit(Request request, ResultFn done) {
 }
 
 void Requests::Queue(Request request, ResultFn done) {
+  const Group* const group = members_->groups.Of(request.object);
+  if (group == nullptr) return queue.RefuseLater(std::move(done), kGivenAway);
   if (queue.size() >= core_->options.queue_total_max) {
     return queue.RefuseLater(std::move(done), "too many requests wait on this shard");
   }
@@ -90,7 +98,7 @@ void Requests::Queue(Request request, ResultFn done) {
     const bool here = !core_->seam.store->HasRoom();
     if (here) SOMETIMES(kRefusedForFullDisk);
     if (here) return queue.RefuseLater(std::move(done), "the disk of this node is full");
-    if (members_->TooFewHaveRoom()) {
+    if (members_->TooFewHaveRoom(*group)) {
       SOMETIMES(kRefusedForOthersRoom);
       return queue.RefuseLater(std::move(done), "the disks of too many nodes are full");
     }
@@ -137,22 +145,37 @@ void Requests::RefuseAll(const char* why) {
   listing.RefuseAll(why);
   waiting.RefuseAll(why);
   long_reads_.RefuseAll(why);
+  objects_->ForEach([&](Object& object) { Refuse(object, why); });
+  queue.ForgetAll();
+}
+
+void Requests::Regroup() {
+  listing.Regroup(GroupsOf(*members_), core_->seam.self);
+  if (members_->configuration.groups.empty()) return;
+  listing.RefuseAll(kGivenAway);  // other nodes have the rest
+  const auto is_gone = [this](std::string_view name) {
+    return members_->groups.Of(name) == nullptr;
+  };
+  waiting.Refuse(kGivenAway, is_gone);
+  objects_->ForEach([&](Object& object) {
+    if (is_gone(object.name)) Refuse(object, kGivenAway);
+  });
+}
+
+void Requests::Refuse(Object& object, const char* why) {
   const auto refuse = [this, why](OpPtr& op, Outcome outcome) {
     queue.Refuse(std::move(op), outcome, why);
   };
-  objects_->ForEach([&](Object& object) {
-    for (OpPtr& op : std::exchange(object.queue, {})) refuse(op, Outcome::kRefused);
-    for (OpPtr& op : std::exchange(object.reading, {})) refuse(op, Outcome::kRefused);
-    object.protocol.AbandonRead();
-    if (object.batch.has_value()) {
-      SOMETIMES(kStoreFailedUnderProposal);
-      const Outcome outcome = MUTATE(kFailureTakenForRefusal, Outcome::kUnknown, Outcome::kRefused);
-      for (OpPtr& op : object.batch->ops) refuse(op, outcome);
-      object.batch.reset();
-    }
-    Unlink<ActiveTag>(object);
-  });
-  queue.ForgetAll();
+  for (OpPtr& op : std::exchange(object.queue, {})) refuse(op, Outcome::kRefused);
+  for (OpPtr& op : std::exchange(object.reading, {})) refuse(op, Outcome::kRefused);
+  object.protocol.AbandonRead();
+  if (object.batch.has_value()) {
+    SOMETIMES(kStoreFailedUnderProposal);
+    const Outcome outcome = MUTATE(kFailureTakenForRefusal, Outcome::kUnknown, Outcome::kRefused);
+    for (OpPtr& op : object.batch->ops) refuse(op, outcome);
+    object.batch.reset();
+  }
+  Unlink<ActiveTag>(object);
 }
 
 }  // namespace paxosstore

@@ -17,6 +17,8 @@
 
 namespace paxosstore {
 
+inline constexpr char kGivenAway[] = "the key is on its way to other nodes";
+
 class Requests {
  public:
   Requests(ShardCore* core, Members* members, Objects* objects, Copier* copier);
@@ -25,7 +27,7 @@ class Requests {
   void Submit(Request request, ResultFn done);
   // The same, but never waits for elements.
   void Queue(Request request, ResultFn done);
-  // As Shard::ListObjects.
+  // As Shard::ListObjects. REQUIRES: the shard has one group.
   void ListObjects(const std::string& after, uint32_t limit, ObjectPageFn done);
   // Does everything that the object is ready for. REQUIRES: this replica votes on it.
   void Advance(Object& object);
@@ -33,6 +35,8 @@ class Requests {
   void OnChosen(Object& object);
   // The shard stops. Requests that were proposed may take effect; all others certainly do not.
   void RefuseAll(const char* why);
+  // The members have changed: the same for the objects that this replica does not hold any more.
+  void Regroup();
   // True if no request is in progress.
   bool idle() { return deadlines.active().empty() && !queue.LooksAgain() && long_reads_.empty(); }
 
@@ -45,6 +49,8 @@ class Requests {
   Fairness fairness;
 
  private:
+  void Refuse(Object& object, const char* why);
+
   ShardCore* core_;
   Members* members_;
   Objects* objects_;

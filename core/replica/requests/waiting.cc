@@ -269,10 +269,15 @@ Result Waiting::Stopped(EntryId seen, bool with_error) {
   return result;
 }
 
-void Waiting::RefuseAll(const std::string& why) {
-  while (!crowds_.empty()) {
-    const std::string object = crowds_.begin()->first;
-    const std::list<WaiterPtr> waiters = crowds_.begin()->second.waiters;
+void Waiting::Refuse(const std::string& why,
+                     absl::FunctionRef<bool(std::string_view object)> concerns) {
+  std::vector<std::string> objects;
+  for (const auto& [object, crowd] : crowds_) {
+    if (concerns(object)) objects.push_back(object);
+  }
+  for (const std::string& object : objects) {
+    if (!crowds_.contains(object)) continue;
+    const std::list<WaiterPtr> waiters = crowds_.at(object).waiters;
     for (const WaiterPtr& waiter : waiters) {
       const Outcome outcome = waiter->taking ? Outcome::kUnknown : Outcome::kRefused;
       End(object, waiter, {outcome, {}, EntryId(), why});

@@ -52,7 +52,10 @@ class Waiting {
   bool Stop(const std::string& object, uint64_t waiter, bool with_error);
   // What such a waiter is answered. `seen`: at that version there was nothing for it.
   static Result Stopped(EntryId seen, bool with_error);
-  void RefuseAll(const std::string& why);
+  void RefuseAll(const std::string& why) {
+    Refuse(why, [](std::string_view) { return true; });
+  }
+  void Refuse(const std::string& why, absl::FunctionRef<bool(std::string_view object)> concerns);
 
  private:
   struct Waiter {

@@ -178,7 +178,7 @@ void Writer::Propose(Object& object, Batch batch) {
 
 ValuePtr Writer::MakeValue(Object& object) {
   auto value = std::make_shared<Value>();
-  value->id = {core_->seam.self, members_->group.incarnation, ++proposals_};
+  value->id = {core_->seam.self, object.log().group().incarnation, ++proposals_};
   const bool stores_keys = core_->seam.store->data_format() >= model::kDataFormatOfStoredKeys;
   if (object.state.keys.size() > 1 && stores_keys) {
     SOMETIMES(kKeysMovedToElements);

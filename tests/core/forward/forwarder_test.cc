@@ -62,7 +62,7 @@ class ForwarderTest : public testing::Test {
 
   ForwarderTest() {
     for (const NodeId node : placement_.nodes()) {
-      if (!placement_.Holds(node, placement_.ShardOfObject("k"))) route_.self = node;
+      if (!route_.members.Holds(node, "k")) route_.self = node;
       route_.zones[node] = std::to_string(node.value() % Placement::kZones);
     }
     Start();
@@ -107,7 +107,8 @@ class ForwarderTest : public testing::Test {
   const Placement placement_{
       {Placement::Nodes{NodeId(1), NodeId(4)}, Placement::Nodes{NodeId(2), NodeId(5)},
        Placement::Nodes{NodeId(3), NodeId(6)}},
-      1};
+      /*slices=*/1,
+      /*sets=*/8};  // so that the shard has one group
   Route route_{NodeId(), placement_.ShardOfObject("k"), &placement_};
   std::optional<Forwarder> forwarder_;
   std::optional<Result> answer_;
@@ -115,7 +116,7 @@ class ForwarderTest : public testing::Test {
 
 TEST_F(ForwarderTest, WritesWhereTheObjectIsServedFirstAndReadsInItsOwnZone) {
   Ask({"SET", "k", "v"});
-  EXPECT_EQ(Next().first, placement_.PreferredReplica("k"));
+  EXPECT_EQ(Next().first, placement_.PreferredReplica("k", route_.members));
   Ask({"GET", "k"});
   const Question question = Next();
   EXPECT_EQ(question.first.value() % 3, route_.self.value() % 3);
@@ -138,7 +139,7 @@ TEST_F(ForwarderTest, ASilentOrUnwillingReplicaIsFollowedByTheNextUnderTheSameNa
     EXPECT_EQ(later.second.request.id.sequence, first.second.request.id.sequence);
   }
   const Placement::Nodes asked = {first.first, second.first, third.first};
-  EXPECT_EQ(asked, placement_.OrderOf("k"));
+  EXPECT_EQ(asked, placement_.OrderOf("k", route_.members));
   network_.Answer(third, Done(1));
   EXPECT_EQ(answer_->outcome, Outcome::kOk);
 }
@@ -240,7 +241,7 @@ TEST_F(ForwarderTest, WhoIsStoppedBeforeItWaitsNeverDoes) {
 }
 
 TEST_F(ForwarderTest, PassesByWhoIsNotConnected) {
-  const Placement::Nodes order = placement_.OrderOf("k");
+  const Placement::Nodes order = placement_.OrderOf("k", route_.members);
   network_.unconnected = {order[0], order[1]};
   Ask({"INCR", "k"});
   const Question first = Next();
@@ -276,7 +277,7 @@ TEST_F(ForwarderTest, AWriteWhoseConnectionBrokeMayHaveBeenDone) {
 }
 
 TEST_F(ForwarderTest, ASilentReplicaIsLeftOutUntilItAnswersATrial) {
-  const Placement::Nodes order = placement_.OrderOf("k");
+  const Placement::Nodes order = placement_.OrderOf("k", route_.members);
   const auto write = [this] { return Ask({"INCR", "k"}), Next(); };
   write();
   while (network_.asked.empty()) Run(Milliseconds(1));

@@ -25,6 +25,8 @@ std::string Show(const EntryRecord& record) {
     case EntryRecord::Kind::kAccept:
       text += " vote " + ShowState(record.promised, record.accepted, record.value);
       break;
+    case EntryRecord::Kind::kRemoved:
+      return "removed";
     case EntryRecord::Kind::kChosen:
       text += " chosen " + record.value->payload;
   }

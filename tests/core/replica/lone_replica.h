@@ -95,6 +95,7 @@ class LoneReplica : public LoneMachine, public ShardEvents {
   virtual ~LoneReplica() { *core.alive = false; }
 
   EntryStore& store() { return process.store(); }
+  const Group& group() const { return *members.groups.all().front(); }
   // Lets time pass, with everything that is due by then.
   void Run(Duration time);
   // Until what was written is durable.

@@ -37,7 +37,7 @@ TEST(Objects, AValueInANewerDataFormatRaisesThatOfTheFolderFirst) {
 TEST(Objects, ALargeValueIsNotSentAgainWhileItIsUnderWay) {
   LoneReplica replica;
   std::string name = "k";
-  while (replica.placement.PreferredReplica(name) != n1) name += 'k';  // needs no prepare
+  while (replica.members.Preferred(name) != n1) name += 'k';  // needs no prepare
   Object& object = *replica.objects.Get(name);
   replica.network.underway = 1;
   ProtocolStep step;
@@ -48,6 +48,27 @@ TEST(Objects, ALargeValueIsNotSentAgainWhileItIsUnderWay) {
   replica.network.underway = 0;
   replica.Run(Seconds(2));
   EXPECT_GE(replica.network.Take<PaxosMessage>().size(), 2u) << "it may be lost";
+}
+
+TEST(Objects, TheNoticeOfALargeValueWaitsUntilThatHasLeft) {
+  LoneReplica replica;
+  std::string name = "k";
+  while (replica.members.Preferred(name) != n1) name += 'k';
+  Object& object = *replica.objects.Get(name);
+  replica.network.underway = 1;
+  ProtocolStep step;
+  object.protocol.Propose(storage::MakeValue(1, std::string(20 << 10, 'x')), step);
+  replica.objects.CarryOut(object, std::move(step));
+  replica.Sync();
+  PaxosMessage vote = replica.network.Take<PaxosMessage>().at(0).second;
+  object.written_by = replica.core.Now() + Milliseconds(400);  // as for 8 MiB
+  replica.Hear(n2, vote);
+  ASSERT_EQ(object.log().chosen(), EntryId(1));
+  replica.Run(Milliseconds(100));
+  EXPECT_TRUE(replica.network.TakeAll().empty());
+  replica.network.underway = 0;
+  replica.Run(Milliseconds(2));
+  EXPECT_EQ(replica.network.Take<PaxosMessage>().size(), 2u);
 }
 
 // Until then the store keeps the entry before as well.

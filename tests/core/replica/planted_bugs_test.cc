@@ -7,6 +7,7 @@ INSTANTIATE_TEST_SUITE_P(
     Shard, PlantedBugCases,
     testing::ValuesIn<PlantedBugCase>({
         {"kPendingNotLoaded", "Objects.OneThatComesBackIntoMemoryHasItsPendingEntry"},
+        {"kNoticeOvertakesValue", "Objects.TheNoticeOfALargeValueWaitsUntilThatHasLeft"},
         {"kLargeSentAgain", "Objects.ALargeValueIsNotSentAgainWhileItIsUnderWay"},
         {"kMarkedOnlyWhenFull", "Objects.TheStoreHearsAtOnceWhatIsChosenIfThatGivesItRoom"},
     }),

@@ -86,7 +86,7 @@ bool Same(const ListQuery& a, const ListQuery& b) {
 }
 bool Same(const ListReply& a, const ListReply& b) {
   return a.round == b.round && a.objects == b.objects && a.finished == b.finished &&
-         a.upto == b.upto;
+         a.upto == b.upto && a.live_keys == b.live_keys && a.keys_by_group == b.keys_by_group;
 }
 bool Same(const ElementsQuery& a, const ElementsQuery& b) {
   return a.object == b.object && a.round == b.round && a.chosen == b.chosen && a.since == b.since &&
@@ -222,6 +222,11 @@ std::vector<Message> AllKinds() {
   members.members.back() = {NodeId(4), "host", 8001, 7001, 6, FirstGeneration(members.id),
                             "eu/north"};
   all.emplace_back(MembersNotice{members, false}).configuration = members.id;
+  members.data_format = kDataFormatOfGroups;
+  members.groups = {{{0, 99}, members.Nodes(), ConfigurationId(1)},
+                    {{200, kSlots - 1}, members.Nodes(), members.id}};
+  all.emplace_back(MembersNotice{members, false}).configuration = members.id;
+  all.emplace_back(ListReply{3, {"x"}, false, "y", 7, {0, 7}});
   return all;
 }
 

@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "sim/run/planted.h"
 #include "tests/reports/campaign/page_of.h"
 #include "tests/reports/campaign/samples.h"
 
@@ -117,7 +118,7 @@ TEST(CampaignPage, BugsThatWereMissedComeFirstAndTheOthersAreFolded) {
 
 TEST(CampaignPage, ABugThatIsNeverFoundIsMarkedAlthoughTheOthersAre) {
   CampaignReport report = Passed(2, 10);
-  AddCanaries(&report, 700, 6);  // all of the first bug
+  AddCanaries(&report, 4 * sim::PlantedBugs().size(), 6);  // all of the first bug
   EXPECT_THAT(Section(CampaignPage(report), "canaries"), HasSubstr("1 bug far too seldom found"));
   CampaignReport well = Passed(2, 10);
   AddCanaries(&well, 700, 1);

@@ -119,13 +119,16 @@ constexpr SmallWorldLimits kTwoEntries{.entries = 2, .alarms = 1, .crashes = 0};
 constexpr SmallWorldLimits kLostDisk{.alarms = 0, .crashes = 0, .lost_disks = 1};
 constexpr SmallWorldLimits kOneAdded{.alarms = 0, .crashes = 0, .added = 1};
 constexpr SmallWorldLimits kTwoAdded{.writers = 1, .alarms = 0, .crashes = 0, .added = 2};
+constexpr SmallWorldLimits kOneReturns{
+    .writers = 1, .writes = 2, .alarms = 0, .crashes = 0, .removed = 1, .returns = true};
 
 TEST(MembersInASmallWorld, ChangeWithoutBreakingAPromise) {
   for (const SmallWorldLimits& world :
        {SmallWorldLimits{.replicas = 4, .writers = 1, .alarms = 0, .crashes = 1, .added = 1},
         SmallWorldLimits{.writers = 1, .alarms = 1, .crashes = 0, .removed = 2},
         SmallWorldLimits{.alarms = 0, .crashes = 0, .added = 2},
-        SmallWorldLimits{.writers = 1, .alarms = 0, .crashes = 0, .lost_disks = 1, .added = 1}}) {
+        SmallWorldLimits{.writers = 1, .alarms = 0, .crashes = 0, .lost_disks = 1, .added = 1},
+        kOneReturns}) {
     const Exploration found = Explore(world, Always);
     EXPECT_FALSE(found.failure.has_value()) << found.failure->what;
     EXPECT_TRUE(found.complete);
@@ -256,7 +259,8 @@ INSTANTIATE_TEST_SUITE_P(
                     CASE(QuorumIsHalf, kTwoWrite), CASE(ReadIgnoresPending, kTwoRead),
                     CASE(ReadWithoutMajority, kOneWritesOneReads),
                     CASE(ReplicaCountedTwice, kTwoWrite), CASE(FirstEntryOwnedAnew, kOneAdded),
-                    CASE(ChangeBeforeTakeover, kTwoAdded)),
+                    CASE(ChangeBeforeTakeover, kTwoAdded),
+                    CASE(BallotReusedAfterRemoval, kOneReturns)),
     [](const testing::TestParamInfo<Case>& c) { return std::string(c.param.name); });
 
 }  // namespace

@@ -107,11 +107,6 @@ SentChosen* ChosenIn(Message& message) {
   auto* reply = std::get_if<ReadReply>(&message.body);
   return reply != nullptr && reply->newer.has_value() ? &*reply->newer : nullptr;
 }
-const std::string& ObjectOf(const Message& message) {
-  if (const auto* paxos = std::get_if<PaxosMessage>(&message.body)) return paxos->object;
-  return std::get<ReadReply>(message.body).object;
-}
-
 using ChangeSent = std::optional<bool> (*)(const Story&, const std::string& object, SentChosen&);
 Mutation OfSentChosen(const char* name, ChangeSent change) {
   return {name, {kAgreement}, [change](const Story& story, size_t i) -> std::optional<Edit> {
@@ -120,7 +115,7 @@ Mutation OfSentChosen(const char* name, ChangeSent change) {
             SendReport altered = *report;
             SentChosen* chosen = ChosenIn(altered.message);
             if (chosen == nullptr || chosen->entry == EntryId()) return std::nullopt;
-            const std::optional<bool> illegal = change(story, ObjectOf(altered.message), *chosen);
+            const std::optional<bool> illegal = change(story, *ObjectOf(altered.message), *chosen);
             if (!illegal.has_value()) return std::nullopt;
             return Altered(i, std::move(altered), *illegal);
           }};

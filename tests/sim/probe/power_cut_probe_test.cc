@@ -138,8 +138,7 @@ const Lie kLies[] = {
      "never was in that state"},
     {"NobodyWroteTheObject",
      [](World& world, ObjectTrack& object) {
-       object = {};
-       object.name = "another";
+       object = {"another", object.members, {}};
        for (const NodeId node : {NodeId(1), NodeId(2), NodeId(3)}) world.Isolate(node);
      },
      "nobody wrote"},

@@ -15,7 +15,7 @@
 
 namespace paxosstore::sim {
 
-inline const NodeId n1(1), n2(2), n3(3), n4(4), n5(5);
+inline const NodeId n1(1), n2(2), n3(3), n4(4), n5(5), n6(6), n7(7);
 
 class Cluster : public World {
  public:

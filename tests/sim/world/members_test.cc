@@ -174,7 +174,7 @@ TEST(Members, ALostDiskIsToldToTheMemberThatWasJustAdded) {
   const std::string members = MembersObjectOf(cluster.placement(), ShardId());
   cluster.Isolate(n2);
   cluster.BlockOneWay(n4, n1);
-  ASSERT_NE(cluster.placement().PreferredReplica(members), n3)
+  ASSERT_NE(cluster.placement().PreferredReplica(members, {}), n3)
       << "else node 1 would see both votes";
   cluster.At(n3).ChangeMembers(add).IgnoreError();
   ASSERT_TRUE(cluster.RunUntil(

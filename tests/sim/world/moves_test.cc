@@ -14,8 +14,6 @@ namespace {
 using Kind = MemberChange::Kind;
 using testing::ElementsAre;
 
-const NodeId n6(6), n7(7);
-
 // One shard on nodes 1, 2 and 3. Nodes 4 and 7 lie in the zone of 1, 5 in that of 2, 6 in that
 // of 3.
 class Moving : public Cluster {

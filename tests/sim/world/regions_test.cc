@@ -9,7 +9,8 @@ namespace {
 // "b" lives on nodes 1 to 3, "a" on nodes 4 to 6.
 class TwoRegions : public Cluster {
  public:
-  explicit TwoRegions(Duration far) : Cluster(With(far), 1) {
+  // `in_sets`: each half has a shard of its own.
+  explicit TwoRegions(Duration far, bool in_sets = false) : Cluster(With(far, in_sets), 1) {
     operator_.Move(1, n4);
     for (int i = 0; i < 600 && operator_.FindUnfinished().has_value(); ++i)
       RunFor(Milliseconds(100));
@@ -35,10 +36,10 @@ class TwoRegions : public Cluster {
   uint64_t crossed = 0;  // messages, but for those that tell of members
 
  private:
-  static WorldOptions With(Duration far) {
+  static WorldOptions With(Duration far, bool in_sets) {
     WorldOptions options = Options(6, /*repair=*/true);
     options.founders = 3;
-    options.groups = 2;
+    (in_sets ? options.groups : options.parts) = 2;
     options.between_regions = far;
     return options;
   }
@@ -50,7 +51,7 @@ TEST(Regions, LocalRequestsNeedNothingOfTheOtherOne) {
   TwoRegions cluster(Milliseconds(40));
   EXPECT_LT(cluster.Count(n1, "b"), Milliseconds(40));
   EXPECT_LT(cluster.Count(n4, "a"), Milliseconds(40));
-  cluster.Partition({{n1, n2, n3}, {n4, n5, NodeId(6)}});
+  cluster.Partition({{n1, n2, n3}, {n4, n5, n6}});
   cluster.RunFor(Seconds(10));
   EXPECT_LT(cluster.Count(n2, "b"), Milliseconds(40));
   EXPECT_LT(cluster.Count(n5, "a"), Milliseconds(40));
@@ -59,16 +60,19 @@ TEST(Regions, LocalRequestsNeedNothingOfTheOtherOne) {
 }
 
 TEST(Regions, ARemoteRequestCrossesOnceAndComesBack) {
-  for (const Duration far : {Milliseconds(5), Milliseconds(40), Milliseconds(150)}) {
-    SCOPED_TRACE(ToString(far));
-    TwoRegions cluster(far);
-    ASSERT_FALSE(HasFailure());
-    cluster.Count(n1, "a");  // it learns how far they are
-    cluster.crossed = 0;
-    EXPECT_LT(cluster.Count(n1, "a"), far * 2 + Milliseconds(10));
-    // After 200 ms a second replica is asked, however long answers usually take.
-    EXPECT_LE(cluster.crossed, (far < Milliseconds(100) ? 2 : 4) * 200u + 20);
-    EXPECT_EQ(cluster.Ask(n4, "GET a"), "\"200\"");
+  for (const int64_t ms : {5, 40, 150}) {
+    for (const bool in_sets : {false, true}) {
+      const Duration far = Milliseconds(ms);
+      SCOPED_TRACE(ToString(far));
+      TwoRegions cluster(far, in_sets);
+      ASSERT_FALSE(HasFailure());
+      cluster.Count(n1, "a");  // it learns how far they are
+      cluster.crossed = 0;
+      EXPECT_LT(cluster.Count(n1, "a"), far * 2 + Milliseconds(10));
+      // After 200 ms a second replica is asked, however long answers usually take.
+      EXPECT_LE(cluster.crossed, (far < Milliseconds(100) ? 2 : 4) * 200u + 20);
+      EXPECT_EQ(cluster.Ask(n4, "GET a"), "\"200\"");
+    }
   }
 }
 
@@ -81,6 +85,21 @@ TEST(Regions, TheOracleNoticesAQuestionToTheOtherOne) {
   regions.OnSend(n4, n1, ShardId(), ConfigurationId(), Message(ForwardQuery{}));
   EXPECT_FALSE(judge.failed());
   regions.OnSend(n1, n4, ShardId(), ConfigurationId(), Message(ReadQuery{}));
+  EXPECT_TRUE(judge.failed());
+}
+
+TEST(Regions, TheOracleNoticesThatALocalRequestIsPassedOnToTheOtherOne) {
+  Judge judge([] { return Moment(); });
+  Regions regions(&judge, [](NodeId one, NodeId other) { return (one <= n3) != (other <= n3); });
+  Configuration members = Configuration::OfFounders({n1, n2, n3, n4, n5, n6});
+  members.groups = {{{0, 8191}, {n1, n2, n3}}, {{8192, kSlots - 1}, {n4, n5, n6}}};
+  regions.OnMembers(n1, ShardId(), members);
+  ForwardQuery passed;
+  for (const char* object : {"a", "b"}) {
+    EXPECT_FALSE(judge.failed());
+    passed.request.object = object;
+    regions.OnSend(n1, n4, ShardId(), ConfigurationId(), Message(passed));
+  }
   EXPECT_TRUE(judge.failed());
 }
 

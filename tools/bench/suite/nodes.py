@@ -19,7 +19,7 @@ class Nodes:
         self._cluster.create(count, first_port, binary, small_segments=False)
         nodes = self._cluster.nodes
         for i, node in enumerate(nodes):
-            node.peer_port = nodes[0].peer_port + i * shards * config.peer_ports(count)
+            node.peer_port = nodes[0].peer_port + i * shards
         for node in nodes:
             with open(node.config_file, "w", encoding="utf-8") as file:
                 file.write(f"{config.text(node, nodes, small_segments=False)}shards: {shards}\n{settings}")

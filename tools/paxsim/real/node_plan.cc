@@ -109,6 +109,8 @@ absl::StatusOr<std::vector<NodePlan>> PlanNodes(const sim::Scenario& scenario,
     plan.other_binary = other_binary;
     plan.founder = scenario.world.founders == 0 || self <= scenario.world.founders;
     plan.receivers = sim::ReceiversWith(scenario.world, NodeId(static_cast<uint32_t>(self)));
+    for (uint32_t m = 0; m < std::max(sim::CountMovables(scenario.world), 1u); ++m)
+      plan.movables.push_back(sim::SlotsOfMovable(scenario.world, m));
     plans.push_back(std::move(plan));
   }
   return plans;

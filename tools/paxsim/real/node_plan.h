@@ -22,6 +22,7 @@ struct NodePlan {
   Address address;                       // for clients
   bool founder = true;                   // else it waits to be added
   std::set<NodeId> receivers = {};       // sim::ReceiversWith
+  std::vector<SlotSet> movables;         // sim::SlotsOfMovable
 };
 
 // Makes the folders `folder`/node-1 ... and writes the configurations. Node i has the address

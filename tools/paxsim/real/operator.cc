@@ -43,7 +43,10 @@ void Operator::Begin() {
   } else {
     words.insert(words.end(), {"move-slots", address(asked)});
     for (const NodeId node : cluster_->plan(order.node).receivers) words.push_back(address(node));
-    words.insert(words.end(), {"--groups", std::to_string(order.amount)});
+    words.insert(
+        words.end(),
+        {"--slots",
+         ToString(plan.movables[static_cast<size_t>(order.amount) % plan.movables.size()])});
   }
   paxosctl_ =
       std::make_unique<Process>(ProgramStart{words, {}, plan.folder, log(), /*network=*/-1});

@@ -5,56 +5,50 @@
 namespace paxosstore {
 namespace {
 
-Group ThreeReplicas() {
-  Group group;
-  for (uint32_t i = 1; i <= 3; ++i) group.nodes[group.size++] = NodeId(i);
-  return group;
-}
+constexpr NodeId n2(2), n3(3), kOthers[] = {n2, n3};
 
 constexpr WallTime At(int64_t seconds) { return {1'000'000'000'000 + seconds * 1000}; }
 constexpr Instant After(int64_t seconds) { return Instant() + Seconds(seconds); }
 
 TEST(ClusterTime, IsThatOfTheMiddleClock) {
   ClusterTime time;
-  time.Hear(1, At(3), After(0));
-  time.Hear(2, At(-90'000), After(0));
-  EXPECT_EQ(time.Now(ThreeReplicas(), At(0), After(0)), At(0));
-  EXPECT_EQ(time.Now(ThreeReplicas(), At(3600), After(0)), At(3)) << "the own one is wrong";
+  time.Hear(n2, At(3), After(0));
+  time.Hear(n3, At(-90'000), After(0));
+  EXPECT_EQ(time.Now(kOthers, At(0), After(0)), At(0));
+  EXPECT_EQ(time.Now(kOthers, At(3600), After(0)), At(3)) << "the own one is wrong";
 }
 
 TEST(ClusterTime, AClockThatIsAwayGoesOn) {
   ClusterTime time;
-  time.Hear(1, At(0), After(0));
-  time.Hear(2, At(0), After(0));
-  EXPECT_EQ(time.Now(ThreeReplicas(), At(3600), After(50)), At(50));
+  time.Hear(n2, At(0), After(0));
+  time.Hear(n3, At(0), After(0));
+  EXPECT_EQ(time.Now(kOthers, At(3600), After(50)), At(50));
 }
 
 // A frame that waited while this replica stood still tells an old time.
 TEST(ClusterTime, ADelayedMessageSetsNoClockBack) {
   ClusterTime time;
-  for (const ReplicaIndex replica : {1, 2}) time.Hear(replica, At(0), After(0));
-  for (const ReplicaIndex replica : {1, 2}) time.Hear(replica, At(1), After(4));
-  EXPECT_EQ(time.Now(ThreeReplicas(), At(5), After(5)), At(5));
+  for (const NodeId replica : kOthers) time.Hear(replica, At(0), After(0));
+  for (const NodeId replica : kOthers) time.Hear(replica, At(1), After(4));
+  EXPECT_EQ(time.Now(kOthers, At(5), After(5)), At(5));
   // A clock that was set back is believed after a while.
   for (int64_t second = 5; second < 15; ++second) {
-    for (const ReplicaIndex replica : {1, 2}) time.Hear(replica, At(second - 3), After(second));
+    for (const NodeId replica : kOthers) time.Hear(replica, At(second - 3), After(second));
   }
-  EXPECT_EQ(time.Now(ThreeReplicas(), At(15), After(15)), At(12));
+  EXPECT_EQ(time.Now(kOthers, At(15), After(15)), At(12));
 }
 
 TEST(ClusterTime, TwoClocksDecideOnlyIfTheyAgree) {
   ClusterTime time;
-  EXPECT_EQ(time.Now(ThreeReplicas(), At(0), After(0)), std::nullopt) << "nobody was heard yet";
-  time.Hear(1, At(10), After(0));
-  EXPECT_EQ(time.Now(ThreeReplicas(), At(0), After(0)), At(0));
-  time.Hear(1, At(11), After(0));
-  EXPECT_EQ(time.Now(ThreeReplicas(), At(0), After(0)), std::nullopt);
+  EXPECT_EQ(time.Now(kOthers, At(0), After(0)), std::nullopt) << "nobody was heard yet";
+  time.Hear(n2, At(10), After(0));
+  EXPECT_EQ(time.Now(kOthers, At(0), After(0)), At(0));
+  time.Hear(n2, At(11), After(0));
+  EXPECT_EQ(time.Now(kOthers, At(0), After(0)), std::nullopt);
 }
 
 TEST(ClusterTime, OneReplicaHasNobodyToAsk) {
-  Group alone;
-  alone.nodes[alone.size++] = NodeId(1);
-  EXPECT_EQ(ClusterTime().Now(alone, At(7), After(3)), At(7));
+  EXPECT_EQ(ClusterTime().Now({}, At(7), After(3)), At(7));
 }
 
 }  // namespace

@@ -7,6 +7,8 @@
 namespace paxosstore {
 namespace {
 
+bool Any(std::string_view) { return true; }
+
 using ListQueries = std::vector<std::pair<NodeId, ListQuery>>;
 
 // Has lost its disk, and the others know. It does not know which objects there are.
@@ -148,11 +150,11 @@ TEST(Inventory, ListsComeInPagesInTheOrderOfTheNames) {
   for (int i = 0; i < 600; ++i) {
     replica.Learn(std::to_string(1000 + i), 1, storage::MakeValue(1, "v"));
   }
-  const ListReply first = NamesHeld(replica.store(), {5, ""});
+  const ListReply first = NamesHeld(replica.store(), {5, ""}, Any);
   EXPECT_EQ(first.round, 5u);
   EXPECT_EQ(first.objects.front(), "1000");
   EXPECT_FALSE(first.finished);
-  const ListReply second = NamesHeld(replica.store(), {6, first.objects.back()});
+  const ListReply second = NamesHeld(replica.store(), {6, first.objects.back()}, Any);
   EXPECT_EQ(first.objects.size() + second.objects.size(), 600u);
   EXPECT_EQ(second.objects.back(), "1599");
   EXPECT_TRUE(second.finished);

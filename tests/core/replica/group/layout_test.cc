@@ -28,15 +28,18 @@ Nodes Join(Layout& layout, uint32_t count, const std::string& region = "") {
   return joining;
 }
 
-Layout ThreeFounders(size_t groups, const std::string& region = "") {
+Layout ThreeFounders(const std::string& region = "") {
   Layout layout;
-  layout.groups.assign(groups, Join(layout, 3, region));
+  layout.parts = {{SlotSet::All(), Join(layout, 3, region)}};
   return layout;
 }
 
-int64_t Holding(const Layout& layout, const Nodes& together) {
-  return std::ranges::count_if(
-      layout.groups, [&](const Nodes& group) { return std::ranges::includes(group, together); });
+SlotSet Holding(const Layout& layout, const Nodes& together) {
+  SlotSet slots;
+  for (const Layout::Part& part : layout.parts) {
+    if (std::ranges::includes(part.nodes, together)) slots = slots | part.slots;
+  }
+  return slots;
 }
 
 size_t CountZones(const Layout& layout, const auto& nodes) {
@@ -45,117 +48,173 @@ size_t CountZones(const Layout& layout, const auto& nodes) {
   return zones.size();
 }
 
-void ExpectEven(const Layout& layout) {
-  std::map<NodeId, int64_t> held;
-  for (const Nodes& group : layout.groups) {
-    ASSERT_EQ(group.size(), 3u);
-    ASSERT_EQ(CountZones(layout, group), 3u);
-    for (const NodeId node : group) ++held[node];
+// As paxosctl finds it afterwards.
+void JoinEqualParts(Layout& layout) {
+  std::vector<SlotGroup> groups;
+  for (const Layout::Part& part : std::exchange(layout.parts, {})) {
+    for (const Slots& slots : part.slots.ranges())
+      groups.push_back({slots, {part.nodes.begin(), part.nodes.end()}});
   }
-  std::map<std::string, std::set<int64_t>> of_zone;
+  layout.Include(groups);
+}
+
+// Within a twentieth, or one of the smallest parts.
+void ExpectEven(const Layout& layout) {
+  std::map<NodeId, uint32_t> held;
+  for (const Layout::Part& part : layout.parts) {
+    ASSERT_EQ(part.nodes.size(), 3u);
+    ASSERT_EQ(CountZones(layout, part.nodes), 3u);
+    for (const NodeId node : part.nodes) held[node] += part.slots.size();
+  }
+  ASSERT_EQ(Holding(layout, {}), SlotSet::All());
+  std::map<std::string, std::set<uint32_t>> of_zone;
   for (const auto& [node, zone] : layout.zones) {
     if (!layout.leaving.contains(node)) of_zone[zone].insert(held[node]);
   }
   for (const auto& [zone, counts] : of_zone)
-    ASSERT_LE(*counts.rbegin() - *counts.begin(), 1) << zone;
-  for (const NodeId node : layout.leaving) ASSERT_EQ(held[node], 0);
+    ASSERT_LE(*counts.rbegin() - *counts.begin(), std::max(*counts.rbegin() / 20, 8u)) << zone;
+  for (const NodeId node : layout.leaving) ASSERT_EQ(held[node], 0u);
 }
 
+// Makes all changes that lead to the layout.
+Configuration Follow(const Layout& layout, Configuration now) {
+  while (const std::optional<MemberChange> change = layout.NextChange(now, SlotSet::All())) {
+    now = AfterChange(now, *change).value();
+    EXPECT_EQ(DecodeConfiguration(Encode(now)).value(), now);
+    for (const SlotGroup& group : now.GroupsIn(SlotSet::All())) {
+      EXPECT_LE(group.nodes.size(), 4u);
+      EXPECT_EQ(CountZones(layout, group.nodes), 3u);
+    }
+  }
+  return now;
+}
+
+const Configuration kThree = Configuration::OfFounders({NodeId(1), NodeId(2), NodeId(3)});
+
 TEST(Layouts, EachNodeOfSixSharesAsMuchWithEachOfTheOtherZones) {
-  Layout layout = ThreeFounders(8);
+  Layout layout = ThreeFounders();
   ASSERT_TRUE(layout.Balance(Join(layout, 3)).ok());
   ExpectEven(layout);
   for (uint32_t a = 1; a <= 6; ++a) {
-    for (uint32_t b = 1; b < a; ++b)
-      EXPECT_EQ(Holding(layout, Ids({a, b})), a % 3 == b % 3 ? 0 : 2) << a << " and " << b;
+    for (uint32_t b = 1; b < a; ++b) {
+      EXPECT_EQ(Holding(layout, Ids({a, b})).size(), a % 3 == b % 3 ? 0 : kSlots / 4)
+          << a << " and " << b;
+    }
   }
+  const Configuration six = Follow(layout, kThree);
+  EXPECT_EQ(six.groups.size(), 4u);
+  EXPECT_EQ(six.id, ConfigurationId(6)) << "each node comes or goes once";
+  layout.leaving = Ids({1, 2, 3});
+  ASSERT_TRUE(layout.Balance().ok());
+  EXPECT_EQ(ToString(Follow(layout, six)), "configuration 12: 4 5 6");
 }
 
-TEST(Layouts, OnlyWhatANewNodeGetsMoves) {
-  for (const size_t groups : {7, 8, 64}) {
-    Layout layout = ThreeFounders(groups);
-    while (layout.zones.size() < 21) {
-      const Layout before = layout;
-      const Nodes joining = Join(layout, 1);
-      ASSERT_TRUE(layout.Balance(joining).ok());
-      ExpectEven(layout);
-      for (size_t g = 0; g < groups; ++g)
-        EXPECT_TRUE(layout.groups[g] == before.groups[g] ||
-                    layout.groups[g].contains(*joining.begin()));
-    }
-    for (uint32_t id = 1; id <= 18; ++id) {
-      layout.leaving.emplace(id);
-      ASSERT_TRUE(layout.Balance().ok());
-      ExpectEven(layout);
-    }
+TEST(Layouts, HardlyMoreMovesThanWhatANewNodeGets) {
+  Layout layout = ThreeFounders();
+  Configuration now = kThree;
+  while (layout.zones.size() < 21) {
+    const Nodes joining = Join(layout, 1);
+    ASSERT_TRUE(layout.Balance(joining).ok());
+    ExpectEven(layout);
+    uint32_t needless = 0;
+    for (const Layout::Difference& way : layout.DifferencesOf(now.GroupsIn(SlotSet::All())))
+      needless += way.wanted.contains(*joining.begin()) ? 0 : way.slots.size();
+    EXPECT_LE(needless, kSlots / 20);
+    now = Follow(layout, now);
+    JoinEqualParts(layout);
+    ASSERT_TRUE(layout.Balance().ok());
+    EXPECT_FALSE(layout.NextChange(now, SlotSet::All()).has_value()) << "it has come to rest";
+    JoinEqualParts(layout);
   }
+  for (uint32_t id = 1; id <= 18; ++id) {
+    layout.leaving.emplace(id);
+    ASSERT_TRUE(layout.Balance().ok());
+    ExpectEven(layout);
+    now = Follow(layout, now);
+    JoinEqualParts(layout);
+  }
+  EXPECT_EQ(now.former.size(), 18u);
 }
 
 TEST(Layouts, AThousandNodesGetEqualShares) {
-  Layout layout = ThreeFounders(2048);
+  Layout layout = ThreeFounders();
   ASSERT_TRUE(layout.Balance(Join(layout, 997)).ok());
   ExpectEven(layout);
 }
 
 TEST(Layouts, AGroupHasAReplicaInEachZoneAtEveryStep) {
-  Layout layout = ThreeFounders(1);
+  Layout layout = ThreeFounders();
   Join(layout, 3);
   layout.zones[NodeId(4)].swap(layout.zones[NodeId(6)]);
-  ASSERT_TRUE(layout.MoveGroups({0}, Ids({4, 5, 6})).ok());
-  Configuration now = Configuration::OfFounders({NodeId(1), NodeId(2), NodeId(3)});
-  while (const std::optional<MemberChange> change = layout.NextChange(0, now.Nodes())) {
-    now = AfterChange(now, *change).value();
-    EXPECT_LE(now.members.size(), 4u);
-    EXPECT_EQ(CountZones(layout, now.Nodes()), 3u);
-  }
-  EXPECT_EQ(now.id, ConfigurationId(6));
+  ASSERT_TRUE(layout.Move(SlotSet::All(), Ids({4, 5, 6})).ok());
+  const Configuration moved = Follow(layout, kThree);
+  EXPECT_EQ(moved.id, ConfigurationId(6));
+  EXPECT_EQ(moved.data_format, kDataFormatOfMoves) << "older programs can do this";
+}
+
+TEST(Layouts, ASingleSlotMoves) {
+  Layout layout = ThreeFounders();
+  ASSERT_TRUE(layout.Move(Slots{9, 9}, Join(layout, 1)).ok());
+  EXPECT_EQ(ToString(Follow(layout, kThree)),
+            "configuration 2: 1 2 3 (0-8), 2 3 4 (9), 1 2 3 (10-16383)");
 }
 
 TEST(Layouts, AGroupThatHasLostTheFifthMemberOnItsWayGetsOneAgain) {
-  Layout layout{{Ids({2, 3, 4, 5}), Ids({1, 2, 3, 4, 5})}, {}, {}};
+  const SlotSet half = Slots{0, 8191};
+  Layout layout{{{half, Ids({2, 3, 4, 5})}, {~half, Ids({1, 2, 3, 4, 5})}}, {}, {}};
   for (uint32_t id = 1; id <= 6; ++id) layout.zones[NodeId(id)] = "abcdea"[id - 1];
   Layout moved = layout;
   ASSERT_TRUE(layout.Balance(Ids({6})).ok());
-  EXPECT_EQ(layout.groups[0], Ids({2, 3, 4, 5, 6}));
-  ASSERT_TRUE(moved.MoveGroups({0}, Ids({6})).ok());
-  EXPECT_EQ(moved.groups, layout.groups);
+  ASSERT_TRUE(moved.Move(half, Ids({6})).ok());
+  for (const Layout& one : {layout, moved}) {
+    EXPECT_EQ(Holding(one, Ids({2, 3, 4, 5, 6})), half);
+    EXPECT_EQ(Holding(one, Ids({1, 2, 3, 4, 5})), ~half);
+  }
 }
 
 TEST(Layouts, SlotsStayInTheirRegion) {
-  Layout layout = ThreeFounders(4, "eu/");
+  Layout layout = ThreeFounders("eu/");
   const Nodes abroad = Join(layout, 3, "us/");
   EXPECT_THAT(Layout(layout).Balance(abroad).message(), HasSubstr("would hold nothing"));
-  ASSERT_TRUE(layout.MoveGroups({3}, abroad).ok());
+  const SlotSet some = Slots{100, 199};
+  ASSERT_TRUE(layout.Move(some, abroad).ok());
   layout.zones[NodeId(7)] = "us/d";
   ASSERT_TRUE(layout.Balance(Ids({7})).ok());
-  EXPECT_THAT(layout.groups, testing::ElementsAre(Ids({1, 2, 3}), Ids({1, 2, 3}), Ids({1, 2, 3}),
-                                                  Ids({4, 5, 6, 7})));
+  EXPECT_EQ(Holding(layout, Ids({1, 2, 3})), ~some);
+  EXPECT_EQ(Holding(layout, Ids({4, 5, 6, 7})), some);
+  EXPECT_EQ(Holding(layout, Ids({7})), some);
 }
 
 TEST(Layouts, WhatIsNotPossibleIsRefusedWithItsReason) {
-  Layout layout = ThreeFounders(1);
+  Layout layout = ThreeFounders();
+  layout.may_cut = false;
   const Nodes joining = Join(layout, 1);
   EXPECT_THAT(Layout(layout).Balance(joining).message(),
               HasSubstr("fewer groups of slots than nodes"));
-  EXPECT_THAT(Layout(layout).MoveGroups({0}, Ids({1, 2, 4})).message(),
+  EXPECT_THAT(Layout(layout).Move(SlotSet::All(), Ids({1, 2, 4})).message(),
               HasSubstr("second one in zone"));
   layout.leaving = Ids({2});
   EXPECT_THAT(Layout(layout).Balance().message(), HasSubstr("fewer than three"));
-  EXPECT_THAT(Layout(layout).MoveGroups({0}, Ids({2})).message(), HasSubstr("never used again"));
+  EXPECT_THAT(Layout(layout).Move(SlotSet::All(), Ids({2})).message(),
+              HasSubstr("never used again"));
 }
 
 TEST(Layouts, ClientsAreToldTheOrderThatNodesUse) {
-  const Placement placement({NodeId(1), NodeId(2), NodeId(3)}, /*slices=*/2, /*groups=*/5);
-  const std::map<uint32_t, Placement::Nodes> moved = {
-      {1, {NodeId(2), NodeId(4), NodeId(6), NodeId(8)}}};
+  const Placement placement(kThree.Nodes(), /*slices=*/2, /*sets=*/5);
+  const Member fourth{NodeId(4)};
+  const std::map<uint32_t, Configuration> moved = {
+      {1, AfterChange(kThree, {.member = fourth}, placement.SlotsOf(ShardId(2))).value()},
+      {3, AfterChange(kThree, {.member = fourth, .slots = Slots{0, 11'000}},
+                      placement.SlotsOf(ShardId(6)))
+              .value()}};
   const std::vector<Placement::SlotRange> ranges = placement.SlotRanges(moved);
   for (int i = 0; i < 5000; ++i) {
     const std::string object = std::to_string(i);
     const auto range = std::ranges::lower_bound(ranges, uint32_t{SlotOfObject(object)}, {},
                                                 &Placement::SlotRange::last);
-    ASSERT_EQ(range->group, placement.ShardOfObject(object).value() / 2);
-    ASSERT_EQ(range->order, range->group == 1 ? placement.OrderAmong(moved.at(1), object)
-                                              : placement.OrderOf(object));
+    const uint32_t set = placement.ShardOfObject(object).value() / 2;
+    ASSERT_EQ(range->order,
+              placement.OrderOf(object, moved.contains(set) ? moved.at(set) : kThree));
   }
 }
 

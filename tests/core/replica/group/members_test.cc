@@ -16,48 +16,49 @@ Heartbeat WithoutRoom() {
 TEST(Members, SilentIsWhoHasOwedAnAnswerForLong) {
   LoneReplica replica;
   Members& members = replica.members;
-  members.ExpectAnswer(1);
+  members.ExpectAnswer(n2);
   replica.Run(Members::kAnswerTimeMost);
-  EXPECT_TRUE(members.Silent().none()) << "an answer may take so long";
-  members.ExpectAnswer(1);  // another question does not give it more time for the first
-  members.ExpectAnswer(2);
+  EXPECT_TRUE(members.Silent(replica.group()).none()) << "an answer may take so long";
+  members.ExpectAnswer(n2);  // another question does not give it more time for the first
+  members.ExpectAnswer(n3);
   replica.Run(Nanoseconds(1));
-  EXPECT_EQ(members.Silent(), ReplicaSet(0b010));
+  EXPECT_EQ(members.Silent(replica.group()), ReplicaSet(0b010));
   members.Hear(n2);
   members.HearAnswer(n2);
-  EXPECT_TRUE(members.Silent().none());
+  EXPECT_TRUE(members.Silent(replica.group()).none());
 }
 
 TEST(Members, WhoTalksButDoesNotAnswerIsNotAskedUntilItsNextHeartbeat) {
   LoneReplica replica;
   Members& members = replica.members;
-  members.ExpectAnswer(1);
+  members.ExpectAnswer(n2);
   replica.Run(Members::kAnswerTimeMost * 2);
   members.Hear(n2);
-  EXPECT_EQ(members.Silent(), ReplicaSet(0b010));
+  EXPECT_EQ(members.Silent(replica.group()), ReplicaSet(0b010));
   members.Hear(n2, Generation(), Healthy());
-  EXPECT_TRUE(members.Silent().none());
+  EXPECT_TRUE(members.Silent(replica.group()).none());
 }
 
 TEST(Members, WhoAnswersFastIsSilentSoon) {
   LoneReplica replica;
   Members& members = replica.members;
   for (int i = 0; i < 50; ++i) {
-    members.ExpectAnswer(1);
+    members.ExpectAnswer(n2);
     replica.Run(Microseconds(200));
     members.Hear(n2);
     members.HearAnswer(n2);
   }
-  members.ExpectAnswer(1);
+  members.ExpectAnswer(n2);
   replica.Run(Milliseconds(1));
-  EXPECT_EQ(members.Silent(), ReplicaSet(0b010));
-  EXPECT_EQ(members.AnswerTime(), Members::kAnswerTimeMost) << "the third has never answered";
+  EXPECT_EQ(members.Silent(replica.group()), ReplicaSet(0b010));
+  EXPECT_EQ(members.AnswerTime(replica.group()), Members::kAnswerTimeMost)
+      << "the third has never answered";
 }
 
 TEST(Members, SilentIsWhoIsNotConnected) {
   LoneReplica replica;
   replica.network.unconnected = n3;
-  EXPECT_EQ(replica.members.Silent(), ReplicaSet(0b100));
+  EXPECT_EQ(replica.members.Silent(replica.group()), ReplicaSet(0b100));
 }
 
 TEST(Members, SilentIsWhoHasForgottenItsVotes) {
@@ -65,9 +66,9 @@ TEST(Members, SilentIsWhoHasForgottenItsVotes) {
   Heartbeat emptied = Healthy();
   emptied.votes = false;
   replica.members.Hear(n3, Generation(), emptied);
-  EXPECT_EQ(replica.members.Silent(), ReplicaSet(0b100));
+  EXPECT_EQ(replica.members.Silent(replica.group()), ReplicaSet(0b100));
   replica.members.Hear(n3, Generation(), Healthy());
-  EXPECT_TRUE(replica.members.Silent().none());
+  EXPECT_TRUE(replica.members.Silent(replica.group()).none());
 }
 
 TEST(Members, AreHeardUntilFiveHeartbeatsAreMissing) {
@@ -76,10 +77,10 @@ TEST(Members, AreHeardUntilFiveHeartbeatsAreMissing) {
   replica.Run(every * 3);
   replica.members.Hear(n2, Generation(), Healthy());
   replica.Run(every * 4);
-  EXPECT_TRUE(replica.members.Hears(1));
-  EXPECT_FALSE(replica.members.Hears(2)) << "not heard since the start";
+  EXPECT_TRUE(replica.members.Hears(n2));
+  EXPECT_FALSE(replica.members.Hears(n3)) << "not heard since the start";
   replica.Run(every);
-  EXPECT_FALSE(replica.members.Hears(1));
+  EXPECT_FALSE(replica.members.Hears(n2));
 }
 
 TEST(Members, VotersAreThoseThatHearUsAndWhoseLossesAreKnown) {
@@ -87,21 +88,21 @@ TEST(Members, VotersAreThoseThatHearUsAndWhoseLossesAreKnown) {
   Members& members = replica.members;
   EXPECT_TRUE(members.Hear(n2, Generation(), Healthy()));
   EXPECT_TRUE(members.Hear(n3, Generation(), Healthy()));
-  EXPECT_EQ(members.CountVoters(), 3u);
+  EXPECT_EQ(members.CountVoters(replica.group()), 3u);
   replica.Run(Seconds(4));
   members.Hear(n2, Generation(), Healthy());
   replica.Run(Seconds(4));
-  EXPECT_EQ(members.CountVoters(), 2u) << "n3 is gone";
+  EXPECT_EQ(members.CountVoters(replica.group()), 2u) << "n3 is gone";
   members.Hear(n3, Generation(), Healthy());
 
   Heartbeat deaf = Healthy();
   deaf.hears = false;
   members.Hear(n3, Generation(), deaf);
-  EXPECT_EQ(members.CountVoters(), 2u);
+  EXPECT_EQ(members.CountVoters(replica.group()), 2u);
 
   members.generations.Begin(n2, Generation(1));
   EXPECT_FALSE(members.Hear(n2, Generation(), Healthy())) << "of before its loss";
-  EXPECT_EQ(members.CountVoters(), 1u);
+  EXPECT_EQ(members.CountVoters(replica.group()), 1u);
 }
 
 TEST(Members, NewDataNeedsRoomAtAMajority) {
@@ -109,15 +110,15 @@ TEST(Members, NewDataNeedsRoomAtAMajority) {
   Members& members = replica.members;
   members.Hear(n2, Generation(), WithoutRoom());
   members.Hear(n3, Generation(), Healthy());
-  EXPECT_FALSE(members.TooFewHaveRoom());
+  EXPECT_FALSE(members.TooFewHaveRoom(replica.group()));
   members.Hear(n3, Generation(), WithoutRoom());
-  EXPECT_TRUE(members.TooFewHaveRoom());
+  EXPECT_TRUE(members.TooFewHaveRoom(replica.group()));
   members.Hear(n2, Generation(), Healthy());
   members.Hear(n3, Generation(), Healthy());
   replica.SetRoom(false);
-  EXPECT_FALSE(members.TooFewHaveRoom()) << "the two others have it";
+  EXPECT_FALSE(members.TooFewHaveRoom(replica.group())) << "the two others have it";
   members.Hear(n3, Generation(), WithoutRoom());
-  EXPECT_TRUE(members.TooFewHaveRoom());
+  EXPECT_TRUE(members.TooFewHaveRoom(replica.group()));
 }
 
 TEST(Members, AFullDiskLeavesGrowthToTheOthers) {
@@ -141,8 +142,8 @@ TEST(Members, AFullDiskLeavesGrowthToTheOthers) {
 
 TEST(Members, EachHearsTheGenerationThatItKnows) {
   LoneReplica replica;
-  replica.members.spoken_as[2] = Generation(4);
-  replica.members.SendToOthers(std::make_shared<const Message>(ListQuery{}));
+  replica.members.spoken_as[n3] = Generation(4);
+  replica.members.SendToOthers(replica.group(), std::make_shared<const Message>(ListQuery{}));
   const auto sent = replica.network.TakeAll();
   ASSERT_EQ(sent.size(), 2u);
   EXPECT_EQ(sent[0].message->generation, Generation());

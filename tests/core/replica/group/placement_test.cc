@@ -4,11 +4,14 @@
 
 #include <algorithm>
 #include <array>
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
 #include <utility>
 #include <vector>
+
+#include "tests/core/replica/planted_bug_cases.h"
 
 namespace paxosstore {
 namespace {
@@ -72,7 +75,7 @@ TEST_P(PlacementOf, EveryShardSpreadsItsObjectsOverAllPreferredReplicas) {
   const int objects = 12'000;
   for (int i = 0; i < objects; ++i) {
     const std::string object = "key:" + std::to_string(i);
-    ++count[{placement_.ShardOfObject(object), placement_.PreferredReplica(object)}];
+    ++count[{placement_.ShardOfObject(object), placement_.PreferredReplica(object, {})}];
   }
   const int cells = static_cast<int>(GetParam()) * 3;
   ASSERT_EQ(count.size(), static_cast<size_t>(cells));
@@ -91,81 +94,85 @@ TEST_P(PlacementOf, ShardsAreNumberedFromZero) {
 INSTANTIATE_TEST_SUITE_P(Shards, PlacementOf, testing::Values(1u, 2u, 3u, 8u));
 
 // Zone z has the nodes z+1, z+4, z+7 ...
-Placement MiniCluster(size_t nodes_of_zone, uint32_t slices = 1) {
+Placement MiniCluster(uint32_t nodes_of_zone, uint32_t slices, uint32_t sets) {
   std::array<Placement::Nodes, Placement::kZones> zones;
-  for (size_t i = 0; i < nodes_of_zone * zones.size(); ++i) {
-    zones[i % zones.size()].push_back(NodeId(static_cast<uint32_t>(i + 1)));
-  }
-  return {zones, slices};
+  for (uint32_t i = 0; i < nodes_of_zone * zones.size(); ++i)
+    zones[i % zones.size()].push_back(NodeId(i + 1));
+  return {zones, slices, sets};
 }
 size_t ZoneOf(NodeId node) { return (node.value() - 1) % Placement::kZones; }
 
-class MiniClusterOf : public testing::TestWithParam<size_t> {
- protected:
-  const size_t size_ = GetParam();
-  const Placement placement_ = MiniCluster(size_);
-};
-
-TEST_P(MiniClusterOf, EveryObjectHasAReplicaInEachZone) {
-  for (const Placement::SlotRange& range : placement_.SlotRanges()) {
-    std::set<size_t> zones;
-    for (const NodeId node : range.order) zones.insert(ZoneOf(node));
-    ASSERT_EQ(range.order.size(), Placement::kZones);
-    ASSERT_EQ(zones.size(), Placement::kZones);
+// Every size, and those of before data format 11.
+void ForEachMiniCluster(const std::function<void(size_t size, const Placement&)>& check) {
+  for (uint32_t size = 1; size <= Placement::kNodesOfZoneMax; ++size) {
+    SCOPED_TRACE(size);
+    check(size, MiniCluster(size, 3, 1));
+    if (size <= Placement::kNodesOfZoneWithSetsMax)
+      check(size, MiniCluster(size, 3, size * size * size));
   }
 }
 
-TEST_P(MiniClusterOf, AFailedNodesLoadGoesInEqualPartsToTheOtherZones) {
-  std::map<NodeId, size_t> firsts;
-  std::map<std::pair<NodeId, NodeId>, size_t> next;
-  const std::vector<Placement::SlotRange> patterns = placement_.SlotRanges();
-  for (const Placement::SlotRange& pattern : patterns) {
-    ++firsts[pattern.order.at(0)];
-    ++next[{pattern.order.at(0), pattern.order.at(1)}];
-  }
-  ASSERT_EQ(firsts.size(), 3 * size_);
-  for (const auto& [node, count] : firsts) EXPECT_EQ(count * 3 * size_, patterns.size());
-  ASSERT_EQ(next.size(), 3 * size_ * 2 * size_);
-  for (const auto& [pair, count] : next) EXPECT_EQ(count * 2 * size_, firsts[pair.first]);
-}
-
-TEST_P(MiniClusterOf, RangesOfSlotsAreWhatTheObjectsGoBy) {
-  uint32_t expected = 0;
-  for (const Placement::SlotRange& range : placement_.SlotRanges()) {
-    ASSERT_EQ(range.first, expected);
-    ASSERT_GE(range.last, range.first);
-    expected = range.last + 1;
-  }
-  EXPECT_EQ(expected, kSlots);
-  const std::vector<Placement::SlotRange> ranges = placement_.SlotRanges();
-  for (int i = 0; i < 5000; ++i) {
-    const std::string object = "key:" + std::to_string(i);
-    const uint32_t slot = SlotOfObject(object);
-    const auto range =
-        std::ranges::find_if(ranges, [slot](const auto& one) { return slot <= one.last; });
-    ASSERT_EQ(placement_.OrderOf(object), range->order);
-  }
-}
-
-TEST_P(MiniClusterOf, AShardsObjectsAreHeldByItsNodes) {
-  const Placement sliced = MiniCluster(size_, 3);
-  EXPECT_EQ(sliced.shards(), size_ * size_ * size_ * 3);
-  std::set<ShardId> shards;
-  for (int i = 0; i < 20'000; ++i) {
-    const std::string object = "key:" + std::to_string(i);
-    const ShardId shard = sliced.ShardOfObject(object);
-    shards.insert(shard);
-    Placement::Nodes nodes = sliced.OrderOf(object);
-    std::sort(nodes.begin(), nodes.end());
-    ASSERT_EQ(nodes, sliced.ReplicasOf(shard));
-    for (const NodeId node : sliced.nodes()) {
-      ASSERT_EQ(sliced.Holds(node, shard), std::ranges::count(nodes, node) == 1);
+TEST(MiniClusters, EveryObjectHasAReplicaInEachZone) {
+  ForEachMiniCluster([](size_t, const Placement& placement) {
+    for (const Placement::SlotRange& range : placement.SlotRanges()) {
+      std::set<size_t> zones;
+      for (const NodeId node : range.order) zones.insert(ZoneOf(node));
+      ASSERT_EQ(range.order.size(), Placement::kZones);
+      ASSERT_EQ(zones.size(), Placement::kZones);
     }
-  }
-  EXPECT_EQ(shards.size(), sliced.shards());
+  });
 }
 
-INSTANTIATE_TEST_SUITE_P(NodesOfZone, MiniClusterOf, testing::Range<size_t>(1, 5));
+TEST(MiniClusters, AFailedNodesLoadGoesInEqualPartsToTheOtherZones) {
+  ForEachMiniCluster([](size_t size, const Placement& placement) {
+    std::map<NodeId, size_t> firsts;
+    std::map<std::pair<NodeId, NodeId>, size_t> next;
+    const std::vector<Placement::SlotRange> patterns = placement.SlotRanges();
+    for (const Placement::SlotRange& pattern : patterns) {
+      ++firsts[pattern.order.at(0)];
+      ++next[{pattern.order.at(0), pattern.order.at(1)}];
+      ASSERT_LE(pattern.last - pattern.first, kSlots / patterns.size());
+    }
+    ASSERT_EQ(firsts.size(), 3 * size);
+    for (const auto& [node, count] : firsts) ASSERT_EQ(count * 3 * size, patterns.size());
+    ASSERT_EQ(next.size(), 3 * size * 2 * size);
+    for (const auto& [pair, count] : next) ASSERT_EQ(count * 2 * size, firsts[pair.first]);
+  });
+}
+
+TEST(MiniClusters, RangesOfSlotsAreWhatTheObjectsGoBy) {
+  ForEachMiniCluster([](size_t, const Placement& placement) {
+    const std::vector<Placement::SlotRange> ranges = placement.SlotRanges();
+    uint32_t expected = 0;
+    for (const Placement::SlotRange& range : ranges) {
+      ASSERT_EQ(range.first, expected);
+      ASSERT_GE(range.last, range.first);
+      expected = range.last + 1;
+    }
+    EXPECT_EQ(expected, kSlots);
+    std::set<ShardId> shards;
+    for (int i = 0; i < 20'000; ++i) {
+      const std::string object = "key:" + std::to_string(i);
+      const ShardId shard = *shards.insert(placement.ShardOfObject(object)).first;
+      ASSERT_TRUE(placement.SlotsOf(shard).Contains(SlotOfObject(object)));
+      const Configuration& founders = placement.FoundersOf(shard);
+      Placement::Nodes order = placement.OrderOf(object, founders);
+      ASSERT_EQ(order, std::ranges::lower_bound(ranges, uint32_t{SlotOfObject(object)}, {},
+                                                &Placement::SlotRange::last)
+                           ->order);
+      ASSERT_EQ(order.front(), placement.PreferredReplica(object, founders));
+      std::ranges::sort(order);
+      ASSERT_EQ(order, founders.HoldersOf(object));
+    }
+    EXPECT_EQ(shards.size(), placement.shards());
+  });
+}
+
+INSTANTIATE_TEST_SUITE_P(MiniClusters, PlantedBugCases,
+                         testing::Values(PlantedBugCase{
+                             "kTwoZonesPaired",
+                             "MiniClusters.AFailedNodesLoadGoesInEqualPartsToTheOtherZones"}),
+                         PlantedBugCases::NameOf);
 
 TEST(PlacementDeathTest, RefusesNodesOutOfOrder) {
   EXPECT_DEATH(Placement({NodeId(2), NodeId(1)}, 1), "CHECK failed");

@@ -11,7 +11,7 @@ namespace {
 struct ExpiringReplica : ServingReplica {
   std::string KeyPreferredBy(NodeId node) const {
     std::string key = "k";
-    while (placement.PreferredReplica(key) != node) key += 'k';
+    while (members.Preferred(key) != node) key += 'k';
     return key;
   }
   // Whether the key, which has a second to live, is gone after this time. Nobody asks for it.

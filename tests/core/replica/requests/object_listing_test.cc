@@ -9,6 +9,8 @@
 namespace paxosstore {
 namespace {
 
+bool Any(std::string_view) { return true; }
+
 using ::testing::ElementsAre;
 using ::testing::IsEmpty;
 
@@ -68,11 +70,11 @@ TEST(ObjectListing, LeavesOutObjectsWithoutKeysButGoesOnBehindThem) {
   }
   replica.Run(Milliseconds(10));
   const EntryStore& store = *replica.core.seam.store;
-  const ListReply some = NamesHeld(store, {1, "", 2, true});
+  const ListReply some = NamesHeld(store, {1, "", 2, true}, Any);
   EXPECT_THAT(some.objects, ElementsAre("c"));
   EXPECT_EQ(some.upto, "d");
-  EXPECT_THAT(NamesHeld(store, {1, "c", 2, true}).objects, IsEmpty());
-  EXPECT_THAT(NamesHeld(store, {1, "", 0, false}).objects, ElementsAre("a", "b", "c", "d"));
+  EXPECT_THAT(NamesHeld(store, {1, "c", 2, true}, Any).objects, IsEmpty());
+  EXPECT_THAT(NamesHeld(store, {1, "", 0, false}, Any).objects, ElementsAre("a", "b", "c", "d"));
 }
 
 // Nobody could ask for what comes after it.
@@ -80,7 +82,7 @@ TEST(ObjectListing, TheEmptyNameIsNeverTheLastOfAPage) {
   ListingReplica replica;
   replica.AskAndExchange("MSET  v");
   replica.AskAndExchange("SET a v");
-  const ListReply reply = NamesHeld(*replica.core.seam.store, {1, "", 1, true});
+  const ListReply reply = NamesHeld(*replica.core.seam.store, {1, "", 1, true}, Any);
   EXPECT_EQ(reply.upto, "a");
 }
 

@@ -27,7 +27,7 @@ OtherReplica::OtherReplica(NodeId self, const Placement* placement) : placement_
 
 ObjectProtocol& OtherReplica::Of(const std::string& object) {
   return objects_
-      .try_emplace(object, &group_, &pace_, LogState{}, placement_->PreferredReplica(object))
+      .try_emplace(object, &group_, &pace_, LogState{}, placement_->PreferredReplica(object, {}))
       .first->second;
 }
 

@@ -1,13 +1,13 @@
 // A set of slots. Each operation that is open at the same moment has its own slot.
-#ifndef PAXOSSTORE_SIM_CHECK_SLOT_SET_H_
-#define PAXOSSTORE_SIM_CHECK_SLOT_SET_H_
+#ifndef PAXOSSTORE_SIM_CHECK_OPEN_SET_H_
+#define PAXOSSTORE_SIM_CHECK_OPEN_SET_H_
 
 #include <bit>
 #include <cstdint>
 
 namespace paxosstore::sim {
 
-class SlotSet {
+class OpenSet {
  public:
   static constexpr uint32_t kSlots = 256;
 
@@ -15,30 +15,30 @@ class SlotSet {
   void Insert(uint32_t slot) { words_[slot / 64] |= uint64_t{1} << (slot % 64); }
   void Erase(uint32_t slot) { words_[slot / 64] &= ~(uint64_t{1} << (slot % 64)); }
 
-  bool Within(const SlotSet& other) const {
+  bool Within(const OpenSet& other) const {
     uint64_t outside = 0;
     for (uint32_t i = 0; i < kWords; ++i) outside |= words_[i] & ~other.words_[i];
     return outside == 0;
   }
-  bool Meets(const SlotSet& other) const {
+  bool Meets(const OpenSet& other) const {
     uint64_t common = 0;
     for (uint32_t i = 0; i < kWords; ++i) common |= words_[i] & other.words_[i];
     return common != 0;
   }
-  friend SlotSet operator-(SlotSet a, const SlotSet& b) {
+  friend OpenSet operator-(OpenSet a, const OpenSet& b) {
     for (uint32_t i = 0; i < kWords; ++i) a.words_[i] &= ~b.words_[i];
     return a;
   }
-  friend SlotSet operator&(SlotSet a, const SlotSet& b) {
+  friend OpenSet operator&(OpenSet a, const OpenSet& b) {
     for (uint32_t i = 0; i < kWords; ++i) a.words_[i] &= b.words_[i];
     return a;
   }
 
-  friend SlotSet operator|(SlotSet a, const SlotSet& b) {
+  friend OpenSet operator|(OpenSet a, const OpenSet& b) {
     for (uint32_t i = 0; i < kWords; ++i) a.words_[i] |= b.words_[i];
     return a;
   }
-  friend bool operator==(const SlotSet& a, const SlotSet& b) = default;
+  friend bool operator==(const OpenSet& a, const OpenSet& b) = default;
 
   uint32_t Size() const {
     uint32_t size = 0;
@@ -68,4 +68,4 @@ class SlotSet {
 
 }  // namespace paxosstore::sim
 
-#endif  // PAXOSSTORE_SIM_CHECK_SLOT_SET_H_
+#endif  // PAXOSSTORE_SIM_CHECK_OPEN_SET_H_

@@ -1,0 +1,77 @@
+#include "core/replica/membership/leftovers.h"
+
+#include "core/base/planted_bug.h"
+#include "core/base/sometimes.h"
+
+namespace paxosstore {
+namespace {
+
+constexpr size_t kSweptAtOnce = 512;
+constexpr Duration kStepLeast = Milliseconds(2);
+
+}  // namespace
+
+void Leftovers::Remove() {
+  if (sweeping_ || done_in_ == epoch() || PLANTED_BUG(kLeftoversStay)) return;
+  if (!members_->configuration.changed() || members_->configuration.groups.empty()) return;
+  begun_in_ = epoch();
+  cursor_.clear();
+  some_were_busy_ = false;
+  DropElements();
+}
+
+// A replica that has lost something may count by an old configuration. Its forgotten votes could
+// be of a later one, and a removal would say that there are none.
+bool Leftovers::MayGoOn() {
+  const Generations& generations = members_->generations;
+  return sweeping_ = begun_in_ == epoch() && generations.configuration.id == begun_in_.first &&
+                     generations.announced && generations.knows_all;
+}
+
+// Elements go first: an engine that is ahead of the log is taken to know what was chosen.
+void Leftovers::DropElements() {
+  if (!MayGoOn()) return;
+  step_began_ = core_->Now();
+  StorageEngine& engine = *core_->seam.engine;
+  std::vector<std::string> names;
+  size_t seen = 0;
+  core_->seam.store->Visit(std::string(cursor_), kSweptAtOnce, [&](const EntryStore::Summary& s) {
+    ++seen;
+    cursor_ = s.object;
+    const bool is_empty = s.chosen == EntryId() && !s.pending && !s.recovering;
+    if (!is_empty && members_->groups.Of(s.object) == nullptr) names.emplace_back(s.object);
+  });
+  some_were_busy_ |=
+      std::erase_if(names, [this](const std::string& name) { return !objects_->Evict(name); }) > 0;
+  bool dropped = false;
+  for (const std::string& name : names) {
+    if (engine.Applied(name) == EntryId() && engine.ImportProgress(name).empty()) continue;
+    if (core_->seam.observer != nullptr) core_->seam.observer->OnElementsDropped(name);
+    if (absl::Status status = engine.Drop(name); !status.ok())
+      return core_->Fail(std::move(status));
+    dropped = true;
+  }
+  const bool last = seen < kSweptAtOnce;
+  if (!dropped) return RemoveFromLog(names, last);
+  engine.Flush(
+      core_->IfDurable([this, last, names = std::move(names)] { RemoveFromLog(names, last); }));
+}
+
+void Leftovers::RemoveFromLog(const std::vector<std::string>& names, bool last) {
+  if (!MayGoOn()) return;
+  for (const std::string& name : names) {
+    SOMETIMES(kObjectRemoved);
+    core_->seam.store->Write(RemovalOf(name), Done());
+  }
+  in_flight_ = !names.empty();
+  core_->seam.store->Barrier(core_->IfDurable([this, last] {
+    in_flight_ = false;
+    sweeping_ = !last;
+    if (last && !some_were_busy_) done_in_ = begun_in_;
+    if (last) return;
+    core_->seam.executor->After(core_->RestAfterRepair(core_->Now() - step_began_, kStepLeast),
+                                core_->Guarded([this] { DropElements(); }));
+  }));
+}
+
+}  // namespace paxosstore
