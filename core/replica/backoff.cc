@@ -18,4 +18,9 @@ Duration BackoffDelay(const ShardCore& core, const Object& object, bool preferre
   return mean / 2 + Nanoseconds(static_cast<int64_t>(seam.random->Below(Draw::kBackoff, spread)));
 }
 
+Duration TimeForWinner(const ShardCore& core, Duration round_trip) {
+  if (round_trip <= core.options.backoff || PLANTED_BUG(kBackoffIgnoresDistance)) return {};
+  return std::min(round_trip, core.options.resend_after) * 2;
+}
+
 }  // namespace paxosstore

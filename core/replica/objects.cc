@@ -201,6 +201,7 @@ void Objects::Do(Object& object, const ProtocolStep::Ask& ask) {
   for (ReplicaIndex i = 0; i < group.size; ++i) {
     if (!ask.whom[i]) continue;
     if (ask.for_read) members_->ExpectAnswer(group.nodes[i]);
+    members_->distances.Ask(group.nodes[i], ask.round, core_->Now());
     members_->Send(group.nodes[i], query);
   }
 }
@@ -250,7 +251,9 @@ Duration Objects::TimeFor(const Object& object, const ProtocolStep::SetAlarm& se
   const bool left_behind = set.alarm != Alarm::kRetry && members_->IsSilent(proposer);
   if (left_behind) SOMETIMES(kProposerNotAwaited);
   const bool preferred = members_->Preferred(object.name) == core_->seam.self;
-  return left_behind ? Duration() : BackoffDelay(*core_, object, preferred, set.wait.mean);
+  if (left_behind) return {};
+  return BackoffDelay(*core_, object, preferred, set.wait.mean) +
+         TimeForWinner(*core_, members_->RoundTrip(object.log().group()));
 }
 
 void Objects::StartRead(Object& object) {

@@ -251,6 +251,7 @@ void Shard::Impl::Receive(NodeId from, const ReadQuery& query) {
 
 void Shard::Impl::Receive(NodeId from, const ReadReply& reply) {
   members.HearAnswer(from);
+  members.distances.HearAnswer(from, reply.round, core.Now());
   Object* object = objects.Find(reply.object);
   if (object == nullptr) return;
   ProtocolStep step;

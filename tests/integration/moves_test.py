@@ -167,6 +167,19 @@ class Moves(MachinesTest):
         self.nodes.start(1, 2, 3)
         self.check_keys(1)
 
+    def test_a_folder_from_before_a_move_does_not_stand_for_slots_that_came_later(self):
+        self.begin("", "abcabc")
+        old = os.path.join(self.nodes.folder, "old")
+        self.nodes.stop(4)
+        shutil.copytree(self.nodes.data(4), old)
+        self.nodes.start(4)
+        self.cluster("move-slots", 4, 5, 6, "--slots", "0-15999")
+        self.nodes.stop(1, 2, 3, 4, 5, 6)
+        self.assertIn("other nodes hold slots", self.ctl("export", old, self.nodes.data(1), code=2))
+        self.assertEqual(self.ctl("export", old, *map(self.nodes.data, (2, 5))).count("HSET"), KEYS)
+        order = ("--cluster", "new", "--to", os.path.join(self.nodes.folder, "made"), "--yes", "--nodes", "1,2,3")
+        self.assertIn("is lost for good", self.ctl("recover", old, *map(self.nodes.data, (1, 2, 5)), *order, code=1))
+
     def test_of_five_members_none_goes_while_the_next_one_has_no_room(self):
         self.begin("groups: 2", "abcde")
         self.files("join", 6, node=6, zone="a")

@@ -1,5 +1,4 @@
 // paxosctl export: everything as commands.
-#include <algorithm>
 #include <cstdio>
 #include <memory>
 #include <string>
@@ -31,7 +30,7 @@ absl::StatusOr<int> Export(const std::vector<std::string>& paths) {
   int code = kSound;
   uint64_t objects = 0, commands = 0;
   for (const CopiesOfShard& copies : shards) {
-    if (std::ranges::all_of(copies, [](const auto& copy) { return copy->incomplete(); })) {
+    if (!AreWhole(copies)) {
       code = kDamaged;
       std::fprintf(
           stderr,

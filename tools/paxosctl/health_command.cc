@@ -28,7 +28,7 @@ FILE is the configuration file of any node of the cluster.
 Exit codes, for scripts that stop one node after another:
   0 every node is up and complete: it is safe to stop any one of them
   1 the cluster serves, but do not stop another node; or the disk of a node is full
-  2 the cluster does not serve, or the file cannot be read)";
+  2 the cluster does not serve all slots, or the file cannot be read)";
 
 constexpr int kMayTakeOneDown = 0, kServes = 1, kDoesNotServe = 2;
 
@@ -69,7 +69,8 @@ std::string Trouble(const NodeConfig& config, const NodeHealth& node, const Hold
     return "has not heard yet what it is to hold";
   const std::string awaited = node.info->Text("awaited_nodes");
   if (!awaited.empty()) return "cannot take part before it has heard from node " + awaited;
-  if (node.info->Number("quorum_reachable") == 0) return "reaches no majority";
+  if (node.info->Number("quorum_reachable") == 0)
+    return "reaches no majority for some slots, or all";
   if (node.info->Number("disk_full") > 0) return "its disk is full: it takes no more data";
   if (node.ToRestore() > 0) return std::to_string(node.ToRestore()) + " objects to restore";
   if (node.info->Number("shards_incomplete") > 0) return "finds out whether it lacks something";
@@ -125,7 +126,7 @@ absl::StatusOr<int> Health(const std::string& file) {
   absl::PrintF("%s", table.Text());
   PrintAwaitedPrograms(nodes);
   if (serving == 0) {
-    absl::PrintF("The cluster does not serve.\n");
+    absl::PrintF("The cluster does not serve: no node reaches a majority for all slots.\n");
     return kDoesNotServe;
   }
   if (whole == nodes.size()) {

@@ -170,24 +170,34 @@ std::set<std::string> NamesAfter(const CopiesOfShard& copies, const std::string&
 }
 
 absl::Status HeldByOthers(const std::string& what) {
-  return absl::InvalidArgumentError("other nodes hold " + what +
-                                    ": give the folders of all nodes of a zone, in each region");
+  return absl::InvalidArgumentError(
+      "other nodes hold " + what +
+      ": give the folders of all nodes of a zone, in each region, and none from before a move");
 }
 
-// `nodes`: whose copies these are.
+// By what the copy itself knows. It may be from before its node got the group's slots.
+SlotSet SlotsHeldOf(const SlotGroup& group, const ReplicaCopy& copy,
+                    const Configuration& founders) {
+  if (!copy.held() || !group.Has(copy.node())) return {};
+  const Configuration& known = copy.entries().generations().configuration;
+  SlotSet held;
+  for (const SlotGroup& own : (known.changed() ? known : founders).GroupsIn(SlotSet::All())) {
+    if (own.Has(copy.node())) held = held | own.slots;
+  }
+  return held;
+}
+
 absl::Status CheckAllSlotsAreHere(const std::vector<CopiesOfShard>& shards,
-                                  const std::vector<NodeId>& nodes,
                                   const std::optional<Placement>& placement) {
   const bool is_spread = placement.has_value() && placement->sets() > 1;
   for (size_t i = 0; i < shards.size(); ++i) {
-    const Configuration last = LastMembers(
-        shards[i], placement.has_value() ? placement->FoundersOf(ShardId(static_cast<uint32_t>(i)))
-                                         : Configuration());
-    for (const SlotGroup& group : last.groups) {
-      bool is_here = false;
-      for (size_t source = 0; source < nodes.size(); ++source)
-        is_here |= group.Has(nodes[source]) && shards[i][source]->held();
-      if (!is_here) return HeldByOthers("slots " + ToString(group.slots));
+    const Configuration founders = placement.has_value()
+                                       ? placement->FoundersOf(ShardId(static_cast<uint32_t>(i)))
+                                       : Configuration();
+    for (const SlotGroup& group : LastMembers(shards[i], founders).groups) {
+      SlotSet lacking = group.slots;
+      for (const auto& copy : shards[i]) lacking = lacking - SlotsHeldOf(group, *copy, founders);
+      if (!lacking.empty()) return HeldByOthers("slots " + ToString(lacking));
     }
     if (std::ranges::any_of(shards[i], &ReplicaCopy::held)) continue;
     if (!is_spread && std::ranges::none_of(shards[i], &ReplicaCopy::has_moved))
@@ -207,9 +217,17 @@ Configuration LastMembers(const CopiesOfShard& copies, Configuration last) {
   return last;
 }
 
+bool AreWhole(const CopiesOfShard& copies) {
+  if (std::ranges::all_of(copies, &ReplicaCopy::incomplete)) return false;
+  const Configuration last = LastMembers(copies, {});
+  if (!last.changed()) return true;
+  return std::ranges::all_of(last.GroupsIn(SlotSet::All()), [&copies](const SlotGroup& group) {
+    return std::ranges::any_of(copies, [&](const auto& copy) { return copy->IsWholeFor(group); });
+  });
+}
+
 absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(const std::vector<std::string>& data_dirs) {
   std::vector<CopiesOfShard> shards;
-  std::vector<NodeId> nodes;
   std::optional<Placement> placement;
   for (const std::string& data_dir : data_dirs) {
     ASSIGN_OR_RETURN(const DataPath path, ResolveDataPath(data_dir));
@@ -220,7 +238,8 @@ absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(const std::vector<std::str
                                         " of " + std::to_string(identity->AllShards()) +
                                         " shards: find the others first");
     }
-    nodes.push_back(identity.ok() ? identity->node : NodeId());
+    if (identity.ok()) RETURN_IF_ERROR(CheckFormatIsKnown(data_dir));
+    const NodeId node = identity.ok() ? identity->node : NodeId();
     if (identity.ok()) placement = identity->MakePlacement();
     if (!shards.empty() && path.shards.size() != shards.size()) {
       return absl::InvalidArgumentError(data_dir + ": has another number of shards than " +
@@ -234,11 +253,11 @@ absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(const std::vector<std::str
             ": a node runs here, and changes the files while they are read: stop it "
             "first; the others go on");
       }
-      ASSIGN_OR_RETURN(std::unique_ptr<ReplicaCopy> copy, ReplicaCopy::Open(path.shards[i]));
+      ASSIGN_OR_RETURN(std::unique_ptr<ReplicaCopy> copy, ReplicaCopy::Open(path.shards[i], node));
       shards[i].push_back(std::move(copy));
     }
   }
-  RETURN_IF_ERROR(CheckAllSlotsAreHere(shards, nodes, placement));
+  RETURN_IF_ERROR(CheckAllSlotsAreHere(shards, placement));
   return shards;
 }
 

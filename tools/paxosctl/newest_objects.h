@@ -26,6 +26,9 @@ using CopiesOfShard = std::vector<std::unique_ptr<ReplicaCopy>>;
 [[nodiscard]] absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(
     const std::vector<std::string>& data_dirs);
 
+// False if for some slots there are only copies that are incomplete, or older than their last move.
+bool AreWhole(const CopiesOfShard& copies);
+
 struct NewestObject {
   std::string name;
   EntryId entry;

@@ -83,9 +83,11 @@ std::set<NodeId> WholeNodes(const std::vector<DataIdentity>& sources,
   for (size_t source = 0; source < sources.size(); ++source) {
     size_t held = 0, whole = 0;
     for (size_t i = 0; i < shards.size(); ++i) {
-      if (lasts[i].Find(sources[source].node) == nullptr) continue;
-      ++held;
-      if (!shards[i][source]->incomplete()) ++whole;
+      for (const SlotGroup& group : lasts[i].GroupsIn(SlotSet::All())) {
+        if (!group.Has(sources[source].node)) continue;
+        ++held;
+        if (shards[i][source]->IsWholeFor(group)) ++whole;
+      }
     }
     if (held > 0 && whole == held) nodes.insert(sources[source].node);
   }
@@ -113,7 +115,7 @@ absl::StatusOr<uint64_t> CountBroken(const std::vector<CopiesOfShard>& shards) {
 // What nobody but the operator can decide.
 bool Agrees(const Order& order, const std::vector<DataIdentity>& sources, size_t members,
             size_t whole, uint64_t broken) {
-  absl::PrintF("cluster '%s' had %u nodes; here is the whole data of %u of them\n",
+  absl::PrintF("cluster '%s' had %u replicas of each key; here is the whole data of %u of them\n",
                sources[0].cluster, members, whole);
   if (broken > 0)
     absl::PrintF("%u objects are lost, or parts of them: no folder has all of them.\n", broken);

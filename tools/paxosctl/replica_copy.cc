@@ -12,9 +12,11 @@
 
 namespace paxosstore::paxosctl {
 
-absl::StatusOr<std::unique_ptr<ReplicaCopy>> ReplicaCopy::Open(const std::string& folder) {
+absl::StatusOr<std::unique_ptr<ReplicaCopy>> ReplicaCopy::Open(const std::string& folder,
+                                                               NodeId node) {
   std::unique_ptr<ReplicaCopy> copy(new ReplicaCopy());
   copy->folder_ = folder;
+  copy->node_ = node;
   ASSIGN_OR_RETURN(copy->disk_, ReadOnlyDisk::Open(folder));
   Disk* disk = copy->disk_.get();
   const ShardFolder beside(disk, storage::IsStoreFile);
@@ -38,6 +40,10 @@ absl::StatusOr<std::unique_ptr<ReplicaCopy>> ReplicaCopy::Open(const std::string
 bool ReplicaCopy::incomplete() const {
   const Generations& generations = entries_->generations();
   return !held_ || !generations.announced || !generations.knows_all;
+}
+
+bool ReplicaCopy::IsWholeFor(const SlotGroup& group) const {
+  return group.Has(node_) && !incomplete() && entries_->generations().taken_over >= group.since;
 }
 
 }  // namespace paxosstore::paxosctl

@@ -121,6 +121,14 @@ std::optional<DataIdentity> ParseWhose(const std::string& text) {
 
 }  // namespace
 
+absl::Status CheckFormatIsKnown(const std::string& folder) {
+  const std::string path = folder + "/" + kFile;
+  const uint32_t format = Parse(Read(path).value_or("")).format;
+  if (format <= storage::kDataFormat) return absl::OkStatus();
+  return absl::FailedPreconditionError(path + ": the folder is of data format " +
+                                       std::to_string(format) + "; use the program that wrote it");
+}
+
 absl::StatusOr<DataIdentity> ReadDataIdentity(const std::string& folder) {
   const std::string path = folder + "/" + kFile;
   const std::optional<std::string> text = Read(path);

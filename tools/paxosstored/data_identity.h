@@ -33,6 +33,8 @@ struct DataIdentity {
 };
 // Reads the identity of a folder with data of any format. FailedPrecondition if there is none.
 [[nodiscard]] absl::StatusOr<DataIdentity> ReadDataIdentity(const std::string& folder);
+// FailedPrecondition if the identity names a data format that is newer than this program.
+absl::Status CheckFormatIsKnown(const std::string& folder);
 // For a folder without an identity. Durable when it returns.
 [[nodiscard]] absl::Status WriteDataIdentity(const std::string& folder,
                                              const DataIdentity& identity);

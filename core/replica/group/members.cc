@@ -137,6 +137,17 @@ Duration Members::AnswerTime(const Group& group) const {
   return longest;
 }
 
+Duration Members::RoundTrip(const Group& group) const {
+  std::vector<Duration> trips = {Duration()};  // to itself
+  for (const NodeId node : group.Nodes()) {
+    const std::optional<Duration> trip =
+        distances.To(node, core_->Now() - core_->options.resend_after);
+    if (trip.has_value() && core_->seam.network->Connected(node)) trips.push_back(*trip);
+  }
+  std::ranges::sort(trips);
+  return trips[std::min<size_t>(group.Majority(), trips.size()) - 1];
+}
+
 bool Members::Hears(NodeId node) const {
   return core_->Now() - peers_.at(node).heard_at < core_->options.heartbeat_every * kMissedMax;
 }

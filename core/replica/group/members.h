@@ -12,6 +12,7 @@
 #include "core/paxos/group.h"
 #include "core/paxoslog/generations.h"
 #include "core/replica/group/cluster_time.h"
+#include "core/replica/group/distances.h"
 #include "core/replica/group/held_groups.h"
 #include "core/replica/group/patience.h"
 #include "core/replica/message.h"
@@ -48,6 +49,8 @@ class Members {
   bool IsSilent(NodeId node) const;
   // A little longer than a replica usually takes to answer, of those that are not silent.
   Duration AnswerTime(const Group& group) const;
+  // To the nearest majority of those that answer; if too few are known, to the farthest of them.
+  Duration RoundTrip(const Group& group) const;
   // Whether this replica has heard from it lately.
   bool Hears(NodeId node) const;
   // Whether this replica has ever received a heartbeat from it.
@@ -79,6 +82,7 @@ class Members {
 
   Configuration configuration;  // that counts; a newer one in `generations` is not durable yet
   HeldGroups groups;
+  Distances distances;
   Generations generations;
   // The own generation that each of the other members knows.
   boost::container::flat_map<NodeId, Generation> spoken_as;

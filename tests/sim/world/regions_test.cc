@@ -76,6 +76,29 @@ TEST(Regions, ARemoteRequestCrossesOnceAndComesBack) {
   }
 }
 
+// While slots move, their replicas are in both regions for a while.
+TEST(Regions, ProposersThatNeedTheOtherOneLetEachOtherFinish) {
+  WorldOptions options = Cluster::Options(5, /*repair=*/true);
+  options.between_regions = Milliseconds(15);
+  Cluster cluster(options, 1);
+  cluster.Partition({{n2, n3, n4, n5}, {n1}});
+  const std::vector<NodeId> writers = {n2, n3, n4, n5};
+  for (int i = 0; i < 4; ++i) {
+    for (const NodeId node : writers) cluster.Ask(node, "GET a");  // they learn how far they are
+  }
+  Duration slowest;
+  for (int round = 0; round < 100; ++round) {
+    const Instant begun = cluster.now();
+    std::vector<Cluster::Answer> answers;
+    for (const NodeId node : writers) answers.push_back(cluster.Begin(node, "INCR a"));
+    for (const Cluster::Answer& answer : answers)
+      cluster.RunUntil([&answer] { return answer->has_value(); }, Seconds(10));
+    slowest = std::max(slowest, cluster.now() - begun);
+  }
+  // Two round trips for each, one after the other, are 240 ms.
+  EXPECT_LT(slowest, Milliseconds(330));
+}
+
 TEST(Regions, TheOracleNoticesAQuestionToTheOtherOne) {
   Judge judge([] { return Moment(); });
   Regions regions(&judge, [](NodeId one, NodeId other) { return (one <= n3) != (other <= n3); });
@@ -107,6 +130,11 @@ INSTANTIATE_TEST_SUITE_P(Regions, PlantedBugCases,
                          testing::Values(PlantedBugCase{
                              "kBackoffIgnoresDistance",
                              "Regions.ARemoteRequestCrossesOnceAndComesBack"}),
+                         PlantedBugCases::NameOf);
+INSTANTIATE_TEST_SUITE_P(NearRegions, PlantedBugCases,
+                         testing::Values(PlantedBugCase{
+                             "kBackoffIgnoresDistance",
+                             "Regions.ProposersThatNeedTheOtherOneLetEachOtherFinish"}),
                          PlantedBugCases::NameOf);
 
 }  // namespace

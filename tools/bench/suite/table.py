@@ -1,5 +1,7 @@
 """Tables of text."""
 
+import math
+
 
 def text(rows, right_from=1):
     """Columns as wide as their widest cell; those from number `right_from` on are aligned to the right."""
@@ -15,7 +17,7 @@ def text(rows, right_from=1):
 
 
 def count(number):
-    return "-" if number is None else f"{number:,.0f}"
+    return "-" if number is None or math.isnan(number) else f"{number:,.0f}"
 
 
 def micros(number):

@@ -1,0 +1,57 @@
+// How far the other replicas are: the round trip of a question that needs no disk. It is timed for
+// one question at a time, since with many under way the next answer says nothing about distance.
+#ifndef PAXOSSTORE_CORE_REPLICA_GROUP_DISTANCES_H_
+#define PAXOSSTORE_CORE_REPLICA_GROUP_DISTANCES_H_
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <optional>
+
+#include "boost/container/flat_map.hpp"
+#include "core/base/ids.h"
+#include "core/runtime/time.h"
+
+namespace paxosstore {
+
+class Distances {
+ public:
+  // `round` grows from question to question.
+  void Ask(NodeId whom, uint64_t round, Instant now) {
+    std::optional<Question>& timed = peers_[whom].timed;
+    if (!timed.has_value()) timed = {round, now};
+  }
+
+  void HearAnswer(NodeId from, uint64_t round, Instant now) {
+    Peer& peer = peers_[from];
+    if (!peer.timed.has_value() || round < peer.timed->round) return;
+    if (round == peer.timed->round)
+      peer.took[peer.answers++ % peer.took.size()] = now - peer.timed->at;
+    peer.timed.reset();
+  }
+
+  // Nothing if it is not known, or if the node owes an answer to a question from before `overdue`.
+  std::optional<Duration> To(NodeId node, Instant overdue) const {
+    const auto found = peers_.find(node);
+    if (found == peers_.end() || found->second.answers == 0) return std::nullopt;
+    const Peer& peer = found->second;
+    if (peer.timed.has_value() && peer.timed->at < overdue) return std::nullopt;
+    return std::ranges::min(peer.took);
+  }
+
+ private:
+  struct Question {
+    uint64_t round;
+    Instant at;
+  };
+  struct Peer {
+    std::optional<Question> timed;
+    std::array<Duration, 2> took = {};  // the shorter one counts: a pause is no distance
+    size_t answers = 0;
+  };
+  boost::container::flat_map<NodeId, Peer> peers_;
+};
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_CORE_REPLICA_GROUP_DISTANCES_H_
