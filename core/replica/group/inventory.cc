@@ -168,10 +168,14 @@ void Inventory::End() {
   members_->generations.knows_all = true;
   members_->WriteGenerations([] {});
   // Those that were only asked about are in no list, and in no store where anti-entropy would look.
+  // Those that were first written after their page are in no list either, and anti-entropy may take
+  // minutes to get to them.
   objects_->ForEach([this](Object& object) {
-    if (!object.log().recovering() || object.log().chosen() != EntryId()) return;
+    if (!object.log().recovering()) return;
+    if (object.log().chosen() != EntryId()) return recovery_->Start(object);
     const absl::StatusOr<LogState> stored = core_->seam.store->Load(object.name);
-    if (!stored.ok() || stored->recovering) return;
+    if (!stored.ok()) return;
+    if (stored->recovering) return recovery_->Start(object);
     ProtocolStep step;
     object.protocol.Trust(step);
     objects_->Do(object, step);
