@@ -31,7 +31,9 @@ bool MembersTrack::Note(NodeId node, ConfigurationId configuration,
   counts_by[IndexOf(node)] = std::max(counts_by[IndexOf(node)], id);
   const bool is_first = id == configurations.size();
   if (is_first) configurations.push_back(holders);
-  CHECK(id < configurations.size() && configurations[id] == holders);
+  CHECK_MSG(
+      id < configurations.size() && configurations[id] == holders,
+      "node " + ToString(node) + " alone counts by its configuration " + ToString(configuration));
   return is_first;
 }
 

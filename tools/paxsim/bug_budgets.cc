@@ -255,6 +255,7 @@ constexpr BugBudget kBudgets[] = {
     {BugNamed("kLeftoversStay"), "", 0, "sim_members_test"},
     {BugNamed("kNoticeOvertakesValue"), "", 0, "core_replica_test"},
     {BugNamed("kRemovedComesBack"), "", 0, "storage_planted_bugs_test"},
+    {BugNamed("kNewKeysLeftToAntiEntropy"), "", 0, "sim_members_test"},
 };
 
 }  // namespace

@@ -65,8 +65,9 @@ void Inventory::Receive(NodeId from, const ListQuery& query) {
 }
 
 void Inventory::Continue() {
-  if (members_->generations.knows_all || members_->rejoining) return;
+  if (members_->rejoining) return;
   if (round_ == nullptr) {
+    if (members_->generations.knows_all) return;
     round_ = std::make_unique<Round>();
     round_->asked = members_->configuration.members.front().id;
     return AskNext();
@@ -83,6 +84,7 @@ void Inventory::Continue() {
     if (core_->Now() >= round_->answer_by) AskNext();
     return;
   }
+  if (members_->generations.knows_all) return ListOwn();
   if (!round_->last_page) return AskForMore();
   round_->done.insert(round_->asked);
   AskNext();
@@ -121,6 +123,11 @@ void Inventory::AskForMore() {
 
 bool Inventory::Receive(const ListReply& reply) {
   if (round_ == nullptr || round_->question != reply.round) return false;
+  BeginPage(reply);
+  return true;
+}
+
+void Inventory::BeginPage(const ListReply& reply) {
   std::string& cursor = round_->cursors[round_->asked];
   round_->open.insert(reply.objects.begin(), reply.objects.end());
   // Most names of the second list are in the first one as well: those need not be loaded.
@@ -134,7 +141,6 @@ bool Inventory::Receive(const ListReply& reply) {
   round_->resting = true;
   round_->begun.clear();
   BeginSome();
-  return true;
 }
 
 // Begins with the next objects of the page, and rests as long as the rate demands.
@@ -168,19 +174,30 @@ void Inventory::End() {
   members_->generations.knows_all = true;
   members_->WriteGenerations([] {});
   // Those that were only asked about are in no list, and in no store where anti-entropy would look.
-  // Those that were first written after their page are in no list either, and anti-entropy may take
-  // minutes to get to them.
   objects_->ForEach([this](Object& object) {
-    if (!object.log().recovering()) return;
-    if (object.log().chosen() != EntryId()) return recovery_->Start(object);
+    if (!object.log().recovering() || object.log().chosen() != EntryId()) return;
     const absl::StatusOr<LogState> stored = core_->seam.store->Load(object.name);
-    if (!stored.ok()) return;
-    if (stored->recovering) return recovery_->Start(object);
+    if (!stored.ok() || stored->recovering) return;
     ProtocolStep step;
     object.protocol.Trust(step);
     objects_->Do(object, step);
     core_->events->LookAgain(object);
   });
+  if (core_->failed || PLANTED_BUG(kNewKeysLeftToAntiEntropy)) return;
+  round_ = std::make_unique<Round>();
+  round_->asked = core_->seam.self;
+  ListOwn();
+}
+
+// Objects that were first written after their page are in no list of the others. Anti-entropy may
+// take minutes to get to them.
+void Inventory::ListOwn() {
+  const EntryStore& store = *core_->seam.store;
+  if (round_->last_page || store.counts().recovering == 0) return round_.reset();
+  const auto is_held = [this](std::string_view name) {
+    return members_->groups.Of(name) != nullptr;
+  };
+  BeginPage(NamesHeld(store, {0, round_->cursors[round_->asked]}, is_held));
 }
 
 }  // namespace paxosstore

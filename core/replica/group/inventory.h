@@ -2,7 +2,7 @@
 // every object that it does not know. For new objects this costs a round trip to all others, and
 // all of them must be up. The inventory ends this. The others name all objects that they have, page
 // by page, and this replica checks each. If no other replica has an object, nothing was ever
-// decided about it.
+// decided about it. Last, it goes through its own store, for the objects that are new since.
 //
 // The inventory handles one page at a time and gives clients priority. A step of anti-entropy
 // restarts it if it has stalled.
@@ -60,15 +60,16 @@ class Inventory {
   bool LacksWitnesses(const Group& group) const;
   void AskNext();
   void AskForMore();
+  void BeginPage(const ListReply& reply);
   void BeginSome();
   void End();
+  void ListOwn();
 
   ShardCore* core_;
   Members* members_;
   Objects* objects_;
   Recovery* recovery_;
-  std::unique_ptr<Round> round_;  // exists while there may be objects that this replica has
-                                  // forgotten completely
+  std::unique_ptr<Round> round_;  // while it is under way
 };
 
 }  // namespace paxosstore

@@ -113,6 +113,30 @@ TEST(Repair, EndsWhileAKeyIsWrittenWithoutABreak) {
   }
 }
 
+TEST(Repair, TakesInTheKeysThatAreMadeMeanwhile) {
+  WorldOptions options = Cluster::Options(3, /*repair=*/true);
+  options.shard.inventory_rate = 200;
+  options.shard.anti_entropy_objects = 1;
+  options.shard.resident_objects_max = 20;
+  Cluster cluster(options, 1);
+  for (int i = 0; i < 1000; ++i)
+    ASSERT_EQ(cluster.Ask(n1, "SET old" + std::to_string(i) + " v"), "OK");
+  ReplicaHost& host = cluster.host(n3, ShardId());
+  cluster.Crash(n3);
+  host.WipeDisk();
+  cluster.Start(n3);
+  const Instant end = cluster.now() + Seconds(30);
+  int made = 0;  // their names come first: the lists are past them
+  while (!(host.holds() && host.generations().knows_all) && cluster.now() < end)
+    ASSERT_EQ(cluster.Ask(n1, "SET new" + std::to_string(made++) + " v"), "OK");
+  const auto left = static_cast<int64_t>(host.replica().stats().objects_recovering);
+  ASSERT_GT(left, 100);
+  const auto is_complete = [&] { return SaysItIsComplete(cluster, n3); };
+  const Duration at_its_rate = Seconds(1) * left / options.shard.inventory_rate;
+  EXPECT_FALSE(cluster.RunUntil(is_complete, at_its_rate / 2)) << "clients go first";
+  EXPECT_TRUE(cluster.RunUntil(is_complete, at_its_rate * 2));
+}
+
 INSTANTIATE_TEST_SUITE_P(
     Repair, PlantedBugCases,
     testing::ValuesIn<PlantedBugCase>({
@@ -121,6 +145,7 @@ INSTANTIATE_TEST_SUITE_P(
          "Repair.AllDisksAreReplacedInTurnAsSoonAsEachNodeSaysItIsComplete"},
         {"kRecoveryNeedsAPause", "Repair.EndsWhileAKeyIsWrittenWithoutABreak"},
         {"kChosenPutsOffRecovery", "Repair.EndsWhileAKeyIsWrittenWithoutABreak"},
+        {"kNewKeysLeftToAntiEntropy", "Repair.TakesInTheKeysThatAreMadeMeanwhile"},
     }),
     PlantedBugCases::NameOf);
 

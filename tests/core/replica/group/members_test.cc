@@ -55,6 +55,25 @@ TEST(Members, WhoAnswersFastIsSilentSoon) {
       << "the third has never answered";
 }
 
+TEST(Members, TheRoundTripIsThatToTheNearestMajorityThatAnswers) {
+  LoneReplica replica;
+  Members& members = replica.members;
+  uint64_t round = 0;
+  const auto answers = [&](NodeId node, Duration after) {
+    members.distances.Ask(node, ++round, replica.core.Now());
+    replica.Run(after);
+    members.distances.HearAnswer(node, round, replica.core.Now());
+    return members.RoundTrip(replica.group());
+  };
+  EXPECT_EQ(answers(n2, Milliseconds(30)), Duration()) << "once may be a pause";
+  EXPECT_EQ(answers(n2, Milliseconds(40)), Milliseconds(30));
+  answers(n3, Milliseconds(2));
+  EXPECT_EQ(answers(n3, Milliseconds(50)), Milliseconds(2));
+  members.distances.Ask(n3, ++round, replica.core.Now());
+  replica.Run(replica.core.options.resend_after * 2);
+  EXPECT_EQ(members.RoundTrip(replica.group()), Milliseconds(30)) << "n3 answers no more";
+}
+
 TEST(Members, SilentIsWhoIsNotConnected) {
   LoneReplica replica;
   replica.network.unconnected = n3;
