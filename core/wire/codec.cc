@@ -127,8 +127,6 @@ bool FrameWriter::Add(const Message& message) {
 }
 
 void FrameWriter::AddHello(const Hello& hello) {
-  Seal();
-  Open();
   wire::Packet packet;
   wire::Hello& out = *packet.mutable_hello();
   out.set_cluster(hello.cluster);
@@ -144,13 +142,26 @@ void FrameWriter::AddHello(const Hello& hello) {
   out.set_resp_port(hello.place.resp_port);
   out.set_challenge(hello.challenge);
   for (const std::string& proof : hello.proofs) out.add_proofs(proof);
-  CHECK(packet.AppendToString(&frames_));
-  Seal();
+  AddAlone(packet);
 }
 
-void FrameWriter::AddHeartbeat() {
+void FrameWriter::AddSightings(const std::vector<Sighting>& sightings) {
+  wire::Packet packet;
+  for (const Sighting& sighting : sightings) {
+    wire::Sighting& out = *packet.add_sightings();
+    out.set_node(sighting.node.value());
+    out.set_host(sighting.host);
+    out.set_peer_port(sighting.peer_port);
+  }
+  AddAlone(packet);
+}
+
+void FrameWriter::AddHeartbeat() { AddAlone(wire::Packet()); }
+
+void FrameWriter::AddAlone(const wire::Packet& packet) {
   Seal();
   Open();
+  CHECK(packet.AppendToString(&frames_));
   Seal();
 }
 
@@ -197,6 +208,7 @@ PacketReader::~PacketReader() = default;
 
 absl::Status PacketReader::Decode(std::string_view payload, DecodedPacket* packet) {
   packet->hello.reset();
+  packet->sightings.clear();
   packet->messages.clear();
   if (payload.size() > kScratchKeptMax) scratch_ = std::make_unique<wire::Packet>();
   if (!scratch_->ParseFromArray(payload.data(), static_cast<int>(payload.size()))) {
@@ -216,6 +228,8 @@ absl::Status PacketReader::Decode(std::string_view payload, DecodedPacket* packe
                           in.challenge(),
                           {in.proofs().begin(), in.proofs().end()}};
   }
+  for (const wire::Sighting& in : scratch_->sightings())
+    packet->sightings.push_back({NodeId(in.node()), in.host(), in.peer_port()});
   if (scratch_->has_piece()) return AddPiece(*scratch_->mutable_piece(), packet);
   packet->messages.reserve(static_cast<size_t>(scratch_->messages_size()));
   for (const wire::Message& in : scratch_->messages()) {

@@ -39,6 +39,14 @@ struct Place {
   friend bool operator==(const Place&, const Place&) = default;
 };
 
+// The sender is connected to this node, which says that it is there.
+struct Sighting {
+  NodeId node;
+  std::string host;
+  uint32_t peer_port = 0;
+  friend bool operator==(const Sighting&, const Sighting&) = default;
+};
+
 // The identity of the sender: the first packet in each direction.
 struct Hello {
   uint64_t cluster = 0;
@@ -66,6 +74,7 @@ class FrameWriter {
   // False: the message is longer than a frame may be, and was not added.
   [[nodiscard]] bool Add(const Message& message);
   void AddHello(const Hello& hello);
+  void AddSightings(const std::vector<Sighting>& sightings);
   // Adds a frame with an empty packet.
   void AddHeartbeat();
 
@@ -90,6 +99,7 @@ class FrameWriter {
     std::deque<std::string_view> parts;
   };
 
+  void AddAlone(const wire::Packet& packet);
   void Open();
   void Seal();
   void AddLong(size_t size);
@@ -105,6 +115,7 @@ class FrameWriter {
 
 struct DecodedPacket {
   std::optional<Hello> hello;
+  std::vector<Sighting> sightings;
   std::vector<std::shared_ptr<const Message>> messages;
 };
 

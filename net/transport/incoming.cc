@@ -39,11 +39,11 @@ absl::Status Incoming::Listen(const std::string& host, uint16_t port) {
   return status;
 }
 
-void Incoming::Start(const Identity& me, std::vector<NodeId> peers, OnMessages on_messages,
+void Incoming::Start(const Identity& me, std::vector<NodeId> peers, OnContent on_content,
                      OnHello on_hello) {
   me_ = me;
   peers_ = std::move(peers);
-  on_messages_ = std::move(on_messages);
+  on_content_ = std::move(on_content);
   on_hello_ = std::move(on_hello);
   Accept();
 }
@@ -108,7 +108,7 @@ void Incoming::OnPacket(Link& link, DecodedPacket& packet) {
     log_->warn("shard {}: node {} at {} refused this node: {}", me_.shard.value(),
                connection->peer.value(), link.remote(), packet.hello->refusal);
   }
-  if (!packet.messages.empty()) on_messages_(connection->peer, packet.messages);
+  on_content_(connection->peer, packet);
 }
 
 // Nothing that a hello says has any effect before its sender has proved itself.

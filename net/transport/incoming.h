@@ -26,8 +26,7 @@ namespace paxosstore::net {
 
 class Incoming : public Link::Owner {
  public:
-  using OnMessages =
-      absl::AnyInvocable<void(NodeId from, std::vector<std::shared_ptr<const Message>>& messages)>;
+  using OnContent = absl::AnyInvocable<void(NodeId from, DecodedPacket& packet)>;
   using OnHello = absl::AnyInvocable<void(const Hello& hello)>;
 
   Incoming(boost::asio::io_context* context, Executor* executor, TransportStats* stats,
@@ -38,9 +37,9 @@ class Incoming : public Link::Owner {
   [[nodiscard]] absl::Status Listen(const std::string& host, uint16_t port);
   uint16_t port() const { return port_; }
 
-  // `on_hello`: a node has identified itself, so it is alive. Both callbacks run on the loop.
-  void Start(const Identity& me, std::vector<NodeId> peers, OnMessages on_messages,
-             OnHello on_hello);
+  // `on_hello`: a node has identified itself, so it is alive. `on_content`: what it sends after
+  // that. Both run on the loop.
+  void Start(const Identity& me, std::vector<NodeId> peers, OnContent on_content, OnHello on_hello);
   void Tick(int silent_ticks_max);
   // Whether there is a connection from this node.
   bool Has(NodeId node) const;
@@ -71,7 +70,7 @@ class Incoming : public Link::Owner {
   uint16_t port_ = 0;
   Identity me_;
   std::vector<NodeId> peers_;
-  OnMessages on_messages_;
+  OnContent on_content_;
   OnHello on_hello_;
   std::vector<Connection> connections_;
   // The processes that have identified themselves as this node. The last one is valid.

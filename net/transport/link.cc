@@ -130,6 +130,12 @@ void Link::SendHello(const Hello& hello) {
   ScheduleFlush();
 }
 
+void Link::SendSightings(const std::vector<Sighting>& sightings) {
+  if (queued() > 0) return;  // they come again, and must not pile up
+  writer_.AddSightings(sightings);
+  ScheduleFlush();
+}
+
 void Link::ScheduleFlush() {
   if (flush_scheduled_ || waiting_writable_ || closed_) return;
   flush_scheduled_ = true;

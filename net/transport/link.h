@@ -11,6 +11,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "core/runtime/executor.h"
 #include "core/wire/codec.h"
@@ -44,6 +45,7 @@ class Link : public std::enable_shared_from_this<Link> {
   // counted).
   bool Send(const Message& message, size_t queue_bytes_max);
   void SendHello(const Hello& hello);
+  void SendSightings(const std::vector<Sighting>& sightings);
 
   // Sends what the socket accepts at once, then closes without telling the owner.
   void Close();

@@ -160,6 +160,10 @@ void Outgoing::Nudge(const Hello& hello) {
   DialSoon();
 }
 
+void Outgoing::Nudge(const Sighting& sighting) {
+  if (!up() && places_.Hear({sighting.host, sighting.peer_port})) DialSoon();
+}
+
 void Outgoing::DialSoon() {
   if (state_ != State::kWaiting) return;
   context_.executor->Cancel(timer_);

@@ -11,7 +11,7 @@
 // `redial_max`, with jitter. It ends early when the other node connects to this one.
 //
 // A node that has moved to another machine, whose address nobody has configured, dials the others
-// and tells its new one. That one is tried too.
+// and tells its new one. That one is tried too, also if a third node passes it on.
 //
 // Each attempt looks up the name of the host again. It does not wait for the result if an address
 // is already known, because name servers may be down while the cluster is not.
@@ -25,6 +25,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "core/runtime/executor.h"
 #include "core/runtime/random.h"
@@ -76,9 +77,13 @@ class Outgoing : public std::enable_shared_from_this<Outgoing>, public Link::Own
   // Nothing happens after this call.
   void Stop();
   void Send(const Message& message);
+  // REQUIRES: up().
+  void Send(const std::vector<Sighting>& sightings) { link_->SendSightings(sightings); }
   void Tick(int silent_ticks_max);
   // The other node has connected to this one, so it is alive: connect now.
   void Nudge(const Hello& hello);
+  // A third node is connected to it.
+  void Nudge(const Sighting& sighting);
   // Replaces Context::peers_up.
   void CountIn(std::atomic<uint32_t>* peers_up);
 
@@ -86,6 +91,8 @@ class Outgoing : public std::enable_shared_from_this<Outgoing>, public Link::Own
   bool up() const { return state_ == State::kUp; }
   // The newest data format that the other node reads; 0 while it is not up.
   uint32_t reads_upto() const { return up() ? greetings_.listener.reads_upto : 0; }
+  // Where it says that it is. REQUIRES: up().
+  const Place& place() const { return greetings_.listener.place; }
   uint64_t underway() const { return up() ? link_->queued() : 0; }
 
  private:

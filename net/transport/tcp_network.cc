@@ -34,7 +34,8 @@ void TcpNetwork::Start(const Identity& me, const std::vector<PeerAddress>& peers
   std::vector<NodeId> expected;
   for (const PeerAddress& peer : peers) expected.push_back(peer.node);
   incoming_.Start(
-      me, std::move(expected), [this](NodeId from, auto& messages) { OnMessages(from, messages); },
+      me, std::move(expected),
+      [this](NodeId from, DecodedPacket& packet) { OnContent(from, packet); },
       [this](const Hello& hello) { OnHello(hello); });
   SetPeers(peers);
   ScheduleTick();
@@ -120,9 +121,27 @@ std::vector<std::pair<NodeId, uint32_t>> TcpNetwork::DataFormats() const {
   return formats;
 }
 
-void TcpNetwork::OnMessages(NodeId from, std::vector<std::shared_ptr<const Message>>& messages) {
+void TcpNetwork::OnContent(NodeId from, DecodedPacket& packet) {
+  for (const Sighting& sighting : packet.sightings) {
+    // What a node says of itself goes first.
+    Outgoing* const peer = Find(sighting.node);
+    if (peer != nullptr && !incoming_.Has(sighting.node)) peer->Nudge(sighting);
+  }
   if (!handler_) return;
-  for (std::shared_ptr<const Message>& message : messages) handler_(from, std::move(message));
+  for (std::shared_ptr<const Message>& message : packet.messages)
+    handler_(from, std::move(message));
+}
+
+// A new machine dials only the nodes that it knows. The others have to hear of it from these. One
+// node is told at a time, so that each hears about one list a heartbeat, however many there are.
+void TcpNetwork::TellSightings() {
+  std::vector<Sighting> sightings;
+  for (const auto& peer : outgoing_) {
+    if (peer->up())
+      sightings.push_back({peer->node(), peer->place().host, peer->place().peer_port});
+  }
+  if (sightings.size() < 2) return;
+  Find(sightings[random_->Below(Draw::kBackoff, sightings.size())].node)->Send(sightings);
 }
 
 void TcpNetwork::ScheduleTick() {
@@ -134,6 +153,7 @@ void TcpNetwork::ScheduleTick() {
       if (gone) peer->Stop();
       return gone;
     });
+    TellSightings();
     ScheduleTick();
   });
 }

@@ -77,7 +77,8 @@ class TcpNetwork : public Network {
   std::atomic<uint32_t>* CounterOf(NodeId node);
   void Dial(const PeerAddress& peer);
   void OnHello(const Hello& hello);
-  void OnMessages(NodeId from, std::vector<std::shared_ptr<const Message>>& messages);
+  void OnContent(NodeId from, DecodedPacket& packet);
+  void TellSightings();
   void ScheduleTick();
 
   boost::asio::io_context* io_;

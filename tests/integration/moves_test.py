@@ -136,6 +136,33 @@ class Moves(MachinesTest):
         self.nodes.kill(2, 5)
         self.check_keys(3)
 
+    def test_a_node_that_holds_nothing_follows_machines_that_are_replaced(self):
+        self.begin("", "abc")
+        self.join(4, zone="a")
+        self.wait_until(lambda: re.search(r"\n *4 +a .* holds nothing", self.run_ctl("cluster", "status", self.nodes.address(1)).stdout))
+        for node, machine in ((1, 5), (2, 6)):
+            self.nodes.kill(node)
+            self.files("replace", machine, node=node, asked=3)
+            self.nodes.start(machine)
+            self.wait_until(lambda: self.run_ctl("health", self.nodes.config(3)).returncode == 0)
+        self.wait_until(lambda: "peers_up:3" in self.nodes.ask(4, ("INFO",))[0])
+        self.nodes.kill(3)
+        self.check_keys(4)
+
+    def test_export_warns_of_an_unfinished_takeover_and_refuses_a_newer_format(self):
+        self.begin("", "abc")
+        self.files("join", 4, node=4, zone="d")
+        file = pathlib.Path(self.nodes.config(4))
+        file.write_text(file.read_text("utf-8").replace("consensus {", "consensus { inventory_rate: 1"), "utf-8")
+        self.nodes.start(4)
+        self.wait_until(lambda: "has taken over" in self.run_ctl("cluster", "add", *map(self.nodes.address, (1, 4)), "--patience", 1).stderr)
+        self.nodes.stop(4)
+        done = self.run_ctl("export", self.nodes.data(4))
+        self.assertEqual((done.returncode, "keys may be missing" in done.stderr), (1, True), done.stderr)
+        identity = pathlib.Path(self.nodes.data(4), "IDENTITY")
+        identity.write_text(re.sub(r"format \d+", "format 99", identity.read_text("utf-8")), "utf-8")
+        self.assertIn("format 99", self.ctl("export", self.nodes.data(4), code=2))
+
     def test_zones_from_before_data_format_11_keep_their_shards_and_grow(self):
         self.begin("groups: 8", "abcabc")
         self.nodes.stop(1, 2, 3, 4, 5, 6)

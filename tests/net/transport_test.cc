@@ -376,6 +376,23 @@ TEST_F(TransportTest, ANodeThatHasMovedIsFoundWhereItSaysItIs) {
   EXPECT_TRUE(RunUntil(loop_, [&] { return b.rounds.size() == 1; }));
 }
 
+TEST_F(TransportTest, TwoNodesThatHaveMovedFindEachOtherThroughAThird) {
+  const TcpNetworkOptions often{{}, Milliseconds(20), 500};
+  Endpoint a(&loop_, 1, often), b(&loop_, 2, often), c(&loop_, 3, often);
+  const auto as_before = [](const Endpoint& moved) {
+    return PeerAddress{moved.me.self, "127.0.0.1", 1};
+  };
+  for (Endpoint* each : {&a, &b, &c}) {
+    each->Listen();
+    each->me.place = {"127.0.0.1", each->address().port, 7000};
+  }
+  a.network->Start(a.me, {as_before(b), as_before(c)});
+  b.network->Start(b.me, {a.address(), as_before(c)});
+  c.network->Start(c.me, {a.address(), as_before(b)});
+  EXPECT_TRUE(RunUntil(loop_, [&] { return b.network->peers_up() + c.network->peers_up() == 4; }))
+      << b.lines.str();
+}
+
 TEST_F(TransportTest, AConfiguredPlaceGoesBeforeTheOneThatANodeTells) {
   Endpoint a(&loop_, 1), b(&loop_, 2);
   b.me.place = {"127.0.0.1", 1, 7002};  // only from its own network

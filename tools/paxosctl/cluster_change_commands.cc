@@ -86,6 +86,10 @@ int PrintStatus(const Survey& survey) {
                std::to_string(slots), view.ok() ? std::to_string(objects) : "",
                state.empty() ? "member" : state});
   }
+  for (const NodeConfig::Node& node : survey.AskIdle()) {
+    nodes.Add({ToString(node.id), node.zone.empty() ? "-" : node.zone, AddressOf(node), "0", "",
+               "holds nothing, and passes requests on"});
+  }
   Table groups({"group", "nodes", "slots"});
   for (size_t i = 0; i < layout.parts.size(); ++i)
     groups.Add(
@@ -171,6 +175,13 @@ absl::StatusOr<std::set<NodeId>> MeetAll(const ChangeOrder& order, Survey* surve
   for (const NodeId node : nodes) {
     layout->zones[node] = ZoneOf((*survey)[node].node);
     layout->may_cut &= MayHoldParts((*survey)[node]);
+  }
+  std::set<NodeId> older = survey->Members();
+  older.insert(nodes.begin(), nodes.end());
+  std::erase_if(older, [survey](NodeId node) { return MayHoldParts((*survey)[node]); });
+  if (!older.empty()) {
+    absl::FPrintF(stderr, "Only whole groups can move: the program of node %s is older.\n",
+                  ListOf(older));
   }
   return nodes;
 }

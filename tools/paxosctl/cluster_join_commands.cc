@@ -144,7 +144,6 @@ absl::StatusOr<int> WriteFiles(const NewMachine& machine) {
                ShellQuoted(machine.out));
   if (machine.replaces) {
     absl::PrintF("  paxosctl health %s    # until all is well\n", ShellQuoted(machine.out));
-    absl::PrintF("Start it before you replace another node: that one has to learn its address.\n");
   } else {
     absl::PrintF("  paxosctl cluster add %s %s\n", machine.address, AddressOf(config.Self()));
   }

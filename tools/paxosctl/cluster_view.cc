@@ -7,6 +7,7 @@
 
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_split.h"
+#include "absl/strings/strip.h"
 #include "core/base/status_macros.h"
 
 namespace paxosstore::paxosctl {
@@ -80,6 +81,16 @@ NodeConfig::Node ClusterView::Where(NodeId node) const {
   return where;
 }
 
+std::set<NodeId> ClusterView::Known() const {
+  std::set<NodeId> nodes;
+  for (const auto& [name, text] : info.fields()) {
+    absl::string_view number = name;
+    if (uint32_t id = 0; absl::ConsumePrefix(&number, "node_") && absl::SimpleAtoi(number, &id))
+      nodes.emplace(id);
+  }
+  return nodes;
+}
+
 absl::StatusOr<Survey> Survey::From(const std::string& address) {
   ASSIGN_OR_RETURN(ClusterView first, ClusterView::At(address));
   return Survey(std::move(first));
@@ -140,6 +151,21 @@ std::set<NodeId> Survey::Former() const {
   for (const ShardView& shard : shards_)
     nodes.insert(shard.configuration.former.begin(), shard.configuration.former.end());
   return nodes;
+}
+
+std::vector<NodeConfig::Node> Survey::AskIdle() const {
+  std::map<NodeId, NodeConfig::Node> named;
+  for (const auto& [member, asked] : asked_) {
+    if (!asked.view.ok()) continue;
+    for (const NodeId node : asked.view->Known()) named.try_emplace(node, asked.view->Where(node));
+  }
+  for (const NodeId member : Members()) named.erase(member);
+  std::vector<NodeConfig::Node> idle;
+  for (const auto& [id, node] : named) {
+    const absl::StatusOr<ClusterView> view = ClusterView::At(node);
+    if (view.ok() && view->cluster() == first_.cluster()) idle.push_back(view->Where(id));
+  }
+  return idle;
 }
 
 absl::StatusOr<NodeConfig> LoadCurrentConfig(const std::string& file,

@@ -39,6 +39,8 @@ struct ClusterView {
   uint32_t sets() const { return static_cast<uint32_t>(info.Number("groups")); }  // of shards
   // With its zone. The host is empty if the node does not know it.
   NodeConfig::Node Where(NodeId node) const;
+  // All whose address it knows, also those that hold nothing.
+  std::set<NodeId> Known() const;
 
   NodeInfo info;
   std::vector<ShardView> shards;
@@ -66,6 +68,8 @@ class Survey {
   // Of any shard.
   std::set<NodeId> Members() const;
   std::set<NodeId> Former() const;
+  // Asks the nodes that members know and that hold nothing; returns those that answer.
+  std::vector<NodeConfig::Node> AskIdle() const;
   // REQUIRES: it is or was a member, or was included.
   const Asked& operator[](NodeId node) const { return asked_.at(node); }
 

@@ -26,6 +26,7 @@ class NodeInfo {
   // Empty or 0 if the node does not report the field.
   std::string Text(const std::string& field) const;
   uint64_t Number(const std::string& field) const;
+  const std::map<std::string, std::string>& fields() const { return fields_; }
 
  private:
   std::map<std::string, std::string> fields_;
