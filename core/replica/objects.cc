@@ -207,7 +207,10 @@ void Objects::Do(Object& object, const ProtocolStep::Ask& ask) {
 }
 
 void Objects::Do(Object& object, const ProtocolStep::SetAlarm& set) {
-  if (set.alarm == Alarm::kRetry) ++core_->stats.preempted;
+  if (set.alarm == Alarm::kRetry) {
+    ++core_->stats.preempted;
+    AskHowFar(object);
+  }
   core_->seam.executor->Cancel(object.timer);
   object.timer = core_->seam.executor->After(TimeFor(object, set),
                                              core_->Guarded([this, &object] { OnAlarm(object); }));
@@ -216,6 +219,16 @@ void Objects::Do(Object& object, const ProtocolStep::SetAlarm& set) {
 void Objects::Do(Object& object, const ProtocolStep::StopAlarm&) {
   core_->seam.executor->Cancel(object.timer);
   object.timer = TimerId();
+}
+
+// The backoff depends on the distance, and a replica that has only written does not know it.
+void Objects::AskHowFar(Object& object) {
+  const Group& group = object.log().group();
+  const Instant overdue = core_->Now() - core_->options.resend_after;
+  ReplicaSet unknown;
+  for (ReplicaIndex i = 0; i < group.size; ++i)
+    unknown[i] = i != group.self && members_->distances.NeedsQuestion(group.nodes[i], overdue);
+  if (unknown.any()) Do(object, ProtocolStep::Ask{unknown, core_->NextRound(), /*for_read=*/false});
 }
 
 void Objects::OnAlarm(Object& object) {

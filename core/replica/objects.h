@@ -66,6 +66,7 @@ class Objects {
   void Do(Object& object, const ProtocolStep::Ask& ask);
   void Do(Object& object, const ProtocolStep::SetAlarm& set);
   void Do(Object& object, const ProtocolStep::StopAlarm& stop);
+  void AskHowFar(Object& object);
   void OnAlarm(Object& object);
   void AskWitnessesAgain(Object& object);
   Duration TimeFor(const Object& object, const ProtocolStep::SetAlarm& set) const;

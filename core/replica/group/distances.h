@@ -39,6 +39,14 @@ class Distances {
     return std::ranges::min(peer.took);
   }
 
+  // Too few answers were timed, and no question from after `overdue` is under way.
+  bool NeedsQuestion(NodeId node, Instant overdue) const {
+    const auto found = peers_.find(node);
+    if (found == peers_.end()) return true;
+    const Peer& peer = found->second;
+    return peer.answers < peer.took.size() && (!peer.timed.has_value() || peer.timed->at < overdue);
+  }
+
  private:
   struct Question {
     uint64_t round;

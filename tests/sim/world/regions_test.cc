@@ -83,9 +83,6 @@ TEST(Regions, ProposersThatNeedTheOtherOneLetEachOtherFinish) {
   Cluster cluster(options, 1);
   cluster.Partition({{n2, n3, n4, n5}, {n1}});
   const std::vector<NodeId> writers = {n2, n3, n4, n5};
-  for (int i = 0; i < 4; ++i) {
-    for (const NodeId node : writers) cluster.Ask(node, "GET a");  // they learn how far they are
-  }
   Duration slowest;
   for (int round = 0; round < 100; ++round) {
     const Instant begun = cluster.now();
@@ -93,7 +90,8 @@ TEST(Regions, ProposersThatNeedTheOtherOneLetEachOtherFinish) {
     for (const NodeId node : writers) answers.push_back(cluster.Begin(node, "INCR a"));
     for (const Cluster::Answer& answer : answers)
       cluster.RunUntil([&answer] { return answer->has_value(); }, Seconds(10));
-    slowest = std::max(slowest, cluster.now() - begun);
+    // At first they do not know how far they are. Nobody reads.
+    if (round >= 4) slowest = std::max(slowest, cluster.now() - begun);
   }
   // Two round trips for each, one after the other, are 240 ms.
   EXPECT_LT(slowest, Milliseconds(330));
