@@ -23,8 +23,9 @@ void AppendTextLine(char type, std::string_view text, std::string& out) {
   out += type;
   size_t begin = out.size();
   out += text;
-  auto breaks = [](char c) { return c == '\r' || c == '\n'; };
-  std::replace_if(out.begin() + static_cast<std::ptrdiff_t>(begin), out.end(), breaks, ' ');
+  for (const char end : {'\r', '\n'}) {
+    for (size_t at = begin; (at = out.find(end, at)) != std::string::npos;) out[at] = ' ';
+  }
   out += "\r\n";
 }
 

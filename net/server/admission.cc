@@ -22,11 +22,21 @@ bool Admission::IsUsedUp(const Share& share) const {
          share.in_flight * busy_ * busy_loops_ >= options_->in_flight_max;
 }
 
+// By the first one alone, the line would grow to several times `wait_max` before that shows. So its
+// way to the front tells how fast the line moves, if that was long enough to tell anything.
 bool Admission::IsOverdue(Instant now) const {
-  return !line_.empty() && now - line_.front().since > options_->wait_max;
+  constexpr int64_t kTurnsToJudge = 32;
+  if (line_.empty()) return false;
+  const Waiting& first = line_.front();
+  const Duration waited = now - first.since;
+  if (waited > options_->wait_max) return true;
+  if (waited < options_->wait_max / 2 || first.ahead < kTurnsToJudge) return false;
+  return waited / first.ahead * std::ssize(line_) > options_->wait_max;
 }
 
-void Admission::Join(Instant now, Work turn) { line_.push_back({now, std::move(turn)}); }
+void Admission::Join(Instant now, Work turn) {
+  line_.push_back({now, std::ssize(line_), std::move(turn)});
+}
 
 void Admission::CallSoon() {
   if (line_.empty() || IsFull() || call_ != TimerId()) return;

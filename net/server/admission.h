@@ -4,7 +4,7 @@
 //   - Long pipelines share the node equally. A connection that has used up its share is not read
 //     until some of its commands are answered.
 //   - While the node is full, connections wait in a line, and each has a short turn.
-//   - While the first one in the line has waited too long, newcomers are refused at once.
+//   - While the line takes too long, newcomers are refused at once.
 //
 // Of each connection only one turn counts towards "full". So a few long pipelines on an object that
 // hangs keep nobody out.
@@ -47,6 +47,7 @@ class Admission {
 
   // A connection may take a turn without waiting.
   bool IsOpen() const { return line_.empty() && !IsFull(); }
+  // The first one in the line has waited longer than `wait_max`, or a newcomer would.
   bool IsOverdue(Instant now) const;
   // `turn` runs later, on the executor. REQUIRES: !IsOpen().
   void Join(Instant now, Work turn);
@@ -54,6 +55,7 @@ class Admission {
  private:
   struct Waiting {
     Instant since;
+    int64_t ahead;  // connections, then
     Work turn;
   };
   bool IsFull() const { return in_turns_ * busy_loops_ >= options_->in_flight_max; }

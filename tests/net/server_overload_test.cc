@@ -107,6 +107,30 @@ TEST(AdmissionTest, TheLoopsThatAreBusyShareTheLimit) {
   EXPECT_TRUE(one.IsOpen());
 }
 
+TEST(AdmissionTest, ALineIsOverdueAsSoonAsItsPaceShowsThat) {
+  AsioExecutor loop;
+  ServerOptions options;
+  options.in_flight_max = 1;
+  options.wait_max = Milliseconds(100);
+  std::atomic<uint32_t> busy_loops = 0;
+  Admission admission(&loop, &options, &busy_loops);
+  Admission::Share share;
+  admission.Begin(share);
+  const auto join = [&](int count) {
+    for (int i = 0; i < count; ++i) admission.Join(Instant(), [&] { admission.Begin(share); });
+  };
+  const Instant later = Instant() + Milliseconds(60);
+  join(150);
+  EXPECT_FALSE(admission.IsOverdue(later)) << "it may be a pause of the disk";
+  for (int turns = 0; turns < 60; ++turns) {
+    admission.End(share);
+    ASSERT_TRUE(RunUntil(loop, [&] { return share.in_flight == 1; }));
+  }
+  EXPECT_FALSE(admission.IsOverdue(later)) << "90 wait, a millisecond each";
+  join(20);
+  EXPECT_TRUE(admission.IsOverdue(later));
+}
+
 TEST_F(ServerTest, WhatIsAnsweredOrWaitsForElementsTakesNoRoom) {
   ServerOptions options;
   options.in_flight_max = 1;
