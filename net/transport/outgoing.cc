@@ -120,7 +120,7 @@ void Outgoing::ComeUp() {
   context_.peers_up->fetch_add(1, std::memory_order_relaxed);
   context_.log->info("shard {}: node {} is up at {} (incarnation {})", me_.shard.value(),
                      node_.value(), link_->remote(), hello.incarnation.value());
-  if (places_.moved() && context_.moved) context_.moved(node_, hello.place);
+  if (places_.IsAt(hello.place) && context_.moved) context_.moved(node_, hello.place);
 }
 
 void Outgoing::OnClosed(Link&, std::string_view reason) { GiveUp(reason); }
@@ -161,7 +161,7 @@ void Outgoing::Nudge(const Hello& hello) {
 }
 
 void Outgoing::Nudge(const Sighting& sighting) {
-  if (!up() && places_.Hear({sighting.host, sighting.peer_port})) DialSoon();
+  if (state_ == State::kWaiting && places_.Hear({sighting.host, sighting.peer_port})) DialSoon();
 }
 
 void Outgoing::DialSoon() {

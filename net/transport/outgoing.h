@@ -66,7 +66,7 @@ class Outgoing : public std::enable_shared_from_this<Outgoing>, public Link::Own
     TransportStats* stats;
     spdlog::logger* log;
     std::atomic<uint32_t>* peers_up;
-    // The node is not where it was configured to be.
+    // The node was reached where it says it is. That may be a new place, or the old one again.
     std::function<void(NodeId node, const Place& place)> moved = {};
     // The connection was up, and is not any more.
     std::function<void(NodeId node)> broken = {};

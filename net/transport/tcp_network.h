@@ -45,7 +45,8 @@ class TcpNetwork : public Network {
   // free port.
   [[nodiscard]] absl::Status Listen(const std::string& host, uint16_t port);
   uint16_t port() const { return incoming_.port(); }
-  // `moved` hears of nodes that are not where they were configured to be. Call it before Start.
+  // `moved` hears where nodes are whenever they connect, also if that is no news. Call it before
+  // Start.
   using MovedFn = std::function<void(NodeId node, const Place& place)>;
   void OnMoved(MovedFn moved) { moved_ = std::move(moved); }
   // Call this next, once: starts to accept connections and to connect.

@@ -16,8 +16,8 @@ class Whereabouts {
   Whereabouts(std::string host, uint32_t port) : configured_{std::move(host), port, 0} {}
 
   const Place& now() const { return moved_ ? told_ : configured_; }
-  // It is not where it was configured to be.
-  bool moved() const { return moved_; }
+  // Whether it was reached where it says it is. Otherwise `told` may be of no use from here.
+  bool IsAt(const Place& told) const { return moved_ || IsSame(told, configured_); }
   // The node says where it is. True if that is news.
   bool Hear(const Place& told) {
     const bool is_known = told.peer_port == 0 || IsSame(told, configured_) || IsSame(told, told_);

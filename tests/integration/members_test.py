@@ -134,6 +134,19 @@ class Members(MachinesTest):
         self.nodes.kill(2)
         self.nodes.ask(5, ("SET", "a", 1), ("SET", "b", 1))
 
+    def test_clients_are_sent_to_a_node_that_is_back_at_its_first_address(self):
+        def ports():
+            return {node[1] for _, _, *nodes in self.nodes.ask(1, ("CLUSTER", "SLOTS"))[0] for node in nodes}
+
+        self.nodes.kill(2)
+        self.files("replace", 5, node=2)
+        self.nodes.start(5)
+        self.wait_until(lambda: self.nodes.ports(5)[1] in ports())
+        self.nodes.kill(5)
+        shutil.rmtree(self.nodes.data(2))
+        self.nodes.start(2)
+        self.wait_until(lambda: self.nodes.ports(2)[1] in ports())
+
     def test_founders_that_join_found_no_new_cluster_on_empty_folders(self):
         self.nodes.kill(1, 2, 3)
         self.nodes.configure("test", f"joins: true shards: {SHARDS}")

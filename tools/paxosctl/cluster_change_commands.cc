@@ -86,8 +86,8 @@ int PrintStatus(const Survey& survey) {
                std::to_string(slots), view.ok() ? std::to_string(objects) : "",
                state.empty() ? "member" : state});
   }
-  for (const NodeConfig::Node& node : survey.AskIdle()) {
-    nodes.Add({ToString(node.id), node.zone.empty() ? "-" : node.zone, AddressOf(node), "0", "",
+  for (const auto& [id, node] : survey.AskIdle()) {
+    nodes.Add({ToString(id), node.zone.empty() ? "-" : node.zone, AddressOf(node), "0", "",
                "holds nothing, and passes requests on"});
   }
   Table groups({"group", "nodes", "slots"});

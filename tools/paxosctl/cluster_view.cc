@@ -1,6 +1,7 @@
 #include "tools/paxosctl/cluster_view.h"
 
 #include <algorithm>
+#include <future>
 #include <optional>
 #include <sstream>
 #include <utility>
@@ -153,17 +154,23 @@ std::set<NodeId> Survey::Former() const {
   return nodes;
 }
 
-std::vector<NodeConfig::Node> Survey::AskIdle() const {
-  std::map<NodeId, NodeConfig::Node> named;
+std::map<NodeId, NodeConfig::Node> Survey::AskIdle() const {
+  // All at once, since those that are gone for good let each question time out.
+  std::map<std::string, std::future<absl::StatusOr<ClusterView>>> by_address;
+  const std::set<NodeId> members = Members();
   for (const auto& [member, asked] : asked_) {
-    if (!asked.view.ok()) continue;
-    for (const NodeId node : asked.view->Known()) named.try_emplace(node, asked.view->Where(node));
+    for (const NodeId id : asked.view.ok() ? asked.view->Known() : std::set<NodeId>()) {
+      const std::string address = AddressOf(asked.view->Where(id));
+      if (members.contains(id) || by_address.contains(address)) continue;
+      by_address[address] =
+          std::async(std::launch::async, [=] { return ClusterView::At(address); });
+    }
   }
-  for (const NodeId member : Members()) named.erase(member);
-  std::vector<NodeConfig::Node> idle;
-  for (const auto& [id, node] : named) {
-    const absl::StatusOr<ClusterView> view = ClusterView::At(node);
-    if (view.ok() && view->cluster() == first_.cluster()) idle.push_back(view->Where(id));
+  std::map<NodeId, NodeConfig::Node> idle;
+  for (auto& [address, answer] : by_address) {
+    const absl::StatusOr<ClusterView> view = answer.get();
+    if (view.ok() && view->cluster() == first_.cluster() && !members.contains(view->self()))
+      idle[view->self()] = view->Where(view->self());
   }
   return idle;
 }

@@ -69,7 +69,7 @@ class Survey {
   std::set<NodeId> Members() const;
   std::set<NodeId> Former() const;
   // Asks the nodes that members know and that hold nothing; returns those that answer.
-  std::vector<NodeConfig::Node> AskIdle() const;
+  std::map<NodeId, NodeConfig::Node> AskIdle() const;
   // REQUIRES: it is or was a member, or was included.
   const Asked& operator[](NodeId node) const { return asked_.at(node); }
 

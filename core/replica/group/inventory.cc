@@ -1,6 +1,7 @@
 #include "core/replica/group/inventory.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
@@ -67,7 +68,7 @@ void Inventory::Receive(NodeId from, const ListQuery& query) {
 void Inventory::Continue() {
   if (members_->rejoining) return;
   if (round_ == nullptr) {
-    if (members_->generations.knows_all) return;
+    if (members_->generations.knows_all) return BeginOwn();
     round_ = std::make_unique<Round>();
     round_->asked = members_->configuration.members.front().id;
     return AskNext();
@@ -183,14 +184,18 @@ void Inventory::End() {
     objects_->Do(object, step);
     core_->events->LookAgain(object);
   });
-  if (core_->failed || PLANTED_BUG(kNewKeysLeftToAntiEntropy)) return;
+  if (!core_->failed) BeginOwn();
+}
+
+// Objects that were first written after their page are in no list of the others. Anti-entropy may
+// take minutes to get to them. A restart may have cut this short, so each start does it once.
+void Inventory::BeginOwn() {
+  if (std::exchange(has_begun_own_, true) || PLANTED_BUG(kNewKeysLeftToAntiEntropy)) return;
   round_ = std::make_unique<Round>();
   round_->asked = core_->seam.self;
   ListOwn();
 }
 
-// Objects that were first written after their page are in no list of the others. Anti-entropy may
-// take minutes to get to them.
 void Inventory::ListOwn() {
   const EntryStore& store = *core_->seam.store;
   if (round_->last_page || store.counts().recovering == 0) return round_.reset();

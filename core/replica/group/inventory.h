@@ -43,7 +43,10 @@ class Inventory {
   bool Receive(const ListReply& reply);
   void OnRecovered(const Object& object);
   // The members have changed: it begins again.
-  void Regroup() { round_.reset(); }
+  void Regroup() {
+    round_.reset();
+    has_begun_own_ = false;
+  }
 
  private:
   struct Round {
@@ -63,6 +66,7 @@ class Inventory {
   void BeginPage(const ListReply& reply);
   void BeginSome();
   void End();
+  void BeginOwn();
   void ListOwn();
 
   ShardCore* core_;
@@ -70,6 +74,7 @@ class Inventory {
   Objects* objects_;
   Recovery* recovery_;
   std::unique_ptr<Round> round_;  // while it is under way
+  bool has_begun_own_ = false;
 };
 
 }  // namespace paxosstore

@@ -134,7 +134,9 @@ TEST(Repair, TakesInTheKeysThatAreMadeMeanwhile) {
   const auto is_complete = [&] { return SaysItIsComplete(cluster, n3); };
   const Duration at_its_rate = Seconds(1) * left / options.shard.inventory_rate;
   EXPECT_FALSE(cluster.RunUntil(is_complete, at_its_rate / 2)) << "clients go first";
-  EXPECT_TRUE(cluster.RunUntil(is_complete, at_its_rate * 2));
+  EXPECT_LT(host.replica().stats().objects_recovering, left * 3 / 4);
+  cluster.Restart(n3);
+  EXPECT_TRUE(cluster.RunUntil(is_complete, options.shard.anti_entropy_every + at_its_rate * 2));
 }
 
 INSTANTIATE_TEST_SUITE_P(
