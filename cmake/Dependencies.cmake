@@ -21,6 +21,8 @@ find_library(PAXOSSTORE_LUA_LIBRARY liblua5.1-c++.a REQUIRED)
 find_library(PAXOSSTORE_CJSON_LIBRARY liblua5.1-cjson.a REQUIRED)
 add_library(paxosstore::lua INTERFACE IMPORTED)
 target_link_libraries(paxosstore::lua INTERFACE "${PAXOSSTORE_CJSON_LIBRARY}" "${PAXOSSTORE_LUA_LIBRARY}" ${CMAKE_DL_LIBS} m)
+# For core/model/script/lua_json.cc, which frees what the library forgets.
+target_link_options(paxosstore::lua INTERFACE "LINKER:--wrap=strbuf_new,--wrap=strbuf_free")
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(FUSE3 REQUIRED IMPORTED_TARGET GLOBAL fuse3)
 add_library(paxosstore::fuse3 ALIAS PkgConfig::FUSE3)

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 
+#include "absl/cleanup/cleanup.h"
 #include "core/model/script/lua_state.h"
 #include "core/model/script/lua_values.h"
 #include "core/model/script/lua_wrapped.h"
@@ -10,6 +11,24 @@
 extern "C" {
 #include <lua5.1/lua-cjson.h>
 }
+
+// `decode` has a buffer as long as its text, and forgets it when the script runs out of memory or
+// time in the middle. So the linker leads the library's two calls through here.
+namespace {
+thread_local void* decoding_buffer = nullptr;
+}  // namespace
+
+// NOLINTBEGIN: the linker prescribes these names.
+extern "C" {
+void* __real_strbuf_new(int bytes);
+void __real_strbuf_free(void* buffer);
+void* __wrap_strbuf_new(int bytes) { return decoding_buffer = __real_strbuf_new(bytes); }
+void __wrap_strbuf_free(void* buffer) {
+  if (buffer == decoding_buffer) decoding_buffer = nullptr;
+  __real_strbuf_free(buffer);
+}
+}
+// NOLINTEND
 
 namespace paxosstore::model {
 namespace {
@@ -52,6 +71,16 @@ void BeforeEncode(lua_State* state) {
 
 void BeforeDecode(lua_State* state) { LuaState::Of(state).Charge(state, BytesAt(state, 1)); }
 
+int Decode(lua_State* state) {
+  const absl::Cleanup free_buffer = [] {
+    if (decoding_buffer != nullptr) __wrap_strbuf_free(decoding_buffer);
+  };
+  return Wrapped<BeforeDecode>(state);
+}
+
+// The buffer of `encode` is always kept: one for a single call would be forgotten in the same way.
+void BeforeKeep(lua_State* state) { lua_settop(state, 0); }
+
 void CheckRange(lua_State* state, int index, int least, int most) {
   if (lua_isnoneornil(state, index)) return;
   const lua_Integer value = luaL_checkinteger(state, index);
@@ -73,7 +102,8 @@ void OpenJson(lua_State* state) {
   lua_pushcfunction(state, luaopen_cjson);
   lua_call(state, 0, 1);
   Wrap(state, "encode", Wrapped<BeforeEncode>);
-  Wrap(state, "decode", Wrapped<BeforeDecode>);
+  Wrap(state, "decode", Decode);
+  Wrap(state, "encode_keep_buffer", Wrapped<BeforeKeep>);
   Wrap(state, "encode_max_depth", Wrapped<BeforeDepth>);
   Wrap(state, "decode_max_depth", Wrapped<BeforeDepth>);
   Wrap(state, "encode_sparse_array", Wrapped<BeforeSparse>);

@@ -3,6 +3,7 @@
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <malloc.h>
 
 #include "tests/core/model/run_command.h"
 
@@ -52,6 +53,19 @@ TEST(ScriptTest, WhatIsSharedDoesNotMultiply) {
            list + "return redis.call('rpush', KEYS[1], unpack(t))",
            "local t = {} for i = 1, 15 do t = {t, t, t, t} end return cmsgpack.pack(t)"}) {
     EXPECT_THAT(ErrorOf(source), HasSubstr("the script takes too long")) << source;
+  }
+}
+
+TEST(ScriptTest, JsonThatDoesNotFitLeavesNoMemoryBehind) {
+  const auto in_use = [] { return mallinfo2().uordblks + mallinfo2().hblkhd; };
+  const std::string crowded = "local a, s = {}, ('a'):rep(5e6) for i = 1, 11 do a[i] = s .. i end ";
+  for (const std::string& source : {
+           std::string("return cjson.decode('[' .. ('{},'):rep(2e6) .. '1]')"),
+           "cjson.encode_keep_buffer(false) " + crowded + "return #cjson.encode({s, s})",
+       }) {
+    const size_t before = in_use();
+    EXPECT_THAT(ErrorOf(source), testing::AnyOf(HasSubstr("too long"), HasSubstr("memory")));
+    EXPECT_LT(in_use(), before + (1 << 20)) << source;
   }
 }
 
