@@ -1,5 +1,6 @@
 #include "tools/paxsim/real/operator.h"
 
+#include <algorithm>
 #include <filesystem>
 #include <optional>
 
@@ -13,17 +14,25 @@ Operator::Operator(const Cluster* cluster) : cluster_(cluster) {
 
 void Operator::Tick() {
   if (idle()) return;
-  if (paxosctl_ == nullptr) return Begin();
+  if (paxosctl_ == nullptr) return NeedsRemoved(orders_.front()) ? orders_.pop_front() : Begin();
   const std::optional<std::string> how = paxosctl_->HowItEnded();
   if (!how.has_value()) return;
   paxosctl_.reset();
   const bool made = how == "exit code 0", refused = how == "exit code 2";
   if (made) {
     std::erase(members_, orders_.front().node);
-    if (orders_.front().kind != sim::FaultKind::kRemoveMember)
-      members_.push_back(orders_.front().node);
+    const bool has_left = orders_.front().kind == sim::FaultKind::kRemoveMember;
+    (has_left ? removed_ : members_).push_back(orders_.front().node);
   }
   if (made || refused) orders_.pop_front();
+}
+
+// Such an order would be refused. But a removed node has ended, so paxosctl takes it for down.
+bool Operator::NeedsRemoved(const sim::Fault& order) const {
+  const auto was_removed = [this](NodeId node) { return std::ranges::count(removed_, node) > 0; };
+  return order.kind == sim::FaultKind::kMoveSlots
+             ? std::ranges::any_of(cluster_->plan(order.node).receivers, was_removed)
+             : was_removed(order.node);
 }
 
 void Operator::Begin() {

@@ -30,10 +30,11 @@ class Operator {
   std::string log() const { return cluster_->plan(NodeId(1)).folder + "/../paxosctl.log"; }
 
  private:
+  bool NeedsRemoved(const sim::Fault& order) const;
   void Begin();
 
   const Cluster* const cluster_;
-  std::vector<NodeId> members_;
+  std::vector<NodeId> members_, removed_;
   std::deque<sim::Fault> orders_;
   std::unique_ptr<Process> paxosctl_;
   uint64_t attempts_ = 0;
