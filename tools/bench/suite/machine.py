@@ -1,5 +1,6 @@
 """The machine: what it is, what it is busy with, which of its ports and folders may be used."""
 
+import contextlib
 import os
 import platform
 import socket
@@ -29,6 +30,12 @@ def cpu_busy():
     return (user + nice + system + irq + soft) / _TICKS
 
 
+def cpu_stolen():
+    """Processor seconds in which this virtual machine had work, and its host ran something else."""
+    with open("/proc/stat", encoding="utf-8") as file:
+        return int(file.readline().split()[8]) / _TICKS
+
+
 class Usage:
     """Who used how many cores between the beginning and the end of a `with`."""
 
@@ -39,12 +46,25 @@ class Usage:
         self._began = time.monotonic()
         self._own = cpu_of(self._pids)
         self._all = cpu_busy()
+        self._stolen = cpu_stolen()
         return self
 
     def __exit__(self, *_):
         self.seconds = time.monotonic() - self._began
         self.own = (cpu_of(self._pids) - self._own) / self.seconds
         self.all = (cpu_busy() - self._all) / self.seconds
+        self.stolen = (cpu_stolen() - self._stolen) / self.seconds
+
+
+@contextlib.contextmanager
+def on_cores(cores):
+    """Programs that are started within the `with` stay on these cores."""
+    before = os.sched_getaffinity(0)
+    os.sched_setaffinity(0, cores)
+    try:
+        yield
+    finally:
+        os.sched_setaffinity(0, before)
 
 
 def wait_for_quiet(patience, cores=0.4):
