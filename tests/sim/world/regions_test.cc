@@ -77,12 +77,15 @@ TEST(Regions, ARemoteRequestCrossesOnceAndComesBack) {
 }
 
 // While slots move, their replicas are in both regions for a while.
-TEST(Regions, ProposersThatNeedTheOtherOneLetEachOtherFinish) {
+Duration SlowestOfFourWriters(bool have_read) {
   WorldOptions options = Cluster::Options(5, /*repair=*/true);
   options.between_regions = Milliseconds(15);
   Cluster cluster(options, 1);
   cluster.Partition({{n2, n3, n4, n5}, {n1}});
   const std::vector<NodeId> writers = {n2, n3, n4, n5};
+  for (int i = 0; have_read && i < 4; ++i) {
+    for (const NodeId node : writers) cluster.Ask(node, "GET a");  // they learn how far they are
+  }
   Duration slowest;
   for (int round = 0; round < 100; ++round) {
     const Instant begun = cluster.now();
@@ -90,11 +93,16 @@ TEST(Regions, ProposersThatNeedTheOtherOneLetEachOtherFinish) {
     for (const NodeId node : writers) answers.push_back(cluster.Begin(node, "INCR a"));
     for (const Cluster::Answer& answer : answers)
       cluster.RunUntil([&answer] { return answer->has_value(); }, Seconds(10));
-    // At first they do not know how far they are. Nobody reads.
-    if (round >= 4) slowest = std::max(slowest, cluster.now() - begun);
+    // Without reads they learn it from their first conflicts.
+    if (have_read || round >= 4) slowest = std::max(slowest, cluster.now() - begun);
   }
+  return slowest;
+}
+
+TEST(Regions, ProposersThatNeedTheOtherOneLetEachOtherFinish) {
   // Two round trips for each, one after the other, are 240 ms.
-  EXPECT_LT(slowest, Milliseconds(330));
+  EXPECT_LT(SlowestOfFourWriters(/*have_read=*/true), Milliseconds(330));
+  EXPECT_LT(SlowestOfFourWriters(/*have_read=*/false), Milliseconds(330));
 }
 
 TEST(Regions, TheOracleNoticesAQuestionToTheOtherOne) {
