@@ -7,8 +7,11 @@
 namespace paxosstore::bench {
 namespace {
 
-const std::map<std::string, Mix> kMixes = {
-    {"get", Mix::kGet}, {"set", Mix::kSet}, {"incr", Mix::kIncr}, {"mix", Mix::kMixed}};
+const std::map<std::string, Mix> kMixes = {{"get", Mix::kGet},
+                                           {"set", Mix::kSet},
+                                           {"insert", Mix::kInsert},
+                                           {"incr", Mix::kIncr},
+                                           {"mix", Mix::kMixed}};
 const std::map<std::string, Protocol> kProtocols = {{"resp", Protocol::kResp},
                                                     {"etcd", Protocol::kEtcd}};
 
@@ -41,7 +44,9 @@ void AddServer(const Command& line, Options* o, Names* names) {
 void AddLoad(const Command& line, Options* o, Names* names) {
   line.Number("--clients", &o->clients, "connections", 1, 20'000);
   line.Number("--pipeline", &o->pipeline, "requests in a batch", 1, 1000);
-  line.Text("--command", &names->command, "what the clients ask").OneOf(NamesOf(kMixes));
+  line.Text("--command", &names->command,
+            "what the clients ask; insert sets new keys, others for each --seed")
+      .OneOf(NamesOf(kMixes));
   line.Number("--reads", &o->reads_percent, "percentage of reads in mix", 0, 100);
   line.Number("--keys", &o->keys, "how many keys, drawn uniformly; 1 is one hot key", 1,
               100'000'000);

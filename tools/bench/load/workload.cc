@@ -8,6 +8,10 @@ namespace {
 
 constexpr size_t kDigits = 12;
 constexpr size_t kStampDigits = 12;
+constexpr uint64_t kKeysOfSeed = 100'000'000;
+constexpr uint64_t kSeeds = 9'999;
+// Has no factor in common with kKeysOfSeed, so its multiples reach each key once.
+constexpr uint64_t kStride = 61'803'399;
 
 void WriteDigits(uint64_t number, char* end, size_t digits) {
   for (size_t i = 0; i < digits; ++i, number /= 10) *--end = static_cast<char>('0' + number % 10);
@@ -22,7 +26,11 @@ void AppendKey(Request request, std::string& out) {
 }
 
 Workload::Workload(Mix mix, uint64_t keys, uint32_t reads_percent, uint64_t seed)
-    : mix_(mix), keys_(keys), reads_percent_(reads_percent), state_(seed) {}
+    : mix_(mix),
+      keys_(keys),
+      reads_percent_(reads_percent),
+      state_(seed),
+      first_new_key_((seed % kSeeds + 1) * kKeysOfSeed) {}
 
 uint64_t Workload::Draw() {
   // SplitMix64.
@@ -38,6 +46,7 @@ Op Workload::DrawOp() {
     case Mix::kGet:
       return Op::kGet;
     case Mix::kSet:
+    case Mix::kInsert:
       return Op::kSet;
     case Mix::kIncr:
       return Op::kIncr;
@@ -49,6 +58,7 @@ Op Workload::DrawOp() {
 
 Request Workload::Next() {
   const Op op = DrawOp();
+  if (mix_ == Mix::kInsert) return {op, first_new_key_ + inserted_++ * kStride % kKeysOfSeed};
   return {op, keys_ == 1 ? 0 : Draw() % keys_};
 }
 

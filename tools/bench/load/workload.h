@@ -19,13 +19,14 @@ struct Request {
 // fails on a value from SET.
 void AppendKey(Request request, std::string& out);
 
-enum class Mix : uint8_t { kGet, kSet, kIncr, kMixed };
+// kInsert sets keys that nobody has set before: each seed below 9,999 has 100 million of its own.
+enum class Mix : uint8_t { kGet, kSet, kInsert, kIncr, kMixed };
 
 class Workload {
  public:
   // REQUIRES: keys > 0, reads_percent <= 100 (of Mix::kMixed).
   Workload(Mix mix, uint64_t keys, uint32_t reads_percent, uint64_t seed);
-  // Uniform over the keys, without end.
+  // Uniform over the keys, without end. New keys come in no order.
   Request Next();
 
  private:
@@ -36,6 +37,8 @@ class Workload {
   uint64_t keys_;
   uint32_t reads_percent_;
   uint64_t state_;
+  uint64_t first_new_key_;
+  uint64_t inserted_ = 0;
 };
 
 // Values of one size. Two consecutive values always differ, so a server cannot skip a write.

@@ -34,6 +34,7 @@ def _die_with_parent():
 class Etcd:
     name = "etcd"
     protocol = "etcd"
+    commands = ("set", "insert", "get")
 
     def __init__(self, folder, first_port):
         self._folder = folder

@@ -1,6 +1,7 @@
 """Runs the load generators, ours and redis-benchmark."""
 
 import csv
+import itertools
 import json
 import subprocess
 
@@ -14,6 +15,7 @@ class LoadError(Exception):
 class Generator:
     def __init__(self, binary):
         self.binary = binary
+        self._inserts = itertools.count(1)
 
     def run(self, system, command, clients, seconds, pipeline=1, keys=10000, value_bytes=100, spread=False, warmup=0.3, fill=False,
             rate=0, reads=50):
@@ -22,6 +24,7 @@ class Generator:
                  "--command", command, "--clients", str(clients), "--pipeline", str(pipeline), "--keys", str(keys),
                  "--value-bytes", str(value_bytes), "--seconds", str(seconds), "--warmup", str(warmup),
                  "--rate", str(rate), "--reads", str(reads)]
+        words += ["--seed", str(next(self._inserts))] if command == "insert" else []
         words += ["--spread"] if spread else []
         words += [] if fill else ["--no-fill"]
         with machine.Usage(system.pids()) as usage:

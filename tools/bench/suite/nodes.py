@@ -10,6 +10,7 @@ from live.cluster import Cluster
 class Nodes:
     name = "paxosstore"
     protocol = "resp"
+    commands = ("set", "insert", "get", "incr")
 
     def __init__(self, folder, first_port, binary, count=3, settings="", shards=1, founders=0):
         """`founders`: only so many are members at first; 0: all."""

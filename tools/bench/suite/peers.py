@@ -1,14 +1,15 @@
 """Figures of RedisRaft, for orientation only: three nodes, log synced, values of 100 bytes, measured by the authors of this
-project on another two-core machine that was idle. Operations a second by (command, clients, pipeline)."""
+project on another two-core machine. Operations a second."""
+
+from suite.plan import Row
 
 REDIS_RAFT = {
-    ("set", 1, 1): 2085,
-    ("set", 16, 1): 14400,
-    ("set", 64, 1): 31100,
-    ("set", 256, 1): 37300,
-    ("set", 64, 16): 35800,
-    ("get", 1, 1): 7730,
-    ("get", 16, 1): 45200,
-    ("get", 64, 1): 87900,
-    ("get", 256, 1): 101800,
+    Row("insert", 1): 1669,
+    Row("insert", 64): 21389,
+    Row("set", 1): 2100,
+    Row("set", 64): 20726,
+    Row("set", 64, 16): 28119,
+    Row("get", 1): 8204,
+    Row("get", 64): 52592,
+    Row("get", 64, 16): 78521,
 }

@@ -1,34 +1,37 @@
-"""What tools/bench/store measures: the cells, in the order of one round."""
+"""What tools/bench/store measures: the rows of its table, in their order."""
 
 from dataclasses import dataclass
 
 
 @dataclass(frozen=True)
-class Cell:
-    system: str
+class Row:
     command: str
     clients: int
     pipeline: int = 1
     spread: bool = False
     keys: int = 10000
+    value_bytes: int = 100
 
     def label(self):
-        words = [f"{self.command} {self.clients}"]
+        words = ["SET new keys" if self.command == "insert" else self.command.upper(), f"{self.clients} client" + "s" * (self.clients > 1)]
         words += [f"pipelined by {self.pipeline}"] if self.pipeline > 1 else []
         words += ["over all nodes"] if self.spread else []
         words += ["one key"] if self.keys == 1 else []
+        words += [f"{self.value_bytes // 1024} KiB"] if self.value_bytes > 1024 else []
         return ", ".join(words)
 
+    def suits(self, system):
+        """etcd has no pipelines and no INCR; of a server that somebody names only SET and GET at one port are expected."""
+        if self.pipeline > 1 and system.protocol != "resp":
+            return False
+        return self.command in system.commands and (not self.spread or len(system.ports()) > 1)
 
-CLIENTS = (1, 16, 64, 256)
 
-
-def cells(systems):
-    """A cell of one system stands beside the same cell of the other, so that both see the same machine."""
-    both = [Cell(system, command, clients) for command in ("set", "get") for clients in CLIENTS for system in systems]
-    if "paxosstore" not in systems:
-        return both
-    ours = [Cell("paxosstore", "set", 64, pipeline=16), Cell("paxosstore", "get", 64, pipeline=16),
-            Cell("paxosstore", "set", 64, spread=True), Cell("paxosstore", "get", 64, spread=True),
-            Cell("paxosstore", "incr", 64), Cell("paxosstore", "incr", 64, keys=1)]
-    return both + ours
+# New keys come last: the nodes go on comparing them in the background.
+ROWS = (
+    *(Row(command, clients, pipeline) for command in ("set", "get") for clients, pipeline in ((1, 1), (16, 1), (64, 1), (256, 1), (64, 16))),
+    Row("incr", 64), Row("incr", 64, keys=1),
+    Row("get", 64, spread=True), Row("set", 64, spread=True),
+    Row("set", 64, keys=1000, value_bytes=10 << 10), Row("get", 64, keys=1000, value_bytes=10 << 10),
+    Row("insert", 1), Row("insert", 64),
+)

@@ -1,8 +1,9 @@
 """From the measurements of all rounds to the table of tools/bench/store."""
 
+import dataclasses
 import statistics
 
-from suite import peers, plan, table
+from suite import peers, table
 
 
 def _median(values):
@@ -11,7 +12,7 @@ def _median(values):
 
 
 def medians(results):
-    """Of each figure over the rounds of one cell."""
+    """Of each figure over the rounds of one row and system."""
     return {
         "per_second": _median([r["per_second"] for r in results]),
         "per_second_lowest": min(r["per_second"] for r in results),
@@ -26,31 +27,29 @@ def medians(results):
     }
 
 
-def _paired(command, cells):
-    head = [f"{command.upper()}, clients", "ours/s", "etcd/s", "ours:etcd", "our p50", "etcd p50", "ours:etcd", "our p99",
-            "etcd p99", "CPU us/op", "etcd's", "RedisRaft/s", "others' cores"]
-    rows = [head]
-    for clients in plan.CLIENTS:
-        ours = cells.get(plan.Cell("paxosstore", command, clients), {})
-        etcd = cells.get(plan.Cell("etcd", command, clients), {})
-        o, e = ours.get, etcd.get
-        others = _median([o("other_cores"), e("other_cores")])
-        rows.append([clients, table.count(o("per_second")), table.count(e("per_second")), table.ratio(o("per_second"), e("per_second")),
-                     table.micros(o("p50_us")), table.micros(e("p50_us")), table.ratio(o("p50_us"), e("p50_us")),
-                     table.micros(o("p99_us")), table.micros(e("p99_us")), table.count(o("server_cpu_us_per_request")),
-                     table.count(e("server_cpu_us_per_request")), table.count(peers.REDIS_RAFT[(command, clients, 1)]),
-                     "-" if others is None else f"{others:.1f}"])
-    return table.text(rows, 0)
+def _ratio(ours, theirs):
+    """The median of the rounds' ratios, with the least and the greatest: within a round both saw the same machine."""
+    ratios = [a["per_second"] / b["per_second"] for a, b in zip(ours, theirs) if b["per_second"]]
+    return f"{statistics.median(ratios):.2f} ({min(ratios):.2f}-{max(ratios):.2f})" if ratios else "-"
 
 
-def _alone(cells):
-    rows = [["ours alone, clients", "per second", "p50", "p99", "CPU us/op", "RedisRaft/s"]]
-    for cell, m in cells.items():
-        if cell.system == "paxosstore" and (cell.pipeline > 1 or cell.spread or cell.keys == 1 or cell.command == "incr"):
-            raft = None if cell.spread else peers.REDIS_RAFT.get((cell.command, cell.clients, cell.pipeline))
-            rows.append([cell.label(), table.count(m["per_second"]), table.micros(m["p50_us"]), table.micros(m["p99_us"]),
-                         table.count(m["server_cpu_us_per_request"]), table.count(raft)])
-    return table.text(rows) if len(rows) > 1 else ""
+def _rates(measured, names):
+    ours, *others = names
+    rows = [["a second", *names, *(f"{ours} : {other}" for other in others), "RedisRaft", "others' cores"]]
+    for row, results in measured.items():
+        rows.append([row.label(), *(table.count(medians(results[name])["per_second"]) if name in results else "-" for name in names),
+                     *(_ratio(results.get(ours, []), results.get(other, [])) for other in others), table.count(peers.REDIS_RAFT.get(row)),
+                     f"{_median([r['other_cores'] for rounds in results.values() for r in rounds]):.1f}"])
+    return table.text(rows)
+
+
+def _costs(measured, names):
+    figures = {"p50": ("p50_us", table.micros), "p99": ("p99_us", table.micros), "CPU us/op": ("server_cpu_us_per_request", table.count)}
+    rows = [["", *(f"{title} {name}" for title in figures for name in names)]]
+    for row, results in measured.items():
+        rows.append([row.label(), *(show(medians(results[name])[key]) if name in results else "-"
+                                    for key, show in figures.values() for name in names)])
+    return table.text(rows)
 
 
 def _redis_benchmark(runs):
@@ -61,20 +60,19 @@ def _redis_benchmark(runs):
 
 def _errors(measured):
     lines = []
-    for cell, results in measured.items():
-        for result in results:
-            lines += [f"{cell.system} {cell.label()}: {count} x {error}" for error, count in result["errors"].items()]
-            lines += [f"{cell.system} {cell.label()}: {result['absent']} reads found no key"] if result["absent"] else []
+    for row, results in measured.items():
+        for name, result in ((name, result) for name, rounds in results.items() for result in rounds):
+            lines += [f"{name}, {row.label()}: {count} x {error}" for error, count in result["errors"].items()]
+            lines += [f"{name}, {row.label()}: {result['absent']} reads found no key"] if result["absent"] else []
     return "ERRORS, none of which count above:\n  " + "\n  ".join(lines) if lines else ""
 
 
-def text(measured, redis_runs):
-    """`measured`: {cell: [result of each round]}."""
-    cells = {cell: medians(results) for cell, results in measured.items()}
-    parts = [_paired("set", cells), _paired("get", cells), _alone(cells), _redis_benchmark(redis_runs), _errors(measured)]
+def text(measured, names, redis_runs):
+    """`measured`: {row: {name of a system: [result of each round]}}. The first of `names` is compared with the others."""
+    parts = [_rates(measured, names), _costs(measured, names), _redis_benchmark(redis_runs), _errors(measured)]
     return "\n\n".join(part for part in parts if part)
 
 
 def as_json(measured):
-    return [{"system": cell.system, "command": cell.command, "clients": cell.clients, "pipeline": cell.pipeline, "spread": cell.spread,
-             "keys": cell.keys, "median": medians(results), "rounds": results} for cell, results in measured.items()]
+    return [{"system": name, **dataclasses.asdict(row), "median": medians(rounds), "rounds": rounds}
+            for row, results in measured.items() for name, rounds in results.items()]
