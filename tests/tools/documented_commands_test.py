@@ -3,9 +3,10 @@
 
 What documents show is true: each program, subcommand and flag exists; what paxsim is asked is done; and transcripts (`$ ` before each
 command) are repeated and compared, line by line. REWRITE_GOLDEN=1 writes what is printed now into the documents. Runs from the source
-root, for half a minute.
+root, for about a minute on two cores.
 """
 
+import dataclasses
 import functools
 import os
 import re
@@ -118,6 +119,16 @@ def run_session(session):
     return wrong
 
 
+def in_pieces(sessions):
+    """Explorations without a bug take most of the time, and leave no file. So each runs by itself, and they come first."""
+    explorations, others = [], []
+    for session in sessions:
+        alone = [step for step in session.steps if not session.transcript and re.match(r"paxsim explore(?!.*--bug)", without_folder(step.command))]
+        explorations += [dataclasses.replace(session, steps=[step]) for step in alone]
+        others.append(dataclasses.replace(session, steps=[step for step in session.steps if step not in alone]))
+    return explorations + others
+
+
 def rewrite(document, command, old, new):
     with open(document, encoding="utf-8") as file:
         before, after = re.split(rf"(?m)(?<=^\$ ){re.escape(command)}", file.read(), maxsplit=1)
@@ -140,7 +151,7 @@ class Documents(unittest.TestCase):
                                       "of others, and another test does what is shown: add it to OF_OTHERS.")
 
     def test_commands_do_what_they_show(self):
-        different = {str(session.steps): session for session in all_sessions()}.values()
+        different = in_pieces({str(session.steps): session for session in all_sessions()}.values())
         with ThreadPoolExecutor(os.cpu_count()) as threads:
             for session, wrong in zip(different, threads.map(run_session, different)):
                 for command, what, old, new in wrong:
