@@ -117,6 +117,8 @@ class NaiveJudge {
     const Ballot promise = story_.PromiseBefore(i_, r.node, record.object, record.entry);
     Demand(record.promised >= promise, PromisesMonotone::kName);
     if (record.kind != EntryRecord::Kind::kAccept) return;
+    Demand(record.accepted >= story_.HighestAcceptBefore(i_, r.node, record.object, record.entry),
+           PromisesMonotone::kName);
     Sight(record.object, record.entry, record.accepted, record.value->id);
   }
 
@@ -130,8 +132,8 @@ class NaiveJudge {
     Demand(state.chosen >= story_.StoredBefore(i_, r.node, r.object), PromisesMonotone::kName);
     Demand(state.pending.promised >= story_.PromiseBefore(i_, r.node, r.object, pending),
            PromisesMonotone::kName);
-    const auto accept = story_.LastAcceptBefore(i_, r.node, r.object, pending);
-    Demand(!accept.has_value() || !state.pending.accepted.IsNone(), PromisesMonotone::kName);
+    Demand(state.pending.accepted >= story_.HighestAcceptBefore(i_, r.node, r.object, pending),
+           PromisesMonotone::kName);
     for (uint64_t e = 1; e <= 3; ++e) {
       const EntryId later(pending.value() + e);
       Demand(story_.PromiseBefore(i_, r.node, r.object, later).IsNone(), PromisesMonotone::kName);

@@ -103,6 +103,15 @@ Ballot Story::PromiseBefore(size_t i, NodeId node, const std::string& object, En
   return highest;
 }
 
+Ballot Story::HighestAcceptBefore(size_t i, NodeId node, const std::string& object,
+                                  EntryId entry) const {
+  Ballot highest;
+  for (const Sighting& s : At(object, entry)) {
+    if (s.at < i && s.durable && s.node == node) highest = std::max(highest, s.accepted);
+  }
+  return highest;
+}
+
 bool Story::AcceptBefore(size_t i, NodeId node, const std::string& object, EntryId entry,
                          Ballot accepted) const {
   const auto& all = At(object, entry);

@@ -32,6 +32,7 @@ class Story {
 
   // The highest promise, and whether this accept, has become durable on the node.
   Ballot PromiseBefore(size_t i, NodeId node, const std::string& object, EntryId entry) const;
+  Ballot HighestAcceptBefore(size_t i, NodeId node, const std::string& object, EntryId entry) const;
   bool AcceptBefore(size_t i, NodeId node, const std::string& object, EntryId entry,
                     Ballot accepted) const;
   // The durable accept of the node at the highest ballot.
