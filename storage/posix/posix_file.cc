@@ -10,6 +10,11 @@
 
 namespace paxosstore::storage {
 
+// Linux caches a file in pieces (folios) as large as the writes that first filled them, and ext4
+// walks through a whole piece at each later write to it and each sync. The log fills its segments
+// with zeros, and then writes a few hundred bytes at a time.
+constexpr size_t kWrittenAtOnce = 32 << 10;
+
 PosixFile::PosixFile(SyncThreads* threads, FileDescriptor fd, std::string path)
     : threads_(threads),
       target_(
@@ -20,7 +25,8 @@ PosixFile::~PosixFile() { SyncThreads::Abandon(target_.get()); }
 absl::Status PosixFile::WriteAt(uint64_t offset, std::string_view bytes) {
   while (!bytes.empty()) {
     const ssize_t n = RetryInterrupted([&] {
-      return pwrite(target_->fd(), bytes.data(), bytes.size(), static_cast<off_t>(offset));
+      return pwrite(target_->fd(), bytes.data(), std::min(bytes.size(), kWrittenAtOnce),
+                    static_cast<off_t>(offset));
     });
     if (n < 0) return PosixError(target_->path(), "pwrite", errno);
     bytes.remove_prefix(static_cast<size_t>(n));
