@@ -14,6 +14,10 @@ using SteadyClock = std::chrono::steady_clock;
 // or take a piece. Less would be dear, as asking the kernel for sockets costs more than a short
 // piece of work.
 constexpr Duration kTurn = Microseconds(250);
+// If the work took longer, the sockets get as long, up to this. Otherwise thousands of them queue
+// up under overload, and the answers of other nodes wait in that queue until they are asked for
+// again.
+constexpr Duration kSocketsTurnMax = Milliseconds(10);
 
 Instant SteadyNow() {
   return {
@@ -138,14 +142,15 @@ void AsioExecutor::ArmTimer() {
 void AsioExecutor::WaitForSockets() {
   // A Stop that raced with the end of the Run before may reach the context only now.
   if (context_.stopped() && !stop_) context_.restart();
+  const Duration worked = SteadyNow() - polled_at_;
   if (HasReadyWork()) {
-    if (SteadyNow() - polled_at_ < kTurn) return;
+    if (worked < kTurn) return;
   } else {
     ArmTimer();
     context_.run_one();
   }
   polled_at_ = SteadyNow();
-  const Instant end = polled_at_ + kTurn;
+  const Instant end = polled_at_ + std::clamp(worked, kTurn, kSocketsTurnMax);
   while (polled_at_ < end && context_.poll_one() > 0) polled_at_ = SteadyNow();
 }
 

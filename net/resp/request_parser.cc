@@ -12,6 +12,8 @@ namespace {
 
 // Room made at once for the arguments that are announced; more is made as they come.
 constexpr uint64_t kArgsReservedMax = 64;
+// The strings of a request that was not taken away are used again, up to this size.
+constexpr size_t kArgReusedMax = 256;
 constexpr int64_t kArgsMax = std::numeric_limits<int32_t>::max();
 
 std::string ExpectedDollar(char got) {
@@ -36,9 +38,11 @@ ParseStatus RequestParser::Next(std::string_view& bytes, std::vector<std::string
                                            : TakeInline(bytes);
     if (status != ParseStatus::kDone) return status;
     // Nothing yet after a count, or after an empty line or array, which are passed over.
-    if (args_missing_ > 0 || args_.empty()) continue;
+    if (args_missing_ > 0 || args_taken_ == 0) continue;
+    args_.resize(std::exchange(args_taken_, 0));
     std::swap(argv, args_);
-    args_.clear();
+    const auto is_large = [](const std::string& arg) { return arg.capacity() > kArgReusedMax; };
+    if (args_.size() > kArgsReservedMax || std::ranges::any_of(args_, is_large)) args_.clear();
     return ParseStatus::kDone;
   }
   return ParseStatus::kNeedMore;
@@ -56,6 +60,7 @@ ParseStatus RequestParser::TakeInline(std::string_view& bytes) {
   if (!words.has_value()) return Fail("unbalanced quotes in request");
   bytes.remove_prefix(end + 1);
   args_ = std::move(*words);
+  args_taken_ = args_.size();
   return ParseStatus::kDone;
 }
 
@@ -96,16 +101,18 @@ ParseStatus RequestParser::TakeBulkHeader(std::string_view& bytes) {
   request_bytes_ += size + sizeof(std::string);
   if (request_bytes_ > limits_.request_bytes_max) return Fail("too big request");
   bulk_left_ = size;
-  args_.emplace_back();
+  if (args_taken_ == args_.size()) args_.emplace_back();
+  args_[args_taken_++].clear();
   return ParseStatus::kDone;
 }
 
 ParseStatus RequestParser::TakeBulkBytes(std::string_view& bytes) {
   std::string_view part = bytes.substr(0, *bulk_left_);
-  std::string& argument = args_.back();
+  std::string& argument = args_[args_taken_ - 1];
   // Once an eighth is there, the rest gets its room at once: doubling would copy it several times.
   const size_t whole = argument.size() + *bulk_left_;
-  if (argument.size() + part.size() >= whole / 8) argument.reserve(whole);
+  if (whole > argument.capacity() && argument.size() + part.size() >= whole / 8)
+    argument.reserve(whole);
   argument.append(part);
   bytes.remove_prefix(part.size());
   *bulk_left_ -= part.size();

@@ -49,10 +49,12 @@ class RequestParser {
   ParseStatus Fail(std::string_view what);
 
   RequestLimits limits_;
-  model::Reply error_;               // null: not failed
-  std::vector<std::string> args_;    // of the current request
-  uint64_t args_missing_ = 0;        // includes args_.back() while it is incomplete
-  std::optional<size_t> bulk_left_;  // missing bytes of args_.back(); empty: between arguments
+  model::Reply error_;  // null: not failed
+  // The first `args_taken_` are of the current request. The rest are kept for their memory.
+  std::vector<std::string> args_;
+  size_t args_taken_ = 0;
+  uint64_t args_missing_ = 0;        // includes the last one taken while it is incomplete
+  std::optional<size_t> bulk_left_;  // its missing bytes; empty: between arguments
   size_t request_bytes_ = 0;
 };
 

@@ -227,7 +227,7 @@ void Connection::Run(std::vector<std::string>& argv) {
   if (session_.subscriptions > 0 && session_.protocol == 2 && !IsForListeners(argv[0])) {
     return Fill(Reserve(), OnlyForListenersError(argv[0]));
   }
-  if (const ServerCommand* command = FindServerCommand(argv[0])) {
+  if (const ServerCommand* command = turned_away_ ? nullptr : FindServerCommand(argv[0])) {
     if (command->barrier && replies_.size() > 0) {
       barrier_ = command;
       barrier_argv_ = std::move(argv);
@@ -238,13 +238,20 @@ void Connection::Run(std::vector<std::string>& argv) {
   }
   // The name is gone, whatever becomes of the command: the next one must not get its answer.
   const RequestId id = std::exchange(session_.request_id, std::nullopt).value_or(RequestId());
-  if (turned_away_) {
-    ++core_->counters.commands_refused;
-    return Fill(Reserve(), OverloadedError());
-  }
+  if (turned_away_) return TurnAway();
   auto parsed = model::ParseCommand(std::move(argv));
   if (auto* error = std::get_if<Reply>(&parsed)) return Fill(Reserve(), std::move(*error));
   RunData(std::move(std::get<model::Command>(parsed)), id);
+}
+
+// What this costs is taken from those who are served.
+void Connection::TurnAway() {
+  ++core_->counters.commands_refused;
+  if (silent_ || replies_.size() > 0) return Fill(Reserve(), OverloadedError());
+  static const Reply& error = *new Reply(OverloadedError());
+  ++core_->counters.errors;
+  AppendReply(error, RespVersion::kResp2, out_);
+  ScheduleFlush();
 }
 
 void Connection::RunServer(const ServerCommand& command, const std::vector<std::string>& argv) {
@@ -317,14 +324,16 @@ void Connection::NoteIfSlow(const Begun& begun) {
   if (threshold < Duration() || took <= threshold) return;
   constexpr size_t kShownMax = 128;
   const auto now = std::chrono::system_clock::now().time_since_epoch();
-  SlowCommand command{0,
-                      std::chrono::duration_cast<std::chrono::seconds>(now).count(),
-                      took,
-                      {std::string(begun.name)},
-                      session_.address,
-                      session_.name};
-  if (!begun.key.empty()) command.words.push_back(begun.key.substr(0, kShownMax));
-  core_->shared->slow_log.Lock()->Add(std::move(command));
+  const auto slow_log = core_->shared->slow_log.Lock();
+  SlowCommand* const command = slow_log->Add();
+  if (command == nullptr) return;
+  command->unix_s = std::chrono::duration_cast<std::chrono::seconds>(now).count();
+  command->took = took;
+  command->words.resize(begun.key.empty() ? 1 : 2);
+  command->words[0] = begun.name;
+  if (!begun.key.empty()) command->words[1].assign(begun.key, 0, kShownMax);
+  command->client = session_.address;
+  command->client_name = session_.name;
 }
 
 // What comes behind it begins after its answer.

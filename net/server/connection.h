@@ -69,6 +69,7 @@ class Connection final
   void Admit();
   void TakeTurn();
   void Run(std::vector<std::string>& argv);
+  void TurnAway();
   void RunServer(const ServerCommand& command, const std::vector<std::string>& argv);
   void RunData(model::Command command, const RequestId& id);
   void Submit(model::Command command, std::string_view object, const RequestId& id);

@@ -1,5 +1,7 @@
 #include "net/server/slow_log.h"
 
+#include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "net/server/server_command.h"
@@ -8,10 +10,14 @@ namespace paxosstore::net {
 
 using model::Reply;
 
-void SlowLog::Add(SlowCommand command) {
-  command.id = next_id_++;
-  commands_.push_front(std::move(command));
-  while (commands_.size() > size_max) commands_.pop_back();
+SlowCommand* SlowLog::Add() {
+  const uint64_t id = next_id_++;
+  commands_.resize(std::min(commands_.size(), size_max));
+  if (size_max == 0) return nullptr;
+  if (commands_.size() < size_max) commands_.emplace_back();
+  commands_.splice(commands_.begin(), commands_, std::prev(commands_.end()));
+  commands_.front().id = id;
+  return &commands_.front();
 }
 
 OptionalReply SlowLogGet(Call& call) {

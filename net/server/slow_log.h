@@ -4,7 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <deque>
+#include <list>
 #include <string>
 #include <vector>
 
@@ -25,14 +25,15 @@ class SlowLog {
  public:
   size_t size_max = 128;
 
-  // Gives it its id.
-  void Add(SlowCommand command);
+  // A new first one, to be filled in except for its id; null if none are kept. Under overload all
+  // commands are slow, so it has the memory of the one that has to go.
+  SlowCommand* Add();
   void Clear() { commands_.clear(); }
   // The newest first.
-  const std::deque<SlowCommand>& commands() const { return commands_; }
+  const std::list<SlowCommand>& commands() const { return commands_; }
 
  private:
-  std::deque<SlowCommand> commands_;
+  std::list<SlowCommand> commands_;
   uint64_t next_id_ = 0;
 };
 

@@ -3,6 +3,7 @@
 #include <spdlog/logger.h>
 
 #include <algorithm>
+#include <typeinfo>
 #include <utility>
 
 #include "core/base/check.h"
@@ -97,9 +98,9 @@ void TcpNetwork::Send(NodeId to, Frame frame) {
     ++stats_.dropped_unconnected;
     return;
   }
-  const auto* message = dynamic_cast<const Message*>(frame.get());
-  CHECK(message != nullptr);
-  peer->Send(*message);
+  const Payload& payload = *frame;
+  CHECK(typeid(payload) == typeid(Message));
+  peer->Send(static_cast<const Message&>(payload));
 }
 
 bool TcpNetwork::Connected(NodeId to) const {

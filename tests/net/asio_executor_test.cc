@@ -2,9 +2,11 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <boost/asio/post.hpp>
 #include <chrono>
 #include <functional>
+#include <utility>
 
 namespace paxosstore::net {
 namespace {
@@ -32,6 +34,29 @@ TEST(AsioExecutorTest, AChainOfLongWorkLetsSocketsInBetween) {
   loop.Post([&next] { next(); });
   loop.Run();
   EXPECT_EQ(pieces_before_the_handler, 3);
+}
+
+// Otherwise the sockets of an overloaded node queue up, those of other nodes among them.
+TEST(AsioExecutorTest, AfterLongWorkTheSocketsGetALongTurn) {
+  constexpr int kHandlers = 10;
+  constexpr int kTrialsMax = 200;  // the system may take the processor away in the middle of a turn
+  AsioExecutor loop;
+  int trials = 0, handled = 0, most_in_a_turn = 0;
+  std::function<void()> next = [&] {
+    most_in_a_turn = std::max(most_in_a_turn, std::exchange(handled, 0));
+    if (most_in_a_turn >= kHandlers || ++trials == kTrialsMax) return loop.Stop();
+    WorkFor(std::chrono::milliseconds(5));
+    for (int i = 0; i < kHandlers; ++i) {
+      boost::asio::post(loop.context(), [&] {
+        WorkFor(std::chrono::microseconds(100));
+        ++handled;
+      });
+    }
+    loop.Post([&next] { next(); });
+  };
+  loop.Post([&next] { next(); });
+  loop.Run();
+  EXPECT_GE(most_in_a_turn, kHandlers);
 }
 
 }  // namespace

@@ -186,5 +186,23 @@ TEST(InlineRequestTest, QuotesMayBeginInsideAWord) {
   EXPECT_EQ(SplitInlineRequest(""), Argv{});
 }
 
+TEST(RequestParserTest, NothingOfAnEarlierRequestShowsInALaterOne) {
+  std::string_view bytes =
+      "*3\r\n$3\r\none\r\n$3\r\ntwo\r\n$5\r\nthree\r\n"
+      "a b c d\r\n"
+      "*0\r\n\r\n"
+      "*2\r\n$1\r\nx\r\n$0\r\n\r\n"
+      "*1\r\n$1\r\ny\r\n"
+      "*0\r\n";
+  RequestParser parser;
+  Argv argv = {"left", "by", "the", "caller"};
+  for (const Argv& next :
+       {Argv{"one", "two", "three"}, Argv{"a", "b", "c", "d"}, Argv{"x", ""}, Argv{"y"}}) {
+    ASSERT_EQ(parser.Next(bytes, argv), ParseStatus::kDone);
+    EXPECT_EQ(argv, next);
+  }
+  EXPECT_EQ(parser.Next(bytes, argv), ParseStatus::kNeedMore);
+}
+
 }  // namespace
 }  // namespace paxosstore::net

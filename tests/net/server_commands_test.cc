@@ -246,6 +246,24 @@ TEST_F(ServerTest, WhatTakesLongIsKeptWithItsNameAndKey) {
   EXPECT_TRUE(Says(*wire, "SLOWLOG RESET\r\nSLOWLOG GET -1\r\n", "+OK\r\n*0\r\n"));
 }
 
+TEST(SlowLogTest, KeepsTheNewestAndNumbersAll) {
+  SlowLog log;
+  const auto ids_after_one_more = [&log](size_t size_max) {
+    log.size_max = size_max;
+    log.Add();
+    std::vector<uint64_t> ids;
+    for (const SlowCommand& command : log.commands()) ids.push_back(command.id);
+    return ids;
+  };
+  ids_after_one_more(3);
+  EXPECT_THAT(ids_after_one_more(3), testing::ElementsAre(1, 0));
+  ids_after_one_more(3);
+  EXPECT_THAT(ids_after_one_more(3), testing::ElementsAre(3, 2, 1));
+  EXPECT_THAT(ids_after_one_more(2), testing::ElementsAre(4, 3));
+  EXPECT_THAT(ids_after_one_more(0), testing::IsEmpty());
+  EXPECT_THAT(ids_after_one_more(1), testing::ElementsAre(6));
+}
+
 // Each node comes first for a third of the slots, and they leave no gap.
 TEST_F(ServerTest, ClientsThatChooseNodesGetAllSlots) {
   auto wire = Connect();

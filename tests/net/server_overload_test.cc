@@ -76,6 +76,17 @@ TEST_F(OverloadTest, NewcomersAreRefusedAndPipelinesAreFinished) {
   EXPECT_EQ(loader.got, "+PONG\r\n" + Times(40, "+OK\r\n"));
 }
 
+TEST_F(OverloadTest, ARefusalKeepsItsPlaceAmongTheRepliesAndMayBeSkipped) {
+  Start(1, Nanoseconds(1));
+  Sends("GET a\r\n");
+  Sends("GET b\r\n");
+  Wire& late = Sends("");
+  const std::string refusal =
+      "-OVERLOADED not done: too many clients wait at this node; try again later\r\n";
+  EXPECT_TRUE(Says(late, "CLIENT REPLY SKIP\r\nINCR n\r\nPING\r\nINCR n\r\nPING\r\n",
+                   "+PONG\r\n" + refusal + "+PONG\r\n"));
+}
+
 // Otherwise whoever tries passwords could keep all others out.
 TEST_F(OverloadTest, OnlyWhatHasToWaitForItsTurnTakesRoom) {
   Start(1, Seconds(3600));
