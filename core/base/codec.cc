@@ -1,5 +1,10 @@
 #include "core/base/codec.h"
 
+#include <bit>
+#include <cstring>
+
+#include "core/base/check.h"
+
 namespace paxosstore {
 
 void PutFixed32(std::string& out, uint32_t value) {
@@ -11,10 +16,7 @@ void PutFixed64(std::string& out, uint64_t value) {
 }
 
 void PutVarint(std::string& out, uint64_t value) {
-  while (value >= 0x80) {
-    out.push_back(static_cast<char>(value | 0x80));
-    value >>= 7;
-  }
+  for (; value >= 0x80; value >>= 7) out.push_back(static_cast<char>(value | 0x80));
   out.push_back(static_cast<char>(value));
 }
 
@@ -23,14 +25,25 @@ void PutBytes(std::string& out, std::string_view bytes) {
   out.append(bytes);
 }
 
-std::string_view Decoder::Take(size_t n) {
-  if (!ok_ || n > rest_.size()) {
-    ok_ = false;
-    return {};
-  }
-  std::string_view taken = rest_.substr(0, n);
-  rest_.remove_prefix(n);
-  return taken;
+Encoder::Encoder(std::string* out, size_t bytes_max) : out_(*out) {
+  const size_t before = out_.size();
+  out_.append(bytes_max, '\0');
+  at_ = out_.data() + before;
+}
+
+Encoder::~Encoder() {
+  const auto size = static_cast<size_t>(at_ - out_.data());
+  CHECK_LE(size, out_.size());
+  out_.resize(size);
+}
+
+void Encoder::SetLongLength(char* length, char* content) {
+  const auto size = static_cast<size_t>(at_ - content);
+  char* const moved = length + (std::bit_width(size | 1) + 6) / 7;
+  if (moved != content) std::memmove(moved, content, size);
+  at_ = length;
+  Varint(size);
+  at_ += size;
 }
 
 uint32_t Decoder::Fixed32() {
@@ -49,7 +62,7 @@ uint64_t Decoder::Fixed64() {
   return value;
 }
 
-uint64_t Decoder::Varint() {
+uint64_t Decoder::LongVarint() {
   uint64_t value = 0;
   for (int shift = 0; shift < 64; shift += 7) {
     std::string_view byte = Take(1);
@@ -62,12 +75,6 @@ uint64_t Decoder::Varint() {
   }
   ok_ = false;
   return 0;
-}
-
-std::string_view Decoder::Bytes() {
-  uint64_t size = Varint();
-  if (size > rest_.size()) ok_ = false;
-  return ok_ ? Take(size) : std::string_view();
 }
 
 }  // namespace paxosstore

@@ -17,6 +17,56 @@ void PutVarint(std::string& out, uint64_t value);
 // Length as a varint, then the bytes.
 void PutBytes(std::string& out, std::string_view bytes);
 
+inline constexpr size_t kVarintBytesMax = 10;
+
+// The same for many fields in a row, several times faster: it makes room once.
+class Encoder {
+ public:
+  // Appends to `*out`, which nobody else may use until this is destroyed. REQUIRES: no more than
+  // `bytes_max` are written.
+  Encoder(std::string* out, size_t bytes_max);
+  ~Encoder();
+  Encoder(const Encoder&) = delete;
+  Encoder& operator=(const Encoder&) = delete;
+
+  void Varint(uint64_t value) {
+    char* at = at_;
+    for (; value >= 0x80; value >>= 7) *at++ = static_cast<char>(value | 0x80);
+    *at++ = static_cast<char>(value);
+    at_ = at;
+  }
+  void Raw(std::string_view bytes) { at_ += bytes.copy(at_, bytes.size()); }
+  void Bytes(std::string_view bytes) {
+    Varint(bytes.size());
+    Raw(bytes);
+  }
+  // The same as Bytes, of what `write` writes here. Its length gets as much room as `guess`
+  // needs; if that was wrong, the bytes are moved.
+  template <typename Write>
+  void Nested(size_t guess, Write write) {
+    char* const length = at_;
+    Varint(guess);
+    char* const content = at_;
+    write();
+    if (guess >= 0x80 || at_ - content >= 0x80) return SetLongLength(length, content);
+    *length = static_cast<char>(at_ - content);
+  }
+  // The same with a length of four bytes.
+  template <typename Write>
+  void NestedFixed32(Write write) {
+    char* const length = at_;
+    at_ += 4;
+    write();
+    for (int i = 0; i < 4; ++i) length[i] = static_cast<char>((at_ - length - 4) >> (8 * i));
+  }
+
+ private:
+  void SetLongLength(char* length, char* content);
+
+  std::string& out_;
+  char* at_;
+};
+
 // Reads from the front of a view. After the first failure every read fails and returns zero or an
 // empty view, so it is enough to check ok() at the end. Never reads outside the view, whatever the
 // bytes are.
@@ -25,16 +75,28 @@ class Decoder {
   explicit Decoder(std::string_view bytes) : rest_(bytes) {}
   uint32_t Fixed32();
   uint64_t Fixed64();
-  uint64_t Varint();
+  uint64_t Varint() {
+    if (!ok_ || rest_.empty() || (rest_.front() & 0x80) != 0) return LongVarint();
+    const auto value = static_cast<uint64_t>(rest_.front());
+    rest_.remove_prefix(1);
+    return value;
+  }
   // A view into the bytes given to the constructor.
-  std::string_view Bytes();
+  std::string_view Bytes() { return Take(Varint()); }
   bool ok() const { return ok_; }
   // True if nothing failed and no bytes are left.
   bool Finished() const { return ok_ && rest_.empty(); }
   std::string_view rest() const { return rest_; }
 
  private:
-  std::string_view Take(size_t n);
+  std::string_view Take(uint64_t n) {
+    ok_ = ok_ && n <= rest_.size();
+    if (!ok_) return {};
+    const std::string_view taken(rest_.data(), n);
+    rest_.remove_prefix(n);
+    return taken;
+  }
+  uint64_t LongVarint();
 
   std::string_view rest_;
   bool ok_ = true;

@@ -14,5 +14,5 @@ paxosstore_library(core_model PLANTED
   PLANTED_SOURCES collection.cc key_table.cc keyspace.cc list.cc open_table.cc sorted_set.cc stream.cc
     stream_group.cc commands/hashes_write.cc commands/lists_write.cc commands/set_algebra.cc commands/sets_write.cc
     commands/stream_groups.cc commands/streams_write.cc commands/strings_write.cc commands/tables_write.cc
-  LINK core_base core_elements absl::btree absl::status absl::statusor absl::strings Boost::headers
+  LINK core_base core_elements absl::btree absl::flat_hash_map absl::status absl::statusor absl::strings Boost::headers
     paxosstore::lua)

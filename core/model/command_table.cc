@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "absl/container/flat_hash_map.h"
 #include "absl/strings/ascii.h"
 #include "core/model/commands/families.h"
 
@@ -45,7 +46,8 @@ constexpr std::span<const CommandSpec> (*kFamilies[])() = {Bitfields,
                                                            TableWrites};
 
 struct Sorted {
-  std::vector<CommandSpec> rows;  // in name order
+  std::vector<CommandSpec> rows;                                 // in name order
+  absl::flat_hash_map<std::string, const CommandSpec*> by_name;  // looked up, never iterated
   size_t longest_name = 0;
 };
 
@@ -58,6 +60,7 @@ const Sorted& AllSorted() {
     }
     std::ranges::sort(built->rows, {}, &CommandSpec::name);
     for (const CommandSpec& spec : built->rows) {
+      built->by_name.emplace(spec.name, &spec);
       built->longest_name = std::max(built->longest_name, spec.name.size());
     }
     return built;
@@ -97,8 +100,8 @@ const CommandSpec* FindCommand(std::string_view name) {
   if (name.size() > table.longest_name) return nullptr;
   std::string lower(name);
   absl::AsciiStrToLower(&lower);
-  const auto found = std::ranges::lower_bound(table.rows, lower, {}, &CommandSpec::name);
-  return found == table.rows.end() || found->name != lower ? nullptr : &*found;
+  const auto found = table.by_name.find(lower);
+  return found == table.by_name.end() ? nullptr : found->second;
 }
 
 std::span<const CommandSpec> AllCommands() { return AllSorted().rows; }

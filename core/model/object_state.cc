@@ -124,13 +124,40 @@ size_t EncodedBytes(const ObjectState& state) {
   return bytes;
 }
 
-void Put(std::string& out, const KeyEntry& entry) {
-  PutVarint(out, KindOf(entry));
-  if (entry.expires_at_ms != 0) PutVarint(out, static_cast<uint64_t>(entry.expires_at_ms));
-  if (HasValue(entry)) PutBytes(out, entry.value);
+void Put(Encoder& out, const KeyEntry& entry) {
+  out.Varint(KindOf(entry));
+  if (entry.expires_at_ms != 0) out.Varint(static_cast<uint64_t>(entry.expires_at_ms));
+  if (HasValue(entry)) out.Bytes(entry.value);
   if (entry.type == KeyType::kString) return;
-  PutVarint(out, entry.collection);
-  PutVarint(out, entry.elements);
+  out.Varint(entry.collection);
+  out.Varint(entry.elements);
+}
+
+void Put(Encoder& out, const ObjectState& state) {
+  out.Varint(FormatOf(state));
+  out.Varint(static_cast<uint64_t>(state.stamp_ms));
+  if (TellsLastCollection(state)) out.Varint(state.last_collection);
+  if (const StoredKeys& stored = state.stored; stored.count > 0) {
+    out.Varint(stored.count);
+    out.Varint(stored.expiring);
+    if (stored.expiring > 0) out.Varint(static_cast<uint64_t>(stored.first_expiry_ms));
+    return;
+  }
+  out.Varint(state.keys.size());
+  for (const auto& [key, entry] : state.keys) {
+    out.Bytes(key);
+    Put(out, entry);
+  }
+}
+
+template <typename T>
+std::string EncodeExactly(const T& what) {
+  std::string bytes;
+  {
+    Encoder out(&bytes, EncodedBytes(what));
+    Put(out, what);
+  }
+  return bytes;
 }
 
 // Each has an id that was given, and its own.
@@ -211,31 +238,10 @@ StoredKeys CountKeys(const ObjectState& state) {
 }
 
 std::string Encode(const ObjectState& state) {
-  std::string out;
-  if (state == ObjectState{}) return out;
-  out.reserve(EncodedBytes(state));
-  PutVarint(out, FormatOf(state));
-  PutVarint(out, static_cast<uint64_t>(state.stamp_ms));
-  if (TellsLastCollection(state)) PutVarint(out, state.last_collection);
-  if (const StoredKeys& stored = state.stored; stored.count > 0) {
-    PutVarint(out, stored.count);
-    PutVarint(out, stored.expiring);
-    if (stored.expiring > 0) PutVarint(out, static_cast<uint64_t>(stored.first_expiry_ms));
-    return out;
-  }
-  PutVarint(out, state.keys.size());
-  for (const auto& [key, entry] : state.keys) {
-    PutBytes(out, key);
-    Put(out, entry);
-  }
-  return out;
+  return state == ObjectState{} ? std::string() : EncodeExactly(state);
 }
 
-std::string Encode(const KeyEntry& entry) {
-  std::string out;
-  Put(out, entry);
-  return out;
-}
+std::string Encode(const KeyEntry& entry) { return EncodeExactly(entry); }
 
 std::optional<KeyEntry> DecodeKeyEntry(std::string_view bytes) {
   Decoder in(bytes);

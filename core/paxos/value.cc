@@ -28,21 +28,23 @@ bool SameValue(const ValuePtr& a, const ValuePtr& b) {
 }
 
 void EncodeValue(const Value& value, std::string& out) {
-  constexpr size_t kNumbersMax = 128;  // the fields that are no strings, and the lengths of these
-  out.reserve(out.size() + value.window.size() + value.payload.size() + value.effects.size() +
-              kNumbersMax);
-  PutVarint(out, value.id.proposer.value());
-  PutVarint(out, value.id.incarnation.value());
-  PutVarint(out, MUTATE(kIdNumberWraps, value.id.number, value.id.number % 256));
-  PutVarint(out, value.live_keys);
-  PutBytes(out, value.window);
-  PutBytes(out, value.payload);
+  Encoder encoder(&out, StringBytes(value) + kValueNumbersMax);
+  EncodeValue(value, encoder);
+}
+
+void EncodeValue(const Value& value, Encoder& out) {
+  out.Varint(value.id.proposer.value());
+  out.Varint(value.id.incarnation.value());
+  out.Varint(MUTATE(kIdNumberWraps, value.id.number, value.id.number % 256));
+  out.Varint(value.live_keys);
+  out.Bytes(value.window);
+  out.Bytes(value.payload);
   if (value.elements == Value::Elements::kNone && value.expiry.keys == 0) return;
-  PutVarint(out, static_cast<uint64_t>(value.elements));
-  PutBytes(out, value.effects);
+  out.Varint(static_cast<uint64_t>(value.elements));
+  out.Bytes(value.effects);
   if (value.expiry.keys == 0) return;
-  PutVarint(out, value.expiry.keys);
-  PutVarint(out, value.expiry.first_s);
+  out.Varint(value.expiry.keys);
+  out.Varint(value.expiry.first_s);
 }
 
 absl::StatusOr<ValuePtr> DecodeValue(std::string_view bytes) {

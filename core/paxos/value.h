@@ -10,6 +10,7 @@
 #include <string_view>
 
 #include "absl/status/statusor.h"
+#include "core/base/codec.h"
 #include "core/base/ids.h"
 
 namespace paxosstore {
@@ -63,6 +64,12 @@ bool SameValue(const ValuePtr& a, const ValuePtr& b);
 
 // The encoding of a value in records on disk and in frames.
 void EncodeValue(const Value& value, std::string& out);
+// Writes StringBytes(value), and up to kValueNumbersMax more.
+void EncodeValue(const Value& value, Encoder& out);
+inline size_t StringBytes(const Value& value) {
+  return value.window.size() + value.payload.size() + value.effects.size();
+}
+inline constexpr size_t kValueNumbersMax = 10 * kVarintBytesMax;
 // InvalidArgument if `bytes` is not exactly one encoded value.
 absl::StatusOr<ValuePtr> DecodeValue(std::string_view bytes);
 

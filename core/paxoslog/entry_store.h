@@ -35,6 +35,12 @@ struct LogState {
   bool recovering = false;
 };
 
+// Where a store keeps an object, for that store's own use. It fills this in at the first write, and
+// need not look up the name at later ones. Valid as long as the store is.
+struct StoreHandle {
+  void* place = nullptr;
+};
+
 // One durable change. Every record about `entry` implies that entry-1 is chosen, because a log
 // opens an entry only then.
 struct EntryRecord {
@@ -61,6 +67,8 @@ struct EntryRecord {
   ValuePtr value;
   // Only with kChosen: the object is still recovering. Any other record ends this.
   bool recovering = false;
+  // Of this object, or null. Used only while EntryStore::Write runs.
+  StoreHandle* handle = nullptr;
 };
 
 inline EntryRecord RemovalOf(std::string object) {

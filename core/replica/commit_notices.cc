@@ -45,6 +45,10 @@ bool CommitNotices::WouldOvertakeValue(const Object& object) const {
   });
 }
 
+void CommitNotices::Hurry(Object& object) {
+  if (!WouldOvertakeValue(object)) Send(object);
+}
+
 void CommitNotices::Send(Object& object) {
   if (!IsLinked<NoticeTag>(object)) return;
   Forget(object);

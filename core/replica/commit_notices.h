@@ -16,6 +16,8 @@ class CommitNotices {
   void Owe(Object& object);
   // Without the usual delay. Nothing if none is owed.
   void Send(Object& object);
+  // The same, unless the value is still on its way.
+  void Hurry(Object& object);
   void Forget(Object& object) { Unlink<NoticeTag>(object); }
 
  private:

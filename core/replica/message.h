@@ -185,6 +185,8 @@ struct Message final : Payload {
   Message() = default;
   template <typename Body>
   explicit Message(Body b) : body(std::move(b)) {}
+  template <typename Body>
+  explicit Message(std::in_place_type_t<Body> kind) : body(kind) {}
 };
 
 // The object that the message is about. Null if there is no single one.

@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "boost/container/deque.hpp"  // an empty one takes nothing, unlike std::deque
+#include "absl/container/inlined_vector.h"
 #include "boost/intrusive/list.hpp"
 #include "core/base/rare.h"
 #include "core/elements/element_overlay.h"
@@ -89,9 +89,7 @@ struct Object : ListHook<RecencyTag>,
   // measured with a million small objects.
   size_t Weigh() const {
     const auto size = [](const ValuePtr& value) {
-      return value == nullptr
-                 ? 0
-                 : value->payload.size() + value->window.size() + value->effects.size();
+      return value == nullptr ? 0 : StringBytes(*value);
     };
     size_t bytes = kBesideBytes + 2 * name.size() + size(log().pending().actual().value);
     bytes += size(log().chosen_value());
@@ -102,10 +100,11 @@ struct Object : ListHook<RecencyTag>,
 
   const std::string name;
   ObjectProtocol protocol;
+  StoreHandle in_store;
   TimerId timer;       // its alarm
   Instant written_by;  // when the others should have written the large value that was sent last
 
-  boost::container::deque<OpPtr> queue;  // in the order of arrival
+  absl::InlinedVector<OpPtr, 1> queue;  // in the order of arrival
   std::optional<Batch> batch;
   std::vector<OpPtr> reading;  // requests that wait for the current read
   Rare<Contention> contention;
@@ -122,7 +121,7 @@ struct Object : ListHook<RecencyTag>,
   EngineElements held;
   ElementOverlay elements;
   // Chosen entries that the engine does not have yet, ascending; the last one is the newest.
-  boost::container::deque<std::pair<EntryId, ValuePtr>> unapplied;
+  std::vector<std::pair<EntryId, ValuePtr>> unapplied;
   Rare<Copying> copying;
   uint32_t unflushed_copies = 0;  // finished copies that a power cut may still undo
   bool in_engine = false;  // the engine has something of the object, at least a part of an import
@@ -133,6 +132,7 @@ struct Object : ListHook<RecencyTag>,
   bool dirty = false;      // has new requests; it is processed before this turn of the loop ends
   bool recovered = true;   // no entry was chosen since it was loaded from the store
   uint32_t writes_in_flight = 0;
+  NodeId last_writer;  // who proposed the entry that was found chosen last
   Instant settle_at;
   // When the newest entry was found chosen here. Long ago if it was loaded.
   Instant chosen_at = Instant() - Seconds(3600);

@@ -7,6 +7,7 @@
 
 #include "core/base/buggify.h"
 #include "core/base/planted_bug.h"
+#include "core/base/prefetch.h"
 #include "core/base/sometimes.h"
 #include "core/replica/backoff.h"
 
@@ -109,9 +110,13 @@ void Objects::CarryOut(Object& object, ProtocolStep&& step) {
   if (core_->failed) return;
   CountLive(object);
   if (step.notice) notices_.Owe(object);
+  const NodeId writer_before = object.last_writer;
   if (step.chosen) OnChosen(object);
+  const bool changed_hands = writer_before != NodeId() && writer_before != object.last_writer;
   Weigh(object);
   if (step.progress) core_->events->Advance(object);
+  // Its next write may well come to another replica again, and would wait there for the notice.
+  if (step.notice && changed_hands && !core_->failed) notices_.Hurry(object);
   core_->events->OnActivity(object);
   if (!core_->failed) object.protocol.CheckInvariants();
 }
@@ -123,6 +128,7 @@ void Objects::OnChosen(Object& object) {
   }
   Unlink<SettleTag>(object);
   object.recovered = false;
+  object.last_writer = object.log().chosen_value()->id.proposer;
   object.chosen_at = core_->Now();
   core_->events->OnChosen(object);
   if (core_->failed) return;
@@ -153,6 +159,7 @@ bool Objects::ClaimFormatOf(const ValuePtr& value) {
 void Objects::Do(Object& object, Effects::Write& write) {
   if (!ClaimFormatOf(write.record.value)) return;
   write.record.object = object.name;
+  write.record.handle = &object.in_store;
   if (write.record.kind == EntryRecord::Kind::kChosen) {
     object.live_in_store = write.record.value->live_keys;
   } else if (write.record.previous_is_chosen) {
@@ -164,6 +171,7 @@ void Objects::Do(Object& object, Effects::Write& write) {
   core_->seam.store->Write(
       write.record,
       core_->IfDurable([this, &object, entry = write.record.entry, state = std::move(write.state)] {
+        Prefetch(&object);
         --object.writes_in_flight;
         if (!state.has_value()) return;
         ProtocolStep step;
@@ -298,6 +306,7 @@ void Objects::CountLive(Object& object) {
 EntryRecord Objects::TakeMark(Object& object) {
   EntryRecord mark = object.protocol.ChosenMark();
   mark.object = object.name;
+  mark.handle = &object.in_store;
   object.live_in_store = object.log().chosen_value()->live_keys;
   CountLive(object);
   return mark;

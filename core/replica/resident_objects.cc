@@ -1,6 +1,7 @@
 #include "core/replica/resident_objects.h"
 
 #include "core/base/check.h"
+#include "core/base/prefetch.h"
 #include "core/base/sometimes.h"
 
 namespace paxosstore {
@@ -14,8 +15,13 @@ constexpr int kLooksMax = 8;
 Object* ResidentObjects::Find(std::string_view name) {
   auto found = by_name_.find(name);
   if (found == by_name_.end()) return nullptr;
-  found->second->used = true;
-  return found->second.get();
+  Object* const object = found->second.get();
+  Prefetch(object);
+  Prefetch(object->log().chosen_value().get());
+  Prefetch(object->log().pending().actual().value.get());
+  __builtin_prefetch(object->in_store.place);
+  object->used = true;
+  return object;
 }
 
 const Object* ResidentObjects::Peek(std::string_view name) const {

@@ -4,7 +4,9 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/base/codec.h"
 #include "core/wire/frame.h"
+#include "core/wire/frequent_messages.h"
 #include "core/wire/message_to_wire.h"
 #include "core/wire/wire.pb.h"
 #include "google/protobuf/io/coded_stream.h"
@@ -26,6 +28,8 @@ using google::protobuf::io::ZeroCopyInputStream;
 constexpr size_t kFrameTarget = size_t{256} << 10;
 // Longer messages go in pieces of this size.
 constexpr size_t kPieceBytes = size_t{64} << 10;
+// Up to this size a frequent message takes the shortcut.
+constexpr size_t kShortBytes = size_t{32} << 10;
 // A scratch object that held more than this is thrown away instead of kept.
 constexpr size_t kScratchKeptMax = size_t{1} << 20;
 // Tag and length of one message inside a packet.
@@ -110,7 +114,18 @@ void FrameWriter::Seal() {
   open_at_ = kNone;
 }
 
+// For a message of about this size.
+void FrameWriter::MakeRoom(size_t size) {
+  if (open_at_ != kNone && frames_.size() - open_at_ + size > kFrameTarget) Seal();
+  if (open_at_ == kNone) Open();
+}
+
 bool FrameWriter::Add(const Message& message) {
+  if (IsFrequent(message, kShortBytes)) {
+    MakeRoom(kShortBytes);
+    AppendFrequent(message, frames_);
+    return true;
+  }
   scratch_->Clear();
   ToWire(message, *scratch_);
   const size_t size = scratch_->ByteSizeLong();
@@ -118,8 +133,7 @@ bool FrameWriter::Add(const Message& message) {
   if (fits && size > kPieceBytes) {
     AddLong(size);
   } else if (fits) {
-    if (open_at_ != kNone && frames_.size() - open_at_ + size > kFrameTarget) Seal();
-    if (open_at_ == kNone) Open();
+    MakeRoom(size);
     AppendElement(*scratch_, size, frames_);
   }
   if (size > kScratchKeptMax) scratch_ = std::make_unique<wire::Message>();
@@ -206,11 +220,32 @@ void FrameWriter::Take(std::string* out) {
 PacketReader::PacketReader() : scratch_(std::make_unique<wire::Packet>()) {}
 PacketReader::~PacketReader() = default;
 
+// Decodes the messages at the front of a packet one by one. Returns the rest: from the first thing
+// on that is no correct message.
+std::string_view PacketReader::TakeMessages(std::string_view payload, DecodedPacket* packet) {
+  for (Decoder in(payload); in.Varint() == kMessagesTag; payload = in.rest()) {
+    const std::string_view bytes = in.Bytes();
+    if (!in.ok()) break;
+    std::shared_ptr<const Message> message = ReadFrequent(bytes);
+    if (message == nullptr) {
+      scratch_->Clear();
+      wire::Message& parsed = *scratch_->add_messages();
+      if (!parsed.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()))) break;
+      message = FromWire(parsed).value_or(nullptr);
+      if (message == nullptr) break;
+    }
+    packet->messages.push_back(std::move(message));
+  }
+  return payload;
+}
+
 absl::Status PacketReader::Decode(std::string_view payload, DecodedPacket* packet) {
   packet->hello.reset();
   packet->sightings.clear();
   packet->messages.clear();
   if (payload.size() > kScratchKeptMax) scratch_ = std::make_unique<wire::Packet>();
+  payload = TakeMessages(payload, packet);
+  if (payload.empty()) return absl::OkStatus();
   if (!scratch_->ParseFromArray(payload.data(), static_cast<int>(payload.size()))) {
     return absl::InvalidArgumentError("malformed packet");
   }
@@ -231,7 +266,6 @@ absl::Status PacketReader::Decode(std::string_view payload, DecodedPacket* packe
   for (const wire::Sighting& in : scratch_->sightings())
     packet->sightings.push_back({NodeId(in.node()), in.host(), in.peer_port()});
   if (scratch_->has_piece()) return AddPiece(*scratch_->mutable_piece(), packet);
-  packet->messages.reserve(static_cast<size_t>(scratch_->messages_size()));
   for (const wire::Message& in : scratch_->messages()) {
     auto message = FromWire(in);
     if (!message.ok()) {

@@ -102,6 +102,7 @@ class FrameWriter {
   void AddAlone(const wire::Packet& packet);
   void Open();
   void Seal();
+  void MakeRoom(size_t size);
   void AddLong(size_t size);
   void AddPiece();
 
@@ -130,6 +131,7 @@ class PacketReader {
   [[nodiscard]] absl::Status Decode(std::string_view payload, DecodedPacket* packet);
 
  private:
+  std::string_view TakeMessages(std::string_view payload, DecodedPacket* packet);
   absl::Status AddPiece(wire::Piece& piece, DecodedPacket* packet);
 
   std::unique_ptr<wire::Packet> scratch_;

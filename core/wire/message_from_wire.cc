@@ -15,6 +15,10 @@ namespace {
 
 absl::Status Malformed(const char* what) { return absl::InvalidArgumentError(what); }
 
+absl::Status MalformedIf(const char* fault) {
+  return fault == nullptr ? absl::OkStatus() : Malformed(fault);
+}
+
 Ballot From(const wire::Ballot& in) {
   const Ballot ballot{in.round(), NodeId(in.replica())};
   const Ballot swapped{in.replica(), NodeId(static_cast<uint32_t>(in.round()))};
@@ -24,24 +28,20 @@ Ballot From(const wire::Ballot& in) {
 absl::Status Read(const wire::SentState& in, SentState& out) {
   out.promised = From(in.promised());
   out.accepted = From(in.accepted());
-  if (out.accepted > out.promised) return Malformed("accepted ballot above the promised one");
-  if (!in.has_value()) return absl::OkStatus();
-  if (out.accepted.IsNone()) return Malformed("value without an accepted ballot");
-  ASSIGN_OR_RETURN(out.value, DecodeValue(in.value()));
-  return absl::OkStatus();
+  if (in.has_value()) {
+    ASSIGN_OR_RETURN(out.value, DecodeValue(in.value()));
+  }
+  return MalformedIf(FaultOf(out));
 }
 
 absl::Status Read(const wire::SentChosen& in, std::optional<SentChosen>& out) {
   SentChosen& chosen = out.emplace();
   chosen.entry = EntryId(in.entry());
   chosen.ballot = From(in.ballot());
-  if (chosen.entry == EntryId(0)) return Malformed("chosen entry 0");
   if (in.has_value()) {
     ASSIGN_OR_RETURN(chosen.value, DecodeValue(in.value()));
-  } else if (chosen.ballot.IsNone()) {
-    return Malformed("chosen entry with neither ballot nor value");
   }
-  return absl::OkStatus();
+  return MalformedIf(FaultOf(chosen));
 }
 
 absl::Status Read(const wire::PaxosMessage& in, PaxosMessage& out) {
@@ -238,6 +238,19 @@ absl::Status ReadBody(const wire::Message& in, Message& out) {
 }
 
 }  // namespace
+
+const char* FaultOf(const SentState& state) {
+  if (state.accepted > state.promised) return "accepted ballot above the promised one";
+  if (state.value != nullptr && state.accepted.IsNone()) return "value without an accepted ballot";
+  return nullptr;
+}
+
+const char* FaultOf(const SentChosen& chosen) {
+  if (chosen.entry == EntryId(0)) return "chosen entry 0";
+  if (chosen.value == nullptr && chosen.ballot.IsNone())
+    return "chosen entry with neither ballot nor value";
+  return nullptr;
+}
 
 absl::StatusOr<std::shared_ptr<const Message>> FromWire(const wire::Message& in) {
   if (BodiesOf(in) != 1) return Malformed("not exactly one known body");

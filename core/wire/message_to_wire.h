@@ -14,6 +14,9 @@ namespace paxosstore {
 void ToWire(const Message& message, wire::Message& out);
 // InvalidArgument if no correct node could have sent `in`, as far as the message itself shows.
 absl::StatusOr<std::shared_ptr<const Message>> FromWire(const wire::Message& in);
+// Why no correct node could have sent this; null if one could.
+const char* FaultOf(const SentState& state);
+const char* FaultOf(const SentChosen& chosen);
 
 }  // namespace paxosstore
 

@@ -5,6 +5,7 @@
 
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
+#include "core/base/prefetch.h"
 #include "core/base/sometimes.h"
 #include "core/base/status_macros.h"
 #include "storage/entries/hint_reader.h"
@@ -36,6 +37,15 @@ RecordType TypeOf(EntryRecord::Kind kind) {
       break;
   }
   return RecordType::kChosen;
+}
+
+Directory::Object& ObjectOf(const EntryRecord& record, Directory& directory) {
+  if (record.handle == nullptr) return directory.FindOrAdd(record.object);
+  void*& place = record.handle->place;
+  if (place == nullptr) place = &directory.FindOrAdd(record.object);
+  auto* const object = static_cast<Directory::Object*>(place);
+  Prefetch(object);
+  return *object;
 }
 
 absl::Status CheckNothingIsGone(const Directory& directory, const RecoveredLog& log) {
@@ -242,9 +252,9 @@ void LogEntryStore::WriteGenerations(const Generations& generations, Done durabl
 
 void LogEntryStore::Write(const EntryRecord& record, Done durable) {
   CHECK_MSG(opened_, "written to before the incarnation is durable");
-  Directory::Object& object = directory_->FindOrAdd(record.object);
+  Directory::Object& object = ObjectOf(record, *directory_);
   ObjectState next = Follow(object.state(), record);
-  StateRecord stored = Describe(object.name(), next);
+  StateRecord stored = Describe(record.object, next);
   stored.previous_is_chosen = record.previous_is_chosen;
   ValueRef* place = nullptr;  // of the record's own value
   if (record.kind == EntryRecord::Kind::kAccept || record.kind == EntryRecord::Kind::kChosen) {

@@ -5,7 +5,7 @@
 #define PAXOSSTORE_STORAGE_ENTRIES_SEGMENT_USAGE_H_
 
 #include <cstdint>
-#include <deque>
+#include <vector>
 
 #include "core/base/check.h"
 #include "storage/entries/object_state.h"
@@ -46,21 +46,25 @@ class SegmentUsage {
   void FreeBefore(SegmentNumber oldest) {
     for (; first_ < oldest.value() && !live_.empty(); ++first_) {
       CHECK_EQ(live_.front(), uint64_t{0});
-      live_.pop_front();
+      live_.erase(live_.begin());
     }
   }
 
  private:
   uint64_t& Of(SegmentNumber segment) {
+    const uint64_t index = segment.value() - first_;
+    return index < live_.size() ? live_[index] : OfNew(segment);
+  }
+  uint64_t& OfNew(SegmentNumber segment) {
     if (live_.empty()) first_ = segment.value();
-    for (; segment.value() < first_; --first_) live_.push_front(0);
+    for (; segment.value() < first_; --first_) live_.insert(live_.begin(), 0);
     const uint64_t index = segment.value() - first_;
     if (index >= live_.size()) live_.resize(index + 1);
     return live_[index];
   }
 
   uint32_t first_ = 0;  // the segment of live_[0]
-  std::deque<uint64_t> live_;
+  std::vector<uint64_t> live_;
   uint64_t total_ = 0;
 };
 

@@ -29,26 +29,28 @@ ValueRef RefOf(const StoredValue& stored, const Location& at) {
 ValueRef RefTo(const Value& value) { return {{}, value.live_keys, value.elements, value.expiry}; }
 
 void CheckAllowed(const ObjectState& state, const EntryRecord& record) {
-  const std::string detail =
-      record.object + " entry " + ToString(record.entry) + ", chosen " + ToString(state.chosen);
+  const auto detail = [&] {
+    return record.object + " entry " + ToString(record.entry) + ", chosen " +
+           ToString(state.chosen);
+  };
   if (record.kind == EntryRecord::Kind::kChosen) {
-    CHECK_MSG(record.entry > state.chosen, detail);
+    CHECK_MSG(record.entry > state.chosen, detail());
     CHECK(record.value != nullptr);
     return;
   }
   if (record.previous_is_chosen) {
-    CHECK_MSG(state.accepted_value.present(), detail);
-    CHECK_MSG(record.entry == state.chosen.Next().Next(), detail);
+    CHECK_MSG(state.accepted_value.present(), detail());
+    CHECK_MSG(record.entry == state.chosen.Next().Next(), detail());
   } else {
-    CHECK_MSG(record.entry == state.chosen.Next(), detail);
-    CHECK_MSG(record.promised >= state.promised || state.recovering, detail);
+    CHECK_MSG(record.entry == state.chosen.Next(), detail());
+    CHECK_MSG(record.promised >= state.promised || state.recovering, detail());
   }
   if (record.kind == EntryRecord::Kind::kAccept) {
     CHECK(record.value != nullptr);
     CHECK(!record.accepted.IsNone());
-    CHECK_MSG(record.accepted <= record.promised, detail);
+    CHECK_MSG(record.accepted <= record.promised, detail());
   } else {
-    CHECK_MSG(record.previous_is_chosen || state.accepted <= record.promised, detail);
+    CHECK_MSG(record.previous_is_chosen || state.accepted <= record.promised, detail());
   }
 }
 

@@ -34,33 +34,34 @@ uint64_t FlagsOf(const StateRecord& state) {
          (state.accepted_value.expiry.keys > 0 ? kFlagAcceptedExpires : 0);
 }
 
-void PutBallot(std::string& out, Ballot ballot) {
-  PutVarint(out, ballot.round);
-  PutVarint(out, ballot.replica.value());
+void PutBallot(Encoder& out, Ballot ballot) {
+  out.Varint(ballot.round);
+  out.Varint(ballot.replica.value());
 }
 
-void PutStoredValue(std::string& out, const StoredValue& stored) {
+void PutStoredValue(Encoder& out, const StoredValue& stored) {
   if (stored.where == Where::kAbsent) return;
-  PutVarint(out, stored.live_keys);
+  out.Varint(stored.live_keys);
   if (stored.expiry.keys > 0) {
-    PutVarint(out, stored.expiry.keys);
-    PutVarint(out, stored.expiry.first_s);
+    out.Varint(stored.expiry.keys);
+    out.Varint(stored.expiry.first_s);
   }
   if (stored.where == Where::kElsewhere) {
-    PutVarint(out, stored.elsewhere.segment.value());
-    PutVarint(out, stored.elsewhere.offset);
-    PutVarint(out, stored.elsewhere.length);
+    out.Varint(stored.elsewhere.segment.value());
+    out.Varint(stored.elsewhere.offset);
+    out.Varint(stored.elsewhere.length);
     return;
   }
-  const size_t length_at = out.size();
-  PutFixed32(out, 0);
-  if (stored.value != nullptr) {
+  out.NestedFixed32([&] {
+    if (stored.value == nullptr) return out.Raw(stored.bytes);
     EncodeValue(*stored.value, out);
-  } else {
-    out.append(stored.bytes);
-  }
-  const size_t length = out.size() - length_at - 4;
-  for (size_t i = 0; i < 4; ++i) out[length_at + i] = static_cast<char>(length >> (8 * i));
+  });
+}
+
+size_t BytesMaxOf(const StoredValue& stored) {
+  constexpr size_t kNumbersMax = 6 * kVarintBytesMax;
+  if (stored.value == nullptr) return kNumbersMax + stored.bytes.size();
+  return kNumbersMax + kValueNumbersMax + StringBytes(*stored.value);
 }
 
 // Takes fields off the front; what does not fit its type makes the whole malformed.
@@ -157,10 +158,13 @@ bool DecodeInside(const StoredValue& stored, ValuePtr* value) {
 
 }  // namespace
 
-void EncodeState(const StateRecord& state, std::string& out) {
-  PutBytes(out, state.object);
-  PutVarint(out, state.chosen.value());
-  PutVarint(out, FlagsOf(state));
+void EncodeState(const StateRecord& state, std::string& bytes) {
+  constexpr size_t kNumbersMax = 7 * kVarintBytesMax;
+  Encoder out(&bytes, kNumbersMax + state.object.size() + BytesMaxOf(state.chosen_value) +
+                          BytesMaxOf(state.accepted_value));
+  out.Bytes(state.object);
+  out.Varint(state.chosen.value());
+  out.Varint(FlagsOf(state));
   PutBallot(out, MUTATE(kRecordFieldsSwapped, state.promised, state.accepted));
   PutBallot(out, MUTATE(kRecordFieldsSwapped, state.accepted, state.promised));
   PutStoredValue(out, state.chosen_value);

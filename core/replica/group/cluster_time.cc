@@ -2,8 +2,8 @@
 
 #include <algorithm>
 #include <span>
-#include <vector>
 
+#include "absl/container/inlined_vector.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore {
@@ -21,7 +21,7 @@ void ClusterTime::Hear(NodeId replica, WallTime shown, Instant now) {
 std::optional<WallTime> ClusterTime::Now(std::span<const NodeId> others, WallTime own,
                                          Instant now) const {
   if (others.empty() || PLANTED_BUG(kOwnClockDecides)) return own;
-  std::vector<int64_t> clocks = {Ahead(own, now)};
+  absl::InlinedVector<int64_t, 8> clocks = {Ahead(own, now)};
   for (const NodeId other : others) {
     const auto found = heard_.find(other);
     if (found == heard_.end()) continue;

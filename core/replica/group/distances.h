@@ -18,11 +18,14 @@ class Distances {
  public:
   // `round` grows from question to question.
   void Ask(NodeId whom, uint64_t round, Instant now) {
+    if (round > newest_asked_ && backlog() == 0) newest_answered_ = round - 1;
+    newest_asked_ = std::max(newest_asked_, round);
     std::optional<Question>& timed = peers_[whom].timed;
     if (!timed.has_value()) timed = {round, now};
   }
 
   void HearAnswer(NodeId from, uint64_t round, Instant now) {
+    newest_answered_ = std::max(newest_answered_, round);
     Peer& peer = peers_[from];
     if (!peer.timed.has_value() || round < peer.timed->round) return;
     if (round == peer.timed->round)
@@ -38,6 +41,9 @@ class Distances {
     if (peer.timed.has_value() && peer.timed->at < overdue) return std::nullopt;
     return std::ranges::min(peer.took);
   }
+
+  // About how many questions were asked after the newest one that anybody has answered.
+  uint64_t backlog() const { return newest_asked_ - std::min(newest_asked_, newest_answered_); }
 
   // Too few answers were timed, and no question from after `overdue` is under way.
   bool NeedsQuestion(NodeId node, Instant overdue) const {
@@ -58,6 +64,7 @@ class Distances {
     size_t answers = 0;
   };
   boost::container::flat_map<NodeId, Peer> peers_;
+  uint64_t newest_asked_ = 0, newest_answered_ = 0;  // rounds
 };
 
 }  // namespace paxosstore

@@ -4,6 +4,7 @@
 #include <memory>
 #include <optional>
 
+#include "absl/container/inlined_vector.h"
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/model/object_state.h"
@@ -85,16 +86,16 @@ void Members::SendToOthers(const Group& group, const Frame& frame) {
 
 void Members::ExpectAnswer(NodeId whom) {
   Peer& peer = peers_.at(whom);
-  if (!peer.owes_answer) peer.asked_at = core_->Now();
-  peer.owes_answer = true;
-  if (!peer.unanswered_at.has_value()) peer.unanswered_at = core_->Now();
+  if (peer.owes_answer && peer.unanswered_at.has_value()) return;
+  const Instant now = core_->Now();
+  if (!std::exchange(peer.owes_answer, true)) peer.asked_at = now;
+  if (!peer.unanswered_at.has_value()) peer.unanswered_at = now;
 }
 
 void Members::Hear(NodeId from) {
   Peer& peer = peers_.at(from);
-  if (peer.owes_answer) patience_.Note(from, core_->Now() - peer.asked_at);
-  peer.owes_answer = false;
   peer.heard_at = core_->Now();
+  if (std::exchange(peer.owes_answer, false)) patience_.Note(from, peer.heard_at - peer.asked_at);
 }
 
 bool Members::Hear(NodeId from, Generation generation, const Heartbeat& beat) {
@@ -109,39 +110,50 @@ bool Members::Hear(NodeId from, Generation generation, const Heartbeat& beat) {
   return peer.votes;
 }
 
-bool Members::IsSilent(NodeId node) const {
+bool Members::IsSilent(NodeId node, Duration queue_time) const {
   const auto found = peers_.find(node);
   if (found == peers_.end()) return false;
   const Peer& peer = found->second;
-  const bool is_late = peer.owes_answer && core_->Now() - peer.asked_at > patience_.For(node);
+  const bool is_late =
+      peer.owes_answer && core_->Now() - peer.asked_at > std::max(patience_.For(node), queue_time);
   return !peer.votes || is_late || !core_->seam.network->Connected(node);
 }
 
 ReplicaSet Members::Silent(const Group& group) const {
+  const Duration queue_time = QueueTime(group);
+  const Instant long_ago = core_->Now() - std::max(kAnswerTimeMost, queue_time);
   ReplicaSet silent;
   for (ReplicaIndex i = 0; i < group.size; ++i) {
     if (i == group.self) continue;
     // A link may fail in one direction only.
     const std::optional<Instant>& since = peers_.at(group.nodes[i]).unanswered_at;
-    const bool is_deaf = since.has_value() && core_->Now() - *since > kAnswerTimeMost;
-    silent[i] = is_deaf || IsSilent(group.nodes[i]);
+    const bool is_deaf = since.has_value() && *since < long_ago;
+    silent[i] = is_deaf || IsSilent(group.nodes[i], queue_time);
   }
   return silent;
 }
 
 Duration Members::AnswerTime(const Group& group) const {
-  Duration longest = kAnswerTimeLeast;
+  Duration longest = std::max(kAnswerTimeLeast, QueueTime(group));
   for (const NodeId node : group.Nodes()) {
     if (node != group.SelfId() && !IsSilent(node)) longest = std::max(longest, patience_.For(node));
   }
   return longest;
 }
 
+// With many questions under way, an answer is late because it waits behind the others. If even the
+// nearest replicas take that long, asking more of them only adds to the load.
+Duration Members::QueueTime(const Group& group) const {
+  constexpr uint64_t kMany = 32;
+  if (distances.backlog() < kMany) return {};
+  return std::min(RoundTrip(group) * 2, core_->options.resend_after);
+}
+
 Duration Members::RoundTrip(const Group& group) const {
-  std::vector<Duration> trips = {Duration()};  // to itself
+  absl::InlinedVector<Duration, kReplicasMax> trips = {Duration()};  // to itself
+  const Instant overdue = core_->Now() - core_->options.resend_after;
   for (const NodeId node : group.Nodes()) {
-    const std::optional<Duration> trip =
-        distances.To(node, core_->Now() - core_->options.resend_after);
+    const std::optional<Duration> trip = distances.To(node, overdue);
     if (trip.has_value() && core_->seam.network->Connected(node)) trips.push_back(*trip);
   }
   std::ranges::sort(trips);

@@ -45,8 +45,8 @@ class Members {
   // Replicas that have not answered in their usual time, that are not connected, or that have lost
   // their disk and are not yet of any help. Also those that talk, but do not seem to hear this one.
   ReplicaSet Silent(const Group& group) const;
-  // False for a node that is no member, and for this one.
-  bool IsSilent(NodeId node) const;
+  // False for a node that is no member, and for this one. Up to `queue_time` no answer is late.
+  bool IsSilent(NodeId node, Duration queue_time = {}) const;
   // A little longer than a replica usually takes to answer, of those that are not silent.
   Duration AnswerTime(const Group& group) const;
   // To the nearest majority of those that answer; if too few are known, to the farthest of them.
@@ -103,6 +103,7 @@ class Members {
     bool votes = true;
     bool has_room = true;
   };
+  Duration QueueTime(const Group& group) const;
   uint32_t CountPeers(const Group& group, bool (*counts)(const Peer&)) const;
 
   ShardCore* core_;

@@ -42,12 +42,12 @@ void Deadlines::Expire(Object& object) {
   const auto late = [now](const OpPtr& op) {
     return op->deadline <= now || BUGGIFY(kEarlyTimeout);
   };
-  while (!object.queue.empty() && late(object.queue.front())) {
-    OpPtr op = std::move(object.queue.front());
-    object.queue.pop_front();
+  auto first_kept = object.queue.begin();
+  for (; first_kept != object.queue.end() && late(*first_kept); ++first_kept) {
     SOMETIMES(kTimedOutInQueue);
-    queue_->Refuse(std::move(op), Outcome::kRefused, "timed out before it was proposed");
+    queue_->Refuse(std::move(*first_kept), Outcome::kRefused, "timed out before it was proposed");
   }
+  object.queue.erase(object.queue.begin(), first_kept);
   if (object.protocol.reading()) {
     std::vector<OpPtr>& ops = object.reading;
     const bool settles = ops.empty();

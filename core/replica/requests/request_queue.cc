@@ -1,8 +1,10 @@
 #include "core/replica/requests/request_queue.h"
 
+#include <iterator>
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/base/prefetch.h"
 #include "core/base/sometimes.h"
 
 namespace paxosstore {
@@ -36,9 +38,11 @@ void RequestQueue::LookAgain(Object& object) {
 
 void RequestQueue::AdvanceDirty() {
   posted_ = false;
-  for (Object* object : std::exchange(dirty_, {})) {
-    object->dirty = false;
-    if (!core_->failed) core_->events->Advance(*object);
+  const std::vector<Object*> dirty = std::exchange(dirty_, {});
+  for (size_t i = 0; i < dirty.size(); ++i) {
+    if (i + 1 < dirty.size()) Prefetch(dirty[i + 1]);
+    dirty[i]->dirty = false;
+    if (!core_->failed) core_->events->Advance(*dirty[i]);
   }
 }
 
@@ -48,10 +52,11 @@ void RequestQueue::PutBack(Object& object, std::vector<OpPtr> ops) {
     if ((*op)->done == nullptr) {
       SOMETIMES(kTimedOutAndLost);
       Finish(std::move(*op), Result{Outcome::kUnknown, {}, EntryId(), {}});
-    } else {
-      object.queue.push_front(std::move(*op));
     }
   }
+  std::erase(ops, nullptr);
+  object.queue.insert(object.queue.begin(), std::make_move_iterator(ops.begin()),
+                      std::make_move_iterator(ops.end()));
 }
 
 void RequestQueue::Finish(OpPtr op, Result result) {

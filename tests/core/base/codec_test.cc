@@ -131,5 +131,25 @@ RC_GTEST_PROP(Codec, AnyBytesThatDecodeAreTheEncoding, (std::string bytes)) {
   RC_ASSERT(again == bytes);
 }
 
+RC_GTEST_PROP(Codec, TheEncoderWritesTheSameBytes, (uint64_t number, std::string before)) {
+  const std::vector<size_t> edges = {0, 1, 126, 127, 128, 129, 16'383, 16'384, 20'000};
+  const std::string content(*rc::gen::elementOf(edges), 'c');
+  const size_t guess = *rc::gen::elementOf(edges);
+  std::string expected = before;
+  PutVarint(expected, number);
+  PutBytes(expected, content);
+  PutBytes(expected, content);
+  PutFixed32(expected, static_cast<uint32_t>(content.size()));
+  expected += content;
+  {
+    Encoder out(&before, 3 * content.size() + 4 * kVarintBytesMax);
+    out.Varint(number);
+    out.Bytes(content);
+    out.Nested(guess, [&] { out.Raw(content); });
+    out.NestedFixed32([&] { out.Raw(content); });
+  }
+  RC_ASSERT(before == expected);
+}
+
 }  // namespace
 }  // namespace paxosstore

@@ -100,5 +100,31 @@ TEST(Objects, AVoteIsToldOnlyWhenItIsDurable) {
   EXPECT_TRUE(replica.failure.has_value()) << "nothing in memory may be trusted any more";
 }
 
+// Behind a load balancer the next write comes to a replica that would wait for the notice.
+TEST(Objects, TheNoticeLeavesAtOnceIfAnotherReplicaWroteBefore) {
+  LoneReplica replica;
+  const auto notices_after_write = [&replica](uint64_t number) {
+    Object& object = *replica.objects.Get("k");
+    auto value = std::make_shared<Value>();
+    value->id = {n1, replica.group().incarnation, number};
+    ProtocolStep step;
+    object.protocol.Propose(value, step);
+    replica.objects.CarryOut(object, std::move(step));
+    while (object.log().attempting()) {  // node 2 agrees with whatever node 1 has done
+      replica.Sync();
+      replica.network.TakeAll();
+      PaxosMessage agrees = object.log().MakeStatus();
+      agrees.object = "k";
+      replica.Hear(n2, agrees);
+    }
+    return replica.network.Take<PaxosMessage>().size();
+  };
+  auto of_another = std::make_shared<Value>();
+  of_another->id = {n2, Incarnation(1), 1};
+  replica.Learn("k", 1, of_another);
+  EXPECT_EQ(notices_after_write(1), 2u);
+  EXPECT_EQ(notices_after_write(2), 0u) << "it may ride with the next write";
+}
+
 }  // namespace
 }  // namespace paxosstore

@@ -144,12 +144,13 @@ TEST(CodecTest, MalformedPacketsSayWhatIsWrong) {
   packet.mutable_messages(1)->clear_list_query();
   packet.mutable_messages(1)->clear_read_query();
   wire::PaxosMessage& paxos = *packet.mutable_messages(1)->mutable_paxos();
-  paxos.mutable_state()->set_value("x");
+  EncodeValue(Value(), *paxos.mutable_state()->mutable_value());
   EXPECT_EQ(ErrorOf(packet.SerializeAsString()), "message 1: value without an accepted ballot");
   paxos.mutable_state()->mutable_accepted()->set_replica(1);
   EXPECT_EQ(ErrorOf(packet.SerializeAsString()),
             "message 1: accepted ballot above the promised one");
   *paxos.mutable_state()->mutable_promised() = paxos.state().accepted();
+  paxos.mutable_state()->set_value("x");
   EXPECT_EQ(ErrorOf(packet.SerializeAsString()), "message 1: value: malformed encoding");
   paxos.mutable_state()->clear_value();
   paxos.mutable_chosen()->set_entry(4);

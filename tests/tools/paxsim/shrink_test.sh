@@ -10,7 +10,7 @@ bad() { echo "FAILED: $1"; failed=1; }
 
 # A bug for each layer: paxos, reads, request ids, log, recovery. With the first seed that finds it, or the one given.
 for case in PromiseNotSynced:everything AdoptsNothing:everything ReadWithoutMajority:everything \
-            RequestIdsForgottenAtRestart:restarts:5 DurableBeforeSync:everything; do
+            RequestIdsForgottenAtRestart:restarts:3 DurableBeforeSync:everything; do
   IFS=: read -r bug scenario seed <<<"$case"
   [ -n "$seed" ] || seed=$("$paxsim" bugs --bug "$bug" --first-only --jobs 1 | sed -n 's/.*first seed *\([0-9]*\).*/\1/p')
   file=$work/$bug.failure.textproto

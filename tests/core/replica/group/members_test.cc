@@ -74,6 +74,34 @@ TEST(Members, TheRoundTripIsThatToTheNearestMajorityThatAnswers) {
   EXPECT_EQ(members.RoundTrip(replica.group()), Milliseconds(30)) << "n3 answers no more";
 }
 
+TEST(Members, BehindManyQuestionsNoAnswerIsLateThatTakesAsLongAsAllDo) {
+  LoneReplica replica;
+  Members& members = replica.members;
+  uint64_t round = 0;
+  const auto ask = [&](int questions) {
+    members.ExpectAnswer(n2);
+    for (int i = 0; i < questions; ++i) members.distances.Ask(n2, ++round, replica.core.Now());
+  };
+  for (int i = 0; i < 2; ++i) {
+    ask(1);
+    replica.Run(Milliseconds(20));
+    members.Hear(n2);
+    members.HearAnswer(n2);
+    members.distances.HearAnswer(n2, round, replica.core.Now());
+  }
+  round += 1000;  // of other questions, long answered
+  ask(3);
+  replica.Run(Milliseconds(15));
+  EXPECT_EQ(members.Silent(replica.group()), ReplicaSet(0b010)) << "asking another costs little";
+  EXPECT_EQ(members.AnswerTime(replica.group()), Members::kAnswerTimeMost);
+  ask(100);
+  members.distances.Ask(n2, 1, replica.core.Now());  // an old one again
+  EXPECT_TRUE(members.Silent(replica.group()).none());
+  EXPECT_EQ(members.AnswerTime(replica.group()), Milliseconds(40));
+  replica.Run(Milliseconds(26));
+  EXPECT_EQ(members.Silent(replica.group()), ReplicaSet(0b010));
+}
+
 TEST(Members, SilentIsWhoIsNotConnected) {
   LoneReplica replica;
   replica.network.unconnected = n3;

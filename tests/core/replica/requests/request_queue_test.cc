@@ -53,7 +53,7 @@ TEST(RequestQueue, WhatIsPutBackComesFirstAndInItsOrder) {
   std::vector<OpPtr> proposed;
   for (int i = 0; i < 2; ++i) {
     proposed.push_back(std::move(k.queue.front()));
-    k.queue.pop_front();
+    k.queue.erase(k.queue.begin());
     proposed.back()->proposed = true;
   }
   replica.queue.PutBack(k, std::move(proposed));
@@ -83,7 +83,7 @@ TEST(RequestQueue, AnswersComeWhenTheTurnEnds) {
     {
       Turn inner(&replica.core);
       replica.queue.Refuse(std::move(k.queue.front()), Outcome::kRefused, "");
-      k.queue.pop_front();
+      k.queue.erase(k.queue.begin());
     }
     EXPECT_EQ(replica.answers, "") << "the object may be in the middle of a step";
   }

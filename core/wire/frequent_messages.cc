@@ -1,0 +1,278 @@
+#include "core/wire/frequent_messages.h"
+
+#include <utility>
+#include <variant>
+
+#include "core/base/codec.h"
+#include "core/base/planted_bug.h"
+#include "core/wire/message_to_wire.h"
+
+namespace paxosstore {
+namespace {
+
+// The wire types of Protocol Buffers.
+constexpr uint64_t TagOfNumber(int field) { return static_cast<uint64_t>(field) << 3; }
+constexpr uint64_t TagOfBytes(int field) { return static_cast<uint64_t>(field) << 3 | 2; }
+
+// All that is no string. The longest message has four values, and some 30 other fields.
+constexpr size_t kNumbersMax = 4 * kValueNumbersMax + 40 * (1 + kVarintBytesMax);
+
+Ballot AsOnWire(Ballot ballot) {
+  const Ballot swapped{ballot.replica.value(), NodeId(static_cast<uint32_t>(ballot.round))};
+  return MUTATE(kBallotFieldsSwapped, ballot, swapped);
+}
+
+size_t BytesOf(const ValuePtr& value) { return value == nullptr ? 0 : StringBytes(*value); }
+
+size_t BytesOf(const std::optional<SentChosen>& chosen) {
+  return chosen.has_value() ? BytesOf(chosen->value) : 0;
+}
+
+// The bytes of its strings; SIZE_MAX for other kinds.
+size_t BytesOf(const Message& message) {
+  if (const auto* paxos = std::get_if<PaxosMessage>(&message.body)) {
+    return paxos->object.size() + BytesOf(paxos->state.value) + BytesOf(paxos->view.value) +
+           (paxos->accept_request.has_value() ? BytesOf(paxos->accept_request->value) : 0) +
+           BytesOf(paxos->chosen);
+  }
+  if (const auto* reply = std::get_if<ReadReply>(&message.body))
+    return reply->object.size() + BytesOf(reply->pending.value) + BytesOf(reply->newer);
+  const auto* query = std::get_if<ReadQuery>(&message.body);
+  return query == nullptr ? SIZE_MAX : query->object.size();
+}
+
+// Writes fields as the generated code does, if it gets them in the order of their numbers.
+class FieldWriter {
+ public:
+  FieldWriter(std::string* out, size_t bytes_max) : out_(out, bytes_max) {}
+
+  void Put(int field, uint64_t number) {
+    if (number == 0) return;
+    out_.Varint(TagOfNumber(field));
+    out_.Varint(number);
+  }
+  void Put(int field, const std::string& bytes) {
+    if (bytes.empty()) return;
+    out_.Varint(TagOfBytes(field));
+    out_.Bytes(bytes);
+  }
+  void Put(int field, const ValuePtr& value) {
+    if (value != nullptr) Nest(field, BytesOf(value), [&] { EncodeValue(*value, out_); });
+  }
+  void Put(int field, Ballot ballot) {
+    if (ballot.IsNone()) return;
+    Nest(field, 0, [&] {
+      Put(wire::Ballot::kRoundFieldNumber, AsOnWire(ballot).round);
+      Put(wire::Ballot::kReplicaFieldNumber, AsOnWire(ballot).replica.value());
+    });
+  }
+  void Put(int field, const SentState& state) {
+    Nest(field, BytesOf(state.value), [&] {
+      Put(wire::SentState::kPromisedFieldNumber, state.promised);
+      Put(wire::SentState::kAcceptedFieldNumber, state.accepted);
+      Put(wire::SentState::kValueFieldNumber, state.value);
+    });
+  }
+  void Put(int field, const SentChosen& chosen) {
+    Nest(field, BytesOf(chosen.value), [&] {
+      Put(wire::SentChosen::kEntryFieldNumber, chosen.entry.value());
+      Put(wire::SentChosen::kBallotFieldNumber, chosen.ballot);
+      Put(wire::SentChosen::kValueFieldNumber, chosen.value);
+    });
+  }
+  void Put(int field, const EntryClaim& claim) {
+    Nest(field, 0, [&] {
+      Put(wire::EntryClaim::kSinceFieldNumber, claim.since.value());
+      Put(wire::EntryClaim::kPauseUsFieldNumber, claim.pause_us);
+    });
+  }
+  template <typename T>
+  void Put(int field, const std::optional<T>& part) {
+    if (part.has_value()) Put(field, *part);
+  }
+
+  // `put` writes a message inside this one, whose strings have so many bytes.
+  template <typename PutContent>
+  void Nest(int field, size_t string_bytes, PutContent put) {
+    out_.Varint(TagOfBytes(field));
+    out_.Nested(string_bytes, put);
+  }
+
+ private:
+  Encoder out_;
+};
+
+// Reads fields that come in the order in which they are asked for. An absent one stays as it is.
+class FieldReader {
+ public:
+  explicit FieldReader(std::string_view bytes) : in_(bytes) { Next(); }
+
+  // All was read and understood.
+  bool Finished() const { return ok_ && tag_ == kEnd && in_.ok(); }
+
+  void Get(int field, uint64_t& number) {
+    if (tag_ != TagOfNumber(field)) return;
+    number = in_.Varint();
+    Next();
+  }
+  template <typename Number>
+  requires std::is_same_v<Number, uint32_t> || std::is_same_v<Number, bool>
+  void Get(int field, Number& number) {
+    uint64_t wide = 0;
+    Get(field, wide);
+    number = static_cast<Number>(wide);
+  }
+  template <typename Tag, typename Number>
+  void Get(int field, Id<Tag, Number>& id) {
+    Number number = 0;
+    Get(field, number);
+    id = Id<Tag, Number>(number);
+  }
+  void Get(int field, std::string& bytes) {
+    if (tag_ == TagOfBytes(field)) bytes = TakeBytes();
+  }
+  void Get(int field, ValuePtr& value) {
+    if (tag_ != TagOfBytes(field)) return;
+    absl::StatusOr<ValuePtr> decoded = DecodeValue(TakeBytes());
+    ok_ &= decoded.ok();
+    if (decoded.ok()) value = *std::move(decoded);
+  }
+  // A message inside this one.
+  template <typename Part>
+  void Get(int field, Part& part) {
+    if (tag_ != TagOfBytes(field)) return;
+    FieldReader inner(TakeBytes());
+    inner.GetAll(part);
+    ok_ &= inner.Finished();
+  }
+  template <typename Part>
+  void Get(int field, std::optional<Part>& part) {
+    if (Has(field)) Get(field, part.emplace());
+  }
+  bool Has(int field) const { return tag_ == TagOfBytes(field); }
+
+ private:
+  static constexpr uint64_t kEnd = 0;
+
+  void Next() {
+    const bool is_end = in_.rest().empty();
+    tag_ = is_end ? kEnd : in_.Varint();
+    ok_ &= is_end || tag_ != kEnd;
+  }
+  std::string_view TakeBytes() {
+    const std::string_view bytes = in_.Bytes();
+    Next();
+    return bytes;
+  }
+
+  void GetAll(Ballot& ballot) {
+    Get(wire::Ballot::kRoundFieldNumber, ballot.round);
+    Get(wire::Ballot::kReplicaFieldNumber, ballot.replica);
+    ballot = AsOnWire(ballot);
+  }
+  void GetAll(SentState& state) {
+    Get(wire::SentState::kPromisedFieldNumber, state.promised);
+    Get(wire::SentState::kAcceptedFieldNumber, state.accepted);
+    Get(wire::SentState::kValueFieldNumber, state.value);
+    ok_ &= FaultOf(state) == nullptr;
+  }
+  void GetAll(SentChosen& chosen) {
+    Get(wire::SentChosen::kEntryFieldNumber, chosen.entry);
+    Get(wire::SentChosen::kBallotFieldNumber, chosen.ballot);
+    Get(wire::SentChosen::kValueFieldNumber, chosen.value);
+    ok_ &= FaultOf(chosen) == nullptr;
+  }
+  void GetAll(EntryClaim& claim) {
+    Get(wire::EntryClaim::kSinceFieldNumber, claim.since);
+    Get(wire::EntryClaim::kPauseUsFieldNumber, claim.pause_us);
+  }
+  void GetAll(PaxosMessage& paxos) {
+    Get(wire::PaxosMessage::kObjectFieldNumber, paxos.object);
+    Get(wire::PaxosMessage::kEntryFieldNumber, paxos.entry);
+    Get(wire::PaxosMessage::kStateFieldNumber, paxos.state);
+    Get(wire::PaxosMessage::kViewFieldNumber, paxos.view);
+    Get(wire::PaxosMessage::kAcceptRequestFieldNumber, paxos.accept_request);
+    Get(wire::PaxosMessage::kChosenFieldNumber, paxos.chosen);
+    Get(wire::PaxosMessage::kClaimFieldNumber, paxos.claim);
+  }
+  void GetAll(ReadQuery& query) {
+    Get(wire::ReadQuery::kObjectFieldNumber, query.object);
+    Get(wire::ReadQuery::kRoundFieldNumber, query.round);
+    Get(wire::ReadQuery::kChosenFieldNumber, query.chosen);
+  }
+  void GetAll(ReadReply& reply) {
+    Get(wire::ReadReply::kObjectFieldNumber, reply.object);
+    Get(wire::ReadReply::kRoundFieldNumber, reply.round);
+    Get(wire::ReadReply::kChosenFieldNumber, reply.chosen);
+    Get(wire::ReadReply::kPendingFieldNumber, reply.pending);
+    Get(wire::ReadReply::kNewerFieldNumber, reply.newer);
+    Get(wire::ReadReply::kRecoveringFieldNumber, reply.recovering);
+  }
+
+  Decoder in_;
+  uint64_t tag_ = kEnd;
+  bool ok_ = true;
+};
+
+void PutAll(const PaxosMessage& paxos, FieldWriter& out) {
+  out.Put(wire::PaxosMessage::kObjectFieldNumber, paxos.object);
+  out.Put(wire::PaxosMessage::kEntryFieldNumber, paxos.entry.value());
+  out.Put(wire::PaxosMessage::kStateFieldNumber, paxos.state);
+  out.Put(wire::PaxosMessage::kViewFieldNumber, paxos.view);
+  out.Put(wire::PaxosMessage::kAcceptRequestFieldNumber, paxos.accept_request);
+  out.Put(wire::PaxosMessage::kChosenFieldNumber, paxos.chosen);
+  out.Put(wire::PaxosMessage::kClaimFieldNumber, paxos.claim);
+}
+
+void PutAll(const ReadQuery& query, FieldWriter& out) {
+  out.Put(wire::ReadQuery::kObjectFieldNumber, query.object);
+  out.Put(wire::ReadQuery::kRoundFieldNumber, query.round);
+  out.Put(wire::ReadQuery::kChosenFieldNumber, query.chosen.value());
+}
+
+void PutAll(const ReadReply& reply, FieldWriter& out) {
+  out.Put(wire::ReadReply::kObjectFieldNumber, reply.object);
+  out.Put(wire::ReadReply::kRoundFieldNumber, reply.round);
+  out.Put(wire::ReadReply::kChosenFieldNumber, reply.chosen.value());
+  out.Put(wire::ReadReply::kPendingFieldNumber, reply.pending);
+  out.Put(wire::ReadReply::kNewerFieldNumber, reply.newer);
+  out.Put(wire::ReadReply::kRecoveringFieldNumber, uint64_t{reply.recovering});
+}
+
+}  // namespace
+
+bool IsFrequent(const Message& message, size_t bytes_max) { return BytesOf(message) <= bytes_max; }
+
+void AppendFrequent(const Message& message, std::string& bytes) {
+  const size_t strings = BytesOf(message);
+  FieldWriter out(&bytes, strings + kNumbersMax);
+  const auto put_if = [&](int field, const auto* body) {
+    if (body != nullptr) out.Nest(field, strings, [&] { PutAll(*body, out); });
+  };
+  out.Nest(wire::Packet::kMessagesFieldNumber, strings, [&] {
+    put_if(wire::Message::kPaxosFieldNumber, std::get_if<PaxosMessage>(&message.body));
+    put_if(wire::Message::kReadQueryFieldNumber, std::get_if<ReadQuery>(&message.body));
+    put_if(wire::Message::kReadReplyFieldNumber, std::get_if<ReadReply>(&message.body));
+    out.Put(wire::Message::kGenerationFieldNumber, message.generation.value());
+    out.Put(wire::Message::kConfigurationFieldNumber, message.configuration.value());
+  });
+}
+
+std::shared_ptr<const Message> ReadFrequent(std::string_view bytes) {
+  FieldReader in(bytes);
+  std::shared_ptr<Message> message;
+  const auto get_if = [&]<typename Body>(int field, std::in_place_type_t<Body> kind) {
+    if (message != nullptr || !in.Has(field)) return;
+    message = std::make_shared<Message>(kind);
+    in.Get(field, std::get<Body>(message->body));
+  };
+  get_if(wire::Message::kPaxosFieldNumber, std::in_place_type<PaxosMessage>);
+  get_if(wire::Message::kReadQueryFieldNumber, std::in_place_type<ReadQuery>);
+  get_if(wire::Message::kReadReplyFieldNumber, std::in_place_type<ReadReply>);
+  if (message == nullptr) return nullptr;
+  in.Get(wire::Message::kGenerationFieldNumber, message->generation);
+  in.Get(wire::Message::kConfigurationFieldNumber, message->configuration);
+  return in.Finished() ? std::move(message) : nullptr;
+}
+
+}  // namespace paxosstore
