@@ -2,33 +2,62 @@
 
 #include <algorithm>
 #include <cstring>
+#include <utility>
 
-#include "absl/hash/hash.h"
+#include "absl/strings/string_view.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore::storage {
 
-size_t Directory::Hash::operator()(std::string_view name) const {
-  return absl::Hash<absl::string_view>()(absl::string_view(name.data(), name.size()));
+Directory::Object::Object(std::string_view name, uint32_t hash)
+    : name_(name.data()), hash_(hash), name_size_(name.size() & 0xFFF'FFFF) {
+  CHECK(name_size_ == name.size());
+}
+
+ObjectState Directory::Object::state() const {
+  if (pending_ == nullptr) return {chosen_, chosen_value_, {}, {}, {}, newest_, recovering_};
+  return {chosen_,         chosen_value_, pending_->promised, pending_->accepted,
+          pending_->value, newest_,       recovering_};
+}
+
+void Directory::Object::Set(const ObjectState& state) {
+  chosen_ = state.chosen;
+  chosen_value_ = state.chosen_value;
+  newest_ = state.newest;
+  recovering_ = state.recovering;
+  if (!state.pending() && state.accepted.IsNone() && !state.accepted_value.present())
+    return pending_.reset();
+  if (pending_ == nullptr) pending_ = std::make_unique<Pending>();
+  *pending_ = {state.promised, state.accepted, state.accepted_value};
+}
+
+Directory::HashedName::HashedName(std::string_view its_name)
+    : name(its_name),
+      hash(static_cast<uint32_t>(absl::Hash<absl::string_view>()({name.data(), name.size()}))) {}
+
+void Directory::Expect(std::string_view name) const {
+  const HashedName hashed(name);
+  by_name_[hashed.hash % kTables].prefetch(hashed);
 }
 
 Directory::Object* Directory::Find(std::string_view name) {
-  const auto at = by_name_.find(name);
-  return at == by_name_.end() ? nullptr : *at;
+  return const_cast<Object*>(std::as_const(*this).Find(name));
 }
 
 const Directory::Object* Directory::Find(std::string_view name) const {
-  const auto at = by_name_.find(name);
-  return at == by_name_.end() ? nullptr : *at;
+  const HashedName hashed(name);
+  const auto& table = by_name_[hashed.hash % kTables];
+  const auto at = table.find(hashed);
+  return at == table.end() ? nullptr : *at;
 }
 
 Directory::Object& Directory::FindOrAdd(std::string_view name) {
-  const auto at = by_name_.find(name);
-  if (at != by_name_.end()) return **at;
-  Object& object = objects_.emplace_back(KeepName(name));
-  by_name_.insert(&object);
-  if (!loading_) in_order_.insert(Ordered(&object));
-  return object;
+  const HashedName hashed(name);
+  return **by_name_[hashed.hash % kTables].lazy_emplace(hashed, [&](const auto& insert) {
+    Object& object = objects_.emplace_back(KeepName(name), hashed.hash);
+    if (!loading_) in_order_.insert(Ordered(&object));
+    insert(&object);
+  });
 }
 
 std::string_view Directory::KeepName(std::string_view name) {
@@ -54,7 +83,7 @@ Directory::Ordered::Ordered(const Object* its_object) : object(its_object) {
 // Sorting once is several times faster than a million insertions in the log's order.
 void Directory::FinishLoading(SegmentNumber oldest) {
   for (Object& object : objects_) {
-    const EntryId chosen = object.state().chosen;
+    const EntryId chosen = object.chosen_;
     Drop(object,
          [&](const KeptEntry& kept) { return kept.at.segment < oldest || kept.entry >= chosen; });
   }
@@ -106,19 +135,20 @@ bool Directory::GoesOn(const ObjectState& from, const ObjectState& to) {
 }
 
 void Directory::Update(Object& object, const ObjectState& state) {
-  CHECK(GoesOn(object.state_, state));
+  const ObjectState before = object.state();
+  CHECK(GoesOn(before, state));
   KeepOrDrop(object, state);
-  const uint32_t expired = FirstExpiry(object.state_), expires = FirstExpiry(state);
+  const uint32_t expired = FirstExpiry(before), expires = FirstExpiry(state);
   if (expired != expires && expired != 0) by_expiry_.erase({expired, &object});
   if (expired != expires && expires != 0) by_expiry_.insert({expires, &object});
-  some_.recovering += uint64_t{state.recovering} - object.state_.recovering;
-  some_.removed += uint64_t{state.removed()} - object.state_.removed();
+  some_.recovering += uint64_t{state.recovering} - before.recovering;
+  some_.removed += uint64_t{state.removed()} - before.removed();
   expiring_keys_ += NewestExpiry(state).keys;
-  expiring_keys_ -= NewestExpiry(object.state_).keys;
-  usage_.Remove(object.state_);
-  const int64_t more = int64_t{state.chosen_value.live_keys} - object.state_.chosen_value.live_keys;
+  expiring_keys_ -= NewestExpiry(before).keys;
+  usage_.Remove(before);
+  const int64_t more = int64_t{state.chosen_value.live_keys} - before.chosen_value.live_keys;
   if (more != 0) live_keys_.Add(SlotOfObject(object.name()), more);
-  object.state_ = state;
+  object.Set(state);
   usage_.Add(state);
   CHECK(!object.keeps_ || state.chosen_value.elements == Value::Elements::kChanged);
 }
@@ -138,20 +168,19 @@ void Directory::Drop(Object& object, Gone gone) {
 }
 
 void Directory::KeepOrDrop(Object& object, const ObjectState& next) {
-  const ObjectState& now = object.state_;
   const bool released = object.newest_released_;
-  if (next.chosen != now.chosen) object.newest_released_ = false;
+  if (next.chosen != object.chosen_) object.newest_released_ = false;
   if (next.chosen_value.elements != Value::Elements::kChanged) {
     if (PLANTED_BUG(kDroppedEntriesStay)) return;
     object.dropped_earlier_ = true;
     return Drop(object, [](const KeptEntry&) { return true; });
   }
-  if (now.chosen == EntryId() || next.chosen <= now.chosen || released) return;
+  if (object.chosen_ == EntryId() || next.chosen <= object.chosen_ || released) return;
   // Recovery may have read the cleaner's copy already: the records that came before it are free,
   // and only some of them are left.
-  if (kept(object).Find(now.chosen) != nullptr) return;
-  const ValueRef& newest = MUTATE(kKeptIsTheNext, now.chosen_value, next.chosen_value);
-  if (newest.present()) Keep(object, {now.chosen, newest.at});
+  if (kept(object).Find(object.chosen_) != nullptr) return;
+  const ValueRef& newest = MUTATE(kKeptIsTheNext, object.chosen_value_, next.chosen_value);
+  if (newest.present()) Keep(object, {object.chosen_, newest.at});
 }
 
 void Directory::Keep(Object& object, const KeptEntry& kept) {
@@ -162,13 +191,13 @@ void Directory::Keep(Object& object, const KeptEntry& kept) {
 }
 
 void Directory::Release(Object& object, EntryId upto) {
-  if (PLANTED_BUG(kNewestReleased) && upto >= object.state().chosen) {
+  if (PLANTED_BUG(kNewestReleased) && upto >= object.chosen_) {
     ObjectState state = object.state();
     state.chosen_value = ValueRef();
     Update(object, state);
   }
-  CHECK(object.state().chosen_value.present() == (object.state().chosen > EntryId()));
-  if (upto >= object.state().chosen) object.newest_released_ = true;
+  CHECK(object.chosen_value_.present() == (object.chosen_ > EntryId()));
+  if (upto >= object.chosen_) object.newest_released_ = true;
   Drop(object, [upto](const KeptEntry& kept) { return kept.entry <= upto; });
 }
 

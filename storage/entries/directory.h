@@ -1,12 +1,14 @@
 // The key directory: where the state of each object is in the log, for every object ever written.
 // It is in memory, and a start rebuilds it from the log.
 //
-// A hash table finds objects, and a tree lists them in the order of their names. An object takes
-// about 200 bytes plus its name, and 24 bytes for each earlier entry that is kept. Objects and
-// names lie in large blocks and stay until the next start: a deleted key keeps its version.
+// Hash tables find objects, and a tree lists them in the order of their names. An object takes
+// about 120 bytes plus its name, 64 more while an entry is pending, and 24 for each earlier entry
+// that is kept. Objects and names lie in large blocks and stay until the next start: a deleted key
+// keeps its version.
 #ifndef PAXOSSTORE_STORAGE_ENTRIES_DIRECTORY_H_
 #define PAXOSSTORE_STORAGE_ENTRIES_DIRECTORY_H_
 
+#include <array>
 #include <cstdint>
 #include <deque>
 #include <memory>
@@ -17,7 +19,7 @@
 #include "absl/container/flat_hash_map.h"
 #include "absl/container/flat_hash_set.h"
 #include "absl/functional/function_ref.h"
-#include "absl/strings/string_view.h"
+#include "absl/hash/hash.h"
 #include "core/base/ids.h"
 #include "core/base/slots.h"
 #include "storage/entries/kept_entries.h"
@@ -30,26 +32,39 @@ class Directory {
  public:
   class Object {
    public:
-    explicit Object(std::string_view name)
-        : name_(name.data()), name_size_(static_cast<uint32_t>(name.size())) {}
+    explicit Object(std::string_view name, uint32_t hash = 0);
     std::string_view name() const { return {name_, name_size_}; }
-    const ObjectState& state() const { return state_; }
+    ObjectState state() const;
     // Since this directory was made, some state of the object has dropped its earlier entries.
     bool dropped_earlier() const { return dropped_earlier_; }
 
    private:
     friend class Directory;
-    ObjectState state_;
+    struct Pending {
+      Ballot promised, accepted;
+      ValueRef value;
+    };
+    void Set(const ObjectState& state);
+
+    // Of millions of objects, few have a pending entry.
+    std::unique_ptr<Pending> pending_;
+    EntryId chosen_;
     const char* name_;
-    uint32_t name_size_;
-    bool keeps_ = false;  // has earlier entries in kept_
-    bool dropped_earlier_ = false;
-    bool newest_released_ = false;  // do not keep the newest entry when a newer one is chosen
+    ValueRef chosen_value_;
+    Location newest_;
+    uint32_t hash_;  // of the name, so that a table grows without reading names
+    uint32_t name_size_ : 28;
+    bool recovering_ : 1 = false;
+    bool keeps_ : 1 = false;  // has earlier entries in kept_
+    bool dropped_earlier_ : 1 = false;
+    bool newest_released_ : 1 = false;  // do not keep the newest entry when a newer one is chosen
   };
 
   // nullptr if the object was never written.
   Object* Find(std::string_view name);
   const Object* Find(std::string_view name) const;
+  // Speeds up a search for it that follows soon.
+  void Expect(std::string_view name) const;
   // The object; a new one has an empty state. Its address never changes.
   Object& FindOrAdd(std::string_view name);
   // If `state` has a newer entry that depends on earlier ones, keeps the previous newest entry. If
@@ -94,14 +109,19 @@ class Directory {
              absl::FunctionRef<void(const Object&)> visit) const;
 
  private:
+  struct HashedName {
+    explicit HashedName(std::string_view its_name);
+    std::string_view name;
+    uint32_t hash;
+  };
   struct Hash {
     using is_transparent = void;
-    size_t operator()(std::string_view name) const;
-    size_t operator()(const Object* object) const { return (*this)(object->name()); }
+    size_t operator()(const HashedName& name) const { return absl::Hash<uint32_t>()(name.hash); }
+    size_t operator()(const Object* object) const { return absl::Hash<uint32_t>()(object->hash_); }
   };
   struct Equal {
     using is_transparent = void;
-    static std::string_view Name(std::string_view name) { return name; }
+    static std::string_view Name(const HashedName& name) { return name.name; }
     static std::string_view Name(const Object* object) { return object->name(); }
     template <typename A, typename B>
     bool operator()(const A& a, const B& b) const {
@@ -136,12 +156,14 @@ class Directory {
   void Drop(Object& object, Gone gone);
 
   static constexpr size_t kNameBlockBytes = 64 << 10;
+  // The shard stands still while a table grows. So there are many small ones.
+  static constexpr size_t kTables = 64;
 
   std::deque<Object> objects_;
   std::vector<std::unique_ptr<char[]>> name_blocks_;
   size_t name_block_left_ = 0;
   char* name_block_at_ = nullptr;
-  absl::flat_hash_set<Object*, Hash, Equal> by_name_;  // looked up, never iterated
+  std::array<absl::flat_hash_set<Object*, Hash, Equal>, kTables> by_name_;  // never iterated
   absl::btree_set<Ordered> in_order_;
   absl::btree_set<Expiring> by_expiry_;
   absl::flat_hash_map<const Object*, KeptEntries> kept_;  // looked up, never iterated

@@ -1,5 +1,6 @@
 #include "storage/entries/hint_reader.h"
 
+#include <algorithm>
 #include <memory>
 #include <string>
 #include <vector>
@@ -48,6 +49,7 @@ bool EndsAsHinted(const HintHeader& hint, const Slot& slot) {
 std::optional<std::vector<HintEntry>> DecodeEntries(const HintHeader& hint,
                                                     std::string_view bytes) {
   std::vector<HintEntry> entries;
+  entries.reserve(std::min<uint64_t>(hint.objects, bytes.size()));
   for (uint32_t index = 0; index < hint.blocks; ++index) {
     const std::optional<std::string_view> block =
         TakeHintBlock({hint.segment, hint.writer, index}, &bytes);
@@ -74,10 +76,15 @@ std::optional<SegmentSummary> HintReader::Replay(const Slot& slot, const Segment
   const std::optional<std::vector<HintEntry>> entries =
       DecodeEntries(*hint, std::string_view(*bytes).substr(kHintHeaderBytes));
   if (!entries.has_value()) return std::nullopt;
-  for (const HintEntry& entry : *entries) {
-    if (!MayApply(entry, *directory_)) return std::nullopt;
+  const auto entry = [&](size_t i) -> const HintEntry& {
+    constexpr size_t kAhead = 8;
+    if (i + kAhead < entries->size()) directory_->Expect((*entries)[i + kAhead].state.object);
+    return (*entries)[i];
+  };
+  for (size_t i = 0; i < entries->size(); ++i) {
+    if (!MayApply(entry(i), *directory_)) return std::nullopt;
   }
-  for (const HintEntry& entry : *entries) ApplyHintEntry(entry, *directory_);
+  for (size_t i = 0; i < entries->size(); ++i) ApplyHintEntry(entry(i), *directory_);
   return SegmentSummary{AlignGroup(hint->end), hint->last_incarnation, hint->oldest};
 }
 

@@ -333,7 +333,7 @@ void LogEntryStore::SetHooks(EntryStoreHooks hooks) {
 uint64_t LogEntryStore::Scrub(std::string_view name) {
   Directory::Object* object = directory_->Find(name);
   if (object == nullptr || !repair_) return 0;
-  const ObjectState& state = object->state();
+  const ObjectState state = object->state();
   uint64_t bytes = uint64_t{state.chosen_value.at.length} + state.accepted_value.at.length;
   for (const EntryId entry : HeldEntries(name)) {
     if (entry == state.chosen) break;  // below, with the rest of the state
@@ -388,7 +388,7 @@ absl::StatusOr<LogState> LogEntryStore::Load(std::string_view name) const {
     log.recovering = !memory_.generations.knows_all;
     return log;
   }
-  const ObjectState& state = object->state();
+  const ObjectState state = object->state();
   log.recovering = state.recovering;
   log.chosen = state.chosen;
   log.pending.promised = state.promised;
@@ -435,7 +435,7 @@ void LogEntryStore::Barrier(Done durable) {
 absl::StatusOr<ValuePtr> LogEntryStore::LoadEntry(std::string_view name, EntryId entry) const {
   const Directory::Object* object = std::as_const(*directory_).Find(name);
   if (object == nullptr || entry == EntryId()) return ValuePtr();
-  const ObjectState& state = object->state();
+  const ObjectState state = object->state();
   if (entry == state.chosen) return LoadValue(name, entry, state.chosen_value.at);
   const Location* kept = directory_->kept(*object).Find(entry);
   if (kept == nullptr) return ValuePtr();
@@ -464,7 +464,7 @@ void LogEntryStore::VisitExpired(uint32_t by_s, size_t limit,
 void LogEntryStore::Visit(std::string_view after, size_t limit,
                           absl::FunctionRef<void(const Summary&)> visit) const {
   directory_->Visit(after, limit, [&](const Directory::Object& object) {
-    const ObjectState& state = object.state();
+    const ObjectState state = object.state();
     visit({object.name(), state.chosen, state.chosen_value.live_keys, state.pending(),
            state.chosen_value.elements, state.recovering});
   });

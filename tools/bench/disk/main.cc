@@ -42,6 +42,8 @@ absl::Status MeasureStart(const Options& options, const std::string& folder) {
   std::printf("start with %u objects of %zu bytes: %.2f s from hints, %.2f s from segments\n",
               options.restart_objects, options.value_bytes, seconds(times->from_hints),
               seconds(times->from_segments));
+  std::printf("memory: %s bytes an object, with its name\n",
+              std::to_string(times->heap_bytes / options.restart_objects).c_str());
   return absl::OkStatus();
 }
 

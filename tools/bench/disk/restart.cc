@@ -1,5 +1,7 @@
 #include "tools/bench/disk/restart.h"
 
+#include <malloc.h>
+
 #include <algorithm>
 #include <functional>
 #include <memory>
@@ -65,13 +67,20 @@ class Life {
   std::unique_ptr<EntryStore> store_;
 };
 
-absl::StatusOr<Nanos> TimeOpen(const std::string& folder, uint32_t objects, bool hints) {
+uint64_t HeapBytes() {
+  const struct mallinfo2 heap = mallinfo2();
+  return heap.uordblks + heap.hblkhd;
+}
+
+absl::StatusOr<Nanos> TimeOpen(const std::string& folder, uint32_t objects, bool hints,
+                               uint64_t* heap_bytes) {
   Nanos best = INT64_MAX;
   for (int i = 0; i < 2; ++i) {
     Life life;
     const Nanos begin = Now();
     RETURN_IF_ERROR(life.Open(folder, hints));
     best = std::min(best, Now() - begin);
+    *heap_bytes = HeapBytes();
     if (life.objects() != objects) return absl::InternalError("objects are missing");
   }
   return best;
@@ -87,8 +96,8 @@ absl::StatusOr<RestartTimes> MeasureRestart(const std::string& folder, uint32_t 
     RETURN_IF_ERROR(life.Write(objects, value_bytes));
   }
   RestartTimes times;
-  ASSIGN_OR_RETURN(times.from_hints, TimeOpen(folder, objects, true));
-  ASSIGN_OR_RETURN(times.from_segments, TimeOpen(folder, objects, false));
+  ASSIGN_OR_RETURN(times.from_hints, TimeOpen(folder, objects, true, &times.heap_bytes));
+  ASSIGN_OR_RETURN(times.from_segments, TimeOpen(folder, objects, false, &times.heap_bytes));
   return times;
 }
 

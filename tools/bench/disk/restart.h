@@ -13,6 +13,7 @@ namespace paxosstore::bench {
 struct RestartTimes {
   Nanos from_hints = 0;
   Nanos from_segments = 0;
+  uint64_t heap_bytes = 0;  // of the open store
 };
 
 // Writes `objects` objects once to `folder`, which must exist and be empty. Then opens the store
