@@ -22,6 +22,7 @@ void BindWorld(const Io& io, World* world) {
     io.Number("removed", 0, world->replicas - 1, &world->removed);
   io.Number("marks", 0, 100, &world->marks);
   io.Flag("owned", &world->owned);
+  if (Io::kReads || world->unanimous) io.Flag("unanimous", &world->unanimous);
   io.Check(world->replicas % 2 == 1 || world->changes() > 0, "replicas", "is 1, 3 or 5");
   io.Check(world->writers + world->readers <= world->replicas, "readers",
            "writers and readers together are at most as many as replicas");

@@ -31,8 +31,9 @@ bool SameScalar(const Message& a, const Message& b, const FieldDescriptor* field
       return reflection.GetUInt32(a, field) == reflection.GetUInt32(b, field);
     case FieldDescriptor::CPPTYPE_UINT64:
       return reflection.GetUInt64(a, field) == reflection.GetUInt64(b, field);
-    case FieldDescriptor::CPPTYPE_BOOL:
-      return reflection.GetBool(a, field) == reflection.GetBool(b, field);
+    case FieldDescriptor::CPPTYPE_BOOL:  // what is not written may be true by default
+      return reflection.HasField(b, field) &&
+             reflection.GetBool(a, field) == reflection.GetBool(b, field);
     default:
       return false;
   }

@@ -29,6 +29,8 @@ void BindRequests(const Io& io, const Host& host, ShardOptions* shard) {
   io.Time("resend_after", least, Seconds(60), &shard->resend_after);
   io.Time("backoff", host.Bound(Microseconds(10), {}), Seconds(60), &shard->backoff);
   io.Time("settle_after", least, Seconds(3600), &shard->settle_after);
+  // Older programs, such as guests, do not know it.
+  if (Io::kReads || !shard->unanimous_writes) io.Flag("unanimous_writes", &shard->unanimous_writes);
   io.Number("queue_per_object_max", 1, 100 * kMillion, &shard->queue_per_object_max);
   io.Number("queue_total_max", 1, 100 * kMillion, &shard->queue_total_max);
   io.Number("batch_commands_max", 1, kMillion, &shard->batch_commands_max);

@@ -12,6 +12,8 @@
 namespace paxosstore {
 
 inline constexpr size_t kReplicasMax = 5;
+// Only groups of so many use unanimous ballots. README.md says why.
+inline constexpr size_t kUnanimousReplicas = 3;
 
 // The index of a replica within its group, 0..size-1. Arrays of views use it.
 using ReplicaIndex = size_t;
@@ -41,6 +43,7 @@ struct Group {
   Incarnation incarnation;  // of this replica
   // Its ballots have later rounds. It may have held the object before, and have removed it.
   uint64_t rounds_before = 0;
+  ConfigurationId configuration = {};  // by which this replica counts
 
   size_t Majority() const;
   std::span<const NodeId> Nodes() const { return {nodes.data(), size}; }

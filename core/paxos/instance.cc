@@ -27,6 +27,34 @@ void Raise(AcceptorState& target, const AcceptorState& state) {
   }
 }
 
+// No prepare has told the proposer of our unanimous vote, which may have chosen a value (Lamport,
+// "Fast Paxos", 2006: one vote in a fast round). And only the three for whom it was made vote at a
+// unanimous ballot.
+bool MayVoteAt(Ballot ballot, const AcceptorState& own, const Group& group) {
+  if (ballot.IsOrdinary()) return true;
+  if (own.accepted.IsUnanimous() && !PLANTED_BUG(kUnanimousVoteGivenUp)) return false;
+  return !ballot.IsUnanimous() || ConfigurationOf(ballot) == group.configuration ||
+         PLANTED_BUG(kUnanimousAfterChange);
+}
+
+// A state with a unanimous ballot that has two votes or more; null if there is none.
+const AcceptorState* NearlyUnanimous(const Instance& instance) {
+  for (size_t i = 0; i < kReplicasMax; ++i) {
+    const AcceptorState& view = instance.view(i);
+    if (view.accepted.IsUnanimous() && instance.CountVotes(view.accepted) >= 2) return &view;
+  }
+  return nullptr;
+}
+
+// Counts by another way than Chosen.
+void CheckAcceptedByMajority(const Instance& instance, size_t replicas, Ballot ballot) {
+  size_t accepted = instance.durable().accepted == ballot ? 1 : 0;
+  for (size_t i = 0; i < replicas; ++i) accepted += instance.view(i).accepted == ballot ? 1 : 0;
+  CHECK_MSG(!ballot.IsNone() && 2 * accepted > replicas, "chosen at " + ToString(ballot) + " by " +
+                                                             std::to_string(accepted) + " of " +
+                                                             std::to_string(replicas));
+}
+
 }  // namespace
 
 void Instance::AppendTo(StateWords* words) const {
@@ -58,11 +86,12 @@ const AcceptorState& Instance::Slot(ReplicaIndex replica) const {
 }
 
 Ballot Instance::FreshBallot() const {
-  uint64_t round = actual_.promised.round;
+  const auto round_of = [](Ballot ballot) { return ballot.IsOrdinary() ? ballot.round : 0; };
+  uint64_t round = round_of(actual_.promised);
   if (!PLANTED_BUG(kBallotReusedAfterReturn))
     round = std::max(round, RoundsBefore(group_->incarnation));
   if (!PLANTED_BUG(kBallotReusedAfterRemoval)) round = std::max(round, group_->rounds_before);
-  for (size_t i = 0; i < group_->size; ++i) round = std::max(round, views_[i].promised.round);
+  for (size_t i = 0; i < group_->size; ++i) round = std::max(round, round_of(views_[i].promised));
   return {round + 1, MUTATE(kEqualBallots, group_->SelfId(), group_->nodes[0])};
 }
 
@@ -86,6 +115,12 @@ bool Instance::MayIssueFastAccept() const {
   return !promised && actual_.accepted.IsNone();
 }
 
+bool Instance::MayIssueUnanimousAccept() const {
+  const auto is_empty = [](const AcceptorState& state) { return state.promised.IsNone(); };
+  return group_->size == kUnanimousReplicas && is_empty(actual_) &&
+         std::ranges::all_of(views_, is_empty);
+}
+
 ValuePtr Instance::Adopted() const {
   const AcceptorState none;
   const AcceptorState* best = &actual_;
@@ -96,6 +131,10 @@ ValuePtr Instance::Adopted() const {
     const bool better = MUTATE(kAdoptsLowestBallot, slot.accepted > best->accepted,
                                best->accepted.IsNone() || slot.accepted < best->accepted);
     if (better) best = &slot;
+  }
+  // Three may have chosen it before a fourth joined, which brought another value along.
+  if (!best->accepted.IsOrdinary() && !PLANTED_BUG(kOwnerOutranksTwo)) {
+    if (const AcceptorState* held_by_two = NearlyUnanimous(*this)) best = held_by_two;
   }
   return MUTATE(kAdoptsNothing, best->value, nullptr);
 }
@@ -110,14 +149,15 @@ void Instance::IssueAccept(Ballot ballot, ValuePtr value) {
   actual_.value = std::move(value);
 }
 
-// A fast accept carries its own value: if anything was accepted anywhere, it comes too late, and
-// does no harm.
+// Without a prepare an accept carries its own value: if anything was accepted anywhere, it comes
+// too late, and does no harm.
 void Instance::CheckCarriesNewest(Ballot ballot, const ValuePtr& value) const {
-  if (ballot.round == 0) return;
+  if (!ballot.IsOrdinary()) return;
   const AcceptorState* newest = &actual_;
   for (size_t i = 0; i < group_->size; ++i) {
     if (views_[i].accepted > newest->accepted) newest = &views_[i];
   }
+  if (!newest->accepted.IsOrdinary() && NearlyUnanimous(*this) != nullptr) return;
   CHECK_MSG(newest->accepted.IsNone() || SameValue(value, newest->value),
             ToString(value->id) + " is proposed, but accepted was " + ToString(*newest));
 }
@@ -156,7 +196,7 @@ void Instance::Adopt(const AcceptorState& state) {
   const Ballot accepted_before = actual_.accepted;
   actual_.promised = std::max(actual_.promised, state.promised);
   const bool allowed = actual_.promised <= state.accepted || PLANTED_BUG(kAcceptIgnoresPromise);
-  if (allowed && actual_.accepted < state.accepted) {
+  if (allowed && actual_.accepted < state.accepted && MayVoteAt(state.accepted, actual_, *group_)) {
     actual_.accepted = state.accepted;
     actual_.value = state.value;
   }
@@ -210,20 +250,13 @@ size_t Instance::CountVotes(Ballot ballot) const {
   return votes;
 }
 
-void Instance::CheckAcceptedByMajority(Ballot ballot) const {
-  size_t accepted = durable_.accepted == ballot ? 1 : 0;
-  for (size_t i = 0; i < group_->size; ++i) accepted += views_[i].accepted == ballot ? 1 : 0;
-  CHECK_MSG(!ballot.IsNone() && 2 * accepted > group_->size,
-            "chosen at " + ToString(ballot) + " by " + std::to_string(accepted) + " of " +
-                std::to_string(group_->size));
-}
-
 std::optional<ChosenValue> Instance::Chosen() const {
   for (size_t i = 0; i < group_->size; ++i) {
     const AcceptorState& slot = Slot(i);
     if (slot.accepted.IsNone()) continue;
-    if (CountVotes(slot.accepted) < group_->Majority()) continue;
-    CheckAcceptedByMajority(slot.accepted);
+    const bool needs_all = slot.accepted.IsUnanimous() && !PLANTED_BUG(kUnanimousByMajority);
+    if (CountVotes(slot.accepted) < (needs_all ? kUnanimousReplicas : group_->Majority())) continue;
+    CheckAcceptedByMajority(*this, group_->size, slot.accepted);
     return ChosenValue{slot.accepted, slot.value};
   }
   return std::nullopt;

@@ -52,12 +52,17 @@ class Instance {
   // promised and accepted nothing else.
   bool MayIssueFastAccept() const;
 
+  // Whether a unanimous ballot has a chance: the group has three replicas, and none is known to
+  // have promised or accepted anything.
+  bool MayIssueUnanimousAccept() const;
+
   // The value that an accept must use: the accepted value with the largest ballot over all slots,
-  // or null if no slot has one.
+  // or null if no slot has one. Two votes at a unanimous ballot outrank all but ordinary ballots.
   ValuePtr Adopted() const;
 
   // Accepts `value` at `ballot`. REQUIRES: MayIssueAccept(ballot), or MayIssueFastAccept() and the
-  // fast ballot; `value` is Adopted() if that is not null. The vote counts when it is durable.
+  // fast or the unanimous ballot; `value` is Adopted() if that is not null. The vote counts when it
+  // is durable.
   void IssueAccept(Ballot ballot, ValuePtr value);
 
   // Merges the state that `from` reports about itself: first into the view of it, then into the own
@@ -80,8 +85,10 @@ class Instance {
   // The value accepted at `ballot` if any slot holds it, otherwise null.
   ValuePtr ValueAt(Ballot ballot) const;
 
-  // The chosen value, if a majority of slots has accepted one ballot. *None accepted* never counts.
-  // The own slot counts by its durable state.
+  // The slots that have accepted at `ballot`. The own slot counts by its durable state.
+  size_t CountVotes(Ballot ballot) const;
+  // The chosen value, if a majority of slots has accepted one ballot, or three a unanimous one.
+  // *None accepted* never counts.
   std::optional<ChosenValue> Chosen() const;
 
   void AppendTo(StateWords* words) const;
@@ -95,10 +102,8 @@ class Instance {
   // Fills in a value that was left out; nullopt if this replica does not hold it.
   std::optional<AcceptorState> Resolve(const SentState& state) const;
   void Adopt(const AcceptorState& state);
-  size_t CountVotes(Ballot ballot) const;
-  // CHECK that nothing else may be proposed, or be chosen: by another way than it was found.
+  // CHECKs that nothing else may be proposed: by another way than it was found.
   void CheckCarriesNewest(Ballot ballot, const ValuePtr& value) const;
-  void CheckAcceptedByMajority(Ballot ballot) const;
 
   const Group* group_;
   AcceptorState actual_;

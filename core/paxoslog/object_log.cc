@@ -50,7 +50,8 @@ void ObjectLog::Regroup(const Group* group, NodeId fixed_owner, Effects& fx) {
   pending_.Regroup(group);
   owed_.fill(false);
   holds_.fill(Ballot());
-  if (attempt_.has_value() && !attempt_->preempted) Resend(fx);
+  if (!attempt_.has_value() || attempt_->preempted) return;
+  attempt_->ballot.IsUnanimous() ? FallBack(fx) : Resend(fx);
 }
 
 void ObjectLog::Retire() {
@@ -92,6 +93,14 @@ void ObjectLog::Propose(ValuePtr value, Effects& fx) {
   // restarted replica from using it a second time: the disk must show the first use before anybody
   // else can.
   attempt_->durable_first = first && !PLANTED_BUG(kFirstEntryAtOnce);
+  IssueAccept(attempt_->ballot, std::move(value), fx);
+}
+
+void ObjectLog::ProposeUnanimous(ValuePtr value, Effects& fx) {
+  CHECK(value != nullptr && !recovering_ && MayGoUnanimous());
+  fast_right_ = false;
+  const Incarnation life = MUTATE(kUnanimousBallotReused, group_->incarnation, Incarnation());
+  attempt_ = Attempt{UnanimousBallot(group_->SelfId(), group_->configuration, life), value};
   IssueAccept(attempt_->ballot, std::move(value), fx);
 }
 
@@ -141,7 +150,7 @@ void ObjectLog::IssueAccept(Ballot ballot, ValuePtr value, Effects& fx) {
 }
 
 void ObjectLog::TryAccept(Effects& fx) {
-  if (!attempt_.has_value() || attempt_->ballot.round == 0) return;
+  if (!attempt_.has_value() || !attempt_->ballot.IsOrdinary()) return;
   if (!pending_.MayIssueAccept(attempt_->ballot)) return;
   ValuePtr value = pending_.Adopted();
   if (value != nullptr && attempt_->value == nullptr) SOMETIMES(kTrialAdopted);
@@ -164,11 +173,33 @@ void ObjectLog::CheckPreempted(Effects& fx) {
     lost += promised > attempt_->ballot ? 1 : 0;
   }
   const bool own_promise_gone = pending_.actual().promised > attempt_->ballot;
-  if (!own_promise_gone && group_->size - lost >= group_->Majority()) return;
+  const size_t needed = attempt_->ballot.IsUnanimous() ? group_->size : group_->Majority();
+  if (!own_promise_gone && group_->size - lost >= needed) return;
   SOMETIMES(kPreempted);
   if (attempt_->ballot.round == 0) SOMETIMES(kFastPathOvertaken);
   attempt_->preempted = true;
   fx.preempted = true;
+}
+
+// Who has voted at another unanimous ballot never votes for this attempt, whatever it promises. Of
+// two such proposers the lower one is preempted, so the higher one need not back off.
+void ObjectLog::CheckVotesSplit(Effects& fx) {
+  if (!attempt_.has_value() || attempt_->preempted || attempt_->ballot.IsOrdinary()) return;
+  const Ballot ballot = attempt_->ballot;
+  for (ReplicaIndex i = 0; i < group_->size; ++i) {
+    const Ballot accepted = pending_.view(i).accepted;
+    if (!accepted.IsUnanimous() || accepted == ballot) continue;
+    SOMETIMES(kVotesSplit);
+    return FallBack(fx);
+  }
+  const bool lacks_third = ballot.IsUnanimous() && pending_.durable().accepted == ballot &&
+                           pending_.CountVotes(ballot) + 1 == kUnanimousReplicas;
+  if (lacks_third && !std::exchange(attempt_->lacks_third, true)) fx.lacks_third = true;
+}
+
+void ObjectLog::FallBack(Effects& fx) {
+  Retry(fx);
+  fx.fell_back = true;
 }
 
 void ObjectLog::PersistPending(EntryRecord::Kind kind, Effects& fx) {
@@ -304,7 +335,7 @@ bool ObjectLog::ReceiveChosen(const SentChosen& chosen, Effects& fx) {
 void ObjectLog::LearnPending(Effects& fx) {
   const AcceptorState& state = pending_.actual();
   CHECK(!state.accepted.IsNone());
-  Learn(pending_entry(), state.value, state.accepted, fx);
+  Learn(pending_entry(), state.value, Ballot(), fx);  // it may have been chosen at a later ballot
 }
 
 void ObjectLog::MarkDurable(EntryId entry, const AcceptorState& state, Effects& fx) {
@@ -331,12 +362,14 @@ void ObjectLog::Continue(Effects& fx) {
   }
   TryAccept(fx);
   CheckPreempted(fx);
+  CheckVotesSplit(fx);
   AnswerOwed(fx);
 }
 
 // Whoever waits for our answer is told at once what became of the entry; the others by the notice.
 void ObjectLog::LearnByCounting(const ChosenValue& chosen, Effects& fx) {
   if (!attempt_.has_value()) SOMETIMES(kChosenWithoutAttempt);
+  if (chosen.ballot.IsUnanimous()) SOMETIMES(kChosenUnanimously);
   const std::array<bool, kReplicasMax> owed = owed_;
   std::array<bool, kReplicasMax> has_value{};
   for (ReplicaIndex i = 0; i < group_->size; ++i) {
@@ -356,7 +389,10 @@ bool ObjectLog::HoldsAsPending(EntryId entry, const Value& value) const {
 
 void ObjectLog::Learn(EntryId entry, ValuePtr value, Ballot ballot, Effects& fx) {
   CHECK(entry > chosen_);
-  if (entry == pending_entry() && !ballot.IsNone() && pending_.actual().accepted >= ballot) {
+  // A replica that has joined since a unanimous choice may hold a value that had no prepare.
+  const Ballot accepted = pending_.actual().accepted;
+  const bool is_later = accepted >= ballot && (!ballot.IsUnanimous() || accepted.IsOrdinary());
+  if (entry == pending_entry() && !ballot.IsNone() && is_later) {
     CHECK_MSG(HoldsAsPending(entry, *value), "chosen at " + ToString(ballot) + ": " +
                                                  ToString(value->id) + ", but accepted " +
                                                  ToString(pending_.actual()));
@@ -390,7 +426,7 @@ void ObjectLog::Learn(EntryId entry, ValuePtr value, Ballot ballot, Effects& fx)
   owed_.fill(false);
   holds_.fill(Ballot{});
   fx.chosen = true;
-  fx.preempted = false;
+  fx.preempted = fx.fell_back = fx.lacks_third = false;
 }
 
 EntryRecord ObjectLog::ChosenMark() {
@@ -418,7 +454,8 @@ void ObjectLog::AppendTo(StateWords* words) const {
   words->Add(attempt_->ballot);
   words->Add(attempt_->value);
   words->Add(uint64_t{attempt_->sent} | uint64_t{attempt_->voted} << 1 |
-             uint64_t{attempt_->durable_first} << 2 | uint64_t{attempt_->preempted} << 3);
+             uint64_t{attempt_->durable_first} << 2 | uint64_t{attempt_->preempted} << 3 |
+             uint64_t{attempt_->lacks_third} << 4);
 }
 
 }  // namespace paxosstore

@@ -48,6 +48,10 @@ struct Effects {
   // The own attempt cannot succeed at its ballot any more. Call Retry after a back-off, unless an
   // entry is chosen first.
   bool preempted = false;
+  // The own attempt had no prepare and cannot count on enough votes. A prepare has begun.
+  bool fell_back = false;
+  // The own unanimous attempt lacks only one vote of another replica. Call Retry if that is late.
+  bool lacks_third = false;
   // A trial round found that nothing was accepted at the pending entry. So the newest chosen entry
   // was current at some moment since the round began.
   bool trial_clear = false;
@@ -75,6 +79,10 @@ class ObjectLog {
   }
   // Whether the next proposal can take the fast path.
   bool MayGoFast() const;
+  // Whether it can take the unanimous path.
+  bool MayGoUnanimous() const { return !attempting() && pending_.MayIssueUnanimousAccept(); }
+  // A ballot at which the newest entry was chosen; none if that is not known.
+  Ballot chosen_ballot() const { return chosen_ballot_; }
   // The store does not know yet that the newest entry is chosen. Write ChosenMark() at some time,
   // so that it is known after a restart.
   bool needs_mark() const { return store_is_behind_; }
@@ -97,6 +105,8 @@ class ObjectLog {
   // the ids. REQUIRES: MayPropose() and not recovering(), as for StartTrial. Uses the promises of a
   // running trial.
   void Propose(ValuePtr value, Effects& fx);
+  // The same at a unanimous ballot. REQUIRES: MayGoUnanimous() and not recovering().
+  void ProposeUnanimous(ValuePtr value, Effects& fx);
   // Finishes a pending value, without a value of its own. REQUIRES: !attempting().
   void StartTrial(Effects& fx);
   // Starts a new prepare at a higher ballot, with the same value. REQUIRES: attempting().
@@ -137,6 +147,7 @@ class ObjectLog {
     bool voted = false;  // issued its accept
     bool durable_first = false;  // the accept must be durable before it is sent (entry 1)
     bool preempted = false;      // already reported
+    bool lacks_third = false;    // likewise
   };
 
   // Does everything that the new state allows: learn, accept, give way, answer.
@@ -149,6 +160,8 @@ class ObjectLog {
   void IssueAccept(Ballot ballot, ValuePtr value, Effects& fx);
   void TryAccept(Effects& fx);
   void CheckPreempted(Effects& fx);
+  void CheckVotesSplit(Effects& fx);
+  void FallBack(Effects& fx);
   void PersistPending(EntryRecord::Kind kind, Effects& fx);
   void Broadcast(Effects& fx);
   void AnswerOwed(Effects& fx);

@@ -6,7 +6,7 @@ paxosstore_library(core_replica PLANTED
     backoff.cc commit_notices.cc elements/applier.cc elements/comparer.cc elements/copier.cc elements/donor.cc elements/element_copy.cc
     elements/element_digest.cc elements/object_elements.cc group/anti_entropy.cc group/cluster_time.cc
     group/damaged_files.cc group/heartbeats.cc group/inventory.cc group/members.cc group/placement.cc group/rejoining.cc
-    group/recovery.cc group/repair_pace.cc
+    group/recovery.cc group/repair_pace.cc group/unanimity.cc
     membership/layout.cc membership/leftovers.cc membership/member_change.cc membership/members_object.cc membership/reconfiguration.cc membership/takeover.cc
     objects.cc pending_watch.cc planted_jitter.cc protocol/object_protocol.cc protocol/vote_recovery.cc
     requests/deadlines.cc requests/evaluator.cc requests/expiry.cc requests/fairness.cc

@@ -194,6 +194,10 @@ const std::string* ObjectOf(const Message& message);
 // One line, for traces and test failures.
 std::string ToString(const Message& message);
 
+// Whether it reports a promise or a vote at a unanimous ballot. An older program would take that
+// for a high ordinary one, so it must not get the message.
+bool HasUnanimousBallot(const Message& message);
+
 }  // namespace paxosstore
 
 #endif  // PAXOSSTORE_CORE_REPLICA_MESSAGE_H_

@@ -1,5 +1,6 @@
 #include "core/replica/objects.h"
 
+#include <algorithm>
 #include <memory>
 #include <string>
 #include <utility>
@@ -105,10 +106,27 @@ void Objects::Shrink() {
 
 // --- what the protocol asks for
 
+void Objects::Propose(Object& object, ValuePtr value) {
+  // Where writers compete, their votes would split.
+  const bool unanimous = !object.contention.has_value() && unanimity_.Suits(object.log(), *value) &&
+                         !BUGGIFY(kPrepareAnyway);
+  const bool fast = object.log().MayGoFast();
+  ShardStats& stats = core_->stats;
+  ++stats.entries_proposed;
+  ++(unanimous ? stats.unanimous_proposals : fast ? stats.fast_proposals : stats.prepares);
+  if (unanimous) object.proposed_at = core_->Now();
+  // What we say next tells the others of the entry before.
+  if (fast || unanimous) notices_.Forget(object);
+  ProtocolStep step;
+  object.protocol.Propose(std::move(value), step, unanimous);
+  CarryOut(object, std::move(step));
+}
+
 void Objects::CarryOut(Object& object, ProtocolStep&& step) {
   Do(object, step);
   if (core_->failed) return;
   CountLive(object);
+  if (step.fell_back) ++core_->stats.prepares;
   if (step.notice) notices_.Owe(object);
   const NodeId writer_before = object.last_writer;
   if (step.chosen) OnChosen(object);
@@ -127,6 +145,7 @@ void Objects::OnChosen(Object& object) {
                                    *object.log().chosen_value());
   }
   Unlink<SettleTag>(object);
+  unanimity_.OnChosen(object.log());
   object.recovered = false;
   object.last_writer = object.log().chosen_value()->id.proposer;
   object.chosen_at = core_->Now();
@@ -147,9 +166,11 @@ void Objects::Do(Object& object, ProtocolStep& step) {
 }
 
 // What another replica sends may be newer than anything on this disk.
-bool Objects::ClaimFormatOf(const ValuePtr& value) {
+bool Objects::ClaimFormatOf(const EntryRecord& record) {
   EntryStore& store = *core_->seam.store;
-  const uint32_t format = value == nullptr ? 0 : model::DataFormatOf(value->payload);
+  uint32_t format = record.value == nullptr ? 0 : model::DataFormatOf(record.value->payload);
+  if (record.promised.IsUnanimous() || record.accepted.IsUnanimous())
+    format = std::max(format, kDataFormatOfUnanimity);
   if (format <= store.data_format()) return true;
   absl::Status raised = store.RaiseDataFormat(format);
   if (!raised.ok()) core_->Fail(std::move(raised));
@@ -157,7 +178,7 @@ bool Objects::ClaimFormatOf(const ValuePtr& value) {
 }
 
 void Objects::Do(Object& object, Effects::Write& write) {
-  if (!ClaimFormatOf(write.record.value)) return;
+  if (!ClaimFormatOf(write.record)) return;
   write.record.object = object.name;
   write.record.handle = &object.in_store;
   if (write.record.kind == EntryRecord::Kind::kChosen) {
@@ -243,11 +264,16 @@ void Objects::OnAlarm(Object& object) {
   object.timer = TimerId();
   const Alarm alarm = object.protocol.alarm();
   if (alarm == Alarm::kRecovery) return AskWitnessesAgain(object);
-  if (alarm == Alarm::kResend) ++core_->stats.resends;
+  if (alarm == Alarm::kResend) {
+    ++core_->stats.resends;
+    unanimity_.OnUnanswered(object.log());
+  }
+  if (alarm == Alarm::kThirdVote)
+    unanimity_.OnLate(object.log(), core_->Now() - object.proposed_at);
   ProtocolStep step;
   if (!object.protocol.OnAlarm(step)) return;
   if (alarm == Alarm::kHoldBack) return core_->events->Advance(object);
-  if (alarm == Alarm::kRetry) ++core_->stats.prepares;
+  if (alarm == Alarm::kRetry || alarm == Alarm::kThirdVote) ++core_->stats.prepares;
   if (alarm == Alarm::kTrial) ++core_->stats.trial_rounds;
   CarryOut(object, std::move(step));
 }
@@ -264,6 +290,8 @@ Duration Objects::TimeFor(const Object& object, const ProtocolStep::SetAlarm& se
       return members_->AnswerTime(object.log().group());
     case Wait::Kind::kAnswer:
       return BUGGIFY(kResendAtOnce) ? Microseconds(50) : set.wait.mean;
+    case Wait::Kind::kThirdVote:
+      return Unanimity::Patience(core_->Now() - object.proposed_at);
     case Wait::Kind::kBackoff:
       break;
   }

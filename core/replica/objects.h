@@ -10,6 +10,7 @@
 #include "absl/functional/function_ref.h"
 #include "core/replica/commit_notices.h"
 #include "core/replica/group/members.h"
+#include "core/replica/group/unanimity.h"
 #include "core/replica/object.h"
 #include "core/replica/resident_objects.h"
 #include "core/replica/shard_core.h"
@@ -19,7 +20,7 @@ namespace paxosstore {
 class Objects {
  public:
   Objects(ShardCore* core, Members* members)
-      : core_(core), members_(members), notices_(core, members) {}
+      : core_(core), members_(members), notices_(core, members), unanimity_(core, members) {}
 
   // Null after the store has failed, and if this replica does not hold the object.
   Object* Get(std::string_view name);
@@ -33,6 +34,8 @@ class Objects {
   void CarryOut(Object& object, ProtocolStep&& step);
   // Carries out only what the protocol asks for.
   void Do(Object& object, ProtocolStep& step);
+  // By the shortest path. REQUIRES: ObjectProtocol::MayPropose.
+  void Propose(Object& object, ValuePtr value);
   // Starts a read for the requests in `object.reading`. Without requests it only finishes a pending
   // entry.
   void StartRead(Object& object);
@@ -44,8 +47,6 @@ class Objects {
   void Weigh(Object& object) { resident_.Weigh(object); }
   // Evicts unused objects if there are too many.
   void Shrink();
-  // No notice is needed: the next proposal tells the others about the previous entry.
-  void ForgetNotice(Object& object) { notices_.Forget(object); }
   // Another replica waits for the notice, if one is owed.
   void SendNotice(Object& object) { notices_.Send(object); }
 
@@ -59,7 +60,7 @@ class Objects {
 
  private:
   NodeId OwnerOfFirstEntry(std::string_view name) const;
-  bool ClaimFormatOf(const ValuePtr& value);
+  bool ClaimFormatOf(const EntryRecord& record);
   void Do(Object& object, Effects::Write& write);
   bool MayStillBeWritten(Object& object, const ProtocolStep::Send& send);
   void Do(Object& object, ProtocolStep::Send& send);
@@ -78,6 +79,7 @@ class Objects {
   Members* members_;
   ResidentObjects resident_;
   CommitNotices notices_;
+  Unanimity unanimity_;
   SlotCounts live_difference_;  // of the objects in memory, to what the store counts
 };
 

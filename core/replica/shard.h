@@ -33,9 +33,10 @@ struct ShardOptions {
       Milliseconds(60);                // before a message is sent again; doubles up to 16 times
   Duration backoff = Milliseconds(4);  // mean wait after losing to another proposer; doubles
   Duration settle_after = Milliseconds(500);  // then a replica finishes another's pending entry
-  Duration heartbeat_every = Seconds(1);      // to each of the other replicas
-  Duration anti_entropy_every = Seconds(1);   // one background comparison with another replica
-  uint32_t anti_entropy_objects = 256;        // objects in each step
+  bool unanimous_writes = true;  // instead of a prepare, while all answer (group/unanimity.h)
+  Duration heartbeat_every = Seconds(1);     // to each of the other replicas
+  Duration anti_entropy_every = Seconds(1);  // one background comparison with another replica
+  uint32_t anti_entropy_objects = 256;       // objects in each step
   uint32_t scrub_objects = 64;           // objects in each step that are read back, to find damage
   uint32_t expire_objects = 2000;        // expired objects checked every tenth of a second
   uint32_t inventory_rate = 10'000;      // objects a second, after a lost disk or new members

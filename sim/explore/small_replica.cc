@@ -13,13 +13,14 @@ namespace {
 constexpr ObjectProtocol::Pace kPace{Milliseconds(1), Milliseconds(1)};
 
 std::shared_ptr<const Group> MakeGroup(uint32_t size, ReplicaIndex self, uint64_t incarnation,
-                                       uint64_t rounds_before = 0) {
+                                       uint64_t rounds_before = 0, uint32_t configuration = 0) {
   auto group = std::make_shared<Group>();
   for (uint32_t i = 0; i < size; ++i) group->nodes[i] = NodeId(i + 1);
   group->size = size;
   group->self = self;
   group->incarnation = Incarnation(incarnation);
   group->rounds_before = rounds_before;
+  group->configuration = ConfigurationId(configuration);
   return group;
 }
 
@@ -189,7 +190,9 @@ void SmallReplica::Propose(Output* out) {
   proposed_ = value->id;
   proposed_at_ = protocol_.log().pending_entry();
   ProtocolStep proposal;
-  protocol_.Propose(std::move(value), proposal);
+  const ObjectLog& log = protocol_.log();
+  protocol_.Propose(std::move(value), proposal,
+                    limits_->unanimous && log.MayGoUnanimous() && !log.MayGoFast());
   CarryOut(std::move(proposal), out);
 }
 
@@ -295,9 +298,9 @@ void SmallReplica::Start() {
 }
 
 void SmallReplica::RenewGroup() {
-  group_ = MakeGroup(limits_->MembersIn(configuration_), self_,
-                     uint64_t{generation_} << 32 | incarnation_,
-                     limits_->returns ? configuration_ * kRoundsOfConfiguration : 0);
+  group_ = MakeGroup(
+      limits_->MembersIn(configuration_), self_, uint64_t{generation_} << 32 | incarnation_,
+      limits_->returns ? configuration_ * kRoundsOfConfiguration : 0, configuration_);
 }
 
 NodeId SmallReplica::OwnerOfFirstEntry() const {

@@ -37,6 +37,7 @@ struct SmallWorldLimits {
   uint32_t marks = 0;       // times that a replica stores that an entry is chosen, without being
                             // about to write anything else
   bool owned = true;        // replica 1 owns entry 1 and may use the fast path there
+  bool unanimous = false;   // whoever does not own an entry tries a unanimous ballot first
   // The last replicas join one by one; then the last ones go one by one.
   uint32_t added = 0, removed = 0;
 

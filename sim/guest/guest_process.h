@@ -39,6 +39,7 @@ class GuestProcess {
   // In a cluster with zones, or one whose members change.
   bool moves() const { return moves_; }
   bool holds_parts() const { return holds_parts_; }
+  bool knows_unanimous_ballots() const { return unanimous_; }
   const std::string& program() const { return program_; }
   // What the guest says that it is.
   const std::string& build() const { return build_; }
@@ -57,7 +58,7 @@ class GuestProcess {
   Pipe pipe_;
   std::string build_;
   std::vector<int> cannot_tell_;  // guest::Look::At
-  bool plays_many_ = false, moves_ = false, holds_parts_ = false;
+  bool plays_many_ = false, moves_ = false, holds_parts_ = false, unanimous_ = false;
   bool abandoned_ = false;
 };
 

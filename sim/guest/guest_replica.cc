@@ -90,6 +90,8 @@ void GuestReplica::Start(const ReplicaOptions& options) {
   begin->set_groups(seam_.placement->sets());
   for (const auto& [node, zone] : seam_.zones) begin->add_zones(zone);
   ReplicaOptions written = options;
+  // The default is not written, so an older program does not stumble over the setting.
+  if (!guest_->knows_unanimous_ballots()) written.shard.unanimous_writes = true;
   settings::BindShard(settings::FieldWriter(begin), settings::Host{begin->shards(), true},
                       {&written.shard, &written.store, &written.engines});
   begin->set_repair(options.store.repair);
@@ -163,10 +165,12 @@ void GuestReplica::CarryOut(const guest::Act& act) {
     }
     case guest::Act::kListen:
       return seam_.network->SetHandler([this](NodeId from, const Frame& frame) {
+        const auto& message = static_cast<const Message&>(*frame);
+        // As a real link does (net/transport/outgoing.cc).
+        if (!guest_->knows_unanimous_ballots() && HasUnanimousBallot(message)) return;
         guest::Turn turn = MakeTurn();
         turn.mutable_deliver()->set_from(from.value());
-        bytes_.Encode(static_cast<const Message&>(*frame),
-                      turn.mutable_deliver()->mutable_frames());
+        bytes_.Encode(message, turn.mutable_deliver()->mutable_frames());
         Play(turn);
       });
     case guest::Act::kListenForBreaks:

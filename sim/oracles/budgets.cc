@@ -28,8 +28,10 @@ uint64_t HighestRound(const Ledger& ledger) {
   uint64_t highest = 0;
   for (const ObjectTrack& object : ledger.objects()) {
     for (const EntryTrack& entry : object.entries) {
-      for (const Ballot& promise : entry.durable_promise)
-        highest = std::max(highest, promise.round % kRoundsOfConfiguration);
+      for (const Ballot& promise : entry.durable_promise) {
+        if (promise.IsOrdinary())
+          highest = std::max(highest, promise.round % kRoundsOfConfiguration);
+      }
     }
   }
   return highest;

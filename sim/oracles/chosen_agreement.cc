@@ -29,6 +29,16 @@ std::optional<uint8_t> FirstWithMajority(const ObjectTrack& object, EntryId entr
   return std::nullopt;
 }
 
+// A unanimous ballot needs every member of the configuration that it names.
+std::optional<uint8_t> WithAllVotes(const ObjectTrack& object, const AcceptTrack& accept) {
+  const size_t id = ConfigurationOf(accept.ballot).value();
+  if (id >= object.members.configurations.size()) return std::nullopt;
+  const bool all = std::ranges::all_of(object.members.configurations[id], [&](NodeId node) {
+    return (accept.durable_nodes >> IndexOf(node) & 1) != 0;
+  });
+  return all ? std::optional(static_cast<uint8_t>(id)) : std::nullopt;
+}
+
 }  // namespace
 
 void ChosenAgreement::OnDurableAccept(const ObjectTrack& object, EntryId entry, EntryTrack& track,
@@ -49,7 +59,9 @@ void ChosenAgreement::OnNewMembers(ObjectTrack& object) {
 
 void ChosenAgreement::Count(const ObjectTrack& object, EntryId entry, EntryTrack& track,
                             const AcceptTrack& accept) {
-  const std::optional<uint8_t> configuration = FirstWithMajority(object, entry, track, accept);
+  const std::optional<uint8_t> configuration =
+      accept.ballot.IsUnanimous() ? WithAllVotes(object, accept)
+                                  : FirstWithMajority(object, entry, track, accept);
   if (!configuration.has_value()) return;
   if (!track.chosen) {
     track.chosen = true;

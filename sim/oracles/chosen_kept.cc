@@ -20,8 +20,10 @@ uint64_t NewestChosen(const ObjectTrack& object) {
 
 bool Holds(const NodeTrack& node, uint64_t entry, const EntryTrack& track) {
   if (node.held_chosen >= entry) return true;
-  return node.held_chosen + 1 == entry && !node.held_accept.IsNone() &&
-         node.held_accept >= track.chosen_at;
+  // Only a prepare makes a higher ballot carry the chosen value.
+  return node.held_chosen + 1 == entry &&
+         (node.held_accept == track.chosen_at ||
+          (node.held_accept.IsOrdinary() && node.held_accept > track.chosen_at));
 }
 
 }  // namespace

@@ -64,6 +64,7 @@ void DrawCluster(RandomStream& random, WorldOptions* world) {
   world->link.latency.jitter = Microseconds(20 << random.Below(8));
   if (random.Below(3) == 0) world->store.spare_segments = static_cast<uint32_t>(random.Below(2));
   if (random.Below(4) == 0) world->shard.request_timeout = Milliseconds(100 << random.Below(4));
+  if (random.Below(3) == 0) world->shard.unanimous_writes = false;
 }
 
 void DrawWorkload(RandomStream& random, WorkloadSpec* workload) {

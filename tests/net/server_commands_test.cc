@@ -159,7 +159,8 @@ TEST_F(ServerTest, InfoNamesItsNumbersAsEver) {
   wire->Send("INFO\r\nPING done\r\n");
   ASSERT_TRUE(RunUntil(loop_, [&] { return wire->got.find("done") != std::string::npos; }));
   constexpr char kNames[] =
-      "voters reads writes refused unknown entries_proposed fast_proposals prepares "
+      "voters reads writes refused unknown entries_proposed fast_proposals unanimous_proposals "
+      "late_votes prepares "
       "preempted quick_reads trial_rounds catch_ups messages_sent resends queued "
       "resident_objects resident_bytes damaged_objects disk_full objects_recovering "
       "objects_behind shards_incomplete quarantine_files quarantine_bytes entries_applied "

@@ -49,6 +49,19 @@ TEST_F(TransportTest, NodesAnnounceWhichDataTheyRead) {
   EXPECT_EQ(a.network->DataFormats(), (Formats{{NodeId(2), 0}}));
 }
 
+TEST_F(TransportTest, AnOlderProgramGetsNoUnanimousBallot) {
+  Endpoint a(&loop_, 1), b(&loop_, 2);
+  a.me.reads_upto = kDataFormatOfUnanimity;
+  b.me.reads_upto = kDataFormatOfUnanimity - 1;
+  Connect(a, b);
+  ReadReply reply;
+  reply.pending.promised = UnanimousBallot(NodeId(1), ConfigurationId(), Incarnation(1));
+  a.network->Send(NodeId(2), std::make_shared<const Message>(reply));
+  b.network->Send(NodeId(1), std::make_shared<const Message>(reply));
+  EXPECT_EQ(a.network->stats().messages_sent, 0u);
+  EXPECT_EQ(b.network->stats().messages_sent, 1u);
+}
+
 TEST_F(TransportTest, NothingIsHandedOverInsideSend) {
   Endpoint a(&loop_, 1), b(&loop_, 2);
   Connect(a, b);

@@ -46,7 +46,7 @@ constexpr BugBudget kBudgets[] = {
     {BugNamed("kFastOverPromise"), "everything", 50},
     {BugNamed("kPromiseHidesValue"), "everything", 50},
     {BugNamed("kFirstEntryAtOnce"), "first_entries", 50},
-    {BugNamed("kEveryoneOwnsFirst"), "everything", 50},
+    {BugNamed("kEveryoneOwnsFirst"), "first_entries", 50},
     {BugNamed("kOwnerOfEarlierLife"), "crashes", 75},
     {BugNamed("kMemoryRevealed"), "everything", 50},
     {BugNamed("kNoticeTakesWhatIsHeld"), "everything", 50},
@@ -256,6 +256,15 @@ constexpr BugBudget kBudgets[] = {
     {BugNamed("kNoticeOvertakesValue"), "", 0, "core_replica_test"},
     {BugNamed("kRemovedComesBack"), "", 0, "storage_planted_bugs_test"},
     {BugNamed("kNewKeysLeftToAntiEntropy"), "", 0, "sim_members_test"},
+    {BugNamed("kUnanimousByMajority"), "everything", 50},
+    {BugNamed("kUnanimousVoteGivenUp"), "", 0, "sim_explore_test"},
+    {BugNamed("kUnanimousBallotReused"), "", 0, "sim_explore_test"},
+    {BugNamed("kUnanimousAfterChange"), "", 0, "sim_explore_test"},
+    {BugNamed("kOwnerOutranksTwo"), "", 0, "sim_explore_test"},
+    {BugNamed("kThirdVoteAwaited"), "one_disk_limps", 50},
+    {BugNamed("kInventoryChasesNewKeys"), "", 0, "sim_members_test"},
+    {BugNamed("kInventoryEndsUnsynced"), "", 0, "core_replica_group_test"},
+    {BugNamed("kTakeoverChasesNewKeys"), "", 0, "sim_members_test"},
 };
 
 }  // namespace

@@ -172,6 +172,8 @@ void AddExplore(const Command& app, const Invocation& invocation) {
                  "So many members are removed after that, one by one", 0, 4);
   explore.Flag("--returns", &flags->world.returns,
                "The one removed last comes back, and may have removed the object; it has a client");
+  explore.Flag("--unanimous", &flags->world.unanimous,
+               "Whoever does not own an entry tries a unanimous ballot before it prepares");
   explore.Text("--bug", &flags->bug, "Run with this planted bug (`paxsim bugs --list`)");
   explore.Number("--states-max", &flags->states_max, "Stop after about this many states", 1);
   explore.Text("--out", &flags->out, "Write a schedule that breaks a promise to this file");

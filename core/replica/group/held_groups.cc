@@ -17,6 +17,7 @@ void HeldGroups::Regroup(const Configuration& now, NodeId self) {
     group.size = held.nodes.size();
     group.self = group.IndexOf(self);
     group.incarnation = incarnation_;
+    group.configuration = now.id;
     if (now.data_format >= kDataFormatOfGroups)
       group.rounds_before = now.id.value() * kRoundsOfConfiguration;
     ranges_.emplace_back(held.slots, &group);

@@ -103,10 +103,10 @@ void Inventory::AskNext() {
     if (LacksWitnesses(*group)) {
       needed.insert(group->Nodes().begin(), group->Nodes().end());
     } else if (PLANTED_BUG(kInventoryOfOneGroup)) {
-      return End();
+      return EndWhenDurable();
     }
   }
-  if (needed.empty()) return End();
+  if (needed.empty()) return EndWhenDurable();
   std::erase_if(needed, [this](NodeId node) {
     return node == core_->seam.self || round_->done.contains(node);
   });
@@ -131,9 +131,17 @@ bool Inventory::Receive(const ListReply& reply) {
 void Inventory::BeginPage(const ListReply& reply) {
   std::string& cursor = round_->cursors[round_->asked];
   round_->open.insert(reply.objects.begin(), reply.objects.end());
+  // New keys may lengthen a list faster than it is checked. This replica hears of them as they are
+  // made. So beyond as many names as there were keys at first, what the store has can wait for the
+  // own list.
+  if (round_->listed.empty()) round_->keys_at_first = reply.live_keys;
+  uint64_t& listed = round_->listed[round_->asked];
+  const bool can_wait = listed > round_->keys_at_first && round_->asked != core_->seam.self &&
+                        !PLANTED_BUG(kInventoryChasesNewKeys);
+  listed += reply.objects.size();
   // Most names of the second list are in the first one as well: those need not be loaded.
-  core_->seam.store->Visit(cursor, reply.objects.size(), [this](const EntryStore::Summary& s) {
-    if (!s.recovering) round_->open.erase(std::string(s.object));
+  core_->seam.store->Visit(cursor, reply.objects.size(), [&](const EntryStore::Summary& s) {
+    if (!s.recovering || can_wait) round_->open.erase(std::string(s.object));
   });
   if (!reply.objects.empty()) cursor = reply.objects.back();
   cursor = std::max(cursor, reply.upto);
@@ -169,6 +177,17 @@ void Inventory::OnRecovered(const Object& object) {
   if (round_->open.empty()) Continue();
 }
 
+// The generations are in a file of their own. An object that a crash took from the log afterwards
+// would pass for one without any vote.
+void Inventory::EndWhenDurable() {
+  if (PLANTED_BUG(kInventoryEndsUnsynced)) return End();
+  round_->question = 0;
+  round_->resting = true;
+  core_->seam.store->Barrier(core_->IfDurable([this, among = members_->configuration.id] {
+    if (round_ != nullptr && among == members_->configuration.id) End();
+  }));
+}
+
 void Inventory::End() {
   SOMETIMES(kInventoryEnded);
   round_.reset();
@@ -184,6 +203,7 @@ void Inventory::End() {
     objects_->Do(object, step);
     core_->events->LookAgain(object);
   });
+  has_begun_own_ = false;
   if (!core_->failed) BeginOwn();
 }
 

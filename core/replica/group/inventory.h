@@ -2,7 +2,8 @@
 // every object that it does not know. For new objects this costs a round trip to all others, and
 // all of them must be up. The inventory ends this. The others name all objects that they have, page
 // by page, and this replica checks each. If no other replica has an object, nothing was ever
-// decided about it. Last, it goes through its own store, for the objects that are new since.
+// decided about it. Last, it goes through its own store, for the objects that it has learnt
+// meanwhile.
 //
 // The inventory handles one page at a time and gives clients priority. A step of anti-entropy
 // restarts it if it has stalled.
@@ -55,6 +56,8 @@ class Inventory {
     Instant answer_by;                      // after this time, ask another replica
     NodeId asked;                           // the replica whose objects are being checked
     std::map<NodeId, std::string> cursors;  // the last name that each replica has looked at
+    std::map<NodeId, uint64_t> listed;      // how many names each has given
+    uint64_t keys_at_first = 0;             // by the first answer
     bool last_page = false;
     std::set<std::string> open;  // objects of the page that are not checked, or not recovered yet
     std::string begun;           // up to this one, they are being checked
@@ -65,6 +68,7 @@ class Inventory {
   void AskForMore();
   void BeginPage(const ListReply& reply);
   void BeginSome();
+  void EndWhenDurable();
   void End();
   void BeginOwn();
   void ListOwn();

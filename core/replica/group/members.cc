@@ -15,6 +15,14 @@ namespace {
 // So many heartbeats may be missed.
 constexpr int64_t kMissedMax = 5;
 
+// With many questions under way, an answer is late because it waits behind the others. If even the
+// nearest replicas take that long, asking more of them only adds to the load.
+Duration QueueTime(const Members& members, const Group& group, const ShardOptions& options) {
+  constexpr uint64_t kMany = 32;
+  if (members.distances.backlog() < kMany) return {};
+  return std::min(members.RoundTrip(group) * 2, options.resend_after);
+}
+
 }  // namespace
 
 Members::Members(ShardCore* core) : generations(core->seam.store->generations()), core_(core) {
@@ -120,7 +128,7 @@ bool Members::IsSilent(NodeId node, Duration queue_time) const {
 }
 
 ReplicaSet Members::Silent(const Group& group) const {
-  const Duration queue_time = QueueTime(group);
+  const Duration queue_time = QueueTime(*this, group, core_->options);
   const Instant long_ago = core_->Now() - std::max(kAnswerTimeMost, queue_time);
   ReplicaSet silent;
   for (ReplicaIndex i = 0; i < group.size; ++i) {
@@ -134,19 +142,11 @@ ReplicaSet Members::Silent(const Group& group) const {
 }
 
 Duration Members::AnswerTime(const Group& group) const {
-  Duration longest = std::max(kAnswerTimeLeast, QueueTime(group));
+  Duration longest = std::max(kAnswerTimeLeast, QueueTime(*this, group, core_->options));
   for (const NodeId node : group.Nodes()) {
     if (node != group.SelfId() && !IsSilent(node)) longest = std::max(longest, patience_.For(node));
   }
   return longest;
-}
-
-// With many questions under way, an answer is late because it waits behind the others. If even the
-// nearest replicas take that long, asking more of them only adds to the load.
-Duration Members::QueueTime(const Group& group) const {
-  constexpr uint64_t kMany = 32;
-  if (distances.backlog() < kMany) return {};
-  return std::min(RoundTrip(group) * 2, core_->options.resend_after);
 }
 
 Duration Members::RoundTrip(const Group& group) const {
@@ -188,6 +188,11 @@ bool Members::SurelyVotes(NodeId node) const {
   const Peer& peer = peers_.at(node);
   return peer.met && peer.hears_us && peer.votes && core_->seam.network->Connected(node) &&
          core_->Now() - peer.heard_at < core_->options.heartbeat_every * 2;
+}
+
+bool Members::AllTakeWrites(const Group& group) const {
+  const auto takes = [](const Peer& peer) { return peer.hears_us && peer.votes && peer.has_room; };
+  return CountPeers(group, takes) + 1 == group.size && Silent(group).none();
 }
 
 // What adds data needs a majority that can take it: what is left of a full disk is for finishing

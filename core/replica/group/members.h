@@ -62,6 +62,8 @@ class Members {
   // Its votes count, and that is no guess: it has said so just now. Of a node that shares
   // no group with this one, only the connection is known.
   bool SurelyVotes(NodeId node) const;
+  // All others hear this replica, vote and have space, and none is silent.
+  bool AllTakeWrites(const Group& group) const;
   // Too few disks have space for new data.
   bool TooFewHaveRoom(const Group& group) const;
   // True if this replica ignores the message because its disk is full and the others can do without
@@ -103,7 +105,6 @@ class Members {
     bool votes = true;
     bool has_room = true;
   };
-  Duration QueueTime(const Group& group) const;
   uint32_t CountPeers(const Group& group, bool (*counts)(const Peer&)) const;
 
   ShardCore* core_;

@@ -12,6 +12,7 @@ namespace {
 
 // Clients wait behind so many.
 constexpr size_t kTakenAtOnce = 8;
+constexpr uint64_t kHurriedAtOnce = 256;
 
 }  // namespace
 
@@ -31,7 +32,8 @@ void Takeover::Later(Duration delay, void (Takeover::*next)()) {
 void Takeover::Start() {
   Stop();
   page_ = {};
-  taken_ = reading_ = 0;
+  taken_ = reading_ = hurry_for_ = 0;
+  keys_ = UINT64_MAX;
   if (done()) return;
   due_ = {};
   const ConfigurationId last = MUTATE(kEarlierChangeNotTakenOver, members_->generations.taken_over,
@@ -51,6 +53,9 @@ void Takeover::List() {
       query, {{self, ListShared(*core_->seam.store, *members_, *objects_, self, query)}},
       InThisRun([this](ObjectPage page) {
         if (!page.refused.empty()) return List();
+        if (page.live_keys > keys_ && !PLANTED_BUG(kTakeoverChasesNewKeys))
+          hurry_for_ += page.live_keys - keys_;
+        keys_ = page.live_keys;
         page_ = std::move(page);
         std::erase_if(page_.objects, [this](const std::string& name) {
           return !due_.Contains(SlotOfObject(name));
@@ -64,7 +69,8 @@ void Takeover::ReadSome() {
     return page_.finished || PLANTED_BUG(kTakeoverEndsEarly) ? Finish() : List();
   }
   if (!core_->seam.store->HasRoom()) return Later(core_->options.resend_after, &Takeover::ReadSome);
-  for (; reading_ < kTakenAtOnce && !page_.objects.empty(); ++reading_) {
+  const size_t at_once = std::clamp<uint64_t>(hurry_for_, kTakenAtOnce, kHurriedAtOnce);
+  for (; reading_ < at_once && !page_.objects.empty(); ++reading_) {
     Object* object = objects_->Get(page_.objects.back());
     if (object == nullptr) return;
     page_.objects.pop_back();
@@ -78,6 +84,9 @@ void Takeover::ReadSome() {
   read_at_ = core_->Now();
   least_ =
       Seconds(1) * static_cast<int64_t>(reading_) / std::max(core_->options.inventory_rate, 1u);
+  if (hurry_for_ < reading_) return;
+  hurry_for_ -= reading_;
+  least_.reset();
 }
 
 // The read may have become part of a write of this replica. That is as good: the earlier members
@@ -96,7 +105,8 @@ void Takeover::OnRead(std::string name, bool read) {
 
 void Takeover::Rest() {
   const Duration took = core_->Now() - read_at_;
-  Later(core_->RestAfterRepair(took, least_), &Takeover::ReadSome);
+  Later(least_.has_value() ? core_->RestAfterRepair(took, *least_) : Duration(),
+        &Takeover::ReadSome);
 }
 
 void Takeover::Finish() {

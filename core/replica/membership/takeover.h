@@ -17,6 +17,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -63,10 +64,13 @@ class Takeover {
   ConfigurationId done_in_ = members_->generations.taken_over;
   uint64_t run_ = 0;
   SlotSet due_;
-  ObjectPage page_;     // with the objects that are left of it
-  size_t reading_ = 0;  // objects
-  Instant read_at_;     // when that began
-  Duration least_;      // that they may take
+  ObjectPage page_;                // with the objects that are left of it
+  size_t reading_ = 0;             // objects
+  Instant read_at_;                // when that began
+  std::optional<Duration> least_;  // that they may take; nothing: they are in a hurry
+  // New keys lengthen the list. So for each one, an object is read without a rest.
+  uint64_t keys_ = UINT64_MAX;  // by the last page
+  uint64_t hurry_for_ = 0;
   uint64_t taken_ = 0;
 };
 

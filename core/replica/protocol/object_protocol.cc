@@ -132,10 +132,10 @@ bool ObjectProtocol::MayPropose(ProtocolStep& step) {
   return false;
 }
 
-void ObjectProtocol::Propose(ValuePtr value, ProtocolStep& step) {
+void ObjectProtocol::Propose(ValuePtr value, ProtocolStep& step, bool unanimous) {
   resends_ = 0;
   Effects fx;
-  log_.Propose(std::move(value), fx);
+  unanimous ? log_.ProposeUnanimous(std::move(value), fx) : log_.Propose(std::move(value), fx);
   Set(Alarm::kResend, ForAnswer(), step);
   Add(std::move(fx), /*again=*/false, step);
 }
@@ -226,6 +226,10 @@ void ObjectProtocol::Add(Effects&& fx, bool again, ProtocolStep& step) {
   step.progress |= fx.chosen || fx.trial_clear;
   if (fx.trial_clear && reading() && read_->trial_begun) read_->clear_at = log_.chosen();
   if (fx.chosen) OnChosen(step);
+  step.fell_back |= fx.fell_back;
+  if (fx.fell_back) Set(Alarm::kResend, ForAnswer(), step);
+  if (fx.lacks_third && !PLANTED_BUG(kThirdVoteAwaited))
+    Set(Alarm::kThirdVote, {Wait::Kind::kThirdVote, {}}, step);
   if (fx.preempted) {
     Set(Alarm::kRetry, Backoff(), step);
     if (conflicts_ < kBackoffDoublingsMax) ++conflicts_;
@@ -325,6 +329,7 @@ bool ObjectProtocol::OnAlarm(ProtocolStep& step) {
       if (!PLANTED_BUG(kResendOnlyOnce)) Set(Alarm::kResend, ForAnswer(), step);
       break;
     case Alarm::kRetry:
+    case Alarm::kThirdVote:
       if (!log_.attempting()) return false;
       Set(Alarm::kResend, ForAnswer(), step);
       log_.Retry(fx);

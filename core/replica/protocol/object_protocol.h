@@ -69,8 +69,8 @@ class ObjectProtocol {
   // False: not now. A later step will report progress.
   bool MayPropose(ProtocolStep& step);
   // Tries to get `value` chosen at the pending entry, until some value is chosen there. REQUIRES:
-  // MayPropose.
-  void Propose(ValuePtr value, ProtocolStep& step);
+  // MayPropose; for `unanimous`, also log().MayGoUnanimous().
+  void Propose(ValuePtr value, ProtocolStep& step, bool unanimous = false);
 
   // --- events
 

@@ -18,11 +18,12 @@ using ReplicaSet = std::bitset<kReplicasMax>;
 // The purpose of an object's single timer.
 enum class Alarm : uint8_t {
   kNone,
-  kResend,    // no answer arrived: send or ask again
-  kRetry,     // preempted: propose at a higher ballot
-  kHoldBack,  // another replica's proposal has had enough time: propose
-  kTrial,     // a read has waited long enough for a pending entry: finish it
-  kRecovery,  // ask again about forgotten votes
+  kResend,     // no answer arrived: send or ask again
+  kRetry,      // preempted: propose at a higher ballot
+  kHoldBack,   // another replica's proposal has had enough time: propose
+  kTrial,      // a read has waited long enough for a pending entry: finish it
+  kRecovery,   // ask again about forgotten votes
+  kThirdVote,  // a unanimous attempt has waited long enough: prepare
 };
 
 struct Wait {
@@ -30,6 +31,7 @@ struct Wait {
     kHedge,    // for an answer that others can give too: the host knows how long they usually take
     kAnswer,   // for an answer that may have been lost
     kBackoff,  // for a competing proposer; randomise this, so that the two do not collide again
+    kThirdVote,  // for the slowest replica: the host knows how long the others took
   };
   Kind kind = Kind::kHedge;
   Duration mean;
@@ -57,7 +59,8 @@ struct ProtocolStep {
   bool chosen = false;                     // there is a newer entry
   bool notice = false;                     // tell the others soon that it is chosen
   bool progress = false;                   // a waiting read or proposal may be possible now
-  bool caught_up = false;                  // the newer entry came in an answer of another replica
+  bool fell_back = false;  // an attempt without a prepare has become an ordinary one
+  bool caught_up = false;  // the newer entry came in an answer of another replica
 };
 
 }  // namespace paxosstore

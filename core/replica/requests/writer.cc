@@ -166,14 +166,7 @@ void Writer::Propose(Object& object, Batch batch) {
     queue_->Answer(*batch.ops[i], Result{Outcome::kOk, batch.replies[i], batch.entry, {}});
   }
   object.batch = std::move(batch);
-  const bool fast = object.log().MayGoFast();
-  ++core_->stats.entries_proposed;
-  ++(fast ? core_->stats.fast_proposals : core_->stats.prepares);
-  // What we say next tells the others of the entry before.
-  if (fast) objects_->ForgetNotice(object);
-  ProtocolStep step;
-  object.protocol.Propose(std::move(value), step);
-  objects_->CarryOut(object, std::move(step));
+  objects_->Propose(object, std::move(value));
 }
 
 ValuePtr Writer::MakeValue(Object& object) {

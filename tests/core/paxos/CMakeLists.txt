@@ -3,6 +3,7 @@ paxosstore_test(core_paxos_test
     instance_accept_test.cc
     instance_chosen_test.cc
     instance_merge_test.cc
+    instance_unanimous_test.cc
     naive_instance.cc
     naive_twin_test.cc
     value_test.cc

@@ -13,13 +13,13 @@
 
 #include "core/base/check.h"
 #include "core/paxoslog/object_log.h"
+#include "tests/core/paxos/paxos_fixture.h"
 #include "tests/core/paxoslog/log_disk.h"
 #include "tests/core/paxoslog/oracle.h"
 
 namespace paxosstore {
 
 inline NodeId N(uint32_t number) { return NodeId(number); }
-inline Ballot B(uint64_t round, uint32_t replica) { return {round, N(replica)}; }
 
 class Cluster {
  public:

@@ -1,6 +1,7 @@
 // Restarts, laggards, lost notices, trial rounds, chosen entries, and silence.
 #include <gtest/gtest.h>
 
+#include "tests/core/paxos/paxos_fixture.h"
 #include "tests/core/paxoslog/cluster.h"
 
 namespace paxosstore {
@@ -30,6 +31,18 @@ TEST(Restart, TheOwnerDoesNotGoFastForTheFirstEntry) {
   EXPECT_FALSE(cluster.log(N(1)).MayGoFast()) << "that was another incarnation's proposal";
   ChooseMany(cluster, 1);
   EXPECT_TRUE(cluster.log(N(1)).MayGoFast());
+}
+
+// Node 1 holds x at ballot 1.1, node 2 holds y at 2.2, and x was chosen at a still higher one.
+TEST(Restart, WhatTheEngineKnewAsChosenNamesNoBallot) {
+  const Group first = MakeGroup(3, 0), second = MakeGroup(3, 1);
+  ObjectLog restarted(&first, {EntryId(), nullptr, State(B(1, 1), B(1, 1), V(1)), false}, NodeId());
+  ObjectLog other(&second, {EntryId(), nullptr, State(B(2, 2), B(2, 2), V(2)), false}, NodeId());
+  Effects fx;
+  restarted.LearnPending(fx);
+  const ChecksThrow checks_throw;
+  EXPECT_NO_THROW(other.Receive(N(1), restarted.MakeNotice(/*with_value=*/true), fx));
+  EXPECT_TRUE(SameValue(other.chosen_value(), V(1)));
 }
 
 TEST(Restart, NeverIssuesABallotTwice) {

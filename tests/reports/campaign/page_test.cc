@@ -110,7 +110,7 @@ TEST(CampaignPage, CanariesNotFoundAreExplained) {
 
 TEST(CampaignPage, BugsThatWereMissedComeFirstAndTheOthersAreFolded) {
   CampaignReport report = Passed(2, 10);
-  AddCanaries(&report, 500, 3);
+  AddCanaries(&report, 500, 1);
   const std::string section = Section(CampaignPage(report), "canaries");
   EXPECT_LT(section.find(report.canaries.rows[0].bug), section.find("<details>"));
   EXPECT_GT(section.find(report.canaries.rows[1].bug), section.find("<details>"));

@@ -121,6 +121,27 @@ constexpr SmallWorldLimits kOneAdded{.alarms = 0, .crashes = 0, .added = 1};
 constexpr SmallWorldLimits kTwoAdded{.writers = 1, .alarms = 0, .crashes = 0, .added = 2};
 constexpr SmallWorldLimits kOneReturns{
     .writers = 1, .writes = 2, .alarms = 0, .crashes = 0, .removed = 1, .returns = true};
+constexpr SmallWorldLimits kUnanimous{.alarms = 0, .crashes = 0, .unanimous = true};
+constexpr SmallWorldLimits kUnanimousTwoWrite{
+    .alarms = 0, .crashes = 1, .owned = false, .unanimous = true};
+constexpr SmallWorldLimits kUnanimousPowerCut{
+    .writers = 1, .writes = 2, .alarms = 0, .crashes = 1, .owned = false, .unanimous = true};
+constexpr SmallWorldLimits kUnanimousOneAdded{.replicas = 4,
+                                              .writers = 1,
+                                              .alarms = 0,
+                                              .crashes = 0,
+                                              .owned = false,
+                                              .unanimous = true,
+                                              .added = 1};
+
+TEST(UnanimityInASmallWorld, BreaksNoPromise) {
+  for (const SmallWorldLimits& world :
+       {kUnanimous, kUnanimousTwoWrite, kUnanimousPowerCut, kUnanimousOneAdded}) {
+    const Exploration found = Explore(world, Always);
+    EXPECT_FALSE(found.failure.has_value()) << found.failure->what;
+    EXPECT_TRUE(found.complete);
+  }
+}
 
 TEST(MembersInASmallWorld, ChangeWithoutBreakingAPromise) {
   for (const SmallWorldLimits& world :
@@ -240,27 +261,88 @@ TEST(MembersInASmallWorld, HaveToTakeOverPromises) {
       << failure->what;
 }
 
+// Replica 3 owns entry 2, and only its own disk gets its value. It leaves; the other three choose
+// unanimously, and none of them learns so. Replica 3 returns, and finishes the entry with two.
+std::optional<Failure> AnOwnerReturns() {
+  using Kind = Move::Kind;
+  Script script({.replicas = 4,
+                 .writes = 2,
+                 .entries = 2,
+                 .alarms = 2,
+                 .crashes = 0,
+                 .unanimous = true,
+                 .removed = 1,
+                 .returns = true});
+  script.Each({3}, Kind::kAsk);
+  script.Hear({0, 1, 2, 3}, {0, 1, 2, 3});
+  EXPECT_TRUE(script.Each({3}, Kind::kAsk) && script.Each({3}, Kind::kSync));
+  EXPECT_TRUE(script.Each({0, 1, 2, 3}, Kind::kRegroup) && script.Each({0, 1, 2}, Kind::kTakeOver));
+  script.Hear({0, 1, 2}, {0, 1, 2});
+  EXPECT_TRUE(script.Each({2}, Kind::kAsk) && script.Each({2}, Kind::kSync));
+  script.Hear({0, 1}, {2});
+  EXPECT_TRUE(script.Each({0, 1, 3}, Kind::kRegroup));
+  for (int alarm = 0; alarm < 2; ++alarm) {  // it reads, then it begins a trial
+    EXPECT_TRUE(script.Each({3}, Kind::kAlarm));
+    script.Hear({0, 1, 3}, {0, 1, 3});
+  }
+  return script.failure;
+}
+
+// Two of three have voted at entry 2. A fourth joins, and hears of it while it catches up.
+std::optional<Failure> ANewcomerHearsOfTwoVotes() {
+  using Kind = Move::Kind;
+  Script script({.replicas = 4,
+                 .writers = 4,
+                 .entries = 2,
+                 .alarms = 0,
+                 .crashes = 0,
+                 .unanimous = true,
+                 .added = 1});
+  script.Each({0}, Kind::kAsk);
+  script.Hear({0, 1, 2}, {0, 1, 2});
+  EXPECT_TRUE(script.Each({1}, Kind::kAsk));
+  script.Hear({0, 1}, {1});
+  EXPECT_TRUE(script.Each({0, 3}, Kind::kRegroup) && script.Each({3}, Kind::kAsk));
+  script.Hear({0, 3}, {0, 3});
+  EXPECT_TRUE(script.Each({1}, Kind::kRegroup));
+  script.Hear({1, 3}, {1});
+  return script.failure;
+}
+
+TEST(UnanimityInASmallWorld, OutlastsChangesOfMembers) {
+  for (const auto& [play, bug] :
+       {std::pair(&AnOwnerReturns, BugNamed("kOwnerOutranksTwo")),
+        std::pair(&ANewcomerHearsOfTwoVotes, BugNamed("kUnanimousAfterChange"))}) {
+    EXPECT_FALSE(play().has_value());
+    internal_planted_bug::active = bug;
+    const std::optional<Failure> failure = play();
+    internal_planted_bug::active = PlantedBug::kNone;
+    EXPECT_EQ(failure.value_or(Failure()).oracle, "one chosen value");
+  }
+}
+
 #define CASE(name, world) \
   Case { #name, BugNamed("k" #name), world }
 INSTANTIATE_TEST_SUITE_P(
     All, BugsInASmallWorld,
-    testing::Values(CASE(AcceptIgnoresPromise, kTwoWrite), CASE(AcceptNotSynced, kTwoWrite),
-                    CASE(AdoptsLowestBallot, kImpatient), CASE(AdoptsNothing, kTwoWrite),
-                    CASE(BallotReusedAfterRestart, kPowerCut), CASE(ChosenNotFrozen, kTwoWrite),
-                    CASE(RecoveryIgnoresAccepted, kLostDisk),
-                    CASE(RecoveryIgnoresPromises, kLostDisk), CASE(EveryoneOwnsFirst, kTwoWrite),
-                    CASE(FastPathAfterRestart, kMarked), CASE(FastOverPromise, kTwoWrite),
-                    CASE(FirstEntryAtOnce, kOwner), CASE(IssueAcceptTwice, kTwoWrite),
-                    CASE(IssueAcceptWithoutOwnPromise, kTwoWrite), CASE(MemoryRevealed, kTwoWrite),
-                    CASE(NoneAcceptedCounts, kTwoWrite), CASE(NoticeTakesWhatIsHeld, kTwoWrite),
-                    CASE(OwnVoteCountedEarly, kTwoWrite), CASE(OwnerByBallot, kTwoEntries),
-                    CASE(OwnerOfEarlierLife, kOwner), CASE(PendingTakenForChosen, kPowerCut),
-                    CASE(PromiseHidesValue, kTwoWrite), CASE(PromiseNotSynced, kTwoWrite),
-                    CASE(QuorumIsHalf, kTwoWrite), CASE(ReadIgnoresPending, kTwoRead),
-                    CASE(ReadWithoutMajority, kOneWritesOneReads),
-                    CASE(ReplicaCountedTwice, kTwoWrite), CASE(FirstEntryOwnedAnew, kOneAdded),
-                    CASE(ChangeBeforeTakeover, kTwoAdded),
-                    CASE(BallotReusedAfterRemoval, kOneReturns)),
+    testing::Values(
+        CASE(AcceptIgnoresPromise, kTwoWrite), CASE(AcceptNotSynced, kTwoWrite),
+        CASE(AdoptsLowestBallot, kImpatient), CASE(AdoptsNothing, kTwoWrite),
+        CASE(BallotReusedAfterRestart, kPowerCut), CASE(ChosenNotFrozen, kTwoWrite),
+        CASE(RecoveryIgnoresAccepted, kLostDisk), CASE(RecoveryIgnoresPromises, kLostDisk),
+        CASE(EveryoneOwnsFirst, kTwoWrite), CASE(FastPathAfterRestart, kMarked),
+        CASE(FastOverPromise, kTwoWrite), CASE(FirstEntryAtOnce, kOwner),
+        CASE(IssueAcceptTwice, kTwoWrite), CASE(IssueAcceptWithoutOwnPromise, kTwoWrite),
+        CASE(MemoryRevealed, kTwoWrite), CASE(NoneAcceptedCounts, kTwoWrite),
+        CASE(NoticeTakesWhatIsHeld, kTwoWrite), CASE(OwnVoteCountedEarly, kTwoWrite),
+        CASE(OwnerByBallot, kTwoEntries), CASE(OwnerOfEarlierLife, kOwner),
+        CASE(PendingTakenForChosen, kPowerCut), CASE(PromiseHidesValue, kTwoWrite),
+        CASE(PromiseNotSynced, kTwoWrite), CASE(QuorumIsHalf, kTwoWrite),
+        CASE(ReadIgnoresPending, kTwoRead), CASE(ReadWithoutMajority, kOneWritesOneReads),
+        CASE(ReplicaCountedTwice, kTwoWrite), CASE(FirstEntryOwnedAnew, kOneAdded),
+        CASE(ChangeBeforeTakeover, kTwoAdded), CASE(BallotReusedAfterRemoval, kOneReturns),
+        CASE(UnanimousByMajority, kUnanimous), CASE(UnanimousVoteGivenUp, kUnanimousTwoWrite),
+        CASE(UnanimousBallotReused, kUnanimousPowerCut)),
     [](const testing::TestParamInfo<Case>& c) { return std::string(c.param.name); });
 
 }  // namespace

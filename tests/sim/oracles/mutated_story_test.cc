@@ -14,7 +14,8 @@ namespace paxosstore::sim {
 namespace {
 
 const std::vector<Story>& Stories() {
-  static const std::vector<Story> kStories = {Story::Record(1), Story::Record(2), Story::Record(3)};
+  static const std::vector<Story> kStories = {Story::Record(1, false), Story::Record(2, false),
+                                              Story::Record(3, false), Story::Record(4, true)};
   return kStories;
 }
 

@@ -46,10 +46,12 @@ void Live(World& world, ClientPool& clients) {
 
 }  // namespace
 
-Story Story::Record(uint64_t seed) {
+Story Story::Record(uint64_t seed, bool unanimous_writes) {
   Story story;
   const WorkloadSpec spec = Contending();
-  World world(seed, ThreeNodes(spec));
+  WorldOptions options = ThreeNodes(spec);
+  options.shard.unanimous_writes = unanimous_writes;
+  World world(seed, options);
   {
     ClientPool clients(&world, spec);
     world.watch().set_tap([&story](const Report& report) { story.reports_.push_back(report); });
@@ -179,7 +181,8 @@ size_t Story::ChosenAt(const std::string& object, EntryId entry) const {
   for (const Sighting& s : At(object, entry)) {
     if (!s.durable || !s.id.has_value()) continue;
     votes[s.accepted].insert(s.node);
-    if (votes[s.accepted].size() > kNodes / 2) return s.at;
+    if (votes[s.accepted].size() > (s.accepted.IsUnanimous() ? kNodes - 1 : kNodes / 2))
+      return s.at;
   }
   return reports_.size();
 }

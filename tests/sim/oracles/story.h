@@ -20,7 +20,7 @@ class Story {
  public:
   // A short life of three nodes under contending clients; two nodes crash and come back. A pure
   // function of the seed.
-  static Story Record(uint64_t seed);
+  static Story Record(uint64_t seed, bool unanimous_writes);
 
   const std::vector<Report>& reports() const { return reports_; }
   const History& history() const { return history_; }

@@ -81,6 +81,7 @@ TEST_P(LyingLedgers, AreFoundAtTheNextSync) {
   WorldOptions options;
   options.objects = ObjectNames(spec);
   options.store.segment_bytes = 64 << 10;
+  options.shard.unanimous_writes = false;  // in that schedule a sync comes before any message
   World world(1, options);
   PowerCutProbe probe(&world, {1, 8});
   ClientPool clients(&world, spec);

@@ -63,6 +63,7 @@ class RecordedWorld : public World {
     WorldOptions options;
     options.store.segment_bytes = 64 << 10;
     options.objects = {"k"};
+    options.shard.unanimous_writes = false;  // the tests count on majorities
     return options;
   }
 

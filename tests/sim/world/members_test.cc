@@ -56,6 +56,7 @@ class Growing : public Cluster {
     WorldOptions options = Options(6, /*repair=*/true);
     options.founders = 3;
     options.shard.anti_entropy_every = anti_entropy_every;
+    options.shard.unanimous_writes = false;  // the schedules below count on prepares and majorities
     return options;
   }
 };
@@ -154,6 +155,24 @@ TEST(Members, PromisesAreTakenOver) {
   ASSERT_EQ(cluster.Make(n2, cluster.Add(n4)), "");
   ASSERT_TRUE(cluster.TakesOver(n4));
   EXPECT_EQ(promise_of(n4), promise_of(n1));
+}
+
+// As with the numbers of orders, each name is the last one of the list.
+TEST(Members, TakeOverWhileNewKeysComeFasterThanItsRate) {
+  Growing cluster;
+  int made = 100'000;
+  const auto make_some = [&] {
+    for (int i = 0; i < 23; ++i) cluster.Begin(n1, "SET order" + std::to_string(made++) + " v");
+    EXPECT_EQ(cluster.Ask(n1, "SET order" + std::to_string(made++) + " v"), "OK");
+  };
+  for (int i = 0; i < 40; ++i) make_some();
+  ASSERT_EQ(cluster.Make(n1, cluster.Add(n4)), "");
+  const Instant end = cluster.now() + Milliseconds(600);
+  const auto has_ended = [&] {
+    return cluster.CountsBy(n1) == 1 && cluster.At(n1).has_taken_over();
+  };
+  while (!has_ended() && cluster.now() < end) make_some();
+  EXPECT_TRUE(has_ended());
 }
 
 TEST(Members, ElementsThatWereTakenOverSurviveAPowerCut) {
@@ -281,6 +300,7 @@ INSTANTIATE_TEST_SUITE_P(
     testing::ValuesIn<PlantedBugCase>({
         {"kChangeBeforeTakeover", "Members.DataOutlivesAllFounders"},
         {"kTakeoverEndsEarly", "Members.DataOutlivesAllFounders"},
+        {"kTakeoverChasesNewKeys", "Members.TakeOverWhileNewKeysComeFasterThanItsRate"},
         {"kFirstEntryOwnedAnew", "Members.TheRightToTheFirstEntryEndsWithTheFirstChange"},
         {"kOlderConfigurationHeard", "Members.NobodyAnswersAReplicaThatCountsByEarlierOnes"},
         {"kConfigurationNotSynced", "Members.CountOnlyOnceTheyAreDurable"},

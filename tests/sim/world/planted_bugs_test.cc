@@ -366,7 +366,9 @@ std::string AChangeRestsOnWhatIsHere(uint64_t seed) {
 // n3 has promised something to n1, and forgets it. n1's process is killed as well, but what it sent
 // before may still be under way.
 std::string WhatWasPromisedIsPromisedAgain(uint64_t seed) {
-  Cluster cluster(3, seed, kRepair);
+  WorldOptions options = Cluster::Options(3, kRepair);
+  options.shard.unanimous_writes = false;  // n1 has to prepare
+  Cluster cluster(options, seed);
   EXPECT_EQ(cluster.Ask(n2, "SET k v"), "OK");
   cluster.RunFor(Milliseconds(300));
   std::map<NodeId, Ballot> promised;

@@ -126,9 +126,10 @@ TEST(Repair, TakesInTheKeysThatAreMadeMeanwhile) {
   host.WipeDisk();
   cluster.Start(n3);
   const Instant end = cluster.now() + Seconds(30);
-  int made = 0;  // their names come first: the lists are past them
+  int made = 999'999;  // each name comes first: the lists are past it
   while (!(host.holds() && host.generations().knows_all) && cluster.now() < end)
-    ASSERT_EQ(cluster.Ask(n1, "SET new" + std::to_string(made++) + " v"), "OK");
+    ASSERT_EQ(cluster.Ask(n1, "SET new" + std::to_string(made--) + " v"), "OK");
+  ASSERT_TRUE(host.generations().knows_all);
   const auto left = static_cast<int64_t>(host.replica().stats().objects_recovering);
   ASSERT_GT(left, 100);
   const auto is_complete = [&] { return SaysItIsComplete(cluster, n3); };
@@ -139,6 +140,30 @@ TEST(Repair, TakesInTheKeysThatAreMadeMeanwhile) {
   EXPECT_TRUE(cluster.RunUntil(is_complete, options.shard.anti_entropy_every + at_its_rate * 2));
 }
 
+// As with the numbers of orders, each name is the last one of the lists.
+TEST(Repair, VotesAgainWhileNewKeysComeFasterThanItChecks) {
+  WorldOptions options = Cluster::Options(3, /*repair=*/true);
+  options.shard.inventory_rate = 2000;
+  options.shard.anti_entropy_every = Milliseconds(50);  // its first step begins the inventory
+  options.shard.anti_entropy_objects = 1;
+  Cluster cluster(options, 1);
+  int made = 100'000;
+  const auto make_some = [&] {
+    for (int i = 0; i < 7; ++i) cluster.Begin(n1, "SET order" + std::to_string(made++) + " v");
+    EXPECT_EQ(cluster.Ask(n1, "SET order" + std::to_string(made++) + " v"), "OK");
+  };
+  for (int i = 0; i < 100; ++i) make_some();
+  ReplicaHost& host = cluster.host(n3, ShardId());
+  cluster.Crash(n3);
+  host.WipeDisk();
+  cluster.Start(n3);
+  ASSERT_TRUE(
+      cluster.RunUntil([&] { return host.holds() && host.generations().announced; }, Seconds(5)));
+  const Instant end = cluster.now() + Seconds(2);
+  while (!host.generations().knows_all && cluster.now() < end) make_some();
+  EXPECT_TRUE(host.generations().knows_all);
+}
+
 INSTANTIATE_TEST_SUITE_P(
     Repair, PlantedBugCases,
     testing::ValuesIn<PlantedBugCase>({
@@ -147,6 +172,7 @@ INSTANTIATE_TEST_SUITE_P(
          "Repair.AllDisksAreReplacedInTurnAsSoonAsEachNodeSaysItIsComplete"},
         {"kRecoveryNeedsAPause", "Repair.EndsWhileAKeyIsWrittenWithoutABreak"},
         {"kChosenPutsOffRecovery", "Repair.EndsWhileAKeyIsWrittenWithoutABreak"},
+        {"kInventoryChasesNewKeys", "Repair.VotesAgainWhileNewKeysComeFasterThanItChecks"},
         {"kNewKeysLeftToAntiEntropy", "Repair.TakesInTheKeysThatAreMadeMeanwhile"},
     }),
     PlantedBugCases::NameOf);

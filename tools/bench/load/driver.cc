@@ -176,7 +176,19 @@ void Driver::Serve(Source source, absl::FunctionRef<bool(Nanos now)> done) {
   }
 }
 
+void Driver::FeedNext(Source source, Nanos now) {
+  if (clients_[last_fed_]->outstanding() > 0) return;
+  const size_t next = (last_fed_ + 1) % clients_.size();
+  Nanos start = 0;
+  if (clients_[next]->idle()) {
+    if (!source(now, start)) return;
+    clients_[next]->Send(batch_, start);
+  }
+  last_fed_ = next;
+}
+
 void Driver::Feed(Source source, Nanos now) {
+  if (options_.in_turn) return FeedNext(source, now);
   while (!idle_.empty()) {
     Connection* client = idle_.back();
     Nanos start = 0;

@@ -44,6 +44,7 @@ class Driver {
   void Serve(Source source, absl::FunctionRef<bool(Nanos now)> done);
   // Gives idle clients the batches of the source.
   void Feed(Source source, Nanos now);
+  void FeedNext(Source source, Nanos now);
   // Waits a short time for answers and handles them.
   void Poll(Source source);
   Nanos Patience(Nanos now) const;
@@ -60,6 +61,7 @@ class Driver {
   std::vector<sockaddr_in> endpoints_;
   std::vector<std::unique_ptr<Connection>> clients_;
   std::vector<Connection*> idle_;
+  size_t last_fed_ = 0;  // with --in-turn
   std::vector<Request> batch_;
   std::vector<char> scratch_;
   Nanos due_ = 0;  // the time of the next request, at a fixed rate

@@ -43,6 +43,8 @@ void AddServer(const Command& line, Options* o, Names* names) {
 
 void AddLoad(const Command& line, Options* o, Names* names) {
   line.Number("--clients", &o->clients, "connections", 1, 20'000);
+  line.Flag("--in-turn", &o->in_turn,
+            "one client after the other; with --spread, as one client behind a load balancer");
   line.Number("--pipeline", &o->pipeline, "requests in a batch", 1, 1000);
   line.Text("--command", &names->command,
             "what the clients ask; insert sets new keys, others for each --seed")

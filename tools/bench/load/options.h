@@ -18,6 +18,7 @@ struct Options {
   std::string host = "127.0.0.1";
   std::vector<uint16_t> ports = {7001};
   bool spread = false;
+  bool in_turn = false;  // only one client has a batch under way, then the next one
   uint32_t clients = 64;
   uint32_t pipeline = 1;
   double seconds = 5;

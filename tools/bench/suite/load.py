@@ -18,7 +18,7 @@ class Generator:
         self._inserts = itertools.count(1)
 
     def run(self, system, command, clients, seconds, pipeline=1, keys=10000, value_bytes=100, spread=False, warmup=0.3, fill=False,
-            rate=0, reads=50):
+            rate=0, reads=50, in_turn=False):
         """One measurement of `system`: what the generator said, and who used the machine meanwhile."""
         words = [self.binary, "--json", "--protocol", system.protocol, "--ports", ",".join(map(str, system.ports())),
                  "--command", command, "--clients", str(clients), "--pipeline", str(pipeline), "--keys", str(keys),
@@ -26,6 +26,7 @@ class Generator:
                  "--rate", str(rate), "--reads", str(reads)]
         words += ["--seed", str(next(self._inserts))] if command == "insert" else []
         words += ["--spread"] if spread else []
+        words += ["--in-turn"] if in_turn else []
         words += [] if fill else ["--no-fill"]
         with machine.Usage(system.pids()) as usage:
             out = subprocess.run(words, capture_output=True, text=True, check=False,

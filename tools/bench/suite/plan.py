@@ -11,9 +11,11 @@ class Row:
     spread: bool = False
     keys: int = 10000
     value_bytes: int = 100
+    in_turn: bool = False
 
     def label(self):
         words = ["SET new keys" if self.command == "insert" else self.command.upper(), f"{self.clients} client" + "s" * (self.clients > 1)]
+        words[-1] += " in turn" if self.in_turn else ""
         words += [f"pipelined by {self.pipeline}"] if self.pipeline > 1 else []
         words += ["over all nodes"] if self.spread else []
         words += ["one key"] if self.keys == 1 else []
@@ -32,6 +34,7 @@ ROWS = (
     *(Row(command, clients, pipeline) for command in ("set", "get") for clients, pipeline in ((1, 1), (16, 1), (64, 1), (256, 1), (64, 16))),
     Row("incr", 64), Row("incr", 64, keys=1),
     Row("get", 64, spread=True), Row("set", 64, spread=True),
+    Row("set", 1, keys=1), Row("set", 3, spread=True, keys=1, in_turn=True),
     Row("set", 64, keys=1000, value_bytes=10 << 10), Row("get", 64, keys=1000, value_bytes=10 << 10),
     Row("insert", 1), Row("insert", 64),
 )

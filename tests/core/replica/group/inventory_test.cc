@@ -57,6 +57,20 @@ TEST(Inventory, EndsWhenEnoughOthersHaveNamedAllTheirObjects) {
   EXPECT_TRUE(replica.store().generations().knows_all);
 }
 
+TEST(Inventory, EndsOnlyWhenWhatItHasLearntIsDurable) {
+  ListingReplica replica;
+  replica.inventory.Continue();
+  replica.List(replica.network.Take<ListQuery>().at(0).second, {}, /*finished=*/true);
+  const ListQuery last = replica.network.Take<ListQuery>().at(0).second;
+  auto value = std::make_shared<Value>();
+  value->id = {n2, Incarnation(1), 1};
+  replica.Learn("k", 1, value);
+  replica.List(last, {}, /*finished=*/true);
+  EXPECT_FALSE(replica.knows_all()) << "a crash would leave no trace of k";
+  replica.Sync();
+  EXPECT_TRUE(replica.knows_all());
+}
+
 TEST(Inventory, AtItsEndObjectsThatNobodyHasAreVotedOn) {
   ListingReplica replica;
   const Object& asked_about = *replica.objects.Get("k");

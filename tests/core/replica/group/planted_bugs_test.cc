@@ -12,6 +12,7 @@ INSTANTIATE_TEST_SUITE_P(
         {"kEmptyDiskTakenForNew", "Rejoining.ANewClusterBeginsOnlyWhereAllDisksWereEmpty"},
         {"kEarlierGenerationBelieved", "Rejoining.LateMessagesOfAnEarlierGenerationAreDisregarded"},
         {"kInventoryOfOne", "Inventory.EndsWhenEnoughOthersHaveNamedAllTheirObjects"},
+        {"kInventoryEndsUnsynced", "Inventory.EndsOnlyWhenWhatItHasLearntIsDurable"},
         {"kRecoveryIgnoresAccepted", "Recovery.WaitsForAValueThatAForgottenVoteMayHaveChosen"},
         {"kRecoveryIgnoresPromises", "Recovery.AnObjectIsVotedOnOnceAllOthersHaveAnswered"},
         {"kOwnClockDecides", "ClusterTime.IsThatOfTheMiddleClock"},
@@ -23,6 +24,7 @@ INSTANTIATE_TEST_SUITE_P(
         {"kNothingScrubbed", "AntiEntropy.ReadsTheDiskBackToFindWhatHasRotted"},
         {"kUsualLearntInRepair", "RepairPace.NobodyGetsUsedToARepair"},
         {"kRepairSlowForNobody", "RepairPace.WithoutClientsNothingWaits"},
+        {"kThirdVoteAwaited", "UnanimityTest.ALateThirdVoteLeadsToAPrepare"},
     }),
     PlantedBugCases::NameOf);
 

@@ -1,0 +1,52 @@
+// Decides when a write tries the unanimous path (core/paxos/README.md). That saves the prepare, but
+// needs the slowest replica. So it is tried only while all three are expected to vote in time.
+// Nothing but speed depends on this.
+#ifndef PAXOSSTORE_CORE_REPLICA_GROUP_UNANIMITY_H_
+#define PAXOSSTORE_CORE_REPLICA_GROUP_UNANIMITY_H_
+
+#include "boost/container/flat_map.hpp"
+#include "core/paxoslog/object_log.h"
+#include "core/replica/group/members.h"
+#include "core/replica/shard_core.h"
+
+namespace paxosstore {
+
+class Unanimity {
+ public:
+  // A replica whose vote was late is not counted on for a while. That grows fourfold until it is in
+  // time.
+  static constexpr Duration kPauseLeast = Milliseconds(20), kPauseMost = Seconds(30);
+  // For a larger value a prepare costs little, and sending it again after a late vote costs much.
+  static constexpr size_t kValueBytesMax = 64 << 10;
+
+  Unanimity(ShardCore* core, const Members* members) : core_(core), members_(members) {}
+
+  // Whether the proposal of `value` should take this path.
+  bool Suits(const ObjectLog& log, const Value& value) const;
+  // How long to wait for the third vote, if two `took` so long. An ordinary round takes longer.
+  static Duration Patience(Duration took) { return took + Milliseconds(1); }
+  // The third vote has not come, `took` after the proposal.
+  void OnLate(const ObjectLog& log, Duration took);
+  // An attempt has no majority and is sent again.
+  void OnUnanswered(const ObjectLog& log);
+  // The newest entry has just been found chosen.
+  void OnChosen(const ObjectLog& log);
+
+ private:
+  struct Pause {
+    Duration length;
+    Instant until;
+  };
+  bool IsPaused(NodeId node) const;
+
+  ShardCore* core_;
+  const Members* members_;
+  boost::container::flat_map<NodeId, Pause> late_;  // whose last vote was late
+  // Until an own value is chosen again. A replica that is heard but does not hear would leave its
+  // values pending everywhere, and the others would have to finish them.
+  bool unanswered_ = false;
+};
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_CORE_REPLICA_GROUP_UNANIMITY_H_
