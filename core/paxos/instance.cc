@@ -157,7 +157,9 @@ void Instance::CheckCarriesNewest(Ballot ballot, const ValuePtr& value) const {
   for (size_t i = 0; i < group_->size; ++i) {
     if (views_[i].accepted > newest->accepted) newest = &views_[i];
   }
-  if (!newest->accepted.IsOrdinary() && NearlyUnanimous(*this) != nullptr) return;
+  if (!newest->accepted.IsOrdinary() && !PLANTED_BUG(kOwnerOutranksTwo)) {
+    if (const AcceptorState* held_by_two = NearlyUnanimous(*this)) newest = held_by_two;
+  }
   CHECK_MSG(newest->accepted.IsNone() || SameValue(value, newest->value),
             ToString(value->id) + " is proposed, but accepted was " + ToString(*newest));
 }

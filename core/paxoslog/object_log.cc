@@ -391,8 +391,9 @@ void ObjectLog::Learn(EntryId entry, ValuePtr value, Ballot ballot, Effects& fx)
   CHECK(entry > chosen_);
   // A replica that has joined since a unanimous choice may hold a value that had no prepare.
   const Ballot accepted = pending_.actual().accepted;
-  const bool is_later = accepted >= ballot && (!ballot.IsUnanimous() || accepted.IsOrdinary());
-  if (entry == pending_entry() && !ballot.IsNone() && is_later) {
+  const bool carries_it =
+      accepted == ballot || (accepted > ballot && (!ballot.IsUnanimous() || accepted.IsOrdinary()));
+  if (entry == pending_entry() && !ballot.IsNone() && carries_it) {
     CHECK_MSG(HoldsAsPending(entry, *value), "chosen at " + ToString(ballot) + ": " +
                                                  ToString(value->id) + ", but accepted " +
                                                  ToString(pending_.actual()));

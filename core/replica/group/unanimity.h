@@ -1,6 +1,6 @@
 // Decides when a write tries the unanimous path (core/paxos/README.md). That saves the prepare, but
 // needs the slowest replica. So it is tried only while all three are expected to vote in time.
-// Nothing but speed depends on this.
+// Apart from the data format, nothing but speed depends on this.
 #ifndef PAXOSSTORE_CORE_REPLICA_GROUP_UNANIMITY_H_
 #define PAXOSSTORE_CORE_REPLICA_GROUP_UNANIMITY_H_
 

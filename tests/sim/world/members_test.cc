@@ -17,10 +17,12 @@ using testing::HasSubstr;
 // Three members, and three nodes that wait. Without anti-entropy only a takeover brings them data.
 class Growing : public Cluster {
  public:
-  explicit Growing(Duration anti_entropy_every = Seconds(3600))
-      : Cluster(With(anti_entropy_every), 1) {
+  explicit Growing(Duration anti_entropy_every = Seconds(3600), bool unanimous_writes = true)
+      : Cluster(With(anti_entropy_every, unanimous_writes), 1) {
     RunFor(Milliseconds(50));
   }
+  // For schedules that count on prepares and majorities.
+  static Growing WithoutUnanimity() { return Growing(Seconds(3600), /*unanimous_writes=*/false); }
 
   Shard& At(NodeId node) { return *host(node, ShardId()).shard(); }
   uint32_t CountsBy(NodeId node) { return At(node).membership().configuration.id.value(); }
@@ -52,11 +54,11 @@ class Growing : public Cluster {
   }
 
  private:
-  static WorldOptions With(Duration anti_entropy_every) {
+  static WorldOptions With(Duration anti_entropy_every, bool unanimous_writes) {
     WorldOptions options = Options(6, /*repair=*/true);
     options.founders = 3;
     options.shard.anti_entropy_every = anti_entropy_every;
-    options.shard.unanimous_writes = false;  // the schedules below count on prepares and majorities
+    options.shard.unanimous_writes = unanimous_writes;
     return options;
   }
 };
@@ -96,7 +98,7 @@ TEST(Members, ChangesThatAreNotAllowedSayWhy) {
 TEST(Members, TheRightToTheFirstEntryEndsWithTheFirstChange) {
   std::string key = "k";
   for (int i = 0; SlotOfObject(key) != 9; ++i) key = "k" + std::to_string(i);
-  Growing cluster;
+  Growing cluster = Growing::WithoutUnanimity();
   cluster.Isolate(n2);
   ASSERT_EQ(cluster.Ask(n1, "SET " + key + " x"), "OK");
   cluster.StartAgain(n3);  // it has its vote, but does not know any more that x was chosen
@@ -143,7 +145,7 @@ TEST(Members, FoundersTakeOverFromEachOtherBeforeOneGoes) {
 }
 
 TEST(Members, PromisesAreTakenOver) {
-  Growing cluster;
+  Growing cluster = Growing::WithoutUnanimity();
   ASSERT_EQ(cluster.Ask(n2, "SET k v"), "OK");
   cluster.RunFor(Milliseconds(10));
   cluster.Begin(n1, "SET k w");
@@ -188,7 +190,7 @@ TEST(Members, ElementsThatWereTakenOverSurviveAPowerCut) {
 
 // Only nodes 3 and 4 know that node 4 is a member. Then node 3 forgets it.
 TEST(Members, ALostDiskIsToldToTheMemberThatWasJustAdded) {
-  Growing cluster;
+  Growing cluster = Growing::WithoutUnanimity();
   const MemberChange add = cluster.Add(n4);
   const std::string members = MembersObjectOf(cluster.placement(), ShardId());
   cluster.Isolate(n2);
