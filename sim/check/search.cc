@@ -298,6 +298,7 @@ bool Search::End(uint32_t index) {
     if (!CanStillMake(from, wanted)) continue;
     --budget_;
     Continue(from, detours.idle[i], slot, &detours, &kept);
+    if (steps_.IsFull()) budget_ = 0;
   }
   Close(slot);
   standings_ = kept.Take();

@@ -43,6 +43,8 @@ class Steps {
 
   // The state after the operation on `from`, or kMismatch if its answer would have been different.
   virtual StateId After(StateId from, uint32_t operation) = 0;
+  // The states take too much memory. The search ends as if its budget were used up.
+  virtual bool IsFull() const { return false; }
 };
 
 }  // namespace paxosstore::sim

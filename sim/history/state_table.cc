@@ -46,7 +46,8 @@ bool IsPlain(const Operation& operation, std::string_view name, size_t arguments
 
 }  // namespace
 
-StateTable::StateTable(const std::vector<Operation>& operations) : operations_(operations) {
+StateTable::StateTable(const std::vector<Operation>& operations, uint64_t bytes_max)
+    : operations_(operations), bytes_max_(bytes_max) {
   Intern({});
   FindTraits();
 }
@@ -81,8 +82,14 @@ void StateTable::FindTraits() {
 StateTable::StateId StateTable::Intern(model::WholeState state) {
   const auto [it, added] =
       ids_.try_emplace(ObservableBytes(state), static_cast<StateId>(states_.size()));
-  if (added) states_.push_back(std::move(state));
+  if (!added) return it->second;
+  states_.push_back(std::move(state));
+  bytes_ += 1024 + 4 * it->first.size();  // the same in every build, unlike sizeof
   return it->second;
+}
+
+bool StateTable::IsFull() const {
+  return bytes_ > bytes_max_ && states_.size() > 16 * operations_.size();
 }
 
 Span StateTable::SpanOf(uint32_t operation) const {

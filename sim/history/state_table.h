@@ -17,13 +17,15 @@ namespace paxosstore::sim {
 class StateTable : public Steps {
  public:
   // `operations` must outlive the table. The first state is that of an object that was never
-  // written.
-  explicit StateTable(const std::vector<Operation>& operations);
+  // written. The table is full when its states take about `bytes_max`, and are far more than one
+  // order of the operations needs.
+  explicit StateTable(const std::vector<Operation>& operations, uint64_t bytes_max = 512 << 20);
 
   uint32_t operations() const override { return static_cast<uint32_t>(operations_.size()); }
   Span SpanOf(uint32_t operation) const override;
   StepTraits TraitsOf(uint32_t operation) const override { return traits_[operation]; }
   StateId After(StateId from, uint32_t operation) override;
+  bool IsFull() const override;
 
   const model::WholeState& StateOf(StateId state) const { return states_[state]; }
 
@@ -32,6 +34,8 @@ class StateTable : public Steps {
   void FindTraits();
 
   const std::vector<Operation>& operations_;
+  const uint64_t bytes_max_;
+  uint64_t bytes_ = 0;
   std::vector<StepTraits> traits_;  // by operation
   std::vector<model::WholeState> states_;
   absl::flat_hash_map<std::string, StateId> ids_;  // by the observable part of the state

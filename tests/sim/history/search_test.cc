@@ -7,6 +7,7 @@
 #include "sim/history/few_unanswered.h"
 #include "sim/history/file/history_file.h"
 #include "sim/history/linearizability.h"
+#include "sim/history/state_table.h"
 #include "tests/sim/history/brute_force.h"
 #include "tests/sim/history/history_builder.h"
 
@@ -84,6 +85,17 @@ TEST(Search, IsUndecidedWhenTheBudgetIsUsedUp) {
   for (uint64_t i = 1; i <= 10; ++i) history.Unknown("APPEND k " + std::to_string(i), i);
   history.Ok("GET k", Reply::Bulk("9876543210"), {20, 21});
   EXPECT_EQ(SearchHistory(history.Build(), 1000).verdict, Verdict::kUndecided);
+}
+
+// A wrong history of a sorted set once took 10 GB within its budget.
+TEST(Search, IsUndecidedWhenItsStatesTakeTooMuchMemory) {
+  HistoryBuilder history;
+  for (uint64_t i = 1; i <= 6; ++i) history.Unknown("APPEND k " + std::to_string(i), i);
+  history.Ok("GET k", Reply::Bulk("654320"), {20, 21});
+  const std::vector<Operation> operations = history.Build();
+  StateTable roomy(operations), small(operations, /*bytes_max=*/1);
+  EXPECT_EQ(SearchLinearization(roomy, 1'000'000).verdict, Verdict::kViolation);
+  EXPECT_EQ(SearchLinearization(small, 1'000'000).verdict, Verdict::kUndecided);
 }
 
 // One key of real nodes that restarted all the time: 140 operations, many without an answer.
