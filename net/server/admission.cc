@@ -38,18 +38,26 @@ void Admission::Join(Instant now, Work turn) {
   line_.push_back({now, std::ssize(line_), std::move(turn)});
 }
 
+// Behind a long line nobody gains by an early start. Many commands at once share syncs and packets,
+// so the node fills up in waves. It does not wait long for the room: commands may hang.
 void Admission::CallSoon() {
-  if (line_.empty() || IsFull() || call_ != TimerId()) return;
-  call_ = executor_->After(Duration(), [this] {
+  if (line_.empty() || IsFull()) return;
+  const bool gathers = IsLong() && in_turns_ * busy_loops_ > options_->in_flight_max / 2;
+  if (call_ != TimerId() && (gathers || !gathering_)) return;
+  executor_->Cancel(call_);
+  gathering_ = gathers;
+  call_ = executor_->After(gathers ? kGatherMax : Duration(), [this] {
+    gathering_ = false;
     CallSome();
     call_ = TimerId();
     CallSoon();
   });
 }
 
-// Not all at once: the other nodes can work on the first commands while this one reads the next.
+// Of a short line not all at once: the other nodes can work on the first commands while this one
+// reads the next.
 void Admission::CallSome() {
-  const uint64_t enough = in_turns_ + 4 * kTurn;
+  const uint64_t enough = IsLong() ? UINT64_MAX : in_turns_ + 4 * kTurn;
   while (!line_.empty() && !IsFull() && in_turns_ < enough) {
     Work turn = std::move(line_.front().turn);
     line_.pop_front();

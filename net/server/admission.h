@@ -3,7 +3,8 @@
 //
 //   - Long pipelines share the node equally. A connection that has used up its share is not read
 //     until some of its commands are answered.
-//   - While the node is full, connections wait in a line, and each has a short turn.
+//   - While the node is full, connections wait in a line, and each has a short turn. A long line
+//     moves in waves of half the limit.
 //   - While the line takes too long, newcomers are refused at once.
 //
 // Of each connection only one turn counts towards "full". So a few long pipelines on an object that
@@ -30,6 +31,8 @@ class Admission {
  public:
   // Commands. With fewer at a time, system calls would take much of the node's time.
   static constexpr uint32_t kTurn = 16;
+  // How long a long line may stand still although there is some room.
+  static constexpr Duration kGatherMax = Milliseconds(20);
   // Of one connection.
   struct Share {
     uint32_t in_flight = 0;
@@ -59,6 +62,7 @@ class Admission {
     Work turn;
   };
   bool IsFull() const { return in_turns_ * busy_loops_ >= options_->in_flight_max; }
+  bool IsLong() const { return line_.size() * kTurn >= options_->in_flight_max; }
   void CallSoon();
   void CallSome();
 
@@ -69,6 +73,7 @@ class Admission {
   uint64_t busy_ = 0;      // connections with commands under way
   std::deque<Waiting> line_;
   TimerId call_;
+  bool gathering_ = false;  // `call_` waits for more room
 };
 
 }  // namespace paxosstore::net

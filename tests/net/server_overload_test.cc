@@ -142,6 +142,47 @@ TEST(AdmissionTest, ALineIsOverdueAsSoonAsItsPaceShowsThat) {
   EXPECT_TRUE(admission.IsOverdue(later));
 }
 
+// Has one timer, which the test lets run.
+struct OneTimer : Executor {
+  void Post(Work) override { ADD_FAILURE(); }
+  TimerId After(Duration its_delay, Work its_work) override {
+    EXPECT_TRUE(work == nullptr);
+    delay = its_delay;
+    work = std::move(its_work);
+    return TimerId(1);
+  }
+  void Cancel(TimerId timer) override {
+    if (timer != TimerId()) work = nullptr;
+  }
+  void Run() { std::exchange(work, nullptr)(); }
+
+  Duration delay;
+  Work work;
+};
+
+TEST(AdmissionTest, ALongLineMovesInWavesAndAlsoIfCommandsHang) {
+  constexpr uint32_t kMax = 256;
+  OneTimer loop;
+  ServerOptions options;
+  options.in_flight_max = kMax;
+  std::atomic<uint32_t> busy_loops = 0;
+  Admission admission(&loop, &options, &busy_loops);
+  std::vector<Admission::Share> shares(3 * kMax);
+  size_t begun = 0, ended = 0;
+  while (admission.IsOpen()) admission.Begin(shares[begun++]);
+  for (size_t i = begun; i < shares.size(); ++i)
+    admission.Join(Instant(), [&] { admission.Begin(shares[begun++]); });
+  while (ended < kMax / 2 - 1) admission.End(shares[ended++]);
+  EXPECT_EQ(loop.delay, Admission::kGatherMax);
+  admission.End(shares[ended++]);
+  EXPECT_EQ(loop.delay, Duration());
+  loop.Run();
+  EXPECT_EQ(begun - ended, kMax);
+  admission.End(shares[ended++]);
+  loop.Run();
+  EXPECT_EQ(begun - ended, kMax);
+}
+
 TEST_F(ServerTest, WhatIsAnsweredOrWaitsForElementsTakesNoRoom) {
   ServerOptions options;
   options.in_flight_max = 1;
