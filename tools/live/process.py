@@ -17,7 +17,9 @@ def _began(pid):
             fields = file.read().rsplit(")", 1)[1].split()
     except (OSError, IndexError):
         return None
-    return None if fields[0] in "ZX" else fields[19]
+    # While a thread lives on, such as one that waits for a sync, files and ports are still open.
+    state, threads, began = fields[0], int(fields[17]), fields[19]
+    return None if state in "ZX" and threads <= 1 else began
 
 
 class Process:
