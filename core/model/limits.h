@@ -10,7 +10,7 @@
 namespace paxosstore::model {
 
 // A string, and any argument of a command. Also limits the results of APPEND and SETRANGE.
-inline constexpr uint64_t kValueBytesMax = 8 << 20;
+inline constexpr uint64_t kValueBytesMax = 10 << 20;
 // An object: a key, or all keys that share a {tag}.
 inline constexpr uint64_t kObjectBytesMax = 16 << 20;
 

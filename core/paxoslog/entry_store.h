@@ -16,12 +16,12 @@
 #include <vector>
 
 #include "absl/functional/any_invocable.h"
-#include "absl/functional/function_ref.h"
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
 #include "core/base/ids.h"
 #include "core/paxos/acceptor_state.h"
 #include "core/paxoslog/generations.h"
+#include "core/paxoslog/stored_objects.h"
 #include "core/runtime/disk.h"
 
 namespace paxosstore {
@@ -103,9 +103,8 @@ struct Quarantine {
   uint64_t bytes = 0;
 };
 
-class EntryStore {
+class EntryStore : public StoredObjects {
  public:
-  virtual ~EntryStore() = default;
   // Without hooks, a store that finds damage latches: it fails from then on.
   virtual void SetHooks(EntryStoreHooks hooks) = 0;
 
@@ -182,39 +181,6 @@ class EntryStore {
   // Entries up to `upto` are not needed any more (the newest is kept anyway). Not durable: after a
   // restart some may be back.
   virtual void Release(std::string_view object, EntryId upto) = 0;
-
-  // Calls `visit` for up to `limit` objects after `after`, in ascending order of their names (by
-  // bytes). It visits all objects ever written, also those without live keys, and reads no values.
-  // One that was removed may be visited as an empty one.
-  // With an empty `after` it starts at the first object, which may be the one with an empty name.
-  struct Summary {
-    std::string_view object;
-    EntryId chosen;
-    uint32_t live_keys;
-    bool pending;              // the state of chosen+1 is not empty
-    Value::Elements elements;  // of the chosen entry
-    bool recovering;           // as in LogState
-  };
-  virtual void Visit(std::string_view after, size_t limit,
-                     absl::FunctionRef<void(const Summary&)> visit) const = 0;
-
-  // Visits up to `limit` objects with a key that may have expired by `by_s`, and passes when it
-  // expired (Unix seconds). The earliest expiry comes first. Pending values count too, because they
-  // may be chosen.
-  virtual void VisitExpired(
-      uint32_t by_s, size_t limit,
-      absl::FunctionRef<void(std::string_view object, uint32_t first_s)> visit) const = 0;
-
-  struct Counts {
-    uint64_t objects = 0;
-    uint64_t recovering = 0;  // of them, as in Summary
-    // In the newest values that the store has.
-    uint64_t live_keys = 0;
-    uint64_t expiring_keys = 0;
-  };
-  virtual Counts counts() const = 0;  // O(1)
-  // Counts::live_keys of these slots.
-  virtual uint64_t CountKeys(Slots slots) const = 0;
 };
 
 }  // namespace paxosstore

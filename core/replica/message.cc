@@ -39,6 +39,15 @@ std::string Show(const ReadReply& m) {
   return m.recovering ? text + " recovering" : text;
 }
 
+std::string Show(const std::vector<ReadQuery>& queries) {
+  std::string text;
+  for (const ReadQuery& query : queries)
+    text += (text.empty() ? "" : ", ") + query.object + " at " + ToString(query.chosen);
+  return text;
+}
+std::string Show(const ReadBundle& m) { return "read? " + Show(m.queries); }
+std::string Show(const UnchangedBundle& m) { return "read! unchanged: " + Show(m.queries); }
+
 std::string Show(const VersionDigest& m) {
   return "versions (" + m.after + ", " + m.upto + "] " + std::to_string(m.items.size()) +
          " objects";
@@ -125,6 +134,24 @@ std::string ToString(const Message& message) {
   std::string text = std::visit([](const auto& body) { return Show(body); }, message.body);
   if (message.configuration == ConfigurationId()) return text;
   return text + " (configuration " + ToString(message.configuration) + ")";
+}
+
+bool IsBundle(const Message& message) {
+  return std::holds_alternative<ReadBundle>(message.body) ||
+         std::holds_alternative<UnchangedBundle>(message.body);
+}
+
+std::vector<Message> Unbundle(const Message& bundle) {
+  const auto* asked = std::get_if<ReadBundle>(&bundle.body);
+  std::vector<Message> singles;
+  for (const ReadQuery& query :
+       asked != nullptr ? asked->queries : std::get<UnchangedBundle>(bundle.body).queries) {
+    Message& single = singles.emplace_back(query);
+    if (asked == nullptr) single.body = Unchanged(query);
+    single.generation = bundle.generation;
+    single.configuration = bundle.configuration;
+  }
+  return singles;
 }
 
 bool HasUnanimousBallot(const Message& message) {

@@ -34,6 +34,19 @@ struct ReadReply {
   std::optional<SentChosen> newer;
 };
 
+// Many of these questions in one message: "Has anything changed since these versions?"
+struct ReadBundle {
+  std::vector<ReadQuery> queries;
+};
+// Those of them for which the answer is no. Each of the others gets a ReadReply.
+struct UnchangedBundle {
+  std::vector<ReadQuery> queries;
+};
+// The reply that says so: the same version, and neither a promise nor a vote after it.
+inline ReadReply Unchanged(const ReadQuery& query) {
+  return {query.object, query.round, query.chosen, {}, false, std::nullopt};
+}
+
 // Anti-entropy: the sender's versions of all its objects in (after, upto], ascending. An empty
 // `upto` means no upper end.
 struct VersionDigest {
@@ -179,7 +192,8 @@ struct Message final : Payload {
   ConfigurationId configuration;  // by which the sender counts
   std::variant<PaxosMessage, ReadQuery, ReadReply, VersionDigest, ListQuery, ListReply,
                ElementsQuery, ElementsReply, RejoinQuery, RejoinReply, CompareQuery, CompareReply,
-               Heartbeat, VersionDigestReply, ForwardQuery, ForwardReply, MembersNotice>
+               Heartbeat, VersionDigestReply, ForwardQuery, ForwardReply, MembersNotice, ReadBundle,
+               UnchangedBundle>
       body;
 
   Message() = default;
@@ -193,6 +207,10 @@ struct Message final : Payload {
 const std::string* ObjectOf(const Message& message);
 // One line, for traces and test failures.
 std::string ToString(const Message& message);
+
+bool IsBundle(const Message& message);
+// What a bundle says, as a message for each object. For a receiver that knows no bundles.
+std::vector<Message> Unbundle(const Message& bundle);
 
 // Whether it reports a promise or a vote at a unanimous ballot. An older program would take that
 // for a high ordinary one, so it must not get the message.

@@ -95,7 +95,8 @@ uint64_t Objects::CountKeys(Slots slots) const {
                                live_difference_.Sum(slots));
 }
 
-void Objects::Shrink() {
+void Objects::EndTurn() {
+  queries_.Send();
   const size_t keep = BUGGIFY(kEvictAtOnce) ? 0 : core_->options.resident_objects_max;
   resident_.Shrink(keep, core_->options.resident_bytes_max, [this](Object& object) {
     if (!object.log().needs_mark() || core_->failed) return;
@@ -224,14 +225,12 @@ void Objects::Do(Object& object, ProtocolStep::Send& send) {
 }
 
 void Objects::Do(Object& object, const ProtocolStep::Ask& ask) {
-  const auto query =
-      std::make_shared<const Message>(ReadQuery{object.name, ask.round, object.log().chosen()});
   const Group& group = object.log().group();
   for (ReplicaIndex i = 0; i < group.size; ++i) {
     if (!ask.whom[i]) continue;
     if (ask.for_read) members_->ExpectAnswer(group.nodes[i]);
-    members_->distances.Ask(group.nodes[i], ask.round, core_->Now());
-    members_->Send(group.nodes[i], query);
+    members_->distances.Ask(group.nodes[i], ask.round, core_->TimeOfTurn());
+    queries_.Ask(group.nodes[i], {object.name, ask.round, object.log().chosen()});
   }
 }
 

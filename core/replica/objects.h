@@ -12,6 +12,7 @@
 #include "core/replica/group/members.h"
 #include "core/replica/group/unanimity.h"
 #include "core/replica/object.h"
+#include "core/replica/read_queries.h"
 #include "core/replica/resident_objects.h"
 #include "core/replica/shard_core.h"
 
@@ -20,7 +21,11 @@ namespace paxosstore {
 class Objects {
  public:
   Objects(ShardCore* core, Members* members)
-      : core_(core), members_(members), notices_(core, members), unanimity_(core, members) {}
+      : core_(core),
+        members_(members),
+        notices_(core, members),
+        queries_(core, members),
+        unanimity_(core, members) {}
 
   // Null after the store has failed, and if this replica does not hold the object.
   Object* Get(std::string_view name);
@@ -45,8 +50,8 @@ class Objects {
   // The state that the disk should have of the object; nothing if the object is not in memory.
   std::optional<LogState> Recall(std::string_view name);
   void Weigh(Object& object) { resident_.Weigh(object); }
-  // Evicts unused objects if there are too many.
-  void Shrink();
+  // At the end of a turn: sends its questions, and evicts unused objects if there are too many.
+  void EndTurn();
   // Another replica waits for the notice, if one is owed.
   void SendNotice(Object& object) { notices_.Send(object); }
 
@@ -79,6 +84,7 @@ class Objects {
   Members* members_;
   ResidentObjects resident_;
   CommitNotices notices_;
+  ReadQueries queries_;
   Unanimity unanimity_;
   SlotCounts live_difference_;  // of the objects in memory, to what the store counts
 };

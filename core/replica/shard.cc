@@ -19,6 +19,7 @@
 #include "core/replica/membership/reconfiguration.h"
 #include "core/replica/objects.h"
 #include "core/replica/pending_watch.h"
+#include "core/replica/read_answers.h"
 #include "core/replica/requests/requests.h"
 #include "core/replica/shard_core.h"
 
@@ -60,8 +61,8 @@ class Shard::Impl final : private ShardEvents {
   EntryStoreHooks StoreHooks();
   void ReceiveFrame(NodeId from, const Frame& frame);
   void Receive(NodeId from, const PaxosMessage& message);
-  void Receive(NodeId from, const ReadQuery& query);
   void Receive(NodeId from, const ReadReply& reply);
+  void Receive(NodeId from, const UnchangedBundle& bundle);
   void Receive(NodeId from, const ForwardQuery& query);
   void CheckDrained();
 
@@ -71,6 +72,7 @@ class Shard::Impl final : private ShardEvents {
   DamagedFiles damaged_;
   AntiEntropy anti_entropy_;
   PendingWatch pending_;
+  ReadAnswers answers_;
   bool takes_part_ = false;
   bool draining_ = false;
   absl::AnyInvocable<void() &&> drained_;
@@ -92,7 +94,8 @@ Shard::Impl::Impl(Context context, const ShardOptions& options)
       inventory_(&core, &members, &objects, &recovery),
       damaged_(&core, &members, &objects),
       anti_entropy_(&core, &members, &objects, &elements, &recovery, &inventory_, &damaged_),
-      pending_(&core, &objects) {
+      pending_(&core, &objects),
+      answers_(&core, &members, &objects) {
   core.seam.network->SetHandler([this, alive = core.alive](NodeId from, const Frame& frame) {
     if (*alive) ReceiveFrame(from, frame);
   });
@@ -132,7 +135,7 @@ void Shard::Impl::TakePart() {
 void Shard::Impl::OnTurnEnd() {
   if (!core.failed) members.CheckInvariants();
   if (core.repair.TakeNews() && !core.failed) heartbeats_.SendAll();
-  objects.Shrink();
+  objects.EndTurn();
   if (draining_) CheckDrained();
   requests.queue.HandOutResults();
 }
@@ -203,8 +206,10 @@ void Shard::Impl::ReceiveFrame(NodeId from, const Frame& frame) {
     Shard::Impl* shard;
     NodeId from;
     void operator()(const PaxosMessage& m) const { shard->Receive(from, m); }
-    void operator()(const ReadQuery& m) const { shard->Receive(from, m); }
+    void operator()(const ReadQuery& m) const { shard->answers_.Receive(from, m); }
     void operator()(const ReadReply& m) const { shard->Receive(from, m); }
+    void operator()(const ReadBundle& m) const { shard->answers_.Receive(from, m); }
+    void operator()(const UnchangedBundle& m) const { shard->Receive(from, m); }
     void operator()(const VersionDigest& m) const { shard->anti_entropy_.Receive(from, m); }
     void operator()(const VersionDigestReply& m) const { shard->anti_entropy_.Receive(m); }
     void operator()(const ListQuery& m) const { shard->inventory_.Receive(from, m); }
@@ -243,15 +248,15 @@ void Shard::Impl::Receive(NodeId from, const PaxosMessage& message) {
   if (!held_before || entry_before != object->log().pending_entry()) pending_.Watch(*object);
 }
 
-void Shard::Impl::Receive(NodeId from, const ReadQuery& query) {
-  const Object* object = objects.Get(query.object);
-  if (object == nullptr) return;
-  members.Send(from, std::make_shared<const Message>(object->protocol.Answer(query)));
+void Shard::Impl::Receive(NodeId from, const UnchangedBundle& bundle) {
+  for (const ReadQuery& query : bundle.queries) {
+    if (!core.failed && members.groups.Share(from, query.object)) Receive(from, Unchanged(query));
+  }
 }
 
 void Shard::Impl::Receive(NodeId from, const ReadReply& reply) {
   members.HearAnswer(from);
-  members.distances.HearAnswer(from, reply.round, core.Now());
+  members.distances.HearAnswer(from, reply.round, core.TimeOfTurn());
   Object* object = objects.Find(reply.object);
   if (object == nullptr) return;
   ProtocolStep step;

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <exception>
 #include <memory>
+#include <optional>
 #include <utility>
 
 #include "core/replica/group/repair_pace.h"
@@ -42,6 +43,11 @@ struct ShardCore {
   ShardCore& operator=(const ShardCore&) = delete;
 
   Instant Now() const { return seam.clock->Now(); }
+  // The same throughout a turn, and cheaper: one turn may serve hundreds of requests.
+  Instant TimeOfTurn() {
+    if (turn_depth == 0 || !time_of_turn.has_value()) time_of_turn = Now();
+    return *time_of_turn;
+  }
   // The number of a question. It was never used before, not even by an earlier incarnation.
   uint64_t NextRound() { return ++last_round; }
   // How long to rest after a piece of repair that `took` so long, and with its rest may take no
@@ -67,6 +73,7 @@ struct ShardCore {
   uint64_t last_round = 0;
   bool failed = false;
   int turn_depth = 0;
+  std::optional<Instant> time_of_turn;
   std::shared_ptr<bool> alive;  // false after the shard is destroyed: late completions check this
 };
 
@@ -74,7 +81,9 @@ struct ShardCore {
 // callback may submit the next request, and must not find an object in the middle of a step.
 class Turn {
  public:
-  explicit Turn(ShardCore* core) : core_(core) { ++core_->turn_depth; }
+  explicit Turn(ShardCore* core) : core_(core) {
+    if (core_->turn_depth++ == 0) core_->time_of_turn.reset();
+  }
   // Under a simulator a failed CHECK throws (SetCheckFailureHandler), also in here. If an exception
   // is already in flight, the shard is broken and does nothing more.
   ~Turn() noexcept(false) {

@@ -126,6 +126,9 @@ bool FrameWriter::Add(const Message& message) {
     AppendFrequent(message, frames_);
     return true;
   }
+  if (version_ < kProtocolOfBundles && IsBundle(message)) {
+    return std::ranges::all_of(Unbundle(message), [this](const Message& one) { return Add(one); });
+  }
   scratch_->Clear();
   ToWire(message, *scratch_);
   const size_t size = scratch_->ByteSizeLong();

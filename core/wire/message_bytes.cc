@@ -11,6 +11,7 @@
 namespace paxosstore {
 
 void MessageBytes::Encode(const Message& message, std::string* frames) {
+  writer_.Speak(IsBundle(message) ? kProtocolOfBundles : kOldestProtocolVersion);
   CHECK(writer_.Add(message));
   writer_.Take(frames);
   while (writer_.bytes() > 0) {  // it goes in pieces

@@ -17,7 +17,8 @@ namespace paxosstore {
 
 class MessageBytes {
  public:
-  // Replaces `*frames`. REQUIRES: the message is not longer than a frame may be.
+  // Replaces `*frames`, in the oldest version of the protocol that has the message. REQUIRES: the
+  // message is not longer than a frame may be.
   void Encode(const Message& message, std::string* frames);
   // `frames` is all that Encode has made of one message. The error says what is damaged.
   absl::StatusOr<std::shared_ptr<const Message>> Decode(std::string_view frames);

@@ -61,6 +61,14 @@ absl::Status Read(const wire::ReadQuery& in, ReadQuery& out) {
   return absl::OkStatus();
 }
 
+template <typename Bundle>
+absl::Status Read(const wire::Bundle& in, Bundle& out) {
+  out.queries.reserve(static_cast<size_t>(in.queries_size()));
+  for (const wire::ReadQuery& query : in.queries())
+    RETURN_IF_ERROR(Read(query, out.queries.emplace_back()));
+  return absl::OkStatus();
+}
+
 absl::Status Read(const wire::ReadReply& in, ReadReply& out) {
   out.object = in.object();
   out.round = in.round();
@@ -214,13 +222,16 @@ int BodiesOf(const wire::Message& in) {
          int{in.has_elements_query()} + int{in.has_elements_reply()} + int{in.has_rejoin_query()} +
          int{in.has_rejoin_reply()} + int{in.has_compare_query()} + int{in.has_compare_reply()} +
          int{in.has_heartbeat()} + int{in.has_version_digest_reply()} +
-         int{in.has_forward_query()} + int{in.has_forward_reply()} + int{in.has_members_notice()};
+         int{in.has_forward_query()} + int{in.has_forward_reply()} + int{in.has_members_notice()} +
+         int{in.has_read_bundle()} + int{in.has_unchanged_bundle()};
 }
 
 absl::Status ReadBody(const wire::Message& in, Message& out) {
   if (in.has_paxos()) return ReadAs<PaxosMessage>(in.paxos(), out);
   if (in.has_read_query()) return ReadAs<ReadQuery>(in.read_query(), out);
   if (in.has_read_reply()) return ReadAs<ReadReply>(in.read_reply(), out);
+  if (in.has_read_bundle()) return ReadAs<ReadBundle>(in.read_bundle(), out);
+  if (in.has_unchanged_bundle()) return ReadAs<UnchangedBundle>(in.unchanged_bundle(), out);
   if (in.has_version_digest()) return ReadAs<VersionDigest>(in.version_digest(), out);
   if (in.has_list_query()) return ReadAs<ListQuery>(in.list_query(), out);
   if (in.has_list_reply()) return ReadAs<ListReply>(in.list_reply(), out);

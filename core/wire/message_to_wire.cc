@@ -37,6 +37,16 @@ void Set(const SentChosen& chosen, wire::SentChosen* out) {
   }
 }
 
+void Set(const ReadQuery& in, wire::ReadQuery* out) {
+  out->set_object(in.object);
+  out->set_round(in.round);
+  out->set_chosen(in.chosen.value());
+}
+
+void Set(const std::vector<ReadQuery>& in, wire::Bundle* out) {
+  for (const ReadQuery& query : in) Set(query, out->add_queries());
+}
+
 struct BodyToWire {
   wire::Message& out;
 
@@ -52,11 +62,10 @@ struct BodyToWire {
     to.mutable_claim()->set_since(in.claim->since.value());
     to.mutable_claim()->set_pause_us(in.claim->pause_us);
   }
-  void operator()(const ReadQuery& in) const {
-    wire::ReadQuery& to = *out.mutable_read_query();
-    to.set_object(in.object);
-    to.set_round(in.round);
-    to.set_chosen(in.chosen.value());
+  void operator()(const ReadQuery& in) const { Set(in, out.mutable_read_query()); }
+  void operator()(const ReadBundle& in) const { Set(in.queries, out.mutable_read_bundle()); }
+  void operator()(const UnchangedBundle& in) const {
+    Set(in.queries, out.mutable_unchanged_bundle());
   }
   void operator()(const ReadReply& in) const {
     wire::ReadReply& to = *out.mutable_read_reply();

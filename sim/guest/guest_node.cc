@@ -322,6 +322,7 @@ void Guest::Greet(const guest::Hello& simulator) {
   hello->set_moves(true);
   hello->set_holds_parts(true);
   hello->set_unanimous(true);
+  hello->set_bundles(true);
   hello->mutable_cannot_tell()->Assign(cannot_tell_.begin(), cannot_tell_.end());
   hello->set_shared_memory(shares ? simulator.shared_memory() : 0);
   if (!pipe_.Write(acts)) std::_Exit(0);  // the simulator is gone

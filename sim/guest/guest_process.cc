@@ -85,6 +85,7 @@ absl::StatusOr<std::unique_ptr<GuestProcess>> GuestProcess::Start(const std::str
   guest->moves_ = is.moves();
   guest->holds_parts_ = is.holds_parts();
   guest->unanimous_ = is.unanimous();
+  guest->bundles_ = is.bundles();
   guest->cannot_tell_.assign(is.cannot_tell().begin(), is.cannot_tell().end());
   if (is.shared_memory() != 0) guest->pipe_.Share(std::move(boxes));
   if (is.protocol() != kGuestProtocol) {

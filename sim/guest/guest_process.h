@@ -40,6 +40,7 @@ class GuestProcess {
   bool moves() const { return moves_; }
   bool holds_parts() const { return holds_parts_; }
   bool knows_unanimous_ballots() const { return unanimous_; }
+  bool knows_bundles() const { return bundles_; }
   const std::string& program() const { return program_; }
   // What the guest says that it is.
   const std::string& build() const { return build_; }
@@ -58,7 +59,8 @@ class GuestProcess {
   Pipe pipe_;
   std::string build_;
   std::vector<int> cannot_tell_;  // guest::Look::At
-  bool plays_many_ = false, moves_ = false, holds_parts_ = false, unanimous_ = false;
+  bool plays_many_ = false, moves_ = false, holds_parts_ = false, unanimous_ = false,
+       bundles_ = false;
   bool abandoned_ = false;
 };
 

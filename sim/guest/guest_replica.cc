@@ -57,6 +57,7 @@ guest::Turn GuestReplica::MakeTurn() const {
   turn.set_now_ns(seam_.clock->Now().ns);
   turn.set_wall_ms(seam_.clock->WallNow().ms);
   turn.set_free_bytes(seam_.disk->FreeBytes());
+  turn.set_bundles(true);
   return turn;
 }
 
@@ -165,13 +166,17 @@ void GuestReplica::CarryOut(const guest::Act& act) {
     }
     case guest::Act::kListen:
       return seam_.network->SetHandler([this](NodeId from, const Frame& frame) {
+        const auto deliver = [&](const Message& message) {
+          guest::Turn turn = MakeTurn();
+          turn.mutable_deliver()->set_from(from.value());
+          bytes_.Encode(message, turn.mutable_deliver()->mutable_frames());
+          Play(turn);
+        };
         const auto& message = static_cast<const Message&>(*frame);
-        // As a real link does (net/transport/outgoing.cc).
+        // As a real link does (net/transport/outgoing.cc, core/wire/codec.cc).
         if (!guest_->knows_unanimous_ballots() && HasUnanimousBallot(message)) return;
-        guest::Turn turn = MakeTurn();
-        turn.mutable_deliver()->set_from(from.value());
-        bytes_.Encode(message, turn.mutable_deliver()->mutable_frames());
-        Play(turn);
+        if (guest_->knows_bundles() || !IsBundle(message)) return deliver(message);
+        for (const Message& single : Unbundle(message)) deliver(single);
       });
     case guest::Act::kListenForBreaks:
       return seam_.network->SetBreakHandler([this](NodeId node) {

@@ -11,6 +11,7 @@ void SimulatorLink::Take(const guest::Turn& turn) {
   now_ = Instant{turn.now_ns()};
   wall_ = WallTime{turn.wall_ms()};
   free_bytes_ = turn.free_bytes();
+  knows_bundles_ = turn.bundles();
   guest::Done done;
   on_turn_(turn, &done);
   *acts_.add_acts()->mutable_done() = std::move(done);

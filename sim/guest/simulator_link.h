@@ -49,6 +49,7 @@ class SimulatorLink {
   Instant now() const { return now_; }
   WallTime wall() const { return wall_; }
   uint64_t free_bytes() const { return free_bytes_; }
+  bool knows_bundles() const { return knows_bundles_; }
 
  private:
   Pipe* const pipe_;
@@ -62,6 +63,7 @@ class SimulatorLink {
   Instant now_;
   WallTime wall_;
   uint64_t free_bytes_ = 0;
+  bool knows_bundles_ = false;
 };
 
 }  // namespace paxosstore::sim

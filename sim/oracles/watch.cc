@@ -148,6 +148,8 @@ void Watch::OnSend(NodeId from, NodeId to, const Message& message) {
     OnPaxosMessage(from, to, *paxos);
   } else if (const auto* reply = std::get_if<ReadReply>(&message.body)) {
     OnReadReply(from, *reply);
+  } else if (const auto* bundle = std::get_if<UnchangedBundle>(&message.body)) {
+    for (const ReadQuery& query : bundle->queries) OnReadReply(from, Unchanged(query));
   }
 }
 

@@ -63,6 +63,9 @@ Subject About(const PaxosMessage& m) {
 }
 Subject About(const ReadQuery& m) { return {m.object, {}}; }
 Subject About(const ReadReply& m) { return {m.object, m.chosen.Next()}; }
+Subject About(const std::vector<ReadQuery>& m) { return m.size() == 1 ? About(m[0]) : Subject(); }
+Subject About(const ReadBundle& m) { return About(m.queries); }
+Subject About(const UnchangedBundle& m) { return About(m.queries); }
 Subject About(const VersionDigest&) { return {}; }
 Subject About(const ListQuery&) { return {}; }
 Subject About(const ListReply&) { return {}; }

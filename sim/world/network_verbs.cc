@@ -27,6 +27,13 @@ struct BodySize {
   uint64_t operator()(const ReadReply& m) const {
     return m.object.size() + (m.newer.has_value() ? SizeOf(m.newer->value) : 0);
   }
+  uint64_t operator()(const std::vector<ReadQuery>& queries) const {
+    uint64_t bytes = 0;
+    for (const ReadQuery& query : queries) bytes += kItemBytes + query.object.size();
+    return bytes;
+  }
+  uint64_t operator()(const ReadBundle& m) const { return (*this)(m.queries); }
+  uint64_t operator()(const UnchangedBundle& m) const { return (*this)(m.queries); }
   uint64_t operator()(const VersionDigest& m) const {
     uint64_t bytes = m.after.size() + m.upto.size();
     for (const VersionDigest::Item& item : m.items) bytes += kItemBytes + item.object.size();

@@ -76,6 +76,16 @@ void ForgetWhatIsGone(const std::vector<LiveSegment>& segments, Directory& direc
   }
 }
 
+EntryStore::Summary Summarize(const Directory::Object& object) {
+  const ObjectState state = object.state();
+  return {object.name(),
+          state.chosen,
+          state.chosen_value.live_keys,
+          state.pending(),
+          state.chosen_value.elements,
+          state.recovering};
+}
+
 }  // namespace
 
 absl::StatusOr<LogEntryStore::Found> LogEntryStore::Read(Disk* disk, const StoreOptions& options,
@@ -463,11 +473,13 @@ void LogEntryStore::VisitExpired(uint32_t by_s, size_t limit,
 
 void LogEntryStore::Visit(std::string_view after, size_t limit,
                           absl::FunctionRef<void(const Summary&)> visit) const {
-  directory_->Visit(after, limit, [&](const Directory::Object& object) {
-    const ObjectState state = object.state();
-    visit({object.name(), state.chosen, state.chosen_value.live_keys, state.pending(),
-           state.chosen_value.elements, state.recovering});
-  });
+  directory_->Visit(after, limit,
+                    [&](const Directory::Object& object) { visit(Summarize(object)); });
+}
+
+std::optional<EntryStore::Summary> LogEntryStore::SummaryOf(std::string_view name) const {
+  const Directory::Object* object = std::as_const(*directory_).Find(name);
+  return object == nullptr ? std::nullopt : std::optional(Summarize(*object));
 }
 
 }  // namespace paxosstore::storage

@@ -61,12 +61,16 @@ class LogEntryStore : public EntryStore {
   void Release(std::string_view object, EntryId upto) override;
   void Visit(std::string_view after, size_t limit,
              absl::FunctionRef<void(const Summary&)> visit) const override;
+  std::optional<Summary> SummaryOf(std::string_view object) const override;
+  std::string_view NameOf(uint64_t number) const override {
+    return directory_->object(number).name();
+  }
   void VisitExpired(
       uint32_t by_s, size_t limit,
       absl::FunctionRef<void(std::string_view object, uint32_t first_s)> visit) const override;
   Counts counts() const override {
     return {directory_->size() - directory_->some().removed, directory_->some().recovering,
-            CountKeys(Slots()), directory_->expiring_keys()};
+            CountKeys(Slots()), directory_->expiring_keys(), directory_->size()};
   }
   uint64_t CountKeys(Slots slots) const override {
     return static_cast<uint64_t>(directory_->live_keys().Sum(slots));

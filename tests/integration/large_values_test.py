@@ -62,8 +62,8 @@ class LargeValues(unittest.TestCase):
         self.start('resend_after: "5ms"')
         for _ in range(5):
             before = self.bytes_sent()
-            self.nodes.ask(1, ("SET", "k", "x" * (8 * MIB)))
-            self.assertLess(self.bytes_sent() - before, 2.5 * 8 * MIB, "two other nodes need it")
+            self.nodes.ask(1, ("SET", "k", "x" * (10 * MIB)))
+            self.assertLess(self.bytes_sent() - before, 2.5 * 10 * MIB, "two other nodes need it")
 
     def test_no_command_makes_a_value_too_long(self):
         self.start("")

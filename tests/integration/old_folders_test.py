@@ -125,7 +125,7 @@ class OldFolders(unittest.TestCase):
         name, version = said.splitlines()[0].split(" ", 1)
         self.assertEqual(name, "paxosstored")
         self.assertRegex(version, r"\(commit .+, data format 12\)$")
-        self.assertRegex(said, r"(?m)^files: log segment 3, .*\nprotocol between nodes: 4$")
+        self.assertRegex(said, r"(?m)^files: log segment 3, .*\nprotocol between nodes: 4 to 5$")
         self.unpack("5821e22")
         nodes = [self.start(number) for number in (1, 2, 3)]
         self.assertIn(f" paxosstored {version}: node 1 ", nodes[0].stderr.readline())

@@ -265,6 +265,10 @@ constexpr BugBudget kBudgets[] = {
     {BugNamed("kInventoryChasesNewKeys"), "", 0, "sim_members_test"},
     {BugNamed("kInventoryEndsUnsynced"), "", 0, "core_replica_group_test"},
     {BugNamed("kTakeoverChasesNewKeys"), "", 0, "sim_members_test"},
+    {BugNamed("kAntiEntropyChasesNewKeys"), "", 0, "core_replica_group_test"},
+    {BugNamed("kRoundChasesNewKeys"), "", 0, "core_replica_group_test"},
+    {BugNamed("kUnchangedDespitePending"), "lossy", 20},
+    {BugNamed("kUnchangedThoughForgotten"), "wiped_disk_rejoins", 150},
 };
 
 }  // namespace

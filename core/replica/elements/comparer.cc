@@ -14,6 +14,8 @@ namespace {
 
 // Equal elements are read in about as many pieces, whatever the engine. More are not equal.
 constexpr int kPiecesMax = 4;
+// Objects that one step passes over.
+constexpr int kWithoutElementsMax = 1024;
 
 }  // namespace
 
@@ -21,7 +23,7 @@ void Comparer::CompareSome() {
   piece_.round = 0;  // whoever has not answered by now will not
   if (PLANTED_BUG(kElementsNotCompared) || (piece_.upto.empty() && !NextObject())) return;
   const std::string after = std::exchange(piece_.upto, {});
-  Object* object = objects_->Get(*piece_.object);
+  Object* object = objects_->Get(piece_.object);
   if (object == nullptr || applier_->BringUp(*object) != Applier::Level::kCurrent) return;
   const StorageEngine& engine = *core_->seam.engine;
   piece_.entry = engine.Applied(object->name);
@@ -39,16 +41,16 @@ void Comparer::CompareSome() {
                              object->name, piece_.round, piece_.entry, after, piece_.upto}));
 }
 
-// False at the end: the next step begins anew.
+// False if none with elements comes soon, and at the end of the round.
 bool Comparer::NextObject() {
-  std::optional<std::string>& object = piece_.object;
-  std::optional<std::string> next;
-  // The first object of all may have the empty name.
-  core_->seam.engine->Visit(object.value_or(""), 2, [&](std::string_view name, EntryId) {
-    if (!next.has_value() && name != object) next = name;
-  });
-  object = std::move(next);
-  return object.has_value();
+  for (int passed = 0; passed < kWithoutElementsMax; ++passed) {
+    const std::optional<std::string_view> name = round_.Next(*core_->seam.store);
+    if (!name.has_value()) break;
+    if (core_->seam.engine->Applied(*name) == EntryId()) continue;
+    piece_.object = *name;
+    return true;
+  }
+  return false;
 }
 
 void Comparer::Receive(NodeId from, const CompareQuery& query) {
@@ -86,8 +88,8 @@ std::optional<std::vector<StorageEngine::Change>> Comparer::Read(Object& object,
 
 void Comparer::Receive(NodeId from, const CompareReply& reply) {
   if (piece_.round == 0 || piece_.round != reply.round) return;
-  if (!members_->groups.Share(from, *piece_.object)) return;
-  const Group& group = *members_->groups.Of(*piece_.object);
+  if (!members_->groups.Share(from, piece_.object)) return;
+  const Group& group = *members_->groups.Of(piece_.object);
   if (reply.digest == piece_.digest) {
     SOMETIMES(kElementsCompared);
     return;
@@ -98,9 +100,9 @@ void Comparer::Receive(NodeId from, const CompareReply& reply) {
   if (static_cast<size_t>(agree) < group.Majority()) return;
   piece_.round = 0;
   if (core_->seam.observer != nullptr) {
-    core_->seam.observer->OnElementsDiffer(*piece_.object, piece_.entry);
+    core_->seam.observer->OnElementsDiffer(piece_.object, piece_.entry);
   }
-  Object* object = objects_->Get(*piece_.object);
+  Object* object = objects_->Get(piece_.object);
   if (object == nullptr) return;
   copier_->Replace(*object, absl::DataLossError("a majority holds other elements"));
 }

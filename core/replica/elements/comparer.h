@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "core/replica/elements/copier.h"
+#include "core/replica/object_round.h"
 
 namespace paxosstore {
 
@@ -35,7 +36,7 @@ class Comparer {
 
   // The current piece of an object's elements; none while `round` is 0.
   struct Piece {
-    std::optional<std::string> object;  // none: start with the first object
+    std::string object;
     std::string upto;  // the end of this piece; the next one continues after it. Empty: the end of
                        // the object
     uint64_t round = 0;
@@ -49,6 +50,7 @@ class Comparer {
   Objects* objects_;
   Applier* applier_;
   Copier* copier_;
+  ObjectRound round_;
   Piece piece_;
 };
 

@@ -20,8 +20,6 @@ constexpr Duration kRestMax = Milliseconds(100);
 constexpr uint32_t kMuch = 16;
 // Of the objects whose votes are to be recovered, for whoever has to find out why.
 constexpr ptrdiff_t kNamed = 5;
-// What a step may read back, give or take an object. Whoever reads more pauses for it.
-constexpr uint64_t kScrubbedAtOnce = uint64_t{4} << 20;
 // Objects that are read, or given to another replica, before clients have a turn.
 constexpr size_t kReadAtOnce = 32;
 constexpr size_t kAnsweredAtOnce = 16;
@@ -36,7 +34,7 @@ void AntiEntropy::Start() {
       BUGGIFY(kAntiEntropyAtOnce) ? Milliseconds(1) : core_->options.anti_entropy_every;
   core_->seam.executor->After(pause, core_->Guarded([this] {
     if (!std::exchange(step_.hurried, false) && !step_.reading) NextStep();
-    if (!core_->failed) Scrub();
+    if (!core_->failed) scrubber_.Step();
     if (!core_->failed) elements_->comparer.CompareSome();
     if (!core_->failed) Start();
   }));
@@ -68,6 +66,7 @@ void AntiEntropy::Read(VersionDigest digest, size_t left) {
   Mend(page);
   if (core_->failed) return;
   left -= std::min(left, page.seen);
+  round_.expected -= static_cast<int64_t>(page.seen);
   digest.upto = page.upto;
   UseMemory(page.items);
   std::ranges::move(page.items, std::back_inserter(digest.items));
@@ -76,9 +75,13 @@ void AntiEntropy::Read(VersionDigest digest, size_t left) {
 }
 
 void AntiEntropy::BeginRound() {
-  const bool few = round_.differing < kMuch + core_->seam.store->counts().objects / 1000;
+  const EntryStore::Counts counts = core_->seam.store->counts();
+  const bool few = round_.differing < kMuch + counts.objects / 1000;
   core_->stats.objects_behind = few ? 0 : round_.differing;
-  round_ = {.differing = 0, .is_first = false, .found_little = few && !round_.is_first};
+  round_ = {.differing = 0,
+            .expected = static_cast<int64_t>(counts.numbered),
+            .is_first = false,
+            .found_little = few && !round_.is_first};
   damaged_->Look();
 }
 
@@ -203,27 +206,6 @@ uint32_t AntiEntropy::Settle() {
   return begun;
 }
 
-// Reads a few objects back from the disk, so that what has rotted is found while the others are
-// whole.
-void AntiEntropy::Scrub() {
-  if (PLANTED_BUG(kNothingScrubbed)) return;
-  scrubbed_bytes_ -= std::min(scrubbed_bytes_, kScrubbedAtOnce);
-  if (scrubbed_bytes_ > 0) return;
-  std::vector<std::string> names;
-  const size_t objects = std::max<size_t>(core_->options.scrub_objects, 1);
-  core_->seam.store->Visit(scrub_cursor_, objects,
-                           [&](const EntryStore::Summary& s) { names.emplace_back(s.object); });
-  scrub_cursor_ = names.size() < objects ? std::string() : names.back();
-  // A turn for each: some are large.
-  for (std::string& name : names) {
-    core_->seam.executor->Post(core_->Guarded([this, name = std::move(name)] {
-      if (scrubbed_bytes_ >= kScrubbedAtOnce || members_->groups.Of(name) == nullptr) return;
-      scrubbed_bytes_ += core_->seam.store->Scrub(name);
-      if (scrubbed_bytes_ >= kScrubbedAtOnce) scrub_cursor_ = name;  // the others come next
-    }));
-  }
-}
-
 // --- what the others tell
 
 void AntiEntropy::Receive(NodeId from, const VersionDigest& digest) {
@@ -321,13 +303,16 @@ void AntiEntropy::Receive(const VersionDigestReply& reply) {
   if (step_.awaited > 0 && --step_.awaited > 0) return;
   const uint32_t found = std::exchange(step_.differing, 0) + Settle();
   const bool much = !round_.found_little || found >= kMuch || (found > 0 && BUGGIFY(kHurryForOne));
-  if (much && !core_->failed && !PLANTED_BUG(kAntiEntropyNeverHurries))
-    HurryOn(/*repairs=*/found > 0);
+  // New keys may come faster than the usual steps take them in. The round would never end.
+  const bool overdue =
+      round_.expected < 0 && !cursor_.empty() && !PLANTED_BUG(kAntiEntropyChasesNewKeys);
+  if ((much || overdue) && !core_->failed && !PLANTED_BUG(kAntiEntropyNeverHurries))
+    HurryOn(/*repairs=*/found > 0 || !much);
 }
 
-// Where there is much to mend, or nobody knows yet whether there is, the next step does not wait
-// for its time, but only until what this one has brought is durable: as fast as the links and the
-// disk, and never faster.
+// Where there is much to mend, or nobody knows yet whether there is, or the round is overdue, the
+// next step does not wait for its time, but only until what this one has brought is durable: as
+// fast as the links and the disk, and never faster.
 void AntiEntropy::HurryOn(bool repairs) {
   SOMETIMES(kAntiEntropyHurried);
   step_.hurried = true;

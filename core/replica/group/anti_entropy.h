@@ -17,6 +17,7 @@
 #include "core/replica/group/inventory.h"
 #include "core/replica/group/members.h"
 #include "core/replica/group/recovery.h"
+#include "core/replica/group/scrubber.h"
 #include "core/replica/objects.h"
 
 namespace paxosstore {
@@ -31,7 +32,8 @@ class AntiEntropy {
         elements_(elements),
         recovery_(recovery),
         inventory_(inventory),
-        damaged_(damaged) {}
+        damaged_(damaged),
+        scrubber_(core, members) {}
 
   // Starts the repeated steps.
   void Start();
@@ -74,7 +76,6 @@ class AntiEntropy {
   NodeId ChoosePeer(const Group& group);
   void Mend(const Page& page);
   bool MarkOrNote(const std::string& name);
-  void Scrub();
   uint32_t Settle();
   void HurryOn(bool repairs);
   void Compare(NodeId from, VersionDigest digest, Page ours);
@@ -90,11 +91,10 @@ class AntiEntropy {
   Recovery* recovery_;
   Inventory* inventory_;
   DamagedFiles* damaged_;
+  Scrubber scrubber_;
 
   std::string cursor_;  // the last object that was sent; empty: the next round over all objects
                         // starts
-  std::string scrub_cursor_;
-  uint64_t scrubbed_bytes_ = 0;  // beyond what earlier steps were allowed
   struct {
     Instant begun;
     uint64_t number = 0;
@@ -106,6 +106,7 @@ class AntiEntropy {
   } step_;                               // the last one
   struct {
     uint64_t differing = 0;  // differing objects since the start of the round
+    int64_t expected = 0;    // objects at its start, less those that it has seen
     bool is_first = true;
     bool found_little = false;
   } round_;  // the round over all objects

@@ -43,7 +43,7 @@ void Members::Regroup(Configuration next) {
     if (node == core_->seam.self) continue;
     // Only neighbours send heartbeats.
     peers_[node] =
-        groups.IsNeighbour(node) ? peers_before.at(node) : Peer{.heard_at = core_->Now()};
+        groups.IsNeighbour(node) ? peers_before.at(node) : Peer{.heard_at = core_->TimeOfTurn()};
     spoken_as[node] = spoken_before.contains(node) ? spoken_before.at(node) : generations.own;
   }
   groups.Regroup(configuration, core_->seam.self);
@@ -95,14 +95,14 @@ void Members::SendToOthers(const Group& group, const Frame& frame) {
 void Members::ExpectAnswer(NodeId whom) {
   Peer& peer = peers_.at(whom);
   if (peer.owes_answer && peer.unanswered_at.has_value()) return;
-  const Instant now = core_->Now();
+  const Instant now = core_->TimeOfTurn();
   if (!std::exchange(peer.owes_answer, true)) peer.asked_at = now;
   if (!peer.unanswered_at.has_value()) peer.unanswered_at = now;
 }
 
 void Members::Hear(NodeId from) {
   Peer& peer = peers_.at(from);
-  peer.heard_at = core_->Now();
+  peer.heard_at = core_->TimeOfTurn();
   if (std::exchange(peer.owes_answer, false)) patience_.Note(from, peer.heard_at - peer.asked_at);
 }
 
@@ -110,7 +110,7 @@ bool Members::Hear(NodeId from, Generation generation, const Heartbeat& beat) {
   Peer& peer = peers_.at(from);
   peer.met = true;
   peer.unanswered_at.reset();  // it gets another chance
-  peer.heard_at = core_->Now();
+  peer.heard_at = core_->TimeOfTurn();
   peer.hears_us = beat.hears;
   peer.votes = beat.votes && generation == generations.Of(from);
   peer.has_room = beat.has_room;
@@ -122,14 +122,14 @@ bool Members::IsSilent(NodeId node, Duration queue_time) const {
   const auto found = peers_.find(node);
   if (found == peers_.end()) return false;
   const Peer& peer = found->second;
-  const bool is_late =
-      peer.owes_answer && core_->Now() - peer.asked_at > std::max(patience_.For(node), queue_time);
+  const bool is_late = peer.owes_answer && core_->TimeOfTurn() - peer.asked_at >
+                                               std::max(patience_.For(node), queue_time);
   return !peer.votes || is_late || !core_->seam.network->Connected(node);
 }
 
 ReplicaSet Members::Silent(const Group& group) const {
   const Duration queue_time = QueueTime(*this, group, core_->options);
-  const Instant long_ago = core_->Now() - std::max(kAnswerTimeMost, queue_time);
+  const Instant long_ago = core_->TimeOfTurn() - std::max(kAnswerTimeMost, queue_time);
   ReplicaSet silent;
   for (ReplicaIndex i = 0; i < group.size; ++i) {
     if (i == group.self) continue;
@@ -151,7 +151,7 @@ Duration Members::AnswerTime(const Group& group) const {
 
 Duration Members::RoundTrip(const Group& group) const {
   absl::InlinedVector<Duration, kReplicasMax> trips = {Duration()};  // to itself
-  const Instant overdue = core_->Now() - core_->options.resend_after;
+  const Instant overdue = core_->TimeOfTurn() - core_->options.resend_after;
   for (const NodeId node : group.Nodes()) {
     const std::optional<Duration> trip = distances.To(node, overdue);
     if (trip.has_value() && core_->seam.network->Connected(node)) trips.push_back(*trip);
@@ -161,7 +161,8 @@ Duration Members::RoundTrip(const Group& group) const {
 }
 
 bool Members::Hears(NodeId node) const {
-  return core_->Now() - peers_.at(node).heard_at < core_->options.heartbeat_every * kMissedMax;
+  return core_->TimeOfTurn() - peers_.at(node).heard_at <
+         core_->options.heartbeat_every * kMissedMax;
 }
 
 uint32_t Members::CountPeers(const Group& group, bool (*counts)(const Peer&)) const {
@@ -187,7 +188,7 @@ bool Members::SurelyVotes(NodeId node) const {
     return peers_.contains(node) && core_->seam.network->Connected(node);
   const Peer& peer = peers_.at(node);
   return peer.met && peer.hears_us && peer.votes && core_->seam.network->Connected(node) &&
-         core_->Now() - peer.heard_at < core_->options.heartbeat_every * 2;
+         core_->TimeOfTurn() - peer.heard_at < core_->options.heartbeat_every * 2;
 }
 
 bool Members::AllTakeWrites(const Group& group) const {

@@ -112,7 +112,7 @@ class LoneReplica : public LoneMachine, public ShardEvents {
   Object& Learn(const std::string& object, uint64_t entry, ValuePtr value);
 
   // What parts report. A test passes it on to the parts that it has.
-  void OnTurnEnd() override {}
+  void OnTurnEnd() override { objects.EndTurn(); }
   void OnFailure() override {}
   void OnForgotten() override {}
   void OnVoting() override { ++told_voting; }

@@ -13,10 +13,10 @@ TEST(Objects, OneThatComesBackIntoMemoryHasItsPendingEntry) {
   options.shard.resident_objects_max = 0;
   LoneReplica replica(options);
   replica.Accept("k", 1, storage::MakeValue(1, "v"));
-  replica.objects.Shrink();
+  replica.objects.EndTurn();
   EXPECT_NE(replica.objects.Peek("k"), nullptr) << "its write is not durable yet";
   replica.Sync();
-  replica.objects.Shrink();
+  replica.objects.EndTurn();
   ASSERT_EQ(replica.objects.Peek("k"), nullptr);
   EXPECT_TRUE(replica.objects.Get("k")->log().HoldsPendingValue());
 }

@@ -7,6 +7,8 @@ INSTANTIATE_TEST_SUITE_P(
     Shard, PlantedBugCases,
     testing::ValuesIn<PlantedBugCase>({
         {"kPendingNotLoaded", "Objects.OneThatComesBackIntoMemoryHasItsPendingEntry"},
+        {"kUnchangedDespitePending", "ReadAnswers.AVoteAtTheNextEntryIsAChange"},
+        {"kUnchangedThoughForgotten", "ReadAnswers.WhoMayHaveForgottenAVoteVouchesForNothing"},
         {"kNoticeOvertakesValue", "Objects.TheNoticeOfALargeValueWaitsUntilThatHasLeft"},
         {"kLargeSentAgain", "Objects.ALargeValueIsNotSentAgainWhileItIsUnderWay"},
         {"kMarkedOnlyWhenFull", "Objects.TheStoreHearsAtOnceWhatIsChosenIfThatGivesItRoom"},

@@ -52,6 +52,7 @@ std::string ErrorOf(const std::string& payload) {
 
 TEST(CodecTest, EveryKindOfMessageSurvivesTheTripInOneFrame) {
   FrameWriter writer;
+  writer.Speak(kProtocolVersion);
   std::vector<Message> sent = AllKinds();
   // With what releases before 0.3.0 leave out.
   sent.emplace_back(ListQuery{UINT64_MAX, "after", 7, true});
@@ -71,6 +72,7 @@ TEST(CodecTest, EveryKindOfMessageSurvivesTheTripInOneFrame) {
 // next.
 TEST(CodecTest, ReusedBuffersLeakNothingIntoTheNextMessage) {
   FrameWriter writer;
+  writer.Speak(kProtocolVersion);
   PacketReader reader;
   const std::vector<Message> all = AllKinds();
   for (size_t a = 0; a < all.size(); ++a) {
@@ -177,6 +179,7 @@ TEST(CodecTest, UnknownFieldsAreIgnored) {
 // A payload with a right checksum but damaged contents: any outcome but a crash.
 TEST(CodecTest, NoMutationOfAPacketCrashesTheDecoder) {
   FrameWriter writer;
+  writer.Speak(kProtocolVersion);
   for (const Message& message : AllKinds()) ASSERT_TRUE(writer.Add(message));
   const std::string good = Payloads(Frames(writer)).at(0);
   PacketReader reader;
@@ -250,6 +253,24 @@ TEST(CodecTest, FramesAreInTheVersionThatBothKnow) {
   writer.Take(&second);
   EXPECT_EQ(first[4], kOldestProtocolVersion) << "before anything is known of the other end";
   EXPECT_EQ(second[4], kProtocolVersion + 1);
+}
+
+TEST(CodecTest, WhoKnowsNoBundlesGetsTheirParts) {
+  const ReadQuery k{"k", 1, EntryId(2)}, l{"l", 3, EntryId()};
+  const auto stamped = [](auto body) {
+    Message message(std::move(body));
+    message.generation = Generation(4);
+    message.configuration = ConfigurationId(5);
+    return message;
+  };
+  FrameWriter writer, expected;
+  ASSERT_TRUE(writer.Add(stamped(ReadBundle{{k, l}})) && writer.Add(stamped(UnchangedBundle{{k}})));
+  ASSERT_TRUE(expected.Add(stamped(k)) && expected.Add(stamped(l)) &&
+              expected.Add(stamped(ReadReply{"k", 1, EntryId(2), {}, false, {}})));
+  std::string frames, expected_frames;
+  writer.Take(&frames);
+  expected.Take(&expected_frames);
+  EXPECT_EQ(frames, expected_frames);
 }
 
 TEST(CodecTest, WhoDoesNotNameItsVersionsHasTheFirstOnes) {

@@ -55,14 +55,14 @@ std::vector<std::string> ReadAll(std::string_view bytes) {
 }
 
 TEST(FrameTest, HeaderIsTheDocumentedBytes) {
-  EXPECT_EQ(FrameOf("abc"), std::string("PSX1"
-                                        "\x04\x00"
-                                        "\x00\x00"
-                                        "\x03\x00\x00\x00"
-                                        "\xB7\x3F\x4B\x36"
-                                        "\x93\xF1\xC1\x20"
-                                        "abc",
-                                        23));
+  EXPECT_EQ(FrameOf("abc", 4), std::string("PSX1"
+                                           "\x04\x00"
+                                           "\x00\x00"
+                                           "\x03\x00\x00\x00"
+                                           "\xB7\x3F\x4B\x36"
+                                           "\x93\xF1\xC1\x20"
+                                           "abc",
+                                           23));
 }
 
 TEST(FrameTest, SeveralFramesOfOneReadComeInOrder) {
@@ -107,7 +107,7 @@ TEST(FrameTest, ErrorsSayWhatAndWhere) {
   EXPECT_EQ(ReadAll("GET / HTTP/1.1\r\nHost: x\r\n").back(),
             "error: frame at offset 0: bad magic, this is not a frame");
   EXPECT_EQ(ReadAll(FrameOf("x", 7)).back(),
-            "error: frame at offset 0: protocol version 7, this node speaks 4");
+            "error: frame at offset 0: protocol version 7, this node speaks 4 to 5");
 }
 
 TEST(FrameTest, ErrorIsForEver) {

@@ -70,6 +70,11 @@ bool Same(const ReadReply& a, const ReadReply& b) {
   return a.object == b.object && a.round == b.round && a.chosen == b.chosen &&
          a.pending == b.pending && Same(a.newer, b.newer) && a.recovering == b.recovering;
 }
+bool Same(const std::vector<ReadQuery>& a, const std::vector<ReadQuery>& b) {
+  return std::ranges::equal(a, b, [](const auto& x, const auto& y) { return Same(x, y); });
+}
+bool Same(const ReadBundle& a, const ReadBundle& b) { return Same(a.queries, b.queries); }
+bool Same(const UnchangedBundle& a, const UnchangedBundle& b) { return Same(a.queries, b.queries); }
 bool Same(const VersionDigest& a, const VersionDigest& b) {
   auto same_item = [](const auto& x, const auto& y) {
     return x.object == y.object && x.chosen == y.chosen;
@@ -227,6 +232,11 @@ std::vector<Message> AllKinds() {
                     {{200, kSlots - 1}, members.Nodes(), members.id}};
   all.emplace_back(MembersNotice{members, false}).configuration = members.id;
   all.emplace_back(ListReply{3, {"x"}, false, "y", 7, {0, 7}});
+  paxos.state = {UnanimousBallot(NodeId(2), ConfigurationId(3), Incarnation(4)), {}, nullptr};
+  all.emplace_back(paxos);
+  const std::vector<ReadQuery> queries = {{"k", 1, EntryId(2)}, {}, {"l", UINT64_MAX, EntryId(3)}};
+  all.emplace_back(ReadBundle{queries}).generation = Generation(6);
+  all.emplace_back(UnchangedBundle{queries}).configuration = members.id;
   return all;
 }
 

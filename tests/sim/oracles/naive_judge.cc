@@ -70,6 +70,8 @@ class NaiveJudge {
       if (reply->newer.has_value()) SendChosen(reply->object, *reply->newer);
       Reveal(reply->object, reply->chosen.Next(), r.from, reply->pending,
              DurableBeforeVisible::kName);
+    } else if (const auto* bundle = std::get_if<UnchangedBundle>(&r.message.body)) {
+      for (const ReadQuery& query : bundle->queries) Answer(query.object, query.chosen);
     }
   }
 

@@ -277,5 +277,39 @@ TEST(Cluster, TwoClocksThatDifferDecideNothing) {
   EXPECT_EQ(cluster.Ask(n1, "SET k v EX 10"), "OK");
 }
 
+// Node 3 has missed the last write of one key, and asks for all of them at once.
+TEST(Cluster, ManyReadsShareTheirMessagesAndEachSeesTheLastWrite) {
+  constexpr int kKeys = 20, kMissed = 7;
+  Cluster cluster;
+  const auto key = [](int i) { return "k" + std::to_string(i); };
+  for (int i = 0; i < kKeys; ++i) ASSERT_EQ(cluster.Ask(n1, "INCR " + key(i)), "(integer) 1");
+  cluster.RunFor(Milliseconds(100));
+  for (const NodeId other : {n1, n2}) cluster.network().SetBlocked(other, n3, true);
+  ASSERT_EQ(cluster.Ask(n1, "INCR " + key(kMissed)), "(integer) 2");
+  cluster.RunFor(Milliseconds(100));
+  for (const NodeId other : {n1, n2}) {
+    cluster.network().ResetConnection(other, n3);
+    cluster.network().SetBlocked(other, n3, false);
+  }
+  cluster.RunFor(Milliseconds(100));
+  size_t bundles = 0, unchanged = 0;
+  cluster.watch().set_tap([&](const Report& report) {
+    const auto* sent = std::get_if<SendReport>(&report);
+    if (sent == nullptr || !IsBundle(sent->message)) return;
+    const auto* reply = std::get_if<UnchangedBundle>(&sent->message.body);
+    reply == nullptr ? ++bundles : unchanged += reply->queries.size();
+  });
+  std::vector<Cluster::Answer> answers;
+  for (int i = 0; i < kKeys; ++i) answers.push_back(cluster.Begin(n3, "GET " + key(i)));
+  cluster.RunFor(Milliseconds(100));
+  cluster.watch().set_tap(nullptr);
+  for (int i = 0; const Cluster::Answer& answer : answers) {
+    ASSERT_TRUE(answer->has_value() && (*answer)->outcome == Outcome::kOk) << i;
+    EXPECT_EQ((*answer)->replies[0].text, i++ == kMissed ? "2" : "1");
+  }
+  EXPECT_EQ(bundles, 1u);
+  EXPECT_EQ(unchanged, kKeys - 1u);
+}
+
 }  // namespace
 }  // namespace paxosstore::sim

@@ -52,7 +52,7 @@ void AddLoad(const Command& line, Options* o, Names* names) {
   line.Number("--reads", &o->reads_percent, "percentage of reads in mix", 0, 100);
   line.Number("--keys", &o->keys, "how many keys, drawn uniformly; 1 is one hot key", 1,
               100'000'000);
-  line.Number("--value-bytes", &o->value_bytes, "size of a value", 1, 1 << 20);
+  line.Number("--value-bytes", &o->value_bytes, "size of a value", 1, 16 << 20);
   line.Real("--rate", &o->rate,
             "requests a second over all clients, evenly spaced; latencies then count from when a "
             "request was due, waiting for a free client included; 0: as fast as the answers come",

@@ -57,8 +57,8 @@ class RespDialect final : public Dialect {
       if (*one == 0) break;
       used += *one;
     }
-    std::string rest(bytes.substr(used));
-    partial_.swap(rest);
+    // A long answer must not be copied again with each of its pieces.
+    partial_.empty() ? partial_.assign(bytes.substr(used)) : partial_.erase(0, used);
     return absl::OkStatus();
   }
 

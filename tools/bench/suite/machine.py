@@ -23,6 +23,12 @@ def cpu_of(pids):
     return seconds
 
 
+def memory_of(pid):
+    """Resident bytes."""
+    with open(f"/proc/{pid}/statm", encoding="utf-8") as file:
+        return int(file.read().split()[1]) * os.sysconf("SC_PAGE_SIZE")
+
+
 def cpu_busy():
     """Processor seconds that anybody has used since the machine started, the kernel's own included."""
     with open("/proc/stat", encoding="utf-8") as file:

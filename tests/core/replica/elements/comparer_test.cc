@@ -78,5 +78,18 @@ TEST(Comparer, GoesThroughAllObjectsPieceByPiece) {
   EXPECT_EQ(pieces, "k(,a] k(a,] m(,] (,] k(,a] ");
 }
 
+TEST(Comparer, ComesBackToOldObjectsWhileNewOnesComeFaster) {
+  JudgingReplica replica;
+  replica.Learn("a string", 1, storage::MakeValue(1, "v"));
+  std::string compared;
+  for (int made = 0; made < 8; made += 2) {
+    compared += replica.Compare().object + " ";
+    for (const int i : {made, made + 1})
+      replica.Learn("m" + std::to_string(i), 1, Puts(1, "c", "3"));
+    replica.elements.ApplyAll();
+  }
+  EXPECT_EQ(compared, "k  k m0 ");
+}
+
 }  // namespace
 }  // namespace paxosstore

@@ -83,6 +83,22 @@ TEST(AntiEntropy, HurriesUntilItIsKnownThatLittleDiffers) {
   EXPECT_EQ(replica.AnswerStep(16), "abcd") << "again it has missed much";
 }
 
+// As with the numbers of orders, each new name is the last one.
+TEST(AntiEntropy, ARoundEndsWhileNewKeysComeFasterThanItsSteps) {
+  ComparingReplica replica;
+  replica.anti_entropy.Start();
+  replica.Step();
+  while (replica.AnswerStep(0) != "none") continue;
+  int made = 1000, rounds = 0;
+  for (int second = 0; second < 10; ++second) {
+    for (int i = 0; i < 5; ++i)
+      replica.Learn("order" + std::to_string(made++), 1, storage::MakeValue(1, "v"));
+    for (std::string names = replica.Step(); names != "none"; names = replica.AnswerStep(0))
+      rounds += names.starts_with("a") ? 1 : 0;
+  }
+  EXPECT_GT(rounds, 0);
+}
+
 // What n2 is told about each object, when it has sent this digest.
 std::vector<std::string> Told(ComparingReplica& replica, std::vector<VersionDigest::Item> items) {
   replica.network.TakeAll();
@@ -257,39 +273,6 @@ TEST(AntiEntropy, FinishesAPendingEntryWhoseProposerIsGone) {
   const auto asked = replica.network.Take<ReadQuery>();
   ASSERT_FALSE(asked.empty());
   EXPECT_EQ(asked[0].second.object, "a");
-}
-
-// Its object z has rotted on the disk.
-struct RottenReplica : ComparingReplica {
-  RottenReplica() : ComparingReplica({SmallSteps(), /*empty_disk=*/true, 3}) {
-    store().SetHooks({.recall = [](std::string_view) { return std::nullopt; },
-                      .on_forgotten = [this] { forgotten = true; }});
-    Learn("z", 1, storage::MakeValue(1, "precious"));
-    Sync();
-    sim::DiskModel& disk = process.disk();
-    const std::string log = *disk.DurableContents("log-000001", 0, UINT32_MAX);
-    EXPECT_TRUE(disk.FlipBit("log-000001", log.find("precious"), 3).ok());
-  }
-  bool forgotten = false;
-};
-
-TEST(AntiEntropy, ReadsTheDiskBackToFindWhatHasRotted) {
-  RottenReplica replica;
-  replica.anti_entropy.Start();
-  replica.Run(Seconds(2));
-  EXPECT_TRUE(replica.forgotten);
-}
-
-// Otherwise a few values of 8 MiB would keep the disk and the processor busy for ever.
-TEST(AntiEntropy, PausesAfterReadingALargeValue) {
-  RottenReplica replica;
-  replica.Learn("large", 1, storage::MakeValue(2, std::string(6 << 20, 'x')));
-  replica.Sync();
-  replica.anti_entropy.Start();
-  replica.Run(Milliseconds(2500));
-  EXPECT_FALSE(replica.forgotten) << "the step after `large` was to be left out";
-  replica.Run(Seconds(1));
-  EXPECT_TRUE(replica.forgotten) << "the objects after `large` come next";
 }
 
 }  // namespace

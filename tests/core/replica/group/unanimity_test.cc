@@ -104,6 +104,21 @@ TEST_F(UnanimityTest, SplitVotesLeadToAPrepareAtOnce) {
   EXPECT_EQ(replica_.core.stats.prepares, 1u);
 }
 
+TEST_F(UnanimityTest, AChangeOfMembersLeadsToAPrepareAtOnce) {
+  const Object& object = Write({});
+  Configuration next = replica_.members.configuration;
+  next.id = next.id.Next();
+  replica_.members.Regroup(next);
+  replica_.objects.Regroup();
+  EXPECT_EQ(BallotOf(object), (Ballot{1, n1}));
+}
+
+TEST_F(UnanimityTest, IsNotTriedWhereWritersCompete) {
+  replica_.objects.Get("k0")->contention.emplace();
+  replica_.Learn("k0", 1, ValueOf({n2, Incarnation(1), 1}));
+  EXPECT_FALSE(TriesUnanimous());
+}
+
 TEST_F(UnanimityTest, IsNotTriedWhileAReplicaCannotVote) {
   replica_.network.unconnected = n3;
   EXPECT_FALSE(TriesUnanimous());

@@ -25,7 +25,7 @@ TEST(Evaluator, TheFirstAnswerIsKnownAfterTheObjectHasLeftMemory) {
   ServingReplica replica(options);
   replica.AskAndExchange("INCR n", Numbered(7, 1));
   replica.Sync();
-  replica.objects.Shrink();
+  replica.objects.EndTurn();
   ASSERT_EQ(replica.objects.Peek("n"), nullptr);
   EXPECT_EQ(replica.AskAndExchange("INCR n", Numbered(7, 1)), "(integer) 1");
 }

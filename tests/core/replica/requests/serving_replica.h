@@ -52,7 +52,10 @@ class ServingReplica : public LoneReplica {
   void ChooseElsewhere(const std::string& key, uint64_t entry, const std::string& value,
                        ProposalId before = {});
 
-  void OnTurnEnd() override { requests.queue.HandOutResults(); }
+  void OnTurnEnd() override {
+    objects.EndTurn();
+    requests.queue.HandOutResults();
+  }
   void OnFailure() override { requests.RefuseAll("the store has failed"); }
   void OnLoaded(Object& object) override { elements.applier.OnLoaded(object); }
   void OnChosen(Object& object) override;

@@ -1,0 +1,65 @@
+// What a store (entry_store.h) can say about its objects without reading the disk. All of it is as
+// of the last write, durable or not.
+#ifndef PAXOSSTORE_CORE_PAXOSLOG_STORED_OBJECTS_H_
+#define PAXOSSTORE_CORE_PAXOSLOG_STORED_OBJECTS_H_
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+#include "absl/functional/function_ref.h"
+#include "core/base/ids.h"
+#include "core/base/slots.h"
+#include "core/paxos/value.h"
+
+namespace paxosstore {
+
+class StoredObjects {
+ public:
+  virtual ~StoredObjects() = default;
+
+  // Calls `visit` for up to `limit` objects after `after`, in ascending order of their names (by
+  // bytes). It visits all objects ever written, also those without live keys, and reads no values.
+  // One that was removed may be visited as an empty one.
+  // With an empty `after` it starts at the first object, which may be the one with an empty name.
+  struct Summary {
+    std::string_view object;
+    EntryId chosen;
+    uint32_t live_keys;
+    bool pending;              // the state of chosen+1 is not empty
+    Value::Elements elements;  // of the chosen entry
+    bool recovering;           // as in LogState
+  };
+  virtual void Visit(std::string_view after, size_t limit,
+                     absl::FunctionRef<void(const Summary&)> visit) const = 0;
+
+  // Of one object. None if it was never written.
+  virtual std::optional<Summary> SummaryOf(std::string_view object) const = 0;
+  // The objects that Visit knows have the numbers from 0 up to Counts::numbered. A new one gets the
+  // next number, and a start numbers all anew.
+  virtual std::string_view NameOf(uint64_t number) const = 0;
+
+  // Visits up to `limit` objects with a key that may have expired by `by_s`, and passes when it
+  // expired (Unix seconds). The earliest expiry comes first. Pending values count too, because they
+  // may be chosen.
+  virtual void VisitExpired(
+      uint32_t by_s, size_t limit,
+      absl::FunctionRef<void(std::string_view object, uint32_t first_s)> visit) const = 0;
+
+  struct Counts {
+    uint64_t objects = 0;
+    uint64_t recovering = 0;  // of them, as in Summary
+    // In the newest values that the store has.
+    uint64_t live_keys = 0;
+    uint64_t expiring_keys = 0;
+    uint64_t numbered = 0;  // objects, with those that were removed
+  };
+  virtual Counts counts() const = 0;  // O(1)
+  // Counts::live_keys of these slots.
+  virtual uint64_t CountKeys(Slots slots) const = 0;
+};
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_CORE_PAXOSLOG_STORED_OBJECTS_H_

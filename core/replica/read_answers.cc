@@ -1,0 +1,54 @@
+#include "core/replica/read_answers.h"
+
+#include <memory>
+#include <utility>
+
+#include "core/base/planted_bug.h"
+
+namespace paxosstore {
+
+void ReadAnswers::Receive(NodeId from, const ReadQuery& query) {
+  if (!IsUnchanged(query)) return AnswerInFull(from, query);
+  members_->Send(from, std::make_shared<const Message>(Unchanged(query)));
+}
+
+void ReadAnswers::Receive(NodeId from, const ReadBundle& bundle) {
+  UnchangedBundle unchanged;
+  unchanged.queries.reserve(bundle.queries.size());
+  for (const ReadQuery& query : bundle.queries) {
+    if (!members_->groups.Share(from, query.object)) continue;
+    IsUnchanged(query) ? unchanged.queries.push_back(query) : AnswerInFull(from, query);
+    if (core_->failed) return;
+  }
+  if (!unchanged.queries.empty())
+    members_->Send(from, std::make_shared<const Message>(std::move(unchanged)));
+}
+
+// Whether the full answer would be Unchanged(query). An object leaves memory only when its votes
+// are durable, so the store shows none too early.
+bool ReadAnswers::IsUnchanged(const ReadQuery& query) const {
+  EntryId chosen;
+  bool pending = false;
+  bool recovering = !core_->seam.store->generations().knows_all;
+  if (const Object* object = objects_->Peek(query.object)) {
+    chosen = object->log().chosen();
+    pending = !object->log().pending().durable().promised.IsNone();
+    recovering = object->log().recovering();
+  } else if (members_->beginning) {
+    return false;
+  } else if (const auto stored = core_->seam.store->SummaryOf(query.object)) {
+    chosen = stored->chosen;
+    pending = stored->pending;
+    recovering = stored->recovering;
+  }
+  return chosen == query.chosen && (!pending || PLANTED_BUG(kUnchangedDespitePending)) &&
+         (!recovering || PLANTED_BUG(kUnchangedThoughForgotten));
+}
+
+void ReadAnswers::AnswerInFull(NodeId to, const ReadQuery& query) {
+  const Object* object = objects_->Get(query.object);
+  if (object != nullptr)
+    members_->Send(to, std::make_shared<const Message>(object->protocol.Answer(query)));
+}
+
+}  // namespace paxosstore

@@ -1,0 +1,35 @@
+#include "core/replica/read_queries.h"
+
+#include <memory>
+#include <utility>
+
+#include "core/base/buggify.h"
+#include "core/base/sometimes.h"
+
+namespace paxosstore {
+
+void ReadQueries::Ask(NodeId whom, ReadQuery query) {
+  std::vector<ReadQuery>& queries = unsent_[whom];
+  queries.push_back(std::move(query));
+  any_ = true;
+  if (queries.size() == kBundledMax || core_->turn_depth == 0) Send(whom, queries);
+}
+
+void ReadQueries::Send() {
+  if (!std::exchange(any_, false)) return;
+  for (auto& [to, queries] : unsent_) {
+    if (!queries.empty()) Send(to, queries);
+  }
+}
+
+void ReadQueries::Send(NodeId to, std::vector<ReadQuery>& queries) {
+  if (queries.size() > 1) SOMETIMES(kReadsBundled);
+  if (queries.size() > 1 || BUGGIFY(kBundleOfOne)) {
+    members_->Send(to, std::make_shared<const Message>(ReadBundle{std::move(queries)}));
+  } else {
+    members_->Send(to, std::make_shared<const Message>(std::move(queries.front())));
+  }
+  queries.clear();
+}
+
+}  // namespace paxosstore
