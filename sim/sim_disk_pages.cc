@@ -5,6 +5,13 @@
 #include <cstring>
 
 namespace paxosstore::sim {
+namespace {
+
+// Not memcpy: where g++ knows that the length is at most a page, it replaces that call by an
+// instruction that takes long to start.
+void Copy(const char* from, uint64_t length, char* to) { std::memmove(to, from, length); }
+
+}  // namespace
 
 bool AreZeros(std::string_view bytes) {
   // It only reads, whatever its parameter says.
@@ -41,7 +48,7 @@ void SparsePages::Write(uint64_t offset, std::string_view bytes) {
                      if (length == kPageBytes && AreZeros(piece)) {
                        Zero(page * kPageBytes, kPageBytes);
                      } else {
-                       std::memcpy(Make(page).data() + in_page, piece.data(), length);
+                       Copy(piece.data(), length, Make(page).data() + in_page);
                      }
                    });
 }
@@ -75,15 +82,18 @@ void SparsePages::Clear() {
 }
 
 void SparsePages::Read(uint64_t offset, uint64_t length, char* out) const {
-  ForEachPagePiece(offset, length,
-                   [&](uint64_t page, uint64_t in_page, uint64_t piece, uint64_t done) {
-                     const PageBytes* bytes = Find(page);
-                     if (bytes == nullptr) {
-                       std::memset(out + done, 0, piece);
-                     } else {
-                       std::memcpy(out + done, bytes->data() + in_page, piece);
-                     }
-                   });
+  if (length == 0) return;
+  const uint64_t end = offset + length;
+  uint64_t at = offset;
+  const auto zeros_up_to = [&](uint64_t place) { std::memset(out + (at - offset), 0, place - at); };
+  ForEachPresent(offset / kPageBytes, (end - 1) / kPageBytes,
+                 [&](uint64_t page, const PageBytes& bytes) {
+                   const uint64_t from = std::max(at, page * kPageBytes);
+                   zeros_up_to(from);
+                   at = std::min(end, (page + 1) * kPageBytes);
+                   Copy(bytes.data() + from % kPageBytes, at - from, out + (from - offset));
+                 });
+  zeros_up_to(end);
 }
 
 void SparsePages::CopyPage(uint64_t page, const SparsePages& other) {

@@ -1,5 +1,6 @@
 #include "core/base/codec.h"
 
+#include <algorithm>
 #include <bit>
 #include <cstring>
 
@@ -8,11 +9,11 @@
 namespace paxosstore {
 
 void PutFixed32(std::string& out, uint32_t value) {
-  for (int i = 0; i < 4; ++i) out.push_back(static_cast<char>(value >> (8 * i)));
+  out.append(reinterpret_cast<const char*>(&value), sizeof(value));
 }
 
 void PutFixed64(std::string& out, uint64_t value) {
-  for (int i = 0; i < 8; ++i) out.push_back(static_cast<char>(value >> (8 * i)));
+  out.append(reinterpret_cast<const char*>(&value), sizeof(value));
 }
 
 void PutVarint(std::string& out, uint64_t value) {
@@ -46,32 +47,17 @@ void Encoder::SetLongLength(char* length, char* content) {
   at_ += size;
 }
 
-uint32_t Decoder::Fixed32() {
-  std::string_view bytes = Take(4);
-  uint32_t value = 0;
-  for (size_t i = 0; i < bytes.size(); ++i)
-    value |= uint32_t{static_cast<uint8_t>(bytes[i])} << (8 * i);
-  return value;
-}
-
-uint64_t Decoder::Fixed64() {
-  std::string_view bytes = Take(8);
-  uint64_t value = 0;
-  for (size_t i = 0; i < bytes.size(); ++i)
-    value |= uint64_t{static_cast<uint8_t>(bytes[i])} << (8 * i);
-  return value;
-}
-
 uint64_t Decoder::LongVarint() {
+  const size_t bytes_max = ok_ ? std::min(rest_.size(), kVarintBytesMax) : 0;
   uint64_t value = 0;
-  for (int shift = 0; shift < 64; shift += 7) {
-    std::string_view byte = Take(1);
-    if (byte.empty()) return 0;
-    uint64_t bits = static_cast<uint8_t>(byte[0]) & 0x7f;
-    if (shift == 63 && bits > 1) break;    // past 64 bits
-    if (shift > 0 && byte[0] == 0) break;  // overlong: each number has one encoding
-    value |= bits << shift;
-    if ((byte[0] & 0x80) == 0) return value;
+  for (size_t i = 0; i < bytes_max; ++i) {
+    const uint64_t byte = static_cast<uint8_t>(rest_[i]);
+    value |= (byte & 0x7f) << (7 * i);
+    if (byte >= 0x80) continue;
+    if (i > 0 && byte == 0) break;                    // overlong: each number has one encoding
+    if (i == kVarintBytesMax - 1 && byte > 1) break;  // past 64 bits
+    rest_.remove_prefix(i + 1);
+    return value;
   }
   ok_ = false;
   return 0;

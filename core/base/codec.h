@@ -5,11 +5,16 @@
 #ifndef PAXOSSTORE_CORE_BASE_CODEC_H_
 #define PAXOSSTORE_CORE_BASE_CODEC_H_
 
+#include <bit>
 #include <cstdint>
+#include <cstring>
 #include <string>
 #include <string_view>
 
 namespace paxosstore {
+
+// Fixed-width numbers are copied as they lie in memory.
+static_assert(std::endian::native == std::endian::little);
 
 void PutFixed32(std::string& out, uint32_t value);
 void PutFixed64(std::string& out, uint64_t value);
@@ -73,8 +78,8 @@ class Encoder {
 class Decoder {
  public:
   explicit Decoder(std::string_view bytes) : rest_(bytes) {}
-  uint32_t Fixed32();
-  uint64_t Fixed64();
+  uint32_t Fixed32() { return Fixed<uint32_t>(); }
+  uint64_t Fixed64() { return Fixed<uint64_t>(); }
   uint64_t Varint() {
     if (!ok_ || rest_.empty() || (rest_.front() & 0x80) != 0) return LongVarint();
     const auto value = static_cast<uint64_t>(rest_.front());
@@ -95,6 +100,13 @@ class Decoder {
     const std::string_view taken(rest_.data(), n);
     rest_.remove_prefix(n);
     return taken;
+  }
+  template <typename Number>
+  Number Fixed() {
+    Number value = 0;
+    const std::string_view bytes = Take(sizeof(value));
+    if (ok_) std::memcpy(&value, bytes.data(), sizeof(value));
+    return value;
   }
   uint64_t LongVarint();
 

@@ -16,6 +16,15 @@ constexpr size_t kSmallAnswerBytes = 1 << 10;
 constexpr size_t kCarriedBytesMax = 256 << 10;
 constexpr size_t kAnswerBytesMax = 4 << 20;
 
+size_t CountClientSlots(Decoder in) {
+  size_t slots = 0;
+  for (; in.ok() && !in.rest().empty(); ++slots) {
+    for (int number = 0; number < 3; ++number) in.Varint();
+    in.Bytes();
+  }
+  return slots;
+}
+
 absl::Status Malformed() {
   return absl::InvalidArgumentError("request window: malformed encoding");
 }
@@ -103,6 +112,7 @@ absl::StatusOr<RequestWindow> RequestWindow::Decode(std::string_view bytes) {
   Decoder in(bytes);
   window.floor_ = EntryId(in.Varint());
   const uint64_t proposers = in.Varint();
+  window.proposers_.reserve(std::min<uint64_t>(proposers, in.rest().size()));
   for (uint64_t i = 0; i < proposers && in.ok(); ++i) {
     ProposalId id;
     const uint64_t proposer = in.Varint();
@@ -114,6 +124,7 @@ absl::StatusOr<RequestWindow> RequestWindow::Decode(std::string_view bytes) {
     if (proposer > UINT32_MAX || !in_order) return Malformed();
     window.proposers_.push_back(id);
   }
+  window.clients_.reserve(CountClientSlots(in));
   while (in.ok() && !in.rest().empty()) {
     ClientSlot slot;
     slot.client = ClientId(in.Varint());

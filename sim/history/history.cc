@@ -23,6 +23,7 @@ History::Handle History::Start(uint32_t object, ClientId client, uint64_t sequen
 std::optional<History::Handle> History::Find(ClientId client, uint64_t sequence) const {
   if (client.value() >= by_client_.size()) return std::nullopt;
   const std::vector<Handle>& handles = by_client_[client.value()];
+  if (!handles.empty() && at(handles.back()).sequence == sequence) return handles.back();
   const auto it = std::lower_bound(
       handles.begin(), handles.end(), sequence,
       [this](Handle handle, uint64_t wanted) { return at(handle).sequence < wanted; });

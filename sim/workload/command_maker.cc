@@ -12,6 +12,7 @@ namespace {
 
 // The weight of the first object; whole numbers, so that every machine draws alike.
 constexpr uint64_t kZipfOne = 1'000'000'000;
+constexpr size_t kUsualWords = 3;
 
 model::Command Parse(Words argv) {
   std::variant<model::Command, model::Reply> parsed = model::ParseCommand(std::move(argv));
@@ -71,7 +72,10 @@ std::vector<std::string> ObjectNames(const WorkloadSpec& spec) {
   return names;
 }
 
-CommandMaker::CommandMaker(const WorkloadSpec* spec) : spec_(spec), names_(ObjectNames(*spec)) {
+CommandMaker::CommandMaker(const WorkloadSpec* spec) : spec_(spec) {
+  for (const std::string& name : ObjectNames(*spec)) {
+    keys_.push_back(KeysOf(static_cast<uint32_t>(keys_.size()), name));
+  }
   for (uint64_t i = 1; spec_->zipf && i <= spec_->objects; ++i) {
     zipf_sums_.push_back((zipf_sums_.empty() ? 0 : zipf_sums_.back()) + kZipfOne / i);
   }
@@ -88,9 +92,9 @@ uint32_t CommandMaker::DrawObject(RandomStream& random) const {
                                zipf_sums_.begin());
 }
 
-std::vector<CommandMaker::Key> CommandMaker::KeysOf(uint32_t object) const {
+std::vector<CommandMaker::Key> CommandMaker::KeysOf(uint32_t object,
+                                                    const std::string& name) const {
   const TypesOfTen& of_ten = spec_->of_ten;
-  const std::string& name = names_[object];
   if (!IsTagged(*spec_, object)) return {{name, TypeAt(of_ten, object)}};
   // Of two types, if there are as many.
   return {{"{" + name + "}a", TypeAt(of_ten, object)},
@@ -101,7 +105,7 @@ model::Command CommandMaker::DrawOne(uint32_t object, const std::string& unique,
                                      RandomStream& random) const {
   // First, whatever the key turns out to hold: so workloads of strings alone stay what they were.
   const size_t of_strings = DrawWeighted(weights_[0], random);
-  const std::vector<Key> keys = KeysOf(object);
+  const std::vector<Key>& keys = keys_[object];
   const size_t chosen = keys.size() == 1 ? 0 : random.Below(keys.size());
   const auto type = static_cast<size_t>(DrawType(*spec_, keys[chosen].type, random));
   const size_t drawn = type == 0 ? of_strings : DrawWeighted(weights_[type], random);
@@ -110,7 +114,9 @@ model::Command CommandMaker::DrawOne(uint32_t object, const std::string& unique,
   const bool alike = other.type == keys[chosen].type;
   const Occurrence at{keys[chosen].name, alike ? other.name : keys[chosen].name, unique,
                       IsCounter(object)};
-  Words words = {std::string(form.command)};
+  Words words;
+  words.reserve(kUsualWords);
+  words.emplace_back(form.command);
   if (!form.places_key) words.push_back(at.key);
   if (form.add != nullptr) form.add(at, random, words);
   return Parse(std::move(words));
@@ -128,7 +134,7 @@ std::vector<model::Command> CommandMaker::Draw(uint32_t object, uint64_t unique,
 
 std::vector<model::Command> CommandMaker::MakeRead(uint32_t object) const {
   std::vector<model::Command> commands;
-  for (const Key& key : KeysOf(object)) {
+  for (const Key& key : keys_[object]) {
     commands.push_back(Parse(AllForms()[static_cast<size_t>(key.type)].read(key.name)));
   }
   return commands;

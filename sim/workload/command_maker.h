@@ -38,12 +38,11 @@ class CommandMaker {
   };
 
   model::Command DrawOne(uint32_t object, const std::string& unique, RandomStream& random) const;
-  // All keys of the object.
-  std::vector<Key> KeysOf(uint32_t object) const;
+  std::vector<Key> KeysOf(uint32_t object, const std::string& name) const;
 
   const WorkloadSpec* const spec_;
-  std::vector<std::string> names_;
-  std::vector<uint64_t> zipf_sums_;  // of objects 0..i; empty: no zipf
+  std::vector<std::vector<Key>> keys_;  // of each object
+  std::vector<uint64_t> zipf_sums_;     // of objects 0..i; empty: no zipf
   // Of the commands in AllForms.
   std::array<std::vector<uint32_t>, model::kKeyTypes> weights_;
 };

@@ -66,7 +66,7 @@ std::optional<uint64_t> ParseName(std::string_view prefix, std::string_view name
     if (c < '0' || c > '9') return std::nullopt;
     slot = slot * 10 + static_cast<uint64_t>(c - '0');
   }
-  if (Name(prefix, slot) != name) return std::nullopt;
+  if (digits.size() > 6 && digits[0] == '0') return std::nullopt;  // Name pads to six only
   return slot;
 }
 
