@@ -10,26 +10,33 @@
 namespace paxosstore {
 namespace {
 
-// CRC16 with polynomial 0x1021, start 0, no reflection: the XMODEM variant.
-constexpr std::array<uint16_t, 256> kCrcTable = [] {
-  std::array<uint16_t, 256> table{};
+// CRC16 with polynomial 0x1021, start 0, no reflection: the XMODEM variant. Table n has the CRC of
+// a byte with n zeros behind it.
+constexpr auto kCrcTables = [] {
+  std::array<std::array<uint16_t, 256>, 4> tables{};
   for (uint32_t byte = 0; byte < 256; ++byte) {
     uint32_t crc = byte << 8;
-    for (int bit = 0; bit < 8; ++bit) crc = (crc << 1) ^ ((crc & 0x8000) != 0 ? 0x1021 : 0);
-    table[byte] = static_cast<uint16_t>(crc);
+    for (std::array<uint16_t, 256>& table : tables) {
+      for (int bit = 0; bit < 8; ++bit) crc = (crc << 1) ^ ((crc & 0x8000) != 0 ? 0x1021 : 0);
+      table[byte] = static_cast<uint16_t>(crc);
+    }
   }
-  return table;
+  return tables;
 }();
 
 }  // namespace
 
 uint16_t SlotOfObject(std::string_view object) {
-  uint16_t crc = 0;
-  for (char c : object) {
-    crc = static_cast<uint16_t>((crc << 8) ^
-                                kCrcTable[((crc >> 8) ^ static_cast<uint8_t>(c)) & 0xff]);
+  const auto byte = [&](size_t i) -> uint32_t { return static_cast<uint8_t>(object[i]); };
+  uint32_t crc = 0;
+  for (; object.size() >= 4; object.remove_prefix(4)) {
+    crc = kCrcTables[3][byte(0) ^ (crc >> 8)] ^ kCrcTables[2][byte(1) ^ (crc & 0xff)] ^
+          kCrcTables[1][byte(2)] ^ kCrcTables[0][byte(3)];
   }
-  return crc % kSlots;
+  for (size_t i = 0; i < object.size(); ++i) {
+    crc = ((crc & 0xff) << 8) ^ kCrcTables[0][byte(i) ^ (crc >> 8)];
+  }
+  return static_cast<uint16_t>(crc % kSlots);
 }
 
 std::optional<Slots> Slots::Part(uint32_t part, uint32_t parts) const {

@@ -5,12 +5,14 @@
 #include <utility>
 
 #include "absl/strings/string_view.h"
+#include "boost/endian/conversion.hpp"
+#include "boost/sort/pdqsort/pdqsort.hpp"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore::storage {
 
-Directory::Object::Object(std::string_view name, uint32_t hash)
-    : name_(name.data()), hash_(hash), name_size_(name.size() & 0xFFF'FFFF) {
+Directory::Object::Object(std::string_view name)
+    : name_(name.data()), name_size_(name.size() & 0xFFF'FFFF) {
   CHECK(name_size_ == name.size());
 }
 
@@ -31,13 +33,14 @@ void Directory::Object::Set(const ObjectState& state) {
   *pending_ = {state.promised, state.accepted, state.accepted_value};
 }
 
-Directory::HashedName::HashedName(std::string_view its_name)
+Directory::Wanted::Wanted(std::string_view its_name, const Objects* among)
     : name(its_name),
-      hash(static_cast<uint32_t>(absl::Hash<absl::string_view>()({name.data(), name.size()}))) {}
+      hash(static_cast<uint32_t>(absl::Hash<absl::string_view>()({name.data(), name.size()}))),
+      objects(among) {}
 
 void Directory::Expect(std::string_view name) const {
-  const HashedName hashed(name);
-  by_name_[hashed.hash % kTables].prefetch(hashed);
+  const Wanted wanted(name, &objects_);
+  by_name_[wanted.hash % kTables].prefetch(wanted);
 }
 
 Directory::Object* Directory::Find(std::string_view name) {
@@ -45,19 +48,22 @@ Directory::Object* Directory::Find(std::string_view name) {
 }
 
 const Directory::Object* Directory::Find(std::string_view name) const {
-  const HashedName hashed(name);
-  const auto& table = by_name_[hashed.hash % kTables];
-  const auto at = table.find(hashed);
-  return at == table.end() ? nullptr : *at;
+  const Wanted wanted(name, &objects_);
+  const auto& table = by_name_[wanted.hash % kTables];
+  const auto at = table.find(wanted);
+  return at == table.end() ? nullptr : &objects_[at->index];
 }
 
 Directory::Object& Directory::FindOrAdd(std::string_view name) {
-  const HashedName hashed(name);
-  return **by_name_[hashed.hash % kTables].lazy_emplace(hashed, [&](const auto& insert) {
-    Object& object = objects_.emplace_back(KeepName(name), hashed.hash);
-    if (!loading_) in_order_.insert(Ordered(&object));
-    insert(&object);
+  const Wanted wanted(name, &objects_);
+  Object* added = nullptr;
+  const auto at = by_name_[wanted.hash % kTables].lazy_emplace(wanted, [&](const auto& insert) {
+    CHECK_LT(objects_.size(), size_t{UINT32_MAX});
+    insert(Cell{wanted.hash, static_cast<uint32_t>(objects_.size())});
+    added = &objects_.emplace_back(KeepName(name));
+    if (!loading_) in_order_.insert(Ordered(added));
   });
+  return added != nullptr ? *added : objects_[at->index];
 }
 
 std::string_view Directory::KeepName(std::string_view name) {
@@ -74,23 +80,21 @@ std::string_view Directory::KeepName(std::string_view name) {
 }
 
 Directory::Ordered::Ordered(const Object* its_object) : object(its_object) {
-  const std::string_view name = object->name().substr(0, sizeof(head));
-  for (size_t i = 0; i < name.size(); ++i) {
-    head[i / 8] |= uint64_t{static_cast<uint8_t>(name[i])} << (56 - 8 * (i % 8));
-  }
+  object->name().copy(reinterpret_cast<char*>(head), sizeof(head));
+  for (uint64_t& word : head) boost::endian::big_to_native_inplace(word);
 }
 
 // Sorting once is several times faster than a million insertions in the log's order.
 void Directory::FinishLoading(SegmentNumber oldest) {
+  std::vector<Ordered> sorted;
+  sorted.reserve(objects_.size());
   for (Object& object : objects_) {
     const EntryId chosen = object.chosen_;
     Drop(object,
          [&](const KeptEntry& kept) { return kept.at.segment < oldest || kept.entry >= chosen; });
+    sorted.emplace_back(&object);
   }
-  std::vector<Ordered> sorted;
-  sorted.reserve(objects_.size());
-  for (const Object& object : objects_) sorted.emplace_back(&object);
-  std::sort(sorted.begin(), sorted.end());
+  boost::sort::pdqsort_branchless(sorted.begin(), sorted.end());
   for (const Ordered& object : sorted) in_order_.insert(in_order_.end(), object);
   loading_ = false;
 }

@@ -10,7 +10,6 @@
 
 #include <array>
 #include <cstdint>
-#include <deque>
 #include <memory>
 #include <string_view>
 #include <vector>
@@ -20,6 +19,7 @@
 #include "absl/container/flat_hash_set.h"
 #include "absl/functional/function_ref.h"
 #include "absl/hash/hash.h"
+#include "boost/container/deque.hpp"
 #include "core/base/ids.h"
 #include "core/base/slots.h"
 #include "storage/entries/kept_entries.h"
@@ -32,7 +32,7 @@ class Directory {
  public:
   class Object {
    public:
-    explicit Object(std::string_view name, uint32_t hash = 0);
+    explicit Object(std::string_view name);
     std::string_view name() const { return {name_, name_size_}; }
     ObjectState state() const;
     // Since this directory was made, some state of the object has dropped its earlier entries.
@@ -52,7 +52,6 @@ class Directory {
     const char* name_;
     ValueRef chosen_value_;
     Location newest_;
-    uint32_t hash_;  // of the name, so that a table grows without reading names
     uint32_t name_size_ : 28;
     bool recovering_ : 1 = false;
     bool keeps_ : 1 = false;  // has earlier entries in kept_
@@ -109,23 +108,29 @@ class Directory {
              absl::FunctionRef<void(const Object&)> visit) const;
 
  private:
-  struct HashedName {
-    explicit HashedName(std::string_view its_name);
+  using Objects = boost::container::deque<
+      Object, void, boost::container::deque_options_t<boost::container::block_bytes<8192>>>;
+  // What a hash table holds of an object. With the hash at hand, a table grows without reading
+  // objects, and a search reads only the one that it finds.
+  struct Cell {
+    uint32_t hash;   // of the name
+    uint32_t index;  // into objects_
+  };
+  struct Wanted {
+    Wanted(std::string_view its_name, const Objects* among);
     std::string_view name;
     uint32_t hash;
+    const Objects* objects;
   };
   struct Hash {
     using is_transparent = void;
-    size_t operator()(const HashedName& name) const { return absl::Hash<uint32_t>()(name.hash); }
-    size_t operator()(const Object* object) const { return absl::Hash<uint32_t>()(object->hash_); }
+    size_t operator()(const auto& key) const { return absl::Hash<uint32_t>()(key.hash); }
   };
   struct Equal {
     using is_transparent = void;
-    static std::string_view Name(const HashedName& name) { return name.name; }
-    static std::string_view Name(const Object* object) { return object->name(); }
-    template <typename A, typename B>
-    bool operator()(const A& a, const B& b) const {
-      return Name(a) == Name(b);
+    bool operator()(const Cell& a, const Cell& b) const { return a.index == b.index; }
+    bool operator()(const Cell& cell, const Wanted& wanted) const {
+      return cell.hash == wanted.hash && (*wanted.objects)[cell.index].name() == wanted.name;
     }
   };
   // An object with the first bytes of its name, so that a search in the tree seldom reads the
@@ -159,11 +164,11 @@ class Directory {
   // The shard stands still while a table grows. So there are many small ones.
   static constexpr size_t kTables = 64;
 
-  std::deque<Object> objects_;
+  Objects objects_;
   std::vector<std::unique_ptr<char[]>> name_blocks_;
   size_t name_block_left_ = 0;
   char* name_block_at_ = nullptr;
-  std::array<absl::flat_hash_set<Object*, Hash, Equal>, kTables> by_name_;  // never iterated
+  std::array<absl::flat_hash_set<Cell, Hash, Equal>, kTables> by_name_;  // never iterated
   absl::btree_set<Ordered> in_order_;
   absl::btree_set<Expiring> by_expiry_;
   absl::flat_hash_map<const Object*, KeptEntries> kept_;  // looked up, never iterated

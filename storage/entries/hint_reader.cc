@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "absl/functional/function_ref.h"
 #include "core/base/planted_bug.h"
 #include "storage/entries/hint_entry.h"
 #include "storage/entries/hint_format.h"
@@ -45,23 +46,29 @@ bool EndsAsHinted(const HintHeader& hint, const Slot& slot) {
          (*group)->end() == hint.end;
 }
 
-// Nothing is applied until all of it has been read.
-std::optional<std::vector<HintEntry>> DecodeEntries(const HintHeader& hint,
-                                                    std::string_view bytes) {
+// Calls `visit` for each entry, until it returns false. Returns whether all were sound and visited.
+// A few entries at a time are decoded, so that `directory` can fetch their places side by side.
+bool ForEachEntry(const HintHeader& hint, std::string_view bytes, const Directory& directory,
+                  absl::FunctionRef<bool(const HintEntry&)> visit) {
+  constexpr size_t kAtOnce = 16;
   std::vector<HintEntry> entries;
-  entries.reserve(std::min<uint64_t>(hint.objects, bytes.size()));
+  uint64_t count = 0;
   for (uint32_t index = 0; index < hint.blocks; ++index) {
     const std::optional<std::string_view> block =
         TakeHintBlock({hint.segment, hint.writer, index}, &bytes);
-    if (!block.has_value()) return std::nullopt;
-    for (Decoder in(*block); !in.rest().empty();) {
-      std::optional<HintEntry> entry = DecodeHintEntry(hint.segment, in);
-      if (!entry.has_value()) return std::nullopt;
-      entries.push_back(*std::move(entry));
+    if (!block.has_value()) return false;
+    for (Decoder in(*block); !in.rest().empty(); count += entries.size()) {
+      entries.clear();
+      while (entries.size() < kAtOnce && !in.rest().empty()) {
+        std::optional<HintEntry> entry = DecodeHintEntry(hint.segment, in);
+        if (!entry.has_value()) return false;
+        directory.Expect(entry->state.object);
+        entries.push_back(*std::move(entry));
+      }
+      if (!std::ranges::all_of(entries, visit)) return false;
     }
   }
-  if (entries.size() != hint.objects) return std::nullopt;
-  return entries;
+  return count == hint.objects;
 }
 
 }  // namespace
@@ -73,18 +80,14 @@ std::optional<SegmentSummary> HintReader::Replay(const Slot& slot, const Segment
   const std::optional<HintHeader> hint = DecodeHintHeader(*bytes);
   if (!hint.has_value() || !IsOf(*hint, slot, segment, last)) return std::nullopt;
   if (!EndsAsHinted(*hint, slot)) return std::nullopt;
-  const std::optional<std::vector<HintEntry>> entries =
-      DecodeEntries(*hint, std::string_view(*bytes).substr(kHintHeaderBytes));
-  if (!entries.has_value()) return std::nullopt;
-  const auto entry = [&](size_t i) -> const HintEntry& {
-    constexpr size_t kAhead = 8;
-    if (i + kAhead < entries->size()) directory_->Expect((*entries)[i + kAhead].state.object);
-    return (*entries)[i];
-  };
-  for (size_t i = 0; i < entries->size(); ++i) {
-    if (!MayApply(entry(i), *directory_)) return std::nullopt;
-  }
-  for (size_t i = 0; i < entries->size(); ++i) ApplyHintEntry(entry(i), *directory_);
+  // Nothing is applied until all of it has been read. Decoding twice is faster than keeping it.
+  const std::string_view blocks = std::string_view(*bytes).substr(kHintHeaderBytes);
+  const auto may_apply = [this](const HintEntry& entry) { return MayApply(entry, *directory_); };
+  if (!ForEachEntry(*hint, blocks, *directory_, may_apply)) return std::nullopt;
+  ForEachEntry(*hint, blocks, *directory_, [this](const HintEntry& entry) {
+    ApplyHintEntry(entry, *directory_);
+    return true;
+  });
   return SegmentSummary{AlignGroup(hint->end), hint->last_incarnation, hint->oldest};
 }
 

@@ -82,14 +82,13 @@ class StateReader {
     ballot.replica = NodeId(Varint32());
     return ballot;
   }
-  StoredValue GetStoredValue(uint64_t where, uint64_t elements, bool expires) {
-    StoredValue stored;
+  void GetStoredValue(uint64_t where, uint64_t elements, bool expires, StoredValue& stored) {
     fits_ = fits_ && where <= 2 && elements <= 2;
     stored.where = static_cast<Where>(where);
     stored.elements = static_cast<Value::Elements>(elements);
     if (stored.where == Where::kAbsent) {
       fits_ = fits_ && stored.elements == Value::Elements::kNone && !expires;
-      return stored;
+      return;
     }
     stored.live_keys = Varint32();
     if (expires) {
@@ -102,7 +101,7 @@ class StateReader {
       stored.elsewhere.offset = Varint32();
       stored.elsewhere.length = Varint32();
       fits_ = fits_ && stored.elsewhere.segment != SegmentNumber();
-      return stored;
+      return;
     }
     const uint32_t length = in_.Fixed32();
     fits_ = fits_ && length <= in_.rest().size();
@@ -110,7 +109,6 @@ class StateReader {
       stored.bytes = in_.rest().substr(0, length);
       in_ = Decoder(in_.rest().substr(length));
     }
-    return stored;
   }
   bool Finished() const { return fits_ && in_.Finished(); }
 
@@ -171,25 +169,26 @@ void EncodeState(const StateRecord& state, std::string& bytes) {
   PutStoredValue(out, state.accepted_value);
 }
 
+// One return, so that the record is made in its place: copying it took longer than decoding it.
 std::optional<StateRecord> DecodeState(std::string_view payload) {
+  std::optional<StateRecord> decoded(std::in_place);
+  StateRecord& state = *decoded;
   StateReader in(payload);
-  StateRecord state;
   state.object = in.Bytes();
   state.chosen = EntryId(in.Varint());
   const uint64_t flags = in.Varint();
-  if (flags >= kFlagsEnd) return std::nullopt;
   const auto field = [flags](int at) { return (flags >> at) & 3; };
   state.previous_is_chosen = (flags & kFlagPreviousIsChosen) != 0;
   state.recovering = (flags & kFlagRecovering) != 0;
   state.promised = in.GetBallot();
   state.accepted = in.GetBallot();
   if (PLANTED_BUG(kRecordFieldsSwapped)) std::swap(state.promised, state.accepted);
-  state.chosen_value = in.GetStoredValue(field(kChosenWhereAt), field(kChosenElementsAt),
-                                         (flags & kFlagChosenExpires) != 0);
-  state.accepted_value = in.GetStoredValue(field(kAcceptedWhereAt), field(kAcceptedElementsAt),
-                                           (flags & kFlagAcceptedExpires) != 0);
-  if (!in.Finished() || !KeepsInvariants(state)) return std::nullopt;
-  return state;
+  in.GetStoredValue(field(kChosenWhereAt), field(kChosenElementsAt),
+                    (flags & kFlagChosenExpires) != 0, state.chosen_value);
+  in.GetStoredValue(field(kAcceptedWhereAt), field(kAcceptedElementsAt),
+                    (flags & kFlagAcceptedExpires) != 0, state.accepted_value);
+  if (flags >= kFlagsEnd || !in.Finished() || !KeepsInvariants(state)) decoded.reset();
+  return decoded;
 }
 
 std::optional<std::string_view> InsideValue(const StateRecord& state, EntryId entry) {

@@ -29,6 +29,18 @@ TEST(Slot, HasTheKnownVectors) {
   for (const Case& c : cases) EXPECT_EQ(SlotOfObject(c.object), c.slot) << c.object;
 }
 
+TEST(Slot, IsTheCrcComputedBitByBit) {
+  std::string object;
+  uint16_t crc = 0;
+  for (int i = 0; i < 2000; ++i) {
+    const auto byte = static_cast<uint8_t>(i * 37 + i / 256);
+    object += static_cast<char>(byte);
+    crc ^= static_cast<uint16_t>(byte << 8);
+    for (int bit = 0; bit < 8; ++bit) crc = static_cast<uint16_t>(crc << 1 ^ (crc >> 15) * 0x1021);
+    ASSERT_EQ(SlotOfObject(object), crc % kSlots) << object.size() << " bytes";
+  }
+}
+
 TEST(Slot, TakesBytesAboveSevenBitsAsUnsigned) {
   EXPECT_EQ(SlotOfObject("\xff"), 0x1ef0 % 16384);
   EXPECT_EQ(SlotOfObject(std::string("\x00\xff", 2)), SlotOfObject("\xff"))
