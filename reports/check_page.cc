@@ -103,7 +103,7 @@ std::string InShort(const CheckReport& report, const CheckTotals& totals) {
   if (totals.undecided > 0) {
     text += (text.empty() ? "" : " ") + Grouped(totals.undecided) + " " + all +
             (totals.undecided == 1 ? " was" : " were") +
-            " not decided: that is no pass. A larger --budget may help.";
+            " not decided: that is no pass. Where the budget ran out, a larger --budget may help.";
   }
   return text;
 }

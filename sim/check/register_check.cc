@@ -10,7 +10,8 @@ RegisterVerdict CheckRegister(const std::vector<RegisterOperation>& operations, 
   const Verdict quick = MonitorChains(operations, *values).verdict;
   if (quick != Verdict::kUndecided) return {quick, "values"};
   RegisterSteps steps(operations, values);
-  return {SearchLinearization(steps, budget).verdict, "search"};
+  const SearchResult searched = SearchLinearization(steps, budget);
+  return {searched.verdict, "search", searched.shortage};
 }
 
 }  // namespace paxosstore::sim

@@ -15,6 +15,7 @@ namespace paxosstore::sim {
 struct RegisterVerdict {
   Verdict verdict = Verdict::kUndecided;
   std::string_view layer;  // the layer that decided: "values" (chain_monitor.h) or "search"
+  Shortage shortage = Shortage::kBudget;  // of kUndecided
 };
 
 // `budget` limits the search. If it is not enough, the result is undecided, never a pass.

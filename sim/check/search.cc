@@ -371,6 +371,18 @@ SweepResult Search::Run() {
 
 }  // namespace
 
+std::string_view ToString(Shortage shortage) {
+  switch (shortage) {
+    case Shortage::kMemory:
+      return "no budget helps: the possible states take too much memory";
+    case Shortage::kSlots:
+      return "no budget helps: too many operations are open at once";
+    case Shortage::kBudget:
+      break;
+  }
+  return "undecided within the budget";
+}
+
 SweepResult Sweep(Steps& steps, const SweepOptions& options) {
   return Search(steps, options).Run();
 }
@@ -399,9 +411,12 @@ SearchResult SearchLinearization(Steps& steps, uint64_t budget) {
     }
     farthest = std::max(farthest, sweep.culprit);
     const bool stopped = sweep.spent == options.budget;
-    if (budget == 0 || (!stopped && !sweep.too_narrow)) {
-      return {Verdict::kUndecided, farthest, track.width, all - budget};
-    }
+    const auto undecided = [&](Shortage shortage) {
+      return SearchResult{Verdict::kUndecided, farthest, track.width, all - budget, shortage};
+    };
+    if (steps.IsFull()) return undecided(Shortage::kMemory);
+    if (!stopped && !sweep.too_narrow) return undecided(Shortage::kSlots);
+    if (budget == 0) return undecided(Shortage::kBudget);
     track.spent += sweep.spent;
     if (!stopped) track.width *= 2;
   }

@@ -15,6 +15,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <string_view>
 #include <vector>
 
 #include "sim/check/frontier.h"
@@ -24,13 +25,23 @@ namespace paxosstore::sim {
 
 enum class Verdict : uint8_t { kLinearizable, kViolation, kUndecided };
 
+// What makes a search give up.
+enum class Shortage : uint8_t {
+  kBudget,
+  kMemory,  // Steps::IsFull
+  kSlots,   // too many operations are open at once
+};
+// For people.
+std::string_view ToString(Shortage shortage);
+
 struct SearchResult {
   Verdict verdict = Verdict::kUndecided;
   // kViolation: no order explains the history up to the end of this operation (its number).
   // kUndecided: where the search stopped.
   uint32_t culprit = 0;
-  size_t width = 0;    // the largest width that was needed; see SweepOptions
-  uint64_t spent = 0;  // the part of the budget that was used
+  size_t width = 0;                       // the largest width that was needed; see SweepOptions
+  uint64_t spent = 0;                     // the part of the budget that was used
+  Shortage shortage = Shortage::kBudget;  // of kUndecided
 };
 
 // `budget` limits the number of situations that are checked. With more than OpenSet::kSlots

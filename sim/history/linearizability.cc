@@ -35,8 +35,9 @@ bool ProvenByNarrowing(const std::vector<Operation>& operations, uint64_t budget
 std::string Explain(const std::vector<Operation>& operations, const SearchResult& result) {
   constexpr size_t kShown = 8;
   const Operation& culprit = operations[result.culprit];
-  std::string text = result.verdict == Verdict::kUndecided ? "undecided within the budget, at "
-                                                           : "no order explains the answers up to ";
+  std::string text = result.verdict == Verdict::kUndecided
+                         ? std::string(ToString(result.shortage)) + ", at "
+                         : "no order explains the answers up to ";
   text += ToString(culprit) + "; near it:";
   std::vector<const Operation*> near;
   for (const Operation& operation : operations) {

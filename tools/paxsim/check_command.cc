@@ -48,7 +48,7 @@ constexpr char kFooter[] = R"(Formats:
 Events are in the order of real time. An operation without an end, or with the end :info, may take effect at
 any later moment, or never.
 
-Exit codes: 0 linearizable, 1 not linearizable, 2 bad usage or a bad file, 3 undecided within the budget.
+Exit codes: 0 linearizable, 1 not linearizable, 2 bad usage or a bad file, 3 undecided.
 
 Example: paxsim check etcd_007.log --format etcd --html etcd_007.html)";
 

@@ -29,6 +29,7 @@ reports::CheckedKey Judge(sim::RegisterHistories& histories, size_t which, uint6
   key.operations = history.operations.size();
   key.verdict = decided.verdict;
   key.layer = std::string(decided.layer);
+  if (decided.shortage != sim::Shortage::kBudget) key.evidence.why = ToString(decided.shortage);
   return key;
 }
 

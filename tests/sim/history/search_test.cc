@@ -84,7 +84,19 @@ TEST(Search, IsUndecidedWhenTheBudgetIsUsedUp) {
   HistoryBuilder history;
   for (uint64_t i = 1; i <= 10; ++i) history.Unknown("APPEND k " + std::to_string(i), i);
   history.Ok("GET k", Reply::Bulk("9876543210"), {20, 21});
-  EXPECT_EQ(SearchHistory(history.Build(), 1000).verdict, Verdict::kUndecided);
+  const SearchResult result = SearchHistory(history.Build(), 1000);
+  EXPECT_EQ(result.verdict, Verdict::kUndecided);
+  EXPECT_EQ(result.shortage, Shortage::kBudget);
+}
+
+TEST(Search, IsUndecidedWhenTooManyOperationsAreOpenAtOnce) {
+  HistoryBuilder history;
+  for (uint64_t i = 1; i <= 300; ++i) {
+    history.Ok("SET k " + std::to_string(i), Reply::Ok(), {i, 1000 + i});
+  }
+  const SearchResult result = SearchHistory(history.Build(), 1'000'000);
+  EXPECT_EQ(result.verdict, Verdict::kUndecided);
+  EXPECT_EQ(result.shortage, Shortage::kSlots);
 }
 
 // A wrong history of a sorted set once took 10 GB within its budget.
@@ -95,7 +107,9 @@ TEST(Search, IsUndecidedWhenItsStatesTakeTooMuchMemory) {
   const std::vector<Operation> operations = history.Build();
   StateTable roomy(operations), small(operations, /*bytes_max=*/1);
   EXPECT_EQ(SearchLinearization(roomy, 1'000'000).verdict, Verdict::kViolation);
-  EXPECT_EQ(SearchLinearization(small, 1'000'000).verdict, Verdict::kUndecided);
+  const SearchResult result = SearchLinearization(small, 1'000'000);
+  EXPECT_EQ(result.verdict, Verdict::kUndecided);
+  EXPECT_EQ(result.shortage, Shortage::kMemory);
 }
 
 // One key of real nodes that restarted all the time: 140 operations, many without an answer.
