@@ -141,6 +141,7 @@ void Incoming::Welcome(Connection& connection, Hello hello) {
     if (other.peer == hello.node) older.push_back(other.link);
   }
   connection.peer = hello.node;
+  connection.place = hello.place;
   connection.link->Trust();
   connection.link->SendHello(connection.challenged.has_value()
                                  ? me_.ToProof(Role::kListener, *connection.challenged)
@@ -155,15 +156,22 @@ void Incoming::Welcome(Connection& connection, Hello hello) {
   on_hello_(hello);
 }
 
-// A process comes back while the one that followed it is connected: both run. They would push each
-// other out for ever.
+// Two processes that run as one node would push each other out for ever. The one that is connected
+// stays, if the other is at another address (a replaced machine has booted) or was here before it.
+// Otherwise the new one is its restart. The connection of a dead machine ends by its silence.
 std::string Incoming::TwinFault(const Hello& hello) {
   std::vector<uint64_t>& known = processes_[hello.node];
   if (hello.process == 0 || (!known.empty() && known.back() == hello.process)) return {};
-  const bool came_back = std::ranges::find(known, hello.process) != known.end();
-  if (came_back && Has(hello.node)) {
-    return "another process says that it is node " + ToString(hello.node) +
-           " too: one of them has to be stopped";
+  const auto connected = std::ranges::find(connections_, hello.node, &Connection::peer);
+  if (connected != connections_.end()) {
+    const Place &there = connected->place, &here = hello.place;
+    const bool elsewhere = there.peer_port != 0 && here.peer_port != 0 &&
+                           (there.host != here.host || there.peer_port != here.peer_port);
+    if (elsewhere || std::ranges::find(known, hello.process) != known.end()) {
+      return "another process says that it is node " + ToString(hello.node) + " too" +
+             (elsewhere ? ", at " + there.host + ":" + std::to_string(there.peer_port) : "") +
+             ": one of them has to be stopped";
+    }
   }
   std::erase(known, hello.process);
   if (known.size() >= kProcessesKept) known.erase(known.begin());

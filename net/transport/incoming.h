@@ -50,6 +50,7 @@ class Incoming : public Link::Owner {
     NodeId peer;  // 0: the handshake is not done yet
     int ticks_without_hello = 0;
     std::optional<Greetings> challenged = {};  // its proof is to come
+    Place place = {};                          // of the peer, as its hello says
   };
 
   void Accept();

@@ -124,15 +124,19 @@ class Members(MachinesTest):
         answers.update(older)  # a program that does not tell in INFO what it holds
         self.assertIn("has not heard yet", self.ctl("health", self.nodes.config(1), code=1))
 
-    def test_a_replaced_machine_that_boots_once_does_not_lock_out_the_new_one(self):
+    def test_a_replaced_machine_that_boots_again_does_not_push_out_the_new_one(self):
         self.nodes.kill(2)
         self.files("replace", 5, node=2)
         self.nodes.start(5)
         self.check_hashes(5)
+        self.nodes.await_down(5)
         self.nodes.start(2)
-        self.wait_until(lambda: "one of them has to be stopped" in self.nodes.log(5))
-        self.nodes.kill(2)
+        self.wait_until(lambda: "one of them has to be stopped" in self.nodes.log(2))
         self.nodes.ask(5, ("SET", "a", 1), ("SET", "b", 1))
+        self.assertIsInstance(self.nodes.try_once(2, ("GET", "a"))[0], resp.RespError)
+        self.assertNotIn("one of them has to be stopped", self.nodes.log(5))
+        self.nodes.kill(2)
+        self.nodes.ask(5, ("SET", "a", 2), ("SET", "b", 2))
 
     def test_clients_are_sent_to_a_node_that_is_back_at_its_first_address(self):
         def ports():

@@ -160,6 +160,24 @@ TEST_F(TransportTest, TwoProcessesOfOneNodeAreToldSo) {
   EXPECT_EQ(other.network->peers_up(), 1u);
 }
 
+TEST_F(TransportTest, AProcessAtAnotherAddressWaitsUntilTheConnectedOneIsGone) {
+  Endpoint a(&loop_, 1), other(&loop_, 2);
+  auto one = std::make_unique<Endpoint>(&loop_, 2);
+  one->me.process = 1;
+  one->me.place = {"127.0.0.1", 1};
+  other.me.process = 2;
+  other.me.place = {"127.0.0.1", 2};
+  Connect(a, *one);
+  other.Listen();
+  other.network->Start(other.me, {a.address()});
+  ASSERT_TRUE(RunUntil(loop_, [&] { return other.Logged("node 2 too, at 127.0.0.1:1: one of"); }))
+      << other.lines.str();
+  EXPECT_EQ(one->network->peers_up(), 1u);
+  EXPECT_EQ(other.network->peers_up(), 0u);
+  one.reset();
+  EXPECT_TRUE(RunUntil(loop_, [&] { return other.network->peers_up() == 1; }));
+}
+
 // The receiver's process is stuck: the kernel takes what fits, the rest is bounded here.
 TEST_F(TransportTest, QueueTowardsAStuckPeerIsBoundedAndTheNewestAreDropped) {
   TcpNetworkOptions options;
