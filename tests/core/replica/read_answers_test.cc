@@ -50,5 +50,21 @@ TEST(ReadAnswers, WhoMayHaveForgottenAVoteVouchesForNothing) {
   EXPECT_FALSE(IsUnchanged(replica, 1));
 }
 
+TEST(ReadAnswers, NorDoesAReplicaWhoseBeginningIsNotDurable) {
+  LoneReplica replica;
+  replica.members.beginning = true;
+  EXPECT_FALSE(IsUnchanged(replica, 0));
+}
+
+// An object that is not here has version 0, and "unchanged" would count as a replica's word on it.
+TEST(ReadAnswers, NothingIsSaidOfAnObjectThatTheTwoDoNotShare) {
+  LoneReplica replica;
+  ReadAnswers answers(&replica.core, &replica.members, &replica.objects);
+  replica.network.TakeAll();
+  answers.Receive(NodeId(4), ReadBundle{{{"k", 7, EntryId(0)}, {"k", 8, EntryId(1)}}});
+  EXPECT_TRUE(replica.network.TakeAll().empty());
+  EXPECT_EQ(replica.objects.Peek("k"), nullptr);
+}
+
 }  // namespace
 }  // namespace paxosstore
