@@ -131,14 +131,19 @@ class ExactSearch final : public Search {
 
 // All that can happen, and perhaps more: what was under way in any schedule that led to the same
 // replicas and the same history counts as under way. If nothing fails here, nothing can.
+//
+// With lost disks, schedules with other replies stay apart. Else a replica that recovers could get
+// each witness's reply from a schedule in which only the other one has voted.
 class WideSearch final : public Search {
  public:
-  using Search::Search;
+  explicit WideSearch(const SmallWorldLimits& limits)
+      : Search(limits), replies_apart_(limits.lost_disks > 0) {}
 
  private:
   void Add(const StateSpace::State& state, uint32_t from, const Move& by) override {
     uint8_t order = 0;
-    const StateSpace::State key = space_.KeyOf(state, &order);
+    StateSpace::State key = space_.KeyOf(state, &order);
+    if (replies_apart_) key.messages = space_.Exchanged(space_.RepliesIn(state.messages), order, 0);
     const auto [at, added] =
         seen_.try_emplace(key, Seen{static_cast<uint32_t>(reached_.size()), order});
     if (added) return AddNew(state, from, by);
@@ -156,6 +161,7 @@ class WideSearch final : public Search {
     uint32_t number = 0;  // in reached_
     uint8_t order = 0;    // of its key
   };
+  const bool replies_apart_;
   absl::flat_hash_map<StateSpace::State, Seen> seen_;
 };
 

@@ -453,41 +453,12 @@ uint32_t StateSpace::Exchanged(uint32_t messages, uint8_t order, uint8_t to) {
   return sets_.Number(set, set);
 }
 
-std::string StateSpace::TextOf(const SentMessage& sent) const {
-  return "n" + std::to_string(sent.to + 1) + " hears from n" + std::to_string(sent.from + 1) +
-         ": " + ToString(sent.message);
-}
-
-std::string StateSpace::Text(const Move& move) const {
-  const std::string who = "n" + std::to_string(move.replica + 1);
-  switch (move.kind) {
-    case Move::Kind::kAsk:
-      return who + " is asked";
-    case Move::Kind::kDeliver:
-      return TextOf(messages_.items[move.which]);
-    case Move::Kind::kSync:
-      return who + " syncs";
-    case Move::Kind::kMark:
-      return who + " writes that its newest entry is chosen";
-    case Move::Kind::kAlarm:
-      return who + " loses patience";
-    case Move::Kind::kCrash:
-      return who + " loses power" +
-             (move.which == 0 ? "" : ", keeps " + std::to_string(move.which) + " unsynced");
-    case Move::Kind::kLoseDisk:
-      return who + " loses its disk";
-    case Move::Kind::kPutAside:
-      return who + " puts aside what n" + std::to_string(move.which + 1) + " said";
-    case Move::Kind::kRecover:
-      return who + " asks what it has voted on";
-    case Move::Kind::kRegroup:
-      return who + " counts by the next members";
-    case Move::Kind::kTakeOver:
-      return who + " begins to take over";
-    case Move::Kind::kRemove:
-      return who + " removes the object";
-  }
-  return who;
+uint32_t StateSpace::RepliesIn(uint32_t messages) {
+  MessageSet replies;
+  ForEachIn(sets_.items[messages], {}, [&](uint32_t number) {
+    if (std::holds_alternative<ReadReply>(message(number).message.body)) Insert(number, &replies);
+  });
+  return sets_.Number(replies, replies);
 }
 
 }  // namespace paxosstore::sim

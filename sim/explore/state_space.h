@@ -95,6 +95,8 @@ class StateSpace {
   std::vector<uint32_t> MessagesInKey(uint32_t messages, uint8_t order);
   // Those messages, as another state with the same key has them, if its key has the order `to`.
   uint32_t Exchanged(uint32_t messages, uint8_t order, uint8_t to);
+  // Those of a set of messages that answer a read.
+  uint32_t RepliesIn(uint32_t messages);
   // The union of two sets of messages.
   uint32_t Union(uint32_t a, uint32_t b);
 
