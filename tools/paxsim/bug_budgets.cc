@@ -117,7 +117,7 @@ constexpr BugBudget kBudgets[] = {
     {BugNamed("kExpiryInWholeSeconds"), "expiring_keys", 50},
     {BugNamed("kAgainTakenForFirst"), "named_by_clients", 50},
     {BugNamed("kEarlierGenerationBelieved"), "wiped_disk_rejoins", 60},
-    {BugNamed("kEmptyDiskTakenForNew"), "wiped_disk_rejoins", 10},
+    {BugNamed("kEmptyDiskTakenForNew"), "first_entries_forgotten", 10},
     {BugNamed("kRecoveryIgnoresAccepted"), "rolled_back_disk_never_votes_early", 200},
     {BugNamed("kRecoveryIgnoresPromises"), "", 0, "sim_cluster_bugs_test"},
     {BugNamed("kInventoryOfOne"), "", 0, "sim_cluster_bugs_test"},
