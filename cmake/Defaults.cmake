@@ -32,7 +32,7 @@ endif()
 # No compiler cache: with precompiled headers, each miss took as long again as the compiling (measured with ccache 4.7).
 # -DCMAKE_CXX_COMPILER_LAUNCHER=ccache brings it back.
 find_program(PAXOSSTORE_LLD ld.lld)
-if(PAXOSSTORE_LLD)
+if(PAXOSSTORE_LLD AND NOT PAXOSSTORE_PROFILE STREQUAL "use")  # it cannot optimise what g++ has compiled
   add_link_options(-fuse-ld=lld)
 endif()
 
