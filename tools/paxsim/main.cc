@@ -4,7 +4,7 @@
 #include "tools/paxsim/commands.h"
 
 // Read by jemalloc. The next run needs again what this one frees. Given back, it would come
-// as pages that the kernel has to clear first. Huge pages make a campaign a fifth faster.
+// as pages that the kernel has to clear first. Huge pages save a tenth to a fifth.
 extern "C" {
 extern const char* malloc_conf;
 const char* malloc_conf = "dirty_decay_ms:-1,muzzy_decay_ms:-1,thp:always,metadata_thp:always";
