@@ -1,46 +1,41 @@
 #include "core/base/sometimes.h"
 
 #ifdef PAXOSSTORE_PLANTED_BUGS
+#include <algorithm>
 #include <array>
-#include <bit>
 
 #include "core/base/check.h"
 
 namespace paxosstore::internal_sometimes {
 namespace {
 
-constexpr auto kNames = std::to_array<uint64_t>({
-#define PAXOSSTORE_SOMETIMES(name, what) HashOfName(#name),
+struct Point {
+  uint64_t name;
+  size_t place;  // in the catalogue
+};
+
+constexpr auto kSorted = [] {
+  auto points = std::to_array<Point>({
+#define PAXOSSTORE_SOMETIMES(name, what) {HashOfName(#name), 0},
 #include "core/base/sometimes.def"
 #undef PAXOSSTORE_SOMETIMES
-});
-
-// A hash table of places in the catalogue, with linear probing.
-constexpr size_t kCells = std::bit_ceil(4 * kNames.size());
-constexpr uint16_t kEmpty = 0xffff;
-constexpr auto kPlaces = [] {
-  std::array<uint16_t, kCells> places;
-  places.fill(kEmpty);
-  for (uint16_t place = 0; place < kNames.size(); ++place) {
-    size_t cell = kNames[place] % kCells;
-    while (places[cell] != kEmpty) cell = (cell + 1) % kCells;
-    places[cell] = place;
-  }
-  return places;
+  });
+  for (size_t i = 0; i < points.size(); ++i) points[i].place = i;
+  std::sort(points.begin(), points.end(), [](Point a, Point b) { return a.name < b.name; });
+  return points;
 }();
 
-constinit thread_local std::array<uint64_t, kNames.size()> counts{};
+constinit thread_local std::array<uint64_t, kSorted.size()> counts{};
 
 }  // namespace
 
 std::span<uint64_t> Counts() { return counts; }
 
 void Pass(uint64_t name) {
-  for (size_t cell = name % kCells;; cell = (cell + 1) % kCells) {
-    const uint16_t place = kPlaces[cell];
-    CHECK(place != kEmpty);
-    if (kNames[place] == name) return static_cast<void>(++counts[place]);
-  }
+  const auto point = std::lower_bound(kSorted.begin(), kSorted.end(), name,
+                                      [](Point a, uint64_t b) { return a.name < b; });
+  CHECK(point != kSorted.end() && point->name == name);
+  ++counts[point->place];
 }
 
 }  // namespace paxosstore::internal_sometimes

@@ -16,6 +16,7 @@ constexpr size_t kSmallAnswerBytes = 1 << 10;
 constexpr size_t kCarriedBytesMax = 256 << 10;
 constexpr size_t kAnswerBytesMax = 4 << 20;
 
+// The encoding does not say how many there are, and counting is cheaper than growing the vector.
 size_t CountClientSlots(Decoder in) {
   size_t slots = 0;
   for (; in.ok() && !in.rest().empty(); ++slots) {

@@ -108,6 +108,7 @@ class Directory {
              absl::FunctionRef<void(const Object&)> visit) const;
 
  private:
+  // The blocks of std::deque hold a few objects each, so that finding a block would miss the cache.
   using Objects = boost::container::deque<
       Object, void, boost::container::deque_options_t<boost::container::block_bytes<8192>>>;
   // What a hash table holds of an object. With the hash at hand, a table grows without reading
