@@ -131,19 +131,20 @@ class ExactSearch final : public Search {
 
 // All that can happen, and perhaps more: what was under way in any schedule that led to the same
 // replicas and the same history counts as under way. If nothing fails here, nothing can.
-//
-// With lost disks, schedules with other replies stay apart. Else a replica that recovers could get
-// each witness's reply from a schedule in which only the other one has voted.
 class WideSearch final : public Search {
  public:
-  explicit WideSearch(const SmallWorldLimits& limits)
-      : Search(limits), replies_apart_(limits.lost_disks > 0) {}
+  // kApart: schedules with other replies to reads are not mixed. That makes many more states.
+  enum class Replies { kMixed, kApart };
+
+  WideSearch(const SmallWorldLimits& limits, Replies replies) : Search(limits), replies_(replies) {}
 
  private:
   void Add(const StateSpace::State& state, uint32_t from, const Move& by) override {
     uint8_t order = 0;
     StateSpace::State key = space_.KeyOf(state, &order);
-    if (replies_apart_) key.messages = space_.Exchanged(space_.RepliesIn(state.messages), order, 0);
+    if (replies_ == Replies::kApart) {
+      key.messages = space_.Exchanged(space_.RepliesIn(state.messages), order, 0);
+    }
     const auto [at, added] =
         seen_.try_emplace(key, Seen{static_cast<uint32_t>(reached_.size()), order});
     if (added) return AddNew(state, from, by);
@@ -161,14 +162,20 @@ class WideSearch final : public Search {
     uint32_t number = 0;  // in reached_
     uint8_t order = 0;    // of its key
   };
-  const bool replies_apart_;
+  const Replies replies_;
   absl::flat_hash_map<StateSpace::State, Seen> seen_;
 };
 
 }  // namespace
 
 Exploration Explore(const SmallWorldLimits& limits, GoesOn goes_on) {
-  Exploration wide = WideSearch(limits).Run(goes_on);
+  Exploration wide = WideSearch(limits, WideSearch::Replies::kMixed).Run(goes_on);
+  if (wide.failure.has_value() && limits.lost_disks > 0) {
+    // The replica that recovers may have got each witness's reply from a schedule in which only the
+    // other witness has voted.
+    Exploration apart = WideSearch(limits, WideSearch::Replies::kApart).Run(goes_on);
+    if (apart.complete) return apart;
+  }
   if (!wide.failure.has_value()) return wide;
   Exploration exact = ExactSearch(limits).Run(goes_on);
   if (!exact.failure.has_value() && !exact.complete) exact.suspected = wide.failure;
