@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "net/transport/listen.h"
+#include "net/transport/whereabouts.h"
 
 namespace paxosstore::net {
 
@@ -19,6 +20,11 @@ constexpr ptrdiff_t kStrangersMax = 64;
 constexpr Duration kAcceptRetry = Milliseconds(100);
 constexpr Duration kWarnEvery = Seconds(60);
 constexpr size_t kProcessesKept = 8;
+
+std::string Twins(NodeId node, const std::string& where) {
+  return "another process says that it is node " + ToString(node) + " too" + where +
+         ": one of them has to be stopped";
+}
 
 }  // namespace
 
@@ -156,23 +162,21 @@ void Incoming::Welcome(Connection& connection, Hello hello) {
   on_hello_(hello);
 }
 
+std::string Incoming::ElsewhereFault(const Hello& hello) const {
+  const auto connected = std::ranges::find(connections_, hello.node, &Connection::peer);
+  if (connected == connections_.end() || !AreApart(connected->place, hello.place)) return {};
+  const Place& there = connected->place;
+  return Twins(hello.node, ", at " + there.host + ":" + std::to_string(there.peer_port));
+}
+
 // Two processes that run as one node would push each other out for ever. The one that is connected
 // stays, if the other is at another address (a replaced machine has booted) or was here before it.
 // Otherwise the new one is its restart. The connection of a dead machine ends by its silence.
 std::string Incoming::TwinFault(const Hello& hello) {
   std::vector<uint64_t>& known = processes_[hello.node];
   if (hello.process == 0 || (!known.empty() && known.back() == hello.process)) return {};
-  const auto connected = std::ranges::find(connections_, hello.node, &Connection::peer);
-  if (connected != connections_.end()) {
-    const Place &there = connected->place, &here = hello.place;
-    const bool elsewhere = there.peer_port != 0 && here.peer_port != 0 &&
-                           (there.host != here.host || there.peer_port != here.peer_port);
-    if (elsewhere || std::ranges::find(known, hello.process) != known.end()) {
-      return "another process says that it is node " + ToString(hello.node) + " too" +
-             (elsewhere ? ", at " + there.host + ":" + std::to_string(there.peer_port) : "") +
-             ": one of them has to be stopped";
-    }
-  }
+  if (std::string fault = ElsewhereFault(hello); !fault.empty()) return fault;
+  if (Has(hello.node) && std::ranges::count(known, hello.process) > 0) return Twins(hello.node, "");
   std::erase(known, hello.process);
   if (known.size() >= kProcessesKept) known.erase(known.begin());
   known.push_back(hello.process);

@@ -43,6 +43,8 @@ class Incoming : public Link::Owner {
   void Tick(int silent_ticks_max);
   // Whether there is a connection from this node.
   bool Has(NodeId node) const;
+  // Not empty if the node of this hello is connected from another place.
+  std::string ElsewhereFault(const Hello& hello) const;
 
  private:
   struct Connection {

@@ -103,6 +103,7 @@ void Outgoing::OnPacket(Link& link, DecodedPacket& packet) {
     }
     fault = me_.secret.UnprovenFault(link.OnLoopback());
   }
+  if (fault.empty() && context_.twin_fault) fault = context_.twin_fault(greetings_.listener);
   if (fault.empty()) return ComeUp();
   ++context_.stats->refusals;
   if (hello.refusal.empty()) link.SendHello(me_.ToRefusal("this node says: " + fault));
@@ -156,7 +157,9 @@ Duration Outgoing::NextWait() {
 
 void Outgoing::Nudge(const Hello& hello) {
   if (up() && hello.process == greetings_.listener.process) return;
-  if (places_.Hear(hello.place) && up()) GiveUp("another process has taken its place");
+  const bool is_news = places_.Hear(hello.place);
+  if (up() && (is_news || AreApart(place(), hello.place)))
+    GiveUp("another process has taken its place");
   DialSoon();
 }
 

@@ -70,6 +70,8 @@ class Outgoing : public std::enable_shared_from_this<Outgoing>, public Link::Own
     std::function<void(NodeId node, const Place& place)> moved = {};
     // The connection was up, and is not any more.
     std::function<void(NodeId node)> broken = {};
+    // Not empty if the process that answered is not the one that this node listens to.
+    std::function<std::string(const Hello& hello)> twin_fault = {};
   };
   Outgoing(Context context, const Identity& me, PeerAddress peer, OutgoingOptions options);
 

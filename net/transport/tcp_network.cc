@@ -73,7 +73,8 @@ void TcpNetwork::Dial(const PeerAddress& peer) {
     if (on_break_) on_break_(node);
   };
   auto* const up = CounterOf(peer.node);
-  const Outgoing::Context context{io_, executor_, random_, &stats_, log_.get(), up, moved_, broken};
+  Outgoing::Context context{io_, executor_, random_, &stats_, log_.get(), up, moved_, broken};
+  context.twin_fault = [this](const Hello& hello) { return incoming_.ElsewhereFault(hello); };
   outgoing_.push_back(std::make_shared<Outgoing>(context, known_.me, peer, options_.outgoing));
   outgoing_.back()->Start();
 }

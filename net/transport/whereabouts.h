@@ -11,6 +11,11 @@
 
 namespace paxosstore::net {
 
+// Both are known, and they differ.
+inline bool AreApart(const Place& a, const Place& b) {
+  return a.peer_port != 0 && b.peer_port != 0 && (a.host != b.host || a.peer_port != b.peer_port);
+}
+
 class Whereabouts {
  public:
   Whereabouts(std::string host, uint32_t port) : configured_{std::move(host), port, 0} {}

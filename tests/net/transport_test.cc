@@ -178,6 +178,32 @@ TEST_F(TransportTest, AProcessAtAnotherAddressWaitsUntilTheConnectedOneIsGone) {
   EXPECT_TRUE(RunUntil(loop_, [&] { return other.network->peers_up() == 1; }));
 }
 
+// Else it would ask one machine, and wait for the answers of the other.
+TEST_F(TransportTest, OfTwoMachinesOfOneNodeItSendsToTheOneThatItHears) {
+  for (const bool old_one_first : {false, true}) {
+    Endpoint a(&loop_, 1), replaced(&loop_, 2), heard(&loop_, 2);
+    a.Listen();
+    for (Endpoint* machine : {&replaced, &heard}) {
+      machine->Listen();
+      machine->me.process = machine->network->port();
+      machine->me.place = {"127.0.0.1", machine->network->port()};
+    }
+    a.network->Start(a.me, {replaced.address()});
+    const auto boot_replaced = [&] {
+      replaced.network->Start(replaced.me, {{NodeId(1), "127.0.0.1", /*not dialled*/ 0}});
+    };
+    if (old_one_first) boot_replaced();
+    ASSERT_TRUE(!old_one_first || RunUntil(loop_, [&] { return a.network->peers_up() == 1; }));
+    heard.network->Start(heard.me, {a.address()});
+    ASSERT_TRUE(RunUntil(loop_, [&] { return heard.network->peers_up() == 1; }));
+    if (!old_one_first) boot_replaced();
+    EXPECT_TRUE(RunUntil(loop_, [&] {
+      a.network->Send(NodeId(2), Query(1));
+      return !heard.rounds.empty();
+    })) << a.lines.str();
+  }
+}
+
 // The receiver's process is stuck: the kernel takes what fits, the rest is bounded here.
 TEST_F(TransportTest, QueueTowardsAStuckPeerIsBoundedAndTheNewestAreDropped) {
   TcpNetworkOptions options;
