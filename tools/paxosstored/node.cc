@@ -238,14 +238,16 @@ void Node::OnDrained() {
 
 void Node::Fail(const absl::Status& status) {
   if (stopping_ && !exit_code_.has_value()) return;
-  stopping_ = true;
-  if (absl::IsAborted(status)) {
-    exit_code_ = std::nullopt;
-    log_->warn("{}; beginning anew, as after a lost disk", std::string(status.message()));
-  } else {
+  if (!absl::IsAborted(status)) {
     exit_code_ = 1;
     log_->critical("stopping: {}", std::string(status.message()));
+  } else if (stopping_) {
+    log_->warn("{}; the next start will see to that", std::string(status.message()));
+  } else {
+    exit_code_ = std::nullopt;
+    log_->warn("{}; beginning anew, as after a lost disk", std::string(status.message()));
   }
+  stopping_ = true;
   StopAll();
 }
 
