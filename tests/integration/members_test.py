@@ -5,6 +5,7 @@
 """
 
 import os
+import pathlib
 import shutil
 import socketserver
 import sys
@@ -100,6 +101,28 @@ class Members(MachinesTest):
         self.nodes.kill(1)
         self.check_hashes(4)
         self.check_hashes(5)
+
+    def test_no_node_may_be_taken_down_while_two_do_not_reach_each_other(self):
+        self.wait_until(lambda: self.run_ctl("health", self.nodes.config(1)).returncode == 0)
+        self.nodes.stop(1, 2, 3)
+        for node, keys in ((1, "k"), (2, "kn"), (3, "n")):  # a change of the secret that has left out a step
+            pathlib.Path(self.nodes.config(node)).with_name("cluster.secret").write_text("\n".join(key * 32 for key in keys), "utf-8")
+        self.nodes.start(1, 2, 3)
+        self.wait_until(lambda: all("voters:" + votes in self.nodes.ask(i, ("INFO",))[0] for i, votes in enumerate("232", 1)))
+        self.wait_until(lambda: "Node 3 can count on only 2 of 3 votes" in self.ctl("health", self.nodes.config(1), code=1))
+
+    def test_another_node_at_the_address_of_a_dead_one_is_not_taken_for_it(self):
+        self.nodes.kill(2)
+        self.files("replace", 5, node=2)
+        self.nodes.start(5)
+        self.wait_until(lambda: self.run_ctl("health", self.nodes.config(1)).returncode == 0)
+        shutil.rmtree(self.nodes.data(2))
+        os.remove(self.nodes.config(2))
+        self.files("join", 2, node=4)
+        self.nodes.start(2)
+        self.nodes.ask(2, ("PING",))
+        self.nodes.kill(5)
+        self.assertIn("node 4 answers at its address", self.ctl("health", self.nodes.config(1), code=1))
 
     def test_a_node_that_comes_back_empty_is_not_well(self):
         self.join(4)

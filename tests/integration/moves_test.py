@@ -18,7 +18,7 @@ sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, ".."
 
 from live import resp, writer  # noqa: E402
 from machines import MachinesTest  # noqa: E402
-from patience import PATIENCE  # noqa: E402
+from patience import PATIENCE, SLOWNESS  # noqa: E402
 from real_nodes import Waiter  # noqa: E402
 
 KEYS = 400
@@ -162,6 +162,29 @@ class Moves(MachinesTest):
         identity = pathlib.Path(self.nodes.data(4), "IDENTITY")
         identity.write_text(re.sub(r"format \d+", "format 99", identity.read_text("utf-8")), "utf-8")
         self.assertIn("format 99", self.ctl("export", self.nodes.data(4), code=2))
+
+    def test_export_warns_of_an_incomplete_node_beside_a_whole_one_of_its_zone(self):
+        self.begin("", "abcabc")
+        self.wait_until(lambda: self.run_ctl("health", self.nodes.config(1)).returncode == 0)
+        self.nodes.kill(2, 4)  # node 4 will wait for node 2
+        shutil.rmtree(self.nodes.data(4))
+        self.nodes.start(4)
+        self.wait_until(lambda: "before it has heard from node 2" in self.run_ctl("health", self.nodes.config(1)).stdout)
+        self.nodes.stop(1, 4)
+        done = self.run_ctl("export", self.nodes.data(1), self.nodes.data(4))
+        self.assertEqual((done.returncode, "keys may be missing" in done.stderr), (1, True), done.stderr)
+
+    def test_a_repeated_move_gives_nothing_up_for_a_node_that_has_died(self):
+        self.begin("", "abc")
+        self.files("join", 4, node=4, zone="a")
+        file = pathlib.Path(self.nodes.config(4))
+        file.write_text(file.read_text("utf-8").replace("consensus {", "consensus { inventory_rate: 1"), "utf-8")
+        self.nodes.start(4)
+        move = ("cluster", "move-slots", self.nodes.address(2), self.nodes.address(4), "--slots", "0-16383", "--patience", 1)
+        self.wait_until(lambda: "node 4 has taken over" in self.run_ctl(*move).stderr)
+        self.nodes.kill(4)
+        self.assertIn("node 4 is down", self.run_ctl(*move[:3], 4, *move[4:-1], 3 * SLOWNESS).stderr)
+        self.assertEqual(self.keys_at(1), [KEYS])
 
     def test_zones_from_before_data_format_11_keep_their_shards_and_grow(self):
         self.begin("groups: 8", "abcabc")

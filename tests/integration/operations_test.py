@@ -310,6 +310,22 @@ class Operations(unittest.TestCase):
         self.assertEqual(said.returncode, 1, said.stderr)
         self.assertIn("had not got everything back", said.stderr)
 
+    def test_a_backup_that_may_be_wrong_is_not_called_done(self):
+        self.nodes.start(1, 2, 3)
+        self.nodes.ask(1, ("SET", "long", "x" * 100_000))
+        self.health(MAY_TAKE_ONE_DOWN)
+        self.nodes.stop(1, 2, 3)
+        with open("/dev/full", "wb") as full:
+            done = subprocess.run([self.paxosctl, "export", self.nodes.data(1)], stdout=full, stderr=subprocess.DEVNULL, check=False)
+        self.assertEqual(done.returncode, 2)
+        identity = pathlib.Path(self.nodes.data(2), "IDENTITY")
+        identity.write_text(identity.read_text("utf-8").replace("shop", "club"), "utf-8")
+        said = self.ctl("export", self.nodes.data(1), self.nodes.data(2))
+        self.assertEqual((said.returncode, "of another cluster" in said.stderr), (2, True), said.stderr)
+        identity.unlink()
+        said = self.ctl("export", self.nodes.data(2))
+        self.assertEqual((said.returncode, "whether all keys are here" in said.stderr), (1, True), said.stderr)
+
     def test_backups_of_different_hours_become_one_cluster(self):
         self.nodes.start(1, 2, 3)
         for number in (1, 2, 3):

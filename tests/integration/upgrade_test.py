@@ -8,6 +8,7 @@ too, or another build.
 
 import os
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -133,6 +134,16 @@ class Upgrade(unittest.TestCase):
         self.assertEqual(self.files(2), before)
         self.start(2, NEW)
         self.assertEqual(self.nodes.ask(2, ("GET", "key")), ["value"])
+
+    def test_an_old_program_on_an_empty_disk_is_not_called_well(self):
+        for number in (1, 2, 3):
+            self.start(number, NEW)
+        self.wait(lambda: self.health().returncode == 0 and self.formats() == [NEW] * 3, "the format does not rise")
+        self.nodes.stop(2)
+        shutil.rmtree(self.nodes.data(2))
+        self.start(2, OLD)
+        self.wait(lambda: f"does not read data format {NEW}: upgrade it" in self.health().stdout, "nobody says so")
+        self.assertEqual(self.health().returncode, 1)
 
     def test_lists_can_be_made_once_all_nodes_know_them(self):
         for number in (1, 2, 3):

@@ -59,6 +59,24 @@ class Progress {
   double done_ = 0;
 };
 
+// By an earlier run that was interrupted. A node that is down cannot tell whether it has taken
+// over.
+std::set<NodeId> MayHaveBeenAdded(const Layout::Difference& way, const Layout& target) {
+  std::set<NodeId> added;
+  if (way.now.size() <= way.wanted.size()) return added;
+  for (const NodeId leaves : way.now) {
+    if (way.wanted.contains(leaves)) continue;
+    const auto successor = std::ranges::find(way.wanted, target.zones.at(leaves),
+                                             [&](NodeId node) { return target.zones.at(node); });
+    if (successor != way.wanted.end()) {
+      added.insert(*successor);
+    } else if (way.wanted.size() <= 3) {  // else three copies are left without it
+      return way.wanted;
+    }
+  }
+  return added;
+}
+
 // The way of one shard to its place.
 class ShardMove {
  public:
@@ -69,8 +87,10 @@ class ShardMove {
         distance_(DistanceOf(now())),
         seen_(distance_),
         before_(distance_) {
-    for (const Layout::Difference& way : target->DifferencesOf(now().Groups()))
+    for (const Layout::Difference& way : target->DifferencesOf(now().Groups())) {
       std::ranges::set_difference(way.wanted, way.now, std::inserter(gaining_, gaining_.end()));
+      gaining_.merge(MayHaveBeenAdded(way, *target));
+    }
   }
 
   // OK: it has arrived. Unavailable: what it waits for.

@@ -189,8 +189,12 @@ absl::StatusOr<NodeConfig> LoadCurrentConfig(const std::string& file,
       members.push_back(survey[id].view.ok() || named == nullptr ? survey[id].node : *named);
       for (size_t i = 0; holdings != nullptr && i < survey.shards().size(); ++i) {
         if (!survey.shards()[i].Has(id)) continue;
-        ++(*holdings)[id].due;
-        if (survey[id].view.ok() && !survey[id].view->shards[i].Has(id)) ++(*holdings)[id].unknown;
+        Holdings& its = (*holdings)[id];
+        ++its.due;
+        for (const SlotGroup& group : survey.shards()[i].Groups()) {
+          if (group.Has(id)) its.replicas = std::min(its.replicas, group.nodes.size());
+        }
+        if (survey[id].view.ok() && !survey[id].view->shards[i].Has(id)) ++its.unknown;
       }
     }
     config.nodes = std::move(members);

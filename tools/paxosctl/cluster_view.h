@@ -85,6 +85,7 @@ class Survey {
 struct Holdings {
   uint64_t due = 0;
   uint64_t unknown = 0;  // of those: the node has answered, and does not know that it is a member
+  size_t replicas = SIZE_MAX;  // of its smallest group
 };
 
 // LoadConfig, with the nodes that are members now, and where they are now, if any node tells.

@@ -1,6 +1,7 @@
 // paxosctl export: everything as commands.
 #include <cstdio>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -11,6 +12,7 @@
 #include "tools/paxosctl/data_folder.h"
 #include "tools/paxosctl/newest_objects.h"
 #include "tools/paxosctl/output.h"
+#include "tools/paxosstored/data_identity.h"
 
 namespace paxosstore::paxosctl {
 namespace {
@@ -23,14 +25,26 @@ Each key is exported with a state that it had at some moment. With the data of s
 the newest state. The cluster keeps serving while you stop one node for this, so this is a backup without
 downtime.
 
-Exit codes: 0 done, 1 done, but some data was unreadable or incomplete, 2 nothing was written.)";
+Exit codes: 0 done, 1 done, but some data was unreadable or incomplete, 2 what was written, if anything, is of no use.)";
 
 absl::StatusOr<int> Export(const std::vector<std::string>& paths) {
   ASSIGN_OR_RETURN(const std::vector<CopiesOfShard> shards, OpenCopies(paths));
   int code = kSound;
   uint64_t objects = 0, commands = 0;
-  for (const CopiesOfShard& copies : shards) {
-    if (!AreWhole(copies)) {
+  std::optional<Placement> placement;
+  for (const std::string& path : paths) {
+    const absl::StatusOr<DataIdentity> identity = ReadDataIdentity(path);
+    if (identity.ok()) {
+      placement = identity->MakePlacement();
+      continue;
+    }
+    code = kDamaged;
+    std::fprintf(stderr, "paxosctl: %s; so nobody can tell whether all keys are here\n",
+                 std::string(identity.status().message()).c_str());
+  }
+  for (uint32_t shard = 0; shard < shards.size(); ++shard) {
+    const CopiesOfShard& copies = shards[shard];
+    if (!AreWhole(copies, placement ? placement->FoundersOf(ShardId(shard)) : Configuration())) {
       code = kDamaged;
       std::fprintf(
           stderr,
@@ -54,7 +68,9 @@ absl::StatusOr<int> Export(const std::vector<std::string>& paths) {
       });
     }));
   }
-  if (std::fflush(stdout) != 0) return absl::UnavailableError("cannot write to standard output");
+  // An earlier write may have failed, even if this one does not.
+  if (std::fflush(stdout) != 0 || std::ferror(stdout) != 0)
+    return absl::UnavailableError("cannot write to standard output");
   std::fprintf(stderr, "%lu objects, %lu commands\n", static_cast<unsigned long>(objects),
                static_cast<unsigned long>(commands));
   return code;

@@ -57,11 +57,26 @@ std::vector<NodeHealth> AskAll(const NodeConfig& config) {
   return nodes;
 }
 
+uint64_t NewestFormatInUse(const std::vector<NodeHealth>& nodes) {
+  uint64_t format = 0;
+  for (const NodeHealth& node : nodes) {
+    if (node.info.has_value()) format = std::max(format, node.info->Number("data_format"));
+  }
+  return format;
+}
+
 // What keeps a node from being complete; empty: nothing.
-std::string Trouble(const NodeConfig& config, const NodeHealth& node, const Holdings& holdings) {
+std::string Trouble(const NodeConfig& config, const NodeHealth& node, const Holdings& holdings,
+                    uint64_t format_in_use) {
   if (!node.info.has_value()) return "down: " + node.error;
   const std::string cluster = node.info->Text("cluster_name");
   if (cluster != config.cluster) return "belongs to another cluster: '" + cluster + "'";
+  if (node.info->Number("node_id") != node.id)
+    return "down: node " + node.info->Text("node_id") + " answers at its address";
+  // An empty folder does not stop an old program. The others send it nothing that it cannot read.
+  if (node.info->Number("newest_data_format") < format_in_use)
+    return "its program does not read data format " + std::to_string(format_in_use) +
+           ": upgrade it";
   // With an empty disk it misses nothing, until the others have told it.
   // It may have started only after the survey, so its INFO counts too. Older programs do not tell.
   const bool tells = !node.info->Text("shards_held").empty();
@@ -103,15 +118,30 @@ void PrintAwaitedPrograms(const std::vector<NodeHealth>& nodes) {
   }
 }
 
+// If not, it says who does not.
+bool AllReachEachOther(const std::vector<NodeHealth>& nodes,
+                       const std::map<NodeId, Holdings>& holdings) {
+  bool all = true;
+  for (const NodeHealth& node : nodes) {
+    const Holdings& its = holdings.at(NodeId(node.id));
+    if (its.due == 0 || node.info->Number("voters") >= its.replicas) continue;
+    absl::PrintF("Node %u can count on only %s of %u votes. Its log says whom it does not reach.\n",
+                 node.id, node.info->Text("voters"), its.replicas);
+    all = false;
+  }
+  return all;
+}
+
 absl::StatusOr<int> Health(const std::string& file) {
   std::map<NodeId, Holdings> holdings;
   ASSIGN_OR_RETURN(const NodeConfig config, LoadCurrentConfig(file, &holdings));
   const std::vector<NodeHealth> nodes = AskAll(config);
   Table table({"node", "votes", "keys", "to restore", "in quarantine", "trouble"});
+  const uint64_t format_in_use = NewestFormatInUse(nodes);
   size_t whole = 0, serving = 0;
   bool restoring = false;
   for (const NodeHealth& node : nodes) {
-    const std::string trouble = Trouble(config, node, holdings[NodeId(node.id)]);
+    const std::string trouble = Trouble(config, node, holdings[NodeId(node.id)], format_in_use);
     if (trouble.empty()) ++whole;
     if (!node.info.has_value()) {
       table.Add({std::to_string(node.id), "", "", "", "", trouble});
@@ -129,7 +159,7 @@ absl::StatusOr<int> Health(const std::string& file) {
     absl::PrintF("The cluster does not serve: no node reaches a majority for all slots.\n");
     return kDoesNotServe;
   }
-  if (whole == nodes.size()) {
+  if (whole == nodes.size() && AllReachEachOther(nodes, holdings)) {
     absl::PrintF("All is well: any one node may be taken down now.\n");
     return kMayTakeOneDown;
   }

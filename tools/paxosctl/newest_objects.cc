@@ -1,8 +1,8 @@
 #include "tools/paxosctl/newest_objects.h"
 
 #include <algorithm>
+#include <map>
 #include <optional>
-#include <set>
 #include <utility>
 
 #include "core/base/status_macros.h"
@@ -35,9 +35,30 @@ absl::Status ApplyEffects(const Value& value, ElementOverlay* elements) {
   return absl::OkStatus();
 }
 
+// The vote of one node for an entry that no copy knows to be chosen.
+struct Vote {
+  NodeId node;
+  const AcceptorState* state;
+};
+
+// The one whose value may be chosen, by the rule of Instance::Adopted. REQUIRES: there are some.
+const AcceptorState& Adopted(const std::vector<Vote>& votes) {
+  const auto ballot = [](const Vote& vote) { return vote.state->accepted; };
+  const AcceptorState& highest = *std::ranges::max(votes, {}, ballot).state;
+  if (highest.accepted.IsOrdinary()) return highest;
+  for (const Vote& one : votes) {
+    for (const Vote& other : votes) {
+      if (ballot(one).IsUnanimous() && ballot(one) == ballot(other) && one.node != other.node)
+        return *one.state;
+    }
+  }
+  return highest;
+}
+
 class Finder {
  public:
-  Finder(const CopiesOfShard& copies, const std::string& name) : copies_(copies) {
+  Finder(const CopiesOfShard& copies, const std::string& name, bool is_lost)
+      : copies_(copies), is_lost_(is_lost) {
     found_.name = name;
   }
 
@@ -54,34 +75,34 @@ class Finder {
 
  private:
   absl::Status FindValue() {
-    std::vector<LogState> states;
+    std::vector<std::pair<NodeId, LogState>> states;
     for (const auto& copy : copies_) {
       absl::StatusOr<LogState> state = copy->entries().Load(found_.name);
       if (state.ok()) {
-        states.push_back(*std::move(state));
+        states.emplace_back(copy->node(), *std::move(state));
       } else if (absl::IsDataLoss(state.status())) {
-        found_.unreadable = true;
+        is_lost_ = true;
       } else {
         return state.status();
       }
     }
-    // What can be read may be older than what cannot; but it is what there is.
-    found_.unreadable = found_.unreadable && states.empty();
-    for (const LogState& state : states) {
+    for (const auto& [node, state] : states) {
       const bool fills_in = state.chosen == found_.entry && found_.value == nullptr;
       if (state.chosen <= found_.entry && !fills_in) continue;
       found_.entry = state.chosen;
       found_.value = state.chosen_value;
     }
-    const EntryId chosen = found_.entry;
-    Ballot highest;
-    for (const LogState& state : states) {
-      if (state.chosen != chosen || state.pending.accepted <= highest) continue;
-      highest = state.pending.accepted;
-      found_.entry = chosen.Next();
-      found_.value = state.pending.value;
-      found_.finished = true;
+    std::vector<Vote> votes;
+    for (const auto& [node, state] : states) {
+      if (state.chosen == found_.entry && !state.pending.accepted.IsNone())
+        votes.push_back({node, &state.pending});
     }
+    // What can be read may be older than what cannot; but it is what there is.
+    found_.unreadable = is_lost_ && found_.value == nullptr && votes.empty();
+    if (votes.empty()) return absl::OkStatus();
+    found_.entry = found_.entry.Next();
+    found_.value = Adopted(votes).value;
+    found_.finished = true;
     return absl::OkStatus();
   }
 
@@ -146,12 +167,14 @@ class Finder {
   }
 
   const CopiesOfShard& copies_;
+  bool is_lost_;  // in some copy
   NewestObject found_;
 };
 
 // The next names after `after` that are certain to be all there are up to the last one of them.
-std::set<std::string> NamesAfter(const CopiesOfShard& copies, const std::string& after) {
-  std::set<std::string> names;
+// With each: whether some copy has nothing but the name left.
+std::map<std::string, bool> NamesAfter(const CopiesOfShard& copies, const std::string& after) {
+  std::map<std::string, bool> names;
   std::optional<std::string> complete_upto;
   for (const auto& copy : copies) {
     size_t seen = 0;
@@ -159,7 +182,7 @@ std::set<std::string> NamesAfter(const CopiesOfShard& copies, const std::string&
     copy->entries().Visit(after, kNamesAtOnce, [&](const EntryStore::Summary& object) {
       ++seen;
       last = std::string(object.object);
-      names.insert(last);
+      names[last] |= object.recovering;
     });
     if (seen == kNamesAtOnce && (!complete_upto.has_value() || last < *complete_upto)) {
       complete_upto = last;
@@ -167,6 +190,11 @@ std::set<std::string> NamesAfter(const CopiesOfShard& copies, const std::string&
   }
   if (complete_upto.has_value()) names.erase(names.upper_bound(*complete_upto), names.end());
   return names;
+}
+
+bool AreOfOneCluster(const DataIdentity& a, const DataIdentity& b) {
+  return a.cluster == b.cluster && a.shards == b.shards && a.groups == b.groups &&
+         a.members == b.members;
 }
 
 absl::Status HeldByOthers(const std::string& what) {
@@ -217,10 +245,10 @@ Configuration LastMembers(const CopiesOfShard& copies, Configuration last) {
   return last;
 }
 
-bool AreWhole(const CopiesOfShard& copies) {
+bool AreWhole(const CopiesOfShard& copies, const Configuration& founders) {
   if (std::ranges::all_of(copies, &ReplicaCopy::incomplete)) return false;
-  const Configuration last = LastMembers(copies, {});
-  if (!last.changed()) return true;
+  const Configuration last = LastMembers(copies, founders);
+  if (!last.changed() && last.groups.empty()) return true;
   return std::ranges::all_of(last.GroupsIn(SlotSet::All()), [&copies](const SlotGroup& group) {
     return std::ranges::any_of(copies, [&](const auto& copy) { return copy->IsWholeFor(group); });
   });
@@ -228,7 +256,7 @@ bool AreWhole(const CopiesOfShard& copies) {
 
 absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(const std::vector<std::string>& data_dirs) {
   std::vector<CopiesOfShard> shards;
-  std::optional<Placement> placement;
+  std::optional<DataIdentity> first;
   for (const std::string& data_dir : data_dirs) {
     ASSIGN_OR_RETURN(const DataPath path, ResolveDataPath(data_dir));
     if (!path.file.empty()) return absl::InvalidArgumentError(data_dir + ": is no folder");
@@ -240,7 +268,10 @@ absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(const std::vector<std::str
     }
     if (identity.ok()) RETURN_IF_ERROR(CheckFormatIsKnown(data_dir));
     const NodeId node = identity.ok() ? identity->node : NodeId();
-    if (identity.ok()) placement = identity->MakePlacement();
+    if (identity.ok() && !first.has_value()) first = *identity;
+    if (identity.ok() && !AreOfOneCluster(*identity, *first)) {
+      return absl::InvalidArgumentError(data_dir + ": is of another cluster than " + data_dirs[0]);
+    }
     if (!shards.empty() && path.shards.size() != shards.size()) {
       return absl::InvalidArgumentError(data_dir + ": has another number of shards than " +
                                         data_dirs[0]);
@@ -257,17 +288,18 @@ absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(const std::vector<std::str
       shards[i].push_back(std::move(copy));
     }
   }
-  RETURN_IF_ERROR(CheckAllSlotsAreHere(shards, placement));
+  RETURN_IF_ERROR(CheckAllSlotsAreHere(
+      shards, first.has_value() ? std::optional(first->MakePlacement()) : std::nullopt));
   return shards;
 }
 
 absl::Status ForEachNewest(const CopiesOfShard& copies,
                            absl::FunctionRef<absl::Status(NewestObject)> visit) {
-  for (std::set<std::string> names = NamesAfter(copies, ""); !names.empty();
-       names = NamesAfter(copies, *names.rbegin())) {
-    for (const std::string& name : names) {
+  for (auto names = NamesAfter(copies, ""); !names.empty();
+       names = NamesAfter(copies, names.rbegin()->first)) {
+    for (const auto& [name, is_lost] : names) {
       if (IsMembersObject(name)) continue;
-      Finder finder(copies, name);
+      Finder finder(copies, name, is_lost);
       ASSIGN_OR_RETURN(const bool written, finder.Find());
       if (written) RETURN_IF_ERROR(visit(std::move(finder.found())));
     }

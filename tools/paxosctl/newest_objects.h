@@ -22,12 +22,13 @@ namespace paxosstore::paxosctl {
 // The copies of one shard, from any nodes.
 using CopiesOfShard = std::vector<std::unique_ptr<ReplicaCopy>>;
 // The copies of each shard in these data_dirs. FailedPrecondition if a node is running in one of
-// them. InvalidArgument if a shard is missing, or if only other nodes hold it.
+// them. InvalidArgument if they are of several clusters, if a shard is missing, or if only other
+// nodes hold it.
 [[nodiscard]] absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(
     const std::vector<std::string>& data_dirs);
 
 // False if for some slots there are only copies that are incomplete, or older than their last move.
-bool AreWhole(const CopiesOfShard& copies);
+bool AreWhole(const CopiesOfShard& copies, const Configuration& founders);
 
 struct NewestObject {
   std::string name;
@@ -37,7 +38,7 @@ struct NewestObject {
   ElementOverlay elements;   // all of them
   bool finished = false;     // the value was accepted, but it may not have been chosen
   bool incomplete = false;   // no copy has all elements; these are the existing ones
-  bool unreadable = false;   // its newest state is unreadable in all copies: only the name is known
+  bool unreadable = false;   // no copy has a state of it that can be read: only the name is known
 };
 
 // Calls `visit` for each object that was ever written, in the order of names, until it returns an

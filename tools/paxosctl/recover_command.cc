@@ -50,12 +50,6 @@ absl::StatusOr<std::vector<DataIdentity>> WhoseData(const Order& order) {
   std::vector<DataIdentity> sources;
   for (const std::string& folder : order.from) {
     ASSIGN_OR_RETURN(DataIdentity one, ReadDataIdentity(folder));
-    const bool fits =
-        sources.empty() || (one.cluster == sources[0].cluster && one.shards == sources[0].shards &&
-                            one.groups == sources[0].groups && one.members == sources[0].members);
-    if (!fits) {
-      return absl::InvalidArgumentError(folder + ": is of another cluster than " + order.from[0]);
-    }
     sources.push_back(std::move(one));
   }
   if (order.cluster == sources[0].cluster) {

@@ -81,6 +81,17 @@ TEST_F(PaxosctlTest, AWriteIsDumpedWithItsPlaceAndItsBallots) {
   EXPECT_THAT(text.text, testing::ContainsRegex("accept +1 +1\\.1 +1\\.1 +[0-9]+  cart7\n"));
 }
 
+TEST_F(PaxosctlTest, ExportNamesAKeyOfWhichOnlyTheNameIsLeft) {
+  {
+    RealShard shard(folder_);
+    shard.Promise("cart7", 1);
+    for (int i = 0; i < 30; ++i) shard.Write(i == 15 ? "cart7" : "user:" + std::to_string(i), 1);
+  }
+  const json record = Dump(" --object cart7")[1];
+  FlipByte(FileOf(record), EndOf(record) - 10);
+  EXPECT_THAT(Paxosctl("export " + folder_).text, HasSubstr("cart7: cannot be read"));
+}
+
 TEST_F(PaxosctlTest, ADamagedByteIsToldWithItsPlaceAndWhoseItIs) {
   MakeLog(folder_);
   const json record = Dump(" --object cart7")[0];

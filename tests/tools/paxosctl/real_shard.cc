@@ -33,6 +33,18 @@ void RealShard::Write(const std::string& object, uint64_t entry) {
   });
 }
 
+void RealShard::Vote(const std::string& object, Ballot ballot, ValuePtr value) {
+  Await([&](Done durable) {
+    stores_.entries->Write(storage::Accept(object, 1, ballot, value), std::move(durable));
+  });
+}
+
+void RealShard::Promise(const std::string& object, uint64_t entry) {
+  Await([&](Done durable) {
+    stores_.entries->Write(storage::Promise(object, entry, storage::kBallot), std::move(durable));
+  });
+}
+
 void RealShard::WriteElements(const std::string& object, size_t elements) {
   ElementBatch batch;
   for (size_t i = 0; i < elements; ++i) {

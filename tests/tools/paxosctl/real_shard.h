@@ -22,6 +22,10 @@ class RealShard {
 
   // The entry is accepted and then chosen, durably, with a value that fills a tenth of a segment.
   void Write(const std::string& object, uint64_t entry);
+  // Entry 1 is accepted, durably, and not known to be chosen.
+  void Vote(const std::string& object, Ballot ballot, ValuePtr value);
+  // Durably. REQUIRES: the entry before it is chosen.
+  void Promise(const std::string& object, uint64_t entry);
   // The object has so many elements, durably.
   void WriteElements(const std::string& object, size_t elements);
 
