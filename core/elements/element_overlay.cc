@@ -1,5 +1,6 @@
 #include "core/elements/element_overlay.h"
 
+#include <algorithm>
 #include <iterator>
 #include <memory>
 #include <utility>
@@ -147,7 +148,12 @@ std::optional<std::string> ElementOverlay::Get(std::string_view name) {
 }
 
 void ElementOverlay::Put(std::string_view name, std::string value) {
-  changes_.insert_or_assign(std::string(name), std::move(value));
+  if (grown_ > grown_max_) return GiveUp();
+  const auto [change, is_new] = changes_.try_emplace(std::string(name));
+  const size_t before = change->second.has_value() ? change->second->size() : 0;
+  grown_ +=
+      (is_new ? sizeof(*change) + name.size() : 0) + value.size() - std::min(before, value.size());
+  change->second = std::move(value);
 }
 
 void ElementOverlay::Delete(std::string_view name) {

@@ -42,6 +42,11 @@ class ElementOverlay {
   const absl::Status& status() const { return status_; }
   // An element is not what it has to be: as if reading it had failed.
   void Fail(absl::Status why) { status_ = std::move(why); }
+  // The commands make too much in memory: as if reading had failed.
+  void GiveUp() {
+    if (status_.ok()) Fail(absl::OutOfRangeError("too much is made"));
+  }
+  bool gave_up() const { return absl::IsOutOfRange(status_); }
 
   // Reads about `every` elements (a large one counts as several), then asks `pace`, and so on.
   // If it says no, or is null, reading has failed with ResourceExhausted. 0: no bound.
@@ -63,6 +68,10 @@ class ElementOverlay {
   void ScanBack(std::string_view from, std::string_view to, Visit visit);
 
   bool changed() const { return cleared_ || !ranges_.empty() || !changes_.empty(); }
+  // By how many bytes Put has made the changes longer, in all. Deletions do not lower it.
+  uint64_t grown() const { return grown_; }
+  // While grown() is above this, Put gives up.
+  void set_grown_max(uint64_t bytes) { grown_max_ = bytes; }
   // The changes so far as one batch, in a canonical order.
   ElementBatch Batch() const;
 
@@ -89,6 +98,7 @@ class ElementOverlay {
   absl::Status status_;
   ReadPace* pace_ = nullptr;
   uint32_t every_ = 0, left_ = 0;
+  uint64_t grown_ = 0, grown_max_ = UINT64_MAX;
   bool cleared_ = false;  // all elements of the base are deleted
   // Ranges deleted from the base. Elements that were added to them later are in changes_.
   Ranges ranges_;

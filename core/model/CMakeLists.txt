@@ -8,7 +8,7 @@ paxosstore_library(core_model PLANTED
     commands/renaming.cc commands/scripts.cc commands/sets_read.cc commands/sorted_set_algebra.cc
     commands/sorted_set_ranges.cc commands/sorted_sets_read.cc commands/sorted_sets_write.cc commands/sorting.cc
     commands/stream_claims.cc commands/stream_infos.cc commands/streams_read.cc commands/strings_read.cc
-    commands/tables_read.cc script/lua_bits.cc script/lua_json.cc script/lua_matcher.cc
+    commands/tables_read.cc script/lua_bits.cc script/lua_json.cc script/lua_library.cc script/lua_matcher.cc
     script/lua_msgpack.cc script/lua_patterns.cc script/lua_redis.cc script/lua_state.cc script/lua_values.cc
     script/script.cc script/shebang.cc
   PLANTED_SOURCES collection.cc key_table.cc keyspace.cc list.cc open_table.cc sorted_set.cc stream.cc

@@ -154,8 +154,8 @@ std::variant<Command, Reply> ParsePassedOn(std::vector<std::string> argv) {
 
 Evaluation Evaluate(const Command& command, ObjectState& state, ElementOverlay& elements) {
   Keyspace keys(state, elements);
-  Reply reply = command.spec->evaluate(command, keys);
-  return {std::move(reply), keys.changed()};
+  Reply reply = keys.Run(command);
+  return {std::move(reply), keys.changed(), keys.grown()};
 }
 
 std::string ContentOf(ObjectState& state, ElementOverlay& elements, std::string_view key) {

@@ -58,6 +58,7 @@ struct Evaluation {
   // client gets the reply. A read that finds an expired key removes it, so the key disappears for
   // clients only when this is in the log. False: the state is the same as before.
   bool changed = false;
+  uint64_t grown = 0;  // about the bytes that it has added to the state
 };
 
 // Runs `command` on `state` as of `state.stamp_ms`. The caller has set this to the present time, or

@@ -1,13 +1,46 @@
 #include "core/model/keyspace.h"
 
+#include <algorithm>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "core/base/planted_bug.h"
+#include "core/model/command_table.h"
 #include "core/model/element_name.h"
+#include "core/model/limits.h"
+#include "core/model/reply_budget.h"
 
 namespace paxosstore::model {
+
+Keyspace::Keyspace(ObjectState& state, ElementOverlay& elements)
+    : state_(state),
+      elements_(elements),
+      table_(state, elements),
+      elements_grown_before_(elements.grown()) {
+  elements.set_grown_max(elements.grown() + kMadeBytesMax);
+}
+
+Reply Keyspace::Run(const Command& command) {
+  if (!command.MayGrow()) return command.spec->evaluate(command, *this);
+  const uint64_t before = StringBytesOf(command);
+  Reply reply = command.spec->evaluate(command, *this);
+  strings_grown_ += std::max(StringBytesOf(command), before) - before;
+  return reply;
+}
+
+Reply Keyspace::GiveUp() {
+  elements_.GiveUp();
+  return ReplyBudget::Error();
+}
+
+uint64_t Keyspace::StringBytesOf(const Command& command) {
+  uint64_t bytes = 0;
+  for (size_t i = 0, count = command.KeyCount(); i < count; ++i) {
+    if (const KeyEntry* const entry = table_.Find(command.Key(i))) bytes += entry->value.size();
+  }
+  return bytes;
+}
 
 const KeyEntry* Keyspace::Live(std::string_view key) {
   const KeyEntry* const entry = table_.Find(key);

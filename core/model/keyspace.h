@@ -23,9 +23,16 @@ inline constexpr size_t kExpiredAtOnce = 10'000;
 
 class Keyspace {
  public:
-  // Both must outlive this.
-  Keyspace(ObjectState& state, ElementOverlay& elements)
-      : state_(state), elements_(elements), table_(state, elements) {}
+  // Both must outlive this. Meanwhile `elements` gives up if it grows by kMadeBytesMax.
+  Keyspace(ObjectState& state, ElementOverlay& elements);
+  ~Keyspace() { elements_.set_grown_max(UINT64_MAX); }
+
+  // Evaluates a command on these keys.
+  Reply Run(const Command& command);
+  // By about how many bytes the commands so far have made strings and elements longer.
+  uint64_t grown() const { return strings_grown_ + elements_.grown() - elements_grown_before_; }
+  // For a command that finds its reply too long after it has changed something. All is discarded.
+  Reply GiveUp();
 
   // Empty while the time is unknown (kNoTime): then nothing expires.
   std::optional<int64_t> now_ms() const {
@@ -68,11 +75,14 @@ class Keyspace {
   const KeyEntry* Live(std::string_view key);
   void DropElements(const KeyEntry& entry);
   KeyEntry& Fresh(std::string_view key);
+  uint64_t StringBytesOf(const Command& command);
 
   ObjectState& state_;
   ElementOverlay& elements_;
   KeyTable table_;
   bool changed_ = false;
+  const uint64_t elements_grown_before_;
+  uint64_t strings_grown_ = 0;
 };
 
 // True if a command for `type` has to refuse the key.

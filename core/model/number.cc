@@ -8,6 +8,7 @@
 #include <cstring>
 
 #include "core/base/check.h"
+#include "core/model/limits.h"
 
 namespace paxosstore::model {
 namespace {
@@ -44,9 +45,8 @@ std::optional<long double> ParseLongDouble(std::string_view text) {
 }
 
 std::optional<int64_t> ParseWaitMs(std::string_view seconds) {
-  constexpr long double kMost = 1e12L;  // thirty years
   const std::optional<long double> value = ParseLongDouble(seconds);
-  if (!value.has_value() || *value < 0 || *value * 1000 > kMost) return std::nullopt;
+  if (!value.has_value() || *value < 0 || *value * 1000 > kWaitMsMax) return std::nullopt;
   return static_cast<int64_t>(std::ceil(*value * 1000));
 }
 

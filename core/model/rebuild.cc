@@ -92,11 +92,17 @@ Words CreateTable(const std::string& key, const TableSchema& schema) {
   for (const Column& column : schema.columns) {
     words.push_back(column.name);
     words.emplace_back(ToString(column.type));
+    // First: before a column named "text" it would be taken for the name of a column.
+    if (column.id == schema.index) words.emplace_back("INDEX");
     if (column.key) words.emplace_back("KEY");
     if (!column.key && column.not_null) words.insert(words.end(), {"NOT", "NULL"});
-    if (column.id == schema.index) words.emplace_back("INDEX");
   }
   return words;
+}
+
+// A client can set a count so high that the next increase takes it beyond what commands accept.
+std::string CountText(uint64_t count) {
+  return std::to_string(std::min<uint64_t>(count, INT64_MAX));
 }
 
 void VisitGroup(Stream& stream, const std::string& key, const std::string& name, VisitWords visit) {
@@ -108,7 +114,7 @@ void VisitGroup(Stream& stream, const std::string& key, const std::string& name,
   });
   group.ScanPending({}, kStreamIdMax, [&](StreamId id, const Delivery& pending) {
     visit({"XCLAIM", key, name, pending.consumer, "0", ToString(id), "TIME",
-           std::to_string(pending.at_ms), "RETRYCOUNT", std::to_string(pending.times), "FORCE",
+           std::to_string(pending.at_ms), "RETRYCOUNT", CountText(pending.times), "FORCE",
            "JUSTID"});
     return true;
   });
@@ -126,8 +132,8 @@ void VisitStream(Keyspace& keys, const std::string& key, VisitWords visit) {
   });
   if (head.length == 0) visit({"XTRIM", key, "MAXLEN", "0"});
   if (head.last != StreamId()) {
-    visit({"XSETID", key, ToString(head.last), "ENTRIESADDED", std::to_string(head.added),
-           "MAXDELETEDID", ToString(head.greatest_deleted)});
+    visit({"XSETID", key, ToString(head.last), "ENTRIESADDED", CountText(head.added),
+           "MAXDELETEDID", ToString(std::min(head.greatest_deleted, head.last))});
   }
   std::vector<std::string> groups;
   ScanGroups(stream, [&](std::string_view name) {
@@ -162,6 +168,13 @@ bool VisitTable(Keyspace& keys, const std::string& key, const KeyEntry& entry, V
 }
 
 }  // namespace
+
+bool IsUsedToRebuild(std::string_view command) {
+  constexpr std::string_view kUsed[] = {"set",   "hset",         "rpush",        "sadd",
+                                        "zadd",  "table.create", "table.upsert", "xadd",
+                                        "xtrim", "xsetid",       "xgroup",       "xclaim"};
+  return std::ranges::count(kUsed, command) > 0;
+}
 
 bool VisitRebuild(Keyspace& keys, const std::string& key, VisitWords visit) {
   const KeyEntry entry = *keys.Find(key);

@@ -17,6 +17,9 @@ using Words = std::vector<std::string>;
 bool VisitRebuild(Keyspace& keys, const std::string& key,
                   absl::FunctionRef<void(const Words&)> visit);
 
+// Whether VisitRebuild uses the command with this name, in lower case.
+bool IsUsedToRebuild(std::string_view command);
+
 }  // namespace paxosstore::model
 
 #endif  // PAXOSSTORE_CORE_MODEL_REBUILD_H_

@@ -102,6 +102,12 @@ Reply FirstBulk(std::vector<std::string> texts) {
   return texts.empty() ? Reply::Null() : Reply::Bulk(std::move(texts[0]));
 }
 
+uint64_t BytesOf(const Reply& reply) {
+  uint64_t bytes = sizeof(reply) + reply.text.size();
+  for (const Reply& item : reply.items) bytes += BytesOf(item);
+  return bytes;
+}
+
 std::vector<Reply> Bulks(std::vector<std::string> texts) {
   std::vector<Reply> items;
   items.reserve(texts.size());

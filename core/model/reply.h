@@ -54,6 +54,9 @@ struct Reply {
   friend bool operator==(const Reply&, const Reply&) = default;
 };
 
+// About the memory that it takes.
+uint64_t BytesOf(const Reply& reply);
+
 std::vector<Reply> Bulks(std::vector<std::string> texts);
 // The first of them. There is none if the elements could not be read.
 Reply FirstBulk(std::vector<std::string> texts);

@@ -1,12 +1,13 @@
 #include "core/model/reply_codec.h"
 
 #include "core/base/codec.h"
+#include "core/model/limits.h"
 
 namespace paxosstore::model {
 namespace {
 
-// Replies nest (EXEC holds arrays); bytes from a damaged disk must not nest without end.
-constexpr int kDepthMax = 8;
+// Deeper than any reply; bytes from a damaged disk must not nest without end.
+constexpr int kDepthMax = 2 * kReplyDepthMax;
 
 void Put(std::string& out, const std::vector<Reply>& replies) {
   PutVarint(out, replies.size());

@@ -138,13 +138,15 @@ std::vector<std::string> Scattered::Pick(uint64_t count, uint64_t random) const 
   return picked;
 }
 
-std::vector<std::string> Scattered::PickWithRepeats(uint64_t count, uint64_t random) const {
+std::vector<std::string> Scattered::PickWithRepeats(uint64_t count, uint64_t random,
+                                                    ReplyBudget& budget) const {
   Draws draws(random);
   std::vector<std::string> picked;
   const std::vector<std::string> few =
       size() <= kReadAllUpTo ? Pick(kReadAllUpTo, 0) : std::vector<std::string>();
   for (; count > 0; --count) {
     picked.push_back(few.empty() ? NearRandomPlace(draws.Next()) : few[draws.Below(few.size())]);
+    if (!budget.Take(picked.back().size())) break;
   }
   return picked;
 }

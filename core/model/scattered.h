@@ -16,6 +16,7 @@
 
 #include "core/model/collection.h"
 #include "core/model/keyspace.h"
+#include "core/model/reply_budget.h"
 
 namespace paxosstore::model {
 
@@ -58,8 +59,10 @@ class Scattered {
   // The names of different elements, as many as there are at most. All have the same chance; in
   // large collections about the same.
   std::vector<std::string> Pick(uint64_t count, uint64_t random) const;
-  // The same, but each is picked from all elements again. REQUIRES: size() > 0.
-  std::vector<std::string> PickWithRepeats(uint64_t count, uint64_t random) const;
+  // The same, but each is picked from all elements again. It stops when the budget is exceeded.
+  // REQUIRES: size() > 0.
+  std::vector<std::string> PickWithRepeats(uint64_t count, uint64_t random,
+                                           ReplyBudget& budget) const;
 
  private:
   std::string NearRandomPlace(uint64_t random) const;

@@ -1,5 +1,9 @@
 #include "core/model/sorted_set.h"
 
+#include <algorithm>
+#include <functional>
+#include <vector>
+
 #include "core/base/planted_bug.h"
 
 namespace paxosstore::model {
@@ -65,6 +69,20 @@ bool SortedSet::Remove(std::string_view member) {
   if (!PLANTED_BUG(kRanksCountRemoved)) ranks_.Removed(position);
   members_.Delete(member);  // with the last one, all the rest goes
   return true;
+}
+
+// From the last to the first. Each removal looks for the markers before it, and would have to pass
+// all those that this entry has deleted there.
+uint64_t SortedSet::RemoveAll(std::span<const std::string> members) {
+  std::vector<std::string> positions;
+  for (const std::string& member : members) {
+    if (const auto score = ScoreOf(member)) positions.push_back(PositionOf(*score, member));
+  }
+  std::ranges::sort(positions, std::greater());
+  uint64_t removed = 0;
+  for (const std::string_view position : positions)
+    removed += Remove(position.substr(kScoreBytes)) ? 1 : 0;
+  return removed;
 }
 
 uint64_t SortedSet::RankOf(Score score, std::string_view member) const {

@@ -8,6 +8,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -38,6 +39,8 @@ class SortedSet {
   void Put(std::string_view member, Score score);
   // False if there was none.
   bool Remove(std::string_view member);
+  // Returns how many there were. For many this is much faster than one by one.
+  uint64_t RemoveAll(std::span<const std::string> members);
 
   // The rank that a member with this score and name has, or would have.
   uint64_t RankOf(Score score, std::string_view member) const;

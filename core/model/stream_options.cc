@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/model/errors.h"
+#include "core/model/limits.h"
 #include "core/model/number.h"
 
 namespace paxosstore::model {
@@ -26,7 +27,7 @@ std::optional<Reply> ParseWait(std::string_view text, StreamReadOptions& out) {
   const std::optional<int64_t> wait = ParseInt64(text);
   if (!wait.has_value()) return Reply::Error("ERR timeout is not an integer or out of range");
   if (*wait < 0) return Reply::Error("ERR timeout is negative");
-  out.wait_ms = *wait;
+  out.wait_ms = std::min(*wait, kWaitMsMax);
   return std::nullopt;
 }
 

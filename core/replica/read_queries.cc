@@ -10,9 +10,12 @@ namespace paxosstore {
 
 void ReadQueries::Ask(NodeId whom, ReadQuery query) {
   std::vector<ReadQuery>& queries = unsent_[whom];
+  // Many of the longest names would not fit one frame.
+  constexpr size_t kLongName = 64 << 10;
+  const bool is_long = query.object.size() > kLongName;
   queries.push_back(std::move(query));
   any_ = true;
-  if (queries.size() == kBundledMax || core_->turn_depth == 0) Send(whom, queries);
+  if (is_long || queries.size() == kBundledMax || core_->turn_depth == 0) Send(whom, queries);
 }
 
 void ReadQueries::Send() {

@@ -28,6 +28,8 @@ struct RequestLimits {
 class RequestParser {
  public:
   explicit RequestParser(RequestLimits limits = {}) : limits_(limits) {}
+  // For the arguments from now on.
+  void set_limits(RequestLimits limits) { limits_ = limits; }
 
   // Removes bytes from the front of `bytes`. kDone: `argv` is the next request, never empty; call
   // again, because there may be more. kNeedMore: pass the rest of `bytes` (less than kLineBytesMax

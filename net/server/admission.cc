@@ -36,13 +36,17 @@ bool Admission::IsOverdue(Instant now) const {
 
 void Admission::Join(Instant now, Work turn) {
   line_.push_back({now, std::ssize(line_), std::move(turn)});
+  CallSoon();
 }
 
 // Behind a long line nobody gains by an early start. Many commands at once share syncs and packets,
 // so the node fills up in waves. It does not wait long for the room: commands may hang.
+//
+// Room also comes when another loop falls idle. Nobody tells of that, so a full loop looks again.
 void Admission::CallSoon() {
-  if (line_.empty() || IsFull()) return;
-  const bool gathers = IsLong() && in_turns_ * busy_loops_ > options_->in_flight_max / 2;
+  if (line_.empty() || in_turns_ >= options_->in_flight_max) return;
+  const bool gathers =
+      IsFull() || (IsLong() && in_turns_ * busy_loops_ > options_->in_flight_max / 2);
   if (call_ != TimerId() && (gathers || !gathering_)) return;
   executor_->Cancel(call_);
   gathering_ = gathers;

@@ -22,8 +22,10 @@ void Confirm(Call& call, std::string_view what, Reply name) {
 }
 
 OptionalReply Add(Call& call, Kind kind, std::string_view what) {
-  for (size_t i = 1; i < call.argv.size(); ++i) {
-    call.core.subscriptions.Lock()->Add(kind, call.argv[i], call.client.session().id);
+  const uint64_t client = call.client.session().id;
+  // Too many confirmations close the connection.
+  for (size_t i = 1; i < call.argv.size() && call.core.clients.contains(client); ++i) {
+    call.core.subscriptions.Lock()->Add(kind, call.argv[i], client);
     Confirm(call, what, Reply::Bulk(call.argv[i]));
   }
   return std::nullopt;

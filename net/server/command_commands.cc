@@ -8,6 +8,7 @@
 #include "absl/strings/str_split.h"
 #include "core/model/command_table.h"
 #include "core/model/errors.h"
+#include "core/model/reply_budget.h"
 #include "net/server/server_command.h"
 
 namespace paxosstore::net {
@@ -145,9 +146,11 @@ OptionalReply CommandCount(Call&) {
 OptionalReply CommandInfo(Call& call) {
   if (call.argv.size() == 2) return CommandAll(call);
   std::vector<Reply> infos;
+  model::ReplyBudget budget;
   for (size_t i = 2; i < call.argv.size(); ++i) {
     const auto row = FindRow(call.argv[i]);
     infos.push_back(row.has_value() ? InfoOf(*row) : Reply::Null());
+    if (!budget.Take(infos.back())) return model::ReplyBudget::Error();
   }
   return Reply::Array(std::move(infos));
 }
@@ -159,9 +162,11 @@ OptionalReply CommandDocs(Call& call) {
     if (auto row = FindRow(call.argv[i])) rows.push_back(*std::move(row));
   }
   std::vector<Reply> docs;
+  model::ReplyBudget budget;
   for (const Row& row : rows) {
     docs.push_back(Reply::Bulk(row.name));
     docs.push_back(DocsOf(row));
+    if (!budget.Take(docs.back())) return model::ReplyBudget::Error();
   }
   return Reply::Map(std::move(docs));
 }

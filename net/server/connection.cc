@@ -7,12 +7,12 @@
 #include <chrono>
 #include <utility>
 
-#include "absl/strings/ascii.h"
 #include "core/model/command_table.h"
 #include "core/model/errors.h"
 #include "core/replica/group/placement.h"
 #include "net/server/fan_out.h"
 #include "net/server/outcome.h"
+#include "net/server/permissions.h"
 
 namespace paxosstore::net {
 
@@ -20,6 +20,9 @@ namespace {
 
 using boost::system::error_code;
 using model::Reply;
+
+// Then others have their turn. Scripts without keys run at once, and may each take long.
+constexpr Duration kPumpMax = Milliseconds(20);
 
 // The one object of all keys; nothing if they have several.
 std::optional<std::string_view> CommonObject(const model::Command& command) {
@@ -30,40 +33,11 @@ std::optional<std::string_view> CommonObject(const model::Command& command) {
   return object;
 }
 
-// In RESP2 a client that listens could not tell replies from messages.
-bool IsForListeners(std::string_view command) {
-  constexpr std::string_view kNames[] = {"subscribe", "unsubscribe", "psubscribe", "punsubscribe",
-                                         "ping",      "quit",        "reset"};
-  return std::ranges::any_of(kNames,
-                             [&](std::string_view name) { return SameWord(command, name); });
-}
-
 // As commands on keys do.
 bool LoadsStore(const ServerCommand& command) {
   constexpr std::string_view kNames[] = {"exec",  "watch",     "keys",     "scan",
                                          "hscan", "randomkey", "flushall", "flushdb"};
   return std::ranges::find(kNames, command.name) != std::end(kNames);
-}
-
-Reply OnlyForListenersError(std::string_view command) {
-  return Reply::Error("ERR Can't execute '" + absl::AsciiStrToLower(model::Quotable(command)) +
-                      "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed "
-                      "in this context");
-}
-
-// Before AUTH only what the table marks. Other nodes bring messages and do nothing else.
-bool MayRun(const Session& session, const std::vector<std::string>& argv) {
-  if (session.user == Users::kNode) {
-    return argv.size() > 1 && SameWord(argv[0], "cluster") && SameWord(argv[1], "deliver");
-  }
-  if (!session.user.empty()) return true;
-  const ServerCommand* const command = FindServerCommand(argv[0]);
-  return command != nullptr && command->flags.find("no_auth") != std::string_view::npos;
-}
-
-Reply NotAllowedError(const Session& session) {
-  return Reply::Error(session.user.empty() ? "NOAUTH Authentication required."
-                                           : "NOPERM nodes only bring messages");
 }
 
 std::string TextOf(const boost::asio::ip::tcp::endpoint& endpoint) {
@@ -75,9 +49,7 @@ std::string TextOf(const boost::asio::ip::tcp::endpoint& endpoint) {
 }  // namespace
 
 Connection::Connection(Socket socket, ServerCore* core, uint64_t id)
-    : socket_(std::move(socket)),
-      core_(core),
-      parser_(RequestLimits{core->options.bulk_bytes_max, 2 * core->options.bulk_bytes_max}) {
+    : socket_(std::move(socket)), core_(core) {
   error_code ignored;
   socket_.set_option(boost::asio::ip::tcp::no_delay(true), ignored);
   socket_.set_option(boost::asio::socket_base::keep_alive(true), ignored);
@@ -92,7 +64,18 @@ Connection::Connection(Socket socket, ServerCore* core, uint64_t id)
 
 Connection::~Connection() = default;
 
+// `core_->clients` points to it until it is closed, so it must not depend on a pending callback.
+void Connection::Start() {
+  intrusive_ptr_add_ref(this);
+  Read();
+}
+
 void Connection::CheckIdle() {
+  if (session_.waits.has_value() && !reading_) {  // then no read tells that the client is gone
+    error_code gone;
+    socket_.remote_endpoint(gone);
+    if (gone) return Close();
+  }
   const Duration timeout = core_->shared->idle_timeout;
   if (timeout <= Seconds(0) || replies_.size() > 0 || in_line_ || session_.subscriptions > 0)
     return;
@@ -167,8 +150,10 @@ void Connection::Pump() {
     after_barrier_ = true;
     RunServer(*std::exchange(barrier_, nullptr), std::exchange(barrier_argv_, {}));
   }
+  const Instant began = core_->clock->Now();
   while (!closed_ && !MustWait()) {
     std::string_view bytes = in_.bytes();
+    parser_.set_limits(LimitsFor(session_, core_->options));
     const ParseStatus status = parser_.Next(bytes, argv_);
     in_.Take(in_.bytes().size() - bytes.size());
     if (status == ParseStatus::kNeedMore) {
@@ -186,6 +171,9 @@ void Connection::Pump() {
       break;
     }
     Admit();
+    if (core_->clock->Now() - began < kPumpMax) continue;
+    SchedulePump();
+    break;
   }
   held_back_ = true;
   turn_left_ = 0;
@@ -261,11 +249,11 @@ void Connection::RunServer(const ServerCommand& command, const std::vector<std::
   Call call{*core_, *this, argv};
   OptionalReply reply = RunServerCommand(command, call);
   if (!reply.has_value()) return;
-  // CLIENT REPLY ON is itself answered; the protocol is the one that HELLO has just chosen.
-  if (session_.replies == Session::Replies::kOn && &command == FindServerCommand("client") &&
-      SameWord(argv[1], "reply")) {
-    silent_ = false;
-  }
+  // CLIENT REPLY ON and RESET are answered; the protocol is the one that HELLO has just chosen.
+  const bool sets_replies =
+      command.name == "reset" ||
+      (command.name == "client" && argv.size() > 1 && SameWord(argv[1], "reply"));
+  if (sets_replies && session_.replies == Session::Replies::kOn) silent_ = false;
   Fill(Reserve(), *std::move(reply));
 }
 
@@ -375,6 +363,7 @@ void Connection::Push(const Reply& message) {
   if (resp3 && bytes[0] == '*') bytes[0] = '>';  // so that clients can tell it from a reply
   replies_.Push(std::move(bytes), out_);
   ScheduleFlush();
+  CloseIfSlow();  // one message may match any number of its patterns
 }
 
 ReplyQueue::Ticket Connection::Reserve() {
@@ -432,7 +421,8 @@ void Connection::Flush() {
     core_->counters.bytes_out += n;
     written_ += n;
   }
-  if ((held_back_ || !reading_) && !MustWait()) SchedulePump();
+  const bool barrier_is_due = barrier_ != nullptr && replies_.size() == 0;
+  if (barrier_is_due || ((held_back_ || !reading_) && !MustWait())) SchedulePump();
   CloseIfDone();
 }
 
@@ -450,7 +440,7 @@ void Connection::WaitWritable() {
 }
 
 void Connection::CloseIfSlow() {
-  if (output_bytes() <= core_->options.output_bytes_max) return;
+  if (closed_ || output_bytes() <= core_->options.output_bytes_max) return;
   ++core_->counters.connections_closed_slow;
   core_->log->warn("client {}: closed, it does not read its replies ({} bytes wait)",
                    session_.address, output_bytes());
@@ -486,6 +476,7 @@ void Connection::Close() {
   error_code ignored;
   socket_.shutdown(Socket::shutdown_both, ignored);
   socket_.close(ignored);
+  core_->executor->Post([since_start = Ptr(this, /*add_ref=*/false)] {});  // callers still use it
 }
 
 }  // namespace paxosstore::net

@@ -33,8 +33,10 @@ class Connection final
   Connection(Socket socket, ServerCore* core, uint64_t id);
   ~Connection() override;
 
-  void Start() { Read(); }
-  // Called about once a second. Closes the connection if it has been idle for too long.
+  // From now on it lives until it is closed.
+  void Start();
+  // Called about once a second. Closes the connection if it has been idle for too long, or is
+  // broken.
   void CheckIdle();
   // Sends the finished replies, as far as the socket accepts them, and closes the connection.
   void CloseFlushed();

@@ -9,6 +9,8 @@
 #include "absl/strings/string_view.h"
 #include "core/base/check.h"
 #include "core/model/command_table.h"
+#include "core/model/errors.h"
+#include "core/model/reply_budget.h"
 #include "core/replica/group/placement.h"
 #include "net/server/outcome.h"
 
@@ -62,6 +64,7 @@ struct Join {
   Reply error;     // the last error reply of a part that was done
   int64_t sum = 0;
   std::vector<Reply> values;
+  model::ReplyBudget budget;
 
   void OnResult(const std::vector<size_t>& keys, Result result);
   void Take(const std::vector<size_t>& keys, Reply reply);
@@ -74,6 +77,8 @@ void Join::Take(const std::vector<size_t>& keys, Reply reply) {
     error = std::move(reply);
   } else if (merge == Merge::kSum) {
     sum += reply.integer;
+  } else if (!budget.Take(reply)) {
+    error = model::ReplyBudget::Error();
   } else if (merge == Merge::kScatter) {
     CHECK_EQ(reply.items.size(), keys.size());
     for (size_t i = 0; i < keys.size(); ++i) values[keys[i]] = std::move(reply.items[i]);
@@ -115,6 +120,8 @@ Reply Join::Whole() {
 bool CanFanOut(const Command& command) { return MergeOf(command.spec->name) != Merge::kNone; }
 
 void FanOut(Backend& backend, const Command& command, uint64_t connection, Answer answer) {
+  if (command.args.size() % static_cast<size_t>(command.spec->key_step) != 0)
+    return std::move(answer)(model::WrongArityError(command.spec->name));
   std::vector<Part> parts = Split(command);
   auto join = std::make_shared<Join>();
   join->merge = MergeOf(command.spec->name);

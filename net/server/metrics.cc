@@ -102,6 +102,7 @@ class MetricsServer::Exchange : public std::enable_shared_from_this<Exchange> {
                        self->Answer();
                      });
   }
+  void Close() { stream_.close(); }
 
  private:
   void Answer() {
@@ -153,7 +154,15 @@ void MetricsServer::Accept() {
       retry_ = loop_->After(kListenAgainAfter, [this] { Accept(); });
       return;
     }
-    std::make_shared<Exchange>(std::move(socket), core_)->Start();
+    // Idle ones must not take the files that the store needs, nor keep new ones out.
+    std::erase_if(exchanges_, [](const std::weak_ptr<Exchange>& one) { return one.expired(); });
+    if (exchanges_.size() == kExchangesMax) {
+      exchanges_.front().lock()->Close();
+      exchanges_.pop_front();
+    }
+    const auto exchange = std::make_shared<Exchange>(std::move(socket), core_);
+    exchanges_.push_back(exchange);
+    exchange->Start();
     Accept();
   });
 }

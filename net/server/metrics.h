@@ -3,6 +3,7 @@
 #define PAXOSSTORE_NET_SERVER_METRICS_H_
 
 #include <cstdint>
+#include <deque>
 #include <memory>
 #include <string>
 
@@ -21,6 +22,9 @@ std::string MetricsText(const ServerCore& core, const ServerFigures& figures,
 // Answers GET /metrics.
 class MetricsServer {
  public:
+  // With one more connection, the oldest is closed.
+  static constexpr size_t kExchangesMax = 16;
+
   // Both must outlive this. Destroy it on the loop, or while the loop is not running.
   MetricsServer(AsioExecutor* loop, ServerCore* core);
   ~MetricsServer();
@@ -43,6 +47,7 @@ class MetricsServer {
   ServerCore* core_;
   Listener acceptor_;
   TimerId retry_;
+  std::deque<std::weak_ptr<Exchange>> exchanges_;  // the oldest first
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
 };
 

@@ -8,6 +8,7 @@
 namespace paxosstore::net {
 
 std::string CryptPassword(const std::string& password, const std::string& setting) {
+  if (password.find('\0') != std::string::npos) return "";  // the library would stop there
   const auto data = std::make_unique<crypt_data>();
   const char* const hash = crypt_r(password.c_str(), setting.c_str(), data.get());
   return hash == nullptr || *hash == '*' ? "" : hash;

@@ -34,7 +34,7 @@ void ReplyQueue::Write(std::string& out) {
     Slot& front = slots_.front();
     if (!front.silent && !Write(front, out)) return;
     out += front.behind;
-    ready_bytes_ -= front.bytes;
+    ready_bytes_ -= front.bytes + front.behind.size();
     slots_.pop_front();
     ++first_;
   }
@@ -60,6 +60,7 @@ void ReplyQueue::Push(std::string message, std::string& out) {
     if (!slot.ready) break;
     last = &slot;
   }
+  if (last != nullptr) ready_bytes_ += message.size();
   (last == nullptr ? out : last->behind) += message;
 }
 

@@ -29,7 +29,7 @@ class ReplyQueue {
   void Push(std::string message, std::string& out);
   // Reserved places whose replies were not appended yet.
   size_t size() const { return slots_.size(); }
-  // About the length of the replies that are ready and not appended.
+  // About the length of the replies and messages that are ready and not appended.
   size_t ready_bytes() const { return ready_bytes_; }
 
  private:

@@ -20,8 +20,10 @@ class ScanCursors {
   explicit ScanCursors(uint64_t random) : first_(random % kRange + 1) {}
 
   uint64_t Add(KeyPosition position) {
+    bytes_ += BytesOf(position);
     positions_.push_back(std::move(position));
-    if (positions_.size() > kRemembered) {
+    while (positions_.size() > kRemembered || (bytes_ > kBytesMax && positions_.size() > 1)) {
+      bytes_ -= BytesOf(positions_.front());
       positions_.pop_front();
       ++first_;
     }
@@ -35,8 +37,14 @@ class ScanCursors {
  private:
   static constexpr uint64_t kRange = uint64_t{1} << 52;  // some clients keep a cursor as a double
   static constexpr size_t kRemembered = 10'000;
+  static constexpr size_t kBytesMax = 64 << 20;  // names may be long
+
+  static size_t BytesOf(const KeyPosition& position) {
+    return position.object.size() + (position.key.has_value() ? position.key->size() : 0);
+  }
 
   uint64_t first_;
+  size_t bytes_ = 0;
   std::deque<KeyPosition> positions_;
 };
 

@@ -5,6 +5,7 @@
 #include <utility>
 #include <variant>
 
+#include "core/model/command_table.h"
 #include "core/model/errors.h"
 #include "core/model/limits.h"
 #include "core/replica/group/placement.h"
@@ -28,9 +29,12 @@ std::variant<Transaction::Queued, Reply> Parse(std::vector<std::string> argv) {
     }
     return Transaction::Queued{std::nullopt, std::move(argv), {}};
   }
+  const model::CommandSpec* const spec = model::FindCommand(argv[0]);
+  const bool is_script = spec != nullptr && spec->group == model::CommandGroup::kScripting &&
+                         ArityFits(*spec, argv.size());
   auto parsed = model::ParseCommand(std::move(argv));
   if (auto* reply = std::get_if<Reply>(&parsed)) {
-    if (reply->kind == Reply::Kind::kError) return std::move(*reply);
+    if (reply->kind == Reply::Kind::kError && !is_script) return std::move(*reply);
     return Transaction::Queued{std::nullopt, {}, std::move(*reply)};
   }
   return Transaction::Queued{std::get<model::Command>(std::move(parsed)), {}, {}};
@@ -41,6 +45,8 @@ std::variant<Transaction::Queued, Reply> Parse(std::vector<std::string> argv) {
 Reply Transaction::Queue(std::vector<std::string> argv) {
   for (const std::string& word : argv) bytes += word.size() + sizeof(word);
   auto parsed = Parse(std::move(argv));
+  if (const auto* queued = std::get_if<Queued>(&parsed))
+    bytes += BytesOf(queued->reply) - sizeof(Reply);
   // All of it would have to fit one object.
   if (bytes > 2 * model::kObjectBytesMax) parsed = Reply::Error("ERR the transaction is too large");
   if (auto* error = std::get_if<Reply>(&parsed)) {

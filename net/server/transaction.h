@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -24,8 +25,10 @@ struct Transaction {
   bool open = false;    // after MULTI
   bool broken = false;  // some command was refused, so EXEC does nothing
   std::vector<Queued> commands;
-  size_t bytes = 0;  // of their arguments
+  size_t bytes = 0;  // of their arguments and replies
   std::vector<SeenKey> watched;
+  std::set<std::string> asked_to_watch;  // also those that are being read
+  size_t watched_bytes = 0;
   bool watch_failed = false;  // then some key may have changed unseen
 
   // Takes a command for EXEC: QUEUED, or an error.

@@ -3,6 +3,7 @@
 #include <memory>
 #include <utility>
 
+#include "core/model/reply_budget.h"
 #include "core/replica/group/placement.h"
 #include "net/server/outcome.h"
 #include "net/server/server_command.h"
@@ -16,6 +17,7 @@ using model::Reply;
 Reply RepliesOf(ServerCore& core, Client& client, const Transaction& done, Result result) {
   std::vector<Reply> replies;
   size_t next = 0;
+  model::ReplyBudget budget;
   for (const Transaction::Queued& queued : done.commands) {
     if (queued.data.has_value()) {
       replies.push_back(std::move(result.replies.at(next++)));
@@ -26,10 +28,22 @@ Reply RepliesOf(ServerCore& core, Client& client, const Transaction& done, Resul
       continue;
     }
     Call call{core, client, queued.argv};
-    replies.push_back(RunServerCommand(*FindServerCommand(queued.argv[0]), call).value_or(Reply()));
+    replies.push_back(
+        budget.exceeded()
+            ? model::ReplyBudget::Error()
+            : RunServerCommand(*FindServerCommand(queued.argv[0]), call).value_or(Reply()));
+    budget.Take(replies.back());
   }
   return Reply::Array(std::move(replies));
 }
+
+// Counts a name or a content that is kept until EXEC.
+bool Fits(Transaction& transaction, std::string_view text) {
+  transaction.watched_bytes += sizeof(SeenKey) + 2 * text.size();
+  return transaction.watched_bytes <= model::kMadeBytesMax;
+}
+
+Reply WatchesTooMuchError() { return Reply::Error("ERR too much is watched"); }
 
 struct WatchJoin {
   Transaction* transaction;
@@ -39,13 +53,14 @@ struct WatchJoin {
   std::optional<Reply> error;
 
   void Take(std::string key, Result result) {
-    if (result.outcome == Outcome::kOk) {
-      transaction->watched.push_back(
-          {std::move(key), std::move(result.replies.at(0).text), result.version});
-    } else {
-      transaction->watch_failed = true;
+    if (result.outcome != Outcome::kOk) {
       error = OutcomeError(result, backend->QuorumReachable());
+    } else if (std::string& content = result.replies.at(0).text; Fits(*transaction, content)) {
+      transaction->watched.push_back({std::move(key), std::move(content), result.version});
+    } else {
+      error = WatchesTooMuchError();
     }
+    transaction->watch_failed |= error.has_value();
     if (--waiting == 0) std::move(answer)(std::move(error).value_or(Reply::Ok()));
   }
 };
@@ -68,8 +83,11 @@ OptionalReply Discard(Call& call) {
 }
 
 OptionalReply Unwatch(Call& call) {
-  call.client.session().transaction.watched.clear();
-  call.client.session().transaction.watch_failed = false;
+  Transaction& transaction = call.client.session().transaction;
+  transaction.watched.clear();
+  transaction.asked_to_watch.clear();
+  transaction.watched_bytes = 0;
+  transaction.watch_failed = false;
   return Reply::Ok();
 }
 
@@ -82,15 +100,26 @@ OptionalReply Watch(Call& call) {
     transaction.watch_failed = true;
     return ClusterDownError();
   }
+  // Of a key that is watched already, the first look counts.
+  std::vector<std::string> keys;
+  for (const std::string& key : std::span(call.argv).subspan(1)) {
+    if (transaction.asked_to_watch.contains(key)) continue;
+    if (!Fits(transaction, key)) {
+      transaction.watch_failed = true;
+      return WatchesTooMuchError();
+    }
+    transaction.asked_to_watch.insert(keys.emplace_back(key));
+  }
+  if (keys.empty()) return Reply::Ok();
   // The answer keeps the client, and with it the transaction.
   auto join = std::make_shared<WatchJoin>(
-      WatchJoin{&transaction, call.client.Defer(), backend, call.argv.size() - 1, std::nullopt});
-  for (size_t i = 1; i < call.argv.size(); ++i) {
+      WatchJoin{&transaction, call.client.Defer(), backend, keys.size(), std::nullopt});
+  for (const std::string& key : keys) {
     Request request;
-    request.object = ObjectOfKey(call.argv[i]);
+    request.object = ObjectOfKey(key);
     request.connection = call.client.session().id;  // the reads behind it must not overtake it
-    request.commands.push_back(model::LookAt(call.argv[i]));
-    backend->Submit(std::move(request), [join, key = call.argv[i]](Result result) mutable {
+    request.commands.push_back(model::LookAt(key));
+    backend->Submit(std::move(request), [join, key = key](Result result) mutable {
       join->Take(std::move(key), std::move(result));
     });
   }

@@ -47,7 +47,9 @@ TEST(ReplyQueue, AMessageNeverComesIntoTheMiddleOfAReply) {
   queue.Fill(first, Long());
   queue.Fill(silent, Reply::Ok());
   queue.Write(out);
+  const size_t before = queue.ready_bytes();
   queue.Push("behind ", out);
+  EXPECT_EQ(queue.ready_bytes(), before + 7) << "else a subscriber's messages have no limit";
   while (queue.size() > 1) {
     std::string more;
     queue.Write(more);
@@ -59,6 +61,7 @@ TEST(ReplyQueue, AMessageNeverComesIntoTheMiddleOfAReply) {
   std::string rest;
   queue.Write(rest);
   EXPECT_EQ(rest, "+OK\r\n");
+  EXPECT_EQ(queue.ready_bytes(), 0u);
 }
 
 }  // namespace

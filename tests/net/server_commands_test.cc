@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "absl/strings/str_split.h"
+#include "core/model/command_table.h"
 #include "net/server/byte_queue.h"
 #include "net/server/server_command.h"
 #include "tests/net/server_fixture.h"
@@ -209,6 +210,8 @@ TEST_F(ServerTest, KeysOfSeveralObjectsAreRefused) {
 
 TEST_F(ServerTest, KeysOfSeveralObjectsFanOut) {
   auto wire = Connect();
+  EXPECT_TRUE(
+      Says(*wire, "MSET a 1 b\r\n", "-ERR wrong number of arguments for 'mset' command\r\n"));
   EXPECT_TRUE(Says(*wire, "MSET a 1 b 2 a 3 {t}x 4\r\n", "+OK\r\n"));
   EXPECT_EQ(backend_.objects, (std::vector<std::string>{"a", "b", "t"}));
   EXPECT_TRUE(Says(*wire, "MGET b nokey {t}x a b\r\n",
@@ -300,6 +303,33 @@ TEST(ByteQueueTest, KeepsBytesInOnePieceWhateverIsTaken) {
   }
   taken += queue.bytes();
   EXPECT_TRUE(taken == fed);
+}
+
+TEST_F(ServerTest, ResetIsAnsweredAlsoWhileRepliesAreOff) {
+  EXPECT_TRUE(Says(*Connect(), "CLIENT REPLY OFF\r\nPING\r\nRESET\r\n", "+RESET\r\n"));
+}
+
+// The sanitizers see more here than the assertion does.
+TEST_F(ServerTest, EveryCommandBearsTooFewAndExtremeArguments) {
+  std::vector<std::string> names;
+  for (const model::CommandSpec& spec : model::AllCommands()) names.emplace_back(spec.name);
+  for (const ServerCommand& command : AllServerCommands()) {
+    names.emplace_back(command.name);
+    for (const ServerCommand& sub : command.subcommands)
+      names.push_back(std::string(command.name) + " " + std::string(sub.name));
+  }
+  for (const std::string& name : names) {
+    std::string commands;
+    for (const std::string word : {" a", " -1", " 9223372036854775807", " -9223372036854775808"}) {
+      // Other keys than the first belong to other objects.
+      for (const std::string& words :
+           {std::string(), word, " 1" + word, " 1" + word + word, " 0 1" + word + word})
+        commands += name + words + "\r\n";
+    }
+    auto wire = Connect();
+    wire->Send(commands + "RESET\r\nQUIT\r\n");
+    EXPECT_TRUE(RunUntil(loop_, [&] { return wire->closed; })) << name;
+  }
 }
 
 }  // namespace

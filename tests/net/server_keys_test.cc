@@ -1,6 +1,7 @@
 // KEYS and SCAN, with a store that has one shard.
 #include <set>
 
+#include "net/server/scan_cursors.h"
 #include "tests/net/server_fixture.h"
 
 namespace paxosstore::net {
@@ -180,6 +181,16 @@ TEST_F(ServerTest, WhoHangsUpWaitsNoMore) {
   ASSERT_TRUE(RunUntil(loop_, [&] { return backend_.held.size() == 1; }));
   wire->socket.close();
   EXPECT_TRUE(RunUntil(loop_, [&] { return backend_.stopped.size() == 1; }));
+}
+
+TEST(ScanCursors, LongNamesAreForgottenSooner) {
+  ScanCursors cursors(0);
+  const KeyPosition position{0, "k", std::string(10 << 20, 'f')};
+  const uint64_t first = cursors.Add(position);
+  uint64_t last = first;
+  for (int i = 0; i < 7; ++i) last = cursors.Add(position);
+  EXPECT_EQ(cursors.Find(first).object, "");
+  EXPECT_EQ(cursors.Find(last).object, "k");
 }
 
 }  // namespace

@@ -31,6 +31,16 @@ TEST_F(MetricsTest, ArePrometheusText) {
   EXPECT_THAT(answer, HasSubstr("\npaxosstore_engine_merges{engine=\"lsm\"} 0\n"));
 }
 
+TEST_F(MetricsTest, IdleConnectionsAreFewAndKeepNobodyOut) {
+  StartServer({}, /*with_metrics=*/true);
+  std::vector<std::unique_ptr<Wire>> idle;
+  for (size_t i = 0; i < MetricsServer::kExchangesMax; ++i)
+    idle.push_back(std::make_unique<Wire>(&loop_, server_->metrics_port()));
+  EXPECT_THAT(Ask("GET /metrics HTTP/1.1\r\n\r\n"), HasSubstr("200 OK"));
+  Settle();
+  EXPECT_TRUE(idle[0]->closed && !idle[1]->closed);
+}
+
 TEST_F(MetricsTest, NothingElseIsServedThere) {
   StartServer({}, /*with_metrics=*/true);
   EXPECT_THAT(Ask("GET / HTTP/1.1\r\n\r\n"), HasSubstr("404 Not Found"));

@@ -118,6 +118,24 @@ TEST(AdmissionTest, TheLoopsThatAreBusyShareTheLimit) {
   EXPECT_TRUE(one.IsOpen());
 }
 
+TEST(AdmissionTest, ALineGoesOnWhenAnotherLoopFallsIdle) {
+  AsioExecutor loop;
+  ServerOptions options;
+  options.in_flight_max = 2;
+  std::atomic<uint32_t> busy_loops = 0;
+  Admission one(&loop, &options, &busy_loops), other(&loop, &options, &busy_loops);
+  Admission::Share hangs, ends;
+  one.Begin(hangs);
+  other.Begin(ends);
+  bool called = false;
+  one.Join(Instant(), [&] { called = true; });
+  loop.After(Admission::kGatherMax * 2, [&] {
+    EXPECT_FALSE(called);
+    other.End(ends);
+  });
+  EXPECT_TRUE(RunUntil(loop, [&] { return called; }));
+}
+
 TEST(AdmissionTest, ALineIsOverdueAsSoonAsItsPaceShowsThat) {
   AsioExecutor loop;
   ServerOptions options;

@@ -70,6 +70,42 @@ TEST_F(ServerTest, WholeServerCommandsWaitForEarlierOnesAndHoldUpLaterOnes) {
   ASSERT_TRUE(RunUntil(loop_, [&] { return wire->got == "+OK\r\n:1\r\n+OK\r\n"; })) << wire->got;
 }
 
+// Each reason to wait has to end, whatever else the connection waits for then.
+TEST_F(ServerTest, AnyThreeKindsOfCommandsInOnePipelineAreAllAnswered) {
+  ServerOptions options;
+  options.output_pause_bytes = 400'000;
+  options.pipeline_max = 2;
+  StartServer(options);
+  const std::string value(300'000, 'v');  // more than is written at once
+  const std::string bulk = "$300000\r\n" + value + "\r\n";
+  auto writer = Connect();
+  ASSERT_TRUE(Says(*writer, "SET long v\r\n", "+OK\r\n"));
+  for (size_t size = 1; size < value.size(); size = std::min(size + 50'000, value.size())) {
+    const std::string more = value.substr(size, 50'000);
+    ASSERT_TRUE(Says(*writer, "APPEND long " + more + "\r\n",
+                     ":" + std::to_string(size + more.size()) + "\r\n"));
+  }
+  const std::pair<std::string, std::string> kinds[] = {
+      {"PING\r\n", "+PONG\r\n"},
+      {"GET long\r\n", bulk},
+      {"DBSIZE\r\n", ":1\r\n"},
+      {"UNWATCH\r\n", "+OK\r\n"},
+      {"MGET long none\r\n", "*2\r\n" + bulk + "$-1\r\n"},
+      {"MULTI\r\nGET long\r\nEXEC\r\n", "+OK\r\n+QUEUED\r\n*1\r\n" + bulk},
+      {"CLIENT REPLY SKIP\r\nGET long\r\n", ""}};
+  for (const auto& a : kinds) {
+    for (const auto& b : kinds) {
+      for (const auto& c : kinds) {
+        const std::string commands = a.first + b.first + c.first + "QUIT\r\n";
+        auto wire = Connect();
+        wire->Send(commands);
+        ASSERT_TRUE(RunUntil(loop_, [&] { return wire->closed; })) << commands;
+        ASSERT_TRUE(wire->got == a.second + b.second + c.second + "+OK\r\n") << commands;
+      }
+    }
+  }
+}
+
 TEST_F(ServerTest, TheCommandsOfAClientThatDoesNotReadWait) {
   ServerOptions options;
   options.output_pause_bytes = 100'000;

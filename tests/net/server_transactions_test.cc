@@ -82,5 +82,17 @@ TEST_F(ServerTest, ANameIsForOneCommandWhateverBecomesOfIt) {
   EXPECT_EQ(backend_.clients, (std::vector<uint64_t>{0, 7, 0, 7, 0}));
 }
 
+TEST_F(ServerTest, TheErrorOfAScriptWithoutKeysIsOneOfTheReplies) {
+  EXPECT_TRUE(Says(*Connect(), "MULTI\r\nSET a 1\r\nEVAL return{err=ARGV[1]} 0 no\r\nEXEC\r\n",
+                   "+OK\r\n+QUEUED\r\n+QUEUED\r\n*2\r\n+OK\r\n-no\r\n"));
+}
+
+TEST_F(ServerTest, AKeyIsWatchedOnceUntilItIsLetGo) {
+  auto wire = Connect();
+  EXPECT_TRUE(Says(*wire, "WATCH a a\r\nWATCH a\r\nUNWATCH\r\nWATCH a\r\n",
+                   "+OK\r\n+OK\r\n+OK\r\n+OK\r\n"));
+  EXPECT_EQ(backend_.objects, (std::vector<std::string>{"a", "a"}));
+}
+
 }  // namespace
 }  // namespace paxosstore::net

@@ -30,11 +30,19 @@ TEST(PasswordHashTest, IsSaltedAndRecognised) {
   EXPECT_NE(hash, HashPassword("open").value());
   EXPECT_EQ(CryptPassword("open", hash), hash);
   EXPECT_NE(CryptPassword("shut", hash), hash);
+  EXPECT_NE(CryptPassword(std::string("open\0more", 9), hash), hash);
   EXPECT_TRUE(IsPasswordHash(hash));
   for (const std::string& none : {std::string(), std::string("open"), std::string("$y$"),
                                   hash.substr(0, hash.size() - 1), hash + "x"}) {
     EXPECT_FALSE(IsPasswordHash(none)) << none;
   }
+}
+
+TEST_F(UsersTest, OnlyShortRequestsAreReadBeforeThePassword) {
+  const std::string echo = "*2\r\n$4\r\nECHO\r\n$20000\r\n", text(20'000, 'x');
+  EXPECT_TRUE(Says(*Connect(), echo, "-ERR Protocol error: invalid bulk length\r\n"));
+  EXPECT_TRUE(Says(*Connect(), "AUTH open\r\n" + echo + text + "\r\n",
+                   "+OK\r\n$20000\r\n" + text + "\r\n"));
 }
 
 TEST_F(UsersTest, NothingIsDoneBeforeThePassword) {

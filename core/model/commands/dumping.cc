@@ -23,8 +23,6 @@ namespace {
 
 constexpr std::string_view kMagic = "PXD1";
 
-Reply EvaluateRestore(const Command& command, Keyspace& keys);
-
 Reply EvaluateDump(const Command& command, Keyspace& keys) {
   const std::string& key = command.args[0];
   if (keys.Find(key) == nullptr) return Reply::Null();
@@ -39,16 +37,8 @@ Reply EvaluateDump(const Command& command, Keyspace& keys) {
   return Reply::Bulk(std::move(bytes));
 }
 
-// Whether a command changes one key, which is where the table says, and nothing else. Not RESTORE:
-// it would call itself, as deep as somebody wants.
-bool MakesOneKey(const CommandSpec& spec) {
-  return spec.evaluate != EvaluateRestore && (spec.flags & kFlagWrite) != 0 &&
-         (spec.flags & (kFlagWaits | kFlagRandom)) == 0 && spec.first_key > 0 &&
-         spec.last_key == spec.first_key && spec.key_count == 0;
-}
-
-// Nothing if these are not the bytes of a DUMP.
-std::optional<std::vector<Command>> CommandsIn(std::string_view bytes, const std::string& key) {
+// Without their key. Nothing if these are not the bytes of a DUMP.
+std::optional<std::vector<Command>> CommandsIn(std::string_view bytes) {
   constexpr size_t kSumBytes = 4;
   if (!bytes.starts_with(kMagic) || bytes.size() < kMagic.size() + kSumBytes) return std::nullopt;
   const std::string_view summed = bytes.substr(0, bytes.size() - kSumBytes);
@@ -60,30 +50,31 @@ std::optional<std::vector<Command>> CommandsIn(std::string_view bytes, const std
     for (uint64_t left = in.Varint(); left > 0 && in.ok(); --left) words.emplace_back(in.Bytes());
     if (!in.ok() || words.empty()) return std::nullopt;
     const CommandSpec* const spec = FindCommand(words[0]);
-    if (spec == nullptr || !MakesOneKey(*spec) || !ArityFits(*spec, words.size())) {
+    if (spec == nullptr || !IsUsedToRebuild(spec->name) || !ArityFits(*spec, words.size())) {
       return std::nullopt;
     }
-    words[static_cast<size_t>(spec->first_key)] = key;
     words.erase(words.begin());
     commands.push_back({spec, std::move(words)});
   }
   return commands;
 }
 
-bool RunAll(const std::vector<Command>& commands, Keyspace& keys) {
-  for (const Command& command : commands) {
-    if (command.spec->evaluate(command, keys).kind == Reply::Kind::kError) return false;
+bool RunAll(const std::vector<Command>& commands, const std::string& key, Keyspace& keys) {
+  for (Command command : commands) {
+    command.args[static_cast<size_t>(command.spec->first_key) - 1] = key;
+    if (keys.Run(command).kind == Reply::Kind::kError) return false;
   }
-  return true;
+  return keys.elements().status().ok();
 }
 
 // Tried on a state of its own first: after an error nothing has changed.
-bool CanRun(const std::vector<Command>& commands, const Keyspace& keys) {
+bool MakeTheKey(const std::vector<Command>& commands, const std::string& key,
+                const Keyspace& keys) {
   ObjectState state;
   state.stamp_ms = keys.now_ms().value_or(kNoTime);
   ElementOverlay elements;
   Keyspace scratch(state, elements);
-  return RunAll(commands, scratch);
+  return RunAll(commands, key, scratch) && scratch.Find(key) != nullptr;
 }
 
 struct RestoreOptions {
@@ -126,11 +117,11 @@ Reply EvaluateRestore(const Command& command, Keyspace& keys) {
   const std::optional<int64_t> ttl = ParseInt64(command.args[1]);
   if (!ttl.has_value()) return NotAnIntegerError();
   if (*ttl < 0) return Reply::Error("ERR Invalid TTL value, must be >= 0");
-  const std::optional<std::vector<Command>> commands = CommandsIn(command.args[2], key);
+  const std::optional<std::vector<Command>> commands = CommandsIn(command.args[2]);
   if (!commands.has_value()) {
     return Reply::Error("ERR DUMP payload version or checksum are wrong");
   }
-  if (!CanRun(*commands, keys)) return Reply::Error("ERR Bad data format");
+  if (!MakeTheKey(*commands, key, keys)) return Reply::Error("ERR Bad data format");
   const bool relative = *ttl != 0 && !options.absolute;
   if (relative && !keys.now_ms().has_value()) return NoTimeError();
   const std::optional<int64_t> at_ms =
@@ -138,8 +129,10 @@ Reply EvaluateRestore(const Command& command, Keyspace& keys) {
   if (!at_ms.has_value()) return ExpireTimeError(command.spec->name);
   keys.Erase(key);
   if (*ttl != 0 && keys.IsPast(*at_ms)) return Reply::Ok();
-  RunAll(*commands, keys);
-  if (*ttl != 0) keys.FindForChange(key)->expires_at_ms = *at_ms;
+  RunAll(*commands, key, keys);
+  // There is none if elements could not be read.
+  if (KeyEntry* const made = *ttl == 0 ? nullptr : keys.FindForChange(key))
+    made->expires_at_ms = *at_ms;
   return Reply::Ok();
 }
 

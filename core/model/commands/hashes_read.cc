@@ -14,6 +14,7 @@
 #include "core/model/errors.h"
 #include "core/model/limits.h"
 #include "core/model/number.h"
+#include "core/model/reply_budget.h"
 #include "core/model/seed.h"
 
 namespace paxosstore::model {
@@ -67,25 +68,30 @@ Reply EvaluateHmget(const Command& command, Keyspace& keys) {
   const Collection hash(keys, command.args[0], KeyType::kHash);
   if (hash.wrong_type()) return WrongTypeError();
   std::vector<Reply> items;
+  ReplyBudget budget;
   for (size_t i = 1; i < command.args.size(); ++i) {
     items.push_back(BulkOrNull(hash.Get(command.args[i])));
+    if (!budget.Take(items.back())) return ReplyBudget::Error();
   }
   return Reply::Array(std::move(items));
 }
 
-// The fields with these ranks, which are ascending, or all of them.
-std::vector<std::pair<std::string, std::string>> FieldsAt(const Collection& hash,
-                                                          const std::vector<uint64_t>& ranks) {
-  std::vector<std::pair<std::string, std::string>> fields;
+// The fields with these ranks, which are ascending; with `values`, each followed by its value.
+std::vector<Reply> FieldsAt(const Collection& hash, const std::vector<uint64_t>& ranks, bool values,
+                            ReplyBudget& budget) {
+  std::vector<Reply> items;
+  auto next = ranks.begin();
   uint64_t rank = 0;
   hash.ScanAll([&](std::string_view field, std::string_view value) {
-    for (; fields.size() < ranks.size() && ranks[fields.size()] == rank;) {
-      fields.emplace_back(field, value);
+    for (; next != ranks.end() && *next == rank; ++next) {
+      if (!budget.Take(field.size() + (values ? value.size() : 0))) return false;
+      items.push_back(Reply::Bulk(std::string(field)));
+      if (values) items.push_back(Reply::Bulk(std::string(value)));
     }
     ++rank;
-    return fields.size() < ranks.size();
+    return next != ranks.end();
   });
-  return fields;
+  return items;
 }
 
 // `count` of so many; several times the same one, if it is negative.
@@ -116,11 +122,9 @@ Reply EvaluateHrandfield(const Command& command, Keyspace& keys) {
   const Collection hash(keys, args[0], KeyType::kHash);
   if (hash.wrong_type()) return WrongTypeError();
   if (hash.size() == 0) return args.size() > 1 ? Reply::Array({}) : Reply::Null();
-  std::vector<Reply> items;
-  for (auto& [field, value] : FieldsAt(hash, DrawRanks(hash.size(), *count, seed))) {
-    items.push_back(Reply::Bulk(std::move(field)));
-    if (values) items.push_back(Reply::Bulk(std::move(value)));
-  }
+  ReplyBudget budget;
+  std::vector<Reply> items = FieldsAt(hash, DrawRanks(hash.size(), *count, seed), values, budget);
+  if (budget.exceeded()) return ReplyBudget::Error();
   if (args.size() == 1) return items.empty() ? Reply::Null() : std::move(items[0]);
   return values ? Reply::Pairs(std::move(items)) : Reply::Array(std::move(items));
 }

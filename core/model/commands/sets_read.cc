@@ -61,9 +61,11 @@ Reply EvaluateSrandmember(const Command& command, Keyspace& keys) {
   const Scattered set(keys, command.args[0], KeyType::kSet);
   if (set.wrong_type()) return WrongTypeError();
   if (set.size() == 0) return several ? Reply::Array({}) : Reply::Null();
-  std::vector<std::string> picked = *count < 0
-                                        ? set.PickWithRepeats(static_cast<uint64_t>(-*count), seed)
-                                        : set.Pick(static_cast<uint64_t>(*count), seed);
+  ReplyBudget budget;
+  std::vector<std::string> picked =
+      *count < 0 ? set.PickWithRepeats(static_cast<uint64_t>(-*count), seed, budget)
+                 : set.Pick(static_cast<uint64_t>(*count), seed);
+  if (budget.exceeded()) return ReplyBudget::Error();
   return several ? Reply::Array(Bulks(std::move(picked))) : FirstBulk(std::move(picked));
 }
 

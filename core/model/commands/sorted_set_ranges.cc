@@ -142,7 +142,7 @@ Reply RemoveIn(const Command& command, Keyspace& keys, By by) {
     gone.emplace_back(member);
     return true;
   });
-  for (const std::string& member : gone) set.Remove(member);
+  set.RemoveAll(gone);
   return Reply::Integer(std::ssize(gone));
 }
 

@@ -93,9 +93,11 @@ Reply EvaluateZrandmember(const Command& command, Keyspace& keys) {
   if (set.wrong_type()) return WrongTypeError();
   if (set.size() == 0) return args.size() > 1 ? Reply::Array({}) : Reply::Null();
   const Scattered& members = set.members();
+  ReplyBudget budget;
   std::vector<std::string> picked =
-      *count < 0 ? members.PickWithRepeats(static_cast<uint64_t>(-*count), seed)
+      *count < 0 ? members.PickWithRepeats(static_cast<uint64_t>(-*count), seed, budget)
                  : members.Pick(static_cast<uint64_t>(*count), seed);
+  if (budget.exceeded()) return ReplyBudget::Error();
   if (args.size() == 1) return FirstBulk(std::move(picked));
   if (!scores) return Reply::Array(Bulks(std::move(picked)));
   std::vector<Reply> pairs;

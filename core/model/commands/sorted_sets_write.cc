@@ -109,22 +109,21 @@ Reply EvaluateZincrby(const Command& command, Keyspace& keys) {
 Reply EvaluateZrem(const Command& command, Keyspace& keys) {
   SortedSet set(keys, command.args[0]);
   if (set.wrong_type()) return WrongTypeError();
-  int64_t removed = 0;
-  for (size_t i = 1; i < command.args.size(); ++i) removed += set.Remove(command.args[i]) ? 1 : 0;
-  return Reply::Integer(removed);
+  return Reply::Integer(static_cast<int64_t>(set.RemoveAll(std::span(command.args).subspan(1))));
 }
 
 // Member, score, member, score ...
 std::vector<Reply> PopFrom(SortedSet& set, uint64_t count, bool highest) {
   const uint64_t popped = std::min(count, set.size());
+  std::vector<std::string> members;
   std::vector<Reply> pairs;
   set.Scan({highest ? set.size() - popped : 0, popped}, highest,
            [&](std::string_view member, Score score) {
-             pairs.push_back(Reply::Bulk(std::string(member)));
+             pairs.push_back(Reply::Bulk(members.emplace_back(member)));
              pairs.push_back(Reply::Double(ToString(score)));
              return true;
            });
-  for (size_t i = 0; i < pairs.size(); i += 2) set.Remove(pairs[i].text);
+  set.RemoveAll(members);
   return pairs;
 }
 

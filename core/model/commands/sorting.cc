@@ -11,6 +11,7 @@
 #include "core/model/errors.h"
 #include "core/model/list.h"
 #include "core/model/number.h"
+#include "core/model/reply_budget.h"
 #include "core/model/scattered.h"
 #include "core/model/score.h"
 #include "core/model/sorted_set.h"
@@ -95,6 +96,18 @@ class Patterns {
       : keys_(keys), object_(ObjectOfKey(sorted_key)) {}
 
   std::optional<std::string> Find(std::string_view pattern, const std::string& element) {
+    if (budget_.exceeded()) return std::nullopt;
+    std::optional<std::string> found = Look(pattern, element);
+    budget_.Take(found.has_value() ? found->size() : 0);
+    return found;
+  }
+  // Some key had another tag: nobody may look at it here.
+  bool leaves_object() const { return leaves_object_; }
+  // Since then nothing was found.
+  bool found_too_much() const { return budget_.exceeded(); }
+
+ private:
+  std::optional<std::string> Look(std::string_view pattern, const std::string& element) {
     if (pattern == "#") return element;
     const size_t star = pattern.find('*');
     if (star == std::string_view::npos) return std::nullopt;
@@ -115,13 +128,11 @@ class Patterns {
     if (entry == nullptr || entry->type != KeyType::kString) return std::nullopt;
     return entry->value;
   }
-  // Some key had another tag: nobody may look at it here.
-  bool leaves_object() const { return leaves_object_; }
 
- private:
   Keyspace& keys_;
   const std::string_view object_;
   bool leaves_object_ = false;
+  ReplyBudget budget_;
 };
 
 struct Sortable {
@@ -196,6 +207,7 @@ Reply EvaluateSort(const Command& command, Keyspace& keys) {
     for (const std::string_view pattern : options.get) {
       found.push_back(patterns.Find(pattern, item.element));
     }
+    if (patterns.found_too_much()) return ReplyBudget::Error();
   }
   if (patterns.leaves_object()) return CrossesObjects();
   if (options.stores) {

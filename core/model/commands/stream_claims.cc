@@ -10,6 +10,7 @@
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
 #include "core/model/number.h"
+#include "core/model/reply_budget.h"
 #include "core/model/stream_group.h"
 #include "core/model/stream_options.h"
 #include "core/model/stream_reply.h"
@@ -49,7 +50,7 @@ std::optional<Reply> ParseClaimOptions(const std::vector<std::string>& args, siz
         });
         return Reply::Error("ERR Invalid " + upper + " option argument for XCLAIM");
       }
-      if (EqualsIgnoreCase(word, "idle")) claim.at_ms = now_ms - *value;
+      if (EqualsIgnoreCase(word, "idle")) claim.at_ms = now_ms - std::max<int64_t>(*value, 0);
       if (EqualsIgnoreCase(word, "time")) claim.at_ms = *value;
       if (EqualsIgnoreCase(word, "retrycount")) {
         claim.times = static_cast<uint64_t>(std::max<int64_t>(*value, 0));
@@ -115,8 +116,10 @@ Reply EvaluateXclaim(const Command& command, Keyspace& keys) {
     group.SetHead(head);
   }
   std::vector<Reply> taken;
+  ReplyBudget budget;
   for (const StreamId id : ids) {
     if (auto entry = TakeOver(stream, group, id, claim, *keys.now_ms())) {
+      if (!budget.Take(*entry)) return keys.GiveUp();
       taken.push_back(*std::move(entry));
     }
   }

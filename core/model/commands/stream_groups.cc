@@ -12,6 +12,7 @@
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
 #include "core/model/number.h"
+#include "core/model/reply_budget.h"
 #include "core/model/stream_group.h"
 #include "core/model/stream_lag.h"
 #include "core/model/stream_options.h"
@@ -167,12 +168,14 @@ Reply EvaluateXreadgroup(const Command& command, Keyspace& keys) {
     if (options.ids[i] != ">" && !ParseStreamId(options.ids[i], 0)) return InvalidStreamIdError();
   }
   std::vector<Reply> streams;
+  ReplyBudget budget;
   for (size_t i = 0; i < options.keys.size(); ++i) {
     Stream stream(keys, options.keys[i]);
     StreamGroup group(stream, options.group);
     const bool fresh = options.ids[i] == ">";
     // As in Redis: who finds nothing new is not even noted.
     if (fresh && stream.CountAfter(group.head().last, 1) == 0) continue;
+    if (budget.exceeded()) return keys.GiveUp();
     if (!group.FindConsumer(options.consumer).has_value()) {
       group.TouchConsumer(options.consumer, *keys.now_ms());
     }
@@ -183,6 +186,7 @@ Reply EvaluateXreadgroup(const Command& command, Keyspace& keys) {
     if (fresh && entries.empty()) continue;
     streams.push_back(Reply::Bulk(options.keys[i]));
     streams.push_back(Reply::Array(std::move(entries)));
+    budget.Take(streams.back());
   }
   return streams.empty() ? Reply::NullArray() : Reply::Keyed(std::move(streams));
 }

@@ -10,6 +10,7 @@
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
 #include "core/model/number.h"
+#include "core/model/reply_budget.h"
 #include "core/model/stream_options.h"
 #include "core/model/stream_reply.h"
 
@@ -57,15 +58,18 @@ Reply EvaluateXread(const Command& command, Keyspace& keys) {
     if (text != "$" && !after.back().has_value()) return InvalidStreamIdError();
   }
   std::vector<Reply> streams;
+  ReplyBudget budget;
   for (size_t i = 0; i < options.keys.size(); ++i) {
     const Stream stream(keys, options.keys[i]);
     if (stream.wrong_type()) return WrongTypeError();
     if (!after[i].has_value() || stream.head().last <= *after[i]) continue;
+    if (budget.exceeded()) return ReplyBudget::Error();
     std::vector<Reply> entries =
         StreamEntries(stream, after[i]->Next(), kStreamIdMax, options.count);
     if (entries.empty()) continue;
     streams.push_back(Reply::Bulk(options.keys[i]));
     streams.push_back(Reply::Array(std::move(entries)));
+    budget.Take(streams.back());
   }
   return streams.empty() ? Reply::NullArray() : Reply::Keyed(std::move(streams));
 }

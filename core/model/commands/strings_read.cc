@@ -5,6 +5,7 @@
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
 #include "core/model/number.h"
+#include "core/model/reply_budget.h"
 
 namespace paxosstore::model {
 namespace {
@@ -19,10 +20,12 @@ Reply EvaluateGet(const Command& command, Keyspace& keys) {
 Reply EvaluateMget(const Command& command, Keyspace& keys) {
   std::vector<Reply> items;
   items.reserve(command.args.size());
+  ReplyBudget budget;
   for (const std::string& key : command.args) {
     const KeyEntry* entry = keys.Find(key);
     const bool is_string = entry != nullptr && entry->type == KeyType::kString;
     items.push_back(is_string ? Reply::Bulk(entry->value) : Reply::Null());
+    if (!budget.Take(items.back())) return ReplyBudget::Error();
   }
   return Reply::Array(std::move(items));
 }

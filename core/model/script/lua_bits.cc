@@ -50,7 +50,7 @@ int Swap(lua_State* state) { return Answer(state, __builtin_bswap32(NumberAt(sta
 int ToHex(lua_State* state) {
   const int digits = lua_isnoneornil(state, 2) ? 8 : static_cast<int>(luaL_checkinteger(state, 2));
   const bool upper = digits < 0;
-  const int count = std::min(std::abs(digits), 8);
+  const int count = std::abs(std::clamp(digits, -8, 8));
   char text[16];
   std::snprintf(text, sizeof(text), upper ? "%08X" : "%08x", NumberAt(state, 1));
   lua_pushlstring(state, text + 8 - count, static_cast<size_t>(count));

@@ -59,6 +59,7 @@ void Measure(lua_State* state, int depth, lua_Number& bytes) {
       greatest = std::max(greatest, lua_tonumber(state, -2));
     } else {
       bytes += 6 * static_cast<lua_Number>(BytesAt(state, -2));
+      LuaState::Of(state).Charge(state, BytesAt(state, -2));
     }
   }
   bytes += 5 * std::min(greatest, kSparseRatioMax * items + kSparseSafeMax);

@@ -51,6 +51,7 @@ int Find(lua_State* state) {
   const lua_Integer first = luaL_optinteger(state, 3, 1);
   const lua_Integer from = std::clamp<lua_Integer>(first < 0 ? first + size : first - 1, 0, size);
   const char* pattern = text.data();
+  LuaState::Of(state).Charge(state, text.size() / LuaState::kBytesEach);
   if (kWithPlace &&
       (lua_toboolean(state, 4) != 0 || std::strpbrk(pattern, "^$*+?.([%-") == nullptr)) {
     return FindPlain(state, subject, static_cast<size_t>(from), text);

@@ -61,7 +61,7 @@ Reply Run(ScriptRun& run, std::vector<std::string> argv) {
         "give all of them the same {tag}");
   }
   if (NeedsSeed(command)) AddSeed(command, NextRandom(run));
-  return spec->evaluate(command, run.keys);
+  return run.keys.Run(command);
 }
 
 // Leaves a value on the top; an error is a table with the field `err`.
@@ -81,7 +81,11 @@ bool RunArguments(lua_State* state) {
   } else if (std::ssize(argv) < lua_gettop(state)) {
     reply = Reply::Error("ERR Lua redis lib command arguments must be strings or integers");
   } else {
-    reply = Run(RunOf(state), std::move(argv));
+    ScriptRun& run = RunOf(state);
+    const uint64_t grown = run.keys.grown();
+    reply = Run(run, std::move(argv));
+    lua.Charge(state,
+               (run.keys.grown() - grown) / kCopiedEach + BytesOf(reply) / LuaState::kBytesEach);
   }
   PushReply(state, reply);
   return reply.kind != Reply::Kind::kError;
@@ -102,6 +106,7 @@ int CatchErrors(lua_State* state) {
     lua_insert(state, 1);
     return lua_gettop(state);
   }
+  LuaState::Of(state).Charge(state, LuaState::kErrorWork);
   if (lua_type(state, -1) == LUA_TTABLE) {
     lua_getfield(state, -1, "err");
     if (lua_type(state, -1) != LUA_TSTRING) lua_pop(state, 1);
@@ -112,6 +117,7 @@ int CatchErrors(lua_State* state) {
 }
 
 int ErrorReply(lua_State* state) {
+  LuaState::Of(state).Charge(state, BytesAt(state, 1) / kCopiedEach);
   if (lua_gettop(state) != 1 || lua_type(state, 1) != LUA_TSTRING) {
     PushReply(state, Reply::Error("ERR wrong number or type of arguments"));
     return 1;
@@ -124,6 +130,7 @@ int ErrorReply(lua_State* state) {
 }
 
 int StatusReply(lua_State* state) {
+  LuaState::Of(state).Charge(state, BytesAt(state, 1) / kCopiedEach);
   if (lua_gettop(state) != 1 || lua_type(state, 1) != LUA_TSTRING) {
     PushReply(state, Reply::Error("ERR wrong number or type of arguments"));
   } else {

@@ -5,6 +5,7 @@
 #include "core/base/check.h"
 #include "core/model/script/lua_bits.h"
 #include "core/model/script/lua_json.h"
+#include "core/model/script/lua_library.h"
 #include "core/model/script/lua_msgpack.h"
 #include "core/model/script/lua_patterns.h"
 
@@ -13,8 +14,6 @@ namespace {
 
 constexpr size_t kScriptBytesMax = size_t{64} << 20;
 constexpr uint64_t kAllocationWork = 10;
-// Few, as each of them can take long.
-constexpr int kInstructionsEach = 1000;
 
 // What would read files, load compiled code, or write to the node's output.
 constexpr const char* kForbidden[] = {"dofile",  "load",   "loadfile", "print",
@@ -78,6 +77,7 @@ LuaState::LuaState() : state_(lua_newstate(Allocate, this)) {
   Open(state_, LUA_TABLIBNAME, luaopen_table);
   Open(state_, LUA_STRLIBNAME, luaopen_string);
   Open(state_, LUA_MATHLIBNAME, luaopen_math);
+  BoundLibrary(state_);
   OpenPatterns(state_);
   OpenJson(state_);
   OpenMsgpack(state_);

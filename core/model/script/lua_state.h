@@ -21,7 +21,10 @@ class LuaState {
 
   lua_State* get() const { return state_; }
 
-  static constexpr size_t kBytesEach = 16;  // copied or compared for one work
+  static constexpr size_t kBytesEach = 16;     // copied or compared for one work
+  static constexpr uint64_t kErrorWork = 500;  // to raise and catch one
+  // Instructions are counted in lots of so many. Few, as each of them can take long.
+  static constexpr int kInstructionsEach = 1000;
 
   // That of `state` or of the one it is a coroutine of.
   static LuaState& Of(lua_State* state) {

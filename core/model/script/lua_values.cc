@@ -6,12 +6,11 @@
 #include <utility>
 #include <vector>
 
+#include "core/model/limits.h"
 #include "core/model/script/lua_state.h"
 
 namespace paxosstore::model {
 namespace {
-
-constexpr int kReplyDepthMax = 32;
 
 void PushText(lua_State* state, const std::string& text) {
   lua_pushlstring(state, text.data(), text.size());
@@ -81,13 +80,18 @@ Reply PopTable(lua_State* state, int depth) {
   LuaState::Of(state).Charge(state, 100);
   if (depth > kReplyDepthMax) return Reply::Error("ERR reached lua stack limit");
   luaL_checkstack(state, 4, "the result is nested too deeply");
-  if (const auto error = FieldOf(state, "err")) return Reply::Error(*error);
-  if (const auto status = FieldOf(state, "ok")) return Reply::Simple(*status);
-  lua_getfield(state, -1, "double");
-  const bool is_double = lua_type(state, -1) == LUA_TNUMBER;
-  const std::optional<std::string> number = TextAt(state, -1);
+  for (const auto& [name, kind] :
+       {std::pair("err", Reply::Kind::kError), {"ok", Reply::Kind::kSimple}}) {
+    std::optional<std::string> text = FieldOf(state, name);
+    if (!text.has_value()) continue;
+    LuaState::Of(state).Charge(state, text->size() / 4);
+    return {kind, 0, *std::move(text), {}};
+  }
+  lua_pushliteral(state, "double");
+  lua_rawget(state, -2);  // the script has ended: no metamethod may run
+  const auto number = lua_type(state, -1) == LUA_TNUMBER ? TextAt(state, -1) : std::nullopt;
   lua_pop(state, 1);
-  if (is_double) return Reply::Double(*number);
+  if (number.has_value()) return Reply::Double(*number);
   std::vector<Reply> items;
   for (int i = 1;; ++i) {
     lua_rawgeti(state, -1, i);

@@ -94,11 +94,14 @@ int AddLine(lua_State* state) {
   return 1;
 }
 
+// Of the value on the top. This takes none of the script's memory, so it cannot fail itself.
+Reply PlainFailure(lua_State* state) {
+  return Reply::Error("ERR " + TextAt(state, -1).value_or("the script has failed"));
+}
+
 // The value on the top is what AddLine has left, or the text of an error without a line.
 Reply Failure(lua_State* state, std::string_view source) {
-  if (lua_type(state, -1) != LUA_TTABLE) {
-    return Reply::Error("ERR " + TextAt(state, -1).value_or("the script has failed"));
-  }
+  if (lua_type(state, -1) != LUA_TTABLE) return PlainFailure(state);
   std::string text = FieldOf(state, "err").value_or("ERR unknown error");
   text += " script: " + Sha1Hex(source);
   if (const auto line = FieldOf(state, "line")) text += ", on " + (kChunk + (":" + *line)) + ".";
@@ -145,7 +148,7 @@ Reply RunScript(const Script& script, Keyspace& keys) {
                 script.read_only || shebang.read_only, RandomFor(script, keys)};
   Job job{script, std::get<std::string_view>(code), &run, {}};
   const LuaState lua;
-  if (lua_cpcall(lua.get(), Do, &job) != 0) return Failure(lua.get(), script.source);
+  if (lua_cpcall(lua.get(), Do, &job) != 0) return PlainFailure(lua.get());
   return std::move(job.reply);
 }
 

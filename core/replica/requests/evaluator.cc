@@ -6,6 +6,7 @@
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/model/limits.h"
 #include "core/model/reply_codec.h"
 
 namespace paxosstore {
@@ -63,14 +64,15 @@ bool Evaluator::IsOutdated(const Object& object, const Request& request) {
   });
 }
 
-bool Evaluator::Run(Object& object, const Op& op, std::vector<model::Reply>& replies) {
+bool Evaluator::Run(Object& object, const Op& op, std::vector<model::Reply>& replies,
+                    uint64_t* grown) {
   const bool bounded = !op.writes && op.pieces != Op::Pieces::kOne;
   object.elements.SetPace(bounded ? core_->options.read_elements_max : 0, nullptr);
   if (op.expire) return model::RemoveExpired(object.state, object.elements);
   for (const SeenKey& seen : op.request.unchanged) {
     if (!IsAsSeen(object, seen)) return false;
   }
-  const bool changes = RunCommands(op.request, object.state, object.elements, replies);
+  const bool changes = RunCommands(op.request, object.state, object.elements, replies, grown);
   object.changed |= changes;
   return changes;
 }
@@ -79,11 +81,28 @@ bool Evaluator::ReadsTooMuch(const Object& object) {
   return absl::IsResourceExhausted(object.elements.status());
 }
 
+Result Evaluator::TooMuchMade() {
+  return {Outcome::kRefused,
+          {},
+          EntryId(),
+          "it would write or tell more than " + std::to_string(model::kMadeBytesMax) + " bytes",
+          /*for_good=*/true};
+}
+
 bool Evaluator::RunCommands(const Request& request, model::ObjectState& state,
-                            ElementOverlay& elements, std::vector<model::Reply>& replies) {
+                            ElementOverlay& elements, std::vector<model::Reply>& replies,
+                            uint64_t* grown) {
   bool changed = false;
+  uint64_t made = 0;
   for (const model::Command& command : request.commands) {
+    if (!replies.empty()) made += BytesOf(replies.back());
+    if (made > model::kMadeBytesMax) {
+      elements.GiveUp();
+      break;
+    }
     model::Evaluation evaluation = model::Evaluate(command, state, elements);
+    made += evaluation.grown;
+    if (grown != nullptr) *grown += evaluation.grown;
     changed = evaluation.changed || (changed && !PLANTED_BUG(kOnlyLastCommandCounts));
     replies.push_back(std::move(evaluation.reply));
   }

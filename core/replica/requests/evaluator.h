@@ -21,11 +21,16 @@ class Evaluator {
   // Resets the elements to those of the newest chosen entry.
   static void ForgetChanges(Object& object);
   // Runs the request on the object's state; true if that changed it. A long read fails, so that
-  // somebody who can wait evaluates it: then ReadsTooMuch is true.
-  bool Run(Object& object, const Op& op, std::vector<model::Reply>& replies);
+  // somebody who can wait evaluates it: then ReadsTooMuch is true. Adds to `grown` about the bytes
+  // by which the state has grown.
+  bool Run(Object& object, const Op& op, std::vector<model::Reply>& replies,
+           uint64_t* grown = nullptr);
   static bool ReadsTooMuch(const Object& object);
   static bool RunCommands(const Request& request, model::ObjectState& state,
-                          ElementOverlay& elements, std::vector<model::Reply>& replies);
+                          ElementOverlay& elements, std::vector<model::Reply>& replies,
+                          uint64_t* grown = nullptr);
+  // The answer if the elements gave up. The state has to be discarded then.
+  static Result TooMuchMade();
   // A request that already took effect gets its first answer. If nobody knows any more whether it
   // did, it expires. False if the request has to be evaluated.
   bool AnswerRepeated(Object& object, OpPtr& op);

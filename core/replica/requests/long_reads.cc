@@ -43,7 +43,7 @@ class LongReads::Read final : public ReadPace {
     fiber_.Resume();
     return !fiber_.done();
   }
-  const absl::Status& status() const { return elements_.status(); }
+  const ElementOverlay& elements() const { return elements_; }
   // REQUIRES: that was the last piece.
   FiberStackPtr TakeStack() { return fiber_.TakeStack(); }
 
@@ -110,7 +110,9 @@ void LongReads::Step() {
 
 void LongReads::Finish(Read& read) {
   spare_stack_ = read.TakeStack();
-  if (read.status().ok() && !read.changed) {
+  if (read.elements().gave_up())
+    return queue_->Finish(std::move(read.op), Evaluator::TooMuchMade());
+  if (read.elements().status().ok() && !read.changed) {
     return queue_->Finish(std::move(read.op),
                           Result{Outcome::kOk, std::move(read.replies), read.version, {}});
   }

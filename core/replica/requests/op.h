@@ -35,6 +35,7 @@ struct Batch {
   std::vector<std::vector<model::Reply>> replies;  // one list for each op
   uint32_t remembered = 0;                         // client requests that it adds to the window
   uint32_t window = 0;                             // the size limit of the window
+  uint64_t made = 0;                               // about the bytes of its changes and replies
 };
 
 }  // namespace paxosstore

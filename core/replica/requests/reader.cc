@@ -13,14 +13,6 @@ namespace {
 // When so much has been told, other objects have their turn.
 constexpr size_t kToldAtOnce = 256 << 10;
 
-size_t BytesOf(const std::vector<model::Reply>& replies) {
-  size_t bytes = 0;
-  for (const model::Reply& reply : replies) {
-    bytes += sizeof(reply) + reply.text.size() + BytesOf(reply.items);
-  }
-  return bytes;
-}
-
 // If so, it is removed from the decoded state.
 bool NamesExpiredKey(Object& object, const Request& request) {
   for (const model::Command& command : request.commands) {
@@ -97,6 +89,12 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
         continue;
       }
     }
+    if (object.elements.gave_up()) {
+      queue_->Finish(std::move(*op), Evaluator::TooMuchMade());
+      object.decoded.reset();
+      CHECK(evaluator_->Decode(object));  // as just before
+      continue;
+    }
     if (!object.elements.status().ok()) {
       put_back(op);
       return false;
@@ -110,7 +108,7 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
       put_back(op);
       return true;
     }
-    told += BytesOf(replies);
+    for (const model::Reply& reply : replies) told += BytesOf(reply);
     queue_->Finish(std::move(*op),
                    Result{Outcome::kOk, std::move(replies), object.log().chosen(), {}});
   }

@@ -11,6 +11,7 @@
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/model/key_table.h"
+#include "core/model/limits.h"
 #include "core/model/reply_codec.h"
 #include "core/replica/membership/members_object.h"
 
@@ -28,6 +29,13 @@ bool IsTracked(const Op& op) { return op.request.id.client != ClientId(0) && op.
 bool IsLongRead(const OpPtr& op) { return op->pieces == Op::Pieces::kSeveral; }
 
 bool Writes(const OpPtr& op) { return op->writes; }
+
+// An object from before the limit can still be changed and deleted.
+bool IsNameTooLong(const Object& object) {
+  const size_t bytes = object.name.size();
+  return (bytes > model::kObjectNameBytesMax && object.log().chosen() == EntryId()) ||
+         bytes * object.elements.changes().size() > model::kMadeBytesMax;
+}
 
 bool IsWatch(const OpPtr& op) {
   return !op->writes && std::ranges::any_of(op->request.commands, model::IsLookAt);
@@ -78,9 +86,10 @@ void Writer::TryBatch(Object& object, std::vector<OpPtr> ops) {
   batch.window = BUGGIFY(kSmallWindow) ? 1 : core_->options.request_window;
   bool changed = false;
   auto op = ops.begin();
-  // One entry must not push more than half of the remembered requests out of the window.
+  // One entry must not push more than half of the remembered requests out of the window, and a
+  // pipeline of short commands must not fill the memory.
   for (; op != ops.end() && batch.remembered * 2 < std::max(batch.window, 2u) &&
-         object.elements.status().ok();
+         batch.made <= model::kObjectBytesMax && object.elements.status().ok();
        ++op) {
     if (evaluator_->AnswerRepeated(object, *op)) continue;
     changed |= AddToBatch(object, batch, std::move(*op));
@@ -91,6 +100,14 @@ void Writer::TryBatch(Object& object, std::vector<OpPtr> ops) {
     queue_->PutBack(object, std::move(batch.ops));
     object.decoded.reset();
     return StartNext(object);
+  }
+  if (object.elements.gave_up()) {
+    queue_->Finish(std::move(batch.ops.back()), Evaluator::TooMuchMade());
+    batch.ops.pop_back();
+    queue_->PutBack(object, std::move(batch.ops));
+    object.decoded.reset();
+    if (!object.queue.empty()) StartNext(object);
+    return;
   }
   if (!object.elements.status().ok()) {
     queue_->PutBack(object, std::move(batch.ops));
@@ -131,7 +148,7 @@ bool Writer::AddToBatch(Object& object, Batch& batch, OpPtr op) {
     CHECK(first.ok());
     replies = *std::move(first);
   } else {
-    changed = evaluator_->Run(object, *op, replies);
+    changed = evaluator_->Run(object, *op, replies, &batch.made);
     // A tracked request goes through the log even if it changes nothing: another attempt of it may
     // come later, when it would, and must find this answer.
     if (tracked && !PLANTED_BUG(kUnchangedNotRemembered)) changed = true;
@@ -142,6 +159,7 @@ bool Writer::AddToBatch(Object& object, Batch& batch, OpPtr op) {
     }
     CHECK(!tracked || object.window.Covers(id.client, id.sequence, batch.entry));
   }
+  for (const model::Reply& reply : replies) batch.made += BytesOf(reply);
   batch.ops.push_back(std::move(op));
   batch.replies.push_back(std::move(replies));
   return changed;
@@ -153,7 +171,8 @@ void Writer::Propose(Object& object, Batch batch) {
   }
   object.window.EvictLargeAnswers(batch.entry);
   ValuePtr value = MakeValue(object);
-  if (TooLarge(object, *value)) return RefuseTooLarge(object, std::move(batch));
+  if (TooLarge(object, *value) || IsNameTooLong(object))
+    return RefuseTooLarge(object, std::move(batch));
   object.too_large = false;
   CHECK(batch.remembered == 0 || !value->window.empty());
   batch.id = value->id;
@@ -205,18 +224,17 @@ bool Writer::TooLarge(const Object& object, const Value& value) const {
 // several makes the object too large shows when they are tried one by one.
 void Writer::RefuseTooLarge(Object& object, Batch batch) {
   SOMETIMES(kObjectTooLarge);
+  const std::string why = IsNameTooLong(object)
+                              ? "the key, or its {tag}, is too long"
+                              : "the key, or the keys that share its {tag}, would hold more than " +
+                                    std::to_string(core_->options.object_bytes_max) + " bytes";
   object.decoded.reset();
   object.too_large = batch.ops.size() > 1;
   if (object.too_large) {
     queue_->PutBack(object, std::move(batch.ops));
   } else {
     queue_->Finish(std::move(batch.ops[0]),
-                   Result{Outcome::kRefused,
-                          {},
-                          EntryId(),
-                          "the key, or the keys that share its {tag}, would hold more than " +
-                              std::to_string(core_->options.object_bytes_max) + " bytes",
-                          /*for_good=*/true});
+                   Result{Outcome::kRefused, {}, EntryId(), why, /*for_good=*/true});
   }
   if (!object.queue.empty()) StartNext(object);
 }

@@ -47,6 +47,20 @@ TEST(DumpingTest, AStreamKeepsItsGroupsAndWhatIsPending) {
             Text({"XPENDING", "{t}a", "g", "-", "+", "9"}, state));
 }
 
+TEST(DumpingTest, OddTablesAndStreamsCanBeRestored) {
+  WholeState state = With({{"TABLE.CREATE", "table", "a", "INT64", "INDEX", "KEY", "text", "TEXT"},
+                           {"XADD", "back", "5", "f", "v"},
+                           {"XDEL", "back", "5"},
+                           {"XSETID", "back", "1"},
+                           {"XADD", "many", "5", "f", "v"},
+                           {"XSETID", "many", "5", "ENTRIESADDED", "9223372036854775807"},
+                           {"XADD", "many", "6", "f", "v"}});
+  for (const std::string key : {"table", "back", "many"}) {
+    const std::string bytes = RunCommand({"DUMP", key}, state).reply.text;
+    EXPECT_EQ(Text({"RESTORE", key, "0", bytes, "REPLACE"}, state), "OK") << key;
+  }
+}
+
 TEST(DumpingTest, WhatIsNotThereIsNull) {
   WholeState state;
   EXPECT_EQ(Text({"DUMP", "k"}, state), "(nil)");
@@ -96,6 +110,8 @@ TEST(DumpingTest, ForgedBytesDoNothingThatACommandCannotDo) {
   EXPECT_EQ(Text({"RESTORE", "{t}k", "0", Forged({{"GET", ""}})}, state), refused);
   EXPECT_EQ(Text({"RESTORE", "{t}k", "0", Forged({{"SET"}})}, state), refused);
   EXPECT_EQ(Text({"RESTORE", "{t}k", "0", Forged({{}})}, state), refused);
+  EXPECT_EQ(Text({"RESTORE", "{t}k", "0", Forged({{"SETBIT", "", "1", "1"}})}, state), refused);
+  EXPECT_EQ(Text({"RESTORE", "{t}k", "1000", Forged({})}, state), "(error) ERR Bad data format");
   const std::string inner = Forged({{"SET", "", "v"}});
   EXPECT_EQ(Text({"RESTORE", "{t}k", "0", Forged({{"RESTORE", "", "0", inner}})}, state), refused);
   // The second command fails, so the first one has not been done either.

@@ -8,6 +8,8 @@
 #include <string_view>
 #include <vector>
 
+#include "core/model/command_table.h"
+#include "core/model/reply_codec.h"
 #include "tests/core/elements/map_view.h"
 #include "tests/core/model/run_command.h"
 
@@ -72,6 +74,44 @@ void RunOnDamagedElements(const std::vector<std::string>& words, const WholeStat
   }
 }
 
+// Whatever it answers, it has to end, and leave what can be stored, passed on and dumped.
+void RunAndLookAtWhatIsLeft(const std::vector<std::string>& words, const WholeState& before) {
+  const auto parsed = ParseCommand(words);
+  const auto* const command = std::get_if<Command>(&parsed);
+  if (command == nullptr) return;
+  WholeState state = before;
+  const Evaluation result = Evaluate(*command, state);
+  const auto decoded = DecodeReplies(EncodeReplies({result.reply}));
+  EXPECT_TRUE(decoded.ok() && decoded->at(0) == result.reply) << testing::PrintToString(words);
+  const bool failed = result.reply.kind == Reply::Kind::kError;
+  if (!result.changed || (failed && command->spec->group != CommandGroup::kScripting)) {
+    EXPECT_TRUE(state == before) << "changes the state: " << testing::PrintToString(words);
+    return;
+  }
+  EXPECT_TRUE(DecodeObjectState(Encode(state.head)).ok()) << testing::PrintToString(words);
+  for (const std::string_view key : command->Keys()) {
+    const Reply dump = RunCommand({"DUMP", std::string(key)}, state).reply;
+    if (dump.kind == Reply::Kind::kNull) continue;
+    const Reply restored =
+        RunCommand({"RESTORE", std::string(key), "0", dump.text, "REPLACE"}, state).reply;
+    EXPECT_EQ(ToString(restored), "OK") << testing::PrintToString(words);
+  }
+}
+
+// The sanitizers see more here than the assertions do.
+void RunWithExtremeArguments(const std::vector<std::string>& words, const WholeState& state) {
+  for (size_t i = 1; i < words.size(); ++i) {
+    RunAndLookAtWhatIsLeft({words.begin(), words.begin() + static_cast<ptrdiff_t>(i)}, state);
+    std::vector<std::string> changed = words;
+    for (const char* extreme :
+         {"", "0", "-1", "-2147483648", "4294967296", "9223372036854775807", "-9223372036854775808",
+          "18446744073709551615-18446744073709551615", "1e308", "-inf", "nan"}) {
+      changed[i] = extreme;
+      RunAndLookAtWhatIsLeft(changed, state);
+    }
+  }
+}
+
 class RepliesTest : public testing::TestWithParam<Transcript> {};
 
 TEST_P(RepliesTest, EveryReplyOfTheScriptIsGiven) {
@@ -90,6 +130,7 @@ TEST_P(RepliesTest, EveryReplyOfTheScriptIsGiven) {
     WholeState before = state;
     const std::vector<std::string> words = Words(line.substr(0, arrow));
     RunOnDamagedElements(words, state);
+    RunWithExtremeArguments(words, state);
     Evaluation result = RunCommand(words, state);
     EXPECT_EQ(ToString(result.reply), line.substr(arrow + 4))
         << path << ":" << number << ": " << line;

@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 #include <malloc.h>
 
+#include "core/model/reply_codec.h"
 #include "tests/core/model/run_command.h"
 
 namespace paxosstore::model {
@@ -26,8 +27,25 @@ TEST(ScriptTest, EndsWhenItTakesTooLong) {
   EXPECT_THAT(ErrorOf("while true do end"), HasSubstr("the script takes too long"));
   EXPECT_THAT(ErrorOf("while true do pcall(function() while true do end end) end"),
               HasSubstr("the script takes too long"));
-  EXPECT_THAT(ErrorOf("coroutine.wrap(function() while true do end end)()"),
-              HasSubstr("the script takes too long"));
+  for (const char* source :
+       {"coroutine.wrap(function() while true do end end)()",
+        "local function f() while true do end end xpcall(f, f)",
+        "local function f(d) for i = 1, d do coroutine.wrap(f)(d - 1) end end f(30)"}) {
+    EXPECT_THAT(ErrorOf(source), HasSubstr("the script takes too long")) << source;
+  }
+}
+
+// Each of these has crashed a node.
+TEST(ScriptTest, ExtremeNumbersAndMetamethodsDoNoHarm) {
+  EXPECT_THAT(ErrorOf("return {unpack({1}, 0, 2147483647)}"), HasSubstr("too many results"));
+  EXPECT_EQ(ErrorOf("return bit.tohex(255, -2147483648)"), "no error: \"000000FF\"");
+  EXPECT_EQ(ErrorOf("return setmetatable({}, {__index = error})"), "no error: []");
+}
+
+TEST(ScriptTest, TheDeepestReplyCanBeStoredAndPassedOn) {
+  WholeState state;
+  const Reply deepest = RunLua("local t = {} t[1] = t return t", state);
+  EXPECT_TRUE(DecodeReplies(EncodeReplies({deepest})).ok());
 }
 
 // Each has few instructions that take long.
@@ -40,6 +58,19 @@ TEST(ScriptTest, WhatFunctionsDoCountsToo) {
            "local s = '[' .. ('1,'):rep(1e6) .. '1]' while true do pcall(cjson.decode, s) end",
            "local s = ('a'):rep(1e7) while true do redis.sha1hex(s) end",
            "while true do redis.call('get', KEYS[1]) end",
+           "for i = 1, 1e5 do redis.call('setrange', '{k}' .. i, 1e7, 'x') end",
+           "redis.call('setrange', 'k', 1e7, 'x') while true do redis.call('get', 'k') end",
+           "table.insert({}, -2147483647, 1)",
+           "return (''):rep(2147483647)",
+           "local s = ('a'):rep(8e6) while true do s:sub(1) end",
+           "local s = ('a'):rep(8e6) while true do redis.status_reply(s) end",
+           "local t = {} for i = 1, 1e5 do t[i] = i end while true do table.sort(t) end",
+           "local t = {} for i = 1, 1e5 do t[i] = '' end while true do table.concat(t) end",
+           "local t = {} for i = 1, 1e5 do t[i] = i end while true do table.maxn(t) end",
+           "local t = {} for i = 1, 1e5 do t[i] = {} end while true do collectgarbage() end",
+           "local t = {} for i = 1, 1e5 do t[i] = i end while true do t[1e5] = table.remove(t, 1) "
+           "end",
+           "while true do pcall(error) end",
        }) {
     EXPECT_THAT(ErrorOf(source), HasSubstr("the script takes too long")) << source;
   }
@@ -50,6 +81,7 @@ TEST(ScriptTest, WhatIsSharedDoesNotMultiply) {
   const std::string list = "local s, t = ('a'):rep(1e7), {} for i = 1, 7000 do t[i] = s end ";
   for (const std::string& source : std::vector<std::string>{
            tree + "return t", list + "return t", list + "return cjson.encode(t)",
+           "local e, t = {err = ('a'):rep(1e7)}, {} for i = 1, 7000 do t[i] = e end return t",
            list + "return redis.call('rpush', KEYS[1], unpack(t))",
            "local t = {} for i = 1, 15 do t = {t, t, t, t} end return cmsgpack.pack(t)"}) {
     EXPECT_THAT(ErrorOf(source), HasSubstr("the script takes too long")) << source;

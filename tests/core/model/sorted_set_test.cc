@@ -93,6 +93,21 @@ TEST(SortedSet, CommandsReadAndWriteLittleOfALargeSet) {
   }
 }
 
+TEST(SortedSet, RemovingManyCostsTheSameForEach) {
+  const auto reads = [](int members, std::vector<std::string> command) {
+    StoredSortedSet set(members);
+    for (int i = 0; i < members && command[0] == "ZREM"; ++i) command.push_back(RankedName(i));
+    set.Run(command);
+    EXPECT_EQ(set.elements(), 0u);
+    return set.reads();
+  };
+  for (const std::vector<std::string>& command : {std::vector<std::string>{"ZREM", "z"},
+                                                  {"ZPOPMIN", "z", "9000"},
+                                                  {"ZREMRANGEBYRANK", "z", "0", "-1"}}) {
+    EXPECT_LT(reads(8000, command), 12 * reads(1000, command)) << command[0];
+  }
+}
+
 TEST(SortedSet, RanksStayTrueWhateverComesAndGoes) {
   constexpr int kMembers = 5000;
   StoredSortedSet set(kMembers);

@@ -23,6 +23,14 @@ TEST(ReadQueries, ThoseOfOneTurnForOneReplicaLeaveTogether) {
   EXPECT_EQ(sent, "2: read? a at 5, c at 7\n3: read? b round 2 at 6\n");
 }
 
+TEST(ReadQueries, AVeryLongNameEndsItsBundle) {
+  LoneReplica replica;
+  ReadQueries queries(&replica.core, &replica.members);
+  const Turn turn(&replica.core);
+  queries.Ask(n2, {std::string(1 << 20, 'a'), 1, EntryId()});
+  EXPECT_EQ(replica.network.count, 1u);
+}
+
 TEST(ReadQueries, AFullBundleLeavesAtOnce) {
   LoneReplica replica;
   ReadQueries queries(&replica.core, &replica.members);

@@ -134,6 +134,25 @@ TEST(Writer, OnlyTheRequestThatMakesTheObjectTooLargeIsRefused) {
   EXPECT_EQ(small, "(integer) 121");
 }
 
+TEST(Writer, AVeryLongNameIsRefusedAndSoIsALongOneWithVeryManyElements) {
+  ServingReplica replica;
+  const std::string longest(model::kObjectNameBytesMax, 'k');
+  EXPECT_EQ(replica.AskAndExchange("SET k" + longest + " v"), "refused");
+  std::string add = "SADD " + longest + " 0";
+  EXPECT_EQ(replica.AskAndExchange(add), "(integer) 1");
+  for (int i = 1; i < 20'000; ++i) add += " " + std::to_string(i);
+  EXPECT_EQ(replica.AskAndExchange(add), "refused");
+}
+
+// Else a pipeline of short commands could fill the memory before anybody looks at the size.
+TEST(Writer, AnEntryEndsWhenItsRepliesAreLong) {
+  ServingReplica replica;
+  replica.AskAndExchange("SETRANGE k 9000000 x");
+  for (const char* command : {"APPEND k a", "GET k", "GET k", "APPEND k b"}) replica.Ask(command);
+  replica.Exchange();
+  EXPECT_EQ(replica.core.stats.entries_proposed, 3u);
+}
+
 TEST(Writer, AWriteThatChangesNothingNeedsNoEntry) {
   ServingReplica replica;
   replica.AskAndExchange("SET k v");

@@ -1,0 +1,30 @@
+// For a command that can tell the same thing any number of times: MGET k k k ...
+#ifndef PAXOSSTORE_CORE_MODEL_REPLY_BUDGET_H_
+#define PAXOSSTORE_CORE_MODEL_REPLY_BUDGET_H_
+
+#include <cstdint>
+
+#include "core/model/limits.h"
+#include "core/model/reply.h"
+
+namespace paxosstore::model {
+
+class ReplyBudget {
+ public:
+  // Counts an item of the reply. False if that was too much: stop, and answer with Error().
+  bool Take(uint64_t text_bytes) {
+    bytes_ += sizeof(Reply) + text_bytes;
+    return !exceeded();
+  }
+  bool Take(const Reply& item) { return Take(BytesOf(item) - sizeof(Reply)); }
+  bool exceeded() const { return bytes_ > kMadeBytesMax; }
+
+  static Reply Error() { return Reply::Error("ERR the reply would be too long"); }
+
+ private:
+  uint64_t bytes_ = 0;
+};
+
+}  // namespace paxosstore::model
+
+#endif  // PAXOSSTORE_CORE_MODEL_REPLY_BUDGET_H_

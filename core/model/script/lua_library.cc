@@ -1,0 +1,146 @@
+#include "core/model/script/lua_library.h"
+
+#include <algorithm>
+#include <bit>
+#include <cstdint>
+#include <span>
+#include <string_view>
+
+#include "core/model/script/lua_state.h"
+#include "core/model/script/lua_values.h"
+#include "core/model/script/lua_wrapped.h"
+
+namespace paxosstore::model {
+namespace {
+
+void ChargeWork(lua_State* state, int64_t work) {
+  LuaState::Of(state).Charge(state, static_cast<uint64_t>(std::max<int64_t>(work, 0)));
+}
+
+// Of the first argument. A table with holes may claim any length, and the library believes it.
+int64_t Length(lua_State* state) {
+  luaL_checktype(state, 1, LUA_TTABLE);
+  return static_cast<int64_t>(lua_objlen(state, 1));
+}
+
+// Cut to an int, as the library does it.
+int64_t IntAt(lua_State* state, int index, int64_t otherwise) {
+  return static_cast<int>(luaL_optinteger(state, index, otherwise));
+}
+
+// The library counts the results in an int, and writes beyond the stack if that overflows.
+void BeforeUnpack(lua_State* state) {
+  const int64_t length = Length(state);
+  const int64_t count = IntAt(state, 3, length) - IntAt(state, 2, 1) + 1;
+  if (count > LUAI_MAXCSTACK) luaL_error(state, "too many results to unpack");
+  ChargeWork(state, count);
+}
+
+// The elements behind the place move.
+void BeforeInsert(lua_State* state) {
+  const int64_t length = Length(state);
+  if (lua_gettop(state) == 3) ChargeWork(state, length - IntAt(state, 2, length));
+}
+
+void BeforeRemove(lua_State* state) {
+  const int64_t length = Length(state), place = IntAt(state, 2, length);
+  if (place >= 1) ChargeWork(state, length - place);
+}
+
+void BeforeSort(lua_State* state) {
+  const int64_t length = Length(state);
+  ChargeWork(state,
+             2 * length * static_cast<int64_t>(std::bit_width(static_cast<uint64_t>(length))));
+}
+
+void BeforeConcat(lua_State* state) {
+  const int64_t length = Length(state);
+  ChargeWork(state, IntAt(state, 4, length) - IntAt(state, 3, 1));
+}
+
+void BeforeEachPlace(lua_State* state) { ChargeWork(state, Length(state)); }
+
+void BeforeEachEntry(lua_State* state) {
+  luaL_checktype(state, 1, LUA_TTABLE);
+  for (lua_pushnil(state); lua_next(state, 1) != 0; lua_pop(state, 1)) ChargeWork(state, 2);
+}
+
+// For other texts the result is paid for.
+void BeforeRepeat(lua_State* state) {
+  if (lua_type(state, 1) == LUA_TSTRING && BytesAt(state, 1) == 0)
+    ChargeWork(state, IntAt(state, 2, 0));
+}
+
+// The pace of the collector stays as it is: it could be made to run at every allocation.
+void BeforeCollect(lua_State* state) {
+  constexpr int kUsualPercent = 200, kWorkEachKibibyte = 1024 / LuaState::kBytesEach;
+  const std::string_view what = luaL_optstring(state, 1, "collect");
+  if (what.starts_with("set")) {
+    lua_settop(state, 1);
+    lua_pushinteger(state, kUsualPercent);
+  } else if (what != "count") {
+    ChargeWork(state, int64_t{lua_gc(state, LUA_GCCOUNT, 0)} * kWorkEachKibibyte);
+  }
+}
+
+// It may end before its first lot of instructions is counted.
+void BeforeCoroutine(lua_State* state) { ChargeWork(state, LuaState::kInstructionsEach); }
+
+// Too much work is reported from the hook. A handler called from there would not be counted.
+int HandleError(lua_State* state) {
+  if (LuaState::Of(state).exhausted()) return 1;
+  ChargeWork(state, LuaState::kErrorWork);
+  lua_pushvalue(state, lua_upvalueindex(1));
+  lua_insert(state, 1);
+  lua_call(state, 1, 1);
+  return 1;
+}
+
+void BeforeHandledCall(lua_State* state) {
+  luaL_checkany(state, 2);
+  lua_settop(state, 2);
+  lua_pushcclosure(state, HandleError, 1);
+}
+
+void Nothing(lua_State*) {}
+
+// A text that is there already needs no memory, but making it again takes time.
+template <void (*kBefore)(lua_State*) = Nothing>
+int WithResults(lua_State* state) {
+  const int results = Wrapped<kBefore>(state);
+  const size_t bytes = results == 1 ? BytesAt(state, -1) : 0;
+  ChargeWork(state, results + static_cast<int64_t>(bytes / LuaState::kBytesEach));
+  return results;
+}
+
+constexpr luaL_Reg kOfBase[] = {{"unpack", Wrapped<BeforeUnpack>},
+                                {"collectgarbage", Wrapped<BeforeCollect>},
+                                {"xpcall", Wrapped<BeforeHandledCall>}};
+constexpr luaL_Reg kOfCoroutines[] = {{"create", Wrapped<BeforeCoroutine>},
+                                      {"wrap", Wrapped<BeforeCoroutine>}};
+constexpr luaL_Reg kOfTables[] = {
+    {"insert", Wrapped<BeforeInsert>},      {"remove", Wrapped<BeforeRemove>},
+    {"sort", Wrapped<BeforeSort>},          {"concat", WithResults<BeforeConcat>},
+    {"foreachi", Wrapped<BeforeEachPlace>}, {"foreach", Wrapped<BeforeEachEntry>},
+    {"maxn", Wrapped<BeforeEachEntry>}};
+constexpr luaL_Reg kOfStrings[] = {
+    {"rep", WithResults<BeforeRepeat>}, {"sub", WithResults<>},   {"byte", WithResults<>},
+    {"upper", WithResults<>},           {"lower", WithResults<>}, {"reverse", WithResults<>},
+    {"format", WithResults<>}};
+
+void WrapAll(lua_State* state, const char* library, std::span<const luaL_Reg> functions) {
+  lua_getglobal(state, library);
+  for (const luaL_Reg& function : functions) Wrap(state, function.name, function.func);
+  lua_pop(state, 1);
+}
+
+}  // namespace
+
+void BoundLibrary(lua_State* state) {
+  WrapAll(state, "_G", kOfBase);
+  WrapAll(state, LUA_COLIBNAME, kOfCoroutines);
+  WrapAll(state, LUA_TABLIBNAME, kOfTables);
+  WrapAll(state, LUA_STRLIBNAME, kOfStrings);
+}
+
+}  // namespace paxosstore::model
