@@ -14,6 +14,9 @@ endif()
 
 # RelWithDebInfo and Release define NDEBUG by default; our checks do not depend on it, and a build type must not change behaviour.
 set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O2 -g1")
+if(CMAKE_CXX_FLAGS MATCHES "-fsanitize")
+  set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O1 -g1")  # compiled in two thirds of the time; with -O2 that takes an hour on two cores
+endif()
 set(CMAKE_CXX_FLAGS_RELEASE "-O3")
 set(CMAKE_CXX_FLAGS_DEBUG "-O0 -g")
 # add_compile_options(${PAXOSSTORE_BUILT_SOON}) is for folders whose code is read by people or run once: it is compiled in
