@@ -35,6 +35,7 @@ struct Copying {
   // If it is wanted: after so long the next donor is asked. It doubles each time, since an answer
   // may be long.
   Duration patience = {};
+  uint64_t first_round = 0;  // in which the current question was asked
 };
 
 // Who waits to write an object that several replicas want (requests/fairness.h).

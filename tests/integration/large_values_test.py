@@ -65,6 +65,15 @@ class LargeValues(unittest.TestCase):
             self.nodes.ask(1, ("SET", "k", "x" * (10 * MIB)))
             self.assertLess(self.bytes_sent() - before, 2.5 * 10 * MIB, "two other nodes need it")
 
+    def test_a_hash_with_the_longest_values_is_copied(self):
+        self.start('resend_after: "5ms"')
+        self.nodes.kill(3)
+        for field in range(2):
+            self.nodes.ask(1, ("HSET", "hash", field, VALUE * 5))
+        self.nodes.ask(1, ("HSET", "hash", "short", "v"))
+        self.nodes.start(3)
+        self.assertEqual(self.nodes.ask(3, ("HGET", "hash", "short")), ["v"])
+
     def test_no_command_makes_a_value_too_long(self):
         self.start("")
         limit = int(self.nodes.ask(1, ("CONFIG", "GET", "proto-max-bulk-len"))[0][1])

@@ -269,6 +269,7 @@ constexpr BugBudget kBudgets[] = {
     {BugNamed("kRoundChasesNewKeys"), "", 0, "core_replica_group_test"},
     {BugNamed("kUnchangedDespitePending"), "lossy", 20},
     {BugNamed("kUnchangedThoughForgotten"), "wiped_disk_rejoins", 150},
+    {BugNamed("kLatePieceDiscarded"), "slow_copies", 20},
 };
 
 }  // namespace

@@ -75,7 +75,7 @@ void Copier::DoWithout(Object& object) {
 }
 
 // The next of the others in turn that is not silent, unless the one asked last has just helped.
-void Copier::AskDonor(Object& object) {
+void Copier::AskDonor(Object& object, bool again) {
   Copying& copying = *object.copying;
   const Group& group = object.log().group();
   for (size_t i = 0; i < group.size && members_->IsSilent(group.nodes[copying.donor]); ++i) {
@@ -83,6 +83,7 @@ void Copier::AskDonor(Object& object) {
   }
   if (copying.donor == group.self) copying.donor = (group.self + 1) % group.size;
   copying.round = core_->NextRound();
+  if (!again || PLANTED_BUG(kLatePieceDiscarded)) copying.first_round = copying.round;
   const Duration most = core_->options.resend_after;
   if (copying.patience == Duration()) copying.patience = members_->AnswerTime(group) * 4;
   const Duration wait = copying.wanted ? std::min(copying.patience, most) : most;
@@ -133,16 +134,18 @@ void Copier::OnTimer() {
   }
   for (Object* object : late) {
     // The one asked last has not answered, unless we have been waiting on purpose.
-    if (object->copying->round != 0) {
+    const bool again = object->copying->round != 0;
+    if (again) {
       // Maybe there is nothing to copy any more. Then nobody will ever help.
       if (!PLANTED_BUG(kCopyOutlivesObject)) applier_->BringUp(*object);
       if (core_->failed) return;
       if (!object->copying.has_value()) continue;
       SOMETIMES(kCopyAskedNext);
       object->copying->donor = (object->copying->donor + 1) % object->log().group().size;
-      object->copying->patience = object->copying->patience * 2;
+      object->copying->patience =
+          std::min(object->copying->patience * 2, core_->options.resend_after);
     }
-    AskDonor(*object);
+    AskDonor(*object, again);
   }
   if (!copies_->list().empty()) Arm(next - now);
 }
@@ -154,8 +157,12 @@ void Copier::Receive(NodeId from, const ElementsReply& reply) {
   object->protocol.ReceiveChosen(reply.newer, step);
   objects_->CarryOut(*object, std::move(step));
   if (core_->failed || !object->copying.has_value()) return;
-  const Copying& copying = *object->copying;
-  if (copying.round != reply.round || copying.donor != object->log().group().IndexOf(from)) return;
+  // A large piece may always take longer than the wait for it. So a late answer counts too.
+  Copying& copying = *object->copying;
+  const Group& group = object->log().group();
+  if (reply.round < copying.first_round || reply.round > copying.round || !group.Contains(from))
+    return;
+  copying.donor = group.IndexOf(from);
   Take(*object, reply);
 }
 

@@ -31,7 +31,8 @@ class Copier {
 
  private:
   void DoWithout(Object& object);
-  void AskDonor(Object& object);
+  // `again`: the same question, as no answer has come.
+  void AskDonor(Object& object, bool again = false);
   void Arm(Duration delay);
   void OnTimer();
   void Take(Object& object, const ElementsReply& reply);

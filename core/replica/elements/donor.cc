@@ -16,6 +16,8 @@ namespace {
 constexpr Duration kOwedMax = Milliseconds(50);
 // A pause of the process looks like a long answer.
 constexpr Duration kAnswerMax = Seconds(1);
+// With more in the queue to the asker, the last answer may still be in it.
+constexpr uint64_t kUnderwayMax = 1 << 20;
 
 }  // namespace
 
@@ -23,7 +25,7 @@ constexpr Duration kAnswerMax = Seconds(1);
 // that were answered, nobody else would be, and most answers would come too late.
 void Donor::Receive(NodeId from, const ElementsQuery& query) {
   const Instant began = core_->Now();
-  if (rested_at_ - began > kOwedMax) return;
+  if (rested_at_ - began > kOwedMax || core_->seam.network->Underway(from) > kUnderwayMax) return;
   Answer(from, query);
   rested_at_ = std::max(rested_at_, began) + std::min(core_->Now() - began, kAnswerMax) * 2;
 }

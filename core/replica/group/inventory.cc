@@ -11,6 +11,8 @@ namespace paxosstore {
 namespace {
 
 constexpr size_t kNamesPerReply = 512;
+// An answer that takes longer than the wait for it is of no use.
+constexpr size_t kBytesPerReply = 256 << 10;
 constexpr size_t kLookedAtPerReply = 8192;
 // Recoveries that start together. Clients of the other replicas wait behind the questions.
 constexpr int64_t kStartedAtOnce = 16;
@@ -25,20 +27,22 @@ ListReply NamesHeld(const EntryStore& store, const ListQuery& query,
   // Not one alone: it could be the one with the empty name, after which nobody can ask.
   const size_t limit =
       query.limit == 0 ? kNamesPerReply : std::clamp<size_t>(query.limit, 2, kNamesPerReply);
-  size_t looked_at = 0;
-  while (!reply.finished && reply.objects.size() < limit && looked_at < kLookedAtPerReply) {
+  size_t looked_at = 0, bytes = 0;
+  const auto is_full = [&] { return reply.objects.size() >= limit || bytes >= kBytesPerReply; };
+  while (!reply.finished && !is_full() && looked_at < kLookedAtPerReply) {
     const size_t wanted = limit - reply.objects.size();
     size_t seen = 0;
     store.Visit(reply.upto, wanted, [&](const EntryStore::Summary& s) {
+      if (is_full()) return;
       ++seen;
       reply.upto = s.object;
       const bool may_have_keys =
           (s.live_keys > 0 || s.pending || s.recovering) && !IsMembersObject(s.object);
       if ((!query.with_keys || may_have_keys) && counts(s.object))
-        reply.objects.emplace_back(s.object);
+        bytes += reply.objects.emplace_back(s.object).size();
     });
     looked_at += seen;
-    reply.finished = seen < wanted;
+    reply.finished = seen < wanted && !is_full();
   }
   return reply;
 }

@@ -72,6 +72,15 @@ TEST(Copier, AsksTheNextReplicaIfOneDoesNotAnswer) {
   EXPECT_TRUE(replica.network.TakeAll().empty()) << "an answer may be long: it has more time now";
 }
 
+TEST(Copier, TakesAnAnswerThatComesAfterItHasAskedAgain) {
+  BehindReplica replica;
+  replica.copier.Prepare(replica.k(), /*wanted=*/true);
+  const auto [donor, query] = replica.Asked();
+  replica.Run(replica.core.options.resend_after * 100);
+  replica.copier.Receive(donor, replica.Changes(query, 5, {{"e", "5"}}));
+  EXPECT_EQ(replica.Held(), "5: a=1 e=5");
+}
+
 TEST(Copier, BeginsAgainIfTheEngineHasLostWhatTheCopyRestsOn) {
   BehindReplica replica;
   replica.copier.Prepare(replica.k(), /*wanted=*/true);

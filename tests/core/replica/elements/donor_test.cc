@@ -128,5 +128,14 @@ TEST(Donor, GivesNothingOfACopyThatIsNotDurable) {
   EXPECT_EQ(given(), "ae");
 }
 
+TEST(Donor, DoesNotAnswerWhileMuchIsOnItsWayToTheAsker) {
+  GivingReplica replica(0);
+  replica.network.underway = 10 << 20;
+  ElementsQuery query;
+  query.object = "k";
+  replica.elements.donor.Receive(n2, query);
+  EXPECT_TRUE(replica.network.Take<ElementsReply>().empty());
+}
+
 }  // namespace
 }  // namespace paxosstore

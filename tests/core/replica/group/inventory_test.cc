@@ -174,5 +174,17 @@ TEST(Inventory, ListsComeInPagesInTheOrderOfTheNames) {
   EXPECT_TRUE(second.finished);
 }
 
+TEST(Inventory, APageOfLongNamesEndsEarly) {
+  LoneReplica replica;
+  for (char c = 'a'; c <= 'z'; ++c)
+    replica.Learn(std::string(16 << 10, c), 1, storage::MakeValue(1, "v"));
+  const ListReply first = NamesHeld(replica.store(), {5, ""}, Any);
+  EXPECT_EQ(first.objects.size(), 16u);
+  EXPECT_FALSE(first.finished);
+  const ListReply second = NamesHeld(replica.store(), {6, first.upto}, Any);
+  EXPECT_EQ(second.objects.size(), 10u);
+  EXPECT_TRUE(second.finished);
+}
+
 }  // namespace
 }  // namespace paxosstore
