@@ -16,13 +16,14 @@ namespace {
 size_t largest_allocation = 0;
 }  // namespace
 
-void* operator new(size_t size) {
+// Not inlined: at -O1 the compiler would see a `free` of what `new` has returned, and warn.
+[[gnu::noinline]] void* operator new(size_t size) {
   largest_allocation = std::max(largest_allocation, size);
   if (void* memory = std::malloc(size)) return memory;
   std::abort();
 }
-void operator delete(void* memory) noexcept { std::free(memory); }
-void operator delete(void* memory, size_t) noexcept { std::free(memory); }
+[[gnu::noinline]] void operator delete(void* memory) noexcept { std::free(memory); }
+[[gnu::noinline]] void operator delete(void* memory, size_t) noexcept { std::free(memory); }
 
 namespace paxosstore::net {
 namespace {
