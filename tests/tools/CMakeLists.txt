@@ -9,10 +9,8 @@ paxosstore_script_test(tools_lint_test Python3::Interpreter "${CMAKE_CURRENT_SOU
 paxosstore_script_test(tools_scripts_test Python3::Interpreter "${CMAKE_CURRENT_SOURCE_DIR}/scripts_test.py")
 paxosstore_script_test(tools_cluster_test Python3::Interpreter "${CMAKE_CURRENT_SOURCE_DIR}/cluster_test.py")
 paxosstore_script_test(documented_commands_test Python3::Interpreter "${CMAKE_CURRENT_SOURCE_DIR}/documented_commands_test.py"
-  $<TARGET_FILE:paxsim> Documents)
-paxosstore_script_test(documented_explorations_test Python3::Interpreter "${CMAKE_CURRENT_SOURCE_DIR}/documented_commands_test.py"
-  $<TARGET_FILE:paxsim> Explorations)
-set_tests_properties(documented_commands_test documented_explorations_test PROPERTIES PROCESSORS 2)
+  $<TARGET_FILE:paxsim>)
+set_tests_properties(documented_commands_test PROPERTIES PROCESSORS 2)
 add_dependencies(tests_tools paxsim)
 paxosstore_test(tools_command_line_test SOURCES command_line_test.cc LIBRARIES tools_command_line LABELS unit)
 add_subdirectory(bench)

@@ -119,15 +119,14 @@ def run_session(session):
     return wrong
 
 
-def in_pieces():
-    """Explorations without a bug, each by itself, and all other sessions. The explorations take most of the time, and leave no file."""
-    sessions = {str(session.steps): session for session in all_sessions()}.values()
+def in_pieces(sessions):
+    """Explorations without a bug take most of the time, and leave no file. So each runs by itself, and they come first."""
     explorations, others = [], []
     for session in sessions:
         alone = [step for step in session.steps if not session.transcript and re.match(r"paxsim explore(?!.*--bug)", without_folder(step.command))]
         explorations += [dataclasses.replace(session, steps=[step]) for step in alone]
         others.append(dataclasses.replace(session, steps=[step for step in session.steps if step not in alone]))
-    return explorations, others
+    return explorations + others
 
 
 def rewrite(document, command, old, new):
@@ -141,25 +140,7 @@ def scenarios():
     return {name[:-10] for name in os.listdir("scenarios") if name.endswith(".textproto")}
 
 
-class SessionsTest(unittest.TestCase):
-    def run_all(self, sessions):
-        with ThreadPoolExecutor(os.cpu_count()) as threads:
-            for session, wrong in zip(sessions, threads.map(run_session, sessions)):
-                for command, what, old, new in wrong:
-                    if old and "REWRITE_GOLDEN" in os.environ:
-                        rewrite(session.document, command, old, new)
-                        continue
-                    with self.subTest(document=session.document, command=command):
-                        self.fail(f"{what}\nMend the document. Output is written into it, after a review, by:\n"
-                                  "REWRITE_GOLDEN=1 ctest --test-dir build/dev -R documented_commands_test")
-
-
-class Explorations(SessionsTest):
-    def test_they_end_well(self):
-        self.run_all(in_pieces()[0])
-
-
-class Documents(SessionsTest):
+class Documents(unittest.TestCase):
     text = dict(documents())
 
     def test_programs_and_flags_exist(self):
@@ -170,7 +151,16 @@ class Documents(SessionsTest):
                                       "of others, and another test does what is shown: add it to OF_OTHERS.")
 
     def test_commands_do_what_they_show(self):
-        self.run_all(in_pieces()[1])
+        different = in_pieces({str(session.steps): session for session in all_sessions()}.values())
+        with ThreadPoolExecutor(os.cpu_count()) as threads:
+            for session, wrong in zip(different, threads.map(run_session, different)):
+                for command, what, old, new in wrong:
+                    if old and "REWRITE_GOLDEN" in os.environ:
+                        rewrite(session.document, command, old, new)
+                        continue
+                    with self.subTest(document=session.document, command=command):
+                        self.fail(f"{what}\nMend the document. Output is written into it, after a review, by:\n"
+                                  "REWRITE_GOLDEN=1 ctest --test-dir build/dev -R documented_commands_test")
 
     def test_the_table_of_scenarios_is_complete(self):
         told = re.findall(r"(?m)^\| `(\w+)` \|", self.text["scenarios/README.md"])
