@@ -5,14 +5,14 @@
 
 #include "core/base/buggify.h"
 #include "core/base/sometimes.h"
+#include "core/model/limits.h"
 
 namespace paxosstore {
 
 void ReadQueries::Ask(NodeId whom, ReadQuery query) {
   std::vector<ReadQuery>& queries = unsent_[whom];
-  // Many of the longest names would not fit one frame.
-  constexpr size_t kLongName = 64 << 10;
-  const bool is_long = query.object.size() > kLongName;
+  // A read may name what no write can make. Many such names would not fit one frame.
+  const bool is_long = query.object.size() > model::kObjectNameBytesMax;
   queries.push_back(std::move(query));
   any_ = true;
   if (is_long || queries.size() == kBundledMax || core_->turn_depth == 0) Send(whom, queries);

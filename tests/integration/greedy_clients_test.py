@@ -67,15 +67,16 @@ class GreedyClients(RealNodesTest):
     def test_the_object_of_a_refused_transaction_goes_on(self):
         with resp.Client(self.nodes.port, timeout=PATIENCE) as other:
             other.pipeline([("MULTI",), *[("SETRANGE", f"{{p}}{i}", LAST_BYTE, "x") for i in range(100)]])
-            self.assertIn("not done", str(other.pipeline([("EXEC",), ("INCR", "{p}n")])))
+            refusal, counted = other.pipeline([("EXEC",), ("INCR", "{p}n")])
+        self.assertEqual(("would write or tell more" in str(refusal), counted), (True, 1), refusal)
         self.assertEqual(self.nodes.ask(3, ("GET", "{p}n"), ("EXISTS", "{p}0")), ["1", 0])
 
     def test_a_listener_with_many_patterns_is_closed(self):
         with resp.Client(self.nodes.port, timeout=PATIENCE) as listener:
             listener.pipeline([("PSUBSCRIBE", f"[c{i}]") for i in range(OFTEN)])
-            self.assertLess(self.replies(("PUBLISH", "c", LONG))[0], OFTEN)
+            self.assertEqual(self.replies(("PUBLISH", "c", LONG)), [256], "so many fill the 256 MiB that may wait for a client")
 
-    def test_a_client_that_is_gone_behind_much_input_takes_no_element(self):
+    def test_a_client_that_is_gone_behind_much_input_waits_no_longer(self):
         def blocked():
             return int(re.search(r"blocked_clients:(\d+)", self.nodes.ask(1, ("INFO", "clients"))[0])[1])
 

@@ -321,7 +321,6 @@ TEST_F(ServerTest, EveryCommandBearsTooFewAndExtremeArguments) {
   for (const std::string& name : names) {
     std::string commands;
     for (const std::string word : {" a", " -1", " 9223372036854775807", " -9223372036854775808"}) {
-      // Other keys than the first belong to other objects.
       for (const std::string& words :
            {std::string(), word, " 1" + word, " 1" + word + word, " 0 1" + word + word})
         commands += name + words + "\r\n";

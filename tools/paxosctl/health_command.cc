@@ -74,7 +74,9 @@ std::string Trouble(const NodeConfig& config, const NodeHealth& node, const Hold
   if (node.info->Number("node_id") != node.id)
     return "down: node " + node.info->Text("node_id") + " answers at its address";
   // An empty folder does not stop an old program. The others send it nothing that it cannot read.
-  if (node.info->Number("newest_data_format") < format_in_use)
+  constexpr uint64_t kOfWhoDoesNotTell = 6;  // programs before release 0.2.0
+  const uint64_t reads = node.info->Number("newest_data_format");
+  if ((reads == 0 ? kOfWhoDoesNotTell : reads) < format_in_use)
     return "its program does not read data format " + std::to_string(format_in_use) +
            ": upgrade it";
   // With an empty disk it misses nothing, until the others have told it.

@@ -68,8 +68,8 @@ bool RunAll(const std::vector<Command>& commands, const std::string& key, Keyspa
 }
 
 // Tried on a state of its own first: after an error nothing has changed.
-bool MakeTheKey(const std::vector<Command>& commands, const std::string& key,
-                const Keyspace& keys) {
+bool WouldMakeKey(const std::vector<Command>& commands, const std::string& key,
+                  const Keyspace& keys) {
   ObjectState state;
   state.stamp_ms = keys.now_ms().value_or(kNoTime);
   ElementOverlay elements;
@@ -121,7 +121,7 @@ Reply EvaluateRestore(const Command& command, Keyspace& keys) {
   if (!commands.has_value()) {
     return Reply::Error("ERR DUMP payload version or checksum are wrong");
   }
-  if (!MakeTheKey(*commands, key, keys)) return Reply::Error("ERR Bad data format");
+  if (!WouldMakeKey(*commands, key, keys)) return Reply::Error("ERR Bad data format");
   const bool relative = *ttl != 0 && !options.absolute;
   if (relative && !keys.now_ms().has_value()) return NoTimeError();
   const std::optional<int64_t> at_ms =

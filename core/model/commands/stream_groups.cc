@@ -94,7 +94,8 @@ Reply EvaluateXgroup(const Command& command, Keyspace& keys) {
 
 // The entries that nobody in the group has got yet.
 std::vector<Reply> DeliverNew(Stream& stream, StreamGroup& group, const StreamReadOptions& options,
-                              int64_t now_ms) {
+                              Keyspace& keys) {
+  const int64_t now_ms = *keys.now_ms();
   std::vector<std::pair<StreamId, std::vector<std::string>>> entries;
   if (group.head().last < stream.head().last) {
     stream.Scan(group.head().last.Next(), kStreamIdMax, false,
@@ -106,6 +107,7 @@ std::vector<Reply> DeliverNew(Stream& stream, StreamGroup& group, const StreamRe
   std::vector<Reply> told;
   if (!entries.empty()) group.TouchConsumer(options.consumer, now_ms);
   for (auto& [id, fields] : entries) {
+    if (keys.elements().gave_up()) break;  // each further one would copy the names again
     GroupHead head = group.head();
     head.last = MUTATE(kGroupSkipsEntries, id, stream.head().last);
     head.entries_read = EntriesReadAfterOne(stream, head);
@@ -180,7 +182,7 @@ Reply EvaluateXreadgroup(const Command& command, Keyspace& keys) {
       group.TouchConsumer(options.consumer, *keys.now_ms());
     }
     std::vector<Reply> entries =
-        fresh ? DeliverNew(stream, group, options, *keys.now_ms())
+        fresh ? DeliverNew(stream, group, options, keys)
               : DeliverAgain(stream, group, options, *ParseStreamId(options.ids[i], 0),
                              *keys.now_ms());
     if (fresh && entries.empty()) continue;

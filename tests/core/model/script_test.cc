@@ -35,7 +35,7 @@ TEST(ScriptTest, EndsWhenItTakesTooLong) {
   }
 }
 
-// Each of these has crashed a node.
+// The first two have crashed a node. So has an error in a metamethod after the script had ended.
 TEST(ScriptTest, ExtremeNumbersAndMetamethodsDoNoHarm) {
   EXPECT_THAT(ErrorOf("return {unpack({1}, 0, 2147483647)}"), HasSubstr("too many results"));
   EXPECT_EQ(ErrorOf("return bit.tohex(255, -2147483648)"), "no error: \"000000FF\"");
