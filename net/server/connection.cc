@@ -330,6 +330,11 @@ void Connection::SubmitWaiting(Request request) {
   session_.waits = {request.object, request.waiter};
   core_->backend->Submit(std::move(request), [self = Ptr(this), ticket = Reserve()](Result result) {
     self->session_.waits.reset();
+    // Stopped, perhaps before its first look: "there is nothing" might be false.
+    if (self->input_ended_ && result.outcome == Outcome::kOk &&
+        result.replies.at(0).kind == Reply::Kind::kNullArray) {
+      result.replies[0] = Reply::Error("UNBLOCKED not done: the client has closed its side");
+    }
     self->Finish(ticket, std::move(result));
     if (!self->closed_) self->SchedulePump();
   });

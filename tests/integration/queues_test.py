@@ -61,6 +61,13 @@ class Queues(unittest.TestCase):
         time.sleep(0.3)
         self.assertEqual(self.nodes.ask(3, ("LRANGE", "queue", "0", "-1")), [["a"]])
 
+    def test_a_client_that_has_closed_its_side_is_not_told_that_there_is_nothing(self):
+        self.nodes.ask(2, ("RPUSH", "queue", "a"))
+        with socket.create_connection(("127.0.0.1", self.nodes.port)) as half:
+            half.sendall(resp.encode(("BLPOP", "queue", 0)))
+            half.shutdown(socket.SHUT_WR)
+            self.assertRegex(half.makefile().read(), r"^-UNBLOCKED not done|\na\n")
+
     def test_another_client_can_unblock_it(self):
         waiter = Waiter(self.nodes, 1, "BRPOP", "queue", "0")
         time.sleep(0.3)
