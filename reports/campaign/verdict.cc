@@ -39,6 +39,8 @@ std::string ShardsMissing(const CampaignReport& report) {
 }
 
 std::string RunsMissing(const CampaignReport& report) {
+  if (report.cut_short)
+    return "The campaign was interrupted before its time was up. It can be continued.";
   return Count(report.missing_runs, "run") +
          (report.missing_runs == 1 ? " that was" : " that were") +
          " asked for did not take place: the campaign was interrupted. It can be continued.";
@@ -54,7 +56,7 @@ std::vector<Trouble> TroublesOf(const CampaignReport& report) {
     troubles.push_back(Trouble::kNeverReached);
   }
   if (!report.missing_shards.empty()) troubles.push_back(Trouble::kShardsMissing);
-  if (report.missing_runs > 0) troubles.push_back(Trouble::kRunsMissing);
+  if (report.missing_runs > 0 || report.cut_short) troubles.push_back(Trouble::kRunsMissing);
   if (report.all.runs == 0) troubles.push_back(Trouble::kNothingRan);
   return troubles;
 }
@@ -101,7 +103,7 @@ std::string PassedInWords(const CampaignReport& report) {
   if (report.all.excused > 0) {
     text += ", " + Grouped(report.all.excused) + " of them by an excuse that their scenario allows";
   }
-  if (report.canaries.runs > 0) text += ", and the canaries were found";
+  if (report.canaries.found > 0) text += ", and the canaries were found";
   return text + ".";
 }
 

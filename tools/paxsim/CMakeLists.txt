@@ -14,7 +14,7 @@ paxosstore_library(tools_paxsim PLANTED
   SOURCES check_command.cc check_registers.cc check_store.cc dump_output.cc explore_command.cc failure_files.cc guest_flags.cc history_output.cc
     bug_budgets.cc bug_curves.cc bug_document.cc bug_failures.cc bugs_command.cc other_process.cc
     planted_sibling.cc replay_command.cc run_command.cc scenario_files.cc shrink_command.cc trace_output.cc
-    worker_pool.cc
+    replace_file.cc worker_pool.cc
     campaign/campaign.cc campaign/campaign_command.cc campaign/canary.cc campaign/digest.cc campaign/flags.cc campaign/header.cc
     campaign/kept_failures.cc campaign/known_failures.cc campaign/merge_command.cc campaign/one_run.cc campaign/outputs.cc
     campaign/report_builder.cc campaign/results_file.cc campaign/results_lines.cc campaign/runner.cc campaign/shard.cc

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <cstdio>
-#include <fstream>
 #include <sstream>
 #include <utility>
 #include <vector>
@@ -14,6 +13,7 @@
 #include "sim/run/buggify.h"
 #include "sim/run/planted.h"
 #include "sim/shrink/story.h"
+#include "tools/paxsim/replace_file.h"
 
 namespace paxosstore::paxsim {
 namespace {
@@ -60,10 +60,9 @@ std::string SizeOf(const sim::FailureCase& failing) {
 
 bool WriteFailureFile(const sim::FailureCase& failing, bool shrunk, const std::string& path,
                       const std::string& program) {
-  std::ofstream out(path, std::ios::binary);
-  out << scenarios::WriteFailure(failing, Remarks(failing, shrunk, path, program));
-  out.close();
-  if (out.good()) return true;
+  const std::string text =
+      scenarios::WriteFailure(failing, Remarks(failing, shrunk, path, program));
+  if (ReplaceFile(path, text).ok()) return true;
   std::fprintf(stderr, "%s: cannot be written\n", path.c_str());
   return false;
 }

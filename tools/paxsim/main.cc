@@ -1,4 +1,5 @@
 // paxsim: runs the store in the simulator. See `paxsim --help`.
+#include <cstdio>
 #include <string_view>
 
 #include "tools/paxsim/commands.h"
@@ -35,5 +36,8 @@ int main(int argc, char** argv) {
   if (argc > 1 && argv[1] == std::string_view("mutants")) {
     return line.Refuse("mutants", "this command is now called bugs");
   }
-  return line.Run(argc, argv);
+  const int code = line.Run(argc, argv);
+  if (code != kPassed || (std::fflush(stdout) == 0 && std::ferror(stdout) == 0)) return code;
+  std::fputs("the standard output cannot be written\n", stderr);
+  return kBadUsage;
 }

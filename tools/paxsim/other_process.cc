@@ -1,5 +1,6 @@
 #include "tools/paxsim/other_process.h"
 
+#include <algorithm>
 #include <boost/process.hpp>
 #include <filesystem>
 #include <fstream>
@@ -57,14 +58,21 @@ std::string OtherBuild(const SeedRun& run) {
   return use_plain ? plain : ProgramBeside("paxsim_planted");
 }
 
+// `passed`: the hash with which the run has passed here.
 absl::StatusOr<uint64_t> AskHash(const std::string& program,
-                                 const std::vector<std::string>& arguments) {
+                                 const std::vector<std::string>& arguments, uint64_t passed) {
   ASSIGN_OR_RETURN(const ProcessOutcome outcome, RunProgram(program, arguments));
   const size_t at = outcome.output.find(kBeforeHash);
   if (at == std::string::npos) {
     return absl::UnknownError(program + ": " + outcome.output.substr(0, outcome.output.find('\n')));
   }
-  return std::stoull(outcome.output.substr(at + kBeforeHash.size(), 16), nullptr, 16);
+  const uint64_t hash =
+      std::stoull(outcome.output.substr(at + kBeforeHash.size(), 16), nullptr, 16);
+  if (hash != passed || outcome.exit_code == 0) return hash;
+  // A sanitizer, for example.
+  return absl::UnknownError(absl::StrFormat(
+      "%s: the same trace, but it exits with %d: %s", program, outcome.exit_code,
+      outcome.output.substr(std::min(outcome.output.find('\n', at), outcome.output.size()), 2000)));
 }
 
 }  // namespace
@@ -104,14 +112,14 @@ std::optional<std::string> DifferenceInOtherProcess(const SeedRun& run,
   const std::string other = program.empty() ? OtherBuild(run) : program;
   std::vector<std::string> arguments = {"run", run.path, "--seed", std::to_string(run.seed)};
   arguments.insert(arguments.end(), run.flags.begin(), run.flags.end());
-  const absl::StatusOr<uint64_t> hash = AskHash(other, arguments);
+  const absl::StatusOr<uint64_t> hash = AskHash(other, arguments, run.trace_hash);
   if (!hash.ok()) return std::string(hash.status().message());
   if (*hash == run.trace_hash) return std::nullopt;
   const std::string hashes =
       absl::StrFormat("trace hash %016x, %016x in another process", run.trace_hash, *hash);
   const TemporaryFile log;
   arguments.insert(arguments.end(), {"--trace-log", log.path()});
-  const absl::StatusOr<uint64_t> again = AskHash(other, arguments);
+  const absl::StatusOr<uint64_t> again = AskHash(other, arguments, run.trace_hash);
   if (!again.ok()) return std::string(again.status().message());
   sim::RunOptions options;
   options.record = true;

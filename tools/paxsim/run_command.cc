@@ -146,11 +146,12 @@ void AddRun(const Command& app, const Invocation& invocation) {
   run.Number("--seed", &flags->seed, "The seed decides everything that is random");
   run.Text("--until", &flags->until, "Stop at this virtual time, such as 2.5s");
   run.Flag("--verbose", &flags->verbose, "Print every message, fault and answer");
-  run.Flag("--check-determinism", &flags->check_determinism,
-           "Run again in another process and report the first difference");
+  const Argument twice = run.Flag("--check-determinism", &flags->check_determinism,
+                                  "Run again in another process and report the first difference");
   run.Text("--rerun-with", &flags->rerun_with,
            "... and use this program for it: the paxsim of another build")
-      .ExistingFile();
+      .ExistingFile()
+      .Needs(twice);
   run.Text("--trace-log", &flags->trace_log,
            "Write what --check-determinism compares to this file: everything that decides the run, "
            "in order");

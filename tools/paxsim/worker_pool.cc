@@ -89,6 +89,7 @@ void WorkerPool::Dismiss(Worker& worker) {
 
 void WorkerPool::Feed(Worker& worker, const Next& next) {
   worker.task = next();
+  worker.busy = {};
   if (!worker.task.has_value()) return Dismiss(worker);
   // Should this fail, the end of the socket is seen at the next poll.
   (void)WriteAll(worker.socket, &*worker.task, sizeof(*worker.task));
@@ -99,9 +100,10 @@ void WorkerPool::Bury(Worker& worker, const Next& next, const Sink& sink) {
   ::close(worker.socket);
   ::waitpid(worker.pid, &status, 0);
   const std::optional<uint64_t> task = worker.task;
+  const bool hung = IsLate(worker);
   worker = {};
   if (task.has_value()) {
-    sink(*task, {std::nullopt, WIFSIGNALED(status) ? WTERMSIG(status) : 0});
+    sink(*task, {std::nullopt, WIFSIGNALED(status) ? WTERMSIG(status) : 0, hung});
   }
   if (Start(worker)) Feed(worker, next);
 }
@@ -122,6 +124,15 @@ void WorkerPool::Receive(Worker& worker, const Next& next, const Sink& sink) {
   Feed(worker, next);
 }
 
+void WorkerPool::KillLate(std::chrono::nanoseconds passed) {
+  for (Worker& worker : workers_) {
+    if (!worker.task.has_value()) continue;
+    worker.busy +=
+        std::min<std::chrono::nanoseconds>(passed, std::chrono::milliseconds(2 * kTickMs));
+    if (IsLate(worker)) ::kill(worker.pid, SIGKILL);
+  }
+}
+
 bool WorkerPool::Run(const Next& next, const Sink& sink, const Tick& tick) {
   workers_.assign(count_, {});
   bool any = false;
@@ -139,11 +150,13 @@ bool WorkerPool::Run(const Next& next, const Sink& sink, const Tick& tick) {
       polled.push_back(&worker);
     }
     if (polls.empty()) return any;
+    const auto before = std::chrono::steady_clock::now();
     if (::poll(polls.data(), polls.size(), kTickMs) > 0) {
       for (size_t i = 0; i < polls.size(); ++i) {
         if (polls[i].revents != 0) Receive(*polled[i], next, sink);
       }
     }
+    KillLate(std::chrono::steady_clock::now() - before);
     tick();
   }
 }

@@ -7,6 +7,7 @@
 
 #include <sys/types.h>
 
+#include <chrono>
 #include <cstdint>
 #include <functional>
 #include <optional>
@@ -26,12 +27,16 @@ class WorkerPool {
   struct Outcome {
     std::optional<std::string> result;
     int signal = 0;
+    bool hung = false;  // the pool has killed it
   };
   using Sink = std::function<void(uint64_t task, const Outcome& outcome)>;
   // Called about ten times a second.
   using Tick = std::function<void()>;
 
   WorkerPool(uint32_t workers, Job job) : count_(workers), job_(std::move(job)) {}
+
+  // Kills a worker whose task takes longer. Time in which this process stands still does not count.
+  void LimitTasksTo(std::chrono::milliseconds limit) { limit_ = limit; }
 
   // Returns when all tasks have ended. False if no worker could be started.
   bool Run(const Next& next, const Sink& sink, const Tick& tick);
@@ -42,6 +47,7 @@ class WorkerPool {
     int socket = -1;
     std::optional<uint64_t> task;
     std::string received;
+    std::chrono::nanoseconds busy{0};  // with its task
   };
 
   bool Start(Worker& worker);
@@ -51,9 +57,12 @@ class WorkerPool {
   void Receive(Worker& worker, const Next& next, const Sink& sink);
   void Bury(Worker& worker, const Next& next, const Sink& sink);
   void Dismiss(Worker& worker);
+  void KillLate(std::chrono::nanoseconds passed);
+  bool IsLate(const Worker& worker) const { return limit_.has_value() && worker.busy > *limit_; }
 
   const uint32_t count_;
   const Job job_;
+  std::optional<std::chrono::milliseconds> limit_;
   std::vector<Worker> workers_;
 };
 

@@ -32,19 +32,19 @@ class Reader {
 
 absl::StatusOr<Edn> Reader::Read() {
   if (!SkipToEdn(text_, &at_)) return absl::InvalidArgumentError("a value is missing");
+  while (text_[at_] == '#' && !text_.substr(at_).starts_with("#{")) {
+    ++at_;
+    ReadAtom();  // a tag
+    if (!SkipToEdn(text_, &at_)) return absl::InvalidArgumentError("a value is missing");
+  }
   Edn value;
   value.offset = at_;
   const char c = text_[at_];
-  if (c == '#') {
-    ++at_;
-    if (at_ < text_.size() && text_[at_] == '{') {
+  switch (c) {
+    case '#':
+      ++at_;
       value.kind = Edn::Kind::kVector;  // a set
       return ReadItems(std::move(value), '}');
-    }
-    ReadAtom();  // a tag
-    return Read();
-  }
-  switch (c) {
     case '"':
       value.kind = Edn::Kind::kString;
       return ReadString(std::move(value));

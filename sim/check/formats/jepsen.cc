@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <cctype>
+#include <map>
 #include <optional>
 
 #include "core/base/status_macros.h"
@@ -45,6 +46,7 @@ class JepsenReader {
   const std::string_view text_;
   const std::string& file_;
   HistoryBuilder builder_;
+  std::map<std::string, std::string> keys_;  // by process: of its last operation
 };
 
 // [k v] is a tuple of independent keys, unless it is what a compare-and-set takes; [k [a b]] is
@@ -85,12 +87,16 @@ absl::Status JepsenReader::Begin(const MapEvent& event) {
     operation.expected = builder_.values().Number(argument.value->items[0].ToString());
     operation.argument = builder_.values().Number(argument.value->items[1].ToString());
   }
+  keys_[operation.process] = argument.key;
   const absl::Status begun = builder_.Invoke(argument.key, std::move(operation));
   return begun.ok() ? begun : Error(*event.whole, std::string(begun.message()));
 }
 
 absl::Status JepsenReader::Take(const MapEvent& event) {
-  if (!IsNumber(*event.process)) return absl::OkStatus();
+  if (!IsNumber(*event.process)) {
+    if (!JepsenVerb(event.verb->text).has_value()) return absl::OkStatus();  // the nemesis
+    return Error(*event.process, "wanted: the number of a process");
+  }
   if (event.type == "invoke") return Begin(event);
   const std::string& process = event.process->text;
   const absl::StatusOr<RegisterOperation*> pending = builder_.Pending(process);
@@ -104,6 +110,8 @@ absl::Status JepsenReader::Take(const MapEvent& event) {
     builder_.Forget(process);
   } else {
     const Argument argument = ArgumentOf(event);
+    if (argument.key != keys_[process])
+      return Error(*event.whole, "process " + process + " has begun with another key");
     (*pending)->seen = builder_.values().Number(argument.value->ToString());
     builder_.Answer(process);
   }

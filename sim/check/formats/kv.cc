@@ -62,6 +62,10 @@ absl::Status KvReader::Begin(const MapEvent& event) {
 }
 
 absl::Status KvReader::Take(const MapEvent& event) {
+  for (const Edn* part : {event.value, event.whole->Find("key")}) {
+    if (part != nullptr && (part->kind == Edn::Kind::kVector || part->kind == Edn::Kind::kMap))
+      return Error(*part, "wanted: a string or a number");
+  }
   if (event.type == "invoke") return Begin(event);
   const std::string process = event.process->ToString();
   const absl::StatusOr<RegisterOperation*> pending = builder_.Pending(process);

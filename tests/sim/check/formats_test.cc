@@ -120,5 +120,21 @@ TEST(JepsenFormat, WhatFailedDidNotHappen) {
             ": 0 read: nil [2,3]\n");
 }
 
+// Each of these passed for linearizable.
+TEST(MapFormats, WhatWouldBeMisreadIsRefused) {
+  EXPECT_FALSE(ParseKv(R"({:process 0 :type :invoke :f :put :key "a" :value [1]})", "h").ok());
+  EXPECT_FALSE(ParseJepsen(R"({:process "2" :type :invoke :f :read :value nil})", "h").ok());
+  EXPECT_FALSE(ParseJepsen("{:process 2 :type :invoke :f :read :value nil}"
+                           "{:process 2 :type :ok :f :read :value [1 nil]}",
+                           "h")
+                   .ok());
+}
+
+TEST(MapFormats, ManyTagsDoNotFillTheStack) {
+  std::string tags;
+  for (int i = 0; i < 500'000; ++i) tags += "#a ";
+  EXPECT_FALSE(ParseJepsen(tags, "h").ok());
+}
+
 }  // namespace
 }  // namespace paxosstore::sim

@@ -59,6 +59,7 @@ void Campaign::Collect(uint64_t task, const WorkerPool::Outcome& outcome) {
     run = std::get<reports::RunRecord>(*std::move(line));
   } else {
     run = DeadRun(plan_, SeedOf(task), outcome.signal);
+    if (outcome.hung) run.failure = sim::Failure{kRunHung, "the run did not end (--run-limit)", {}};
   }
   run.ended_ms = static_cast<uint64_t>(Elapsed().count());
   events_.ended(run);
@@ -70,6 +71,7 @@ bool Campaign::Run() {
     if (guests.empty()) CHECK(SetGuests(plan_.guests, &guests).ok());
     return RunLine(RunOne(plan_, SeedOf(task), guests.empty() ? nullptr : &guests));
   });
+  pool.LimitTasksTo(plan_.run_limit);
   const bool ran = pool.Run(
       [this] { return Next(); },
       [this](uint64_t task, const WorkerPool::Outcome& outcome) { Collect(task, outcome); },

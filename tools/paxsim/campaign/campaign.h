@@ -21,8 +21,11 @@
 
 namespace paxosstore::paxsim {
 
-// The oracle of a run whose process died.
-inline constexpr char kProcessDied[] = "crash";
+// The oracles of a run whose process died, and of one that went on for too long.
+inline constexpr char kProcessDied[] = "crash", kRunHung[] = "hang";
+inline bool HasEnded(const sim::Failure& failure) {
+  return failure.oracle != kProcessDied && failure.oracle != kRunHung;
+}
 
 struct CampaignPlan {
   std::string program = "paxsim";  // for the commands that repeat a run
@@ -32,11 +35,12 @@ struct CampaignPlan {
   std::optional<uint64_t> seeds = 1000;
   // No new run starts after this time; nothing: no limit.
   std::optional<std::chrono::milliseconds> budget;
+  std::chrono::milliseconds run_limit = std::chrono::minutes(20);  // then a run has hung
   Shard shard;
   uint32_t jobs = 1;
   PlantedBug bug = PlantedBug::kNone;
   Canaries canaries;
-  // Seeds that are divisible by this number run twice, the second time in another process
+  // Of each scenario, one in so many seeds runs twice, the second time in another process
   // (other_process.h). Both runs must be equal. 0: none.
   uint64_t rerun_one_in = 0;
   std::string rerun_with;  // the program of the second run; empty: the one beside this program

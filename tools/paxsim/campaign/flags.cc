@@ -2,6 +2,7 @@
 
 #include <cstdlib>
 #include <fstream>
+#include <sstream>
 #include <utility>
 
 #include "absl/strings/str_join.h"
@@ -19,13 +20,16 @@ namespace {
 
 constexpr uint64_t kSeedsByDefault = 1000;
 
+absl::StatusOr<std::chrono::milliseconds> TimeOf(const std::string& flag, const std::string& text) {
+  const absl::StatusOr<Duration> time = settings::ParseDuration(text);
+  if (time.ok()) return std::chrono::milliseconds(time->ns / 1'000'000);
+  return absl::InvalidArgumentError(flag + ": " + std::string(time.status().message()));
+}
+
 absl::Status FillTimes(const CampaignFlags& flags, CampaignPlan* plan, CampaignHeader* header) {
+  ASSIGN_OR_RETURN(plan->run_limit, TimeOf("--run-limit", flags.run_limit));
   if (!flags.time.empty()) {
-    const absl::StatusOr<Duration> time = settings::ParseDuration(flags.time);
-    if (!time.ok()) {
-      return absl::InvalidArgumentError("--time: " + std::string(time.status().message()));
-    }
-    plan->budget = std::chrono::milliseconds(time->ns / 1'000'000);
+    ASSIGN_OR_RETURN(plan->budget, TimeOf("--time", flags.time));
     header->time_ms = static_cast<uint64_t>(plan->budget->count());
   }
   plan->seeds = flags.seeds;
@@ -91,6 +95,7 @@ void AddScopeOptions(const Command& campaign, CampaignFlags* flags) {
       "--seeds", &flags->seeds,
       "Number of runs over all scenarios and shards; default: 1000, or no limit with --time");
   campaign.Text("--time", &flags->time, "Start new runs for this long, such as 10m");
+  campaign.Text("--run-limit", &flags->run_limit, "A run that takes longer fails as a hang");
   campaign.Number("--first-seed", &flags->first_seed, "The first seed; the others follow it");
   campaign.Text("--shard", &flags->shard,
                 "Run only this part, such as 3/8; default: what GoogleTest, Slurm or Kubernetes "
@@ -168,8 +173,10 @@ absl::Status MakePlan(const CampaignFlags& flags, const std::string& program, Ca
   if (!header->buggify.empty()) plan->run_flags = {"--buggify", header->buggify};
   if (!flags.bug.empty()) plan->run_flags.insert(plan->run_flags.end(), {"--bug", flags.bug});
   plan->guests = flags.guests;
-  header->guests = absl::StrJoin(flags.guests, " ");
   for (const std::string& guest : flags.guests) {
+    std::ostringstream bytes;  // another build at the same path is another guest
+    bytes << std::ifstream(guest.substr(guest.find('=') + 1), std::ios::binary).rdbuf();
+    header->guests += (header->guests.empty() ? "" : " ") + guest + "#" + DigestOf(bytes.str());
     plan->run_flags.insert(plan->run_flags.end(), {"--guest", guest});
   }
   sim::Guests tried;

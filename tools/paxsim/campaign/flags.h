@@ -20,6 +20,7 @@ struct CampaignFlags {
   std::vector<std::string> scenarios;
   std::optional<uint64_t> seeds;
   std::string time;
+  std::string run_limit = "20m";
   uint64_t first_seed = 1;
   std::string shard;
   uint64_t canary_one_in = 100;

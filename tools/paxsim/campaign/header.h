@@ -26,12 +26,15 @@ struct CampaignHeader {
   uint64_t canary_one_in = 0;
   std::string buggify;
   std::string bug;     // planted in all runs
-  std::string guests;  // the --guest flags
+  std::string guests;  // the --guest flags, with digests of their programs
   bool plain = false;
   Shard shard;
   // These decide how many seeds run. A later process may use more.
   std::optional<uint64_t> seeds;
   std::optional<uint64_t> time_ms;
+  // A campaign on time writes its header again when it has used up its time. Without that, it was
+  // cut short.
+  bool ended = false;
   // These are for the report.
   std::vector<std::string> unjudged;  // which oracles cannot judge which guests
   std::string title;

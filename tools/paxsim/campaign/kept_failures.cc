@@ -70,10 +70,12 @@ bool Keeper::Shrink(sim::FailureCase* failing) const {
 
 Kept Keeper::Keep(const reports::RunRecord& run) const {
   Kept kept;
+  if (run.failure->oracle == kRunHung) return kept;
   sim::ActivatePlantedBug(plan_.bug);
   std::optional<sim::FailureCase> failing =
       sim::Capture(ScenarioOfSeed(plan_, run.seed).scenario, run.seed);
-  if (!failing.has_value()) return kept;
+  // It runs without guests here, and so may fail otherwise or not at all.
+  if (!failing.has_value() || failing->failure.oracle != run.failure->oracle) return kept;
   if (plan_.bug != PlantedBug::kNone) failing->bug = std::string(sim::InfoOf(plan_.bug).name);
   const bool shrunk = Shrink(&*failing);
   const std::string name = fs::path(run.scenario).stem().string() + "-" + std::to_string(run.seed);

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "absl/strings/str_format.h"
+#include "tools/paxsim/campaign/campaign.h"
 #include "tools/paxsim/campaign/outputs.h"
 
 namespace paxosstore::paxsim {
@@ -22,14 +23,18 @@ absl::StatusOr<KnownFailures> KnownFailures::Load(const std::string& folder) {
   KnownFailures known;
   known.folder_ = folder;
   for (const nlohmann::json& group : json["groups"]) {
-    known.signatures_.insert(group.value("signature", ""));
+    const auto signature = group.find("signature");
+    if (signature == group.end() || !signature->is_string())
+      return absl::InvalidArgumentError(path + ": groups: one has no signature");
+    known.signatures_.insert(signature->get<std::string>());
   }
   return known;
 }
 
 bool KnownFailures::AnyNew(const reports::CampaignReport& report) const {
   return std::ranges::any_of(report.groups, [this](const reports::FailureGroup& group) {
-    return !signatures_.contains(group.signature);
+    // All crashes look alike, and so do all hangs.
+    return !signatures_.contains(group.signature) || !HasEnded(*group.runs.front().failure);
   });
 }
 

@@ -80,7 +80,7 @@ absl::Status Merger::Add(const fs::path& file, const CampaignHeader& header) {
   };
   RETURN_IF_ERROR(ReadResults(file.string(), add).status());
   if (!added.ok()) return absl::DataLossError(file.string() + ": " + std::string(added.message()));
-  builder_->AddShard(header.shard.index, wall_ms);
+  builder_->AddShard(header.shard.index, wall_ms, header.ended);
   return absl::OkStatus();
 }
 
@@ -128,7 +128,13 @@ absl::StatusOr<reports::CampaignReport> Merger::Merge() {
   std::sort(shards.begin(), shards.end(),
             [](const auto& a, const auto& b) { return a.first.shard.index < b.first.shard.index; });
   const auto& [first, first_file] = shards.front();
-  builder_.emplace(first);
+  // A campaign may have been extended, and not all of its shards have heard of it.
+  CampaignHeader most = first;
+  for (const auto& [header, file] : shards) {
+    most.seeds = std::max(most.seeds, header.seeds);
+    most.require_sometimes |= header.require_sometimes;
+  }
+  builder_.emplace(most);
   for (const auto& [header, file] : shards) {
     if (const auto why = WhyNotTogether(first, header)) {
       return absl::FailedPreconditionError(file.string() + " is of another campaign than " +
@@ -186,7 +192,9 @@ void AddMerge(const Command& app) {
   merge.Texts("DIR", &flags->folders, "Folders of shards, or folders that hold them; in any order")
       .Required();
   merge.Text("--out", &flags->out, "Folder for the report; default: the first DIR");
-  merge.Footer("Exit codes: as for campaign; 2 also if a shard or a run is missing.");
+  merge.Footer(
+      "Exit codes: as for campaign; 2 also if a shard or a run is missing, or a shard was cut "
+      "short.");
   merge.Flag("--json", &flags->json, "Print the summary as JSON");
   merge.Runs([flags] { return Execute(*flags); });
 }

@@ -39,8 +39,16 @@ Assignment AssignmentOf(const CampaignPlan& plan, uint64_t seed) {
 std::string ReplayOf(const CampaignPlan& plan, const Assignment& assignment, uint64_t seed) {
   std::string command = ShellQuoted(plan.program) + " run " +
                         ShellQuoted(assignment.scenario->path) + " --seed " + std::to_string(seed);
-  for (const std::string& flag : assignment.flags) command += " " + flag;
+  for (const std::string& flag : assignment.flags) command += " " + ShellQuoted(flag);
   return command;
+}
+
+// The seeds of one scenario lie as far apart as there are scenarios. Were it every n-th seed, some
+// scenarios would never have one.
+bool IsRepeated(const CampaignPlan& plan, uint64_t seed) {
+  const uint64_t task = seed - plan.first_seed, scenarios = plan.scenarios.size();
+  return plan.rerun_one_in > 0 &&
+         (plan.first_seed + task / scenarios + task % scenarios) % plan.rerun_one_in == 0;
 }
 
 void Rerun(const CampaignPlan& plan, const Assignment& assignment, const sim::RunReport& first,
@@ -55,6 +63,8 @@ void Rerun(const CampaignPlan& plan, const Assignment& assignment, const sim::Ru
   run->rerun = !difference.has_value();
   if (run->rerun) return;
   run->failure = sim::Failure{"determinism", *difference, {first.ended_at, first.events}};
+  run->replay = " --check-determinism";  // the end of the command
+  if (!plan.rerun_with.empty()) run->replay += " --rerun-with " + ShellQuoted(plan.rerun_with);
 }
 
 // This program has no bugs compiled in; its sibling has, and its exit code tells what it found.
@@ -111,12 +121,11 @@ reports::RunRecord RunOne(const CampaignPlan& plan, uint64_t seed, sim::ReplicaM
     run = RecordOf(report, assignment.scenario->path);
     run.canary = assignment.canary;
     run.cpu_us = CpuMicroseconds() - before;
-    const bool due = plan.rerun_one_in > 0 && seed % plan.rerun_one_in == 0;
-    if (due && !run.failure.has_value() && run.canary.empty()) {
+    if (IsRepeated(plan, seed) && !run.failure.has_value() && run.canary.empty()) {
       Rerun(plan, assignment, report, &run);
     }
   }
-  if (run.failure.has_value()) run.replay = ReplayOf(plan, assignment, seed);
+  if (run.failure.has_value()) run.replay.insert(0, ReplayOf(plan, assignment, seed));
   return run;
 }
 

@@ -8,6 +8,7 @@
 #include "sim/run/planted.h"
 #include "sim/run/sometimes.h"
 #include "sim/shrink/failure_case.h"
+#include "tools/paxsim/campaign/campaign.h"
 #include "tools/paxsim/campaign/canary.h"
 
 namespace paxosstore::paxsim {
@@ -92,7 +93,7 @@ absl::Status ReportBuilder::Add(const reports::RunRecord& run) {
   reports::CanaryRow& row = canaries_[run.canary];
   row.scenario = std::filesystem::path(run.scenario).stem().string();
   ++row.runs;
-  row.found += run.failure.has_value() ? 1 : 0;
+  row.found += run.failure.has_value() && HasEnded(*run.failure) ? 1 : 0;
   return absl::OkStatus();
 }
 
@@ -110,7 +111,8 @@ void ReportBuilder::AddHonest(const reports::RunRecord& run) {
   groups_[signature].runs.push_back(run);
 }
 
-void ReportBuilder::AddShard(uint32_t index, uint64_t wall_ms) {
+void ReportBuilder::AddShard(uint32_t index, uint64_t wall_ms, bool ended) {
+  report_.cut_short |= !ended && !header_.seeds.has_value();
   uint64_t& time = shards_[index];
   time = std::max(time, wall_ms);
 }
@@ -119,11 +121,12 @@ uint64_t ReportBuilder::MissingRuns() const {
   if (!header_.seeds.has_value()) return 0;
   std::vector<bool> there(header_.shard.count + 1);
   for (const auto& [index, time] : shards_) there[index] = true;
-  uint64_t asked = 0;
+  uint64_t missing = 0;
   for (uint64_t task = 0; task < *header_.seeds; ++task) {
-    asked += there[ShardOf(task, header_.scenarios.size(), header_.shard.count)] ? 1 : 0;
+    const bool is_due = there[ShardOf(task, header_.scenarios.size(), header_.shard.count)];
+    if (is_due && !results_.contains(header_.first_seed + task)) ++missing;
   }
-  return asked - std::min<uint64_t>(asked, results_.size());
+  return missing;
 }
 
 reports::Canaries ReportBuilder::FinishCanaries() const {

@@ -23,8 +23,8 @@ class ReportBuilder {
   // A repeated run counts once. An error if its result is different, because a seed has only one
   // result.
   [[nodiscard]] absl::Status Add(const reports::RunRecord& run);
-  // All results of this shard were added; it ran for `wall_ms`.
-  void AddShard(uint32_t index, uint64_t wall_ms);
+  // All results of this shard were added; it ran for `wall_ms`. `ended`: of its own accord.
+  void AddShard(uint32_t index, uint64_t wall_ms, bool ended = true);
 
   reports::CampaignReport Finish() const;
 

@@ -4,6 +4,7 @@
 #include <sys/file.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstring>
 #include <filesystem>
@@ -27,6 +28,13 @@ absl::Status At(const std::string& path, uint64_t line, const absl::Status& why)
   return {why.code(), path + ":" + std::to_string(line) + ": " + std::string(why.message())};
 }
 
+// A power cut may also leave zeros.
+bool MayBeTornHeader(std::string_view text) {
+  constexpr std::string_view kBeginning = R"({"campaign":)";
+  text = text.substr(0, std::min(text.find('\0'), kBeginning.size()));
+  return kBeginning.starts_with(text);
+}
+
 // A line that is not whole may only be followed by others like it.
 absl::StatusOr<Scan> ScanFile(const std::string& path,
                               absl::FunctionRef<void(const reports::RunRecord&)> visit) {
@@ -42,6 +50,8 @@ absl::StatusOr<Scan> ScanFile(const std::string& path,
         in.eof() ? absl::DataLossError("the line is torn") : ParseLine(text);
     if (!line.ok() && !absl::IsDataLoss(line.status())) return At(path, number, line.status());
     if (!line.ok()) {
+      if (number == 1 && !MayBeTornHeader(text))
+        return absl::InvalidArgumentError(path + ":1: these are no results of a campaign");
       if (!torn.has_value()) torn = At(path, number, line.status());
       continue;
     }
@@ -91,6 +101,11 @@ absl::Status ResultsFile::Begin(const CampaignHeader& header) {
   if (::ftruncate(fd_, static_cast<off_t>(whole_bytes_)) != 0) return Error("cannot be cut");
   RETURN_IF_ERROR(AppendLine(HeaderLine(header)));
   return Sync();
+}
+
+absl::Status ResultsFile::End(CampaignHeader header) {
+  header.ended = true;
+  return AppendLine(HeaderLine(header));
 }
 
 ResultsFile::~ResultsFile() {

@@ -43,6 +43,8 @@ class ResultsFile {
   [[nodiscard]] absl::Status Begin(const CampaignHeader& header);
   // The line is in the page cache when this returns, so a killed process loses nothing.
   [[nodiscard]] absl::Status Append(const reports::RunRecord& run);
+  // Appends the header again, as that of a campaign that has ended.
+  [[nodiscard]] absl::Status End(CampaignHeader header);
   // Syncs the file if the last sync was more than a second ago. Call it regularly.
   [[nodiscard]] absl::Status SyncIfDue();
   [[nodiscard]] absl::Status Sync();

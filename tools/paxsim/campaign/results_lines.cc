@@ -144,6 +144,7 @@ CampaignHeader HeaderFrom(const Json& json) {
   header.shard.count = json.at("shards");
   if (json.contains("seeds")) header.seeds = json["seeds"].get<uint64_t>();
   if (json.contains("time_ms")) header.time_ms = json["time_ms"].get<uint64_t>();
+  header.ended = json.value("ended", false);
   header.unjudged = json.value("unjudged", std::vector<std::string>());
   header.title = json.at("title");
   header.command = json.at("command");
@@ -192,6 +193,7 @@ std::string HeaderLine(const CampaignHeader& header) {
                {"scenarios", scenarios}};
   if (header.seeds.has_value()) json["seeds"] = *header.seeds;
   if (header.time_ms.has_value()) json["time_ms"] = *header.time_ms;
+  if (header.ended) json["ended"] = true;
   return Sealed({{"campaign", json}});
 }
 

@@ -19,10 +19,11 @@ namespace {
 
 volatile std::sig_atomic_t signalled = 0;
 
-// The first one ends the campaign with a report; the second one ends the process.
+// Ends the campaign with a report. A second Ctrl-C ends the process; SIGTERM often comes twice, to
+// the process and to its group.
 void EndCleanly(int signal) {
   signalled = signal;
-  std::signal(signal, SIG_DFL);
+  if (signal == SIGINT) std::signal(signal, SIG_DFL);
 }
 
 }  // namespace
@@ -92,15 +93,18 @@ bool CampaignRunner::RunAll() {
   const bool whole = RunCampaign(plan_, events);
   // What is still to be done can be done again.
   std::signal(SIGINT, SIG_DFL);
-  std::signal(SIGTERM, SIG_DFL);
+  if (signalled == 0) std::signal(SIGTERM, SIG_DFL);
   progress.Finish();
-  if (results_ != nullptr) trouble_.Update(results_->Sync());
+  ended_ = whole && signalled == 0 && trouble_.ok();
+  if (results_ == nullptr) return whole;
+  if (ended_ && !plan_.seeds.has_value()) trouble_.Update(results_->End(header_));
+  trouble_.Update(results_->Sync());
   return whole;
 }
 
 reports::CampaignReport CampaignRunner::MakeReport() const {
   ReportBuilder builder = builder_;
-  builder.AddShard(header_.shard.index, elapsed_ms_);
+  builder.AddShard(header_.shard.index, elapsed_ms_, ended_);
   reports::CampaignReport report = builder.Finish();
   report.missing_shards.clear();  // are others' to do
   return report;
@@ -156,6 +160,9 @@ int CampaignRunner::Execute(std::chrono::seconds shrink_time) {
     return fail(absl::InvalidArgumentError("--fail-on " + flags_.fail_on + ": wants all or new"));
   }
   if (!flags_.known.empty()) {
+    std::error_code ignored;
+    if (std::filesystem::equivalent(flags_.known, folder_, ignored))
+      return fail(absl::InvalidArgumentError("--known is the folder of this very campaign"));
     absl::StatusOr<KnownFailures> known = KnownFailures::Load(flags_.known);
     if (!known.ok()) return fail(known.status());
     known_ = *std::move(known);

@@ -51,6 +51,7 @@ class CampaignRunner {
   std::unique_ptr<ResultsFile> results_;
   std::optional<KnownFailures> known_;
   uint64_t elapsed_ms_ = 0;
+  bool ended_ = false;  // of its own accord
   absl::Status trouble_;
 };
 

@@ -19,6 +19,7 @@ printf 'phases { faults: "1s" grace: "500ms" calm: "200ms" }\n' >"$work/calm.tex
 # Clients whose patience is shorter than any way: no operation ends, whatever the store does.
 printf 'phases { faults: "500ms" grace: "500ms" calm: "500ms" }\nworkload { latency: "60s" attempt_timeout: "1us" }\n' \
   >"$work/hopeless.textproto"
+printf 'phases { faults: "10000s" }\n' >"$work/endless.textproto"
 scenarios=("$work/crashing.textproto" "$work/calm.textproto")
 seeds=120
 
@@ -102,8 +103,8 @@ holds AndItSaysSo test -e "$work/heeded"
 
 # --- interrupted
 
-interrupt() { # SIGNAL FOLDER: to the whole group, as terminals and schedulers do; its exit code
-  setsid "$paxsim" campaign "${scenarios[@]}" --seeds 100000 --out "$2" --jobs 2 >"$work/output" 2>&1 &
+interrupt() { # SIGNAL FOLDER [FLAG VALUE]: to the whole group, as terminals and schedulers do; its exit code
+  setsid "$paxsim" campaign "${scenarios[@]}" "${3:---seeds}" "${4:-100000}" --out "$2" --jobs 2 >"$work/output" 2>&1 &
   local process=$!
   while ! [ -s "$2/results.jsonl" ] || [ "$(wc -l <"$2/results.jsonl")" -lt 5 ]; do sleep 0.05; done
   kill "-$1" "-$process"
@@ -136,9 +137,32 @@ expect ATimeMayBeGiven 0 'passed' campaign "${scenarios[@]}" --time 700ms --out 
 holds ThenSeedsAreNotLimited python3 -c "import json
 report = json.load(open('$work/timed/summary.json'))
 assert report['timing']['wall_ms'] >= 700 and report['missing_runs'] == 0, report"
-runs=$(wc -l <"$work/timed/results.jsonl")
+runs=$(grep -c '^{"seed"' "$work/timed/results.jsonl")
 expect UsedUpTimeIsNotGivenAgain 0 'passed' campaign "${scenarios[@]}" --time 700ms --out "$work/timed" --resume
-holds SoNothingMoreIsRun test "$(wc -l <"$work/timed/results.jsonl")" -eq $((runs + 1))
+holds SoNothingMoreIsRun test "$(grep -c '^{"seed"' "$work/timed/results.jsonl")" -eq "$runs"
+expect WhatHasUsedUpItsTimeMerges 0 'passed' merge "$work/timed"
+interrupt KILL "$work/cut" --time 5h 2>/dev/null
+expect WhatWasCutShortDoesNot 2 'interrupted before its time was up' merge "$work/cut"
+interrupt TERM "$work/told" --time 5h
+holds NorIsItsOwnReportGreen grep -q '"green": false' "$work/told/summary.json"
+expect ARunThatDoesNotEndFails 1 'hang: the run did not end' campaign "$work/endless.textproto" --seeds 1 --canary 0 --run-limit 300ms --out "$work/hung"
+expect AndIsNeverAKnownFailure 1 'hang' campaign "$work/endless.textproto" --seeds 1 --canary 0 --run-limit 300ms --known "$work/hung" --fail-on new
+expect ACampaignIsNotComparedWithItself 2 'this very campaign' campaign "$work/endless.textproto" --out "$work/hung" --resume --known "$work/hung"
+
+# --- what else could pass wrongly
+
+"$paxsim" campaign "${scenarios[@]}" --seeds 8 --canary 0 --rerun 2 --out "$work/twice" >/dev/null 2>&1
+holds EveryScenarioIsRepeated test "$(grep '"rerun":true' "$work/twice/results.jsonl" | grep -o '"scenario":"[^"]*"' | sort -u | wc -l)" -eq 2
+printf '#!/bin/sh\n"%s" "$@"; echo a leak; exit 23\n' "${paxsim}_planted" >"$work/leaky" && chmod +x "$work/leaky"
+expect TheSecondRunHasToPassToo 1 'check-determinism --rerun-with' campaign "$work/calm.textproto" --seeds 1 --canary 0 --rerun 1 --rerun-with "$work/leaky"
+"$paxsim" campaign "${scenarios[@]}" --seeds 4 --canary 0 --shard 1/2 --out "$work/extended" >/dev/null 2>&1
+"$paxsim" campaign "${scenarios[@]}" --seeds 12 --canary 0 --shard 2/2 --out "$work/extended" >/dev/null 2>&1
+expect EachShardOwesItsPartOfTheMost 2 '4 runs that were asked for' merge "$work/extended"
+mkdir "$work/foreign" && echo '{"mine": 1}' >"$work/foreign/results.jsonl"
+expect ResultsOfSomethingElseAreRefused 2 'no results of a campaign' campaign "$work/calm.textproto" --out "$work/foreign" --resume
+holds AndKept grep -q mine "$work/foreign/results.jsonl"
+"$paxsim" campaign "$work/calm.textproto" --seeds 1 --json >/dev/full 2>/dev/null
+holds AReportThatIsLostIsNoPass test $? -eq 2
 
 # --- red
 
