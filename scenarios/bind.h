@@ -24,7 +24,7 @@ void BindFailure(const Io& io, sim::FailureCase* failing);
 template <typename Io>
 void BindLinks(const Io& io, sim::LinkOptions* link);
 template <typename Io>
-void BindFaults(const Io& io, sim::FaultSpec* spec);
+void BindFaults(const Io& io, uint32_t nodes, sim::FaultSpec* spec);
 template <typename Io>
 void BindEvent(const Io& io, uint32_t nodes, sim::Fault* fault);
 template <typename Io>

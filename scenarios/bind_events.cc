@@ -135,6 +135,8 @@ void BindShape(const Io& io, const EventRow& row, uint32_t nodes, sim::Fault* fa
       return io.Sub(row.field, true, [&](const Io& sub) {
         BindNode(sub, "node", nodes, &fault->node);
         sub.Signed(row.shape == Shape::kMillis ? "ms" : "ppm", &fault->amount);
+        sub.Check(row.shape == Shape::kMillis || fault->amount > -1'000'000, "ppm",
+                  "would stop the clock");
       });
     case Shape::kCount:
       return io.Sub(row.field, true, [&](const Io& sub) {

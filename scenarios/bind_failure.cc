@@ -41,6 +41,7 @@ void BindFailure(const Io& io, sim::FailureCase* failing) {
     in.Number("event", 0, ~uint64_t{0}, &failing->failure.moment.event);
     BindHash(in, &failing->trace_hash);
   });
+  io.Require("scenario");
   io.Sub("scenario", true, [failing](const Io& in) { BindScenario(in, &failing->scenario); });
 }
 

@@ -10,6 +10,7 @@
 #include "scenarios/bind.h"
 #include "scenarios/chance.h"
 #include "settings/shard_settings.h"
+#include "sim/oracles/ledger.h"
 #include "sim/workload/commands/forms.h"
 
 namespace paxosstore::scenarios {
@@ -41,6 +42,7 @@ template <typename Io>
 void BindDisk(const Io& io, sim::WorldOptions* world) {
   io.Time("sync_latency", &world->disk.sync_latency.base);
   io.Time("sync_jitter", &world->disk.sync_latency.jitter);
+  BindChance(io, "bad_sectors", &world->disk.bad_sectors);
   io.Number("suspect", 0, world->nodes, &world->suspect_disk);
 }
 
@@ -224,8 +226,9 @@ void BindScenario(const Io& io, sim::Scenario* scenario) {
   io.Sub("network", true, [&](const Io& sub) { BindLinks(sub, &scenario->world.link); });
   io.Sub("disk", true, [&](const Io& sub) { BindDisk(sub, &scenario->world); });
   io.Sub("workload", true, [&](const Io& sub) { BindWorkload(sub, &scenario->workload); });
-  io.Sub("faults", true, [&](const Io& sub) { BindFaults(sub, &scenario->faults); });
   io.Flag("swarm", &scenario->swarm);
+  const uint32_t nodes = scenario->swarm ? sim::kNodesMax : world.nodes;  // a swarm draws them
+  io.Sub("faults", true, [&](const Io& sub) { BindFaults(sub, nodes, &scenario->faults); });
   io.Flag("storage_damage", &scenario->storage_damage);
   io.Flag("wire", &scenario->world.wire);
   io.Texts("may_fail", &scenario->may_fail);

@@ -48,13 +48,15 @@ absl::StatusOr<std::vector<std::string>> ListScenarios(const std::string& folder
 
 absl::StatusOr<std::string> FindScenario(const std::string& name,
                                          const std::vector<std::string>& folders) {
-  if (fs::exists(name)) return name;
+  // A folder without scenarios, such as the results of one, hides none.
+  if (fs::exists(name) && (!fs::is_directory(name) || ListScenarios(name).ok())) return name;
   std::string tried = name;
   for (const std::string& folder : folders) {
     const std::string path = (fs::path(folder) / (name + kEnding)).string();
     if (fs::exists(path)) return path;
     tried += ", " + path;
   }
+  if (fs::exists(name)) return name;
   return absl::NotFoundError("no scenario " + name + "; looked for " + tried);
 }
 

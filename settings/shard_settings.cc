@@ -66,7 +66,8 @@ void BindElements(const Io& io, const Host& host, ShardOptions* shard) {
 
 template <typename Io>
 void BindStore(const Io& io, const Host& host, storage::StoreOptions* store) {
-  io.Size("segment_size", host.Bound(kMiB, 8 * kKiB), host.Bound(kTiB, 64 * kMiB),
+  // Offsets in a segment have 32 bits.
+  io.Size("segment_size", host.Bound(kMiB, 8 * kKiB), host.Bound(2 * kGiB, 64 * kMiB),
           &store->segment_bytes);
   io.Number("spare_segments", 0, host.Bound(1000, 16), &store->spare_segments);
   io.Size("group_max", host.Bound(4 * kKiB, uint64_t{64}), kGiB, &store->group_bytes_max);

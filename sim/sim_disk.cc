@@ -191,7 +191,7 @@ class SimDisk::OpenFile : public File {
   absl::Status ReadAt(uint64_t offset, uint64_t length, std::string* out) const override {
     RETURN_IF_ERROR(disk_->Check());
     uint64_t from = offset;
-    RETURN_IF_ERROR(disk_->model_->BeforeRead(*file_, &from));
+    RETURN_IF_ERROR(disk_->model_->BeforeRead(*file_, &from, length));
     file_->Read(from, length, out);
     // A read that goes astray is as long as the right one.
     if (from != offset) out->resize(offset < size() ? std::min(length, size() - offset) : 0);

@@ -46,6 +46,8 @@ struct DiskOptions {
   // read the next two are right, so reading again detects it.
   Ratio read_errors;
   Ratio misreads;
+  // How many rotten bits the disk notices itself: then reads of them fail until they are written.
+  Ratio bad_sectors;
 };
 
 // Counted since the start, for the report.
@@ -248,6 +250,7 @@ class DiskModel {
   void set_on_boundary(BoundaryHook hook) { on_boundary_ = std::move(hook); }
   const SimDirectory& directory() const { return directory_; }
   const DiskCounters& counters() const { return counters_; }
+  uint64_t reads() const { return reads_; }
 
  private:
   friend class SimDisk;
@@ -271,7 +274,7 @@ class DiskModel {
   bool CommitAstray(const SimDirectory::FilePtr& file, uint64_t upto);
   std::optional<DiskPlace> DrawStrayPlace(uint64_t length);
   void WriteOverStray(const SimDiskFile* file, uint64_t offset, std::string_view bytes);
-  absl::Status BeforeRead(const SimDiskFile& file, uint64_t* offset);
+  absl::Status BeforeRead(const SimDiskFile& file, uint64_t* offset, uint64_t length);
   absl::Status CheckNotFull(std::string_view file);
   uint64_t TakeRoom(uint64_t bytes);
   RandomStream Choose(Purpose purpose);
@@ -300,6 +303,7 @@ class DiskModel {
   absl::AnyInvocable<std::vector<DiskPlace>()> stray_targets_;
   bool damaged_ = false;
   uint32_t quiet_ = 0;
+  uint64_t reads_ = 0;
   uint32_t reads_in_place_ = 0;  // the next reads that will not be misdirected
   std::optional<SimDirectory::Names> snapshot_;
   SimDirectory directory_;

@@ -21,6 +21,11 @@ void SimDiskFile::FlipBit(uint64_t offset, uint32_t bit) {
   OverwritePlatter(offset, {&byte, 1});
 }
 
+bool SimDiskFile::IsUnreadable(uint64_t offset, uint64_t length) const {
+  return std::ranges::any_of(unreadable_,
+                             [&](uint64_t at) { return at >= offset && at - offset < length; });
+}
+
 void SimDiskFile::OverwritePlatter(uint64_t offset, std::string_view bytes) {
   if (offset >= platter_size_) return;
   bytes = bytes.substr(0, platter_size_ - offset);
@@ -43,6 +48,7 @@ std::shared_ptr<SimDiskFile> SimDiskFile::ClonePlatter() const {
   clone->size_ = clone->platter_size_ = platter_size_;
   clone->platter_.CopyAll(platter_);
   clone->cache_.CopyAll(platter_);
+  clone->unreadable_ = unreadable_;
   return clone;
 }
 
@@ -106,6 +112,8 @@ absl::Status DiskModel::FlipBit(std::string_view file, uint64_t offset, uint32_t
     return absl::NotFoundError(std::string(file) + ": shorter than " + std::to_string(offset));
   }
   found->FlipBit(offset, bit);
+  if (options_.bad_sectors.numerator > 0 && Choose(Purpose::kDiskRead).Chance(options_.bad_sectors))
+    found->MakeUnreadable(offset);
   ++counters_.flipped_bits;
   damaged_ = true;
   return absl::OkStatus();
@@ -238,8 +246,13 @@ uint64_t DiskModel::DurableDataEnd(std::string_view file) const {
 // --- Reading ---
 
 // OK to read from `*offset`, which may have become another place.
-absl::Status DiskModel::BeforeRead(const SimDiskFile& file, uint64_t* offset) {
+absl::Status DiskModel::BeforeRead(const SimDiskFile& file, uint64_t* offset, uint64_t length) {
   if (quiet_ > 0) return absl::OkStatus();
+  ++reads_;
+  if (file.IsUnreadable(*offset, length)) {
+    ++counters_.failed_reads;
+    return absl::DataLossError(file.name() + ": read: input/output error");
+  }
   const bool by_chance = options_.read_errors.numerator > 0 || options_.misreads.numerator > 0;
   if (armed_.failed_reads == 0 && armed_.misreads == 0 && !by_chance) return absl::OkStatus();
   RandomStream stream = Choose(Purpose::kDiskRead);

@@ -39,6 +39,8 @@ void SimDiskFile::Write(uint64_t offset, std::string_view bytes) {
     cache_.Write(offset, bytes);
   }
   size_ = std::max(size_, offset + bytes.size());
+  std::erase_if(unreadable_,
+                [&](uint64_t at) { return at >= offset && at - offset < bytes.size(); });
 }
 
 void SimDiskFile::Truncate(uint64_t size) {
@@ -51,6 +53,7 @@ void SimDiskFile::Truncate(uint64_t size) {
   }
   Log(OpKind::kTruncate, size, 0, {});
   if (size < size_) cache_.Cut(size);
+  std::erase_if(unreadable_, [size](uint64_t at) { return at >= size; });
   size_ = size;
 }
 

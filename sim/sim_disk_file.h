@@ -105,6 +105,9 @@ class SimDiskFile {
   // Inverts a bit on the platter, and in the cache unless that page has unsynced writes. REQUIRES:
   // offset < platter_size().
   void FlipBit(uint64_t offset, uint32_t bit);
+  // Reads of this byte fail until it is written again, or cut off.
+  void MakeUnreadable(uint64_t offset) { unreadable_.push_back(offset); }
+  bool IsUnreadable(uint64_t offset, uint64_t length) const;
   uint64_t PlatterDigest() const;
 
  private:
@@ -146,6 +149,7 @@ class SimDiskFile {
   SparsePages cache_;
   SparsePages platter_;
   bool diverged_ = false;
+  std::vector<uint64_t> unreadable_;
 
   uint64_t lied_upto_ = 0;  // a sync that lied has confirmed the operations before this one
   uint64_t lied_away_ = 0;

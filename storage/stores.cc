@@ -77,16 +77,4 @@ absl::StatusOr<Stores> OpenStores(Disk* disk, Executor* executor, const StoreOpt
   return stores;
 }
 
-bool IsStoreFile(std::string_view name) {
-  static constexpr std::string_view kNumbered[] = {"log-",     "new-", "hint-",
-                                                   "bitcask-", "lsm-", "md-"};
-  constexpr std::string_view kDamaged = "damaged-";
-  if (name.starts_with(kDamaged))
-    name = name.substr(kDamaged.size(), name.find('.') - kDamaged.size());
-  if (name == "memory" || name == "memory-new" || name == "lsm-manifest-new") return true;
-  const auto begins = [name](std::string_view prefix) { return name.starts_with(prefix); };
-  return std::ranges::any_of(kNumbered, begins) && name.find('.') == std::string_view::npos &&
-         name.back() >= '0' && name.back() <= '9';
-}
-
 }  // namespace paxosstore::storage

@@ -27,9 +27,6 @@ struct Stores {
                                                 const EngineOptions& engines, EngineHooks hooks,
                                                 Done opened);
 
-// Whether the log or an engine has made a file of this name.
-bool IsStoreFile(std::string_view name);
-
 }  // namespace paxosstore::storage
 
 #endif  // PAXOSSTORE_STORAGE_STORES_H_

@@ -190,11 +190,14 @@ void Objects::Do(Object& object, Effects::Write& write) {
   std::optional<AcceptorState> shown;
   if (core_->seam.observer != nullptr) shown = write.state;
   ++object.writes_in_flight;
+  if (core_->writes_in_flight++ == 0) core_->disk_awaited_since = core_->TimeOfTurn();
   core_->seam.store->Write(
       write.record,
       core_->IfDurable([this, &object, entry = write.record.entry, state = std::move(write.state)] {
         Prefetch(&object);
         --object.writes_in_flight;
+        --core_->writes_in_flight;
+        core_->disk_awaited_since = core_->TimeOfTurn();
         if (!state.has_value()) return;
         ProtocolStep step;
         object.protocol.MarkDurable(entry, *state, step);

@@ -343,6 +343,8 @@ ShardStats Shard::Impl::stats() const {
                         reconfiguration.has_taken_over();
   stats.shards_held = reconfiguration.is_member() ? 1 : 0;
   stats.shards_incomplete = members.groups.alone() || complete ? 0 : 1;
+  const bool is_late = core.Now() - core.disk_awaited_since > core.options.request_timeout;
+  stats.shards_stalled = core.writes_in_flight > 0 && is_late ? 1 : 0;
   stats.quarantine_files = damaged_.files().files.size();
   stats.quarantine_bytes = damaged_.files().bytes;
   return stats;

@@ -71,6 +71,8 @@ struct ShardCore {
   ShardStats stats;  // only counters, not looked-up values
   RepairPace repair{options.repair_slowdown_max, options.heartbeat_every * 2};
   uint64_t last_round = 0;
+  uint64_t writes_in_flight = 0;  // to the log
+  Instant disk_awaited_since;     // without any of them becoming durable
   bool failed = false;
   int turn_depth = 0;
   std::optional<Instant> time_of_turn;

@@ -3,6 +3,8 @@
 #include <utility>
 #include <vector>
 
+#include "storage/log/store_files.h"
+
 namespace paxosstore::sim {
 
 void NativeReplica::Start(const ReplicaOptions& options) {

@@ -159,7 +159,13 @@ void BitcaskEngine::BurySoon() {
   burying_ = true;
   executor_->Post(alive_.Guard([this] {
     burying_ = false;
-    if (directory_->BuryStep()) BurySoon();
+    const uint64_t live = directory_->total_live_bytes();
+    const bool more = directory_->BuryStep();
+    buried_bytes_ += live - std::min(live, directory_->total_live_bytes());
+    if (more) return BurySoon();
+    if (buried_bytes_ == 0) return;
+    merger_.Owe(0, std::exchange(buried_bytes_, 0));
+    merger_.Kick();
   }));
 }
 

@@ -82,6 +82,7 @@ class BitcaskEngine : public StorageEngine {
   bitcask::HintWriter hints_;
   bitcask::Merger merger_;
   bool burying_ = false;
+  uint64_t buried_bytes_ = 0;  // of which the merger has not heard yet
   uint64_t applied_bytes_ = 0;
   uint64_t damaged_objects_ = 0;
   Alive alive_;

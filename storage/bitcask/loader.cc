@@ -73,6 +73,7 @@ class Loader {
           AppendHintEntry(record, entries);
         });
     segment.end = scan.taken_end;
+    segment.damaged = scan.damaged;
     if (!entries.empty()) loaded_.hints.entries[number] = std::move(entries);
     if (number != last_ || scan.last_group == 0) return;
     loaded_.tail.place.offset = scan.last_group;

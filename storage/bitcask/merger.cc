@@ -44,7 +44,7 @@ uint64_t Merger::OwedMax() const {
 // keep up.
 void Merger::Owe(uint64_t written, uint64_t garbage) {
   const uint64_t times = (200 + GarbageMax() - 1) / GarbageMax();
-  owed_ = std::min(owed_, OwedMax()) + times * std::max(written, garbage);
+  owed_ = std::max(owed_, std::min(owed_, OwedMax()) + times * std::max(written, garbage));
 }
 
 void Merger::SetShortOfRoom(bool is_short) {
@@ -121,7 +121,10 @@ SegmentNumber Merger::Choose() const {
 
 bool Merger::Begin() {
   victim_ = Choose();
-  if (victim_ == SegmentNumber()) return false;
+  if (victim_ == SegmentNumber()) {
+    owed_ = std::min(owed_, OwedMax());
+    return false;
+  }
   if (directory_->WeightOf(victim_).none()) {
     AllCopied();
   } else {

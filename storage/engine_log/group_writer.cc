@@ -38,6 +38,12 @@ void GroupWriter::Added() {
   if (queue_.open().bytes.size() < options_.flush_bytes && !BUGGIFY(kEngineFlushAtOnce)) {
     return ArmTimer();
   }
+  // Each group costs a barrier and a sync. On a slow disk, small ones would pile up in memory.
+  constexpr uint64_t kGrowthMax = 8;
+  if (flying_.number != 0 && queue_.open().bytes.size() < kGrowthMax * options_.flush_bytes) {
+    wanted_ = last_added();
+    return;
+  }
   wanted_ = queue_.Close();
   executor_->Post(alive_.Guard([this] { Pump(); }));
 }

@@ -18,7 +18,7 @@ namespace {
 // deleted is to come back, though a deletion appends next to nothing. With half of the log garbage,
 // four bytes looked through are two copied and four freed: more than the three that were appended.
 constexpr uint64_t kBytesPerByte = 4;
-// Looked through in one step, give or take a group.
+// Looked through in one step, give or take a group; more if more was appended since the last one.
 constexpr uint64_t kStepBytes = 64 << 10;
 // Closed segments that are left alone, however little is live in them.
 constexpr uint64_t kClosedMin = 2;
@@ -38,6 +38,7 @@ uint64_t Cleaner::OwedMax() const {
 void Cleaner::Owe(uint64_t appended, uint64_t garbage) {
   const uint64_t owed = owed_ + kBytesPerByte * std::max(appended, garbage);
   owed_ = std::max(owed_, std::min(owed, OwedMax()));
+  appended_ += appended;
 }
 
 void Cleaner::SetShortOfRoom(bool is_short) {
@@ -62,6 +63,7 @@ bool Cleaner::Wanted() const {
 }
 
 void Cleaner::Step() {
+  const uint64_t step = std::max(kStepBytes, kBytesPerByte * std::exchange(appended_, 0));
   while (!log_->failed() && log_->segments().size() > 1) {
     if (free_after_.has_value()) {
       if (!FreeIfDone()) return;
@@ -75,7 +77,7 @@ void Cleaner::Step() {
     }
     if (owed_ == 0 || !Wanted()) return;
     const Sequence before = log_->last();
-    absl::Status copied = CopySome();
+    absl::Status copied = CopySome(BUGGIFY(kCleanOneGroup) ? 1 : step);
     if (absl::IsDataLoss(copied) && mend_) copied = CopyByObject();
     if (!copied.ok()) log_->Fail(copied);
     if (free_after_.has_value()) continue;
@@ -102,10 +104,9 @@ bool Cleaner::FreeIfDone() {
   return true;
 }
 
-absl::Status Cleaner::CopySome() {
+absl::Status Cleaner::CopySome(uint64_t step) {
   const LiveSegment& segment = log_->segments().front();
   if (!reader_.has_value()) reader_.emplace(&segment.slot, log_->mark());
-  const uint64_t step = BUGGIFY(kCleanOneGroup) ? 1 : kStepBytes;
   for (uint64_t done = 0; done < step && owed_ > 0 && offset_ < segment.end;) {
     ASSIGN_OR_RETURN(const std::optional<SegmentReader::Group> group, reader_->ReadGroup(offset_));
     if (!group.has_value()) return DamageError(segment.slot.name, offset_, reader_->why());

@@ -52,7 +52,7 @@ class Cleaner {
   void StepSoon();
   bool FreeIfDone();
   void FinishSegment();
-  absl::Status CopySome();
+  absl::Status CopySome(uint64_t step);
   absl::Status CopyByObject();
   absl::Status CopyGroup(const SegmentReader::Group& group);
   absl::Status CopyRecord(const RecordView& record);
@@ -70,7 +70,8 @@ class Cleaner {
   const StoreOptions options_;
   absl::AnyInvocable<void(Directory::Object&)> mend_;
   bool short_of_room_ = false;
-  uint64_t owed_ = 0;  // bytes of segments that it may still read
+  uint64_t owed_ = 0;      // bytes of segments that it may still read
+  uint64_t appended_ = 0;  // by callers, since the last step
   // About the oldest segment while it is being cleaned.
   std::optional<SegmentReader> reader_;
   uint64_t offset_ = kFirstGroupAt;

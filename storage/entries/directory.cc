@@ -188,10 +188,11 @@ void Directory::KeepOrDrop(Object& object, const ObjectState& next) {
 }
 
 void Directory::Keep(Object& object, const KeptEntry& kept) {
-  Drop(object, [&](const KeptEntry& old) { return old.entry == kept.entry; });
-  kept_[&object].Add(kept);
+  const std::optional<Location> before = kept_[&object].Put(kept);
   object.keeps_ = true;
-  if (!PLANTED_BUG(kKeptNotLive)) usage_.Add(kept.at);
+  if (PLANTED_BUG(kKeptNotLive)) return;
+  if (before.has_value()) usage_.Remove(*before);
+  usage_.Add(kept.at);
 }
 
 void Directory::Release(Object& object, EntryId upto) {

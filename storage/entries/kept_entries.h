@@ -1,10 +1,12 @@
 // The earlier chosen entries of one object that are still kept, with their places, ascending. With
-// log-and-object, the object's engine may still have to apply them. There are seldom more than a
-// few.
+// log-and-object, the object's engine may still have to apply them. A running store keeps few.
+// Releases are not logged, so replay keeps all that the log still has: up to millions.
 #ifndef PAXOSSTORE_STORAGE_ENTRIES_KEPT_ENTRIES_H_
 #define PAXOSSTORE_STORAGE_ENTRIES_KEPT_ENTRIES_H_
 
 #include <algorithm>
+#include <optional>
+#include <utility>
 #include <vector>
 
 #include "core/base/ids.h"
@@ -27,9 +29,12 @@ class KeptEntries {
     const auto at = std::lower_bound(list_.begin(), list_.end(), entry, IsBefore);
     return at != list_.end() && at->entry == entry ? &at->at : nullptr;
   }
-  // REQUIRES: the entry is not kept yet.
-  void Add(const KeptEntry& kept) {
-    list_.insert(std::lower_bound(list_.begin(), list_.end(), kept.entry, IsBefore), kept);
+  // Returns its earlier place, if the entry was kept already.
+  std::optional<Location> Put(const KeptEntry& kept) {
+    const auto at = std::lower_bound(list_.begin(), list_.end(), kept.entry, IsBefore);
+    if (at != list_.end() && at->entry == kept.entry) return std::exchange(at->at, kept.at);
+    list_.insert(at, kept);
+    return std::nullopt;
   }
   // Removes the entries for which `gone(kept)` is true, and calls `tell` for each of them.
   template <typename Gone, typename Tell>

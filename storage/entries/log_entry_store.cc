@@ -58,8 +58,7 @@ absl::Status CheckNothingIsGone(const Directory& directory, const RecoveredLog& 
 // What rests on a segment that could not be found is not there.
 void ForgetWhatIsGone(const std::vector<LiveSegment>& segments, Directory& directory) {
   const auto is_here = [&segments](SegmentNumber number) {
-    return std::any_of(segments.begin(), segments.end(),
-                       [number](const LiveSegment& segment) { return segment.number == number; });
+    return std::ranges::binary_search(segments, number, {}, &LiveSegment::number);
   };
   for (uint64_t i = 0; i < directory.size(); ++i) {
     Directory::Object& object = directory.object(i);

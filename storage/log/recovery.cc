@@ -186,7 +186,7 @@ absl::Status Recovery::HearOthers() {
 // Twice, since one read that goes astray must not silence a witness.
 absl::Status Recovery::Hear(const Slot& slot, uint64_t from, uint64_t until, Claims* claims) {
   for (int reading = 0; reading < 2; ++reading) {
-    SegmentReader reader(&slot, inventory_.mark);
+    SegmentReader reader(&slot, inventory_.mark, inventory_.accepts_damage);
     RETURN_IF_ERROR(reader.ScanHeaders(
         from, until, [claims](const GroupHeader& header) { claims->Add(header); }));
   }

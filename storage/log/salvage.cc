@@ -17,7 +17,7 @@ class Salvager {
 
   // Whatever a sound header says, its numbers must not be used again.
   absl::Status Hear(const Slot& slot, std::vector<uint64_t>* groups, SegmentNumber segment) {
-    SegmentReader reader(&slot, mark_);
+    SegmentReader reader(&slot, mark_, /*salvaging=*/true);
     return reader.ScanHeaders(kFirstGroupAt, slot.bytes, [&](const GroupHeader& header) {
       found_.newest = std::max(found_.newest, header.segment);
       found_.last = std::max({found_.last, header.last(), header.durable_upto});
@@ -30,7 +30,7 @@ class Salvager {
     found_.newest = std::max(found_.newest, number);
     std::vector<uint64_t> groups;
     RETURN_IF_ERROR(Hear(slot, &groups, number));
-    SegmentReader reader(&slot, mark_);
+    SegmentReader reader(&slot, mark_, /*salvaging=*/true);
     uint64_t end = kFirstGroupAt;
     for (const uint64_t offset : groups) {
       ASSIGN_OR_RETURN(const std::optional<SegmentReader::Group> group, reader.ReadGroup(offset));

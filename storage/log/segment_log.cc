@@ -349,8 +349,7 @@ absl::StatusOr<RecordView> SegmentLog::Read(const Location& location, std::strin
   } else {
     const Slot* slot = FindSlot(location.segment);
     CHECK_MSG(slot != nullptr, "segment " + ToString(location.segment) + " is gone");
-    const absl::Status read = slot->file->ReadAt(location.offset, location.length, bytes);
-    if (!read.ok()) return WithFile(slot->name, read);
+    RETURN_IF_ERROR(slot->Read(location.offset, location.length, /*salvaging=*/false, bytes));
   }
   const std::optional<RecordView> record = DecodeRecord(*bytes, location);
   if (!record.has_value()) return Damage(location, "record checksum mismatch");

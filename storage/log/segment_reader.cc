@@ -34,10 +34,11 @@ absl::StatusOr<std::string_view> SegmentReader::Bytes(uint64_t offset, uint64_t 
   if (offset >= slot_->bytes) return std::string_view();
   length = std::min(length, slot_->bytes - offset);
   if (offset < piece_at_ || offset + length > piece_at_ + piece_.size()) {
-    const absl::Status read = slot_->file->ReadAt(offset, std::max(length, kPieceBytes), &piece_);
+    const absl::Status read =
+        slot_->Read(offset, std::max(length, kPieceBytes), salvaging_, &piece_);
     if (!read.ok()) {
       piece_.clear();
-      return WithFile(slot_->name, read);
+      return read;
     }
     piece_at_ = offset;
   }
@@ -82,8 +83,7 @@ absl::StatusOr<bool> SegmentReader::FetchGroup(uint64_t offset, uint64_t bytes) 
   piece_at_ = offset;
   piece_.reserve(end - offset);
   std::string more;
-  const absl::Status read = slot_->file->ReadAt(from, std::min(bytes, end - from), &more);
-  if (!read.ok()) return WithFile(slot_->name, read);
+  RETURN_IF_ERROR(slot_->Read(from, std::min(bytes, end - from), salvaging_, &more));
   piece_ += more;
   return from + more.size() >= end || more.empty();
 }

@@ -22,8 +22,10 @@ class SegmentReader {
     std::string_view payload;  // valid until the next call
   };
 
-  // `slot` must outlive the reader and must not grow during that time.
-  SegmentReader(const Slot* slot, LogMark mark) : slot_(slot), mark_(mark) {}
+  // `slot` must outlive the reader and must not grow during that time. `salvaging` is as for
+  // Slot::Read.
+  SegmentReader(const Slot* slot, LogMark mark, bool salvaging = false)
+      : slot_(slot), mark_(mark), salvaging_(salvaging) {}
 
   // The group whose header is at `offset`, with verified checksums. nullopt if there is none; then
   // why() says what is wrong. Errors come from the disk.
@@ -52,6 +54,7 @@ class SegmentReader {
 
   const Slot* const slot_;
   const LogMark mark_;
+  const bool salvaging_;
   std::string piece_;
   uint64_t piece_at_ = 0;
   std::string why_;

@@ -20,6 +20,10 @@ struct Slot {
   uint64_t bytes = 0;  // size of the file
   // Something in it could not be read, so it must not be overwritten (quarantine.h).
   mutable bool damaged = false;
+
+  // As File::ReadAt; errors name the file. With `salvaging`, sectors that the disk cannot read come
+  // as zeros. Either way they make the slot a damaged one.
+  absl::Status Read(uint64_t offset, uint64_t length, bool salvaging, std::string* out) const;
 };
 
 // A slot in use.

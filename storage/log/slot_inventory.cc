@@ -1,7 +1,11 @@
 #include "storage/log/slot_inventory.h"
 
 #include <algorithm>
+#include <map>
+#include <set>
 
+#include "absl/strings/str_join.h"
+#include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "storage/log/file_format.h"
 
@@ -16,27 +20,32 @@ absl::StatusOr<Slot> OpenSlot(Disk* disk, const std::string& name, uint64_t numb
   return Slot{number, name, *std::move(file), *size};
 }
 
-absl::Status CheckSlotHeader(const Slot& slot, const std::optional<SlotHeader>& header,
-                             std::optional<LogMark>* mark) {
+absl::Status CheckSlotHeader(const Slot& slot, const std::optional<SlotHeader>& header) {
   if (!header.has_value()) {
     return DamageError(slot.name, kSlotHeaderAt, "slot header is damaged");
   }
-  if (header->slot != slot.number) {
-    return DamageError(slot.name, kSlotHeaderAt,
-                       "slot header is that of " + SlotName(header->slot));
-  }
-  if (mark->has_value() && **mark != header->mark) {
-    return DamageError(slot.name, kSlotHeaderAt, "slot belongs to another log");
-  }
-  *mark = header->mark;
-  return absl::OkStatus();
+  if (header->slot == slot.number) return absl::OkStatus();
+  return DamageError(slot.name, kSlotHeaderAt, "slot header is that of " + SlotName(header->slot));
+}
+
+// Nothing here tells which of them is this replica's. The entries of a stranger would pass for
+// chosen ones, and spread to all replicas.
+absl::Status CheckOneLog(const std::map<uint64_t, std::vector<std::string>>& names_by_mark) {
+  if (names_by_mark.size() < 2 || PLANTED_BUG(kForeignSlotSalvaged)) return absl::OkStatus();
+  std::set<std::string> logs;
+  for (const auto& [mark, names] : names_by_mark) logs.insert(absl::StrJoin(names, ", "));
+  return absl::FailedPreconditionError(
+      "these files belong to different logs: (" + absl::StrJoin(logs, ") and (") +
+      "). Move those that came from another folder away, or all of them");
 }
 
 }  // namespace
 
 absl::StatusOr<SlotInventory> TakeInventory(Disk* disk, LogMark fallback_mark, bool accept_damage) {
   SlotInventory inventory;
-  std::optional<LogMark> mark;
+  inventory.mark = fallback_mark;
+  inventory.accepts_damage = accept_damage;
+  std::map<uint64_t, std::vector<std::string>> names_by_mark;
   ASSIGN_OR_RETURN(const std::vector<std::string> names, disk->List());
   for (const std::string& name : names) {
     if (std::optional<uint64_t> number = ParseUnfinishedSlotName(name); number.has_value()) {
@@ -49,22 +58,24 @@ absl::StatusOr<SlotInventory> TakeInventory(Disk* disk, LogMark fallback_mark, b
     FoundSlot found;
     ASSIGN_OR_RETURN(found.slot, OpenSlot(disk, name, *number));
     std::string headers;
-    const absl::Status read = found.slot.file->ReadAt(0, kFirstGroupAt, &headers);
-    if (!read.ok()) return WithFile(name, read);
+    RETURN_IF_ERROR(found.slot.Read(0, kFirstGroupAt, accept_damage, &headers));
     RETURN_IF_ERROR(CheckFormat(name, headers));
-    const absl::Status sound = CheckSlotHeader(found.slot, DecodeSlotHeader(headers), &mark);
+    const std::optional<SlotHeader> header = DecodeSlotHeader(headers);
+    if (header.has_value()) names_by_mark[header->mark.value()].push_back(name);
+    const absl::Status sound = CheckSlotHeader(found.slot, header);
     if (!sound.ok() && accept_damage) {
       inventory.damaged.push_back(name);
       continue;
     }
     if (!sound.ok()) return sound;
+    if (inventory.slots.empty()) inventory.mark = header->mark;
     std::string_view segment_bytes = std::string_view(headers).substr(kSegmentHeaderAt);
-    found.header = DecodeSegmentHeader(segment_bytes, *mark);
+    found.header = DecodeSegmentHeader(segment_bytes, inventory.mark);
     found.fresh =
         std::all_of(segment_bytes.begin(), segment_bytes.end(), [](char c) { return c == 0; });
     inventory.slots.push_back(std::move(found));
   }
-  inventory.mark = mark.value_or(fallback_mark);
+  RETURN_IF_ERROR(CheckOneLog(names_by_mark));
   return inventory;
 }
 

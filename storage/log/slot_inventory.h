@@ -23,11 +23,12 @@ struct SlotInventory {
   std::vector<std::string> unfinished;
   std::vector<std::string> damaged;  // their own headers are damaged
   uint64_t next_slot = 1;
+  bool accepts_damage = false;
 };
 
-// FailedPrecondition if another program's format is found (file_format.h). DataLoss if a slot's own
-// header is damaged: the header was synced before the slot got its name. With `accept_damage`,
-// `damaged` lists this slot instead.
+// FailedPrecondition if another program's format is found (file_format.h), or slots of two logs.
+// DataLoss if a slot's own header is damaged: the header was synced before the slot got its name.
+// With `accept_damage`, `damaged` lists this slot instead.
 absl::StatusOr<SlotInventory> TakeInventory(Disk* disk, LogMark fallback_mark, bool accept_damage);
 
 }  // namespace paxosstore::storage

@@ -129,7 +129,8 @@ void SlotPool::Give(Slot slot) {
 }
 
 absl::Status SlotPool::AwaitSpare() {
-  Refill();
+  // Who hears of a full disk waits a while. Else the disk would be filled again and again.
+  if (!std::exchange(has_just_failed_, false)) Refill();
   return error_;
 }
 
@@ -139,11 +140,13 @@ void SlotPool::Refill() {
   const bool was_full = absl::IsResourceExhausted(error_);
   if (!error_.ok() && !was_full) return;
   error_ = maker_.Begin();
+  has_just_failed_ = false;
   SOMETIMES_IF(was_full && error_.ok(), kSpaceReturned);
 }
 
 void SlotPool::OnMade(absl::StatusOr<Slot> slot) {
-  error_ = slot.status();
+  error_.Update(slot.status());  // the list may have failed meanwhile
+  has_just_failed_ = !slot.ok();
   if (slot.ok()) {
     spares_.push_back(*std::move(slot));
     Refill();

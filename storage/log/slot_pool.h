@@ -72,6 +72,7 @@ class SlotPool {
   SlotMaker maker_;
   absl::AnyInvocable<void()> changed_;
   absl::Status error_;
+  bool has_just_failed_ = false;
   bool short_of_room_ = false;
   std::deque<Slot> spares_;    // the first one is given out next
   std::vector<Slot> removed_;  // removed, but still listed

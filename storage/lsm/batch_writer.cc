@@ -31,10 +31,16 @@ ObjectState& BatchWriter::Begin(std::string_view object, bool clear) {
     state.meta = ObjectMeta();
     state.durable_known_since = EntryId();
   }
+  if (!state.dropped && clear) NoteWideDeletion(object);
   if (state.dropped || clear) state.meta.cleared = core_->last;
   state.dropped = false;
   state.last = core_->last;
   return state;
+}
+
+void BatchWriter::NoteWideDeletion(std::string_view object) {
+  ++core_->new_wide_deletions;
+  if (core_->short_of_room) core_->emptied[std::string(object)] = core_->last;
 }
 
 void BatchWriter::Apply(std::string_view object, EntryId entry, const ElementBatch& batch) {
@@ -166,6 +172,8 @@ void BatchWriter::Write(std::string_view object, EntryId entry, const Effects& e
     core_->memtable->Add(Family::kMeta, RangeKey(object, record.seq, index), record);
     core_->objects.AddRange(object, {std::string(from), std::string(to), record.seq, index});
     ++index;
+    ++core_->new_ranges;
+    NoteWideDeletion(object);
   }
   for (const auto& [name, value] : effects.points) {
     // Where nothing older counts there is nothing to delete.

@@ -30,6 +30,7 @@ class BatchWriter {
   Effects EffectsOf(std::string_view object, const ElementBatch& batch, bool bare);
   void DeleteRange(std::string_view object, const ElementOp& op, Effects& effects);
   void Write(std::string_view object, EntryId entry, const Effects& effects, bool bare);
+  void NoteWideDeletion(std::string_view object);
   void WriteMeta(std::string_view object, const ObjectState& state);
 
   Core* const core_;

@@ -99,7 +99,8 @@ std::optional<Compaction> CompactionPicker::PickForRoom(const Version& version) 
 
 std::optional<Compaction> CompactionPicker::PickStale(
     const Version& version, absl::FunctionRef<bool(const TableInfo&)> stale) const {
-  for (uint32_t level = 0; level < kLevels; ++level) {
+  // Level 0 comes last: its merge needs the most room.
+  for (uint32_t level = kLevels; level-- > 0;) {
     for (const TablePtr& table : version.level(Family::kElements, level)) {
       if (!stale(table->info())) continue;
       if (level == 0) return FromLevel0(version, Family::kElements);

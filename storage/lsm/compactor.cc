@@ -35,10 +35,12 @@ void Compactor::Start() {
   std::optional<Compaction> picked = picker_.Pick(*core_->version);
   if (!picked.has_value() && core_->short_of_room) picked = picker_.PickForRoom(*core_->version);
   if (!picked.has_value()) {
-    picked = picker_.PickStale(*core_->version,
-                               [this](const TableInfo& table) { return HasStaleRanges(table); });
+    picked = picker_.PickStale(*core_->version, [this](const TableInfo& table) {
+      return HasStaleRanges(table) || HasEmptied(table);
+    });
   }
-  if (picked.has_value()) Begin(*std::move(picked));
+  if (picked.has_value()) return Begin(*std::move(picked));
+  absl::erase_if(core_->emptied, [this](const auto& one) { return one.second <= core_->flushed; });
 }
 
 // --- What needs no merge ---
@@ -100,7 +102,8 @@ void Compactor::RemoveIdleRanges() {
 }
 
 bool Compactor::HasStaleRanges(const TableInfo& table) const {
-  const auto& names = core_->objects.with_many_ranges();
+  const auto& names =
+      core_->short_of_room ? core_->objects.with_ranges() : core_->objects.with_many_ranges();
   if (names.empty()) return false;
   const std::optional<std::string> to = ObjectOfKey(table.largest);
   auto it = names.lower_bound(ObjectOfKey(table.smallest).value_or(std::string()));
@@ -108,6 +111,17 @@ bool Compactor::HasStaleRanges(const TableInfo& table) const {
     // The newest may be of a moment ago; it is not what the list has grown long by.
     const BatchSeq oldest = core_->objects.FindEvenDropped(*it)->ranges->front().seq;
     if (oldest > table.purged && oldest <= core_->flushed) return true;
+  }
+  return false;
+}
+
+bool Compactor::HasEmptied(const TableInfo& table) const {
+  const auto& emptied = core_->emptied;
+  if (emptied.empty()) return false;
+  const std::optional<std::string> to = ObjectOfKey(table.largest);
+  auto it = emptied.lower_bound(ObjectOfKey(table.smallest).value_or(std::string()));
+  for (; it != emptied.end() && (!to.has_value() || it->first <= *to); ++it) {
+    if (it->second > table.purged && it->second <= core_->flushed) return true;
   }
   return false;
 }
@@ -172,6 +186,7 @@ void Compactor::Step(uint64_t bytes) {
 void Compactor::Retry() {
   job_ = nullptr;
   compaction_ = Compaction();
+  core_->RemoveReleased();  // what it has written may be what fills the disk
   core_->executor->After(core_->options.retry_after, alive_.Guard([this] {
     running_ = false;
     Start();

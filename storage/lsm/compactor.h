@@ -38,6 +38,7 @@ class Compactor {
   bool Dead(const TableInfo& table) const;
   void RemoveIdleRanges();
   bool HasStaleRanges(const TableInfo& table) const;
+  bool HasEmptied(const TableInfo& table) const;
   BatchSeq PurgedUpto(std::string_view object) const;
 
   void Begin(Compaction compaction);

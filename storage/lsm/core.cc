@@ -55,6 +55,7 @@ BatchSeq Core::Unflushed() const {
 
 void Core::Rotate() {
   if (memtable->last() == BatchSeq()) return;
+  new_ranges = new_wide_deletions = 0;
   frozen.push_back(std::exchange(memtable, std::make_shared<MemTable>()));
 }
 

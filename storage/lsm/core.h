@@ -6,9 +6,11 @@
 #include <deque>
 #include <memory>
 #include <set>
+#include <string>
 #include <string_view>
 #include <vector>
 
+#include "absl/container/btree_map.h"
 #include "core/elements/storage_engine.h"
 #include "core/runtime/disk.h"
 #include "core/runtime/executor.h"
@@ -71,6 +73,11 @@ struct Core {
   bool started = false;
   bool short_of_room = false;
   bool cleared_since = false;  // a clear became durable since the last search for dead tables
+  // In the memtable: deletions of a range, and those of any number of elements at once.
+  uint64_t new_ranges = 0, new_wide_deletions = 0;
+  // While the disk is short of room: the newest such deletion of each object, until tables are rid
+  // of what it has deleted.
+  absl::btree_map<std::string, BatchSeq, std::less<>> emptied;
   Alive alive;
 };
 

@@ -28,13 +28,18 @@ class LsmEngine::Impl {
   Impl(Disk* disk, Executor* executor, const LsmOptions& options, EngineHooks hooks)
       : core(disk, executor, options, std::move(hooks)),
         writer(&core),
-        flusher(&core, [this] { compactor.StartSoon(); }),
+        flusher(&core,
+                [this] {
+                  FlushDeletions();
+                  compactor.StartSoon();
+                }),
         compactor(&core, &writer, &flusher) {
     core.on_latched = [this] { flusher.FailWaiters(); };
   }
 
   void Begin(const absl::Status& manifest_durable);
   void ReportRecovered(const std::string& from);
+  void FlushDeletions();
   void AfterWrite(uint64_t bytes);
   const lsm::ObjectState& StateOf(std::string_view object) const;
 
@@ -76,6 +81,16 @@ void LsmEngine::Impl::ReportRecovered(const std::string& from) {
       alive.Guard([this, next = durable.back().first + '\0'] { ReportRecovered(next); }));
 }
 
+// They are tiny, and would take long to fill a memtable. But they free nothing before they are
+// durable, and until then every read of their object has to pass all ranges.
+void LsmEngine::Impl::FlushDeletions() {
+  const bool due =
+      core.new_ranges > 4 * lsm::kRangesKept || (core.short_of_room && core.new_wide_deletions > 0);
+  if (!due || !core.frozen.empty()) return;
+  core.Rotate();
+  flusher.StartSoon();
+}
+
 // A writer that is faster than merging merges with: the more tables wait in level 0, the more.
 void LsmEngine::Impl::AfterWrite(uint64_t bytes) {
   const bool frees_room =
@@ -85,6 +100,7 @@ void LsmEngine::Impl::AfterWrite(uint64_t bytes) {
     core.Rotate();
     flusher.StartSoon();
   }
+  FlushDeletions();
   if (!core.released.empty()) compactor.StartSoon();
   const uint64_t waiting = core.version->level(lsm::Family::kElements, 0).size();
   if (waiting >= 2 * uint64_t{core.options.level0_tables}) {
@@ -121,7 +137,11 @@ void LsmEngine::Start() {
 }
 
 void LsmEngine::SetShortOfRoom(bool is_short) {
-  impl_->core.short_of_room = is_short;
+  lsm::Core& core = impl_->core;
+  core.short_of_room = is_short;
+  core.cleared_since |= is_short;
+  if (!is_short) core.emptied.clear();
+  impl_->FlushDeletions();
   impl_->compactor.StartSoon();
 }
 

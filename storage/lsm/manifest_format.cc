@@ -7,6 +7,7 @@
 #include "core/base/codec.h"
 #include "core/base/crc32c.h"
 #include "core/base/status_macros.h"
+#include "storage/log/bad_sectors.h"
 #include "storage/log/file_format.h"
 #include "storage/lsm/stored_block.h"
 
@@ -81,8 +82,14 @@ absl::StatusOr<std::optional<ParsedManifest>> ReadCopy(Disk* disk, uint32_t copy
     ParsedManifest parsed = ParseManifest(**bytes, copy);
     if (!best.has_value() || parsed.last > best->last) best = std::move(parsed);
   }
-  if (!best.has_value()) return error;
-  return best;
+  if (best.has_value()) return best;
+  if (!absl::IsDataLoss(error)) return error;
+  // With a bad sector it is of no use: what is missing would pass for a torn end.
+  ASSIGN_OR_RETURN(const std::unique_ptr<File> file,
+                   disk->Open(ManifestName(copy), OpenMode::kExisting));
+  ASSIGN_OR_RETURN(const uint64_t size, file->Size());
+  ParsedManifest parsed = ParseManifest(ReadWhatIsReadable(*file, 0, size), copy);
+  return parsed.whole ? std::move(parsed) : ParsedManifest();
 }
 
 }  // namespace

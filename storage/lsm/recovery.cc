@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/base/status_macros.h"
+#include "storage/log/quarantine.h"
 #include "storage/lsm/damage.h"
 #include "storage/lsm/manifest_format.h"
 
@@ -31,8 +32,12 @@ absl::StatusOr<Recovered> ReadManifest(Core* core) {
     core->next_file = std::max(core->next_file, number->Next());
     if (tables.tables.contains(*number)) continue;
     recovered.strays.push_back(*number);
-    // A merge that was interrupted leaves some; but if the manifest is gone, they are all there is.
-    if (!manifest.found) core->damaged.insert(*number);
+    // A merge that was interrupted leaves some; but without a manifest they are all there is.
+    if (manifest.best.end == 0) core->damaged.insert(*number);
+  }
+  if (manifest.found && !core->damaged.empty()) {
+    for (uint32_t copy = 1; copy <= kManifestCopies; ++copy)
+      CopyToQuarantine(core->disk, ManifestName(copy));
   }
   recovered.empty = recovered.empty && recovered.strays.empty();
   core->InstallVersion();
@@ -111,6 +116,8 @@ absl::StatusOr<Recovered> Recover(Core* core, BatchWriter* writer) {
   std::vector<Loss> lost;
   RETURN_IF_ERROR(LoadObjects(core, &lost));
   RETURN_IF_ERROR(FindLostElements(core, &lost));
+  // They may be what a merge has made of the missing ones, and its edit is damaged.
+  if (!lost.empty()) core->damaged.insert(recovered.strays.begin(), recovered.strays.end());
   for (const Loss& loss : lost) GiveUp(core, writer, loss);
   return recovered;
 }

@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "core/base/status_macros.h"
 #include "storage/main_delta/source.h"
@@ -21,12 +22,13 @@ void Offer(std::optional<std::string>& next, std::string_view name) {
 // Finds the names that changed after an entry, one after the other.
 class ChangedNames {
  public:
-  ChangedNames(const TableView& view, const History& history, EntryId since)
+  ChangedNames(const TableView& view, const History& history, EntryId since, std::string_view after)
       : view_(view), history_(history), since_(since) {
+    for (const auto& layer : view.layers()) points_.push_back(layer->points().upper_bound(after));
     if (view.main() != nullptr) main_ = NewMainSource(view.main().get());
   }
 
-  // The first that is greater than `after`.
+  // The first that is greater than `after`, which must not go back from call to call.
   absl::StatusOr<std::optional<std::string>> Behind(std::string_view after) {
     std::optional<std::string> next;
     for (size_t i = 0; i < view_.layers().size(); ++i) OfLayer(i, after, next);
@@ -50,10 +52,10 @@ class ChangedNames {
     return false;
   }
 
-  void OfLayer(size_t i, std::string_view after, std::optional<std::string>& next) const {
-    const DeltaLayer::Points& points = view_.layers()[i]->points();
-    for (auto at = points.upper_bound(after); at != points.end(); ++at) {
+  void OfLayer(size_t i, std::string_view after, std::optional<std::string>& next) {
+    for (auto& at = points_[i]; at != view_.layers()[i]->points().end(); ++at) {
       if (next.has_value() && at->first >= *next) return;
+      if (at->first <= after) continue;
       if (at->second.entry > since_ || HiddenSince(i + 1, at->first)) return Offer(next, at->first);
     }
   }
@@ -79,6 +81,7 @@ class ChangedNames {
   const History& history_;
   const EntryId since_;
   std::unique_ptr<Source> main_;
+  std::vector<DeltaLayer::Points::const_iterator> points_;  // by layer: all before are passed
 };
 
 }  // namespace
@@ -101,7 +104,7 @@ absl::StatusOr<Changes> ReadImage(const TableView& view, std::string_view after,
 absl::StatusOr<Changes> ReadChangesSince(const TableView& view, const History& history,
                                          EntryId since, std::string_view after, size_t bytes_max) {
   Changes result;
-  ChangedNames names(view, history, since);
+  ChangedNames names(view, history, since, after);
   std::string last(after);
   for (size_t bytes = 0; result.changes.empty() || bytes < bytes_max;) {
     ASSIGN_OR_RETURN(std::optional<std::string> name, names.Behind(last));

@@ -11,9 +11,11 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "absl/container/btree_map.h"
 #include "core/base/ids.h"
@@ -60,6 +62,8 @@ class DeltaLayer {
   Ranges ranges_;
   uint64_t bytes_ = 0;
 };
+// Oldest first. Each layer lies on top of the layers before it.
+using DeltaLayers = std::vector<std::shared_ptr<const DeltaLayer>>;
 
 }  // namespace paxosstore::storage::main_delta
 

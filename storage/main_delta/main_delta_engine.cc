@@ -81,7 +81,10 @@ void MainDeltaEngine::Change(Table& table, LogRecord record, const ElementBatch&
   table.CheckInvariants();
   const uint64_t bytes = BytesOf(batch);
   counted_.applied_bytes += bytes;
-  merger_.QueueIfDue(table);
+  const auto is_range = [](const ElementOp& op) {
+    return op.kind == ElementOp::Kind::kDeleteRange;
+  };
+  merger_.QueueIfDue(table, /*new_ranges=*/std::ranges::any_of(batch.ops, is_range));
   if (started_) merger_.Assist(bytes);
 }
 
@@ -112,6 +115,9 @@ void MainDeltaEngine::DropDamaged(uint64_t number) {
 void MainDeltaEngine::SetShortOfRoom(bool is_short) {
   mains_.SetShortOfRoom(is_short);
   merger_.SetShortOfRoom(is_short);
+  if (is_short) {
+    for (const auto& [name, table] : tables_.all()) merger_.QueueIfDue(*table);
+  }
   WorkSoon();
 }
 

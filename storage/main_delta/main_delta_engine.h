@@ -83,7 +83,6 @@ class MainDeltaEngine : public StorageEngine {
   Merger::Events MergerEvents();
 
   // Opening: main_delta_opening.cc.
-  absl::Status Recover(absl::btree_map<std::string, RecoveredTable>& tables);
   void Adopt(const std::string& name, RecoveredTable& recovered);
   bool Build(RecoveredTable& recovered, Table& table);
   void OnStarted();

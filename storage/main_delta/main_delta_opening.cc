@@ -19,9 +19,11 @@ absl::StatusOr<std::unique_ptr<MainDeltaEngine>> MainDeltaEngine::Open(Disk* dis
                                                                        EngineHooks hooks) {
   ASSIGN_OR_RETURN(RecoveredLog recovered, RecoverLog(disk, options));
   auto tables = std::move(recovered.tables);
+  const bool has_log = !recovered.log.segments->table().empty();
   std::unique_ptr<MainDeltaEngine> engine(
       new MainDeltaEngine(disk, executor, options, std::move(hooks), std::move(recovered)));
-  RETURN_IF_ERROR(engine->Recover(tables));
+  RETURN_IF_ERROR(engine->mains_.Recover(has_log));
+  for (auto& [name, table] : tables) engine->Adopt(name, table);
   return engine;
 }
 
@@ -47,12 +49,6 @@ Merger::Events MainDeltaEngine::MergerEvents() {
     executor_->Post(alive_.Guard([this, number = table.number] { DropDamaged(number); }));
   };
   return events;
-}
-
-absl::Status MainDeltaEngine::Recover(absl::btree_map<std::string, RecoveredTable>& tables) {
-  RETURN_IF_ERROR(mains_.Recover());
-  for (auto& [name, recovered] : tables) Adopt(name, recovered);
-  return absl::OkStatus();
 }
 
 void MainDeltaEngine::Adopt(const std::string& name, RecoveredTable& recovered) {

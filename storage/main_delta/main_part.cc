@@ -28,6 +28,15 @@ size_t MainPart::RunOf(std::string_view name) const {
   return after == runs.begin() ? 0 : static_cast<size_t>(after - runs.begin()) - 1;
 }
 
+bool MainPart::IsHidden(size_t run, const DeltaLayers& layers) const {
+  return std::ranges::any_of(layers, [&](const auto& layer) {
+    const auto* range = layer->RangeOver(runs[run]->place().first);
+    if (range == nullptr) return false;
+    const std::string& to = range->second.to;
+    return to.empty() || (run + 1 < runs.size() && to >= runs[run + 1]->place().first);
+  });
+}
+
 absl::StatusOr<bool> MainPart::Get(std::string_view name, std::string* value) const {
   const Run& run = *runs[RunOf(name)];
   if (name < run.place().first) return false;

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
+#include "storage/main_delta/delta_layer.h"
 #include "storage/main_delta/run.h"
 
 namespace paxosstore::storage::main_delta {
@@ -25,6 +26,8 @@ struct MainPart {
 
   // The run that contains `name` if any run does. REQUIRES: there are runs.
   size_t RunOf(std::string_view name) const;
+  // Whether a deleted range of one of the layers covers all of this run.
+  bool IsHidden(size_t run, const DeltaLayers& layers) const;
   absl::StatusOr<bool> Get(std::string_view name, std::string* value) const;
 };
 // Null if there is no main part, or an empty one.

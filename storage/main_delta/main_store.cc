@@ -25,7 +25,7 @@ constexpr uint64_t kFilePartWhenShort = 8;
 
 // --- Recovery ---
 
-absl::Status MainStore::Recover() {
+absl::Status MainStore::Recover(bool has_log) {
   ASSIGN_OR_RETURN(const std::vector<std::string> names, disk_->List());
   for (const std::string& name : names) {
     const std::optional<uint64_t> number = ParseMainFileName(name);
@@ -34,6 +34,7 @@ absl::Status MainStore::Recover() {
     auto main = std::make_shared<MainFile>();
     main->number = *number;
     main->name = name;
+    main->damaged = !has_log;
     ASSIGN_OR_RETURN(main->file, OpenFound(disk_, name));
     if (main->file == nullptr) continue;
     std::string header;
@@ -58,13 +59,19 @@ std::shared_ptr<const Run> MainStore::Find(const RunPlace& place) const {
 
 // --- Writing ---
 
+uint64_t MainStore::FileBytes() const {
+  return options_.main_file_bytes / (short_of_room_ ? kFilePartWhenShort : 1);
+}
+
 absl::Status MainStore::OpenNext() {
   auto main = std::make_shared<MainFile>();
   main->number = next_file_++;
   main->name = MainFileName(main->number);
   ASSIGN_OR_RETURN(main->file, disk_->Open(main->name, OpenMode::kCreate));
   const std::string header = EncodeMainHeader(main->number);
-  RETURN_IF_ERROR(main->file->WriteAt(0, header));
+  const absl::Status written = main->file->WriteAt(0, header);
+  if (!written.ok()) disk_->Remove(main->name).IgnoreError();
+  RETURN_IF_ERROR(written);
   main->bytes = header.size();
   written_bytes_ += header.size();
   tail_ = main;
@@ -73,8 +80,7 @@ absl::Status MainStore::OpenNext() {
 }
 
 absl::StatusOr<std::shared_ptr<const Run>> MainStore::Append(BuiltRun built) {
-  const uint64_t file_bytes = options_.main_file_bytes / (short_of_room_ ? kFilePartWhenShort : 1);
-  if (tail_ != nullptr && tail_->bytes >= file_bytes) tail_ = nullptr;
+  if (tail_ != nullptr && tail_->bytes >= FileBytes()) tail_ = nullptr;
   if (tail_ == nullptr) RETURN_IF_ERROR(OpenNext());
   built.place.file = tail_->number;
   built.place.offset = tail_->bytes;
@@ -165,7 +171,7 @@ MainFile* MainStore::ChooseVictim() {
     bytes += file->bytes;
     garbage += file->garbage_bytes();
     if (worst == nullptr || file->garbage_bytes() > worst->garbage_bytes()) worst = file.get();
-    if (file->live_bytes * 2 > options_.main_file_bytes) continue;
+    if (file->live_bytes * 2 > FileBytes()) continue;
     ++underfull;
     if (smallest == nullptr || file->live_bytes < smallest->live_bytes) smallest = file.get();
   }

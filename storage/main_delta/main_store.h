@@ -28,8 +28,8 @@ class MainStore {
   MainStore(Disk* disk, const MainDeltaOptions& options) : disk_(disk), options_(options) {}
 
   // Opens the existing main files. Damage shows when they are read. FailedPrecondition if a file
-  // has another format version.
-  absl::Status Recover();
+  // has another format version. Without a log nobody knows what they are: they go to quarantine.
+  absl::Status Recover(bool has_log);
   // The run at a place that the log names. Null if the file is missing or too short for it.
   std::shared_ptr<const Run> Find(const RunPlace& place) const;
 
@@ -64,6 +64,7 @@ class MainStore {
   uint64_t unsynced_bytes() const { return unsynced_bytes_; }
 
  private:
+  uint64_t FileBytes() const;  // at which the next one begins
   absl::Status OpenNext();
   void SyncNext(Done done);
 

@@ -15,6 +15,7 @@ MergeJob::MergeJob(MainPartPtr main, DeltaLayers layers, LogRecord switch_record
       store_(store),
       options_(options),
       builder_(options.block_bytes) {
+  for (const auto& layer : view_.layers()) bytes_max_ += layer->bytes();
   Plan(main);
 }
 
@@ -37,6 +38,7 @@ void MergeJob::Plan(const MainPartPtr& main) {
     const bool small = runs[i]->place().bytes() < options_.run_bytes / 2;
     const bool beside = (i > 0 && touched[i - 1]) || (i + 1 < count && touched[i + 1]);
     rewrite[i] = touched[i] || (small && beside);
+    if (rewrite[i] && !main->IsHidden(i, view_.layers())) bytes_max_ += runs[i]->place().bytes();
   }
   for (size_t i = 0; i < count; ++i) {
     if (!rewrite[i]) {

@@ -32,6 +32,8 @@ class MergeJob {
 
   // Does about `bytes` of work. Returns errors of reads, for example DataLoss, and of writes.
   absl::Status Step(uint64_t bytes);
+  // About how much it writes, at most.
+  uint64_t bytes_max() const { return bytes_max_; }
   bool finished() const { return piece_ == plan_.size(); }
   // The runs of the next main part. REQUIRES: finished().
   const std::vector<std::shared_ptr<const Run>>& runs() const { return runs_; }
@@ -62,6 +64,7 @@ class MergeJob {
   MainStore* const store_;
   const MainDeltaOptions options_;
   std::vector<Piece> plan_;
+  uint64_t bytes_max_ = 0;
   size_t piece_ = 0;
   std::unique_ptr<ElementCursor> cursor_;  // in the current piece; null before it begins
   RunBuilder builder_;

@@ -38,8 +38,21 @@ bool Merger::DueForRoom(const Table& table) const {
   return table.unmerged_elements() * 100 > table.main->elements * mains_->GarbageMax();
 }
 
-void Merger::QueueIfDue(Table& table) {
-  if (!table.Busy() && (Due(table) || DueForRoom(table))) Queue(table);
+// A deleted range takes a few bytes in the delta, however much it hides.
+bool Merger::DueByRanges(const Table& table) const {
+  if (table.main == nullptr || table.layers.empty()) return false;
+  const DeltaLayers layers = table.Layers();
+  uint64_t hidden = 0;
+  for (size_t i = 0; i < table.main->runs.size(); ++i) {
+    if (table.main->IsHidden(i, layers)) hidden += table.main->runs[i]->place().bytes();
+  }
+  return hidden * 100 >
+         table.main_bytes() * std::min(options_.delta_percent_max, mains_->GarbageMax());
+}
+
+void Merger::QueueIfDue(Table& table, bool new_ranges) {
+  if (table.Busy()) return;
+  if (Due(table) || DueForRoom(table) || (new_ranges && DueByRanges(table))) Queue(table);
 }
 
 void Merger::Queue(Table& table) {
@@ -92,37 +105,39 @@ Table* Merger::NextForRoom() {
   return nullptr;
 }
 
-Table* Merger::NextQueued() {
-  while (!queue_.empty()) {
-    Table* table = tables_->FindNumber(queue_.front());
-    if (table != nullptr && table->queued) return table;
+// One that has no room goes to the end of the queue: the others may make some.
+bool Merger::BeginNext() {
+  Table* const for_room = NextForRoom();
+  if (for_room != nullptr && Begin(*for_room)) return true;
+  for (size_t left = queue_.size(); left > 0; --left) {
+    Table* const table = tables_->FindNumber(queue_.front());
     queue_.pop_front();
+    if (table == nullptr || !table->queued) continue;
+    if (Begin(*table)) return true;
+    queue_.push_back(table->number);
   }
-  return nullptr;
+  if (for_room != nullptr || !queue_.empty()) AwaitRoom();
+  return false;
 }
 
-bool Merger::BeginNext() {
-  Table* table = NextForRoom();
-  if (table == nullptr) table = NextQueued();
-  if (table == nullptr) return false;
-  // The old part is there until the new one is durable. What is left is for the log, and for
-  // objects that take less.
-  if (short_of_room_ && 2 * (table->main_bytes() + table->delta_bytes()) > mains_->FreeBytes()) {
-    AwaitRoom();
-    return false;
-  }
-  table->queued = false;
+// False if the disk has no room for it.
+bool Merger::Begin(Table& table) {
   LogRecord record;
   record.kind = LogRecord::Kind::kSwitch;
-  record.object = table->name;
-  record.before = table->head;
-  record.entry = table->applied;
-  record.known_since = table->applied;
-  record.progress = table->progress;
-  table->job =
-      std::make_unique<MergeJob>(table->main, table->Layers(), std::move(record), mains_, options_);
-  table->frozen = table->layers.size();
-  active_ = table->number;
+  record.object = table.name;
+  record.before = table.head;
+  record.entry = table.applied;
+  record.known_since = table.applied;
+  record.progress = table.progress;
+  auto job =
+      std::make_unique<MergeJob>(table.main, table.Layers(), std::move(record), mains_, options_);
+  // The old runs are there until the new ones are durable. What is left is for the log, and for
+  // objects that take less.
+  if (short_of_room_ && 2 * job->bytes_max() > mains_->FreeBytes()) return false;
+  table.queued = false;
+  table.job = std::move(job);
+  table.frozen = table.layers.size();
+  active_ = table.number;
   return true;
 }
 
@@ -158,7 +173,7 @@ void Merger::Abandon(Table& table) {
 
 // Several merges share a sync; a long one is synced bit by bit, so that no sync takes long.
 void Merger::Sync() {
-  const bool merging = active_ != 0 || !queue_.empty();
+  const bool merging = active_ != 0 || (!queue_.empty() && !awaiting_room_);
   const bool much = mains_->unsynced_bytes() > kUnsyncedStepsMax * options_.step_bytes;
   const bool due = much || (!merging && !finished_.empty());
   if (syncing_ || !due) return;

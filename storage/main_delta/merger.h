@@ -39,7 +39,8 @@ class Merger {
         events_(std::move(events)) {}
 
   void Queue(Table& table);
-  void QueueIfDue(Table& table);
+  // Without `new_ranges` it saves looking at each run.
+  void QueueIfDue(Table& table, bool new_ranges = true);
   // Merges about this many bytes. True if there is more to do now.
   bool Step(uint64_t bytes);
   // Lets a writer merge in proportion to what it writes. So the deltas stay limited, however fast
@@ -58,9 +59,10 @@ class Merger {
  private:
   bool Due(const Table& table) const;
   bool DueForRoom(const Table& table) const;
+  bool DueByRanges(const Table& table) const;
   Table* NextForRoom();
-  Table* NextQueued();
   bool BeginNext();
+  bool Begin(Table& table);
   void AwaitRoom();
   void OnError(Table& table, const absl::Status& error);
   void Switch(Table& table);

@@ -15,9 +15,6 @@
 
 namespace paxosstore::storage::main_delta {
 
-// Oldest first. Each layer lies on top of the layers before it.
-using DeltaLayers = std::vector<std::shared_ptr<const DeltaLayer>>;
-
 // The oldest range over `name` in the layers above number `below` (0: the main part, 1: layers[0],
 // ...). Any range hides what is below it. Null if there is none.
 const DeltaLayer::Ranges::value_type* HiddenBy(const DeltaLayers& layers, size_t below,

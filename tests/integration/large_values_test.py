@@ -9,13 +9,15 @@ import random
 import re
 import sys
 import tempfile
+import time
 import unittest
 
 sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
-from patience import SLOWNESS  # noqa: E402
+from live import resp  # noqa: E402
+from patience import PATIENCE, SLOWNESS  # noqa: E402
 from real_nodes import RealNodes  # noqa: E402
 
 MIB = 1 << 20
@@ -73,6 +75,19 @@ class LargeValues(unittest.TestCase):
         self.nodes.ask(1, ("HSET", "hash", "short", "v"))
         self.nodes.start(3)
         self.assertEqual(self.nodes.ask(3, ("HGET", "hash", "short")), ["v"])
+
+    def test_a_large_hash_is_copied_while_it_is_written(self):
+        self.start('copy_rate: "4MiB"')
+        self.nodes.kill(3)
+        for field in range(200):
+            self.nodes.ask(1, ("HSET", "hash", field, VALUE[:100_000]))
+        self.nodes.start(3)
+        deadline = time.monotonic() + 40 * SLOWNESS
+        with resp.Client(self.nodes.port, timeout=PATIENCE) as writer:
+            while not re.search(r"copied_by_\w+:[1-9]", self.nodes.ask(3, ("INFO",))[0]):
+                self.assertLess(time.monotonic(), deadline, "each pass is outrun by the writer")
+                for _ in range(100):
+                    writer.call("HSET", "hash", "hot", VALUE[:1000])
 
     def test_no_command_makes_a_value_too_long(self):
         self.start("")

@@ -176,5 +176,12 @@ TEST(LoadScenario, AMissingFileIsAnError) {
   EXPECT_FALSE(ListScenarios("no/such/folder").ok());
 }
 
+TEST(Loader, FaultsThatCannotHappenAreRefused) {
+  EXPECT_THAT(ErrorOf("faults { pauses { every: \"1s\" node: 7 } }"), HasSubstr("7 is not a node"));
+  EXPECT_THAT(ErrorOf("faults { pauses { every: \"0s\" } }"), HasSubstr("more than 0"));
+  EXPECT_THAT(ErrorOf("event { at: \"1s\" clock_drift { node: 1 ppm: -1000000 } }"),
+              HasSubstr("stop the clock"));
+}
+
 }  // namespace
 }  // namespace paxosstore::scenarios

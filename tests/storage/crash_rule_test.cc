@@ -262,7 +262,7 @@ TEST_F(CrashRule, ASlotOfAnotherLogIsRefused) {
   std::string header(kSlotBytes, '\0');
   EncodeSlotHeader({MarkFromSalt(99), 2}, header.data());
   machine_.StoreFile("log-000002", header);
-  EXPECT_THAT(Message(machine_.Open()), HasSubstr("log-000002: offset 0: "));
+  EXPECT_THAT(Message(machine_.Open()), HasSubstr("different logs: (log-000001) and (log-000002)"));
 }
 
 TEST_F(CrashRule, HalfMadeSlotsAreRemoved) {

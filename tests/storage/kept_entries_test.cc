@@ -195,5 +195,20 @@ TEST(KeptEntries, EveryShortHistoryHoldsWhatTheContractSays) {
   }
 }
 
+// If this took quadratic time, it would take many minutes.
+TEST(KeptEntries, ALogFullOfThemIsReplayed) {
+  constexpr uint64_t kEntries = 600'000;
+  Machine machine(1, StoreOptions());
+  ASSERT_TRUE(machine.Open().ok());
+  for (uint64_t entry = 1; entry <= kEntries; ++entry) {
+    machine.store().Write(Chosen("o", entry, Of(entry, Elements::kChanged)), Done());
+    machine.store().Release("o", EntryId(entry));
+    if (entry % 10'000 == 0) machine.RunAll();
+  }
+  machine.Crash();
+  ASSERT_TRUE(machine.Open().ok());
+  EXPECT_EQ(Held(machine).size(), kEntries);
+}
+
 }  // namespace
 }  // namespace paxosstore::storage

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <functional>
 
 #include "tests/storage/machine.h"
 
@@ -137,6 +138,30 @@ TEST(LogSpace, ASegmentThatGrewForALargeRecordShrinksWhenItIsFree) {
   }
   machine.RunAll();
   EXPECT_LE(machine.DiskBytes(), 8 * machine.options().segment_bytes + 60'000);
+}
+
+// The cleaner gets one turn for each group that becomes durable.
+TEST(LogSpace, CleaningOfSmallRecordsKeepsPaceWithLargeOnes) {
+  StoreOptions options;
+  options.segment_bytes = 1 << 20;
+  options.spare_segments = 1;
+  Machine machine(7, options);
+  ASSERT_TRUE(machine.Open().ok());
+  for (uint64_t i = 0; i < 1'000; ++i) {
+    ASSERT_TRUE(
+        machine.WriteDurably(Chosen(std::to_string(i), 1, MakeValue(i, std::string(4'000, 'c'))))
+            .ok());
+  }
+  uint64_t most = 0, entry = 0;
+  std::function<void()> write = [&] {
+    most = std::max(most, machine.DiskBytes());
+    if (++entry > 150) return;
+    machine.store().Write(Chosen("hot", entry, MakeValue(entry, std::string(500'000, 'h'))),
+                          [&write](const absl::Status&) { write(); });
+  };
+  write();
+  machine.RunAll();
+  EXPECT_LE(most, uint64_t{20} << 20) << "4.5 MB are live";
 }
 
 }  // namespace

@@ -122,5 +122,35 @@ TEST(StorageBugOfLostWrites, FreedSlotNotHeardIsFound) {
   internal_planted_bug::active = PlantedBug::kNone;
 }
 
+// Nor do files of other logs get into its folder.
+TEST(StorageBugOfStrangers, ForeignSlotSalvagedIsFound) {
+  for (PlantedBug bug : {PlantedBug::kNone, BugNamed("kForeignSlotSalvaged")}) {
+    internal_planted_bug::active = bug;
+    StoreOptions options = SmallOptions();
+    options.repair = true;
+    Machine own(1, options);
+    options.salt = 7;
+    Machine other(2, options);
+    ASSERT_TRUE(own.Open().ok() && other.Open().ok());
+    ASSERT_TRUE(own.WriteDurably(Chosen("k", 1, MakeValue(1, "own"))).ok());
+    ASSERT_TRUE(other.WriteDurably(Chosen("k", 9, MakeValue(9, "foreign"))).ok());
+    own.RunAll();
+    own.Crash();
+    own.StoreFile("log-000001",
+                  *other.disk().DurableContents("log-000001", 0, options.segment_bytes));
+    const uint64_t before = own.disk().DurableDigest();
+    const absl::Status opened = own.Open();
+    if (bug != PlantedBug::kNone) {
+      ASSERT_TRUE(opened.ok());
+      EXPECT_EQ(own.store().Load("k")->chosen_value->payload, "foreign");
+      continue;
+    }
+    EXPECT_TRUE(absl::IsFailedPrecondition(opened));
+    EXPECT_NE(opened.message().find("(log-000001) and (log-000002)"), std::string::npos) << opened;
+    EXPECT_EQ(own.disk().DurableDigest(), before);
+  }
+  internal_planted_bug::active = PlantedBug::kNone;
+}
+
 }  // namespace
 }  // namespace paxosstore::storage

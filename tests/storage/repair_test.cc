@@ -111,5 +111,31 @@ TEST(Repair, AWriteOfGenerationsEndsAfterOneThatFoundNoRoom) {
   EXPECT_EQ(ended, 3);
 }
 
+// In data, in headers, behind the end of the log and in spare slots.
+TEST(Repair, ALogOpensWhereverItsDiskCannotRead) {
+  for (uint64_t place = 0; place < 150; ++place) {
+    SCOPED_TRACE(testing::Message() << "place " << place);
+    Machine machine(1, Repairing());
+    ASSERT_TRUE(machine.Open().ok());
+    for (uint64_t i = 0; i < 20; ++i)
+      ASSERT_TRUE(
+          machine.WriteDurably(Chosen(std::to_string(i), 1, MakeValue(i, std::string(1000, 'v'))))
+              .ok());
+    machine.RunAll();
+    machine.Crash();
+    sim::DiskOptions options;
+    options.bad_sectors = {1, 1};
+    machine.disk().set_options(options);
+    ASSERT_TRUE(machine.disk().FlipBit(SlotName(1 + place % 3), place / 3 * 320, 0).ok());
+    for (uint64_t life = 1; life <= 3; ++life) {
+      ASSERT_EQ(machine.Open(), absl::OkStatus());
+      ASSERT_EQ(machine.store().Load("new").value_or(LogState()).chosen, EntryId((life - 1) * 50));
+      for (uint64_t entry = life * 50 - 49; entry <= life * 50; ++entry)
+        ASSERT_TRUE(machine.WriteDurably(Chosen("new", entry, MakeValue(entry, "v"))).ok());
+      machine.Crash();
+    }
+  }
+}
+
 }  // namespace
 }  // namespace paxosstore::storage

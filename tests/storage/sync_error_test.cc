@@ -91,5 +91,33 @@ TEST(SyncError, AFailureToMakeASpareStopsTheLogOnlyWhenItNeedsOne) {
   EXPECT_GE(machine.store().counts().objects, written);
 }
 
+// One of them is that of the list of slots, which ends before the next slot is made.
+TEST(SyncError, WhicheverSyncFailsNoWriteWaitsForEver) {
+  for (uint64_t events = 0; events < 60; ++events) {
+    StoreOptions options = SmallOptions();
+    options.segment_bytes = 128 << 10;
+    options.zero_chunk_bytes = 256;
+    Machine machine(events, options);
+    ASSERT_TRUE(machine.Open().ok());
+    machine.RunAll();
+    uint64_t ended = 0;
+    const auto write = [&](uint64_t entry) {
+      machine.store().Write(Chosen("k", entry, MakeValue(entry, std::string(100'000, 'v'))),
+                            [&ended](const absl::Status&) { ++ended; });
+    };
+    write(1);
+    machine.RunAll();
+    write(2);
+    machine.RunSome(events % 10);
+    machine.disk().FailNextSyncs(1);
+    for (uint64_t entry = 3; entry <= 5; ++entry) {
+      machine.RunAll();
+      write(entry);
+    }
+    machine.RunAll();
+    ASSERT_EQ(ended, 5u) << "seed " << events;
+  }
+}
+
 }  // namespace
 }  // namespace paxosstore::storage

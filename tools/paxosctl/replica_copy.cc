@@ -6,6 +6,7 @@
 #include "core/forward/shard_folder.h"
 #include "storage/bitcask/bitcask_engine.h"
 #include "storage/log/slot.h"
+#include "storage/log/store_files.h"
 #include "storage/lsm/lsm_engine.h"
 #include "storage/main_delta/main_delta_engine.h"
 #include "storage/stores.h"

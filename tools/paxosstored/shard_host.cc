@@ -6,6 +6,7 @@
 #include "core/base/status_macros.h"
 #include "storage/log/file_format.h"
 #include "storage/log/slot.h"
+#include "storage/log/store_files.h"
 #include "tools/paxosstored/shard_peers.h"
 
 namespace paxosstore {

@@ -270,6 +270,9 @@ constexpr BugBudget kBudgets[] = {
     {BugNamed("kUnchangedDespitePending"), "lossy", 20},
     {BugNamed("kUnchangedThoughForgotten"), "wiped_disk_rejoins", 150},
     {BugNamed("kLatePieceDiscarded"), "slow_copies", 20},
+    {BugNamed("kForeignSlotSalvaged"), "", 0, "storage_planted_bugs_test"},
+    {BugNamed("kCopyChasesWrites"), "", 0, "core_replica_elements_test"},
+    {BugNamed("kBadSectorEndsSalvage"), "bad_sectors", 20},
 };
 
 }  // namespace

@@ -11,6 +11,12 @@
 #include "core/replica/elements/held_entries.h"
 
 namespace paxosstore {
+namespace {
+
+// For a replica that is so far behind, it pays to look for a gap before the entries are read.
+constexpr uint64_t kFarBehind = 16;
+
+}  // namespace
 
 // An engine makes durable what the log holds already, but the log may hold it as pending: that it
 // was chosen had not been written down. Anything else that is ahead comes from a log that has lost
@@ -78,6 +84,7 @@ void Applier::GiveUpToGap(Object& object, EntryId applied) {
 bool Applier::Gather(Object& object, EntryId applied, ElementBatch* batch) {
   std::vector<ValuePtr> values;
   auto in_memory = object.unapplied.rbegin();
+  bool looked = false;
   for (EntryId entry = object.log().chosen(); entry > applied; entry = entry.Previous()) {
     ValuePtr value;
     while (in_memory != object.unapplied.rend() && in_memory->first > entry) ++in_memory;
@@ -86,6 +93,9 @@ bool Applier::Gather(Object& object, EntryId applied, ElementBatch* batch) {
     } else if (in_memory != object.unapplied.rend() && in_memory->first == entry) {
       value = in_memory->second;
     } else {
+      const bool is_far = entry.value() - applied.value() > kFarBehind;
+      if (is_far && !std::exchange(looked, true) && HasGap(core_, object, applied, entry))
+        return false;
       value = LoadKept(core_, object, entry);
       if (value != nullptr) SOMETIMES(kKeptEntryApplied);
     }

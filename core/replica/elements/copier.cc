@@ -4,14 +4,21 @@
 #include <memory>
 #include <utility>
 
+#include "core/base/buggify.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/replica/elements/held_entries.h"
 
 namespace paxosstore {
 namespace {
 
+// Of its own entries a replica takes so many pieces' worth in one step.
+constexpr uint64_t kOwnPiecesAtOnce = 32;
+
+// That came from another replica.
 uint64_t BytesOf(const ElementsReply& reply) {
   uint64_t bytes = 0;
+  if (reply.round == 0) return bytes;
   for (const ElementsReply::Entry& entry : reply.entries) bytes += entry.value->effects.size();
   for (const StorageEngine::Change& change : reply.changes) {
     bytes += change.name.size() + (change.value.has_value() ? change.value->size() : 0);
@@ -133,6 +140,7 @@ void Copier::OnTimer() {
     }
   }
   for (Object* object : late) {
+    if (!object->copying.has_value()) continue;
     // The one asked last has not answered, unless we have been waiting on purpose.
     const bool again = object->copying->round != 0;
     if (again) {
@@ -145,9 +153,28 @@ void Copier::OnTimer() {
       object->copying->patience =
           std::min(object->copying->patience * 2, core_->options.resend_after);
     }
-    AskDonor(*object, again);
+    if (again || !TakeOwnEntries(*object)) AskDonor(*object, again);
+    if (core_->failed) return;
   }
   if (!copies_->list().empty()) Arm(next - now);
+}
+
+// Donors forget what has changed, and may never have all of it in one piece. So a copy that relied
+// on them would chase the writers for ever.
+bool Copier::TakeOwnEntries(Object& object) {
+  Copying& copying = *object.copying;
+  if (!copying.copy.between_passes() || !HasElements(object.log().chosen_value())) return false;
+  if (BUGGIFY(kNoEntriesToGive) || PLANTED_BUG(kCopyChasesWrites)) return false;
+  ElementsReply own;
+  own.since = copying.copy.Query().since;
+  const uint64_t bytes_max = kOwnPiecesAtOnce * core_->options.copy_piece_bytes;
+  own.entries = EntriesAfter(core_, object, own.since, BUGGIFY(kTinyPieces) ? 1 : bytes_max);
+  if (own.entries.empty()) return core_->failed;
+  SOMETIMES(kCopyTookOwnEntries);
+  copying.first_round = copying.round =
+      core_->NextRound();  // if they are of no use, a donor is next
+  Take(object, own);
+  return true;
 }
 
 void Copier::Receive(NodeId from, const ElementsReply& reply) {
@@ -230,10 +257,10 @@ void Copier::Finish(Object& object, const ElementsReply& reply, const ElementCop
 // At once if somebody waits; otherwise so much later as `bytes` may take.
 void Copier::AskOn(Object& object, uint64_t bytes) {
   Copying& copying = *object.copying;
-  if (copying.wanted) return AskDonor(object);
+  if (copying.wanted && !copying.copy.between_passes()) return AskDonor(object);
   const Duration least = Nanoseconds(static_cast<int64_t>(
       bytes * 1'000'000'000 / std::max<uint64_t>(core_->options.copy_bytes_per_second, 1)));
-  const Duration pause = core_->RestAfterRepair({}, least);
+  const Duration pause = copying.wanted ? Duration() : core_->RestAfterRepair({}, least);
   copying.round = 0;  // waiting on purpose
   copying.ask_at = core_->Now() + pause;
   Arm(pause);

@@ -35,6 +35,8 @@ class Copier {
   void AskDonor(Object& object, bool again = false);
   void Arm(Duration delay);
   void OnTimer();
+  // False if there are none that lead on.
+  bool TakeOwnEntries(Object& object);
   void Take(Object& object, const ElementsReply& reply);
   void Finish(Object& object, const ElementsReply& reply, const ElementCopy::Step& step);
   void AskOn(Object& object, uint64_t bytes);

@@ -91,19 +91,28 @@ ElementCopy::Step ElementCopy::ReceiveEntries(const ElementsReply& reply) {
     if (!AppendEffects(*entry.value, &step.batch).ok()) return {};
     step.entry = entry.entry;
   }
-  if (step.entry < top_ || step.entry <= applied_) return {};
-  return step;
+  if (step.entry <= applied_) return {};
+  if (step.entry >= top_) return step;
+  uint64_t bytes = 0;
+  for (const ElementOp& op : step.batch.ops) bytes += Bytes(op);
+  if (!importing_ && bytes > kGatheredMax) return {};  // a donor names each element only once
+  // They correct what has changed up to the last of them, as a pass would.
+  since_ = step.entry;
+  gathered_ = {};
+  gathered_bytes_ = 0;
+  if (!importing_) gathered_.clear = step.batch.clear;
+  return Keep(std::move(step.batch), /*last=*/false, step.entry);
 }
 
 ElementCopy::Step ElementCopy::ReceivePiece(const ElementsReply& reply) {
-  Step step;
+  ElementBatch batch;
   const bool first = base_ == EntryId();
   // What an earlier copy, cut short, left in the engine.
-  step.batch.clear = importing_ && first && since_ == EntryId();
+  batch.clear = importing_ && first && since_ == EntryId();
   for (const StorageEngine::Change& change : reply.changes) {
-    step.batch.ops.push_back(change.value.has_value()
-                                 ? ElementOp{ElementOp::Kind::kPut, change.name, *change.value}
-                                 : ElementOp{ElementOp::Kind::kDelete, change.name, {}});
+    batch.ops.push_back(change.value.has_value()
+                            ? ElementOp{ElementOp::Kind::kPut, change.name, *change.value}
+                            : ElementOp{ElementOp::Kind::kDelete, change.name, {}});
   }
   top_ = std::max(top_, reply.version);
   const bool whole_pass = (first || PLANTED_BUG(kCopyEndsWithOnePass)) && reply.finished;
@@ -117,24 +126,29 @@ ElementCopy::Step ElementCopy::ReceivePiece(const ElementsReply& reply) {
       after_.clear();
     }
   }
+  return Keep(std::move(batch), whole_pass, reply.version);
+}
+
+// In the engine or in memory. With the `last` batch, all of them are the elements of `entry`.
+ElementCopy::Step ElementCopy::Keep(ElementBatch batch, bool last, EntryId entry) {
+  Step step;
+  step.entry = entry;
   if (importing_) {
-    step.kind = whole_pass ? Step::Kind::kApply : Step::Kind::kImport;
-    step.entry = reply.version;
+    step.kind = last ? Step::Kind::kApply : Step::Kind::kImport;
+    step.batch = std::move(batch);
     step.progress = Progress();
-    if (!whole_pass) progress_ = step.progress;
+    if (!last) progress_ = step.progress;
     return step;
   }
-  for (const ElementOp& op : step.batch.ops) gathered_bytes_ += Bytes(op);
-  std::move(step.batch.ops.begin(), step.batch.ops.end(), std::back_inserter(gathered_.ops));
-  step.batch = {};
+  for (const ElementOp& op : batch.ops) gathered_bytes_ += Bytes(op);
+  std::move(batch.ops.begin(), batch.ops.end(), std::back_inserter(gathered_.ops));
   if (gathered_bytes_ > kGatheredMax) {
     Restart();
     step.kind = Step::Kind::kDrop;
     return step;
   }
-  step.kind = whole_pass ? Step::Kind::kApply : Step::Kind::kMore;
-  step.entry = reply.version;
-  if (whole_pass) step.batch = std::move(gathered_);
+  step.kind = last ? Step::Kind::kApply : Step::Kind::kMore;
+  if (last) step.batch = std::move(gathered_);
   return step;
 }
 

@@ -5,6 +5,8 @@
 // they have elements of versions between the lowest (`base`) and the highest (`top`) seen. The next
 // pass asks for the changes after `base`, from a donor that is at `top` or later. It corrects what
 // did not fit, and is smaller. A pass of only one piece is consistent by itself and ends the copy.
+// The replica has mostly learnt the entries after `base` itself. Then they do the same, however
+// many they are.
 // So donors store nothing for a copy, each piece may come from another donor, and a copy continues
 // after a crash of either side.
 #ifndef PAXOSSTORE_CORE_REPLICA_ELEMENTS_ELEMENT_COPY_H_
@@ -30,6 +32,9 @@ class ElementCopy {
     return applied == applied_ && progress == progress_;
   }
 
+  // A pass has ended, and the next one has not begun.
+  bool between_passes() const { return top_ != EntryId() && base_ == EntryId(); }
+
   // The host fills in the object, the round and the own version.
   ElementsQuery Query() const;
 
@@ -52,6 +57,7 @@ class ElementCopy {
  private:
   Step ReceiveEntries(const ElementsReply& reply);
   Step ReceivePiece(const ElementsReply& reply);
+  Step Keep(ElementBatch batch, bool last, EntryId entry);
   Step BeginImage();
   std::string Progress() const;
   void Restart();

@@ -1,5 +1,6 @@
 #include "core/replica/elements/held_entries.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace paxosstore {
@@ -9,6 +10,17 @@ ValuePtr LoadKept(ShardCore* core, const Object& object, EntryId entry) {
   if (kept.ok()) return *std::move(kept);
   if (!absl::IsDataLoss(kept.status())) core->Fail(kept.status());
   return nullptr;
+}
+
+// The store keeps nothing before an entry that rests on nothing. So only the first can be one.
+bool HasGap(ShardCore* core, const Object& object, EntryId since, EntryId upto) {
+  const std::vector<EntryId> held = core->seam.store->HeldEntries(object.name);
+  const auto from = std::ranges::upper_bound(held, since);
+  const auto count = static_cast<uint64_t>(std::ranges::upper_bound(held, upto) - from);
+  if (count == upto.value() - since.value()) return false;
+  if (count == 0 || count != upto.value() - from->value() + 1) return true;
+  const ValuePtr first = LoadKept(core, object, *from);
+  return first == nullptr || first->elements == Value::Elements::kChanged;
 }
 
 std::vector<ElementsReply::Entry> EntriesAfter(ShardCore* core, const Object& object, EntryId since,

@@ -15,6 +15,10 @@ namespace paxosstore {
 // Null if the entry is gone or damaged.
 ValuePtr LoadKept(ShardCore* core, const Object& object, EntryId entry);
 
+// Whether the store lacks one of the entries that lead from the elements of `since` to those of
+// `upto`. Reads at most one of them.
+bool HasGap(ShardCore* core, const Object& object, EntryId since, EntryId upto);
+
 // The entries that follow the elements of `since`. Each depends on the one before it, or on
 // nothing. Stops at a gap, or at about `bytes_max`.
 std::vector<ElementsReply::Entry> EntriesAfter(ShardCore* core, const Object& object, EntryId since,

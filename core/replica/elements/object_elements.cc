@@ -21,7 +21,7 @@ void ObjectElements::OnChosen(Object& object) {
   if (value->elements != Value::Elements::kChanged) object.unapplied.clear();
   object.unapplied.emplace_back(object.log().chosen(), value);
   if (object.unapplied.size() >= core_->options.apply_entries_max || BUGGIFY(kApplyAtOnce)) {
-    applier.BringUp(object);
+    if (applier.BringUp(object) == Applier::Level::kBehind) object.unapplied.clear();
     return;
   }
   if (!IsLinked<ApplyTag>(object)) unapplied_.push_back(object);

@@ -200,6 +200,25 @@ TEST(Cluster, APausedNodeDelaysNobodyAndCatchesUp) {
   EXPECT_TRUE(cluster.Converges());
 }
 
+// Its heartbeats go on, so nothing else would tell an operator that it casts no votes.
+TEST(Cluster, ANodeSaysSoWhileItsDiskIsStalled) {
+  Cluster cluster;
+  const auto stalled = [&](NodeId node) {
+    return cluster.host(node, ShardId()).replica().stats().shards_stalled;
+  };
+  EXPECT_EQ(cluster.Ask(n1, "SET k 1"), "OK");
+  cluster.RunFor(Seconds(10));
+  cluster.StallDisk(n2, Seconds(5));
+  EXPECT_EQ(cluster.Ask(n1, "SET k 2"), "OK");
+  cluster.RunFor(Seconds(1));
+  EXPECT_EQ(stalled(n2), 0u) << "to be idle before is no waiting";
+  cluster.RunFor(Seconds(3));
+  EXPECT_EQ(stalled(n1), 0u);
+  EXPECT_EQ(stalled(n2), 1u);
+  cluster.RunFor(Seconds(2));
+  EXPECT_EQ(stalled(n2), 0u);
+}
+
 TEST(Cluster, AStalledDiskDelaysNobodyElse) {
   Cluster cluster;
   cluster.StallDisk(n2, Seconds(5));

@@ -188,5 +188,33 @@ TEST(Copier, AloneLostElementsAreTheEnd) {
   EXPECT_TRUE(absl::IsDataLoss(*replica.failure));
 }
 
+// No donor knows any more what has changed during the first pass.
+TEST(Copier, CorrectsItsPiecesByTheEntriesThatItHasLearntMeanwhile) {
+  for (const bool has_first : {false, true}) {
+    ShardOptions options;
+    options.copy_piece_bytes = 1;  // so that the entries take several steps
+    BehindReplica replica(has_first, options);
+    replica.copier.Prepare(replica.k(), /*wanted=*/true);
+    const auto [donor, first] = replica.Asked();
+    ElementsReply piece = replica.Changes(first, 5, {{"a", "1"}, {"b", "old"}});
+    piece.finished = false;
+    replica.copier.Receive(donor, piece);
+    for (uint64_t entry = 6; entry <= 50; ++entry)
+      replica.Put(entry, entry == 7 ? "c" : "b", std::to_string(entry));
+    replica.copier.Receive(donor, replica.Changes(replica.Asked().second, 48, {{"e", "5"}}));
+    replica.Run(Milliseconds(1));
+    EXPECT_EQ(replica.Held(), "50: a=1 b=50 c=7 e=5");
+  }
+}
+
+TEST(Copier, DoesNotReadTheEntriesBehindAGapAgainAndAgain) {
+  BehindReplica replica(/*has_first=*/false);
+  for (uint64_t entry = 6; entry <= 500; ++entry) replica.Put(entry, "b", "v");
+  replica.Run(replica.core.options.apply_after);
+  const uint64_t reads = replica.process.disk().reads();
+  EXPECT_FALSE(replica.copier.Prepare(replica.k(), /*wanted=*/true));
+  EXPECT_LT(replica.process.disk().reads() - reads, 5u);
+}
+
 }  // namespace
 }  // namespace paxosstore

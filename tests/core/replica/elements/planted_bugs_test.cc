@@ -13,6 +13,7 @@ INSTANTIATE_TEST_SUITE_P(
         {"kReleasedEarly", "Applier.KeepsEntriesInTheLogUntilTheEngineIsDurable"},
         {"kCopyRestsOnNothing", "Copier.BeginsAgainIfTheEngineHasLostWhatTheCopyRestsOn"},
         {"kCopyOutlivesObject", "Copier.ACopyEndsIfTheObjectIsDeletedMeanwhile"},
+        {"kCopyChasesWrites", "Copier.CorrectsItsPiecesByTheEntriesThatItHasLearntMeanwhile"},
         {"kElementsNotCompared", "Comparer.ElementsThatBothOthersHaveOtherwiseAreReplaced"},
     }),
     PlantedBugCases::NameOf);

@@ -1,0 +1,194 @@
+// What every engine does with the room on its disk, and with files that it does not understand.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "core/base/check.h"
+#include "tests/conformance/engine/bitcask_fixture.h"
+#include "tests/storage/lsm/lsm_fixture.h"
+#include "tests/storage/main_delta/fixture.h"
+
+namespace paxosstore::storage {
+namespace {
+
+using Kind = ElementOp::Kind;
+
+struct Engine {
+  EngineFixture fixture;
+  std::function<void(StorageEngine&)> run_short_of_room;
+};
+
+template <typename Real>
+Engine EngineOf(EngineFixture fixture) {
+  return {std::move(fixture),
+          [](StorageEngine& engine) { static_cast<Real&>(engine).SetShortOfRoom(true); }};
+}
+
+Engine Bitcask() { return EngineOf<BitcaskEngine>(BitcaskFixture()); }
+Engine MainDelta() { return EngineOf<MainDeltaEngine>(MainDeltaFixture()); }
+Engine Lsm() {
+  return EngineOf<LsmEngine>(LsmFixture([](uint64_t) {
+    LsmOptions options;
+    options.memtable_bytes = 64 << 10;
+    options.table_bytes = 16 << 10;
+    options.range_deletes_max = 2;
+    options.compression = LsmCompression::kNone;
+    return options;
+  }));
+}
+
+std::string NameOf(uint64_t i) { return std::to_string(10'000 + i); }
+
+class Filled {
+ public:
+  explicit Filled(const Engine& engine) : machine(engine.fixture, 1) { CHECK(machine.Open().ok()); }
+
+  void Apply(const std::string& object, ElementOp op) {
+    CHECK(machine.engine()
+              .Apply(object, machine.engine().Applied(object).Next(), {false, {std::move(op)}})
+              .ok());
+  }
+  // In turns, so that the objects share their files. Each gets 100 bytes an element.
+  void Fill(uint64_t objects, uint64_t elements) {
+    for (uint64_t i = 0; i < objects * elements; ++i) {
+      Apply(NameOf(i % objects), {Kind::kPut, NameOf(i / objects), std::string(100, 'v')});
+      if (i % 10 == 0) machine.RunSome(100);
+    }
+    CHECK(machine.Flush().ok());
+    CHECK(machine.Settle());
+  }
+  // Nothing is flushed for it: on a full disk the host writes nothing more.
+  uint64_t BytesAtRest() {
+    EXPECT_TRUE(machine.Settle()) << "never comes to rest";
+    return machine.engine().stats().file_bytes;
+  }
+  // Without the file, or with the bit at `offset` flipped.
+  void Strike(std::string_view prefix, std::optional<uint64_t> offset) {
+    for (const std::string& name : machine.disk().DurableNames()) {
+      if (!name.starts_with(prefix)) continue;
+      offset.has_value() ? machine.disk().FlipBit(name, *offset, 0).IgnoreError()
+                         : machine.disk().LoseFile(name, false);
+    }
+  }
+  int64_t CountFiles(std::string_view prefix) {
+    return std::ranges::count_if(*machine.disk().Mount()->List(),
+                                 [&](const std::string& name) { return name.starts_with(prefix); });
+  }
+
+  EngineMachine machine;
+};
+
+class OnAFullDisk : public testing::TestWithParam<Engine> {};
+
+TEST_P(OnAFullDisk, DroppedObjectsComeBackThoughTheyShareTheirFiles) {
+  Filled filled(GetParam());
+  filled.Fill(100, 40);
+  GetParam().run_short_of_room(filled.machine.engine());
+  const uint64_t full = filled.BytesAtRest();
+  for (uint64_t i = 0; i < 100; ++i) {
+    if (i % 4 != 0) CHECK(filled.machine.engine().Drop(NameOf(i)).ok());
+  }
+  EXPECT_LT(filled.BytesAtRest(), full / 2);
+}
+
+TEST_P(OnAFullDisk, ADeletedRangeComesBackThoughItsObjectIsLargerThanTheRoom) {
+  Filled filled(GetParam());
+  filled.Fill(1, 4'000);
+  filled.machine.disk().set_free_bytes(100'000);
+  GetParam().run_short_of_room(filled.machine.engine());
+  const uint64_t full = filled.BytesAtRest();
+  filled.Apply(NameOf(0), {Kind::kDeleteRange, NameOf(0), NameOf(3'900)});
+  EXPECT_LT(filled.BytesAtRest(), full / 2);
+  std::string value;
+  EXPECT_TRUE(filled.machine.engine().Get(NameOf(0), NameOf(3'900), &value).value_or(false));
+}
+
+TEST_P(OnAFullDisk, ItComesToRest) {
+  Filled filled(GetParam());
+  GetParam().run_short_of_room(filled.machine.engine());
+  filled.Fill(20, 100);
+}
+
+INSTANTIATE_TEST_SUITE_P(Engines, OnAFullDisk, testing::Values(Bitcask(), Lsm(), MainDelta()),
+                         [](const auto& one) { return one.param.fixture.name; });
+
+TEST(WithRoom, MainDeltaGivesADeletedRangeBack) {
+  Filled filled(MainDelta());
+  filled.Fill(1, 4'000);
+  const uint64_t full = filled.BytesAtRest();
+  filled.Apply(NameOf(0), {Kind::kDeleteRange, NameOf(10), ""});
+  EXPECT_LT(filled.BytesAtRest(), full / 2);
+}
+
+TEST(WithRoom, BitcaskGivesDroppedObjectsBack) {
+  Filled filled(Bitcask());
+  filled.Fill(8, 500);
+  const uint64_t full = filled.BytesAtRest();
+  for (uint64_t i = 1; i < 8; ++i) CHECK(filled.machine.engine().Drop(NameOf(i)).ok());
+  EXPECT_LT(filled.BytesAtRest(), full / 2);
+}
+
+// Each read of the object has to pass all that are left.
+TEST(WithRoom, LsmGetsRidOfManyDeletedRanges) {
+  Filled filled(Lsm());
+  filled.Fill(1, 1'000);
+  const uint64_t full = filled.BytesAtRest();
+  for (uint64_t i = 0; i < 1'000; i += 10)
+    filled.Apply(NameOf(0), {Kind::kDeleteRange, NameOf(i), NameOf(i + 9)});
+  EXPECT_LT(filled.BytesAtRest(), full * 2 / 3);
+}
+
+// Each group costs a sync. Otherwise the engine would fall behind for ever, in memory.
+TEST(OnASlowDisk, WhatComesDuringOneSyncIsOneGroup) {
+  Filled filled(EngineOf<BitcaskEngine>(BitcaskFixture([](uint64_t) {
+    BitcaskOptions options;
+    options.flush_bytes = 1'000;
+    return options;
+  })));
+  filled.Fill(1, 1);
+  filled.machine.disk().StallUntil(Instant() + Seconds(1'000));
+  const uint64_t syncs = filled.machine.disk().counters().syncs;
+  filled.Apply("o", {Kind::kPut, "one", std::string(1'000, 'v')});
+  filled.machine.RunSome(2);
+  for (int i = 0; i < 6; ++i) filled.Apply("o", {Kind::kPut, "one", std::string(1'000, 'v')});
+  CHECK(filled.machine.Flush().ok());
+  EXPECT_EQ(filled.machine.disk().counters().syncs - syncs, 2u);
+}
+
+TEST(Quarantine, HasTheTablesOfAnLsmTreeWhoseManifestsAreDamaged) {
+  Filled filled(Lsm());
+  filled.Fill(4, 500);
+  filled.machine.Crash();
+  const int64_t files = filled.CountFiles("lsm-") - filled.CountFiles("lsm-manifest-new");
+  filled.Strike("lsm-manifest-", 50);
+  ASSERT_TRUE(filled.machine.Open().ok() && filled.machine.Settle());
+  EXPECT_EQ(filled.CountFiles("damaged-lsm-"), files);
+}
+
+TEST(Quarantine, HasTheMainFilesOfALostDeltaLog) {
+  Filled filled(MainDelta());
+  filled.Fill(4, 500);
+  filled.machine.Crash();
+  const int64_t files = filled.CountFiles("md-main-");
+  filled.Strike("md-log-", std::nullopt);
+  ASSERT_TRUE(filled.machine.Open().ok() && filled.machine.Settle());
+  EXPECT_EQ(filled.CountFiles("damaged-md-main-"), files);
+}
+
+TEST(Quarantine, HasSegmentsOfBitcaskInWhichAStartHasFoundDamage) {
+  Filled filled(Bitcask());
+  filled.Fill(1, 200);
+  filled.machine.Crash();
+  filled.Strike("bitcask-hint-", std::nullopt);
+  filled.Strike("bitcask-0", 200);
+  ASSERT_TRUE(filled.machine.Open().ok() && filled.machine.Settle());
+  EXPECT_GT(filled.CountFiles("damaged-bitcask-"), 0);
+}
+
+}  // namespace
+}  // namespace paxosstore::storage
