@@ -47,6 +47,13 @@ struct Sighting {
   friend bool operator==(const Sighting&, const Sighting&) = default;
 };
 
+// See net/transport/founding.h.
+struct FoundingId {
+  uint64_t number = 0;  // 0: an older program
+  bool is_settled = false;
+  friend bool operator==(const FoundingId&, const FoundingId&) = default;
+};
+
 // The identity of the sender: the first packet in each direction.
 struct Hello {
   uint64_t cluster = 0;
@@ -61,6 +68,7 @@ struct Hello {
   // That the sender knows the cluster's secret: net/transport/cluster_secret.h.
   std::string challenge = {};
   std::vector<std::string> proofs = {};
+  FoundingId founding = {};
   friend bool operator==(const Hello&, const Hello&) = default;
 };
 

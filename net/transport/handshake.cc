@@ -1,6 +1,7 @@
 #include "net/transport/handshake.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/base/codec.h"
 
@@ -21,6 +22,17 @@ uint64_t Fnv1a(std::string_view bytes) {
 }
 
 }  // namespace
+
+Hello Identity::ToRefusal(std::string why) const {
+  Hello hello{cluster,          self,       shard, incarnation, std::move(why), process,
+              kProtocolVersion, reads_upto, place};
+  if (founding != nullptr) hello.founding = founding->id();
+  return hello;
+}
+
+std::string Identity::Meet(const Hello& hello) const {
+  return founding == nullptr ? "" : founding->Meet(hello.node, hello.founding);
+}
 
 Hello Identity::ToChallenge() const {
   Hello hello = ToHello();

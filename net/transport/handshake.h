@@ -11,6 +11,7 @@
 #include "core/base/ids.h"
 #include "core/wire/codec.h"
 #include "net/transport/cluster_secret.h"
+#include "net/transport/founding.h"
 
 namespace paxosstore::net {
 
@@ -26,14 +27,14 @@ struct Identity {
   ClusterSecret secret = {};
   // Nodes of the cluster may connect of which this one has not heard (TcpNetwork::SetPeers).
   bool members_change = false;
+  Founding* founding = nullptr;  // outlives all connections; null: as an older program
 
   Hello ToHello() const { return ToRefusal({}); }
   Hello ToChallenge() const;
   Hello ToProof(Role mine, const Greetings& greetings) const;
-  Hello ToRefusal(std::string why) const {
-    return {cluster,          self,       shard, incarnation, std::move(why), process,
-            kProtocolVersion, reads_upto, place};
-  }
+  Hello ToRefusal(std::string why) const;
+  // For the first hello of a node that has proved itself: why it has to be refused, if so.
+  std::string Meet(const Hello& hello) const;
 };
 
 // Equal on two nodes if and only if their configurations name the same cluster, members and shards.

@@ -133,6 +133,7 @@ void Incoming::Shake(Connection& connection, const Hello& hello) {
                 : me_.secret.UnprovenFault(connection.link->OnLoopback());
   }
   const Hello& first = challenged.has_value() ? challenged->dialler : hello;
+  if (fault.empty()) fault = me_.Meet(first);
   if (fault.empty()) fault = TwinFault(first);
   if (!fault.empty()) return Refuse(connection, fault, "this node says: " + fault);
   Welcome(connection, first);

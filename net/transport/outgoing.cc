@@ -60,7 +60,8 @@ void Outgoing::LookUp() {
   if (lookup_.running()) return;
   lookup_.Start(places_.now().host, port(), [this](Endpoints found, const std::string& error) {
     const bool waited_for = addresses_.empty();
-    if (!found.empty()) addresses_ = std::move(found);
+    if (!found.empty() && !std::ranges::is_permutation(found, addresses_))
+      addresses_ = std::move(found);
     if (!waited_for || state_ == State::kStopped) return;
     if (addresses_.empty()) return GiveUp("cannot resolve " + places_.now().host + ": " + error);
     if (state_ == State::kDialling) return Connect();
@@ -103,6 +104,7 @@ void Outgoing::OnPacket(Link& link, DecodedPacket& packet) {
     }
     fault = me_.secret.UnprovenFault(link.OnLoopback());
   }
+  if (fault.empty()) fault = me_.Meet(greetings_.listener);
   if (fault.empty() && context_.twin_fault) fault = context_.twin_fault(greetings_.listener);
   if (fault.empty()) return ComeUp();
   ++context_.stats->refusals;
@@ -141,6 +143,8 @@ void Outgoing::GiveUp(std::string_view reason) {
   dialling_.reset();
   if (link_ != nullptr) std::exchange(link_, nullptr)->Close();
   if (!was_up && places_.TryOther()) addresses_.clear();
+  // One that is silent takes all the time of an attempt, so each address comes first in turn.
+  if (!was_up && !addresses_.empty()) std::ranges::rotate(addresses_, addresses_.begin() + 1);
   timer_ = context_.executor->After(NextWait(), [this] { Dial(); });
   if (was_up && context_.broken) context_.broken(node_);
 }

@@ -39,7 +39,7 @@ class Moves(MachinesTest):
     def replicas_on_disk(self, node):
         data = self.nodes.data(node)
         folders = [os.path.join(data, name) for name in os.listdir(data) if name.startswith("shard-")]
-        return sum(bool(set(os.listdir(folder)) - {"LOCK", "route"}) for folder in folders)
+        return sum(bool(set(os.listdir(folder)) - {"LOCK", "OWNER", "route"}) for folder in folders)
 
     def keys_at(self, *nodes):
         return [int(re.search(r"\nkeys:(\d+)", self.nodes.ask(node, ("INFO",))[0])[1]) for node in nodes]

@@ -147,6 +147,26 @@ TEST_F(TransportTest, SilentNameServersHoldUpNothingThatIsKnown) {
   names_are_answered = true;
 }
 
+Endpoints TwoAddresses(const std::string&, uint16_t port, std::string*) {
+  return {{boost::asio::ip::make_address("127.0.0.2"), port},
+          {boost::asio::ip::make_address("127.0.0.1"), port}};
+}
+
+TEST_F(TransportTest, TheSecondAddressOfANameIsTriedIfTheFirstIsSilent) {
+  TcpNetworkOptions options;
+  options.outgoing.look_up = TwoAddresses;
+  options.outgoing.attempt_timeout = Milliseconds(200);
+  Endpoint a(&loop_, 1, options), b(&loop_, 2);
+  for (Endpoint* each : {&a, &b}) each->Listen();
+  const uint16_t port = b.network->port();
+  boost::asio::io_context never_run;
+  const boost::asio::ip::tcp::acceptor silent(never_run, TwoAddresses("", port, nullptr)[0]);
+  a.network->Start(a.me, {{NodeId(2), "both", port}});
+  b.network->Start(b.me, {a.address()});
+  EXPECT_TRUE(RunUntil(loop_, [&] { return a.network->peers_up() == 1; })) << a.lines.str();
+  EXPECT_TRUE(a.Logged("no answer in time"));
+}
+
 TEST_F(TransportTest, TwoProcessesOfOneNodeAreToldSo) {
   Endpoint a(&loop_, 1), one(&loop_, 2), other(&loop_, 2);
   one.me.process = 1;

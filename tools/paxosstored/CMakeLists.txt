@@ -6,7 +6,8 @@ paxosstore_library(paxosstored_config
 paxosstore_commit(paxosstored_commit)
 paxosstore_library(paxosstored_version SOURCES version.cc LINK storage_log paxosstored_commit)
 target_compile_definitions(paxosstored_version PUBLIC PAXOSSTORE_VERSION="${PROJECT_VERSION}")
-paxosstore_library(paxosstored_identity SOURCES data_identity.cc folder_format.cc LINK paxosstored_config storage_log spdlog::spdlog)
+paxosstore_library(paxosstored_identity SOURCES data_identity.cc folder_format.cc shard_owner.cc small_file.cc
+  LINK paxosstored_config storage_log spdlog::spdlog)
 paxosstore_library(paxosstored_node
   SOURCES address_book.cc node.cc shard_host.cc shard_news.cc shard_peers.cc
   LINK core_forward core_replica net_loop net_server net_transport paxosstored_config paxosstored_identity paxosstored_version storage storage_posix

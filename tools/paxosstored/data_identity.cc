@@ -1,13 +1,6 @@
 #include "tools/paxosstored/data_identity.h"
 
-#include <fcntl.h>
-#include <unistd.h>
-
-#include <cerrno>
-#include <cstring>
 #include <filesystem>
-#include <fstream>
-#include <iterator>
 #include <optional>
 #include <regex>
 #include <sstream>
@@ -16,6 +9,7 @@
 #include "absl/strings/numbers.h"
 #include "core/base/status_macros.h"
 #include "storage/log/file_format.h"
+#include "tools/paxosstored/small_file.h"
 
 namespace paxosstore {
 namespace {
@@ -44,11 +38,6 @@ std::string Whose(const DataIdentity& of) {
          members + ", shards " + std::to_string(of.shards);
 }
 
-std::string Whose(const NodeConfig& config) {
-  return Whose(DataIdentity{config.self, config.cluster, config.FoundersByZone(), config.shards,
-                            config.FoundedInZones(), config.groups});
-}
-
 std::string TextOf(const std::string& whose, uint32_t format) {
   return whose + std::string(kFormatWords) + std::to_string(format) + "\n";
 }
@@ -63,35 +52,12 @@ Identity Parse(std::string text) {
   return identity;
 }
 
-std::optional<std::string> Read(const std::string& path) {
-  std::ifstream in(path, std::ios::binary);
-  if (!in) return std::nullopt;
-  return std::string(std::istreambuf_iterator<char>(in), {});
-}
-
-absl::Status Error(const std::string& what, const std::string& path) {
-  return absl::UnavailableError(what + " " + path + ": " + std::strerror(errno));
-}
-
-absl::Status Sync(const std::string& path, int flags) {
-  const int fd = ::open(path.c_str(), flags | O_CLOEXEC);
-  if (fd < 0) return Error("cannot open", path);
-  const int synced = ::fsync(fd);
-  ::close(fd);
-  return synced == 0 ? absl::OkStatus() : Error("cannot sync", path);
-}
-
-// Whole or not at all, whenever the power fails.
-absl::Status Write(const std::string& folder, const std::string& text) {
-  const std::string path = folder + "/" + kFile;
-  const std::string draft = path + ".new";
-  std::ofstream out(draft, std::ios::binary | std::ios::trunc);
-  out << text;
-  out.close();
-  if (!out) return Error("cannot write", draft);
-  RETURN_IF_ERROR(Sync(draft, O_RDONLY));
-  if (::rename(draft.c_str(), path.c_str()) != 0) return Error("cannot rename", draft);
-  return Sync(folder, O_RDONLY | O_DIRECTORY);
+bool HasShardFolder(const std::string& folder) {
+  std::error_code error;
+  for (const auto& entry : std::filesystem::directory_iterator(folder, error)) {
+    if (entry.path().filename().string().starts_with("shard-")) return true;
+  }
+  return false;
 }
 
 // A cluster's name may hold anything, so it ends where the rest fits.
@@ -121,9 +87,14 @@ std::optional<DataIdentity> ParseWhose(const std::string& text) {
 
 }  // namespace
 
+std::string Whose(const NodeConfig& config) {
+  return Whose(DataIdentity{config.self, config.cluster, config.FoundersByZone(), config.shards,
+                            config.FoundedInZones(), config.groups});
+}
+
 absl::Status CheckFormatIsKnown(const std::string& folder) {
   const std::string path = folder + "/" + kFile;
-  const uint32_t format = Parse(Read(path).value_or("")).format;
+  const uint32_t format = Parse(ReadSmallFile(path).value_or("")).format;
   if (format <= storage::kDataFormat) return absl::OkStatus();
   return absl::FailedPreconditionError(path + ": the folder is of data format " +
                                        std::to_string(format) + "; use the program that wrote it");
@@ -131,7 +102,7 @@ absl::Status CheckFormatIsKnown(const std::string& folder) {
 
 absl::StatusOr<DataIdentity> ReadDataIdentity(const std::string& folder) {
   const std::string path = folder + "/" + kFile;
-  const std::optional<std::string> text = Read(path);
+  const std::optional<std::string> text = ReadSmallFile(path);
   std::optional<DataIdentity> identity;
   if (text.has_value()) identity = ParseWhose(Parse(*text).whose);
   if (identity.has_value()) return *std::move(identity);
@@ -139,22 +110,22 @@ absl::StatusOr<DataIdentity> ReadDataIdentity(const std::string& folder) {
 }
 
 absl::Status WriteDataIdentity(const std::string& folder, const DataIdentity& identity) {
-  return Write(folder, TextOf(Whose(identity), storage::kDataFormat));
+  return WriteSmallFile(folder, kFile, TextOf(Whose(identity), storage::kDataFormat));
 }
 
 absl::StatusOr<uint32_t> ClaimDataFolder(const NodeConfig& config) {
   const std::string path = config.data_dir + "/" + kFile;
   const std::string ours = Whose(config);
   const std::string text_if_new = TextOf(ours, storage::kOldestWrittenDataFormat);
-  std::optional<std::string> text = Read(path);
+  std::optional<std::string> text = ReadSmallFile(path);
   if (!text.has_value()) {
-    if (std::filesystem::exists(config.data_dir + "/shard-0")) {
+    if (HasShardFolder(config.data_dir)) {
       return absl::FailedPreconditionError(
           "data folder " + config.data_dir + " holds data but no file " + kFile +
           ", which says whose it is: put that file back, or use another folder");
     }
-    RETURN_IF_ERROR(Write(config.data_dir, text_if_new));
-    text = Read(path);
+    RETURN_IF_ERROR(WriteSmallFile(config.data_dir, kFile, text_if_new));
+    text = ReadSmallFile(path);
   }
   const Identity theirs = Parse(text.value_or("nobody"));
   if (!ParseWhose(theirs.whose).has_value()) {
@@ -180,7 +151,7 @@ absl::StatusOr<uint32_t> ClaimDataFolder(const NodeConfig& config) {
 }
 
 absl::Status SetDataFormat(const NodeConfig& config, uint32_t format) {
-  return Write(config.data_dir, TextOf(Whose(config), format));
+  return WriteSmallFile(config.data_dir, kFile, TextOf(Whose(config), format));
 }
 
 }  // namespace paxosstore

@@ -31,6 +31,8 @@ struct DataIdentity {
   Placement MakePlacement() const { return Placement::Of(members, shards, groups); }
   friend bool operator==(const DataIdentity&, const DataIdentity&) = default;
 };
+// As the identity says it: "node 1 of cluster 'shop', members 1 2 3, shards 2".
+std::string Whose(const NodeConfig& config);
 // Reads the identity of a folder with data of any format. FailedPrecondition if there is none.
 [[nodiscard]] absl::StatusOr<DataIdentity> ReadDataIdentity(const std::string& folder);
 // FailedPrecondition if the identity names a data format that is newer than this program.

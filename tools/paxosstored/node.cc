@@ -12,6 +12,7 @@
 
 #include "core/base/status_macros.h"
 #include "tools/paxosstored/data_identity.h"
+#include "tools/paxosstored/small_file.h"
 #include "tools/paxosstored/version.h"
 
 namespace paxosstore {
@@ -70,8 +71,8 @@ void Node::MakeHosts() {
                              [this, shard](const Configuration& now) {
                                home().Post([this, shard, now] { OnMembers(shard, now); });
                              }};
-    hosts_[shard.value()] = std::make_unique<ShardHost>(
-        &config_, &placement_, shard, loops_[i % threads].get(), log_, std::move(events));
+    hosts_[shard.value()] = std::make_unique<ShardHost>(&config_, shard, loops_[i % threads].get(),
+                                                        log_, std::move(events));
   }
   shards_.first = shards.front();
   hosts_[shards_.first.value()]->network().OnMoved(
@@ -86,7 +87,11 @@ absl::Status Node::Prepare() {
                                   error.message());
   }
   RETURN_IF_ERROR(data_format_.ClaimFolder());
-  for (const auto& host : hosts_) RETURN_IF_ERROR(host->Prepare());
+  const bool has_started = std::filesystem::exists(config_.data_dir + "/" + kStartedFile, error);
+  for (uint32_t s = 0; s < hosts_.size(); ++s)
+    RETURN_IF_ERROR(hosts_[s]->Prepare({config_.self, ShardId(s), &placement_}, has_started));
+  if (!has_started)
+    WriteSmallFile(config_.data_dir, kStartedFile, "").IgnoreError();  // a full disk
   log_->info("paxosstored {}: node {} of cluster '{}', {} nodes, {} shard(s), data in {}",
              FullVersion(), config_.self.value(), config_.cluster, config_.nodes.size(),
              hosts_.size(), config_.data_dir);

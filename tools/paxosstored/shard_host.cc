@@ -21,28 +21,29 @@ constexpr Duration kTimeToMeet = Milliseconds(500);
 
 }  // namespace
 
-ShardHost::ShardHost(const NodeConfig* config, const Placement* placement, ShardId shard,
-                     net::AsioExecutor* loop, std::shared_ptr<spdlog::logger> log, Events events)
+ShardHost::ShardHost(const NodeConfig* config, ShardId shard, net::AsioExecutor* loop,
+                     std::shared_ptr<spdlog::logger> log, Events events)
     : config_(config),
-      first_route_{config->self, shard, placement},
       loop_(loop),
       news_(shard, config->data_dir + "/shard-" + ToString(shard), log),
       events_(std::move(events)),
-      network_(&loop->context(), loop, &random_, log, config->network) {
-  for (const NodeConfig::Node& node : config->nodes) first_route_.zones[node.id] = node.zone;
-}
+      owner_(config, news_.folder(), [this](const std::string& line) { news_.Warn(line); }),
+      network_(&loop->context(), loop, &random_, log, config->network) {}
 
-absl::Status ShardHost::Prepare() {
+absl::Status ShardHost::Prepare(Route first, bool had_folder) {
+  for (const NodeConfig::Node& node : config_->nodes) first.zones[node.id] = node.zone;
+  RETURN_IF_ERROR(owner_.Look(had_folder));
   ASSIGN_OR_RETURN(disk_, storage::PosixDisk::Open(news_.folder(), loop_));
   if (absl::Status known = storage::CheckFormats(disk_.get()); !known.ok()) {
     return storage::WithFile(news_.folder(), known);
   }
+  RETURN_IF_ERROR(owner_.Claim(first.shard, *first.placement, random_.Next(Draw::kKnob)));
   const auto on_members = [this](const Configuration& now) {
     news_.OnMembers(now);
     FollowRoute();
     events_.members(now);
   };
-  router_.emplace(first_route_, Router::Context{&clock_, loop_, &network_, &random_, disk_.get()},
+  router_.emplace(first, Router::Context{&clock_, loop_, &network_, &random_, disk_.get()},
                   config_->shard,
                   Tenancy::Hooks{[this] { OpenStore(); }, [this] { CloseStore(); }, on_members,
                                  [this] { return network_.Reachable(); }, storage::IsStoreFile});
@@ -113,7 +114,7 @@ void ShardHost::OnStoreOpen(absl::Status status) {
                          stores_.engine.get(),
                          nullptr,
                          [this](absl::Status why) { events_.failed(std::move(why)); }};
-  context.may_found = !config_->joins;
+  context.may_found = owner_.may_found();
   shard_ = std::make_unique<Shard>(router_->tenancy().Complete(std::move(context)), config_->shard);
   router_->tenancy().Attach(shard_.get());
   reach_.Look(router_->tenancy(), /*has_met=*/false);
@@ -151,8 +152,10 @@ void ShardHost::WatchNews() {
 
 void ShardHost::Connect(Incarnation incarnation) {
   is_connected_ = true;
-  network_.Start(IdentityOf(*config_, route().shard, incarnation, random_.Next(Draw::kKnob) | 1),
-                 {});
+  net::Identity me =
+      IdentityOf(*config_, route().shard, incarnation, random_.Next(Draw::kKnob) | 1);
+  me.founding = owner_.founding();
+  network_.Start(me, {});
   FollowRoute();
   WatchVoters(0, clock_.Now());
   WatchNews();

@@ -20,6 +20,7 @@
 #include "storage/stores.h"
 #include "tools/paxosstored/config.h"
 #include "tools/paxosstored/shard_news.h"
+#include "tools/paxosstored/shard_owner.h"
 
 namespace paxosstore {
 
@@ -38,14 +39,14 @@ class ShardHost {
   };
 
   // All pointers must outlive the host. Make and destroy it while the loop is not running.
-  ShardHost(const NodeConfig* config, const Placement* placement, ShardId shard,
-            net::AsioExecutor* loop, std::shared_ptr<spdlog::logger> log, Events events);
+  ShardHost(const NodeConfig* config, ShardId shard, net::AsioExecutor* loop,
+            std::shared_ptr<spdlog::logger> log, Events events);
   ShardHost(const ShardHost&) = delete;
   ShardHost& operator=(const ShardHost&) = delete;
 
   // Locks the data folder, checks that its formats are known, and takes the port. Call this before
-  // the loop runs.
-  [[nodiscard]] absl::Status Prepare();
+  // the loop runs. `first`: the route as it was founded. `had_folder`: at an earlier start.
+  [[nodiscard]] absl::Status Prepare(Route first, bool had_folder);
 
   // These may be called from any thread. Start recovers the store, if there is one, and then
   // serves.
@@ -70,7 +71,6 @@ class ShardHost {
   const Route& route() { return router_->tenancy().route(); }
 
   const NodeConfig* const config_;
-  Route first_route_;
   net::AsioExecutor* const loop_;
   ShardNews news_;
   Events events_;
@@ -81,6 +81,7 @@ class ShardHost {
   net::SystemClock clock_;
   net::SystemRandom random_;
   std::unique_ptr<storage::PosixDisk> disk_;
+  ShardOwner owner_;
   net::TcpNetwork network_;
   net::Reach reach_{&network_};
   std::optional<Router> router_;

@@ -26,6 +26,8 @@ void ShardNews::OnOpened(const EntryStore& store, bool is_member, Instant now) {
   }
 }
 
+void ShardNews::Warn(const std::string& line) { log_->warn("shard {}: {}", shard_, line); }
+
 void ShardNews::OnMembers(const Configuration& now) {
   log_->info("shard {}: the members are those of {}", shard_, ToString(now));
 }
@@ -42,6 +44,11 @@ void ShardNews::Look(const ShardStats& now) {
         shard_, folder_);
   } else if (before_.disk_full && !now.disk_full) {
     log_->info("shard {}: the disk has room again", shard_);
+  }
+  if (now.shards_stalled > before_.shards_stalled) {
+    log_->error("shard {}: no write to {} ends: this node casts no votes", shard_, folder_);
+  } else if (now.shards_stalled < before_.shards_stalled) {
+    log_->info("shard {}: the disk answers again", shard_);
   }
   if (now.quarantine_files > before_.quarantine_files) {
     log_->warn(

@@ -24,6 +24,7 @@ class ShardNews {
 
   const std::string& folder() const { return folder_; }
 
+  void Warn(const std::string& line);
   void OnOpening(Instant now) { opening_since_ = now; }
   // `is_member`: as far as the node knows.
   void OnOpened(const EntryStore& store, bool is_member, Instant now);

@@ -1,0 +1,125 @@
+#!/usr/bin/env python3
+"""usage: wrong_folders_test.py PATH/TO/paxosstored
+
+Folders and files in the wrong place. Each of these has once replaced or lost what clients had written.
+"""
+
+import os
+import pathlib
+import shutil
+import sys
+import tempfile
+import time
+import unittest
+
+sys.dont_write_bytecode = True
+HERE = os.path.dirname(os.path.abspath(__file__))
+sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
+
+from live.resp import RespError  # noqa: E402
+from patience import PATIENCE  # noqa: E402
+from real_nodes import RealNodes  # noqa: E402
+
+
+class WrongFolders(unittest.TestCase):
+    binary = None
+
+    def cluster(self, value, times=1, name="shop", count=3):
+        """Stopped nodes, on which k was written so many times."""
+        folder = tempfile.TemporaryDirectory(prefix="wrong-folders-")
+        self.addCleanup(folder.cleanup)
+        nodes = RealNodes(self.binary, folder.name, name, 'store { segment_size: "1MiB" }', count)
+        self.addCleanup(nodes.end)
+        nodes.start(*nodes.numbers)
+        for _ in range(times):
+            nodes.ask(1, ("SET", "k", value))
+        nodes.stop(*nodes.numbers)
+        return nodes
+
+    @staticmethod
+    def shard(nodes, number):
+        return pathlib.Path(nodes.data(number), "shard-0")
+
+    def await_log(self, nodes, number, words):
+        deadline = time.monotonic() + PATIENCE
+        while words not in nodes.log(number):
+            self.assertLess(time.monotonic(), deadline, nodes.log(number))
+            time.sleep(0.05)
+
+    def assert_refuses(self, nodes, number, words):
+        nodes.start(number)
+        self.assertEqual(nodes.running[number].wait(PATIENCE), 1)
+        self.assertIn(words, nodes.log(number))
+
+    def test_a_folder_of_an_earlier_cluster_of_the_same_name_is_refused(self):
+        nodes, earlier = self.cluster("new"), self.cluster("old", times=5)
+        shutil.rmtree(nodes.data(3))
+        shutil.copytree(earlier.data(3), nodes.data(3))
+        nodes.start(1, 2, 3)
+        for number in (1, 3):
+            self.await_log(nodes, number, "another cluster with the same name")
+        self.assertEqual(nodes.ask(2, ("GET", "k"), ("SET", "k", "newer")), ["new", "OK"])
+        nodes.stop(3)
+        shutil.rmtree(nodes.data(3))
+        nodes.start(3)
+        self.assertEqual(nodes.ask(3, ("GET", "k")), ["newer"])
+
+    def test_the_folder_of_a_shard_of_another_node_is_refused(self):
+        nodes = self.cluster("v")
+        shutil.rmtree(self.shard(nodes, 3))
+        shutil.copytree(self.shard(nodes, 1), self.shard(nodes, 3))
+        self.assert_refuses(nodes, 3, "the folder is that of shard 0 of node 1 of cluster 'shop'")
+
+    def test_a_file_of_another_log_is_refused(self):
+        nodes, other = self.cluster("own"), self.cluster("foreign", times=5, name="other")
+        shutil.copy(self.shard(other, 1) / "log-000001", self.shard(nodes, 1))
+        self.assert_refuses(nodes, 1, "different logs: (log-000001) and (log-000002")
+
+    def test_missing_folders_of_a_shard_found_nothing(self):
+        nodes = self.cluster("v")
+        for number in nodes.numbers:
+            self.shard(nodes, number).rename(pathlib.Path(nodes.folder, f"unmounted-{number}"))
+        for _ in range(2):
+            nodes.start(1, 2, 3)
+            for number in nodes.numbers:
+                nodes.ask(number, ("PING",))
+            time.sleep(1)
+            self.assertIsInstance(nodes.try_once(1, ("GET", "k"))[0], RespError)
+            nodes.stop(1, 2, 3)
+        for number in nodes.numbers:
+            shutil.rmtree(self.shard(nodes, number))
+            pathlib.Path(nodes.folder, f"unmounted-{number}").rename(self.shard(nodes, number))
+        nodes.start(1, 2, 3)
+        self.assertEqual(nodes.ask(1, ("GET", "k")), ["v"])
+
+    def test_one_missing_folder_of_a_shard_is_filled_again(self):
+        nodes = self.cluster("v")
+        shutil.rmtree(self.shard(nodes, 1))
+        nodes.start(1, 2, 3)
+        self.assertEqual(nodes.ask(1, ("GET", "k")), ["v"])
+
+    def test_a_single_node_does_not_start_without_it(self):
+        nodes = self.cluster("v", count=1)
+        shutil.rmtree(self.shard(nodes, 1))
+        self.assert_refuses(nodes, 1, "shard-0 is missing or empty")
+        os.remove(os.path.join(nodes.data(1), "STARTED"))
+        nodes.start(1)
+        self.assertEqual(nodes.ask(1, ("GET", "k")), [None])
+
+    def test_only_its_own_files_leave_the_quarantine(self):
+        nodes = self.cluster("v")
+        others = [self.shard(nodes, 1) / name for name in ("damaged-notes.txt", "damaged-log-000001.tar.gz", "damaged-log-1")]
+        own = self.shard(nodes, 1) / "damaged-log-000001.2"
+        for file in (*others, own):
+            file.write_text("evidence", encoding="utf-8")
+        nodes.start(1, 2, 3)
+        deadline = time.monotonic() + PATIENCE
+        while own.exists():
+            self.assertLess(time.monotonic(), deadline)
+            time.sleep(0.05)
+        self.assertEqual(sorted(self.shard(nodes, 1).glob("damaged-*")), sorted(others))
+
+
+if __name__ == "__main__":
+    WrongFolders.binary = sys.argv.pop(1)
+    unittest.main()
