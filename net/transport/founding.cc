@@ -1,15 +1,8 @@
 #include "net/transport/founding.h"
 
 #include <algorithm>
-#include <utility>
 
 namespace paxosstore::net {
-
-Founding::Founding(NodeId self, FoundingId own, const std::vector<NodeId>& founders,
-                   absl::AnyInvocable<void(FoundingId)> keep)
-    : id_(own), keep_(std::move(keep)) {
-  for (const NodeId node : founders) proposals_[node] = node == self ? own.number : 0;
-}
 
 std::string Founding::Meet(NodeId node, FoundingId its) {
   if (id_.is_settled) {
@@ -17,14 +10,15 @@ std::string Founding::Meet(NodeId node, FoundingId its) {
     return "its data is of another cluster with the same name, founded at another time; move the "
            "data folders of the wrong one away";
   }
-  if (its.is_settled) {
-    Settle(its.number);
-  } else if (const auto founder = proposals_.find(node); founder != proposals_.end()) {
-    founder->second = its.number;
-    if (std::ranges::none_of(proposals_, [](const auto& one) { return one.second == 0; }))
-      Settle(proposals_.begin()->second);
-  }
+  if (its.is_settled) Settle(its.number);
+  has_none_[node] = its.number != 0;
   return {};
+}
+
+void Founding::SettleAmong(const std::vector<NodeId>& members) {
+  if (id_.is_settled || members.empty() || members.front() != self_) return;
+  const auto has_none = [this](NodeId node) { return node == self_ || has_none_[node]; };
+  if (std::ranges::all_of(members, has_none)) Settle(id_.number);
 }
 
 void Founding::Settle(uint64_t number) {

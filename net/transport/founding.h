@@ -4,15 +4,16 @@
 // mounted. If one folder of the earlier cluster took part in it, its entries would pass for chosen
 // ones and replace what clients have written since. So each founding of a shard has a random id.
 //
-// A node with an empty folder proposes an id. It takes a settled id from whoever has one. If it has
-// met all founders and none has one, it settles on the proposal of the first founder. Nodes whose
-// settled ids differ refuse each other. Older programs have no id, and are never refused.
+// Only the first member makes one: when it votes, and has met all others, and none of them has one.
+// Everybody else takes it from whoever has it, and tells it on. Nodes whose ids differ refuse each
+// other. Older programs have no id, and are never refused.
 #ifndef PAXOSSTORE_NET_TRANSPORT_FOUNDING_H_
 #define PAXOSSTORE_NET_TRANSPORT_FOUNDING_H_
 
 #include <cstdint>
 #include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "absl/functional/any_invocable.h"
@@ -23,20 +24,23 @@ namespace paxosstore::net {
 
 class Founding {
  public:
-  // `own` is durable. `founders`: of the shard; none if this node never takes part in a founding.
-  // `keep` makes the id durable when it is settled.
-  Founding(NodeId self, FoundingId own, const std::vector<NodeId>& founders,
-           absl::AnyInvocable<void(FoundingId)> keep);
+  // `own`: the settled id, or a random number. `keep` makes the id durable when it is settled.
+  Founding(NodeId self, FoundingId own, absl::AnyInvocable<void(FoundingId)> keep)
+      : self_(self), id_(own), keep_(std::move(keep)) {}
 
   const FoundingId& id() const { return id_; }
-  // A node has proved itself. Returns why it has to be refused; empty if it need not.
+  // A node that has proved itself tells this. Returns why it has to be refused; empty if it need
+  // not.
   std::string Meet(NodeId node, FoundingId its);
+  // Call this now and then while this node votes. `members` ascend.
+  void SettleAmong(const std::vector<NodeId>& members);
 
  private:
   void Settle(uint64_t number);
 
+  const NodeId self_;
   FoundingId id_;
-  std::map<NodeId, uint64_t> proposals_;  // by founder; 0: not heard
+  std::map<NodeId, bool> has_none_;  // of those met; false: an older program, which cannot tell
   absl::AnyInvocable<void(FoundingId)> keep_;
 };
 

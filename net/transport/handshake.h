@@ -33,7 +33,7 @@ struct Identity {
   Hello ToChallenge() const;
   Hello ToProof(Role mine, const Greetings& greetings) const;
   Hello ToRefusal(std::string why) const;
-  // For the first hello of a node that has proved itself: why it has to be refused, if so.
+  // For a hello of a node that has proved itself: why it has to be refused, if so.
   std::string Meet(const Hello& hello) const;
 };
 

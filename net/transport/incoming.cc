@@ -108,7 +108,11 @@ void Incoming::OnPacket(Link& link, DecodedPacket& packet) {
     if (connection->challenged.has_value() && packet.messages.empty()) return;  // a heartbeat
     return Refuse(*connection, "it sent something before its hello", "hello expected first");
   }
-  // A hello later on is a refusal: the peer did not like ours.
+  // A hello later on tells of a founding, or is a refusal: the peer did not like ours.
+  if (packet.hello.has_value() && packet.hello->refusal.empty()) {
+    const std::string fault = me_.Meet(*packet.hello);
+    if (!fault.empty()) return Refuse(*connection, fault, "this node says: " + fault);
+  }
   if (packet.hello.has_value() && !packet.hello->refusal.empty()) {
     ++stats_->refusals;
     log_->warn("shard {}: node {} at {} refused this node: {}", me_.shard.value(),

@@ -191,6 +191,10 @@ void Outgoing::Send(const Message& message) {
 }
 
 void Outgoing::Tick(int silent_ticks_max) {
+  if (up() && me_.founding != nullptr && me_.founding->id() != greetings_.dialler.founding) {
+    greetings_.dialler.founding = me_.founding->id();  // it was settled after the handshake
+    link_->SendHello(me_.ToHello());
+  }
   if (std::shared_ptr<Link> link = link_) link->Tick(silent_ticks_max);
 }
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""usage: wrong_folders_test.py PATH/TO/paxosstored
+"""usage: wrong_folders_test.py PATH/TO/paxosstored PATH/TO/paxosctl
 
 Folders and files in the wrong place. Each of these has once replaced or lost what clients had written.
 """
@@ -7,6 +7,7 @@ Folders and files in the wrong place. Each of these has once replaced or lost wh
 import os
 import pathlib
 import shutil
+import subprocess
 import sys
 import tempfile
 import time
@@ -22,7 +23,7 @@ from real_nodes import RealNodes  # noqa: E402
 
 
 class WrongFolders(unittest.TestCase):
-    binary = None
+    binary = paxosctl = None
 
     def cluster(self, value, times=1, name="shop", count=3):
         """Stopped nodes, on which k was written so many times."""
@@ -33,12 +34,23 @@ class WrongFolders(unittest.TestCase):
         nodes.start(*nodes.numbers)
         for _ in range(times):
             nodes.ask(1, ("SET", "k", value))
+        self.await_founding(nodes)
         nodes.stop(*nodes.numbers)
         return nodes
 
     @staticmethod
     def shard(nodes, number):
         return pathlib.Path(nodes.data(number), "shard-0")
+
+    def await_founding(self, nodes):
+        """Until all have the same id."""
+        deadline = time.monotonic() + PATIENCE
+        while True:
+            lines = {(self.shard(nodes, i) / "OWNER").read_text(encoding="utf-8").splitlines()[1] for i in nodes.numbers}
+            if len(lines) == 1 and lines.pop().startswith("founding"):
+                return
+            self.assertLess(time.monotonic(), deadline, lines)
+            time.sleep(0.05)
 
     def await_log(self, nodes, number, words):
         deadline = time.monotonic() + PATIENCE
@@ -63,6 +75,29 @@ class WrongFolders(unittest.TestCase):
         shutil.rmtree(nodes.data(3))
         nodes.start(3)
         self.assertEqual(nodes.ask(3, ("GET", "k")), ["newer"])
+
+    def test_folders_without_an_id_get_one_although_their_nodes_found_nothing(self):
+        nodes = self.cluster("v")
+        nodes.configure("shop", "joins: true")
+        for number in (1, 2):
+            (self.shard(nodes, number) / "OWNER").unlink()  # as those of older programs
+        (self.shard(nodes, 3) / "OWNER").unlink()
+        (self.shard(nodes, 3) / "OWNER").symlink_to("/proc/self/mem")  # cannot be read
+        nodes.start(1, 2, 3)
+        for number in nodes.numbers:
+            self.assertEqual(nodes.ask(number, ("GET", "k")), ["v"])
+        self.await_founding(nodes)
+
+    def test_a_shard_that_is_lost_everywhere_begins_anew_if_the_operator_says_so(self):
+        nodes = self.cluster("v")
+        for number in nodes.numbers:
+            shutil.rmtree(self.shard(nodes, number))
+        nodes.start(1, 2, 3)
+        for number in nodes.numbers:
+            self.await_log(nodes, number, "recover-keys goes on without it")
+            nodes.ask(number, ("PING",))
+        subprocess.run([self.paxosctl, "recover-keys", nodes.config(1), "--yes"], capture_output=True, check=True)
+        self.assertEqual(nodes.ask(1, ("GET", "k")), [None])
 
     def test_the_folder_of_a_shard_of_another_node_is_refused(self):
         nodes = self.cluster("v")
@@ -121,5 +156,5 @@ class WrongFolders(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    WrongFolders.binary = sys.argv.pop(1)
+    WrongFolders.binary, WrongFolders.paxosctl = sys.argv.pop(1), sys.argv.pop(1)
     unittest.main()

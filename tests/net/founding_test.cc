@@ -5,31 +5,42 @@
 namespace paxosstore::net {
 namespace {
 
-constexpr NodeId n1(1), n2(2), n3(3), n4(4);
+constexpr NodeId n1(1), n2(2), n3(3);
 
 struct Node {
-  explicit Node(NodeId self, FoundingId own, const std::vector<NodeId>& founders = {n1, n2, n3})
-      : founding(self, own, founders, [this](FoundingId id) { kept = id; }) {}
+  Node(NodeId self, FoundingId own) : founding(self, own, [this](FoundingId id) { kept = id; }) {}
+
+  bool Settles() {
+    founding.SettleAmong({n1, n2, n3});
+    return founding.id().is_settled;
+  }
 
   FoundingId kept;
   Founding founding;
 };
 
-TEST(Founding, WhoHasMetAllFoundersSettlesOnTheProposalOfTheFirst) {
-  for (const NodeId self : {n2, n4}) {
-    Node node(self, {22});
-    EXPECT_EQ(node.founding.Meet(n1, {11}), "");
-    EXPECT_FALSE(node.founding.id().is_settled) << "node 3 may have the id of an existing cluster";
-    node.founding.Meet(n3, {33});
-    if (self != n2) node.founding.Meet(n2, {22});
-    EXPECT_EQ(node.kept, (FoundingId{11, true}));
-  }
+TEST(Founding, TheFirstMemberSettlesWhenItHasMetAllOthers) {
+  Node node(n1, {11});
+  EXPECT_EQ(node.founding.Meet(n2, {22}), "");
+  EXPECT_FALSE(node.Settles()) << "node 3 may have the id of an existing cluster";
+  node.founding.Meet(n3, {33});
+  EXPECT_TRUE(node.Settles());
+  EXPECT_EQ(node.kept, (FoundingId{11, true}));
+}
+
+// The first may have lost its disk since, and have another number.
+TEST(Founding, NobodyElseDoes) {
+  Node node(n2, {22});
+  node.founding.Meet(n1, {11});
+  node.founding.Meet(n3, {33});
+  EXPECT_FALSE(node.Settles());
 }
 
 TEST(Founding, ANodeThatHasLostItsDiskTakesTheSettledId) {
   Node node(n1, {11});
   node.founding.Meet(n2, {22});
   EXPECT_EQ(node.founding.Meet(n3, {7, true}), "");
+  EXPECT_TRUE(node.Settles());
   EXPECT_EQ(node.kept, (FoundingId{7, true}));
 }
 
@@ -43,18 +54,11 @@ TEST(Founding, OnlySettledIdsThatDifferAreRefused) {
 }
 
 // Its folder may have an id that it cannot tell.
-TEST(Founding, NothingIsSettledWhileAFounderRunsAnOlderProgram) {
+TEST(Founding, NothingIsSettledWhileAMemberRunsAnOlderProgram) {
   Node node(n1, {11});
   node.founding.Meet(n2, {22});
   node.founding.Meet(n3, {});
-  EXPECT_FALSE(node.founding.id().is_settled);
-}
-
-TEST(Founding, ANodeThatJoinsSettlesNothingByItself) {
-  Node node(n1, {11}, {});
-  node.founding.Meet(n2, {22});
-  node.founding.Meet(n3, {33});
-  EXPECT_FALSE(node.founding.id().is_settled);
+  EXPECT_FALSE(node.Settles());
 }
 
 }  // namespace

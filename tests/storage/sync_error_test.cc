@@ -96,6 +96,7 @@ TEST(SyncError, WhicheverSyncFailsNoWriteWaitsForEver) {
   for (uint64_t events = 0; events < 60; ++events) {
     StoreOptions options = SmallOptions();
     options.segment_bytes = 128 << 10;
+    options.spare_segments = 2;
     options.zero_chunk_bytes = 256;
     Machine machine(events, options);
     ASSERT_TRUE(machine.Open().ok());

@@ -37,7 +37,7 @@ absl::Status ShardHost::Prepare(Route first, bool had_folder) {
   if (absl::Status known = storage::CheckFormats(disk_.get()); !known.ok()) {
     return storage::WithFile(news_.folder(), known);
   }
-  RETURN_IF_ERROR(owner_.Claim(first.shard, *first.placement, random_.Next(Draw::kKnob)));
+  RETURN_IF_ERROR(owner_.Claim(first.shard, random_.Next(Draw::kKnob)));
   const auto on_members = [this](const Configuration& now) {
     news_.OnMembers(now);
     FollowRoute();
@@ -170,6 +170,8 @@ void ShardHost::FollowRoute() {
 void ShardHost::WatchVoters(uint32_t connected, Instant since) {
   if (std::exchange(connected, network_.peers_up()) < network_.peers_up()) since = clock_.Now();
   reach_.Look(router_->tenancy(), clock_.Now() - since >= kTimeToMeet);
+  if (shard_ != nullptr && stores_.entries->generations().knows_all)
+    owner_.founding()->SettleAmong(shard_->configuration().Nodes());
   loop_->After(kLookForVoters, [=, this] { WatchVoters(connected, since); });
 }
 

@@ -2,7 +2,6 @@
 
 #include <filesystem>
 #include <regex>
-#include <vector>
 
 #include "absl/strings/str_format.h"
 #include "core/base/crc32c.h"
@@ -40,18 +39,16 @@ absl::Status ShardOwner::Look(bool had_folder) {
   const bool is_empty =
       std::filesystem::is_empty(folder_, error) || error == std::errc::no_such_file_or_directory;
   record_.replaces_lost = had_folder && is_empty;
-  if (!record_.replaces_lost) return absl::OkStatus();
-  if (config_->CountFounders() == 1) {
+  if (record_.replaces_lost && config_->CountFounders() == 1) {
     return absl::FailedPreconditionError(folder_ +
                                          " is missing or empty, and no other node has its keys: "
                                          "put it back. To go on without them, remove " +
                                          config_->data_dir + "/" + kStartedFile);
   }
-  warn_(folder_ + " was missing or empty; the node waits for the others to give its data back");
   return absl::OkStatus();
 }
 
-absl::Status ShardOwner::Claim(ShardId shard, const Placement& placement, uint64_t proposal) {
+absl::Status ShardOwner::Claim(ShardId shard, uint64_t proposal) {
   const std::string ours = "shard " + ToString(shard) + " of " + Whose(*config_);
   const std::optional<Record> found = ReadRecord(folder_);
   record_ = found.value_or(Record{ours, {proposal | 1}, record_.replaces_lost});
@@ -60,9 +57,12 @@ absl::Status ShardOwner::Claim(ShardId shard, const Placement& placement, uint64
                                          "; expected: " + ours + ". Nothing has been changed");
   }
   if (!found.has_value()) Write();
-  std::vector<NodeId> founders;
-  if (may_found()) founders = placement.FoundersOf(shard).Nodes();
-  founding_.emplace(config_->self, record_.founding, founders, [this](FoundingId settled) {
+  if (record_.replaces_lost && !record_.founding.is_settled) {
+    warn_(folder_ +
+          " was missing or empty; the node waits for the others to give its data back. If it is "
+          "lost on all nodes, paxosctl recover-keys goes on without it");
+  }
+  founding_.emplace(config_->self, record_.founding, [this](FoundingId settled) {
     record_.founding = settled;
     Write();
   });

@@ -41,7 +41,7 @@ class ShardOwner {
   absl::Status Look(bool had_folder);
   // Call this when the folder is locked. `proposal` is random. FailedPrecondition if the folder is
   // somebody else's.
-  absl::Status Claim(ShardId shard, const Placement& placement, uint64_t proposal);
+  absl::Status Claim(ShardId shard, uint64_t proposal);
 
   // REQUIRES for both: Claim has succeeded.
   bool may_found() const { return !config_->joins && !record_.replaces_lost; }

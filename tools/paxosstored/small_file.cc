@@ -6,7 +6,7 @@
 #include <cerrno>
 #include <cstring>
 #include <fstream>
-#include <iterator>
+#include <sstream>
 
 #include "core/base/status_macros.h"
 
@@ -30,7 +30,9 @@ absl::Status Sync(const std::string& path, int flags) {
 std::optional<std::string> ReadSmallFile(const std::string& path) {
   std::ifstream in(path, std::ios::binary);
   if (!in) return std::nullopt;
-  return std::string(std::istreambuf_iterator<char>(in), {});
+  std::ostringstream text;
+  text << in.rdbuf();  // unlike an iterator, this throws nothing if a read fails
+  return text.str();
 }
 
 absl::Status WriteSmallFile(const std::string& folder, const std::string& name,

@@ -9,7 +9,7 @@
 
 namespace paxosstore {
 
-// Nothing if it cannot be opened.
+// Nothing if it cannot be opened. It ends early where it cannot be read.
 std::optional<std::string> ReadSmallFile(const std::string& path);
 // Durable when it returns; whole or not at all, whenever the power fails.
 absl::Status WriteSmallFile(const std::string& folder, const std::string& name,

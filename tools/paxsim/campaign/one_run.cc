@@ -44,11 +44,11 @@ std::string ReplayOf(const CampaignPlan& plan, const Assignment& assignment, uin
 }
 
 // The seeds of one scenario lie as far apart as there are scenarios. Were it every n-th seed, some
-// scenarios would never have one.
+// scenarios would never have one. The factor spreads them over the shards (shard.h).
 bool IsRepeated(const CampaignPlan& plan, uint64_t seed) {
   const uint64_t task = seed - plan.first_seed, scenarios = plan.scenarios.size();
   return plan.rerun_one_in > 0 &&
-         (plan.first_seed + task / scenarios + task % scenarios) % plan.rerun_one_in == 0;
+         (plan.first_seed + task / scenarios + 2 * (task % scenarios)) % plan.rerun_one_in == 0;
 }
 
 void Rerun(const CampaignPlan& plan, const Assignment& assignment, const sim::RunReport& first,

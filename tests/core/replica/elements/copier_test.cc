@@ -210,6 +210,8 @@ TEST(Copier, CorrectsItsPiecesByTheEntriesThatItHasLearntMeanwhile) {
 TEST(Copier, DoesNotReadTheEntriesBehindAGapAgainAndAgain) {
   BehindReplica replica(/*has_first=*/false);
   for (uint64_t entry = 6; entry <= 500; ++entry) replica.Put(entry, "b", "v");
+  EXPECT_LT(replica.k().unapplied.size(), replica.core.options.apply_entries_max)
+      << "nor keep them";
   replica.Run(replica.core.options.apply_after);
   const uint64_t reads = replica.process.disk().reads();
   EXPECT_FALSE(replica.copier.Prepare(replica.k(), /*wanted=*/true));
