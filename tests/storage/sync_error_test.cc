@@ -93,12 +93,12 @@ TEST(SyncError, AFailureToMakeASpareStopsTheLogOnlyWhenItNeedsOne) {
 
 // One of them is that of the list of slots, which ends before the next slot is made.
 TEST(SyncError, WhicheverSyncFailsNoWriteWaitsForEver) {
-  for (uint64_t events = 0; events < 60; ++events) {
+  for (uint64_t failing = 0; failing < 60; ++failing) {
     StoreOptions options = SmallOptions();
     options.segment_bytes = 128 << 10;
     options.spare_segments = 2;
     options.zero_chunk_bytes = 256;
-    Machine machine(events, options);
+    Machine machine(1, options);
     ASSERT_TRUE(machine.Open().ok());
     machine.RunAll();
     uint64_t ended = 0;
@@ -106,17 +106,15 @@ TEST(SyncError, WhicheverSyncFailsNoWriteWaitsForEver) {
       machine.store().Write(Chosen("k", entry, MakeValue(entry, std::string(100'000, 'v'))),
                             [&ended](const absl::Status&) { ++ended; });
     };
-    write(1);
-    machine.RunAll();
-    write(2);
-    machine.RunSome(events % 10);
-    machine.disk().FailNextSyncs(1);
-    for (uint64_t entry = 3; entry <= 5; ++entry) {
-      machine.RunAll();
+    uint64_t syncs = 0;
+    machine.disk().set_on_sync_asked([&] {
+      if (syncs++ == failing) machine.disk().FailNextSyncs(1);
+    });
+    for (uint64_t entry = 1; entry <= 5; ++entry) {
       write(entry);
+      machine.RunAll();
     }
-    machine.RunAll();
-    ASSERT_EQ(ended, 5u) << "seed " << events;
+    ASSERT_EQ(ended, 5u) << "sync " << failing;
   }
 }
 
