@@ -12,6 +12,12 @@
 #include "core/model/reply_budget.h"
 
 namespace paxosstore::model {
+namespace {
+
+// Of their names. An entry that is too large would be refused, and tried again for ever.
+constexpr size_t kExpiredBytesAtOnce = 1 << 20;
+
+}  // namespace
 
 Keyspace::Keyspace(ObjectState& state, ElementOverlay& elements)
     : state_(state),
@@ -125,22 +131,30 @@ void Keyspace::Copy(const std::string& from, const std::string& to) {
 Keyspace::Found Keyspace::FindFrom(std::string_view from, size_t most) {
   Found found;
   std::vector<std::string> expired;
+  size_t bytes = 0;
+  const auto is_enough = [&] {
+    return expired.size() == kExpiredAtOnce || bytes >= kExpiredBytesAtOnce;
+  };
   table_.ScanFrom(from, [&](std::string_view key, const KeyEntry& entry) {
     if (entry.expires_at_ms != 0 && IsPast(entry.expires_at_ms)) {
-      expired.emplace_back(key);
+      bytes += expired.emplace_back(key).size();
     } else {
       found.keys.emplace_back(key, entry.type);
     }
-    return found.keys.size() < most && expired.size() < kExpiredAtOnce;
+    return found.keys.size() < most && !is_enough();
   });
   for (const std::string& key : expired) Live(key);
-  if (expired.size() == kExpiredAtOnce) found.rest = expired.back();
+  if (is_enough()) found.rest = expired.back();
   return found;
 }
 
 bool Keyspace::RemoveExpired() {
   const std::vector<std::string> expired = table_.ExpiredAt(state_.stamp_ms, kExpiredAtOnce);
-  for (const std::string& key : expired) Live(key);
+  size_t bytes = 0;
+  for (auto key = expired.begin(); key != expired.end() && bytes < kExpiredBytesAtOnce; ++key) {
+    Live(*key);
+    bytes += key->size();
+  }
   return !expired.empty();
 }
 

@@ -18,7 +18,7 @@ struct Flush : std::enable_shared_from_this<Flush> {
   uint32_t shard = 0;
   ObjectPage page = {};
   size_t open = 0;  // objects of the page that are not decided yet
-  bool cleared_some = false;
+  bool may_have_cleared = false;
   Result failure = {Outcome::kOk, {}, {}, {}};  // the last one
 
   Flush(Backend* of, ResultFn then) : backend(of), done(std::move(then)) {}
@@ -42,11 +42,8 @@ struct Flush : std::enable_shared_from_this<Flush> {
       request.object = object;
       request.commands.push_back(model::ClearObject(object));
       backend->Submit(std::move(request), [self = shared_from_this()](Result result) {
-        if (result.outcome == Outcome::kOk) {
-          self->cleared_some = true;
-        } else {
-          self->failure = std::move(result);
-        }
+        self->may_have_cleared |= result.outcome != Outcome::kRefused;
+        if (result.outcome != Outcome::kOk) self->failure = std::move(result);
         if (--self->open == 0) self->GoOn();
       });
     }
@@ -61,7 +58,7 @@ struct Flush : std::enable_shared_from_this<Flush> {
   }
 
   void End() {
-    if (failure.outcome != Outcome::kOk && cleared_some) {
+    if (failure.outcome != Outcome::kOk && may_have_cleared) {
       failure.outcome = Outcome::kUnknown;
       failure.reason = "not all keys are removed: " + failure.reason;
     }

@@ -89,6 +89,17 @@ class LargeValues(unittest.TestCase):
                 for _ in range(100):
                     writer.call("HSET", "hash", "hot", VALUE[:1000])
 
+    def test_long_keys_that_expire_together_are_removed(self):
+        self.start("")
+        self.nodes.ask(1, ("SET", "{t}a", "stays"), ("SET", "{t}b", "stays"))
+        at = int((time.time() + 3 * SLOWNESS) * 1000)
+        for first in range(0, 1200, 100):
+            self.nodes.ask(1, *[("SET", f"{{t}}{i}{VALUE[:10_000]}", "v", "PXAT", at) for i in range(first, first + 100)])
+        deadline = time.monotonic() + PATIENCE
+        while self.nodes.ask(1, ("DBSIZE",)) != [3]:
+            self.assertLess(time.monotonic(), deadline, "one entry cannot remove them all")
+            time.sleep(0.2)
+
     def test_no_command_makes_a_value_too_long(self):
         self.start("")
         limit = int(self.nodes.ask(1, ("CONFIG", "GET", "proto-max-bulk-len"))[0][1])

@@ -31,6 +31,25 @@ TEST_F(ServerTest, KeysGoesThroughAllPages) {
   EXPECT_TRUE(wire->got.starts_with("*600\r\n"));
 }
 
+TEST_F(ServerTest, FlushAllDoesNotSayNotDoneAfterAnUnknownOutcome) {
+  auto wire = Connect();
+  std::string sets, answers;
+  for (int i = 0; i < 600; ++i) {
+    sets += "SET k" + std::to_string(i) + " v\r\n";
+    answers += "+OK\r\n";
+  }
+  ASSERT_TRUE(Says(*wire, sets, answers));
+  backend_.hold = true;
+  wire->got.clear();
+  wire->Send("FLUSHALL\r\n");
+  ASSERT_TRUE(RunUntil(loop_, [&] { return backend_.held.size() == 1; }));
+  backend_.hold = false;
+  backend_.outcome = Outcome::kUnknown;  // the first page is listed; the second is refused
+  backend_.Release(0);
+  ASSERT_TRUE(RunUntil(loop_, [&] { return !wire->got.empty(); }));
+  EXPECT_TRUE(wire->got.starts_with("-UNKNOWN")) << wire->got;
+}
+
 TEST_F(ServerTest, FlushAllGoesThroughAllPagesAndSaysIfSomethingMayBeLeft) {
   auto wire = Connect();
   std::string sets, answers;

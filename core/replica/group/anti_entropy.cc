@@ -43,6 +43,7 @@ void AntiEntropy::Start() {
 void AntiEntropy::NextStep() {
   inventory_->Continue();
   if (!core_->failed) Settle();  // what nobody has answered for
+  round_.has_gaps |= std::exchange(step_.awaited, 0) > 0;
   if (!core_->failed && cursor_.empty()) BeginRound();
   if (core_->failed) return;
   const size_t usual = size_t{core_->options.anti_entropy_objects} * (step_.hurried ? 2 : 1);
@@ -80,8 +81,8 @@ void AntiEntropy::BeginRound() {
   core_->stats.objects_behind = few ? 0 : round_.differing;
   round_ = {.differing = 0,
             .expected = static_cast<int64_t>(counts.numbered),
-            .is_first = false,
-            .found_little = few && !round_.is_first};
+            .found_little = few && (round_.found_little || !round_.has_gaps),
+            .has_gaps = false};
   damaged_->Look();
 }
 

@@ -107,9 +107,9 @@ class AntiEntropy {
   struct {
     uint64_t differing = 0;  // differing objects since the start of the round
     int64_t expected = 0;    // objects at its start, less those that it has seen
-    bool is_first = true;
     bool found_little = false;
-  } round_;  // the round over all objects
+    bool has_gaps = true;  // a step had no answer, so it cannot show that little differs
+  } round_;                // the round over all objects
 };
 
 }  // namespace paxosstore

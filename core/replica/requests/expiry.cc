@@ -15,6 +15,8 @@ namespace {
 constexpr Duration kLookEvery = Milliseconds(100);
 // So long the others leave it to the preferred replica.
 constexpr uint32_t kPatienceSeconds = 3;
+// At one look. Nothing leaves the memory before the turn ends.
+constexpr uint64_t kLoadedBytesMax = 16 << 20;
 
 bool HasExpired(const Object& object, uint32_t now_s) {
   const ValuePtr& newest = object.log().chosen_value();
@@ -46,7 +48,9 @@ void Expiry::RemoveExpired() {
         const bool preferred = members_->Preferred(name) == seam.self;
         due.push_back({std::string(name), preferred || now_s - first_s >= kPatienceSeconds});
       });
+  const uint64_t bytes_max = objects_->resident().bytes() + kLoadedBytesMax;
   for (const auto& [name, ours] : due) {
+    if (objects_->resident().bytes() > bytes_max) return;
     Object* object = objects_->Get(name);
     if (object == nullptr) return;
     if (object->Idle() && !object->log().recovering()) Look(*object, ours, now_s);

@@ -86,6 +86,7 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
       changed = changed || NamesExpiredKey(object, (*op)->request);
       if (!changed) {
         long_reads_->Start(object, std::move(*op));
+        told += kToldAtOnce / 8;  // it has read its first elements in vain
         continue;
       }
     }

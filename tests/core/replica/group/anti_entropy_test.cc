@@ -69,6 +69,13 @@ TEST(AntiEntropy, EachStepNamesTheNextFewObjectsAndTheLastOneBeginsAnew) {
   EXPECT_EQ(replica.core.Now() - begun, Seconds(4));
 }
 
+TEST(AntiEntropy, SilenceDoesNotShowThatLittleDiffers) {
+  ComparingReplica replica;
+  replica.anti_entropy.Start();
+  for (int steps = 0; steps < 10; ++steps) replica.Step();
+  EXPECT_FALSE(replica.anti_entropy.found_little());
+}
+
 TEST(AntiEntropy, HurriesUntilItIsKnownThatLittleDiffers) {
   ComparingReplica replica;
   replica.anti_entropy.Start();

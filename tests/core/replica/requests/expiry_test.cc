@@ -56,6 +56,22 @@ TEST(Expiry, RemovesNothingUntilEnoughClocksAreHeard) {
   EXPECT_FALSE(replica.requests.idle()) << "now it is being removed";
 }
 
+TEST(Expiry, LoadsOnlySomeLargeObjectsAtOnce) {
+  ServingReplica replica;
+  for (uint64_t i = 0; i < 40; ++i) {
+    auto value = std::make_shared<Value>(*storage::MakeValue(i, std::string(1 << 20, 'v')));
+    value->expiry = {1, static_cast<uint32_t>(replica.clock.WallNow().ms / 1000)};
+    replica.store().Write(storage::Chosen(std::to_string(i), 1, value), Done());
+  }
+  replica.Sync();
+  replica.HearHealthyOthers();
+  const uint64_t reads = replica.process.disk().reads();
+  replica.requests.expiry.Start();
+  replica.Run(Milliseconds(100));
+  EXPECT_GT(replica.process.disk().reads() - reads, 0u);
+  EXPECT_LT(replica.process.disk().reads() - reads, 20u);
+}
+
 TEST(Expiry, StopsWhenTheNodeShutsDown) {
   ExpiringReplica replica;
   replica.HearHealthyOthers();
