@@ -171,8 +171,8 @@ bool Copier::TakeOwnEntries(Object& object) {
   own.entries = EntriesAfter(core_, object, own.since, BUGGIFY(kTinyPieces) ? 1 : bytes_max);
   if (own.entries.empty()) return core_->failed;
   SOMETIMES(kCopyTookOwnEntries);
-  copying.first_round = copying.round =
-      core_->NextRound();  // if they are of no use, a donor is next
+  // If they are of no use, a donor is next.
+  copying.first_round = copying.round = core_->NextRound();
   Take(object, own);
   return true;
 }

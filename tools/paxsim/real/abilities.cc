@@ -139,6 +139,9 @@ std::vector<std::string> Differences(const sim::Scenario& scenario, const Means&
   if (scenario.buggify.has_value()) {
     lines.push_back("not done: buggify: only the simulator's build has such places");
   }
+  if (scenario.world.disk.bad_sectors.numerator > 0) {
+    lines.push_back("done as: bad_sectors: the bits flip, and can still be read");
+  }
   if (!means.network) {
     lines.push_back("not done: latency and loss of links: the nodes share one network");
   }
