@@ -33,6 +33,12 @@ bool DecodeOp(Decoder& in, ElementOp& op) {
 
 }  // namespace
 
+uint64_t BytesOf(const ElementBatch& batch) {
+  uint64_t bytes = 0;
+  for (const ElementOp& op : batch.ops) bytes += op.name.size() + op.value.size();
+  return bytes;
+}
+
 std::string Encode(const ElementBatch& batch) {
   std::string out;
   if (batch.empty()) return out;

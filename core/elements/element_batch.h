@@ -35,6 +35,9 @@ struct ElementBatch {
   friend bool operator==(const ElementBatch&, const ElementBatch&) = default;
 };
 
+// Of its names and values.
+uint64_t BytesOf(const ElementBatch& batch);
+
 // An empty batch is the empty string.
 std::string Encode(const ElementBatch& batch);
 // InvalidArgument if `bytes` is not exactly one encoded batch.

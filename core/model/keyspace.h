@@ -47,7 +47,8 @@ class Keyspace {
   // The names and types of up to `most` keys, from `from` on in the order of their names.
   struct Found {
     std::vector<std::pair<std::string, KeyType>> keys;
-    std::optional<std::string> rest;  // it has removed kExpiredAtOnce keys, and stopped here
+    std::optional<std::string>
+        rest;  // it has removed all expired keys that it may, and stopped here
   };
   Found FindFrom(std::string_view from, size_t most);
   // For changing in place. Null if there is no such key; otherwise records a change.
@@ -64,7 +65,8 @@ class Keyspace {
   // False if there was no such key.
   bool Erase(std::string_view key);
   void Clear();
-  // Removes expired keys, up to kExpiredAtOnce of them. False if there were none.
+  // Removes expired keys, up to kExpiredAtOnce of them and about 1 MiB of names. False if there
+  // were none.
   bool RemoveExpired();
 
   // The elements of all collections. To change them, first call FindForChange or Create

@@ -10,15 +10,6 @@
 #include "storage/main_delta/changes.h"
 
 namespace paxosstore::storage::main_delta {
-namespace {
-
-uint64_t BytesOf(const ElementBatch& batch) {
-  uint64_t bytes = 0;
-  for (const ElementOp& op : batch.ops) bytes += op.name.size() + op.value.size();
-  return bytes;
-}
-
-}  // namespace
 
 MainDeltaEngine::~MainDeltaEngine() = default;
 

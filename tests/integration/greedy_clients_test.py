@@ -41,8 +41,9 @@ class GreedyClients(RealNodesTest):
         self.assertIn(why, str(self.replies(*commands)[-1])[:200], str(commands[-1][:3])[:100])
 
     def test_replies_that_repeat_something(self):
-        self.nodes.ask(1, ("SET", "{r}1", LONG), ("HSET", "hash", "f", LONG), ("SADD", "set", LONG), ("ZADD", "sorted", 1, LONG),
-                       ("RPUSH", "{r}list", *[1] * OFTEN), ("XADD", "stream", 1, "f", LONG))
+        for command in (("SET", "{r}1", LONG), ("HSET", "hash", "f", LONG), ("SADD", "set", LONG), ("ZADD", "sorted", 1, LONG),
+                        ("RPUSH", "{r}list", *[1] * OFTEN), ("XADD", "stream", "*", "f", LONG)):
+            self.nodes.ask(1, command)  # together they take too long for a sanitizer
         for command in (("MGET", *["{r}1"] * OFTEN), ("MGET", "other", *["{r}1"] * OFTEN), ("HMGET", "hash", *["f"] * OFTEN),
                         ("HRANDFIELD", "hash", -OFTEN, "WITHVALUES"), ("SRANDMEMBER", "set", -OFTEN), ("ZRANDMEMBER", "sorted", -OFTEN),
                         ("SORT_RO", "{r}list", "GET", "{r}*"), ("SORT_RO", "{r}list", "BY", "{r}*", "ALPHA", "LIMIT", 0, 1),

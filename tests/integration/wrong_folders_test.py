@@ -137,6 +137,8 @@ class WrongFolders(unittest.TestCase):
         nodes = self.cluster("v", count=1)
         shutil.rmtree(self.shard(nodes, 1))
         self.assert_refuses(nodes, 1, "shard-0 is missing or empty")
+        (self.shard(nodes, 1) / "lost+found").mkdir(parents=True)
+        self.assert_refuses(nodes, 1, "shard-0 is missing or empty")
         os.remove(os.path.join(nodes.data(1), "STARTED"))
         nodes.start(1)
         self.assertEqual(nodes.ask(1, ("GET", "k")), [None])

@@ -32,13 +32,19 @@ std::optional<ShardOwner::Record> ReadRecord(const std::string& folder) {
   return TextOf(owner) == text ? std::optional(owner) : std::nullopt;
 }
 
+// Or missing. A new file system that is mounted there has one entry.
+bool IsEmpty(const std::string& folder) {
+  std::error_code error;
+  for (const auto& entry : std::filesystem::directory_iterator(folder, error)) {
+    if (entry.path().filename() != "lost+found") return false;
+  }
+  return !error || error == std::errc::no_such_file_or_directory;
+}
+
 }  // namespace
 
 absl::Status ShardOwner::Look(bool had_folder) {
-  std::error_code error;
-  const bool is_empty =
-      std::filesystem::is_empty(folder_, error) || error == std::errc::no_such_file_or_directory;
-  record_.replaces_lost = had_folder && is_empty;
+  record_.replaces_lost = had_folder && IsEmpty(folder_);
   if (record_.replaces_lost && config_->CountFounders() == 1) {
     return absl::FailedPreconditionError(folder_ +
                                          " is missing or empty, and no other node has its keys: "

@@ -14,8 +14,6 @@ namespace {
 
 constexpr uint64_t kGatheredMax = 8 << 20;
 
-uint64_t Bytes(const ElementOp& op) { return op.name.size() + op.value.size(); }
-
 }  // namespace
 
 ElementCopy::ElementCopy(EntryId applied, std::string_view progress)
@@ -93,9 +91,8 @@ ElementCopy::Step ElementCopy::ReceiveEntries(const ElementsReply& reply) {
   }
   if (step.entry <= applied_) return {};
   if (step.entry >= top_) return step;
-  uint64_t bytes = 0;
-  for (const ElementOp& op : step.batch.ops) bytes += Bytes(op);
-  if (!importing_ && bytes > kGatheredMax) return {};  // a donor names each element only once
+  // A donor names each element only once.
+  if (!importing_ && BytesOf(step.batch) > kGatheredMax) return {};
   // They correct what has changed up to the last of them, as a pass would.
   since_ = step.entry;
   gathered_ = {};
@@ -140,7 +137,7 @@ ElementCopy::Step ElementCopy::Keep(ElementBatch batch, bool last, EntryId entry
     if (!last) progress_ = step.progress;
     return step;
   }
-  for (const ElementOp& op : batch.ops) gathered_bytes_ += Bytes(op);
+  gathered_bytes_ += BytesOf(batch);
   std::move(batch.ops.begin(), batch.ops.end(), std::back_inserter(gathered_.ops));
   if (gathered_bytes_ > kGatheredMax) {
     Restart();

@@ -62,12 +62,6 @@ std::optional<ReferenceEngine::Objects> DecodeObjects(std::string_view bytes, bo
   return objects;
 }
 
-uint64_t BytesOf(const ElementBatch& batch) {
-  uint64_t bytes = 0;
-  for (const ElementOp& op : batch.ops) bytes += op.name.size() + op.value.size();
-  return bytes;
-}
-
 }  // namespace
 
 ReferenceEngine::ReferenceEngine(Disk* disk, Executor* executor, EngineHooks hooks, EngineBug bug)
