@@ -85,6 +85,7 @@ void ReadKeys(Backend& backend, const KeyPosition& from, uint32_t objects, KeyPa
       join->page.error = OutcomeError(refused, join->backend->QuorumReachable());
       return std::move(join->done)(std::move(join->page));
     }
+    join->page.live_keys = page.live_keys;
     if (!page.finished) {
       join->page.next = KeyPosition{shard, std::move(page.upto)};
     } else if (shard + 1 < join->backend->shards()) {

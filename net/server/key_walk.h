@@ -26,7 +26,8 @@ struct KeyPage {
     std::string type;  // as TYPE tells it
   };
   std::vector<Key> keys;
-  std::optional<KeyPosition> next;    // nothing: these were the last ones
+  uint64_t live_keys = 0;           // of the whole shard; 0 on a page that goes on within an object
+  std::optional<KeyPosition> next;  // nothing: these were the last ones
   std::optional<model::Reply> error;  // then nothing else is known
 };
 using KeyPageFn = absl::AnyInvocable<void(KeyPage) &&>;

@@ -37,6 +37,7 @@ class MemoryBackend : public Backend {
     Result result;
     result.outcome = outcome;
     result.reason = "because";
+    if (others_write) states_["z" + std::to_string(1'000'000 + objects.size())].head.keys["z"];
     if (outcome == Outcome::kOk) {
       model::WholeState& state = states_[request.object];
       const bool unchanged = std::ranges::all_of(request.unchanged, [&](const SeenKey& seen) {
@@ -83,6 +84,7 @@ class MemoryBackend : public Backend {
       page.objects.push_back(it->first);
     }
     page.finished = it == states_.end();
+    page.live_keys = states_.size();
     if (!page.objects.empty()) page.upto = page.objects.back();
     if (outcome != Outcome::kOk || lists_refused) page = ObjectPage::Refused("because");
     Answer([done = std::move(done), page = std::move(page)]() mutable {
@@ -104,6 +106,7 @@ class MemoryBackend : public Backend {
   Outcome outcome = Outcome::kOk;
   bool quorum = true;
   bool lists_refused = false;
+  bool others_write = false;  // with each request comes a new object, behind all others
   bool hold = false;
   std::deque<Work> held;
   std::vector<std::string> objects;  // of all requests so far

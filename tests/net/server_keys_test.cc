@@ -31,6 +31,19 @@ TEST_F(ServerTest, KeysGoesThroughAllPages) {
   EXPECT_TRUE(wire->got.starts_with("*600\r\n"));
 }
 
+TEST_F(ServerTest, KeysAndFlushAllEndThoughKeysComeAsFastAsTheyGo) {
+  auto wire = Connect();
+  std::string sets, answers;
+  for (int i = 0; i < 2000; ++i) {
+    sets += "SET k" + std::to_string(i) + " v\r\n";
+    answers += "+OK\r\n";
+  }
+  ASSERT_TRUE(Says(*wire, sets, answers));
+  backend_.others_write = true;
+  EXPECT_TRUE(Says(*wire, "KEYS k7\r\n", "*1\r\n$2\r\nk7\r\n"));
+  EXPECT_TRUE(Says(*wire, "FLUSHALL\r\nGET k7\r\n", "+OK\r\n$-1\r\n"));
+}
+
 TEST_F(ServerTest, FlushAllDoesNotSayNotDoneAfterAnUnknownOutcome) {
   auto wire = Connect();
   std::string sets, answers;

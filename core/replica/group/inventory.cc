@@ -26,7 +26,7 @@ ListReply NamesHeld(const EntryStore& store, const ListQuery& query,
   reply.upto = query.after;
   // Not one alone: it could be the one with the empty name, after which nobody can ask.
   const size_t limit =
-      query.limit == 0 ? kNamesPerReply : std::clamp<size_t>(query.limit, 2, kNamesPerReply);
+      query.limit == 0 ? kNamesPerReply : std::clamp<size_t>(query.limit, 2, kLookedAtPerReply);
   size_t looked_at = 0, bytes = 0;
   const auto is_full = [&] { return reply.objects.size() >= limit || bytes >= kBytesPerReply; };
   while (!reply.finished && !is_full() && looked_at < kLookedAtPerReply) {
