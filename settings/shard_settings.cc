@@ -38,6 +38,12 @@ void BindRequests(const Io& io, const Host& host, ShardOptions* shard) {
   io.Number("request_window", 1, 10'000, &shard->request_window);
   BindResidentMax(io, host, &shard->resident_bytes_max);
   io.Number("resident_objects_max", 0, UINT32_MAX, &shard->resident_objects_max);
+  if (Io::kReads || shard->backlog_bytes_max != ShardOptions().backlog_bytes_max)
+    io.Size("backlog_max", host.Bound(kMiB, kKiB), kTiB, &shard->backlog_bytes_max);
+  if (Io::kReads || shard->answer_piece_bytes != ShardOptions().answer_piece_bytes) {
+    io.Size("answer_piece_size", host.Bound(64 * kKiB, uint64_t{1}), kAnswerPieceBytesMax,
+            &shard->answer_piece_bytes);
+  }
 }
 
 template <typename Io>

@@ -7,38 +7,21 @@
 #include <variant>
 
 #include "core/base/planted_bug.h"
-#include "core/replica/requests/change_watch.h"
 
 namespace paxosstore {
 namespace {
 
 constexpr Duration kAfterAll = Milliseconds(5);
-constexpr size_t kDoublingsMax = 5;
 constexpr Duration kAfterRefusedWatch = Milliseconds(50);
 constexpr Duration kListAgainAfter = Milliseconds(60);
 constexpr const char* kShuttingDown = "this node is shutting down";
 // For the answer of a slow replica, when nothing else can tell what became of a write.
 constexpr Duration kLastWait = Milliseconds(250);
 
-// A replica that is connected has so long for a write before another one competes with it, and a
-// millisecond more for so many bytes.
-constexpr Duration kWriteTime = Milliseconds(20);
-constexpr int64_t kBytesPerMillisecond = 25 << 10;
-
-int64_t BytesOf(const Request& request) {
-  size_t bytes = 0;
-  for (const model::Command& command : request.commands) {
-    for (const std::string& arg : command.args) bytes += arg.size();
-  }
-  return static_cast<int64_t>(bytes);
-}
+// A replica that is at work on a long read is asked so often whether it still is.
+constexpr Duration kWhileAtWork = Milliseconds(100);
 
 Result Unknown(std::string reason) { return {Outcome::kUnknown, {}, EntryId(), std::move(reason)}; }
-
-bool MayWrite(const Request& request) {
-  return std::ranges::any_of(request.commands,
-                             [](const model::Command& command) { return command.MayWrite(); });
-}
 
 ObjectListing::Groups GroupsOf(const Configuration& members) {
   ObjectListing::Groups groups;
@@ -67,7 +50,9 @@ Forwarder::Forwarder(Context context, Duration request_timeout)
                   PassOn(std::move(request), std::nullopt, std::move(done));
                 },
                 [](absl::FunctionRef<void()> work) { work(); }}),
-      lines_(std::bind_front(&Forwarder::Begin, this)) {
+      lines_(context_.clock, request_timeout, std::bind_front(&Forwarder::Begin, this)),
+      fetches_(context_.executor, context_.network, request_timeout / 4 / Fetches::kTriesMax,
+               std::bind_front(&Forwarder::OnFetched, this)) {
   // An answer to an earlier life of this process must not pass for one to ours.
   if (!PLANTED_BUG(kPassedOnNumbersReused)) {
     last_number_ = context_.random->Next(Draw::kClient) / (2 * kAttemptsMax);
@@ -80,6 +65,7 @@ Forwarder::Forwarder(Context context, Duration request_timeout)
   });
   context_.network->SetBreakHandler([this](NodeId node) {
     GiveUpAttempts([node](const Passed& passed) { return passed.asked == node; });
+    fetches_.OnBreak(node);
   });
 }
 
@@ -179,6 +165,7 @@ void Forwarder::PassOn(Request request, std::optional<EntryId> newer_than, Resul
   passed.named_here = passed.writes && request.id.client == ClientId(0);
   if (passed.named_here) request.id = names_.Take(request.object);
   request.waiter = 0;
+  request.passed_on = newer_than.has_value() ? 0 : number;
   passed.query = {0, std::move(request), newer_than};
   passed.done = std::move(done);
   passed.begun = context_.clock->Now();
@@ -198,7 +185,7 @@ void Forwarder::AskFirst(uint64_t number) {
 void Forwarder::Ask(uint64_t number) {
   Passed& passed = passed_.at(number);
   const size_t replicas = passed.order.size();
-  for (size_t i = 0; i < replicas && !CanAskNext(passed); ++i) ++passed.position;
+  for (size_t i = 0; i < replicas && !passed.CanAskNext(*context_.network); ++i) ++passed.position;
   passed.asked = passed.order[passed.position++ % replicas];
   passed.asked_at = context_.clock->Now();
   const uint64_t attempt = passed.attempts++ % kAttemptsMax;
@@ -209,47 +196,17 @@ void Forwarder::Ask(uint64_t number) {
     query.request.id.client = ClientId(context_.random->Next(Draw::kClient));
   }
   context_.network->Send(passed.asked, std::make_shared<const Message>(std::move(query)));
-  passed.timer = context_.executor->After(PatienceFor(passed), [this, number] { OnTimer(number); });
-}
-
-// Who is asked a second time may only need long: an answer can be large. So the time grows with
-// every round. But in the time of a request all replicas can be asked, also in a late one.
-Duration Forwarder::PatienceFor(const Passed& passed) const {
-  const size_t replicas = passed.order.size();
-  const size_t round = std::min((passed.position - 1) / replicas, kDoublingsMax);
-  const Duration grown = patience_.For(passed.asked) * (int64_t{1} << 3 * round);
-  const Duration most = request_timeout_ / static_cast<int64_t>(replicas + 1);
-  const Duration held = passed.query.newer_than.has_value() ? ChangeWatch::kMost : Duration();
-  return (PLANTED_BUG(kPatienceGrowsForEver) && round > 0 ? grown : std::min(grown, most)) + held;
-}
-
-bool Forwarder::CanAskNext(const Passed& passed) const {
-  return context_.network->Connected(passed.order[passed.position % passed.order.size()]);
-}
-
-// A large value may be on its way for long, and another copy of it would make that longer. Replicas
-// that propose the same write compete with each other, and send each other its value.
-bool Forwarder::MayBeAtWork(const Passed& passed) const {
-  const Instant now = context_.clock->Now();
-  if (now >= passed.begun + request_timeout_) return false;
-  if (context_.network->Underway(passed.asked) > 0) return true;
-  if (!passed.writes || !context_.network->Connected(passed.asked)) return false;
-  const Request& request = passed.query.request;
-  const Duration needs = kWriteTime + Milliseconds(BytesOf(request) / kBytesPerMillisecond);
-  if (request.id.first) {
-    // Nobody else can be asked. Who waits for an element would rather wait on than lose it.
-    return request.commands[0].WaitMs().has_value() ||
-           now - passed.begun < request_timeout_ / 2 + needs;
-  }
-  const auto replicas = static_cast<int64_t>(passed.order.size());
-  return now - passed.asked_at < std::min(needs, request_timeout_ / (replicas + 1));
+  passed.timer =
+      context_.executor->After(passed.Patience(patience_.For(passed.asked), request_timeout_),
+                               [this, number] { OnTimer(number); });
 }
 
 void Forwarder::OnTimer(uint64_t number) {
   Passed& passed = passed_.at(number);
-  if (MayBeAtWork(passed)) {
+  if (passed.MayBeAtWork(*context_.network, context_.clock->Now(), request_timeout_)) {
     passed.timer =
-        context_.executor->After(PatienceFor(passed), [this, number] { OnTimer(number); });
+        context_.executor->After(passed.Patience(patience_.For(passed.asked), request_timeout_),
+                                 [this, number] { OnTimer(number); });
     return;
   }
   passed.left_out->OnSilence(passed.asked, passed.asked_at, context_.clock->Now());
@@ -287,7 +244,8 @@ void Forwarder::AskNext(uint64_t number, const Result& because) {
   const bool has_moved =
       passed.among != context_.route->members.id && !PLANTED_BUG(kPassedOnToFormer);
   if (in_time && has_moved) return AskFirst(number);
-  while (passed.position % replicas != 0 && !CanAskNext(passed)) ++passed.position;
+  while (passed.position % replicas != 0 && !passed.CanAskNext(*context_.network))
+    ++passed.position;
   const bool all_asked = passed.position % replicas == 0;
   const bool all_refuse = all_asked && !passed.maybe_done;
   if (!all_refuse && in_time) {
@@ -305,8 +263,11 @@ void Forwarder::AskNext(uint64_t number, const Result& because) {
 
 void Forwarder::Receive(NodeId from, const ForwardReply& reply) {
   const uint64_t number = reply.round / kAttemptsMax;
+  if (reply.piece.has_value()) return OnPiece(from, number, reply);
   const auto found = passed_.find(number);
   if (found == passed_.end()) return;
+  if (fetches_.Has(number) && reply.result.outcome != Outcome::kOk) return;
+  if (reply.at_work) return OnAtWork(number, from);
   Passed& passed = found->second;
   const uint64_t attempt = reply.round % kAttemptsMax;
   const bool newest = attempt == (passed.attempts - 1) % kAttemptsMax;
@@ -317,6 +278,7 @@ void Forwarder::Receive(NodeId from, const ForwardReply& reply) {
       passed.left_out->OnAnswer(from, context_.clock->Now());
   }
   const Result& result = reply.result;
+  passed.had_setback = true;  // or it ends now
   switch (result.outcome) {
     case Outcome::kOk:
       return End(number, result);
@@ -331,12 +293,44 @@ void Forwarder::Receive(NodeId from, const ForwardReply& reply) {
       break;
     case Outcome::kRefused:
       passed.in_doubt.reset(attempt);
-      if (result.for_good && !passed.maybe_done) return End(number, result);
+      if (result.for_good && !(passed.maybe_done && passed.writes)) return End(number, result);
       break;
   }
   if (!newest) return;  // the next one has been asked already
   context_.executor->Cancel(passed.timer);
   AskNext(number, result);
+}
+
+void Forwarder::OnAtWork(uint64_t number, NodeId replica) {
+  Passed& passed = passed_.at(number);
+  const auto place = std::ranges::find(passed.order, replica);
+  if (place == passed.order.end() || PLANTED_BUG(kLongReadTimesOut)) return;
+  if (!passed.had_setback) passed.begun = context_.clock->Now();
+  passed.left_out->OnAnswer(replica, context_.clock->Now());
+  passed.position = static_cast<size_t>(place - passed.order.begin());
+  passed.asked = replica;
+  context_.executor->Cancel(passed.timer);
+  passed.timer = context_.executor->After(std::min(kWhileAtWork, request_timeout_ / 4),
+                                          [this, number] { Ask(number); });
+}
+
+// While its answer is fetched, a request asks nobody else.
+void Forwarder::OnPiece(NodeId from, uint64_t number, const ForwardReply& reply) {
+  fetches_.Receive(from, number, reply, /*is_wanted=*/passed_.contains(number));
+  if (!fetches_.Has(number)) return;
+  Passed& passed = passed_.at(number);
+  const Instant now = context_.clock->Now();
+  if (std::exchange(passed.asked, NodeId()) == from) patience_.Note(from, now - passed.asked_at);
+  passed.left_out->OnAnswer(from, now);
+  context_.executor->Cancel(passed.timer);
+}
+
+void Forwarder::OnFetched(uint64_t number, std::optional<Result> result) {
+  if (result.has_value()) return End(number, *std::move(result));
+  Passed& passed = passed_.at(number);
+  passed.had_setback = true;
+  if (!PLANTED_BUG(kLostAnswerTakenForRefusal)) passed.maybe_done = true;
+  GiveUpAttempt(number);
 }
 
 // Once no attempt can have acted, the write begins anew, and its replica fills in a newer version.
@@ -362,6 +356,7 @@ void Forwarder::End(uint64_t number, Result result) {
   Passed passed = std::move(found->second);
   passed_.erase(found);
   context_.executor->Cancel(passed.timer);
+  fetches_.Cancel(number);
   const Request& request = passed.query.request;
   if (result.outcome == Outcome::kOk) names_.Learn(request.object, result.version);
   // An attempt that is still under way must not be taken for an older request of the next one.

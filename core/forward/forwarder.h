@@ -3,7 +3,8 @@
 // Reads go to the replica in the node's own zone first, writes to the one that serves the object
 // first, so that replicas do not compete. If one refuses, loses its connection, or is silent for
 // longer than it usually takes, the next one is asked under the same name. So nothing acts twice.
-// Later requests do not wait for a silent replica again (left_out.h).
+// Later requests do not wait for a silent replica again (left_out.h). A replica that is at work on
+// a long read says so, and is waited for. Large answers are fetched from one replica (fetches.h).
 //
 // A request that came without a name gets one here, with the newest version of its object that is
 // known here (RequestId::since). If the object has forgotten requests since then, the write stays
@@ -14,7 +15,6 @@
 #ifndef PAXOSSTORE_CORE_FORWARD_FORWARDER_H_
 #define PAXOSSTORE_CORE_FORWARD_FORWARDER_H_
 
-#include <bitset>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -24,8 +24,10 @@
 #include <vector>
 
 #include "absl/functional/function_ref.h"
+#include "core/forward/fetches.h"
 #include "core/forward/left_out.h"
 #include "core/forward/lines.h"
+#include "core/forward/passed.h"
 #include "core/forward/request_names.h"
 #include "core/forward/route.h"
 #include "core/replica/group/patience.h"
@@ -73,35 +75,15 @@ class Forwarder final : public ShardService {
   uint64_t open() const { return passed_.size(); }
 
  private:
-  // The low bits of a round.
-  static constexpr uint64_t kAttemptsMax = 256;
-  struct Passed {
-    ForwardQuery query;
-    ResultFn done;
-    Instant begun;
-    ConfigurationId among;  // whose members are in the order
-    Placement::Nodes order;
-    size_t position = 0;  // in the order, of the one to be asked next; counted on in every round
-    uint64_t attempts = 0;
-    NodeId asked;  // 0: nobody owes an answer
-    Instant asked_at;
-    bool writes = false;
-    LeftOut* left_out = nullptr;  // for writes, or for reads
-    bool named_here = false;
-    bool maybe_done = false;  // an earlier attempt was not answered, or not certainly refused
-    std::bitset<kAttemptsMax> in_doubt;  // attempts that have not been refused
-    TimerId timer;
-  };
-
   void Begin(Request request, ResultFn done);
   void PassOn(Request request, std::optional<EntryId> newer_than, ResultFn done);
   void Watch(const std::string& object, EntryId newer_than);
   void AskFirst(uint64_t number);
   void Ask(uint64_t number);
-  bool CanAskNext(const Passed& passed) const;
-  Duration PatienceFor(const Passed& passed) const;
-  bool MayBeAtWork(const Passed& passed) const;
   void Receive(NodeId from, const ForwardReply& reply);
+  void OnAtWork(uint64_t number, NodeId replica);
+  void OnPiece(NodeId from, uint64_t number, const ForwardReply& reply);
+  void OnFetched(uint64_t number, std::optional<Result> result);
   void AskNext(uint64_t number, const Result& because);
   void OnTimer(uint64_t number);
   void GiveUpAttempts(absl::FunctionRef<bool(const Passed&)> is_cut_off);
@@ -121,6 +103,7 @@ class Forwarder final : public ShardService {
   ObjectListing listing_;
   Waiting waiting_;
   Lines lines_;
+  Fetches fetches_;
   // By object for which somebody waits: when to watch it again, if all have refused.
   std::map<std::string, TimerId> watches_;
   bool draining_ = false;

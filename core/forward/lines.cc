@@ -13,35 +13,37 @@ void Lines::Add(Request request, ResultFn done) {
   if (is_new || PLANTED_BUG(kPassedOnOutOfOrder)) {
     return Begin(name, std::move(request), std::move(done));
   }
-  line->second.emplace_back(std::move(request), std::move(done));
+  line->second.push_back({std::move(request), std::move(done), clock_->Now()});
 }
 
 void Lines::Begin(const Name& name, Request request, ResultFn done) {
   begin_(std::move(request), [this, name, done = std::move(done)](Result result) mutable {
+    const bool has_failed = result.outcome != Outcome::kOk && !result.for_good;
     std::move(done)(std::move(result));
-    Next(name);
+    Next(name, has_failed);
   });
 }
 
-void Lines::Next(const Name& name) {
+void Lines::Next(const Name& name, bool has_failed) {
   const auto line = lines_.find(name);
   if (line == lines_.end()) return;
-  if (line->second.empty()) {
-    lines_.erase(line);
-    return;
+  while (!line->second.empty()) {
+    auto [request, done, since] = std::move(line->second.front());
+    line->second.pop_front();
+    if (!has_failed || clock_->Now() - since < timeout_)
+      return Begin(name, std::move(request), std::move(done));
+    std::move(done)({Outcome::kRefused, {}, EntryId(), "timed out behind earlier commands"});
   }
-  auto [request, done] = std::move(line->second.front());
-  line->second.pop_front();
-  Begin(name, std::move(request), std::move(done));
+  lines_.erase(line);
 }
 
 ResultFn Lines::Withdraw(const std::string& object, uint64_t waiter) {
   for (auto& [name, line] : lines_) {
     if (name.second != object) continue;
     const auto found = std::ranges::find_if(
-        line, [waiter](const auto& next) { return next.first.waiter == waiter; });
+        line, [waiter](const auto& next) { return next.request.waiter == waiter; });
     if (found == line.end()) continue;
-    ResultFn done = std::move(found->second);
+    ResultFn done = std::move(found->done);
     line.erase(found);
     return done;
   }

@@ -11,13 +11,16 @@
 #include <utility>
 
 #include "core/replica/request.h"
+#include "core/runtime/clock.h"
 
 namespace paxosstore {
 
 class Lines {
  public:
-  // `begin` gets each request when it is its turn.
-  explicit Lines(std::function<void(Request, ResultFn)> begin) : begin_(std::move(begin)) {}
+  // `begin` gets each request when it is its turn. If one fails, those behind it that have waited
+  // for `timeout` are refused: else each of a long pipeline would take its time to fail.
+  Lines(Clock* clock, Duration timeout, std::function<void(Request, ResultFn)> begin)
+      : clock_(clock), timeout_(timeout), begin_(std::move(begin)) {}
 
   void Add(Request request, ResultFn done);
   // Whether it would have to stand in line.
@@ -29,12 +32,19 @@ class Lines {
 
  private:
   using Name = std::pair<uint64_t, std::string>;
+  struct Waiting {
+    Request request;
+    ResultFn done;
+    Instant since;
+  };
   void Begin(const Name& name, Request request, ResultFn done);
-  void Next(const Name& name);
+  void Next(const Name& name, bool has_failed);
 
+  Clock* clock_;
+  const Duration timeout_;
   std::function<void(Request, ResultFn)> begin_;
   // One is under way, and these come after it.
-  std::map<Name, std::deque<std::pair<Request, ResultFn>>> lines_;
+  std::map<Name, std::deque<Waiting>> lines_;
 };
 
 }  // namespace paxosstore

@@ -108,7 +108,7 @@ void Router::Receive(NodeId from, Frame frame) {
   const auto* notice = std::get_if<MembersNotice>(&body);
   if (notice != nullptr && !tenancy_.Receive(from, *notice)) return;
   if (const auto* query = std::get_if<ForwardQuery>(&body);
-      query != nullptr && !ServesHere(query->request.object)) {
+      query != nullptr && !query->fetch.has_value() && !ServesHere(query->request.object)) {
     const Route& route = tenancy_.route();
     if (!route.members.Holds(route.self, query->request.object)) tenancy_.Tell(from);
     const Result refusal{Outcome::kRefused, {}, EntryId(), kGivenAway};

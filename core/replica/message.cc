@@ -92,6 +92,11 @@ std::string Show(const CompareQuery& m) {
 std::string Show(const CompareReply& m) { return "compare! round " + std::to_string(m.round); }
 
 std::string Show(const ForwardQuery& m) {
+  if (m.fetch.has_value()) {
+    const bool drops = m.fetch->offset == ForwardQuery::Fetch::kNoMore;
+    return "fetch " + std::to_string(m.round) +
+           (drops ? ": no more" : " from " + std::to_string(m.fetch->offset));
+  }
   std::string text = "pass on " + std::to_string(m.round) + " " + m.request.object + ":";
   for (const model::Command& command : m.request.commands) {
     text += " ";
@@ -101,6 +106,12 @@ std::string Show(const ForwardQuery& m) {
 }
 
 std::string Show(const ForwardReply& m) {
+  if (m.at_work) return "passed on " + std::to_string(m.round) + ": at work";
+  if (m.piece.has_value()) {
+    return "passed on " + std::to_string(m.round) + ": " + std::to_string(m.piece->bytes.size()) +
+           " of " + std::to_string(m.piece->total) + " bytes, from " +
+           std::to_string(m.piece->offset);
+  }
   return "passed on " + std::to_string(m.round) + ": " + std::string(ToString(m.result.outcome)) +
          " as of " + ToString(m.result.version);
 }

@@ -175,10 +175,31 @@ struct ForwardQuery {
   Request request;
   // If set, the answer comes when the object has a newer entry than this, or after a while.
   std::optional<EntryId> newer_than = {};
+  // If set, this asks for a piece of an answer that was offered (requests/held_answers.h). Of the
+  // request there is only `passed_on`.
+  struct Fetch {
+    static constexpr uint64_t kNoMore = UINT64_MAX;  // as offset: the answer can be dropped
+    uint64_t answer = 0;
+    uint64_t offset = 0;
+    friend bool operator==(const Fetch&, const Fetch&) = default;
+  };
+  std::optional<Fetch> fetch = {};
 };
+inline constexpr uint32_t kAnswerPieceBytesMax = 4 << 20;
 struct ForwardReply {
   uint64_t round = 0;
   Result result;
+  // There is no result yet: an earlier attempt is being evaluated, and that takes long.
+  bool at_work = false;
+  // If set, the replies of the result come in pieces, as EncodeReplies gives them.
+  struct Piece {
+    uint64_t answer = 0;  // the replica uses this number for no other
+    uint64_t total = 0;   // bytes; 0: the replica does not have them any more
+    uint64_t offset = 0;
+    std::string bytes = {};  // empty: this is the offer
+    friend bool operator==(const Piece&, const Piece&) = default;
+  };
+  std::optional<Piece> piece = {};
 };
 
 // "These are the members." See membership/reconfiguration.h.

@@ -16,6 +16,8 @@ namespace paxosstore {
 namespace {
 
 constexpr size_t kLargeBytes = 16 << 10;
+// Behind so much, nobody is helped to catch up: the queue would fill, and drop votes too.
+constexpr uint64_t kBackedUpBytes = 16 << 20;
 constexpr Duration kWritingAByte = Nanoseconds(50);  // on a slow disk
 
 }  // namespace
@@ -190,19 +192,18 @@ void Objects::Do(Object& object, Effects::Write& write) {
   std::optional<AcceptorState> shown;
   if (core_->seam.observer != nullptr) shown = write.state;
   ++object.writes_in_flight;
-  if (core_->writes_in_flight++ == 0) core_->disk_awaited_since = core_->TimeOfTurn();
-  core_->seam.store->Write(
-      write.record,
-      core_->IfDurable([this, &object, entry = write.record.entry, state = std::move(write.state)] {
-        Prefetch(&object);
-        --object.writes_in_flight;
-        --core_->writes_in_flight;
-        core_->disk_awaited_since = core_->TimeOfTurn();
-        if (!state.has_value()) return;
-        ProtocolStep step;
-        object.protocol.MarkDurable(entry, *state, step);
-        CarryOut(object, std::move(step));
-      }));
+  const uint64_t bytes = core_->backlog.OnWrite(write.record);
+  core_->seam.store->Write(write.record,
+                           core_->IfDurable([this, &object, bytes, entry = write.record.entry,
+                                             state = std::move(write.state)] {
+                             Prefetch(&object);
+                             --object.writes_in_flight;
+                             core_->backlog.OnDurable(bytes);
+                             if (!state.has_value()) return;
+                             ProtocolStep step;
+                             object.protocol.MarkDurable(entry, *state, step);
+                             CarryOut(object, std::move(step));
+                           }));
   if (shown.has_value()) core_->seam.observer->OnState(object.name, write.record.entry, *shown);
 }
 
@@ -219,6 +220,11 @@ bool Objects::MayStillBeWritten(Object& object, const ProtocolStep::Send& send) 
 
 void Objects::Do(Object& object, ProtocolStep::Send& send) {
   if (MayStillBeWritten(object, send) && !PLANTED_BUG(kLargeSentAgain)) return;
+  const bool catches_up = send.message.chosen.has_value() && send.message.chosen->value != nullptr;
+  if (catches_up && ValueBytes(send.message) > kLargeBytes &&
+      core_->seam.network->Underway(send.to) > kBackedUpBytes) {
+    return;
+  }
   if (PLANTED_BUG(kWritesAskFewest) && !send.again && object.log().attempting()) {
     const Group& group = object.log().group();
     if ((group.IndexOf(send.to) + group.size - group.self) % group.size >= group.Majority()) return;

@@ -1,6 +1,20 @@
 #include "core/replica/request.h"
 
+#include <algorithm>
+
 namespace paxosstore {
+
+bool MayWrite(const Request& request) {
+  return std::ranges::any_of(request.commands, &model::Command::MayWrite);
+}
+
+uint64_t BytesOf(const Request& request) {
+  uint64_t bytes = 0;
+  for (const model::Command& command : request.commands) {
+    for (const std::string& arg : command.args) bytes += arg.size();
+  }
+  return bytes;
+}
 
 bool MayWait(const Request& request) {
   return request.waiter != 0 && request.commands.size() == 1 &&

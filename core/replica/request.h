@@ -55,8 +55,14 @@ struct Request {
   // result is kOk without replies. Elements are not compared: a hash, list, set or table counts as
   // changed when anything in its object has changed.
   std::vector<SeenKey> unchanged = {};
+  // Not 0: another node passes it on, under this number in all attempts, and can fetch a large
+  // answer in pieces.
+  uint64_t passed_on = 0;
 };
 
+bool MayWrite(const Request& request);
+// Of the arguments of its commands.
+uint64_t BytesOf(const Request& request);
 // Whether it is a command that waits for elements, and may do so.
 bool MayWait(const Request& request);
 

@@ -48,13 +48,13 @@ class Shard::Impl final : private ShardEvents {
   void OnTurnEnd() override;
   void OnFailure() override { requests.RefuseAll("the store has failed"); }
   void OnForgotten() override;
-  void OnVoting() override;
   void OnLoaded(Object& object) override;
   void OnChosen(Object& object) override;
   void OnRecovered(Object& object) override { inventory_.OnRecovered(object); }
   void OnActivity(Object& object) override { requests.deadlines.Update(object); }
   void Advance(Object& object) override;
   void LookAgain(Object& object) override { requests.queue.LookAgain(object); }
+  void LookAtAllAgain() override;
 
   void OnMembers();
   void TakePart();
@@ -136,8 +136,10 @@ void Shard::Impl::OnTurnEnd() {
   if (!core.failed) members.CheckInvariants();
   if (core.repair.TakeNews() && !core.failed) heartbeats_.SendAll();
   objects.EndTurn();
-  if (draining_) CheckDrained();
-  requests.queue.HandOutResults();
+  if (!draining_) return requests.queue.HandOutResults();
+  const std::shared_ptr<bool> alive = core.alive;
+  requests.queue.HandOutResults();  // some may have to be fetched first
+  if (*alive) CheckDrained();
 }
 
 void Shard::Impl::OnForgotten() {
@@ -145,7 +147,7 @@ void Shard::Impl::OnForgotten() {
   rejoining_.Begin();
 }
 
-void Shard::Impl::OnVoting() {
+void Shard::Impl::LookAtAllAgain() {
   for (Object& object : requests.deadlines.active()) LookAgain(object);
 }
 
@@ -202,6 +204,10 @@ void Shard::Impl::ReceiveFrame(NodeId from, const Frame& frame) {
   members.Hear(from);
   const std::string* const object = ObjectOf(message);
   if (object != nullptr && !members.groups.Share(from, *object)) return;
+  // What ends an own proposal is never ignored: no new ones begin.
+  const Object* const held =
+      object != nullptr && core.backlog.IsFull() ? objects.Peek(*object) : nullptr;
+  if ((held == nullptr || !held->batch.has_value()) && core.backlog.Ignores(message)) return;
   struct Dispatch {
     Shard::Impl* shard;
     NodeId from;
@@ -270,9 +276,10 @@ void Shard::Impl::Receive(NodeId from, const ReadReply& reply) {
 
 // From a node that holds none of this shard's objects, and has a client that wants one.
 void Shard::Impl::Receive(NodeId from, const ForwardQuery& query) {
-  const auto answer = [this, from, round = query.round](Result result) {
-    core.seam.network->Send(
-        from, std::make_shared<const Message>(ForwardReply{round, std::move(result)}));
+  if (requests.answers.Receive(from, query) || requests.IsReading(from, query)) return;
+  const auto answer = [this, alive = core.alive, from, round = query.round,
+                       number = query.request.passed_on](Result result) {
+    if (*alive) requests.answers.Answer(from, round, number, std::move(result));
   };
   const auto refuse = [&](const char* why) { answer({Outcome::kRefused, {}, EntryId(), why}); };
   if (stopped()) return refuse(WhyStopped());
@@ -343,8 +350,8 @@ ShardStats Shard::Impl::stats() const {
                         reconfiguration.has_taken_over();
   stats.shards_held = reconfiguration.is_member() ? 1 : 0;
   stats.shards_incomplete = members.groups.alone() || complete ? 0 : 1;
-  const bool is_late = core.Now() - core.disk_awaited_since > core.options.request_timeout;
-  stats.shards_stalled = core.writes_in_flight > 0 && is_late ? 1 : 0;
+  stats.shards_stalled = core.backlog.IsStalled() ? 1 : 0;
+  stats.backlog_bytes = core.backlog.bytes();
   stats.quarantine_files = damaged_.files().files.size();
   stats.quarantine_bytes = damaged_.files().bytes;
   return stats;

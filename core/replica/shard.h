@@ -49,7 +49,9 @@ struct ShardOptions {
   // Limits for unused objects in memory, by bytes and by number.
   uint64_t resident_bytes_max = uint64_t{1} << 30;
   uint32_t resident_objects_max = UINT32_MAX;
-  uint32_t request_window = 32;             // client requests remembered for each object
+  uint64_t backlog_bytes_max = 128 << 20;              // that wait for the disk (backlog.h)
+  uint32_t answer_piece_bytes = kAnswerPieceBytesMax;  // to another node (requests/held_answers.h)
+  uint32_t request_window = 32;                        // client requests remembered for each object
   Duration apply_after = Milliseconds(20);  // chosen entries are collected this long for the engine
   uint32_t apply_entries_max = 64;          // then they are applied at once
   uint32_t kept_entries = 16;               // durable entries kept for replicas that are behind

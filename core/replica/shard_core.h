@@ -9,6 +9,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/replica/backlog.h"
 #include "core/replica/group/repair_pace.h"
 #include "core/replica/protocol/object_protocol.h"
 #include "core/replica/shard.h"
@@ -23,7 +24,6 @@ class ShardEvents {
   virtual void OnTurnEnd() = 0;
   virtual void OnFailure() = 0;    // the store has failed: no request is served any more
   virtual void OnForgotten() = 0;  // the store has discarded data, possibly votes
-  virtual void OnVoting() = 0;     // the others have discarded the forgotten votes
   virtual void OnLoaded(Object& object) = 0;
   virtual void OnChosen(Object& object) = 0;     // the object has a newer chosen entry
   virtual void OnRecovered(Object& object) = 0;  // this replica votes on the object again
@@ -32,6 +32,8 @@ class ShardEvents {
   // Does everything that the object is ready for, now or before this turn of the loop ends.
   virtual void Advance(Object& object) = 0;
   virtual void LookAgain(Object& object) = 0;
+  // What has held requests up is over: this replica votes again, or its backlog has shrunk.
+  virtual void LookAtAllAgain() = 0;
 
  protected:
   ~ShardEvents() = default;
@@ -70,9 +72,8 @@ struct ShardCore {
   ShardEvents* const events;
   ShardStats stats;  // only counters, not looked-up values
   RepairPace repair{options.repair_slowdown_max, options.heartbeat_every * 2};
+  Backlog backlog{this};
   uint64_t last_round = 0;
-  uint64_t writes_in_flight = 0;  // to the log
-  Instant disk_awaited_since;     // without any of them becoming durable
   bool failed = false;
   int turn_depth = 0;
   std::optional<Instant> time_of_turn;

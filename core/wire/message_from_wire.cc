@@ -180,13 +180,15 @@ absl::Status Read(const wire::ForwardQuery& in, ForwardQuery& out) {
   request.object = in.object();
   request.id = {ClientId(in.client()), in.sequence(), EntryId(in.since()), in.first()};
   request.waiter = in.waiter();
+  request.passed_on = in.passed_on();
+  if (in.has_fetch()) out.fetch = {in.fetch().answer(), in.fetch().offset()};
   for (const wire::ForwardQuery::Command& words : in.commands()) {
     if (words.argv().empty()) return Malformed("command without a name");
     auto command = model::ParsePassedOn({words.argv().begin(), words.argv().end()});
     if (!std::holds_alternative<model::Command>(command)) return Malformed("no valid command");
     request.commands.push_back(std::get<model::Command>(std::move(command)));
   }
-  if (request.commands.empty()) return Malformed("request without commands");
+  if (request.commands.empty() && !in.has_fetch()) return Malformed("request without commands");
   for (const wire::ForwardQuery::SeenKey& seen : in.unchanged()) {
     request.unchanged.push_back({seen.key(), seen.content(), EntryId(seen.version())});
   }
@@ -202,6 +204,9 @@ absl::Status Read(const wire::ForwardReply& in, ForwardReply& out) {
   out.result.version = EntryId(in.version());
   out.result.reason = in.reason();
   out.result.for_good = in.for_good();
+  out.at_work = in.at_work();
+  if (in.has_piece())
+    out.piece = {in.piece().answer(), in.piece().total(), in.piece().offset(), in.piece().bytes()};
   return absl::OkStatus();
 }
 

@@ -185,6 +185,10 @@ struct BodyToWire {
       added.set_version(seen.version.value());
     }
     if (in.newer_than.has_value()) to.set_newer_than(in.newer_than->value());
+    to.set_passed_on(request.passed_on);
+    if (!in.fetch.has_value()) return;
+    to.mutable_fetch()->set_answer(in.fetch->answer);
+    to.mutable_fetch()->set_offset(in.fetch->offset);
   }
   void operator()(const ForwardReply& in) const {
     wire::ForwardReply& to = *out.mutable_forward_reply();
@@ -194,6 +198,13 @@ struct BodyToWire {
     to.set_version(in.result.version.value());
     to.set_reason(in.result.reason);
     to.set_for_good(in.result.for_good);
+    to.set_at_work(in.at_work);
+    if (!in.piece.has_value()) return;
+    wire::ForwardReply::Piece& piece = *to.mutable_piece();
+    piece.set_answer(in.piece->answer);
+    piece.set_total(in.piece->total);
+    piece.set_offset(in.piece->offset);
+    piece.set_bytes(in.piece->bytes);
   }
   void operator()(const MembersNotice& in) const {
     out.mutable_members_notice()->set_configuration(Encode(in.configuration));

@@ -112,6 +112,7 @@ bool Connection::MustWait() const {
   return session_.closing || in_line_ || session_.waits.has_value() || barrier_ != nullptr ||
          (after_barrier_ && replies_.size() > 0) ||
          replies_.size() >= core_->options.pipeline_max || core_->admission->IsUsedUp(share_) ||
+         submitted_bytes_ >= core_->options.pipeline_bytes_max ||
          output_bytes() >= core_->options.output_pause_bytes;
 }
 
@@ -293,6 +294,7 @@ void Connection::Submit(model::Command command, std::string_view object, const R
   request.commands.push_back(std::move(command));
   if (may_wait) return SubmitWaiting(std::move(request));
   core_->admission->Begin(share_);
+  submitted_bytes_ += begun.bytes = BytesOf(request);
   core_->backend->Submit(std::move(request), [self = Ptr(this), ticket = Reserve(),
                                               begun = std::move(begun)](Result result) {
     self->OnAnswered(begun);
@@ -302,6 +304,7 @@ void Connection::Submit(model::Command command, std::string_view object, const R
 
 void Connection::OnAnswered(const Begun& begun) {
   if (begun.loads) core_->admission->End(share_);
+  submitted_bytes_ -= begun.bytes;
   if (held_back_ && !closed_) SchedulePump();
   NoteIfSlow(begun);
 }

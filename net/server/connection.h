@@ -58,6 +58,7 @@ class Connection final
     std::string name;
     std::string key;
     bool loads = true;  // it counts in `share_`
+    uint64_t bytes = 0;
   };
 
   void Read();
@@ -105,11 +106,12 @@ class Connection final
   bool after_barrier_ = false;  // it has begun, and holds up the later ones until it is answered
 
   Admission::Share share_;
-  uint32_t turn_left_ = 0;    // commands
-  bool in_line_ = false;      // with the command in argv_
-  bool turned_away_ = false;  // the current command
-  bool loads_ = false;        // the current command goes to the store
-  bool held_back_ = false;    // it had to wait with commands that have arrived
+  uint64_t submitted_bytes_ = 0;  // of the commands under way
+  uint32_t turn_left_ = 0;        // commands
+  bool in_line_ = false;          // with the command in argv_
+  bool turned_away_ = false;      // the current command
+  bool loads_ = false;            // the current command goes to the store
+  bool held_back_ = false;        // it had to wait with commands that have arrived
   ReplyQueue replies_;
   std::string out_;  // replies since the last write started
   std::string writing_;

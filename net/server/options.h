@@ -22,7 +22,8 @@ struct ServerOptions {
   uint32_t clients_limit = 1'000'000;  // CONFIG SET allows no more: the others' files are reserved
   // The number of commands in progress on one connection above which its socket is not read.
   uint32_t pipeline_max = 1024;
-  // The same for all connections together, and how long they wait for a turn before further ones
+  uint64_t pipeline_bytes_max = 32 << 20;  // the same in bytes of their arguments
+  // The number for all connections together, and how long they wait for a turn before further ones
   // are refused (admission.h).
   uint32_t in_flight_max = 1024;
   Duration wait_max = Milliseconds(250);

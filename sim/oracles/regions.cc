@@ -9,8 +9,9 @@ namespace {
 
 bool ConcernsOtherGroups(NodeId from, const Configuration& members, const Message& message) {
   if (members.groups.empty()) return false;
+  // A fetch names no object. The request that it belongs to has been judged.
   if (const auto* passed = std::get_if<ForwardQuery>(&message.body))
-    return !members.Holds(from, passed->request.object);
+    return passed->fetch.has_value() || !members.Holds(from, passed->request.object);
   if (const auto* listing = std::get_if<ListQuery>(&message.body)) return listing->with_keys;
   return std::holds_alternative<RejoinQuery>(message.body) ||
          std::holds_alternative<RejoinReply>(message.body);

@@ -65,14 +65,11 @@ struct BodySize {
   uint64_t operator()(const Heartbeat&) const { return 0; }
   uint64_t operator()(const VersionDigestReply& m) const { return m.upto.size(); }
   uint64_t operator()(const ForwardQuery& m) const {
-    uint64_t bytes = m.request.object.size();
-    for (const model::Command& command : m.request.commands) {
-      for (const std::string& arg : command.args) bytes += arg.size();
-    }
-    return bytes;
+    return m.request.object.size() + BytesOf(m.request);
   }
   uint64_t operator()(const MembersNotice& m) const { return Encode(m.configuration).size(); }
   uint64_t operator()(const ForwardReply& m) const {
+    if (m.piece.has_value()) return m.piece->bytes.size();
     return model::EncodeReplies(m.result.replies).size();
   }
 };

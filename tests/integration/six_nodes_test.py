@@ -6,6 +6,7 @@ Six nodes in three zones, each key on three of them: every node serves every key
 
 import collections
 import os
+import re
 import sys
 import tempfile
 import threading
@@ -60,6 +61,19 @@ class SixNodes(unittest.TestCase):
             self.assertEqual(sorted(scanned), sorted(names))
         self.nodes.ask(6, ("FLUSHALL",))
         self.assertEqual(self.nodes.ask(2, ("KEYS", "*")), [[]])
+
+    def test_a_large_answer_crosses_the_network_once(self):
+        def bytes_sent():
+            return sum(int(re.search(r"peer_bytes_sent:(\d+)", self.nodes.ask(node, ("INFO",))[0])[1]) for node in ALL)
+
+        values = [f"{i}" * (1 << 20) for i in range(10)]
+        self.nodes.ask(1, *(("RPUSH", "large", value) for value in values))
+        for node in ALL:  # afterwards no replica is behind
+            self.nodes.ask(node, ("LLEN", "large"), *(("GET", f"k{key}") for key in range(KEYS)))
+        before = bytes_sent()
+        for node in ALL:
+            self.assertTrue(self.nodes.ask(node, ("LRANGE", "large", 0, -1)) == [values])
+        self.assertLess(bytes_sent() - before, 4 * len("".join(values)), "three nodes pass it on")
 
     def test_a_pipeline_keeps_its_order_at_every_node(self):
         for node in ALL:

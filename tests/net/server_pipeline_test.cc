@@ -35,6 +35,20 @@ TEST_F(ServerTest, CommandsReachTheStoreInTheirOrderWithoutWaitingForEachOther) 
   EXPECT_EQ(backend_.objects, (std::vector<std::string>{"a", "b", "a", "t", "t"}));
 }
 
+TEST_F(ServerTest, NoMoreThanTheAllowedBytesOfCommandsAreUnderWay) {
+  ServerOptions options;
+  options.pipeline_bytes_max = 250;
+  StartServer(options);
+  auto wire = Connect();
+  backend_.hold = true;
+  for (int i = 0; i < 10; ++i) wire->Send("SET k " + std::string(100, 'v') + "\r\n");
+  ASSERT_TRUE(RunUntil(loop_, [&] { return backend_.held.size() >= 3; }));
+  Settle();
+  EXPECT_EQ(backend_.objects.size(), 3u);
+  backend_.Release(0);
+  ASSERT_TRUE(RunUntil(loop_, [&] { return backend_.objects.size() == 4; }));
+}
+
 TEST_F(ServerTest, NoMoreThanTheAllowedNumberOfCommandsIsUnderWay) {
   ServerOptions options;
   options.pipeline_max = 4;

@@ -89,7 +89,8 @@ std::string Trouble(const NodeConfig& config, const NodeHealth& node, const Hold
   if (node.info->Number("quorum_reachable") == 0)
     return "reaches no majority for some slots, or all";
   if (node.info->Number("disk_full") > 0) return "its disk is full: it takes no more data";
-  if (node.info->Number("shards_stalled") > 0) return "its disk does not answer: it casts no votes";
+  if (node.info->Number("shards_stalled") > 0)
+    return "its disk does not keep up: its votes are late or missing";
   if (node.ToRestore() > 0) return std::to_string(node.ToRestore()) + " objects to restore";
   if (node.info->Number("shards_incomplete") > 0) return "finds out whether it lacks something";
   return {};

@@ -46,9 +46,10 @@ void ShardNews::Look(const ShardStats& now) {
     log_->info("shard {}: the disk has room again", shard_);
   }
   if (now.shards_stalled > before_.shards_stalled) {
-    log_->error("shard {}: no write to {} ends: this node casts no votes", shard_, folder_);
+    log_->error("shard {}: the disk of {} does not keep up: votes are late or missing", shard_,
+                folder_);
   } else if (now.shards_stalled < before_.shards_stalled) {
-    log_->info("shard {}: the disk answers again", shard_);
+    log_->info("shard {}: the disk keeps up again", shard_);
   }
   if (now.quarantine_files > before_.quarantine_files) {
     log_->warn(

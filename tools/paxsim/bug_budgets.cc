@@ -273,6 +273,17 @@ constexpr BugBudget kBudgets[] = {
     {BugNamed("kForeignSlotSalvaged"), "", 0, "storage_planted_bugs_test"},
     {BugNamed("kCopyChasesWrites"), "", 0, "core_replica_elements_test"},
     {BugNamed("kBadSectorEndsSalvage"), "bad_sectors", 20},
+    {BugNamed("kBacklogUnbounded"), "", 0, "sim_members_test"},
+    {BugNamed("kEngineBacklogUncounted"), "", 0, "core_replica_test"},
+    {BugNamed("kHeldBackForEver"), "", 0, "sim_members_test"},
+    {BugNamed("kPiecesOfTwoAnswers"), "", 0, "core_replica_requests_test"},
+    {BugNamed("kPieceTakenTwice"), "", 0, "core_forward_test"},
+    {BugNamed("kLostAnswerTakenForRefusal"), "", 0, "core_forward_test"},
+    {BugNamed("kLongReadTimesOut"), "", 0, "core_forward_test"},
+    {BugNamed("kRefusedOnOldState"), "", 0, "core_replica_requests_test"},
+    {BugNamed("kProposalsPileUp"), "", 0, "core_replica_requests_test"},
+    {BugNamed("kAntiEntropyFloods"), "", 0, "core_replica_group_test"},
+    {BugNamed("kPassedOnBehindFullQueue"), "", 0, "core_forward_test"},
 };
 
 }  // namespace

@@ -129,6 +129,7 @@ Applier::Level Applier::Give(Object& object, EntryId entry, const ElementBatch& 
     core_->Fail(std::move(applied));
     return Level::kFailed;
   }
+  core_->backlog.OnApplied(object.name, batch);
   if (PLANTED_BUG(kReleasedEarly)) core_->seam.store->Release(object.name, entry);
   if (object.copying.has_value() && entry == object.log().chosen()) copies_->End(object);
   return Level::kCurrent;

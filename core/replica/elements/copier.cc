@@ -222,6 +222,7 @@ void Copier::Take(Object& object, const ElementsReply& reply) {
       object.in_engine = true;
       absl::Status imported = engine.Import(object.name, step.batch, step.progress);
       if (!imported.ok()) return core_->Fail(std::move(imported));
+      core_->backlog.OnApplied(object.name, step.batch);
       break;
     }
     case ElementCopy::Step::Kind::kDrop:

@@ -23,6 +23,9 @@ constexpr ptrdiff_t kNamed = 5;
 // Objects that are read, or given to another replica, before clients have a turn.
 constexpr size_t kReadAtOnce = 32;
 constexpr size_t kAnsweredAtOnce = 16;
+// No value is added to a longer queue of the connection: votes would wait, or be dropped.
+constexpr uint64_t kQueueMax = 4 << 20;
+constexpr Duration kForQueue = Milliseconds(1);
 // For each object that a comparison may take in, so many of other groups are passed over.
 constexpr size_t kPassedOverMax = 16;
 
@@ -33,7 +36,8 @@ void AntiEntropy::Start() {
   const Duration pause =
       BUGGIFY(kAntiEntropyAtOnce) ? Milliseconds(1) : core_->options.anti_entropy_every;
   core_->seam.executor->After(pause, core_->Guarded([this] {
-    if (!std::exchange(step_.hurried, false) && !step_.reading) NextStep();
+    const bool is_due = !std::exchange(step_.hurried, false) && !step_.reading;
+    if (is_due && !core_->backlog.IsFull()) NextStep();
     if (!core_->failed) scrubber_.Step();
     if (!core_->failed) elements_->comparer.CompareSome();
     if (!core_->failed) Start();
@@ -230,7 +234,7 @@ void AntiEntropy::Compare(NodeId from, VersionDigest digest, Page page) {
   }
   std::vector<VersionDigest::Item>& ours = page.items;
   UseMemory(ours);
-  Answers answers{from, {digest.round, 0, {}}, {}};
+  Answers answers{from, {digest.round, 0, {}}, {}, begun};
   VersionDigestReply& reply = answers.reply;
   if (enough) reply.upto = page.upto;
   const auto answer = [&](const std::string& name, EntryId its, EntryId own) {
@@ -252,11 +256,27 @@ void AntiEntropy::Compare(NodeId from, VersionDigest digest, Page page) {
 
 void AntiEntropy::Answer(Answers answers) {
   const Instant begun = core_->Now();
-  for (size_t i = 0; i < kAnsweredAtOnce && !answers.left.empty(); ++i) {
+  const auto is_backed_up = [&] {
+    return core_->seam.network->Underway(answers.to) > kQueueMax &&
+           !PLANTED_BUG(kAntiEntropyFloods);
+  };
+  for (size_t i = 0; i < kAnsweredAtOnce && !answers.left.empty() && !is_backed_up(); ++i) {
     if (Answer(answers.to, answers.left.front())) ++answers.reply.differ;
+    answers.last = std::move(answers.left.front().object);
     answers.left.pop_front();
   }
   if (core_->failed) return;
+  if (!answers.left.empty() && is_backed_up()) {
+    if (begun - answers.begun < core_->options.anti_entropy_every / 2) {
+      core_->seam.executor->After(
+          kForQueue,
+          core_->Guarded([this, rest = std::move(answers)]() mutable { Answer(std::move(rest)); }));
+      return;
+    }
+    // A later reply would be ignored. The next step goes on from here, or the next round does.
+    if (!answers.last.empty()) answers.reply.upto = answers.last;
+    answers.reply.differ += static_cast<uint32_t>(std::exchange(answers.left, {}).size());
+  }
   if (answers.left.empty()) {
     return members_->Send(answers.to, std::make_shared<const Message>(answers.reply));
   }

@@ -63,6 +63,8 @@ class AntiEntropy {
     NodeId to;
     VersionDigestReply reply;
     std::deque<Difference> left;
+    Instant begun;
+    std::string last = {};  // that it has got
   };
 
   void NextStep();

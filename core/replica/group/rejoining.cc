@@ -103,7 +103,7 @@ void Rejoining::Finish() {
     if (again) return Begin();
     heartbeats_->SendAll();  // from now on its vote counts
     if (core_->seam.observer != nullptr) core_->seam.observer->OnAnnounced();
-    core_->events->OnVoting();
+    core_->events->LookAtAllAgain();
   });
 }
 
@@ -124,7 +124,7 @@ void Rejoining::FinishAsNew() {
       object.protocol.Trust(step);
       objects_->CarryOut(object, std::move(step));
     });
-    core_->events->OnVoting();
+    core_->events->LookAtAllAgain();
   });
 }
 

@@ -8,6 +8,16 @@
 #include "core/base/sometimes.h"
 
 namespace paxosstore {
+namespace {
+
+// With its object, its timer and the messages that it sends again and again.
+constexpr uint64_t kBytesOfAnyProposal = 4096;
+
+std::vector<NodeId> NodesOf(const Group& group) {
+  return {group.Nodes().begin(), group.Nodes().end()};
+}
+
+}  // namespace
 
 void Deadlines::Update(Object& object) {
   const bool active =
@@ -16,6 +26,12 @@ void Deadlines::Update(Object& object) {
   if (!active) return Unlink<ActiveTag>(object);
   active_.push_back(object);
   Arm();
+}
+
+bool Deadlines::Hangs(const Group& group) const {
+  if (timed_out_.empty() || PLANTED_BUG(kProposalsPileUp)) return false;
+  const auto found = timed_out_.find(NodesOf(group));
+  return found != timed_out_.end() && found->second > core_->options.backlog_bytes_max / 8;
 }
 
 void Deadlines::Arm() {
@@ -27,6 +43,7 @@ void Deadlines::Arm() {
 
 void Deadlines::Look() {
   armed_ = false;
+  timed_out_.clear();
   for (auto at = active_.begin(); at != active_.end();) {
     Object& object = *at;
     ++at;
@@ -48,6 +65,8 @@ void Deadlines::Expire(Object& object) {
     queue_->Refuse(std::move(*first_kept), Outcome::kRefused, "timed out before it was proposed");
   }
   object.queue.erase(object.queue.begin(), first_kept);
+  // Reads may have waited behind a write that was held back.
+  if (!object.queue.empty() && core_->backlog.IsHalfFull()) queue_->LookAgain(object);
   if (object.protocol.reading()) {
     std::vector<OpPtr>& ops = object.reading;
     const bool settles = ops.empty();
@@ -67,6 +86,8 @@ void Deadlines::Expire(Object& object) {
     const Outcome outcome = MUTATE(kTimeoutReportedAsRefusal, Outcome::kUnknown, Outcome::kRefused);
     queue_->Answer(*op, Result{outcome, {}, EntryId(), "timed out: no majority answered"});
   }
+  if (object.batch->ops.front()->done == nullptr)
+    timed_out_[NodesOf(object.log().group())] += kBytesOfAnyProposal + object.batch->bytes;
 }
 
 }  // namespace paxosstore

@@ -41,6 +41,7 @@ void Fairness::PassOver(Object& object) {
   std::optional<Contention::Own>& own = ContentionOf(object).own;
   if (!own.has_value()) own = Contention::Own{.since = object.log().chosen(), .at = now};
   if (++own->passed_over < kPassedOverMax || now < own->claim_at || !CouldPropose(object)) return;
+  if (core_->backlog.IsHalfFull()) return;
   const Duration pause =
       own->pause == Duration() ? now - own->at + core_->options.backoff : own->pause * 2;
   own->pause = std::min(pause, PauseMax());

@@ -86,6 +86,14 @@ void LongReads::RefuseAll(const std::string& reason) {
   }
 }
 
+LongReads::State LongReads::StateOf(uint64_t passed_on) const {
+  const auto found = std::ranges::find(reads_, passed_on, [](const std::unique_ptr<Read>& read) {
+    return read->op->request.passed_on;
+  });
+  if (passed_on == 0 || found == reads_.end()) return State::kUnknown;
+  return (*found)->begun ? State::kBegun : State::kWaits;
+}
+
 void LongReads::Schedule() {
   if (posted_ || reads_.empty()) return;
   posted_ = true;

@@ -21,6 +21,9 @@ class LongReads {
   // REQUIRES: the object's newest entry is decoded and unchanged, and the engine has it.
   void Start(const Object& object, OpPtr op);
   void RefuseAll(const std::string& reason);
+  // Of the read with this Request::passed_on.
+  enum class State : uint8_t { kUnknown, kWaits, kBegun };
+  State StateOf(uint64_t passed_on) const;
   bool empty() const { return reads_.empty(); }
 
  private:

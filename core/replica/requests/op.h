@@ -23,6 +23,10 @@ struct Op {
   // A read of very many elements is evaluated in pieces (long_reads.h). This shows at the first
   // attempt.
   enum class Pieces : uint8_t { kIfLong, kSeveral, kOne } pieces = Pieces::kIfLong;
+  // A write that is too large for the state here may not be so for the newest one, or may have been
+  // done by another replica. So it is tried alone, and once more after a read.
+  enum class TooLarge : uint8_t { kNo, kSuspected, kReading, kOnNewestState };
+  TooLarge too_large = TooLarge::kNo;
 };
 using OpPtr = std::unique_ptr<Op>;
 
@@ -36,6 +40,7 @@ struct Batch {
   uint32_t remembered = 0;                         // client requests that it adds to the window
   uint32_t window = 0;                             // the size limit of the window
   uint64_t made = 0;                               // about the bytes of its changes and replies
+  uint64_t bytes = 0;                              // of the proposed value
 };
 
 }  // namespace paxosstore

@@ -75,6 +75,11 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
       return true;
     }
     if (evaluator_->AnswerRepeated(object, *op)) continue;  // meanwhile, by another attempt
+    if ((*op)->too_large == Op::TooLarge::kReading) {
+      (*op)->too_large = Op::TooLarge::kOnNewestState;
+      put_back(op);
+      return true;
+    }
     object.state.stamp_ms = members_->TimeOrNone();
     std::vector<model::Reply> replies;
     bool changed = evaluator_->Run(object, **op, replies);

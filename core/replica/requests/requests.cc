@@ -62,6 +62,7 @@ Requests::Requests(ShardCore* core, Members* members, Objects* objects, Copier* 
            }}),
       changes(core, objects),
       fairness(core, members, objects),
+      answers(core),
       core_(core),
       members_(members),
       objects_(objects),
@@ -83,6 +84,16 @@ void Requests::ListObjects(const std::string& after, uint32_t limit, ObjectPageF
                std::move(done));
 }
 
+bool Requests::IsReading(NodeId from, const ForwardQuery& query) {
+  const LongReads::State state = long_reads_.StateOf(query.request.passed_on);
+  if (state == LongReads::State::kBegun) {
+    SOMETIMES(kToldAtWork);
+    core_->seam.network->Send(
+        from, std::make_shared<const Message>(ForwardReply{query.round, {}, /*at_work=*/true}));
+  }
+  return state != LongReads::State::kUnknown;
+}
+
 void Requests::Submit(Request request, ResultFn done) {
   if (MayWait(request)) return waiting.Start(std::move(request), std::move(done));
   Queue(std::move(request), std::move(done));
@@ -94,6 +105,8 @@ void Requests::Queue(Request request, ResultFn done) {
   if (queue.size() >= core_->options.queue_total_max) {
     return queue.RefuseLater(std::move(done), "too many requests wait on this shard");
   }
+  if (deadlines.Hangs(*group) && MayWrite(request))
+    return queue.RefuseLater(std::move(done), "no majority has answered to many earlier writes");
   if (MayGrow(request) && !PLANTED_BUG(kFullDiskIgnored)) {
     const bool here = !core_->seam.store->HasRoom();
     if (here) SOMETIMES(kRefusedForFullDisk);
@@ -120,7 +133,7 @@ void Requests::Queue(Request request, ResultFn done) {
     if (NeedsSeed(command)) AddSeed(command, core_->seam.random->Next(Draw::kClient));
   }
   auto op = std::make_unique<Op>();
-  for (const model::Command& command : request.commands) op->writes |= command.MayWrite();
+  op->writes = MayWrite(request);
   op->request = std::move(request);
   op->done = std::move(done);
   queue.Add(*object, std::move(op));
@@ -130,7 +143,9 @@ void Requests::Advance(Object& object) {
   if (object.protocol.reading()) reader_.Check(object);
   if (core_->failed || object.protocol.reading() || object.batch.has_value()) return;
   if (object.copying.has_value() && object.copying->wanted) return;  // looked at again at its end
-  if (!object.queue.empty()) writer_.StartNext(object);
+  if (object.queue.empty()) return;
+  if (core_->backlog.HoldsBackWrites() && std::ranges::any_of(object.queue, &Op::writes)) return;
+  writer_.StartNext(object);
 }
 
 void Requests::OnChosen(Object& object) {
@@ -145,6 +160,7 @@ void Requests::RefuseAll(const char* why) {
   listing.RefuseAll(why);
   waiting.RefuseAll(why);
   long_reads_.RefuseAll(why);
+  answers.DropAll();
   objects_->ForEach([&](Object& object) { Refuse(object, why); });
   queue.ForgetAll();
 }

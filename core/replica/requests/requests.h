@@ -8,6 +8,7 @@
 #include "core/replica/requests/deadlines.h"
 #include "core/replica/requests/evaluator.h"
 #include "core/replica/requests/expiry.h"
+#include "core/replica/requests/held_answers.h"
 #include "core/replica/requests/long_reads.h"
 #include "core/replica/requests/object_listing.h"
 #include "core/replica/requests/reader.h"
@@ -27,6 +28,9 @@ class Requests {
   void Submit(Request request, ResultFn done);
   // The same, but never waits for elements.
   void Queue(Request request, ResultFn done);
+  // Whether an earlier attempt of this query is a long read here. Once that has begun, `from` is
+  // told to wait.
+  bool IsReading(NodeId from, const ForwardQuery& query);
   // As Shard::ListObjects. REQUIRES: the shard has one group.
   void ListObjects(const std::string& after, uint32_t limit, ObjectPageFn done);
   // Does everything that the object is ready for. REQUIRES: this replica votes on it.
@@ -38,7 +42,10 @@ class Requests {
   // The members have changed: the same for the objects that this replica does not hold any more.
   void Regroup();
   // True if no request is in progress.
-  bool idle() { return deadlines.active().empty() && !queue.LooksAgain() && long_reads_.empty(); }
+  bool idle() {
+    return deadlines.active().empty() && !queue.LooksAgain() && long_reads_.empty() &&
+           answers.empty();
+  }
 
   RequestQueue queue;
   Deadlines deadlines;
@@ -47,6 +54,7 @@ class Requests {
   Waiting waiting;
   ChangeWatch changes;
   Fairness fairness;
+  HeldAnswers answers;
 
  private:
   void Refuse(Object& object, const char* why);

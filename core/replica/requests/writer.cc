@@ -26,7 +26,10 @@ uint32_t SecondsOf(int64_t expiry_ms) {
 // Whether the object remembers the request, so that another attempt of it does not act again.
 bool IsTracked(const Op& op) { return op.request.id.client != ClientId(0) && op.writes; }
 
-bool IsLongRead(const OpPtr& op) { return op->pieces == Op::Pieces::kSeveral; }
+// An entry must not wait for a long read, nor fail with a request that is too large.
+bool GoesAlone(const OpPtr& op) {
+  return op->pieces == Op::Pieces::kSeveral || op->too_large != Op::TooLarge::kNo;
+}
 
 bool Writes(const OpPtr& op) { return op->writes; }
 
@@ -45,11 +48,10 @@ bool IsWatch(const OpPtr& op) {
 
 void Writer::StartNext(Object& object) {
   const auto begin = object.queue.begin();
-  // A long read is evaluated alone, not while an entry waits for it.
-  const bool one = object.too_large || IsLongRead(*begin) || BUGGIFY(kOneAtATime);
+  const bool one = object.too_large || GoesAlone(*begin) || BUGGIFY(kOneAtATime);
   const size_t count =
       one ? 1 : std::min<size_t>(object.queue.size(), core_->options.batch_commands_max);
-  auto last = std::find_if(begin + 1, begin + static_cast<ptrdiff_t>(count), IsLongRead);
+  auto last = std::find_if(begin + 1, begin + static_cast<ptrdiff_t>(count), GoesAlone);
   // WATCH is told the number of its entry, so it has to see the state at the end of that entry.
   if (!PLANTED_BUG(kWrittenBehindWatch)) {
     last = std::find_if(std::find_if(begin, last, IsWatch), last, Writes);
@@ -102,12 +104,9 @@ void Writer::TryBatch(Object& object, std::vector<OpPtr> ops) {
     return StartNext(object);
   }
   if (object.elements.gave_up()) {
-    queue_->Finish(std::move(batch.ops.back()), Evaluator::TooMuchMade());
-    batch.ops.pop_back();
-    queue_->PutBack(object, std::move(batch.ops));
-    object.decoded.reset();
-    if (!object.queue.empty()) StartNext(object);
-    return;
+    Op::TooLarge& too_large = batch.ops.back()->too_large;
+    too_large = std::max(too_large, Op::TooLarge::kSuspected);
+    return Refuse(object, std::move(batch), Evaluator::TooMuchMade());
   }
   if (!object.elements.status().ok()) {
     queue_->PutBack(object, std::move(batch.ops));
@@ -176,6 +175,7 @@ void Writer::Propose(Object& object, Batch batch) {
   object.too_large = false;
   CHECK(batch.remembered == 0 || !value->window.empty());
   batch.id = value->id;
+  batch.bytes = value->payload.size() + value->effects.size();
   if (batch.ops.size() > 1) SOMETIMES(kCommandsMerged);
   // Until this is decided, the decoded state is that of the entry to be.
   object.decoded.reset();
@@ -228,13 +228,21 @@ void Writer::RefuseTooLarge(Object& object, Batch batch) {
                               ? "the key, or its {tag}, is too long"
                               : "the key, or the keys that share its {tag}, would hold more than " +
                                     std::to_string(core_->options.object_bytes_max) + " bytes";
-  object.decoded.reset();
   object.too_large = batch.ops.size() > 1;
-  if (object.too_large) {
+  Refuse(object, std::move(batch), {Outcome::kRefused, {}, EntryId(), why, /*for_good=*/true});
+}
+
+// See Op::too_large.
+void Writer::Refuse(Object& object, Batch batch, Result refusal) {
+  object.decoded.reset();
+  Op::TooLarge& too_large = batch.ops[0]->too_large;
+  if (batch.ops.size() > 1) {
     queue_->PutBack(object, std::move(batch.ops));
+  } else if (too_large == Op::TooLarge::kOnNewestState || PLANTED_BUG(kRefusedOnOldState)) {
+    queue_->Finish(std::move(batch.ops[0]), std::move(refusal));
   } else {
-    queue_->Finish(std::move(batch.ops[0]),
-                   Result{Outcome::kRefused, {}, EntryId(), why, /*for_good=*/true});
+    too_large = Op::TooLarge::kReading;
+    return reader_->Start(object, std::move(batch.ops));
   }
   if (!object.queue.empty()) StartNext(object);
 }

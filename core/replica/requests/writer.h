@@ -39,6 +39,7 @@ class Writer {
   ValuePtr MakeValue(Object& object);
   bool TooLarge(const Object& object, const Value& value) const;
   void RefuseTooLarge(Object& object, Batch batch);
+  void Refuse(Object& object, Batch batch, Result refusal);
   bool Won(Object& object, const Batch& batch);
 
   ShardCore* core_;

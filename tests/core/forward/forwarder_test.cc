@@ -1,118 +1,10 @@
-// The test plays the replicas.
 #include "core/forward/forwarder.h"
 
-#include <gtest/gtest.h>
-
-#include <deque>
-#include <memory>
-#include <optional>
-#include <set>
-#include <utility>
-
-#include "core/model/command_table.h"
-#include "sim/decisions.h"
-#include "sim/determinism_hash.h"
-#include "sim/event_queue.h"
-#include "sim/sim_clock.h"
-#include "sim/sim_executor.h"
-#include "sim/sim_random.h"
+#include "tests/core/forward/forwarder_fixture.h"
 #include "tests/core/replica/planted_bug_cases.h"
 
 namespace paxosstore {
 namespace {
-
-class PlayedNetwork : public Network {
- public:
-  void Send(NodeId to, Frame frame) override {
-    const auto& message = static_cast<const Message&>(*frame);
-    if (const auto* query = std::get_if<ForwardQuery>(&message.body)) asked.push_back({to, *query});
-    if (const auto* query = std::get_if<ListQuery>(&message.body)) listed.push_back({to, *query});
-  }
-  bool Connected(NodeId to) const override { return !unconnected.contains(to); }
-  uint64_t Underway(NodeId) const override { return underway; }
-  void SetHandler(Handler handler) override { handler_ = std::move(handler); }
-  void SetBreakHandler(BreakHandler handler) override { on_break_ = std::move(handler); }
-  void Break(NodeId node) {
-    unconnected.insert(node);
-    on_break_(node);
-  }
-  void Answer(const std::pair<NodeId, ForwardQuery>& question, Result result) {
-    handler_(question.first, std::make_shared<const Message>(
-                                 ForwardReply{question.second.round, std::move(result)}));
-  }
-
-  void Answer(NodeId from, const ListReply& reply) {
-    handler_(from, std::make_shared<const Message>(reply));
-  }
-
-  std::deque<std::pair<NodeId, ForwardQuery>> asked;
-  std::deque<std::pair<NodeId, ListQuery>> listed;
-  std::set<NodeId> unconnected;
-  uint64_t underway = 0;
-
- private:
-  Handler handler_;
-  BreakHandler on_break_;
-};
-
-// At one of the three nodes that do not hold "k".
-class ForwarderTest : public testing::Test {
- protected:
-  using Question = std::pair<NodeId, ForwardQuery>;
-
-  ForwarderTest() {
-    for (const NodeId node : placement_.nodes()) {
-      if (!route_.members.Holds(node, "k")) route_.self = node;
-      route_.zones[node] = std::to_string(node.value() % Placement::kZones);
-    }
-    Start();
-  }
-
-  // Also again, as after a crash.
-  void Start() {
-    forwarder_.emplace(Forwarder::Context{&route_, &clock_, &executor_, &network_, &random_},
-                       Seconds(3));
-  }
-
-  static model::Command Parsed(std::vector<std::string> argv) {
-    return std::get<model::Command>(model::ParseCommand(std::move(argv)));
-  }
-  void Ask(std::vector<std::string> argv, RequestId id = {}, uint64_t waiter = 0) {
-    answer_.reset();
-    forwarder_->Submit({"k", {Parsed(std::move(argv))}, id, waiter},
-                       [this](Result result) { answer_ = std::move(result); });
-  }
-  // What has been asked since the last call.
-  Question Next() {
-    EXPECT_FALSE(network_.asked.empty());
-    Question question = std::move(network_.asked.front());
-    network_.asked.pop_front();
-    return question;
-  }
-  void Run(Duration time) { queue_.RunUntil(queue_.now() + time); }
-
-  static Result Done(uint64_t version) {
-    return {Outcome::kOk, {model::Reply::Ok()}, EntryId(version), {}};
-  }
-  static Result Refused() { return {Outcome::kRefused, {}, {}, "busy"}; }
-
-  sim::DeterminismHash hash_;
-  sim::EventQueue queue_{&hash_};
-  sim::Decisions decisions_{1, &hash_};
-  const sim::ActorId actor_ = queue_.AddActor("forwarder");
-  sim::SimClock clock_{&queue_};
-  sim::SimExecutor executor_{&queue_, actor_, &clock_};
-  sim::SimRandom random_{&decisions_, &queue_, actor_};
-  PlayedNetwork network_;
-  const Placement placement_{
-      {Placement::Nodes{NodeId(1), NodeId(4)}, Placement::Nodes{NodeId(2), NodeId(5)},
-       Placement::Nodes{NodeId(3), NodeId(6)}},
-      /*slices=*/1,
-      /*sets=*/8};  // so that the shard has one group
-  Route route_{NodeId(), placement_.ShardOfObject("k"), &placement_};
-  std::optional<Forwarder> forwarder_;
-  std::optional<Result> answer_;
-};
 
 TEST_F(ForwarderTest, WritesWhereTheObjectIsServedFirstAndReadsInItsOwnZone) {
   Ask({"SET", "k", "v"});
@@ -318,8 +210,47 @@ TEST_F(ForwarderTest, WhoNeedsLongIsNotAskedAgainAndAgain) {
   EXPECT_LE(network_.asked.size(), 12u);
 }
 
+TEST_F(ForwarderTest, AFullConnectionIsNoReasonToLeaveTheOthersUnasked) {
+  network_.underway = 1 << 20;
+  Ask({"GET", "k"});
+  Next();
+  Run(Milliseconds(200));
+  ASSERT_EQ(network_.asked.size(), 1u);
+  network_.Answer(Next(), Done(1));
+  Ask({"SET", "k", std::string(100'000, 'v')});
+  Next();
+  Run(Milliseconds(900));
+  EXPECT_EQ(network_.asked.size(), 1u);
+}
+
+TEST_F(ForwarderTest, APipelineFailsInTheTimeOfAFewRequests) {
+  int ended = 0;
+  for (int i = 0; i < 100; ++i) {
+    Request request{"k", {Parsed({"GET", "k"})}, {}};
+    request.connection = 1;
+    forwarder_->Submit(std::move(request), [&](const Result&) { ++ended; });
+  }
+  Run(Seconds(4));
+  EXPECT_EQ(ended, 100);
+}
+
+TEST_F(ForwarderTest, ALongReadThatFailsAgainAndAgainEnds) {
+  for (const bool for_good : {true, false}) {
+    Ask({"HVALS", "k"});
+    Run(Milliseconds(200));
+    for (int i = 1; i < 1000 && !answer_.has_value(); ++i, Run(Milliseconds(10))) {
+      for (const Question& question : std::exchange(network_.asked, {})) {
+        const bool fails = question.second.round % 4 == 3;
+        network_.Answer(question, {Outcome::kRefused, {}, {}, "too much", for_good}, !fails);
+      }
+    }
+    EXPECT_EQ(answer_.value().outcome, Outcome::kRefused);
+    network_.asked.clear();
+  }
+}
+
 TEST_F(ForwarderTest, DoesNotRepeatWhatIsStillOnItsWay) {
-  Ask({"SET", "k", std::string(1000, 'v')});
+  Ask({"SET", "k", std::string(10 << 20, 'v')});
   Next();
   network_.underway = 1000;
   Run(Seconds(1));
@@ -446,6 +377,26 @@ TEST_F(ForwarderTest, DrainsWhatIsUnderWayAndRefusesTheRest) {
   EXPECT_EQ(answer_->outcome, Outcome::kRefused);
 }
 
+TEST_F(ForwarderTest, WaitsForALongReadWhileItsReplicaIsAtWork) {
+  Ask({"HVALS", "k"});
+  const Question first = Next();
+  network_.Answer(first, {}, /*at_work=*/true);
+  for (int i = 0; i < 100; ++i) {
+    Run(Milliseconds(100));
+    ASSERT_EQ(network_.asked.size(), 1u);
+    const Question again = Next();
+    ASSERT_EQ(again.first, first.first);
+    EXPECT_EQ(again.second.request.passed_on, first.second.request.passed_on);
+    network_.Answer(again, {}, /*at_work=*/true);
+  }
+  Run(Milliseconds(300));
+  Next();
+  const Question other = Next();
+  EXPECT_NE(other.first, first.first) << "it has fallen silent";
+  network_.Answer(other, Done(1));
+  EXPECT_EQ(answer_.value().outcome, Outcome::kOk);
+}
+
 INSTANTIATE_TEST_SUITE_P(
     Forwarder, PlantedBugCases,
     testing::ValuesIn<PlantedBugCase>(
@@ -454,6 +405,11 @@ INSTANTIATE_TEST_SUITE_P(
           "ForwarderTest.ASilentOrUnwillingReplicaIsFollowedByTheNextUnderTheSameName"},
          {"kSilentForEver", "ForwarderTest.ASilentReplicaIsLeftOutUntilItAnswersATrial"},
          {"kBrokenTakenForRefusal", "ForwarderTest.AWriteWhoseConnectionBrokeMayHaveBeenDone"},
+         {"kPassedOnBehindFullQueue",
+          "ForwarderTest.AFullConnectionIsNoReasonToLeaveTheOthersUnasked"},
+         {"kLongReadTimesOut", "ForwarderTest.WaitsForALongReadWhileItsReplicaIsAtWork"},
+         {"kPieceTakenTwice", "LargeAnswer.IsFetchedFromOneReplicaHoweverLongThatTakes"},
+         {"kLostAnswerTakenForRefusal", "LargeAnswer.OfAWriteIsUnknownIfItIsLost"},
          {"kPassedOnOutOfOrder", "ForwarderTest.AConnectionSeesItsOwnWrites"}}),
     PlantedBugCases::NameOf);
 

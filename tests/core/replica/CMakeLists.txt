@@ -4,7 +4,7 @@ paxosstore_library(lone_replica PLANTED
   LINK core_replica storage_machine)
 
 paxosstore_test(core_replica_test
-  SOURCES objects_test.cc planted_bug_cases.cc planted_bugs_test.cc read_answers_test.cc read_queries_test.cc resident_objects_test.cc
+  SOURCES backlog_test.cc objects_test.cc planted_bug_cases.cc planted_bugs_test.cc read_answers_test.cc read_queries_test.cc resident_objects_test.cc
   LIBRARIES lone_replica_planted
   LABELS unit)
 add_subdirectory(protocol)

@@ -115,7 +115,7 @@ class LoneReplica : public LoneMachine, public ShardEvents {
   void OnTurnEnd() override { objects.EndTurn(); }
   void OnFailure() override {}
   void OnForgotten() override {}
-  void OnVoting() override { ++told_voting; }
+  void LookAtAllAgain() override { ++told_voting; }
   void OnLoaded(Object&) override {}
   void OnChosen(Object&) override {}
   void OnRecovered(Object& object) override { told_recovered.push_back(object.name); }

@@ -50,6 +50,21 @@ TEST(Objects, ALargeValueIsNotSentAgainWhileItIsUnderWay) {
   EXPECT_GE(replica.network.Take<PaxosMessage>().size(), 2u) << "it may be lost";
 }
 
+TEST(Objects, NobodyCatchesUpOnALargeValueThroughAFullConnection) {
+  LoneReplica replica;
+  replica.Learn("k", 1, storage::MakeValue(1, std::string(20 << 10, 'x')));
+  replica.Sync();
+  PaxosMessage behind;
+  behind.object = "k";
+  behind.entry = EntryId(1);
+  for (const uint64_t underway : {32u << 20, 0u}) {
+    replica.network.underway = underway;
+    replica.network.TakeAll();
+    replica.Hear(n3, behind);
+    EXPECT_EQ(replica.network.Take<PaxosMessage>().size(), underway == 0 ? 1u : 0u);
+  }
+}
+
 TEST(Objects, TheNoticeOfALargeValueWaitsUntilThatHasLeft) {
   LoneReplica replica;
   std::string name = "k";

@@ -129,8 +129,9 @@ bool Same(const CompareReply& a, const CompareReply& b) {
 }
 std::string All(const Request& request) {
   const RequestId& id = request.id;
-  std::string all = absl::StrCat(request.object, " ", request.waiter, " ", id.client.value(), " ",
-                                 id.sequence, " ", id.since.value(), " ", id.first);
+  std::string all =
+      absl::StrCat(request.object, " ", request.waiter, " ", id.client.value(), " ", id.sequence,
+                   " ", id.since.value(), " ", id.first, " ", request.passed_on);
   for (const auto& [spec, args] : request.commands) {
     absl::StrAppend(&all, "|", std::string(spec->name), " ", absl::StrJoin(args, " "));
   }
@@ -140,7 +141,8 @@ std::string All(const Request& request) {
   return all;
 }
 bool Same(const ForwardQuery& a, const ForwardQuery& b) {
-  return a.round == b.round && All(a.request) == All(b.request) && a.newer_than == b.newer_than;
+  return a.round == b.round && All(a.request) == All(b.request) && a.newer_than == b.newer_than &&
+         a.fetch == b.fetch;
 }
 bool Same(const MembersNotice& a, const MembersNotice& b) {
   return a.configuration == b.configuration && a.taken_over == b.taken_over;
@@ -149,7 +151,8 @@ bool Same(const ForwardReply& a, const ForwardReply& b) {
   const auto all = [](const Result& r) {
     return std::tuple(r.outcome, r.replies, r.version, r.reason, r.for_good);
   };
-  return a.round == b.round && all(a.result) == all(b.result);
+  return a.round == b.round && all(a.result) == all(b.result) && a.at_work == b.at_work &&
+         a.piece == b.piece;
 }
 
 }  // namespace
@@ -237,6 +240,12 @@ std::vector<Message> AllKinds() {
   const std::vector<ReadQuery> queries = {{"k", 1, EntryId(2)}, {}, {"l", UINT64_MAX, EntryId(3)}};
   all.emplace_back(ReadBundle{queries}).generation = Generation(6);
   all.emplace_back(UnchangedBundle{queries}).configuration = members.id;
+  ForwardQuery fetch;
+  fetch.request.passed_on = UINT64_MAX;
+  fetch.fetch = {2, ForwardQuery::Fetch::kNoMore};
+  all.emplace_back(fetch);
+  all.emplace_back(ForwardReply{3, {}, /*at_work=*/true});
+  all.emplace_back(ForwardReply{4, {}, /*at_work=*/false, {{5, 7, 6, "x"}}});
   return all;
 }
 

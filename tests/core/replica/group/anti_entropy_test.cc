@@ -69,6 +69,24 @@ TEST(AntiEntropy, EachStepNamesTheNextFewObjectsAndTheLastOneBeginsAnew) {
   EXPECT_EQ(replica.core.Now() - begun, Seconds(4));
 }
 
+TEST(AntiEntropy, GivesNoValuesToAFullConnection) {
+  ComparingReplica replica({ShardOptions(), false, 3});
+  replica.network.TakeAll();
+  replica.network.underway = 10 << 20;
+  replica.anti_entropy.Receive(n2, VersionDigest());
+  replica.Run(Milliseconds(100));
+  EXPECT_TRUE(replica.network.TakeAll().empty());
+  replica.network.underway = 0;
+  replica.Run(Milliseconds(10));
+  EXPECT_EQ(replica.network.Take<PaxosMessage>().size(), 5u);
+
+  replica.network.underway = 10 << 20;
+  replica.anti_entropy.Receive(n2, VersionDigest());
+  replica.Run(Milliseconds(600));
+  EXPECT_EQ(replica.network.Take<VersionDigestReply>().at(0).second.differ, 5u)
+      << "in time, and the other one must not think that it has all";
+}
+
 TEST(AntiEntropy, SilenceDoesNotShowThatLittleDiffers) {
   ComparingReplica replica;
   replica.anti_entropy.Start();

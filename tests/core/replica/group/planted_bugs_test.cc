@@ -27,6 +27,7 @@ INSTANTIATE_TEST_SUITE_P(
         {"kUsualLearntInRepair", "RepairPace.NobodyGetsUsedToARepair"},
         {"kRepairSlowForNobody", "RepairPace.WithoutClientsNothingWaits"},
         {"kThirdVoteAwaited", "UnanimityTest.ALateThirdVoteLeadsToAPrepare"},
+        {"kAntiEntropyFloods", "AntiEntropy.GivesNoValuesToAFullConnection"},
     }),
     PlantedBugCases::NameOf);
 

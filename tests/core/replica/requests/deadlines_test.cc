@@ -44,6 +44,26 @@ TEST(Deadlines, ForAReadThatTimedOutNobodyIsAskedAnyMore) {
   EXPECT_TRUE(replica.network.TakeAll().empty());
 }
 
+TEST(Deadlines, WritesAreRefusedWhileManyProposalsHang) {
+  ShardOptions options;
+  options.backlog_bytes_max = 800'000;
+  ServingReplica replica(options);
+  const auto hang = [&](const std::string& key) {
+    replica.Ask("SET " + key + " " + std::string(60'000, 'v'));
+    replica.Run(options.request_timeout + Late(replica));
+  };
+  hang("a");
+  hang("b");
+  const std::string& write = replica.Ask("SET c v");
+  const std::string& read = replica.Ask("GET c");
+  replica.Sync();
+  EXPECT_EQ(write, "refused");
+  EXPECT_EQ(read, "");
+  EXPECT_EQ(replica.AskAndExchange("STRLEN b"), "(integer) 60000") << "it was not refused";
+  replica.Run(Late(replica));
+  EXPECT_EQ(replica.AskAndExchange("SET c v"), "OK");
+}
+
 TEST(Deadlines, EachRequestHasItsOwn) {
   ServingReplica replica;
   const std::string& first = replica.Ask("GET k");

@@ -35,6 +35,10 @@ INSTANTIATE_TEST_SUITE_P(
         {"kWrittenBehindWatch", "Watching.OfTheWritesThatArriveWithItOnlyTheLaterOnesCount"},
         {"kWatchComparesValue", "Watching.AKeyWithoutATagIsComparedByVersion"},
         {"kFailedExecIsAnEntry", "Watching.ANamedTransactionThatFailsDisturbsNoOther"},
+        {"kPiecesOfTwoAnswers",
+         "HeldAnswersTest.AnAnswerThatNobodyFetchesGoesAndALaterOneIsAnother"},
+        {"kRefusedOnOldState", "Writer.AReplicaThatIsBehindRefusesNothingAsTooLarge"},
+        {"kProposalsPileUp", "Deadlines.WritesAreRefusedWhileManyProposalsHang"},
     }),
     PlantedBugCases::NameOf);
 

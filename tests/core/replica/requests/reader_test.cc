@@ -110,6 +110,29 @@ TEST(Reader, WhoReadsVeryMuchLetsOthersGoFirst) {
   EXPECT_EQ(Quotes(all), 2 * 5000);
 }
 
+TEST(Reader, WhoAsksAgainForALongReadIsToldToWait) {
+  ServingReplica replica;
+  FillLongHash(replica);
+  ForwardQuery query{
+      1, {"long", {std::get<model::Command>(model::ParseCommand({"HVALS", "long"}))}, {}}};
+  query.request.passed_on = 7;
+  bool is_done = false;
+  replica.requests.Submit(query.request, [&](const Result&) { is_done = true; });
+  while (replica.network.Take<ForwardReply>().empty()) {
+    ASSERT_FALSE(is_done);
+    replica.process.queue().RunOne();
+    replica.DeliverSent();
+    replica.requests.IsReading(n2, query);
+  }
+  EXPECT_TRUE(replica.requests.IsReading(n2, query));
+  EXPECT_TRUE(replica.network.Take<ForwardReply>().at(0).second.at_work);
+  query.request.passed_on = 8;
+  EXPECT_FALSE(replica.requests.IsReading(n2, query));
+  replica.Exchange();
+  query.request.passed_on = 7;
+  EXPECT_FALSE(replica.requests.IsReading(n2, query));
+}
+
 TEST(Reader, ALongReadSeesNothingThatWasWrittenAfterIt) {
   ServingReplica replica;
   FillLongHash(replica);

@@ -134,6 +134,18 @@ TEST(Writer, OnlyTheRequestThatMakesTheObjectTooLargeIsRefused) {
   EXPECT_EQ(small, "(integer) 121");
 }
 
+TEST(Writer, AReplicaThatIsBehindRefusesNothingAsTooLarge) {
+  ShardOptions options;
+  options.object_bytes_max = 200;
+  ServingReplica replica(options);
+  replica.AskAndExchange("SET k " + std::string(120, 'x'));
+  const std::string& answer = replica.Ask("APPEND k " + std::string(120, 'y'));
+  replica.Sync();
+  replica.ChooseElsewhere("k", 2, "short");
+  replica.Exchange();
+  EXPECT_EQ(answer, "(integer) 125");
+}
+
 TEST(Writer, AVeryLongNameIsRefusedAndSoIsALongOneWithVeryManyElements) {
   ServingReplica replica;
   const std::string longest(model::kObjectNameBytesMax, 'k');

@@ -1,0 +1,99 @@
+#include "core/forward/fetches.h"
+
+#include <algorithm>
+#include <memory>
+#include <vector>
+
+#include "core/base/planted_bug.h"
+#include "core/base/sometimes.h"
+#include "core/model/reply_codec.h"
+
+namespace paxosstore {
+
+Fetches::~Fetches() {
+  for (auto& [number, fetch] : fetches_) executor_->Cancel(fetch.timer);
+}
+
+void Fetches::Receive(NodeId from, uint64_t number, const ForwardReply& reply, bool is_wanted) {
+  const ForwardReply::Piece& piece = *reply.piece;
+  const auto found = fetches_.find(number);
+  if (found != fetches_.end() && found->second.from == from &&
+      (found->second.answer == piece.answer || PLANTED_BUG(kPiecesOfTwoAnswers))) {
+    return Take(number, found->second, piece);
+  }
+  const bool is_offer = piece.total > 0 && piece.bytes.empty();
+  if (!is_offer) return;
+  const Fetch offered{from, reply.round, piece.answer, piece.total, reply.result.version};
+  if (!is_wanted || found != fetches_.end())
+    return Send(number, offered, ForwardQuery::Fetch::kNoMore);
+  fetches_.emplace(number, offered);
+  AskSome();
+}
+
+void Fetches::Take(uint64_t number, Fetch& fetch, const ForwardReply::Piece& piece) {
+  if (piece.total == 0) return End(number, std::nullopt);
+  const bool is_next = piece.offset == fetch.got.size() || PLANTED_BUG(kPieceTakenTwice);
+  if (piece.bytes.empty() || !is_next) return;
+  StopAsking(fetch);
+  fetch.got += piece.bytes;
+  if (fetch.got.size() < fetch.total) return AskSome();
+  absl::StatusOr<std::vector<model::Reply>> replies = model::DecodeReplies(fetch.got);
+  if (!replies.ok()) return End(number, std::nullopt);
+  End(number, Result{Outcome::kOk, *std::move(replies), fetch.version, {}});
+}
+
+void Fetches::AskSome() {
+  for (auto& [number, fetch] : fetches_) {
+    if (fetch.asked > 0) continue;
+    const uint64_t bytes = std::min<uint64_t>(fetch.total - fetch.got.size(), kAnswerPieceBytesMax);
+    if (asked_[fetch.from] + bytes > kAskedBytesMax) continue;
+    asked_[fetch.from] += fetch.asked = bytes;
+    Ask(number);
+  }
+}
+
+void Fetches::Ask(uint64_t number) {
+  Fetch& fetch = fetches_.at(number);
+  if (fetch.tries++ == kTriesMax) return End(number, std::nullopt);
+  Send(number, fetch, fetch.got.size());
+  fetch.timer = executor_->After(patience_ + TimeToCarry(asked_[fetch.from]),
+                                 [this, number] { Ask(number); });
+}
+
+void Fetches::StopAsking(Fetch& fetch) {
+  executor_->Cancel(std::exchange(fetch.timer, {}));
+  asked_[fetch.from] -= std::exchange(fetch.asked, 0);
+  fetch.tries = 0;
+}
+
+void Fetches::Send(uint64_t number, const Fetch& fetch, uint64_t offset) {
+  ForwardQuery query;
+  query.round = fetch.round;
+  query.request.passed_on = number;
+  query.fetch = {fetch.answer, offset};
+  network_->Send(fetch.from, std::make_shared<const Message>(std::move(query)));
+}
+
+void Fetches::OnBreak(NodeId node) {
+  std::vector<uint64_t> cut_off;  // whoever is told may begin new requests
+  for (const auto& [number, fetch] : fetches_) {
+    if (fetch.from == node) cut_off.push_back(number);
+  }
+  for (const uint64_t number : cut_off) End(number, std::nullopt);
+}
+
+void Fetches::Cancel(uint64_t number) {
+  auto fetch = fetches_.extract(number);
+  if (fetch.empty()) return;
+  StopAsking(fetch.mapped());
+  Send(number, fetch.mapped(), ForwardQuery::Fetch::kNoMore);
+  AskSome();
+}
+
+void Fetches::End(uint64_t number, std::optional<Result> result) {
+  SOMETIMES_IF(!result.has_value(), kFetchFailed);
+  Cancel(number);
+  ended_(number, std::move(result));
+}
+
+}  // namespace paxosstore

@@ -1,0 +1,51 @@
+#include "core/forward/passed.h"
+
+#include <algorithm>
+
+#include "core/base/planted_bug.h"
+#include "core/forward/fetches.h"
+#include "core/replica/requests/change_watch.h"
+
+namespace paxosstore {
+namespace {
+
+// A replica that is connected has so long for a write before another one competes with it, and the
+// time to carry it.
+constexpr Duration kWriteTime = Milliseconds(20);
+// Smaller requests cost little if they are sent twice.
+constexpr uint64_t kLargeBytes = 16 << 10;
+
+}  // namespace
+
+// Who is asked a second time may only need long: an answer can be large. So the time grows with
+// every round. But in the time of a request all replicas can be asked, also in a late one.
+Duration Passed::Patience(Duration usual, Duration timeout) const {
+  const size_t replicas = order.size();
+  const size_t round = std::min((position - 1) / replicas, kDoublingsMax);
+  const Duration grown = usual * (int64_t{1} << 3 * round);
+  const Duration most = timeout / static_cast<int64_t>(replicas + 1);
+  const Duration held = query.newer_than.has_value() ? ChangeWatch::kMost : Duration();
+  return (PLANTED_BUG(kPatienceGrowsForEver) && round > 0 ? grown : std::min(grown, most)) + held;
+}
+
+// A large value may be on its way for long, and another copy of it would make that longer. Replicas
+// that propose the same write compete with each other, and send each other its value.
+bool Passed::MayBeAtWork(const Network& network, Instant now, Duration timeout) const {
+  if (now >= begun + timeout) return false;
+  const Request& request = query.request;
+  const Duration needs = kWriteTime + TimeToCarry(BytesOf(request));
+  const Duration share = timeout / (std::ssize(order) + 1);
+  // The queue may also be long because the replica is paused.
+  const bool waits_for_queue = (writes && request.id.first) ||
+                               (BytesOf(request) > kLargeBytes && now - asked_at < share + needs) ||
+                               PLANTED_BUG(kPassedOnBehindFullQueue);
+  if (waits_for_queue && network.Underway(asked) > 0) return true;
+  if (!writes || !network.Connected(asked)) return false;
+  if (request.id.first) {
+    // Nobody else can be asked. Who waits for an element would rather wait on than lose it.
+    return request.commands[0].WaitMs().has_value() || now - begun < timeout / 2 + needs;
+  }
+  return now - asked_at < std::min(needs, share);
+}
+
+}  // namespace paxosstore

@@ -1,0 +1,86 @@
+#include "core/replica/requests/held_answers.h"
+
+#include <memory>
+
+#include "core/base/planted_bug.h"
+#include "core/base/sometimes.h"
+#include "core/model/reply_codec.h"
+
+namespace paxosstore {
+namespace {
+
+// Up to this part of a piece, an answer sent twice costs less than the round trip of a fetch.
+constexpr uint64_t kSmallPart = 32;
+
+}  // namespace
+
+void HeldAnswers::Answer(NodeId to, uint64_t round, uint64_t number, Result result) {
+  uint64_t bytes = 0;
+  for (const model::Reply& reply : result.replies) bytes += BytesOf(reply);
+  const bool is_large = bytes > core_->options.answer_piece_bytes / kSmallPart;
+  if (!is_large || number == 0 || core_->failed) return Send(to, {round, std::move(result)});
+  const Name name{to, number};
+  if (!held_.contains(name)) {
+    if (bytes_ >= kBytesMax)
+      return Send(to, {round, {Outcome::kUnknown, {}, EntryId(), "too many large answers wait"}});
+    SOMETIMES(kAnswerOffered);
+    Held held{core_->NextRound(), result.version, model::EncodeReplies(result.replies)};
+    bytes_ += held.replies.size();
+    held_.emplace(name, std::move(held));
+  }
+  Send(name, round, 0, 0);
+}
+
+bool HeldAnswers::Receive(NodeId from, const ForwardQuery& query) {
+  const Name name{from, query.request.passed_on};
+  const auto found = held_.find(name);
+  if (!query.fetch.has_value()) {
+    if (found != held_.end()) Send(name, query.round, 0, 0);
+    return found != held_.end();
+  }
+  const auto [answer, offset] = *query.fetch;
+  // It may have been dropped and evaluated again, on a later state.
+  if (found == held_.end() ||
+      (found->second.answer != answer && !PLANTED_BUG(kPiecesOfTwoAnswers))) {
+    if (offset != ForwardQuery::Fetch::kNoMore)
+      Send(from, {query.round, {}, /*at_work=*/false, ForwardReply::Piece{answer}});
+    return true;
+  }
+  const bool is_on_its_way = std::exchange(found->second.sent_from, offset) == offset &&
+                             core_->seam.network->Underway(from) > 0;
+  if (offset >= found->second.replies.size()) {
+    Drop(name);
+  } else if (!is_on_its_way) {
+    Send(name, query.round, offset, core_->options.answer_piece_bytes);
+  }
+  return true;
+}
+
+void HeldAnswers::Send(const Name& name, uint64_t round, uint64_t offset, uint64_t length) {
+  Held& held = held_.at(name);
+  Send(name.first, {round,
+                    {Outcome::kOk, {}, held.version, {}},
+                    /*at_work=*/false,
+                    ForwardReply::Piece{held.answer, held.replies.size(), offset,
+                                        held.replies.substr(offset, length)}});
+  Executor& executor = *core_->seam.executor;
+  executor.Cancel(held.timer);
+  held.timer =
+      executor.After(core_->options.request_timeout, core_->Guarded([this, name] { Drop(name); }));
+}
+
+void HeldAnswers::Send(NodeId to, ForwardReply reply) {
+  core_->seam.network->Send(to, std::make_shared<const Message>(std::move(reply)));
+}
+
+void HeldAnswers::Drop(Name name) {
+  const auto dropped = held_.extract(name);
+  core_->seam.executor->Cancel(dropped.mapped().timer);
+  bytes_ -= dropped.mapped().replies.size();
+}
+
+void HeldAnswers::DropAll() {
+  while (!held_.empty()) Drop(held_.begin()->first);
+}
+
+}  // namespace paxosstore
