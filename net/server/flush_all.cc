@@ -5,17 +5,20 @@
 #include <utility>
 
 #include "core/model/command.h"
-#include "net/server/walk_pace.h"
+#include "net/server/object_walk.h"
 
 namespace paxosstore::net {
 namespace {
+
+// Cleared at the same time.
+constexpr uint32_t kClearedAtOnce = 512;
 
 struct Flush : std::enable_shared_from_this<Flush> {
   Backend* backend;
   ResultFn done;
   uint32_t shard = 0;
+  ObjectWalk walk;
   ObjectPage page = {};
-  WalkPace pace = {};
   size_t open = 0;  // objects of the page that are not decided yet
   bool may_have_cleared = false;
   Result failure = {Outcome::kOk, {}, {}, {}};  // the last one
@@ -23,9 +26,8 @@ struct Flush : std::enable_shared_from_this<Flush> {
   Flush(Backend* of, ResultFn then) : backend(of), done(std::move(then)) {}
 
   void NextPage() {
-    backend->ListObjects(
-        shard, page.upto, pace.objects(),
-        [self = shared_from_this()](ObjectPage next) { self->Clear(std::move(next)); });
+    walk.List(*backend, shard, page.upto, kClearedAtOnce,
+              [self = shared_from_this()](ObjectPage next) { self->Clear(std::move(next)); });
   }
 
   void Clear(ObjectPage next) {
@@ -35,7 +37,6 @@ struct Flush : std::enable_shared_from_this<Flush> {
       return End();
     }
     open = page.objects.size();
-    pace.OnPage(open, page.live_keys);
     if (open == 0) return GoOn();
     for (const std::string& object : page.objects) {
       Request request;
@@ -53,7 +54,6 @@ struct Flush : std::enable_shared_from_this<Flush> {
     if (page.finished) {
       if (++shard == backend->shards()) return End();
       page = {};
-      pace = {};
     }
     NextPage();
   }

@@ -11,14 +11,13 @@
 #include "net/server/key_walk.h"
 #include "net/server/outcome.h"
 #include "net/server/server_command.h"
-#include "net/server/walk_pace.h"
 
 namespace paxosstore::net {
 namespace {
 
 using model::Reply;
 
-constexpr uint32_t kObjectsAtOnce = 256;  // of SCAN
+constexpr uint32_t kObjectsAtOnce = 256;
 constexpr uint64_t kFieldsAtOnce = 10'000;
 
 // KEYS goes from page to page, so that others have their turn between them.
@@ -27,21 +26,19 @@ struct KeyCollector : std::enable_shared_from_this<KeyCollector> {
   std::string pattern;
   Answer answer;
   std::vector<Reply> found;
-  WalkPace pace;
+  ObjectWalk walk;
 
   void Continue(const KeyPosition& from) {
-    ReadKeys(*backend, from, pace.objects(),
-             [self = shared_from_this(), shard = from.shard](KeyPage page) {
-               if (page.error.has_value()) return std::move(self->answer)(*std::move(page.error));
-               for (KeyPage::Key& key : page.keys) {
-                 if (!model::MatchesGlob(key.name, self->pattern)) continue;
-                 self->found.push_back(Reply::Bulk(std::move(key.name)));
-               }
-               self->pace.OnPage(page.keys.size(), page.live_keys);
-               if (page.next.has_value() && page.next->shard != shard) self->pace = {};
-               if (page.next.has_value()) return self->Continue(*page.next);
-               std::move(self->answer)(Reply::Array(std::move(self->found)));
-             });
+    auto collect = [self = shared_from_this()](KeyPage page) {
+      if (page.error.has_value()) return std::move(self->answer)(*std::move(page.error));
+      for (KeyPage::Key& key : page.keys) {
+        if (!model::MatchesGlob(key.name, self->pattern)) continue;
+        self->found.push_back(Reply::Bulk(std::move(key.name)));
+      }
+      if (page.next.has_value()) return self->Continue(*page.next);
+      std::move(self->answer)(Reply::Array(std::move(self->found)));
+    };
+    ReadKeys(*backend, from, kObjectsAtOnce, std::move(collect), &walk);
   }
 };
 

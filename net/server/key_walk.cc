@@ -72,27 +72,29 @@ void ReadObjects(std::shared_ptr<KeyJoin> join, std::vector<std::string> objects
 
 }  // namespace
 
-void ReadKeys(Backend& backend, const KeyPosition& from, uint32_t objects, KeyPageFn done) {
+void ReadKeys(Backend& backend, const KeyPosition& from, uint32_t objects, KeyPageFn done,
+              ObjectWalk* walk) {
   const uint32_t shard = from.shard;
   auto join = std::make_shared<KeyJoin>(KeyJoin{&backend, shard, std::move(done), {}});
   if (from.key.has_value()) {
     join->page.next = KeyPosition{shard, from.object};
     return ReadObjects(std::move(join), {from.object}, *from.key);
   }
-  backend.ListObjects(shard, from.object, objects, [join, shard](ObjectPage page) {
+  auto read = [join, shard](ObjectPage page) {
     if (!page.refused.empty()) {
       const Result refused{Outcome::kRefused, {}, EntryId(), page.refused};
       join->page.error = OutcomeError(refused, join->backend->QuorumReachable());
       return std::move(join->done)(std::move(join->page));
     }
-    join->page.live_keys = page.live_keys;
     if (!page.finished) {
       join->page.next = KeyPosition{shard, std::move(page.upto)};
     } else if (shard + 1 < join->backend->shards()) {
       join->page.next = KeyPosition{shard + 1, ""};
     }
     ReadObjects(join, std::move(page.objects), "");
-  });
+  };
+  if (walk != nullptr) return walk->List(backend, shard, from.object, objects, std::move(read));
+  backend.ListObjects(shard, from.object, objects, std::move(read));
 }
 
 }  // namespace paxosstore::net

@@ -10,6 +10,7 @@
 #include "absl/functional/any_invocable.h"
 #include "core/model/reply.h"
 #include "net/server/backend.h"
+#include "net/server/object_walk.h"
 
 namespace paxosstore::net {
 
@@ -26,8 +27,7 @@ struct KeyPage {
     std::string type;  // as TYPE tells it
   };
   std::vector<Key> keys;
-  uint64_t live_keys = 0;           // of the whole shard; 0 on a page that goes on within an object
-  std::optional<KeyPosition> next;  // nothing: these were the last ones
+  std::optional<KeyPosition> next;    // nothing: these were the last ones
   std::optional<model::Reply> error;  // then nothing else is known
 };
 using KeyPageFn = absl::AnyInvocable<void(KeyPage) &&>;
@@ -35,8 +35,9 @@ using KeyPageFn = absl::AnyInvocable<void(KeyPage) &&>;
 // The keys of about `objects` objects from a position on, or a thousand of one; possibly none,
 // although there are more.
 // Each object is read as it is now, so the pages together are no snapshot. `backend` must outlive
-// the call.
-void ReadKeys(Backend& backend, const KeyPosition& from, uint32_t objects, KeyPageFn done);
+// the call. `walk`: for one who goes on to the end; `done` has to keep it alive.
+void ReadKeys(Backend& backend, const KeyPosition& from, uint32_t objects, KeyPageFn done,
+              ObjectWalk* walk = nullptr);
 
 }  // namespace paxosstore::net
 

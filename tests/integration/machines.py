@@ -68,8 +68,20 @@ class MachinesTest(unittest.TestCase):
 
     def ctl(self, *words, code=0):
         done = self.run_ctl(*words)
-        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        if done.returncode != code:
+            self.fail(f"exit code {done.returncode}, not {code}\n{done.stdout}{done.stderr}{self.evidence()}")
         return done.stderr if code == 2 else done.stdout
+
+    def evidence(self):
+        """What the running nodes say. Their folders are gone after the test."""
+        text = ""
+        for number in self.nodes.running if hasattr(self, "nodes") else ():
+            try:
+                said = " ".join(" ".join(map(str, self.nodes.try_once(number, ("CLUSTER", "MEMBERS"), ("INFO",)))).split())
+            except OSError as error:
+                said = error
+            text += f"\n--- node {number}: {said}\n{self.nodes.log(number)[-3000:]}"
+        return text
 
     def wait_until(self, condition):
         deadline = time.monotonic() + PATIENCE
