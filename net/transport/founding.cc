@@ -10,15 +10,29 @@ std::string Founding::Meet(NodeId node, FoundingId its) {
     return "its data is of another cluster with the same name, founded at another time; move the "
            "data folders of the wrong one away";
   }
-  if (its.is_settled) Settle(its.number);
-  has_none_[node] = its.number != 0;
+  told_[node] = its;
+  TakeSettled();
   return {};
 }
 
-void Founding::SettleAmong(const std::vector<NodeId>& members) {
-  if (id_.is_settled || members.empty() || members.front() != self_) return;
-  const auto has_none = [this](NodeId node) { return node == self_ || has_none_[node]; };
-  if (std::ranges::all_of(members, has_none)) Settle(id_.number);
+void Founding::SetMembers(std::vector<NodeId> members) {
+  members_ = std::move(members);
+  TakeSettled();
+}
+
+void Founding::SettleIfFirst(NodeId first_founder) {
+  if (id_.is_settled || self_ != first_founder || !IsMember(self_)) return;
+  const auto has_none = [this](NodeId node) { return node == self_ || told_[node].number != 0; };
+  if (std::ranges::all_of(members_, has_none)) Settle(id_.number);
+}
+
+bool Founding::IsMember(NodeId node) const { return std::ranges::count(members_, node) > 0; }
+
+void Founding::TakeSettled() {
+  for (const auto& [node, its] : told_) {
+    if (!id_.is_settled && its.is_settled && (IsMember(node) || !IsMember(self_)))
+      Settle(its.number);
+  }
 }
 
 void Founding::Settle(uint64_t number) {

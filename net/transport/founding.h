@@ -4,9 +4,11 @@
 // mounted. If one folder of the earlier cluster took part in it, its entries would pass for chosen
 // ones and replace what clients have written since. So each founding of a shard has a random id.
 //
-// Only the first member makes one: when it votes, and has met all others, and none of them has one.
-// Everybody else takes it from whoever has it, and tells it on. Nodes whose ids differ refuse each
-// other. Older programs have no id, and are never refused.
+// Only the first founder makes one: when it votes, and has met all other members, and none of them
+// has one. Nodes whose ids differ refuse each other for ever, so this right does not pass on when
+// the members change: an id may be on its way still. Everybody else takes the id and tells it on. A
+// member takes it only from members, since a node that holds nothing may be left from an earlier
+// founding. Older programs have no id, and are never refused.
 #ifndef PAXOSSTORE_NET_TRANSPORT_FOUNDING_H_
 #define PAXOSSTORE_NET_TRANSPORT_FOUNDING_H_
 
@@ -32,15 +34,21 @@ class Founding {
   // A node that has proved itself tells this. Returns why it has to be refused; empty if it need
   // not.
   std::string Meet(NodeId node, FoundingId its);
-  // Call this now and then while this node votes. `members` ascend.
-  void SettleAmong(const std::vector<NodeId>& members);
+  // The members of the shard, as far as this node knows.
+  void SetMembers(std::vector<NodeId> members);
+  // Call this now and then while this node votes.
+  void SettleIfFirst(NodeId first_founder);
 
  private:
+  bool IsMember(NodeId node) const;
+  void TakeSettled();
   void Settle(uint64_t number);
 
   const NodeId self_;
   FoundingId id_;
-  std::map<NodeId, bool> has_none_;  // of those met; false: an older program, which cannot tell
+  std::vector<NodeId> members_;
+  std::map<NodeId, FoundingId>
+      told_;  // by those met; number 0: an older program, which cannot tell
   absl::AnyInvocable<void(FoundingId)> keep_;
 };
 

@@ -6,6 +6,7 @@
 
 import os
 import pathlib
+import re
 import shutil
 import socketserver
 import sys
@@ -86,6 +87,40 @@ class Members(MachinesTest):
         self.nodes.kill(5)
         self.remove(5, asked=4)
         self.assertIn("removed: 5", self.ctl("cluster", "status", self.nodes.address(3)))
+
+    def test_a_node_that_one_shard_has_removed_goes_on_for_the_others(self):
+        self.add(4)
+        self.wait_until(lambda: "not agreed on it yet" in str(self.nodes.try_once(1, ("CLUSTER", "CHANGE", 0, 1, "remove", 4))))
+        self.wait_until(lambda: "ask for it again" in self.run_ctl("cluster", "status", self.nodes.address(1)).stdout)
+        self.nodes.kill(4)
+        self.files("replace", 5, node=4)
+        for _ in range(2):  # on an empty disk, and on its own
+            self.nodes.start(5)
+            self.wait_until(lambda: {"shards_held:1", "shards_incomplete:0"} <= set(self.nodes.ask(5, ("INFO",))[0].split()))
+            self.nodes.kill(3)
+            self.nodes.ask(1, *[("SET", f"k{i}", "with node 4") for i in range(20)])
+            self.nodes.start(3)
+            self.nodes.kill(5)
+        self.nodes.start(5)
+        self.remove(4, asked=1)
+        self.assertEqual(self.nodes.running[5].wait(PATIENCE), 0)
+
+    def test_a_node_that_holds_nothing_does_not_hand_its_founding_on(self):
+        def founding(node):
+            return re.findall("founding.*", pathlib.Path(self.nodes.data(node), "shard-0", "OWNER").read_text("utf-8"))
+
+        self.join(4)
+        self.wait_until(lambda: founding(4))
+        self.nodes.kill(1, 2, 3)
+        for node in (1, 2, 3):
+            shutil.rmtree(self.nodes.data(node))
+        self.nodes.start(2)
+        self.wait_until(lambda: re.search("connects:[1-9]", self.nodes.ask(2, ("INFO",))[0]))
+        self.nodes.start(1, 3)
+        for node in (1, 3):
+            self.nodes.ask(node, ("PING",))
+        self.wait_until(lambda: founding(1) and founding(1) == founding(2) == founding(3))
+        self.assertNotEqual(founding(1), founding(4))
 
     def test_a_dead_machine_is_replaced_and_an_added_one_loses_its_disk(self):
         self.add(4)

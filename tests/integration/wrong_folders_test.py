@@ -76,6 +76,11 @@ class WrongFolders(unittest.TestCase):
         nodes.start(3)
         self.assertEqual(nodes.ask(3, ("GET", "k")), ["newer"])
 
+    def test_folders_of_two_foundings_are_not_merged(self):
+        nodes, earlier = self.cluster("new"), self.cluster("old", times=5)
+        done = subprocess.run([self.paxosctl, "export", nodes.data(1), earlier.data(3)], capture_output=True, text=True, check=False)
+        self.assertEqual((done.returncode, "is of another cluster" in done.stderr), (2, True), done.stdout)
+
     def test_folders_without_an_id_get_one_although_their_nodes_found_nothing(self):
         nodes = self.cluster("v")
         nodes.configure("shop", "joins: true")

@@ -5,13 +5,15 @@
 namespace paxosstore::net {
 namespace {
 
-constexpr NodeId n1(1), n2(2), n3(3);
+constexpr NodeId n1(1), n2(2), n3(3), n4(4);
 
 struct Node {
-  Node(NodeId self, FoundingId own) : founding(self, own, [this](FoundingId id) { kept = id; }) {}
+  Node(NodeId self, FoundingId own) : founding(self, own, [this](FoundingId id) { kept = id; }) {
+    founding.SetMembers({n1, n2, n3});
+  }
 
   bool Settles() {
-    founding.SettleAmong({n1, n2, n3});
+    founding.SettleIfFirst(n1);
     return founding.id().is_settled;
   }
 
@@ -19,7 +21,7 @@ struct Node {
   Founding founding;
 };
 
-TEST(Founding, TheFirstMemberSettlesWhenItHasMetAllOthers) {
+TEST(Founding, TheFirstFounderSettlesWhenItHasMetAllOthers) {
   Node node(n1, {11});
   EXPECT_EQ(node.founding.Meet(n2, {22}), "");
   EXPECT_FALSE(node.Settles()) << "node 3 may have the id of an existing cluster";
@@ -34,6 +36,31 @@ TEST(Founding, NobodyElseDoes) {
   node.founding.Meet(n1, {11});
   node.founding.Meet(n3, {33});
   EXPECT_FALSE(node.Settles());
+}
+
+// The id of the first may not have arrived yet.
+TEST(Founding, NobodyDoesAfterTheFirstHasGone) {
+  Node first(n1, {11}), second(n2, {22});
+  first.founding.Meet(n2, {22});
+  for (Node* node : {&first, &second}) {
+    node->founding.Meet(n3, {33});
+    node->founding.SetMembers({n2, n3});
+    EXPECT_FALSE(node->Settles());
+  }
+}
+
+TEST(Founding, AMemberTakesTheIdOnlyFromMembers) {
+  Node node(n2, {22});
+  EXPECT_EQ(node.founding.Meet(n4, {7, true}), "");
+  EXPECT_FALSE(node.Settles());
+  node.founding.SetMembers({n1, n2, n3, n4});  // it had lost its disk, and learns of the change
+  EXPECT_EQ(node.kept, (FoundingId{7, true}));
+}
+
+TEST(Founding, ANodeThatHoldsNothingTakesItFromAnybody) {
+  Node node(n4, {44});
+  node.founding.Meet(NodeId(5), {7, true});
+  EXPECT_EQ(node.kept, (FoundingId{7, true}));
 }
 
 TEST(Founding, ANodeThatHasLostItsDiskTakesTheSettledId) {

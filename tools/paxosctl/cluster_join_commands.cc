@@ -51,8 +51,9 @@ absl::Status CheckPlace(const NewMachine& machine, const NodeConfig& model, cons
     return absl::FailedPreconditionError(absl::StrFormat(
         "%s: is of cluster '%s', and the token of '%s'", machine.address, name, model.cluster));
   }
-  if (survey.Former().contains(id)) return refuse("was removed, and an id is never used again");
   const std::set<NodeId> members = survey.Members();
+  if (survey.Former().contains(id) && !members.contains(id))
+    return refuse("was removed, and an id is never used again");
   if (members.contains(id)) {
     const NodeConfig::Node& node = survey[id].node;
     if (!machine.replaces)

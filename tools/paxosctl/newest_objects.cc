@@ -10,6 +10,7 @@
 #include "core/replica/membership/members_object.h"
 #include "tools/paxosctl/data_folder.h"
 #include "tools/paxosstored/data_identity.h"
+#include "tools/paxosstored/shard_owner.h"
 
 namespace paxosstore::paxosctl {
 namespace {
@@ -197,6 +198,12 @@ bool AreOfOneCluster(const DataIdentity& a, const DataIdentity& b) {
          a.members == b.members;
 }
 
+// The entries of one would replace those of the other, only because they have higher numbers.
+absl::Status FoundedApart(const std::string& folder, const std::string& other) {
+  return absl::InvalidArgumentError(folder + ": is of another cluster than " + other +
+                                    ", with the same name: give only the folders of one of them");
+}
+
 absl::Status HeldByOthers(const std::string& what) {
   return absl::InvalidArgumentError(
       "other nodes hold " + what +
@@ -257,6 +264,7 @@ bool AreWhole(const CopiesOfShard& copies, const Configuration& founders) {
 absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(const std::vector<std::string>& data_dirs) {
   std::vector<CopiesOfShard> shards;
   std::optional<DataIdentity> first;
+  std::map<size_t, std::string> founded;  // by shard: the first folder that has an id
   for (const std::string& data_dir : data_dirs) {
     ASSIGN_OR_RETURN(const DataPath path, ResolveDataPath(data_dir));
     if (!path.file.empty()) return absl::InvalidArgumentError(data_dir + ": is no folder");
@@ -283,6 +291,10 @@ absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(const std::vector<std::str
             data_dir +
             ": a node runs here, and changes the files while they are read: stop it "
             "first; the others go on");
+      }
+      if (const std::optional<uint64_t> founding = ReadFounding(path.shards[i])) {
+        const std::string& other = founded.try_emplace(i, path.shards[i]).first->second;
+        if (ReadFounding(other) != founding) return FoundedApart(path.shards[i], other);
       }
       ASSIGN_OR_RETURN(std::unique_ptr<ReplicaCopy> copy, ReplicaCopy::Open(path.shards[i], node));
       shards[i].push_back(std::move(copy));

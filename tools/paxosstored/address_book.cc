@@ -49,6 +49,10 @@ bool AddressBook::WasRemoved(NodeId node) const {
   return std::ranges::any_of(shards_, has_left) && !Members().contains(node);
 }
 
+bool AddressBook::HaveAllChanged() const {
+  return std::ranges::all_of(shards_, &Configuration::changed);
+}
+
 std::vector<AddressBook::Peer> AddressBook::Peers() const {
   const std::set<NodeId> members = Members();
   std::vector<Peer> peers;

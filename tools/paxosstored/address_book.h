@@ -29,6 +29,8 @@ class AddressBook {
   std::set<NodeId> Members() const;
   // It has left some shard for good, and holds no other one.
   bool WasRemoved(NodeId node) const;
+  // No shard has its founders any more.
+  bool HaveAllChanged() const;
   // For clients: NodeFacts::all, idle and holders.
   std::vector<Peer> Peers() const;
   std::vector<Peer> Idle() const;

@@ -24,6 +24,7 @@ constexpr Duration kJoinPoll = Milliseconds(2);
 constexpr Duration kDrainMax = Seconds(3);
 // The members may not know it yet.
 constexpr Duration kTellOfRemovalFor = Milliseconds(2500);
+constexpr Duration kHearOfAllShards = Seconds(2);
 constexpr Duration kLookForNewerPrograms = Seconds(1);
 // Clients are sent elsewhere when a node has not been reached for so long; or not yet at all.
 constexpr Duration kDownAfter = Milliseconds(200), kFirstContactMax = Seconds(3);
@@ -139,6 +140,7 @@ void Node::OnShardReady(Incarnation incarnation) {
   for (const auto& loop : loops_) {
     backends_.push_back(std::make_unique<net::ShardBackend>(&placement_, loop.get(), slices));
   }
+  LeaveIfRemoved();
   JoinThenServe();
 }
 
@@ -178,8 +180,17 @@ void Node::OnMembers(ShardId shard, const Configuration& now) {
   server_->SetNodes(book_.Peers(), book_.Idle(), book_.Holders());
   const ShardHost::Nodes nodes = NodesToDial();
   for (const auto& host : hosts_) host->SetNodes(nodes);
-  if (book_.WasRemoved(config_.self))
-    BeginShutdown("this node was removed from the cluster, and never serves again");
+  LeaveIfRemoved();
+}
+
+// Shards remove a node one by one, and the others may need it still. So each has to have read its
+// folder. After a lost disk only the other nodes can tell.
+void Node::LeaveIfRemoved() {
+  if (shards_.ready < hosts_.size() || !book_.WasRemoved(config_.self)) return;
+  home().After(book_.HaveAllChanged() ? Duration() : kHearOfAllShards, [this] {
+    if (book_.WasRemoved(config_.self))
+      BeginShutdown("this node was removed from the cluster, and never serves again");
+  });
 }
 
 ShardHost::Nodes Node::NodesToDial() const {

@@ -44,6 +44,7 @@ class Node {
   void OnShardReady(Incarnation incarnation);
   void OnMoved(ShardId shard, NodeId node, const Place& place);
   void OnMembers(ShardId shard, const Configuration& now);
+  void LeaveIfRemoved();
   ShardHost::Nodes NodesToDial() const;
   FolderFormat::Announced DataFormatsOfOthers() const;
   void JoinThenServe();

@@ -162,6 +162,7 @@ void ShardHost::Connect(Incarnation incarnation) {
 }
 
 void ShardHost::FollowRoute() {
+  owner_.founding()->SetMembers(route().members.Nodes());
   if (is_connected_) network_.SetPeers(PeersOf(route(), nodes_.all, nodes_.may_have_moved));
   reach_.Look(router_->tenancy(), /*has_met=*/false);
 }
@@ -171,7 +172,8 @@ void ShardHost::WatchVoters(uint32_t connected, Instant since) {
   if (std::exchange(connected, network_.peers_up()) < network_.peers_up()) since = clock_.Now();
   reach_.Look(router_->tenancy(), clock_.Now() - since >= kTimeToMeet);
   if (shard_ != nullptr && stores_.entries->generations().knows_all)
-    owner_.founding()->SettleAmong(shard_->configuration().Nodes());
+    owner_.founding()->SettleIfFirst(
+        route().placement->FoundersOf(route().shard).members.front().id);
   loop_->After(kLookForVoters, [=, this] { WatchVoters(connected, since); });
 }
 

@@ -43,6 +43,12 @@ bool IsEmpty(const std::string& folder) {
 
 }  // namespace
 
+std::optional<uint64_t> ReadFounding(const std::string& folder) {
+  const std::optional<ShardOwner::Record> record = ReadRecord(folder);
+  if (!record.has_value() || !record->founding.is_settled) return std::nullopt;
+  return record->founding.number;
+}
+
 absl::Status ShardOwner::Look(bool had_folder) {
   record_.replaces_lost = had_folder && IsEmpty(folder_);
   if (record_.replaces_lost && config_->CountFounders() == 1) {

@@ -22,6 +22,9 @@ namespace paxosstore {
 // In the data folder, once every shard has had its folder there.
 inline constexpr char kStartedFile[] = "STARTED";
 
+// The id of the founding in the folder of a shard. Nothing if it has none yet.
+std::optional<uint64_t> ReadFounding(const std::string& folder);
+
 class ShardOwner {
  public:
   // What the file says.
