@@ -23,6 +23,10 @@ void BindWorld(const Io& io, World* world) {
   io.Number("marks", 0, 100, &world->marks);
   io.Flag("owned", &world->owned);
   if (Io::kReads || world->unanimous) io.Flag("unanimous", &world->unanimous);
+  if (Io::kReads || world->returns) io.Flag("returns", &world->returns);
+  if (Io::kReads || world->agrees) io.Flag("agrees", &world->agrees);
+  io.Check(!world->returns || world->removed > 0, "returns", "needs removed");
+  io.Check(!world->agrees || world->changes() > 0, "agrees", "needs added or removed");
   io.Check(world->replicas % 2 == 1 || world->changes() > 0, "replicas", "is 1, 3 or 5");
   io.Check(world->writers + world->readers <= world->replicas, "readers",
            "writers and readers together are at most as many as replicas");

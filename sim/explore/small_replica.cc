@@ -1,5 +1,6 @@
 #include "sim/explore/small_replica.h"
 
+#include <algorithm>
 #include <string>
 #include <utility>
 
@@ -26,6 +27,11 @@ std::shared_ptr<const Group> MakeGroup(uint32_t size, ReplicaIndex self, uint64_
 
 // What was chosen before an entry stands in its value, as a request window has it.
 std::string Mark(ProposalId id) { return ToString(id) + ";"; }
+
+// If the members agree, a value ends with its configuration, as one digit.
+uint32_t ConfigurationIn(const ValuePtr& value) {
+  return value == nullptr ? 0 : static_cast<uint32_t>(value->payload.back() - '0');
+}
 
 void Append(const std::optional<SentChosen>& chosen, StateWords* words) {
   words->Add(uint64_t{chosen.has_value()});
@@ -85,7 +91,9 @@ uint32_t SmallReplica::RequestsMax() const {
 
 bool SmallReplica::WantsToAsk() const {
   if (client_ != Client::kIdle || asked_ == RequestsMax()) return false;
-  return !writes() || protocol_.log().chosen().value() < limits_->entries;
+  if (!writes()) return true;
+  if (limits_->agrees) return chosen_configuration() <= configuration_;
+  return protocol_.log().chosen().value() < limits_->entries;
 }
 
 // --- a protocol's host, in small
@@ -137,10 +145,13 @@ void SmallReplica::CarryOut(ProtocolStep step, Output* out) {
 void SmallReplica::OnChosen(Output* out) {
   const ObjectLog& log = protocol_.log();
   out->told.emplace_back(ChosenReport{node(), kObject, log.chosen(), *log.chosen_value()});
+  CHECK_MSG(!limits_->agrees || chosen_configuration() == log.chosen().value(),
+            "two sets of members are configuration " + std::to_string(chosen_configuration()));
   if (client_ != Client::kUnderWay || !writes()) return;
   const bool won = log.chosen_value()->payload.find(Mark(proposed_)) != std::string::npos;
   if (won) return Answer(proposed_at_, out);
-  client_ = log.chosen().value() < limits_->entries ? Client::kWaits : Client::kIdle;
+  const bool goes_on = limits_->agrees || log.chosen().value() < limits_->entries;
+  client_ = goes_on ? Client::kWaits : Client::kIdle;
 }
 
 void SmallReplica::Answer(EntryId version, Output* out) {
@@ -178,6 +189,10 @@ void SmallReplica::Advance(Output* out) {
 }
 
 void SmallReplica::Propose(Output* out) {
+  if (ComesTooLate()) {
+    client_ = Client::kIdle;
+    return;
+  }
   ProtocolStep step;
   const bool may_propose = protocol_.MayPropose(step);
   Do(step, out);
@@ -186,6 +201,7 @@ void SmallReplica::Propose(Output* out) {
   auto value = std::make_shared<Value>();
   value->id = {node(), group_->incarnation, ++proposals_};
   value->payload = (before == nullptr ? "" : before->payload) + Mark(value->id);
+  if (limits_->agrees) value->payload += std::to_string(wanted_);
   client_ = Client::kUnderWay;
   proposed_ = value->id;
   proposed_at_ = protocol_.log().pending_entry();
@@ -200,6 +216,7 @@ void SmallReplica::Propose(Output* out) {
 
 void SmallReplica::Ask(Output* out) {
   ++asked_;
+  if (limits_->agrees && writes()) wanted_ = configuration_ + 1;
   client_ = Client::kWaits;
   out->reads = !writes();
   Advance(out);
@@ -322,6 +339,20 @@ void SmallReplica::Recover(Output* out) {
 
 // --- changes of members, as in core/replica/membership
 
+uint32_t SmallReplica::chosen_configuration() const {
+  return ConfigurationIn(protocol_.log().chosen_value());
+}
+
+bool SmallReplica::ChangeMayBeChosen() const {
+  const uint32_t pending = ConfigurationIn(protocol_.log().pending().actual().value);
+  return std::max(pending, chosen_configuration()) > configuration_;
+}
+
+// As ReplaceConfiguration: another change has been chosen in its place.
+bool SmallReplica::ComesTooLate() const {
+  return limits_->agrees && chosen_configuration() >= wanted_ && !PLANTED_BUG(kChangeNotCompared);
+}
+
 bool SmallReplica::Hears(const SentMessage& sent) const {
   if (sent.to != self_ || sent.from >= group_->size || sent.generation != heard_as_[sent.from])
     return false;
@@ -393,7 +424,8 @@ void SmallReplica::AppendTo(StateWords* words) const {
   }
   words->Add(uint64_t{incarnation_} << 32 | generation_);
   words->Add(uint64_t{rounds_} << 32 | proposals_);
-  words->Add(uint64_t{asked_} << 8 | static_cast<uint64_t>(client_));
+  const uint64_t wanted = client_ == Client::kIdle ? 0 : wanted_;
+  words->Add(wanted << 32 | asked_ << 8 | static_cast<uint64_t>(client_));
   words->Add(uint64_t{configuration_} << 32 | taken_over_ << 8 | static_cast<uint64_t>(takeover_));
   words->Add(proposed_);
   words->Add(proposed_at_);

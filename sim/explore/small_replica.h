@@ -44,6 +44,10 @@ struct SmallWorldLimits {
   // Then the one that went last comes back, as when its slot does. It may have removed the object
   // meanwhile. In such a world the last replicas have the clients.
   bool returns = false;
+  // The object is the configuration itself: each write is the next change, and a change takes
+  // effect only by being chosen. Otherwise that is left out, and changes come whenever the rules
+  // allow.
+  bool agrees = false;
 
   uint32_t changes() const { return added + removed + (returns ? 1 : 0); }
   // The members are the first so many replicas.
@@ -88,6 +92,7 @@ class SmallReplica {
 
   // --- which events are possible now
   bool WantsToAsk() const;
+  bool writes() const { return rank() < limits_->writers; }
   size_t unsynced() const { return unsynced_.size(); }
   bool MayMark() const { return protocol_.log().needs_mark(); }
   bool MayLosePatience() const;
@@ -101,6 +106,10 @@ class SmallReplica {
   bool MayTakeOver() const;
   bool MayRemove() const;
   uint32_t taken_over() const { return taken_over_; }  // in this configuration
+  // If the members agree: the newest configuration that it knows to be chosen.
+  uint32_t chosen_configuration() const;
+  // ... and as Reconfiguration::ChangeMayBeChosen.
+  bool ChangeMayBeChosen() const;
 
   // --- events. REQUIRES: the matching function above returns true.
   void Ask(Output* out);  // the client asks
@@ -127,7 +136,6 @@ class SmallReplica {
   enum class Takeover : uint8_t { kIdle, kReads, kSyncs };
 
   size_t rank() const { return limits_->returns ? limits_->replicas - 1 - self_ : self_; }
-  bool writes() const { return rank() < limits_->writers; }
   uint32_t RequestsMax() const;
   bool forgets_votes() const { return protocol_.log().recovering(); }
   NodeId node() const { return NodeId(static_cast<uint32_t>(self_) + 1); }
@@ -142,6 +150,7 @@ class SmallReplica {
   void OnChosen(Output* out);
   void Advance(Output* out);
   void Propose(Output* out);
+  bool ComesTooLate() const;
   void Answer(EntryId version, Output* out);
 
   const SmallWorldLimits* limits_;
@@ -155,6 +164,7 @@ class SmallReplica {
   uint32_t rounds_ = 0, proposals_ = 0;  // in this incarnation
   uint32_t asked_ = 0;                   // by the client, so far
   uint32_t configuration_ = 0, taken_over_ = 0;
+  uint32_t wanted_ = 0;  // the configuration for which its client asks, if the members agree
   Takeover takeover_ = Takeover::kIdle;
   Client client_ = Client::kIdle;
   ProposalId proposed_;  // the client's current proposal

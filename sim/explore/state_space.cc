@@ -111,14 +111,16 @@ void StateSpace::ForEachInput(const State& state, ReplicaIndex at,
                               absl::FunctionRef<void(Move)> visit) {
   const SmallReplica& replica = replicas_.items[state.replicas[at]];
   const auto self = static_cast<uint8_t>(at);
-  if (MayBeChosen(state, replica.configuration() + 1)) visit({Move::Kind::kRegroup, self});
+  if (MayRegroup(state, replica)) visit({Move::Kind::kRegroup, self});
   if (replica.MayRemove() && MayBeChosen(state, replica.configuration() + 1))
     visit({Move::Kind::kRemove, self});
   if (!replica.is_member() && limits_->returns && replica.unsynced() > 0)
     visit({Move::Kind::kSync, self});
   if (!replica.is_member()) return;
   if (replica.MayTakeOver()) visit({Move::Kind::kTakeOver, self});
-  if (replica.WantsToAsk()) visit({Move::Kind::kAsk, self});
+  const bool asks_for_change = limits_->agrees && replica.writes();
+  if (replica.WantsToAsk() && (!asks_for_change || MayBeChosen(state, replica.configuration() + 1)))
+    visit({Move::Kind::kAsk, self});
   if (replica.unsynced() > 0) visit({Move::Kind::kSync, self});
   if (state.marks < limits_->marks && replica.MayMark()) visit({Move::Kind::kMark, self});
   ForEachMessage(state, at, InboxOf(state.replicas[at]).ignored, visit);
@@ -130,16 +132,24 @@ void StateSpace::ForEachInput(const State& state, ReplicaIndex at,
   }
   if (state.lost_disks < limits_->lost_disks) visit({Move::Kind::kLoseDisk, self});
   for (uint32_t other = 0; other < limits_->replicas; ++other) {
-    const uint32_t generation = replicas_.items[state.replicas[other]].generation();
+    const SmallReplica& lost = replicas_.items[state.replicas[other]];
     const bool is_member = other < limits_->MembersIn(replica.configuration());
-    if (other != at && is_member && generation > replica.heard_as(other)) {
+    const bool is_news = lost.generation() > replica.heard_as(other);
+    if (other != at && is_member && is_news && AnswersRejoin(replica, lost)) {
       visit({Move::Kind::kPutAside, self, other});
     }
   }
   if (replica.MayRecover() && HasRejoined(state, at)) visit({Move::Kind::kRecover, self});
 }
 
-// How the members agree on it is left out: that is a write like any other.
+// It has seen the next configuration chosen, or is told by one that counts by it.
+bool StateSpace::MayRegroup(const State& state, const SmallReplica& replica) const {
+  const uint32_t next = replica.configuration() + 1;
+  if (!limits_->agrees) return MayBeChosen(state, next);
+  return next <= std::max<uint32_t>(state.agreed, replica.chosen_configuration());
+}
+
+// As Reconfiguration::MayChangeNow.
 bool StateSpace::MayBeChosen(const State& state, uint32_t configuration) const {
   if (configuration > limits_->changes()) return false;
   if (configuration <= state.agreed) return true;
@@ -153,12 +163,19 @@ bool StateSpace::MayBeChosen(const State& state, uint32_t configuration) const {
   return 2 * ready > members;
 }
 
+// As Reconfiguration::Admits. The question may be old, and so of any configuration up to its own.
+bool StateSpace::AnswersRejoin(const SmallReplica& replica, const SmallReplica& lost) const {
+  if (!limits_->agrees) return true;
+  return replica.configuration() <= lost.configuration() &&
+         (!replica.ChangeMayBeChosen() || PLANTED_BUG(kRejoinsAmongFormerMembers));
+}
+
 // All other members have discarded what it said. Among earlier members than it may have known that
-// does not end: one of them has accepted the change, and keeps silent (Reconfiguration::Admits).
+// does not end. If the members agree, that has to follow from AnswersRejoin; else it is assumed.
 bool StateSpace::HasRejoined(const State& state, ReplicaIndex lost) const {
   const SmallReplica& replica = replicas_.items[state.replicas[lost]];
-  if (replica.configuration() < state.agreed_at_loss && !PLANTED_BUG(kRejoinsAmongFormerMembers))
-    return false;
+  const bool is_assumed = !limits_->agrees && !PLANTED_BUG(kRejoinsAmongFormerMembers);
+  if (is_assumed && replica.configuration() < state.agreed_at_loss) return false;
   const uint32_t generation = replica.generation();
   for (ReplicaIndex i = 0; i < limits_->MembersIn(replica.configuration()); ++i) {
     if (i != lost && replicas_.items[state.replicas[i]].heard_as(lost) != generation) return false;
@@ -316,13 +333,16 @@ StateSpace::State StateSpace::Next(const State& state, const Move& move, const R
   next.crashes += move.kind == Move::Kind::kCrash ? 1 : 0;
   next.lost_disks += move.kind == Move::Kind::kLoseDisk ? 1 : 0;
   if (move.kind == Move::Kind::kLoseDisk) next.agreed_at_loss = state.agreed;
-  if (move.kind == Move::Kind::kRegroup && limits_->lost_disks > 0) {
-    const auto counted_by = static_cast<uint8_t>(replicas_.items[reaction.replica].configuration());
-    next.agreed = std::max(state.agreed, counted_by);
-  }
+  const auto counts_by = static_cast<uint8_t>(replicas_.items[reaction.replica].configuration());
+  if (limits_->lost_disks > 0 || limits_->agrees) next.agreed = std::max(state.agreed, counts_by);
   next.marks += move.kind == Move::Kind::kMark ? 1 : 0;
   if (reaction.check.has_value()) {
     *failure = Failure{"check", *reaction.check, {}};
+    return next;
+  }
+  if (limits_->agrees && move.kind == Move::Kind::kRecover && counts_by < state.agreed_at_loss) {
+    *failure =
+        Failure{"members", "a replica rejoins among earlier members than it may have known", {}};
     return next;
   }
   // What was told again of the same state was judged before.

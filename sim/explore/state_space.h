@@ -54,8 +54,8 @@ class StateSpace {
     uint32_t messages = 0;                                       // a set of them
     uint32_t history = 0;                                        // the memory of the oracles
     uint8_t alarms = 0, crashes = 0, lost_disks = 0, marks = 0;  // so far
-    // With lost disks: the newest configuration by which any replica has counted; the same at the
-    // loss.
+    // With lost disks, or members that agree: the newest configuration by which any replica has
+    // counted; the same at the loss.
     uint8_t agreed = 0, agreed_at_loss = 0;
     uint8_t answered = 0;                           // the newest version that a client has seen
     std::array<uint8_t, kReplicasMax> read_from{};  // the value of `answered` when the read there
@@ -146,6 +146,8 @@ class StateSpace {
   Reaction MakeReaction(uint32_t replica, const Move& move, uint32_t generation);
   void ForEachInput(const State& state, ReplicaIndex at, absl::FunctionRef<void(Move)> visit);
   bool HasRejoined(const State& state, ReplicaIndex lost) const;
+  bool AnswersRejoin(const SmallReplica& replica, const SmallReplica& lost) const;
+  bool MayRegroup(const State& state, const SmallReplica& replica) const;
   bool MayBeChosen(const State& state, uint32_t configuration) const;
   Inbox& InboxOf(uint32_t replica);
   // Calls `visit` for the arrival of each message except `but`, one of the sets in the inbox.

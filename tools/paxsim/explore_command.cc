@@ -85,6 +85,10 @@ int Execute(const ExploreFlags& flags, const Invocation& invocation) {
     std::fprintf(stderr, "--returns: needs --removed\n");
     return kBadUsage;
   }
+  if (flags.world.agrees && flags.world.changes() == 0) {
+    std::fprintf(stderr, "--agrees: needs --added or --removed\n");
+    return kBadUsage;
+  }
   if (const auto code = SwitchBugOn(flags.bug, "--bug", invocation)) return *code;
   ExploreProgress progress;
   const sim::Exploration found = sim::Explore(flags.world, [&](const sim::Exploration& so_far) {
@@ -172,6 +176,9 @@ void AddExplore(const Command& app, const Invocation& invocation) {
                  "So many members are removed after that, one by one", 0, 4);
   explore.Flag("--returns", &flags->world.returns,
                "The one removed last comes back, and may have removed the object; it has a client");
+  explore.Flag("--agrees", &flags->world.agrees,
+               "The object is the configuration: each write is the next change of members, which "
+               "takes effect only by being chosen");
   explore.Flag("--unanimous", &flags->world.unanimous,
                "Whoever does not own an entry tries a unanimous ballot before it prepares");
   explore.Text("--bug", &flags->bug, "Run with this planted bug (`paxsim bugs --list`)");

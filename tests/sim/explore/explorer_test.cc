@@ -133,6 +133,15 @@ constexpr SmallWorldLimits kUnanimousOneAdded{.replicas = 4,
                                               .owned = false,
                                               .unanimous = true,
                                               .added = 1};
+constexpr SmallWorldLimits kTwoAskForChanges{
+    .writes = 2, .alarms = 0, .crashes = 0, .added = 2, .agrees = true};
+constexpr SmallWorldLimits kAgreedAndForgotten{.replicas = 4,
+                                               .writers = 1,
+                                               .alarms = 0,
+                                               .crashes = 0,
+                                               .lost_disks = 1,
+                                               .added = 1,
+                                               .agrees = true};
 
 TEST(UnanimityInASmallWorld, BreaksNoPromise) {
   for (const SmallWorldLimits& world :
@@ -149,7 +158,7 @@ TEST(MembersInASmallWorld, ChangeWithoutBreakingAPromise) {
         SmallWorldLimits{.writers = 1, .alarms = 1, .crashes = 0, .removed = 2},
         SmallWorldLimits{.alarms = 0, .crashes = 0, .added = 2},
         SmallWorldLimits{.writers = 1, .alarms = 0, .crashes = 0, .lost_disks = 1, .added = 1},
-        kOneReturns}) {
+        kOneReturns, kTwoAskForChanges, kAgreedAndForgotten}) {
     const Exploration found = Explore(world, Always);
     EXPECT_FALSE(found.failure.has_value()) << found.failure->what;
     EXPECT_TRUE(found.complete);
@@ -341,7 +350,9 @@ INSTANTIATE_TEST_SUITE_P(
         CASE(ReadIgnoresPending, kTwoRead), CASE(ReadWithoutMajority, kOneWritesOneReads),
         CASE(ReplicaCountedTwice, kTwoWrite), CASE(FirstEntryOwnedAnew, kOneAdded),
         CASE(ChangeBeforeTakeover, kTwoAdded), CASE(BallotReusedAfterRemoval, kOneReturns),
-        CASE(UnanimousByMajority, kUnanimous), CASE(UnanimousVoteGivenUp, kUnanimousTwoWrite),
+        CASE(ChangeNotCompared, kTwoAskForChanges),
+        CASE(RejoinsAmongFormerMembers, kAgreedAndForgotten), CASE(UnanimousByMajority, kUnanimous),
+        CASE(UnanimousVoteGivenUp, kUnanimousTwoWrite),
         CASE(UnanimousBallotReused, kUnanimousPowerCut)),
     [](const testing::TestParamInfo<Case>& c) { return std::string(c.param.name); });
 
