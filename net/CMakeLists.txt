@@ -1,6 +1,6 @@
 add_subdirectory(resp)
 paxosstore_library(net_loop
-  SOURCES asio_executor.cc system_clock.cc system_random.cc timer_heap.cc
+  SOURCES asio_executor.cc mailbox.cc system_clock.cc system_random.cc timer_heap.cc
   LINK core_runtime Boost::headers Threads::Threads)
 add_subdirectory(transport)
 add_subdirectory(server)

@@ -5,6 +5,9 @@
 #include <chrono>
 #include <utility>
 
+#include "absl/cleanup/cleanup.h"
+#include "core/base/check.h"
+
 namespace paxosstore::net {
 namespace {
 
@@ -18,6 +21,8 @@ constexpr Duration kTurn = Microseconds(250);
 // up under overload, and the answers of other nodes wait in that queue until they are asked for
 // again.
 constexpr Duration kSocketsTurnMax = Milliseconds(10);
+
+thread_local AsioExecutor* loop_of_thread = nullptr;  // while it runs
 
 Instant SteadyNow() {
   return {
@@ -43,27 +48,32 @@ AsioExecutor::~AsioExecutor() {
   TimerHeap timers;
   std::swap(timers, timers_);
   std::vector<Work> foreign;
-  const std::lock_guard lock(mutex_);
-  foreign.swap(foreign_);
-}
-
-bool AsioExecutor::OnLoopThread() const {
-  return loop_thread_.load(std::memory_order_relaxed) == std::this_thread::get_id();
+  mailbox_.TakeAll(&foreign);
 }
 
 void AsioExecutor::Post(Work work) {
-  if (OnLoopThread()) {
-    posted_.push_back(std::move(work));
-    return;
+  if (loop_of_thread == this) return posted_.push_back(std::move(work));
+  if (loop_of_thread == nullptr) {
+    std::vector<Work> alone;
+    alone.push_back(std::move(work));
+    return Receive(std::move(alone));
   }
-  bool wake = false;
-  {
-    const std::lock_guard lock(mutex_);
-    foreign_.push_back(std::move(work));
-    wake = !has_foreign_.exchange(true);
-  }
-  // Asio interrupts the loop only if it is asleep.
-  if (wake) boost::asio::post(context_, [] {});
+  auto& all = loop_of_thread->for_others_;
+  auto own = std::ranges::find(all, this, [](const auto& to) { return to.first; });
+  if (own == all.end()) own = all.emplace(own, this, std::vector<Work>());
+  own->second.push_back(std::move(work));
+}
+
+// The loop says that it sleeps before it looks into the mailbox a last time. So either it sees this
+// work, or it is woken.
+void AsioExecutor::Receive(std::vector<Work> work) {
+  mailbox_.Put(std::move(work));
+  if (sleeps_.exchange(false)) boost::asio::post(context_, [] {});
+}
+
+void AsioExecutor::HandOver() {
+  for (auto& [loop, work] : for_others_) loop->Receive(std::move(work));
+  for_others_.clear();
 }
 
 TimerId AsioExecutor::After(Duration delay, Work work) {
@@ -73,15 +83,18 @@ TimerId AsioExecutor::After(Duration delay, Work work) {
 void AsioExecutor::Cancel(TimerId timer) { timers_.Cancel(timer); }
 
 void AsioExecutor::Run() {
-  loop_thread_ = std::this_thread::get_id();
+  CHECK(loop_of_thread == nullptr);
+  loop_of_thread = this;
+  const absl::Cleanup leave = [] { loop_of_thread = nullptr; };
   context_.restart();
   while (!stop_) {
-    TakeForeign();
+    mailbox_.TakeAll(&posted_);
     RunPosted();
     RunDueTimers();
+    HandOver();
     if (!stop_) WaitForSockets();
+    HandOver();
   }
-  loop_thread_ = std::thread::id();
   stop_ = false;
 }
 
@@ -90,19 +103,7 @@ void AsioExecutor::Stop() {
   context_.stop();
 }
 
-bool AsioExecutor::HasReadyWork() const { return !posted_.empty() || has_foreign_; }
-
-void AsioExecutor::TakeForeign() {
-  if (!has_foreign_) return;
-  const std::lock_guard lock(mutex_);
-  has_foreign_ = false;
-  if (posted_.empty()) {
-    posted_.swap(foreign_);
-    return;
-  }
-  std::move(foreign_.begin(), foreign_.end(), std::back_inserter(posted_));
-  foreign_.clear();
-}
+bool AsioExecutor::HasReadyWork() const { return !posted_.empty() || !mailbox_.empty(); }
 
 void AsioExecutor::RunPosted() {
   // A batch that Stop interrupted comes first.
@@ -147,7 +148,9 @@ void AsioExecutor::WaitForSockets() {
     if (worked < kTurn) return;
   } else {
     ArmTimer();
-    context_.run_one();
+    sleeps_ = true;
+    if (mailbox_.empty()) context_.run_one();
+    sleeps_ = false;
   }
   polled_at_ = SteadyNow();
   const Instant end = polled_at_ + std::clamp(worked, kTurn, kSocketsTurnMax);

@@ -5,6 +5,10 @@
 // thread may call Post and Stop (the disk's I/O thread answers through Post). Call After, Cancel
 // and the destructor only on the loop's thread, or while the loop is not running.
 //
+// What one loop posts to another is handed over together, before the first one looks at its
+// sockets or after it has read them. Otherwise each request would wake the other thread. So a loop
+// must not block until work that it has posted is done.
+//
 // All delayed work shares one steady_timer, set for the earliest. So a timer costs a heap
 // insertion, and a timer that is cancelled before it is the earliest never reaches the kernel.
 #ifndef PAXOSSTORE_NET_ASIO_EXECUTOR_H_
@@ -15,11 +19,11 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <cstdint>
-#include <mutex>
-#include <thread>
+#include <utility>
 #include <vector>
 
 #include "core/runtime/executor.h"
+#include "net/mailbox.h"
 #include "net/timer_heap.h"
 
 namespace paxosstore::net {
@@ -31,7 +35,7 @@ class AsioExecutor : public Executor {
   AsioExecutor(const AsioExecutor&) = delete;
   AsioExecutor& operator=(const AsioExecutor&) = delete;
 
-  // May be called from any thread. Needs no system call while the loop is awake.
+  // May be called from any thread. Needs no lock and no system call while the loop is awake.
   void Post(Work work) override;
   TimerId After(Duration delay, Work work) override;
   void Cancel(TimerId timer) override;
@@ -47,29 +51,26 @@ class AsioExecutor : public Executor {
   boost::asio::io_context& context() { return context_; }
 
  private:
-  bool OnLoopThread() const;
   bool HasReadyWork() const;
-  void TakeForeign();
+  void Receive(std::vector<Work> work);
+  void HandOver();
   void RunPosted();
   void RunDueTimers();
   void ArmTimer();
   void WaitForSockets();
 
-  std::atomic<std::thread::id> loop_thread_{};
-  std::atomic<bool> stop_ = false;
+  std::atomic<bool> sleeps_ = false, stop_ = false;
+  Mailbox mailbox_;
 
   // Used only by the loop's thread.
   std::vector<Work> posted_;   // the next batch
   std::vector<Work> running_;  // the current batch, from next_running_ on
   size_t next_running_ = 0;
+  std::vector<std::pair<AsioExecutor*, std::vector<Work>>> for_others_;  // not handed over yet
   Instant polled_at_;
   TimerHeap timers_;
   bool armed_ = false;
   Instant armed_for_;
-
-  std::mutex mutex_;
-  std::vector<Work> foreign_;              // guarded by mutex_: posted by other threads
-  std::atomic<bool> has_foreign_ = false;  // written under mutex_
 
   // Destroyed first, because waiting handlers may own objects that call this executor.
   boost::asio::io_context context_;

@@ -6,7 +6,10 @@
 #include <boost/asio/post.hpp>
 #include <chrono>
 #include <functional>
+#include <numeric>
+#include <thread>
 #include <utility>
+#include <vector>
 
 namespace paxosstore::net {
 namespace {
@@ -57,6 +60,48 @@ TEST(AsioExecutorTest, AfterLongWorkTheSocketsGetALongTurn) {
   loop.Post([&next] { next(); });
   loop.Run();
   EXPECT_GE(most_in_a_turn, kHandlers);
+}
+
+// Nothing but that work wakes either loop, so a lost wake-up would hang them.
+TEST(AsioExecutorTest, TwoLoopsWakeEachOther) {
+  constexpr int kTrips = 20'000;
+  AsioExecutor here, there;
+  int trips = 0;
+  std::function<void()> next = [&] {
+    if (++trips < kTrips) return there.Post([&] { here.Post([&] { next(); }); });
+    there.Post([&] { there.Stop(); });
+    here.Stop();  // what it has posted is still handed over
+  };
+  here.Post([&] { next(); });
+  std::thread other([&] { there.Run(); });
+  here.Run();
+  other.join();
+  EXPECT_EQ(trips, kTrips);
+}
+
+TEST(AsioExecutorTest, WorkForAnotherLoopArrivesTogetherAndInOrder) {
+  constexpr int kPieces = 100;
+  AsioExecutor here, there;
+  std::vector<int> done;
+  size_t done_in_first_turn = 0;
+  here.Post([&] {
+    there.Post([&] {
+      there.Post([&] {
+        done_in_first_turn = done.size();
+        there.Stop();
+      });
+    });
+    WorkFor(std::chrono::milliseconds(20));  // it would be awake by now
+    for (int i = 0; i < kPieces; ++i) there.Post([&done, i] { done.push_back(i); });
+    here.Stop();
+  });
+  std::thread other([&] { there.Run(); });
+  here.Run();
+  other.join();
+  std::vector<int> all(kPieces);
+  std::iota(all.begin(), all.end(), 0);
+  EXPECT_EQ(done, all);
+  EXPECT_EQ(done_in_first_turn, all.size());
 }
 
 }  // namespace

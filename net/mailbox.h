@@ -1,0 +1,37 @@
+// Work that other threads leave for a loop. Nobody takes a lock: parcels are pushed onto a stack,
+// and the loop takes the whole stack at once.
+#ifndef PAXOSSTORE_NET_MAILBOX_H_
+#define PAXOSSTORE_NET_MAILBOX_H_
+
+#include <atomic>
+#include <vector>
+
+#include "core/runtime/executor.h"
+
+namespace paxosstore::net {
+
+class Mailbox {
+ public:
+  Mailbox() = default;
+  // Drops what was not taken.
+  ~Mailbox();
+  Mailbox(const Mailbox&) = delete;
+  Mailbox& operator=(const Mailbox&) = delete;
+
+  // Any thread may call these.
+  void Put(std::vector<Work> work);
+  bool empty() const { return newest_ == nullptr; }
+  // Appends all work to `taken`, in the order in which it was put.
+  void TakeAll(std::vector<Work>* taken);
+
+ private:
+  struct Parcel {
+    std::vector<Work> work;
+    Parcel* next;
+  };
+  std::atomic<Parcel*> newest_ = nullptr;
+};
+
+}  // namespace paxosstore::net
+
+#endif  // PAXOSSTORE_NET_MAILBOX_H_
