@@ -15,13 +15,14 @@ std::string Founding::Meet(NodeId node, FoundingId its) {
   return {};
 }
 
-void Founding::SetMembers(std::vector<NodeId> members) {
+void Founding::SetMembers(std::vector<NodeId> members, NodeId first_founder) {
+  first_founder_ = first_founder;
   members_ = std::move(members);
   TakeSettled();
 }
 
-void Founding::SettleIfFirst(NodeId first_founder) {
-  if (id_.is_settled || self_ != first_founder || !IsMember(self_)) return;
+void Founding::SettleIfFirst() {
+  if (id_.is_settled || self_ != first_founder_ || !IsMember(self_)) return;
   const auto has_none = [this](NodeId node) { return node == self_ || told_[node].number != 0; };
   if (std::ranges::all_of(members_, has_none)) Settle(id_.number);
 }
@@ -30,7 +31,7 @@ bool Founding::IsMember(NodeId node) const { return std::ranges::count(members_,
 
 void Founding::TakeSettled() {
   for (const auto& [node, its] : told_) {
-    if (!id_.is_settled && its.is_settled && (IsMember(node) || !IsMember(self_)))
+    if (!id_.is_settled && its.is_settled && (IsMember(node) || node == first_founder_))
       Settle(its.number);
   }
 }

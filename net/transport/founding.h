@@ -6,9 +6,9 @@
 //
 // Only the first founder makes one: when it votes, and has met all other members, and none of them
 // has one. Nodes whose ids differ refuse each other for ever, so this right does not pass on when
-// the members change: an id may be on its way still. Everybody else takes the id and tells it on. A
-// member takes it only from members, since a node that holds nothing may be left from an earlier
-// founding. Older programs have no id, and are never refused.
+// the members change: an id may be on its way still. Everybody else takes it from that founder or
+// from a member. Any other node may be left from an earlier founding. Older programs have no id,
+// and are never refused.
 #ifndef PAXOSSTORE_NET_TRANSPORT_FOUNDING_H_
 #define PAXOSSTORE_NET_TRANSPORT_FOUNDING_H_
 
@@ -35,9 +35,9 @@ class Founding {
   // not.
   std::string Meet(NodeId node, FoundingId its);
   // The members of the shard, as far as this node knows.
-  void SetMembers(std::vector<NodeId> members);
+  void SetMembers(std::vector<NodeId> members, NodeId first_founder);
   // Call this now and then while this node votes.
-  void SettleIfFirst(NodeId first_founder);
+  void SettleIfFirst();
 
  private:
   bool IsMember(NodeId node) const;
@@ -47,6 +47,7 @@ class Founding {
   const NodeId self_;
   FoundingId id_;
   std::vector<NodeId> members_;
+  NodeId first_founder_;
   std::map<NodeId, FoundingId>
       told_;  // by those met; number 0: an older program, which cannot tell
   absl::AnyInvocable<void(FoundingId)> keep_;

@@ -231,13 +231,16 @@ class Moves(MachinesTest):
         self.assertIn("is lost for good", self.ctl("recover", old, *map(self.nodes.data, (1, 2, 5)), *order, code=1))
 
     def test_a_move_right_after_the_founding_does_not_split_the_cluster(self):
+        def founding(node):
+            return re.findall("founding.*", pathlib.Path(self.nodes.data(node), "shard-0", "OWNER").read_text("utf-8"))
+
         self.begin('peers { heartbeat_every: "60s" }', "abcabc")  # so the id of the founding spreads slowly
-        self.wait_until(lambda: "founding" in pathlib.Path(self.nodes.data(1), "shard-0", "OWNER").read_text("utf-8"))
+        self.wait_until(lambda: founding(1))
         self.cluster("move-slots", 4, 5, 6, "--slots", "0-16383")
         self.nodes.stop(1, 2, 3, 4, 5, 6)
-        owners = "".join(pathlib.Path(self.nodes.data(node), "shard-0", "OWNER").read_text("utf-8") for node in range(1, 7))
-        self.assertEqual(len(set(re.findall("founding.*", owners))), 1, owners)
         self.nodes.start(1, 2, 3, 4, 5, 6)
+        self.wait_until(lambda: all(map(founding, range(1, 7))))
+        self.assertEqual([founding(node) for node in range(1, 7)], [founding(1)] * 6)
         self.check_keys(1)
 
     def test_of_five_members_none_goes_while_the_next_one_has_no_room(self):

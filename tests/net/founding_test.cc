@@ -9,11 +9,11 @@ constexpr NodeId n1(1), n2(2), n3(3), n4(4);
 
 struct Node {
   Node(NodeId self, FoundingId own) : founding(self, own, [this](FoundingId id) { kept = id; }) {
-    founding.SetMembers({n1, n2, n3});
+    founding.SetMembers({n1, n2, n3}, n1);
   }
 
   bool Settles() {
-    founding.SettleIfFirst(n1);
+    founding.SettleIfFirst();
     return founding.id().is_settled;
   }
 
@@ -44,22 +44,23 @@ TEST(Founding, NobodyDoesAfterTheFirstHasGone) {
   first.founding.Meet(n2, {22});
   for (Node* node : {&first, &second}) {
     node->founding.Meet(n3, {33});
-    node->founding.SetMembers({n2, n3});
+    node->founding.SetMembers({n2, n3}, n1);
     EXPECT_FALSE(node->Settles());
   }
 }
 
-TEST(Founding, AMemberTakesTheIdOnlyFromMembers) {
+TEST(Founding, TheIdIsNotTakenFromANodeThatHoldsNothing) {
   Node node(n2, {22});
   EXPECT_EQ(node.founding.Meet(n4, {7, true}), "");
   EXPECT_FALSE(node.Settles());
-  node.founding.SetMembers({n1, n2, n3, n4});  // it had lost its disk, and learns of the change
+  node.founding.SetMembers({n1, n2, n3, n4}, n1);  // it had lost its disk, and learns of the change
   EXPECT_EQ(node.kept, (FoundingId{7, true}));
 }
 
-TEST(Founding, ANodeThatHoldsNothingTakesItFromAnybody) {
-  Node node(n4, {44});
-  node.founding.Meet(NodeId(5), {7, true});
+TEST(Founding, ButFromTheFirstFounderAfterItHasGone) {
+  Node node(n2, {22});
+  node.founding.SetMembers({n2, n3}, n1);
+  node.founding.Meet(n1, {7, true});
   EXPECT_EQ(node.kept, (FoundingId{7, true}));
 }
 

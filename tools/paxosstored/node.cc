@@ -24,7 +24,8 @@ constexpr Duration kJoinPoll = Milliseconds(2);
 constexpr Duration kDrainMax = Seconds(3);
 // The members may not know it yet.
 constexpr Duration kTellOfRemovalFor = Milliseconds(2500);
-constexpr Duration kHearOfAllShards = Seconds(2);
+// Members dial again, and tell who they are, once a second.
+constexpr Duration kHearOfAllShards = Seconds(5);
 constexpr Duration kLookForNewerPrograms = Seconds(1);
 // Clients are sent elsewhere when a node has not been reached for so long; or not yet at all.
 constexpr Duration kDownAfter = Milliseconds(200), kFirstContactMax = Seconds(3);

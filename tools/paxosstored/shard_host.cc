@@ -162,7 +162,8 @@ void ShardHost::Connect(Incarnation incarnation) {
 }
 
 void ShardHost::FollowRoute() {
-  owner_.founding()->SetMembers(route().members.Nodes());
+  const Configuration& founders = route().placement->FoundersOf(route().shard);
+  owner_.founding()->SetMembers(route().members.Nodes(), founders.members.front().id);
   if (is_connected_) network_.SetPeers(PeersOf(route(), nodes_.all, nodes_.may_have_moved));
   reach_.Look(router_->tenancy(), /*has_met=*/false);
 }
@@ -172,8 +173,7 @@ void ShardHost::WatchVoters(uint32_t connected, Instant since) {
   if (std::exchange(connected, network_.peers_up()) < network_.peers_up()) since = clock_.Now();
   reach_.Look(router_->tenancy(), clock_.Now() - since >= kTimeToMeet);
   if (shard_ != nullptr && stores_.entries->generations().knows_all)
-    owner_.founding()->SettleIfFirst(
-        route().placement->FoundersOf(route().shard).members.front().id);
+    owner_.founding()->SettleIfFirst();
   loop_->After(kLookForVoters, [=, this] { WatchVoters(connected, since); });
 }
 
