@@ -5,9 +5,9 @@
 // thread may call Post and Stop (the disk's I/O thread answers through Post). Call After, Cancel
 // and the destructor only on the loop's thread, or while the loop is not running.
 //
-// What one loop posts to another is handed over together, before the first one looks at its
-// sockets or after it has read them. Otherwise each request would wake the other thread. So a loop
-// must not block until work that it has posted is done.
+// What one loop posts to another is handed over together, before the first one looks at its sockets
+// or after it has read them. Otherwise each request would wake the other thread. So a loop must not
+// block until work that it has posted is done, and the order is kept only between two loops.
 //
 // All delayed work shares one steady_timer, set for the earliest. So a timer costs a heap
 // insertion, and a timer that is cancelled before it is the earliest never reaches the kernel.

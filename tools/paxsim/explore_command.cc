@@ -89,6 +89,11 @@ int Execute(const ExploreFlags& flags, const Invocation& invocation) {
     std::fprintf(stderr, "--agrees: needs --added or --removed\n");
     return kBadUsage;
   }
+  if (flags.world.agrees && flags.world.lost_disks > 0 && flags.world.MembersIn(0) == 1) {
+    std::fprintf(stderr,
+                 "--lost-disks: a single founder does not start without its disk; lower --added\n");
+    return kBadUsage;
+  }
   if (const auto code = SwitchBugOn(flags.bug, "--bug", invocation)) return *code;
   ExploreProgress progress;
   const sim::Exploration found = sim::Explore(flags.world, [&](const sim::Exploration& so_far) {
