@@ -5,35 +5,36 @@
 namespace paxosstore::net {
 
 std::string Founding::Meet(NodeId node, FoundingId its) {
-  if (id_.is_settled) {
-    if (!its.is_settled || its.number == id_.number) return {};
-    return "its data is of another cluster with the same name, founded at another time; move the "
-           "data folders of the wrong one away";
-  }
   told_[node] = its;
-  TakeSettled();
-  return {};
+  if (!its.is_settled) return {};
+  if (!id_.is_settled && MayTakeFrom(node)) Settle(its.number);
+  if (!id_.is_settled || its.number == id_.number) return {};
+  return "its data is of another cluster with the same name, founded at another time; move the "
+         "data folders of the wrong one away";
 }
 
 void Founding::SetMembers(std::vector<NodeId> members, NodeId first_founder) {
   first_founder_ = first_founder;
   members_ = std::move(members);
-  TakeSettled();
 }
 
 void Founding::SettleIfFirst() {
   if (id_.is_settled || self_ != first_founder_ || !IsMember(self_)) return;
-  const auto has_none = [this](NodeId node) { return node == self_ || told_[node].number != 0; };
+  const auto has_none = [this](NodeId node) { return node == self_ || HasNone(node); };
   if (std::ranges::all_of(members_, has_none)) Settle(id_.number);
 }
 
+bool Founding::IsLackedBy(NodeId node) const { return id_.is_settled && HasNone(node); }
+
 bool Founding::IsMember(NodeId node) const { return std::ranges::count(members_, node) > 0; }
 
-void Founding::TakeSettled() {
-  for (const auto& [node, its] : told_) {
-    if (!id_.is_settled && its.is_settled && (IsMember(node) || node == first_founder_))
-      Settle(its.number);
-  }
+bool Founding::MayTakeFrom(NodeId node) const {
+  return node == first_founder_ ? IsMember(self_) || !IsMember(node) : IsMember(node);
+}
+
+bool Founding::HasNone(NodeId node) const {
+  const auto told = told_.find(node);
+  return told != told_.end() && told->second.number != 0 && !told->second.is_settled;
 }
 
 void Founding::Settle(uint64_t number) {

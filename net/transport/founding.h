@@ -9,6 +9,10 @@
 // the members change: an id may be on its way still. Everybody else takes it from that founder or
 // from a member. Any other node may be left from an earlier founding. Older programs have no id,
 // and are never refused.
+//
+// A first founder that loses its disk makes another id, unless a member has the first one. So a
+// node that is no member waits until another member has it. What was told too early is not used
+// later, since its teller may be gone by then. It is told again instead.
 #ifndef PAXOSSTORE_NET_TRANSPORT_FOUNDING_H_
 #define PAXOSSTORE_NET_TRANSPORT_FOUNDING_H_
 
@@ -38,10 +42,13 @@ class Founding {
   void SetMembers(std::vector<NodeId> members, NodeId first_founder);
   // Call this now and then while this node votes.
   void SettleIfFirst();
+  // It could take this node's id, and has none: tell it again.
+  bool IsLackedBy(NodeId node) const;
 
  private:
   bool IsMember(NodeId node) const;
-  void TakeSettled();
+  bool MayTakeFrom(NodeId node) const;
+  bool HasNone(NodeId node) const;
   void Settle(uint64_t number);
 
   const NodeId self_;

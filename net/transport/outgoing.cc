@@ -191,7 +191,8 @@ void Outgoing::Send(const Message& message) {
 }
 
 void Outgoing::Tick(int silent_ticks_max) {
-  if (up() && me_.founding != nullptr && me_.founding->id() != greetings_.dialler.founding) {
+  if (up() && me_.founding != nullptr &&
+      (me_.founding->id() != greetings_.dialler.founding || me_.founding->IsLackedBy(node()))) {
     greetings_.dialler.founding = me_.founding->id();  // it was settled after the handshake
     link_->SendHello(me_.ToHello());
   }

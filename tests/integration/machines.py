@@ -86,7 +86,8 @@ class MachinesTest(unittest.TestCase):
     def wait_until(self, condition):
         deadline = time.monotonic() + PATIENCE
         while not condition():
-            self.assertLess(time.monotonic(), deadline)
+            if time.monotonic() > deadline:
+                self.fail(f"it does not come true{self.evidence()}")
             time.sleep(0.05)
 
     def files(self, verb, machine, node, asked=1, code=0, zone=None):
