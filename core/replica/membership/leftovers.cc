@@ -1,5 +1,9 @@
 #include "core/replica/membership/leftovers.h"
 
+#include <optional>
+#include <set>
+#include <string_view>
+
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 
@@ -8,6 +12,31 @@ namespace {
 
 constexpr size_t kSweptAtOnce = 512;
 constexpr Duration kStepLeast = Milliseconds(2);
+
+struct Listing {
+  std::vector<std::string> names;   // ascending
+  std::optional<std::string> upto;  // the rest comes after this name; nothing: there is no rest
+};
+
+// The next objects of which anything is stored. The log alone does not name them all: it may have
+// lost a file.
+Listing ListAfter(const std::string& after, EntryStore& store, const StorageEngine& engine) {
+  std::set<std::string> names;
+  std::optional<std::string> upto;
+  const auto count = [&upto](size_t& seen, std::string_view name) {
+    if (++seen == kSweptAtOnce && (!upto.has_value() || name < *upto)) upto = name;
+  };
+  size_t in_log = 0, in_engine = 0;
+  store.Visit(after, kSweptAtOnce, [&](const EntryStore::Summary& s) {
+    count(in_log, s.object);
+    if (s.chosen != EntryId() || s.pending || s.recovering) names.emplace(s.object);
+  });
+  engine.Visit(after, kSweptAtOnce, [&](std::string_view object, EntryId) {
+    count(in_engine, object);
+    names.emplace(object);
+  });
+  return {{names.begin(), upto.has_value() ? names.upper_bound(*upto) : names.end()}, upto};
+}
 
 }  // namespace
 
@@ -33,14 +62,12 @@ void Leftovers::DropElements() {
   if (!MayGoOn()) return;
   step_began_ = core_->Now();
   StorageEngine& engine = *core_->seam.engine;
-  std::vector<std::string> names;
-  size_t seen = 0;
-  core_->seam.store->Visit(std::string(cursor_), kSweptAtOnce, [&](const EntryStore::Summary& s) {
-    ++seen;
-    cursor_ = s.object;
-    const bool is_empty = s.chosen == EntryId() && !s.pending && !s.recovering;
-    if (!is_empty && members_->groups.Of(s.object) == nullptr) names.emplace_back(s.object);
-  });
+  Listing listing = ListAfter(cursor_, *core_->seam.store, engine);
+  std::vector<std::string>& names = listing.names;
+  std::erase_if(names,
+                [this](const std::string& name) { return members_->groups.Of(name) != nullptr; });
+  const bool last = !listing.upto.has_value();
+  if (!last) cursor_ = *listing.upto;
   some_were_busy_ |=
       std::erase_if(names, [this](const std::string& name) { return !objects_->Evict(name); }) > 0;
   bool dropped = false;
@@ -51,7 +78,6 @@ void Leftovers::DropElements() {
       return core_->Fail(std::move(status));
     dropped = true;
   }
-  const bool last = seen < kSweptAtOnce;
   if (!dropped) return RemoveFromLog(names, last);
   engine.Flush(
       core_->IfDurable([this, last, names = std::move(names)] { RemoveFromLog(names, last); }));

@@ -124,6 +124,36 @@ TEST(Groups, HalfOfTheSlotsGoAwayAndComeBack) {
   for (const std::string& key : moved) ASSERT_EQ(cluster.Ask(n7, "HGET " + key + " f"), "\"v\"");
 }
 
+// Found by moves_under_everything. There are more of them than one step of the removal looks at.
+TEST(Groups, ElementsGoAwayAlsoIfTheLogHasLostTheirObjects) {
+  Split cluster({.anti_entropy_every = Seconds(1)});  // the inventory goes on at that pace
+  const auto moved = cluster.Fill(cluster.moving, 1200, "HSET ", " f v");
+  const auto count_in_engine = [&](const std::vector<std::string>& keys) {
+    return std::ranges::count_if(keys, [&](const std::string& key) {
+      return cluster.At(n1).replica().Applied(key) != EntryId();
+    });
+  };
+  ASSERT_TRUE(cluster.Change(Kind::kAdd, n4, cluster.moving));
+  ASSERT_TRUE(cluster.TakesOver(n4));
+  cluster.RunFor(Seconds(5));
+  const std::vector<std::string> written = cluster.At(n1).disk().DurableNames();
+  const auto kept = cluster.Fill(~cluster.moving, 1200, "HSET ", " f v");  // the log goes on
+  ASSERT_TRUE(cluster.Change(Kind::kRelease, n1, cluster.moving));
+  const auto knows = [&] { return cluster.At(n1).shard()->configuration().id.value() == 2; };
+  ASSERT_TRUE(cluster.RunUntil(knows, Seconds(1)));
+  cluster.Crash(n1);
+  for (const std::string& file : written) {
+    if (file.starts_with("log-")) cluster.At(n1).disk().LoseFile(file, /*old=*/false);
+  }
+  cluster.Start(n1);
+  cluster.AwaitServing(n1);
+  ASSERT_LT(std::ssize(moved) / 2, count_in_engine(moved));
+  ASSERT_LT(cluster.CountHeld(n1, moved), moved.size()) << "nothing was lost";
+  cluster.RunFor(Seconds(10));
+  EXPECT_EQ(count_in_engine(moved), 0);
+  EXPECT_EQ(count_in_engine(kept), std::ssize(kept));
+}
+
 TEST(Groups, EveryNodeListsAndCountsAllKeys) {
   Split cluster({.founders = 6});
   cluster.Fill(SlotSet::All(), 100);
