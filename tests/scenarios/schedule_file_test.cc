@@ -1,0 +1,28 @@
+#include "scenarios/schedule_file.h"
+
+#include <gtest/gtest.h>
+
+#include <tuple>
+
+namespace paxosstore::scenarios {
+namespace {
+
+// Stops compiling when the world gets a field that is not compared.
+auto FieldsOf(const sim::SmallWorldLimits& world) {
+  const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, n, o] = world;
+  return std::tuple(a, b, c, d, e, f, g, h, i, j, k, l, m, n, o);
+}
+
+TEST(ScheduleFile, KeepsEveryFieldOfTheWorld) {
+  sim::Schedule schedule;
+  schedule.world = {5, 3, 7, 8, 2, 9, 10, 1, 11, false, true, 1, 1, true, true};
+  schedule.moves = {"a move"};
+  schedule.failure.oracle = "agreement";
+  schedule.failure.what = "two values";
+  const absl::StatusOr<sim::Schedule> read = ParseSchedule(WriteSchedule(schedule, {}), "file");
+  ASSERT_TRUE(read.ok()) << read.status().message();
+  EXPECT_EQ(FieldsOf(read->world), FieldsOf(schedule.world));
+}
+
+}  // namespace
+}  // namespace paxosstore::scenarios
