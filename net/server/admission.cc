@@ -4,13 +4,15 @@
 
 namespace paxosstore::net {
 
-void Admission::Begin(Share& share) {
+void Admission::Begin(Share& share, uint64_t bytes) {
+  share.bytes += bytes;
   if (share.in_flight == 0 && ++busy_ == 1) ++busy_loops_;
   if (share.in_flight < kTurn) ++in_turns_;
   ++share.in_flight;
 }
 
-void Admission::End(Share& share) {
+void Admission::End(Share& share, uint64_t bytes) {
+  share.bytes -= bytes;
   --share.in_flight;
   if (share.in_flight < kTurn) --in_turns_;
   if (share.in_flight == 0 && --busy_ == 0) --busy_loops_;
@@ -18,8 +20,9 @@ void Admission::End(Share& share) {
 }
 
 bool Admission::IsUsedUp(const Share& share) const {
-  return share.in_flight >= kTurn &&
-         share.in_flight * busy_ * busy_loops_ >= options_->in_flight_max;
+  const uint64_t sharers = busy_ * busy_loops_;
+  return share.bytes * sharers >= options_->in_flight_bytes_max ||
+         (share.in_flight >= kTurn && share.in_flight * sharers >= options_->in_flight_max);
 }
 
 // By the first one alone, the line would grow to several times `wait_max` before that shows. So its

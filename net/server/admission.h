@@ -1,8 +1,8 @@
 // How much the clients of a node may have under way. With more than it can work on, a store gets
 // slower, not faster: answers come late, so messages are sent again. Three rules prevent that:
 //
-//   - Long pipelines share the node equally. A connection that has used up its share is not read
-//     until some of its commands are answered.
+//   - Long pipelines share the node equally, in commands and in bytes. A connection that has used
+//     up its share is not read until some of its commands are answered.
 //   - While the node is full, connections wait in a line, and each has a short turn. A long line
 //     moves in waves of half the limit.
 //   - While the line takes too long, newcomers are refused at once.
@@ -36,6 +36,7 @@ class Admission {
   // Of one connection.
   struct Share {
     uint32_t in_flight = 0;
+    uint64_t bytes = 0;
   };
 
   // All must outlive this. `busy_loops` is the same for all loops, and begins with 0.
@@ -43,9 +44,9 @@ class Admission {
       : executor_(executor), options_(options), busy_loops_(*busy_loops) {}
   ~Admission() { executor_->Cancel(call_); }
 
-  // A command goes to the store, and is answered.
-  void Begin(Share& share);
-  void End(Share& share);
+  // A command of so many bytes goes to the store, and is answered.
+  void Begin(Share& share, uint64_t bytes = 0);
+  void End(Share& share, uint64_t bytes = 0);
   bool IsUsedUp(const Share& share) const;
 
   // A connection may take a turn without waiting.

@@ -23,6 +23,8 @@ using model::Reply;
 
 // Then others have their turn. Scripts without keys run at once, and may each take long.
 constexpr Duration kPumpMax = Milliseconds(20);
+// A command on many objects becomes a request for each, which takes about so much memory.
+constexpr uint64_t kBytesOfRequest = 2 << 10;
 
 // The one object of all keys; nothing if they have several.
 std::optional<std::string_view> CommonObject(const model::Command& command) {
@@ -112,7 +114,6 @@ bool Connection::MustWait() const {
   return session_.closing || in_line_ || session_.waits.has_value() || barrier_ != nullptr ||
          (after_barrier_ && replies_.size() > 0) ||
          replies_.size() >= core_->options.pipeline_max || core_->admission->IsUsedUp(share_) ||
-         submitted_bytes_ >= core_->options.pipeline_bytes_max ||
          output_bytes() >= core_->options.output_pause_bytes;
 }
 
@@ -279,7 +280,9 @@ void Connection::RunData(model::Command command, const RequestId& id) {
     }
     if (!core_->backend->QuorumReachable(its)) return Fill(Reserve(), ClusterDownError());
   }
-  FanOut(*core_->backend, command, session_.id, Defer());
+  uint64_t bytes = command.KeyCount() * kBytesOfRequest;
+  for (const std::string& arg : command.args) bytes += arg.size();
+  FanOut(*core_->backend, command, session_.id, Defer(bytes));
 }
 
 void Connection::Submit(model::Command command, std::string_view object, const RequestId& id) {
@@ -293,8 +296,8 @@ void Connection::Submit(model::Command command, std::string_view object, const R
   Begun begun{session_.last_command, std::string(command.spec->name), std::string(command.Key(0))};
   request.commands.push_back(std::move(command));
   if (may_wait) return SubmitWaiting(std::move(request));
-  core_->admission->Begin(share_);
-  submitted_bytes_ += begun.bytes = BytesOf(request);
+  begun.bytes = BytesOf(request);
+  core_->admission->Begin(share_, begun.bytes);
   core_->backend->Submit(std::move(request), [self = Ptr(this), ticket = Reserve(),
                                               begun = std::move(begun)](Result result) {
     self->OnAnswered(begun);
@@ -303,8 +306,7 @@ void Connection::Submit(model::Command command, std::string_view object, const R
 }
 
 void Connection::OnAnswered(const Begun& begun) {
-  if (begun.loads) core_->admission->End(share_);
-  submitted_bytes_ -= begun.bytes;
+  if (begun.loads) core_->admission->End(share_, begun.bytes);
   if (held_back_ && !closed_) SchedulePump();
   NoteIfSlow(begun);
 }
@@ -349,9 +351,9 @@ void Connection::Finish(ReplyQueue::Ticket ticket, Result result) {
   Fill(ticket, OutcomeError(result, core_->backend->QuorumReachable()));
 }
 
-Answer Connection::Defer() {
-  if (loads_) core_->admission->Begin(share_);
-  Begun begun{session_.last_command, session_.last_command_name, {}, loads_};
+Answer Connection::Defer(uint64_t bytes) {
+  if (loads_) core_->admission->Begin(share_, bytes);
+  Begun begun{session_.last_command, session_.last_command_name, {}, loads_, bytes};
   return [self = Ptr(this), ticket = Reserve(), begun = std::move(begun)](Reply reply) {
     self->OnAnswered(begun);
     if (!self->closed_) self->Fill(ticket, std::move(reply));

@@ -41,7 +41,7 @@ class Connection final
   // Sends the finished replies, as far as the socket accepts them, and closes the connection.
   void CloseFlushed();
 
-  Answer Defer() override;
+  Answer Defer() override { return Defer(/*bytes=*/0); }
   Work Hold() override;
   void Push(const model::Reply& message) override;
   void Kill() override { Close(); }
@@ -77,6 +77,7 @@ class Connection final
   void RunData(model::Command command, const RequestId& id);
   void Submit(model::Command command, std::string_view object, const RequestId& id);
   void SubmitWaiting(Request request);
+  Answer Defer(uint64_t bytes);
 
   ReplyQueue::Ticket Reserve();
   void Fill(ReplyQueue::Ticket ticket, model::Reply reply);
@@ -106,12 +107,11 @@ class Connection final
   bool after_barrier_ = false;  // it has begun, and holds up the later ones until it is answered
 
   Admission::Share share_;
-  uint64_t submitted_bytes_ = 0;  // of the commands under way
-  uint32_t turn_left_ = 0;        // commands
-  bool in_line_ = false;          // with the command in argv_
-  bool turned_away_ = false;      // the current command
-  bool loads_ = false;            // the current command goes to the store
-  bool held_back_ = false;        // it had to wait with commands that have arrived
+  uint32_t turn_left_ = 0;    // commands
+  bool in_line_ = false;      // with the command in argv_
+  bool turned_away_ = false;  // the current command
+  bool loads_ = false;        // the current command goes to the store
+  bool held_back_ = false;    // it had to wait with commands that have arrived
   ReplyQueue replies_;
   std::string out_;  // replies since the last write started
   std::string writing_;

@@ -22,11 +22,12 @@ struct ServerOptions {
   uint32_t clients_limit = 1'000'000;  // CONFIG SET allows no more: the others' files are reserved
   // The number of commands in progress on one connection above which its socket is not read.
   uint32_t pipeline_max = 1024;
-  uint64_t pipeline_bytes_max = 32 << 20;  // the same in bytes of their arguments
   // The number for all connections together, and how long they wait for a turn before further ones
   // are refused (admission.h).
   uint32_t in_flight_max = 1024;
   Duration wait_max = Milliseconds(250);
+  // The bytes of their arguments. Connections share them equally, but each may have one command.
+  uint64_t in_flight_bytes_max = 32 << 20;
   // Longest argument of a command; at most model::kValueBytesMax.
   size_t bulk_bytes_max = model::kValueBytesMax;
   // Unread replies of a client: above the first limit its commands wait, above the second it

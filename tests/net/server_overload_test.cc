@@ -15,8 +15,9 @@ std::string Times(size_t count, const std::string& text) {
 
 class OverloadTest : public ServerTest {
  protected:
-  void Start(uint32_t in_flight_max, Duration wait_max) {
+  void Start(uint32_t in_flight_max, Duration wait_max, uint64_t bytes_max = 1 << 20) {
     ServerOptions options;
+    options.in_flight_bytes_max = bytes_max;
     options.in_flight_max = in_flight_max;
     options.wait_max = wait_max;
     StartServer(options);
@@ -47,6 +48,22 @@ TEST_F(OverloadTest, ALongPipelineKeepsNobodyOutAndGivesUpHalfOfTheNode) {
   for (int i = 0; i < 40; ++i) backend_.Release(0);
   Settle();
   EXPECT_EQ(backend_.held.size(), 64u);
+}
+
+TEST_F(OverloadTest, ConnectionsShareTheBytesAndEachMayHaveOneCommand) {
+  Start(1024, Seconds(3600), /*bytes_max=*/400);
+  const std::string value(100, 'v');
+  Sends(Times(9, "SET a " + value + "\r\n"));
+  Sends(Times(9, "SET b " + value + "\r\n"));
+  Sends(Times(2, "SET c " + Times(9, value) + "\r\n"));
+  EXPECT_EQ(absl::StrJoin(backend_.objects, ""), "aaaabbc");
+}
+
+TEST_F(OverloadTest, EachObjectOfACommandCounts) {
+  Start(1024, Seconds(3600), /*bytes_max=*/1500);
+  Sends(Times(3, "DEL a b\r\n"));
+  EXPECT_EQ(absl::StrJoin(backend_.objects, ""), "ab");
+  EXPECT_EQ(NextRound(), "ab");
 }
 
 TEST_F(OverloadTest, ConnectionsOfAFullNodeTakeTurns) {

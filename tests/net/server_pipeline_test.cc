@@ -37,7 +37,7 @@ TEST_F(ServerTest, CommandsReachTheStoreInTheirOrderWithoutWaitingForEachOther) 
 
 TEST_F(ServerTest, NoMoreThanTheAllowedBytesOfCommandsAreUnderWay) {
   ServerOptions options;
-  options.pipeline_bytes_max = 250;
+  options.in_flight_bytes_max = 250;
   StartServer(options);
   auto wire = Connect();
   backend_.hold = true;
