@@ -4,6 +4,7 @@
 #include <iterator>
 #include <utility>
 
+#include "absl/container/btree_set.h"
 #include "core/base/check.h"
 #include "core/base/sometimes.h"
 
@@ -15,13 +16,17 @@ constexpr size_t kToldAtOnce = 256 << 10;
 
 // If so, it is removed from the decoded state.
 bool NamesExpiredKey(Object& object, const Request& request) {
+  const model::StoredKeys keys = model::CountKeys(object.state);
+  if (keys.expiring == 0 || keys.first_expiry_ms > object.state.stamp_ms) return false;
+  // Each only once: to look at a key is to read its value, and MGET may name it any number of
+  // times.
+  absl::btree_set<std::string_view> named;
   for (const model::Command& command : request.commands) {
-    for (const std::string_view key : command.Keys()) {
-      if (Evaluate(model::LookAt(std::string(key)), object.state, object.elements).changed)
-        return true;
-    }
+    for (const std::string_view key : command.Keys()) named.insert(key);
   }
-  return false;
+  return std::ranges::any_of(named, [&](std::string_view key) {
+    return Evaluate(model::LookAt(std::string(key)), object.state, object.elements).changed;
+  });
 }
 
 }  // namespace

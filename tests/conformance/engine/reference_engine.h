@@ -84,6 +84,7 @@ class ReferenceEngine : public StorageEngine {
       absl::FunctionRef<void(std::string_view object, EntryId applied)> visit) const override;
   void Flush(Done durable) override;
   EngineStats stats() const override;
+  uint64_t gets() const { return gets_; }
 
  private:
   bool Is(EngineBug bug) const { return bug_ == bug; }
@@ -118,6 +119,7 @@ class ReferenceEngine : public StorageEngine {
   std::vector<Done> waiting_for_this_;
   absl::Status error_;
   mutable uint64_t errors_given_ = 0;
+  mutable uint64_t gets_ = 0;
   std::shared_ptr<char> alive_ = std::make_shared<char>();
 };
 

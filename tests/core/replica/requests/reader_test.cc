@@ -163,6 +163,23 @@ TEST(Reader, ALongReadOfABusyObjectMayMeetAnExpiredKey) {
   EXPECT_EQ(read.replies.at(1), model::Reply::Null());
 }
 
+TEST(Reader, ALargeValueIsNotReadAsOftenAsItIsNamed) {
+  ServingReplica replica;
+  replica.HearHealthyOthers();
+  replica.AskAndExchange("SET {l}large " + std::string(1 << 20, 'x'));
+  replica.AskAndExchange("SET {l}t v PX 10");
+  std::string command = "EXISTS";
+  for (int i = 0; i < 100; ++i) command += " {l}large";
+  for (const bool another_has_expired : {false, true}) {
+    if (another_has_expired) replica.Run(Milliseconds(10));
+    const uint64_t before = replica.engine.gets();
+    const std::string& answer = replica.Ask(command);
+    StepUntil(replica, answer);
+    EXPECT_EQ(answer, "(integer) 100");
+    EXPECT_EQ(replica.engine.gets() - before, another_has_expired ? 2u : 1u);
+  }
+}
+
 TEST(Reader, ALongReadBetweenWritesHoldsNeitherUp) {
   ServingReplica replica;
   FillLongHash(replica);
