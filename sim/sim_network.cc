@@ -137,6 +137,20 @@ void NetworkModel::Reconnect(NodeId node) {
   }
 }
 
+void NetworkModel::BeginSilence(NodeId node) {
+  for (uint32_t other = 0; other < nodes_; ++other) {
+    const NodeId to(other);
+    const auto is_there = [&](const InFlight& flight) {
+      return flight.frame != nullptr && flight.from == node && flight.to == to;
+    };
+    if (std::ranges::none_of(flights_, is_there) ||
+        !ChooseForLink(Purpose::kDelay, LinkOf(node, to), node, to).Chance({1, 2})) {
+      continue;
+    }
+    for (InFlight& flight : flights_) flight.unsent = flight.unsent || is_there(flight);
+  }
+}
+
 void NetworkModel::EndSilence(NodeId node) {
   for (uint32_t other = 0; other < nodes_; ++other) {
     if (NodeId(other) == node) continue;
@@ -343,7 +357,22 @@ void NetworkModel::Fly(InFlight flight, ActorId receiver, Duration latency) {
       OnKill::kKeep);
 }
 
+// By way of an event of the sender, which waits while that is paused.
+void NetworkModel::SendAfterPause(uint32_t flight) {
+  const auto go_on = [this, flight] {
+    const InFlight& sent = flights_[flight];
+    const Link& link = LinkOf(sent.from, sent.to);
+    queue_->Schedule(
+        queue_->now() + link.distance + link.options.latency.base,
+        FindPort(sent.to, sent.shard)->actor, EventKind::kFrame, [this, flight] { Arrive(flight); },
+        OnKill::kKeep);
+  };
+  const ActorId sender = FindPort(flights_[flight].from, flights_[flight].shard)->actor;
+  queue_->Schedule(queue_->now(), sender, EventKind::kFrame, go_on, OnKill::kKeep);
+}
+
 void NetworkModel::Arrive(uint32_t flight) {
+  if (std::exchange(flights_[flight].unsent, false)) return SendAfterPause(flight);
   InFlight arrived = std::move(flights_[flight]);
   free_flights_.push_back(flight);
   --in_flight_;

@@ -81,6 +81,9 @@ class NetworkModel {
   void ResetConnection(NodeId from, NodeId to);
   // From when on all links of the node carry messages again, as far as they are not blocked.
   Instant ConnectedFrom(NodeId node);
+  // The node's process stands still from now on. What it has just sent may not have left it yet,
+  // and then waits until it goes on.
+  void BeginSilence(NodeId node);
   // The node was silent for longer than kHeldMax, so the others have given up their connections.
   void EndSilence(NodeId node);
   // This ratio of frames arrives with a flipped bit. As in production, the receiver's checksum
@@ -143,6 +146,7 @@ class NetworkModel {
     uint32_t connection;
     bool corrupt;
     FrameNumber number;
+    bool unsent = false;  // it was still in the process of the sender when that was paused
   };
   static constexpr Instant kNever{INT64_MAX};
   struct Link {
@@ -179,6 +183,7 @@ class NetworkModel {
   Duration WaitForTheOtherWay(NodeId from, NodeId to, RandomStream& delay);
   void Fly(InFlight flight, ActorId receiver, Duration latency);
   void Arrive(uint32_t flight);
+  void SendAfterPause(uint32_t flight);
   bool Stands(const Link& link) const { return queue_->now() >= link.stands_since; }
   void Release(Link& link, NodeId from, NodeId to);
   void Reconnect(NodeId node);

@@ -257,6 +257,7 @@ void World::Pause(NodeId node) {
   if (!running(node) || paused(node)) return;
   Tell(node, NodeChange::kPauses);
   ForEachShard(node, [](ReplicaHost& shard) { shard.Pause(); });
+  network_.BeginSilence(node);
 }
 
 void World::Resume(NodeId node) {

@@ -288,6 +288,24 @@ TEST_F(SimNetworkTest, ACutInOneDirectionMayStopTheOtherUntilItEnds) {
   EXPECT_LT(waited, kCuts);
 }
 
+TEST_F(SimNetworkTest, WhatWasSentJustBeforeAPauseMayWaitForItsEnd) {
+  Listen(2);
+  constexpr uint64_t kPauses = 30;
+  uint64_t waited = 0;
+  for (uint64_t i = 0; i < kPauses; ++i) {
+    Send(1, 2, i);
+    f_.queue_.Pause(f_.actors_[1]);
+    f_.model_.BeginSilence(NodeId(1));
+    f_.Wait(Seconds(1));
+    waited += i + 1 - arrived_.size();
+    f_.queue_.Resume(f_.actors_[1]);
+    f_.Wait(Seconds(1));
+    ASSERT_EQ(arrived_.size(), i + 1);
+  }
+  EXPECT_GT(waited, 0u);
+  EXPECT_LT(waited, kPauses);
+}
+
 TEST_F(SimNetworkTest, AfterALongSilenceWhatWasSentMayBeLost) {
   Listen(2);
   constexpr uint64_t kPauses = 30;

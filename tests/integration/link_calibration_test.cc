@@ -14,6 +14,16 @@ PossibleFates FatesOf(const LinkFault& fault) {
   return fates;
 }
 
+// Real nodes show this seldom: the pause has to come between a message and the end of its turn.
+TEST(LinkCalibrationTest, AMessageMayWaitInAPausedProcess) {
+  const auto with_one = [](std::optional<Instant> arrived) {
+    return Exchange{{{{kFaultAt, arrived}}, {}}};
+  };
+  const auto pause = [](Duration lasts) { return FatesOf({LinkFault::Kind::kPause, lasts}); };
+  EXPECT_EQ(pause(Seconds(1)).FindImpossible(with_one(kFaultAt + Seconds(1)), kSendEvery), "");
+  EXPECT_EQ(pause(Seconds(4)).FindImpossible(with_one(std::nullopt), kSendEvery), "");
+}
+
 TEST(LinkCalibrationTest, TheSimulatedNetworkDoesToMessagesWhatTcpDoes) {
   using Kind = LinkFault::Kind;
   const std::vector<LinkFault> faults = {

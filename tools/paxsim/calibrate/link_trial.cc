@@ -77,6 +77,7 @@ class SimulatedTrial {
       case Kind::kSlow:
         return model_.SetBandwidth(kStruck, kOther, kSlowBytesPerSecond);
       case Kind::kPause:
+        model_.BeginSilence(kStruck);
         return queue_.Pause(actors_[kStruck]);
       case Kind::kPowerLoss:
         ends_[kStruck].reset();
