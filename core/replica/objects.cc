@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 #include <variant>
@@ -19,6 +20,16 @@ constexpr size_t kLargeBytes = 16 << 10;
 // Behind so much, nobody is helped to catch up: the queue would fill, and drop votes too.
 constexpr uint64_t kBackedUpBytes = 16 << 20;
 constexpr Duration kWritingAByte = Nanoseconds(50);  // on a slow disk
+
+// The other replica whose ballot is the highest that anybody is known to have promised.
+std::optional<ReplicaIndex> RivalOf(const ObjectLog& log) {
+  const Group& group = log.group();
+  Ballot highest = log.pending().actual().promised;
+  for (ReplicaIndex i = 0; i < group.size; ++i)
+    highest = std::max(highest, log.pending().view(i).promised);
+  if (highest.replica == group.SelfId() || !group.Contains(highest.replica)) return std::nullopt;
+  return group.IndexOf(highest.replica);
+}
 
 }  // namespace
 
@@ -276,6 +287,7 @@ void Objects::OnAlarm(Object& object) {
     ++core_->stats.resends;
     unanimity_.OnUnanswered(object.log());
   }
+  if (alarm == Alarm::kRetry) AskRival(object);
   if (alarm == Alarm::kThirdVote)
     unanimity_.OnLate(object.log(), core_->Now() - object.proposed_at);
   ProtocolStep step;
@@ -292,6 +304,25 @@ void Objects::AskWitnessesAgain(Object& object) {
   Do(object, step);
 }
 
+// The rival has not used its time. Whether it hears us decides if it gets time again.
+void Objects::AskRival(Object& object) {
+  const std::optional<ReplicaIndex> rival = RivalOf(object.log());
+  if (!rival.has_value()) return;
+  members_->ExpectAnswer(object.log().group().nodes[*rival]);
+  Do(object, ProtocolStep::Ask{ReplicaSet().set(*rival), core_->NextRound(), /*for_read=*/false});
+}
+
+// Such a proposer is given no time to finish what it began. But who has lost twice waits all the
+// same: two that do not hear each other would preempt each other for ever, by way of a third.
+bool Objects::RivalIsSilent(const Object& object, const ProtocolStep::SetAlarm& set) const {
+  const ObjectLog& log = object.log();
+  if (set.alarm != Alarm::kRetry)
+    return members_->IsSilent(log.pending().actual().accepted.replica);
+  const std::optional<ReplicaIndex> rival = RivalOf(log);
+  return rival.has_value() && set.wait.mean <= core_->options.backoff &&
+         members_->Silent(log.group())[*rival];
+}
+
 Duration Objects::TimeFor(const Object& object, const ProtocolStep::SetAlarm& set) const {
   switch (set.wait.kind) {
     case Wait::Kind::kHedge:
@@ -303,12 +334,11 @@ Duration Objects::TimeFor(const Object& object, const ProtocolStep::SetAlarm& se
     case Wait::Kind::kBackoff:
       break;
   }
-  // A proposer that has fallen silent is given no time to finish what it began.
-  const NodeId proposer = object.log().pending().actual().accepted.replica;
-  const bool left_behind = set.alarm != Alarm::kRetry && members_->IsSilent(proposer);
-  if (left_behind) SOMETIMES(kProposerNotAwaited);
+  if (RivalIsSilent(object, set)) {
+    SOMETIMES(kProposerNotAwaited);
+    return {};
+  }
   const bool preferred = members_->Preferred(object.name) == core_->seam.self;
-  if (left_behind) return {};
   return BackoffDelay(*core_, object, preferred, set.wait.mean) +
          TimeForWinner(*core_, members_->RoundTrip(object.log().group()));
 }

@@ -75,6 +75,8 @@ class Objects {
   void AskHowFar(Object& object);
   void OnAlarm(Object& object);
   void AskWitnessesAgain(Object& object);
+  void AskRival(Object& object);
+  bool RivalIsSilent(const Object& object, const ProtocolStep::SetAlarm& set) const;
   Duration TimeFor(const Object& object, const ProtocolStep::SetAlarm& set) const;
   void OnChosen(Object& object);
   void CountLive(Object& object);
