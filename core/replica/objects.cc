@@ -312,8 +312,8 @@ void Objects::AskRival(Object& object) {
   Do(object, ProtocolStep::Ask{ReplicaSet().set(*rival), core_->NextRound(), /*for_read=*/false});
 }
 
-// Such a proposer is given no time to finish what it began. But who has lost twice waits all the
-// same: two that do not hear each other would preempt each other for ever, by way of a third.
+// A silent rival cannot finish, so it gets no time. After a second loss we wait all the same:
+// two that do not hear each other would preempt each other for ever, by way of a third.
 bool Objects::RivalIsSilent(const Object& object, const ProtocolStep::SetAlarm& set) const {
   const ObjectLog& log = object.log();
   if (set.alarm != Alarm::kRetry)
