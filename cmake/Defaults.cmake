@@ -13,15 +13,18 @@ if(NOT CMAKE_BUILD_TYPE)
 endif()
 
 # RelWithDebInfo and Release define NDEBUG by default; our checks do not depend on it, and a build type must not change behaviour.
-set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O2 -g1")
+set(PAXOSSTORE_LEVEL -O2)
 if(CMAKE_CXX_FLAGS MATCHES "-fsanitize")
-  set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O1 -g1")  # compiled in two thirds of the time; with -O2 that takes an hour on two cores
+  set(PAXOSSTORE_LEVEL -O1)  # compiled in two thirds of the time; with -O2 that takes an hour on two cores
 endif()
+set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "${PAXOSSTORE_LEVEL} -g1")
 set(CMAKE_CXX_FLAGS_RELEASE "-O3")
 set(CMAKE_CXX_FLAGS_DEBUG "-O0 -g")
 # add_compile_options(${PAXOSSTORE_BUILT_SOON}) is for folders whose code is read by people or run once: it is compiled in
 # two thirds of the time.
 set(PAXOSSTORE_BUILT_SOON $<$<CONFIG:RelWithDebInfo>:-Og>)
+# And this takes it back for a folder below. Never go above the level of the precompiled headers: g++ 12 crashes.
+set(PAXOSSTORE_RUN_FAST $<$<CONFIG:RelWithDebInfo>:${PAXOSSTORE_LEVEL}>)
 
 # The sources of a target are compiled joined, some at a time: most of the time goes into parsing the same headers. Smaller
 # lots make an edit cheaper and a whole build dearer. The preset `alone` compiles each by itself.

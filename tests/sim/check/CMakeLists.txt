@@ -1,5 +1,5 @@
 # Whoever judges histories by trying all orders is the slowest test there is: not faster to build, but to run.
-add_compile_options($<$<CONFIG:RelWithDebInfo>:-O2>)
+add_compile_options(${PAXOSSTORE_RUN_FAST})
 add_library(check_histories STATIC certain_mutations.cc drawn_history.cc opinions.cc permutation_oracle.cc)
 target_link_libraries(check_histories PUBLIC bench_checker sim_check sim_world_base PRIVATE paxosstore::warnings)
 
