@@ -67,8 +67,9 @@ class RedisTwin : public ServerTest {
  protected:
   RedisTwin() : redis_socket_(loop_.context()) {
     namespace bp = boost::process;
-    redis_ = bp::child("/usr/bin/redis-server", "--port", "0", "--unixsocket", path_, "--save", "",
-                       "--appendonly", "no", bp::std_out > bp::null);
+    // It is to save nothing. That would be `--save ""`, but Boost cannot pass an empty argument.
+    redis_ = bp::child("/usr/bin/redis-server", "--port", "0", "--unixsocket", path_, "--save",
+                       "86400 1", "--appendonly", "no", bp::std_out > bp::null);
     for (int tries = 0; tries < 1000; ++tries) {
       boost::system::error_code error;
       redis_socket_.connect({path_}, error);

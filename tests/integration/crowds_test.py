@@ -16,7 +16,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
 from live import resp  # noqa: E402
-from patience import PATIENCE  # noqa: E402
+from patience import BUSY_PEERS, PATIENCE  # noqa: E402
 from real_nodes import RealNodes  # noqa: E402
 
 
@@ -27,7 +27,7 @@ class Crowds(unittest.TestCase):
     def setUpClass(cls):
         folder = tempfile.TemporaryDirectory(prefix="crowds-")
         cls.addClassCleanup(folder.cleanup)
-        cls.nodes = RealNodes(cls.binary, folder.name, count=6)
+        cls.nodes = RealNodes(cls.binary, folder.name, settings=BUSY_PEERS, count=6)
         cls.addClassCleanup(cls.nodes.end)
         cls.nodes.start(*cls.nodes.numbers)
         for node in cls.nodes.numbers:

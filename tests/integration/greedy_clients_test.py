@@ -18,7 +18,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
 from live import resp  # noqa: E402
-from patience import PATIENCE, SLOWNESS  # noqa: E402
+from patience import BUSY_PEERS, PATIENCE, SLOWNESS  # noqa: E402
 from real_nodes import RealNodesTest  # noqa: E402
 
 LONG = "x" * (1 << 20)
@@ -27,6 +27,8 @@ LAST_BYTE = (10 << 20) - 1
 
 
 class GreedyClients(RealNodesTest):
+    settings = BUSY_PEERS
+
     @classmethod
     def setUpClass(cls):
         super().setUpClass()

@@ -119,12 +119,13 @@ class RealNodesTest(unittest.TestCase):
     """All tests of a class share three nodes. REQUIRES: `binary` is set."""
 
     binary = None
+    settings = ""
 
     @classmethod
     def setUpClass(cls):
         cls.folder = tempfile.TemporaryDirectory(prefix="three-nodes-")
         cls.addClassCleanup(cls.folder.cleanup)
-        cls.nodes = RealNodes(cls.binary, cls.folder.name)
+        cls.nodes = RealNodes(cls.binary, cls.folder.name, settings=cls.settings)
         cls.addClassCleanup(cls.nodes.end)  # also if they never serve
         cls.nodes.start(1, 2, 3)
         cls.nodes.ask(1, ("RPUSH", "warm", "up"))  # once all have met
