@@ -63,21 +63,17 @@ std::optional<HintEntry> DecodeHintEntry(SegmentNumber segment, Decoder& in) {
   return entry;
 }
 
-bool MayApply(const HintEntry& entry, const Directory& directory) {
-  const Directory::Object* object = directory.Find(entry.state.object);
-  return object == nullptr || entry.newest.segment == SegmentNumber() ||
-         Directory::GoesOn(object->state(), StateOf(entry.state, entry.newest));
-}
-
-void ApplyHintEntry(const HintEntry& entry, Directory& directory) {
+bool ApplyHintEntry(const HintEntry& entry, Directory& directory) {
   Directory::Object& object = directory.FindOrAdd(entry.state.object);
   if (entry.newest.segment != SegmentNumber()) {
     const ObjectState state = StateOf(entry.state, entry.newest);
+    if (!Directory::GoesOn(object.state(), state)) return false;
     const bool rests = state.chosen_value.elements == Value::Elements::kChanged;
     if (rests && entry.dropped_earlier) directory.Release(object, EntryId(UINT64_MAX));
     directory.Update(object, state);
   }
   for (const KeptEntry& kept : entry.kept) directory.Keep(object, kept);
+  return true;
 }
 
 }  // namespace paxosstore::storage

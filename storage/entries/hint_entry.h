@@ -26,11 +26,9 @@ struct HintEntry {
 void EncodeHintEntry(const Directory& directory, const Directory::Object& object, std::string& out);
 // nullopt if it is malformed.
 std::optional<HintEntry> DecodeHintEntry(SegmentNumber segment, Decoder& in);
-// False if the entry contradicts the earlier segments.
-bool MayApply(const HintEntry& entry, const Directory& directory);
 // `directory` is the state after the earlier segments. Changes it as a replay of the segment's
-// records would.
-void ApplyHintEntry(const HintEntry& entry, Directory& directory);
+// records would. False if the entry contradicts those segments.
+[[nodiscard]] bool ApplyHintEntry(const HintEntry& entry, Directory& directory);
 
 }  // namespace paxosstore::storage
 

@@ -1,11 +1,9 @@
 #include "storage/entries/hint_reader.h"
 
-#include <algorithm>
 #include <memory>
 #include <string>
 #include <vector>
 
-#include "absl/functional/function_ref.h"
 #include "core/base/planted_bug.h"
 #include "storage/entries/hint_entry.h"
 #include "storage/entries/hint_format.h"
@@ -46,18 +44,27 @@ bool EndsAsHinted(const HintHeader& hint, const Slot& slot) {
          (*group)->end() == hint.end;
 }
 
-// Calls `visit` for each entry, until it returns false. Returns whether all were sound and visited.
-// A few entries at a time are decoded, so that `directory` can fetch their places side by side.
-bool ForEachEntry(const HintHeader& hint, std::string_view bytes, const Directory& directory,
-                  absl::FunctionRef<bool(const HintEntry&)> visit) {
-  constexpr size_t kAtOnce = 16;
-  std::vector<HintEntry> entries;
-  uint64_t count = 0;
+using Blocks = std::vector<std::string_view>;
+
+std::optional<Blocks> SoundBlocks(const HintHeader& hint, std::string_view bytes) {
+  Blocks blocks;
+  bytes.remove_prefix(kHintHeaderBytes);
   for (uint32_t index = 0; index < hint.blocks; ++index) {
     const std::optional<std::string_view> block =
         TakeHintBlock({hint.segment, hint.writer, index}, &bytes);
-    if (!block.has_value()) return false;
-    for (Decoder in(*block); !in.rest().empty(); count += entries.size()) {
+    if (!block.has_value()) return std::nullopt;
+    blocks.push_back(*block);
+  }
+  return blocks;
+}
+
+// A few entries at a time are decoded, so that `directory` can fetch their places side by side.
+bool ApplyBlocks(const HintHeader& hint, const Blocks& blocks, Directory& directory) {
+  constexpr size_t kAtOnce = 16;
+  std::vector<HintEntry> entries;
+  uint64_t count = 0;
+  for (const std::string_view block : blocks) {
+    for (Decoder in(block); !in.rest().empty();) {
       entries.clear();
       while (entries.size() < kAtOnce && !in.rest().empty()) {
         std::optional<HintEntry> entry = DecodeHintEntry(hint.segment, in);
@@ -65,7 +72,10 @@ bool ForEachEntry(const HintHeader& hint, std::string_view bytes, const Director
         directory.Expect(entry->state.object);
         entries.push_back(*std::move(entry));
       }
-      if (!std::ranges::all_of(entries, visit)) return false;
+      for (const HintEntry& entry : entries) {
+        if (!ApplyHintEntry(entry, directory)) return false;
+      }
+      count += entries.size();
     }
   }
   return count == hint.objects;
@@ -80,14 +90,9 @@ std::optional<SegmentSummary> HintReader::Replay(const Slot& slot, const Segment
   const std::optional<HintHeader> hint = DecodeHintHeader(*bytes);
   if (!hint.has_value() || !IsOf(*hint, slot, segment, last)) return std::nullopt;
   if (!EndsAsHinted(*hint, slot)) return std::nullopt;
-  // Nothing is applied until all of it has been read. Decoding twice is faster than keeping it.
-  const std::string_view blocks = std::string_view(*bytes).substr(kHintHeaderBytes);
-  const auto may_apply = [this](const HintEntry& entry) { return MayApply(entry, *directory_); };
-  if (!ForEachEntry(*hint, blocks, *directory_, may_apply)) return std::nullopt;
-  ForEachEntry(*hint, blocks, *directory_, [this](const HintEntry& entry) {
-    ApplyHintEntry(entry, *directory_);
-    return true;
-  });
+  const std::optional<Blocks> blocks = SoundBlocks(*hint, *bytes);
+  if (!blocks.has_value()) return std::nullopt;
+  if (!ApplyBlocks(*hint, *blocks, *directory_)) misled_ = true;
   return SegmentSummary{AlignGroup(hint->end), hint->last_incarnation, hint->oldest};
 }
 

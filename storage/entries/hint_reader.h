@@ -19,10 +19,14 @@ class HintReader {
   // unchanged.
   std::optional<SegmentSummary> Replay(const Slot& slot, const SegmentHeader& segment,
                                        Sequence last);
+  // A hint had sound checksums, but was malformed or contradicted the segments before it. Part of
+  // it is in the directory, which must be thrown away. (Checking ahead would slow every start.)
+  bool misled() const { return misled_; }
 
  private:
   Disk* const disk_;
   Directory* const directory_;
+  bool misled_ = false;
 };
 
 }  // namespace paxosstore::storage

@@ -105,8 +105,15 @@ absl::StatusOr<LogEntryStore::Found> LogEntryStore::Read(Disk* disk, const Store
   auto begin_anew = [&] {
     if (!PLANTED_BUG(kRemovedComesBack)) *found.directory = Directory();
   };
-  ASSIGN_OR_RETURN(found.log, RecoverLog(disk, MarkFromSalt(options.salt), {whole_from, salvage},
-                                         replay, replay_whole, begin_anew));
+  absl::StatusOr<RecoveredLog> log = RecoverLog(
+      disk, MarkFromSalt(options.salt), {whole_from, salvage}, replay, replay_whole, begin_anew);
+  if (hints.misled()) {
+    found.directory.reset();
+    StoreOptions without_hints = options;
+    without_hints.hints = false;
+    return Read(disk, without_hints, whole_from);
+  }
+  ASSIGN_OR_RETURN(found.log, std::move(log));
   const std::vector<LiveSegment>& segments = found.log.segments;
   found.directory->FinishLoading(segments.empty() ? SegmentNumber() : segments.front().number);
   if (whole_from != SegmentNumber()) ForgetWhatIsGone(segments, *found.directory);

@@ -7,6 +7,7 @@
 #include <memory>
 #include <vector>
 
+#include "storage/entries/hint_entry.h"
 #include "storage/entries/hint_format.h"
 #include "tests/storage/machine.h"
 
@@ -182,6 +183,34 @@ TEST_F(DamagedHint, SwappedSectorsAreHarmless) {
       ExpectIgnored(damaged, std::to_string(a) + " and " + std::to_string(b));
       if (HasFatalFailure()) return;
     }
+  }
+}
+
+// These show only after some of the hint was applied: here, a promise that was never made.
+TEST_F(DamagedHint, NonsenseBehindSoundChecksumsLeavesNoTrace) {
+  HintHeader header = *DecodeHintHeader(whole_);
+  header.blocks = 1;
+  header.objects = 2;
+  const auto promise = [&header](uint64_t round) {
+    Directory directory;
+    ObjectState state;
+    state.promised = {round, NodeId(1)};
+    state.newest = {header.segment, header.last_group, 1};
+    directory.Update(directory.FindOrAdd("stranger"), state);
+    std::string entry;
+    EncodeHintEntry(directory, directory.object(0), entry);
+    return entry;
+  };
+  const std::map<std::string, std::string> ends = {
+      {"too few entries", ""}, {"malformed", "\x7f"}, {"a promise taken back", promise(8)}};
+  for (const auto& [what, end] : ends) {
+    std::string block = std::string(kHintBlockHeaderBytes, '\0') + promise(9) + end;
+    SealHintBlock({header.segment, header.writer, 0}, block);
+    Replace(*machine_, name_, EncodeHintHeader(header) + block);
+    ASSERT_TRUE(machine_->Open().ok()) << what;
+    EXPECT_EQ(Contents(*machine_), contents_) << what;
+    EXPECT_FALSE(machine_->store().SummaryOf("stranger").has_value()) << what;
+    machine_->KillProcess();
   }
 }
 
