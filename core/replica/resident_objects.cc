@@ -1,5 +1,6 @@
 #include "core/replica/resident_objects.h"
 
+#include "absl/hash/hash.h"
 #include "core/base/check.h"
 #include "core/base/prefetch.h"
 #include "core/base/sometimes.h"
@@ -12,10 +13,13 @@ constexpr int kLooksMax = 8;
 
 }  // namespace
 
+// In Debian's build absl::string_view differs from std::string_view.
+ResidentObjects::Wanted::Wanted(std::string_view its_name)
+    : hash(absl::HashOf(absl::string_view(its_name.data(), its_name.size()))), name(its_name) {}
+
 Object* ResidentObjects::Find(std::string_view name) {
-  auto found = by_name_.find(name);
-  if (found == by_name_.end()) return nullptr;
-  Object* const object = found->second.get();
+  auto* const object = const_cast<Object*>(Peek(name));
+  if (object == nullptr) return nullptr;
   Prefetch(object);
   Prefetch(object->log().chosen_value().get());
   Prefetch(object->log().pending().actual().value.get());
@@ -25,14 +29,19 @@ Object* ResidentObjects::Find(std::string_view name) {
 }
 
 const Object* ResidentObjects::Peek(std::string_view name) const {
-  auto found = by_name_.find(name);
-  return found == by_name_.end() ? nullptr : found->second.get();
+  const Wanted wanted(name);
+  const auto& table = by_name_[wanted.table()];
+  const auto found = table.find(wanted);
+  return found == table.end() ? nullptr : found->object.get();
 }
 
 Object& ResidentObjects::Add(std::unique_ptr<Object> object) {
   Object& added = *object;
-  const bool inserted = by_name_.emplace(std::string_view(added.name), std::move(object)).second;
+  const Wanted wanted(added.name);
+  const bool inserted =
+      by_name_[wanted.table()].insert(Cell{wanted.hash, std::move(object)}).second;
   CHECK(inserted);
+  ++size_;
   by_recency_.push_front(added);
   Weigh(added);
   return added;
@@ -40,7 +49,8 @@ Object& ResidentObjects::Add(std::unique_ptr<Object> object) {
 
 void ResidentObjects::Remove(Object& object) {
   bytes_ -= object.weight;
-  by_name_.erase(by_name_.find(std::string_view(object.name)));
+  const Wanted wanted(object.name);
+  size_ -= by_name_[wanted.table()].erase(wanted);
 }
 
 void ResidentObjects::Weigh(Object& object) {
@@ -51,8 +61,8 @@ void ResidentObjects::Weigh(Object& object) {
 
 void ResidentObjects::Shrink(size_t keep, uint64_t keep_bytes,
                              absl::FunctionRef<void(Object&)> leaving) {
-  const auto too_much = [&] { return by_name_.size() > keep || bytes_ > keep_bytes; };
-  for (int looks = kLooksMax; !by_name_.empty() && too_much() && looks > 0; --looks) {
+  const auto too_much = [&] { return size_ > keep || bytes_ > keep_bytes; };
+  for (int looks = kLooksMax; size_ > 0 && too_much() && looks > 0; --looks) {
     Object& object = by_recency_.back();
     by_recency_.pop_back();
     if (object.used || !object.Idle()) {

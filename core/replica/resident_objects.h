@@ -4,12 +4,12 @@
 #ifndef PAXOSSTORE_CORE_REPLICA_RESIDENT_OBJECTS_H_
 #define PAXOSSTORE_CORE_REPLICA_RESIDENT_OBJECTS_H_
 
+#include <array>
 #include <memory>
 #include <string_view>
 
-#include "absl/container/flat_hash_map.h"
+#include "absl/container/flat_hash_set.h"
 #include "absl/functional/function_ref.h"
-#include "absl/hash/hash.h"
 #include "core/replica/object.h"
 
 namespace paxosstore {
@@ -29,26 +29,40 @@ class ResidentObjects {
   void Shrink(size_t keep, uint64_t keep_bytes, absl::FunctionRef<void(Object&)> leaving);
   // Visits all objects, the newest first.
   void ForEach(absl::FunctionRef<void(Object&)> visit);
-  size_t size() const { return by_name_.size(); }
+  size_t size() const { return size_; }
   uint64_t bytes() const { return bytes_; }
 
  private:
-  // In Debian's build absl::string_view differs from std::string_view, so these adapters are
-  // needed.
+  // The shard stands still while a table grows. So there are many small ones, and with the hash at
+  // hand they grow without reading objects.
+  static constexpr size_t kTables = 64;
+  struct Cell {
+    size_t hash;  // of the name
+    std::unique_ptr<Object> object;
+  };
+  struct Wanted {
+    explicit Wanted(std::string_view its_name);
+    size_t table() const { return hash / (SIZE_MAX / kTables + 1); }  // a table uses the low bits
+    size_t hash;
+    std::string_view name;
+  };
   struct Hash {
     using is_transparent = void;
-    size_t operator()(std::string_view s) const {
-      return absl::HashOf(absl::string_view(s.data(), s.size()));
-    }
+    size_t operator()(const auto& key) const { return key.hash; }
   };
   struct Equal {
     using is_transparent = void;
-    bool operator()(std::string_view a, std::string_view b) const { return a == b; }
+    bool operator()(const Cell& a, const Cell& b) const {
+      return a.hash == b.hash && a.object->name == b.object->name;
+    }
+    bool operator()(const Cell& cell, const Wanted& wanted) const {
+      return cell.hash == wanted.hash && cell.object->name == wanted.name;
+    }
   };
 
-  // Only for look-ups, never iterated: its order differs between processes. The keys are views of
-  // the objects' names.
-  absl::flat_hash_map<std::string_view, std::unique_ptr<Object>, Hash, Equal> by_name_;
+  // Only for look-ups, never iterated: their order differs between processes.
+  std::array<absl::flat_hash_set<Cell, Hash, Equal>, kTables> by_name_;
+  size_t size_ = 0;
   uint64_t bytes_ = 0;
   ObjectList<RecencyTag> by_recency_;  // newest first; an object with a second chance counts as new
 };
