@@ -44,6 +44,8 @@ void BindRequests(const Io& io, const Host& host, ShardOptions* shard) {
     io.Size("answer_piece_size", host.Bound(64 * kKiB, uint64_t{1}), kAnswerPieceBytesMax,
             &shard->answer_piece_bytes);
   }
+  if (Io::kReads || shard->small_value_bytes_max != ShardOptions().small_value_bytes_max)
+    io.Size("small_value_max", host.Bound(kKiB, uint64_t{1}), kMiB, &shard->small_value_bytes_max);
 }
 
 template <typename Io>

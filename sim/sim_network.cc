@@ -209,8 +209,14 @@ void NetworkModel::SetBandwidth(NodeId from, NodeId to, uint64_t bytes_per_secon
   link.resumes_at = queue_->now() + wait.Between({}, queued);
 }
 
+void NetworkModel::SetReadRate(NodeId node, uint64_t bytes_per_second) {
+  slow_readers_[node].bytes_per_second = bytes_per_second;
+  if (bytes_per_second == 0) slow_readers_.erase(node);
+}
+
 void NetworkModel::ClearModifiers() {
   corruption_ = {};
+  slow_readers_.clear();
   for (Link& link : links_) {
     link.extra_latency = {};
     link.bytes_per_second = 0;
@@ -224,14 +230,25 @@ std::optional<Duration> NetworkModel::Transmit(Link& link, const Frame& frame,
   const Instant now = queue_->now();
   if (link.free_at > now + kBacklogMax) return std::nullopt;
   if (link.free_at > now) ++link.counters.queued;
-  const uint64_t bytes = frame_size_ ? frame_size_(frame) : 100;
-  const auto takes = static_cast<int64_t>(bytes * 1'000'000'000 / link.bytes_per_second);
   // A router before a slow link drops packets. TCP sends them again after a timeout, and what is
   // behind them waits too.
   const Duration queued = link.free_at - now;
   if (queued > kQueueMax && delay.Chance({1, 50})) link.free_at = link.free_at + queued;
-  link.free_at = std::max(link.free_at, now) + Nanoseconds(takes);
+  link.free_at = std::max(link.free_at, now) + TimeAtRate(frame, link.bytes_per_second);
   return link.free_at - now;
+}
+
+Duration NetworkModel::TimeAtRate(const Frame& frame, uint64_t bytes_per_second) const {
+  const uint64_t bytes = frame_size_ ? frame_size_(frame) : 100;
+  return Nanoseconds(static_cast<int64_t>(bytes * 1'000'000'000 / bytes_per_second));
+}
+
+Instant NetworkModel::Read(NodeId to, const Frame& frame, Instant arrival) {
+  const auto found = slow_readers_.find(to);
+  if (found == slow_readers_.end()) return arrival;
+  SlowReader& reader = found->second;
+  reader.free_at = std::max(reader.free_at, arrival) + TimeAtRate(frame, reader.bytes_per_second);
+  return reader.free_at;
 }
 
 uint64_t NetworkModel::Underway(NodeId from, NodeId to) {
@@ -335,6 +352,7 @@ void NetworkModel::Launch(Link& link, const Occasion& occasion, NodeId from, Sha
     latency = latency + reorder.Between({}, link.options.reorder_delay_max);
   }
   if (queue_->now() < link.resumes_at) latency = latency + (link.resumes_at - queue_->now());
+  latency = Read(to, frame, queue_->now() + latency) - queue_->now();
   const bool corrupt =
       corruption_.numerator > 0 && decisions_->At(Purpose::kCorrupt, occasion).Chance(corruption_);
   Fly({std::move(frame), from, to, shard, queue_->life(port->actor), link.connection, corrupt,

@@ -9,6 +9,7 @@
 #define PAXOSSTORE_SIM_SIM_NETWORK_H_
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -97,6 +98,9 @@ class NetworkModel {
   // Frames from `from` to `to` are sent one after another, and each takes time according to its
   // size. Frames that would wait longer than kBacklogMax are lost. 0: no limit.
   void SetBandwidth(NodeId from, NodeId to, uint64_t bytes_per_second);
+  // The node reads what reaches it one frame after another, at this rate: its processor is slow.
+  // Unlike a slow link, this does not show at the sender (Underway). 0: no limit.
+  void SetReadRate(NodeId node, uint64_t bytes_per_second);
   static constexpr Duration kBacklogMax = Seconds(3);
   // While more than this waits before a link, packets may be dropped and sent again.
   static constexpr Duration kQueueMax = Milliseconds(200);
@@ -113,7 +117,7 @@ class NetworkModel {
   // The approximate size of a frame on the wire. Default: 100 bytes.
   using SizeFn = absl::AnyInvocable<uint64_t(const Frame&) const>;
   void set_frame_size(SizeFn size) { frame_size_ = std::move(size); }
-  // Ends corruption, extra latency and bandwidth limits.
+  // Ends corruption, extra latency, and the limits of bandwidth and reading.
   void ClearModifiers();
   // If set, the receiver gets what this makes of each frame that arrives: whatever decoding its
   // bytes gives. It is called for corrupted frames too, which nobody gets.
@@ -165,6 +169,10 @@ class NetworkModel {
     uint64_t bytes_per_second = 0;
     Instant free_at = {};  // when the link has sent everything, if its bandwidth is limited
   };
+  struct SlowReader {
+    uint64_t bytes_per_second = 0;
+    Instant free_at = {};  // when it has read all that was sent to it
+  };
   // One (node, shard). Never removed.
   struct Port {
     ActorId actor;
@@ -180,6 +188,9 @@ class NetworkModel {
   void End(uint64_t* counter, FrameNumber number, FrameEnd end, bool travelled);
   // How long the frame waits for a link with limited bandwidth; nothing if this is too long.
   std::optional<Duration> Transmit(Link& link, const Frame& frame, RandomStream& delay);
+  Duration TimeAtRate(const Frame& frame, uint64_t bytes_per_second) const;
+  // When `to` has read a frame that reaches it at `arrival`.
+  Instant Read(NodeId to, const Frame& frame, Instant arrival);
   Duration WaitForTheOtherWay(NodeId from, NodeId to, RandomStream& delay);
   void Fly(InFlight flight, ActorId receiver, Duration latency);
   void Arrive(uint32_t flight);
@@ -206,6 +217,7 @@ class NetworkModel {
   uint32_t nodes_ = 0;                    // rows and columns of the matrix
   std::vector<Link> links_;               // [from * nodes_ + to]
   std::vector<std::vector<Port>> ports_;  // [node][shard]
+  std::map<NodeId, SlowReader> slow_readers_;
   std::vector<InFlight> flights_;
   std::vector<uint32_t> free_flights_;
   uint64_t in_flight_ = 0;

@@ -30,6 +30,13 @@ bool ObjectLog::MayGoFast() const {
   return fast_right_;
 }
 
+uint64_t ObjectLog::PendingBytes() const {
+  const auto size = [](const ValuePtr& value) {
+    return value == nullptr ? 0 : StringBytes(*value);
+  };
+  return std::max(size(pending_.actual().value), attempting() ? size(attempt_->value) : 0);
+}
+
 void ObjectLog::Trust(Ballot promised, Effects& fx) {
   CHECK(recovering_);
   recovering_ = false;
@@ -268,7 +275,8 @@ void ObjectLog::AnswerFrom(NodeId from, const PaxosMessage& message, Effects& fx
 void ObjectLog::MergePending(NodeId from, const PaxosMessage& message, Effects& fx) {
   const ReplicaIndex index = group_->IndexOf(from);
   const AcceptorState before = pending_.actual();
-  holds_[index] = message.state.accepted;
+  const bool knows_ours = !before.accepted.IsNone() && message.view.accepted == before.accepted;
+  holds_[index] = knows_ours ? before.accepted : message.state.accepted;
   if (!pending_.MergeState(index, message.state)) {
     Send(from, MakeMessage(index), fx);  // our view of it tells what we lack
     return;

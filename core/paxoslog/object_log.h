@@ -71,6 +71,8 @@ class ObjectLog {
   // Whether this replica holds an accepted value at the pending entry.
   bool HoldsPendingValue() const { return !pending_.actual().accepted.IsNone(); }
   bool attempting() const { return attempt_.has_value(); }
+  // The size in bytes of the largest value that is known to compete for the pending entry.
+  uint64_t PendingBytes() const;
   // This replica may have forgotten a vote at the pending entry or later.
   bool recovering() const { return recovering_; }
   // False while an attempt with a value is running, the own value or an adopted one.
@@ -190,8 +192,8 @@ class ObjectLog {
   std::optional<Attempt> attempt_;
   std::array<bool, kReplicasMax> owed_{};  // replicas that get an answer when the own state is
                                            // durable
-  std::array<Ballot, kReplicasMax>
-      holds_{};  // the ballot whose value the replica held, by its latest message
+  // The ballot whose value the replica held, by its latest message: as its own, or as ours.
+  std::array<Ballot, kReplicasMax> holds_{};
 };
 
 }  // namespace paxosstore

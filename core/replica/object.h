@@ -21,6 +21,7 @@
 #include "core/replica/elements/engine_elements.h"
 #include "core/replica/protocol/object_protocol.h"
 #include "core/replica/requests/op.h"
+#include "core/replica/sent_values.h"
 #include "core/runtime/executor.h"
 
 namespace paxosstore {
@@ -105,6 +106,7 @@ struct Object : ListHook<RecencyTag>,
   TimerId timer;        // its alarm
   Instant proposed_at;  // of the last unanimous attempt
   Instant written_by;   // when the others should have written the large value that was sent last
+  Rare<std::array<SentValues, kReplicasMax>> sent;  // by replica
 
   absl::InlinedVector<OpPtr, 1> queue;  // in the order of arrival
   std::optional<Batch> batch;

@@ -16,10 +16,8 @@
 namespace paxosstore {
 namespace {
 
-constexpr size_t kLargeBytes = 16 << 10;
 // Behind so much, nobody is helped to catch up: the queue would fill, and drop votes too.
 constexpr uint64_t kBackedUpBytes = 16 << 20;
-constexpr Duration kWritingAByte = Nanoseconds(50);  // on a slow disk
 
 // The other replica whose ballot is the highest that anybody is known to have promised.
 std::optional<ReplicaIndex> RivalOf(const ObjectLog& log) {
@@ -218,22 +216,56 @@ void Objects::Do(Object& object, Effects::Write& write) {
   if (shown.has_value()) core_->seam.observer->OnState(object.name, write.record.entry, *shown);
 }
 
+bool Objects::IsLarge(const PaxosMessage& message) const {
+  return ValueBytes(message) > core_->options.small_value_bytes_max;
+}
+
 // The first copy of a large value may not even have left. Then the receiver has to write it, before
 // it can answer.
 bool Objects::MayStillBeWritten(Object& object, const ProtocolStep::Send& send) {
-  const uint64_t bytes = ValueBytes(send.message);
-  if (bytes <= kLargeBytes) return false;
+  if (!IsLarge(send.message)) return false;
   const Instant now = core_->Now();
   const bool leaves = !send.again || core_->seam.network->Underway(send.to) > 0;
-  if (leaves) object.written_by = now + kWritingAByte * static_cast<int64_t>(bytes);
+  if (leaves) object.written_by = now + TimeToWrite(ValueBytes(send.message));
   return send.again && now < object.written_by;
 }
 
+// Instead of another copy, the receiver gets a question. Its answer shows that it has read on.
+bool Objects::MayStillBeRead(Object& object, const ProtocolStep::Send& send) {
+  if (!IsLarge(send.message) || PLANTED_BUG(kLargeSentUnread)) return false;
+  if (!object.sent.has_value()) object.sent.emplace();
+  const ReplicaIndex to = object.log().group().IndexOf(send.to);
+  SentValues& sent = (*object.sent)[to];
+  const bool is_new = sent.Add(send.message) && !send.again;
+  const bool has_read_on = sent.asked != 0 && members_->distances.HasAnswered(send.to, sent.asked);
+  if (is_new || (has_read_on && !PLANTED_BUG(kLargeSentOnce))) {
+    sent.asked = 0;
+    return false;
+  }
+  const uint64_t round = core_->NextRound();
+  if (sent.asked == 0) sent.asked = round;
+  Do(object, ProtocolStep::Ask{ReplicaSet().set(to), round, /*for_read=*/false});
+  return true;
+}
+
+void Objects::Answer(Object& object, NodeId to, const ReadQuery& query) {
+  ReadReply reply = object.protocol.Answer(query);
+  if (reply.newer.has_value()) {
+    ProtocolStep::Send value{to, {}, /*again=*/false};
+    value.message.chosen = reply.newer;
+    if (MayStillBeRead(object, value)) return;
+  }
+  members_->Send(to, std::make_shared<const Message>(std::move(reply)));
+}
+
 void Objects::Do(Object& object, ProtocolStep::Send& send) {
-  if (MayStillBeWritten(object, send) && !PLANTED_BUG(kLargeSentAgain)) return;
   const bool catches_up = send.message.chosen.has_value() && send.message.chosen->value != nullptr;
-  if (catches_up && ValueBytes(send.message) > kLargeBytes &&
+  if (catches_up && IsLarge(send.message) &&
       core_->seam.network->Underway(send.to) > kBackedUpBytes) {
+    return;
+  }
+  if (!PLANTED_BUG(kLargeSentAgain) &&
+      (MayStillBeWritten(object, send) || MayStillBeRead(object, send))) {
     return;
   }
   if (PLANTED_BUG(kWritesAskFewest) && !send.again && object.log().attempting()) {
@@ -319,8 +351,8 @@ bool Objects::RivalIsSilent(const Object& object, const ProtocolStep::SetAlarm& 
   if (set.alarm != Alarm::kRetry)
     return members_->IsSilent(log.pending().actual().accepted.replica);
   const std::optional<ReplicaIndex> rival = RivalOf(log);
-  return rival.has_value() && set.wait.mean <= core_->options.backoff &&
-         members_->Silent(log.group())[*rival];
+  return rival.has_value() && object.protocol.conflicts() <= 1 &&
+         members_->Silent(log.group())[*rival] && !PLANTED_BUG(kDeafRivalAwaited);
 }
 
 Duration Objects::TimeFor(const Object& object, const ProtocolStep::SetAlarm& set) const {

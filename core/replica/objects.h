@@ -44,6 +44,8 @@ class Objects {
   // Starts a read for the requests in `object.reading`. Without requests it only finishes a pending
   // entry.
   void StartRead(Object& object);
+  // Tells `to` the state of the object, unless that would repeat a large value too soon.
+  void Answer(Object& object, NodeId to, const ReadQuery& query);
   void Settle(Object& object);
   // Tells the store that the newest entry is chosen. REQUIRES: log().needs_mark().
   void MarkChosen(Object& object);
@@ -67,7 +69,9 @@ class Objects {
   NodeId OwnerOfFirstEntry(std::string_view name) const;
   bool ClaimFormatOf(const EntryRecord& record);
   void Do(Object& object, Effects::Write& write);
+  bool IsLarge(const PaxosMessage& message) const;
   bool MayStillBeWritten(Object& object, const ProtocolStep::Send& send);
+  bool MayStillBeRead(Object& object, const ProtocolStep::Send& send);
   void Do(Object& object, ProtocolStep::Send& send);
   void Do(Object& object, const ProtocolStep::Ask& ask);
   void Do(Object& object, const ProtocolStep::SetAlarm& set);

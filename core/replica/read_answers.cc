@@ -46,9 +46,7 @@ bool ReadAnswers::IsUnchanged(const ReadQuery& query) const {
 }
 
 void ReadAnswers::AnswerInFull(NodeId to, const ReadQuery& query) {
-  const Object* object = objects_->Get(query.object);
-  if (object != nullptr)
-    members_->Send(to, std::make_shared<const Message>(object->protocol.Answer(query)));
+  if (Object* object = objects_->Get(query.object)) objects_->Answer(*object, to, query);
 }
 
 }  // namespace paxosstore

@@ -51,6 +51,7 @@ struct ShardOptions {
   uint32_t resident_objects_max = UINT32_MAX;
   uint64_t backlog_bytes_max = 128 << 20;              // that wait for the disk (backlog.h)
   uint32_t answer_piece_bytes = kAnswerPieceBytesMax;  // to another node (requests/held_answers.h)
+  uint32_t small_value_bytes_max = 16 << 10;           // for larger ones see sent_values.h
   uint32_t request_window = 32;                        // client requests remembered for each object
   Duration apply_after = Milliseconds(20);  // chosen entries are collected this long for the engine
   uint32_t apply_entries_max = 64;          // then they are applied at once

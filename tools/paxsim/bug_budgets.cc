@@ -284,6 +284,10 @@ constexpr BugBudget kBudgets[] = {
     {BugNamed("kProposalsPileUp"), "", 0, "core_replica_requests_test"},
     {BugNamed("kAntiEntropyFloods"), "", 0, "core_replica_group_test"},
     {BugNamed("kPassedOnBehindFullQueue"), "", 0, "core_forward_test"},
+    {BugNamed("kBackoffIgnoresSize"), "", 0, "sim_members_test"},
+    {BugNamed("kLargeSentUnread"), "", 0, "sim_members_test"},
+    {BugNamed("kLargeSentOnce"), "large_values", 50},
+    {BugNamed("kDeafRivalAwaited"), "", 0, "core_replica_test"},
 };
 
 }  // namespace

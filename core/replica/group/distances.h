@@ -27,6 +27,7 @@ class Distances {
   void HearAnswer(NodeId from, uint64_t round, Instant now) {
     newest_answered_ = std::max(newest_answered_, round);
     Peer& peer = peers_[from];
+    peer.answered = std::max(peer.answered, round);
     if (!peer.timed.has_value() || round < peer.timed->round) return;
     if (round == peer.timed->round)
       peer.took[peer.answers++ % peer.took.size()] = now - peer.timed->at;
@@ -40,6 +41,12 @@ class Distances {
     const Peer& peer = found->second;
     if (peer.timed.has_value() && peer.timed->at < overdue) return std::nullopt;
     return std::ranges::min(peer.took);
+  }
+
+  // The node has answered the question of this round, or a later one.
+  bool HasAnswered(NodeId node, uint64_t round) const {
+    const auto found = peers_.find(node);
+    return found != peers_.end() && found->second.answered >= round;
   }
 
   // About how many questions were asked after the newest one that anybody has answered.
@@ -62,6 +69,7 @@ class Distances {
     std::optional<Question> timed;
     std::array<Duration, 2> took = {};  // the shorter one counts: a pause is no distance
     size_t answers = 0;
+    uint64_t answered = 0;  // the newest round
   };
   boost::container::flat_map<NodeId, Peer> peers_;
   uint64_t newest_asked_ = 0, newest_answered_ = 0;  // rounds

@@ -371,13 +371,16 @@ Wait ObjectProtocol::ForAnswer() const {
 }
 
 // The winner needs two round trips in peace. Between continents these take longer than any usual
-// backoff. That shows in how often messages were sent again. The wait ends when the entry is
-// chosen.
+// backoff. That shows in how often messages were sent again. A large value takes its time to be
+// written. The wait ends when the entry is chosen.
 Wait ObjectProtocol::Backoff() const {
   if (conflicts_ > 2) SOMETIMES(kBackoffGrew);
   const bool is_far = conflicts_ > 0 && resends_ > 0 && !PLANTED_BUG(kBackoffIgnoresDistance);
   const Duration round_trips = is_far ? pace_->answer * (int64_t{1} << resends_) : Duration();
-  return {Wait::Kind::kBackoff, std::max(pace_->backoff * (int64_t{1} << conflicts_), round_trips)};
+  const Duration writing =
+      MUTATE(kBackoffIgnoresSize, TimeToWrite(log_.PendingBytes()), Duration());
+  return {Wait::Kind::kBackoff,
+          std::max(std::max(pace_->backoff, writing) * (int64_t{1} << conflicts_), round_trips)};
 }
 
 void ObjectProtocol::CheckInvariants() const {

@@ -38,6 +38,8 @@ class ObjectProtocol {
 
   const ObjectLog& log() const { return log_; }
   Alarm alarm() const { return alarm_; }
+  // How often this replica was preempted since an entry was chosen. It stops counting after a few.
+  uint8_t conflicts() const { return conflicts_; }
   bool reading() const { return read_.has_value(); }
   bool asks_witnesses() const { return recovery_.has_value(); }
   bool idle() const {

@@ -37,6 +37,11 @@ struct Wait {
   Duration mean;
 };
 
+// What a slow disk needs for so many bytes.
+inline Duration TimeToWrite(uint64_t bytes) {
+  return Nanoseconds(50) * static_cast<int64_t>(bytes);
+}
+
 struct ProtocolStep {
   struct Send {
     NodeId to;

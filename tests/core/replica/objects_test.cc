@@ -8,6 +8,12 @@
 namespace paxosstore {
 namespace {
 
+// As if the others had answered all questions so far.
+void AnswerQuestions(LoneReplica& replica) {
+  const uint64_t round = replica.core.NextRound();
+  for (const NodeId node : {n2, n3}) replica.members.distances.HearAnswer(node, round, Instant());
+}
+
 TEST(Objects, OneThatComesBackIntoMemoryHasItsPendingEntry) {
   LoneOptions options;
   options.shard.resident_objects_max = 0;
@@ -47,7 +53,45 @@ TEST(Objects, ALargeValueIsNotSentAgainWhileItIsUnderWay) {
   EXPECT_EQ(replica.network.Take<PaxosMessage>().size(), 2u);
   replica.network.underway = 0;
   replica.Run(Seconds(2));
-  EXPECT_GE(replica.network.Take<PaxosMessage>().size(), 2u) << "it may be lost";
+  EXPECT_TRUE(replica.network.Take<PaxosMessage>().empty()) << "they may be reading it";
+  AnswerQuestions(replica);
+  replica.Run(Seconds(2));
+  EXPECT_GE(replica.network.Take<PaxosMessage>().size(), 2u) << "it was lost";
+}
+
+TEST(Objects, AReplicaThatAsksOftenGetsALargeValueAgainOnlyAfterItHasReadOn) {
+  LoneReplica replica;
+  replica.Learn("k", 1, storage::MakeValue(1, std::string(20 << 10, 'x')));
+  replica.Sync();
+  for (int copy = 0; copy < 2; ++copy) {
+    for (uint64_t round = 1; round <= 5; ++round)
+      replica.objects.Answer(*replica.objects.Get("k"), n3, {"k", round, EntryId()});
+    EXPECT_EQ(replica.network.Take<ReadReply>().size(), 1u);
+    AnswerQuestions(replica);
+  }
+}
+
+// Two that do not hear each other would preempt each other for ever, if they never waited.
+TEST(Objects, ARivalThatDoesNotHearGetsTimeOnlyWhenItWinsAgain) {
+  for (const size_t bytes : {1u, 40u << 10}) {
+    LoneReplica replica;
+    replica.network.unconnected = n3;
+    Object& object = *replica.objects.Get("k");
+    ProtocolStep step;
+    object.protocol.Propose(storage::MakeValue(1, std::string(bytes, 'x')), step);
+    replica.objects.CarryOut(object, std::move(step));
+    const auto backs_off_for = [&](uint64_t round) {
+      PaxosMessage prepare;
+      prepare.object = "k";
+      prepare.entry = EntryId(1);
+      prepare.state.promised = {round, n3};
+      replica.Hear(n3, prepare);
+      replica.Run(Microseconds(1));
+      return object.protocol.alarm() == Alarm::kRetry;
+    };
+    EXPECT_FALSE(backs_off_for(10)) << bytes << " bytes";
+    EXPECT_TRUE(backs_off_for(20)) << bytes << " bytes";
+  }
 }
 
 TEST(Objects, NobodyCatchesUpOnALargeValueThroughAFullConnection) {

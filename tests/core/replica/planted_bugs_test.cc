@@ -11,6 +11,7 @@ INSTANTIATE_TEST_SUITE_P(
         {"kUnchangedThoughForgotten", "ReadAnswers.WhoMayHaveForgottenAVoteVouchesForNothing"},
         {"kNoticeOvertakesValue", "Objects.TheNoticeOfALargeValueWaitsUntilThatHasLeft"},
         {"kLargeSentAgain", "Objects.ALargeValueIsNotSentAgainWhileItIsUnderWay"},
+        {"kDeafRivalAwaited", "Objects.ARivalThatDoesNotHearGetsTimeOnlyWhenItWinsAgain"},
         {"kMarkedOnlyWhenFull", "Objects.TheStoreHearsAtOnceWhatIsChosenIfThatGivesItRoom"},
         {"kEngineBacklogUncounted", "Backlog.WhatAnEngineHasGotCountsUntilItIsDurable"},
     }),
