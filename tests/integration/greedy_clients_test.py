@@ -53,7 +53,8 @@ class GreedyClients(RealNodesTest):
             self.refused("the reply would be too long", command)
 
     def test_commands_that_find_out_after_they_have_changed_something(self):
-        self.nodes.ask(1, ("XADD", "one", 1, "f", LONG), ("XGROUP", "CREATE", "one", "g", 0),
+        # With the DEL this can be repeated: a slow node may still be reconnecting after the test before.
+        self.nodes.ask(1, ("DEL", "one", "many"), ("XADD", "one", 1, "f", LONG), ("XGROUP", "CREATE", "one", "g", 0),
                        *[("XADD", "many", "*", "f", "v")] * OFTEN, ("XGROUP", "CREATE", "many", "g", 0))
         self.refused("would write or tell more", ("XCLAIM", "one", "g", "c", 0, *[1] * OFTEN, "FORCE"))
         self.refused("would write or tell more", ("XREADGROUP", "GROUP", "g", LONG, "STREAMS", "many", ">"))
