@@ -63,13 +63,25 @@ std::optional<HintEntry> DecodeHintEntry(SegmentNumber segment, Decoder& in) {
   return entry;
 }
 
+bool MayApply(const HintEntry& entry, const Directory& directory) {
+  const Directory::Object* object = directory.Find(entry.state.object);
+  return object == nullptr || entry.newest.segment == SegmentNumber() ||
+         Directory::GoesOn(object->state(), StateOf(entry.state, entry.newest));
+}
+
 bool ApplyHintEntry(const HintEntry& entry, Directory& directory) {
   Directory::Object& object = directory.FindOrAdd(entry.state.object);
   if (entry.newest.segment != SegmentNumber()) {
     const ObjectState state = StateOf(entry.state, entry.newest);
     if (!Directory::GoesOn(object.state(), state)) return false;
     const bool rests = state.chosen_value.elements == Value::Elements::kChanged;
-    if (rests && entry.dropped_earlier) directory.Release(object, EntryId(UINT64_MAX));
+    if (rests && entry.dropped_earlier) {
+      // Not a mere release: if the object came back at the same version, that would hit its new
+      // entry.
+      ObjectState removed;
+      removed.newest = entry.newest;
+      directory.Update(object, removed);
+    }
     directory.Update(object, state);
   }
   for (const KeptEntry& kept : entry.kept) directory.Keep(object, kept);

@@ -26,8 +26,11 @@ struct HintEntry {
 void EncodeHintEntry(const Directory& directory, const Directory::Object& object, std::string& out);
 // nullopt if it is malformed.
 std::optional<HintEntry> DecodeHintEntry(SegmentNumber segment, Decoder& in);
+// False if the entry does not go on from the earlier segments. It is wrong then, or its object was
+// removed and written anew: only the segment itself tells which.
+bool MayApply(const HintEntry& entry, const Directory& directory);
 // `directory` is the state after the earlier segments. Changes it as a replay of the segment's
-// records would. False if the entry contradicts those segments.
+// records would. Returns what MayApply would.
 [[nodiscard]] bool ApplyHintEntry(const HintEntry& entry, Directory& directory);
 
 }  // namespace paxosstore::storage

@@ -1,9 +1,11 @@
 #include "storage/entries/hint_reader.h"
 
+#include <algorithm>
 #include <memory>
 #include <string>
 #include <vector>
 
+#include "absl/functional/function_ref.h"
 #include "core/base/planted_bug.h"
 #include "storage/entries/hint_entry.h"
 #include "storage/entries/hint_format.h"
@@ -58,13 +60,15 @@ std::optional<Blocks> SoundBlocks(const HintHeader& hint, std::string_view bytes
   return blocks;
 }
 
+// Calls `visit` for each entry, until it returns false. Returns whether all were sound and visited.
 // A few entries at a time are decoded, so that `directory` can fetch their places side by side.
-bool ApplyBlocks(const HintHeader& hint, const Blocks& blocks, Directory& directory) {
+bool ForEachEntry(const HintHeader& hint, const Blocks& blocks, const Directory& directory,
+                  absl::FunctionRef<bool(const HintEntry&)> visit) {
   constexpr size_t kAtOnce = 16;
   std::vector<HintEntry> entries;
   uint64_t count = 0;
   for (const std::string_view block : blocks) {
-    for (Decoder in(block); !in.rest().empty();) {
+    for (Decoder in(block); !in.rest().empty(); count += entries.size()) {
       entries.clear();
       while (entries.size() < kAtOnce && !in.rest().empty()) {
         std::optional<HintEntry> entry = DecodeHintEntry(hint.segment, in);
@@ -72,10 +76,7 @@ bool ApplyBlocks(const HintHeader& hint, const Blocks& blocks, Directory& direct
         directory.Expect(entry->state.object);
         entries.push_back(*std::move(entry));
       }
-      for (const HintEntry& entry : entries) {
-        if (!ApplyHintEntry(entry, directory)) return false;
-      }
-      count += entries.size();
+      if (!std::ranges::all_of(entries, visit)) return false;
     }
   }
   return count == hint.objects;
@@ -92,7 +93,10 @@ std::optional<SegmentSummary> HintReader::Replay(const Slot& slot, const Segment
   if (!EndsAsHinted(*hint, slot)) return std::nullopt;
   const std::optional<Blocks> blocks = SoundBlocks(*hint, *bytes);
   if (!blocks.has_value()) return std::nullopt;
-  if (!ApplyBlocks(*hint, *blocks, *directory_)) misled_ = true;
+  const auto may_apply = [this](const HintEntry& entry) { return MayApply(entry, *directory_); };
+  if (wary_ && !ForEachEntry(*hint, *blocks, *directory_, may_apply)) return std::nullopt;
+  const auto apply = [this](const HintEntry& entry) { return ApplyHintEntry(entry, *directory_); };
+  misled_ = misled_ || !ForEachEntry(*hint, *blocks, *directory_, apply);
   return SegmentSummary{AlignGroup(hint->end), hint->last_incarnation, hint->oldest};
 }
 

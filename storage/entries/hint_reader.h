@@ -12,20 +12,24 @@ namespace paxosstore::storage {
 
 class HintReader {
  public:
-  HintReader(Disk* disk, Directory* directory) : disk_(disk), directory_(directory) {}
+  // `wary`: all entries of a hint are checked before one is applied, which makes a start 1.4 times
+  // as long. Otherwise only its checksums are; see misled().
+  HintReader(Disk* disk, Directory* directory, bool wary)
+      : disk_(disk), directory_(directory), wary_(wary) {}
 
   // Changes the directory as a replay of the segment's records, up to `last`, would. nullopt if
   // there is no hint for this use of the slot, or if part of it is damaged. Then the directory is
   // unchanged.
   std::optional<SegmentSummary> Replay(const Slot& slot, const SegmentHeader& segment,
                                        Sequence last);
-  // A hint had sound checksums, but was malformed or contradicted the segments before it. Part of
-  // it is in the directory, which must be thrown away. (Checking ahead would slow every start.)
+  // A hint could be applied only in part, so the directory must be thrown away. If wary,
+  // only one that contradicts itself does this.
   bool misled() const { return misled_; }
 
  private:
   Disk* const disk_;
   Directory* const directory_;
+  const bool wary_;
   bool misled_ = false;
 };
 

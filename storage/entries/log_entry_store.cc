@@ -88,10 +88,10 @@ EntryStore::Summary Summarize(const Directory::Object& object) {
 }  // namespace
 
 absl::StatusOr<LogEntryStore::Found> LogEntryStore::Read(Disk* disk, const StoreOptions& options,
-                                                         SegmentNumber whole_from) {
+                                                         SegmentNumber whole_from, bool wary) {
   Found found;
   found.directory = std::make_unique<Directory>();
-  HintReader hints(disk, found.directory.get());
+  HintReader hints(disk, found.directory.get(), wary);
   auto salvage = [&](const RecordView& record) {
     return ReplayRecovering(record, *found.directory, options.keep_votes);
   };
@@ -109,9 +109,9 @@ absl::StatusOr<LogEntryStore::Found> LogEntryStore::Read(Disk* disk, const Store
       disk, MarkFromSalt(options.salt), {whole_from, salvage}, replay, replay_whole, begin_anew);
   if (hints.misled()) {
     found.directory.reset();
-    StoreOptions without_hints = options;
-    without_hints.hints = false;
-    return Read(disk, without_hints, whole_from);
+    StoreOptions again = options;
+    again.hints = !wary;  // the last resort is to do without
+    return Read(disk, again, whole_from, /*wary=*/true);
   }
   ASSIGN_OR_RETURN(found.log, std::move(log));
   const std::vector<LiveSegment>& segments = found.log.segments;

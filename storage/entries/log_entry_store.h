@@ -84,7 +84,7 @@ class LogEntryStore : public EntryStore {
     std::set<SegmentNumber> hinted;
   };
   static absl::StatusOr<Found> Read(Disk* disk, const StoreOptions& options,
-                                    SegmentNumber whole_from);
+                                    SegmentNumber whole_from, bool wary = false);
   LogEntryStore(Disk* disk, Executor* executor, const StoreOptions& options, Found found,
                 StoredMemory memory);
 

@@ -121,6 +121,32 @@ void WriteObjects(Machine& machine, uint32_t from, uint32_t to) {
   }
 }
 
+// A slot may be given away and come back. Then a version of its objects may repeat, or go back.
+TEST(Hint, TellsOfAnObjectThatWasRemovedAndWrittenAnew) {
+  for (const uint64_t anew : {4u, 3u, 2u}) {
+    Machine machine(1, HintedOptions());
+    ASSERT_TRUE(machine.Open().ok());
+    const auto choose = [&machine](uint64_t entry) {
+      const ValuePtr value = MakeElementsValue(entry, "v", Elements::kChanged, 1);
+      ASSERT_TRUE(machine.WriteDurably(Chosen("moved", entry, value)).ok());
+    };
+    WriteObjects(machine, 0, 40);
+    choose(3);
+    WriteObjects(machine, 40, 80);
+    machine.store().Write(RemovalOf("moved"), [](const absl::Status&) {});
+    choose(anew);
+    WriteObjects(machine, 80, 120);
+    choose(anew + 1);
+    machine.RunAll();
+    machine.KillProcess();
+    const std::string first = SlotName(*ParseHintName(Hints(machine).front()));
+    ASSERT_TRUE(machine.disk().FlipBit(first, 210, 1).ok());
+    ASSERT_TRUE(machine.Open().ok()) << "the hints of other segments are still used; " << anew;
+    EXPECT_EQ(machine.store().HeldEntries("moved"),
+              (std::vector{EntryId(anew), EntryId(anew + 1)}));
+  }
+}
+
 TEST(Hint, IsWrittenForSegmentsBehindLostOnes) {
   Machine machine(1, HintedOptions());
   machine.options().hints = false;
