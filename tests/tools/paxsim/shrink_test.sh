@@ -8,11 +8,11 @@ failed=0
 ok() { echo "ok: $1"; }
 bad() { echo "FAILED: $1"; failed=1; }
 
-# A bug for each layer: paxos, reads, request ids, log, recovery. With the first seed that finds it, or the one given.
+# A bug for each layer: paxos, reads, request ids, log, recovery. With the first seed that finds it.
 for case in PromiseNotSynced:everything AdoptsNothing:everything ReadWithoutMajority:everything \
-            RequestIdsForgottenAtRestart:restarts:3 DurableBeforeSync:everything; do
-  IFS=: read -r bug scenario seed <<<"$case"
-  [ -n "$seed" ] || seed=$("$paxsim" bugs --bug "$bug" --first-only --jobs 1 | sed -n 's/.*first seed *\([0-9]*\).*/\1/p')
+            RequestIdsForgottenAtRestart:restarts DurableBeforeSync:everything; do
+  IFS=: read -r bug scenario <<<"$case"
+  seed=$("$paxsim" bugs --bug "$bug" --first-only --jobs 1 | sed -n 's/.*first seed *\([0-9]*\).*/\1/p')
   file=$work/$bug.failure.textproto
   "$paxsim" shrink "$scenario" --seed "$seed" --bug "$bug" --out "$file" >"$work/out" 2>"$work/err" ||
     { bad "$bug is not shrunk: $(cat "$work/out" "$work/err")"; continue; }
