@@ -19,12 +19,18 @@ namespace {
 // Behind so much, nobody is helped to catch up: the queue would fill, and drop votes too.
 constexpr uint64_t kBackedUpBytes = 16 << 20;
 
-// The other replica whose ballot is the highest that anybody is known to have promised.
+// The highest ballot that anybody is known to have promised for the pending entry.
+Ballot HighestPromise(const ObjectLog& log) {
+  Ballot highest = log.pending().actual().promised;
+  for (ReplicaIndex i = 0; i < log.group().size; ++i)
+    highest = std::max(highest, log.pending().view(i).promised);
+  return highest;
+}
+
+// The other replica whose ballot that is.
 std::optional<ReplicaIndex> RivalOf(const ObjectLog& log) {
   const Group& group = log.group();
-  Ballot highest = log.pending().actual().promised;
-  for (ReplicaIndex i = 0; i < group.size; ++i)
-    highest = std::max(highest, log.pending().view(i).promised);
+  const Ballot highest = HighestPromise(log);
   if (highest.replica == group.SelfId() || !group.Contains(highest.replica)) return std::nullopt;
   return group.IndexOf(highest.replica);
 }
@@ -292,8 +298,23 @@ void Objects::Do(Object& object, const ProtocolStep::SetAlarm& set) {
     AskHowFar(object);
   }
   core_->seam.executor->Cancel(object.timer);
+  if (set.wait.kind == Wait::Kind::kBackoff) return BackOff(object, set);
   object.timer = core_->seam.executor->After(TimeFor(object, set),
                                              core_->Guarded([this, &object] { OnAlarm(object); }));
+}
+
+// Where a majority is far, the wait is hardly random. Three proposers would wake in turn, and each
+// would preempt the one before. So a rival that has begun meanwhile gets its full time too.
+void Objects::BackOff(Object& object, const ProtocolStep::SetAlarm& set) {
+  const auto on_end = [this, &object, set, awaited = HighestPromise(object.log())] {
+    const bool has_new_rival =
+        HighestPromise(object.log()) > awaited && !PLANTED_BUG(kNewRivalNotAwaited);
+    if (has_new_rival &&
+        TimeForWinner(*core_, members_->RoundTrip(object.log().group())) > Duration())
+      return BackOff(object, set);
+    OnAlarm(object);
+  };
+  object.timer = core_->seam.executor->After(TimeFor(object, set), core_->Guarded(on_end));
 }
 
 void Objects::Do(Object& object, const ProtocolStep::StopAlarm&) {

@@ -76,6 +76,7 @@ class Objects {
   void Do(Object& object, const ProtocolStep::Ask& ask);
   void Do(Object& object, const ProtocolStep::SetAlarm& set);
   void Do(Object& object, const ProtocolStep::StopAlarm& stop);
+  void BackOff(Object& object, const ProtocolStep::SetAlarm& set);
   void AskHowFar(Object& object);
   void OnAlarm(Object& object);
   void AskWitnessesAgain(Object& object);

@@ -288,6 +288,9 @@ constexpr BugBudget kBudgets[] = {
     {BugNamed("kLargeSentUnread"), "", 0, "sim_members_test"},
     {BugNamed("kLargeSentOnce"), "large_values", 50},
     {BugNamed("kDeafRivalAwaited"), "", 0, "core_replica_test"},
+    {BugNamed("kNewRivalNotAwaited"), "", 0, "core_replica_test"},
+    {BugNamed("kClaimOnlyByCount"), "", 0, "core_replica_requests_test"},
+    {BugNamed("kClaimIgnoresDistance"), "", 0, "core_replica_requests_test"},
 };
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/planted_bug.h"
+#include "core/replica/backoff.h"
 
 namespace paxosstore {
 namespace {
@@ -40,7 +41,10 @@ void Fairness::PassOver(Object& object) {
   const Instant now = core_->Now();
   std::optional<Contention::Own>& own = ContentionOf(object).own;
   if (!own.has_value()) own = Contention::Own{.since = object.log().chosen(), .at = now};
-  if (++own->passed_over < kPassedOverMax || now < own->claim_at || !CouldPropose(object)) return;
+  const bool is_late =
+      now - own->at >= core_->options.resend_after && !PLANTED_BUG(kClaimOnlyByCount);
+  const bool is_due = ++own->passed_over >= kPassedOverMax || is_late;
+  if (!is_due || now < own->claim_at || !CouldPropose(object)) return;
   if (core_->backlog.IsHalfFull()) return;
   const Duration pause =
       own->pause == Duration() ? now - own->at + core_->options.backoff : own->pause * 2;
@@ -56,7 +60,13 @@ void Fairness::PassOver(Object& object) {
 void Fairness::Receive(NodeId from, const std::string& name, const EntryClaim& claim) {
   Object* object = objects_->Find(name);
   if (object == nullptr || PLANTED_BUG(kOwnerNeverYields)) return;
-  const Duration pause = std::min(Microseconds(claim.pause_us), PauseMax());
+  // First the entry that is under way has to be chosen, and the sender has to learn it.
+  const Instant overdue = core_->Now() - core_->options.resend_after;
+  const Duration round_trip = std::max(members_->RoundTrip(object->log().group()),
+                                       members_->distances.To(from, overdue).value_or(Duration()));
+  const Duration under_way =
+      MUTATE(kClaimIgnoresDistance, TimeForWinner(*core_, round_trip), Duration());
+  const Duration pause = std::min(Microseconds(claim.pause_us), PauseMax()) + under_way;
   const Instant until = core_->Now() + pause;
   std::vector<Contention::Other>& others = ContentionOf(*object).others;
   std::erase_if(others, [&](const Contention::Other& other) { return other.node == from; });

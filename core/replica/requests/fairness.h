@@ -7,7 +7,8 @@
 //
 // A claim is no lease: safety does not depend on it, and it ends after about as long as its sender
 // had waited. One that was in vain is repeated for twice as long, with twice that time in between.
-// So a replica that cannot use its claims takes at most a third of the time.
+// So a replica that cannot use its claims takes at most a third of the time. If it is far, or
+// a majority is, each claim lasts two round trips longer.
 #ifndef PAXOSSTORE_CORE_REPLICA_REQUESTS_FAIRNESS_H_
 #define PAXOSSTORE_CORE_REPLICA_REQUESTS_FAIRNESS_H_
 
@@ -20,6 +21,7 @@ namespace paxosstore {
 class Fairness {
  public:
   // Handing an object over takes about three round trips, so it should not happen at every entry.
+  // If entries are slow, fewer will do: those of `resend_after`.
   static constexpr uint32_t kPassedOverMax = 4;
 
   Fairness(ShardCore* core, Members* members, Objects* objects)

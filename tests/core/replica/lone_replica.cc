@@ -90,6 +90,14 @@ void LoneReplica::HearHealthyOthers() {
   }
 }
 
+void LoneReplica::MeasureRoundTrip(NodeId node, Duration round_trip) {
+  for (int i = 0; i < 2; ++i) {
+    const uint64_t round = core.NextRound();
+    members.distances.Ask(node, round, core.Now() - round_trip);
+    members.distances.HearAnswer(node, round, core.Now());
+  }
+}
+
 void LoneReplica::Hear(NodeId from, const PaxosMessage& message) {
   Turn turn(&core);
   Object* object = objects.Get(message.object);

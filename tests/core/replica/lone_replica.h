@@ -103,6 +103,8 @@ class LoneReplica : public LoneMachine, public ShardEvents {
   void SetRoom(bool has_room);
   // The others are there, vote, have room, and their clocks are right.
   void HearHealthyOthers();
+  // `node` has answered questions after this long.
+  void MeasureRoundTrip(NodeId node, Duration round_trip);
   // `from` says this about an object.
   void Hear(NodeId from, const PaxosMessage& message);
   void Hear(NodeId from, const ReadReply& reply);

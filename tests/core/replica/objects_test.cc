@@ -94,6 +94,26 @@ TEST(Objects, ARivalThatDoesNotHearGetsTimeOnlyWhenItWinsAgain) {
   }
 }
 
+TEST(Objects, FarFromAMajorityEachNewRivalGetsItsTime) {
+  LoneReplica replica;
+  for (const NodeId node : {n2, n3}) replica.MeasureRoundTrip(node, Milliseconds(30));
+  Object& object = *replica.objects.Get("k");
+  ProtocolStep step;
+  object.protocol.Propose(storage::MakeValue(1, "x"), step);
+  replica.objects.CarryOut(object, std::move(step));
+  for (const NodeId rival : {n2, n3}) {
+    PaxosMessage prepare;
+    prepare.object = "k";
+    prepare.entry = EntryId(1);
+    prepare.state.promised = {10, rival};
+    replica.Hear(rival, prepare);
+    replica.Run(Milliseconds(50));
+    EXPECT_EQ(object.log().pending().actual().promised.replica, rival);
+  }
+  replica.Run(Milliseconds(30));
+  EXPECT_EQ(object.log().pending().actual().promised.replica, n1) << "but no more";
+}
+
 TEST(Objects, NobodyCatchesUpOnALargeValueThroughAFullConnection) {
   LoneReplica replica;
   replica.Learn("k", 1, storage::MakeValue(1, std::string(20 << 10, 'x')));

@@ -12,6 +12,7 @@ INSTANTIATE_TEST_SUITE_P(
         {"kNoticeOvertakesValue", "Objects.TheNoticeOfALargeValueWaitsUntilThatHasLeft"},
         {"kLargeSentAgain", "Objects.ALargeValueIsNotSentAgainWhileItIsUnderWay"},
         {"kDeafRivalAwaited", "Objects.ARivalThatDoesNotHearGetsTimeOnlyWhenItWinsAgain"},
+        {"kNewRivalNotAwaited", "Objects.FarFromAMajorityEachNewRivalGetsItsTime"},
         {"kMarkedOnlyWhenFull", "Objects.TheStoreHearsAtOnceWhatIsChosenIfThatGivesItRoom"},
         {"kEngineBacklogUncounted", "Backlog.WhatAnEngineHasGotCountsUntilItIsDurable"},
     }),

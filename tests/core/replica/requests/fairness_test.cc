@@ -46,6 +46,28 @@ TEST(Fairness, AClaimEndsSoonWhateverItAsksFor) {
   EXPECT_TRUE(replica.Proposes());
 }
 
+TEST(Fairness, AClaimFromAfarLastsLonger) {
+  ContendingReplica replica;
+  replica.MeasureRoundTrip(n3, Microseconds(200));
+  replica.MeasureRoundTrip(n2, Milliseconds(30));
+  replica.HearClaim(n2, 1, 50'000);
+  replica.Ask("INCR k");
+  replica.Run(Milliseconds(50 + 2 * 30 - 1));
+  EXPECT_FALSE(replica.Proposes());
+  replica.Run(Milliseconds(2));
+  EXPECT_TRUE(replica.Proposes());
+}
+
+TEST(Fairness, SlowEntriesAreClaimedSooner) {
+  ContendingReplica replica;
+  replica.Ask("INCR k");
+  replica.Lose(1);
+  replica.Run(replica.core.options.resend_after);
+  EXPECT_EQ(replica.core.stats.claims, 0u);
+  replica.Lose(1);
+  EXPECT_EQ(replica.core.stats.claims, 1u);
+}
+
 TEST(Fairness, WhoHasWaitedLongerComesFirst) {
   for (const uint64_t since : {1u, 2u, 3u}) {
     ContendingReplica replica;

@@ -31,6 +31,8 @@ INSTANTIATE_TEST_SUITE_P(
         {"kOwnerNeverYields", "Fairness.AClaimEndsWithTheEntryOfItsSender"},
         {"kYieldsForEver", "Fairness.AClaimEndsSoonWhateverItAsksFor"},
         {"kYieldsToYounger", "Fairness.WhoHasWaitedLongerComesFirst"},
+        {"kClaimOnlyByCount", "Fairness.SlowEntriesAreClaimedSooner"},
+        {"kClaimIgnoresDistance", "Fairness.AClaimFromAfarLastsLonger"},
         {"kReadAwaitsLaterWrites", "Reader.DoesNotWaitForAWriteThatBeganAfterIt"},
         {"kWrittenBehindWatch", "Watching.OfTheWritesThatArriveWithItOnlyTheLaterOnesCount"},
         {"kWatchComparesValue", "Watching.AKeyWithoutATagIsComparedByVersion"},
