@@ -118,7 +118,7 @@ constexpr BugBudget kBudgets[] = {
     {BugNamed("kAgainTakenForFirst"), "named_by_clients", 50},
     {BugNamed("kEarlierGenerationBelieved"), "wiped_disk_rejoins", 60},
     {BugNamed("kEmptyDiskTakenForNew"), "first_entries_forgotten", 10},
-    {BugNamed("kRecoveryIgnoresAccepted"), "rolled_back_disk_never_votes_early", 200},
+    {BugNamed("kRecoveryIgnoresAccepted"), "rollbacks_amid_votes", 200},
     {BugNamed("kRecoveryIgnoresPromises"), "", 0, "sim_cluster_bugs_test"},
     {BugNamed("kInventoryOfOne"), "", 0, "sim_cluster_bugs_test"},
     {BugNamed("kLogEndNotMissed"), "", 0, "sim_cluster_bugs_test"},
