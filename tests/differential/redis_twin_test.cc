@@ -67,9 +67,8 @@ class RedisTwin : public ServerTest {
  protected:
   RedisTwin() : redis_socket_(loop_.context()) {
     namespace bp = boost::process;
-    // It is to save nothing. That would be `--save ""`, but Boost cannot pass an empty argument.
-    redis_ = bp::child("/usr/bin/redis-server", "--port", "0", "--unixsocket", path_, "--save",
-                       "86400 1", "--appendonly", "no", bp::std_out > bp::null);
+    redis_ = bp::child("/usr/bin/redis-server", "--port", "0", "--unixsocket", path_,
+                       "--appendonly", "no", bp::std_out > bp::null);
     for (int tries = 0; tries < 1000; ++tries) {
       boost::system::error_code error;
       redis_socket_.connect({path_}, error);
@@ -77,6 +76,8 @@ class RedisTwin : public ServerTest {
       redis_socket_.close();
       std::this_thread::sleep_for(std::chrono::milliseconds(10));
     }
+    // Otherwise FLUSHALL writes a dump. Boost cannot pass the empty argument of `--save ""`.
+    EXPECT_EQ(AskRedis(ToRequest({"CONFIG", "SET", "save", ""}), 1), "+OK\r\n");
     ours_ = Connect();
   }
   ~RedisTwin() override {
