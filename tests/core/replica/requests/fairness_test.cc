@@ -58,6 +58,19 @@ TEST(Fairness, AClaimFromAfarLastsLonger) {
   EXPECT_TRUE(replica.Proposes());
 }
 
+TEST(Fairness, FarFromAMajorityAnyClaimLastsLonger) {
+  ContendingReplica replica;
+  replica.network.unconnected = n2;  // so a majority needs node 3
+  replica.MeasureRoundTrip(n2, Microseconds(200));
+  replica.MeasureRoundTrip(n3, Milliseconds(30));
+  replica.HearClaim(n2, 1, 50'000);
+  replica.Ask("INCR k");
+  replica.Run(Milliseconds(50 + 2 * 30 - 1));
+  EXPECT_FALSE(replica.Proposes());
+  replica.Run(Milliseconds(2));
+  EXPECT_TRUE(replica.Proposes());
+}
+
 TEST(Fairness, SlowEntriesAreClaimedSooner) {
   ContendingReplica replica;
   replica.Ask("INCR k");
