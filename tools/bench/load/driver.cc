@@ -190,14 +190,15 @@ void Driver::FeedNext(Source source, Nanos now) {
 void Driver::Feed(Source source, Nanos now) {
   if (options_.in_turn) return FeedNext(source, now);
   while (!idle_.empty()) {
-    Connection* client = idle_.back();
+    // At a low rate the client that was answered last would do all the work, at one node.
+    Connection* client = options_.spread ? idle_.front() : idle_.back();
     Nanos start = 0;
     if (client->idle()) {
       if (!source(now, start)) return;
       client->Send(batch_, start);
     }
     client->set_listed(false);
-    idle_.pop_back();
+    options_.spread ? idle_.pop_front() : idle_.pop_back();
   }
 }
 

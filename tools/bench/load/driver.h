@@ -2,6 +2,7 @@
 #ifndef PAXOSSTORE_TOOLS_BENCH_LOAD_DRIVER_H_
 #define PAXOSSTORE_TOOLS_BENCH_LOAD_DRIVER_H_
 
+#include <deque>
 #include <memory>
 #include <vector>
 
@@ -60,7 +61,7 @@ class Driver {
   int epoll_;
   std::vector<sockaddr_in> endpoints_;
   std::vector<std::unique_ptr<Connection>> clients_;
-  std::vector<Connection*> idle_;
+  std::deque<Connection*> idle_;
   size_t last_fed_ = 0;  // with --in-turn
   std::vector<Request> batch_;
   std::vector<char> scratch_;
