@@ -59,6 +59,7 @@ Forwarder::Forwarder(Context context, Duration request_timeout)
   }
   context_.network->SetHandler([this](NodeId from, const Frame& frame) {
     const auto& message = static_cast<const Message&>(*frame);
+    probes_.Hear(from, message);
     if (const auto* reply = std::get_if<ForwardReply>(&message.body)) Receive(from, *reply);
     if (message.configuration != context_.route->members.id) return;
     if (const auto* reply = std::get_if<ListReply>(&message.body)) listing_.Receive(from, *reply);
@@ -179,6 +180,10 @@ void Forwarder::AskFirst(uint64_t number) {
   passed.position = 0;
   const bool moves_on_soon = !passed.query.request.id.first && !passed.query.newer_than.has_value();
   passed.left_out->Arrange(passed.order, /*may_try=*/moves_on_soon, context_.clock->Now());
+  if (probes_.IsSilent(passed.order.front()) && !PLANTED_BUG(kPassedOnToSilent)) {
+    probes_.Probe(passed.order.front(), passed.query.request.object, /*usual=*/{});
+    std::rotate(passed.order.begin(), passed.order.begin() + 1, passed.order.end());
+  }
   Ask(number);
 }
 
@@ -187,7 +192,7 @@ void Forwarder::Ask(uint64_t number) {
   const size_t replicas = passed.order.size();
   for (size_t i = 0; i < replicas && !passed.CanAskNext(*context_.network); ++i) ++passed.position;
   passed.asked = passed.order[passed.position++ % replicas];
-  passed.asked_at = context_.clock->Now();
+  passed.asked_at = passed.patient_until = context_.clock->Now();
   const uint64_t attempt = passed.attempts++ % kAttemptsMax;
   passed.in_doubt.set(attempt);
   ForwardQuery query = passed.query;
@@ -196,20 +201,25 @@ void Forwarder::Ask(uint64_t number) {
     query.request.id.client = ClientId(context_.random->Next(Draw::kClient));
   }
   context_.network->Send(passed.asked, std::make_shared<const Message>(std::move(query)));
-  passed.timer =
-      context_.executor->After(passed.Patience(patience_.For(passed.asked), request_timeout_),
-                               [this, number] { OnTimer(number); });
+  const Duration wait =
+      passed.Await(probes_, passed.asked_at, patience_.For(passed.asked), request_timeout_);
+  passed.timer = context_.executor->After(wait, [this, number] { OnTimer(number); });
 }
 
 void Forwarder::OnTimer(uint64_t number) {
   Passed& passed = passed_.at(number);
-  if (passed.MayBeAtWork(*context_.network, context_.clock->Now(), request_timeout_)) {
-    passed.timer =
-        context_.executor->After(passed.Patience(patience_.For(passed.asked), request_timeout_),
-                                 [this, number] { OnTimer(number); });
-    return;
+  const Instant now = context_.clock->Now();
+  const Duration usual = patience_.For(passed.asked);
+  if (!passed.IsProbed() || !probes_.IsSilent(passed.asked)) {
+    if (now < passed.patient_until ||
+        passed.MayBeAtWork(*context_.network, now, request_timeout_)) {
+      passed.timer = context_.executor->After(passed.Await(probes_, now, usual, request_timeout_),
+                                              [this, number] { OnTimer(number); });
+      return;
+    }
+    passed.left_out->OnSilence(passed.asked, passed.asked_at, now);
+    probes_.Probe(passed.asked, passed.query.request.object, usual);
   }
-  passed.left_out->OnSilence(passed.asked, passed.asked_at, context_.clock->Now());
   passed.maybe_done = true;
   GiveUpAttempt(number);
 }

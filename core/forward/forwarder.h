@@ -3,8 +3,9 @@
 // Reads go to the replica in the node's own zone first, writes to the one that serves the object
 // first, so that replicas do not compete. If one refuses, loses its connection, or is silent for
 // longer than it usually takes, the next one is asked under the same name. So nothing acts twice.
-// Later requests do not wait for a silent replica again (left_out.h). A replica that is at work on
-// a long read says so, and is waited for. Large answers are fetched from one replica (fetches.h).
+// Later requests do not wait again for a replica that is dead (probes.h) or slow (left_out.h). One
+// that is at work on a long read says so, and is waited for. Large answers are fetched from one
+// replica (fetches.h).
 //
 // A request that came without a name gets one here, with the newest version of its object that is
 // known here (RequestId::since). If the object has forgotten requests since then, the write stays
@@ -28,6 +29,7 @@
 #include "core/forward/left_out.h"
 #include "core/forward/lines.h"
 #include "core/forward/passed.h"
+#include "core/forward/probes.h"
 #include "core/forward/request_names.h"
 #include "core/forward/route.h"
 #include "core/replica/group/patience.h"
@@ -95,6 +97,7 @@ class Forwarder final : public ShardService {
   const Context context_;
   const Duration request_timeout_;
   Patience patience_{Milliseconds(2), Milliseconds(200)};
+  Probes probes_{context_.clock, context_.network};
   LeftOut for_reads_, for_writes_;  // with a slow disk a replica still reads fast
   // By number; the round of a question is the number and the attempt.
   std::map<uint64_t, Passed> passed_;

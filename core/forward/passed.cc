@@ -9,7 +9,7 @@
 namespace paxosstore {
 namespace {
 
-// A replica that is connected has so long for a write before another one competes with it, and the
+// A replica that is alive has so long for a write before another one competes with it, and the
 // time to carry it.
 constexpr Duration kWriteTime = Milliseconds(20);
 // Smaller requests cost little if they are sent twice.
@@ -26,6 +26,18 @@ Duration Passed::Patience(Duration usual, Duration timeout) const {
   const Duration most = timeout / static_cast<int64_t>(replicas + 1);
   const Duration held = query.newer_than.has_value() ? ChangeWatch::kMost : Duration();
   return (PLANTED_BUG(kPatienceGrowsForEver) && round > 0 ? grown : std::min(grown, most)) + held;
+}
+
+bool Passed::IsProbed() const {
+  return writes && position < order.size() && !query.request.id.first &&
+         BytesOf(query.request) <= kLargeBytes && !PLANTED_BUG(kDeadTakenForBusy);
+}
+
+Duration Passed::Await(Probes& probes, Instant now, Duration usual, Duration timeout) {
+  if (now >= patient_until) patient_until = now + Patience(usual, timeout);
+  if (!IsProbed()) return patient_until - now;
+  probes.Probe(asked, query.request.object, usual);
+  return std::min(patient_until - now, probes.PatienceWith(asked));
 }
 
 // A large value may be on its way for long, and another copy of it would make that longer. Replicas

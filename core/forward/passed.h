@@ -7,6 +7,7 @@
 #include <cstdint>
 
 #include "core/forward/left_out.h"
+#include "core/forward/probes.h"
 #include "core/replica/group/placement.h"
 #include "core/replica/message.h"
 #include "core/runtime/executor.h"
@@ -25,6 +26,10 @@ struct Passed {
   }
   // `usual`: for an answer of the one that was asked. `timeout`: of a request.
   Duration Patience(Duration usual, Duration timeout) const;
+  // Whether it moves on as soon as the replica is silent (probes.h). Reads do so soon anyway.
+  bool IsProbed() const;
+  // Probes the replica if need be. Returns when to look again, from `now`.
+  Duration Await(Probes& probes, Instant now, Duration usual, Duration timeout);
   // The patience is over. True: it is better to wait on.
   bool MayBeAtWork(const Network& network, Instant now, Duration timeout) const;
 
@@ -36,7 +41,7 @@ struct Passed {
   size_t position = 0;  // in the order, of the one to be asked next; counted on in every round
   uint64_t attempts = 0;
   NodeId asked;  // 0: nobody owes an answer
-  Instant asked_at;
+  Instant asked_at, patient_until;
   bool writes = false;
   LeftOut* left_out = nullptr;  // for writes, or for reads
   bool named_here = false;

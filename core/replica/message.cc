@@ -93,6 +93,7 @@ std::string Show(const CompareReply& m) { return "compare! round " + std::to_str
 
 std::string Show(const ForwardQuery& m) {
   if (m.fetch.has_value()) {
+    if (m.request.passed_on == 0) return "probe";
     const bool drops = m.fetch->offset == ForwardQuery::Fetch::kNoMore;
     return "fetch " + std::to_string(m.round) +
            (drops ? ": no more" : " from " + std::to_string(m.fetch->offset));
@@ -108,6 +109,7 @@ std::string Show(const ForwardQuery& m) {
 std::string Show(const ForwardReply& m) {
   if (m.at_work) return "passed on " + std::to_string(m.round) + ": at work";
   if (m.piece.has_value()) {
+    if (m.round == 0) return "probe!";
     return "passed on " + std::to_string(m.round) + ": " + std::to_string(m.piece->bytes.size()) +
            " of " + std::to_string(m.piece->total) + " bytes, from " +
            std::to_string(m.piece->offset);

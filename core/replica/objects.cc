@@ -140,6 +140,13 @@ void Objects::Propose(Object& object, ValuePtr value) {
   CarryOut(object, std::move(step));
 }
 
+// It would have gone to the preferred replica, if that one were well.
+void Objects::OnPassedOn(std::string_view name) {
+  const NodeId preferred = members_->Preferred(name);
+  if (preferred != core_->seam.self && !PLANTED_BUG(kDeadAwaitedTwice))
+    unanimity_.OnPassedBy(preferred);
+}
+
 void Objects::CarryOut(Object& object, ProtocolStep&& step) {
   Do(object, step);
   if (core_->failed) return;
@@ -244,8 +251,16 @@ bool Objects::MayStillBeRead(Object& object, const ProtocolStep::Send& send) {
   SentValues& sent = (*object.sent)[to];
   const bool is_new = sent.Add(send.message) && !send.again;
   const bool has_read_on = sent.asked != 0 && members_->distances.HasAnswered(send.to, sent.asked);
+  // A slow receiver has only now begun to write.
+  const Duration writing = TimeToWrite(ValueBytes(send.message));
+  if (has_read_on && send.again && writing > core_->options.resend_after &&
+      !PLANTED_BUG(kLargeSentUnwritten)) {
+    if (!sent.written_by.has_value()) sent.written_by = core_->Now() + writing;
+    if (core_->Now() < *sent.written_by) return true;
+  }
   if (is_new || (has_read_on && !PLANTED_BUG(kLargeSentOnce))) {
     sent.asked = 0;
+    sent.written_by.reset();
     return false;
   }
   const uint64_t round = core_->NextRound();

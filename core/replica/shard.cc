@@ -288,6 +288,7 @@ void Shard::Impl::Receive(NodeId from, const ForwardQuery& query) {
   if (members.CountVoters(*group) < group->Majority()) {
     return refuse("the nodes that hold it do not reach a majority of each other");
   }
+  if (MayWrite(query.request)) objects.OnPassedOn(query.request.object);
   if (!query.newer_than.has_value()) return requests.Submit(query.request, answer);
   requests.changes.Await(query.request.object, *query.newer_than,
                          [this, request = query.request, answer] {

@@ -48,8 +48,8 @@ jobs:
           git config --global --add safe.directory "$PWD"
           git worktree add ../before HEAD^
           (cd ../before && tools/build dev paxsim-guest)
-          build/dev/bin/paxsim campaign rolling_upgrade rolling_downgrade mixed_for_long moves_while_upgrading --seeds 100 \
-            --guest "all=$(realpath ../before)/build/dev/bin/paxsim-guest" | tee -a campaign.txt
+          build/dev/bin/paxsim campaign rolling_upgrade rolling_downgrade mixed_for_long moves_while_upgrading \
+            parts_move_while_upgrading --seeds 125 --guest "all=$(realpath ../before)/build/dev/bin/paxsim-guest" | tee -a campaign.txt
       - name: Job summary
         if: always()
         run: |

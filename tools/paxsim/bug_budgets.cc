@@ -291,6 +291,12 @@ constexpr BugBudget kBudgets[] = {
     {BugNamed("kNewRivalNotAwaited"), "", 0, "core_replica_test"},
     {BugNamed("kClaimOnlyByCount"), "", 0, "core_replica_requests_test"},
     {BugNamed("kClaimIgnoresDistance"), "", 0, "core_replica_requests_test"},
+    {BugNamed("kDeadTakenForBusy"), "", 0, "sim_members_test"},
+    {BugNamed("kBusyTakenForDead"), "", 0, "core_forward_test"},
+    {BugNamed("kProbedOnce"), "", 0, "core_forward_test"},
+    {BugNamed("kDeadAwaitedTwice"), "", 0, "sim_members_test"},
+    {BugNamed("kLargeSentUnwritten"), "", 0, "sim_members_test"},
+    {BugNamed("kUnaskedAwaited"), "", 0, "sim_members_test"},
 };
 
 }  // namespace

@@ -142,11 +142,15 @@ ReplicaSet Members::Silent(const Group& group) const {
 }
 
 Duration Members::AnswerTime(const Group& group) const {
-  Duration longest = std::max(kAnswerTimeLeast, QueueTime(*this, group, core_->options));
+  Duration of_all, of_asked;
   for (const NodeId node : group.Nodes()) {
-    if (node != group.SelfId() && !IsSilent(node)) longest = std::max(longest, patience_.For(node));
+    if (node == group.SelfId() || IsSilent(node)) continue;
+    of_all = std::max(of_all, patience_.For(node));
+    if (peers_.at(node).owes_answer && !PLANTED_BUG(kUnaskedAwaited))
+      of_asked = std::max(of_asked, patience_.For(node));
   }
-  return longest;
+  return std::max({kAnswerTimeLeast, QueueTime(*this, group, core_->options),
+                   of_asked > Duration() ? of_asked : of_all});
 }
 
 Duration Members::RoundTrip(const Group& group) const {

@@ -47,7 +47,8 @@ class Members {
   ReplicaSet Silent(const Group& group) const;
   // False for a node that is no member, and for this one. Up to `queue_time` no answer is late.
   bool IsSilent(NodeId node, Duration queue_time = {}) const;
-  // A little longer than a replica usually takes to answer, of those that are not silent.
+  // A little longer than a replica usually takes to answer, of those that are not silent. If some
+  // of them owe an answer, only these count: the others may never have been timed.
   Duration AnswerTime(const Group& group) const;
   // To the nearest majority of those that answer; if too few are known, to the farthest of them.
   Duration RoundTrip(const Group& group) const;

@@ -35,6 +35,11 @@ void Unanimity::OnLate(const ObjectLog& log, Duration took) {
   }
 }
 
+void Unanimity::OnPassedBy(NodeId node) {
+  Instant& until = late_[node].until;
+  until = std::max(until, core_->Now() + kPauseLeast);
+}
+
 void Unanimity::OnUnanswered(const ObjectLog& log) {
   unanswered_ |= log.attempting() && log.pending().actual().promised.IsUnanimous();
 }

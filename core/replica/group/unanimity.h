@@ -27,6 +27,8 @@ class Unanimity {
   static Duration Patience(Duration took) { return took + Milliseconds(1); }
   // The third vote has not come, `took` after the proposal.
   void OnLate(const ObjectLog& log, Duration took);
+  // Another node has found this replica silent or slow.
+  void OnPassedBy(NodeId node);
   // An attempt has no majority and is sent again.
   void OnUnanswered(const ObjectLog& log);
   // The newest entry has just been found chosen.

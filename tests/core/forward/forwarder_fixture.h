@@ -25,7 +25,8 @@ class PlayedNetwork : public Network {
  public:
   void Send(NodeId to, Frame frame) override {
     const auto& message = static_cast<const Message&>(*frame);
-    if (const auto* query = std::get_if<ForwardQuery>(&message.body)) asked.push_back({to, *query});
+    if (const auto* query = std::get_if<ForwardQuery>(&message.body))
+      (query->round == Probes::kRound ? probed : asked).push_back({to, *query});
     if (const auto* query = std::get_if<ListQuery>(&message.body)) listed.push_back({to, *query});
   }
   bool Connected(NodeId to) const override { return !unconnected.contains(to); }
@@ -47,7 +48,7 @@ class PlayedNetwork : public Network {
     handler_(from, std::make_shared<const Message>(reply));
   }
 
-  std::deque<std::pair<NodeId, ForwardQuery>> asked;
+  std::deque<std::pair<NodeId, ForwardQuery>> asked, probed;
   std::deque<std::pair<NodeId, ListQuery>> listed;
   std::set<NodeId> unconnected;
   uint64_t underway = 0;

@@ -15,7 +15,8 @@ constexpr size_t kValueBytes = 256 << 10;
 class SlowReaders : public Cluster {
  public:
   // `reading`: how long a node needs for one copy of a value.
-  SlowReaders(Duration reading, uint64_t seed) : Cluster(Roomy(), seed) {
+  SlowReaders(Duration reading, uint64_t seed, Duration resend_after = ShardOptions().resend_after)
+      : Cluster(Roomy(resend_after), seed) {
     EXPECT_EQ(Ask(n1, "SET k v"), "OK");
     RunFor(Seconds(1));
     for (const NodeId node : nodes())
@@ -39,11 +40,12 @@ class SlowReaders : public Cluster {
   uint64_t copies() const { return bytes_ / kValueBytes; }
 
  private:
-  static WorldOptions Roomy() {
+  static WorldOptions Roomy(Duration resend_after) {
     WorldOptions options = Options(3, /*repair=*/false);
     options.store.segment_bytes = 8 * kValueBytes;
     options.shard.object_bytes_max = 2 * kValueBytes;
     options.shard.request_timeout = Seconds(60);
+    options.shard.resend_after = resend_after;
     return options;
   }
 
@@ -53,6 +55,15 @@ class SlowReaders : public Cluster {
 TEST(SlowNodes, GetALargeValueOnce) {
   for (const int64_t ms : {3, 100, 1000}) {
     SlowReaders cluster(Milliseconds(ms), /*seed=*/1);
+    EXPECT_TRUE(cluster.Write({n1}));
+    EXPECT_EQ(cluster.copies(), 2u) << ms << " ms a copy";
+  }
+}
+
+TEST(SlowNodes, GetTimeToWriteWhatTheyHaveRead) {
+  for (int64_t ms = 30; ms < 70; ms += 2) {
+    SlowReaders cluster(Milliseconds(ms), /*seed=*/1, /*resend_after=*/Milliseconds(1));
+    for (const NodeId node : {n2, n3}) cluster.StallDisk(node, Milliseconds(ms + 10));
     EXPECT_TRUE(cluster.Write({n1}));
     EXPECT_EQ(cluster.copies(), 2u) << ms << " ms a copy";
   }
@@ -84,6 +95,7 @@ namespace paxosstore {
 INSTANTIATE_TEST_SUITE_P(SlowNodes, PlantedBugCases,
                          testing::ValuesIn<PlantedBugCase>({
                              {"kLargeSentUnread", "SlowNodes.GetALargeValueOnce"},
+                             {"kLargeSentUnwritten", "SlowNodes.GetTimeToWriteWhatTheyHaveRead"},
                              {"kBackoffIgnoresSize", "SlowNodes.GiveTheWinnerTimeToWrite"},
                          }),
                          PlantedBugCases::NameOf);
