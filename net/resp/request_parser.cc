@@ -4,6 +4,7 @@
 #include <limits>
 #include <utility>
 
+#include "absl/strings/ascii.h"
 #include "core/model/number.h"
 #include "net/resp/inline_request.h"
 
@@ -21,6 +22,27 @@ std::string ExpectedDollar(char got) {
   std::string text = "expected '$', got '";
   text += got == '\n' ? ' ' : got;
   return text + "'";
+}
+
+// The number on a line such as "$100". Nothing if it is none. Nearly all are short, and are read in
+// one pass: an overloaded node spends its time here on commands that it refuses.
+ParseStatus TakeNumberLine(std::string_view& bytes, std::optional<int64_t>& number) {
+  constexpr size_t kDigitsMax = 6;
+  if (bytes.size() > kDigitsMax + 2 && bytes[1] != '0') {
+    int64_t value = 0;
+    size_t end = 1;
+    for (; end <= kDigitsMax && absl::ascii_isdigit(static_cast<uint8_t>(bytes[end])); ++end)
+      value = value * 10 + (bytes[end] - '0');
+    if (end > 1 && bytes[end] == '\r') {
+      bytes.remove_prefix(end + 2);
+      number = value;
+      return ParseStatus::kDone;
+    }
+  }
+  std::string_view line;
+  const ParseStatus status = TakeLine(bytes, line);
+  if (!line.empty()) number = model::ParseInt64(line.substr(1));
+  return status;
 }
 
 }  // namespace
@@ -65,11 +87,10 @@ ParseStatus RequestParser::TakeInline(std::string_view& bytes) {
 }
 
 ParseStatus RequestParser::TakeCount(std::string_view& bytes) {
-  std::string_view line;
-  ParseStatus status = TakeLine(bytes, line);
+  std::optional<int64_t> count;
+  ParseStatus status = TakeNumberLine(bytes, count);
   if (status == ParseStatus::kError) return Fail("too big mbulk count string");
   if (status != ParseStatus::kDone) return status;
-  std::optional<int64_t> count = model::ParseInt64(line.substr(1));
   if (!count.has_value() || *count > kArgsMax) return Fail("invalid multibulk length");
   args_missing_ = static_cast<uint64_t>(std::max<int64_t>(*count, 0));
   args_.reserve(std::min(args_missing_, kArgsReservedMax));
@@ -86,13 +107,12 @@ ParseStatus RequestParser::TakeArgument(std::string_view& bytes) {
 }
 
 ParseStatus RequestParser::TakeBulkHeader(std::string_view& bytes) {
-  std::string_view line;
+  std::optional<int64_t> length;
   char first = bytes[0];
-  ParseStatus status = TakeLine(bytes, line);
+  ParseStatus status = TakeNumberLine(bytes, length);
   if (status == ParseStatus::kError) return Fail("too big bulk count string");
   if (status != ParseStatus::kDone) return status;
   if (first != '$') return Fail(ExpectedDollar(first));
-  std::optional<int64_t> length = model::ParseInt64(line.substr(1));
   if (!length.has_value() || *length < 0 ||
       static_cast<uint64_t>(*length) > limits_.bulk_bytes_max) {
     return Fail("invalid bulk length");

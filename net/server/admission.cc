@@ -25,16 +25,18 @@ bool Admission::IsUsedUp(const Share& share) const {
          (share.in_flight >= kTurn && share.in_flight * sharers >= options_->in_flight_max);
 }
 
-// By the first one alone, the line would grow to several times `wait_max` before that shows. So its
-// way to the front tells how fast the line moves, if that was long enough to tell anything.
+// The wait of the first one comes too late as a measure: the line would grow to several times
+// `wait_max`, and then run empty. So its way to the front tells how fast the line moves, if that
+// was long enough to tell anything.
 bool Admission::IsOverdue(Instant now) const {
   constexpr int64_t kTurnsToJudge = 32;
   if (line_.empty()) return false;
   const Waiting& first = line_.front();
   const Duration waited = now - first.since;
-  if (waited > options_->wait_max) return true;
-  if (waited < options_->wait_max / 2 || first.ahead < kTurnsToJudge) return false;
-  return waited / first.ahead * std::ssize(line_) > options_->wait_max;
+  if (waited < options_->wait_max / 2) return false;
+  if (first.ahead < kTurnsToJudge) return waited > options_->wait_max;
+  const bool may_hang = waited > options_->wait_max * 2;
+  return may_hang || waited / first.ahead * std::ssize(line_) > options_->wait_max;
 }
 
 void Admission::Join(Instant now, Work turn) {

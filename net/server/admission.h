@@ -51,7 +51,7 @@ class Admission {
 
   // A connection may take a turn without waiting.
   bool IsOpen() const { return line_.empty() && !IsFull(); }
-  // The first one in the line has waited longer than `wait_max`, or a newcomer would.
+  // A newcomer would wait longer than `wait_max`.
   bool IsOverdue(Instant now) const;
   // `turn` runs later, on the executor. REQUIRES: !IsOpen().
   void Join(Instant now, Work turn);

@@ -173,7 +173,7 @@ void Connection::Pump() {
       break;
     }
     Admit();
-    if (core_->clock->Now() - began < kPumpMax) continue;
+    if (turned_away_ || core_->clock->Now() - began < kPumpMax) continue;
     SchedulePump();
     break;
   }
@@ -238,9 +238,9 @@ void Connection::Run(std::vector<std::string>& argv) {
 void Connection::TurnAway() {
   ++core_->counters.commands_refused;
   if (silent_ || replies_.size() > 0) return Fill(Reserve(), OverloadedError());
-  static const Reply& error = *new Reply(OverloadedError());
+  static const std::string& line = *new std::string("-" + OverloadedError().text + "\r\n");
   ++core_->counters.errors;
-  AppendReply(error, RespVersion::kResp2, out_);
+  out_ += line;
   ScheduleFlush();
 }
 

@@ -168,13 +168,19 @@ TEST(AdmissionTest, ALineIsOverdueAsSoonAsItsPaceShowsThat) {
   const Instant later = Instant() + Milliseconds(60);
   join(150);
   EXPECT_FALSE(admission.IsOverdue(later)) << "it may be a pause of the disk";
-  for (int turns = 0; turns < 60; ++turns) {
-    admission.End(share);
-    ASSERT_TRUE(RunUntil(loop, [&] { return share.in_flight == 1; }));
-  }
+  const auto serve = [&](int turns) {
+    for (int i = 0; i < turns; ++i) {
+      admission.End(share);
+      ASSERT_TRUE(RunUntil(loop, [&] { return share.in_flight == 1; }));
+    }
+  };
+  serve(60);
   EXPECT_FALSE(admission.IsOverdue(later)) << "90 wait, a millisecond each";
   join(20);
   EXPECT_TRUE(admission.IsOverdue(later));
+  serve(80);
+  EXPECT_FALSE(admission.IsOverdue(Instant() + Milliseconds(140))) << "it would run empty";
+  EXPECT_TRUE(admission.IsOverdue(Instant() + Milliseconds(201))) << "it stands still";
 }
 
 // Has one timer, which the test lets run.

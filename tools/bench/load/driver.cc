@@ -167,10 +167,15 @@ bool Driver::NextDue(Nanos now, Nanos& start) {
 }
 
 void Driver::Serve(Source source, absl::FunctionRef<bool(Nanos now)> done) {
-  for (;;) {
+  for (Nanos dial_at = 0;;) {
     const Nanos now = Now();
     if (done(now)) return;
-    DialAll(now);
+    // A look at thousands of clients in every turn would take the processor's cache from the
+    // server.
+    if (now >= dial_at) {
+      DialAll(now);
+      dial_at = now + kPatience;
+    }
     Feed(source, now);
     Poll(source);
   }
