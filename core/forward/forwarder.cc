@@ -217,6 +217,7 @@ void Forwarder::OnTimer(uint64_t number) {
                                               [this, number] { OnTimer(number); });
       return;
     }
+    patience_.NoteLate(passed.asked);
     passed.left_out->OnSilence(passed.asked, passed.asked_at, now);
     probes_.Probe(passed.asked, passed.query.request.object, usual);
   }

@@ -15,8 +15,6 @@
 
 namespace paxosstore {
 
-// The low bits of a round.
-inline constexpr uint64_t kAttemptsMax = 256;
 // Of the waits, with each time that all replicas were asked.
 inline constexpr size_t kDoublingsMax = 5;
 

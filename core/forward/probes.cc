@@ -45,8 +45,9 @@ void Probes::Hear(NodeId from, const Message& message) {
   replica.owes_since.reset();
   if (!answers || replica.timed != Instant{static_cast<int64_t>(reply->piece->answer)}) return;
   const Duration took = now - *std::exchange(replica.timed, std::nullopt);
-  // One pause says nothing about the next probe. The half on top is for links that hardly vary.
-  patience_.Note(from, std::min(took, std::exchange(replica.took, took)) * 3 / 2);
+  // One pause says nothing about the next probe. The margin is for links that hardly vary.
+  const Duration usual = std::min(took, std::exchange(replica.took, took));
+  patience_.Note(from, usual + std::min(usual, kPatienceLeast) / 2);
 }
 
 bool Probes::IsSilent(NodeId node) const {

@@ -169,6 +169,8 @@ struct RejoinReply {
   bool may_be_new = false;
 };
 
+// The low bits of a ForwardQuery's round count the attempts of its request.
+inline constexpr uint64_t kAttemptsMax = 256;
 // "A client asks me for this, and you hold the object." See core/forward/forwarder.h.
 struct ForwardQuery {
   uint64_t round = 0;  // the asker's own number, echoed

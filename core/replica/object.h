@@ -103,9 +103,9 @@ struct Object : ListHook<RecencyTag>,
   const std::string name;
   ObjectProtocol protocol;
   StoreHandle in_store;
-  TimerId timer;        // its alarm
-  Instant proposed_at;  // of the last unanimous attempt
-  Instant written_by;   // when the others should have written the large value that was sent last
+  TimerId timer;                      // its alarm
+  Instant proposed_at, two_voted_at;  // of the last unanimous attempt
+  Instant written_by;  // when the others should have written the large value that was sent last
   Rare<std::array<SentValues, kReplicasMax>> sent;  // by replica
 
   absl::InlinedVector<OpPtr, 1> queue;  // in the order of arrival

@@ -141,8 +141,10 @@ void Objects::Propose(Object& object, ValuePtr value) {
 }
 
 // It would have gone to the preferred replica, if that one were well.
-void Objects::OnPassedOn(std::string_view name) {
-  const NodeId preferred = members_->Preferred(name);
+void Objects::OnPassedOn(const ForwardQuery& query) {
+  if (query.round % kAttemptsMax > 0 && !PLANTED_BUG(kReadAwaitsDeadTwice)) members_->Suspect();
+  if (!MayWrite(query.request)) return;
+  const NodeId preferred = members_->Preferred(query.request.object);
   if (preferred != core_->seam.self && !PLANTED_BUG(kDeadAwaitedTwice))
     unanimity_.OnPassedBy(preferred);
 }
@@ -170,7 +172,7 @@ void Objects::OnChosen(Object& object) {
                                    *object.log().chosen_value());
   }
   Unlink<SettleTag>(object);
-  unanimity_.OnChosen(object.log());
+  unanimity_.OnChosen(object.log(), std::exchange(object.two_voted_at, {}));
   object.recovered = false;
   object.last_writer = object.log().chosen_value()->id.proposer;
   object.chosen_at = core_->Now();
@@ -308,6 +310,7 @@ void Objects::Do(Object& object, const ProtocolStep::Ask& ask) {
 }
 
 void Objects::Do(Object& object, const ProtocolStep::SetAlarm& set) {
+  if (set.alarm == Alarm::kThirdVote) object.two_voted_at = core_->Now();
   if (set.alarm == Alarm::kRetry) {
     ++core_->stats.preempted;
     AskHowFar(object);
@@ -398,7 +401,7 @@ Duration Objects::TimeFor(const Object& object, const ProtocolStep::SetAlarm& se
     case Wait::Kind::kAnswer:
       return BUGGIFY(kResendAtOnce) ? Microseconds(50) : set.wait.mean;
     case Wait::Kind::kThirdVote:
-      return Unanimity::Patience(core_->Now() - object.proposed_at);
+      return unanimity_.Patience(core_->Now() - object.proposed_at);
     case Wait::Kind::kBackoff:
       break;
   }

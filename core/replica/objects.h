@@ -41,8 +41,8 @@ class Objects {
   void Do(Object& object, ProtocolStep& step);
   // By the shortest path. REQUIRES: ObjectProtocol::MayPropose.
   void Propose(Object& object, ValuePtr value);
-  // Another node has passed on a write to this one.
-  void OnPassedOn(std::string_view name);
+  // Another node has passed on a request to this one.
+  void OnPassedOn(const ForwardQuery& query);
   // Starts a read for the requests in `object.reading`. Without requests it only finishes a pending
   // entry.
   void StartRead(Object& object);

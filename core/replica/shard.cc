@@ -90,7 +90,7 @@ Shard::Impl::Impl(Context context, const ShardOptions& options)
                        [this](NodeId from, const Frame& frame) { ReceiveFrame(from, frame); },
                        [this] { return recovery.MakesDo(); }}),
       heartbeats_(&core, &members),
-      rejoining_(&core, &members, &objects, &heartbeats_),
+      rejoining_(&core, &members, &objects, &heartbeats_, [this] { inventory_.Continue(); }),
       inventory_(&core, &members, &objects, &recovery),
       damaged_(&core, &members, &objects),
       anti_entropy_(&core, &members, &objects, &elements, &recovery, &inventory_, &damaged_),
@@ -288,7 +288,7 @@ void Shard::Impl::Receive(NodeId from, const ForwardQuery& query) {
   if (members.CountVoters(*group) < group->Majority()) {
     return refuse("the nodes that hold it do not reach a majority of each other");
   }
-  if (MayWrite(query.request)) objects.OnPassedOn(query.request.object);
+  objects.OnPassedOn(query);
   if (!query.newer_than.has_value()) return requests.Submit(query.request, answer);
   requests.changes.Await(query.request.object, *query.newer_than,
                          [this, request = query.request, answer] {

@@ -297,6 +297,11 @@ constexpr BugBudget kBudgets[] = {
     {BugNamed("kDeadAwaitedTwice"), "", 0, "sim_members_test"},
     {BugNamed("kLargeSentUnwritten"), "", 0, "sim_members_test"},
     {BugNamed("kUnaskedAwaited"), "", 0, "sim_members_test"},
+    {BugNamed("kReadAwaitsDeadTwice"), "", 0, "sim_members_test"},
+    {BugNamed("kThirdVoteGetsRoundTrip"), "", 0, "sim_members_test"},
+    {BugNamed("kRushStaysUsual"), "", 0, "core_replica_group_test"},
+    {BugNamed("kSlowedStepsStayLarge"), "", 0, "core_replica_group_test"},
+    {BugNamed("kInventoryOvertaken"), "", 0, "core_replica_group_test"},
 };
 
 }  // namespace

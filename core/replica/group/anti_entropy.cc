@@ -29,6 +29,13 @@ constexpr Duration kForQueue = Milliseconds(1);
 // For each object that a comparison may take in, so many of other groups are passed over.
 constexpr size_t kPassedOverMax = 16;
 
+// Rests between steps make fewer clients wait. Only smaller steps make them wait less.
+size_t ObjectsOfHurriedStep(ShardCore& core) {
+  const size_t most = size_t{core.options.anti_entropy_objects} * 2;
+  if (PLANTED_BUG(kSlowedStepsStayLarge)) return most;
+  return std::max(most / core.repair.Slowdown(core.Now()), std::min(most, kReadAtOnce));
+}
+
 }  // namespace
 
 void AntiEntropy::Start() {
@@ -50,7 +57,8 @@ void AntiEntropy::NextStep() {
   round_.has_gaps |= std::exchange(step_.awaited, 0) > 0;
   if (!core_->failed && cursor_.empty()) BeginRound();
   if (core_->failed) return;
-  const size_t usual = size_t{core_->options.anti_entropy_objects} * (step_.hurried ? 2 : 1);
+  const size_t usual =
+      step_.hurried ? ObjectsOfHurriedStep(*core_) : core_->options.anti_entropy_objects;
   VersionDigest digest;
   digest.round = step_.number = core_->NextRound();
   digest.after = digest.upto = cursor_;
@@ -222,8 +230,8 @@ void AntiEntropy::Receive(NodeId from, const VersionDigest& digest) {
 // Reads more of what this replica has in the range of the digest, some at a time, and then answers.
 void AntiEntropy::Compare(NodeId from, VersionDigest digest, Page page) {
   const Instant begun = core_->Now();
-  // Twice what we would send ourselves is no digest of this range.
-  const size_t limit = size_t{core_->options.anti_entropy_objects} * 2;
+  // The other one may lack any number of objects in this range.
+  const size_t limit = std::max(ObjectsOfHurriedStep(*core_), page.items.size() + 1);
   const bool last =
       ReadShared(from, digest.upto, std::min(limit - page.items.size(), kReadAtOnce), page);
   const bool enough = page.items.size() >= limit || page.seen >= limit * kPassedOverMax;
@@ -323,6 +331,8 @@ void AntiEntropy::Receive(const VersionDigestReply& reply) {
   step_.differing += reply.differ;
   if (step_.awaited > 0 && --step_.awaited > 0) return;
   const uint32_t found = std::exchange(step_.differing, 0) + Settle();
+  // The inventory keeps to the rate that the operator has set.
+  if (inventory_->FetchesAll() && !PLANTED_BUG(kInventoryOvertaken)) return;
   const bool much = !round_.found_little || found >= kMuch || (found > 0 && BUGGIFY(kHurryForOne));
   // New keys may come faster than the usual steps take them in. The round would never end.
   const bool overdue =

@@ -33,7 +33,7 @@ void Heartbeats::Send(NodeId node) {
   beat.known = members_->generations.Of(node);
   beat.known_upto = members_->generations.LogOf(node);
   beat.hears = members_->Hears(node);
-  beat.votes = members_->Votes();
+  beat.votes = members_->generations.knows_all;
   beat.has_room = core_->seam.store->HasRoom();
   beat.shown = core_->seam.clock->WallNow();
   beat.first = !members_->HasMet(node);

@@ -95,6 +95,13 @@ void Inventory::Continue() {
   AskNext();
 }
 
+bool Inventory::FetchesAll() const {
+  return !members_->generations.knows_all &&
+         std::ranges::all_of(members_->groups.all(), [this](const Group* group) {
+           return members_->CountVoters(*group) >= WitnessesMin(*group);
+         });
+}
+
 bool Inventory::LacksWitnesses(const Group& group) const {
   const auto witnesses = std::ranges::count_if(
       group.Nodes(), [this](NodeId node) { return round_->done.contains(node); });

@@ -38,6 +38,8 @@ class Inventory {
 
   // Continues if no page is being processed.
   void Continue();
+  // This replica has lost its disk, and enough others are up to give it all objects back.
+  bool FetchesAll() const;
   // Names what this replica holds: for clients all of it, else what it shares with the asker.
   void Receive(NodeId from, const ListQuery& query);
   // False if this replica did not ask for the reply here.

@@ -149,6 +149,7 @@ Duration Members::AnswerTime(const Group& group) const {
     if (peers_.at(node).owes_answer && !PLANTED_BUG(kUnaskedAwaited))
       of_asked = std::max(of_asked, patience_.For(node));
   }
+  if (core_->TimeOfTurn() < suspects_until_) of_asked = kAnswerTimeLeast;
   return std::max({kAnswerTimeLeast, QueueTime(*this, group, core_->options),
                    of_asked > Duration() ? of_asked : of_all});
 }
@@ -179,15 +180,13 @@ uint32_t Members::CountPeers(const Group& group, bool (*counts)(const Peer&)) co
 
 // Who has lost its disk votes on next to nothing until others have told it which objects there are.
 // Who has lost an object votes on all the rest.
-bool Members::Votes() const { return generations.knows_all; }
-
 uint32_t Members::CountVoters(const Group& group) const {
-  return (Votes() ? 1 : 0) +
+  return (generations.knows_all ? 1 : 0) +
          CountPeers(group, [](const Peer& peer) { return peer.hears_us && peer.votes; });
 }
 
 bool Members::SurelyVotes(NodeId node) const {
-  if (node == core_->seam.self) return Votes();
+  if (node == core_->seam.self) return generations.knows_all;
   if (!groups.IsNeighbour(node))
     return peers_.contains(node) && core_->seam.network->Connected(node);
   const Peer& peer = peers_.at(node);

@@ -39,6 +39,9 @@ class Members {
   void ExpectAnswer(NodeId whom);
   void Hear(NodeId from);  // anything
   void HearAnswer(NodeId from) { peers_.at(from).unanswered_at.reset(); }
+  // Another node has waited in vain for some replica. Reads that begin now do not wait for it
+  // again.
+  void Suspect() { suspects_until_ = core_->TimeOfTurn() + kAnswerTimeLeast; }
   // Handles a heartbeat of `from`. True if its votes count.
   bool Hear(NodeId from, Generation generation, const Heartbeat& beat);
 
@@ -56,9 +59,7 @@ class Members {
   bool Hears(NodeId node) const;
   // Whether this replica has ever received a heartbeat from it.
   bool HasMet(NodeId node) const { return peers_.at(node).met; }
-  // Votes: whether this replica's votes count. CountVoters: how many replicas have votes that
-  // count, as far as this one knows.
-  bool Votes() const;
+  // How many replicas have votes that count, as far as this one knows.
   uint32_t CountVoters(const Group& group) const;
   // Its votes count, and that is no guess: it has said so just now. Of a node that shares
   // no group with this one, only the connection is known.
@@ -111,6 +112,7 @@ class Members {
   ShardCore* core_;
   boost::container::flat_map<NodeId, Peer> peers_;  // the other members
   Patience patience_{kAnswerTimeLeast, kAnswerTimeMost};
+  Instant suspects_until_;
   ClusterTime time_;
 };
 

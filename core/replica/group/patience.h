@@ -1,6 +1,6 @@
-// How long to wait for a node's answer before somebody else is asked: a little longer than its
-// answers usually take (RFC 6298, without the doubling: it is not the same node that is asked
-// again).
+// How long to wait for a node's answer before somebody else is asked: the 99th percentile of its
+// answers. That is estimated as their mean and some deviations (RFC 6298), which follow a change
+// within a few answers. How many deviations is learnt: so many that one answer in 100 is late.
 #ifndef PAXOSSTORE_CORE_REPLICA_GROUP_PATIENCE_H_
 #define PAXOSSTORE_CORE_REPLICA_GROUP_PATIENCE_H_
 
@@ -22,20 +22,34 @@ class Patience {
       usual = {took, took / 2};
       return;
     }
+    usual.Count(/*late=*/took > For(node));
     const Duration off = took > usual.mean ? took - usual.mean : usual.mean - took;
     usual.deviation = (usual.deviation * 3 + off) / 4;
     usual.mean = (usual.mean * 7 + took) / 8;
   }
 
+  // The patience is over, and nobody will time this answer.
+  void NoteLate(NodeId node) {
+    if (const auto found = usual_.find(node); found != usual_.end())
+      found->second.Count(/*late=*/true);
+  }
+
   Duration For(NodeId node) const {
     const auto found = usual_.find(node);
     if (found == usual_.end()) return most_;
-    return std::clamp(found->second.mean + found->second.deviation * 4, least_, most_);
+    const Usual& usual = found->second;
+    return std::clamp(usual.mean + usual.deviation * usual.spread / kOneDeviation, least_, most_);
   }
 
  private:
+  static constexpr int64_t kInTimeForEachLate = 99, kOneDeviation = 400;
   struct Usual {
+    void Count(bool late) {
+      spread = std::clamp(spread + (late ? kInTimeForEachLate : -1), 2 * kOneDeviation,
+                          8 * kOneDeviation);
+    }
     Duration mean, deviation;
+    int64_t spread = 4 * kOneDeviation;
   };
   Duration least_, most_;
   std::map<NodeId, Usual> usual_;

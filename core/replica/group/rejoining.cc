@@ -104,6 +104,7 @@ void Rejoining::Finish() {
     heartbeats_->SendAll();  // from now on its vote counts
     if (core_->seam.observer != nullptr) core_->seam.observer->OnAnnounced();
     core_->events->LookAtAllAgain();
+    if (!core_->failed) on_rejoined_();
   });
 }
 

@@ -20,9 +20,11 @@
 #ifndef PAXOSSTORE_CORE_REPLICA_GROUP_REJOINING_H_
 #define PAXOSSTORE_CORE_REPLICA_GROUP_REJOINING_H_
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <set>
+#include <utility>
 #include <vector>
 
 #include "core/replica/group/heartbeats.h"
@@ -33,8 +35,14 @@ namespace paxosstore {
 
 class Rejoining {
  public:
-  Rejoining(ShardCore* core, Members* members, Objects* objects, Heartbeats* heartbeats)
-      : core_(core), members_(members), objects_(objects), heartbeats_(heartbeats) {}
+  Rejoining(
+      ShardCore* core, Members* members, Objects* objects, Heartbeats* heartbeats,
+      std::function<void()> on_rejoined = [] {})
+      : core_(core),
+        members_(members),
+        objects_(objects),
+        heartbeats_(heartbeats),
+        on_rejoined_(std::move(on_rejoined)) {}
 
   // This replica has forgotten something.
   void Begin();
@@ -75,7 +83,8 @@ class Rejoining {
   Members* members_;
   Objects* objects_;
   Heartbeats* heartbeats_;
-  std::unique_ptr<Attempt> attempt_;  // exists exactly while members_->rejoining
+  std::function<void()> on_rejoined_;  // the others know the new generation
+  std::unique_ptr<Attempt> attempt_;   // exists exactly while members_->rejoining
 };
 
 }  // namespace paxosstore

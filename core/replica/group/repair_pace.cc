@@ -9,8 +9,7 @@ namespace paxosstore {
 namespace {
 
 constexpr size_t kBucketsOfDoubling = 4;
-// Then all count half, so that what is usual follows the load.
-constexpr uint32_t kUsualMax = 20'000;
+constexpr size_t kPeriods = 3;
 // A shorter break between two pieces does not end a repair.
 constexpr Duration kBreakMax = Seconds(1);
 
@@ -25,24 +24,29 @@ size_t BucketOf(Duration time) {
 void RepairPace::NoteRequest(Instant now, Duration took) {
   const size_t bucket = std::min(BucketOf(took), kBuckets - 1);
   Judge(now);
-  if (now >= anybody_repairs_until_ || PLANTED_BUG(kUsualLearntInRepair)) Learn(bucket);
+  if (now >= anybody_repairs_until_ || PLANTED_BUG(kUsualLearntInRepair)) Learn(now, bucket);
   if (now >= anybody_repairs_until_) return;
   if (window_.requests++ == 0) window_.slow_from = FirstSlowBucket();
   if (bucket >= window_.slow_from.value_or(kBuckets)) ++window_.slow;
 }
 
-void RepairPace::Learn(size_t bucket) {
-  ++usual_[bucket];
-  if (++usual_requests_ < kUsualMax) return;
-  usual_requests_ = 0;
-  for (uint32_t& requests : usual_) usual_requests_ += requests = (requests + 1) / 2;
+void RepairPace::Learn(Instant now, size_t bucket) {
+  if (period_.requests++ == 0) period_.begun = now;
+  ++period_.by_time[bucket];
+  if (period_.requests < kUsualFrom || now - period_.begun < kPeriodLeast) return;
+  size_t p99 = kBuckets;
+  for (uint32_t slower = 0; slower * 100 <= period_.requests;) slower += period_.by_time[--p99];
+  if (p99s_.size() == kPeriods && !PLANTED_BUG(kRushStaysUsual)) p99s_.erase(p99s_.begin());
+  p99s_.push_back(p99);
+  period_ = {};
 }
 
+// The p99 swings around what the slowdown aims at, so it aims lower than twice the usual.
 std::optional<size_t> RepairPace::FirstSlowBucket() const {
-  if (usual_requests_ < kUsualFrom) return std::nullopt;
-  size_t p99 = kBuckets - 1;
-  for (uint32_t slower = usual_[p99]; slower * 100 <= usual_requests_;) slower += usual_[--p99];
-  return p99 + kBucketsOfDoubling;
+  if (p99s_.empty()) return std::nullopt;
+  std::vector<size_t> ascending = p99s_;
+  std::ranges::sort(ascending);
+  return ascending[ascending.size() / 2] + kBucketsOfDoubling - 1;
 }
 
 void RepairPace::Judge(Instant now) {
@@ -56,14 +60,18 @@ void RepairPace::Judge(Instant now) {
   window_ = {now, std::nullopt};
 }
 
-Duration RepairPace::TimeFor(Instant now, Duration least) {
+uint32_t RepairPace::Slowdown(Instant now) {
   Judge(now);
   uint32_t slowdown = slowdown_;
   for (const auto& [node, heard] : heard_) {
     if (now < heard.until && !PLANTED_BUG(kRepairHeedsOwnClients))
       slowdown = std::max(slowdown, heard.slowdown);
   }
-  const Duration time = least * int64_t{std::min(slowdown, slowdown_max_)};
+  return std::min(slowdown, slowdown_max_);
+}
+
+Duration RepairPace::TimeFor(Instant now, Duration least) {
+  const Duration time = least * int64_t{Slowdown(now)};
   // Otherwise the others would take the time until the next heartbeat for usual.
   if (now >= repairs_until_) has_news_ = true;
   repairs_until_ = std::max(repairs_until_, now + time + kBreakMax);

@@ -1,7 +1,8 @@
 // Slows repair down while clients suffer from it: their 99th percentile may double, and no more.
 //
-// While no member repairs, a replica learns how long its requests usually take. During a repair it
-// counts those that take twice the usual p99. If they are more than one in a hundred, it doubles
+// While no member repairs, a replica learns its usual p99: the median of the last three periods, so
+// that neither a past rush nor one stall counts. During a repair it counts the requests that take
+// nearly twice as long. If they are more than one in a hundred, it doubles
 // its slowdown; otherwise it lowers it by an eighth. The replica that repairs often has no clients
 // itself. So members tell each other in heartbeats, and the greatest slowdown counts.
 //
@@ -15,6 +16,7 @@
 #include <map>
 #include <optional>
 #include <utility>
+#include <vector>
 
 #include "core/base/ids.h"
 #include "core/replica/message.h"
@@ -24,8 +26,9 @@ namespace paxosstore {
 
 class RepairPace {
  public:
-  // With fewer requests nothing is known to be usual, and nothing is slowed down.
+  // A period has at least so many requests, and lasts so long. Before the first nothing is slowed.
   static constexpr uint32_t kUsualFrom = 500;
+  static constexpr Duration kPeriodLeast = Milliseconds(400);
   // That clients suffer can be told soon. That they do not, needs many requests or a long time.
   static constexpr Duration kJudgeEvery = Milliseconds(100), kJudgeAtLatest = Seconds(1);
   static constexpr uint32_t kCalmFrom = 400;
@@ -36,6 +39,8 @@ class RepairPace {
 
   // A request of a client has ended.
   void NoteRequest(Instant now, Duration took);
+  // The greatest that any member needs; 1: full speed.
+  uint32_t Slowdown(Instant now);
   // How long a piece of repair is to take, with the rest after it, if its settings allow `least`.
   Duration TimeFor(Instant now, Duration least);
 
@@ -52,15 +57,18 @@ class RepairPace {
     Instant until;
   };
 
-  void Learn(size_t bucket);
-  // The first bucket with twice the usual p99.
+  void Learn(Instant now, size_t bucket);
   std::optional<size_t> FirstSlowBucket() const;
   void Judge(Instant now);
 
   const uint32_t slowdown_max_;
   const Duration word_lasts_;
-  std::array<uint32_t, kBuckets> usual_{};  // requests by their time; older ones count less
-  uint32_t usual_requests_ = 0;
+  struct {
+    Instant begun;
+    uint32_t requests = 0;
+    std::array<uint32_t, kBuckets> by_time{};
+  } period_;
+  std::vector<size_t> p99s_;  // buckets, of the last periods
   struct {
     Instant begun;
     std::optional<size_t> slow_from;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 
 namespace paxosstore {
@@ -21,9 +22,23 @@ bool Unanimity::Suits(const ObjectLog& log, const Value& value) const {
          std::ranges::none_of(log.group().Nodes(), [this](NodeId node) { return IsPaused(node); });
 }
 
+Duration Unanimity::Patience(Duration took) const {
+  const bool knows_lag = lag_.has_value() && !PLANTED_BUG(kThirdVoteGetsRoundTrip);
+  return (knows_lag ? std::min(took, *lag_ * 2) : took) + Milliseconds(1);
+}
+
+// Votes come in batches, so the time has to pass too before a long lag is forgotten.
+void Unanimity::NoteLag(Duration lag) {
+  lag_ = std::max(lag, lag_.value_or(lag));
+  if (core_->TimeOfTurn() < lag_fades_at_) return;
+  lag_fades_at_ = core_->TimeOfTurn() + kPauseLeast;
+  lag_ = *lag_ - (*lag_ - lag) / 16;
+}
+
 void Unanimity::OnLate(const ObjectLog& log, Duration took) {
   SOMETIMES(kThirdVoteLate);
   ++core_->stats.late_votes;
+  NoteLag(took);
   const Group& group = log.group();
   for (ReplicaIndex i = 0; i < group.size; ++i) {
     const bool has_voted = log.pending().view(i).accepted == log.pending().actual().accepted;
@@ -44,10 +59,11 @@ void Unanimity::OnUnanswered(const ObjectLog& log) {
   unanswered_ |= log.attempting() && log.pending().actual().promised.IsUnanimous();
 }
 
-void Unanimity::OnChosen(const ObjectLog& log) {
+void Unanimity::OnChosen(const ObjectLog& log, Instant two_voted_at) {
   if (log.chosen_value()->id.proposer != core_->seam.self) return;
   unanswered_ = false;
-  if (late_.empty() || !log.chosen_ballot().IsUnanimous()) return;
+  if (!log.chosen_ballot().IsUnanimous()) return;
+  NoteLag(two_voted_at == Instant() ? Duration() : core_->Now() - two_voted_at);
   for (const NodeId node : log.group().Nodes()) {
     if (!IsPaused(node)) late_.erase(node);
   }

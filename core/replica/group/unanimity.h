@@ -4,6 +4,8 @@
 #ifndef PAXOSSTORE_CORE_REPLICA_GROUP_UNANIMITY_H_
 #define PAXOSSTORE_CORE_REPLICA_GROUP_UNANIMITY_H_
 
+#include <optional>
+
 #include "boost/container/flat_map.hpp"
 #include "core/paxoslog/object_log.h"
 #include "core/replica/group/members.h"
@@ -23,16 +25,18 @@ class Unanimity {
 
   // Whether the proposal of `value` should take this path.
   bool Suits(const ObjectLog& log, const Value& value) const;
-  // How long to wait for the third vote, if two `took` so long. An ordinary round takes longer.
-  static Duration Patience(Duration took) { return took + Milliseconds(1); }
+  // How long to wait for the third vote, if two `took` so long: twice as long as third votes have
+  // lagged lately, but not as long as an ordinary round.
+  Duration Patience(Duration took) const;
   // The third vote has not come, `took` after the proposal.
   void OnLate(const ObjectLog& log, Duration took);
   // Another node has found this replica silent or slow.
   void OnPassedBy(NodeId node);
   // An attempt has no majority and is sent again.
   void OnUnanswered(const ObjectLog& log);
-  // The newest entry has just been found chosen.
-  void OnChosen(const ObjectLog& log);
+  // The newest entry has just been found chosen. `two_voted_at`: zero if it did not wait for a
+  // third.
+  void OnChosen(const ObjectLog& log, Instant two_voted_at);
 
  private:
   struct Pause {
@@ -40,10 +44,13 @@ class Unanimity {
     Instant until;
   };
   bool IsPaused(NodeId node) const;
+  void NoteLag(Duration lag);
 
   ShardCore* core_;
   const Members* members_;
   boost::container::flat_map<NodeId, Pause> late_;  // whose last vote was late
+  std::optional<Duration> lag_;  // the longest of a third vote behind the second; it fades
+  Instant lag_fades_at_;
   // Until an own value is chosen again. A replica that is heard but does not hear would leave its
   // values pending everywhere, and the others would have to finish them.
   bool unanswered_ = false;

@@ -29,7 +29,7 @@ RunReport HarshRun() {
   scenario.world.link.reorder = {1, 5};
   scenario.world.link.reorder_delay_max = Milliseconds(5);
   scenario.faults.crashes.every = Milliseconds(100);
-  scenario.fault_time = Seconds(5);
+  scenario.fault_time = Seconds(15);  // few crashes tear a page
   scenario.grace = Seconds(1);
   scenario.calm_time = Milliseconds(300);
   return RunScenario(scenario, 1);

@@ -2,15 +2,16 @@
 #include <algorithm>
 #include <string>
 
-#include "core/replica/group/unanimity.h"
 #include "tests/core/replica/planted_bug_cases.h"
 #include "tests/sim/world/cluster.h"
 
 namespace paxosstore::sim {
 namespace {
 
-constexpr Duration kRoundTrip = Milliseconds(2);
+constexpr Duration kRoundTrip = Milliseconds(3);
 constexpr Duration kSync = Microseconds(200);  // at most
+// A wait is never shorter than a millisecond, and a prepare has syncs of its own.
+constexpr Duration kTwoRoundTrips = kRoundTrip * 2 + Milliseconds(1) + kSync * 4;
 
 // How much longer `line` takes at a node, just after another one has stopped. `writer`
 // sets the key before each request.
@@ -59,21 +60,20 @@ TEST(Failover, CostsAWriteNothingIfItNeedsOnlyAMajority) {
   EXPECT_LE(LongestDelay(5, "SET k w", /*of_dead=*/true), kSync * 3);
 }
 
-// It waits for the third vote, and then takes the two round trips of the ordinary path.
-TEST(Failover, CostsAUnanimousWriteAWaitAndTwoRoundTrips) {
-  EXPECT_LE(LongestDelay(3, "SET k w", /*of_dead=*/true),
-            Unanimity::Patience(kRoundTrip + kSync) + kRoundTrip * 2 + kSync * 3);
+// Those of the ordinary path.
+TEST(Failover, CostsAUnanimousWriteTwoRoundTrips) {
+  EXPECT_LE(LongestDelay(3, "SET k w", /*of_dead=*/true), kTwoRoundTrips);
 }
 
-// The second replica may ask the dead one too, and has never timed it.
-TEST(Failover, CostsAReadThatIsPassedOnTwoWaits) {
-  EXPECT_LE(LongestDelay(6, "GET k", /*of_dead=*/true),
-            kRoundTrip * 9 / 4 + Members::kAnswerTimeMost);
+// Those that the first replica would have needed.
+TEST(Failover, CostsAReadThatIsPassedOnTwoRoundTrips) {
+  EXPECT_LE(LongestDelay(6, "GET k", /*of_dead=*/true), kTwoRoundTrips);
 }
 
-// It waits for the answer to a probe, and needs a prepare at the second replica.
-TEST(Failover, CostsAWriteThatIsPassedOnThreeRoundTrips) {
-  EXPECT_LE(LongestDelay(6, "SET k w", /*of_dead=*/false), kRoundTrip * 3);
+// One for a probe, and one for a prepare at the second replica.
+TEST(Failover, CostsAWriteThatIsPassedOnTwoRoundTrips) {
+  for (const bool of_dead : {false, true})
+    EXPECT_LE(LongestDelay(6, "SET k w", of_dead), kTwoRoundTrips);
 }
 
 }  // namespace
@@ -85,8 +85,10 @@ INSTANTIATE_TEST_SUITE_P(
     Failover, PlantedBugCases,
     testing::ValuesIn<PlantedBugCase>({
         {"kUnaskedAwaited", "Failover.CostsAReadOneRoundTrip"},
-        {"kDeadTakenForBusy", "Failover.CostsAWriteThatIsPassedOnThreeRoundTrips"},
-        {"kDeadAwaitedTwice", "Failover.CostsAWriteThatIsPassedOnThreeRoundTrips"},
+        {"kDeadTakenForBusy", "Failover.CostsAWriteThatIsPassedOnTwoRoundTrips"},
+        {"kDeadAwaitedTwice", "Failover.CostsAWriteThatIsPassedOnTwoRoundTrips"},
+        {"kReadAwaitsDeadTwice", "Failover.CostsAReadThatIsPassedOnTwoRoundTrips"},
+        {"kThirdVoteGetsRoundTrip", "Failover.CostsAUnanimousWriteTwoRoundTrips"},
     }),
     PlantedBugCases::NameOf);
 

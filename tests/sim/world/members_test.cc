@@ -5,6 +5,7 @@
 
 #include "core/replica/membership/members_object.h"
 #include "sim/world/disk_verbs.h"
+#include "sim/world/network_verbs.h"
 #include "tests/core/replica/planted_bug_cases.h"
 #include "tests/sim/world/cluster.h"
 
@@ -241,6 +242,14 @@ TEST(Members, WhoHasLostItsLogHasNotTakenOverAnyMore) {
   SnapshotDisk(cluster, n2);
   RollBackDisk(cluster, n2);
   cluster.StartAgain(n2);
+  // It has told of its loss, and cannot get anything back.
+  ASSERT_TRUE(cluster.RunUntil(
+      [&] {
+        return cluster.host(n1, ShardId()).generations().Of(n2) != Generation() &&
+               cluster.host(n2, ShardId()).generations().announced;
+      },
+      Seconds(2)));
+  for (const NodeId other : {n3, n4}) SetLinkCut(cluster, n2, other, true);
   cluster.RunFor(Seconds(2));
   EXPECT_THAT(cluster.At(n1).membership().taken_over, ElementsAre(n1, n3, n4));
 }

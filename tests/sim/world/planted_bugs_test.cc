@@ -416,9 +416,10 @@ std::string NobodyIsBelievedAlone(uint64_t seed) {
   cluster.HealNetwork();
   SetLinkCut(cluster, n1, n2, true);
   cluster.Start(n3);
-  cluster.AwaitServing(n3);
-  // All put aside what n3 had said.
-  cluster.RunFor(Milliseconds(10) * static_cast<int64_t>(seed));
+  // All have put aside what n3 had said, and its inventory is about to begin.
+  ReplicaHost& host = cluster.HostOf(n3, "k");
+  EXPECT_TRUE(
+      cluster.RunUntil([&] { return host.holds() && host.generations().announced; }, Seconds(5)));
   SetLinkCut(cluster, n1, n3, true);
   cluster.RunFor(Seconds(3));
   EXPECT_NE(cluster.Ask(n2, "SET k second"), "OK");

@@ -116,6 +116,7 @@ TEST(Repair, EndsWhileAKeyIsWrittenWithoutABreak) {
 TEST(Repair, TakesInTheKeysThatAreMadeMeanwhile) {
   WorldOptions options = Cluster::Options(3, /*repair=*/true);
   options.shard.inventory_rate = 200;
+  options.shard.repair_slowdown_max = 1;  // without node 3 a new key takes twice as long
   options.shard.anti_entropy_objects = 1;
   options.shard.resident_objects_max = 20;
   Cluster cluster(options, 1);
@@ -144,7 +145,7 @@ TEST(Repair, TakesInTheKeysThatAreMadeMeanwhile) {
 TEST(Repair, VotesAgainWhileNewKeysComeFasterThanItChecks) {
   WorldOptions options = Cluster::Options(3, /*repair=*/true);
   options.shard.inventory_rate = 2000;
-  options.shard.anti_entropy_every = Milliseconds(50);  // its first step begins the inventory
+  options.shard.anti_entropy_every = Milliseconds(50);
   options.shard.anti_entropy_objects = 1;
   Cluster cluster(options, 1);
   int made = 100'000;

@@ -192,6 +192,31 @@ TEST(AntiEntropy, GivesClientsATurnWhereMuchDiffers) {
   EXPECT_EQ(reply->differ, 105u);
 }
 
+TEST(AntiEntropy, TakesSmallerStepsWhileClientsSuffer) {
+  ComparingReplica replica(LoneOptions{});
+  LearnMany(replica);
+  replica.core.repair.Hear(replica.core.Now(), n3, {.slowdown = 8});
+  replica.anti_entropy.Receive(n2, VersionDigest());
+  replica.Run(Milliseconds(1));
+  const VersionDigestReply reply = replica.network.Take<VersionDigestReply>().at(0).second;
+  EXPECT_EQ(reply.differ, 64u);
+  EXPECT_EQ(reply.upto, "1063") << "the next step goes on from here";
+}
+
+TEST(AntiEntropy, LeavesALostDiskToTheInventoryUnlessThatLacksAWitness) {
+  ComparingReplica replica;
+  replica.members.generations.knows_all = false;
+  replica.HearHealthyOthers();
+  replica.anti_entropy.Start();
+  replica.Step();
+  EXPECT_EQ(replica.AnswerStep(100), "none");
+  replica.Step();
+  Heartbeat lost = Healthy(replica.clock.WallNow());
+  lost.votes = false;
+  replica.members.Hear(n3, Generation(), lost);
+  EXPECT_NE(replica.AnswerStep(100), "none");
+}
+
 TEST(AntiEntropy, GivesClientsATurnWhileItReads) {
   ComparingReplica replica(LoneOptions{});
   LearnMany(replica);

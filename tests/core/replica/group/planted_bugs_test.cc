@@ -28,6 +28,9 @@ INSTANTIATE_TEST_SUITE_P(
         {"kRepairSlowForNobody", "RepairPace.WithoutClientsNothingWaits"},
         {"kThirdVoteAwaited", "UnanimityTest.ALateThirdVoteLeadsToAPrepare"},
         {"kAntiEntropyFloods", "AntiEntropy.GivesNoValuesToAFullConnection"},
+        {"kRushStaysUsual", "RepairPace.NeitherAPastRushNorOneStallIsUsual"},
+        {"kSlowedStepsStayLarge", "AntiEntropy.TakesSmallerStepsWhileClientsSuffer"},
+        {"kInventoryOvertaken", "AntiEntropy.LeavesALostDiskToTheInventoryUnlessThatLacksAWitness"},
     }),
     PlantedBugCases::NameOf);
 

@@ -41,7 +41,7 @@ TEST(Rejoining, ALostDiskVotesAgainOnceAllOthersKnowOfIt) {
   RejoiningReplica replica(kLostDisk);
   RejoinQuery query = replica.BeginAndAsk();
   EXPECT_EQ(query.generation, Generation()) << "nothing to announce before it is known which";
-  EXPECT_FALSE(replica.members.Votes());
+  EXPECT_FALSE(replica.members.generations.knows_all);
   replica.Answer(n2, query, 0);
   replica.Answer(n3, query, 4);  // it has been lost before
 

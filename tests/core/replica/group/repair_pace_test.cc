@@ -73,6 +73,16 @@ TEST(RepairPace, WhatIsUsualFollowsTheLoad) {
   EXPECT_EQ(clients.Slowdown(), 1);
 }
 
+TEST(RepairPace, NeitherAPastRushNorOneStallIsUsual) {
+  Clients clients;
+  clients.Ask(Seconds(60), 1000, kUsual * 20);
+  clients.Ask(Seconds(2));
+  clients.Ask(Milliseconds(500), 100, kUsual * 100);
+  clients.repairs = true;
+  clients.Ask(Seconds(1), 1000);
+  EXPECT_EQ(clients.Slowdown(), 16);
+}
+
 TEST(RepairPace, WithoutClientsNothingWaits) {
   Clients clients;
   clients.repairs = true;
