@@ -71,6 +71,7 @@ NodeProcess::NodeProcess(const std::vector<std::string>& arguments) {
   for (const std::string& argument : arguments) argv.push_back(const_cast<char*>(argument.c_str()));
   argv.push_back(nullptr);
   pid_ = fork();
+  if (pid_ < 0) exit_code_ = 127;  // so that no signal goes to -1, which means everybody
   if (pid_ == 0) {
     dup2(ends[1], STDERR_FILENO);
     dup2(ends[1], STDOUT_FILENO);

@@ -41,6 +41,17 @@ phases {{ faults: "4s" grace: "2s" calm: "2s" }}
 """
 
 
+def two_disks_lost(seconds_apart):
+    return REQUESTS + WORKLOAD + f"""
+repair: true
+storage_damage: true
+event {{ at: "1s" wipe_disk: 1 }}
+event {{ at: "{1 + seconds_apart}s" wipe_disk: 2 }}
+event {{ at: "2s" start: 1 }}
+phases {{ faults: "{3 + seconds_apart}s" grace: "1s" calm: "1s" }}
+"""
+
+
 class RealRun(unittest.TestCase):
     def setUp(self):
         folder = tempfile.TemporaryDirectory(prefix="real-run-")
@@ -79,6 +90,18 @@ class RealRun(unittest.TestCase):
         self.assertEqual(code, 1, said)
         self.assertIn("FAILED: ", said)
         self.assertTrue(os.path.exists(os.path.join(kept, "node-3", "node.log")), said)
+
+    def test_nodes_that_lost_their_disks_in_turn_are_compared(self):
+        code, said = self.run_real(two_disks_lost(seconds_apart=15 * SLOWNESS))
+        self.assertEqual(code, 0, said)
+        self.assertRegex(said, r"wipe disk +2 ")
+        self.assertRegex(said, r"; [1-9]\d* reads of all keys")
+
+    def test_disks_lost_at_once_excuse_silence_and_that_is_said(self):
+        code, said = self.run_real(two_disks_lost(seconds_apart=0))
+        self.assertEqual(code, 0, said)
+        self.assertNotIn("every node answered", said)
+        self.assertRegex(said, "excused +progress after healing: too many disks")
 
     @unittest.skipIf(shutil.which("etcd") is None, "etcd is not installed (tools/setup --bench)")
     def test_etcd_survives_the_same_faults(self):

@@ -64,6 +64,7 @@ TEST(WorkerPool, WorkersEndWithTheirParent) {
   int pipe[2];
   ASSERT_EQ(::pipe(pipe), 0);
   const pid_t parent = ::fork();
+  ASSERT_GE(parent, 0);
   if (parent == 0) {
     RunTasks(2, 2, [&](uint64_t) -> std::string {
       (void)!::write(pipe[1], "w", 1);

@@ -36,23 +36,25 @@ std::optional<model::Reply> FinalReads::Read(size_t node, uint32_t object,
   return std::nullopt;
 }
 
-std::optional<std::string> FinalReads::Compare(uint32_t object, const model::Command& command,
-                                               Instant deadline) {
+std::optional<FinalReads::Difference> FinalReads::Compare(uint32_t object,
+                                                          const model::Command& command,
+                                                          Instant deadline) {
   std::optional<model::Reply> first;
   for (size_t node = 0; node < connections_.size(); ++node) {
     std::optional<model::Reply> reply = Read(node, object, command, deadline);
     const std::string who = "node " + std::to_string(node + 1);
-    if (!reply.has_value()) return who + " does not answer: " + Text(command);
+    if (!reply.has_value()) return Difference{who + " does not answer: " + Text(command), true};
     if (!first.has_value()) first = reply;
     if (*reply == *first) continue;
-    return Text(command) + ": node 1 says " + ToString(*first) + ", " + who + " says " +
-           ToString(*reply);
+    return Difference{Text(command) + ": node 1 says " + ToString(*first) + ", " + who + " says " +
+                      ToString(*reply)};
   }
   return std::nullopt;
 }
 
-std::optional<std::string> FinalReads::FindDifference(uint32_t object, Instant deadline) {
-  std::optional<std::string> difference;
+std::optional<FinalReads::Difference> FinalReads::FindDifference(uint32_t object,
+                                                                 Instant deadline) {
+  std::optional<Difference> difference;
   for (const model::Command& command : commands_->MakeRead(object)) {
     do {
       difference = Compare(object, command, deadline);

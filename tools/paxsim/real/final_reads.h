@@ -16,22 +16,27 @@ namespace paxosstore::paxsim::real {
 
 class FinalReads {
  public:
+  struct Difference {
+    std::string text;      // for people
+    bool silence = false;  // a node gave no answer, rather than another one
+  };
+
   // The reads are operations of the history too, so the checker judges them with all others. The
   // pointers must outlive this.
   FinalReads(const std::vector<Address>& nodes, const sim::CommandMaker* commands,
              SharedHistory* history);
 
   // The keys of one object. A write of unknown outcome may still take effect, so different answers
-  // count only if they stay different until `deadline`. Returns the difference, for people.
-  std::optional<std::string> FindDifference(uint32_t object, Instant deadline);
+  // count only if they stay different until `deadline`.
+  std::optional<Difference> FindDifference(uint32_t object, Instant deadline);
   uint64_t reads() const { return reads_; }
 
  private:
   // Nothing if the node does not answer until `deadline`.
   std::optional<model::Reply> Read(size_t node, uint32_t object, const model::Command& command,
                                    Instant deadline);
-  std::optional<std::string> Compare(uint32_t object, const model::Command& command,
-                                     Instant deadline);
+  std::optional<Difference> Compare(uint32_t object, const model::Command& command,
+                                    Instant deadline);
 
   std::vector<std::unique_ptr<Connection>> connections_;
   const sim::CommandMaker* const commands_;

@@ -6,7 +6,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <cerrno>
 #include <csignal>
+#include <cstdio>
 #include <cstring>
 #include <initializer_list>
 
@@ -46,8 +48,18 @@ std::vector<char*> Pointers(const std::vector<std::string>& words, char** more) 
 Process::Process(const ProgramStart& start) {
   const std::vector<char*> argv = Pointers(start.argv, nullptr);
   const std::vector<char*> environment = Pointers(start.environment, environ);
-  pid_ = ::fork();
+  int until_exec[2] = {-1, -1};
+  if (::pipe2(until_exec, O_CLOEXEC) == 0) pid_ = ::fork();
   if (pid_ == 0) Become(start, argv.data(), environment.data());
+  if (pid_ < 0) {
+    // It counts as ended: a signal to -1 would go to every process of this user.
+    status_ = W_EXITCODE(kCannotStart, 0);
+    std::fprintf(stderr, "%s: cannot start: %s\n", argv[0], std::strerror(errno));
+  }
+  ::close(until_exec[1]);
+  char none = 0;
+  TEMP_FAILURE_RETRY(::read(until_exec[0], &none, 1));
+  ::close(until_exec[0]);
 }
 
 Process::~Process() { Kill(); }

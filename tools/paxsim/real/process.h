@@ -20,6 +20,7 @@ struct ProgramStart {
 
 class Process {
  public:
+  // Returns when the process is no copy of paxsim any more, so that what is measured is its own.
   // REQUIRES: this thread lives as long as the process, which dies with it.
   explicit Process(const ProgramStart& start);
   // Kills it.
@@ -35,7 +36,7 @@ class Process {
   pid_t pid() const { return pid_; }
 
  private:
-  pid_t pid_;
+  pid_t pid_ = -1;
   std::optional<int> status_;  // as of waitpid; nothing while it runs
 };
 

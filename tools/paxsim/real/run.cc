@@ -44,6 +44,7 @@ class Run {
   void PassUntil(Instant end, const char* what);
   void WaitForChanges();
   void WaitUntilAllServe();
+  void JudgeSilence(const std::string& oracle, const std::string& what);
   std::vector<Address> Members() const {
     return room_->Addresses(room_->injector().changes().members());
   }
@@ -88,6 +89,15 @@ void Run::WaitForChanges() {
   judge_.Fail(sim::Operator::kName, "paxosctl says:\n" + LastLines(changes.log(), kLogLinesShown));
 }
 
+void Run::JudgeSilence(const std::string& oracle, const std::string& what) {
+  if (MajorityUndamaged(room_->injector().done(), scenario_)) {
+    judge_.Fail(oracle, what);
+  } else {
+    report_.run.excused =
+        sim::Failure{oracle, "too many disks were damaged; " + what, {load_.now()}};
+  }
+}
+
 void Run::WaitUntilAllServe() {
   const Instant healed = load_.now();
   std::optional<NodeId> silent = room_->FindSilent();
@@ -95,25 +105,33 @@ void Run::WaitUntilAllServe() {
     PassUntil(load_.now() + Milliseconds(50), "nodes come back");
     silent = room_->FindSilent();
   }
-  report_.serves_again = load_.now() - healed;
-  if (!silent.has_value() || !MajorityUndamaged(room_->injector().done(), scenario_)) return;
-  judge_.Fail("progress after healing",
-              "node " + ToString(*silent) + ": " +
-                  WhyNotServing(room_->cluster().plan(*silent).address) +
-                  "; the end of its log:\n" +
-                  LastLines(room_->cluster().plan(*silent).log, kLogLinesShown));
+  if (!silent.has_value()) {
+    report_.serves_again = load_.now() - healed;
+    return;
+  }
+  JudgeSilence("progress after healing",
+               "node " + ToString(*silent) + ": " +
+                   WhyNotServing(room_->cluster().plan(*silent).address) +
+                   "; the end of its log:\n" +
+                   LastLines(room_->cluster().plan(*silent).log, kLogLinesShown));
 }
 
 void Run::ReadBack() {
-  if (judge_.failed() || !MajorityUndamaged(room_->injector().done(), scenario_)) return;
+  if (judge_.failed() || !report_.serves_again.has_value()) return;
   FinalReads reads(Members(), &load_.commands(), &load_.history());
   const Instant deadline = load_.now() + std::max(scenario_.convergence_max, kServeMax);
   for (uint32_t object = 0; object < load_.history().whole().objects(); ++object) {
     if (load_.history().whole().of(object).empty() || Interrupted()) continue;
     progress_.Show("reading everything back from each node", load_.now());
     room_->Step(load_.now());
-    const std::optional<std::string> difference = reads.FindDifference(object, deadline);
-    if (difference.has_value()) judge_.Fail(sim::kConvergenceName, *difference);
+    const std::optional<FinalReads::Difference> difference = reads.FindDifference(object, deadline);
+    if (!difference.has_value()) continue;
+    if (difference->silence) {
+      JudgeSilence(sim::kConvergenceName, difference->text);
+    } else {
+      judge_.Fail(sim::kConvergenceName, difference->text);
+    }
+    break;  // the deadline has passed
   }
   report_.reads_back = reads.reads();
 }
@@ -136,7 +154,7 @@ RealReport Run::Finish(uint64_t seed, uint64_t budget) {
   report_.undecided = CheckHistory(*run.history, budget, &judge_);
   run.failure = judge_.failure();
   if (run.failure.has_value() && MayFail(scenario_, run.failure->oracle)) {
-    std::swap(run.failure, run.excused);
+    run.excused = std::exchange(run.failure, std::nullopt);
   }
   const std::vector<Strike> strikes =
       StrikesOf(room_->injector().done(), run.nodes, Instant{} + scenario_.fault_time);

@@ -6,6 +6,7 @@
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_RUN_H_
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -33,7 +34,8 @@ struct RealReport {
   // As of a simulated run. What only a simulator knows is 0.
   sim::RunReport run;
   std::vector<std::string> undecided;  // keys on which the checker gave up
-  Duration serves_again;               // from the end of all faults until every node answered
+  // From the end of all faults until every node answered; nothing if one never did.
+  std::optional<Duration> serves_again;
   uint64_t reads_back = 0;
   std::vector<WaitRow> waits;
   std::vector<Vitals> vitals;  // by node

@@ -16,13 +16,19 @@ std::string Time(Duration duration) {
   return absl::StrFormat("%.0f ms", std::max(1.0, static_cast<double>(duration.ns) / 1e6));
 }
 
-std::string ClientLines(const RealReport& report) {
+std::string ClientLine(const RealReport& report) {
   const sim::ClientCounters& clients = report.run.clients;
   return absl::StrFormat(
-      "  clients   %d answered, %d unknown, %d not done; %d attempts, %d answered at a retry\n"
+      "  clients   %d answered, %d unknown, %d not done; %d attempts, %d answered at a retry\n",
+      clients.ok, clients.unknown, clients.not_done, clients.attempts, clients.retries_answered);
+}
+
+std::string EndLine(const RealReport& report) {
+  if (!report.serves_again.has_value())
+    return "  at last   a node did not answer; nothing was read back\n";
+  return absl::StrFormat(
       "  at last   every node answered %.1f s after the faults; %d reads of all keys\n",
-      clients.ok, clients.unknown, clients.not_done, clients.attempts, clients.retries_answered,
-      InSeconds(report.serves_again), report.reads_back);
+      InSeconds(*report.serves_again), report.reads_back);
 }
 
 std::string LinkLine(const sim::LinkCounters& links) {
@@ -67,7 +73,8 @@ std::string Summary(const RealReport& report, const std::string& replay) {
   std::string text =
       absl::StrFormat("scenario %s, seed %d: %d real node%s, %.2f s\n", run.scenario, run.seed,
                       run.nodes, run.nodes == 1 ? "" : "s", InSeconds(run.ended_at - Instant{}));
-  text += ClientLines(report) + LinkLine(run.network) + NodeLines(report) + WaitTable(report.waits);
+  text += ClientLine(report) + EndLine(report) + LinkLine(run.network) + NodeLines(report) +
+          WaitTable(report.waits);
   if (report.simulated.has_value()) text += SideBySide(*report.figures, *report.simulated);
   if (run.failure.has_value()) return text + reports::FailureText(*run.failure, run.seed, replay);
   if (run.excused.has_value()) {
