@@ -69,4 +69,4 @@ python_test(wrong_folders_test 180 $<TARGET_FILE:paxosstored> $<TARGET_FILE:paxo
 python_test(operations_test 300 $<TARGET_FILE:paxosstored> $<TARGET_FILE:paxosctl>)
 add_dependencies(tests_integration paxsim)
 python_test(stalled_disk_test 120 $<TARGET_FILE:paxosstored> $<TARGET_FILE:paxosctl>)
-python_test(real_run_test 600 $<TARGET_FILE:paxsim> $<TARGET_FILE:paxosstored>)
+python_test(real_run_test 300 $<TARGET_FILE:paxsim> $<TARGET_FILE:paxosstored>)
