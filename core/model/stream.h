@@ -45,6 +45,8 @@ class Stream {
   // Everything that the stream consists of, also its groups.
   Collection& items() { return items_; }
   const Collection& items() const { return items_; }
+  // The command has made too much. Its further changes are dropped.
+  bool gave_up() const { return keys_.elements().gave_up(); }
 
   // REQUIRES: `id` is greater than head().last.
   void Append(StreamId id, std::span<const std::string> fields);

@@ -157,21 +157,27 @@ void StreamGroup::AddToPending(std::string_view name, int64_t difference) {
   SetHead(head);
 }
 
-void StreamGroup::SetPending(StreamId id, const Delivery& delivery) {
-  const std::optional<Delivery> before = FindPending(id);
+void StreamGroup::SetPending(std::span<const StreamId> ids, const Delivery& delivery) {
   std::string bytes;
   PutBytes(bytes, delivery.consumer);
   PutVarint(bytes, static_cast<uint64_t>(delivery.at_ms));
   PutVarint(bytes, delivery.times);
-  stream_.items().Put(NameOf(kPending, Encode(id)), std::move(bytes), !before.has_value());
-  if (before.has_value() && before->consumer == delivery.consumer) return;
-  if (before.has_value()) {
-    stream_.items().Remove(NameOf(kPendingOf, WithLength(before->consumer) + Encode(id)));
-    AddToPending(before->consumer, -1);
+  std::string name = NameOf(kPendingOf, WithLength(delivery.consumer));
+  const size_t id_at = name.size();
+  int64_t gained = 0;
+  for (const StreamId id : ids) {
+    if (stream_.gave_up()) return;  // each further one would copy the names again
+    const std::optional<Delivery> before = FindPending(id);
+    stream_.items().Put(NameOf(kPending, Encode(id)), bytes, !before.has_value());
+    if (before.has_value() && before->consumer == delivery.consumer) continue;
+    if (before.has_value()) {
+      stream_.items().Remove(NameOf(kPendingOf, WithLength(before->consumer) + Encode(id)));
+      AddToPending(before->consumer, -1);
+    }
+    stream_.items().Put(name.erase(id_at).append(Encode(id)), {}, /*is_new=*/true);
+    ++gained;
   }
-  stream_.items().Put(NameOf(kPendingOf, WithLength(delivery.consumer) + Encode(id)), {},
-                      /*is_new=*/true);
-  AddToPending(delivery.consumer, 1);
+  if (gained > 0) AddToPending(delivery.consumer, gained);
 }
 
 bool StreamGroup::Acknowledge(StreamId id) {

@@ -8,6 +8,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -54,8 +55,9 @@ class StreamGroup {
   uint64_t DeleteConsumer(std::string_view name);
 
   std::optional<Delivery> FindPending(StreamId id) const;
-  // Gives the entry to a consumer that exists, instead of whoever had it.
-  void SetPending(StreamId id, const Delivery& delivery);
+  // Gives the entries to a consumer that exists, instead of whoever had them.
+  void SetPending(std::span<const StreamId> ids, const Delivery& delivery);
+  void SetPending(StreamId id, const Delivery& delivery) { SetPending({&id, 1}, delivery); }
   // False if it was not pending.
   bool Acknowledge(StreamId id);
 

@@ -96,27 +96,26 @@ Reply EvaluateXgroup(const Command& command, Keyspace& keys) {
 std::vector<Reply> DeliverNew(Stream& stream, StreamGroup& group, const StreamReadOptions& options,
                               Keyspace& keys) {
   const int64_t now_ms = *keys.now_ms();
-  std::vector<std::pair<StreamId, std::vector<std::string>>> entries;
+  std::vector<StreamId> ids;
+  std::vector<Reply> told;
   if (group.head().last < stream.head().last) {
     stream.Scan(group.head().last.Next(), kStreamIdMax, false,
                 [&](StreamId id, std::vector<std::string> fields) {
-                  entries.emplace_back(id, std::move(fields));
-                  return entries.size() != options.count;
+                  ids.push_back(id);
+                  told.push_back(StreamEntry(id, std::move(fields)));
+                  return ids.size() != options.count;
                 });
   }
-  std::vector<Reply> told;
-  if (!entries.empty()) group.TouchConsumer(options.consumer, now_ms);
-  for (auto& [id, fields] : entries) {
-    if (keys.elements().gave_up()) break;  // each further one would copy the names again
-    GroupHead head = group.head();
+  if (ids.empty()) return told;
+  group.TouchConsumer(options.consumer, now_ms);
+  GroupHead head = group.head();
+  for (const StreamId id : ids) {
     head.last = MUTATE(kGroupSkipsEntries, id, stream.head().last);
     head.entries_read = EntriesReadAfterOne(stream, head);
-    group.SetHead(head);
-    if (!options.no_acknowledgement && !PLANTED_BUG(kDeliveredNotPending)) {
-      group.SetPending(id, {std::string(options.consumer), now_ms, 1});
-    }
-    told.push_back(StreamEntry(id, std::move(fields)));
   }
+  group.SetHead(head);
+  if (!options.no_acknowledgement && !PLANTED_BUG(kDeliveredNotPending))
+    group.SetPending(ids, {std::string(options.consumer), now_ms, 1});
   return told;
 }
 
