@@ -97,11 +97,11 @@ class RealRun(unittest.TestCase):
         self.assertRegex(said, r"wipe disk +2 ")
         self.assertRegex(said, r"; [1-9]\d* reads of all keys")
 
-    def test_disks_lost_at_once_excuse_silence_and_that_is_said(self):
-        code, said = self.run_real(two_disks_lost(seconds_apart=0))
+    def test_silence_that_the_scenario_allows_is_said(self):
+        code, said = self.run_real(two_disks_lost(seconds_apart=0) + 'may_fail: "progress after healing"')
         self.assertEqual(code, 0, said)
         self.assertNotIn("every node answered", said)
-        self.assertRegex(said, "excused +progress after healing: too many disks")
+        self.assertRegex(said, "excused +progress after healing: node")
 
     @unittest.skipIf(shutil.which("etcd") is None, "etcd is not installed (tools/setup --bench)")
     def test_etcd_survives_the_same_faults(self):

@@ -90,7 +90,10 @@ void Run::WaitForChanges() {
 }
 
 void Run::JudgeSilence(const std::string& oracle, const std::string& what) {
-  if (MajorityUndamaged(room_->injector().done(), scenario_)) {
+  // The judge keeps only one failure, and an excused one must not hide a wrong answer.
+  if (MayFail(scenario_, oracle)) {
+    report_.run.excused = sim::Failure{oracle, what, {load_.now()}};
+  } else if (MajorityUndamaged(room_->injector().done(), scenario_)) {
     judge_.Fail(oracle, what);
   } else {
     report_.run.excused =

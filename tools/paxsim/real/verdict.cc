@@ -61,6 +61,7 @@ std::vector<std::string> CheckHistory(const sim::RecordedHistory& history, uint6
 }
 
 bool MajorityUndamaged(const sim::FaultPlan& done, const sim::Scenario& scenario) {
+  if (scenario.world.store.repair) return true;
   std::set<NodeId> damaged;
   for (const sim::Fault& fault : done) {
     if (sim::DamagesStorage(fault.kind)) damaged.insert(fault.node);

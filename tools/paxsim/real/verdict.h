@@ -24,6 +24,7 @@ std::vector<std::string> CheckHistory(const sim::RecordedHistory& history, uint6
                                       sim::Judge* judge);
 
 // False: too many disks were damaged to promise progress. Wrong answers are never excused by that.
+// As in the simulator, damage does not count where nodes repair it.
 bool MajorityUndamaged(const sim::FaultPlan& done, const sim::Scenario& scenario);
 
 // The scenario says that this oracle may fail.

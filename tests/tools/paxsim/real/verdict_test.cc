@@ -61,5 +61,16 @@ TEST_F(VerdictTest, EachKeyIsAHistoryOfItsOwn) {
   EXPECT_EQ(SplitByKey(Record(history_, {"t0"})).objects.size(), 1u);
 }
 
+TEST(Verdict, DamageExcusesSilenceOnlyWhereNobodyRepairsIt) {
+  sim::Scenario scenario;
+  scenario.world.store.repair = false;
+  sim::FaultPlan done(2, {.at = {}, .kind = sim::FaultKind::kBitRot, .node = NodeId(1)});
+  EXPECT_TRUE(MajorityUndamaged(done, scenario));
+  done.back().node = NodeId(2);
+  EXPECT_FALSE(MajorityUndamaged(done, scenario));
+  scenario.world.store.repair = true;
+  EXPECT_TRUE(MajorityUndamaged(done, scenario));
+}
+
 }  // namespace
 }  // namespace paxosstore::paxsim::real
