@@ -56,14 +56,15 @@ struct PaxosMessage {
   std::optional<EntryClaim> claim;
 };
 
+inline size_t ValueBytes(const ValuePtr& value) {
+  return value == nullptr ? 0 : value->payload.size() + value->effects.size();
+}
+
 // The size of all values in the message.
 inline size_t ValueBytes(const PaxosMessage& message) {
-  const auto size = [](const ValuePtr& value) {
-    return value == nullptr ? 0 : value->payload.size() + value->effects.size();
-  };
-  return size(message.state.value) +
-         (message.accept_request.has_value() ? size(message.accept_request->value) : 0) +
-         (message.chosen.has_value() ? size(message.chosen->value) : 0);
+  return ValueBytes(message.state.value) +
+         (message.accept_request.has_value() ? ValueBytes(message.accept_request->value) : 0) +
+         (message.chosen.has_value() ? ValueBytes(message.chosen->value) : 0);
 }
 
 }  // namespace paxosstore

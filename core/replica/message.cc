@@ -29,13 +29,15 @@ std::string Show(const PaxosMessage& m) {
 }
 
 std::string Show(const ReadQuery& m) {
-  return "read? " + m.object + " round " + std::to_string(m.round) + " at " + ToString(m.chosen);
+  return "read? " + m.object + " round " + std::to_string(m.round) + " at " + ToString(m.chosen) +
+         (m.holds.IsNone() ? "" : " holds " + ToString(m.holds));
 }
 
 std::string Show(const ReadReply& m) {
   std::string text = "read! " + m.object + " round " + std::to_string(m.round) + " at " +
                      ToString(m.chosen) + " pending(" + Show(m.pending) + ")";
   if (m.newer.has_value()) text += " newer(" + Show(*m.newer) + ")";
+  if (m.writing) text += " writing";
   return m.recovering ? text + " recovering" : text;
 }
 

@@ -23,6 +23,9 @@ struct ReadQuery {
   std::string object;
   uint64_t round = 0;  // the asker's own number, echoed
   EntryId chosen;      // the asker's version
+  // The ballot of a large value that the asker has for the next entry. It may not be durable, so
+  // this is no vote.
+  Ballot holds = {};
 };
 struct ReadReply {
   std::string object;
@@ -30,8 +33,10 @@ struct ReadReply {
   EntryId chosen;           // the replier's version
   SentState pending;        // durable state of the replier's entry chosen+1, never with a value
   bool recovering = false;  // the replier may have voted there and forgotten it
-  // Set if and only if the replier's version is newer than the asker's.
+  // Set if and only if the replier's version is newer than the asker's. Without the value if
+  // the asker holds that.
   std::optional<SentChosen> newer;
+  bool writing = false;  // a large value for entry chosen+1 waits for the replier's disk
 };
 
 // Many of these questions in one message: "Has anything changed since these versions?"

@@ -235,6 +235,15 @@ bool Objects::IsLarge(const PaxosMessage& message) const {
   return ValueBytes(message) > core_->options.small_value_bytes_max;
 }
 
+bool Objects::IsLarge(const ValuePtr& value) const {
+  return ValueBytes(value) > core_->options.small_value_bytes_max;
+}
+
+bool Objects::IsWritingLarge(const Object& object) const {
+  const Instance& pending = object.log().pending();
+  return pending.actual().accepted != pending.durable().accepted && IsLarge(pending.actual().value);
+}
+
 // The first copy of a large value may not even have left. Then the receiver has to write it, before
 // it can answer.
 bool Objects::MayStillBeWritten(Object& object, const ProtocolStep::Send& send) {
@@ -245,7 +254,8 @@ bool Objects::MayStillBeWritten(Object& object, const ProtocolStep::Send& send) 
   return send.again && now < object.written_by;
 }
 
-// Instead of another copy, the receiver gets a question. Its answer shows that it has read on.
+// Instead of another copy, the receiver gets a question. Its answer shows that it has read on, and
+// whether it is still writing.
 bool Objects::MayStillBeRead(Object& object, const ProtocolStep::Send& send) {
   if (!IsLarge(send.message) || PLANTED_BUG(kLargeSentUnread)) return false;
   if (!object.sent.has_value()) object.sent.emplace();
@@ -253,16 +263,12 @@ bool Objects::MayStillBeRead(Object& object, const ProtocolStep::Send& send) {
   SentValues& sent = (*object.sent)[to];
   const bool is_new = sent.Add(send.message) && !send.again;
   const bool has_read_on = sent.asked != 0 && members_->distances.HasAnswered(send.to, sent.asked);
-  // A slow receiver has only now begun to write.
-  const Duration writing = TimeToWrite(ValueBytes(send.message));
-  if (has_read_on && send.again && writing > core_->options.resend_after &&
-      !PLANTED_BUG(kLargeSentUnwritten)) {
-    if (!sent.written_by.has_value()) sent.written_by = core_->Now() + writing;
-    if (core_->Now() < *sent.written_by) return true;
-  }
-  if (is_new || (has_read_on && !PLANTED_BUG(kLargeSentOnce))) {
+  const bool is_writing = send.again && sent.writing && !PLANTED_BUG(kLargeSentUnwritten);
+  if (is_new || (has_read_on && !is_writing && !PLANTED_BUG(kLargeSentOnce))) {
+    // All earlier copies have arrived or are lost. It may need one of them to use this one.
+    if (has_read_on && !PLANTED_BUG(kResendStarvesCatchUp)) sent = {};
+    sent.Add(send.message);
     sent.asked = 0;
-    sent.written_by.reset();
     return false;
   }
   const uint64_t round = core_->NextRound();
@@ -273,12 +279,22 @@ bool Objects::MayStillBeRead(Object& object, const ProtocolStep::Send& send) {
 
 void Objects::Answer(Object& object, NodeId to, const ReadQuery& query) {
   ReadReply reply = object.protocol.Answer(query);
+  reply.writing = IsWritingLarge(object);
   if (reply.newer.has_value()) {
     ProtocolStep::Send value{to, {}, /*again=*/false};
     value.message.chosen = reply.newer;
     if (MayStillBeRead(object, value)) return;
   }
   members_->Send(to, std::make_shared<const Message>(std::move(reply)));
+}
+
+void Objects::Receive(Object& object, NodeId from, const ReadReply& reply) {
+  if (object.sent.has_value())
+    (*object.sent)[object.log().group().IndexOf(from)].writing = reply.writing;
+  ProtocolStep step;
+  object.protocol.Receive(from, reply, step);
+  if (step.caught_up) ++core_->stats.catch_ups;
+  CarryOut(object, std::move(step));
 }
 
 void Objects::Do(Object& object, ProtocolStep::Send& send) {
@@ -300,12 +316,14 @@ void Objects::Do(Object& object, ProtocolStep::Send& send) {
 }
 
 void Objects::Do(Object& object, const ProtocolStep::Ask& ask) {
+  const AcceptorState& pending = object.log().pending().actual();
+  const Ballot holds = IsLarge(pending.value) ? pending.accepted : Ballot();
   const Group& group = object.log().group();
   for (ReplicaIndex i = 0; i < group.size; ++i) {
     if (!ask.whom[i]) continue;
     if (ask.for_read) members_->ExpectAnswer(group.nodes[i]);
     members_->distances.Ask(group.nodes[i], ask.round, core_->TimeOfTurn());
-    queries_.Ask(group.nodes[i], {object.name, ask.round, object.log().chosen()});
+    queries_.Ask(group.nodes[i], {object.name, ask.round, object.log().chosen(), holds});
   }
 }
 

@@ -48,6 +48,12 @@ class Objects {
   void StartRead(Object& object);
   // Tells `to` the state of the object, unless that would repeat a large value too soon.
   void Answer(Object& object, NodeId to, const ReadQuery& query);
+  // Takes in such an answer.
+  void Receive(Object& object, NodeId from, const ReadReply& reply);
+  // Such values are not sent without need (sent_values.h). `value` may be null.
+  bool IsLarge(const ValuePtr& value) const;
+  // The pending value is large, and not durable yet.
+  bool IsWritingLarge(const Object& object) const;
   void Settle(Object& object);
   // Tells the store that the newest entry is chosen. REQUIRES: log().needs_mark().
   void MarkChosen(Object& object);

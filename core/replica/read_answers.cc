@@ -31,6 +31,7 @@ bool ReadAnswers::IsUnchanged(const ReadQuery& query) const {
   bool pending = false;
   bool recovering = !core_->seam.store->generations().knows_all;
   if (const Object* object = objects_->Peek(query.object)) {
+    if (objects_->IsWritingLarge(*object)) return false;
     chosen = object->log().chosen();
     pending = !object->log().pending().durable().promised.IsNone();
     recovering = object->log().recovering();

@@ -4,12 +4,10 @@
 #define PAXOSSTORE_CORE_REPLICA_SENT_VALUES_H_
 
 #include <cstdint>
-#include <optional>
 #include <utility>
 
 #include "core/base/ids.h"
 #include "core/paxos/paxos_message.h"
-#include "core/runtime/time.h"
 
 namespace paxosstore {
 
@@ -28,8 +26,8 @@ struct SentValues {
 
   EntryId chosen;
   std::pair<EntryId, Ballot> accepted, requested;
-  uint64_t asked = 0;                 // the round of the first question since then; 0: none yet
-  std::optional<Instant> written_by;  // once that is answered
+  uint64_t asked = 0;    // the round of the first question since then; 0: none yet
+  bool writing = false;  // as its last answer said
 };
 
 }  // namespace paxosstore

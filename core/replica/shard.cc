@@ -265,10 +265,7 @@ void Shard::Impl::Receive(NodeId from, const ReadReply& reply) {
   members.distances.HearAnswer(from, reply.round, core.TimeOfTurn());
   Object* object = objects.Find(reply.object);
   if (object == nullptr) return;
-  ProtocolStep step;
-  object->protocol.Receive(from, reply, step);
-  if (step.caught_up) ++core.stats.catch_ups;
-  objects.CarryOut(*object, std::move(step));
+  objects.Receive(*object, from, reply);
   if (core.failed) return;
   if (object->protocol.reading()) Advance(*object);
   recovery.Receive(*object, from, reply);

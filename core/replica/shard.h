@@ -35,6 +35,7 @@ struct ShardOptions {
   Duration settle_after = Milliseconds(500);  // then a replica finishes another's pending entry
   bool unanimous_writes = true;  // instead of a prepare, while all answer (group/unanimity.h)
   Duration heartbeat_every = Seconds(1);     // to each of the other replicas
+  int64_t silent_heartbeats_max = 5;         // then a replica does not count as heard
   Duration anti_entropy_every = Seconds(1);  // one background comparison with another replica
   uint32_t anti_entropy_objects = 256;       // objects in each step
   uint32_t scrub_objects = 64;           // objects in each step that are read back, to find damage

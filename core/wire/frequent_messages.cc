@@ -199,6 +199,7 @@ class FieldReader {
     Get(wire::ReadQuery::kObjectFieldNumber, query.object);
     Get(wire::ReadQuery::kRoundFieldNumber, query.round);
     Get(wire::ReadQuery::kChosenFieldNumber, query.chosen);
+    Get(wire::ReadQuery::kHoldsFieldNumber, query.holds);
   }
   void GetAll(ReadReply& reply) {
     Get(wire::ReadReply::kObjectFieldNumber, reply.object);
@@ -207,6 +208,7 @@ class FieldReader {
     Get(wire::ReadReply::kPendingFieldNumber, reply.pending);
     Get(wire::ReadReply::kNewerFieldNumber, reply.newer);
     Get(wire::ReadReply::kRecoveringFieldNumber, reply.recovering);
+    Get(wire::ReadReply::kWritingFieldNumber, reply.writing);
   }
 
   Decoder in_;
@@ -228,6 +230,7 @@ void PutAll(const ReadQuery& query, FieldWriter& out) {
   out.Put(wire::ReadQuery::kObjectFieldNumber, query.object);
   out.Put(wire::ReadQuery::kRoundFieldNumber, query.round);
   out.Put(wire::ReadQuery::kChosenFieldNumber, query.chosen.value());
+  out.Put(wire::ReadQuery::kHoldsFieldNumber, query.holds);
 }
 
 void PutAll(const ReadReply& reply, FieldWriter& out) {
@@ -237,6 +240,7 @@ void PutAll(const ReadReply& reply, FieldWriter& out) {
   out.Put(wire::ReadReply::kPendingFieldNumber, reply.pending);
   out.Put(wire::ReadReply::kNewerFieldNumber, reply.newer);
   out.Put(wire::ReadReply::kRecoveringFieldNumber, uint64_t{reply.recovering});
+  out.Put(wire::ReadReply::kWritingFieldNumber, uint64_t{reply.writing});
 }
 
 }  // namespace

@@ -57,7 +57,7 @@ absl::Status Read(const wire::PaxosMessage& in, PaxosMessage& out) {
 }
 
 absl::Status Read(const wire::ReadQuery& in, ReadQuery& out) {
-  out = {in.object(), in.round(), EntryId(in.chosen())};
+  out = {in.object(), in.round(), EntryId(in.chosen()), From(in.holds())};
   return absl::OkStatus();
 }
 
@@ -76,6 +76,7 @@ absl::Status Read(const wire::ReadReply& in, ReadReply& out) {
   RETURN_IF_ERROR(Read(in.pending(), out.pending));
   if (in.has_newer()) RETURN_IF_ERROR(Read(in.newer(), out.newer));
   out.recovering = in.recovering();
+  out.writing = in.writing();
   return absl::OkStatus();
 }
 

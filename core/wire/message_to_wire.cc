@@ -41,6 +41,7 @@ void Set(const ReadQuery& in, wire::ReadQuery* out) {
   out->set_object(in.object);
   out->set_round(in.round);
   out->set_chosen(in.chosen.value());
+  if (!in.holds.IsNone()) Set(in.holds, out->mutable_holds());
 }
 
 void Set(const std::vector<ReadQuery>& in, wire::Bundle* out) {
@@ -75,6 +76,7 @@ struct BodyToWire {
     Set(in.pending, to.mutable_pending());
     if (in.newer.has_value()) Set(*in.newer, to.mutable_newer());
     to.set_recovering(in.recovering);
+    to.set_writing(in.writing);
   }
   void operator()(const VersionDigest& in) const {
     wire::VersionDigest& to = *out.mutable_version_digest();

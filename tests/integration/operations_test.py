@@ -8,6 +8,7 @@ import os
 import pathlib
 import re
 import shutil
+import signal
 import subprocess
 import sys
 import tempfile
@@ -99,6 +100,18 @@ class Operations(unittest.TestCase):
         self.health(MAY_TAKE_ONE_DOWN)
         self.nodes.stop(1, 2)
         self.health(DOES_NOT_SERVE)
+
+    def test_a_node_that_stood_still_serves_at_once(self):
+        self.nodes.configure("shop", "peers { silent_heartbeats: 60 }")
+        self.nodes.start(1, 2, 3)
+        self.health(MAY_TAKE_ONE_DOWN)
+        for seconds in (7, 7.5):  # at least once the next heartbeat is far
+            self.nodes.running[1].send_signal(signal.SIGSTOP)
+            time.sleep(seconds)
+            self.nodes.running[1].send_signal(signal.SIGCONT)
+            for _ in range(100):
+                self.assertEqual(self.nodes.try_once(1, ("SET", "k", "v")), ["OK"])
+                time.sleep(0.01)
 
     def test_a_replaced_machine_gets_everything_back(self):
         self.nodes.start(1, 2, 3)

@@ -35,6 +35,15 @@ TEST(ConfigTest, LeastFileIsEnoughAndDefaultsAreThoseOfTheParts) {
   EXPECT_EQ(config->server.pipeline_max, net::ServerOptions().pipeline_max);
 }
 
+TEST(ConfigTest, ReplicasWaitForASilentNodeAsLongAsConnectionsDo) {
+  const auto patience = [](const std::string& settings) {
+    const ShardOptions shard = ParseConfig(kLeast + settings, "n", std::nullopt).value().shard;
+    return shard.heartbeat_every * shard.silent_heartbeats_max;
+  };
+  EXPECT_EQ(patience(""), Seconds(5));
+  EXPECT_GE(patience("peers { silent_heartbeats: 31 }"), Milliseconds(31 * 500));
+}
+
 TEST(ConfigTest, TheSettingsThatArePrintedAreTheDefaults) {
   const std::string printed = DefaultSettings();
   const auto least = ParseConfig(kLeast, "n", std::nullopt);

@@ -202,6 +202,10 @@ void Read(const FieldReader& whole, std::optional<uint32_t> self, bool any_size,
     in.Text("secret_file", &config.secret_file);
   });
   BindSettings(whole, any_size, &config);
+  // Replicas have heartbeats of their own, and must not give a node up before its connection does.
+  const Duration silence = config.network.heartbeat_every * config.network.silent_heartbeats_max;
+  config.shard.silent_heartbeats_max = std::max(config.shard.silent_heartbeats_max,
+                                                silence.ns / config.shard.heartbeat_every.ns + 1);
 }
 
 }  // namespace

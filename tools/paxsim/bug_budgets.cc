@@ -302,6 +302,11 @@ constexpr BugBudget kBudgets[] = {
     {BugNamed("kRushStaysUsual"), "", 0, "core_replica_group_test"},
     {BugNamed("kSlowedStepsStayLarge"), "", 0, "core_replica_group_test"},
     {BugNamed("kInventoryOvertaken"), "", 0, "core_replica_group_test"},
+    {BugNamed("kLargeSentToHolder"), "", 0, "sim_members_test"},
+    {BugNamed("kAnswerCountsUnlearned"), "", 0, "core_replica_test"},
+    {BugNamed("kAntiEntropyRepeatsLarge"), "", 0, "core_replica_group_test"},
+    {BugNamed("kResendStarvesCatchUp"), "", 0, "core_replica_test"},
+    {BugNamed("kReturnAwaitsHeartbeat"), "", 0, "core_replica_group_test"},
 };
 
 }  // namespace

@@ -311,17 +311,24 @@ bool AntiEntropy::Answer(NodeId to, const Difference& difference) {
   if (PLANTED_BUG(kAntiEntropySilent)) return false;
   Object* object = objects_->Get(difference.object);
   if (object == nullptr) return false;
-  ++core_->stats.catch_ups;
   // What the disk was said to hold may have turned out to be damaged.
   const EntryId theirs = difference.theirs;
   const EntryId ours = std::min(difference.ours, object->log().chosen());
+  const bool is_recent = core_->Now() - object->chosen_at <= core_->options.anti_entropy_every;
+  // Whoever is one entry behind just now most likely has the value, and lacks only the notice.
+  const ObjectLog& log = object->log();
+  const bool they_hold =
+      ours == theirs.Next() && is_recent && objects_->IsLarge(log.chosen_value());
+  const bool we_hold = theirs == ours.Next() && (!object->Idle() || IsLinked<SettleTag>(*object)) &&
+                       objects_->IsLarge(log.pending().actual().value);
+  if ((they_hold || we_hold) && !PLANTED_BUG(kAntiEntropyRepeatsLarge)) return false;
+  ++core_->stats.catch_ups;
   if (ours > theirs) SOMETIMES(kAntiEntropyGave);
   if (ours < theirs) SOMETIMES(kAntiEntropyAsked);
-  PaxosMessage answer =
-      ours > theirs ? object->log().MakeNotice(/*with_value=*/true) : object->log().MakeStatus();
+  PaxosMessage answer = ours > theirs ? log.MakeNotice(/*with_value=*/true) : log.MakeStatus();
   answer.object = object->name;
   members_->Send(to, std::make_shared<const Message>(std::move(answer)));
-  return core_->Now() - object->chosen_at > core_->options.anti_entropy_every;
+  return !is_recent;
 }
 
 void AntiEntropy::Receive(const VersionDigestReply& reply) {

@@ -33,6 +33,8 @@ void Heartbeats::Send(NodeId node) {
   beat.known = members_->generations.Of(node);
   beat.known_upto = members_->generations.LogOf(node);
   beat.hears = members_->Hears(node);
+  told_unheard_.erase(node);
+  if (!beat.hears) told_unheard_.insert(node);
   beat.votes = members_->generations.knows_all;
   beat.has_room = core_->seam.store->HasRoom();
   beat.shown = core_->seam.clock->WallNow();
@@ -44,8 +46,10 @@ void Heartbeats::Send(NodeId node) {
 void Heartbeats::Receive(NodeId from, Generation generation, const Heartbeat& beat) {
   members_->Hear(from, generation, beat);
   core_->repair.Hear(core_->Now(), from, beat.repair);
+  // Who believes that nobody hears it refuses its clients.
+  const bool is_back = told_unheard_.contains(from) && !PLANTED_BUG(kReturnAwaitsHeartbeat);
   // What this replica knows of it may be what it has to know before it votes.
-  if (beat.first) Send(from);
+  if (beat.first || is_back) Send(from);
   // Also of a replica that does not know all objects yet: what it has voted on counts.
   if (generation == members_->generations.Of(from)) {
     members_->generations.HearLog(from, beat.log_upto);

@@ -10,6 +10,8 @@
 #ifndef PAXOSSTORE_CORE_REPLICA_GROUP_HEARTBEATS_H_
 #define PAXOSSTORE_CORE_REPLICA_GROUP_HEARTBEATS_H_
 
+#include <set>
+
 #include "core/replica/group/members.h"
 
 namespace paxosstore {
@@ -31,6 +33,7 @@ class Heartbeats {
   ShardCore* core_;
   Members* members_;
   Duration pause_ = Milliseconds(10);  // grows up to the usual interval
+  std::set<NodeId> told_unheard_;      // by the last heartbeat that they were sent
 };
 
 }  // namespace paxosstore

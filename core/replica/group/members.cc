@@ -12,9 +12,6 @@
 namespace paxosstore {
 namespace {
 
-// So many heartbeats may be missed.
-constexpr int64_t kMissedMax = 5;
-
 // With many questions under way, an answer is late because it waits behind the others. If even the
 // nearest replicas take that long, asking more of them only adds to the load.
 Duration QueueTime(const Members& members, const Group& group, const ShardOptions& options) {
@@ -167,7 +164,7 @@ Duration Members::RoundTrip(const Group& group) const {
 
 bool Members::Hears(NodeId node) const {
   return core_->TimeOfTurn() - peers_.at(node).heard_at <
-         core_->options.heartbeat_every * kMissedMax;
+         core_->options.heartbeat_every * core_->options.silent_heartbeats_max;
 }
 
 uint32_t Members::CountPeers(const Group& group, bool (*counts)(const Peer&)) const {

@@ -2,9 +2,9 @@
 //
 // While no member repairs, a replica learns its usual p99: the median of the last three periods, so
 // that neither a past rush nor one stall counts. During a repair it counts the requests that take
-// nearly twice as long. If they are more than one in a hundred, it doubles
-// its slowdown; otherwise it lowers it by an eighth. The replica that repairs often has no clients
-// itself. So members tell each other in heartbeats, and the greatest slowdown counts.
+// nearly twice as long. If they are more than one in a hundred, it doubles its slowdown; otherwise
+// it lowers it by an eighth. The replica that repairs often has no clients itself. So members tell
+// each other in heartbeats, and the greatest slowdown counts.
 //
 // Clients may be slow for other reasons. That is why the slowdown has a limit: repair always ends.
 // What a request waits for is never slowed down.

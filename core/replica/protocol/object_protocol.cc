@@ -113,7 +113,11 @@ ReadReply ObjectProtocol::Answer(const ReadQuery& query) const {
   const AcceptorState& state = log_.pending().durable();
   reply.pending = {state.promised, state.accepted, nullptr};
   reply.recovering = log_.recovering();
-  if (reply.chosen > query.chosen) reply.newer = log_.MakeNotice(/*with_value=*/true).chosen;
+  if (reply.chosen <= query.chosen) return reply;
+  reply.newer = log_.MakeNotice(/*with_value=*/true).chosen;
+  const bool has_it = reply.chosen == query.chosen.Next() && !query.holds.IsNone() &&
+                      query.holds == reply.newer->ballot;
+  if (has_it && !PLANTED_BUG(kLargeSentToHolder)) reply.newer->value = nullptr;
   return reply;
 }
 
@@ -152,9 +156,11 @@ void ObjectProtocol::Receive(NodeId from, const ReadReply& reply, ProtocolStep& 
   // The facts in it are worth having, whatever became of the question.
   Effects fx;
   if (reply.newer.has_value() && reply.newer->entry > log_.chosen()) {
+    // A later ballot may have replaced the one that was held. The answer must not count then: the
+    // read would return the older version.
+    if (!log_.ReceiveChosen(*reply.newer, fx) && !PLANTED_BUG(kAnswerCountsUnlearned)) return;
     SOMETIMES(kReadCaughtUp);
     step.caught_up = true;
-    log_.ReceiveChosen(*reply.newer, fx);
   }
   const bool asked =
       reading() && (read_->number == reply.round || PLANTED_BUG(kAnswerToOtherQuestion));
@@ -363,8 +369,7 @@ void ObjectProtocol::StopAlarm(ProtocolStep& step) {
 }
 
 Wait ObjectProtocol::ForAnswer() const {
-  const ValuePtr& value = log_.pending().actual().value;
-  const uint64_t bytes = value == nullptr ? 0 : value->payload.size() + value->effects.size();
+  const uint64_t bytes = ValueBytes(log_.pending().actual().value);
   return {Wait::Kind::kAnswer,
           pace_->answer * (int64_t{1} << resends_) +
               Milliseconds(static_cast<int64_t>(bytes / kBytesPerMillisecond))};

@@ -111,9 +111,7 @@ void LoneReplica::Hear(NodeId from, const ReadReply& reply) {
   Turn turn(&core);
   Object* object = objects.Get(reply.object);
   CHECK(object != nullptr);
-  ProtocolStep step;
-  object->protocol.Receive(from, reply, step);
-  objects.CarryOut(*object, std::move(step));
+  objects.Receive(*object, from, reply);
   if (object->protocol.reading()) Advance(*object);
 }
 

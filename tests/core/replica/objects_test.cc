@@ -71,6 +71,56 @@ TEST(Objects, AReplicaThatAsksOftenGetsALargeValueAgainOnlyAfterItHasReadOn) {
   }
 }
 
+TEST(Objects, ALostLargeValueIsSentAgainAlthoughTheNextOneIsToo) {
+  LoneReplica replica;
+  std::string name = "k";
+  while (replica.members.Preferred(name) != n1) name += 'k';
+  Object& object = *replica.objects.Get(name);
+  const auto propose = [&](uint64_t number) {
+    ProtocolStep step;
+    object.protocol.Propose(storage::MakeValue(number, std::string(20 << 10, 'x')), step);
+    replica.objects.CarryOut(object, std::move(step));
+    replica.Sync();
+  };
+  propose(1);
+  replica.Hear(n2, replica.network.Take<PaxosMessage>().at(0).second);
+  propose(2);
+  PaxosMessage behind;
+  behind.object = name;
+  behind.entry = EntryId(1);
+  for (int lost = 0; lost < 3; ++lost) {
+    replica.network.TakeAll();
+    replica.Hear(n3, behind);  // its answer to each copy of the second value
+    EXPECT_EQ(replica.network.Take<PaxosMessage>().size(), 1u) << lost << " were lost";
+    replica.Run(Seconds(1));
+    AnswerQuestions(replica);
+    replica.Run(Seconds(1));
+  }
+}
+
+TEST(Objects, AnAnswerWithoutItsValueCountsOnlyIfThatIsStillHeld) {
+  for (const bool held : {true, false}) {
+    LoneReplica replica;
+    Object& object = *replica.objects.Get("k");
+    replica.objects.StartRead(object);
+    replica.Accept("k", 1, storage::MakeValue(1, std::string(20 << 10, 'x')));
+    replica.Run(Seconds(1));  // it asks again
+    const ReadQuery query = replica.network.Take<ReadQuery>().back().second;
+    PaxosMessage later;
+    later.object = "k";
+    later.entry = EntryId(1);
+    later.accept_request = SentState{{99, n3}, {99, n3}, object.log().pending().actual().value};
+    if (!held) replica.Hear(n3, later);
+    replica.Sync();
+    const SentChosen newer{EntryId(1), query.holds, nullptr};
+    for (const NodeId node : {n2, n3})
+      replica.Hear(node, ReadReply{"k", query.round, EntryId(1), {}, false, newer});
+    ProtocolStep step;
+    EXPECT_EQ(object.protocol.MayRead(step), held);
+    EXPECT_EQ(object.log().chosen(), EntryId(held ? 1 : 0));
+  }
+}
+
 // Two that do not hear each other would preempt each other for ever, if they never waited.
 TEST(Objects, ARivalThatDoesNotHearGetsTimeOnlyWhenItWinsAgain) {
   for (const size_t bytes : {1u, 40u << 10}) {

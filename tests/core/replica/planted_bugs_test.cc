@@ -11,6 +11,8 @@ INSTANTIATE_TEST_SUITE_P(
         {"kUnchangedThoughForgotten", "ReadAnswers.WhoMayHaveForgottenAVoteVouchesForNothing"},
         {"kNoticeOvertakesValue", "Objects.TheNoticeOfALargeValueWaitsUntilThatHasLeft"},
         {"kLargeSentAgain", "Objects.ALargeValueIsNotSentAgainWhileItIsUnderWay"},
+        {"kResendStarvesCatchUp", "Objects.ALostLargeValueIsSentAgainAlthoughTheNextOneIsToo"},
+        {"kAnswerCountsUnlearned", "Objects.AnAnswerWithoutItsValueCountsOnlyIfThatIsStillHeld"},
         {"kDeafRivalAwaited", "Objects.ARivalThatDoesNotHearGetsTimeOnlyWhenItWinsAgain"},
         {"kNewRivalNotAwaited", "Objects.FarFromAMajorityEachNewRivalGetsItsTime"},
         {"kMarkedOnlyWhenFull", "Objects.TheStoreHearsAtOnceWhatIsChosenIfThatGivesItRoom"},

@@ -59,9 +59,10 @@ class FrequentSamples {
   }
   Message NextBody() {
     const uint64_t kind = random_() % 4;
-    if (kind == 0) return Message(ReadQuery{Text(), Number(), EntryId(Number())});
+    if (kind == 0) return Message(ReadQuery{Text(), Number(), EntryId(Number()), State().accepted});
     if (kind == 1)
-      return Message(ReadReply{Text(), Number(), EntryId(Number()), State(), Maybe(), Chosen()});
+      return Message(
+          ReadReply{Text(), Number(), EntryId(Number()), State(), Maybe(), Chosen(), Maybe()});
     PaxosMessage paxos{Text(), EntryId(Number()), State(), State(), {}, Chosen(), {}};
     if (Maybe()) paxos.accept_request = State();
     if (Maybe()) paxos.claim = {EntryId(Number()), static_cast<uint32_t>(Number())};
@@ -118,8 +119,8 @@ TEST(FrequentMessages, WhatIsReadOfDamagedBytesTheGeneratedCodeReadsToo) {
 // The shortcut would leave a new field out, and the samples above would not have it.
 TEST(FrequentMessages, HaveNoFieldThatTheShortcutDoesNotKnow) {
   EXPECT_EQ(wire::PaxosMessage::descriptor()->field_count(), 7);
-  EXPECT_EQ(wire::ReadQuery::descriptor()->field_count(), 3);
-  EXPECT_EQ(wire::ReadReply::descriptor()->field_count(), 6);
+  EXPECT_EQ(wire::ReadQuery::descriptor()->field_count(), 4);
+  EXPECT_EQ(wire::ReadReply::descriptor()->field_count(), 7);
   EXPECT_EQ(wire::SentState::descriptor()->field_count(), 3);
   EXPECT_EQ(wire::SentChosen::descriptor()->field_count(), 3);
   EXPECT_EQ(wire::EntryClaim::descriptor()->field_count(), 2);

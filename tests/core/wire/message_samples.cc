@@ -64,11 +64,12 @@ bool Same(const PaxosMessage& a, const PaxosMessage& b) {
          a.accept_request == b.accept_request && Same(a.chosen, b.chosen) && a.claim == b.claim;
 }
 bool Same(const ReadQuery& a, const ReadQuery& b) {
-  return a.object == b.object && a.round == b.round && a.chosen == b.chosen;
+  return a.object == b.object && a.round == b.round && a.chosen == b.chosen && a.holds == b.holds;
 }
 bool Same(const ReadReply& a, const ReadReply& b) {
   return a.object == b.object && a.round == b.round && a.chosen == b.chosen &&
-         a.pending == b.pending && Same(a.newer, b.newer) && a.recovering == b.recovering;
+         a.pending == b.pending && Same(a.newer, b.newer) && a.recovering == b.recovering &&
+         a.writing == b.writing;
 }
 bool Same(const std::vector<ReadQuery>& a, const std::vector<ReadQuery>& b) {
   return std::ranges::equal(a, b, [](const auto& x, const auto& y) { return Same(x, y); });
@@ -246,6 +247,9 @@ std::vector<Message> AllKinds() {
   all.emplace_back(fetch);
   all.emplace_back(ForwardReply{3, {}, /*at_work=*/true});
   all.emplace_back(ForwardReply{4, {}, /*at_work=*/false, {{5, 7, 6, "x"}}});
+  all.emplace_back(ReadQuery{"k", 1, EntryId(2), kLow});
+  reply.writing = true;
+  all.emplace_back(reply);
   return all;
 }
 

@@ -69,6 +69,24 @@ TEST(SlowNodes, GetTimeToWriteWhatTheyHaveRead) {
   }
 }
 
+TEST(SlowNodes, GetALargeValueOnceHoweverSlowTheirDisks) {
+  for (const int64_t ms : {100, 700, 5000}) {
+    SlowReaders cluster(Milliseconds(3), /*seed=*/1);
+    for (const NodeId node : {n2, n3}) cluster.StallDisk(node, Milliseconds(ms));
+    EXPECT_TRUE(cluster.Write({n1}));
+    cluster.RunFor(Seconds(2));
+    EXPECT_EQ(cluster.copies(), 2u) << ms << " ms a write";
+  }
+}
+
+TEST(SlowNodes, ThatReadBeforeTheNoticeGetNoSecondCopy) {
+  SlowReaders cluster(Milliseconds(3), /*seed=*/1);
+  EXPECT_TRUE(cluster.Write({n1}));
+  EXPECT_EQ(cluster.Ask(n3, "STRLEN k"), "(integer) " + std::to_string(kValueBytes));
+  cluster.RunFor(Seconds(2));
+  EXPECT_EQ(cluster.copies(), 2u);
+}
+
 // Without any conflict, there would be 6 copies.
 TEST(SlowNodes, GiveTheWinnerTimeToWrite) {
   for (uint64_t seed = 1; seed <= 10; ++seed) {
@@ -92,12 +110,14 @@ TEST(SlowNodes, ThatCompeteAllGetThrough) {
 
 namespace paxosstore {
 
-INSTANTIATE_TEST_SUITE_P(SlowNodes, PlantedBugCases,
-                         testing::ValuesIn<PlantedBugCase>({
-                             {"kLargeSentUnread", "SlowNodes.GetALargeValueOnce"},
-                             {"kLargeSentUnwritten", "SlowNodes.GetTimeToWriteWhatTheyHaveRead"},
-                             {"kBackoffIgnoresSize", "SlowNodes.GiveTheWinnerTimeToWrite"},
-                         }),
-                         PlantedBugCases::NameOf);
+INSTANTIATE_TEST_SUITE_P(
+    SlowNodes, PlantedBugCases,
+    testing::ValuesIn<PlantedBugCase>({
+        {"kLargeSentUnread", "SlowNodes.GetALargeValueOnce"},
+        {"kLargeSentUnwritten", "SlowNodes.GetALargeValueOnceHoweverSlowTheirDisks"},
+        {"kLargeSentToHolder", "SlowNodes.ThatReadBeforeTheNoticeGetNoSecondCopy"},
+        {"kBackoffIgnoresSize", "SlowNodes.GiveTheWinnerTimeToWrite"},
+    }),
+    PlantedBugCases::NameOf);
 
 }  // namespace paxosstore

@@ -87,6 +87,21 @@ TEST(AntiEntropy, GivesNoValuesToAFullConnection) {
       << "in time, and the other one must not think that it has all";
 }
 
+TEST(AntiEntropy, LeavesALargeValueToItsNoticeAtFirst) {
+  for (const bool chosen_here : {true, false}) {
+    ComparingReplica replica;
+    replica.Accept("e", 2, storage::MakeValue(9, std::string(20 << 10, 'x')));
+    if (chosen_here) replica.Learn("e", 2, nullptr);
+    for (const size_t messages : {0u, 1u}) {
+      replica.network.TakeAll();
+      replica.anti_entropy.Receive(
+          n2, VersionDigest{1, "d", "", {{"e", EntryId(chosen_here ? 1 : 2)}}});
+      EXPECT_EQ(replica.network.Take<PaxosMessage>().size(), messages) << chosen_here;
+      replica.Run(Seconds(2));
+    }
+  }
+}
+
 TEST(AntiEntropy, SilenceDoesNotShowThatLittleDiffers) {
   ComparingReplica replica;
   replica.anti_entropy.Start();

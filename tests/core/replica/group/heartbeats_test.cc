@@ -57,6 +57,18 @@ TEST(Heartbeats, TheFirstOneIsAnsweredAtOnce) {
   EXPECT_EQ(answers[0].first, n3);
 }
 
+TEST(Heartbeats, WhoIsHeardAgainIsToldSoAtOnce) {
+  BeatingReplica replica;
+  replica.heartbeats.Start();
+  replica.Run(Seconds(7));
+  ASSERT_FALSE(replica.network.Take<Heartbeat>().back().second.hears);
+  replica.members.Hear(n3);  // any other message may come first
+  for (int i = 0; i < 2; ++i) replica.heartbeats.Receive(n3, Generation(), Healthy());
+  const auto answers = replica.network.Take<Heartbeat>();
+  ASSERT_EQ(answers.size(), 1u);
+  EXPECT_TRUE(answers[0].second.hears);
+}
+
 TEST(Heartbeats, WhoRemembersALongerLogIsBelieved) {
   BeatingReplica replica;
   const uint64_t upto = replica.store().durable_upto();

@@ -8,6 +8,7 @@ INSTANTIATE_TEST_SUITE_P(
     testing::ValuesIn<PlantedBugCase>({
         {"kReadRoundReused", "Members.QuestionsHaveNewNumbersInEachGeneration"},
         {"kOthersRoomIgnored", "Members.NewDataNeedsRoomAtAMajority"},
+        {"kReturnAwaitsHeartbeat", "Heartbeats.WhoIsHeardAgainIsToldSoAtOnce"},
         {"kOldFolderBelieved", "Heartbeats.WhoRemembersALongerLogIsBelieved"},
         {"kEmptyDiskTakenForNew", "Rejoining.ANewClusterBeginsOnlyWhereAllDisksWereEmpty"},
         {"kEarlierGenerationBelieved", "Rejoining.LateMessagesOfAnEarlierGenerationAreDisregarded"},
@@ -27,6 +28,7 @@ INSTANTIATE_TEST_SUITE_P(
         {"kUsualLearntInRepair", "RepairPace.NobodyGetsUsedToARepair"},
         {"kRepairSlowForNobody", "RepairPace.WithoutClientsNothingWaits"},
         {"kThirdVoteAwaited", "UnanimityTest.ALateThirdVoteLeadsToAPrepare"},
+        {"kAntiEntropyRepeatsLarge", "AntiEntropy.LeavesALargeValueToItsNoticeAtFirst"},
         {"kAntiEntropyFloods", "AntiEntropy.GivesNoValuesToAFullConnection"},
         {"kRushStaysUsual", "RepairPace.NeitherAPastRushNorOneStallIsUsual"},
         {"kSlowedStepsStayLarge", "AntiEntropy.TakesSmallerStepsWhileClientsSuffer"},
