@@ -23,7 +23,7 @@ namespace paxosstore {
 inline constexpr uint32_t kFrameMagic = 0x31585350;  // "PSX1" in the stream
 // The versions of the protocol that this build speaks. The handshake finds the newest one that both
 // ends know, and each frame names the version in which it is written.
-inline constexpr uint16_t kProtocolVersion = 5;
+inline constexpr uint16_t kProtocolVersion = 6;
 inline constexpr uint16_t kOldestProtocolVersion = 4;
 inline constexpr uint16_t kProtocolOfBundles = 5;
 // "4", or "4 to 6".

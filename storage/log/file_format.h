@@ -27,9 +27,9 @@ namespace paxosstore::storage {
 //
 // 7: objects may hold lists, sets, sorted sets and streams. 8: their keys may be elements.
 // 9: the members may have changed. 10: shards may have moved. 11: a shard may have several groups,
-// and objects may have been removed. 12: ballots may be unanimous. Otherwise the files are those of
-// format 6.
-inline constexpr uint32_t kDataFormat = 12;
+// and objects may have been removed. 12: ballots may be unanimous. storage/FORMAT.md, "A newer
+// format", lists the changes of format 13. Otherwise the files are those of format 6.
+inline constexpr uint32_t kDataFormat = 13;
 inline constexpr uint32_t kOldestDataFormat = 3;         // that this program reads
 inline constexpr uint32_t kOldestWrittenDataFormat = 6;  // that it can still write
 

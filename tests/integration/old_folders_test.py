@@ -108,24 +108,24 @@ class OldFolders(unittest.TestCase):
         fields = self.ask_all([("HGET", f"hash{i}", "f") for i in range(20)])
         self.assertEqual(fields, [f"v{i}" for i in range(20)])
         deadline = time.monotonic() + PATIENCE
-        while "format 12" not in self.identity(1):
+        while "format 13" not in self.identity(1):
             self.assertLess(time.monotonic(), deadline, "the format does not rise")
             time.sleep(0.1)
         for node in nodes:
             node.terminate()
             node.wait(PATIENCE)
         # Builds of before format 4 demand exactly the text that they would write themselves.
-        self.assertEqual(self.identity(1), old.replace("\n", ", format 12\n"))
+        self.assertEqual(self.identity(1), old.replace("\n", ", format 13\n"))
         self.assertIn("had format 3, which this program reads but does not write: it has format 6 now", nodes[0].stderr.read())
-        self.set_format(1, "format 12", "format 13")
-        self.assertIn("is of data format 13, and this program reads 3 to 12", self.refused(1))
+        self.set_format(1, "format 13", "format 14")
+        self.assertIn("is of data format 14, and this program reads 3 to 13", self.refused(1))
 
     def test_a_node_says_which_formats_it_has(self):
         said = subprocess.run([self.binary, "--version"], capture_output=True, text=True, check=True).stdout
         name, version = said.splitlines()[0].split(" ", 1)
         self.assertEqual(name, "paxosstored")
-        self.assertRegex(version, r"\(commit .+, data format 12\)$")
-        self.assertRegex(said, r"(?m)^files: log segment 3, .*\nprotocol between nodes: 4 to 5$")
+        self.assertRegex(version, r"\(commit .+, data format 13\)$")
+        self.assertRegex(said, r"(?m)^files: log segment 3, .*\nprotocol between nodes: 4 to 6$")
         self.unpack("5821e22")
         nodes = [self.start(number) for number in (1, 2, 3)]
         self.assertIn(f" paxosstored {version}: node 1 ", nodes[0].stderr.readline())
