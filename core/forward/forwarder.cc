@@ -7,6 +7,7 @@
 #include <variant>
 
 #include "core/base/planted_bug.h"
+#include "core/forward/stop_notices.h"
 
 namespace paxosstore {
 namespace {
@@ -14,7 +15,6 @@ namespace {
 constexpr Duration kAfterAll = Milliseconds(5);
 constexpr Duration kAfterRefusedWatch = Milliseconds(50);
 constexpr Duration kListAgainAfter = Milliseconds(60);
-constexpr const char* kShuttingDown = "this node is shutting down";
 // For the answer of a slow replica, when nothing else can tell what became of a write.
 constexpr Duration kLastWait = Milliseconds(250);
 
@@ -92,12 +92,12 @@ void Forwarder::OnNewMembers() {
 }
 
 void Forwarder::Begin(Request request, ResultFn done) {
-  if (draining_) {
+  if (!MayWait(request)) return PassOn(std::move(request), std::nullopt, std::move(done));
+  if (refuses_waiters_) {
     return context_.executor->Post([done = std::move(done)]() mutable {
       std::move(done)({Outcome::kRefused, {}, EntryId(), kShuttingDown});
     });
   }
-  if (!MayWait(request)) return PassOn(std::move(request), std::nullopt, std::move(done));
   const std::string object = request.object;
   waiting_.Start(std::move(request), std::move(done));
   if (watches_.try_emplace(object).second) Watch(object, EntryId());
@@ -125,17 +125,9 @@ void Forwarder::ListObjects(const std::string& after, uint32_t limit, ObjectPage
   listing_.Next(query, std::move(here), std::move(done));
 }
 
-void Forwarder::Drain(Work drained) {
-  draining_ = true;
-  drained_ = std::move(drained);
-  waiting_.RefuseAll(kShuttingDown);
-  CheckDrained();
-}
-
-void Forwarder::CheckDrained() {
-  const bool idle = std::ranges::all_of(
-      passed_, [](const auto& entry) { return entry.second.query.newer_than.has_value(); });
-  if (idle && drained_ != nullptr) context_.executor->Post(std::exchange(drained_, nullptr));
+void Forwarder::DismissWaiters() {
+  refuses_waiters_ = true;
+  waiting_.Dismiss(kShuttingDown, [](std::string_view) { return true; });
 }
 
 // Asks for the version again and again: each answer comes when there is another one.
@@ -184,6 +176,8 @@ void Forwarder::AskFirst(uint64_t number) {
     probes_.Probe(passed.order.front(), passed.query.request.object, /*usual=*/{});
     std::rotate(passed.order.begin(), passed.order.begin() + 1, passed.order.end());
   }
+  if (std::ranges::any_of(passed.order, std::cref(context_.is_stopping)))
+    std::ranges::stable_partition(passed.order, std::not_fn(context_.is_stopping));
   Ask(number);
 }
 
@@ -376,7 +370,6 @@ void Forwarder::End(uint64_t number, Result result) {
     names_.GiveBack(request.id);
   }
   std::move(passed.done)(std::move(result));
-  if (draining_) CheckDrained();
 }
 
 }  // namespace paxosstore

@@ -57,6 +57,8 @@ class Forwarder final : public ShardService {
     Random* random;
     // The replica of this node, if it holds other objects of the shard. Listings include them.
     std::function<const Shard*()> own = [] { return nullptr; };
+    // Whether a node is about to exit (stop_notices.h). It is asked last.
+    std::function<bool(NodeId)> is_stopping = [](NodeId) { return false; };
   };
   // A request ends after `request_timeout` at the latest, unless it waits for elements.
   Forwarder(Context context, Duration request_timeout);
@@ -68,12 +70,14 @@ class Forwarder final : public ShardService {
   void Submit(Request request, ResultFn done) override;
   bool StopWaiting(const std::string& object, uint64_t waiter, bool with_error) override;
   void ListObjects(const std::string& after, uint32_t limit, ObjectPageFn done) override;
-  // For a clean shutdown: refuses what comes, ends those who wait, and runs `drained` when the rest
-  // has ended.
-  void Drain(Work drained);
+  // For a clean shutdown: dismisses the blocked requests (Waiting::Dismiss), and refuses new ones.
+  // Other requests are still passed on.
+  void DismissWaiters();
   // Route::members has changed.
   void OnNewMembers();
   bool HasEarlier(const Request& request) const { return lines_.HasEarlier(request); }
+  // As Lines::Hold.
+  Work Hold(const Request& request) { return lines_.Hold(request); }
   uint64_t open() const { return passed_.size(); }
 
  private:
@@ -92,7 +96,6 @@ class Forwarder final : public ShardService {
   void GiveUpAttempt(uint64_t number);
   void OnVersionTooOld(uint64_t number, const std::string& reason);
   void End(uint64_t number, Result result);
-  void CheckDrained();
 
   const Context context_;
   const Duration request_timeout_;
@@ -109,8 +112,7 @@ class Forwarder final : public ShardService {
   Fetches fetches_;
   // By object for which somebody waits: when to watch it again, if all have refused.
   std::map<std::string, TimerId> watches_;
-  bool draining_ = false;
-  Work drained_;
+  bool refuses_waiters_ = false;
 };
 
 }  // namespace paxosstore

@@ -16,6 +16,12 @@ void Lines::Add(Request request, ResultFn done) {
   line->second.push_back({std::move(request), std::move(done), clock_->Now()});
 }
 
+Work Lines::Hold(const Request& request) {
+  const Name name{request.connection, request.object};
+  lines_.try_emplace(name);
+  return [this, name] { Next(name, /*has_failed=*/false); };
+}
+
 void Lines::Begin(const Name& name, Request request, ResultFn done) {
   begin_(std::move(request), [this, name, done = std::move(done)](Result result) mutable {
     const bool has_failed = result.outcome != Outcome::kOk && !result.for_good;

@@ -12,6 +12,7 @@
 
 #include "core/replica/request.h"
 #include "core/runtime/clock.h"
+#include "core/runtime/executor.h"
 
 namespace paxosstore {
 
@@ -27,6 +28,9 @@ class Lines {
   bool HasEarlier(const Request& request) const {
     return !lines_.empty() && lines_.contains({request.connection, request.object});
   }
+  // Makes the requests with the connection and object of this one wait until the result is called.
+  // REQUIRES: !HasEarlier(request).
+  Work Hold(const Request& request);
   // Takes out the one with this Request::waiter. Null if it has begun, or is unknown.
   ResultFn Withdraw(const std::string& object, uint64_t waiter);
 

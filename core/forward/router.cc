@@ -7,10 +7,17 @@
 #include "core/replica/requests/requests.h"
 
 namespace paxosstore {
+namespace {
+
+constexpr Duration kLookForEarlier = Milliseconds(1);
+
+}  // namespace
 
 Router::Router(Route route, Context context, const ShardOptions& options, Tenancy::Hooks hooks)
     : context_(context),
       request_timeout_(options.request_timeout),
+      stop_({route.self, context.clock, context.executor, context.network, hooks.audience,
+             options.resend_after, options.request_timeout}),
       tenancy_(std::move(route), context.executor, context.network, context.disk,
                options.heartbeat_every, Following(std::move(hooks))) {
   context_.network->SetHandler(
@@ -18,6 +25,7 @@ Router::Router(Route route, Context context, const ShardOptions& options, Tenanc
 }
 
 Router::~Router() {
+  *alive_ = false;
   context_.network->SetHandler(nullptr);
   context_.executor->Cancel(step_forward_);
 }
@@ -37,7 +45,8 @@ Forwarder& Router::forwarder() {
   if (forwarder_.has_value()) return *forwarder_;
   return forwarder_.emplace(
       Forwarder::Context{&tenancy_.route(), context_.clock, context_.executor, &of_forwarder_,
-                         context_.random, [this] { return tenancy_.member(); }},
+                         context_.random, [this] { return tenancy_.member(); },
+                         [this](NodeId node) { return stop_.IsStopping(node); }},
       request_timeout_);
 }
 
@@ -51,22 +60,50 @@ bool Router::ServesHere(std::string_view object) const {
 }
 
 bool Router::StaysHere(const Request& request) const {
+  if (stop_.begun() && MayWait(request)) return false;  // the forwarder refuses it
   if (PLANTED_BUG(kMoveOvertakes)) return ServesHere(request.object);
   if (ServesHere(request.object))
     return !forwarder_.has_value() || !forwarder_->HasEarlier(request);
+  return PLANTED_BUG(kPipelineKeepsReplica) && ReplicaHasEarlier(request);
+}
+
+bool Router::ReplicaHasEarlier(const Request& request) const {
   return tenancy_.shard() != nullptr && tenancy_.shard()->HasEarlier(request);
 }
 
 void Router::Submit(Request request, ResultFn done) {
-  if (!StaysHere(request)) return forwarder().Submit(std::move(request), std::move(done));
+  if (!StaysHere(request)) return PassOn(std::move(request), std::move(done));
   if (!MayWait(request)) return tenancy_.shard()->Submit(std::move(request), std::move(done));
   waiters_.insert(request.waiter);
   tenancy_.shard()->Submit(request, [this, request, done = std::move(done)](Result result) mutable {
     const bool is_wanted = !waiters_.extract(request.waiter).empty();
-    const bool moves = result.outcome == Outcome::kRefused && !ServesHere(request.object) &&
+    const bool moves = result.outcome == Outcome::kRefused &&
+                       (stop_.begun() || !ServesHere(request.object)) &&
                        !PLANTED_BUG(kWaitersLeftBehind);
-    if (is_wanted && moves) return forwarder().Submit(std::move(request), std::move(done));
-    std::move(done)(std::move(result));
+    if (!is_wanted || !moves) return std::move(done)(std::move(result));
+    if (result.resume_with != nullptr) request.commands[0] = *result.resume_with;
+    PassOn(std::move(request), std::move(done));
+  });
+}
+
+// The request must not overtake earlier ones at the replica. It must not join them either, or a
+// pipeline that never pauses would keep the replica from giving its slots away.
+void Router::PassOn(Request request, ResultFn done) {
+  if (!forwarder().HasEarlier(request) && ReplicaHasEarlier(request) &&
+      !PLANTED_BUG(kMoveOvertakes)) {
+    Request position;
+    position.object = request.object;
+    position.connection = request.connection;
+    AwaitReplica(std::move(position), forwarder().Hold(request));
+  }
+  forwarder().Submit(std::move(request), std::move(done));
+}
+
+void Router::AwaitReplica(Request position, Work then) {
+  if (!ReplicaHasEarlier(position)) return std::move(then)();
+  context_.executor->After(kLookForEarlier, [this, alive = alive_, position = std::move(position),
+                                             then = std::move(then)]() mutable {
+    if (*alive) AwaitReplica(std::move(position), std::move(then));
   });
 }
 
@@ -96,22 +133,31 @@ bool Router::StepBack(const SlotSet& slots) {
   return tenancy_.member()->DismissWaiters(stepped_back_);
 }
 
+void Router::BeginStop() {
+  stop_.Begin();
+  forwarder().DismissWaiters();
+  if (tenancy_.member() != nullptr) tenancy_.member()->DismissWaiters(SlotSet::All());
+}
+
 void Router::Drain(Work drained) {
-  forwarder().Drain([this, drained = std::move(drained)]() mutable {
-    if (tenancy_.member() == nullptr) return std::move(drained)();
-    tenancy_.member()->Drain(std::move(drained));
+  if (tenancy_.member() == nullptr) return stop_.AwaitQuiet(std::move(drained));
+  tenancy_.member()->Drain([this, alive = alive_, drained = std::move(drained)]() mutable {
+    if (*alive) stop_.AwaitQuiet(std::move(drained));
   });
 }
 
 void Router::Receive(NodeId from, Frame frame) {
   const auto& body = static_cast<const Message&>(*frame).body;
+  stop_.Hear(from, static_cast<const Message&>(*frame));
   const auto* notice = std::get_if<MembersNotice>(&body);
   if (notice != nullptr && !tenancy_.Receive(from, *notice)) return;
   if (const auto* query = std::get_if<ForwardQuery>(&body);
-      query != nullptr && !query->fetch.has_value() && !ServesHere(query->request.object)) {
+      query != nullptr && !query->fetch.has_value() &&
+      (stop_.begun() || !ServesHere(query->request.object))) {
     const Route& route = tenancy_.route();
     if (!route.members.Holds(route.self, query->request.object)) tenancy_.Tell(from);
-    const Result refusal{Outcome::kRefused, {}, EntryId(), kGivenAway};
+    const Result refusal{
+        Outcome::kRefused, {}, EntryId(), stop_.begun() ? kShuttingDown : kGivenAway};
     return context_.network->Send(
         from, std::make_shared<const Message>(ForwardReply{query->round, refusal}));
   }

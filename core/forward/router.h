@@ -1,10 +1,12 @@
 // One shard as the clients of a node see it, wherever it is: requests go to the node's replica
-// if that holds their object, and are passed on otherwise. When this changes, what a connection
-// asks about an object keeps its way until all of it is answered, and so its order.
+// if that holds their object, and are passed on otherwise. When this changes, the requests of a
+// connection for one object keep their order: none overtakes an earlier one that took the other
+// way.
 #ifndef PAXOSSTORE_CORE_FORWARD_ROUTER_H_
 #define PAXOSSTORE_CORE_FORWARD_ROUTER_H_
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -12,6 +14,7 @@
 #include <utility>
 
 #include "core/forward/forwarder.h"
+#include "core/forward/stop_notices.h"
 #include "core/forward/tenancy.h"
 
 namespace paxosstore {
@@ -42,7 +45,11 @@ class Router final : public ShardService {
   // first, until it returns true: none is open there, and for the time of a request new ones are
   // passed on. The replica still votes. `slots`: as MemberChange::slots.
   bool StepBack(const SlotSet& slots);
-  // As Shard::Drain.
+  // The first step of a clean shutdown; call it once. From now on blocked requests are dismissed,
+  // and the requests of other nodes are refused. This node's other requests are still served.
+  void BeginStop();
+  // The second step, when this node's clients have their answers. Runs `drained` when the process
+  // may exit: Shard::Drain has finished, and no forwarded request is in transit.
   void Drain(Work drained);
 
  private:
@@ -60,6 +67,9 @@ class Router final : public ShardService {
 
   bool ServesHere(std::string_view object) const;
   bool StaysHere(const Request& request) const;
+  bool ReplicaHasEarlier(const Request& request) const;
+  void PassOn(Request request, ResultFn done);
+  void AwaitReplica(Request position, Work then);
   Forwarder& forwarder();
   void Receive(NodeId from, Frame frame);
   Tenancy::Hooks Following(Tenancy::Hooks hooks);
@@ -67,11 +77,13 @@ class Router final : public ShardService {
   const Context context_;
   const Duration request_timeout_;
   Branch of_replica_{context_.network}, of_forwarder_{context_.network};
+  StopNotices stop_;
   Tenancy tenancy_;
   std::optional<Forwarder> forwarder_;  // once it was needed
   std::multiset<uint64_t> waiters_;     // at the replica, and not stopped
   SlotSet stepped_back_;
   TimerId step_forward_;
+  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
 };
 
 }  // namespace paxosstore

@@ -3,6 +3,7 @@
 #define PAXOSSTORE_CORE_REPLICA_REQUEST_H_
 
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -83,6 +84,10 @@ struct Result {
   std::string reason;  // unless kOk: the reason, for people
   // If kRefused: every repetition would be refused too.
   bool for_good = false;
+  // If a blocked request is refused: the command with which it can go on waiting elsewhere without
+  // missing an element. In XREAD, `$` is replaced by the id that it stood for. It is never sent to
+  // another node.
+  std::shared_ptr<const model::Command> resume_with = nullptr;
 };
 // Runs once, on the shard's executor, never inside Submit.
 using ResultFn = absl::AnyInvocable<void(Result) &&>;

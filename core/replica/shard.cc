@@ -417,22 +417,15 @@ bool Shard::HasEarlier(const Request& request) const {
   const Object* object = impl_->objects.Peek(request.object);
   if (object == nullptr || request.connection == 0) return false;
   const auto has = [&request](const auto& ops) {
-    return std::ranges::any_of(
-        ops, [&request](const OpPtr& op) { return op->request.connection == request.connection; });
+    return std::ranges::any_of(ops, [&request](const OpPtr& op) {
+      return op->request.connection == request.connection && op->done != nullptr;
+    });
   };
   return has(object->queue) || has(object->reading) ||
          (object->batch.has_value() && has(object->batch->ops));
 }
 
-bool Shard::DismissWaiters(const SlotSet& slots) {
-  const auto goes = [&slots](std::string_view name) { return slots.Contains(SlotOfObject(name)); };
-  Requests& requests = impl_->requests;
-  const bool is_busy = slots == SlotSet::All()
-                           ? !requests.idle()
-                           : std::ranges::any_of(requests.deadlines.active(), goes, &Object::name);
-  if (!is_busy) requests.waiting.Refuse(kGivenAway, goes);
-  return !is_busy;
-}
+bool Shard::DismissWaiters(const SlotSet& slots) { return impl_->requests.Vacate(slots); }
 
 void Shard::Drain(absl::AnyInvocable<void() &&> drained) { impl_->Drain(std::move(drained)); }
 

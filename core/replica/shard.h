@@ -129,10 +129,10 @@ class Shard final : public ShardService {
   std::vector<uint32_t> VotersByGroup() const;
   // What it has to say to a ListQuery for clients. Nothing while it does not know all objects.
   std::optional<ListReply> ListHeld(const ListQuery& query) const;
-  // Whether a request of the same connection about the same object has not ended.
+  // Whether a request of the same connection about the same object has not been answered.
   bool HasEarlier(const Request& request) const;
-  // Refuses those who wait for elements in these slots. Does nothing, and returns false, while a
-  // request is under way there.
+  // Dismisses the blocked requests in these slots (Waiting::Dismiss). Returns true if all requests
+  // there have been answered, so that the replica can give the slots away.
   bool DismissWaiters(const SlotSet& slots);
 
   // For a clean shutdown: refuses every new request, and runs `drained` when the current ones have

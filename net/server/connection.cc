@@ -106,6 +106,7 @@ void Connection::OnRead(error_code error, size_t bytes) {
   if (error && !input_ended_) return Close();
   core_->counters.bytes_in += bytes;
   session_.last_command = core_->clock->Now();
+  if (output_ended_) return Read();
   in_.Fill(bytes);
   Pump();
 }
@@ -208,6 +209,7 @@ void Connection::Run(std::vector<std::string>& argv) {
     core_->log->warn("client {}: speaks HTTP; closed, nothing it sent was done", session_.address);
     return Close();
   }
+  if (core_->draining_since.has_value()) return Fill(Reserve(), ShuttingDownError());
   if (!MayRun(session_, argv)) return Fill(Reserve(), NotAllowedError(session_));
   if (core_->shared->monitors > 0) TellMonitors(*core_, *this, argv);
   core_->shared->scripts.Resolve(argv);
@@ -462,11 +464,6 @@ void Connection::CloseIfDone() {
       output_bytes() == 0) {
     Close();
   }
-}
-
-void Connection::CloseFlushed() {
-  if (!waiting_writable_) Flush();
-  Close();
 }
 
 void Connection::StopWaiting() {

@@ -40,6 +40,8 @@ class Connection final
   void CheckIdle();
   // Sends the finished replies, as far as the socket accepts them, and closes the connection.
   void CloseFlushed();
+  // Called often while the server drains. Closes the connection once that loses no reply.
+  void CheckDrained();
 
   Answer Defer() override { return Defer(/*bytes=*/0); }
   Work Hold() override;
@@ -124,6 +126,8 @@ class Connection final
   bool waiting_writable_ = false;
   bool silent_ = false;  // of the current command
   bool closed_ = false;
+  bool output_ended_ = false;  // by CheckDrained; what the client still sends is discarded
+  Instant busy_at_;            // when CheckDrained last found a command or a reply in progress
 };
 
 }  // namespace paxosstore::net

@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -86,6 +87,7 @@ struct alignas(kCacheLine) ServerCore {
   Clock* clock = nullptr;
   std::shared_ptr<spdlog::logger> log;
   Instant started;
+  std::optional<Instant> draining_since;  // see Server::Drain
   ServerCounters counters;
   std::unique_ptr<Admission> admission;
   absl::btree_map<uint64_t, Client*> clients;  // by id

@@ -39,6 +39,8 @@ struct ServerOptions {
   size_t read_ahead_max = size_t{256} << 20;
   // Closes a client that has been idle this long; 0: never.
   Duration idle_timeout;
+  // How long a node that is told to stop waits for its commands to end and its replies to be read.
+  Duration drain_max = Seconds(5);
   // Splits DEL UNLINK EXISTS TOUCH MGET MSET on keys of several objects into one request per
   // object, which is not atomic. False: refuses them with CROSSSLOT.
   bool fan_out = true;

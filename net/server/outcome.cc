@@ -58,6 +58,10 @@ Reply OverloadedError() {
   return Reply::Error("OVERLOADED not done: too many clients wait at this node; try again later");
 }
 
+Reply ShuttingDownError() {
+  return Reply::Error("OVERLOADED not done: this node is shutting down");
+}
+
 Reply ClusterDownError() {
   return Reply::Error(
       "CLUSTERDOWN not done: this node does not reach a majority of the nodes at the moment");

@@ -31,6 +31,8 @@ std::optional<model::Reply> MovedError(const ServerOptions& options, const NodeF
 model::Reply ClusterDownError();
 // See admission.h.
 model::Reply OverloadedError();
+// See Server::Drain.
+model::Reply ShuttingDownError();
 
 }  // namespace paxosstore::net
 

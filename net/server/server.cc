@@ -19,6 +19,7 @@ namespace {
 using boost::system::error_code;
 
 constexpr Duration kTickEvery = Seconds(1);
+constexpr Duration kDrainTick = Milliseconds(10);
 constexpr Duration kAcceptRetry = Milliseconds(100);
 constexpr int kAcceptedAtOnce = 256;
 constexpr Duration kWarnEvery = Seconds(60);
@@ -123,6 +124,7 @@ void Server::SetDataFormats(DataFormats formats) {
 }
 
 void Server::Accept() {
+  if (!acceptor_.is_open()) return;
   acceptor_.async_accept([this, alive = alive_](error_code error, Socket socket) {
     if (!*alive || error == boost::asio::error::operation_aborted) return;
     if (!error) {
@@ -184,10 +186,26 @@ void Server::ScheduleTick() {
   });
 }
 
-void Server::StopAccepting() {
+void Server::Drain(Work drained) {
   first_.executor->Cancel(retry_);
+  first_.executor->Cancel(tick_);
+  OnEachLoop([now = first_.clock->Now()](ServerCore& core) { core.draining_since = now; });
+  // Clients in the listen queue get a refusal instead of a reset.
+  if (first_.backend != nullptr) AcceptWaiting();
   error_code ignored;
   acceptor_.close(ignored);
+  CheckDrained(std::move(drained));
+}
+
+void Server::CheckDrained(Work drained) {
+  OnEachLoop([](ServerCore& core) {
+    for (Connection* connection : ConnectionsOf(core)) connection->CheckDrained();
+  });
+  if (std::ranges::all_of(shared_.cores, [](const ServerCore& core) { return core.sockets == 0; }))
+    return first_.executor->Post(std::move(drained));
+  tick_ = first_.executor->After(kDrainTick, [this, drained = std::move(drained)]() mutable {
+    CheckDrained(std::move(drained));
+  });
 }
 
 void Server::CloseAll() { OnEachLoop(&CloseConnections); }

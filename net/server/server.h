@@ -43,8 +43,10 @@ class Server {
   void SetDown(std::set<NodeId> down);
   void SetDataFormats(DataFormats formats);
 
-  // Accepts no new clients. Connected ones are still served.
-  void StopAccepting();
+  // Accepts no new clients and refuses all new commands. Commands that have begun are finished, and
+  // each connection is closed when its client has received all replies. Then `drained` runs. The
+  // backends have to end the blocked commands, and the caller has to limit the time.
+  void Drain(Work drained);
   // Sends the finished replies, as far as the sockets accept them, and closes all connections.
   // The other loops do it before any work that is posted to them after this call.
   void CloseAll();
@@ -56,6 +58,7 @@ class Server {
   void AcceptWaiting();
   void OnAccept(Socket socket);
   void ScheduleTick();
+  void CheckDrained(Work drained);
 
   SharedState shared_;
   ServerCore& first_;

@@ -67,7 +67,7 @@ TEST(ConfigTest, EverySettingReachesItsOption) {
   const auto config = ParseConfig(kLeast + R"(
 shards: 2
 resp { listen: "0.0.0.0" clients_max: 5 pipeline_max: 7 bulk_max: "2MiB" output_max: "3MiB"
-       idle_timeout: "4s" fan_out: false pass_on: false }
+       idle_timeout: "4s" drain_max: "7s" fan_out: false pass_on: false }
 peers { listen: "::" queue_max: "1MiB" heartbeat_every: "20ms" silent_heartbeats: 9 redial_max: "2s" }
 consensus { request_timeout: "5s" resend_after: "6ms" backoff: "70us" settle_after: "8ms"
             anti_entropy_every: "9ms" anti_entropy_objects: 10 queue_per_object_max: 11 queue_total_max: 12
@@ -92,6 +92,7 @@ engines { otherwise: "bitcask" rules { prefix: "t" engine: "main_delta" }
   EXPECT_EQ(config->server.bulk_bytes_max, 2u << 20);
   EXPECT_EQ(config->server.output_bytes_max, 3u << 20);
   EXPECT_EQ(config->server.idle_timeout, Seconds(4));
+  EXPECT_EQ(config->server.drain_max, Seconds(7));
   EXPECT_FALSE(config->server.fan_out);
   EXPECT_FALSE(config->server.pass_on);
   EXPECT_EQ(config->peer_listen, "::");

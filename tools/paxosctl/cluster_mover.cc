@@ -23,8 +23,6 @@ using Steady = std::chrono::steady_clock;
 constexpr std::chrono::milliseconds kAskEvery{50};
 // Each takeover costs its nodes time that clients would like to have.
 constexpr size_t kShardsAtOnce = 2;
-// A client that never pauses keeps a node from stepping back.
-constexpr std::chrono::seconds kStepBackMax{2};
 constexpr size_t kBarWidth = 20;
 
 // Shows what is waited for: on a terminal in one line, else in one every two seconds.
@@ -99,7 +97,6 @@ class ShardMove {
     if (left > seen_) return absl::AbortedError("somebody else changes the members");
     if (left < seen_) {
       before_ = std::exchange(seen_, left);
-      asked_ = {};
     }
     const std::optional<MemberChange> change =
         target_->NextChange(now().configuration, now().slots);
@@ -107,7 +104,6 @@ class ShardMove {
     if (!change.has_value() || change->kind != MemberChange::Kind::kAdd)
       RETURN_IF_ERROR(AwaitTakeover());
     if (!change.has_value()) return absl::OkStatus();
-    if (std::exchange(asked_, change->member.id) == NodeId()) asking_since_ = Steady::now();
     RETURN_IF_ERROR(AskFor(*change));
     return absl::UnavailableError("the members have just changed");
   }
@@ -195,6 +191,15 @@ class ShardMove {
                                   (info.ok() ? " says: its disk is full" : " is down"));
   }
 
+  // OK: the node has no request in progress in these slots, or it is down.
+  absl::Status StepBack(NodeId id, const std::vector<std::string>& slots) const {
+    if (!(*survey_)[id].view.ok()) return absl::OkStatus();
+    ASSIGN_OR_RETURN(const std::string is_idle, Say(id, "STEPBACK", slots));
+    if (is_idle == "0")
+      return absl::UnavailableError("node " + ToString(id) + " finishes its requests");
+    return absl::OkStatus();
+  }
+
   absl::Status AskFor(const MemberChange& change) {
     const NodeConfig::Node& node = (*survey_)[change.member.id].node;
     std::vector<std::string> words = {ToString(now().configuration.id)}, slots;
@@ -211,9 +216,7 @@ class ShardMove {
           if (!way.now.contains(next)) RETURN_IF_ERROR(Prepare(next).status());
         }
       }
-      const bool is_busy = Say(node.id, "STEPBACK", slots).value_or("1") == "0";
-      if (is_busy && Steady::now() - asking_since_ < kStepBackMax)
-        return absl::UnavailableError("node " + ToString(node.id) + " finishes its requests");
+      RETURN_IF_ERROR(StepBack(node.id, slots));
       words.insert(words.end(), {change.kind == MemberChange::Kind::kRemove ? "remove" : "release",
                                  ToString(node.id)});
     }
@@ -232,8 +235,6 @@ class ShardMove {
   uint64_t distance_;       // at first
   uint64_t seen_, before_;  // after the last change, and before it
   std::set<NodeId> gaining_;
-  NodeId asked_;  // to come or to go
-  Steady::time_point asking_since_;
   size_t attempts_ = 0;
 };
 

@@ -154,6 +154,7 @@ void BindResp(const Io& io, net::ServerOptions* server) {
   io.Size("bulk_max", 1 << 10, model::kValueBytesMax, &server->bulk_bytes_max);
   io.Size("output_max", 1 << 20, uint64_t{1} << 40, &server->output_bytes_max);
   io.Time("idle_timeout", Seconds(0), Seconds(1'000'000), &server->idle_timeout);
+  io.Time("drain_max", Seconds(1), Seconds(3600), &server->drain_max);
   io.Flag("fan_out", &server->fan_out);
   io.Flag("pass_on", &server->pass_on);
 }

@@ -21,7 +21,6 @@ namespace {
 
 constexpr Duration kJoinMax = Seconds(1);
 constexpr Duration kJoinPoll = Milliseconds(2);
-constexpr Duration kDrainMax = Seconds(3);
 // The members may not know it yet.
 constexpr Duration kTellOfRemovalFor = Milliseconds(2500);
 // Members dial again, and tell who they are, once a second.
@@ -234,13 +233,17 @@ void Node::BeginShutdown(const std::string& why) {
   if (stopping_) return;
   stopping_ = true;
   log_->info("{}: finishing what is under way", why);
-  server_->StopAccepting();
-  for (const auto& host : hosts_) {
-    host->Drain([this] { home().Post([this] { OnDrained(); }); });
-  }
-  home().After(kDrainMax, [this] {
-    log_->warn("some requests have not ended within {} s; stopping without them",
-               kDrainMax.ns / 1'000'000'000);
+  // The shards serve until the clients are done: one command may consist of many requests.
+  server_->Drain([this] {
+    for (const auto& host : hosts_) host->Drain([this] { home().Post([this] { OnDrained(); }); });
+  });
+  for (const auto& host : hosts_) host->BeginStop();
+  home().After(config_.server.drain_max, [this] {
+    if (shards_.drained == hosts_.size()) return;
+    log_->warn(
+        "some requests have not ended, or their replies were not read, within resp {{ drain_max }} "
+        "({}); stopping without them",
+        ToString(config_.server.drain_max));
     StopAll();
   });
 }
@@ -249,7 +252,6 @@ void Node::OnDrained() {
   if (++shards_.drained < placement_.shards()) return;
   log_->info("stopped");
   if (!book_.WasRemoved(config_.self)) return StopAll();
-  server_->CloseAll();
   home().After(kTellOfRemovalFor, [this] { StopAll(); });
 }
 

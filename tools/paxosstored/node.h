@@ -6,7 +6,8 @@
 //   join:    wait until a majority is connected, for at most a second
 //   serve:   until SIGTERM or SIGINT, until it is removed from the cluster, or until a store fails
 //            (exit 1: it may not vote any more)
-//   drain:   finish current requests, for at most three seconds; then exit 0
+//   drain:   finish the commands that have begun and deliver their replies, then those of other
+//            nodes; for at most ServerOptions::drain_max; then exit 0
 #ifndef PAXOSSTORE_TOOLS_PAXOSSTORED_NODE_H_
 #define PAXOSSTORE_TOOLS_PAXOSSTORED_NODE_H_
 

@@ -68,6 +68,10 @@ void ShardHost::SetNodes(Nodes nodes) {
   });
 }
 
+void ShardHost::BeginStop() {
+  loop_->Post([this] { router_->BeginStop(); });
+}
+
 void ShardHost::Drain(Work drained) {
   loop_->Post(
       [this, drained = std::move(drained)]() mutable { router_->Drain(std::move(drained)); });

@@ -52,7 +52,8 @@ class ShardHost {
   // serves.
   void Start(Nodes nodes);
   void SetNodes(Nodes nodes);
-  // `drained` runs on the shard's loop when no request is in progress any more.
+  // As those of Router. `drained` runs on the shard's loop.
+  void BeginStop();
   void Drain(Work drained);
 
   net::TcpNetwork& network() { return network_; }

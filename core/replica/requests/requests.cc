@@ -27,6 +27,16 @@ uint32_t NeedsDataFormat(const Request& request) {
   return format;
 }
 
+// Expiry and takeover have no commands, and go on for as long as the replica holds the object.
+bool OwesAnswer(const Object& object) {
+  const auto any = [](const auto& ops) {
+    return std::ranges::any_of(
+        ops, [](const OpPtr& op) { return op->done != nullptr && !op->request.commands.empty(); });
+  };
+  return any(object.queue) || any(object.reading) ||
+         (object.batch.has_value() && any(object.batch->ops));
+}
+
 ObjectListing::Groups GroupsOf(const Members& members) {
   ObjectListing::Groups groups;
   for (const Group* group : members.groups.all())
@@ -175,6 +185,20 @@ void Requests::Regroup() {
   waiting.Refuse(kGivenAway, is_gone);
   objects_->ForEach([&](Object& object) {
     if (is_gone(object.name)) Refuse(object, kGivenAway);
+  });
+}
+
+bool Requests::Vacate(const SlotSet& slots) {
+  const auto goes = [&slots](std::string_view name) { return slots.Contains(SlotOfObject(name)); };
+  if (!waiting.Dismiss(kGivenAway, goes)) return false;
+  // A replica that keeps no slot drops its long reads, and the answers that wait to be fetched.
+  const bool keeps_some = std::ranges::any_of(
+      members_->configuration.GroupsIn(SlotSet::All()), [&](const SlotGroup& group) {
+        return group.Has(core_->seam.self) && !(group.slots - slots).empty();
+      });
+  if (!keeps_some && !(long_reads_.empty() && answers.empty())) return false;
+  return std::ranges::none_of(deadlines.active(), [&goes](const Object& object) {
+    return goes(object.name) && OwesAnswer(object);
   });
 }
 

@@ -41,6 +41,8 @@ class Requests {
   void RefuseAll(const char* why);
   // The members have changed: the same for the objects that this replica does not hold any more.
   void Regroup();
+  // As Shard::DismissWaiters.
+  bool Vacate(const SlotSet& slots);
   // True if no request is in progress.
   bool idle() {
     return deadlines.active().empty() && !queue.LooksAgain() && long_reads_.empty() &&

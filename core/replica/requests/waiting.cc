@@ -49,6 +49,8 @@ Result NothingAt(EntryId version) {
   return {Outcome::kOk, {model::Reply::NullArray()}, version, {}};
 }
 
+Result Refusal(std::string why) { return {Outcome::kRefused, {}, EntryId(), std::move(why)}; }
+
 }  // namespace
 
 // A callback for later: a turn of its own, unless this is gone.
@@ -144,7 +146,8 @@ void Waiting::Take(const std::string& object, const model::Command& look, const 
     // Who has just come is to hear of a wrong type. To the others it means that there is nothing,
     // unless it is their consumer group that has gone with the stream.
     const bool or_wrong_type = IsOfGroup(command) || !waiter->seen.has_value();
-    if (FindsOne(command, levels, or_wrong_type)) {
+    // An attempt with an unknown outcome may have taken the last element.
+    if (FindsOne(command, levels, or_wrong_type) || waiter->unknown) {
       Attempt(object, waiter);
     } else {
       if (!waiter->seen.has_value()) PinStart(command, LevelsFor(command, levels));
@@ -180,6 +183,7 @@ void Waiting::OnAttempt(const std::string& object, const WaiterPtr& waiter, Resu
   const bool nothing = result.replies.at(0).kind == model::Reply::Kind::kNullArray;
   if (nothing && waiter->stopped.has_value()) return End(object, waiter, *waiter->stopped);
   if (!nothing || waiter->named || waiter->over) return End(object, waiter, std::move(result));
+  if (waiter->dismissed.has_value()) return End(object, waiter, Refusal(*waiter->dismissed));
   SOMETIMES(kSomebodyElseTookIt);
   waiter->seen = result.version;
   waiter->passed_over = false;
@@ -191,7 +195,11 @@ void Waiting::OnFailedAttempt(const std::string& object, const WaiterPtr& waiter
   // This attempt was certainly not done; of an earlier one nobody can tell any more.
   const bool lost = result.outcome == Outcome::kExpired && waiter->MayHaveActed();
   const bool refused = result.outcome == Outcome::kRefused;
-  const bool late = waiter->over && (refused || ++waiter->late_attempts > kLateAttemptsMax);
+  const bool dismissed = waiter->dismissed.has_value();
+  if (dismissed && !waiter->unknown && !lost && !result.for_good)
+    return End(object, waiter, Refusal(*waiter->dismissed));
+  const bool late =
+      (waiter->over || dismissed) && (refused || ++waiter->late_attempts > kLateAttemptsMax);
   if (lost || late || result.for_good || waiter->stopped.has_value()) {
     return End(object, waiter, std::move(result));
   }
@@ -219,9 +227,7 @@ void Waiting::OnTime(const std::string& object, const WaiterPtr& waiter) {
       waiter->named ? PLANTED_BUG(kTimeoutNotInLog) : !waiter->passed_over && !waiter->unknown;
   if (!is_certain) return Attempt(object, waiter);
   if (waiter->seen.has_value()) return End(object, waiter, NothingAt(*waiter->seen));
-  if (was_over)
-    return End(object, waiter,
-               {Outcome::kRefused, {}, EntryId(), "timed out: no majority answered"});
+  if (was_over) return End(object, waiter, Refusal("timed out: no majority answered"));
   waiter->timer = context_.executor->After(
       kForFirstAnswer, InTurn([this, object, waiter] { OnTime(object, waiter); }));
 }
@@ -239,6 +245,8 @@ void Waiting::FinishOne(const std::string& object) {
 void Waiting::End(const std::string& object, const WaiterPtr& waiter, Result result) {
   // An earlier attempt may have taken something, whatever became of the last one.
   if (waiter->unknown) result = {Outcome::kUnknown, {}, EntryId(), result.reason};
+  if (result.outcome == Outcome::kRefused && !PLANTED_BUG(kStreamStartForgotten))
+    result.resume_with = std::make_shared<const model::Command>(waiter->request.commands[0]);
   context_.executor->Cancel(waiter->timer);
   context_.executor->Post(
       [done = std::exchange(waiter->done, nullptr), result = std::move(result)]() mutable {
@@ -269,20 +277,36 @@ Result Waiting::Stopped(EntryId seen, bool with_error) {
   return result;
 }
 
+std::vector<Waiting::WaiterPtr> Waiting::WaitersOf(
+    absl::FunctionRef<bool(std::string_view object)> concerns) const {
+  std::vector<WaiterPtr> waiters;
+  for (const auto& [object, crowd] : crowds_) {
+    if (concerns(object)) waiters.insert(waiters.end(), crowd.waiters.begin(), crowd.waiters.end());
+  }
+  return waiters;
+}
+
+bool Waiting::Dismiss(const std::string& why,
+                      absl::FunctionRef<bool(std::string_view object)> concerns) {
+  if (PLANTED_BUG(kDismissedWhileTaking)) Refuse(why, concerns);
+  bool all_ended = true;
+  for (const WaiterPtr& waiter : WaitersOf(concerns)) {
+    if (!waiter->taking && !waiter->unknown) {
+      End(waiter->request.object, waiter, Refusal(why));
+      continue;
+    }
+    all_ended = false;
+    waiter->dismissed = why;
+    if (!waiter->taking) Attempt(waiter->request.object, waiter);
+  }
+  return all_ended;
+}
+
 void Waiting::Refuse(const std::string& why,
                      absl::FunctionRef<bool(std::string_view object)> concerns) {
-  std::vector<std::string> objects;
-  for (const auto& [object, crowd] : crowds_) {
-    if (concerns(object)) objects.push_back(object);
-  }
-  for (const std::string& object : objects) {
-    if (!crowds_.contains(object)) continue;
-    const std::list<WaiterPtr> waiters = crowds_.at(object).waiters;
-    for (const WaiterPtr& waiter : waiters) {
-      const Outcome outcome = waiter->taking ? Outcome::kUnknown : Outcome::kRefused;
-      End(object, waiter, {outcome, {}, EntryId(), why});
-    }
-    crowds_.erase(object);
+  for (const WaiterPtr& waiter : WaitersOf(concerns)) {
+    const Outcome outcome = waiter->taking ? Outcome::kUnknown : Outcome::kRefused;
+    End(waiter->request.object, waiter, {outcome, {}, EntryId(), why});
   }
 }
 

@@ -17,6 +17,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "absl/functional/function_ref.h"
 #include "core/model/command.h"
@@ -52,6 +53,12 @@ class Waiting {
   bool Stop(const std::string& object, uint64_t waiter, bool with_error);
   // What such a waiter is answered. `seen`: at that version there was nothing for it.
   static Result Stopped(EntryId seen, bool with_error);
+  // Refuses the waiters of these objects without losing an element. A waiter whose pop is under way
+  // stays until the outcome is known, and gets the element if one was taken. Returns true if no
+  // such waiter is left.
+  bool Dismiss(const std::string& why, absl::FunctionRef<bool(std::string_view object)> concerns);
+  // These two end the waiters at once, when the replica cannot go on. The outcome of a pop that is
+  // under way is unknown.
   void RefuseAll(const std::string& why) {
     Refuse(why, [](std::string_view) { return true; });
   }
@@ -69,9 +76,10 @@ class Waiting {
     bool asked_for = false;         // it was there when the last question was asked
     bool over = false;              // its time has come, before its answer was known
     std::optional<Result> stopped;  // while it was taking: the answer, unless it gets something
-    int late_attempts = 0;          // after its time, with an unknown outcome
-    std::optional<EntryId> seen;    // at that version there was nothing for it
-    bool passed_over = false;       // there was something, but somebody else was sent for it
+    std::optional<std::string> dismissed;  // why it is refused, unless it gets something
+    int late_attempts = 0;        // after its time or its dismissal, with an unknown outcome
+    std::optional<EntryId> seen;  // at that version there was nothing for it
+    bool passed_over = false;     // there was something, but somebody else was sent for it
 
     bool MayHaveActed() const { return named || unknown; }
   };
@@ -83,6 +91,7 @@ class Waiting {
     bool changed = false;
   };
 
+  std::vector<WaiterPtr> WaitersOf(absl::FunctionRef<bool(std::string_view object)> concerns) const;
   void Serve(const std::string& object);
   void Take(const std::string& object, const model::Command& look, const Result& result);
   void Attempt(const std::string& object, const WaiterPtr& waiter);

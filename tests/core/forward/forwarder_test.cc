@@ -354,27 +354,20 @@ TEST_F(ForwarderTest, ListsWhatAMajorityOfTheReplicasNames) {
   EXPECT_EQ(page->live_keys, 2u);
 }
 
-TEST_F(ForwarderTest, DrainsWhatIsUnderWayAndRefusesTheRest) {
-  bool drained = false;
+TEST_F(ForwarderTest, AStopRefusesBlockedRequestsAndFinishesTheOthers) {
   Ask({"INCR", "k"});
   const Question open = Next();
   std::optional<Outcome> waiter;
   forwarder_->Submit({"k", {Parsed({"BLPOP", "k", "0"})}, {}, 7},
                      [&](const Result& result) { waiter = result.outcome; });
-  forwarder_->Drain([&drained] { drained = true; });
+  forwarder_->DismissWaiters();
   Run(Nanoseconds(1));
   EXPECT_EQ(waiter, Outcome::kRefused);
-  EXPECT_FALSE(drained);
   network_.Answer(open, Done(1));
-  // What the waiter had asked.
-  const model::Reply nothing =
-      model::Reply::Array({model::Reply::Integer(0), model::Reply::Bulk("")});
-  network_.Answer(Next(), {Outcome::kOk, {model::Reply::Array({nothing})}, EntryId(0), {}});
-  Run(Seconds(1));
-  EXPECT_TRUE(drained);
-  Ask({"GET", "k"});
+  EXPECT_EQ(answer_.value().outcome, Outcome::kOk);
+  Ask({"BLPOP", "k", "0"}, {}, 8);
   Run(Nanoseconds(1));
-  EXPECT_EQ(answer_->outcome, Outcome::kRefused);
+  EXPECT_EQ(answer_.value().outcome, Outcome::kRefused);
 }
 
 TEST_F(ForwarderTest, WaitsForALongReadWhileItsReplicaIsAtWork) {

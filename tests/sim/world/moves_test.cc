@@ -1,4 +1,5 @@
-// Shards that move, by script: one test for each rule of core/forward/tenancy.h and router.h.
+// Shards that move and nodes that stop, by script: one test for each rule of
+// core/forward/tenancy.h and router.h.
 #include <gmock/gmock.h>
 
 #include <algorithm>
@@ -234,6 +235,83 @@ TEST(Moves, ClientsOfTheNodeThatLeavesNoticeNothing) {
   EXPECT_THAT(cluster.Await(waiter), testing::HasSubstr("job"));
 }
 
+TEST(Moves, APipelineThatNeverPausesDoesNotHoldThemUp) {
+  Moving cluster;
+  cluster.BeginMove(n4);
+  std::vector<Cluster::Answer> answers;
+  while (cluster.IsMember(n1) && answers.size() < 1500)
+    answers.push_back(cluster.Submit(n1, "INCR n", /*connection=*/1));
+  ASSERT_FALSE(cluster.IsMember(n1));
+  for (size_t i = 0; i < answers.size(); ++i)
+    ASSERT_EQ(cluster.Await(answers[i]), "(integer) " + std::to_string(i + 1));
+}
+
+TEST(Moves, AStreamReaderMissesNoEntry) {
+  Moving cluster;
+  const Cluster::Answer reader = cluster.Submit(n1, "XREAD BLOCK 0 STREAMS s $", 1, /*waiter=*/1);
+  cluster.RunFor(Milliseconds(10));
+  cluster.Isolate(n1);
+  ASSERT_EQ(cluster.Ask(n2, "XADD s 1-1 field news"), "\"1-1\"");
+  cluster.HealNetwork();
+  ASSERT_TRUE(cluster.At(n1).router()->StepBack({}));
+  EXPECT_THAT(cluster.Await(reader), testing::HasSubstr("news"));
+}
+
+// A job is pushed, and `delay` later `interrupt` is applied to the node at which a client waits.
+// Returns whether the client gets the job. If it does not, the job must be in the list.
+bool GetsJob(NodeId node, Duration delay, absl::FunctionRef<void(Router&)> interrupt) {
+  Moving cluster;
+  const Cluster::Answer waiter = cluster.Submit(node, "BLPOP queue 0", 1, /*waiter=*/1);
+  cluster.RunFor(Milliseconds(10));
+  cluster.Begin(n2, "RPUSH queue job");
+  cluster.RunFor(delay);
+  interrupt(*cluster.At(node).router());
+  const std::string answer = cluster.Await(waiter);
+  const bool got_it = answer == "[\"queue\", \"job\"]";
+  EXPECT_TRUE(got_it || waiter->value().outcome == Outcome::kRefused) << answer;
+  cluster.RunFor(Milliseconds(20));
+  EXPECT_EQ(cluster.Ask(n2, "LLEN queue"), got_it ? "(integer) 0" : "(integer) 1");
+  return got_it;
+}
+
+constexpr Duration kDelayStep = Microseconds(200);
+constexpr int kDelaySteps = 25;
+
+TEST(Moves, ABlockedClientGetsItsJobWheneverItsNodeStepsBack) {
+  for (int step = 0; step < kDelaySteps; ++step)
+    EXPECT_TRUE(GetsJob(n1, kDelayStep * step, [](Router& at) { at.StepBack({}); })) << step;
+}
+
+// Node 1 holds the list, and node 7 forwards.
+TEST(Stops, AJobIsDeliveredOrStaysInItsList) {
+  for (const NodeId node : {n1, n7}) {
+    int delivered = 0;
+    for (int step = 0; step < kDelaySteps; ++step)
+      delivered += GetsJob(node, kDelayStep * step, [](Router& at) { at.BeginStop(); }) ? 1 : 0;
+    EXPECT_GT(delivered, 0);
+    EXPECT_LT(delivered, kDelaySteps);
+  }
+}
+
+TEST(Stops, NoForwardedRequestIsInTransitWhenANodeExits) {
+  Moving cluster;
+  std::vector<Cluster::Answer> answers;
+  const auto write = [&] {
+    answers.push_back(cluster.Submit(n7, "INCR n" + std::to_string(answers.size() % 20), 0));
+    cluster.RunFor(Milliseconds(1));
+  };
+  for (int i = 0; i < 20; ++i) write();
+  bool drained = false;
+  const Instant began = cluster.now();
+  cluster.At(n1).router()->BeginStop();
+  cluster.At(n1).router()->Drain([&drained] { drained = true; });
+  while (!drained && cluster.now() - began < ShardOptions().resend_after * 8) write();
+  ASSERT_TRUE(drained) << "node 7 still asks it";
+  cluster.KillProcess(n1);
+  for (const Cluster::Answer& answer : answers)
+    ASSERT_THAT(cluster.Await(answer), testing::StartsWith("(integer)"));
+}
+
 INSTANTIATE_TEST_SUITE_P(
     Moves, PlantedBugCases,
     testing::ValuesIn<PlantedBugCase>({
@@ -249,6 +327,10 @@ INSTANTIATE_TEST_SUITE_P(
         {"kViewsKeptOverChange", "Moves.WhoHasMissedThemDoesNotCountDeletedVotes"},
         {"kMoveOvertakes", "Moves.AConnectionKeepsItsOrder"},
         {"kWaitersLeftBehind", "Moves.ClientsOfTheNodeThatLeavesNoticeNothing"},
+        {"kPipelineKeepsReplica", "Moves.APipelineThatNeverPausesDoesNotHoldThemUp"},
+        {"kStreamStartForgotten", "Moves.AStreamReaderMissesNoEntry"},
+        {"kDismissedWhileTaking", "Stops.AJobIsDeliveredOrStaysInItsList"},
+        {"kStopNotAnnounced", "Stops.NoForwardedRequestIsInTransitWhenANodeExits"},
         {"kLeavesWithOpenWrites", "Moves.ClientsOfTheNodeThatLeavesNoticeNothing"},
     }),
     PlantedBugCases::NameOf);

@@ -210,6 +210,18 @@ TEST(Waiting, WhoAsksTheLogIsNotRefusedWithTheOthers) {
   EXPECT_EQ(answer, "unknown");
 }
 
+// Slots that were given away may come back.
+TEST(Waiting, ALateAnswerForRefusedWaitersDoesNotHoldUpNewOnes) {
+  PatientReplica replica;
+  const std::string& refused = replica.Begin("BLPOP l 0", 1);
+  replica.requests.waiting.RefuseAll("given away");
+  replica.Run(Microseconds(1));
+  replica.Settle();
+  EXPECT_EQ(refused, "refused");
+  replica.Push("RPUSH l a");
+  EXPECT_EQ(replica.Wait("BLPOP l 0", 2), "[\"l\", \"a\"]");
+}
+
 TEST(Waiting, ATransactionNeverWaits) {
   PatientReplica replica;
   EXPECT_EQ(replica.Wait("BLPOP l 0", /*waiter=*/0), "(nil)");

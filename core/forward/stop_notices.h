@@ -1,0 +1,69 @@
+// Keeps forwarded requests away from a node that is about to exit.
+//
+// If a node exits while a forwarded write or its reply is in transit, the sender cannot always find
+// out what became of the write. So a stopping node notifies the others, which then ask it last. It
+// exits only after nobody has asked it anything for a few round trips.
+//
+// A notice is a refusal in a round that no request has. Older programs ignore it.
+#ifndef PAXOSSTORE_CORE_FORWARD_STOP_NOTICES_H_
+#define PAXOSSTORE_CORE_FORWARD_STOP_NOTICES_H_
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <vector>
+
+#include "core/replica/message.h"
+#include "core/runtime/clock.h"
+#include "core/runtime/executor.h"
+#include "core/runtime/network.h"
+
+namespace paxosstore {
+
+inline constexpr char kShuttingDown[] = "this node is shutting down";
+
+class StopNotices {
+ public:
+  static constexpr uint64_t kRound = 1;
+
+  // All pointers must outlive this object.
+  struct Context {
+    NodeId self;
+    Clock* clock;
+    Executor* executor;
+    Network* network;
+    std::function<std::vector<NodeId>()> audience;  // the nodes to which messages can be sent
+    Duration round_trip;  // an upper bound; notices repeat at this interval
+    Duration valid_for;   // how long a received notice counts
+  };
+  explicit StopNotices(Context context) : context_(std::move(context)) {}
+  ~StopNotices() { context_.executor->Cancel(timer_); }
+  StopNotices(const StopNotices&) = delete;
+  StopNotices& operator=(const StopNotices&) = delete;
+
+  // Notifies the other nodes, now and until this node exits. Call it once.
+  void Begin();
+  bool begun() const { return begun_; }
+  // Runs `done` when no request has arrived, and no message has waited to be sent, for two round
+  // trips. It waits for 16 round trips at most. REQUIRES: begun().
+  void AwaitQuiet(Work done);
+
+  // Call this for every message that arrives.
+  void Hear(NodeId from, const Message& message);
+  // Whether another node has sent a notice lately.
+  bool IsStopping(NodeId node) const;
+
+ private:
+  void Tick();
+
+  const Context context_;
+  std::map<NodeId, Instant> stopping_until_;
+  bool begun_ = false;
+  TimerId timer_;
+  Work on_quiet_;
+  Instant active_at_, quiet_deadline_;
+};
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_CORE_FORWARD_STOP_NOTICES_H_

@@ -1,0 +1,51 @@
+// How a connection ends when its node stops.
+//
+// A reply may carry the only copy of an element. If a socket is closed and the client then sends
+// anything, the kernel resets the connection and drops the replies that it has not delivered. So
+// the socket stays open until the client has acknowledged all bytes and has stopped sending.
+#include <linux/sockios.h>
+#include <sys/ioctl.h>
+
+#include <algorithm>
+
+#include "net/server/connection.h"
+
+namespace paxosstore::net {
+namespace {
+
+// A client that is active sends its next command within this time, and is told that it is refused.
+constexpr Duration kQuietBeforeClose = Milliseconds(250);
+// After this time a client that goes on sending in spite of the refusals gets the end of the
+// stream.
+constexpr Duration kRefuseFor = Milliseconds(500);
+
+// The end of the stream counts as one byte.
+int UnacknowledgedBytes(Socket& socket) {
+  int bytes = 0;
+  return ioctl(socket.native_handle(), SIOCOUTQ, &bytes) == 0 ? bytes : 0;
+}
+
+}  // namespace
+
+void Connection::CheckDrained() {
+  const Instant now = core_->clock->Now();
+  if (replies_.size() > 0 || output_bytes() > 0 || in_line_ || barrier_ != nullptr) {
+    busy_at_ = now;
+    return;
+  }
+  if (pump_scheduled_) return;
+  boost::system::error_code ignored;
+  const bool is_quiet = now - std::max(busy_at_, session_.last_command) >= kQuietBeforeClose &&
+                        socket_.available(ignored) == 0;
+  if (is_quiet && UnacknowledgedBytes(socket_) <= (output_ended_ ? 1 : 0)) return Close();
+  if (is_quiet || output_ended_ || now - *core_->draining_since < kRefuseFor) return;
+  output_ended_ = true;
+  socket_.shutdown(Socket::shutdown_send, ignored);
+}
+
+void Connection::CloseFlushed() {
+  if (!waiting_writable_) Flush();
+  Close();
+}
+
+}  // namespace paxosstore::net
