@@ -49,7 +49,11 @@ Forwarder::Forwarder(Context context, Duration request_timeout)
                 [this](Request request, ResultFn done) {
                   PassOn(std::move(request), std::nullopt, std::move(done));
                 },
-                [](absl::FunctionRef<void()> work) { work(); }}),
+                [](absl::FunctionRef<void()> work) { work(); },
+                [this](const std::string& object) {
+                  const auto watch = watches_.find(object);
+                  return watch == watches_.end() || !watch->second.has_value();
+                }}),
       lines_(context_.clock, request_timeout, std::bind_front(&Forwarder::Begin, this)),
       fetches_(context_.executor, context_.network, request_timeout / 4 / Fetches::kTriesMax,
                std::bind_front(&Forwarder::OnFetched, this)) {
@@ -74,7 +78,7 @@ Forwarder::~Forwarder() {
   context_.network->SetHandler(nullptr);
   context_.network->SetBreakHandler(nullptr);
   for (auto& [number, passed] : passed_) context_.executor->Cancel(passed.timer);
-  for (auto& [object, timer] : watches_) context_.executor->Cancel(timer);
+  for (auto& [object, timer] : watches_) context_.executor->Cancel(timer.value_or(TimerId()));
 }
 
 void Forwarder::Submit(Request request, ResultFn done) {
@@ -145,6 +149,7 @@ void Forwarder::Watch(const std::string& object, EntryId seen) {
                                                   [this, object, seen] { Watch(object, seen); });
       return;
     }
+    watches_[object].reset();
     if (result.version != seen) waiting_.OnChosen(object);
     Watch(object, result.version);
   });

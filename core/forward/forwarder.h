@@ -110,8 +110,9 @@ class Forwarder final : public ShardService {
   Waiting waiting_;
   Lines lines_;
   Fetches fetches_;
-  // By object for which somebody waits: when to watch it again, if all have refused.
-  std::map<std::string, TimerId> watches_;
+  // By object for which somebody waits. While the last attempt to watch it has failed: the timer
+  // for the next one.
+  std::map<std::string, std::optional<TimerId>> watches_;
   bool refuses_waiters_ = false;
 };
 

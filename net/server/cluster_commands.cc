@@ -5,7 +5,9 @@
 // key that is always written through one node is written fastest.
 //
 // Such clients keep to the first node, and ask again when it fails. So a node that is down is named
-// last, and its slots are those of the next one.
+// last, and its slots are those of the next one. A node without a majority cannot tell whether the
+// others are down or it is cut off. But only they can have a majority, so it names them first.
+#include <algorithm>
 #include <utility>
 
 #include "absl/strings/str_format.h"
@@ -56,13 +58,13 @@ Reply PeerOf(const NodeFacts::Peer& node) {
                        Reply::Bulk(IdText(node.id)), Reply::Array({})});
 }
 
-Reply PeerOfShard(const NodeFacts::Peer& node, bool first, bool is_down) {
+Reply PeerOfShard(const NodeFacts::Peer& node, bool first, bool has_failed) {
   return Reply::Map({Reply::Bulk("id"), Reply::Bulk(IdText(node.id)), Reply::Bulk("port"),
                      Reply::Integer(node.port), Reply::Bulk("ip"), Reply::Bulk(node.host),
                      Reply::Bulk("endpoint"), Reply::Bulk(node.host), Reply::Bulk("role"),
                      Reply::Bulk(first ? "master" : "replica"), Reply::Bulk("replication-offset"),
                      Reply::Integer(0), Reply::Bulk("health"),
-                     Reply::Bulk(is_down ? "failed" : "online")});
+                     Reply::Bulk(has_failed ? "failed" : "online")});
 }
 
 }  // namespace
@@ -70,7 +72,7 @@ Reply PeerOfShard(const NodeFacts::Peer& node, bool first, bool is_down) {
 OptionalReply ClusterSlots(Call& call) {
   const NodeFacts& facts = call.core.node;
   std::vector<Reply> ranges;
-  for (const Placement::SlotRange& slots : facts.SlotRanges()) {
+  for (const Placement::SlotRange& slots : facts.SlotRanges(call.core.backend->QuorumReachable())) {
     std::vector<Reply> range = {Reply::Integer(slots.first), Reply::Integer(slots.last)};
     for (const NodeId node : slots.order) range.push_back(PeerOf(facts.Find(node)));
     ranges.push_back(Reply::Array(std::move(range)));
@@ -81,10 +83,13 @@ OptionalReply ClusterSlots(Call& call) {
 OptionalReply ClusterShards(Call& call) {
   const NodeFacts& facts = call.core.node;
   std::vector<Reply> shards;
-  for (const Placement::SlotRange& slots : facts.SlotRanges()) {
+  const bool reaches_all = call.core.backend->QuorumReachable();
+  for (const Placement::SlotRange& slots : facts.SlotRanges(reaches_all)) {
+    const bool is_cut_off = facts.IsCutOffFrom(slots.order, reaches_all);
     std::vector<Reply> members;
     for (const NodeId node : slots.order) {
-      members.push_back(PeerOfShard(facts.Find(node), members.empty(), facts.down.contains(node)));
+      members.push_back(PeerOfShard(facts.Find(node), members.empty(),
+                                    /*has_failed=*/facts.down.contains(node) != is_cut_off));
     }
     shards.push_back(
         Reply::Map({Reply::Bulk("slots"),
@@ -96,13 +101,19 @@ OptionalReply ClusterShards(Call& call) {
 
 OptionalReply ClusterNodes(Call& call) {
   const NodeFacts& facts = call.core.node;
-  const std::vector<Placement::SlotRange> ranges = facts.SlotRanges();
+  const std::vector<Placement::SlotRange> ranges =
+      facts.SlotRanges(call.core.backend->QuorumReachable());
   std::string lines;
   for (const NodeFacts::Peer& node : facts.all) {
     const bool is_down = facts.down.contains(node.id);
+    // As in Redis, "fail?" is the view of a node that has no majority to confirm it.
+    const bool has_slots = std::ranges::any_of(ranges, [&node](const Placement::SlotRange& slots) {
+      return slots.order.front() == node.id;
+    });
+    const char* const failure = has_slots ? ",fail?" : ",fail";
     absl::StrAppendFormat(&lines, "%s %s:%u@%u %smaster%s - 0 0 1 %sconnected", IdText(node.id),
                           node.host, node.port, node.port, node.id == facts.self ? "myself," : "",
-                          is_down ? ",fail" : "", is_down ? "dis" : "");
+                          is_down ? failure : "", is_down ? "dis" : "");
     for (const Placement::SlotRange& slots : ranges) {
       if (slots.order.front() == node.id) {
         absl::StrAppendFormat(&lines, " %u-%u", slots.first, slots.last);

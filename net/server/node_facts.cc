@@ -7,8 +7,12 @@
 namespace paxosstore::net {
 namespace {
 
-void Arrange(const NodeFacts& facts, Placement::Nodes& order) {
-  std::ranges::stable_partition(order, [&](NodeId node) { return !facts.down.contains(node); });
+void Arrange(const NodeFacts& facts, bool reaches_all, Placement::Nodes& order) {
+  if (!reaches_all)
+    std::ranges::stable_partition(order, [&](NodeId node) { return node != facts.self; });
+  const bool is_cut_off = facts.IsCutOffFrom(order, reaches_all);
+  std::ranges::stable_partition(
+      order, [&](NodeId node) { return facts.down.contains(node) == is_cut_off; });
   // A new node may not have heard yet that the founders are gone.
   std::erase_if(order, [&](NodeId node) {
     return std::ranges::count(facts.all, node, &NodeFacts::Peer::id) == 0;
@@ -30,9 +34,16 @@ const NodeFacts::Peer& NodeFacts::Find(NodeId id) const {
   return *found;
 }
 
-std::vector<Placement::SlotRange> NodeFacts::SlotRanges() const {
+// While slots move, half of their holders can be a quorum.
+bool NodeFacts::IsCutOffFrom(const Placement::Nodes& order, bool reaches_all) const {
+  const auto unreached =
+      std::ranges::count_if(order, [this](NodeId node) { return down.contains(node); });
+  return 2 * unreached > std::ssize(order) || (2 * unreached == std::ssize(order) && !reaches_all);
+}
+
+std::vector<Placement::SlotRange> NodeFacts::SlotRanges(bool reaches_all) const {
   std::vector<Placement::SlotRange> ranges = placement->SlotRanges(holders);
-  for (Placement::SlotRange& range : ranges) Arrange(*this, range.order);
+  for (Placement::SlotRange& range : ranges) Arrange(*this, reaches_all, range.order);
   return ranges;
 }
 
@@ -41,7 +52,7 @@ Placement::Nodes NodeFacts::OrderOf(std::string_view object) const {
   const auto moved = holders.find(shard.value() / placement->slices());
   Placement::Nodes order = placement->OrderOf(
       object, moved == holders.end() ? placement->FoundersOf(shard) : moved->second);
-  Arrange(*this, order);
+  Arrange(*this, /*reaches_all=*/true, order);
   return order;
 }
 

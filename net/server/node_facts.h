@@ -50,9 +50,13 @@ struct NodeFacts {
   std::vector<Peer> Everybody() const;
   // REQUIRES: it is one of `all`.
   const Peer& Find(NodeId id) const;
-  // As those of Placement, but each order has only nodes of `all`, one at least, and those
-  // that are `down` last.
-  std::vector<Placement::SlotRange> SlotRanges() const;
+  // Whether a majority of these holders of a slot can only be among the nodes that are `down`.
+  // `reaches_all`: this node reaches a majority for every slot (Backend::QuorumReachable).
+  bool IsCutOffFrom(const Placement::Nodes& order, bool reaches_all) const;
+  // As those of Placement, but each order has only nodes of `all`, one at least. Nodes that are
+  // `down` come last, or first if this node is cut off from the slots. Unless it `reaches_all`,
+  // this node comes after the others that it reaches.
+  std::vector<Placement::SlotRange> SlotRanges(bool reaches_all = true) const;
   Placement::Nodes OrderOf(std::string_view object) const;
 };
 

@@ -78,7 +78,7 @@ constexpr ServerCommand kClusterCommands[] = {
      "The members as this node sees them, for `paxosctl cluster`.", ClusterMembers},
     {"myid", 2, kStale, "cluster", "3.0.0", "This node's id.", ClusterMyId},
     {"nodes", 2, kStale, "cluster", "3.0.0",
-     "The members in Redis's lines; one that is down has no slots.", ClusterNodes},
+     "The members in Redis's lines; one that cannot serve has no slots.", ClusterNodes},
     {"prepare", 3, kAdmin, "cluster", "0.3.0",
      "A step of `paxosctl cluster`: this node makes an empty replica of a shard.", ClusterPrepare},
     {"recover", -2, kAdmin, "cluster", "0.1.0",

@@ -6,6 +6,7 @@ Three nodes as a queue: who waits at one of them gets what was pushed at another
 
 import collections
 import os
+import signal
 import socket
 import sys
 import tempfile
@@ -76,6 +77,22 @@ class Queues(unittest.TestCase):
         number = blocked.split()[0].removeprefix("id=")
         self.assertEqual(self.nodes.ask(1, ("CLIENT", "UNBLOCK", number, "ERROR")), [1])
         self.assertIn("UNBLOCKED", str(waiter.answer()))
+
+    def test_a_node_without_a_majority_sends_its_clients_elsewhere(self):
+        commands = [("BLPOP", "queue", 0), ("XREAD", "BLOCK", 0, "STREAMS", "stream", "$")]
+        waiters = [Waiter(self.nodes, 1, *command) for command in commands]
+        time.sleep(0.3)
+        for other in (2, 3):  # to node 1 this looks like a network partition
+            self.nodes.running[other].send_signal(signal.SIGSTOP)
+        self.nodes.await_down(1, [2, 3])
+        slots, shards, nodes, info = self.nodes.ask(1, *(("CLUSTER", what) for what in ("SLOTS", "SHARDS", "NODES", "INFO")))
+        self.assertEqual({holders[0][1] - self.nodes.port + 1 for _, _, *holders in slots}, {2, 3})
+        roles = {(int(node[1], 16) == 1, node[9], node[13]) for shard in shards for node in shard[3]}
+        self.assertEqual(roles, {(False, "master", "online"), (False, "replica", "online"), (True, "replica", "failed")})
+        self.assertRegex(nodes, r"myself,master - 0 0 1 connected\n(.* master,fail\? .* disconnected \d+-\d+.*\n){2}")
+        self.assertIn("cluster_state:fail", info)
+        for waiter in waiters:
+            self.assertRegex(str(waiter.answer()), "^CLUSTERDOWN not done")
 
     def test_every_job_is_done_once_while_a_node_is_killed(self):
         jobs = 300

@@ -37,6 +37,16 @@ bool OwesAnswer(const Object& object) {
          (object.batch.has_value() && any(object.batch->ops));
 }
 
+bool HasMajority(const ShardCore& core, const Members& members, std::string_view object) {
+  const Group* const group = members.groups.Of(object);
+  if (group == nullptr) return false;
+  const auto connected =
+      static_cast<uint32_t>(std::ranges::count_if(group->Nodes(), [&core](NodeId node) {
+        return node == core.seam.self || core.seam.network->Connected(node);
+      }));
+  return std::min(connected, members.CountVoters(*group)) >= group->Majority();
+}
+
 ObjectListing::Groups GroupsOf(const Members& members) {
   ObjectListing::Groups groups;
   for (const Group* group : members.groups.all())
@@ -69,6 +79,9 @@ Requests::Requests(ShardCore* core, Members* members, Objects* objects, Copier* 
              if (core->failed) return;
              Turn turn(core);
              work();
+           },
+           [core, members](const std::string& object) {
+             return HasMajority(*core, *members, object);
            }}),
       changes(core, objects),
       fairness(core, members, objects),

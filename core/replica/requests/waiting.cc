@@ -18,6 +18,9 @@ constexpr Duration kAfterRefusal = Milliseconds(50);
 constexpr Duration kForFirstAnswer = Seconds(1);
 // Whose time is over waits no longer for a majority that does not come.
 constexpr int kLateAttemptsMax = 5;
+// A connection that breaks and comes back at once ends no waiter.
+constexpr Duration kCheckMajorityEvery = Milliseconds(500);
+constexpr int kFailedChecksMax = 2;
 
 // By source. What somebody has been sent for does not count any more.
 using Levels = std::map<std::string, model::SourceLevel>;
@@ -79,7 +82,27 @@ void Waiting::Start(Request request, ResultFn done) {
   Crowd& crowd = crowds_[object];
   crowd.waiters.push_back(std::move(waiter));
   crowd.changed = true;
+  CheckMajoritiesLater();
   if (crowd.open == 0) context_.turn([&] { Serve(object); });
+}
+
+void Waiting::CheckMajoritiesLater() {
+  if (PLANTED_BUG(kBlockedWithoutMajority) || std::exchange(checks_majorities_, true)) return;
+  context_.executor->After(kCheckMajorityEvery, InTurn([this] { CheckMajorities(); }));
+}
+
+void Waiting::CheckMajorities() {
+  checks_majorities_ = false;
+  std::set<std::string, std::less<>> cut_off;
+  for (auto& [object, crowd] : crowds_) {
+    crowd.checks_failed = context_.has_majority(object) ? 0 : crowd.checks_failed + 1;
+    if (crowd.checks_failed > kFailedChecksMax) cut_off.insert(object);
+  }
+  if (!cut_off.empty()) {
+    Dismiss("this node does not reach a majority of the replicas",
+            [&cut_off](std::string_view object) { return cut_off.contains(object); });
+  }
+  if (!crowds_.empty()) CheckMajoritiesLater();
 }
 
 void Waiting::OnChosen(const std::string& object) {

@@ -7,6 +7,9 @@
 //
 // Each of these requests has a name in the log, so an attempt with an unknown outcome is repeated,
 // and takes one element at most.
+//
+// Without a majority a node hears of no new entries. If that lasts for a second, its waiters are
+// refused, so that their clients can go to another node.
 #ifndef PAXOSSTORE_CORE_REPLICA_REQUESTS_WAITING_H_
 #define PAXOSSTORE_CORE_REPLICA_REQUESTS_WAITING_H_
 
@@ -36,6 +39,8 @@ class Waiting {
     std::function<void(Request request, ResultFn done)> submit;
     // Runs a piece of work, or drops it if nobody is to be served any more.
     std::function<void(absl::FunctionRef<void()> work)> turn;
+    // Whether a majority of the object's replicas can be reached, as far as this node knows.
+    std::function<bool(const std::string& object)> has_majority;
   };
   explicit Waiting(Context context) : context_(std::move(context)) {}
   ~Waiting() { *alive_ = false; }
@@ -89,9 +94,12 @@ class Waiting {
     std::list<WaiterPtr> waiters;
     size_t open = 0;  // questions and attempts under way
     bool changed = false;
+    int checks_failed = 0;  // of has_majority, in a row
   };
 
   std::vector<WaiterPtr> WaitersOf(absl::FunctionRef<bool(std::string_view object)> concerns) const;
+  void CheckMajoritiesLater();
+  void CheckMajorities();
   void Serve(const std::string& object);
   void Take(const std::string& object, const model::Command& look, const Result& result);
   void Attempt(const std::string& object, const WaiterPtr& waiter);
@@ -106,6 +114,7 @@ class Waiting {
 
   const Context context_;
   std::map<std::string, Crowd> crowds_;
+  bool checks_majorities_ = false;  // the timer is set
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
 };
 

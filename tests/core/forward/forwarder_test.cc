@@ -370,6 +370,26 @@ TEST_F(ForwarderTest, AStopRefusesBlockedRequestsAndFinishesTheOthers) {
   EXPECT_EQ(answer_.value().outcome, Outcome::kRefused);
 }
 
+// The replicas can be reached, but they have no majority.
+TEST_F(ForwarderTest, RefusesBlockedRequestsWhenNoReplicaServesTheirObject) {
+  const model::Reply nothing = model::Reply::Array(
+      {model::Reply::Array({model::Reply::Integer(0), model::Reply::Bulk("")})});
+  const auto answer_for = [this](Duration time, const Result& result) {
+    for (const Instant end = queue_.now() + time; queue_.now() < end; Run(Milliseconds(10))) {
+      for (size_t n = network_.asked.size(); n > 0; --n) network_.Answer(Next(), result);
+    }
+  };
+  Ask({"BLPOP", "k", "0"}, {}, 7);
+  for (int outage = 0; outage < 5; ++outage) {
+    answer_for(Seconds(1), {Outcome::kOk, {nothing}, EntryId(0), {}});
+    answer_for(Milliseconds(600), Refused());
+  }
+  EXPECT_FALSE(answer_.has_value()) << "a short outage ends no waiter";
+  answer_for(Seconds(2), Refused());
+  ASSERT_TRUE(answer_.has_value());
+  EXPECT_EQ(answer_->outcome, Outcome::kRefused);
+}
+
 TEST_F(ForwarderTest, WaitsForALongReadWhileItsReplicaIsAtWork) {
   Ask({"HVALS", "k"});
   const Question first = Next();
@@ -393,7 +413,9 @@ TEST_F(ForwarderTest, WaitsForALongReadWhileItsReplicaIsAtWork) {
 INSTANTIATE_TEST_SUITE_P(
     Forwarder, PlantedBugCases,
     testing::ValuesIn<PlantedBugCase>(
-        {{"kPassedOnNumbersReused", "ForwarderTest.AnAnswerToAnEarlierLifeIsNotOurs"},
+        {{"kBlockedWithoutMajority",
+          "ForwarderTest.RefusesBlockedRequestsWhenNoReplicaServesTheirObject"},
+         {"kPassedOnNumbersReused", "ForwarderTest.AnAnswerToAnEarlierLifeIsNotOurs"},
          {"kPassedOnUnderNewName",
           "ForwarderTest.ASilentOrUnwillingReplicaIsFollowedByTheNextUnderTheSameName"},
          {"kSilentForEver", "ForwarderTest.ASilentReplicaIsLeftOutUntilItAnswersATrial"},
