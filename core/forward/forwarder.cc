@@ -69,6 +69,7 @@ Forwarder::Forwarder(Context context, Duration request_timeout)
     if (const auto* reply = std::get_if<ListReply>(&message.body)) listing_.Receive(from, *reply);
   });
   context_.network->SetBreakHandler([this](NodeId node) {
+    tickets_.OnBreak(node);
     GiveUpAttempts([node](const Passed& passed) { return passed.asked == node; });
     fetches_.OnBreak(node);
   });
@@ -96,6 +97,9 @@ void Forwarder::OnNewMembers() {
 }
 
 void Forwarder::Begin(Request request, ResultFn done) {
+  // With a token a request can go to several replicas. A waiter would take its client's word here,
+  // where the data format is not known (RequestId::first).
+  if (request.id.token != 0 || MayWait(request)) request.id.first = false;
   if (!MayWait(request)) return PassOn(std::move(request), std::nullopt, std::move(done));
   if (refuses_waiters_) {
     return context_.executor->Post([done = std::move(done)]() mutable {
@@ -196,6 +200,7 @@ void Forwarder::Ask(uint64_t number) {
   passed.in_doubt.set(attempt);
   ForwardQuery query = passed.query;
   query.round = number * kAttemptsMax + attempt;
+  if (passed.writes) query.ticket = tickets_.Next(passed.asked, query.round);
   if (PLANTED_BUG(kPassedOnUnderNewName) && attempt > 0) {
     query.request.id.client = ClientId(context_.random->Next(Draw::kClient));
   }
@@ -266,7 +271,7 @@ void Forwarder::AskNext(uint64_t number, const Result& because) {
     return;
   }
   Result result = because;
-  const bool may_have_acted = passed.maybe_done && passed.writes;
+  const bool may_have_acted = passed.MayHaveActed();
   result.outcome = may_have_acted ? Outcome::kUnknown : Outcome::kRefused;
   End(number, std::move(result));
 }
@@ -274,6 +279,7 @@ void Forwarder::AskNext(uint64_t number, const Result& because) {
 void Forwarder::Receive(NodeId from, const ForwardReply& reply) {
   const uint64_t number = reply.round / kAttemptsMax;
   if (reply.piece.has_value()) return OnPiece(from, number, reply);
+  if (reply.ticket.has_value()) tickets_.Learn(from, reply.round, *reply.ticket);
   const auto found = passed_.find(number);
   if (found == passed_.end()) return;
   if (fetches_.Has(number) && reply.result.outcome != Outcome::kOk) return;
@@ -281,7 +287,7 @@ void Forwarder::Receive(NodeId from, const ForwardReply& reply) {
   Passed& passed = found->second;
   const uint64_t attempt = reply.round % kAttemptsMax;
   const bool newest = attempt == (passed.attempts - 1) % kAttemptsMax;
-  if (newest && !passed.query.newer_than.has_value()) {
+  if (newest && !passed.query.newer_than.has_value() && !reply.ticket.has_value()) {
     patience_.Note(from, context_.clock->Now() - passed.asked_at);
     // Also with a disk that stands still a replica refuses fast.
     if (reply.result.outcome == Outcome::kOk)
@@ -296,19 +302,21 @@ void Forwarder::Receive(NodeId from, const ForwardReply& reply) {
       // Not done by this attempt. Of an earlier one nobody knows.
       passed.in_doubt.reset(attempt);
       if (passed.named_here && passed.query.request.id.first) break;
-      return OnVersionTooOld(number, result.reason);
+      return OnVersionTooOld(number, result);
     case Outcome::kUnknown:
       passed.maybe_done = true;
       if (passed.writes && passed.query.request.id.first) return End(number, result);
       break;
     case Outcome::kRefused:
       passed.in_doubt.reset(attempt);
-      if (result.for_good && !(passed.maybe_done && passed.writes)) return End(number, result);
+      if (result.for_good && !passed.MayHaveActed()) return End(number, result);
       break;
   }
   if (!newest) return;  // the next one has been asked already
   context_.executor->Cancel(passed.timer);
-  AskNext(number, result);
+  if (!reply.ticket.has_value() || passed.asked != from) return AskNext(number, result);
+  --passed.position;  // the same replica again, in its current session
+  Ask(number);
 }
 
 void Forwarder::OnAtWork(uint64_t number, NodeId replica) {
@@ -344,20 +352,21 @@ void Forwarder::OnFetched(uint64_t number, std::optional<Result> result) {
 }
 
 // Once no attempt can have acted, the write begins anew, and its replica fills in a newer version.
-void Forwarder::OnVersionTooOld(uint64_t number, const std::string& reason) {
+void Forwarder::OnVersionTooOld(uint64_t number, const Result& expired) {
   Passed& passed = passed_.at(number);
   context_.executor->Cancel(passed.timer);
   if (passed.in_doubt.any() || passed.attempts >= kAttemptsMax) {
     passed.asked = NodeId();
-    passed.timer =
-        context_.executor->After(std::clamp(kLastWait, request_timeout_ / 12, request_timeout_ / 4),
-                                 [this, number, reason] { End(number, Unknown(reason)); });
+    passed.timer = context_.executor->After(
+        std::clamp(kLastWait, request_timeout_ / 12, request_timeout_ / 4),
+        [this, number, reason = expired.reason] { End(number, Unknown(reason)); });
     return;
   }
   // Who has named it may have made attempts that are not known here.
-  if (!passed.named_here) return End(number, {Outcome::kExpired, {}, EntryId(), reason});
+  if (!passed.named_here) return End(number, expired);
   passed.maybe_done = false;
   passed.query.request.id.first = true;
+  passed.query.request.id.token = 0;  // it may have been ahead of the cluster's time
   AskFirst(number);
 }
 
@@ -368,7 +377,7 @@ void Forwarder::End(uint64_t number, Result result) {
   context_.executor->Cancel(passed.timer);
   fetches_.Cancel(number);
   const Request& request = passed.query.request;
-  if (result.outcome == Outcome::kOk) names_.Learn(request.object, result.version);
+  if (result.outcome == Outcome::kOk) names_.Learn(request.object, result);
   // An attempt that is still under way must not be taken for an older request of the next one.
   if (passed.named_here &&
       (passed.attempts == 1 || (!passed.maybe_done && result.outcome == Outcome::kOk))) {

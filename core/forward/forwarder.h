@@ -7,9 +7,10 @@
 // that is at work on a long read says so, and is waited for. Large answers are fetched from one
 // replica (fetches.h).
 //
-// A request that came without a name gets one here, with the newest version of its object that is
-// known here (RequestId::since). If the object has forgotten requests since then, the write stays
-// with one replica; if that one fails, nobody can tell what became of it.
+// A request that came without a name gets one here, with a token and the newest version of its
+// object that is known here (RequestId). If the object has forgotten requests since then, the write
+// stays with one replica; if that one fails, nobody can tell what became of it. A replica handles
+// at most one copy of each attempt of a write (replay_guard.h), so its refusal is final.
 //
 // Who waits for elements (BLPOP) waits here, and nothing is taken before it is sent for: so a node
 // that fails takes no element with it. A replica tells when the object has changed.
@@ -30,6 +31,7 @@
 #include "core/forward/lines.h"
 #include "core/forward/passed.h"
 #include "core/forward/probes.h"
+#include "core/forward/replay_guard.h"
 #include "core/forward/request_names.h"
 #include "core/forward/route.h"
 #include "core/replica/group/patience.h"
@@ -94,7 +96,7 @@ class Forwarder final : public ShardService {
   void OnTimer(uint64_t number);
   void GiveUpAttempts(absl::FunctionRef<bool(const Passed&)> is_cut_off);
   void GiveUpAttempt(uint64_t number);
-  void OnVersionTooOld(uint64_t number, const std::string& reason);
+  void OnVersionTooOld(uint64_t number, const Result& expired);
   void End(uint64_t number, Result result);
 
   const Context context_;
@@ -105,7 +107,8 @@ class Forwarder final : public ShardService {
   // By number; the round of a question is the number and the attempt.
   std::map<uint64_t, Passed> passed_;
   uint64_t last_number_ = 0;
-  RequestNames names_{context_.random};
+  RequestNames names_{context_.clock, context_.random};
+  Tickets tickets_;
   ObjectListing listing_;
   Waiting waiting_;
   Lines lines_;

@@ -22,6 +22,7 @@ struct Passed {
   bool CanAskNext(const Network& network) const {
     return network.Connected(order[position % order.size()]);
   }
+  bool MayHaveActed() const { return writes && (maybe_done || in_doubt.any()); }
   // `usual`: for an answer of the one that was asked. `timeout`: of a request.
   Duration Patience(Duration usual, Duration timeout) const;
   // Whether it moves on as soon as the replica is silent (probes.h). Reads do so soon anyway.

@@ -146,13 +146,26 @@ void Router::Drain(Work drained) {
   });
 }
 
+bool Router::Admits(NodeId from, const ForwardQuery& query) {
+  if (!query.ticket.has_value()) return true;
+  if (replays_.IsOfThisSession(*query.ticket)) return replays_.Admit(from, query.ticket->serial);
+  // No process handles a query without a session. Any other one may have reached an earlier
+  // process.
+  const Outcome outcome = query.ticket->session == 0 ? Outcome::kRefused : Outcome::kUnknown;
+  ForwardReply reply{query.round, {outcome, {}, EntryId(), "the connection to its replica is new"}};
+  reply.ticket = replays_.Issue(from);
+  context_.network->Send(from, std::make_shared<const Message>(std::move(reply)));
+  return false;
+}
+
 void Router::Receive(NodeId from, Frame frame) {
   const auto& body = static_cast<const Message&>(*frame).body;
   stop_.Hear(from, static_cast<const Message&>(*frame));
   const auto* notice = std::get_if<MembersNotice>(&body);
   if (notice != nullptr && !tenancy_.Receive(from, *notice)) return;
-  if (const auto* query = std::get_if<ForwardQuery>(&body);
-      query != nullptr && !query->fetch.has_value() &&
+  const auto* query = std::get_if<ForwardQuery>(&body);
+  if (query != nullptr && !Admits(from, *query)) return;
+  if (query != nullptr && !query->fetch.has_value() &&
       (stop_.begun() || !ServesHere(query->request.object))) {
     const Route& route = tenancy_.route();
     if (!route.members.Holds(route.self, query->request.object)) tenancy_.Tell(from);

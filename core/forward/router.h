@@ -14,6 +14,7 @@
 #include <utility>
 
 #include "core/forward/forwarder.h"
+#include "core/forward/replay_guard.h"
 #include "core/forward/stop_notices.h"
 #include "core/forward/tenancy.h"
 
@@ -72,6 +73,7 @@ class Router final : public ShardService {
   void AwaitReplica(Request position, Work then);
   Forwarder& forwarder();
   void Receive(NodeId from, Frame frame);
+  bool Admits(NodeId from, const ForwardQuery& query);
   Tenancy::Hooks Following(Tenancy::Hooks hooks);
 
   const Context context_;
@@ -81,6 +83,7 @@ class Router final : public ShardService {
   Tenancy tenancy_;
   std::optional<Forwarder> forwarder_;  // once it was needed
   std::multiset<uint64_t> waiters_;     // at the replica, and not stopped
+  ReplayGuard replays_{context_.random};
   SlotSet stepped_back_;
   TimerId step_forward_;
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);

@@ -16,11 +16,14 @@ constexpr size_t kSmallAnswerBytes = 1 << 10;
 constexpr size_t kCarriedBytesMax = 256 << 10;
 constexpr size_t kAnswerBytesMax = 4 << 20;
 
+// A window with tokens begins with this overlong varint, which older formats never contain.
+constexpr std::string_view kWithTokens("\x80\x00", 2);
+
 // The encoding does not say how many there are, and counting is cheaper than growing the vector.
-size_t CountClientSlots(Decoder in) {
+size_t CountClientSlots(Decoder in, bool with_tokens) {
   size_t slots = 0;
   for (; in.ok() && !in.rest().empty(); ++slots) {
-    for (int number = 0; number < 3; ++number) in.Varint();
+    for (int number = 0; number < (with_tokens ? 4 : 3); ++number) in.Varint();
     in.Bytes();
   }
   return slots;
@@ -31,6 +34,19 @@ absl::Status Malformed() {
 }
 
 }  // namespace
+
+RequestWindow RequestWindow::AfterRemoval(EntryId version_floor, uint64_t token_bound) {
+  RequestWindow window;
+  window.floor_ = version_floor;
+  window.token_floor_ = token_bound;
+  return window;
+}
+
+uint64_t RequestWindow::TokenBound() const {
+  uint64_t bound = token_floor_;
+  for (const ClientSlot& slot : clients_) bound = std::max(bound, slot.token);
+  return bound;
+}
 
 const RequestWindow::ClientSlot* RequestWindow::FindClient(ClientId client) const {
   for (const ClientSlot& slot : clients_) {
@@ -56,12 +72,14 @@ void RequestWindow::RememberClient(ClientSlot slot, size_t slots_max) {
   std::erase_if(clients_, [&](const ClientSlot& old) {
     if (old.client != slot.client) return false;
     CHECK_LT(old.sequence, slot.sequence);  // it would act twice, or out of its order
+    // From now on only the new slot keeps the old request from acting again.
+    slot.token = std::max(slot.token, old.token);
     return true;
   });
   clients_.push_back(std::move(slot));
   while (clients_.size() > slots_max) {
     SOMETIMES(kWindowEvicted);
-    if (!PLANTED_BUG(kFloorNotRaised)) floor_ = std::max(floor_, clients_.front().entry);
+    if (!PLANTED_BUG(kFloorNotRaised)) Forget(clients_.front());
     CHECK_LE(clients_.front().entry, floor_);
     clients_.erase(clients_.begin());
   }
@@ -73,9 +91,14 @@ void RequestWindow::EvictLargeAnswers(EntryId entry) {
     if (bytes <= kSmallAnswerBytes) return false;
     const uint64_t age = entry.value() - slot.entry.value();
     if (bytes <= kAnswerBytesMax && age <= kCarriedBytesMax / bytes) return false;
-    floor_ = std::max(floor_, slot.entry);
+    Forget(slot);
     return true;
   });
+}
+
+void RequestWindow::Forget(const ClientSlot& slot) {
+  floor_ = std::max(floor_, slot.entry);
+  if (!PLANTED_BUG(kTokenFloorNotRaised)) token_floor_ = std::max(token_floor_, slot.token);
 }
 
 void RequestWindow::RememberProposal(ProposalId id) {
@@ -89,8 +112,15 @@ void RequestWindow::RememberProposal(ProposalId id) {
   }
 }
 
+// Each token is written as its distance below the largest one, which needs fewer bytes.
 std::string RequestWindow::Encode() const {
   std::string out;
+  const uint64_t bound = TokenBound();
+  if (bound > 0) {
+    out = kWithTokens;
+    PutVarint(out, bound);
+    PutVarint(out, bound - token_floor_);
+  }
   PutVarint(out, floor_.value());
   PutVarint(out, proposers_.size());
   for (const ProposalId& id : proposers_) {
@@ -102,15 +132,25 @@ std::string RequestWindow::Encode() const {
     PutVarint(out, MUTATE(kWindowFieldsSwapped, slot.client.value(), slot.sequence));
     PutVarint(out, MUTATE(kWindowFieldsSwapped, slot.sequence, slot.client.value()));
     PutVarint(out, slot.entry.value());
+    if (bound > 0) PutVarint(out, bound - slot.token);
     PutBytes(out, slot.answer);
   }
   return out;
 }
 
+uint32_t RequestWindow::DataFormatOf(std::string_view bytes) {
+  return bytes.starts_with(kWithTokens) ? kDataFormatOfTokens : 0;
+}
+
 absl::StatusOr<RequestWindow> RequestWindow::Decode(std::string_view bytes) {
   RequestWindow window;
   if (bytes.empty()) return window;
-  Decoder in(bytes);
+  const bool with_tokens = bytes.starts_with(kWithTokens);
+  Decoder in(bytes.substr(with_tokens ? kWithTokens.size() : 0));
+  const uint64_t bound = with_tokens ? in.Varint() : 0;
+  // A distance above the bound wraps around to a token above it, which the last check refuses.
+  const auto read_token = [&]() -> uint64_t { return with_tokens ? bound - in.Varint() : 0; };
+  window.token_floor_ = read_token();
   window.floor_ = EntryId(in.Varint());
   const uint64_t proposers = in.Varint();
   window.proposers_.reserve(std::min<uint64_t>(proposers, in.rest().size()));
@@ -125,7 +165,7 @@ absl::StatusOr<RequestWindow> RequestWindow::Decode(std::string_view bytes) {
     if (proposer > UINT32_MAX || !in_order) return Malformed();
     window.proposers_.push_back(id);
   }
-  window.clients_.reserve(CountClientSlots(in));
+  window.clients_.reserve(CountClientSlots(in, with_tokens));
   while (in.ok() && !in.rest().empty()) {
     ClientSlot slot;
     slot.client = ClientId(in.Varint());
@@ -134,11 +174,13 @@ absl::StatusOr<RequestWindow> RequestWindow::Decode(std::string_view bytes) {
       slot.client = ClientId(std::exchange(slot.sequence, slot.client.value()));
     }
     slot.entry = EntryId(in.Varint());
+    slot.token = read_token();
     slot.answer = in.Bytes();
     if (!window.clients_.empty() && window.clients_.back().entry > slot.entry) return Malformed();
     window.clients_.push_back(std::move(slot));
   }
-  if (!in.Finished()) return Malformed();
+  if (!in.Finished() || window.TokenBound() != bound || with_tokens != (bound > 0))
+    return Malformed();
   return window;
 }
 

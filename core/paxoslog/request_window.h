@@ -6,8 +6,12 @@
 // The log holds only two entries, so a replica may lose sight of its own proposal; here it finds
 // out whether it took effect. There is one slot per replica, so the answer is exact. *Client* slots
 // hold the newest request of each client with its answer. Their number is bounded. Evicting a slot
-// raises `floor`: a request whose first attempt may be older than the floor is refused as expired,
-// because it is unknown whether it was done.
+// raises `floor` to its entry and `token_floor` to its token. A request without a slot may take
+// effect only if one of the two proves that it was never evicted (MayHaveForgotten).
+//
+// Tokens follow Liskov, Shrira and Wroclawski, "Efficient at-most-once messages based on
+// synchronized clocks" (1991). Any number is safe as a token if all attempts carry the same one.
+// Tokens are timestamps only so that new requests tend to be above the floor.
 #ifndef PAXOSSTORE_CORE_PAXOSLOG_REQUEST_WINDOW_H_
 #define PAXOSSTORE_CORE_PAXOSLOG_REQUEST_WINDOW_H_
 
@@ -22,6 +26,9 @@
 
 namespace paxosstore {
 
+// The first data format in which a window may contain tokens.
+inline constexpr uint32_t kDataFormatOfTokens = 13;
+
 class RequestWindow {
  public:
   struct ClientSlot {
@@ -29,8 +36,13 @@ class RequestWindow {
     uint64_t sequence = 0;
     EntryId entry;       // the entry in which it took effect
     std::string answer;  // its replies, encoded by the layer above
+    uint64_t token = 0;  // the largest of the client's requests in this slot; 0: they had none
     friend bool operator==(const ClientSlot&, const ClientSlot&) = default;
   };
+
+  // The window of an object that may have been removed. It has forgotten all requests up to that
+  // version, and all with tokens up to the TokenBound of the removed window.
+  static RequestWindow AfterRemoval(EntryId version_floor, uint64_t token_bound);
 
   // Null if the client's requests are not remembered.
   const ClientSlot* FindClient(ClientId client) const;
@@ -43,6 +55,14 @@ class RequestWindow {
   const std::vector<ClientSlot>& clients() const { return clients_; }
   // The newest entry with a forgotten client request.
   EntryId floor() const { return floor_; }
+  // The largest token of a forgotten client request.
+  uint64_t token_floor() const { return token_floor_; }
+  // The largest token of all requests, remembered or forgotten.
+  uint64_t TokenBound() const;
+  // Whether a request with this RequestId::since and RequestId::token may have been evicted.
+  bool MayHaveForgotten(EntryId since, uint64_t token) const {
+    return since < floor_ && token <= token_floor_;
+  }
 
   // Replaces the client's slot. If there are more than `slots_max` slots (at least 1), the oldest
   // are evicted.
@@ -56,11 +76,16 @@ class RequestWindow {
   // InvalidArgument if `bytes` is not exactly one encoded window. The empty string is the empty
   // window.
   static absl::StatusOr<RequestWindow> Decode(std::string_view bytes);
+  // The data format that an encoded window needs; 0 if every format can hold it.
+  static uint32_t DataFormatOf(std::string_view bytes);
 
   friend bool operator==(const RequestWindow&, const RequestWindow&) = default;
 
  private:
+  void Forget(const ClientSlot& slot);
+
   EntryId floor_;
+  uint64_t token_floor_ = 0;
   std::vector<ClientSlot> clients_;    // ascending by entry, then in the order of remembering
   std::vector<ProposalId> proposers_;  // ascending by node
 };

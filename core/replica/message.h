@@ -191,6 +191,13 @@ struct ForwardQuery {
     friend bool operator==(const Fetch&, const Fetch&) = default;
   };
   std::optional<Fetch> fetch = {};
+  // Set for writes, so that only one copy of this message is handled (core/forward/replay_guard.h).
+  struct Ticket {
+    uint64_t session = 0;  // of the receiver's process; 0: the sender does not know it
+    uint64_t serial = 0;   // the sender uses it for no other message to this session
+    friend bool operator==(const Ticket&, const Ticket&) = default;
+  };
+  std::optional<Ticket> ticket = {};
 };
 inline constexpr uint32_t kAnswerPieceBytesMax = 4 << 20;
 struct ForwardReply {
@@ -207,6 +214,8 @@ struct ForwardReply {
     friend bool operator==(const Piece&, const Piece&) = default;
   };
   std::optional<Piece> piece = {};
+  // If set, the query named another session and was not handled. Its sender continues after this.
+  std::optional<ForwardQuery::Ticket> ticket = {};
 };
 
 // "These are the members." See membership/reconfiguration.h.

@@ -196,6 +196,8 @@ void Objects::Do(Object& object, ProtocolStep& step) {
 bool Objects::ClaimFormatOf(const EntryRecord& record) {
   EntryStore& store = *core_->seam.store;
   uint32_t format = record.value == nullptr ? 0 : model::DataFormatOf(record.value->payload);
+  if (record.value != nullptr)
+    format = std::max(format, RequestWindow::DataFormatOf(record.value->window));
   if (record.promised.IsUnanimous() || record.accepted.IsUnanimous())
     format = std::max(format, kDataFormatOfUnanimity);
   if (format <= store.data_format()) return true;

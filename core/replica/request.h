@@ -17,20 +17,30 @@ namespace paxosstore {
 
 // Identifies a request over all its attempts, at any replica. An anonymous request (client 0) is
 // tried once. If its client repeats it, it may take effect twice.
+//
+// An object remembers only its recent requests (core/paxoslog/request_window.h). An attempt that it
+// does not know takes effect only if `since` or `token` proves that the request is not among the
+// forgotten ones. Otherwise the attempt ends as kExpired.
 struct RequestId {
   // Replicas name requests too (requests/waiting.h). Their names have this bit, those of clients
   // must not.
   static constexpr uint64_t kByReplica = uint64_t{1} << 63;
 
+  bool IsNamedByClient() const { return client != ClientId(0) && client.value() < kByReplica; }
+
   ClientId client;
-  uint64_t sequence =
-      0;  // a client's requests to one object have ascending numbers and do not overlap
-  // A version of the object that was current at or before the first attempt. 0 is always valid;
-  // each answer contains a version. If the object has forgotten requests newer than that, an
-  // attempt ends as kExpired instead of possibly taking effect twice.
+  // A client's requests to one object have ascending numbers and do not overlap.
+  uint64_t sequence = 0;
+  // No attempt has taken effect at or before this version of the object. 0 is always valid, and so
+  // is any version that was current before the first attempt was sent.
   EntryId since;
-  // There was no earlier attempt. Then the replica puts the version that it knows into `since`.
+  // No other attempt has taken effect or ever will, so the replica puts the version that it knows
+  // into `since`. A client cannot promise that, because its attempt may arrive after its retry. Its
+  // word is taken only until the cluster has tokens (kDataFormatOfTokens).
   bool first = false;
+  // The cluster's time in Unix microseconds, from before the first attempt was sent (Result::token,
+  // token_clock.h); 0: none. It is valid for all objects. All attempts must carry the same token.
+  uint64_t token = 0;
 };
 
 // A key as it was (WATCH).
@@ -84,6 +94,9 @@ struct Result {
   std::string reason;  // unless kOk: the reason, for people
   // If kRefused: every repetition would be refused too.
   bool for_good = false;
+  // For a named request: a token for new requests; 0 if there is none. If kExpired, it is one that
+  // this object accepts now, also if wrong clocks have left it tokens from the future.
+  uint64_t token = 0;
   // If a blocked request is refused: the command with which it can go on waiting elsewhere without
   // missing an element. In XREAD, `$` is replaced by the id that it stood for. It is never sent to
   // another node.

@@ -440,6 +440,8 @@ void Shard::OnEngineFailure(absl::Status status) {
 
 bool Shard::KnowsTime() const { return impl_->members.TimeOrNone() != model::kNoTime; }
 
+uint64_t Shard::Token() const { return impl_->requests.queue.Token(); }
+
 uint64_t Shard::live_keys() const { return impl_->objects.CountKeys(Slots()); }
 
 uint64_t Shard::expiring_keys() const { return impl_->core.seam.store->counts().expiring_keys; }

@@ -141,6 +141,8 @@ class Shard final : public ShardService {
 
   // Whether the replicas' clocks agree on the time: see cluster_time.h.
   bool KnowsTime() const;
+  // A RequestId::token for new requests; 0 while the data format is below kDataFormatOfTokens.
+  uint64_t Token() const;
   uint64_t live_keys() const;
   uint64_t expiring_keys() const;  // keys that will expire
   ShardStats stats() const;

@@ -179,7 +179,8 @@ absl::Status Read(const wire::ForwardQuery& in, ForwardQuery& out) {
   out.round = in.round();
   Request& request = out.request;
   request.object = in.object();
-  request.id = {ClientId(in.client()), in.sequence(), EntryId(in.since()), in.first()};
+  request.id = {ClientId(in.client()), in.sequence(), EntryId(in.since()), in.first(), in.token()};
+  if (in.has_ticket()) out.ticket = {in.ticket().session(), in.ticket().serial()};
   request.waiter = in.waiter();
   request.passed_on = in.passed_on();
   if (in.has_fetch()) out.fetch = {in.fetch().answer(), in.fetch().offset()};
@@ -205,6 +206,8 @@ absl::Status Read(const wire::ForwardReply& in, ForwardReply& out) {
   out.result.version = EntryId(in.version());
   out.result.reason = in.reason();
   out.result.for_good = in.for_good();
+  out.result.token = in.token();
+  if (in.has_ticket()) out.ticket = {in.ticket().session(), in.ticket().serial()};
   out.at_work = in.at_work();
   if (in.has_piece())
     out.piece = {in.piece().answer(), in.piece().total(), in.piece().offset(), in.piece().bytes()};

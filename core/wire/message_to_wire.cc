@@ -179,6 +179,11 @@ struct BodyToWire {
     to.set_sequence(request.id.sequence);
     to.set_since(request.id.since.value());
     to.set_first(request.id.first);
+    to.set_token(request.id.token);
+    if (in.ticket.has_value()) {
+      to.mutable_ticket()->set_session(in.ticket->session);
+      to.mutable_ticket()->set_serial(in.ticket->serial);
+    }
     to.set_waiter(request.waiter);
     for (const SeenKey& seen : request.unchanged) {
       wire::ForwardQuery::SeenKey& added = *to.add_unchanged();
@@ -200,6 +205,11 @@ struct BodyToWire {
     to.set_version(in.result.version.value());
     to.set_reason(in.result.reason);
     to.set_for_good(in.result.for_good);
+    to.set_token(in.result.token);
+    if (in.ticket.has_value()) {
+      to.mutable_ticket()->set_session(in.ticket->session);
+      to.mutable_ticket()->set_serial(in.ticket->serial);
+    }
     to.set_at_work(in.at_work);
     if (!in.piece.has_value()) return;
     wire::ForwardReply::Piece& piece = *to.mutable_piece();

@@ -8,6 +8,7 @@
 #include <thread>
 #include <utility>
 
+#include "absl/strings/numbers.h"
 #include "core/base/check.h"
 #include "core/base/status_macros.h"
 #include "net/resp/reply_parser.h"
@@ -20,6 +21,39 @@ using model::Reply;
 namespace {
 
 std::chrono::nanoseconds ToStd(Duration duration) { return std::chrono::nanoseconds(duration.ns); }
+
+// The cluster's time may have been corrected since a token was fetched.
+constexpr Duration kFetchTokenAfter = Seconds(10);
+
+Instant SteadyNow() {
+  return Instant{
+      std::chrono::nanoseconds(std::chrono::steady_clock::now().time_since_epoch()).count()};
+}
+
+// The token at the end of the error of an expired attempt; 0 if there is none.
+uint64_t TokenIn(const std::string& error) {
+  uint64_t token = 0;
+  return absl::SimpleAtoi(error.substr(error.rfind(' ') + 1), &token) ? token : 0;
+}
+
+std::vector<StoreClient::Words> Named(const StoreClient::Name& name, bool again,
+                                      const std::vector<StoreClient::Words>& commands) {
+  StoreClient::Words once = {"CLIENT", "ONCE", std::to_string(name.client),
+                             std::to_string(name.sequence)};
+  if (name.token != 0) once.push_back(std::to_string(name.token));  // older nodes take none
+  if (again) once.push_back("AGAIN");
+  std::vector<StoreClient::Words> requests = {std::move(once)};
+  if (commands.size() > 1) requests.push_back({"MULTI"});
+  requests.insert(requests.end(), commands.begin(), commands.end());
+  if (commands.size() > 1) requests.push_back({"EXEC"});
+  return requests;
+}
+
+// Whether this error ends a request without telling what became of its earlier attempts.
+bool IsFinalRefusal(std::string_view error) {
+  return error.starts_with("ERR not done") || error.starts_with("MOVED") ||
+         error.starts_with("NOAUTH");
+}
 
 // Positive, as CLIENT ONCE wants it.
 uint64_t DrawClient() {
@@ -94,52 +128,83 @@ StoreClient::~StoreClient() = default;
 absl::StatusOr<Reply> StoreClient::Do(const Words& command) { return DoAll({command}); }
 
 absl::StatusOr<Reply> StoreClient::DoAll(const std::vector<Words>& commands) {
-  const Name name = next();
+  const std::optional<Name> noted = std::exchange(noted_, std::nullopt);
+  const Name name = noted.value_or(Name{client_, sequence_ + 1});
   ++sequence_;
-  return Try(name, commands, /*again=*/false);
+  return Try(name, commands, noted.has_value() ? Use::kNoted : Use::kNew);
+}
+
+StoreClient::Name StoreClient::next() {
+  if (noted_.has_value()) return *noted_;
+  for (size_t tried = 0; tried < options_.nodes.size() && !Prepare().ok(); ++tried) MoveOn();
+  noted_ = Name{client_, sequence_ + 1, tokens_.At(SteadyNow())};
+  return *noted_;
 }
 
 absl::StatusOr<Reply> StoreClient::Finish(Name name, const std::vector<Words>& commands) {
-  return Try(name, commands, /*again=*/true);
+  return Try(name, commands, Use::kBegun);
 }
 
-// `again`: an earlier attempt may have been done.
-absl::StatusOr<Reply> StoreClient::Try(Name name, const std::vector<Words>& commands, bool again) {
+absl::Status StoreClient::Prepare() {
+  if (wire_ == nullptr) {
+    wire_ = std::make_unique<Wire>(options_.timeout);
+    RETURN_IF_ERROR(wire_->Connect(options_.nodes[node_]));
+    if (!options_.password.empty()) {
+      ASSIGN_OR_RETURN(const Reply reply,
+                       wire_->Exchange({Words{"AUTH", options_.user, options_.password}}));
+      if (reply.text.starts_with("OVERLOADED")) return absl::UnavailableError(reply.text);
+      if (reply.kind == Reply::Kind::kError) return absl::UnauthenticatedError(reply.text);
+    }
+  }
+  if (fetched_at_.has_value() && SteadyNow() - *fetched_at_ < kFetchTokenAfter)
+    return absl::OkStatus();
+  ASSIGN_OR_RETURN(const Reply token, wire_->Exchange({Words{"CLIENT", "TOKEN"}}));
+  fetched_at_ = SteadyNow();
+  // An older node answers with an error.
+  if (token.kind == Reply::Kind::kInteger)
+    tokens_.Learn(static_cast<uint64_t>(token.integer), *fetched_at_);
+  return absl::OkStatus();
+}
+
+void StoreClient::MoveOn() {
+  wire_ = nullptr;
+  node_ = (node_ + 1) % options_.nodes.size();
+}
+
+// The token of a new name may change only as long as every attempt was certainly not done.
+absl::StatusOr<Reply> StoreClient::Try(Name name, const std::vector<Words>& commands, Use use) {
+  bool again = use == Use::kBegun;  // an earlier attempt may have been done, or may still be
+  uint64_t offered = 0;             // the token with which the last attempt was answered
   std::string why;
   for (uint32_t attempt = 0; attempt < options_.attempts_max; ++attempt) {
-    if (attempt > 0) std::this_thread::sleep_for(ToStd(options_.pause));
-    std::vector<Words> requests;
-    if (wire_ == nullptr) {
-      wire_ = std::make_unique<Wire>(options_.timeout);
-      const absl::Status connected = wire_->Connect(options_.nodes[node_]);
-      if (!connected.ok()) {
-        why = std::string(connected.message());
-        wire_ = nullptr;
-        node_ = (node_ + 1) % options_.nodes.size();
-        continue;
-      }
-      if (!options_.password.empty())
-        requests.push_back({"AUTH", options_.user, options_.password});
+    if (attempt > 0 && offered == 0) std::this_thread::sleep_for(ToStd(options_.pause));
+    if (const absl::Status ready = offered == 0 ? Prepare() : absl::OkStatus(); !ready.ok()) {
+      why = std::string(ready.message());
+      MoveOn();
+      if (!absl::IsUnauthenticated(ready)) continue;
+      if (again) break;
+      return Reply::Error(why);
     }
-    requests.push_back(
-        {"CLIENT", "ONCE", std::to_string(name.client), std::to_string(name.sequence)});
-    if (again) requests.back().push_back("AGAIN");
-    if (commands.size() > 1) requests.push_back({"MULTI"});
-    requests.insert(requests.end(), commands.begin(), commands.end());
-    if (commands.size() > 1) requests.push_back({"EXEC"});
-    const absl::StatusOr<Reply> reply = wire_->Exchange(requests);
+    if (use == Use::kNew && !again) name.token = offered != 0 ? offered : tokens_.At(SteadyNow());
+    offered = 0;
+    const absl::StatusOr<Reply> reply = wire_->Exchange(Named(name, again, commands));
     const bool is_error = reply.ok() && reply->kind == Reply::Kind::kError;
     const std::string_view error = is_error ? std::string_view(reply->text) : "";
-    if (error.starts_with("UNKNOWN not done by this attempt"))
-      return absl::UnknownError(reply->text);
+    if (error.starts_with("UNKNOWN not done by this attempt")) {
+      fetched_at_.reset();
+      if (again) return absl::UnknownError(reply->text);
+      why = reply->text;
+      if (use == Use::kNoted) break;
+      offered = TokenIn(why);
+      continue;
+    }
+    if (again && IsFinalRefusal(error)) return absl::UnknownError(reply->text);
     const bool unknown = !reply.ok() || error.starts_with("UNKNOWN");
     const bool refused = error.starts_with("OVERLOADED") || error.starts_with("CLUSTERDOWN");
     if (!unknown && !refused) return reply;
     again |= unknown;
     why = reply.ok() ? reply->text : std::string(reply.status().message());
-    // Somebody else may do better.
-    wire_ = nullptr;
-    node_ = (node_ + 1) % options_.nodes.size();
+    MoveOn();  // another node may do better
   }
   return again ? absl::UnknownError("no answer: " + why)
                : absl::UnavailableError("not done: " + why);

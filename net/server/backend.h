@@ -43,6 +43,9 @@ class Backend {
   // How many keys there are in the whole cluster; nothing if too few nodes answer.
   using CountFn = absl::AnyInvocable<void(std::optional<uint64_t> keys) &&>;
   virtual void CountKeys(CountFn done) = 0;
+  // The largest Shard::Token of the shards that this node holds; 0 if it holds none.
+  using TokenFn = absl::AnyInvocable<void(uint64_t token) &&>;
+  virtual void Token(TokenFn done) = 0;
   // Shard::ListObjects of one of them, numbered from 0.
   virtual void ListObjects(uint32_t shard, std::string after, uint32_t limit,
                            ObjectPageFn done) = 0;

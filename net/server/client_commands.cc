@@ -82,17 +82,29 @@ OptionalReply ClientIdentity(Call& call) {
   return Reply::Integer(static_cast<int64_t>(call.client.session().id));
 }
 
+// CLIENT ONCE client sequence [token] [AGAIN]
 OptionalReply ClientOnce(Call& call) {
   const auto& argv = call.argv;
+  const bool again = argv.size() > 4 && SameWord(argv.back(), "again");
+  const size_t numbers = argv.size() - (again ? 3 : 2);
+  if (numbers > 3) return model::SyntaxError();
   const auto client = ParseInteger(argv[2]), sequence = ParseInteger(argv[3]);
-  const bool again = argv.size() == 5 && SameWord(argv[4], "again");
-  if (argv.size() > 5 || (argv.size() == 5 && !again)) return model::SyntaxError();
-  if (!client.has_value() || !sequence.has_value()) return model::NotAnIntegerError();
+  const auto token = numbers == 3 ? ParseInteger(argv[4]) : std::optional<int64_t>(0);
+  if (!client.has_value() || !sequence.has_value() || !token.has_value())
+    return model::NotAnIntegerError();
   if (*client <= 0 || *sequence <= 0) return Reply::Error("ERR both numbers must be positive");
+  if (*token < 0) return Reply::Error("ERR the token must be one from CLIENT TOKEN");
   call.client.session().request_id =
       RequestId{ClientId(static_cast<uint64_t>(*client)), static_cast<uint64_t>(*sequence),
-                EntryId(), /*first=*/!again};
+                EntryId(), /*first=*/!again, static_cast<uint64_t>(*token)};
   return Reply::Ok();
+}
+
+OptionalReply ClientToken(Call& call) {
+  call.core.backend->Token([answer = call.client.Defer()](uint64_t token) mutable {
+    std::move(answer)(Reply::Integer(static_cast<int64_t>(token)));
+  });
+  return std::nullopt;
 }
 
 OptionalReply ClientGetName(Call& call) {

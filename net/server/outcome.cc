@@ -32,7 +32,9 @@ Reply OutcomeError(const Result& result, bool quorum_reachable) {
     case Outcome::kExpired:
       return Reply::Error(
           "UNKNOWN not done by this attempt; whether an earlier one was is no longer known: " +
-          reason);
+          reason +
+          (result.token == 0 ? ""
+                             : "; a new request can use token " + std::to_string(result.token)));
     default:
       return Reply::Error("UNKNOWN the outcome is not known, it may be done now or later: " +
                           reason);

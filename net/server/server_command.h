@@ -104,6 +104,7 @@ OptionalReply ClientList(Call& call);
 OptionalReply ClientKill(Call& call);
 OptionalReply ClientReply(Call& call);
 OptionalReply ClientOnce(Call& call);
+OptionalReply ClientToken(Call& call);
 OptionalReply ClientNoEvict(Call& call);
 OptionalReply ClientNoTouch(Call& call);
 OptionalReply ClientUnblock(Call& call);

@@ -29,13 +29,15 @@ constexpr ServerCommand kClientCommands[] = {
      ClientNoTouch},
     {"once", -4, kStale, kConnection, "0.3.0",
      "Names the next command on keys, or EXEC, so that it takes effect once although it is sent "
-     "again: the number of a client, that of its request, and then AGAIN.",
+     "again: the number of a client, that of its request, a token, and in a retry AGAIN.",
      ClientOnce},
     {"reply", 3, kStale, kConnection, "3.2.0", "Turns replies on, off, or off for one command.",
      ClientReply},
     {"setinfo", 4, kStale, kConnection, "7.2.0", "Tells the client library's name or version.",
      ClientSetInfo},
     {"setname", 3, kStale, kConnection, "2.6.9", "Names this connection.", ClientSetName},
+    {"token", 2, kStale, kConnection, "0.3.0", "A token for CLIENT ONCE, valid for all keys.",
+     ClientToken},
     {"unblock", -3, kAdmin, kConnection, "5.0.0", "Ends a blocking command of another connection.",
      ClientUnblock},
 };

@@ -161,6 +161,16 @@ void ShardBackend::CountKeys(CountFn done) {
          });
 }
 
+void ShardBackend::Token(TokenFn done) {
+  const auto token = [](const Slice& slice) -> uint64_t {
+    const Shard* const shard = slice.router->tenancy().member();
+    return shard == nullptr ? 0 : shard->Token();
+  };
+  AskAll(token, [done = std::move(done)](const std::vector<uint64_t>& tokens) mutable {
+    std::move(done)(std::ranges::max(tokens));
+  });
+}
+
 void ShardBackend::Recover(std::optional<std::string> object, RecoverFn done) {
   const Router* const only = object.has_value() ? SliceOf(*object).router : nullptr;
   const auto recover = [only, object](const Slice& slice) {

@@ -69,6 +69,7 @@ void ToMessage(const Result& result, guest::Result* out) {
   out->set_version(result.version.value());
   out->set_reason(result.reason);
   out->set_for_good(result.for_good);
+  out->set_token(result.token);
 }
 
 void ToMessage(const Request& request, guest::Submit* out) {
@@ -77,6 +78,7 @@ void ToMessage(const Request& request, guest::Submit* out) {
   out->set_sequence(request.id.sequence);
   out->set_since(request.id.since.value());
   out->set_first(request.id.first);
+  out->set_token(request.id.token);
   out->set_waiter(request.waiter);
   out->set_connection(request.connection);
   for (const model::Command& command : request.commands) {
@@ -135,13 +137,14 @@ Result FromMessage(const guest::Result& in) {
   result.version = EntryId(in.version());
   result.reason = in.reason();
   result.for_good = in.for_good();
+  result.token = in.token();
   return result;
 }
 
 Request FromMessage(const guest::Submit& in) {
   Request request;
   request.object = in.object();
-  request.id = {ClientId(in.client()), in.sequence(), EntryId(in.since()), in.first()};
+  request.id = {ClientId(in.client()), in.sequence(), EntryId(in.since()), in.first(), in.token()};
   request.waiter = in.waiter();
   request.connection = in.connection();
   for (const guest::Submit::Command& words : in.commands()) {

@@ -90,7 +90,8 @@ void Client::BeginOperation(uint32_t object, std::vector<model::Command> command
   if (!PLANTED_BUG(kClientReusesNumber) || sequence_ == 0) ++sequence_;
   handle_ = world().history().Start(object, name_, sequence_, std::move(commands), world().now());
   if (context_.observer != nullptr) context_.observer->OnBegin(number_, handle_);
-  since_ = known_[object];
+  token_ = context_.spec->once ? known_token_ : 0;
+  since_ = token_ == 0 ? known_[object] : EntryId();
   attempts_made_ = 0;
   named_ = DrawNamed();
   attempts_limit_ = named_ ? context_.spec->attempts_max : 1;
@@ -118,7 +119,7 @@ void Client::SendAttempt(NodeId node) {
   ++attempts_made_;
   ++context_.counters->attempts;
   const auto attempt = static_cast<uint32_t>(attempts_.size());
-  attempts_.push_back({operations_, handle_, node, since_, attempts_made_, named_, {}});
+  attempts_.push_back({operations_, handle_, node, since_, token_, attempts_made_, named_, {}});
   if (context_.observer != nullptr) context_.observer->OnAttempt({number_, attempt}, node);
   timeout_ = world().queue().Schedule(world().now() + context_.spec->attempt_timeout, actor_,
                                       EventKind::kClient,
@@ -139,11 +140,8 @@ Request Client::MakeRequest(const Attempt& attempt) const {
   request.commands = operation.commands;
   request.waiter = operation.sequence;
   if (!attempt.named) return request;
-  request.id = {operation.client, operation.sequence, attempt.since};
-  if (context_.spec->once) {
-    request.id.since = EntryId();
-    request.id.first = attempt.number == 1;
-  }
+  request.id = {operation.client, operation.sequence, attempt.since,
+                /*first=*/attempt.token != 0 && attempt.number == 1, attempt.token};
   if (PLANTED_BUG(kClientRetriesUnderNewName) && attempt.number > 1) {
     request.id.client = ClientId(operation.client.value() + 1'000'000 * attempt.number);
   }
@@ -181,6 +179,7 @@ void Client::OnAnswer(uint32_t index) {
   if (context_.observer != nullptr) context_.observer->OnAnswer({number_, index});
   Attempt& attempt = attempts_[index];
   if (!busy_ || attempt.operation != operations_) return;
+  if (attempt.result.token != 0) known_token_ = attempt.result.token;
   switch (attempt.result.outcome) {
     case Outcome::kOk:
       return OnOk(attempt, std::move(attempt.result));
@@ -210,7 +209,7 @@ void Client::OnOk(const Attempt& attempt, Result result) {
 
 // Not done by that attempt; nobody knows of earlier ones any more, and a later one is under way.
 void Client::OnExpired(uint32_t index) {
-  must_read_[handle_.object] = true;
+  must_read_[handle_.object] = token_ == 0;
   if (index + 1 != attempts_.size()) maybe_done_ = true;
   if (PLANTED_BUG(kClientTakesExpiredForNo)) maybe_done_ = false;
   GiveUp();

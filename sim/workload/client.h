@@ -69,6 +69,7 @@ class Client {
     History::Handle handle;
     NodeId node;
     EntryId since;
+    uint64_t token;
     uint32_t number;  // the number of the attempt for its operation, from 1
     bool named;
     Result result;
@@ -109,6 +110,7 @@ class Client {
   std::vector<EntryId> known_;    // by object: a version that was current at some time
   std::vector<bool> must_read_;   // by object: known_ is too old for a write
   std::deque<Attempt> attempts_;  // all ever made
+  uint64_t known_token_ = 0;      // from the last answer that had one
   NodeId last_good_;
   size_t script_next_ = 0;  // index in the spec's script
   bool stopped_ = false;
@@ -119,6 +121,7 @@ class Client {
   uint64_t operations_ = 0;  // the number of operations so far, and of the current one
   History::Handle handle_;
   EntryId since_;
+  uint64_t token_ = 0;
   uint32_t attempts_made_ = 0;
   uint32_t attempts_limit_ = 0;
   bool named_ = true;        // false: only one attempt is allowed

@@ -64,8 +64,8 @@ struct WorkloadSpec {
   // The chance that a request has no id, like those of Redis clients. Nobody can recognise a
   // repetition, so it is sent once.
   Ratio nameless;
-  // Requests are named as CLIENT ONCE does it: the first attempt says that it is the first, and the
-  // later ones do not know any version from before it.
+  // Requests are named as with CLIENT ONCE: all attempts carry the token of the client's last
+  // answer, and no version. A client that has not got a token yet uses versions.
   bool once = false;
   // If not empty, this is the script with the operations of all clients, in order of time. Nothing
   // else is drawn.

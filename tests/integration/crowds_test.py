@@ -79,6 +79,28 @@ class Crowds(unittest.TestCase):
             self.assertIn("used for another request", str(replies[-2]))
             self.assertEqual(replies[-1], str(number + 1))
 
+    def test_a_first_attempt_that_comes_after_its_retry_does_nothing(self):
+        def named(node, client, token, command, *again):
+            with self.connect(node) as connection:
+                return connection.pipeline([("CLIENT", "ONCE", client, 1, *token, *again), command])[1]
+
+        def fetch():
+            return self.nodes.ask(1, ("CLIENT", "TOKEN"))
+
+        for key, token in (("without", []), ("with", fetch())):
+            self.assertEqual(named(2, 7, token, ("INCRBY", key, 1000), "AGAIN"), 1000)
+            for other in range(32):
+                named(other, 100 + other, token and fetch(), ("INCR", key))
+            self.assertIn("UNKNOWN not done by this attempt", str(named(1, 7, token, ("INCRBY", key, 1000))))
+            self.assertEqual(self.nodes.ask(3, ("GET", key)), ["1032"])
+
+        token = fetch()
+        self.nodes.ask(1, ("SET", "large", "x" * 300_000))
+        self.assertEqual(len(named(2, 7, token, ("GETSET", "large", "retry"), "AGAIN")), 300_000)
+        self.nodes.ask(3, ("SET", "large", "later"))
+        self.assertIn("UNKNOWN", str(named(1, 7, token, ("GETSET", "large", "retry"))))
+        self.assertEqual(self.nodes.ask(3, ("GET", "large")), ["later"])
+
     def test_keys_are_found_behind_very_many_that_have_expired(self):
         script = "for i = 1, 21000 do redis.call('set', '{e}a' .. i, 1, 'px', 1) end redis.call('set', KEYS[1], 1)"
         self.nodes.ask(1, ("EVAL", script, 1, "{e}z"))

@@ -72,6 +72,36 @@ TEST(StoreClientTest, FinishesWhatAnEarlierProcessBegan) {
   EXPECT_EQ(store.Finish(unused, {{"INCR", "{bank}bob"}}).value(), Reply::Integer(6));
 }
 
+TEST(StoreClientTest, MoreClientsThanAKeyRemembersAllSucceed) {
+  TestCluster cluster(3);
+  cluster.StartAll();
+  std::vector<std::jthread> clients;
+  for (uint32_t i = 0; i < 100; ++i) {
+    clients.emplace_back([&, i] {
+      StoreClient store(At(cluster, 1 + i % 3));
+      for (int n = 0; n < 10; ++n) EXPECT_EQ(store.Do({"INCR", "hot"}).status(), absl::OkStatus());
+    });
+  }
+  clients.clear();
+  EXPECT_EQ(StoreClient(At(cluster)).Do({"GET", "hot"}).value(), Reply::Bulk("1000"));
+}
+
+TEST(StoreClientTest, RenewsATokenThatIsTooOldUnlessItWasNoted) {
+  TestCluster cluster(3);
+  cluster.StartAll();
+  while (StoreClient(At(cluster)).next().token == 0) std::this_thread::yield();
+  StoreClient noting(At(cluster)), store(At(cluster));
+  noting.next();
+  // Other clients, whose tokens are half a second ahead, fill the window and overflow it.
+  for (uint64_t client = 1; client <= 33; ++client) {
+    const uint64_t ahead = StoreClient(At(cluster)).next().token + 500'000;
+    ASSERT_TRUE(store.Finish({client, 1, ahead}, {{"INCR", "n"}}).ok());
+  }
+  EXPECT_EQ(store.Do({"INCR", "n"}).value(), Reply::Integer(34));
+  EXPECT_TRUE(absl::IsUnavailable(noting.Do({"INCR", "n"}).status()));
+  EXPECT_EQ(noting.Do({"INCR", "n"}).value(), Reply::Integer(35));
+}
+
 TEST(StoreClientTest, TellsWhetherACommandWasDone) {
   TestCluster cluster(3);
   StoreClientOptions options = At(cluster);

@@ -34,6 +34,7 @@ class MemoryBackend : public Backend {
   void Submit(Request request, ResultFn done) override {
     objects.push_back(request.object);
     clients.push_back(request.id.client.value());
+    tokens.push_back(request.id.token);
     Result result;
     result.outcome = outcome;
     result.reason = "because";
@@ -70,6 +71,9 @@ class MemoryBackend : public Backend {
     snapshot.shards = stats;
     for (const auto& [object, state] : states_) snapshot.live_keys += state.head.keys.size();
     Answer([done = std::move(done), snapshot]() mutable { std::move(done)(snapshot); });
+  }
+  void Token(TokenFn done) override {
+    Answer([done = std::move(done)]() mutable { std::move(done)(1234); });
   }
   void CountKeys(CountFn done) override {
     Snapshot([done = std::move(done)](const BackendSnapshot& snapshot) mutable {
@@ -111,6 +115,7 @@ class MemoryBackend : public Backend {
   std::deque<Work> held;
   std::vector<std::string> objects;  // of all requests so far
   std::vector<uint64_t> clients;     // and who sent them: CLIENT ONCE
+  std::vector<uint64_t> tokens;      // and their tokens
   std::set<std::string> recovering;
   std::set<uint64_t> stopped;
   ShardStats stats;

@@ -82,6 +82,18 @@ TEST_F(ServerTest, ANameIsForOneCommandWhateverBecomesOfIt) {
   EXPECT_EQ(backend_.clients, (std::vector<uint64_t>{0, 7, 0, 7, 0}));
 }
 
+TEST_F(ServerTest, ANameMayHaveAToken) {
+  auto wire = Connect();
+  EXPECT_TRUE(Says(*wire, "CLIENT TOKEN\r\n", ":1234\r\n"));
+  EXPECT_TRUE(Says(*wire,
+                   "CLIENT ONCE 7 1 1234\r\nINCR k\r\nCLIENT ONCE 7 2 99 AGAIN\r\nINCR k\r\n"
+                   "CLIENT ONCE 7 3 AGAIN\r\nINCR k\r\n",
+                   "+OK\r\n:1\r\n+OK\r\n:2\r\n+OK\r\n:3\r\n"));
+  EXPECT_EQ(backend_.tokens, (std::vector<uint64_t>{1234, 99, 0}));
+  EXPECT_TRUE(Says(*wire, "CLIENT ONCE 7 4 -1\r\nCLIENT ONCE 7 4 1 2\r\n",
+                   "-ERR the token must be one from CLIENT TOKEN\r\n-ERR syntax error\r\n"));
+}
+
 TEST_F(ServerTest, TheErrorOfAScriptWithoutKeysIsOneOfTheReplies) {
   EXPECT_TRUE(Says(*Connect(), "MULTI\r\nSET a 1\r\nEVAL return{err=ARGV[1]} 0 no\r\nEXEC\r\n",
                    "+OK\r\n+QUEUED\r\n+QUEUED\r\n*2\r\n+OK\r\n-no\r\n"));

@@ -44,6 +44,16 @@ void Evaluator::ForgetChanges(Object& object) {
 
 namespace {
 
+// A token that is further ahead of the cluster's time is not accepted. It would raise the token
+// floor above the tokens of all honest clients.
+constexpr uint64_t kTokenAheadMaxUs = 1'000'000;
+
+// If the clocks were wrong, the window may be ahead already. The token right above it does no harm.
+bool IsFromFuture(uint64_t token, uint64_t now, const RequestWindow& window) {
+  return token > now + kTokenAheadMaxUs && token - 1 > window.TokenBound() &&
+         !PLANTED_BUG(kFutureTokenAccepted);
+}
+
 // The version is that of the object. So a string that shares it with other keys is compared by its
 // value alone. The head of a collection does not tell whether its elements have changed.
 bool GoesByVersion(const Object& object, const SeenKey& seen) {
@@ -129,13 +139,36 @@ bool Evaluator::AnswerRepeated(Object& object, OpPtr& op) {
   }
   const bool overtaken =
       slot != nullptr && slot->sequence > id.sequence && !PLANTED_BUG(kOvertakenActs);
-  if (!overtaken && object.window.floor() <= id.since) return false;
-  if (overtaken) SOMETIMES(kRequestOvertaken);
-  if (!overtaken) SOMETIMES(kRequestForgotten);
-  queue_->Refuse(std::move(op), Outcome::kExpired,
-                 overtaken ? "a later request of this client took effect"
-                           : "the object has forgotten requests as old as this one");
+  const char* why = nullptr;
+  if (overtaken) {
+    SOMETIMES(kRequestOvertaken);
+    why = "a later request of this client took effect";
+  } else if (object.window.MayHaveForgotten(id.since, id.token)) {
+    SOMETIMES(kRequestForgotten);
+    why = "the object has forgotten requests as old as this one";
+  } else if (id.token != 0 && IsFromFuture(id.token, queue_->Token(), object.window)) {
+    why = "its token is ahead of the cluster's time";
+  } else {
+    if (!PLANTED_BUG(kExpiresWhileQueued)) id.since = std::max(id.since, object.log().chosen());
+    return false;
+  }
+  Result expired{Outcome::kExpired, {}, EntryId(), why};
+  if (const uint64_t bound = object.window.TokenBound(); bound > 0) expired.token = bound + 1;
+  queue_->Finish(std::move(op), std::move(expired));
   return true;
+}
+
+void Evaluator::KeepQueueCurrent(Object& object) {
+  if (PLANTED_BUG(kExpiresWhileQueued)) return;
+  for (const OpPtr& op : object.queue) {
+    RequestId& id = op->request.id;
+    if (id.client == ClientId(0) || !op->writes) continue;
+    if (!Decode(object)) return;
+    const RequestWindow::ClientSlot* slot = object.window.FindClient(id.client);
+    if (slot != nullptr && slot->sequence >= id.sequence) continue;
+    if (!object.window.MayHaveForgotten(id.since, id.token))
+      id.since = std::max(id.since, object.log().chosen());
+  }
 }
 
 }  // namespace paxosstore

@@ -34,6 +34,10 @@ class Evaluator {
   // A request that already took effect gets its first answer. If nobody knows any more whether it
   // did, it expires. False if the request has to be evaluated.
   bool AnswerRepeated(Object& object, OpPtr& op);
+  // Call this when an entry was chosen. Advances RequestId::since of the queued requests that have
+  // not taken effect, so that they do not expire while they wait for a busy object.
+  // REQUIRES: there is no batch.
+  void KeepQueueCurrent(Object& object);
   // Whether a key that the request watches has changed in a way that cannot be undone.
   static bool IsOutdated(const Object& object, const Request& request);
 

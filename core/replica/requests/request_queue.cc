@@ -1,5 +1,6 @@
 #include "core/replica/requests/request_queue.h"
 
+#include <algorithm>
 #include <iterator>
 #include <utility>
 
@@ -84,6 +85,7 @@ void RequestQueue::Finish(OpPtr op, Result result) {
 
 void RequestQueue::Answer(Op& op, Result result) {
   CHECK(!op.proposed || result.outcome == Outcome::kUnknown);
+  if (op.request.id.client != ClientId(0)) result.token = std::max(result.token, Token());
   Answer(std::exchange(op.done, nullptr), std::move(result));
 }
 
@@ -96,6 +98,13 @@ void RequestQueue::RefuseLater(ResultFn done, std::string reason) {
   core_->seam.executor->Post([done = std::move(done), reason = std::move(reason)]() mutable {
     std::move(done)(Result{Outcome::kRefused, {}, EntryId(), std::move(reason)});
   });
+}
+
+uint64_t RequestQueue::Token() const {
+  if (core_->seam.store->data_format() < kDataFormatOfTokens) return 0;
+  int64_t now_ms = members_->TimeOrNone();
+  if (now_ms == model::kNoTime) now_ms = core_->seam.clock->WallNow().ms;
+  return static_cast<uint64_t>(std::max<int64_t>(now_ms, 1)) * 1000;
 }
 
 void RequestQueue::HandOutResults() {

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/replica/group/members.h"
 #include "core/replica/object.h"
 #include "core/replica/shard_core.h"
 
@@ -13,7 +14,7 @@ namespace paxosstore {
 
 class RequestQueue {
  public:
-  explicit RequestQueue(ShardCore* core) : core_(core) {}
+  RequestQueue(ShardCore* core, const Members* members) : core_(core), members_(members) {}
 
   // The requests of one turn of the loop are processed together at its end. So requests that arrive
   // together are merged.
@@ -37,6 +38,9 @@ class RequestQueue {
   // Call this at the end of a turn.
   void HandOutResults();
 
+  // See Shard::Token.
+  uint64_t Token() const;
+
   uint64_t size() const { return size_; }
   bool LooksAgain() const { return !dirty_.empty(); }
   void ForgetAll() { dirty_.clear(); }  // the store has failed
@@ -49,6 +53,7 @@ class RequestQueue {
     Result result;
   };
   ShardCore* core_;
+  const Members* members_;
   uint64_t size_ = 0;
   std::vector<Object*> dirty_;
   bool posted_ = false;

@@ -20,7 +20,7 @@ bool MayGrow(const Request& request) {
 }
 
 uint32_t NeedsDataFormat(const Request& request) {
-  uint32_t format = 0;
+  uint32_t format = request.id.token == 0 ? 0 : kDataFormatOfTokens;
   for (const model::Command& command : request.commands) {
     format = std::max(format, command.NeedsDataFormat());
   }
@@ -68,7 +68,7 @@ ObjectListing::Context ListingOf(ShardCore* core, Members* members) {
 }  // namespace
 
 Requests::Requests(ShardCore* core, Members* members, Objects* objects, Copier* copier)
-    : queue(core),
+    : queue(core, members),
       deadlines(core, &queue),
       expiry(core, members, objects, &queue),
       listing(ListingOf(core, members)),
@@ -118,6 +118,9 @@ bool Requests::IsReading(NodeId from, const ForwardQuery& query) {
 }
 
 void Requests::Submit(Request request, ResultFn done) {
+  const bool has_tokens = core_->seam.store->data_format() >= kDataFormatOfTokens;
+  if (request.id.IsNamedByClient() && has_tokens && !PLANTED_BUG(kLateFirstAttemptActs))
+    request.id.first = false;
   if (MayWait(request)) return waiting.Start(std::move(request), std::move(done));
   Queue(std::move(request), std::move(done));
 }
@@ -175,6 +178,7 @@ void Requests::OnChosen(Object& object) {
   const bool won = object.batch.has_value() && writer_.Settle(object);
   if (!core_->failed) fairness.OnChosen(object, won);
   if (object.decoded != object.log().chosen()) object.decoded.reset();
+  if (!core_->failed) evaluator_.KeepQueueCurrent(object);
   waiting.OnChosen(object.name);
   changes.OnChosen(object);
 }

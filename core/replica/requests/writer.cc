@@ -153,7 +153,8 @@ bool Writer::AddToBatch(Object& object, Batch& batch, OpPtr op) {
     if (tracked && !PLANTED_BUG(kUnchangedNotRemembered)) changed = true;
     if (tracked && changed) {
       object.window.RememberClient(
-          {id.client, id.sequence, batch.entry, model::EncodeReplies(replies)}, batch.window);
+          {id.client, id.sequence, batch.entry, model::EncodeReplies(replies), id.token},
+          batch.window);
       ++batch.remembered;
     }
     CHECK(!tracked || object.window.Covers(id.client, id.sequence, batch.entry));

@@ -44,6 +44,14 @@ class PlayedNetwork : public Network {
                                                           at_work, std::move(piece)}));
   }
 
+  // The replica has another session than the question names.
+  void Issue(const std::pair<NodeId, ForwardQuery>& question, Outcome outcome,
+             ForwardQuery::Ticket ticket) {
+    ForwardReply reply{question.second.round, {outcome, {}, {}, "new"}};
+    reply.ticket = ticket;
+    handler_(question.first, std::make_shared<const Message>(std::move(reply)));
+  }
+
   void Answer(NodeId from, const ListReply& reply) {
     handler_(from, std::make_shared<const Message>(reply));
   }

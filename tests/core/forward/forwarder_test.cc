@@ -423,6 +423,8 @@ INSTANTIATE_TEST_SUITE_P(
          {"kPassedOnBehindFullQueue",
           "ForwarderTest.AFullConnectionIsNoReasonToLeaveTheOthersUnasked"},
          {"kLongReadTimesOut", "ForwarderTest.WaitsForALongReadWhileItsReplicaIsAtWork"},
+         {"kForwardedCopyHandled", "ReplayGuard.AdmitsEachSerialNumberOnceInAnyOrder"},
+         {"kReplayedAfterRestart", "ReplayGuard.AcceptsOnlyTicketsOfItsOwnSession"},
          {"kPieceTakenTwice", "LargeAnswer.IsFetchedFromOneReplicaHoweverLongThatTakes"},
          {"kLostAnswerTakenForRefusal", "LargeAnswer.OfAWriteIsUnknownIfItIsLost"},
          {"kPassedOnOutOfOrder", "ForwarderTest.AConnectionSeesItsOwnWrites"}}),
@@ -445,6 +447,54 @@ TEST_F(ForwarderTest, AnAnswerIsAwaitedThoughAnotherReplicaHasForgottenIt) {
   EXPECT_FALSE(answer_.has_value());
   network_.Answer(slow, Done(4));
   EXPECT_EQ(answer_.value().outcome, Outcome::kOk);
+}
+
+TEST_F(ForwarderTest, AWriteWithATokenGoesToTheNextReplica) {
+  Ask({"INCR", "k"}, {ClientId(5), 9, EntryId(), /*first=*/true, /*token=*/77});
+  network_.Break(Next().first);
+  const RequestId second = Next().second.request.id;
+  EXPECT_EQ(second.token, 77u);
+  EXPECT_FALSE(second.first);
+}
+
+TEST_F(ForwarderTest, ANamelessWriteGetsAFreshToken) {
+  Ask({"INCR", "k"});
+  Result done = Done(1);
+  done.token = 5'000'000;
+  network_.Answer(Next(), done);
+  Run(Seconds(1));
+  Ask({"INCR", "k"});
+  EXPECT_EQ(Next().second.request.id.token, 5'999'000u);
+}
+
+TEST_F(ForwarderTest, LearnsTheSessionOfAReplicaOnceForEachConnection) {
+  Ask({"INCR", "k"});
+  const Question hello = Next();
+  EXPECT_EQ(hello.second.ticket->session, 0u);
+  for (int copy = 0; copy < 2; ++copy) network_.Issue(hello, Outcome::kRefused, {7, 100});
+  const Question again = Next();
+  EXPECT_TRUE(network_.asked.empty());
+  EXPECT_EQ(again.first, hello.first);
+  EXPECT_EQ(again.second.ticket, (ForwardQuery::Ticket{7, 101}));
+  network_.Answer(again, Done(1));
+  Ask({"INCR", "k"});
+  const Question next = Next();
+  EXPECT_EQ(next.second.ticket, (ForwardQuery::Ticket{7, 102}));
+  network_.Answer(next, Done(2));
+  network_.Break(hello.first);
+  network_.unconnected.clear();
+  Ask({"INCR", "k"});
+  EXPECT_EQ(Next().second.ticket->session, 0u);
+}
+
+TEST_F(ForwarderTest, AWriteToAnEarlierProcessMayHaveBeenDone) {
+  Ask({"INCR", "k"});
+  network_.Issue(Next(), Outcome::kUnknown, {7, 100});
+  while (!answer_.has_value()) {
+    while (!network_.asked.empty()) network_.Answer(Next(), Refused());
+    Run(Milliseconds(1));
+  }
+  EXPECT_EQ(answer_->outcome, Outcome::kUnknown);
 }
 
 TEST_F(ForwarderTest, AClientsOwnNameIsKept) {

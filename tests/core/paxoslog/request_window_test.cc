@@ -73,6 +73,33 @@ TEST(RequestWindow, RemembersTheNewestProposalOfEachReplica) {
   EXPECT_EQ(window.FindProposer(NodeId(2)), nullptr);
 }
 
+RequestWindow::ClientSlot WithToken(RequestWindow::ClientSlot slot, uint64_t token) {
+  slot.token = token;
+  return slot;
+}
+
+TEST(RequestWindow, TheTokenFloorCoversEveryRequestThatItHasForgotten) {
+  RequestWindow window;
+  window.RememberClient(WithToken(Slot(7, 1, 1), 50), 1);
+  window.RememberClient(WithToken(Slot(7, 2, 2), 40), 1);
+  EXPECT_FALSE(window.MayHaveForgotten(EntryId(), 1));
+  window.RememberClient(WithToken(Slot(8, 1, 3, std::string(300'000, 'x')), 60), 1);
+  EXPECT_TRUE(window.MayHaveForgotten(EntryId(), 50)) << "the request that client 7 made first";
+  EXPECT_FALSE(window.MayHaveForgotten(EntryId(), 51));
+  EXPECT_FALSE(window.MayHaveForgotten(EntryId(2), 50));
+  EXPECT_EQ(window.TokenBound(), 60u);
+  window.EvictLargeAnswers(EntryId(4));
+  EXPECT_EQ(window, RequestWindow::AfterRemoval(EntryId(3), 60));
+}
+
+TEST(RequestWindow, NeedsANewerDataFormatOnlyWithTokens) {
+  RequestWindow window;
+  window.RememberClient(Slot(7, 1, 1), 8);
+  EXPECT_EQ(RequestWindow::DataFormatOf(window.Encode()), 0u);
+  window.RememberClient(WithToken(Slot(8, 1, 2), 50), 8);
+  EXPECT_EQ(RequestWindow::DataFormatOf(window.Encode()), kDataFormatOfTokens);
+}
+
 TEST(RequestWindow, TheEmptyStringIsTheEmptyWindow) {
   ASSERT_TRUE(RequestWindow::Decode("").ok());
   EXPECT_EQ(*RequestWindow::Decode(""), RequestWindow());
@@ -113,7 +140,9 @@ RC_GTEST_PROP(RequestWindow, AgreesWithAMapAndSurvivesItsEncoding, ()) {
   uint64_t entry = 0, sequence = 0, floor = 0;
   for (uint8_t step : steps) {
     entry += step % 2;
-    const RequestWindow::ClientSlot slot = Slot(1 + (step >> 1) % 8, ++sequence, entry);
+    const RequestWindow::ClientSlot slot =
+        WithToken(Slot(1 + (step >> 1) % 8, sequence + 1, entry), sequence / 4);
+    ++sequence;
     window.RememberClient(slot, slots_max);
     if ((step >> 4) % 3 == 0) window.RememberProposal(Proposal(1 + (step >> 6), sequence));
     twin[slot.client.value()] = slot;
@@ -140,10 +169,11 @@ RC_GTEST_PROP(RequestWindow, AgreesWithAMapAndSurvivesItsEncoding, ()) {
 // One byte of a good encoding is changed: either it is refused, or it is the encoding of what it
 // says.
 RC_GTEST_PROP(RequestWindow, DamagedBytesAreRefusedOrMeanWhatTheySay,
-              (uint8_t place, uint8_t byte)) {
+              (uint8_t place, uint8_t byte, bool with_tokens)) {
   RequestWindow window;
   for (uint64_t i = 1; i <= 5; ++i) {
-    window.RememberClient(Slot(i, 200 * i, i, std::string(i, 'x')), 4);
+    window.RememberClient(
+        WithToken(Slot(i, 200 * i, i, std::string(i, 'x')), with_tokens ? 10 * i : 0), 4);
     window.RememberProposal(Proposal(1 + static_cast<uint32_t>(i % 3), i));
   }
   std::string bytes = window.Encode();

@@ -132,7 +132,7 @@ std::string All(const Request& request) {
   const RequestId& id = request.id;
   std::string all =
       absl::StrCat(request.object, " ", request.waiter, " ", id.client.value(), " ", id.sequence,
-                   " ", id.since.value(), " ", id.first, " ", request.passed_on);
+                   " ", id.since.value(), " ", id.first, " ", id.token, " ", request.passed_on);
   for (const auto& [spec, args] : request.commands) {
     absl::StrAppend(&all, "|", std::string(spec->name), " ", absl::StrJoin(args, " "));
   }
@@ -143,17 +143,17 @@ std::string All(const Request& request) {
 }
 bool Same(const ForwardQuery& a, const ForwardQuery& b) {
   return a.round == b.round && All(a.request) == All(b.request) && a.newer_than == b.newer_than &&
-         a.fetch == b.fetch;
+         a.fetch == b.fetch && a.ticket == b.ticket;
 }
 bool Same(const MembersNotice& a, const MembersNotice& b) {
   return a.configuration == b.configuration && a.taken_over == b.taken_over;
 }
 bool Same(const ForwardReply& a, const ForwardReply& b) {
   const auto all = [](const Result& r) {
-    return std::tuple(r.outcome, r.replies, r.version, r.reason, r.for_good);
+    return std::tuple(r.outcome, r.replies, r.version, r.reason, r.for_good, r.token);
   };
   return a.round == b.round && all(a.result) == all(b.result) && a.at_work == b.at_work &&
-         a.piece == b.piece;
+         a.piece == b.piece && a.ticket == b.ticket;
 }
 
 }  // namespace
@@ -250,6 +250,10 @@ std::vector<Message> AllKinds() {
   all.emplace_back(ReadQuery{"k", 1, EntryId(2), kLow});
   reply.writing = true;
   all.emplace_back(reply);
+  request.id.token = UINT64_MAX;
+  all.emplace_back(ForwardQuery{2, request, {}, {}, {{UINT64_MAX, 3}}});
+  all.emplace_back(
+      ForwardReply{2, {Outcome::kRefused, {}, {}, "new", false, 4}, false, {}, {{5, 6}}});
   return all;
 }
 

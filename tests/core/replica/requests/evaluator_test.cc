@@ -11,6 +11,16 @@ RequestId Numbered(uint64_t client, uint64_t sequence) {
   return {ClientId(client), sequence, EntryId()};
 }
 
+RequestId WithToken(uint64_t client, uint64_t token, bool first = true) {
+  return {ClientId(client), 1, EntryId(), first, token};
+}
+
+ShardOptions WindowOfTwo() {
+  ShardOptions options;
+  options.request_window = 2;
+  return options;
+}
+
 TEST(Evaluator, ARepeatedRequestGetsItsFirstAnswer) {
   ServingReplica replica;
   EXPECT_EQ(replica.AskAndExchange("INCR n", Numbered(7, 1)), "(integer) 1");
@@ -67,16 +77,61 @@ TEST(Evaluator, ARequestMayExpireThatIsOlderThanWhatIsRemembered) {
   EXPECT_EQ(replica.AskAndExchange("INCR n", young), "(integer) 4");
 }
 
-TEST(Evaluator, AFirstAttemptNeedsNoVersion) {
-  ShardOptions options;
-  options.request_window = 2;
-  ServingReplica replica(options);
+TEST(Evaluator, AFirstAttemptNeedsNoVersionUntilThereAreTokens) {
+  ServingReplica replica(WindowOfTwo());
+  replica.data_format = kDataFormatOfTokens - 1;
+  EXPECT_EQ(replica.requests.queue.Token(), 0u);
+  EXPECT_EQ(replica.AskAndExchange("INCR n", WithToken(9, 1)), "refused")
+      << "older nodes could not read it";
   for (uint64_t client = 1; client <= 5; ++client) {
     const RequestId first{ClientId(client), 1, EntryId(), true};
     EXPECT_EQ(replica.AskAndExchange("INCR n", first), "(integer) " + std::to_string(client));
   }
   EXPECT_EQ(replica.AskAndExchange("INCR n", Numbered(5, 1)), "(integer) 5") << "sent again";
   EXPECT_EQ(replica.AskAndExchange("INCR n", Numbered(1, 1)), "expired") << "sent again, too late";
+}
+
+TEST(Evaluator, AFirstAttemptThatComesAfterItsRetryDoesNothing) {
+  for (const uint64_t token : {uint64_t{0}, uint64_t{100}}) {
+    ServingReplica replica(WindowOfTwo());
+    EXPECT_EQ(replica.AskAndExchange("INCRBY n 1000", WithToken(7, token, false)),
+              "(integer) 1000");
+    for (uint64_t other = 1; other <= 3; ++other)
+      replica.AskAndExchange("INCR n", WithToken(other, 100 + other));
+    EXPECT_EQ(replica.AskAndExchange("INCRBY n 1000", WithToken(7, token)), "expired");
+    EXPECT_EQ(replica.AskAndExchange("GET n"), "\"1003\"");
+  }
+}
+
+TEST(Evaluator, ATokenFromTheFutureHarmsNobodyElse) {
+  ServingReplica replica(WindowOfTwo());
+  for (uint64_t client = 1; client <= 3; ++client)
+    EXPECT_EQ(replica.AskAndExchange("INCR n", WithToken(client, INT64_MAX)), "expired");
+  EXPECT_EQ(replica.AskAndExchange("INCR n", WithToken(4, replica.requests.queue.Token())),
+            "(integer) 1");
+}
+
+TEST(Evaluator, OffersAValidTokenAfterTheClocksWereAhead) {
+  ServingReplica replica(WindowOfTwo());
+  replica.clock.JumpWall(Seconds(3600));
+  for (uint64_t client = 1; client <= 3; ++client)
+    replica.AskAndExchange("INCR n", WithToken(client, replica.requests.queue.Token()));
+  replica.clock.JumpWall(Seconds(-3600));
+  Result result;
+  replica.requests.Submit({"n",
+                           {std::get<model::Command>(model::ParseCommand({"INCR", "n"}))},
+                           WithToken(4, replica.requests.queue.Token())},
+                          [&result](Result got) { result = std::move(got); });
+  replica.Exchange();
+  EXPECT_EQ(result.outcome, Outcome::kExpired);
+  EXPECT_EQ(replica.AskAndExchange("INCR n", WithToken(4, result.token)), "(integer) 4");
+}
+
+TEST(Evaluator, ARequestDoesNotExpireWhileItIsQueued) {
+  ServingReplica replica(WindowOfTwo());
+  for (uint64_t client = 1; client <= 10; ++client) replica.Ask("INCR n", WithToken(client, 100));
+  replica.Exchange();
+  EXPECT_EQ(replica.AskAndExchange("GET n"), "\"10\"");
 }
 
 }  // namespace

@@ -29,7 +29,7 @@ struct QueueingReplica : LoneReplica {
 
   std::string advanced;
   std::string answers;
-  RequestQueue queue{&core};
+  RequestQueue queue{&core, &members};
 };
 
 TEST(RequestQueue, RequestsOfOneTurnAreProcessedTogether) {

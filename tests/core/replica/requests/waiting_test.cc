@@ -181,7 +181,8 @@ TEST(Waiting, ARetryTakesNoSecondElementWhenTheFirstIsForgotten) {
   const RequestId name{ClientId(1), 1, EntryId()};
   EXPECT_EQ(replica.Wait("BLPOP l 0", 1, name), "[\"l\", \"a\"]");
   for (uint64_t other = 2; other <= 4; ++other) {
-    replica.AskAndExchange("INCR {l}n", {ClientId(other), 1, EntryId(), /*first=*/true});
+    replica.AskAndExchange("INCR {l}n",
+                           {ClientId(other), 1, EntryId(), /*first=*/true, /*token=*/other});
   }
   EXPECT_EQ(replica.Wait("BLPOP l 0", 2, name), "expired");
   EXPECT_EQ(replica.AskAndExchange("LLEN l"), "(integer) 1");
