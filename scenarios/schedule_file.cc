@@ -25,6 +25,9 @@ void BindWorld(const Io& io, World* world) {
   if (Io::kReads || world->unanimous) io.Flag("unanimous", &world->unanimous);
   if (Io::kReads || world->returns) io.Flag("returns", &world->returns);
   if (Io::kReads || world->agrees) io.Flag("agrees", &world->agrees);
+  if (Io::kReads || world->replaced > 0) io.Number("replaced", 0, 3, &world->replaced);
+  if (Io::kReads || world->given_up) io.Flag("given_up", &world->given_up);
+  if (const char* const fault = world->FaultOfReplacement()) io.Check(false, "replaced", fault);
   io.Check(!world->returns || world->removed > 0, "returns", "needs removed");
   io.Check(!world->agrees || world->changes() > 0, "agrees", "needs added or removed");
   io.Check(world->replicas % 2 == 1 || world->changes() > 0, "replicas", "is 1, 3 or 5");

@@ -25,7 +25,8 @@ Result Unknown(std::string reason) { return {Outcome::kUnknown, {}, EntryId(), s
 
 ObjectListing::Groups GroupsOf(const Configuration& members) {
   ObjectListing::Groups groups;
-  for (const SlotGroup& group : members.GroupsIn(SlotSet::All())) groups.push_back(group.nodes);
+  for (const SlotGroup& group : members.GroupsIn(SlotSet::All()))
+    groups.push_back(group.Replicas());
   return groups;
 }
 

@@ -151,7 +151,7 @@ bool Tenancy::MayDelete() const {
   if (own.blank != 0) return false;
   // The change after the one in which it left has waited for the takeover.
   if (route_.NamesSelf()) return own.configuration.changed();
-  return IsMajority({taken_over_.begin(), taken_over_.end()}, route_.members) ||
+  return IsQuorum({taken_over_.begin(), taken_over_.end()}, route_.members) ||
          PLANTED_BUG(kDeletedBeforeTakeover);
 }
 

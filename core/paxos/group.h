@@ -3,6 +3,7 @@
 #define PAXOSSTORE_CORE_PAXOS_GROUP_H_
 
 #include <array>
+#include <bitset>
 #include <cstddef>
 #include <span>
 
@@ -17,6 +18,8 @@ inline constexpr size_t kUnanimousReplicas = 3;
 
 // The index of a replica within its group, 0..size-1. Arrays of views use it.
 using ReplicaIndex = size_t;
+// A set of replicas of an object, by index.
+using ReplicaSet = std::bitset<kReplicasMax>;
 
 // A replica that has lost something begins a new generation, also while it runs. A store that was
 // lost counts its openings anew.
@@ -44,8 +47,21 @@ struct Group {
   // Its ballots have later rounds. It may have held the object before, and have removed it.
   uint64_t rounds_before = 0;
   ConfigurationId configuration = {};  // by which this replica counts
+  // While one replica takes the place of another in a group of three: these two. Otherwise empty.
+  ReplicaSet handover = {};
 
+  // Whether these replicas may decide for the group: they are a majority, or during a handover a
+  // majority of the old three and of the new three (a joint quorum). README.md has the argument.
+  bool IsQuorum(ReplicaSet replicas) const;
+  // So many replicas are a quorum, whichever they are. During a handover fewer may be one too.
   size_t Majority() const;
+  // The replicas for whose index `holds` returns true.
+  template <typename F>
+  ReplicaSet Where(F holds) const {
+    ReplicaSet replicas;
+    for (ReplicaIndex i = 0; i < size; ++i) replicas[i] = holds(i);
+    return replicas;
+  }
   std::span<const NodeId> Nodes() const { return {nodes.data(), size}; }
   NodeId SelfId() const { return nodes[self]; }
   bool Contains(NodeId node) const { return Find(node) < size; }

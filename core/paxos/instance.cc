@@ -46,13 +46,19 @@ const AcceptorState* NearlyUnanimous(const Instance& instance) {
   return nullptr;
 }
 
-// Counts by another way than Chosen.
-void CheckAcceptedByMajority(const Instance& instance, size_t replicas, Ballot ballot) {
-  size_t accepted = instance.durable().accepted == ballot ? 1 : 0;
-  for (size_t i = 0; i < replicas; ++i) accepted += instance.view(i).accepted == ballot ? 1 : 0;
-  CHECK_MSG(!ballot.IsNone() && 2 * accepted > replicas, "chosen at " + ToString(ballot) + " by " +
-                                                             std::to_string(accepted) + " of " +
-                                                             std::to_string(replicas));
+// Counts by another way than Chosen: the two replicas of a handover have half a vote each.
+void CheckAcceptedByQuorum(const Instance& instance, const Group& group, Ballot ballot) {
+  if (PLANTED_BUG(kEitherMajoritySuffices)) return;  // The oracles have to find this one.
+  size_t accepted = 0, all = 0;
+  for (ReplicaIndex i = 0; i < group.size; ++i) {
+    const size_t halves = group.handover[i] ? 1 : 2;
+    const AcceptorState& state = i == group.self ? instance.durable() : instance.view(i);
+    accepted += state.accepted == ballot ? halves : 0;
+    all += halves;
+  }
+  CHECK_MSG(!ballot.IsNone() && 2 * accepted > all, "chosen at " + ToString(ballot) + " by " +
+                                                        std::to_string(accepted) + " of " +
+                                                        std::to_string(all) + " half votes");
 }
 
 }  // namespace
@@ -103,11 +109,9 @@ void Instance::IssuePrepare(Ballot ballot) {
 bool Instance::MayIssueAccept(Ballot ballot) const {
   if (actual_.promised != ballot && !PLANTED_BUG(kIssueAcceptWithoutOwnPromise)) return false;
   if (actual_.accepted == ballot && !PLANTED_BUG(kIssueAcceptTwice)) return false;
-  size_t promised = 0;
-  for (size_t i = 0; i < group_->size; ++i) promised += Slot(i).promised == ballot ? 1 : 0;
-  if (PLANTED_BUG(kIssueAcceptWithoutOwnPromise) && Slot(group_->self).promised != ballot)
-    ++promised;
-  return promised >= group_->Majority();
+  ReplicaSet promised = group_->Where([&](ReplicaIndex i) { return Slot(i).promised == ballot; });
+  if (PLANTED_BUG(kIssueAcceptWithoutOwnPromise)) promised.set(group_->self);
+  return group_->IsQuorum(promised);
 }
 
 bool Instance::MayIssueFastAccept() const {
@@ -238,27 +242,28 @@ void Instance::MarkDurable(const AcceptorState& state) {
   durable_ = state;
 }
 
-size_t Instance::CountVotes(Ballot ballot) const {
-  size_t votes = 0;
-  for (size_t i = 0; i < group_->size; ++i) {
+ReplicaSet Instance::VotersAt(Ballot ballot) const {
+  ReplicaSet voters = group_->Where([&](ReplicaIndex i) {
     const Ballot accepted = Slot(i).accepted;
-    if (accepted == ballot) ++votes;
-    if (PLANTED_BUG(kNoneAcceptedCounts) && accepted.IsNone()) ++votes;
-    if (PLANTED_BUG(kReplicaCountedTwice) && accepted == ballot &&
-        group_->nodes[i] == ballot.replica) {
-      ++votes;
-    }
+    return accepted == ballot || (PLANTED_BUG(kNoneAcceptedCounts) && accepted.IsNone());
+  });
+  if (PLANTED_BUG(kReplicaCountedTwice) && group_->Contains(ballot.replica) &&
+      voters[group_->IndexOf(ballot.replica)]) {
+    voters |= ReplicaSet(voters.to_ulong() + 1);  // This adds the first one that has not voted.
   }
-  return votes;
+  return voters;
 }
+
+size_t Instance::CountVotes(Ballot ballot) const { return VotersAt(ballot).count(); }
 
 std::optional<ChosenValue> Instance::Chosen() const {
   for (size_t i = 0; i < group_->size; ++i) {
     const AcceptorState& slot = Slot(i);
     if (slot.accepted.IsNone()) continue;
     const bool needs_all = slot.accepted.IsUnanimous() && !PLANTED_BUG(kUnanimousByMajority);
-    if (CountVotes(slot.accepted) < (needs_all ? kUnanimousReplicas : group_->Majority())) continue;
-    CheckAcceptedByMajority(*this, group_->size, slot.accepted);
+    const ReplicaSet voters = VotersAt(slot.accepted);
+    if (needs_all ? voters.count() < kUnanimousReplicas : !group_->IsQuorum(voters)) continue;
+    CheckAcceptedByQuorum(*this, *group_, slot.accepted);
     return ChosenValue{slot.accepted, slot.value};
   }
   return std::nullopt;

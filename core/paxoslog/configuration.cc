@@ -5,7 +5,6 @@
 #include <set>
 
 #include "core/base/codec.h"
-#include "core/paxos/group.h"
 
 namespace paxosstore {
 namespace {
@@ -33,6 +32,30 @@ bool DecodeGroups(Decoder& in, Configuration& out) {
   return out.groups.empty() || std::ranges::equal(holders, out.Nodes());
 }
 
+// False unless each is of two different nodes of a group of four.
+bool DecodeHandovers(Decoder& in, Configuration& out) {
+  for (uint64_t left = in.Varint(); left > 0; --left) {
+    const uint64_t index = in.Varint();
+    if (index >= out.groups.size()) return false;
+    SlotGroup& group = out.groups[index];
+    const NodeId lower(static_cast<uint32_t>(in.Varint()));
+    const NodeId higher(static_cast<uint32_t>(in.Varint()));
+    if (group.nodes.size() != kMembersMin + 1 || lower >= higher) return false;
+    if (!group.Has(lower) || !group.Has(higher)) return false;
+    group.handover = {lower, higher};
+  }
+  return true;
+}
+
+void PutHandovers(std::string& out, const std::vector<SlotGroup>& groups) {
+  const auto has_one = [](const SlotGroup& group) { return !group.handover.empty(); };
+  PutVarint(out, static_cast<uint64_t>(std::ranges::count_if(groups, has_one)));
+  for (size_t i = 0; i < groups.size(); ++i) {
+    if (has_one(groups[i])) PutVarint(out, i);
+    for (const NodeId node : groups[i].handover) PutVarint(out, node.value());
+  }
+}
+
 std::string InWords(const std::vector<NodeId>& nodes) {
   std::string text;
   for (const NodeId node : nodes) text += " " + ToString(node);
@@ -42,6 +65,15 @@ std::string InWords(const std::vector<NodeId>& nodes) {
 }  // namespace
 
 bool SlotGroup::Has(NodeId node) const { return std::ranges::count(nodes, node) > 0; }
+
+Group SlotGroup::Replicas() const {
+  CHECK(nodes.size() <= kReplicasMax);
+  Group group;
+  std::ranges::copy(nodes, group.nodes.begin());
+  group.size = nodes.size();
+  for (const NodeId node : handover) group.handover.set(group.IndexOf(node));
+  return group;
+}
 
 const SlotGroup* FindGroup(const std::vector<SlotGroup>& groups, uint32_t slot) {
   const auto group =
@@ -92,10 +124,18 @@ bool Configuration::Holds(NodeId node, std::string_view object) const {
   return group != nullptr && group->Has(node);
 }
 
+std::vector<NodeId> Configuration::HandoverOf(std::string_view object) const {
+  const SlotGroup* const group = FindGroup(groups, SlotOfObject(object));
+  return group == nullptr ? std::vector<NodeId>() : group->handover;
+}
+
 std::string ToString(const Configuration& configuration) {
   std::string text;
-  for (const SlotGroup& group : configuration.groups)
-    text += (text.empty() ? "" : ",") + InWords(group.nodes) + " (" + ToString(group.slots) + ")";
+  for (const SlotGroup& group : configuration.groups) {
+    text += (text.empty() ? "" : ",") + InWords(group.nodes);
+    if (!group.handover.empty()) text += " [" + InWords(group.handover).substr(1) + "]";
+    text += " (" + ToString(group.slots) + ")";
+  }
   return "configuration " + ToString(configuration.id) + ":" +
          (text.empty() ? InWords(configuration.Nodes()) : text);
 }
@@ -125,6 +165,7 @@ std::string Encode(const Configuration& configuration) {
     PutVarint(out, group.nodes.size());
     for (const NodeId node : group.nodes) PutVarint(out, node.value());
   }
+  if (configuration.data_format >= kDataFormatOfHandovers) PutHandovers(out, configuration.groups);
   return out;
 }
 
@@ -159,6 +200,10 @@ absl::StatusOr<Configuration> DecodeConfiguration(std::string_view bytes) {
   if (!in.Finished()) {
     out.data_format = kDataFormatOfGroups;
     if (!DecodeGroups(in, out)) return malformed();
+  }
+  if (!in.Finished()) {
+    out.data_format = kDataFormatOfHandovers;
+    if (!DecodeHandovers(in, out)) return malformed();
   }
   if (out.groups.empty() && count > kReplicasMax) return malformed();
   // This also finds numbers that are too large for their fields.

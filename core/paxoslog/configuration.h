@@ -1,4 +1,4 @@
-// The members of a shard, and which of them hold which slots: among these, majorities are counted.
+// The members of a shard, and which of them hold which slots: among these, quorums are counted.
 // core/replica/membership/reconfiguration.h has the rules by which they change.
 #ifndef PAXOSSTORE_CORE_PAXOSLOG_CONFIGURATION_H_
 #define PAXOSSTORE_CORE_PAXOSLOG_CONFIGURATION_H_
@@ -12,6 +12,7 @@
 #include "absl/status/statusor.h"
 #include "core/base/ids.h"
 #include "core/base/slots.h"
+#include "core/paxos/group.h"
 
 namespace paxosstore {
 
@@ -21,6 +22,8 @@ inline constexpr uint32_t kDataFormatOfMembers = 9;
 inline constexpr uint32_t kDataFormatOfMoves = 10;
 // ... and since which members may hold only some of its slots, and remove the objects of others.
 inline constexpr uint32_t kDataFormatOfGroups = 11;
+// ... and since which a group may have a handover.
+inline constexpr uint32_t kDataFormatOfHandovers = 13;
 // A change leaves at least so many: with two, one lost disk would stop everything.
 inline constexpr size_t kMembersMin = 3;
 
@@ -43,9 +46,14 @@ struct Member {
 struct SlotGroup {
   Slots slots;
   std::vector<NodeId> nodes;   // ascending
-  ConfigurationId since = {};  // in this one the nodes have last changed
+  ConfigurationId since = {};  // in this one the nodes or the handover have last changed
+  // While one node takes the place of another in a group of three: these two of the four nodes,
+  // ascending. The group then has a joint quorum (Group::IsQuorum). Otherwise empty.
+  std::vector<NodeId> handover = {};
 
   bool Has(NodeId node) const;
+  // Its nodes and its handover. The caller fills in what concerns a single replica.
+  Group Replicas() const;
   friend bool operator==(const SlotGroup&, const SlotGroup&) = default;
 };
 // Null if none of them has the slot. REQUIRES: they are ascending.
@@ -56,7 +64,8 @@ struct Configuration {
   std::vector<Member> members;                // ascending
   std::vector<NodeId> former;                 // have left the cluster, and never come back
   uint32_t data_format = kDataFormatOfMoves;  // that it needs
-  // Ascending; each member is in one at least. Empty: every member holds all slots of the shard.
+  // Ascending; each member is in one at least. Empty: every member holds all slots of the shard,
+  // and there is no handover.
   std::vector<SlotGroup> groups = {};
 
   static Configuration OfFounders(const std::vector<NodeId>& nodes);
@@ -71,10 +80,13 @@ struct Configuration {
   // The nodes that hold the object, ascending. REQUIRES for both: it belongs to this shard.
   std::vector<NodeId> HoldersOf(std::string_view object) const;
   bool Holds(NodeId node, std::string_view object) const;
+  // SlotGroup::handover of the object's group.
+  std::vector<NodeId> HandoverOf(std::string_view object) const;
   friend bool operator==(const Configuration&, const Configuration&) = default;
 };
 
-// "configuration 2: 1 3 4", or "configuration 2: 1 2 3 (0-99), 2 3 4 (100-16383)"
+// "configuration 2: 1 3 4", or "configuration 2: 1 2 3 (0-99), 2 3 4 (100-16383)".
+// A group with a handover between nodes 1 and 4 is "1 2 3 4 [1 4] (0-99)".
 std::string ToString(const Configuration& configuration);
 // The same bytes on disk, in messages and as a value. REQUIRES: changed().
 std::string Encode(const Configuration& configuration);

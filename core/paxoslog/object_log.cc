@@ -173,15 +173,12 @@ void ObjectLog::TryAccept(Effects& fx) {
 
 void ObjectLog::CheckPreempted(Effects& fx) {
   if (!attempt_.has_value() || attempt_->preempted) return;
-  size_t lost = 0;
-  for (ReplicaIndex i = 0; i < group_->size; ++i) {
-    const Ballot promised =
-        i == group_->self ? pending_.actual().promised : pending_.view(i).promised;
-    lost += promised > attempt_->ballot ? 1 : 0;
-  }
-  const bool own_promise_gone = pending_.actual().promised > attempt_->ballot;
-  const size_t needed = attempt_->ballot.IsUnanimous() ? group_->size : group_->Majority();
-  if (!own_promise_gone && group_->size - lost >= needed) return;
+  const ReplicaSet may_vote = group_->Where([this](ReplicaIndex i) {
+    return (i == group_->self ? pending_.actual() : pending_.view(i)).promised <= attempt_->ballot;
+  });
+  const bool are_enough = attempt_->ballot.IsUnanimous() ? may_vote.count() == group_->size
+                                                         : group_->IsQuorum(may_vote);
+  if (may_vote[group_->self] && are_enough) return;
   SOMETIMES(kPreempted);
   if (attempt_->ballot.round == 0) SOMETIMES(kFastPathOvertaken);
   attempt_->preempted = true;

@@ -282,7 +282,7 @@ void Shard::Impl::Receive(NodeId from, const ForwardQuery& query) {
   if (stopped()) return refuse(WhyStopped());
   const Group* const group = members.groups.Of(query.request.object);
   if (group == nullptr) return refuse(kGivenAway);
-  if (members.CountVoters(*group) < group->Majority()) {
+  if (!group->IsQuorum(members.Voters(*group))) {
     return refuse("the nodes that hold it do not reach a majority of each other");
   }
   objects.OnPassedOn(query);
@@ -398,11 +398,11 @@ bool Shard::is_member() const { return impl_->reconfiguration.is_member(); }
 
 bool Shard::has_taken_over() const { return impl_->reconfiguration.has_taken_over(); }
 
-std::vector<uint32_t> Shard::VotersByGroup() const {
-  std::vector<uint32_t> voters;
-  for (const SlotGroup& group : configuration().groups) {
+std::vector<ReplicaSet> Shard::VotersByGroup() const {
+  std::vector<ReplicaSet> voters;
+  for (const SlotGroup& group : configuration().GroupsIn(SlotSet::All())) {
     const Group* const held = impl_->members.groups.OfSlot(group.slots.first);
-    voters.push_back(held == nullptr ? 0 : impl_->members.CountVoters(*held));
+    voters.push_back(held == nullptr ? ReplicaSet() : impl_->members.Voters(*held));
   }
   return voters;
 }

@@ -124,9 +124,9 @@ class Shard final : public ShardService {
   const Configuration& configuration() const;
   bool is_member() const;
   bool has_taken_over() const;
-  // How many replicas of each of Configuration::groups have votes that count; 0 for those of
-  // others.
-  std::vector<uint32_t> VotersByGroup() const;
+  // For each group of configuration().GroupsIn(SlotSet::All()): the replicas whose votes count.
+  // The set is empty for a group that this replica does not hold.
+  std::vector<ReplicaSet> VotersByGroup() const;
   // What it has to say to a ListQuery for clients. Nothing while it does not know all objects.
   std::optional<ListReply> ListHeld(const ListQuery& query) const;
   // Whether a request of the same connection about the same object has not been answered.

@@ -63,11 +63,25 @@ bool ReadNewMember(const Call& call, Member* member) {
 }
 
 // "0-99:1,2,3 100-16383:2,3,4"
-std::string GroupsText(const Configuration& members) {
+// A group for which `field` is empty is left out.
+std::string GroupsText(const std::vector<SlotGroup>& groups,
+                       std::vector<NodeId> SlotGroup::*field = &SlotGroup::nodes) {
   std::string text;
-  for (const SlotGroup& group : members.groups)
-    text += (text.empty() ? "" : " ") + ToString(group.slots) + ":" + NodesText(group.nodes);
+  for (const SlotGroup& group : groups) {
+    if ((group.*field).empty()) continue;
+    text += (text.empty() ? "" : " ") + ToString(group.slots) + ":" + NodesText(group.*field);
+  }
   return text;
+}
+
+// The other nodes of its zone. The configuration does not know the zones of founders.
+std::vector<NodeId> InZoneOf(const Member& member, const NodeFacts& node) {
+  std::vector<NodeId> nodes;
+  for (const NodeFacts::Peer& peer : node.Everybody()) {
+    if (peer.id != member.id && !peer.zone.empty() && peer.zone == member.zone)
+      nodes.push_back(peer.id);
+  }
+  return nodes;
 }
 
 // In the form of INFO.
@@ -81,9 +95,12 @@ std::string MembersText(const NodeFacts& node, const std::vector<Membership>& sh
                           shard.configuration.id.value(), NodesText(shard.configuration.Nodes()),
                           std::ranges::count(shard.taken_over, node.self), shard.objects_taken,
                           shard.objects, NodesText(shard.configuration.former));
-    if (shard.configuration.groups.empty()) continue;
-    absl::StrAppendFormat(&text, "slots_%u:%s\r\nkeepers_%u:%s\r\n", i,
-                          GroupsText(shard.configuration), i, NodesText(shard.keepers));
+    absl::StrAppendFormat(&text, "voters_%u:%s\r\n", i, GroupsText(shard.voters));
+    const std::vector<SlotGroup>& groups = shard.configuration.groups;
+    if (groups.empty()) continue;
+    absl::StrAppendFormat(&text, "slots_%u:%s\r\nkeepers_%u:%s\r\nhandovers_%u:%s\r\n", i,
+                          GroupsText(groups), i, NodesText(shard.keepers), i,
+                          GroupsText(groups, &SlotGroup::handover));
   }
   for (uint32_t set = 0; set < node.placement->sets(); ++set) {
     const ShardId first(set * node.placement->slices());
@@ -147,6 +164,7 @@ OptionalReply ClusterChange(Call& call) {
       slots.has_value() &&
       (verb == "add" ? ReadNewMember(call, &change.member) : verb == "remove" || verb == "release");
   change.slots = slots.value_or(SlotSet());
+  change.same_zone = InZoneOf(change.member, call.core.node);
   uint32_t seen = 0;
   if (!is_whole || change.member.id == NodeId() || !absl::SimpleAtoi(call.argv[3], &seen))
     return Reply::Error("ERR this is no change of members; use paxosctl cluster");

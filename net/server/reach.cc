@@ -9,32 +9,33 @@ void Reach::Look(const Tenancy& tenancy, bool has_met) {
   const Route& route = tenancy.route();
   const Shard* const member = tenancy.member();
   const bool has_groups = !route.members.groups.empty();
-  std::vector<uint32_t> voters(has_groups ? route.members.groups.size() : 1, UINT32_MAX);
+  const ReplicaSet all = ReplicaSet().set();
+  std::vector<ReplicaSet> voters(has_groups ? route.members.groups.size() : 1, all);
   if (has_met && member != nullptr && member->configuration().id == route.members.id)
-    voters = has_groups ? member->VotersByGroup() : std::vector{member->stats().voters};
-  const std::vector<uint32_t> before = std::exchange(voters_before_, voters);
-  for (size_t i = 0; i < voters.size(); ++i)
-    voters[i] = std::max(voters[i], i < before.size() ? before[i] : UINT32_MAX);
+    voters = member->VotersByGroup();
+  const std::vector<ReplicaSet> before = std::exchange(voters_before_, voters);
+  for (size_t i = 0; i < voters.size(); ++i) voters[i] |= i < before.size() ? before[i] : all;
   if (has_groups) LookAtGroups(route, member, voters);
-  voters_ = has_groups ? UINT32_MAX : voters.front();
+  voters_ = has_groups ? UINT32_MAX : static_cast<uint32_t>(voters.front().count());
   members_ = static_cast<uint32_t>(route.members.members.size());
   is_member_ = member != nullptr;
   has_groups_ = has_groups;
 }
 
 void Reach::LookAtGroups(const Route& route, const Shard* member,
-                         const std::vector<uint32_t>& voters) {
+                         const std::vector<ReplicaSet>& voters) {
   std::array<uint64_t, kSlots / 64> cut_off = {};
   bool reaches_all = true;
   for (size_t i = 0; i < voters.size(); ++i) {
     const SlotGroup& group = route.members.groups[i];
     const bool is_held = member != nullptr && group.Has(route.self);
-    auto reached = static_cast<uint32_t>(std::ranges::count_if(
-        group.nodes, [this](NodeId node) { return network_->Connected(node); }));
-    if (is_held) reached = std::min(reached + 1, voters[i]);
-    const bool has_majority = 2 * reached > group.nodes.size();
-    reaches_all &= has_majority;
-    if (is_held ? has_majority : reached > 0) continue;
+    const Group replicas = group.Replicas();
+    ReplicaSet reached =
+        replicas.Where([&](ReplicaIndex at) { return network_->Connected(group.nodes[at]); });
+    if (is_held) reached = reached.set(replicas.IndexOf(route.self)) & voters[i];
+    const bool has_quorum = replicas.IsQuorum(reached);
+    reaches_all &= has_quorum;
+    if (is_held ? has_quorum : reached.any()) continue;
     for (uint32_t slot = group.slots.first; slot <= group.slots.last; ++slot)
       cut_off[slot / 64] |= uint64_t{1} << slot % 64;
   }

@@ -25,15 +25,15 @@ class Reach {
 
   // Whoever passes a request on needs one replica: that one tells whether it reaches the others.
   bool Reaches(std::string_view object) const;
-  // A majority of every group.
+  // A quorum of every group.
   bool ReachesAll() const;
 
  private:
-  void LookAtGroups(const Route& route, const Shard* member, const std::vector<uint32_t>& voters);
+  void LookAtGroups(const Route& route, const Shard* member, const std::vector<ReplicaSet>& voters);
   bool ReachesOfOneGroup(uint32_t replicas) const;
 
   const TcpNetwork* const network_;
-  std::vector<uint32_t> voters_before_;  // by group
+  std::vector<ReplicaSet> voters_before_;  // by group
   std::atomic<uint32_t> members_ = 0;
   // While the shard has one group.
   std::atomic<bool> is_member_ = false;

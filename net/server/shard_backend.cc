@@ -66,6 +66,25 @@ BackendSnapshot SumOf(const std::vector<BackendSnapshot>& parts) {
   return sum;
 }
 
+Membership MembershipOf(const ShardBackend::Slice& slice) {
+  const Tenancy& tenancy = slice.router->tenancy();
+  Membership told = tenancy.membership();
+  const Shard* const shard = tenancy.member();
+  if (shard == nullptr) return told;
+  const std::vector<SlotGroup> groups = shard->configuration().GroupsIn(SlotSet::All());
+  const std::vector<ReplicaSet> voters = shard->VotersByGroup();
+  for (size_t i = 0; i < groups.size(); ++i) {
+    if (!groups[i].Has(tenancy.route().self)) continue;
+    SlotGroup& voting = told.voters.emplace_back(SlotGroup{groups[i].slots, {}});
+    for (ReplicaIndex at = 0; at < groups[i].nodes.size(); ++at) {
+      const NodeId node = groups[i].nodes[at];
+      if (voters[i][at] && (node == tenancy.route().self || slice.network->Connected(node)))
+        voting.nodes.push_back(node);
+    }
+  }
+  return told;
+}
+
 struct CountJoin {
   Backend::CountFn done;
   size_t waiting;
@@ -182,9 +201,7 @@ void ShardBackend::Recover(std::optional<std::string> object, RecoverFn done) {
   });
 }
 
-void ShardBackend::Memberships(MembershipsFn done) {
-  AskAll([](const Slice& slice) { return slice.router->tenancy().membership(); }, std::move(done));
-}
+void ShardBackend::Memberships(MembershipsFn done) { AskAll(&MembershipOf, std::move(done)); }
 
 void ShardBackend::TakeStep(uint32_t shard, StepFn step,
                             absl::AnyInvocable<void(model::Reply) &&> done) {

@@ -13,14 +13,14 @@ namespace {
 // Nobody waits for a time in here.
 constexpr ObjectProtocol::Pace kPace{Milliseconds(1), Milliseconds(1)};
 
-std::shared_ptr<const Group> MakeGroup(uint32_t size, ReplicaIndex self, uint64_t incarnation,
-                                       uint64_t rounds_before = 0, uint32_t configuration = 0) {
-  auto group = std::make_shared<Group>();
-  for (uint32_t i = 0; i < size; ++i) group->nodes[i] = NodeId(i + 1);
-  group->size = size;
-  group->self = self;
+NodeId NodeOfReplica(ReplicaIndex replica) { return NodeId(static_cast<uint32_t>(replica) + 1); }
+
+std::shared_ptr<const Group> MakeGroup(const SmallWorldLimits& limits, NodeId self,
+                                       uint64_t incarnation, uint32_t configuration) {
+  auto group = std::make_shared<Group>(limits.GroupIn(configuration));
+  group->self = group->Contains(self) ? group->IndexOf(self) : group->size;
   group->incarnation = Incarnation(incarnation);
-  group->rounds_before = rounds_before;
+  group->rounds_before = limits.returns ? configuration * kRoundsOfConfiguration : 0;
   group->configuration = ConfigurationId(configuration);
   return group;
 }
@@ -64,10 +64,39 @@ void Append(const Message& message, StateWords* words) {
 
 }  // namespace
 
+const char* SmallWorldLimits::FaultOfReplacement() const {
+  if (given_up && (replaced == 0 || removed == 0))
+    return "a move can be given up only if a replica is replaced and one is removed";
+  if (replaced > 0 && (replicas != 4 || added != 1 || removed > 1))
+    return "needs four replicas, of which one is added and at most one is removed";
+  return nullptr;
+}
+
+ReplicaSet SmallWorldLimits::MembersIn(uint32_t configuration) const {
+  if (replaced > 0 && !given_up && removed > 0 && configuration == 2)
+    return ReplicaSet(0b1111).reset(replaced - 1);
+  const uint32_t absent = configuration > added + removed ? removed - 1
+                          : configuration < added         ? added - configuration
+                                                          : configuration - added;
+  return ReplicaSet((1u << (replicas - absent)) - 1);
+}
+
+Group SmallWorldLimits::GroupIn(uint32_t configuration) const {
+  const ReplicaSet members = MembersIn(configuration);
+  Group group;
+  for (ReplicaIndex i = 0; i < replicas; ++i) {
+    if (members[i]) group.nodes[group.size++] = NodeOfReplica(i);
+  }
+  if (replaced > 0 && group.size == replicas) group.handover.set(replaced - 1).set(replicas - 1);
+  return group;
+}
+
 Configuration SmallWorldLimits::ConfigurationOf(uint32_t id) const {
-  Configuration made;
+  const Group group = GroupIn(id);
+  Configuration made = Configuration::OfFounders({group.Nodes().begin(), group.Nodes().end()});
   made.id = ConfigurationId(id);
-  for (uint32_t node = 1; node <= MembersIn(id); ++node) made.members.push_back({NodeId(node)});
+  if (group.handover.any())
+    made.groups = {{Slots(), made.Nodes(), made.id, {NodeId(replaced), NodeId(replicas)}}};
   return made;
 }
 
@@ -81,7 +110,7 @@ void SentMessage::AppendTo(StateWords* words) const {
 SmallReplica::SmallReplica(const SmallWorldLimits* limits, ReplicaIndex self)
     : limits_(limits),
       self_(self),
-      group_(MakeGroup(limits->MembersIn(0), self, 1)),
+      group_(MakeGroup(*limits, NodeOfReplica(self), 1, 0)),
       protocol_(group_.get(), &kPace, LogState(), NodeId(limits->owned ? 1 : 0)) {}
 
 uint32_t SmallReplica::RequestsMax() const {
@@ -102,10 +131,10 @@ uint64_t SmallReplica::NextRound() {
   return uint64_t{generation_} << 32 | incarnation_ << 16 | ++rounds_;
 }
 
-void SmallReplica::Send(ReplicaIndex to, Message message, Output* out) {
+void SmallReplica::Send(NodeId to, Message message, Output* out) {
   message.configuration = ConfigurationId(configuration_);
-  out->told.emplace_back(SendReport{node(), group_->nodes[to], message});
-  out->sent.push_back({self_, to, generation_, std::move(message)});
+  out->told.emplace_back(SendReport{node(), to, message});
+  out->sent.push_back({self_, to.value() - 1, generation_, std::move(message)});
 }
 
 void SmallReplica::Do(ProtocolStep& step, Output* out) {
@@ -119,11 +148,12 @@ void SmallReplica::Do(ProtocolStep& step, Output* out) {
       ++out->written;
     } else if (auto* send = std::get_if<ProtocolStep::Send>(&action)) {
       send->message.object = kObject;
-      Send(group_->IndexOf(send->to), Message(std::move(send->message)), out);
+      Send(send->to, Message(std::move(send->message)), out);
     } else if (const auto* ask = std::get_if<ProtocolStep::Ask>(&action)) {
       for (ReplicaIndex i = 0; i < group_->size; ++i) {
         if (!ask->whom[i]) continue;
-        Send(i, Message(ReadQuery{kObject, ask->round, protocol_.log().chosen()}), out);
+        Send(group_->nodes[i], Message(ReadQuery{kObject, ask->round, protocol_.log().chosen()}),
+             out);
       }
     }
   }
@@ -136,7 +166,7 @@ void SmallReplica::CarryOut(ProtocolStep step, Output* out) {
     PaxosMessage notice = protocol_.log().MakeNotice(/*with_value=*/false);
     notice.object = kObject;
     for (ReplicaIndex i = 0; i < group_->size; ++i) {
-      if (i != self_) Send(i, Message(notice), out);
+      if (i != group_->self) Send(group_->nodes[i], Message(notice), out);
     }
   }
   if (step.progress) Advance(out);
@@ -223,13 +253,13 @@ void SmallReplica::Ask(Output* out) {
 }
 
 void SmallReplica::Receive(const SentMessage& sent, Output* out) {
-  const NodeId from = group_->nodes[sent.from];
+  const NodeId from = NodeOfReplica(sent.from);
   ProtocolStep step;
   if (const auto* paxos = std::get_if<PaxosMessage>(&sent.message.body)) {
     protocol_.Receive(from, *paxos, step);
     CarryOut(std::move(step), out);
   } else if (const auto* query = std::get_if<ReadQuery>(&sent.message.body)) {
-    Send(sent.from, Message(protocol_.Answer(*query)), out);
+    Send(from, Message(protocol_.Answer(*query)), out);
   } else if (const auto* reply = std::get_if<ReadReply>(&sent.message.body)) {
     protocol_.Receive(from, *reply, step);
     CarryOut(std::move(step), out);
@@ -315,9 +345,7 @@ void SmallReplica::Start() {
 }
 
 void SmallReplica::RenewGroup() {
-  group_ = MakeGroup(
-      limits_->MembersIn(configuration_), self_, uint64_t{generation_} << 32 | incarnation_,
-      limits_->returns ? configuration_ * kRoundsOfConfiguration : 0, configuration_);
+  group_ = MakeGroup(*limits_, node(), uint64_t{generation_} << 32 | incarnation_, configuration_);
 }
 
 NodeId SmallReplica::OwnerOfFirstEntry() const {
@@ -327,7 +355,7 @@ NodeId SmallReplica::OwnerOfFirstEntry() const {
 
 void SmallReplica::PutAside(ReplicaIndex other, uint32_t generation) {
   heard_as_[other] = generation;
-  protocol_.Disregard(other);
+  protocol_.Disregard(group_->IndexOf(NodeOfReplica(other)));
 }
 
 void SmallReplica::Recover(Output* out) {
@@ -354,7 +382,8 @@ bool SmallReplica::ComesTooLate() const {
 }
 
 bool SmallReplica::Hears(const SentMessage& sent) const {
-  if (sent.to != self_ || sent.from >= group_->size || sent.generation != heard_as_[sent.from])
+  if (sent.to != self_ || !group_->Contains(NodeOfReplica(sent.from)) ||
+      sent.generation != heard_as_[sent.from])
     return false;
   return sent.message.configuration.value() == configuration_;
 }
@@ -390,7 +419,7 @@ void SmallReplica::TakeOver(Output* out) {
 }
 
 bool SmallReplica::MayRemove() const {
-  const bool comes_back = limits_->returns && self_ < limits_->MembersIn(limits_->changes());
+  const bool comes_back = limits_->returns && limits_->MembersIn(limits_->changes())[self_];
   const bool has_some = disk_.chosen != EntryId() || disk_.pending != AcceptorState();
   return comes_back && !is_member() && has_some && unsynced_.empty();
 }
@@ -429,7 +458,9 @@ void SmallReplica::AppendTo(StateWords* words) const {
   words->Add(uint64_t{configuration_} << 32 | taken_over_ << 8 | static_cast<uint64_t>(takeover_));
   words->Add(proposed_);
   words->Add(proposed_at_);
-  words->ForEach(*group_, [&](ReplicaIndex i) { words->Add(uint64_t{heard_as_[i]}); });
+  Group up_to_last;  // `heard_as_` is by the index among all replicas, not among the members.
+  up_to_last.size = group_->Nodes().back().value();
+  words->ForEach(up_to_last, [&](ReplicaIndex i) { words->Add(uint64_t{heard_as_[i]}); });
 }
 
 }  // namespace paxosstore::sim

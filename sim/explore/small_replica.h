@@ -48,13 +48,18 @@ struct SmallWorldLimits {
   // effect only by being chosen. Otherwise that is left out, and changes come whenever the rules
   // allow.
   bool agrees = false;
+  // 1 to 3: replica 4 is added to take the place of this one, with a joint quorum. This one is then
+  // the one that is removed, and that returns. REQUIRES: four replicas, of which one is added.
+  uint32_t replaced = 0;
+  bool given_up = false;  // with `replaced`: replica 4 is removed again instead
 
   uint32_t changes() const { return added + removed + (returns ? 1 : 0); }
-  // The members are the first so many replicas.
-  uint32_t MembersIn(uint32_t configuration) const {
-    if (configuration > added + removed) return replicas - removed + 1;
-    return replicas - (configuration < added ? added - configuration : configuration - added);
-  }
+  // Null, or what is wrong with `replaced` or `given_up`.
+  const char* FaultOfReplacement() const;
+  // The members, by their index among all replicas.
+  ReplicaSet MembersIn(uint32_t configuration) const;
+  // The same, with their handover.
+  Group GroupIn(uint32_t configuration) const;
   Configuration ConfigurationOf(uint32_t id) const;
 };
 
@@ -101,7 +106,7 @@ class SmallReplica {
   uint32_t heard_as(ReplicaIndex other) const { return heard_as_[other]; }
   bool MayRecover() const { return forgets_votes() && !protocol_.asks_witnesses(); }
   uint32_t configuration() const { return configuration_; }
-  bool is_member() const { return self_ < limits_->MembersIn(configuration_); }
+  bool is_member() const { return limits_->MembersIn(configuration_)[self_]; }
   bool Hears(const SentMessage& sent) const;
   bool MayTakeOver() const;
   bool MayRemove() const;
@@ -146,7 +151,7 @@ class SmallReplica {
   uint64_t NextRound();
   void CarryOut(ProtocolStep step, Output* out);
   void Do(ProtocolStep& step, Output* out);
-  void Send(ReplicaIndex to, Message message, Output* out);
+  void Send(NodeId to, Message message, Output* out);
   void OnChosen(Output* out);
   void Advance(Output* out);
   void Propose(Output* out);

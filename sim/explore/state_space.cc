@@ -72,7 +72,7 @@ StateSpace::StateSpace(const SmallWorldLimits* limits)
           OrdersFrom(limits->changes() > 0 ? limits->replicas : limits->writers + limits->readers,
                      limits->replicas)),
       judge_([] { return Moment(); }),
-      watch_(&judge_, &no_history_, limits->MembersIn(0)) {
+      watch_(&judge_, &no_history_, limits->MembersIn(0).count()) {
   for (ReplicaIndex i = 0; i < limits->replicas; ++i) {
     SmallReplica replica(limits, i);
     StateWords words;
@@ -133,7 +133,7 @@ void StateSpace::ForEachInput(const State& state, ReplicaIndex at,
   if (state.lost_disks < limits_->lost_disks) visit({Move::Kind::kLoseDisk, self});
   for (uint32_t other = 0; other < limits_->replicas; ++other) {
     const SmallReplica& lost = replicas_.items[state.replicas[other]];
-    const bool is_member = other < limits_->MembersIn(replica.configuration());
+    const bool is_member = limits_->MembersIn(replica.configuration())[other];
     const bool is_news = lost.generation() > replica.heard_as(other);
     if (other != at && is_member && is_news && AnswersRejoin(replica, lost)) {
       visit({Move::Kind::kPutAside, self, other});
@@ -153,14 +153,12 @@ bool StateSpace::MayRegroup(const State& state, const SmallReplica& replica) con
 bool StateSpace::MayBeChosen(const State& state, uint32_t configuration) const {
   if (configuration > limits_->changes()) return false;
   if (configuration <= state.agreed) return true;
-  const uint32_t before = configuration - 1, members = limits_->MembersIn(before);
-  uint32_t ready = 0;
-  for (ReplicaIndex i = 0; i < members; ++i) {
-    const SmallReplica& replica = replicas_.items[state.replicas[i]];
-    if (MUTATE(kChangeBeforeTakeover, replica.taken_over(), replica.configuration()) >= before)
-      ++ready;
-  }
-  return 2 * ready > members;
+  const uint32_t before = configuration - 1;
+  const Group group = limits_->GroupIn(before);
+  return group.IsQuorum(group.Where([&](ReplicaIndex i) {
+    const SmallReplica& replica = replicas_.items[state.replicas[IndexOf(group.nodes[i])]];
+    return MUTATE(kChangeBeforeTakeover, replica.taken_over(), replica.configuration()) >= before;
+  }));
 }
 
 // As Reconfiguration::Admits. The question may be old, and so of any configuration up to its own.
@@ -177,8 +175,9 @@ bool StateSpace::HasRejoined(const State& state, ReplicaIndex lost) const {
   const bool is_assumed = !limits_->agrees && !PLANTED_BUG(kRejoinsAmongFormerMembers);
   if (is_assumed && replica.configuration() < state.agreed_at_loss) return false;
   const uint32_t generation = replica.generation();
-  for (ReplicaIndex i = 0; i < limits_->MembersIn(replica.configuration()); ++i) {
-    if (i != lost && replicas_.items[state.replicas[i]].heard_as(lost) != generation) return false;
+  const ReplicaSet others = limits_->MembersIn(replica.configuration()).reset(lost);
+  for (ReplicaIndex i = 0; i < limits_->replicas; ++i) {
+    if (others[i] && replicas_.items[state.replicas[i]].heard_as(lost) != generation) return false;
   }
   return true;
 }

@@ -171,9 +171,10 @@ void GuestNode::TakeStep(const guest::Step& step, guest::Done* done) {
     done->set_number(blank.value_or(0));
     return ToMessage(blank.status(), done->mutable_status());
   }
-  const MemberChange change{static_cast<MemberChange::Kind>(step.kind() - guest::Step::ADD),
-                            {.id = NodeId(step.node()), .blank = step.blank(), .zone = step.zone()},
-                            slots};
+  MemberChange change{static_cast<MemberChange::Kind>(step.kind() - guest::Step::ADD),
+                      {.id = NodeId(step.node()), .blank = step.blank(), .zone = step.zone()},
+                      slots};
+  for (const uint32_t node : step.same_zone()) change.same_zone.emplace_back(node);
   ToMessage(replica.ChangeMembers(ConfigurationId(step.seen()), change), done->mutable_status());
 }
 

@@ -142,6 +142,7 @@ absl::Status GuestReplica::ChangeMembers(ConfigurationId seen, const MemberChang
   step.set_blank(change.member.blank);
   step.set_zone(change.member.zone);
   step.set_slots(ToString(change.slots));
+  for (const NodeId node : change.same_zone) step.add_same_zone(node.value());
   const auto kind =
       static_cast<guest::Step::Kind>(guest::Step::ADD + static_cast<int>(change.kind));
   return FromMessage(Play(WithStep(MakeTurn(), kind, std::move(step))).status());

@@ -13,18 +13,17 @@ std::string Place(const ObjectTrack& object, EntryId entry) {
 
 // A vote counts in the configuration in which it was given, and in later ones. But after the one in
 // which a value was chosen, only while it is held: those who were outvoted may be a majority there.
-std::optional<uint8_t> FirstWithMajority(const ObjectTrack& object, EntryId entry,
-                                         const EntryTrack& track, const AcceptTrack& accept) {
+std::optional<uint8_t> FirstWithQuorum(const ObjectTrack& object, EntryId entry,
+                                       const EntryTrack& track, const AcceptTrack& accept) {
   for (uint8_t id = 0; id < object.members.configurations.size(); ++id) {
-    const std::vector<NodeId>& nodes = object.members.configurations[id];
-    const auto votes = std::ranges::count_if(nodes, [&](NodeId node) {
+    const auto has_voted = [&](NodeId node) {
       const size_t i = IndexOf(node);
       if ((accept.durable_nodes >> i & 1) == 0 || accept.since[i] > id) return false;
       if (!track.chosen || id <= track.chosen_in) return true;
       return object.nodes[i].held_chosen + 1 == entry.value() &&
              object.nodes[i].held_accept == accept.ballot;
-    });
-    if (2 * votes > std::ssize(nodes)) return id;
+    };
+    if (object.members.IsQuorum(id, has_voted)) return id;
   }
   return std::nullopt;
 }
@@ -59,9 +58,9 @@ void ChosenAgreement::OnNewMembers(ObjectTrack& object) {
 
 void ChosenAgreement::Count(const ObjectTrack& object, EntryId entry, EntryTrack& track,
                             const AcceptTrack& accept) {
-  const std::optional<uint8_t> configuration =
-      accept.ballot.IsUnanimous() ? WithAllVotes(object, accept)
-                                  : FirstWithMajority(object, entry, track, accept);
+  const std::optional<uint8_t> configuration = accept.ballot.IsUnanimous()
+                                                   ? WithAllVotes(object, accept)
+                                                   : FirstWithQuorum(object, entry, track, accept);
   if (!configuration.has_value()) return;
   if (!track.chosen) {
     track.chosen = true;

@@ -1,7 +1,8 @@
 // Oracle "one chosen value". It sees the durable state of all nodes.
 //
 // A value is chosen at the moment when a majority of platters holds an accept of it at one ballot,
-// whether or not any replica knows it. At a unanimous ballot it takes all of them. This is final:
+// whether or not any replica knows it. At a unanimous ballot it takes all of them, and during a
+// handover a majority of the old members and of the new ones. This is final:
 // no other value of that entry may ever be chosen. Whatever a replica learns, recovers or sends as
 // chosen must be exactly this value. A replica also breaks the promise if it takes an entry for
 // chosen before a majority of platters holds it, even if it turns out to be right.

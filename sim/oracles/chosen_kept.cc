@@ -1,5 +1,6 @@
 #include "sim/oracles/chosen_kept.h"
 
+#include <algorithm>
 #include <string>
 #include <utility>
 
@@ -59,12 +60,12 @@ void ChosenKept::Check(const ObjectTrack& object, NodeId back, const char* occas
   const uint64_t entry = NewestChosen(object);
   if (entry == 0) return;
   const EntryTrack& track = object.entries[entry - 1];
-  size_t without = 0;
-  for (const NodeId replica : object.members.newest()) {
+  const auto votes_without_it = [&](NodeId replica) {
     const NodeTrack& node = object.nodes[IndexOf(replica)];
-    without += node.recovering || Holds(node, entry, track) ? 0 : 1;
-  }
-  if (2 * without <= object.members.newest().size()) return;
+    return !node.recovering && !Holds(node, entry, track);
+  };
+  if (!object.members.IsQuorum(object.members.configurations.size() - 1, votes_without_it)) return;
+  const auto without = std::ranges::count_if(object.members.newest(), votes_without_it);
   judge_->Fail(
       kName, object.name + " entry " + std::to_string(entry) + ": node " + ToString(back) + " " +
                  occasion + " at version " +

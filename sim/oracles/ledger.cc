@@ -25,15 +25,38 @@ AcceptTrack* EntryTrack::Find(Ballot ballot) {
   return nullptr;
 }
 
-bool MembersTrack::Note(NodeId node, ConfigurationId configuration,
-                        const std::vector<NodeId>& holders) {
-  const auto id = static_cast<uint8_t>(configuration.value());
+void MembersTrack::Add(std::vector<NodeId> holders, std::vector<NodeId> handover) {
+  configurations.push_back(std::move(holders));
+  handovers.push_back(std::move(handover));
+}
+
+// The old members are all but one node of the handover, and the new ones all but the other.
+bool MembersTrack::IsQuorum(size_t configuration, absl::FunctionRef<bool(NodeId)> counts) const {
+  const auto is_majority_without = [&](NodeId left_out) {
+    size_t members = 0, counted = 0;
+    for (const NodeId node : configurations[configuration]) {
+      if (node == left_out) continue;
+      ++members;
+      counted += counts(node) ? 1 : 0;
+    }
+    return 2 * counted > members;
+  };
+  const std::vector<NodeId>& handover = handovers[configuration];
+  return handover.empty() ? is_majority_without(NodeId())
+                          : std::ranges::all_of(handover, is_majority_without);
+}
+
+bool MembersTrack::Note(NodeId node, const Configuration& configuration, std::string_view object) {
+  const auto id = static_cast<uint8_t>(configuration.id.value());
+  const std::vector<NodeId> holders = configuration.HoldersOf(object);
+  const std::vector<NodeId> handover = configuration.HandoverOf(object);
   counts_by[IndexOf(node)] = std::max(counts_by[IndexOf(node)], id);
   const bool is_first = id == configurations.size();
-  if (is_first) configurations.push_back(holders);
+  if (is_first) Add(holders, handover);
   CHECK_MSG(
-      id < configurations.size() && configurations[id] == holders,
-      "node " + ToString(node) + " alone counts by its configuration " + ToString(configuration));
+      id < configurations.size() && configurations[id] == holders && handovers[id] == handover,
+      "node " + ToString(node) + " alone counts by its configuration " +
+          ToString(configuration.id));
   return is_first;
 }
 
@@ -64,8 +87,9 @@ ObjectTrack& Ledger::Of(std::string_view object) {
   if (replicas_of_) {
     added.members = replicas_of_(object);
   } else {
-    std::vector<NodeId>& all = added.members.configurations.emplace_back();
+    std::vector<NodeId> all;
     for (uint32_t i = 1; i <= nodes_; ++i) all.push_back(NodeId(i));
+    added.members.Add(std::move(all), {});
   }
   return added;
 }

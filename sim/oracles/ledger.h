@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "absl/container/flat_hash_map.h"
+#include "absl/functional/function_ref.h"
 #include "boost/container/small_vector.hpp"
 #include "core/base/ids.h"
 #include "core/paxos/acceptor_state.h"
@@ -74,10 +75,15 @@ struct NodeTrack {
 struct MembersTrack {
   std::vector<std::vector<NodeId>> configurations;  // by id: all by which some node has counted
   std::array<uint8_t, kNodesMax> counts_by{};       // the newest of them, for each node
+  std::vector<std::vector<NodeId>> handovers = {};  // of each of `configurations`
 
   const std::vector<NodeId>& newest() const { return configurations.back(); }
+  void Add(std::vector<NodeId> holders, std::vector<NodeId> handover);
+  // Whether the nodes for which `counts` returns true may decide in that configuration. It shares
+  // no code with the store's rule, and follows the definition of a joint quorum word by word.
+  bool IsQuorum(size_t configuration, absl::FunctionRef<bool(NodeId)> counts) const;
   // `node` counts by this one now. True if it is the first to do so.
-  bool Note(NodeId node, ConfigurationId configuration, const std::vector<NodeId>& holders);
+  bool Note(NodeId node, const Configuration& configuration, std::string_view object);
   // By the configuration by which it counts.
   bool IsHeldBy(NodeId node) const;
 };

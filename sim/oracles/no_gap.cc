@@ -43,7 +43,20 @@ Instant NoGap::MajorityFrom(const Holders& holders) const {
   fit.fill(Health::kForEver);
   std::ranges::transform(members, fit.begin(), [this](NodeId node) { return FitFrom(node); });
   std::ranges::sort(fit);
-  return std::max(fit[members.size() / 2], holders.not_before);
+  return std::max(std::min(fit[members.size() / 2], OtherZonesFrom(members)), holders.not_before);
+}
+
+Instant NoGap::OtherZonesFrom(const std::vector<NodeId>& members) const {
+  if (zones_.empty() || members.size() != 4) return Health::kForEver;
+  Instant fit;
+  size_t alone = 0;
+  for (const NodeId node : members) {
+    const auto in_its_zone = [&](NodeId other) { return zones_.at(other) == zones_.at(node); };
+    if (std::ranges::count_if(members, in_its_zone) > 1) continue;
+    ++alone;
+    fit = std::max(fit, FitFrom(node));
+  }
+  return alone == 2 ? fit : Health::kForEver;
 }
 
 Instant NoGap::OwesFrom(NodeId node, ShardId shard, uint32_t slot) const {

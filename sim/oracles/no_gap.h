@@ -14,6 +14,8 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <string>
+#include <utility>
 #include <vector>
 
 #include "core/base/ids.h"
@@ -45,6 +47,9 @@ class NoGap {
 
   // `health` will hear of all faults. Without this call nothing is demanded.
   void Begin() { judging_ = true; }
+  // From now on, a group of four with two nodes in one zone has to serve without that zone. This is
+  // judged by the zones, whatever the configuration says about quorums.
+  void SetZones(std::map<NodeId, std::string> zones) { zones_ = std::move(zones); }
   // These hold the shard from now on. That is no reason for a gap.
   void OnMembers(ShardId shard, const Configuration& members, Instant now);
   // Of the requests that were judged.
@@ -58,8 +63,11 @@ class NoGap {
     Instant not_before;  // the earlier ones may have had an excuse
   };
   const Holders& HoldersOf(ShardId shard, uint32_t slot) const;
-  // From when on a majority of them is fit.
+  // From when on enough of them are fit.
   Instant MajorityFrom(const Holders& holders) const;
+  // From when on two of four nodes are fit that have a zone to themselves, while the other two
+  // share one. Never for any other group.
+  Instant OtherZonesFrom(const std::vector<NodeId>& members) const;
   Instant FitFrom(NodeId node) const;
   // From when on `node` owes answers about the slot. May lie in the future.
   Instant OwesFrom(NodeId node, ShardId shard, uint32_t slot) const;
@@ -69,6 +77,7 @@ class NoGap {
   const Health* const health_;
   const GapBounds bounds_;
   std::vector<std::vector<Holders>> holders_;  // by shard; ascending
+  std::map<NodeId, std::string> zones_;
   bool judging_ = false;
   LatenciesByAilment latencies_;
 };

@@ -44,7 +44,7 @@ void Watch::OnChosen(NodeId node, std::string_view name, EntryId entry, const Va
 }
 
 void Watch::OnMembers(NodeId node, ObjectTrack& object, const Configuration& configuration) {
-  if (!object.members.Note(node, configuration.id, configuration.HoldersOf(object.name))) return;
+  if (!object.members.Note(node, configuration, object.name)) return;
   agreement_.OnNewMembers(object);
   kept_.OnNewMembers(object, node);
 }

@@ -72,6 +72,9 @@ absl::Status Operator::Ask(ShardId shard, MemberChange change) {
   Replica* const concerned = Reach(change.member.id, shard);
   if (change.kind == MemberChange::Kind::kAdd) {
     if (concerned == nullptr) return absl::UnavailableError("it is down");
+    for (const auto& [node, zone] : target_->zones) {
+      if (node != change.member.id && zone == change.member.zone) change.same_zone.push_back(node);
+    }
     if (world_->NewestOf(shard).Find(change.member.id) == nullptr) {
       ASSIGN_OR_RETURN(change.member.blank, concerned->Prepare());
     }

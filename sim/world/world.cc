@@ -48,6 +48,9 @@ World::World(uint64_t seed, WorldOptions options)
   for (uint32_t s = 0; s < placement_.shards(); ++s)
     members_.push_back({{placement_.FoundersOf(ShardId(s))}});
   for (const std::string& object : options_.objects) watch_.Intern(object);
+  // An older program knows no joint quorum, and five founders have two replicas in a zone for good.
+  if (options_.guests == nullptr && placement_.nodes().size() != kReplicasMax)
+    no_gap_.SetZones(ZonesOf(options_));
   network_.SetAllLinks(options_.link);
   if (options_.between_regions > Duration()) SeparateRegions();
   network_.set_frame_size(
@@ -119,7 +122,7 @@ MembersTrack World::TrackOf(std::string_view object) const {
   const ShardMembers& of_shard = members_[placement_.ShardOfObject(object).value()];
   MembersTrack track{{}, of_shard.counts_by};
   for (const Configuration& one : of_shard.configurations)
-    track.configurations.push_back(one.HoldersOf(object));
+    track.Add(one.HoldersOf(object), one.HandoverOf(object));
   return track;
 }
 

@@ -136,6 +136,24 @@ class Moves(MachinesTest):
         self.nodes.kill(2, 5)
         self.check_keys(3)
 
+    def test_any_zone_may_be_down_while_slots_move(self):
+        self.begin("", "abc")
+        self.files("join", 4, node=4, zone="a")
+        file = pathlib.Path(self.nodes.config(4))
+        file.write_text(file.read_text("utf-8").replace("consensus {", "consensus { inventory_rate: 1"), "utf-8")
+        self.nodes.start(4)
+        move = ("cluster", "move-slots", self.nodes.address(2), self.nodes.address(4), "--slots", "0-8191", "--patience", 1)
+        self.wait_until(lambda: "node 4 has taken over" in self.run_ctl(*move).stderr)
+        for zone, asked in (((1, 4), 2), ((2,), 4)):
+            self.nodes.kill(*zone)
+            self.check_keys(asked)
+            self.nodes.ask(3, ("SET", "b", asked))  # Its slot is 3300.
+            self.wait_until(lambda: "The cluster serves." in self.run_ctl("health", self.nodes.config(3)).stdout)
+            self.nodes.start(*zone)
+        self.cluster("move-slots", 1, "--slots", "0-8191")  # The move is given up.
+        self.assertEqual(self.holders(2, 0), {1, 2, 3})
+        self.assertEqual(self.nodes.ask(1, ("GET", "b")), ["4"])
+
     def test_a_node_that_holds_nothing_follows_machines_that_are_replaced(self):
         self.begin("", "abc")
         self.join(4, zone="a")

@@ -161,7 +161,7 @@ class ShardMove {
         return absl::UnavailableError("node " + ToString(node) + " " + left);
       if (left.empty()) done.push_back(node);
     }
-    return IsMajority(done, now().configuration)
+    return IsQuorum(done, now().configuration)
                ? absl::OkStatus()
                : absl::UnavailableError("no majority of the members has taken over");
   }

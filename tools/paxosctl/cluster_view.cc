@@ -22,6 +22,17 @@ std::vector<NodeId> NodesIn(const std::string& list) {
   return nodes;
 }
 
+// "0-99:1,2,3 100-16383:2,3,4"
+std::vector<SlotGroup> ParseGroups(const std::string& text) {
+  std::vector<SlotGroup> groups;
+  std::istringstream in(text);
+  for (std::string slots, nodes; std::getline(in >> std::ws, slots, ':') >> nodes;) {
+    if (const std::optional<SlotSet> range = SlotSet::Parse(slots))
+      groups.push_back({range->ranges().front(), NodesIn(nodes)});
+  }
+  return groups;
+}
+
 ShardView ParseShard(const NodeInfo& info, uint64_t number, uint64_t set) {
   const std::string name = "_" + std::to_string(number);
   ShardView shard;
@@ -33,11 +44,14 @@ ShardView ParseShard(const NodeInfo& info, uint64_t number, uint64_t set) {
   shard.configuration.id = ConfigurationId(id);
   shard.configuration.former = NodesIn(former);
   shard.slots = SlotSet::Parse(info.Text("group_" + std::to_string(set))).value_or(SlotSet());
-  std::istringstream groups(info.Text("slots" + name));
-  for (std::string slots, nodes; std::getline(groups >> std::ws, slots, ':') >> nodes;) {
-    if (const std::optional<SlotSet> range = SlotSet::Parse(slots))
-      shard.configuration.groups.push_back({range->ranges().front(), NodesIn(nodes)});
+  shard.configuration.groups = ParseGroups(info.Text("slots" + name));
+  const std::vector<SlotGroup> handovers = ParseGroups(info.Text("handovers" + name));
+  for (SlotGroup& group : shard.configuration.groups) {
+    if (const SlotGroup* const handover = FindGroup(handovers, group.slots.first))
+      group.handover = handover->nodes;
   }
+  if (info.fields().contains("voters" + name))
+    shard.voters = ParseGroups(info.Text("voters" + name));
   shard.keepers =
       NodesIn(shard.configuration.groups.empty() ? members : info.Text("keepers" + name));
   return shard;

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -21,6 +22,7 @@ struct ShardView {
   // Of the node that tells.
   bool taken_over = false;
   uint64_t objects_taken = 0, objects = 0;
+  std::optional<std::vector<SlotGroup>> voters;  // Membership::voters; older programs do not tell
 
   bool Has(NodeId node) const { return configuration.Find(node) != nullptr; }
   std::vector<SlotGroup> Groups() const { return configuration.GroupsIn(slots); }

@@ -81,6 +81,10 @@ int Execute(const ExploreFlags& flags, const Invocation& invocation) {
     std::fprintf(stderr, "--added, --removed: fewer than --replicas\n");
     return kBadUsage;
   }
+  if (const char* const fault = flags.world.FaultOfReplacement()) {
+    std::fprintf(stderr, "--replaced: %s\n", fault);
+    return kBadUsage;
+  }
   if (flags.world.returns && flags.world.removed == 0) {
     std::fprintf(stderr, "--returns: needs --removed\n");
     return kBadUsage;
@@ -89,7 +93,7 @@ int Execute(const ExploreFlags& flags, const Invocation& invocation) {
     std::fprintf(stderr, "--agrees: needs --added or --removed\n");
     return kBadUsage;
   }
-  if (flags.world.agrees && flags.world.lost_disks > 0 && flags.world.MembersIn(0) == 1) {
+  if (flags.world.agrees && flags.world.lost_disks > 0 && flags.world.MembersIn(0).count() == 1) {
     std::fprintf(stderr,
                  "--lost-disks: a single founder does not start without its disk; lower --added\n");
     return kBadUsage;
@@ -179,6 +183,12 @@ void AddExplore(const Command& app, const Invocation& invocation) {
                  0, 4);
   explore.Number("--removed", &flags->world.removed,
                  "So many members are removed after that, one by one", 0, 4);
+  explore.Number("--replaced", &flags->world.replaced,
+                 "With --replicas 4 --added 1: replica 4 takes the place of this one, with a joint "
+                 "quorum; --removed 1 then removes this one",
+                 0, 3);
+  explore.Flag("--given-up", &flags->world.given_up,
+               "With --replaced and --removed 1: replica 4 is removed again instead");
   explore.Flag("--returns", &flags->world.returns,
                "The one removed last comes back, and may have removed the object; it has a client");
   explore.Flag("--agrees", &flags->world.agrees,

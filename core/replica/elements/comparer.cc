@@ -95,9 +95,8 @@ void Comparer::Receive(NodeId from, const CompareReply& reply) {
     return;
   }
   piece_.told[group.IndexOf(from)] = reply.digest;
-  const auto agree =
-      std::count(piece_.told.begin(), piece_.told.end(), std::optional(reply.digest));
-  if (static_cast<size_t>(agree) < group.Majority()) return;
+  const auto agrees = [&](ReplicaIndex i) { return piece_.told[i] == reply.digest; };
+  if (!group.IsQuorum(group.Where(agrees))) return;
   piece_.round = 0;
   if (core_->seam.observer != nullptr) {
     core_->seam.observer->OnElementsDiffer(piece_.object, piece_.entry);

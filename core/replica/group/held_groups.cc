@@ -11,10 +11,8 @@ void HeldGroups::Regroup(const Configuration& now, NodeId self) {
   std::set<NodeId> others;
   for (const SlotGroup& held : now.GroupsIn(SlotSet::All())) {
     if (!held.Has(self)) continue;
-    CHECK(held.nodes.size() <= kReplicasMax);
-    Group& group = by_nodes_[held.nodes];
-    std::ranges::copy(held.nodes, group.nodes.begin());
-    group.size = held.nodes.size();
+    Group& group = by_nodes_[{held.nodes, held.handover}];
+    group = held.Replicas();
     group.self = group.IndexOf(self);
     group.incarnation = incarnation_;
     group.configuration = now.id;

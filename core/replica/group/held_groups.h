@@ -28,7 +28,7 @@ class HeldGroups {
     const Group* const group = Of(object);
     return group != nullptr && group->Contains(other);
   }
-  // Each set of nodes once. Empty until this node has become a member.
+  // Those with equal nodes and an equal handover are one. Empty until this node is a member.
   const std::vector<const Group*>& all() const { return all_; }
   // The other nodes of all of them, ascending.
   const std::vector<NodeId>& neighbours() const { return neighbours_; }
@@ -40,7 +40,8 @@ class HeldGroups {
  private:
   Incarnation incarnation_;
   // Also those of earlier configurations: objects that were given away still point to them.
-  std::map<std::vector<NodeId>, Group> by_nodes_;
+  // The key is the nodes and the handover.
+  std::map<std::pair<std::vector<NodeId>, std::vector<NodeId>>, Group> by_nodes_;
   const Group* whole_ = nullptr;                        // if the shard has only one
   std::vector<std::pair<Slots, const Group*>> ranges_;  // ascending
   std::vector<const Group*> all_;

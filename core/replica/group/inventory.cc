@@ -98,14 +98,14 @@ void Inventory::Continue() {
 bool Inventory::FetchesAll() const {
   return !members_->generations.knows_all &&
          std::ranges::all_of(members_->groups.all(), [this](const Group* group) {
-           return members_->CountVoters(*group) >= WitnessesMin(*group);
+           return group->IsQuorum(members_->Voters(*group));
          });
 }
 
 bool Inventory::LacksWitnesses(const Group& group) const {
-  const auto witnesses = std::ranges::count_if(
-      group.Nodes(), [this](NodeId node) { return round_->done.contains(node); });
-  return static_cast<size_t>(witnesses) < MUTATE(kInventoryOfOne, WitnessesMin(group), 1);
+  const ReplicaSet witnesses =
+      group.Where([&](ReplicaIndex i) { return round_->done.contains(group.nodes[i]); });
+  return !MUTATE(kInventoryOfOne, group.IsQuorum(witnesses), witnesses.any());
 }
 
 void Inventory::AskNext() {

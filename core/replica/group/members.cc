@@ -152,14 +152,20 @@ Duration Members::AnswerTime(const Group& group) const {
 }
 
 Duration Members::RoundTrip(const Group& group) const {
-  absl::InlinedVector<Duration, kReplicasMax> trips = {Duration()};  // to itself
+  absl::InlinedVector<std::pair<Duration, ReplicaIndex>, kReplicasMax> trips;
+  trips.emplace_back(Duration(), group.self);
   const Instant overdue = core_->TimeOfTurn() - core_->options.resend_after;
-  for (const NodeId node : group.Nodes()) {
-    const std::optional<Duration> trip = distances.To(node, overdue);
-    if (trip.has_value() && core_->seam.network->Connected(node)) trips.push_back(*trip);
+  for (ReplicaIndex i = 0; i < group.size; ++i) {
+    const std::optional<Duration> trip = distances.To(group.nodes[i], overdue);
+    if (trip.has_value() && core_->seam.network->Connected(group.nodes[i]))
+      trips.emplace_back(*trip, i);
   }
   std::ranges::sort(trips);
-  return trips[std::min<size_t>(group.Majority(), trips.size()) - 1];
+  ReplicaSet nearest;
+  for (const auto& [trip, replica] : trips) {
+    if (group.IsQuorum(nearest.set(replica))) return trip;
+  }
+  return trips.back().first;
 }
 
 bool Members::Hears(NodeId node) const {
@@ -167,19 +173,21 @@ bool Members::Hears(NodeId node) const {
          core_->options.heartbeat_every * core_->options.silent_heartbeats_max;
 }
 
-uint32_t Members::CountPeers(const Group& group, bool (*counts)(const Peer&)) const {
-  uint32_t count = 0;
-  for (const NodeId node : group.Nodes()) {
-    if (node != group.SelfId() && counts(peers_.at(node)) && Hears(node)) ++count;
-  }
-  return count;
+ReplicaSet Members::PeersWhere(const Group& group, bool (*holds)(const Peer&)) const {
+  return group.Where([&](ReplicaIndex i) {
+    return i != group.self && holds(peers_.at(group.nodes[i])) && Hears(group.nodes[i]);
+  });
 }
 
 // Who has lost its disk votes on next to nothing until others have told it which objects there are.
 // Who has lost an object votes on all the rest.
+ReplicaSet Members::Voters(const Group& group) const {
+  return PeersWhere(group, [](const Peer& peer) { return peer.hears_us && peer.votes; })
+      .set(group.self, generations.knows_all);
+}
+
 uint32_t Members::CountVoters(const Group& group) const {
-  return (generations.knows_all ? 1 : 0) +
-         CountPeers(group, [](const Peer& peer) { return peer.hears_us && peer.votes; });
+  return static_cast<uint32_t>(Voters(group).count());
 }
 
 bool Members::SurelyVotes(NodeId node) const {
@@ -193,7 +201,7 @@ bool Members::SurelyVotes(NodeId node) const {
 
 bool Members::AllTakeWrites(const Group& group) const {
   const auto takes = [](const Peer& peer) { return peer.hears_us && peer.votes && peer.has_room; };
-  return CountPeers(group, takes) + 1 == group.size && Silent(group).none();
+  return PeersWhere(group, takes).count() + 1 == group.size && Silent(group).none();
 }
 
 // What adds data needs a majority that can take it: what is left of a full disk is for finishing
@@ -201,9 +209,10 @@ bool Members::AllTakeWrites(const Group& group) const {
 bool Members::TooFewHaveRoom(const Group& group) const {
   if (PLANTED_BUG(kOthersRoomIgnored)) return false;
   const bool here = core_->seam.store->HasRoom();
-  if (here && CountPeers(group, [](const Peer& peer) { return !peer.has_room; }) == 0) return false;
-  const uint32_t others = CountPeers(group, [](const Peer& peer) { return peer.has_room; });
-  return others + (here ? 1 : 0) < group.Majority();
+  if (here && PeersWhere(group, [](const Peer& peer) { return !peer.has_room; }).none())
+    return false;
+  ReplicaSet have_room = PeersWhere(group, [](const Peer& peer) { return peer.has_room; });
+  return !group.IsQuorum(have_room.set(group.self, here));
 }
 
 bool Members::LeftToOthers(const ObjectLog& log, const PaxosMessage& message) const {

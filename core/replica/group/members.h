@@ -53,13 +53,14 @@ class Members {
   // A little longer than a replica usually takes to answer, of those that are not silent. If some
   // of them owe an answer, only these count: the others may never have been timed.
   Duration AnswerTime(const Group& group) const;
-  // To the nearest majority of those that answer; if too few are known, to the farthest of them.
+  // To the nearest quorum of those that answer; if too few are known, to the farthest of them.
   Duration RoundTrip(const Group& group) const;
   // Whether this replica has heard from it lately.
   bool Hears(NodeId node) const;
   // Whether this replica has ever received a heartbeat from it.
   bool HasMet(NodeId node) const { return peers_.at(node).met; }
-  // How many replicas have votes that count, as far as this one knows.
+  // The replicas whose votes count, as far as this one knows, and their number.
+  ReplicaSet Voters(const Group& group) const;
   uint32_t CountVoters(const Group& group) const;
   // Its votes count, and that is no guess: it has said so just now. Of a node that shares
   // no group with this one, only the connection is known.
@@ -107,7 +108,8 @@ class Members {
     bool votes = true;
     bool has_room = true;
   };
-  uint32_t CountPeers(const Group& group, bool (*counts)(const Peer&)) const;
+  // The other replicas that have been heard lately, and for which `holds` returns true.
+  ReplicaSet PeersWhere(const Group& group, bool (*holds)(const Peer&)) const;
 
   ShardCore* core_;
   boost::container::flat_map<NodeId, Peer> peers_;  // the other members

@@ -138,6 +138,16 @@ absl::Status CheckSize(const Nodes& group) {
           : "keys would have more than five replicas; remove a node first, or share a zone");
 }
 
+// Two of four nodes in one zone are a move that was broken off. The one with the higher id goes,
+// which is usually the newer one.
+void DropSecondOfZone(const Layout& layout, Nodes& nodes) {
+  if (nodes.size() != kMembersMin + 1) return;
+  std::set<std::string> zones;
+  const auto second = std::ranges::find_if(
+      nodes, [&](NodeId node) { return !zones.insert(layout.zones.at(node)).second; });
+  if (second != nodes.end()) nodes.erase(second);
+}
+
 // In their order: what has begun to move arrives before more begins.
 struct Step {
   bool adds;
@@ -155,8 +165,13 @@ Step NextStep(const Layout& layout, const Layout::Difference& way) {
     return std::ranges::count_if(
         way.now, [&](NodeId other) { return layout.zones.at(other) == layout.zones.at(node); });
   };
-  const bool adds =
-      !come.empty() && way.now.size() <= way.wanted.size() && way.now.size() < kReplicasMax;
+  // A handover that was broken off ends first: any other step would cost the group its joint
+  // quorum.
+  const bool hands_over =
+      way.now.size() == kMembersMin + 1 &&
+      std::ranges::any_of(go, [&](NodeId node) { return in_its_zone(node) > 1; });
+  const bool adds = !come.empty() && !hands_over && way.now.size() <= way.wanted.size() &&
+                    way.now.size() < kReplicasMax;
   return {adds,
           adds ? std::ranges::min(come, {}, in_its_zone) : std::ranges::max(go, {}, in_its_zone)};
 }
@@ -224,6 +239,7 @@ absl::Status Layout::Move(const SlotSet& moved, const Nodes& to) {
       }
       nodes.insert(node);
     }
+    DropSecondOfZone(*this, nodes);
     if (absl::Status size = CheckSize(nodes); !size.ok()) return size;
   }
   return absl::OkStatus();

@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "absl/functional/function_ref.h"
 #include "core/base/planted_bug.h"
 #include "core/paxos/group.h"
 
@@ -24,21 +25,44 @@ const char* WhyNot(const MemberChange& change, const SlotGroup& group) {
   return size < kReplicasMax ? nullptr : "cannot join: there are five members; remove one first";
 }
 
+// The two nodes that stay during a handover are a quorum. They overlap with every majority of
+// three that includes them, and of the same four, but not of five or of any other three.
+bool NeedsPlainMajorityFirst(const MemberChange& change, const SlotGroup& group) {
+  return change.Alters(group) && !group.handover.empty() &&
+         std::ranges::count(group.handover, change.member.id) == 0 &&
+         !PLANTED_BUG(kJointQuorumLeftAtOnce);
+}
+
+std::vector<NodeId> HandoverAfter(const MemberChange& change, const SlotGroup& group) {
+  if (change.kind != Kind::kAdd || group.nodes.size() != kMembersMin) return {};
+  std::vector<NodeId> nodes = change.same_zone;
+  std::erase_if(nodes, [&](NodeId node) { return !group.Has(node); });
+  if (nodes.size() != 1 || PLANTED_BUG(kNoJointQuorum)) return {};
+  return {std::min(nodes[0], change.member.id), std::max(nodes[0], change.member.id)};
+}
+
+void AddOrRemove(const MemberChange& change, ConfigurationId next, SlotGroup& group) {
+  group.handover = HandoverAfter(change, group);
+  const NodeId node = change.member.id;
+  if (std::erase(group.nodes, node) == 0)
+    group.nodes.insert(std::ranges::upper_bound(group.nodes, node), node);
+  if (change.kind == Kind::kAdd || !PLANTED_BUG(kReleaseNeedsNoTakeover)) group.since = next;
+}
+
+// Cuts the slots that the change concerns out of their groups, and calls `alter` for each piece.
 std::vector<SlotGroup> Altered(const std::vector<SlotGroup>& before, const MemberChange& change,
-                               ConfigurationId next) {
+                               absl::FunctionRef<void(SlotGroup&)> alter) {
   std::vector<SlotGroup> groups;
   for (const SlotGroup& group : before) {
     SlotSet altered;
     if (change.Alters(group))
       altered = change.slots.empty() ? group.slots : change.slots & group.slots;
     const SlotSet rest = group.slots - altered;
-    for (const Slots& slots : rest.ranges()) groups.push_back({slots, group.nodes, group.since});
-    std::vector<NodeId> nodes = group.nodes;
-    const NodeId node = change.member.id;
-    if (std::erase(nodes, node) == 0) nodes.insert(std::ranges::upper_bound(nodes, node), node);
-    const bool is_news = change.kind == Kind::kAdd || !PLANTED_BUG(kReleaseNeedsNoTakeover);
-    for (const Slots& slots : altered.ranges())
-      groups.push_back({slots, nodes, is_news ? next : group.since});
+    for (const Slots& slots : rest.ranges()) groups.emplace_back(group).slots = slots;
+    for (const Slots& slots : altered.ranges()) {
+      groups.emplace_back(group).slots = slots;
+      alter(groups.back());
+    }
   }
   std::ranges::sort(groups, {}, [](const SlotGroup& group) { return group.slots.first; });
   return groups;
@@ -49,7 +73,7 @@ void JoinEqualGroups(Configuration& next) {
   std::vector<SlotGroup> joined;
   for (const SlotGroup& group : next.groups) {
     SlotGroup* const last = joined.empty() ? nullptr : &joined.back();
-    if (last == nullptr || last->nodes != group.nodes ||
+    if (last == nullptr || last->nodes != group.nodes || last->handover != group.handover ||
         last->slots.last + 1 != group.slots.first ||
         (last->since == next.id) != (group.since == next.id)) {
       joined.push_back(group);
@@ -59,9 +83,28 @@ void JoinEqualGroups(Configuration& next) {
     }
   }
   const auto has_all = [&next](const SlotGroup& group) { return group.nodes == next.Nodes(); };
-  if (std::ranges::all_of(joined, has_all)) joined.clear();
+  const auto hands_over = [](const SlotGroup& group) { return !group.handover.empty(); };
+  if (std::ranges::any_of(joined, hands_over)) {
+    next.data_format = std::max(next.data_format, kDataFormatOfHandovers);
+  } else if (std::ranges::all_of(joined, has_all)) {
+    joined.clear();
+  }
   next.groups = std::move(joined);
-  if (!next.groups.empty()) next.data_format = kDataFormatOfGroups;
+  if (!next.groups.empty()) next.data_format = std::max(next.data_format, kDataFormatOfGroups);
+}
+
+// Makes `next` a step that keeps all nodes, and only ends the handovers that are in the way of the
+// change. False if there are none.
+bool EndHandovers(const MemberChange& change, Configuration& next) {
+  const auto is_in_the_way = [&](const SlotGroup& group) {
+    return NeedsPlainMajorityFirst(change, group);
+  };
+  if (std::ranges::none_of(next.groups, is_in_the_way)) return false;
+  next.groups = Altered(next.groups, change, [&](SlotGroup& group) {
+    if (is_in_the_way(group)) group = {group.slots, group.nodes, next.id};
+  });
+  JoinEqualGroups(next);
+  return true;
 }
 
 }  // namespace
@@ -101,8 +144,11 @@ absl::StatusOr<Configuration> AfterChange(const Configuration& now, const Member
   if (!alters) return now;
   if (next.id > kLastConfiguration)
     return refuse("cannot come or go: the members have changed too often");
-  if (now.changed() || change.kind == Kind::kAdd)
-    next.groups = Altered(next.groups, change, next.id);
+  if (EndHandovers(change, next)) return next;
+  if (now.changed() || change.kind == Kind::kAdd) {
+    next.groups = Altered(next.groups, change,
+                          [&](SlotGroup& group) { AddOrRemove(change, next.id, group); });
+  }
   if (!is_member) {
     const auto added = next.members.insert(
         std::ranges::upper_bound(next.members, node, {}, &Member::id), change.member);
@@ -115,14 +161,15 @@ absl::StatusOr<Configuration> AfterChange(const Configuration& now, const Member
   return next;
 }
 
-bool IsMajority(const std::vector<NodeId>& nodes, const SlotGroup& group) {
-  const auto count = std::ranges::count_if(nodes, [&](NodeId node) { return group.Has(node); });
-  return 2 * count > std::ssize(group.nodes);
+bool IsQuorum(const std::vector<NodeId>& nodes, const SlotGroup& group) {
+  const Group replicas = group.Replicas();
+  return replicas.IsQuorum(replicas.Where(
+      [&](ReplicaIndex i) { return std::ranges::count(nodes, group.nodes[i]) > 0; }));
 }
 
-bool IsMajority(const std::vector<NodeId>& nodes, const Configuration& configuration) {
+bool IsQuorum(const std::vector<NodeId>& nodes, const Configuration& configuration) {
   return std::ranges::all_of(configuration.GroupsIn(SlotSet::All()),
-                             [&](const SlotGroup& group) { return IsMajority(nodes, group); });
+                             [&](const SlotGroup& group) { return IsQuorum(nodes, group); });
 }
 
 }  // namespace paxosstore

@@ -20,18 +20,22 @@ struct MemberChange {
   Kind kind = Kind::kAdd;
   Member member;       // only a new one needs more than its id
   SlotSet slots = {};  // empty: all, of a shard that has one group
+  // For kAdd: the other nodes of the new node's zone. A group of three that has exactly one of them
+  // begins a handover between the two (SlotGroup::handover).
+  std::vector<NodeId> same_zone = {};
 
   bool Alters(const SlotGroup& group) const;
 };
 
 // The next configuration on the way; `now` itself if the change has been made. FailedPrecondition,
-// with the reason, if it is not allowed. `of_shard`: Placement::SlotsOf.
+// with the reason, if it is not allowed. `of_shard`: Placement::SlotsOf. Every quorum of a group
+// of the result overlaps with every quorum that its slots have `now`.
 absl::StatusOr<Configuration> AfterChange(const Configuration& now, const MemberChange& change,
                                           const SlotSet& of_shard = SlotSet::All());
 
-// Whether `nodes` has a majority of the group; of each group.
-bool IsMajority(const std::vector<NodeId>& nodes, const SlotGroup& group);
-bool IsMajority(const std::vector<NodeId>& nodes, const Configuration& configuration);
+// Whether `nodes` has a quorum of the group; of each group.
+bool IsQuorum(const std::vector<NodeId>& nodes, const SlotGroup& group);
+bool IsQuorum(const std::vector<NodeId>& nodes, const Configuration& configuration);
 
 // As one replica sees it.
 struct Membership {
@@ -41,6 +45,9 @@ struct Membership {
   uint64_t objects_taken = 0;        // by this one, so far
   uint64_t objects = 0;              // that it holds
   std::vector<NodeId> keepers = {};  // members_object.h
+  // For each group that it holds: the slots, and the nodes that vote and are connected. Only the
+  // server fills this in, for `paxosctl health`.
+  std::vector<SlotGroup> voters = {};
 };
 
 }  // namespace paxosstore

@@ -69,7 +69,14 @@ Membership Reconfiguration::membership() const {
 
 // --- asking for a change
 
-absl::Status Reconfiguration::Change(const MemberChange& change) {
+absl::Status Reconfiguration::Change(MemberChange change) {
+  // An older program knows no joint quorum, so all four nodes count alike while one may be running.
+  if (core_->seam.store->data_format() < kDataFormatOfHandovers && !change.same_zone.empty()) {
+    // An empty disk begins with an old format, whatever programs the others run.
+    if (!members_->generations.knows_all)
+      return absl::UnavailableError("this node has lost its disk, and does not vote yet");
+    change.same_zone.clear();
+  }
   const Configuration& now = members_->configuration;
   ASSIGN_OR_RETURN(Configuration next,
                    AfterChange(now, change, core_->seam.placement->SlotsOf(core_->seam.shard)));
@@ -108,8 +115,8 @@ absl::Status Reconfiguration::MayChangeNow(const MemberChange& change,
   }
   const std::vector<NodeId> taken_over = membership().taken_over;
   for (const SlotGroup& group : members_->configuration.GroupsIn(SlotSet::All())) {
-    const bool may = MUTATE(kKeepersSpeakForAll, IsMajority(taken_over, group),
-                            IsMajority(taken_over, SlotGroup{{}, membership().keepers}));
+    const bool may = MUTATE(kKeepersSpeakForAll, IsQuorum(taken_over, group),
+                            IsQuorum(taken_over, SlotGroup{{}, membership().keepers}));
     if (change.Alters(group) && !may && !PLANTED_BUG(kChangeBeforeTakeover))
       return absl::UnavailableError("no majority has taken over all objects since the last change");
   }
@@ -118,7 +125,7 @@ absl::Status Reconfiguration::MayChangeNow(const MemberChange& change,
   std::vector<NodeId> up = next.Nodes();
   std::erase_if(up, [this](NodeId node) { return !members_->SurelyVotes(node); });
   for (const SlotGroup& group : next.GroupsIn(SlotSet::All())) {
-    if (group.since == next.id && !IsMajority(up, group)) {
+    if (group.since == next.id && !IsQuorum(up, group)) {
       return absl::UnavailableError(
           "too few of the other members are up to be a majority afterwards");
     }
@@ -185,7 +192,7 @@ void Reconfiguration::Receive(NodeId from, const MembersNotice& notice) {
 void Reconfiguration::RemoveLeftovers() {
   const Configuration& now = members_->configuration;
   if (core_->failed || now.groups.empty() || !is_member()) return;
-  if (IsMajority(membership().taken_over, now) || PLANTED_BUG(kRemovedBeforeTakeover))
+  if (IsQuorum(membership().taken_over, now) || PLANTED_BUG(kRemovedBeforeTakeover))
     leftovers_.Remove();
 }
 

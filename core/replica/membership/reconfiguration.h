@@ -1,17 +1,17 @@
 // Changes the members of a shard while it serves.
 //
 // 1. A change gives slots to one node, or takes them from it. So for each object any two
-//    majorities before and after it overlap
-//    (Ongaro, "Consensus: Bridging Theory and Practice", 2014, section 4.1). The keepers agree on
-//    it as on any write (members_object.h).
+//    quorums before and after it overlap (Ongaro, "Consensus: Bridging Theory and Practice", 2014,
+//    section 4.1; for joint quorums see core/paxos/README.md). The keepers agree on it as on any
+//    write (members_object.h).
 // 2. A replica that learns of it makes it durable. Then it counts by the new members, and names
 //    their configuration in each message. It refuses messages that name an older one. Its own votes
 //    stay, and are reported as before.
-// 3. The next change of a group waits until a majority of it has taken over all objects
+// 3. The next change of a group waits until a quorum of it has taken over all objects
 //    (takeover.h). So does the removal of what was given away (leftovers.h).
 //
-// Rule 2 seals a slot in its old group, also for objects that do not exist: once a majority of the
-// new group answers, every majority of the old one has a replica that refuses.
+// Rule 2 seals a slot in its old group, also for objects that do not exist: once a quorum of the
+// new group answers, every quorum of the old one has a replica that refuses.
 //
 // A replica that has left serves nothing, but goes on telling the members: it may be the only
 // one that knows.
@@ -56,7 +56,7 @@ class Reconfiguration {
   // The shard is shutting down.
   void Stop() { takeover_.Stop(); }
   // As Shard::ChangeMembers.
-  absl::Status Change(const MemberChange& change);
+  absl::Status Change(MemberChange change);
   Membership membership() const;
   bool is_member() const { return members_->configuration.Find(core_->seam.self) != nullptr; }
   bool has_taken_over() const { return takeover_.done(); }

@@ -34,20 +34,20 @@ void ObjectProtocol::StartRead(uint64_t round, bool settles, ReplicaSet silent,
   if (!log_.attempting()) Set(Alarm::kResend, {Wait::Kind::kHedge, {}}, step);
 }
 
-// At first only as many as a majority needs, leaving out those that owe an answer for long: nothing
+// At first only as many as a quorum needs, leaving out those that owe an answer for long: nothing
 // but speed depends on that choice. Whoever asks again asks all.
 void ObjectProtocol::AskOthers(bool all, ReplicaSet silent, ProtocolStep& step) {
   ReplicaSet ask;
-  size_t answers = 1;  // with the own one
+  ReplicaSet answers = ReplicaSet().set(group_->self);
   for (size_t next = 1; next < group_->size; ++next) {
     const ReplicaIndex i = (group_->self + next) % group_->size;
     if (silent[i] && !all) SOMETIMES(kSilentLeftOut);
     if (read_->reports[i].here || (silent[i] && !all)) continue;
-    if (!all && answers == group_->Majority()) break;
+    if (!all && group_->IsQuorum(answers)) break;
     ask.set(i);
-    ++answers;
+    answers.set(i);
   }
-  if (!all && answers < group_->Majority()) return AskOthers(/*all=*/true, silent, step);
+  if (!all && !group_->IsQuorum(answers)) return AskOthers(/*all=*/true, silent, step);
   read_->all_asked = all;
   step.actions.emplace_back(ProtocolStep::Ask{ask, read_->number, /*for_read=*/true});
 }
@@ -64,12 +64,10 @@ bool ObjectProtocol::MayRead(ProtocolStep& step) {
   const auto blocks = [&](const ReadRound::Report& report) {
     return report.chosen == version && report.pending && !PLANTED_BUG(kReadIgnoresPending);
   };
-  size_t current = 0, pending = 0;
-  for (const ReadRound::Report& report : read_->reports) {
-    if (report.here) ++(blocks(report) ? pending : current);
-  }
-  const bool self_blocks = blocks(read_->reports[group_->self]);
-  const bool all_current = current >= group_->Majority() && !self_blocks;
+  const ReplicaSet here = group_->Where([&](ReplicaIndex i) { return read_->reports[i].here; });
+  const ReplicaSet pending =
+      group_->Where([&](ReplicaIndex i) { return blocks(read_->reports[i]); });
+  const bool all_current = group_->IsQuorum(here & ~pending) && !pending[group_->self];
   const bool trial_was_clear = !all_current && read_->clear_at == version;
   if (trial_was_clear) SOMETIMES(kReadEndedByTrial);
   if (all_current || trial_was_clear || PLANTED_BUG(kReadWithoutMajority)) {
@@ -79,7 +77,7 @@ bool ObjectProtocol::MayRead(ProtocolStep& step) {
     return true;
   }
   if (log_.attempting() || alarm_ == Alarm::kTrial) return false;
-  if (current + pending >= group_->Majority()) {
+  if (group_->IsQuorum(here)) {
     // Those not asked yet may make a majority of current ones, or tell that the entry is chosen,
     // before a trial begins, which costs two syncs and the owner's fast path.
     SOMETIMES(kReadWaitedForPending);

@@ -2,7 +2,6 @@
 #ifndef PAXOSSTORE_CORE_REPLICA_PROTOCOL_PROTOCOL_STEP_H_
 #define PAXOSSTORE_CORE_REPLICA_PROTOCOL_PROTOCOL_STEP_H_
 
-#include <bitset>
 #include <cstdint>
 #include <variant>
 
@@ -11,9 +10,6 @@
 #include "core/runtime/time.h"
 
 namespace paxosstore {
-
-// A set of replicas of an object, by index.
-using ReplicaSet = std::bitset<kReplicasMax>;
 
 // The purpose of an object's single timer.
 enum class Alarm : uint8_t {

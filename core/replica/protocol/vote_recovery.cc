@@ -8,13 +8,13 @@
 namespace paxosstore {
 
 std::optional<Ballot> VoteRecovery::PromiseToTrust(const Group& group, EntryId version) const {
-  size_t witnesses = 0;
+  ReplicaSet witnesses;
   Ballot promise;
   for (ReplicaIndex i = 0; i < group.size; ++i) {
     if (i == group.self) continue;
     const Report& report = reports[i];
     if (!report.here || report.chosen > version) return std::nullopt;
-    if (!report.recovering) ++witnesses;
+    witnesses[i] = !report.recovering;
     if (report.chosen < version) continue;  // it had not opened the entry after ours
     if (!report.pending.accepted.IsNone() && !PLANTED_BUG(kRecoveryIgnoresAccepted)) {
       SOMETIMES(kRecoveryWaitedForPending);
@@ -23,24 +23,24 @@ std::optional<Ballot> VoteRecovery::PromiseToTrust(const Group& group, EntryId v
     if (PLANTED_BUG(kRecoveryIgnoresPromises)) continue;
     promise = std::max(promise, report.pending.promised);
   }
-  if (witnesses < WitnessesMin(group)) return std::nullopt;
+  if (!group.IsQuorum(witnesses)) return std::nullopt;
   SOMETIMES_IF(!promise.IsNone(), kRecoveryEndedByPromise);
   return promise;
 }
 
 std::optional<Ballot> VoteRecovery::PromiseToMakeDo(const Group& group, EntryId version) const {
-  size_t witnesses = 0;
+  ReplicaSet witnesses;
   Ballot promise;
   for (ReplicaIndex i = 0; i < group.size; ++i) {
     if (i == group.self) continue;
     const Report& report = reports[i];
     if (!report.here || report.chosen > version) return std::nullopt;
     if (report.recovering && i < group.self && !PLANTED_BUG(kAllMakeDo)) return std::nullopt;
-    if (!report.recovering) ++witnesses;
+    witnesses[i] = !report.recovering;
     if (report.chosen < version) continue;
     promise = std::max({promise, report.pending.promised, report.pending.accepted});
   }
-  if (witnesses >= WitnessesMin(group)) return std::nullopt;
+  if (group.IsQuorum(witnesses)) return std::nullopt;
   SOMETIMES(kMadeDo);
   return promise;
 }

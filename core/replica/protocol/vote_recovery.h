@@ -12,11 +12,12 @@
 //                                              reported promise is enough
 //   none of them has anything at i+1           nothing was decided there
 //
-// Others may be recovering too. If enough replicas are left that are not, every majority that
-// decided something had one of these. Otherwise the decision may be lost, and only the operator can
-// decide to use what is left. Then one replica goes first: the first of those that have forgotten.
-// The others treat it as one that has not forgotten. So an accepted value is still finished before
-// two replicas that have forgotten it can form a majority.
+// Others may be recovering too. If those that are not, the *witnesses*, form a quorum, then every
+// quorum that decided something had one of them, also before the last change of members. Otherwise
+// the decision may be lost, and only the operator can decide to use what is left. Then one replica
+// goes first: the first of those that have forgotten. The others treat it as one that has not
+// forgotten. So an accepted value is still finished before two replicas that have forgotten it can
+// form a majority.
 #ifndef PAXOSSTORE_CORE_REPLICA_PROTOCOL_VOTE_RECOVERY_H_
 #define PAXOSSTORE_CORE_REPLICA_PROTOCOL_VOTE_RECOVERY_H_
 
@@ -51,10 +52,6 @@ struct VoteRecovery {
   // decision is needed.
   std::optional<Ballot> PromiseToMakeDo(const Group& group, EntryId version) const;
 };
-
-// The number of other, not recovering replicas that is needed so that every majority includes one
-// of them. Of four members these are three: two may have been a majority before the last change.
-inline size_t WitnessesMin(const Group& group) { return group.size / 2 + 1; }
 
 }  // namespace paxosstore
 

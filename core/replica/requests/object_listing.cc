@@ -26,7 +26,8 @@ void ObjectListing::Next(ListQuery query, std::optional<Own> own, ObjectPageFn d
 
 void ObjectListing::Ask(Listing& listing) {
   std::set<NodeId> replicas;
-  for (const auto& group : context_.groups) replicas.insert(group.begin(), group.end());
+  for (const Group& group : context_.groups)
+    replicas.insert(group.Nodes().begin(), group.Nodes().end());
   for (const NodeId node : replicas) {
     if (!listing.replies.contains(node)) context_.ask(node, listing.query);
   }
@@ -62,9 +63,9 @@ void ObjectListing::RefuseAll(const std::string& why) {
 
 void ObjectListing::EndIfComplete(uint64_t round) {
   const auto& replies = listings_.at(round).replies;
-  const auto has_answered = [&replies](const std::vector<NodeId>& group) {
-    const auto count = std::ranges::count_if(group, [&](NodeId n) { return replies.contains(n); });
-    return 2 * count > std::ssize(group);
+  const auto has_answered = [&replies](const Group& group) {
+    return group.IsQuorum(
+        group.Where([&](ReplicaIndex i) { return replies.contains(group.nodes[i]); }));
   };
   if (!MUTATE(kListedByOneGroup, std::ranges::all_of(context_.groups, has_answered),
               std::ranges::any_of(context_.groups, has_answered))) {
@@ -94,7 +95,7 @@ uint64_t ObjectListing::CountKeys(const Listing& listing) const {
   uint64_t keys = 0;
   for (size_t i = 0; i < context_.groups.size(); ++i) {
     uint64_t of_group = 0;
-    for (const NodeId node : context_.groups[i]) {
+    for (const NodeId node : context_.groups[i].Nodes()) {
       const auto found = listing.replies.find(node);
       if (found == listing.replies.end()) continue;
       const ListReply& reply = found->second;

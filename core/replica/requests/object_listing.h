@@ -1,8 +1,8 @@
 // Lists the objects of a shard that may have keys, page by page, for commands on the whole key
 // space.
 //
-// It asks every replica, and takes what a majority of each group names. This covers every
-// acknowledged write, because some replica of every majority knows it. The pages are no snapshot:
+// It asks every replica, and takes what a quorum of each group names. This covers every
+// acknowledged write, because some replica of every quorum knows it. The pages are no snapshot:
 // an object that appears meanwhile may be missing.
 #ifndef PAXOSSTORE_CORE_REPLICA_REQUESTS_OBJECT_LISTING_H_
 #define PAXOSSTORE_CORE_REPLICA_REQUESTS_OBJECT_LISTING_H_
@@ -14,6 +14,7 @@
 #include <string>
 #include <vector>
 
+#include "core/paxos/group.h"
 #include "core/replica/message.h"
 #include "core/replica/object_page.h"
 #include "core/runtime/clock.h"
@@ -23,7 +24,7 @@ namespace paxosstore {
 
 class ObjectListing {
  public:
-  using Groups = std::vector<std::vector<NodeId>>;
+  using Groups = std::vector<Group>;  // Only their nodes and quorums matter.
   // What this node itself answers.
   struct Own {
     NodeId node;

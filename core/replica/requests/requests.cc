@@ -49,8 +49,7 @@ bool HasMajority(const ShardCore& core, const Members& members, std::string_view
 
 ObjectListing::Groups GroupsOf(const Members& members) {
   ObjectListing::Groups groups;
-  for (const Group* group : members.groups.all())
-    groups.emplace_back(group->Nodes().begin(), group->Nodes().end());
+  for (const Group* group : members.groups.all()) groups.push_back(*group);
   return groups;
 }
 

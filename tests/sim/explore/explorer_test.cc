@@ -165,6 +165,26 @@ TEST(MembersInASmallWorld, ChangeWithoutBreakingAPromise) {
   }
 }
 
+// Replica 4 takes the place of replica 1, which writes; or of replica 3, which only votes.
+constexpr SmallWorldLimits kWriterReplaced{.replicas = 4,
+                                           .writers = 1,
+                                           .alarms = 0,
+                                           .crashes = 0,
+                                           .added = 1,
+                                           .removed = 1,
+                                           .replaced = 1};
+
+TEST(MembersInASmallWorld, HandOverWithoutBreakingAPromise) {
+  SmallWorldLimits voter_replaced = kWriterReplaced, given_up = kWriterReplaced;
+  voter_replaced.replaced = given_up.replaced = 3;
+  given_up.given_up = true;
+  for (const SmallWorldLimits& world : {kWriterReplaced, voter_replaced, given_up}) {
+    const Exploration found = Explore(world, Always);
+    EXPECT_FALSE(found.failure.has_value()) << found.failure->what;
+    EXPECT_TRUE(found.complete);
+  }
+}
+
 // One schedule of a world with too many states for all of them. Replicas are counted from 0.
 class Script {
  public:
@@ -350,7 +370,7 @@ INSTANTIATE_TEST_SUITE_P(
         CASE(ReadIgnoresPending, kTwoRead), CASE(ReadWithoutMajority, kOneWritesOneReads),
         CASE(ReplicaCountedTwice, kTwoWrite), CASE(FirstEntryOwnedAnew, kOneAdded),
         CASE(ChangeBeforeTakeover, kTwoAdded), CASE(BallotReusedAfterRemoval, kOneReturns),
-        CASE(ChangeNotCompared, kTwoAskForChanges),
+        CASE(EitherMajoritySuffices, kWriterReplaced), CASE(ChangeNotCompared, kTwoAskForChanges),
         CASE(RejoinsAmongFormerMembers, kAgreedAndForgotten), CASE(UnanimousByMajority, kUnanimous),
         CASE(UnanimousVoteGivenUp, kUnanimousTwoWrite),
         CASE(UnanimousBallotReused, kUnanimousPowerCut)),

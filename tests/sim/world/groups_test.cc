@@ -55,15 +55,25 @@ class Split : public Cluster {
     ASSERT_EQ(operator_.FindUnfinished(), std::nullopt);
   }
   // A single step, asked for at node 3. False if it is not made in time.
-  bool Change(Kind kind, NodeId node, const SlotSet& slots, Duration limit = Seconds(5)) {
+  bool Change(Kind kind, NodeId node, const SlotSet& slots, Duration limit = Seconds(5),
+              const std::vector<NodeId>& same_zone = {}) {
     const auto is_made = [&] {
       const absl::StatusOr<uint64_t> blank = At(node).router()->tenancy().route().NamesSelf()
                                                  ? 0
                                                  : At(node).router()->tenancy().Prepare();
       return blank.ok() &&
-             At(n3).shard()->ChangeMembers({kind, {.id = node, .blank = *blank}, slots}).ok();
+             At(n3)
+                 .shard()
+                 ->ChangeMembers({kind, {.id = node, .blank = *blank}, slots, same_zone})
+                 .ok();
     };
     return RunUntil(is_made, limit);
+  }
+  // The first step of a move within a zone, with a takeover that is too slow to end meanwhile.
+  void BeginMove(NodeId to) {
+    operator_.Move(half, to);
+    ASSERT_TRUE(RunUntil([&] { return NewestOf(ShardId()).Find(to) != nullptr; }, Seconds(5)));
+    RunFor(Milliseconds(50));
   }
   bool TakesOver(NodeId node) {
     const auto has = [&] {
@@ -304,6 +314,40 @@ TEST(Groups, TheSlotsOfADeadNodeGoToTheOtherOneOfItsZone) {
   EXPECT_EQ(cluster.CountHeld(n2, keys), 50u);
 }
 
+TEST(Groups, AnyZoneMayBeDownWhileSlotsMove) {
+  for (const std::vector<NodeId>& zone : {std::vector{n1, n4, n7}, {n2, n5}, {n3, n6}}) {
+    Split cluster({.objects_a_second = 1});
+    const auto keys = cluster.Fill(cluster.moving, 40);
+    cluster.BeginMove(n4);
+    for (const NodeId node : zone) cluster.Crash(node);
+    cluster.RunFor(Seconds(6));  // The others now know that these are gone.
+    ASSERT_EQ(cluster.NewestOf(ShardId()).HoldersOf(keys[0]).size(), 4u);
+    for (const NodeId node : cluster.nodes()) {
+      if (!cluster.running(node)) continue;
+      const std::string& key = keys[node.value()];
+      ASSERT_EQ(cluster.Ask(node, "GET " + key), "\"v\"");
+      ASSERT_EQ(cluster.Ask(node, "APPEND " + key + " w"), "(integer) 2");
+      ASSERT_EQ(cluster.ListAt(node).objects.size(), keys.size());
+    }
+  }
+}
+
+// The two nodes that stay are a quorum, so they are enough as witnesses.
+TEST(Groups, BothNodesOfAHandoverMayLoseTheirDisks) {
+  Split cluster({.anti_entropy_every = Seconds(1)});
+  const auto keys = cluster.Fill(cluster.moving, 20);
+  ASSERT_TRUE(cluster.Change(Kind::kAdd, n4, cluster.moving, Seconds(5), {n1}));
+  ASSERT_TRUE(cluster.TakesOver(n4));
+  for (const NodeId node : {n1, n4}) WipeDisk(cluster, node);
+  for (const NodeId node : {n1, n4}) cluster.Start(node);
+  const auto votes = [&](NodeId node) {
+    return cluster.At(node).holds() && cluster.At(node).generations().knows_all;
+  };
+  ASSERT_TRUE(cluster.RunUntil([&] { return votes(n1) && votes(n4); }, Seconds(30)));
+  cluster.Crash(n2);
+  for (const std::string& key : keys) ASSERT_EQ(cluster.Ask(n4, "GET " + key), "\"v\"");
+}
+
 TEST(Groups, ClientsOfTheNodeThatGivesSlotsAwayNoticeNothing) {
   Split cluster;
   const auto keys = cluster.Fill(SlotSet::All(), 50);
@@ -339,6 +383,13 @@ TEST(Groups, OnlyAWholeListOfThemIsDecoded) {
     whole.groups[1] = wrong;
     EXPECT_FALSE(DecodeConfiguration(Encode(whole)).ok()) << ToString(whole);
   }
+  whole.data_format = kDataFormatOfHandovers;
+  for (const SlotGroup& wrong : std::vector<SlotGroup>{{{10, 99}, {n2, n3, n4}, {}, {n3, n4}},
+                                                       {{10, 99}, whole.Nodes(), {}, {n4, n4}},
+                                                       {{10, 99}, whole.Nodes(), {}, {n4, n5}}}) {
+    whole.groups[1] = wrong;
+    EXPECT_FALSE(DecodeConfiguration(Encode(whole)).ok()) << ToString(whole);
+  }
   EXPECT_THAT(AfterChange(whole, {Kind::kAdd, {n6}}).status().message(),
               testing::HasSubstr("as a whole"));
 }
@@ -356,6 +407,7 @@ INSTANTIATE_TEST_SUITE_P(
         {"kOneGroupCompared", "Groups.WhoWasAwayCatchesUpInEachOfThem"},
         {"kReleaseNeedsNoTakeover", "Groups.TakeOverAlsoWhenANodeHasGone"},
         {"kEarlierChangeNotTakenOver", "Groups.ATakeoverMakesUpForEarlierOnes"},
+        {"kNoJointQuorum", "Groups.AnyZoneMayBeDownWhileSlotsMove"},
         {"kKeepersSpeakForAll", "Groups.OnlyThoseThatChangeAreTakenOverAndWaitedFor"},
     }),
     PlantedBugCases::NameOf);

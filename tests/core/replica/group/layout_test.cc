@@ -152,6 +152,86 @@ TEST(Layouts, AGroupHasAReplicaInEachZoneAtEveryStep) {
   EXPECT_EQ(moved.data_format, kDataFormatOfMoves) << "older programs can do this";
 }
 
+// The next step towards the layout, as a node makes it: it knows the zones.
+std::optional<Configuration> StepWithZones(const Layout& layout, const Configuration& now) {
+  std::optional<MemberChange> change = layout.NextChange(now, SlotSet::All());
+  if (!change.has_value()) return std::nullopt;
+  for (const auto& [node, zone] : layout.zones) {
+    if (node != change->member.id && zone == change->member.zone) change->same_zone.push_back(node);
+  }
+  return AfterChange(now, *change).value();
+}
+
+void ExpectAnyZoneMayBeDownOnTheWay(const Layout& layout, const Configuration& from) {
+  for (std::optional<Configuration> now = from; now.has_value();
+       now = StepWithZones(layout, *now)) {
+    for (const auto& [in_it, down] : layout.zones) {
+      std::vector<NodeId> up = now->Nodes();
+      std::erase_if(up, [&, &zone = down](NodeId node) { return layout.zones.at(node) == zone; });
+      EXPECT_TRUE(IsQuorum(up, *now)) << ToString(*now) << " without zone " << down;
+    }
+  }
+}
+
+TEST(Layouts, AnyZoneMayBeDownAtEveryStepAlsoAfterAMoveWasGivenUp) {
+  Layout layout = ThreeFounders();
+  Join(layout, 4);
+  layout.zones[NodeId(8)] = "d";
+  Layout first = layout;
+  ASSERT_TRUE(first.Move(Slots{0, 99}, Ids({4})).ok());
+  const Configuration half_way = StepWithZones(first, kThree).value();
+  ASSERT_EQ(ToString(half_way), "configuration 1: 1 2 3 4 [1 4] (0-99), 1 2 3 (100-16383)");
+  for (const Configuration& from : {kThree, half_way}) {
+    layout.parts.clear();
+    layout.Include(from.GroupsIn(SlotSet::All()));
+    for (const Nodes& to : {Ids({1}), Ids({4}), Ids({7}), Ids({5}), Ids({5, 6}), Ids({4, 5, 6}),
+                            Ids({2, 3, 8}), Ids({1, 2, 3, 8}), Ids({5, 6, 7, 8})}) {
+      Layout moved = layout;
+      ASSERT_TRUE(moved.Move(Slots{50, 149}, to).ok());
+      ExpectAnyZoneMayBeDownOnTheWay(moved, from);
+    }
+    Layout grown = layout;
+    ASSERT_TRUE(grown.Balance(Ids({5, 6, 7, 8})).ok());
+    ExpectAnyZoneMayBeDownOnTheWay(grown, from);
+  }
+}
+
+constexpr uint32_t kFewNodes = 6;
+
+bool AllQuorumsOverlap(const Configuration& one, const Configuration& other) {
+  for (uint32_t bits = 0; bits < 1u << kFewNodes; ++bits) {
+    std::vector<NodeId> some, rest;
+    for (uint32_t i = 0; i < kFewNodes; ++i)
+      ((bits >> i & 1) != 0 ? some : rest).emplace_back(i + 1);
+    if (IsQuorum(some, one) && IsQuorum(rest, other)) return false;
+  }
+  return true;
+}
+
+// It tries every change from every group that six nodes can form, whatever the zones are said to
+// be.
+TEST(Layouts, QuorumsOverlapAcrossEveryChange) {
+  std::vector<Configuration> open = {kThree};
+  std::set<std::pair<std::vector<NodeId>, std::vector<NodeId>>> seen;
+  while (!open.empty()) {
+    const Configuration now = std::move(open.back());
+    open.pop_back();
+    for (NodeId node(1); node.value() <= kFewNodes; node = node.Next()) {
+      const auto kind = now.Find(node) ? MemberChange::Kind::kRelease : MemberChange::Kind::kAdd;
+      for (NodeId other(1); other.value() <= kFewNodes; other = other.Next()) {
+        const auto next = AfterChange(now, {kind, {node}, SlotSet::All(), {other}});
+        if (!next.ok()) continue;
+        ASSERT_EQ(DecodeConfiguration(Encode(*next)).value(), *next);
+        ASSERT_TRUE(AllQuorumsOverlap(now, *next) && AllQuorumsOverlap(*next, *next))
+            << ToString(now) << ", then " << ToString(*next);
+        ASSERT_EQ(next->GroupsIn(SlotSet::All()).front().since, next->id) << "it is taken over";
+        if (seen.emplace(next->Nodes(), next->HandoverOf("k")).second) open.push_back(*next);
+      }
+    }
+  }
+  EXPECT_EQ(seen.size(), 20u + 15 * (1 + 6) + 6) << "of three nodes, of four, and of five";
+}
+
 TEST(Layouts, ASingleSlotMoves) {
   Layout layout = ThreeFounders();
   ASSERT_TRUE(layout.Move(Slots{9, 9}, Join(layout, 1)).ok());
@@ -223,6 +303,8 @@ INSTANTIATE_TEST_SUITE_P(
     testing::ValuesIn<PlantedBugCase>({
         {"kSamePartnersAlways", "Layouts.EachNodeOfSixSharesAsMuchWithEachOfTheOtherZones"},
         {"kRegionsIgnored", "Layouts.SlotsStayInTheirRegion"},
+        {"kNoJointQuorum", "Layouts.AnyZoneMayBeDownAtEveryStepAlsoAfterAMoveWasGivenUp"},
+        {"kJointQuorumLeftAtOnce", "Layouts.QuorumsOverlapAcrossEveryChange"},
         {"kMoveEmptiesAZone", "Layouts.AGroupHasAReplicaInEachZoneAtEveryStep"},
     }),
     PlantedBugCases::NameOf);

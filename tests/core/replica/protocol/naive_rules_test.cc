@@ -17,7 +17,8 @@ constexpr EntryId kVersion{5};
 
 Group SomeGroup() {
   Group group;
-  group.size = *rc::gen::element(size_t{3}, size_t{5});
+  group.size = *rc::gen::element(size_t{3}, size_t{4}, size_t{5});
+  if (group.size == 4) group.handover = *rc::gen::element(0b0011u, 0b0110u, 0b1001u);
   group.self = *rc::gen::inRange(size_t{0}, group.size);
   for (uint32_t i = 0; i < group.size; ++i) group.nodes[i] = NodeId(i + 1);
   return group;
@@ -34,12 +35,20 @@ ValuePtr SomeValue() {
   return value;
 }
 
+// Of the whole group; during a handover, of the old members and of the new ones.
+bool IsMajority(const Group& group, ReplicaSet set) {
+  for (ReplicaIndex i = 0; i < group.size; ++i) {
+    if (group.handover[i] && ReplicaSet(set).reset(i).count() < 2) return false;
+  }
+  return group.handover.any() || 2 * set.count() > group.size;
+}
+
 // Whether there is a majority of which each member satisfies `holds`.
 template <typename F>
 bool SomeMajority(const Group& group, F holds) {
   for (uint32_t members = 0; members < 1u << group.size; ++members) {
     const std::bitset<kReplicasMax> set(members);
-    if (set.count() < group.Majority()) continue;
+    if (!IsMajority(group, set)) continue;
     bool all = true;
     for (ReplicaIndex i = 0; i < group.size; ++i) all = all && (!set[i] || holds(i));
     if (all) return true;
