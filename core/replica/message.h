@@ -149,7 +149,7 @@ struct Heartbeat {
   bool votes = false;     // the others know about everything that the sender has forgotten
   bool has_room = false;  // there is space on its disk
   WallTime shown;         // by the sender's wall clock
-  bool first = false;     // the sender has had no heartbeat of the receiver yet: answer at once
+  bool first = false;     // the sender lacks a heartbeat of the receiver: answer at once
   // See group/repair_pace.h.
   struct Repair {
     bool is_under_way = false;  // at the sender

@@ -36,9 +36,20 @@ void Regions::OnStart(NodeId node) {
   });
 }
 
+// Only one of two nodes polls the other. So heartbeats that both send by themselves do not pass.
+bool Regions::IsPollOrAnswer(NodeId from, NodeId to, ShardId shard, const Message& message) {
+  const auto* beat = std::get_if<Heartbeat>(&message.body);
+  if (beat == nullptr) return false;
+  if (!beat->first) return polls_.contains({shard, to, from});
+  polls_.erase({shard, to, from});
+  polls_.emplace(shard, from, to);
+  return true;
+}
+
 void Regions::OnSend(NodeId from, NodeId to, ShardId shard, ConfigurationId newest,
                      const Message& message) {
   if (!are_apart_(from, to)) return;
+  if (message.configuration == newest && IsPollOrAnswer(from, to, shard, message)) return;
   const auto at_home = at_home_.find({from, shard});
   const bool may_cross = std::holds_alternative<ForwardReply>(message.body) ||
                          std::holds_alternative<ListReply>(message.body) ||

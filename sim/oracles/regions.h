@@ -1,12 +1,15 @@
 // Oracle "requests stay in their region": a replica whose groups all lie in its own region sends
 // nothing to another one, but answers to what was passed on from there, and who the members are.
 // If other groups of its shard lie there, it also passes on what is asked about them, and rejoins
-// with their keepers. So nothing that its clients ask about its own slots leaves the region.
+// with their keepers; and before a change a keeper polls members for heartbeats. So nothing that
+// its clients ask about its own slots leaves the region.
 #ifndef PAXOSSTORE_SIM_ORACLES_REGIONS_H_
 #define PAXOSSTORE_SIM_ORACLES_REGIONS_H_
 
 #include <functional>
 #include <map>
+#include <set>
+#include <tuple>
 #include <utility>
 
 #include "core/base/ids.h"
@@ -32,10 +35,13 @@ class Regions {
               const Message& message);
 
  private:
+  bool IsPollOrAnswer(NodeId from, NodeId to, ShardId shard, const Message& message);
+
   Judge* const judge_;
   const AreApart are_apart_;
   // Of replicas whose groups are all in their region.
   std::map<std::pair<NodeId, ShardId>, Configuration> at_home_;
+  std::set<std::tuple<ShardId, NodeId, NodeId>> polls_;  // who has last polled whom
 };
 
 }  // namespace paxosstore::sim

@@ -136,6 +136,29 @@ class Moves(MachinesTest):
         self.nodes.kill(2, 5)
         self.check_keys(3)
 
+    def test_no_change_counts_on_an_empty_disk_and_health_judges_every_group(self):
+        def health():
+            return self.run_ctl("health", self.nodes.config(2))
+
+        self.begin("shards: 2", "abc")
+        for node, zone in zip((4, 5, 6), "abc"):
+            self.join(node, zone=zone)
+        self.cluster("move-slots", *map(self.nodes.address, (4, 5, 6)), "--slots", "16000-16383")
+        self.wait_until(lambda: health().returncode == 0)
+        self.nodes.kill(1, 4)
+        shutil.rmtree(self.nodes.data(4))
+        self.nodes.start(4)  # It cannot rejoin without node 1, which keeps the configuration.
+        self.wait_until(lambda: "before it has heard from node 1" in health().stdout)
+        remove = ("cluster", "remove", self.nodes.address(2), 1, "--patience", 2)
+        self.wait_until(lambda: "node 4" in self.run_ctl(*remove).stderr)
+        self.assertEqual(self.holders(2, 0), {1, 2, 3})
+        self.check_keys(2)
+        self.wait_until(lambda: health().returncode == 1)
+        self.nodes.kill(5)  # Nodes 4 and 6 are connected to the others, but only one of them votes.
+        self.wait_until(lambda: "The cluster does not serve 384 of 16384 slots." in health().stdout)
+        self.assertIn("nodes 4,5,6 can vote: 384 slots", health().stdout)
+        self.assertEqual(health().returncode, 2)
+
     def test_any_zone_may_be_down_while_slots_move(self):
         self.begin("", "abc")
         self.files("join", 4, node=4, zone="a")

@@ -190,7 +190,8 @@ std::map<NodeId, NodeConfig::Node> Survey::AskIdle() const {
 }
 
 absl::StatusOr<NodeConfig> LoadCurrentConfig(const std::string& file,
-                                             std::map<NodeId, Holdings>* holdings) {
+                                             std::map<NodeId, Holdings>* holdings,
+                                             std::optional<Survey>* told) {
   ASSIGN_OR_RETURN(NodeConfig config, LoadConfig(file, std::nullopt));
   for (const NodeConfig::Node& node : config.nodes) {
     const absl::StatusOr<ClusterView> view = ClusterView::At(node);
@@ -212,6 +213,7 @@ absl::StatusOr<NodeConfig> LoadCurrentConfig(const std::string& file,
       }
     }
     config.nodes = std::move(members);
+    if (told != nullptr) *told = survey;
     break;
   }
   return config;

@@ -91,9 +91,10 @@ struct Holdings {
 };
 
 // LoadConfig, with the nodes that are members now, and where they are now, if any node tells.
-// `holdings` then gets those of each of them.
+// `holdings` then gets those of each of them, and `told` all that they have told.
 absl::StatusOr<NodeConfig> LoadCurrentConfig(const std::string& file,
-                                             std::map<NodeId, Holdings>* holdings = nullptr);
+                                             std::map<NodeId, Holdings>* holdings = nullptr,
+                                             std::optional<Survey>* told = nullptr);
 
 // "10.0.0.1:7001"
 std::string AddressOf(const NodeConfig::Node& node);

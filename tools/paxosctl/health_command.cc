@@ -4,6 +4,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <thread>
 #include <vector>
@@ -12,6 +13,7 @@
 #include "core/base/status_macros.h"
 #include "tools/paxosctl/cluster_view.h"
 #include "tools/paxosctl/commands.h"
+#include "tools/paxosctl/group_health.h"
 #include "tools/paxosctl/node_info.h"
 #include "tools/paxosctl/output.h"
 #include "tools/paxosstored/config.h"
@@ -28,7 +30,7 @@ FILE is the configuration file of any node of the cluster.
 Exit codes, for scripts that stop one node after another:
   0 every node is up and complete: it is safe to stop any one of them
   1 the cluster serves, but do not stop another node; or the disk of a node is full
-  2 the cluster does not serve all slots, or the file cannot be read)";
+  2 some slots are not served (it says how many, and whose), or the file cannot be read)";
 
 constexpr int kMayTakeOneDown = 0, kServes = 1, kDoesNotServe = 2;
 
@@ -124,25 +126,44 @@ void PrintAwaitedPrograms(const std::vector<NodeHealth>& nodes) {
 
 // If not, it says who does not.
 bool AllReachEachOther(const std::vector<NodeHealth>& nodes,
-                       const std::map<NodeId, Holdings>& holdings) {
+                       const std::map<NodeId, Holdings>& holdings, const GroupHealth& groups) {
   bool all = true;
   for (const NodeHealth& node : nodes) {
     const Holdings& its = holdings.at(NodeId(node.id));
-    if (its.due == 0 || node.info->Number("voters") >= its.replicas) continue;
-    absl::PrintF("Node %u can count on only %s of %u votes. Its log says whom it does not reach.\n",
-                 node.id, node.info->Text("voters"), its.replicas);
+    const auto told = groups.incomplete.find(NodeId(node.id));
+    const GroupHealth::Votes votes =
+        told != groups.incomplete.end()
+            ? told->second
+            : GroupHealth::Votes{node.info->Number("voters"), its.replicas};
+    if (its.due == 0 || votes.counted >= votes.replicas) continue;
+    absl::PrintF("Node %u can count on only %u of %u votes. Its log says whom it does not reach.\n",
+                 node.id, votes.counted, votes.replicas);
     all = false;
   }
   return all;
 }
 
+// If not, it says which groups do not, and how many slots they have.
+bool AllGroupsServe(const GroupHealth& groups) {
+  uint32_t unserved = 0;
+  for (const auto& [nodes, slots] : groups.unserved) {
+    absl::PrintF("Too few of the nodes %s can vote: %u slots are not served.\n", ListOf(nodes),
+                 slots);
+    unserved += slots;
+  }
+  if (unserved > 0) absl::PrintF("The cluster does not serve %u of %u slots.\n", unserved, kSlots);
+  return unserved == 0;
+}
+
 absl::StatusOr<int> Health(const std::string& file) {
   std::map<NodeId, Holdings> holdings;
-  ASSIGN_OR_RETURN(const NodeConfig config, LoadCurrentConfig(file, &holdings));
+  std::optional<Survey> survey;
+  ASSIGN_OR_RETURN(const NodeConfig config, LoadCurrentConfig(file, &holdings, &survey));
   const std::vector<NodeHealth> nodes = AskAll(config);
   Table table({"node", "votes", "keys", "to restore", "in quarantine", "trouble"});
   const uint64_t format_in_use = NewestFormatInUse(nodes);
-  size_t whole = 0, serving = 0;
+  size_t whole = 0;
+  std::set<NodeId> reach_all;
   bool restoring = false;
   for (const NodeHealth& node : nodes) {
     const std::string trouble = Trouble(config, node, holdings[NodeId(node.id)], format_in_use);
@@ -152,18 +173,22 @@ absl::StatusOr<int> Health(const std::string& file) {
       continue;
     }
     restoring = restoring || node.ToRestore() > 0;
-    if (node.info->Number("quorum_reachable") > 0) ++serving;
+    const bool is_it = node.info->Text("cluster_name") == config.cluster &&
+                       node.info->Number("node_id") == node.id;
+    if (is_it && node.info->Number("quorum_reachable") > 0) reach_all.emplace(node.id);
     table.Add({std::to_string(node.id), node.info->Text("voters"), node.info->Text("keys"),
                std::to_string(node.ToRestore()), Size(node.info->Number("quarantine_bytes")),
                trouble.empty() ? "-" : trouble});
   }
   absl::PrintF("%s", table.Text());
   PrintAwaitedPrograms(nodes);
-  if (serving == 0) {
+  if (!survey.has_value() && reach_all.empty()) {
     absl::PrintF("The cluster does not serve: no node reaches a majority for all slots.\n");
     return kDoesNotServe;
   }
-  if (whole == nodes.size() && AllReachEachOther(nodes, holdings)) {
+  const GroupHealth groups = survey.has_value() ? JudgeGroups(*survey, reach_all) : GroupHealth();
+  if (!AllGroupsServe(groups)) return kDoesNotServe;
+  if (whole == nodes.size() && AllReachEachOther(nodes, holdings, groups)) {
     absl::PrintF("All is well: any one node may be taken down now.\n");
     return kMayTakeOneDown;
   }

@@ -264,6 +264,7 @@ constexpr BugBudget kBudgets[] = {
     {BugNamed("kNoJointQuorum"), "zone_fails_while_slots_move", 50},
     {BugNamed("kEitherMajoritySuffices"), "slots_move", 50},
     {BugNamed("kJointQuorumLeftAtOnce"), "", 0, "core_replica_group_test"},
+    {BugNamed("kConnectedTakenForVoter"), "", 0, "sim_members_test"},
     {BugNamed("kKeepersSpeakForAll"), "", 0, "sim_members_test"},
     {BugNamed("kRemovedBeforeTakeover"), "", 0, "sim_members_test"},
     {BugNamed("kLeftoversStay"), "", 0, "sim_members_test"},

@@ -11,6 +11,8 @@ namespace {
 
 // What is remembered of the others' logs is written down once one of them is so much longer.
 constexpr uint64_t kRecordsUnwritten = 100;
+// An operator's tool may need seconds to ask again, while it waits for nodes that are down.
+constexpr Duration kPollFor = Seconds(30);
 
 }  // namespace
 
@@ -18,6 +20,7 @@ void Heartbeats::Start() {
   if (members_->groups.alone()) return;
   core_->seam.store->LookForRoom();
   SendAll();
+  PollAgain();
   WriteHeardLogs();
   core_->seam.executor->After(pause_, core_->Guarded([this] { Start(); }));
   pause_ = std::min(pause_ * 2, core_->options.heartbeat_every);
@@ -27,18 +30,36 @@ void Heartbeats::SendAll() {
   for (const NodeId node : members_->groups.neighbours()) Send(node);
 }
 
-void Heartbeats::Send(NodeId node) {
+void Heartbeats::Poll(NodeId node) {
+  if (!members_->spoken_as.contains(node) || members_->groups.IsNeighbour(node)) return;
+  const Polled now{members_->configuration.id, core_->Now()};
+  const auto [last, is_new] = polled_.try_emplace(node, now);
+  const bool is_under_way = !is_new && last->second.in == now.in &&
+                            now.at - last->second.at < core_->options.resend_after;
+  if (is_under_way) return;
+  last->second = now;
+  Send(node, /*asks=*/true);
+}
+
+void Heartbeats::PollAgain() {
+  std::erase_if(polled_, [this](const auto& one) {
+    return one.second.in != members_->configuration.id || core_->Now() - one.second.at > kPollFor;
+  });
+  for (const auto& [node, polled] : polled_) Send(node, /*asks=*/true);
+}
+
+void Heartbeats::Send(NodeId node, bool asks) {
   Heartbeat beat;
   beat.log_upto = core_->seam.store->durable_upto();
   beat.known = members_->generations.Of(node);
   beat.known_upto = members_->generations.LogOf(node);
   beat.hears = members_->Hears(node);
   told_unheard_.erase(node);
-  if (!beat.hears) told_unheard_.insert(node);
+  if (!beat.hears && !asks) told_unheard_.insert(node);
   beat.votes = members_->generations.knows_all;
   beat.has_room = core_->seam.store->HasRoom();
   beat.shown = core_->seam.clock->WallNow();
-  beat.first = !members_->HasMet(node);
+  beat.first = asks || !members_->HasMet(node);
   beat.repair = core_->repair.Say(core_->Now());
   members_->Send(node, std::make_shared<const Message>(beat));
 }

@@ -10,6 +10,7 @@
 #ifndef PAXOSSTORE_CORE_REPLICA_GROUP_HEARTBEATS_H_
 #define PAXOSSTORE_CORE_REPLICA_GROUP_HEARTBEATS_H_
 
+#include <map>
 #include <set>
 
 #include "core/replica/group/members.h"
@@ -23,17 +24,27 @@ class Heartbeats {
   // Starts the repeated heartbeats. Call once.
   void Start();
   void SendAll();
+  // Asks a member that is no neighbour for a heartbeat: now, and with each own heartbeat until half
+  // a minute has passed or the members change. It does nothing for any other node.
+  void Poll(NodeId node);
   // Accepts any generation, because the sender may not know that its generation is outdated.
   void Receive(NodeId from, Generation generation, const Heartbeat& beat);
 
  private:
-  void Send(NodeId node);
+  struct Polled {
+    ConfigurationId in;
+    Instant at;
+  };
+  // `asks`: the receiver is to answer with a heartbeat.
+  void Send(NodeId node, bool asks = false);
+  void PollAgain();
   void WriteHeardLogs();
 
   ShardCore* core_;
   Members* members_;
   Duration pause_ = Milliseconds(10);  // grows up to the usual interval
   std::set<NodeId> told_unheard_;      // by the last heartbeat that they were sent
+  std::map<NodeId, Polled> polled_;
 };
 
 }  // namespace paxosstore

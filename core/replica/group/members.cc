@@ -38,7 +38,7 @@ void Members::Regroup(Configuration next) {
   const auto spoken_before = std::exchange(spoken_as, {});
   for (const NodeId node : configuration.Nodes()) {
     if (node == core_->seam.self) continue;
-    // Only neighbours send heartbeats.
+    // Only neighbours send heartbeats all the time.
     peers_[node] =
         groups.IsNeighbour(node) ? peers_before.at(node) : Peer{.heard_at = core_->TimeOfTurn()};
     spoken_as[node] = spoken_before.contains(node) ? spoken_before.at(node) : generations.own;
@@ -107,7 +107,7 @@ bool Members::Hear(NodeId from, Generation generation, const Heartbeat& beat) {
   Peer& peer = peers_.at(from);
   peer.met = true;
   peer.unanswered_at.reset();  // it gets another chance
-  peer.heard_at = core_->TimeOfTurn();
+  peer.heard_at = peer.beat_at = core_->TimeOfTurn();
   peer.hears_us = beat.hears;
   peer.votes = beat.votes && generation == generations.Of(from);
   peer.has_room = beat.has_room;
@@ -192,11 +192,11 @@ uint32_t Members::CountVoters(const Group& group) const {
 
 bool Members::SurelyVotes(NodeId node) const {
   if (node == core_->seam.self) return generations.knows_all;
-  if (!groups.IsNeighbour(node))
-    return peers_.contains(node) && core_->seam.network->Connected(node);
+  if (!peers_.contains(node) || !core_->seam.network->Connected(node)) return false;
+  if (PLANTED_BUG(kConnectedTakenForVoter) && !groups.IsNeighbour(node)) return true;
   const Peer& peer = peers_.at(node);
-  return peer.met && peer.hears_us && peer.votes && core_->seam.network->Connected(node) &&
-         core_->TimeOfTurn() - peer.heard_at < core_->options.heartbeat_every * 2;
+  return peer.met && peer.hears_us && peer.votes &&
+         core_->TimeOfTurn() - peer.beat_at < core_->options.heartbeat_every * 2;
 }
 
 bool Members::AllTakeWrites(const Group& group) const {

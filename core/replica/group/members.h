@@ -62,8 +62,8 @@ class Members {
   // The replicas whose votes count, as far as this one knows, and their number.
   ReplicaSet Voters(const Group& group) const;
   uint32_t CountVoters(const Group& group) const;
-  // Its votes count, and that is no guess: it has said so just now. Of a node that shares
-  // no group with this one, only the connection is known.
+  // Its votes count, and that is no guess: it has said so in a recent heartbeat. A node that shares
+  // no group with this one sends heartbeats only while it is polled (Heartbeats::Poll).
   bool SurelyVotes(NodeId node) const;
   // All others hear this replica, vote and have space, and none is silent.
   bool AllTakeWrites(const Group& group) const;
@@ -104,6 +104,7 @@ class Members {
         {};            // the same, but other messages do not count as answers
     Instant heard_at;  // at first, the start of this replica
     bool met = false;  // this and the rest are from its last heartbeat
+    Instant beat_at = {};
     bool hears_us = true;
     bool votes = true;
     bool has_room = true;

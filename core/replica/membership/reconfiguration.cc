@@ -120,15 +120,38 @@ absl::Status Reconfiguration::MayChangeNow(const MemberChange& change,
     if (change.Alters(group) && !may && !PLANTED_BUG(kChangeBeforeTakeover))
       return absl::UnavailableError("no majority has taken over all objects since the last change");
   }
-  // Not a matter of safety. But members without a majority could not even take the change back. So
-  // a newcomer does not count: nobody has heard it yet.
-  std::vector<NodeId> up = next.Nodes();
-  std::erase_if(up, [this](NodeId node) { return !members_->SurelyVotes(node); });
-  for (const SlotGroup& group : next.GroupsIn(SlotSet::All())) {
-    if (group.since == next.id && !IsQuorum(up, group)) {
-      return absl::UnavailableError(
-          "too few of the other members are up to be a majority afterwards");
+  return CheckNextCanVote(change, next);
+}
+
+// This is not a matter of safety. But a group without a quorum could not even take the change back.
+// A node that is no member yet does not count: nobody has heard it vote.
+absl::Status Reconfiguration::CheckNextCanVote(const MemberChange& change,
+                                               const Configuration& next) const {
+  std::vector<SlotGroup> changed = next.GroupsIn(SlotSet::All());
+  std::erase_if(changed, [&](const SlotGroup& group) { return group.since != next.id; });
+  for (const SlotGroup& group : changed) std::ranges::for_each(group.nodes, hooks_.poll);
+  const NodeId gets = change.member.id;
+  if (change.kind == MemberChange::Kind::kAdd && members_->configuration.Find(gets) != nullptr) {
+    hooks_.poll(gets);  // The step may only end a handover, and leave this node out.
+    if (!members_->SurelyVotes(gets)) {
+      return absl::UnavailableError("node " + ToString(gets) +
+                                    " is to get slots, but is not known to vote");
     }
+  }
+  for (const SlotGroup& group : changed) {
+    std::vector<NodeId> voters;
+    std::string others;
+    for (const NodeId node : group.nodes) {
+      if (members_->SurelyVotes(node)) {
+        voters.push_back(node);
+      } else {
+        others += (others.empty() ? "" : ",") + ToString(node);
+      }
+    }
+    if (IsQuorum(voters, group)) continue;
+    return absl::UnavailableError(
+        "too few of the other members are up to be a majority afterwards; not known to vote: " +
+        others);
   }
   return absl::OkStatus();
 }

@@ -9,6 +9,7 @@
 //    stay, and are reported as before.
 // 3. The next change of a group waits until a quorum of it has taken over all objects
 //    (takeover.h). So does the removal of what was given away (leftovers.h).
+// 4. A change begins only when a quorum of each group that it makes has just said that it votes.
 //
 // Rule 2 seals a slot in its old group, also for objects that do not exist: once a quorum of the
 // new group answers, every quorum of the old one has a replica that refuses.
@@ -46,7 +47,8 @@ class Reconfiguration {
     std::function<void()> regrouped;
     // A message that came too early has its turn.
     std::function<void(NodeId from, const Frame& frame)> receive;
-    std::function<bool()> makes_do;  // Recovery::MakesDo
+    std::function<bool()> makes_do;    // Recovery::MakesDo
+    std::function<void(NodeId)> poll;  // Heartbeats::Poll
   };
   Reconfiguration(ShardCore* core, Members* members, Objects* objects, Requests* requests,
                   Hooks hooks);
@@ -72,6 +74,7 @@ class Reconfiguration {
   }
   std::string ObjectName() const;
   absl::Status MayChangeNow(const MemberChange& change, const Configuration& next) const;
+  absl::Status CheckNextCanVote(const MemberChange& change, const Configuration& next) const;
   void RemoveLeftovers();
   bool ChangeMayBeChosen();
   void Receive(NodeId from, const MembersNotice& notice);

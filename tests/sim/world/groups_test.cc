@@ -314,6 +314,25 @@ TEST(Groups, TheSlotsOfADeadNodeGoToTheOtherOneOfItsZone) {
   EXPECT_EQ(cluster.CountHeld(n2, keys), 50u);
 }
 
+// The keepers 1, 2 and 3 share no group with nodes 4, 5 and 6. Node 4 cannot rejoin without node 1.
+TEST(Groups, NoChangeCountsOnANodeThatIsConnectedButCannotVote) {
+  Split cluster({.anti_entropy_every = Seconds(1)});
+  for (const NodeId to : {n4, n5, n6}) cluster.MoveTo(to);
+  const auto keys = cluster.Fill(SlotSet::All(), 20);
+  cluster.Crash(n1);
+  WipeDisk(cluster, n4);
+  cluster.Start(n4);
+  cluster.RunFor(Seconds(3));
+  const ConfigurationId before = cluster.ConfigurationOf(ShardId());
+  EXPECT_FALSE(cluster.Change(Kind::kAdd, n4, ~cluster.moving, Seconds(3)));
+  EXPECT_FALSE(cluster.Change(Kind::kAdd, n4, ~cluster.moving, Seconds(3), {n1}));
+  EXPECT_FALSE(cluster.Change(Kind::kAdd, n7, cluster.moving, Seconds(3))) << "two of four";
+  ASSERT_EQ(cluster.ConfigurationOf(ShardId()), before);
+  for (const std::string& key : keys) ASSERT_EQ(cluster.Ask(n2, "GET " + key), "\"v\"");
+  cluster.Start(n1);
+  EXPECT_TRUE(cluster.Change(Kind::kAdd, n4, ~cluster.moving, Seconds(20)));
+}
+
 TEST(Groups, AnyZoneMayBeDownWhileSlotsMove) {
   for (const std::vector<NodeId>& zone : {std::vector{n1, n4, n7}, {n2, n5}, {n3, n6}}) {
     Split cluster({.objects_a_second = 1});
@@ -407,6 +426,7 @@ INSTANTIATE_TEST_SUITE_P(
         {"kOneGroupCompared", "Groups.WhoWasAwayCatchesUpInEachOfThem"},
         {"kReleaseNeedsNoTakeover", "Groups.TakeOverAlsoWhenANodeHasGone"},
         {"kEarlierChangeNotTakenOver", "Groups.ATakeoverMakesUpForEarlierOnes"},
+        {"kConnectedTakenForVoter", "Groups.NoChangeCountsOnANodeThatIsConnectedButCannotVote"},
         {"kNoJointQuorum", "Groups.AnyZoneMayBeDownWhileSlotsMove"},
         {"kKeepersSpeakForAll", "Groups.OnlyThoseThatChangeAreTakenOverAndWaitedFor"},
     }),
