@@ -41,7 +41,7 @@ bool MayVoteAt(Ballot ballot, const AcceptorState& own, const Group& group) {
 const AcceptorState* NearlyUnanimous(const Instance& instance) {
   for (size_t i = 0; i < kReplicasMax; ++i) {
     const AcceptorState& view = instance.view(i);
-    if (view.accepted.IsUnanimous() && instance.CountVotes(view.accepted) >= 2) return &view;
+    if (view.accepted.IsUnanimous() && instance.VotersAt(view.accepted).count() >= 2) return &view;
   }
   return nullptr;
 }
@@ -253,8 +253,6 @@ ReplicaSet Instance::VotersAt(Ballot ballot) const {
   }
   return voters;
 }
-
-size_t Instance::CountVotes(Ballot ballot) const { return VotersAt(ballot).count(); }
 
 std::optional<ChosenValue> Instance::Chosen() const {
   for (size_t i = 0; i < group_->size; ++i) {

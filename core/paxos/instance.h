@@ -85,8 +85,8 @@ class Instance {
   // The value accepted at `ballot` if any slot holds it, otherwise null.
   ValuePtr ValueAt(Ballot ballot) const;
 
-  // The number of slots that have accepted at `ballot`. The own slot counts by its durable state.
-  size_t CountVotes(Ballot ballot) const;
+  // The slots that have accepted at `ballot`. The own slot counts by its durable state.
+  ReplicaSet VotersAt(Ballot ballot) const;
   // The chosen value, if a quorum of slots has accepted one ballot, or three a unanimous one.
   // *None accepted* never counts.
   std::optional<ChosenValue> Chosen() const;
@@ -99,8 +99,6 @@ class Instance {
  private:
   // The state of `replica` that may be counted: the own durable state, or the view.
   const AcceptorState& Slot(ReplicaIndex replica) const;
-  // The slots whose votes count for `ballot`.
-  ReplicaSet VotersAt(Ballot ballot) const;
   // Fills in a value that was left out; nullopt if this replica does not hold it.
   std::optional<AcceptorState> Resolve(const SentState& state) const;
   void Adopt(const AcceptorState& state);

@@ -197,7 +197,7 @@ void ObjectLog::CheckVotesSplit(Effects& fx) {
     return FallBack(fx);
   }
   const bool lacks_third = ballot.IsUnanimous() && pending_.durable().accepted == ballot &&
-                           pending_.CountVotes(ballot) + 1 == kUnanimousReplicas;
+                           pending_.VotersAt(ballot).count() + 1 == kUnanimousReplicas;
   if (lacks_third && !std::exchange(attempt_->lacks_third, true)) fx.lacks_third = true;
 }
 

@@ -340,7 +340,7 @@ ShardStats Shard::Impl::stats() const {
   stats.disk_full = !core.seam.store->HasRoom();
   stats.voters = reconfiguration.is_member() ? UINT32_MAX : 0;
   for (const Group* group : members.groups.all())
-    stats.voters = std::min(stats.voters, members.CountVoters(*group));
+    stats.voters = std::min(stats.voters, static_cast<uint32_t>(members.Voters(*group).count()));
   stats.objects_recovering = core.seam.store->counts().recovering;
   if (stats.objects_recovering == 0) stats.recovering.clear();
   stats.objects_behind += elements.CountLacking();

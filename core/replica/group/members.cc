@@ -186,10 +186,6 @@ ReplicaSet Members::Voters(const Group& group) const {
       .set(group.self, generations.knows_all);
 }
 
-uint32_t Members::CountVoters(const Group& group) const {
-  return static_cast<uint32_t>(Voters(group).count());
-}
-
 bool Members::SurelyVotes(NodeId node) const {
   if (node == core_->seam.self) return generations.knows_all;
   if (!peers_.contains(node) || !core_->seam.network->Connected(node)) return false;

@@ -59,9 +59,8 @@ class Members {
   bool Hears(NodeId node) const;
   // Whether this replica has ever received a heartbeat from it.
   bool HasMet(NodeId node) const { return peers_.at(node).met; }
-  // The replicas whose votes count, as far as this one knows, and their number.
+  // The replicas whose votes count, as far as this one knows.
   ReplicaSet Voters(const Group& group) const;
-  uint32_t CountVoters(const Group& group) const;
   // Its votes count, and that is no guess: it has said so in a recent heartbeat. A node that shares
   // no group with this one sends heartbeats only while it is polled (Heartbeats::Poll).
   bool SurelyVotes(NodeId node) const;

@@ -40,11 +40,10 @@ bool OwesAnswer(const Object& object) {
 bool HasMajority(const ShardCore& core, const Members& members, std::string_view object) {
   const Group* const group = members.groups.Of(object);
   if (group == nullptr) return false;
-  const auto connected =
-      static_cast<uint32_t>(std::ranges::count_if(group->Nodes(), [&core](NodeId node) {
-        return node == core.seam.self || core.seam.network->Connected(node);
-      }));
-  return std::min(connected, members.CountVoters(*group)) >= group->Majority();
+  const ReplicaSet connected = group->Where([&](ReplicaIndex i) {
+    return i == group->self || core.seam.network->Connected(group->nodes[i]);
+  });
+  return group->IsQuorum(connected & members.Voters(*group));
 }
 
 ObjectListing::Groups GroupsOf(const Members& members) {

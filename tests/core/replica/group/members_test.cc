@@ -135,21 +135,21 @@ TEST(Members, VotersAreThoseThatHearUsAndWhoseLossesAreKnown) {
   Members& members = replica.members;
   EXPECT_TRUE(members.Hear(n2, Generation(), Healthy()));
   EXPECT_TRUE(members.Hear(n3, Generation(), Healthy()));
-  EXPECT_EQ(members.CountVoters(replica.group()), 3u);
+  EXPECT_EQ(members.Voters(replica.group()).count(), 3u);
   replica.Run(Seconds(4));
   members.Hear(n2, Generation(), Healthy());
   replica.Run(Seconds(4));
-  EXPECT_EQ(members.CountVoters(replica.group()), 2u) << "n3 is gone";
+  EXPECT_EQ(members.Voters(replica.group()).count(), 2u) << "n3 is gone";
   members.Hear(n3, Generation(), Healthy());
 
   Heartbeat deaf = Healthy();
   deaf.hears = false;
   members.Hear(n3, Generation(), deaf);
-  EXPECT_EQ(members.CountVoters(replica.group()), 2u);
+  EXPECT_EQ(members.Voters(replica.group()).count(), 2u);
 
   members.generations.Begin(n2, Generation(1));
   EXPECT_FALSE(members.Hear(n2, Generation(), Healthy())) << "of before its loss";
-  EXPECT_EQ(members.CountVoters(replica.group()), 1u);
+  EXPECT_EQ(members.Voters(replica.group()).count(), 1u);
 }
 
 TEST(Members, NewDataNeedsRoomAtAMajority) {
