@@ -41,5 +41,35 @@ TEST(ReplayGuard, AcceptsOnlyTicketsOfItsOwnSession) {
   EXPECT_NE(restarted.Issue(kSender).session, ticket.session);
 }
 
+TEST_F(ForwarderTest, LearnsTheSessionOfAReplicaOnceForEachConnection) {
+  Ask({"INCR", "k"});
+  const Question hello = Next();
+  EXPECT_EQ(hello.second.ticket->session, 0u);
+  for (int copy = 0; copy < 2; ++copy) network_.Issue(hello, Outcome::kRefused, {7, 100});
+  const Question again = Next();
+  EXPECT_TRUE(network_.asked.empty());
+  EXPECT_EQ(again.first, hello.first);
+  EXPECT_EQ(again.second.ticket, (ForwardQuery::Ticket{7, 101}));
+  network_.Answer(again, Done(1));
+  Ask({"INCR", "k"});
+  const Question next = Next();
+  EXPECT_EQ(next.second.ticket, (ForwardQuery::Ticket{7, 102}));
+  network_.Answer(next, Done(2));
+  network_.Break(hello.first);
+  network_.unconnected.clear();
+  Ask({"INCR", "k"});
+  EXPECT_EQ(Next().second.ticket->session, 0u);
+}
+
+TEST_F(ForwarderTest, AWriteToAnEarlierProcessMayHaveBeenDone) {
+  Ask({"INCR", "k"});
+  network_.Issue(Next(), Outcome::kUnknown, {7, 100});
+  while (!answer_.has_value()) {
+    while (!network_.asked.empty()) network_.Answer(Next(), Refused());
+    Run(Milliseconds(1));
+  }
+  EXPECT_EQ(answer_->outcome, Outcome::kUnknown);
+}
+
 }  // namespace
 }  // namespace paxosstore
