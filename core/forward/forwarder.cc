@@ -123,9 +123,9 @@ bool Forwarder::StopWaiting(const std::string& object, uint64_t waiter, bool wit
   return true;
 }
 
-void Forwarder::ListObjects(const std::string& after, uint32_t limit, ObjectPageFn done) {
+void Forwarder::ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done) {
   const Shard* const own = context_.own();
-  const ListQuery query{++last_number_, after, limit, /*with_keys=*/true};
+  const ListQuery query = ObjectListing::QueryFor(++last_number_, from, limit);
   std::optional<ObjectListing::Own> here;
   if (own != nullptr && own->configuration().id == context_.route->members.id) {
     if (std::optional<ListReply> reply = own->ListHeld(query))

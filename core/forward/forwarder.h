@@ -71,7 +71,7 @@ class Forwarder final : public ShardService {
 
   void Submit(Request request, ResultFn done) override;
   bool StopWaiting(const std::string& object, uint64_t waiter, bool with_error) override;
-  void ListObjects(const std::string& after, uint32_t limit, ObjectPageFn done) override;
+  void ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done) override;
   // For a clean shutdown: dismisses the blocked requests (Waiting::Dismiss), and refuses new ones.
   // Other requests are still passed on.
   void DismissWaiters();

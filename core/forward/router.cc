@@ -113,14 +113,14 @@ bool Router::StopWaiting(const std::string& object, uint64_t waiter, bool with_e
   return forwarder_.has_value() && forwarder_->StopWaiting(object, waiter, with_error);
 }
 
-void Router::ListObjects(const std::string& after, uint32_t limit, ObjectPageFn done) {
+void Router::ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done) {
   if (tenancy_.holder_of_all() == nullptr)
-    return forwarder().ListObjects(after, limit, std::move(done));
+    return forwarder().ListObjects(from, limit, std::move(done));
   tenancy_.member()->ListObjects(
-      after, limit, [this, after, limit, done = std::move(done)](ObjectPage page) mutable {
+      from, limit, [this, from, limit, done = std::move(done)](ObjectPage page) mutable {
         if (page.refused.empty() || tenancy_.holder_of_all() != nullptr)
           return std::move(done)(std::move(page));
-        ListObjects(after, limit, std::move(done));
+        ListObjects(from, limit, std::move(done));
       });
 }
 

@@ -40,7 +40,7 @@ class Router final : public ShardService {
 
   void Submit(Request request, ResultFn done) override;
   bool StopWaiting(const std::string& object, uint64_t waiter, bool with_error) override;
-  void ListObjects(const std::string& after, uint32_t limit, ObjectPageFn done) override;
+  void ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done) override;
 
   // A replica that gives slots away cannot tell what becomes of its open writes. So call this
   // first, until it returns true: none is open there, and for the time of a request new ones are

@@ -144,7 +144,7 @@ std::variant<Command, Reply> ParseCommand(std::vector<std::string> argv) {
 std::variant<Command, Reply> ParsePassedOn(std::vector<std::string> argv) {
   CHECK(!argv.empty());
   for (const CommandSpec* own : {LookAt("").spec, ListKeys("", "", 0).spec, ClearObject("").spec,
-                                 FieldsFrom("", "", 0).spec, LevelsOf({}).spec}) {
+                                 FieldsFrom("", "").spec, LevelsOf({}).spec}) {
     if (argv[0] != own->name) continue;
     if (!ArityFits(*own, argv.size())) return WrongArityError(own->name);
     return Command{own, {argv.begin() + 1, argv.end()}};

@@ -79,8 +79,10 @@ Evaluation Evaluate(const Command& command, ObjectState& state, ElementOverlay& 
 Command ListKeys(std::string object, std::string from, uint64_t most);
 
 // A read of the fields of a hash from one on, in the order of their bytes: field, value, field ...
-// For HSCAN.
-Command FieldsFrom(std::string key, std::string from, uint64_t most);
+// It stops after kFieldsOfPiece fields, or once they have kBytesOfPiece. For HSCAN.
+inline constexpr size_t kFieldsOfPiece = 16'384;
+inline constexpr size_t kBytesOfPiece = 8 << 20;
+Command FieldsFrom(std::string key, std::string from);
 
 // A read that tells the ContentOf a key. Clients have no such command.
 Command LookAt(std::string key);

@@ -5,7 +5,7 @@
 
 #include "absl/container/btree_set.h"
 #include "core/base/mix_seed.h"
-#include "core/base/name_hash.h"
+#include "core/base/place.h"
 
 namespace paxosstore::model {
 namespace {
@@ -17,9 +17,6 @@ constexpr int kCursorBits = 52;
 // longer the way to it.
 constexpr uint64_t kReadAllUpTo = 128;
 constexpr uint64_t kBehindPlace = 16;
-
-// The data on disk depends on it: it must stay as it is.
-uint64_t PlaceOf(std::string_view name) { return MixSeed(HashOfName(name)); }
 
 // Numbers that follow from a seed.
 class Draws {
@@ -85,8 +82,9 @@ void Scattered::ScanAll(Visit visit) const {
   });
 }
 
+bool Scattered::IsCursor(uint64_t number) { return number >> kCursorBits == 0; }
+
 uint64_t Scattered::ScanFrom(uint64_t cursor, uint64_t count, Visit visit) const {
-  if (cursor >> kCursorBits != 0) return 0;  // behind all
   uint64_t visited = 0, last = 0, next = 0;
   ScanStored(cursor << (64 - kCursorBits), [&](std::string_view stored, std::string_view value) {
     const uint64_t here = PlaceIn(stored) >> (64 - kCursorBits);

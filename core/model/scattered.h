@@ -53,8 +53,9 @@ class Scattered {
   void ScanAll(Visit visit) const;
   // Visits `count` elements from a cursor on, and those that share the cursor of the last one.
   // Returns the next cursor; 0: there are no more. A cursor is the first 52 bits of a place, since
-  // some clients keep it as a double.
+  // some clients keep it as a double. REQUIRES: IsCursor(cursor).
   uint64_t ScanFrom(uint64_t cursor, uint64_t count, Visit visit) const;
+  static bool IsCursor(uint64_t number);
 
   // The names of different elements, as many as there are at most. All have the same chance; in
   // large collections about the same.

@@ -34,6 +34,10 @@ class StoredObjects {
   virtual void Visit(std::string_view after, size_t limit,
                      absl::FunctionRef<void(const Summary&)> visit) const = 0;
 
+  // Visits the same objects in the order of their places (core/base/place.h), beginning at the
+  // place `from`, until `visit` returns false.
+  virtual void VisitByPlace(uint32_t from, absl::FunctionRef<bool(const Summary&)> visit) const = 0;
+
   // Of one object. None if it was never written.
   virtual std::optional<Summary> SummaryOf(std::string_view object) const = 0;
   // The objects that Visit knows have the numbers from 0 up to Counts::numbered. A new one gets the

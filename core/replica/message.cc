@@ -59,7 +59,10 @@ std::string Show(const VersionDigestReply& m) {
   return "versions! " + std::to_string(m.differ) + " differ";
 }
 
-std::string Show(const ListQuery& m) { return "list? after " + m.after; }
+std::string Show(const ListQuery& m) {
+  return m.from_place.has_value() ? "list? from place " + std::to_string(*m.from_place)
+                                  : "list? after " + m.after;
+}
 
 std::string Show(const ListReply& m) {
   return "list! " + std::to_string(m.objects.size()) + " objects" + (m.finished ? ", end" : "");

@@ -79,6 +79,9 @@ struct ListQuery {
   std::string after;
   uint32_t limit = 0;      // 0: as many as one message holds
   bool with_keys = false;  // leave out those without keys
+  // If set, `after` is empty, and the question is for the objects from this place on
+  // (core/base/place.h). Programs before protocol version 6 ignore it.
+  std::optional<uint32_t> from_place = {};
 };
 struct ListReply {
   uint64_t round = 0;
@@ -88,6 +91,9 @@ struct ListReply {
   uint64_t live_keys = 0;            // of all objects
   // With `with_keys`: those of each of Configuration::groups.
   std::vector<uint64_t> keys_by_group = {};
+  // Set if and only if the replier has listed by place. It has looked at all places before this
+  // one, `objects` is in the order of places, and `upto` is empty.
+  std::optional<uint32_t> next_place = {};
 };
 
 // "My elements of this object are behind. Send me newer ones." The answer never waits for a disk.

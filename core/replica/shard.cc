@@ -374,8 +374,8 @@ bool Shard::StopWaiting(const std::string& object, uint64_t waiter, bool with_er
   return impl_->requests.waiting.Stop(object, waiter, with_error);
 }
 
-void Shard::ListObjects(const std::string& after, uint32_t limit, ObjectPageFn done) {
-  if (!impl_->stopped()) return impl_->requests.ListObjects(after, limit, std::move(done));
+void Shard::ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done) {
+  if (!impl_->stopped()) return impl_->requests.ListObjects(from, limit, std::move(done));
   impl_->core.seam.executor->Post([done = std::move(done)]() mutable {
     std::move(done)(ObjectPage::Refused("this shard has stopped"));
   });

@@ -103,7 +103,7 @@ class Shard final : public ShardService {
   void Submit(Request request, ResultFn done) override;
   bool StopWaiting(const std::string& object, uint64_t waiter, bool with_error) override;
   // REQUIRES: the shard has one group.
-  void ListObjects(const std::string& after, uint32_t limit, ObjectPageFn done) override;
+  void ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done) override;
 
   // The engine reports this (EngineHooks).
   void OnEngineDurable(std::string_view object, EntryId entry);

@@ -19,8 +19,8 @@ class ShardService {
   // Ends the request with this number (Request::waiter), if it still waits: as after its time, or
   // with an error. False if it does not wait.
   virtual bool StopWaiting(const std::string& object, uint64_t waiter, bool with_error) = 0;
-  // The next objects that may have keys, in the order of their names (requests/object_listing.h).
-  virtual void ListObjects(const std::string& after, uint32_t limit, ObjectPageFn done) = 0;
+  // The next objects that may have keys, about `limit` of them (requests/object_listing.h).
+  virtual void ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done) = 0;
 };
 
 }  // namespace paxosstore

@@ -98,6 +98,7 @@ absl::Status Read(const wire::VersionDigestReply& in, VersionDigestReply& out) {
 
 absl::Status Read(const wire::ListQuery& in, ListQuery& out) {
   out = {in.round(), in.after(), in.limit(), in.with_keys()};
+  if (in.has_from_place()) out.from_place = in.from_place();
   return absl::OkStatus();
 }
 
@@ -108,6 +109,7 @@ absl::Status Read(const wire::ListReply& in, ListReply& out) {
   out.upto = in.upto();
   out.live_keys = in.live_keys();
   out.keys_by_group.assign(in.keys_by_group().begin(), in.keys_by_group().end());
+  if (in.has_next_place()) out.next_place = in.next_place();
   return absl::OkStatus();
 }
 

@@ -99,6 +99,7 @@ struct BodyToWire {
     out.mutable_list_query()->set_after(in.after);
     out.mutable_list_query()->set_limit(in.limit);
     out.mutable_list_query()->set_with_keys(in.with_keys);
+    if (in.from_place.has_value()) out.mutable_list_query()->set_from_place(*in.from_place);
   }
   void operator()(const ListReply& in) const {
     wire::ListReply& to = *out.mutable_list_reply();
@@ -108,6 +109,7 @@ struct BodyToWire {
     to.set_upto(in.upto);
     to.set_live_keys(in.live_keys);
     for (const uint64_t keys : in.keys_by_group) to.add_keys_by_group(keys);
+    if (in.next_place.has_value()) to.set_next_place(*in.next_place);
   }
   void operator()(const ElementsQuery& in) const {
     wire::ElementsQuery& to = *out.mutable_elements_query();

@@ -47,8 +47,7 @@ class Backend {
   using TokenFn = absl::AnyInvocable<void(uint64_t token) &&>;
   virtual void Token(TokenFn done) = 0;
   // Shard::ListObjects of one of them, numbered from 0.
-  virtual void ListObjects(uint32_t shard, std::string after, uint32_t limit,
-                           ObjectPageFn done) = 0;
+  virtual void ListObjects(uint32_t shard, ListFrom from, uint32_t limit, ObjectPageFn done) = 0;
   virtual uint32_t shards() const = 0;
   // Shard::StopWaiting.
   virtual void StopWaiting(const std::string& object, uint64_t waiter, bool with_error) = 0;

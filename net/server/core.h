@@ -20,11 +20,11 @@
 #include "net/asio_executor.h"
 #include "net/server/admission.h"
 #include "net/server/backend.h"
+#include "net/server/key_walk.h"
 #include "net/server/locked.h"
 #include "net/server/node_facts.h"
 #include "net/server/options.h"
 #include "net/server/relay.h"
-#include "net/server/scan_cursors.h"
 #include "net/server/script_cache.h"
 #include "net/server/session.h"
 #include "net/server/slow_log.h"
@@ -122,7 +122,6 @@ struct SharedState {
   std::atomic<uint64_t> next_waiter = 1;
   ScriptCache scripts;
   Locked<SlowLog> slow_log;
-  Locked<ScanCursors> scan_cursors{ScanCursors(SystemRandom().Next(Draw::kKnob))};
   Locked<absl::btree_map<std::string, std::string>> kept_settings;  // set, without any effect
 };
 

@@ -8,8 +8,10 @@
 #include "core/model/errors.h"
 #include "core/model/glob.h"
 #include "core/replica/group/placement.h"
+#include "net/server/key_scan.h"
 #include "net/server/key_walk.h"
 #include "net/server/outcome.h"
+#include "net/server/page_selector.h"
 #include "net/server/server_command.h"
 
 namespace paxosstore::net {
@@ -18,7 +20,6 @@ namespace {
 using model::Reply;
 
 constexpr uint32_t kObjectsAtOnce = 256;
-constexpr uint64_t kFieldsAtOnce = 10'000;
 
 // KEYS goes from page to page, so that others have their turn between them.
 struct KeyCollector : std::enable_shared_from_this<KeyCollector> {
@@ -67,6 +68,52 @@ struct KeyPicker : std::enable_shared_from_this<KeyPicker> {
   }
 };
 
+// One call of HSCAN reads the whole hash in pieces, and answers with a part of it.
+struct FieldScan : std::enable_shared_from_this<FieldScan> {
+  Backend* backend;
+  std::string key;
+  std::string pattern;
+  std::optional<PageSelector> selector;
+  Answer answer;
+
+  void ReadFrom(std::string field) {
+    Request request;
+    request.object = ObjectOfKey(key);
+    request.commands.push_back(model::FieldsFrom(key, std::move(field)));
+    backend->Submit(std::move(request),
+                    [self = shared_from_this()](Result result) { self->Take(std::move(result)); });
+  }
+
+  void Take(Result result) {
+    if (result.outcome != Outcome::kOk) {
+      return std::move(answer)(OutcomeError(result, backend->QuorumReachable()));
+    }
+    Reply& piece = result.replies.at(0);
+    if (piece.kind == Reply::Kind::kError) return std::move(answer)(std::move(piece));
+    std::vector<Reply>& items = piece.items;
+    if (items.empty()) return Finish();
+    std::string next_field = items[items.size() - 2].text + '\0';
+    size_t bytes = 0;
+    for (size_t i = 0; i < items.size(); i += 2) {
+      bytes += items[i].text.size() + items[i + 1].text.size();
+      selector->Offer(std::move(items[i].text), std::move(items[i + 1].text));
+    }
+    if (items.size() < 2 * model::kFieldsOfPiece && bytes < model::kBytesOfPiece) return Finish();
+    ReadFrom(std::move(next_field));
+  }
+
+  void Finish() {
+    PageSelector::Page page = std::move(*selector).Finish();
+    std::vector<Reply> found;
+    for (PageSelector::Item& item : page.items) {
+      if (!model::MatchesGlob(item.name, pattern)) continue;
+      found.push_back(Reply::Bulk(std::move(item.name)));
+      found.push_back(Reply::Bulk(std::move(item.value)));
+    }
+    std::move(answer)(model::CursorReply(FieldCursorOf(page.next), std::move(found)));
+  }
+};
+
 }  // namespace
 
 OptionalReply RandomKey(Call& call) {
@@ -89,70 +136,45 @@ OptionalReply Keys(Call& call) {
 }
 
 OptionalReply Scan(Call& call) {
-  const std::optional<uint64_t> cursor = model::ParseCursor(call.argv[1]);
-  if (!cursor.has_value()) return model::CursorError();
+  Backend& backend = *call.core.backend;
+  const std::optional<ScanPosition> from = ParseScanCursor(call.argv[1], backend.shards());
+  if (!from.has_value()) return model::CursorError();
   std::optional<Reply> error;
   const model::CursorOptions options = model::ParseCursorOptions(call.argv, 2, error, true);
   if (error.has_value()) return error;
-  if (!call.core.backend->QuorumReachable()) return ClusterDownError();
-  ServerCore* core = &call.core;
+  if (!backend.QuorumReachable()) return ClusterDownError();
   const auto count = static_cast<uint32_t>(std::min<uint64_t>(options.count, kObjectsAtOnce));
-  const KeyPosition from = core->shared->scan_cursors.Lock()->Find(*cursor);
-  ReadKeys(
-      *core->backend, from, count,
-      [core, answer = call.client.Defer(), pattern = std::string(options.pattern.value_or("*")),
-       type = std::string(options.type.value_or(""))](KeyPage page) mutable {
-        if (page.error.has_value()) return std::move(answer)(*std::move(page.error));
-        std::vector<Reply> found;
-        for (KeyPage::Key& key : page.keys) {
-          if (!type.empty() && !SameWord(type, key.type)) continue;
-          if (model::MatchesGlob(key.name, pattern)) {
-            found.push_back(Reply::Bulk(std::move(key.name)));
-          }
-        }
-        const uint64_t next =
-            page.next ? core->shared->scan_cursors.Lock()->Add(*std::move(page.next)) : 0;
-        std::move(answer)(model::CursorReply(next, std::move(found)));
-      });
+  auto reply = [shards = backend.shards(), answer = call.client.Defer(),
+                pattern = std::string(options.pattern.value_or("*")),
+                type = std::string(options.type.value_or(""))](ScanPage page) mutable {
+    if (page.error.has_value()) return std::move(answer)(*std::move(page.error));
+    std::vector<Reply> found;
+    for (KeyPage::Key& key : page.keys) {
+      if (!type.empty() && !SameWord(type, key.type)) continue;
+      if (model::MatchesGlob(key.name, pattern)) {
+        found.push_back(Reply::Bulk(std::move(key.name)));
+      }
+    }
+    std::move(answer)(model::CursorReply(ScanCursorOf(page.next, shards), std::move(found)));
+  };
+  ScanKeys(backend, *from, count, std::move(reply));
   return std::nullopt;
 }
 
-// A cursor stands for the field from which to go on. The store has no numbers for fields.
 OptionalReply HashScan(Call& call) {
-  const std::optional<uint64_t> cursor = model::ParseCursor(call.argv[2]);
-  if (!cursor.has_value()) return model::CursorError();
+  const std::optional<uint64_t> from = ParseFieldCursor(call.argv[2]);
+  if (!from.has_value()) return model::CursorError();
   std::optional<Reply> error;
   const model::CursorOptions options = model::ParseCursorOptions(call.argv, 3, error);
   if (error.has_value()) return error;
-  ServerCore* core = &call.core;
-  Request request;
-  request.object = ObjectOfKey(call.argv[1]);
-  request.connection = call.client.session().id;
-  if (!core->backend->QuorumReachable(request.object)) return ClusterDownError();
-  const uint64_t count = std::min<uint64_t>(options.count, kFieldsAtOnce);
-  request.commands.push_back(model::FieldsFrom(
-      call.argv[1], core->shared->scan_cursors.Lock()->Find(*cursor).key.value_or(""), count + 1));
-  core->backend->Submit(std::move(request), [core, count, answer = call.client.Defer(),
-                                             pattern = std::string(options.pattern.value_or("*"))](
-                                                Result result) mutable {
-    if (result.outcome != Outcome::kOk) {
-      return std::move(answer)(OutcomeError(result, core->backend->QuorumReachable()));
-    }
-    Reply& told = result.replies.at(0);
-    if (told.kind == Reply::Kind::kError) return std::move(answer)(std::move(told));
-    uint64_t next = 0;
-    if (told.items.size() > 2 * count) {
-      next = core->shared->scan_cursors.Lock()->Add({0, "", std::move(told.items[2 * count].text)});
-      told.items.resize(2 * count);
-    }
-    std::vector<Reply> found;
-    for (size_t i = 0; i < told.items.size(); i += 2) {
-      if (!model::MatchesGlob(told.items[i].text, pattern)) continue;
-      found.push_back(std::move(told.items[i]));
-      found.push_back(std::move(told.items[i + 1]));
-    }
-    std::move(answer)(model::CursorReply(next, std::move(found)));
-  });
+  if (!call.core.backend->QuorumReachable(ObjectOfKey(call.argv[1]))) return ClusterDownError();
+  auto scan = std::make_shared<FieldScan>();
+  scan->backend = call.core.backend;
+  scan->key = call.argv[1];
+  scan->pattern = options.pattern.value_or("*");
+  scan->selector.emplace(PageSelector::Options{PlaceOfField, *from, options.count});
+  scan->answer = call.client.Defer();
+  scan->ReadFrom("");
   return std::nullopt;
 }
 

@@ -11,8 +11,6 @@
 namespace paxosstore::net {
 namespace {
 
-constexpr uint64_t kKeysOfObject = 1000;
-
 // The keys of one page, as its objects answer.
 struct KeyJoin {
   struct Part {
@@ -95,6 +93,12 @@ void ReadKeys(Backend& backend, const KeyPosition& from, uint32_t objects, KeyPa
   };
   if (walk != nullptr) return walk->List(backend, shard, from.object, objects, std::move(read));
   backend.ListObjects(shard, from.object, objects, std::move(read));
+}
+
+void ReadKeysOf(Backend& backend, uint32_t shard, std::vector<std::string> objects,
+                KeyPageFn done) {
+  ReadObjects(std::make_shared<KeyJoin>(KeyJoin{&backend, shard, std::move(done), {}}),
+              std::move(objects), "");
 }
 
 }  // namespace paxosstore::net

@@ -1,4 +1,4 @@
-// Walks over all keys of the cluster, page by page: for KEYS and SCAN.
+// Walks over all keys of the cluster, page by page, in the order of names: for KEYS and RANDOMKEY.
 #ifndef PAXOSSTORE_NET_SERVER_KEY_WALK_H_
 #define PAXOSSTORE_NET_SERVER_KEY_WALK_H_
 
@@ -13,6 +13,9 @@
 #include "net/server/object_walk.h"
 
 namespace paxosstore::net {
+
+// One read of an object returns at most this many keys.
+inline constexpr uint64_t kKeysOfObject = 1000;
 
 // Behind an object of a shard, or in it.
 struct KeyPosition {
@@ -38,6 +41,10 @@ using KeyPageFn = absl::AnyInvocable<void(KeyPage) &&>;
 // the call. `walk`: for one who goes on to the end; `done` has to keep it alive.
 void ReadKeys(Backend& backend, const KeyPosition& from, uint32_t objects, KeyPageFn done,
               ObjectWalk* walk = nullptr);
+
+// Reads the keys of these objects of a shard, in the given order. KeyPage::next is set only if the
+// page ends inside an object.
+void ReadKeysOf(Backend& backend, uint32_t shard, std::vector<std::string> objects, KeyPageFn done);
 
 }  // namespace paxosstore::net
 

@@ -145,12 +145,11 @@ void ShardBackend::StopWaiting(const std::string& object, uint64_t waiter, bool 
   });
 }
 
-void ShardBackend::ListObjects(uint32_t shard, std::string after, uint32_t limit,
-                               ObjectPageFn done) {
+void ShardBackend::ListObjects(uint32_t shard, ListFrom from, uint32_t limit, ObjectPageFn done) {
   const Slice& slice = slices_.at(shard);
-  slice.executor->Post([router = slice.router, home = home_, after = std::move(after), limit,
+  slice.executor->Post([router = slice.router, home = home_, from = std::move(from), limit,
                         done = std::move(done)]() mutable {
-    router->ListObjects(after, limit, [home, done = std::move(done)](ObjectPage page) mutable {
+    router->ListObjects(from, limit, [home, done = std::move(done)](ObjectPage page) mutable {
       home->Post([done = std::move(done), page = std::move(page)]() mutable {
         std::move(done)(std::move(page));
       });

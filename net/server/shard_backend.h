@@ -37,7 +37,7 @@ class ShardBackend : public Backend {
   void Snapshot(SnapshotFn done) override;
   void CountKeys(CountFn done) override;
   void Token(TokenFn done) override;
-  void ListObjects(uint32_t shard, std::string after, uint32_t limit, ObjectPageFn done) override;
+  void ListObjects(uint32_t shard, ListFrom from, uint32_t limit, ObjectPageFn done) override;
   void StopWaiting(const std::string& object, uint64_t waiter, bool with_error) override;
   uint32_t shards() const override { return static_cast<uint32_t>(slices_.size()); }
   bool QuorumReachable(std::string_view object) const override;

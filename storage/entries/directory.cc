@@ -7,9 +7,18 @@
 #include "absl/strings/string_view.h"
 #include "boost/endian/conversion.hpp"
 #include "boost/sort/pdqsort/pdqsort.hpp"
+#include "core/base/place.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore::storage {
+namespace {
+
+// Returns an element of Directory::by_place_.
+uint64_t PlaceKey(std::string_view name, uint64_t index) {
+  return uint64_t{PlaceOfObject(name)} << 32 | index;
+}
+
+}  // namespace
 
 Directory::Object::Object(std::string_view name)
     : name_(name.data()), name_size_(name.size() & 0xFFF'FFFF) {
@@ -61,7 +70,9 @@ Directory::Object& Directory::FindOrAdd(std::string_view name) {
     CHECK_LT(objects_.size(), size_t{UINT32_MAX});
     insert(Cell{wanted.hash, static_cast<uint32_t>(objects_.size())});
     added = &objects_.emplace_back(KeepName(name));
-    if (!loading_) in_order_.insert(Ordered(added));
+    if (loading_) return;
+    in_order_.insert(Ordered(added));
+    by_place_.insert(PlaceKey(name, objects_.size() - 1));
   });
   return added != nullptr ? *added : objects_[at->index];
 }
@@ -88,14 +99,19 @@ Directory::Ordered::Ordered(const Object* its_object) : object(its_object) {
 void Directory::FinishLoading(SegmentNumber oldest) {
   std::vector<Ordered> sorted;
   sorted.reserve(objects_.size());
+  std::vector<uint64_t> places;
+  places.reserve(objects_.size());
   for (Object& object : objects_) {
     const EntryId chosen = object.chosen_;
     Drop(object,
          [&](const KeptEntry& kept) { return kept.at.segment < oldest || kept.entry >= chosen; });
     sorted.emplace_back(&object);
+    places.push_back(PlaceKey(object.name(), places.size()));
   }
   boost::sort::pdqsort_branchless(sorted.begin(), sorted.end());
   for (const Ordered& object : sorted) in_order_.insert(in_order_.end(), object);
+  boost::sort::pdqsort_branchless(places.begin(), places.end());
+  for (const uint64_t place : places) by_place_.insert(by_place_.end(), place);
   loading_ = false;
 }
 
@@ -106,6 +122,11 @@ void Directory::Visit(std::string_view after, size_t limit,
   // The object without a name comes first, beyond the limit: behind it a visitor could not go on.
   if (at != in_order_.end() && at->object->name().empty()) visit(*at++->object);
   for (; at != in_order_.end() && limit > 0; ++at, --limit) visit(*at->object);
+}
+
+void Directory::VisitByPlace(uint32_t from, absl::FunctionRef<bool(const Object&)> visit) const {
+  auto at = by_place_.lower_bound(uint64_t{from} << 32);
+  while (at != by_place_.end() && visit(objects_[*at & UINT32_MAX])) ++at;
 }
 
 namespace {

@@ -1,8 +1,8 @@
 // The key directory: where the state of each object is in the log, for every object ever written.
 // It is in memory, and a start rebuilds it from the log.
 //
-// Hash tables find objects, and a tree lists them in the order of their names. An object takes
-// about 120 bytes plus its name, 64 more while an entry is pending, and 24 for each earlier entry
+// Hash tables find objects, and two trees list them by name and by place. An object takes
+// about 130 bytes plus its name, 64 more while an entry is pending, and 24 for each earlier entry
 // that is kept. Objects and names lie in large blocks and stay until the next start: a deleted key
 // keeps its version.
 #ifndef PAXOSSTORE_STORAGE_ENTRIES_DIRECTORY_H_
@@ -106,6 +106,8 @@ class Directory {
   // Up to `limit` objects after `after`, ascending. If `after` is empty: from the first one.
   void Visit(std::string_view after, size_t limit,
              absl::FunctionRef<void(const Object&)> visit) const;
+  // See StoredObjects::VisitByPlace.
+  void VisitByPlace(uint32_t from, absl::FunctionRef<bool(const Object&)> visit) const;
 
  private:
   // The blocks of std::deque hold a few objects each, so that finding a block would miss the cache.
@@ -171,6 +173,7 @@ class Directory {
   char* name_block_at_ = nullptr;
   std::array<absl::flat_hash_set<Cell, Hash, Equal>, kTables> by_name_;  // never iterated
   absl::btree_set<Ordered> in_order_;
+  absl::btree_set<uint64_t> by_place_;  // the place in the upper half, the index in the lower half
   absl::btree_set<Expiring> by_expiry_;
   absl::flat_hash_map<const Object*, KeptEntries> kept_;  // looked up, never iterated
   bool loading_ = true;

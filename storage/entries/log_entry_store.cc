@@ -483,6 +483,11 @@ void LogEntryStore::Visit(std::string_view after, size_t limit,
                     [&](const Directory::Object& object) { visit(Summarize(object)); });
 }
 
+void LogEntryStore::VisitByPlace(uint32_t from,
+                                 absl::FunctionRef<bool(const Summary&)> visit) const {
+  directory_->VisitByPlace(from, [&](const auto& object) { return visit(Summarize(object)); });
+}
+
 std::optional<EntryStore::Summary> LogEntryStore::SummaryOf(std::string_view name) const {
   const Directory::Object* object = std::as_const(*directory_).Find(name);
   return object == nullptr ? std::nullopt : std::optional(Summarize(*object));

@@ -61,6 +61,7 @@ class LogEntryStore : public EntryStore {
   void Release(std::string_view object, EntryId upto) override;
   void Visit(std::string_view after, size_t limit,
              absl::FunctionRef<void(const Summary&)> visit) const override;
+  void VisitByPlace(uint32_t from, absl::FunctionRef<bool(const Summary&)> visit) const override;
   std::optional<Summary> SummaryOf(std::string_view object) const override;
   std::string_view NameOf(uint64_t number) const override {
     return directory_->object(number).name();

@@ -30,8 +30,12 @@ These differences from Redis concern several commands:
   see the later one first. For all clients that send before they read, a node holds up to 256 MiB of commands.
 - **`WATCH`** on a collection, or on a key without a tag, takes any write to its object for a change. A string or missing
   key with a tag is compared by its value: a change that was undone is not seen.
-- **Cursors** of `SCAN` and `HSCAN` belong to the node that gave them, which remembers the last 10,000. Any other cursor
-  begins anew. `KEYS`, `SCAN`, `HSCAN`, `RANDOMKEY`, `DBSIZE` and `FLUSHALL` are not possible in `MULTI` or in a script.
+- **Cursors** of `SCAN`, `HSCAN`, `SSCAN` and `ZSCAN` are positions in the order of a hash function, below 2^53. They work
+  at every node and never expire. A scan ends, and returns each element that is there all the time exactly once. A number
+  outside the command's range of cursors gets `ERR invalid cursor`.
+- **Each call of `HSCAN` reads the whole hash**, in pieces, and `SCAN` does the same with a `{tag}` of more than 1,000 keys.
+  To limit that work, their pages grow beyond `COUNT`: from some 3,000 elements on, up to a sixteenth of them or 32 MiB.
+- `KEYS`, `SCAN`, `HSCAN`, `RANDOMKEY`, `DBSIZE` and `FLUSHALL` are not possible in `MULTI` or in a script.
 - **A blocking command** may answer `UNKNOWN` when a node fails or stalls. Then an element may be gone, as with a broken
   connection; `BLMOVE` and consumer groups keep it. After `CLIENT ONCE` it may answer nil before its time: go on with the
   next number.

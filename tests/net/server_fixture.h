@@ -80,8 +80,15 @@ class MemoryBackend : public Backend {
       std::move(done)(snapshot.live_keys);
     });
   }
-  void ListObjects(uint32_t shard, std::string after, uint32_t limit, ObjectPageFn done) override {
+  // Lists only by name, as older programs do. tests/integration/scans_test.py lists by place.
+  void ListObjects(uint32_t shard, ListFrom from, uint32_t limit, ObjectPageFn done) override {
     EXPECT_EQ(shard, 0u);
+    if (std::holds_alternative<FromPlace>(from)) {
+      return Answer([done = std::move(done)]() mutable {
+        std::move(done)(ObjectPage::Refused(kListsOnlyByName));
+      });
+    }
+    const std::string& after = std::get<std::string>(from);
     ObjectPage page;
     auto it = after.empty() ? states_.begin() : states_.upper_bound(after);
     for (; it != states_.end() && page.objects.size() < limit; ++it) {

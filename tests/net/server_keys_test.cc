@@ -1,7 +1,8 @@
 // KEYS and SCAN, with a store that has one shard.
 #include <set>
 
-#include "net/server/scan_cursors.h"
+#include "net/server/page_selector.h"
+#include "net/server/scan_cursor.h"
 #include "tests/net/server_fixture.h"
 
 namespace paxosstore::net {
@@ -118,7 +119,6 @@ TEST_F(ServerTest, ScanTellsEachKeyAndEnds) {
   EXPECT_EQ(told, all);
 }
 
-// As after a restart, or at another node: it may tell keys twice, but leaves none out.
 // One object may hold more keys than anybody wants to hear of at once.
 TEST_F(ServerTest, KeysUnderOneTagComeInPieces) {
   auto wire = Connect();
@@ -132,13 +132,14 @@ TEST_F(ServerTest, KeysUnderOneTagComeInPieces) {
   wire->got.clear();
   wire->Send("SCAN 0 COUNT 5000\r\n");
   ASSERT_TRUE(RunUntil(loop_, [&] { return wire->got.size() > 1000 * 8; }));
-  EXPECT_NE(wire->got.find("\r\n*1000\r\n"), std::string::npos) << wire->got.substr(0, 100);
+  // A thousand keys, and the few that share the place of the last one.
+  EXPECT_NEAR(std::stoi(wire->got.substr(wire->got.find("\r\n*") + 3)), 1002, 2);
 }
 
-TEST_F(ServerTest, AnUnknownCursorBeginsAnew) {
+TEST_F(ServerTest, AnInvalidCursorIsAnError) {
   auto wire = Connect();
   EXPECT_TRUE(Says(*wire, "SET k v\r\n", "+OK\r\n"));
-  EXPECT_TRUE(Says(*wire, "SCAN 12345\r\n", "*2\r\n$1\r\n0\r\n*1\r\n$1\r\nk\r\n"));
+  EXPECT_TRUE(Says(*wire, "SCAN 12345\r\n", "-ERR invalid cursor\r\n"));
   EXPECT_TRUE(Says(*wire, "SCAN x\r\n", "-ERR invalid cursor\r\n"));
   EXPECT_TRUE(Says(*wire, "SCAN 0 COUNT 0\r\n", "-ERR syntax error\r\n"));
 }
@@ -159,8 +160,11 @@ TEST_F(ServerTest, HscanTellsEachFieldOnceAndEnds) {
   std::getline(lines, cursor);
   cursor.pop_back();
   EXPECT_NE(cursor, "0");
+  const char last = std::ranges::max({"a", "b", "c"}, {}, PlaceOf)[0];
+  const std::string pair = {last, '\r', '\n', '$',
+                            '1',  '\r', '\n', static_cast<char>(last - 'a' + '1')};
   EXPECT_TRUE(
-      Says(*wire, "HSCAN h " + cursor + "\r\n", "*2\r\n$1\r\n0\r\n*2\r\n$1\r\nc\r\n$1\r\n3\r\n"));
+      Says(*wire, "HSCAN h " + cursor + "\r\n", "*2\r\n$1\r\n0\r\n*2\r\n$1\r\n" + pair + "\r\n"));
   EXPECT_TRUE(
       Says(*wire, "SET s v\r\nHSCAN s 0\r\n",
            "+OK\r\n-WRONGTYPE Operation against a key holding the wrong kind of value\r\n"));
@@ -215,14 +219,26 @@ TEST_F(ServerTest, WhoHangsUpWaitsNoMore) {
   EXPECT_TRUE(RunUntil(loop_, [&] { return backend_.stopped.size() == 1; }));
 }
 
-TEST(ScanCursors, LongNamesAreForgottenSooner) {
-  ScanCursors cursors(0);
-  const KeyPosition position{0, "k", std::string(10 << 20, 'f')};
-  const uint64_t first = cursors.Add(position);
-  uint64_t last = first;
-  for (int i = 0; i < 7; ++i) last = cursors.Add(position);
-  EXPECT_EQ(cursors.Find(first).object, "");
-  EXPECT_EQ(cursors.Find(last).object, "k");
+// Scans `names` names with selectors, and returns the number of calls.
+int CallsOfScan(PageSelector::PlaceFn place_of, int names, const std::string& value) {
+  std::set<std::string> seen;
+  int calls = 0;
+  for (std::optional<uint64_t> from = 0; from.has_value(); ++calls) {
+    PageSelector selector({place_of, *from, 10});
+    for (int i = 0; i < names; ++i) selector.Offer(std::to_string(i), value);
+    const PageSelector::Page page = std::move(selector).Finish();
+    for (const auto& item : page.items) EXPECT_TRUE(seen.insert(item.name).second);
+    from = page.next;
+  }
+  EXPECT_EQ(std::ssize(seen), names);
+  return calls;
+}
+
+TEST(PageSelector, PagesHoldWholePlacesGrowWithTheNamesAndAreLimitedInBytes) {
+  EXPECT_EQ(CallsOfScan(PlaceOfField, 500, ""), 50);
+  EXPECT_EQ(CallsOfScan([](std::string_view name) { return PlaceOf(name) % 4; }, 500, ""), 4);
+  EXPECT_EQ(CallsOfScan(PlaceOfField, 64'000, ""), 16);
+  EXPECT_EQ(CallsOfScan(PlaceOfField, 9, std::string(8 << 20, 'v')), 3);
 }
 
 }  // namespace

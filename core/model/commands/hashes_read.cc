@@ -134,12 +134,16 @@ Reply EvaluateFieldsFrom(const Command& command, Keyspace& keys) {
   const Collection hash(keys, command.args[0], KeyType::kHash);
   if (hash.wrong_type()) return WrongTypeError();
   const int64_t most = ParseInt64(command.args[2]).value_or(1);
+  // Older programs ask for fewer fields, and take a short answer for the end of the hash.
+  const size_t bytes_max = most == int64_t{kFieldsOfPiece} ? kBytesOfPiece : SIZE_MAX;
+  size_t bytes = 0;
   std::vector<Reply> items;
   hash.Scan({.from = command.args[1], .to = {}},
             [&](std::string_view field, std::string_view value) {
               items.push_back(Reply::Bulk(std::string(field)));
               items.push_back(Reply::Bulk(std::string(value)));
-              return std::ssize(items) < 2 * most;
+              bytes += field.size() + value.size();
+              return std::ssize(items) < 2 * most && bytes < bytes_max;
             });
   return Reply::Array(std::move(items));
 }
@@ -164,11 +168,11 @@ Reply EvaluateHvals(const Command& command, Keyspace& keys) {
 
 }  // namespace
 
-Command FieldsFrom(std::string key, std::string from, uint64_t most) {
+Command FieldsFrom(std::string key, std::string from) {
   static constexpr CommandSpec kSpec = {
       "(fields from one on)", 4, kRead, 1, 1, 1, CommandGroup::kHash, "0.3.0", "Tells some fields",
       EvaluateFieldsFrom};
-  return {&kSpec, {std::move(key), std::move(from), std::to_string(most)}};
+  return {&kSpec, {std::move(key), std::move(from), std::to_string(kFieldsOfPiece)}};
 }
 
 std::span<const CommandSpec> HashReads() {

@@ -71,7 +71,7 @@ Reply EvaluateSrandmember(const Command& command, Keyspace& keys) {
 
 Reply EvaluateSscan(const Command& command, Keyspace& keys) {
   const std::optional<uint64_t> cursor = ParseCursor(command.args[1]);
-  if (!cursor.has_value()) return CursorError();
+  if (!cursor.has_value() || !Scattered::IsCursor(*cursor)) return CursorError();
   const Scattered set(keys, command.args[0], KeyType::kSet);
   if (set.wrong_type()) return WrongTypeError();
   if (set.size() == 0) return CursorReply(0, {});

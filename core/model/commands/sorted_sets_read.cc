@@ -111,7 +111,7 @@ Reply EvaluateZrandmember(const Command& command, Keyspace& keys) {
 
 Reply EvaluateZscan(const Command& command, Keyspace& keys) {
   const std::optional<uint64_t> cursor = ParseCursor(command.args[1]);
-  if (!cursor.has_value()) return CursorError();
+  if (!cursor.has_value() || !Scattered::IsCursor(*cursor)) return CursorError();
   const SortedSet set(keys, command.args[0]);
   if (set.wrong_type()) return WrongTypeError();
   if (set.size() == 0) return CursorReply(0, {});

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/place.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/replica/membership/members_object.h"
@@ -17,10 +18,44 @@ constexpr size_t kLookedAtPerReply = 8192;
 // Recoveries that start together. Clients of the other replicas wait behind the questions.
 constexpr int64_t kStartedAtOnce = 16;
 
+bool IsAskedFor(const ListQuery& query, const EntryStore::Summary& s) {
+  const bool may_have_keys =
+      (s.live_keys > 0 || s.pending || s.recovering) && !IsMembersObject(s.object);
+  return !query.with_keys || may_have_keys;
+}
+
+// A reply never ends between two objects of one place, because the asker could not go on there.
+ListReply NamesHeldByPlace(const EntryStore& store, const ListQuery& query,
+                           absl::FunctionRef<bool(std::string_view object)> counts) {
+  ListReply reply;
+  reply.round = query.round;
+  reply.next_place = kObjectPlaces;
+  const size_t limit = query.limit == 0 ? kNamesPerReply : query.limit;
+  size_t looked_at = 0, bytes = 0;
+  uint32_t last_place = 0;
+  store.VisitByPlace(*query.from_place, [&](const EntryStore::Summary& s) {
+    const uint32_t place = PlaceOfObject(s.object);
+    const bool is_full =
+        reply.objects.size() >= limit || bytes >= kBytesPerReply || looked_at >= kLookedAtPerReply;
+    if (is_full && place != last_place) {
+      reply.next_place = place;
+      return false;
+    }
+    last_place = place;
+    ++looked_at;
+    if (IsAskedFor(query, s) && counts(s.object))
+      bytes += reply.objects.emplace_back(s.object).size();
+    return true;
+  });
+  reply.finished = reply.next_place == kObjectPlaces;
+  return reply;
+}
+
 }  // namespace
 
 ListReply NamesHeld(const EntryStore& store, const ListQuery& query,
                     absl::FunctionRef<bool(std::string_view object)> counts) {
+  if (query.from_place.has_value()) return NamesHeldByPlace(store, query, counts);
   ListReply reply;
   reply.round = query.round;
   reply.upto = query.after;
@@ -36,9 +71,7 @@ ListReply NamesHeld(const EntryStore& store, const ListQuery& query,
       if (is_full()) return;
       ++seen;
       reply.upto = s.object;
-      const bool may_have_keys =
-          (s.live_keys > 0 || s.pending || s.recovering) && !IsMembersObject(s.object);
-      if ((!query.with_keys || may_have_keys) && counts(s.object))
+      if (IsAskedFor(query, s) && counts(s.object))
         bytes += reply.objects.emplace_back(s.object).size();
     });
     looked_at += seen;

@@ -4,12 +4,20 @@
 #include <set>
 #include <utility>
 
+#include "core/base/place.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore {
 
 ObjectListing::~ObjectListing() {
   for (auto& [round, listing] : listings_) context_.executor->Cancel(listing.timer);
+}
+
+ListQuery ObjectListing::QueryFor(uint64_t round, const ListFrom& from, uint32_t limit) {
+  ListQuery query{round, {}, limit, /*with_keys=*/true};
+  if (const auto* after = std::get_if<std::string>(&from)) query.after = *after;
+  if (const auto* first = std::get_if<FromPlace>(&from)) query.from_place = first->place;
+  return query;
 }
 
 void ObjectListing::Next(ListQuery query, std::optional<Own> own, ObjectPageFn done) {
@@ -37,6 +45,7 @@ void ObjectListing::Ask(Listing& listing) {
 
 void ObjectListing::OnTimer(uint64_t round) {
   Listing& listing = listings_.at(round);
+  if (listing.met_older_program) return End(round, ObjectPage::Refused(kListsOnlyByName));
   if (context_.clock->Now() < listing.deadline) return Ask(listing);
   End(round, ObjectPage::Refused("no majority answered"));
 }
@@ -44,9 +53,15 @@ void ObjectListing::OnTimer(uint64_t round) {
 void ObjectListing::Receive(NodeId from, const ListReply& reply) {
   const auto found = listings_.find(reply.round);
   if (found == listings_.end()) return;
+  // The other replicas may still form a majority before the timer fires.
+  if (found->second.query.from_place.has_value() && !reply.next_place.has_value()) {
+    found->second.met_older_program = true;
+    return;
+  }
   ListReply& kept = found->second.replies[from] = reply;
   // Older programs do not tell it, and look at no more than they name.
-  if (kept.upto.empty() && !kept.objects.empty()) kept.upto = kept.objects.back();
+  if (kept.upto.empty() && !kept.objects.empty() && !kept.next_place.has_value())
+    kept.upto = kept.objects.back();
   EndIfComplete(reply.round);
 }
 
@@ -74,16 +89,22 @@ void ObjectListing::EndIfComplete(uint64_t round) {
   // Only as far as all of them have looked.
   ObjectPage page;
   page.finished = true;
+  page.next_place = kObjectPlaces;
   page.live_keys = CountKeys(listings_.at(round));
   for (const auto& [node, names] : replies) {
     if (names.finished) continue;
     page.upto = page.finished ? names.upto : std::min(page.upto, names.upto);
+    page.next_place = std::min(page.next_place, names.next_place.value_or(kObjectPlaces));
     page.finished = false;
   }
+  const auto is_on_page =
+      [&, by_place = listings_.at(round).query.from_place.has_value()](const std::string& name) {
+        return by_place ? PlaceOfObject(name) < page.next_place : name <= page.upto;
+      };
   std::set<std::string> objects;
   for (const auto& [node, names] : replies) {
     for (const std::string& name : names.objects) {
-      if (page.finished || name <= page.upto) objects.insert(name);
+      if (page.finished || is_on_page(name)) objects.insert(name);
     }
   }
   page.objects.assign(objects.begin(), objects.end());

@@ -44,6 +44,8 @@ class ObjectListing {
   ObjectListing(const ObjectListing&) = delete;
   ObjectListing& operator=(const ObjectListing&) = delete;
 
+  // Returns the query for about `limit` objects that may have keys.
+  static ListQuery QueryFor(uint64_t round, const ListFrom& from, uint32_t limit);
   // The answer to `query`, whose round is a new one. `done` runs later, never inside the call.
   void Next(ListQuery query, std::optional<Own> own, ObjectPageFn done);
   void Receive(NodeId from, const ListReply& reply);
@@ -59,6 +61,7 @@ class ObjectListing {
     std::map<NodeId, ListReply> replies;
     NodeId has_all;
     TimerId timer;
+    bool met_older_program = false;  // a replica has answered a query by place with a list by name
   };
   void Ask(Listing& listing);
   void OnTimer(uint64_t round);

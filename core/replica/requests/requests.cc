@@ -92,14 +92,14 @@ Requests::Requests(ShardCore* core, Members* members, Objects* objects, Copier* 
       reader_(core, members, objects, copier, &queue, &evaluator_, &long_reads_),
       writer_(core, members, objects, copier, &queue, &evaluator_, &reader_, &fairness) {}
 
-void Requests::ListObjects(const std::string& after, uint32_t limit, ObjectPageFn done) {
+void Requests::ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done) {
   if (!members_->generations.knows_all) {
     return core_->seam.executor->Post([done = std::move(done)]() mutable {
       std::move(done)(
           ObjectPage::Refused("this node does not know all objects yet; ask another one"));
     });
   }
-  const ListQuery query{core_->NextRound(), after, limit, /*with_keys=*/true};
+  const ListQuery query = ObjectListing::QueryFor(core_->NextRound(), from, limit);
   const NodeId self = core_->seam.self;
   listing.Next(query, {{self, ListShared(*core_->seam.store, *members_, *objects_, self, query)}},
                std::move(done));

@@ -32,7 +32,7 @@ class Requests {
   // told to wait.
   bool IsReading(NodeId from, const ForwardQuery& query);
   // As Shard::ListObjects. REQUIRES: the shard has one group.
-  void ListObjects(const std::string& after, uint32_t limit, ObjectPageFn done);
+  void ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done);
   // Does everything that the object is ready for. REQUIRES: this replica votes on it.
   void Advance(Object& object);
   // The object has a newer chosen entry.

@@ -88,11 +88,12 @@ bool Same(const VersionDigestReply& a, const VersionDigestReply& b) {
 }
 bool Same(const ListQuery& a, const ListQuery& b) {
   return a.round == b.round && a.after == b.after && a.limit == b.limit &&
-         a.with_keys == b.with_keys;
+         a.with_keys == b.with_keys && a.from_place == b.from_place;
 }
 bool Same(const ListReply& a, const ListReply& b) {
   return a.round == b.round && a.objects == b.objects && a.finished == b.finished &&
-         a.upto == b.upto && a.live_keys == b.live_keys && a.keys_by_group == b.keys_by_group;
+         a.upto == b.upto && a.live_keys == b.live_keys && a.keys_by_group == b.keys_by_group &&
+         a.next_place == b.next_place;
 }
 bool Same(const ElementsQuery& a, const ElementsQuery& b) {
   return a.object == b.object && a.round == b.round && a.chosen == b.chosen && a.since == b.since &&

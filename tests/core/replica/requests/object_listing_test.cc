@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "core/base/place.h"
 #include "core/replica/group/inventory.h"
 #include "tests/core/replica/requests/serving_replica.h"
 
@@ -15,16 +16,19 @@ using ::testing::ElementsAre;
 using ::testing::IsEmpty;
 
 struct ListingReplica : ServingReplica {
-  void Next(const std::string& after, uint32_t limit) {
+  void Next(const ListFrom& from, uint32_t limit) {
     page.reset();
-    requests.ListObjects(after, limit, [this](ObjectPage got) { page = std::move(got); });
+    requests.ListObjects(from, limit, [this](ObjectPage got) { page = std::move(got); });
     Run(Nanoseconds(1));
   }
-  void Answer(NodeId from, std::vector<std::string> names, bool finished, std::string upto) {
+  void Answer(NodeId from, std::vector<std::string> names, bool finished, std::string upto,
+              std::optional<uint32_t> next_place = {}) {
     {
       Turn turn(&core);
       requests.listing.Receive(
-          from, ListReply{core.last_round, std::move(names), finished, std::move(upto)});
+          from,
+          ListReply{
+              core.last_round, std::move(names), finished, std::move(upto), 0, {}, next_place});
     }
     Run(Nanoseconds(1));
   }
@@ -46,6 +50,36 @@ TEST(ObjectListing, NamesWhatAnyOfAMajorityHasAsFarAsAllHaveLooked) {
   replica.Answer(n2, {}, true, "");
   EXPECT_THAT(replica.page->objects, ElementsAre("e"));
   EXPECT_TRUE(replica.page->finished);
+}
+
+TEST(ObjectListing, ByPlaceEndsWhereTheFirstReplicaHasStoppedAndIgnoresOlderPrograms) {
+  std::vector<std::string> names = {"a", "b", "c", "d", "e"};
+  std::ranges::sort(names, {}, PlaceOfObject);
+  ListingReplica replica;
+  for (const size_t i : {0u, 1u, 4u}) replica.AskAndExchange("SET " + names[i] + " v");
+  replica.Next(FromPlace{PlaceOfObject(names[1])}, 10);
+  replica.Answer(n2, {}, true, "");
+  ASSERT_FALSE(replica.page.has_value()) << "an answer by name does not count";
+  replica.Answer(n3, {names[2]}, false, "", PlaceOfObject(names[3]));
+  ASSERT_TRUE(replica.page.has_value());
+  EXPECT_THAT(replica.page->objects, testing::UnorderedElementsAre(names[1], names[2]));
+  EXPECT_EQ(replica.page->next_place, PlaceOfObject(names[3]));
+  replica.Next(FromPlace(), 10);
+  replica.Answer(n2, {}, true, "");
+  replica.Run(Milliseconds(200));
+  EXPECT_EQ(replica.page.value_or(ObjectPage()).refused, kListsOnlyByName);
+}
+
+TEST(ObjectListing, APageNeverEndsBetweenTwoObjectsOfOnePlace) {
+  std::map<uint32_t, std::string> by_place;
+  std::string name = "k";
+  while (by_place.emplace(PlaceOfObject(name), name).second) name = std::to_string(by_place.size());
+  const uint32_t place = PlaceOfObject(name);
+  ListingReplica replica;
+  for (const std::string& key : {name, by_place[place]})
+    replica.AskAndExchange("SET " + key + " v");
+  const ListQuery query = ObjectListing::QueryFor(1, FromPlace{place}, 1);
+  EXPECT_EQ(NamesHeld(*replica.core.seam.store, query, Any).objects.size(), 2u);
 }
 
 TEST(ObjectListing, RepeatsItsQuestionAndIsRefusedInTheEnd) {

@@ -1,0 +1,143 @@
+#include "net/server/key_scan.h"
+
+#include <algorithm>
+#include <memory>
+#include <string>
+#include <utility>
+
+#include "core/base/object_of_key.h"
+#include "net/server/outcome.h"
+#include "net/server/page_selector.h"
+
+namespace paxosstore::net {
+namespace {
+
+// Makes a page by place from a listing of the whole shard by name.
+struct ListingByName : std::enable_shared_from_this<ListingByName> {
+  static constexpr uint32_t kNamesAtOnce = 8192;
+  static constexpr uint64_t kObjectsOfPageMax = 1024;  // the caller reads them all at once
+
+  ListingByName(Backend* its_backend, uint32_t its_shard, FromPlace from, uint32_t count,
+                ObjectPageFn then)
+      : backend(its_backend),
+        shard(its_shard),
+        selector({[](std::string_view name) -> uint64_t { return PlaceOfObject(name); }, from.place,
+                  count, kObjectsOfPageMax}),
+        done(std::move(then)) {}
+
+  void ListAfter(std::string name) {
+    backend->ListObjects(
+        shard, std::move(name), kNamesAtOnce,
+        [self = shared_from_this()](ObjectPage page) { self->Take(std::move(page)); });
+  }
+
+  void Take(ObjectPage listed) {
+    if (!listed.refused.empty()) return std::move(done)(std::move(listed));
+    for (std::string& object : listed.objects) selector.Offer(std::move(object), {});
+    if (!listed.finished) return ListAfter(std::move(listed.upto));
+    PageSelector::Page selected = std::move(selector).Finish();
+    ObjectPage page;
+    for (PageSelector::Item& item : selected.items) page.objects.push_back(std::move(item.name));
+    page.next_place = static_cast<uint32_t>(selected.next.value_or(kObjectPlaces));
+    page.finished = !selected.next.has_value();
+    std::move(done)(std::move(page));
+  }
+
+  Backend* backend;
+  uint32_t shard;
+  PageSelector selector;
+  ObjectPageFn done;
+};
+
+struct KeyScan : std::enable_shared_from_this<KeyScan> {
+  void OnListed(ObjectPage listed) {
+    if (!listed.refused.empty()) {
+      return Fail(OutcomeError({Outcome::kRefused, {}, EntryId(), listed.refused},
+                               backend->QuorumReachable()));
+    }
+    objects = std::move(listed.objects);
+    std::ranges::stable_sort(objects, {}, PlaceOfObject);
+    page.next = {from.shard, listed.next_place};
+    if (from.key_place > 0) return SelectKeysAt(from.object_place, from.key_place);
+    ReadKeysOf(*backend, from.shard, objects,
+               [self = shared_from_this()](KeyPage read) { self->OnRead(std::move(read)); });
+  }
+
+  void OnRead(KeyPage read) {
+    if (read.error.has_value()) return Fail(*std::move(read.error));
+    page.keys = std::move(read.keys);
+    if (!read.next.has_value()) return std::move(done)(std::move(page));
+    // One object has too many keys for one read. The page ends at its place.
+    const uint32_t place = PlaceOfObject(read.next->object);
+    std::erase_if(page.keys, [place](const KeyPage::Key& key) {
+      return PlaceOfObject(ObjectOfKey(key.name)) == place;
+    });
+    SelectKeysAt(place, 0);
+  }
+
+  // Adds some keys of the objects at one place to the page, and ends it there.
+  void SelectKeysAt(uint32_t object_place, uint32_t key_place) {
+    std::erase_if(objects,
+                  [=](const std::string& name) { return PlaceOfObject(name) != object_place; });
+    selector.emplace(PageSelector::Options{PlaceOfKey, key_place, kKeysOfObject});
+    page.next = {from.shard, object_place};
+    OfferNextObject();
+  }
+
+  void OfferNextObject() {
+    if (objects.empty()) return FinishSelection();
+    const KeyPosition first{from.shard, std::move(objects.back()), ""};
+    objects.pop_back();
+    OfferKeys(first);
+  }
+
+  void OfferKeys(const KeyPosition& position) {
+    ReadKeys(*backend, position, 1, [self = shared_from_this()](KeyPage read) {
+      if (read.error.has_value()) return self->Fail(*std::move(read.error));
+      for (KeyPage::Key& key : read.keys)
+        self->selector->Offer(std::move(key.name), std::move(key.type));
+      if (read.next->key.has_value()) return self->OfferKeys(*read.next);
+      self->OfferNextObject();
+    });
+  }
+
+  void FinishSelection() {
+    PageSelector::Page selected = std::move(*selector).Finish();
+    for (PageSelector::Item& item : selected.items)
+      page.keys.push_back({std::move(item.name), std::move(item.value)});
+    if (!selected.next.has_value()) ++page.next.object_place;
+    page.next.key_place = static_cast<uint32_t>(selected.next.value_or(0));
+    std::move(done)(std::move(page));
+  }
+
+  void Fail(model::Reply error) { std::move(done)({{}, {}, std::move(error)}); }
+
+  Backend* backend = nullptr;
+  ScanPosition from;
+  ScanPageFn done;
+  std::vector<std::string> objects;  // in the order of their places
+  std::optional<PageSelector> selector;
+  ScanPage page;
+};
+
+}  // namespace
+
+void ListObjectsByPlace(Backend& backend, uint32_t shard, FromPlace from, uint32_t count,
+                        ObjectPageFn done) {
+  auto listed = [&backend, shard, from, count, done = std::move(done)](ObjectPage page) mutable {
+    if (page.refused != kListsOnlyByName) return std::move(done)(std::move(page));
+    std::make_shared<ListingByName>(&backend, shard, from, count, std::move(done))->ListAfter("");
+  };
+  backend.ListObjects(shard, from, count, std::move(listed));
+}
+
+void ScanKeys(Backend& backend, ScanPosition from, uint32_t count, ScanPageFn done) {
+  const auto scan = std::make_shared<KeyScan>();
+  scan->backend = &backend;
+  scan->from = from;
+  scan->done = std::move(done);
+  ListObjectsByPlace(backend, from.shard, {from.object_place}, count,
+                     [scan](ObjectPage listed) { scan->OnListed(std::move(listed)); });
+}
+
+}  // namespace paxosstore::net

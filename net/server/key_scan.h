@@ -1,0 +1,39 @@
+// One call of SCAN: the objects and keys from a position on, in the order of their places.
+//
+// A name keeps its place, and each call moves the position forward. So a scan returns every key
+// that exists all the time, and ends, whichever nodes serve its calls and whatever is written
+// meanwhile.
+#ifndef PAXOSSTORE_NET_SERVER_KEY_SCAN_H_
+#define PAXOSSTORE_NET_SERVER_KEY_SCAN_H_
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "absl/functional/any_invocable.h"
+#include "core/model/reply.h"
+#include "net/server/backend.h"
+#include "net/server/key_walk.h"
+#include "net/server/scan_cursor.h"
+
+namespace paxosstore::net {
+
+// Lists about `count` objects of a shard from the place `from` on. Unlike Backend::ListObjects it
+// also works while replicas run an older program; then it reads all names of the shard.
+void ListObjectsByPlace(Backend& backend, uint32_t shard, FromPlace from, uint32_t count,
+                        ObjectPageFn done);
+
+struct ScanPage {
+  std::vector<KeyPage::Key> keys;
+  ScanPosition next;                  // as ScanCursorOf takes it
+  std::optional<model::Reply> error;  // if set, the other fields mean nothing
+};
+using ScanPageFn = absl::AnyInvocable<void(ScanPage) &&>;
+
+// Reads the keys of about `count` objects. An object with many keys takes several calls
+// (page_selector.h). `backend` must outlive the call.
+void ScanKeys(Backend& backend, ScanPosition from, uint32_t count, ScanPageFn done);
+
+}  // namespace paxosstore::net
+
+#endif  // PAXOSSTORE_NET_SERVER_KEY_SCAN_H_

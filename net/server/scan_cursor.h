@@ -1,0 +1,46 @@
+// The cursors of SCAN and HSCAN. A cursor holds the place (core/base/place.h) from which its scan
+// goes on, so it works at every node and never expires. It is below 2^53, because some clients keep
+// it as a double. The cursor 0 begins and ends a scan. All others have these bits:
+//
+//          bit 52   51 to 40   39 to 12                  11 to 0
+//   SCAN   1        shard      place of an object        place of a key in that object
+//   HSCAN  1        all ones   place of a field ................................
+//
+// So small numbers and the cursors of SSCAN, ZSCAN and older programs are recognised as invalid.
+#ifndef PAXOSSTORE_NET_SERVER_SCAN_CURSOR_H_
+#define PAXOSSTORE_NET_SERVER_SCAN_CURSOR_H_
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+#include "core/base/place.h"
+
+namespace paxosstore::net {
+
+inline constexpr int kKeyPlaceBits = 12;
+inline constexpr int kFieldPlaceBits = kObjectPlaceBits + kKeyPlaceBits;
+inline uint64_t PlaceOfKey(std::string_view key) { return PlaceOf(key) >> (64 - kKeyPlaceBits); }
+inline uint64_t PlaceOfField(std::string_view field) {
+  return PlaceOf(field) >> (64 - kFieldPlaceBits);
+}
+
+struct ScanPosition {
+  uint32_t shard = 0;
+  uint32_t object_place = 0;
+  // Of the objects at `object_place`, only the keys from this place on are left.
+  uint32_t key_place = 0;
+};
+
+// Both return nothing if `text` is no cursor of their command. `shards` is the number of shards.
+std::optional<ScanPosition> ParseScanCursor(std::string_view text, uint32_t shards);
+std::optional<uint64_t> ParseFieldCursor(std::string_view text);
+
+// An `object_place` of kObjectPlaces means the next shard. After the last shard the cursor is 0.
+uint64_t ScanCursorOf(ScanPosition next, uint32_t shards);
+// The cursor is 0 if there is no next place.
+uint64_t FieldCursorOf(std::optional<uint64_t> next_place);
+
+}  // namespace paxosstore::net
+
+#endif  // PAXOSSTORE_NET_SERVER_SCAN_CURSOR_H_
