@@ -1,6 +1,6 @@
 paxosstore_library(core_model PLANTED
   SOURCES command.cc command_table.cc cursor.cc datum.cc element_name.cc errors.cc glob.cc list_span.cc
-    member_range.cc number.cc object_state.cc options.cc pop_options.cc rank_index.cc rebuild.cc reply.cc
+    member_range.cc number.cc object_dump.cc object_state.cc options.cc pop_options.cc rank_index.cc rebuild.cc reply.cc
     reply_codec.cc scattered.cc score.cc seed.cc sources.cc stream_id.cc stream_lag.cc stream_options.cc
     table_codec.cc table_errors.cc table_options.cc table_schema.cc whole_state.cc commands/bitfields.cc
     commands/bits.cc commands/comparing.cc commands/counters.cc commands/dumping.cc commands/expiry.cc

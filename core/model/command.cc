@@ -10,6 +10,7 @@
 #include "core/model/errors.h"
 #include "core/model/keyspace.h"
 #include "core/model/number.h"
+#include "core/model/object_dump.h"
 #include "core/model/pop_options.h"
 #include "core/model/sources.h"
 #include "core/model/stream_options.h"
@@ -143,8 +144,9 @@ std::variant<Command, Reply> ParseCommand(std::vector<std::string> argv) {
 
 std::variant<Command, Reply> ParsePassedOn(std::vector<std::string> argv) {
   CHECK(!argv.empty());
-  for (const CommandSpec* own : {LookAt("").spec, ListKeys("", "", 0).spec, ClearObject("").spec,
-                                 FieldsFrom("", "").spec, LevelsOf({}).spec}) {
+  for (const CommandSpec* own :
+       {LookAt("").spec, ListKeys("", "", 0).spec, ClearObject("").spec, FieldsFrom("", "").spec,
+        LevelsOf({}).spec, DumpObject("", 0, 0).spec}) {
     if (argv[0] != own->name) continue;
     if (!ArityFits(*own, argv.size())) return WrongArityError(own->name);
     return Command{own, {argv.begin() + 1, argv.end()}};

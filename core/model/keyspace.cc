@@ -148,6 +148,26 @@ Keyspace::Found Keyspace::FindFrom(std::string_view from, size_t most) {
   return found;
 }
 
+void Keyspace::VisitAsStored(absl::FunctionRef<bool(Keyspace&, const std::string&)> visit) {
+  constexpr size_t kNamesAtOnce = 256;
+  const int64_t stamp_ms = std::exchange(state_.stamp_ms, kNoTime);
+  for (std::optional<std::string> from = ""; from.has_value();) {
+    std::vector<std::string> names;
+    table_.ScanFrom(*from, [&](std::string_view key, const KeyEntry&) {
+      names.emplace_back(key);
+      return names.size() < kNamesAtOnce;
+    });
+    // A Keyspace keeps each entry that it has read in memory, so each key gets a new one.
+    const bool wanted = std::ranges::all_of(names, [&](const std::string& key) {
+      Keyspace stored(state_, elements_);
+      return stored.Find(key) != nullptr && visit(stored, key);
+    });
+    from =
+        wanted && names.size() == kNamesAtOnce ? std::optional(names.back() + '\0') : std::nullopt;
+  }
+  state_.stamp_ms = stamp_ms;
+}
+
 bool Keyspace::RemoveExpired() {
   const std::vector<std::string> expired = table_.ExpiredAt(state_.stamp_ms, kExpiredAtOnce);
   size_t bytes = 0;

@@ -51,6 +51,10 @@ class Keyspace {
         rest;  // it has removed all expired keys that it may, and stopped here
   };
   Found FindFrom(std::string_view from, size_t most);
+  // Visits all keys in the order of their names until `visit` returns false, including expired keys
+  // that are not removed yet. `visit` may only read, and only through `stored`, where nothing
+  // expires.
+  void VisitAsStored(absl::FunctionRef<bool(Keyspace& stored, const std::string& key)> visit);
   // For changing in place. Null if there is no such key; otherwise records a change.
   KeyEntry* FindForChange(std::string_view key);
   // For writing: the string at `key`. If there was no string, a new one (empty, without expiry).

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string_view>
 #include <utility>
 #include <variant>
@@ -23,7 +24,17 @@ namespace {
 constexpr size_t kElementsAtOnce = 100;
 constexpr size_t kBytesAtOnce = 1 << 20;
 
-using VisitWords = absl::FunctionRef<void(const Words&)>;
+// Passes commands on until the visitor has returned false once.
+class Emit {
+ public:
+  explicit Emit(VisitWords visit) : visit_(visit) {}
+  bool operator()(const Words& words) { return wanted_ = wanted_ && visit_(words); }
+  bool wanted() const { return wanted_; }
+
+ private:
+  VisitWords visit_;
+  bool wanted_ = true;
+};
 
 void ForEachElement(Keyspace& keys, uint64_t collection, ElementOverlay::Visit visit) {
   keys.elements().Scan(
@@ -62,22 +73,23 @@ Rebuild RebuildOf(KeyType type) {
           }};
 }
 
-void VisitElements(Keyspace& keys, const std::string& key, const KeyEntry& entry,
-                   VisitWords visit) {
+void VisitElements(Keyspace& keys, const std::string& key, const KeyEntry& entry, Emit& emit) {
   const Rebuild rebuild = RebuildOf(entry.type);
   const Words start = {rebuild.command, key};
   Words words = start;
   size_t bytes = 0;
   const auto flush = [&] {
-    if (words.size() > start.size()) visit(words);
+    if (words.size() > start.size()) emit(words);
     words = start;
     bytes = 0;
   };
   ForEachElement(keys, entry.collection, [&](std::string_view name, std::string_view value) {
+    // A large element gets a command of its own: with others it could exceed the limit of a write.
+    const size_t size = name.size() + value.size();
+    if (words.size() >= rebuild.words * kElementsAtOnce || bytes + size > kBytesAtOnce) flush();
     rebuild.add(name, value, words);
-    bytes += name.size() + value.size();
-    if (words.size() >= rebuild.words * kElementsAtOnce || bytes >= kBytesAtOnce) flush();
-    return true;
+    bytes += size;
+    return emit.wanted();
   });
   flush();
 }
@@ -105,49 +117,85 @@ std::string CountText(uint64_t count) {
   return std::to_string(std::min<uint64_t>(count, INT64_MAX));
 }
 
-void VisitGroup(Stream& stream, const std::string& key, const std::string& name, VisitWords visit) {
+void RebuildGroup(Stream& stream, const std::string& key, const std::string& name, Emit& emit) {
   const StreamGroup group(stream, name);
-  visit({"XGROUP", "CREATE", key, name, ToString(group.head().last)});
+  Words create = {"XGROUP", "CREATE", key, name, ToString(group.head().last)};
+  if (const std::optional<uint64_t> read = group.head().entries_read)
+    create.insert(create.end(), {"ENTRIESREAD", CountText(*read)});
+  emit(create);
   group.ScanConsumers([&](std::string_view consumer, const Consumer&) {
-    visit({"XGROUP", "CREATECONSUMER", key, name, std::string(consumer)});
-    return true;
+    return emit({"XGROUP", "CREATECONSUMER", key, name, std::string(consumer)});
   });
   group.ScanPending({}, kStreamIdMax, [&](StreamId id, const Delivery& pending) {
-    visit({"XCLAIM", key, name, pending.consumer, "0", ToString(id), "TIME",
-           std::to_string(pending.at_ms), "RETRYCOUNT", CountText(pending.times), "FORCE",
-           "JUSTID"});
-    return true;
+    return emit({"XCLAIM", key, name, pending.consumer, "0", ToString(id), "TIME",
+                 std::to_string(pending.at_ms), "RETRYCOUNT", CountText(pending.times), "FORCE",
+                 "JUSTID"});
+  });
+  // This comes last, because XCLAIM sets the time too.
+  group.ScanConsumers([&](std::string_view consumer, const Consumer& about) {
+    return emit(
+        {"XGROUP", "SETSEEN", key, name, std::string(consumer), std::to_string(about.seen_ms)});
   });
 }
 
-void VisitStream(Keyspace& keys, const std::string& key, VisitWords visit) {
+// Returns the ids that are pending in some group although their entries were deleted or trimmed.
+std::set<StreamId> PendingWithoutEntry(Stream& stream, const std::vector<std::string>& groups) {
+  std::set<StreamId> ids;
+  for (const std::string& name : groups) {
+    StreamGroup(stream, name).ScanPending({}, kStreamIdMax, [&](StreamId id, const Delivery&) {
+      if (!stream.Get(id).has_value()) ids.insert(id);
+      return true;
+    });
+  }
+  return ids;
+}
+
+// Adds the entries of the stream, and between them an empty one for each of `placeholders`.
+void RebuildEntries(const Stream& stream, const std::string& key,
+                    const std::set<StreamId>& placeholders, Emit& emit) {
+  auto next = placeholders.begin();
+  const auto add_placeholders_upto = [&](StreamId id) {
+    for (; next != placeholders.end() && *next <= id; ++next)
+      emit({"XADD", key, ToString(*next), "", ""});
+  };
+  stream.Scan({}, kStreamIdMax, false, [&](StreamId id, Words fields) {
+    add_placeholders_upto(id);
+    fields.insert(fields.begin(), {"XADD", key, ToString(id)});
+    return emit(fields);
+  });
+  add_placeholders_upto(kStreamIdMax);
+}
+
+// Only XADD creates a stream with any last id, and XCLAIM takes only ids that have entries. So
+// placeholders stand in for missing entries until the groups are complete.
+void VisitStream(Keyspace& keys, const std::string& key, Emit& emit) {
   Stream stream(keys, key);
   const StreamHead head = stream.head();
-  // An empty stream begins with an entry too: it has to remember its last id.
-  if (head.length == 0) visit({"XADD", key, ToString(std::max(head.last, {0, 1})), "", ""});
-  stream.Scan({}, kStreamIdMax, false, [&](StreamId id, Words fields) {
-    fields.insert(fields.begin(), {"XADD", key, ToString(id)});
-    visit(fields);
-    return true;
-  });
-  if (head.length == 0) visit({"XTRIM", key, "MAXLEN", "0"});
-  if (head.last != StreamId()) {
-    visit({"XSETID", key, ToString(head.last), "ENTRIESADDED", CountText(head.added),
-           "MAXDELETEDID", ToString(std::min(head.greatest_deleted, head.last))});
-  }
   std::vector<std::string> groups;
   ScanGroups(stream, [&](std::string_view name) {
     groups.emplace_back(name);
     return true;
   });
-  for (const std::string& name : groups) VisitGroup(stream, key, name, visit);
+  std::set<StreamId> placeholders = PendingWithoutEntry(stream, groups);
+  if (head.length == 0 && placeholders.empty()) placeholders.insert({0, 1});
+  RebuildEntries(stream, key, placeholders, emit);
+  for (const std::string& name : groups) RebuildGroup(stream, key, name, emit);
+  // XTRIM is preferred, because Redis cannot reset the greatest id that XDEL has deleted.
+  const StreamId first = stream.First().value_or(kStreamIdMax);
+  for (const StreamId id : placeholders) {
+    emit(id < first ? Words{"XTRIM", key, "MINID", ToString(id.Next())}
+                    : Words{"XDEL", key, ToString(id)});
+  }
+  emit({"XSETID", key, ToString(std::max(head.last, head.greatest_deleted)), "ENTRIESADDED",
+        CountText(head.added), "MAXDELETEDID", ToString(head.greatest_deleted)});
+  if (head.last < head.greatest_deleted) emit({"XSETID", key, ToString(head.last)});
 }
 
 // False: a row is malformed.
-bool VisitTable(Keyspace& keys, const std::string& key, const KeyEntry& entry, VisitWords visit) {
+bool VisitTable(Keyspace& keys, const std::string& key, const KeyEntry& entry, Emit& emit) {
   const absl::StatusOr<TableSchema> schema = DecodeTableSchema(entry.value);
   if (!schema.ok()) return false;
-  visit(CreateTable(key, *schema));
+  emit(CreateTable(key, *schema));
   bool sound = true;
   ForEachElement(keys, entry.collection, [&](std::string_view name, std::string_view value) {
     const std::optional<std::string_view> row_key = RowKeyIn(*schema, name);
@@ -161,8 +209,7 @@ bool VisitTable(Keyspace& keys, const std::string& key, const KeyEntry& entry, V
       words.push_back(schema->columns[i].name);
       words.push_back(TextOf((*row)[i]));
     }
-    visit(words);
-    return true;
+    return emit(words);
   });
   return sound;
 }
@@ -170,27 +217,38 @@ bool VisitTable(Keyspace& keys, const std::string& key, const KeyEntry& entry, V
 }  // namespace
 
 bool IsUsedToRebuild(std::string_view command) {
-  constexpr std::string_view kUsed[] = {"set",   "hset",         "rpush",        "sadd",
-                                        "zadd",  "table.create", "table.upsert", "xadd",
-                                        "xtrim", "xsetid",       "xgroup",       "xclaim"};
+  constexpr std::string_view kUsed[] = {"set",          "hset",         "rpush", "sadd",  "zadd",
+                                        "table.create", "table.upsert", "xadd",  "xtrim", "xsetid",
+                                        "xgroup",       "xclaim",       "xdel"};
   return std::ranges::count(kUsed, command) > 0;
 }
 
 bool VisitRebuild(Keyspace& keys, const std::string& key, VisitWords visit) {
   const KeyEntry entry = *keys.Find(key);
+  Emit emit(visit);
   switch (entry.type) {
     case KeyType::kString:
-      visit({"SET", key, entry.value});
+      emit({"SET", key, entry.value});
       return true;
     case KeyType::kTable:
-      return VisitTable(keys, key, entry, visit);
+      return VisitTable(keys, key, entry, emit);
     case KeyType::kStream:
-      VisitStream(keys, key, visit);
+      VisitStream(keys, key, emit);
       return true;
     default:
-      VisitElements(keys, key, entry, visit);
+      VisitElements(keys, key, entry, emit);
       return true;
   }
+}
+
+bool VisitReplacement(Keyspace& keys, const std::string& key, VisitWords visit) {
+  const KeyEntry& entry = *keys.Find(key);
+  const int64_t expires_at_ms = entry.expires_at_ms;
+  Emit emit(visit);
+  if (entry.type != KeyType::kString) emit({"DEL", key});
+  if (!VisitRebuild(keys, key, [&](const Words& words) { return emit(words); })) return false;
+  if (expires_at_ms != 0) emit({"PEXPIREAT", key, std::to_string(expires_at_ms)});
+  return true;
 }
 
 }  // namespace paxosstore::model

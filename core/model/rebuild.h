@@ -1,4 +1,4 @@
-// The commands with which a client could make a key anew: for exports, DUMP and RESTORE.
+// The commands with which a client could make a key anew: for backups, exports, DUMP and RESTORE.
 #ifndef PAXOSSTORE_CORE_MODEL_REBUILD_H_
 #define PAXOSSTORE_CORE_MODEL_REBUILD_H_
 
@@ -11,11 +11,14 @@
 namespace paxosstore::model {
 
 using Words = std::vector<std::string>;
+// Takes a command, and returns false if it wants no more.
+using VisitWords = absl::FunctionRef<bool(const Words&)>;
 
-// In the order in which they are to be sent, to a key that does not exist yet. Without its expiry.
-// False if a row of a table is malformed. REQUIRES: there is such a key.
-bool VisitRebuild(Keyspace& keys, const std::string& key,
-                  absl::FunctionRef<void(const Words&)> visit);
+// Visits the commands that make the value of `key` where no such key exists, without its expiry.
+// Returns false if a row of a table is malformed. REQUIRES: there is such a key.
+bool VisitRebuild(Keyspace& keys, const std::string& key, VisitWords visit);
+// The same, but the commands replace whatever is at `key`, and set its expiry.
+bool VisitReplacement(Keyspace& keys, const std::string& key, VisitWords visit);
 
 // Whether VisitRebuild uses the command with this name, in lower case.
 bool IsUsedToRebuild(std::string_view command);

@@ -84,6 +84,9 @@ OptionalReply Keys(Call& call);
 OptionalReply RandomKey(Call& call);
 OptionalReply Scan(Call& call);
 OptionalReply HashScan(Call& call);
+// backup_commands.cc
+OptionalReply ClusterBackup(Call& call);
+OptionalReply ClusterDump(Call& call);
 // connection_commands.cc
 OptionalReply Ping(Call& call);
 OptionalReply Echo(Call& call);

@@ -68,11 +68,15 @@ constexpr ServerCommand kPubsubCommands[] = {
 };
 
 constexpr ServerCommand kClusterCommands[] = {
+    {"backup", 3, kAdmin, "cluster", "0.3.0",
+     "A step of `paxosctl backup`: some objects as commands, and where to go on.", ClusterBackup},
     {"change", -6, kAdmin, "cluster", "0.3.0",
      "A step of `paxosctl cluster`: a node becomes a member of a shard, or leaves it.",
      ClusterChange},
     {"deliver", 4, kQuick, "cluster", "0.3.0",
      "Publishes to the clients of this node alone: what nodes say to each other.", ClusterDeliver},
+    {"dump", 4, kAdmin, "cluster", "0.3.0",
+     "A step of `paxosctl backup`: a large object as commands.", ClusterDump},
     {"info", 2, kStale, "cluster", "3.0.0", "State of the cluster as this node sees it.",
      ClusterInfo},
     {"keyslot", 3, kStale, "cluster", "3.0.0", "Hash slot of a key.", ClusterKeySlot},

@@ -80,7 +80,7 @@ def copies_differ(nodes, paxosctl):
     """What each node holds is written out, from its folder alone."""
     time.sleep(3)  # the last entries are on their way
     nodes.stop(1, 2, 3)
-    copies = [subprocess.run([paxosctl, "export", nodes.data(i)], capture_output=True, check=True).stdout for i in (1, 2, 3)]
+    copies = [subprocess.run([paxosctl, "export", "--allow-minority", nodes.data(i)], capture_output=True, check=True).stdout for i in (1, 2, 3)]
     print(f"the nodes hold {len(copies[0])}, {len(copies[1])} and {len(copies[2])} bytes")
     return len(set(copies)) > 1
 

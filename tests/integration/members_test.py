@@ -68,7 +68,7 @@ class Members(MachinesTest):
         self.assertEqual(self.nodes.ask(4, ("DBSIZE",), ("KEYS", "*m*"), ("GET", "{members}0"), ("FLUSHALL",)), [4, [], None, "OK"])
         self.remove(2, asked=4)
         self.nodes.stop(1, 3, 4)
-        self.assertNotIn("members", self.ctl("export", self.nodes.data(4)))
+        self.assertNotIn("members", self.ctl("export", "--allow-minority", self.nodes.data(4)))
         made = self.ctl("recover", self.nodes.data(4), "--cluster", "new", "--to", self.nodes.data(9), "--yes")
         self.assertRegex(made, r"(?s)node-1.*node-3.*node-4")
 

@@ -65,8 +65,8 @@ class Moves(MachinesTest):
         self.wait_until(lambda: self.run_ctl("health", self.nodes.config(1)).returncode == 0)
         self.nodes.kill(3, 6)
         self.check_keys(4)
-        self.assertIn("other nodes hold slots", self.ctl("export", self.nodes.data(3), code=2))
-        self.assertEqual(self.ctl("export", self.nodes.data(3), self.nodes.data(6)).count("HSET"), KEYS)
+        self.assertIn("other nodes hold slots", self.ctl("export", "--allow-minority", self.nodes.data(3), code=2))
+        self.assertEqual(self.ctl("export", "--allow-minority", self.nodes.data(3), self.nodes.data(6)).count("HSET"), KEYS)
         self.nodes.start(3, 6)
         self.cluster("remove", "1,2,3")
         for node in (1, 2, 3):
@@ -198,11 +198,11 @@ class Moves(MachinesTest):
         self.nodes.start(4)
         self.wait_until(lambda: "has taken over" in self.run_ctl("cluster", "add", *map(self.nodes.address, (1, 4)), "--patience", 1).stderr)
         self.nodes.stop(4)
-        done = self.run_ctl("export", self.nodes.data(4))
+        done = self.run_ctl("export", "--allow-minority", self.nodes.data(4))
         self.assertEqual((done.returncode, "keys may be missing" in done.stderr), (1, True), done.stderr)
         identity = pathlib.Path(self.nodes.data(4), "IDENTITY")
         identity.write_text(re.sub(r"format \d+", "format 99", identity.read_text("utf-8")), "utf-8")
-        self.assertIn("format 99", self.ctl("export", self.nodes.data(4), code=2))
+        self.assertIn("format 99", self.ctl("export", "--allow-minority", self.nodes.data(4), code=2))
 
     def test_export_warns_of_an_incomplete_node_beside_a_whole_one_of_its_zone(self):
         self.begin("", "abcabc")
@@ -212,7 +212,7 @@ class Moves(MachinesTest):
         self.nodes.start(4)
         self.wait_until(lambda: "before it has heard from node 2" in self.run_ctl("health", self.nodes.config(1)).stdout)
         self.nodes.stop(1, 4)
-        done = self.run_ctl("export", self.nodes.data(1), self.nodes.data(4))
+        done = self.run_ctl("export", "--allow-minority", self.nodes.data(1), self.nodes.data(4))
         self.assertEqual((done.returncode, "keys may be missing" in done.stderr), (1, True), done.stderr)
 
     def test_a_repeated_move_gives_nothing_up_for_a_node_that_has_died(self):
@@ -266,8 +266,8 @@ class Moves(MachinesTest):
         self.nodes.start(4)
         self.cluster("move-slots", 4, 5, 6, "--slots", "0-15999")
         self.nodes.stop(1, 2, 3, 4, 5, 6)
-        self.assertIn("other nodes hold slots", self.ctl("export", old, self.nodes.data(1), code=2))
-        self.assertEqual(self.ctl("export", old, *map(self.nodes.data, (2, 5))).count("HSET"), KEYS)
+        self.assertIn("other nodes hold slots", self.ctl("export", "--allow-minority", old, self.nodes.data(1), code=2))
+        self.assertEqual(self.ctl("export", "--allow-minority", old, *map(self.nodes.data, (2, 5))).count("HSET"), KEYS)
         order = ("--cluster", "new", "--to", os.path.join(self.nodes.folder, "made"), "--yes", "--nodes", "1,2,3")
         self.assertIn("is lost for good", self.ctl("recover", old, *map(self.nodes.data, (1, 2, 5)), *order, code=1))
 

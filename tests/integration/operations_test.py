@@ -302,7 +302,7 @@ class Operations(unittest.TestCase):
         self.nodes.ask(1, *[("SET", f"key{i}", "newer") for i in range(KEYS)])
         self.nodes.kill(1, 3)
         self.damage(1)
-        said = self.ctl("export", self.nodes.data(1))
+        said = self.ctl("export", "--allow-minority", self.nodes.data(1))
         self.assertEqual(said.returncode, 1, said.stderr)
         self.assertIn("is damaged", said.stderr)
         self.assertIn("here is the whole data of 1 of them", self.recover(1, 2, damaged=True))
@@ -319,7 +319,7 @@ class Operations(unittest.TestCase):
         self.health(DOES_NOT_SERVE)  # node 3 waits for node 1, and node 2 is alone
         self.nodes.ask(3, ("PING",))
         self.nodes.stop(3)
-        said = self.ctl("export", self.nodes.data(3))
+        said = self.ctl("export", "--allow-minority", self.nodes.data(3))
         self.assertEqual(said.returncode, 1, said.stderr)
         self.assertIn("had not got everything back", said.stderr)
 
@@ -329,14 +329,14 @@ class Operations(unittest.TestCase):
         self.health(MAY_TAKE_ONE_DOWN)
         self.nodes.stop(1, 2, 3)
         with open("/dev/full", "wb") as full:
-            done = subprocess.run([self.paxosctl, "export", self.nodes.data(1)], stdout=full, stderr=subprocess.DEVNULL, check=False)
+            done = subprocess.run([self.paxosctl, "export", "--allow-minority", self.nodes.data(1)], stdout=full, stderr=subprocess.DEVNULL, check=False)
         self.assertEqual(done.returncode, 2)
         identity = pathlib.Path(self.nodes.data(2), "IDENTITY")
         identity.write_text(identity.read_text("utf-8").replace("shop", "club"), "utf-8")
-        said = self.ctl("export", self.nodes.data(1), self.nodes.data(2))
+        said = self.ctl("export", "--allow-minority", self.nodes.data(1), self.nodes.data(2))
         self.assertEqual((said.returncode, "of another cluster" in said.stderr), (2, True), said.stderr)
         identity.unlink()
-        said = self.ctl("export", self.nodes.data(2))
+        said = self.ctl("export", "--allow-minority", self.nodes.data(2))
         self.assertEqual((said.returncode, "whether all keys are here" in said.stderr), (1, True), said.stderr)
 
     def test_backups_of_different_hours_become_one_cluster(self):
@@ -360,11 +360,11 @@ class Operations(unittest.TestCase):
         self.nodes.start(1, 2, 3)
         self.write(1)
         self.assertRegex(self.nodes.ask(1, ("INFO", "keyspace"))[0], r"keys=\d+,expires=1,")
-        refused = self.ctl("export", self.nodes.data(3))
+        refused = self.ctl("export", "--allow-minority", self.nodes.data(3))
         self.assertEqual(refused.returncode, 2)
         self.assertIn("a node runs here", refused.stderr)
         self.nodes.stop(3)
-        commands = subprocess.run([self.paxosctl, "export", self.nodes.data(3)], capture_output=True, check=True)
+        commands = subprocess.run([self.paxosctl, "export", "--allow-minority", self.nodes.data(3)], capture_output=True, check=True)
         self.assertTrue(re.search(rb"\d+ objects, \d+ commands", commands.stderr), commands.stderr)
         self.nodes.end()
         for number in (1, 2, 3):

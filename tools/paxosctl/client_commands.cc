@@ -8,12 +8,14 @@ absl::Status ForEachCommand(const NewestObject& object,
   ElementOverlay elements = object.elements;
   state.stamp_ms = model::kNoTime;  // what expires is written with its time
   model::Keyspace keys(state, elements);
+  const auto visit_if_redis_knows = [&](const Words& words) {
+    if (words[0] != "XGROUP" || words[1] != "SETSEEN") visit(words);
+    return true;
+  };
   for (const auto& [key, entry] : object.state.keys) {
-    if (entry.type != model::KeyType::kString) visit({"DEL", key});
-    if (!VisitRebuild(keys, key, visit)) {
+    if (!VisitReplacement(keys, key, visit_if_redis_knows)) {
       return absl::DataLossError("table " + key + ": malformed row");
     }
-    if (entry.expires_at_ms != 0) visit({"PEXPIREAT", key, std::to_string(entry.expires_at_ms)});
   }
   return absl::OkStatus();
 }

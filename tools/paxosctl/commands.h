@@ -23,6 +23,8 @@ void AddClusterChanges(const Command& cluster);
 void AddLogDump(const Command& log);
 void AddLogVerify(const Command& log);
 void AddEngineStats(const Command& engine);
+void AddBackup(const Command& paxosctl);
+void AddRestore(const Command& paxosctl);
 void AddExport(const Command& paxosctl);
 void AddHealth(const Command& paxosctl);
 void AddRecover(const Command& paxosctl);

@@ -1,10 +1,11 @@
 // paxosctl export: everything as commands.
+#include <algorithm>
 #include <cstdio>
 #include <memory>
-#include <optional>
 #include <string>
 #include <vector>
 
+#include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
 #include "core/model/key_table.h"
 #include "tools/paxosctl/client_commands.h"
@@ -18,73 +19,125 @@ namespace paxosstore::paxosctl {
 namespace {
 
 constexpr char kExportFooter[] = R"(
-  paxosctl export /var/lib/paxosstore > keys.resp          from a stopped node, or from a copy of its folder
+  paxosctl export /mnt/node-1 /mnt/node-2 > keys.resp      from stopped nodes, or from copies of their folders
   redis-cli -p 7001 --pipe < keys.resp                     into a cluster, or into any Redis
 
-Each key is exported with a state that it had at some moment. With the data of several nodes, paxosctl takes
-the newest state. The cluster keeps serving while you stop one node for this, so this is a backup without
-downtime.
+Each key is exported with the newest state in any of the folders. With the folders of a majority of each key's
+replicas, that includes every write that was acknowledged before the first of them was stopped. For a running
+cluster, use `paxosctl backup`.
 
 Exit codes: 0 done, 1 done, but some data was unreadable or incomplete, 2 what was written, if anything, is of no use.)";
 
-absl::StatusOr<int> Export(const std::vector<std::string>& paths) {
-  ASSIGN_OR_RETURN(const std::vector<CopiesOfShard> shards, OpenCopies(paths));
+constexpr char kMinorityRisks[] =
+    "these folders are not a majority of the replicas of every key. Acknowledged writes may be "
+    "missing, deleted keys may be back, and a value may be one that was never chosen";
+constexpr uint64_t kUndecidedNamedMax = 20;
+
+struct ExportFlags {
+  std::vector<std::string> paths;
+  bool allow_minority = false;
+};
+
+// What an export has written so far.
+struct Exported {
   int code = kSound;
   uint64_t objects = 0, commands = 0;
-  std::optional<Placement> placement;
+  uint64_t undecided = 0;  // objects with a value that no folder knows to be chosen
+
+  void NoteDamage(const std::string& what) {
+    code = kDamaged;
+    std::fprintf(stderr, "paxosctl: %s\n", what.c_str());
+  }
+};
+
+// Returns the first configuration of each shard; empty ones if no folder tells its identity.
+std::vector<Configuration> FoundersOfShards(const std::vector<std::string>& paths, size_t shards,
+                                            Exported& exported) {
+  std::vector<Configuration> founders(shards);
   for (const std::string& path : paths) {
     const absl::StatusOr<DataIdentity> identity = ReadDataIdentity(path);
-    if (identity.ok()) {
-      placement = identity->MakePlacement();
+    if (!identity.ok()) {
+      exported.NoteDamage(std::string(identity.status().message()) +
+                          "; so nobody can tell whether all keys are here");
       continue;
     }
-    code = kDamaged;
-    std::fprintf(stderr, "paxosctl: %s; so nobody can tell whether all keys are here\n",
-                 std::string(identity.status().message()).c_str());
+    const Placement placement = identity->MakePlacement();
+    for (uint32_t shard = 0; shard < shards; ++shard)
+      founders[shard] = placement.FoundersOf(ShardId(shard));
   }
-  for (uint32_t shard = 0; shard < shards.size(); ++shard) {
-    const CopiesOfShard& copies = shards[shard];
-    if (!AreWhole(copies, placement ? placement->FoundersOf(ShardId(shard)) : Configuration())) {
-      code = kDamaged;
-      std::fprintf(
-          stderr,
-          "paxosctl: %s: is damaged, or the node had not got everything back yet: keys may be "
-          "missing, or old\n",
-          copies[0]->folder().c_str());
+  return founders;
+}
+
+absl::Status ExportObject(NewestObject object, Exported& exported) {
+  if (object.incomplete || object.unreadable) {
+    exported.NoteDamage(Printable(object.name) +
+                        (object.unreadable ? ": cannot be read" : ": fields or rows are missing"));
+  }
+  if (object.unreadable) return absl::OkStatus();
+  if (object.finished && ++exported.undecided <= kUndecidedNamedMax) {
+    std::fprintf(stderr, "paxosctl: %s: its last write may not have been chosen\n",
+                 Printable(object.name).c_str());
+  }
+  ++exported.objects;
+  if (object.state.stored.count > 0) MoveKeysToHead(object.state, object.elements);
+  return ForEachCommand(object, [&](const Words& words) {
+    const std::string text = InProtocol(words);
+    std::fwrite(text.data(), 1, text.size(), stdout);
+    ++exported.commands;
+  });
+}
+
+absl::StatusOr<int> Export(const ExportFlags& flags) {
+  ASSIGN_OR_RETURN(const std::vector<CopiesOfShard> shards, OpenCopies(flags.paths));
+  Exported exported;
+  const std::vector<Configuration> founders =
+      FoundersOfShards(flags.paths, shards.size(), exported);
+  if (!std::ranges::equal(shards, founders, AreMajority)) {
+    if (!flags.allow_minority) {
+      return absl::FailedPreconditionError(
+          std::string(kMinorityRisks) +
+          ". Give more folders, use `paxosctl backup`, or accept this with --allow-minority");
     }
-    RETURN_IF_ERROR(ForEachNewest(copies, [&](NewestObject object) {
-      if (object.incomplete || object.unreadable) {
-        code = kDamaged;
-        std::fprintf(stderr, "paxosctl: %s: %s\n", Printable(object.name).c_str(),
-                     object.unreadable ? "cannot be read" : "fields or rows are missing");
-      }
-      if (object.unreadable) return absl::OkStatus();
-      ++objects;
-      if (object.state.stored.count > 0) MoveKeysToHead(object.state, object.elements);
-      return ForEachCommand(object, [&](const Words& words) {
-        const std::string text = InProtocol(words);
-        std::fwrite(text.data(), 1, text.size(), stdout);
-        ++commands;
-      });
-    }));
+    std::fprintf(stderr, "paxosctl: warning: %s\n", kMinorityRisks);
+  }
+  for (size_t shard = 0; shard < shards.size(); ++shard) {
+    const CopiesOfShard& copies = shards[shard];
+    if (!AreWhole(copies, founders[shard])) {
+      exported.NoteDamage(
+          copies[0]->folder() +
+          ": is damaged, or the node had not got everything back yet: keys may be missing, or old");
+    }
+    const Configuration members = LastMembers(copies, founders[shard]);
+    const auto write = [&](NewestObject object) {
+      return ExportObject(std::move(object), exported);
+    };
+    RETURN_IF_ERROR(ForEachNewest(copies, write, &members));
   }
   // An earlier write may have failed, even if this one does not.
   if (std::fflush(stdout) != 0 || std::ferror(stdout) != 0)
     return absl::UnavailableError("cannot write to standard output");
-  std::fprintf(stderr, "%lu objects, %lu commands\n", static_cast<unsigned long>(objects),
-               static_cast<unsigned long>(commands));
-  return code;
+  if (exported.undecided > 0) {
+    absl::FPrintF(stderr,
+                  "paxosctl: %u objects have a last write that no folder knows to be chosen. It is "
+                  "exported, because it may have been acknowledged\n",
+                  exported.undecided);
+  }
+  absl::FPrintF(stderr, "%u objects, %u commands\n", exported.objects, exported.commands);
+  return exported.code;
 }
 
 }  // namespace
 
 void AddExport(const Command& paxosctl) {
-  const auto paths = std::make_shared<std::vector<std::string>>();
+  const auto flags = std::make_shared<ExportFlags>();
   const Command command =
-      paxosctl.Add("export", "Writes all keys as commands that any Redis client can send");
-  command.Texts("DATA_DIR", paths.get(), "The data_dir of one or more nodes").Required();
+      paxosctl.Add("export", "Writes the keys of stopped nodes as commands for any Redis client");
+  command.Texts("DATA_DIR", &flags->paths, "The data_dir of one or more nodes").Required();
+  command.Flag(
+      "--allow-minority", &flags->allow_minority,
+      "Export from fewer than a majority of the replicas, although the result may be wrong");
   command.Footer(kExportFooter);
-  command.Runs([paths] { return ExitCode(Export(*paths)); });
+  command.Runs([flags] { return ExitCode(Export(*flags)); });
 }
 
 }  // namespace paxosstore::paxosctl

@@ -9,8 +9,7 @@ namespace {
 
 constexpr char kAbout[] =
     "paxosctl is the tool for operators of a cluster. It shows the health of a cluster and what a\n"
-    "node has on its disk, exports all keys as commands, and makes a new cluster from what is "
-    "left\n"
+    "node has on its disk, makes and restores backups, and makes a new cluster from what is left\n"
     "of an old one. It never changes existing files.";
 
 constexpr char kTeach[] = R"(
@@ -18,7 +17,9 @@ PATH is the data_dir of a node, the folder of one of its shards (data_dir/shard-
 
   paxosctl health node-1.textproto                         is the cluster healthy? is it safe to stop a node now?
   paxosctl cluster --help                                  add, remove or replace a node
-  paxosctl export /var/lib/paxosstore > keys.resp          all keys as commands, for redis-cli --pipe
+  paxosctl backup 10.0.0.1:7001 monday.backup              all keys of a running cluster, into a file
+  paxosctl restore 10.0.0.1:7001 monday.backup             and back
+  paxosctl export /mnt/node-1 /mnt/node-2 > keys.resp      the keys of stopped nodes, for redis-cli --pipe
   paxosctl recover --help                                  when too many disks are lost
   paxosctl recover-keys node-1.textproto                   when too many copies of some keys are lost
   paxosctl log verify /var/lib/paxosstore                  is all data on the disk readable?
@@ -62,6 +63,8 @@ int Main(int argc, char** argv) {
   AddLogVerify(log);
   AddEngineStats(engine);
   AddHealth(line);
+  AddBackup(line);
+  AddRestore(line);
   AddExport(line);
   AddRecover(line);
   AddRecoverKeys(line);

@@ -56,10 +56,28 @@ const AcceptorState& Adopted(const std::vector<Vote>& votes) {
   return highest;
 }
 
+// Returns the number of different replicas of the group that have a whole copy here.
+size_t CountWhole(const CopiesOfShard& copies, const SlotGroup& group) {
+  return static_cast<size_t>(std::ranges::count_if(group.nodes, [&](NodeId node) {
+    return std::ranges::any_of(
+        copies, [&](const auto& copy) { return copy->node() == node && copy->IsWholeFor(group); });
+  }));
+}
+
+// Whether the object has three replicas or more, and there is a whole copy of each.
+bool HaveAllReplicas(const CopiesOfShard& copies, const Configuration& members,
+                     std::string_view object) {
+  const std::vector<SlotGroup> groups = members.GroupsIn(SlotSet::All());
+  const SlotGroup* const group = FindGroup(groups, SlotOfObject(object));
+  return group != nullptr && group->nodes.size() >= 3 &&
+         CountWhole(copies, *group) == group->nodes.size();
+}
+
 class Finder {
  public:
-  Finder(const CopiesOfShard& copies, const std::string& name, bool is_lost)
-      : copies_(copies), is_lost_(is_lost) {
+  Finder(const CopiesOfShard& copies, const std::string& name, bool is_lost,
+         const Configuration* members)
+      : copies_(copies), members_(members), is_lost_(is_lost) {
     found_.name = name;
   }
 
@@ -100,7 +118,9 @@ class Finder {
     }
     // What can be read may be older than what cannot; but it is what there is.
     found_.unreadable = is_lost_ && found_.value == nullptr && votes.empty();
-    if (votes.empty()) return absl::OkStatus();
+    const bool was_not_chosen = votes.size() == 1 && !is_lost_ && members_ != nullptr &&
+                                HaveAllReplicas(copies_, *members_, found_.name);
+    if (votes.empty() || was_not_chosen) return absl::OkStatus();
     found_.entry = found_.entry.Next();
     found_.value = Adopted(votes).value;
     found_.finished = true;
@@ -168,6 +188,7 @@ class Finder {
   }
 
   const CopiesOfShard& copies_;
+  const Configuration* members_;
   bool is_lost_;  // in some copy
   NewestObject found_;
 };
@@ -261,6 +282,13 @@ bool AreWhole(const CopiesOfShard& copies, const Configuration& founders) {
   });
 }
 
+bool AreMajority(const CopiesOfShard& copies, const Configuration& founders) {
+  const std::vector<SlotGroup> groups = LastMembers(copies, founders).GroupsIn(SlotSet::All());
+  return std::ranges::all_of(groups, [&](const SlotGroup& group) {
+    return 2 * CountWhole(copies, group) > group.nodes.size();
+  });
+}
+
 absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(const std::vector<std::string>& data_dirs) {
   std::vector<CopiesOfShard> shards;
   std::optional<DataIdentity> first;
@@ -306,12 +334,13 @@ absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(const std::vector<std::str
 }
 
 absl::Status ForEachNewest(const CopiesOfShard& copies,
-                           absl::FunctionRef<absl::Status(NewestObject)> visit) {
+                           absl::FunctionRef<absl::Status(NewestObject)> visit,
+                           const Configuration* members) {
   for (auto names = NamesAfter(copies, ""); !names.empty();
        names = NamesAfter(copies, names.rbegin()->first)) {
     for (const auto& [name, is_lost] : names) {
       if (IsMembersObject(name)) continue;
-      Finder finder(copies, name, is_lost);
+      Finder finder(copies, name, is_lost, members);
       ASSIGN_OR_RETURN(const bool written, finder.Find());
       if (written) RETURN_IF_ERROR(visit(std::move(finder.found())));
     }

@@ -30,6 +30,9 @@ using CopiesOfShard = std::vector<std::unique_ptr<ReplicaCopy>>;
 // False if for some slots there are only copies that are incomplete, or older than their last move.
 bool AreWhole(const CopiesOfShard& copies, const Configuration& founders);
 
+// False if for some slots the whole copies are those of fewer than a majority of their replicas.
+bool AreMajority(const CopiesOfShard& copies, const Configuration& founders);
+
 struct NewestObject {
   std::string name;
   EntryId entry;
@@ -42,9 +45,11 @@ struct NewestObject {
 };
 
 // Calls `visit` for each object that was ever written, in the order of names, until it returns an
-// error.
+// error. If `members` is given, an accepted value is left out where the copies of all its replicas
+// prove that it was not chosen.
 absl::Status ForEachNewest(const CopiesOfShard& copies,
-                           absl::FunctionRef<absl::Status(NewestObject)> visit);
+                           absl::FunctionRef<absl::Status(NewestObject)> visit,
+                           const Configuration* members = nullptr);
 
 // The newest configuration that any of them knows; `last` if none has changed.
 Configuration LastMembers(const CopiesOfShard& copies, Configuration last);

@@ -31,6 +31,7 @@ Reply EvaluateDump(const Command& command, Keyspace& keys) {
     PutVarint(bytes, words.size());
     const auto key_at = static_cast<size_t>(FindCommand(words[0])->first_key);
     for (size_t i = 0; i < words.size(); ++i) PutBytes(bytes, i == key_at ? "" : words[i]);
+    return true;
   });
   if (!sound) return Reply::Error("ERR a row of the table is malformed");
   PutFixed32(bytes, Crc32c(bytes));

@@ -62,10 +62,24 @@ Reply CreateOrSet(const std::vector<std::string>& args, Keyspace& keys, bool cre
   return Reply::Ok();
 }
 
+// SETSEEN key group consumer unix-ms. Redis has no such command; a restore needs it.
+Reply SetSeen(const std::vector<std::string>& args, Keyspace& keys) {
+  if (args.size() != 5) return WrongArityError("xgroup|setseen");
+  const std::optional<int64_t> seen_ms = ParseInt64(args[4]);
+  if (seen_ms.value_or(-1) < 0) return NotAnIntegerError();
+  Stream stream(keys, args[1]);
+  if (stream.wrong_type()) return WrongTypeError();
+  StreamGroup group(stream, args[2]);
+  if (!group.exists()) return NoSuchKeyOrGroupError(args[1], args[2]);
+  group.TouchConsumer(args[3], *seen_ms);
+  return Reply::Ok();
+}
+
 Reply EvaluateXgroup(const Command& command, Keyspace& keys) {
   const auto& args = command.args;
   const bool create = EqualsIgnoreCase(args[0], "create");
   if (create || EqualsIgnoreCase(args[0], "setid")) return CreateOrSet(args, keys, create);
+  if (EqualsIgnoreCase(args[0], "setseen")) return SetSeen(args, keys);
   const bool destroy = EqualsIgnoreCase(args[0], "destroy");
   const bool add = EqualsIgnoreCase(args[0], "createconsumer");
   if (!destroy && !add && !EqualsIgnoreCase(args[0], "delconsumer")) {
@@ -278,23 +292,15 @@ std::span<const CommandSpec> StreamGroups() {
   static constexpr CommandSpec kRows[] = {
       {"xack", -4, kWriteFast, 1, 1, 1, CommandGroup::kStream, "5.0.0",
        "Entries that a consumer group has dealt with", EvaluateXack},
-      {"xgroup",
-       -3,
-       kGrow,
-       2,
-       2,
-       1,
-       CommandGroup::kStream,
-       "5.0.0",
-       "Creates, changes and removes consumer groups and consumers",
-       EvaluateXgroup,
-       0,
-       {},
+      {"xgroup", -3, kGrow, 2, 2, 1, CommandGroup::kStream, "5.0.0",
+       "Creates, changes and removes consumer groups and consumers", EvaluateXgroup, 0,
+       "Also SETSEEN key group consumer unix-ms, which sets when a consumer was last seen",
        "CREATE <key> <group> <id|$> [MKSTREAM] [ENTRIESREAD <n>]\n    Makes a group.\n"
        "CREATECONSUMER <key> <group> <consumer>\n    Makes a consumer.\n"
        "DELCONSUMER <key> <group> <consumer>\n    Removes a consumer, and what is pending for it.\n"
        "DESTROY <key> <group>\n    Removes a group.\n"
-       "SETID <key> <group> <id|$> [ENTRIESREAD <n>]\n    Sets what was delivered last."},
+       "SETID <key> <group> <id|$> [ENTRIESREAD <n>]\n    Sets what was delivered last.\n"
+       "SETSEEN <key> <group> <consumer> <unix-ms>\n    Sets when a consumer was last seen."},
       {"xpending", -3, kRead, 1, 1, 1, CommandGroup::kStream, "5.0.0",
        "Tells what was delivered to a consumer group and not acknowledged", EvaluateXpending},
       {"xreadgroup", -7, kGrow | kFlagWaits, 0, 0, 0, CommandGroup::kStream, "5.0.0",

@@ -4,6 +4,7 @@
 
 #include "core/base/codec.h"
 #include "core/base/crc32c.h"
+#include "core/model/object_dump.h"
 #include "tests/core/model/run_command.h"
 
 namespace paxosstore::model {
@@ -59,6 +60,55 @@ TEST(DumpingTest, OddTablesAndStreamsCanBeRestored) {
     const std::string bytes = RunCommand({"DUMP", key}, state).reply.text;
     EXPECT_EQ(Text({"RESTORE", key, "0", bytes, "REPLACE"}, state), "OK") << key;
   }
+}
+
+TEST(DumpingTest, AStreamKeepsItsCountersAndThePendingIdsOfDeletedEntries) {
+  WholeState state = With({{"XADD", "gaps", "1", "f", "v"},
+                           {"XADD", "gaps", "2", "f", "v"},
+                           {"XADD", "gaps", "3", "f", "v"},
+                           {"XADD", "gaps", "4", "f", "v"},
+                           {"XGROUP", "CREATE", "gaps", "g", "0"},
+                           {"XREADGROUP", "GROUP", "g", "c", "STREAMS", "gaps", ">"},
+                           {"XTRIM", "gaps", "MAXLEN", "3"},
+                           {"XDEL", "gaps", "3"},
+                           {"XGROUP", "CREATE", "empty", "g", "$", "MKSTREAM"},
+                           {"XADD", "back", "5", "f", "v"},
+                           {"XDEL", "back", "5"},
+                           {"XSETID", "back", "1"}});
+  state.head.stamp_ms += 5000;
+  for (const std::string key : {"gaps", "empty", "back"}) {
+    const std::string before = Text({"XINFO", "STREAM", key, "FULL"}, state);
+    const std::string bytes = RunCommand({"DUMP", key}, state).reply.text;
+    EXPECT_EQ(Text({"RESTORE", key, "0", bytes, "REPLACE"}, state), "OK") << key;
+    EXPECT_EQ(Text({"XINFO", "STREAM", key, "FULL"}, state), before) << key;
+  }
+}
+
+TEST(DumpingTest, AnObjectIsDumpedInPiecesWhoseChecksumShowsAChange) {
+  WholeState state = With({{"SET", "{t}a", "v", "PX", "1"}});
+  for (int i = 0; i < 600; ++i)
+    RunCommand({"SET", "{t}" + std::to_string(i), std::string(5000, 'v')}, state);
+  state.head.stamp_ms += 5000;
+  WholeState copy = With({});
+  uint64_t batches = 0, checksum = 0;
+  for (bool more = true; more;) {
+    const Evaluation piece = Evaluate(DumpObject("t", batches, 3 << 19), state);
+    EXPECT_FALSE(piece.changed) << "an expired key must not turn the read into a write";
+    ASSERT_EQ(piece.reply.items.size(), 3u);
+    more = piece.reply.items[0].integer == 1;
+    EXPECT_EQ(static_cast<uint64_t>(piece.reply.items[1].integer), checksum);
+    const std::string& batch = piece.reply.items[2].text;
+    const std::vector<std::vector<std::string>> commands = DecodeBatch(batch).value();
+    for (const auto& words : commands) RunCommand(words, copy);
+    checksum = ExtendChecksum(checksum, batch);
+    ++batches;
+  }
+  EXPECT_EQ(batches, 3u);
+  EXPECT_TRUE(copy.head.keys == state.head.keys);
+  RunCommand({"DEL", "{t}0"}, state);
+  EXPECT_NE(
+      static_cast<uint64_t>(Evaluate(DumpObject("t", batches, 1), state).reply.items[1].integer),
+      checksum);
 }
 
 TEST(DumpingTest, WhatIsNotThereIsNull) {

@@ -89,7 +89,8 @@ TEST_F(PaxosctlTest, ExportNamesAKeyOfWhichOnlyTheNameIsLeft) {
   }
   const json record = Dump(" --object cart7")[1];
   FlipByte(FileOf(record), EndOf(record) - 10);
-  EXPECT_THAT(Paxosctl("export " + folder_).text, HasSubstr("cart7: cannot be read"));
+  EXPECT_THAT(Paxosctl("export --allow-minority " + folder_).text,
+              HasSubstr("cart7: cannot be read"));
 }
 
 TEST_F(PaxosctlTest, ADamagedByteIsToldWithItsPlaceAndWhoseItIs) {

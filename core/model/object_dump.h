@@ -1,0 +1,38 @@
+// The dump of an object: the commands that replace all its keys (rebuild.h), for backups.
+//
+// The commands are cut into batches that each fit one transaction. A batch has, for each command,
+// the number of its words as a varint, and then each word as a varint length and its bytes.
+// Equal states give equal batches.
+#ifndef PAXOSSTORE_CORE_MODEL_OBJECT_DUMP_H_
+#define PAXOSSTORE_CORE_MODEL_OBJECT_DUMP_H_
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/model/command.h"
+
+namespace paxosstore::model {
+
+// An older program ends the connection over which a DumpObject is passed on to it.
+inline constexpr uint32_t kDataFormatOfObjectDumps = 13;
+
+// Returns a read of the batches from number `first` on, as many as fit in `bytes_max` (possibly
+// none). Clients have no such command. The reply is an error if a table is malformed, or an array:
+//   an integer: 1 if more batches follow, else 0
+//   an integer: the checksum of the batches before `first`, as ExtendChecksum computes it from 0
+//   the batches
+// The checksum tells a reader whether the batches that it already has belong to the same state.
+Command DumpObject(std::string object, uint64_t first, uint64_t bytes_max);
+
+// Returns the checksum of a sequence of strings, given the one of all but its last string.
+uint64_t ExtendChecksum(uint64_t checksum, std::string_view bytes);
+
+// Returns nothing if `batch` is malformed, or has a command that no dump contains.
+std::optional<std::vector<std::vector<std::string>>> DecodeBatch(std::string_view batch);
+
+}  // namespace paxosstore::model
+
+#endif  // PAXOSSTORE_CORE_MODEL_OBJECT_DUMP_H_

@@ -1,0 +1,108 @@
+// CLUSTER BACKUP, CLUSTER DUMP: what `paxosctl backup` asks of a node. Each object is one
+// linearizable read (core/model/object_dump.h).
+#include <memory>
+#include <utility>
+
+#include "core/model/cursor.h"
+#include "core/model/errors.h"
+#include "core/model/limits.h"
+#include "core/model/object_dump.h"
+#include "net/server/key_scan.h"
+#include "net/server/outcome.h"
+#include "net/server/server_command.h"
+
+namespace paxosstore::net {
+namespace {
+
+using model::Reply;
+
+constexpr uint32_t kObjectsOfBackupPage = 256;
+// A larger object is left to CLUSTER DUMP, so that a page stays small.
+constexpr uint64_t kBytesOfObjectOnPage = 128 << 10;
+
+OptionalReply WhyNoBackup(const ServerCore& core) {
+  if (!core.backend->QuorumReachable()) return ClusterDownError();
+  if (core.node.data_formats.now >= model::kDataFormatOfObjectDumps) return std::nullopt;
+  return OutcomeError(
+      {Outcome::kRefused,
+       {},
+       EntryId(),
+       "a backup can be made once all nodes have a program that reads data format " +
+           std::to_string(model::kDataFormatOfObjectDumps)},
+      true);
+}
+
+void ReadDump(Backend& backend, const std::string& object, uint64_t first, uint64_t bytes_max,
+              Answer answer) {
+  Request request;
+  request.object = object;
+  request.commands.push_back(model::DumpObject(object, first, bytes_max));
+  backend.Submit(std::move(request),
+                 [&backend, object, answer = std::move(answer)](Result result) mutable {
+                   if (result.outcome == Outcome::kOk)
+                     return std::move(answer)(std::move(result.replies.at(0)));
+                   result.reason += " (object '" + model::Quotable(object) + "')";
+                   std::move(answer)(OutcomeError(result, backend.QuorumReachable()));
+                 });
+}
+
+// Collects the dumps of the objects of one page.
+struct BackupPage {
+  void Add(std::string object, Reply dump) {
+    if (dump.kind == Reply::Kind::kError) error = dump;
+    items.push_back(Reply::Bulk(std::move(object)));
+    items.push_back(std::move(dump));
+    AnswerIfComplete();
+  }
+  void AnswerIfComplete() {
+    if (items.size() < 2 * objects) return;
+    std::move(answer)(error.has_value() ? *error : model::CursorReply(cursor, std::move(items)));
+  }
+
+  Answer answer;
+  uint64_t cursor;
+  size_t objects;
+  std::vector<Reply> items = {};
+  OptionalReply error = {};
+};
+
+}  // namespace
+
+// CLUSTER BACKUP cursor. The reply has the next cursor, as that of SCAN does, and an array: the
+// name of an object, its dump, the next name, and so on.
+OptionalReply ClusterBackup(Call& call) {
+  Backend& backend = *call.core.backend;
+  const std::optional<ScanPosition> from = ParseScanCursor(call.argv[2], backend.shards());
+  if (!from.has_value()) return model::CursorError();
+  if (OptionalReply refusal = WhyNoBackup(call.core)) return refusal;
+  auto dump_all = [&backend, shard = from->shard,
+                   answer = call.client.Defer()](ObjectPage listed) mutable {
+    if (!listed.refused.empty()) {
+      return std::move(answer)(OutcomeError({Outcome::kRefused, {}, EntryId(), listed.refused},
+                                            backend.QuorumReachable()));
+    }
+    const uint64_t cursor = ScanCursorOf({shard, listed.next_place}, backend.shards());
+    const auto page =
+        std::make_shared<BackupPage>(BackupPage{std::move(answer), cursor, listed.objects.size()});
+    page->AnswerIfComplete();
+    for (const std::string& object : listed.objects) {
+      ReadDump(backend, object, 0, kBytesOfObjectOnPage,
+               [page, object](Reply dump) { page->Add(object, std::move(dump)); });
+    }
+  };
+  ListObjectsByPlace(backend, from->shard, {from->object_place}, kObjectsOfBackupPage,
+                     std::move(dump_all));
+  return std::nullopt;
+}
+
+// CLUSTER DUMP object first-batch
+OptionalReply ClusterDump(Call& call) {
+  const int64_t first = ParseInteger(call.argv[3]).value_or(-1);
+  if (first < 0) return model::NotAnIntegerError();
+  if (OptionalReply refusal = WhyNoBackup(call.core)) return refusal;
+  ReadDump(*call.core.backend, call.argv[2], static_cast<uint64_t>(first), model::kMadeBytesMax,
+           call.client.Defer());
+  return std::nullopt;
+}
+
+}  // namespace paxosstore::net

@@ -1,0 +1,109 @@
+// paxosctl backup: reads all objects of a running cluster through quorums, and writes them to a
+// file.
+#include <cstdio>
+#include <memory>
+#include <string>
+#include <utility>
+
+#include "absl/strings/str_format.h"
+#include "core/base/status_macros.h"
+#include "core/model/object_dump.h"
+#include "tools/paxosctl/backup_file.h"
+#include "tools/paxosctl/backup_flags.h"
+#include "tools/paxosctl/commands.h"
+#include "tools/paxosctl/output.h"
+
+namespace paxosstore::paxosctl {
+namespace {
+
+using model::Reply;
+
+constexpr char kBackupFooter[] = R"(
+  paxosctl backup 10.0.0.1:7001 monday.backup
+  paxosctl restore 10.0.0.9:7001 monday.backup
+
+The backup holds every write that was acknowledged before it began. All keys of one {tag} are of one moment;
+different objects are of different moments. If a node fails, another one is asked. A password is taken from
+REDISCLI_AUTH.
+
+Exit codes: 0 done, 1 done, but the objects that are named are missing, 2 failed, and no file was made.)";
+
+// How often an object that takes several reads is begun anew because it has changed between them.
+constexpr int kDumpTriesMax = 5;
+
+// Returns the reply, which is an array with two items at least.
+absl::StatusOr<Reply> AskForArray(StoreClient& store, const StoreClient::Words& command) {
+  ASSIGN_OR_RETURN(Reply reply, store.Do(command));
+  if (reply.items.size() < 2)
+    return absl::FailedPreconditionError("the node answers " + ToString(reply));
+  return reply;
+}
+
+// Moves the batches from a reply of model::DumpObject to `object`. Returns whether more follow.
+bool TakeBatches(Reply& dump, BackupObject& object) {
+  for (size_t i = 2; i < dump.items.size(); ++i)
+    object.batches.push_back(std::move(dump.items[i].text));
+  return dump.items.at(0).integer != 0;
+}
+
+absl::StatusOr<BackupObject> ReadLargeObject(StoreClient& store, const std::string& name) {
+  BackupObject object{name, {}};
+  for (int tries = 0; tries < kDumpTriesMax;) {
+    uint64_t checksum = 0;
+    for (const std::string& batch : object.batches)
+      checksum = model::ExtendChecksum(checksum, batch);
+    ASSIGN_OR_RETURN(Reply dump, AskForArray(store, {"CLUSTER", "DUMP", name,
+                                                     std::to_string(object.batches.size())}));
+    if (static_cast<uint64_t>(dump.items[1].integer) != checksum) {
+      object.batches.clear();
+      ++tries;
+    } else if (!TakeBatches(dump, object)) {
+      return object;
+    }
+  }
+  object.missing = true;
+  return object;
+}
+
+absl::StatusOr<int> Backup(const BackupFlags& flags) {
+  ASSIGN_OR_RETURN(const StoreClientOptions options, ClientOptionsFor(flags));
+  ASSIGN_OR_RETURN(const std::unique_ptr<BackupWriter> file, BackupWriter::Create(flags.file));
+  StoreClient store(options);
+  int code = kSound;
+  uint64_t objects = 0;
+  std::string cursor = "0";
+  do {
+    ASSIGN_OR_RETURN(Reply page, AskForArray(store, {"CLUSTER", "BACKUP", cursor}));
+    cursor = page.items[0].text;
+    std::vector<Reply>& found = page.items[1].items;
+    for (size_t i = 0; i + 1 < found.size(); i += 2) {
+      BackupObject object{found[i].text, {}};
+      if (TakeBatches(found[i + 1], object)) {
+        ASSIGN_OR_RETURN(object, ReadLargeObject(store, found[i].text));
+      }
+      if (object.missing) {
+        code = kDamaged;
+        absl::FPrintF(stderr,
+                      "paxosctl: %s: is missing: it is too large for one read, and kept changing\n",
+                      Printable(object.name));
+      }
+      if (object.missing || !object.batches.empty()) RETURN_IF_ERROR(file->Add(object));
+      if (!object.batches.empty()) ++objects;
+    }
+  } while (cursor != "0");
+  ASSIGN_OR_RETURN(const uint64_t checksum, file->Finish());
+  absl::PrintF("%s: %u objects, checksum %016x\n", flags.file, objects, checksum);
+  return code;
+}
+
+}  // namespace
+
+void AddBackup(const Command& paxosctl) {
+  const auto flags = std::make_shared<BackupFlags>();
+  const Command command = paxosctl.Add("backup", "Writes all keys of a running cluster to a file");
+  AddBackupFlags(command, flags.get());
+  command.Footer(kBackupFooter);
+  command.Runs([flags] { return ExitCode(Backup(*flags)); });
+}
+
+}  // namespace paxosstore::paxosctl

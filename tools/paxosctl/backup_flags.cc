@@ -1,0 +1,34 @@
+#include "tools/paxosctl/backup_flags.h"
+
+#include <cstdlib>
+
+#include "core/base/status_macros.h"
+#include "tools/paxosctl/cluster_view.h"
+
+namespace paxosstore::paxosctl {
+
+void AddBackupFlags(const Command& command, BackupFlags* flags) {
+  command.Text("ADDRESS", &flags->address, "host:port, where clients reach any node").Required();
+  command.Text("FILE", &flags->file, "The backup").Required();
+  command.Number("--timeout", &flags->timeout_s,
+                 "Seconds to wait for one answer before another node is asked", 1, 86'400);
+}
+
+absl::StatusOr<StoreClientOptions> ClientOptionsFor(const BackupFlags& flags) {
+  ASSIGN_OR_RETURN(const ClusterView view, ClusterView::At(flags.address));
+  StoreClientOptions options;
+  const size_t colon = flags.address.rfind(':');  // ClusterView::At has checked the form
+  options.nodes.push_back({flags.address.substr(0, colon),
+                           static_cast<uint16_t>(std::atoi(&flags.address[colon + 1]))});
+  for (const NodeId id : view.Known()) {
+    const NodeConfig::Node node = view.Where(id);
+    if (id != view.self()) options.nodes.push_back({node.host, node.resp_port});
+  }
+  if (const char* password = std::getenv("REDISCLI_AUTH")) options.password = password;
+  options.timeout = Seconds(flags.timeout_s);
+  options.attempts_max = 100;
+  options.pause = Milliseconds(100);
+  return options;
+}
+
+}  // namespace paxosstore::paxosctl

@@ -1,0 +1,27 @@
+// The arguments that `backup` and `restore` share, and the client that they describe.
+#ifndef PAXOSSTORE_TOOLS_PAXOSCTL_BACKUP_FLAGS_H_
+#define PAXOSSTORE_TOOLS_PAXOSCTL_BACKUP_FLAGS_H_
+
+#include <cstdint>
+#include <string>
+
+#include "absl/status/statusor.h"
+#include "net/client/store_client.h"
+#include "tools/command_line/command_line.h"
+
+namespace paxosstore::paxosctl {
+
+struct BackupFlags {
+  std::string address;
+  std::string file;
+  uint32_t timeout_s = 30;
+};
+void AddBackupFlags(const Command& command, BackupFlags* flags);
+
+// Returns the options of a client that asks the node at flags.address first, and then all nodes
+// that this one knows. Errors as for ClusterView::At.
+absl::StatusOr<StoreClientOptions> ClientOptionsFor(const BackupFlags& flags);
+
+}  // namespace paxosstore::paxosctl
+
+#endif  // PAXOSSTORE_TOOLS_PAXOSCTL_BACKUP_FLAGS_H_
