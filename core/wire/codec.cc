@@ -48,6 +48,14 @@ uint32_t ReadUpto(const wire::Hello& hello) {
   return hello.reads_upto() == 0 ? kUnannouncedDataFormat : hello.reads_upto();
 }
 
+std::optional<RelayMessage> RelayMessageOf(const wire::Packet& packet) {
+  if (packet.has_relay_ack())
+    return RelayAck{packet.relay_ack().stream(), packet.relay_ack().upto()};
+  if (!packet.has_relay_segment()) return std::nullopt;
+  const wire::RelaySegment& in = packet.relay_segment();
+  return RelaySegment{in.stream(), in.offset(), in.end(), in.dropped_upto(), in.bytes()};
+}
+
 // Appends `message` as one element of Packet.messages: what protobuf would write for it.
 void AppendElement(const wire::Message& message, size_t size, std::string& out) {
   const size_t start = out.size();
@@ -175,6 +183,22 @@ void FrameWriter::AddSightings(const std::vector<Sighting>& sightings) {
   AddAlone(packet);
 }
 
+void FrameWriter::AddRelay(const RelayMessage& message) {
+  wire::Packet packet;
+  if (const auto* segment = std::get_if<RelaySegment>(&message)) {
+    wire::RelaySegment& out = *packet.mutable_relay_segment();
+    out.set_stream(segment->stream);
+    out.set_offset(segment->offset);
+    out.set_end(segment->end);
+    out.set_dropped_upto(segment->dropped_upto);
+    out.set_bytes(segment->bytes);
+  } else {
+    packet.mutable_relay_ack()->set_stream(std::get<RelayAck>(message).stream);
+    packet.mutable_relay_ack()->set_upto(std::get<RelayAck>(message).upto);
+  }
+  AddAlone(packet);
+}
+
 void FrameWriter::AddHeartbeat() { AddAlone(wire::Packet()); }
 
 void FrameWriter::AddAlone(const wire::Packet& packet) {
@@ -248,6 +272,7 @@ absl::Status PacketReader::Decode(std::string_view payload, DecodedPacket* packe
   packet->hello.reset();
   packet->sightings.clear();
   packet->messages.clear();
+  packet->relay.reset();
   if (payload.size() > kScratchKeptMax) scratch_ = std::make_unique<wire::Packet>();
   payload = TakeMessages(payload, packet);
   if (payload.empty()) return absl::OkStatus();
@@ -271,6 +296,7 @@ absl::Status PacketReader::Decode(std::string_view payload, DecodedPacket* packe
   }
   for (const wire::Sighting& in : scratch_->sightings())
     packet->sightings.push_back({NodeId(in.node()), in.host(), in.peer_port()});
+  packet->relay = RelayMessageOf(*scratch_);
   if (scratch_->has_piece()) return AddPiece(*scratch_->mutable_piece(), packet);
   for (const wire::Message& in : scratch_->messages()) {
     auto message = FromWire(in);

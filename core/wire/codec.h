@@ -19,6 +19,7 @@
 #include "core/base/ids.h"
 #include "core/replica/message.h"
 #include "core/wire/frame.h"
+#include "core/wire/relay_message.h"
 
 namespace paxosstore::wire {
 class Message;
@@ -83,6 +84,7 @@ class FrameWriter {
   [[nodiscard]] bool Add(const Message& message);
   void AddHello(const Hello& hello);
   void AddSightings(const std::vector<Sighting>& sightings);
+  void AddRelay(const RelayMessage& message);
   // Adds a frame with an empty packet.
   void AddHeartbeat();
 
@@ -126,6 +128,7 @@ struct DecodedPacket {
   std::optional<Hello> hello;
   std::vector<Sighting> sightings;
   std::vector<std::shared_ptr<const Message>> messages;
+  std::optional<RelayMessage> relay;
 };
 
 class PacketReader {

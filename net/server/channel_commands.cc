@@ -6,7 +6,9 @@
 #include "core/model/errors.h"
 #include "core/model/glob.h"
 #include "net/server/loops.h"
+#include "net/server/outcome.h"
 #include "net/server/server_command.h"
+#include "net/server/subscribers.h"
 
 namespace paxosstore::net {
 namespace {
@@ -22,6 +24,7 @@ void Confirm(Call& call, std::string_view what, Reply name) {
 }
 
 OptionalReply Add(Call& call, Kind kind, std::string_view what) {
+  if (!MayHaveSubscribers(call.core)) return ClusterDownError();
   const uint64_t client = call.client.session().id;
   // Too many confirmations close the connection.
   for (size_t i = 1; i < call.argv.size() && call.core.clients.contains(client); ++i) {
@@ -43,23 +46,6 @@ OptionalReply Remove(Call& call, Kind kind, std::string_view what) {
   return std::nullopt;
 }
 
-// To the clients of one loop. Returns how many got it.
-int64_t Deliver(ServerCore& core, const std::string& channel, const std::string& message) {
-  int64_t count = 0;
-  const auto listeners = core.subscriptions.Lock()->ListenersTo(channel);
-  for (const Subscriptions::Listener& listener : listeners) {
-    const auto client = core.clients.find(listener.client);
-    if (client == core.clients.end()) continue;  // was too slow for the message before
-    const std::vector<std::string> words =
-        listener.pattern.has_value()
-            ? std::vector<std::string>{"pmessage", *listener.pattern, channel, message}
-            : std::vector<std::string>{"message", channel, message};
-    client->second->Push(Reply::Array(model::Bulks(words)));
-    ++count;
-  }
-  return count;
-}
-
 // The other loops look for their listeners again: no message may follow an UNSUBSCRIBE.
 Reply DeliverToAll(Call& call, const std::string& channel, const std::string& message) {
   int64_t count = Deliver(call.core, channel, message);
@@ -72,6 +58,25 @@ Reply DeliverToAll(Call& call, const std::string& channel, const std::string& me
              [channel, message](ServerCore& core) { Deliver(core, channel, message); });
   }
   return Reply::Integer(count);
+}
+
+// While the relay is congested, the reply waits, and with it the client's later commands.
+void RelayToPeers(Call& call, const std::string& channel, const std::string& message) {
+  ServerCore& here = call.core;
+  ServerCore& first = here.shared->cores.front();
+  Relay& relay = *here.shared->relay;
+  if (&here == &first) {
+    relay.Send(channel, message);
+    if (relay.IsCongested()) relay.AwaitLag(Relay::kLagBytesMax, call.client.Hold());
+    return;
+  }
+  Work go_on = [&here, held = call.client.Hold()]() mutable {
+    here.executor->Post(std::move(held));
+  };
+  first.executor->Post([&relay, channel, message, go_on = std::move(go_on)]() mutable {
+    relay.Send(channel, message);
+    relay.AwaitLag(Relay::kLagBytesMax, std::move(go_on));
+  });
 }
 
 // Those to which any client of the node listens.
@@ -94,10 +99,7 @@ OptionalReply PatternUnsubscribe(Call& call) {
 }
 
 OptionalReply Publish(Call& call) {
-  TellLoop(call.core, call.client, call.core.shared->cores.front(),
-           [channel = call.argv[1], message = call.argv[2]](ServerCore& first) {
-             first.shared->relay->Send(channel, message);
-           });
+  RelayToPeers(call, call.argv[1], call.argv[2]);
   return DeliverToAll(call, call.argv[1], call.argv[2]);
 }
 

@@ -220,12 +220,12 @@ void Connection::Run(std::vector<std::string>& argv) {
     return Fill(Reserve(), OnlyForListenersError(argv[0]));
   }
   if (const ServerCommand* command = turned_away_ ? nullptr : FindServerCommand(argv[0])) {
-    if (command->barrier && replies_.size() > 0) {
+    after_barrier_ = IsBarrier(*command, argv, session_);
+    if (after_barrier_ && replies_.size() > 0) {
       barrier_ = command;
       barrier_argv_ = std::move(argv);
       return;
     }
-    after_barrier_ = command->barrier;
     return RunServer(*command, argv);
   }
   // The name is gone, whatever becomes of the command: the next one must not get its answer.

@@ -72,6 +72,9 @@ struct ServerCounters {
   uint64_t protocol_errors = 0;
   uint64_t bytes_in = 0;
   uint64_t bytes_out = 0;
+  // Losses of relayed messages that concerned subscribers here, or at a node with an older program.
+  uint64_t pubsub_gaps = 0;
+  uint64_t subscribers_disconnected = 0;  // because of a gap, or without a majority
 };
 
 // What one thread writes often is kept this far from what others use.

@@ -27,7 +27,9 @@ ServerFigures SumOfLoops(const std::vector<ServerFigures>& parts) {
                                    &C::errors,
                                    &C::protocol_errors,
                                    &C::bytes_in,
-                                   &C::bytes_out};
+                                   &C::bytes_out,
+                                   &C::pubsub_gaps,
+                                   &C::subscribers_disconnected};
   static_assert(sizeof(C) == std::size(kAll) * sizeof(uint64_t));
   ServerFigures sum;
   for (const ServerFigures& part : parts) {

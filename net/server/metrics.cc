@@ -76,6 +76,10 @@ std::string MetricsText(const ServerCore& core, const ServerFigures& figures,
   counted("errors_total", "error replies", server.errors);
   counted("client_bytes_in_total", "bytes from clients", server.bytes_in);
   counted("client_bytes_out_total", "bytes to clients", server.bytes_out);
+  counted("pubsub_gaps_total", "losses of messages between nodes that concerned subscribers",
+          server.pubsub_gaps);
+  counted("disconnected_subscribers_total", "because of a gap, or without a majority",
+          server.subscribers_disconnected);
   for (const ShardCounter& counter : kShardCounters) {
     const bool since_start = counter.group != CounterGroup::kNow;
     text.Add(std::string(counter.name) + (since_start ? "_total" : ""), since_start, counter.what,

@@ -1,144 +1,165 @@
 #include "net/server/relay.h"
 
-#include <array>
-#include <boost/asio/buffer.hpp>
-#include <boost/asio/write.hpp>
+#include <spdlog/logger.h>
+
+#include <algorithm>
+#include <string>
 #include <utility>
 
-#include "core/model/reply.h"
-#include "net/resp/reply_writer.h"
-#include "net/transport/name_lookup.h"
-#include "net/transport/socket.h"
+#include "net/server/legacy_relay.h"
+#include "net/server/loops.h"
+#include "net/server/subscribers.h"
+#include "net/transport/tcp_network.h"
 
 namespace paxosstore::net {
-
-using boost::system::error_code;
-
-// The connection to one node. It is made when there is something to say.
-class Relay::Wire : public std::enable_shared_from_this<Wire> {
- public:
-  Wire(AsioExecutor* loop, NodeFacts::Peer peer, std::string greeting)
-      : loop_(loop),
-        peer_(std::move(peer)),
-        greeting_(std::move(greeting)),
-        lookup_(loop, SystemLookUp),
-        socket_(loop->context()) {}
-
-  void Send(const std::string& command) {
-    // More than this waits only for a node that has gone.
-    constexpr size_t kWaitingMax = 16 << 20;
-    if (state_ == State::kResting || waiting_.size() > kWaitingMax) return;
-    waiting_ += command;
-    if (state_ == State::kIdle) return Dial();
-    if (state_ == State::kUp) Write();
-  }
-
-  void Stop() {
-    state_ = State::kResting;
-    error_code ignored;
-    socket_.close(ignored);
-  }
-
- private:
-  enum class State : uint8_t { kIdle, kDialling, kUp, kResting };
-
-  void Dial() {
-    state_ = State::kDialling;
-    lookup_.Start(peer_.host, peer_.port,
-                  [weak = weak_from_this()](const Endpoints& found, const std::string&) {
-                    if (const auto self = weak.lock()) self->Connect(found);
-                  });
-  }
-
-  void Connect(const Endpoints& found) {
-    if (state_ != State::kDialling) return;
-    if (found.empty()) return Rest();
-    socket_.async_connect(found.front(), [self = shared_from_this()](error_code error) {
-      if (self->state_ != State::kDialling) return;
-      if (error) return self->Rest();
-      self->state_ = State::kUp;
-      self->waiting_.insert(0, self->greeting_);
-      self->Read();
-      self->Write();
-    });
-  }
-
-  // What was to be sent is dropped: it was for this moment.
-  void Rest() {
-    if (state_ == State::kResting) return;
-    Stop();
-    waiting_.clear();
-    loop_->After(Seconds(1), [weak = weak_from_this()] {
-      if (const auto self = weak.lock()) self->state_ = State::kIdle;
-    });
-  }
-
-  void Write() {
-    if (!writing_.empty() || waiting_.empty()) return;
-    writing_.swap(waiting_);
-    boost::asio::async_write(socket_, boost::asio::buffer(writing_),
-                             [self = shared_from_this()](error_code error, size_t) {
-                               self->writing_.clear();
-                               if (self->state_ != State::kUp) return;
-                               if (error) return self->Rest();
-                               self->Write();
-                             });
-  }
-
-  // The answers mean nothing, but their end does.
-  void Read() {
-    socket_.async_read_some(boost::asio::buffer(answers_),
-                            [self = shared_from_this()](error_code error, size_t) {
-                              if (self->state_ != State::kUp) return;
-                              if (error) return self->Rest();
-                              self->Read();
-                            });
-  }
-
-  AsioExecutor* loop_;
-  const NodeFacts::Peer peer_;
-  const std::string greeting_;  // the first command
-  NameLookup lookup_;
-  Socket socket_;
-  State state_ = State::kIdle;
-  std::string waiting_;
-  std::string writing_;
-  std::array<char, 4096> answers_;
-};
-
 namespace {
 
-std::string InProtocol(std::vector<std::string> words) {
-  std::string command;
-  AppendReply(model::Reply::Array(model::Bulks(std::move(words))), RespVersion::kResp2, command);
-  return command;
-}
+// While the outbox holds records, it is checked this often for peers that have stalled or gone.
+constexpr Duration kCheckOutboxEvery = Milliseconds(50);
 
 }  // namespace
 
-Relay::Relay(AsioExecutor* loop, const NodeFacts& node, const Users& users) : loop_(loop) {
-  if (users.needed()) {
-    greeting_ = InProtocol({"AUTH", std::string(Users::kNode), users.node_password()});
-  }
-  Follow(node);
-}
+Relay::Relay(ServerCore* first) : core_(*first), outbox_(SystemRandom().Next(Draw::kKnob) | 1) {}
 
 Relay::~Relay() {
-  for (const auto& [node, wire] : wires_) wire->Stop();
-}
-
-void Relay::Follow(const NodeFacts& node) {
-  auto before = std::exchange(wires_, {});
-  for (const NodeFacts::Peer& peer : node.Everybody()) {
-    if (peer.id == node.self || wires_.insert(before.extract(peer)).inserted) continue;
-    wires_[peer] = std::make_shared<Wire>(loop_, peer, greeting_);
+  core_.executor->Cancel(timer_);
+  if (network_ != nullptr) network_->SetRelayHandlers({});
+  for (const auto& [node, peer] : peers_) {
+    if (peer.legacy != nullptr) peer.legacy->Stop();
   }
-  for (const auto& [gone, wire] : before) wire->Stop();
 }
 
-void Relay::Send(const std::string& channel, const std::string& message) {
-  const std::string command = InProtocol({"CLUSTER", "DELIVER", channel, message});
-  for (const auto& [node, wire] : wires_) wire->Send(command);
+void Relay::Attach(TcpNetwork* network) {
+  network_ = network;
+  const auto connected = [this](NodeId node, uint16_t protocol) { OnConnected(node, protocol); };
+  const auto received = [this](NodeId node, const RelayMessage& message) {
+    if (const auto* ack = std::get_if<RelayAck>(&message)) return OnAck(node, *ack);
+    OnSegment(node, std::get<RelaySegment>(message));
+  };
+  network_->SetRelayHandlers({connected, received});
+  FollowNodes();
+}
+
+void Relay::FollowNodes() {
+  if (network_ == nullptr) return;
+  for (auto& [node, peer] : peers_) peer.facts.reset();
+  for (const NodeFacts::Peer& facts : core_.node.Everybody()) {
+    if (facts.id == core_.node.self) continue;
+    peers_[facts.id].facts = facts;
+    outbox_.AddPeer(facts.id);
+  }
+  ScheduleFlush();
+}
+
+void Relay::Send(std::string_view channel, std::string_view message) {
+  if (peers_.empty()) return;
+  outbox_.Append(channel, message, core_.clock->Now());
+  ScheduleFlush();
+}
+
+bool Relay::IsCongested() const { return outbox_.Lag(core_.clock->Now()) > kLagBytesMax; }
+
+void Relay::AwaitLag(uint64_t bytes, Work go_on) {
+  if (outbox_.Lag(core_.clock->Now()) <= bytes) return std::move(go_on)();
+  waiters_.push_back({bytes, std::move(go_on)});
+}
+
+bool Relay::IsCaughtUp() const {
+  return std::ranges::all_of(peers_, [this](const auto& peer) {
+    return peer.second.inbox.caught_up() || !network_->Connected(peer.first);
+  });
+}
+
+void Relay::OnConnected(NodeId node, uint16_t protocol) {
+  Peer& peer = peers_[node];
+  if (protocol >= kProtocolOfRelay) {
+    if (peer.legacy != nullptr) std::exchange(peer.legacy, nullptr)->Stop();
+    // An acknowledgement may have been dropped while there was no connection.
+    if (peer.delivered.stream != 0) network_->SendRelay(node, peer.delivered);
+  } else if (peer.legacy == nullptr) {
+    core_.log->warn(
+        "node {} runs an older program: until it is upgraded, pub/sub messages to and from it use "
+        "the client ports, and subscribers are not disconnected when some are lost",
+        node.value());
+    peer.legacy = MakeLegacyRelay(node);
+  }
+  outbox_.OnConnected(node, core_.clock->Now());
+  ScheduleFlush();
+}
+
+std::shared_ptr<LegacyRelay> Relay::MakeLegacyRelay(NodeId node) {
+  const auto acked = [this, node](const RelayAck& ack) { OnAck(node, ack); };
+  const auto lost = [this, node](const std::string& reason) {
+    ++core_.counters.pubsub_gaps;
+    if (legacy_losses_.Count(core_.clock->Now()) == 0) return;
+    core_.log->warn("subscribers at node {}, which runs an older program, may miss messages: {}",
+                    node.value(), reason);
+  };
+  return std::make_shared<LegacyRelay>(core_.executor, *core_.shared->users,
+                                       LegacyRelay::Hooks{acked, lost});
+}
+
+// The acknowledgement waits for all loops. Otherwise a burst would pile up in their queues.
+void Relay::OnSegment(NodeId node, const RelaySegment& segment) {
+  const auto received =
+      std::make_shared<const Inbox::Received>(peers_[node].inbox.Receive(segment));
+  const auto deliver = [received](ServerCore& core) {
+    const size_t disconnected = received->gap ? DisconnectSubscribers(core) : 0;
+    for (const auto& [channel, message] : received->publications) Deliver(core, channel, message);
+    return disconnected;
+  };
+  AskAllLoops(core_, deliver, [this, node, ack = received->ack](const std::vector<size_t>& counts) {
+    size_t disconnected = 0;
+    for (const size_t count : counts) disconnected += count;
+    if (disconnected > 0) {
+      ++core_.counters.pubsub_gaps;
+      core_.log->warn("disconnected {} subscriber(s): messages from node {} were lost",
+                      disconnected, node.value());
+    }
+    peers_[node].delivered = ack;
+    network_->SendRelay(node, ack);
+  });
+}
+
+void Relay::OnAck(NodeId node, const RelayAck& ack) {
+  outbox_.OnAck(node, ack, core_.clock->Now());
+  ScheduleFlush();
+}
+
+// What is published in one turn of the loop leaves in one segment.
+void Relay::ScheduleFlush() {
+  if (std::exchange(flush_is_due_, true)) return;
+  core_.executor->Cancel(timer_);
+  timer_ = core_.executor->After(Duration(), [this] { Flush(); });
+}
+
+void Relay::Flush() {
+  flush_is_due_ = false;
+  for (auto& [node, peer] : peers_) SendSegments(node, peer);
+  std::erase_if(peers_, [this](const auto& entry) {
+    const auto& [node, peer] = entry;
+    if (peer.facts.has_value() || network_->Connected(node)) return false;
+    if (peer.legacy != nullptr) peer.legacy->Stop();
+    outbox_.RemovePeer(node);
+    return true;
+  });
+  outbox_.Trim(core_.clock->Now());
+  if (!flush_is_due_ && !outbox_.empty())
+    timer_ = core_.executor->After(kCheckOutboxEvery, [this] { Flush(); });
+  for (Waiter& waiter : std::exchange(waiters_, {}))
+    AwaitLag(waiter.lag_bytes, std::move(waiter.go_on));
+}
+
+void Relay::SendSegments(NodeId node, Peer& peer) {
+  if (!network_->Connected(node)) return outbox_.OnDisconnected(node);
+  if (peer.legacy != nullptr && !peer.facts.has_value()) return;  // its client port is unknown
+  while (std::optional<RelaySegment> segment = outbox_.Next(node)) {
+    if (peer.legacy != nullptr) {
+      peer.legacy->Send(*peer.facts, *segment);
+    } else {
+      network_->SendRelay(node, *std::move(segment));
+    }
+  }
 }
 
 }  // namespace paxosstore::net

@@ -1,36 +1,87 @@
-// Tells the other nodes what clients publish here, for the clients that listen there. It speaks to
-// their RESP ports, as a client does. Nothing is repeated: while a node cannot be reached, its
-// clients miss what is published elsewhere.
+// Relays pub/sub messages between the nodes, over the peer connections of shard 0.
+//
+// What clients publish here goes through an Outbox to every other node. What other nodes send goes
+// through an Inbox to the subscribers on all loops, and is acknowledged after that. If messages of
+// a peer are missing, all subscribers of this node are disconnected before they get a later one.
+//
+// Use it only on the first loop of the server.
 #ifndef PAXOSSTORE_NET_SERVER_RELAY_H_
 #define PAXOSSTORE_NET_SERVER_RELAY_H_
 
+#include <cstdint>
 #include <map>
 #include <memory>
-#include <string>
+#include <optional>
+#include <string_view>
+#include <vector>
 
-#include "net/asio_executor.h"
+#include "core/runtime/executor.h"
+#include "net/server/inbox.h"
+#include "net/server/log_limit.h"
 #include "net/server/node_facts.h"
-#include "net/server/users.h"
+#include "net/server/outbox.h"
 
 namespace paxosstore::net {
 
+class LegacyRelay;
+class TcpNetwork;
+struct ServerCore;
+
 class Relay {
  public:
-  // `loop` must outlive this.
-  Relay(AsioExecutor* loop, const NodeFacts& node, const Users& users);
+  // Publishers wait while a healthy peer lags by more bytes than this.
+  static constexpr uint64_t kLagBytesMax = 4 << 20;
+
+  // `first` is the core of the first loop, and must outlive the relay.
+  explicit Relay(ServerCore* first);
   ~Relay();
   Relay(const Relay&) = delete;
   Relay& operator=(const Relay&) = delete;
 
-  // Nodes have moved, or were added or removed.
-  void Follow(const NodeFacts& node);
-  void Send(const std::string& channel, const std::string& message);
+  // Without this call nothing is relayed. REQUIRES: `network` runs on the first loop, has not been
+  // started yet, and outlives the relay.
+  void Attach(TcpNetwork* network);
+  // Call this when the nodes in the core's NodeFacts have changed.
+  void FollowNodes();
+
+  // Never blocks and never refuses. The caller holds the publisher back while IsCongested.
+  void Send(std::string_view channel, std::string_view message);
+  bool IsCongested() const;
+  // Runs `go_on`, possibly inside the call, once no healthy peer lags by more than `bytes`.
+  void AwaitLag(uint64_t bytes, Work go_on);
+  // Whether the backlog of every connected peer has arrived. A node that starts waits for this, so
+  // that its first subscribers get neither old messages nor a gap that does not concern them. It is
+  // never true beside an older program, which needs up to a second to connect again.
+  bool IsCaughtUp() const;
 
  private:
-  class Wire;
-  AsioExecutor* loop_;
-  std::string greeting_;
-  std::map<NodeFacts::Peer, std::shared_ptr<Wire>> wires_;
+  struct Peer {
+    std::optional<NodeFacts::Peer> facts;  // nothing: it is forgotten when it is not connected
+    Inbox inbox;
+    RelayAck delivered;
+    std::shared_ptr<LegacyRelay> legacy;  // only while it runs an older program
+  };
+  struct Waiter {
+    uint64_t lag_bytes;
+    Work go_on;
+  };
+
+  void OnConnected(NodeId node, uint16_t protocol);
+  void OnSegment(NodeId node, const RelaySegment& segment);
+  void OnAck(NodeId node, const RelayAck& ack);
+  std::shared_ptr<LegacyRelay> MakeLegacyRelay(NodeId node);
+  void ScheduleFlush();
+  void Flush();
+  void SendSegments(NodeId node, Peer& peer);
+
+  ServerCore& core_;
+  TcpNetwork* network_ = nullptr;
+  Outbox outbox_;
+  std::map<NodeId, Peer> peers_;
+  std::vector<Waiter> waiters_;
+  TimerId timer_;
+  bool flush_is_due_ = false;  // `timer_` has no delay
+  LogLimit legacy_losses_;
 };
 
 }  // namespace paxosstore::net

@@ -10,6 +10,7 @@
 
 #include "core/base/check.h"
 #include "net/server/connection.h"
+#include "net/server/subscribers.h"
 #include "net/transport/listen.h"
 
 namespace paxosstore::net {
@@ -68,6 +69,7 @@ Server::Server(const std::vector<AsioExecutor*>& loops, Clock* clock,
     core.thread = i;
     core.executor = loops[i];
   }
+  shared_.relay = std::make_unique<Relay>(&first_);
 }
 
 Server::~Server() {
@@ -95,7 +97,6 @@ absl::Status Server::Listen(const std::string& host, uint16_t port) {
 
 void Server::Start(const std::vector<Backend*>& backends, Incarnation incarnation) {
   CHECK_EQ(backends.size(), shared_.cores.size());
-  shared_.relay = std::make_unique<Relay>(first_.executor, first_.node, *shared_.users);
   OnEachLoop([backends, incarnation](ServerCore& core) {
     core.backend = backends[core.thread];
     core.node.incarnation = incarnation;
@@ -112,11 +113,15 @@ void Server::SetNodes(std::vector<NodeFacts::Peer> all, std::vector<NodeFacts::P
     core.node.holders = holders;
     core.node.all = all;
   });
-  if (shared_.relay != nullptr) shared_.relay->Follow(first_.node);
+  shared_.relay->FollowNodes();
 }
 
 void Server::SetDown(std::set<NodeId> down) {
-  if (down != first_.node.down) OnEachLoop([down](ServerCore& core) { core.node.down = down; });
+  if (down == first_.node.down) return;
+  OnEachLoop([down](ServerCore& core) {
+    core.node.down = down;
+    CheckSubscribers(core);
+  });
 }
 
 void Server::SetDataFormats(DataFormats formats) {
@@ -181,6 +186,7 @@ void Server::ScheduleTick() {
   tick_ = first_.executor->After(kTickEvery, [this] {
     OnEachLoop([](ServerCore& core) {
       for (Connection* connection : ConnectionsOf(core)) connection->CheckIdle();
+      CheckSubscribers(core);
     });
     ScheduleTick();
   });
@@ -201,8 +207,13 @@ void Server::CheckDrained(Work drained) {
   OnEachLoop([](ServerCore& core) {
     for (Connection* connection : ConnectionsOf(core)) connection->CheckDrained();
   });
-  if (std::ranges::all_of(shared_.cores, [](const ServerCore& core) { return core.sockets == 0; }))
-    return first_.executor->Post(std::move(drained));
+  if (std::ranges::all_of(shared_.cores,
+                          [](const ServerCore& core) { return core.sockets == 0; })) {
+    // Every PUBLISH that was answered still has to reach the healthy peers.
+    return first_.executor->Post([this, drained = std::move(drained)]() mutable {
+      relay().AwaitLag(0, std::move(drained));
+    });
+  }
   tick_ = first_.executor->After(kDrainTick, [this, drained = std::move(drained)]() mutable {
     CheckDrained(std::move(drained));
   });

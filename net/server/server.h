@@ -35,6 +35,8 @@ class Server {
     return metrics_.Listen(host, port);
   }
   uint16_t metrics_port() const { return metrics_.port(); }
+  // The pub/sub relay. Attach it to a network before the loops run.
+  Relay& relay() { return *shared_.relay; }
   // A backend for each loop. They must outlive the server.
   void Start(const std::vector<Backend*>& backends, Incarnation incarnation);
   // Nodes or slots have moved, or nodes were added or removed.

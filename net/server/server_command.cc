@@ -84,6 +84,18 @@ const ServerCommand* FindServerCommand(std::string_view name) {
   return found == table->end() ? nullptr : found->second;
 }
 
+// A run of PUBLISH commands keeps its order by itself, and the first of them has waited for
+// everything before it. Long ones still wait, which bounds the bytes that a connection can add to a
+// congested relay.
+bool IsBarrier(const ServerCommand& command, const std::vector<std::string>& argv,
+               const Session& session) {
+  constexpr size_t kShortPublishBytes = 1 << 10;
+  const bool continues_run = command.name == "publish" && session.last_command_name == "publish" &&
+                             argv.size() == 3 &&
+                             argv[1].size() + argv[2].size() <= kShortPublishBytes;
+  return command.barrier && !continues_run;
+}
+
 OptionalReply RunServerCommand(const ServerCommand& command, Call& call) {
   if (!ArityFits(command.arity, call.argv.size())) return model::WrongArityError(command.name);
   const bool has_subcommand = !command.subcommands.empty() && call.argv.size() > 1;

@@ -44,6 +44,10 @@ std::span<const ServerCommand> AllServerCommands();
 // Checks the number of arguments, finds the subcommand and runs it.
 std::optional<model::Reply> RunServerCommand(const ServerCommand& command, Call& call);
 
+// Whether the command in `argv` is a barrier on this connection now.
+bool IsBarrier(const ServerCommand& command, const std::vector<std::string>& argv,
+               const Session& session);
+
 // As Redis counts it: see ServerCommand::arity.
 bool ArityFits(int arity, size_t argc);
 // Compares without the case of ASCII letters.

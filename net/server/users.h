@@ -33,8 +33,8 @@ class Users {
   // password of each user is recognised at once.
   void Check(Executor* loop, const std::string& name, const std::string& password, Done done);
 
-  // The other nodes of the cluster say this when they bring messages (CLUSTER DELIVER). They have
-  // the same users in their configuration.
+  // The login with which messages travel to and from nodes with an older program (legacy_relay.h).
+  // It works only between nodes that have the same users and hashes in their configuration.
   static constexpr std::string_view kNode = "(node)";
   const std::string& node_password() const { return node_password_; }
 

@@ -136,6 +136,11 @@ void Link::SendSightings(const std::vector<Sighting>& sightings) {
   ScheduleFlush();
 }
 
+void Link::SendRelay(const RelayMessage& message) {
+  writer_.AddRelay(message);
+  ScheduleFlush();
+}
+
 void Link::ScheduleFlush() {
   if (flush_scheduled_ || waiting_writable_ || closed_) return;
   flush_scheduled_ = true;

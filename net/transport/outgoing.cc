@@ -124,6 +124,7 @@ void Outgoing::ComeUp() {
   context_.log->info("shard {}: node {} is up at {} (incarnation {})", me_.shard.value(),
                      node_.value(), link_->remote(), hello.incarnation.value());
   if (places_.IsAt(hello.place) && context_.moved) context_.moved(node_, hello.place);
+  if (context_.connected) context_.connected(node_, hello.speaks_upto);
 }
 
 void Outgoing::OnClosed(Link&, std::string_view reason) { GiveUp(reason); }

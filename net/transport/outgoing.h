@@ -72,6 +72,8 @@ class Outgoing : public std::enable_shared_from_this<Outgoing>, public Link::Own
     std::function<void(NodeId node)> broken = {};
     // Not empty if the process that answered is not the one that this node listens to.
     std::function<std::string(const Hello& hello)> twin_fault = {};
+    // A new connection is up. `protocol` is the newest version that the node knows.
+    std::function<void(NodeId node, uint16_t protocol)> connected = {};
   };
   Outgoing(Context context, const Identity& me, PeerAddress peer, OutgoingOptions options);
 
@@ -79,8 +81,8 @@ class Outgoing : public std::enable_shared_from_this<Outgoing>, public Link::Own
   // Nothing happens after this call.
   void Stop();
   void Send(const Message& message);
-  // REQUIRES: up().
-  void Send(const std::vector<Sighting>& sightings) { link_->SendSightings(sightings); }
+  // For sending what is no Message. REQUIRES: up().
+  Link& link() { return *link_; }
   void Tick(int silent_ticks_max);
   // The other node has connected to this one, so it is alive: connect now.
   void Nudge(const Hello& hello);

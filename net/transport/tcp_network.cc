@@ -58,10 +58,6 @@ std::vector<NodeId> TcpNetwork::Reachable() const {
   return nodes;
 }
 
-bool TcpNetwork::IsVisitor(NodeId node) const {
-  return std::ranges::count(known_.peers, node, &PeerAddress::node) == 0;
-}
-
 std::atomic<uint32_t>* TcpNetwork::CounterOf(NodeId node) {
   const auto peer = std::ranges::find(known_.peers, node, &PeerAddress::node);
   return peer == known_.peers.end() || peer->guest ? &guests_up_ : &peers_up_;
@@ -70,11 +66,14 @@ std::atomic<uint32_t>* TcpNetwork::CounterOf(NodeId node) {
 void TcpNetwork::Dial(const PeerAddress& peer) {
   CHECK_NE(peer.node, known_.me.self);
   const auto broken = [this](NodeId node) {
-    if (on_break_) on_break_(node);
+    if (on_.broken) on_.broken(node);
   };
   auto* const up = CounterOf(peer.node);
   Outgoing::Context context{io_, executor_, random_, &stats_, log_.get(), up, moved_, broken};
   context.twin_fault = [this](const Hello& hello) { return incoming_.ElsewhereFault(hello); };
+  context.connected = [this](NodeId node, uint16_t protocol) {
+    if (on_.relay.connected) on_.relay.connected(node, protocol);
+  };
   outgoing_.push_back(std::make_shared<Outgoing>(context, known_.me, peer, options_.outgoing));
   outgoing_.back()->Start();
 }
@@ -104,6 +103,10 @@ void TcpNetwork::Send(NodeId to, Frame frame) {
   peer->Send(static_cast<const Message&>(payload));
 }
 
+void TcpNetwork::SendRelay(NodeId to, const RelayMessage& message) {
+  if (Connected(to)) Find(to)->link().SendRelay(message);
+}
+
 bool TcpNetwork::Connected(NodeId to) const {
   const Outgoing* peer = Find(to);
   return peer != nullptr && peer->up();
@@ -129,6 +132,7 @@ void TcpNetwork::OnContent(NodeId from, DecodedPacket& packet) {
     Outgoing* const peer = Find(sighting.node);
     if (peer != nullptr && !incoming_.Has(sighting.node)) peer->Nudge(sighting);
   }
+  if (packet.relay.has_value() && on_.relay.received) on_.relay.received(from, *packet.relay);
   if (!handler_) return;
   for (std::shared_ptr<const Message>& message : packet.messages)
     handler_(from, std::move(message));
@@ -143,7 +147,9 @@ void TcpNetwork::TellSightings() {
       sightings.push_back({peer->node(), peer->place().host, peer->place().peer_port});
   }
   if (sightings.size() < 2) return;
-  Find(sightings[random_->Below(Draw::kBackoff, sightings.size())].node)->Send(sightings);
+  Find(sightings[random_->Below(Draw::kBackoff, sightings.size())].node)
+      ->link()
+      .SendSightings(sightings);
 }
 
 void TcpNetwork::ScheduleTick() {
@@ -151,7 +157,9 @@ void TcpNetwork::ScheduleTick() {
     for (const auto& peer : outgoing_) peer->Tick(options_.silent_heartbeats_max);
     incoming_.Tick(options_.silent_heartbeats_max);
     std::erase_if(outgoing_, [this](const auto& peer) {
-      const bool gone = IsVisitor(peer->node()) && !incoming_.Has(peer->node());
+      const bool is_visitor =
+          std::ranges::count(known_.peers, peer->node(), &PeerAddress::node) == 0;
+      const bool gone = is_visitor && !incoming_.Has(peer->node());
       if (gone) peer->Stop();
       return gone;
     });

@@ -63,7 +63,17 @@ class TcpNetwork : public Network {
   bool Connected(NodeId to) const override;
   uint64_t Underway(NodeId to) const override;
   void SetHandler(Handler handler) override { handler_ = std::move(handler); }
-  void SetBreakHandler(BreakHandler handler) override { on_break_ = std::move(handler); }
+  void SetBreakHandler(BreakHandler handler) override { on_.broken = std::move(handler); }
+
+  // Pub/sub shares the connections. On one connection its messages arrive in their order and
+  // without loss. SendRelay drops a message only if the node is not connected.
+  struct RelayHandlers {
+    // A new connection to this node is up. `protocol` is the newest version that the node knows.
+    std::function<void(NodeId node, uint16_t protocol)> connected;
+    std::function<void(NodeId from, const RelayMessage& message)> received;
+  };
+  void SetRelayHandlers(RelayHandlers handlers) { on_.relay = std::move(handlers); }
+  void SendRelay(NodeId to, const RelayMessage& message);
 
   // The number of nodes to which messages can be sent now, without guests and visitors. Any thread
   // may call this.
@@ -74,7 +84,6 @@ class TcpNetwork : public Network {
 
  private:
   Outgoing* Find(NodeId node) const;
-  bool IsVisitor(NodeId node) const;
   std::atomic<uint32_t>* CounterOf(NodeId node);
   void Dial(const PeerAddress& peer);
   void OnHello(const Hello& hello);
@@ -91,8 +100,11 @@ class TcpNetwork : public Network {
   std::atomic<uint32_t> peers_up_ = 0;
   std::atomic<uint32_t> guests_up_ = 0;
   Handler handler_;
-  BreakHandler on_break_;
   MovedFn moved_;
+  struct {
+    BreakHandler broken;
+    RelayHandlers relay;
+  } on_;
   struct {
     Identity me;
     std::vector<PeerAddress> peers;

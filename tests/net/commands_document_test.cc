@@ -28,6 +28,8 @@ These differences from Redis concern several commands:
 
 - **Pipelines** keep their order within each object. Commands on different objects run side by side, so other clients may
   see the later one first. For all clients that send before they read, a node holds up to 256 MiB of commands.
+- **A subscriber is disconnected** when its node finds that messages from another node are missing, or loses its majority.
+  Without a majority, `SUBSCRIBE` and `PSUBSCRIBE` answer `CLUSTERDOWN` ([details](OPERATIONS.md#pubsub)).
 - **`WATCH`** on a collection, or on a key without a tag, takes any write to its object for a change. A string or missing
   key with a tag is compared by its value: a change that was undone is not seen.
 - **Cursors** of `SCAN`, `HSCAN`, `SSCAN` and `ZSCAN` are positions in the order of a hash function, below 2^53. They work

@@ -1,4 +1,4 @@
-// SUBSCRIBE, PSUBSCRIBE, PUBLISH, PUBSUB. Across nodes: tests/integration/redis_py_test.py.
+// SUBSCRIBE, PSUBSCRIBE, PUBLISH, PUBSUB. Across nodes: tests/integration/pubsub_test.py.
 #include "tests/net/server_fixture.h"
 
 namespace paxosstore::net {
@@ -42,6 +42,33 @@ TEST_F(ServerTest, InResp3MessagesAreToldFromReplies) {
   ASSERT_TRUE(Says(*wire, "SUBSCRIBE news\r\n", ">3\r\n$9\r\nsubscribe\r\n$4\r\nnews\r\n:1\r\n"));
   EXPECT_TRUE(Says(*wire, "PUBLISH news x\r\nGET a\r\n",
                    ">3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$1\r\nx\r\n:1\r\n_\r\n"));
+}
+
+TEST_F(ServerTest, PublishWaitsForTheEarlierCommandsOfItsConnection) {
+  auto subscriber = Connect(), publisher = Connect();
+  ASSERT_TRUE(Says(*subscriber, "SUBSCRIBE c\r\n", "*3\r\n$9\r\nsubscribe\r\n$1\r\nc\r\n:1\r\n"));
+  const std::string message = "*3\r\n$7\r\nmessage\r\n$1\r\nc\r\n$1\r\nm\r\n";
+  subscriber->got.clear();
+  backend_.hold = true;
+  ASSERT_TRUE(
+      Says(*publisher, "PUBLISH c m\r\nSET k v\r\nPUBLISH c m\r\nPUBLISH c m\r\n", ":1\r\n"));
+  EXPECT_EQ(subscriber->got, message);
+  ASSERT_EQ(backend_.held.size(), 1u);
+  backend_.Release(0);
+  EXPECT_TRUE(RunUntil(loop_, [&] { return subscriber->got == message + message + message; }));
+}
+
+TEST_F(ServerTest, SubscribersStayWhileThereIsAQuorumOrMostNodesAreConnected) {
+  auto wire = Connect();
+  backend_.quorum = false;
+  server_->SetDown({NodeId(2)});
+  ASSERT_TRUE(Says(*wire, "SUBSCRIBE c\r\n", "*3\r\n$9\r\nsubscribe\r\n$1\r\nc\r\n:1\r\n"));
+  backend_.quorum = true;
+  server_->SetDown({NodeId(2), NodeId(3)});
+  Settle();
+  EXPECT_FALSE(wire->closed);
+  backend_.quorum = false;
+  EXPECT_TRUE(RunUntil(loop_, [&] { return wire->closed; }));
 }
 
 TEST_F(ServerTest, AMonitorSeesTheCommandsOfOthers) {

@@ -49,7 +49,7 @@ Node::Node(NodeConfig config, std::shared_ptr<spdlog::logger> log)
 }
 
 // Shards are dealt out to the threads: first those that this node has founded, which need them
-// most.
+// most. Shard 0 carries pub/sub, so it always runs on the home loop, with the relay.
 void Node::MakeHosts() {
   const uint32_t processors = std::max(std::thread::hardware_concurrency(), 1u);
   const uint32_t threads =
@@ -72,8 +72,9 @@ void Node::MakeHosts() {
                              [this, shard](const Configuration& now) {
                                home().Post([this, shard, now] { OnMembers(shard, now); });
                              }};
-    hosts_[shard.value()] = std::make_unique<ShardHost>(&config_, shard, loops_[i % threads].get(),
-                                                        log_, std::move(events));
+    hosts_[shard.value()] = std::make_unique<ShardHost>(
+        &config_, shard, loops_[shard == ShardId(0) ? 0 : i % threads].get(), log_,
+        std::move(events));
   }
   shards_.first = shards.front();
   hosts_[shards_.first.value()]->network().OnMoved(
@@ -108,6 +109,7 @@ absl::Status Node::Prepare() {
   facts.idle = book_.Idle();
   server_ = std::make_unique<net::Server>(PointersTo<net::AsioExecutor>(loops_), &clock_, log_,
                                           config_.server, facts);
+  server_->relay().Attach(&hosts_.front()->network());
   RETURN_IF_ERROR(server_->Listen(config_.resp_listen, config_.Self().resp_port));
   if (const uint16_t port = config_.Self().metrics_port; port != 0) {
     RETURN_IF_ERROR(server_->ListenForMetrics(config_.resp_listen, port));
@@ -149,7 +151,8 @@ void Node::OnShardReady(Incarnation incarnation) {
 void Node::JoinThenServe() {
   if (stopping_) return;
   const bool waited_enough = clock_.Now() - joining_since_ > kJoinMax;
-  if (backends_.front()->QuorumReachable() || waited_enough) return Serve();
+  const bool has_joined = backends_.front()->QuorumReachable() && server_->relay().IsCaughtUp();
+  if (has_joined || waited_enough) return Serve();
   home().After(kJoinPoll, [this] { JoinThenServe(); });
 }
 

@@ -33,7 +33,7 @@ std::vector<net::PeerAddress> PeersOf(const Route& route,
     by_node[member.id] = {member.id, member.host, member.peer_port};
   for (const net::NodeFacts::Peer& node : nodes) {
     const bool guest = route.members.Find(node.id) == nullptr;
-    if (!guest || may_have_moved || route.NamesSelf())
+    if (!guest || may_have_moved || route.NamesSelf() || route.shard == ShardId(0))
       by_node[node.id] = {node.id, node.host, node.peer_port, guest};
   }
   std::vector<net::PeerAddress> peers;

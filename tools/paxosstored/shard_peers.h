@@ -17,7 +17,7 @@ namespace paxosstore {
 net::Identity IdentityOf(const NodeConfig& config, ShardId shard, Incarnation incarnation,
                          uint64_t process);
 // `nodes`: AddressBook::ToDial. A node that is no member needs guests only to hear where the shard
-// has gone.
+// has gone, and in shard 0, whose connections carry pub/sub between all nodes.
 std::vector<net::PeerAddress> PeersOf(const Route& route,
                                       const std::vector<net::NodeFacts::Peer>& nodes,
                                       bool may_have_moved);

@@ -107,6 +107,20 @@ TEST(CodecTest, HelloHasAFrameOfItsOwn) {
   EXPECT_TRUE(packet.messages.empty());
 }
 
+TEST(CodecTest, RelayMessagesSurviveTheTrip) {
+  FrameWriter writer;
+  PacketReader reader;
+  DecodedPacket packet;
+  const RelayMessage messages[] = {RelaySegment{1, 2, 3, 4, "bytes"}, RelayAck{5, 6}};
+  for (const RelayMessage& message : messages) {
+    writer.AddRelay(message);
+    ASSERT_TRUE(reader.Decode(Payloads(Frames(writer)).at(0), &packet).ok());
+    EXPECT_TRUE(packet.relay == message);
+  }
+  ASSERT_TRUE(reader.Decode("", &packet).ok());
+  EXPECT_FALSE(packet.relay.has_value());
+}
+
 TEST(CodecTest, LongRunsOfMessagesAreCutIntoSeveralFrames) {
   FrameWriter writer;
   PaxosMessage big;

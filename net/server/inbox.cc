@@ -1,0 +1,44 @@
+#include "net/server/inbox.h"
+
+#include <string_view>
+
+#include "core/base/codec.h"
+
+namespace paxosstore::net {
+
+Inbox::Received Inbox::Receive(const RelaySegment& segment) {
+  Received received;
+  if (segment.stream == stream_) {
+    received.gap = segment.offset > next_;
+  } else {
+    // The peer's previous process may have announced more than has arrived. The new stream may
+    // begin above 0 without a gap: this node's previous process has acknowledged the rest.
+    received.gap = last_end_ > next_ || segment.dropped_upto > 0;
+    stream_ = segment.stream;
+    first_end_ = segment.end;
+    next_ = segment.offset;
+    partial_.clear();
+  }
+  last_end_ = segment.end;
+  if (segment.offset > next_) {
+    next_ = segment.offset;
+    partial_.clear();
+  }
+  // After a reconnection the peer repeats what it has no acknowledgement for.
+  if (const uint64_t repeated = next_ - segment.offset; repeated < segment.bytes.size()) {
+    partial_.append(segment.bytes, repeated);
+    next_ = segment.offset + segment.bytes.size();
+  }
+  std::string_view rest = partial_;
+  for (Decoder in(rest);; rest = in.rest()) {
+    const std::string_view channel = in.Bytes();
+    const std::string_view message = in.Bytes();
+    if (!in.ok()) break;
+    received.publications.push_back({std::string(channel), std::string(message)});
+  }
+  if (rest.size() < partial_.size()) std::string(rest).swap(partial_);
+  received.ack = {stream_, next_};
+  return received;
+}
+
+}  // namespace paxosstore::net

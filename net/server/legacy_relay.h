@@ -1,0 +1,69 @@
+// Relays publications to a node whose program is older than kProtocolOfRelay, during a rolling
+// upgrade. Such a node accepts them only as CLUSTER DELIVER at its client port.
+//
+// This class stands in for that node's Inbox: it takes segments, writes their publications to the
+// client port, and acknowledges what the socket has accepted. The older program cannot recognise a
+// repeated message, so nothing is sent again, and every possible loss is reported instead.
+#ifndef PAXOSSTORE_NET_SERVER_LEGACY_RELAY_H_
+#define PAXOSSTORE_NET_SERVER_LEGACY_RELAY_H_
+
+#include <array>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <string>
+#include <string_view>
+
+#include "net/asio_executor.h"
+#include "net/server/inbox.h"
+#include "net/server/node_facts.h"
+#include "net/server/users.h"
+#include "net/transport/name_lookup.h"
+#include "net/transport/socket.h"
+
+namespace paxosstore::net {
+
+class LegacyRelay : public std::enable_shared_from_this<LegacyRelay> {
+ public:
+  // Both may run inside Send.
+  struct Hooks {
+    std::function<void(const RelayAck& ack)> acked;
+    std::function<void(const std::string& reason)> lost;  // the node may have missed messages
+  };
+
+  // `loop` must outlive this object.
+  LegacyRelay(AsioExecutor* loop, const Users& users, Hooks hooks);
+
+  // `peer` says where the node is now. The connection is made when there is something to send.
+  void Send(const NodeFacts::Peer& peer, const RelaySegment& segment);
+  // No hook runs after this call.
+  void Stop();
+
+ private:
+  enum class State : uint8_t { kIdle, kDialling, kUp, kResting, kStopped };
+
+  void Proceed();
+  void Dial();
+  void Connect(const Endpoints& found);
+  void Write();
+  void Read();
+  void Fail(const std::string& reason);
+
+  AsioExecutor* const loop_;
+  const Hooks hooks_;
+  std::string login_;  // the first command on a connection; empty if there are no users
+  NodeFacts::Peer peer_;
+  NameLookup lookup_;
+  Socket socket_;
+  State state_ = State::kIdle;
+  Inbox inbox_;
+  RelayAck received_;       // is acknowledged when `waiting_` has been written
+  int64_t unanswered_ = 0;  // commands
+  std::string waiting_;
+  std::string writing_;
+  std::array<char, 4096> replies_;
+};
+
+}  // namespace paxosstore::net
+
+#endif  // PAXOSSTORE_NET_SERVER_LEGACY_RELAY_H_

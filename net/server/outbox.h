@@ -1,0 +1,85 @@
+// The sending side of the pub/sub relay: the stream of what clients have published at this node
+// (core/wire/relay_message.h), and how much of it each peer has. It does no I/O and reads no clock.
+//
+// A peer is healthy while it is connected and acknowledges what it is sent. A healthy peer misses
+// nothing: the caller slows publishers down while Lag is large. For any other peer records are kept
+// only within kKeptBytesMax and kKeptFor. If it needs a record that is gone, the next segment for
+// it says so.
+#ifndef PAXOSSTORE_NET_SERVER_OUTBOX_H_
+#define PAXOSSTORE_NET_SERVER_OUTBOX_H_
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "core/base/ids.h"
+#include "core/runtime/time.h"
+#include "core/wire/relay_message.h"
+
+namespace paxosstore::net {
+
+class Outbox {
+ public:
+  static constexpr uint64_t kSegmentBytesMax = 64 << 10;
+  // At most about so much is sent to a peer and not acknowledged. Messages of the consensus share
+  // the connection, and must not wait behind a burst.
+  static constexpr uint64_t kWindowBytes = 1 << 20;
+  // A peer that owes an acknowledgement for so long is not healthy until it sends one.
+  static constexpr Duration kStalledAfter = Milliseconds(500);
+  static constexpr uint64_t kKeptBytesMax = 64 << 20;
+  static constexpr Duration kKeptFor = Seconds(10);
+
+  // REQUIRES: `stream` is not 0.
+  explicit Outbox(uint64_t stream) : stream_(stream) {}
+
+  // Records are kept for this node from now on. Adding a node again has no effect.
+  void AddPeer(NodeId node) { peers_.try_emplace(node); }
+  void RemovePeer(NodeId node) { peers_.erase(node); }
+  // There is a new connection to this node. What it has not acknowledged is sent again.
+  void OnConnected(NodeId node, Instant now);
+  void OnDisconnected(NodeId node) { peers_[node].connected = false; }
+  // Ignores acknowledgements of other streams and of unknown nodes.
+  void OnAck(NodeId node, const RelayAck& ack, Instant now);
+
+  void Append(std::string_view channel, std::string_view message, Instant now);
+  // Returns the next segment for this node, or nothing if none may be sent now.
+  std::optional<RelaySegment> Next(NodeId node);
+  // Drops the records that no peer needs, and those beyond the limits that no healthy peer needs.
+  void Trim(Instant now);
+
+  // The number of bytes that the slowest healthy peer has not acknowledged.
+  uint64_t Lag(Instant now) const;
+  bool empty() const { return records_.empty(); }
+
+ private:
+  struct Record {
+    uint64_t offset;
+    Instant published;
+    std::string bytes;
+  };
+  struct Peer {
+    uint64_t acked = 0;  // never above `sent`
+    uint64_t sent = 0;
+    uint64_t dropped_upto = 0;  // see RelaySegment
+    Instant owes_since;         // its next acknowledgement
+    bool connected = false;
+    bool must_send = false;  // a segment, even an empty one
+  };
+
+  // The offset of the first byte that is kept.
+  uint64_t begin() const { return records_.empty() ? end_ : records_.front().offset; }
+  // REQUIRES: begin() <= offset < end_.
+  std::deque<Record>::const_iterator RecordAt(uint64_t offset) const;
+
+  const uint64_t stream_;
+  uint64_t end_ = 0;
+  std::deque<Record> records_;
+  std::map<NodeId, Peer> peers_;
+};
+
+}  // namespace paxosstore::net
+
+#endif  // PAXOSSTORE_NET_SERVER_OUTBOX_H_

@@ -1,0 +1,192 @@
+#!/usr/bin/env python3
+"""usage: pubsub_test.py PATH/TO/paxosstored [PATH/TO/older/paxosstored]
+
+Pub/sub between three nodes: a subscriber gets every message, or is disconnected. With a program of protocol version 5 as
+the second argument, a cluster of both programs is tested too.
+"""
+
+import os
+import signal
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+
+sys.dont_write_bytecode = True
+HERE = os.path.dirname(os.path.abspath(__file__))
+sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
+
+from live import resp  # noqa: E402
+from patience import PATIENCE  # noqa: E402
+from real_nodes import RealNodes  # noqa: E402
+
+LONG = "x" * 100_000
+
+
+class PubSub(unittest.TestCase):
+    binary = older = None
+
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory(prefix="pubsub-")
+        self.addCleanup(folder.cleanup)
+        self.nodes = RealNodes(self.binary, folder.name)
+        self.addCleanup(self.nodes.end)
+        self.hosts, self.password = {}, None
+
+    def add_settings(self, number, text):
+        with open(self.nodes.config(number), "a", encoding="utf-8") as file:
+            file.write(text + "\n")
+
+    def add_user(self, *numbers):
+        """These nodes get the same salt."""
+        self.password = "open"
+        line = subprocess.run([self.binary, "--hash-password"], input="open\n", capture_output=True, text=True, check=True).stdout
+        for number in numbers:
+            self.add_settings(number, line)
+
+    def wait_until(self, condition):
+        deadline = time.monotonic() + PATIENCE
+        while not (result := condition()):
+            self.assertLess(time.monotonic(), deadline)
+            time.sleep(0.01)
+        return result
+
+    def connect(self, number):
+        def attempt():
+            try:
+                return resp.Client(self.nodes.port + number - 1, self.hosts.get(number, "127.0.0.1"), PATIENCE)
+            except ConnectionRefusedError:
+                return None
+
+        client = self.wait_until(attempt)
+        self.addCleanup(client.close)
+        if self.password:
+            client.call("AUTH", self.password)
+        return client
+
+    def subscribe(self, number):
+        client = self.connect(number)
+        self.wait_until(lambda: client.pipeline([("SUBSCRIBE", "news")]) == [["subscribe", "news", 1]])
+        return client
+
+    def start(self, *numbers):
+        self.nodes.start(*numbers)
+        for number in numbers:
+            client = self.connect(number)
+            self.wait_until(lambda: "peers_up:2" in client.call("INFO", "replication"))
+
+    def publish(self, client, count, padding=""):
+        replies = client.pipeline([("PUBLISH", "news", f"{i} {padding}") for i in range(count)])
+        self.assertEqual([reply for reply in replies if not isinstance(reply, int)], [])
+
+    def receive(self, subscriber, count):
+        """The numbers of the next messages; fewer if the subscriber is disconnected."""
+        numbers = []
+        try:
+            while len(numbers) < count:
+                numbers.append(int(subscriber.call_encoded(b"")[2].split()[0]))
+        except ConnectionError:
+            pass
+        return numbers
+
+    def assert_receives(self, subscriber, count):
+        self.assertEqual(self.receive(subscriber, count), list(range(count)))
+
+    def test_nodes_may_have_different_salts(self):
+        for number in (1, 2, 3):
+            self.add_user(number)
+        self.start(1, 2, 3)
+        subscriber = self.subscribe(2)
+        self.publish(self.connect(1), 10)
+        self.assert_receives(subscriber, 10)
+
+    def test_the_client_port_may_have_another_address(self):
+        self.hosts[2] = "127.0.0.2"
+        self.add_settings(2, 'resp { listen: "127.0.0.2" }')
+        self.start(1, 2, 3)
+        subscriber = self.subscribe(2)
+        self.publish(self.connect(1), 10)
+        self.assert_receives(subscriber, 10)
+
+    def test_a_burst_arrives_whole_even_if_its_node_is_stopped_right_after_it(self):
+        self.start(1, 2, 3)
+        subscribers = [self.subscribe(2), self.subscribe(3)]
+        self.publish(self.connect(1), 400, LONG)
+        self.nodes.stop(1)
+        for subscriber in subscribers:
+            self.assert_receives(subscriber, 400)
+
+    def test_nothing_is_lost_just_after_a_restart(self):
+        self.start(1, 2, 3)
+        publisher = self.connect(1)
+        for _ in range(3):
+            self.nodes.kill(2)
+            self.publish(publisher, 1)
+            self.nodes.start(2)
+            subscriber = self.subscribe(2)
+            self.publish(publisher, 10)
+            numbers = self.receive(subscriber, 10)
+            if numbers[:2] == [0, 0]:  # on a slow machine the message from before the restart may come late
+                numbers = numbers[1:] + self.receive(subscriber, 1)
+            self.assertEqual(numbers, list(range(10)))
+        self.nodes.kill(1)
+        self.nodes.start(1)
+        self.publish(self.connect(1), 10)
+        self.assert_receives(subscriber, 10)
+
+    def test_a_stalled_node_blocks_nobody_and_disconnects_its_subscribers(self):
+        self.add_settings(2, "peers { silent_heartbeats: 600 }")  # so that only the gap can disconnect them
+        self.start(1, 2, 3)
+        subscriber = self.subscribe(2)
+        self.nodes.running[2].send_signal(signal.SIGSTOP)
+        self.publish(self.connect(1), 800, LONG)
+        self.nodes.running[2].send_signal(signal.SIGCONT)
+        numbers = self.receive(subscriber, 800)
+        self.assertEqual(numbers, list(range(len(numbers))))
+        self.assertLess(len(numbers), 800)
+        self.wait_until(lambda: "disconnected 1 subscriber(s)" in self.nodes.log(2))
+        self.assertEqual(resp.info(self.nodes.port + 1, PATIENCE)["disconnected_subscribers"], "1")
+
+    def test_a_node_without_a_majority_has_no_subscribers(self):
+        self.start(1, 2, 3)
+        subscriber, other = self.subscribe(1), self.connect(1)
+        self.nodes.kill(2, 3)
+        self.assertEqual(self.receive(subscriber, 1), [])
+        self.assertRaisesRegex(resp.RespError, "CLUSTERDOWN", other.call, "SUBSCRIBE", "news")
+        self.assertIn("disconnected_subscribers:1", other.call("INFO", "stats"))
+        self.assertIn("disconnected 1 subscriber(s): this node does not reach a majority", self.nodes.log(1))
+
+    def start_beside_older(self):
+        """Node 1 has the older program."""
+        if self.older is None:
+            self.skipTest("no older program is given")
+        self.nodes.binary = self.older
+        self.nodes.start(1)
+        self.nodes.binary = self.binary
+        self.start(2, 3)
+
+    def test_messages_travel_to_and_from_an_older_program(self):
+        self.add_user(1, 2, 3)
+        self.start_beside_older()
+        for publisher, subscriber, count in ((1, 2, 10), (2, 1, 400)):
+            with self.subscribe(subscriber) as client:
+                self.publish(self.connect(publisher), count, LONG)
+                self.assert_receives(client, count)
+        self.assertIn("node 1 runs an older program", self.nodes.log(2))
+
+    def test_what_an_older_program_refuses_is_counted_and_logged(self):
+        self.add_user(1)
+        self.add_user(2, 3)
+        self.start_beside_older()
+        publisher = self.connect(2)
+        self.publish(publisher, 10)
+        self.wait_until(lambda: "may miss messages: it answers WRONGPASS" in self.nodes.log(2))
+        self.assertNotIn("pubsub_gaps:0", publisher.call("INFO", "stats"))
+
+
+if __name__ == "__main__":
+    PubSub.binary = sys.argv.pop(1)
+    if len(sys.argv) > 1 and os.path.isfile(sys.argv[1]):
+        PubSub.older = sys.argv.pop(1)
+    unittest.main()
