@@ -92,7 +92,8 @@ void Connection::Read() {
     return CloseIfDone();
   }
   reading_ = true;
-  const std::span<char> space = in_.Space();
+  std::span<char> space = in_.Space();
+  if (session_.user.empty()) space = space.first(std::min(space.size(), LoginBudget::kBufferBytes));
   socket_.async_read_some(boost::asio::buffer(space.data(), space.size()),
                           [self = Ptr(this)](error_code error, size_t bytes) {
                             self->reading_ = false;
@@ -109,13 +110,14 @@ void Connection::OnRead(error_code error, size_t bytes) {
   if (output_ended_) return Read();
   in_.Fill(bytes);
   Pump();
+  ChargeUnauthenticated(bytes);
 }
 
 bool Connection::MustWait() const {
   return session_.closing || in_line_ || session_.waits.has_value() || barrier_ != nullptr ||
          (after_barrier_ && replies_.size() > 0) ||
          replies_.size() >= core_->options.pipeline_max || core_->admission->IsUsedUp(share_) ||
-         output_bytes() >= core_->options.output_pause_bytes;
+         output_bytes() >= core_->options.output_pause_bytes || IsOverBudget();
 }
 
 // What does not load the store goes ahead: operators have to see a node that is overloaded. A
@@ -167,13 +169,15 @@ void Connection::Pump() {
     }
     if (status == ParseStatus::kError) {
       ++core_->counters.protocol_errors;
-      core_->log->info("client {}: {}; closing", session_.address, parser_.error().text);
+      if (MayLogFault())
+        core_->log->info("client {}: {}; closing", session_.address, parser_.error().text);
       silent_ = false;
       Fill(Reserve(), parser_.error());
       session_.closing = true;
       break;
     }
     Admit();
+    ChargeUnauthenticated(0);
     if (turned_away_ || core_->clock->Now() - began < kPumpMax) continue;
     SchedulePump();
     break;
@@ -187,7 +191,8 @@ void Connection::Pump() {
 // A client that waits for an element may be gone, and that shows only behind its commands. Many
 // clients send a whole pipeline before they read anything.
 void Connection::ReadAhead() {
-  if (closed_ || session_.closing || session_.user.empty()) return;
+  if (closed_ || session_.closing) return;
+  if (session_.user.empty()) return WatchLogin();
   CountReadAhead(in_.bytes().size());
   constexpr size_t kAlwaysReadAhead = 64 << 10;
   if (read_ahead_ > kAlwaysReadAhead && core_->shared->read_ahead > core_->options.read_ahead_max)
@@ -206,7 +211,9 @@ void Connection::Run(std::vector<std::string>& argv) {
   if (session_.replies == Session::Replies::kSkipNext) session_.replies = Session::Replies::kOn;
   // A web page that the user of this machine looks at can send these words, and any below them.
   if (SameWord(argv[0], "post") || SameWord(argv[0], "host:")) {
-    core_->log->warn("client {}: speaks HTTP; closed, nothing it sent was done", session_.address);
+    if (MayLogFault())
+      core_->log->warn("client {}: speaks HTTP; closed, nothing it sent was done",
+                       session_.address);
     return Close();
   }
   if (core_->draining_since.has_value()) return Fill(Reserve(), ShuttingDownError());
@@ -476,6 +483,7 @@ void Connection::Close() {
   closed_ = true;
   CountReadAhead(0);
   StopWaiting();
+  AbandonLogin();
   core_->subscriptions.Lock()->RemoveAll(session_.id);
   StopMonitoring(*core_, session_.id);
   core_->clients.erase(session_.id);

@@ -97,6 +97,13 @@ class Connection final
   void CloseIfDone();
   void Close();
 
+  // Until the client has logged in (connection_login.cc).
+  void ChargeUnauthenticated(size_t bytes);
+  bool IsOverBudget() const;
+  void WatchLogin();
+  void AbandonLogin();
+  bool MayLogFault();
+
   Socket socket_;
   ServerCore* core_;
   RequestParser parser_;
@@ -114,6 +121,7 @@ class Connection final
   bool turned_away_ = false;  // the current command
   bool loads_ = false;        // the current command goes to the store
   bool held_back_ = false;    // it had to wait with commands that have arrived
+  uint32_t pauses_ = 0;       // that the LoginBudget has imposed, and that are not over
   ReplyQueue replies_;
   std::string out_;  // replies since the last write started
   std::string writing_;

@@ -1,4 +1,6 @@
 // PING ECHO QUIT HELLO AUTH SELECT RESET: what a client says first and last.
+#include <spdlog/logger.h>
+
 #include <utility>
 
 #include "core/model/errors.h"
@@ -48,8 +50,35 @@ OptionalReply Reset(Call& call) {
 
 namespace {
 
-Reply WrongPasswordError() {
-  return Reply::Error("WRONGPASS invalid username-password pair or user is disabled.");
+// The log does not show the name, because people type their password there by mistake.
+Reply FailLogin(ServerCore& core, Session& session, Users::Verdict verdict) {
+  ++core.counters.failed_logins;
+  ++session.failed_logins;
+  if (const uint64_t count = core.shared->failed_logins_log.Count(core.clock->Now()); count > 0)
+    core.log->warn("client {}: failed login ({} since the last such line)", session.address, count);
+  return Reply::Error(verdict == Users::Verdict::kWrong
+                          ? "WRONGPASS invalid username-password pair or user is disabled."
+                          : "OVERLOADED not done: too many logins are waiting");
+}
+
+// Checks the password and logs the client in. `done` gets the error, if there is one. It has to
+// keep the client alive, as an Answer does.
+void LogIn(Call& call, const std::string& user, const std::string& password,
+           absl::AnyInvocable<void(OptionalReply error) &&> done) {
+  ServerCore& core = call.core;
+  Session& session = call.client.session();
+  const std::string host = session.address.substr(0, session.address.rfind(':'));
+  session.logging_in = true;
+  core.shared->users->Check(
+      core.executor, {user, password, session.id, host, session.failed_logins},
+      [&core, &session, user, done = std::move(done)](Users::Verdict verdict) mutable {
+        session.logging_in = false;
+        if (verdict != Users::Verdict::kRight)
+          return std::move(done)(FailLogin(core, session, verdict));
+        session.user = user;
+        core.shared->login_budget.Lock()->OnLoggedIn(session.id);
+        std::move(done)(std::nullopt);
+      });
 }
 
 bool IsName(std::string_view text) {
@@ -115,13 +144,9 @@ OptionalReply Auth(Call& call) {
         "sure your configuration is correct?");
   }
   const std::string user = argv.size() == 2 ? "default" : argv[1];
-  // The answer keeps the client, and with it the session.
-  call.core.shared->users->Check(
-      call.core.executor, user, argv.back(),
-      [session = &call.client.session(), user, answer = call.client.Defer()](bool right) mutable {
-        if (right) session->user = std::move(user);
-        std::move(answer)(right ? Reply::Ok() : WrongPasswordError());
-      });
+  LogIn(call, user, argv.back(), [answer = call.client.Defer()](OptionalReply error) mutable {
+    std::move(answer)(std::move(error).value_or(Reply::Ok()));
+  });
   return std::nullopt;
 }
 
@@ -154,16 +179,13 @@ OptionalReply HelloCommand(Call& call) {
   }
   // The answer is in the protocol that the client asks for.
   const int before = std::exchange(session.protocol, protocol);
-  Answer answer = call.client.Defer();
-  call.core.shared->users->Check(call.core.executor, options.login->user, options.login->password,
-                                 [&session, before, apply, user = options.login->user,
-                                  answer = std::move(answer)](bool right) mutable {
-                                   session.protocol = before;
-                                   if (!right) return std::move(answer)(WrongPasswordError());
-                                   session.user = std::move(user);
-                                   apply(session);
-                                   std::move(answer)(Greeting(session));
-                                 });
+  LogIn(call, options.login->user, options.login->password,
+        [&session, before, apply, answer = call.client.Defer()](OptionalReply error) mutable {
+          session.protocol = before;
+          if (error.has_value()) return std::move(answer)(*std::move(error));
+          apply(session);
+          std::move(answer)(Greeting(session));
+        });
   return std::nullopt;
 }
 

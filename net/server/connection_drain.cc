@@ -29,6 +29,8 @@ int UnacknowledgedBytes(Socket& socket) {
 
 void Connection::CheckDrained() {
   const Instant now = core_->clock->Now();
+  // A client without a password has no reply to lose, and must not be able to delay the stop.
+  if (session_.user.empty() && now - *core_->draining_since >= kRefuseFor) return Close();
   if (replies_.size() > 0 || output_bytes() > 0 || in_line_ || barrier_ != nullptr) {
     busy_at_ = now;
     return;

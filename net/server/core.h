@@ -22,6 +22,8 @@
 #include "net/server/backend.h"
 #include "net/server/key_walk.h"
 #include "net/server/locked.h"
+#include "net/server/log_limit.h"
+#include "net/server/login_budget.h"
 #include "net/server/node_facts.h"
 #include "net/server/options.h"
 #include "net/server/relay.h"
@@ -70,6 +72,8 @@ struct ServerCounters {
   uint64_t commands_refused = 0;  // because of overload
   uint64_t errors = 0;            // error replies
   uint64_t protocol_errors = 0;
+  uint64_t failed_logins = 0;
+  uint64_t connections_evicted = 0;  // had not logged in, and made room for a new one
   uint64_t bytes_in = 0;
   uint64_t bytes_out = 0;
   // Losses of relayed messages that concerned subscribers here, or at a node with an older program.
@@ -113,6 +117,9 @@ struct SharedState {
   std::vector<ServerCore> cores;  // one for each loop
   std::unique_ptr<Relay> relay;   // used only on the first loop
   std::unique_ptr<Users> users;
+  Locked<LoginBudget> login_budget;
+  LogLimit failed_logins_log;
+  LogLimit unauthenticated_log;  // for the protocol errors of clients that have not logged in
   std::atomic<size_t> monitors = 0;
 
   // Of CONFIG SET.

@@ -26,6 +26,8 @@ ServerFigures SumOfLoops(const std::vector<ServerFigures>& parts) {
                                    &C::commands_refused,
                                    &C::errors,
                                    &C::protocol_errors,
+                                   &C::failed_logins,
+                                   &C::connections_evicted,
                                    &C::bytes_in,
                                    &C::bytes_out,
                                    &C::pubsub_gaps,

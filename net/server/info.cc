@@ -65,10 +65,11 @@ std::string StatsSection(const Source& from) {
       "total_connections_received:%u\r\ntotal_commands_processed:%u\r\n"
       "total_net_input_bytes:%u\r\ntotal_net_output_bytes:%u\r\nrejected_connections:%u\r\n"
       "total_error_replies:%u\r\nprotocol_errors:%u\r\nclient_output_buffer_limit_disconnections:"
-      "%u\r\nrefused_commands:%u\r\npubsub_gaps:%u\r\ndisconnected_subscribers:%u\r\n",
+      "%u\r\nrefused_commands:%u\r\npubsub_gaps:%u\r\ndisconnected_subscribers:%u\r\n"
+      "failed_logins:%u\r\nevicted_unauthenticated_clients:%u\r\n",
       c.connections, c.commands, c.bytes_in, c.bytes_out, c.connections_rejected, c.errors,
       c.protocol_errors, c.connections_closed_slow, c.commands_refused, c.pubsub_gaps,
-      c.subscribers_disconnected);
+      c.subscribers_disconnected, c.failed_logins, c.connections_evicted);
 }
 
 // There is no leader: every node is what Redis calls a master.

@@ -19,6 +19,8 @@ using Stream =
 
 constexpr std::chrono::seconds kExchangeMax{10};
 constexpr Duration kListenAgainAfter = Milliseconds(100);
+// This port needs no password, so each request is charged to the LoginBudget, as so many bytes.
+constexpr size_t kBytesOfExchange = 16 << 10;
 
 class Text {
  public:
@@ -71,6 +73,10 @@ std::string MetricsText(const ServerCore& core, const ServerFigures& figures,
   counted("connections_total", "accepted connections of clients", server.connections);
   counted("rejected_connections_total", "refused, because there were too many",
           server.connections_rejected);
+  counted("evicted_unauthenticated_clients_total", "closed to make room for a new connection",
+          server.connections_evicted);
+  counted("failed_logins_total", "wrong passwords, and those that were not checked",
+          server.failed_logins);
   counted("commands_total", "commands of clients", server.commands);
   counted("refused_commands_total", "because too many clients waited", server.commands_refused);
   counted("errors_total", "error replies", server.errors);
@@ -167,7 +173,9 @@ void MetricsServer::Accept() {
     const auto exchange = std::make_shared<Exchange>(std::move(socket), core_);
     exchanges_.push_back(exchange);
     exchange->Start();
-    Accept();
+    const Duration pause =
+        core_->shared->login_budget.Lock()->Charge(kBytesOfExchange, core_->clock->Now());
+    retry_ = loop_->After(pause, [this] { Accept(); });
   });
 }
 

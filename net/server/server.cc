@@ -128,8 +128,16 @@ void Server::SetDataFormats(DataFormats formats) {
   OnEachLoop([formats](ServerCore& core) { core.node.data_formats = formats; });
 }
 
+Duration Server::AcceptDelay() {
+  return shared_.login_budget.Lock()->AcceptDelay(first_.clock->Now());
+}
+
 void Server::Accept() {
   if (!acceptor_.is_open()) return;
+  if (const Duration delay = AcceptDelay(); delay > Duration()) {
+    retry_ = first_.executor->After(delay, [this] { Accept(); });
+    return;
+  }
   acceptor_.async_accept([this, alive = alive_](error_code error, Socket socket) {
     if (!*alive || error == boost::asio::error::operation_aborted) return;
     if (!error) {
@@ -151,7 +159,7 @@ void Server::Accept() {
 void Server::AcceptWaiting() {
   error_code error;
   acceptor_.non_blocking(true, error);
-  for (int i = 0; i < kAcceptedAtOnce && !error; ++i) {
+  for (int i = 0; i < kAcceptedAtOnce && !error && AcceptDelay() == Duration(); ++i) {
     Socket socket = acceptor_.accept(error);
     if (!error) OnAccept(std::move(socket));
   }
@@ -164,9 +172,20 @@ void Server::OnAccept(Socket socket) {
     sockets += core.sockets;
     if (core.sockets < least->sockets) least = &core;
   }
+  // Connections that do not log in must not keep others out. Another loop closes its connection a
+  // moment later, so the node is above the limit by at most one.
+  if (sockets == shared_.clients_max) {
+    const auto oldest = shared_.login_budget.Lock()->EvictOldest();
+    if (Evict(oldest)) --sockets;
+  }
   if (sockets < shared_.clients_max) {
     ++first_.counters.connections;
     ++least->sockets;
+    if (shared_.users->needed()) {
+      const LoginBudget::Holder holder{next_client_id_, least->thread};
+      const auto displaced = shared_.login_budget.Lock()->Enter(holder, first_.clock->Now());
+      Evict(displaced);
+    }
     const auto start = [least, id = next_client_id_++](Socket own) {
       boost::intrusive_ptr<Connection>(new Connection(std::move(own), least, id))->Start();
     };
@@ -180,6 +199,22 @@ void Server::OnAccept(Socket socket) {
   error_code ignored;
   socket.non_blocking(true, ignored);
   socket.write_some(boost::asio::buffer("-ERR max number of clients reached\r\n", 36), ignored);
+}
+
+bool Server::Evict(std::optional<LoginBudget::Holder> holder) {
+  if (!holder.has_value()) return false;
+  ++first_.counters.connections_evicted;
+  ServerCore& core = shared_.cores[holder->loop];
+  const auto close = [&core, id = holder->client] {
+    if (const auto found = core.clients.find(id); found != core.clients.end())
+      found->second->Kill();
+  };
+  if (&core == &first_) {
+    close();
+  } else {
+    core.executor->Post(close);
+  }
+  return true;
 }
 
 void Server::ScheduleTick() {

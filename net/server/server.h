@@ -4,6 +4,7 @@
 #define PAXOSSTORE_NET_SERVER_SERVER_H_
 
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -58,7 +59,10 @@ class Server {
   void OnEachLoop(Tell work);
   void Accept();
   void AcceptWaiting();
+  Duration AcceptDelay();
   void OnAccept(Socket socket);
+  // Closes a connection that has not logged in. False if there is none.
+  bool Evict(std::optional<LoginBudget::Holder> holder);
   void ScheduleTick();
   void CheckDrained(Work drained);
 

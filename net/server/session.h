@@ -17,7 +17,9 @@ struct Session {
   enum class Replies : uint8_t { kOn, kOff, kSkipNext };
 
   uint64_t id = 0;
-  std::string user;           // empty until AUTH, where that is needed
+  std::string user;         // empty until AUTH, where that is needed
+  bool logging_in = false;  // its password is being checked
+  uint32_t failed_logins = 0;
   std::string address;        // of the client
   std::string local_address;  // the local address of the connection
   std::string name;

@@ -1,14 +1,19 @@
 #include "net/server/users.h"
 
-#include <boost/asio/post.hpp>
+#include <algorithm>
 #include <random>
+#include <tuple>
 #include <utility>
 
+#include "core/base/check.h"
 #include "core/model/script/script.h"  // Sha1Hex
 #include "net/server/password_hash.h"
 
 namespace paxosstore::net {
 namespace {
+
+// After a wrong password the hasher rests for so many times as long as it has worked.
+constexpr int kRestPerWork = 3;
 
 // Takes as long for any text of the same length.
 bool SameSecret(std::string_view a, std::string_view b) {
@@ -27,39 +32,107 @@ Users::Users(const std::vector<User>& users) {
   node_password_ = model::Sha1Hex("node of " + all);
   std::random_device random;
   for (int i = 0; i < 8; ++i) secret_ += std::to_string(random()) + " ";
-  hasher_ = std::make_unique<boost::asio::thread_pool>(1);
+  hasher_ = std::thread([this] { RunHasher(); });
 }
 
 Users::~Users() {
   *alive_ = false;
-  if (hasher_ != nullptr) hasher_->stop();
+  {
+    const std::lock_guard lock(mutex_);
+    stopping_ = true;
+  }
+  wake_.notify_one();
+  if (hasher_.joinable()) hasher_.join();
 }
 
-std::string Users::Fingerprint(const std::string& name, const std::string& password) const {
-  return model::Sha1Hex(secret_ + std::to_string(name.size()) + name + password);
+std::string Users::Fingerprint(const Login& login) const {
+  return model::Sha1Hex(secret_ + std::to_string(login.name.size()) + " " + login.name +
+                        login.password);
 }
 
-void Users::Check(Executor* loop, const std::string& name, const std::string& password, Done done) {
-  if (!needed()) return std::move(done)(name == "default");
-  if (name == kNode) return std::move(done)(SameSecret(password, node_password_));
-  // A name that does not exist takes as long as a wrong password.
-  const auto found = hashes_.find(name);
-  const bool exists = found != hashes_.end();
-  std::string fingerprint = Fingerprint(name, password);
-  const bool again = exists && SameSecret(right_.Lock().value[name], fingerprint);
-  if (again) return std::move(done)(true);
-  boost::asio::post(
-      *hasher_, [this, alive = alive_, loop, name, password, exists,
-                 hash = exists ? found->second : hashes_.begin()->second,
-                 fingerprint = std::move(fingerprint), done = std::move(done)]() mutable {
-        const bool right = SameSecret(CryptPassword(password, hash), hash) && exists;
-        loop->Post([this, alive = std::move(alive), name = std::move(name),
-                    fingerprint = std::move(fingerprint), done = std::move(done), right]() mutable {
-          if (!*alive) return;
-          if (right) right_.Lock().value[name] = std::move(fingerprint);
-          std::move(done)(right);
-        });
-      });
+// A name that does not exist takes as long as a wrong password.
+bool Users::IsRight(const Login& login) const {
+  const auto found = hashes_.find(login.name);
+  const std::string& hash = (found == hashes_.end() ? hashes_.begin() : found)->second;
+  return SameSecret(CryptPassword(login.password, hash), hash) && found != hashes_.end();
+}
+
+void Users::Check(Executor* loop, Login login, Done done) {
+  const auto decide = [&done](bool right) {
+    std::move(done)(right ? Verdict::kRight : Verdict::kWrong);
+  };
+  if (!needed()) return decide(login.name == "default");
+  if (login.name == kNode) return decide(SameSecret(login.password, node_password_));
+  std::string fingerprint = Fingerprint(login);
+  std::unique_lock lock(mutex_);
+  const auto known = right_.find(login.name);
+  if (known != right_.end() && SameSecret(known->second, fingerprint)) {
+    lock.unlock();
+    return decide(true);
+  }
+  const uint64_t client = login.client;
+  CHECK(!pending_.contains(client));
+  pending_.emplace(client, Pending{std::move(login), std::move(fingerprint),
+                                   std::chrono::steady_clock::now(), loop, std::move(done)});
+  wake_.notify_one();
+}
+
+void Users::Demote(uint64_t client) {
+  const std::lock_guard lock(mutex_);
+  if (const auto found = pending_.find(client); found != pending_.end())
+    found->second.demoted = true;
+}
+
+void Users::Cancel(uint64_t client) {
+  const std::lock_guard lock(mutex_);
+  if (auto found = pending_.extract(client)) Finish(found.mapped(), Verdict::kNotChecked);
+}
+
+// Among equals the newest connection goes first, so a flood that has ended delays nobody.
+const Users::Pending& Users::NextPending() const {
+  std::map<std::string_view, size_t> from_host;
+  for (const auto& [client, pending] : pending_) ++from_host[pending.login.host];
+  const auto rank = [&from_host](const auto& entry) {
+    const auto& [client, pending] = entry;
+    return std::tuple(pending.demoted, from_host[pending.login.host], pending.login.failures,
+                      UINT64_MAX - client);
+  };
+  return std::ranges::min_element(pending_, {}, rank)->second;
+}
+
+void Users::Finish(Pending& pending, Verdict verdict) {
+  pending.loop->Post([alive = alive_, done = std::move(pending.done), verdict]() mutable {
+    if (*alive) std::move(done)(verdict);
+  });
+}
+
+// Ends the logins with this name and password, and those that have waited for too long.
+void Users::FinishAll(const std::string& fingerprint, Verdict verdict) {
+  const auto now = std::chrono::steady_clock::now();
+  for (auto it = pending_.begin(); it != pending_.end();) {
+    const bool same = it->second.fingerprint == fingerprint;
+    const bool ends = same || now - it->second.since > kWaitMax;
+    if (ends) Finish(it->second, same ? verdict : Verdict::kNotChecked);
+    it = ends ? pending_.erase(it) : std::next(it);
+  }
+}
+
+void Users::RunHasher() {
+  std::unique_lock lock(mutex_);
+  for (;;) {
+    wake_.wait(lock, [this] { return stopping_ || !pending_.empty(); });
+    if (stopping_) return;
+    const Login login = NextPending().login;
+    lock.unlock();
+    const auto began = std::chrono::steady_clock::now();
+    const bool right = IsRight(login);
+    const auto worked = std::chrono::steady_clock::now() - began;
+    const std::string fingerprint = Fingerprint(login);
+    lock.lock();
+    if (right) right_[login.name] = fingerprint;
+    FinishAll(fingerprint, right ? Verdict::kRight : Verdict::kWrong);
+    if (!right) wake_.wait_for(lock, kRestPerWork * worked, [this] { return stopping_; });
+  }
 }
 
 }  // namespace paxosstore::net

@@ -191,10 +191,9 @@ std::string Incoming::TwinFault(const Hello& hello) {
 void Incoming::Refuse(Connection& connection, const std::string& fault, const std::string& answer) {
   ++stats_->refusals;
   std::shared_ptr<Link> link = connection.link;
-  log_->log(fault == last_fault_ ? spdlog::level::debug : spdlog::level::warn,
+  log_->log(faults_.MayWarn(fault) ? spdlog::level::warn : spdlog::level::debug,
             "shard {}: refused the connection from {}: {}", me_.shard.value(), link->remote(),
             fault);
-  last_fault_ = fault;
   link->SendHello(me_.ToRefusal(answer));
   link->Close();
   Remove(*link);
@@ -205,10 +204,9 @@ void Incoming::OnClosed(Link& link, std::string_view reason) {
   if (connection->peer == NodeId()) {
     // So that another version of this program learns ours, and can say so in its log.
     link.SendHello(me_.ToRefusal(std::string(reason)));
-    log_->log(reason == last_fault_ ? spdlog::level::debug : spdlog::level::warn,
+    log_->log(faults_.MayWarn(reason) ? spdlog::level::warn : spdlog::level::debug,
               "shard {}: closed the connection from {}, which has not said who it is: {}",
               me_.shard.value(), link.remote(), reason);
-    last_fault_ = reason;
   } else {
     log_->info("shard {}: connection from node {} at {} ended: {}", me_.shard.value(),
                connection->peer.value(), link.remote(), reason);
@@ -223,6 +221,7 @@ void Incoming::Tick(int silent_ticks_max) {
     // Before its hello, which ours answers, a heartbeat of ours would be taken for a fault.
     if (each.peer != NodeId()) each.link->Tick(silent_ticks_max);
   }
+  faults_.Tick();
   std::vector<std::shared_ptr<Link>> mute;
   for (Connection& connection : connections_) {
     if (connection.peer == NodeId() && ++connection.ticks_without_hello > silent_ticks_max) {

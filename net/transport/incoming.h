@@ -14,6 +14,7 @@
 #include "absl/status/status.h"
 #include "core/base/ids.h"
 #include "core/runtime/executor.h"
+#include "net/transport/fault_log.h"
 #include "net/transport/handshake.h"
 #include "net/transport/link.h"
 #include "net/transport/socket.h"
@@ -78,8 +79,7 @@ class Incoming : public Link::Owner {
   std::vector<Connection> connections_;
   // The processes that have identified themselves as this node. The last one is valid.
   std::map<NodeId, std::vector<uint64_t>> processes_;
-  std::string last_fault_;  // already logged; so a node that retries every second does not fill the
-                            // log
+  FaultLog faults_;
   TimerId retry_timer_;
   TimerId quiet_timer_;  // since the last warning of that kind
   // Completion handlers that run after this object is destroyed check this.

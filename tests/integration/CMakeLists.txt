@@ -48,6 +48,7 @@ python_test(node_js_test 180 $<TARGET_FILE:paxosstored> "${CMAKE_CURRENT_BINARY_
 python_test(queues_test 120 $<TARGET_FILE:paxosstored>)
 python_test(planned_stops_test 180 $<TARGET_FILE:paxosstored> $<TARGET_FILE:paxosctl>)
 python_test(pubsub_test 180 $<TARGET_FILE:paxosstored>)
+python_test(unauthenticated_test 120 $<TARGET_FILE:paxosstored>)
 python_test(crowds_test 180 $<TARGET_FILE:paxosstored>)
 python_test(greedy_clients_test 180 $<TARGET_FILE:paxosstored>)
 python_test(threads_test 120 $<TARGET_FILE:paxosstored>)

@@ -1,6 +1,7 @@
 // Passwords, and what nobody may do without one.
 #include <gmock/gmock.h>
 
+#include "net/server/login_budget.h"
 #include "net/server/password_hash.h"
 #include "tests/net/server_fixture.h"
 
@@ -79,7 +80,52 @@ TEST_F(UsersTest, HelloTellsThePasswordAndChoosesTheProtocolTogether) {
   EXPECT_THAT(other->got, testing::StartsWith("%7\r\n"));
 }
 
-// They know the hashes, and prove it; with that they can do nothing else.
+TEST_F(UsersTest, FailedLoginsAreCountedAndRarelyLogged) {
+  auto wire = Connect();
+  for (const char* login : {"AUTH a\r\n", "AUTH ann b\r\n", "HELLO 2 AUTH nobody c\r\n"})
+    EXPECT_TRUE(Says(*wire, login, kWrong));
+  wire->Send("AUTH open\r\nINFO stats\r\n");
+  EXPECT_TRUE(
+      RunUntil(loop_, [&] { return wire->got.find("failed_logins:3\r\n") != std::string::npos; }));
+  EXPECT_THAT(lines_.str(), HasSubstr("failed login (1 since"));
+}
+
+TEST(LogLimitTest, OneLineStandsForTheEventsOfAnInterval) {
+  LogLimit limit;
+  const Instant start;
+  EXPECT_EQ(limit.Count(start), 1u);
+  EXPECT_EQ(limit.Count(start + LogLimit::kInterval / 2), 0u);
+  EXPECT_EQ(limit.Count(start + LogLimit::kInterval), 2u);
+}
+
+TEST(LoginBudgetTest, OnlyALoginFreesAPlaceBeforeItsGraceIsOver) {
+  LoginBudget budget;
+  const Instant start, later = start + LoginBudget::kGrace;
+  uint64_t client = 0;
+  while (client < LoginBudget::kPlaces) EXPECT_FALSE(budget.Enter({++client, 0}, start));
+  budget.OnClosed(1);
+  EXPECT_EQ(budget.AcceptDelay(start), LoginBudget::kGrace);
+  budget.OnLoggedIn(2);
+  EXPECT_EQ(budget.AcceptDelay(start), Duration());
+  EXPECT_FALSE(budget.Enter({++client, 0}, start));
+  EXPECT_EQ(budget.AcceptDelay(later), Duration());
+  EXPECT_FALSE(budget.Enter({++client, 0}, later)) << "client 1 is closed already";
+  EXPECT_EQ(budget.Enter({++client, 0}, later).value().client, 3u);
+  EXPECT_EQ(budget.EvictOldest().value().client, 4u);
+  EXPECT_EQ(budget.EvictOldest().value().client, 5u);
+}
+
+TEST(LoginBudgetTest, WorkBeyondTheBurstIsPaidForByABoundedPause) {
+  LoginBudget budget;
+  const Instant now;
+  for (int i = 0; i < 1000; ++i) ASSERT_EQ(budget.Charge(0, now), Duration());
+  EXPECT_EQ(budget.Charge(0, now), LoginBudget::kStepCost);
+  EXPECT_EQ(budget.Charge(2048, now), LoginBudget::kStepCost * 4);
+  EXPECT_EQ(budget.Charge(100 << 20, now), LoginBudget::kPauseMax);
+  EXPECT_EQ(budget.Charge(0, now + LoginBudget::kPauseMax * 2), Duration());
+}
+
+// Nodes with an older program know the hashes, and prove it; with that they can do nothing else.
 TEST_F(UsersTest, OtherNodesOnlyBringMessages) {
   const Users same({With("ann", "sesame"), With("default", "open")});
   auto wire = Connect();

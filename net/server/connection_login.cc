@@ -1,0 +1,42 @@
+// The part of a Connection that keeps a client within the LoginBudget until it has logged in.
+#include <string>
+#include <vector>
+
+#include "net/server/connection.h"
+
+namespace paxosstore::net {
+
+void Connection::ChargeUnauthenticated(size_t bytes) {
+  if (closed_ || !session_.user.empty()) return;
+  std::vector<std::string>().swap(argv_);  // an inline command can have thousands of words
+  const Duration pause = core_->shared->login_budget.Lock()->Charge(bytes, core_->clock->Now());
+  if (pause == Duration()) return;
+  ++pauses_;
+  core_->executor->After(pause, [self = Ptr(this)] {
+    if (--self->pauses_ == 0 && !self->closed_) self->Pump();
+  });
+}
+
+bool Connection::IsOverBudget() const {
+  return session_.user.empty() && (pauses_ > 0 || output_bytes() >= LoginBudget::kBufferBytes);
+}
+
+// One more read shows whether the client has left without waiting for the answer.
+void Connection::WatchLogin() {
+  if (!session_.logging_in) return;
+  if (input_ended_) return core_->shared->users->Demote(session_.id);
+  if (in_.bytes().empty()) Read();
+}
+
+void Connection::AbandonLogin() {
+  if (session_.logging_in) core_->shared->users->Cancel(session_.id);
+  if (session_.user.empty()) core_->shared->login_budget.Lock()->OnClosed(session_.id);
+}
+
+// A client without a password must not be able to fill the log.
+bool Connection::MayLogFault() {
+  return !session_.user.empty() ||
+         core_->shared->unauthenticated_log.Count(core_->clock->Now()) > 0;
+}
+
+}  // namespace paxosstore::net
