@@ -107,7 +107,7 @@ TEST(FrameTest, ErrorsSayWhatAndWhere) {
   EXPECT_EQ(ReadAll("GET / HTTP/1.1\r\nHost: x\r\n").back(),
             "error: frame at offset 0: bad magic, this is not a frame");
   EXPECT_EQ(ReadAll(FrameOf("x", 7)).back(),
-            "error: frame at offset 0: protocol version 7, this node speaks 4 to 5");
+            "error: frame at offset 0: protocol version 7, this node speaks 4 to 6");
 }
 
 TEST(FrameTest, ErrorIsForEver) {
