@@ -28,7 +28,8 @@ struct Generations {
   static constexpr uint64_t kBlankWithoutNumber = 1;  // no number drawn yet
   // The numbers of the others' empty disks, heard while the own disk was empty.
   boost::container::flat_map<NodeId, uint64_t> met_blank;
-  // The generations of other replicas that have lost something.
+  // The generations of other replicas that have lost something. An entry for this replica itself is
+  // the newest generation that it has begun to announce while it had `knows_all`.
   boost::container::flat_map<NodeId, Generation> others;
   // How much of the others' logs was durable in these generations, as they reported.
   boost::container::flat_map<NodeId, uint64_t> logs;

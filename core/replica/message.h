@@ -170,6 +170,9 @@ struct RejoinQuery {
   uint64_t round = 0;  // the asker's own number, echoed
   Generation generation;
   uint64_t blank = 0;  // as in Generations
+  // What the asker remembers about the receiver, as in a Heartbeat.
+  Generation known = {};
+  uint64_t known_upto = 0;
 };
 struct RejoinReply {
   uint64_t round = 0;
@@ -178,6 +181,18 @@ struct RejoinReply {
   uint64_t blank = 0;  // ... as in Generations
   // The asker's empty disk can be its first one, as far as the replier knows.
   bool may_be_new = false;
+  // The replier is rejoining too, and is not yet the replica that the asker remembers. Another
+  // process may be running as its node.
+  bool outdated = false;
+  // What the replier remembers about the other members, as in Generations.
+  struct Remembered {
+    NodeId node;
+    Generation generation;
+    uint64_t log_upto = 0;
+    friend bool operator==(const Remembered&, const Remembered&) = default;
+  };
+  std::vector<Remembered> others = {};
+  uint32_t data_format = 0;  // of the replier's folder; 0 from an older program
 };
 
 // The low bits of a ForwardQuery's round count the attempts of its request.

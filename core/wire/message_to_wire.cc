@@ -146,6 +146,8 @@ struct BodyToWire {
     out.mutable_rejoin_query()->set_round(in.round);
     out.mutable_rejoin_query()->set_generation(in.generation.value());
     out.mutable_rejoin_query()->set_blank(in.blank);
+    out.mutable_rejoin_query()->set_known(in.known.value());
+    out.mutable_rejoin_query()->set_known_upto(in.known_upto);
   }
   void operator()(const RejoinReply& in) const {
     wire::RejoinReply& to = *out.mutable_rejoin_reply();
@@ -154,6 +156,14 @@ struct BodyToWire {
     to.set_own(in.own.value());
     to.set_blank(in.blank);
     to.set_may_be_new(in.may_be_new);
+    to.set_outdated(in.outdated);
+    for (const RejoinReply::Remembered& other : in.others) {
+      wire::RejoinReply::Remembered& added = *to.add_others();
+      added.set_node(other.node.value());
+      added.set_generation(other.generation.value());
+      added.set_log_upto(other.log_upto);
+    }
+    to.set_data_format(in.data_format);
   }
   void operator()(const CompareQuery& in) const {
     wire::CompareQuery& to = *out.mutable_compare_query();

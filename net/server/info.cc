@@ -8,6 +8,7 @@
 #include "absl/strings/ascii.h"
 #include "absl/strings/escaping.h"
 #include "absl/strings/str_format.h"
+#include "absl/strings/str_join.h"
 #include "net/server/figures.h"
 #include "net/server/server_command.h"
 
@@ -114,6 +115,7 @@ std::string ConsensusSection(const Source& from) {
   };
   std::string text = absl::StrFormat("cluster_name:%s\r\nawaited_nodes:%s\r\nrecovering:%s\r\n",
                                      node.cluster, NodesText(s.awaited), Names(s.recovering));
+  absl::StrAppendFormat(&text, "duplicate_nodes:%s\r\n", absl::StrJoin(node.twins, ","));
   for (const auto& [name, value] : numbers) absl::StrAppendFormat(&text, "%s:%u\r\n", name, value);
   return text + ShardLines(s, [](CounterGroup group) { return group != CounterGroup::kElements; });
 }

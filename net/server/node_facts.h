@@ -43,6 +43,8 @@ struct NodeFacts {
   std::vector<Peer> all;
   std::vector<Peer> idle;  // hold nothing, but may have clients
   std::set<NodeId> down;   // this node has not reached them for a moment
+  // For each node whose id two processes claim: "ID=HOST:PORT/HOST:PORT", with their peer ports.
+  std::vector<std::string> twins;
   using Holders = std::map<uint32_t, Configuration>;
   Holders holders;  // as Placement::SlotRanges takes them
 

@@ -124,6 +124,11 @@ void Server::SetDown(std::set<NodeId> down) {
   });
 }
 
+void Server::SetTwins(std::vector<std::string> twins) {
+  if (twins != first_.node.twins)
+    OnEachLoop([twins](ServerCore& core) { core.node.twins = twins; });
+}
+
 void Server::SetDataFormats(DataFormats formats) {
   OnEachLoop([formats](ServerCore& core) { core.node.data_formats = formats; });
 }

@@ -44,6 +44,7 @@ class Server {
   void SetNodes(std::vector<NodeFacts::Peer> all, std::vector<NodeFacts::Peer> idle,
                 NodeFacts::Holders holders);
   void SetDown(std::set<NodeId> down);
+  void SetTwins(std::vector<std::string> twins);
   void SetDataFormats(DataFormats formats);
 
   // Accepts no new clients and refuses all new commands. Commands that have begun are finished, and

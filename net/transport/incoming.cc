@@ -19,9 +19,8 @@ using boost::system::error_code;
 constexpr ptrdiff_t kStrangersMax = 64;
 constexpr Duration kAcceptRetry = Milliseconds(100);
 constexpr Duration kWarnEvery = Seconds(60);
-constexpr size_t kProcessesKept = 8;
 
-std::string Twins(NodeId node, const std::string& where) {
+std::string TwinsText(NodeId node, const std::string& where) {
   return "another process says that it is node " + ToString(node) + " too" + where +
          ": one of them has to be stopped";
 }
@@ -167,24 +166,33 @@ void Incoming::Welcome(Connection& connection, Hello hello) {
   on_hello_(hello);
 }
 
-std::string Incoming::ElsewhereFault(const Hello& hello) const {
+std::string Incoming::ElsewhereFault(const Hello& hello) {
   const auto connected = std::ranges::find(connections_, hello.node, &Connection::peer);
   if (connected == connections_.end() || !AreApart(connected->place, hello.place)) return {};
   const Place& there = connected->place;
-  return Twins(hello.node, ", at " + there.host + ":" + std::to_string(there.peer_port));
+  twins_.Note(hello.node, there, hello.place);
+  return TwinsText(hello.node, ", at " + there.host + ":" + std::to_string(there.peer_port));
+}
+
+// Twins that are on different sides of a partition are refused by nobody.
+void Incoming::Compare(const Sighting& sighting) {
+  const auto connected = std::ranges::find(connections_, sighting.node, &Connection::peer);
+  const Place seen{sighting.host, sighting.peer_port};
+  if (connected != connections_.end() && AreApart(connected->place, seen))
+    twins_.Note(sighting.node, connected->place, seen);
 }
 
 // Two processes that run as one node would push each other out for ever. The one that is connected
 // stays, if the other is at another address (a replaced machine has booted) or was here before it.
 // Otherwise the new one is its restart. The connection of a dead machine ends by its silence.
 std::string Incoming::TwinFault(const Hello& hello) {
-  std::vector<uint64_t>& known = processes_[hello.node];
-  if (hello.process == 0 || (!known.empty() && known.back() == hello.process)) return {};
+  if (hello.process == 0 || twins_.IsNewest(hello.node, hello.process)) return {};
   if (std::string fault = ElsewhereFault(hello); !fault.empty()) return fault;
-  if (Has(hello.node) && std::ranges::count(known, hello.process) > 0) return Twins(hello.node, "");
-  std::erase(known, hello.process);
-  if (known.size() >= kProcessesKept) known.erase(known.begin());
-  known.push_back(hello.process);
+  if (Has(hello.node) && twins_.WasAdmitted(hello.node, hello.process)) {
+    twins_.Note(hello.node, hello.place, hello.place);
+    return TwinsText(hello.node, "");
+  }
+  twins_.Admit(hello.node, hello.process);
   return {};
 }
 
@@ -215,6 +223,7 @@ void Incoming::OnClosed(Link& link, std::string_view reason) {
 }
 
 void Incoming::Tick(int silent_ticks_max) {
+  twins_.Tick(silent_ticks_max);
   // A tick may close links, which removes them from the list.
   const std::vector<Connection> all = connections_;
   for (const Connection& each : all) {

@@ -3,7 +3,6 @@
 #ifndef PAXOSSTORE_NET_TRANSPORT_INCOMING_H_
 #define PAXOSSTORE_NET_TRANSPORT_INCOMING_H_
 
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -18,6 +17,7 @@
 #include "net/transport/handshake.h"
 #include "net/transport/link.h"
 #include "net/transport/socket.h"
+#include "net/transport/twins.h"
 
 namespace spdlog {
 class logger;
@@ -45,7 +45,10 @@ class Incoming : public Link::Owner {
   // Whether there is a connection from this node.
   bool Has(NodeId node) const;
   // Not empty if the node of this hello is connected from another place.
-  std::string ElsewhereFault(const Hello& hello) const;
+  std::string ElsewhereFault(const Hello& hello);
+  // A third node is connected to a process at this place. That may be a twin.
+  void Compare(const Sighting& sighting);
+  const Twins& twins() const { return twins_; }
 
  private:
   struct Connection {
@@ -77,8 +80,7 @@ class Incoming : public Link::Owner {
   OnContent on_content_;
   OnHello on_hello_;
   std::vector<Connection> connections_;
-  // The processes that have identified themselves as this node. The last one is valid.
-  std::map<NodeId, std::vector<uint64_t>> processes_;
+  Twins twins_;
   FaultLog faults_;
   TimerId retry_timer_;
   TimerId quiet_timer_;  // since the last warning of that kind

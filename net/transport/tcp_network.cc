@@ -128,6 +128,7 @@ std::vector<std::pair<NodeId, uint32_t>> TcpNetwork::DataFormats() const {
 
 void TcpNetwork::OnContent(NodeId from, DecodedPacket& packet) {
   for (const Sighting& sighting : packet.sightings) {
+    incoming_.Compare(sighting);
     // What a node says of itself goes first.
     Outgoing* const peer = Find(sighting.node);
     if (peer != nullptr && !incoming_.Has(sighting.node)) peer->Nudge(sighting);

@@ -13,6 +13,7 @@
 #include <atomic>
 #include <boost/asio/io_context.hpp>
 #include <functional>
+#include <map>
 #include <memory>
 #include <string>
 #include <utility>
@@ -81,6 +82,9 @@ class TcpNetwork : public Network {
   const TransportStats& stats() const { return stats_; }
   // The newest data format that each other node reads, as it has announced; 0: it is not connected.
   std::vector<std::pair<NodeId, uint32_t>> DataFormats() const;
+  // The nodes whose id a second process has claimed within the last `silent_heartbeats_max`
+  // heartbeats.
+  const std::map<NodeId, Twins::Pair>& twins() const { return incoming_.twins().seen(); }
 
  private:
   Outgoing* Find(NodeId node) const;

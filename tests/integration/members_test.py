@@ -196,6 +196,44 @@ class Members(MachinesTest):
         self.nodes.kill(2)
         self.nodes.ask(5, ("SET", "a", 2), ("SET", "b", 2))
 
+    def test_health_names_a_replaced_machine_that_runs(self):
+        self.nodes.kill(1)
+        self.files("replace", 5, node=1, asked=2)
+        self.nodes.start(5)
+        self.wait_until(lambda: self.run_ctl("health", self.nodes.config(2)).returncode == 0)
+        self.nodes.start(1)
+        self.wait_until(lambda: "one of them has to be stopped" in self.nodes.log(1))
+        self.wait_until(lambda: "Two processes claim to be node 1" in self.run_ctl("health", self.nodes.config(2)).stdout)
+        said = self.ctl("health", self.nodes.config(2), code=1)
+        for machine in (1, 5):
+            self.assertIn(f"127.0.0.1:{self.nodes.ports(machine)[0]}", said)
+        self.nodes.kill(1)
+        self.wait_until(lambda: self.run_ctl("health", self.nodes.config(2)).returncode == 0)
+
+    def test_a_wiped_node_and_a_replaced_machine_are_no_majority(self):
+        def info(machine):
+            return self.nodes.ask(machine, ("INFO",))[0]
+
+        self.nodes.kill(1)
+        self.files("replace", 5, node=1, asked=2)
+        self.nodes.start(5)
+        self.wait_until(lambda: self.run_ctl("health", self.nodes.config(2)).returncode == 0)
+        self.nodes.kill(2)
+        shutil.rmtree(self.nodes.data(2))
+        self.nodes.start(1)
+        self.wait_until(lambda: "one of them has to be stopped" in self.nodes.log(1))
+        self.nodes.start(2)  # its file names the old machine
+        self.wait_until(lambda: "the data folder is an old one" in self.nodes.log(1) or "shards_incomplete:0" in info(2))
+        self.nodes.ask(5, ("SET", "j", "new"))
+        self.nodes.stop(3)
+        read, written = self.nodes.try_once(2, ("GET", "j"), ("SET", "j", "other", "NX"))
+        self.assertTrue(read == "new" or isinstance(read, resp.RespError), read)
+        self.assertNotEqual(written, "OK")
+        self.nodes.kill(1)
+        self.nodes.start(3)
+        self.wait_until(lambda: self.run_ctl("health", self.nodes.config(2)).returncode == 0)
+        self.assertEqual([self.nodes.ask(machine, ("GET", "j")) for machine in (5, 2, 3)], [["new"]] * 3)
+
     def test_clients_are_sent_to_a_node_that_is_back_at_its_first_address(self):
         def ports():
             return {node[1] for _, _, *nodes in self.nodes.ask(1, ("CLUSTER", "SLOTS"))[0] for node in nodes}

@@ -194,8 +194,22 @@ TEST_F(TransportTest, AProcessAtAnotherAddressWaitsUntilTheConnectedOneIsGone) {
       << other.lines.str();
   EXPECT_EQ(one->network->peers_up(), 1u);
   EXPECT_EQ(other.network->peers_up(), 0u);
+  EXPECT_EQ(a.network->twins().at(NodeId(2)).other, other.me.place);
   one.reset();
   EXPECT_TRUE(RunUntil(loop_, [&] { return other.network->peers_up() == 1; }));
+  EXPECT_TRUE(a.network->twins().empty());
+}
+
+TEST_F(TransportTest, TwinsThatEachReachAnotherNodeAreNoticed) {
+  Endpoint a(&loop_, 1), one(&loop_, 2), other(&loop_, 2), c(&loop_, 3);
+  one.me.place = {"127.0.0.1", 1};
+  other.me.place = {"127.0.0.1", 2};
+  for (Endpoint* each : {&a, &one, &other, &c}) each->Listen();
+  a.network->Start(a.me, {one.address(), c.address()});
+  one.network->Start(one.me, {a.address()});
+  c.network->Start(c.me, {other.address(), a.address()});
+  other.network->Start(other.me, {c.address()});
+  EXPECT_TRUE(RunUntil(loop_, [&] { return a.network->twins().contains(NodeId(2)); }));
 }
 
 // Else it would ask one machine, and wait for the answers of the other.

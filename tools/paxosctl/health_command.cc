@@ -10,6 +10,8 @@
 #include <vector>
 
 #include "absl/strings/str_format.h"
+#include "absl/strings/str_replace.h"
+#include "absl/strings/str_split.h"
 #include "core/base/status_macros.h"
 #include "tools/paxosctl/cluster_view.h"
 #include "tools/paxosctl/commands.h"
@@ -29,7 +31,8 @@ FILE is the configuration file of any node of the cluster.
 
 Exit codes, for scripts that stop one node after another:
   0 every node is up and complete: it is safe to stop any one of them
-  1 the cluster serves, but do not stop another node; or the disk of a node is full
+  1 the cluster serves, but do not stop another node; or the disk of a node is full, or two
+    processes claim the id of one node
   2 some slots are not served (it says how many, and whose), or the file cannot be read)";
 
 constexpr int kMayTakeOneDown = 0, kServes = 1, kDoesNotServe = 2;
@@ -124,6 +127,23 @@ void PrintAwaitedPrograms(const std::vector<NodeHealth>& nodes) {
   }
 }
 
+// Prints each node whose id two processes claim. True if there is one.
+bool PrintDuplicates(const std::vector<NodeHealth>& nodes) {
+  std::set<std::string> duplicates;
+  for (const NodeHealth& node : nodes) {
+    if (!node.info.has_value()) continue;
+    const std::string text = node.info->Text("duplicate_nodes");
+    for (const absl::string_view one : absl::StrSplit(text, ',', absl::SkipEmpty()))
+      duplicates.emplace(one);
+  }
+  for (const std::string& duplicate : duplicates) {
+    absl::PrintF(
+        "Two processes claim to be node %s. Stop the one that was replaced.\n",
+        absl::StrReplaceAll(duplicate, {{"=", ", with the peer addresses "}, {"/", " and "}}));
+  }
+  return !duplicates.empty();
+}
+
 // If not, it says who does not.
 bool AllReachEachOther(const std::vector<NodeHealth>& nodes,
                        const std::map<NodeId, Holdings>& holdings, const GroupHealth& groups) {
@@ -182,13 +202,14 @@ absl::StatusOr<int> Health(const std::string& file) {
   }
   absl::PrintF("%s", table.Text());
   PrintAwaitedPrograms(nodes);
+  const bool has_duplicates = PrintDuplicates(nodes);
   if (!survey.has_value() && reach_all.empty()) {
     absl::PrintF("The cluster does not serve: no node reaches a majority for all slots.\n");
     return kDoesNotServe;
   }
   const GroupHealth groups = survey.has_value() ? JudgeGroups(*survey, reach_all) : GroupHealth();
   if (!AllGroupsServe(groups)) return kDoesNotServe;
-  if (whole == nodes.size() && AllReachEachOther(nodes, holdings, groups)) {
+  if (!has_duplicates && whole == nodes.size() && AllReachEachOther(nodes, holdings, groups)) {
     absl::PrintF("All is well: any one node may be taken down now.\n");
     return kMayTakeOneDown;
   }

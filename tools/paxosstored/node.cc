@@ -36,6 +36,19 @@ std::vector<T*> PointersTo(const Owners& owners) {
   return pointers;
 }
 
+// As NodeFacts::twins. Shard s listens on the peer port of its node + s.
+std::vector<std::string> TwinsOf(const net::TcpNetwork& network, ShardId shard) {
+  const auto address = [shard](const Place& place) {
+    return place.host + ":" + std::to_string(place.peer_port - shard.value());
+  };
+  std::vector<std::string> twins;
+  for (const auto& [node, pair] : network.twins()) {
+    const std::string one = address(pair.connected), other = address(pair.other);
+    twins.push_back(ToString(node) + "=" + std::min(one, other) + "/" + std::max(one, other));
+  }
+  return twins;
+}
+
 }  // namespace
 
 Node::Node(NodeConfig config, std::shared_ptr<spdlog::logger> log)
@@ -228,6 +241,7 @@ void Node::WatchOthers(std::map<NodeId, Instant> down_from) {
     if (now >= from) down.insert(node);
   }
   server_->SetDown(std::move(down));
+  server_->SetTwins(TwinsOf(hosts_[shards_.first.value()]->network(), shards_.first));
   home().After(kDownAfter / 2,
                [this, known = std::move(down_from)]() mutable { WatchOthers(std::move(known)); });
 }

@@ -75,13 +75,18 @@ void Heartbeats::Receive(NodeId from, Generation generation, const Heartbeat& be
   if (generation == members_->generations.Of(from)) {
     members_->generations.HearLog(from, beat.log_upto);
   }
-  if (members_->rejoining || PLANTED_BUG(kOldFolderBelieved)) return;
-  const Generation own = members_->generations.own;
-  const bool log_was_longer =
-      beat.known == own && beat.known_upto > core_->seam.store->durable_upto();
-  if (beat.known <= own && !log_was_longer) return;
+  if (!members_->rejoining && IsOutdated(members_->generations.own, beat.known, beat.known_upto))
+    StopAsOutdated(from);
+}
+
+bool Heartbeats::IsOutdated(Generation own, Generation known, uint64_t known_upto) const {
+  if (PLANTED_BUG(kOldFolderBelieved)) return false;
+  return known > own || (known == own && known_upto > core_->seam.store->durable_upto());
+}
+
+void Heartbeats::StopAsOutdated(NodeId witness) {
   SOMETIMES(kOldFolderFound);
-  core_->Fail(absl::AbortedError("the data folder is an old one: node " + ToString(from) +
+  core_->Fail(absl::AbortedError("the data folder is an old one: node " + ToString(witness) +
                                  " remembers this node with more than it holds"));
 }
 

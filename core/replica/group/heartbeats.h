@@ -30,6 +30,13 @@ class Heartbeats {
   // Accepts any generation, because the sender may not know that its generation is outdated.
   void Receive(NodeId from, Generation generation, const Heartbeat& beat);
 
+  // Whether a replica that remembers generation `known` of this node, with a log up to
+  // `known_upto`, remembers more than this disk holds as generation `own`.
+  bool IsOutdated(Generation own, Generation known, uint64_t known_upto) const;
+  // Fails the shard with Aborted, because of what `witness` remembers. The host then starts it
+  // again as after a lost disk.
+  void StopAsOutdated(NodeId witness);
+
  private:
   struct Polled {
     ConfigurationId in;

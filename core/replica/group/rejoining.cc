@@ -43,9 +43,7 @@ std::set<NodeId> Rejoining::Others() const {
 void Rejoining::AskAll() {
   attempt_->round = core_->seam.random->Next(Draw::kPeerChoice);
   attempt_->replies.clear();
-  const auto query = std::make_shared<const Message>(
-      RejoinQuery{attempt_->round, attempt_->generation, members_->generations.blank});
-  for (const NodeId node : Others()) members_->Send(node, query);
+  for (const NodeId node : Others()) Ask(node);
   core_->seam.executor->After(attempt_->patience, core_->Guarded([this, round = attempt_->round] {
     if (attempt_ == nullptr || attempt_->round != round) return;
     attempt_->patience = std::min(attempt_->patience * 2, core_->options.request_timeout);
@@ -53,15 +51,41 @@ void Rejoining::AskAll() {
   }));
 }
 
+void Rejoining::Ask(NodeId node) {
+  const Generations& generations = members_->generations;
+  members_->Send(node, std::make_shared<const Message>(
+                           RejoinQuery{attempt_->round, attempt_->generation, generations.blank,
+                                       generations.Of(node), generations.LogOf(node)}));
+}
+
 void Rejoining::Receive(NodeId from, const RejoinReply& reply) {
   if (attempt_ == nullptr || attempt_->round != reply.round || attempt_->finished) return;
-  attempt_->replies[from] = {reply.known, reply.may_be_new};
   Generations& generations = members_->generations;
+  // A generation that this disk has not announced is that of its replacement. The replica must not
+  // speak as that one about the objects that it believes to remember.
+  const Generation announced = std::max(generations.own, generations.Of(core_->seam.self));
+  if (generations.knows_all && reply.known > announced && !PLANTED_BUG(kStaleDiskRejoinsAsIs))
+    return heartbeats_->StopAsOutdated(from);
+  attempt_->replies[from] = {reply.known, reply.may_be_new, reply.own, reply.outdated};
   generations.Meet(from, reply.blank);
   members_->spoken_as.at(from) = reply.known;
-  // What was known of the others' own losses may be lost as well.
-  if (reply.own > generations.Of(from)) generations.Begin(from, reply.own);
+  LearnOfOthers(from, reply);
   CheckReplies();
+}
+
+// All of this is durable before the replica votes again: Finish writes it.
+void Rejoining::LearnOfOthers(NodeId from, const RejoinReply& reply) {
+  Generations& generations = members_->generations;
+  if (reply.own > generations.Of(from)) PutAside(from, reply.own);
+  for (const auto& [node, generation, log_upto] : reply.others) {
+    if (!members_->spoken_as.contains(node) || PLANTED_BUG(kFencesForgotten)) continue;
+    if (generation > generations.Of(node)) PutAside(node, generation);
+    if (generation == generations.Of(node)) generations.HearLog(node, log_upto);
+  }
+  // An empty folder has the oldest format. If it cannot be raised now, the host tries again later.
+  EntryStore& store = *core_->seam.store;
+  if (reply.data_format > store.data_format())
+    store.RaiseDataFormat(reply.data_format).IgnoreError();
 }
 
 void Rejoining::CheckReplies() {
@@ -75,16 +99,44 @@ void Rejoining::CheckReplies() {
       std::ranges::all_of(members_->groups.neighbours(), may_be_new)) {
     return FinishAsNew();
   }
-  if (!Awaited().empty()) return;
+  if (!std::ranges::all_of(Others(), [&](NodeId node) { return replies.contains(node); })) return;
   Generation newest;
   bool agreed = true;
   for (const NodeId node : Others()) {
     newest = std::max(newest, replies.at(node).known);
     agreed = agreed && replies.at(node).known == attempt_->generation;
   }
-  if (agreed && attempt_->generation != Generation()) return Finish();
-  attempt_->generation = std::max(newest, members_->generations.own).Next();
+  if (!agreed || attempt_->generation == Generation())
+    return Announce(std::max(newest, members_->generations.own).Next());
+  const bool was_confirmed = std::exchange(attempt_->confirmed, true);
+  if (Awaited().empty()) return Finish();
+  // A replica that rejoins at the same time will soon be confirmed too.
+  if (was_confirmed) return;
+  attempt_->patience = core_->options.resend_after;
   AskAll();
+}
+
+void Rejoining::Announce(Generation generation) {
+  attempt_->confirmed = false;
+  const auto ask = [this, generation] {
+    attempt_->generation = generation;
+    AskAll();
+  };
+  Generations& generations = members_->generations;
+  if (!generations.knows_all) return ask();
+  // After a restart the replica has to tell this generation from that of a replacement. Until that
+  // is durable, the new round silences the timer and the replies of the last one.
+  ++attempt_->round;
+  generations.Begin(core_->seam.self, std::max(generation, generations.Of(core_->seam.self)));
+  members_->WriteGenerations(ask);
+}
+
+bool Rejoining::HasCurrentReply(NodeId node) const {
+  const auto reply = attempt_->replies.find(node);
+  if (reply == attempt_->replies.end()) return false;
+  const bool is_stale =
+      reply->second.outdated || reply->second.own < members_->generations.Of(node);
+  return !is_stale || PLANTED_BUG(kStaleAnswerCounts);
 }
 
 void Rejoining::Finish() {
@@ -139,7 +191,7 @@ std::vector<NodeId> Rejoining::Awaited() const {
   if (attempt_ == nullptr) return {};
   std::vector<NodeId> awaited;
   for (const NodeId node : Others()) {
-    if (!attempt_->replies.contains(node)) awaited.push_back(node);
+    if (!HasCurrentReply(node)) awaited.push_back(node);
   }
   return awaited;
 }
@@ -148,19 +200,33 @@ std::vector<NodeId> Rejoining::Awaited() const {
 // aside, not for a vote.
 void Rejoining::Receive(NodeId from, const RejoinQuery& query) {
   Generations& generations = members_->generations;
+  if (attempt_ == nullptr &&
+      heartbeats_->IsOutdated(generations.own, query.known, query.known_upto))
+    return heartbeats_->StopAsOutdated(from);
   const Generation known = std::max(generations.Of(from), query.generation);
   generations.Meet(from, query.blank);
   // The last one of a new cluster may have come: no need to wait for the next time-out.
-  if (generations.blank != 0 && !attempt_->replies.contains(from)) {
-    members_->Send(from, std::make_shared<const Message>(RejoinQuery{
-                             attempt_->round, attempt_->generation, generations.blank}));
-  }
-  auto reply = std::make_shared<const Message>(
-      RejoinReply{query.round, known, members_->spoken_as.at(from), generations.blank,
-                  generations.MayBeNew(from, query.blank)});
+  if (generations.blank != 0 && !attempt_->replies.contains(from)) Ask(from);
+  auto reply = std::make_shared<const Message>(MakeReply(from, query));
   if (query.generation < known || known == Generation()) return members_->Send(from, reply);
   if (known > generations.Of(from)) PutAside(from, known);
   members_->WriteGenerations([this, from, reply] { members_->Send(from, reply); });
+}
+
+RejoinReply Rejoining::MakeReply(NodeId to, const RejoinQuery& query) const {
+  const Generations& generations = members_->generations;
+  RejoinReply reply{query.round, std::max(generations.Of(to), query.generation),
+                    members_->spoken_as.at(to), generations.blank,
+                    generations.MayBeNew(to, query.blank)};
+  const bool is_confirmed = attempt_ != nullptr && attempt_->confirmed;
+  reply.outdated = heartbeats_->IsOutdated(is_confirmed ? attempt_->generation : generations.own,
+                                           query.known, query.known_upto);
+  for (const NodeId node : members_->configuration.Nodes()) {
+    if (node != to && node != core_->seam.self)
+      reply.others.push_back({node, generations.Of(node), generations.LogOf(node)});
+  }
+  reply.data_format = core_->seam.store->data_format();
+  return reply;
 }
 
 void Rejoining::PutAside(NodeId other, Generation generation) {

@@ -15,6 +15,13 @@
 // What this replica says about them is true in any generation, so it uses the generation that each
 // receiver knows.
 //
+// The replica may also have forgotten what it knew about the others, and that is what fences a
+// stale process, such as a replaced machine that boots again. So each answer says what its sender
+// remembers about all members, and one answer that knows is enough. The answer of a stale process
+// does not count, because the real replica would go on believing the forgotten votes. The
+// configuration, with the removed nodes, needs no answer: whoever has a newer one sends that
+// instead.
+//
 // The others are its neighbours, and the keepers of the configuration: only these can tell that it
 // has no further neighbours (../membership/members_object.h).
 #ifndef PAXOSSTORE_CORE_REPLICA_GROUP_REJOINING_H_
@@ -65,15 +72,25 @@ class Rejoining {
     struct Reply {
       Generation known;  // of this replica
       bool may_be_new = false;
+      Generation own;         // of the replier
+      bool outdated = false;  // as in RejoinReply
     };
     std::map<NodeId, Reply> replies;  // answers in this round
-    bool finished = false;            // all others know; this is being made durable
-    bool again = false;               // something more was forgotten in the meantime
+    // All others have confirmed `generation`, though some may be stale. From then on the answers
+    // of this replica count. Otherwise two replicas that rejoin would wait for each other.
+    bool confirmed = false;
+    bool finished = false;  // all others know; this is being made durable
+    bool again = false;     // something more was forgotten in the meantime
   };
 
   std::set<NodeId> Others() const;
   void AskAll();
+  void Ask(NodeId node);
+  void LearnOfOthers(NodeId from, const RejoinReply& reply);
   void CheckReplies();
+  void Announce(Generation generation);
+  bool HasCurrentReply(NodeId node) const;
+  RejoinReply MakeReply(NodeId to, const RejoinQuery& query) const;
   void Finish();
   void FinishAsNew();
   bool End();

@@ -111,10 +111,12 @@ bool Same(const ElementsReply& a, const ElementsReply& b) {
                     same_entry);
 }
 bool Same(const RejoinQuery& a, const RejoinQuery& b) {
-  return a.round == b.round && a.generation == b.generation;
+  return a.round == b.round && a.generation == b.generation && a.known == b.known &&
+         a.known_upto == b.known_upto;
 }
 bool Same(const RejoinReply& a, const RejoinReply& b) {
-  return a.round == b.round && a.known == b.known && a.own == b.own;
+  return a.round == b.round && a.known == b.known && a.own == b.own && a.outdated == b.outdated &&
+         a.others == b.others && a.data_format == b.data_format;
 }
 bool Same(const CompareQuery& a, const CompareQuery& b) {
   return a.object == b.object && a.round == b.round && a.entry == b.entry && a.after == b.after &&
@@ -255,6 +257,12 @@ std::vector<Message> AllKinds() {
   all.emplace_back(ForwardQuery{2, request, {}, {}, {{UINT64_MAX, 3}}});
   all.emplace_back(
       ForwardReply{2, {Outcome::kRefused, {}, {}, "new", false, 4}, false, {}, {{5, 6}}});
+  all.emplace_back(RejoinQuery{5, Generation(3), 0, Generation(2), UINT64_MAX});
+  RejoinReply rejoin{5, Generation(3), Generation(1)};
+  rejoin.outdated = true;
+  rejoin.others = {{NodeId(2), Generation(4), UINT64_MAX}, {NodeId(3), Generation(), 1}};
+  rejoin.data_format = 13;
+  all.emplace_back(rejoin);
   return all;
 }
 

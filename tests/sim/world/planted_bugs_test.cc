@@ -219,6 +219,29 @@ std::string AnOldFolderIsNoticed(uint64_t seed) {
   return cluster.Ask(n1, "SET k w") == "OK" ? "" : "two of three do not suffice";
 }
 
+// n1 is replaced. Its old disk boots again, and meets only n2, which has lost its disk too.
+std::string AReplacedMachineStaysFenced(uint64_t seed) {
+  Cluster cluster(3, seed, kRepair);
+  cluster.MayFail();
+  cluster.WriteSome("v");
+  const auto has_rejoined = [&cluster](NodeId node) {
+    return cluster.serving(node) && cluster.HostOf(node, "k").generations().own == Generation(1);
+  };
+  SnapshotDisk(cluster, n1);
+  WipeDisk(cluster, n1);
+  cluster.Start(n1);
+  if (!cluster.RunUntil([&] { return has_rejoined(n1); }, Seconds(5))) return "n1 does not rejoin";
+  cluster.RunFor(Seconds(2));
+  ReturnOldDisk(cluster, n1);
+  WipeDisk(cluster, n2);
+  cluster.RunFor(Seconds(1));
+  cluster.BlockOneWay(n1, n3);
+  cluster.BlockOneWay(n3, n1);
+  cluster.StartAll();
+  if (cluster.RunUntil([&] { return has_rejoined(n2); }, Seconds(10))) return "n2 trusts it";
+  return cluster.HostOf(n1, "k").generations().knows_all ? "the old disk still votes" : "";
+}
+
 std::string NoClockDecidesAlone(uint64_t seed) {
   Cluster cluster(3, seed);
   cluster.JumpWall(n1, Seconds(3600));
@@ -460,6 +483,7 @@ INSTANTIATE_TEST_SUITE_P(
         CASE(kMarkedOnlyWhenFull, NearlyFullDisksKnowWhatIsDeleted),
         CASE(kAllMakeDo, OneGoesAheadWhenAKeyIsRecovered),
         CASE(kOldFolderBelieved, AnOldFolderIsNoticed), CASE(kOwnClockDecides, NoClockDecidesAlone),
+        CASE(kFencesForgotten, AReplacedMachineStaysFenced),
         CASE(kDamagedFilesRemoved, DamagedFilesAreKept),
         CASE(kAntiEntropyNeverHurries, ARestartedNodeKnowsWhatItHas),
         CASE(kLargeSentAgain, ALargeValueIsSentOnce), CASE(kExpiredOnlyIfAsked, ExpiredKeysGo),

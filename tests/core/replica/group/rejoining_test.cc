@@ -25,6 +25,19 @@ struct RejoiningReplica : LoneReplica {
     reply.may_be_new = may_be_new;
     rejoining.Receive(from, reply);
   }
+  // n2 answers as generation `of_n2`. n3 remembers generation 1 of n2.
+  void AnswerWithFence(const RejoinQuery& query, uint32_t of_n2, bool outdated = false) {
+    RejoinReply reply{query.round, query.generation, Generation(of_n2)};
+    reply.outdated = outdated;
+    rejoining.Receive(n2, reply);
+    reply = {query.round, query.generation, Generation()};
+    reply.others = {{n2, Generation(1), 77}};
+    rejoining.Receive(n3, reply);
+  }
+  RejoinReply ReplyTo(NodeId from, const RejoinQuery& query) {
+    rejoining.Receive(from, query);
+    return network.Take<RejoinReply>().at(0).second;
+  }
   RejoinQuery BeginAndAsk() {
     rejoining.Begin();
     Sync();
@@ -135,6 +148,93 @@ TEST(Rejoining, AloneThereIsNobodyWhoRemembers) {
   replica.Sync();
   ASSERT_TRUE(replica.failure.has_value());
   EXPECT_TRUE(absl::IsDataLoss(*replica.failure));
+}
+
+// --- stale processes
+
+TEST(Rejoining, OneAnswerThatRemembersFencesAReplacedMachine) {
+  RejoiningReplica replica(kLostDisk);
+  replica.AnswerWithFence(replica.BeginAndAsk(), /*of_n2=*/0);
+  EXPECT_TRUE(replica.rejoining.Disregards(n2, Message(ReadReply{})));
+  const RejoinQuery query = replica.network.Take<RejoinQuery>().at(0).second;
+  EXPECT_EQ(query.known, Generation(1)) << "the old machine is told";
+  EXPECT_EQ(query.known_upto, 77u);
+  replica.AnswerWithFence(query, /*of_n2=*/1);
+  replica.Sync();
+  EXPECT_EQ(replica.told_voting, 1);
+  EXPECT_EQ(replica.store().generations().Of(n2), Generation(1));
+  EXPECT_EQ(replica.store().generations().LogOf(n2), 77u);
+}
+
+TEST(Rejoining, TheAnswerOfAReplacedMachineDoesNotCount) {
+  // The old machine speaks as what it was, or it rejoins too and speaks as what the asker knows.
+  for (const bool rejoins : {false, true}) {
+    RejoiningReplica replica(kLostDisk);
+    RejoinQuery query = replica.BeginAndAsk();
+    for (int round = 0; round < 4; ++round) {
+      replica.AnswerWithFence(query, /*of_n2=*/rejoins ? 1 : 0, /*outdated=*/rejoins);
+      replica.Run(replica.core.options.request_timeout);
+      ASSERT_EQ(replica.told_voting, 0) << "the real n2 still believes the forgotten votes";
+      query = replica.Asked();
+    }
+    replica.AnswerWithFence(query, /*of_n2=*/0);
+    EXPECT_EQ(replica.rejoining.Awaited(), std::vector<NodeId>{n2});
+    replica.AnswerWithFence(query, /*of_n2=*/1);
+    replica.Sync();
+    EXPECT_EQ(replica.told_voting, 1);
+  }
+}
+
+TEST(Rejoining, AReplacedMachineThatRepairsAnObjectStops) {
+  RejoiningReplica replica;
+  replica.Answer(n2, replica.BeginAndAsk(), 1);
+  replica.Sync();
+  ASSERT_TRUE(replica.failure.has_value());
+  EXPECT_TRUE(absl::IsAborted(*replica.failure));
+  EXPECT_EQ(replica.members.spoken_as.at(n2), Generation());
+}
+
+TEST(Rejoining, ARepairThatARestartInterruptsIsNotTakenForAReplacement) {
+  RejoiningReplica before;
+  const RejoinQuery query = before.BeginAndAsk();
+  before.Answer(n2, query, 0);
+  before.Answer(n3, query, 0);
+  EXPECT_TRUE(before.network.TakeAll().empty()) << "the new generation is not durable yet";
+  before.Sync();
+  EXPECT_EQ(before.Asked().generation, Generation(1));
+
+  RejoiningReplica after;
+  after.members.generations = before.store().generations();
+  after.Answer(n2, after.BeginAndAsk(), 1);
+  after.Sync();
+  EXPECT_FALSE(after.failure.has_value());
+}
+
+TEST(Rejoining, WhoIsAskedAsANewerGenerationStopsWithoutAnAnswer) {
+  RejoiningReplica replica;
+  replica.rejoining.Receive(n2, RejoinQuery{7, Generation(), 0, /*known=*/Generation(1)});
+  replica.Sync();
+  ASSERT_TRUE(replica.failure.has_value());
+  EXPECT_TRUE(absl::IsAborted(*replica.failure));
+  EXPECT_TRUE(replica.network.TakeAll().empty());
+}
+
+TEST(Rejoining, TwoThatRejoinDoNotWaitForEachOther) {
+  RejoiningReplica replica(kLostDisk);
+  const RejoinQuery of_n2{7, Generation(), 0, /*known=*/Generation(1)};
+  replica.AnswerWithFence(replica.BeginAndAsk(), /*of_n2=*/1, /*outdated=*/true);
+  const RejoinQuery query = replica.Asked();
+  EXPECT_TRUE(replica.ReplyTo(n2, of_n2).outdated);
+  replica.AnswerWithFence(query, /*of_n2=*/1, /*outdated=*/true);
+  EXPECT_TRUE(replica.members.rejoining);
+  EXPECT_FALSE(replica.ReplyTo(n2, of_n2).outdated) << "all have confirmed its generation";
+}
+
+TEST(Rejoining, ALostDiskTakesTheDataFormatOfTheOthers) {
+  RejoiningReplica other, replica(kLostDisk);
+  replica.data_format = storage::kOldestWrittenDataFormat;
+  replica.rejoining.Receive(n2, other.ReplyTo(n2, replica.BeginAndAsk()));
+  EXPECT_EQ(replica.data_format, storage::kDataFormat);
 }
 
 // --- the other side

@@ -1,0 +1,62 @@
+// Which processes have claimed the id of each other node. Two that do so at the same time are
+// twins, for example a replaced machine that has booted again, and its replacement.
+#ifndef PAXOSSTORE_NET_TRANSPORT_TWINS_H_
+#define PAXOSSTORE_NET_TRANSPORT_TWINS_H_
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <vector>
+
+#include "core/base/ids.h"
+#include "core/wire/codec.h"
+
+namespace paxosstore::net {
+
+class Twins {
+ public:
+  struct Pair {
+    Place connected, other;
+    int age_ticks = 0;
+  };
+
+  // `process` is Hello::process in these three.
+  bool IsNewest(NodeId node, uint64_t process) const {
+    const auto known = processes_.find(node);
+    return known != processes_.end() && known->second.back() == process;
+  }
+  bool WasAdmitted(NodeId node, uint64_t process) const {
+    const auto known = processes_.find(node);
+    return known != processes_.end() && std::ranges::count(known->second, process) > 0;
+  }
+  // The process takes the place of the earlier ones of its node.
+  void Admit(NodeId node, uint64_t process) {
+    std::vector<uint64_t>& known = processes_[node];
+    std::erase(known, process);
+    if (known.size() >= kProcessesKept) known.erase(known.begin());
+    known.push_back(process);
+    seen_.erase(node);
+  }
+
+  // While the node is connected from one place, a second process has claimed its id.
+  void Note(NodeId node, const Place& connected, const Place& other) {
+    seen_[node] = {connected, other};
+  }
+  // Forgets the twins that have not been noted during `ticks_max` calls.
+  void Tick(int ticks_max) {
+    for (auto& [node, pair] : seen_) ++pair.age_ticks;
+    std::erase_if(seen_, [=](const auto& one) { return one.second.age_ticks > ticks_max; });
+  }
+  const std::map<NodeId, Pair>& seen() const { return seen_; }
+
+ private:
+  static constexpr size_t kProcessesKept = 8;
+
+  std::map<NodeId, std::vector<uint64_t>> processes_;  // the last one is valid; none is empty
+  std::map<NodeId, Pair> seen_;
+};
+
+}  // namespace paxosstore::net
+
+#endif  // PAXOSSTORE_NET_TRANSPORT_TWINS_H_
