@@ -108,6 +108,12 @@ class PartStream : public google::protobuf::io::ZeroCopyOutputStream {
 
 }  // namespace
 
+// An older program would take it for a message of the founders, or for an ordinary ballot.
+bool IsReadableBy(const Message& message, uint32_t reads_upto) {
+  if (reads_upto < kDataFormatOfMembers && message.configuration != ConfigurationId()) return false;
+  return reads_upto >= kDataFormatOfUnanimity || !HasUnanimousBallot(message);
+}
+
 FrameWriter::FrameWriter() : scratch_(std::make_unique<wire::Message>()) {}
 FrameWriter::~FrameWriter() = default;
 

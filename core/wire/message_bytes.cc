@@ -11,7 +11,11 @@
 namespace paxosstore {
 
 void MessageBytes::Encode(const Message& message, std::string* frames) {
-  writer_.Speak(IsBundle(message) ? kProtocolOfBundles : kOldestProtocolVersion);
+  EncodeIn(IsBundle(message) ? kProtocolOfBundles : kOldestProtocolVersion, message, frames);
+}
+
+void MessageBytes::EncodeIn(uint16_t version, const Message& message, std::string* frames) {
+  writer_.Speak(version);
   CHECK(writer_.Add(message));
   writer_.Take(frames);
   while (writer_.bytes() > 0) {  // it goes in pieces

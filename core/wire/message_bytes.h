@@ -20,6 +20,9 @@ class MessageBytes {
   // Replaces `*frames`, in the oldest version of the protocol that has the message. REQUIRES: the
   // message is not longer than a frame may be.
   void Encode(const Message& message, std::string* frames);
+  // The same as on a connection whose ends have agreed on `version`. REQUIRES: that version has the
+  // message.
+  void EncodeIn(uint16_t version, const Message& message, std::string* frames);
   // `frames` is all that Encode has made of one message. The error says what is damaged.
   absl::StatusOr<std::shared_ptr<const Message>> Decode(std::string_view frames);
 

@@ -180,11 +180,7 @@ void Outgoing::DialSoon() {
 }
 
 void Outgoing::Send(const Message& message) {
-  // An older program would take it for a message of the founders, or for an ordinary ballot.
-  const bool too_old =
-      (message.configuration != ConfigurationId() && reads_upto() < kDataFormatOfMembers) ||
-      (reads_upto() < kDataFormatOfUnanimity && HasUnanimousBallot(message));
-  if (state_ != State::kUp || too_old) {
+  if (state_ != State::kUp || !IsReadableBy(message, reads_upto())) {
     ++context_.stats->dropped_unconnected;
     return;
   }

@@ -143,7 +143,14 @@ void GuestNode::Begin(const guest::Begin& begin) {
   Plant(begin.planted_bug());
   link_.SetMute(false);
   life_ = std::make_unique<Life>(begin, this, &link_);
-  life_->replica.Start(OptionsFrom(begin));
+  ReplicaOptions options = OptionsFrom(begin);
+  if (link_.data_format() != 0) {
+    options.store.format_to_write = [this] { return link_.data_format(); };
+    options.store.raise_format = [this](uint32_t format) {
+      return FromMessage(link_.Ask(guest::Question::RAISE_FORMAT, format).status());
+    };
+  }
+  life_->replica.Start(options);
 }
 
 void GuestNode::End() {
@@ -303,7 +310,7 @@ void Guest::Serve() {
 
 void Guest::Take(const guest::Turn& turn) {
   if (turn.has_hello()) return Greet(turn.hello());
-  CHECK_EQ(std::ranges::count(cannot_tell_, turn.look().at()), 0);
+  CHECK_EQ(std::ranges::count(role_.cannot_tell, turn.look().at()), 0);
   std::unique_ptr<GuestNode>& player = players_[turn.player()];
   if (player == nullptr) {
     player = std::make_unique<GuestNode>(&pipe_, [this](const guest::Turn& other) { Take(other); });
@@ -322,9 +329,11 @@ void Guest::Greet(const guest::Hello& simulator) {
   hello->set_plays_many(true);
   hello->set_moves(true);
   hello->set_holds_parts(true);
-  hello->set_unanimous(true);
-  hello->set_bundles(true);
-  hello->mutable_cannot_tell()->Assign(cannot_tell_.begin(), cannot_tell_.end());
+  hello->set_unanimous(role_.reads_upto >= kDataFormatOfUnanimity);
+  hello->set_bundles(role_.speaks_upto >= kProtocolOfBundles);
+  hello->set_reads_upto(role_.reads_upto);
+  hello->set_speaks_upto(role_.speaks_upto);
+  hello->mutable_cannot_tell()->Assign(role_.cannot_tell.begin(), role_.cannot_tell.end());
   hello->set_shared_memory(shares ? simulator.shared_memory() : 0);
   if (!pipe_.Write(acts)) std::_Exit(0);  // the simulator is gone
   if (shares) pipe_.Share(std::move(boxes));

@@ -12,9 +12,11 @@
 
 #include "core/base/buggify.h"
 #include "core/replica/group/placement.h"
+#include "core/wire/frame.h"
 #include "sim/guest/remote_runtime.h"
 #include "sim/guest/simulator_link.h"
 #include "sim/replica/native_replica.h"
+#include "storage/log/file_format.h"
 
 namespace paxosstore::sim {
 
@@ -55,12 +57,18 @@ class GuestNode final : private ReplicaEvents, private BuggifySource {
   std::unique_ptr<Life> life_;
 };
 
+// How tests make a guest look like another build.
+struct GuestRole {
+  std::vector<guest::Look::At> cannot_tell = {};  // it refuses to answer these questions
+  uint32_t reads_upto = storage::kDataFormat;
+  uint16_t speaks_upto = kProtocolVersion;
+};
+
 class Guest {
  public:
   // `build` says to people what is built in here. `in` and `out` lead to the simulator.
-  // `cannot_tell` is for tests: the guest refuses to answer these questions.
-  Guest(std::string build, int in, int out, std::vector<guest::Look::At> cannot_tell = {})
-      : build_(std::move(build)), pipe_(in, out), cannot_tell_(std::move(cannot_tell)) {}
+  Guest(std::string build, int in, int out, GuestRole role = {})
+      : build_(std::move(build)), pipe_(in, out), role_(std::move(role)) {}
 
   // Returns when the simulator is gone.
   void Serve();
@@ -71,7 +79,7 @@ class Guest {
 
   const std::string build_;
   Pipe pipe_;
-  const std::vector<guest::Look::At> cannot_tell_;
+  const GuestRole role_;
   std::map<uint32_t, std::unique_ptr<GuestNode>> players_;
 };
 

@@ -9,9 +9,12 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <charconv>
 #include <cstring>
+#include <string_view>
 #include <utility>
 
+#include "core/wire/codec.h"
 #include "sim/guest/terms.h"
 #include "sim/oracles/convergence.h"
 #include "sim/oracles/requests_end.h"
@@ -35,6 +38,15 @@ constexpr std::array kNeeds = {
     Need{guest::Look::MADE_ANEW, kEngineKeepsName},  Need{guest::Look::HELD, kConvergenceName},
     Need{guest::Look::ELEMENTS, kConvergenceName},
 };
+
+// Of a text such as "0.3.0 (commit 787e5f9, data format 10)".
+uint32_t FormatNamedIn(const std::string& build) {
+  constexpr std::string_view kWords = "data format ";
+  uint32_t format = kUnannouncedDataFormat;
+  if (const size_t at = build.find(kWords); at != std::string::npos)
+    std::from_chars(build.data() + at + kWords.size(), build.data() + build.size(), format);
+  return format;
+}
 
 absl::Status NoGuest(const std::string& program, const std::string& why) {
   return absl::InvalidArgumentError(program + ": " + why);
@@ -84,8 +96,9 @@ absl::StatusOr<std::unique_ptr<GuestProcess>> GuestProcess::Start(const std::str
   guest->plays_many_ = is.plays_many();
   guest->moves_ = is.moves();
   guest->holds_parts_ = is.holds_parts();
-  guest->unanimous_ = is.unanimous();
-  guest->bundles_ = is.bundles();
+  guest->negotiates_ = is.reads_upto() != 0;
+  guest->reads_upto_ = guest->negotiates_ ? is.reads_upto() : FormatNamedIn(is.build());
+  guest->wire_version_ = CommonWireVersion(is.speaks_upto(), is.bundles());
   guest->cannot_tell_.assign(is.cannot_tell().begin(), is.cannot_tell().end());
   if (is.shared_memory() != 0) guest->pipe_.Share(std::move(boxes));
   if (is.protocol() != kGuestProtocol) {

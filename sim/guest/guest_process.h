@@ -39,8 +39,12 @@ class GuestProcess {
   // In a cluster with zones, or one whose members change.
   bool moves() const { return moves_; }
   bool holds_parts() const { return holds_parts_; }
-  bool knows_unanimous_ballots() const { return unanimous_; }
-  bool knows_bundles() const { return bundles_; }
+  // The newest data format that it reads.
+  uint32_t reads_upto() const { return reads_upto_; }
+  // False for an older guest, which writes format reads_upto() whatever its folder has.
+  bool negotiates() const { return negotiates_; }
+  // The newest version of core/wire that both it and this build know.
+  uint16_t wire_version() const { return wire_version_; }
   const std::string& program() const { return program_; }
   // What the guest says that it is.
   const std::string& build() const { return build_; }
@@ -59,8 +63,9 @@ class GuestProcess {
   Pipe pipe_;
   std::string build_;
   std::vector<int> cannot_tell_;  // guest::Look::At
-  bool plays_many_ = false, moves_ = false, holds_parts_ = false, unanimous_ = false,
-       bundles_ = false;
+  bool plays_many_ = false, moves_ = false, holds_parts_ = false, negotiates_ = false;
+  uint32_t reads_upto_ = 0;
+  uint16_t wire_version_ = 0;
   bool abandoned_ = false;
 };
 

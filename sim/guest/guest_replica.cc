@@ -58,6 +58,8 @@ guest::Turn GuestReplica::MakeTurn() const {
   turn.set_wall_ms(seam_.clock->WallNow().ms);
   turn.set_free_bytes(seam_.disk->FreeBytes());
   turn.set_bundles(true);
+  turn.set_speaks_upto(kProtocolVersion);
+  turn.set_data_format(store_.format_to_write());
   return turn;
 }
 
@@ -82,6 +84,8 @@ guest::Done GuestReplica::Play(const guest::Turn& turn) {
 }
 
 void GuestReplica::Start(const ReplicaOptions& options) {
+  store_ = options.store;
+  if (!guest_->negotiates()) CHECK(store_.raise_format(guest_->reads_upto()).ok());
   guest::Turn turn = MakeTurn();
   guest::Begin* const begin = turn.mutable_begin();
   begin->set_node(seam_.self.value());
@@ -92,7 +96,7 @@ void GuestReplica::Start(const ReplicaOptions& options) {
   for (const auto& [node, zone] : seam_.zones) begin->add_zones(zone);
   ReplicaOptions written = options;
   // The default is not written, so an older program does not stumble over the setting.
-  if (!guest_->knows_unanimous_ballots()) written.shard.unanimous_writes = true;
+  if (guest_->reads_upto() < kDataFormatOfUnanimity) written.shard.unanimous_writes = true;
   settings::BindShard(settings::FieldWriter(begin), settings::Host{begin->shards(), true},
                       {&written.shard, &written.store, &written.engines});
   begin->set_repair(options.store.repair);
@@ -170,13 +174,15 @@ void GuestReplica::CarryOut(const guest::Act& act) {
         const auto deliver = [&](const Message& message) {
           guest::Turn turn = MakeTurn();
           turn.mutable_deliver()->set_from(from.value());
-          bytes_.Encode(message, turn.mutable_deliver()->mutable_frames());
+          bytes_.EncodeIn(guest_->wire_version(), message,
+                          turn.mutable_deliver()->mutable_frames());
           Play(turn);
         };
         const auto& message = static_cast<const Message&>(*frame);
         // As a real link does (net/transport/outgoing.cc, core/wire/codec.cc).
-        if (!guest_->knows_unanimous_ballots() && HasUnanimousBallot(message)) return;
-        if (guest_->knows_bundles() || !IsBundle(message)) return deliver(message);
+        if (!IsReadableBy(message, guest_->reads_upto())) return;
+        if (guest_->wire_version() >= kProtocolOfBundles || !IsBundle(message))
+          return deliver(message);
         for (const Message& single : Unbundle(message)) deliver(single);
       });
     case guest::Act::kListenForBreaks:
@@ -301,6 +307,8 @@ void GuestReplica::Answer(const Question& question, guest::Answer* answer) {
       events_->OnClosed();
       is_open_ = false;
       return;
+    case Question::RAISE_FORMAT:
+      return say(store_.raise_format(static_cast<uint32_t>(question.number())));
     case Question::ANNOUNCED:
       return events_->OnAnnounced();
     case Question::RARE_CHOICE:

@@ -56,6 +56,7 @@ class GuestReplica final : public Replica {
   const std::string planted_bug_;
   const ReplicaSeam seam_;
   ReplicaEvents* const events_;
+  storage::StoreOptions store_;  // for the data format of the folder
   mutable MessageBytes bytes_;
   bool serves_ = false, is_open_ = false;
   absl::flat_hash_map<uint64_t, std::unique_ptr<File>> files_;

@@ -42,6 +42,17 @@ absl::StatusOr<GuestProcess*> Guests::Find(const Part& part) {
 }
 
 std::unique_ptr<Replica> Guests::Make(const ReplicaSeam& seam, ReplicaEvents* events) {
+  GuestProcess* const player = PlayerOf(seam);
+  if (player == nullptr) return nullptr;
+  return std::make_unique<GuestReplica>(player, planted_bug_, seam, events);
+}
+
+std::optional<uint32_t> Guests::ReadsUpto(const ReplicaSeam& seam) {
+  const GuestProcess* const player = PlayerOf(seam);
+  return player == nullptr ? std::nullopt : std::optional(player->reads_upto());
+}
+
+GuestProcess* Guests::PlayerOf(const ReplicaSeam& seam) {
   const auto program = programs_.find(seam.self);
   if (program == programs_.end()) return nullptr;
   absl::StatusOr<GuestProcess*> guest = Find({program->second, kAnyNode, ShardId(0)});
@@ -57,7 +68,7 @@ std::unique_ptr<Replica> Guests::Make(const ReplicaSeam& seam, ReplicaEvents* ev
     left_out_.insert(program->second);
     return nullptr;
   }
-  return std::make_unique<GuestReplica>(*guest, planted_bug_, seam, events);
+  return *guest;
 }
 
 }  // namespace paxosstore::sim

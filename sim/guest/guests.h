@@ -4,6 +4,7 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <tuple>
@@ -29,6 +30,7 @@ class Guests final : public ReplicaMaker {
   void set_planted_bug(std::string bug) { planted_bug_ = std::move(bug); }
 
   std::unique_ptr<Replica> Make(const ReplicaSeam& seam, ReplicaEvents* events) override;
+  std::optional<uint32_t> ReadsUpto(const ReplicaSeam& seam) override;
 
  private:
   static constexpr NodeId kAnyNode{0};
@@ -36,6 +38,8 @@ class Guests final : public ReplicaMaker {
   using Part = std::tuple<std::string, NodeId, ShardId>;
 
   absl::StatusOr<GuestProcess*> Find(const Part& part);
+  // Null if no guest plays the replica.
+  GuestProcess* PlayerOf(const ReplicaSeam& seam);
 
   std::string planted_bug_;
   std::map<NodeId, std::string> programs_;

@@ -134,14 +134,14 @@ void RemoteDisk::SyncDirectory(Done done) {
 
 void RemoteNetwork::Send(NodeId to, Frame frame) {
   const auto& message = static_cast<const Message&>(*frame);
-  if (!link_->knows_bundles() && IsBundle(message)) {
+  if (link_->wire_version() < kProtocolOfBundles && IsBundle(message)) {
     for (Message& single : Unbundle(message))
       Send(to, std::make_shared<Message>(std::move(single)));
     return;
   }
   guest::Send* const send = link_->Add()->mutable_send();
   send->set_to(to.value());
-  bytes_.Encode(message, send->mutable_frames());
+  bytes_.EncodeIn(link_->wire_version(), message, send->mutable_frames());
 }
 
 uint64_t RemoteNetwork::Underway(NodeId to) const {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "sim/guest/terms.h"
 
 namespace paxosstore::sim {
 
@@ -11,7 +12,8 @@ void SimulatorLink::Take(const guest::Turn& turn) {
   now_ = Instant{turn.now_ns()};
   wall_ = WallTime{turn.wall_ms()};
   free_bytes_ = turn.free_bytes();
-  knows_bundles_ = turn.bundles();
+  wire_version_ = CommonWireVersion(turn.speaks_upto(), turn.bundles());
+  data_format_ = turn.data_format();
   guest::Done done;
   on_turn_(turn, &done);
   *acts_.add_acts()->mutable_done() = std::move(done);
@@ -35,7 +37,10 @@ guest::Answer SimulatorLink::Ask(guest::Question question) {
   Flush();
   guest::Turn turn;
   while (pipe_->Read(&turn)) {
-    if (turn.has_answer()) return std::move(*turn.mutable_answer());
+    if (turn.has_answer()) {
+      data_format_ = turn.data_format();
+      return std::move(*turn.mutable_answer());
+    }
     others_(turn);
   }
   std::_Exit(0);

@@ -49,7 +49,10 @@ class SimulatorLink {
   Instant now() const { return now_; }
   WallTime wall() const { return wall_; }
   uint64_t free_bytes() const { return free_bytes_; }
-  bool knows_bundles() const { return knows_bundles_; }
+  // The version of core/wire in which messages are sent to the simulator.
+  uint16_t wire_version() const { return wire_version_; }
+  // Turn.data_format, of the last turn or answer.
+  uint32_t data_format() const { return data_format_; }
 
  private:
   Pipe* const pipe_;
@@ -63,7 +66,8 @@ class SimulatorLink {
   Instant now_;
   WallTime wall_;
   uint64_t free_bytes_ = 0;
-  bool knows_bundles_ = false;
+  uint16_t wire_version_ = 0;
+  uint32_t data_format_ = 0;
 };
 
 }  // namespace paxosstore::sim

@@ -1,5 +1,6 @@
 #include "sim/guest/terms.h"
 
+#include <algorithm>
 #include <string>
 #include <utility>
 #include <variant>
@@ -7,6 +8,7 @@
 
 #include "core/base/check.h"
 #include "core/model/command_table.h"
+#include "core/wire/frame.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -94,6 +96,11 @@ void ToMessage(const ShardStats& stats, guest::Done* out) {
     added->set_name(counter.name);
     added->set_value(stats.*counter.value);
   }
+}
+
+uint16_t CommonWireVersion(uint32_t speaks_upto, bool bundles) {
+  if (speaks_upto == 0) return bundles ? kProtocolOfBundles : kOldestProtocolVersion;
+  return static_cast<uint16_t>(std::min<uint32_t>(speaks_upto, kProtocolVersion));
 }
 
 std::string BytesOf(const Configuration& members) {

@@ -15,6 +15,10 @@ namespace paxosstore::sim {
 // or the other way round.
 inline constexpr uint32_t kGuestProtocol = 1;
 
+// The newest version of core/wire that this build and the other end know, given the fields
+// `speaks_upto` and `bundles` of the other end.
+uint16_t CommonWireVersion(uint32_t speaks_upto, bool bundles);
+
 void ToMessage(const absl::Status& status, guest::Status* out);
 absl::Status FromMessage(const guest::Status& in);
 

@@ -39,6 +39,9 @@ class ReplicaMaker {
   virtual ~ReplicaMaker() = default;
   // Null: this one runs here.
   virtual std::unique_ptr<Replica> Make(const ReplicaSeam& seam, ReplicaEvents* events) = 0;
+  // The newest data format that the program of this replica reads. Nothing if it runs here. The
+  // interfaces in `seam` may be null.
+  virtual std::optional<uint32_t> ReadsUpto(const ReplicaSeam& seam) = 0;
 };
 
 class NativeReplica final : public Replica {

@@ -6,8 +6,10 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/base/status_macros.h"
 #include "sim/world/counters.h"
 #include "storage/entries/memory_file.h"
+#include "storage/log/format_negotiation.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -73,24 +75,54 @@ void ReplicaHost::Start() {
   errors_before_ = disk_.errors_given();
   process_ = std::make_unique<Process>(this);
   if (found_old_) return OnStopped(absl::AbortedError("the data folder is an old one"), true);
+  if (data_format_ > reads_upto_) {
+    return context_.judge->Fail(
+        "storage recovers", ActorName(node_, shard_) +
+                                " cannot start: its folder has data format " +
+                                std::to_string(data_format_) + ", and its program reads up to " +
+                                std::to_string(reads_upto_));
+  }
   ReplicaOptions options{context_.options->shard, context_.options->store,
                          context_.options->engines};
   options.store.salt = options.engines.bitcask.salt = options.engines.main_delta.salt = Salt();
   options.store.memory_lost = memory_lost_ && options.store.repair;
+  options.store.format_to_write = [this] { return data_format_; };
+  options.store.raise_format = [this](uint32_t format) { return RaiseDataFormat(format); };
   process_->replica->Start(options);
 }
 
+void ReplicaHost::ExchangeBuild() {
+  may_be_guest_ = !may_be_guest_;
+  reads_upto_ = FindReadsUpto();
+}
+
+uint32_t ReplicaHost::FindReadsUpto() {
+  ReplicaMaker* const guests = context_.options->guests;
+  if (!may_be_guest_ || guests == nullptr) return storage::kDataFormat;
+  return guests->ReadsUpto(SeamOf(nullptr)).value_or(storage::kDataFormat);
+}
+
+absl::Status ReplicaHost::RaiseDataFormat(uint32_t format) {
+  RETURN_IF_ERROR(storage::CheckMayFollow(reads_upto_, format));
+  data_format_ = std::max(data_format_, format);
+  return absl::OkStatus();
+}
+
+ReplicaSeam ReplicaHost::SeamOf(Process* process) {
+  return {node_,
+          shard_,
+          context_.placement,
+          const_cast<SimClock*>(clock_),
+          process == nullptr ? nullptr : &process->executor,
+          process == nullptr ? nullptr : process->disk.get(),
+          process == nullptr ? nullptr : process->network.get(),
+          &random_,
+          ZonesOf(*context_.options),
+          context_.options->parts > 0};
+}
+
 std::unique_ptr<Replica> ReplicaHost::MakeReplica(Process* process) {
-  const ReplicaSeam seam{node_,
-                         shard_,
-                         context_.placement,
-                         const_cast<SimClock*>(clock_),
-                         &process->executor,
-                         process->disk.get(),
-                         process->network.get(),
-                         &random_,
-                         ZonesOf(*context_.options),
-                         context_.options->parts > 0};
+  const ReplicaSeam seam = SeamOf(process);
   ReplicaEvents* const events = this;
   std::unique_ptr<Replica> guest;
   const bool may = may_be_guest_ && context_.options->guests != nullptr;
@@ -251,6 +283,7 @@ void ReplicaHost::FollowNewLog() {
 void ReplicaHost::WipeDisk() {
   found_old_ = false;
   disk_.Wipe();
+  data_format_ = storage::kOldestWrittenDataFormat;
   platter_.Resume(Incarnation(), storage::Sequence());
 }
 

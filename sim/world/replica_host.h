@@ -28,6 +28,7 @@
 #include "sim/sim_network.h"
 #include "sim/world/attested.h"
 #include "sim/world/world_options.h"
+#include "storage/log/file_format.h"
 #include "storage/log/group_reader.h"
 
 namespace paxosstore::sim {
@@ -76,7 +77,13 @@ class ReplicaHost final : private ReplicaEvents {
   void KillProcess();
   // From the next start on, the shard runs in this process if it was a guest's, and the other way
   // round.
-  void ExchangeBuild() { may_be_guest_ = !may_be_guest_; }
+  void ExchangeBuild();
+  // The newest data format that the shard's program reads, and the format of its folder. An empty
+  // folder has the oldest one that can be written; see data_formats.h.
+  uint32_t reads_upto() const { return reads_upto_; }
+  uint32_t data_format() const { return data_format_; }
+  // As StoreOptions::raise_format. The new format is durable at once.
+  [[nodiscard]] absl::Status RaiseDataFormat(uint32_t format);
   void Pause();
   void Resume();
 
@@ -137,6 +144,9 @@ class ReplicaHost final : private ReplicaEvents {
   void OnClosed() override;
   void ForgetDeleted();
   std::unique_ptr<Replica> MakeReplica(Process* process);
+  // Without a process, the seam has no executor, disk or network.
+  ReplicaSeam SeamOf(Process* process);
+  uint32_t FindReadsUpto();
   NativeReplica* native() const;
   void CheckEngine(const ObjectTrack& object);
   absl::Status CheckRecovered();
@@ -160,6 +170,8 @@ class ReplicaHost final : private ReplicaEvents {
   SimRandom random_;
   storage::GroupReader platter_;
   bool may_be_guest_ = true;
+  uint32_t reads_upto_ = FindReadsUpto();
+  uint32_t data_format_ = storage::kOldestWrittenDataFormat;
   uint64_t starts_ = 0;
   // By object: the entry that the engine has reported as durable.
   std::map<std::string, EntryId, std::less<>> engine_told_;

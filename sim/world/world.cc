@@ -7,6 +7,7 @@
 #include "core/replica/message.h"
 #include "sim/oracles/convergence.h"
 #include "sim/world/counters.h"
+#include "sim/world/data_formats.h"
 #include "sim/world/network_verbs.h"
 
 namespace paxosstore::sim {
@@ -81,6 +82,7 @@ World::World(uint64_t seed, WorldOptions options)
                             },
                             [this](NodeId node) {
                               if (serving(node)) Tell(node, NodeChange::kServes);
+                              NegotiateDataFormat(*this, node);
                             },
                             std::bind_front(&World::OnMembers, this)};
   for (const NodeId node : nodes()) {
@@ -92,6 +94,7 @@ World::World(uint64_t seed, WorldOptions options)
           [this, node](const absl::Status& why, bool refused) { OnStopped(node, why, refused); }));
     }
   }
+  AgreeOnFirstDataFormat(*this);
   CheckRequestsLater();
 }
 
@@ -172,6 +175,7 @@ void World::Tell(NodeId node, NodeChange change, std::string_view why) {
 void World::CheckRequestsLater() {
   queue_.Schedule(now() + kRequestCheckEvery, kWorld, EventKind::kWorld, [this] {
     for (const NodeId node : nodes()) {
+      NegotiateDataFormat(*this, node);
       for (auto& shard : NodeAt(node).shards) {
         shard->CheckRequests();
         NoteStats(node, *shard);

@@ -257,6 +257,13 @@ class Members(MachinesTest):
             self.wait_until(lambda node=node: "awaited_nodes:\r" in self.nodes.ask(node, ("INFO",))[0])
         self.assertIsInstance(self.nodes.try_once(1, ("HLEN", "h0"))[0], resp.RespError)
 
+    def test_a_program_that_does_not_read_the_format_is_not_added(self):
+        self.wait_until(lambda: "newest_data_format_awaits:\r" in self.nodes.ask(1, ("INFO",))[0])
+        self.files("join", 4, node=4)
+        self.nodes.start(4, flags=("--play-data-format", "12"))
+        self.wait_until(lambda: "peers_up:0" not in self.nodes.ask(4, ("INFO",))[0])
+        self.assertIn("upgrade it first", self.ctl("cluster", "add", self.nodes.address(1), self.nodes.address(4), code=2))
+
     def test_mistakes_are_refused(self):
         self.assertIn("fewer than three", self.remove(3, asked=1, code=2))
         self.assertIn("is a member", self.files("join", 4, node=2, code=2))

@@ -2,7 +2,6 @@
 
 #include <spdlog/logger.h>
 
-#include <algorithm>
 #include <string>
 
 #include "core/base/status_macros.h"
@@ -45,19 +44,14 @@ absl::Status FolderFormat::Raise(uint32_t format) {
 }
 
 absl::Status FolderFormat::Claim(uint32_t format) {
-  if (format > config_->reads_upto) {
-    return absl::FailedPreconditionError("another node has sent data of format " +
-                                         std::to_string(format) +
-                                         ", which this program cannot read");
-  }
+  RETURN_IF_ERROR(storage::CheckMayFollow(config_->reads_upto, format));
   RETURN_IF_ERROR(Raise(format));
   log_->info("another node uses data format {}: the data folder has it now", format);
   return absl::OkStatus();
 }
 
 void FolderFormat::Follow(const Announced& others, Instant time) {
-  uint32_t all_read = config_->reads_upto;
-  for (const auto& [node, reads_upto] : others) all_read = std::min(all_read, reads_upto);
+  const uint32_t all_read = storage::FormatThatAllRead(config_->reads_upto, others);
   if (all_read <= now_ || time < not_before_) return;
   if (absl::Status raised = Raise(all_read); !raised.ok()) {
     not_before_ = time + kRetryAfter;

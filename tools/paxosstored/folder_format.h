@@ -9,11 +9,11 @@
 #include <cstdint>
 #include <memory>
 #include <mutex>
-#include <utility>
 #include <vector>
 
 #include "absl/status/status.h"
 #include "core/runtime/time.h"
+#include "storage/log/format_negotiation.h"
 #include "tools/paxosstored/config.h"
 
 namespace spdlog {
@@ -24,9 +24,7 @@ namespace paxosstore {
 
 class FolderFormat {
  public:
-  // The newest format that each other node reads; 0: it is not connected, so it may come back with
-  // an older program.
-  using Announced = std::vector<std::pair<NodeId, uint32_t>>;
+  using Announced = storage::AnnouncedFormats;
 
   // `config` must outlive this object.
   FolderFormat(const NodeConfig* config, std::shared_ptr<spdlog::logger> log);

@@ -197,6 +197,7 @@ constexpr BugBudget kBudgets[] = {
     {BugNamed("kFootFieldsSwapped"), "", 0, "sim_two_builds_test"},
     {BugNamed("kOwnerDerivedAnew"), "", 0, "sim_two_builds_test"},
     {BugNamed("kDigestComputedAnew"), "", 0, "sim_two_builds_test"},
+    {BugNamed("kFormatRaisedAlone"), "", 0, "sim_two_builds_test"},
     {BugNamed("kQuorumIsAll"), "one_node_suffers", 50},
     {BugNamed("kChosenPutsOffRead"), "lost_questions", 50},
     {BugNamed("kAnswersAnswered"), "", 0, "core_paxoslog_planted_test"},

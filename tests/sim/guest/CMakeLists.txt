@@ -11,5 +11,8 @@ add_dependencies(sim_guest_test paxsim-guest silent_guest)
 paxosstore_test(sim_two_builds_test
   SOURCES two_builds_test.cc
   LIBRARIES scenarios_planted sim_guest_planted sim_run_planted LABELS scenario)
-target_compile_definitions(sim_two_builds_test PRIVATE PAXSIM_GUEST="$<TARGET_FILE:paxsim-guest>")
-add_dependencies(sim_two_builds_test paxsim-guest)
+add_executable(older_guest older_guest.cc)
+target_link_libraries(older_guest PRIVATE sim_guest)
+target_compile_definitions(sim_two_builds_test PRIVATE
+  PAXSIM_GUEST="$<TARGET_FILE:paxsim-guest>" OLDER_GUEST="$<TARGET_FILE:older_guest>")
+add_dependencies(sim_two_builds_test paxsim-guest older_guest)

@@ -15,6 +15,6 @@ int main() {
   for (const std::string& name : names) {
     CHECK(paxosstore::guest::Look::At_Parse(name, &cannot_tell.emplace_back()));
   }
-  paxosstore::sim::Guest("silent", STDIN_FILENO, STDOUT_FILENO, cannot_tell).Serve();
+  paxosstore::sim::Guest("silent", STDIN_FILENO, STDOUT_FILENO, {cannot_tell}).Serve();
   return 0;
 }

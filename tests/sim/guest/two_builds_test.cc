@@ -9,6 +9,7 @@
 #include "sim/guest/guests.h"
 #include "sim/run/planted.h"
 #include "sim/run/run.h"
+#include "sim/world/world.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -60,6 +61,63 @@ INSTANTIATE_TEST_SUITE_P(
                     BugNamed("kWindowFieldsSwapped"), BugNamed("kFootFieldsSwapped"),
                     BugNamed("kOwnerDerivedAnew"), BugNamed("kDigestComputedAnew")),
     [](const auto& test) { return std::string(InfoOf(test.param).name); });
+
+// --- beside a build with an older data format and protocol
+
+class OlderBuildTest : public testing::Test {
+ protected:
+  void SetUp() override {
+    for (uint32_t node = 1; node <= 3; ++node)
+      ASSERT_TRUE(guests_.Set(NodeId(node), OLDER_GUEST).ok());
+  }
+  void TearDown() override { ActivatePlantedBug(PlantedBug::kNone); }
+
+  // The oracle that fails first in the first seeds of the scenario; empty if all of them pass.
+  std::string FirstFailure(const std::string& name, uint64_t seeds) {
+    const Scenario scenario = scenarios::LoadScenario("scenarios/" + name + ".textproto").value();
+    RunOptions options;
+    options.guests = &guests_;
+    for (uint64_t seed = 1; seed <= seeds; ++seed) {
+      const RunReport report = RunScenario(scenario, seed, options);
+      if (report.failure.has_value()) return report.failure->oracle;
+    }
+    return {};
+  }
+
+  Guests guests_;
+};
+
+TEST_F(OlderBuildTest, TheUpgradeScenariosPass) {
+  for (const char* name : {"rolling_upgrade", "rolling_downgrade", "mixed_for_long"})
+    EXPECT_EQ(FirstFailure(name, 3), "") << name;
+}
+
+TEST_F(OlderBuildTest, AFormatThatIsRaisedAloneIsFound) {
+  ActivatePlantedBug(BugNamed("kFormatRaisedAlone"));
+  EXPECT_NE(FirstFailure("rolling_downgrade", kSeedsMax), "");
+  EXPECT_EQ(FirstFailure("mixed_for_long", kSeedsMax), NoGap::kName);
+}
+
+TEST_F(OlderBuildTest, TheFormatRisesWhenTheLastNodeIsUpgradedAndAllAreConnected) {
+  WorldOptions options;
+  options.guests = &guests_;
+  World world(1, options);
+  const auto format_later = [&world] {
+    EXPECT_TRUE(world.RunFor(Seconds(2)));
+    return world.host(NodeId(1), ShardId(0)).data_format();
+  };
+  world.StartAll();
+  world.ExchangeBuild(NodeId(1));
+  world.ExchangeBuild(NodeId(2));
+  EXPECT_EQ(format_later(), kDataFormatOfUnanimity - 1);
+  world.Isolate(NodeId(3));
+  world.ExchangeBuild(NodeId(3));
+  EXPECT_EQ(format_later(), kDataFormatOfUnanimity - 1);
+  world.HealNetwork();
+  EXPECT_EQ(format_later(), storage::kDataFormat);
+  world.ExchangeBuild(NodeId(1));
+  EXPECT_TRUE(world.judge().failed()) << "there is no way back";
+}
 
 }  // namespace
 }  // namespace paxosstore::sim
