@@ -5,35 +5,10 @@
 #include <memory>
 #include <utility>
 
+#include "core/elements/removed_run.h"
+
 namespace paxosstore {
 namespace {
-
-using Ranges = ElementOverlay::Ranges;
-
-// An empty end is beyond every name.
-bool Before(std::string_view name, std::string_view to) { return to.empty() || name < to; }
-
-Ranges::const_iterator Covering(const Ranges& ranges, std::string_view name) {
-  const auto behind = ranges.upper_bound(name);
-  if (behind == ranges.begin()) return ranges.end();
-  const auto range = std::prev(behind);
-  return Before(name, range->second) ? range : ranges.end();
-}
-
-// Ranges that overlap or touch become one.
-void Add(Ranges& ranges, std::string from, std::string to) {
-  auto it = ranges.upper_bound(from);
-  if (it != ranges.begin()) {
-    const auto before = std::prev(it);
-    if (before->second.empty() || before->second >= from) it = before;
-  }
-  while (it != ranges.end() && (to.empty() || it->first <= to)) {
-    if (it->first < from) from = it->first;
-    if (!to.empty() && Before(to, it->second)) to = it->second;
-    it = ranges.erase(it);
-  }
-  ranges.emplace(std::move(from), std::move(to));
-}
 
 struct Part {
   std::string_view from, to;
@@ -43,7 +18,7 @@ struct Part {
 // What of the base lies in one part and in none of the deleted ranges, one way.
 class Below {
  public:
-  Below(const ElementView* base, const Ranges& deleted, const Part& part)
+  Below(const ElementView* base, const NameRanges& deleted, const Part& part)
       : deleted_(deleted), part_(part) {
     if (base == nullptr) return;
     cursor_ = base->NewCursor();
@@ -74,11 +49,11 @@ class Below {
 
   void SkipDeleted() {
     while (true) {
-      valid_ = cursor_->Valid() &&
-               (part_.back ? cursor_->name() >= part_.from : Before(cursor_->name(), part_.to));
+      valid_ = cursor_->Valid() && (part_.back ? cursor_->name() >= part_.from
+                                               : IsBeforeEnd(cursor_->name(), part_.to));
       if (!valid_) return;
-      const auto range = Covering(deleted_, cursor_->name());
-      if (range == deleted_.end()) return;
+      const auto* const range = deleted_.Find(cursor_->name());
+      if (range == nullptr) return;
       // A range may hold very many: it is passed in one leap.
       const std::string& far_end = part_.back ? range->first : range->second;
       valid_ = !far_end.empty();
@@ -87,16 +62,16 @@ class Below {
     }
   }
 
-  const Ranges& deleted_;
+  const NameRanges& deleted_;
   const Part part_;
   std::unique_ptr<ElementCursor> cursor_;
   bool valid_ = false;
 };
 
-// Both in the same direction. What is above hides what is below.
-template <typename Iterator>
-absl::Status Merge(Iterator above, Iterator end, Below& below, bool back,
-                   ElementOverlay::Visit visit) {
+// Both in the same direction. What is above hides what is below. `visit` also gets the deletions
+// above, without a value.
+template <typename Iterator, typename Visitor>
+absl::Status Merge(Iterator above, Iterator end, Below& below, bool back, const Visitor& visit) {
   while (true) {
     if (absl::Status status = below.status(); !status.ok()) return status;
     if (above == end && !below.Valid()) return absl::OkStatus();
@@ -111,7 +86,7 @@ absl::Status Merge(Iterator above, Iterator end, Below& below, bool back,
       continue;
     }
     if (order == 0) below.Next();
-    if (above->second.has_value() && !visit(above->first, *above->second)) return absl::OkStatus();
+    if (!visit(above->first, above->second)) return absl::OkStatus();
     ++above;
   }
 }
@@ -140,7 +115,7 @@ bool ElementOverlay::Count(std::string_view value) {
 std::optional<std::string> ElementOverlay::Get(std::string_view name) {
   if (!status_.ok()) return std::nullopt;
   if (auto it = changes_.find(name); it != changes_.end()) return it->second;
-  if (beneath() == nullptr || Covering(ranges_, name) != ranges_.end()) return std::nullopt;
+  if (beneath() == nullptr || ranges_.Find(name) != nullptr) return std::nullopt;
   std::string value;
   absl::StatusOr<bool> found = base_->Get(name, &value);
   if (Failed(found.status()) || !*found || !Count(value)) return std::nullopt;
@@ -149,6 +124,7 @@ std::optional<std::string> ElementOverlay::Get(std::string_view name) {
 
 void ElementOverlay::Put(std::string_view name, std::string value) {
   if (grown_ > grown_max_) return GiveUp();
+  empty_.Remove(name);
   const auto [change, is_new] = changes_.try_emplace(std::string(name));
   const size_t before = change->second.has_value() ? change->second->size() : 0;
   grown_ +=
@@ -157,7 +133,7 @@ void ElementOverlay::Put(std::string_view name, std::string value) {
 }
 
 void ElementOverlay::Delete(std::string_view name) {
-  if (beneath() != nullptr && Covering(ranges_, name) == ranges_.end()) {
+  if (beneath() != nullptr && ranges_.Find(name) == nullptr) {
     changes_.insert_or_assign(std::string(name), std::nullopt);
   } else if (auto it = changes_.find(name); it != changes_.end()) {
     changes_.erase(it);
@@ -165,42 +141,55 @@ void ElementOverlay::Delete(std::string_view name) {
 }
 
 void ElementOverlay::DeleteRange(std::string_view from, std::string_view to) {
-  if (!Before(from, to)) return;
+  if (!IsBeforeEnd(from, to)) return;
   const auto first = changes_.lower_bound(from);
   changes_.erase(first, to.empty() ? changes_.end() : changes_.lower_bound(to));
   if (beneath() == nullptr) return;
-  Add(ranges_, std::string(from), std::string(to));
-  const auto& [begin, end] = *ranges_.begin();
+  ranges_.Add(std::string(from), std::string(to));
+  const auto& [begin, end] = *ranges_.all().begin();
   if (!begin.empty() || !end.empty()) return;
   cleared_ = true;
-  ranges_.clear();
+  ranges_ = {};
 }
 
 void ElementOverlay::Scan(std::string_view from, std::string_view to, Visit visit) {
-  if (!status_.ok() || !Before(from, to)) return;
-  Below below(beneath(), ranges_, {from, to, false});
-  const auto end = to.empty() ? changes_.end() : changes_.lower_bound(to);
-  Failed(Merge(changes_.lower_bound(from), end, below, false,
-               [&](std::string_view name, std::string_view value) {
-                 return visit(name, value) && Count(value);
-               }));
+  ScanPart(from, to, /*back=*/false, visit);
 }
 
 void ElementOverlay::ScanBack(std::string_view from, std::string_view to, Visit visit) {
-  if (!status_.ok() || !Before(from, to)) return;
-  Below below(beneath(), ranges_, {from, to, true});
-  const auto begin = to.empty() ? changes_.end() : changes_.lower_bound(to);
-  Failed(Merge(std::make_reverse_iterator(begin),
-               std::make_reverse_iterator(changes_.lower_bound(from)), below, true,
-               [&](std::string_view name, std::string_view value) {
-                 return visit(name, value) && Count(value);
-               }));
+  ScanPart(from, to, /*back=*/true, visit);
+}
+
+void ElementOverlay::ScanPart(std::string_view from, std::string_view to, bool back, Visit visit) {
+  RemovedRun run(&empty_, back);
+  std::string bound;
+  while (status_.ok() && IsBeforeEnd(from, to)) {
+    const std::string* skip_to = nullptr;
+    const auto take = [&](std::string_view name, std::optional<std::string_view> value) {
+      if (!value.has_value()) {
+        skip_to = run.Pass(name);
+        return skip_to == nullptr;
+      }
+      run.End();
+      return visit(name, *value) && Count(*value);
+    };
+    Below below(beneath(), ranges_, {from, to, back});
+    const auto begin = changes_.lower_bound(from);
+    const auto end = to.empty() ? changes_.end() : changes_.lower_bound(to);
+    Failed(back ? Merge(std::make_reverse_iterator(end), std::make_reverse_iterator(begin), below,
+                        back, take)
+                : Merge(begin, end, below, back, take));
+    if (skip_to == nullptr) break;
+    bound = *skip_to;
+    (back ? to : from) = bound;
+  }
+  run.End();
 }
 
 ElementBatch ElementOverlay::Batch() const {
   ElementBatch batch;
   batch.clear = cleared_;
-  for (const auto& [from, to] : ranges_) {
+  for (const auto& [from, to] : ranges_.all()) {
     batch.ops.push_back({ElementOp::Kind::kDeleteRange, from, to});
   }
   for (const auto& [name, value] : changes_) {

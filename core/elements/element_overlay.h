@@ -18,6 +18,7 @@
 #include "absl/status/status.h"
 #include "core/elements/element_batch.h"
 #include "core/elements/element_view.h"
+#include "core/elements/name_ranges.h"
 
 namespace paxosstore {
 
@@ -79,9 +80,6 @@ class ElementOverlay {
   using Changes = absl::btree_map<std::string, std::optional<std::string>, std::less<>>;
   const Changes& changes() const { return changes_; }
 
-  // Deleted ranges of names: begin and end (empty: no upper end). They neither overlap nor touch.
-  using Ranges = absl::btree_map<std::string, std::string, std::less<>>;
-
   friend bool operator==(const ElementOverlay& a, const ElementOverlay& b) {
     return a.base_ == b.base_ && a.cleared_ == b.cleared_ && a.ranges_ == b.ranges_ &&
            a.changes_ == b.changes_;
@@ -93,6 +91,7 @@ class ElementOverlay {
   bool Failed(const absl::Status& status);
   // An element was read. False: it was the last one for now.
   bool Count(std::string_view value);
+  void ScanPart(std::string_view from, std::string_view to, bool back, Visit visit);
 
   const ElementView* base_ = nullptr;
   absl::Status status_;
@@ -101,8 +100,9 @@ class ElementOverlay {
   uint64_t grown_ = 0, grown_max_ = UINT64_MAX;
   bool cleared_ = false;  // all elements of the base are deleted
   // Ranges deleted from the base. Elements that were added to them later are in changes_.
-  Ranges ranges_;
+  NameRanges ranges_;
   Changes changes_;
+  NameRanges empty_;  // runs of deletions in changes_ that scans have passed (removed_run.h)
 };
 
 }  // namespace paxosstore

@@ -30,6 +30,9 @@ class ElementCursor {
   // REQUIRES: Valid(). The result is valid until the cursor moves.
   virtual std::string_view name() const = 0;
   virtual std::string_view value() const = 0;
+  // Returns whether the cursor is at an entry of a removed element, which has no value. Only a raw
+  // cursor stops at such entries. REQUIRES: Valid().
+  virtual bool removed() const { return false; }
   // DataLoss if the data on disk is damaged; the message names file and offset. The cursor never
   // returns wrong data.
   virtual absl::Status status() const = 0;
@@ -43,6 +46,10 @@ class ElementView {
                                                  std::string* value) const = 0;
   // Must not outlive the view.
   virtual std::unique_ptr<ElementCursor> NewCursor() const = 0;
+  // Like NewCursor, but the cursor also stops at the entries that removed elements have left
+  // behind, possibly several times at one name. So no step takes long, and the caller decides how
+  // to skip them. It may change its direction only at a live element or by a seek.
+  virtual std::unique_ptr<ElementCursor> NewRawCursor() const { return NewCursor(); }
 };
 
 }  // namespace paxosstore

@@ -8,8 +8,8 @@ namespace {
 // While its snapshot lives, no element leaves the index: only the iterator may go stale.
 class Cursor : public ElementCursor {
  public:
-  Cursor(const ElementIndex* index, Version version, const ValueReader* reader)
-      : names_(index->names()), version_(version), reader_(reader) {}
+  Cursor(const ElementIndex* index, Version version, const ValueReader* reader, bool raw)
+      : names_(index->names()), version_(version), reader_(reader), raw_(raw) {}
 
   void SeekToFirst() override { Forward(names_.begin()); }
   void SeekToLast() override { Backward(names_.end()); }
@@ -20,6 +20,7 @@ class Cursor : public ElementCursor {
   bool Valid() const override { return element_ != nullptr; }
   std::string_view name() const override { return element_->name(); }
   std::string_view value() const override { return value_; }
+  bool removed() const override { return removed_; }
   absl::Status status() const override { return status_; }
 
  private:
@@ -31,11 +32,12 @@ class Cursor : public ElementCursor {
   }
   bool Take(Iterator at) {
     const Element::State* state = (*at)->AsOf(version_);
-    if (state == nullptr || !state->live) return false;
+    removed_ = state == nullptr || !state->live;
+    if (removed_ && !raw_) return false;
     at_ = at;
     changes_ = names_.changes();
     element_ = *at;
-    status_ = reader_->Read(element_->name(), *state, &value_);
+    status_ = removed_ ? absl::OkStatus() : reader_->Read(element_->name(), *state, &value_);
     if (!status_.ok()) element_ = nullptr;
     return true;
   }
@@ -56,6 +58,8 @@ class Cursor : public ElementCursor {
   const ElementIndex::Names& names_;
   const Version version_;
   const ValueReader* const reader_;
+  const bool raw_;
+  bool removed_ = false;
   Iterator at_;
   uint64_t changes_ = 0;
   const Element* element_ = nullptr;
@@ -88,7 +92,11 @@ absl::StatusOr<bool> Snapshot::Get(std::string_view name, std::string* value) co
 }
 
 std::unique_ptr<ElementCursor> Snapshot::NewCursor() const {
-  return std::make_unique<Cursor>(index_.get(), version_, reader_);
+  return std::make_unique<Cursor>(index_.get(), version_, reader_, /*raw=*/false);
+}
+
+std::unique_ptr<ElementCursor> Snapshot::NewRawCursor() const {
+  return std::make_unique<Cursor>(index_.get(), version_, reader_, /*raw=*/true);
 }
 
 }  // namespace paxosstore::storage::bitcask

@@ -19,6 +19,7 @@ class Snapshot : public ElementView {
   ~Snapshot() override;
   absl::StatusOr<bool> Get(std::string_view name, std::string* value) const override;
   std::unique_ptr<ElementCursor> NewCursor() const override;
+  std::unique_ptr<ElementCursor> NewRawCursor() const override;
 
  private:
   const std::shared_ptr<ElementIndex> index_;

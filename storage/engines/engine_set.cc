@@ -31,6 +31,7 @@ EntryId EngineSet::Applied(std::string_view object) const { return Of(object).Ap
 
 absl::Status EngineSet::Apply(std::string_view object, EntryId entry, const ElementBatch& batch) {
   if (batch.clear) RETURN_IF_ERROR(MoveHome(object));
+  empty_ranges_.OnBatch(object, batch);
   return Of(object).Apply(object, entry, batch);
 }
 
@@ -42,7 +43,7 @@ absl::StatusOr<bool> EngineSet::Get(std::string_view object, std::string_view na
 }
 
 std::unique_ptr<ElementView> EngineSet::Snapshot(std::string_view object) const {
-  return Of(object).Snapshot(object);
+  return empty_ranges_.Wrap(object, Of(object).Snapshot(object));
 }
 
 absl::StatusOr<StorageEngine::Changes> EngineSet::ReadChanges(std::string_view object,
@@ -58,6 +59,7 @@ EntryId EngineSet::ChangesKnownSince(std::string_view object) const {
 absl::Status EngineSet::Import(std::string_view object, const ElementBatch& piece,
                                std::string_view progress) {
   if (piece.clear) RETURN_IF_ERROR(MoveHome(object));
+  empty_ranges_.OnBatch(object, piece);
   return Of(object).Import(object, piece, progress);
 }
 

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "core/elements/storage_engine.h"
+#include "storage/engines/empty_ranges.h"
 #include "storage/engines/engine_kind.h"
 
 namespace paxosstore::storage {
@@ -28,6 +29,8 @@ class EngineSet final : public StorageEngine {
   const StorageEngine& engine(EngineKind kind) const { return *engines_[Index(kind)]; }
   // The engine that has the object, or would get it.
   EngineKind KindOf(std::string_view object) const;
+  // Returns the number of entries, live or removed, that the cursors of snapshots have visited.
+  uint64_t entries_visited() const { return empty_ranges_.entries_visited(); }
 
   EntryId Applied(std::string_view object) const override;
   [[nodiscard]] absl::Status Apply(std::string_view object, EntryId entry,
@@ -58,6 +61,7 @@ class EngineSet final : public StorageEngine {
   Engines engines_;
   const std::vector<EngineRule> rules_;
   const EngineKind otherwise_;
+  mutable EmptyRanges empty_ranges_;
 };
 
 }  // namespace paxosstore::storage

@@ -141,12 +141,14 @@ BatchWriter::Effects BatchWriter::EffectsOf(std::string_view object, const Eleme
 }
 
 // A range over few elements deletes them one by one. Looking stops at the limit, so it takes about
-// as long as reading that many.
+// as long as reading that many. The cursor is raw, so that it does not search the removed elements
+// behind the range for a live one.
 void BatchWriter::DeleteRange(std::string_view object, const ElementOp& op, Effects& effects) {
   const Snapshot snapshot(core_->SnapshotOf(object, *core_->objects.Find(object)));
-  const std::unique_ptr<ElementCursor> cursor = snapshot.NewCursor();
+  const std::unique_ptr<ElementCursor> cursor = snapshot.NewRawCursor();
   std::vector<std::string> names;
   for (cursor->Seek(op.name); cursor->Valid() && Before(cursor->name(), op.value); cursor->Next()) {
+    if (cursor->removed()) continue;
     if (names.size() == core_->options.range_deletes_max) {
       effects.ranges.emplace_back(op.name, op.value);
       return;

@@ -11,11 +11,11 @@
 namespace paxosstore::storage::lsm {
 namespace {
 
-// Shows, of an object's newest records, the elements that there are.
-class LiveCursor : public ElementCursor {
+// Shows the newest records of one object: all of them if it is raw, otherwise the live elements.
+class ObjectCursor : public ElementCursor {
  public:
-  LiveCursor(const SnapshotState* state, std::unique_ptr<RecordCursor> records)
-      : state_(state), end_(PrefixEnd(state->prefix)), records_(std::move(records)) {}
+  ObjectCursor(const SnapshotState* state, std::unique_ptr<RecordCursor> records, bool raw)
+      : state_(state), end_(PrefixEnd(state->prefix)), records_(std::move(records)), raw_(raw) {}
 
   void SeekToFirst() override { Seek(std::string_view()); }
   void SeekToLast() override {
@@ -41,6 +41,7 @@ class LiveCursor : public ElementCursor {
   bool Valid() const override { return valid_; }
   std::string_view name() const override { return records_->key().substr(state_->prefix.size()); }
   std::string_view value() const override { return records_->record().value; }
+  bool removed() const override { return !Live(); }
   absl::Status status() const override { return records_->status(); }
 
  private:
@@ -52,15 +53,16 @@ class LiveCursor : public ElementCursor {
     return !records_->record().deleted && state_->Counts(name(), records_->record());
   }
   void SkipForward() {
-    while ((valid_ = Inside()) && !Live()) records_->Next();
+    while ((valid_ = Inside()) && !raw_ && !Live()) records_->Next();
   }
   void SkipBackward() {
-    while ((valid_ = Inside()) && !Live()) records_->Previous();
+    while ((valid_ = Inside()) && !raw_ && !Live()) records_->Previous();
   }
 
   const SnapshotState* const state_;
   const std::string end_;
   const std::unique_ptr<RecordCursor> records_;
+  const bool raw_;
   bool valid_ = false;
 };
 
@@ -156,7 +158,11 @@ std::unique_ptr<RecordCursor> Snapshot::NewRecordCursor(EntryId changed_after) c
 }
 
 std::unique_ptr<ElementCursor> Snapshot::NewCursor() const {
-  return std::make_unique<LiveCursor>(&state_, NewRecordCursor());
+  return std::make_unique<ObjectCursor>(&state_, NewRecordCursor(), /*raw=*/false);
+}
+
+std::unique_ptr<ElementCursor> Snapshot::NewRawCursor() const {
+  return std::make_unique<ObjectCursor>(&state_, NewRecordCursor(), /*raw=*/true);
 }
 
 }  // namespace paxosstore::storage::lsm

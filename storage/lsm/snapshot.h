@@ -39,6 +39,7 @@ class Snapshot : public ElementView {
 
   absl::StatusOr<bool> Get(std::string_view name, std::string* value) const override;
   std::unique_ptr<ElementCursor> NewCursor() const override;
+  std::unique_ptr<ElementCursor> NewRawCursor() const override;
 
   // Iterates over the newest record of each element, including deletions and some records that do
   // not count. May skip blocks that have nothing newer than entry `changed_after`.

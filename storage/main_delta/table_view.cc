@@ -12,7 +12,7 @@ namespace {
 // has not been passed, going back at its last one.
 class TableCursor : public ElementCursor {
  public:
-  explicit TableCursor(const TableView* view) : layers_(view->layers()) {
+  TableCursor(const TableView* view, bool raw) : layers_(view->layers()), raw_(raw) {
     static const MainPart kEmpty;
     sources_.push_back(NewMainSource(view->main() == nullptr ? &kEmpty : view->main().get()));
     for (const auto& layer : layers_) sources_.push_back(NewLayerSource(layer.get()));
@@ -33,19 +33,20 @@ class TableCursor : public ElementCursor {
   void Next() override {
     const std::string passed(name());
     if (!forward_) return Seek(passed + '\0');  // the first name behind it
-    Pass(passed);
+    removed() ? PassRemoved() : Pass(passed);
     Settle();
   }
   void Previous() override {
     const std::string passed(name());
     if (forward_) return SeekAllBefore(passed);
-    Pass(passed);
+    removed() ? PassRemoved() : Pass(passed);
     Settle();
   }
 
   bool Valid() const override { return current_ != nullptr; }
   std::string_view name() const override { return current_->name(); }
   std::string_view value() const override { return current_->value(); }
+  bool removed() const override { return hidden_by_ != nullptr || current_->deleted(); }
   absl::Status status() const override { return status_; }
 
  private:
@@ -82,29 +83,31 @@ class TableCursor : public ElementCursor {
     source.Exhaust();
   }
 
+  void PassRemoved() {
+    if (hidden_by_ != nullptr) return Jump(*current_, *hidden_by_);
+    MUTATE(kDeltaDeleteForgotten, Pass(std::string(name())), Move(*current_));
+  }
+
   void Settle() {
-    current_ = nullptr;
     while (true) {
+      current_ = nullptr;
       status_ = sources_[0]->status();
       if (!status_.ok()) return;
       const int at = Nearest();
       if (at < 0) return;
-      Source& source = *sources_[at];
-      if (const auto* range = HiddenBy(layers_, at, source.name()); range != nullptr) {
-        Jump(source, *range);
-      } else if (source.deleted()) {
-        MUTATE(kDeltaDeleteForgotten, Pass(std::string(source.name())), Move(source));
-      } else {
-        current_ = &source;
-        return;
-      }
+      current_ = sources_[at].get();
+      hidden_by_ = HiddenBy(layers_, at, name());
+      if (raw_ || !removed()) return;
+      PassRemoved();
     }
   }
 
   const DeltaLayers& layers_;
+  const bool raw_;
   std::vector<std::unique_ptr<Source>> sources_;
   bool forward_ = true;
   Source* current_ = nullptr;
+  const DeltaLayer::Ranges::value_type* hidden_by_ = nullptr;  // the range over current_, if any
   absl::Status status_;
 };
 
@@ -138,7 +141,11 @@ absl::StatusOr<bool> TableView::Get(std::string_view name, std::string* value) c
 }
 
 std::unique_ptr<ElementCursor> TableView::NewCursor() const {
-  return std::make_unique<TableCursor>(this);
+  return std::make_unique<TableCursor>(this, /*raw=*/false);
+}
+
+std::unique_ptr<ElementCursor> TableView::NewRawCursor() const {
+  return std::make_unique<TableCursor>(this, /*raw=*/true);
 }
 
 }  // namespace paxosstore::storage::main_delta

@@ -27,6 +27,7 @@ class TableView : public ElementView {
 
   [[nodiscard]] absl::StatusOr<bool> Get(std::string_view name, std::string* value) const override;
   std::unique_ptr<ElementCursor> NewCursor() const override;
+  std::unique_ptr<ElementCursor> NewRawCursor() const override;
 
   const MainPartPtr& main() const { return main_; }
   const DeltaLayers& layers() const { return layers_; }

@@ -151,6 +151,24 @@ RC_GTEST_PROP(ElementOverlayProperty, WithoutABaseItIsAMap, ()) {
   RC_ASSERT(other == overlay);
 }
 
+// A script that empties a queue scans for the first element again and again.
+TEST(ElementOverlayTest, ScansDoNotPassTheSameDeletionsAgain) {
+  ElementMap base;
+  for (int i = 1000; i < 2000; ++i) base[std::to_string(i)] = "v";
+  for (const auto scan : {Scanned, ScannedBack}) {
+    const MapView view(&base);
+    ElementOverlay overlay(&view);
+    for (int i = 0; i < 1000; ++i) {
+      const std::string next = std::to_string(scan == Scanned ? 1000 + i : 1999 - i);
+      ASSERT_EQ(scan(overlay, "", "", 1), (Listed{{next, "v"}}));
+      overlay.Delete(next);
+    }
+    EXPECT_LT(view.reads(), 20'000u);
+    overlay.Put("1500", "new");
+    EXPECT_EQ(scan(overlay, "", "", 9), (Listed{{"1500", "new"}}));
+  }
+}
+
 // It keeps no more than what differs: ranges do not overlap, and nothing in them is deleted again.
 RC_GTEST_PROP(ElementOverlayProperty, TheBatchIsWithoutWaste, ()) {
   ElementMap base = AnyMap();

@@ -1,0 +1,42 @@
+// Lets a scan skip a run of removed elements that an earlier scan has already passed.
+//
+// A removed element leaves an entry behind: a deletion in an overlay, or a tombstone in an engine.
+// A scan that passes several of them in a row records their range as empty. A later scan that meets
+// the run seeks to the end of that range. So each removed element is passed about once, and each
+// run costs later scans only a few steps. Whoever adds an element must remove its name from the
+// empty ranges.
+#ifndef PAXOSSTORE_CORE_ELEMENTS_REMOVED_RUN_H_
+#define PAXOSSTORE_CORE_ELEMENTS_REMOVED_RUN_H_
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "core/elements/name_ranges.h"
+
+namespace paxosstore {
+
+class RemovedRun {
+ public:
+  // `empty` has the ranges that are known to hold no element, and must outlive this. `back` says
+  // that the scan moves in descending order.
+  RemovedRun(NameRanges* empty, bool back) : empty_(empty), back_(back) {}
+
+  // Notes that the scan is at a removed element. Returns null if the scan should step to the next
+  // entry. Otherwise the scan must continue at or after the returned name, or strictly before it if
+  // it moves back. The result is valid until the next call.
+  const std::string* Pass(std::string_view name);
+  // Notes that the scan has reached a live element or its end. The next Pass begins a new run.
+  void End();
+
+ private:
+  NameRanges* const empty_;
+  const bool back_;
+  uint64_t length_ = 0;
+  std::string first_;  // the first name of the run
+  std::string bound_;  // the bound of the run's range in the direction of the scan
+};
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_CORE_ELEMENTS_REMOVED_RUN_H_
