@@ -5,6 +5,7 @@
 #include <memory>
 #include <utility>
 
+#include "core/base/check.h"
 #include "core/elements/removed_run.h"
 
 namespace paxosstore {
@@ -124,6 +125,7 @@ std::optional<std::string> ElementOverlay::Get(std::string_view name) {
 
 void ElementOverlay::Put(std::string_view name, std::string value) {
   if (grown_ > grown_max_) return GiveUp();
+  Save(name);
   empty_.Remove(name);
   const auto [change, is_new] = changes_.try_emplace(std::string(name));
   const size_t before = change->second.has_value() ? change->second->size() : 0;
@@ -133,6 +135,7 @@ void ElementOverlay::Put(std::string_view name, std::string value) {
 }
 
 void ElementOverlay::Delete(std::string_view name) {
+  Save(name);
   if (beneath() != nullptr && ranges_.Find(name) == nullptr) {
     changes_.insert_or_assign(std::string(name), std::nullopt);
   } else if (auto it = changes_.find(name); it != changes_.end()) {
@@ -143,7 +146,12 @@ void ElementOverlay::Delete(std::string_view name) {
 void ElementOverlay::DeleteRange(std::string_view from, std::string_view to) {
   if (!IsBeforeEnd(from, to)) return;
   const auto first = changes_.lower_bound(from);
-  changes_.erase(first, to.empty() ? changes_.end() : changes_.lower_bound(to));
+  const auto last = to.empty() ? changes_.end() : changes_.lower_bound(to);
+  if (savepoint_.has_value()) {
+    for (auto it = first; it != last; ++it) Save(it->first);
+    if (!savepoint_->ranges.has_value()) savepoint_->ranges = ranges_;
+  }
+  changes_.erase(first, last);
   if (beneath() == nullptr) return;
   ranges_.Add(std::string(from), std::string(to));
   const auto& [begin, end] = *ranges_.all().begin();
@@ -184,6 +192,34 @@ void ElementOverlay::ScanPart(std::string_view from, std::string_view to, bool b
     (back ? to : from) = bound;
   }
   run.End();
+}
+
+void ElementOverlay::SetSavepoint() {
+  CHECK(!savepoint_.has_value());
+  savepoint_ = Savepoint{cleared_, grown_};
+}
+
+void ElementOverlay::Save(std::string_view name) {
+  if (!savepoint_.has_value()) return;
+  const auto [saved, is_first] = savepoint_->changes.try_emplace(std::string(name));
+  if (!is_first) return;
+  if (const auto it = changes_.find(name); it != changes_.end()) saved->second.emplace(it->second);
+}
+
+void ElementOverlay::RollBack() {
+  CHECK(savepoint_.has_value());
+  for (auto& [name, before] : savepoint_->changes) {
+    if (before.has_value()) {
+      changes_.insert_or_assign(name, *std::move(before));
+    } else {
+      changes_.erase(name);
+    }
+  }
+  if (savepoint_->ranges.has_value()) ranges_ = *std::move(savepoint_->ranges);
+  cleared_ = savepoint_->cleared;
+  grown_ = savepoint_->grown;
+  empty_ = {};
+  savepoint_.reset();
 }
 
 ElementBatch ElementOverlay::Batch() const {

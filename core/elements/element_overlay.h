@@ -8,6 +8,7 @@
 #define PAXOSSTORE_CORE_ELEMENTS_ELEMENT_OVERLAY_H_
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -68,6 +69,12 @@ class ElementOverlay {
   void Scan(std::string_view from, std::string_view to, Visit visit);
   void ScanBack(std::string_view from, std::string_view to, Visit visit);
 
+  // Begins to record how to undo changes. RollBack undoes all changes since then, but keeps the
+  // status. It and ReleaseSavepoint end the recording. REQUIRES: savepoints do not nest.
+  void SetSavepoint();
+  void RollBack();
+  void ReleaseSavepoint() { savepoint_.reset(); }
+
   bool changed() const { return cleared_ || !ranges_.empty() || !changes_.empty(); }
   // By how many bytes Put has made the changes longer, in all. Deletions do not lower it.
   uint64_t grown() const { return grown_; }
@@ -86,6 +93,17 @@ class ElementOverlay {
   }
 
  private:
+  // The state at SetSavepoint, as far as it has changed since.
+  struct Savepoint {
+    bool cleared;
+    uint64_t grown;
+    std::optional<NameRanges> ranges = {};
+    // The earlier entries of changes_. The value is empty for a name that had no entry.
+    std::map<std::string, std::optional<Changes::mapped_type>, std::less<>> changes = {};
+  };
+
+  // Must be called before the entry of `name` in changes_ is replaced or erased.
+  void Save(std::string_view name);
   // The part of the base that the changes do not hide; null: nothing.
   const ElementView* beneath() const { return cleared_ ? nullptr : base_; }
   bool Failed(const absl::Status& status);
@@ -103,6 +121,7 @@ class ElementOverlay {
   NameRanges ranges_;
   Changes changes_;
   NameRanges empty_;  // runs of deletions in changes_ that scans have passed (removed_run.h)
+  std::optional<Savepoint> savepoint_;
 };
 
 }  // namespace paxosstore

@@ -41,6 +41,8 @@ class KeyTable {
   // All keys, and all elements of the object.
   void Clear();
   bool empty();
+  // Discards the changes that have not reached the state and the elements yet.
+  void DiscardChanges() { seen_.clear(); }
 
   // The keys from `from` on in the order of their names, until `visit` returns false. It must not
   // change anything.

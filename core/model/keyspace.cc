@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/model/command_table.h"
 #include "core/model/element_name.h"
@@ -38,6 +39,18 @@ Reply Keyspace::Run(const Command& command) {
 Reply Keyspace::GiveUp() {
   elements_.GiveUp();
   return ReplyBudget::Error();
+}
+
+void Keyspace::UndoUnless(absl::FunctionRef<bool()> work) {
+  CHECK(!changed_);
+  ObjectState before = state_;
+  elements_.SetSavepoint();
+  if (work()) return elements_.ReleaseSavepoint();
+  table_.DiscardChanges();
+  elements_.RollBack();
+  state_ = std::move(before);
+  strings_grown_ = 0;
+  changed_ = false;
 }
 
 uint64_t Keyspace::StringBytesOf(const Command& command) {

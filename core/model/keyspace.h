@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "absl/functional/function_ref.h"
 #include "core/elements/element_overlay.h"
 #include "core/model/command.h"
 #include "core/model/key_table.h"
@@ -33,6 +34,9 @@ class Keyspace {
   uint64_t grown() const { return strings_grown_ + elements_.grown() - elements_grown_before_; }
   // For a command that finds its reply too long after it has changed something. All is discarded.
   Reply GiveUp();
+  // Runs `work`, and undoes all its changes if it returns false. REQUIRES: nothing has been changed
+  // through this keyspace before.
+  void UndoUnless(absl::FunctionRef<bool()> work);
 
   // Empty while the time is unknown (kNoTime): then nothing expires.
   std::optional<int64_t> now_ms() const {

@@ -58,6 +58,16 @@ class Scripts(unittest.TestCase):
         self.assertLessEqual(set(taken), set(stored))
         self.assertGreater(len(taken), 300, errors[:3])
 
+    def test_a_script_that_the_store_stops_has_no_effect(self):
+        source = "redis.call('decrby',KEYS[1],10) for i=1,6e7 do end redis.call('incrby',KEYS[2],10)"
+        transfer = ("EVAL", source, 2, "{a}1", "{a}2")
+        self.nodes.ask(1, ("MSET", "{a}1", 100, "{a}2", 0))
+        self.assertIn("takes too long", str(self.nodes.try_once(1, transfer)[0]))
+        self.assertEqual(self.nodes.ask(2, ("MGET", "{a}1", "{a}2")), [[b"100", b"0"]])
+        replies = self.nodes.try_once(1, ("MULTI",), ("INCR", "{a}1"), transfer, ("INCR", "{a}2"), ("EXEC",))[-1]
+        self.assertIn("takes too long", str(replies[1]))
+        self.assertEqual(self.nodes.ask(2, ("MGET", "{a}1", "{a}2")), [[b"101", b"1"]])
+
     def test_a_node_that_has_not_seen_a_script_says_so(self):
         name = hashlib.sha1(NEXT.encode()).hexdigest()
         call = ("EVALSHA", name, "2", "{m}last", "{m}all")

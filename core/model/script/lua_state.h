@@ -32,23 +32,30 @@ class LuaState {
     lua_getallocf(state, &self);
     return *static_cast<LuaState*>(self);
   }
-  // An error of the script when too much work is done.
+  // Counts work, and stops the script if it has exceeded a limit.
   void Charge(lua_State* state, uint64_t work) {
     work_ += work;
-    if (exhausted()) Stop(state);
+    if (exhausted()) Stop(state, stop_reason());
   }
-  bool exhausted() const { return work_ > kWorkMax; }
+  // Raises an error that the script cannot survive, even if it catches it. `reason` is a literal.
+  [[noreturn]] void Stop(lua_State* state, const char* reason);
+  // Returns whether the script has exceeded a limit. This never becomes false again.
+  bool exhausted() const { return stop_reason_ != nullptr || work_ > kWorkMax; }
+  // Names that limit. REQUIRES: exhausted().
+  const char* stop_reason() const {
+    return stop_reason_ != nullptr ? stop_reason_ : "the script takes too long";
+  }
 
  private:
   // About a quarter of a second.
   static constexpr uint64_t kWorkMax = 50'000'000;
 
-  [[noreturn]] static void Stop(lua_State* state);
   static void* Allocate(void* self, void* block, size_t old_size, size_t new_size);
   static void Count(lua_State* state, lua_Debug*);
 
   size_t bytes_ = 0;
   uint64_t work_ = 0;
+  const char* stop_reason_ = nullptr;
   lua_State* state_;
 };
 

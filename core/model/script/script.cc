@@ -1,5 +1,6 @@
 #include "core/model/script/script.h"
 
+#include <algorithm>
 #include <boost/uuid/detail/sha1.hpp>
 #include <map>
 #include <utility>
@@ -9,6 +10,8 @@
 #include "core/base/mix_seed.h"
 #include "core/base/name_hash.h"
 #include "core/base/object_of_key.h"
+#include "core/model/errors.h"
+#include "core/model/reply_budget.h"
 #include "core/model/script/lua_redis.h"
 #include "core/model/script/lua_state.h"
 #include "core/model/script/lua_values.h"
@@ -74,7 +77,7 @@ void SetGlobal(lua_State* state, const char* name, std::span<const std::string> 
 // Runs where an error occurs, before the stack is gone: adds the line to the message.
 int AddLine(lua_State* state) {
   if (LuaState::Of(state).exhausted()) {  // then this is the reason, whatever the error says
-    lua_pushliteral(state, "the script takes too long");
+    lua_pushstring(state, LuaState::Of(state).stop_reason());
     lua_replace(state, 1);
   }
   if (lua_type(state, 1) != LUA_TTABLE) {
@@ -136,6 +139,26 @@ int Do(lua_State* state) {
   return 0;
 }
 
+// Returns whether a command has failed at a limit of this store, where Redis would have gone on.
+bool IsLimitError(const Reply& reply) {
+  if (reply.kind != Reply::Kind::kError) return false;
+  const Reply limits[] = {TooLongError(), ReplyBudget::Error(), OutOfRangeError(), NoTimeError()};
+  return std::ranges::any_of(
+      limits, [&](const Reply& limit) { return reply.text.starts_with(limit.text); });
+}
+
+// Sets the reply of the job. Returns false if a limit of the store has ended the script.
+bool RunJob(Job& job) {
+  const LuaState lua;
+  if (lua_cpcall(lua.get(), Do, &job) != 0) job.reply = PlainFailure(lua.get());
+  if (!lua.exhausted()) return !IsLimitError(job.reply);
+  // The script may have caught the error and returned before it met the next one.
+  const bool names_reason = job.reply.kind == Reply::Kind::kError &&
+                            job.reply.text.find(lua.stop_reason()) != std::string::npos;
+  if (!names_reason) job.reply = Reply::Error(std::string("ERR ") + lua.stop_reason());
+  return false;
+}
+
 }  // namespace
 
 Reply RunScript(const Script& script, Keyspace& keys) {
@@ -147,8 +170,7 @@ Reply RunScript(const Script& script, Keyspace& keys) {
   ScriptRun run{keys, has_keys ? ObjectOfKey(script.keys[0]) : std::string_view(), has_keys,
                 script.read_only || shebang.read_only, RandomFor(script, keys)};
   Job job{script, std::get<std::string_view>(code), &run, {}};
-  const LuaState lua;
-  if (lua_cpcall(lua.get(), Do, &job) != 0) return PlainFailure(lua.get());
+  keys.UndoUnless([&job] { return RunJob(job); });
   return std::move(job.reply);
 }
 

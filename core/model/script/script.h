@@ -2,7 +2,8 @@
 //
 // Only the proposer of an entry runs it; the log has its effects. A script has no access to files,
 // to the machine's clock or to other objects, and has bounds for its time, counted as work
-// (lua_state.h), and its memory. As in Redis, what it did before an error stays done.
+// (lua_state.h), and its memory. If one of the store's limits ends it, none of its
+// writes take effect. After any other error its earlier writes stay, as in Redis.
 #ifndef PAXOSSTORE_CORE_MODEL_SCRIPT_SCRIPT_H_
 #define PAXOSSTORE_CORE_MODEL_SCRIPT_SCRIPT_H_
 

@@ -151,6 +151,20 @@ RC_GTEST_PROP(ElementOverlayProperty, WithoutABaseItIsAMap, ()) {
   RC_ASSERT(other == overlay);
 }
 
+RC_GTEST_PROP(ElementOverlayProperty, RollingBackRestoresTheSavepoint, ()) {
+  const ElementMap base = AnyMap();
+  const MapView view(&base);
+  ElementOverlay overlay(&view);
+  ElementMap twin = base, undone;
+  for (const Step& step : AnySteps()) Do(step, overlay, twin);
+  const ElementOverlay before = overlay;
+  overlay.SetSavepoint();
+  for (const Step& step : AnySteps()) Do(step, overlay, undone);
+  overlay.RollBack();
+  RC_ASSERT(overlay == before);
+  ExpectSame(overlay, twin);
+}
+
 // A script that empties a queue scans for the first element again and again.
 TEST(ElementOverlayTest, ScansDoNotPassTheSameDeletionsAgain) {
   ElementMap base;

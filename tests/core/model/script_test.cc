@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 #include <malloc.h>
 
+#include "core/model/key_table.h"
 #include "core/model/reply_codec.h"
 #include "tests/core/model/run_command.h"
 
@@ -163,6 +164,32 @@ TEST(ScriptTest, WhatItDidBeforeAnErrorStaysDone) {
   WholeState state;
   EXPECT_EQ(RunLua("redis.call('set', KEYS[1], 1) error('x')", state).kind, Reply::Kind::kError);
   EXPECT_EQ(RunCommand({"get", "k"}, state).reply, Reply::Bulk("1"));
+}
+
+TEST(ScriptTest, HasNoEffectIfALimitEndsIt) {
+  const std::string writes =
+      "redis.call('decrby', '{k}a', 10) redis.call('del', '{k}h') redis.call('rpush', '{k}l', 1) "
+      "redis.call('set', '{k}new', 1, 'px', 5) ";
+  for (const bool keys_are_elements : {false, true}) {
+    WholeState before;
+    RunLua("redis.call('set', '{k}a', 100) redis.call('hset', '{k}h', 'f', 'v')", before);
+    if (keys_are_elements) MoveKeysToElements(before.head, before.elements);
+    for (const char* ending : {
+             "while true do end",
+             "return ('x'):rep(1e8)",
+             "return pcall(string.rep, 'x', 1e8)",
+             "return coroutine.resume(coroutine.create(function() (''):rep(2e9) end))",
+             "local t = {} for i = 1, 30 do t = {t, t} end return t",
+             "cmsgpack.unpack(('\\145'):rep(1000))",
+             "redis.call('setrange', '{k}a', 2e7, 'x')",
+         }) {
+      WholeState state = before;
+      const Evaluation result = RunCommand({"eval", writes + ending, "1", "k"}, state);
+      EXPECT_EQ(result.reply.kind, Reply::Kind::kError) << ending;
+      EXPECT_FALSE(result.changed) << ending;
+      EXPECT_TRUE(state == before) << ending << ": " << InWords(state);
+    }
+  }
 }
 
 TEST(ScriptTest, ItsTimeIsThatOfTheObject) {
