@@ -53,6 +53,13 @@ void Keyspace::UndoUnless(absl::FunctionRef<bool()> work) {
   changed_ = false;
 }
 
+std::optional<int64_t> Keyspace::NextScriptTimeUs() {
+  if (state_.stamp_ms == kNoTime) return std::nullopt;
+  state_.script_time_us = std::max(state_.stamp_ms * 1000, state_.script_time_us + 1);
+  changed_ = true;
+  return state_.script_time_us;
+}
+
 uint64_t Keyspace::StringBytesOf(const Command& command) {
   uint64_t bytes = 0;
   for (size_t i = 0, count = command.KeyCount(); i < count; ++i) {

@@ -44,6 +44,9 @@ class Keyspace {
     return state_.stamp_ms;
   }
   bool IsPast(int64_t at_ms) const { return at_ms <= state_.stamp_ms; }
+  // Returns a time in Unix microseconds that is later than all earlier results for this object, and
+  // records a change, because the next script may run at another replica. Empty like now_ms().
+  std::optional<int64_t> NextScriptTimeUs();
   bool changed() const { return changed_; }
 
   // For reading. Null if there is no such key. Valid until the next call.

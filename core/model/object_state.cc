@@ -11,6 +11,7 @@
 #include "core/model/table_schema.h"
 
 // The bytes:
+//   only if a script has read the time: varint 5, and varint that time in microseconds, never 0
 //   varint  format: 4 if the keys are elements; else 1 if the object never had a collection, 2 if
 //           it has only hashes and tables beside strings, else 3
 //   varint  stamp in ms
@@ -39,6 +40,7 @@ constexpr uint64_t kStringsOnly = 1;
 constexpr uint64_t kWithCollections = 2;
 constexpr uint64_t kWithListsOrSets = 3;
 constexpr uint64_t kKeysAreElements = 4;
+constexpr uint64_t kScriptTimeFollows = 5;
 // More than anyone can use up, and one more is still a number.
 constexpr uint64_t kCollectionMax = uint64_t{1} << 62;
 
@@ -111,6 +113,10 @@ bool TellsLastCollection(const ObjectState& state) {
 size_t EncodedBytes(const ObjectState& state) {
   const StoredKeys& stored = state.stored;
   size_t bytes = VarintBytes(FormatOf(state)) + VarintBytes(static_cast<uint64_t>(state.stamp_ms));
+  if (state.script_time_us != 0) {
+    bytes +=
+        VarintBytes(kScriptTimeFollows) + VarintBytes(static_cast<uint64_t>(state.script_time_us));
+  }
   if (TellsLastCollection(state)) bytes += VarintBytes(state.last_collection);
   if (stored.count > 0) {
     bytes += VarintBytes(stored.count) + VarintBytes(stored.expiring);
@@ -134,6 +140,10 @@ void Put(Encoder& out, const KeyEntry& entry) {
 }
 
 void Put(Encoder& out, const ObjectState& state) {
+  if (state.script_time_us != 0) {
+    out.Varint(kScriptTimeFollows);
+    out.Varint(static_cast<uint64_t>(state.script_time_us));
+  }
   out.Varint(FormatOf(state));
   out.Varint(static_cast<uint64_t>(state.stamp_ms));
   if (TellsLastCollection(state)) out.Varint(state.last_collection);
@@ -252,6 +262,7 @@ std::optional<KeyEntry> DecodeKeyEntry(std::string_view bytes) {
 
 uint32_t DataFormatOf(std::string_view bytes) {
   const uint8_t format = bytes.empty() ? 0 : static_cast<uint8_t>(bytes[0]);
+  if (format == kScriptTimeFollows) return kDataFormatOfScriptTime;
   if (format == kKeysAreElements) return kDataFormatOfStoredKeys;
   return format == kWithListsOrSets ? kDataFormatOfListsAndSets : 0;
 }
@@ -260,7 +271,11 @@ absl::StatusOr<ObjectState> DecodeObjectState(std::string_view bytes) {
   ObjectState state;
   if (bytes.empty()) return state;
   Decoder in(bytes);
-  const uint64_t format = in.Varint();
+  uint64_t format = in.Varint();
+  if (format == kScriptTimeFollows) {
+    state.script_time_us = static_cast<int64_t>(in.Varint());
+    format = in.Varint();
+  }
   if (format < kStringsOnly || format > kKeysAreElements) {
     return Malformed("object state: unknown format");
   }

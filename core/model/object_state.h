@@ -57,6 +57,9 @@ inline constexpr uint32_t kDataFormatOfListsAndSets = 7;
 // The data format since which keys may be elements.
 inline constexpr uint32_t kDataFormatOfStoredKeys = 8;
 
+// The data format since which a state may contain the time of its last script.
+inline constexpr uint32_t kDataFormatOfScriptTime = 13;
+
 // The stamp of a state while the current time is unknown.
 inline constexpr int64_t kNoTime = -1;
 
@@ -76,6 +79,8 @@ struct ObjectState {
   KeyEntries keys;       // all of them; empty if they are elements
   StoredKeys stored = {};
   uint64_t last_collection = 0;  // the newest id given; never goes back
+  // The last time that a script has read with TIME, in Unix microseconds; 0 if none has.
+  int64_t script_time_us = 0;
   friend bool operator==(const ObjectState&, const ObjectState&) = default;
 };
 

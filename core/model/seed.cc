@@ -16,11 +16,16 @@ SeededArgs SplitSeed(const Command& command) {
 }
 
 bool NeedsSeed(const Command& command) {
+  if (command.spec->group == CommandGroup::kScripting) return command.seed == 0;
   const bool random = (command.spec->flags & kFlagRandom) != 0;
   return random && SplitSeed(command).args.size() == command.args.size();
 }
 
 void AddSeed(Command& command, uint64_t seed) {
+  if (command.spec->group == CommandGroup::kScripting) {
+    command.seed = seed;
+    return;
+  }
   command.args.emplace_back("SEED");
   command.args.push_back(std::to_string(static_cast<int64_t>(seed)));
 }

@@ -2,7 +2,8 @@
 //
 // An evaluation depends only on the command and the state. So whoever submits such a command adds
 // these words, unless the client did. Then the history of a run tells all that the checker needs,
-// and a client can repeat a choice.
+// and a client can repeat a choice. All arguments of a script belong to the client, so its seed is
+// in Command::seed instead.
 #ifndef PAXOSSTORE_CORE_MODEL_SEED_H_
 #define PAXOSSTORE_CORE_MODEL_SEED_H_
 

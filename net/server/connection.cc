@@ -11,6 +11,7 @@
 #include "core/model/errors.h"
 #include "core/replica/group/placement.h"
 #include "net/server/fan_out.h"
+#include "net/server/keyless_scripts.h"
 #include "net/server/outcome.h"
 #include "net/server/permissions.h"
 
@@ -238,7 +239,7 @@ void Connection::Run(std::vector<std::string>& argv) {
   // The name is gone, whatever becomes of the command: the next one must not get its answer.
   const RequestId id = std::exchange(session_.request_id, std::nullopt).value_or(RequestId());
   if (turned_away_) return TurnAway();
-  auto parsed = model::ParseCommand(std::move(argv));
+  auto parsed = ParseClientCommand(std::move(argv));
   if (auto* error = std::get_if<Reply>(&parsed)) return Fill(Reserve(), std::move(*error));
   RunData(std::move(std::get<model::Command>(parsed)), id);
 }

@@ -9,6 +9,7 @@
 #include "core/model/errors.h"
 #include "core/model/limits.h"
 #include "core/replica/group/placement.h"
+#include "net/server/keyless_scripts.h"
 #include "net/server/server_command.h"
 
 namespace paxosstore::net {
@@ -32,7 +33,7 @@ std::variant<Transaction::Queued, Reply> Parse(std::vector<std::string> argv) {
   const model::CommandSpec* const spec = model::FindCommand(argv[0]);
   const bool is_script = spec != nullptr && spec->group == model::CommandGroup::kScripting &&
                          ArityFits(*spec, argv.size());
-  auto parsed = model::ParseCommand(std::move(argv));
+  auto parsed = ParseClientCommand(std::move(argv));
   if (auto* reply = std::get_if<Reply>(&parsed)) {
     if (reply->kind == Reply::Kind::kError && !is_script) return std::move(*reply);
     return Transaction::Queued{std::nullopt, {}, std::move(*reply)};

@@ -68,6 +68,15 @@ class Scripts(unittest.TestCase):
         self.assertIn("takes too long", str(replies[1]))
         self.assertEqual(self.nodes.ask(2, ("MGET", "{a}1", "{a}2")), [[b"101", b"1"]])
 
+    def test_random_numbers_and_times_do_not_repeat(self):
+        source = "local t = redis.call('time') return {t[1] * 1e6 + t[2], math.random(1e15)}"
+        for command, keys, nodes in (("EVAL", [], [1]), ("EVAL", ["k"], [1, 2, 3]), ("EVAL_RO", ["k"], [3, 2, 1])):
+            calls = [(command, source, len(keys), *keys)] * 50
+            times, numbers = zip(*(reply for node in nodes for reply in self.nodes.ask(node, *calls)))
+            self.assertEqual(list(times), sorted(set(times)), (command, keys))
+            self.assertGreater(times[0], 1e15)
+            self.assertEqual(len(set(numbers)), len(numbers), (command, keys))
+
     def test_a_node_that_has_not_seen_a_script_says_so(self):
         name = hashlib.sha1(NEXT.encode()).hexdigest()
         call = ("EVALSHA", name, "2", "{m}last", "{m}all")

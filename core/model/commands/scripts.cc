@@ -18,7 +18,8 @@ Reply EvaluateEval(const Command& command, Keyspace& keys) {
     return Reply::Error("ERR Number of keys can't be greater than number of args");
   }
   const auto key_count = static_cast<size_t>(*count);
-  return RunScript({args[0], words.first(key_count), words.subspan(key_count), !command.MayWrite()},
+  return RunScript({args[0], words.first(key_count), words.subspan(key_count), !command.MayWrite(),
+                    command.seed},
                    keys);
 }
 

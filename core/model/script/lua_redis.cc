@@ -29,16 +29,17 @@ ScriptRun& RunOf(lua_State* state) {
 
 uint64_t NextRandom(ScriptRun& run) { return run.random = MixSeed(run.random); }
 
-// TIME is no command on data, but rate limiters cannot do without it. It is the object's time.
-Reply TimeOf(const Keyspace& keys) {
-  const std::optional<int64_t> now_ms = keys.now_ms();
-  if (!now_ms.has_value()) return NoTimeError();
-  return Reply::Array({Reply::Bulk(std::to_string(*now_ms / 1000)),
-                       Reply::Bulk(std::to_string(*now_ms % 1000 * 1000))});
+// TIME is no command on data, but rate limiters cannot do without it. A script is one step, so its
+// time stands still.
+Reply TimeOf(ScriptRun& run) {
+  if (!run.time_us.has_value()) run.time_us = run.keys.NextScriptTimeUs();
+  if (!run.time_us.has_value()) return NoTimeError();
+  return Reply::Array({Reply::Bulk(std::to_string(*run.time_us / 1'000'000)),
+                       Reply::Bulk(std::to_string(*run.time_us % 1'000'000))});
 }
 
 Reply Run(ScriptRun& run, std::vector<std::string> argv) {
-  if (argv.size() == 1 && EqualsIgnoreCase(argv[0], "time")) return TimeOf(run.keys);
+  if (argv.size() == 1 && EqualsIgnoreCase(argv[0], "time")) return TimeOf(run);
   const CommandSpec* const spec = FindCommand(argv[0]);
   if (spec == nullptr) return Reply::Error("ERR Unknown Redis command called from script");
   const bool waits =

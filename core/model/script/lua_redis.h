@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <lua5.1/lua.hpp>
+#include <optional>
 #include <string_view>
 
 #include "core/model/keyspace.h"
@@ -15,8 +16,8 @@ struct ScriptRun {
   std::string_view object;  // that of the script's keys; nothing if it has none
   bool has_keys;
   bool read_only;
-  // A number that looks random and follows from the script, its arguments and the object's time.
-  uint64_t random;
+  uint64_t random;                      // the state of the script's random numbers
+  std::optional<int64_t> time_us = {};  // the answer to TIME, once the script has asked
 };
 
 // REQUIRES: `run` outlives the state.

@@ -7,8 +7,6 @@
 #include <variant>
 
 #include "absl/strings/escaping.h"
-#include "core/base/mix_seed.h"
-#include "core/base/name_hash.h"
 #include "core/base/object_of_key.h"
 #include "core/model/errors.h"
 #include "core/model/reply_budget.h"
@@ -57,12 +55,6 @@ std::variant<std::string_view, Reply> CodeOf(std::string_view body) {
   if (codes.bytes > kBytesMax) codes = {};
   codes.bytes += body.size() + code.size();
   return codes.by_body.emplace(body, std::move(code)).first->second;
-}
-
-uint64_t RandomFor(const Script& script, const Keyspace& keys) {
-  uint64_t random = MixSeed(script.source.size());
-  for (const std::string& arg : script.args) random = MixSeed(random ^ HashOfName(arg));
-  return random ^ static_cast<uint64_t>(keys.now_ms().value_or(0));
 }
 
 void SetGlobal(lua_State* state, const char* name, std::span<const std::string> texts) {
@@ -168,7 +160,7 @@ Reply RunScript(const Script& script, Keyspace& keys) {
   if (const auto* error = std::get_if<Reply>(&code)) return *error;
   const bool has_keys = !script.keys.empty();
   ScriptRun run{keys, has_keys ? ObjectOfKey(script.keys[0]) : std::string_view(), has_keys,
-                script.read_only || shebang.read_only, RandomFor(script, keys)};
+                script.read_only || shebang.read_only, script.seed};
   Job job{script, std::get<std::string_view>(code), &run, {}};
   keys.UndoUnless([&job] { return RunJob(job); });
   return std::move(job.reply);

@@ -7,6 +7,7 @@
 #ifndef PAXOSSTORE_CORE_MODEL_SCRIPT_SCRIPT_H_
 #define PAXOSSTORE_CORE_MODEL_SCRIPT_SCRIPT_H_
 
+#include <cstdint>
 #include <optional>
 #include <span>
 #include <string>
@@ -22,6 +23,7 @@ struct Script {
   std::span<const std::string> keys;  // of one object
   std::span<const std::string> args;
   bool read_only = false;
+  uint64_t seed = 0;  // of its random numbers
 };
 Reply RunScript(const Script& script, Keyspace& keys);
 

@@ -40,6 +40,15 @@ bool IsNameTooLong(const Object& object) {
          bytes * object.elements.changes().size() > model::kMadeBytesMax;
 }
 
+// While some node cannot read the time of the last script, only this replica's memory has it.
+std::string EncodeFor(uint32_t data_format, model::ObjectState& state) {
+  const int64_t script_time_us = state.script_time_us;
+  if (data_format < model::kDataFormatOfScriptTime) state.script_time_us = 0;
+  std::string bytes = model::Encode(state);
+  state.script_time_us = script_time_us;
+  return bytes;
+}
+
 bool IsWatch(const OpPtr& op) {
   return !op->writes && std::ranges::any_of(op->request.commands, model::IsLookAt);
 }
@@ -203,7 +212,7 @@ ValuePtr Writer::MakeValue(Object& object) {
     value->expiry = {static_cast<uint32_t>(keys.expiring), SecondsOf(keys.first_expiry_ms)};
   }
   if (!PLANTED_BUG(kWindowNotReplicated)) value->window = object.window.Encode();
-  value->payload = model::Encode(object.state);
+  value->payload = EncodeFor(core_->seam.store->data_format(), object.state);
   // An object whose last collection has gone needs no engine any more; one that gets its first
   // starts from nothing.
   if (!model::HasElements(object.state)) return value;

@@ -20,6 +20,7 @@ namespace {
 ObjectState AnyState() {
   using Drawn = std::map<std::string, std::tuple<std::string, int64_t>>;
   ObjectState state{.stamp_ms = *rc::gen::arbitrary<int64_t>(), .keys = {}};
+  state.script_time_us = *rc::gen::element<int64_t>(0, 0, 1, 1'700'000'000'000'001);
   for (const auto& [key, entry] : *rc::gen::resize(12, rc::gen::arbitrary<Drawn>())) {
     KeyEntry& made = state.keys[key] = {std::get<0>(entry), std::get<1>(entry)};
     made.type = *rc::gen::element(KeyType::kString, KeyType::kHash, KeyType::kTable, KeyType::kList,

@@ -7,6 +7,7 @@
 
 #include "core/model/key_table.h"
 #include "core/model/reply_codec.h"
+#include "core/model/seed.h"
 #include "tests/core/model/run_command.h"
 
 namespace paxosstore::model {
@@ -199,15 +200,33 @@ TEST(ScriptTest, ItsTimeIsThatOfTheObject) {
             Reply::Array({Reply::Bulk("1234"), Reply::Bulk("567000")}));
 }
 
-TEST(ScriptTest, WhatIsRandomFollowsFromTheStateAndTheArguments) {
-  const std::string source =
-      "redis.call('sadd', KEYS[1], 1, 2, 3, 4, 5, 6, 7, 8, 9) "
-      "return {redis.call('spop', KEYS[1], 3), math.random(1000000), tostring(math.random())}";
-  WholeState one, two, later;
-  later.head.stamp_ms = 5;
-  const Reply reply = RunLua(source, one);
-  EXPECT_EQ(reply, RunLua(source, two));
-  EXPECT_NE(reply, RunLua(source, later));
+TEST(ScriptTest, ItsTimeIsLaterThanThatOfTheLastScriptOnTheObject) {
+  WholeState state;
+  state.head.stamp_ms = 1'234'567;
+  const std::string source = "redis.call('time') return redis.call('time')[2]";
+  EXPECT_TRUE(RunCommand({"eval_ro", source, "1", "k"}, state).changed);
+  EXPECT_EQ(RunLua(source, state), Reply::Bulk("567001"));
+  // Another replica, whose clock is behind, goes on from the entry.
+  const std::string entry = Encode(state.head);
+  EXPECT_EQ(DataFormatOf(entry), kDataFormatOfScriptTime);
+  state.head = *DecodeObjectState(entry);
+  state.head.stamp_ms -= 100;
+  EXPECT_EQ(RunLua(source, state), Reply::Bulk("567002"));
+}
+
+TEST(ScriptTest, WhatIsRandomFollowsFromItsSeed) {
+  const auto run = [](uint64_t seed) {
+    const std::string source =
+        "redis.call('sadd', KEYS[1], 1, 2, 3, 4, 5, 6, 7, 8, 9) "
+        "return {redis.call('spop', KEYS[1], 3), math.random(1000000), tostring(math.random())}";
+    Command command = std::get<Command>(ParseCommand({"eval", source, "1", "k"}));
+    EXPECT_TRUE(NeedsSeed(command));
+    AddSeed(command, seed);
+    WholeState state;
+    return Evaluate(command, state).reply;
+  };
+  EXPECT_EQ(run(1), run(1));
+  EXPECT_NE(run(1), run(2));
 }
 
 TEST(ScriptTest, NestedValuesHaveAnEnd) {
