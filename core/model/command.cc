@@ -164,8 +164,7 @@ std::string ContentOf(ObjectState& state, ElementOverlay& elements, std::string_
   KeyTable keys(state, elements);
   const KeyEntry* const entry = keys.Find(key);
   if (entry == nullptr) return "";
-  const bool expired = entry->expires_at_ms != 0 && entry->expires_at_ms <= state.stamp_ms;
-  return expired ? "" : Encode(*entry);
+  return HasExpired(*entry, state) ? "" : Encode(*entry);
 }
 
 bool TellsAll(std::string_view content) {

@@ -63,12 +63,12 @@ struct Evaluation {
 };
 
 // Runs `command` on `state` as of `state.stamp_ms`. The caller has set this to the present time, or
-// to kNoTime. A key has expired if its time is at or before the stamp. Only expired keys that the
-// command looks at are removed. Without a time nothing expires, and a command with a relative time,
-// or one that returns a remaining time, gets an error. The result depends only on the arguments.
-// After an error reply the state is unchanged, except for expired keys. (INCRBYFLOAT computes with
-// long double, which differs between machine types. Therefore only the proposer evaluates it, and
-// the log has the resulting string.)
+// to kNoTime. A key has expired if its time is at or before `state.expired_upto_ms()`. Only expired
+// keys that the command looks at are removed. Without a time nothing expires, and a command with a
+// relative time, or one that returns a remaining time, gets an error. The result depends only on
+// the arguments. After an error reply the state is unchanged, except for expired keys. (INCRBYFLOAT
+// computes with long double, which differs between machine types. Therefore only the proposer
+// evaluates it, and the log has the resulting string.)
 //
 // `elements` are the elements of the collections in `state`, and change with it. If their status()
 // is an error afterwards, discard the reply and both states.

@@ -70,7 +70,7 @@ uint64_t Keyspace::StringBytesOf(const Command& command) {
 
 const KeyEntry* Keyspace::Live(std::string_view key) {
   const KeyEntry* const entry = table_.Find(key);
-  if (entry == nullptr || entry->expires_at_ms == 0 || !IsPast(entry->expires_at_ms)) return entry;
+  if (entry == nullptr || !HasExpired(*entry, state_)) return entry;
   if (PLANTED_BUG(kExpiredKeyTold)) return entry;
   DropElements(*entry);
   table_.Erase(key);
@@ -156,7 +156,7 @@ Keyspace::Found Keyspace::FindFrom(std::string_view from, size_t most) {
     return expired.size() == kExpiredAtOnce || bytes >= kExpiredBytesAtOnce;
   };
   table_.ScanFrom(from, [&](std::string_view key, const KeyEntry& entry) {
-    if (entry.expires_at_ms != 0 && IsPast(entry.expires_at_ms)) {
+    if (HasExpired(entry, state_)) {
       bytes += expired.emplace_back(key).size();
     } else {
       found.keys.emplace_back(key, entry.type);
@@ -189,7 +189,8 @@ void Keyspace::VisitAsStored(absl::FunctionRef<bool(Keyspace&, const std::string
 }
 
 bool Keyspace::RemoveExpired() {
-  const std::vector<std::string> expired = table_.ExpiredAt(state_.stamp_ms, kExpiredAtOnce);
+  const std::vector<std::string> expired =
+      table_.ExpiredAt(state_.expired_upto_ms(), kExpiredAtOnce);
   size_t bytes = 0;
   for (auto key = expired.begin(); key != expired.end() && bytes < kExpiredBytesAtOnce; ++key) {
     Live(*key);

@@ -43,6 +43,7 @@ class Keyspace {
     if (state_.stamp_ms == kNoTime) return std::nullopt;
     return state_.stamp_ms;
   }
+  // Returns whether an expiry time that a command gives has passed already.
   bool IsPast(int64_t at_ms) const { return at_ms <= state_.stamp_ms; }
   // Returns a time in Unix microseconds that is later than all earlier results for this object, and
   // records a change, because the next script may run at another replica. Empty like now_ms().

@@ -81,9 +81,22 @@ struct ObjectState {
   uint64_t last_collection = 0;  // the newest id given; never goes back
   // The last time that a script has read with TIME, in Unix microseconds; 0 if none has.
   int64_t script_time_us = 0;
-  friend bool operator==(const ObjectState&, const ObjectState&) = default;
+  // How far the stamp may be ahead of the true time. A key expires only this long after its time.
+  // It belongs to the replica that evaluates, so it is neither encoded nor compared.
+  int64_t margin_ms = 0;
+
+  // Returns the time up to which keys have expired, in Unix milliseconds.
+  int64_t expired_upto_ms() const { return stamp_ms - margin_ms; }
+  friend bool operator==(const ObjectState& a, const ObjectState& b) {
+    return a.stamp_ms == b.stamp_ms && a.keys == b.keys && a.stored == b.stored &&
+           a.last_collection == b.last_collection && a.script_time_us == b.script_time_us;
+  }
 };
 
+// Returns whether the key's time to live is over.
+inline bool HasExpired(const KeyEntry& entry, const ObjectState& state) {
+  return entry.expires_at_ms != 0 && entry.expires_at_ms <= state.expired_upto_ms();
+}
 // True if there are elements. Then the head alone is not the whole state.
 bool HasElements(const ObjectState& state);
 // How many keys the object has, how many of them will expire, and when the first one does.

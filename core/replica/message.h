@@ -162,6 +162,8 @@ struct Heartbeat {
     uint32_t slowdown = 1;      // the sender's clients need repair to take so many times as long
     friend bool operator==(const Repair&, const Repair&) = default;
   } repair = {};
+  // The receiver's wall clock shows at least this, by what the sender has heard from it.
+  std::optional<WallTime> echo = {};
 };
 
 // "I have forgotten votes. Discard what I said before this generation." Generation 0 asks: "Which

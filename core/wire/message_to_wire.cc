@@ -244,6 +244,7 @@ struct BodyToWire {
     to.set_has_room(in.has_room);
     to.set_shown_ms(in.shown.ms);
     to.set_first(in.first);
+    if (in.echo.has_value()) to.set_echo_ms(in.echo->ms);
     to.set_repairs(in.repair.is_under_way);
     if (in.repair.slowdown > 1) to.set_repair_slowdown(in.repair.slowdown);
   }

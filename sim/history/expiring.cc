@@ -9,7 +9,8 @@ namespace paxosstore::sim {
 namespace {
 
 constexpr Duration kLife = Milliseconds(kExpiresAfterMs);
-// How far the clocks of the store and of the history may be apart.
+// How long a key may outlive its time, because a node hears the other clocks late. It must never
+// expire early.
 constexpr Duration kSlack = Milliseconds(300);
 
 bool SetsExpiring(const model::Command& command) {
@@ -66,7 +67,7 @@ Wrong WrongText(const Operation& read, std::string_view text, const std::vector<
 Wrong WrongNothing(const Operation& read, const std::vector<Write>& writes) {
   const auto alive = std::ranges::find_if(writes, [&](const Write& write) {
     return write.answered() && write.operation->end < read.start &&
-           read.ended_at + kSlack < write.operation->started_at + kLife;
+           read.ended_at < write.operation->started_at + kLife;
   });
   if (alive == writes.end()) return std::nullopt;
   return Because("a text was written whose time was not over", *alive);

@@ -113,6 +113,7 @@ constexpr BugBudget kBudgets[] = {
     {BugNamed("kOnlyLastCommandCounts"), "transactions_and_scripts", 50},
     {BugNamed("kPassedOnNumbersReused"), "", 0, "core_forward_test"},
     {BugNamed("kPassedOnUnderNewName"), "", 0, "core_forward_test"},
+    {BugNamed("kLifeBeginsAtHeardTime"), "expiry_behind_slow_links", 10},
     {BugNamed("kExpiredKeyTold"), "expiring_keys", 50},
     {BugNamed("kExpiryInWholeSeconds"), "expiring_keys", 50},
     {BugNamed("kAgainTakenForFirst"), "named_by_clients", 50},

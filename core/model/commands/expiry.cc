@@ -89,7 +89,7 @@ Reply Remaining(const Command& command, Keyspace& keys, bool in_seconds) {
   const int64_t at_ms = ExpiresAt(command, keys);
   if (at_ms < 0) return Reply::Integer(at_ms);
   if (!keys.now_ms().has_value()) return NoTimeError();
-  const int64_t left_ms = at_ms - *keys.now_ms();
+  const int64_t left_ms = std::max<int64_t>(at_ms - *keys.now_ms(), 0);
   return Reply::Integer(in_seconds ? ToSeconds(left_ms) : left_ms);
 }
 

@@ -7,7 +7,6 @@
 #include "absl/container/inlined_vector.h"
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
-#include "core/model/object_state.h"
 
 namespace paxosstore {
 namespace {
@@ -111,7 +110,8 @@ bool Members::Hear(NodeId from, Generation generation, const Heartbeat& beat) {
   peer.hears_us = beat.hears;
   peer.votes = beat.votes && generation == generations.Of(from);
   peer.has_room = beat.has_room;
-  time_.Hear(from, beat.shown, core_->Now());
+  time.Hear(from, beat.shown, core_->Now());
+  time.HearEcho(from, {beat.shown, beat.echo}, core_->seam.clock->WallNow(), core_->Now());
   return peer.votes;
 }
 
@@ -218,9 +218,23 @@ bool Members::LeftToOthers(const ObjectLog& log, const PaxosMessage& message) co
 }
 
 int64_t Members::TimeOrNone() const {
-  const std::optional<WallTime> time =
-      time_.Now(groups.neighbours(), core_->seam.clock->WallNow(), core_->Now());
-  return time.has_value() ? time->ms : model::kNoTime;
+  const std::optional<WallTime> now =
+      time.Now(groups.neighbours(), core_->seam.clock->WallNow(), core_->Now());
+  return now.has_value() ? now->ms : model::kNoTime;
+}
+
+void StampNow(const Members& members, const Clock& clock, model::ObjectState& state) {
+  const auto& others = members.groups.neighbours();
+  const WallTime own = clock.WallNow();
+  const Instant now = clock.Now();
+  const std::optional<WallTime> earliest = members.time.Now(others, own, now);
+  state.stamp_ms = model::kNoTime;
+  state.margin_ms = 0;
+  if (!earliest.has_value()) return;
+  state.stamp_ms = std::max(*earliest, members.time.Latest(others, own, now)).ms;
+  if (PLANTED_BUG(kLifeBeginsAtHeardTime)) state.stamp_ms = earliest->ms;
+  // Clocks show whole milliseconds, so a time to live may have begun almost one after its stamp.
+  state.margin_ms = std::max<int64_t>(state.stamp_ms - earliest->ms, 1);
 }
 
 }  // namespace paxosstore

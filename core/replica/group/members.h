@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "boost/container/flat_map.hpp"
+#include "core/model/object_state.h"
 #include "core/paxos/group.h"
 #include "core/paxoslog/generations.h"
 #include "core/replica/group/cluster_time.h"
@@ -87,6 +88,7 @@ class Members {
   Configuration configuration;  // that counts; a newer one in `generations` is not durable yet
   HeldGroups groups;
   Distances distances;
+  ClusterTime time;
   Generations generations;
   // The own generation that each of the other members knows.
   boost::container::flat_map<NodeId, Generation> spoken_as;
@@ -115,8 +117,10 @@ class Members {
   boost::container::flat_map<NodeId, Peer> peers_;  // the other members
   Patience patience_{kAnswerTimeLeast, kAnswerTimeMost};
   Instant suspects_until_;
-  ClusterTime time_;
 };
+
+// Sets the stamp and the margin of `state` to the present, for evaluating commands.
+void StampNow(const Members& members, const Clock& clock, model::ObjectState& state);
 
 }  // namespace paxosstore
 

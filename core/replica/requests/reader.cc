@@ -17,7 +17,7 @@ constexpr size_t kToldAtOnce = 256 << 10;
 // If so, it is removed from the decoded state.
 bool NamesExpiredKey(Object& object, const Request& request) {
   const model::StoredKeys keys = model::CountKeys(object.state);
-  if (keys.expiring == 0 || keys.first_expiry_ms > object.state.stamp_ms) return false;
+  if (keys.expiring == 0 || keys.first_expiry_ms > object.state.expired_upto_ms()) return false;
   // Each only once: to look at a key is to read its value, and MGET may name it any number of
   // times.
   absl::btree_set<std::string_view> named;
@@ -85,13 +85,13 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
       put_back(op);
       return true;
     }
-    object.state.stamp_ms = members_->TimeOrNone();
+    StampNow(*members_, *core_->seam.clock, object.state);
     std::vector<model::Reply> replies;
     bool changed = evaluator_->Run(object, **op, replies);
     if (Evaluator::ReadsTooMuch(object)) {
       object.decoded.reset();
       CHECK(evaluator_->Decode(object));  // as just before
-      object.state.stamp_ms = members_->TimeOrNone();
+      StampNow(*members_, *core_->seam.clock, object.state);
       // A snapshot cannot put an expiry into the log.
       changed = changed || NamesExpiredKey(object, (*op)->request);
       if (!changed) {

@@ -91,7 +91,7 @@ void Writer::TryBatch(Object& object, std::vector<OpPtr> ops) {
   }
   if (!copier_->Prepare(object, /*wanted=*/true)) return queue_->PutBack(object, std::move(ops));
   const int64_t stamp = object.state.stamp_ms;
-  object.state.stamp_ms = members_->TimeOrNone();
+  StampNow(*members_, *core_->seam.clock, object.state);
   Batch batch;
   batch.entry = object.log().pending_entry();
   batch.window = BUGGIFY(kSmallWindow) ? 1 : core_->options.request_window;

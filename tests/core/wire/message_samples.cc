@@ -125,7 +125,7 @@ bool Same(const CompareQuery& a, const CompareQuery& b) {
 bool Same(const Heartbeat& a, const Heartbeat& b) {
   return a.log_upto == b.log_upto && a.known == b.known && a.known_upto == b.known_upto &&
          a.hears == b.hears && a.votes == b.votes && a.has_room == b.has_room &&
-         a.shown == b.shown && a.first == b.first && a.repair == b.repair;
+         a.shown == b.shown && a.echo == b.echo && a.first == b.first && a.repair == b.repair;
 }
 
 bool Same(const CompareReply& a, const CompareReply& b) {

@@ -47,6 +47,26 @@ TEST(ClusterTime, TwoClocksDecideOnlyIfTheyAgree) {
   EXPECT_EQ(time.Now(kOthers, At(0), After(0)), std::nullopt);
 }
 
+TEST(ClusterTime, SlowMessagesDoNotLowerTheUpperBound) {
+  ClusterTime time;
+  for (const NodeId replica : kOthers) time.Hear(replica, At(0), After(3));
+  EXPECT_EQ(time.Now(kOthers, At(3), After(3)), At(0));
+  EXPECT_EQ(time.Latest(kOthers, At(3), After(3)), At(3)) << "just after a start";
+  for (const NodeId replica : kOthers) time.HearEcho(replica, {At(1), At(-5)}, At(61), After(61));
+  EXPECT_EQ(time.Latest(kOthers, At(61), After(61)), At(61));
+}
+
+TEST(ClusterTime, AnEchoShowsThatTheOwnClockIsAhead) {
+  ClusterTime time;
+  for (const NodeId replica : kOthers) time.Hear(replica, At(0), After(0));
+  EXPECT_EQ(time.Latest(kOthers, At(3600), After(0)), At(10)) << "without an echo";
+  for (const NodeId replica : kOthers) time.HearEcho(replica, {At(0), At(5)}, At(5), After(0));
+  EXPECT_EQ(time.Latest(kOthers, At(6), After(1)).ms, At(1).ms + 2);
+  // The own clock jumps, and the next echo is still that of the time before.
+  for (const NodeId replica : kOthers) time.HearEcho(replica, {At(1), At(6)}, At(900), After(1));
+  EXPECT_EQ(time.Latest(kOthers, At(900), After(1)).ms, At(1).ms + 2);
+}
+
 TEST(ClusterTime, OneReplicaHasNobodyToAsk) {
   EXPECT_EQ(ClusterTime().Now({}, At(7), After(3)), At(7));
 }

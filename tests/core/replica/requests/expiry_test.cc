@@ -56,6 +56,20 @@ TEST(Expiry, RemovesNothingUntilEnoughClocksAreHeard) {
   EXPECT_FALSE(replica.requests.idle()) << "now it is being removed";
 }
 
+TEST(Expiry, ATimeToLiveIsNotShortenedBySlowHeartbeats) {
+  ServingReplica replica;
+  const WallTime sent = replica.clock.WallNow();
+  replica.Run(Milliseconds(600));
+  for (const NodeId node : {n2, n3}) replica.members.Hear(node, Generation(), Healthy(sent));
+  const Instant asked = replica.core.Now();
+  EXPECT_EQ(replica.AskAndExchange("SET l x NX PX 2000"), "OK");
+  replica.HearHealthyOthers();
+  replica.Run(asked + Milliseconds(1900) - replica.core.Now());
+  EXPECT_EQ(replica.AskAndExchange("GET l"), "\"x\"");
+  replica.Run(Milliseconds(200));
+  EXPECT_EQ(replica.AskAndExchange("SET l y NX"), "OK");
+}
+
 TEST(Expiry, LoadsOnlySomeLargeObjectsAtOnce) {
   ServingReplica replica;
   for (uint64_t i = 0; i < 40; ++i) {

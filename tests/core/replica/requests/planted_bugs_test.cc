@@ -30,6 +30,7 @@ INSTANTIATE_TEST_SUITE_P(
         {"kReadWithoutMajority", "Reader.AsksAMajorityBeforeItAnswers"},
         {"kTimeoutReportedAsRefusal", "Deadlines.OnlyWhatWasNotProposedIsRefused"},
         {"kDeadlinesAskedOnce", "Deadlines.OnlyWhatWasNotProposedIsRefused"},
+        {"kLifeBeginsAtHeardTime", "Expiry.ATimeToLiveIsNotShortenedBySlowHeartbeats"},
         {"kOwnClockDecides", "Expiry.RemovesNothingUntilEnoughClocksAreHeard"},
         {"kExpiredOnlyIfAsked", "Expiry.ThePreferredReplicaRemovesKeysUnasked"},
         {"kOwnerNeverYields", "Fairness.AClaimEndsWithTheEntryOfItsSender"},
