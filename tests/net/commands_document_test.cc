@@ -38,6 +38,13 @@ These differences from Redis concern several commands:
 - **Each call of `HSCAN` reads the whole hash**, in pieces, and `SCAN` does the same with a `{tag}` of more than 1,000 keys.
   To limit that work, their pages grow beyond `COUNT`: from some 3,000 elements on, up to a sixteenth of them or 32 MiB.
 - `KEYS`, `SCAN`, `HSCAN`, `RANDOMKEY`, `DBSIZE` and `FLUSHALL` are not possible in `MULTI` or in a script.
+- **A script that one of this store's limits ends has no effect.** Inside `MULTI` its reply is the error, and the other
+  commands take effect. After an error that the script raises itself, its earlier writes stay, as in Redis.
+- **Each script gets a fresh random seed and a time of its own.** `TIME` stands still within a script. Its microseconds
+  strictly increase among the scripts on one object, at whichever node they run (from data format 13 on). For this the
+  object stores the time, so a script that calls `TIME` counts as a write to the object, also for `WATCH` and also with
+  `EVAL_RO`. Scripts without keys get strictly increasing times from their node's clock; inside `MULTI` they run when
+  they are queued.
 - **A blocking command** may answer `UNKNOWN` when a node fails or stalls. Then an element may be gone, as with a broken
   connection; `BLMOVE` and consumer groups keep it. After `CLIENT ONCE` it may answer nil before its time: go on with the
   next number.
