@@ -108,6 +108,7 @@ void BindWorkload(const Io& io, sim::WorkloadSpec* workload) {
   io.Number("tagged_of_ten", 0, 10, &workload->tagged_of_ten);
   BindChance(io, "hot", &workload->hot);
   io.Flag("zipf", &workload->zipf);
+  io.Number("slots", 0, kSlots, &workload->slots);
   BindMix(io, &workload->mix);
   BindTypes(io, &workload->of_ten);
   BindChance(io, "wrong_type", &workload->wrong_type);

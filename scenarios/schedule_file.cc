@@ -26,6 +26,7 @@ void BindWorld(const Io& io, World* world) {
   if (Io::kReads || world->returns) io.Flag("returns", &world->returns);
   if (Io::kReads || world->agrees) io.Flag("agrees", &world->agrees);
   if (Io::kReads || world->replaced > 0) io.Number("replaced", 0, 3, &world->replaced);
+  if (Io::kReads || world->skips > 0) io.Number("skips", 0, 4, &world->skips);
   if (Io::kReads || world->given_up) io.Flag("given_up", &world->given_up);
   if (const char* const fault = world->FaultOfReplacement()) io.Check(false, "replaced", fault);
   io.Check(!world->returns || world->removed > 0, "returns", "needs removed");

@@ -36,6 +36,10 @@ void BindRequests(const Io& io, const Host& host, ShardOptions* shard) {
   io.Number("batch_commands_max", 1, kMillion, &shard->batch_commands_max);
   io.Number("read_elements_max", 1, 100 * kMillion, &shard->read_elements_max);
   io.Number("request_window", 1, 10'000, &shard->request_window);
+  if (Io::kReads || shard->tombstone_lifetime != ShardOptions().tombstone_lifetime) {
+    io.Time("tombstone_lifetime", host.Bound(Seconds(1), Milliseconds(1)), Seconds(86'400),
+            &shard->tombstone_lifetime);
+  }
   BindResidentMax(io, host, &shard->resident_bytes_max);
   io.Number("resident_objects_max", 0, UINT32_MAX, &shard->resident_objects_max);
   if (Io::kReads || shard->backlog_bytes_max != ShardOptions().backlog_bytes_max)

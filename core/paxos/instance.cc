@@ -74,11 +74,11 @@ void CheckInvariants(const AcceptorState& state) {
   CHECK_MSG(state.accepted.IsNone() == (state.value == nullptr), ToString(state));
 }
 
-Instance::Instance(const Group* group, AcceptorState recovered)
+Instance::Instance(const Group* group, AcceptorState recovered, const AcceptorState* durable)
     : group_(group), actual_(std::move(recovered)) {
   CheckInvariants(actual_);
   if (PLANTED_BUG(kBallotReusedAfterRestart)) actual_.promised = actual_.accepted;
-  durable_ = actual_;
+  durable_ = durable != nullptr ? *durable : actual_;
 }
 
 void Instance::Regroup(const Group* group) {

@@ -29,8 +29,10 @@ struct ChosenValue {
 
 class Instance {
  public:
-  // `recovered` is the state of this entry on disk. It becomes the actual and the durable state.
-  explicit Instance(const Group* group, AcceptorState recovered = {});
+  // `recovered` is the state of this entry on disk. It becomes the actual state, and also the
+  // durable one unless `durable` says that less is synced so far.
+  explicit Instance(const Group* group, AcceptorState recovered = {},
+                    const AcceptorState* durable = nullptr);
 
   const AcceptorState& actual() const { return actual_; }
   const AcceptorState& durable() const { return durable_; }

@@ -7,6 +7,9 @@ namespace paxosstore {
 
 namespace {
 
+// In the place of Value::Elements, this number announces Value::skip_to.
+constexpr uint64_t kSkipFollows = 3;
+
 absl::Status Malformed() { return absl::InvalidArgumentError("value: malformed encoding"); }
 
 bool DecodeExpiry(Decoder& in, Value::Expiry* expiry) {
@@ -39,6 +42,10 @@ void EncodeValue(const Value& value, Encoder& out) {
   out.Varint(value.live_keys);
   out.Bytes(value.window);
   out.Bytes(value.payload);
+  if (value.skips()) {
+    out.Varint(kSkipFollows);
+    return out.Varint(value.skip_to.value());
+  }
   if (value.elements == Value::Elements::kNone && value.expiry.keys == 0) return;
   out.Varint(static_cast<uint64_t>(value.elements));
   out.Bytes(value.effects);
@@ -58,8 +65,12 @@ absl::StatusOr<ValuePtr> DecodeValue(std::string_view bytes) {
   value->live_keys = static_cast<uint32_t>(live_keys);
   value->window = in.Bytes();
   value->payload = in.Bytes();
-  if (in.ok() && !in.rest().empty()) {
-    const uint64_t elements = in.Varint();
+  const bool has_more = in.ok() && !in.rest().empty();
+  const uint64_t elements = has_more ? in.Varint() : 0;
+  if (elements == kSkipFollows) {
+    value->skip_to = EntryId(in.Varint());
+    if (!value->skips() || live_keys != 0) return Malformed();
+  } else if (has_more) {
     value->effects = in.Bytes();
     const bool expires = in.ok() && !in.rest().empty();
     if (elements > 2 || (elements == 0 && !(expires && value->effects.empty()))) return Malformed();

@@ -56,6 +56,12 @@ struct Value {
   };
   Elements elements = Elements::kNone;
   std::string effects;  // core/elements/element_batch.h. Opaque here.
+  // If not 0, this is a *skip value*: it has no keys, and once it is chosen at an entry, it is also
+  // the value of entry `skip_to`, which is not earlier. The entries in between never open. See
+  // core/paxoslog/default_object.h.
+  EntryId skip_to;
+
+  bool skips() const { return skip_to != EntryId(); }
 };
 using ValuePtr = std::shared_ptr<const Value>;
 

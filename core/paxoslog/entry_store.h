@@ -33,12 +33,15 @@ struct LogState {
   AcceptorState pending;  // the state of entry chosen+1
   // This replica may have voted at chosen+1 or later and forgotten it. `pending` is empty.
   bool recovering = false;
+  // The store has no record of the object (default_object.h).
+  bool unrecorded = false;
 };
 
 // Where a store keeps an object, for that store's own use. It fills this in at the first write, and
 // need not look up the name at later ones. Valid as long as the store is.
 struct StoreHandle {
   void* place = nullptr;
+  uint64_t removals = 0;  // The store's count when it set `place`. A removal may move any object.
 };
 
 // One durable change. Every record about `entry` implies that entry-1 is chosen, because a log
@@ -52,7 +55,8 @@ struct EntryRecord {
     // `entry` is chosen with `value`, and the acceptor state of entry+1 is empty. Replaces
     // everything older.
     kChosen = 3,
-    // The object is as if it had never been written. For one that other nodes hold now.
+    // The object has no record any more. Other nodes hold it now, or its default object has the
+    // same state (default_object.h).
     kRemoved = 4,
   };
   Kind kind = Kind::kPromise;
@@ -122,8 +126,8 @@ class EntryStore : public StoredObjects {
   // Replaces them. Errors as for Write.
   virtual void WriteGenerations(const Generations& generations, Done durable) = 0;
 
-  // The object's state as of the last Write (durable or not). An empty state if the object was
-  // never written. DataLoss if the data on disk is damaged; the message names file and offset.
+  // The object's state as of the last Write (durable or not). An empty state if the object has
+  // no record. DataLoss if the data on disk is damaged; the message names file and offset.
   [[nodiscard]] virtual absl::StatusOr<LogState> Load(std::string_view object) const = 0;
 
   // Adds `record` to the log. Load shows it at once. `durable` runs when the record and all earlier
@@ -133,6 +137,8 @@ class EntryStore : public StoredObjects {
   // record.entry is chosen+1 (or the pending entry+1 with previous_is_chosen); for kChosen, it is
   // greater than chosen; for kRemoved, the data format is kDataFormatOfGroups at least.
   virtual void Write(const EntryRecord& record, Done durable) = 0;
+  // Like Write, but gives an object its whole state in one record. REQUIRES: it has no record yet.
+  virtual void WriteState(std::string_view object, const LogState& state, Done durable) = 0;
 
   // Discards a damaged object. From then on the object is recovering, nothing about it is known,
   // and the loss is not announced yet. Returns false if this store may not repair itself; then it

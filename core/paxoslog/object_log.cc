@@ -24,7 +24,7 @@ ObjectLog::ObjectLog(const Group* group, LogState recovered, NodeId fixed_owner)
 
 bool ObjectLog::MayGoFast() const {
   if (!pending_.MayIssueFastAccept()) return false;
-  if (chosen_ == EntryId(0)) {
+  if (IsUnwritten()) {
     return fixed_owner_ == group_->SelfId() || PLANTED_BUG(kEveryoneOwnsFirst);
   }
   return fast_right_;
@@ -88,7 +88,7 @@ void ObjectLog::Propose(ValuePtr value, Effects& fx) {
     return;
   }
   const bool fast = MayGoFast() && !BUGGIFY(kPrepareAnyway);
-  const bool first = chosen_ == EntryId(0);
+  const bool first = IsUnwritten();
   attempt_ = Attempt{.ballot = {}, .value = value};
   if (!fast) return BeginPrepare(pending_.FreshBallot(), fx);
   fast_right_ = false;
@@ -113,9 +113,9 @@ void ObjectLog::ProposeUnanimous(ValuePtr value, Effects& fx) {
 
 // The fast path is for whoever wrote the entry before, in this life.
 void ObjectLog::CheckOwnsPending(const Value& value) const {
-  if (chosen_ == EntryId(0)) {
+  if (IsUnwritten()) {
     CHECK_EQ(fixed_owner_, group_->SelfId());
-  } else {
+  } else if (!value.skips()) {  // A skip value may be the copy of another replica's proposal.
     const ProposalId& before = chosen_value_->id;
     CHECK_MSG(before.proposer == value.id.proposer &&
                   OpeningOf(before.incarnation) == OpeningOf(value.id.incarnation),
@@ -404,9 +404,14 @@ void ObjectLog::Learn(EntryId entry, ValuePtr value, Ballot ballot, Effects& fx)
                                                  ToString(pending_.actual()));
   }
   if (attempt_.has_value() && !attempt_->voted) SOMETIMES(kAttemptOvertaken);
+  if (value->skips()) {
+    CHECK_GE(value->skip_to, entry);
+    entry = value->skip_to;
+    ballot = Ballot();
+  }
   // The store may go on holding it as the pending value; the next record of this log says that it
   // was chosen.
-  store_is_behind_ = HoldsAsPending(entry, *value);
+  store_is_behind_ = HoldsAsPending(entry, *value) && !value->skips();
   if (!store_is_behind_) {
     EntryRecord record;
     record.kind = EntryRecord::Kind::kChosen;
@@ -422,7 +427,7 @@ void ObjectLog::Learn(EntryId entry, ValuePtr value, Ballot ballot, Effects& fx)
   const bool was_attempted =
       attempt_.has_value() && attempt_->value != nullptr && attempt_->value->id == value->id;
   const bool in_this_life = value->id.incarnation == group_->incarnation;
-  fast_right_ = value->id.proposer == group_->SelfId() && !recovering_ &&
+  fast_right_ = value->id.proposer == group_->SelfId() && !recovering_ && !value->skips() &&
                 (PLANTED_BUG(kOwnerOfEarlierLife) ||
                  (in_this_life && (was_attempted || PLANTED_BUG(kOwnerAfterRemoval))));
   if (PLANTED_BUG(kOwnerByBallot)) fast_right_ = ballot.replica == group_->SelfId();

@@ -60,7 +60,8 @@ struct Effects {
 class ObjectLog {
  public:
   // `recovered` is the state in the store. `fixed_owner` is the replica that may use the fast path
-  // at entry 1, because all replicas are certain to agree on it; NodeId(0) if there is none.
+  // while IsUnwritten(), because all replicas are certain to agree on it; NodeId(0) if there is
+  // none.
   ObjectLog(const Group* group, LogState recovered, NodeId fixed_owner);
 
   const Group& group() const { return *group_; }
@@ -68,6 +69,9 @@ class ObjectLog {
   const ValuePtr& chosen_value() const { return chosen_value_; }
   EntryId pending_entry() const { return chosen_.Next(); }
   const Instance& pending() const { return pending_; }
+  // Whether the object was never written, or has not been written since a skip value. No proposal
+  // gives a replica the next entry then, so it belongs to the fixed owner.
+  bool IsUnwritten() const { return chosen_value_ == nullptr || chosen_value_->skips(); }
   // Whether this replica holds an accepted value at the pending entry.
   bool HoldsPendingValue() const { return !pending_.actual().accepted.IsNone(); }
   bool attempting() const { return attempt_.has_value(); }
@@ -127,6 +131,11 @@ class ObjectLog {
   // HoldsPendingValue().
   void LearnPending(Effects& fx);
   void MarkDurable(EntryId entry, const AcceptorState& state, Effects& fx);
+  // Of the pending state given to the constructor, only this is durable so far. Call it before any
+  // other step.
+  void SetDurable(const AcceptorState& state) {
+    pending_ = Instance(group_, pending_.actual(), &state);
+  }
 
   // "Entry chosen() is chosen". `with_value` is for a receiver that may not hold the value.
   // REQUIRES: chosen() > 0.
@@ -195,6 +204,11 @@ class ObjectLog {
   // The ballot whose value the replica held, by its latest message: as its own, or as ours.
   std::array<Ballot, kReplicasMax> holds_{};
 };
+
+// Returns what the store holds of the object once all its writes are done.
+inline LogState StateOf(const ObjectLog& log) {
+  return {log.chosen(), log.chosen_value(), log.pending().actual(), log.recovering()};
+}
 
 }  // namespace paxosstore
 

@@ -59,7 +59,7 @@ void ObjectLog::Send(NodeId to, PaxosMessage message, Effects& fx) const {
     CHECK_EQ(message.state.promised, durable.promised);
     CHECK_EQ(message.state.accepted, durable.accepted);
     // At entry 1 the disk has to remember that the fast path was used.
-    CHECK(!message.accept_request.has_value() || chosen_ != EntryId(0) ||
+    CHECK(!message.accept_request.has_value() || !IsUnwritten() ||
           message.accept_request->accepted.round != 0);
   }
   fx.sends.emplace_back(to, std::move(message));

@@ -35,13 +35,6 @@ absl::Status Malformed() {
 
 }  // namespace
 
-RequestWindow RequestWindow::AfterRemoval(EntryId version_floor, uint64_t token_bound) {
-  RequestWindow window;
-  window.floor_ = version_floor;
-  window.token_floor_ = token_bound;
-  return window;
-}
-
 uint64_t RequestWindow::TokenBound() const {
   uint64_t bound = token_floor_;
   for (const ClientSlot& slot : clients_) bound = std::max(bound, slot.token);
@@ -109,6 +102,16 @@ void RequestWindow::RememberProposal(ProposalId id) {
     *place = id;
   } else {
     proposers_.insert(place, id);
+  }
+}
+
+void RequestWindow::Absorb(const RequestWindow& other) {
+  floor_ = std::max(floor_, other.floor_);
+  token_floor_ = std::max(token_floor_, other.token_floor_);
+  for (const ClientSlot& slot : other.clients_) Forget(slot);
+  for (const ProposalId& id : other.proposers_) {
+    const ProposalId* const own = FindProposer(id.proposer);
+    if (own == nullptr || *own < id) RememberProposal(id);
   }
 }
 

@@ -40,10 +40,6 @@ class RequestWindow {
     friend bool operator==(const ClientSlot&, const ClientSlot&) = default;
   };
 
-  // The window of an object that may have been removed. It has forgotten all requests up to that
-  // version, and all with tokens up to the TokenBound of the removed window.
-  static RequestWindow AfterRemoval(EntryId version_floor, uint64_t token_bound);
-
   // Null if the client's requests are not remembered.
   const ClientSlot* FindClient(ClientId client) const;
   // The newest chosen proposal of `node` before the entry whose value contains this window.
@@ -71,6 +67,9 @@ class RequestWindow {
   // one of 10 kB after 26 entries, one of 1 MB after its own. `entry` is the one being made.
   void EvictLargeAnswers(EntryId entry);
   void RememberProposal(ProposalId id);
+  // Makes this window stand in for `other`, whose object is to be removed. It then counts all
+  // requests of `other` as forgotten, and has the later proposal of each replica.
+  void Absorb(const RequestWindow& other);
 
   std::string Encode() const;
   // InvalidArgument if `bytes` is not exactly one encoded window. The empty string is the empty

@@ -20,8 +20,7 @@ class StoredObjects {
   virtual ~StoredObjects() = default;
 
   // Calls `visit` for up to `limit` objects after `after`, in ascending order of their names (by
-  // bytes). It visits all objects ever written, also those without live keys, and reads no values.
-  // One that was removed may be visited as an empty one.
+  // bytes). It visits all objects with a record, also those without keys, and reads no values.
   // With an empty `after` it starts at the first object, which may be the one with an empty name.
   struct Summary {
     std::string_view object;
@@ -30,6 +29,9 @@ class StoredObjects {
     bool pending;              // the state of chosen+1 is not empty
     Value::Elements elements;  // of the chosen entry
     bool recovering;           // as in LogState
+    // The newest value, accepted or chosen, has no keys, or there is no value. For a default object
+    // this means that a promise is pending.
+    bool tombstone = false;
   };
   virtual void Visit(std::string_view after, size_t limit,
                      absl::FunctionRef<void(const Summary&)> visit) const = 0;
@@ -38,10 +40,10 @@ class StoredObjects {
   // place `from`, until `visit` returns false.
   virtual void VisitByPlace(uint32_t from, absl::FunctionRef<bool(const Summary&)> visit) const = 0;
 
-  // Of one object. None if it was never written.
+  // Of one object. None if it has no record.
   virtual std::optional<Summary> SummaryOf(std::string_view object) const = 0;
-  // The objects that Visit knows have the numbers from 0 up to Counts::numbered. A new one gets the
-  // next number, and a start numbers all anew.
+  // The objects that Visit knows have the numbers from 0 up to Counts::objects. A new one gets the
+  // next number, a removed one leaves its number to the last one, and a start numbers all anew.
   virtual std::string_view NameOf(uint64_t number) const = 0;
 
   // Visits up to `limit` objects with a key that may have expired by `by_s`, and passes when it
@@ -51,13 +53,17 @@ class StoredObjects {
       uint32_t by_s, size_t limit,
       absl::FunctionRef<void(std::string_view object, uint32_t first_s)> visit) const = 0;
 
+  // Returns the first slot from `from` on that has a tombstone (Summary::tombstone).
+  virtual std::optional<uint32_t> NextSlotWithTombstone(uint32_t from) const = 0;
+
   struct Counts {
     uint64_t objects = 0;
     uint64_t recovering = 0;  // of them, as in Summary
     // In the newest values that the store has.
     uint64_t live_keys = 0;
     uint64_t expiring_keys = 0;
-    uint64_t numbered = 0;  // objects, with those that were removed
+    uint64_t tombstones = 0;  // These two count objects.
+    uint64_t defaults = 0;
   };
   virtual Counts counts() const = 0;  // O(1)
   // Counts::live_keys of these slots.

@@ -150,6 +150,8 @@ const std::string* ObjectOf(const Message& message) {
 
 std::string ToString(const Message& message) {
   std::string text = std::visit([](const auto& body) { return Show(body); }, message.body);
+  if (!message.excluded.empty())
+    text += " (excludes " + std::to_string(message.excluded.size()) + ")";
   if (message.configuration == ConfigurationId()) return text;
   return text + " (configuration " + ToString(message.configuration) + ")";
 }

@@ -255,6 +255,9 @@ struct Message final : Payload {
                Heartbeat, VersionDigestReply, ForwardQuery, ForwardReply, MembersNotice, ReadBundle,
                UnchangedBundle>
       body;
+  // In a message about a default object: the other objects of its slot that have a record at the
+  // sender. The message says nothing about them (core/paxoslog/default_object.h).
+  std::vector<std::string> excluded;
 
   Message() = default;
   template <typename Body>

@@ -64,6 +64,7 @@ struct SettleTag;
 struct NoticeTag;
 struct ApplyTag;
 struct CopyTag;
+struct UnrecordedTag;
 template <typename Tag>
 using ListHook =
     intrusive::list_base_hook<intrusive::tag<Tag>, intrusive::link_mode<intrusive::auto_unlink>>;
@@ -76,7 +77,8 @@ struct Object : ListHook<RecencyTag>,
                 ListHook<SettleTag>,
                 ListHook<NoticeTag>,
                 ListHook<ApplyTag>,
-                ListHook<CopyTag> {
+                ListHook<CopyTag>,
+                ListHook<UnrecordedTag> {
   Object(std::string object_name, ObjectProtocol its_protocol, const StorageEngine* engine)
       : name(std::move(object_name)), protocol(std::move(its_protocol)), held(engine, name) {}
 
@@ -103,7 +105,8 @@ struct Object : ListHook<RecencyTag>,
   const std::string name;
   ObjectProtocol protocol;
   StoreHandle in_store;
-  TimerId timer;                      // its alarm
+  Rare<LogState> inherited;  // The state of the default object, until this object has a record.
+  TimerId timer;             // its alarm
   Instant proposed_at, two_voted_at;  // of the last unanimous attempt
   Instant written_by;  // when the others should have written the large value that was sent last
   Rare<std::array<SentValues, kReplicasMax>> sent;  // by replica

@@ -11,6 +11,7 @@
 #include "core/base/planted_bug.h"
 #include "core/base/prefetch.h"
 #include "core/base/sometimes.h"
+#include "core/paxoslog/default_object.h"
 #include "core/replica/backoff.h"
 
 namespace paxosstore {
@@ -56,6 +57,10 @@ Object* Objects::Get(std::string_view name) {
     core_->Fail(stored.status());
     return nullptr;
   }
+  const bool unrecorded = stored->unrecorded;
+  const Object* const inherits = unrecorded ? inheritance.DefaultOf(name) : nullptr;
+  if (core_->failed) return nullptr;
+  if (inherits != nullptr) *stored = StateOf(inherits->log());
   if (PLANTED_BUG(kPendingNotLoaded)) stored->pending = {};
   // No vote before it is durable that this replica has begun: after a crash it would be neither new
   // nor one that others can vouch for.
@@ -69,6 +74,7 @@ Object* Objects::Get(std::string_view name) {
       ObjectProtocol(group, &core_->pace, *std::move(stored), OwnerOfFirstEntry(name)),
       core_->seam.engine));
   object.live_in_store = live;
+  if (unrecorded) inheritance.OnLoaded(object, inherits);
   core_->events->OnLoaded(object);
   return core_->failed ? nullptr : &object;
 }
@@ -76,6 +82,8 @@ Object* Objects::Get(std::string_view name) {
 // Whoever has forgotten something may have used its right already. After a change of members, so
 // may the replica that was preferred before.
 NodeId Objects::OwnerOfFirstEntry(std::string_view name) const {
+  // The objects that inherit from a default object have owners of their own.
+  if (IsDefaultObject(name)) return NodeId();
   const Generations& generations = members_->generations;
   if (generations.own != Generation() || !generations.knows_all) return NodeId();
   if (members_->configuration.changed() && !PLANTED_BUG(kFirstEntryOwnedAnew)) return NodeId();
@@ -200,6 +208,8 @@ bool Objects::ClaimFormatOf(const EntryRecord& record) {
     format = std::max(format, RequestWindow::DataFormatOf(record.value->window));
   if (record.promised.IsUnanimous() || record.accepted.IsUnanimous())
     format = std::max(format, kDataFormatOfUnanimity);
+  if (IsDefaultObject(record.object) || (record.value != nullptr && record.value->skips()))
+    format = std::max(format, kDataFormatOfDefaultObjects);
   if (format <= store.data_format()) return true;
   absl::Status raised = store.RaiseDataFormat(format);
   if (!raised.ok()) core_->Fail(std::move(raised));
@@ -207,8 +217,9 @@ bool Objects::ClaimFormatOf(const EntryRecord& record) {
 }
 
 void Objects::Do(Object& object, Effects::Write& write) {
-  if (!ClaimFormatOf(write.record)) return;
   write.record.object = object.name;
+  if (!ClaimFormatOf(write.record)) return;
+  inheritance.BeforeWrite(object);
   write.record.handle = &object.in_store;
   if (write.record.kind == EntryRecord::Kind::kChosen) {
     object.live_in_store = write.record.value->live_keys;
@@ -482,10 +493,6 @@ std::optional<LogState> Objects::Recall(std::string_view name) {
   if (object == nullptr) return std::nullopt;
   if (object->log().needs_mark()) TakeMark(*object);  // it is about to be told
   return StateOf(object->log());
-}
-
-LogState StateOf(const ObjectLog& log) {
-  return {log.chosen(), log.chosen_value(), log.pending().actual(), log.recovering()};
 }
 
 }  // namespace paxosstore

@@ -11,6 +11,7 @@
 #include "core/replica/commit_notices.h"
 #include "core/replica/group/members.h"
 #include "core/replica/group/unanimity.h"
+#include "core/replica/inheritance.h"
 #include "core/replica/object.h"
 #include "core/replica/read_queries.h"
 #include "core/replica/resident_objects.h"
@@ -21,7 +22,8 @@ namespace paxosstore {
 class Objects {
  public:
   Objects(ShardCore* core, Members* members)
-      : core_(core),
+      : inheritance(core, this),
+        core_(core),
         members_(members),
         notices_(core, members),
         queries_(core, members),
@@ -67,11 +69,13 @@ class Objects {
 
   // The members have changed. REQUIRES: no request waits for an object that was given away.
   void Regroup();
-  // Such an object leaves memory. False if it cannot yet.
+  // Takes the object out of memory. Returns false if it is still in use.
   bool Evict(std::string_view name);
 
   // In memory and in the store.
   uint64_t CountKeys(Slots slots) const;
+
+  Inheritance inheritance;
 
  private:
   NodeId OwnerOfFirstEntry(std::string_view name) const;
@@ -103,8 +107,6 @@ class Objects {
   Unanimity unanimity_;
   SlotCounts live_difference_;  // of the objects in memory, to what the store counts
 };
-
-LogState StateOf(const ObjectLog& log);
 
 }  // namespace paxosstore
 

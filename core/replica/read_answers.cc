@@ -4,8 +4,19 @@
 #include <utility>
 
 #include "core/base/planted_bug.h"
+#include "core/paxoslog/default_object.h"
 
 namespace paxosstore {
+namespace {
+
+std::optional<StoredObjects::Summary> SummaryOrInherited(const StoredObjects& store,
+                                                         std::string_view object) {
+  const std::optional<StoredObjects::Summary> own = store.SummaryOf(object);
+  if (own.has_value() || store.counts().defaults == 0) return own;
+  return store.SummaryOf(DefaultObjectOf(SlotOfObject(object)));
+}
+
+}  // namespace
 
 void ReadAnswers::Receive(NodeId from, const ReadQuery& query) {
   if (!IsUnchanged(query)) return AnswerInFull(from, query);
@@ -27,6 +38,8 @@ void ReadAnswers::Receive(NodeId from, const ReadBundle& bundle) {
 // Whether the full answer would be Unchanged(query). An object leaves memory only when its votes
 // are durable, so the store shows none too early.
 bool ReadAnswers::IsUnchanged(const ReadQuery& query) const {
+  // Only the full answer says which objects it does not speak for.
+  if (IsDefaultObject(query.object)) return false;
   EntryId chosen;
   bool pending = false;
   bool recovering = !core_->seam.store->generations().knows_all;
@@ -37,7 +50,7 @@ bool ReadAnswers::IsUnchanged(const ReadQuery& query) const {
     recovering = object->log().recovering();
   } else if (members_->beginning) {
     return false;
-  } else if (const auto stored = core_->seam.store->SummaryOf(query.object)) {
+  } else if (const auto stored = SummaryOrInherited(*core_->seam.store, query.object)) {
     chosen = stored->chosen;
     pending = stored->pending;
     recovering = stored->recovering;

@@ -8,6 +8,7 @@
 #include "core/base/buggify.h"
 #include "core/base/check.h"
 #include "core/base/sometimes.h"
+#include "core/paxoslog/default_object.h"
 #include "core/replica/elements/object_elements.h"
 #include "core/replica/group/anti_entropy.h"
 #include "core/replica/group/damaged_files.h"
@@ -22,6 +23,7 @@
 #include "core/replica/read_answers.h"
 #include "core/replica/requests/requests.h"
 #include "core/replica/shard_core.h"
+#include "core/replica/tombstones/collector.h"
 
 namespace paxosstore {
 
@@ -73,6 +75,7 @@ class Shard::Impl final : private ShardEvents {
   AntiEntropy anti_entropy_;
   PendingWatch pending_;
   ReadAnswers answers_;
+  Collector collector_;
   bool takes_part_ = false;
   bool draining_ = false;
   absl::AnyInvocable<void() &&> drained_;
@@ -96,7 +99,8 @@ Shard::Impl::Impl(Context context, const ShardOptions& options)
       damaged_(&core, &members, &objects),
       anti_entropy_(&core, &members, &objects, &elements, &recovery, &inventory_, &damaged_),
       pending_(&core, &objects),
-      answers_(&core, &members, &objects) {
+      answers_(&core, &members, &objects),
+      collector_(&core, &members, &objects, &elements.applier) {
   core.seam.network->SetHandler([this, alive = core.alive](NodeId from, const Frame& frame) {
     if (*alive) ReceiveFrame(from, frame);
   });
@@ -129,6 +133,7 @@ void Shard::Impl::TakePart() {
   anti_entropy_.Start();
   heartbeats_.Start();
   requests.expiry.Start();
+  collector_.Start();
 }
 
 // --- what the parts tell
@@ -160,6 +165,7 @@ void Shard::Impl::OnLoaded(Object& object) {
 void Shard::Impl::OnChosen(Object& object) {
   elements.OnChosen(object);
   if (!core.failed) requests.OnChosen(object);
+  if (!core.failed) collector_.OnChosen(object);
   if (!core.failed) reconfiguration.Look(object);
 }
 
@@ -209,6 +215,8 @@ void Shard::Impl::ReceiveFrame(NodeId from, const Frame& frame) {
   const Object* const held =
       object != nullptr && core.backlog.IsFull() ? objects.Peek(*object) : nullptr;
   if ((held == nullptr || !held->batch.has_value()) && core.backlog.Ignores(message)) return;
+  objects.inheritance.Exclude(message.excluded);
+  if (core.failed) return;
   struct Dispatch {
     Shard::Impl* shard;
     NodeId from;
@@ -307,6 +315,7 @@ void Shard::Impl::Drain(absl::AnyInvocable<void() &&> drained) {
   Turn turn(&core);
   draining_ = true;
   requests.expiry.Stop();
+  collector_.Stop();
   reconfiguration.Stop();
   requests.waiting.RefuseAll("this node is shutting down");
   drained_ = std::move(drained);
@@ -341,7 +350,10 @@ ShardStats Shard::Impl::stats() const {
   stats.voters = reconfiguration.is_member() ? UINT32_MAX : 0;
   for (const Group* group : members.groups.all())
     stats.voters = std::min(stats.voters, static_cast<uint32_t>(members.Voters(*group).count()));
-  stats.objects_recovering = core.seam.store->counts().recovering;
+  const EntryStore::Counts counts = core.seam.store->counts();
+  stats.stored_objects = counts.objects;
+  stats.tombstones = counts.tombstones;
+  stats.objects_recovering = counts.recovering;
   if (stats.objects_recovering == 0) stats.recovering.clear();
   stats.objects_behind += elements.CountLacking();
   stats.awaited = rejoining_.Awaited();
@@ -452,7 +464,7 @@ ShardStats Shard::stats() const { return impl_->stats(); }
 LogState Shard::Inspect(const std::string& name) const {
   const Object* object = impl_->objects.Peek(name);
   if (object != nullptr) return StateOf(object->log());
-  absl::StatusOr<LogState> stored = impl_->core.seam.store->Load(name);
+  absl::StatusOr<LogState> stored = LoadOrInherit(*impl_->core.seam.store, name);
   return stored.ok() ? *std::move(stored) : LogState{};
 }
 

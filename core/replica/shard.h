@@ -38,8 +38,10 @@ struct ShardOptions {
   int64_t silent_heartbeats_max = 5;         // then a replica does not count as heard
   Duration anti_entropy_every = Seconds(1);  // one background comparison with another replica
   uint32_t anti_entropy_objects = 256;       // objects in each step
-  uint32_t scrub_objects = 64;           // objects in each step that are read back, to find damage
-  uint32_t expire_objects = 2000;        // expired objects checked every tenth of a second
+  uint32_t scrub_objects = 64;     // objects in each step that are read back, to find damage
+  uint32_t expire_objects = 2000;  // expired objects checked every tenth of a second
+  // A deleted key keeps its record, and the answers of its last requests, for about this long.
+  Duration tombstone_lifetime = Seconds(30);
   uint32_t inventory_rate = 10'000;      // objects a second, after a lost disk or new members
   uint32_t compare_bytes = 256 << 10;    // elements compared with other replicas in each step
   uint32_t queue_per_object_max = 4096;  // waiting requests; more are refused at once

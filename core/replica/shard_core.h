@@ -74,6 +74,7 @@ struct ShardCore {
   RepairPace repair{options.repair_slowdown_max, options.heartbeat_every * 2};
   Backlog backlog{this};
   uint64_t last_round = 0;
+  uint64_t last_proposal = 0;  // The number of the last ProposalId in this incarnation.
   bool failed = false;
   int turn_depth = 0;
   std::optional<Instant> time_of_turn;

@@ -5,6 +5,7 @@
 
 #include "core/base/check.h"
 #include "core/base/codec.h"
+#include "core/paxoslog/default_object.h"
 #include "core/wire/frame.h"
 #include "core/wire/frequent_messages.h"
 #include "core/wire/message_to_wire.h"
@@ -111,6 +112,10 @@ class PartStream : public google::protobuf::io::ZeroCopyOutputStream {
 // An older program would take it for a message of the founders, or for an ordinary ballot.
 bool IsReadableBy(const Message& message, uint32_t reads_upto) {
   if (reads_upto < kDataFormatOfMembers && message.configuration != ConfigurationId()) return false;
+  if (reads_upto < kDataFormatOfDefaultObjects) {
+    const std::string* const object = ObjectOf(message);
+    if (object != nullptr && IsDefaultObject(*object)) return false;
+  }
   return reads_upto >= kDataFormatOfUnanimity || !HasUnanimousBallot(message);
 }
 

@@ -245,7 +245,9 @@ void PutAll(const ReadReply& reply, FieldWriter& out) {
 
 }  // namespace
 
-bool IsFrequent(const Message& message, size_t bytes_max) { return BytesOf(message) <= bytes_max; }
+bool IsFrequent(const Message& message, size_t bytes_max) {
+  return message.excluded.empty() && BytesOf(message) <= bytes_max;
+}
 
 void AppendFrequent(const Message& message, std::string& bytes) {
   const size_t strings = BytesOf(message);

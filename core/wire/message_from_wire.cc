@@ -285,6 +285,7 @@ absl::StatusOr<std::shared_ptr<const Message>> FromWire(const wire::Message& in)
   auto message = std::make_shared<Message>();
   message->generation = Generation(in.generation());
   message->configuration = ConfigurationId(in.configuration());
+  message->excluded.assign(in.excluded().begin(), in.excluded().end());
   RETURN_IF_ERROR(ReadBody(in, *message));
   return std::shared_ptr<const Message>(std::move(message));
 }

@@ -255,6 +255,7 @@ struct BodyToWire {
 void ToWire(const Message& message, wire::Message& out) {
   out.set_generation(message.generation.value());
   out.set_configuration(message.configuration.value());
+  for (const std::string& object : message.excluded) out.add_excluded(object);
   std::visit(BodyToWire{out}, message.body);
 }
 

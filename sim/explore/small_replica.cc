@@ -6,6 +6,7 @@
 
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
+#include "sim/explore/small_collector.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -42,7 +43,8 @@ void Append(const std::optional<SentChosen>& chosen, StateWords* words) {
 }
 
 void Append(const Message& message, StateWords* words) {
-  words->Add(message.body.index());
+  words->Add(message.body.index() | (*ObjectOf(message) != kObject) << 8 |
+             message.excluded.size() << 9);
   if (const auto* paxos = std::get_if<PaxosMessage>(&message.body)) {
     words->Add(paxos->entry);
     words->Add(paxos->state);
@@ -111,7 +113,9 @@ SmallReplica::SmallReplica(const SmallWorldLimits* limits, ReplicaIndex self)
     : limits_(limits),
       self_(self),
       group_(MakeGroup(*limits, NodeOfReplica(self), 1, 0)),
-      protocol_(group_.get(), &kPace, LogState(), NodeId(limits->owned ? 1 : 0)) {}
+      protocol_(group_.get(), &kPace, LogState(), NodeId(limits->owned ? 1 : 0)) {
+  if (limits->skips > 0) default_.emplace(Default{ObjectProtocol(group_.get(), &kPace, {}, {})});
+}
 
 uint32_t SmallReplica::RequestsMax() const {
   if (writes()) return limits_->writes;
@@ -140,6 +144,7 @@ void SmallReplica::Send(NodeId to, Message message, Output* out) {
 void SmallReplica::Do(ProtocolStep& step, Output* out) {
   for (ProtocolStep::Action& action : step.actions) {
     if (auto* write = std::get_if<Effects::Write>(&action)) {
+      if (default_.has_value()) SmallCollector(this, out).BeforeWrite();
       write->record.object = kObject;
       if (write->state.has_value()) {
         out->told.emplace_back(StateReport{node(), kObject, write->record.entry, *write->state});
@@ -245,6 +250,7 @@ void SmallReplica::Propose(Output* out) {
 // --- what happens
 
 void SmallReplica::Ask(Output* out) {
+  if (default_.has_value()) SmallCollector(this, out).BeforeUse();
   ++asked_;
   if (limits_->agrees && writes()) wanted_ = configuration_ + 1;
   client_ = Client::kWaits;
@@ -253,6 +259,11 @@ void SmallReplica::Ask(Output* out) {
 }
 
 void SmallReplica::Receive(const SentMessage& sent, Output* out) {
+  if (default_.has_value()) {
+    SmallCollector collector(this, out);
+    if (collector.Receive(sent)) return;
+    collector.BeforeUse();
+  }
   const NodeId from = NodeOfReplica(sent.from);
   ProtocolStep step;
   if (const auto* paxos = std::get_if<PaxosMessage>(&sent.message.body)) {
@@ -274,6 +285,7 @@ void SmallReplica::Receive(const SentMessage& sent, Output* out) {
 void SmallReplica::Sync(Output* out) {
   const Effects::Write write = std::move(unsynced_.front());
   unsynced_.erase(unsynced_.begin());
+  if (default_.has_value() && SmallCollector(this, out).Persist(write, /*synced=*/true)) return;
   ApplyRecord(write.record, &disk_);
   out->told.emplace_back(DurableReport{node(), write.record});
   EndTakeoverIfDurable();
@@ -299,6 +311,7 @@ bool SmallReplica::MayLosePatience() const {
 
 // An alarm goes off; or what somebody else has left pending is settled.
 void SmallReplica::LosePatience(Output* out) {
+  if (default_.has_value()) SmallCollector(this, out).BeforeUse();
   ProtocolStep step;
   if (protocol_.alarm() == Alarm::kNone) {
     protocol_.StartRead(NextRound(), /*settles=*/true, {}, step);
@@ -314,11 +327,13 @@ void SmallReplica::LosePatience(Output* out) {
 
 void SmallReplica::Crash(size_t kept, Output* out) {
   for (size_t i = 0; i < kept; ++i) {
+    if (default_.has_value() && SmallCollector(this, out).Persist(unsynced_[i], false)) continue;
     ApplyRecord(unsynced_[i].record, &disk_);
     out->told.emplace_back(DurableReport{node(), unsynced_[i].record});
   }
   ++incarnation_;
   Start();
+  if (default_.has_value()) SmallCollector(this, out).Start(/*disk_lost=*/false);
   out->told.emplace_back(RecoveredReport{node(), kObject, disk_});
 }
 
@@ -329,6 +344,7 @@ void SmallReplica::LoseDisk(Output* out) {
   configuration_ = taken_over_ = 0;
   incarnation_ = 1;
   Start();
+  if (default_.has_value()) SmallCollector(this, out).Start(/*disk_lost=*/true);
   out->told.emplace_back(RecoveredReport{node(), kObject, disk_});
 }
 
@@ -355,11 +371,13 @@ NodeId SmallReplica::OwnerOfFirstEntry() const {
 
 void SmallReplica::PutAside(ReplicaIndex other, uint32_t generation) {
   heard_as_[other] = generation;
+  if (default_.has_value()) default_->protocol.Disregard(other);
   protocol_.Disregard(group_->IndexOf(NodeOfReplica(other)));
 }
 
 void SmallReplica::Recover(Output* out) {
   out->told.emplace_back(Forgotten{node()});
+  if (default_.has_value() && SmallCollector(this, out).Recover()) return;
   ProtocolStep step;
   protocol_.StartRecovery(NextRound(), /*make_do=*/false, step);
   Do(step, out);
@@ -438,6 +456,7 @@ void SmallReplica::EndTakeoverIfDurable() {
 
 void SmallReplica::AppendTo(StateWords* words) const {
   protocol_.AppendTo(words);
+  if (default_.has_value()) SmallCollector::AppendTo(*this, words);
   words->Add(disk_.chosen);
   words->Add(disk_.chosen_value);
   words->Add(disk_.pending);

@@ -52,6 +52,9 @@ struct SmallWorldLimits {
   // the one that is removed, and that returns. REQUIRES: four replicas, of which one is added.
   uint32_t replaced = 0;
   bool given_up = false;  // with `replaced`: replica 4 is removed again instead
+  // Replica 1 proposes this many skip values, to the default object or to the object, and any
+  // replica removes its record when it may (small_collector.h). REQUIRES: no changes of members.
+  uint32_t skips = 0;
 
   uint32_t changes() const { return added + removed + (returns ? 1 : 0); }
   // Null, or what is wrong with `replaced` or `given_up`.
@@ -137,6 +140,14 @@ class SmallReplica {
   void AppendTo(StateWords* words) const;
 
  private:
+  friend class SmallCollector;
+  // The part of a replica that exists only in a world with skips.
+  struct Default {
+    ObjectProtocol protocol;
+    LogState disk = {};
+    bool recorded = false, recorded_on_disk = false;  // These two are about the object.
+    uint32_t skips = 0;                               // The number that it has proposed.
+  };
   enum class Client : uint8_t { kIdle, kWaits, kUnderWay };
   enum class Takeover : uint8_t { kIdle, kReads, kSyncs };
 
@@ -175,6 +186,7 @@ class SmallReplica {
   ProposalId proposed_;  // the client's current proposal
   EntryId proposed_at_;
   ObjectProtocol protocol_;
+  Rare<Default> default_;
 };
 
 }  // namespace paxosstore::sim

@@ -7,6 +7,7 @@
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "sim/explore/bits.h"
+#include "sim/explore/small_collector.h"
 #include "sim/run/check_guard.h"
 
 namespace paxosstore::sim {
@@ -14,7 +15,7 @@ namespace {
 
 void Append(const EntryTrack& entry, size_t nodes, StateWords* words) {
   words->Add(uint64_t{entry.chosen} | uint64_t{entry.content_seen} << 1 |
-             uint64_t{entry.chosen_in} << 8);
+             uint64_t{entry.chosen_in} << 8 | entry.skipped_from << 16);
   words->Add(entry.chosen_at);
   words->Add(entry.chosen_id);
   std::vector<AcceptTrack> accepts(entry.accepts.begin(), entry.accepts.end());
@@ -117,6 +118,8 @@ void StateSpace::ForEachInput(const State& state, ReplicaIndex at,
   if (!replica.is_member() && limits_->returns && replica.unsynced() > 0)
     visit({Move::Kind::kSync, self});
   if (!replica.is_member()) return;
+  if (limits_->skips > 0 && SmallCollector::MaySkip(replica)) visit({Move::Kind::kSkip, self});
+  if (limits_->skips > 0 && SmallCollector::MayRemove(replica)) visit({Move::Kind::kCollect, self});
   if (replica.MayTakeOver()) visit({Move::Kind::kTakeOver, self});
   const bool asks_for_change = limits_->agrees && replica.writes();
   if (replica.WantsToAsk() && (!asks_for_change || MayBeChosen(state, replica.configuration() + 1)))
@@ -300,6 +303,12 @@ StateSpace::Reaction StateSpace::MakeReaction(uint32_t number, const Move& move,
         break;
       case Move::Kind::kRemove:
         replica.Remove(&reaction.output);
+        break;
+      case Move::Kind::kSkip:
+        SmallCollector(&replica, &reaction.output).Skip();
+        break;
+      case Move::Kind::kCollect:
+        SmallCollector(&replica, &reaction.output).Remove();
         break;
     }
   } catch (const CheckFailed& failed) {

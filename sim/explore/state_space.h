@@ -41,6 +41,8 @@ struct Move {
     kRegroup,   // it counts by the next configuration
     kTakeOver,  // it begins to take over the object from the members before
     kRemove,    // it removes the object, which it has given away
+    kSkip,      // it proposes a skip value
+    kCollect,   // it removes the record of the object, which has the state of the default object
   };
   Kind kind = Kind::kAsk;
   uint8_t replica = 0;  // its index

@@ -38,6 +38,10 @@ std::string StateSpace::Text(const Move& move) const {
       return who + " begins to take over";
     case Move::Kind::kRemove:
       return who + " removes the object";
+    case Move::Kind::kSkip:
+      return who + " proposes a skip value";
+    case Move::Kind::kCollect:
+      return who + " removes the tombstone";
   }
   return who;
 }

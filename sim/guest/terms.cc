@@ -63,6 +63,7 @@ void ToMessage(const LogState& state, guest::Object* out) {
   if (state.chosen_value != nullptr) EncodeValue(*state.chosen_value, *out->mutable_chosen_value());
   ToMessage(state.pending, out->mutable_pending());
   out->set_recovering(state.recovering);
+  out->set_unrecorded(state.unrecorded);
 }
 
 void ToMessage(const Result& result, guest::Result* out) {
@@ -134,6 +135,7 @@ LogState FromMessage(const guest::Object& in) {
   if (in.has_chosen_value()) state.chosen_value = ValueFrom(in.chosen_value());
   state.pending = FromMessage(in.pending());
   state.recovering = in.recovering();
+  state.unrecorded = in.unrecorded();
   return state;
 }
 

@@ -22,7 +22,7 @@ uint64_t NewestChosen(const ObjectTrack& object) {
 bool Holds(const NodeTrack& node, uint64_t entry, const EntryTrack& track) {
   if (node.held_chosen >= entry) return true;
   // Only a prepare makes a higher ballot carry the chosen value.
-  return node.held_chosen + 1 == entry &&
+  return node.held_chosen + 1 == (track.skipped_from != 0 ? track.skipped_from : entry) &&
          (node.held_accept == track.chosen_at ||
           (node.held_accept.IsOrdinary() && node.held_accept > track.chosen_at));
 }

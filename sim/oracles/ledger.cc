@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "core/paxoslog/default_object.h"
+
 namespace paxosstore::sim {
 namespace {
 
@@ -77,6 +79,11 @@ uint64_t Ledger::EntriesChosen() const {
   return count;
 }
 
+const ObjectTrack* Ledger::DefaultOf(uint32_t slot) const {
+  const auto it = defaults_.find(slot);
+  return it == defaults_.end() ? nullptr : &objects_[it->second];
+}
+
 ObjectTrack& Ledger::Of(std::string_view object) {
   const absl::string_view key(object.data(), object.size());
   const auto it = index_.find(key);
@@ -84,6 +91,14 @@ ObjectTrack& Ledger::Of(std::string_view object) {
   index_.emplace(std::string(object), objects_.size());
   ObjectTrack& added = objects_.emplace_back();
   added.name = std::string(object);
+  added.slot = SlotOfObject(object);
+  if (IsDefaultObject(object)) {
+    defaults_[added.slot] = objects_.size() - 1;
+  } else if (const ObjectTrack* inherited = DefaultOf(added.slot)) {
+    added.entries = inherited->entries;
+    added.nodes = inherited->nodes;
+    for (NodeTrack& node : added.nodes) node.recorded = false;
+  }
   if (replicas_of_) {
     added.members = replicas_of_(object);
   } else {

@@ -43,6 +43,7 @@ struct AcceptTrack {
   ProposalId id;
   uint8_t durable_nodes = 0;  // bit i: the platter of node i+1 has ever held this accept
   std::array<uint8_t, kNodesMax> since{};  // the configuration by which the node counted then
+  EntryId skip_to = {};                    // as in Value
 };
 
 struct EntryTrack {
@@ -54,6 +55,7 @@ struct EntryTrack {
   uint8_t chosen_in = 0;      // if chosen: the configuration of this majority
   bool content_seen = false;  // some replica has shown the content of the chosen value
   uint64_t digest = 0;
+  uint64_t skipped_from = 0;  // If not 0, the value is a skip value that was chosen at that entry.
 
   AcceptTrack* Find(Ballot ballot);
 };
@@ -69,6 +71,7 @@ struct NodeTrack {
   uint64_t held_chosen = 0;  // entry
   Ballot held_accept;        // of the next entry
   bool recovering = false;   // the node restarted and knows that it may have forgotten votes
+  bool recorded = false;     // The platter has a record of the object.
 };
 
 // The nodes that hold one object, over the whole run.
@@ -90,6 +93,7 @@ struct MembersTrack {
 
 struct ObjectTrack {
   std::string name;
+  uint32_t slot = 0;
   MembersTrack members;
   std::vector<EntryTrack> entries;  // entry e is at index e-1
   std::array<NodeTrack, kNodesMax> nodes{};
@@ -105,6 +109,8 @@ class Ledger {
       : nodes_(nodes), replicas_of_(std::move(replicas_of)) {}
 
   ObjectTrack& Of(std::string_view object);
+  // Returns null if nothing is known of the default object of that slot.
+  const ObjectTrack* DefaultOf(uint32_t slot) const;
   uint64_t EntriesChosen() const;
   std::vector<ObjectTrack>& objects() { return objects_; }
   const std::vector<ObjectTrack>& objects() const { return objects_; }
@@ -115,6 +121,7 @@ class Ledger {
   ReplicasOf replicas_of_;
   absl::flat_hash_map<std::string, size_t> index_;  // into objects_; for look-ups, never iterated
   std::vector<ObjectTrack> objects_;                // in the order in which they were first seen
+  absl::flat_hash_map<uint32_t, size_t> defaults_;  // by slot, into objects_; never iterated
 };
 
 }  // namespace paxosstore::sim

@@ -4,6 +4,8 @@
 #include <string>
 #include <variant>
 
+#include "core/paxoslog/default_object.h"
+
 namespace paxosstore::sim {
 
 Watch::Watch(Judge* judge, History* history, size_t nodes, Ledger::ReplicasOf replicas_of)
@@ -13,6 +15,7 @@ Watch::Watch(Judge* judge, History* history, size_t nodes, Ledger::ReplicasOf re
       one_value_(judge),
       agreement_(judge),
       kept_(judge),
+      skips_(judge),
       promises_(judge),
       visible_(judge),
       views_(judge),
@@ -24,9 +27,12 @@ void Watch::OnState(NodeId node, std::string_view name, EntryId entry, const Acc
   // Not a sighting of the value at its ballot: memory alone binds nobody. The owner of entry 1 says
   // nothing before its disk holds the accept, so a crash may take it, and the ballot is free again.
   promises_.OnMemory(object, entry, node, state);
-  if (book_ != nullptr) {
-    const auto index = static_cast<size_t>(&object - ledger_.objects().data());
-    book_->Add(index, object, node, entry, state);
+  if (book_ == nullptr) return;
+  std::vector<ObjectTrack>& all = ledger_.objects();
+  if (!IsDefaultObject(name))
+    return book_->Add(static_cast<size_t>(&object - all.data()), object, node, entry, state);
+  for (size_t i = 0; i < all.size(); ++i) {
+    if (all[i].slot == object.slot) book_->Add(i, all[i], node, entry, state);
   }
 }
 
@@ -46,6 +52,8 @@ void Watch::OnChosen(NodeId node, std::string_view name, EntryId entry, const Va
 void Watch::OnMembers(NodeId node, ObjectTrack& object, const Configuration& configuration) {
   if (!object.members.Note(node, configuration, object.name)) return;
   agreement_.OnNewMembers(object);
+  for (uint64_t entry = 1; entry <= object.entries.size(); ++entry)
+    skips_.Follow(object, EntryId(entry));
   kept_.OnNewMembers(object, node);
 }
 
@@ -56,7 +64,9 @@ void Watch::OnDurableState(NodeId node, ObjectTrack& object, EntryId entry, Ball
   if (accepted.IsNone() || value == nullptr) return;
   promises_.OnDurableAccept(object, entry, track, node, accepted);
   AcceptTrack& accept = one_value_.See(object, entry, track, accepted, value->id);
+  accept.skip_to = value->skip_to;
   agreement_.OnDurableAccept(object, entry, track, node, accept);
+  skips_.Follow(object, entry);
 }
 
 // "What was accepted there is the chosen value": the accept that the platter of `node` held last.
@@ -79,6 +89,25 @@ void Watch::ClaimHighestAccept(NodeId node, ObjectTrack& object, EntryId entry) 
 void Watch::OnDurable(NodeId node, const EntryRecord& record) {
   if (tap_) tap_(DurableReport{node, record});
   ObjectTrack& object = ledger_.Of(record.object);
+  const size_t at = IndexOf(node);
+  const bool removes = record.kind == EntryRecord::Kind::kRemoved;
+  const ObjectTrack* const default_object = ledger_.DefaultOf(object.slot);
+  object.nodes[at].recorded = !removes;
+  if (removes && default_object != nullptr && default_object->nodes[at].recorded)
+    return skips_.OnRemoved(object, *default_object, node);
+  OnDurableRecord(node, object, record);
+  if (&object != default_object) return;
+  for (ObjectTrack& other : ledger_.objects()) {
+    if (other.slot == object.slot && &other != &object && !other.nodes[at].recorded)
+      OnDurableRecord(node, other, record);
+  }
+}
+
+void Watch::OnDurableEmpty(NodeId node, std::string_view object) {
+  ledger_.Of(object).nodes[IndexOf(node)].recorded = true;
+}
+
+void Watch::OnDurableRecord(NodeId node, ObjectTrack& object, const EntryRecord& record) {
   kept_.OnDurable(object, node, record);
   if (record.kind == EntryRecord::Kind::kRemoved) return OnDeleted(node, object);
   uint64_t& chosen = object.nodes[IndexOf(node)].durable_chosen;
@@ -99,6 +128,7 @@ void Watch::OnDurable(NodeId node, const EntryRecord& record) {
 
 void Watch::OnRecovered(NodeId node, ObjectTrack& object, const LogState& state) {
   if (tap_) tap_(RecoveredReport{node, object.name, state});
+  object.nodes[IndexOf(node)].recorded = !state.unrecorded;
   if (state.chosen_value != nullptr) {
     agreement_.OnClaim(object, state.chosen, object.At(state.chosen), node,
                        StampOf(*state.chosen_value), "recovered");
@@ -129,6 +159,7 @@ void Watch::OnForgotten(NodeId node, ObjectTrack& object) {
 }
 
 void Watch::OnDeleted(NodeId node, ObjectTrack& object) {
+  object.nodes[IndexOf(node)].recorded = false;
   views_.OnDeleted(node, object);
   OnForgotten(node, object);
   promises_.OnRecovering(object, node, EntryId());

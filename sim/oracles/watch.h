@@ -22,6 +22,7 @@
 #include "sim/oracles/one_value_per_ballot.h"
 #include "sim/oracles/promises_monotone.h"
 #include "sim/oracles/report.h"
+#include "sim/oracles/skips.h"
 #include "sim/oracles/state_book.h"
 #include "sim/oracles/views_within_actual.h"
 
@@ -56,6 +57,8 @@ class Watch {
 
   // --- From the platters ---
   void OnDurable(NodeId node, const EntryRecord& record);
+  // The platter of `node` holds a record that says only that the object is recovering.
+  void OnDurableEmpty(NodeId node, std::string_view object);
   // `node` restarts, and its open and durable store holds `state` of the object. This must be
   // everything that its platter held, and nothing else.
   void OnRecovered(NodeId node, ObjectTrack& object, const LogState& state);
@@ -77,6 +80,7 @@ class Watch {
   ExactlyOnce& exactly_once() { return exactly_once_; }
 
  private:
+  void OnDurableRecord(NodeId node, ObjectTrack& object, const EntryRecord& record);
   void OnDurableState(NodeId node, ObjectTrack& object, EntryId entry, Ballot promised,
                       Ballot accepted, const ValuePtr& value);
   void OnPaxosMessage(NodeId from, NodeId to, const PaxosMessage& message);
@@ -92,6 +96,7 @@ class Watch {
   OneValuePerBallot one_value_;
   ChosenAgreement agreement_;
   ChosenKept kept_;
+  Skips skips_;
   PromisesMonotone promises_;
   DurableBeforeVisible visible_;
   ViewsWithinActual views_;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/paxoslog/default_object.h"
 #include "sim/probe/aside.h"
 #include "sim/probe/recovery.h"
 
@@ -105,7 +106,7 @@ std::optional<std::string> PowerCutProbe::Judge(const Machine& machine, EntrySto
   for (size_t index = 0; index < objects.size(); ++index) {
     if (world_->placement().ShardOfObject(objects[index].name) != machine.shard) continue;
     if (!objects[index].members.IsHeldBy(machine.node)) continue;
-    const absl::StatusOr<LogState> state = store.Load(objects[index].name);
+    const absl::StatusOr<LogState> state = LoadOrInherit(store, objects[index].name);
     if (!state.ok()) {
       return "cannot read " + objects[index].name + ": " + std::string(state.status().message());
     }
@@ -113,7 +114,7 @@ std::optional<std::string> PowerCutProbe::Judge(const Machine& machine, EntrySto
       return "holds of " + objects[index].name + " version " + ToString(state->chosen) +
              ", pending " + ToString(state->pending) + ": " + *wrong;
     }
-    written += state->chosen != EntryId() || !state->pending.promised.IsNone() ? 1 : 0;
+    written += state->unrecorded ? 0 : 1;
   }
   if (store.counts().objects > written) return "holds objects that nobody wrote";
   return std::nullopt;

@@ -3,6 +3,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/paxoslog/default_object.h"
 #include "storage/log/store_files.h"
 
 namespace paxosstore::sim {
@@ -95,7 +96,7 @@ Replica::Standing NativeReplica::standing() const {
 }
 
 absl::StatusOr<LogState> NativeReplica::Load(const std::string& object) const {
-  return stores_.entries->Load(object);
+  return LoadOrInherit(*stores_.entries, object);
 }
 
 EntryId NativeReplica::Applied(const std::string& object) const {

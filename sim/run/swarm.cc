@@ -107,6 +107,16 @@ void DrawElements(RandomStream& random, ShardOptions* shard) {
   if (random.Below(3) == 0) shard->apply_after = Milliseconds(int64_t{1} << random.Below(10));
 }
 
+// In a quarter of the seeds, keys are deleted often and their tombstones are removed soon.
+void DrawTombstones(RandomStream& random, Scenario* scenario) {
+  if (random.Below(4) != 0) return;
+  scenario->world.shard.tombstone_lifetime = Milliseconds(int64_t{10} << random.Below(6));
+  WorkloadSpec& workload = scenario->workload;
+  workload.slots = static_cast<uint32_t>(1 + random.Below(3));
+  std::erase_if(workload.mix, [](const CommandWeight& one) { return one.command == "del"; });
+  workload.mix.push_back({"del", 40});
+}
+
 // Off for half of the seeds.
 Ratio DrawBuggify(RandomStream& random) {
   const bool on = random.Below(2) == 0;
@@ -128,6 +138,8 @@ Scenario DrawSwarm(const Scenario& scenario, uint64_t seed) {
   RandomStream elements(SubSeed(seed, "swarm elements"), nullptr);
   DrawTypes(elements, &drawn.workload);
   DrawElements(elements, &drawn.world.shard);
+  RandomStream tombstones(SubSeed(seed, "swarm tombstones"), nullptr);
+  DrawTombstones(tombstones, &drawn);
   RandomStream buggify(SubSeed(seed, "swarm buggify"), nullptr);
   if (!drawn.buggify.has_value()) drawn.buggify = DrawBuggify(buggify);
   return drawn;

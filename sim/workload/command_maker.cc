@@ -5,6 +5,7 @@
 #include <variant>
 
 #include "core/base/check.h"
+#include "core/base/slots.h"
 #include "sim/workload/draw_weighted.h"
 
 namespace paxosstore::sim {
@@ -62,12 +63,22 @@ std::vector<uint32_t> WeightsOf(const std::vector<CommandWeight>& mix, const Typ
   return weights;
 }
 
+// Appends the smallest number that puts the name into `slot`.
+std::string NameInSlot(const std::string& name, uint32_t slot) {
+  for (uint32_t number = 0;; ++number) {
+    std::string longer = name + "-" + std::to_string(number);
+    if (SlotOfObject(longer) == slot) return longer;
+  }
+}
+
 }  // namespace
 
 std::vector<std::string> ObjectNames(const WorkloadSpec& spec) {
   std::vector<std::string> names;
   for (uint32_t i = 0; i < spec.objects; ++i) {
-    names.push_back((IsTagged(spec, i) ? "t" : "k") + std::to_string(i));
+    const std::string name = (IsTagged(spec, i) ? "t" : "k") + std::to_string(i);
+    names.push_back(spec.slots == 0 ? name
+                                    : NameInSlot(name, i % spec.slots * (kSlots / spec.slots)));
   }
   return names;
 }

@@ -46,6 +46,8 @@ struct WorkloadSpec {
   Ratio hot{1, 4};
   // True: object number i (from 1) is drawn in proportion to 1/i. False: uniformly.
   bool zipf = false;
+  // If not 0, the objects get names that put them into only this many hash slots.
+  uint32_t slots = 0;
   TypesOfTen of_ten = {};
   // The chance of a command for another type than the intended type of the key. A SET may change
   // the type.

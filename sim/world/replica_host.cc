@@ -52,6 +52,8 @@ ReplicaHost::ReplicaHost(HostContext context, NodeId node, ShardId shard, const 
   disk_.set_on_durable([this](std::string_view file, uint64_t offset, std::string_view bytes) {
     OnDurableBytes(file, offset, bytes);
   });
+  platter_.set_on_empty(
+      [this](std::string_view object) { context_.watch->OnDurableEmpty(node_, object); });
   disk_.set_on_sync_asked([this] { context_.on_sync_asked(node_); });
   disk_.set_stray_targets([this] { return WhatIsAttested().Runs(); });
 }

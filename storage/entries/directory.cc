@@ -9,6 +9,7 @@
 #include "boost/sort/pdqsort/pdqsort.hpp"
 #include "core/base/place.h"
 #include "core/base/planted_bug.h"
+#include "core/paxoslog/default_object.h"
 
 namespace paxosstore::storage {
 namespace {
@@ -21,8 +22,16 @@ uint64_t PlaceKey(std::string_view name, uint64_t index) {
 }  // namespace
 
 Directory::Object::Object(std::string_view name)
-    : name_(name.data()), name_size_(name.size() & 0xFFF'FFFF) {
+    : name_(new char[name.size()]), name_size_(name.size() & 0xFFF'FFFF) {
   CHECK(name_size_ == name.size());
+  name.copy(name_.get(), name.size());
+}
+
+bool Directory::Object::IsTombstone() const {
+  if (IsDefaultObject(name())) return pending_ != nullptr;
+  if (pending_ != nullptr && pending_->value.present()) return pending_->value.live_keys == 0;
+  const bool has_state = chosen_ != EntryId() || pending_ != nullptr || recovering_;
+  return has_state && chosen_value_.live_keys == 0;
 }
 
 ObjectState Directory::Object::state() const {
@@ -69,25 +78,13 @@ Directory::Object& Directory::FindOrAdd(std::string_view name) {
   const auto at = by_name_[wanted.hash % kTables].lazy_emplace(wanted, [&](const auto& insert) {
     CHECK_LT(objects_.size(), size_t{UINT32_MAX});
     insert(Cell{wanted.hash, static_cast<uint32_t>(objects_.size())});
-    added = &objects_.emplace_back(KeepName(name));
+    added = &objects_.emplace_back(name);
+    some_.defaults += IsDefaultObject(name) ? 1 : 0;
     if (loading_) return;
     in_order_.insert(Ordered(added));
     by_place_.insert(PlaceKey(name, objects_.size() - 1));
   });
   return added != nullptr ? *added : objects_[at->index];
-}
-
-std::string_view Directory::KeepName(std::string_view name) {
-  if (name.size() > name_block_left_) {
-    name_block_left_ = std::max(kNameBlockBytes, name.size());
-    name_blocks_.emplace_back(new char[name_block_left_]);
-    name_block_at_ = name_blocks_.back().get();
-  }
-  char* kept = name_block_at_;
-  if (!name.empty()) std::memcpy(kept, name.data(), name.size());
-  name_block_at_ += name.size();
-  name_block_left_ -= name.size();
-  return {kept, name.size()};
 }
 
 Directory::Ordered::Ordered(const Object* its_object) : object(its_object) {
@@ -97,6 +94,9 @@ Directory::Ordered::Ordered(const Object* its_object) : object(its_object) {
 
 // Sorting once is several times faster than a million insertions in the log's order.
 void Directory::FinishLoading(SegmentNumber oldest) {
+  for (uint64_t index = objects_.size(); index-- > 0;) {
+    if (objects_[index].state().removed()) Erase(objects_[index]);
+  }
   std::vector<Ordered> sorted;
   sorted.reserve(objects_.size());
   std::vector<uint64_t> places;
@@ -167,15 +167,25 @@ void Directory::Update(Object& object, const ObjectState& state) {
   if (expired != expires && expired != 0) by_expiry_.erase({expired, &object});
   if (expired != expires && expires != 0) by_expiry_.insert({expires, &object});
   some_.recovering += uint64_t{state.recovering} - before.recovering;
-  some_.removed += uint64_t{state.removed()} - before.removed();
   expiring_keys_ += NewestExpiry(state).keys;
   expiring_keys_ -= NewestExpiry(before).keys;
   usage_.Remove(before);
   const int64_t more = int64_t{state.chosen_value.live_keys} - before.chosen_value.live_keys;
   if (more != 0) live_keys_.Add(SlotOfObject(object.name()), more);
+  const bool was_tombstone = object.IsTombstone();
   object.Set(state);
+  if (was_tombstone != object.IsTombstone()) {
+    const auto in_slot = tombstones_.try_emplace(SlotOfObject(object.name())).first;
+    was_tombstone ? --some_.tombstones : ++some_.tombstones;
+    if ((was_tombstone ? --in_slot->second : ++in_slot->second) == 0) tombstones_.erase(in_slot);
+  }
   usage_.Add(state);
   CHECK(!object.keeps_ || state.chosen_value.elements == Value::Elements::kChanged);
+}
+
+std::optional<uint32_t> Directory::NextSlotWithTombstone(uint32_t from) const {
+  const auto at = tombstones_.lower_bound(from);
+  return at == tombstones_.end() ? std::nullopt : std::optional(at->first);
 }
 
 // --- Earlier entries
@@ -234,6 +244,40 @@ void Directory::ReleaseIn(Object& object, SegmentNumber segment) {
 const KeptEntries& Directory::kept(const Object& object) const {
   static const KeptEntries& none = *new KeptEntries();
   return object.keeps_ ? kept_.at(&object) : none;
+}
+
+// --- Erasing
+
+void Directory::Erase(Object& object) {
+  CHECK(object.state().removed());
+  // Takes an object out of all tables and trees, and returns its cell.
+  const auto unlist = [this](const Object& listed) {
+    const Wanted wanted(listed.name(), &objects_);
+    auto& table = by_name_[wanted.hash % kTables];
+    const Cell cell = table.extract(table.find(wanted)).value();
+    if (table.size() < table.capacity() / 8) table.rehash(0);
+    by_expiry_.erase({FirstExpiry(listed.state()), &listed});
+    in_order_.erase(Ordered(&listed));
+    by_place_.erase(PlaceKey(listed.name(), cell.index));
+    return cell;
+  };
+  Drop(object, [](const KeptEntry&) { return true; });
+  ++some_.erased;
+  some_.defaults -= IsDefaultObject(object.name()) ? 1 : 0;
+  const uint32_t index = unlist(object).index;
+  if (Object& last = objects_.back(); &last != &object) {
+    const uint32_t hash = unlist(last).hash;
+    if (last.keeps_) {
+      KeptEntries kept = std::move(kept_.extract(&last).mapped());
+      kept_.emplace(&object, std::move(kept));
+    }
+    object = std::move(last);
+    by_name_[hash % kTables].insert(Cell{hash, index});
+    if (const uint32_t expires = FirstExpiry(object.state())) by_expiry_.insert({expires, &object});
+    if (!loading_) in_order_.insert(Ordered(&object));
+    if (!loading_) by_place_.insert(PlaceKey(object.name(), index));
+  }
+  objects_.pop_back();
 }
 
 }  // namespace paxosstore::storage

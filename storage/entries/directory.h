@@ -1,19 +1,20 @@
-// The key directory: where the state of each object is in the log, for every object ever written.
-// It is in memory, and a start rebuilds it from the log.
+// The key directory: where the state of each object is in the log. It is in memory, and a start
+// rebuilds it from the log.
 //
-// Hash tables find objects, and two trees list them by name and by place. An object takes
-// about 130 bytes plus its name, 64 more while an entry is pending, and 24 for each earlier entry
-// that is kept. Objects and names lie in large blocks and stay until the next start: a deleted key
-// keeps its version.
+// Hash tables find objects, and two trees list them by name and by place. An object takes about 130
+// bytes plus its name, 64 more while an entry is pending, and 24 for each earlier entry that is
+// kept. Objects lie in large blocks without gaps, so a removed object gives its memory back.
 #ifndef PAXOSSTORE_STORAGE_ENTRIES_DIRECTORY_H_
 #define PAXOSSTORE_STORAGE_ENTRIES_DIRECTORY_H_
 
 #include <array>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string_view>
 #include <vector>
 
+#include "absl/container/btree_map.h"
 #include "absl/container/btree_set.h"
 #include "absl/container/flat_hash_map.h"
 #include "absl/container/flat_hash_set.h"
@@ -33,8 +34,10 @@ class Directory {
   class Object {
    public:
     explicit Object(std::string_view name);
-    std::string_view name() const { return {name_, name_size_}; }
+    std::string_view name() const { return {name_.get(), name_size_}; }
     ObjectState state() const;
+    // See StoredObjects::Summary::tombstone.
+    bool IsTombstone() const;
     // Since this directory was made, some state of the object has dropped its earlier entries.
     bool dropped_earlier() const { return dropped_earlier_; }
 
@@ -49,7 +52,7 @@ class Directory {
     // Of millions of objects, few have a pending entry.
     std::unique_ptr<Pending> pending_;
     EntryId chosen_;
-    const char* name_;
+    std::unique_ptr<char[]> name_;
     ValueRef chosen_value_;
     Location newest_;
     uint32_t name_size_ : 28;
@@ -59,20 +62,22 @@ class Directory {
     bool newest_released_ : 1 = false;  // do not keep the newest entry when a newer one is chosen
   };
 
-  // nullptr if the object was never written.
+  // nullptr if the object has no record.
   Object* Find(std::string_view name);
   const Object* Find(std::string_view name) const;
   // Speeds up a search for it that follows soon.
   void Expect(std::string_view name) const;
-  // The object; a new one has an empty state. Its address never changes.
+  // The object; a new one has an empty state. Its address is valid until the next Erase.
   Object& FindOrAdd(std::string_view name);
   // If `state` has a newer entry that depends on earlier ones, keeps the previous newest entry. If
   // the newest entry depends on no earlier one, drops all kept entries. REQUIRES: GoesOn.
   void Update(Object& object, const ObjectState& state);
+  // Frees an object, and moves the last one to its place. REQUIRES: its state is removed().
+  void Erase(Object& object);
   // False if `to` takes back an entry or a vote. A file of an earlier log can say such a thing.
   static bool GoesOn(const ObjectState& from, const ObjectState& to);
-  // Call it once after the last change of a bulk load, before Visit. Forgets kept entries in
-  // segments before `oldest`, because they had been released.
+  // Call it once after the last change of a bulk load, before Visit. Erases removed objects.
+  // Forgets kept entries in segments before `oldest`, because they had been released.
   void FinishLoading(SegmentNumber oldest);
 
   // The earlier chosen entries that are kept.
@@ -86,14 +91,15 @@ class Directory {
   void ReleaseIn(Object& object, SegmentNumber segment);
 
   uint64_t size() const { return objects_.size(); }
-  // In the order in which they were added.
+  // In the order in which they were added, until one is erased.
   const Object& object(uint64_t index) const { return objects_[index]; }
   Object& object(uint64_t index) { return objects_[index]; }
   // Counts keys in the chosen entries.
   const SlotCounts& live_keys() const { return live_keys_; }
   // Numbers of objects.
   struct Some {
-    uint64_t recovering = 0, removed = 0;
+    uint64_t recovering = 0, tombstones = 0, defaults = 0;
+    uint64_t erased = 0;  // since this directory was made
   };
   const Some& some() const { return some_; }
   SegmentUsage& usage() { return usage_; }
@@ -106,6 +112,8 @@ class Directory {
   // Up to `limit` objects after `after`, ascending. If `after` is empty: from the first one.
   void Visit(std::string_view after, size_t limit,
              absl::FunctionRef<void(const Object&)> visit) const;
+  // See StoredObjects::NextSlotWithTombstone.
+  std::optional<uint32_t> NextSlotWithTombstone(uint32_t from) const;
   // See StoredObjects::VisitByPlace.
   void VisitByPlace(uint32_t from, absl::FunctionRef<bool(const Object&)> visit) const;
 
@@ -158,24 +166,20 @@ class Directory {
     }
   };
 
-  std::string_view KeepName(std::string_view name);
   void KeepOrDrop(Object& object, const ObjectState& next);
   template <typename Gone>
   void Drop(Object& object, Gone gone);
 
-  static constexpr size_t kNameBlockBytes = 64 << 10;
   // The shard stands still while a table grows. So there are many small ones.
   static constexpr size_t kTables = 64;
 
   Objects objects_;
-  std::vector<std::unique_ptr<char[]>> name_blocks_;
-  size_t name_block_left_ = 0;
-  char* name_block_at_ = nullptr;
   std::array<absl::flat_hash_set<Cell, Hash, Equal>, kTables> by_name_;  // never iterated
   absl::btree_set<Ordered> in_order_;
   absl::btree_set<uint64_t> by_place_;  // the place in the upper half, the index in the lower half
   absl::btree_set<Expiring> by_expiry_;
   absl::flat_hash_map<const Object*, KeptEntries> kept_;  // looked up, never iterated
+  absl::btree_map<uint32_t, uint32_t> tombstones_;        // their number, by slot
   bool loading_ = true;
   SegmentUsage usage_;
   SlotCounts live_keys_;

@@ -42,7 +42,9 @@ RecordType TypeOf(EntryRecord::Kind kind) {
 Directory::Object& ObjectOf(const EntryRecord& record, Directory& directory) {
   if (record.handle == nullptr) return directory.FindOrAdd(record.object);
   void*& place = record.handle->place;
-  if (place == nullptr) place = &directory.FindOrAdd(record.object);
+  const uint64_t removals = directory.some().erased;
+  if (std::exchange(record.handle->removals, removals) != removals || place == nullptr)
+    place = &directory.FindOrAdd(record.object);
   auto* const object = static_cast<Directory::Object*>(place);
   Prefetch(object);
   return *object;
@@ -73,16 +75,6 @@ void ForgetWhatIsGone(const std::vector<LiveSegment>& segments, Directory& direc
     nothing.recovering = true;
     directory.Update(object, nothing);
   }
-}
-
-EntryStore::Summary Summarize(const Directory::Object& object) {
-  const ObjectState state = object.state();
-  return {object.name(),
-          state.chosen,
-          state.chosen_value.live_keys,
-          state.pending(),
-          state.chosen_value.elements,
-          state.recovering};
 }
 
 }  // namespace
@@ -289,9 +281,19 @@ void LogEntryStore::Write(const EntryRecord& record, Done durable) {
   if (place != nullptr) place->at = next.newest;
   const uint64_t live = directory_->usage().total_live_bytes() + next.newest.length;
   directory_->Update(object, next);
+  if (record.kind == EntryRecord::Kind::kRemoved) directory_->Erase(object);
   const uint64_t still_live = directory_->usage().total_live_bytes();
   cleaner_.Owe(next.newest.length, live - std::min(live, still_live));
   hints_.Owe(next.newest.length);
+}
+
+void LogEntryStore::WriteState(std::string_view name, const LogState& state, Done durable) {
+  CHECK_MSG(opened_, "written to before the incarnation is durable");
+  Directory::Object& object = directory_->FindOrAdd(name);
+  CHECK_MSG(!object.state().written(), std::string(name));
+  Restate(object, state, std::move(durable));
+  cleaner_.Owe(object.state().newest.length, 0);
+  hints_.Owe(object.state().newest.length);
 }
 
 // Space is won back some way beyond what is needed, or each write that fits would fill it again.
@@ -366,13 +368,13 @@ void LogEntryStore::Mend(Directory::Object& object) {
   const std::optional<LogState> state = hooks_.recall(object.name());
   if (state.has_value()) {
     SOMETIMES(kObjectRecalled);
-    return Restate(object, *state);
+    return Restate(object, *state, Done());
   }
   SOMETIMES(kObjectForgotten);
   if (Forget(object.name())) hooks_.on_forgotten();
 }
 
-void LogEntryStore::Restate(Directory::Object& object, const LogState& state) {
+void LogEntryStore::Restate(Directory::Object& object, const LogState& state, Done durable) {
   const auto inside = [](const ValuePtr& value) {
     StoredValue stored;
     if (value == nullptr) return stored;
@@ -393,7 +395,7 @@ void LogEntryStore::Restate(Directory::Object& object, const LogState& state) {
   record.recovering = state.recovering;
   scratch_.clear();
   EncodeState(record, scratch_);
-  const Location at = log_.Append(RecordType::kSnapshot, scratch_, Done());
+  const Location at = log_.Append(RecordType::kSnapshot, scratch_, std::move(durable));
   directory_->Update(object, StateOf(record, at));
 }
 
@@ -402,6 +404,7 @@ absl::StatusOr<LogState> LogEntryStore::Load(std::string_view name) const {
   const Directory::Object* object = std::as_const(*directory_).Find(name);
   if (object == nullptr) {
     log.recovering = !memory_.generations.knows_all;
+    log.unrecorded = true;
     return log;
   }
   const ObjectState state = object->state();
@@ -470,27 +473,6 @@ std::vector<EntryId> LogEntryStore::HeldEntries(std::string_view name) const {
 void LogEntryStore::Release(std::string_view name, EntryId upto) {
   Directory::Object* object = directory_->Find(name);
   if (object != nullptr) directory_->Release(*object, upto);
-}
-
-void LogEntryStore::VisitExpired(uint32_t by_s, size_t limit,
-                                 absl::FunctionRef<void(std::string_view, uint32_t)> visit) const {
-  directory_->VisitExpired(by_s, limit, visit);
-}
-
-void LogEntryStore::Visit(std::string_view after, size_t limit,
-                          absl::FunctionRef<void(const Summary&)> visit) const {
-  directory_->Visit(after, limit,
-                    [&](const Directory::Object& object) { visit(Summarize(object)); });
-}
-
-void LogEntryStore::VisitByPlace(uint32_t from,
-                                 absl::FunctionRef<bool(const Summary&)> visit) const {
-  directory_->VisitByPlace(from, [&](const auto& object) { return visit(Summarize(object)); });
-}
-
-std::optional<EntryStore::Summary> LogEntryStore::SummaryOf(std::string_view name) const {
-  const Directory::Object* object = std::as_const(*directory_).Find(name);
-  return object == nullptr ? std::nullopt : std::optional(Summarize(*object));
 }
 
 }  // namespace paxosstore::storage

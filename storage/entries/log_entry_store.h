@@ -43,6 +43,7 @@ class LogEntryStore : public EntryStore {
   void WriteGenerations(const Generations& generations, Done durable) override;
   [[nodiscard]] absl::StatusOr<LogState> Load(std::string_view object) const override;
   void Write(const EntryRecord& record, Done durable) override;
+  void WriteState(std::string_view object, const LogState& state, Done durable) override;
   [[nodiscard]] bool Forget(std::string_view object) override;
   uint64_t Scrub(std::string_view object) override;
   void Barrier(Done durable) override;
@@ -69,9 +70,13 @@ class LogEntryStore : public EntryStore {
   void VisitExpired(
       uint32_t by_s, size_t limit,
       absl::FunctionRef<void(std::string_view object, uint32_t first_s)> visit) const override;
+  std::optional<uint32_t> NextSlotWithTombstone(uint32_t from) const override {
+    return directory_->NextSlotWithTombstone(from);
+  }
   Counts counts() const override {
-    return {directory_->size() - directory_->some().removed, directory_->some().recovering,
-            CountKeys(Slots()), directory_->expiring_keys(), directory_->size()};
+    const Directory::Some& some = directory_->some();
+    return {directory_->size(),          some.recovering, CountKeys(Slots()),
+            directory_->expiring_keys(), some.tombstones, some.defaults};
   }
   uint64_t CountKeys(Slots slots) const override {
     return static_cast<uint64_t>(directory_->live_keys().Sum(slots));
@@ -92,7 +97,7 @@ class LogEntryStore : public EntryStore {
   void WriteMemory(Done durable);
   void NameEndSoon();
   void Mend(Directory::Object& object);
-  void Restate(Directory::Object& object, const LogState& state);
+  void Restate(Directory::Object& object, const LogState& state, Done durable);
   absl::StatusOr<ValuePtr> ReadValue(std::string_view object, EntryId entry,
                                      const Location& at) const;
   absl::StatusOr<ValuePtr> LoadValue(std::string_view object, EntryId entry,

@@ -3,6 +3,7 @@
 #include <optional>
 
 #include "core/base/planted_bug.h"
+#include "core/paxoslog/default_object.h"
 #include "storage/entries/state_record.h"
 #include "storage/log/entry_codec.h"
 #include "storage/log/kept_codec.h"
@@ -39,6 +40,11 @@ absl::Status ReplayRecovering(const RecordView& view, Directory& directory, bool
   if (!record.has_value()) return absl::OkStatus();
   Directory::Object& object = directory.FindOrAdd(record->object);
   ObjectState state = StateOf(*record, view.location);
+  // A default object speaks for the objects without a record, and records may have been lost.
+  if (IsDefaultObject(record->object) && !PLANTED_BUG(kDefaultKeptAfterLoss)) {
+    state = ObjectState();
+    state.newest = view.location;
+  }
   if (state.chosen < object.state().chosen) return absl::OkStatus();
   if (!keep_votes) {
     state.promised = state.accepted = Ballot();

@@ -61,6 +61,11 @@ void GroupReader::Tell(const GroupHeader& header, std::string_view payload, Visi
       (void)ForEachEntryRecord(record->type, record->payload,
                                [&](const EntryRecord& entry) { visit(entry, origin); });
     }
+    if (origin.copy && on_empty_ != nullptr) {
+      const std::optional<StateRecord> state = DecodeState(record->payload);
+      if (state.has_value() && state->recovering && state->chosen == EntryId())
+        on_empty_(state->object);
+    }
     origin.sequence = origin.sequence.Next();
   }
 }

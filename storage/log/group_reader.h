@@ -5,9 +5,11 @@
 #define PAXOSSTORE_STORAGE_LOG_GROUP_READER_H_
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "absl/functional/function_ref.h"
 #include "core/paxoslog/entry_store.h"
@@ -38,6 +40,12 @@ class GroupReader {
   // it. When a later incarnation begins before such a group, the group is forgotten.
   void OnDurable(std::string_view file, uint64_t offset, std::string_view bytes, Visit visit);
 
+  // OnDurable calls `on_empty` for a record that has no entry or vote to visit, because it only
+  // says that the object is recovering.
+  void set_on_empty(std::function<void(std::string_view object)> on_empty) {
+    on_empty_ = std::move(on_empty);
+  }
+
   // Continues as if this group had been visited last, because the disk has gone back to that state.
   void Resume(Incarnation incarnation, Sequence last) {
     waiting_.clear();
@@ -59,6 +67,7 @@ class GroupReader {
   void Tell(const GroupHeader& header, std::string_view payload, Visit visit);
 
   const LogMark mark_;
+  std::function<void(std::string_view object)> on_empty_;
   std::map<Sequence, Group> waiting_;  // by first record; all of incarnation_
   Incarnation incarnation_;
   Sequence last_;

@@ -46,8 +46,9 @@ These differences from Redis concern several commands:
   `EVAL_RO`. Scripts without keys get strictly increasing times from their node's clock; inside `MULTI` they run when
   they are queued.
 - **A blocking command** may answer `UNKNOWN` when a node fails or stalls. Then an element may be gone, as with a broken
-  connection; `BLMOVE` and consumer groups keep it. After `CLIENT ONCE` it may answer nil before its time: go on with the
-  next number.
+  connection; `BLMOVE` and consumer groups keep it. A [planned stop](OPERATIONS.md#stopping-a-node) or a move of slots
+  loses none. At a node that [loses its majority](OPERATIONS.md#a-node-without-a-majority), it ends with an error.
+  After `CLIENT ONCE` it may answer nil before its time: go on with the next number.
 )";
 
 std::string Row(std::string_view name, std::string_view summary, std::string_view differs) {

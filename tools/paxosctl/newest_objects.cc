@@ -96,7 +96,7 @@ class Finder {
   absl::Status FindValue() {
     std::vector<std::pair<NodeId, LogState>> states;
     for (const auto& copy : copies_) {
-      absl::StatusOr<LogState> state = copy->entries().Load(found_.name);
+      absl::StatusOr<LogState> state = LoadOrInherit(copy->entries(), found_.name);
       if (state.ok()) {
         states.emplace_back(copy->node(), *std::move(state));
       } else if (absl::IsDataLoss(state.status())) {
@@ -339,7 +339,7 @@ absl::Status ForEachNewest(const CopiesOfShard& copies,
   for (auto names = NamesAfter(copies, ""); !names.empty();
        names = NamesAfter(copies, names.rbegin()->first)) {
     for (const auto& [name, is_lost] : names) {
-      if (IsMembersObject(name)) continue;
+      if (IsInternalObject(name)) continue;
       Finder finder(copies, name, is_lost, members);
       ASSIGN_OR_RETURN(const bool written, finder.Find());
       if (written) RETURN_IF_ERROR(visit(std::move(finder.found())));

@@ -85,6 +85,10 @@ int Execute(const ExploreFlags& flags, const Invocation& invocation) {
     std::fprintf(stderr, "--replaced: %s\n", fault);
     return kBadUsage;
   }
+  if (flags.world.skips > 0 && (flags.world.changes() > 0 || flags.world.writers == 0)) {
+    std::fprintf(stderr, "--skips: needs a writer, and cannot be used with changes of members\n");
+    return kBadUsage;
+  }
   if (flags.world.returns && flags.world.removed == 0) {
     std::fprintf(stderr, "--returns: needs --removed\n");
     return kBadUsage;
@@ -189,6 +193,8 @@ void AddExplore(const Command& app, const Invocation& invocation) {
                  0, 3);
   explore.Flag("--given-up", &flags->world.given_up,
                "With --replaced and --removed 1: replica 4 is removed again instead");
+  explore.Number("--skips", &flags->world.skips,
+                 "Replica 1 proposes so many skip values; with 2 a tombstone is removed", 0, 4);
   explore.Flag("--returns", &flags->world.returns,
                "The one removed last comes back, and may have removed the object; it has a client");
   explore.Flag("--agrees", &flags->world.agrees,

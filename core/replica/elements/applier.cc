@@ -138,6 +138,7 @@ Applier::Level Applier::Give(Object& object, EntryId entry, const ElementBatch& 
 void Applier::Drop(Object& object) {
   object.held.Forget();
   object.in_engine = false;
+  ++drops_;
   if (core_->seam.observer != nullptr) core_->seam.observer->OnElementsDropped(object.name);
   absl::Status dropped = core_->seam.engine->Drop(object.name);
   if (!dropped.ok()) core_->Fail(std::move(dropped));

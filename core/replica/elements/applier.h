@@ -32,6 +32,8 @@ class Applier {
   // Applies `batch`, which gives the elements of `entry`.
   Level Give(Object& object, EntryId entry, const ElementBatch& batch);
   void Drop(Object& object);
+  // Returns how often Drop was called.
+  uint64_t drops() const { return drops_; }
 
  private:
   bool Gather(Object& object, EntryId applied, ElementBatch* batch);
@@ -40,6 +42,7 @@ class Applier {
   ShardCore* core_;
   Objects* objects_;
   OpenCopies* copies_;
+  uint64_t drops_ = 0;
 };
 
 }  // namespace paxosstore

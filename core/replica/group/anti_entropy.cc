@@ -92,7 +92,7 @@ void AntiEntropy::BeginRound() {
   const bool few = round_.differing < kMuch + counts.objects / 1000;
   core_->stats.objects_behind = few ? 0 : round_.differing;
   round_ = {.differing = 0,
-            .expected = static_cast<int64_t>(counts.numbered),
+            .expected = static_cast<int64_t>(counts.objects),
             .found_little = few && (round_.found_little || !round_.has_gaps),
             .has_gaps = false};
   damaged_->Look();
@@ -313,7 +313,10 @@ bool AntiEntropy::Answer(NodeId to, const Difference& difference) {
   if (object == nullptr) return false;
   // What the disk was said to hold may have turned out to be damaged.
   const EntryId theirs = difference.theirs;
-  const EntryId ours = std::min(difference.ours, object->log().chosen());
+  const bool inherits = object->inherited.has_value();
+  const EntryId ours =
+      inherits ? object->log().chosen() : std::min(difference.ours, object->log().chosen());
+  if (inherits && ours == theirs) return false;
   const bool is_recent = core_->Now() - object->chosen_at <= core_->options.anti_entropy_every;
   // Whoever is one entry behind just now most likely has the value, and lacks only the notice.
   const ObjectLog& log = object->log();

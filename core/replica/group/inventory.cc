@@ -20,7 +20,7 @@ constexpr int64_t kStartedAtOnce = 16;
 
 bool IsAskedFor(const ListQuery& query, const EntryStore::Summary& s) {
   const bool may_have_keys =
-      (s.live_keys > 0 || s.pending || s.recovering) && !IsMembersObject(s.object);
+      (s.live_keys > 0 || s.pending || s.recovering) && !IsInternalObject(s.object);
   return !query.with_keys || may_have_keys;
 }
 
@@ -240,7 +240,7 @@ void Inventory::End() {
   // Those that were only asked about are in no list, and in no store where anti-entropy would look.
   objects_->ForEach([this](Object& object) {
     if (!object.log().recovering() || object.log().chosen() != EntryId()) return;
-    const absl::StatusOr<LogState> stored = core_->seam.store->Load(object.name);
+    const absl::StatusOr<LogState> stored = LoadOrInherit(*core_->seam.store, object.name);
     if (!stored.ok() || stored->recovering) return;
     ProtocolStep step;
     object.protocol.Trust(step);

@@ -7,6 +7,7 @@
 #include "absl/container/inlined_vector.h"
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
+#include "core/paxoslog/default_object.h"
 
 namespace paxosstore {
 namespace {
@@ -17,6 +18,14 @@ Duration QueueTime(const Members& members, const Group& group, const ShardOption
   constexpr uint64_t kMany = 32;
   if (members.distances.backlog() < kMany) return {};
   return std::min(members.RoundTrip(group) * 2, options.resend_after);
+}
+
+std::vector<std::string> RecordedBeside(const StoredObjects& store, std::string_view object) {
+  std::vector<std::string> names;
+  VisitSlot(store, SlotOfObject(object), [&](const StoredObjects::Summary& summary) {
+    if (summary.object != object) names.emplace_back(summary.object);
+  });
+  return names;
 }
 
 }  // namespace
@@ -73,8 +82,13 @@ void Members::Send(NodeId to, Frame frame) {
   if (member == spoken_as.end()) return;
   ++core_->stats.messages_sent;
   const Generation known = member->second;
-  if (known != Generation() || configuration.changed()) {
-    auto marked = std::make_shared<Message>(static_cast<const Message&>(*frame));
+  const auto& message = static_cast<const Message&>(*frame);
+  const std::string* const object = ObjectOf(message);
+  const bool excludes = object != nullptr && IsDefaultObject(*object) &&
+                        !std::holds_alternative<ReadQuery>(message.body);
+  if (known != Generation() || configuration.changed() || excludes) {
+    auto marked = std::make_shared<Message>(message);
+    if (excludes) marked->excluded = RecordedBeside(*core_->seam.store, *object);
     marked->generation = known;
     marked->configuration = configuration.id;
     frame = std::move(marked);

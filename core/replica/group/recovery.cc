@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/base/planted_bug.h"
+#include "core/paxoslog/default_object.h"
 
 namespace paxosstore {
 namespace {
@@ -32,6 +33,11 @@ void Recovery::LookAgain(Object& object) {
 
 void Recovery::End(Object& object, ProtocolStep step) {
   objects_->CarryOut(object, std::move(step));
+  // If the object has no state, nothing was written above, and its record still says "recovering".
+  const bool may_record = core_->seam.store->data_format() >= kDataFormatOfDefaultObjects;
+  if (!core_->failed && may_record && core_->seam.store->SummaryOf(object.name).has_value()) {
+    objects_->inheritance.Record(object);
+  }
   if (!core_->failed) core_->events->Advance(object);
   if (!core_->failed) core_->events->OnRecovered(object);
 }

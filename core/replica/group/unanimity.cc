@@ -14,7 +14,7 @@ bool Unanimity::IsPaused(NodeId node) const {
 
 bool Unanimity::Suits(const ObjectLog& log, const Value& value) const {
   // The owner needs only a majority. But at entry 1 it has to sync before it sends.
-  if (log.MayGoFast() && log.chosen() != EntryId()) return false;
+  if (log.MayGoFast() && !log.IsUnwritten()) return false;
   if (!core_->options.unanimous_writes || unanswered_ || !log.MayGoUnanimous()) return false;
   if (StringBytes(value) > kValueBytesMax) return false;
   if (core_->seam.store->data_format() < kDataFormatOfUnanimity) return false;

@@ -6,6 +6,7 @@
 
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/paxoslog/default_object.h"
 
 namespace paxosstore {
 namespace {
@@ -29,7 +30,7 @@ Listing ListAfter(const std::string& after, EntryStore& store, const StorageEngi
   size_t in_log = 0, in_engine = 0;
   store.Visit(after, kSweptAtOnce, [&](const EntryStore::Summary& s) {
     count(in_log, s.object);
-    if (s.chosen != EntryId() || s.pending || s.recovering) names.emplace(s.object);
+    names.emplace(s.object);
   });
   engine.Visit(after, kSweptAtOnce, [&](std::string_view object, EntryId) {
     count(in_engine, object);
@@ -69,7 +70,9 @@ void Leftovers::DropElements() {
   const bool last = !listing.upto.has_value();
   if (!last) cursor_ = *listing.upto;
   some_were_busy_ |=
-      std::erase_if(names, [this](const std::string& name) { return !objects_->Evict(name); }) > 0;
+      std::erase_if(names, [this](const std::string& name) {
+        return !objects_->Evict(name) || !objects_->Evict(DefaultObjectOf(SlotOfObject(name)));
+      }) > 0;
   bool dropped = false;
   for (const std::string& name : names) {
     if (engine.Applied(name) == EntryId() && engine.ImportProgress(name).empty()) continue;
@@ -83,11 +86,20 @@ void Leftovers::DropElements() {
       core_->IfDurable([this, last, names = std::move(names)] { RemoveFromLog(names, last); }));
 }
 
+void Leftovers::RemoveRecord(const std::string& name) {
+  if (!core_->seam.store->SummaryOf(name).has_value()) return;
+  SOMETIMES(kObjectRemoved);
+  if (IsDefaultObject(name)) objects_->inheritance.Detach(SlotOfObject(name));
+  core_->seam.store->Write(RemovalOf(name), Done());
+}
+
 void Leftovers::RemoveFromLog(const std::vector<std::string>& names, bool last) {
   if (!MayGoOn()) return;
   for (const std::string& name : names) {
-    SOMETIMES(kObjectRemoved);
-    core_->seam.store->Write(RemovalOf(name), Done());
+    // The default object goes first. It would otherwise claim that the removed object has no keys.
+    const uint32_t slot = SlotOfObject(name);
+    if (!PLANTED_BUG(kDefaultOutlivesLeftovers)) RemoveRecord(DefaultObjectOf(slot));
+    RemoveRecord(name);
   }
   in_flight_ = !names.empty();
   core_->seam.store->Barrier(core_->IfDurable([this, last] {

@@ -34,6 +34,7 @@ class Leftovers {
   Epoch epoch() const { return {members_->configuration.id, members_->generations.own}; }
   bool MayGoOn();
   void DropElements();
+  void RemoveRecord(const std::string& name);
   void RemoveFromLog(const std::vector<std::string>& names, bool last);
 
   ShardCore* core_;

@@ -11,6 +11,7 @@
 
 #include "core/paxos/value.h"
 #include "core/paxoslog/configuration.h"
+#include "core/paxoslog/default_object.h"
 #include "core/replica/group/placement.h"
 #include "core/replica/request.h"
 
@@ -19,6 +20,10 @@ namespace paxosstore {
 inline constexpr std::string_view kMembersObjectPrefix = "{members}";
 inline bool IsMembersObject(std::string_view name) {
   return name.starts_with(kMembersObjectPrefix);
+}
+// Whether the object belongs to the store itself, so that no client may see it.
+inline bool IsInternalObject(std::string_view name) {
+  return IsMembersObject(name) || IsDefaultObject(name);
 }
 // The prefix and the first number with which the name belongs to this shard.
 std::string MembersObjectOf(const Placement& placement, ShardId shard);

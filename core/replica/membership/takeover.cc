@@ -5,6 +5,7 @@
 
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/paxoslog/default_object.h"
 #include "core/replica/group/inventory.h"
 
 namespace paxosstore {
@@ -96,6 +97,12 @@ void Takeover::OnRead(std::string name, bool read) {
     ++taken_;
     Object* object = objects_->Find(name);
     if (object != nullptr && object->log().needs_mark()) objects_->MarkChosen(*object);
+    // Objects that got their record after the listing may have copied an older default.
+    if (IsDefaultObject(name)) {
+      VisitSlot(*core_->seam.store, SlotOfObject(name), [&](const EntryStore::Summary& s) {
+        if (s.live_keys == 0 && s.object != name) page_.objects.emplace_back(s.object);
+      });
+    }
   } else {
     page_.objects.push_back(std::move(name));
   }

@@ -98,8 +98,12 @@ void ObjectProtocol::RepeatPromises(ProtocolStep& step) {
   for (const ReadRound::Report& report : read_->reports) {
     if (report.chosen == log_.chosen()) highest = std::max(highest, report.promised);
   }
+  Promise(highest, step);
+}
+
+void ObjectProtocol::Promise(Ballot promised, ProtocolStep& step) {
   Effects fx;
-  log_.RepeatPromise(highest, fx);
+  log_.RepeatPromise(promised, fx);
   Add(std::move(fx), /*again=*/false, step);
 }
 

@@ -84,6 +84,9 @@ class ObjectProtocol {
   // As for ObjectLog.
   void LearnPending(ProtocolStep& step);
   void MarkDurable(EntryId entry, const AcceptorState& state, ProtocolStep& step);
+  void SetDurable(const AcceptorState& state) { log_.SetDurable(state); }
+  // As ObjectLog::RepeatPromise.
+  void Promise(Ballot promised, ProtocolStep& step);
   EntryRecord ChosenMark() { return log_.ChosenMark(); }
   // The replica has begun a new generation: discards what it said before.
   void Disregard(ReplicaIndex replica);

@@ -36,7 +36,7 @@ bool Writes(const OpPtr& op) { return op->writes; }
 // An object from before the limit can still be changed and deleted.
 bool IsNameTooLong(const Object& object) {
   const size_t bytes = object.name.size();
-  return (bytes > model::kObjectNameBytesMax && object.log().chosen() == EntryId()) ||
+  return (bytes > model::kObjectNameBytesMax && object.log().IsUnwritten()) ||
          bytes * object.elements.changes().size() > model::kMadeBytesMax;
 }
 
@@ -47,6 +47,13 @@ std::string EncodeFor(uint32_t data_format, model::ObjectState& state) {
   std::string bytes = model::Encode(state);
   state.script_time_us = script_time_us;
   return bytes;
+}
+
+// A later proposal of this replica can be in the window only if the window comes from a skip value,
+// which has the newest proposals of all removed objects of the slot. Ours may be hidden behind it.
+bool MayHaveWonBeforeRemoval(const Object& object, const Batch& batch) {
+  const ProposalId* newest = object.window.FindProposer(batch.id.proposer);
+  return newest != nullptr && *newest > batch.id;
 }
 
 bool IsWatch(const OpPtr& op) {
@@ -175,9 +182,7 @@ bool Writer::AddToBatch(Object& object, Batch& batch, OpPtr op) {
 }
 
 void Writer::Propose(Object& object, Batch batch) {
-  if (const ValuePtr& last = object.log().chosen_value(); last != nullptr) {
-    object.window.RememberProposal(last->id);
-  }
+  if (!object.log().IsUnwritten()) object.window.RememberProposal(object.log().chosen_value()->id);
   object.window.EvictLargeAnswers(batch.entry);
   ValuePtr value = MakeValue(object);
   if (TooLarge(object, *value) || IsNameTooLong(object))
@@ -200,7 +205,7 @@ void Writer::Propose(Object& object, Batch batch) {
 
 ValuePtr Writer::MakeValue(Object& object) {
   auto value = std::make_shared<Value>();
-  value->id = {core_->seam.self, object.log().group().incarnation, ++proposals_};
+  value->id = {core_->seam.self, object.log().group().incarnation, ++core_->last_proposal};
   const bool stores_keys = core_->seam.store->data_format() >= model::kDataFormatOfStoredKeys;
   if (object.state.keys.size() > 1 && stores_keys) {
     SOMETIMES(kKeysMovedToElements);
@@ -263,10 +268,10 @@ bool Writer::Settle(Object& object) {
   if (PLANTED_BUG(kEvaluatedOnLostState)) lost = object.state;
   object.batch.reset();
   const bool won = Won(object, batch);
-  if (core_->failed) {
-    for (OpPtr& op : batch.ops) {
-      queue_->Refuse(std::move(op), Outcome::kUnknown, "the store has failed");
-    }
+  if (core_->failed || (!won && MayHaveWonBeforeRemoval(object, batch))) {
+    const char* const why = core_->failed ? "the store has failed"
+                                          : "the key was deleted before this node saw the outcome";
+    for (OpPtr& op : batch.ops) queue_->Refuse(std::move(op), Outcome::kUnknown, why);
     return false;
   }
   if (!won) {

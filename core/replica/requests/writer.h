@@ -50,7 +50,6 @@ class Writer {
   Evaluator* evaluator_;
   Reader* reader_;
   const Fairness* fairness_;
-  uint64_t proposals_ = 0;  // the number of the last ProposalId in this incarnation
 };
 
 }  // namespace paxosstore

@@ -89,7 +89,10 @@ TEST(RequestWindow, TheTokenFloorCoversEveryRequestThatItHasForgotten) {
   EXPECT_FALSE(window.MayHaveForgotten(EntryId(2), 50));
   EXPECT_EQ(window.TokenBound(), 60u);
   window.EvictLargeAnswers(EntryId(4));
-  EXPECT_EQ(window, RequestWindow::AfterRemoval(EntryId(3), 60));
+  RequestWindow after_removal;
+  after_removal.Absorb(window);
+  EXPECT_EQ(after_removal.floor(), EntryId(3));
+  EXPECT_EQ(after_removal.token_floor(), 60u);
 }
 
 TEST(RequestWindow, NeedsANewerDataFormatOnlyWithTokens) {
