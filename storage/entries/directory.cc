@@ -7,6 +7,7 @@
 #include "absl/strings/string_view.h"
 #include "boost/endian/conversion.hpp"
 #include "boost/sort/pdqsort/pdqsort.hpp"
+#include "core/base/object_of_key.h"
 #include "core/base/place.h"
 #include "core/base/planted_bug.h"
 #include "core/paxoslog/default_object.h"
@@ -29,9 +30,10 @@ Directory::Object::Object(std::string_view name)
 
 bool Directory::Object::IsTombstone() const {
   if (IsDefaultObject(name())) return pending_ != nullptr;
-  if (pending_ != nullptr && pending_->value.present()) return pending_->value.live_keys == 0;
+  const bool has_accepted = pending_ != nullptr && pending_->value.present();
+  if ((has_accepted ? pending_->value : chosen_value_).live_keys > 0) return false;
   const bool has_state = chosen_ != EntryId() || pending_ != nullptr || recovering_;
-  return has_state && chosen_value_.live_keys == 0;
+  return has_state && ObjectOfKey(name()) == name();  // Internal objects have a {tag}.
 }
 
 ObjectState Directory::Object::state() const {

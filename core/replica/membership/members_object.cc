@@ -35,7 +35,8 @@ Request ReplaceConfiguration(const std::string& object, const Configuration& now
 }
 
 std::optional<Configuration> ConfigurationIn(const ValuePtr& value) {
-  if (value == nullptr) return std::nullopt;
+  // Until the first change, the object may inherit a skip value from its default object.
+  if (value == nullptr || value->skips()) return std::nullopt;
   const absl::StatusOr<model::ObjectState> state = model::DecodeObjectState(value->payload);
   CHECK(state.ok() && state->keys.size() == 1);
   absl::StatusOr<Configuration> decoded = DecodeConfiguration(state->keys.begin()->second.value);

@@ -97,10 +97,11 @@ void Takeover::OnRead(std::string name, bool read) {
     ++taken_;
     Object* object = objects_->Find(name);
     if (object != nullptr && object->log().needs_mark()) objects_->MarkChosen(*object);
-    // Objects that got their record after the listing may have copied an older default.
+    // The default object stands for the objects that the others have removed. An object that got
+    // its record here after the listing may be one of them, at an older version.
     if (IsDefaultObject(name)) {
       VisitSlot(*core_->seam.store, SlotOfObject(name), [&](const EntryStore::Summary& s) {
-        if (s.live_keys == 0 && s.object != name) page_.objects.emplace_back(s.object);
+        if (s.object != name) page_.objects.emplace_back(s.object);
       });
     }
   } else {

@@ -64,6 +64,7 @@ void Collector::Step() {
   if (now >= find_at_) {
     find_at_ = now + look_every;
     FindSlots();
+    if (store.counts().defaults > 0) DropOrphans();
   }
   if (now >= remove_at_ && !removable_.empty()) FlushEngine();
   for (size_t i = 0; i < 2 * kCollectedAtOnce && !flushed_.empty() && !core_->failed; ++i) {
@@ -90,6 +91,21 @@ void Collector::FindSlots() {
        slot = store.NextSlotWithTombstone(*slot + 1)) {
     if (plans_.contains(*slot) || members_->groups.OfSlot(*slot) == nullptr) continue;
     Schedule(*slot, LifetimeIn(*slot) - core_->options.tombstone_lifetime);
+  }
+}
+
+// A log that was damaged may have lost the record of an object that the others have removed since.
+// Then only the engine still names it. One pass after each start and each loss finds such objects.
+void Collector::DropOrphans() {
+  if (sweep_.generation != members_->generations.own) sweep_ = {members_->generations.own, ""};
+  if (!sweep_.after.has_value()) return;
+  std::vector<std::string> names;
+  core_->seam.engine->Visit(*sweep_.after, kTombstonesPerVisitMax,
+                            [&](std::string_view name, EntryId) { names.emplace_back(name); });
+  sweep_.after = names.size() < kTombstonesPerVisitMax ? std::nullopt : std::optional(names.back());
+  for (const std::string& name : names) {
+    if (core_->failed || core_->seam.store->SummaryOf(name).has_value()) continue;
+    if (Object* object = objects_->Get(name)) applier_->BringUp(*object);
   }
 }
 
@@ -151,6 +167,9 @@ size_t Collector::VisitTombstones(uint32_t slot, const Object& default_object) {
     default_is_open |= s.tombstone && s.object == default_object.name;
     if (IsInternalObject(s.object)) return;
     ++records;
+    // Such a record is probably redundant already, and its removal needs no message.
+    if (s.tombstone && s.chosen == default_object.log().chosen() && !s.pending)
+      removable_.emplace(s.object, s.chosen);
     if (s.tombstone && ++tombstones <= kTombstonesPerVisitMax) names.emplace_back(s.object);
   });
   Plan& plan = plans_.at(slot);
@@ -183,9 +202,8 @@ void Collector::VisitTombstone(Object& object, const Object& default_object, Pla
   if (log.chosen_value() != nullptr && log.chosen_value()->live_keys > 0) return;
   TombstoneSummary summary;
   if (!summary.Add(log)) return;
-  if (HasStateOfDefault(object, default_object)) {
-    removable_[object.name] = log.chosen();
-  } else if (!summary.IsCoveredBy(default_object.log())) {
+  if (HasStateOfDefault(object, default_object)) return;
+  if (!summary.IsCoveredBy(default_object.log())) {
     (plan.summary.has_value() ? *plan.summary : plan.summary.emplace()).Add(summary);
   } else if (PLANTED_BUG(kRemovedWithoutSkip)) {
     removable_[object.name] = log.chosen();

@@ -43,9 +43,16 @@ class Collector {
     bool proposed = false;                    // Step 2 is under way.
   };
 
+  // The pass of DropOrphans over the engine's objects.
+  struct Sweep {
+    Generation generation;
+    std::optional<std::string> after = "";  // The last object seen; nullopt if the pass has ended.
+  };
+
   void Step();
   void StepIn(Duration delay);
   void FindSlots();
+  void DropOrphans();
   Duration LifetimeIn(uint32_t slot) const;
   void Schedule(uint32_t slot, Duration delay);
   // These two return the number of objects that they have looked at.
@@ -68,6 +75,7 @@ class Collector {
   uint64_t drops_flushed_ = 0;  // Applier::drops() before the last flush.
   Instant find_at_, remove_at_, step_at_;
   TimerId timer_;
+  Sweep sweep_;
   bool stopped_ = false;
 };
 

@@ -5,8 +5,9 @@
 #include <vector>
 
 #include "core/paxoslog/default_object.h"
+#include "core/replica/membership/members_object.h"
 #include "sim/world/disk_verbs.h"
-#include "sim/world/network_verbs.h"
+#include "sim/world/operator.h"
 #include "tests/core/replica/planted_bug_cases.h"
 #include "tests/sim/world/cluster.h"
 
@@ -157,6 +158,26 @@ TEST(Tombstones, ARestoredDiskBringsNoKeyBackAndTrustsNoDefaultObject) {
   EXPECT_TRUE(cluster.Converges());
   EXPECT_EQ(cluster.Ask(n3, "GET k"), cluster.Ask(n3, "GET never"));
   EXPECT_TRUE(cluster.Removes("k", {n1, n2, n3}));
+}
+
+TEST(Tombstones, InTheSlotOfTheConfigurationDoNotKeepMembersFromChanging) {
+  WorldOptions options = Cluster::Options(4, /*repair=*/true);
+  options.founders = 3;
+  options.shard.tombstone_lifetime = kLifetime;
+  Cluster cluster(options, 1);
+  const uint32_t slot = SlotOfObject(MembersObjectOf(cluster.placement(), ShardId()));
+  std::string key;
+  for (int number = 0; key.empty() || SlotOfObject(key) != slot; ++number)
+    key = "n" + std::to_string(number);
+  ASSERT_EQ(cluster.Ask(n1, "SET " + key + " v PX 1"), "OK");
+  cluster.RunFor(Seconds(3));
+  ASSERT_GT(cluster.stats().tombstones_removed, 0u);
+  Operator person(&cluster);
+  person.Add(n4);
+  for (int i = 0; i < 100 && person.FindUnfinished().has_value(); ++i)
+    cluster.RunFor(Milliseconds(100));
+  EXPECT_EQ(person.FindUnfinished(), std::nullopt);
+  EXPECT_TRUE(cluster.Converges());
 }
 
 INSTANTIATE_TEST_SUITE_P(
