@@ -62,6 +62,7 @@ class PlannedStops(MachinesTest):
         pusher = Looper(self.port(2), lambda i: [("RPUSH", queue, i)])
         self.wait_until(lambda: sum(len(worker.done) for worker in workers) > 50)
         operation()
+        self.assertNotIn("stopping without them", self.nodes.log(node))
         for client in [pusher, *workers]:
             client.finish()
         self.assertEqual(pusher.errors, [])
@@ -99,6 +100,7 @@ class PlannedStops(MachinesTest):
         writers = [Looper(self.port(4), lambda _, key=f"n{i}": [("INCR", key)]) for i in range(12)]
         self.wait_until(lambda: all(writer.done for writer in writers))
         self.nodes.stop(1)
+        self.assertNotIn("stopping without them", self.nodes.log(1))
         for writer in writers:
             writer.finish()
             self.assertEqual(writer.errors, [])
