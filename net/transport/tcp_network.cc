@@ -10,6 +10,22 @@
 #include "core/replica/message.h"
 
 namespace paxosstore::net {
+namespace {
+
+// A new machine dials only the nodes that it knows. The others have to hear of it from these. One
+// node is told at a time, so that each hears about one list a heartbeat, however many there are.
+void TellSightings(const std::vector<std::shared_ptr<Outgoing>>& peers, Random& random) {
+  std::vector<Outgoing*> up;
+  std::vector<Sighting> sightings;
+  for (const auto& peer : peers) {
+    if (!peer->up()) continue;
+    up.push_back(peer.get());
+    sightings.push_back({peer->node(), peer->place().host, peer->place().peer_port});
+  }
+  if (up.size() >= 2) up[random.Below(Draw::kBackoff, up.size())]->link().SendSightings(sightings);
+}
+
+}  // namespace
 
 TcpNetwork::TcpNetwork(boost::asio::io_context* io, Executor* executor, Random* random,
                        std::shared_ptr<spdlog::logger> log, TcpNetworkOptions options)
@@ -139,20 +155,6 @@ void TcpNetwork::OnContent(NodeId from, DecodedPacket& packet) {
     handler_(from, std::move(message));
 }
 
-// A new machine dials only the nodes that it knows. The others have to hear of it from these. One
-// node is told at a time, so that each hears about one list a heartbeat, however many there are.
-void TcpNetwork::TellSightings() {
-  std::vector<Sighting> sightings;
-  for (const auto& peer : outgoing_) {
-    if (peer->up())
-      sightings.push_back({peer->node(), peer->place().host, peer->place().peer_port});
-  }
-  if (sightings.size() < 2) return;
-  Find(sightings[random_->Below(Draw::kBackoff, sightings.size())].node)
-      ->link()
-      .SendSightings(sightings);
-}
-
 void TcpNetwork::ScheduleTick() {
   tick_ = executor_->After(options_.heartbeat_every, [this] {
     for (const auto& peer : outgoing_) peer->Tick(options_.silent_heartbeats_max);
@@ -164,7 +166,7 @@ void TcpNetwork::ScheduleTick() {
       if (gone) peer->Stop();
       return gone;
     });
-    TellSightings();
+    TellSightings(outgoing_, *random_);
     ScheduleTick();
   });
 }

@@ -92,7 +92,6 @@ class TcpNetwork : public Network {
   void Dial(const PeerAddress& peer);
   void OnHello(const Hello& hello);
   void OnContent(NodeId from, DecodedPacket& packet);
-  void TellSightings();
   void ScheduleTick();
 
   boost::asio::io_context* io_;
