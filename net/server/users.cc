@@ -1,6 +1,7 @@
 #include "net/server/users.h"
 
 #include <algorithm>
+#include <ctime>
 #include <random>
 #include <tuple>
 #include <utility>
@@ -14,6 +15,13 @@ namespace {
 
 // After a wrong password the hasher rests for so many times as long as it has worked.
 constexpr int kRestPerWork = 3;
+
+// On a busy machine the elapsed time would make the rests, and so first logins, much too long.
+std::chrono::nanoseconds ProcessorTimeOfThread() {
+  timespec time{};
+  clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
+  return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);
+}
 
 // Takes as long for any text of the same length.
 bool SameSecret(std::string_view a, std::string_view b) {
@@ -124,9 +132,9 @@ void Users::RunHasher() {
     if (stopping_) return;
     const Login login = NextPending().login;
     lock.unlock();
-    const auto began = std::chrono::steady_clock::now();
+    const auto began = ProcessorTimeOfThread();
     const bool right = IsRight(login);
-    const auto worked = std::chrono::steady_clock::now() - began;
+    const auto worked = ProcessorTimeOfThread() - began;
     const std::string fingerprint = Fingerprint(login);
     lock.lock();
     if (right) right_[login.name] = fingerprint;
