@@ -43,8 +43,6 @@ class Keyspace {
     if (state_.stamp_ms == kNoTime) return std::nullopt;
     return state_.stamp_ms;
   }
-  // Returns whether an expiry time that a command gives has passed already.
-  bool IsPast(int64_t at_ms) const { return at_ms <= state_.stamp_ms; }
   // Returns a time in Unix microseconds that is later than all earlier results for this object, and
   // records a change, because the next script may run at another replica. Empty like now_ms().
   std::optional<int64_t> NextScriptTimeUs();
@@ -98,6 +96,11 @@ class Keyspace {
   const uint64_t elements_grown_before_;
   uint64_t strings_grown_ = 0;
 };
+
+// Returns whether an expiry time that a command gives has passed already.
+inline bool IsPast(int64_t at_ms, const Keyspace& keys) {
+  return at_ms <= keys.now_ms().value_or(kNoTime);
+}
 
 // True if a command for `type` has to refuse the key.
 inline bool HoldsOther(const KeyEntry* entry, KeyType type) {

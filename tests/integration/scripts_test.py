@@ -63,10 +63,10 @@ class Scripts(unittest.TestCase):
         transfer = ("EVAL", source, 2, "{a}1", "{a}2")
         self.nodes.ask(1, ("MSET", "{a}1", 100, "{a}2", 0))
         self.assertIn("takes too long", str(self.nodes.try_once(1, transfer)[0]))
-        self.assertEqual(self.nodes.ask(2, ("MGET", "{a}1", "{a}2")), [[b"100", b"0"]])
+        self.assertEqual(self.nodes.ask(2, ("MGET", "{a}1", "{a}2")), [["100", "0"]])
         replies = self.nodes.try_once(1, ("MULTI",), ("INCR", "{a}1"), transfer, ("INCR", "{a}2"), ("EXEC",))[-1]
         self.assertIn("takes too long", str(replies[1]))
-        self.assertEqual(self.nodes.ask(2, ("MGET", "{a}1", "{a}2")), [[b"101", b"1"]])
+        self.assertEqual(self.nodes.ask(2, ("MGET", "{a}1", "{a}2")), [["101", "1"]])
 
     def test_random_numbers_and_times_do_not_repeat(self):
         source = "local t = redis.call('time') return {t[1] * 1e6 + t[2], math.random(1e15)}"

@@ -129,7 +129,7 @@ Reply EvaluateRestore(const Command& command, Keyspace& keys) {
       ToAbsoluteMs(*ttl, relative ? kPx : kPxat, keys.now_ms().value_or(0));
   if (!at_ms.has_value()) return ExpireTimeError(command.spec->name);
   keys.Erase(key);
-  if (*ttl != 0 && keys.IsPast(*at_ms)) return Reply::Ok();
+  if (*ttl != 0 && IsPast(*at_ms, keys)) return Reply::Ok();
   RunAll(*commands, key, keys);
   // There is none if elements could not be read.
   if (KeyEntry* const made = *ttl == 0 ? nullptr : keys.FindForChange(key))

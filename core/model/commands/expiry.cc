@@ -67,7 +67,7 @@ Reply Expire(const Command& command, Keyspace& keys, TimeUnit unit) {
 
   const KeyEntry* entry = keys.Find(key);
   if (entry == nullptr || !Hold(conditions, *entry, *at_ms)) return Reply::Integer(0);
-  if (keys.IsPast(*at_ms)) {
+  if (IsPast(*at_ms, keys)) {
     keys.Erase(key);
   } else {
     keys.FindForChange(key)->expires_at_ms = *at_ms;

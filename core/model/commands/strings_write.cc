@@ -29,7 +29,7 @@ std::variant<int64_t, Reply> ExpireTime(const Command& command, std::string_view
 // A time that has passed already: the key is gone, with no detour over a value nobody will see.
 void Write(Keyspace& keys, const std::string& key, const std::string& value,
            int64_t expires_at_ms) {
-  if (expires_at_ms != 0 && keys.IsPast(expires_at_ms)) {
+  if (expires_at_ms != 0 && IsPast(expires_at_ms, keys)) {
     keys.Erase(key);
     return;
   }
@@ -135,7 +135,7 @@ Reply EvaluateGetex(const Command& command, Keyspace& keys) {
   if (options->unit.has_value()) {
     auto time = ExpireTime(command, options->time, *options->unit, keys);
     if (auto* error = std::get_if<Reply>(&time)) return std::move(*error);
-    if (keys.IsPast(std::get<int64_t>(time))) {
+    if (IsPast(std::get<int64_t>(time), keys)) {
       keys.Erase(key);
     } else {
       keys.FindForChange(key)->expires_at_ms = std::get<int64_t>(time);
