@@ -41,8 +41,8 @@ void PromisesMonotone::OnMemory(ObjectTrack& object, EntryId entry, NodeId node,
              " n=" + ToString(track.memory_accepted) + " to " + ToString(state));
   }
   const Ballot before = entry.value() == track.memory_entry ? track.memory_accepted : Ballot{};
-  // The first report may show a vote that the object has inherited from its default object.
-  const bool inherited = before.IsNone() && state.value != nullptr && state.value->skips();
+  // A vote for a skip value may be inherited from the default object, with a later promise.
+  const bool inherited = state.value != nullptr && state.value->skips();
   if (state.accepted != before && state.accepted != state.promised && !inherited) {
     Fail(object, entry, node, "accepted below the promise: " + ToString(state));
   }
