@@ -162,7 +162,8 @@ absl::StatusOr<NodeId> Meet(const std::string& word, Survey* survey) {
                                   ": is not connected to any member; its log says why");
   const NodeConfig::Node member = survey->first().Where(survey->first().self());
   const absl::StatusOr<NodeInfo> of_member = NodeInfo::Ask(member.host, member.resp_port);
-  if (of_member.ok() && info->Number("newest_data_format") < of_member->Number("data_format")) {
+  if (!is_member && of_member.ok() &&
+      info->Number("newest_data_format") < of_member->Number("data_format")) {
     return absl::FailedPreconditionError(word + ": its program does not read data format " +
                                          of_member->Text("data_format") + ": upgrade it first");
   }
