@@ -173,8 +173,8 @@ class Moves(MachinesTest):
             self.nodes.ask(3, ("SET", "b", asked))  # Its slot is 3300.
             self.wait_until(lambda: "The cluster serves." in self.run_ctl("health", self.nodes.config(3)).stdout)
             self.nodes.start(*zone)
-        self.cluster("move-slots", 1, "--slots", "0-8191")  # The move is given up.
-        self.assertEqual(self.holders(2, 0), {1, 2, 3})
+        self.cluster("move-slots", 1, "--slots", "0-8191", asked=3)  # The move is given up.
+        self.wait_until(lambda: self.holders(3, 0) == {1, 2, 3})
         self.assertEqual(self.nodes.ask(1, ("GET", "b")), ["4"])
 
     def test_a_node_that_holds_nothing_follows_machines_that_are_replaced(self):
