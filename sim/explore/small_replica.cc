@@ -69,13 +69,13 @@ void Append(const Message& message, StateWords* words) {
 const char* SmallWorldLimits::FaultOfReplacement() const {
   if (given_up && (replaced == 0 || removed == 0))
     return "a move can be given up only if a replica is replaced and one is removed";
-  if (replaced > 0 && (replicas != 4 || added != 1 || removed > 1))
-    return "needs four replicas, of which one is added and at most one is removed";
+  if (replaced > 0 && (replicas != 4 || added > 1 || removed > 1 || changes() == 0))
+    return "needs four replicas, of which one is added, or one is removed, or both";
   return nullptr;
 }
 
 ReplicaSet SmallWorldLimits::MembersIn(uint32_t configuration) const {
-  if (replaced > 0 && !given_up && removed > 0 && configuration == 2)
+  if (replaced > 0 && !given_up && removed > 0 && configuration == added + 1)
     return ReplicaSet(0b1111).reset(replaced - 1);
   const uint32_t absent = configuration > added + removed ? removed - 1
                           : configuration < added         ? added - configuration

@@ -49,7 +49,7 @@ struct SmallWorldLimits {
   // allow.
   bool agrees = false;
   // 1 to 3: replica 4 is added to take the place of this one, with a joint quorum. This one is then
-  // the one that is removed, and that returns. REQUIRES: four replicas, of which one is added.
+  // the one that is removed, and that returns. Without `added`, the world begins with that quorum.
   uint32_t replaced = 0;
   bool given_up = false;  // with `replaced`: replica 4 is removed again instead
   // Replica 1 proposes this many skip values, to the default object or to the object, and any

@@ -82,6 +82,7 @@ StateSpace::StateSpace(const SmallWorldLimits* limits)
     first_.replicas[i] = replicas_.Number(words.words(), replica);
   }
   first_.messages = sets_.Number({}, {});
+  watch_.ledger().Of(kObject).members.handovers[0] = limits->ConfigurationOf(0).HandoverOf(kObject);
   StateWords words;
   Append(watch_.ledger().Of(kObject), limits->replicas, &words);
   first_.history = histories_.Number(words.words(), watch_.ledger().Of(kObject));

@@ -188,8 +188,8 @@ void AddExplore(const Command& app, const Invocation& invocation) {
   explore.Number("--removed", &flags->world.removed,
                  "So many members are removed after that, one by one", 0, 4);
   explore.Number("--replaced", &flags->world.replaced,
-                 "With --replicas 4 --added 1: replica 4 takes the place of this one, with a joint "
-                 "quorum; --removed 1 then removes this one",
+                 "With --replicas 4: replica 4 takes the place of this one, with a joint quorum. "
+                 "--added 1 leads to that quorum, and --removed 1 removes this replica from it",
                  0, 3);
   explore.Flag("--given-up", &flags->world.given_up,
                "With --replaced and --removed 1: replica 4 is removed again instead");

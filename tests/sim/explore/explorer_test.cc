@@ -166,19 +166,16 @@ TEST(MembersInASmallWorld, ChangeWithoutBreakingAPromise) {
 }
 
 // Replica 4 takes the place of replica 1, which writes; or of replica 3, which only votes.
-constexpr SmallWorldLimits kWriterReplaced{.replicas = 4,
-                                           .writers = 1,
-                                           .alarms = 0,
-                                           .crashes = 0,
-                                           .added = 1,
-                                           .removed = 1,
-                                           .replaced = 1};
+constexpr SmallWorldLimits kHandoverBegins{
+    .replicas = 4, .writers = 1, .alarms = 0, .crashes = 0, .added = 1, .replaced = 1};
+constexpr SmallWorldLimits kHandoverEnds{
+    .replicas = 4, .writers = 1, .alarms = 0, .crashes = 0, .removed = 1, .replaced = 1};
 
 TEST(MembersInASmallWorld, HandOverWithoutBreakingAPromise) {
-  SmallWorldLimits voter_replaced = kWriterReplaced, given_up = kWriterReplaced;
-  voter_replaced.replaced = given_up.replaced = 3;
+  SmallWorldLimits given_up = kHandoverEnds, forgotten = kAgreedAndForgotten;
+  given_up.replaced = forgotten.replaced = 3;
   given_up.given_up = true;
-  for (const SmallWorldLimits& world : {kWriterReplaced, voter_replaced, given_up}) {
+  for (const SmallWorldLimits& world : {kHandoverBegins, kHandoverEnds, given_up, forgotten}) {
     const Exploration found = Explore(world, Always);
     EXPECT_FALSE(found.failure.has_value()) << found.failure->what;
     EXPECT_TRUE(found.complete);
@@ -370,7 +367,7 @@ INSTANTIATE_TEST_SUITE_P(
         CASE(ReadIgnoresPending, kTwoRead), CASE(ReadWithoutMajority, kOneWritesOneReads),
         CASE(ReplicaCountedTwice, kTwoWrite), CASE(FirstEntryOwnedAnew, kOneAdded),
         CASE(ChangeBeforeTakeover, kTwoAdded), CASE(BallotReusedAfterRemoval, kOneReturns),
-        CASE(EitherMajoritySuffices, kWriterReplaced), CASE(ChangeNotCompared, kTwoAskForChanges),
+        CASE(EitherMajoritySuffices, kHandoverEnds), CASE(ChangeNotCompared, kTwoAskForChanges),
         CASE(RejoinsAmongFormerMembers, kAgreedAndForgotten), CASE(UnanimousByMajority, kUnanimous),
         CASE(UnanimousVoteGivenUp, kUnanimousTwoWrite),
         CASE(UnanimousBallotReused, kUnanimousPowerCut)),
