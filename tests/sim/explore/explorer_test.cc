@@ -39,6 +39,16 @@ TEST(Explorer, NothingBreaksWhereAnEntryIsMarkedOnItsOwn) {
   EXPECT_FALSE(all.failure.has_value()) << all.failure->oracle << ": " << all.failure->what;
 }
 
+// The object is written and removed, in any order, and all messages may come again afterwards.
+constexpr SmallWorldLimits kCollected{
+    .writers = 1, .alarms = 0, .crashes = 0, .unanimous = true, .skips = 2};
+
+TEST(Explorer, NothingBreaksWhereATombstoneIsRemoved) {
+  const Exploration all = Explore(kCollected, Always);
+  EXPECT_TRUE(all.complete);
+  EXPECT_FALSE(all.failure.has_value()) << all.failure->oracle << ": " << all.failure->what;
+}
+
 // Four of the five only vote. Of the states that differ only in which of them does what, one
 // counts.
 TEST(Explorer, NothingBreaksAmongFive) {
@@ -369,6 +379,7 @@ INSTANTIATE_TEST_SUITE_P(
         CASE(ChangeBeforeTakeover, kTwoAdded), CASE(BallotReusedAfterRemoval, kOneReturns),
         CASE(EitherMajoritySuffices, kHandoverEnds), CASE(ChangeNotCompared, kTwoAskForChanges),
         CASE(RejoinsAmongFormerMembers, kAgreedAndForgotten), CASE(UnanimousByMajority, kUnanimous),
+        CASE(RemovedWithoutSkip, kCollected), CASE(ExcludedNotRecorded, kCollected),
         CASE(UnanimousVoteGivenUp, kUnanimousTwoWrite),
         CASE(UnanimousBallotReused, kUnanimousPowerCut)),
     [](const testing::TestParamInfo<Case>& c) { return std::string(c.param.name); });
