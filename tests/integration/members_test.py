@@ -196,43 +196,47 @@ class Members(MachinesTest):
         self.nodes.kill(2)
         self.nodes.ask(5, ("SET", "a", 2), ("SET", "b", 2))
 
-    def test_health_names_a_replaced_machine_that_runs(self):
-        self.nodes.kill(1)
-        self.files("replace", 5, node=1, asked=2)
+    def wait_until_well(self):
+        self.wait_until(lambda: self.run_ctl("health", self.nodes.config(1)).returncode == 0)
+
+    def replace_node_2(self):
+        self.nodes.kill(2)
+        self.files("replace", 5, node=2)
         self.nodes.start(5)
-        self.wait_until(lambda: self.run_ctl("health", self.nodes.config(2)).returncode == 0)
-        self.nodes.start(1)
-        self.wait_until(lambda: "one of them has to be stopped" in self.nodes.log(1))
-        self.wait_until(lambda: "Two processes claim to be node 1" in self.run_ctl("health", self.nodes.config(2)).stdout)
-        said = self.ctl("health", self.nodes.config(2), code=1)
-        for machine in (1, 5):
+        self.wait_until_well()
+
+    def boot_old_node_2(self):
+        self.nodes.start(2)
+        self.wait_until(lambda: "one of them has to be stopped" in self.nodes.log(2))
+
+    def test_health_names_a_replaced_machine_that_runs(self):
+        self.replace_node_2()
+        self.boot_old_node_2()
+        self.wait_until(lambda: "Two processes claim to be node 2" in self.run_ctl("health", self.nodes.config(1)).stdout)
+        said = self.ctl("health", self.nodes.config(1), code=1)
+        for machine in (2, 5):
             self.assertIn(f"127.0.0.1:{self.nodes.ports(machine)[0]}", said)
-        self.nodes.kill(1)
-        self.wait_until(lambda: self.run_ctl("health", self.nodes.config(2)).returncode == 0)
+        self.nodes.kill(2)
+        self.wait_until_well()
 
     def test_a_wiped_node_and_a_replaced_machine_are_no_majority(self):
-        def info(machine):
-            return self.nodes.ask(machine, ("INFO",))[0]
-
-        self.nodes.kill(1)
-        self.files("replace", 5, node=1, asked=2)
-        self.nodes.start(5)
-        self.wait_until(lambda: self.run_ctl("health", self.nodes.config(2)).returncode == 0)
-        self.nodes.kill(2)
-        shutil.rmtree(self.nodes.data(2))
-        self.nodes.start(1)
-        self.wait_until(lambda: "one of them has to be stopped" in self.nodes.log(1))
-        self.nodes.start(2)  # its file names the old machine
-        self.wait_until(lambda: "the data folder is an old one" in self.nodes.log(1) or "shards_incomplete:0" in info(2))
+        self.replace_node_2()
+        self.nodes.kill(3)
+        shutil.rmtree(self.nodes.data(3))
+        self.boot_old_node_2()
+        self.nodes.start(3)  # its file names the old machine
+        self.wait_until(
+            lambda: "the data folder is an old one" in self.nodes.log(2) or "shards_incomplete:0" in self.nodes.ask(3, ("INFO",))[0]
+        )
         self.nodes.ask(5, ("SET", "j", "new"))
-        self.nodes.stop(3)
-        read, written = self.nodes.try_once(2, ("GET", "j"), ("SET", "j", "other", "NX"))
+        self.nodes.stop(1)
+        read, written = self.nodes.try_once(3, ("GET", "j"), ("SET", "j", "other", "NX"))
         self.assertTrue(read == "new" or isinstance(read, resp.RespError), read)
         self.assertNotEqual(written, "OK")
-        self.nodes.kill(1)
-        self.nodes.start(3)
-        self.wait_until(lambda: self.run_ctl("health", self.nodes.config(2)).returncode == 0)
-        self.assertEqual([self.nodes.ask(machine, ("GET", "j")) for machine in (5, 2, 3)], [["new"]] * 3)
+        self.nodes.kill(2)
+        self.nodes.start(1)
+        self.wait_until_well()
+        self.assertEqual([self.nodes.ask(machine, ("GET", "j")) for machine in (1, 5, 3)], [["new"]] * 3)
 
     def test_clients_are_sent_to_a_node_that_is_back_at_its_first_address(self):
         def ports():

@@ -50,7 +50,10 @@ void Heartbeats::PollAgain() {
 
 void Heartbeats::Send(NodeId node, bool asks) {
   Heartbeat beat;
-  beat.log_upto = core_->seam.store->durable_upto();
+  // A replica that rejoins speaks as the generation that the receiver knows. That may be the one of
+  // its replacement, whose folder would pass for an old one if it were measured by this log.
+  if (members_->spoken_as.at(node) == members_->generations.own)
+    beat.log_upto = core_->seam.store->durable_upto();
   beat.known = members_->generations.Of(node);
   beat.known_upto = members_->generations.LogOf(node);
   beat.hears = members_->Hears(node);

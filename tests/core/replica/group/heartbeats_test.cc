@@ -45,6 +45,17 @@ TEST(Heartbeats, SayWhatIsRememberedOfTheReceiver) {
   EXPECT_EQ(beats[1].second.known, Generation());
 }
 
+TEST(Heartbeats, TheLogIsNotReportedAsThatOfAnotherGeneration) {
+  BeatingReplica replica;
+  replica.Accept("k", 1, storage::MakeValue(1, "v"));
+  replica.Sync();
+  replica.members.spoken_as.at(n2) = Generation(1);  // as while it rejoins
+  replica.heartbeats.SendAll();
+  const auto beats = replica.network.Take<Heartbeat>();
+  EXPECT_EQ(beats.at(0).second.log_upto, 0u);
+  EXPECT_GT(beats.at(1).second.log_upto, 0u);
+}
+
 TEST(Heartbeats, TheFirstOneIsAnsweredAtOnce) {
   BeatingReplica replica;
   Heartbeat beat;
