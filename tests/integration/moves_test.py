@@ -268,6 +268,8 @@ class Moves(MachinesTest):
         self.nodes.stop(1, 2, 3, 4, 5, 6)
         self.assertIn("other nodes hold slots", self.ctl("export", "--allow-minority", old, self.nodes.data(1), code=2))
         self.assertEqual(self.ctl("export", "--allow-minority", old, *map(self.nodes.data, (2, 5))).count("HSET"), KEYS)
+        self.assertIn("not a majority", self.ctl("export", *map(self.nodes.data, (1, 2, 5)), code=2))
+        self.assertEqual(self.ctl("export", *map(self.nodes.data, (1, 2, 4, 5))).count("HSET"), KEYS)
         order = ("--cluster", "new", "--to", os.path.join(self.nodes.folder, "made"), "--yes", "--nodes", "1,2,3")
         self.assertIn("is lost for good", self.ctl("recover", old, *map(self.nodes.data, (1, 2, 5)), *order, code=1))
 
