@@ -136,8 +136,9 @@ std::string All(const Request& request) {
   std::string all =
       absl::StrCat(request.object, " ", request.waiter, " ", id.client.value(), " ", id.sequence,
                    " ", id.since.value(), " ", id.first, " ", id.token, " ", request.passed_on);
-  for (const auto& [spec, args] : request.commands) {
-    absl::StrAppend(&all, "|", std::string(spec->name), " ", absl::StrJoin(args, " "));
+  for (const model::Command& command : request.commands) {
+    absl::StrAppend(&all, "|", std::string(command.spec->name), " ",
+                    absl::StrJoin(command.args, " "));
   }
   for (const auto& [key, content, version] : request.unchanged) {
     absl::StrAppend(&all, "|", key, " ", content, " ", version.value());

@@ -33,7 +33,7 @@ class Collecting : public Cluster {
   ReplicaHost& At(NodeId node) { return host(node, ShardId()); }
   ShardStats StatsOf(NodeId node) { return At(node).shard()->stats(); }
   bool HasRecord(NodeId node, const std::string& name) {
-    return At(node).native()->entries().SummaryOf(name).has_value();
+    return !At(node).replica().Load(name).value().unrecorded;
   }
   // Creates and deletes the key.
   void Bury(const std::string& key) {

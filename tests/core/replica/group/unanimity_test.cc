@@ -11,7 +11,7 @@ namespace paxosstore {
 namespace {
 
 ValuePtr ValueOf(ProposalId id) {
-  return std::make_shared<Value>(Value{id, 0, {}, {}, {}, {}, {}});
+  return std::make_shared<Value>(Value{id, 0, {}, {}, {}, {}, {}, {}});
 }
 
 class UnanimityTest : public testing::Test {
