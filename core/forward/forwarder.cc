@@ -239,6 +239,7 @@ void Forwarder::GiveUpAttempts(absl::FunctionRef<bool(const Passed&)> is_cut_off
     Passed& passed = passed_.at(number);
     context_.executor->Cancel(passed.timer);
     if (!PLANTED_BUG(kBrokenTakenForRefusal)) passed.maybe_done = true;
+    if (PLANTED_BUG(kBrokenTakenForRefusal)) passed.in_doubt.reset();
     GiveUpAttempt(number);
   }
 }
@@ -349,6 +350,7 @@ void Forwarder::OnFetched(uint64_t number, std::optional<Result> result) {
   Passed& passed = passed_.at(number);
   passed.had_setback = true;
   if (!PLANTED_BUG(kLostAnswerTakenForRefusal)) passed.maybe_done = true;
+  if (PLANTED_BUG(kLostAnswerTakenForRefusal)) passed.in_doubt.reset();
   GiveUpAttempt(number);
 }
 
