@@ -59,13 +59,13 @@ class Scripts(unittest.TestCase):
         self.assertGreater(len(taken), 300, errors[:3])
 
     def test_a_script_that_the_store_stops_has_no_effect(self):
-        source = "redis.call('decrby',KEYS[1],10) for i=1,6e7 do end redis.call('incrby',KEYS[2],10)"
+        source = "redis.call('decrby',KEYS[1],10) string.rep('x',1e8) redis.call('incrby',KEYS[2],10)"
         transfer = ("EVAL", source, 2, "{a}1", "{a}2")
         self.nodes.ask(1, ("MSET", "{a}1", 100, "{a}2", 0))
-        self.assertIn("takes too long", str(self.nodes.try_once(1, transfer)[0]))
+        self.assertIn("not enough memory", str(self.nodes.try_once(1, transfer)[0]))
         self.assertEqual(self.nodes.ask(2, ("MGET", "{a}1", "{a}2")), [["100", "0"]])
-        replies = self.nodes.try_once(1, ("MULTI",), ("INCR", "{a}1"), transfer, ("INCR", "{a}2"), ("EXEC",))[-1]
-        self.assertIn("takes too long", str(replies[1]))
+        reply = self.nodes.try_once(1, ("MULTI",), ("INCR", "{a}1"), transfer, ("INCR", "{a}2"), ("EXEC",))[-1]
+        self.assertIn("not enough memory", str(reply))
         self.assertEqual(self.nodes.ask(2, ("MGET", "{a}1", "{a}2")), [["101", "1"]])
 
     def test_random_numbers_and_times_do_not_repeat(self):
