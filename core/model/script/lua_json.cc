@@ -47,7 +47,7 @@ void Measure(lua_State* state, int depth, lua_Number& bytes) {
   const size_t size = BytesAt(state, -1);
   bytes += 6 * static_cast<lua_Number>(size);
   LuaState::Of(state).Charge(state, 20 + size);
-  if (bytes > kBytesMax) LuaState::Of(state).Stop(state, "not enough memory");
+  if (bytes > kBytesMax) LuaState::Of(state).Exceed(state, "not enough memory");
   if (!lua_istable(state, -1) || depth > kNestedMax) return;
   luaL_checkstack(state, 3, "the value is nested too deeply");
   lua_Number greatest = 0;

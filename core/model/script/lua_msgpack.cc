@@ -193,7 +193,7 @@ void Unpacker::PushMap(size_t size, int depth) {
 void Unpacker::PushValue(int depth) {
   LuaState::Of(state_).Charge(state_, 8);
   luaL_checkstack(state_, 4, "too many values");
-  if (depth > kUnpackedMax) LuaState::Of(state_).Stop(state_, "the value is nested too deeply");
+  if (depth > kUnpackedMax) LuaState::Of(state_).Exceed(state_, "the value is nested too deeply");
   const auto code = TakeNumber<uint8_t>();
   if (code < 0x80) return lua_pushinteger(state_, code);
   if (code < 0x90) return PushMap(code & 15, depth);

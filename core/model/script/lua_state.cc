@@ -51,7 +51,7 @@ void* LuaState::Allocate(void* self, void* block, size_t old_size, size_t new_si
   if (new_size > old_size) {
     constexpr size_t kSmall = 4096;  // enough for the text of an error
     if (lua.bytes_ + (new_size - old_size) > kScriptBytesMax) {
-      if (!lua.exhausted()) lua.stop_reason_ = "not enough memory";
+      lua.exceeded_ = "not enough memory";
       return nullptr;
     }
     lua.work_ += kAllocationWork + new_size / kBytesEach;
@@ -63,11 +63,10 @@ void* LuaState::Allocate(void* self, void* block, size_t old_size, size_t new_si
   return nullptr;
 }
 
-void LuaState::Stop(lua_State* state, const char* reason) {
-  stop_reason_ = reason;
+void LuaState::Stop(lua_State* state) {
   // After every instruction from now on: so a script that catches the error meets the next one.
   lua_sethook(state, Count, LUA_MASKCOUNT, 1);
-  luaL_error(state, "%s", reason);
+  luaL_error(state, "the script takes too long");
   __builtin_unreachable();
 }
 

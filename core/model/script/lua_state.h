@@ -32,30 +32,32 @@ class LuaState {
     lua_getallocf(state, &self);
     return *static_cast<LuaState*>(self);
   }
-  // Counts work, and stops the script if it has exceeded a limit.
+  // Counts work, and stops the script if it has done too much.
   void Charge(lua_State* state, uint64_t work) {
     work_ += work;
-    if (exhausted()) Stop(state, stop_reason());
+    if (exhausted()) Stop(state);
   }
-  // Raises an error that the script cannot survive, even if it catches it. `reason` is a literal.
-  [[noreturn]] void Stop(lua_State* state, const char* reason);
-  // Returns whether the script has exceeded a limit. This never becomes false again.
-  bool exhausted() const { return stop_reason_ != nullptr || work_ > kWorkMax; }
-  // Names that limit. REQUIRES: exhausted().
-  const char* stop_reason() const {
-    return stop_reason_ != nullptr ? stop_reason_ : "the script takes too long";
+  bool exhausted() const { return work_ > kWorkMax; }
+  // Raises an error for another limit than that of work. `text` must be a literal.
+  void Exceed(lua_State* state, const char* text) {
+    exceeded_ = text;
+    luaL_error(state, "%s", text);
   }
+  // Returns the error text of a limit that the script has exceeded, even if it caught the error.
+  // Returns null if there is none.
+  const char* exceeded() const { return exhausted() ? "the script takes too long" : exceeded_; }
 
  private:
   // About a quarter of a second.
   static constexpr uint64_t kWorkMax = 50'000'000;
 
+  [[noreturn]] static void Stop(lua_State* state);
   static void* Allocate(void* self, void* block, size_t old_size, size_t new_size);
   static void Count(lua_State* state, lua_Debug*);
 
   size_t bytes_ = 0;
   uint64_t work_ = 0;
-  const char* stop_reason_ = nullptr;
+  const char* exceeded_ = nullptr;
   lua_State* state_;
 };
 

@@ -69,7 +69,7 @@ void SetGlobal(lua_State* state, const char* name, std::span<const std::string> 
 // Runs where an error occurs, before the stack is gone: adds the line to the message.
 int AddLine(lua_State* state) {
   if (LuaState::Of(state).exhausted()) {  // then this is the reason, whatever the error says
-    lua_pushstring(state, LuaState::Of(state).stop_reason());
+    lua_pushliteral(state, "the script takes too long");
     lua_replace(state, 1);
   }
   if (lua_type(state, 1) != LUA_TTABLE) {
@@ -143,11 +143,12 @@ bool IsLimitError(const Reply& reply) {
 bool RunJob(Job& job) {
   const LuaState lua;
   if (lua_cpcall(lua.get(), Do, &job) != 0) job.reply = PlainFailure(lua.get());
-  if (!lua.exhausted()) return !IsLimitError(job.reply);
-  // The script may have caught the error and returned before it met the next one.
-  const bool names_reason = job.reply.kind == Reply::Kind::kError &&
-                            job.reply.text.find(lua.stop_reason()) != std::string::npos;
-  if (!names_reason) job.reply = Reply::Error(std::string("ERR ") + lua.stop_reason());
+  const char* const limit = lua.exceeded();
+  if (limit == nullptr) return !IsLimitError(job.reply);
+  // A script that has caught the error may have skipped some of its writes.
+  const bool names_limit =
+      job.reply.kind == Reply::Kind::kError && job.reply.text.find(limit) != std::string::npos;
+  if (!names_limit) job.reply = Reply::Error(std::string("ERR ") + limit);
   return false;
 }
 
