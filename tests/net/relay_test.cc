@@ -113,6 +113,7 @@ TEST_F(RelayTest, ARestartedPeerResumesAtTheStartOfARecord) {
   Publish("b", 3 * Outbox::kSegmentBytesMax);
   outbox_.OnAck(kPeer, Receive(TakeSegments().at(0)), now_);
   inbox_ = Inbox();
+  seen_.clear();
   outbox_.OnConnected(kPeer, now_);
   outbox_.OnAck(kPeer, Receive(outbox_.Next(kPeer).value()), now_);
   EXPECT_FALSE(inbox_.caught_up());
