@@ -153,7 +153,7 @@ TEST(Tombstones, ARestoredDiskBringsNoKeyBackAndTrustsNoDefaultObject) {
   cluster.Start(n3);
   cluster.AwaitServing(n3);
   // Without its lost records, the node cannot tell which objects the default object spoke for.
-  EXPECT_EQ(cluster.At(n3).shard()->Inspect(early).chosen, EntryId());
+  EXPECT_EQ(cluster.At(n3).shard()->Inspect(Collecting::Neighbour(1)).chosen, EntryId());
   cluster.Resume(n1);
   EXPECT_TRUE(cluster.Converges());
   EXPECT_EQ(cluster.Ask(n3, "GET k"), cluster.Ask(n3, "GET never"));
