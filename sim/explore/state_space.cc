@@ -181,7 +181,11 @@ bool StateSpace::HasRejoined(const State& state, ReplicaIndex lost) const {
   const uint32_t generation = replica.generation();
   const ReplicaSet others = limits_->MembersIn(replica.configuration()).reset(lost);
   for (ReplicaIndex i = 0; i < limits_->replicas; ++i) {
-    if (others[i] && replicas_.items[state.replicas[i]].heard_as(lost) != generation) return false;
+    if (!others[i]) continue;
+    const SmallReplica& other = replicas_.items[state.replicas[i]];
+    if (other.heard_as(lost) != generation) return false;
+    // As Reconfiguration::Admits: it answers no question of a configuration that it does not know.
+    if (other.configuration() < replica.configuration()) return false;
   }
   return true;
 }

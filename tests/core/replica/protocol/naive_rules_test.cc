@@ -109,9 +109,15 @@ RC_GTEST_PROP(NaiveRules, WhoHasForgottenVotesAgainOnceThatCanMatterToNobody, ()
   const bool none_newer = each_other([](const Report& r) { return r.chosen <= kVersion; });
   const bool none_accepted = each_other(
       [](const Report& r) { return r.chosen < kVersion || r.pending.accepted.IsNone(); });
-  // Every majority that decided anything had a member that remembers it.
-  const bool remembered = !SomeMajority(
-      group, [&](ReplicaIndex i) { return i == group.self || recovery.reports[i].recovering; });
+  // Every majority that decided anything had a member that remembers it. Before a handover, that
+  // was any two of the old three.
+  const auto forgot = [&](ReplicaIndex i) {
+    return i == group.self || recovery.reports[i].recovering;
+  };
+  bool remembered = !SomeMajority(group, forgot);
+  for (ReplicaIndex added = 0; added < group.size; ++added) {
+    if (group.handover[added] && group.Where(forgot).reset(added).count() >= 2) remembered = false;
+  }
   const std::optional<Ballot> promise = recovery.PromiseToTrust(group, kVersion);
   RC_ASSERT(promise.has_value() == (all_here && none_newer && none_accepted && remembered));
   if (!promise.has_value()) return;
