@@ -125,8 +125,9 @@ TEST(FrequentMessages, HaveNoFieldThatTheShortcutDoesNotKnow) {
   EXPECT_EQ(wire::SentChosen::descriptor()->field_count(), 3);
   EXPECT_EQ(wire::EntryClaim::descriptor()->field_count(), 2);
   EXPECT_EQ(wire::Ballot::descriptor()->field_count(), 2);
+  // The shortcut knows the generation and the configuration, and declines excluded objects.
   EXPECT_EQ(wire::Message::descriptor()->field_count(),
-            std::variant_size_v<decltype(Message::body)> + 2);
+            std::variant_size_v<decltype(Message::body)> + 3);
 }
 
 TEST(FrequentMessages, LongOnesAndOtherKindsAreDeclined) {

@@ -264,12 +264,19 @@ std::vector<Message> AllKinds() {
   rejoin.others = {{NodeId(2), Generation(4), UINT64_MAX}, {NodeId(3), Generation(), 1}};
   rejoin.data_format = 13;
   all.emplace_back(rejoin);
+  auto skip = std::make_shared<Value>(*SomeValue(2, ""));
+  skip->live_keys = 0;
+  skip->skip_to = EntryId(300);
+  PaxosMessage of_default;
+  of_default.object = "{default}0";
+  of_default.chosen = SentChosen{skip->skip_to, Ballot(), skip};
+  all.emplace_back(of_default).excluded = {"k", ""};
   return all;
 }
 
 bool Same(const Message& a, const Message& b) {
   return a.generation == b.generation && a.configuration == b.configuration &&
-         a.body.index() == b.body.index() &&
+         a.excluded == b.excluded && a.body.index() == b.body.index() &&
          std::visit(
              [&b](const auto& body) {
                return Same(body, std::get<std::decay_t<decltype(body)>>(b.body));
