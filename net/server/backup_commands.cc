@@ -3,6 +3,7 @@
 #include <memory>
 #include <utility>
 
+#include "core/base/object_of_key.h"
 #include "core/model/cursor.h"
 #include "core/model/errors.h"
 #include "core/model/limits.h"
@@ -99,6 +100,7 @@ OptionalReply ClusterBackup(Call& call) {
 OptionalReply ClusterDump(Call& call) {
   const int64_t first = ParseInteger(call.argv[3]).value_or(-1);
   if (first < 0) return model::NotAnIntegerError();
+  if (ObjectOfKey(call.argv[2]) != call.argv[2]) return Reply::Error("ERR no object has this name");
   if (OptionalReply refusal = WhyNoBackup(call.core)) return refusal;
   ReadDump(*call.core.backend, call.argv[2], static_cast<uint64_t>(first), model::kMadeBytesMax,
            call.client.Defer());

@@ -135,9 +135,12 @@ void EmptyRanges::Reweigh(Objects::iterator object) {
   }
   known.bytes = kBytesOfAnObject + object->first.size() + known.ranges->bytes();
   bytes_ += known.bytes;
-  if (bytes_ <= kRangeBytesMax) return;
-  objects_.clear();
-  bytes_ = 0;
+  // Evicting all, or the oldest, would leave nothing for objects that are read in turn.
+  for (auto victim = object; bytes_ > kRangeBytesMax;) {
+    if (victim == objects_.begin()) victim = objects_.end();
+    bytes_ -= (--victim)->second.bytes;
+    victim = objects_.erase(victim);
+  }
 }
 
 }  // namespace paxosstore::storage

@@ -39,7 +39,8 @@ These differences from Redis concern several commands:
   To limit that work, their pages grow beyond `COUNT`: from some 3,000 elements on, up to a sixteenth of them or 32 MiB.
 - `KEYS`, `SCAN`, `HSCAN`, `RANDOMKEY`, `DBSIZE` and `FLUSHALL` are not possible in `MULTI` or in a script.
 - **A script that one of this store's limits ends has no effect.** Inside `MULTI` its reply is the error, and the other
-  commands take effect. After an error that the script raises itself, its earlier writes stay, as in Redis.
+  commands take effect. This includes a script that ends at a key of another `{tag}`, or at a command such as `PUBLISH`
+  that scripts cannot use here. After an error that the script raises itself, its earlier writes stay, as in Redis.
 - **Each script gets a fresh random seed and a time of its own.** `TIME` stands still within a script. Its microseconds
   strictly increase among the scripts on one object, at whichever node they run (from data format 13 on). For this the
   object stores the time, so a script that calls `TIME` counts as a write to the object, also for `WATCH` and also with

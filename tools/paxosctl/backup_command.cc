@@ -23,8 +23,8 @@ constexpr char kBackupFooter[] = R"(
   paxosctl restore 10.0.0.9:7001 monday.backup
 
 The backup holds every write that was acknowledged before it began. All keys of one {tag} are of one moment;
-different objects are of different moments. If a node fails, another one is asked. A password is taken from
-REDISCLI_AUTH.
+different objects are of different moments. An object above 192 MiB that keeps changing is named and left out.
+If a node fails, another one is asked. A password is taken from REDISCLI_AUTH.
 
 Exit codes: 0 done, 1 done, but the objects that are named are missing, 2 failed, and no file was made.)";
 

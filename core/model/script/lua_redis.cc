@@ -1,5 +1,6 @@
 #include "core/model/script/lua_redis.h"
 
+#include <algorithm>
 #include <cmath>
 #include <string>
 #include <utility>
@@ -38,10 +39,55 @@ Reply TimeOf(ScriptRun& run) {
                        Reply::Bulk(std::to_string(*run.time_us % 1'000'000))});
 }
 
+// Whether Redis lets scripts use this command. REQUIRES: the data model does not have it.
+bool IsOnlyInRedis(std::string_view name) {
+  constexpr std::string_view kNames[] = {"bgsave",
+                                         "cluster",
+                                         "command",
+                                         "dbsize",
+                                         "echo",
+                                         "flushall",
+                                         "flushdb",
+                                         "geoadd",
+                                         "geodist",
+                                         "geohash",
+                                         "geopos",
+                                         "georadius",
+                                         "georadius_ro",
+                                         "georadiusbymember",
+                                         "georadiusbymember_ro",
+                                         "geosearch",
+                                         "geosearchstore",
+                                         "hscan",
+                                         "info",
+                                         "keys",
+                                         "lastsave",
+                                         "memory",
+                                         "migrate",
+                                         "move",
+                                         "pfadd",
+                                         "pfcount",
+                                         "pfmerge",
+                                         "ping",
+                                         "publish",
+                                         "pubsub",
+                                         "randomkey",
+                                         "scan",
+                                         "select",
+                                         "slowlog",
+                                         "spublish",
+                                         "swapdb"};
+  return std::ranges::any_of(kNames,
+                             [&](std::string_view one) { return EqualsIgnoreCase(name, one); });
+}
+
 Reply Run(ScriptRun& run, std::vector<std::string> argv) {
   if (argv.size() == 1 && EqualsIgnoreCase(argv[0], "time")) return TimeOf(run);
   const CommandSpec* const spec = FindCommand(argv[0]);
-  if (spec == nullptr) return Reply::Error("ERR Unknown Redis command called from script");
+  if (spec == nullptr) {
+    const std::string unknown = "ERR Unknown Redis command called from script";
+    return Reply::Error(IsOnlyInRedis(argv[0]) ? unknown + kRestriction : unknown);
+  }
   const bool waits =
       (spec->flags & kFlagWaits) != 0 && spec->group != CommandGroup::kStream;  // XREAD may not
   if (waits || spec->group == CommandGroup::kScripting) {
@@ -58,8 +104,9 @@ Reply Run(ScriptRun& run, std::vector<std::string> argv) {
   for (const std::string_view key : command.Keys()) {
     if (run.has_keys && ObjectOfKey(key) == run.object) continue;
     return Reply::Error(
-        "ERR Script attempted to access keys that do not hash to the same slot as its KEYS: "
-        "give all of them the same {tag}");
+        std::string("ERR Script attempted to access keys that do not hash to the same slot as its "
+                    "KEYS: give all of them the same {tag}") +
+        kRestriction);
   }
   if (NeedsSeed(command)) AddSeed(command, NextRandom(run));
   return run.keys.Run(command);
@@ -161,7 +208,7 @@ int Log(lua_State* state) {
 
 int SetProtocol(lua_State* state) {
   if (lua_gettop(state) == 1 && lua_tonumber(state, 1) == 2) return 0;
-  return Fail(state, "ERR RESP version must be 2.");
+  return Fail(state, (std::string("ERR RESP version must be 2") + kRestriction).c_str());
 }
 
 // Effects are always what is replicated, and all of them.

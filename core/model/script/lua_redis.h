@@ -11,6 +11,10 @@
 
 namespace paxosstore::model {
 
+// The end of the error for a call that Redis would carry out and this store does not. A script that
+// ends with such an error has no effect.
+inline constexpr char kRestriction[] = " (a restriction of this store)";
+
 struct ScriptRun {
   Keyspace& keys;
   std::string_view object;  // that of the script's keys; nothing if it has none

@@ -134,9 +134,11 @@ int Do(lua_State* state) {
 // Returns whether a command has failed at a limit of this store, where Redis would have gone on.
 bool IsLimitError(const Reply& reply) {
   if (reply.kind != Reply::Kind::kError) return false;
+  const std::string_view text =
+      std::string_view(reply.text).substr(0, reply.text.find(" script: "));
   const Reply limits[] = {TooLongError(), ReplyBudget::Error(), OutOfRangeError(), NoTimeError()};
-  return std::ranges::any_of(
-      limits, [&](const Reply& limit) { return reply.text.starts_with(limit.text); });
+  return text.ends_with(kRestriction) ||
+         std::ranges::any_of(limits, [&](const Reply& limit) { return text == limit.text; });
 }
 
 // Sets the reply of the job. Returns false if a limit of the store has ended the script.

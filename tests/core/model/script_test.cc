@@ -183,6 +183,9 @@ TEST(ScriptTest, HasNoEffectIfALimitEndsIt) {
              "local t = {} for i = 1, 30 do t = {t, t} end return t",
              "cmsgpack.unpack(('\\145'):rep(1000))",
              "redis.call('setrange', '{k}a', 2e7, 'x')",
+             "redis.call('publish', 'channel', 'x')",
+             "redis.call('get', 'another tag')",
+             "redis.setresp(3)",
          }) {
       WholeState state = before;
       const Evaluation result = RunCommand({"eval", writes + ending, "1", "k"}, state);
@@ -190,6 +193,17 @@ TEST(ScriptTest, HasNoEffectIfALimitEndsIt) {
       EXPECT_FALSE(result.changed) << ending;
       EXPECT_TRUE(state == before) << ending << ": " << InWords(state);
     }
+  }
+}
+
+TEST(ScriptTest, KeepsItsWritesAfterAnErrorThatRedisHasToo) {
+  for (const char* ending : {"redis.call('lpop', '{k}l', -1)", "redis.call('nosuch')",
+                             "return redis.error_reply('ERR value is out of range for amount')"}) {
+    WholeState state;
+    const std::string source = std::string("redis.call('set', '{k}a', 1) ") + ending;
+    const Evaluation result = RunCommand({"eval", source, "1", "k"}, state);
+    EXPECT_EQ(result.reply.kind, Reply::Kind::kError) << ending;
+    EXPECT_TRUE(result.changed) << ending;
   }
 }
 
