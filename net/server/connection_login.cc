@@ -1,4 +1,5 @@
 // The part of a Connection that keeps a client within the LoginBudget until it has logged in.
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -9,7 +10,10 @@ namespace paxosstore::net {
 void Connection::ChargeUnauthenticated(size_t bytes) {
   if (closed_ || !session_.user.empty()) return;
   std::vector<std::string>().swap(argv_);  // an inline command can have thousands of words
-  const Duration pause = core_->shared->login_budget.Lock()->Charge(bytes, core_->clock->Now());
+  const Instant now = core_->clock->Now();
+  Duration pause = core_->shared->login_budget.Lock()->Charge(bytes, now);
+  // A client that sends something else before AUTH has to get there before it can be evicted.
+  if (now - session_.since < LoginBudget::kGrace) pause = std::min(pause, LoginBudget::kGrace / 5);
   if (pause == Duration()) return;
   ++pauses_;
   core_->executor->After(pause, [self = Ptr(this)] {

@@ -175,7 +175,8 @@ void MetricsServer::Accept() {
     exchange->Start();
     const Duration pause =
         core_->shared->login_budget.Lock()->Charge(kBytesOfExchange, core_->clock->Now());
-    retry_ = loop_->After(pause, [this] { Accept(); });
+    // A flood at the client port must not make scrapes time out.
+    retry_ = loop_->After(std::min(pause, Milliseconds(20)), [this] { Accept(); });
   });
 }
 

@@ -33,6 +33,7 @@ void Outbox::OnAck(NodeId node, const RelayAck& ack, Instant now) {
 void Outbox::Append(std::string_view channel, std::string_view message, Instant now) {
   for (auto& [node, peer] : peers_) {
     if (peer.acked == end_) peer.owes_since = now;
+    peer.must_send |= peer.sent == end_;
   }
   std::string bytes;
   PutBytes(bytes, channel);
@@ -43,7 +44,12 @@ void Outbox::Append(std::string_view channel, std::string_view message, Instant 
 
 std::optional<RelaySegment> Outbox::Next(NodeId node) {
   Peer& peer = peers_[node];
-  if (!peer.connected || peer.sent - peer.acked >= kWindowBytes) return std::nullopt;
+  if (!peer.connected) return std::nullopt;
+  if (peer.sent - peer.acked >= kWindowBytes) {
+    // The peer has to know that there is more. Otherwise it sees no gap if this process ends now.
+    if (!std::exchange(peer.must_send, false)) return std::nullopt;
+    return RelaySegment{stream_, peer.sent, end_, peer.dropped_upto, {}};
+  }
   if (peer.sent < begin()) {
     // Skipping opens the window again, so a stalled peer first has to take what is on its way.
     if (peer.acked < peer.sent) return std::nullopt;

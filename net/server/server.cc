@@ -178,12 +178,13 @@ void Server::OnAccept(Socket socket) {
     if (core.sockets < least->sockets) least = &core;
   }
   // Connections that do not log in must not keep others out. Another loop closes its connection a
-  // moment later, so the node is above the limit by at most one.
-  if (sockets == shared_.clients_max) {
+  // moment later, so the node may be above the limit for that long.
+  bool has_room = sockets < shared_.clients_max;
+  if (!has_room) {
     const auto oldest = shared_.login_budget.Lock()->EvictOldest();
-    if (Evict(oldest)) --sockets;
+    has_room = Evict(oldest);
   }
-  if (sockets < shared_.clients_max) {
+  if (has_room) {
     ++first_.counters.connections;
     ++least->sockets;
     if (shared_.users->needed()) {
@@ -211,8 +212,9 @@ bool Server::Evict(std::optional<LoginBudget::Holder> holder) {
   ++first_.counters.connections_evicted;
   ServerCore& core = shared_.cores[holder->loop];
   const auto close = [&core, id = holder->client] {
-    if (const auto found = core.clients.find(id); found != core.clients.end())
-      found->second->Kill();
+    // The client may have logged in while this was on its way to its loop.
+    const auto found = core.clients.find(id);
+    if (found != core.clients.end() && found->second->session().user.empty()) found->second->Kill();
   };
   if (&core == &first_) {
     close();

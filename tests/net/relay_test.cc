@@ -73,6 +73,18 @@ TEST_F(RelayTest, AStalledPeerHoldsNobodyBackAndSeesTheGap) {
   EXPECT_THAT(seen_, ElementsAre("gap", "c"));
 }
 
+TEST_F(RelayTest, AStalledPeerSeesTheGapIfTheSenderEndsBehindAFullWindow) {
+  // With the channel and the two lengths, this fills the window exactly.
+  Publish("a", Outbox::kWindowBytes - 5);
+  for (const RelaySegment& segment : TakeSegments()) Receive(segment);
+  Publish("b");
+  for (const RelaySegment& segment : TakeSegments()) Receive(segment);
+  Outbox restarted(8);
+  restarted.OnConnected(kPeer, now_);
+  Receive(restarted.Next(kPeer).value());
+  EXPECT_THAT(seen_, ElementsAre("a", "gap"));
+}
+
 TEST_F(RelayTest, ABrokenConnectionNeitherLosesNorRepeatsMessages) {
   Publish("a");
   Publish("b", 3 * Outbox::kSegmentBytesMax);
