@@ -139,7 +139,7 @@ const Lie kLies[] = {
      "never was in that state"},
     {"NobodyWroteTheObject",
      [](World& world, ObjectTrack& object) {
-       object = {"another", object.members, {}};
+       object = {"another", object.slot, object.members, {}};
        for (const NodeId node : {NodeId(1), NodeId(2), NodeId(3)}) world.Isolate(node);
      },
      "nobody wrote"},
