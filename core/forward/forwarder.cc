@@ -23,6 +23,15 @@ constexpr Duration kWhileAtWork = Milliseconds(100);
 
 Result Unknown(std::string reason) { return {Outcome::kUnknown, {}, EntryId(), std::move(reason)}; }
 
+// A program that knows no tickets reads this as the release of an answer that does not exist.
+ForwardQuery QueryWithoutEffect(const std::string& object) {
+  ForwardQuery query;
+  query.fetch = {0, ForwardQuery::Fetch::kNoMore};
+  query.request.object = object;
+  query.request.commands.push_back(model::ListKeys(object, "", 0));
+  return query;
+}
+
 ObjectListing::Groups GroupsOf(const Configuration& members) {
   ObjectListing::Groups groups;
   for (const SlotGroup& group : members.GroupsIn(SlotSet::All()))
@@ -189,6 +198,17 @@ void Forwarder::AskFirst(uint64_t number) {
   if (std::ranges::any_of(passed.order, std::cref(context_.is_stopping)))
     std::ranges::stable_partition(passed.order, std::not_fn(context_.is_stopping));
   Ask(number);
+  if (!passed.writes) return;
+  for (const NodeId node : passed.order) {
+    if (node == passed.asked || !context_.network->Connected(node) ||
+        !tickets_.ShouldAskForSession(node)) {
+      continue;
+    }
+    ForwardQuery query = QueryWithoutEffect(passed.query.request.object);
+    query.round = ++last_number_ * kAttemptsMax;
+    query.ticket = tickets_.Next(node, query.round);
+    context_.network->Send(node, std::make_shared<const Message>(std::move(query)));
+  }
 }
 
 void Forwarder::Ask(uint64_t number) {

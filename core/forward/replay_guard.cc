@@ -45,6 +45,15 @@ Tickets::Ticket Tickets::Next(NodeId to, uint64_t round) {
   return last;
 }
 
+void Tickets::OnBreak(NodeId node) {
+  last_[node].session = 0;
+  asked_.erase(node);
+}
+
+bool Tickets::ShouldAskForSession(NodeId node) {
+  return last_[node].session == 0 && asked_.insert(node).second;
+}
+
 void Tickets::Learn(NodeId from, uint64_t round, const Ticket& issued) {
   // An earlier life of this process may have used up the serial numbers that were issued to it.
   if (round < round_min_ || round > round_max_) return;

@@ -4,13 +4,15 @@
 // This is an anti-replay window as in IPsec (RFC 4303, section 3.4.3). Each message has a ticket
 // with a serial number. The numbers that were seen are in memory only, so the ticket also names a
 // session, which ends with the process. A sender learns the session from the reply to its first
-// write, which it then sends again: one more round trip for each new connection.
+// write, which it then sends again: one more round trip for each new connection. It asks the other
+// replicas for their sessions at the same time, so that a failover does not pay for that.
 #ifndef PAXOSSTORE_CORE_FORWARD_REPLAY_GUARD_H_
 #define PAXOSSTORE_CORE_FORWARD_REPLAY_GUARD_H_
 
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <set>
 
 #include "core/replica/message.h"
 #include "core/runtime/random.h"
@@ -54,10 +56,13 @@ class Tickets {
   // `from` has answered the query of this round with ForwardReply::ticket.
   void Learn(NodeId from, uint64_t round, const Ticket& issued);
   // The node may come back as another process.
-  void OnBreak(NodeId node) { last_[node].session = 0; }
+  void OnBreak(NodeId node);
+  // Returns true once for each connection to the node, unless its session is known already.
+  bool ShouldAskForSession(NodeId node);
 
  private:
   std::map<NodeId, Ticket> last_;
+  std::set<NodeId> asked_;                           // by ShouldAskForSession
   uint64_t round_min_ = UINT64_MAX, round_max_ = 0;  // of the queries of this process
 };
 

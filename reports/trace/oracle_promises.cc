@@ -31,6 +31,9 @@ constexpr std::array kPromises = {
         "only when a majority of platters holds the entry: a power cut takes nothing back."},
     Row{"views within actual",
         "What one replica believes of another, that one's platter has really held."},
+    Row{"removal changes nothing",
+        "A replica removes the record of an object only if its platter has the same state for the "
+        "default object of that slot."},
     Row{"exactly once",
         "A request takes effect in at most one entry, however often it is sent; the answer names "
         "that entry; and what was told as not done never takes effect."},

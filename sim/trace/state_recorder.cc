@@ -165,6 +165,13 @@ void StateRecorder::OnEntryChosen(const ObjectTrack& object, EntryId entry,
                                   const EntryTrack& track) {
   book_->trace().chosen.push_back({book_->Now(), book_->Number(object.name), entry,
                                    ToString(track.chosen_id), ToString(track.chosen_at)});
+  // A skip value is also the value of the entry that it names.
+  for (const AcceptTrack& accept : track.accepts) {
+    if (accept.ballot != track.chosen_at || accept.skip_to <= entry) continue;
+    TracedChosen later = book_->trace().chosen.back();
+    later.entry = accept.skip_to;
+    book_->trace().chosen.push_back(std::move(later));
+  }
 }
 
 }  // namespace paxosstore::sim

@@ -25,8 +25,13 @@ class PlayedNetwork : public Network {
  public:
   void Send(NodeId to, Frame frame) override {
     const auto& message = static_cast<const Message&>(*frame);
-    if (const auto* query = std::get_if<ForwardQuery>(&message.body))
-      (query->round == Probes::kRound ? probed : asked).push_back({to, *query});
+    if (const auto* query = std::get_if<ForwardQuery>(&message.body)) {
+      const bool is_for_session = query->fetch.has_value() && query->ticket.has_value();
+      (is_for_session                   ? greeted
+       : query->round == Probes::kRound ? probed
+                                        : asked)
+          .push_back({to, *query});
+    }
     if (const auto* query = std::get_if<ListQuery>(&message.body)) listed.push_back({to, *query});
   }
   bool Connected(NodeId to) const override { return !unconnected.contains(to); }
@@ -56,7 +61,7 @@ class PlayedNetwork : public Network {
     handler_(from, std::make_shared<const Message>(reply));
   }
 
-  std::deque<std::pair<NodeId, ForwardQuery>> asked, probed;
+  std::deque<std::pair<NodeId, ForwardQuery>> asked, probed, greeted;
   std::deque<std::pair<NodeId, ListQuery>> listed;
   std::set<NodeId> unconnected;
   uint64_t underway = 0;

@@ -61,6 +61,16 @@ TEST_F(ForwarderTest, LearnsTheSessionOfAReplicaOnceForEachConnection) {
   EXPECT_EQ(Next().second.ticket->session, 0u);
 }
 
+TEST_F(ForwarderTest, LearnsTheSessionsOfTheOtherReplicasBeforeItNeedsThem) {
+  Ask({"INCR", "k"});
+  ASSERT_EQ(network_.greeted.size(), 2u);
+  for (const Question& greeting : network_.greeted)
+    network_.Issue(greeting, Outcome::kRefused, {7, 100});
+  network_.Answer(Next(), Refused());
+  EXPECT_EQ(Next().second.ticket, (ForwardQuery::Ticket{7, 101}));
+  EXPECT_EQ(network_.greeted.size(), 2u);
+}
+
 TEST_F(ForwarderTest, AWriteToAnEarlierProcessMayHaveBeenDone) {
   Ask({"INCR", "k"});
   network_.Issue(Next(), Outcome::kUnknown, {7, 100});
