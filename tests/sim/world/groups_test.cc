@@ -243,7 +243,8 @@ TEST(Groups, WhoHasLostItsDiskKnowsAllOnlyWhenItKnowsEachGroup) {
   WipeDisk(cluster, n1);
   cluster.Start(n1);
   cluster.AwaitServing(n1);
-  ASSERT_TRUE(cluster.RunUntil([&] { return cluster.At(n1).generations().announced; }, Seconds(1)));
+  // A peer may take a second to reconnect, and the next question may come a second after that.
+  ASSERT_TRUE(cluster.RunUntil([&] { return cluster.At(n1).generations().announced; }, Seconds(2)));
   cluster.Crash(n5);
   const auto knows_all = [&] { return cluster.At(n1).generations().knows_all; };
   EXPECT_FALSE(cluster.RunUntil(knows_all, Seconds(10)));
