@@ -11,7 +11,8 @@ namespace paxosstore {
 namespace {
 
 constexpr int64_t kQuietRoundTrips = 2;
-// An older program never stops asking, and a stalled node never takes its messages.
+// The wait is limited to this many round trips, because a node of an older version never stops
+// sending requests and a stalled node never reads its messages.
 constexpr int64_t kRoundTripsMax = 16;
 
 }  // namespace

@@ -33,8 +33,10 @@ class StopNotices {
     Executor* executor;
     Network* network;
     std::function<std::vector<NodeId>()> audience;  // the nodes to which messages can be sent
-    Duration round_trip;  // an upper bound; notices repeat at this interval
-    Duration valid_for;   // how long a received notice counts
+    // An upper bound on the round-trip time to a peer. Stop notices are resent at this interval.
+    Duration round_trip;
+    // How long a peer is regarded as stopping after its stop notice has arrived.
+    Duration valid_for;
   };
   explicit StopNotices(Context context) : context_(std::move(context)) {}
   ~StopNotices() { context_.executor->Cancel(timer_); }

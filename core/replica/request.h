@@ -97,9 +97,9 @@ struct Result {
   // For a named request: a token for new requests; 0 if there is none. If kExpired, it is one that
   // this object accepts now, also if wrong clocks have left it tokens from the future.
   uint64_t token = 0;
-  // If a blocked request is refused: the command with which it can go on waiting elsewhere without
-  // missing an element. In XREAD, `$` is replaced by the id that it stood for. It is never sent to
-  // another node.
+  // Set when a blocking request is refused: the command to retry on another node so that the client
+  // misses no element. For XREAD, `$` is replaced by the stream id that it stood for. This field is
+  // local and is not encoded in replies to other nodes.
   std::shared_ptr<const model::Command> resume_with = nullptr;
 };
 // Runs once, on the shard's executor, never inside Submit.

@@ -32,8 +32,8 @@ namespace paxosstore {
 // Builds that do not announce their newest data format read this one.
 inline constexpr uint32_t kUnannouncedDataFormat = 6;
 
-// Whether a program that reads data formats up to `reads_upto` understands the message. If not, it
-// must not get it.
+// Returns whether a node that reads data formats up to `reads_upto` can decode the message. The
+// caller must not send the message to a node that cannot.
 bool IsReadableBy(const Message& message, uint32_t reads_upto);
 
 // Where a shard is reached, as its node's configuration says.

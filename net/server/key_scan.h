@@ -18,8 +18,9 @@
 
 namespace paxosstore::net {
 
-// Lists about `count` objects of a shard from the place `from` on. Unlike Backend::ListObjects it
-// also works while replicas run an older program; then it reads all names of the shard.
+// Lists about `count` objects of a shard in scan order, starting at the position `from`. Unlike
+// Backend::ListObjects, this function also works while replicas run an older version, in which case
+// it reads all object names of the shard.
 void ListObjectsByPlace(Backend& backend, uint32_t shard, FromPlace from, uint32_t count,
                         ObjectPageFn done);
 

@@ -212,7 +212,8 @@ bool Server::Evict(std::optional<LoginBudget::Holder> holder) {
   ++first_.counters.connections_evicted;
   ServerCore& core = shared_.cores[holder->loop];
   const auto close = [&core, id = holder->client] {
-    // The client may have logged in while this was on its way to its loop.
+    // The eviction runs on the client's event loop, possibly later. A client that has logged in by
+    // then keeps its connection.
     const auto found = core.clients.find(id);
     if (found != core.clients.end() && found->second->session().user.empty()) found->second->Kill();
   };

@@ -46,7 +46,8 @@ class Link : public std::enable_shared_from_this<Link> {
   bool Send(const Message& message, size_t queue_bytes_max);
   void SendHello(const Hello& hello);
   void SendSightings(const std::vector<Sighting>& sightings);
-  // Ignores the limit of the queue, because the relay has a window of its own.
+  // Queues a relay message even if the send queue is over its size limit. The relay's own flow
+  // control window bounds how much it can queue.
   void SendRelay(const RelayMessage& message);
 
   // Sends what the socket accepts at once, then closes without telling the owner.

@@ -1,11 +1,11 @@
 // Oracle "one chosen value". It sees the durable state of all nodes.
 //
-// A value is chosen at the moment when a majority of platters holds an accept of it at one ballot,
-// whether or not any replica knows it. At a unanimous ballot it takes all of them, and during a
-// handover a majority of the old members and of the new ones. This is final:
-// no other value of that entry may ever be chosen. Whatever a replica learns, recovers or sends as
-// chosen must be exactly this value. A replica also breaks the promise if it takes an entry for
-// chosen before a majority of platters holds it, even if it turns out to be right.
+// A value is chosen once a quorum of replicas has durably accepted it at one ballot, whether or not
+// any replica knows that. A quorum is normally a majority. A unanimous ballot needs all replicas,
+// and a handover needs a majority of both the old and the new members. No other value may ever be
+// chosen for that entry. Whatever a replica learns, recovers or sends as chosen must be exactly
+// this value. A replica also breaks the promise if it treats an entry as chosen before a quorum has
+// durably accepted it, even if it turns out to be right.
 #ifndef PAXOSSTORE_SIM_ORACLES_CHOSEN_AGREEMENT_H_
 #define PAXOSSTORE_SIM_ORACLES_CHOSEN_AGREEMENT_H_
 

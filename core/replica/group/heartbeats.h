@@ -33,8 +33,8 @@ class Heartbeats {
   // Whether a replica that remembers generation `known` of this node, with a log up to
   // `known_upto`, remembers more than this disk holds as generation `own`.
   bool IsOutdated(Generation own, Generation known, uint64_t known_upto) const;
-  // Fails the shard with Aborted, because of what `witness` remembers. The host then starts it
-  // again as after a lost disk.
+  // Fails the shard with Aborted because the replica `witness` remembers a later state of this node
+  // than the local disk holds. The host then restarts the shard as if its disk had been lost.
   void StopAsOutdated(NodeId witness);
 
  private:
