@@ -3,7 +3,7 @@
 // A removed element leaves an entry behind: a deletion in an overlay, or a tombstone in an engine.
 // A scan that passes several of them in a row records their range as empty. A later scan that meets
 // the run seeks to the end of that range. So each removed element is passed about once, and each
-// run costs later scans only a few steps. Whoever adds an element must remove its name from the
+// run costs later scans only a few steps. Code that adds elements must remove their names from the
 // empty ranges.
 #ifndef PAXOSSTORE_CORE_ELEMENTS_REMOVED_RUN_H_
 #define PAXOSSTORE_CORE_ELEMENTS_REMOVED_RUN_H_

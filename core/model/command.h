@@ -23,7 +23,8 @@ struct CommandSpec;  // core/model/command_table.h: name, arity, flags, key posi
 struct Command {
   const CommandSpec* spec = nullptr;  // points into the static table; never null
   std::vector<std::string> args;      // without the command's name
-  uint64_t seed = 0;  // of a script's random numbers; whoever runs it draws one (seed.h)
+  // The seed of a script's random numbers. The node that runs the script draws it (seed.h).
+  uint64_t seed = 0;
 
   // The keys of the command, in the given order and with repetitions; at least one. All must belong
   // to one object when the command is submitted. The results are views into args.

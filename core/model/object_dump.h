@@ -16,7 +16,7 @@
 
 namespace paxosstore::model {
 
-// An older program ends the connection over which a DumpObject is passed on to it.
+// A node of an older version closes the connection if a DumpObject is forwarded to it.
 inline constexpr uint32_t kDataFormatOfObjectDumps = 13;
 
 // Returns a read of the batches from number `first` on, as many as fit in `bytes_max` (possibly

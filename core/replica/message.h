@@ -194,7 +194,8 @@ struct RejoinReply {
     friend bool operator==(const Remembered&, const Remembered&) = default;
   };
   std::vector<Remembered> others = {};
-  uint32_t data_format = 0;  // of the replier's folder; 0 from an older program
+  // The format of the replier's data directory. It is 0 in replies from older versions.
+  uint32_t data_format = 0;
 };
 
 // The low bits of a ForwardQuery's round count the attempts of its request.

@@ -109,7 +109,8 @@ class PartStream : public google::protobuf::io::ZeroCopyOutputStream {
 
 }  // namespace
 
-// An older program would take it for a message of the founders, or for an ordinary ballot.
+// A node of an older version would mistake such a message for one of the founders, or its ballot
+// for an ordinary ballot.
 bool IsReadableBy(const Message& message, uint32_t reads_upto) {
   if (reads_upto < kDataFormatOfMembers && message.configuration != ConfigurationId()) return false;
   if (reads_upto < kDataFormatOfDefaultObjects) {

@@ -71,7 +71,7 @@ struct NodeTrack {
   uint64_t held_chosen = 0;  // entry
   Ballot held_accept;        // of the next entry
   bool recovering = false;   // the node restarted and knows that it may have forgotten votes
-  bool recorded = false;     // The platter has a record of the object.
+  bool recorded = false;     // The disk has a durable record of the object.
 };
 
 // The nodes that hold one object, over the whole run.

@@ -5,7 +5,7 @@
 namespace paxosstore::sim {
 namespace {
 
-// Describes what the platter of `node` holds of the object.
+// Describes what `node` durably holds of the object.
 std::string HeldState(const ObjectTrack& object, NodeId node) {
   const uint64_t version = object.nodes[IndexOf(node)].held_chosen;
   std::string text = "version " + std::to_string(version);

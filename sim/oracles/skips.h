@@ -21,7 +21,7 @@ class Skips {
   // If a skip value is chosen at `entry`, notes that it is also chosen at the entry that it names.
   // This may add entries to the object.
   void Follow(ObjectTrack& object, EntryId entry);
-  // The platter of `node` holds the removal of `object`, and a record of `default_object`.
+  // `node` has durably stored the removal of `object`, and a record of `default_object`.
   void OnRemoved(const ObjectTrack& object, const ObjectTrack& default_object, NodeId node);
 
  private:

@@ -57,7 +57,7 @@ class Watch {
 
   // --- From the platters ---
   void OnDurable(NodeId node, const EntryRecord& record);
-  // The platter of `node` holds a record that says only that the object is recovering.
+  // `node` has durably stored a record that says only that the object is recovering.
   void OnDurableEmpty(NodeId node, std::string_view object);
   // `node` restarts, and its open and durable store holds `state` of the object. This must be
   // everything that its platter held, and nothing else.
