@@ -27,29 +27,30 @@ namespace internal_planted_bug {
 // constinit avoids a wrapper function around each use. The undefined-behaviour sanitizer of g++ 12
 // wrongly takes the wrapper's result for null.
 extern constinit thread_local PlantedBug active;
+
+// The state of one bug in this thread.
+struct BugState {
+  bool reached = false;   // The code has evaluated PLANTED_BUG for this bug.
+  bool in_group = false;  // The bug is on in addition to `active`, to search for many at once.
+};
+template <PlantedBug bug>
+inline constinit thread_local BugState state;
+
+template <PlantedBug bug>
+bool IsOn() {
+  state<bug>.reached = true;
+  return active == bug || state<bug>.in_group;
+}
 }  // namespace internal_planted_bug
+#endif
+
+// A coverage build has no planted bugs, so that their lines do not count as unreached.
+#if defined(PAXOSSTORE_PLANTED_BUGS) && !defined(PAXOSSTORE_COVERAGE)
 #define PLANTED_BUG(name) \
-  (::paxosstore::internal_planted_bug::active == ::paxosstore::BugNamed(#name))
+  (::paxosstore::internal_planted_bug::IsOn<::paxosstore::BugNamed(#name)>())
 #else
 #define PLANTED_BUG(name) false
 #endif
-
-// While this lives, no bug is switched on: for code that judges what others did with the same
-// functions.
-class PlantedBugsOff {
- public:
-  PlantedBugsOff(const PlantedBugsOff&) = delete;
-  PlantedBugsOff& operator=(const PlantedBugsOff&) = delete;
-#ifdef PAXOSSTORE_PLANTED_BUGS
-  PlantedBugsOff() { internal_planted_bug::active = PlantedBug::kNone; }
-  ~PlantedBugsOff() { internal_planted_bug::active = was_; }
-
- private:
-  const PlantedBug was_ = internal_planted_bug::active;
-#else
-  PlantedBugsOff() {}  // not `= default`: a variable of this type counts as used
-#endif
-};
 
 }  // namespace paxosstore
 

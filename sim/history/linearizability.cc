@@ -73,7 +73,6 @@ HistoryVerdict DecideHistory(const std::vector<Operation>& operations,
     return {wrong.has_value() ? Verdict::kViolation : Verdict::kLinearizable, kByTimes,
             wrong.value_or("")};
   }
-  const PlantedBugsOff judge;  // it runs the code of the commands too
   const bool proven =
       options.use_versions &&
       (ProvenByWitness(operations) || ProvenByNarrowing(operations, options.search_budget));
