@@ -1,0 +1,24 @@
+// The parts of a scenario that a seed of a swarm draws (Groce et al., "Swarm Testing", ISSTA 2012).
+// Most bugs need a few features and faults together, at unusual rates and with unusual settings. A
+// fixed mixture would hardly ever produce such a run.
+//
+// DrawSwarm calls these functions in the order of their declarations, each with a random stream of
+// its own. A function may depend on what the earlier ones have drawn.
+#ifndef PAXOSSTORE_SIM_RUN_SWARM_H_
+#define PAXOSSTORE_SIM_RUN_SWARM_H_
+
+#include "sim/run/scenario.h"
+#include "sim/sim_random.h"
+
+namespace paxosstore::sim {
+
+void DrawCluster(RandomStream& random, Scenario* scenario);
+void DrawClients(RandomStream& random, Scenario* scenario);
+void DrawCommands(RandomStream& random, Scenario* scenario);
+void DrawSettings(RandomStream& random, Scenario* scenario);
+void DrawStorage(RandomStream& random, Scenario* scenario);
+void DrawFaults(RandomStream& random, Scenario* scenario);
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_RUN_SWARM_H_
