@@ -52,6 +52,27 @@ void BindRequests(const Io& io, const Host& host, ShardOptions* shard) {
     io.Size("small_value_max", host.Bound(kKiB, uint64_t{1}), kMiB, &shard->small_value_bytes_max);
 }
 
+// A real node refuses these settings. Defaults are not written, because older programs, such as
+// guests, do not know the fields.
+template <typename Io>
+void BindSimulatedOnly(const Io& io, const Host& host, ShardOptions* shard) {
+  const auto is_bound = [&](const char* field, auto member) {
+    if constexpr (Io::kReads) {
+      io.Check(host.simulated || !io.Has(field), field, "can be set only in a scenario");
+      return host.simulated;
+    }
+    return shard->*member != ShardOptions().*member;
+  };
+  if (is_bound("internal_limit_max", &ShardOptions::internal_limit_max))
+    io.Number("internal_limit_max", 2, UINT32_MAX, &shard->internal_limit_max);
+  if (is_bound("heartbeat_every", &ShardOptions::heartbeat_every))
+    io.Time("heartbeat_every", Milliseconds(1), Seconds(3600), &shard->heartbeat_every);
+  if (is_bound("silent_heartbeats_max", &ShardOptions::silent_heartbeats_max))
+    io.Number("silent_heartbeats_max", 2, 1000, &shard->silent_heartbeats_max);
+  if (is_bound("expire_objects", &ShardOptions::expire_objects))
+    io.Number("expire_objects", 1, kMillion, &shard->expire_objects);
+}
+
 template <typename Io>
 void BindAntiEntropy(const Io& io, const Host& host, ShardOptions* shard) {
   io.Time("anti_entropy_every", host.Bound(Milliseconds(1), {}), Seconds(3600),
@@ -152,6 +173,7 @@ template <typename Io>
 void BindShard(const Io& io, const Host& host, const ShardParts& parts) {
   io.Sub("consensus", true, [&](const Io& in) {
     BindRequests(in, host, parts.shard);
+    BindSimulatedOnly(in, host, parts.shard);
     BindAntiEntropy(in, host, parts.shard);
     BindElements(in, host, parts.shard);
   });

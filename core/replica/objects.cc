@@ -313,7 +313,7 @@ void Objects::Receive(Object& object, NodeId from, const ReadReply& reply) {
 void Objects::Do(Object& object, ProtocolStep::Send& send) {
   const bool catches_up = send.message.chosen.has_value() && send.message.chosen->value != nullptr;
   if (catches_up && IsLarge(send.message) &&
-      core_->seam.network->Underway(send.to) > kBackedUpBytes) {
+      core_->seam.network->Underway(send.to) > core_->options.CappedBytes(kBackedUpBytes)) {
     return;
   }
   if (!PLANTED_BUG(kLargeSentAgain) &&

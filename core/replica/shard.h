@@ -4,6 +4,7 @@
 #ifndef PAXOSSTORE_CORE_REPLICA_SHARD_H_
 #define PAXOSSTORE_CORE_REPLICA_SHARD_H_
 
+#include <algorithm>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -66,6 +67,21 @@ struct ShardOptions {
   // Damaged files are kept until everything in them is restored. With more bytes than this, the
   // shard stops.
   uint64_t quarantine_bytes_max = uint64_t{4} << 30;
+  // This caps the page sizes, step sizes and queue lengths that have no setting of their own. The
+  // simulator lowers it, so that a small run reaches those limits. REQUIRES: at least 2.
+  uint32_t internal_limit_max = UINT32_MAX;
+
+  // Returns the effective value of an internal limit that counts items.
+  template <typename Count>
+  Count Capped(Count limit) const {
+    return static_cast<uint64_t>(limit) < internal_limit_max
+               ? limit
+               : static_cast<Count>(internal_limit_max);
+  }
+  // Returns the effective value of an internal limit that counts bytes. An item counts as 64 bytes.
+  uint64_t CappedBytes(uint64_t limit) const {
+    return std::min(limit, uint64_t{internal_limit_max} * 64);
+  }
 };
 
 class Shard final : public ShardService {

@@ -76,7 +76,9 @@ void Applier::GiveUpToGap(Object& object, EntryId applied) {
     if (!AppendEffects(*entry.value, &batch).ok()) return;
   }
   if (Give(object, last, batch) == Level::kFailed) return;
-  if (object.copying.has_value()) object.copying->copy = ElementCopy(last, {});
+  if (object.copying.has_value())
+    object.copying->copy =
+        ElementCopy(last, {}, core_->options.CappedBytes(ElementCopy::kGatheredMax));
 }
 
 // The effects of the entries after `applied`, or after the last one that rests on nothing. False if
@@ -93,7 +95,7 @@ bool Applier::Gather(Object& object, EntryId applied, ElementBatch* batch) {
     } else if (in_memory != object.unapplied.rend() && in_memory->first == entry) {
       value = in_memory->second;
     } else {
-      const bool is_far = entry.value() - applied.value() > kFarBehind;
+      const bool is_far = entry.value() - applied.value() > core_->options.Capped(kFarBehind);
       if (is_far && !std::exchange(looked, true) && HasGap(core_, object, applied, entry))
         return false;
       value = LoadKept(core_, object, entry);

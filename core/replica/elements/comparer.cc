@@ -43,7 +43,7 @@ void Comparer::CompareSome() {
 
 // False if none with elements comes soon, and at the end of the round.
 bool Comparer::NextObject() {
-  for (int passed = 0; passed < kWithoutElementsMax; ++passed) {
+  for (int passed = 0; passed < core_->options.Capped(kWithoutElementsMax); ++passed) {
     const std::optional<std::string_view> name = round_.Next(*core_->seam.store);
     if (!name.has_value()) break;
     if (core_->seam.engine->Applied(*name) == EntryId()) continue;

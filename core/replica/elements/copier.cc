@@ -65,8 +65,9 @@ void Copier::Start(Object& object, bool wanted) {
   ++core_->stats.copies;
   const StorageEngine& engine = *core_->seam.engine;
   copies_->Begin(object,
-                 {ElementCopy(engine.Applied(object.name), engine.ImportProgress(object.name)), 0,
-                  object.log().group().self, core_->Now(), wanted});
+                 {ElementCopy(engine.Applied(object.name), engine.ImportProgress(object.name),
+                              core_->options.CappedBytes(ElementCopy::kGatheredMax)),
+                  0, object.log().group().self, core_->Now(), wanted});
   AskDonor(object);
 }
 
@@ -167,7 +168,8 @@ bool Copier::TakeOwnEntries(Object& object) {
   if (BUGGIFY(kNoEntriesToGive) || PLANTED_BUG(kCopyChasesWrites)) return false;
   ElementsReply own;
   own.since = copying.copy.Query().since;
-  const uint64_t bytes_max = kOwnPiecesAtOnce * core_->options.copy_piece_bytes;
+  const uint64_t bytes_max =
+      core_->options.Capped(kOwnPiecesAtOnce) * core_->options.copy_piece_bytes;
   own.entries = EntriesAfter(core_, object, own.since, BUGGIFY(kTinyPieces) ? 1 : bytes_max);
   if (own.entries.empty()) return core_->failed;
   SOMETIMES(kCopyTookOwnEntries);
@@ -200,7 +202,8 @@ void Copier::Take(Object& object, const ElementsReply& reply) {
   const std::string progress = engine.ImportProgress(object.name);
   if (!copying.copy.RestsOn(applied, progress) && !PLANTED_BUG(kCopyRestsOnNothing)) {
     SOMETIMES(kCopyLostItsBase);
-    copying.copy = ElementCopy(applied, progress);
+    copying.copy =
+        ElementCopy(applied, progress, core_->options.CappedBytes(ElementCopy::kGatheredMax));
     return AskDonor(object);
   }
   // A donor that is ahead of its own message is one that we cannot follow yet.

@@ -25,7 +25,9 @@ constexpr uint64_t kUnderwayMax = 1 << 20;
 // that were answered, nobody else would be, and most answers would come too late.
 void Donor::Receive(NodeId from, const ElementsQuery& query) {
   const Instant began = core_->Now();
-  if (rested_at_ - began > kOwedMax || core_->seam.network->Underway(from) > kUnderwayMax) return;
+  if (rested_at_ - began > kOwedMax ||
+      core_->seam.network->Underway(from) > core_->options.CappedBytes(kUnderwayMax))
+    return;
   Answer(from, query);
   rested_at_ = std::max(rested_at_, began) + std::min(core_->Now() - began, kAnswerMax) * 2;
 }

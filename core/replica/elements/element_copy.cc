@@ -10,14 +10,9 @@
 #include "core/replica/elements/entry_effects.h"
 
 namespace paxosstore {
-namespace {
 
-constexpr uint64_t kGatheredMax = 8 << 20;
-
-}  // namespace
-
-ElementCopy::ElementCopy(EntryId applied, std::string_view progress)
-    : applied_(applied), progress_(progress), since_(applied) {
+ElementCopy::ElementCopy(EntryId applied, std::string_view progress, uint64_t gathered_max)
+    : gathered_max_(gathered_max), applied_(applied), progress_(progress), since_(applied) {
   importing_ = applied == EntryId();
   if (progress.empty()) return;
   Decoder in(progress);
@@ -42,7 +37,7 @@ std::string ElementCopy::Progress() const {
   return out;
 }
 
-void ElementCopy::Restart() { *this = ElementCopy(EntryId(), {}); }
+void ElementCopy::Restart() { *this = ElementCopy(EntryId(), {}, gathered_max_); }
 
 ElementsQuery ElementCopy::Query() const {
   ElementsQuery query;
@@ -92,7 +87,7 @@ ElementCopy::Step ElementCopy::ReceiveEntries(const ElementsReply& reply) {
   if (step.entry <= applied_) return {};
   if (step.entry >= top_) return step;
   // A donor names each element only once.
-  if (!importing_ && BytesOf(step.batch) > kGatheredMax) return {};
+  if (!importing_ && BytesOf(step.batch) > gathered_max_) return {};
   // They correct what has changed up to the last of them, as a pass would.
   since_ = step.entry;
   gathered_ = {};
@@ -139,7 +134,7 @@ ElementCopy::Step ElementCopy::Keep(ElementBatch batch, bool last, EntryId entry
   }
   gathered_bytes_ += BytesOf(batch);
   std::move(batch.ops.begin(), batch.ops.end(), std::back_inserter(gathered_.ops));
-  if (gathered_bytes_ > kGatheredMax) {
+  if (gathered_bytes_ > gathered_max_) {
     Restart();
     step.kind = Step::Kind::kDrop;
     return step;

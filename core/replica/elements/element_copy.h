@@ -24,8 +24,11 @@ namespace paxosstore {
 
 class ElementCopy {
  public:
-  // `applied` and `progress` are the engine's values for the object.
-  ElementCopy(EntryId applied, std::string_view progress);
+  static constexpr uint64_t kGatheredMax = 8 << 20;
+
+  // `applied` and `progress` are the engine's values for the object. The copy gathers at most
+  // `gathered_max` bytes in memory; with more it imports the object piece by piece.
+  ElementCopy(EntryId applied, std::string_view progress, uint64_t gathered_max = kGatheredMax);
   // Whether the engine still holds the state that this copy is based on. The engine may have
   // dropped a damaged object in the meantime: then start a new copy.
   bool RestsOn(EntryId applied, std::string_view progress) const {
@@ -62,6 +65,7 @@ class ElementCopy {
   std::string Progress() const;
   void Restart();
 
+  uint64_t gathered_max_;
   // False: the engine holds an old state, which must stay complete until the new one is complete.
   // Then changes or an image are gathered in memory. True: the engine holds nothing or a part of an
   // import, and each piece goes there.

@@ -47,7 +47,8 @@ void ObjectElements::CopyNextSoon() {
   core_->seam.executor->After(
       std::max(rested_at_ - core_->Now(), kRestLeast), core_->Guarded([this] {
         if (copies.HasNext()) rested_at_ = core_->Now() + core_->RestAfterRepair({}, kRestLeast);
-        for (int i = 0; i < kLookedAtOnce && copies.HasNext() && !core_->failed; ++i) {
+        for (int i = 0;
+             i < core_->options.Capped(kLookedAtOnce) && copies.HasNext() && !core_->failed; ++i) {
           if (Object* object = objects_->Get(copies.TakeNext()))
             copier.Prepare(*object, /*wanted=*/false);
         }

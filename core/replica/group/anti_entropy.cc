@@ -33,7 +33,8 @@ constexpr size_t kPassedOverMax = 16;
 size_t ObjectsOfHurriedStep(ShardCore& core) {
   const size_t most = size_t{core.options.anti_entropy_objects} * 2;
   if (PLANTED_BUG(kSlowedStepsStayLarge)) return most;
-  return std::max(most / core.repair.Slowdown(core.Now()), std::min(most, kReadAtOnce));
+  return std::max(most / core.repair.Slowdown(core.Now()),
+                  std::min(most, core.options.Capped(kReadAtOnce)));
 }
 
 }  // namespace
@@ -75,7 +76,7 @@ void AntiEntropy::GoOn(Instant begun, F next) {
 // Reads `left` more objects, some at a time, and tells another replica their versions.
 void AntiEntropy::Read(VersionDigest digest, size_t left) {
   const Instant begun = core_->Now();
-  Page page = ReadPage(digest.upto, std::min(left, kReadAtOnce));
+  Page page = ReadPage(digest.upto, std::min(left, core_->options.Capped(kReadAtOnce)));
   Mend(page);
   if (core_->failed) return;
   left -= std::min(left, page.seen);
@@ -89,7 +90,7 @@ void AntiEntropy::Read(VersionDigest digest, size_t left) {
 
 void AntiEntropy::BeginRound() {
   const EntryStore::Counts counts = core_->seam.store->counts();
-  const bool few = round_.differing < kMuch + counts.objects / 1000;
+  const bool few = round_.differing < core_->options.Capped(kMuch) + counts.objects / 1000;
   core_->stats.objects_behind = few ? 0 : round_.differing;
   round_ = {.differing = 0,
             .expected = static_cast<int64_t>(counts.objects),
@@ -233,7 +234,8 @@ void AntiEntropy::Compare(NodeId from, VersionDigest digest, Page page) {
   // The other one may lack any number of objects in this range.
   const size_t limit = std::max(ObjectsOfHurriedStep(*core_), page.items.size() + 1);
   const bool last =
-      ReadShared(from, digest.upto, std::min(limit - page.items.size(), kReadAtOnce), page);
+      ReadShared(from, digest.upto,
+                 std::min(limit - page.items.size(), core_->options.Capped(kReadAtOnce)), page);
   const bool enough = page.items.size() >= limit || page.seen >= limit * kPassedOverMax;
   if (!last && !enough) {
     return GoOn(begun, [this, from, whole = std::move(digest), read = std::move(page)]() mutable {
@@ -265,10 +267,12 @@ void AntiEntropy::Compare(NodeId from, VersionDigest digest, Page page) {
 void AntiEntropy::Answer(Answers answers) {
   const Instant begun = core_->Now();
   const auto is_backed_up = [&] {
-    return core_->seam.network->Underway(answers.to) > kQueueMax &&
+    return core_->seam.network->Underway(answers.to) > core_->options.CappedBytes(kQueueMax) &&
            !PLANTED_BUG(kAntiEntropyFloods);
   };
-  for (size_t i = 0; i < kAnsweredAtOnce && !answers.left.empty() && !is_backed_up(); ++i) {
+  for (size_t i = 0;
+       i < core_->options.Capped(kAnsweredAtOnce) && !answers.left.empty() && !is_backed_up();
+       ++i) {
     if (Answer(answers.to, answers.left.front())) ++answers.reply.differ;
     answers.last = std::move(answers.left.front().object);
     answers.left.pop_front();
@@ -343,7 +347,8 @@ void AntiEntropy::Receive(const VersionDigestReply& reply) {
   const uint32_t found = std::exchange(step_.differing, 0) + Settle();
   // The inventory keeps to the rate that the operator has set.
   if (inventory_->FetchesAll() && !PLANTED_BUG(kInventoryOvertaken)) return;
-  const bool much = !round_.found_little || found >= kMuch || (found > 0 && BUGGIFY(kHurryForOne));
+  const bool much = !round_.found_little || found >= core_->options.Capped(kMuch) ||
+                    (found > 0 && BUGGIFY(kHurryForOne));
   // New keys may come faster than the usual steps take them in. The round would never end.
   const bool overdue =
       round_.expected < 0 && !cursor_.empty() && !PLANTED_BUG(kAntiEntropyChasesNewKeys);

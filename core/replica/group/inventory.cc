@@ -26,7 +26,8 @@ bool IsAskedFor(const ListQuery& query, const EntryStore::Summary& s) {
 
 // A reply never ends between two objects of one place, because the asker could not go on there.
 ListReply NamesHeldByPlace(const EntryStore& store, const ListQuery& query,
-                           absl::FunctionRef<bool(std::string_view object)> counts) {
+                           absl::FunctionRef<bool(std::string_view object)> counts,
+                           size_t looked_at_max) {
   ListReply reply;
   reply.round = query.round;
   reply.next_place = kObjectPlaces;
@@ -36,7 +37,7 @@ ListReply NamesHeldByPlace(const EntryStore& store, const ListQuery& query,
   store.VisitByPlace(*query.from_place, [&](const EntryStore::Summary& s) {
     const uint32_t place = PlaceOfObject(s.object);
     const bool is_full =
-        reply.objects.size() >= limit || bytes >= kBytesPerReply || looked_at >= kLookedAtPerReply;
+        reply.objects.size() >= limit || bytes >= kBytesPerReply || looked_at >= looked_at_max;
     if (is_full && place != last_place) {
       reply.next_place = place;
       return false;
@@ -54,17 +55,19 @@ ListReply NamesHeldByPlace(const EntryStore& store, const ListQuery& query,
 }  // namespace
 
 ListReply NamesHeld(const EntryStore& store, const ListQuery& query,
-                    absl::FunctionRef<bool(std::string_view object)> counts) {
-  if (query.from_place.has_value()) return NamesHeldByPlace(store, query, counts);
+                    absl::FunctionRef<bool(std::string_view object)> counts,
+                    const ShardOptions& options) {
+  const size_t looked_at_max = options.Capped(kLookedAtPerReply);
+  if (query.from_place.has_value()) return NamesHeldByPlace(store, query, counts, looked_at_max);
   ListReply reply;
   reply.round = query.round;
   reply.upto = query.after;
   // Not one alone: it could be the one with the empty name, after which nobody can ask.
   const size_t limit =
-      query.limit == 0 ? kNamesPerReply : std::clamp<size_t>(query.limit, 2, kLookedAtPerReply);
+      std::clamp<size_t>(query.limit == 0 ? kNamesPerReply : query.limit, 2, looked_at_max);
   size_t looked_at = 0, bytes = 0;
   const auto is_full = [&] { return reply.objects.size() >= limit || bytes >= kBytesPerReply; };
-  while (!reply.finished && !is_full() && looked_at < kLookedAtPerReply) {
+  while (!reply.finished && !is_full() && looked_at < looked_at_max) {
     const size_t wanted = limit - reply.objects.size();
     size_t seen = 0;
     store.Visit(reply.upto, wanted, [&](const EntryStore::Summary& s) {
@@ -81,9 +84,10 @@ ListReply NamesHeld(const EntryStore& store, const ListQuery& query,
 }
 
 ListReply ListShared(const EntryStore& store, const Members& members, const Objects& objects,
-                     NodeId other, const ListQuery& query) {
+                     NodeId other, const ListQuery& query, const ShardOptions& options) {
   ListReply reply = NamesHeld(
-      store, query, [&](std::string_view object) { return members.groups.Share(other, object); });
+      store, query, [&](std::string_view object) { return members.groups.Share(other, object); },
+      options);
   reply.live_keys = objects.CountKeys(Slots());
   if (!query.with_keys) return reply;
   for (const SlotGroup& group : members.configuration.groups)
@@ -95,8 +99,9 @@ ListReply ListShared(const EntryStore& store, const Members& members, const Obje
 // the operator says that what there is has to do.
 void Inventory::Receive(NodeId from, const ListQuery& query) {
   if (!members_->generations.knows_all && !recovery_->MakesDo()) return;
-  const auto message = std::make_shared<Message>(ListShared(
-      *core_->seam.store, *members_, *objects_, query.with_keys ? core_->seam.self : from, query));
+  const auto message = std::make_shared<Message>(
+      ListShared(*core_->seam.store, *members_, *objects_,
+                 query.with_keys ? core_->seam.self : from, query, core_->options));
   message->configuration = members_->configuration.id;
   if (members_->spoken_as.contains(from)) return members_->Send(from, message);
   core_->seam.network->Send(from, message);  // it passes requests on
@@ -200,7 +205,8 @@ void Inventory::BeginPage(const ListReply& reply) {
 void Inventory::BeginSome() {
   int64_t objects = 0;
   for (auto next = round_->open.upper_bound(round_->begun);
-       next != round_->open.end() && objects < kStartedAtOnce; ++next, ++objects) {
+       next != round_->open.end() && objects < core_->options.Capped(kStartedAtOnce);
+       ++next, ++objects) {
     round_->begun = *next;
   }
   const bool last = round_->open.upper_bound(round_->begun) == round_->open.end();
@@ -266,7 +272,7 @@ void Inventory::ListOwn() {
   const auto is_held = [this](std::string_view name) {
     return members_->groups.Of(name) != nullptr;
   };
-  BeginPage(NamesHeld(store, {0, round_->cursors[round_->asked]}, is_held));
+  BeginPage(NamesHeld(store, {0, round_->cursors[round_->asked]}, is_held, core_->options));
 }
 
 }  // namespace paxosstore

@@ -25,11 +25,12 @@ namespace paxosstore {
 // The next objects in `store` that `counts`. With `with_keys`, only those that may have keys: a
 // pending entry may make one.
 ListReply NamesHeld(const EntryStore& store, const ListQuery& query,
-                    absl::FunctionRef<bool(std::string_view object)> counts);
+                    absl::FunctionRef<bool(std::string_view object)> counts,
+                    const ShardOptions& options = {});
 
 // The same for what this replica and `other` both hold, with the numbers of its keys.
 ListReply ListShared(const EntryStore& store, const Members& members, const Objects& objects,
-                     NodeId other, const ListQuery& query);
+                     NodeId other, const ListQuery& query, const ShardOptions& options);
 
 class Inventory {
  public:

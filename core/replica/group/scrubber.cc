@@ -17,7 +17,7 @@ constexpr uint64_t kBytesAtOnce = uint64_t{4} << 20;
 
 void Scrubber::Step() {
   if (PLANTED_BUG(kNothingScrubbed)) return;
-  bytes_ -= std::min(bytes_, kBytesAtOnce);
+  bytes_ -= std::min(bytes_, core_->options.CappedBytes(kBytesAtOnce));
   if (bytes_ == 0 && std::exchange(left_, core_->options.scrub_objects) == 0) ReadNext();
 }
 
@@ -26,7 +26,7 @@ void Scrubber::ReadNext() {
     const std::optional<std::string_view> name = round_.Next(*core_->seam.store);
     if (name.has_value() && members_->groups.Of(*name) != nullptr)
       bytes_ += core_->seam.store->Scrub(*name);
-    left_ = name.has_value() && bytes_ < kBytesAtOnce ? left_ - 1 : 0;
+    left_ = name.has_value() && bytes_ < core_->options.CappedBytes(kBytesAtOnce) ? left_ - 1 : 0;
     if (left_ > 0) ReadNext();
   }));
 }

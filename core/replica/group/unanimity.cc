@@ -16,7 +16,7 @@ bool Unanimity::Suits(const ObjectLog& log, const Value& value) const {
   // The owner needs only a majority. But at entry 1 it has to sync before it sends.
   if (log.MayGoFast() && !log.IsUnwritten()) return false;
   if (!core_->options.unanimous_writes || unanswered_ || !log.MayGoUnanimous()) return false;
-  if (StringBytes(value) > kValueBytesMax) return false;
+  if (StringBytes(value) > core_->options.CappedBytes(kValueBytesMax)) return false;
   if (core_->seam.store->data_format() < kDataFormatOfUnanimity) return false;
   return members_->AllTakeWrites(log.group()) &&
          std::ranges::none_of(log.group().Nodes(), [this](NodeId node) { return IsPaused(node); });

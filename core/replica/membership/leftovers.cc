@@ -21,18 +21,19 @@ struct Listing {
 
 // The next objects of which anything is stored. The log alone does not name them all: it may have
 // lost a file.
-Listing ListAfter(const std::string& after, EntryStore& store, const StorageEngine& engine) {
+Listing ListAfter(const std::string& after, EntryStore& store, const StorageEngine& engine,
+                  size_t limit) {
   std::set<std::string> names;
   std::optional<std::string> upto;
-  const auto count = [&upto](size_t& seen, std::string_view name) {
-    if (++seen == kSweptAtOnce && (!upto.has_value() || name < *upto)) upto = name;
+  const auto count = [&](size_t& seen, std::string_view name) {
+    if (++seen == limit && (!upto.has_value() || name < *upto)) upto = name;
   };
   size_t in_log = 0, in_engine = 0;
-  store.Visit(after, kSweptAtOnce, [&](const EntryStore::Summary& s) {
+  store.Visit(after, limit, [&](const EntryStore::Summary& s) {
     count(in_log, s.object);
     names.emplace(s.object);
   });
-  engine.Visit(after, kSweptAtOnce, [&](std::string_view object, EntryId) {
+  engine.Visit(after, limit, [&](std::string_view object, EntryId) {
     count(in_engine, object);
     names.emplace(object);
   });
@@ -63,7 +64,8 @@ void Leftovers::DropElements() {
   if (!MayGoOn()) return;
   step_began_ = core_->Now();
   StorageEngine& engine = *core_->seam.engine;
-  Listing listing = ListAfter(cursor_, *core_->seam.store, engine);
+  Listing listing =
+      ListAfter(cursor_, *core_->seam.store, engine, core_->options.Capped(kSweptAtOnce));
   std::vector<std::string>& names = listing.names;
   std::erase_if(names,
                 [this](const std::string& name) { return members_->groups.Of(name) != nullptr; });

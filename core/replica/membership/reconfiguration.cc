@@ -174,7 +174,8 @@ bool Reconfiguration::Admits(NodeId from, const Frame& frame) {
     // Otherwise its sender would wait for a time-out. The notice may have been overtaken.
     const auto* paxos = std::get_if<PaxosMessage>(&message.body);
     const bool is_small = paxos == nullptr || ValueBytes(*paxos) <= kEarlyValueBytesMax;
-    if (is_small && early_.size() < kEarlyMax && !PLANTED_BUG(kEarlyMessagesDropped))
+    if (is_small && early_.size() < core_->options.Capped(kEarlyMax) &&
+        !PLANTED_BUG(kEarlyMessagesDropped))
       early_.emplace_back(from, frame);
     return false;
   }

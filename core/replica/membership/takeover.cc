@@ -51,7 +51,8 @@ void Takeover::List() {
   const ListQuery query{core_->NextRound(), page_.upto};
   const NodeId self = core_->seam.self;
   requests_->listing.Next(
-      query, {{self, ListShared(*core_->seam.store, *members_, *objects_, self, query)}},
+      query,
+      {{self, ListShared(*core_->seam.store, *members_, *objects_, self, query, core_->options)}},
       InThisRun([this](ObjectPage page) {
         if (!page.refused.empty()) return List();
         if (page.live_keys > keys_ && !PLANTED_BUG(kTakeoverChasesNewKeys))
@@ -70,7 +71,8 @@ void Takeover::ReadSome() {
     return page_.finished || PLANTED_BUG(kTakeoverEndsEarly) ? Finish() : List();
   }
   if (!core_->seam.store->HasRoom()) return Later(core_->options.resend_after, &Takeover::ReadSome);
-  const size_t at_once = std::clamp<uint64_t>(hurry_for_, kTakenAtOnce, kHurriedAtOnce);
+  const size_t at_once = std::clamp<uint64_t>(hurry_for_, core_->options.Capped(kTakenAtOnce),
+                                              core_->options.Capped(kHurriedAtOnce));
   for (; reading_ < at_once && !page_.objects.empty(); ++reading_) {
     Object* object = objects_->Get(page_.objects.back());
     if (object == nullptr) return;

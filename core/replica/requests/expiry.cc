@@ -48,7 +48,8 @@ void Expiry::RemoveExpired() {
         const bool preferred = members_->Preferred(name) == seam.self;
         due.push_back({std::string(name), preferred || now_s - first_s >= kPatienceSeconds});
       });
-  const uint64_t bytes_max = objects_->resident().bytes() + kLoadedBytesMax;
+  const uint64_t bytes_max =
+      objects_->resident().bytes() + core_->options.CappedBytes(kLoadedBytesMax);
   for (const auto& [name, ours] : due) {
     if (objects_->resident().bytes() > bytes_max) return;
     Object* object = objects_->Get(name);

@@ -74,7 +74,7 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
   };
   size_t told = 0;
   for (auto op = ops.begin(); op != ops.end(); ++op) {
-    if (told > kToldAtOnce) {
+    if (told > core_->options.CappedBytes(kToldAtOnce)) {
       SOMETIMES(kReadsTookTurns);
       put_back(op);
       return true;
@@ -96,7 +96,8 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
       changed = changed || NamesExpiredKey(object, (*op)->request);
       if (!changed) {
         long_reads_->Start(object, std::move(*op));
-        told += kToldAtOnce / 8;  // it has read its first elements in vain
+        told +=
+            core_->options.CappedBytes(kToldAtOnce) / 8;  // it has read its first elements in vain
         continue;
       }
     }

@@ -101,8 +101,10 @@ void Requests::ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn do
   }
   const ListQuery query = ObjectListing::QueryFor(core_->NextRound(), from, limit);
   const NodeId self = core_->seam.self;
-  listing.Next(query, {{self, ListShared(*core_->seam.store, *members_, *objects_, self, query)}},
-               std::move(done));
+  listing.Next(
+      query,
+      {{self, ListShared(*core_->seam.store, *members_, *objects_, self, query, core_->options)}},
+      std::move(done));
 }
 
 bool Requests::IsReading(NodeId from, const ForwardQuery& query) {

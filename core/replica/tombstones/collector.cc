@@ -67,7 +67,9 @@ void Collector::Step() {
     if (store.counts().defaults > 0) DropOrphans();
   }
   if (now >= remove_at_ && !removable_.empty()) FlushEngine();
-  for (size_t i = 0; i < 2 * kCollectedAtOnce && !flushed_.empty() && !core_->failed; ++i) {
+  for (size_t i = 0;
+       i < 2 * core_->options.Capped(kCollectedAtOnce) && !flushed_.empty() && !core_->failed;
+       ++i) {
     const auto next = flushed_.extract(flushed_.begin());
     Remove(next.key(), next.mapped());
   }
@@ -75,7 +77,8 @@ void Collector::Step() {
     const Object* object = objects_->Peek(name);
     return object == nullptr || !object->log().attempting();
   });
-  for (size_t seen = 0; seen < kCollectedAtOnce && proposing_.size() < kSkipsUnderWayMax &&
+  for (size_t seen = 0; seen < core_->options.Capped(kCollectedAtOnce) &&
+                        proposing_.size() < core_->options.Capped(kSkipsUnderWayMax) &&
                         !by_due_.empty() && by_due_.begin()->first <= now && !core_->failed;) {
     seen += Visit(by_due_.extract(by_due_.begin()).value().second);
   }
@@ -100,9 +103,11 @@ void Collector::DropOrphans() {
   if (sweep_.generation != members_->generations.own) sweep_ = {members_->generations.own, ""};
   if (!sweep_.after.has_value()) return;
   std::vector<std::string> names;
-  core_->seam.engine->Visit(*sweep_.after, kTombstonesPerVisitMax,
+  core_->seam.engine->Visit(*sweep_.after, core_->options.Capped(kTombstonesPerVisitMax),
                             [&](std::string_view name, EntryId) { names.emplace_back(name); });
-  sweep_.after = names.size() < kTombstonesPerVisitMax ? std::nullopt : std::optional(names.back());
+  sweep_.after = names.size() < core_->options.Capped(kTombstonesPerVisitMax)
+                     ? std::nullopt
+                     : std::optional(names.back());
   for (const std::string& name : names) {
     if (core_->failed || core_->seam.store->SummaryOf(name).has_value()) continue;
     if (Object* object = objects_->Get(name)) applier_->BringUp(*object);
@@ -170,7 +175,8 @@ size_t Collector::VisitTombstones(uint32_t slot, const Object& default_object) {
     // Such a record is probably redundant already, and its removal needs no message.
     if (s.tombstone && s.chosen == default_object.log().chosen() && !s.pending)
       removable_.emplace(s.object, s.chosen);
-    if (s.tombstone && ++tombstones <= kTombstonesPerVisitMax) names.emplace_back(s.object);
+    if (s.tombstone && ++tombstones <= core_->options.Capped(kTombstonesPerVisitMax))
+      names.emplace_back(s.object);
   });
   Plan& plan = plans_.at(slot);
   const bool has_advanced = std::exchange(plan.summary, std::nullopt).has_value();
