@@ -25,7 +25,7 @@ std::optional<Purpose> FindPurpose(std::string_view name) {
 
 uint64_t Decisions::SeedOf(Purpose purpose, const Occasion& occasion) const {
   const uint64_t who = static_cast<uint64_t>(purpose) << 32 | occasion.stream;
-  return MixSeed(MixSeed(MixSeed(seed_ ^ who) ^ static_cast<uint64_t>(occasion.at)) ^
+  return MixSeed(MixSeed(MixSeed(mixed_seed_ ^ who) ^ static_cast<uint64_t>(occasion.at)) ^
                  occasion.ordinal);
 }
 

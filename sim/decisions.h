@@ -86,7 +86,7 @@ struct Restriction {
 class Decisions {
  public:
   // Mixes each draw into `*hash`, which must outlive this; nullptr: no hash.
-  Decisions(uint64_t seed, DeterminismHash* hash) : seed_(seed), hash_(hash) {}
+  Decisions(uint64_t seed, DeterminismHash* hash) : mixed_seed_(MixSeed(seed)), hash_(hash) {}
   Decisions(const Decisions&) = delete;
   Decisions& operator=(const Decisions&) = delete;
 
@@ -109,7 +109,9 @@ class Decisions {
   uint64_t SeedOf(Purpose purpose, const Occasion& occasion) const;
   RandomStream Special(Purpose purpose, const Occasion& occasion, ActorId actor);
 
-  const uint64_t seed_;
+  // The seed is mixed before it is combined with a stream number. Otherwise seed 16 with stream 1
+  // would make the same choices as seed 17 with stream 0.
+  const uint64_t mixed_seed_;
   DeterminismHash* const hash_;
   bool extras_ = false;  // restricted or recording
   bool recording_ = false;
