@@ -18,18 +18,20 @@ namespace {
 
 template <typename Io>
 void BindCluster(const Io& io, sim::WorldOptions* world) {
-  if (Io::kReads || world->founders > 0) io.Number("founders", 3, 6, &world->founders);
-  io.Number("nodes", 1, world->founders > 0 ? 8 : 6, &world->nodes);
-  io.Check(world->founders != 4 && world->founders <= world->nodes, "founders",
-           "have to be 3, 5 or 6 of the nodes");
-  io.Check(world->founders > 0 || world->nodes % 2 == 1 || world->nodes == 6, "nodes",
-           "the number of nodes has to be 1, 3 or 5, or 6 for three zones");
+  const auto can_found = [](uint32_t nodes) { return nodes == 1 || nodes == 5 || nodes % 3 == 0; };
+  if (Io::kReads || world->founders > 0) io.Number("founders", 3, sim::kNodesMax, &world->founders);
+  io.Number("nodes", 1, sim::kNodesMax, &world->nodes);
+  io.Check(can_found(world->founders) && world->founders <= world->nodes, "founders",
+           "have to be 3, 5, 6, 9 or 12 of the nodes");
+  io.Check(world->founders > 0 || can_found(world->nodes), "nodes",
+           "the number of nodes has to be 1, 3 or 5, or 6, 9 or 12 for three zones");
   if (Io::kReads || world->groups > 0) io.Number("groups", 1, 8, &world->groups);
-  const bool are_six = (world->founders > 0 ? world->founders : world->nodes) == 6;
-  io.Check(world->groups == 0 || world->founders == 3 || (are_six && world->groups == 8), "groups",
-           "need 3 `founders`, or are the 8 of six");
+  const uint32_t founders = world->founders > 0 ? world->founders : world->nodes;
+  io.Check(world->groups == 0 || world->founders == 3 || (founders == 6 && world->groups == 8),
+           "groups", "need 3 `founders`, or are the 8 of six");
   if (Io::kReads || world->parts > 0) io.Number("parts", 1, 16, &world->parts);
-  io.Check(world->parts == 0 || world->founders == 3 || are_six, "parts", "need 3 or 6 `founders`");
+  io.Check(world->parts == 0 || world->founders == 3 || founders >= 6, "parts",
+           "need 3, 6, 9 or 12 `founders`");
   if (Io::kReads || world->between_regions > Duration())
     io.Time("between_regions", &world->between_regions);
   io.Check(world->between_regions == Duration() ||
@@ -130,6 +132,8 @@ void BindPhases(const Io& io, sim::Scenario* scenario) {
   io.Time("grace", &scenario->grace);
   io.Time("calm", &scenario->calm_time);
   io.Time("convergence_max", &scenario->convergence_max);
+  if (Io::kReads || scenario->event_budget > 0)
+    io.Number("event_budget", 0, 1'000'000'000, &scenario->event_budget);
 }
 
 template <typename Io>

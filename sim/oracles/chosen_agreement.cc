@@ -45,7 +45,7 @@ void ChosenAgreement::OnDurableAccept(const ObjectTrack& object, EntryId entry, 
   const size_t index = IndexOf(node);
   if ((accept.durable_nodes >> index & 1) == 0)
     accept.since[index] = object.members.counts_by[index];
-  accept.durable_nodes |= static_cast<uint8_t>(1u << index);
+  accept.durable_nodes |= static_cast<uint16_t>(1u << index);
   Count(object, entry, track, accept);
 }
 

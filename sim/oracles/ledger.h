@@ -25,7 +25,7 @@
 
 namespace paxosstore::sim {
 
-inline constexpr size_t kNodesMax = 8;
+inline constexpr size_t kNodesMax = 12;
 
 inline size_t IndexOf(NodeId node) { return node.value() - 1; }
 
@@ -41,7 +41,7 @@ ValueStamp StampOf(const Value& value);
 struct AcceptTrack {
   Ballot ballot;
   ProposalId id;
-  uint8_t durable_nodes = 0;  // bit i: the platter of node i+1 has ever held this accept
+  uint16_t durable_nodes = 0;  // bit i: the platter of node i+1 has ever held this accept
   std::array<uint8_t, kNodesMax> since{};  // the configuration by which the node counted then
   EntryId skip_to = {};                    // as in Value
 };

@@ -153,7 +153,7 @@ void Watch::OnForgotten(NodeId node, ObjectTrack& object) {
   for (EntryTrack& entry : object.entries) {
     entry.durable_promise[IndexOf(node)] = {};
     for (AcceptTrack& accept : entry.accepts) {
-      accept.durable_nodes &= static_cast<uint8_t>(~(1u << IndexOf(node)));
+      accept.durable_nodes &= static_cast<uint16_t>(~(1u << IndexOf(node)));
     }
   }
 }

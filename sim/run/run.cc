@@ -10,6 +10,7 @@
 #include "sim/probe/power_cut_probe.h"
 #include "sim/run/buggify.h"
 #include "sim/run/check_guard.h"
+#include "sim/run/event_budget.h"
 #include "sim/run/fault_plan.h"
 #include "sim/run/sometimes.h"
 #include "sim/trace/recorder.h"
@@ -34,6 +35,7 @@ class Run {
   Run(const Scenario& scenario, uint64_t seed, const RunOptions& options)
       : scenario_(scenario),
         options_(options),
+        budget_(scenario, seed),
         world_(seed, MakeWorldOptions(scenario, options)),
         recorder_(options.recording == nullptr
                       ? nullptr
@@ -66,7 +68,11 @@ class Run {
  private:
   // False: the run is over, for it failed or `until` is reached.
   bool Pass(Duration length);
+  // Like Pass, but returns early once `done` is true, if the run has an event budget.
+  bool PassUntil(Duration length, absl::FunctionRef<bool()> done);
+  uint64_t events() { return world_.queue().dispatched(); }
   bool FaultPhase();
+  bool GracePeriod();
   bool CalmPhase();
   bool Converge();
   void CheckHistory();
@@ -77,6 +83,9 @@ class Run {
 
   const Scenario& scenario_;
   const RunOptions& options_;
+  const EventBudget budget_;
+  Duration fault_time_ = scenario_.fault_time;  // The budget may shorten these two phases.
+  Duration calm_time_ = scenario_.calm_time;
   World world_;
   const std::unique_ptr<Recorder> recorder_;  // if the run is recorded
   PowerCutProbe probe_;
@@ -93,23 +102,50 @@ bool Run::Pass(Duration length) {
   return false;
 }
 
+bool Run::PassUntil(Duration length, absl::FunctionRef<bool()> done) {
+  if (!budget_.applies()) return Pass(length);
+  for (const Instant end = world_.now() + length; world_.now() < end && !done();) {
+    if (!Pass(std::min(EventBudget::kCheckEvery, end - world_.now()))) return false;
+  }
+  return true;
+}
+
 bool Run::FaultPhase() {
   world_.StartAll();
   clients_.Begin();
-  return Pass(scenario_.fault_time);
+  if (!PassUntil(fault_time_, [&] { return budget_.EndsFaults(world_.now(), events()); })) {
+    return false;
+  }
+  fault_time_ = world_.now() - Instant();
+  return true;
+}
+
+bool Run::GracePeriod() {
+  injector_.Heal();
+  if (buggify_.has_value()) buggify_->Stop();
+  const Instant end = world_.now() + scenario_.grace;
+  const uint64_t before = events();
+  if (!PassUntil(scenario_.grace, [&] { return budget_.PausesClients(events() - before); })) {
+    return false;
+  }
+  clients_.PauseUntil(end);
+  return Pass(end - world_.now());
 }
 
 bool Run::CalmPhase() {
-  injector_.Heal();
-  if (buggify_.has_value()) buggify_->Stop();
-  if (!Pass(scenario_.grace)) return false;
-  // With fewer whole disks nothing is promised but to be right.
-  if (!world_.majority_undamaged()) return Pass(scenario_.calm_time);
-  clients_.ExpectAnswers();
+  // If too few disks are undamaged, the store only promises not to be wrong.
+  const bool must_progress = world_.majority_undamaged();
+  if (must_progress) clients_.ExpectAnswers();
   const ClientCounters before = clients_.counters();
-  if (!Pass(scenario_.calm_time)) return false;
+  const Instant begin = world_.now();
+  clients_.ResetProgress();
+  if (!PassUntil(calm_time_,
+                 [&] { return clients_.AllProgressed(EventBudget::kCalmOperations); })) {
+    return false;
+  }
+  calm_time_ = world_.now() - begin;
   const ClientCounters& after = clients_.counters();
-  if (after.not_done > before.not_done && after.ok == before.ok) {
+  if (must_progress && after.not_done > before.not_done && after.ok == before.ok) {
     judge().Fail("progress after healing",
                  "every operation is refused, although " + WhoCouldVote(world_.Abilities()));
   }
@@ -145,7 +181,8 @@ void Run::CheckHistory() {
   world_.watch().exactly_once().CheckAll();
   CheckOptions options;
   options.always_search =
-      scenario_.search_one_seed_in > 0 && world_.seed() % scenario_.search_one_seed_in == 0;
+      scenario_.search_one_seed_in > 0 &&
+      SubSeed(world_.seed(), "exact search") % scenario_.search_one_seed_in == 0;
   for (uint32_t object = 0; object < world_.history().objects(); ++object) {
     const std::vector<Operation>& operations = world_.history().of(object);
     CheckOptions here = options;
@@ -175,7 +212,7 @@ void Run::CheckBudgets() {
 }
 
 void Run::Execute() {
-  if (FaultPhase() && CalmPhase()) Converge();
+  if (FaultPhase() && GracePeriod() && CalmPhase()) Converge();
   if (!judge().failed()) CheckHistory();
   if (!judge().failed()) CheckBudgets();
 }
@@ -194,7 +231,7 @@ void Run::Finish() {
 }
 
 Tape Run::MakeTape() {
-  Tape tape{injector_.plan(), std::move(operations_), {}};
+  Tape tape{injector_.plan(), fault_time_, calm_time_, std::move(operations_), {}};
   for (size_t i = 0; i < kPurposes; ++i) {
     const auto purpose = static_cast<Purpose>(i);
     tape.made.push_back({purpose, world_.decisions().made(purpose)});
@@ -263,7 +300,12 @@ RunReport RunScenario(const Scenario& scenario, uint64_t seed, const RunOptions&
 Scenario WrittenOut(const Scenario& scenario, const RunReport& report) {
   Scenario written = DrawSwarm(scenario, report.seed);
   written.faults = {};
+  written.fault_time = report.tape->fault_time;
+  written.calm_time = report.tape->calm_time;
+  written.event_budget = 0;
   written.events = report.tape->plan;
+  std::erase_if(written.events,
+                [&](const Fault& event) { return event.at > Instant() + written.fault_time; });
   written.workload.script = report.tape->operations;
   return written;
 }

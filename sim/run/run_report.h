@@ -24,6 +24,7 @@ namespace paxosstore::sim {
 // Everything that was decided in a run, for shrinking.
 struct Tape {
   FaultPlan plan;
+  Duration fault_time, calm_time;             // The event budget may have shortened these phases.
   std::vector<ScriptedOperation> operations;  // in the order of their starts
   std::vector<Restriction> made;              // by purpose: the choices whose result was not calm
 };

@@ -40,6 +40,9 @@ struct Scenario {
   Duration grace = Seconds(3);
   Duration calm_time = Seconds(2);
   Duration convergence_max = Seconds(30);
+  // If not 0, the fault phase and the calm phase may end early, so that the run has about this many
+  // events (event_budget.h).
+  uint64_t event_budget = 0;
 
   // Choices that have their calm result instead of a random one, because shrinking has removed
   // them.

@@ -1,26 +1,72 @@
-// A swarm draws the shape of the cluster and the speed of its machines.
+// A swarm draws the shape of the cluster and the speed of its links and disks.
 #include <algorithm>
+#include <cstdint>
 
 #include "sim/run/swarm.h"
 
 namespace paxosstore::sim {
+namespace {
+
+struct Shape {
+  uint32_t weight;
+  uint32_t nodes;
+  uint32_t founders = 0;  // If this is not 0, the members can change.
+  uint32_t parts = 0;
+  uint32_t groups = 0;
+  bool regions = false;
+};
+
+// Small clusters have most of the weight, because they do more for each event.
+constexpr Shape kShapes[] = {
+    // The members are fixed.
+    {.weight = 4, .nodes = 1},
+    {.weight = 30, .nodes = 3},
+    {.weight = 10, .nodes = 5},
+    {.weight = 7, .nodes = 6},
+    {.weight = 2, .nodes = 9},
+    {.weight = 1, .nodes = 12},
+    // Members come and go, and each holds all slots.
+    {.weight = 7, .nodes = 5, .founders = 3},
+    {.weight = 8, .nodes = 7, .founders = 3},
+    {.weight = 4, .nodes = 7, .founders = 5},
+    // Slots move between the nodes of each zone.
+    {.weight = 6, .nodes = 4, .founders = 3, .parts = 2},
+    {.weight = 8, .nodes = 6, .founders = 3, .parts = 3},
+    {.weight = 2, .nodes = 9, .founders = 3, .parts = 2},
+    {.weight = 4, .nodes = 7, .founders = 6, .parts = 4},
+    {.weight = 1, .nodes = 11, .founders = 9, .parts = 3},
+    {.weight = 3, .nodes = 6, .founders = 3, .parts = 2, .regions = true},
+    // Whole sets of shards move, as in a cluster that was founded before data format 11.
+    {.weight = 3, .nodes = 6, .founders = 3, .groups = 2},
+};
+
+const Shape& DrawShape(RandomStream& random) {
+  uint64_t total = 0;
+  for (const Shape& shape : kShapes) total += shape.weight;
+  const Shape* shape = kShapes;
+  for (uint64_t drawn = random.Below(total); drawn >= shape->weight; ++shape) {
+    drawn -= shape->weight;
+  }
+  return *shape;
+}
+
+}  // namespace
 
 void DrawCluster(RandomStream& random, Scenario* scenario) {
-  WorldOptions* world = &scenario->world;
-  const uint32_t size = random.Below(3) == 0 ? 5 : 3;
-  if (!HasZones(*world)) (world->founders > 0 ? world->founders : world->nodes) = size;
-  world->nodes = std::max(world->nodes, world->founders);
-  world->shards = static_cast<uint32_t>(1 + random.Below(2));
-  if (random.Below(3) == 0) world->shard.batch_commands_max = 1 + random.Below(3);
-  if (random.Below(4) == 0) world->shard.queue_per_object_max = 1 + random.Below(4);
-  if (random.Below(3) == 0) world->shard.resident_objects_max = random.Below(4);
-  if (random.Below(4) == 0) world->shard.request_window = 1 + random.Below(4);
-  if (random.Below(3) == 0) world->shard.anti_entropy_objects = 1 + random.Below(3);
-  world->disk.sync_latency.base = Microseconds(20 << random.Below(6));
-  world->link.latency.base = Microseconds(20 << random.Below(8));
-  world->link.latency.jitter = Microseconds(20 << random.Below(8));
-  if (random.Below(4) == 0) world->shard.request_timeout = Milliseconds(100 << random.Below(4));
-  if (random.Below(3) == 0) world->shard.unanimous_writes = false;
+  WorldOptions& world = scenario->world;
+  const Shape& shape = DrawShape(random);
+  world.nodes = shape.nodes;
+  world.founders = shape.founders;
+  world.parts = shape.parts;
+  world.groups = shape.groups;
+  world.between_regions = shape.regions ? Milliseconds(5 << random.Below(3)) : Duration();
+  world.shards = shape.nodes <= 6 && shape.groups == 0 && random.Below(3) == 0 ? 2 : 1;
+  // A change of members needs repair. A single node has no other replica to repair it from.
+  world.store.repair = shape.founders > 0 || (shape.nodes > 1 && random.Below(8) != 0);
+  world.wire = world.wire || random.Below(4) == 0;
+  world.disk.sync_latency.base = Microseconds(20 << random.Below(8));
+  world.link.latency.base = Microseconds(20 << random.Below(10));
+  world.link.latency.jitter = Microseconds(20 << random.Below(8));
 }
 
 }  // namespace paxosstore::sim

@@ -60,6 +60,9 @@ void Client::ThinkThenNext() {
 
 void Client::DrawNext() {
   if (stopped_) return;
+  if (world().now() < paused_until_) {
+    return Later(paused_until_ - world().now(), [this] { ThinkThenNext(); });
+  }
   ++operations_;
   RandomStream random = Choose(Purpose::kCommand, operations_, 0);
   const uint32_t object = context_.commands->DrawObject(random);
@@ -198,6 +201,7 @@ void Client::OnAnswer(uint32_t index) {
 
 void Client::OnOk(const Attempt& attempt, Result result) {
   ++context_.counters->ok;
+  ++progress_;
   if (attempts_made_ > 1) ++context_.counters->retries_answered;
   last_good_ = attempt.node;
   EntryId& known = known_[handle_.object];

@@ -56,6 +56,11 @@ class Client {
   void Begin();
   // Finishes the current operation and starts no new one.
   void Stop() { stopped_ = true; }
+  // The client draws no new operation before `until`.
+  void PauseUntil(Instant until) { paused_until_ = until; }
+  // Returns the number of operations that were answered since ResetProgress.
+  uint64_t progress() const { return progress_; }
+  void ResetProgress() { progress_ = 0; }
   bool idle() const { return !busy_; }
   // All nodes are up and the network is whole. From now on it is a failure of liveness if the
   // outcome of an operation is unknown after all its attempts. A current operation gets its full
@@ -114,6 +119,8 @@ class Client {
   NodeId last_good_;
   size_t script_next_ = 0;  // index in the spec's script
   bool stopped_ = false;
+  Instant paused_until_;
+  uint64_t progress_ = 0;
   bool answers_expected_ = false;
 
   // The current operation.

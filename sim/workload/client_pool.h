@@ -32,6 +32,18 @@ class ClientPool {
   void Stop() {
     for (auto& client : clients_) client->Stop();
   }
+  // No client draws a new operation before `until`.
+  void PauseUntil(Instant until) {
+    for (auto& client : clients_) client->PauseUntil(until);
+  }
+  void ResetProgress() {
+    for (auto& client : clients_) client->ResetProgress();
+  }
+  // Returns true if every client has had this many operations answered since ResetProgress.
+  bool AllProgressed(uint32_t operations) const {
+    return std::ranges::all_of(
+        clients_, [&](const auto& client) { return client->progress() >= operations; });
+  }
   // No client has a current operation.
   bool idle() const {
     return std::all_of(clients_.begin(), clients_.end(), [](const auto& c) { return c->idle(); });

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 
+#include "absl/strings/numbers.h"
 #include "sim/oracles/ledger.h"
 
 namespace paxosstore::paxsim {
@@ -16,15 +17,15 @@ void AddGuestFlags(const Command& command, std::vector<std::string>* flags) {
 absl::Status SetGuests(const std::vector<std::string>& flags, sim::Guests* guests) {
   for (const std::string& flag : flags) {
     const std::string nodes = flag.substr(0, flag.find('='));
-    constexpr char kLast = '0' + sim::kNodesMax;
-    const bool one = nodes.size() == 1 && nodes[0] >= '1' && nodes[0] <= kLast;
+    uint32_t named = 0;
+    const bool one = absl::SimpleAtoi(nodes, &named) && named >= 1 && named <= sim::kNodesMax;
     if (nodes.size() + 1 >= flag.size() || (!one && nodes != "all")) {
       return absl::InvalidArgumentError(
           "--guest " + flag +
           ": wants NODE=PROGRAM or all=PROGRAM, such as 1=old/bin/paxsim-guest");
     }
     for (uint32_t node = 1; node <= sim::kNodesMax; ++node) {
-      if (one && static_cast<uint32_t>(nodes[0] - '0') != node) continue;
+      if (one && named != node) continue;
       const absl::Status set = guests->Set(NodeId(node), flag.substr(nodes.size() + 1));
       if (set.ok()) continue;
       return absl::InvalidArgumentError("--guest " + flag + ": " + std::string(set.message()));
