@@ -4,15 +4,29 @@
 #define PAXOSSTORE_CORE_REPLICA_OBSERVER_H_
 
 #include <string_view>
+#include <vector>
 
 #include "core/base/ids.h"
 #include "core/paxos/acceptor_state.h"
 
 namespace paxosstore {
 
+namespace model {
+struct ObjectState;
+struct Reply;
+}  // namespace model
+struct Request;
+
 class ShardObserver {
  public:
   virtual ~ShardObserver() = default;
+  // This replica is about to evaluate commands on `state`, or to remove its expired keys. The state
+  // has the time that the evaluation goes by.
+  virtual void OnEvaluating(std::string_view /*object*/, const model::ObjectState& /*state*/) {}
+  // This replica is about to propose `value`. It is called for each request in the value, in the
+  // order of their evaluation. The request gets `replies` if the value is chosen.
+  virtual void OnProposing(const Value& /*value*/, const Request& /*request*/,
+                           const std::vector<model::Reply>& /*replies*/) {}
   // This replica has learnt that `value` is chosen at `entry`.
   virtual void OnChosen(std::string_view object, EntryId entry, const Value& value) = 0;
   // The acceptor state of `entry` has changed in memory (not durable yet).

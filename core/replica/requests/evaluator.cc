@@ -78,6 +78,9 @@ bool Evaluator::Run(Object& object, const Op& op, std::vector<model::Reply>& rep
                     uint64_t* grown) {
   const bool bounded = !op.writes && op.pieces != Op::Pieces::kOne;
   object.elements.SetPace(bounded ? core_->options.read_elements_max : 0, nullptr);
+  if (ShardObserver* const observer = core_->seam.observer) {
+    observer->OnEvaluating(object.name, object.state);
+  }
   if (op.expire) return model::RemoveExpired(object.state, object.elements);
   for (const SeenKey& seen : op.request.unchanged) {
     if (!IsAsSeen(object, seen)) return false;

@@ -196,6 +196,9 @@ void Writer::Propose(Object& object, Batch batch) {
   object.decoded.reset();
   for (size_t i = 0; i < batch.ops.size(); ++i) {
     batch.ops[i]->proposed = true;
+    if (ShardObserver* const observer = core_->seam.observer) {
+      observer->OnProposing(*value, batch.ops[i]->request, batch.replies[i]);
+    }
     if (!PLANTED_BUG(kAnsweredWhenProposed)) continue;
     queue_->Answer(*batch.ops[i], Result{Outcome::kOk, batch.replies[i], batch.entry, {}});
   }
