@@ -75,6 +75,8 @@ class ObjectLog {
   // Whether this replica holds an accepted value at the pending entry.
   bool HoldsPendingValue() const { return !pending_.actual().accepted.IsNone(); }
   bool attempting() const { return attempt_.has_value(); }
+  // The ballot of the current attempt; none if there is no attempt.
+  Ballot attempt_ballot() const { return attempting() ? attempt_->ballot : Ballot(); }
   // The size in bytes of the largest value that is known to compete for the pending entry.
   uint64_t PendingBytes() const;
   // This replica may have forgotten a vote at the pending entry or later.

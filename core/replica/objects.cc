@@ -226,8 +226,8 @@ void Objects::Do(Object& object, Effects::Write& write) {
   } else if (write.record.previous_is_chosen) {
     object.live_in_store = object.log().chosen_value()->live_keys;
   }
-  std::optional<AcceptorState> shown;
-  if (core_->seam.observer != nullptr) shown = write.state;
+  if (core_->seam.observer != nullptr)
+    ObserveWrite(*core_->seam.observer, object.name, object.log(), write);
   ++object.writes_in_flight;
   const uint64_t bytes = core_->backlog.OnWrite(write.record);
   core_->seam.store->Write(write.record,
@@ -241,7 +241,6 @@ void Objects::Do(Object& object, Effects::Write& write) {
                              object.protocol.MarkDurable(entry, *state, step);
                              CarryOut(object, std::move(step));
                            }));
-  if (shown.has_value()) core_->seam.observer->OnState(object.name, write.record.entry, *shown);
 }
 
 bool Objects::IsLarge(const PaxosMessage& message) const {

@@ -3,11 +3,14 @@
 #ifndef PAXOSSTORE_CORE_REPLICA_OBSERVER_H_
 #define PAXOSSTORE_CORE_REPLICA_OBSERVER_H_
 
+#include <cstdint>
 #include <string_view>
 #include <vector>
 
 #include "core/base/ids.h"
 #include "core/paxos/acceptor_state.h"
+#include "core/paxoslog/generations.h"
+#include "core/paxoslog/object_log.h"
 
 namespace paxosstore {
 
@@ -40,7 +43,32 @@ class ShardObserver {
   virtual void OnElementsDiffer(std::string_view object, EntryId entry) = 0;
   // The engine now drops the object's elements.
   virtual void OnElementsDropped(std::string_view object) = 0;
+
+  // --- Claims, reported at the moment when the replica makes them. An observer may ignore them.
+
+  // The replica begins an attempt at `entry` with this ballot. `previous` is the value chosen at
+  // the entry before, or null if there is none.
+  virtual void OnBallot(std::string_view /*object*/, EntryId /*entry*/, Ballot /*ballot*/,
+                        const Value* /*previous*/) {}
+  // A consistent read begins. Its queries carry the number `round`.
+  virtual void OnReadBegun(std::string_view /*object*/, uint64_t /*round*/) {}
+  // The read ends: a quorum has confirmed that `version` is the newest entry.
+  virtual void OnReadEnded(std::string_view /*object*/, EntryId /*version*/) {}
+  // The replica begins to write these to its disk. They say whether it has rejoined, whether it
+  // knows all objects, and in which configuration it has taken them over.
+  virtual void OnGenerations(const Generations& /*generations*/) {}
+  // The replica proposes this configuration as the successor of its current one.
+  virtual void OnChangeProposed(const Configuration& /*next*/) {}
+  // The replica begins to remove an object that it has given away.
+  virtual void OnLeftoverRemoved(std::string_view /*object*/) {}
+  // The operator has told the replica to accept a possible loss of data (Shard::Recover).
+  virtual void OnLossAccepted() {}
 };
+
+// Reports a record of `object` that is about to be written: the new acceptor state, and the ballot
+// if the record begins an attempt. `log` is the object's log.
+void ObserveWrite(ShardObserver& observer, std::string_view object, const ObjectLog& log,
+                  const Effects::Write& write);
 
 }  // namespace paxosstore
 

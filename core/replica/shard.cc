@@ -394,6 +394,7 @@ void Shard::ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done)
 }
 
 bool Shard::Recover(const std::optional<std::string>& object) {
+  if (impl_->core.seam.observer != nullptr) impl_->core.seam.observer->OnLossAccepted();
   if (!object.has_value()) return impl_->recovery.MakeDoWithAny();
   return impl_->stopped() || impl_->recovery.MakeDo(*object);
 }

@@ -78,6 +78,7 @@ class Members {
   // Makes `generations` durable. Then `durable` runs, unless the store fails.
   template <typename F>
   void WriteGenerations(F durable) {
+    if (core_->seam.observer != nullptr) core_->seam.observer->OnGenerations(generations);
     core_->seam.store->WriteGenerations(generations, core_->IfDurable(std::move(durable)));
   }
   // CHECKs what holds between any two events.

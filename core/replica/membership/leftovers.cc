@@ -77,6 +77,7 @@ void Leftovers::DropElements() {
       }) > 0;
   bool dropped = false;
   for (const std::string& name : names) {
+    if (core_->seam.observer != nullptr) core_->seam.observer->OnLeftoverRemoved(name);
     if (engine.Applied(name) == EntryId() && engine.ImportProgress(name).empty()) continue;
     if (core_->seam.observer != nullptr) core_->seam.observer->OnElementsDropped(name);
     if (absl::Status status = engine.Drop(name); !status.ok())

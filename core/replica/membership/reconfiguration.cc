@@ -94,6 +94,7 @@ absl::Status Reconfiguration::Change(MemberChange change) {
     member.generation = std::max(member.generation, newest);
   }
   if (!adopting() && !std::exchange(proposing_, true)) {
+    if (core_->seam.observer != nullptr) core_->seam.observer->OnChangeProposed(next);
     requests_->Queue(ReplaceConfiguration(ObjectName(), now, next),
                      [this, alive = core_->alive](const Result&) {
                        if (*alive) proposing_ = false;

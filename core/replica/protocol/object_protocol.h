@@ -41,6 +41,8 @@ class ObjectProtocol {
   // How often this replica was preempted since an entry was chosen. It stops counting after a few.
   uint8_t conflicts() const { return conflicts_; }
   bool reading() const { return read_.has_value(); }
+  // The number that the queries of the current read carry. REQUIRES: reading().
+  uint64_t read_round() const { return read_->number; }
   bool asks_witnesses() const { return recovery_.has_value(); }
   bool idle() const {
     return !reading() && !asks_witnesses() && !log_.attempting() && alarm_ == Alarm::kNone;

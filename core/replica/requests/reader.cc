@@ -35,6 +35,8 @@ void Reader::Start(Object& object, std::vector<OpPtr> ops) {
   object.reading = std::move(ops);
   if (object.reading.size() > 1) SOMETIMES(kReadSharedRound);
   objects_->StartRead(object);
+  if (core_->seam.observer != nullptr)
+    core_->seam.observer->OnReadBegun(object.name, object.protocol.read_round());
   if (std::ranges::any_of(object.reading, &Op::takes_over)) object.protocol.TakeOverWithRead();
   Check(object);
 }
@@ -45,6 +47,8 @@ void Reader::Check(Object& object) {
   objects_->Do(object, step);
   if (!may_read) return;
   std::vector<OpPtr> ops = std::exchange(object.reading, {});
+  if (core_->seam.observer != nullptr && !ops.empty())
+    core_->seam.observer->OnReadEnded(object.name, object.log().chosen());
   if (!ops.empty()) Answer(object, std::move(ops));
   core_->events->OnActivity(object);
 }
