@@ -31,6 +31,19 @@ TEST(Decisions, EachPartOfTheKeyCounts) {
   EXPECT_EQ(drawn.size(), 6u);
 }
 
+TEST(Decisions, NeighbouringSeedsShareNoStream) {
+  constexpr uint64_t kSeeds = 16, kStreams = 8;
+  std::set<uint64_t> drawn;
+  for (uint64_t seed = 16; seed < 16 + kSeeds; ++seed) {
+    Decisions decisions(seed, nullptr);
+    for (uint32_t stream = 0; stream < kStreams; ++stream) {
+      drawn.insert(decisions.At(Purpose::kCommand, {stream, 1, 0}).Next());
+      drawn.insert(RandomStream(SubSeed(seed, "client", stream), nullptr).Next());
+    }
+  }
+  EXPECT_EQ(drawn.size(), 2 * kSeeds * kStreams);
+}
+
 TEST(Decisions, EveryPurposeHasANameOfItsOwn) {
   for (size_t i = 0; i < kPurposes; ++i) {
     const auto purpose = static_cast<Purpose>(i);

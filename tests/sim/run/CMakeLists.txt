@@ -1,5 +1,5 @@
 paxosstore_test(sim_run_test
-  SOURCES conditions_test.cc determinism_test.cc
+  SOURCES conditions_test.cc determinism_test.cc event_budget_test.cc
   LIBRARIES sim_run LABELS scenario)
 
 # What only the simulation build has.
