@@ -4,6 +4,7 @@ project(paxosstore VERSION 0.3.0 LANGUAGES C CXX)
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_CURRENT_SOURCE_DIR}/cmake")
 include(Defaults)       # language level, output folders, linker
 include(Profile)        # profile-guided optimisation, for the preset `fast`
+include(Coverage)       # paxosstore_count_coverage(): line counts, for tools/coverage
 include(Warnings)       # paxosstore::warnings, linked by every target of ours
 include(ProtobufTarget) # paxosstore_protobuf(): generated code as a target of its own
 include(Dependencies)   # Abseil, Boost, Protocol Buffers, test libraries

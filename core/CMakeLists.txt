@@ -1,3 +1,5 @@
+paxosstore_count_coverage()
+
 add_subdirectory(base)
 add_subdirectory(runtime)
 add_subdirectory(elements)

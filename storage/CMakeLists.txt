@@ -1,3 +1,5 @@
+paxosstore_count_coverage()
+
 add_subdirectory(posix)
 add_subdirectory(log)
 add_subdirectory(entries)

@@ -11,6 +11,9 @@
 #include <cstring>
 #include <utility>
 
+// Only a coverage build defines this function, which writes the counts of the process.
+extern "C" [[gnu::weak]] void __gcov_dump();
+
 namespace paxosstore::paxsim {
 namespace {
 
@@ -52,6 +55,7 @@ void WorkerPool::Serve(int socket) {
     const uint64_t size = result.size();
     if (!WriteAll(socket, &size, sizeof(size)) || !WriteAll(socket, result.data(), size)) break;
   }
+  if (__gcov_dump != nullptr) __gcov_dump();
   ::_exit(0);
 }
 

@@ -1,0 +1,14 @@
+# With PAXOSSTORE_COVERAGE, the code of a folder that calls paxosstore_count_coverage() counts its lines and branches for
+# gcov. tools/coverage builds and reads it.
+option(PAXOSSTORE_COVERAGE "Count the lines and branches of core and storage that run" OFF)
+
+if(PAXOSSTORE_COVERAGE)
+  add_link_options(--coverage -Wl,-u,__gcov_dump)  # The worker processes of a campaign call it before they exit.
+endif()
+
+macro(paxosstore_count_coverage)
+  if(PAXOSSTORE_COVERAGE)
+    add_compile_options(--coverage -Og)  # With more optimisation, lines are merged and their counts are wrong.
+    add_compile_definitions(PAXOSSTORE_COVERAGE)
+  endif()
+endmacro()
