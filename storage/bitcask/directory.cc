@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/buggify.h"
 #include "core/base/check.h"
 #include "core/base/crc32c.h"
 
@@ -138,7 +139,7 @@ void Directory::Clear(Object& object) {
 
 // What a snapshot still reads is passed over; the next call comes with the next change.
 bool Directory::BuryStep() {
-  int left = kBuriedAtOnce;
+  int left = BUGGIFY(kEngineTinyStep) ? 1 : kBuriedAtOnce;
   for (size_t i = 0; i < cleared_.size() && left > 0;) {
     if (cleared_[i].use_count() > 1) {
       ++i;

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "core/base/buggify.h"
 #include "core/base/status_macros.h"
 
 namespace paxosstore::storage::bitcask {
@@ -63,7 +64,8 @@ absl::Status HintWriter::Begin() {
 }
 
 absl::Status HintWriter::WriteBlock() {
-  const std::string_view payload = std::string_view(entries_).substr(done_, kHintBlockBytes);
+  const uint64_t bytes_max = BUGGIFY(kEngineTinyWrite) ? 16 : kHintBlockBytes;
+  const std::string_view payload = std::string_view(entries_).substr(done_, bytes_max);
   const std::string block = EncodeHintBlock(segment_, at_, payload);
   RETURN_IF_ERROR(file_->WriteAt(at_, block));
   done_ += payload.size();

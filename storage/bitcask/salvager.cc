@@ -1,5 +1,7 @@
 #include "storage/bitcask/salvager.h"
 
+#include "core/base/buggify.h"
+
 namespace paxosstore::storage::bitcask {
 namespace {
 
@@ -16,7 +18,7 @@ void Salvager::Begin(SegmentNumber segment) {
 }
 
 bool Salvager::Step() {
-  int64_t budget = kBudget;
+  int64_t budget = BUGGIFY(kEngineTinyStep) ? 2 * kLookCost : kBudget;
   const auto& objects = directory_->objects();
   for (auto at = objects.From(object_); at != objects.end(); ++at) {
     Object& object = **at;

@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/base/buggify.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "storage/lsm/merging_cursor.h"
@@ -92,8 +93,9 @@ void Compactor::RemoveIdleRanges() {
   const auto& names = core_->objects.with_ranges();
   std::vector<std::string> objects;
   auto it = names.lower_bound(ranges_from_);
-  for (; it != names.end() && objects.size() < kRangesLookedAt; ++it) objects.push_back(*it);
-  ranges_from_ = objects.size() == kRangesLookedAt ? objects.back() + '\0' : std::string();
+  const size_t objects_max = BUGGIFY(kEngineTinyStep) ? 1 : kRangesLookedAt;
+  for (; it != names.end() && objects.size() < objects_max; ++it) objects.push_back(*it);
+  ranges_from_ = objects.size() == objects_max ? objects.back() + '\0' : std::string();
   for (const std::string& object : objects) {
     const ObjectState* state = core_->objects.FindEvenDropped(object);
     const BatchSeq upto = PurgedUpto(object);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/buggify.h"
 #include "core/base/check.h"
 #include "storage/log/quarantine.h"
 
@@ -70,7 +71,8 @@ void Core::Fail(const absl::Status& status) {
 
 // A file that cannot be removed now is removed at the next start.
 void Core::RemoveReleased() {
-  for (size_t i = 0; i < kRemovedAtOnce && !released.empty(); ++i) {
+  const size_t files_max = BUGGIFY(kEngineTinyStep) ? 1 : kRemovedAtOnce;
+  for (size_t i = 0; i < files_max && !released.empty(); ++i) {
     const FileNumber number = released.back();
     released.pop_back();
     CHECK(!manifest.tables().tables.contains(number));

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/buggify.h"
 #include "core/base/planted_bug.h"
 #include "storage/lsm/merging_cursor.h"
 #include "storage/lsm/purge.h"
@@ -138,7 +139,8 @@ void Flusher::Install(const absl::Status& edited) {
 void Flusher::TellSome() {
   Installed& flush = telling_.front();
   const size_t from = flush.next;
-  const size_t to = std::min(from + kToldAtOnce, flush.objects.size());
+  const size_t objects_max = BUGGIFY(kEngineTinyStep) ? 1 : kToldAtOnce;
+  const size_t to = std::min(from + objects_max, flush.objects.size());
   flush.next = to;
   for (size_t i = from; i < to; ++i) TakeOver(flush.objects[i], flush.before, flush.upto);
   const std::weak_ptr<char> alive = alive_.Watch();

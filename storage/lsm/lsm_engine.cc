@@ -66,7 +66,8 @@ void LsmEngine::Impl::Begin(const absl::Status& manifest_durable) {
 void LsmEngine::Impl::ReportRecovered(const std::string& from) {
   std::vector<std::pair<std::string, EntryId>> durable;
   auto it = core.objects.all().lower_bound(from);
-  for (; it != core.objects.all().end() && durable.size() < kReportedAtOnce; ++it) {
+  const size_t objects_max = BUGGIFY(kEngineTinyStep) ? 1 : kReportedAtOnce;
+  for (; it != core.objects.all().end() && durable.size() < objects_max; ++it) {
     const bool whole = !it->second.dropped && it->second.last <= core.flushed;
     durable.emplace_back(it->first, whole ? it->second.meta.applied : EntryId());
   }
@@ -76,7 +77,7 @@ void LsmEngine::Impl::ReportRecovered(const std::string& from) {
     core.hooks.on_durable(object, applied);
     if (watch.expired()) return;
   }
-  if (durable.size() < kReportedAtOnce) return;
+  if (durable.size() < objects_max) return;
   core.executor->Post(
       alive.Guard([this, next = durable.back().first + '\0'] { ReportRecovered(next); }));
 }

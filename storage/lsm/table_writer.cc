@@ -67,7 +67,8 @@ absl::Status TableWriter::FinishBlock() {
   PutVarint(entry, newest_in_block_.value());
   index_.Add(info_.largest, entry);
   newest_in_block_ = EntryId();
-  return buffer_.size() < kWriteBytes ? absl::OkStatus() : WriteOut();
+  const bool full = buffer_.size() >= kWriteBytes || BUGGIFY(kEngineTinyWrite);
+  return full ? WriteOut() : absl::OkStatus();
 }
 
 void TableWriter::Append(BlockKind kind, std::string_view raw) {

@@ -3,6 +3,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/base/buggify.h"
 #include "core/base/status_macros.h"
 #include "storage/main_delta/main_delta_engine.h"
 
@@ -119,7 +120,8 @@ void MainDeltaEngine::OnStarted() {
 void MainDeltaEngine::ReportRecovered(const std::string& from) {
   std::vector<std::pair<std::string, EntryId>> found;
   auto at = tables_.all().lower_bound(from);
-  for (; at != tables_.all().end() && found.size() < kReportedAtOnce; ++at) {
+  const size_t objects_max = BUGGIFY(kEngineTinyStep) ? 1 : kReportedAtOnce;
+  for (; at != tables_.all().end() && found.size() < objects_max; ++at) {
     const bool durable = at->second->head <= log_.durable();
     found.emplace_back(at->first, durable ? at->second->applied : EntryId());
   }
@@ -129,7 +131,7 @@ void MainDeltaEngine::ReportRecovered(const std::string& from) {
     TellDurable(name, entry);
     if (watch.expired()) return;  // the host has destroyed the engine
   }
-  if (found.size() < kReportedAtOnce) return;
+  if (found.size() < objects_max) return;
   executor_->Post(
       alive_.Guard([this, next = found.back().first + '\0'] { ReportRecovered(next); }));
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/buggify.h"
 #include "core/elements/element_batch.h"
 
 namespace paxosstore::storage::main_delta {
@@ -33,7 +34,8 @@ bool Reclaimer::ReclaimLog() {
     return false;
   }
   uint64_t bytes = 0;
-  for (size_t i = 0; i < kObjectsAStep && bytes < options_.step_bytes; ++i) {
+  const size_t objects_max = BUGGIFY(kEngineTinyStep) ? 1 : kObjectsAStep;
+  for (size_t i = 0; i < objects_max && bytes < options_.step_bytes; ++i) {
     const auto at = tables_->by_log_file().lower_bound(log_cursor_);
     if (at == tables_->by_log_file().end() || at->first.first > oldest) {
       log_cursor_ = {};
