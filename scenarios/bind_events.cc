@@ -204,6 +204,17 @@ void BindCommands(const Io& io, std::vector<model::Command>* commands) {
 }
 
 template <typename Io>
+void BindOperationKind(const Io& io, sim::OperationKind* kind) {
+  if (!Io::kReads && *kind == sim::OperationKind::kPlain) return;
+  const auto& names = sim::kOperationKindNames;
+  std::string name(names[static_cast<size_t>(*kind)]);
+  io.Text("kind", &name);
+  const auto found = std::ranges::find(names, name);
+  io.Check(found != names.end(), "kind", name + " is not a kind of operation");
+  if (found != names.end()) *kind = static_cast<sim::OperationKind>(found - names.begin());
+}
+
+template <typename Io>
 void BindOccasion(const Io& io, sim::Occasion* occasion) {
   io.Number("stream", 0, ~uint32_t{0}, &occasion->stream);
   io.Signed("at", &occasion->at);
@@ -258,7 +269,8 @@ void BindOperation(const Io& io, const sim::Scenario& scenario, sim::ScriptedOpe
     io.Number("node", 0, scenario.world.nodes, &node);
     operation->node = NodeId(node);
   }
-  BindCommands(io, &operation->commands);
+  BindOperationKind(io, &operation->kind);
+  if (operation->kind != sim::OperationKind::kList) BindCommands(io, &operation->commands);
   for (const model::Command& command : operation->commands) {
     for (const std::string_view key : command.Keys()) {
       io.Check(ObjectOfKey(key) == name, "command",

@@ -124,6 +124,17 @@ void BindWorkload(const Io& io, sim::WorkloadSpec* workload) {
   BindChance(io, "abandon", &workload->abandon);
   BindChance(io, "nameless", &workload->nameless);
   io.Flag("once", &workload->once);
+  io.Flag("patient", &workload->patient);
+  io.Number("name_prefix", 0, 1000, &workload->name_prefix);
+  BindChance(io, "transactions", &workload->use.transactions);
+  BindChance(io, "pipelines", &workload->use.pipelines);
+  BindChance(io, "long_waits", &workload->use.long_waits);
+  BindChance(io, "listings", &workload->use.listings);
+  BindChance(io, "flushes", &workload->use.flushes);
+  BindChance(io, "future_tokens", &workload->use.future_tokens);
+  BindChance(io, "bad_links", &workload->links.bad);
+  BindChance(io, "duplicate", &workload->links.duplicate);
+  io.Time("delay_max", &workload->links.delay_max);
 }
 
 template <typename Io>

@@ -3,6 +3,7 @@
 #include <optional>
 #include <string>
 
+#include "core/model/reply_codec.h"
 #include "core/paxoslog/request_window.h"
 #include "core/replica/request.h"
 #include "sim/history/sequential.h"
@@ -20,6 +21,7 @@ void ExactlyOnce::OnChosen(uint32_t object, EntryId entry, const Value& value) {
   for (const RequestWindow::ClientSlot& slot : window->clients()) {
     if (slot.entry != entry) continue;
     if ((slot.client.value() & RequestId::kByReplica) != 0) continue;  // of a client without a name
+    if (slot.answer == model::EncodeReplies({})) continue;  // An aborted EXEC has no effect.
     const std::optional<History::Handle> handle = history_->Find(slot.client, slot.sequence);
     if (!handle.has_value() || handle->object != object) {
       judge_->Fail(kName, "entry " + ToString(entry) + " names a request that nobody made: c" +

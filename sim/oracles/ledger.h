@@ -10,6 +10,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -56,6 +57,7 @@ struct EntryTrack {
   bool content_seen = false;  // some replica has shown the content of the chosen value
   uint64_t digest = 0;
   uint64_t skipped_from = 0;  // If not 0, the value is a skip value that was chosen at that entry.
+  std::optional<uint32_t> live_keys;  // of the chosen value, once some replica has learnt it
 
   AcceptTrack* Find(Ballot ballot);
 };

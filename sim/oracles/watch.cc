@@ -43,6 +43,7 @@ void Watch::OnChosen(NodeId node, std::string_view name, EntryId entry, const Va
   EntryTrack& track = object.At(entry);
   const bool first = !track.content_seen;
   agreement_.OnClaim(object, entry, track, node, StampOf(value), "learnt");
+  track.live_keys = value.live_keys;
   const size_t index = static_cast<size_t>(&object - ledger_.objects().data());
   if (first && index < history_->objects()) {
     exactly_once_.OnChosen(static_cast<uint32_t>(index), entry, value);

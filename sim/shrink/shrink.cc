@@ -197,6 +197,7 @@ void Shrinker::Plain() {
   set([&](Scenario& s) { s.world.link = usual.world.link; });
   set([&](Scenario& s) { s.workload.latency = usual.workload.latency; });
   set([&](Scenario& s) { s.workload.loss = {}; });
+  set([&](Scenario& s) { s.workload.links = {}; });
   set([&](Scenario& s) { s.workload.attempt_timeout = usual.workload.attempt_timeout; });
   set([&](Scenario& s) { s.workload.mix = usual.workload.mix; });
 }

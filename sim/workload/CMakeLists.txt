@@ -1,5 +1,6 @@
 paxosstore_library(sim_workload PLANTED
-  SOURCES client_draws.cc command_maker.cc commands/forms.cc commands/hashes.cc commands/lists.cc commands/sets.cc
+  SOURCES call_checks.cc cancelled_wait.cc client_link.cc client_plan.cc internal_commands.cc listing.cc
+    client_draws.cc command_maker.cc commands/forms.cc commands/hashes.cc commands/lists.cc commands/sets.cc
     commands/sorted_sets.cc commands/streams.cc commands/strings.cc commands/tables.cc
-  PLANTED_SOURCES client.cc
+  PLANTED_SOURCES call.cc client.cc
   LINK sim_world)

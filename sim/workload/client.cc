@@ -1,276 +1,183 @@
 #include "sim/workload/client.h"
 
 #include <algorithm>
+#include <string>
 #include <utility>
 
-#include "core/base/check.h"
 #include "core/base/planted_bug.h"
-#include "sim/workload/client_draws.h"
+#include "sim/workload/call_checks.h"
 
 namespace paxosstore::sim {
 namespace {
 
-constexpr uint32_t kRefusalsMax = 100;
+// In Unix microseconds. No clock fault reaches this time.
+constexpr uint64_t kFarFutureToken = uint64_t{1} << 60;
 
-ClientDraws DrawsOf(const ClientContext& context, ActorId actor) {
-  return {&context.world->decisions(), context.spec, actor, context.world->options().nodes};
+// Half of the requests of a pipeline are sent together with the one before.
+Duration DrawPipelineGap(const ClientDraws& draws, uint64_t operation) {
+  RandomStream random = draws.At(Purpose::kThink, operation, 0);
+  if (random.Below(2) == 0) return {};
+  return random.Between({}, Microseconds(int64_t{50} << random.Below(8)));
 }
 
 }  // namespace
 
 Client::Client(ClientContext context, uint32_t number)
-    : context_(context),
-      actor_(context.world->queue().AddActor("client " + std::to_string(number))),
-      number_(number),
+    : session_{context, number,
+               context.world->queue().AddActor("client " + std::to_string(number))},
       known_(context.spec->objects),
       must_read_(context.spec->objects) {
   TakeNewName();
+  for (const ScriptedOperation& operation : context.spec->script) {
+    if (operation.client == number) plan_.push_back(operation);
+  }
 }
 
 void Client::TakeNewName() {
-  name_ = ClientId(++*context_.client_ids);
+  name_ = ClientId(++*session_.context.client_ids);
   sequence_ = 0;
 }
 
-void Client::Later(Duration delay, Work work) {
-  world().queue().Schedule(world().now() + delay, actor_, EventKind::kClient, std::move(work));
+void Client::ExpectAnswers() {
+  session_.answers_expected = true;
+  if (session_.spec().script.empty()) plan_.clear();
+  if (!calls_.empty()) calls_.back().RenewAttempts();
 }
 
-RandomStream Client::Choose(Purpose purpose, uint64_t operation, uint64_t ordinal) const {
-  return DrawsOf(context_, actor_).At(purpose, operation, ordinal);
+bool Client::Joins(const ScriptedOperation& next) const {
+  if (next.kind != OperationKind::kPipelined || calls_.empty()) return false;
+  const Call& last = calls_.back();
+  const std::vector<model::Command>& commands = last.operation().commands;
+  const bool blocks = commands.size() == 1 && commands[0].WaitMs().has_value();
+  return last.terms().kind == OperationKind::kPipelined && last.terms().number == operations_ &&
+         last.terms().handle.object == next.object && !blocks;
 }
 
-bool Client::Lost(const Attempt& attempt, bool answer) const {
-  return Choose(Purpose::kClientLoss, attempt.operation, attempt.number * 2 + (answer ? 1 : 0))
-      .Chance(context_.spec->loss);
-}
-
-Duration Client::Travel(const Attempt& attempt, bool answer) const {
-  RandomStream stream =
-      Choose(Purpose::kClientDelay, attempt.operation, attempt.number * 2 + (answer ? 1 : 0));
-  return Sample(context_.spec->latency, stream);
-}
-
-void Client::Begin() { ThinkThenNext(); }
-
-void Client::ThinkThenNext() {
-  if (!context_.spec->script.empty()) return NextOfScript();
-  Later(DrawsOf(context_, actor_).Think(operations_ + 1), [this] { DrawNext(); });
-}
-
-void Client::DrawNext() {
-  if (stopped_) return;
-  if (world().now() < paused_until_) {
-    return Later(paused_until_ - world().now(), [this] { ThinkThenNext(); });
+void Client::ScheduleNext() {
+  const bool is_scripted = !session_.spec().script.empty();
+  if (is_scheduled_ || (is_scripted && plan_.empty())) return;
+  if (open_ > 0 && (plan_.empty() || !Joins(plan_.front()))) return;
+  Duration pause;
+  if (is_scripted) {
+    pause = std::max(plan_.front().at - session_.world().now(), Duration());
+  } else if (open_ > 0) {
+    pause = DrawPipelineGap(session_.draws(), operations_ + 1);
+  } else {
+    pause = session_.draws().Think(operations_ + 1);
   }
-  ++operations_;
-  RandomStream random = Choose(Purpose::kCommand, operations_, 0);
-  const uint32_t object = context_.commands->DrawObject(random);
-  BeginOperation(object,
-                 must_read_[object] ? context_.commands->MakeRead(object)
-                                    : context_.commands->Draw(
-                                          object, name_.value() * 100'000 + sequence_ + 1, random),
-                 DrawFirstNode());
+  is_scheduled_ = true;
+  session_.After(pause, [this] { BeginNext(); });
 }
 
-void Client::NextOfScript() {
-  const std::vector<ScriptedOperation>& script = context_.spec->script;
-  while (script_next_ < script.size() && script[script_next_].client != number_) ++script_next_;
-  if (script_next_ == script.size()) return;
-  const ScriptedOperation& next = script[script_next_++];
-  Later(std::max(next.at - world().now(), Duration{}), [this, &next] {
-    if (stopped_) return;
-    operations_ = next.number;
-    BeginOperation(next.object, next.commands, next.node == NodeId() ? DrawFirstNode() : next.node);
+void Client::BeginNext() {
+  is_scheduled_ = false;
+  if (session_.stopped || (plan_.empty() && open_ > 0)) return;
+  const Instant now = session_.world().now();
+  const bool is_scripted = !session_.spec().script.empty();
+  if (!is_scripted && now < paused_until_) {
+    session_.After(paused_until_ - now, [this] { ScheduleNext(); });
+    return;
+  }
+  if (plan_.empty()) {
+    const uint64_t unique = uint64_t{session_.number} * 10'000'000 + operations_ + 1;
+    plan_ = DrawPlan(session_, operations_ + 1, unique, must_read_);
+  }
+  ScriptedOperation next = std::move(plan_.front());
+  plan_.pop_front();
+  next.client = session_.number;
+  next.number = operations_ = is_scripted ? next.number : operations_ + 1;
+  next.at = now;
+  if (open_ > 0) next.node = calls_.back().terms().first_node;
+  if (next.node == NodeId()) next.node = session_.draws().FirstNode(operations_, last_good_);
+  if (session_.context.record != nullptr) session_.context.record->push_back(next);
+  if (next.kind != OperationKind::kList) return BeginCall(std::move(next));
+  ++open_;
+  listings_.emplace_back(&session_, next, [this, is_scripted](const std::vector<uint32_t>& found) {
+    --open_;
+    if (!is_scripted && !session_.answers_expected) {
+      plan_ = DrawAfterListing(session_, operations_, found);
+    }
+    ScheduleNext();
   });
 }
 
-void Client::BeginOperation(uint32_t object, std::vector<model::Command> commands, NodeId node) {
-  busy_ = true;
-  if (context_.record != nullptr) {
-    context_.record->push_back({number_, operations_, world().now(), object, commands, node});
+void Client::BeginCall(ScriptedOperation operation) {
+  Call::Terms terms;
+  terms.kind = operation.kind;
+  terms.number = operation.number;
+  terms.first_node = operation.node;
+  if (terms.kind == OperationKind::kExec) {
+    const std::optional<SeenKey> watched = WatchedFor(operation);
+    if (watched.has_value()) terms.unchanged = {*watched};
+    if (!watched.has_value()) terms.kind = OperationKind::kPlain;
+  }
+  if (open_ > 0) {
+    TakeNewName();  // The operations of one name in a history do not overlap.
+    terms.connection = calls_.back().terms().connection;
+    terms.behind = open_;
+    terms.arrives_from = calls_.back().arrives_at();
+  } else if (terms.kind == OperationKind::kPipelined) {
+    terms.connection = uint64_t{session_.number} << 32 | operation.number;
   }
   if (!PLANTED_BUG(kClientReusesNumber) || sequence_ == 0) ++sequence_;
-  handle_ = world().history().Start(object, name_, sequence_, std::move(commands), world().now());
-  if (context_.observer != nullptr) context_.observer->OnBegin(number_, handle_);
-  token_ = context_.spec->once ? known_token_ : 0;
-  since_ = token_ == 0 ? known_[object] : EntryId();
-  attempts_made_ = 0;
-  named_ = DrawNamed();
-  attempts_limit_ = named_ ? context_.spec->attempts_max : 1;
-  maybe_done_ = false;
-  SendAttempt(node);
-}
-
-// Whoever expects an answer must be able to ask again.
-bool Client::DrawNamed() {
-  const Ratio& nameless = context_.spec->nameless;
-  if (nameless.numerator == 0 || answers_expected_) return true;
-  return !Choose(Purpose::kCommand, operations_, 1).Chance(nameless);
-}
-
-NodeId Client::DrawFirstNode() {
-  return DrawsOf(context_, actor_).FirstNode(operations_, last_good_);
-}
-
-NodeId Client::DrawOtherNode() {
-  return DrawsOf(context_, actor_).OtherNode(operations_, attempts_made_, last_node_);
-}
-
-void Client::SendAttempt(NodeId node) {
-  last_node_ = node;
-  ++attempts_made_;
-  ++context_.counters->attempts;
-  const auto attempt = static_cast<uint32_t>(attempts_.size());
-  attempts_.push_back({operations_, handle_, node, since_, token_, attempts_made_, named_, {}});
-  if (context_.observer != nullptr) context_.observer->OnAttempt({number_, attempt}, node);
-  timeout_ = world().queue().Schedule(world().now() + context_.spec->attempt_timeout, actor_,
-                                      EventKind::kClient,
-                                      [this, operation = static_cast<uint32_t>(operations_),
-                                       made = attempts_made_] { OnTimeout(operation, made); });
-  if (Lost(attempts_.back(), false)) return;
-  const std::string& object = world().options().objects[handle_.object];
-  // An event of the replica: it waits while that is paused, and a crash takes it.
-  world().queue().Schedule(world().now() + Travel(attempts_.back(), false),
-                           world().HostOf(node, object).actor(), EventKind::kClient,
-                           [this, attempt] { Arrive(attempt); });
-}
-
-Request Client::MakeRequest(const Attempt& attempt) const {
-  const Operation& operation = world().history().at(attempt.handle);
-  Request request;
-  request.object = world().options().objects[attempt.handle.object];
-  request.commands = operation.commands;
-  request.waiter = operation.sequence;
-  if (!attempt.named) return request;
-  request.id = {operation.client, operation.sequence, attempt.since,
-                /*first=*/attempt.token != 0 && attempt.number == 1, attempt.token};
-  if (PLANTED_BUG(kClientRetriesUnderNewName) && attempt.number > 1) {
-    request.id.client = ClientId(operation.client.value() + 1'000'000 * attempt.number);
+  terms.id = MakeId(operation);
+  terms.handle = session_.world().history().Start(
+      operation.object, name_, sequence_, std::move(operation.commands), session_.world().now());
+  if (ClientObserver* observer = session_.context.observer) {
+    observer->OnBegin(session_.number, terms.handle);
   }
-  return request;
+  ++open_;
+  calls_.emplace_back(&session_, std::move(terms), [this](Call& call) { OnCallEnded(call); })
+      .Begin();
+  ScheduleNext();
 }
 
-void Client::Arrive(uint32_t index) {
-  if (context_.observer != nullptr) context_.observer->OnArrival({number_, index});
-  const Attempt& attempt = attempts_[index];
-  Request request = MakeRequest(attempt);
-  ReplicaHost& host = world().HostOf(attempt.node, request.object);
-  if (!host.serves()) {  // nobody listens there
-    Result refused;
-    refused.outcome = Outcome::kRefused;
-    return Answer(index, std::move(refused));
+std::optional<RequestId> Client::MakeId(const ScriptedOperation& operation) const {
+  if (operation.kind == OperationKind::kPipelined || operation.kind == OperationKind::kLongWait) {
+    return std::nullopt;
   }
-  host.Submit(std::move(request),
-              [this, index](Result result) { Answer(index, std::move(result)); });
-}
-
-// At the node: the answer leaves.
-void Client::Answer(uint32_t index, Result result) {
-  Attempt& attempt = attempts_[index];
-  if (context_.observer != nullptr) context_.observer->OnReply({number_, index}, result);
-  const std::string& object = world().options().objects[attempt.handle.object];
-  if (result.outcome == Outcome::kOk) {
-    world().watch().OnAnswer(attempt.node, object, result.version);
+  if (operation.kind == OperationKind::kFutureToken) {
+    return RequestId{name_, sequence_, EntryId(), false, kFarFutureToken};
   }
-  attempt.result = std::move(result);
-  if (Lost(attempt, true)) return;
-  Later(Travel(attempt, true), [this, index] { OnAnswer(index); });
-}
-
-void Client::OnAnswer(uint32_t index) {
-  if (context_.observer != nullptr) context_.observer->OnAnswer({number_, index});
-  Attempt& attempt = attempts_[index];
-  if (!busy_ || attempt.operation != operations_) return;
-  if (attempt.result.token != 0) known_token_ = attempt.result.token;
-  switch (attempt.result.outcome) {
-    case Outcome::kOk:
-      return OnOk(attempt, std::move(attempt.result));
-    case Outcome::kExpired:
-      return OnExpired(index);
-    case Outcome::kUnknown:
-      maybe_done_ = maybe_done_ || !PLANTED_BUG(kClientTakesUnknownForNo);
-      break;
-    case Outcome::kRefused:
-      AllowForRefusal();
-      break;
+  // A client that expects an answer must be able to ask again.
+  if (!session_.answers_expected && session_.draws()
+                                        .At(Purpose::kCommand, operation.number, 1)
+                                        .Chance(session_.spec().nameless)) {
+    return std::nullopt;
   }
-  // An answer to an older attempt changes nothing: the newer one is under way.
-  if (index + 1 == attempts_.size()) TryAgain();
+  const uint64_t token = session_.spec().once ? session_.known_token : 0;
+  return RequestId{name_, sequence_, token == 0 ? known_[operation.object] : EntryId(), false,
+                   token};
 }
 
-void Client::OnOk(const Attempt& attempt, Result result) {
-  ++context_.counters->ok;
-  ++progress_;
-  if (attempts_made_ > 1) ++context_.counters->retries_answered;
-  last_good_ = attempt.node;
-  EntryId& known = known_[handle_.object];
-  known = std::max(known, result.version);
-  must_read_[handle_.object] = false;
-  world().history().EndOk(handle_, std::move(result.replies), result.version, world().now());
-  End();
-}
-
-// Not done by that attempt; nobody knows of earlier ones any more, and a later one is under way.
-void Client::OnExpired(uint32_t index) {
-  must_read_[handle_.object] = token_ == 0;
-  if (index + 1 != attempts_.size()) maybe_done_ = true;
-  if (PLANTED_BUG(kClientTakesExpiredForNo)) maybe_done_ = false;
-  GiveUp();
-}
-
-void Client::OnTimeout(uint64_t operation, uint32_t attempts) {
-  if (!busy_ || operation != operations_ || attempts != attempts_made_) return;
-  maybe_done_ = maybe_done_ || !PLANTED_BUG(kClientTakesSilenceForNo);
-  if (DrawsOf(context_, actor_).Abandons(operations_, attempts_made_)) return GiveUp();
-  TryAgain();
-}
-
-void Client::ExpectAnswers() {
-  answers_expected_ = true;
-  if (named_) attempts_limit_ = attempts_made_ + context_.spec->attempts_max;
-}
-
-// A node that holds all it can, or is down, may refuse; whoever goes on asking is to be answered.
-void Client::AllowForRefusal() {
-  if (answers_expected_ && named_ && attempts_made_ < kRefusalsMax) ++attempts_limit_;
-}
-
-void Client::TryAgain() {
-  world().queue().Cancel(timeout_);
-  if (attempts_made_ >= attempts_limit_) {
-    if (answers_expected_ && named_ && !MayStall(world().Abilities())) {
-      world().judge().Fail("progress after healing", "not answered, although " +
-                                                         WhoCouldVote(world().Abilities()) + ": " +
-                                                         ToString(world().history().at(handle_)));
-    }
-    return GiveUp();
+std::optional<SeenKey> Client::WatchedFor(const ScriptedOperation& exec) const {
+  if (calls_.empty() || calls_.back().terms().kind != OperationKind::kWatch) return std::nullopt;
+  const Operation& watch = calls_.back().operation();
+  const model::Command& read = watch.commands[0];
+  if (watch.fate != Fate::kOk || exec.commands.size() < 2 || read.spec != exec.commands[0].spec ||
+      read.args != exec.commands[0].args) {
+    return std::nullopt;
   }
-  const Duration pause = DrawsOf(context_, actor_).RetryPause(operations_, attempts_made_);
-  Later(pause, [this, operation = operations_] {
-    if (busy_ && operation == operations_) SendAttempt(DrawOtherNode());
-  });
+  return SeenKey{std::string(read.Key(0)), calls_.back().answer().replies.at(0).text,
+                 watch.version};
 }
 
-void Client::GiveUp() {
-  if (maybe_done_) {
-    ++context_.counters->unknown;
-    world().history().EndUnknown(handle_, world().now());
-    // The old name's request may still take effect: it must not be taken for an older one of ours.
-    TakeNewName();
-  } else {
-    ++context_.counters->not_done;
-    world().history().EndNotDone(handle_, world().now());
+void Client::OnCallEnded(const Call& call) {
+  --open_;
+  const uint32_t object = call.terms().handle.object;
+  const std::optional<RequestId>& id = call.terms().id;
+  if (call.answer().outcome == Outcome::kOk) {
+    ++progress_;
+    last_good_ = call.answered_by();
+    known_[object] = std::max(known_[object], call.answer().version);
+    must_read_[object] = false;
+  } else if (call.answer().outcome == Outcome::kExpired) {
+    must_read_[object] = !id.has_value() || id->token == 0;
   }
-  End();
-}
-
-void Client::End() {
-  if (world().tracing()) world().Trace("answer: " + ToString(world().history().at(handle_)));
-  if (context_.observer != nullptr) context_.observer->OnEnd(number_, handle_);
-  world().queue().Cancel(timeout_);
-  busy_ = false;
-  ThinkThenNext();
+  // The request may still take effect, and must not be taken for an older one of the same name.
+  if (call.operation().fate == Fate::kUnknown) TakeNewName();
+  CheckEndedCall(session_.world(), calls_, call);
+  ScheduleNext();
 }
 
 }  // namespace paxosstore::sim

@@ -48,10 +48,11 @@ class ClientPool {
   bool idle() const {
     return std::all_of(clients_.begin(), clients_.end(), [](const auto& c) { return c->idle(); });
   }
-  // See Client::ExpectAnswers. Also ends the loss of client messages; clients do not give up early
-  // any more.
+  // See Client::ExpectAnswers. Also ends all faults of the clients' links; clients do not give up
+  // early any more.
   void ExpectAnswers() {
     spec_.loss = {};
+    spec_.links = {};
     spec_.abandon = {};
     for (auto& client : clients_) client->ExpectAnswers();
   }

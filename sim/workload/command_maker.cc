@@ -63,11 +63,16 @@ std::vector<uint32_t> WeightsOf(const std::vector<CommandWeight>& mix, const Typ
   return weights;
 }
 
-// Appends the smallest number that puts the name into `slot`.
+// Appends the smallest number that puts the name into `slot`. A slot is a CRC, which is linear, so
+// the search only has to hash the digits.
 std::string NameInSlot(const std::string& name, uint32_t slot) {
-  for (uint32_t number = 0;; ++number) {
-    std::string longer = name + "-" + std::to_string(number);
-    if (SlotOfObject(longer) == slot) return longer;
+  uint32_t number = 0;
+  for (std::string padded = name + "-" + '\0';; padded += '\0') {
+    const uint32_t wanted = slot ^ SlotOfObject(padded);
+    const size_t length = padded.size() - name.size() - 1;
+    for (std::string digits; (digits = std::to_string(number)).size() == length; ++number) {
+      if (SlotOfObject(digits) == wanted) return name + "-" + digits;
+    }
   }
 }
 
@@ -76,7 +81,8 @@ std::string NameInSlot(const std::string& name, uint32_t slot) {
 std::vector<std::string> ObjectNames(const WorkloadSpec& spec) {
   std::vector<std::string> names;
   for (uint32_t i = 0; i < spec.objects; ++i) {
-    const std::string name = (IsTagged(spec, i) ? "t" : "k") + std::to_string(i);
+    const std::string name =
+        std::string(spec.name_prefix, 'p') + (IsTagged(spec, i) ? "t" : "k") + std::to_string(i);
     names.push_back(spec.slots == 0 ? name
                                     : NameInSlot(name, i % spec.slots * (kSlots / spec.slots)));
   }

@@ -5,6 +5,7 @@
 #include <array>
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/model/command.h"
@@ -24,6 +25,33 @@ struct CommandWeight {
 // How many of ten keys hold something else than a string, by model::KeyType.
 using TypesOfTen = std::array<uint32_t, model::kKeyTypes>;
 
+// How a client uses the interface of a shard. The history always has the commands of the operation.
+// For some kinds the request has other commands with the same meaning (internal_commands.h).
+enum class OperationKind : uint8_t {
+  kPlain,
+  // WATCH of one key. The only command is a read of that key.
+  kWatch,
+  // EXEC. The first command repeats the read of the client's previous operation, a kWatch. Without
+  // such an operation, the commands are sent unconditionally.
+  kExec,
+  // A request without an id that does not wait for the client's previous operation, if that one is
+  // also pipelined and has the same object. The two then share a connection.
+  kPipelined,
+  // A blocking command without an id, which the client cancels after a drawn time.
+  kLongWait,
+  // A walk over all objects of the object's shard. It has no commands and is not in the history.
+  kList,
+  // The step of KEYS for one object. The commands are a TYPE for each of its keys.
+  kKeys,
+  // The step of FLUSHALL for one object. The only command is a DEL of all its keys.
+  kClear,
+  // A write with a token from the far future, which the store must reject.
+  kFutureToken,
+};
+// The names of the kinds in scenario files.
+inline constexpr std::array<std::string_view, 9> kOperationKindNames = {
+    "plain", "watch", "exec", "pipelined", "long wait", "list", "keys", "clear", "future token"};
+
 // One operation of a script. It starts at `at`, or when the client's previous operation has ended,
 // if that is later. `number` identifies the random choices about it (sim/decisions.h). It must be
 // greater than that of the client's previous operation.
@@ -34,6 +62,28 @@ struct ScriptedOperation {
   uint32_t object = 0;
   std::vector<model::Command> commands;
   NodeId node;  // the first node that the client asks; 0: drawn
+  OperationKind kind = OperationKind::kPlain;
+};
+
+// The chances that a client does something else than a plain operation next. In the calm phase, and
+// in runs with guests, all operations are plain.
+struct InterfaceUse {
+  Ratio transactions;  // WATCH, and then EXEC
+  Ratio pipelines;     // several requests on one connection
+  Ratio long_waits;    // Only every second client does this, so that the others can wake it.
+  Ratio listings;      // KEYS or FLUSHALL on one shard
+  Ratio flushes;       // the share of FLUSHALL among the listings
+  Ratio future_tokens;
+};
+
+// Faults between clients and nodes, in addition to WorkloadSpec::loss. They end in the calm phase.
+struct ClientLinkFaults {
+  // The chance that the link between one client and one node is bad for a quarter of a second: it
+  // blocks one or both directions, loses half of the messages, or delays them.
+  Ratio bad;
+  // The chance that a request with an id arrives a second time.
+  Ratio duplicate;
+  Duration delay_max = Seconds(2);  // of a message on a bad link, and of a duplicate
 };
 
 struct WorkloadSpec {
@@ -69,6 +119,13 @@ struct WorkloadSpec {
   // Requests are named as with CLIENT ONCE: all attempts carry the token of the client's last
   // answer, and no version. A client that has not got a token yet uses versions.
   bool once = false;
+  // Clients send each request once, and wait for as long as the node works on it. A retry at
+  // another node could hide a stall, because it makes that node finish the pending entry.
+  bool patient = false;
+  // The names of all objects begin with the same prefix of this many bytes.
+  uint32_t name_prefix = 0;
+  InterfaceUse use;
+  ClientLinkFaults links;
   // If not empty, this is the script with the operations of all clients, in order of time. Nothing
   // else is drawn.
   std::vector<ScriptedOperation> script;

@@ -36,6 +36,7 @@ struct ReplicaHost::Process {
   RequestsEnd requests;
   Answers answers;
   std::unique_ptr<Replica> replica;
+  bool stopping = false;
 };
 
 ReplicaHost::ReplicaHost(HostContext context, NodeId node, ShardId shard, const SimClock* clock,
@@ -365,7 +366,8 @@ void ReplicaHost::Resume() {
   process_->requests.Paused(paused);
 }
 
-bool ReplicaHost::serves() const { return process_ != nullptr && process_->replica->serves(); }
+bool ReplicaHost::serves() const { return running() && !stopping() && process_->replica->serves(); }
+bool ReplicaHost::stopping() const { return running() && process_->stopping; }
 
 const Replica& ReplicaHost::replica() const { return *process_->replica; }
 Replica& ReplicaHost::replica() { return *process_->replica; }
@@ -381,9 +383,9 @@ Shard* ReplicaHost::shard() const { return native() == nullptr ? nullptr : nativ
 StorageEngine& ReplicaHost::engine() const { return native()->engine(); }
 Generations ReplicaHost::generations() const { return process_->replica->generations(); }
 
-void ReplicaHost::Submit(Request request, ResultFn done) {
+void ReplicaHost::Submit(Request request, ResultFn done, Duration extra) {
   Process* const process = process_.get();
-  const uint64_t ticket = process->requests.Begin(context_.queue->now());
+  const uint64_t ticket = process->requests.Begin(context_.queue->now() + extra);
   const Answers::Asked asked = process->answers.Begin(request, context_.queue->now());
   // The callback cannot outlive the process: the shard drops it unrun at its end.
   process_->replica->Submit(std::move(request), [this, process, ticket, asked,
@@ -393,6 +395,25 @@ void ReplicaHost::Submit(Request request, ResultFn done) {
     std::move(done)(std::move(result));
   });
 }
+
+void ReplicaHost::ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done) {
+  const uint64_t ticket = process_->requests.Begin(context_.queue->now());
+  router()->ListObjects(
+      from, limit,
+      [process = process_.get(), ticket, done = std::move(done)](ObjectPage page) mutable {
+        process->requests.End(ticket);
+        std::move(done)(std::move(page));
+      });
+}
+
+uint64_t ReplicaHost::open_requests() const { return process_->requests.open(); }
+
+void ReplicaHost::BeginStop() {
+  router()->BeginStop();
+  process_->stopping = true;
+}
+
+void ReplicaHost::Drain(Work drained) { native()->router().Drain(std::move(drained)); }
 
 void ReplicaHost::CheckRequests() {
   if (process_ == nullptr || paused()) return;

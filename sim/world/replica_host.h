@@ -89,7 +89,7 @@ class ReplicaHost final : private ReplicaEvents {
 
   bool running() const { return process_ != nullptr; }
   bool paused() const { return context_.queue->paused(actor_); }
-  // Requests are taken: by an open store, or to be passed on.
+  // Requests are taken: by an open store, or to be passed on. False during a planned stop.
   bool serves() const;
   bool holds() const { return running() && replica().holds(); }
   // REQUIRES: running().
@@ -102,8 +102,18 @@ class ReplicaHost final : private ReplicaEvents {
   // For tests that change the engine without the shard. REQUIRES: shard() != nullptr.
   StorageEngine& engine() const;
   Generations generations() const;
-  // The oracles observe client requests that are submitted here. REQUIRES: serves().
-  void Submit(Request request, ResultFn done);
+  // The oracles observe client requests that are submitted here. `extra` is how much longer than
+  // request_bound() this one may take. REQUIRES: serves().
+  void Submit(Request request, ResultFn done, Duration extra = {});
+  // As Router::ListObjects. REQUIRES: router() != nullptr.
+  void ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done);
+  Duration request_bound() const { return context_.RequestBound(); }
+  // The requests and pages that have not been answered. REQUIRES: running().
+  uint64_t open_requests() const;
+  // The two steps of a planned stop, as in Router. REQUIRES: router() != nullptr before the first.
+  void BeginStop();
+  void Drain(Work drained);
+  bool stopping() const;
   void CheckRequests();
 
   // Flips `bits` bits of one attested commit group. False if there is none.

@@ -1,0 +1,38 @@
+#include "sim/world/fault_free.h"
+
+#include <algorithm>
+
+namespace paxosstore::sim {
+
+bool IsFaultFreeSince(World& world, Instant since) {
+  const WorldOptions& options = world.options();
+  if (options.link.loss.numerator != 0) return false;
+  const Instant from = since -
+                       std::max(options.shard.resend_after * 16, options.shard.heartbeat_every) -
+                       LongestRoundTrip(options);
+  size_t stopping = 0;
+  for (const NodeId node : world.nodes()) {
+    if (world.host(node, ShardId(0)).stopping()) {
+      if (++stopping > 1 || world.health().Among({node}, from) != Ailment::kDown) return false;
+    } else if (world.health().WellFrom(node).value_or(Instant()) > from) {
+      return false;
+    }
+  }
+  return true;
+}
+
+Duration LongestRoundTrip(const WorldOptions& options) {
+  const auto longest = [](const LatencyModel& model) {
+    return model.base + model.jitter + (model.tail.numerator > 0 ? model.tail_max : Duration());
+  };
+  const LinkOptions& link = options.link;
+  const Duration one_way = longest(link.latency) + options.between_regions +
+                           (link.reorder.numerator > 0 ? link.reorder_delay_max : Duration());
+  return one_way * 2 + longest(options.disk.sync_latency);
+}
+
+ConfigurationId ConfigurationOfObject(const World& world, std::string_view object) {
+  return world.ConfigurationOf(world.placement().ShardOfObject(object));
+}
+
+}  // namespace paxosstore::sim

@@ -1,0 +1,24 @@
+// Preconditions of the promises that the store makes only while nothing goes wrong.
+#ifndef PAXOSSTORE_SIM_WORLD_FAULT_FREE_H_
+#define PAXOSSTORE_SIM_WORLD_FAULT_FREE_H_
+
+#include <string_view>
+
+#include "sim/world/world.h"
+
+namespace paxosstore::sim {
+
+// Returns true if the links lose nothing, and every node has been well from some time before
+// `since` until now. That time lets the nodes notice each other. One node may be in a planned stop,
+// and the members may change.
+bool IsFaultFreeSince(World& world, Instant since);
+
+// Returns the longest time that a message, a sync and the answer take without faults.
+Duration LongestRoundTrip(const WorldOptions& options);
+
+// Returns the id of the newest configuration of the object's shard.
+ConfigurationId ConfigurationOfObject(const World& world, std::string_view object);
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_WORLD_FAULT_FREE_H_
