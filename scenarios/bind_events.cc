@@ -25,6 +25,8 @@ enum class Shape : uint8_t {
   kCount,
   kNumber,
   kLink,
+  kSlowDisk,
+  kChange,
 };
 
 struct EventRow {
@@ -49,7 +51,7 @@ constexpr EventRow kRows[] = {
     {"clock_drift", FaultKind::kDrift, Shape::kPartsPerMillion},
     {"clock_jump", FaultKind::kJumpWall, Shape::kMillis},
     {"stall_disk", FaultKind::kStallDisk, Shape::kLength},
-    {"slow_disk", FaultKind::kSlowDisk, Shape::kLength},
+    {"slow_disk", FaultKind::kSlowDisk, Shape::kSlowDisk},
     {"sync_error", FaultKind::kSyncError, Shape::kNode},
     {"crash_before_sync", FaultKind::kCrashBeforeSync, Shape::kNode},
     {"crash_during_start", FaultKind::kCrashDuringStart, Shape::kLength},
@@ -78,15 +80,20 @@ constexpr EventRow kRows[] = {
     {"exchange_build", FaultKind::kExchangeBuild, Shape::kNode},
     {"add_member", FaultKind::kAddMember, Shape::kNode},
     {"remove_member", FaultKind::kRemoveMember, Shape::kNode},
-    {"move_slots", FaultKind::kMoveSlots, Shape::kCount},
+    {"move_slots", FaultKind::kMoveSlots, Shape::kChange},
+    {"ask_change", FaultKind::kAskChange, Shape::kChange},
+    {"block_link", FaultKind::kBlockLink, Shape::kLink},
+    {"bad_link", FaultKind::kBadLink, Shape::kLink},
+    {"replace_machine", FaultKind::kReplaceMachine, Shape::kNode},
+    {"return_old_machine", FaultKind::kReturnOldMachine, Shape::kNode},
 };
 
 template <typename Io>
-void BindNode(const Io& io, const char* field, uint32_t nodes, NodeId* node) {
-  uint32_t number = node->value();
+void BindNode(const Io& io, const char* field, uint32_t nodes, sim::Fault* fault) {
+  uint32_t number = fault->node.value();
   io.Number(field, 0, 1'000'000, &number);
-  *node = NodeId(number);
-  io.Check(number >= 1 && number <= nodes, field,
+  fault->node = NodeId(number);
+  io.Check((number >= 1 || fault->when.on()) && number <= nodes, field,
            std::to_string(number) + " is not a node of this cluster");
 }
 
@@ -113,11 +120,41 @@ void BindAmount(const Io& io, const char* field, sim::Fault* fault) {
 }
 
 template <typename Io>
+void BindSlowDisk(const Io& io, uint32_t nodes, sim::Fault* fault) {
+  BindNode(io, "node", nodes, fault);
+  io.Time("length", &fault->length);
+  if (Io::kReads || fault->least.ns > 0) io.Time("least", &fault->least);
+  auto rate = static_cast<uint64_t>(fault->amount);
+  if (Io::kReads || rate > 0) io.Number("bytes_per_second", 0, uint64_t{1} << 40, &rate);
+  fault->amount = static_cast<int64_t>(rate);
+}
+
+template <typename Io>
+void BindChange(const Io& io, uint32_t nodes, sim::Fault* fault) {
+  BindNode(io, "node", nodes, fault);
+  if (Io::kReads ? io.Has("count") : fault->amount != sim::kAllSlots) {
+    io.Signed("count", &fault->amount);
+    io.Check(fault->amount >= 0, "count", "is negative");
+  } else {
+    fault->amount = sim::kAllSlots;
+  }
+  if (Io::kReads ? io.Has("with") : fault->nodes != 0) BindNodes(io, "with", nodes, &fault->nodes);
+  if (fault->kind != FaultKind::kAskChange) return;
+  using Step = MemberChange::Kind;
+  std::string name(sim::NameOfStep(fault->change));
+  io.Require("step");
+  io.Word("step", {"add", "release", "remove"}, &name);
+  for (const Step step : {Step::kAdd, Step::kRelease, Step::kRemove}) {
+    if (name == sim::NameOfStep(step)) fault->change = step;
+  }
+}
+
+template <typename Io>
 void BindShape(const Io& io, const EventRow& row, uint32_t nodes, sim::Fault* fault) {
   bool yes = true;
   switch (row.shape) {
     case Shape::kNode:
-      return BindNode(io, row.field, nodes, &fault->node);
+      return BindNode(io, row.field, nodes, fault);
     case Shape::kNodes:
       return io.Sub(row.field, true,
                     [&](const Io& sub) { BindNodes(sub, "node", nodes, &fault->nodes); });
@@ -127,20 +164,20 @@ void BindShape(const Io& io, const EventRow& row, uint32_t nodes, sim::Fault* fa
       return io.Sub(row.field, true, [&](const Io& sub) { BindLinks(sub, &fault->links); });
     case Shape::kLength:
       return io.Sub(row.field, true, [&](const Io& sub) {
-        BindNode(sub, "node", nodes, &fault->node);
+        BindNode(sub, "node", nodes, fault);
         sub.Time("length", &fault->length);
       });
     case Shape::kPartsPerMillion:
     case Shape::kMillis:
       return io.Sub(row.field, true, [&](const Io& sub) {
-        BindNode(sub, "node", nodes, &fault->node);
+        BindNode(sub, "node", nodes, fault);
         sub.Signed(row.shape == Shape::kMillis ? "ms" : "ppm", &fault->amount);
         sub.Check(row.shape == Shape::kMillis || fault->amount > -1'000'000, "ppm",
                   "would stop the clock");
       });
     case Shape::kCount:
       return io.Sub(row.field, true, [&](const Io& sub) {
-        BindNode(sub, "node", nodes, &fault->node);
+        BindNode(sub, "node", nodes, fault);
         sub.Signed("count", &fault->amount);
         sub.Require("count");
         sub.Check(fault->amount >= 0, "count", "is negative");
@@ -149,10 +186,16 @@ void BindShape(const Io& io, const EventRow& row, uint32_t nodes, sim::Fault* fa
       return BindAmount(io, row.field, fault);
     case Shape::kLink:
       return io.Sub(row.field, true, [&](const Io& sub) {
-        BindNode(sub, "node", nodes, &fault->node);
+        BindNode(sub, "node", nodes, fault);
         BindNodes(sub, "to", nodes, &fault->nodes);
         sub.Time("length", &fault->length);
+        sub.Sub("network", row.kind == FaultKind::kBadLink,
+                [&](const Io& in) { BindLinks(in, &fault->links); });
       });
+    case Shape::kSlowDisk:
+      return io.Sub(row.field, true, [&](const Io& sub) { BindSlowDisk(sub, nodes, fault); });
+    case Shape::kChange:
+      return io.Sub(row.field, true, [&](const Io& sub) { BindChange(sub, nodes, fault); });
   }
 }
 
@@ -239,6 +282,8 @@ void BindCondition(const Io& io, uint32_t nodes, sim::Condition* when) {
   io.Number("entry", 0, ~uint64_t{0}, &entry);
   when->entry = EntryId(entry);
   io.Number("times", 1, 1'000'000, &when->times);
+  if (Io::kReads || when->delay.ns > 0) io.Time("delay", &when->delay);
+  if (Io::kReads || when->repeats > 0) io.Number("repeats", 0, 1'000'000'000, &when->repeats);
 }
 
 template <typename Io>
@@ -251,6 +296,9 @@ void BindEvent(const Io& io, uint32_t nodes, sim::Fault* fault) {
   if (row == nullptr) return;
   fault->kind = row->kind;
   BindShape(io, *row, nodes, fault);
+  if (Io::kReads || fault->lasts.ns > 0) io.Time("lasts", &fault->lasts);
+  io.Check(fault->lasts.ns == 0 || sim::CanLast(fault->kind), "lasts",
+           "is not possible for this kind of event");
 }
 
 template <typename Io>

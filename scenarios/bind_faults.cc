@@ -62,6 +62,7 @@ void BindClocks(const Io& io, sim::FaultSpec* spec) {
 
 template <typename Io>
 void BindLinkFaults(const Io& io, uint32_t nodes, sim::FaultSpec* spec) {
+  BindFamily(io, nodes, "one_way_links", &spec->one_way_links);
   BindFamily(io, nodes, "rings", &spec->rings);
   BindFamily(io, nodes, "flapping", &spec->flapping,
              [spec](const Io& in) { in.Time("flap_max", &spec->flap_max); });
@@ -88,12 +89,13 @@ void BindStorageFaults(const Io& io, uint32_t nodes, sim::FaultSpec* spec) {
   BindFamily(io, nodes, "lost_writes", &spec->lost_writes);
   BindFamily(io, nodes, "misdirected_writes", &spec->misdirected_writes);
   BindFamily(io, nodes, "lost_files", &spec->lost_files);
-  BindFamily(io, nodes, "member_changes", &spec->member_changes);
   BindChance(io, "damage_anywhere", &spec->damage_anywhere);
   BindFamily(io, nodes, "lost_tails", &spec->lost_tails);
   BindFamily(io, nodes, "lying_syncs", &spec->lying_syncs);
   BindFamily(io, nodes, "rollbacks", &spec->rollbacks);
   BindFamily(io, nodes, "wipes", &spec->wipes);
+  BindFamily(io, nodes, "double_losses", &spec->double_losses);
+  BindFamily(io, nodes, "replacements", &spec->replacements);
 }
 
 }  // namespace
@@ -120,6 +122,13 @@ void BindFaults(const Io& io, uint32_t nodes, sim::FaultSpec* spec) {
              [spec](const Io& in) { in.Time("sync_max", &spec->slow_sync_max); });
   BindFamily(io, nodes, "sync_errors", &spec->sync_errors);
   BindFamily(io, nodes, "zone_outages", &spec->zone_outages);
+  BindFamily(io, nodes, "aimed_faults", &spec->aimed_faults);
+  BindFamily(io, nodes, "crash_loops", &spec->crash_loops);
+  BindFamily(io, nodes, "slow_threads", &spec->slow_threads);
+  BindFamily(io, nodes, "member_changes", &spec->member_changes);
+  BindFamily(io, nodes, "competing_changes", &spec->competing_changes);
+  BindFamily(io, nodes, "arbitrary_changes", &spec->arbitrary_changes);
+  BindChance(io, "faults_at_steps", &spec->faults_at_steps);
   BindLinkFaults(io, nodes, spec);
   BindStorageFaults(io, nodes, spec);
 }

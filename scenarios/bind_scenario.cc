@@ -171,8 +171,8 @@ void BindBuggify(const Io& io, std::optional<sim::Ratio>* buggify) {
 template <typename Io>
 void CheckDamage(const Io& io, const sim::Scenario& scenario) {
   const sim::FaultSpec& spec = scenario.faults;
-  bool beyond =
-      spec.lost_tails.on() || spec.lying_syncs.on() || spec.rollbacks.on() || spec.wipes.on();
+  bool beyond = spec.lost_tails.on() || spec.lying_syncs.on() || spec.rollbacks.on() ||
+                spec.wipes.on() || spec.double_losses.on() || spec.replacements.on();
   bool damage = beyond || spec.bit_rot.on() || spec.lost_writes.on() ||
                 spec.misdirected_writes.on() || spec.lost_files.on();
   for (const sim::Fault& event : scenario.events) {
@@ -187,12 +187,11 @@ void CheckDamage(const Io& io, const sim::Scenario& scenario) {
 
 template <typename Io>
 void CheckMemberChanges(const Io& io, const sim::Scenario& scenario) {
-  bool changes = scenario.faults.member_changes.on();
-  for (const sim::Fault& event : scenario.events) {
-    changes |= event.kind == sim::FaultKind::kAddMember ||
-               event.kind == sim::FaultKind::kRemoveMember ||
-               event.kind == sim::FaultKind::kMoveSlots;
-  }
+  const sim::FaultSpec& spec = scenario.faults;
+  // A swarm draws these families only for a cluster whose members can change.
+  bool changes = !scenario.swarm && (spec.member_changes.on() || spec.competing_changes.on() ||
+                                     spec.arbitrary_changes.on());
+  for (const sim::Fault& event : scenario.events) changes |= sim::ChangesMembers(event.kind);
   io.Check(!changes || scenario.world.founders > 0, "cluster",
            "has to name its `founders` where members change");
   io.Check(!changes || scenario.world.store.repair, "repair",
@@ -249,6 +248,7 @@ void BindScenario(const Io& io, sim::Scenario* scenario) {
   io.Flag("wire", &scenario->world.wire);
   io.Texts("may_fail", &scenario->may_fail);
   io.Flag("repair", &scenario->world.store.repair);
+  io.Flag("majority_may_be_lost", &scenario->world.majority_may_be_lost);
   BindBuggify(io, &scenario->buggify);
   io.Each("event", &scenario->events, [&](const Io& element, sim::Fault* fault) {
     BindEvent(element, scenario->world.nodes, fault);
@@ -259,6 +259,8 @@ void BindScenario(const Io& io, sim::Scenario* scenario) {
     sub.Number("power_cut_probe_one_in", 0, 1'000'000, &scenario->probe.one_boundary_in);
     sub.Number("power_cut_images_max", 1, 100'000, &scenario->probe.images_max);
     sub.Flag("full_pace", &scenario->world.full_pace);
+    sub.Time("answered_within", &scenario->latency.within);
+    BindChance(sub, "answered_share", &scenario->latency.share);
   });
   BindScript(io, scenario);
   BindRestrictions(io, &scenario->only);

@@ -74,7 +74,14 @@ void DiskModel::StallUntil(Instant until) { stalled_until_ = std::max(stalled_un
 
 Instant DiskModel::SyncTime() {
   RandomStream stream = Choose(Purpose::kSyncTime);
-  return std::max(stalled_until_, queue_->now() + Sample(options_.sync_latency, stream));
+  const uint64_t bytes = counters_.bytes_written - bytes_at_last_sync_;
+  bytes_at_last_sync_ = counters_.bytes_written;
+  Instant begin = queue_->now();
+  if (options_.bytes_per_second > 0) {
+    const auto micros = static_cast<int64_t>(bytes * 1'000'000 / options_.bytes_per_second);
+    begin = busy_until_ = std::max(begin, busy_until_) + Microseconds(micros);
+  }
+  return std::max(stalled_until_, begin + Sample(options_.sync_latency, stream));
 }
 
 void DiskModel::Commit(SimDiskFile* file, uint64_t upto) {
@@ -291,6 +298,7 @@ absl::StatusOr<std::vector<std::string>> SimDisk::List() const {
 void SimDisk::SyncDirectory(Done done) {
   if (!Check().ok()) return;
   directory_syncs_.Add(model_->SyncTime(), {model_->directory_.next_operation()}, std::move(done));
+  if (model_->on_directory_sync_asked_) model_->on_directory_sync_asked_();
 }
 
 }  // namespace paxosstore::sim

@@ -39,6 +39,8 @@ namespace paxosstore::sim {
 
 struct DiskOptions {
   LatencyModel sync_latency{Microseconds(100), Microseconds(100), {}, {}};
+  // If not 0, a sync also waits until the disk has written all earlier data at this rate.
+  uint64_t bytes_per_second = 0;
   // Of the unsynced pages that a crash neither keeps nor loses completely: how many are torn inside
   // a sector. The others are torn between sectors.
   Ratio torn_inside_sector{1, 3};
@@ -185,6 +187,10 @@ class DiskModel {
   void TakeSnapshot();
   // Sets the disk back to its state at TakeSnapshot. False if there was none.
   bool RollBack();
+  // These work like TakeSnapshot and RollBack, but on a copy of their own. REQUIRES for PutBack:
+  // SetAside was called.
+  void SetAside();
+  void PutBack();
   // Removes the file. With `old`: sets it back to its state at TakeSnapshot, if it existed then.
   void LoseFile(const std::string& name, bool old);
   // Bit rot: inverts bit `bit` (0-7) of the byte at `offset` on the platter, and in the cache
@@ -206,6 +212,8 @@ class DiskModel {
   };
   const Armed& armed() const { return armed_; }
   Instant stalled_until() const { return stalled_until_; }
+  // Returns when the disk has written its backlog, if DiskOptions::bytes_per_second has limited it.
+  Instant busy_until() const { return busy_until_; }
 
   // Whether data that was reported durable may have changed.
   bool damaged() const;
@@ -242,6 +250,12 @@ class DiskModel {
   void set_on_durable(DurableHook hook) { on_durable_ = std::move(hook); }
   // Called when a file sync was requested, before any of its data is durable.
   void set_on_sync_asked(absl::AnyInvocable<void()> hook) { on_sync_asked_ = std::move(hook); }
+  // The same for a sync of the directory.
+  void set_on_directory_sync_asked(absl::AnyInvocable<void()> hook) {
+    on_directory_sync_asked_ = std::move(hook);
+  }
+  // Called before each read, except under QuietReads.
+  void set_on_read(absl::AnyInvocable<void()> hook) { on_read_ = std::move(hook); }
   // Null, or it must outlive its use here.
   void set_sync_observer(SyncObserver* observer) { sync_observer_ = observer; }
   // Called before and after each sync that completes, so that an oracle can look at what a power
@@ -292,12 +306,16 @@ class DiskModel {
   DiskCounters counters_;
   DurableHook on_durable_;
   absl::AnyInvocable<void()> on_sync_asked_;
+  absl::AnyInvocable<void()> on_directory_sync_asked_;
+  absl::AnyInvocable<void()> on_read_;
   BoundaryHook on_boundary_;
   SyncObserver* sync_observer_ = nullptr;
   SyncNumber syncs_asked_;
   MountId mount_{1};  // of the valid views
   uint64_t free_bytes_ = UINT64_MAX;
   Instant stalled_until_;
+  Instant busy_until_;
+  uint64_t bytes_at_last_sync_ = 0;  // of DiskCounters::bytes_written
   Armed armed_;
   std::vector<StrayWrite> stray_;
   absl::AnyInvocable<std::vector<DiskPlace>()> stray_targets_;
@@ -306,6 +324,7 @@ class DiskModel {
   uint64_t reads_ = 0;
   uint32_t reads_in_place_ = 0;  // the next reads that will not be misdirected
   std::optional<SimDirectory::Names> snapshot_;
+  std::optional<SimDirectory::Names> set_aside_;
   SimDirectory directory_;
 };
 

@@ -223,6 +223,18 @@ bool DiskModel::RollBack() {
   return true;
 }
 
+void DiskModel::SetAside() {
+  std::swap(snapshot_, set_aside_);
+  TakeSnapshot();
+  std::swap(snapshot_, set_aside_);
+}
+
+void DiskModel::PutBack() {
+  std::swap(snapshot_, set_aside_);
+  CHECK(RollBack());
+  std::swap(snapshot_, set_aside_);
+}
+
 void DiskModel::LoseFile(const std::string& name, bool old) {
   mount_ = mount_.Next();
   ++counters_.lost_files;
@@ -249,6 +261,7 @@ uint64_t DiskModel::DurableDataEnd(std::string_view file) const {
 absl::Status DiskModel::BeforeRead(const SimDiskFile& file, uint64_t* offset, uint64_t length) {
   if (quiet_ > 0) return absl::OkStatus();
   ++reads_;
+  if (on_read_) on_read_();
   if (file.IsUnreadable(*offset, length)) {
     ++counters_.failed_reads;
     return absl::DataLossError(file.name() + ": read: input/output error");

@@ -24,6 +24,7 @@ Struck StruckBy(sim::FaultKind kind) {
     case sim::FaultKind::kAddMember:
     case sim::FaultKind::kRemoveMember:
     case sim::FaultKind::kMoveSlots:
+    case sim::FaultKind::kAskChange:
       return Struck::kProcess;
     case sim::FaultKind::kPartition:
     case sim::FaultKind::kBlockOneWay:
@@ -37,6 +38,8 @@ Struck StruckBy(sim::FaultKind kind) {
     case sim::FaultKind::kBandwidth:
     case sim::FaultKind::kCorruptFrames:
     case sim::FaultKind::kResetConnections:
+    case sim::FaultKind::kBlockLink:
+    case sim::FaultKind::kBadLink:
       return Struck::kNetwork;
     case sim::FaultKind::kDrift:
     case sim::FaultKind::kJumpWall:
@@ -58,6 +61,8 @@ Struck StruckBy(sim::FaultKind kind) {
     case sim::FaultKind::kWipeDisk:
     case sim::FaultKind::kLoseFile:
     case sim::FaultKind::kOldFile:
+    case sim::FaultKind::kReplaceMachine:
+    case sim::FaultKind::kReturnOldMachine:
       break;
   }
   return Struck::kDisk;

@@ -36,7 +36,8 @@ bool AreNoWorse(const LinkOptions& links, const LinkOptions& usual) {
 }  // namespace
 
 void Diagnosis::OnFault(const Fault& fault) {
-  if (fault.kind == FaultKind::kSlowDisk) slowest_sync_ = std::max(slowest_sync_, fault.length);
+  if (fault.kind == FaultKind::kSlowDisk)
+    slowest_sync_ = std::max(slowest_sync_, fault.least + fault.length);
   const uint32_t concerned = Concerned(fault, world_->options().nodes);
   for (const NodeId node : world_->nodes()) {
     if ((concerned >> (node.value() - 1) & 1) != 0) OnFault(fault, node);
@@ -58,6 +59,8 @@ void Diagnosis::OnFault(const Fault& fault, NodeId node) {
     case FaultKind::kRing:
     case FaultKind::kCutLink:
       return set(Ailment::kCutOff, true, kind);
+    case FaultKind::kBlockLink:
+      return set(Ailment::kCutOff, true, FaultKind::kCutLink);
     case FaultKind::kMendLink:
       return set(Ailment::kCutOff, false, FaultKind::kCutLink);
     case FaultKind::kUnblock:
@@ -65,6 +68,7 @@ void Diagnosis::OnFault(const Fault& fault, NodeId node) {
     case FaultKind::kResetConnections:
       return health.Ail(node, Ailment::kCutOff, EndOf(node, Ailment::kCutOff));
     case FaultKind::kLinks:
+    case FaultKind::kBadLink:
       return set(Ailment::kBadLinks, !AreNoWorse(fault.links, world_->options().link), kind);
     case FaultKind::kSlowLink:
       return set(Ailment::kBadLinks, fault.length != Duration(), kind);
@@ -77,7 +81,8 @@ void Diagnosis::OnFault(const Fault& fault, NodeId node) {
     case FaultKind::kStallDisk:
       return health.Ail(node, Ailment::kSlowDisk, world_->now() + fault.length);
     case FaultKind::kSlowDisk:
-      return set(Ailment::kSlowDisk, fault.length != Duration(), kind);
+      return set(Ailment::kSlowDisk, fault.least + fault.length != Duration() || fault.amount != 0,
+                 kind);
     case FaultKind::kFullDisk:
     case FaultKind::kFreeDisk:
       return set(Ailment::kFullDisk, kind == FaultKind::kFullDisk, FaultKind::kFullDisk);
@@ -99,7 +104,12 @@ void Diagnosis::OnHeal() {
 }
 
 Instant Diagnosis::EndOf(NodeId node, Ailment ailment) const {
-  if (ailment == Ailment::kSlowDisk) return world_->now() + slowest_sync_;  // one may have begun
+  if (ailment == Ailment::kSlowDisk) {
+    Instant begun = world_->now();  // A slow sync may just have begun, or wait behind a backlog.
+    for (const ShardId shard : world_->shards())
+      begun = std::max(begun, world_->host(node, shard).disk().busy_until());
+    return begun + slowest_sync_;
+  }
   return ailment == Ailment::kFullDisk ? world_->now() : world_->network().ConnectedFrom(node);
 }
 

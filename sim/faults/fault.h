@@ -11,8 +11,10 @@
 #include <vector>
 
 #include "core/base/ids.h"
+#include "core/replica/membership/member_change.h"
 #include "core/runtime/time.h"
 #include "sim/sim_network.h"
+#include "sim/world/milestone.h"
 
 namespace paxosstore::sim {
 
@@ -32,7 +34,7 @@ enum class FaultKind : uint8_t {
   kDrift,        // the node's clock drifts by `amount` parts per million
   kJumpWall,     // the node's wall clock jumps by `amount` milliseconds
   kStallDisk,    // no sync of the node completes for `length`
-  kSlowDisk,     // syncs of the node take up to `length`; zero: normal speed
+  kSlowDisk,     // syncs take `least` and up to `length` more, at `amount` bytes per second
   kSyncError,    // the node's next sync fails, and part of its data never reaches the platter
 
   // Process faults at special moments.
@@ -48,6 +50,8 @@ enum class FaultKind : uint8_t {
   kBandwidth,         // links from the node carry `amount` bytes per second; 0: no limit
   kCorruptFrames,     // `amount` of a thousand frames arrive damaged; 0: none
   kResetConnections,  // frames in transit from and to the node are lost
+  kBlockLink,         // no message passes from the node to `nodes`; kMendLink ends it
+  kBadLink,  // the links from the node to `nodes` behave as `links`, in that direction only
 
   // Disk faults that a store can detect: it may refuse to work, but must not be wrong.
   kReadErrors,        // `amount` of a hundred reads of the node fail; 0: none
@@ -59,23 +63,28 @@ enum class FaultKind : uint8_t {
   kMisdirectedWrite,  // the same, but they land in another place
 
   // Disk faults that a store alone cannot detect.
-  kLostTail,      // like kLostWrite, also if no later data shows the loss
-  kLyingSync,     // `amount` syncs of the node report success and do nothing
-  kSnapshotDisk,  // remembers the content of the node's disk
-  kRollBackDisk,  // the node stops, and its disk goes back to the remembered content
-  kWipeDisk,      // the node stops, and its disk is empty
-  kLoseFile,      // the node stops, and one file disappears; `amount` selects it
-  kOldFile,       // the same, but the file goes back to its content at kSnapshotDisk
+  kLostTail,          // like kLostWrite, also if no later data shows the loss
+  kLyingSync,         // `amount` syncs of the node report success and do nothing
+  kSnapshotDisk,      // remembers the content of the node's disk
+  kRollBackDisk,      // the node stops, and its disk goes back to the remembered content
+  kWipeDisk,          // the node stops, and its disk is empty
+  kLoseFile,          // the node stops, and one file disappears; `amount` selects it
+  kOldFile,           // the same, but the file goes back to its content at kSnapshotDisk
+  kReplaceMachine,    // like kWipeDisk, but the old machine keeps its disk
+  kReturnOldMachine,  // the node stops, and that machine takes its place again
 
   // The node stops and starts again from its other build, if it has one (sim/guest).
   kExchangeBuild,
 
-  // An operator asks for it until it is done (sim/world/operator.h).
+  // An operator asks for it until it is done, or gives up after `lasts` (sim/world/operator.h).
   kAddMember,
   kRemoveMember,
-  kMoveSlots,  // those of group `amount` go to the node, from the one of its zone
+  kMoveSlots,  // those of group `amount` (or kAllSlots) go to the node and `nodes`, each in its
+               // zone
+  kAskChange,  // the single step `change` for the node and group `amount`, whether it is legal or
+               // not
 };
-inline constexpr size_t kFaultKinds = 45;
+inline constexpr size_t kFaultKinds = 50;
 std::string_view ToString(FaultKind kind);
 // Whether it starts a fault, rather than ending one.
 bool Injects(FaultKind kind);
@@ -86,20 +95,6 @@ bool DamagesStorage(FaultKind kind);
 // any node knowing. Only for scenarios that list what may fail.
 bool ExceedsPromise(FaultKind kind);
 
-// An action of a node that a fault can wait for.
-enum class Milestone : uint8_t {
-  kNone,
-  kSends,  // a message
-  kPromises,
-  kAccepts,        // in memory
-  kStoresPromise,  // on its disk
-  kStoresAccept,
-  kStoresChosen,
-  kLearns,    // that an entry is chosen
-  kRecovers,  // an object, when it starts
-  kAnswers,   // a client
-};
-inline constexpr size_t kMilestones = 10;
 std::string_view ToString(Milestone milestone);
 std::optional<Milestone> FindMilestone(std::string_view name);
 
@@ -109,6 +104,8 @@ struct Condition {
   std::string object = {};  // empty: any object
   EntryId entry = {};       // 0: any entry
   uint32_t times = 1;       // how often it must happen
+  Duration delay = {};      // from then until the fault
+  uint32_t repeats = 0;     // how often the fault waits anew after it has ended
   bool on() const { return milestone != Milestone::kNone; }
 };
 // "when n2 stores accept of entry 3 of k0"
@@ -117,16 +114,32 @@ std::string ToString(const Condition& when);
 struct Fault {
   Instant at = {};
   FaultKind kind = FaultKind::kUnblock;
-  NodeId node = {};    // if it concerns one node
+  NodeId node = {};    // if it concerns one node; 0 with `when`: the node that has met it
   uint32_t nodes = 0;  // bit i: node i+1
   Duration length = {};
   int64_t amount = 0;
-  LinkOptions links = {};  // kLinks
+  LinkOptions links = {};                                // kLinks, kBadLink
+  Duration least = {};                                   // kSlowDisk
+  MemberChange::Kind change = MemberChange::Kind::kAdd;  // kAskChange
   // If it is on, the fault happens at the first moment after its time when this is true.
   Condition when = {};
+  // If this is not zero, the fault ends by itself after so long. REQUIRES: CanLast(kind).
+  Duration lasts = {};
 };
 using FaultPlan = std::vector<Fault>;
 
+// Returns true if faults of this kind have a Fault::node.
+bool ConcernsOneNode(FaultKind kind);
+// Returns true for the kinds that are orders to an operator.
+bool ChangesMembers(FaultKind kind);
+// Returns true if a fault of this kind may have Fault::lasts.
+bool CanLast(FaultKind kind);
+// Returns what ends the fault, such as a restart after a crash; empty if there is no such event.
+// `normal` describes a link without faults.
+FaultPlan EndsOf(const Fault& fault, const LinkOptions& normal);
+
+// Returns "add", "remove" or "release".
+std::string_view NameOfStep(MemberChange::Kind change);
 // "crash n2"
 std::string Describe(const Fault& fault);
 // "1.250000s crash n2"

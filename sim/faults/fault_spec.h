@@ -30,8 +30,19 @@ struct FaultSpec {
   Ratio crash_keeps_cache{1, 5};  // only the process dies
   Ratio crash_before_sync{1, 4};  // right after the node has asked for a sync
   FaultRate zone_outages;         // a zone loses power, or fewer than half of the nodes
-  FaultRate member_changes;       // one is added or removed; lengths do not count
   FaultRate pauses;
+
+  // Aimed faults wait for a milestone of some node.
+  FaultRate aimed_faults;  // a crash, a pause, a lost link or a disk fault at a random milestone
+  FaultRate crash_loops;   // a node crashes at the same point in several successive lives
+  FaultRate slow_threads;  // a node stands still for a moment after each read or each message
+  // The chance that a change of members or a lost disk is followed by faults at its steps.
+  Ratio faults_at_steps;
+
+  // Changes of members. With zones, most of them move slots.
+  FaultRate member_changes;     // one after the other, each until it is done; lengths do not count
+  FaultRate competing_changes;  // two at once, by operators who give up after the length
+  FaultRate arbitrary_changes;  // single steps without a plan, legal or not; also given up
 
   // Network faults.
   FaultRate partitions;  // two sides, one direction, or one node alone
@@ -40,8 +51,9 @@ struct FaultSpec {
   Ratio duplicate_max{1, 5};
   Ratio reorder_max{1, 2};
   Duration latency_max = Milliseconds(50);
-  FaultRate rings;     // each node reaches only its neighbours
-  FaultRate flapping;  // one link goes up and down
+  FaultRate one_way_links;  // one direction of one link is blocked, loses messages or is slow
+  FaultRate rings;          // each node reaches only its neighbours
+  FaultRate flapping;       // one link goes up and down
   Duration flap_max = Milliseconds(60);
   FaultRate slow_links;  // one link is slower by up to:
   Duration slow_link_max = Milliseconds(400);
@@ -76,11 +88,15 @@ struct FaultSpec {
   FaultRate lost_files;  // one disappears, or goes back to its state at the start of the fault
   Ratio damage_anywhere{1, 8};
 
-  // Damage beyond what the protocol promises to survive.
+  // Damage that a store alone cannot detect. Without repair it exceeds what the store promises.
   FaultRate lost_tails;
   FaultRate lying_syncs;
   FaultRate rollbacks;  // at its end the disk goes back to its state at the start
   FaultRate wipes;
+  // A second disk is lost while the first node recovers. If the cluster tolerates only one damaged
+  // node, that node loses its disk twice, unless WorldOptions::majority_may_be_lost.
+  FaultRate double_losses;
+  FaultRate replacements;  // a new machine replaces a node; at the end the old machine comes back
 };
 
 }  // namespace paxosstore::sim

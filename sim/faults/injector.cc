@@ -1,41 +1,68 @@
 #include "sim/faults/injector.h"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
-#include "sim/faults/condition.h"
 #include "sim/world/disk_verbs.h"
 #include "sim/world/network_verbs.h"
 
 namespace paxosstore::sim {
 
 Injector::Injector(World* world, FaultPlan plan)
-    : world_(world), plan_(std::move(plan)), armed_(world->options().nodes + 1) {
-  world_->set_on_send([this](NodeId node) { OnOccasion(node, Trigger::kSend); });
-  world_->set_on_sync([this](NodeId node) { OnOccasion(node, Trigger::kSync); });
-  world_->set_on_sync_asked([this](NodeId node) { OnOccasion(node, Trigger::kSyncAsked); });
-  world_->set_on_start([this](NodeId node) { OnOccasion(node, Trigger::kStart); });
+    : world_(world),
+      plan_(std::move(plan)),
+      armed_(world->options().nodes + 1),
+      waiting_(std::bind_front(&Injector::OnMet, this)),
+      times_met_(plan_.size()) {
+  world_->set_on_milestone(std::bind_front(&Injector::OnMilestone, this));
   world_->no_gap().Begin();
   ScheduleNext();
 }
 
-Injector::~Injector() {
-  world_->set_on_send(nullptr);
-  world_->set_on_sync(nullptr);
-  world_->set_on_sync_asked(nullptr);
-  world_->set_on_start(nullptr);
-}
+Injector::~Injector() { world_->set_on_milestone(nullptr); }
 
 void Injector::ScheduleNext() {
   if (next_ == plan_.size()) return;
   timer_ = world_->queue().Schedule(plan_[next_].at, kWorld, EventKind::kFault, [this] {
     const Fault& fault = plan_[next_++];
     if (fault.when.on()) {
-      waiting_.push_back({&fault, fault.when.times});
+      waiting_.Add(&fault);
     } else {
-      Strike(fault);
+      Begin(fault, nullptr);
     }
     ScheduleNext();
+  });
+}
+
+void Injector::Later(Duration delay, absl::AnyInvocable<void()> work) {
+  world_->queue().Schedule(world_->now() + delay, kWorld, EventKind::kFault,
+                           [this, work = std::move(work)]() mutable {
+                             if (!healed_) work();
+                           });
+}
+
+// The fault cannot strike inside the node's own event. Without a delay it is the next to run.
+void Injector::OnMet(const Fault* planned, NodeId node) {
+  const bool repeats =
+      ++times_met_[static_cast<size_t>(planned - plan_.data())] <= planned->when.repeats;
+  Later(planned->when.delay, [this, planned, node, repeats] {
+    Fault fault = *planned;
+    if (fault.node == NodeId() && ConcernsOneNode(fault.kind)) fault.node = node;
+    Begin(fault, repeats ? planned : nullptr);
+  });
+}
+
+void Injector::Begin(const Fault& fault, const Fault* again) {
+  Strike(fault);
+  if (fault.lasts == Duration()) {
+    if (again != nullptr) waiting_.Add(again);
+    return;
+  }
+  Later(fault.lasts, [this, again, ends = EndsOf(fault, world_->options().link)] {
+    // The fault waits again before the restart, so that it sees all of the node's next life.
+    if (again != nullptr) waiting_.Add(again);
+    for (const Fault& end : ends) Strike(end);
   });
 }
 
@@ -46,37 +73,26 @@ void Injector::Strike(const Fault& fault) {
   diagnosis_.OnFault(fault);
 }
 
-bool Injector::listens() const {
-  return std::any_of(plan_.begin(), plan_.end(), [](const Fault& f) { return f.when.on(); });
-}
+bool Injector::listens() const { return std::ranges::any_of(plan_, NeedsReports, &Fault::when); }
 
-void Injector::Hear(const Report& report) {
-  for (size_t i = 0; i < waiting_.size();) {
-    if (!Meets(report, waiting_[i].fault->when) || --waiting_[i].times > 0) {
-      ++i;
-      continue;
-    }
-    const Fault* fault = waiting_[i].fault;
-    waiting_.erase(waiting_.begin() + static_cast<ptrdiff_t>(i));
-    // Not inside the node's own event, but before anything else.
-    world_->queue().Schedule(world_->now(), kWorld, EventKind::kFault,
-                             [this, fault] { Strike(*fault); });
+FaultPlan Injector::NeverFired() const {
+  FaultPlan never;
+  for (size_t i = 0; i < plan_.size(); ++i) {
+    if (plan_[i].when.on() && times_met_[i] == 0) never.push_back(plan_[i]);
   }
+  return never;
 }
 
-void Injector::OnOccasion(NodeId node, Trigger trigger) {
-  if (armed_[node.value()].trigger != trigger) return;
-  const Duration delay = armed_[node.value()].delay;
-  armed_[node.value()] = {};
-  // Not inside the node's own event, but before anything else of it.
-  world_->queue().Schedule(world_->now() + delay, kWorld, EventKind::kFault, [this, node] {
-    if (!healed_) world_->Crash(node);
-  });
+void Injector::OnMilestone(NodeId node, Milestone milestone) {
+  waiting_.Hear(node, milestone);
+  if (armed_[node.value()].trigger != milestone) return;
+  Later(std::exchange(armed_[node.value()], {}).delay, [this, node] { world_->Crash(node); });
 }
 
 void Injector::Apply(const Fault& fault) {
   if (world_->tracing()) world_->Trace("fault: " + Describe(fault));
-  if (!ApplyToProcess(fault) && !ApplyToDisk(fault) && !ApplyToLinks(fault)) ApplyToNetwork(fault);
+  if (ApplyToProcess(fault) || ApplyToMembers(fault) || ApplyToDisk(fault)) return;
+  if (!ApplyToLinks(fault)) ApplyToNetwork(fault);
 }
 
 bool Injector::ApplyToProcess(const Fault& fault) {
@@ -85,13 +101,13 @@ bool Injector::ApplyToProcess(const Fault& fault) {
     case FaultKind::kCrash:
       return world_->Crash(node), true;
     case FaultKind::kCrashAfterSend:
-      return armed_[node.value()] = {Trigger::kSend, {}}, true;
+      return armed_[node.value()] = {Milestone::kSends, {}}, true;
     case FaultKind::kCrashAfterSync:
-      return armed_[node.value()] = {Trigger::kSync, {}}, true;
+      return armed_[node.value()] = {Milestone::kSyncs, {}}, true;
     case FaultKind::kCrashBeforeSync:
-      return armed_[node.value()] = {Trigger::kSyncAsked, {}}, true;
+      return armed_[node.value()] = {Milestone::kAsksForSync, {}}, true;
     case FaultKind::kCrashDuringStart:
-      return armed_[node.value()] = {Trigger::kStart, fault.length}, true;
+      return armed_[node.value()] = {Milestone::kStarts, fault.length}, true;
     case FaultKind::kCrashZone:
       for (const NodeId one : NodesOf(fault)) world_->Crash(one);
       return true;
@@ -101,12 +117,6 @@ bool Injector::ApplyToProcess(const Fault& fault) {
       return world_->Start(node), true;
     case FaultKind::kExchangeBuild:
       return world_->ExchangeBuild(node), true;
-    case FaultKind::kAddMember:
-      return operator_.Add(node), true;
-    case FaultKind::kRemoveMember:
-      return operator_.Remove(node), true;
-    case FaultKind::kMoveSlots:
-      return operator_.Move(static_cast<uint32_t>(fault.amount), node), true;
     case FaultKind::kPause:
       return world_->Pause(node), true;
     case FaultKind::kResume:
@@ -120,6 +130,21 @@ bool Injector::ApplyToProcess(const Fault& fault) {
   }
 }
 
+bool Injector::ApplyToMembers(const Fault& fault) {
+  switch (fault.kind) {
+    case FaultKind::kAddMember:
+      return operator_.Add(fault.node, fault.lasts), true;
+    case FaultKind::kRemoveMember:
+      return operator_.Remove(fault.node, fault.lasts), true;
+    case FaultKind::kMoveSlots:
+      return operator_.Move(fault.amount, fault.node, NodesOf(fault), fault.lasts), true;
+    case FaultKind::kAskChange:
+      return operator_.AskFor(fault.change, fault.amount, fault.node, fault.lasts), true;
+    default:
+      return false;
+  }
+}
+
 bool Injector::ApplyToDisk(const Fault& fault) {
   const NodeId node = fault.node;
   const auto count = static_cast<uint32_t>(fault.amount);
@@ -127,7 +152,7 @@ bool Injector::ApplyToDisk(const Fault& fault) {
     case FaultKind::kStallDisk:
       return world_->StallDisk(node, fault.length), true;
     case FaultKind::kSlowDisk:
-      return SlowDisk(node, fault.length), true;
+      return SlowDisk(fault), true;
     case FaultKind::kSyncError:
       return world_->FailNextSync(node), true;
     case FaultKind::kReadErrors:
@@ -154,6 +179,10 @@ bool Injector::ApplyToDisk(const Fault& fault) {
       return RollBackDisk(*world_, node), true;
     case FaultKind::kWipeDisk:
       return WipeDisk(*world_, node), true;
+    case FaultKind::kReplaceMachine:
+      return ReplaceMachine(*world_, node), true;
+    case FaultKind::kReturnOldMachine:
+      return ReturnOldMachine(*world_, node), true;
     case FaultKind::kLoseFile:
     case FaultKind::kOldFile:
       return LoseFile(*world_, node, count, fault.kind == FaultKind::kOldFile), true;
@@ -172,6 +201,12 @@ bool Injector::ApplyToLinks(const Fault& fault) {
       for (const NodeId other : NodesOf(fault)) {
         SetLinkCut(*world_, node, other, fault.kind == FaultKind::kCutLink);
       }
+      return true;
+    case FaultKind::kBlockLink:
+      for (const NodeId other : NodesOf(fault)) world_->BlockOneWay(node, other);
+      return true;
+    case FaultKind::kBadLink:
+      for (const NodeId other : NodesOf(fault)) world_->network().SetLink(node, other, fault.links);
       return true;
     case FaultKind::kSlowLink:
       for (const NodeId other : NodesOf(fault)) SlowLink(*world_, node, other, fault.length);
@@ -209,11 +244,13 @@ void Injector::ApplyToNetwork(const Fault& fault) {
   }
 }
 
-void Injector::SlowDisk(NodeId node, Duration sync) {
-  const DiskOptions& normal = world_->options().disk;
-  ForEachHost(*world_, node, [&](ReplicaHost& host) {
+void Injector::SlowDisk(const Fault& fault) {
+  const LatencyModel& normal = world_->options().disk.sync_latency;
+  ForEachHost(*world_, fault.node, [&](ReplicaHost& host) {
     DiskOptions options = host.disk().options();
-    options.sync_latency.jitter = sync.ns > 0 ? sync : normal.sync_latency.jitter;
+    options.sync_latency.base = std::max(fault.least, normal.base);
+    options.sync_latency.jitter = fault.length.ns > 0 ? fault.length : normal.jitter;
+    options.bytes_per_second = static_cast<uint64_t>(fault.amount);
     host.disk().set_options(options);
   });
 }
@@ -222,7 +259,7 @@ void Injector::Heal() {
   healed_ = true;
   world_->queue().Cancel(timer_);
   next_ = plan_.size();
-  waiting_.clear();
+  waiting_.Clear();
   armed_.assign(armed_.size(), Armed());
   if (observer_ != nullptr) observer_->OnHeal();
   world_->HealAll();

@@ -2,15 +2,6 @@
 #include "sim/faults/planner.h"
 
 namespace paxosstore::sim {
-namespace {
-
-// Another node than `node`, as a set.
-uint32_t DrawOther(NodeId node, const PlanFrame& frame, RandomStream& random) {
-  const auto step = static_cast<uint32_t>(1 + random.Below(frame.nodes - 1));
-  return 1u << ((node.value() - 1 + step) % frame.nodes);
-}
-
-}  // namespace
 
 void PlanRings(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
                FaultPlan& plan) {
@@ -56,6 +47,33 @@ void PlanSlowLinks(const FaultSpec& spec, const PlanFrame& frame, RandomStream& 
     plan.push_back(fault);
     fault.at = spell.end;
     fault.length = {};
+    plan.push_back(fault);
+  }
+}
+
+void PlanOneWayLinks(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
+                     FaultPlan& plan) {
+  if (frame.nodes < 2) return;
+  Instant at = frame.begin;
+  for (Spell spell; NextSpell(spec.one_way_links, frame, random, at, spell);) {
+    Fault fault{.at = spell.begin,
+                .kind = FaultKind::kBadLink,
+                .node = DrawNode(spec.one_way_links, frame, random),
+                .links = frame.normal_links,
+                .lasts = spell.end - spell.begin};
+    fault.nodes = DrawOther(fault.node, frame, random);
+    switch (random.Below(3)) {
+      case 0:
+        fault.kind = FaultKind::kBlockLink;
+        break;
+      case 1:
+        fault.links.loss = {1 + random.Below(9), 10};
+        break;
+      default:  // Frames overtake each other if the jitter is large.
+        fault.links.latency.base = fault.links.latency.base + Milliseconds(1 << random.Below(9));
+        if (random.Below(2) == 0) fault.links.latency.jitter = fault.links.latency.base;
+        fault.links.duplicate = {random.Below(3), 4};
+    }
     plan.push_back(fault);
   }
 }

@@ -53,7 +53,12 @@ void PlanSlowDisks(const FaultSpec& spec, const PlanFrame& frame, RandomStream& 
   for (Spell spell; NextSpell(spec.slow_disks, frame, random, at, spell);) {
     const NodeId node = DrawNode(spec.slow_disks, frame, random);
     const Duration slow = random.Between(Microseconds(1), spec.slow_sync_max);
-    plan.push_back({.at = spell.begin, .kind = FaultKind::kSlowDisk, .node = node, .length = slow});
+    Fault fault{.at = spell.begin, .kind = FaultKind::kSlowDisk, .node = node, .length = slow};
+    // Some disks are slow for every sync, and some only for large writes.
+    const uint64_t manner = random.Below(4);
+    if (manner == 0) fault.least = fault.length = slow / 2;
+    if (manner == 1) fault.amount = int64_t{1} << (20 + random.Below(5));
+    plan.push_back(fault);
     plan.push_back({.at = spell.end, .kind = FaultKind::kSlowDisk, .node = node});
   }
 }

@@ -40,16 +40,40 @@ NodeId DrawDamaged(const FaultRate& rate, const PlanFrame& frame, RandomStream& 
   return DrawAmong(rate.nodes != 0 ? rate.nodes : frame.damage_nodes, frame, random);
 }
 
+uint32_t DrawOther(NodeId node, const PlanFrame& frame, RandomStream& random) {
+  const auto step = static_cast<uint32_t>(1 + random.Below(frame.nodes - 1));
+  return 1u << ((node.value() - 1 + step) % frame.nodes);
+}
+
 uint32_t DrawMinority(const PlanFrame& frame, RandomStream& random) {
+  const bool has_zones = frame.groups > 0 && frame.founders == 0;
+  // Node i+1 lies in zone i mod 3, and a group has one replica in each zone.
+  const uint32_t among = has_zones ? 0b001'001'001'001u << random.Below(3) : ~0u;
   // Of members that change, three may be left.
-  const uint32_t most = frame.founders > 0 ? 1 : std::max((frame.nodes - 1) / 2, 1u);
+  uint32_t most = frame.founders > 0 ? 1 : std::max((frame.nodes - 1) / 2, 1u);
+  if (has_zones) most = std::max(frame.nodes / 3, 1u);
   uint32_t nodes = 0;
   for (uint64_t left = 1 + random.Below(most); left > 0; --left) {
-    const NodeId node = DrawAmong(((1u << frame.nodes) - 1) & ~nodes, frame, random);
-    nodes |= 1u << (node.value() - 1);
+    nodes |= 1u << (DrawAmong(among & ~nodes, frame, random).value() - 1);
   }
   return nodes;
 }
+
+namespace {
+
+// Returns the nodes whose disks may be damaged in this run; 0 stands for all.
+uint32_t DrawDamageNodes(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random) {
+  if (random.Chance(spec.damage_anywhere)) return 0;
+  uint32_t nodes = DrawMinority(frame, random);
+  const auto add_one = [&] { nodes |= 1u << (DrawAmong(~nodes, frame, random).value() - 1); };
+  const bool tolerates_two = frame.nodes == 5 && frame.founders == 0;
+  if (spec.double_losses.on() && tolerates_two && std::has_single_bit(nodes)) add_one();
+  // Each group keeps an undamaged replica, since empty disks alone would found a new cluster.
+  if (frame.majority_may_be_lost) add_one();
+  return nodes;
+}
+
+}  // namespace
 
 void SortPlan(FaultPlan& plan) {
   std::stable_sort(plan.begin(), plan.end(),
@@ -91,16 +115,26 @@ FaultPlan DrawPlan(uint64_t seed, const FaultSpec& spec, const PlanFrame& whole_
       {spec.wipes, "wipes", PlanWipes},
       {spec.lost_files, "lost files", PlanLostFiles},
       {spec.member_changes, "member changes", PlanMemberChanges},
+      {spec.competing_changes, "competing changes", PlanCompetingChanges},
+      {spec.arbitrary_changes, "arbitrary changes", PlanArbitraryChanges},
+      {spec.double_losses, "double losses", PlanDoubleLosses},
+      {spec.replacements, "replacements", PlanReplacements},
+      {spec.one_way_links, "one-way links", PlanOneWayLinks},
+      {spec.aimed_faults, "aimed faults", PlanAimedFaults},
+      {spec.crash_loops, "crash loops", PlanCrashLoops},
+      {spec.slow_threads, "slow threads", PlanSlowThreads},
   };
   PlanFrame frame = whole_frame;
   RandomStream damage(SubSeed(seed, "damaged nodes"), nullptr);
-  if (!damage.Chance(spec.damage_anywhere)) frame.damage_nodes = DrawMinority(frame, damage);
+  frame.damage_nodes = DrawDamageNodes(spec, frame, damage);
   FaultPlan plan;
   for (const Row& row : rows) {
     if (!row.rate.on()) continue;
     RandomStream random(SubSeed(seed, row.stream), nullptr);
     row.plan(spec, frame, random, plan);
   }
+  RandomStream steps(SubSeed(seed, "faults at steps"), nullptr);
+  PlanFaultsAtSteps(spec, frame, steps, plan);
   SortPlan(plan);
   return plan;
 }

@@ -17,9 +17,11 @@ struct PlanFrame {
   Instant end;
   uint32_t nodes;
   LinkOptions normal_links;
-  uint32_t damage_nodes = 0;  // nodes whose disks may be damaged; 0: any
-  uint32_t founders = 0;      // as in WorldOptions
-  uint32_t groups = 0;        // of slots, if the nodes lie in zones
+  uint32_t damage_nodes = 0;          // nodes whose disks may be damaged; 0: any
+  uint32_t founders = 0;              // as in WorldOptions
+  uint32_t groups = 0;                // of slots, if the nodes lie in zones
+  bool repair = false;                // as in StoreOptions
+  bool majority_may_be_lost = false;  // as in WorldOptions
 };
 
 // In order of time. A pure function of its arguments.
@@ -83,6 +85,25 @@ void PlanLostFiles(const FaultSpec& spec, const PlanFrame& frame, RandomStream& 
                    FaultPlan& plan);
 void PlanWipes(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
                FaultPlan& plan);
+void PlanDoubleLosses(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
+                      FaultPlan& plan);
+void PlanReplacements(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
+                      FaultPlan& plan);
+void PlanOneWayLinks(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
+                     FaultPlan& plan);
+void PlanCompetingChanges(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
+                          FaultPlan& plan);
+void PlanArbitraryChanges(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
+                          FaultPlan& plan);
+void PlanAimedFaults(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
+                     FaultPlan& plan);
+void PlanCrashLoops(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
+                    FaultPlan& plan);
+void PlanSlowThreads(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
+                     FaultPlan& plan);
+// Adds faults at the steps of the changes of members and of the lost disks that `plan` has.
+void PlanFaultsAtSteps(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
+                       FaultPlan& plan);
 
 // The start and end of one fault of a family. It starts in [frame.begin, frame.end) and may end
 // later.
@@ -97,7 +118,9 @@ bool NextSpell(const FaultRate& rate, const PlanFrame& frame, RandomStream& rand
 NodeId DrawNode(const FaultRate& rate, const PlanFrame& frame, RandomStream& random);
 // The same for a family of damage to disks.
 NodeId DrawDamaged(const FaultRate& rate, const PlanFrame& frame, RandomStream& random);
-// At least one node, fewer than half.
+// Returns one node other than `node`, as a set. REQUIRES: there are at least two nodes.
+uint32_t DrawOther(NodeId node, const PlanFrame& frame, RandomStream& random);
+// At least one node, and fewer than half of any group of replicas.
 uint32_t DrawMinority(const PlanFrame& frame, RandomStream& random);
 
 }  // namespace paxosstore::sim

@@ -1,4 +1,7 @@
 // What disks do wrong to reads, to space, and to what they hold.
+#include <iterator>
+#include <utility>
+
 #include "sim/faults/planner.h"
 
 namespace paxosstore::sim {
@@ -20,8 +23,8 @@ void PlanBadReads(const FaultRate& rate, FaultKind kind, uint64_t percent_max,
                   const PlanFrame& frame, RandomStream& random, FaultPlan& plan) {
   Instant at = frame.begin;
   for (Spell spell; NextSpell(rate, frame, random, at, spell);) {
-    // Where members change, stores repair themselves: they give up what they cannot read.
-    const auto draw = frame.founders > 0 ? DrawDamaged : DrawNode;
+    // Stores that repair themselves discard what they cannot read.
+    const auto draw = frame.repair ? DrawDamaged : DrawNode;
     Fault fault{.at = spell.begin, .kind = kind, .node = draw(rate, frame, random)};
     fault.amount = static_cast<int64_t>(1 + random.Below(percent_max));
     plan.push_back(fault);
@@ -112,6 +115,52 @@ void PlanWipes(const FaultSpec& spec, const PlanFrame& frame, RandomStream& rand
     const NodeId node = DrawDamaged(spec.wipes, frame, random);
     plan.push_back({.at = spell.begin, .kind = FaultKind::kWipeDisk, .node = node});
     plan.push_back({.at = spell.end, .kind = FaultKind::kRestart, .node = node});
+  }
+}
+
+void PlanDoubleLosses(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
+                      FaultPlan& plan) {
+  constexpr Milestone kRecoverySteps[] = {Milestone::kAsksToRejoin, Milestone::kAsksForList,
+                                          Milestone::kAsksForElements, Milestone::kStoresChosen,
+                                          Milestone::kStoresAccept};
+  const FaultRate& rate = spec.double_losses;
+  Instant at = frame.begin;
+  for (Spell spell; NextSpell(rate, frame, random, at, spell);) {
+    const auto draw_loss = [&](const FaultRate& among) {
+      const Fault loss{
+          .at = spell.end,
+          .kind = random.Below(3) == 0 ? FaultKind::kRollBackDisk : FaultKind::kWipeDisk,
+          .node = DrawDamaged(among, frame, random),
+          .lasts = Milliseconds(1 << random.Below(8))};
+      if (loss.kind == FaultKind::kRollBackDisk)
+        plan.push_back({.at = spell.begin, .kind = FaultKind::kSnapshotDisk, .node = loss.node});
+      return loss;
+    };
+    const Fault first = draw_loss(rate);
+    const uint32_t victims = rate.nodes != 0 ? rate.nodes : frame.damage_nodes;
+    FaultRate others = rate;
+    others.nodes = victims & ~(1u << (first.node.value() - 1));
+    if (others.nodes == 0) others.nodes = victims;
+    Fault second = draw_loss(others);
+    if (random.Below(4) != 0) {
+      second.when = {.milestone = kRecoverySteps[random.Below(std::size(kRecoverySteps))],
+                     .node = first.node,
+                     .times = 1u << random.Below(4)};
+    }
+    plan.insert(plan.end(), {first, second});
+  }
+}
+
+void PlanReplacements(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
+                      FaultPlan& plan) {
+  Instant at = frame.begin;
+  for (Spell spell; NextSpell(spec.replacements, frame, random, at, spell);) {
+    const NodeId node = DrawDamaged(spec.replacements, frame, random);
+    for (const auto& [when, kind] : {std::pair(spell.begin, FaultKind::kReplaceMachine),
+                                     std::pair(spell.end, FaultKind::kReturnOldMachine)}) {
+      plan.push_back({.at = when, .kind = kind, .node = node});
+      plan.push_back({.at = when + Milliseconds(1), .kind = FaultKind::kRestart, .node = node});
+    }
   }
 }
 

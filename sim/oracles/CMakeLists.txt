@@ -2,5 +2,5 @@ paxosstore_library(sim_oracles PLANTED
   SOURCES complete_listing.cc pipeline_order.cc transactions.cc waiters_wake.cc
     budgets.cc convergence.cc exactly_once.cc health.cc no_gap.cc requests_end.cc right_to_stall.cc chosen_agreement.cc chosen_kept.cc
     durable_before_visible.cc ledger.cc one_value_per_ballot.cc promises_monotone.cc report.cc skips.cc state_book.cc
-    regions.cc views_within_actual.cc watch.cc
+    latency_bound.cc layout_rules.cc regions.cc views_within_actual.cc watch.cc
   LINK sim_history core_paxoslog core_replica absl::flat_hash_map absl::any_invocable Boost::headers paxosstore::isal)

@@ -62,7 +62,7 @@ void ChosenKept::Check(const ObjectTrack& object, NodeId back, const char* occas
   const EntryTrack& track = object.entries[entry - 1];
   const auto votes_without_it = [&](NodeId replica) {
     const NodeTrack& node = object.nodes[IndexOf(replica)];
-    return !node.recovering && !Holds(node, entry, track);
+    return !node.recovering && !node.fenced && !Holds(node, entry, track);
   };
   if (!object.members.IsQuorum(object.members.configurations.size() - 1, votes_without_it)) return;
   const auto without = std::ranges::count_if(object.members.newest(), votes_without_it);

@@ -74,6 +74,9 @@ struct NodeTrack {
   Ballot held_accept;        // of the next entry
   bool recovering = false;   // the node restarted and knows that it may have forgotten votes
   bool recorded = false;     // The disk has a durable record of the object.
+  // The node runs on a machine that had been replaced. If its replacement has voted, the other
+  // replicas ignore it until it has rejoined.
+  bool fenced = false;
 };
 
 // The nodes that hold one object, over the whole run.

@@ -214,6 +214,7 @@ void Run::CheckBudgets() {
 void Run::Execute() {
   if (FaultPhase() && GracePeriod() && CalmPhase()) Converge();
   if (!judge().failed()) CheckHistory();
+  CheckLatency(scenario_.latency, world_.history(), &judge());
   if (!judge().failed()) CheckBudgets();
 }
 

@@ -12,6 +12,7 @@
 #include "sim/decisions.h"
 #include "sim/faults/fault.h"
 #include "sim/faults/fault_spec.h"
+#include "sim/oracles/latency_bound.h"
 #include "sim/probe/probe_options.h"
 #include "sim/workload/workload_spec.h"
 #include "sim/world/world_options.h"
@@ -56,6 +57,7 @@ struct Scenario {
 
   // For one in this many seeds, the exact search also checks histories that the witness has proven.
   uint64_t search_one_seed_in = 16;
+  LatencyBound latency;
   // Probes for power cuts that could have happened.
   ProbeOptions probe;
 };

@@ -180,7 +180,9 @@ void Shrinker::Plain() {
       s.world.groups = s.world.parts = 0;
       s.world.between_regions = {};
       s.world.founders = std::min(s.world.founders, 3u);
-      std::erase_if(s.events, [](const Fault& f) { return f.node.value() > 3; });
+      std::erase_if(s.events, [](const Fault& f) {
+        return f.node.value() > 3 || f.when.node.value() > 3 || (f.nodes != 0 && f.nodes % 8 == 0);
+      });
       for (Fault& fault : s.events) fault.nodes &= 7;
       for (ScriptedOperation& o : s.workload.script) {
         if (o.node.value() > 3) o.node = NodeId(o.node.value() - 3);

@@ -75,6 +75,16 @@ void WipeDisk(World& world, NodeId node) {
   ForEachHost(world, node, [](ReplicaHost& host) { host.WipeDisk(); });
 }
 
+void ReplaceMachine(World& world, NodeId node) {
+  world.Crash(node);
+  ForEachHost(world, node, [](ReplicaHost& host) { host.ReplaceMachine(); });
+}
+
+void ReturnOldMachine(World& world, NodeId node) {
+  world.Crash(node);
+  ForEachHost(world, node, [](ReplicaHost& host) { host.ReturnOldMachine(); });
+}
+
 void LoseFile(World& world, NodeId node, uint32_t which, bool old) {
   world.Crash(node);
   ForEachHost(world, node, [&](ReplicaHost& host) { host.LoseFile(which, old); });

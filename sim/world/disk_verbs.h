@@ -40,6 +40,11 @@ void RollBackDisk(World& world, NodeId node);
 // The same, but the store is not told.
 void ReturnOldDisk(World& world, NodeId node);
 void WipeDisk(World& world, NodeId node);
+// A machine with an empty disk takes the place of the node. The old machine keeps its disk.
+void ReplaceMachine(World& world, NodeId node);
+// The machine that was replaced last takes its place again, and nobody tells it what has happened
+// meanwhile. Its replacement is gone for good. If no machine was replaced, the node only stops.
+void ReturnOldMachine(World& world, NodeId node);
 
 // Stops the node. One file of each of its disks, selected by `which`, disappears; with `old` it
 // goes back to its state at SnapshotDisk. If the store could not notice that, the file disappears

@@ -55,7 +55,10 @@ ReplicaHost::ReplicaHost(HostContext context, NodeId node, ShardId shard, const 
   });
   platter_.set_on_empty(
       [this](std::string_view object) { context_.watch->OnDurableEmpty(node_, object); });
-  disk_.set_on_sync_asked([this] { context_.on_sync_asked(node_); });
+  disk_.set_on_sync_asked([this] { context_.on_milestone(node_, Milestone::kAsksForSync); });
+  disk_.set_on_directory_sync_asked(
+      [this] { context_.on_milestone(node_, Milestone::kChangesFiles); });
+  disk_.set_on_read([this] { context_.on_milestone(node_, Milestone::kReads); });
   disk_.set_stray_targets([this] { return WhatIsAttested().Runs(); });
 }
 
@@ -169,23 +172,42 @@ absl::Status ReplicaHost::OnOpened() {
                          ActorName(node_, shard_) + " has counted by configuration " +
                              ToString(counted_by_) + ", which its disk does not hold");
   }
+  // Repair would hide this failure, because the other replicas give everything back.
+  if (IsUnharmed() && !generations().announced && generations().blank == 0) {
+    context_.judge->Fail("storage recovers", ActorName(node_, shard_) +
+                                                 " has lost votes, although its disk lost nothing");
+  }
   counted_by_ = generations().configuration.id;
   return CheckRecovered();
 }
 
 void ReplicaHost::OnMembers(const Configuration& configuration) {
   counted_by_ = configuration.id;
+  newest_counted_by_ = std::max(newest_counted_by_, counted_by_);
   context_.on_members(node_, shard_, configuration);
 }
 
 void ReplicaHost::OnServing() {
   memory_lost_ = false;
+  // A node that has deleted its replica must still know where the shard has gone.
+  if (newest_counted_by_ != ConfigurationId() && IsUnharmed() &&
+      process_->replica->standing().members.id < newest_counted_by_) {
+    context_.judge->Fail(
+        DurableBeforeVisible::kName,
+        ActorName(node_, shard_) + " has forgotten configuration " + ToString(newest_counted_by_));
+  }
   context_.on_serving(node_);
+}
+
+bool ReplicaHost::IsUnharmed() const {
+  return !disk_.damaged() && disk_.errors_given() == 0 &&
+         context_.options->suspect_disk != node_.value();
 }
 
 // A power cut may still bring the replica back, and then all is demanded of it as before.
 void ReplicaHost::OnClosed() {
   given_away_ = true;
+  context_.on_milestone(node_, Milestone::kClosesReplica);
   AddSinceStart(process_->replica->stats(), &ended_);
 }
 
@@ -302,6 +324,27 @@ void ReplicaHost::ReturnOldDisk() {
   found_old_ = false;
   old_disk_ = true;
   FollowNewLog();
+}
+
+void ReplicaHost::ReplaceMachine() {
+  old_machine_ = OldMachine{data_format_, memory_lost_};
+  disk_.SetAside();
+  WipeDisk();
+}
+
+void ReplicaHost::ReturnOldMachine() {
+  if (!old_machine_.has_value()) return;
+  data_format_ = old_machine_->data_format;
+  memory_lost_ = old_machine_->memory_lost;
+  old_machine_.reset();
+  disk_.PutBack();
+  found_old_ = false;
+  old_disk_ = true;
+  FollowNewLog();
+  for (ObjectTrack& object : context_.watch->ledger().objects()) {
+    if (context_.placement->ShardOfObject(object.name) == shard_)
+      object.nodes[IndexOf(node_)].fenced = true;
+  }
 }
 
 storage::Sequence ReplicaHost::EndThatMemoryNames() const {
@@ -440,9 +483,18 @@ void ReplicaHost::OnRecovering(std::string_view object, EntryId chosen) {
 }
 
 void ReplicaHost::OnAnnounced() {
+  // A founder may have to rejoin if it restarts while the cluster is founded. A node that was added
+  // is recognised by the number of its disk.
+  const Generations now = generations();
+  const Member* const own = now.configuration.Find(node_);
+  if (IsUnharmed() && own != nullptr && own->blank != 0) {
+    context_.judge->Fail("storage recovers", ActorName(node_, shard_) +
+                                                 " has rejoined, although its disk lost nothing");
+  }
   const DiskModel::QuietReads quiet(&disk_);
   for (ObjectTrack& object : context_.watch->ledger().objects()) {
     if (context_.placement->ShardOfObject(object.name) != shard_) continue;
+    object.nodes[IndexOf(node_)].fenced = false;
     const absl::StatusOr<LogState> state = process_->replica->Load(object.name);
     if (state.ok() && state->recovering) context_.watch->OnForgotten(node_, object);
   }
@@ -466,7 +518,7 @@ void ReplicaHost::OnDurableBytes(std::string_view file, uint64_t offset, std::st
                      [this](const EntryRecord& record, const storage::GroupReader::Origin&) {
                        context_.watch->OnDurable(node_, record);
                      });
-  context_.on_sync(node_);
+  context_.on_milestone(node_, Milestone::kSyncs);
 }
 
 }  // namespace paxosstore::sim

@@ -10,6 +10,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -27,6 +28,7 @@
 #include "sim/sim_executor.h"
 #include "sim/sim_network.h"
 #include "sim/world/attested.h"
+#include "sim/world/milestone.h"
 #include "sim/world/world_options.h"
 #include "storage/log/file_format.h"
 #include "storage/log/group_reader.h"
@@ -44,10 +46,8 @@ struct HostContext {
   Watch* watch;
   NoGap* no_gap;
   uint64_t seed;
-  // Something of the node has become durable.
-  std::function<void(NodeId)> on_sync;
-  // The node has asked for the sync of a file.
-  std::function<void(NodeId)> on_sync_asked;
+  // As World::set_on_milestone.
+  std::function<void(NodeId, Milestone)> on_milestone;
   // A shard of the node starts to serve.
   std::function<void(NodeId)> on_serving;
   // A shard of the node counts by other members than the founders.
@@ -127,7 +127,9 @@ class ReplicaHost final : private ReplicaEvents {
   void RollBackDisk();
   // The same as a rollback, but the store is not told: an old data folder.
   void ReturnOldDisk();
-  // See disk_verbs.h. REQUIRES: !running().
+  // See disk_verbs.h for these three. REQUIRES: !running().
+  void ReplaceMachine();
+  void ReturnOldMachine();
   void LoseFile(uint32_t which, bool old);
 
   ActorId actor() const { return actor_; }
@@ -139,6 +141,11 @@ class ReplicaHost final : private ReplicaEvents {
 
  private:
   struct Process;
+  // The state of a machine that was replaced. DiskModel::SetAside keeps its disk.
+  struct OldMachine {
+    uint32_t data_format;
+    bool memory_lost;
+  };
 
   void OnState(std::string_view object, EntryId entry, const AcceptorState& state) override;
   void OnChosen(std::string_view object, EntryId entry, const Value& value) override;
@@ -153,6 +160,8 @@ class ReplicaHost final : private ReplicaEvents {
   void OnMembers(const Configuration& configuration) override;
   void OnClosed() override;
   void ForgetDeleted();
+  // Returns true if the disk has never lost data or returned an error.
+  bool IsUnharmed() const;
   std::unique_ptr<Replica> MakeReplica(Process* process);
   // Without a process, the seam has no executor, disk or network.
   ReplicaSeam SeamOf(Process* process);
@@ -191,6 +200,8 @@ class ReplicaHost final : private ReplicaEvents {
   bool given_away_ = false;     // since the last empty store was opened
   uint64_t errors_before_ = 0;  // the disk's errors before this incarnation
   ConfigurationId counted_by_;
+  ConfigurationId newest_counted_by_;  // The deletion of the replica does not reset this one.
+  std::optional<OldMachine> old_machine_;
   Instant paused_at_;
   ShardStats ended_;
   std::unique_ptr<Process> process_;

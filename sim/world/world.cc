@@ -74,12 +74,7 @@ World::World(uint64_t seed, WorldOptions options)
                             &watch_,
                             &no_gap_,
                             seed_,
-                            [this](NodeId node) {
-                              if (on_sync_) on_sync_(node);
-                            },
-                            [this](NodeId node) {
-                              if (on_sync_asked_) on_sync_asked_(node);
-                            },
+                            std::bind_front(&World::Reach, this),
                             [this](NodeId node) {
                               if (serving(node)) Tell(node, NodeChange::kServes);
                               NegotiateDataFormat(*this, node);
@@ -118,7 +113,17 @@ void World::OnSend(NodeId from, ShardId shard, NodeId to, const Message& message
   if (tracing()) Trace("n" + ToString(from) + " -> n" + ToString(to) + "  " + ToString(message));
   watch_.OnSend(from, to, message);
   if (regions_.has_value()) regions_->OnSend(from, to, shard, ConfigurationOf(shard), message);
-  if (on_send_) on_send_(from);
+  Reach(from, Milestone::kSends);
+  const auto* const notice = std::get_if<MembersNotice>(&message.body);
+  ConfigurationId& taken_over = members_[shard.value()].taken_over[IndexOf(from)];
+  if (notice != nullptr && notice->taken_over && notice->configuration.id > taken_over) {
+    taken_over = notice->configuration.id;
+    Reach(from, Milestone::kTakesOver);
+  }
+}
+
+void World::Reach(NodeId node, Milestone milestone) {
+  if (on_milestone_) on_milestone_(node, milestone);
 }
 
 MembersTrack World::TrackOf(std::string_view object) const {
@@ -131,8 +136,9 @@ MembersTrack World::TrackOf(std::string_view object) const {
 
 void World::OnMembers(NodeId node, ShardId shard, const Configuration& configuration) {
   if (tracing()) Trace("n" + ToString(node) + " counts by " + ToString(configuration));
-  auto& [known, counts_by] = members_[shard.value()];
+  auto& [known, counts_by, taken_over] = members_[shard.value()];
   const auto id = static_cast<uint8_t>(configuration.id.value());
+  if (id > counts_by[IndexOf(node)]) Reach(node, Milestone::kSwitchesMembers);
   counts_by[IndexOf(node)] = std::max(counts_by[IndexOf(node)], id);
   if (id == known.size()) no_gap_.OnMembers(shard, known.emplace_back(configuration), now());
   CHECK_MSG(id < known.size() && ToString(known[id]) == ToString(configuration),
@@ -229,7 +235,7 @@ void World::StartAll() {
 void World::Start(NodeId node) {
   if (running(node)) return;
   Tell(node, NodeChange::kStarts);
-  if (on_start_) on_start_(node);
+  Reach(node, Milestone::kStarts);
   if (regions_.has_value()) regions_->OnStart(node);
   ++NodeAt(node).lives;
   ForEachShard(node, [](ReplicaHost& shard) { shard.Start(); });
@@ -292,10 +298,25 @@ bool World::undamaged(NodeId node) const {
 }
 
 bool World::majority_undamaged() const {
-  const std::vector<NodeId>& all = nodes();
-  const auto whole =
-      std::count_if(all.begin(), all.end(), [this](NodeId node) { return undamaged(node); });
-  return 2 * static_cast<size_t>(whole) > all.size();
+  const bool repairs = options_.store.repair;
+  if (repairs && !options_.majority_may_be_lost) return true;
+  const auto has_lost_data = [&](NodeId node) {
+    return std::ranges::any_of(NodeAt(node).shards, [&](const auto& shard) {
+      // A store that repairs itself discards what it cannot read.
+      const DiskCounters& counters = shard->disk().counters();
+      return shard->disk().damaged() || (repairs && counters.failed_reads + counters.misreads > 0);
+    });
+  };
+  for (const ShardId shard : shards()) {
+    // After a change of members, any two nodes may have been in one group of three.
+    if (NewestOf(shard).changed() && std::ranges::count_if(nodes(), has_lost_data) > 1)
+      return false;
+    for (const SlotGroup& group : NewestOf(shard).GroupsIn(SlotSet::All())) {
+      const auto lost = static_cast<size_t>(std::ranges::count_if(group.nodes, has_lost_data));
+      if (2 * lost >= group.nodes.size()) return false;
+    }
+  }
+  return true;
 }
 
 std::vector<ReplicaAbility> World::Abilities() const {

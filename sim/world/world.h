@@ -37,6 +37,7 @@
 #include "sim/oracles/watch.h"
 #include "sim/sim_clock.h"
 #include "sim/sim_network.h"
+#include "sim/world/milestone.h"
 #include "sim/world/node_observer.h"
 #include "sim/world/replica_host.h"
 #include "sim/world/supervisor.h"
@@ -72,6 +73,8 @@ class World {
   bool serving(NodeId node) const;
   // Nothing that the node's disk has reported as durable was damaged since.
   bool undamaged(NodeId node) const;
+  // Returns false if so many disks of some group of replicas have lost data that the store does not
+  // promise progress any more. It must still give no wrong answer.
   bool majority_undamaged() const;
   // The abilities of all nodes; each has a replica of every object.
   std::vector<ReplicaAbility> Abilities() const;
@@ -100,14 +103,11 @@ class World {
 
   // --- Observing ---
   //
-  // Hooks: the node has just sent a message; some of its data has just become durable. They are
-  // called inside the node's event, so they may only schedule.
-  using NodeHook = absl::AnyInvocable<void(NodeId)>;
-  void set_on_send(NodeHook hook) { on_send_ = std::move(hook); }
-  void set_on_sync(NodeHook hook) { on_sync_ = std::move(hook); }
-  // Hooks: the node has requested a sync; the node starts.
-  void set_on_sync_asked(NodeHook hook) { on_sync_asked_ = std::move(hook); }
-  void set_on_start(NodeHook hook) { on_start_ = std::move(hook); }
+  // The hook is called for kSends and for the milestones from kSwitchesMembers on; the others
+  // follow from the reports to the oracles. It is called inside the node's event, so it may only
+  // schedule.
+  using MilestoneHook = absl::AnyInvocable<void(NodeId, Milestone)>;
+  void set_on_milestone(MilestoneHook hook) { on_milestone_ = std::move(hook); }
   // Null, or it must outlive its use here.
   void set_node_observer(NodeObserver* observer) { node_observer_ = observer; }
   // Gets one line of text about every event. Slow.
@@ -182,6 +182,7 @@ class World {
   struct ShardMembers {
     std::vector<Configuration> configurations;  // as in MembersTrack
     std::array<uint8_t, kNodesMax> counts_by = {};
+    std::array<ConfigurationId, kNodesMax> taken_over = {};  // as each node has announced
   };
   MembersTrack TrackOf(std::string_view object) const;
   Node& NodeAt(NodeId node) { return nodes_[node.value() - 1]; }
@@ -191,6 +192,7 @@ class World {
     for (auto& shard : NodeAt(node).shards) verb(*shard);
   }
   void SeparateRegions();
+  void Reach(NodeId node, Milestone milestone);
   void OnSend(NodeId from, ShardId shard, NodeId to, const Message& message);
   void OnMembers(NodeId node, ShardId shard, const Configuration& configuration);
   // What the receiver decodes. A flipped bit has to be noticed.
@@ -218,10 +220,7 @@ class World {
   std::optional<Regions> regions_;  // if there are two
   History history_;
   Watch watch_;
-  NodeHook on_send_;
-  NodeHook on_sync_;
-  NodeHook on_sync_asked_;
-  NodeHook on_start_;
+  MilestoneHook on_milestone_;
   NodeObserver* node_observer_ = nullptr;
   TraceHook trace_;
   uint64_t resident_beyond_ = 0;

@@ -42,6 +42,10 @@ struct WorldOptions {
   // The disk of this node is known to lie, so it counts as lost after each power cut. 0: no such
   // disk.
   uint32_t suspect_disk = 0;
+  // With StoreOptions::repair, progress is normally demanded whatever happens to the disks. If this
+  // is set, random damage hits one node more than the cluster tolerates, and progress is demanded
+  // only while World::majority_undamaged().
+  bool majority_may_be_lost = false;
   // A test changes the content of engines.
   bool engines_differ = false;
   // Encode each message as for a connection, and decode it at the receiver. Slower.
@@ -64,6 +68,8 @@ std::set<NodeId> ReceiversWith(const WorldOptions& options, NodeId node);
 bool InDifferentRegions(const WorldOptions& options, NodeId one, NodeId other);
 // What moves at once: a part, or a set of shards. 0 without zones.
 uint32_t CountMovables(const WorldOptions& options);
+// Stands for all slots in place of the number of a part or a set.
+inline constexpr int64_t kAllSlots = -1;
 SlotSet SlotsOfMovable(const WorldOptions& options, uint32_t number);
 Placement PlacementOf(const WorldOptions& options);
 

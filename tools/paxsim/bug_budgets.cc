@@ -249,7 +249,7 @@ constexpr BugBudget kBudgets[] = {
     {BugNamed("kStopNotAnnounced"), "", 0, "sim_members_test"},
     {BugNamed("kBlockedWithoutMajority"), "", 0, "core_forward_test"},
     {BugNamed("kLeavesWithOpenWrites"), "", 0, "sim_members_test"},
-    {BugNamed("kPatienceGrowsForEver"), "moves_under_everything", 300},
+    {BugNamed("kPatienceGrowsForEver"), "everything", 300},
     {BugNamed("kUsualLearntInRepair"), "", 0, "core_replica_group_test"},
     {BugNamed("kRepairHeedsOwnClients"), "", 0, "sim_members_test"},
     {BugNamed("kRepairSlowForNobody"), "", 0, "core_replica_group_test"},

@@ -27,7 +27,9 @@ uint64_t All(const Trace& trace, SyncEnd end) {
 class Syncs : public testing::Test {
  protected:
   Syncs() {
-    world_.set_on_sync_asked([this](NodeId) { ++asked_; });
+    world_.set_on_milestone([this](NodeId, Milestone reached) {
+      asked_ += reached == Milestone::kAsksForSync ? 1 : 0;
+    });
     world_.Serve();
     // The spare files of the logs are being listed.
     EXPECT_TRUE(world_.RunUntil([&] { return All(trace(), SyncEnd::kLost) == 0; }, Seconds(1)));

@@ -51,6 +51,8 @@ Needs NeedsOf(FaultKind kind) {
     case FaultKind::kMisdirectedWrite:
     case FaultKind::kLostTail:
     case FaultKind::kLyingSync:
+    case FaultKind::kReplaceMachine:
+    case FaultKind::kReturnOldMachine:
       return Needs::kSimulator;
     default:
       return Needs::kNothing;
@@ -75,6 +77,10 @@ bool IsOfMachine(FaultKind kind) { return NeedsOf(kind) == Needs::kLibrary; }
 
 std::string_view WhyNot(const sim::Fault& fault, const Means& means) {
   if (fault.when.on()) return "nobody sees the moment for which it waits";
+  if (fault.lasts.ns > 0 || fault.kind == FaultKind::kBlockLink ||
+      fault.kind == FaultKind::kBadLink || fault.kind == FaultKind::kAskChange) {
+    return "only the simulator does that";
+  }
   switch (NeedsOf(fault.kind)) {
     case Needs::kNetwork:
       return means.network ? "" : "the nodes share one network";

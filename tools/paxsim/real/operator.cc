@@ -4,6 +4,8 @@
 #include <filesystem>
 #include <optional>
 
+#include "sim/world/world_options.h"
+
 namespace paxosstore::paxsim::real {
 
 Operator::Operator(const Cluster* cluster) : cluster_(cluster) {
@@ -27,11 +29,21 @@ void Operator::Tick() {
   if (made || refused) orders_.pop_front();
 }
 
+std::vector<NodeId> Operator::ReceiversOf(const sim::Fault& move) const {
+  const auto& of_region = cluster_->plan(move.node).receivers;
+  std::vector<NodeId> receivers(of_region.begin(), of_region.end());
+  if (receivers.size() > 1) return receivers;
+  for (const NodeId node : cluster_->nodes()) {
+    if (node != move.node && (move.nodes >> (node.value() - 1) & 1) != 0) receivers.push_back(node);
+  }
+  return receivers;
+}
+
 // Such an order would be refused. But a removed node has ended, so paxosctl takes it for down.
 bool Operator::NeedsRemoved(const sim::Fault& order) const {
   const auto was_removed = [this](NodeId node) { return std::ranges::count(removed_, node) > 0; };
   return order.kind == sim::FaultKind::kMoveSlots
-             ? std::ranges::any_of(cluster_->plan(order.node).receivers, was_removed)
+             ? std::ranges::any_of(ReceiversOf(order), was_removed)
              : was_removed(order.node);
 }
 
@@ -51,11 +63,12 @@ void Operator::Begin() {
     words.insert(words.end(), {"remove", address(asked), ToString(order.node)});
   } else {
     words.insert(words.end(), {"move-slots", address(asked)});
-    for (const NodeId node : cluster_->plan(order.node).receivers) words.push_back(address(node));
-    words.insert(
-        words.end(),
-        {"--slots",
-         ToString(plan.movables[static_cast<size_t>(order.amount) % plan.movables.size()])});
+    for (const NodeId node : ReceiversOf(order)) words.push_back(address(node));
+    const SlotSet slots =
+        order.amount == sim::kAllSlots
+            ? SlotSet::All()
+            : plan.movables[static_cast<size_t>(order.amount) % plan.movables.size()];
+    words.insert(words.end(), {"--slots", ToString(slots)});
   }
   paxosctl_ =
       std::make_unique<Process>(ProgramStart{words, {}, plan.folder, log(), /*network=*/-1});

@@ -30,6 +30,7 @@ class Operator {
   std::string log() const { return cluster_->plan(NodeId(1)).folder + "/../paxosctl.log"; }
 
  private:
+  std::vector<NodeId> ReceiversOf(const sim::Fault& move) const;
   bool NeedsRemoved(const sim::Fault& order) const;
   void Begin();
 

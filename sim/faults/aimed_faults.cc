@@ -1,0 +1,150 @@
+// Faults that wait for a milestone. A fault at a random time hardly ever falls between two steps
+// that are a fraction of a millisecond apart, least of all if these steps are rare.
+#include <algorithm>
+#include <span>
+
+#include "sim/faults/planner.h"
+
+namespace paxosstore::sim {
+namespace {
+
+// Every busy node reaches these milestones in each of its lives.
+constexpr Milestone kCommonMilestones[] = {
+    Milestone::kStarts,        Milestone::kAsksForSync, Milestone::kSyncs,
+    Milestone::kChangesFiles,  Milestone::kSends,       Milestone::kPromises,
+    Milestone::kStoresPromise, Milestone::kAccepts,     Milestone::kStoresAccept,
+    Milestone::kLearns,        Milestone::kAnswers};
+// A change of files marks a new segment, a flush, a merge or a new generation, so it is listed more
+// than once.
+constexpr Milestone kRareMilestones[] = {Milestone::kChangesFiles,
+                                         Milestone::kChangesFiles,
+                                         Milestone::kChangesFiles,
+                                         Milestone::kStoresChosen,
+                                         Milestone::kRemovesObject,
+                                         Milestone::kForwards,
+                                         Milestone::kAnswersForwarded,
+                                         Milestone::kAsksForElements,
+                                         Milestone::kGivesElements,
+                                         Milestone::kComparesVersions,
+                                         Milestone::kReads};
+constexpr Milestone kStepsOfChange[] = {Milestone::kProposesMembers, Milestone::kStoresMembers,
+                                        Milestone::kLearnsMembers,   Milestone::kSwitchesMembers,
+                                        Milestone::kAsksForList,     Milestone::kGivesElements,
+                                        Milestone::kTakesOver,       Milestone::kRemovesObject,
+                                        Milestone::kClosesReplica,   Milestone::kChangesFiles};
+constexpr Milestone kStepsOfRejoining[] = {Milestone::kAsksToRejoin,    Milestone::kAnswersRejoin,
+                                           Milestone::kChangesFiles,    Milestone::kAsksForList,
+                                           Milestone::kAsksForElements, Milestone::kGivesList};
+
+// Half of the faults strike at once. The others strike up to 25 ms later, among the steps that
+// follow the milestone.
+Condition DrawCondition(std::span<const Milestone> milestones, RandomStream& random) {
+  Condition when{.milestone = milestones[random.Below(milestones.size())]};
+  when.times = static_cast<uint32_t>(1 + random.Below(uint64_t{1} << random.Below(4)));
+  if (random.Below(2) == 0) when.delay = random.Between({}, Microseconds(200 << random.Below(8)));
+  return when;
+}
+
+// Returns a fault of the node that will meet its condition. The caller adds the condition.
+Fault DrawAimedFault(const Spell& spell, const PlanFrame& frame, RandomStream& random) {
+  constexpr FaultKind kKinds[] = {
+      FaultKind::kCrash,       FaultKind::kCrash,           FaultKind::kCrash,
+      FaultKind::kCrash,       FaultKind::kCrash,           FaultKind::kKillProcess,
+      FaultKind::kKillProcess, FaultKind::kCrashZone,       FaultKind::kCrashZone,
+      FaultKind::kPause,       FaultKind::kIsolate,         FaultKind::kIsolate,
+      FaultKind::kBlockLink,   FaultKind::kStallDisk,       FaultKind::kSyncError,
+      FaultKind::kFullDisk,    FaultKind::kResetConnections};
+  Fault fault{.at = spell.begin, .kind = kKinds[random.Below(std::size(kKinds))]};
+  const Duration length = std::max(spell.end - spell.begin, Microseconds(1));
+  const uint32_t all = (1u << frame.nodes) - 1;
+  if (fault.kind == FaultKind::kCrashZone) fault.nodes = all;
+  if (fault.kind == FaultKind::kBlockLink)
+    fault.nodes = static_cast<uint32_t>(1 + random.Below(all));
+  if (fault.kind == FaultKind::kStallDisk) fault.length = length;
+  if (CanLast(fault.kind)) fault.lasts = length;
+  return fault;
+}
+
+}  // namespace
+
+void PlanAimedFaults(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
+                     FaultPlan& plan) {
+  const FaultRate& rate = spec.aimed_faults;
+  // This family may also disturb the first start and the founding of the cluster.
+  if (rate.from == Duration() && rate.nodes == 0 && random.Below(4) == 0) {
+    const Spell spell{Instant(), Instant() + random.Between(rate.length_min, rate.length_max)};
+    plan.push_back(DrawAimedFault(spell, frame, random));
+    plan.back().when = DrawCondition(kStepsOfRejoining, random);
+  }
+  Instant at = frame.begin;
+  for (Spell spell; NextSpell(rate, frame, random, at, spell);) {
+    Fault fault = DrawAimedFault(spell, frame, random);
+    fault.when = random.Below(2) == 0 ? DrawCondition(kCommonMilestones, random)
+                                      : DrawCondition(kRareMilestones, random);
+    if (rate.nodes != 0 && fault.kind == FaultKind::kCrashZone) fault.nodes = rate.nodes;
+    if (ConcernsOneNode(fault.kind) && (rate.nodes != 0 || random.Below(4) == 0))
+      fault.node = DrawNode(rate, frame, random);
+    plan.push_back(fault);
+  }
+}
+
+void PlanCrashLoops(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
+                    FaultPlan& plan) {
+  Instant at = frame.begin;
+  for (Spell spell; NextSpell(spec.crash_loops, frame, random, at, spell);) {
+    Fault crash{.at = spell.begin,
+                .kind = random.Below(4) == 0 ? FaultKind::kKillProcess : FaultKind::kCrash,
+                .node = DrawNode(spec.crash_loops, frame, random),
+                .lasts = std::max(spell.end - spell.begin, Microseconds(1))};
+    // The first crash has no condition, so that all later ones count from the start of a life.
+    plan.push_back(crash);
+    crash.when = DrawCondition(kCommonMilestones, random);
+    crash.when.node = crash.node;
+    crash.when.repeats = static_cast<uint32_t>(1 + random.Below(4));
+    plan.push_back(crash);
+  }
+}
+
+// An event takes no virtual time, so a slow read or a slow processor is a short pause after it.
+void PlanSlowThreads(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
+                     FaultPlan& plan) {
+  Instant at = frame.begin;
+  for (Spell spell; NextSpell(spec.slow_threads, frame, random, at, spell);) {
+    const NodeId node = DrawNode(spec.slow_threads, frame, random);
+    const Duration each = Microseconds(500 << random.Below(7));
+    const Condition when{.milestone = random.Below(2) == 0 ? Milestone::kReads : Milestone::kSends,
+                         .node = node,
+                         .repeats = static_cast<uint32_t>((spell.end - spell.begin).ns / each.ns)};
+    plan.push_back(
+        {.at = spell.begin, .kind = FaultKind::kPause, .node = node, .when = when, .lasts = each});
+  }
+}
+
+void PlanFaultsAtSteps(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
+                       FaultPlan& plan) {
+  if (spec.faults_at_steps.numerator == 0) return;
+  for (const Fault& cause : FaultPlan(plan)) {
+    const bool is_change = ChangesMembers(cause.kind);
+    if (!(is_change || DamagesStorage(cause.kind)) || !random.Chance(spec.faults_at_steps))
+      continue;
+    const Spell spell{cause.at, cause.at + Milliseconds(1 << random.Below(10))};
+    Fault fault = DrawAimedFault(spell, frame, random);
+    fault.when = is_change ? DrawCondition(kStepsOfChange, random)
+                           : DrawCondition(kStepsOfRejoining, random);
+    const uint64_t target = random.Below(8);
+    if (target == 0 && spec.wipes.on()) {
+      fault = {.at = spell.begin,
+               .kind = FaultKind::kWipeDisk,
+               .node = DrawDamaged(spec.wipes, frame, random),
+               .when = fault.when,
+               .lasts = spell.end - spell.begin};
+    } else if (target < 3) {
+      fault.when.node = cause.node;
+    } else if (target < 5 && ConcernsOneNode(fault.kind)) {
+      fault.node = target == 3 ? cause.node : DrawNode({}, frame, random);
+    }
+    plan.push_back(fault);
+  }
+}
+
+}  // namespace paxosstore::sim
