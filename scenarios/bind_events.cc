@@ -40,6 +40,7 @@ constexpr EventRow kRows[] = {
     {"crash_after_send", FaultKind::kCrashAfterSend, Shape::kNode},
     {"crash_after_sync", FaultKind::kCrashAfterSync, Shape::kNode},
     {"kill_process", FaultKind::kKillProcess, Shape::kNode},
+    {"stop_process", FaultKind::kStopProcess, Shape::kNode},
     {"start", FaultKind::kRestart, Shape::kNode},
     {"pause", FaultKind::kPause, Shape::kNode},
     {"resume", FaultKind::kResume, Shape::kNode},

@@ -14,6 +14,7 @@ Struck StruckBy(sim::FaultKind kind) {
     case sim::FaultKind::kCrashAfterSend:
     case sim::FaultKind::kCrashAfterSync:
     case sim::FaultKind::kKillProcess:
+    case sim::FaultKind::kStopProcess:
     case sim::FaultKind::kRestart:
     case sim::FaultKind::kPause:
     case sim::FaultKind::kResume:

@@ -16,6 +16,7 @@ constexpr KindInfo kKinds[kFaultKinds] = {
     {"crash after send", true},
     {"crash after sync", true},
     {"kill process", true},
+    {"stop process", true},
     {"restart", false},
     {"pause", true},
     {"resume", false},
@@ -141,6 +142,7 @@ FaultPlan EndsOf(const Fault& fault, const LinkOptions& normal) {
   switch (fault.kind) {
     case FaultKind::kCrash:
     case FaultKind::kKillProcess:
+    case FaultKind::kStopProcess:
     case FaultKind::kRollBackDisk:
     case FaultKind::kWipeDisk:
       return end(FaultKind::kRestart);

@@ -23,6 +23,7 @@ enum class FaultKind : uint8_t {
   kCrashAfterSend,  // the node loses power right after its next message
   kCrashAfterSync,  // the node loses power right after something has become durable
   kKillProcess,     // the process dies, the page cache survives
+  kStopProcess,     // the process finishes its requests and exits (sim/world/planned_stops.h)
   kRestart,         // the node starts if it is down
   kPause,
   kResume,
@@ -84,7 +85,7 @@ enum class FaultKind : uint8_t {
   kAskChange,  // the single step `change` for the node and group `amount`, whether it is legal or
                // not
 };
-inline constexpr size_t kFaultKinds = 50;
+inline constexpr size_t kFaultKinds = 51;
 std::string_view ToString(FaultKind kind);
 // Whether it starts a fault, rather than ending one.
 bool Injects(FaultKind kind);

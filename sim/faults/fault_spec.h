@@ -33,9 +33,10 @@ struct FaultSpec {
   FaultRate pauses;
 
   // Aimed faults wait for a milestone of some node.
-  FaultRate aimed_faults;  // a crash, a pause, a lost link or a disk fault at a random milestone
-  FaultRate crash_loops;   // a node crashes at the same point in several successive lives
-  FaultRate slow_threads;  // a node stands still for a moment after each read or each message
+  FaultRate aimed_faults;   // a crash, a pause, a lost link or a disk fault at a random milestone
+  FaultRate crash_loops;    // a node crashes at the same point in several successive lives
+  FaultRate slow_threads;   // a node stands still for a moment after each read or each message
+  FaultRate planned_stops;  // a node drains as after SIGTERM, exits, and starts again
   // The chance that a change of members or a lost disk is followed by faults at its steps.
   Ratio faults_at_steps;
 

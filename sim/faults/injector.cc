@@ -113,8 +113,10 @@ bool Injector::ApplyToProcess(const Fault& fault) {
       return true;
     case FaultKind::kKillProcess:
       return world_->KillProcess(node), true;
+    case FaultKind::kStopProcess:
+      return stops_.Stop(node), true;
     case FaultKind::kRestart:
-      return world_->Start(node), true;
+      return stops_.Start(node), true;
     case FaultKind::kExchangeBuild:
       return world_->ExchangeBuild(node), true;
     case FaultKind::kPause:
@@ -262,6 +264,7 @@ void Injector::Heal() {
   waiting_.Clear();
   armed_.assign(armed_.size(), Armed());
   if (observer_ != nullptr) observer_->OnHeal();
+  stops_.KillAll();
   world_->HealAll();
   diagnosis_.OnHeal();
 }

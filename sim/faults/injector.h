@@ -14,6 +14,7 @@
 #include "sim/faults/fault_observer.h"
 #include "sim/oracles/report.h"
 #include "sim/world/operator.h"
+#include "sim/world/planned_stops.h"
 #include "sim/world/world.h"
 
 namespace paxosstore::sim {
@@ -75,6 +76,7 @@ class Injector {
   const FaultPlan plan_;
   Diagnosis diagnosis_{world_};
   Operator operator_{world_};
+  PlannedStops stops_{world_};
   size_t next_ = 0;
   TimerId timer_;
   FaultCounts counts_{};

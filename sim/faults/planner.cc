@@ -123,6 +123,7 @@ FaultPlan DrawPlan(uint64_t seed, const FaultSpec& spec, const PlanFrame& whole_
       {spec.aimed_faults, "aimed faults", PlanAimedFaults},
       {spec.crash_loops, "crash loops", PlanCrashLoops},
       {spec.slow_threads, "slow threads", PlanSlowThreads},
+      {spec.planned_stops, "planned stops", PlanStops},
   };
   PlanFrame frame = whole_frame;
   RandomStream damage(SubSeed(seed, "damaged nodes"), nullptr);

@@ -35,6 +35,8 @@ void PlanCrashes(const FaultSpec& spec, const PlanFrame& frame, RandomStream& ra
                  FaultPlan& plan);
 void PlanMemberChanges(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
                        FaultPlan& plan);
+void PlanStops(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
+               FaultPlan& plan);
 void PlanPauses(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
                 FaultPlan& plan);
 void PlanPartitions(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,

@@ -83,6 +83,16 @@ void PlanZoneOutages(const FaultSpec& spec, const PlanFrame& frame, RandomStream
   }
 }
 
+void PlanStops(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
+               FaultPlan& plan) {
+  Instant at = frame.begin;
+  for (Spell spell; NextSpell(spec.planned_stops, frame, random, at, spell);) {
+    const NodeId node = DrawNode(spec.planned_stops, frame, random);
+    plan.push_back({.at = spell.begin, .kind = FaultKind::kStopProcess, .node = node});
+    plan.push_back({.at = spell.end, .kind = FaultKind::kRestart, .node = node});
+  }
+}
+
 void PlanPauses(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
                 FaultPlan& plan) {
   Instant at = frame.begin;

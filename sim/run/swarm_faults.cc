@@ -22,6 +22,7 @@ constexpr Family kFamilies[] = {
     {&FaultSpec::zone_outages, 1},
     {&FaultSpec::pauses, 2},
     {&FaultSpec::slow_threads, 1},
+    {&FaultSpec::planned_stops, 3},
     {&FaultSpec::partitions, 4},
     {&FaultSpec::bad_links, 3},
     {&FaultSpec::one_way_links, 3},

@@ -112,6 +112,19 @@ TEST(Injector, RotWaitsForNothingAndIsCountedWhereItStruck) {
   EXPECT_TRUE(run.world().undamaged(n1));
 }
 
+TEST(Injector, APlannedStopFinishesAnOpenWriteAndPutsOffTheRestart) {
+  Struck run({{.at = At(0), .kind = FaultKind::kStopProcess, .node = n1},
+              {.at = At(1), .kind = FaultKind::kRestart, .node = n1}});
+  run.Write(n1);
+  run.world().RunFor(Milliseconds(50));
+  ReplicaHost& host = run.world().HostOf(n1, "k");
+  EXPECT_TRUE(host.stopping());
+  EXPECT_EQ(host.stats().writes, 1u);
+  run.world().RunFor(Seconds(1));
+  EXPECT_EQ(host.starts(), 2u);
+  EXPECT_TRUE(run.world().serving(n1));
+}
+
 TEST(Injector, EveryDiskAndLinkFaultIsCarriedOutUnderItsOwnName) {
   FaultPlan plan;
   for (size_t i = 0; i < kFaultKinds; ++i) {

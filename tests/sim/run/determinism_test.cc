@@ -28,10 +28,10 @@ Scenario AllBearableFaults() {
   Scenario scenario = AllFaults();
   FaultSpec& faults = scenario.faults;
   for (FaultRate* rate :
-       {&faults.zone_outages, &faults.rings, &faults.flapping, &faults.slow_links,
-        &faults.bandwidth, &faults.corruption, &faults.connection_resets, &faults.read_errors,
-        &faults.misreads, &faults.full_disks, &faults.bit_rot, &faults.lost_writes,
-        &faults.misdirected_writes, &faults.lost_files}) {
+       {&faults.planned_stops, &faults.zone_outages, &faults.rings, &faults.flapping,
+        &faults.slow_links, &faults.bandwidth, &faults.corruption, &faults.connection_resets,
+        &faults.read_errors, &faults.misreads, &faults.full_disks, &faults.bit_rot,
+        &faults.lost_writes, &faults.misdirected_writes, &faults.lost_files}) {
     rate->every = Seconds(2);
   }
   scenario.storage_damage = true;

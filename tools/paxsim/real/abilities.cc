@@ -51,6 +51,7 @@ Needs NeedsOf(FaultKind kind) {
     case FaultKind::kMisdirectedWrite:
     case FaultKind::kLostTail:
     case FaultKind::kLyingSync:
+    case FaultKind::kStopProcess:
     case FaultKind::kReplaceMachine:
     case FaultKind::kReturnOldMachine:
       return Needs::kSimulator;
