@@ -20,6 +20,11 @@ constexpr std::array kPromises = {
     Row{"changes of members end",
         "Once the faults are over, each change of members that was asked for is made or refused, "
         "and every member takes over all objects."},
+    Row{"layout rules",
+        "Every group of replicas has three to five nodes. Planned changes keep it in three zones "
+        "and in its region, and give the nodes of a zone equal shares."},
+    Row{"latency bound",
+        "The share of all operations that the scenario names is answered within its time."},
     Row{"one value per ballot",
         "A ballot belongs to one proposer, and that one proposes one value with it: equal ballots "
         "of an entry carry equal values, on platters and in messages."},

@@ -143,5 +143,33 @@ TEST(Injector, EveryDiskAndLinkFaultIsCarriedOutUnderItsOwnName) {
   for (const Fault& fault : copy) EXPECT_EQ(run.count(fault.kind), 1u) << ToString(fault);
 }
 
+TEST(Injector, AFaultOfOneDirectionLeavesTheOtherAloneAndEndsByItself) {
+  LinkOptions lossy;
+  lossy.loss = {1, 2};
+  Struck run({{.at = At(1), .kind = FaultKind::kBlockLink, .node = n1, .nodes = 0b010, .lasts = Milliseconds(5)},
+              {.at = At(1), .kind = FaultKind::kBadLink, .node = n1, .nodes = 0b100, .links = lossy, .lasts = Milliseconds(5)}});
+  NetworkModel& network = run.world().network();
+  run.world().RunFor(Milliseconds(2));
+  EXPECT_TRUE(network.blocked(n1, n2));
+  EXPECT_FALSE(network.blocked(n2, n1));
+  EXPECT_EQ(network.link(n1, n3).loss.numerator, 1u);
+  EXPECT_EQ(network.link(n3, n1).loss.numerator, 0u);
+  run.world().RunFor(Milliseconds(5));
+  EXPECT_FALSE(network.blocked(n1, n2));
+  EXPECT_EQ(network.link(n1, n3).loss.numerator, 0u);
+}
+
+TEST(Injector, ARepeatedCrashStrikesTheNodeThatMeetsItsConditionInSuccessiveLives) {
+  Struck run({{.at = At(1), .kind = FaultKind::kCrash, .node = n2, .lasts = Milliseconds(10)},
+              {.at = At(1),
+               .kind = FaultKind::kKillProcess,
+               .when = {.milestone = Milestone::kStarts, .delay = Microseconds(50), .repeats = 2},
+               .lasts = Milliseconds(10)}});
+  run.world().RunFor(Seconds(1));
+  EXPECT_EQ(run.count(FaultKind::kKillProcess), 3u);
+  EXPECT_EQ(run.world().host(n2, ShardId(0)).starts(), 5u);
+  EXPECT_TRUE(run.world().serving(n2));
+}
+
 }  // namespace
 }  // namespace paxosstore::sim

@@ -135,5 +135,23 @@ TEST(Planner, NoPartitionPutsAllNodesOnOneSide) {
   }
 }
 
+TEST(Planner, DoubleLossesHitOnlyAsManyNodesAsTheFrameAllows) {
+  FaultSpec spec;
+  spec.double_losses.every = Milliseconds(500);
+  spec.damage_anywhere = {};
+  const auto count_victims = [&](uint32_t nodes, bool majority_may_be_lost) {
+    PlanFrame frame = kFrame;
+    frame.nodes = nodes;
+    frame.majority_may_be_lost = majority_may_be_lost;
+    std::set<NodeId> struck;
+    for (const Fault& fault : DrawPlan(1, spec, frame)) struck.insert(fault.node);
+    return struck.size();
+  };
+  EXPECT_EQ(count_victims(3, false), 1u);
+  EXPECT_EQ(count_victims(3, true), 2u);
+  EXPECT_EQ(count_victims(5, false), 2u);
+  EXPECT_EQ(count_victims(5, true), 3u);
+}
+
 }  // namespace
 }  // namespace paxosstore::sim

@@ -31,9 +31,10 @@ Scenario AllBearableFaults() {
        {&faults.planned_stops, &faults.zone_outages, &faults.rings, &faults.flapping,
         &faults.slow_links, &faults.bandwidth, &faults.corruption, &faults.connection_resets,
         &faults.read_errors, &faults.misreads, &faults.full_disks, &faults.bit_rot,
-        &faults.lost_writes, &faults.misdirected_writes, &faults.lost_files}) {
+        &faults.lost_writes, &faults.misdirected_writes, &faults.lost_files, &faults.one_way_links}) {
     rate->every = Seconds(2);
   }
+  scenario.swarm = false;
   scenario.storage_damage = true;
   Fault exchange;  // is never drawn: only a scenario knows when
   exchange.at = Instant{} + Seconds(2);
@@ -92,12 +93,14 @@ TEST(Run, StopsAtTheTimeItIsTold) {
 TEST(Run, EveryFaultFamilyOccursSomewhere) {
   FaultCounts sum{};
   Scenario growing = AllFaults();
+  growing.swarm = false;
   growing.world.nodes = 5;
   growing.world.founders = 3;
   growing.world.store.repair = true;
   growing.faults.member_changes.every = Milliseconds(300);
   Scenario moving = growing;
   moving.world.groups = 2;
+  growing.faults.arbitrary_changes.every = Seconds(1);
   for (uint64_t seed = 0; seed <= 13; ++seed) {
     const RunReport report = RunScenario(seed == 0    ? growing
                                          : seed == 13 ? moving
