@@ -3,4 +3,5 @@ paxosstore_library(sim_oracles PLANTED
     budgets.cc convergence.cc exactly_once.cc health.cc no_gap.cc requests_end.cc right_to_stall.cc chosen_agreement.cc chosen_kept.cc
     durable_before_visible.cc ledger.cc one_value_per_ballot.cc promises_monotone.cc report.cc skips.cc state_book.cc
     latency_bound.cc layout_rules.cc regions.cc views_within_actual.cc watch.cc
+    claim_book.cc claims.cc complete_repair.cc legal_ballots.cc read_quorum.cc safe_changes.cc votes_remembered.cc
   LINK sim_history core_paxoslog core_replica absl::flat_hash_map absl::any_invocable Boost::headers paxosstore::isal)

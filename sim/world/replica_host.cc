@@ -40,8 +40,9 @@ struct ReplicaHost::Process {
 };
 
 ReplicaHost::ReplicaHost(HostContext context, NodeId node, ShardId shard, const SimClock* clock,
-                         OnFailure on_failure)
-    : context_(context),
+                         Claims* claims, OnFailure on_failure)
+    : ClaimReporter(claims, node, &disk_),
+      context_(context),
       node_(node),
       shard_(shard),
       clock_(clock),
@@ -139,6 +140,7 @@ std::unique_ptr<Replica> ReplicaHost::MakeReplica(Process* process) {
 // It is to be as new after each restart.
 void ReplicaHost::OnEngineTold(std::string_view object, EntryId entry) {
   engine_told_[std::string(object)] = entry;
+  claims().OnElements(node_, object, entry);
 }
 
 // A store may give up on a disk that has done it wrong, and on no other.
@@ -167,6 +169,8 @@ absl::Status ReplicaHost::OnOpened() {
   memory_lost_ = false;
   if (given_away_ && !generations().configuration.changed()) ForgetDeleted();
   if (!generations().announced) FollowNewLog();
+  if (old_disk_ || native() == nullptr) claims().Excuse();
+  claims().OnOpened(node_, generations());
   if (!disk_.damaged() && generations().knows_all && generations().configuration.id < counted_by_) {
     context_.judge->Fail(DurableBeforeVisible::kName,
                          ActorName(node_, shard_) + " has counted by configuration " +
@@ -185,6 +189,7 @@ void ReplicaHost::OnMembers(const Configuration& configuration) {
   counted_by_ = configuration.id;
   newest_counted_by_ = std::max(newest_counted_by_, counted_by_);
   context_.on_members(node_, shard_, configuration);
+  claims().OnMembers(node_, configuration);
 }
 
 void ReplicaHost::OnServing() {
@@ -206,6 +211,7 @@ bool ReplicaHost::IsUnharmed() const {
 
 // A power cut may still bring the replica back, and then all is demanded of it as before.
 void ReplicaHost::OnClosed() {
+  claims().OnClosed(node_);
   given_away_ = true;
   context_.on_milestone(node_, Milestone::kClosesReplica);
   AddSinceStart(process_->replica->stats(), &ended_);
@@ -237,6 +243,8 @@ absl::Status ReplicaHost::CheckRecovered() {
     // copy_interrupted).
     if (state->recovering && generations().announced) context_.watch->OnForgotten(node_, object);
     context_.watch->OnRecovered(node_, object, *state);
+    if (native() != nullptr)
+      claims().OnRecovered(node_, object.name, *state, native()->Applied(object.name));
     CheckEngine(object);
   }
   old_disk_ = false;
@@ -472,17 +480,21 @@ ShardStats ReplicaHost::stats() const {
 
 void ReplicaHost::OnState(std::string_view object, EntryId entry, const AcceptorState& state) {
   context_.watch->OnState(node_, object, entry, state);
+  claims().OnState(node_, object, entry, state);
 }
 
 void ReplicaHost::OnChosen(std::string_view object, EntryId entry, const Value& value) {
   context_.watch->OnChosen(node_, object, entry, value);
+  claims().OnChosen(node_, object, entry, value);
 }
 
 void ReplicaHost::OnRecovering(std::string_view object, EntryId chosen) {
   context_.watch->OnRecovering(node_, object, chosen);
+  claims().OnRecovering(node_, object);
 }
 
 void ReplicaHost::OnAnnounced() {
+  claims().OnAnnounced(node_);
   // A founder may have to rejoin if it restarts while the cluster is founded. A node that was added
   // is recognised by the number of its disk.
   const Generations now = generations();
@@ -509,6 +521,7 @@ void ReplicaHost::OnElementsDiffer(std::string_view object, EntryId entry) {
 }
 
 void ReplicaHost::OnElementsDropped(std::string_view object) {
+  claims().OnElements(node_, object, EntryId());
   const auto told = engine_told_.find(object);
   if (told != engine_told_.end()) engine_told_.erase(told);
 }

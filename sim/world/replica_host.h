@@ -28,6 +28,7 @@
 #include "sim/sim_executor.h"
 #include "sim/sim_network.h"
 #include "sim/world/attested.h"
+#include "sim/world/claim_reporter.h"
 #include "sim/world/milestone.h"
 #include "sim/world/world_options.h"
 #include "storage/log/file_format.h"
@@ -57,14 +58,14 @@ struct HostContext {
   Duration RequestBound() const;
 };
 
-class ReplicaHost final : private ReplicaEvents {
+class ReplicaHost final : private ClaimReporter {
  public:
   // The incarnation of `node` cannot continue: its store has failed, or could not be opened
   // (`refused`). The process must end.
   using OnFailure = absl::AnyInvocable<void(const absl::Status& why, bool refused)>;
 
   ReplicaHost(HostContext context, NodeId node, ShardId shard, const SimClock* clock,
-              OnFailure on_failure);
+              Claims* claims, OnFailure on_failure);
   ~ReplicaHost() override;
 
   // Starts an incarnation: opens the store and serves when it is durable. If the store does not
@@ -159,6 +160,10 @@ class ReplicaHost final : private ReplicaEvents {
   void OnEngineTold(std::string_view object, EntryId entry) override;
   void OnMembers(const Configuration& configuration) override;
   void OnClosed() override;
+  uint64_t StoredLogEnd() const override { return platter_.last().value(); }
+  bool ReportsMissingData() const override {
+    return !shard() || shard()->stats().objects_behind > 0;
+  }
   void ForgetDeleted();
   // Returns true if the disk has never lost data or returned an error.
   bool IsUnharmed() const;

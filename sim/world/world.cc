@@ -49,6 +49,8 @@ World::World(uint64_t seed, WorldOptions options)
   for (uint32_t s = 0; s < placement_.shards(); ++s)
     members_.push_back({{placement_.FoundersOf(ShardId(s))}});
   for (const std::string& object : options_.objects) watch_.Intern(object);
+  for (const ShardId shard : shards())
+    claims_.emplace_back(&judge_, &watch_.ledger(), &placement_, shard);
   // An older program knows no joint quorum, and five founders have two replicas in a zone for good.
   if (options_.guests == nullptr && placement_.nodes().size() != kReplicasMax)
     no_gap_.SetZones(ZonesOf(options_));
@@ -85,7 +87,7 @@ World::World(uint64_t seed, WorldOptions options)
     made.clock = std::make_unique<SimClock>(&queue_);
     for (const ShardId shard : shards()) {
       made.shards.push_back(std::make_unique<ReplicaHost>(
-          context, node, shard, made.clock.get(),
+          context, node, shard, made.clock.get(), &claims_[shard.value()],
           [this, node](const absl::Status& why, bool refused) { OnStopped(node, why, refused); }));
     }
   }
@@ -112,6 +114,7 @@ void World::OnSend(NodeId from, ShardId shard, NodeId to, const Message& message
   // First, so that the message an oracle rejects is seen.
   if (tracing()) Trace("n" + ToString(from) + " -> n" + ToString(to) + "  " + ToString(message));
   watch_.OnSend(from, to, message);
+  claims_[shard.value()].OnSend(from, to, message);
   if (regions_.has_value()) regions_->OnSend(from, to, shard, ConfigurationOf(shard), message);
   Reach(from, Milestone::kSends);
   const auto* const notice = std::get_if<MembersNotice>(&message.body);

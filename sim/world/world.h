@@ -14,6 +14,7 @@
 
 #include <array>
 #include <cstdint>
+#include <deque>
 #include <memory>
 #include <optional>
 #include <string>
@@ -220,6 +221,7 @@ class World {
   std::optional<Regions> regions_;  // if there are two
   History history_;
   Watch watch_;
+  std::deque<Claims> claims_;  // by shard
   MilestoneHook on_milestone_;
   NodeObserver* node_observer_ = nullptr;
   TraceHook trace_;
