@@ -137,6 +137,31 @@ void BindWorkload(const Io& io, sim::WorkloadSpec* workload) {
   io.Time("delay_max", &workload->links.delay_max);
 }
 
+// `words` has the names of the values of the enum, in their order.
+template <typename Io, typename Enum>
+void BindEnum(const Io& io, const char* field, const settings::Words& words, Enum* value) {
+  std::string word(words[static_cast<size_t>(*value)]);
+  io.Word(field, words, &word);
+  const auto found = std::ranges::find(words, word);
+  if (Io::kReads && found != words.end()) *value = static_cast<Enum>(found - words.begin());
+}
+
+template <typename Io>
+void BindRepairPhase(const Io& io, sim::Scenario* scenario) {
+  sim::RepairSpec& repair = scenario->repair;
+  io.Require("damage");
+  BindEnum(io, "damage",
+           {"none", "missed_writes", "log_rot", "wrong_element", "lost_disk", "member_change"},
+           &repair.damage);
+  BindEnum(io, "load", {"none", "new_keys", "hot_key"}, &repair.load);
+  io.Time("pause", &repair.pause);
+  const sim::WorldOptions& world = scenario->world;
+  io.Check(scenario->idle && world.store.repair && world.nodes > 1, "damage",
+           "needs `idle`, `repair: true` and more than one node");
+  io.Check(repair.damage != sim::RepairSpec::Damage::kMemberChange || world.founders > 0, "damage",
+           "needs a cluster that names its `founders`");
+}
+
 template <typename Io>
 void BindPhases(const Io& io, sim::Scenario* scenario) {
   io.Time("faults", &scenario->fault_time);
@@ -145,6 +170,9 @@ void BindPhases(const Io& io, sim::Scenario* scenario) {
   io.Time("convergence_max", &scenario->convergence_max);
   if (Io::kReads || scenario->event_budget > 0)
     io.Number("event_budget", 0, 1'000'000'000, &scenario->event_budget);
+  if (Io::kReads || scenario->idle) io.Flag("idle", &scenario->idle);
+  io.Sub("repair", scenario->repair.damage != sim::RepairSpec::Damage::kNone,
+         [&](const Io& sub) { BindRepairPhase(sub, scenario); });
 }
 
 template <typename Io>

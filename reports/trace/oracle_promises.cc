@@ -55,6 +55,17 @@ constexpr std::array kPromises = {
     Row{"replicas converge",
         "Once the faults are over and the clients quiet, all replicas come to hold the same "
         "version and value of each object, and nothing is left pending."},
+    Row{"no needless transfers",
+        "A replica does not repeat a large value to one that is silent, writes it or holds it. It "
+        "does not answer an answer, and it adds no repair data to a full connection."},
+    Row{"background work ends",
+        "Without clients, every member becomes complete, keeps to its memory limits, and removes "
+        "its tombstones and damaged files."},
+    Row{"an idle cluster is quiet",
+        "Without clients and faults, the cluster stops writing and sends only periodic messages."},
+    Row{"repair ends under load",
+        "Damage that nobody reads is found and repaired in bounded time, even while clients "
+        "write."},
     Row{"elements agree",
         "Replicas whose engines have applied the same entry of an object hold the same elements of "
         "it."},

@@ -39,6 +39,8 @@ class Injector {
   void set_observer(FaultObserver* observer) { observer_ = observer; }
   // Drops the rest of the plan and ends all faults.
   void Heal();
+  // Carries out one fault now. It need not be in the plan.
+  void Strike(const Fault& fault);
   const FaultCounts& counts() const { return counts_; }
   const FaultPlan& plan() const { return plan_; }
   // Returns the faults of the plan that have a condition which was never met.
@@ -59,7 +61,6 @@ class Injector {
   // Carries out the fault and schedules its end. If `again` is not null, that fault of the plan
   // then waits for its condition once more.
   void Begin(const Fault& fault, const Fault* again);
-  void Strike(const Fault& fault);
   void Apply(const Fault& fault);
   // Each returns false if the fault is not of its kind.
   bool ApplyToProcess(const Fault& fault);

@@ -15,6 +15,8 @@
 
 namespace paxosstore::sim {
 
+inline constexpr char kBudgetsName[] = "budgets kept";
+
 struct Spent {
   uint64_t operations = 0;  // attempts of clients
   uint64_t objects = 0;

@@ -8,8 +8,10 @@
 #include "sim/oracles/budgets.h"
 #include "sim/oracles/convergence.h"
 #include "sim/probe/power_cut_probe.h"
+#include "sim/run/background_times.h"
 #include "sim/run/buggify.h"
 #include "sim/run/check_guard.h"
+#include "sim/run/end_phases.h"
 #include "sim/run/event_budget.h"
 #include "sim/run/fault_plan.h"
 #include "sim/run/sometimes.h"
@@ -77,6 +79,7 @@ class Run {
   bool Converge();
   void CheckHistory();
   void CheckBudgets();
+  void EndPhases();
   // The failure is one of which the scenario says that it may happen.
   bool Excused();
   Tape MakeTape();
@@ -93,6 +96,8 @@ class Run {
   std::vector<ScriptedOperation> operations_;  // if there is to be a tape
   ClientPool clients_;
   std::optional<Buggify> buggify_;
+  // The number of messages when the faults and the rare choices ended.
+  std::optional<uint64_t> messages_at_healing_;
 };
 
 bool Run::Pass(Duration length) {
@@ -123,6 +128,7 @@ bool Run::FaultPhase() {
 bool Run::GracePeriod() {
   injector_.Heal();
   if (buggify_.has_value()) buggify_->Stop();
+  messages_at_healing_ = world_.network().total().sent;
   const Instant end = world_.now() + scenario_.grace;
   const uint64_t before = events();
   if (!PassUntil(scenario_.grace, [&] { return budget_.PausesClients(events() - before); })) {
@@ -156,7 +162,9 @@ bool Run::Converge() {
   clients_.Stop();
   std::optional<std::string> difference;
   const char* oracle = kConvergenceName;
-  for (Duration waited; waited <= scenario_.convergence_max; waited = waited + kConvergenceStep) {
+  const Duration limit =
+      std::max(scenario_.convergence_max, BackgroundTimesOf(world_).Convergence());
+  for (Duration waited; waited <= limit; waited = waited + kConvergenceStep) {
     if (!Pass(kConvergenceStep)) return false;
     if (!clients_.idle()) {
       difference = "an operation has not ended";
@@ -194,9 +202,8 @@ void Run::CheckHistory() {
   }
 }
 
-// Rare choices may be made all the time in a run, and cost what they cost.
+// Rare choices may repeat any message and retry at once, so what they have cost does not count.
 void Run::CheckBudgets() {
-  if (buggify_.has_value()) return;
   const WorldOptions& options = world_.options();
   Spent spent;
   spent.operations = clients_.counters().attempts;
@@ -204,18 +211,27 @@ void Run::CheckBudgets() {
   spent.starts = world_.starts();
   spent.shards = uint64_t{options.nodes} * world_.placement().shards();
   spent.time = world_.now() - Instant();
-  spent.messages = world_.network().total().sent;
-  spent.highest_round = HighestRound(world_.watch().ledger());
+  const uint64_t sent = world_.network().total().sent;
+  spent.messages = sent - (buggify_.has_value() ? messages_at_healing_.value_or(sent) : 0);
+  if (!buggify_.has_value()) spent.highest_round = HighestRound(world_.watch().ledger());
   spent.resident_beyond = world_.resident_beyond();
   const std::optional<std::string> over = OverBudget(spent);
-  if (over.has_value()) judge().Fail("budgets kept", *over);
+  if (over.has_value()) judge().Fail(kBudgetsName, *over);
+}
+
+void Run::EndPhases() {
+  const auto pass = [this](Duration length) { return Pass(length); };
+  if (!scenario_.idle || !IsFitForEndPhases(world_) || !RunIdlePhase(world_, pass)) return;
+  if (scenario_.repair.damage == RepairSpec::Damage::kNone) return;
+  if (RunRepairPhase(world_, injector_, scenario_.repair, pass)) Converge();
 }
 
 void Run::Execute() {
-  if (FaultPhase() && GracePeriod() && CalmPhase()) Converge();
+  const bool converged = FaultPhase() && GracePeriod() && CalmPhase() && Converge();
   if (!judge().failed()) CheckHistory();
   CheckLatency(scenario_.latency, world_.history(), &judge());
   if (!judge().failed()) CheckBudgets();
+  if (converged && !judge().failed()) EndPhases();
 }
 
 // What others want of a run that is over.

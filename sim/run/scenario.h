@@ -14,6 +14,7 @@
 #include "sim/faults/fault_spec.h"
 #include "sim/oracles/latency_bound.h"
 #include "sim/probe/probe_options.h"
+#include "sim/run/repair_spec.h"
 #include "sim/workload/workload_spec.h"
 #include "sim/world/world_options.h"
 
@@ -36,7 +37,7 @@ struct Scenario {
 
   // The phases, in order. First faults happen under load. Then all faults end, and after `grace`
   // every operation of the clients must succeed. Then the clients stop, and the replicas must agree
-  // within `convergence_max`.
+  // within `convergence_max`, or within the time that the settings explain if that is longer.
   Duration fault_time = Seconds(8);
   Duration grace = Seconds(3);
   Duration calm_time = Seconds(2);
@@ -44,6 +45,9 @@ struct Scenario {
   // If not 0, the fault phase and the calm phase may end early, so that the run has about this many
   // events (event_budget.h).
   uint64_t event_budget = 0;
+  // An idle phase may follow, and a repair phase after that (end_phases.h).
+  bool idle = false;
+  RepairSpec repair;
 
   // Choices that have their calm result instead of a random one, because shrinking has removed
   // them.

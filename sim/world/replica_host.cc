@@ -7,6 +7,7 @@
 
 #include "core/base/check.h"
 #include "core/base/status_macros.h"
+#include "sim/oracles/backlog_limit.h"
 #include "sim/world/counters.h"
 #include "storage/entries/memory_file.h"
 #include "storage/log/format_negotiation.h"
@@ -28,6 +29,7 @@ struct ReplicaHost::Process {
         network(host->context_.network->Attach(host->node_, host->shard_, host->actor_)),
         requests(host->context_.judge, host->node_, host->context_.RequestBound()),
         answers(host->context_.no_gap, host->node_, host->shard_),
+        backlog(host->context_.judge, host->node_, host->context_.options->shard.backlog_bytes_max),
         replica(host->MakeReplica(this)) {}
 
   SimExecutor executor;
@@ -35,6 +37,7 @@ struct ReplicaHost::Process {
   std::unique_ptr<SimNetwork> network;
   RequestsEnd requests;
   Answers answers;
+  BacklogLimit backlog;
   std::unique_ptr<Replica> replica;
   bool stopping = false;
 };
@@ -481,6 +484,8 @@ ShardStats ReplicaHost::stats() const {
 void ReplicaHost::OnState(std::string_view object, EntryId entry, const AcceptorState& state) {
   context_.watch->OnState(node_, object, entry, state);
   claims().OnState(node_, object, entry, state);
+  if (disk_.stalled_until() > context_.queue->now() && native() != nullptr)
+    process_->backlog.OnStalledWrite(object, entry, state, disk_.stalled_until());
 }
 
 void ReplicaHost::OnChosen(std::string_view object, EntryId entry, const Value& value) {
@@ -512,9 +517,17 @@ void ReplicaHost::OnAnnounced() {
   }
 }
 
+void ReplicaHost::FalsifyElements(const std::string& object, const ElementBatch& elements) {
+  const EntryId applied = engine().Applied(object);
+  falsified_ = object;
+  OnElementsDropped(object);
+  CHECK(engine().Drop(object).ok());
+  CHECK(engine().Apply(object, applied, elements).ok());
+}
+
 // The store mends it, but how could it come about?
 void ReplicaHost::OnElementsDiffer(std::string_view object, EntryId entry) {
-  if (context_.options->engines_differ) return;
+  if (context_.options->engines_differ || falsified_ == object) return;
   context_.judge->Fail("elements agree", ActorName(node_, shard_) + " holds other elements of " +
                                              std::string(object) + " as of entry " +
                                              ToString(entry) + " than a majority");

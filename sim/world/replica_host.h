@@ -102,6 +102,11 @@ class ReplicaHost final : private ClaimReporter {
   Shard* shard() const;
   // For tests that change the engine without the shard. REQUIRES: shard() != nullptr.
   StorageEngine& engine() const;
+  // REQUIRES for both: shard() != nullptr.
+  const EntryStore& entries() const { return native()->entries(); }
+  // Replaces the object's elements in the engine, unknown to the shard. It is then no failure if
+  // the replicas find a difference in this object.
+  void FalsifyElements(const std::string& object, const ElementBatch& elements);
   Generations generations() const;
   // The oracles observe client requests that are submitted here. `extra` is how much longer than
   // request_bound() this one may take. REQUIRES: serves().
@@ -204,6 +209,7 @@ class ReplicaHost final : private ClaimReporter {
   bool found_old_ = false;      // by the other replicas, and this one cannot repair itself
   bool given_away_ = false;     // since the last empty store was opened
   uint64_t errors_before_ = 0;  // the disk's errors before this incarnation
+  std::optional<std::string> falsified_;  // the object of FalsifyElements
   ConfigurationId counted_by_;
   ConfigurationId newest_counted_by_;  // The deletion of the replica does not reset this one.
   std::optional<OldMachine> old_machine_;

@@ -62,6 +62,7 @@ World::World(uint64_t seed, WorldOptions options)
   network_.set_on_send([this](NodeId from, ShardId shard, NodeId to, const Frame& frame) {
     OnSend(from, shard, to, static_cast<const Message&>(*frame));
   });
+  if (options_.guests == nullptr) WatchTraffic();
   if (options_.wire) {
     network_.set_carry([this](const Frame& frame, FrameNumber number, bool corrupt) {
       return CarryByWire(frame, number, corrupt);
@@ -110,12 +111,22 @@ void World::SeparateRegions() {
   }
 }
 
+void World::WatchTraffic() {
+  traffic_.emplace(&judge_, options_.shard);
+  network_.set_on_deliver([this](NodeId from, ShardId shard, NodeId to, const Frame& frame) {
+    traffic_->OnDeliver({from, shard, to}, std::static_pointer_cast<const Message>(frame),
+                        queue_.dispatched(), network_.Underway(to, from));
+  });
+}
+
 void World::OnSend(NodeId from, ShardId shard, NodeId to, const Message& message) {
   // First, so that the message an oracle rejects is seen.
   if (tracing()) Trace("n" + ToString(from) + " -> n" + ToString(to) + "  " + ToString(message));
   watch_.OnSend(from, to, message);
   claims_[shard.value()].OnSend(from, to, message);
   if (regions_.has_value()) regions_->OnSend(from, to, shard, ConfigurationOf(shard), message);
+  if (traffic_.has_value()) traffic_->OnSend({from, shard, to}, message, queue_.dispatched());
+  if (on_message_) on_message_({from, shard, to}, message);
   Reach(from, Milestone::kSends);
   const auto* const notice = std::get_if<MembersNotice>(&message.body);
   ConfigurationId& taken_over = members_[shard.value()].taken_over[IndexOf(from)];

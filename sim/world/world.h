@@ -35,6 +35,7 @@
 #include "sim/oracles/no_gap.h"
 #include "sim/oracles/regions.h"
 #include "sim/oracles/right_to_stall.h"
+#include "sim/oracles/traffic.h"
 #include "sim/oracles/watch.h"
 #include "sim/sim_clock.h"
 #include "sim/sim_network.h"
@@ -109,6 +110,9 @@ class World {
   // schedule.
   using MilestoneHook = absl::AnyInvocable<void(NodeId, Milestone)>;
   void set_on_milestone(MilestoneHook hook) { on_milestone_ = std::move(hook); }
+  // Hook: a node sends this message.
+  using MessageHook = absl::AnyInvocable<void(const Hop&, const Message&)>;
+  void set_on_message(MessageHook hook) { on_message_ = std::move(hook); }
   // Null, or it must outlive its use here.
   void set_node_observer(NodeObserver* observer) { node_observer_ = observer; }
   // Gets one line of text about every event. Slow.
@@ -194,6 +198,7 @@ class World {
   }
   void SeparateRegions();
   void Reach(NodeId node, Milestone milestone);
+  void WatchTraffic();
   void OnSend(NodeId from, ShardId shard, NodeId to, const Message& message);
   void OnMembers(NodeId node, ShardId shard, const Configuration& configuration);
   // What the receiver decodes. A flipped bit has to be noticed.
@@ -223,6 +228,8 @@ class World {
   Watch watch_;
   std::deque<Claims> claims_;  // by shard
   MilestoneHook on_milestone_;
+  std::optional<Traffic> traffic_;  // unless guests run older programs
+  MessageHook on_message_;
   NodeObserver* node_observer_ = nullptr;
   TraceHook trace_;
   uint64_t resident_beyond_ = 0;

@@ -1,0 +1,37 @@
+// The phases that may follow convergence. They test the work that a cluster does by itself, and
+// that the clients of a run would otherwise hide or never wait for.
+#ifndef PAXOSSTORE_SIM_RUN_END_PHASES_H_
+#define PAXOSSTORE_SIM_RUN_END_PHASES_H_
+
+#include "absl/functional/function_ref.h"
+#include "core/runtime/time.h"
+#include "sim/faults/injector.h"
+#include "sim/run/repair_spec.h"
+#include "sim/world/world.h"
+
+namespace paxosstore::sim {
+
+inline constexpr char kBackgroundWorkEndsName[] = "background work ends";
+inline constexpr char kRepairEndsName[] = "repair ends under load";
+
+// Lets the given time pass. Returns false if the run is over.
+using PassFn = absl::FunctionRef<bool(Duration)>;
+
+// Returns true if the promises of these phases apply to the world: it has no guests, its links lose
+// nothing, and no node has damage that it may not repair.
+bool IsFitForEndPhases(World& world);
+
+// Leaves the cluster alone until it has finished its background work and is quiet
+// (sim/oracles/idle.h). The run fails if that takes longer than the settings explain. Returns false
+// if the run is over. REQUIRES: the clients have stopped, and the replicas have converged.
+bool RunIdlePhase(World& world, PassFn pass);
+
+// Damages one replica while a writer keeps the cluster busy. Nobody reads the damaged objects. The
+// run fails unless the cluster finds and repairs the damage in the time that the settings explain.
+// Returns false if the run is over. Otherwise the last writes may still be in progress.
+// REQUIRES: the idle phase has passed.
+bool RunRepairPhase(World& world, Injector& injector, const RepairSpec& spec, PassFn pass);
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_RUN_END_PHASES_H_

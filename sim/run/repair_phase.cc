@@ -1,0 +1,252 @@
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/base/check.h"
+#include "sim/run/background_times.h"
+#include "sim/run/background_writer.h"
+#include "sim/run/end_phases.h"
+#include "storage/log/format.h"
+
+namespace paxosstore::sim {
+namespace {
+
+using Damage = RepairSpec::Damage;
+using Load = RepairSpec::Load;
+using Write = BackgroundWriter::Write;
+
+constexpr Duration kRepairCheckEvery = Milliseconds(25);
+// This time is allowed beside the background rounds, for connections and retries.
+constexpr Duration kRepairSlack = Seconds(5);
+
+// The objects that are damaged. Nobody uses them after the damage.
+constexpr char kColdString[] = "cold:string";
+constexpr char kColdHash[] = "cold:hash";
+// No other value on a disk contains this text.
+constexpr char kColdValue[] = "nobody reads this value";
+constexpr char kHotHash[] = "hot:hash";
+constexpr uint64_t kHotFields = 24;
+
+Write HotWrite(uint64_t number) {
+  return {"HSET", kHotHash, "field" + std::to_string(number % kHotFields), std::to_string(number)};
+}
+
+Write NewKeyWrite(uint64_t number) {
+  constexpr uint64_t kEqualLength = 10'000'000;
+  return {"SET", "~new" + std::to_string(kEqualLength + number), "1"};
+}
+
+class RepairPhase {
+ public:
+  RepairPhase(World& world, Injector& injector, const RepairSpec& spec, PassFn pass)
+      : world_(world), injector_(injector), spec_(spec), pass_(pass) {}
+
+  bool Run();
+
+ private:
+  using Problem = std::optional<std::string>;
+
+  // The bool functions return false if the run is over.
+  bool Await(Duration limit, absl::FunctionRef<Problem()> find_problem);
+  bool WriteAll(const std::vector<Write>& writes);
+  bool WriteColdObjects();
+  bool StartLoad();
+  bool InflictDamage();
+  void RotColdValue();
+  void AlterColdElement();
+  void ChangeMembers();
+  Duration RepairTimeMax();
+  Problem FindDifference(const std::string& object);
+  Problem FindUnrepaired();
+  ReplicaHost& VictimOf(const std::string& object) { return world_.HostOf(victim_, object); }
+
+  World& world_;
+  Injector& injector_;
+  const RepairSpec& spec_;
+  const PassFn pass_;
+  RandomStream random_{SubSeed(world_.seed(), "repair phase"), nullptr};
+  const std::string cold_ = spec_.damage == Damage::kWrongElement ? kColdHash : kColdString;
+  NodeId victim_, writer_;  // Both hold `cold_`.
+  std::optional<BackgroundWriter> load_;
+  std::map<ShardId, ConfigurationId> configurations_;  // before the damage
+  EntryId hot_version_;                                // before the damage
+};
+
+bool RepairPhase::Run() {
+  std::vector<NodeId> holders = world_.HoldersOf(cold_);
+  const uint64_t drawn = random_.Below(holders.size());
+  victim_ = holders[drawn];
+  writer_ = holders[(drawn + 1) % holders.size()];
+  if (!WriteColdObjects() || !Await(RepairTimeMax(), [&] { return world_.FindDivergence(); }) ||
+      !StartLoad() || !InflictDamage()) {
+    return false;
+  }
+  return Await(RepairTimeMax(), [&] { return FindUnrepaired(); });
+}
+
+bool RepairPhase::Await(Duration limit, absl::FunctionRef<Problem()> find_problem) {
+  const Instant deadline = world_.now() + limit;
+  for (Problem problem; (problem = find_problem()).has_value();) {
+    if (world_.now() >= deadline) {
+      world_.judge().Fail(kRepairEndsName, "after " + ToString(limit) + ", " + *problem);
+      return false;
+    }
+    if (!pass_(kRepairCheckEvery)) return false;
+  }
+  return true;
+}
+
+bool RepairPhase::WriteAll(const std::vector<Write>& writes) {
+  const BackgroundWriter writer(&world_, writer_, Duration(), [&writes](uint64_t number) {
+    return number < writes.size() ? writes[number] : Write();
+  });
+  return Await(kRepairSlack + world_.options().shard.request_timeout * 4,
+               [&] { return writer.finished() ? Problem() : "a healthy majority takes no write"; });
+}
+
+bool RepairPhase::WriteColdObjects() {
+  std::vector<Write> writes = {{"SET", kColdString, kColdValue},
+                               {"HSET", kColdHash, "first", "1", "second", "2"}};
+  for (uint64_t field = 0; spec_.load == Load::kHotKey && field < kHotFields; ++field)
+    writes.push_back(HotWrite(field));
+  return WriteAll(writes);
+}
+
+// With new keys, the damage comes after the background rounds have passed the old objects. A round
+// that chased the new keys would never return to them.
+bool RepairPhase::StartLoad() {
+  if (spec_.load == Load::kNone) return true;
+  load_.emplace(&world_, writer_, spec_.pause,
+                spec_.load == Load::kHotKey ? HotWrite : NewKeyWrite);
+  if (spec_.load == Load::kHotKey) return true;
+  const BackgroundTimes times = BackgroundTimesOf(world_);
+  if (spec_.damage == Damage::kMissedWrites) return pass_(times.anti_entropy_round);
+  return spec_.damage != Damage::kLogRot || pass_(times.scrub_round);
+}
+
+bool RepairPhase::InflictDamage() {
+  const auto strike = [this](FaultKind kind, NodeId node) {
+    injector_.Strike({.at = world_.now(), .kind = kind, .node = node});
+  };
+  switch (spec_.damage) {
+    case Damage::kMissedWrites:
+      strike(FaultKind::kIsolate, victim_);
+      if (!WriteAll({{"SET", kColdString, "missed"}, {"HSET", kColdHash, "third", "3"}}))
+        return false;
+      // Messages that wait in a connection would arrive after all.
+      strike(FaultKind::kResetConnections, victim_);
+      strike(FaultKind::kUnblock, NodeId());
+      break;
+    case Damage::kLogRot:
+      RotColdValue();
+      break;
+    case Damage::kWrongElement:
+      AlterColdElement();
+      break;
+    case Damage::kLostDisk:
+      if (VictimOf(kHotHash).holds()) hot_version_ = VictimOf(kHotHash).replica().Applied(kHotHash);
+      strike(FaultKind::kWipeDisk, victim_);
+      strike(FaultKind::kRestart, victim_);
+      break;
+    case Damage::kMemberChange:
+      ChangeMembers();
+      break;
+    case Damage::kNone:
+      break;
+  }
+  return true;
+}
+
+void RepairPhase::RotColdValue() {
+  world_.health().Ail(victim_, Ailment::kDamagedDisk);
+  DiskModel& disk = VictimOf(kColdString).disk();
+  for (const std::string& file : disk.DurableNames()) {
+    if (!storage::ParseSlotName(file).has_value()) continue;
+    const std::string bytes = *disk.DurableContents(file, 0, disk.DurableDataEnd(file));
+    for (size_t at = 0; (at = bytes.find(kColdValue, at)) != std::string::npos; ++at)
+      CHECK(disk.FlipBit(file, at, 0).ok());
+  }
+}
+
+// The last element gets another name or another value.
+void RepairPhase::AlterColdElement() {
+  world_.health().Ail(victim_, Ailment::kDamagedDisk);
+  ElementBatch batch{.clear = true, .ops = {}};
+  for (auto& [name, value] : VictimOf(kColdHash).replica().InspectElements(kColdHash).elements)
+    batch.ops.push_back({ElementOp::Kind::kPut, name, *value});
+  (random_.Below(2) == 0 ? batch.ops.back().name : batch.ops.back().value) += '!';
+  VictimOf(kColdHash).FalsifyElements(kColdHash, batch);
+}
+
+// The operator drops a change that is not possible.
+void RepairPhase::ChangeMembers() {
+  for (const ShardId shard : world_.shards())
+    configurations_[shard] = world_.ConfigurationOf(shard);
+  const Configuration& members = world_.NewestOf(world_.placement().ShardOfObject(cold_));
+  std::vector<NodeId> others = world_.nodes();
+  std::erase_if(
+      others, [&](NodeId node) { return members.Holds(node, cold_) || members.WasRemoved(node); });
+  Fault change{.at = world_.now(), .kind = FaultKind::kRemoveMember, .node = victim_};
+  const uint32_t movables = CountMovables(world_.options());
+  if (!others.empty() && (movables > 0 || members.members.size() < kReplicasMax)) {
+    change.kind = movables > 0 ? FaultKind::kMoveSlots : FaultKind::kAddMember;
+    change.node = others[random_.Below(others.size())];
+    change.amount = static_cast<int64_t>(random_.Below(std::max(movables, 1u)));
+  } else if (movables > 0 || members.members.size() == kMembersMin) {
+    return;
+  }
+  injector_.Strike(change);
+}
+
+// A round that has just passed an object has to end, and the next one has to reach the object.
+Duration RepairPhase::RepairTimeMax() {
+  const BackgroundTimes times = BackgroundTimesOf(world_);
+  Duration rounds = times.anti_entropy_round;
+  if (spec_.damage == Damage::kLogRot) rounds = rounds + times.scrub_round;
+  if (spec_.damage == Damage::kWrongElement) rounds = rounds + times.compare_round;
+  const int64_t slowdown = world_.options().shard.repair_slowdown_max;
+  return kRepairSlack + rounds * 2 + (times.inventory + times.copy) * 4 * slowdown;
+}
+
+RepairPhase::Problem RepairPhase::FindDifference(const std::string& object) {
+  const auto replicas = world_.Replicas(object);
+  return replicas.has_value() ? FindDivergence(object, *replicas) : "a node does not serve";
+}
+
+RepairPhase::Problem RepairPhase::FindUnrepaired() {
+  if (spec_.damage == Damage::kMemberChange) {
+    // A second step shows that the first one was taken over. Each further step would have more
+    // objects to take over than the time limit allows for.
+    const bool took_two_steps = std::ranges::any_of(configurations_, [this](const auto& before) {
+      return world_.ConfigurationOf(before.first) > before.second.Next();
+    });
+    return took_two_steps ? Problem() : injector_.FindUnfinishedChange();
+  }
+  if (auto difference = FindDifference(kColdString)) return difference;
+  if (auto difference = FindDifference(kColdHash)) return difference;
+  const std::string victim = "n" + ToString(victim_);
+  if (!VictimOf(cold_).holds()) return victim + " does not serve";
+  if (!VictimOf(cold_).replica().Load(cold_).ok())
+    return victim + " has not repaired its damaged record of " + cold_;
+  for (const ShardId shard : world_.shards()) {
+    if (world_.NewestOf(shard).Find(victim_) == nullptr) continue;
+    const ReplicaHost& host = world_.host(victim_, shard);
+    if (!host.holds() || !host.generations().knows_all) return victim + " does not vote";
+    if (host.replica().stats().objects_recovering > 0) return victim + " has recovering objects";
+  }
+  if (hot_version_ != EntryId() && VictimOf(kHotHash).replica().Applied(kHotHash) < hot_version_)
+    return victim + " has not copied the elements of " + kHotHash;
+  return std::nullopt;
+}
+
+}  // namespace
+
+bool RunRepairPhase(World& world, Injector& injector, const RepairSpec& spec, PassFn pass) {
+  return RepairPhase(world, injector, spec, pass).Run();
+}
+
+}  // namespace paxosstore::sim
