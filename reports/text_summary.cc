@@ -141,6 +141,9 @@ std::string RunSummary(const sim::RunReport& report, const std::string& replay) 
   if (report.excused.has_value()) {
     text += absl::StrFormat("  excused   %s: %s\n", report.excused->oracle, report.excused->what);
   }
+  for (const auto& [event, fired] : report.conditions) {
+    if (!fired) text += "  warning   the `when` of this event never fired: " + event + "\n";
+  }
   return text + "passed\n";
 }
 

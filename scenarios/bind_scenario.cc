@@ -270,6 +270,7 @@ void BindScenario(const Io& io, sim::Scenario* scenario) {
   io.Sub("disk", true, [&](const Io& sub) { BindDisk(sub, &scenario->world); });
   io.Sub("workload", true, [&](const Io& sub) { BindWorkload(sub, &scenario->workload); });
   io.Flag("swarm", &scenario->swarm);
+  io.Number("campaign_weight", 0, 1000, &scenario->campaign_weight);
   const uint32_t nodes = scenario->swarm ? sim::kNodesMax : world.nodes;  // a swarm draws them
   io.Sub("faults", true, [&](const Io& sub) { BindFaults(sub, nodes, &scenario->faults); });
   io.Flag("storage_damage", &scenario->storage_damage);
@@ -289,6 +290,7 @@ void BindScenario(const Io& io, sim::Scenario* scenario) {
     sub.Flag("full_pace", &scenario->world.full_pace);
     sub.Time("answered_within", &scenario->latency.within);
     BindChance(sub, "answered_share", &scenario->latency.share);
+    sub.Flag("may_acknowledge_nothing", &scenario->may_acknowledge_nothing);
   });
   BindScript(io, scenario);
   BindRestrictions(io, &scenario->only);

@@ -4,6 +4,7 @@
 #define PAXOSSTORE_REPORTS_CAMPAIGN_CAMPAIGN_REPORT_H_
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -11,6 +12,12 @@
 #include "reports/campaign/run_record.h"
 
 namespace paxosstore::reports {
+
+// The runs that could tell whether the `when` of an event fires, and those in which it did.
+struct ConditionCounts {
+  uint64_t runs = 0;
+  uint64_t fired = 0;
+};
 
 // Sums over runs, without canaries.
 struct ScenarioRow {
@@ -26,6 +33,7 @@ struct ScenarioRow {
   uint64_t probed_images = 0;
   uint64_t reruns = 0;
   sim::FaultCounts faults = {};
+  std::map<std::string, ConditionCounts> conditions = {};  // The key describes the event.
 };
 
 // Failures with the same signature.
@@ -45,7 +53,7 @@ struct CanaryRow {
   std::string scenario;
   uint64_t runs = 0;
   uint64_t found = 0;
-  // How many of a thousand runs find it, as measured in docs/PLANTED_BUGS.md.
+  // At least this many of a thousand runs find it, by the measurement in docs/PLANTED_BUGS.md.
   uint64_t expected_permille = 0;
 };
 struct Canaries {
@@ -103,8 +111,8 @@ struct CampaignReport {
   sim::LatenciesByAilment latencies;    // only of simulated runs
   Timing timing;
 
-  // No failure, canaries found, no run missing, and all rare branches reached if that is required.
-  // reports/campaign/verdict.h says in words what is wrong.
+  // No failure, canaries found, every `when` fired, no run missing, and all rare branches reached
+  // if that is required. reports/campaign/verdict.h says in words what is wrong.
   bool green() const;
 };
 

@@ -166,6 +166,7 @@ ordered_json Head(const CampaignReport& report) {
           {"verdict", Headline(report)},
           {"green", report.green()},
           {"troubles", troubles},
+          {"caveats", CaveatsOf(report)},
           {"unjudged", report.unjudged},
           {"first_seed", report.first_seed},
           {"last_seed", OrNull(LastSeed(report))},

@@ -124,6 +124,9 @@ std::vector<Case> Cases(const CampaignReport& report) {
   if (report.sometimes_required) {
     cases.push_back(DemandCase(report, "every rare branch is reached", Trouble::kNeverReached));
   }
+  if (!report.all.conditions.empty()) {
+    cases.push_back(DemandCase(report, "every `when` fires", Trouble::kNeverFired));
+  }
   return cases;
 }
 

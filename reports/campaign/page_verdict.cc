@@ -119,6 +119,7 @@ std::string VerdictSection(const CampaignReport& report) {
     text += "<p>" + Escape(InWords(trouble, report)) + "</p>\n";
   }
   if (troubles.empty()) text = "<p>" + Escape(PassedInWords(report)) + "</p>\n";
+  for (const std::string& caveat : CaveatsOf(report)) text += "<p>" + Escape(caveat) + "</p>\n";
   return absl::StrFormat(
       "<header class=\"%s\">\n<p class=\"kind\">Campaign <code>%s</code></p>\n"
       "<h1 class=\"%s\"><span class=\"sign\" aria-hidden=\"true\">%s</span>%s</h1>\n%s</header>\n",

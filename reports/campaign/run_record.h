@@ -3,6 +3,7 @@
 #define PAXOSSTORE_REPORTS_CAMPAIGN_RUN_RECORD_H_
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 
@@ -34,6 +35,7 @@ struct RunRecord {
   uint64_t ended_ms = 0;  // its end, in the running time of its shard
   sim::FaultCounts faults = {};
   SometimesCounts sometimes;
+  std::map<std::string, bool> conditions = {};  // See sim::RunReport::conditions.
 };
 
 }  // namespace paxosstore::reports

@@ -79,9 +79,10 @@ std::string File(const char* name, const std::string& path) {
 std::string Verdict(const CampaignReport& report) {
   std::string text = Headline(report) + ":";
   const std::vector<Trouble> troubles = TroublesOf(report);
-  if (troubles.empty()) return text + " " + PassedInWords(report) + "\n";
+  if (troubles.empty()) text += " " + PassedInWords(report);
   for (const Trouble trouble : troubles) text += " " + InWords(trouble, report);
-  return text + "\n";
+  for (const std::string& caveat : CaveatsOf(report)) text += " " + caveat;
+  return Shown(text) + "\n";
 }
 
 }  // namespace

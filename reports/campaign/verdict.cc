@@ -1,11 +1,31 @@
 #include "reports/campaign/verdict.h"
 
 #include "absl/strings/str_format.h"
+#include "absl/strings/str_join.h"
 #include "reports/campaign/derived.h"
 #include "reports/units.h"
 
 namespace paxosstore::reports {
 namespace {
+
+// A `when` that has not fired in fewer runs than this may just have been unlucky.
+constexpr uint64_t kRunsToJudgeCondition = 5;
+constexpr size_t kSkippedScenariosNamed = 5;
+
+// Lists the events whose `when` never fired: those with enough runs for a verdict if `judged` is
+// true, and otherwise the rest. A campaign of a single scenario exists to test this scenario, so
+// any number of runs is enough there.
+std::vector<std::string> NeverFired(const CampaignReport& report, bool judged) {
+  std::vector<std::string> events;
+  for (const ScenarioRow& row : report.scenarios) {
+    for (const auto& [event, counts] : row.conditions) {
+      const bool enough = counts.runs >= kRunsToJudgeCondition || report.scenarios.size() == 1;
+      if (counts.fired > 0 || enough != judged) continue;
+      events.push_back("\"" + event + "\" in " + Count(counts.runs, "run") + " of " + row.name);
+    }
+  }
+  return events;
+}
 
 std::string Failures(const CampaignReport& report) {
   std::string text = Grouped(report.all.failures) + " of " + Count(report.all.runs, "run") +
@@ -55,6 +75,7 @@ std::vector<Trouble> TroublesOf(const CampaignReport& report) {
   if (report.sometimes_required && !NeverReached(report).empty()) {
     troubles.push_back(Trouble::kNeverReached);
   }
+  if (!NeverFired(report, true).empty()) troubles.push_back(Trouble::kNeverFired);
   if (!report.missing_shards.empty()) troubles.push_back(Trouble::kShardsMissing);
   if (report.missing_runs > 0 || report.cut_short) troubles.push_back(Trouble::kRunsMissing);
   if (report.all.runs == 0) troubles.push_back(Trouble::kNothingRan);
@@ -71,6 +92,8 @@ std::string Headline(const CampaignReport& report) {
       return "canaries not found";
     case Trouble::kNeverReached:
       return "rare branches not reached";
+    case Trouble::kNeverFired:
+      return "events never fired";
     case Trouble::kShardsMissing:
     case Trouble::kRunsMissing:
     case Trouble::kNothingRan:
@@ -87,6 +110,9 @@ std::string InWords(Trouble trouble, const CampaignReport& report) {
       return CanariesNotFound(report.canaries);
     case Trouble::kNeverReached:
       return NeverReachedInWords(report);
+    case Trouble::kNeverFired:
+      return "A `when` never fired, so its scenario does not test what it says: " +
+             absl::StrJoin(NeverFired(report, true), "; ") + ".";
     case Trouble::kShardsMissing:
       return ShardsMissing(report);
     case Trouble::kRunsMissing:
@@ -105,6 +131,28 @@ std::string PassedInWords(const CampaignReport& report) {
   }
   if (report.canaries.found > 0) text += ", and the canaries were found";
   return text + ".";
+}
+
+std::vector<std::string> CaveatsOf(const CampaignReport& report) {
+  std::vector<std::string> caveats, skipped;
+  for (const ScenarioRow& row : report.scenarios) {
+    if (row.runs == 0) skipped.push_back(row.name);
+  }
+  if (const size_t count = skipped.size(); count > 0 && report.all.runs > 0) {
+    if (count > kSkippedScenariosNamed) {
+      skipped.resize(kSkippedScenariosNamed);
+      skipped.push_back("...");
+    }
+    caveats.push_back("The campaign was too short for all scenarios: " + Grouped(count) + " of " +
+                      Grouped(report.scenarios.size()) + " did not run (" +
+                      absl::StrJoin(skipped, ", ") + ").");
+  }
+  if (const std::vector<std::string> events = NeverFired(report, false); !events.empty()) {
+    caveats.push_back(
+        "A `when` did not fire, but there were too few runs to tell whether it can: " +
+        absl::StrJoin(events, "; ") + ".");
+  }
+  return caveats;
 }
 
 }  // namespace paxosstore::reports

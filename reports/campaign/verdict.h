@@ -14,6 +14,7 @@ enum class Trouble : uint8_t {
   kFailures,
   kCanariesNotFound,
   kNeverReached,  // only if it was required
+  kNeverFired,    // The `when` of an event fired in no run of its scenario.
   kShardsMissing,
   kRunsMissing,
   kNothingRan,
@@ -22,13 +23,16 @@ enum class Trouble : uint8_t {
 // The most serious first. None: the campaign is green. Each of them makes it red.
 std::vector<Trouble> TroublesOf(const CampaignReport& report);
 
-// "passed", "failed", "canaries not found", "rare branches not reached", "incomplete".
+// "passed", "failed", "canaries not found", "rare branches not reached", "events never fired",
+// "incomplete".
 std::string Headline(const CampaignReport& report);
 
 // Complete sentences, not escaped.
 std::string InWords(Trouble trouble, const CampaignReport& report);
 // For a campaign without any trouble.
 std::string PassedInWords(const CampaignReport& report);
+// What the campaign was too short to test, in complete sentences. This does not make it red.
+std::vector<std::string> CaveatsOf(const CampaignReport& report);
 
 }  // namespace paxosstore::reports
 

@@ -1,6 +1,7 @@
 #include "sim/run/planted.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/base/check.h"
 
@@ -13,6 +14,17 @@ constexpr PlantedBugInfo kBugs[] = {
 #include "core/base/planted_bugs.def"
 #undef PAXOSSTORE_BUG
 };
+
+#ifdef PAXOSSTORE_PLANTED_BUGS
+// Returns the states of the bugs in this thread, in the order of kBugs.
+std::vector<internal_planted_bug::BugState*> BugStates() {
+  return {
+#define PAXOSSTORE_BUG(name, mechanism, anchor) &internal_planted_bug::state<BugNamed(#name)>,
+#include "core/base/planted_bugs.def"
+#undef PAXOSSTORE_BUG
+  };
+}
+#endif
 
 }  // namespace
 
@@ -35,10 +47,28 @@ std::optional<PlantedBugInfo> FindPlantedBug(std::string_view name) {
 bool PlantedBugsAreCompiledIn() { return true; }
 void ActivatePlantedBug(PlantedBug bug) { internal_planted_bug::active = bug; }
 PlantedBug ActivePlantedBug() { return internal_planted_bug::active; }
+
+void ActivatePlantedBugGroup(std::span<const PlantedBug> group) {
+  const auto states = BugStates();
+  for (size_t i = 0; i < states.size(); ++i) {
+    states[i]->in_group = std::ranges::count(group, kBugs[i].bug) > 0;
+  }
+}
+
+std::vector<PlantedBug> TakeReachedPlantedBugs() {
+  const auto states = BugStates();
+  std::vector<PlantedBug> reached;
+  for (size_t i = 0; i < states.size(); ++i) {
+    if (std::exchange(states[i]->reached, false)) reached.push_back(kBugs[i].bug);
+  }
+  return reached;
+}
 #else
 bool PlantedBugsAreCompiledIn() { return false; }
 void ActivatePlantedBug(PlantedBug bug) { CHECK(bug == PlantedBug::kNone); }
 PlantedBug ActivePlantedBug() { return PlantedBug::kNone; }
+void ActivatePlantedBugGroup(std::span<const PlantedBug> group) { CHECK(group.empty()); }
+std::vector<PlantedBug> TakeReachedPlantedBugs() { return {}; }
 #endif
 
 }  // namespace paxosstore::sim

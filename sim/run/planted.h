@@ -5,6 +5,7 @@
 #include <optional>
 #include <span>
 #include <string_view>
+#include <vector>
 
 #include "core/base/planted_bug.h"
 
@@ -27,6 +28,12 @@ bool PlantedBugsAreCompiledIn();
 // REQUIRES: PlantedBugsAreCompiledIn(), or kNone.
 void ActivatePlantedBug(PlantedBug bug);
 PlantedBug ActivePlantedBug();
+// Switches these bugs on in addition to the active one, in place of the previous group.
+// REQUIRES: PlantedBugsAreCompiledIn(), or the group is empty.
+void ActivatePlantedBugGroup(std::span<const PlantedBug> group);
+// Returns the bugs whose lines this thread has executed since the previous call, whether or not
+// they were switched on.
+std::vector<PlantedBug> TakeReachedPlantedBugs();
 
 }  // namespace paxosstore::sim
 

@@ -62,6 +62,9 @@ class Run {
   }
 
   void Execute();
+  // `given` is the scenario before the swarm has drawn anything.
+  void CheckAcknowledged(const Scenario& given);
+  std::map<std::string, bool> Conditions(const Scenario& given);
   RunReport Report();
   void Finish();
   Judge& judge() { return world_.judge(); }
@@ -77,6 +80,9 @@ class Run {
   bool GracePeriod();
   bool CalmPhase();
   bool Converge();
+  bool EndedEarly() {
+    return judge().failed() || (options_.until && world_.now() >= *options_.until);
+  }
   void CheckHistory();
   void CheckBudgets();
   void EndPhases();
@@ -234,6 +240,29 @@ void Run::Execute() {
   if (converged && !judge().failed()) EndPhases();
 }
 
+void Run::CheckAcknowledged(const Scenario& given) {
+  if (given.may_acknowledge_nothing || EndedEarly() || clients_.counters().ok > 0) return;
+  // A swarm may draw damage that stops the cluster for good before its first answer.
+  if (given.swarm && !world_.majority_undamaged()) return;
+  judge().Fail(kSomethingAcknowledged,
+               "no operation was acknowledged, so the run has tested nothing; if that is intended, "
+               "set checks { may_acknowledge_nothing: true }");
+}
+
+// The conditions that a swarm draws are left out, because many of them are not expected to fire.
+std::map<std::string, bool> Run::Conditions(const Scenario& given) {
+  const FaultPlan never_fired = injector_.NeverFired();
+  std::map<std::string, bool> conditions;
+  for (const Fault& event : given.events) {
+    if (!event.when.on()) continue;
+    const std::string text = ToString(event);
+    const bool fired = std::ranges::none_of(
+        never_fired, [&text](const Fault& fault) { return ToString(fault) == text; });
+    if (fired || !EndedEarly()) conditions[text] = fired;
+  }
+  return conditions;
+}
+
 // What others want of a run that is over.
 void Run::Finish() {
   if (recorder_ != nullptr) {
@@ -309,13 +338,16 @@ RunReport RunScenario(const Scenario& scenario, uint64_t seed, const RunOptions&
   } catch (const CheckFailed& failed) {
     run.judge().Fail("check", failed.message);
   }
+  run.CheckAcknowledged(scenario);
   RunReport report = run.Report();
+  report.conditions = run.Conditions(scenario);
   run.Finish();
   return report;
 }
 
 Scenario WrittenOut(const Scenario& scenario, const RunReport& report) {
   Scenario written = DrawSwarm(scenario, report.seed);
+  written.campaign_weight = 0;
   written.faults = {};
   written.fault_time = report.tape->fault_time;
   written.calm_time = report.tape->calm_time;

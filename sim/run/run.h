@@ -19,6 +19,9 @@
 
 namespace paxosstore::sim {
 
+// The oracle that fails a run in which no operation was acknowledged.
+inline constexpr char kSomethingAcknowledged[] = "something is acknowledged";
+
 struct RunOptions {
   // Stop at this time and check what has happened until then.
   std::optional<Instant> until;

@@ -3,6 +3,7 @@
 #define PAXOSSTORE_SIM_RUN_RUN_REPORT_H_
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -51,7 +52,10 @@ struct RunReport {
   ShardStats shards;
   BuggifyCounts buggify{};    // how often each point fired
   SometimesCounts sometimes;  // rare branches that were passed; all 0 unless SometimesAreCounted()
-  std::optional<Tape> tape;   // if requested
+  // Says for each event of the scenario that has a `when` whether it fired. The key describes the
+  // event. A run that ended early lists only the events that fired.
+  std::map<std::string, bool> conditions;
+  std::optional<Tape> tape;  // if requested
   // What the clients saw, also in a failed run, up to its end; if requested.
   std::optional<RecordedHistory> history;
   std::string trace_log;  // if requested: see DeterminismHash::StartRecording

@@ -64,6 +64,12 @@ struct Scenario {
   LatencyBound latency;
   // Probes for power cuts that could have happened.
   ProbeOptions probe;
+  // Whether a run may pass although no operation of a client was acknowledged.
+  bool may_acknowledge_nothing = false;
+
+  // If not 0, a campaign gives this scenario so many seeds for each seed that it gives to one of
+  // the scenarios without a weight. The weight has no effect on a run.
+  uint32_t campaign_weight = 0;
 };
 
 // The scenario that this seed runs: the same one, unless it is a swarm. The result is not a swarm.

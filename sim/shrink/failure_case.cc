@@ -12,7 +12,7 @@ std::optional<FailureCase> Capture(const Scenario& scenario, uint64_t seed,
   with_tape.tape = true;
   const RunReport report = RunScenario(scenario, seed, with_tape);
   if (!report.failure.has_value()) return std::nullopt;
-  FailureCase written{WrittenOut(scenario, report), seed, options.until, "", {}, 0};
+  FailureCase written{WrittenOut(scenario, report), seed, options.until, "", *report.failure, 0};
   const RunReport again = Rerun(written);
   if (again.failure.has_value() && again.failure->oracle == report.failure->oracle) {
     written.failure = *again.failure;
@@ -25,7 +25,10 @@ std::optional<FailureCase> Capture(const Scenario& scenario, uint64_t seed,
 
 RunReport Rerun(const FailureCase& failing, RunOptions options) {
   if (!options.until.has_value()) options.until = failing.until;
-  return RunScenario(failing.scenario, failing.seed, options);
+  // Shrinking may have removed all operations that succeed. The case must still pass after a fix.
+  Scenario scenario = failing.scenario;
+  scenario.may_acknowledge_nothing |= failing.failure.oracle != kSomethingAcknowledged;
+  return RunScenario(scenario, failing.seed, options);
 }
 
 // Letters before a number are the name of something of which there are several: k0, t11, n2.

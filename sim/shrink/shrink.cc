@@ -211,6 +211,8 @@ size_t Shrinker::Size() const {
 }
 
 ShrinkResult Shrinker::Run() {
+  // Removing operations would keep this failure and lose its cause.
+  if (best_.failure.oracle == kSomethingAcknowledged) return {std::move(best_), runs_, true};
   const bool at_the_probe = best_.failure.oracle == PowerCutProbe::kName;
   if (at_the_probe || best_.failure.oracle == "storage recovers") SmallSegments();
   if (at_the_probe) ProbeEverywhere();

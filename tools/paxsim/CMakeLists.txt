@@ -1,8 +1,8 @@
 add_compile_options(${PAXOSSTORE_BUILT_SOON})
-# What canaries are expected to find is compiled in.
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS bug_curves.json)
-file(READ bug_curves.json PAXOSSTORE_BUG_CURVES)
-configure_file(bug_curves_json.cc.in bug_curves_json.cc @ONLY)
+# The table of planted bugs is compiled in, because canaries need its rates.
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS bugs/table.json)
+file(READ bugs/table.json PAXOSSTORE_BUG_TABLE)
+configure_file(bugs/table_json.cc.in bug_table_json.cc @ONLY)
 
 paxosstore_library(tools_paxsim_progress PLANTED SOURCES progress.cc LINK reports)
 add_subdirectory(real)
@@ -12,13 +12,14 @@ add_subdirectory(calibrate)
 # compiled in, which `paxsim bugs` hands over to.
 paxosstore_library(tools_paxsim PLANTED
   SOURCES check_command.cc check_registers.cc check_store.cc dump_output.cc explore_command.cc failure_files.cc guest_flags.cc history_output.cc
-    bug_budgets.cc bug_curves.cc bug_document.cc bug_failures.cc bugs_command.cc other_process.cc
-    planted_sibling.cc replay_command.cc run_command.cc scenario_files.cc shrink_command.cc trace_output.cc
+    other_process.cc planted_sibling.cc replay_command.cc run_command.cc scenario_files.cc shrink_command.cc trace_output.cc
     replace_file.cc worker_pool.cc
     campaign/campaign.cc campaign/campaign_command.cc campaign/canary.cc campaign/digest.cc campaign/flags.cc campaign/header.cc
     campaign/kept_failures.cc campaign/known_failures.cc campaign/merge_command.cc campaign/one_run.cc campaign/outputs.cc
-    campaign/report_builder.cc campaign/results_file.cc campaign/results_lines.cc campaign/runner.cc campaign/shard.cc
-    "${CMAKE_CURRENT_BINARY_DIR}/bug_curves_json.cc"
+    campaign/report_builder.cc campaign/results_file.cc campaign/results_lines.cc campaign/rotation.cc campaign/runner.cc
+    campaign/shard.cc
+    bugs/bugs_command.cc bugs/document.cc bugs/hit_rates.cc bugs/measurement.cc bugs/seed_search.cc bugs/table.cc bugs/trial.cc
+    "${CMAKE_CURRENT_BINARY_DIR}/bug_table_json.cc"
   LINK reports reports_campaign reports_trace scenarios sim_guest sim_check_formats sim_history_export sim_history_file sim_shrink
     tools_command_line tools_paxsim_progress nlohmann_json::nlohmann_json absl::flat_hash_map absl::flat_hash_set absl::str_format)
 # Real nodes have no planted bugs. What they need is built without, and must not get into a binary that has some.

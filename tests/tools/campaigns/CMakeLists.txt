@@ -10,7 +10,3 @@ paxosstore_script_test(campaigns_slurm_scripts_test Python3::Interpreter "${CMAK
 paxosstore_script_test(campaigns_recipes_test Python3::Interpreter "${CMAKE_CURRENT_SOURCE_DIR}/recipes_test.py"
   $<TARGET_FILE:paxsim>)
 set_tests_properties(campaigns_recipes_test PROPERTIES SKIP_RETURN_CODE 77)
-
-# How many seeds buy how much confidence: what docs/CAMPAIGNS.md says is what was measured.
-paxosstore_script_test(campaigns_detection_curves_test Python3::Interpreter
-  "${CMAKE_CURRENT_SOURCE_DIR}/detection_curves_test.py")

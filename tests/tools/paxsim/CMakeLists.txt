@@ -1,6 +1,6 @@
 paxosstore_test(paxsim_test
   SOURCES worker_pool_test.cc campaign/campaign_test.cc campaign/canary_test.cc campaign/report_builder_test.cc
-    campaign/results_file_test.cc campaign/shard_test.cc
+    campaign/results_file_test.cc campaign/rotation_test.cc campaign/shard_test.cc bugs/seed_search_test.cc bugs/table_test.cc
   LIBRARIES tools_paxsim LABELS unit)
 
 # The programs themselves: what they print, and how they exit. The second argument is the test to which
@@ -24,8 +24,9 @@ add_test(NAME paxsim_trace_test COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/trace_test.
   WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
 set_tests_properties(paxsim_trace_test PROPERTIES LABELS scenario TIMEOUT ${SECONDS_300})
 
-# Every planted bug is found within its budget (tools/paxsim/bug_budgets.cc).
-add_test(NAME paxsim_bugs_test COMMAND paxsim bugs --first-only WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
+# The seeds in tools/paxsim/bugs/table.json still find their bugs. If a change has moved them, the first 100 seeds must
+# find about as many bugs as they did when the table was measured.
+add_test(NAME paxsim_bugs_test COMMAND paxsim bugs --verify --seeds 100 WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
 set_tests_properties(paxsim_bugs_test PROPERTIES LABELS scenario TIMEOUT ${SECONDS_900})
 
 add_test(NAME paxsim_shrink_test COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/shrink_test.sh" $<TARGET_FILE:paxsim>
@@ -36,7 +37,7 @@ add_test(NAME paxsim_history_test COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/history_t
   WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
 set_tests_properties(paxsim_history_test PROPERTIES LABELS scenario TIMEOUT ${SECONDS_300})
 
-# The page about the planted bugs is the catalogue's and the measured curves'.
+# The page about the planted bugs matches their table, and each missed bug has a reason and a test.
 add_test(NAME paxsim_planted_bugs_page_test
   COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/planted_bugs_page_test.sh" $<TARGET_FILE:paxsim>
   WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")

@@ -21,7 +21,7 @@ expect DeterminismIsChecked 0 'deterministic: an equal trace' run "$work/short.t
 expect TheFirstDifferenceIsNamed 1 'NOT deterministic: .* in another process; item [0-9]+ differs: [0-9]+ns .*, equal in both: ' run contention --seed 10 --bug HashOrderDecides --until 1s --check-determinism
 expect AnotherBuildIsAsked 0 'deterministic: an equal trace' run "$work/short.textproto" --check-determinism --rerun-with "${paxsim}_planted"
 expect WhatIsNoBuildOfItIsNamed 1 '/true: ' run "$work/short.textproto" --check-determinism --rerun-with "$(type -P true)"
-expect ACampaignFindsWhatDoesNotRepeat 0 '1 of 1 planted bugs found' bugs --bug HashOrderDecides --first-only
+expect ACampaignFindsWhatDoesNotRepeat 0 'HashOrderDecides .* determinism$' bugs --bug HashOrderDecides
 expect ABadFileExitsWithTwoAndNamesTheLine 2 'bad.textproto:2:3: cluster.nodes' run "$work/bad.textproto"
 expect AMissingScenarioExitsWithTwo 2 'no scenario nosuch' run nosuch
 expect ABadTimeExitsWithTwo 2 'until' run steady --until soon
@@ -38,12 +38,24 @@ expect ABadChanceExitsWithTwo 2 'buggify' run "$work/short.textproto" --buggify 
 expect CampaignRefusesABadFile 2 'bad.textproto:2' campaign "$work/bad.textproto" "$work/short.textproto"
 mkdir "$work/empty"
 expect CampaignRefusesAnEmptyFolder 2 'holds no' campaign "$work/empty"
+cat "$work/short.textproto" - >"$work/never.textproto" <<<'event { at: "100ms" when { does: "accepts" times: 1000 entry: 1 } crash: 1 }'
+expect AWhenThatNeverFiresMakesARunWarn 0 'warning .*never fired: .*crash n1' run "$work/never.textproto"
+expect AndACampaignFail 1 '^events never fired: .*crash n1' campaign "$work/never.textproto" --seeds 2 --canary 0
+expect AShortCampaignSaysSo 0 '^passed: .*too short for all scenarios: 1 of 2' campaign "$work/short.textproto" "$work/crashing.textproto" --seeds 1 --canary 0
+printf 'workload { latency: "100ms" abandon: "1" attempt_timeout: "1ms" }\nphases { faults: "500ms" grace: "500ms" calm: "0s" }\n' >"$work/unanswered.textproto"
+expect ARunWithoutAnAcknowledgementFails 1 'something is acknowledged' run "$work/unanswered.textproto"
+expect UnlessItIsStoppedEarly 0 '^passed' run "$work/unanswered.textproto" --until 400ms
+echo 'checks { may_acknowledge_nothing: true }' >>"$work/unanswered.textproto"
+expect OrItsScenarioAllowsIt 0 '^passed' run "$work/unanswered.textproto"
 expect BugsListsTheCatalogue 0 'PromiseNotSynced' bugs --list
 expect TheOldNameOfBugsNamesTheNewOne 2 'mutants: this command is now called bugs' mutants --list
 expect AnUnknownBugExitsWithTwo 2 'no planted bug is called Nosuch' bugs --bug Nosuch
-expect ACurveOfAnUnknownBugExitsWithTwo 2 'no scenario hunts a planted bug called Nosuch' bugs --bug Nosuch --curves 1
-expect APlantedBugIsFound 0 '1 of 1 planted bugs found' bugs --bug PromiseNotSynced --first-only
-expect ABugOfTheSimulatorIsLeftToATestThatExists 0 "DiskKeepsEverything +not run here: ctest -R $self_test\$" bugs --bug DiskKeepsEverything
+expect APlantedBugIsFound 0 '1 of 1 planted bugs found' bugs --bug PromiseNotSynced
+echo '{}' >"$work/table.json"
+expect TooFewBugsExitWithOne 1 '^0 of [0-9]+ planted bugs in core and storage' bugs --data "$work/table.json" --seeds 0
+expect SeveralBugsAreSearched 0 '2 of 2 planted bugs found' bugs --data "$work/table.json" --bug PromiseNotSynced,AcceptNotSynced
+expect TheirSeedsAreKept 0 '2 of 2 planted bugs found' bugs --data "$work/table.json" --bug PromiseNotSynced,AcceptNotSynced --seeds 0
+expect ABugOfTheSimulatorIsLeftToATestThatExists 1 "DiskKeepsEverything +not searched; ctest -R $self_test\$" bugs --bug DiskKeepsEverything
 expect AReplayOfAPlantedBugFails 1 'FAILED: .*' run everything --bug PromiseNotSynced --seed 1
 
 printf 'INFO jepsen.util - 1 :invoke :write 1\nINFO jepsen.util - 1 :ok :write 1\n' >"$work/true.log"

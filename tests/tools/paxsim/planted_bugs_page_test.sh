@@ -1,12 +1,26 @@
 #!/usr/bin/env bash
-# docs/PLANTED_BUGS.md lists exactly the catalogue, with what was measured, and every bug was.
-# Usage: planted_bugs_page_test.sh PATH/TO/paxsim, from the source folder.
-set -u
-if ! "$1" bugs --document - --data tools/paxsim/bug_curves.json | diff - docs/PLANTED_BUGS.md; then
-  echo "FAILED: docs/PLANTED_BUGS.md is stale; write it again with paxsim bugs --document"
-  exit 1
-fi
-if grep -n 'not measured' docs/PLANTED_BUGS.md; then
-  echo "FAILED: measure those with paxsim bugs --curves 30 --bug NAME"
-  exit 1
-fi
+# docs/PLANTED_BUGS.md matches the catalogue and the table. Each bug that the stock campaign misses has a reason, and a
+# test that plants it. Usage: planted_bugs_page_test.sh PATH/TO/paxsim, from the source folder.
+source "$(dirname "${BASH_SOURCE[0]}")/checks.sh"
+
+"$paxsim" bugs --document "$work/page" --data tools/paxsim/bugs/table.json
+holds ThePageIsUpToDate diff "$work/page" docs/PLANTED_BUGS.md
+holds EachMissedBugHasAReasonAndATest python3 - <<'PY'
+import json, pathlib, re, sys
+def words(*patterns):
+    paths = [path for pattern in patterns for path in pathlib.Path("tests").rglob(pattern)]
+    return {word for path in paths for word in re.findall(r"\w+", path.read_text())}
+tests, planted = words("CMakeLists.txt"), words("*.cc", "*.h", "*.sh", "*.py")
+table = json.load(open("tools/paxsim/bugs/table.json"))
+wrong = []
+for name in re.findall(r"(?m)^PAXOSSTORE_BUG\(k(\w+)", open("core/base/planted_bugs.def").read()):
+    row = table.get(name, {})
+    if "oracle" in row:
+        continue
+    if "reason" not in row:
+        wrong.append(f"{name}: the table gives no reason")
+    if row.get("test") not in tests or not {name, "k" + name} & planted:
+        wrong.append(f"{name}: the table names no test that plants it")
+sys.exit("\n".join(wrong) or 0)
+PY
+exit $failed

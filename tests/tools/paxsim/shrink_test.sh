@@ -8,11 +8,9 @@ failed=0
 ok() { echo "ok: $1"; }
 bad() { echo "FAILED: $1"; failed=1; }
 
-# A bug for each layer: paxos, reads, request ids, log, recovery. With the first seed that finds it.
-for case in PromiseNotSynced:everything AdoptsNothing:everything ReadWithoutMajority:everything \
-            RequestIdsForgottenAtRestart:restarts DurableBeforeSync:everything; do
-  IFS=: read -r bug scenario <<<"$case"
-  seed=$("$paxsim" bugs --bug "$bug" --first-only --jobs 1 | sed -n 's/.*first seed *\([0-9]*\).*/\1/p')
+# A bug for each layer: paxos, reads, request ids, log, recovery. With a seed of the stock campaign that finds it.
+for bug in PromiseNotSynced AdoptsNothing ReadWithoutMajority RequestIdsForgottenAtRestart DurableBeforeSync; do
+  read -r _ _ _ seed scenario _ < <("$paxsim" bugs --bug "$bug" --jobs 1 2>/dev/null | grep '^found')
   file=$work/$bug.failure.textproto
   "$paxsim" shrink "$scenario" --seed "$seed" --bug "$bug" --out "$file" >"$work/out" 2>"$work/err" ||
     { bad "$bug is not shrunk: $(cat "$work/out" "$work/err")"; continue; }

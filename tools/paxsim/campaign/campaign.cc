@@ -6,6 +6,7 @@
 #include "sim/guest/guests.h"
 #include "tools/paxsim/campaign/one_run.h"
 #include "tools/paxsim/campaign/results_lines.h"
+#include "tools/paxsim/campaign/rotation.h"
 #include "tools/paxsim/guest_flags.h"
 #include "tools/paxsim/worker_pool.h"
 
@@ -42,7 +43,7 @@ std::optional<uint64_t> Campaign::Next() {
   }
   while (!plan_.seeds.has_value() || next_ < *plan_.seeds) {
     const uint64_t task = next_++;
-    if (!plan_.shard.Holds(task, plan_.scenarios.size())) continue;
+    if (!plan_.shard.Holds(task)) continue;
     if (plan_.done.contains(SeedOf(task))) continue;
     ++begun_;
     return task;
@@ -83,13 +84,21 @@ bool Campaign::Run() {
 }  // namespace
 
 const NamedScenario& ScenarioOfSeed(const CampaignPlan& plan, uint64_t seed) {
-  return plan.scenarios[(seed - plan.first_seed) % plan.scenarios.size()];
+  return plan.scenarios[TurnOfSeed(plan.scenarios, seed).scenario];
+}
+
+// Each scenario repeats one in so many of its own seeds. The offset keeps the scenarios from all
+// doing so in the same round, which a short campaign might not contain.
+bool IsRerunSeed(const CampaignPlan& plan, uint64_t seed) {
+  if (plan.rerun_one_in == 0) return false;
+  const Turn turn = TurnOfSeed(plan.scenarios, seed);
+  return (turn.ordinal + turn.scenario) % plan.rerun_one_in == 0;
 }
 
 uint64_t RunsOfShard(const CampaignPlan& plan) {
   uint64_t runs = 0;
   for (uint64_t task = 0; task < *plan.seeds; ++task) {
-    runs += plan.shard.Holds(task, plan.scenarios.size()) ? 1 : 0;
+    runs += plan.shard.Holds(task) ? 1 : 0;
   }
   return runs;
 }

@@ -1,6 +1,6 @@
-// Runs many seeds of many scenarios in several processes. Task k runs seed first_seed + k of
-// scenario k modulo their number. So its result does not depend on the number of processes or on
-// earlier tasks.
+// Runs many seeds of many scenarios in several processes. Task k runs seed first_seed + k of the
+// scenario that rotation.h assigns to this seed. So its result does not depend on the number of
+// processes or on earlier tasks.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_CAMPAIGN_CAMPAIGN_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_CAMPAIGN_CAMPAIGN_H_
 
@@ -61,6 +61,9 @@ struct CampaignEvents {
 
 // The scenario of a seed, unless it is a canary.
 const NamedScenario& ScenarioOfSeed(const CampaignPlan& plan, uint64_t seed);
+
+// Whether the seed runs a second time, in another process.
+bool IsRerunSeed(const CampaignPlan& plan, uint64_t seed);
 
 // How many runs of the plan this shard has to do. REQUIRES: the number of seeds is limited.
 uint64_t RunsOfShard(const CampaignPlan& plan);

@@ -45,8 +45,7 @@ int Execute(const CampaignFlags& flags, const Invocation& invocation) {
 
 void AddCampaign(const Command& app, const Invocation& invocation) {
   const auto flags = std::make_shared<CampaignFlags>();
-  const Command campaign =
-      app.Add("campaign", "Run many seeds, spread over the scenarios in turn.");
+  const Command campaign = app.Add("campaign", "Run many seeds, spread over the scenarios.");
   campaign.Footer(
       "Ctrl-C stops the campaign and prints the report so far. --resume continues a campaign\n"
       "that has an --out folder. Shards can run on any machine. `paxsim merge` makes one report\n"

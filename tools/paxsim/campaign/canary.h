@@ -2,8 +2,8 @@
 // failures shows that it would have found some: that workers run the right code, that oracles are
 // on, and that failures reach the report.
 //
-// A canary runs the scenario in which its bug is searched. docs/PLANTED_BUGS.md has measured how
-// often a seed finds it there. A canary never counts as a failure of the store.
+// A canary runs the swarm with a bug that the swarm finds often; `paxsim bugs --canaries` measures
+// how often. A canary never counts as a failure of the store.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_CAMPAIGN_CANARY_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_CAMPAIGN_CANARY_H_
 
@@ -18,17 +18,21 @@
 
 namespace paxosstore::paxsim {
 
+inline constexpr char kCanaryScenario[] = "everything";
+
 // A bug that a campaign may plant.
 struct CanaryBug {
   PlantedBug bug = PlantedBug::kNone;
   std::string_view name;
-  std::string_view scenario;  // without path and suffix
-  // How many of a thousand seeds find it.
+  // At least this many of a thousand seeds find it, with 95 % confidence.
   uint64_t expected_permille = 0;
 };
 
 // The bugs with measurements, in the order of the catalogue.
 std::vector<CanaryBug> CanaryBugs();
+
+// Whether the seed is a canary if about one of `one_in` seeds is; 0: none is.
+bool IsCanarySeed(uint64_t seed, uint64_t one_in);
 
 class Canaries {
  public:
@@ -48,7 +52,7 @@ class Canaries {
  private:
   uint64_t one_in_ = 0;
   std::vector<CanaryBug> bugs_;
-  std::vector<NamedScenario> scenarios_;  // one for each bug
+  NamedScenario scenario_;
 };
 
 }  // namespace paxosstore::paxsim

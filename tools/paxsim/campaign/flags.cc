@@ -20,16 +20,10 @@ namespace {
 
 constexpr uint64_t kSeedsByDefault = 1000;
 
-absl::StatusOr<std::chrono::milliseconds> TimeOf(const std::string& flag, const std::string& text) {
-  const absl::StatusOr<Duration> time = settings::ParseDuration(text);
-  if (time.ok()) return std::chrono::milliseconds(time->ns / 1'000'000);
-  return absl::InvalidArgumentError(flag + ": " + std::string(time.status().message()));
-}
-
 absl::Status FillTimes(const CampaignFlags& flags, CampaignPlan* plan, CampaignHeader* header) {
-  ASSIGN_OR_RETURN(plan->run_limit, TimeOf("--run-limit", flags.run_limit));
+  ASSIGN_OR_RETURN(plan->run_limit, ParseTimeFlag("--run-limit", flags.run_limit));
   if (!flags.time.empty()) {
-    ASSIGN_OR_RETURN(plan->budget, TimeOf("--time", flags.time));
+    ASSIGN_OR_RETURN(plan->budget, ParseTimeFlag("--time", flags.time));
     header->time_ms = static_cast<uint64_t>(plan->budget->count());
   }
   plan->seeds = flags.seeds;
@@ -147,6 +141,13 @@ void AddOutputOptions(const Command& campaign, CampaignFlags* flags) {
 }
 
 }  // namespace
+
+absl::StatusOr<std::chrono::milliseconds> ParseTimeFlag(const std::string& flag,
+                                                        const std::string& text) {
+  const absl::StatusOr<Duration> time = settings::ParseDuration(text);
+  if (time.ok()) return std::chrono::milliseconds(time->ns / 1'000'000);
+  return absl::InvalidArgumentError(flag + ": " + std::string(time.status().message()));
+}
 
 void AddFlags(const Command& campaign, CampaignFlags* flags) {
   AddScopeOptions(campaign, flags);

@@ -3,6 +3,7 @@
 #define PAXOSSTORE_TOOLS_PAXSIM_CAMPAIGN_FLAGS_H_
 
 #include <algorithm>
+#include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -10,11 +11,15 @@
 #include <vector>
 
 #include "absl/status/status.h"
+#include "absl/status/statusor.h"
 #include "tools/command_line/command_line.h"
 #include "tools/paxsim/campaign/campaign.h"
 #include "tools/paxsim/campaign/header.h"
 
 namespace paxosstore::paxsim {
+
+inline constexpr uint64_t kCanaryOneInByDefault = 100;
+inline constexpr uint64_t kRerunOneInByDefault = 50;
 
 struct CampaignFlags {
   std::vector<std::string> scenarios;
@@ -23,8 +28,8 @@ struct CampaignFlags {
   std::string run_limit = "20m";
   uint64_t first_seed = 1;
   std::string shard;
-  uint64_t canary_one_in = 100;
-  uint64_t rerun_one_in = 50;
+  uint64_t canary_one_in = kCanaryOneInByDefault;
+  uint64_t rerun_one_in = kRerunOneInByDefault;
   std::string rerun_with;
   uint32_t jobs = std::max(1u, std::thread::hardware_concurrency());
   std::string out;
@@ -39,6 +44,10 @@ struct CampaignFlags {
   std::string known;
   std::string fail_on = "all";
 };
+
+// Parses a duration such as "10m". The error names `flag`.
+absl::StatusOr<std::chrono::milliseconds> ParseTimeFlag(const std::string& flag,
+                                                        const std::string& text);
 
 void AddFlags(const Command& campaign, CampaignFlags* flags);
 

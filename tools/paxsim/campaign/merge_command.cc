@@ -157,6 +157,7 @@ int ExitCode(const reports::CampaignReport& report) {
       case reports::Trouble::kFailures:
       case reports::Trouble::kCanariesNotFound:
       case reports::Trouble::kNeverReached:
+      case reports::Trouble::kNeverFired:
         return kFailureFound;
       case reports::Trouble::kShardsMissing:
       case reports::Trouble::kRunsMissing:

@@ -43,14 +43,6 @@ std::string ReplayOf(const CampaignPlan& plan, const Assignment& assignment, uin
   return command;
 }
 
-// The seeds of one scenario lie as far apart as there are scenarios. Were it every n-th seed, some
-// scenarios would never have one. The factor spreads them over the shards (shard.h).
-bool IsRepeated(const CampaignPlan& plan, uint64_t seed) {
-  const uint64_t task = seed - plan.first_seed, scenarios = plan.scenarios.size();
-  return plan.rerun_one_in > 0 &&
-         (plan.first_seed + task / scenarios + 2 * (task % scenarios)) % plan.rerun_one_in == 0;
-}
-
 void Rerun(const CampaignPlan& plan, const Assignment& assignment, const sim::RunReport& first,
            reports::RunRecord* run) {
   SeedRun again;
@@ -103,6 +95,7 @@ reports::RunRecord RecordOf(const sim::RunReport& report, const std::string& pat
   run.probed_images = report.probed_images;
   run.latencies = report.latencies;
   run.faults = report.faults;
+  run.conditions = report.conditions;
   run.sometimes = report.sometimes;
   return run;
 }
@@ -121,7 +114,7 @@ reports::RunRecord RunOne(const CampaignPlan& plan, uint64_t seed, sim::ReplicaM
     run = RecordOf(report, assignment.scenario->path);
     run.canary = assignment.canary;
     run.cpu_us = CpuMicroseconds() - before;
-    if (IsRepeated(plan, seed) && !run.failure.has_value() && run.canary.empty()) {
+    if (IsRerunSeed(plan, seed) && !run.failure.has_value() && run.canary.empty()) {
       Rerun(plan, assignment, report, &run);
     }
   }

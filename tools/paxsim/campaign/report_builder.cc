@@ -35,6 +35,10 @@ void AddRun(const reports::RunRecord& run, reports::ScenarioRow* row) {
   row->probed_images += run.probed_images;
   row->reruns += run.rerun ? 1 : 0;
   for (size_t i = 0; i < row->faults.size(); ++i) row->faults[i] += run.faults[i];
+  for (const auto& [event, fired] : run.conditions) {
+    ++row->conditions[event].runs;
+    row->conditions[event].fired += fired ? 1 : 0;
+  }
 }
 
 bool BySeed(const reports::RunRecord& a, const reports::RunRecord& b) { return a.seed < b.seed; }
@@ -123,7 +127,7 @@ uint64_t ReportBuilder::MissingRuns() const {
   for (const auto& [index, time] : shards_) there[index] = true;
   uint64_t missing = 0;
   for (uint64_t task = 0; task < *header_.seeds; ++task) {
-    const bool is_due = there[ShardOf(task, header_.scenarios.size(), header_.shard.count)];
+    const bool is_due = there[ShardOf(task, header_.shard.count)];
     if (is_due && !results_.contains(header_.first_seed + task)) ++missing;
   }
   return missing;

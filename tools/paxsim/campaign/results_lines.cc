@@ -124,6 +124,7 @@ reports::RunRecord RunFrom(const Json& json) {
   run.probed_images = json.value("probed_images", uint64_t{0});
   run.latencies = LatenciesFrom(json.value("latencies", Json::object()));
   run.rerun = json.value("rerun", false);
+  run.conditions = json.value("conditions", run.conditions);
   return run;
 }
 
@@ -215,6 +216,7 @@ std::string RunLine(const reports::RunRecord& run) {
   json["probed_images"] = run.probed_images;
   json["latencies"] = LatenciesJson(run.latencies);
   json["rerun"] = run.rerun;
+  if (!run.conditions.empty()) json["conditions"] = run.conditions;
   json["faults"] = Named(run.faults, FaultName);
   json["sometimes"] = Named(run.sometimes, SometimesName);
   return Sealed(json);

@@ -3,6 +3,7 @@
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
+#include "tools/paxsim/campaign/rotation.h"
 
 namespace paxosstore::paxsim {
 namespace {
@@ -61,6 +62,10 @@ absl::StatusOr<Shard> FromKubernetes(const Environment& get) {
 }
 
 }  // namespace
+
+uint32_t ShardOf(uint64_t task, uint32_t count) {
+  return static_cast<uint32_t>(RotatedPosition(task, count, "campaign shard")) + 1;
+}
 
 std::string Shard::Folder() const { return absl::StrFormat("shard-%d-of-%d", index, count); }
 

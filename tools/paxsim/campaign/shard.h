@@ -13,21 +13,17 @@
 
 namespace paxosstore::paxsim {
 
-// The shard, from 1 to `count`, that does task t, the t-th run of the whole campaign over
-// `scenarios` scenarios in turn. All shards get the same number of tasks, and each shard runs every
-// scenario.
-inline uint32_t ShardOf(uint64_t task, uint64_t scenarios, uint32_t count) {
-  return static_cast<uint32_t>((task % scenarios + task / scenarios) % count) + 1;
-}
+// Returns the shard, from 1 to `count`, that does the run with the index `task` in the whole
+// campaign. Of every `count` runs each shard gets one. Their order is pseudo-random, so that all
+// shards get the same mix of scenarios.
+uint32_t ShardOf(uint64_t task, uint32_t count);
 
 struct Shard {
   uint32_t index = 1;  // 1 ... count
   uint32_t count = 1;
   std::string source = {};  // where it was read; empty: the command line
 
-  bool Holds(uint64_t task, uint64_t scenarios) const {
-    return ShardOf(task, scenarios, count) == index;
-  }
+  bool Holds(uint64_t task) const { return ShardOf(task, count) == index; }
   // "shard-3-of-8"
   std::string Folder() const;
 };

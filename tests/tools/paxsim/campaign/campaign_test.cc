@@ -4,9 +4,6 @@
 
 #include <map>
 
-#include "sim/run/planted.h"
-#include "tools/paxsim/bug_budgets.h"
-
 namespace paxosstore::paxsim {
 namespace {
 
@@ -58,13 +55,15 @@ TEST(Campaign, TheNumberOfJobsChangesNoResult) {
   }
 }
 
-TEST(Campaign, SeedsGoRoundTheScenarios) {
+TEST(Campaign, TheFirstSeedDoesNotChangeTheScenarioOfASeed) {
   const Runs runs = RunAll(SmallPlan(2));
   EXPECT_EQ(runs.begin()->first, 11u);
   EXPECT_EQ(runs.rbegin()->first, 16u);
-  for (const auto& [seed, run] : runs) {
-    EXPECT_EQ(run.scenario, seed % 2 == 1 ? "small.textproto" : "other.textproto");
-  }
+  EXPECT_NE(runs.at(11).scenario, runs.at(12).scenario);
+  CampaignPlan later = SmallPlan(2);
+  later.first_seed = 12;
+  later.seeds = 5;
+  for (const auto& [seed, run] : RunAll(later)) EXPECT_EQ(run.scenario, runs.at(seed).scenario);
 }
 
 TEST(Campaign, ShardsTogetherAreTheWhole) {
@@ -112,7 +111,7 @@ TEST(Campaign, AFailureIsReportedWithItsSeed) {
   }
 }
 
-// The canary's own scenario and bug, by the other program: this one has no bugs compiled in.
+// The swarm with the canary's bug, by the other program: this one has no bugs compiled in.
 TEST(Campaign, ACanaryThatIsNotFoundIsNoFailure) {
   CampaignPlan plan = SmallPlan(1);
   plan.seeds = 1;
@@ -124,16 +123,16 @@ TEST(Campaign, ACanaryThatIsNotFoundIsNoFailure) {
   EXPECT_FALSE(run.failure.has_value()) << "no such program is beside this test";
 }
 
-TEST(BugBudgets, EveryPlantedBugHasOne) {
-  const auto bugs = sim::PlantedBugs();
-  const auto budgets = BugBudgets();
-  ASSERT_EQ(bugs.size(), budgets.size());
-  for (size_t i = 0; i < bugs.size(); ++i) {
-    EXPECT_EQ(bugs[i].bug, budgets[i].bug) << bugs[i].name;
-    // A scenario with a number of seeds, or a test.
-    EXPECT_EQ(budgets[i].seeds > 0, !budgets[i].scenario.empty()) << bugs[i].name;
-    EXPECT_NE(budgets[i].seeds > 0, !budgets[i].test.empty()) << bugs[i].name;
+TEST(Campaign, EachScenarioRepeatsItsShareOfSeeds) {
+  CampaignPlan plan = SmallPlan(1);
+  plan.scenarios[0].scenario.campaign_weight = 4;
+  plan.rerun_one_in = 5;
+  std::map<std::string, int> reruns;
+  for (uint64_t seed = 1; seed <= 250; ++seed) {
+    reruns[ScenarioOfSeed(plan, seed).path] += IsRerunSeed(plan, seed) ? 1 : 0;
   }
+  EXPECT_EQ(reruns["small.textproto"], 40);
+  EXPECT_EQ(reruns["other.textproto"], 10);
 }
 
 }  // namespace

@@ -4,23 +4,15 @@
 
 #include <set>
 
-#include "tools/paxsim/bug_budgets.h"
-
 namespace paxosstore::paxsim {
 namespace {
 
-TEST(CanaryBugs, AreThoseOfWhichTheRateIsMeasured) {
+TEST(CanaryBugs, AreThoseThatTheSwarmFindsOften) {
   const std::vector<CanaryBug> bugs = CanaryBugs();
-  // All that scenarios hunt, but those that only a second run shows.
-  size_t hunted = 0;
-  for (const BugBudget& budget : BugBudgets()) {
-    hunted += budget.scenario.empty() || !budget.repeats ? 0 : 1;
-  }
-  EXPECT_GT(bugs.size(), 60u);
-  EXPECT_EQ(bugs.size(), hunted) << "measure the new ones: paxsim bugs --curves";
+  EXPECT_GT(bugs.size(), 20u) << "measure them: paxsim bugs --canaries";
   for (const CanaryBug& bug : bugs) {
-    EXPECT_GT(bug.expected_permille, 0u) << bug.name;
-    EXPECT_LE(bug.expected_permille, 1000u) << bug.name;
+    EXPECT_GT(bug.expected_permille, 300u) << bug.name;
+    EXPECT_LT(bug.expected_permille, 1000u) << bug.name << ": one miss would make a campaign red";
   }
 }
 
@@ -34,7 +26,7 @@ TEST(Canaries, AreAboutOneSeedInSoMany) {
     if (canary.bug == nullptr) continue;
     ++found;
     bugs.insert(canary.bug->name);
-    ASSERT_EQ(canary.scenario->scenario.name, canary.bug->scenario);
+    ASSERT_EQ(canary.scenario->scenario.name, kCanaryScenario);
   }
   EXPECT_GT(found, 400);
   EXPECT_LT(found, 600);

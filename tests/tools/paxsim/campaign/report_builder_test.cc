@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "reports/campaign/verdict.h"
 #include "tools/paxsim/campaign/canary.h"
 
 namespace paxosstore::paxsim {
@@ -99,13 +100,33 @@ TEST(ReportBuilder, ARunThatIsToldTwiceCountsOnce) {
 TEST(ReportBuilder, WhatIsNotThereIsCounted) {
   ReportBuilder builder(SomeHeader(4));
   for (uint64_t task = 0; task < 20; ++task) {
-    if (!Shard{2, 4}.Holds(task, 2) || task == 9) continue;
+    if (!Shard{2, 4}.Holds(task) || task == 9) continue;
     ASSERT_TRUE(builder.Add(HonestRun(task + 1)).ok());
   }
   builder.AddShard(2, 5);
   const reports::CampaignReport report = builder.Finish();
   EXPECT_EQ(report.missing_shards, (std::vector<uint32_t>{1, 3, 4}));
-  EXPECT_EQ(report.missing_runs, Shard({2, 4}).Holds(9, 2) ? 1u : 0u);
+  EXPECT_EQ(report.missing_runs, Shard({2, 4}).Holds(9) ? 1u : 0u);
+}
+
+TEST(ReportBuilder, AWhenThatNeverFiresMakesTheCampaignRedOnceThereAreEnoughRuns) {
+  const auto report_of = [](uint64_t seeds, uint64_t fires_at) {
+    CampaignHeader header = SomeHeader();
+    header.seeds = seeds;
+    ReportBuilder builder(header);
+    for (uint64_t seed = 1; seed <= seeds; ++seed) {
+      reports::RunRecord run = HonestRun(seed);
+      if (seed % 2 == 1) run.conditions["crash n1"] = seed == fires_at;
+      EXPECT_TRUE(builder.Add(run).ok());
+    }
+    builder.AddShard(1, 5);
+    return builder.Finish();
+  };
+  EXPECT_TRUE(report_of(8, 0).green());
+  EXPECT_EQ(reports::CaveatsOf(report_of(8, 0)).size(), 1u);
+  EXPECT_EQ(reports::Headline(report_of(10, 0)), "events never fired");
+  EXPECT_TRUE(report_of(10, 3).green());
+  EXPECT_TRUE(reports::CaveatsOf(report_of(10, 3)).empty());
 }
 
 TEST(ReportBuilder, CanariesAreNoFailuresOfTheStore) {

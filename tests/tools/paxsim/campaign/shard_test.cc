@@ -26,7 +26,7 @@ TEST(Shard, EachTaskHasExactlyOne) {
   for (uint32_t count = 1; count <= 7; ++count) {
     for (uint64_t task = 0; task < 500; ++task) {
       int holders = 0;
-      for (uint32_t i = 1; i <= count; ++i) holders += Shard{i, count}.Holds(task, 6) ? 1 : 0;
+      for (uint32_t i = 1; i <= count; ++i) holders += Shard{i, count}.Holds(task) ? 1 : 0;
       ASSERT_EQ(holders, 1) << task << " of " << count;
     }
   }
@@ -38,12 +38,12 @@ TEST(Shard, AllGetEquallyManyAndComeToEveryScenario) {
     for (uint32_t i = 1; i <= 4; ++i) {
       uint64_t tasks = 0;
       std::set<uint64_t> seen;
-      for (uint64_t task = 0; task < scenarios * 4; ++task) {
-        if (!Shard{i, 4}.Holds(task, scenarios)) continue;
+      for (uint64_t task = 0; task < scenarios * 200; ++task) {
+        if (!Shard{i, 4}.Holds(task)) continue;
         ++tasks;
         seen.insert(task % scenarios);
       }
-      EXPECT_EQ(tasks, scenarios) << i;
+      EXPECT_EQ(tasks, scenarios * 50) << i;
       EXPECT_EQ(seen.size(), scenarios) << i;
     }
   }
