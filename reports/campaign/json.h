@@ -14,9 +14,10 @@ namespace paxosstore::reports {
 //   format           1; counts up if a key changes its meaning
 //   title, command   as they were asked for
 //   verdict          "passed", "failed", "canaries not found", "rare branches not reached",
-//                    "incomplete"
+//                    "events never fired", "incomplete"
 //   green            true for "passed" only
 //   troubles         sentences; empty if green
+//   caveats          sentences about what the campaign was too short to test
 //   first_seed, last_seed, seeds, asked_time_ms
 //                    null if a campaign was not limited by it
 //   missing_shards, missing_runs

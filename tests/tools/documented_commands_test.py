@@ -30,7 +30,7 @@ OF_OTHERS = {"systemctl"}  # may be shown, and is not looked into
 SMALLER = ((r"--seeds \d+", "--seeds 3"), (r"--time \w+", "--time 1s"), (r"(paxsim campaign(?!.* --(?:seeds|time)).*)", r"\1 --seeds 3"),
            (r"(paxsim explore)$", r"\1 --writers 1"),
            (r"(--gtest_filter=\S+)", r"\1 --gtest_list_tests | grep -q ."))
-# What is run though no transcript shows it. paxsim_bugs_test looks for all planted bugs, which takes minutes.
+# What is run though no transcript shows it. `paxsim bugs` takes minutes and has its own tests.
 RUN = re.compile(r"paxsim (?!bugs)\w+ [^-]|paxsim (campaign|explore)\b|.*--gtest_filter")
 # A word in capitals stands for something else, but for files that are there (see `give_files`) or come to be.
 STANDS_FOR = re.compile(r"(?<![\w.])(?!(?:DIR|OUT|HISTORY)\b)[A-Z]+(?![\w.=])|\[|\.\.\.")

@@ -6,7 +6,7 @@ from lint_rules.tree import Finding, line_of
 
 # What is listed where, and how the code names it.
 _CATALOGUES = {
-    "core/base/planted_bugs.def": (r"\bPAXOSSTORE_BUG\((\w+)", r'\b(?:PLANTED_BUG|MUTATE)\((\w+)\b|\bBugNamed\("(\w+)"\)'),
+    "core/base/planted_bugs.def": (r"\bPAXOSSTORE_BUG\((\w+)", r'\b(?:PLANTED_BUG|MUTATE)\(\s*(\w+)\b|\bBugNamed\("(\w+)"\)'),
     "core/base/sometimes.def": (r"\bPAXOSSTORE_SOMETIMES\((\w+)", r"\bSOMETIMES\((\w+)\)|\bSOMETIMES_IF\([^;]*?,\s*(\w+)\);"),
 }
 # They define the macros.
