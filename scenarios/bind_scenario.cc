@@ -104,6 +104,15 @@ void BindMix(const Io& io, std::vector<sim::CommandWeight>* mix) {
 }
 
 template <typename Io>
+void BindSizes(const Io& io, sim::Sizes* sizes) {
+  io.Number("name_bytes", 0, 4096, &sizes->name_bytes);
+  io.Number("value_bytes", 0, 1 << 20, &sizes->value_bytes);
+  io.Number("elements", 4, 10'000, &sizes->elements);
+  io.Number("keys_per_tag", 1, 26, &sizes->keys_per_tag);
+  io.Time("time_to_live", &sizes->time_to_live);
+}
+
+template <typename Io>
 void BindWorkload(const Io& io, sim::WorkloadSpec* workload) {
   io.Number("clients", 1, 1000, &workload->clients);
   io.Number("objects", 1, 100'000, &workload->objects);
@@ -112,6 +121,8 @@ void BindWorkload(const Io& io, sim::WorkloadSpec* workload) {
   io.Flag("zipf", &workload->zipf);
   io.Number("slots", 0, kSlots, &workload->slots);
   BindMix(io, &workload->mix);
+  io.Sub("sizes", true, [&](const Io& sub) { BindSizes(sub, &workload->sizes); });
+  io.Flag("final_reads", &workload->final_reads);
   BindTypes(io, &workload->of_ten);
   BindChance(io, "wrong_type", &workload->wrong_type);
   io.Time("think", &workload->think);

@@ -71,6 +71,8 @@ void BindSimulatedOnly(const Io& io, const Host& host, ShardOptions* shard) {
     io.Number("silent_heartbeats_max", 2, 1000, &shard->silent_heartbeats_max);
   if (is_bound("expire_objects", &ShardOptions::expire_objects))
     io.Number("expire_objects", 1, kMillion, &shard->expire_objects);
+  if (is_bound("object_max", &ShardOptions::object_bytes_max))
+    io.Size("object_max", 2 * kKiB, 16 * kMiB, &shard->object_bytes_max);
 }
 
 template <typename Io>

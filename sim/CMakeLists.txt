@@ -6,6 +6,7 @@ paxosstore_library(sim_world_base PLANTED
   LINK core_runtime absl::btree absl::function_ref absl::inlined_vector absl::status absl::statusor
     paxosstore::isal)
 add_subdirectory(check)
+add_subdirectory(reference)
 add_subdirectory(history)
 add_subdirectory(oracles)
 add_subdirectory(replica)

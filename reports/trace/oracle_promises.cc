@@ -72,6 +72,12 @@ constexpr std::array kPromises = {
     Row{"linearizability",
         "One order of all operations on an object explains every answer, and an operation that "
         "ended before another began comes first in it."},
+    Row{"the time is right",
+        "A single wrong clock expires no key early. With correct clocks, a time to live begins at "
+        "the true time and ends soon after its deadline."},
+    Row{"size limit",
+        "No log entry grows beyond the size limit, and no write is refused as too large for a "
+        "state that the object no longer has."},
     Row{"a full disk ends nobody",
         "A store that has something to write, and finds no room for it, waits until there is "
         "some."},

@@ -25,7 +25,10 @@ std::vector<HintedVersion> SortByHints(const std::vector<Operation>& operations)
   std::vector<Hinted> hinted;
   hinted.reserve(operations.size());
   for (const Operation& operation : operations) {
-    if (operation.effect_entry.value() != 0) {
+    // One attempt of a read may have removed an expired key, and another one got the answer.
+    const bool read_elsewhere = operation.effect_entry != EntryId() &&
+                                operation.version != operation.effect_entry && !MayWrite(operation);
+    if (operation.effect_entry != EntryId() && !read_elsewhere) {
       hinted.push_back({operation.effect_entry, false, operation.effect_position, &operation});
     } else if (operation.fate == Fate::kOk) {
       hinted.push_back({operation.version, true, operation.start, &operation});

@@ -17,6 +17,7 @@
 #include "core/model/command.h"
 #include "core/model/reply.h"
 #include "core/runtime/time.h"
+#include "sim/reference/time_bounds.h"
 
 namespace paxosstore::sim {
 
@@ -43,6 +44,10 @@ struct Operation {
   // the log does not name it.
   EntryId effect_entry;
   uint32_t effect_position = 0;
+  // Another hint: the replies that an unanswered operation has in that entry. Empty if unknown.
+  std::vector<model::Reply> logged_replies = {};
+  // The time by which the store has evaluated the operation (sim/oracles/request_log.h).
+  reference::TimeBounds time = {};
 };
 
 // "c3#17 APPEND k "x" -> (integer) 4 @12 [1.250000s..1.251000s]"

@@ -12,9 +12,13 @@ Evidence FindEvidence(const std::vector<Operation>& operations, uint64_t budget)
   StateTable table(operations);
   const WrongPart part = FindWrongPart(table, budget);
   Evidence evidence;
-  for (size_t i = 0; i < part.before.size() && i <= kStatesMax; ++i) {
-    evidence.before += i == 0 ? "" : " or ";
-    evidence.before += i < kStatesMax ? InWords(table.StateOf(part.before[i])) : "others";
+  size_t shown = 0;
+  for (size_t i = 0; i < part.before.size(); ++i) {
+    for (const reference::State& state : table.StateOf(part.before[i]).states) {
+      if (++shown > kStatesMax + 1) break;
+      evidence.before += shown == 1 ? "" : " or ";
+      evidence.before += shown <= kStatesMax ? reference::InWords(state) : "others";
+    }
   }
   for (const WrongPart::Piece& piece : part.pieces) {
     const Operation& operation = operations[piece.operation];

@@ -5,7 +5,6 @@
 
 #include "core/base/planted_bug.h"
 #include "sim/check/search.h"
-#include "sim/history/expiring.h"
 #include "sim/history/few_unanswered.h"
 #include "sim/history/narrowed_history.h"
 #include "sim/history/sequential.h"
@@ -17,7 +16,7 @@ namespace {
 
 constexpr std::string_view kByVersions = "versions";
 constexpr std::string_view kBySearch = "search";
-constexpr std::string_view kByTimes = "times";
+constexpr std::string_view kByNobody = "nobody";
 
 size_t UnansweredWrites(const std::vector<Operation>& operations) {
   return static_cast<size_t>(
@@ -68,14 +67,13 @@ HistoryVerdict DecideHistory(const std::vector<Operation>& operations,
     const auto reads = [](const Operation& operation) { return !MayWrite(operation); };
     if (std::erase_if(writes, reads) > 0) return DecideHistory(writes, options);
   }
-  if (HasExpiringKeys(operations)) {
-    const std::optional<std::string> wrong = FindWrongExpiry(operations);
-    return {wrong.has_value() ? Verdict::kViolation : Verdict::kLinearizable, kByTimes,
-            wrong.value_or("")};
+  if (std::optional<std::string> unknown = FindUnknownCommand(operations)) {
+    return {Verdict::kUndecided, kByNobody, *std::move(unknown)};
   }
+  std::string obstacle;
   const bool proven =
-      options.use_versions &&
-      (ProvenByWitness(operations) || ProvenByNarrowing(operations, options.search_budget));
+      options.use_versions && (ProvenByWitness(operations, &obstacle) ||
+                               ProvenByNarrowing(operations, options.search_budget));
   if (proven) {
     const HistoryVerdict verdict{Verdict::kLinearizable, kByVersions, ""};
     const bool search = options.always_search &&
@@ -97,8 +95,11 @@ HistoryVerdict DecideHistory(const std::vector<Operation>& operations,
     result = SearchHistory(operations, budget);
     if (result.verdict != Verdict::kUndecided) break;
   }
-  const bool explained = result.verdict == Verdict::kLinearizable;
-  return {result.verdict, kBySearch, explained ? "" : Explain(operations, result)};
+  if (result.verdict == Verdict::kLinearizable) return {result.verdict, kBySearch, ""};
+  const bool has_versions = std::ranges::any_of(
+      operations, [](const Operation& operation) { return operation.version != EntryId(); });
+  const std::string hint = has_versions && !obstacle.empty() ? "\n    " + obstacle : "";
+  return {result.verdict, kBySearch, Explain(operations, result) + hint};
 }
 
 std::optional<std::string> FindViolation(const std::vector<Operation>& operations,

@@ -27,7 +27,7 @@ struct CheckOptions {
 struct HistoryVerdict {
   Verdict verdict = Verdict::kUndecided;
   std::string_view layer;  // the layer that decided: "versions" (witness.h,
-                           // narrowed_history.h), "search", or "times" (expiring.h)
+                           // narrowed_history.h), "search", or "nobody" after an unknown command
   std::string why;         // for people; empty if linearizable
 };
 

@@ -1,23 +1,34 @@
-// The sequential model of the store, as the specification of histories.
+// Executes the operations of a history on the reference model (sim/reference), which is their
+// sequential specification.
 #ifndef PAXOSSTORE_SIM_HISTORY_SEQUENTIAL_H_
 #define PAXOSSTORE_SIM_HISTORY_SEQUENTIAL_H_
 
-#include "core/model/whole_state.h"
+#include <optional>
+#include <string>
+#include <vector>
+
 #include "sim/history/history.h"
+#include "sim/reference/reference.h"
 
 namespace paxosstore::sim {
 
-// Runs the operation's commands on `state`, one after another. True if each answer is the one that
-// the operation saw; an unanswered operation accepts any answer. After false `state` is
-// unspecified.
-bool Replay(const Operation& operation, model::WholeState& state);
+// Returns the operation as the model takes it. The result points into `operation`.
+reference::Step StepOf(const Operation& operation);
+
+// Executes the operation's commands on `object`, one after another. Returns true if the operation
+// can have got its replies; an unanswered operation accepts any. After false `object` is unchanged.
+bool Replay(const Operation& operation, reference::Possibilities& object);
 
 // False: none of its commands can change state, whatever the state is.
 bool MayWrite(const Operation& operation);
+// True if one of its commands may set an expiry, or otherwise needs the time.
+bool UsesTime(const Operation& operation);
+// True if more than one state may be possible after it.
+bool MayBranch(const Operation& operation);
 
-// True: it may set an expiry. After that, answers depend on the object's time, which is not in the
-// history: Replay always uses time 0.
-bool MayExpire(const Operation& operation);
+// Describes the first command that the reference model does not know. Returns nothing if it knows
+// all commands of the operations.
+std::optional<std::string> FindUnknownCommand(const std::vector<Operation>& operations);
 
 }  // namespace paxosstore::sim
 

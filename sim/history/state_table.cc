@@ -1,5 +1,8 @@
 #include "sim/history/state_table.h"
 
+#include <algorithm>
+#include <memory>
+#include <string>
 #include <string_view>
 #include <utility>
 
@@ -21,6 +24,12 @@ std::string WhatItDoes(const Operation& operation) {
     for (const std::string& argument : command.args) add(argument);
   }
   for (const model::Reply& reply : operation.replies) add(ToString(reply));
+  const reference::TimeBounds& bounds = operation.time;
+  if (bounds == reference::TimeBounds()) return text;
+  for (const int64_t number : {bounds.now_min, bounds.now_max, bounds.expired_min,
+                               bounds.expired_max, int64_t{bounds.may_be_unknown}}) {
+    add(std::to_string(number));
+  }
   return text;
 }
 
@@ -28,7 +37,6 @@ std::string WhatItDoes(const Operation& operation) {
 bool IsRegister(const std::vector<Operation>& operations) {
   std::string_view key;
   for (const Operation& operation : operations) {
-    if (MayExpire(operation)) return false;
     for (const model::Command& command : operation.commands) {
       if (key.empty()) key = command.Key(0);
       for (const std::string_view other : command.Keys()) {
@@ -54,12 +62,15 @@ StateTable::StateTable(const std::vector<Operation>& operations, uint64_t bytes_
 
 void StateTable::FindTraits() {
   absl::flat_hash_map<std::string, uint32_t> kinds;
-  const bool is_register = IsRegister(operations_);
+  // Where several states can be possible, the answer to a read may rule some of them out. For the
+  // search that is a change.
+  const bool branches = std::ranges::any_of(operations_, MayBranch);
+  const bool is_register = !branches && IsRegister(operations_);
   for (uint32_t i = 0; i < operations_.size(); ++i) {
     const Operation& operation = operations_[i];
     StepTraits& traits = traits_.emplace_back();
     traits.counts = operation.fate != Fate::kNotDone;
-    traits.writes = MayWrite(operation);
+    traits.writes = MayWrite(operation) || (branches && operation.fate == Fate::kOk);
     const auto next = static_cast<uint32_t>(kinds.size());
     traits.kind = kinds.try_emplace(WhatItDoes(operation), next).first->second;
     if (!is_register || !traits.counts) continue;
@@ -69,9 +80,10 @@ void StateTable::FindTraits() {
     }
     if (!IsPlain(operation, "get", 1) || operation.fate != Fate::kOk) continue;
     const model::Reply& reply = operation.replies[0];
-    model::WholeState wanted;
+    reference::Possibilities wanted;
     if (reply.kind == model::Reply::Kind::kBulk) {
-      wanted.head.keys[operation.commands[0].args[0]].value = reply.text;
+      wanted.states[0][operation.commands[0].args[0]].value =
+          std::make_shared<reference::Value>(reply.text);
     } else if (reply.kind != model::Reply::Kind::kNull) {
       continue;
     }
@@ -79,17 +91,16 @@ void StateTable::FindTraits() {
   }
 }
 
-StateTable::StateId StateTable::Intern(model::WholeState state) {
-  const auto [it, added] =
-      ids_.try_emplace(ObservableBytes(state), static_cast<StateId>(states_.size()));
+StateTable::StateId StateTable::Intern(reference::Possibilities state) {
+  const auto [it, added] = ids_.try_emplace(std::move(state), static_cast<StateId>(states_.size()));
   if (!added) return it->second;
-  states_.push_back(std::move(state));
-  bytes_ += 1024 + 4 * it->first.size();  // the same in every build, unlike sizeof
+  states_.push_back(&it->first);
+  for (const reference::State& one : it->first.states) bytes_ += reference::BytesOf(one);
   return it->second;
 }
 
 bool StateTable::IsFull() const {
-  return bytes_ > bytes_max_ && states_.size() > 16 * operations_.size();
+  return undecidable_ || (bytes_ > bytes_max_ && states_.size() > 16 * operations_.size());
 }
 
 Span StateTable::SpanOf(uint32_t operation) const {
@@ -100,9 +111,10 @@ Span StateTable::SpanOf(uint32_t operation) const {
 StateTable::StateId StateTable::After(StateId from, uint32_t operation) {
   const uint64_t key = (uint64_t{from} << 32) | operation;
   if (const auto it = after_.find(key); it != after_.end()) return it->second;
-  model::WholeState state = states_[from];
-  const StateId result =
-      Replay(operations_[operation], state) ? Intern(std::move(state)) : kMismatch;
+  reference::Possibilities state = *states_[from];
+  const reference::Fit fit = Apply(StepOf(operations_[operation]), &state);
+  undecidable_ = undecidable_ || fit == reference::Fit::kUndecidable;
+  const StateId result = fit == reference::Fit::kFits ? Intern(std::move(state)) : kMismatch;
   after_.emplace(key, result);
   return result;
 }

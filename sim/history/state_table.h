@@ -1,16 +1,17 @@
 // The states of one object that a search has met, each with a small number, and the steps between
-// them. Each step is computed once.
+// them. Each step is computed once. One number stands for all states that the reference model
+// considers possible at that point, which makes each step deterministic.
 #ifndef PAXOSSTORE_SIM_HISTORY_STATE_TABLE_H_
 #define PAXOSSTORE_SIM_HISTORY_STATE_TABLE_H_
 
 #include <cstdint>
-#include <string>
+#include <map>
 #include <vector>
 
 #include "absl/container/flat_hash_map.h"
-#include "core/model/whole_state.h"
 #include "sim/check/steps.h"
 #include "sim/history/history.h"
+#include "sim/reference/reference.h"
 
 namespace paxosstore::sim {
 
@@ -27,19 +28,20 @@ class StateTable : public Steps {
   StateId After(StateId from, uint32_t operation) override;
   bool IsFull() const override;
 
-  const model::WholeState& StateOf(StateId state) const { return states_[state]; }
+  const reference::Possibilities& StateOf(StateId state) const { return *states_[state]; }
 
  private:
-  StateId Intern(model::WholeState state);
+  StateId Intern(reference::Possibilities state);
   void FindTraits();
 
   const std::vector<Operation>& operations_;
   const uint64_t bytes_max_;
   uint64_t bytes_ = 0;
   std::vector<StepTraits> traits_;  // by operation
-  std::vector<model::WholeState> states_;
-  absl::flat_hash_map<std::string, StateId> ids_;  // by the observable part of the state
-  absl::flat_hash_map<uint64_t, StateId> after_;   // by (state, operation)
+  bool undecidable_ = false;        // a step had more outcomes than the model can list
+  std::map<reference::Possibilities, StateId> ids_;
+  std::vector<const reference::Possibilities*> states_;  // the keys of `ids_`, by number
+  absl::flat_hash_map<uint64_t, StateId> after_;         // by (state, operation)
 };
 
 }  // namespace paxosstore::sim

@@ -13,17 +13,20 @@ namespace {
 class Witness {
  public:
   bool PlaceVersion(HintedVersion version);
+  // Describes the operation at which PlaceVersion has failed.
+  std::string Obstacle() const;
 
  private:
   void PlaceLoose(HintedVersion& version, size_t logged_done);
-  bool PlaceLogged(const Operation& next, bool last_try);
+  bool PlaceNext(const Operation& next);
   bool PlaceNameless(HintedVersion& version);
   bool FitsHere(const Operation& operation);
   // Puts `operation` next in the order; false if it was not done, or if one that started after its
   // end stands before it.
   bool Place(const Operation& operation);
 
-  model::WholeState state_;
+  reference::Possibilities state_;
+  const Operation* stuck_at_ = nullptr;
   uint64_t latest_start_ = 0;  // among those placed
 };
 
@@ -34,8 +37,7 @@ bool Witness::Place(const Operation& operation) {
 }
 
 bool Witness::FitsHere(const Operation& operation) {
-  if (!MayWrite(operation)) return Replay(operation, state_);
-  model::WholeState copy = state_;
+  reference::Possibilities copy = state_;
   return Replay(operation, copy) && copy == state_;
 }
 
@@ -55,32 +57,32 @@ void Witness::PlaceLoose(HintedVersion& version, size_t logged_done) {
   version.loose = std::move(rest);
 }
 
-// The next one that the log names, if it fits on what has been placed.
-bool Witness::PlaceLogged(const Operation& next, bool last_try) {
-  if (last_try) return Replay(next, state_) && Place(next);
-  model::WholeState after = state_;
-  if (!Replay(next, after) || !Place(next)) return false;
+// Places the operation if it fits on what has been placed. The replies in the log tell which of
+// several possible effects an unanswered operation has had.
+bool Witness::PlaceNext(const Operation& next) {
+  reference::Step step = StepOf(next);
+  if (step.replies == nullptr && !next.logged_replies.empty()) step.replies = &next.logged_replies;
+  reference::Possibilities after = state_;
+  if (Apply(step, &after) != reference::Fit::kFits || !Place(next)) return false;
   state_ = std::move(after);
   return true;
 }
 
-// One of this version whose request had no name: the first whose answer fits here.
+// One of this version that the log does not name: the first whose answer fits here.
 bool Witness::PlaceNameless(HintedVersion& version) {
-  for (auto write = version.loose.begin(); write != version.loose.end(); ++write) {
-    model::WholeState after = state_;
-    if (!MayWrite(**write) || !Replay(**write, after) || !Place(**write)) continue;
-    state_ = std::move(after);
-    version.loose.erase(write);
-    return true;
-  }
-  return false;
+  const auto placed = std::ranges::find_if(
+      version.loose, [this](const Operation* operation) { return PlaceNext(*operation); });
+  if (placed == version.loose.end()) return false;
+  version.loose.erase(placed);
+  return true;
 }
 
 bool Witness::PlaceVersion(HintedVersion version) {
   for (size_t i = 0; i <= version.logged.size(); ++i) {
+    const bool logged = i < version.logged.size();
     PlaceLoose(version, i);
-    while (i < version.logged.size() ? !PlaceLogged(*version.logged[i], version.loose.empty())
-                                     : !version.loose.empty()) {
+    while (logged ? !PlaceNext(*version.logged[i]) : !version.loose.empty()) {
+      stuck_at_ = logged ? version.logged[i] : version.loose.front();
       if (!PlaceNameless(version)) return false;
       PlaceLoose(version, i);
     }
@@ -88,14 +90,27 @@ bool Witness::PlaceVersion(HintedVersion version) {
   return true;
 }
 
+std::string Witness::Obstacle() const {
+  constexpr size_t kShownMax = 300;
+  std::string replies;
+  for (const model::Reply& reply : RightReplies(StepOf(*stuck_at_), state_)) {
+    replies += (replies.empty() ? "" : "; ") + ToString(reply);
+  }
+  return "the order of the log fails at " + ToString(*stuck_at_).substr(0, kShownMax) +
+         ", where the model has " + reference::InWords(state_.states[0]).substr(0, kShownMax) +
+         " and replies " + replies.substr(0, kShownMax);
+}
+
 }  // namespace
 
-bool ProvenByWitness(const std::vector<Operation>& operations) {
+bool ProvenByWitness(const std::vector<Operation>& operations, std::string* obstacle) {
   Witness witness;
-  std::vector<HintedVersion> versions = SortByHints(operations);
-  return std::all_of(versions.begin(), versions.end(), [&witness](HintedVersion& version) {
-    return witness.PlaceVersion(std::move(version));
-  });
+  for (HintedVersion& version : SortByHints(operations)) {
+    if (witness.PlaceVersion(std::move(version))) continue;
+    if (obstacle != nullptr) *obstacle = witness.Obstacle();
+    return false;
+  }
+  return true;
 }
 
 }  // namespace paxosstore::sim

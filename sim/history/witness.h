@@ -5,11 +5,12 @@
 // effect is nearly known. The witness builds a full order from these hints, runs the model in this
 // order, and checks that it respects real time. Success is a proof, whatever the source of the
 // hints. Failure proves nothing: then narrowed_history.h helps the search. One reason to fail are
-// writes without an answer whose requests had no names, so that the log does not tell their place.
+// unanswered writes whose place in the log is unknown, as in histories of guests and real nodes.
 // O(n log n), except for many operations with one version.
 #ifndef PAXOSSTORE_SIM_HISTORY_WITNESS_H_
 #define PAXOSSTORE_SIM_HISTORY_WITNESS_H_
 
+#include <string>
 #include <vector>
 
 #include "sim/history/history.h"
@@ -17,7 +18,8 @@
 namespace paxosstore::sim {
 
 // True: the operations (of one object, in the order of their starts) are linearizable.
-bool ProvenByWitness(const std::vector<Operation>& operations);
+// Otherwise `*obstacle`, unless null, tells people which operation did not fit.
+bool ProvenByWitness(const std::vector<Operation>& operations, std::string* obstacle = nullptr);
 
 }  // namespace paxosstore::sim
 

@@ -17,6 +17,7 @@
 #include "sim/run/sometimes.h"
 #include "sim/trace/recorder.h"
 #include "sim/workload/client_pool.h"
+#include "sim/workload/final_reads.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -193,6 +194,9 @@ bool Run::Converge() {
 
 void Run::CheckHistory() {
   world_.watch().exactly_once().CheckAll();
+  const RequestLog& requests = world_.command_watch().requests;
+  requests.AddHints(&world_.history());
+  if (options_.guests == nullptr) requests.AddTimes(&world_.history());
   CheckOptions options;
   options.always_search =
       scenario_.search_one_seed_in > 0 &&
@@ -234,6 +238,9 @@ void Run::EndPhases() {
 
 void Run::Execute() {
   const bool converged = FaultPhase() && GracePeriod() && CalmPhase() && Converge();
+  if (converged && scenario_.workload.final_reads && world_.majority_undamaged()) {
+    ReadAllKeys(&world_, scenario_.workload);
+  }
   if (!judge().failed()) CheckHistory();
   CheckLatency(scenario_.latency, world_.history(), &judge());
   if (!judge().failed()) CheckBudgets();

@@ -44,11 +44,10 @@ model::KeyType DrawType(const WorkloadSpec& spec, model::KeyType of_key, RandomS
   return of_key == model::KeyType::kString ? model::KeyType::kHash : model::KeyType::kString;
 }
 
-// DEL is for keys of any type, and does not say which is meant.
+// A command for keys of any type does not say which type is meant.
 bool Names(const std::vector<CommandWeight>& mix, const TypeForms& forms) {
   return std::ranges::any_of(mix, [&](const CommandWeight& named) {
-    return named.command != "del" &&
-           std::ranges::find(forms.commands, named.command, NameOf) != forms.commands.end();
+    return !IsForAnyType(named.command) && HasForm(forms.commands, named.command);
   });
 }
 
@@ -58,7 +57,7 @@ std::vector<uint32_t> WeightsOf(const std::vector<CommandWeight>& mix, const Typ
   for (const CommandForm& form : forms.commands) {
     const auto found = std::ranges::find(mix, NameOf(form), &CommandWeight::command);
     const uint32_t wanted = found == mix.end() ? 0 : found->weight;
-    weights.push_back(named ? wanted : form.weight);
+    weights.push_back(named || form.weight == 0 ? wanted : form.weight);
   }
   return weights;
 }
@@ -113,24 +112,33 @@ std::vector<CommandMaker::Key> CommandMaker::KeysOf(uint32_t object,
                                                     const std::string& name) const {
   const TypesOfTen& of_ten = spec_->of_ten;
   if (!IsTagged(*spec_, object)) return {{name, TypeAt(of_ten, object)}};
-  // Of two types, if there are as many.
-  return {{"{" + name + "}a", TypeAt(of_ten, object)},
-          {"{" + name + "}b", TypeAt(of_ten, object + 5)}};
+  // The keys alternate between two types, if there are as many.
+  std::vector<Key> keys;
+  const std::string prefix = "{" + name + "}" + std::string(spec_->sizes.name_bytes, '_');
+  for (uint32_t i = 0; i < spec_->sizes.keys_per_tag; ++i) {
+    keys.push_back({prefix + static_cast<char>('a' + i), TypeAt(of_ten, object + 5 * i)});
+  }
+  return keys;
+}
+
+std::set<model::KeyType> CommandMaker::TypesOfKeys() const {
+  std::set<model::KeyType> types;
+  for (const std::vector<Key>& keys : keys_) {
+    for (const Key& key : keys) types.insert(key.type);
+  }
+  return types;
 }
 
 model::Command CommandMaker::DrawOne(uint32_t object, const std::string& unique,
                                      RandomStream& random) const {
-  // First, whatever the key turns out to hold: so workloads of strings alone stay what they were.
-  const size_t of_strings = DrawWeighted(weights_[0], random);
   const std::vector<Key>& keys = keys_[object];
   const size_t chosen = keys.size() == 1 ? 0 : random.Below(keys.size());
   const auto type = static_cast<size_t>(DrawType(*spec_, keys[chosen].type, random));
-  const size_t drawn = type == 0 ? of_strings : DrawWeighted(weights_[type], random);
-  const CommandForm& form = AllForms()[type].commands[drawn];
-  const Key& other = keys[keys.size() - 1 - chosen];
-  const bool alike = other.type == keys[chosen].type;
-  const Occurrence at{keys[chosen].name, alike ? other.name : keys[chosen].name, unique,
-                      IsCounter(object)};
+  const CommandForm& form = AllForms()[type].commands[DrawWeighted(weights_[type], random)];
+  // The other key is the next one of the same type, which may be the key itself.
+  size_t other = (chosen + 1) % keys.size();
+  while (keys[other].type != keys[chosen].type) other = (other + 1) % keys.size();
+  const Occurrence at{keys[chosen].name, keys[other].name, unique, IsCounter(object), spec_->sizes};
   Words words;
   words.reserve(kUsualWords);
   words.emplace_back(form.command);

@@ -1,11 +1,12 @@
 // Draws the commands of simulated clients. Keys have types. There are two kinds of strings:
 // counters have numbers, and texts get unique values, so that wrong answers show. Objects with a
-// tag have two keys.
+// tag have several keys.
 #ifndef PAXOSSTORE_SIM_WORKLOAD_COMMAND_MAKER_H_
 #define PAXOSSTORE_SIM_WORKLOAD_COMMAND_MAKER_H_
 
 #include <array>
 #include <cstdint>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -30,6 +31,8 @@ class CommandMaker {
   std::vector<model::Command> Draw(uint32_t object, uint64_t unique, RandomStream& random) const;
   // A read of the object.
   std::vector<model::Command> MakeRead(uint32_t object) const;
+  // Returns the types that the keys are meant to hold.
+  std::set<model::KeyType> TypesOfKeys() const;
 
  private:
   struct Key {

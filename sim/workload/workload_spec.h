@@ -12,6 +12,7 @@
 #include "core/model/object_state.h"
 #include "core/runtime/time.h"
 #include "sim/sim_random.h"
+#include "sim/workload/commands/sizes.h"
 
 namespace paxosstore::sim {
 
@@ -104,6 +105,9 @@ struct WorkloadSpec {
   Ratio wrong_type{1, 100};
   // If it names commands of a type, these are all that is sent to its keys.
   std::vector<CommandWeight> mix;
+  Sizes sizes;
+  // After the replicas have converged, every key is read once more, so that no wrong state escapes.
+  bool final_reads = false;
   Duration think = Milliseconds(20);  // mean pause between a client's operations
   // The chance that an operation goes to the node of the client's last success. Otherwise it goes
   // to any node.

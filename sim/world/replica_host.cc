@@ -439,6 +439,7 @@ Generations ReplicaHost::generations() const { return process_->replica->generat
 
 void ReplicaHost::Submit(Request request, ResultFn done, Duration extra) {
   Process* const process = process_.get();
+  done = context_.commands->size_limit.Checked(request, std::move(done));
   const uint64_t ticket = process->requests.Begin(context_.queue->now() + extra);
   const Answers::Asked asked = process->answers.Begin(request, context_.queue->now());
   // The callback cannot outlive the process: the shard drops it unrun at its end.
@@ -491,6 +492,18 @@ void ReplicaHost::OnState(std::string_view object, EntryId entry, const Acceptor
 void ReplicaHost::OnChosen(std::string_view object, EntryId entry, const Value& value) {
   context_.watch->OnChosen(node_, object, entry, value);
   claims().OnChosen(node_, object, entry, value);
+  context_.commands->requests.OnChosen(object, entry, value);
+  context_.commands->size_limit.OnChosen(object, entry, value);
+}
+
+void ReplicaHost::OnEvaluating(std::string_view object, const model::ObjectState& state) {
+  context_.commands->requests.OnEvaluating(object, state, context_.queue->now());
+  context_.commands->store_time.OnEvaluating(node_, object, state, context_.queue->now());
+}
+
+void ReplicaHost::OnProposing(const Value& value, const Request& request,
+                              const std::vector<model::Reply>& replies) {
+  context_.commands->requests.OnProposing(value, request, replies, context_.queue->now());
 }
 
 void ReplicaHost::OnRecovering(std::string_view object, EntryId chosen) {

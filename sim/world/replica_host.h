@@ -29,6 +29,7 @@
 #include "sim/sim_network.h"
 #include "sim/world/attested.h"
 #include "sim/world/claim_reporter.h"
+#include "sim/world/command_watch.h"
 #include "sim/world/milestone.h"
 #include "sim/world/world_options.h"
 #include "storage/log/file_format.h"
@@ -46,6 +47,7 @@ struct HostContext {
   Judge* judge;
   Watch* watch;
   NoGap* no_gap;
+  CommandWatch* commands;
   uint64_t seed;
   // As World::set_on_milestone.
   std::function<void(NodeId, Milestone)> on_milestone;
@@ -153,6 +155,9 @@ class ReplicaHost final : private ClaimReporter {
     bool memory_lost;
   };
 
+  void OnEvaluating(std::string_view object, const model::ObjectState& state) override;
+  void OnProposing(const Value& value, const Request& request,
+                   const std::vector<model::Reply>& replies) override;
   void OnState(std::string_view object, EntryId entry, const AcceptorState& state) override;
   void OnChosen(std::string_view object, EntryId entry, const Value& value) override;
   void OnRecovering(std::string_view object, EntryId chosen) override;

@@ -76,6 +76,7 @@ World::World(uint64_t seed, WorldOptions options)
                             &judge_,
                             &watch_,
                             &no_gap_,
+                            &command_watch_,
                             seed_,
                             std::bind_front(&World::Reach, this),
                             [this](NodeId node) {
@@ -383,9 +384,15 @@ void World::HealNetwork() {
 
 // --- clocks and disks
 
-void World::SetDrift(NodeId node, PartsPerMillion drift) { NodeAt(node).clock->SetDrift(drift); }
+void World::SetDrift(NodeId node, PartsPerMillion drift) {
+  NodeAt(node).clock->SetDrift(drift);
+  command_watch_.store_time.OnDrift(drift.value());
+}
 
-void World::JumpWall(NodeId node, Duration by) { NodeAt(node).clock->JumpWall(by); }
+void World::JumpWall(NodeId node, Duration by) {
+  NodeAt(node).clock->JumpWall(by);
+  command_watch_.store_time.OnJump(node, by);
+}
 
 void World::StallDisk(NodeId node, Duration length) {
   const Instant until = now() + length;
@@ -472,6 +479,7 @@ std::optional<std::string> World::FindDivergence() {
     const auto replicas = Replicas(object.name);
     if (!replicas.has_value()) return "a node does not serve";
     if (auto difference = sim::FindDivergence(object.name, *replicas)) return difference;
+    if (auto left = command_watch_.FindExpiredKey(object.name, *replicas, now())) return left;
   }
   return std::nullopt;
 }

@@ -39,6 +39,7 @@
 #include "sim/oracles/watch.h"
 #include "sim/sim_clock.h"
 #include "sim/sim_network.h"
+#include "sim/world/command_watch.h"
 #include "sim/world/milestone.h"
 #include "sim/world/node_observer.h"
 #include "sim/world/replica_host.h"
@@ -154,6 +155,7 @@ class World {
   Health& health() { return health_; }
   NoGap& no_gap() { return no_gap_; }
   Watch& watch() { return watch_; }
+  CommandWatch& command_watch() { return command_watch_; }
   History& history() { return history_; }
   // Every node has a host for every shard, whether it holds its objects or not.
   ReplicaHost& host(NodeId node, ShardId shard) { return *NodeAt(node).shards[shard.value()]; }
@@ -227,6 +229,7 @@ class World {
   History history_;
   Watch watch_;
   std::deque<Claims> claims_;  // by shard
+  CommandWatch command_watch_{this};
   MilestoneHook on_milestone_;
   std::optional<Traffic> traffic_;  // unless guests run older programs
   MessageHook on_message_;

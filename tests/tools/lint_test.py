@@ -70,6 +70,14 @@ BAD = {
         ("net/a.cc", '#include "../core/base/ids.h"\n', 1),
     ],
     "posix-door": [("storage/log/a.cc", '#include "storage/posix/disk.h"\n', 1)],
+    "independent-reference": [
+        ("sim/reference/a.cc", '#include "core/model/reply.h"\n#include "core/model/number.h"\n', 2),
+        ("sim/reference/a.cc", '#include "sim/history/history.h"\n', 1),
+        ("sim/reference/a.cc", "#include <boost/container/flat_map.hpp>\n", 1),
+        ("sim/history/a.cc", '#include "core/model/whole_state.h"\n', 1),
+        ("sim/history/a.cc", "auto reply = model::Evaluate(command, state, elements);\n", 1),
+        ("sim/history/a.cc", "auto reply = command.spec->evaluate(command, keys);\n", 1),
+    ],
     "header-guard": [
         ("core/a.h", "// What it is.\n#pragma once\n", 2),
         ("core/a.h", header("core/b.h"), 2),

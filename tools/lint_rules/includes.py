@@ -72,4 +72,28 @@ class PosixDoor:
                     yield Finding(path, number, self.name, "includes storage/posix", "take a Disk* (core/runtime/disk.h)")
 
 
-RULES = [IncludeDirection(), PosixDoor()]
+class IndependentReference:
+    name = "independent-reference"
+    about = "the reference model and the checker of histories use no evaluation code of core/model"
+
+    # The model may use only the standard library and the plain data of a reply. The checker also reads commands.
+    _MODEL_MAY_INCLUDE = re.compile(r'<\w+>|"sim/reference/\w+\.h"|"core/model/reply\.h"')
+    _CHECKER_MAY_INCLUDE = re.compile(r'"core/model/(reply|command|command_table)\.h"|"(?!core/model/).*"|<.*>')
+    # These functions are declared in the headers that are allowed.
+    _EVALUATES = re.compile(r"\b(Evaluate|ContentOf|RemoveExpired|Bulks|FirstBulk)\s*\(|(->|\.)evaluate\b")
+    _ADVICE = "a mistake in shared code would be on both sides of the comparison: write it anew in sim/reference"
+
+    def check(self, tree):
+        for path in tree.cpp("sim"):
+            if not path.startswith(("sim/reference/", "sim/history/", "sim/check/")) or "/export/" in path:
+                continue
+            allowed = self._MODEL_MAY_INCLUDE if path.startswith("sim/reference/") else self._CHECKER_MAY_INCLUDE
+            for number, line in tree.lines(path):
+                include = re.match(r'\s*#\s*include\s*([<"][^>"]+[>"])', line)
+                if include and not allowed.fullmatch(include.group(1)):
+                    yield Finding(path, number, self.name, f"includes {include.group(1)}", self._ADVICE)
+                elif self._EVALUATES.search(line):
+                    yield Finding(path, number, self.name, "calls code of the store's commands", self._ADVICE)
+
+
+RULES = [IncludeDirection(), PosixDoor(), IndependentReference()]

@@ -1,6 +1,5 @@
 #include "tools/paxsim/check_store.h"
 
-#include <algorithm>
 #include <memory>
 #include <utility>
 
@@ -8,19 +7,12 @@
 #include "sim/history/file/history_file.h"
 #include "sim/history/history_evidence.h"
 #include "sim/history/linearizability.h"
-#include "sim/history/sequential.h"
 
 namespace paxosstore::paxsim {
 namespace {
 
 sim::HistoryVerdict Decide(const std::vector<sim::Operation>& operations, uint64_t budget,
                            bool use_versions) {
-  const auto expiring = std::find_if(operations.begin(), operations.end(), sim::MayExpire);
-  if (expiring != operations.end()) {
-    return {sim::Verdict::kUndecided, "nobody",
-            "answers depend on the object's time, which a history does not hold, from here on: " +
-                ToString(*expiring)};
-  }
   sim::CheckOptions options;
   options.search_budget = budget;
   options.use_versions = use_versions;

@@ -30,6 +30,8 @@ const nlohmann::json& FieldReader::Take(const std::string& name) {
   return kNull;
 }
 
+bool FieldReader::Has(const std::string& name) const { return line_.contains(name); }
+
 uint64_t FieldReader::Number(const std::string& name) {
   const nlohmann::json& value = Take(name);
   if (value.is_number_unsigned()) return value.get<uint64_t>();

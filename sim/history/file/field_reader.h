@@ -21,6 +21,8 @@ class FieldReader {
 
   // The value of the field; null if it is missing, which is an error.
   const nlohmann::json& Take(const std::string& name);
+  // Returns true if the line has the field, which is optional.
+  bool Has(const std::string& name) const;
   uint64_t Number(const std::string& name);
   std::optional<uint64_t> NumberOrNull(const std::string& name);
   std::string Bytes(const std::string& name);

@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <cstdint>
 #include <limits>
 #include <nlohmann/json.hpp>
@@ -21,6 +22,20 @@ using Json = nlohmann::json;
 
 std::string Numbered(const char* name, size_t index) {
   return std::string(name) + "[" + std::to_string(index) + "]";
+}
+
+void ReadTimeBounds(FieldReader& in, reference::TimeBounds& bounds) {
+  const Json& list = in.Take("time_ms");
+  const auto is_time = [](const Json& json) {
+    return json.is_number_unsigned() ? json.get<uint64_t>() <= uint64_t{reference::kFarMs}
+                                     : json.is_number_integer() && json >= -reference::kFarMs;
+  };
+  const bool good = list.is_array() && list.size() == 5 && list[4].is_boolean() &&
+                    std::all_of(list.begin(), list.begin() + 4, is_time) && list[0] <= list[1] &&
+                    list[2] <= list[3];
+  if (!good) return in.Fail("time_ms", "wanted [MIN, MAX, MIN, MAX, true or false]");
+  bounds = {list[0].get<int64_t>(), list[1].get<int64_t>(), list[2].get<int64_t>(),
+            list[3].get<int64_t>(), list[4].get<bool>()};
 }
 
 class HistoryReader {
@@ -108,6 +123,7 @@ absl::Status HistoryReader::ReadOperation() {
   ReadTimes(in, operation);
   ReadAnswer(in, operation);
   ReadEffect(in, operation);
+  if (in.Has("time_ms")) ReadTimeBounds(in, operation.time);
   RETURN_IF_ERROR(in.Finish());
   Add(std::move(object), std::move(operation));
   return absl::OkStatus();

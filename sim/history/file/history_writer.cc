@@ -56,18 +56,24 @@ OrderedJson LineOf(const NamedOperation& named) {
   const Operation& operation = *named.operation;
   const bool answered = operation.fate == Fate::kOk;
   const bool ended = answered || operation.ended_at != Instant();
-  return {{"object", BytesToJson(*named.object)},
-          {"client", operation.client.value()},
-          {"sequence", operation.sequence},
-          {"commands", CommandsOf(operation)},
-          {"fate", NameOf(operation.fate)},
-          {"start", operation.start},
-          {"end", answered ? OrderedJson(operation.end) : OrderedJson()},
-          {"started_ns", operation.started_at.ns},
-          {"ended_ns", ended ? OrderedJson(operation.ended_at.ns) : OrderedJson()},
-          {"replies", answered ? RepliesOf(operation) : OrderedJson()},
-          {"version", answered ? OrderedJson(operation.version.value()) : OrderedJson()},
-          {"effect", EffectOf(operation)}};
+  OrderedJson line = {
+      {"object", BytesToJson(*named.object)},
+      {"client", operation.client.value()},
+      {"sequence", operation.sequence},
+      {"commands", CommandsOf(operation)},
+      {"fate", NameOf(operation.fate)},
+      {"start", operation.start},
+      {"end", answered ? OrderedJson(operation.end) : OrderedJson()},
+      {"started_ns", operation.started_at.ns},
+      {"ended_ns", ended ? OrderedJson(operation.ended_at.ns) : OrderedJson()},
+      {"replies", answered ? RepliesOf(operation) : OrderedJson()},
+      {"version", answered ? OrderedJson(operation.version.value()) : OrderedJson()},
+      {"effect", EffectOf(operation)}};
+  if (const reference::TimeBounds& bounds = operation.time; bounds != reference::TimeBounds()) {
+    line["time_ms"] = {bounds.now_min, bounds.now_max, bounds.expired_min, bounds.expired_max,
+                       bounds.may_be_unknown};
+  }
+  return line;
 }
 
 }  // namespace

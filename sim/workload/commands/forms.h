@@ -1,6 +1,5 @@
 // The commands that simulated clients send to keys of a type. Each type has a file here, and is
-// named in forms.cc. The keys hold few fields, rows and elements, so that clients conflict and the
-// checker can handle the number of states.
+// named in forms.cc. The reference model (sim/reference) must know every form.
 #ifndef PAXOSSTORE_SIM_WORKLOAD_COMMANDS_FORMS_H_
 #define PAXOSSTORE_SIM_WORKLOAD_COMMANDS_FORMS_H_
 
@@ -12,6 +11,7 @@
 
 #include "core/model/object_state.h"
 #include "sim/sim_random.h"
+#include "sim/workload/commands/sizes.h"
 
 namespace paxosstore::sim {
 
@@ -22,7 +22,21 @@ struct Occurrence {
   std::string other_key;  // of the same object and type; the same key if there is none
   std::string unique;     // differs for each request
   bool counter = false;   // the key is meant for numbers
+  Sizes sizes = {};
 };
+
+// Returns the name of field or member number `place`, which ends with `kind` and that number.
+std::string ElementName(const Occurrence& at, char kind, uint64_t place);
+// Draws a value that begins with `at.unique`.
+std::string DrawValue(const Occurrence& at, RandomStream& random);
+// Draws how many elements one command names; at least 1.
+uint64_t DrawBatchSize(const Occurrence& at, RandomStream& random);
+// Draws an index into a collection, which is negative in half of the cases.
+std::string DrawIndex(const Occurrence& at, RandomStream& random);
+// Adds the other key, for commands with a source and a target.
+void AddOtherKey(const Occurrence& at, RandomStream& random, Words& words);
+// Adds a time-out in seconds: long enough to meet faults, and short enough for the client.
+void AddWait(const Occurrence& at, RandomStream& random, Words& words);
 
 struct CommandForm {
   std::string_view command;  // as in the command table
@@ -51,7 +65,20 @@ TypeForms SortedSetForms();
 TypeForms StreamForms();
 TypeForms TableForms();
 
-// In the order of model::KeyType.
+// Commands for keys of any type, which are sent only if the mix names them.
+std::span<const CommandForm> KeyForms();
+// The same for commands that set, remove or report an expiry.
+std::span<const CommandForm> KeyExpiryForms();
+// Commands that give a string an expiry, and the commands of clients that compete for a lock.
+std::span<const CommandForm> StringExpiryForms();
+std::span<const CommandForm> LockForms();
+
+// Returns true if one of `forms` has this name in a mix.
+bool HasForm(std::span<const CommandForm> forms, std::string_view name);
+// Returns true if the name in a mix is that of a command for keys of any type.
+bool IsForAnyType(std::string_view name);
+
+// All forms that can be sent to keys of each type, in the order of model::KeyType.
 std::span<const TypeForms> AllForms();
 
 }  // namespace paxosstore::sim

@@ -1,41 +1,46 @@
 #include <cstdint>
 #include <string>
 
+#include "sim/reference/scripts.h"
 #include "sim/workload/commands/forms.h"
 
 namespace paxosstore::sim {
 namespace {
 
-constexpr uint64_t kFields = 8;
-constexpr uint64_t kNumbers = 3;  // the first ones are counted with
+constexpr uint64_t kNumbers = 3;  // the first fields hold numbers
 
-std::string FieldAt(uint64_t place) {
-  return (place < kNumbers ? "n" : "f") + std::to_string(place);
+std::string FieldAt(const Occurrence& at, uint64_t place) {
+  return ElementName(at, place < kNumbers ? 'n' : 'f', place);
 }
 
-void AddField(const Occurrence&, RandomStream& random, Words& words) {
-  words.push_back(FieldAt(random.Below(kFields)));
+void AddField(const Occurrence& at, RandomStream& random, Words& words) {
+  words.push_back(FieldAt(at, random.Below(at.sizes.elements)));
 }
 
 void AddFields(const Occurrence& at, RandomStream& random, Words& words) {
-  for (uint64_t i = random.Below(3) + 1; i > 0; --i) AddField(at, random, words);
+  for (uint64_t i = DrawBatchSize(at, random); i > 0; --i) AddField(at, random, words);
 }
 
-// Fields that are set together get one text: who sees only some of them has seen half a write.
+// Fields that are set together get one text, so a reader notices if it sees half of a write.
 void AddPair(const Occurrence& at, RandomStream& random, Words& words) {
-  const uint64_t place = random.Below(kFields);
-  words.push_back(FieldAt(place));
-  words.push_back(place < kNumbers ? std::to_string(random.Below(100)) : at.unique);
+  const uint64_t place = random.Below(at.sizes.elements);
+  words.push_back(FieldAt(at, place));
+  words.push_back(place < kNumbers ? std::to_string(random.Below(100)) : DrawValue(at, random));
 }
 
 void AddPairs(const Occurrence& at, RandomStream& random, Words& words) {
-  for (uint64_t i = random.Below(3) + 1; i > 0; --i) AddPair(at, random, words);
+  for (uint64_t i = DrawBatchSize(at, random); i > 0; --i) AddPair(at, random, words);
 }
 
-// Now and then to a field that holds a text.
-void AddIncrement(const Occurrence&, RandomStream& random, Words& words) {
-  words.push_back(FieldAt(random.Below(10) == 0 ? kNumbers : random.Below(kNumbers)));
+// Now and then the field holds a text.
+void AddIncrement(const Occurrence& at, RandomStream& random, Words& words) {
+  words.push_back(FieldAt(at, random.Below(10) == 0 ? kNumbers : random.Below(kNumbers)));
   words.push_back(std::to_string(1 + random.Below(9)));
+}
+
+void AddFailingHashScript(const Occurrence& at, RandomStream& random, Words& words) {
+  words.insert(words.end(), {std::string(reference::kHsetAndFailScript), "1", at.key});
+  AddPair(at, random, words);
 }
 
 // Many large fields, all with one text. They are set so rarely that they grow old while the others
@@ -69,6 +74,8 @@ TypeForms HashForms() {
       {"hincrby", 15, AddIncrement},
       {"hdel", 8, AddFields},
       {"del", 2},
+      {"hstrlen", 0, AddField},
+      {"eval", 0, AddFailingHashScript, "hset", /*places_key=*/true},
       {"hset", 0, AddOldFields, "old"},
       {"hmget", 0, AddSomeOldFields, "old"},
   };

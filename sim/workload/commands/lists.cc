@@ -9,33 +9,33 @@ namespace {
 // Now and then an element is one of these, so that others can find it.
 std::string DrawMark(RandomStream& random) { return random.Below(2) == 0 ? "x" : "y"; }
 
-std::string DrawIndex(RandomStream& random) {
-  return std::to_string(static_cast<int64_t>(random.Below(6)) - 3);
-}
-
 void AddElements(const Occurrence& at, RandomStream& random, Words& words) {
-  words.push_back(at.unique);
+  words.push_back(DrawValue(at, random));
   if (random.Below(3) == 0) words.push_back(DrawMark(random));
-}
-
-void AddPopCount(const Occurrence&, RandomStream& random, Words& words) {
-  if (random.Below(3) == 0) words.push_back(std::to_string(random.Below(3)));
-}
-
-void AddPart(const Occurrence&, RandomStream& random, Words& words) {
-  if (random.Below(2) == 0) {
-    words.insert(words.end(), {"0", "-1"});
-  } else {
-    words.insert(words.end(), {DrawIndex(random), DrawIndex(random)});
+  for (uint64_t i = DrawBatchSize(at, random); i > 3; --i) {
+    words.push_back(at.unique + std::to_string(i));
   }
 }
 
-void AddIndex(const Occurrence&, RandomStream& random, Words& words) {
-  words.push_back(DrawIndex(random));
+void AddPopCount(const Occurrence& at, RandomStream& random, Words& words) {
+  if (random.Below(3) == 0) words.push_back(std::to_string(DrawBatchSize(at, random) - 1));
+}
+
+void AddPart(const Occurrence& at, RandomStream& random, Words& words) {
+  if (random.Below(2) == 0) {
+    words.insert(words.end(), {"0", "-1"});
+  } else {
+    words.insert(words.end(), {DrawIndex(at, random), DrawIndex(at, random)});
+  }
+}
+
+void AddIndex(const Occurrence& at, RandomStream& random, Words& words) {
+  words.push_back(DrawIndex(at, random));
 }
 
 void AddReplacement(const Occurrence& at, RandomStream& random, Words& words) {
-  words.insert(words.end(), {random.Below(2) == 0 ? "0" : "-1", at.unique});
+  words.insert(words.end(),
+               {random.Below(2) == 0 ? "-1" : DrawIndex(at, random), DrawValue(at, random)});
 }
 
 void AddInsertion(const Occurrence& at, RandomStream& random, Words& words) {
@@ -43,35 +43,52 @@ void AddInsertion(const Occurrence& at, RandomStream& random, Words& words) {
   words.insert(words.end(), {DrawMark(random), at.unique});
 }
 
-void AddRemoval(const Occurrence&, RandomStream& random, Words& words) {
-  words.insert(words.end(), {DrawIndex(random), DrawMark(random)});
+void AddRemoval(const Occurrence& at, RandomStream& random, Words& words) {
+  words.insert(words.end(), {DrawIndex(at, random), DrawMark(random)});
 }
 
 // So that no list grows for ever.
-void AddTrim(const Occurrence&, RandomStream& random, Words& words) {
-  words.insert(words.end(), {random.Below(2) == 0 ? "0" : "1", "4"});
+void AddTrim(const Occurrence& at, RandomStream& random, Words& words) {
+  words.insert(words.end(),
+               {random.Below(2) == 0 ? "0" : "1", std::to_string(at.sizes.elements / 2)});
 }
 
-// Long enough to meet faults, and short enough for the client's patience.
-void AddWait(const Occurrence&, RandomStream& random, Words& words) {
-  words.push_back("0.0" + std::to_string(1 + random.Below(9)));
-}
-
-void AddOtherList(const Occurrence& at, RandomStream&, Words& words) {
+void AddSides(const Occurrence& at, RandomStream& random, Words& words) {
   words.push_back(at.other_key);
+  for (int i = 0; i < 2; ++i) words.push_back(random.Below(2) == 0 ? "LEFT" : "RIGHT");
+}
+
+void AddSidesAndWait(const Occurrence& at, RandomStream& random, Words& words) {
+  AddSides(at, random, words);
+  AddWait(at, random, words);
+}
+
+void AddOtherKeyAndWait(const Occurrence& at, RandomStream& random, Words& words) {
+  words.push_back(at.other_key);
+  AddWait(at, random, words);
 }
 
 }  // namespace
 
 TypeForms ListForms() {
   static constexpr CommandForm kForms[] = {
-      {"lpush", 20, AddElements},   {"rpush", 25, AddElements},
-      {"lpop", 15, AddPopCount},    {"rpop", 8, AddPopCount},
-      {"lrange", 15, AddPart},      {"llen", 3},
-      {"lindex", 5, AddIndex},      {"lset", 4, AddReplacement},
-      {"linsert", 5, AddInsertion}, {"lrem", 5, AddRemoval},
-      {"ltrim", 6, AddTrim},        {"rpoplpush", 5, AddOtherList},
-      {"blpop", 8, AddWait},        {"del", 2},
+      {"lpush", 20, AddElements},
+      {"rpush", 25, AddElements},
+      {"lpop", 15, AddPopCount},
+      {"rpop", 8, AddPopCount},
+      {"lrange", 15, AddPart},
+      {"llen", 3},
+      {"lindex", 5, AddIndex},
+      {"lset", 4, AddReplacement},
+      {"linsert", 5, AddInsertion},
+      {"lrem", 5, AddRemoval},
+      {"ltrim", 6, AddTrim},
+      {"rpoplpush", 5, AddOtherKey},
+      {"blpop", 8, AddWait},
+      {"del", 2},
+      {"lmove", 0, AddSides},
+      {"blmove", 0, AddSidesAndWait},
+      {"brpop", 0, AddOtherKeyAndWait},
   };
   return {model::KeyType::kList, "list",
           [](const std::string& key) {

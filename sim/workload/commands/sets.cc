@@ -6,17 +6,15 @@
 namespace paxosstore::sim {
 namespace {
 
-constexpr uint64_t kMembers = 8;
-
-void AddMember(const Occurrence&, RandomStream& random, Words& words) {
-  words.push_back("m" + std::to_string(random.Below(kMembers)));
+void AddMember(const Occurrence& at, RandomStream& random, Words& words) {
+  words.push_back(ElementName(at, 'm', random.Below(at.sizes.elements)));
 }
 
 void AddMembers(const Occurrence& at, RandomStream& random, Words& words) {
-  for (uint64_t i = random.Below(3) + 1; i > 0; --i) AddMember(at, random, words);
+  for (uint64_t i = DrawBatchSize(at, random); i > 0; --i) AddMember(at, random, words);
 }
 
-// The checker has to know what was picked, also if there was no answer.
+// A node adds the seed to a client's command before it submits it to a shard.
 void AddChoice(const Occurrence&, RandomStream& random, Words& words) {
   if (random.Below(3) == 0) words.push_back(std::to_string(random.Below(3)));
   words.insert(words.end(), {"SEED", std::to_string(random.Below(1000))});
@@ -50,6 +48,10 @@ TypeForms SetForms() {
       {"sunionstore", 3, AddSources},
       {"sdiffstore", 2, AddSources},
       {"del", 2},
+      {"sinterstore", 0, AddSources},
+      {"sunion", 0, AddOtherKey},
+      {"sinter", 0, AddOtherKey},
+      {"sdiff", 0, AddOtherKey},
   };
   return {model::KeyType::kSet, "set",
           [](const std::string& key) {

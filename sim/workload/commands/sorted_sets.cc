@@ -6,28 +6,27 @@
 namespace paxosstore::sim {
 namespace {
 
-constexpr uint64_t kRankedMembers = 8;
-
 std::string DrawScore(RandomStream& random) { return std::to_string(random.Below(10)); }
 
-void AddRanked(const Occurrence&, RandomStream& random, Words& words) {
-  words.push_back("m" + std::to_string(random.Below(kRankedMembers)));
+void AddRanked(const Occurrence& at, RandomStream& random, Words& words) {
+  words.push_back(ElementName(at, 'm', random.Below(at.sizes.elements)));
 }
 
 void AddRankedOnes(const Occurrence& at, RandomStream& random, Words& words) {
-  for (uint64_t i = random.Below(3) + 1; i > 0; --i) AddRanked(at, random, words);
+  for (uint64_t i = DrawBatchSize(at, random); i > 0; --i) AddRanked(at, random, words);
 }
 
 void AddScored(const Occurrence& at, RandomStream& random, Words& words) {
-  if (random.Below(4) == 0) words.push_back(random.Below(2) == 0 ? "GT" : "NX");
-  for (uint64_t i = random.Below(3) + 1; i > 0; --i) {
+  constexpr const char* kOptions[] = {"GT", "LT", "NX", "XX", "CH"};
+  if (random.Below(3) == 0) words.push_back(kOptions[random.Below(5)]);
+  for (uint64_t i = DrawBatchSize(at, random); i > 0; --i) {
     words.push_back(DrawScore(random));
     AddRanked(at, random, words);
   }
 }
 
 void AddScoreIncrement(const Occurrence& at, RandomStream& random, Words& words) {
-  words.push_back(DrawScore(random) + ".5");
+  words.push_back((random.Below(3) == 0 ? "-" : "") + DrawScore(random) + ".5");
   AddRanked(at, random, words);
 }
 
@@ -35,15 +34,15 @@ void AddLowestCount(const Occurrence&, RandomStream& random, Words& words) {
   if (random.Below(2) == 0) words.push_back(std::to_string(random.Below(3)));
 }
 
-void AddPatience(const Occurrence&, RandomStream& random, Words& words) {
-  words.push_back("0.0" + std::to_string(1 + random.Below(9)));
+void AddRankRange(const Occurrence& at, RandomStream& random, Words& words) {
+  words.insert(words.end(), {DrawIndex(at, random), DrawIndex(at, random)});
 }
 
-void AddRanks(const Occurrence&, RandomStream& random, Words& words) {
+void AddRanks(const Occurrence& at, RandomStream& random, Words& words) {
   if (random.Below(2) == 0) {
     words.insert(words.end(), {"0", "-1"});
   } else {
-    words.insert(words.end(), {std::to_string(random.Below(3)), "-2"});
+    AddRankRange(at, random, words);
   }
   if (random.Below(2) == 0) words.push_back("WITHSCORES");
 }
@@ -77,8 +76,14 @@ TypeForms SortedSetForms() {
       {"zscore", 5, AddRanked},
       {"zrevrank", 5, AddRanked},
       {"zcard", 3},
-      {"bzpopmin", 4, AddPatience},
+      {"bzpopmin", 4, AddWait},
       {"del", 2},
+      {"zrank", 0, AddRanked},
+      {"zrevrange", 0, AddRanks},
+      {"zpopmax", 0, AddLowestCount},
+      {"bzpopmax", 0, AddWait},
+      {"zremrangebyrank", 0, AddRankRange},
+      {"zinterstore", 0, AddUnited},
   };
   return {model::KeyType::kSortedSet, "sorted set",
           [](const std::string& key) {

@@ -6,11 +6,17 @@
 namespace paxosstore::sim {
 namespace {
 
-// `1-*` leaves the end of the id to the store. A whole id from its clock would be one that no
-// checker can foretell.
+// Returns an id that a young stream may have.
+std::string DrawEntryId(RandomStream& random) { return "1-" + std::to_string(random.Below(30)); }
+
+// The id `1-*` leaves only the sequence number to the store, and `*` also the time.
+template <bool kByClock>
 void AddNewEntry(const Occurrence& at, RandomStream& random, Words& words) {
-  if (random.Below(2) == 0) words.insert(words.end(), {"MAXLEN", "5"});
-  words.insert(words.end(), {"1-*", "f", at.unique});
+  if (random.Below(2) == 0) {
+    words.insert(words.end(), {"MAXLEN", std::to_string(at.sizes.elements * 5 / 8)});
+  }
+  words.insert(words.end(),
+               {kByClock ? "*" : "1-*", ElementName(at, 'f', 0), DrawValue(at, random)});
 }
 
 void AddWhole(const Occurrence&, RandomStream& random, Words& words) {
@@ -18,8 +24,23 @@ void AddWhole(const Occurrence&, RandomStream& random, Words& words) {
   if (random.Below(2) == 0) words.insert(words.end(), {"COUNT", "3"});
 }
 
-void AddTrimming(const Occurrence&, RandomStream& random, Words& words) {
-  words.insert(words.end(), {"MAXLEN", std::to_string(random.Below(5))});
+void AddBackwards(const Occurrence&, RandomStream& random, Words& words) {
+  words.insert(words.end(), {random.Below(2) == 0 ? "+" : DrawEntryId(random), "-", "COUNT", "3"});
+}
+
+void AddTrimming(const Occurrence& at, RandomStream& random, Words& words) {
+  words.insert(words.end(),
+               {"MAXLEN", std::to_string(random.Below(at.sizes.elements * 5 / 8 + 1))});
+}
+
+void AddEntryIds(const Occurrence&, RandomStream& random, Words& words) {
+  for (int i = 0; i < 3; ++i) words.push_back(DrawEntryId(random));
+}
+
+void AddReadAfter(const Occurrence& at, RandomStream& random, Words& words) {
+  words.insert(words.end(), {"COUNT", "2"});
+  if (random.Below(3) == 0) words.insert(words.end(), {"BLOCK", "30"});
+  words.insert(words.end(), {"STREAMS", at.key, DrawEntryId(random)});
 }
 
 // Two consumers share one group.
@@ -40,9 +61,9 @@ void AddReview(const Occurrence& at, RandomStream& random, Words& words) {
   words.insert(words.end(), {"GROUP", "g", DrawConsumer(random), "STREAMS", at.key, "0"});
 }
 
-void AddReceipt(const Occurrence&, RandomStream& random, Words& words) {
+void AddReceipt(const Occurrence& at, RandomStream& random, Words& words) {
   words.push_back("g");
-  for (int i = 0; i < 3; ++i) words.push_back("1-" + std::to_string(random.Below(30)));
+  AddEntryIds(at, random, words);
 }
 
 void AddGroup(const Occurrence&, RandomStream&, Words& words) { words.push_back("g"); }
@@ -51,11 +72,15 @@ void AddGroup(const Occurrence&, RandomStream&, Words& words) { words.push_back(
 
 TypeForms StreamForms() {
   static constexpr CommandForm kForms[] = {
-      {"xadd", 40, AddNewEntry},
+      {"xadd", 40, AddNewEntry<false>},
       {"xlen", 10},
       {"xrange", 25, AddWhole},
       {"xtrim", 5, AddTrimming},
       {"del", 2},
+      {"xadd", 0, AddNewEntry<true>, "clock"},
+      {"xrevrange", 0, AddBackwards},
+      {"xdel", 0, AddEntryIds},
+      {"xread", 0, AddReadAfter, "", /*places_key=*/true},
       {"xgroup", 0, AddNewGroup, "", /*places_key=*/true},
       {"xreadgroup", 0, AddDelivery, "", /*places_key=*/true},
       {"xreadgroup", 0, AddReview, "again", /*places_key=*/true},

@@ -1,32 +1,47 @@
 #include <string>
 
-#include "sim/history/expiring.h"
+#include "sim/reference/scripts.h"
 #include "sim/workload/commands/forms.h"
 
 namespace paxosstore::sim {
 namespace {
 
 void AddText(const Occurrence& at, RandomStream& random, Words& words) {
-  words.push_back(at.counter ? std::to_string(random.Below(100)) : at.unique);
+  words.push_back(at.counter ? std::to_string(random.Below(100)) : DrawValue(at, random));
 }
 
 void AddAmount(const Occurrence&, RandomStream& random, Words& words) {
   words.push_back(std::to_string(1 + random.Below(9)));
 }
 
-void AddUnique(const Occurrence& at, RandomStream&, Words& words) { words.push_back(at.unique); }
-
-// All keys that expire do so after the same time (sim/history/expiring.h).
-void AddExpiring(const Occurrence& at, RandomStream&, Words& words) {
-  words.insert(words.end(), {at.unique, "PX", std::to_string(kExpiresAfterMs)});
+void AddTail(const Occurrence& at, RandomStream& random, Words& words) {
+  // Few appended values are large, because the string keeps all of them.
+  words.push_back(random.Below(4) == 0 ? DrawValue(at, random) : at.unique);
 }
 
-// Reads and writes in one step. Who sees what the script returns knows what was there before.
+void AddConditionalText(const Occurrence& at, RandomStream& random, Words& words) {
+  AddText(at, random, words);
+  if (random.Below(3) != 0) words.push_back(random.Below(2) == 0 ? "NX" : "XX");
+  if (random.Below(2) == 0) words.push_back("GET");
+}
+
+void AddTwoTexts(const Occurrence& at, RandomStream& random, Words& words) {
+  AddText(at, random, words);
+  words.push_back(at.other_key);
+  AddText(at, random, words);
+}
+
+void AddPatch(const Occurrence& at, RandomStream& random, Words& words) {
+  words.insert(words.end(), {std::to_string(random.Below(12)), at.unique});
+}
+
+void AddOffsets(const Occurrence&, RandomStream& random, Words& words) {
+  words.insert(words.end(), {std::to_string(random.Below(6)), std::to_string(random.Below(20))});
+}
+
+template <const std::string_view& kScript>
 void AddScript(const Occurrence& at, RandomStream&, Words& words) {
-  words.insert(words.end(),
-               {"local was = redis.call('GET', KEYS[1]) or '' "
-                "redis.call('SET', KEYS[1], #was < 40 and was .. ARGV[1] or ARGV[1]) return was",
-                "1", at.key, at.unique});
+  words.insert(words.end(), {std::string(kScript), "1", at.key, at.unique});
 }
 
 }  // namespace
@@ -41,10 +56,18 @@ TypeForms StringForms() {
       {"del", 5},
       {"exists", 5},
       {"incrby", 15, AddAmount},
-      {"append", 10, AddUnique},
+      {"append", 10, AddTail},
       {"strlen", 5},
-      {"set", 0, AddExpiring, "px"},
-      {"eval", 0, AddScript, "", /*places_key=*/true},
+      {"set", 0, AddConditionalText, "if"},
+      {"mget", 0, AddOtherKey},
+      {"mset", 0, AddTwoTexts},
+      {"msetnx", 0, AddTwoTexts},
+      {"incr"},
+      {"decrby", 0, AddAmount},
+      {"setrange", 0, AddPatch},
+      {"getrange", 0, AddOffsets},
+      {"eval", 0, AddScript<reference::kAppendScript>, "", /*places_key=*/true},
+      {"eval", 0, AddScript<reference::kSetAndFailScript>, "fails", /*places_key=*/true},
   };
   return {model::KeyType::kString, "string",
           [](const std::string& key) {

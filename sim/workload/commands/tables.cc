@@ -9,11 +9,10 @@
 namespace paxosstore::sim {
 namespace {
 
-// Twelve rows, in three zones. Of a key with two columns a scan may name the first one alone.
+// The rows lie in three zones. Of a key with two columns a scan may name the first one alone.
 constexpr std::string_view kColumns[] = {"zone", "INT64", "KEY",  "n",     "INT64", "KEY",
                                          "note", "TEXT",  "size", "INT64", "INDEX"};
 constexpr int64_t kZones = 3;
-constexpr uint64_t kRowsOfZone = 4;
 constexpr uint64_t kSizes = 4;
 
 std::string DrawZone(RandomStream& random) {
@@ -22,34 +21,36 @@ std::string DrawZone(RandomStream& random) {
 
 void Add(std::initializer_list<std::string> more, Words& words) { words.insert(words.end(), more); }
 
-std::string DrawPlace(RandomStream& random) { return std::to_string(random.Below(kRowsOfZone)); }
+std::string DrawPlace(const Occurrence& at, RandomStream& random) {
+  return std::to_string(random.Below(at.sizes.elements / 2));
+}
 
-void AddKey(RandomStream& random, Words& words) {
+void AddRowKey(const Occurrence& at, RandomStream& random, Words& words) {
   words.push_back(DrawZone(random));
-  words.push_back(DrawPlace(random));
+  words.push_back(DrawPlace(at, random));
 }
 
 // One column or both; of a row that is there, the other one stays.
 void AddChange(const Occurrence& at, RandomStream& random, Words& words) {
-  Add({"zone", DrawZone(random), "n", DrawPlace(random)}, words);
+  Add({"zone", DrawZone(random), "n", DrawPlace(at, random)}, words);
   const uint64_t which = random.Below(4);
-  if (which != 0) Add({"note", at.unique}, words);
+  if (which != 0) Add({"note", DrawValue(at, random)}, words);
   if (which != 1) Add({"size", std::to_string(random.Below(kSizes))}, words);
   if (which == 0 && random.Below(2) == 0) Add({"NULL", "note"}, words);
 }
 
-void AddRange(const Occurrence&, RandomStream& random, Words& words) {
+void AddRange(const Occurrence& at, RandomStream& random, Words& words) {
   switch (random.Below(4)) {
     case 0:
       Add({"PREFIX", "1", DrawZone(random)}, words);
       break;
     case 1:
       words.push_back(random.Below(2) == 0 ? "FROM" : "AFTER");
-      AddKey(random, words);
+      AddRowKey(at, random, words);
       break;
     case 2:
       words.push_back("TO");
-      AddKey(random, words);
+      AddRowKey(at, random, words);
       break;
     default:  // all
       break;
@@ -59,8 +60,6 @@ void AddRange(const Occurrence&, RandomStream& random, Words& words) {
   if (random.Below(2) == 0) words.push_back("REVERSE");
   if (random.Below(3) == 0) Add({"LIMIT", std::to_string(1 + random.Below(4))}, words);
 }
-
-void AddRowKey(const Occurrence&, RandomStream& random, Words& words) { AddKey(random, words); }
 
 void AddColumns(const Occurrence&, RandomStream&, Words& words) {
   words.insert(words.end(), std::begin(kColumns), std::end(kColumns));
@@ -77,6 +76,9 @@ TypeForms TableForms() {
       {"table.upsert", 35, AddChange},
       {"table.delete", 10, AddRowKey},
       {"del", 2},
+      {"table.insert", 0, AddChange},
+      {"table.update", 0, AddChange},
+      {"table.count", 0, AddRange, "range"},
   };
   return {model::KeyType::kTable, "table",
           [](const std::string& key) {

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "sim/history/linearizability.h"
+#include "sim/history/sequential.h"
 
 namespace paxosstore::paxsim::real {
 
@@ -53,7 +54,7 @@ std::vector<std::string> CheckHistory(const sim::RecordedHistory& history, uint6
   for (const sim::ObjectHistory& object : history.objects) {
     const sim::HistoryVerdict verdict = sim::DecideHistory(object.operations, options);
     if (verdict.verdict == sim::Verdict::kUndecided) undecided.push_back(object.object);
-    if (verdict.verdict == sim::Verdict::kViolation) {
+    if (verdict.verdict == sim::Verdict::kViolation || sim::FindUnknownCommand(object.operations)) {
       judge->Fail("linearizability", object.object + ": " + verdict.why);
     }
   }
