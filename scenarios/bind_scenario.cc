@@ -302,6 +302,7 @@ void BindScenario(const Io& io, sim::Scenario* scenario) {
     sub.Time("answered_within", &scenario->latency.within);
     BindChance(sub, "answered_share", &scenario->latency.share);
     sub.Flag("may_acknowledge_nothing", &scenario->may_acknowledge_nothing);
+    sub.Time("silence_max", &scenario->world.silence_max);
   });
   BindScript(io, scenario);
   BindRestrictions(io, &scenario->only);

@@ -84,8 +84,10 @@ void Diagnosis::OnFault(const Fault& fault, NodeId node) {
       return set(Ailment::kSlowDisk, fault.least + fault.length != Duration() || fault.amount != 0,
                  kind);
     case FaultKind::kFullDisk:
+      health.NoteFull(node, world_->now());
+      return set(Ailment::kFullDisk, true, kind);
     case FaultKind::kFreeDisk:
-      return set(Ailment::kFullDisk, kind == FaultKind::kFullDisk, FaultKind::kFullDisk);
+      return set(Ailment::kFullDisk, false, FaultKind::kFullDisk);
     default:
       // Damage may come to light at any later time.
       if (DamagesStorage(kind) || kind == FaultKind::kReadErrors || kind == FaultKind::kMisreads) {

@@ -5,13 +5,24 @@
 #include <utility>
 
 #include "core/paxos/group.h"
+#include "sim/oracles/waits.h"
 
 namespace paxosstore::sim {
 
 NoGap::NoGap(Judge* judge, const Placement* placement, const Health* health, GapBounds bounds)
-    : judge_(judge), health_(health), bounds_(bounds), holders_(placement->shards()) {
+    : judge_(judge),
+      health_(health),
+      bounds_(bounds),
+      holders_(placement->shards()),
+      waits_(std::make_unique<Waits>(bounds.timing)) {
   for (ShardId shard; shard.value() < placement->shards(); shard = shard.Next())
     OnMembers(shard, placement->FoundersOf(shard), Instant());
+}
+
+NoGap::~NoGap() = default;
+
+void NoGap::OnSend(NodeId from, const Message& message, Instant now) {
+  if (judging_) waits_->OnSend(from, message, now);
 }
 
 void NoGap::OnMembers(ShardId shard, const Configuration& members, Instant now) {
@@ -22,7 +33,7 @@ void NoGap::OnMembers(ShardId shard, const Configuration& members, Instant now) 
       if (!(earlier.group.slots & SlotSet(group.slots)).empty())
         fit = std::max(fit, MajorityFrom(earlier));
     }
-    next.push_back({group, std::min(fit, now + bounds_.well_for)});
+    next.push_back({group, std::min(fit, now + bounds_.well_for), now});
   }
   holders_[shard.value()] = std::move(next);
 }
@@ -64,32 +75,93 @@ Instant NoGap::OwesFrom(NodeId node, ShardId shard, uint32_t slot) const {
   return std::max(FitFrom(node), MajorityFrom(HoldersOf(shard, slot)));
 }
 
+Instant NoGap::AllFrom(const Holders& holders) const {
+  Instant fit = holders.not_before;
+  for (const NodeId node : holders.group.nodes) fit = std::max(fit, FitFrom(node));
+  return fit;
+}
+
+// Each node looks at its disk before a heartbeat, and reports the result in it.
+bool NoGap::KnowsOfFullDisks(NodeId node, const Holders& holders, Instant now) const {
+  const std::vector<NodeId>& members = holders.group.nodes;
+  if (holders.since != Instant() || members.size() == 1 || !holders.group.Has(node)) return false;
+  const Timing& timing = bounds_.timing;
+  const Instant heard = now - timing.settings.heartbeat_every * 5 / 4 - timing.round_trip;
+  size_t full = 0;
+  for (const NodeId member : members) {
+    if (health_->FullSince(member) <= heard) {
+      ++full;
+    } else if (FitFrom(member) > now) {
+      return false;
+    }
+  }
+  return full > members.size() / 2;
+}
+
 void NoGap::Note(const Holders& holders, Instant since, const Latencies& more) {
   latencies_[static_cast<size_t>(health_->Among(holders.group.nodes, since))].Add(more);
 }
 
+Answers::~Answers() {
+  for (const auto& [ticket, connection] : connections_) no_gap_->waits_->Drop(ticket);
+}
+
 Answers::Asked Answers::Begin(const Request& request, Instant now) {
   const uint32_t slot = SlotOfObject(request.object);
-  const SlotGroup& group = no_gap_->HoldersOf(shard_, slot).group;
-  const Asked asked{now, std::ranges::any_of(request.commands, &model::Command::MayWrite),
-                    MayWait(request), slot, group.slots.first};
+  const NoGap::Holders& holders = no_gap_->HoldersOf(shard_, slot);
+  const SlotGroup& group = holders.group;
+  const bool is_pipelined =
+      request.connection != 0 && std::ranges::any_of(connections_, [&](const auto& open) {
+        return open.second == request.connection;
+      });
+  // A node learns late that it holds the slot, and it forwards early before it gives the slot away.
+  const bool may_forward = !group.Has(node_) || holders.since != Instant();
+  const Asked asked{.at = now,
+                    .writes = std::ranges::any_of(request.commands, &model::Command::MayWrite),
+                    .waits = MayWait(request) || is_pipelined,
+                    .lacks_room = std::ranges::any_of(request.commands, &model::Command::MayGrow) &&
+                                  no_gap_->KnowsOfFullDisks(node_, holders, now),
+                    .slot = slot,
+                    .stream = group.slots.first,
+                    .ticket = no_gap_->waits_->Begin(request.object, node_, may_forward, now)};
+  connections_[asked.ticket] = request.connection;
   // A group that was cut out of another one has served before.
   const bool has_served =
       group.since != ConfigurationId() &&
       std::ranges::any_of(streams_, [](const auto& one) { return one.second.has_answered; });
   Stream& stream = streams_[asked.stream];
   stream.has_answered |= has_served;
+  if (asked.waits) return asked;
   if (stream.open.empty()) stream.silent_since = now;
   stream.open.insert(slot);
   return asked;
 }
 
-void Answers::End(const Asked& asked, bool done, Instant now) {
+void Answers::End(const Asked& asked, const Result& result, Instant now) {
+  // A second answer is for the oracle "all requests end" to report.
+  if (connections_.erase(asked.ticket) == 0) return;
   Stream& stream = streams_.at(asked.stream);
+  const bool done = result.outcome == Outcome::kOk;
   if (done) Check(stream, now);
   const bool is_judged = stream.has_answered && !asked.waits;
   if (is_judged) CheckWait(asked, now);
-  stream.open.extract(asked.slot);
+  const WaitSummary wait = no_gap_->waits_->End(asked.ticket, now);
+  const bool timed_out =
+      !done && now - asked.at >= no_gap_->bounds_.timing.settings.request_timeout / 2;
+  if (timed_out) no_gap_->timed_out_at_ = now;
+  if (is_judged && IsUndisturbed(asked)) {
+    if (asked.lacks_room && (done || timed_out)) {
+      no_gap_->judge_->Fail(
+          NoGap::kName,
+          "node " + ToString(node_) +
+              " has not refused more data at once, although the disks of a majority are full");
+    }
+    if (no_gap_->OwesFrom(node_, shard_, asked.slot) <= asked.at) {
+      CheckIdle(asked, wait, done);
+      if (!timed_out) CheckRefusal(asked, wait, result, now);
+    }
+  }
+  if (!asked.waits) stream.open.extract(asked.slot);
   if (!done) return;
   if (is_judged && no_gap_->OwesFrom(node_, shard_, asked.slot) <= asked.at) {
     const Duration took = now - asked.at;
@@ -98,6 +170,10 @@ void Answers::End(const Asked& asked, bool done, Instant now) {
     CheckPace(asked, took);
   }
   stream.silent_since = now;
+  // The first heartbeats come at doubling intervals.
+  if (!stream.has_answered)
+    stream.started = now + std::min(now - Instant(), no_gap_->bounds_.well_for) +
+                     no_gap_->bounds_.timing.settings.resend_after;
   stream.has_answered = true;
 }
 
@@ -123,9 +199,56 @@ void Answers::Check(const Stream& stream, Instant now) {
 void Answers::CheckWait(const Asked& asked, Instant now) {
   const Instant since = std::max(asked.at, no_gap_->OwesFrom(node_, shard_, asked.slot));
   if (since >= now || now - since <= no_gap_->bounds_.request) return;
+  Fail(asked, "has waited for " + ToString(now - since));
+}
+
+bool Answers::IsUndisturbed(const Asked& asked) const {
+  const Instant rare_until = no_gap_->rare_choices_until_;
+  return no_gap_->bounds_.idle.has_value() && asked.at >= streams_.at(asked.stream).started &&
+         (rare_until == Instant() || asked.at >= rare_until + no_gap_->bounds_.well_for);
+}
+
+bool Answers::MetChange(const Asked& asked) const {
+  const Instant since = no_gap_->HoldersOf(shard_, asked.slot).since;
+  return since != Instant() && asked.at < since + no_gap_->bounds_.well_for;
+}
+
+void Answers::CheckIdle(const Asked& asked, const WaitSummary& wait, bool done) {
+  const NoGap::Holders& holders = no_gap_->HoldersOf(shard_, asked.slot);
+  // A node that forwards a request needs a time-out to pass by a replica that has failed.
+  const bool may_forward = !holders.group.Has(node_) || MetChange(asked);
+  if (may_forward && (!done || no_gap_->AllFrom(holders) > asked.at)) return;
+  // The log may sync the records of all requests one after another.
+  const GapBounds& bounds = no_gap_->bounds_;
+  const Duration bound = *bounds.idle + bounds.timing.sync * static_cast<int64_t>(wait.crowd * 2);
+  if (wait.idle <= bound) return;
+  Fail(asked, "has waited for " + ToString(wait.idle) +
+                  " in which nothing happened to its object (" + ToString(bound) + " are allowed)");
+}
+
+void Answers::CheckRefusal(const Asked& asked, const WaitSummary& wait, const Result& result,
+                           Instant now) {
+  if (result.outcome != Outcome::kRefused || result.for_good) return;
+  const GapBounds& bounds = no_gap_->bounds_;
+  const ShardOptions& settings = bounds.timing.settings;
+  // A forwarded request may be queued several times, and the store queues work for each object.
+  const size_t queued = wait.crowd * 4 + no_gap_->waits_->objects() * 2;
+  if (queued >= std::min(settings.queue_per_object_max, settings.queue_total_max)) return;
+  // Proposals that have timed out take room in the backlog, which matters only if that is small.
+  const Instant owes_from = no_gap_->OwesFrom(node_, shard_, asked.slot);
+  const Instant trouble = std::max(owes_from, no_gap_->timed_out_at_);
+  const bool has_small_backlog = settings.backlog_bytes_max < ShardOptions().backlog_bytes_max;
+  if (has_small_backlog && trouble != Instant() && asked.at < trouble + bounds.request) return;
+  // A read of many elements is refused if its object changes and one of its keys expires.
+  if (!asked.writes && !wait.alone && now > asked.at) return;
+  // A node refuses the requests that it still has when it gives their slot away.
+  if (MetChange(asked) && !no_gap_->HoldersOf(shard_, asked.slot).group.Has(node_)) return;
+  Fail(asked, "was refused (" + result.reason + ")");
+}
+
+void Answers::Fail(const Asked& asked, const std::string& what) {
   no_gap_->judge_->Fail(NoGap::kName, std::string(asked.writes ? "a write" : "a read") +
-                                          " at node " + ToString(node_) + " has waited for " +
-                                          ToString(now - since) +
+                                          " at node " + ToString(node_) + " " + what +
                                           ", although the node is well, and so is a majority");
 }
 
@@ -133,10 +256,10 @@ void Answers::CheckWait(const Asked& asked, Instant now) {
 // promise, another's promise, the accepts. Each may have to wait for one that has just begun.
 void Answers::CheckPace(const Asked& asked, Duration took) {
   const bool writes = asked.writes;
-  const std::optional<GapBounds::Pace>& pace = no_gap_->bounds_.pace;
-  if (!pace.has_value()) return;
-  Duration bound = writes ? pace->round_trip * 2 + pace->sync * 6 : pace->round_trip;
-  if (!no_gap_->HoldersOf(shard_, asked.slot).group.Has(node_)) bound = bound + pace->round_trip;
+  if (!no_gap_->bounds_.full_pace) return;
+  const Timing& timing = no_gap_->bounds_.timing;
+  Duration bound = writes ? timing.round_trip * 2 + timing.sync * 6 : timing.round_trip;
+  if (!no_gap_->HoldersOf(shard_, asked.slot).group.Has(node_)) bound = bound + timing.round_trip;
   std::bitset<kInARow>& slow = streams_.at(asked.stream).slow[writes ? 1 : 0];
   slow <<= 1;
   slow[0] = took > bound;

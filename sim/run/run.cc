@@ -60,6 +60,7 @@ class Run {
     for (const Restriction& only : scenario.only) world_.decisions().Restrict(only);
     const Ratio active = scenario.buggify.value_or(Ratio{});
     if (active.numerator > 0) buggify_.emplace(seed, active, &world_.decisions(), &world_.queue());
+    if (buggify_.has_value()) world_.no_gap().SetRareChoicesUntil(Health::kForEver);
   }
 
   void Execute();
@@ -134,7 +135,10 @@ bool Run::FaultPhase() {
 
 bool Run::GracePeriod() {
   injector_.Heal();
-  if (buggify_.has_value()) buggify_->Stop();
+  if (buggify_.has_value()) {
+    buggify_->Stop();
+    world_.no_gap().SetRareChoicesUntil(world_.now());
+  }
   messages_at_healing_ = world_.network().total().sent;
   const Instant end = world_.now() + scenario_.grace;
   const uint64_t before = events();

@@ -18,10 +18,11 @@ struct SwarmPart {
 };
 
 constexpr SwarmPart kSwarmParts[] = {
-    {"swarm cluster", DrawCluster},      {"swarm clients", DrawClients},
-    {"swarm commands", DrawCommands},    {"swarm settings", DrawSettings},
-    {"swarm storage", DrawStorage},      {"swarm faults", DrawFaults},
-    {"swarm end phases", DrawEndPhases}, {"swarm buggify", DrawBuggify},
+    {"swarm cluster", DrawCluster},   {"swarm clients", DrawClients},
+    {"swarm commands", DrawCommands}, {"swarm settings", DrawSettings},
+    {"swarm storage", DrawStorage},   {"swarm faults", DrawFaults},
+    {"swarm stalls", DrawStalls},     {"swarm end phases", DrawEndPhases},
+    {"swarm buggify", DrawBuggify},
 };
 
 }  // namespace

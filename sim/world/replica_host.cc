@@ -446,7 +446,7 @@ void ReplicaHost::Submit(Request request, ResultFn done, Duration extra) {
   process_->replica->Submit(std::move(request), [this, process, ticket, asked,
                                                  done = std::move(done)](Result result) mutable {
     process->requests.End(ticket);
-    process->answers.End(asked, result.outcome == Outcome::kOk, context_.queue->now());
+    process->answers.End(asked, result, context_.queue->now());
     std::move(done)(std::move(result));
   });
 }

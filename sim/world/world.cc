@@ -15,17 +15,25 @@ namespace {
 
 constexpr Duration kRequestCheckEvery = Seconds(1);
 
-// A message may have to be sent again and again, ever less often; on links that lose messages also
-// the next one. That a node is back, the others may only learn from its next heartbeat.
-GapBounds BoundsOf(const WorldOptions& options) {
-  const Duration rarest = options.shard.resend_after * 16;
-  const Duration silence = options.link.loss.numerator == 0 ? rarest : rarest * 6;
-  GapBounds bounds{.well_for = std::max(rarest, options.shard.heartbeat_every),
-                   .silence = silence,
-                   .request = silence * 2};
-  const auto longest = [](const LatencyModel& model) { return model.base + model.jitter; };
-  if (options.full_pace)
-    bounds.pace = {longest(options.link.latency) * 2, longest(options.disk.sync_latency)};
+Duration Longest(const LatencyModel& model) {
+  return model.base + model.jitter + (model.tail.numerator > 0 ? model.tail_max : Duration());
+}
+
+GapBounds GapBoundsOf(const WorldOptions& options) {
+  const LinkOptions& link = options.link;
+  const Duration reordered = link.reorder.numerator > 0 ? link.reorder_delay_max : Duration();
+  GapBounds bounds =
+      BoundsOf({.round_trip = (Longest(link.latency) + reordered + options.between_regions) * 2,
+                .sync = Longest(options.disk.sync_latency),
+                .settings = options.shard,
+                .loses_messages = link.loss.numerator > 0});
+  bounds.full_pace = options.full_pace;
+  // Older programs have stalls that were fixed since.
+  if (options.guests != nullptr) bounds.idle.reset();
+  if (options.silence_max > Duration()) {
+    bounds.silence = options.silence_max;
+    bounds.request = options.silence_max * 2;
+  }
   return bounds;
 }
 
@@ -42,7 +50,7 @@ World::World(uint64_t seed, WorldOptions options)
         return Moment{queue_.now(), queue_.dispatched()};
       }),
       health_(options_.nodes),
-      no_gap_(&judge_, &placement_, &health_, BoundsOf(options_)),
+      no_gap_(&judge_, &placement_, &health_, GapBoundsOf(options_)),
       history_(static_cast<uint32_t>(options_.objects.size())),
       watch_(&judge_, &history_, options_.nodes, std::bind_front(&World::TrackOf, this)) {
   for (uint32_t i = 1; i <= options_.nodes; ++i) ids_.emplace_back(i);
@@ -125,6 +133,7 @@ void World::OnSend(NodeId from, ShardId shard, NodeId to, const Message& message
   if (tracing()) Trace("n" + ToString(from) + " -> n" + ToString(to) + "  " + ToString(message));
   watch_.OnSend(from, to, message);
   claims_[shard.value()].OnSend(from, to, message);
+  no_gap_.OnSend(from, message, now());
   if (regions_.has_value()) regions_->OnSend(from, to, shard, ConfigurationOf(shard), message);
   if (traffic_.has_value()) traffic_->OnSend({from, shard, to}, message, queue_.dispatched());
   if (on_message_) on_message_({from, shard, to}, message);

@@ -53,6 +53,8 @@ struct WorldOptions {
   // Clients rarely compete, so most answers have to be as fast as without faults
   // (oracles/no_gap.h).
   bool full_pace = false;
+  // If not 0, this replaces the bound on silence that follows from the settings (gap_bounds.h).
+  Duration silence_max;
   // Not null: decides which replicas run in other processes, built from other commits. It must
   // outlive the world.
   ReplicaMaker* guests = nullptr;

@@ -5,6 +5,9 @@
 namespace paxosstore::sim {
 namespace {
 
+Result Ended(Outcome outcome) { return {outcome, {}, EntryId(), "why"}; }
+const Result kDone = Ended(Outcome::kOk), kUnknown = Ended(Outcome::kUnknown);
+
 struct NoGapTest : testing::Test {
   NoGapTest() {
     no_gap.Begin();
@@ -14,7 +17,7 @@ struct NoGapTest : testing::Test {
   static Instant At(int64_t ms) { return Instant() + Milliseconds(ms); }
   // A read at node 1.
   void Answer(int64_t from_ms, int64_t to_ms) {
-    answers.End(answers.Begin({}, At(from_ms)), /*done=*/true, At(to_ms));
+    answers.End(answers.Begin({}, At(from_ms)), kDone, At(to_ms));
   }
   const Latencies& While(Ailment ailment) const {
     return no_gap.latencies()[static_cast<size_t>(ailment)];
@@ -29,7 +32,8 @@ struct NoGapTest : testing::Test {
                {.well_for = Milliseconds(500),
                 .silence = Milliseconds(100),
                 .request = Milliseconds(200),
-                .pace = {{Milliseconds(2), Milliseconds(1)}}}};
+                .full_pace = true,
+                .timing = {Milliseconds(2), Milliseconds(1)}}};
   Answers answers{&no_gap, NodeId(1), ShardId(0)};
 };
 
@@ -71,8 +75,8 @@ TEST_F(NoGapTest, ANodeIsWellWhenItsLastAilmentHasEnded) {
 
 TEST_F(NoGapTest, SilenceIsTheTimeBetweenTwoAnswersWhileSomebodyWaits) {
   const Answers::Asked first = answers.Begin({}, At(1000)), second = answers.Begin({}, At(1005));
-  answers.End(first, /*done=*/true, At(1010));
-  answers.End(second, /*done=*/false, At(1020));
+  answers.End(first, kDone, At(1010));
+  answers.End(second, kUnknown, At(1020));
   answers.Begin({}, At(1030));
   answers.Check(At(1060));
   EXPECT_EQ(While(Ailment::kNone).longest_gap, Milliseconds(30))
@@ -85,9 +89,9 @@ TEST_F(NoGapTest, SilenceIsTheTimeBetweenTwoAnswersWhileSomebodyWaits) {
 TEST_F(NoGapTest, OneRequestMayNotStarveWhileOthersAreAnswered) {
   const Answers::Asked first = answers.Begin({}, At(1000)), second = answers.Begin({}, At(1000));
   for (int ms = 1000; ms < 1200; ms += 50) Answer(ms, ms + 1);
-  answers.End(first, /*done=*/true, At(1200));
+  answers.End(first, kDone, At(1200));
   EXPECT_FALSE(judge.failed());
-  answers.End(second, /*done=*/false, At(1201));
+  answers.End(second, kUnknown, At(1201));
   EXPECT_TRUE(judge.failed());
 }
 
@@ -109,6 +113,85 @@ TEST_F(NoGapTest, LatenciesAreKeptByWhatAilsTheOthers) {
             (Latencies{2, Milliseconds(6), Milliseconds(4), Milliseconds(4)}));
   EXPECT_EQ(While(Ailment::kSeveral).answers, 1u);
   EXPECT_EQ(While(Ailment::kNone).answers, 1u);
+}
+
+// The bounds are those of a real node. Ten round trips and their syncs take 72 ms.
+struct IdleTest : testing::Test {
+  IdleTest() {
+    no_gap.Begin();
+    answers.End(answers.Begin(Get(), At(0)), kDone, At(10));
+  }
+
+  static Instant At(int64_t ms) { return Instant() + Milliseconds(ms); }
+  static Request Of(std::vector<std::string> argv) {
+    return {"k", {std::get<model::Command>(model::ParseCommand(std::move(argv)))}, {}};
+  }
+  static Request Get() { return Of({"get", "k"}); }
+  static Request Set() { return Of({"set", "k", "v"}); }
+  void Propose(uint32_t node, uint64_t entry, uint64_t round, int64_t ms) {
+    PaxosMessage message;
+    message.object = "k";
+    message.entry = EntryId(entry);
+    message.state.promised = {round, NodeId(node)};
+    no_gap.OnSend(NodeId(node), Message(message), At(ms));
+  }
+
+  Judge judge{[] { return Moment(); }};
+  const Placement placement{{NodeId(1), NodeId(2), NodeId(3)}, 1};
+  Health health{3};
+  NoGap no_gap{&judge, &placement, &health, BoundsOf({Milliseconds(2), Milliseconds(1)})};
+  Answers answers{&no_gap, NodeId(1), ShardId(0)};
+};
+
+TEST_F(IdleTest, ARequestMayNotWaitForATimeOut) {
+  health.Ail(NodeId(3), Ailment::kDown);
+  answers.End(answers.Begin(Set(), At(1000)), kDone, At(1070));
+  EXPECT_FALSE(judge.failed());
+  const Answers::Asked asked = answers.Begin(Set(), At(2000));
+  Propose(1, 1, 1, 2000);
+  Propose(1, 1, 1, 2060);  // The same ballot is sent again.
+  answers.End(asked, kDone, At(2080));
+  EXPECT_TRUE(judge.failed());
+}
+
+TEST_F(IdleTest, CompetingBallotsAreAReasonToWait) {
+  const Answers::Asked asked = answers.Begin(Set(), At(1000));
+  for (uint32_t i = 0; i < 6; ++i) Propose(1 + i % 2, 1, 1 + i, 1000 + 70 * i);
+  answers.End(asked, kDone, At(1500));
+  EXPECT_FALSE(judge.failed());
+}
+
+TEST_F(IdleTest, AnotherNodeMayNotOvertakeARequestForEver) {
+  const Answers::Asked first = answers.Begin(Get(), At(1000));
+  for (uint32_t i = 0; i < 10; ++i) Propose(2, 1 + i, 0, 1000 + 10 * i);
+  answers.End(first, kDone, At(1100));
+  EXPECT_FALSE(judge.failed());
+  const Answers::Asked second = answers.Begin(Get(), At(2000));
+  for (uint32_t i = 0; i < 30; ++i) Propose(2, 11 + i, 0, 2000 + 10 * i);
+  answers.End(second, kDone, At(2300));
+  EXPECT_TRUE(judge.failed());
+}
+
+TEST_F(IdleTest, ANodeMayRefuseOnlyWithoutAMajority) {
+  health.Ail(NodeId(3), Ailment::kDown);
+  health.Ail(NodeId(2), Ailment::kPaused, At(1000));
+  answers.End(answers.Begin(Set(), At(1500)), Ended(Outcome::kRefused), At(1500));
+  EXPECT_FALSE(judge.failed());
+  answers.End(answers.Begin(Set(), At(2500)), Ended(Outcome::kRefused), At(2500));
+  EXPECT_TRUE(judge.failed());
+}
+
+TEST_F(IdleTest, ANodeMustRefuseDataOnceItHasHeardThatMostDisksAreFull) {
+  for (const NodeId node : {NodeId(2), NodeId(3)}) {
+    health.Ail(node, Ailment::kFullDisk);
+    health.NoteFull(node, At(1000));
+  }
+  answers.End(answers.Begin(Set(), At(1500)), kDone, At(1505));
+  answers.End(answers.Begin(Get(), At(3000)), kDone, At(3001));
+  answers.End(answers.Begin(Set(), At(3100)), Ended(Outcome::kRefused), At(3100));
+  EXPECT_FALSE(judge.failed());
+  answers.End(answers.Begin(Set(), At(3200)), kDone, At(3205));
+  EXPECT_TRUE(judge.failed());
 }
 
 }  // namespace
