@@ -29,7 +29,7 @@ struct ReplicaHost::Process {
         network(host->context_.network->Attach(host->node_, host->shard_, host->actor_)),
         requests(host->context_.judge, host->node_, host->context_.RequestBound()),
         answers(host->context_.no_gap, host->node_, host->shard_),
-        backlog(host->context_.judge, host->node_, host->context_.options->shard.backlog_bytes_max),
+        backlog(host->context_.judge, host->node_, host->context_.options->shard),
         replica(host->MakeReplica(this)) {}
 
   SimExecutor executor;
@@ -440,6 +440,9 @@ Generations ReplicaHost::generations() const { return process_->replica->generat
 void ReplicaHost::Submit(Request request, ResultFn done, Duration extra) {
   Process* const process = process_.get();
   done = context_.commands->size_limit.Checked(request, std::move(done));
+  if (shard() != nullptr && context_.options->founders == 0 && !HasZones(*context_.options))
+    done = process->backlog.Checked(
+        request, [this] { return context_.queue->now(); }, std::move(done));
   const uint64_t ticket = process->requests.Begin(context_.queue->now() + extra);
   const Answers::Asked asked = process->answers.Begin(request, context_.queue->now());
   // The callback cannot outlive the process: the shard drops it unrun at its end.
@@ -492,6 +495,7 @@ void ReplicaHost::OnState(std::string_view object, EntryId entry, const Acceptor
 void ReplicaHost::OnChosen(std::string_view object, EntryId entry, const Value& value) {
   context_.watch->OnChosen(node_, object, entry, value);
   claims().OnChosen(node_, object, entry, value);
+  process_->backlog.OnChosen(object);
   context_.commands->requests.OnChosen(object, entry, value);
   context_.commands->size_limit.OnChosen(object, entry, value);
 }

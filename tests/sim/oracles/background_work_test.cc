@@ -124,7 +124,7 @@ TEST_F(BackgroundWorkTest, OnlyPeriodicMessagesAtTheirRateLeaveAClusterQuiet) {
 }
 
 TEST_F(BackgroundWorkTest, AStalledReplicaStopsAcceptingAtItsLimit) {
-  BacklogLimit limit(&judge_, NodeId(1), 30'000);
+  BacklogLimit limit(&judge_, NodeId(1), {.backlog_bytes_max = 30'000});
   uint64_t entry = 0;
   const auto accept = [&](Instant stalled_until) {
     limit.OnStalledWrite("k", EntryId(++entry), {ballot_, ballot_, large_}, stalled_until);
@@ -133,6 +133,27 @@ TEST_F(BackgroundWorkTest, AStalledReplicaStopsAcceptingAtItsLimit) {
   for (int i = 0; i < 4; ++i) accept(At(2000));
   EXPECT_FALSE(judge_.failed());
   accept(At(2000));
+  EXPECT_TRUE(judge_.failed());
+}
+
+TEST_F(BackgroundWorkTest, WritesAreRefusedWhileTooManyProposalsHaveTimedOut) {
+  BacklogLimit limit(&judge_, NodeId(1), {.backlog_bytes_max = 4096});
+  Instant now;
+  const auto write = [&](const std::string& key, Outcome outcome) {
+    const Request request{
+        key, {std::get<model::Command>(model::ParseCommand({"SET", key, "v"}))}, {}};
+    ResultFn done = limit.Checked(
+        request, [&now] { return now; }, [](const Result&) {});
+    now = now + Seconds(4);
+    std::move(done)({outcome, {}, EntryId(), "timed out"});
+  };
+  write("a", Outcome::kUnknown);
+  write("b", Outcome::kUnknown);
+  write("c", Outcome::kRefused);
+  limit.OnChosen("a");
+  write("c", Outcome::kUnknown);
+  EXPECT_FALSE(judge_.failed());
+  write("d", Outcome::kUnknown);
   EXPECT_TRUE(judge_.failed());
 }
 
