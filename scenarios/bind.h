@@ -16,6 +16,9 @@ using settings::FieldWriter;
 template <typename Io>
 void BindScenario(const Io& io, sim::Scenario* scenario);
 
+// Reports an error for each part of `scenario`, which was read from `in`, that can have no effect.
+void RejectInertParts(const FieldReader& in, const sim::Scenario& scenario);
+
 // A message StoredFailure, without the name of its scenario.
 template <typename Io>
 void BindFailure(const Io& io, sim::FailureCase* failing);

@@ -23,8 +23,10 @@ absl::StatusOr<sim::Scenario> ParseScenario(std::string_view text, const std::st
   Scenario message;
   sim::Scenario scenario;
   scenario.name = fs::path(file).stem().string();
-  RETURN_IF_ERROR(settings::ReadFields(
-      text, file, &message, [&](const FieldReader& in) { BindScenario(in, &scenario); }));
+  RETURN_IF_ERROR(settings::ReadFields(text, file, &message, [&](const FieldReader& in) {
+    BindScenario(in, &scenario);
+    RejectInertParts(in, scenario);
+  }));
   return scenario;
 }
 

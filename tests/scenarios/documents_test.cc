@@ -3,6 +3,7 @@
 
 #include <fstream>
 #include <regex>
+#include <set>
 #include <sstream>
 
 #include "absl/strings/str_split.h"
@@ -12,6 +13,7 @@
 #include "scenarios/loader.h"
 #include "scenarios/scenario.pb.h"
 #include "settings/units.h"
+#include "sim/oracles/names.h"
 #include "sim/workload/commands/forms.h"
 
 namespace paxosstore::scenarios {
@@ -88,6 +90,17 @@ TEST(Documents, DefaultsAreThoseOfTheCode) {
     }
   }
   EXPECT_GT(checked, 50u);
+}
+
+TEST(Documents, TheTableOfOraclesHasTheNamesThatAScenarioMayUse) {
+  std::ifstream file("sim/README.md");
+  const std::regex row("\\| `[^|]*`, \"([^|\"]+)\" \\|.*");
+  std::set<std::string> documented;
+  for (std::string line; std::getline(file, line);) {
+    if (std::smatch found; std::regex_match(line, found, row)) documented.insert(found[1]);
+  }
+  EXPECT_EQ(documented,
+            std::set<std::string>(std::begin(sim::kOracleNames), std::end(sim::kOracleNames)));
 }
 
 }  // namespace

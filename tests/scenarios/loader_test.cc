@@ -91,6 +91,18 @@ TEST(Loader, DamageToStorageHasToBeAllowedAndWhatItMayBreakNamed) {
   EXPECT_EQ(ErrorOf("event { at: \"1s\" read_errors { node: 1 count: 5 } }"), "no error");
 }
 
+TEST(Loader, APartThatCanHaveNoEffectIsAnErrorWithFileAndLine) {
+  EXPECT_THAT(ErrorOf("event { at: '1s' crash: 1 }\nevent { at: '20s' crash: 1 }"),
+              HasSubstr("dir/bad.textproto:2:9: event[1].at: the event would never happen"));
+  EXPECT_EQ(ErrorOf("event { at: '20s' crash: 1 } phases { faults: '21s' }"), "no error");
+  EXPECT_THAT(ErrorOf("\nworkload { mix: 'hset 20' }"),
+              HasSubstr("dir/bad.textproto:2:12: workload.mix: \"hset\" would never be sent"));
+  EXPECT_EQ(ErrorOf("workload { mix: 'hset 20' hashes_of_ten: 1 }"), "no error");
+  EXPECT_THAT(ErrorOf("\nmay_fail: 'linearisability'"),
+              HasSubstr("dir/bad.textproto:2:1: may_fail: \"linearisability\" is not an oracle"));
+  EXPECT_EQ(ErrorOf("may_fail: 'linearizability'"), "no error");
+}
+
 TEST(Loader, AnUnknownFieldIsAnErrorWithFileAndLine) {
   const std::string error = ErrorOf("cluster {\n  nodes: 3\n  knodes: 5\n}\n");
   EXPECT_THAT(error, HasSubstr("dir/bad.textproto:3:"));

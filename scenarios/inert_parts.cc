@@ -1,0 +1,58 @@
+// A part of a scenario that can have no effect is an error. Otherwise the run would pass without
+// testing what its author meant to test.
+#include <algorithm>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "absl/strings/str_join.h"
+#include "scenarios/bind.h"
+#include "settings/units.h"
+#include "sim/oracles/names.h"
+#include "sim/workload/command_maker.h"
+
+namespace paxosstore::scenarios {
+namespace {
+
+void RejectLateEvents(const FieldReader& in, const sim::Scenario& scenario) {
+  std::vector<Instant> times;
+  in.Each("event", &times, [&](const FieldReader& event, Instant*) {
+    event.Check(scenario.events[times.size() - 1].at <= Instant() + scenario.fault_time, "at",
+                "the event would never happen, because faults end after " +
+                    settings::DurationText(scenario.fault_time) + "; raise phases.faults");
+  });
+}
+
+void RejectUnsentCommands(const FieldReader& in, const sim::WorkloadSpec& workload) {
+  if (workload.mix.empty()) return;
+  const std::set<model::KeyType> types = sim::CommandMaker(&workload).TypesOfKeys();
+  for (const sim::CommandWeight& named : workload.mix) {
+    const bool is_sent = std::ranges::any_of(types, [&](model::KeyType type) {
+      return sim::HasForm(sim::AllForms()[static_cast<size_t>(type)].commands, named.command);
+    });
+    in.Check(is_sent, "mix",
+             "\"" + named.command +
+                 "\" would never be sent, because no key has its type; set a field such as "
+                 "hashes_of_ten");
+  }
+}
+
+void RejectUnknownOracles(const FieldReader& in, const std::vector<std::string>& may_fail) {
+  for (const std::string& name : may_fail) {
+    in.Check(std::ranges::count(sim::kOracleNames, name) > 0, "may_fail",
+             "\"" + name +
+                 "\" is not an oracle; the oracles are: " + absl::StrJoin(sim::kOracleNames, ", "));
+  }
+}
+
+}  // namespace
+
+void RejectInertParts(const FieldReader& in, const sim::Scenario& scenario) {
+  RejectLateEvents(in, scenario);
+  RejectUnknownOracles(in, scenario.may_fail);
+  if (scenario.swarm) return;  // Each seed draws the types of the keys.
+  in.Sub("workload", true,
+         [&](const FieldReader& workload) { RejectUnsentCommands(workload, scenario.workload); });
+}
+
+}  // namespace paxosstore::scenarios
