@@ -93,7 +93,7 @@ std::string_view WhyNot(const sim::Fault& fault, const Means& means) {
       if (means.without_libc) return "this system does not call the C library";
       return means.preloaded ? "" : "this build has no library for it";
     case Needs::kSimulator:
-      return "only simulated disks do that";
+      return "only the simulator does that";
     case Needs::kNothing:
       break;
   }
