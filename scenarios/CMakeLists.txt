@@ -1,9 +1,9 @@
 add_compile_options(${PAXOSSTORE_BUILT_SOON})
-paxosstore_protobuf(scenario_proto scenario.proto)
+paxosstore_protobuf(scenario_proto scenario.proto storage_limits.proto)
 target_link_libraries(scenario_proto PUBLIC shard_proto)
 paxosstore_library(scenarios PLANTED
-  SOURCES bind_events.cc bind_failure.cc bind_faults.cc bind_scenario.cc chance.cc failure_file.cc
-    inert_parts.cc loader.cc schedule_file.cc writer.cc
+  SOURCES bind_events.cc bind_failure.cc bind_faults.cc bind_scenario.cc bind_storage_limits.cc chance.cc
+    failure_file.cc inert_parts.cc loader.cc schedule_file.cc writer.cc
   LINK sim_explore sim_shrink scenario_proto settings absl::function_ref absl::status absl::statusor absl::strings)
 # Where `paxsim run steady` looks beside the current folder: the sources it was built from.
 target_compile_definitions(scenarios PUBLIC "PAXOSSTORE_SCENARIOS_DIR=\"${CMAKE_CURRENT_SOURCE_DIR}\"")

@@ -27,6 +27,8 @@ void BindFailure(const Io& io, sim::FailureCase* failing);
 template <typename Io>
 void BindLinks(const Io& io, sim::LinkOptions* link);
 template <typename Io>
+void BindStorageLimits(const Io& io, sim::WorldOptions* world);
+template <typename Io>
 void BindFaults(const Io& io, uint32_t nodes, sim::FaultSpec* spec);
 template <typename Io>
 void BindEvent(const Io& io, uint32_t nodes, sim::Fault* fault);

@@ -45,6 +45,10 @@ void BindDisk(const Io& io, sim::WorldOptions* world) {
   io.Time("sync_latency", &world->disk.sync_latency.base);
   io.Time("sync_jitter", &world->disk.sync_latency.jitter);
   BindChance(io, "bad_sectors", &world->disk.bad_sectors);
+  if (Io::kReads || world->disk.free_bytes != sim::DiskOptions().free_bytes)
+    io.Size("free", 0, uint64_t{1} << 40, &world->disk.free_bytes);
+  io.Size("fills_within", 0, uint64_t{1} << 40, &world->disk.fills_within_bytes);
+  io.Number("other_files_per_rot", 0, 1000, &world->disk.other_files_per_rot);
   io.Number("suspect", 0, world->nodes, &world->suspect_disk);
 }
 
@@ -277,6 +281,7 @@ void BindScenario(const Io& io, sim::Scenario* scenario) {
   sim::WorldOptions& world = scenario->world;
   settings::BindShard(io, {.shards = world.shards, .simulated = true},
                       {&world.shard, &world.store, &world.engines});
+  io.Sub("storage_limits", true, [&](const Io& sub) { BindStorageLimits(sub, &world); });
   io.Sub("network", true, [&](const Io& sub) { BindLinks(sub, &scenario->world.link); });
   io.Sub("disk", true, [&](const Io& sub) { BindDisk(sub, &scenario->world); });
   io.Sub("workload", true, [&](const Io& sub) { BindWorkload(sub, &scenario->workload); });
@@ -298,6 +303,9 @@ void BindScenario(const Io& io, sim::Scenario* scenario) {
     sub.Number("search_one_seed_in", 0, 1'000'000, &scenario->search_one_seed_in);
     sub.Number("power_cut_probe_one_in", 0, 1'000'000, &scenario->probe.one_boundary_in);
     sub.Number("power_cut_images_max", 1, 100'000, &scenario->probe.images_max);
+    sub.Number("engine_probe_one_in", 0, 1'000'000, &scenario->probe.engines_one_in);
+    sub.Number("damage_probe_one_in", 0, 1'000'000, &scenario->probe.damage_one_in);
+    sub.Number("read_one_batch_in", 0, 1'000'000, &world.read_one_batch_in);
     sub.Flag("full_pace", &scenario->world.full_pace);
     sub.Time("answered_within", &scenario->latency.within);
     BindChance(sub, "answered_share", &scenario->latency.share);

@@ -102,7 +102,7 @@ void BindElements(const Io& io, const Host& host, ShardOptions* shard) {
 template <typename Io>
 void BindStore(const Io& io, const Host& host, storage::StoreOptions* store) {
   // Offsets in a segment have 32 bits.
-  io.Size("segment_size", host.Bound(kMiB, 8 * kKiB), host.Bound(2 * kGiB, 64 * kMiB),
+  io.Size("segment_size", host.Bound(kMiB, 2 * kKiB), host.Bound(2 * kGiB, 64 * kMiB),
           &store->segment_bytes);
   io.Number("spare_segments", 0, host.Bound(1000, 16), &store->spare_segments);
   io.Size("group_max", host.Bound(4 * kKiB, uint64_t{64}), kGiB, &store->group_bytes_max);
@@ -143,7 +143,7 @@ void BindRules(const Io& io, std::vector<storage::EngineRule>* rules) {
 template <typename Io>
 void BindLsm(const Io& io, const Host& host, storage::LsmOptions* lsm) {
   constexpr std::string_view kWords[] = {"none", "lz4", "zstd"};  // in the order of LsmCompression
-  io.Size("memtable_size", host.Bound(64 * kKiB, kKiB), 16 * kGiB, &lsm->memtable_bytes);
+  io.Size("memtable_size", host.Bound(64 * kKiB, uint64_t{1}), 16 * kGiB, &lsm->memtable_bytes);
   io.Size("cache_size", 0, kTiB, &lsm->cache_bytes);
   std::string word(kWords[static_cast<size_t>(lsm->compression)]);
   io.Word("compression", {std::begin(kWords), std::end(kWords)}, &word);
@@ -157,14 +157,14 @@ void BindEngines(const Io& io, const Host& host, storage::EngineOptions* engines
   BindKind(io, "otherwise", &engines->otherwise);
   io.Sub("bitcask", true, [&](const Io& in) {
     storage::BitcaskOptions& bitcask = engines->bitcask;
-    in.Size("segment_size", host.Bound(kMiB, 8 * kKiB), 2 * kGiB, &bitcask.segment_bytes);
+    in.Size("segment_size", host.Bound(kMiB, uint64_t{256}), 2 * kGiB, &bitcask.segment_bytes);
     in.Number("garbage_percent_max", 5, 95, &bitcask.garbage_percent_max);
     in.Size("cache_size", 0, kTiB, &bitcask.cache_bytes);
   });
   io.Sub("lsm", true, [&](const Io& in) { BindLsm(in, host, &engines->lsm); });
   io.Sub("main_delta", true, [&](const Io& in) {
     storage::MainDeltaOptions& main_delta = engines->main_delta;
-    in.Size("deltas_max", host.Bound(kMiB, 8 * kKiB), kTiB, &main_delta.all_deltas_bytes_max);
+    in.Size("deltas_max", host.Bound(kMiB, kKiB), kTiB, &main_delta.all_deltas_bytes_max);
     in.Number("garbage_percent_max", 5, 95, &main_delta.garbage_percent_max);
   });
 }

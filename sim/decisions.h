@@ -37,7 +37,7 @@ enum class Purpose : uint8_t {
   kCrashPages,
   kFailedSync,
   kDiskRead,    // whether it fails, or returns the bytes of another place
-  kStrayWrite,  // where the write lands
+  kStrayWrite,  // where the write lands, or after how many bytes the disk is full
   kRot,
   // Choices of a client; the stream is its actor, the occasion one of its operations and attempts.
   kThink,

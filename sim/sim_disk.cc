@@ -63,8 +63,21 @@ absl::Status DiskModel::CheckNotFull(std::string_view file) {
   return absl::ResourceExhaustedError(std::string(file) + ": no space left on device");
 }
 
+void DiskModel::SetFull(bool full) {
+  if (full && options_.fills_within_bytes > 0) {
+    if (armed_.full || armed_.filling) return;
+    armed_.filling = true;
+    armed_.room = Choose(Purpose::kStrayWrite).Below(options_.fills_within_bytes);
+    return;
+  }
+  armed_.full = full;
+  armed_.filling = false;
+  armed_.room = full ? kLastRoom : 0;
+}
+
 uint64_t DiskModel::TakeRoom(uint64_t bytes) {
-  if (!armed_.full) return bytes;
+  if (!armed_.full && !armed_.filling) return bytes;
+  if (bytes > armed_.room) armed_.full = true;
   const uint64_t taken = std::min(bytes, armed_.room);
   armed_.room -= taken;
   return taken;

@@ -50,6 +50,13 @@ struct DiskOptions {
   Ratio misreads;
   // How many rotten bits the disk notices itself: then reads of them fail until they are written.
   Ratio bad_sectors;
+  // The free space that the disk reports while it is not full. Writing does not reduce it.
+  uint64_t free_bytes = UINT64_MAX;
+  // If not 0, SetFull leaves a random amount of room up to this, and the disk seems to have plenty
+  // until that is used up. So it fills in the middle of a write, without warning.
+  uint64_t fills_within_bytes = 0;
+  // How many files beside the log a bit rot hits, if the store repairs itself.
+  uint32_t other_files_per_rot = 1;
 };
 
 // Counted since the start, for the report.
@@ -176,11 +183,8 @@ class DiskModel {
   void LieAboutNextSyncs(uint32_t count) { armed_.lying_syncs += count; }
   // While the disk is full, no file can be created and no file can grow. The first write that would
   // need more space is done as far as there is room.
-  void SetFull(bool full) {
-    armed_.full = full;
-    armed_.room = full ? kLastRoom : 0;
-  }
-  // The free space that the disk reports while it is not full. Writing does not reduce it.
+  void SetFull(bool full);
+  // Overrides DiskOptions::free_bytes.
   void set_free_bytes(uint64_t bytes) { free_bytes_ = bytes; }
   // Replaces the disk with an empty one. All views become invalid, as after RollBack.
   void Wipe();
@@ -208,7 +212,8 @@ class DiskModel {
     uint32_t misdirected_writes = 0;
     uint32_t lying_syncs = 0;
     bool full = false;
-    uint64_t room = 0;  // while the disk is full
+    bool filling = false;  // The disk becomes full when `room` is used up.
+    uint64_t room = 0;     // while the disk is full or filling
   };
   const Armed& armed() const { return armed_; }
   Instant stalled_until() const { return stalled_until_; }
@@ -312,7 +317,7 @@ class DiskModel {
   SyncObserver* sync_observer_ = nullptr;
   SyncNumber syncs_asked_;
   MountId mount_{1};  // of the valid views
-  uint64_t free_bytes_ = UINT64_MAX;
+  uint64_t free_bytes_ = options_.free_bytes;
   Instant stalled_until_;
   Instant busy_until_;
   uint64_t bytes_at_last_sync_ = 0;  // of DiskCounters::bytes_written

@@ -85,6 +85,21 @@ constexpr std::array kPromises = {
         "What a storage engine has once said to hold durably it holds after a power cut, though "
         "the "
         "other replicas would give it back."},
+    Row{"an engine returns what it was given",
+        "Every read of a storage engine returns the elements that were applied, also after a "
+        "restart. It fails only if the disk is damaged."},
+    Row{"the log returns what it was given",
+        "The log returns the states and entries that were written to it, also after a restart, "
+        "and lists its objects correctly."},
+    Row{"log and engine keep the elements",
+        "An engine is never ahead of the durable log, and neither of the two gives up what the "
+        "other one still needs."},
+    Row{"damage is noticed",
+        "A store with a damaged file refuses to start, knows of its loss, or reports errors. It "
+        "never returns wrong or outdated data as if nothing had happened."},
+    Row{"space is given back",
+        "Storage engines from which all objects were dropped come to rest, and their files "
+        "shrink."},
     Row{"budgets kept",
         "Messages, ballots and memory stay in proportion to what clients have asked for."},
     Row{"storage recovers",

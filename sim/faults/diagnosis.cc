@@ -84,7 +84,7 @@ void Diagnosis::OnFault(const Fault& fault, NodeId node) {
       return set(Ailment::kSlowDisk, fault.least + fault.length != Duration() || fault.amount != 0,
                  kind);
     case FaultKind::kFullDisk:
-      health.NoteFull(node, world_->now());
+      if (world_->options().disk.fills_within_bytes == 0) health.NoteFull(node, world_->now());
       return set(Ailment::kFullDisk, true, kind);
     case FaultKind::kFreeDisk:
       return set(Ailment::kFullDisk, false, FaultKind::kFullDisk);

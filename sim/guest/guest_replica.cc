@@ -97,6 +97,13 @@ void GuestReplica::Start(const ReplicaOptions& options) {
   ReplicaOptions written = options;
   // The default is not written, so an older program does not stumble over the setting.
   if (guest_->reads_upto() < kDataFormatOfUnanimity) written.shard.unanimous_writes = true;
+  // Older programs reject smaller sizes.
+  for (uint64_t* bytes : {&written.store.segment_bytes, &written.engines.bitcask.segment_bytes,
+                          &written.engines.main_delta.all_deltas_bytes_max}) {
+    *bytes = std::max<uint64_t>(*bytes, 8 << 10);
+  }
+  written.engines.lsm.memtable_bytes =
+      std::max<uint64_t>(options.engines.lsm.memtable_bytes, 1 << 10);
   settings::BindShard(settings::FieldWriter(begin), settings::Host{begin->shards(), true},
                       {&written.shard, &written.store, &written.engines});
   begin->set_repair(options.store.repair);

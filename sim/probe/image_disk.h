@@ -59,6 +59,8 @@ class ImageDisk : public Disk {
   [[nodiscard]] absl::StatusOr<std::vector<std::string>> List() const override;
   void SyncDirectory(Done done) override;
 
+  const DiskImage& image() const { return image_; }
+
  private:
   class OpenFile;
 

@@ -5,7 +5,10 @@
 
 #include "core/paxoslog/default_object.h"
 #include "sim/probe/aside.h"
+#include "sim/probe/damage_probe.h"
+#include "sim/probe/engine_probe.h"
 #include "sim/probe/recovery.h"
+#include "sim/shadow/store_shadow.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -23,12 +26,12 @@ Ballot DurableAccept(const EntryTrack& track, NodeId node) {
 
 PowerCutProbe::PowerCutProbe(World* world, const ProbeOptions& options)
     : world_(world), options_(options) {
-  if (options_.one_boundary_in == 0) return;
-  world_->watch().set_state_book(&book_);
+  if (!options_.any()) return;
+  if (options_.one_boundary_in > 0) world_->watch().set_state_book(&book_);
   for (const NodeId node : world_->nodes()) {
     for (const ShardId shard : world_->shards()) {
-      const Machine machine{node, shard};
-      world_->host(node, machine.shard).disk().set_on_boundary([this, machine] {
+      machines_.push_back({node, shard, std::make_unique<DamageProbe>(world, node, shard)});
+      world_->host(node, shard).disk().set_on_boundary([this, &machine = machines_.back()] {
         AtBoundary(machine);
       });
     }
@@ -36,25 +39,79 @@ PowerCutProbe::PowerCutProbe(World* world, const ProbeOptions& options)
 }
 
 PowerCutProbe::~PowerCutProbe() {
-  if (options_.one_boundary_in == 0) return;
-  world_->watch().set_state_book(nullptr);
-  for (const NodeId node : world_->nodes()) {
-    for (const ShardId shard : world_->shards()) {
-      world_->host(node, shard).disk().set_on_boundary(nullptr);
-    }
+  if (options_.one_boundary_in > 0) world_->watch().set_state_book(nullptr);
+  for (const Machine& machine : machines_) {
+    world_->host(machine.node, machine.shard).disk().set_on_boundary(nullptr);
   }
 }
 
-void PowerCutProbe::AtBoundary(const Machine& machine) {
+// A node that has left deletes its replica.
+bool PowerCutProbe::MayProbe(const Machine& machine) const {
+  return !world_->judge().failed() &&
+         std::ranges::count(world_->MembersOf(machine.shard), machine.node) > 0;
+}
+
+void PowerCutProbe::AtBoundary(Machine& machine) {
   RandomStream random(SubSeed(world_->seed(), "power-cut probe", seen_++), nullptr);
-  if (random.Below(options_.one_boundary_in) != 0 || world_->judge().failed()) return;
   // What a disk has damaged behind everybody's back is not for recovery to bring back.
-  if (world_->host(machine.node, machine.shard).disk().damaged()) return;
-  // A node that has left deletes its replica.
-  if (std::ranges::count(world_->MembersOf(machine.shard), machine.node) == 0) return;
-  ++boundaries_;
+  if (random.Chance({options_.one_boundary_in > 0, options_.one_boundary_in}) &&
+      MayProbe(machine) && !world_->host(machine.node, machine.shard).disk().damaged()) {
+    ++boundaries_;
+    const Aside aside;
+    Probe(machine, random);
+  }
+  if (options_.engines_one_in > 0) MaybeProbeEngines(machine, random);
+  if (options_.damage_one_in == 0) return;
+  machine.damage->Observe(random);
+  if (random.Below(options_.damage_one_in) == 0 && MayProbe(machine)) {
+    const Aside aside;
+    machine.damage->Probe(random);
+  }
+}
+
+// The platter changes only at boundaries. So at the first one after an engine has reported
+// something as durable, the platter is still what it was at the time of the report.
+void PowerCutProbe::MaybeProbeEngines(Machine& machine, RandomStream& random) {
+  const ReplicaHost& host = world_->host(machine.node, machine.shard);
+  const StoreShadow* const shadow = host.shadow();
+  if (shadow == nullptr || shadow->falsified() || shadow->engine().versions() == 0) return;
+  const bool has_reported =
+      std::exchange(machine.engine_reports, shadow->engine_reports()) != shadow->engine_reports();
+  if (random.Below(options_.engines_one_in) != 0) return;
+  const SimDirectory& directory = host.disk().directory();
+  if ((!has_reported && directory.cached() == directory.durable()) || !MayProbe(machine)) return;
   const Aside aside;
-  Probe(machine, random);
+  Choices choices;  // By default, everything unsynced is lost.
+  if (!has_reported || random.Below(2) == 0) choices.Sample(&random);
+  CrashImage image = BuildCrashImage(directory, choices);
+  ++images_;
+  const auto fail = [&](const char*, const std::string& what) {
+    world_->judge().Fail(kName, shadow->name() + " after a power cut with" +
+                                    (image.story.empty() ? " nothing lost;" : image.story) + " " +
+                                    what);
+  };
+  ProbeEngines(std::move(image.files), world_->options().engines, shadow->engine(),
+               {fail, [shadow] { return shadow->harmed(); }}, random);
+}
+
+void PowerCutProbe::Finish() {
+  RandomStream random(SubSeed(world_->seed(), "last probe"), nullptr);
+  std::vector<const Machine*> unharmed;
+  for (const Machine& machine : machines_) {
+    const StoreShadow* const shadow = world_->host(machine.node, machine.shard).shadow();
+    if (shadow != nullptr && !shadow->harmed() && MayProbe(machine)) unharmed.push_back(&machine);
+  }
+  if (unharmed.empty()) return;
+  const Machine& machine = *unharmed[random.Below(unharmed.size())];
+  const Aside aside;
+  if (options_.damage_one_in > 0) machine.damage->Probe(random);
+  if (options_.engines_one_in == 0) return;
+  const ReplicaHost& host = world_->host(machine.node, machine.shard);
+  const auto fail = [&](const char* oracle, const std::string& what) {
+    world_->judge().Fail(oracle, host.shadow()->name() + ": " + what);
+  };
+  ProbeEngineSpace(ImageOfPlatters(host.disk().directory().durable()), world_->options().engines,
+                   host.shadow()->engine(), {fail, [] { return false; }});
 }
 
 void PowerCutProbe::Probe(const Machine& machine, RandomStream& random) {

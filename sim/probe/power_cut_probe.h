@@ -6,12 +6,17 @@
 // runs only the recovery code on each image and compares the result. A crash in a run tries one
 // image of one moment; the probe tries many images of many moments.
 //
+// At other syncs it does the same for the engines (engine_probe.h), and runs the probe for damage
+// (damage_probe.h).
+//
 // The probe changes nothing and has its own random stream, so a run with a probe has the same trace
 // as one without.
 #ifndef PAXOSSTORE_SIM_PROBE_POWER_CUT_PROBE_H_
 #define PAXOSSTORE_SIM_PROBE_POWER_CUT_PROBE_H_
 
 #include <cstdint>
+#include <deque>
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -23,6 +28,8 @@
 
 namespace paxosstore::sim {
 
+class DamageProbe;
+
 class PowerCutProbe {
  public:
   static constexpr char kName[] = "power-cut recoverable";
@@ -33,6 +40,10 @@ class PowerCutProbe {
   PowerCutProbe(const PowerCutProbe&) = delete;
   PowerCutProbe& operator=(const PowerCutProbe&) = delete;
 
+  // Probes one disk once more, if the options ask for the engine or the damage probe. Call
+  // it at the end of a run, when the disks have the longest history.
+  void Finish();
+
   uint64_t boundaries() const { return boundaries_; }  // probed
   uint64_t images() const { return images_; }
 
@@ -40,9 +51,13 @@ class PowerCutProbe {
   struct Machine {
     NodeId node;
     ShardId shard;
+    std::unique_ptr<DamageProbe> damage;
+    uint64_t engine_reports = 0;  // at the last boundary
   };
 
-  void AtBoundary(const Machine& machine);
+  bool MayProbe(const Machine& machine) const;
+  void AtBoundary(Machine& machine);
+  void MaybeProbeEngines(Machine& machine, RandomStream& random);
   void Probe(const Machine& machine, RandomStream& random);
   uint32_t CountImages(const Machine& machine) const;
   void TryImage(const Machine& machine, Choices& choices);
@@ -53,6 +68,7 @@ class PowerCutProbe {
 
   World* const world_;
   const ProbeOptions options_;
+  std::deque<Machine> machines_;
   StateBook book_;
   uint64_t seen_ = 0;
   uint64_t boundaries_ = 0;

@@ -25,6 +25,8 @@ class Recovery {
   const absl::Status& status() const { return status_; }
   // REQUIRES: status() is OK.
   EntryStore& store() { return *store_; }
+  // The files as recovery has left them.
+  const DiskImage& image() const { return disk_.image(); }
 
  private:
   DeterminismHash hash_;

@@ -4,9 +4,14 @@
 #include <vector>
 
 #include "core/paxoslog/default_object.h"
+#include "sim/shadow/store_shadow.h"
 #include "storage/log/store_files.h"
 
 namespace paxosstore::sim {
+
+StorageEngine& NativeReplica::engine() const {
+  return checked_ != nullptr ? *checked_->engine : *stores_.engine;
+}
 
 void NativeReplica::Start(const ReplicaOptions& options) {
   options_ = options;
@@ -37,6 +42,7 @@ void NativeReplica::Open() {
 EngineHooks NativeReplica::MakeHooks() {
   EngineHooks hooks;
   hooks.on_durable = [this](std::string_view object, EntryId entry) {
+    if (seam_.shadow != nullptr) seam_.shadow->OnEngineDurable(object, entry);
     // Of one that has just been dropped it may tell what was.
     if (stores_.engine->Applied(object) != EntryId()) events_->OnEngineTold(object, entry);
     if (shard_ != nullptr) shard_->OnEngineDurable(object, entry);
@@ -52,6 +58,9 @@ void NativeReplica::OnOpened(const absl::Status& status) {
   if (!status.ok()) return events_->OnStopped(status, false);
   const absl::Status opened = events_->OnOpened();
   if (!opened.ok()) return events_->OnStopped(opened, true);
+  if (seam_.shadow != nullptr) {
+    checked_ = seam_.shadow->Wrap(stores_.entries.get(), stores_.engine.get(), seam_.executor);
+  }
   Shard::Context context{
       .self = seam_.self,
       .shard = seam_.shard,
@@ -60,8 +69,8 @@ void NativeReplica::OnOpened(const absl::Status& status) {
       .executor = seam_.executor,
       .network = router_->network_of_replica(),
       .random = seam_.random,
-      .store = stores_.entries.get(),
-      .engine = stores_.engine.get(),
+      .store = checked_ != nullptr ? checked_->entries.get() : stores_.entries.get(),
+      .engine = &engine(),
       .observer = events_,
       .on_failure = [this](const absl::Status& why) { events_->OnStopped(why, false); },
       .on_members = [this](const Configuration& now) { events_->OnMembers(now); }};
@@ -72,7 +81,9 @@ void NativeReplica::OnOpened(const absl::Status& status) {
 
 void NativeReplica::Close() {
   events_->OnClosed();
+  if (seam_.shadow != nullptr) seam_.shadow->OnDeleted();
   shard_.reset();
+  checked_.reset();
   stores_.engine.reset();
   stores_.entries.reset();
 }

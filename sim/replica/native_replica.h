@@ -19,6 +19,9 @@
 
 namespace paxosstore::sim {
 
+class StoreShadow;
+struct CheckedStores;
+
 // All pointers outlive the replica.
 struct ReplicaSeam {
   NodeId self;
@@ -31,6 +34,7 @@ struct ReplicaSeam {
   Random* random;
   std::map<NodeId, std::string> zones = {};  // of all nodes; empty: there are only the founders
   bool parts_move = false;                   // WorldOptions::parts
+  StoreShadow* shadow = nullptr;             // checks the stores; may be null
 };
 
 // Makes replicas that do not run in this process.
@@ -71,7 +75,7 @@ class NativeReplica final : public Replica {
   Router& router() { return *router_; }
   Shard* shard() const { return shard_.get(); }
   const EntryStore& entries() const { return *stores_.entries; }
-  StorageEngine& engine() const { return *stores_.engine; }
+  StorageEngine& engine() const;
 
  private:
   void Open();
@@ -86,7 +90,8 @@ class NativeReplica final : public Replica {
   bool serves_ = false;
   std::optional<Router> router_;
   storage::Stores stores_;
-  std::unique_ptr<Shard> shard_;  // destroyed first, because it stands on the stores
+  std::shared_ptr<CheckedStores> checked_;  // null without a shadow
+  std::unique_ptr<Shard> shard_;            // destroyed first, because it stands on the stores
 };
 
 }  // namespace paxosstore::sim

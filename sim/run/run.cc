@@ -249,6 +249,7 @@ void Run::Execute() {
   CheckLatency(scenario_.latency, world_.history(), &judge());
   if (!judge().failed()) CheckBudgets();
   if (converged && !judge().failed()) EndPhases();
+  if (converged) probe_.Finish();
 }
 
 void Run::CheckAcknowledged(const Scenario& given) {

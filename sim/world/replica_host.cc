@@ -8,8 +8,8 @@
 #include "core/base/check.h"
 #include "core/base/status_macros.h"
 #include "sim/oracles/backlog_limit.h"
+#include "sim/shadow/store_shadow.h"
 #include "sim/world/counters.h"
-#include "storage/entries/memory_file.h"
 #include "storage/log/format_negotiation.h"
 
 namespace paxosstore::sim {
@@ -63,7 +63,20 @@ ReplicaHost::ReplicaHost(HostContext context, NodeId node, ShardId shard, const 
   disk_.set_on_directory_sync_asked(
       [this] { context_.on_milestone(node_, Milestone::kChangesFiles); });
   disk_.set_on_read([this] { context_.on_milestone(node_, Milestone::kReads); });
-  disk_.set_stray_targets([this] { return WhatIsAttested().Runs(); });
+  disk_.set_stray_targets([this] {
+    std::vector<DiskPlace> targets = WhatIsAttested().Runs();
+    if (context_.options->store.repair)
+      std::ranges::copy(FilesBesideLog(), std::back_inserter(targets));
+    return targets;
+  });
+  shadow_ = std::make_unique<StoreShadow>(
+      StoreShadow::Options{.name = ActorName(node, shard),
+                           .judge = context.judge,
+                           .disk = &disk_,
+                           .digests = context.element_digests.get(),
+                           .read_one_batch_in = context.options->read_one_batch_in,
+                           .seed = Salt()});
+  if (context.options->engines_differ) shadow_->OnFalsified();
 }
 
 ReplicaHost::~ReplicaHost() = default;
@@ -132,11 +145,13 @@ ReplicaSeam ReplicaHost::SeamOf(Process* process) {
 }
 
 std::unique_ptr<Replica> ReplicaHost::MakeReplica(Process* process) {
-  const ReplicaSeam seam = SeamOf(process);
+  ReplicaSeam seam = SeamOf(process);
   ReplicaEvents* const events = this;
   std::unique_ptr<Replica> guest;
   const bool may = may_be_guest_ && context_.options->guests != nullptr;
   if (may) guest = context_.options->guests->Make(seam, events);
+  if (guest != nullptr) shadow_.reset();
+  seam.shadow = shadow_.get();
   return guest != nullptr ? std::move(guest) : std::make_unique<NativeReplica>(seam, events);
 }
 
@@ -266,125 +281,6 @@ void ReplicaHost::CheckEngine(const ObjectTrack& object) {
                                              " as of entry " + ToString(applied) +
                                              ", and had it durably as of " +
                                              ToString(told->second));
-}
-
-Attested ReplicaHost::WhatIsAttested() const {
-  return Attested(disk_, storage::MarkFromSalt(Salt()));
-}
-
-// So that a run has only damage of which a store can know.
-void ReplicaHost::SettleStrayWrites() {
-  std::optional<Attested> attested;
-  disk_.SettleStrayWrites([&](uint64_t offset, std::string_view bytes) {
-    if (!attested.has_value()) attested.emplace(disk_, storage::MarkFromSalt(Salt()));
-    return attested->Covers(offset, bytes);
-  });
-}
-
-bool ReplicaHost::Rot(const std::vector<DiskPlace>& places, uint32_t bits, uint64_t ordinal) {
-  if (places.empty()) return false;
-  RandomStream random = context_.decisions->At(
-      Purpose::kRot, {actor_.value(), context_.queue->now().ns, ordinal}, actor_);
-  const DiskPlace& place = places[random.Below(places.size())];
-  for (uint32_t i = 0; i < bits; ++i) {
-    const uint64_t offset = place.offset + random.Below(place.length);
-    CHECK(disk_.FlipBit(place.file, offset, static_cast<uint32_t>(random.Below(8))).ok());
-  }
-  return true;
-}
-
-bool ReplicaHost::RotAttested(uint32_t bits) { return Rot(WhatIsAttested().groups(), bits, 0); }
-
-bool ReplicaHost::RotBesideLog(uint32_t bits) {
-  std::vector<DiskPlace> files;
-  for (const std::string& name : disk_.DurableNames()) {
-    const uint64_t end = disk_.DurableDataEnd(name);
-    if (end > 0 && !storage::ParseSlotName(name).has_value()) files.push_back({name, 0, end});
-  }
-  return Rot(files, bits, 1);
-}
-
-// A log that has lost something goes on behind a gap.
-void ReplicaHost::FollowNewLog() {
-  // Where that is, the platter cannot tell if the store has misread it, or a header was not
-  // written.
-  if (const NativeReplica* opened = native()) {
-    return platter_.Resume(opened->entries().incarnation(),
-                           storage::Sequence(opened->entries().durable_upto()));
-  }
-  const Attested now = WhatIsAttested();
-  platter_.Resume(now.incarnation(), now.last());
-}
-
-void ReplicaHost::WipeDisk() {
-  found_old_ = false;
-  disk_.Wipe();
-  data_format_ = storage::kOldestWrittenDataFormat;
-  platter_.Resume(Incarnation(), storage::Sequence());
-}
-
-void ReplicaHost::RollBackDisk() {
-  if (!disk_.RollBack()) return;
-  found_old_ = false;
-  memory_lost_ = true;
-  FollowNewLog();
-}
-
-void ReplicaHost::ReturnOldDisk() {
-  if (!disk_.RollBack()) return;
-  found_old_ = false;
-  old_disk_ = true;
-  FollowNewLog();
-}
-
-void ReplicaHost::ReplaceMachine() {
-  old_machine_ = OldMachine{data_format_, memory_lost_};
-  disk_.SetAside();
-  WipeDisk();
-}
-
-void ReplicaHost::ReturnOldMachine() {
-  if (!old_machine_.has_value()) return;
-  data_format_ = old_machine_->data_format;
-  memory_lost_ = old_machine_->memory_lost;
-  old_machine_.reset();
-  disk_.PutBack();
-  found_old_ = false;
-  old_disk_ = true;
-  FollowNewLog();
-  for (ObjectTrack& object : context_.watch->ledger().objects()) {
-    if (context_.placement->ShardOfObject(object.name) == shard_)
-      object.nodes[IndexOf(node_)].fenced = true;
-  }
-}
-
-storage::Sequence ReplicaHost::EndThatMemoryNames() const {
-  constexpr std::string_view kMemory = storage::MemoryFile::kName;
-  const auto bytes = disk_.DurableContents(kMemory, 0, disk_.DurableDataEnd(kMemory));
-  const auto memory = storage::DecodeMemory(bytes.ok() ? *bytes : "");
-  return memory.ok() ? memory->log_end.upto : storage::Sequence();
-}
-
-void ReplicaHost::LoseFile(uint32_t which, bool old) {
-  const std::vector<std::string> files = disk_.DurableNames();
-  if (files.empty()) return;
-  const std::string& lost = files[which % files.size()];
-  const bool log_ended_there = lost == WhatIsAttested().last_file();
-  // With neither the log nor the file that lists its end, only the other replicas can tell. Without
-  // repair they are not asked: then one of the two stays.
-  const auto is_listed = [this] {
-    return std::ranges::count(disk_.DurableNames(), storage::MemoryFile::kName) > 0;
-  };
-  const auto has_log = [this] { return WhatIsAttested().last() != storage::Sequence(); };
-  const bool other_one_is_gone =
-      log_ended_there ? !is_listed() : lost == storage::MemoryFile::kName && !has_log();
-  if (other_one_is_gone && !context_.options->store.repair) return;
-  const storage::Sequence named = EndThatMemoryNames();
-  disk_.LoseFile(lost, old);
-  // An old state of the log's last file can look like a log that ended there.
-  if (old && log_ended_there && WhatIsAttested().last() >= named) disk_.LoseFile(lost, false);
-  if (log_ended_there) FollowNewLog();
-  old_disk_ = old_disk_ || (!is_listed() && !has_log());
 }
 
 void ReplicaHost::EndProcess() {
@@ -537,6 +433,7 @@ void ReplicaHost::OnAnnounced() {
 void ReplicaHost::FalsifyElements(const std::string& object, const ElementBatch& elements) {
   const EntryId applied = engine().Applied(object);
   falsified_ = object;
+  if (shadow_ != nullptr) shadow_->OnFalsified();
   OnElementsDropped(object);
   CHECK(engine().Drop(object).ok());
   CHECK(engine().Apply(object, applied, elements).ok());
@@ -558,7 +455,9 @@ void ReplicaHost::OnElementsDropped(std::string_view object) {
 
 void ReplicaHost::OnDurableBytes(std::string_view file, uint64_t offset, std::string_view bytes) {
   platter_.OnDurable(file, offset, bytes,
-                     [this](const EntryRecord& record, const storage::GroupReader::Origin&) {
+                     [this](const EntryRecord& record, const storage::GroupReader::Origin& origin) {
+                       if (shadow_ != nullptr)
+                         shadow_->OnLogDurable(record, origin.sequence.value());
                        context_.watch->OnDurable(node_, record);
                      });
   context_.on_milestone(node_, Milestone::kSyncs);

@@ -56,6 +56,10 @@ struct HostContext {
   // A shard of the node counts by other members than the founders.
   std::function<void(NodeId, ShardId, const Configuration&)> on_members;
 
+  // StoreShadow::Digests.
+  std::shared_ptr<std::map<std::pair<std::string, EntryId>, uint64_t>> element_digests =
+      std::make_shared<std::map<std::pair<std::string, EntryId>, uint64_t>>();
+
   // The longest time that a request may take.
   Duration RequestBound() const;
 };
@@ -126,8 +130,8 @@ class ReplicaHost final : private ClaimReporter {
 
   // Flips `bits` bits of one attested commit group. False if there is none.
   bool RotAttested(uint32_t bits);
-  // The same for durable data in one other file: of an engine, a hint, or the record of lost votes.
-  // False if there is none. For replicas that repair themselves.
+  // The same for durable data in other files (DiskOptions::other_files_per_rot): of an engine, a
+  // hint, or the record of lost votes. False if there is none. For replicas that repair themselves.
   bool RotBesideLog(uint32_t bits);
   // Replaces the disk with an empty one (the next function: with its state at TakeSnapshot).
   // REQUIRES: !running().
@@ -143,6 +147,9 @@ class ReplicaHost final : private ClaimReporter {
   ActorId actor() const { return actor_; }
   DiskModel& disk() { return disk_; }
   const DiskModel& disk() const { return disk_; }
+  Attested WhatIsAttested() const;
+  // Null once a guest has run this shard, because the simulator does not see what guests store.
+  const StoreShadow* shadow() const { return shadow_.get(); }
   uint64_t starts() const { return starts_; }
   // The sums over all incarnations, including the current one.
   ShardStats stats() const;
@@ -185,7 +192,7 @@ class ReplicaHost final : private ClaimReporter {
   void CheckEngine(const ObjectTrack& object);
   absl::Status CheckRecovered();
   void FollowNewLog();
-  Attested WhatIsAttested() const;
+  std::vector<DiskPlace> FilesBesideLog() const;
   storage::Sequence EndThatMemoryNames() const;
   // Flips bits in one of these places.
   bool Rot(const std::vector<DiskPlace>& places, uint32_t bits, uint64_t ordinal);
@@ -203,6 +210,7 @@ class ReplicaHost final : private ClaimReporter {
   DiskModel disk_;
   SimRandom random_;
   storage::GroupReader platter_;
+  std::unique_ptr<StoreShadow> shadow_;
   bool may_be_guest_ = true;
   uint32_t reads_upto_ = FindReadsUpto();
   uint32_t data_format_ = storage::kOldestWrittenDataFormat;

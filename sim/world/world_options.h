@@ -48,6 +48,9 @@ struct WorldOptions {
   bool majority_may_be_lost = false;
   // A test changes the content of engines.
   bool engines_differ = false;
+  // Not 0: the simulator reads from the engines after one batch in so many
+  // (shadow/engine_reader.h).
+  uint32_t read_one_batch_in = 0;
   // Encode each message as for a connection, and decode it at the receiver. Slower.
   bool wire = false;
   // Clients rarely compete, so most answers have to be as fast as without faults

@@ -146,8 +146,17 @@ TEST(Injector, EveryDiskAndLinkFaultIsCarriedOutUnderItsOwnName) {
 TEST(Injector, AFaultOfOneDirectionLeavesTheOtherAloneAndEndsByItself) {
   LinkOptions lossy;
   lossy.loss = {1, 2};
-  Struck run({{.at = At(1), .kind = FaultKind::kBlockLink, .node = n1, .nodes = 0b010, .lasts = Milliseconds(5)},
-              {.at = At(1), .kind = FaultKind::kBadLink, .node = n1, .nodes = 0b100, .links = lossy, .lasts = Milliseconds(5)}});
+  Struck run({{.at = At(1),
+               .kind = FaultKind::kBlockLink,
+               .node = n1,
+               .nodes = 0b010,
+               .lasts = Milliseconds(5)},
+              {.at = At(1),
+               .kind = FaultKind::kBadLink,
+               .node = n1,
+               .nodes = 0b100,
+               .links = lossy,
+               .lasts = Milliseconds(5)}});
   NetworkModel& network = run.world().network();
   run.world().RunFor(Milliseconds(2));
   EXPECT_TRUE(network.blocked(n1, n2));

@@ -31,7 +31,8 @@ Scenario AllBearableFaults() {
        {&faults.planned_stops, &faults.zone_outages, &faults.rings, &faults.flapping,
         &faults.slow_links, &faults.bandwidth, &faults.corruption, &faults.connection_resets,
         &faults.read_errors, &faults.misreads, &faults.full_disks, &faults.bit_rot,
-        &faults.lost_writes, &faults.misdirected_writes, &faults.lost_files, &faults.one_way_links}) {
+        &faults.lost_writes, &faults.misdirected_writes, &faults.lost_files,
+        &faults.one_way_links}) {
     rate->every = Seconds(2);
   }
   scenario.swarm = false;

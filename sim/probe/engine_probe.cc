@@ -1,0 +1,129 @@
+#include "sim/probe/engine_probe.h"
+
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/base/status_macros.h"
+#include "sim/determinism_hash.h"
+#include "sim/event_queue.h"
+#include "sim/shadow/checked_engine.h"
+#include "sim/shadow/engine_reader.h"
+#include "sim/sim_executor.h"
+#include "storage/bitcask/bitcask_engine.h"
+#include "storage/engines/engine_set.h"
+#include "storage/lsm/lsm_engine.h"
+#include "storage/main_delta/main_delta_engine.h"
+
+namespace paxosstore::sim {
+namespace {
+
+// Of many objects, a probe reads this many.
+constexpr size_t kProbedObjectsMax = 8;
+// Engines that run more events than this without being asked for anything never come to rest.
+constexpr uint64_t kEventsUntilRestMax = 1'000'000;
+
+// The three engines on an image, with an event queue of their own.
+class ImageEngines {
+ public:
+  explicit ImageEngines(DiskImage image)
+      : queue_(&hash_),
+        executor_(&queue_, queue_.AddActor("engines"), nullptr),
+        disk_(std::move(image), &executor_) {}
+
+  absl::Status Open(const storage::EngineOptions& options) {
+    ASSIGN_OR_RETURN(auto bitcask,
+                     storage::BitcaskEngine::Open(&disk_, &executor_, options.bitcask, {}));
+    ASSIGN_OR_RETURN(auto lsm, storage::LsmEngine::Open(&disk_, &executor_, options.lsm, {}));
+    ASSIGN_OR_RETURN(auto main_delta,
+                     storage::MainDeltaEngine::Open(&disk_, &executor_, options.main_delta, {}));
+    start_ = [a = bitcask.get(), b = lsm.get(), c = main_delta.get()] {
+      const auto start = [](auto* engine) {
+        engine->Start();
+        engine->SetShortOfRoom(true);
+      };
+      start(a);
+      start(b);
+      start(c);
+    };
+    set_ = std::make_unique<storage::EngineSet>(
+        storage::EngineSet::Engines{std::move(bitcask), std::move(lsm), std::move(main_delta)},
+        options.rules, options.otherwise);
+    return absl::OkStatus();
+  }
+
+  // REQUIRES for the others: Open has succeeded.
+  StorageEngine* engine() { return set_.get(); }
+  void StartShortOfRoom() { start_(); }
+  // Returns false if the engines do not come to rest.
+  bool RunUntilRest() {
+    for (uint64_t events = 0; events < kEventsUntilRestMax; ++events) {
+      if (!queue_.RunOne()) return true;
+    }
+    return false;
+  }
+  uint64_t BytesOfFiles(std::string_view prefix) const {
+    uint64_t bytes = 0;
+    for (const auto& [name, file] : disk_.image()) {
+      if (name.starts_with(prefix)) bytes += file->size();
+    }
+    return bytes;
+  }
+
+ private:
+  DeterminismHash hash_;
+  EventQueue queue_;
+  SimExecutor executor_;
+  ImageDisk disk_;
+  std::unique_ptr<storage::EngineSet> set_;
+  std::function<void()> start_;
+};
+
+}  // namespace
+
+void ProbeEngines(DiskImage image, const storage::EngineOptions& options, EngineShadow shadow,
+                  const ShadowContext& context, RandomStream& random) {
+  ImageEngines engines(std::move(image));
+  if (const absl::Status opened = engines.Open(options); !opened.ok()) {
+    return context.fail(kEngineShadowName, "the engines do not open: " + opened.ToString());
+  }
+  const CheckedEngine checked(engines.engine(), &shadow, &context);
+  const std::vector<std::string> objects = shadow.Objects();
+  for (const std::string& object : objects) {
+    if (random.Below(objects.size()) < kProbedObjectsMax) ReadObject(checked, object, random);
+  }
+}
+
+void ProbeEngineSpace(DiskImage image, const storage::EngineOptions& options, EngineShadow shadow,
+                      const ShadowContext& context) {
+  ImageEngines engines(std::move(image));
+  if (!engines.Open(options).ok()) return;  // ProbeEngines reports this.
+  engines.StartShortOfRoom();
+  const std::vector<std::string> objects = shadow.Objects();
+  uint64_t record_bytes = 0;
+  for (const std::string& object : objects) {
+    CHECK(engines.engine()->Drop(object).ok());
+    record_bytes += 128 + 4 * object.size();
+  }
+  engines.engine()->Flush([](const absl::Status& status) { CHECK(status.ok()); });
+  if (!engines.RunUntilRest()) {
+    return context.fail(kSpaceGivenBackName, "engines without objects do not come to rest");
+  }
+  const storage::MainDeltaOptions& main_delta = options.main_delta;
+  const std::pair<std::string_view, uint64_t> limits[] = {
+      {options.bitcask.prefix, 2 * options.bitcask.segment_bytes},
+      {"lsm-", 2 * options.lsm.manifest_bytes},
+      {"md-main-", 0},
+      {"md-log-", main_delta.log_bytes_min + 2 * main_delta.log_file_bytes},
+  };
+  for (const auto& [prefix, limit] : limits) {
+    const uint64_t bytes = engines.BytesOfFiles(prefix);
+    if (bytes <= limit + 4 * record_bytes + 4096) continue;
+    context.fail(kSpaceGivenBackName, "after all objects were dropped, the files " +
+                                          std::string(prefix) + "* still have " +
+                                          std::to_string(bytes) + " bytes");
+  }
+}
+
+}  // namespace paxosstore::sim

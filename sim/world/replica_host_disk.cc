@@ -1,0 +1,138 @@
+// ReplicaHost: the faults that damage, empty or replace its disk.
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/world/replica_host.h"
+#include "storage/entries/memory_file.h"
+#include "storage/log/format.h"
+
+namespace paxosstore::sim {
+
+Attested ReplicaHost::WhatIsAttested() const {
+  return Attested(disk_, storage::MarkFromSalt(Salt()));
+}
+
+// So that a run has only damage of which a store can know.
+void ReplicaHost::SettleStrayWrites() {
+  std::optional<Attested> attested;
+  disk_.SettleStrayWrites([&](uint64_t offset, std::string_view bytes) {
+    if (!attested.has_value()) attested.emplace(disk_, storage::MarkFromSalt(Salt()));
+    return attested->Covers(offset, bytes);
+  });
+}
+
+bool ReplicaHost::Rot(const std::vector<DiskPlace>& places, uint32_t bits, uint64_t ordinal) {
+  if (places.empty()) return false;
+  RandomStream random = context_.decisions->At(
+      Purpose::kRot, {actor_.value(), context_.queue->now().ns, ordinal}, actor_);
+  const DiskPlace& place = places[random.Below(places.size())];
+  for (uint32_t i = 0; i < bits; ++i) {
+    const uint64_t offset = place.offset + random.Below(place.length);
+    CHECK(disk_.FlipBit(place.file, offset, static_cast<uint32_t>(random.Below(8))).ok());
+  }
+  return true;
+}
+
+bool ReplicaHost::RotAttested(uint32_t bits) { return Rot(WhatIsAttested().groups(), bits, 0); }
+
+std::vector<DiskPlace> ReplicaHost::FilesBesideLog() const {
+  std::vector<DiskPlace> files;
+  for (const std::string& name : disk_.DurableNames()) {
+    const uint64_t end = disk_.DurableDataEnd(name);
+    if (end > 0 && !storage::ParseSlotName(name).has_value()) files.push_back({name, 0, end});
+  }
+  return files;
+}
+
+bool ReplicaHost::RotBesideLog(uint32_t bits) {
+  const std::vector<DiskPlace> files = FilesBesideLog();
+  for (uint32_t i = 1; i <= disk_.options().other_files_per_rot; ++i) Rot(files, bits, i);
+  return !files.empty();
+}
+
+// A log that has lost something goes on behind a gap.
+void ReplicaHost::FollowNewLog() {
+  // Where that is, the platter cannot tell if the store has misread it, or a header was not
+  // written.
+  if (const NativeReplica* opened = native()) {
+    return platter_.Resume(opened->entries().incarnation(),
+                           storage::Sequence(opened->entries().durable_upto()));
+  }
+  const Attested now = WhatIsAttested();
+  platter_.Resume(now.incarnation(), now.last());
+}
+
+void ReplicaHost::WipeDisk() {
+  found_old_ = false;
+  disk_.Wipe();
+  data_format_ = storage::kOldestWrittenDataFormat;
+  platter_.Resume(Incarnation(), storage::Sequence());
+}
+
+void ReplicaHost::RollBackDisk() {
+  if (!disk_.RollBack()) return;
+  found_old_ = false;
+  memory_lost_ = true;
+  FollowNewLog();
+}
+
+void ReplicaHost::ReturnOldDisk() {
+  if (!disk_.RollBack()) return;
+  found_old_ = false;
+  old_disk_ = true;
+  FollowNewLog();
+}
+
+void ReplicaHost::ReplaceMachine() {
+  old_machine_ = OldMachine{data_format_, memory_lost_};
+  disk_.SetAside();
+  WipeDisk();
+}
+
+void ReplicaHost::ReturnOldMachine() {
+  if (!old_machine_.has_value()) return;
+  data_format_ = old_machine_->data_format;
+  memory_lost_ = old_machine_->memory_lost;
+  old_machine_.reset();
+  disk_.PutBack();
+  found_old_ = false;
+  old_disk_ = true;
+  FollowNewLog();
+  for (ObjectTrack& object : context_.watch->ledger().objects()) {
+    if (context_.placement->ShardOfObject(object.name) == shard_)
+      object.nodes[IndexOf(node_)].fenced = true;
+  }
+}
+
+storage::Sequence ReplicaHost::EndThatMemoryNames() const {
+  constexpr std::string_view kMemory = storage::MemoryFile::kName;
+  const auto bytes = disk_.DurableContents(kMemory, 0, disk_.DurableDataEnd(kMemory));
+  const auto memory = storage::DecodeMemory(bytes.ok() ? *bytes : "");
+  return memory.ok() ? memory->log_end.upto : storage::Sequence();
+}
+
+void ReplicaHost::LoseFile(uint32_t which, bool old) {
+  const std::vector<std::string> files = disk_.DurableNames();
+  if (files.empty()) return;
+  const std::string& lost = files[which % files.size()];
+  const bool log_ended_there = lost == WhatIsAttested().last_file();
+  // With neither the log nor the file that lists its end, only the other replicas can tell. Without
+  // repair they are not asked: then one of the two stays.
+  const auto is_listed = [this] {
+    return std::ranges::count(disk_.DurableNames(), storage::MemoryFile::kName) > 0;
+  };
+  const auto has_log = [this] { return WhatIsAttested().last() != storage::Sequence(); };
+  const bool other_one_is_gone =
+      log_ended_there ? !is_listed() : lost == storage::MemoryFile::kName && !has_log();
+  if (other_one_is_gone && !context_.options->store.repair) return;
+  const storage::Sequence named = EndThatMemoryNames();
+  disk_.LoseFile(lost, old);
+  // An old state of the log's last file can look like a log that ended there.
+  if (old && log_ended_there && WhatIsAttested().last() >= named) disk_.LoseFile(lost, false);
+  if (log_ended_there) FollowNewLog();
+  old_disk_ = old_disk_ || (!is_listed() && !has_log());
+}
+
+}  // namespace paxosstore::sim
