@@ -1,5 +1,5 @@
 paxosstore_test(sim_probe_test
-  SOURCES crash_image_test.cc power_cut_probe_test.cc
+  SOURCES crash_image_test.cc power_cut_probe_test.cc shadow_test.cc
   LIBRARIES sim_probe sim_workload LABELS scenario)
 paxosstore_test(sim_probed_bugs_test
   SOURCES planted_bugs_test.cc
