@@ -25,7 +25,8 @@ std::vector<const model::Reply*> ItemsInOrder(const model::Reply& reply, Kind ki
   for (size_t i = 0; i < reply.items.size(); i += group) firsts.push_back(&reply.items[i]);
   if (kind == Kind::kSet || kind == Kind::kMap) std::ranges::sort(firsts, {}, &model::Reply::text);
   for (const model::Reply* first : firsts) {
-    if (kind == Kind::kPairs && reply.kind == Kind::kArray) {  // RESP3 nests each pair.
+    if (kind == Kind::kPairs && reply.kind == Kind::kArray && first->items.size() == 2) {
+      // RESP3 nests each pair.
       for (const model::Reply& half : first->items) items.push_back(&half);
     } else {
       for (size_t i = 0; i < group; ++i) items.push_back(first + i);

@@ -4,16 +4,12 @@
 #include <gtest/gtest.h>
 #include <rapidcheck.h>
 
-#include <boost/asio/local/stream_protocol.hpp>
-#include <boost/process/child.hpp>
-#include <boost/process/io.hpp>
-#include <chrono>
 #include <fstream>
 #include <map>
 #include <sstream>
-#include <thread>
 
 #include "tests/differential/redis_judge.h"
+#include "tests/differential/redis_process.h"
 #include "tests/net/server_fixture.h"
 
 namespace paxosstore::net {
@@ -65,35 +61,8 @@ Argv AnyOf(const std::vector<Argv>& forms) {
 
 class RedisTwin : public ServerTest {
  protected:
-  RedisTwin() : redis_socket_(loop_.context()) {
-    namespace bp = boost::process;
-    redis_ = bp::child("/usr/bin/redis-server", "--port", "0", "--unixsocket", path_,
-                       "--appendonly", "no", bp::std_out > bp::null);
-    for (int tries = 0; tries < 1000; ++tries) {
-      boost::system::error_code error;
-      redis_socket_.connect({path_}, error);
-      if (!error) break;
-      redis_socket_.close();
-      std::this_thread::sleep_for(std::chrono::milliseconds(10));
-    }
-    // Otherwise FLUSHALL writes a dump. Boost cannot pass the empty argument of `--save ""`.
-    EXPECT_EQ(AskRedis(ToRequest({"CONFIG", "SET", "save", ""}), 1), "+OK\r\n");
-    ours_ = Connect();
-  }
-  ~RedisTwin() override {
-    redis_.terminate();
-    std::remove(path_.c_str());
-  }
+  RedisTwin() { ours_ = Connect(); }
 
-  std::string AskRedis(const std::string& requests, size_t replies) {
-    boost::asio::write(redis_socket_, boost::asio::buffer(requests));
-    std::string got;
-    std::array<char, 65536> chunk;
-    while (SplitReplies(got).size() < replies) {
-      got.append(chunk.data(), redis_socket_.read_some(boost::asio::buffer(chunk)));
-    }
-    return got;
-  }
   std::string AskOurs(const std::string& requests, size_t replies) {
     ours_->got.clear();
     ours_->Send(requests);
@@ -105,7 +74,7 @@ class RedisTwin : public ServerTest {
     std::string requests = ToRequest({"FLUSHALL"}) + ToRequest({"HELLO", protocol});
     for (const Argv& argv : commands) requests += ToRequest(argv);
     const size_t count = commands.size() + 2;
-    const std::string redis = AskRedis(requests, count), ours = AskOurs(requests, count);
+    const std::string redis = redis_.Ask(requests, count), ours = AskOurs(requests, count);
     const auto wanted = SplitReplies(redis), got = SplitReplies(ours);
     RC_ASSERT(wanted.size() == count);
     RC_ASSERT(got.size() == count);
@@ -121,9 +90,7 @@ class RedisTwin : public ServerTest {
   }
 
  private:
-  const std::string path_ = testing::TempDir() + "/redis-" + std::to_string(getpid()) + ".sock";
-  boost::process::child redis_;
-  boost::asio::local::stream_protocol::socket redis_socket_;
+  RedisProcess redis_;
   std::unique_ptr<Wire> ours_;
 };
 

@@ -10,7 +10,7 @@
 namespace paxosstore::sim {
 
 inline bool BruteForceFrom(const std::vector<Operation>& operations, std::vector<bool>& done,
-                           const model::WholeState& state) {
+                           const reference::Possibilities& state) {
   bool all = true;
   uint64_t least_end = Operation::kNever;
   for (size_t i = 0; i < operations.size(); ++i) {
@@ -22,7 +22,7 @@ inline bool BruteForceFrom(const std::vector<Operation>& operations, std::vector
   for (size_t i = 0; i < operations.size(); ++i) {
     if (done[i] || operations[i].fate == Fate::kNotDone) continue;
     if (operations[i].start > least_end) continue;  // something ended before it began
-    model::WholeState next = state;
+    reference::Possibilities next = state;
     if (!Replay(operations[i], next)) continue;
     done[i] = true;
     if (BruteForceFrom(operations, done, next)) return true;

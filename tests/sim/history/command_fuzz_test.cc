@@ -1,5 +1,5 @@
-// The search on little histories of all commands that the store has, several in one operation too,
-// against the judge that tries every order.
+// The search on little histories of all commands that the reference model has, several in one
+// operation too, against the judge that tries every order.
 #include <gtest/gtest.h>
 
 #include <map>
@@ -7,8 +7,12 @@
 #include <string>
 
 #include "core/model/command_table.h"
+#include "core/model/whole_state.h"
 #include "sim/history/linearizability.h"
 #include "sim/history/witness.h"
+#include "sim/reference/commands.h"
+#include "sim/reference/reference.h"
+#include "sim/reference/scripts.h"
 #include "sim/sim_random.h"
 #include "tests/sim/history/brute_force.h"
 #include "tests/sim/history/history_builder.h"
@@ -21,36 +25,22 @@ using model::Reply;
 // Each command in the forms that matter; k and j are keys of one object.
 const std::map<std::string_view, std::vector<std::string>> kForms = {
     {"append", {"APPEND k 1", "APPEND j x"}},
-    {"bitcount", {"BITCOUNT k"}},
-    {"bitfield", {"BITFIELD k INCRBY u8 0 1", "BITFIELD k GET i4 4"}},
-    {"bitfield_ro", {"BITFIELD_RO k GET u8 0"}},
-    {"bitop", {"BITOP OR k k j"}},
-    {"bitpos", {"BITPOS k 1"}},
     {"blmove", {"BLMOVE k j LEFT RIGHT 1"}},
-    {"blmpop", {"BLMPOP 1 2 k j LEFT"}},
     {"blpop", {"BLPOP k j 1"}},
     {"brpop", {"BRPOP k 0"}},
-    {"brpoplpush", {"BRPOPLPUSH k j 1"}},
-    {"bzmpop", {"BZMPOP 1 2 k j MIN"}},
     {"bzpopmax", {"BZPOPMAX k 1"}},
     {"bzpopmin", {"BZPOPMIN k j 1"}},
     {"copy", {"COPY k j", "COPY k j REPLACE"}},
     {"decr", {"DECR k"}},
     {"decrby", {"DECRBY k 2"}},
     {"del", {"DEL k", "DEL k j"}},
-    {"delex", {"DELEX k IFEQ 1", "DELEX j IFNE x"}},
     {"delifeq", {"DELIFEQ k 1"}},
-    {"dump", {"DUMP k"}},
-    {"eval", {"EVAL return{redis.call('GET',KEYS[1]),redis.call('SET',KEYS[1],ARGV[1])} 1 k 5"}},
-    {"eval_ro", {"EVAL_RO return(redis.call('GET',KEYS[1])) 1 k"}},
-    {"evalsha", {"EVALSHA x 1 k"}},
-    {"evalsha_ro", {"EVALSHA_RO x 1 k"}},
+    {"eval", {"EVAL script 1 k 5"}},
     {"exists", {"EXISTS k", "EXISTS k j k"}},
     {"expire", {"EXPIRE k 100", "EXPIRE k 0", "EXPIRE k 50 GT"}},
     {"expireat", {"EXPIREAT k 200", "EXPIREAT k 100 NX"}},
     {"expiretime", {"EXPIRETIME k"}},
     {"get", {"GET k", "GET j"}},
-    {"getbit", {"GETBIT k 7"}},
     {"getdel", {"GETDEL k"}},
     {"getex", {"GETEX k", "GETEX k PERSIST", "GETEX k EX 70"}},
     {"getrange", {"GETRANGE k 0 0"}},
@@ -60,38 +50,26 @@ const std::map<std::string_view, std::vector<std::string>> kForms = {
     {"hget", {"HGET k f", "HGET k g"}},
     {"hgetall", {"HGETALL k"}},
     {"hincrby", {"HINCRBY k f 2", "HINCRBY j f 1"}},
-    {"hincrbyfloat", {"HINCRBYFLOAT k f 0.5"}},
-    {"hkeys", {"HKEYS k"}},
     {"hlen", {"HLEN k"}},
     {"hmget", {"HMGET k f g"}},
-    {"hmset", {"HMSET k f 1 g 2"}},
-    {"hrandfield", {"HRANDFIELD k SEED 1", "HRANDFIELD k -2 WITHVALUES SEED 2"}},
     {"hset", {"HSET k f 1", "HSET k g a f b", "HSET j f 1"}},
     {"hsetnx", {"HSETNX k f 4"}},
     {"hstrlen", {"HSTRLEN k f"}},
-    {"hvals", {"HVALS k"}},
     {"incr", {"INCR k"}},
     {"incrby", {"INCRBY k 3"}},
-    {"incrbyfloat", {"INCRBYFLOAT k 0.5"}},
-    {"lcs", {"LCS k j"}},
     {"lindex", {"LINDEX k 0", "LINDEX k -1"}},
     {"linsert", {"LINSERT k BEFORE a 1", "LINSERT k AFTER 1 a"}},
     {"llen", {"LLEN k"}},
     {"lmove", {"LMOVE k j LEFT RIGHT", "LMOVE k k LEFT RIGHT"}},
-    {"lmpop", {"LMPOP 2 k j LEFT", "LMPOP 1 k RIGHT COUNT 2"}},
     {"lpop", {"LPOP k", "LPOP k 2"}},
-    {"lpos", {"LPOS k a"}},
     {"lpush", {"LPUSH k a 1", "LPUSH j 1"}},
-    {"lpushx", {"LPUSHX k b"}},
     {"lrange", {"LRANGE k 0 -1"}},
     {"lrem", {"LREM k 0 a", "LREM k -1 1"}},
     {"lset", {"LSET k 0 b"}},
     {"ltrim", {"LTRIM k 0 1", "LTRIM k 1 0"}},
-    {"memory", {"MEMORY USAGE k"}},
     {"mget", {"MGET k j"}},
     {"mset", {"MSET k 1 j 2", "MSET j a k b"}},
     {"msetnx", {"MSETNX k 1 j 2"}},
-    {"object", {"OBJECT ENCODING k"}},
     {"persist", {"PERSIST k"}},
     {"pexpire", {"PEXPIRE k 1500"}},
     {"pexpireat", {"PEXPIREAT k 2500 LT"}},
@@ -100,100 +78,78 @@ const std::map<std::string_view, std::vector<std::string>> kForms = {
     {"pttl", {"PTTL k"}},
     {"rename", {"RENAME k j"}},
     {"renamenx", {"RENAMENX j k"}},
-    {"restore", {"RESTORE k 0 nonsense"}},
     {"rpop", {"RPOP k", "RPOP j"}},
     {"rpoplpush", {"RPOPLPUSH k j"}},
     {"rpush", {"RPUSH k a", "RPUSH j a b"}},
-    {"rpushx", {"RPUSHX k 1"}},
     {"sadd", {"SADD k a 1", "SADD j 1 b"}},
     {"scard", {"SCARD k"}},
     {"sdiff", {"SDIFF k j"}},
     {"sdiffstore", {"SDIFFSTORE k k j"}},
     {"set",
      {"SET k a", "SET k 1", "SET k b NX", "SET k c XX GET", "SET k d EX 9", "SET j 3 KEEPTTL"}},
-    {"setbit", {"SETBIT k 7 1"}},
     {"setex", {"SETEX k 60 s"}},
     {"setnx", {"SETNX k n"}},
     {"setrange", {"SETRANGE k 1 z"}},
     {"sinter", {"SINTER k j"}},
-    {"sintercard", {"SINTERCARD 2 k j", "SINTERCARD 1 k LIMIT 1"}},
     {"sinterstore", {"SINTERSTORE j k j"}},
     {"sismember", {"SISMEMBER k a"}},
     {"smembers", {"SMEMBERS k"}},
     {"smismember", {"SMISMEMBER k a 1"}},
     {"smove", {"SMOVE k j a"}},
-    {"sort", {"SORT k", "SORT k ALPHA STORE j"}},
-    {"sort_ro", {"SORT_RO k DESC"}},
     {"spop", {"SPOP k SEED 1", "SPOP k 1 SEED 2"}},
-    {"srandmember", {"SRANDMEMBER k SEED 1", "SRANDMEMBER k -3 SEED 2"}},
+    {"srandmember", {"SRANDMEMBER k SEED 1", "SRANDMEMBER k 3 SEED 2"}},
     {"srem", {"SREM k a", "SREM k 1 b"}},
     {"sscan", {"SSCAN k 0"}},
     {"strlen", {"STRLEN k"}},
-    {"substr", {"SUBSTR k 0 1"}},
     {"sunion", {"SUNION k j"}},
     {"sunionstore", {"SUNIONSTORE j k j"}},
     {"table.count", {"TABLE.COUNT k"}},
     {"table.create", {"TABLE.CREATE k id INT64 KEY n INT64", "TABLE.CREATE j id INT64 KEY"}},
     {"table.delete", {"TABLE.DELETE k 1"}},
-    {"table.describe", {"TABLE.DESCRIBE k"}},
-    {"table.drop", {"TABLE.DROP k"}},
-    {"table.get", {"TABLE.GET k 1", "TABLE.GET k 2 COLUMNS id"}},
-    {"table.insert", {"TABLE.INSERT k id 1", "TABLE.INSERT k id 2 n 5"}},
+    {"table.get", {"TABLE.GET k 1"}},
+    {"table.insert", {"TABLE.INSERT k id 1"}},
     {"table.scan", {"TABLE.SCAN k", "TABLE.SCAN k REVERSE LIMIT 1"}},
     {"table.update", {"TABLE.UPDATE k id 1 n 2"}},
-    {"table.upsert", {"TABLE.UPSERT k id 1", "TABLE.UPSERT k id 2 n 5"}},
-    {"touch", {"TOUCH k j"}},
+    {"table.upsert", {"TABLE.UPSERT k id 1", "TABLE.UPSERT j id 2"}},
     {"ttl", {"TTL k"}},
     {"type", {"TYPE k"}},
     {"unlink", {"UNLINK k"}},
     {"xack", {"XACK k g 1-1"}},
     {"xadd", {"XADD k 1-1 f v", "XADD k 2-* f w", "XADD k MAXLEN 1 3-1 f x"}},
-    {"xautoclaim", {"XAUTOCLAIM k g c 0 0"}},
-    {"xclaim", {"XCLAIM k g c 0 1-1"}},
     {"xdel", {"XDEL k 1-1"}},
-    {"xgroup", {"XGROUP CREATE k g 0 MKSTREAM", "XGROUP DESTROY k g"}},
-    {"xinfo", {"XINFO STREAM k", "XINFO STREAM k FULL"}},
+    {"xgroup", {"XGROUP CREATE k g 0 MKSTREAM"}},
     {"xlen", {"XLEN k"}},
     {"xpending", {"XPENDING k g"}},
     {"xrange", {"XRANGE k - +"}},
-    {"xread", {"XREAD STREAMS k j 0 0"}},
+    {"xread", {"XREAD STREAMS k 0"}},
     {"xreadgroup", {"XREADGROUP GROUP g c STREAMS k >"}},
     {"xrevrange", {"XREVRANGE k + - COUNT 1"}},
-    {"xsetid", {"XSETID k 9-1"}},
     {"xtrim", {"XTRIM k MAXLEN 1"}},
-    {"zadd", {"ZADD k 1 a 2 b", "ZADD j 1 a", "ZADD k GT INCR 1 a"}},
+    {"zadd", {"ZADD k 1 a 2 b", "ZADD j 1 a", "ZADD k GT 1 a"}},
     {"zcard", {"ZCARD k"}},
     {"zcount", {"ZCOUNT k 1 (2"}},
-    {"zdiff", {"ZDIFF 2 k j"}},
-    {"zdiffstore", {"ZDIFFSTORE k 2 k j"}},
     {"zincrby", {"ZINCRBY k 0.5 a"}},
-    {"zinter", {"ZINTER 2 k j WITHSCORES"}},
-    {"zintercard", {"ZINTERCARD 2 k j"}},
     {"zinterstore", {"ZINTERSTORE j 2 k j"}},
-    {"zlexcount", {"ZLEXCOUNT k - +"}},
-    {"zmpop", {"ZMPOP 2 k j MIN"}},
-    {"zmscore", {"ZMSCORE k a b"}},
     {"zpopmax", {"ZPOPMAX k"}},
     {"zpopmin", {"ZPOPMIN k 2"}},
-    {"zrandmember", {"ZRANDMEMBER k SEED 1", "ZRANDMEMBER k -2 WITHSCORES SEED 2"}},
-    {"zrange", {"ZRANGE k 0 -1", "ZRANGE k 0 0 REV WITHSCORES"}},
-    {"zrangebylex", {"ZRANGEBYLEX k [a +"}},
+    {"zrange", {"ZRANGE k 0 -1", "ZRANGE k 0 0 WITHSCORES"}},
     {"zrangebyscore", {"ZRANGEBYSCORE k (1 inf"}},
-    {"zrangestore", {"ZRANGESTORE j k 0 0"}},
     {"zrank", {"ZRANK k b"}},
     {"zrem", {"ZREM k a"}},
-    {"zremrangebylex", {"ZREMRANGEBYLEX k - (b"}},
     {"zremrangebyrank", {"ZREMRANGEBYRANK k 1 -1"}},
     {"zremrangebyscore", {"ZREMRANGEBYSCORE k 2 9"}},
     {"zrevrange", {"ZREVRANGE k 0 -1"}},
-    {"zrevrangebylex", {"ZREVRANGEBYLEX k + -"}},
-    {"zrevrangebyscore", {"ZREVRANGEBYSCORE k inf 0 LIMIT 0 1"}},
     {"zrevrank", {"ZREVRANK k a"}},
-    {"zscan", {"ZSCAN k 0"}},
     {"zscore", {"ZSCORE k a"}},
-    {"zunion", {"ZUNION 2 k j"}},
-    {"zunionstore", {"ZUNIONSTORE j 2 k j WEIGHTS 2 1"}},
+    {"zunionstore", {"ZUNIONSTORE j 2 k j"}},
 };
+
+// A script has spaces, so its line names it only.
+model::Command CommandOf(const std::string& line) {
+  model::Command command = MakeCommand(line);
+  if (command.args[0] == "script") command.args[0] = reference::kAppendScript;
+  return command;
+}
 
 // Whole operations that happen one after the other, each at some moment of its span; some have no
 // answer, of which some did nothing, and some certainly were not done.
@@ -241,7 +197,7 @@ class Drawing {
     operation.start = start;
     const uint64_t commands = random_.Below(4) == 0 ? 2 + random_.Below(2) : 1;
     for (uint64_t i = 0; i < commands; ++i) {
-      operation.commands.push_back(MakeCommand(lines_[random_.Below(lines_.size())]));
+      operation.commands.push_back(CommandOf(lines_[random_.Below(lines_.size())]));
     }
     const uint64_t fate = random_.Below(8);
     if (fate == 0) operation.fate = Fate::kNotDone;
@@ -371,15 +327,18 @@ TEST(CommandFuzz, WhatTheWitnessProvesIsRightWhateverTheHints) {
   EXPECT_GT(proven * 2, right);  // not vacuous, and worth having
 }
 
-// A command that joins the table has to join the fuzzing.
-TEST(CommandFuzz, HasAFormOfEveryCommandOfTheStore) {
+// A command that joins the reference model has to join the fuzzing.
+TEST(CommandFuzz, HasAFormOfEveryCommandOfTheModel) {
   for (const model::CommandSpec& spec : model::AllCommands()) {
-    ASSERT_TRUE(kForms.contains(spec.name)) << spec.name;
+    ASSERT_EQ(kForms.contains(spec.name), reference::FindRow(spec.name) != nullptr) << spec.name;
+    if (!kForms.contains(spec.name)) continue;
     for (const std::string& line : kForms.at(spec.name)) {
-      EXPECT_EQ(MakeCommand(line).spec, &spec) << line;
+      const model::Command command = CommandOf(line);
+      EXPECT_EQ(command.spec, &spec) << line;
+      EXPECT_TRUE(reference::IsKnown({spec.name, command.args})) << line;
+      EXPECT_EQ(reference::MayWrite(spec.name), command.MayWrite()) << line;
     }
   }
-  EXPECT_EQ(kForms.size(), model::AllCommands().size());
 }
 
 }  // namespace

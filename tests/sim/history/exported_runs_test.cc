@@ -147,5 +147,36 @@ TEST(ExportedRuns, OfAppendsAreRightInKvAndWrongOnceChanged) {
   }
 }
 
+// Returns the replies of a scenario that must pass, in the order of the operations.
+std::vector<Reply> RepliesIn(const std::string& text) {
+  RunOptions options;
+  options.history = true;
+  const RunReport report = RunScenario(scenarios::ParseScenario(text, "case").value(), 1, options);
+  EXPECT_FALSE(report.failure.has_value()) << report.failure.value_or(Failure()).what;
+  EXPECT_EQ(InStoreFormat(*report.history, false), Verdict::kLinearizable);
+  std::vector<Reply> replies;
+  for (const Operation& one : report.history->objects.at(0).operations) {
+    replies.push_back(one.replies.at(0));
+  }
+  return replies;
+}
+
+TEST(RunsWithExpiry, AKeyIsGoneAfterAShortTimeToLive) {
+  EXPECT_EQ(RepliesIn(R"(
+    operation { client: 1 number: 1 at: "1s" object: "k3" command: "SET k3 v PX 100" }
+    operation { client: 1 number: 2 at: "1300ms" object: "k3" command: "GET k3" })"),
+            (std::vector{Reply::Ok(), Reply::Null()}));
+}
+
+TEST(RunsWithExpiry, ALockLastsItsTimeAlthoughOneClockJumpsAhead) {
+  EXPECT_EQ(RepliesIn(R"(
+    operation { client: 1 number: 1 at: "1s" node: 1 object: "k3" command: "SET k3 one NX PX 5000" }
+    event { at: "1100ms" clock_jump { node: 2 ms: 60000 } }
+    operation { client: 2 number: 1 at: "4s" node: 2 object: "k3" command: "SET k3 two NX PX 5000" }
+    operation { client: 2 number: 2 at: "8s" node: 2 object: "k3" command: "SET k3 two NX PX 5000" }
+    phases { faults: "9s" })"),
+            (std::vector{Reply::Ok(), Reply::Null(), Reply::Ok()}));
+}
+
 }  // namespace
 }  // namespace paxosstore::sim

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <functional>
 
+#include "core/model/whole_state.h"
 #include "sim/history/linearizability.h"
 #include "tests/sim/history/brute_force.h"
 #include "tests/sim/history/history_builder.h"

@@ -4,6 +4,7 @@
 #include <fstream>
 #include <sstream>
 
+#include "core/model/whole_state.h"
 #include "sim/history/few_unanswered.h"
 #include "sim/history/file/history_file.h"
 #include "sim/history/linearizability.h"

@@ -38,6 +38,17 @@ TEST(Witness, UsesAnUnansweredWriteWhereTheLogNamesIt) {
   EXPECT_TRUE(ProvenByWitness(history.Build()));
 }
 
+TEST(Witness, TakesTheEffectOfAnUnansweredWriteFromTheLog) {
+  HistoryBuilder history;
+  Operation& add = At(history.Unknown("XADD k * f v", 1), 1);
+  add.logged_replies = {Reply::Bulk("77-0")};
+  history.Ok("XLEN k", Reply::Integer(1), {3, 4}, 1);
+  std::vector<Operation> operations = history.Build();
+  EXPECT_TRUE(ProvenByWitness(operations));
+  operations[0].logged_replies.clear();
+  EXPECT_EQ(DecideHistory(operations, {}).verdict, Verdict::kUndecided);
+}
+
 TEST(Witness, PlacesAWriteWithoutANameWhereItsAnswerFits) {
   HistoryBuilder history;
   At(history.Ok("HINCRBY h n 1", Reply::Integer(6), {1, 9}, 2), 2);
@@ -105,15 +116,15 @@ TEST(Linearizability, NamesTheLayerThatDecided) {
 TEST(Sequential, KnowsWhatMayGiveAKeyAnExpiry) {
   const auto may_expire = [](const char* line) {
     HistoryBuilder history;
-    return MayExpire(history.Unknown(line, 1));
+    return UsesTime(history.Unknown(line, 1));
   };
   for (const char* line :
        {"SETEX k 1 v", "PSETEX k 1 v", "SET k v EX 1", "SET k v XX PX 1", "SET k v NX EXAT 9",
         "EXPIRE k 5", "PEXPIREAT k 7 NX", "EXPIRE k 5 LT", "GETEX k PX 5"}) {
     EXPECT_TRUE(may_expire(line)) << line;
   }
-  for (const char* line : {"SET k v", "GET k", "TTL k", "PERSIST k", "EXPIRE k -1", "GETEX k",
-                           "SET k v KEEPTTL", "DEL k", "INCR k", "MSET k v {k}b w"}) {
+  for (const char* line : {"SET k v", "GET k", "TTL k", "PERSIST k", "GETEX k", "SET k v KEEPTTL",
+                           "DEL k", "INCR k", "MSET k v {k}b w"}) {
     EXPECT_FALSE(may_expire(line)) << line;
   }
 }

@@ -49,9 +49,9 @@ expect AnErrorNamesFileLineAndField 2 'bad.jsonl:5: start: event 1 is one of lin
 head -n 9 "$whole" >"$work/cut.jsonl"
 expect ACutFileIsMissed 2 'cut.jsonl:1: operations: the file holds 8, not' check "$work/cut.jsonl" --format store
 expect AMissingFileIsNamed 2 'none.jsonl: cannot be read' check "$work/none.jsonl" --format store
-sed '2s/\["\(get\|set\)",[^]]*\]/["setex","k0","9","v"]/; 2s/"object":"[^"]*"/"object":"k0"/; 2s/"replies":[^]]*\]/"replies":[{"simple":"OK"}]/' \
-  "$whole" >"$work/time.jsonl"
-expect WhatDependsOnTimeIsUndecided 3 '^key k0: undecided: answers depend on the object.s time' check "$work/time.jsonl" --format store
+sed '2s/\["\(get\|set\)",[^]]*\]/["setbit","k0","9","1"]/; 2s/"object":"[^"]*"/"object":"k0"/; 2s/"replies":[^]]*\]/"replies":[{"integer":0}]/' \
+  "$whole" >"$work/unknown.jsonl"
+expect AnUnknownCommandIsUndecided 3 '^key k0: undecided: the reference model .* does not know' check "$work/unknown.jsonl" --format store
 
 real=$(dirname "${BASH_SOURCE[0]}")/../../sim/history/real_restarts.jsonl
 expect AKeyOfRealNodesMayBeJudgedAlone 0 '^linearizable: 140 operations on 1 key' check "$real" --format store

@@ -8,6 +8,7 @@
 #include "core/model/command_table.h"
 #include "core/model/number.h"
 #include "core/model/whole_state.h"
+#include "sim/workload/commands/forms.h"
 
 namespace paxosstore::paxsim::real {
 namespace {
@@ -21,6 +22,12 @@ std::string Base64(std::string_view bytes) {
 }  // namespace
 
 std::string WhyNotEtcd(const sim::WorkloadSpec& workload) {
+  for (const sim::CommandWeight& one : workload.mix) {
+    const bool expires = sim::HasForm(sim::KeyExpiryForms(), one.command) ||
+                         sim::HasForm(sim::StringExpiryForms(), one.command) ||
+                         sim::HasForm(sim::LockForms(), one.command);
+    if (expires) return "keys of etcd do not expire as this workload needs it";
+  }
   if (workload.of_ten == sim::TypesOfTen{}) return "";
   return "etcd has only strings, and this workload has other types";
 }

@@ -151,6 +151,9 @@ RealReport Run::Finish(uint64_t seed, uint64_t budget) {
   run.network = room_->links();
   run.history = SplitByKey(Record(load_.history().whole(), ObjectNames(scenario_.workload)));
   if (report_.figures.has_value()) report_.figures->took = TimesOf(*run.history);
+  const auto wall = std::chrono::system_clock::now().time_since_epoch();
+  const auto began = wall - std::chrono::nanoseconds(load_.now().ns);
+  AddWallTimes(room_->injector().done(), began / std::chrono::milliseconds(1), &*run.history);
   run.history->scenario = scenario_.name;
   run.history->seed = seed;
   progress_.Show("checking the history", run.ended_at);

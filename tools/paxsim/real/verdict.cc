@@ -46,6 +46,24 @@ sim::RecordedHistory SplitByKey(sim::RecordedHistory history) {
   return history;
 }
 
+void AddWallTimes(const sim::FaultPlan& done, int64_t began_ms, sim::RecordedHistory* history) {
+  // This covers rounding, and the corrections of the machine's wall clock during a run.
+  constexpr int64_t kSlackMs = 20;
+  const auto is_clock_fault = [](const sim::Fault& fault) {
+    return fault.kind == sim::FaultKind::kDrift || fault.kind == sim::FaultKind::kJumpWall;
+  };
+  if (std::ranges::any_of(done, is_clock_fault)) return;
+  for (sim::ObjectHistory& object : history->objects) {
+    if (std::ranges::none_of(object.operations, sim::UsesTime)) continue;
+    for (sim::Operation& operation : object.operations) {
+      operation.time.now_min = began_ms + operation.started_at.ns / 1'000'000 - kSlackMs;
+      if (operation.fate != sim::Fate::kOk) continue;
+      operation.time.now_max = operation.time.expired_max =
+          began_ms + operation.ended_at.ns / 1'000'000 + kSlackMs;
+    }
+  }
+}
+
 std::vector<std::string> CheckHistory(const sim::RecordedHistory& history, uint64_t budget,
                                       sim::Judge* judge) {
   sim::CheckOptions options;

@@ -18,8 +18,12 @@ namespace paxosstore::paxsim::real {
 // requests on several keys stay whole.
 sim::RecordedHistory SplitByKey(sim::RecordedHistory history);
 
+// Tells the checker that no key may expire before its time to live is over, unless `done` has a
+// clock fault. `began_ms` is the Unix time in milliseconds at the start of the run.
+void AddWallTimes(const sim::FaultPlan& done, int64_t began_ms, sim::RecordedHistory* history);
+
 // With the checker of the simulator. RESP answers have no versions, so its search decides more
-// often. Returns the keys on which it gave up.
+// often. Returns the keys on which it gave up. A command that the model lacks is a failure.
 std::vector<std::string> CheckHistory(const sim::RecordedHistory& history, uint64_t budget,
                                       sim::Judge* judge);
 

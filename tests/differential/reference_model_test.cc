@@ -1,0 +1,118 @@
+// Debian's redis-server checks the simulator's reference model. Both get the commands of simulated
+// clients, and the model must accept each reply of Redis and reject a changed one.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <chrono>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "core/model/command_table.h"
+#include "net/resp/reply_parser.h"
+#include "sim/reference/reference.h"
+#include "sim/sim_clock.h"
+#include "sim/workload/command_maker.h"
+#include "tests/differential/redis_process.h"
+
+namespace paxosstore::sim {
+namespace {
+
+int64_t WallMs() {
+  const auto now = std::chrono::system_clock::now().time_since_epoch();
+  return std::chrono::duration_cast<std::chrono::milliseconds>(now).count();
+}
+
+// Every form of the workload that Redis 7.0 has, on keys of every type but tables.
+WorkloadSpec EverythingOfRedis(const Sizes& sizes) {
+  WorkloadSpec spec;
+  spec.objects = 10;
+  spec.tagged_of_ten = 7;
+  spec.of_ten = {0, 1, 0, 2, 2, 2, 1};
+  spec.wrong_type = {1, 20};
+  spec.sizes = sizes;
+  std::set<std::string> named = {"set/handover", "delifeq", "eval/undone"};
+  for (const TypeForms& forms : AllForms()) {
+    for (const CommandForm& form : forms.commands) {
+      if (forms.type == model::KeyType::kTable || !named.insert(NameOf(form)).second) continue;
+      spec.mix.push_back(
+          {NameOf(form), std::max(form.weight, IsForAnyType(NameOf(form)) ? 1u : 4u)});
+    }
+  }
+  return spec;
+}
+
+class ReferenceModelAndRedis : public testing::Test {
+ protected:
+  // Redis has no option SEED, and the absolute times of the workload count from the simulator's
+  // start.
+  static Argv ForRedis(const model::Command& command) {
+    Argv args = command.args;
+    if (args.size() > 2 && args[args.size() - 2] == "SEED") args.resize(args.size() - 2);
+    const std::string simulated = std::to_string(SimClock::kWallStart.ms).substr(0, 7);
+    for (std::string& arg : args) {
+      if (!arg.starts_with(simulated)) continue;
+      const int64_t shift_ms = WallMs() - SimClock::kWallStart.ms - 4000;
+      arg = std::to_string(std::stoll(arg) + (arg.size() > 10 ? shift_ms : shift_ms / 1000));
+    }
+    return args;
+  }
+
+  // Inside a transaction, a blocking command answers at once.
+  model::Reply AskRedis(std::string_view name, Argv argv) {
+    argv.emplace(argv.begin(), name);
+    const std::string bytes =
+        redis_.Ask(ToRequest({"MULTI"}) + ToRequest(argv) + ToRequest({"EXEC"}), 3);
+    std::string_view last = SplitReplies(bytes).back();
+    model::Reply reply;
+    EXPECT_EQ(net::ReplyParser().Next(last, reply), net::ParseStatus::kDone);
+    return reply.items.empty() ? reply : reply.items[0];
+  }
+
+  void Compare(const model::Command& command, reference::Possibilities* object) {
+    const Argv args = ForRedis(command);
+    // The bounds come from the clock, so they hold however slow the machine is.
+    const int64_t before = WallMs();
+    std::vector<model::Reply> replies = {AskRedis(command.spec->name, args)};
+    const int64_t after = WallMs();
+    const reference::Step step{{{command.spec->name, args}},
+                               &replies,
+                               reference::Transport::kResp3,
+                               {before - 1, after + 1, before - 2, after + 1, false}};
+    const reference::Possibilities old = *object;
+    ASSERT_EQ(Apply(step, object), reference::Fit::kFits)
+        << command.spec->name << " " << testing::PrintToString(args) << " on "
+        << reference::InWords(old.states[0]) << "\nRedis: " << ToString(replies[0])
+        << "\nmodel: " << ToString(RightReplies(step, old)[0]);
+    replies[0] = model::Reply::Array({replies[0], replies[0]});
+    reference::Possibilities copy = old;
+    ASSERT_EQ(Apply(step, &copy), reference::Fit::kContradicts) << command.spec->name;
+  }
+
+  void Run(const Sizes& sizes, uint64_t requests) {
+    redis_.Ask(ToRequest({"HELLO", "3"}), 1);
+    const WorkloadSpec spec = EverythingOfRedis(sizes);
+    const CommandMaker maker(&spec);
+    RandomStream random(61, nullptr);
+    std::vector<reference::Possibilities> objects(spec.objects);
+    for (uint64_t i = 0; i < requests; ++i) {
+      const uint32_t object = maker.DrawObject(random);
+      for (const model::Command& command : maker.Draw(object, i, random)) {
+        ASSERT_NO_FATAL_FAILURE(Compare(command, &objects[object]));
+      }
+    }
+  }
+
+  RedisProcess redis_;
+};
+
+TEST_F(ReferenceModelAndRedis, AgreeOnSmallCollectionsThatExpireSoon) {
+  Run({.keys_per_tag = 4, .time_to_live = Milliseconds(30)}, 20'000);
+}
+
+TEST_F(ReferenceModelAndRedis, AgreeOnLargeCollections) {
+  Run({.name_bytes = 70, .value_bytes = 100, .elements = 200, .keys_per_tag = 3}, 5000);
+}
+
+}  // namespace
+}  // namespace paxosstore::sim
