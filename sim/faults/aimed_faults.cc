@@ -47,14 +47,14 @@ Condition DrawCondition(std::span<const Milestone> milestones, RandomStream& ran
 
 // Returns a fault of the node that will meet its condition. The caller adds the condition.
 Fault DrawAimedFault(const Spell& spell, const PlanFrame& frame, RandomStream& random) {
-  constexpr FaultKind kKinds[] = {
+  constexpr FaultKind kAimedKinds[] = {
       FaultKind::kCrash,       FaultKind::kCrash,           FaultKind::kCrash,
       FaultKind::kCrash,       FaultKind::kCrash,           FaultKind::kKillProcess,
       FaultKind::kKillProcess, FaultKind::kCrashZone,       FaultKind::kCrashZone,
       FaultKind::kPause,       FaultKind::kIsolate,         FaultKind::kIsolate,
       FaultKind::kBlockLink,   FaultKind::kStallDisk,       FaultKind::kSyncError,
       FaultKind::kFullDisk,    FaultKind::kResetConnections};
-  Fault fault{.at = spell.begin, .kind = kKinds[random.Below(std::size(kKinds))]};
+  Fault fault{.at = spell.begin, .kind = kAimedKinds[random.Below(std::size(kAimedKinds))]};
   const Duration length = std::max(spell.end - spell.begin, Microseconds(1));
   const uint32_t all = (1u << frame.nodes) - 1;
   if (fault.kind == FaultKind::kCrashZone) fault.nodes = all;

@@ -41,19 +41,20 @@ void KeepOneKeyBusy(RandomStream& random, Scenario* scenario) {
 }
 
 void DrawRepairPhase(RandomStream& random, Scenario* scenario) {
-  using Damage = RepairSpec::Damage;
-  constexpr Damage kDamages[] = {Damage::kMissedWrites, Damage::kLogRot, Damage::kWrongElement,
-                                 Damage::kLostDisk, Damage::kLostDisk};
+  constexpr RepairSpec::Damage kDamages[] = {
+      RepairSpec::Damage::kMissedWrites, RepairSpec::Damage::kLogRot,
+      RepairSpec::Damage::kWrongElement, RepairSpec::Damage::kLostDisk,
+      RepairSpec::Damage::kLostDisk};
   WorldOptions& world = scenario->world;
   const bool changes = world.founders > 0 && random.Below(3) == 0;
   scenario->repair.damage =
-      changes ? Damage::kMemberChange : kDamages[random.Below(std::size(kDamages))];
+      changes ? RepairSpec::Damage::kMemberChange : kDamages[random.Below(std::size(kDamages))];
   world.shard.repair_slowdown_max = 1;  // A slower repair would need a much longer phase.
   if (world.nodes > kLoadedNodesMax || random.Below(4) == 0) return;
   const bool is_fast = ExchangeTime(world) < Milliseconds(4);
   if (is_fast && scenario->workload.objects <= kRoundStepsMax && random.Below(4) != 0) {
     LetNewKeysOutrunRepair(random, scenario);
-  } else if (scenario->repair.damage == Damage::kLostDisk) {
+  } else if (scenario->repair.damage == RepairSpec::Damage::kLostDisk) {
     KeepOneKeyBusy(random, scenario);
   }
 }
