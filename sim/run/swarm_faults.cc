@@ -64,7 +64,8 @@ Duration ExpectedFaultTime(const Scenario& scenario) {
   const int64_t operations =
       static_cast<int64_t>(scenario.event_budget) * 2 / 3 / events_per_operation;
   const Duration expected = cycle * operations / std::max(scenario.workload.clients, 1u);
-  return std::min(std::max(expected, Milliseconds(600)), scenario.fault_time);
+  // Clients cause few events while faults make them wait, so even a busy run lasts a while.
+  return std::min(std::max(expected, Seconds(2)), scenario.fault_time);
 }
 
 // The scenario's rates are meant for its whole fault phase. This compresses them into the expected

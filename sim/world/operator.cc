@@ -154,8 +154,18 @@ absl::Status Operator::Ask(const Order& order, ShardId shard, MemberChange chang
     if (now.Find(change.member.id) == nullptr && !now.WasRemoved(change.member.id)) {
       ASSIGN_OR_RETURN(change.member.blank, concerned->Prepare());
     }
-  } else if (concerned != nullptr && !concerned->StepBack(change.slots)) {
-    return absl::UnavailableError("it has requests under way");
+  } else if (concerned != nullptr &&
+             AfterChange(world_->NewestOf(shard), change, world_->placement().SlotsOf(shard))
+                 .ok()) {
+    // A node that has stepped back refuses forwarded requests for one time-out. If changes compete,
+    // it may stay a member, and so may others that have stepped back.
+    if (has_competed_) {
+      world_->health().Ail(change.member.id, Ailment::kPaused,
+                           world_->now() + world_->options().shard.request_timeout * 2,
+                           /*cause=*/1);
+    }
+    if (!concerned->StepBack(change.slots))
+      return absl::UnavailableError("it has requests under way");
   }
   const std::vector<NodeId> keepers =
       KeepersOf(world_->placement(), shard, world_->NewestOf(shard));

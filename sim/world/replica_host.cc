@@ -19,6 +19,16 @@ std::string ActorName(NodeId node, ShardId shard) {
   return "n" + ToString(node) + "/s" + ToString(shard);
 }
 
+bool HasStoredVote(const HostContext& context, NodeId node, ShardId shard) {
+  const auto has_vote = [&](const EntryTrack& entry) {
+    return !entry.durable_promise[IndexOf(node)].IsNone();
+  };
+  return std::ranges::any_of(context.watch->ledger().objects(), [&](const ObjectTrack& object) {
+    return context.placement->ShardOfObject(object.name) == shard &&
+           std::ranges::any_of(object.entries, has_vote);
+  });
+}
+
 }  // namespace
 
 // Destroyed from the last member to the first: the replica before what it stands on.
@@ -185,6 +195,13 @@ void ReplicaHost::OnStopped(const absl::Status& status, bool refused) {
 
 absl::Status ReplicaHost::OnOpened() {
   memory_lost_ = false;
+  // Repair would hide this failure, because the other replicas give everything back. A founder that
+  // has not voted yet may restart as one that has lost its votes.
+  if (IsUnharmed() && !generations().announced && generations().blank == 0 &&
+      HasStoredVote(context_, node_, shard_)) {
+    context_.judge->Fail("storage recovers", ActorName(node_, shard_) +
+                                                 " has lost votes, although its disk lost nothing");
+  }
   if (given_away_ && !generations().configuration.changed()) ForgetDeleted();
   if (!generations().announced) FollowNewLog();
   if (old_disk_ || native() == nullptr) claims().Excuse();
@@ -193,11 +210,6 @@ absl::Status ReplicaHost::OnOpened() {
     context_.judge->Fail(DurableBeforeVisible::kName,
                          ActorName(node_, shard_) + " has counted by configuration " +
                              ToString(counted_by_) + ", which its disk does not hold");
-  }
-  // Repair would hide this failure, because the other replicas give everything back.
-  if (IsUnharmed() && !generations().announced && generations().blank == 0) {
-    context_.judge->Fail("storage recovers", ActorName(node_, shard_) +
-                                                 " has lost votes, although its disk lost nothing");
   }
   counted_by_ = generations().configuration.id;
   return CheckRecovered();
