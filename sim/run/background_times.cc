@@ -2,9 +2,15 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <string>
+
+#include "storage/log/format.h"
 
 namespace paxosstore::sim {
 namespace {
+
+// One step of the scrubber reads about this many bytes at most.
+constexpr uint64_t kScrubbedBytesPerStep = 4 << 20;
 
 // Returns the number of steps of a round, including the step that finds its end.
 int64_t StepsFor(uint64_t amount, uint64_t per_step) {
@@ -21,6 +27,22 @@ EngineStats LargestEngine(World& world) {
       const EngineStats stats = host.engine().stats();
       largest.objects = std::max(largest.objects, stats.objects);
       largest.live_bytes = std::max(largest.live_bytes, stats.live_bytes + stats.unflushed_bytes);
+    }
+  }
+  return largest;
+}
+
+// Returns the size of the largest log, in bytes.
+uint64_t LargestLog(World& world) {
+  uint64_t largest = 0;
+  for (const NodeId node : world.nodes()) {
+    for (const ShardId shard : world.shards()) {
+      const DiskModel& disk = world.host(node, shard).disk();
+      uint64_t bytes = 0;
+      for (const std::string& file : disk.DurableNames()) {
+        if (storage::ParseSlotName(file).has_value()) bytes += disk.DurableSize(file).value_or(0);
+      }
+      largest = std::max(largest, bytes);
     }
   }
   return largest;
@@ -48,7 +70,9 @@ BackgroundTimes BackgroundTimesOf(World& world) {
   BackgroundTimes times;
   times.anti_entropy_round =
       shard.anti_entropy_every * StepsFor(objects, shard.anti_entropy_objects);
-  times.scrub_round = shard.anti_entropy_every * StepsFor(objects, shard.scrub_objects);
+  times.scrub_round = shard.anti_entropy_every *
+                      (StepsFor(objects, shard.scrub_objects) +
+                       StepsFor(LargestLog(world), shard.CappedBytes(kScrubbedBytesPerStep)));
   times.compare_round = shard.anti_entropy_every *
                         (capped_steps + collections + StepsFor(bytes, shard.compare_bytes));
   times.inventory = per_object * static_cast<int64_t>(objects);

@@ -127,6 +127,7 @@ Duration IdleTimeMax(World& world) {
 
 bool IsFitForEndPhases(World& world) {
   return world.options().guests == nullptr && world.options().link.loss.numerator == 0 &&
+         world.majority_undamaged() &&
          std::ranges::all_of(world.nodes(), [&](NodeId node) { return world.undamaged(node); });
 }
 

@@ -62,6 +62,7 @@ class RepairPhase {
   Duration RepairTimeMax();
   Problem FindDifference(const std::string& object);
   Problem FindUnrepaired();
+  Problem FindRecovering();
   ReplicaHost& VictimOf(const std::string& object) { return world_.HostOf(victim_, object); }
 
   World& world_;
@@ -85,7 +86,9 @@ bool RepairPhase::Run() {
       !StartLoad() || !InflictDamage()) {
     return false;
   }
-  return Await(RepairTimeMax(), [&] { return FindUnrepaired(); });
+  if (!Await(RepairTimeMax(), [&] { return FindUnrepaired(); })) return false;
+  // The objects that were created during an inventory are recovered after it.
+  return Await(RepairTimeMax(), [&] { return FindRecovering(); });
 }
 
 bool RepairPhase::Await(Duration limit, absl::FunctionRef<Problem()> find_problem) {
@@ -236,10 +239,18 @@ RepairPhase::Problem RepairPhase::FindUnrepaired() {
     if (world_.NewestOf(shard).Find(victim_) == nullptr) continue;
     const ReplicaHost& host = world_.host(victim_, shard);
     if (!host.holds() || !host.generations().knows_all) return victim + " does not vote";
-    if (host.replica().stats().objects_recovering > 0) return victim + " has recovering objects";
   }
   if (hot_version_ != EntryId() && VictimOf(kHotHash).replica().Applied(kHotHash) < hot_version_)
     return victim + " has not copied the elements of " + kHotHash;
+  return std::nullopt;
+}
+
+RepairPhase::Problem RepairPhase::FindRecovering() {
+  for (const ShardId shard : world_.shards()) {
+    const ReplicaHost& host = world_.host(victim_, shard);
+    if (host.holds() && host.replica().stats().objects_recovering > 0)
+      return "n" + ToString(victim_) + " still has recovering objects";
+  }
   return std::nullopt;
 }
 

@@ -50,6 +50,9 @@ void DrawRepairPhase(RandomStream& random, Scenario* scenario) {
   scenario->repair.damage =
       changes ? RepairSpec::Damage::kMemberChange : kDamages[random.Below(std::size(kDamages))];
   world.shard.repair_slowdown_max = 1;  // A slower repair would need a much longer phase.
+  // A scrubber that reads only a few bytes in each step would need that too.
+  if (scenario->repair.damage == RepairSpec::Damage::kLogRot)
+    world.shard.internal_limit_max = ShardOptions().internal_limit_max;
   if (world.nodes > kLoadedNodesMax || random.Below(4) == 0) return;
   const bool is_fast = ExchangeTime(world) < Milliseconds(4);
   if (is_fast && scenario->workload.objects <= kRoundStepsMax && random.Below(4) != 0) {
