@@ -70,8 +70,14 @@ Fault DrawAimedFault(const Spell& spell, const PlanFrame& frame, RandomStream& r
 void PlanAimedFaults(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
                      FaultPlan& plan) {
   const FaultRate& rate = spec.aimed_faults;
-  // This family may also disturb the first start and the founding of the cluster.
-  if (rate.from == Duration() && rate.nodes == 0 && random.Below(4) == 0) {
+  // This family may also disturb the first start and the founding of the cluster, unless disks are
+  // damaged too. One damaged disk beside empty ones looks like a cluster that has lost them all.
+  const bool damages = spec.wipes.on() || std::ranges::any_of(plan, [](const Fault& fault) {
+                         return DamagesStorage(fault.kind) ||
+                                fault.kind == FaultKind::kReadErrors ||
+                                fault.kind == FaultKind::kMisreads;
+                       });
+  if (random.Below(3) == 0 && !damages && rate.from == Duration() && rate.nodes == 0) {
     const Spell spell{Instant(), Instant() + random.Between(rate.length_min, rate.length_max)};
     plan.push_back(DrawAimedFault(spell, frame, random));
     plan.back().when = DrawCondition(kStepsOfRejoining, random);
