@@ -38,6 +38,8 @@ class GroupBuilder {
 
   // The segment of the next group to be written; nullopt if there is no group.
   std::optional<SegmentNumber> NextSegment() const;
+  // The offset at which the next group ends so far. REQUIRES: there is one.
+  uint64_t NextEnd() const { return (closed_.empty() ? open_ : closed_.front()).end(); }
   // Removes and returns the next group. REQUIRES: there is one.
   CommitGroup Take();
   // The newest group; null if there is none.

@@ -194,6 +194,7 @@ void SegmentLog::WriteGroups() {
     if (!segment.has_value()) return;
     const bool opened = !segments_.empty() && segments_.back().number == *segment;
     if (!opened && !OpenSegment(*segment)) return;
+    if (!GrowSegment(builder_.NextEnd())) return;
     SyncGroup(builder_.Take());
   }
 }
@@ -209,21 +210,34 @@ bool SegmentLog::OpenSegment(SegmentNumber number) {
     SOMETIMES(kSegmentWaitedForSlot);
     if (awaiting_room_) return false;
     const absl::Status awaited = pool_.AwaitSpare();
-    if (absl::IsResourceExhausted(awaited) && !PLANTED_BUG(kFullDiskEndsLog)) {
-      SOMETIMES(kLogAwaitedRoom);
-      awaiting_room_ = true;
-      executor_->After(kRetryForRoom, alive_.Guard([this] {
-        awaiting_room_ = false;
-        WriteGroups();
-      }));
-    } else if (!awaited.ok()) {
-      Fail(awaited);
-    }
+    if (!awaited.ok()) AwaitRoomOrFail(awaited);
     return false;
   }
   CHECK(flying_.empty());
   segments_.push_back({number, pool_.Take(), kFirstGroupAt});
   return true;
+}
+
+// A record that is larger than a segment needs more space than the slot has reserved. The space is
+// taken before the group is written, because a group that has left the builder cannot wait. Returns
+// false if the disk does not have it.
+bool SegmentLog::GrowSegment(uint64_t end) {
+  const Slot& slot = segments_.back().slot;
+  if (end <= slot.bytes) return true;
+  if (awaiting_room_) return false;
+  const absl::Status grown = slot.file->WriteAt(slot.bytes, std::string(end - slot.bytes, '\0'));
+  if (!grown.ok()) AwaitRoomOrFail(WithFile(slot.name, grown));
+  return grown.ok();
+}
+
+void SegmentLog::AwaitRoomOrFail(const absl::Status& error) {
+  if (!absl::IsResourceExhausted(error) || PLANTED_BUG(kFullDiskEndsLog)) return Fail(error);
+  SOMETIMES(kLogAwaitedRoom);
+  awaiting_room_ = true;
+  executor_->After(kRetryForRoom, alive_.Guard([this] {
+    awaiting_room_ = false;
+    WriteGroups();
+  }));
 }
 
 void SegmentLog::SyncGroup(CommitGroup group) {

@@ -113,6 +113,8 @@ class SegmentLog {
   void WriteSoon();
   void WriteGroups();
   bool OpenSegment(SegmentNumber number);
+  bool GrowSegment(uint64_t end);
+  void AwaitRoomOrFail(const absl::Status& error);
   void SyncGroup(CommitGroup group);
   absl::Status WriteGroup(CommitGroup& group);
   void OnSynced(const absl::Status& synced);
@@ -142,7 +144,7 @@ class SegmentLog {
   Sequence durable_;
   Sequence last_content_;
   bool writing_soon_ = false;
-  bool awaiting_room_ = false;  // the disk is full, and the log needs a new segment
+  bool awaiting_room_ = false;  // the disk is full, and the log needs a new or larger segment
   bool idle_timer_armed_ = false;
   Sequence seal_;  // the last seal appended
 
