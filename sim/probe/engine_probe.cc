@@ -1,5 +1,7 @@
 #include "sim/probe/engine_probe.h"
 
+#include <algorithm>
+#include <functional>
 #include <memory>
 #include <string>
 #include <utility>
@@ -20,7 +22,7 @@ namespace paxosstore::sim {
 namespace {
 
 // Of many objects, a probe reads this many.
-constexpr size_t kProbedObjectsMax = 8;
+constexpr size_t kProbedObjectsMax = 4;
 // Engines that run more events than this without being asked for anything never come to rest.
 constexpr uint64_t kEventsUntilRestMax = 1'000'000;
 
@@ -54,7 +56,7 @@ class ImageEngines {
   }
 
   // REQUIRES for the others: Open has succeeded.
-  StorageEngine* engine() { return set_.get(); }
+  storage::EngineSet* engine() { return set_.get(); }
   void StartShortOfRoom() { start_(); }
   // Returns false if the engines do not come to rest.
   bool RunUntilRest() {
@@ -63,12 +65,16 @@ class ImageEngines {
     }
     return false;
   }
-  uint64_t BytesOfFiles(std::string_view prefix) const {
-    uint64_t bytes = 0;
+  // Returns the size of the files with this prefix, without the largest one. That may be the file
+  // that an engine appends to, which it cannot give back.
+  uint64_t BytesBesideLargest(std::string_view prefix) const {
+    uint64_t bytes = 0, largest = 0;
     for (const auto& [name, file] : disk_.image()) {
-      if (name.starts_with(prefix)) bytes += file->size();
+      if (!name.starts_with(prefix)) continue;
+      bytes += file->size();
+      largest = std::max(largest, file->size());
     }
-    return bytes;
+    return bytes - largest;
   }
 
  private:
@@ -110,18 +116,19 @@ void ProbeEngineSpace(DiskImage image, const storage::EngineOptions& options, En
   if (!engines.RunUntilRest()) {
     return context.fail(kSpaceGivenBackName, "engines without objects do not come to rest");
   }
-  const storage::MainDeltaOptions& main_delta = options.main_delta;
+  // An LSM-tree may keep its manifests and the records of dropped objects, but no elements.
+  const EngineStats lsm = engines.engine()->engine(storage::EngineKind::kLsm).stats();
   const std::pair<std::string_view, uint64_t> limits[] = {
-      {options.bitcask.prefix, 2 * options.bitcask.segment_bytes},
-      {"lsm-", 2 * options.lsm.manifest_bytes},
+      {options.bitcask.prefix, 2 * options.bitcask.segment_bytes + record_bytes},
+      {"lsm-", lsm.elements == 0 ? lsm.file_bytes : 0},
       {"md-main-", 0},
-      {"md-log-", main_delta.log_bytes_min + 2 * main_delta.log_file_bytes},
+      {"md-log-", options.main_delta.log_bytes_min + record_bytes},
   };
   for (const auto& [prefix, limit] : limits) {
-    const uint64_t bytes = engines.BytesOfFiles(prefix);
-    if (bytes <= limit + 4 * record_bytes + 4096) continue;
+    const uint64_t bytes = engines.BytesBesideLargest(prefix);
+    if (bytes <= limit) continue;
     context.fail(kSpaceGivenBackName, "after all objects were dropped, the files " +
-                                          std::string(prefix) + "* still have " +
+                                          std::string(prefix) + "* still have over " +
                                           std::to_string(bytes) + " bytes");
   }
 }

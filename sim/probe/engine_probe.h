@@ -19,8 +19,8 @@ void ProbeEngines(DiskImage image, const storage::EngineOptions& options, Engine
                   const ShadowContext& context, RandomStream& random);
 
 // Oracle "space is given back": drops all objects while the engines are short of room. Then the
-// engines must come to rest, and their files must have shrunk to a size that depends only on the
-// options. REQUIRES: the image is undamaged.
+// engines must come to rest, and must have removed the files that held the elements.
+// REQUIRES: the image is undamaged.
 void ProbeEngineSpace(DiskImage image, const storage::EngineOptions& options, EngineShadow shadow,
                       const ShadowContext& context);
 

@@ -77,7 +77,8 @@ void PowerCutProbe::MaybeProbeEngines(Machine& machine, RandomStream& random) {
   if (shadow == nullptr || shadow->falsified() || shadow->engine().versions() == 0) return;
   const bool has_reported =
       std::exchange(machine.engine_reports, shadow->engine_reports()) != shadow->engine_reports();
-  if (random.Below(options_.engines_one_in) != 0) return;
+  // Tiny engines reach thousands of such boundaries, so the probes become rarer as they add up.
+  if (random.Below(options_.engines_one_in * (1 + images_ / 8)) != 0) return;
   const SimDirectory& directory = host.disk().directory();
   if ((!has_reported && directory.cached() == directory.durable()) || !MayProbe(machine)) return;
   const Aside aside;
@@ -162,7 +163,11 @@ std::optional<std::string> PowerCutProbe::Judge(const Machine& machine, EntrySto
   uint64_t written = 0;
   for (size_t index = 0; index < objects.size(); ++index) {
     if (world_->placement().ShardOfObject(objects[index].name) != machine.shard) continue;
-    if (!objects[index].members.IsHeldBy(machine.node)) continue;
+    if (!objects[index].members.IsHeldBy(machine.node)) {
+      // The node may still have the record of an object that it has handed over.
+      written += store.SummaryOf(objects[index].name).has_value() ? 1 : 0;
+      continue;
+    }
     const absl::StatusOr<LogState> state = LoadOrInherit(store, objects[index].name);
     if (!state.ok()) {
       return "cannot read " + objects[index].name + ": " + std::string(state.status().message());
