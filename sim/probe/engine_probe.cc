@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/check.h"
 #include "core/base/status_macros.h"
 #include "sim/determinism_hash.h"
 #include "sim/event_queue.h"

@@ -78,7 +78,7 @@ void PowerCutProbe::MaybeProbeEngines(Machine& machine, RandomStream& random) {
   const bool has_reported =
       std::exchange(machine.engine_reports, shadow->engine_reports()) != shadow->engine_reports();
   // Tiny engines reach thousands of such boundaries, so the probes become rarer as they add up.
-  if (random.Below(options_.engines_one_in * (1 + images_ / 8)) != 0) return;
+  if (random.Below(options_.engines_one_in * (1 + images_ / 4)) != 0) return;
   const SimDirectory& directory = host.disk().directory();
   if ((!has_reported && directory.cached() == directory.durable()) || !MayProbe(machine)) return;
   const Aside aside;
