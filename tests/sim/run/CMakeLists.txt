@@ -4,7 +4,7 @@ paxosstore_test(sim_run_test
 
 # What only the simulation build has.
 paxosstore_test(sim_run_planted_test
-  SOURCES buggify_test.cc sometimes_test.cc
+  SOURCES buggify_test.cc end_phases_test.cc sometimes_test.cc
   LIBRARIES sim_run_planted LABELS scenario)
 
 paxosstore_test(sim_self_test

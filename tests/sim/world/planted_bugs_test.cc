@@ -296,7 +296,10 @@ std::string ALargeValueIsSentOnce(uint64_t seed) {
     if (message != nullptr && ValueBytes(*message) > 20'000) ++copies;
   });
   LimitBandwidth(cluster, n1, 100'000);
-  EXPECT_EQ(cluster.Ask(n1, "SET k " + std::string(30'000, 'x')), "OK");
+  cluster.MayFail();
+  const std::string answer = cluster.Ask(n1, "SET k " + std::string(30'000, 'x'));
+  if (cluster.judge().failed()) return cluster.judge().failure()->what;
+  EXPECT_EQ(answer, "OK");
   return copies == 2 ? "" : std::to_string(copies) + " copies for two nodes";
 }
 
