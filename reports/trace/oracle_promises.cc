@@ -39,6 +39,20 @@ constexpr std::array kPromises = {
     Row{"removal changes nothing",
         "A replica removes the record of an object only if its platter has the same state for the "
         "default object of that slot."},
+    Row{"reads have a quorum",
+        "A read ends only at a version that a quorum has confirmed since the read began."},
+    Row{"votes are remembered",
+        "What a replica says about an object includes what it has shown before. After a loss it "
+        "says nothing until it has recovered what the others had shown."},
+    Row{"ballots are legal",
+        "Only the owner of an entry uses the fast path, and no replica uses a ballot that it may "
+        "have used and forgotten."},
+    Row{"repair is complete",
+        "A replica that has lost data claims to be back only when the others have fenced its past "
+        "and a quorum has listed its objects."},
+    Row{"changes of members are safe",
+        "Quorums before and after a change overlap. The next change and every deletion wait until "
+        "a quorum durably holds what the earlier members decided."},
     Row{"exactly once",
         "A request takes effect in at most one entry, however often it is sent; the answer names "
         "that entry; and what was told as not done never takes effect."},

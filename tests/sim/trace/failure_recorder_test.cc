@@ -114,7 +114,7 @@ TEST_F(Failures, ABallotOfTwoValuesNamesItsEntry) {
 TEST_F(Failures, AWrongHistoryMarksItsGuiltyOperationsAndExplains) {
   Scenario scenario = Crashes();
   scenario.workload.mix = {{"get", 30}, {"set", 30}, {"incrby", 10}, {"append", 10}};
-  const Trace trace = Find(BugNamed("kReadWithoutMajority"), "linearizability", scenario);
+  const Trace trace = Find(BugNamed("kSequenceNotCompared"), "linearizability", scenario);
   const TracedFailure& failure = *trace.failure;
   ASSERT_LT(failure.object, trace.objects.size());
   EXPECT_THAT(failure.failure.what, StartsWith(trace.objects[failure.object] + ":"));

@@ -23,7 +23,7 @@ for format in store kv jepsen etcd; do
   [ "$format" = etcd ] && key=(--history-key k0)
   expect "ARightRunIsRightIn_$format" 0 'history: ' "${run[@]}" --history "$work/$format" --history-format "$format" "${key[@]}"
   expect "AndIsReadAsThatFrom_$format" 0 '^linearizable' check "$work/$format" --format "$format"
-  expect "AFailedRunWritesItsHistoryIn_$format" 1 'history: ' "${run[@]}" --bug ReadWithoutMajority --history "$work/$format" --history-format "$format" "${key[@]}"
+  expect "AFailedRunWritesItsHistoryIn_$format" 1 'history: ' "${run[@]}" --bug SequenceNotCompared --history "$work/$format" --history-format "$format" "${key[@]}"
   expect "AndIsReadAsWrongFrom_$format" 1 '^NOT linearizable' check "$work/$format" --format "$format"
 done
 expect AppendsHaveAFormInKv 0 'lengths that APPEND answered' run appends --seed 1 --history "$work/appends" --history-format kv
