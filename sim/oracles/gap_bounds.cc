@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/oracles/waits.h"
+
 namespace paxosstore::sim {
 namespace {
 
@@ -18,9 +20,14 @@ GapBounds BoundsOf(const Timing& timing) {
   // The interval at which a message is sent again doubles four times.
   const Duration resend_max = settings.resend_after * 16;
   // The backoff doubles five times, and proposers may collide several times more after that.
-  const Duration duel = std::max(settings.backoff * 240, (timing.round_trip + timing.sync) * 16);
-  const Duration silence =
-      std::max({resend_max, duel, kFixedWaitsLong}) * (timing.loses_messages ? 6 : 1);
+  const Duration duel = settings.backoff * 240;
+  // Each of the other replicas may have several entries before it yields to a claim.
+  const Duration turns = (timing.round_trip + timing.sync) * 90;
+  // A replica with a long backlog drops messages and claims no entries. With a backoff far below
+  // the time of a sync, most duels go on.
+  const bool is_hindered = HasSmallBacklog(settings) || settings.backoff * 4 < timing.sync;
+  const int64_t retries = timing.loses_messages ? 6 : is_hindered ? 3 : 1;
+  const Duration silence = std::max({resend_max, duel, turns, kFixedWaitsLong}) * retries;
   // The other nodes may learn only from its next heartbeat that a node is back.
   GapBounds bounds{.well_for = std::max(resend_max, settings.heartbeat_every),
                    .silence = silence,

@@ -8,6 +8,22 @@
 #include "sim/oracles/waits.h"
 
 namespace paxosstore::sim {
+namespace {
+
+// True if a queue may be full while `requests` are open in the cluster. A forwarded request may be
+// queued several times, and the store queues work of its own for each object.
+bool MayBeOverloaded(const ShardOptions& settings, size_t requests, size_t objects) {
+  return requests * 4 + objects * 2 >=
+         std::min(settings.queue_per_object_max, settings.queue_total_max);
+}
+
+// When a node that is fit from `fit` on has certainly run all its timers, even if its clock is
+// slow.
+Instant SettledFrom(Instant fit, const GapBounds& bounds) {
+  return fit == Instant() ? fit : fit + bounds.well_for / 4 + bounds.timing.round_trip * 2;
+}
+
+}  // namespace
 
 NoGap::NoGap(Judge* judge, const Placement* placement, const Health* health, GapBounds bounds)
     : judge_(judge),
@@ -114,16 +130,19 @@ Answers::Asked Answers::Begin(const Request& request, Instant now) {
       request.connection != 0 && std::ranges::any_of(connections_, [&](const auto& open) {
         return open.second == request.connection;
       });
-  // A node learns late that it holds the slot, and it forwards early before it gives the slot away.
-  const bool may_forward = !group.Has(node_) || holders.since != Instant();
+  // A node forwards a request again and again while the queues of all replicas are full.
+  Waits& waits = *no_gap_->waits_;
+  const bool may_be_turned_away =
+      (!group.Has(node_) || holders.since != Instant()) && waits.open() > 0 &&
+      MayBeOverloaded(no_gap_->bounds_.timing.settings, waits.open(), /*objects=*/0);
   const Asked asked{.at = now,
                     .writes = std::ranges::any_of(request.commands, &model::Command::MayWrite),
-                    .waits = MayWait(request) || is_pipelined,
+                    .waits = MayWait(request) || is_pipelined || may_be_turned_away,
                     .lacks_room = std::ranges::any_of(request.commands, &model::Command::MayGrow) &&
                                   no_gap_->KnowsOfFullDisks(node_, holders, now),
                     .slot = slot,
                     .stream = group.slots.first,
-                    .ticket = no_gap_->waits_->Begin(request.object, node_, may_forward, now)};
+                    .ticket = waits.Begin(request.object, node_, now)};
   connections_[asked.ticket] = request.connection;
   // A group that was cut out of another one has served before.
   const bool has_served =
@@ -150,13 +169,13 @@ void Answers::End(const Asked& asked, const Result& result, Instant now) {
       !done && now - asked.at >= no_gap_->bounds_.timing.settings.request_timeout / 2;
   if (timed_out) no_gap_->timed_out_at_ = now;
   if (is_judged && IsUndisturbed(asked)) {
-    if (asked.lacks_room && (done || timed_out)) {
+    if (asked.lacks_room && !wait.forwarded && (done || timed_out)) {
       no_gap_->judge_->Fail(
           NoGap::kName,
           "node " + ToString(node_) +
               " has not refused more data at once, although the disks of a majority are full");
     }
-    if (no_gap_->OwesFrom(node_, shard_, asked.slot) <= asked.at) {
+    if (SettledFrom(no_gap_->OwesFrom(node_, shard_, asked.slot), no_gap_->bounds_) <= asked.at) {
       CheckIdle(asked, wait, done);
       if (!timed_out) CheckRefusal(asked, wait, result, now);
     }
@@ -198,7 +217,12 @@ void Answers::Check(const Stream& stream, Instant now) {
 
 void Answers::CheckWait(const Asked& asked, Instant now) {
   const Instant since = std::max(asked.at, no_gap_->OwesFrom(node_, shard_, asked.slot));
-  if (since >= now || now - since <= no_gap_->bounds_.request) return;
+  // If an entry takes only a few requests, those in front may need several entries.
+  const GapBounds& bounds = no_gap_->bounds_;
+  const ShardOptions& settings = bounds.timing.settings;
+  const size_t per_entry = std::clamp(settings.request_window / 2, 1u, settings.batch_commands_max);
+  const auto entries_ahead = static_cast<int64_t>((no_gap_->waits_->open() - 1) / per_entry);
+  if (since >= now || now - since <= bounds.request + bounds.silence / 4 * entries_ahead) return;
   Fail(asked, "has waited for " + ToString(now - since));
 }
 
@@ -215,12 +239,18 @@ bool Answers::MetChange(const Asked& asked) const {
 
 void Answers::CheckIdle(const Asked& asked, const WaitSummary& wait, bool done) {
   const NoGap::Holders& holders = no_gap_->HoldersOf(shard_, asked.slot);
-  // A node that forwards a request needs a time-out to pass by a replica that has failed.
-  const bool may_forward = !holders.group.Has(node_) || MetChange(asked);
-  if (may_forward && (!done || no_gap_->AllFrom(holders) > asked.at)) return;
-  // The log may sync the records of all requests one after another.
   const GapBounds& bounds = no_gap_->bounds_;
-  const Duration bound = *bounds.idle + bounds.timing.sync * static_cast<int64_t>(wait.crowd * 2);
+  const ShardOptions& settings = bounds.timing.settings;
+  const bool all_are_well = SettledFrom(no_gap_->AllFrom(holders), bounds) <= asked.at;
+  // A node that forwards a request needs a time-out to pass by a replica that has failed. After a
+  // change of members, that may be a former one.
+  if (wait.forwarded && (!done || !all_are_well || MetChange(asked))) return;
+  // The log may sync the records of all requests one after another.
+  Duration bound = *bounds.idle + bounds.timing.sync * static_cast<int64_t>(wait.crowd * 2);
+  // A read that begins during a trial round may ask only a failed replica at first. A replica keeps
+  // only a few messages of a configuration that it does not know yet.
+  if (!all_are_well || (MetChange(asked) && settings.internal_limit_max != UINT32_MAX))
+    bound = bound + settings.resend_after * 2;
   if (wait.idle <= bound) return;
   Fail(asked, "has waited for " + ToString(wait.idle) +
                   " in which nothing happened to its object (" + ToString(bound) + " are allowed)");
@@ -231,18 +261,20 @@ void Answers::CheckRefusal(const Asked& asked, const WaitSummary& wait, const Re
   if (result.outcome != Outcome::kRefused || result.for_good) return;
   const GapBounds& bounds = no_gap_->bounds_;
   const ShardOptions& settings = bounds.timing.settings;
-  // A forwarded request may be queued several times, and the store queues work for each object.
-  const size_t queued = wait.crowd * 4 + no_gap_->waits_->objects() * 2;
-  if (queued >= std::min(settings.queue_per_object_max, settings.queue_total_max)) return;
+  if (MayBeOverloaded(settings, wait.crowd, no_gap_->waits_->objects())) return;
   // Proposals that have timed out take room in the backlog, which matters only if that is small.
   const Instant owes_from = no_gap_->OwesFrom(node_, shard_, asked.slot);
   const Instant trouble = std::max(owes_from, no_gap_->timed_out_at_);
-  const bool has_small_backlog = settings.backlog_bytes_max < ShardOptions().backlog_bytes_max;
-  if (has_small_backlog && trouble != Instant() && asked.at < trouble + bounds.request) return;
+  if (HasSmallBacklog(settings) && trouble != Instant() && asked.at < trouble + bounds.request)
+    return;
   // A read of many elements is refused if its object changes and one of its keys expires.
   if (!asked.writes && !wait.alone && now > asked.at) return;
-  // A node refuses the requests that it still has when it gives their slot away.
-  if (MetChange(asked) && !no_gap_->HoldersOf(shard_, asked.slot).group.Has(node_)) return;
+  // A node refuses the requests that it still has when it gives their slot away. A new member has
+  // not yet heard which of the others have room.
+  const NoGap::Holders& holders = no_gap_->HoldersOf(shard_, asked.slot);
+  if (MetChange(asked) &&
+      (!holders.group.Has(node_) || wait.forwarded || no_gap_->AllFrom(holders) > asked.at))
+    return;
   Fail(asked, "was refused (" + result.reason + ")");
 }
 

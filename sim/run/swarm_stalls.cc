@@ -9,7 +9,7 @@
 namespace paxosstore::sim {
 namespace {
 
-// How long a node suffers in a lasting fault, if the fault has to be measured.
+// A slow disk or link takes up to this much longer.
 constexpr Duration kLimpBy = Milliseconds(50);
 
 uint32_t FoundersOf(const WorldOptions& world) {
@@ -43,7 +43,9 @@ void AddLastingFault(RandomStream& random, Scenario* scenario) {
       {.kind = FaultKind::kSlowDisk, .node = node, .length = kLimpBy},
       {.kind = FaultKind::kSlowLink, .node = node, .nodes = others, .length = kLimpBy},
   };
-  Fault fault = faults[random.Below(std::size(faults))];
+  // Each late message of a node behind a slow link makes the others ask it first again, so about
+  // half of their reads take a second round trip.
+  Fault fault = faults[random.Below(std::size(faults) - (world.full_pace ? 1 : 0))];
   fault.at = Instant() + random.Between(Milliseconds(200), Milliseconds(400));
   if (world.nodes > 1) scenario->events.push_back(fault);
 }
@@ -90,12 +92,17 @@ void DrawPacedRun(RandomStream& random, Scenario* scenario) {
   const bool unanimous_writes = world.shard.unanimous_writes;
   world.shard = {.unanimous_writes = unanimous_writes};
   world.store.group_bytes_max = storage::StoreOptions().group_bytes_max;
+  world.store.segment_bytes = std::max<uint64_t>(world.store.segment_bytes, 64 << 10);
+  scenario->faults = {};  // A takeover competes with the clients.
   world.shards = 1;
   world.full_pace = true;
   WorkloadSpec& workload = scenario->workload = {};
   workload.clients = 6;
   workload.objects = 100;
-  workload.hot = workload.sticky = {};
+  workload.hot = {};
+  workload.tagged_of_ten = 0;
+  // A retry competes with its own attempt at the failed node, so clients keep away from that one.
+  workload.sticky = {1, 1};
   workload.think = Milliseconds(8);
   workload.mix = {{"get", 1}, {"set", 1}};
   // A client that asks the failed node moves on soon, so that the others stay busy.
@@ -112,6 +119,8 @@ void DrawContendedRun(RandomStream& random, Scenario* scenario) {
   WorldOptions& world = scenario->world;
   // On fast links the event budget would be used up before any bound is reached.
   world.link.latency.base = std::max(world.link.latency.base, Microseconds(500));
+  scenario->fault_time = std::min(scenario->fault_time, Seconds(2) + world.link.latency.base * 500);
+  world.shard.backoff = std::max(world.shard.backoff, world.disk.sync_latency.base);
   // Without jitter, only the random backoff can end a duel of proposers.
   if (random.Below(2) == 0) world.link.latency.jitter = world.disk.sync_latency.jitter = {};
   WorkloadSpec& workload = scenario->workload = {};
