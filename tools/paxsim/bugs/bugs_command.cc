@@ -26,6 +26,7 @@ namespace {
 // A change that gives every seed a new schedule also changes how many bugs a range of seeds finds.
 // --verify tolerates a loss of this many percent.
 constexpr uint64_t kVerifyTolerancePercent = 5;
+constexpr uint64_t kCanarySeedMax = 5;
 
 struct BugsFlags {
   std::vector<std::string> bugs;
@@ -84,6 +85,11 @@ std::vector<PlantedBug> FindableBugs(const std::vector<std::string>& names, cons
   return bugs;
 }
 
+// A bug that half of the runs find is nearly always found by one of the first seeds.
+bool MayBeCanary(const BugRow& row) {
+  return row.hits > 0 || (row.found() && row.seeds.front() <= kCanarySeedMax);
+}
+
 // Returns the number of seeds that fail without a bug.
 absl::StatusOr<uint64_t> SearchForBugs(const BugsFlags& flags, const std::vector<PlantedBug>& bugs,
                                        BugTable* table) {
@@ -140,9 +146,12 @@ bool TableStillHolds(const BugTable& before, const BugTable& after, uint64_t las
 absl::StatusOr<bool> MeasureBugs(const BugsFlags& flags) {
   ASSIGN_OR_RETURN(const BugTable before, LoadBugTable(flags.data));
   ASSIGN_OR_RETURN(const std::vector<std::string> names, SelectBugs(flags, before));
-  const std::vector<PlantedBug> bugs = FindableBugs(names, before);
+  std::vector<PlantedBug> bugs = FindableBugs(names, before);
   BugTable table = before;
   if (flags.canaries) {
+    std::erase_if(bugs, [&](PlantedBug bug) {
+      return flags.bugs.empty() && !MayBeCanary(table.at(std::string(sim::InfoOf(bug).name)));
+    });
     RETURN_IF_ERROR(MeasureHitRates(bugs, flags.jobs, &table));
     RETURN_IF_ERROR(SaveBugTable(table, flags.data));
     return true;
@@ -210,7 +219,8 @@ void AddBugs(const Command& app, const Invocation& invocation) {
             "Look only for the bugs that the table lists as found. Fail if a canary is missed, or "
             "if 5 % fewer bugs are found than the table has up to --seeds");
   bugs.Flag("--canaries", &flags->canaries,
-            "Instead of searching, measure which bugs the swarm finds often enough to be canaries");
+            "Instead of searching, measure which of the bugs that the first seeds have found are "
+            "frequent enough to be canaries");
   bugs.Text("--data", &flags->data,
             "Read the table from this file, and keep it up to date; default: the built-in table");
   bugs.Text("--document", &flags->document,

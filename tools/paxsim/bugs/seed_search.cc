@@ -48,7 +48,7 @@ std::chrono::microseconds SeedSearch::ShortLimit() const {
 }
 
 std::chrono::microseconds SeedSearch::LongLimit() const {
-  return std::max(options_.run_limit, clean_.cpu * 50);
+  return std::max(options_.run_limit, clean_.cpu * 20);
 }
 
 bool SeedSearch::TryAlone(SoughtBug* bug, bool with_long_limit) {

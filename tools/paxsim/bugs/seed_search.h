@@ -48,7 +48,7 @@ class SeedSearch {
   struct Options {
     uint64_t seed = 0;
     bool is_rerun = false;  // The campaign runs this seed twice.
-    // A bug hangs if its run takes this much processor time, and 50 times that of the clean run.
+    // A bug hangs if its run takes this much processor time, and 20 times that of the clean run.
     std::chrono::microseconds run_limit = std::chrono::seconds(10);
   };
   using Runner = std::function<TrialResult(const Trial&)>;

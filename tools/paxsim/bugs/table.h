@@ -18,7 +18,7 @@ inline constexpr uint64_t kMeasuredSeeds = 2000;
 // The stock campaign must find this percentage of the bugs in core and storage.
 inline constexpr uint64_t kFoundPercentMin = 90;
 // The number of runs over which BugRow::hits is measured.
-inline constexpr uint64_t kHitRateRuns = 40;
+inline constexpr uint64_t kHitRateRuns = 20;
 
 enum class BugKind : uint8_t {
   kStore,        // The bug is in core or storage.

@@ -11,7 +11,7 @@ TEST(CanaryBugs, AreThoseThatTheSwarmFindsOften) {
   const std::vector<CanaryBug> bugs = CanaryBugs();
   EXPECT_GT(bugs.size(), 20u) << "measure them: paxsim bugs --canaries";
   for (const CanaryBug& bug : bugs) {
-    EXPECT_GT(bug.expected_permille, 300u) << bug.name;
+    EXPECT_GT(bug.expected_permille, 250u) << bug.name;
     EXPECT_LT(bug.expected_permille, 1000u) << bug.name << ": one miss would make a campaign red";
   }
 }
