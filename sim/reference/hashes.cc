@@ -1,4 +1,5 @@
 // The commands for hashes.
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -57,6 +58,18 @@ Reply Hdel(Call& call) {
   return Count(removed);
 }
 
+// HKEYS and HVALS may reply in any order.
+template <bool kValues>
+Reply FieldsOrValues(Call& call) {
+  std::vector<Reply> items;
+  for (const auto& [field, value] : call.Get<Hash>(call[0])) {
+    items.push_back(Reply::Bulk(kValues ? value : field));
+  }
+  const bool follows =
+      call.seen() != nullptr && std::ranges::is_permutation(items, call.seen()->items);
+  return Reply::Array(follows ? call.seen()->items : items);
+}
+
 }  // namespace
 
 std::span<const CommandRow> HashCommands() {
@@ -71,6 +84,8 @@ std::span<const CommandRow> HashCommands() {
       {"hsetnx", kWrites, 3, 3, Hsetnx},
       {"hincrby", kWrites, 3, 3, Hincrby},
       {"hdel", kWrites, 2, CommandRow::kAny, Hdel},
+      {"hkeys", kReads, 1, 1, FieldsOrValues<false>},
+      {"hvals", kReads, 1, 1, FieldsOrValues<true>},
   };
   return kRows;
 }

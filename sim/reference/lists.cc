@@ -136,6 +136,41 @@ Reply Ltrim(Call& call) {
   return Reply::Ok();
 }
 
+template <Side kSide>
+Reply PushIfExists(Call& call) {
+  return call.Get<List>(call[0]).empty() ? Count(0) : Push<kSide>(call);
+}
+
+// RANK n skips the first n - 1 matches. A negative rank searches from the end.
+Reply Lpos(Call& call) {
+  size_t at = 2;
+  const int64_t rank = call.Take(&at, "rank") ? call.Integer(at++) : 1;
+  call.Require(rank != 0 && at == call.size());
+  const List& list = call.Get<List>(call[0]);
+  std::vector<int64_t> matches;
+  for (size_t i = 0; i < list.size(); ++i) {
+    if (list[i] == call[1]) matches.push_back(static_cast<int64_t>(i));
+  }
+  if (rank < 0) std::ranges::reverse(matches);
+  const auto skipped = static_cast<size_t>(std::abs(rank) - 1);
+  return skipped < matches.size() ? Reply::Integer(matches[skipped]) : Reply::Null();
+}
+
+// The model knows this form: LMPOP 2 key key LEFT|RIGHT COUNT n.
+Reply Lmpop(Call& call) {
+  size_t at = 4;
+  const Side side = ParseSide(call, 3);
+  const int64_t count = call.Integer(5);
+  call.Require(call[0] == "2" && call.Take(&at, "count") && count > 0);
+  for (const std::string& key : {call[1], call[2]}) {
+    List& list = call.Edit<List>(key);
+    List popped;
+    while (std::ssize(popped) < count && !list.empty()) popped.push_back(PopOne(list, side));
+    if (!popped.empty()) return Reply::Array({Reply::Bulk(key), Reply::Array(AsBulks(popped))});
+  }
+  return Reply::NullArray();
+}
+
 }  // namespace
 
 std::span<const CommandRow> ListCommands() {
@@ -156,6 +191,10 @@ std::span<const CommandRow> ListCommands() {
       {"linsert", kWrites, 4, 4, Linsert},
       {"lrem", kWrites, 3, 3, Lrem},
       {"ltrim", kWrites, 3, 3, Ltrim},
+      {"lpushx", kWrites, 2, CommandRow::kAny, PushIfExists<kLeft>},
+      {"rpushx", kWrites, 2, CommandRow::kAny, PushIfExists<kRight>},
+      {"lpos", kReads, 2, 4, Lpos},
+      {"lmpop", kWrites, 6, 6, Lmpop},
   };
   return kRows;
 }

@@ -61,11 +61,13 @@ Ranking ByRank(Call& call) {
 }
 
 // Selects the members between the scores in arguments 1 and 2. A "(" excludes the bound itself.
+template <bool kDescending>
 Ranking ByScore(Call& call) {
-  const bool above = call[1].starts_with('('), below = call[2].starts_with('(');
-  const double min = ParseScore(call, call[1].substr(above ? 1 : 0));
-  const double max = ParseScore(call, call[2].substr(below ? 1 : 0));
-  Ranking ranking = RankingOf(call, call[0]);
+  const std::string &low = call[kDescending ? 2 : 1], &high = call[kDescending ? 1 : 2];
+  const bool above = low.starts_with('('), below = high.starts_with('(');
+  const double min = ParseScore(call, low.substr(above ? 1 : 0));
+  const double max = ParseScore(call, high.substr(below ? 1 : 0));
+  Ranking ranking = RankingOf(call, call[0], kDescending);
   std::erase_if(ranking, [&](const auto& one) {
     return (above ? one.first <= min : one.first < min) ||
            (below ? one.first >= max : one.first > max);
@@ -82,8 +84,15 @@ template <Ranking (*kSelect)(Call&)>
 Reply Zrange(Call& call) {
   size_t at = 3;
   const bool with_scores = call.Take(&at, "withscores");
+  Ranking ranking = kSelect(call);
+  if (call.Take(&at, "limit")) {
+    const int64_t skipped = call.Integer(at++), count = call.Integer(at++);
+    call.Require(skipped >= 0 && count > 0);
+    const auto [begin, end] = ClampRange(skipped, skipped + count - 1, ranking.size());
+    ranking = Ranking(ranking.begin() + begin, ranking.begin() + end);
+  }
   call.Require(at == call.size());
-  return RankingReply(kSelect(call), with_scores);
+  return RankingReply(ranking, with_scores);
 }
 
 template <Ranking (*kSelect)(Call&)>
@@ -93,7 +102,7 @@ Reply Zremrange(Call& call) {
   return Count(selected.size());
 }
 
-Reply Zcount(Call& call) { return Count(ByScore(call).size()); }
+Reply Zcount(Call& call) { return Count(ByScore<false>(call).size()); }
 Reply Zcard(Call& call) { return Count(call.Get<SortedSet>(call[0]).size()); }
 
 Reply Zscore(Call& call) {
@@ -195,6 +204,23 @@ Reply StoreTwoScored(Call& call) {
   return Count(result.size());
 }
 
+Reply Zdiffstore(Call& call) {
+  call.Require(call[1] == "2");
+  SortedSet result = ScoredSource(call, call[2]);
+  for (const auto& [member, score] : ScoredSource(call, call[3])) result.erase(member);
+  call.Put(call[0], result);
+  return Count(result.size());
+}
+
+Reply Zmscore(Call& call) {
+  const SortedSet& set = call.Get<SortedSet>(call[0]);
+  std::vector<Reply> scores;
+  for (const std::string& member : call.From(1)) {
+    scores.push_back(set.contains(member) ? ScoreReply(set.at(member)) : Reply::Null());
+  }
+  return Reply::Array(std::move(scores));
+}
+
 }  // namespace
 
 std::span<const CommandRow> SortedSetCommands() {
@@ -206,18 +232,21 @@ std::span<const CommandRow> SortedSetCommands() {
       {"zrevrank", kReads, 2, 2, Zrank<true>},
       {"zrange", kReads, 3, 4, Zrange<ByRank<false>>},
       {"zrevrange", kReads, 3, 4, Zrange<ByRank<true>>},
-      {"zrangebyscore", kReads, 3, 4, Zrange<ByScore>},
+      {"zrangebyscore", kReads, 3, 7, Zrange<ByScore<false>>},
       {"zadd", kWrites, 3, CommandRow::kAny, Zadd},
       {"zincrby", kWrites, 3, 3, Zincrby},
       {"zrem", kWrites, 2, CommandRow::kAny, Zrem},
       {"zremrangebyrank", kWrites, 3, 3, Zremrange<ByRank<false>>},
-      {"zremrangebyscore", kWrites, 3, 3, Zremrange<ByScore>},
+      {"zremrangebyscore", kWrites, 3, 3, Zremrange<ByScore<false>>},
       {"zpopmin", kWrites, 1, 2, Zpop<false>},
       {"zpopmax", kWrites, 1, 2, Zpop<true>},
       {"bzpopmin", kWrites, 2, CommandRow::kAny, BlockingZpop<false>},
       {"bzpopmax", kWrites, 2, CommandRow::kAny, BlockingZpop<true>},
       {"zunionstore", kWrites, 4, 6, StoreTwoScored<false>},
       {"zinterstore", kWrites, 4, 6, StoreTwoScored<true>},
+      {"zdiffstore", kWrites, 4, 4, Zdiffstore},
+      {"zmscore", kReads, 2, CommandRow::kAny, Zmscore},
+      {"zrevrangebyscore", kReads, 3, 7, Zrange<ByScore<true>>},
   };
   return kRows;
 }

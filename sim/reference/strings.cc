@@ -144,6 +144,38 @@ Reply Increment(Call& call) {
                       "ERR value is not an integer or out of range");
 }
 
+// Bits count from the most significant one of the first byte.
+bool BitAt(const std::string& text, size_t offset) {
+  return offset / 8 < text.size() && (text[offset / 8] & (0x80 >> offset % 8)) != 0;
+}
+
+size_t ParseBitOffset(Call& call) {
+  const int64_t offset = call.Integer(1);
+  call.Require(offset >= 0 && offset < 1 << 20);
+  return static_cast<size_t>(std::clamp<int64_t>(offset, 0, 1 << 20));
+}
+
+Reply Getbit(Call& call) {
+  return Count(BitAt(call.Get<std::string>(call[0]), ParseBitOffset(call)) ? 1 : 0);
+}
+
+Reply Setbit(Call& call) {
+  const size_t offset = ParseBitOffset(call);
+  call.Require(call[2] == "0" || call[2] == "1");
+  std::string& text = call.Edit<std::string>(call[0]);
+  text.resize(std::max(text.size(), offset / 8 + 1));
+  const bool old = BitAt(text, offset);
+  if (old != (call[2] == "1")) text[offset / 8] ^= static_cast<char>(0x80 >> offset % 8);
+  return Count(old ? 1 : 0);
+}
+
+Reply Bitcount(Call& call) {
+  const std::string& text = call.Get<std::string>(call[0]);
+  size_t ones = 0;
+  for (size_t offset = 0; offset < 8 * text.size(); ++offset) ones += BitAt(text, offset) ? 1 : 0;
+  return Count(ones);
+}
+
 }  // namespace
 
 std::span<const CommandRow> StringCommands() {
@@ -168,6 +200,9 @@ std::span<const CommandRow> StringCommands() {
       {"incrby", kWrites, 2, 2, Increment<1>},
       {"decr", kWrites, 1, 1, Increment<-1>},
       {"decrby", kWrites, 2, 2, Increment<-1>},
+      {"getbit", kReads, 2, 2, Getbit},
+      {"setbit", kWrites, 3, 3, Setbit},
+      {"bitcount", kReads, 1, 1, Bitcount},
   };
   return kRows;
 }

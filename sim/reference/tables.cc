@@ -131,9 +131,15 @@ RowFilter TakeFilter(Call& call, const Table& table, size_t* at) {
   }
   if (!call.Take(at, "where")) return nullptr;
   const size_t column = ParseColumn(call, table, (*at)++);
-  call.Require(call.Take(at, "="));
-  return [column, wanted = ParseCell(call, table.columns[column], (*at)++)](
-             const Cells&, const Cells& row) { return row[column] == wanted; };
+  // An operator names the orders that it accepts, such as "<" and "=" in "<=". NULL fulfils none.
+  const std::string accepted = call[*at] == "!=" ? "<>" : call[*at];
+  ++*at;
+  call.Require(accepted.find_first_not_of("<=>") == accepted.npos);
+  return [column, accepted, wanted = ParseCell(call, table.columns[column], (*at)++)](
+             const Cells&, const Cells& row) {
+    const char order = row[column] < wanted ? '<' : row[column] == wanted ? '=' : '>';
+    return row[column] != Table::Cell() && accepted.find(order) != accepted.npos;
+  };
 }
 
 Reply TableScan(Call& call) {

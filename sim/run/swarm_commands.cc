@@ -4,6 +4,7 @@
 #include <span>
 #include <string>
 
+#include "core/model/limits.h"
 #include "sim/run/swarm.h"
 #include "sim/workload/command_maker.h"
 #include "sim/workload/commands/forms.h"
@@ -82,7 +83,7 @@ void DrawStreamMix(RandomStream& random, bool all_named, MixDraws& mix) {
   }
 }
 
-void DrawMix(RandomStream& random, WorkloadSpec* workload) {
+void DrawMix(RandomStream& random, bool has_size_limit, WorkloadSpec* workload) {
   const std::set<model::KeyType> types = CommandMaker(workload).TypesOfKeys();
   workload->mix.clear();
   MixDraws mix(&random, &workload->mix);
@@ -90,6 +91,7 @@ void DrawMix(RandomStream& random, WorkloadSpec* workload) {
                                  SortedSetForms(), StreamForms()}) {
     if (types.contains(forms.type)) mix.AddSome(forms.commands, 4);
   }
+  if (has_size_limit && types.contains(model::KeyType::kString)) mix.Add("append", 60);
   // Large hashes are a matter of the sizes here.
   mix.Remove("hset/old");
   mix.Remove("hmget/old");
@@ -128,7 +130,8 @@ void DrawSizes(RandomStream& random, Scenario* scenario) {
 void DrawCommands(RandomStream& random, Scenario* scenario) {
   DrawTypes(random, &scenario->workload);
   DrawSizes(random, scenario);
-  DrawMix(random, &scenario->workload);
+  DrawMix(random, scenario->world.shard.object_bytes_max < model::kObjectBytesMax,
+          &scenario->workload);
   scenario->workload.final_reads = true;
 }
 

@@ -74,6 +74,8 @@ TypeForms HashForms() {
       {"hincrby", 15, AddIncrement},
       {"hdel", 8, AddFields},
       {"del", 2},
+      {"hkeys"},
+      {"hvals"},
       {"hstrlen", 0, AddField},
       {"eval", 0, AddFailingHashScript, "hset", /*places_key=*/true},
       {"hset", 0, AddOldFields, "old"},

@@ -68,6 +68,16 @@ void AddOtherKeyAndWait(const Occurrence& at, RandomStream& random, Words& words
   AddWait(at, random, words);
 }
 
+void AddSearch(const Occurrence&, RandomStream& random, Words& words) {
+  constexpr const char* kRanks[] = {"1", "2", "-1", "-2"};
+  words.insert(words.end(), {DrawMark(random), "RANK", kRanks[random.Below(4)]});
+}
+
+void AddPopFromEither(const Occurrence& at, RandomStream& random, Words& words) {
+  words.insert(words.end(), {"2", at.key, at.other_key, random.Below(2) == 0 ? "LEFT" : "RIGHT",
+                             "COUNT", std::to_string(DrawBatchSize(at, random))});
+}
+
 }  // namespace
 
 TypeForms ListForms() {
@@ -89,6 +99,10 @@ TypeForms ListForms() {
       {"lmove", 0, AddSides},
       {"blmove", 0, AddSidesAndWait},
       {"brpop", 0, AddOtherKeyAndWait},
+      {"lpushx", 0, AddElements},
+      {"rpushx", 0, AddElements},
+      {"lpos", 0, AddSearch},
+      {"lmpop", 0, AddPopFromEither, "", /*places_key=*/true},
   };
   return {model::KeyType::kList, "list",
           [](const std::string& key) {

@@ -1,5 +1,6 @@
 #include <cstdint>
 #include <string>
+#include <utility>
 
 #include "sim/workload/commands/forms.h"
 
@@ -60,6 +61,19 @@ void AddUnited(const Occurrence& at, RandomStream& random, Words& words) {
   if (random.Below(2) == 0) words.insert(words.end(), {"AGGREGATE", "MAX"});
 }
 
+template <bool kDescending>
+void AddScoresWithLimit(const Occurrence& at, RandomStream& random, Words& words) {
+  AddScores(at, random, words);
+  if (kDescending) std::swap(words[2], words[3]);
+  if (random.Below(2) == 0) words.push_back("WITHSCORES");
+  words.insert(words.end(), {"LIMIT", std::to_string(random.Below(at.sizes.elements / 4)),
+                             std::to_string(DrawBatchSize(at, random))});
+}
+
+void AddTwoSources(const Occurrence& at, RandomStream&, Words& words) {
+  words.insert(words.end(), {"2", at.other_key, at.key});
+}
+
 }  // namespace
 
 TypeForms SortedSetForms() {
@@ -84,6 +98,10 @@ TypeForms SortedSetForms() {
       {"bzpopmax", 0, AddWait},
       {"zremrangebyrank", 0, AddRankRange},
       {"zinterstore", 0, AddUnited},
+      {"zrangebyscore", 0, AddScoresWithLimit<false>, "limit"},
+      {"zrevrangebyscore", 0, AddScoresWithLimit<true>},
+      {"zmscore", 0, AddRankedOnes},
+      {"zdiffstore", 0, AddTwoSources},
   };
   return {model::KeyType::kSortedSet, "sorted set",
           [](const std::string& key) {

@@ -44,6 +44,15 @@ void AddScript(const Occurrence& at, RandomStream&, Words& words) {
   words.insert(words.end(), {std::string(kScript), "1", at.key, at.unique});
 }
 
+void AddBitOffset(const Occurrence&, RandomStream& random, Words& words) {
+  words.push_back(std::to_string(random.Below(100)));
+}
+
+void AddBit(const Occurrence& at, RandomStream& random, Words& words) {
+  AddBitOffset(at, random, words);
+  words.push_back(std::to_string(random.Below(2)));
+}
+
 }  // namespace
 
 TypeForms StringForms() {
@@ -68,6 +77,9 @@ TypeForms StringForms() {
       {"getrange", 0, AddOffsets},
       {"eval", 0, AddScript<reference::kAppendScript>, "", /*places_key=*/true},
       {"eval", 0, AddScript<reference::kSetAndFailScript>, "fails", /*places_key=*/true},
+      {"getbit", 0, AddBitOffset},
+      {"setbit", 0, AddBit},
+      {"bitcount"},
   };
   return {model::KeyType::kString, "string",
           [](const std::string& key) {

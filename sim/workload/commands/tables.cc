@@ -55,8 +55,13 @@ void AddRange(const Occurrence& at, RandomStream& random, Words& words) {
     default:  // all
       break;
   }
-  if (random.Below(3) == 0)
-    Add({"WHERE", "size", "=", std::to_string(random.Below(kSizes))}, words);
+  if (random.Below(2) == 0) {
+    // Only equality uses the index.
+    constexpr const char* kOperators[] = {"!=", "<", "<=", ">", ">="};
+    Add({"WHERE", "size", random.Below(3) == 0 ? kOperators[random.Below(5)] : "=",
+         std::to_string(random.Below(kSizes))},
+        words);
+  }
   if (random.Below(2) == 0) words.push_back("REVERSE");
   if (random.Below(3) == 0) Add({"LIMIT", std::to_string(1 + random.Below(4))}, words);
 }

@@ -121,7 +121,7 @@ TEST(ReferenceChoices, AnUnansweredPopMayHaveTakenAnyOneMember) {
 }
 
 TEST(ReferenceChoices, AnUnknownCommandIsNeverAPass) {
-  for (const char* line : {"BITCOUNT k", "EVAL return(1) 1 k", "ZRANGE k 0 1 REV", "INCRBY k x"}) {
+  for (const char* line : {"SORT k", "EVAL return(1) 1 k", "ZRANGE k 0 1 REV", "INCRBY k x"}) {
     HistoryBuilder history;
     history.Unknown(line, 1);
     const HistoryVerdict verdict = DecideHistory(history.Build(), {});
