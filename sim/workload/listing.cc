@@ -17,6 +17,17 @@ std::vector<uint32_t> ObjectsOfShard(const World& world, ShardId shard) {
   return objects;
 }
 
+// Returns true if all nodes know the newest configuration and its members have taken over.
+bool AreMembersSettled(World& world, ShardId shard) {
+  if (!world.NewestOf(shard).changed()) return true;
+  return std::ranges::all_of(world.nodes(), [&](NodeId node) {
+    if (!world.host(node, shard).serves()) return false;
+    const Replica::Standing seen = world.host(node, shard).replica().standing();
+    return seen.members.id == world.ConfigurationOf(shard) &&
+           (seen.members.Find(node) == nullptr || std::ranges::count(seen.taken_over, node) > 0);
+  });
+}
+
 }  // namespace
 
 Listing::Listing(const ClientSession* session, const ScriptedOperation& operation, OnEnd on_end)
@@ -38,10 +49,18 @@ Listing::Listing(const ClientSession* session, const ScriptedOperation& operatio
 void Listing::Ask(const ListFrom& from) {
   if (host_.router() == nullptr) return End();
   ++session_->context.counters->attempts;
-  host_.ListObjects(from, page_size_,
-                    [this, from, asked_at = session_->world().now()](const ObjectPage& page) {
-                      OnPage(from, asked_at, page);
-                    });
+  World& world = session_->world();
+  auto on_page = [this, &world, from, asked_at = world.now(), among = world.ConfigurationOf(shard_),
+                  settled = AreMembersSettled(world, shard_)](const ObjectPage& page) {
+    // A node may refuse at once, for example because it does not know all objects yet.
+    if (!page.refused.empty() && settled && among == world.ConfigurationOf(shard_) &&
+        AreAllDisksIntact() && IsFaultFreeSince(world, asked_at) &&
+        world.now() - asked_at > LongestRoundTrip(world.options()) * 4) {
+      world.judge().Fail(CompleteListing::kName, "a page is refused: " + page.refused);
+    }
+    OnPage(from, page);
+  };
+  host_.ListObjects(from, page_size_, std::move(on_page));
 }
 
 bool Listing::AreAllDisksIntact() const {
@@ -50,17 +69,10 @@ bool Listing::AreAllDisksIntact() const {
       world.nodes(), [&](NodeId node) { return world.host(node, shard_).disk().damaged(); });
 }
 
-void Listing::OnPage(const ListFrom& from, Instant asked_at, const ObjectPage& page) {
+void Listing::OnPage(const ListFrom& from, const ObjectPage& page) {
   World& world = session_->world();
   const bool is_stable = !world.NewestOf(shard_).changed() && AreAllDisksIntact();
-  if (!page.refused.empty()) {
-    // A node may refuse at once, for example because it does not know all objects yet.
-    if (is_stable && IsFaultFreeSince(world, asked_at) &&
-        world.now() - asked_at > LongestRoundTrip(world.options()) * 4) {
-      world.judge().Fail(CompleteListing::kName, "a page is refused: " + page.refused);
-    }
-    return End();
-  }
+  if (!page.refused.empty()) return End();
   // A replica that cannot repair its disk may have lost objects without knowing it.
   if (!world.options().store.repair && !AreAllDisksIntact()) return End();
   oracle_.OnPage(from, page);

@@ -27,7 +27,7 @@ class Listing {
 
  private:
   void Ask(const ListFrom& from);
-  void OnPage(const ListFrom& from, Instant asked_at, const ObjectPage& page);
+  void OnPage(const ListFrom& from, const ObjectPage& page);
   bool AreAllDisksIntact() const;
   // Ends the walk if the node's process has ended, and otherwise looks again later.
   void WatchNode();

@@ -7,6 +7,7 @@
 
 #include "core/base/check.h"
 #include "core/base/status_macros.h"
+#include "core/forward/shard_folder.h"
 #include "sim/oracles/backlog_limit.h"
 #include "sim/shadow/store_shadow.h"
 #include "sim/world/counters.h"
@@ -70,8 +71,12 @@ ReplicaHost::ReplicaHost(HostContext context, NodeId node, ShardId shard, const 
   platter_.set_on_empty(
       [this](std::string_view object) { context_.watch->OnDurableEmpty(node_, object); });
   disk_.set_on_sync_asked([this] { context_.on_milestone(node_, Milestone::kAsksForSync); });
-  disk_.set_on_directory_sync_asked(
-      [this] { context_.on_milestone(node_, Milestone::kChangesFiles); });
+  disk_.set_on_directory_sync_asked([this] {
+    context_.on_milestone(node_, Milestone::kChangesFiles);
+    // A replica is deleted file by file, and a fault may wait for any of these steps.
+    if (given_away_ && serves() && !holds())
+      context_.on_milestone(node_, Milestone::kClosesReplica);
+  });
   disk_.set_on_read([this] { context_.on_milestone(node_, Milestone::kReads); });
   disk_.set_stray_targets([this] {
     std::vector<DiskPlace> targets = WhatIsAttested().Runs();
@@ -473,6 +478,7 @@ void ReplicaHost::OnDurableBytes(std::string_view file, uint64_t offset, std::st
                        context_.watch->OnDurable(node_, record);
                      });
   context_.on_milestone(node_, Milestone::kSyncs);
+  if (file.starts_with(ShardFolder::kFile)) context_.on_milestone(node_, Milestone::kStoresMembers);
 }
 
 }  // namespace paxosstore::sim
