@@ -217,13 +217,31 @@ const EventRow* FindRow(const FieldWriter&, const sim::Fault& fault) {
 
 std::string TextOf(const model::Command& command) {
   std::string text(command.spec->name);
-  for (const std::string& arg : command.args) text += " " + arg;
+  for (const std::string& arg : command.args) {
+    const bool is_word = !arg.empty() && arg.find(' ') == arg.npos;
+    text += is_word ? " " + arg : " `" + arg + "`";
+  }
   return text;
+}
+
+// Splits `text` at spaces. What stands between two backticks is one word, such as a script.
+std::vector<std::string> SplitIntoWords(const std::string& text) {
+  std::vector<std::string> words;
+  bool quoted = false;
+  for (const absl::string_view part : absl::StrSplit(text, '`')) {
+    if (quoted) {
+      words.emplace_back(part);
+    } else {
+      for (const auto word : absl::StrSplit(part, ' ', absl::SkipEmpty())) words.emplace_back(word);
+    }
+    quoted = !quoted;
+  }
+  return words;
 }
 
 // The command in words; otherwise what is wrong.
 std::variant<model::Command, std::string> CommandOf(const std::string& text) {
-  std::vector<std::string> argv = absl::StrSplit(text, ' ', absl::SkipEmpty());
+  std::vector<std::string> argv = SplitIntoWords(text);
   if (argv.empty()) return "is empty";
   auto parsed = model::ParseCommand(std::move(argv));
   if (std::holds_alternative<model::Reply>(parsed)) {

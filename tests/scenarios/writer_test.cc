@@ -29,6 +29,14 @@ TEST(Writer, OnlyWhatIsUnusualIsWritten) {
       "faults { pauses { every: \"1500ms\" length_min: \"50ms\" length_max: \"1500ms\" } }\n");
 }
 
+TEST(Writer, AnArgumentMayHaveSpacesOrBeEmpty) {
+  const sim::Scenario read =
+      Parse("operation { object: 'k3' command: 'EVAL `return  1` 1 k3 ``' }");
+  const std::vector<std::string> args = {"return  1", "1", "k3", ""};
+  EXPECT_EQ(read.workload.script.at(0).commands.at(0).args, args);
+  EXPECT_EQ(Parse(WriteScenario(read)).workload.script.at(0).commands.at(0).args, args);
+}
+
 TEST(Writer, EveryKindOfEventIsReadAsItWasWritten) {
   for (size_t i = 0; i < sim::kFaultKinds; ++i) {
     sim::Scenario scenario;
