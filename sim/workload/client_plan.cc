@@ -71,7 +71,8 @@ ScriptedOperation PlanLongWait(const CommandMaker& maker, ScriptedOperation usua
     const uint32_t object = maker.DrawObject(random);
     Commands commands = maker.Draw(object, unique, random);
     if (!Blocks(commands)) continue;
-    SetWait(commands[0], static_cast<int64_t>(random.Below(3)));  // 0 means for ever.
+    constexpr int64_t kSeconds[] = {0, 0, 0, 1, 2};  // 0 means for ever.
+    SetWait(commands[0], kSeconds[random.Below(std::size(kSeconds))]);
     return Planned(OperationKind::kLongWait, object, std::move(commands));
   }
   return usual;

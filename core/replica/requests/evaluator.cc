@@ -77,7 +77,9 @@ bool Evaluator::IsOutdated(const Object& object, const Request& request) {
 bool Evaluator::Run(Object& object, const Op& op, std::vector<model::Reply>& replies,
                     uint64_t* grown) {
   const bool bounded = !op.writes && op.pieces != Op::Pieces::kOne;
-  object.elements.SetPace(bounded ? core_->options.read_elements_max : 0, nullptr);
+  const uint32_t bound = bounded ? core_->options.read_elements_max : 0;
+  // The watched keys are compared without a bound, because a long read only runs the commands.
+  object.elements.SetPace(MUTATE(kLongReadSkipsWatch, 0u, bound), nullptr);
   if (ShardObserver* const observer = core_->seam.observer) {
     observer->OnEvaluating(object.name, object.state);
   }
@@ -85,6 +87,7 @@ bool Evaluator::Run(Object& object, const Op& op, std::vector<model::Reply>& rep
   for (const SeenKey& seen : op.request.unchanged) {
     if (!IsAsSeen(object, seen)) return false;
   }
+  object.elements.SetPace(bound, nullptr);
   const bool changes = RunCommands(op.request, object.state, object.elements, replies, grown);
   object.changed |= changes;
   return changes;
