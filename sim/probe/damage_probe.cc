@@ -123,10 +123,10 @@ std::optional<std::string> DamageProbe::JudgeLog(const ImageDamage& damage, Reco
 
 std::optional<std::string> DamageProbe::CompareLogs(const ImageDamage& damage, EntryStore& damaged,
                                                     EntryStore& intact) const {
-  // An old copy of a file is noticed only if another file says that there was a newer one.
+  // An old copy of the last file is noticed only if the file `memory` names a later record.
   const Sample* const settled = Settled();
   if (damage.kind == ImageDamage::Kind::kOldFile &&
-      damaged.durable_upto() < intact.durable_upto()) {
+      damage.file == host().WhatIsAttested().last_file()) {
     if (settled == nullptr || damaged.durable_upto() > settled->last_record) return std::nullopt;
     return "the log ends before record " + std::to_string(settled->last_record) +
            ", which was durable long ago, and does not notice it";
