@@ -32,6 +32,7 @@ void Claims::OnRecovered(NodeId node, std::string_view name, const LogState& sta
   ObjectClaims& object = book_.Of(name);
   if (state.recovering) votes_.OnStartedWithout(node, object);
   ReplicaClaims& replica = object.replicas[node];
+  if (!state.recovering) replica.to_recover.reset();
   if (state.pending.accepted.IsUnanimous()) replica.unanimous_vote = state.chosen.Next();
   replica.durable_elements = elements;
 }

@@ -29,13 +29,17 @@ void CompleteRepair::OnRejoined(NodeId node, const Generations& now) {
   if (replaced_[IndexOf(node)])
     book_->FailAlways(kName, node, "rejoins with the votes of a disk that has been replaced");
   const Configuration& configuration = book_->ConfigurationOf(node);
-  if (configuration.id < book_->Of(node).newest_known) {
+  const std::vector<NodeId> keepers =
+      configuration.HoldersOf(MembersObjectOf(book_->placement(), book_->shard()));
+  // If another keeper has lost data too, the rest may never have heard of the newer configuration.
+  const auto remembers = [&](NodeId keeper) {
+    return keeper == node || book_->Of(keeper).facts->DiskIsSound();
+  };
+  if (configuration.id < book_->Of(node).newest_known && std::ranges::all_of(keepers, remembers)) {
     book_->Fail(kName, node,
                 "rejoins in configuration " + ToString(configuration.id) + ", but has known " +
                     ToString(book_->Of(node).newest_known));
   }
-  const std::vector<NodeId> keepers =
-      configuration.HoldersOf(MembersObjectOf(book_->placement(), book_->shard()));
   std::set<NodeId> others(keepers.begin(), keepers.end());
   for (const SlotGroup& group : configuration.GroupsIn(SlotSet::All())) {
     if (group.Has(node)) others.insert(group.nodes.begin(), group.nodes.end());

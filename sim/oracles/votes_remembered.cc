@@ -38,8 +38,11 @@ void VotesRemembered::OnVotes(NodeId node, ObjectClaims& object, const ShownVote
                     ", but has lost its votes and has not rejoined");
   }
   CheckRecovered(node, object, state);
-  // Otherwise OnKnowsAll still has to see that the state is durable.
-  if (book_->Of(node).generations.knows_all) to_recover.reset();
+  if (book_->Of(node).generations.knows_all) return to_recover.reset();
+  // OnKnowsAll still has to see that the votes which the replica has recovered are durable.
+  for (auto& [other, vote] : *to_recover) {
+    if (!Includes(state, vote)) vote = {};
+  }
 }
 
 void VotesRemembered::CheckRecovered(NodeId node, const ObjectClaims& object,
