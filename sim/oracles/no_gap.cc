@@ -23,6 +23,13 @@ Instant SettledFrom(Instant fit, const GapBounds& bounds) {
   return fit == Instant() ? fit : fit + bounds.well_for / 4 + bounds.timing.round_trip * 2;
 }
 
+// True if a transfer in pieces may explain a wait of `bound` that ends `now`. With tiny pieces a
+// transfer takes any number of round trips. A scenario that has set a lower bound knows its sizes.
+bool MayBeTransferring(const Waits& waits, const GapBounds& bounds, Duration bound, Instant now) {
+  return waits.last_piece_at() + bound >= now && waits.last_piece_at() != Instant() &&
+         bounds.silence >= BoundsOf(bounds.timing).silence;
+}
+
 }  // namespace
 
 NoGap::NoGap(Judge* judge, const Placement* placement, const Health* health, GapBounds bounds)
@@ -208,7 +215,9 @@ void Answers::Check(const Stream& stream, Instant now) {
   if (since >= now) return;
   no_gap_->Note(no_gap_->HoldersOf(shard_, *stream.open.begin()), since,
                 {.longest_gap = now - since});
-  if (now - since <= no_gap_->bounds_.silence) return;
+  const GapBounds& bounds = no_gap_->bounds_;
+  if (now - since <= bounds.silence) return;
+  if (MayBeTransferring(*no_gap_->waits_, bounds, bounds.silence, now)) return;
   no_gap_->judge_->Fail(
       NoGap::kName,
       "node " + ToString(node_) + " has answered nobody for " + ToString(now - since) +
@@ -223,6 +232,7 @@ void Answers::CheckWait(const Asked& asked, Instant now) {
   const size_t per_entry = std::clamp(settings.request_window / 2, 1u, settings.batch_commands_max);
   const auto entries_ahead = static_cast<int64_t>((no_gap_->waits_->open() - 1) / per_entry);
   if (since >= now || now - since <= bounds.request + bounds.silence / 4 * entries_ahead) return;
+  if (MayBeTransferring(*no_gap_->waits_, bounds, bounds.request, now)) return;
   Fail(asked, "has waited for " + ToString(now - since));
 }
 

@@ -37,6 +37,7 @@ void Waits::OnSend(NodeId from, const Message& message, Instant now) {
   } else if (const auto* copy = std::get_if<ElementsQuery>(&message.body)) {
     // A copy may pause for this long before and after each piece.
     Excuse(objects_[copy->object], now - resend, now + resend);
+    if (!copy->after.empty()) last_piece_at_ = now;
     if (HasSmallBacklog(timing_.settings)) AllowResend(objects_[copy->object], now);
   } else if (const auto* query = std::get_if<ForwardQuery>(&message.body)) {
     OnForward(from, *query, now);
@@ -83,9 +84,17 @@ void Waits::OnPaxos(NodeId from, const PaxosMessage& message, Instant now) {
 
 void Waits::OnForward(NodeId from, const ForwardQuery& query, Instant now) {
   if (query.request.passed_on == 0) return;  // A probe or a watch belongs to no request.
-  Activity& object = objects_[query.request.object];
-  for (Wait* wait : object.open) wait->summary.forwarded |= wait->node == from;
-  if (query.fetch.has_value()) OnTurn(object, NodeId(), now);
+  if (!query.fetch.has_value()) {
+    for (Wait* wait : objects_[query.request.object].open)
+      wait->summary.forwarded |= wait->node == from;
+    return;
+  }
+  // A fetch names no object, and the fetches of a node may wait for each other.
+  for (auto& [ticket, wait] : waits_) {
+    if (wait.node == from && wait.summary.forwarded) Excuse(wait, now, now);
+  }
+  const bool goes_on = query.fetch->offset != 0 && query.fetch->offset != query.fetch->kNoMore;
+  if (goes_on) last_piece_at_ = now;
 }
 
 void Waits::OnTurn(Activity& object, NodeId node, Instant now) {

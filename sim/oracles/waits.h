@@ -50,6 +50,8 @@ class Waits {
   void OnSend(NodeId from, const Message& message, Instant now);
   // The number of open requests in the cluster.
   size_t open() const { return waits_.size(); }
+  // The last time that any node asked for a further piece of an answer or of an object's elements.
+  Instant last_piece_at() const { return last_piece_at_; }
   // The number of objects that requests or messages have named.
   size_t objects() const { return objects_.size(); }
 
@@ -84,6 +86,7 @@ class Waits {
   absl::node_hash_map<std::string, Activity> objects_;
   std::map<uint64_t, Wait> waits_;  // by ticket
   uint64_t last_ticket_ = 0;
+  Instant last_piece_at_;
 };
 
 }  // namespace paxosstore::sim

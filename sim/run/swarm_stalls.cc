@@ -94,11 +94,13 @@ void DrawPacedRun(RandomStream& random, Scenario* scenario) {
   world.store.group_bytes_max = storage::StoreOptions().group_bytes_max;
   world.store.segment_bytes = std::max<uint64_t>(world.store.segment_bytes, 64 << 10);
   scenario->faults = {};  // A takeover competes with the clients.
+  // On slower links, a forwarded write often goes to a second replica while the first is at work.
+  world.link.latency.base = std::min(world.link.latency.base, Milliseconds(2));
   world.shards = 1;
   world.full_pace = true;
   WorkloadSpec& workload = scenario->workload = {};
   workload.clients = 6;
-  workload.objects = 100;
+  workload.objects = 200;
   workload.hot = {};
   workload.tagged_of_ten = 0;
   // A retry competes with its own attempt at the failed node, so clients keep away from that one.
