@@ -124,7 +124,10 @@ void Objects::EndTurn() {
   queries_.Send();
   const size_t keep = BUGGIFY(kEvictAtOnce) ? 0 : core_->options.resident_objects_max;
   resident_.Shrink(keep, core_->options.resident_bytes_max, [this](Object& object) {
-    if (!object.log().needs_mark() || core_->failed) return;
+    if (core_->failed) return;
+    // A replica that has lost its disk learns of a new object only from this notice.
+    notices_.Send(object);
+    if (!object.log().needs_mark()) return;
     SOMETIMES(kMarkedOnLeaving);
     MarkChosen(object);
   });
