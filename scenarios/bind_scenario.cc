@@ -171,6 +171,7 @@ void BindRepairPhase(const Io& io, sim::Scenario* scenario) {
   BindEnum(io, "load", {"none", "new_keys", "hot_key"}, &repair.load);
   io.Time("pause", &repair.pause);
   const sim::WorldOptions& world = scenario->world;
+  io.Check(!scenario->swarm, "damage", "is drawn by a swarm, to suit the cluster that it draws");
   io.Check(scenario->idle && world.store.repair && world.nodes > 1, "damage",
            "needs `idle`, `repair: true` and more than one node");
   io.Check(repair.damage != sim::RepairSpec::Damage::kMemberChange || world.founders > 0, "damage",

@@ -13,6 +13,11 @@ constexpr uint32_t kRoundStepsMax = 16;
 // The load is affordable only in clusters of up to this many nodes.
 constexpr uint32_t kLoadedNodesMax = 7;
 
+bool SuitsNewKeys(const Scenario& scenario) {
+  return scenario.world.nodes <= kLoadedNodesMax && scenario.workload.objects <= kRoundStepsMax &&
+         ExchangeTime(scenario.world) < Milliseconds(4);
+}
+
 // New keys must come faster than the usual steps of the background work take them in, and slower
 // than the links and disks allow. Small steps make that possible with a few hundred writes.
 void LetNewKeysOutrunRepair(RandomStream& random, Scenario* scenario) {
@@ -53,11 +58,10 @@ void DrawRepairPhase(RandomStream& random, Scenario* scenario) {
   // A scrubber that reads only a few bytes in each step would need that too.
   if (scenario->repair.damage == RepairSpec::Damage::kLogRot)
     world.shard.internal_limit_max = ShardOptions().internal_limit_max;
-  if (world.nodes > kLoadedNodesMax || random.Below(4) == 0) return;
-  const bool is_fast = ExchangeTime(world) < Milliseconds(4);
-  if (is_fast && scenario->workload.objects <= kRoundStepsMax && random.Below(4) != 0) {
+  if (world.nodes > kLoadedNodesMax) return;
+  if (SuitsNewKeys(*scenario) && random.Below(4) != 0) {
     LetNewKeysOutrunRepair(random, scenario);
-  } else if (scenario->repair.damage == RepairSpec::Damage::kLostDisk) {
+  } else if (scenario->repair.damage == RepairSpec::Damage::kLostDisk && random.Below(4) != 0) {
     KeepOneKeyBusy(random, scenario);
   }
 }
@@ -74,7 +78,8 @@ void DrawEndPhases(RandomStream& random, Scenario* scenario) {
   scenario->idle = true;
   const WorldOptions& world = scenario->world;
   const bool can_repair = world.store.repair && world.nodes > 1 && !world.majority_may_be_lost;
-  if (can_repair && random.Below(3) == 0) DrawRepairPhase(random, scenario);
+  if (can_repair && random.Below(SuitsNewKeys(*scenario) ? 2 : 4) == 0)
+    DrawRepairPhase(random, scenario);
 }
 
 }  // namespace paxosstore::sim
