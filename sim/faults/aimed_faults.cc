@@ -27,11 +27,11 @@ constexpr Milestone kRareMilestones[] = {Milestone::kChangesFiles,
                                          Milestone::kGivesElements,
                                          Milestone::kComparesVersions,
                                          Milestone::kReads};
-constexpr Milestone kStepsOfChange[] = {Milestone::kProposesMembers, Milestone::kStoresMembers,
-                                        Milestone::kLearnsMembers,   Milestone::kSwitchesMembers,
-                                        Milestone::kAsksForList,     Milestone::kGivesElements,
-                                        Milestone::kTakesOver,       Milestone::kRemovesObject,
-                                        Milestone::kClosesReplica,   Milestone::kChangesFiles};
+constexpr Milestone kStepsOfChange[] = {
+    Milestone::kProposesMembers, Milestone::kStoresMembers, Milestone::kLearnsMembers,
+    Milestone::kSwitchesMembers, Milestone::kAsksForList,   Milestone::kGivesElements,
+    Milestone::kTakesOver,       Milestone::kRemovesObject, Milestone::kClosesReplica,
+    Milestone::kChangesFiles,    Milestone::kStoresMembers, Milestone::kClosesReplica};
 constexpr Milestone kStepsOfRejoining[] = {Milestone::kAsksToRejoin,    Milestone::kAnswersRejoin,
                                            Milestone::kChangesFiles,    Milestone::kAsksForList,
                                            Milestone::kAsksForElements, Milestone::kGivesList};
@@ -137,6 +137,10 @@ void PlanFaultsAtSteps(const FaultSpec& spec, const PlanFrame& frame, RandomStre
     Fault fault = DrawAimedFault(spell, frame, random);
     fault.when = is_change ? DrawCondition(kStepsOfChange, random)
                            : DrawCondition(kStepsOfRejoining, random);
+    // One order takes several changes, and may wait for earlier orders. A short fault strikes
+    // often.
+    if (is_change && spell.end - spell.begin < Milliseconds(50))
+      fault.when.repeats = static_cast<uint32_t>(random.Below(8));
     const uint64_t target = random.Below(8);
     if (target == 0 && spec.wipes.on()) {
       fault = {.at = spell.begin,
@@ -144,6 +148,7 @@ void PlanFaultsAtSteps(const FaultSpec& spec, const PlanFrame& frame, RandomStre
                .node = DrawDamaged(spec.wipes, frame, random),
                .when = fault.when,
                .lasts = spell.end - spell.begin};
+      fault.when.repeats = 0;
     } else if (target < 3) {
       fault.when.node = cause.node;
     } else if (target < 5 && ConcernsOneNode(fault.kind)) {

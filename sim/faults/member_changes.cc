@@ -53,7 +53,8 @@ void PlanMoves(const FaultSpec& spec, const PlanFrame& frame, RandomStream& rand
     Fault order = DrawOrder(spell.begin, frame, random);
     plan.push_back(order);
     // A node that has just given slots away gets them back, while it may still be deleting them.
-    if (order.kind != FaultKind::kMoveSlots || order.nodes != 0 || random.Below(3) != 0) continue;
+    if (order.kind != FaultKind::kMoveSlots || order.nodes != 0) continue;
+    if (random.Below(order.amount == kAllSlots ? 2 : 3) != 0) continue;
     order.node = NodeId(1 + (order.node.value() - 1) % Placement::kZones);
     plan.push_back(order);
     ++orders;
