@@ -115,7 +115,8 @@ TEST_F(NoGapTest, LatenciesAreKeptByWhatAilsTheOthers) {
   EXPECT_EQ(While(Ailment::kNone).answers, 1u);
 }
 
-// The bounds are those of a real node. Ten round trips and their syncs take 72 ms.
+// The bounds are those of a real node. Ten round trips and their syncs take 9 ms, so a request may
+// be idle for 37 ms.
 struct IdleTest : testing::Test {
   IdleTest() {
     no_gap.Begin();
@@ -139,24 +140,31 @@ struct IdleTest : testing::Test {
   Judge judge{[] { return Moment(); }};
   const Placement placement{{NodeId(1), NodeId(2), NodeId(3)}, 1};
   Health health{3};
-  NoGap no_gap{&judge, &placement, &health, BoundsOf({Milliseconds(2), Milliseconds(1)})};
+  NoGap no_gap{&judge, &placement, &health, BoundsOf({Microseconds(400), Microseconds(200)})};
   Answers answers{&no_gap, NodeId(1), ShardId(0)};
 };
 
 TEST_F(IdleTest, ARequestMayNotWaitForATimeOut) {
-  health.Ail(NodeId(3), Ailment::kDown);
-  answers.End(answers.Begin(Set(), At(1000)), kDone, At(1070));
+  answers.End(answers.Begin(Set(), At(1000)), kDone, At(1035));
   EXPECT_FALSE(judge.failed());
   const Answers::Asked asked = answers.Begin(Set(), At(2000));
   Propose(1, 1, 1, 2000);
   Propose(1, 1, 1, 2060);  // The same ballot is sent again.
-  answers.End(asked, kDone, At(2080));
+  answers.End(asked, kDone, At(2061));
+  EXPECT_TRUE(judge.failed());
+}
+
+TEST_F(IdleTest, AFailedReplicaMayCostTwoTimeOuts) {
+  health.Ail(NodeId(3), Ailment::kDown);
+  answers.End(answers.Begin(Get(), At(1000)), kDone, At(1150));
+  EXPECT_FALSE(judge.failed());
+  answers.End(answers.Begin(Get(), At(2000)), kDone, At(2160));
   EXPECT_TRUE(judge.failed());
 }
 
 TEST_F(IdleTest, CompetingBallotsAreAReasonToWait) {
   const Answers::Asked asked = answers.Begin(Set(), At(1000));
-  for (uint32_t i = 0; i < 6; ++i) Propose(1 + i % 2, 1, 1 + i, 1000 + 70 * i);
+  for (uint32_t i = 0; i < 3; ++i) Propose(1 + i % 2, 1, 1 + i, 1000 + 20 * i);
   answers.End(asked, kDone, At(1500));
   EXPECT_FALSE(judge.failed());
 }
