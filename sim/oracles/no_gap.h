@@ -50,6 +50,7 @@ class NoGap {
 
   // `health` will hear of all faults. Without this call nothing is demanded.
   void Begin() { judging_ = true; }
+  bool has_begun() const { return judging_; }
   // From now on, a group of four with two nodes in one zone has to serve without that zone. This is
   // judged by the zones, whatever the configuration says about quorums.
   void SetZones(std::map<NodeId, std::string> zones) { zones_ = std::move(zones); }

@@ -19,10 +19,12 @@ StoreTime::Cluster ClocksOf(World* world) {
   const bool can_settle = options.founders == 0 && options.link.loss.numerator == 0;
   const Duration settling = options.shard.heartbeat_every * 2 + lag_max;
   return {options.nodes, SimClock::kWallStart, lag_max, alone, [world, can_settle, settling] {
-            return can_settle && std::ranges::all_of(world->nodes(), [&](NodeId node) {
-                     const Instant well = world->health().WellFrom(node).value_or(Instant());
-                     return world->serving(node) && well + settling <= world->now();
-                   });
+            // A test that causes faults without the injector does not report all of them.
+            if (!can_settle || !world->no_gap().has_begun()) return false;
+            return std::ranges::all_of(world->nodes(), [&](NodeId node) {
+              const Instant well = world->health().WellFrom(node).value_or(Instant());
+              return world->serving(node) && well + settling <= world->now();
+            });
           }};
 }
 
