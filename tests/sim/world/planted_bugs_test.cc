@@ -35,6 +35,7 @@ std::string AFullDiskTakesNoData(uint64_t seed) {
 // Alone, and together with others that fit.
 std::string AnObjectStopsGrowing(uint64_t seed) {
   Cluster cluster(3, seed);
+  cluster.MayFail();
   const std::string half(20 << 10, 'x');
   if (cluster.Ask(n1, "APPEND k " + half) != "(integer) 20480") return "what fits is refused";
   const std::vector<Result> results = cluster.DoAtOnce(n1, "APPEND k " + half, 3);
@@ -43,7 +44,7 @@ std::string AnObjectStopsGrowing(uint64_t seed) {
   }
   if (cluster.Ask(n2, "STRLEN k") != "(integer) 20480") return "a refused write was done";
   if (cluster.Ask(n1, "APPEND k y") != "(integer) 20481") return "what fits is refused later";
-  return {};
+  return cluster.judge().failure().value_or(Failure()).what;
 }
 
 // What n2 knew of the loss of n1 is gone with a file. If nobody notices, both ignore each other.
@@ -244,13 +245,15 @@ std::string AReplacedMachineStaysFenced(uint64_t seed) {
 
 std::string NoClockDecidesAlone(uint64_t seed) {
   Cluster cluster(3, seed);
+  cluster.MayFail();
   cluster.JumpWall(n1, Seconds(3600));
   cluster.RunFor(Seconds(2));
-  EXPECT_EQ(cluster.Ask(n2, "SET k v EX 600"), "OK");
+  if (cluster.Ask(n2, "SET k v EX 600") != "OK") return "a time to live is refused";
   if (cluster.Ask(n1, "GET k") != "\"v\"") return "a key goes before its time";
-  EXPECT_EQ(cluster.Ask(n1, "SET lock me EX 2"), "OK");
+  if (cluster.Ask(n1, "SET lock me EX 2") != "OK") return "a lock is refused";
   cluster.RunFor(Seconds(3));
-  return cluster.Ask(n2, "SET lock me NX EX 2") == "OK" ? "" : "a key stays beyond its time";
+  if (cluster.Ask(n2, "SET lock me NX EX 2") != "OK") return "a key stays beyond its time";
+  return cluster.judge().failure().value_or(Failure()).what;
 }
 
 // Of one file nobody knows any more what it is.
