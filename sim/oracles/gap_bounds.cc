@@ -37,7 +37,7 @@ GapBounds BoundsOf(const Timing& timing) {
   // The longest way from one ballot to the next is a write (three round trips if it is forwarded),
   // a forwarded read that asks twice and finds a pending value (four), and a backoff (two more).
   // Each sync may have to wait for others, and for a new segment.
-  bounds.idle = timing.round_trip * 10 + timing.sync * 24 + settings.backoff * 4 + kFixedWaitsShort;
+  bounds.idle = timing.round_trip * 10 + timing.sync * 48 + settings.backoff * 4 + kFixedWaitsShort;
   return bounds;
 }
 

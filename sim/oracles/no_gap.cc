@@ -18,9 +18,10 @@ bool MayBeOverloaded(const ShardOptions& settings, size_t requests, size_t objec
 }
 
 // When a node that is fit from `fit` on has certainly run all its timers, even if its clock is
-// slow.
+// slow. The world looks only once a second whether a node has lost its votes.
 Instant SettledFrom(Instant fit, const GapBounds& bounds) {
-  return fit == Instant() ? fit : fit + bounds.well_for / 4 + bounds.timing.round_trip * 2;
+  const Duration margin = std::max(bounds.well_for / 4, Seconds(1) - bounds.well_for);
+  return fit == Instant() ? fit : fit + margin + bounds.timing.round_trip * 2;
 }
 
 // True if a transfer in pieces may explain a wait of `bound` that ends `now`. With tiny pieces a

@@ -20,7 +20,7 @@ WaitSummary Waits::End(uint64_t ticket, Instant now) {
   Excuse(wait, now, now);
   wait.summary.crowd = std::max(wait.summary.crowd, waits_.size());
   Drop(ticket);
-  OnTurn(*wait.object, wait.summary.forwarded ? NodeId() : wait.node, now);
+  OnTurn(*wait.object, wait.summary.forwarded ? NodeId() : wait.node, /*entries=*/0, now);
   return wait.summary;
 }
 
@@ -42,9 +42,8 @@ void Waits::OnSend(NodeId from, const Message& message, Instant now) {
   } else if (const auto* query = std::get_if<ForwardQuery>(&message.body)) {
     OnForward(from, *query, now);
   } else if (const auto* reply = std::get_if<ReadReply>(&message.body)) {
-    if (!reply->newer.has_value()) return;
-    const bool is_large = ValueBytes(reply->newer->value) > timing_.settings.small_value_bytes_max;
-    if (is_large || HasSmallBacklog(timing_.settings)) AllowResend(objects_[reply->object], now);
+    if (reply->newer.has_value())
+      OnValues(objects_[reply->object], ValueBytes(reply->newer->value), now);
   }
 }
 
@@ -54,9 +53,7 @@ void Waits::OnPaxos(NodeId from, const PaxosMessage& message, Instant now) {
   // The others pause for a claim. If that is in vain, its sender waits twice as long again.
   if (message.claim.has_value())
     return Excuse(object, now, now + Microseconds(message.claim->pause_us) * 4);
-  // The store sends a large value only once, until a time-out has passed.
-  if (ValueBytes(message) > settings.small_value_bytes_max || HasSmallBacklog(timing_.settings))
-    AllowResend(object, now);
+  OnValues(object, ValueBytes(message), now);
   const Ballot ballot = message.accept_request.value_or(message.state).promised;
   if (ballot.replica != from) return;
   if (message.entry > object.entry) {
@@ -72,7 +69,7 @@ void Waits::OnPaxos(NodeId from, const PaxosMessage& message, Instant now) {
   const auto losses =
       std::ranges::count(object.ballots, message.entry, &std::pair<EntryId, Ballot>::first);
   object.ballots.emplace_back(message.entry, ballot);
-  if (losses == 0) return OnTurn(object, from, now);
+  if (losses == 0) return OnTurn(object, from, /*entries=*/1, now);
   // Each lost ballot doubles the backoff. From the second loss on, a proposer that had to send a
   // message again backs off for at least as long as it waited for that one.
   Duration backoff = settings.backoff * (int64_t{1} << std::min<int64_t>(losses, 5));
@@ -80,6 +77,13 @@ void Waits::OnPaxos(NodeId from, const PaxosMessage& message, Instant now) {
     backoff = std::max(backoff, settings.resend_after * (1 << std::min<int64_t>(losses, 4)));
   }
   Excuse(object, now, now + backoff * 2);
+}
+
+// A large value that was sent before, however long ago, is sent again only after a time-out.
+void Waits::OnValues(Activity& object, size_t bytes, Instant now) {
+  const bool is_large = bytes > timing_.settings.small_value_bytes_max;
+  if (is_large) Excuse(object, now - timing_.settings.resend_after * 4, now);
+  if (is_large || HasSmallBacklog(timing_.settings)) AllowResend(object, now);
 }
 
 void Waits::OnForward(NodeId from, const ForwardQuery& query, Instant now) {
@@ -97,12 +101,12 @@ void Waits::OnForward(NodeId from, const ForwardQuery& query, Instant now) {
   if (goes_on) last_piece_at_ = now;
 }
 
-void Waits::OnTurn(Activity& object, NodeId node, Instant now) {
+void Waits::OnTurn(Activity& object, NodeId node, uint32_t entries, Instant now) {
   for (Wait* wait : object.open) {
     // A replica with a long backlog claims no turn.
     const bool may_be_own = node == wait->node || node == NodeId() || wait->summary.forwarded ||
                             HasSmallBacklog(timing_.settings);
-    wait->overtaken = may_be_own ? 0 : wait->overtaken + 1;
+    wait->overtaken = may_be_own ? 0 : wait->overtaken + entries;
     if (wait->overtaken <= kOvertakenMax) Excuse(*wait, now, now);
   }
 }

@@ -35,9 +35,9 @@ struct WaitSummary {
 
 class Waits {
  public:
-  // Other nodes may have this many proposals and answers in a row before a request has its turn, or
-  // its node claims one. Further ones are no reason to wait.
-  static constexpr uint32_t kOvertakenMax = 12;
+  // Other nodes may propose this many entries in a row before a request has its turn, or its node
+  // claims one. Further ones are no reason to wait.
+  static constexpr uint32_t kOvertakenMax = 8;
 
   explicit Waits(const Timing& timing) : timing_(timing) {}
 
@@ -73,8 +73,11 @@ class Waits {
   };
 
   void OnPaxos(NodeId from, const PaxosMessage& message, Instant now);
-  // `node` has had an ordinary turn on the object. NodeId() stands for an unknown node.
-  void OnTurn(Activity& object, NodeId node, Instant now);
+  // `node` has proposed `entries` new entries, or has ended a request if that is 0. NodeId() stands
+  // for an unknown node.
+  void OnTurn(Activity& object, NodeId node, uint32_t entries, Instant now);
+  // A message about the object carries this many bytes of values.
+  void OnValues(Activity& object, size_t bytes, Instant now);
   void OnForward(NodeId from, const ForwardQuery& query, Instant now);
   // The object may have to wait until a message is sent again.
   void AllowResend(Activity& object, Instant now);

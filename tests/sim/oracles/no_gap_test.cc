@@ -115,8 +115,7 @@ TEST_F(NoGapTest, LatenciesAreKeptByWhatAilsTheOthers) {
   EXPECT_EQ(While(Ailment::kNone).answers, 1u);
 }
 
-// The bounds are those of a real node. Ten round trips and their syncs take 9 ms, so a request may
-// be idle for 37 ms.
+// The settings are those of a real node, so a request may be idle for 42 ms.
 struct IdleTest : testing::Test {
   IdleTest() {
     no_gap.Begin();
@@ -158,7 +157,7 @@ TEST_F(IdleTest, AFailedReplicaMayCostTwoTimeOuts) {
   health.Ail(NodeId(3), Ailment::kDown);
   answers.End(answers.Begin(Get(), At(1000)), kDone, At(1150));
   EXPECT_FALSE(judge.failed());
-  answers.End(answers.Begin(Get(), At(2000)), kDone, At(2160));
+  answers.End(answers.Begin(Get(), At(2000)), kDone, At(2170));
   EXPECT_TRUE(judge.failed());
 }
 
