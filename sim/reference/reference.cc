@@ -9,8 +9,10 @@
 namespace paxosstore::sim::reference {
 namespace {
 
-// A step may be executed this many times, over all states and choices.
-constexpr size_t kExecutionsMax = 2048;
+// A step may be executed this many times, over all states and choices. Replies rule out nearly all
+// outcomes, but a step without them keeps each one in memory.
+constexpr size_t kAnsweredExecutionsMax = 1 << 18;
+constexpr size_t kUnansweredExecutionsMax = 2048;
 
 Reply ExecuteOne(const Step& step, size_t index, Execution* execution) {
   const Reply* const seen = step.replies == nullptr ? nullptr : &(*step.replies)[index];
@@ -37,13 +39,13 @@ Fit Apply(const Step& step, Possibilities* object) {
     return Fit::kContradicts;
   }
   std::vector<State> after;
-  size_t executions = 0;
+  size_t left = step.replies != nullptr ? kAnsweredExecutionsMax : kUnansweredExecutionsMax;
   for (const State& before : object->states) {
     Choices choices;
     do {
       Execution execution{before, step.time, choices};
       if (ExecuteAll(step, &execution)) after.push_back(std::move(execution.state));
-      if (execution.undecidable || ++executions > kExecutionsMax) return Fit::kUndecidable;
+      if (execution.undecidable || --left == 0) return Fit::kUndecidable;
     } while (choices.Next());
   }
   if (after.empty()) return Fit::kContradicts;

@@ -46,7 +46,7 @@ enum class Fit : uint8_t {
   kFits,
   // No possible state gives these replies, or the model does not know one of the commands.
   kContradicts,
-  // The step got no answer, and has more possible outcomes than the model can list.
+  // The step has more possible outcomes than the model can list.
   kUndecidable,
 };
 
