@@ -4,6 +4,8 @@
 #include <cstring>
 #include <utility>
 
+#include "core/base/check.h"
+
 namespace paxosstore::sim {
 namespace {
 
@@ -85,6 +87,9 @@ class ImageDisk::OpenFile : public File {
     return absl::OkStatus();
   }
   absl::Status ReadAt(uint64_t offset, uint64_t length, std::string* out) const override {
+    // A store that goes round in circles on a damaged image would hang the whole run.
+    constexpr uint64_t kReadsMax = 1'000'000;
+    CHECK_MSG(++reads_ < kReadsMax, "a store reads a file of a disk image without end");
     file_->Read(offset, length, out);
     return absl::OkStatus();
   }
@@ -99,6 +104,7 @@ class ImageDisk::OpenFile : public File {
   const std::shared_ptr<ImageFile> file_;
   Executor* const executor_;
   const std::shared_ptr<char> alive_;
+  mutable uint64_t reads_ = 0;
 };
 
 absl::StatusOr<std::unique_ptr<File>> ImageDisk::Open(std::string_view name, OpenMode mode) {

@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "sim/probe/damage_probe.h"
 #include "sim/probe/power_cut_probe.h"
 #include "sim/run/planted.h"
 #include "sim/run/run.h"
@@ -70,9 +71,33 @@ TEST(ProbedBugs, NoneIsFoundWhereThereIsNone) {
   }
 }
 
+TEST(ProbedBugs, ThoseOfEnginesAndOfDamageAreFoundWithoutAFault) {
+  Scenario scenario = Uneventful();
+  scenario.workload.objects = 6;
+  scenario.workload.of_ten[static_cast<size_t>(model::KeyType::kHash)] = 10;
+  scenario.fault_time = Milliseconds(400);
+  scenario.probe = {.engines_one_in = 1, .damage_one_in = 20};
+  for (const Case& planted : {Case{BugNamed("kLsmBlockNotCompared"), DamageProbe::kName},
+                              Case{BugNamed("kLogEndNotMissed"), DamageProbe::kName},
+                              Case{BugNamed("kLsmNamesNotSynced"), PowerCutProbe::kName}}) {
+    ActivatePlantedBug(planted.bug);
+    bool found = false;
+    for (uint64_t seed = 1; seed <= 16 && !found; ++seed) {
+      const RunReport report = RunScenario(scenario, seed);
+      found = report.failure.has_value() && report.failure->oracle == planted.oracle;
+    }
+    ActivatePlantedBug(PlantedBug::kNone);
+    EXPECT_TRUE(found) << InfoOf(planted.bug).name;
+  }
+  const RunReport clean = RunScenario(scenario, 1);
+  EXPECT_FALSE(clean.failure.has_value()) << clean.failure->what;
+}
+
 TEST(ProbedRuns, HaveTheTraceOfTheUnprobed) {
   Scenario probed = Uneventful();
   probed.buggify = Ratio{1, 1};  // rare choices of the probed code are none of the run's
+  probed.probe.engines_one_in = 10;
+  probed.probe.damage_one_in = 1000;
   Scenario unprobed = probed;
   unprobed.probe = {};
   const RunReport with = RunScenario(probed, 1);

@@ -6,6 +6,7 @@
 #include <memory>
 #include <string>
 
+#include "sim/probe/engine_probe.h"
 #include "sim/replica/small_engines.h"
 #include "sim/shadow/store_shadow.h"
 #include "sim/sim_executor.h"
@@ -196,6 +197,20 @@ TEST_F(Shadows, AnObjectThatNobodyWroteIsFoundInTheListings) {
   real_.entries->Write(ChosenWithElements(1, "stranger"), Done());
   for (uint64_t entry = 1; entry <= 50; ++entry) log().Write(ChosenWithElements(entry), Done());
   EXPECT_THAT(Verdict(), HasSubstr("the counts are wrong"));
+}
+
+TEST(EngineSpace, FilesThatNoEngineRemovesAreFound) {
+  std::string failed;
+  const ShadowContext context{
+      [&failed](const char* oracle, const std::string&) { failed = oracle; }, [] { return false; }};
+  DiskImage image;
+  ProbeEngineSpace(image, SmallEngines(), EngineShadow(), context);
+  EXPECT_EQ(failed, "");
+  for (const char* name : {"lsm-forgotten-a", "lsm-forgotten-b"}) {
+    image[name] = std::make_shared<ImageFile>(nullptr, 10'000);
+  }
+  ProbeEngineSpace(image, SmallEngines(), EngineShadow(), context);
+  EXPECT_EQ(failed, kSpaceGivenBackName);
 }
 
 }  // namespace
