@@ -47,7 +47,9 @@ void DamageProbe::Observe(RandomStream& random) {
 
 const DamageProbe::Sample* DamageProbe::Settled() const {
   const DiskModel& disk = host().disk();
-  if (!host().holds() || life_ != host().starts() || disk.errors_given() > 0) return nullptr;
+  if (!host().holds() || life_ != host().starts()) return nullptr;
+  // If the write of that file fails, the log tries again only after its next record.
+  if (disk.errors_given() + disk.counters().refused_writes > 0) return nullptr;
   const Instant well_from = world_->health().WellFrom(node_).value_or(Instant());
   const Sample* settled = nullptr;
   for (const Sample& sample : samples_) {
@@ -77,6 +79,8 @@ void DamageProbe::Probe(RandomStream& random) {
 }
 
 void DamageProbe::ProbeLog(const DamageSources& sources, RandomStream& random) {
+  // The log on a suspect disk gives up its votes at each power cut, whatever its files say.
+  if (world_->options().suspect_disk == node_.value()) return;
   const SimDirectory::Names& files = host().disk().directory().durable();
   Recovery intact(ImageOfPlatters(files), world_->options().store);
   if (!intact.status().ok()) return;  // PowerCutProbe reports this.

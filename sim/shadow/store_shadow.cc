@@ -28,6 +28,13 @@ std::unique_ptr<CheckedStores> StoreShadow::Wrap(EntryStore* entries, StorageEng
   auto stores = std::make_unique<CheckedStores>();
   stores->entries =
       NewCheckedLog(entries, &log_, &context_, std::bind_front(&StoreShadow::CheckRelease, this));
+  // What a start has found is durable now, but OnLogDurable may not hear of it after a loss.
+  for (const auto& [name, object] : log_.objects()) {
+    const LogState& found = object.log();
+    EntryId& highest = on_platter_[name];
+    highest =
+        std::max(highest, found.pending.value != nullptr ? found.chosen.Next() : found.chosen);
+  }
   CheckedEngine::Hooks hooks;
   hooks.after_apply = [this, &reader = stores->reader](std::string_view object,
                                                        const ElementBatch& batch) {
