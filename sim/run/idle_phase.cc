@@ -2,6 +2,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -85,16 +86,25 @@ std::optional<std::string> FindWorkOf(ReplicaHost& host, const WorldOptions& opt
   return FindUnvisitedRecord(store, *host.shard());
 }
 
-// Describes background work that some member has not finished.
-std::optional<std::string> FindBackgroundWork(World& world) {
-  for (const ShardId shard : world.shards()) {
-    for (const NodeId node : world.MembersOf(shard)) {
-      if (const auto work = FindWorkOf(world.host(node, shard), world.options()))
-        return "n" + ToString(node) + "/s" + ToString(shard) + " " + *work;
+// Finds background work that is not finished. Each member has to be seen without any only once,
+// because a periodic task may keep a few objects in memory at any given moment.
+class BackgroundWork {
+ public:
+  std::optional<std::string> Find(World& world) {
+    for (const ShardId shard : world.shards()) {
+      for (const NodeId node : world.MembersOf(shard)) {
+        if (finished_.contains({node, shard})) continue;
+        if (const auto work = FindWorkOf(world.host(node, shard), world.options()))
+          return "n" + ToString(node) + "/s" + ToString(shard) + " " + *work;
+        finished_.emplace(node, shard);
+      }
     }
+    return world.FindDivergence();
   }
-  return world.FindDivergence();
-}
+
+ private:
+  std::set<std::pair<NodeId, ShardId>> finished_;
+};
 
 // Notices which disks were written to or synced since the last call.
 class DiskActivity {
@@ -142,7 +152,8 @@ bool RunIdlePhase(World& world, PassFn pass) {
   disks.Find(world);
   // Finished work may disturb the quiet, and a key that expires makes new work. So each of the two
   // promises has to hold at some moment, and the second one no earlier than the first.
-  std::optional<std::string> work = FindBackgroundWork(world);
+  BackgroundWork background;
+  std::optional<std::string> work = background.Find(world);
   while (work.has_value() || !idle.IsQuiet(world.now())) {
     if (world.now() >= deadline) {
       world.judge().Fail(work.has_value() ? kBackgroundWorkEndsName : Idle::kName,
@@ -152,7 +163,7 @@ bool RunIdlePhase(World& world, PassFn pass) {
     }
     if (!pass(kIdleCheckEvery)) return false;
     if (auto write = disks.Find(world)) idle.OnActivity(*std::move(write), world.now());
-    if (work.has_value()) work = FindBackgroundWork(world);
+    if (work.has_value()) work = background.Find(world);
   }
   return true;
 }

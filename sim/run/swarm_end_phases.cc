@@ -39,7 +39,10 @@ void LetNewKeysOutrunRepair(RandomStream& random, Scenario* scenario) {
 void KeepOneKeyBusy(RandomStream& random, Scenario* scenario) {
   scenario->repair.load = RepairSpec::Load::kHotKey;
   const bool is_slow = ExchangeTime(scenario->world) >= Milliseconds(4);
-  scenario->repair.pause = is_slow ? Duration() : Milliseconds(4);
+  // If writes overtook each other, the copying replica would skip entries that its copy needs.
+  const LatencyModel& link = scenario->world.link.latency;
+  const bool is_in_order = link.jitter <= link.base;
+  scenario->repair.pause = is_slow && is_in_order ? Duration() : Milliseconds(4) + link.jitter;
   if (random.Below(2) == 0) return;
   scenario->world.shard.copy_piece_bytes = 16;
   scenario->world.shard.copy_bytes_per_second = 16'000;
