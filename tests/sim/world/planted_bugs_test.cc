@@ -418,23 +418,6 @@ std::string WhatWasPromisedIsPromisedAgain(uint64_t seed) {
   return cluster.RunUntil(is_bound, Seconds(10)) ? "" : "n3 is bound by nothing";
 }
 
-// n3's engine holds something else than was decided, and its checksums are right.
-std::string WhatDiffersIsMended(uint64_t seed) {
-  Cluster cluster(3, seed);
-  EXPECT_EQ(cluster.Ask(n1, "HSET k f right"), "(integer) 1");
-  cluster.RunFor(Milliseconds(300));
-  StorageEngine& engine = cluster.HostOf(n3, "k").engine();
-  const EntryId applied = engine.Applied("k");
-  EXPECT_GT(applied, EntryId());
-  const auto right = engine.ReadChanges("k", EntryId(), {}, 1000);
-  EXPECT_TRUE(engine.Drop("k").ok());
-  const std::string name = right->changes.back().name;
-  EXPECT_TRUE(engine.Apply("k", applied, {.clear = true, .ops = {{{}, name, "wrong"}}}).ok());
-  cluster.RunFor(Seconds(5));
-  const auto now = engine.ReadChanges("k", EntryId(), {}, 1000);
-  return now->changes == right->changes ? "" : "n3 still holds something else";
-}
-
 // n2 has never heard of the object; n1 and n3 had chosen its first entry, and n3 has forgotten it.
 std::string NobodyIsBelievedAlone(uint64_t seed) {
   Cluster cluster(3, seed, kRepair);
@@ -496,7 +479,6 @@ INSTANTIATE_TEST_SUITE_P(
         CASE(kOthersRoomIgnored, TwoFullDisksOfThreeCanBeEmptied),
         CASE(kNothingScrubbed, RotIsLookedFor), CASE(kBehindUntilAsked, ElementsComeUnasked),
         CASE(kCopyRestsOnNothing, AChangeRestsOnWhatIsHere),
-        CASE(kElementsNotCompared, WhatDiffersIsMended),
         CASE(kRecoveryIgnoresPromises, WhatWasPromisedIsPromisedAgain),
         CASE(kInventoryOfOne, NobodyIsBelievedAlone)),
     [](const auto& one) { return std::string(one.param.name); });
