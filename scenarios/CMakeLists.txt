@@ -1,5 +1,5 @@
 add_compile_options(${PAXOSSTORE_BUILT_SOON})
-paxosstore_protobuf(scenario_proto scenario.proto storage_limits.proto)
+paxosstore_protobuf(scenario_proto faults.proto scenario.proto storage_limits.proto)
 target_link_libraries(scenario_proto PUBLIC shard_proto)
 paxosstore_library(scenarios PLANTED
   SOURCES bind_events.cc bind_failure.cc bind_faults.cc bind_scenario.cc bind_storage_limits.cc chance.cc
