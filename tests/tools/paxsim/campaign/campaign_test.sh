@@ -17,7 +17,7 @@ printf 'phases { faults: "1s" grace: "500ms" calm: "200ms" }\nfaults { crashes {
   >"$work/crashing.textproto"
 printf 'phases { faults: "1s" grace: "500ms" calm: "200ms" }\n' >"$work/calm.textproto"
 # Clients whose patience is shorter than any way: no operation ends, whatever the store does.
-printf 'phases { faults: "500ms" grace: "500ms" calm: "500ms" }\nworkload { latency: "60s" attempt_timeout: "1us" }\n' \
+printf 'phases { faults: "500ms" grace: "500ms" calm: "500ms" }\nworkload { latency: "60s" attempt_timeout: "1us" objects: 1 tagged_of_ten: 0 mix: "get 1" }\n' \
   >"$work/hopeless.textproto"
 printf 'phases { faults: "10000s" }\n' >"$work/endless.textproto"
 scenarios=("$work/crashing.textproto" "$work/calm.textproto")
@@ -74,7 +74,7 @@ guest="$(dirname "$paxsim")/paxsim-guest"
 same_hash() { diff <("$paxsim" "$@" | grep 'hash of all') <("$paxsim" "$@" --guest "all=$guest" | grep 'hash of all'); }
 holds AGuestRunsTheSameCampaign same_hash campaign "${scenarios[@]}" --seeds 6 --canary 0 --rerun 3
 expect WhatIsNoGuestIsNamed 2 '/bin/true: is no guest' campaign "${scenarios[@]}" --guest 1=/bin/true
-expect ANodeThatNoClusterHasIsRefused 2 'NODE=PROGRAM' campaign "${scenarios[@]}" --guest "9=$guest"
+expect ANodeThatNoClusterHasIsRefused 2 'NODE=PROGRAM' campaign "${scenarios[@]}" --guest "13=$guest"
 expect AGuestWantsAProgram 2 'NODE=PROGRAM' campaign "${scenarios[@]}" --guest 1=
 expect AGuestWantsANode 2 'NODE=PROGRAM' campaign "${scenarios[@]}" --guest /bin/true
 
