@@ -52,8 +52,9 @@ void LieAboutNextSyncs(World& world, NodeId node, uint32_t count) {
 
 void RemoveFile(World& world, NodeId node, std::string_view name) {
   world.Crash(node);
-  ForEachHost(world, node,
-              [name](ReplicaHost& host) { host.disk().Mount()->Remove(name).IgnoreError(); });
+  ForEachHost(world, node, [name](ReplicaHost& host) {
+    host.disk().LoseFile(std::string(name), /*old=*/false);
+  });
 }
 
 void SnapshotDisk(World& world, NodeId node) {

@@ -398,6 +398,7 @@ std::string WhatWasPromisedIsPromisedAgain(uint64_t seed) {
   WorldOptions options = Cluster::Options(3, kRepair);
   options.shard.unanimous_writes = false;  // n1 has to prepare
   Cluster cluster(options, seed);
+  cluster.MayFail();  // The failure of an oracle makes the last RunUntil return false.
   EXPECT_EQ(cluster.Ask(n2, "SET k v"), "OK");
   cluster.RunFor(Milliseconds(300));
   std::map<NodeId, Ballot> promised;
