@@ -16,11 +16,15 @@ class ShrinkTest : public testing::Test {
  protected:
   ~ShrinkTest() override { ActivatePlantedBug(PlantedBug::kNone); }
 
-  // The first failure of the scenario with the bug on, within `seeds`.
-  static FailureCase Find(PlantedBug bug, const Scenario& scenario, uint64_t seeds) {
+  // The first failure of the scenario with the bug on, within `seeds`. If `oracle` is not empty,
+  // failures of other oracles are skipped.
+  static FailureCase Find(PlantedBug bug, const Scenario& scenario, uint64_t seeds,
+                          const std::string& oracle = "") {
     ActivatePlantedBug(bug);
     for (uint64_t seed = 1; seed <= seeds; ++seed) {
-      if (auto failing = Capture(scenario, seed)) return *std::move(failing);
+      auto failing = Capture(scenario, seed);
+      if (failing && (oracle.empty() || failing->failure.oracle == oracle))
+        return *std::move(failing);
     }
     ADD_FAILURE() << "the bug was not found";
     return {};
@@ -70,7 +74,9 @@ TEST_F(ShrinkTest, TypicalBugsShrinkToAHandful) {
 TEST_F(ShrinkTest, WhatTheProbeFoundShrinksLikeTheRest) {
   Scenario scenario = Crashes();
   scenario.probe = {100, 8};
-  const FailureCase failing = Find(BugNamed("kTornTailAccepted"), scenario, 20);
+  // In some seeds a real crash finds the bug before a probe does.
+  const FailureCase failing =
+      Find(BugNamed("kTornTailAccepted"), scenario, 20, "power-cut recoverable");
   ASSERT_EQ(failing.failure.oracle, "power-cut recoverable");
   const ShrinkResult result = Shrink(failing);
   EXPECT_LE(result.smallest.scenario.events.size(), 10u);
