@@ -173,8 +173,10 @@ TEST_F(SimNetworkTest, ABlockIsOneWayAndAlsoStopsWhatIsInFlight) {
   Send(2, 1, 3);
   f_.RunAll();
   EXPECT_EQ(arrived_, (std::vector<uint64_t>{3}));
-  EXPECT_EQ(counters().blocked, 2u);
+  f_.Wait(sim::NetworkModel::kHeldMax * 2);  // After a shorter cut, TCP may deliver them late.
   f_.model_.UnblockAll();
+  f_.Wait(sim::NetworkModel::kRedialMax * 2);
+  EXPECT_EQ(counters().blocked, 2u);
   Send(1, 2, 4);
   f_.RunAll();
   EXPECT_EQ(arrived_, (std::vector<uint64_t>{3, 4}));
@@ -239,7 +241,7 @@ TEST_F(SimNetworkTest, AResetLosesWhatIsInFlightAndWhatIsSentBeforeTheNextConnec
   Send(2, 1, 4);
   f_.model_.ResetConnection(NodeId(1), NodeId(2));
   Send(1, 2, 5);
-  f_.Wait(sim::NetworkModel::kRedialMin);
+  f_.Wait(sim::NetworkModel::kRedialMax);
   Send(1, 2, 6);
   f_.RunAll();
   std::sort(arrived_.begin(), arrived_.end());
