@@ -201,8 +201,9 @@ void ReplicaHost::OnStopped(const absl::Status& status, bool refused) {
 absl::Status ReplicaHost::OnOpened() {
   memory_lost_ = false;
   // Repair would hide this failure, because the other replicas give everything back. A founder that
-  // has not voted yet may restart as one that has lost its votes.
-  if (IsUnharmed() && !generations().announced && generations().blank == 0 &&
+  // has not voted yet may restart as one that has lost its votes. A guest does not tell whether its
+  // store is new.
+  if (native() != nullptr && IsUnharmed() && !generations().announced && generations().blank == 0 &&
       HasStoredVote(context_, node_, shard_)) {
     context_.judge->Fail("storage recovers", ActorName(node_, shard_) +
                                                  " has lost votes, although its disk lost nothing");
