@@ -56,6 +56,21 @@ constexpr std::array kPromises = {
     Row{"exactly once",
         "A request takes effect in at most one entry, however often it is sent; the answer names "
         "that entry; and what was told as not done never takes effect."},
+    Row{"WATCH isolates",
+        "EXEC runs only if the watched key has not changed, and it is aborted only if another "
+        "request may have written the object."},
+    Row{"pipelines keep their order",
+        "The requests of one connection for one object take effect in the order in which they "
+        "were sent."},
+    Row{"listings are complete",
+        "A walk over a shard names each object once, and every object that has had keys all the "
+        "time."},
+    Row{"waiters wake",
+        "A blocked request reacts soon to a write, and stays when its key moves. A node that is "
+        "cut off refuses it."},
+    Row{"planned changes are clean",
+        "Without faults, a planned stop ends in time, and neither a stop nor a change of members "
+        "leaves the outcome of a request unknown."},
     Row{"all requests end",
         "A node that runs answers each request once, and within its time limit."},
     Row{"requests stay in their region",
@@ -124,6 +139,8 @@ constexpr std::array kPromises = {
         "and nothing that the node never had in mind."},
     Row{"the wire carries messages",
         "A message arrives as it was sent, and one with a flipped bit is refused."},
+    Row{"something is acknowledged",
+        "Some operation of a client is answered in every run, unless its scenario says otherwise."},
     Row{"check", "No assertion of the store's own code fails."},
 };
 

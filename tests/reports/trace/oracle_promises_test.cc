@@ -38,6 +38,8 @@ Oracles InTheSources() {
     if (entry.path().extension() != ".h" && entry.path().extension() != ".cc") continue;
     const std::string text = Read(entry.path());
     AddMatches(text, R"re(constexpr char k\w*Name\[\] = "([^"]+)")re", &oracles.names);
+    AddMatches(text, R"re(constexpr char kSomethingAcknowledged\[\] = "([^"]+)")re",
+               &oracles.names);
     AddMatches(text, R"re([jJ]udge(?:_|\(\))?(?:\.|->)Fail\(\s*"([^"]+)")re", &oracles.names);
     AddMatches(text, R"re([jJ]udge(?:_|\(\))?(?:\.|->)Fail\(\s*([^"\s,][^,]*),)re",
                &oracles.others);
@@ -55,10 +57,11 @@ TEST(OraclePromises, NoOracleOfTheSimulatorIsMissing) {
 
 // If this fails, the test above does not see all names any more.
 TEST(OraclePromises, AllNamesAreLiteralsOrConstantsOfThatForm) {
-  EXPECT_THAT(
-      InTheSources().others,
-      testing::IsSubsetOf({"kName", "oracle", "ChosenAgreement::kName",
-                           "DurableBeforeVisible::kName", "NoGap::kName", "kEngineKeepsName"}));
+  const std::string constant = "([A-Za-z]+::)?k[A-Za-z]*Name";
+  const std::string choice = ".* \\? " + constant + " : " + constant;
+  EXPECT_THAT(InTheSources().others,
+              testing::Each(testing::MatchesRegex("oracle|kSomethingAcknowledged|" + constant +
+                                                  "|" + choice)));
 }
 
 TEST(OraclePromises, NobodyPromisesUnderAnUnknownName) { EXPECT_EQ(PromiseOf("no such"), ""); }

@@ -43,10 +43,9 @@ void ExpectAllCounted(RecordedWorld& world) {
 }
 
 // Three nodes that serve, and have nothing to say to each other for the moment.
-class Messages : public testing::Test {
- protected:
-  Messages() { world_.Serve(); }
-  ~Messages() override { ExpectAllCounted(world_); }
+struct QuietNodes {
+  explicit QuietNodes(uint64_t seed = 1) : world_(seed) { world_.Serve(); }
+  ~QuietNodes() { ExpectAllCounted(world_); }
 
   // n1 proposes to the others; what it has sent, and the duplicates of that.
   std::vector<TracedMessage> Propose() {
@@ -66,6 +65,11 @@ class Messages : public testing::Test {
 
   RecordedWorld world_;
 };
+
+class Messages : public testing::Test, protected QuietNodes {};
+
+// The seed decides whether a blocked link drops its messages or holds them back.
+constexpr uint64_t kSeedsOfBlockedLinks = 16;
 
 TEST_F(Messages, OneThatIsDeliveredHasBothMoments) {
   const std::vector<TracedMessage> sent = Propose();
@@ -110,23 +114,36 @@ TEST_F(Messages, OneThatTheLinkLosesNeverLeaves) {
   }
 }
 
-TEST_F(Messages, OneThatIsBlockedAtOnceNeverLeaves) {
-  world_.Isolate(n1);
-  for (const TracedMessage& message : Propose()) {
-    EXPECT_EQ(message.end, MessageEnd::kBlocked);
-    EXPECT_FALSE(message.ended.has_value());
+TEST(BlockedMessages, OneThatIsBlockedAtOnceNeverLeaves) {
+  size_t dropped = 0;
+  for (uint64_t seed = 1; seed <= kSeedsOfBlockedLinks; ++seed) {
+    QuietNodes nodes(seed);
+    nodes.world_.Isolate(n1);
+    for (const TracedMessage& message : nodes.Propose()) {
+      if (message.end == MessageEnd::kInFlight) continue;
+      ++dropped;
+      EXPECT_EQ(message.end, MessageEnd::kBlocked);
+      EXPECT_FALSE(message.ended.has_value());
+    }
   }
+  EXPECT_GT(dropped, 0u);
 }
 
-TEST_F(Messages, OneThatIsBlockedWhenItArrivesHasTravelled) {
-  Propose();
-  world_.BlockOneWay(n1, n2);
-  world_.RunFor(Milliseconds(1));
-  const std::vector<TracedMessage> blocked = Ended(trace(), MessageEnd::kBlocked);
-  ASSERT_FALSE(blocked.empty());
-  EXPECT_EQ(blocked[0].to, n2);
-  ASSERT_TRUE(blocked[0].ended.has_value());
-  EXPECT_GT(blocked[0].ended->time, blocked[0].sent.time);
+TEST(BlockedMessages, OneThatIsBlockedWhenItArrivesHasTravelled) {
+  size_t dropped = 0;
+  for (uint64_t seed = 1; seed <= kSeedsOfBlockedLinks; ++seed) {
+    QuietNodes nodes(seed);
+    nodes.Propose();
+    nodes.world_.BlockOneWay(n1, n2);
+    nodes.world_.RunFor(Milliseconds(1));
+    const std::vector<TracedMessage> blocked = Ended(nodes.trace(), MessageEnd::kBlocked);
+    if (blocked.empty()) continue;
+    ++dropped;
+    EXPECT_EQ(blocked[0].to, n2);
+    ASSERT_TRUE(blocked[0].ended.has_value());
+    EXPECT_GT(blocked[0].ended->time, blocked[0].sent.time);
+  }
+  EXPECT_GT(dropped, 0u);
 }
 
 TEST_F(Messages, ADuplicateIsASecondOneWithAFateOfItsOwn) {

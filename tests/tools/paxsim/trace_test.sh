@@ -39,7 +39,7 @@ expect WithItsProcess 0 '^  process +(serving|down|paused|starting)' "${run[@]}"
 expect WithItsDisk 0 'log-000001 +[0-9,]+ bytes, durable' "${run[@]}" --dump 2
 expect WithMemoryBesidePlatter 0 '^        platter  ' "${run[@]}" --dump 2
 expect AllNodesAreDumped 0 '^n3 at 2\.000000s$' "${run[@]}" --dump all
-expect ANodeThatIsNotThereIsRefused 2 'this run has 3 nodes; give a number from 1 to 3, or all' "${run[@]}" --dump 4
+expect ANodeThatIsNotThereIsRefused 2 'this run has 3 nodes; give a number from 1 to 3, or all' run crashes --until 1ms --dump 4
 expect SoIsWhatIsNoNumber 2 'give a number' "${run[@]}" --dump two
 holds LookingChangesNoTrace [ "$("$paxsim" "${run[@]}" | hash_of)" = "$("$paxsim" "${run[@]}" --dump all | hash_of)" ]
 "$paxsim" "${run[@]}" --dump all | sed -n '/^n1 at/,$p' >"$work/one"
