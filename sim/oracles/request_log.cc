@@ -74,6 +74,8 @@ bool RequestLog::CanBe(const Operation& operation, const Proposed& request, Entr
   const bool same =
       request.commands.empty() || AreSameCommands(operation.commands, request.commands);
   if (!named && (!same || operation.effect_entry != EntryId())) return false;
+  // An equal read that began after the proposal may have been answered at the same version.
+  if (!named && operation.started_at > request.at) return false;
   if (operation.fate == Fate::kOk) {
     return operation.version == entry && (!same || operation.replies == request.replies);
   }
@@ -104,7 +106,7 @@ void RequestLog::AddHints(History* history) const {
       }
       // The latest one has the times that fit.
       for (auto one = unanswered.rbegin(); one != unanswered.rend(); ++one) {
-        if ((*one)->started_at <= request.at && CanBe(**one, request, entry)) return *one;
+        if (CanBe(**one, request, entry)) return *one;
       }
       return nullptr;
     };
