@@ -53,6 +53,12 @@ void LogShadow::Push(Object& object, LogState log) {
   const bool depends = log.chosen_value != nullptr && before.log.chosen != EntryId() &&
                        log.chosen_value->elements == Value::Elements::kChanged;
   const EntryId base = depends ? before.base : log.chosen;
+  // An object that was removed and comes back may skip entries that it had before its removal. The
+  // log does not have to hold those any more.
+  for (auto skipped = object.chosen.upper_bound(before.log.chosen);
+       skipped != object.chosen.end() && skipped->first < log.chosen; ++skipped) {
+    object.released = std::max(object.released, skipped->first);
+  }
   if (log.chosen_value != nullptr) object.chosen[log.chosen] = log.chosen_value;
   object.highest = std::max(object.highest, log.chosen);
   object.possible.push_back({std::move(log), base, ++writes_});

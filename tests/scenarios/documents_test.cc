@@ -66,6 +66,9 @@ std::string DefaultOf(const std::string& part, const std::string& field) {
     path = "faults." + part;
     text = "faults { " + part + (more ? " { rate { every: '1s' } } }" : " { every: '1s' } }");
   }
+  if (part == "phases.repair") {
+    text = "repair: true phases { idle: true repair { damage: 'log_rot' } }";
+  }
   absl::StatusOr<sim::Scenario> scenario = ParseScenario(text, part);
   EXPECT_TRUE(scenario.ok()) << scenario.status().message();
   Scenario message;
