@@ -29,6 +29,11 @@ set_tests_properties(paxsim_trace_test PROPERTIES LABELS scenario TIMEOUT ${SECO
 add_test(NAME paxsim_bugs_test COMMAND paxsim bugs --verify --seeds 100 WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
 set_tests_properties(paxsim_bugs_test PROPERTIES LABELS scenario TIMEOUT ${SECONDS_900})
 
+# The bugs that those seeds miss, and that no other test plants, are found in scenarios that suit them.
+add_test(NAME paxsim_scenario_bugs_test COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/scenario_bugs_test.py" $<TARGET_FILE:paxsim>
+  WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
+set_tests_properties(paxsim_scenario_bugs_test PROPERTIES LABELS scenario TIMEOUT ${SECONDS_600})
+
 add_test(NAME paxsim_shrink_test COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/shrink_test.sh" $<TARGET_FILE:paxsim>
   WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
 set_tests_properties(paxsim_shrink_test PROPERTIES LABELS scenario TIMEOUT ${SECONDS_600})
