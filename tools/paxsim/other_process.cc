@@ -54,8 +54,10 @@ std::string OtherBuild(const SeedRun& run) {
   const bool planted_only = drawn.buggify.value_or(sim::Ratio{}).numerator > 0 ||
                             sim::ActivePlantedBug() != PlantedBug::kNone;
   const std::string plain = ProgramBeside("paxsim");
-  const bool use_plain = !planted_only && sim::BuggifyIsCompiledIn() && fs::exists(plain);
-  return use_plain ? plain : ProgramBeside("paxsim_planted");
+  const std::string planted = ProgramBeside("paxsim_planted");
+  // The other build is preferred. If it is missing, this one runs the seed again.
+  const bool use_plain = sim::BuggifyIsCompiledIn() ? fs::exists(plain) : !fs::exists(planted);
+  return use_plain && !planted_only ? plain : planted;
 }
 
 // `passed`: the hash with which the run has passed here.
