@@ -165,7 +165,9 @@ absl::StatusOr<std::unique_ptr<LogEntryStore>> LogEntryStore::Recover(Disk* disk
     // Never opened before, or nothing is left of it.
     uint64_t& blank = memory->generations.blank;
     blank = std::max(blank, Generations::kBlankWithoutNumber);
-  } else if (found->directory->size() > 0) {
+  } else if (found->directory->size() > found->directory->some().recovering) {
+    // Only objects that are not recovering can hold votes. A founder learns chosen entries while it
+    // still waits for a neighbour, and that must not make its disk look like a damaged one.
     memory->generations.blank = 0;
   }
   if (!memory->generations.knows_all) memory->generations.taken_over = {};
