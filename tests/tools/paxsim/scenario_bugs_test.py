@@ -37,6 +37,7 @@ CASES = [
     ("PromiseNotLive", "cleaning_under_crashes", 1),
     ("ReceiptKeepsCount", "consumer_groups", 1),
     ("SlotReusedAtOnce", "cleaning_under_crashes", 1),
+    ("TimeoutNotInLog", "waiting_in_zones", 52),
     ("ViewsKeptOverChange", "members_come_and_go", 5),
     ("WaitersForgotten", "one_object_cut_off", 5),
 ]
