@@ -68,13 +68,20 @@ bool Witness::PlaceNext(const Operation& next) {
   return true;
 }
 
-// One of this version that the log does not name: the first whose answer fits here.
+// Places the first operation of this version that the log does not name and whose answer fits here.
+// An operation that started after a waiting one had ended is no candidate. The proof would fail
+// anyway, but only after it had placed all later operations one by one, in quadratic time.
 bool Witness::PlaceNameless(HintedVersion& version) {
-  const auto placed = std::ranges::find_if(
-      version.loose, [this](const Operation* operation) { return PlaceNext(*operation); });
-  if (placed == version.loose.end()) return false;
-  version.loose.erase(placed);
-  return true;
+  uint64_t least_end = Operation::kNever;
+  for (auto at = version.loose.begin(); at != version.loose.end(); ++at) {
+    if ((*at)->start > least_end) break;
+    if (PlaceNext(**at)) {
+      version.loose.erase(at);
+      return true;
+    }
+    least_end = std::min(least_end, (*at)->end);
+  }
+  return false;
 }
 
 bool Witness::PlaceVersion(HintedVersion version) {

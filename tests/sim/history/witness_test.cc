@@ -29,6 +29,17 @@ TEST(Witness, PlacesAReadInsideABatchOfWrites) {
   EXPECT_TRUE(ProvenByWitness(history.Build()));
 }
 
+// Going on would take quadratic time in the long histories of real nodes, which have no versions.
+TEST(Witness, PlacesNothingThatStartedAfterAWrongAnswer) {
+  HistoryBuilder history;
+  history.Ok("GET k", Reply::Bulk("wrong"), {1, 2}, 0);
+  history.Ok("SET k later", Reply::Ok(), {3, 4}, 0);
+  std::string obstacle;
+  EXPECT_FALSE(ProvenByWitness(history.Build(), &obstacle));
+  EXPECT_NE(obstacle.find("wrong"), std::string::npos) << obstacle;
+  EXPECT_EQ(obstacle.find("later"), std::string::npos) << obstacle;
+}
+
 TEST(Witness, UsesAnUnansweredWriteWhereTheLogNamesIt) {
   HistoryBuilder history;
   At(history.Unknown("SET k a", 1), 1);
