@@ -18,9 +18,12 @@ bool HasChosenValue(const PaxosMessage& message) {
 
 // Returns the value that `sender` proposes in the message, with its ballot, or null. A message
 // without `chosen` may be a request to catch up, which anti-entropy sends once for each digest.
+// A vote under a later promise is no proposal: a prepare has to show it, so that it is adopted.
 const SentState* ProposalIn(const PaxosMessage& message, NodeId sender) {
   if (message.accept_request.has_value()) return &*message.accept_request;
-  const bool is_own_vote = message.state.accepted.replica == sender && message.chosen.has_value();
+  const bool is_own_vote = message.state.accepted.replica == sender &&
+                           message.state.accepted == message.state.promised &&
+                           message.chosen.has_value();
   return is_own_vote ? &message.state : nullptr;
 }
 

@@ -82,6 +82,22 @@ TEST_F(TrafficTest, AnAnswerAllowsAnotherCopyUnlessTheValueIsBeingWritten) {
   EXPECT_TRUE(judge_.failed());
 }
 
+TEST_F(TrafficTest, APrepareMayShowAnEarlierVote) {
+  PaxosMessage message;
+  message.object = "k";
+  message.entry = EntryId(2);
+  message.chosen = SentChosen{EntryId(1), ballot_, nullptr};
+  message.state = {ballot_, ballot_, large_};
+  for (int i = 0; i < 3; ++i) {
+    ++message.state.promised.round;
+    traffic_.OnSend(there_, Message(message), ++event_);
+  }
+  EXPECT_FALSE(judge_.failed());
+  message.state.promised = ballot_;
+  for (int i = 0; i < 3; ++i) traffic_.OnSend(there_, Message(message), ++event_);
+  EXPECT_TRUE(judge_.failed());
+}
+
 TEST_F(TrafficTest, AValueIsNotReturnedToItsHolder) {
   Deliver(Message(ReadQuery{"k", 7, EntryId()}));
   Respond(ReplyWith(SentChosen{EntryId(1), ballot_, large_}));
