@@ -68,9 +68,9 @@ bool Witness::PlaceNext(const Operation& next) {
   return true;
 }
 
-// Places the first operation of this version that the log does not name and whose answer fits here.
-// An operation that started after a waiting one had ended is no candidate. The proof would fail
-// anyway, but only after it had placed all later operations one by one, in quadratic time.
+// Appends to the order the first operation whose position the log does not give and whose answer
+// agrees with the model. Returns false if there is none. An operation that started after an
+// unplaced one had ended is not considered, because that order would violate real time.
 bool Witness::PlaceNameless(HintedVersion& version) {
   uint64_t least_end = Operation::kNever;
   for (auto at = version.loose.begin(); at != version.loose.end(); ++at) {

@@ -18,7 +18,8 @@ bool HasChosenValue(const PaxosMessage& message) {
 
 // Returns the value that `sender` proposes in the message, with its ballot, or null. A message
 // without `chosen` may be a request to catch up, which anti-entropy sends once for each digest.
-// A vote under a later promise is no proposal: a prepare has to show it, so that it is adopted.
+// A prepare at a higher ballot carries the value that its sender has accepted earlier, as Paxos
+// requires. That value is not being proposed, so the result is null for such a message.
 const SentState* ProposalIn(const PaxosMessage& message, NodeId sender) {
   if (message.accept_request.has_value()) return &*message.accept_request;
   const bool is_own_vote = message.state.accepted.replica == sender &&

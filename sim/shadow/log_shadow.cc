@@ -53,8 +53,8 @@ void LogShadow::Push(Object& object, LogState log) {
   const bool depends = log.chosen_value != nullptr && before.log.chosen != EntryId() &&
                        log.chosen_value->elements == Value::Elements::kChanged;
   const EntryId base = depends ? before.base : log.chosen;
-  // An object that was removed and comes back may skip entries that it had before its removal. The
-  // log does not have to hold those any more.
+  // A replica may remove an object, and later receive it again at a newer entry. The shadow still
+  // lists the entries from before the removal, but the log is not required to have kept them.
   for (auto skipped = object.chosen.upper_bound(before.log.chosen);
        skipped != object.chosen.end() && skipped->first < log.chosen; ++skipped) {
     object.released = std::max(object.released, skipped->first);

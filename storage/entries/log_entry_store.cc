@@ -166,8 +166,9 @@ absl::StatusOr<std::unique_ptr<LogEntryStore>> LogEntryStore::Recover(Disk* disk
     uint64_t& blank = memory->generations.blank;
     blank = std::max(blank, Generations::kBlankWithoutNumber);
   } else if (found->directory->size() > found->directory->some().recovering) {
-    // Only objects that are not recovering can hold votes. A founder learns chosen entries while it
-    // still waits for a neighbour, and that must not make its disk look like a damaged one.
+    // A replica that may have voted must not restart as a new member of a new cluster. Records that
+    // are marked as recovering hold no votes, so they do not count: a new member writes them when
+    // it learns chosen entries before it has met all of its neighbours.
     memory->generations.blank = 0;
   }
   if (!memory->generations.knows_all) memory->generations.taken_over = {};

@@ -55,7 +55,8 @@ std::string OtherBuild(const SeedRun& run) {
                             sim::ActivePlantedBug() != PlantedBug::kNone;
   const std::string plain = ProgramBeside("paxsim");
   const std::string planted = ProgramBeside("paxsim_planted");
-  // The other build is preferred. If it is missing, this one runs the seed again.
+  // The determinism check repeats a seed of paxsim in paxsim_planted, and the other way round. It
+  // uses the same program twice if the other one is not installed or cannot run the seed.
   const bool use_plain = sim::BuggifyIsCompiledIn() ? fs::exists(plain) : !fs::exists(planted);
   return use_plain && !planted_only ? plain : planted;
 }

@@ -29,7 +29,8 @@ TEST(Witness, PlacesAReadInsideABatchOfWrites) {
   EXPECT_TRUE(ProvenByWitness(history.Build()));
 }
 
-// Going on would take quadratic time in the long histories of real nodes, which have no versions.
+// The checker must stop building an order at the first answer that it cannot explain. If it placed
+// the later operations too, it would take quadratic time on the long histories of real nodes.
 TEST(Witness, PlacesNothingThatStartedAfterAWrongAnswer) {
   HistoryBuilder history;
   history.Ok("GET k", Reply::Bulk("wrong"), {1, 2}, 0);

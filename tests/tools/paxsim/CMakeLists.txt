@@ -29,7 +29,7 @@ set_tests_properties(paxsim_trace_test PROPERTIES LABELS scenario TIMEOUT ${SECO
 add_test(NAME paxsim_bugs_test COMMAND paxsim bugs --verify --seeds 100 WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
 set_tests_properties(paxsim_bugs_test PROPERTIES LABELS scenario TIMEOUT ${SECONDS_900})
 
-# The bugs that those seeds miss, and that no other test plants, are found in scenarios that suit them.
+# Directed scenarios must find certain planted bugs, among them some that the stock campaign misses.
 add_test(NAME paxsim_scenario_bugs_test COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/scenario_bugs_test.py" $<TARGET_FILE:paxsim>
   WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
 set_tests_properties(paxsim_scenario_bugs_test PROPERTIES LABELS scenario TIMEOUT ${SECONDS_600})

@@ -1,8 +1,10 @@
 #!/usr/bin/env python3
 """usage: scenario_bugs_test.py PATH/TO/paxsim [BUG...]
 
-Planted bugs that the measurement of the stock campaign has not found are found in a scenario that
-suits them. The seed that last found a bug is tried first. If a change of the code has given it
+Each planted bug of CASES must make its scenario fail, and the same seed must pass without the bug.
+The stock campaign misses some of these bugs, and this is their only test.
+
+The seed that last found a bug is tried first. If a change of the code has given it
 another schedule, the first seeds of the scenario are searched. Runs from the source root.
 """
 import subprocess

@@ -1,5 +1,7 @@
 #include "tools/paxsim/bugs/document.h"
 
+#include <algorithm>
+
 #include "absl/strings/str_format.h"
 #include "sim/run/planted.h"
 
@@ -11,7 +13,7 @@ constexpr const char* kDocumentHead =
 
 A planted bug is a deliberate mistake in this code, which only the simulation build contains.
 `core/base/planted_bugs.def` lists them. This page shows which of them the stock campaign (`paxsim campaign`, with all
-built-in scenarios) finds within its first 2,000 seeds. The authors of the simulator knew these bugs, so expect a lower
+built-in scenarios) finds within at most 2,000 seeds. The authors of the simulator knew these bugs, so expect a lower
 share for unknown ones.
 
 Do not edit this page. It is generated from `tools/paxsim/bugs/table.json`, and a test compares the two.
@@ -50,10 +52,16 @@ std::string DocumentSummary(const BugTable& table) {
       absl::StrFormat("%d bugs.\n\n**The stock campaign finds %s.** The goal is %d %%.\n\n",
                       sim::PlantedBugs().size(), ScoreText(ScoreOf(table)), kFoundPercentMin);
   text += "| seeds | bugs found |\n|---:|---:|\n";
-  for (const uint64_t seeds : {10, 30, 100, 300, 1000, 2000}) {
+  // A search may have ended early, and the page must not show a figure for seeds that never ran.
+  uint64_t searched = 0;
+  for (const auto& [name, row] : table) searched = std::max<uint64_t>(searched, row.searched);
+  for (const uint64_t seeds : {10, 30, 100, 300, 1000}) {
+    if (seeds >= searched) break;
     text += absl::StrFormat("| %d | %d |\n", seeds, ScoreOf(table, seeds).found);
   }
-  return text;
+  if (searched == 0) return text;
+  return text +
+         absl::StrFormat("| all %d that were searched | %d |\n", searched, ScoreOf(table).found);
 }
 
 std::string DescriptionCells(const sim::PlantedBugInfo& info, const BugRow& row) {
