@@ -50,6 +50,12 @@ Directory::Object& ObjectOf(const EntryRecord& record, Directory& directory) {
   return *object;
 }
 
+LogState Forgotten() {
+  LogState state;
+  state.recovering = true;
+  return state;
+}
+
 absl::Status CheckNothingIsGone(const Directory& directory, const RecoveredLog& log) {
   const uint64_t oldest = log.segments.empty() ? 1 : log.segments.front().number.value();
   const SegmentNumber first_used = directory.usage().first_live();
@@ -67,7 +73,8 @@ void ForgetWhatIsGone(const std::vector<LiveSegment>& segments, Directory& direc
     for (const KeptEntry& kept : std::vector<KeptEntry>(directory.kept(object).list())) {
       if (!is_here(kept.at.segment)) directory.ReleaseIn(object, kept.at.segment);
     }
-    bool whole = true;
+    // An object that has only kept entries has lost the record of its state.
+    bool whole = object.state().written();
     ForEachRecordOf(object.state(),
                     [&](const Location& at) { whole = whole && is_here(at.segment); });
     if (whole) continue;
@@ -216,6 +223,7 @@ void LogEntryStore::Start(Done opened) {
     log_.Start([this, opened = std::move(opened)](const absl::Status& status) mutable {
       opened_ = status.ok();
       if (opened_) hints_.Start();
+      if (opened_ && memory_.whole_from != SegmentNumber()) RecordForgotten();
       std::move(opened)(status);
     });
   };
@@ -335,14 +343,17 @@ bool LogEntryStore::Forget(std::string_view name) {
     memory_.generations.announced = false;
     WriteMemory([](const absl::Status&) {});
   }
-  Directory::Object& object = directory_->FindOrAdd(name);
-  ObjectState nothing;
-  nothing.recovering = true;
-  scratch_.clear();
-  EncodeState(Describe(object.name(), nothing), scratch_);
-  nothing.newest = log_.Append(RecordType::kSnapshot, scratch_, Done());
-  directory_->Update(object, nothing);
+  Restate(directory_->FindOrAdd(name), Forgotten(), Done());
   return true;
+}
+
+// Recovery has made these objects recovering only in memory. Without a record they would be missing
+// after the cleaner and a restart, and would then inherit the state of their slot's default object.
+void LogEntryStore::RecordForgotten() {
+  for (uint64_t i = 0; i < directory_->size(); ++i) {
+    if (!directory_->object(i).state().written())
+      Restate(directory_->object(i), Forgotten(), Done());
+  }
 }
 
 void LogEntryStore::SetHooks(EntryStoreHooks hooks) {

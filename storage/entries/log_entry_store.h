@@ -96,6 +96,7 @@ class LogEntryStore : public EntryStore {
 
   void WriteMemory(Done durable);
   void NameEndSoon();
+  void RecordForgotten();
   void Mend(Directory::Object& object);
   void Restate(Directory::Object& object, const LogState& state, Done durable);
   absl::StatusOr<ValuePtr> ReadValue(std::string_view object, EntryId entry,

@@ -1,5 +1,6 @@
 #include "storage/entries/memory_file.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "core/base/codec.h"
@@ -150,6 +151,7 @@ void MemoryFile::Write(const StoredMemory& memory, Done durable) {
       disk_->Open(kUnfinishedName, OpenMode::kOpenOrCreate);
   absl::Status written = file.status();
   const std::string bytes = EncodeMemory(memory);
+  last_bytes_ = bytes.size();
   if (written.ok()) written = (*file)->Truncate(bytes.size());
   if (written.ok()) written = (*file)->WriteAt(0, bytes);
   if (file.ok()) file_ = *std::move(file);
@@ -165,7 +167,8 @@ void MemoryFile::Write(const StoredMemory& memory, Done durable) {
 // The next state has its room already: on a full disk it may be what ends that.
 void MemoryFile::Reserve() {
   const auto file = disk_->Open(kUnfinishedName, OpenMode::kOpenOrCreate);
-  if (file.ok()) (void)(*file)->WriteAt(0, std::string(kReservedBytes, '\0'));
+  if (file.ok())
+    (void)(*file)->WriteAt(0, std::string(std::max(kReservedBytes, 2 * last_bytes_), '\0'));
 }
 
 void MemoryFile::Install(const absl::Status& synced, Done durable) {

@@ -49,6 +49,7 @@ class MemoryFile {
   Disk* const disk_;
   bool writing_ = false;        // also while the error is on its way that a full disk made no file
   std::unique_ptr<File> file_;  // being written
+  size_t last_bytes_ = 0;       // the size of the last state
   // Waits until the current write has finished.
   std::unique_ptr<StoredMemory> next_;
   std::vector<Done> next_durable_;

@@ -8,8 +8,24 @@
 #include "storage/log/slot.h"
 
 namespace paxosstore::storage {
+namespace {
+
+// A salvaged segment that the cleaner has freed stays listed for a moment.
+uint64_t SalvagedBytesOf(uint64_t slot, const RecoveredLog& found) {
+  for (const LiveSegment& segment : found.segments) {
+    if (segment.slot.number == slot) return segment.slot.salvaged_bytes;
+  }
+  const auto spare = std::ranges::find(found.spares, slot, &Slot::number);
+  return spare == found.spares.end() ? 0 : spare->salvaged_bytes;
+}
+
+}  // namespace
 
 absl::Status CheckLogEnd(Disk* disk, const LogEnd& end, const RecoveredLog& found) {
+  for (const ListedSlot& listed : SalvagedAmong(end.slots)) {
+    if (SalvagedBytesOf(listed.slot, found) >= listed.bytes) continue;
+    return absl::DataLossError(SlotName(listed.slot) + ": has lost records since it was salvaged");
+  }
   for (const ListedSlot& listed : end.slots) {
     const std::string name = SlotName(listed.slot);
     const absl::StatusOr<std::unique_ptr<File>> file = disk->Open(name, OpenMode::kExisting);

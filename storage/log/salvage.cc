@@ -31,12 +31,13 @@ class Salvager {
     std::vector<uint64_t> groups;
     RETURN_IF_ERROR(Hear(slot, &groups, number));
     SegmentReader reader(&slot, mark_, /*salvaging=*/true);
-    uint64_t end = kFirstGroupAt;
+    uint64_t end = slot.salvaged_bytes = kFirstGroupAt;
     for (const uint64_t offset : groups) {
       ASSIGN_OR_RETURN(const std::optional<SegmentReader::Group> group, reader.ReadGroup(offset));
       slot.damaged = slot.damaged || !group.has_value() || offset != end;
       if (!group.has_value()) continue;
       RETURN_IF_ERROR(Replay(*group));
+      slot.salvaged_bytes += group->header.end() - offset;
       end = std::max(end, AlignGroup(group->header.end()));
     }
     found_.segments.push_back({number, std::move(slot), end});

@@ -65,10 +65,15 @@ SegmentLog::SegmentLog(Disk* disk, Executor* executor, const StoreOptions& optio
       last_content_(recovered.last),
       pool_(disk, options, recovered.mark, recovered.next_slot, [this] { WriteGroups(); }) {
   if (!recovered.segments.empty()) oldest_ = recovered.segments.front().number;
-  for (LiveSegment& segment : recovered.segments) segments_.push_back(std::move(segment));
+  std::vector<ListedSlot> salvaged;
+  for (LiveSegment& segment : recovered.segments) {
+    const Slot& slot = segment.slot;
+    if (slot.salvaged_bytes > 0) salvaged.push_back({slot.number, slot.salvaged_bytes});
+    segments_.push_back(std::move(segment));
+  }
   CHECK_GT(incarnation_, recovered.incarnation);
-  pool_.Adopt(
-      {std::move(recovered.spares), std::move(recovered.unfinished), std::move(recovered.damaged)});
+  pool_.Adopt({std::move(recovered.spares), std::move(recovered.unfinished),
+               std::move(recovered.damaged), std::move(salvaged)});
 }
 
 // Recovery has believed what the page cache shows. Unless a later group attests it, the platter may

@@ -19,7 +19,7 @@ constexpr uint64_t kKeptPerWanted = 2;
 
 ListedSlot AsListed(const Slot& slot) { return {slot.number, slot.bytes}; }
 
-bool Names(const std::vector<ListedSlot>& list, const Slot& slot) {
+bool Names(std::span<const ListedSlot> list, const Slot& slot) {
   return std::ranges::any_of(list, [&](const ListedSlot& l) { return l.slot == slot.number; });
 }
 
@@ -43,6 +43,7 @@ void SlotPool::Start(const Slot* last) {
   if (last != nullptr) last_ = AsListed(*last);
   // Best effort: what stays, or comes back after a crash, is found again at the next start.
   Found found = std::exchange(found_, {});
+  found_.salvaged = std::move(found.salvaged);
   if (!found.unfinished.empty()) SOMETIMES(kSlotLeftUnfinished);
   for (const std::string& name : found.unfinished) (void)disk_->Remove(name);
   for (const std::string& name : found.damaged) {
@@ -68,7 +69,8 @@ void SlotPool::SetShortOfRoom(bool is_short) {
 // --- Listing ---
 
 bool SlotPool::HasSpare() const {
-  return !spares_.empty() && (!list_ || Names(listed_, spares_.front()));
+  return !spares_.empty() && (!list_ || (Names(listed_, spares_.front()) &&
+                                         !Names(SalvagedAmong(listed_), spares_.front())));
 }
 
 // The log ends in the slot that was given out last, or in the next one.
@@ -77,6 +79,10 @@ void SlotPool::List() {
   std::vector<ListedSlot> ends;
   if (last_.has_value()) ends.push_back(*last_);
   if (!spares_.empty()) ends.push_back(AsListed(spares_.front()));
+  if (!found_.salvaged.empty() && !ends.empty()) {
+    ends.resize(2, ListedSlot(ends.back()));
+    ends.insert(ends.begin(), found_.salvaged.begin(), found_.salvaged.end());
+  }
   if (ends == listed_) return;
   listing_ = ends;
   list_(std::move(ends), alive_.Guard([this](const absl::Status& durable) { OnListed(durable); }));
@@ -116,8 +122,15 @@ Slot SlotPool::Take() {
 void SlotPool::Give(Slot slot) {
   const bool too_many = spares_.size() >= (short_of_room_ ? Wanted() : kKeptPerWanted * Wanted());
   const bool too_small = slot.bytes < options_.segment_bytes;
-  if (slot.damaged || too_many || too_small || BUGGIFY(kSpareDropped)) {
-    return Remove(std::move(slot));
+  // A salvaged segment must stay as it is until it is not listed any more.
+  const bool was_salvaged = std::exchange(slot.salvaged_bytes, 0) > 0;
+  std::erase_if(found_.salvaged,
+                [&](const ListedSlot& listed) { return listed.slot == slot.number; });
+  const bool too_large = was_salvaged && slot.bytes > options_.segment_bytes;
+  if (slot.damaged || too_many || too_small || too_large || BUGGIFY(kSpareDropped)) {
+    Remove(std::move(slot));
+    if (was_salvaged) List();
+    return;
   }
   // A record larger than a segment has made the file grow.
   if (slot.bytes > options_.segment_bytes && slot.file->Truncate(options_.segment_bytes).ok()) {

@@ -36,6 +36,7 @@ class SlotPool {
     std::vector<Slot> spares;
     std::vector<std::string> unfinished;
     std::vector<std::string> damaged;
+    std::vector<ListedSlot> salvaged;  // The slots of the salvaged segments that are still in use.
   };
   void Adopt(Found found) { found_ = std::move(found); }
   // `listed` is what is durably listed so far. Without this call nothing is listed. Call it before
@@ -81,7 +82,7 @@ class SlotPool {
   std::optional<ListedSlot> last_;   // the slot given out last
   std::vector<ListedSlot> listed_;   // durably listed
   std::vector<ListedSlot> listing_;  // being written to the list
-  Found found_;                      // valid until Start
+  Found found_;                      // Start uses up all of it but `salvaged`.
   Alive alive_;
 };
 

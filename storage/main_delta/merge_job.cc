@@ -31,13 +31,14 @@ void MergeJob::Plan(const MainPartPtr& main) {
   std::vector<bool> rewrite(count), touched(count);
   for (size_t i = 0; i < count; ++i) {
     const auto touches = [&](const auto& layer) { return layer->Touches(begin_of(i), end_of(i)); };
-    touched[i] = std::any_of(view_.layers().begin(), view_.layers().end(), touches) ||
-                 store_->Emptying(runs[i]->place().file);
+    touched[i] = std::any_of(view_.layers().begin(), view_.layers().end(), touches);
   }
   for (size_t i = 0; i < count; ++i) {
     const bool small = runs[i]->place().bytes() < options_.run_bytes / 2;
     const bool beside = (i > 0 && touched[i - 1]) || (i + 1 < count && touched[i + 1]);
-    rewrite[i] = touched[i] || (small && beside);
+    // A run that only leaves its file takes no neighbour along. That would make garbage in another
+    // file, which might have to be emptied in turn, for ever.
+    rewrite[i] = touched[i] || (small && beside) || store_->Emptying(runs[i]->place().file);
     if (rewrite[i] && !main->IsHidden(i, view_.layers())) bytes_max_ += runs[i]->place().bytes();
   }
   for (size_t i = 0; i < count; ++i) {

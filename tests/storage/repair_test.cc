@@ -85,6 +85,40 @@ TEST(Repair, ALogOpensAndKeepsNewRecordsWhateverBecameOfItsFiles) {
   }
 }
 
+// Seeds 847 and 1497 of everything: the store took an object whose only records were in a salvaged
+// segment for one that it had never heard of.
+TEST(Repair, ALogNoticesThatItHasLostMoreOfWhatItHadSalvaged) {
+  for (const bool whole_file : {false, true}) {
+    Machine machine(1, Repairing());
+    ASSERT_EQ(machine.Open(), absl::OkStatus());
+    ASSERT_EQ(machine.WriteDurably(Chosen("old", 1, MakeValue(1, "salvaged value"))),
+              absl::OkStatus());
+    machine.Crash();
+    machine.options().memory_lost = true;
+    ASSERT_EQ(machine.Open(), absl::OkStatus());
+    machine.options().memory_lost = false;
+    machine.store().WriteGenerations(Generations(), [](const absl::Status&) {});
+    ASSERT_EQ(machine.WriteDurably(Chosen("new", 1, MakeValue(2, "v"))), absl::OkStatus());
+    machine.RunAll();
+    machine.Crash();
+    ASSERT_EQ(machine.Open(), absl::OkStatus());
+    ASSERT_TRUE(machine.store().generations().knows_all) << "nothing more is lost yet";
+    machine.Crash();
+    for (const std::string& name : machine.disk().DurableNames()) {
+      const std::string bytes =
+          *machine.disk().DurableContents(name, 0, machine.options().segment_bytes);
+      const size_t at = bytes.find("salvaged value");
+      if (at == std::string::npos) continue;
+      if (whole_file) machine.RemoveFile(name);
+      if (!whole_file) {
+        ASSERT_TRUE(machine.disk().FlipBit(name, at, 0).ok());
+      }
+    }
+    ASSERT_EQ(machine.Open(), absl::OkStatus());
+    EXPECT_TRUE(machine.store().Load("old").value().recovering) << whole_file;
+  }
+}
+
 // Seed 3144397 of members_under_everything.
 TEST(Repair, AWriteOfGenerationsEndsAfterOneThatFoundNoRoom) {
   Machine machine(1);
