@@ -40,6 +40,7 @@ uint64_t ObjectLog::PendingBytes() const {
 void ObjectLog::Trust(Ballot promised, Effects& fx) {
   CHECK(recovering_);
   recovering_ = false;
+  repeats_promise_ = !promised.IsNone();
   if (!promised.IsNone()) pending_.IssuePrepare(promised);
   // Of an object that nobody has ever written there is nothing to be remembered.
   if (chosen_ != EntryId() || !promised.IsNone()) PersistPending(EntryRecord::Kind::kPromise, fx);
@@ -302,6 +303,8 @@ void ObjectLog::MergePending(NodeId from, const PaxosMessage& message, Effects& 
   } else if (asks && OwesAnswer(index, message.view)) {
     SOMETIMES(kStaleViewAnswered);
     owed_[index] = true;
+  } else if (asks && after.promised.replica == from && !(pending_.durable() == after)) {
+    owed_[index] = true;  // A change of members has cancelled the answer to the first copy.
   }
   Continue(fx);
 }
@@ -349,6 +352,7 @@ void ObjectLog::MarkDurable(EntryId entry, const AcceptorState& state, Effects& 
     return;
   }
   pending_.MarkDurable(state);
+  repeats_promise_ &= state.promised.IsNone();
   SOMETIMES_IF(pending_.Chosen().has_value(), kOwnVoteDecided);
   if (attempt_.has_value() && !attempt_->sent && !attempt_->preempted &&
       std::max(state.promised, state.accepted) == attempt_->ballot) {
@@ -434,6 +438,7 @@ void ObjectLog::Learn(EntryId entry, ValuePtr value, Ballot ballot, Effects& fx)
   chosen_value_ = std::move(value);
   pending_ = Instance(group_);
   attempt_.reset();
+  repeats_promise_ = false;
   owed_.fill(false);
   holds_.fill(Ballot{});
   fx.chosen = true;
@@ -455,7 +460,7 @@ void ObjectLog::AppendTo(StateWords* words) const {
   words->Add(chosen_value_);
   words->Add(chosen_ballot_);
   words->Add(uint64_t{store_is_behind_} | uint64_t{fast_right_} << 1 | uint64_t{recovering_} << 2 |
-             uint64_t{attempt_.has_value()} << 3);
+             uint64_t{attempt_.has_value()} << 3 | uint64_t{repeats_promise_} << 4);
   pending_.AppendTo(words);
   words->ForEach(*group_, [&](ReplicaIndex i) {
     words->Add(uint64_t{owed_[i]});

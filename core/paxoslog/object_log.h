@@ -81,6 +81,9 @@ class ObjectLog {
   uint64_t PendingBytes() const;
   // This replica may have forgotten a vote at the pending entry or later.
   bool recovering() const { return recovering_; }
+  // Returns true if the durable state includes every vote that this replica may have given. After a
+  // recovery that holds only once the repeated promise is durable.
+  bool vouches() const { return !recovering_ && !repeats_promise_; }
   // False while an attempt with a value is running, the own value or an adopted one.
   bool MayPropose() const {
     return !attempt_.has_value() || (attempt_->value == nullptr && !attempt_->voted);
@@ -199,6 +202,7 @@ class ObjectLog {
   bool store_is_behind_ = false;  // the store still holds the chosen entry as pending
   bool fast_right_ = false;
   bool recovering_ = false;
+  bool repeats_promise_ = false;  // Trust has written a promise that is not durable yet.
   Instance pending_;
   std::optional<Attempt> attempt_;
   std::array<bool, kReplicasMax> owed_{};  // replicas that get an answer when the own state is

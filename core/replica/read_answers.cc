@@ -47,7 +47,7 @@ bool ReadAnswers::IsUnchanged(const ReadQuery& query) const {
     if (objects_->IsWritingLarge(*object)) return false;
     chosen = object->log().chosen();
     pending = !object->log().pending().durable().promised.IsNone();
-    recovering = object->log().recovering();
+    recovering = !object->log().vouches();
   } else if (members_->beginning) {
     return false;
   } else if (const auto stored = SummaryOrInherited(*core_->seam.store, query.object)) {

@@ -65,7 +65,9 @@ void ResidentObjects::Shrink(size_t keep, uint64_t keep_bytes,
   for (int looks = kLooksMax; size_ > 0 && too_much() && looks > 0; --looks) {
     Object& object = by_recency_.back();
     by_recency_.pop_back();
-    if (object.used || !object.Idle()) {
+    // The claims of other replicas end soon. Without them this replica would not wait for its turn.
+    const bool is_claimed = object.contention.has_value() && !object.contention->others.empty();
+    if (object.used || !object.Idle() || is_claimed) {
       SOMETIMES(kSecondChance);
       object.used = false;
       by_recency_.push_front(object);

@@ -189,9 +189,10 @@ void Inventory::BeginPage(const ListReply& reply) {
                         !PLANTED_BUG(kInventoryChasesNewKeys);
   listed += reply.objects.size();
   // Most names of the second list are in the first one as well: those need not be loaded.
-  core_->seam.store->Visit(cursor, reply.objects.size(), [&](const EntryStore::Summary& s) {
-    if (!s.recovering || can_wait) round_->open.erase(std::string(s.object));
-  });
+  for (const std::string& name : reply.objects) {
+    const auto stored = core_->seam.store->SummaryOf(name);
+    if (stored.has_value() && (!stored->recovering || can_wait)) round_->open.erase(name);
+  }
   if (!reply.objects.empty()) cursor = reply.objects.back();
   cursor = std::max(cursor, reply.upto);
   round_->last_page = reply.finished;

@@ -114,7 +114,7 @@ ReadReply ObjectProtocol::Answer(const ReadQuery& query) const {
   reply.chosen = log_.chosen();
   const AcceptorState& state = log_.pending().durable();
   reply.pending = {state.promised, state.accepted, nullptr};
-  reply.recovering = log_.recovering();
+  reply.recovering = !log_.vouches();
   if (reply.chosen <= query.chosen) return reply;
   reply.newer = log_.MakeNotice(/*with_value=*/true).chosen;
   const bool has_it = reply.chosen == query.chosen.Next() && !query.holds.IsNone() &&

@@ -58,7 +58,8 @@ void Fairness::PassOver(Object& object) {
 }
 
 void Fairness::Receive(NodeId from, const std::string& name, const EntryClaim& claim) {
-  Object* object = objects_->Find(name);
+  // The object may have left memory between two writes of this replica.
+  Object* object = objects_->Get(name);
   if (object == nullptr || PLANTED_BUG(kOwnerNeverYields)) return;
   // First the entry that is under way has to be chosen, and the sender has to learn it.
   const Instant overdue = core_->Now() - core_->options.resend_after;

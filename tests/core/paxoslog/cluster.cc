@@ -70,6 +70,11 @@ void Cluster::Retry(NodeId node) {
   Undertake(node, [](ObjectLog& log, Effects& fx) { log.Retry(fx); });
 }
 
+void Cluster::Regroup(NodeId node) {
+  Undertake(node,
+            [&](ObjectLog& log, Effects& fx) { log.Regroup(&log.group(), fixed_owner_, fx); });
+}
+
 void Cluster::Resend(NodeId node) {
   Undertake(node, [](ObjectLog& log, Effects& fx) { log.Resend(fx); });
 }

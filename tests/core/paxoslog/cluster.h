@@ -50,6 +50,8 @@ class Cluster {
   // Answers a read of `to`.
   void Report(NodeId from, NodeId to);
   void Mark(NodeId node);
+  // Tells the log of a change of members that keeps its group.
+  void Regroup(NodeId node);
   // Gives the log up and makes it anew from what has been written, in the same incarnation, as the
   // host does with objects that nobody uses. REQUIRES: nothing in flight, no attempt.
   void Evict(NodeId node);

@@ -34,6 +34,32 @@ TEST(OrdinaryRound, TakesTwoRoundTripsAndTwoWritesAReplica) {
   for (uint32_t i = 1; i <= 3; ++i) EXPECT_EQ(cluster.disk(N(i)).writes(), 2u);
 }
 
+TEST(OrdinaryRound, NeedsNoTimeOutIfTheMembersChangeWhileAPromiseIsWritten) {
+  Cluster cluster(3);
+  cluster.Propose(N(1), "x");
+  cluster.Sync(N(1));
+  cluster.Deliver(N(1), N(2));
+  cluster.DropAll();
+  cluster.Regroup(N(2));
+  cluster.Regroup(N(1));
+  cluster.Deliver(N(1), N(2));
+  cluster.DropAll();
+  cluster.Settle();
+  EXPECT_EQ(cluster.ChosenText(N(1)), "x");
+}
+
+TEST(Recovery, EndsForOthersOnlyWhenTheRepeatedPromiseIsDurable) {
+  Cluster cluster(3);
+  LogState forgotten;
+  forgotten.recovering = true;
+  ObjectLog log(&cluster.log(N(1)).group(), forgotten, NodeId());
+  Effects fx;
+  log.Trust(Ballot{1, N(2)}, fx);
+  EXPECT_FALSE(log.vouches());
+  log.MarkDurable(EntryId(1), log.pending().actual(), fx);
+  EXPECT_TRUE(log.vouches());
+}
+
 TEST(FastPath, TakesOneRoundTripAndOneWriteAReplica) {
   Cluster cluster(3);
   Choose(cluster, N(1), "x");
