@@ -11,7 +11,9 @@
 #include "scenarios/chance.h"
 #include "settings/shard_settings.h"
 #include "sim/oracles/ledger.h"
+#include "sim/run/end_phases.h"
 #include "sim/workload/commands/forms.h"
+#include "storage/log/file_format.h"
 
 namespace paxosstore::scenarios {
 namespace {
@@ -29,6 +31,10 @@ void BindCluster(const Io& io, sim::WorldOptions* world) {
   const uint32_t founders = world->founders > 0 ? world->founders : world->nodes;
   io.Check(world->groups == 0 || world->founders == 3 || (founders == 6 && world->groups == 8),
            "groups", "need 3 `founders`, or are the 8 of six");
+  if (Io::kReads || world->old_data_format > 0) {
+    io.Number("old_data_format", kDataFormatOfGroups, storage::kDataFormat,
+              &world->old_data_format);
+  }
   if (Io::kReads || world->parts > 0) io.Number("parts", 1, 16, &world->parts);
   io.Check(world->parts == 0 || world->founders == 3 || founders >= 6, "parts",
            "need 3, 6, 9 or 12 `founders`");
@@ -140,6 +146,7 @@ void BindWorkload(const Io& io, sim::WorkloadSpec* workload) {
   BindChance(io, "nameless", &workload->nameless);
   io.Flag("once", &workload->once);
   io.Flag("patient", &workload->patient);
+  io.Number("readers", 0, 1000, &workload->readers);
   io.Number("name_prefix", 0, 1000, &workload->name_prefix);
   BindChance(io, "transactions", &workload->use.transactions);
   BindChance(io, "pipelines", &workload->use.pipelines);
@@ -186,6 +193,10 @@ void BindPhases(const Io& io, sim::Scenario* scenario) {
   io.Time("convergence_max", &scenario->convergence_max);
   if (Io::kReads || scenario->event_budget > 0)
     io.Number("event_budget", 0, 1'000'000'000, &scenario->event_budget);
+  if (Io::kReads || scenario->failover) io.Flag("failover", &scenario->failover);
+  io.Check(!scenario->failover || sim::SuitsFailoverPhase(scenario->world), "failover",
+           "needs three or more nodes without `founders`, a `latency` of at most 2ms, and no "
+           "jitter of links and disks");
   if (Io::kReads || scenario->idle) io.Flag("idle", &scenario->idle);
   io.Sub("repair", scenario->repair.damage != sim::RepairSpec::Damage::kNone,
          [&](const Io& sub) { BindRepairPhase(sub, scenario); });

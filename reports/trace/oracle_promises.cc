@@ -65,6 +65,14 @@ constexpr std::array kPromises = {
     Row{"listings are complete",
         "A walk over a shard names each object once, and every object that has had keys all the "
         "time."},
+    Row{"answers are prompt", "A replica does not leave to a timer what it can answer at once."},
+    Row{"failover is quick", "A node that stops costs the next request at most two round trips."},
+    Row{"forwarding rules",
+        "A forwarded request goes to a replica that can serve it, and moves on in time."},
+    Row{"old generations are fenced", "Nobody counts what a replica said before it lost its disk."},
+    Row{"repair keeps its pace",
+        "Background repair covers all groups, and heeds its settings and the clients."},
+    Row{"writers take turns", "A write that waits for a busy object neither expires nor starves."},
     Row{"waiters wake",
         "A blocked request reacts soon to a write, and stays when its key moves. A node that is "
         "cut off refuses it."},

@@ -22,6 +22,8 @@ struct Spent {
   uint64_t objects = 0;
   uint64_t starts = 0;  // of shards
   uint64_t shards = 0;  // over all nodes
+  uint64_t nodes = 0;
+  uint64_t changes = 0;  // of members, over all shards
   Duration time;
   uint64_t messages = 0;
   uint64_t highest_round = 0;    // of any ballot

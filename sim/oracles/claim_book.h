@@ -33,6 +33,9 @@ class ReplicaFacts {
   virtual std::optional<Generations> StoredGenerations() const = 0;
   // Returns the number of the last log record on the platter.
   virtual uint64_t StoredLogEnd() const = 0;
+  // Returns an entry up to which a finished flush has made the object's elements durable. The
+  // engine may report this only later.
+  virtual EntryId FlushedElements(std::string_view /*object*/) const { return EntryId(); }
   // Whether the disk has neither been damaged nor returned an error.
   virtual bool DiskIsSound() const = 0;
   // Whether the disk has confirmed a write that it did not make.

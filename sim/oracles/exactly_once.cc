@@ -38,13 +38,14 @@ void ExactlyOnce::OnChosen(uint32_t object, EntryId entry, const Value& value) {
 
 void ExactlyOnce::CheckOne(const Operation& operation) {
   if (operation.effect_entry.value() == 0) return;
+  // All that a read can do is to remove an expired key, so a node that forwards it may call it not
+  // done in any case. Another attempt of it may not have seen such a key.
+  if (!MayWrite(operation)) return;
   if (operation.fate == Fate::kNotDone) {
     judge_->Fail(kName, "reported as not done, but took effect at entry " +
                             ToString(operation.effect_entry) + ": " + ToString(operation));
   }
-  // All that a read can do is to remove an expired key. Another attempt may not have seen one.
-  const bool writes = MayWrite(operation);
-  if (writes && operation.fate == Fate::kOk && operation.version != operation.effect_entry) {
+  if (operation.fate == Fate::kOk && operation.version != operation.effect_entry) {
     judge_->Fail(kName, "took effect at entry " + ToString(operation.effect_entry) +
                             ", but was answered otherwise: " + ToString(operation));
   }

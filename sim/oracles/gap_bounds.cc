@@ -25,7 +25,9 @@ GapBounds BoundsOf(const Timing& timing) {
   const Duration turns = (timing.round_trip + timing.sync) * 90;
   // A replica with a long backlog drops messages and claims no entries. With a backoff far below
   // the time of a sync, most duels go on.
-  const bool is_hindered = HasSmallBacklog(settings) || settings.backoff * 4 < timing.sync;
+  // A large value is sent a second time only after a resend interval, which may be the longest one.
+  const bool is_hindered = HasSmallBacklog(settings) || settings.small_value_bytes_max < 1024 ||
+                           settings.backoff * 4 < timing.sync;
   const int64_t retries = timing.loses_messages ? 6 : is_hindered ? 3 : 1;
   const Duration silence = std::max({resend_max, duel, turns, kFixedWaitsLong}) * retries;
   // The other nodes may learn only from its next heartbeat that a node is back.

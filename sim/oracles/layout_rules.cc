@@ -38,6 +38,19 @@ void LayoutRules::CheckZones(const Configuration& now) {
   }
 }
 
+void LayoutRules::CheckJointQuorums(const Configuration& now) {
+  for (const SlotGroup& group : now.GroupsIn(SlotSet::All())) {
+    if (group.nodes.size() != 4) continue;
+    std::vector<NodeId> sharing;
+    for (const NodeId node : group.nodes) {
+      const auto in_its_zone = [&](NodeId other) { return zones_.at(other) == zones_.at(node); };
+      if (std::ranges::count_if(group.nodes, in_its_zone) > 1) sharing.push_back(node);
+    }
+    if (sharing.size() == 2 && group.handover != sharing)
+      judge_->Fail(kName, "a group has no quorum without one of its zones in " + ToString(now));
+  }
+}
+
 std::set<std::string> LayoutRules::RegionsOf(const SlotGroup& group) const {
   std::set<std::string> regions;
   for (const NodeId node : group.nodes) {

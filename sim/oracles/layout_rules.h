@@ -27,6 +27,9 @@ class LayoutRules {
   void CheckLegal(ShardId shard, const Configuration& now);
   // At every step of a planned change, each group has replicas in three zones at least.
   void CheckZones(const Configuration& now);
+  // While slots move within a zone, the two nodes of that zone count as one, so that the group
+  // survives the loss of the zone. Older programs and groups of five do not promise this.
+  void CheckJointQuorums(const Configuration& now);
   // Adding or removing a node takes no slot to another region.
   void CheckRegionsKept(const Groups& before, const Groups& after);
   // After a node was added or removed, the nodes of a zone hold about equally many slots.

@@ -11,6 +11,7 @@ inline constexpr const char* kOracleNames[] = {
     "an engine keeps what it has told",
     "an engine returns what it was given",
     "an idle cluster is quiet",
+    "answers are prompt",
     "background work ends",
     "ballots are legal",
     "budgets kept",
@@ -22,6 +23,8 @@ inline constexpr const char* kOracleNames[] = {
     "durable before visible",
     "elements agree",
     "exactly once",
+    "failover is quick",
+    "forwarding rules",
     "latency bound",
     "layout rules",
     "linearizability",
@@ -29,6 +32,7 @@ inline constexpr const char* kOracleNames[] = {
     "log and engine keep the elements",
     "no gap",
     "no needless transfers",
+    "old generations are fenced",
     "one chosen value",
     "one value per ballot",
     "pipelines keep their order",
@@ -40,6 +44,7 @@ inline constexpr const char* kOracleNames[] = {
     "removal changes nothing",
     "repair ends under load",
     "repair is complete",
+    "repair keeps its pace",
     "replicas converge",
     "requests stay in their region",
     "size limit",
@@ -52,6 +57,7 @@ inline constexpr const char* kOracleNames[] = {
     "views within actual",
     "votes are remembered",
     "waiters wake",
+    "writers take turns",
 };
 
 }  // namespace paxosstore::sim

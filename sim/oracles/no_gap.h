@@ -54,12 +54,14 @@ class NoGap {
   // From now on, a group of four with two nodes in one zone has to serve without that zone. This is
   // judged by the zones, whatever the configuration says about quorums.
   void SetZones(std::map<NodeId, std::string> zones) { zones_ = std::move(zones); }
+  bool knows_zones() const { return !zones_.empty(); }
   // These hold the shard from now on. That is no reason for a gap.
   void OnMembers(ShardId shard, const Configuration& members, Instant now);
   void OnSend(NodeId from, const Message& message, Instant now);
   // The store makes rare choices (core/base/buggify.h) until `end`, such as to refuse a request or
   // to drop a message. Until then only the outer bounds apply.
   void SetRareChoicesUntil(Instant end) { rare_choices_until_ = end; }
+  Instant rare_choices_until() const { return rare_choices_until_; }
   // Of the requests that were judged.
   const LatenciesByAilment& latencies() const { return latencies_; }
 

@@ -1,6 +1,7 @@
 #include "sim/oracles/request_log.h"
 
 #include <algorithm>
+#include <set>
 
 #include "core/model/command_table.h"
 #include "core/model/reply_codec.h"
@@ -82,7 +83,7 @@ bool RequestLog::CanBe(const Operation& operation, const Proposed& request, Entr
   if (operation.fate == Fate::kNotDone || !same || !MayWrite(operation)) return false;
   if (named) return operation.effect_entry == entry;
   // An attempt of a waiter that has found nothing may be followed by one that takes an element.
-  return !request.replies.empty() && request.replies[0] != model::Reply::NullArray();
+  return !request.replies.empty() && request.replies != std::vector{model::Reply::NullArray()};
 }
 
 void RequestLog::AddHints(History* history) const {
@@ -111,16 +112,19 @@ void RequestLog::AddHints(History* history) const {
       return nullptr;
     };
     for (const auto& [entry, requests] : objects_[number].chosen) {
-      // A later copy of a named request only shares the replies of the first one.
-      std::vector<const Operation*> placed;
+      std::set<std::pair<ClientId, uint64_t>> names;
+      uint32_t position = 0;
       for (const Proposed& request : requests) {
+        // A later copy of a request only shares the replies of the first one. If a node has named
+        // it, the copy could be taken for another operation with equal commands.
+        const RequestId& id = request.id;
+        if (id.client != ClientId(0) && !names.emplace(id.client, id.sequence).second) continue;
         Operation* const operation = find(request, entry);
-        if (operation == nullptr || std::ranges::count(placed, operation) > 0) continue;
+        if (operation == nullptr) continue;
         // A transaction that was aborted has no replies, and no effect.
         operation->effect_entry = request.replies.empty() ? EntryId() : entry;
-        operation->effect_position = static_cast<uint32_t>(placed.size());
+        operation->effect_position = position++;
         if (operation->fate == Fate::kUnknown) operation->logged_replies = request.replies;
-        placed.push_back(operation);
       }
     }
   }

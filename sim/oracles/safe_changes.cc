@@ -85,7 +85,8 @@ std::string SafeChanges::FindMissing(NodeId node, ObjectClaims& object,
   // Damage may have taken the rest away again, and a later entry may have replaced the elements.
   if (!book_->Of(node).facts->DiskIsSound()) return "";
   if (object.has_elements && object.learnt == decided &&
-      object.replicas[node].durable_elements < decided) {
+      object.replicas[node].durable_elements < decided &&
+      book_->Of(node).facts->FlushedElements(track.name) < decided) {
     return "the elements at entry " + ToString(decided);
   }
   const Ballot own = held.value() < track.entries.size()

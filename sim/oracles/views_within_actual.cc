@@ -35,6 +35,10 @@ void ViewsWithinActual::OnDeleted(NodeId node, const ObjectTrack& object) {
   untold_.push_back({object.name, node, {}, object.entries, left_in});
 }
 
+void ViewsWithinActual::OnOldDisk(NodeId node, const ObjectTrack& object) {
+  untold_.push_back({object.name, node, {}, object.entries, SIZE_MAX});
+}
+
 void ViewsWithinActual::OnSentView(const ObjectTrack& object, EntryId entry, EntryTrack& track,
                                    NodeId node, NodeId of, const SentState& view) {
   if (HasHeld(track, of, view)) return;

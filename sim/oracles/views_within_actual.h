@@ -31,6 +31,8 @@ class ViewsWithinActual {
   void OnForgotten(NodeId node, const ObjectTrack& object);
   // The same, when it has deleted them because it is no member.
   void OnDeleted(NodeId node, const ObjectTrack& object);
+  // The same, when an old disk has come back. Nobody knows of that, so all views stay as they are.
+  void OnOldDisk(NodeId node, const ObjectTrack& object);
 
  private:
   struct Untold {

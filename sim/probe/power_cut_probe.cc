@@ -186,6 +186,9 @@ std::optional<std::string> PowerCutProbe::JudgeObject(const Machine& machine, si
                                                       const LogState& state) const {
   const NodeId node = machine.node;
   ObjectTrack& object = world_->watch().ledger().objects()[index];
+  // A store that could not read its log gives up its votes, and knows that it has.
+  if (state.recovering && world_->host(node, machine.shard).disk().errors_given() > 0)
+    return std::nullopt;
   const uint64_t durable_chosen = object.nodes[IndexOf(node)].durable_chosen;
   if (state.chosen.value() < durable_chosen) {
     return "entry " + std::to_string(durable_chosen) + " was stored as chosen";

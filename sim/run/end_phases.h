@@ -12,6 +12,7 @@
 namespace paxosstore::sim {
 
 inline constexpr char kBackgroundWorkEndsName[] = "background work ends";
+inline constexpr char kFailoverName[] = "failover is quick";
 inline constexpr char kRepairEndsName[] = "repair ends under load";
 
 // Lets the given time pass. Returns false if the run is over.
@@ -20,6 +21,15 @@ using PassFn = absl::FunctionRef<bool(Duration)>;
 // Returns true if the promises of these phases apply to the world: it has no guests, its links lose
 // nothing, and no node has damage that it may not repair.
 bool IsFitForEndPhases(World& world);
+
+// Returns true if there are at least three fixed members, links and disks have no jitter, and a
+// round trip takes at most 4 ms. Otherwise the failover phase is left out.
+bool SuitsFailoverPhase(const WorldOptions& options);
+
+// Measures how much longer a request takes just after a node has stopped without closing its
+// connections. The run fails if that is more than the round trips of the slower path. Returns false
+// if the run is over. REQUIRES: the clients have stopped.
+bool RunFailoverPhase(World& world, Injector& injector, PassFn pass);
 
 // Leaves the cluster alone until it has finished its background work and is quiet
 // (sim/oracles/idle.h). The run fails if that takes longer than the settings explain. Returns false

@@ -45,6 +45,8 @@ class RepairPhase {
   RepairPhase(World& world, Injector& injector, const RepairSpec& spec, PassFn pass)
       : world_(world), injector_(injector), spec_(spec), pass_(pass) {}
 
+  ~RepairPhase() { world_.set_on_message(nullptr); }
+
   bool Run();
 
  private:
@@ -56,6 +58,7 @@ class RepairPhase {
   bool WriteColdObjects();
   bool StartLoad();
   bool InflictDamage();
+  void LoseFirstQueries();
   void RotColdValue();
   void AlterColdElement();
   void ChangeMembers();
@@ -88,7 +91,13 @@ bool RepairPhase::Run() {
   }
   if (!Await(RepairTimeMax(), [&] { return FindUnrepaired(); })) return false;
   // The objects that were created during an inventory are recovered after it.
-  return Await(RepairTimeMax(), [&] { return FindRecovering(); });
+  // That must not wait for anti-entropy, whose rounds may take minutes.
+  const BackgroundTimes times = BackgroundTimesOf(world_);
+  const Duration after_inventory =
+      Seconds(1) +
+      (times.inventory + times.copy) * 4 * int64_t{world_.options().shard.repair_slowdown_max};
+  return Await(spec_.damage == Damage::kLostDisk ? after_inventory : RepairTimeMax(),
+               [&] { return FindRecovering(); });
 }
 
 bool RepairPhase::Await(Duration limit, absl::FunctionRef<Problem()> find_problem) {
@@ -154,6 +163,7 @@ bool RepairPhase::InflictDamage() {
       if (VictimOf(kHotHash).holds()) hot_version_ = VictimOf(kHotHash).replica().Applied(kHotHash);
       strike(FaultKind::kWipeDisk, victim_);
       strike(FaultKind::kRestart, victim_);
+      if (spec_.load == Load::kHotKey && random_.Below(2) == 0) LoseFirstQueries();
       break;
     case Damage::kMemberChange:
       ChangeMembers();
@@ -162,6 +172,19 @@ bool RepairPhase::InflictDamage() {
       break;
   }
   return true;
+}
+
+// The victim has to ask again, although the writer keeps resetting the timers of the hot key.
+void RepairPhase::LoseFirstQueries() {
+  world_.set_on_message([this, lost = false](const Hop& hop, const Message& message) mutable {
+    const bool asks = std::holds_alternative<ReadQuery>(message.body) ||
+                      std::holds_alternative<ReadBundle>(message.body);
+    if (!asks || hop.from != victim_ || std::exchange(lost, true)) return;
+    world_.queue().Schedule(
+        world_.now(), kWorld, EventKind::kFault, [injector = &injector_, node = victim_] {
+          injector->Strike({.kind = FaultKind::kResetConnections, .node = node});
+        });
+  });
 }
 
 void RepairPhase::RotColdValue() {

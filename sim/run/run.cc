@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/history/linearizability.h"
+#include "sim/monitors/monitors.h"
 #include "sim/oracles/budgets.h"
 #include "sim/oracles/convergence.h"
 #include "sim/probe/power_cut_probe.h"
@@ -99,6 +100,7 @@ class Run {
   Duration calm_time_ = scenario_.calm_time;
   World world_;
   const std::unique_ptr<Recorder> recorder_;  // if the run is recorded
+  const std::vector<std::unique_ptr<Monitor>> monitors_ = AttachMonitors(&world_);
   PowerCutProbe probe_;
   Injector injector_;
   std::vector<ScriptedOperation> operations_;  // if there is to be a tape
@@ -224,6 +226,9 @@ void Run::CheckBudgets() {
   spent.objects = world_.watch().ledger().objects().size();
   spent.starts = world_.starts();
   spent.shards = uint64_t{options.nodes} * world_.placement().shards();
+  spent.nodes = options.nodes;
+  for (const ShardId shard : world_.shards())
+    spent.changes += world_.ConfigurationOf(shard).value();
   spent.time = world_.now() - Instant();
   const uint64_t sent = world_.network().total().sent;
   spent.messages = sent - (buggify_.has_value() ? messages_at_healing_.value_or(sent) : 0);
@@ -235,7 +240,9 @@ void Run::CheckBudgets() {
 
 void Run::EndPhases() {
   const auto pass = [this](Duration length) { return Pass(length); };
-  if (!scenario_.idle || !IsFitForEndPhases(world_) || !RunIdlePhase(world_, pass)) return;
+  if (!IsFitForEndPhases(world_)) return;
+  if (scenario_.failover && !(RunFailoverPhase(world_, injector_, pass) && Converge())) return;
+  if (!scenario_.idle || !RunIdlePhase(world_, pass)) return;
   if (scenario_.repair.damage == RepairSpec::Damage::kNone) return;
   if (RunRepairPhase(world_, injector_, scenario_.repair, pass)) Converge();
 }

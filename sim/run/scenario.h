@@ -45,7 +45,8 @@ struct Scenario {
   // If not 0, the fault phase and the calm phase may end early, so that the run has about this many
   // events (event_budget.h).
   uint64_t event_budget = 0;
-  // An idle phase may follow, and a repair phase after that (end_phases.h).
+  // A failover phase, an idle phase and a repair phase may follow, in this order (end_phases.h).
+  bool failover = false;
   bool idle = false;
   RepairSpec repair;
 

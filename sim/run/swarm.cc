@@ -21,7 +21,7 @@ constexpr SwarmPart kSwarmParts[] = {
     {"swarm cluster", DrawCluster},   {"swarm clients", DrawClients},
     {"swarm commands", DrawCommands}, {"swarm settings", DrawSettings},
     {"swarm storage", DrawStorage},   {"swarm faults", DrawFaults},
-    {"swarm stalls", DrawStalls},     {"swarm end phases", DrawEndPhases},
+    {"swarm stalls", DrawFocus},      {"swarm end phases", DrawEndPhases},
     {"swarm buggify", DrawBuggify},
 };
 

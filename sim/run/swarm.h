@@ -18,7 +18,7 @@ void DrawCommands(RandomStream& random, Scenario* scenario);
 void DrawSettings(RandomStream& random, Scenario* scenario);
 void DrawStorage(RandomStream& random, Scenario* scenario);
 void DrawFaults(RandomStream& random, Scenario* scenario);
-void DrawStalls(RandomStream& random, Scenario* scenario);
+void DrawFocus(RandomStream& random, Scenario* scenario);
 void DrawEndPhases(RandomStream& random, Scenario* scenario);
 
 }  // namespace paxosstore::sim

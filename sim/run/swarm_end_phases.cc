@@ -75,6 +75,7 @@ void DrawEndPhases(RandomStream& random, Scenario* scenario) {
   ShardOptions& shard = scenario->world.shard;
   // The reply to a digest or to a page of an inventory counts only until the next step begins.
   shard.anti_entropy_every = std::max(shard.anti_entropy_every, ExchangeTime(scenario->world) * 2);
+  if (scenario->idle) return;  // The focus of the run has chosen its phases.
   const uint32_t per_step = std::min(shard.anti_entropy_objects, shard.scrub_objects);
   if (random.Below(3) == 0 || scenario->workload.objects > uint64_t{per_step} * kRoundStepsMax)
     return;

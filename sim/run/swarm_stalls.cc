@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "sim/run/swarm.h"
+#include "sim/run/swarm_focus.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -18,15 +18,6 @@ uint32_t FoundersOf(const WorldOptions& world) {
 
 NodeId DrawVictim(RandomStream& random, const WorldOptions& world) {
   return NodeId(static_cast<uint32_t>(1 + random.Below(FoundersOf(world))));
-}
-
-// Changes of members stay, because they are no reason for a stall either.
-void RemoveFaults(Scenario* scenario) {
-  const FaultRate member_changes = scenario->faults.member_changes;
-  scenario->faults = {};
-  scenario->faults.member_changes = member_changes;
-  scenario->world.majority_may_be_lost = false;
-  scenario->buggify = Ratio{0, 100};
 }
 
 // One node has one fault from early in the run until the calm phase.
@@ -77,7 +68,8 @@ void FillMostDisks(RandomStream& random, Scenario* scenario) {
   }
 }
 
-// The workload and the settings stay as they were drawn.
+}  // namespace
+
 void DrawQuietRun(RandomStream& random, Scenario* scenario) {
   const uint64_t kind = random.Below(8);
   if (kind < 2) AddLastingFault(random, scenario);
@@ -135,17 +127,6 @@ void DrawContendedRun(RandomStream& random, Scenario* scenario) {
   const uint64_t kind = random.Below(4);
   if (kind == 0) AddLastingFault(random, scenario);
   if (kind >= 2) AddRecurringFaults(random, scenario);
-}
-
-}  // namespace
-
-void DrawStalls(RandomStream& random, Scenario* scenario) {
-  const uint64_t percent = random.Below(100);
-  if (percent >= 20) return;
-  RemoveFaults(scenario);
-  if (percent < 10) return DrawQuietRun(random, scenario);
-  if (percent < 15) return DrawPacedRun(random, scenario);
-  DrawContendedRun(random, scenario);
 }
 
 }  // namespace paxosstore::sim

@@ -174,6 +174,7 @@ void Shrinker::Plain() {
   set([](Scenario& s) { s.world.shards = 1; });
   set([](Scenario& s) { s.buggify.reset(); });
   set([](Scenario& s) { s.probe = {}; });
+  set([](Scenario& s) { s.failover = false; });
   if (best_.scenario.world.nodes > 3) {
     set([](Scenario& s) {
       s.world.nodes = 3;
@@ -185,7 +186,7 @@ void Shrinker::Plain() {
       });
       for (Fault& fault : s.events) fault.nodes &= 7;
       for (ScriptedOperation& o : s.workload.script) {
-        if (o.node.value() > 3) o.node = NodeId(o.node.value() - 3);
+        if (o.node.value() > 3) o.node = NodeId((o.node.value() - 1) % 3 + 1);
       }
     });
   }

@@ -13,6 +13,7 @@ namespace paxosstore::sim {
 namespace {
 
 constexpr uint32_t kRefusalsMax = 100;
+constexpr int64_t kLatePopsMax = 5;
 
 void FailUnlessStallIsAllowed(World& world, const Operation& operation) {
   if (MayStall(world.Abilities())) return;
@@ -104,6 +105,10 @@ void Call::Arrive(uint32_t attempt, bool is_duplicate) {
   if (!is_duplicate) At(attempt).open_in = world.queue().life(host.actor());
   Request request = MakeRequest(attempt, is_duplicate);
   Duration extra = host.request_bound() * terms_.behind;
+  // A node that cannot tell whether its pop has taken an element tries again, even after the time
+  // of the command, because the element would otherwise be lost.
+  if (MayWait(request) && MayWrite(request))
+    extra = extra + world.options().shard.request_timeout * kLatePopsMax;
   if (MayWait(request) && terms_.kind != OperationKind::kPlain) {
     wait_ = std::make_unique<CancelledWait>(
         session_, CancelledWait::Target{terms_.number, terms_.handle, At(attempt).node,

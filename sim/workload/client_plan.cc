@@ -88,6 +88,13 @@ ClientPlan DrawPlan(const ClientSession& session, uint64_t number, uint64_t uniq
   if (must_read[object]) return {Planned(OperationKind::kPlain, object, maker.MakeRead(object))};
   ScriptedOperation next =
       Planned(OperationKind::kPlain, object, maker.Draw(object, unique, random));
+  if (session.spec().readers > 0 && !session.answers_expected) {
+    const uint32_t others = session.world().options().nodes - 1;
+    const bool reads = session.number <= session.spec().readers;
+    if (reads) next.commands = maker.MakeRead(object);
+    next.node = NodeId(reads && others > 0 ? 2 + session.number % others : 1);
+    return {next};
+  }
   if (session.answers_expected || session.world().options().guests != nullptr) return {next};
   const InterfaceUse& use = session.spec().use;
   if (random.Chance(use.listings)) return {Planned(OperationKind::kList, object, {})};

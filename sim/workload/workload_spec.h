@@ -104,8 +104,8 @@ struct WorkloadSpec {
   // the type.
   Ratio wrong_type{1, 100};
   // If it names commands of a type, these are all that is sent to its keys.
-  std::vector<CommandWeight> mix;
-  Sizes sizes;
+  std::vector<CommandWeight> mix = {};
+  Sizes sizes = {};
   // After the replicas have converged, every key is read once more, so that no wrong state escapes.
   bool final_reads = false;
   Duration think = Milliseconds(20);  // mean pause between a client's operations
@@ -113,26 +113,29 @@ struct WorkloadSpec {
   // to any node.
   Ratio sticky{1, 2};
   LatencyModel latency{Microseconds(100), Microseconds(200), {}, {}};  // client to node, and back
-  Ratio loss;                                                          // of requests and answers
+  Ratio loss = {};                                                     // of requests and answers
   Duration attempt_timeout = Milliseconds(800);  // then the next attempt starts, at another replica
   uint32_t attempts_max = 6;                     // then the result is unknown, or not done
   Ratio abandon{1, 20};                          // the chance to give up after a time-out
   // The chance that a request has no id, like those of Redis clients. Nobody can recognise a
   // repetition, so it is sent once.
-  Ratio nameless;
+  Ratio nameless = {};
   // Requests are named as with CLIENT ONCE: all attempts carry the token of the client's last
   // answer, and no version. A client that has not got a token yet uses versions.
   bool once = false;
   // Clients send each request once, and wait for as long as the node works on it. A retry at
   // another node could hide a stall, because it makes that node finish the pending entry.
   bool patient = false;
+  // If this is not 0, so many clients only read, and keep away from node 1. The other clients send
+  // all their operations to node 1 first, so the readers never see the objects at rest.
+  uint32_t readers = 0;
   // The names of all objects begin with the same prefix of this many bytes.
   uint32_t name_prefix = 0;
-  InterfaceUse use;
-  ClientLinkFaults links;
+  InterfaceUse use = {};
+  ClientLinkFaults links = {};
   // If not empty, this is the script with the operations of all clients, in order of time. Nothing
   // else is drawn.
-  std::vector<ScriptedOperation> script;
+  std::vector<ScriptedOperation> script = {};
 };
 
 }  // namespace paxosstore::sim

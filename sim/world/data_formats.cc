@@ -28,6 +28,12 @@ void RaiseToWhatAllRead(World& world, NodeId node, ShardId shard, bool have_all_
   }
   const uint32_t format = storage::FormatThatAllRead(host.reads_upto(), others);
   if (format <= host.data_format()) return;
+  for (const NodeId other : world.MembersOf(shard)) {
+    if (world.host(other, shard).reads_upto() >= format) continue;
+    world.judge().Fail("storage recovers", "n" + ToString(node) + " begins to write data format " +
+                                               std::to_string(format) + ", which n" +
+                                               ToString(other) + " cannot read");
+  }
   CHECK(host.RaiseDataFormat(format).ok());
   if (world.tracing())
     world.Trace("n" + ToString(node) + " has data format " + std::to_string(format));

@@ -13,6 +13,13 @@ namespace paxosstore::sim {
 // and the members may change.
 bool IsFaultFreeSince(World& world, Instant since);
 
+// Returns true if IsFaultFreeSince holds, no node is stopping, and the store has made no rare
+// choice (core/base/buggify.h) since then.
+bool IsUndisturbedSince(World& world, Instant since);
+
+// Returns true if the cluster is founded, and the run has had neither a fault nor a rare choice.
+bool WasNeverDisturbed(World& world);
+
 // Returns the longest time that a message, a sync and the answer take without faults.
 Duration LongestRoundTrip(const WorldOptions& options);
 

@@ -49,7 +49,9 @@ void Operator::WorkLater() {
   world_->queue().Schedule(world_->now() + kAskEvery, kWorld, EventKind::kWorld, [this] {
     for (const ShardId shard : world_->shards()) {
       rules_.CheckLegal(shard, world_->NewestOf(shard));
-      if (!has_competed_) rules_.CheckZones(world_->NewestOf(shard));
+      if (has_competed_) continue;
+      rules_.CheckZones(world_->NewestOf(shard));
+      if (world_->no_gap().knows_zones()) rules_.CheckJointQuorums(world_->NewestOf(shard));
     }
     if (!orders_.empty() && Work(orders_.front())) orders_.pop_front();
     for (auto rival = rivals_.begin(); rival != rivals_.end();) {

@@ -136,7 +136,11 @@ void ReplicaHost::ExchangeBuild() {
 
 uint32_t ReplicaHost::FindReadsUpto() {
   ReplicaMaker* const guests = context_.options->guests;
-  if (!may_be_guest_ || guests == nullptr) return storage::kDataFormat;
+  if (!may_be_guest_) return storage::kDataFormat;
+  if (guests == nullptr) {
+    const uint32_t old_format = context_.options->old_data_format;
+    return old_format != 0 && node_ == NodeId(1) ? old_format : storage::kDataFormat;
+  }
   return guests->ReadsUpto(SeamOf(nullptr)).value_or(storage::kDataFormat);
 }
 
@@ -188,7 +192,7 @@ void ReplicaHost::OnStopped(const absl::Status& status, bool refused) {
     // Each start would make the log longer, until it is as long as the others remember.
     found_old_ = !context_.options->store.repair;
   }
-  const bool had_reason = disk_.damaged() || disk_.errors_given() > errors_before_;
+  const bool had_reason = HasLostData() || disk_.errors_given() > errors_before_;
   if (absl::IsDataLoss(status) && !had_reason) {
     context_.judge->Fail("storage recovers", ActorName(node_, shard_) +
                                                  (refused ? " cannot start: " : " stops: ") +
@@ -209,6 +213,8 @@ absl::Status ReplicaHost::OnOpened() {
                                                  " has lost votes, although its disk lost nothing");
   }
   if (given_away_ && !generations().configuration.changed()) ForgetDeleted();
+  // The power may have failed between the sync of such a step and its callback.
+  if (generations().own != Generation()) CheckJoinAfterLoss(generations().configuration);
   if (!generations().announced) FollowNewLog();
   if (old_disk_ || native() == nullptr) claims().Excuse();
   claims().OnOpened(node_, generations());
@@ -222,6 +228,7 @@ absl::Status ReplicaHost::OnOpened() {
 }
 
 void ReplicaHost::OnMembers(const Configuration& configuration) {
+  CheckJoinAfterLoss(configuration);
   counted_by_ = configuration.id;
   newest_counted_by_ = std::max(newest_counted_by_, counted_by_);
   context_.on_members(node_, shard_, configuration);
@@ -301,6 +308,10 @@ void ReplicaHost::CheckEngine(const ObjectTrack& object) {
                                              ToString(told->second));
 }
 
+EntryId ReplicaHost::FlushedElements(std::string_view object) const {
+  return shadow_ == nullptr ? EntryId() : shadow_->engine().OldestPossible(object).applied;
+}
+
 void ReplicaHost::EndProcess() {
   context_.queue->Kill(actor_);
   if (process_ != nullptr) AddSinceStart(process_->replica->stats(), &ended_);
@@ -359,6 +370,11 @@ void ReplicaHost::Submit(Request request, ResultFn done, Duration extra) {
         request, [this] { return context_.queue->now(); }, std::move(done));
   const uint64_t ticket = process->requests.Begin(context_.queue->now() + extra);
   const Answers::Asked asked = process->answers.Begin(request, context_.queue->now());
+  for (Monitor* monitor : *context_.monitors) monitor->OnRequest(node_, ticket, request);
+  done = [this, ticket, object = request.object, done = std::move(done)](Result result) mutable {
+    for (Monitor* monitor : *context_.monitors) monitor->OnResult(node_, ticket, object, result);
+    std::move(done)(std::move(result));
+  };
   // The callback cannot outlive the process: the shard drops it unrun at its end.
   process_->replica->Submit(std::move(request), [this, process, ticket, asked,
                                                  done = std::move(done)](Result result) mutable {
@@ -410,6 +426,7 @@ void ReplicaHost::OnChosen(std::string_view object, EntryId entry, const Value& 
   context_.watch->OnChosen(node_, object, entry, value);
   claims().OnChosen(node_, object, entry, value);
   process_->backlog.OnChosen(object);
+  for (Monitor* monitor : *context_.monitors) monitor->OnChosen(node_, object, entry, value);
   context_.commands->requests.OnChosen(object, entry, value);
   context_.commands->size_limit.OnChosen(object, entry, value);
 }
@@ -430,6 +447,7 @@ void ReplicaHost::OnRecovering(std::string_view object, EntryId chosen) {
 }
 
 void ReplicaHost::OnAnnounced() {
+  emptied_ = false;
   claims().OnAnnounced(node_);
   // A founder may have to rejoin if it restarts while the cluster is founded. A node that was added
   // is recognised by the number of its disk.
@@ -446,15 +464,6 @@ void ReplicaHost::OnAnnounced() {
     const absl::StatusOr<LogState> state = process_->replica->Load(object.name);
     if (state.ok() && state->recovering) context_.watch->OnForgotten(node_, object);
   }
-}
-
-void ReplicaHost::FalsifyElements(const std::string& object, const ElementBatch& elements) {
-  const EntryId applied = engine().Applied(object);
-  falsified_ = object;
-  if (shadow_ != nullptr) shadow_->OnFalsified();
-  OnElementsDropped(object);
-  CHECK(engine().Drop(object).ok());
-  CHECK(engine().Apply(object, applied, elements).ok());
 }
 
 // The store mends it, but how could it come about?

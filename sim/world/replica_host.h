@@ -31,6 +31,7 @@
 #include "sim/world/claim_reporter.h"
 #include "sim/world/command_watch.h"
 #include "sim/world/milestone.h"
+#include "sim/world/monitor.h"
 #include "sim/world/world_options.h"
 #include "storage/log/file_format.h"
 #include "storage/log/group_reader.h"
@@ -48,6 +49,7 @@ struct HostContext {
   Watch* watch;
   NoGap* no_gap;
   CommandWatch* commands;
+  const std::vector<Monitor*>* monitors;
   uint64_t seed;
   // As World::set_on_milestone.
   std::function<void(NodeId, Milestone)> on_milestone;
@@ -147,6 +149,11 @@ class ReplicaHost final : private ClaimReporter {
   ActorId actor() const { return actor_; }
   DiskModel& disk() { return disk_; }
   const DiskModel& disk() const { return disk_; }
+  // Returns true if the disk is damaged, or if it is the only one and has failed a read. An engine
+  // drops an object that it cannot read, and a single node has nobody to copy it from.
+  bool HasLostData() const {
+    return disk_.damaged() || (context_.options->nodes == 1 && disk_.counters().failed_reads > 0);
+  }
   Attested WhatIsAttested() const;
   // Null once a guest has run this shard, because the simulator does not see what guests store.
   const StoreShadow* shadow() const { return shadow_.get(); }
@@ -178,10 +185,12 @@ class ReplicaHost final : private ClaimReporter {
   void OnMembers(const Configuration& configuration) override;
   void OnClosed() override;
   uint64_t StoredLogEnd() const override { return platter_.last().value(); }
+  EntryId FlushedElements(std::string_view object) const override;
   bool ReportsMissingData() const override {
     return !shard() || shard()->stats().objects_behind > 0;
   }
   void ForgetDeleted();
+  void CheckJoinAfterLoss(const Configuration& configuration);
   // Returns true if the disk has never lost data or returned an error.
   bool IsUnharmed() const;
   std::unique_ptr<Replica> MakeReplica(Process* process);
@@ -221,6 +230,8 @@ class ReplicaHost final : private ClaimReporter {
   bool old_disk_ = false;       // the disk was rolled back, and the store is not told
   bool found_old_ = false;      // by the other replicas, and this one cannot repair itself
   bool given_away_ = false;     // since the last empty store was opened
+  bool emptied_ = false;        // the disk was emptied, and the replica has not rejoined since
+  uint64_t joined_with_ = 0;    // Member::blank of this node when it last counted by members
   uint64_t errors_before_ = 0;  // the disk's errors before this incarnation
   std::optional<std::string> falsified_;  // the object of FalsifyElements
   ConfigurationId counted_by_;

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/shadow/store_shadow.h"
 #include "sim/world/replica_host.h"
 #include "storage/entries/memory_file.h"
 #include "storage/log/format.h"
@@ -52,6 +53,15 @@ bool ReplicaHost::RotBesideLog(uint32_t bits) {
   return !files.empty();
 }
 
+void ReplicaHost::FalsifyElements(const std::string& object, const ElementBatch& elements) {
+  const EntryId applied = engine().Applied(object);
+  falsified_ = object;
+  if (shadow_ != nullptr) shadow_->OnFalsified();
+  OnElementsDropped(object);
+  CHECK(engine().Drop(object).ok());
+  CHECK(engine().Apply(object, applied, elements).ok());
+}
+
 // A log that has lost something goes on behind a gap.
 void ReplicaHost::FollowNewLog() {
   // Where that is, the platter cannot tell if the store has misread it, or a header was not
@@ -66,9 +76,24 @@ void ReplicaHost::FollowNewLog() {
 
 void ReplicaHost::WipeDisk() {
   found_old_ = false;
+  emptied_ = true;
   disk_.Wipe();
   data_format_ = storage::kOldestWrittenDataFormat;
   platter_.Resume(Incarnation(), storage::Sequence());
+}
+
+// A node with an empty disk may vote without rejoining only if it was added after the disk was
+// emptied. It had left the group before that, so its earlier votes do not matter any more.
+void ReplicaHost::CheckJoinAfterLoss(const Configuration& configuration) {
+  const Member* const own = configuration.Find(node_);
+  if (own == nullptr) return;
+  const bool was_member = std::exchange(joined_with_, own->blank) == own->blank;
+  if (!emptied_ || own->blank == 0 || !generations().announced) return;
+  emptied_ = false;
+  if (!generations().knows_all) return;  // It has rejoined.
+  if (!was_member) return ForgetDeleted();
+  context_.judge->Fail(VotesRemembered::kName, context_.queue->NameOf(actor_) +
+                                                   " has lost its disk, but joins as a new member");
 }
 
 void ReplicaHost::RollBackDisk() {
@@ -96,6 +121,7 @@ void ReplicaHost::ReturnOldMachine() {
   data_format_ = old_machine_->data_format;
   memory_lost_ = old_machine_->memory_lost;
   old_machine_.reset();
+  emptied_ = false;
   disk_.PutBack();
   found_old_ = false;
   old_disk_ = true;

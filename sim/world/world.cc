@@ -37,7 +37,8 @@ World::World(uint64_t seed, WorldOptions options)
   for (const ShardId shard : shards())
     claims_.emplace_back(&judge_, &watch_.ledger(), &placement_, shard);
   // An older program knows no joint quorum, and five founders have two replicas in a zone for good.
-  if (options_.guests == nullptr && placement_.nodes().size() != kReplicasMax)
+  if (options_.guests == nullptr && options_.old_data_format == 0 &&
+      placement_.nodes().size() != kReplicasMax)
     no_gap_.SetZones(ZonesOf(options_));
   network_.SetAllLinks(options_.link);
   if (options_.between_regions > Duration()) SeparateRegions();
@@ -62,6 +63,7 @@ World::World(uint64_t seed, WorldOptions options)
                             &watch_,
                             &no_gap_,
                             &command_watch_,
+                            &monitors_,
                             seed_,
                             std::bind_front(&World::Reach, this),
                             [this](NodeId node) {
@@ -100,9 +102,19 @@ void World::SeparateRegions() {
 void World::WatchTraffic() {
   traffic_.emplace(&judge_, options_.shard);
   network_.set_on_deliver([this](NodeId from, ShardId shard, NodeId to, const Frame& frame) {
-    traffic_->OnDeliver({from, shard, to}, std::static_pointer_cast<const Message>(frame),
-                        queue_.dispatched(), network_.Underway(to, from));
+    const Hop hop{from, shard, to};
+    delivery_ = {queue_.dispatched(), hop, std::static_pointer_cast<const Message>(frame)};
+    traffic_->OnDeliver(hop, delivery_.message, delivery_.event, network_.Underway(to, from));
+    for (Monitor* monitor : monitors_) monitor->OnDeliver(hop, *delivery_.message);
   });
+}
+
+const Message* World::delivered() const {
+  return delivery_.event == queue_.dispatched() ? delivery_.message.get() : nullptr;
+}
+
+const Message* World::RepliedTo(const Hop& hop) const {
+  return delivery_.hop.Back().Key() == hop.Key() ? delivered() : nullptr;
 }
 
 void World::OnSend(NodeId from, ShardId shard, NodeId to, const Message& message) {
@@ -113,6 +125,7 @@ void World::OnSend(NodeId from, ShardId shard, NodeId to, const Message& message
   no_gap_.OnSend(from, message, now());
   if (regions_.has_value()) regions_->OnSend(from, to, shard, ConfigurationOf(shard), message);
   if (traffic_.has_value()) traffic_->OnSend({from, shard, to}, message, queue_.dispatched());
+  for (Monitor* monitor : monitors_) monitor->OnSend({from, shard, to}, message);
   if (on_message_) on_message_({from, shard, to}, message);
   Reach(from, Milestone::kSends);
   const auto* const notice = std::get_if<MembersNotice>(&message.body);
@@ -145,6 +158,7 @@ void World::OnMembers(NodeId node, ShardId shard, const Configuration& configura
   CHECK_MSG(id < known.size() && ToString(known[id]) == ToString(configuration),
             "node " + ToString(node) + " alone counts by " + ToString(configuration));
   if (regions_.has_value()) regions_->OnMembers(node, shard, configuration);
+  for (Monitor* monitor : monitors_) monitor->OnMembers(node, shard, configuration);
   for (ObjectTrack& object : watch_.ledger().objects()) {
     if (placement_.ShardOfObject(object.name) == shard)
       watch_.OnMembers(node, object, configuration);
@@ -238,6 +252,7 @@ void World::Start(NodeId node) {
   Tell(node, NodeChange::kStarts);
   Reach(node, Milestone::kStarts);
   if (regions_.has_value()) regions_->OnStart(node);
+  for (Monitor* monitor : monitors_) monitor->OnStart(node);
   ++NodeAt(node).lives;
   ForEachShard(node, [](ReplicaHost& shard) { shard.Start(); });
 }
@@ -295,7 +310,7 @@ bool World::undamaged(NodeId node) const {
   if (options_.store.repair) return true;  // has to be mended from the others
   const auto& shards = NodeAt(node).shards;
   return std::none_of(shards.begin(), shards.end(),
-                      [](const auto& shard) { return shard->disk().damaged(); });
+                      [](const auto& shard) { return shard->HasLostData(); });
 }
 
 bool World::majority_undamaged() const {
@@ -305,7 +320,7 @@ bool World::majority_undamaged() const {
     return std::ranges::any_of(NodeAt(node).shards, [&](const auto& shard) {
       // A store that repairs itself discards what it cannot read.
       const DiskCounters& counters = shard->disk().counters();
-      return shard->disk().damaged() || (repairs && counters.failed_reads + counters.misreads > 0);
+      return shard->HasLostData() || (repairs && counters.failed_reads + counters.misreads > 0);
     });
   };
   for (const ShardId shard : shards()) {
@@ -407,8 +422,14 @@ void World::HealAll() {
 
 // --- running
 
+bool World::RunOneBefore(Instant deadline) {
+  if (!queue_.RunOneBefore(deadline)) return false;
+  for (Work& check : std::exchange(after_event_, {})) std::move(check)();
+  return true;
+}
+
 bool World::RunTo(Instant deadline) {
-  while (!judge_.failed() && queue_.RunOneBefore(deadline)) {
+  while (!judge_.failed() && RunOneBefore(deadline)) {
   }
   if (judge_.failed()) return false;
   queue_.RunUntil(deadline);  // nothing is left before it: only moves the present
@@ -418,83 +439,9 @@ bool World::RunTo(Instant deadline) {
 bool World::RunUntil(absl::FunctionRef<bool()> condition, Duration limit) {
   const Instant deadline = now() + limit;
   while (!condition()) {
-    if (judge_.failed() || !queue_.RunOneBefore(deadline)) return false;
+    if (judge_.failed() || !RunOneBefore(deadline)) return false;
   }
   return !judge_.failed();
-}
-
-// --- asking
-
-std::vector<ShardId> World::shards() const {
-  std::vector<ShardId> all;
-  for (uint32_t s = 0; s < placement_.shards(); ++s) all.emplace_back(s);
-  return all;
-}
-
-std::optional<std::vector<ReplicaState>> World::Replicas(const std::string& object) {
-  std::vector<ReplicaState> replicas;
-  for (const NodeId node : HoldersOf(object)) {
-    if (!undamaged(node)) continue;
-    const DiskModel::QuietReads quiet(&HostOf(node, object).disk());
-    if (!HostOf(node, object).holds()) return std::nullopt;
-    const Replica& replica = HostOf(node, object).replica();
-    if (!replica.CanBeCompared()) continue;
-    replicas.push_back({node, replica.Inspect(object), replica.InspectElements(object)});
-  }
-  return replicas;
-}
-
-std::optional<std::string> World::FindOpenRequest() const {
-  // What was proposed stays open until a majority answers.
-  if (!majority_undamaged()) return std::nullopt;
-  for (const NodeId node : nodes()) {
-    if (!undamaged(node)) continue;
-    for (const auto& host : NodeAt(node).shards) {
-      const uint64_t queued = host->serves() ? host->replica().stats().queued : 0;
-      if (queued > 0) {
-        return "n" + ToString(node) + " still counts " + std::to_string(queued) + " requests";
-      }
-    }
-  }
-  return std::nullopt;
-}
-
-std::optional<std::string> World::FindDivergence() {
-  if (!majority_undamaged()) return std::nullopt;
-  for (const ObjectTrack& object : watch_.ledger().objects()) {
-    const auto replicas = Replicas(object.name);
-    if (!replicas.has_value()) return "a node does not serve";
-    if (auto difference = sim::FindDivergence(object.name, *replicas)) return difference;
-    if (auto left = command_watch_.FindExpiredKey(object.name, *replicas, now())) return left;
-  }
-  return std::nullopt;
-}
-
-ShardStats World::stats() const {
-  ShardStats sum;
-  for (const Node& node : nodes_) {
-    for (const auto& shard : node.shards) AddSinceStart(shard->stats(), &sum);
-  }
-  return sum;
-}
-
-DiskCounters World::disk_counters() const {
-  DiskCounters sum;
-  for (const Node& node : nodes_) {
-    for (const auto& shard : node.shards) {
-      AddAll(kDiskWork, shard->disk().counters(), &sum);
-      AddAll(kDiskFaults, shard->disk().counters(), &sum);
-    }
-  }
-  return sum;
-}
-
-uint64_t World::starts() const {
-  uint64_t sum = 0;
-  for (const Node& node : nodes_) {
-    for (const auto& shard : node.shards) sum += shard->starts();
-  }
-  return sum;
 }
 
 }  // namespace paxosstore::sim

@@ -41,6 +41,7 @@
 #include "sim/sim_network.h"
 #include "sim/world/command_watch.h"
 #include "sim/world/milestone.h"
+#include "sim/world/monitor.h"
 #include "sim/world/node_observer.h"
 #include "sim/world/replica_host.h"
 #include "sim/world/supervisor.h"
@@ -114,6 +115,15 @@ class World {
   // Hook: a node sends this message.
   using MessageHook = absl::AnyInvocable<void(const Hop&, const Message&)>;
   void set_on_message(MessageHook hook) { on_message_ = std::move(hook); }
+  // The monitor must outlive the events of this world. REQUIRES: there are no guests.
+  void AddMonitor(Monitor* monitor) { monitors_.push_back(monitor); }
+  // Runs `check` when the current event has ended. It must not schedule or draw anything.
+  void AfterEvent(Work check) { after_event_.push_back(std::move(check)); }
+  // Returns the message that the current event has delivered in the opposite direction of `hop`,
+  // or null. A message that is sent over `hop` now counts as a reply to it.
+  const Message* RepliedTo(const Hop& hop) const;
+  // Returns the message that the current event has delivered, or null.
+  const Message* delivered() const;
   // Null, or it must outlive its use here.
   void set_node_observer(NodeObserver* observer) { node_observer_ = observer; }
   // Gets one line of text about every event. Slow.
@@ -201,6 +211,7 @@ class World {
   void SeparateRegions();
   void Reach(NodeId node, Milestone milestone);
   void WatchTraffic();
+  bool RunOneBefore(Instant deadline);
   void OnSend(NodeId from, ShardId shard, NodeId to, const Message& message);
   void OnMembers(NodeId node, ShardId shard, const Configuration& configuration);
   // What the receiver decodes. A flipped bit has to be noticed.
@@ -233,6 +244,13 @@ class World {
   MilestoneHook on_milestone_;
   std::optional<Traffic> traffic_;  // unless guests run older programs
   MessageHook on_message_;
+  std::vector<Monitor*> monitors_;
+  std::vector<Work> after_event_;
+  struct {
+    uint64_t event = 0;
+    Hop hop;
+    std::shared_ptr<const Message> message;
+  } delivery_;  // the last one
   NodeObserver* node_observer_ = nullptr;
   TraceHook trace_;
   uint64_t resident_beyond_ = 0;

@@ -46,6 +46,9 @@ struct WorldOptions {
   // is set, random damage hits one node more than the cluster tolerates, and progress is demanded
   // only while World::majority_undamaged().
   bool majority_may_be_lost = false;
+  // If this is not 0, node 1 announces that it reads only data formats up to this one, until its
+  // build is exchanged. It stands for the last node of a rolling upgrade. Guests override this.
+  uint32_t old_data_format = 0;
   // A test changes the content of engines.
   bool engines_differ = false;
   // Not 0: the simulator reads from the engines after one batch in so many

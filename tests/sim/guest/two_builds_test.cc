@@ -73,16 +73,13 @@ class OlderBuildTest : public testing::Test {
   void TearDown() override { ActivatePlantedBug(PlantedBug::kNone); }
 
   // The oracle that fails first in the first seeds of the scenario; empty if all of them pass.
-  // Seeds that the oracle `skipped` ends do not count.
-  std::string FirstFailure(const std::string& name, uint64_t seeds,
-                           const std::string& skipped = "") {
+  std::string FirstFailure(const std::string& name, uint64_t seeds) {
     const Scenario scenario = scenarios::LoadScenario("scenarios/" + name + ".textproto").value();
     RunOptions options;
     options.guests = &guests_;
     for (uint64_t seed = 1; seed <= seeds; ++seed) {
       const RunReport report = RunScenario(scenario, seed, options);
-      if (report.failure.has_value() && report.failure->oracle != skipped)
-        return report.failure->oracle;
+      if (report.failure.has_value()) return report.failure->oracle;
     }
     return {};
   }
@@ -98,8 +95,7 @@ TEST_F(OlderBuildTest, TheUpgradeScenariosPass) {
 TEST_F(OlderBuildTest, AFormatThatIsRaisedAloneIsFound) {
   ActivatePlantedBug(BugNamed("kFormatRaisedAlone"));
   EXPECT_NE(FirstFailure("rolling_downgrade", kSeedsMax), "");
-  // In some seeds a client runs out of attempts just before the silence reaches its bound.
-  EXPECT_EQ(FirstFailure("mixed_for_long", kSeedsMax, "progress after healing"), NoGap::kName);
+  EXPECT_EQ(FirstFailure("mixed_for_long", kSeedsMax), "storage recovers");
 }
 
 TEST_F(OlderBuildTest, TheFormatRisesWhenTheLastNodeIsUpgradedAndAllAreConnected) {

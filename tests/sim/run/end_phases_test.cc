@@ -84,6 +84,14 @@ TEST_F(EndPhases, ALostDiskIsRestoredWhileKeysAreCreated) {
   ExpectFailsOnlyWith("InventoryChasesNewKeys");
 }
 
+TEST_F(EndPhases, AFailoverTakesTwoRoundTrips) {
+  scenario_.world.link.latency = {Microseconds(1500), {}, {}, {}};
+  scenario_.world.disk.sync_latency.jitter = {};
+  scenario_.idle = false;
+  scenario_.failover = true;
+  ExpectFailsOnlyWith("ThirdVoteGetsRoundTrip", kFailoverName);
+}
+
 TEST_F(EndPhases, AHashIsCopiedWhileItIsWritten) {
   scenario_.world.link.latency.base = Microseconds(2560);
   shard_.copy_piece_bytes = 16;

@@ -127,10 +127,12 @@ TEST_P(Recording, EachChosenEntryOfTheLedgerIsThereOnce) {
   EXPECT_FALSE(wanted.empty());
 }
 
-TracedNode::State StateOf(const World& world, NodeId node) {
+TracedNode::State StateOf(World& world, NodeId node) {
   if (!world.running(node)) return TracedNode::State::kDown;
   if (world.paused(node)) return TracedNode::State::kPaused;
-  return world.serving(node) ? TracedNode::State::kServing : TracedNode::State::kStarting;
+  // A trace shows a node in a planned stop as serving until it exits.
+  const bool stops = world.host(node, ShardId(0)).stopping();
+  return world.serving(node) || stops ? TracedNode::State::kServing : TracedNode::State::kStarting;
 }
 
 // In the midst of the faults.

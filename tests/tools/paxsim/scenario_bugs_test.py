@@ -2,7 +2,7 @@
 """usage: scenario_bugs_test.py PATH/TO/paxsim [BUG...]
 
 Each planted bug of CASES must make its scenario fail, and the same seed must pass without the bug.
-The stock campaign misses some of these bugs, and this is their only test.
+The stock campaign needs hundreds of seeds for some of these bugs, more than its own test tries.
 
 The seed that last found a bug is tried first. If a change of the code has given it
 another schedule, the first seeds of the scenario are searched. Runs from the source root.

@@ -1,0 +1,3 @@
+paxosstore_library(sim_monitors PLANTED
+  SOURCES fencing.cc forwarding.cc large_values.cc monitors.cc prompt_answers.cc repair_pace.cc storage_use.cc turns.cc
+  LINK sim_world)

@@ -1,0 +1,64 @@
+// The part of the oracle "budgets kept" (sim/oracles/budgets.h) that asks the stores of a replica
+// what they hold, each time that it learns an entry.
+//
+// 1. The changes that an engine keeps only in memory stay in proportion to `backlog_bytes_max`.
+// 2. On a nearly full disk the log is told at once which entry is chosen, so that it can free the
+//    value before that entry.
+#include <string>
+
+#include "sim/monitors/monitors.h"
+#include "sim/oracles/budgets.h"
+#include "sim/world/fault_free.h"
+
+namespace paxosstore::sim {
+namespace {
+
+// An engine counts more bytes for a change than the backlog does, and one batch may be large.
+constexpr uint64_t kUnflushedFactor = 4, kUnflushedSlackBytes = 16 << 10;
+
+class StorageUseMonitor final : public Monitor {
+ public:
+  explicit StorageUseMonitor(World* world) : world_(*world), options_(world->options()) {}
+
+  void OnChosen(NodeId node, std::string_view object, EntryId entry, const Value& value) override {
+    const bool is_nearly_full = options_.disk.free_bytes < options_.store.free_bytes_min * 2;
+    const bool limits_engine = value.elements != Value::Elements::kNone &&
+                               options_.shard.backlog_bytes_max < ShardOptions().backlog_bytes_max;
+    if ((!is_nearly_full && !limits_engine) || value.skips() || options_.founders > 0) return;
+    if (!WasNeverDisturbed(world_)) return;
+    world_.AfterEvent([=, this, name = std::string(object)] {
+      // An engine on a nearly full disk is not waited for, because it may need deletions first.
+      is_nearly_full ? CheckMarked(node, name, entry) : CheckEngine(node, name);
+    });
+  }
+
+ private:
+  void CheckMarked(NodeId node, const std::string& object, EntryId entry) {
+    const auto stored = world_.HostOf(node, object).entries().SummaryOf(object);
+    if (!stored.has_value() || stored->chosen >= entry) return;
+    world_.judge().Fail(kBudgetsName,
+                        "n" + ToString(node) +
+                            " has a nearly full disk, but has not stored that entry " +
+                            ToString(entry) + " of " + object + " is chosen");
+  }
+
+  void CheckEngine(NodeId node, const std::string& object) {
+    const uint64_t unflushed = world_.HostOf(node, object).engine().stats().unflushed_bytes;
+    const uint64_t limit = options_.shard.backlog_bytes_max;
+    if (unflushed <= limit * kUnflushedFactor + kUnflushedSlackBytes) return;
+    world_.judge().Fail(kBudgetsName,
+                        "the engines of n" + ToString(node) + " keep " + std::to_string(unflushed) +
+                            " bytes only in memory, and the limit is " + std::to_string(limit));
+  }
+
+  World& world_;
+  const WorldOptions& options_;
+};
+
+}  // namespace
+
+std::unique_ptr<Monitor> MakeStorageUseMonitor(World* world) {
+  return std::make_unique<StorageUseMonitor>(world);
+}
+
+}  // namespace paxosstore::sim

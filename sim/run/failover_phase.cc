@@ -1,0 +1,139 @@
+// The failover phase of a run (end_phases.h).
+#include <algorithm>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/run/end_phases.h"
+
+namespace paxosstore::sim {
+namespace {
+
+constexpr int kCases = 10;
+// The nodes learn from this many requests how long an answer usually takes.
+constexpr int kWarmUpRequests = 24;
+// A heartbeat between a query and its answer spoils that estimate, so a slow case is tried again.
+constexpr int kTrials = 3;
+constexpr Duration kRestAfterRequest = Milliseconds(20);
+
+// `asked` gets a request just after `dead` has stopped. `writer` has written the key before.
+struct Case {
+  std::string key;
+  NodeId asked, dead, writer;
+  bool writes = false;
+};
+
+class FailoverPhase {
+ public:
+  FailoverPhase(World& world, Injector& injector, PassFn pass)
+      : world_(world), injector_(injector), pass_(pass) {}
+
+  bool Run() {
+    for (int number = 0; number < kCases; ++number) {
+      if (!Check(DrawCase(number))) return false;
+    }
+    return true;
+  }
+
+ private:
+  Case DrawCase(int number) {
+    Case drawn;
+    drawn.key = "failover:" + std::to_string(number);
+    const std::vector<NodeId> holders = world_.HoldersOf(drawn.key);
+    drawn.dead = holders[random_.Below(holders.size())];
+    std::vector<NodeId> others = world_.nodes();
+    std::erase(others, drawn.dead);
+    drawn.asked = others[random_.Below(others.size())];
+    drawn.writer = random_.Below(4) == 0 ? drawn.asked : drawn.dead;
+    drawn.writes = random_.Below(2) == 0;
+    return drawn;
+  }
+
+  // A read at a replica asks one more replica. Every other request may need two round trips: to
+  // notice the silence and to prepare, or to go to a second replica. No wait is below a
+  // millisecond.
+  Duration DelayMax(const Case& one) {
+    const Duration round_trip = world_.options().link.latency.base * 2;
+    const LatencyModel& sync = world_.options().disk.sync_latency;
+    if (!one.writes && std::ranges::count(world_.HoldersOf(one.key), one.asked) > 0)
+      return round_trip * 5 / 4;
+    return round_trip * 2 + Milliseconds(1) + (sync.base + sync.jitter) * 4;
+  }
+
+  bool Check(const Case& one) {
+    std::optional<Duration> delay;
+    for (int trial = 0; trial < kTrials; ++trial) {
+      delay = MeasureDelay(one);
+      if (!delay.has_value()) return false;
+      if (*delay <= DelayMax(one)) return true;
+    }
+    world_.judge().Fail(kFailoverName, std::string(one.writes ? "a write" : "a read") + " at n" +
+                                           ToString(one.asked) + " takes " + ToString(*delay) +
+                                           " longer when n" + ToString(one.dead) +
+                                           " has stopped; " + ToString(DelayMax(one)) +
+                                           " are allowed");
+    return false;
+  }
+
+  // All nodes restart first, so that no earlier fault affects their estimates. This function and
+  // the next one return nothing if the run is over.
+  std::optional<Duration> MeasureDelay(const Case& one) {
+    for (const NodeId node : world_.nodes()) Strike(FaultKind::kKillProcess, node);
+    for (const NodeId node : world_.nodes()) Strike(FaultKind::kRestart, node);
+    if (!pass_(random_.Between(Seconds(1), Seconds(2)))) return std::nullopt;
+    std::optional<Duration> usual;
+    for (int i = 0; i < kWarmUpRequests; ++i) {
+      if (!Time(one.writer, one.key, /*writes=*/true)) return std::nullopt;
+      usual = Time(one.asked, one.key, one.writes);
+    }
+    if (!usual.has_value() || !Time(one.writer, one.key, /*writes=*/true)) return std::nullopt;
+    Strike(FaultKind::kPause, one.dead);
+    const std::optional<Duration> took = Time(one.asked, one.key, one.writes);
+    Strike(FaultKind::kResume, one.dead);
+    if (!took.has_value()) return std::nullopt;
+    return *took - *usual;
+  }
+
+  // Returns how long the node takes to answer a request. The oracle "all requests end" bounds it.
+  std::optional<Duration> Time(NodeId node, const std::string& key, bool writes) {
+    std::vector<std::string> words = {writes ? "SET" : "GET", key};
+    if (writes) words.push_back("value");
+    Request request;
+    request.object = key;
+    request.commands.push_back(std::get<model::Command>(model::ParseCommand(std::move(words))));
+    const auto took = std::make_shared<std::optional<Duration>>();
+    world_.HostOf(node, key).Submit(std::move(request),
+                                    [took, world = &world_, began = world_.now()](const Result&) {
+                                      *took = world->now() - began;
+                                    });
+    for (bool had_answer = false; !had_answer;) {
+      had_answer = took->has_value();
+      if (!pass_(kRestAfterRequest)) return std::nullopt;
+    }
+    return *took;
+  }
+
+  void Strike(FaultKind kind, NodeId node) {
+    injector_.Strike({.at = world_.now(), .kind = kind, .node = node});
+  }
+
+  World& world_;
+  Injector& injector_;
+  const PassFn pass_;
+  RandomStream random_{SubSeed(world_.seed(), "failover phase"), nullptr};
+};
+
+}  // namespace
+
+bool SuitsFailoverPhase(const WorldOptions& options) {
+  const LatencyModel& link = options.link.latency;
+  return options.nodes >= 3 && options.founders == 0 && link.jitter == Duration() &&
+         link.base <= Milliseconds(2) && options.disk.sync_latency.jitter == Duration();
+}
+
+bool RunFailoverPhase(World& world, Injector& injector, PassFn pass) {
+  return !SuitsFailoverPhase(world.options()) || FailoverPhase(world, injector, pass).Run();
+}
+
+}  // namespace paxosstore::sim
