@@ -32,6 +32,9 @@ class FencingMonitor final : public Monitor {
     if (std::holds_alternative<RejoinReply>(message.body) && HasVotedForChange(hop, message))
       FailSend(world_, kFencingName, hop, "may be about to get new members, but answers", message);
     if (!IsAboutObjects(*request) || !IsAboutObjects(message)) return;
+    // A commit notice may leave at the end of any turn, so it does not count as an answer.
+    const auto* paxos = std::get_if<PaxosMessage>(&message.body);
+    if (paxos != nullptr && paxos->entry == EntryId()) return;
     if (request->generation < host.entries().generations().Of(hop.to))
       FailSend(world_, kFencingName, hop, "answers a generation that it has discarded", message);
   }

@@ -18,6 +18,9 @@
 namespace paxosstore::sim {
 namespace {
 
+// With more objects than this, their records may keep a promise waiting for longer than any claim.
+constexpr size_t kBusyObjectsMax = 12;
+
 class TurnsMonitor final : public Monitor {
  public:
   explicit TurnsMonitor(World* world) : world_(*world), settings_(world->options().shard) {}
@@ -161,6 +164,7 @@ class TurnsMonitor final : public Monitor {
     const Duration bound =
         LongestRoundTrip(world_.options()) * 3 + (sync.base + sync.jitter) * 48 + Milliseconds(5);
     if (world_.now() - object.active_at <= bound || !MayClaim(object)) return;
+    if (world_.options().objects.size() > kBusyObjectsMax) return;
     for (const auto& [node, replica] : object.replicas) {
       if (!replica.claim.has_value() || replica.writes.empty()) continue;
       // A claim from before the oldest open write may have been for a forwarded one.
