@@ -304,7 +304,9 @@ void ObjectLog::MergePending(NodeId from, const PaxosMessage& message, Effects& 
     SOMETIMES(kStaleViewAnswered);
     owed_[index] = true;
   } else if (asks && after.promised.replica == from && !(pending_.durable() == after)) {
-    owed_[index] = true;  // A change of members has cancelled the answer to the first copy.
+    // The proposer has repeated its request while this replica still writes its reply. A change of
+    // members clears `owed_`, so the reply has to be noted again.
+    owed_[index] = true;
   }
   Continue(fx);
 }

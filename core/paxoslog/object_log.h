@@ -81,8 +81,9 @@ class ObjectLog {
   uint64_t PendingBytes() const;
   // This replica may have forgotten a vote at the pending entry or later.
   bool recovering() const { return recovering_; }
-  // Returns true if the durable state includes every vote that this replica may have given. After a
-  // recovery that holds only once the repeated promise is durable.
+  // Returns true if other replicas may rely on this replica's durable state. A replica that has
+  // lost its votes ends its recovery by repeating the highest promise of the others, and this stays
+  // false until that promise is durable.
   bool vouches() const { return !recovering_ && !repeats_promise_; }
   // False while an attempt with a value is running, the own value or an adopted one.
   bool MayPropose() const {

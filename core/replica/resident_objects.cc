@@ -65,7 +65,8 @@ void ResidentObjects::Shrink(size_t keep, uint64_t keep_bytes,
   for (int looks = kLooksMax; size_ > 0 && too_much() && looks > 0; --looks) {
     Object& object = by_recency_.back();
     by_recency_.pop_back();
-    // The claims of other replicas end soon. Without them this replica would not wait for its turn.
+    // An object stays in memory while another replica claims its next entry. Eviction would forget
+    // the claim, and this replica would keep writing ahead of the claimant.
     const bool is_claimed = object.contention.has_value() && !object.contention->others.empty();
     if (object.used || !object.Idle() || is_claimed) {
       SOMETIMES(kSecondChance);

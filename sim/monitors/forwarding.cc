@@ -19,13 +19,17 @@
 namespace paxosstore::sim {
 namespace {
 
-// Unless a replica is silent, it gets more than this time for a write.
+// A forwarding node waits at least this long for a replica that is alive before it sends the same
+// write to another replica.
 constexpr Duration kWriteTimeMin = Milliseconds(15);
-// A node tries a replica that has failed at least once in this time, even if its clock is slow.
+// A forwarding node avoids a replica that has failed, but tries it again at least once in this
+// time, even if the node's clock is slow.
 constexpr Duration kTrialInterval = Milliseconds(1250);
-// One trial may only send a probe, and another one may meet a late probe.
+// A node may avoid a healthy replica for this many intervals. Its first retry may only send a
+// probe, and the answer to a later probe may be late.
 constexpr uint32_t kIntervalsMax = 3;
-// A larger request may rightly wait for its link.
+// Rules 4 and 5 apply only to requests of up to this size, because a larger one may wait for its
+// link.
 constexpr uint64_t kSmallRequestBytes = 16 << 10;
 constexpr Duration kLookForWaitsEvery = Milliseconds(50);
 
@@ -69,24 +73,26 @@ class ForwardingMonitor final : public Monitor {
   }
 
  private:
-  // The first attempt of a request, while it has neither an answer nor a successor.
+  // The first attempt of a forwarded request. It is kept until the replica answers or the node
+  // sends a second attempt.
   struct Attempt {
     NodeId to;
     Instant at;
     bool writes = false;
   };
-  // The writes that have avoided their preferred replica since it last got one.
+  // The period in which a node has sent no write to the preferred replica first.
   struct Avoidance {
     Instant since;
     Instant interval_from;
     uint32_t intervals = 0;
   };
-  // What is known of the current process of a node.
+  // The state that the monitor keeps for the current process of a node.
   struct Node {
     std::map<std::pair<ShardId, uint64_t>, Attempt> unanswered;  // by the number of the request
     std::map<std::pair<ShardId, NodeId>, Instant> heard_at;
     std::map<std::pair<ShardId, NodeId>, Avoidance> avoided;
-    std::map<ShardId, uint64_t> sessions;  // that it has issued
+    // The process has told its peers to address forwarded writes to these sessions.
+    std::map<ShardId, uint64_t> sessions;
     std::optional<Instant> stopping_since;
     Instant next_look;
   };
@@ -119,7 +125,8 @@ class ForwardingMonitor final : public Monitor {
     if (!world_.host(hop.to, hop.shard).stopping()) return;
     std::optional<Instant>& since = nodes_[hop.to].stopping_since;
     if (!since.has_value()) since = world_.now();
-    // A node that has stopped a moment ago may still count as stopping, and be no better choice.
+    // The rule needs a replica that has never failed. The sender may believe that all others are
+    // still stopping, and then it has no better choice.
     const auto is_steady = [&](NodeId node) {
       return node != hop.from && !world_.health().WellFrom(node).has_value();
     };
@@ -134,7 +141,9 @@ class ForwardingMonitor final : public Monitor {
     }
   }
 
-  // A replica counts as silent after a round trip at the earliest, and never within a millisecond.
+  // Checks rule 4 when a node repeats a write at a second replica. The node may do that early only
+  // if it has heard nothing from the first replica for a round trip, and for at least a
+  // millisecond.
   void CheckWasSilent(const Hop& hop, const Message& message, const Attempt& first) {
     const WorldOptions& options = world_.options();
     const Instant now = world_.now();
@@ -169,7 +178,7 @@ class ForwardingMonitor final : public Monitor {
     const NodeId preferred = world_.placement().PreferredReplica(request.object, members);
     auto& avoided = nodes_[hop.from].avoided;
     if (hop.to == preferred) avoided.erase({hop.shard, preferred});
-    // A write that cannot be repeated is never used for a trial.
+    // A node retries a failed replica only with a write that it could repeat elsewhere.
     if (hop.to == preferred || hop.from == preferred || request.id.first) return;
     const Instant now = world_.now();
     const Avoidance fresh{now, now};
@@ -188,7 +197,8 @@ class ForwardingMonitor final : public Monitor {
 
   World& world_;
   std::map<NodeId, Node> nodes_;
-  bool owes_ticket_ = false;  // The receiver of the current event has yet to reject a session.
+  // This is true while the receiver of a write for an earlier process has not rejected it.
+  bool owes_ticket_ = false;
 };
 
 }  // namespace

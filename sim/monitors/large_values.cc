@@ -15,12 +15,13 @@
 namespace paxosstore::sim {
 namespace {
 
-// A replica assumes that a value of one byte takes at least this long to be written.
+// A sender assumes that the receiver needs at least this long to write each byte of a value.
 constexpr Duration kTimeForEachByte = Nanoseconds(40);
 
 class LargeValuesMonitor final : public Monitor {
  public:
-  // An object that leaves memory sends its notice at once, and forgets what it has sent.
+  // The rules are not checked if objects can be evicted. Eviction sends the commit notice at once,
+  // and forgets which values were sent.
   explicit LargeValuesMonitor(World* world)
       : world_(*world),
         settings_(world->options().shard),

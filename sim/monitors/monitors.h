@@ -1,6 +1,6 @@
-// The oracles that check rules of conduct between nodes. Breaking most of these rules gives no
-// wrong answer. It makes the store slower, or less available, in a way that the time bounds of "no
-// gap" are too wide to show. Each source file of this folder states its rules at its top.
+// These oracles check how nodes use their messages. A violation usually gives no wrong answer. It
+// makes the store slower or less available, but by too little to exceed the time bounds of the
+// oracle "no gap". Each source file of this folder states its rules at its top.
 #ifndef PAXOSSTORE_SIM_MONITORS_MONITORS_H_
 #define PAXOSSTORE_SIM_MONITORS_MONITORS_H_
 
@@ -31,8 +31,8 @@ std::unique_ptr<Monitor> MakeTurnsMonitor(World* world);
 // keeps the result while the world runs. REQUIRES: an Injector causes all faults.
 std::vector<std::unique_ptr<Monitor>> AttachMonitors(World* world);
 
-// Returns true if the receiver takes the message for one of a current member: it has a replica,
-// counts by the same configuration as the sender, and knows the sender's generation.
+// Returns true if the receiver will accept the message: the receiver is a member, it uses the same
+// configuration as the sender, and it knows the sender's generation.
 bool IsCurrent(World& world, const Hop& hop, const Message& message);
 
 // Reports that the sender of `hop` has done `what` by sending `message`.

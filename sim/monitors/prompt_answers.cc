@@ -47,7 +47,8 @@ class PromptAnswersMonitor final : public Monitor {
 
   void OnMembers(NodeId node, ShardId shard, const Configuration& members) override {
     const std::vector<Early> early = std::exchange(nodes_[node].early[shard], {});
-    // With low limits, a replica keeps few early messages, and may hold back a large answer.
+    // With low limits, a replica may drop a query that comes before its configuration, or hold back
+    // a large answer. Rule 2 is not checked then.
     const ShardOptions& settings = world_.options().shard;
     if (early.empty() || settings.internal_limit_max != UINT32_MAX ||
         settings.small_value_bytes_max < ShardOptions().small_value_bytes_max ||
@@ -74,7 +75,9 @@ class PromptAnswersMonitor final : public Monitor {
     ReadQuery query;
   };
   struct Node {
-    std::set<uint64_t> told_unheard;  // Hop::Key of the links whose last heartbeat said so
+    // These are the links, as Hop::Key, on which the node's last heartbeat said that it does not
+    // hear the receiver.
+    std::set<uint64_t> told_unheard;
     std::map<ShardId, std::vector<Early>> early;
   };
 

@@ -16,9 +16,10 @@
 namespace paxosstore::sim {
 namespace {
 
-// A step of this many objects is never made smaller.
+// A slowdown never reduces a step of anti-entropy below this many objects.
 constexpr size_t kSmallStepObjects = 32;
-// A replica judges its requests at least once in this time, if its heartbeats are frequent enough.
+// A replica recomputes the slowdown from its clients' latencies at its first heartbeat after this
+// time.
 constexpr Duration kJudgeInterval = Seconds(1);
 
 class RepairPaceMonitor final : public Monitor {
@@ -67,15 +68,18 @@ class RepairPaceMonitor final : public Monitor {
   struct Peer {
     Instant heard_at;
     uint32_t slowdown = 1;
-    std::optional<Instant> helps_since;  // It votes, and hears this replica.
+    // Since this time, all heartbeats of the member have said that it votes and hears this replica.
+    std::optional<Instant> helps_since;
   };
   struct Replica {
     std::map<NodeId, Peer> peers;
-    uint64_t round = 0;  // of the last step
+    // This is the round number of the replica's last step of anti-entropy.
+    uint64_t round = 0;
     std::set<NodeId> told;
     std::optional<Instant> last_step_at, step_before_at;
     uint64_t requests = 0;
-    Instant requests_since;  // The number of requests has not changed since.
+    // The replica has finished no request since this time.
+    Instant requests_since;
   };
 
   bool IsFresh(const Peer& peer) const {
@@ -110,13 +114,15 @@ class RepairPaceMonitor final : public Monitor {
         world_.health().Among({hop.from}, replica.requests_since) != Ailment::kNone) {
       replica.requests_since = world_.now();
     }
-    // One judgement covers the last requests, and the next one finds that there are none.
+    // The slowdown ends only at the second recomputation, because the first one still sees the last
+    // requests.
     const Duration bound = (kJudgeInterval + settings_.heartbeat_every) * 9 / 4;
     if (world_.now() - replica.requests_since > bound)
       FailSend(world_, kRepairPaceName, hop, "has no clients, but asks for a slowdown", message);
   }
 
-  // The first step after rejoining may come just before a regular one, so this looks at three.
+  // Checks rule 4. The step that follows a rejoin may come just before a regular step, so only
+  // three steps in quick succession count as a violation.
   void CheckNoHurry(const Hop& hop, const Message& message, Replica& replica) {
     const std::optional<Instant> third_last =
         std::exchange(replica.step_before_at, std::exchange(replica.last_step_at, world_.now()));

@@ -13,7 +13,8 @@
 namespace paxosstore::sim {
 namespace {
 
-// An engine counts more bytes for a change than the backlog does, and one batch may be large.
+// An engine may exceed the backlog limit by this factor and this slack. It counts more bytes for a
+// change than the backlog does, and one batch may be large.
 constexpr uint64_t kUnflushedFactor = 4, kUnflushedSlackBytes = 16 << 10;
 
 class StorageUseMonitor final : public Monitor {
@@ -27,7 +28,8 @@ class StorageUseMonitor final : public Monitor {
     if ((!is_nearly_full && !limits_engine) || value.skips() || options_.founders > 0) return;
     if (!WasNeverDisturbed(world_)) return;
     world_.AfterEvent([=, this, name = std::string(object)] {
-      // An engine on a nearly full disk is not waited for, because it may need deletions first.
+      // Rule 1 does not apply on a nearly full disk. A replica does not wait for its engines there,
+      // because they may need further deletions before they can flush.
       is_nearly_full ? CheckMarked(node, name, entry) : CheckEngine(node, name);
     });
   }

@@ -18,7 +18,8 @@
 namespace paxosstore::sim {
 namespace {
 
-// With more objects than this, their records may keep a promise waiting for longer than any claim.
+// Rule 3 is checked only in runs with up to this many objects. With more, a promise may wait for
+// the disk behind their records for longer than a claim lasts.
 constexpr size_t kBusyObjectsMax = 12;
 
 class TurnsMonitor final : public Monitor {
@@ -32,7 +33,8 @@ class TurnsMonitor final : public Monitor {
   void OnRequest(NodeId node, uint64_t ticket, const Request& request) override {
     if (!request.id.IsNamedByClient() || !MayWrite(request) || MayWait(request)) return;
     Object& object = objects_[request.object];
-    // An earlier attempt may have acted, and then the request may rightly expire.
+    // Rule 1 does not apply to a retry, because its first attempt may have taken effect and been
+    // forgotten.
     const bool is_repeated =
         std::exchange(sequences_[request.id.client], request.id.sequence) >= request.id.sequence;
     for (auto& [other, replica] : object.replicas) {
@@ -87,7 +89,8 @@ class TurnsMonitor final : public Monitor {
     const Instant since = *replica.passed_over_at;
     if (replica.has_claimed || world_.now() - since < settings_.resend_after * 5 / 4) return;
     world_.AfterEvent([this, node, since, found, &replica] {
-      // The result of a write that has won in a skipped entry comes in the same event.
+      // The write may have been chosen in an entry that the replica has skipped. Its result then
+      // comes in this same event, and clears `passed_over_at`.
       if (replica.has_claimed || !replica.passed_over_at.has_value()) return;
       if (MayClaim(found->second) && IsJudged(found->first, since))
         Fail(node, found->first,
@@ -130,24 +133,29 @@ class TurnsMonitor final : public Monitor {
   };
   struct Claim {
     EntryId since;
-    Instant time;  // when an own claim was sent, or when another one ends at the latest
+    // For the replica's own claim, this is when it was sent. For the claim of another replica, it
+    // is when the claim ends at the latest.
+    Instant time;
   };
   struct Replica {
     std::map<uint64_t, Write> writes;  // the open ones, by ticket
     EntryId version;
     std::optional<Instant> passed_over_at;
-    bool has_claimed = false;  // since its last entry
+    // This is true if the replica has sent a claim since one of its own proposals was last chosen.
+    bool has_claimed = false;
     std::optional<Claim> claim;
     std::map<NodeId, Claim> others;
   };
   struct Object {
     std::map<NodeId, Replica> replicas;
-    EntryId chosen, proposed;  // the highest entries at any replica
-    Instant active_at;         // the time of the last message of Paxos
+    // These are the highest entries that any replica has learnt, and that any replica has proposed.
+    EntryId chosen, proposed;
+    Instant active_at;  // the time of the last message of Paxos
     bool has_elements = false;
   };
 
-  // A replica that copies elements or has a long backlog could not use a turn.
+  // A replica sends no claims while it copies elements or has a long backlog, so rules 2 and 3
+  // leave those cases out.
   bool MayClaim(const Object& object) const {
     return !object.has_elements && !HasSmallBacklog(settings_);
   }
@@ -157,8 +165,8 @@ class TurnsMonitor final : public Monitor {
            IsUndisturbedSince(world_, since);
   }
 
-  // The claimant may have to learn the last entry, finish a read and store its promise first. That
-  // may wait for other records and for a new segment, as in the bounds of "no gap".
+  // Checks rule 3. Before it proposes, the claimant may have to learn the last entry, finish a read
+  // and store its promise. The promise may wait for 48 syncs, as in sim/oracles/gap_bounds.cc.
   void CheckOldestClaim(const std::string& name, const Object& object) {
     const LatencyModel& sync = world_.options().disk.sync_latency;
     const Duration bound =
@@ -167,7 +175,8 @@ class TurnsMonitor final : public Monitor {
     if (world_.options().objects.size() > kBusyObjectsMax) return;
     for (const auto& [node, replica] : object.replicas) {
       if (!replica.claim.has_value() || replica.writes.empty()) continue;
-      // A claim from before the oldest open write may have been for a forwarded one.
+      // A claim that is older than every open write may belong to a forwarded write, whose end this
+      // monitor does not see.
       if (replica.claim->time < replica.writes.begin()->second.at) continue;
       const Instant from = std::max(object.active_at, replica.claim->time);
       const auto goes_first = [&, own = std::pair(replica.claim->since, node)](const auto& other) {
@@ -187,7 +196,8 @@ class TurnsMonitor final : public Monitor {
   World& world_;
   const ShardOptions& settings_;
   std::map<std::string, Object, std::less<>> objects_;
-  std::map<ClientId, uint64_t> sequences_;  // of the last write of each client
+  // This holds the sequence number of each client's last write.
+  std::map<ClientId, uint64_t> sequences_;
 };
 
 }  // namespace

@@ -14,7 +14,8 @@ std::optional<std::string> Over(const char* what, uint64_t spent, uint64_t budge
 
 std::optional<std::string> OverBudget(const Spent& spent) {
   const auto seconds = static_cast<uint64_t>(spent.time.ns / 1'000'000'000) + 1;
-  // After a change of members, each node tells each other one twice, and lists its objects for it.
+  // After a membership change, each node sends every other node two notices, and asks it for a list
+  // of its objects, which takes two more messages.
   const uint64_t for_changes = 4 * spent.changes * spent.nodes * spent.nodes;
   if (auto over = Over("messages", spent.messages,
                        for_changes + 60 * spent.operations + 300 * spent.shards * seconds +

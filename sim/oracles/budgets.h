@@ -23,7 +23,8 @@ struct Spent {
   uint64_t starts = 0;  // of shards
   uint64_t shards = 0;  // over all nodes
   uint64_t nodes = 0;
-  uint64_t changes = 0;  // of members, over all shards
+  // This is the number of membership changes, summed over all shards.
+  uint64_t changes = 0;
   Duration time;
   uint64_t messages = 0;
   uint64_t highest_round = 0;    // of any ballot

@@ -38,8 +38,9 @@ void ExactlyOnce::OnChosen(uint32_t object, EntryId entry, const Value& value) {
 
 void ExactlyOnce::CheckOne(const Operation& operation) {
   if (operation.effect_entry.value() == 0) return;
-  // All that a read can do is to remove an expired key, so a node that forwards it may call it not
-  // done in any case. Another attempt of it may not have seen such a key.
+  // A read is in the log only if it has removed an expired key, which any later request would do
+  // too. So it is no violation if its client hears "not done", or gets the answer of another
+  // attempt.
   if (!MayWrite(operation)) return;
   if (operation.fate == Fate::kNotDone) {
     judge_->Fail(kName, "reported as not done, but took effect at entry " +

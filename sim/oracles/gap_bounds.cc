@@ -25,7 +25,8 @@ GapBounds BoundsOf(const Timing& timing) {
   const Duration turns = (timing.round_trip + timing.sync) * 90;
   // A replica with a long backlog drops messages and claims no entries. With a backoff far below
   // the time of a sync, most duels go on.
-  // A large value is sent a second time only after a resend interval, which may be the longest one.
+  // With a tiny `small_value_bytes_max`, nearly all values count as large. A replica repeats such a
+  // value only after a whole resend interval, so a duel of proposers takes longer too.
   const bool is_hindered = HasSmallBacklog(settings) || settings.small_value_bytes_max < 1024 ||
                            settings.backoff * 4 < timing.sync;
   const int64_t retries = timing.loses_messages ? 6 : is_hindered ? 3 : 1;

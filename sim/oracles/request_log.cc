@@ -115,8 +115,9 @@ void RequestLog::AddHints(History* history) const {
       std::set<std::pair<ClientId, uint64_t>> names;
       uint32_t position = 0;
       for (const Proposed& request : requests) {
-        // A later copy of a request only shares the replies of the first one. If a node has named
-        // it, the copy could be taken for another operation with equal commands.
+        // An entry may hold a retried request twice, and only the first copy takes effect. The
+        // second copy is skipped, or it could be matched with another operation that has equal
+        // commands.
         const RequestId& id = request.id;
         if (id.client != ClientId(0) && !names.emplace(id.client, id.sequence).second) continue;
         Operation* const operation = find(request, entry);

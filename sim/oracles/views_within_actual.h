@@ -29,9 +29,11 @@ class ViewsWithinActual {
                   NodeId of, const SentState& view);
   // Call this before the votes of `node` are taken out of `object`.
   void OnForgotten(NodeId node, const ObjectTrack& object);
-  // The same, when it has deleted them because it is no member.
+  // Call this instead of OnForgotten if `node` has deleted its votes because it is no longer a
+  // member.
   void OnDeleted(NodeId node, const ObjectTrack& object);
-  // The same, when an old disk has come back. Nobody knows of that, so all views stay as they are.
+  // Call this before the votes of `node` are taken out of `object` because it has restarted from an
+  // old copy of its disk. No other node knows of that, so each may keep its earlier view of `node`.
   void OnOldDisk(NodeId node, const ObjectTrack& object);
 
  private:
@@ -40,7 +42,9 @@ class ViewsWithinActual {
     NodeId forgetful;
     std::vector<NodeId> removed;
     std::vector<EntryTrack> entries;  // as they were before
-    size_t left_in = 0;               // the configuration, if it has deleted them
+    // A node whose configuration is older than this one may keep its view. SIZE_MAX allows that for
+    // all nodes.
+    size_t left_in = 0;
   };
 
   Judge* const judge_;

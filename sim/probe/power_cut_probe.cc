@@ -186,7 +186,8 @@ std::optional<std::string> PowerCutProbe::JudgeObject(const Machine& machine, si
                                                       const LogState& state) const {
   const NodeId node = machine.node;
   ObjectTrack& object = world_->watch().ledger().objects()[index];
-  // A store that could not read its log gives up its votes, and knows that it has.
+  // After disk errors, a store may discard its votes and mark the object as recovering. It then
+  // recovers them from the other replicas, so the image does not have to contain them.
   if (state.recovering && world_->host(node, machine.shard).disk().errors_given() > 0)
     return std::nullopt;
   const uint64_t durable_chosen = object.nodes[IndexOf(node)].durable_chosen;

@@ -50,8 +50,9 @@ class FailoverPhase {
     return drawn;
   }
 
-  // A read at a replica asks one more replica. Every other request may need two round trips: to
-  // notice the silence and to prepare, or to go to a second replica. No wait is below a
+  // Returns the extra time that a request may take because a node has stopped. A read at a replica
+  // only asks one more replica. Any other request may need one round trip to notice the silence,
+  // and one to prepare or to reach a second replica. The store never times out in less than a
   // millisecond.
   Duration DelayMax(const Case& one) {
     const Duration round_trip = world_.options().link.latency.base * 2;

@@ -90,8 +90,8 @@ bool RepairPhase::Run() {
     return false;
   }
   if (!Await(RepairTimeMax(), [&] { return FindUnrepaired(); })) return false;
-  // The objects that were created during an inventory are recovered after it.
-  // That must not wait for anti-entropy, whose rounds may take minutes.
+  // The objects that were created during an inventory are recovered right after it. The bound
+  // leaves no time to wait for anti-entropy, whose rounds may take minutes.
   const BackgroundTimes times = BackgroundTimesOf(world_);
   const Duration after_inventory =
       Seconds(1) +
@@ -174,7 +174,8 @@ bool RepairPhase::InflictDamage() {
   return true;
 }
 
-// The victim has to ask again, although the writer keeps resetting the timers of the hot key.
+// Resets the victim's connections when it sends its first read query. It then has to repeat the
+// query, although each write to the hot key could postpone its timer.
 void RepairPhase::LoseFirstQueries() {
   world_.set_on_message([this, lost = false](const Hop& hop, const Message& message) mutable {
     const bool asks = std::holds_alternative<ReadQuery>(message.body) ||

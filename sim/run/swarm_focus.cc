@@ -27,7 +27,7 @@ constexpr Focus kFocuses[] = {
     {3, DrawDamageRun},
 };
 
-// Changes of members stay, because they are no reason for a stall either.
+// Removes all faults except planned membership changes, during which the store has to keep serving.
 void RemoveFaults(Scenario* scenario) {
   const FaultRate member_changes = scenario->faults.member_changes;
   scenario->faults = {};

@@ -1,4 +1,5 @@
-// The runs of a swarm that focus on forwarding and on changes of members (swarm_focus.h).
+// These functions turn a randomly drawn scenario into one that stresses forwarding, failover or
+// membership changes. See swarm_focus.h.
 #include <algorithm>
 
 #include "sim/run/swarm_focus.h"
@@ -47,7 +48,7 @@ void DrawForwardingRun(RandomStream& random, Scenario* scenario) {
     scenario->event_budget = 0;
     return;
   }
-  // A client that sends its request once has to be told the truth about it.
+  // The clients send each request only once, so a wrong "not done" is not hidden by a retry.
   workload.nameless = {random.Below(4), 3};
   workload.patient = true;
   if (random.Below(2) == 0) scenario->world.shard.answer_piece_bytes = 16;

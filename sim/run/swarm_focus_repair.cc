@@ -1,4 +1,5 @@
-// The runs of a swarm that focus on damage and repair (swarm_focus.h).
+// These functions turn a randomly drawn scenario into one that stresses disk damage and its repair.
+// See swarm_focus.h.
 #include <algorithm>
 
 #include "sim/run/swarm_focus.h"

@@ -1,4 +1,6 @@
-// The runs of a swarm that focus on one kind of load (swarm_focus.h).
+// These functions turn a randomly drawn scenario into one that stresses a single kind of request:
+// blocking commands, reads of a busy key, writes beyond the backlog limit, or large values. See
+// swarm_focus.h.
 #include <algorithm>
 
 #include "sim/run/swarm_focus.h"

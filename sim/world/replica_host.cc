@@ -213,7 +213,8 @@ absl::Status ReplicaHost::OnOpened() {
                                                  " has lost votes, although its disk lost nothing");
   }
   if (given_away_ && !generations().configuration.changed()) ForgetDeleted();
-  // The power may have failed between the sync of such a step and its callback.
+  // The power may have failed after the replica stored that it has joined, and before it reported
+  // that.
   if (generations().own != Generation()) CheckJoinAfterLoss(generations().configuration);
   if (!generations().announced) FollowNewLog();
   if (old_disk_ || native() == nullptr) claims().Excuse();

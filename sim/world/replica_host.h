@@ -226,13 +226,16 @@ class ReplicaHost final : private ClaimReporter {
   uint64_t starts_ = 0;
   // By object: the entry that the engine has reported as durable.
   std::map<std::string, EntryId, std::less<>> engine_told_;
-  bool memory_lost_ = false;    // the disk was rolled back, and the store must be told
-  bool old_disk_ = false;       // the disk was rolled back, and the store is not told
-  bool found_old_ = false;      // by the other replicas, and this one cannot repair itself
-  bool given_away_ = false;     // since the last empty store was opened
-  bool emptied_ = false;        // the disk was emptied, and the replica has not rejoined since
-  uint64_t joined_with_ = 0;    // Member::blank of this node when it last counted by members
-  uint64_t errors_before_ = 0;  // the disk's errors before this incarnation
+  bool memory_lost_ = false;  // the disk was rolled back, and the store must be told
+  bool old_disk_ = false;     // the disk was rolled back, and the store is not told
+  bool found_old_ = false;    // by the other replicas, and this one cannot repair itself
+  bool given_away_ = false;   // since the last empty store was opened
+  // This is true from the loss of the disk until the replica has rejoined or was added again.
+  bool emptied_ = false;
+  // This is the Member::blank of this node in the last configuration that named it. A different
+  // number means that the node was removed and added again.
+  uint64_t joined_with_ = 0;
+  uint64_t errors_before_ = 0;            // the disk's errors before this incarnation
   std::optional<std::string> falsified_;  // the object of FalsifyElements
   ConfigurationId counted_by_;
   ConfigurationId newest_counted_by_;  // The deletion of the replica does not reset this one.

@@ -90,7 +90,8 @@ void ReplicaHost::CheckJoinAfterLoss(const Configuration& configuration) {
   const bool was_member = std::exchange(joined_with_, own->blank) == own->blank;
   if (!emptied_ || own->blank == 0 || !generations().announced) return;
   emptied_ = false;
-  if (!generations().knows_all) return;  // It has rejoined.
+  // A replica that does not know all objects has rejoined after its loss, which is correct.
+  if (!generations().knows_all) return;
   if (!was_member) return ForgetDeleted();
   context_.judge->Fail(VotesRemembered::kName, context_.queue->NameOf(actor_) +
                                                    " has lost its disk, but joins as a new member");

@@ -250,7 +250,7 @@ class World {
     uint64_t event = 0;
     Hop hop;
     std::shared_ptr<const Message> message;
-  } delivery_;  // the last one
+  } delivery_;  // This is the message that was delivered last.
   NodeObserver* node_observer_ = nullptr;
   TraceHook trace_;
   uint64_t resident_beyond_ = 0;

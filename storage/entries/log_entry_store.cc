@@ -73,7 +73,8 @@ void ForgetWhatIsGone(const std::vector<LiveSegment>& segments, Directory& direc
     for (const KeptEntry& kept : std::vector<KeptEntry>(directory.kept(object).list())) {
       if (!is_here(kept.at.segment)) directory.ReleaseIn(object, kept.at.segment);
     }
-    // An object that has only kept entries has lost the record of its state.
+    // If the log holds only old entries of an object and no record of its state, that record was
+    // lost.
     bool whole = object.state().written();
     ForEachRecordOf(object.state(),
                     [&](const Location& at) { whole = whole && is_here(at.segment); });
@@ -347,8 +348,9 @@ bool LogEntryStore::Forget(std::string_view name) {
   return true;
 }
 
-// Recovery has made these objects recovering only in memory. Without a record they would be missing
-// after the cleaner and a restart, and would then inherit the state of their slot's default object.
+// Writes a record for each object that the start has marked as recovering only in memory. Without a
+// record, such an object would be unknown after the next restart, and would inherit the state of
+// its slot's default object.
 void LogEntryStore::RecordForgotten() {
   for (uint64_t i = 0; i < directory_->size(); ++i) {
     if (!directory_->object(i).state().written())

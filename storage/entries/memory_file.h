@@ -49,7 +49,8 @@ class MemoryFile {
   Disk* const disk_;
   bool writing_ = false;        // also while the error is on its way that a full disk made no file
   std::unique_ptr<File> file_;  // being written
-  size_t last_bytes_ = 0;       // the size of the last state
+  // This is the encoded size of the state that was written last.
+  size_t last_bytes_ = 0;
   // Waits until the current write has finished.
   std::unique_ptr<StoredMemory> next_;
   std::vector<Done> next_durable_;

@@ -10,7 +10,9 @@
 namespace paxosstore::storage {
 namespace {
 
-// A salvaged segment that the cleaner has freed stays listed for a moment.
+// Returns how many bytes recovery has salvaged from the slot, or 0 if it has found no salvaged
+// segment there. Spare slots are searched too, because the file `memory` may still list a segment
+// that the cleaner has freed.
 uint64_t SalvagedBytesOf(uint64_t slot, const RecoveredLog& found) {
   for (const LiveSegment& segment : found.segments) {
     if (segment.slot.number == slot) return segment.slot.salvaged_bytes;

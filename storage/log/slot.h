@@ -20,7 +20,8 @@ struct Slot {
   uint64_t bytes = 0;  // size of the file
   // Something in it could not be read, so it must not be overwritten (quarantine.h).
   mutable bool damaged = false;
-  // If recovery has salvaged the segment in this slot: the size of its headers and sound groups.
+  // If recovery has salvaged a segment from this slot, this is the size of its headers and of the
+  // commit groups with valid checksums. Otherwise it is 0.
   uint64_t salvaged_bytes = 0;
 
   // As File::ReadAt; errors name the file. With `salvaging`, sectors that the disk cannot read come

@@ -122,7 +122,8 @@ Slot SlotPool::Take() {
 void SlotPool::Give(Slot slot) {
   const bool too_many = spares_.size() >= (short_of_room_ ? Wanted() : kKeptPerWanted * Wanted());
   const bool too_small = slot.bytes < options_.segment_bytes;
-  // A salvaged segment must stay as it is until it is not listed any more.
+  // The file of a salvaged segment must not be truncated while the file `memory` lists it, because
+  // a restart would take that for new damage. So an oversized one is removed instead of reused.
   const bool was_salvaged = std::exchange(slot.salvaged_bytes, 0) > 0;
   std::erase_if(found_.salvaged,
                 [&](const ListedSlot& listed) { return listed.slot == slot.number; });

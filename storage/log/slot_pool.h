@@ -82,7 +82,9 @@ class SlotPool {
   std::optional<ListedSlot> last_;   // the slot given out last
   std::vector<ListedSlot> listed_;   // durably listed
   std::vector<ListedSlot> listing_;  // being written to the list
-  Found found_;                      // Start uses up all of it but `salvaged`.
+  // Start consumes the results of recovery. Only `salvaged` is kept, and shrinks as those slots
+  // come back.
+  Found found_;
   Alive alive_;
 };
 

@@ -36,8 +36,8 @@ void MergeJob::Plan(const MainPartPtr& main) {
   for (size_t i = 0; i < count; ++i) {
     const bool small = runs[i]->place().bytes() < options_.run_bytes / 2;
     const bool beside = (i > 0 && touched[i - 1]) || (i + 1 < count && touched[i + 1]);
-    // A run that only leaves its file takes no neighbour along. That would make garbage in another
-    // file, which might have to be emptied in turn, for ever.
+    // If a run is rewritten only to empty its file, its small neighbours are left alone. Rewriting
+    // them would make garbage in another file, which might have to be emptied in turn, without end.
     rewrite[i] = touched[i] || (small && beside) || store_->Emptying(runs[i]->place().file);
     if (rewrite[i] && !main->IsHidden(i, view_.layers())) bytes_max_ += runs[i]->place().bytes();
   }

@@ -58,7 +58,8 @@ void Fairness::PassOver(Object& object) {
 }
 
 void Fairness::Receive(NodeId from, const std::string& name, const EntryClaim& claim) {
-  // The object may have left memory between two writes of this replica.
+  // The claim must be recorded even if the object is not in memory, because this replica may write
+  // it again at any moment.
   Object* object = objects_->Get(name);
   if (object == nullptr || PLANTED_BUG(kOwnerNeverYields)) return;
   // First the entry that is under way has to be chosen, and the sender has to learn it.
