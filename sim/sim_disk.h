@@ -196,6 +196,7 @@ class DiskModel {
   void SetAside();
   void PutBack();
   // Removes the file. With `old`: sets it back to its state at TakeSnapshot, if it existed then.
+  // A wiped disk is a new device, so it has no old state of a file from before the wipe.
   void LoseFile(const std::string& name, bool old);
   // Bit rot: inverts bit `bit` (0-7) of the byte at `offset` on the platter, and in the cache
   // unless that page has unsynced writes. NotFound if there is no durable name `file`, or if the
@@ -329,6 +330,7 @@ class DiskModel {
   uint64_t reads_ = 0;
   uint32_t reads_in_place_ = 0;  // the next reads that will not be misdirected
   std::optional<SimDirectory::Names> snapshot_;
+  bool wiped_since_snapshot_ = false;
   std::optional<SimDirectory::Names> set_aside_;
   SimDirectory directory_;
 };

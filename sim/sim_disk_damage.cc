@@ -202,10 +202,12 @@ void DiskModel::Wipe() {
   damaged_ = true;
   stray_.clear();
   directory_.Clear();
+  wiped_since_snapshot_ = true;
 }
 
 void DiskModel::TakeSnapshot() {
   snapshot_.emplace();
+  wiped_since_snapshot_ = false;
   for (const auto& [name, file] : directory_.durable()) {
     snapshot_->emplace(name, file->ClonePlatter());
   }
@@ -243,7 +245,7 @@ void DiskModel::LoseFile(const std::string& name, bool old) {
   for (const auto& [other, file] : directory_.durable()) {
     if (other != name) names.emplace(other, file->ClonePlatter());
   }
-  if (old && snapshot_.has_value()) {
+  if (old && snapshot_.has_value() && !wiped_since_snapshot_) {
     const auto before = snapshot_->find(name);
     if (before != snapshot_->end()) names.emplace(name, before->second->ClonePlatter());
   }

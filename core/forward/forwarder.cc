@@ -324,7 +324,13 @@ void Forwarder::Receive(NodeId from, const ForwardReply& reply) {
       // Not done by this attempt. Of an earlier one nobody knows.
       passed.in_doubt.reset(attempt);
       if (passed.named_here && passed.query.request.id.first) break;
-      return OnVersionTooOld(number, result);
+      if (passed.in_doubt.any() || passed.attempts >= kAttemptsMax)
+        return AwaitLateAnswer(number, result.reason);
+      // A client that has named the request may have made attempts that are not known here.
+      if (!passed.named_here) return End(number, result);
+      context_.executor->Cancel(passed.timer);
+      passed.Restart();
+      return AskFirst(number);
     case Outcome::kUnknown:
       passed.maybe_done = true;
       if (passed.writes && passed.query.request.id.first) return End(number, result);
@@ -332,6 +338,8 @@ void Forwarder::Receive(NodeId from, const ForwardReply& reply) {
     case Outcome::kRefused:
       passed.in_doubt.reset(attempt);
       if (result.for_good && !passed.MayHaveActed()) return End(number, result);
+      // The other replicas would refuse it too, so only an earlier attempt can still succeed.
+      if (result.for_good && newest) return AwaitLateAnswer(number, result.reason);
       break;
   }
   if (!newest) return;  // the next one has been asked already
@@ -374,23 +382,14 @@ void Forwarder::OnFetched(uint64_t number, std::optional<Result> result) {
   GiveUpAttempt(number);
 }
 
-// Once no attempt can have acted, the write begins anew, and its replica fills in a newer version.
-void Forwarder::OnVersionTooOld(uint64_t number, const Result& expired) {
+// Asks no further replica. The outcome is unknown unless an earlier attempt is answered soon.
+void Forwarder::AwaitLateAnswer(uint64_t number, const std::string& reason) {
   Passed& passed = passed_.at(number);
   context_.executor->Cancel(passed.timer);
-  if (passed.in_doubt.any() || passed.attempts >= kAttemptsMax) {
-    passed.asked = NodeId();
-    passed.timer = context_.executor->After(
-        std::clamp(kLastWait, request_timeout_ / 12, request_timeout_ / 4),
-        [this, number, reason = expired.reason] { End(number, Unknown(reason)); });
-    return;
-  }
-  // Who has named it may have made attempts that are not known here.
-  if (!passed.named_here) return End(number, expired);
-  passed.maybe_done = false;
-  passed.query.request.id.first = true;
-  passed.query.request.id.token = 0;  // it may have been ahead of the cluster's time
-  AskFirst(number);
+  passed.asked = NodeId();
+  passed.timer =
+      context_.executor->After(std::clamp(kLastWait, request_timeout_ / 12, request_timeout_ / 4),
+                               [this, number, reason] { End(number, Unknown(reason)); });
 }
 
 void Forwarder::End(uint64_t number, Result result) {

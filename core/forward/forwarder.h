@@ -96,7 +96,7 @@ class Forwarder final : public ShardService {
   void OnTimer(uint64_t number);
   void GiveUpAttempts(absl::FunctionRef<bool(const Passed&)> is_cut_off);
   void GiveUpAttempt(uint64_t number);
-  void OnVersionTooOld(uint64_t number, const Result& expired);
+  void AwaitLateAnswer(uint64_t number, const std::string& reason);
   void End(uint64_t number, Result result);
 
   const Context context_;

@@ -28,6 +28,12 @@ Duration Passed::Patience(Duration usual, Duration timeout) const {
   return (PLANTED_BUG(kPatienceGrowsForEver) && round > 0 ? grown : std::min(grown, most)) + held;
 }
 
+void Passed::Restart() {
+  maybe_done = false;
+  query.request.id.first = true;
+  query.request.id.token = 0;  // The token may have been ahead of the cluster's time.
+}
+
 bool Passed::IsProbed() const {
   return writes && position < order.size() && !query.request.id.first &&
          BytesOf(query.request) <= kLargeBytes && !PLANTED_BUG(kDeadTakenForBusy);

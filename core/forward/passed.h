@@ -23,6 +23,9 @@ struct Passed {
     return network.Connected(order[position % order.size()]);
   }
   bool MayHaveActed() const { return writes && (maybe_done || in_doubt.any()); }
+  // Makes the write begin again as a first attempt, for which its replica fills in a newer version.
+  // REQUIRES: no attempt can have taken effect.
+  void Restart();
   // `usual`: for an answer of the one that was asked. `timeout`: of a request.
   Duration Patience(Duration usual, Duration timeout) const;
   // Whether it moves on as soon as the replica is silent (probes.h). Reads do so soon anyway.

@@ -37,6 +37,12 @@ void ObjectLog::Resend(Effects& fx) {
   CHECK(attempt_.has_value());
   if (attempt_->preempted) return Retry(fx);
   if (!attempt_->sent) return;  // waits for the disk
+  // A replica that has promised a higher ballot cannot vote. It stays silent if this one knows of
+  // that promise already, for example from a read, and the remaining replicas may be down.
+  const auto is_outranked = [this](ReplicaIndex i) {
+    return pending_.view(i).promised > attempt_->ballot;
+  };
+  if (group_->Where(is_outranked).any()) return Retry(fx);
   for (ReplicaIndex i = 0; i < group_->size; ++i) {
     if (i == group_->self) continue;
     const AcceptorState& view = pending_.view(i);

@@ -37,6 +37,8 @@ struct Copying {
   // may be long.
   Duration patience = {};
   uint64_t first_round = 0;  // in which the current question was asked
+  // True if the copy has dropped the engine's old elements, so that it can import an image.
+  bool has_dropped = false;
 };
 
 // Who waits to write an object that several replicas want (requests/fairness.h).

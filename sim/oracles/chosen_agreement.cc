@@ -13,9 +13,9 @@ std::string Place(const ObjectTrack& object, EntryId entry) {
 
 // A vote counts in the configuration in which it was given, and in later ones. But after the one in
 // which a value was chosen, only while it is held: those who were outvoted may be a majority there.
-std::optional<uint8_t> FirstWithQuorum(const ObjectTrack& object, EntryId entry,
-                                       const EntryTrack& track, const AcceptTrack& accept) {
-  for (uint8_t id = 0; id < object.members.configurations.size(); ++id) {
+std::optional<uint16_t> FirstWithQuorum(const ObjectTrack& object, EntryId entry,
+                                        const EntryTrack& track, const AcceptTrack& accept) {
+  for (uint16_t id = 0; id < object.members.configurations.size(); ++id) {
     const auto has_voted = [&](NodeId node) {
       const size_t i = IndexOf(node);
       if ((accept.durable_nodes >> i & 1) == 0 || accept.since[i] > id) return false;
@@ -29,13 +29,13 @@ std::optional<uint8_t> FirstWithQuorum(const ObjectTrack& object, EntryId entry,
 }
 
 // A unanimous ballot needs every member of the configuration that it names.
-std::optional<uint8_t> WithAllVotes(const ObjectTrack& object, const AcceptTrack& accept) {
+std::optional<uint16_t> WithAllVotes(const ObjectTrack& object, const AcceptTrack& accept) {
   const size_t id = ConfigurationOf(accept.ballot).value();
   if (id >= object.members.configurations.size()) return std::nullopt;
   const bool all = std::ranges::all_of(object.members.configurations[id], [&](NodeId node) {
     return (accept.durable_nodes >> IndexOf(node) & 1) != 0;
   });
-  return all ? std::optional(static_cast<uint8_t>(id)) : std::nullopt;
+  return all ? std::optional(static_cast<uint16_t>(id)) : std::nullopt;
 }
 
 }  // namespace
@@ -58,9 +58,10 @@ void ChosenAgreement::OnNewMembers(ObjectTrack& object) {
 
 void ChosenAgreement::Count(const ObjectTrack& object, EntryId entry, EntryTrack& track,
                             const AcceptTrack& accept) {
-  const std::optional<uint8_t> configuration = accept.ballot.IsUnanimous()
-                                                   ? WithAllVotes(object, accept)
-                                                   : FirstWithQuorum(object, entry, track, accept);
+  if (track.chosen && track.chosen_id == accept.id) return;
+  const std::optional<uint16_t> configuration = accept.ballot.IsUnanimous()
+                                                    ? WithAllVotes(object, accept)
+                                                    : FirstWithQuorum(object, entry, track, accept);
   if (!configuration.has_value()) return;
   if (!track.chosen) {
     track.chosen = true;
@@ -68,7 +69,7 @@ void ChosenAgreement::Count(const ObjectTrack& object, EntryId entry, EntryTrack
     track.chosen_id = accept.id;
     track.chosen_at = accept.ballot;
     if (on_chosen_) on_chosen_(object, entry, track);
-  } else if (track.chosen_id != accept.id) {
+  } else {
     judge_->Fail(kName, Place(object, entry) + "value " + ToString(track.chosen_id) +
                             " was chosen, and now a majority of platters hold value " +
                             ToString(accept.id) + " at ballot " + ToString(accept.ballot));

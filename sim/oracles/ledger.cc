@@ -49,7 +49,7 @@ bool MembersTrack::IsQuorum(size_t configuration, absl::FunctionRef<bool(NodeId)
 }
 
 bool MembersTrack::Note(NodeId node, const Configuration& configuration, std::string_view object) {
-  const auto id = static_cast<uint8_t>(configuration.id.value());
+  const auto id = static_cast<uint16_t>(configuration.id.value());
   const std::vector<NodeId> holders = configuration.HoldersOf(object);
   const std::vector<NodeId> handover = configuration.HandoverOf(object);
   counts_by[IndexOf(node)] = std::max(counts_by[IndexOf(node)], id);

@@ -43,8 +43,8 @@ struct AcceptTrack {
   Ballot ballot;
   ProposalId id;
   uint16_t durable_nodes = 0;  // bit i: the platter of node i+1 has ever held this accept
-  std::array<uint8_t, kNodesMax> since{};  // the configuration by which the node counted then
-  EntryId skip_to = {};                    // as in Value
+  std::array<uint16_t, kNodesMax> since{};  // the configuration by which the node counted then
+  EntryId skip_to = {};                     // as in Value
 };
 
 struct EntryTrack {
@@ -53,7 +53,7 @@ struct EntryTrack {
   bool chosen = false;
   ProposalId chosen_id;       // if chosen
   Ballot chosen_at;           // if chosen: the ballot that first had a majority
-  uint8_t chosen_in = 0;      // if chosen: the configuration of this majority
+  uint16_t chosen_in = 0;     // if chosen: the configuration of this majority
   bool content_seen = false;  // some replica has shown the content of the chosen value
   uint64_t digest = 0;
   uint64_t skipped_from = 0;  // If not 0, the value is a skip value that was chosen at that entry.
@@ -82,7 +82,7 @@ struct NodeTrack {
 // The nodes that hold one object, over the whole run.
 struct MembersTrack {
   std::vector<std::vector<NodeId>> configurations;  // by id: all by which some node has counted
-  std::array<uint8_t, kNodesMax> counts_by{};       // the newest of them, for each node
+  std::array<uint16_t, kNodesMax> counts_by{};      // the newest of them, for each node
   std::vector<std::vector<NodeId>> handovers = {};  // of each of `configurations`
 
   const std::vector<NodeId>& newest() const { return configurations.back(); }

@@ -7,10 +7,14 @@
 #include <deque>
 
 #include "core/base/ids.h"
+#include "core/replica/message.h"
 #include "core/runtime/time.h"
 #include "sim/oracles/judge.h"
 
 namespace paxosstore::sim {
+
+// Returns true if the sender has received a piece of a large answer, and asks for the next one.
+bool AsksForNextPiece(const Message& message);
 
 // The requests of one incarnation of one shard. It is destroyed with the incarnation: requests that
 // a crash ends need no answer.
@@ -28,6 +32,9 @@ class RequestsEnd {
   void End(uint64_t ticket);
   // The shard was paused for this long.
   void Paused(Duration length) { allowance_ = allowance_ + length; }
+  // The shard has received one more piece of a large answer. A transfer has no time-out as long as
+  // it makes progress, so the bound starts again.
+  void OnProgress(Instant now) { progress_ = {now, allowance_}; }
   // Fails if any request is overdue.
   void Check(Instant now);
   uint64_t open() const { return open_; }
@@ -43,6 +50,7 @@ class RequestsEnd {
   const NodeId node_;
   const Duration bound_;
   Duration allowance_;
+  Entry progress_;
   std::deque<Entry> entries_;  // the first one has ticket first_
   uint64_t first_ = 1;
   uint64_t open_ = 0;

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <variant>
 
+#include "sim/oracles/requests_end.h"
+
 namespace paxosstore::sim {
 
 uint64_t Waits::Begin(const std::string& name, NodeId node, Instant now) {
@@ -41,6 +43,7 @@ void Waits::OnSend(NodeId from, const Message& message, Instant now) {
     if (HasSmallBacklog(timing_.settings)) AllowResend(objects_[copy->object], now);
   } else if (const auto* query = std::get_if<ForwardQuery>(&message.body)) {
     OnForward(from, *query, now);
+    if (AsksForNextPiece(message)) last_piece_at_ = now;
   } else if (const auto* reply = std::get_if<ReadReply>(&message.body)) {
     if (reply->newer.has_value())
       OnValues(objects_[reply->object], ValueBytes(reply->newer->value), now);
@@ -97,8 +100,6 @@ void Waits::OnForward(NodeId from, const ForwardQuery& query, Instant now) {
   for (auto& [ticket, wait] : waits_) {
     if (wait.node == from && wait.summary.forwarded) Excuse(wait, now, now);
   }
-  const bool goes_on = query.fetch->offset != 0 && query.fetch->offset != query.fetch->kNoMore;
-  if (goes_on) last_piece_at_ = now;
 }
 
 void Waits::OnTurn(Activity& object, NodeId node, uint32_t entries, Instant now) {

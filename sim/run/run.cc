@@ -82,6 +82,8 @@ class Run {
   bool FaultPhase();
   bool GracePeriod();
   bool CalmPhase();
+  // Returns how often the members have changed, summed over all shards.
+  uint64_t MemberChanges();
   bool Converge();
   bool EndedEarly() {
     return judge().failed() || (options_.until && world_.now() >= *options_.until);
@@ -171,6 +173,12 @@ bool Run::CalmPhase() {
   return !judge().failed();
 }
 
+uint64_t Run::MemberChanges() {
+  uint64_t changes = 0;
+  for (const ShardId shard : world_.shards()) changes += world_.ConfigurationOf(shard).value();
+  return changes;
+}
+
 bool Run::Converge() {
   clients_.Stop();
   std::optional<std::string> difference;
@@ -178,7 +186,10 @@ bool Run::Converge() {
   const Duration limit =
       std::max(scenario_.convergence_max, BackgroundTimesOf(world_).Convergence());
   for (Duration waited; waited <= limit; waited = waited + kConvergenceStep) {
+    const uint64_t changes = MemberChanges();
     if (!Pass(kConvergenceStep)) return false;
+    // The operator may have many changes queued, and each of them gets the whole time.
+    if (MemberChanges() > changes) waited = {};
     if (!clients_.idle()) {
       difference = "an operation has not ended";
       continue;
@@ -227,8 +238,7 @@ void Run::CheckBudgets() {
   spent.starts = world_.starts();
   spent.shards = uint64_t{options.nodes} * world_.placement().shards();
   spent.nodes = options.nodes;
-  for (const ShardId shard : world_.shards())
-    spent.changes += world_.ConfigurationOf(shard).value();
+  spent.changes = MemberChanges();
   spent.time = world_.now() - Instant();
   const uint64_t sent = world_.network().total().sent;
   spent.messages = sent - (buggify_.has_value() ? messages_at_healing_.value_or(sent) : 0);

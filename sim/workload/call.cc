@@ -12,7 +12,7 @@
 namespace paxosstore::sim {
 namespace {
 
-constexpr uint32_t kRefusalsMax = 100;
+constexpr uint32_t kRefusalsMax = 500;
 constexpr int64_t kLatePopsMax = 5;
 
 void FailUnlessStallIsAllowed(World& world, const Operation& operation) {

@@ -166,6 +166,9 @@ void Client::OnCallEnded(const Call& call) {
   --open_;
   const uint32_t object = call.terms().handle.object;
   const std::optional<RequestId>& id = call.terms().id;
+  // A client that expects answers does not stay with a node that is down for good.
+  if (session_.answers_expected && last_good_ != NodeId() && !session_.world().running(last_good_))
+    last_good_ = NodeId();
   if (call.answer().outcome == Outcome::kOk) {
     ++progress_;
     last_good_ = call.answered_by();

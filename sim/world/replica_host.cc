@@ -410,6 +410,10 @@ void ReplicaHost::CheckRequests() {
   process_->answers.Check(context_.queue->now());
 }
 
+void ReplicaHost::OnSend(const Message& message) {
+  if (AsksForNextPiece(message)) process_->requests.OnProgress(context_.queue->now());
+}
+
 ShardStats ReplicaHost::stats() const {
   ShardStats sum = ended_;
   if (process_ != nullptr) AddSinceStart(process_->replica->stats(), &sum);

@@ -129,6 +129,8 @@ class ReplicaHost final : private ClaimReporter {
   void Drain(Work drained);
   bool stopping() const;
   void CheckRequests();
+  // The shard sends this message.
+  void OnSend(const Message& message);
 
   // Flips `bits` bits of one attested commit group. False if there is none.
   bool RotAttested(uint32_t bits);

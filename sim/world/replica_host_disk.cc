@@ -151,8 +151,9 @@ void ReplicaHost::LoseFile(uint32_t which, bool old) {
     return std::ranges::count(disk_.DurableNames(), storage::MemoryFile::kName) > 0;
   };
   const auto has_log = [this] { return WhatIsAttested().last() != storage::Sequence(); };
+  const bool is_log = storage::ParseSlotName(lost).has_value();
   const bool other_one_is_gone =
-      log_ended_there ? !is_listed() : lost == storage::MemoryFile::kName && !has_log();
+      is_log ? !is_listed() : lost == storage::MemoryFile::kName && !has_log();
   if (other_one_is_gone && !context_.options->store.repair) return;
   const storage::Sequence named = EndThatMemoryNames();
   disk_.LoseFile(lost, old);

@@ -123,6 +123,7 @@ void World::OnSend(NodeId from, ShardId shard, NodeId to, const Message& message
   watch_.OnSend(from, to, message);
   claims_[shard.value()].OnSend(from, to, message);
   no_gap_.OnSend(from, message, now());
+  host(from, shard).OnSend(message);
   if (regions_.has_value()) regions_->OnSend(from, to, shard, ConfigurationOf(shard), message);
   if (traffic_.has_value()) traffic_->OnSend({from, shard, to}, message, queue_.dispatched());
   for (Monitor* monitor : monitors_) monitor->OnSend({from, shard, to}, message);
@@ -151,7 +152,7 @@ MembersTrack World::TrackOf(std::string_view object) const {
 void World::OnMembers(NodeId node, ShardId shard, const Configuration& configuration) {
   if (tracing()) Trace("n" + ToString(node) + " counts by " + ToString(configuration));
   auto& [known, counts_by, taken_over] = members_[shard.value()];
-  const auto id = static_cast<uint8_t>(configuration.id.value());
+  const auto id = static_cast<uint16_t>(configuration.id.value());
   if (id > counts_by[IndexOf(node)]) Reach(node, Milestone::kSwitchesMembers);
   counts_by[IndexOf(node)] = std::max(counts_by[IndexOf(node)], id);
   if (id == known.size()) no_gap_.OnMembers(shard, known.emplace_back(configuration), now());

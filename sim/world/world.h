@@ -198,7 +198,7 @@ class World {
   };
   struct ShardMembers {
     std::vector<Configuration> configurations;  // as in MembersTrack
-    std::array<uint8_t, kNodesMax> counts_by = {};
+    std::array<uint16_t, kNodesMax> counts_by = {};
     std::array<ConfigurationId, kNodesMax> taken_over = {};  // as each node has announced
   };
   MembersTrack TrackOf(std::string_view object) const;

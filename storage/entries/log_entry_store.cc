@@ -235,7 +235,8 @@ void LogEntryStore::Start(Done opened) {
 
 void LogEntryStore::WriteMemory(Done durable) {
   memory_.number = memory_.number.Next();
-  memory_.log_end.upto = log_.durable_content();
+  // Until the log has started, its last records may be only in the page cache.
+  if (opened_) memory_.log_end.upto = log_.durable_content();
   auto written = [this, number = memory_.number,
                   durable = std::move(durable)](absl::Status status) mutable {
     if (status.ok()) log_.NameMemory(number);

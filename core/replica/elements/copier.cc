@@ -229,6 +229,7 @@ void Copier::Take(Object& object, const ElementsReply& reply) {
       break;
     }
     case ElementCopy::Step::Kind::kDrop:
+      copying.has_dropped = true;
       applier_->Drop(object);
       if (core_->failed) return;
       break;

@@ -40,7 +40,7 @@ size_t ObjectsOfHurriedStep(ShardCore& core) {
 }  // namespace
 
 void AntiEntropy::Start() {
-  if (members_->groups.alone()) return;
+  if (members_->groups.alone()) return GoOn(core_->Now(), [this] { SettleAlone(); });
   const Duration pause =
       BUGGIFY(kAntiEntropyAtOnce) ? Milliseconds(1) : core_->options.anti_entropy_every;
   core_->seam.executor->After(pause, core_->Guarded([this] {
@@ -50,6 +50,24 @@ void AntiEntropy::Start() {
     if (!core_->failed) elements_->comparer.CompareSome();
     if (!core_->failed) Start();
   }));
+}
+
+// A single node has nobody to compare with, so it passes over its objects once after a start. The
+// keys of a pending entry are not counted until it is settled, and the log keeps a chosen entry
+// until the engine has applied it.
+void AntiEntropy::SettleAlone() {
+  const Instant begun = core_->Now();
+  const Page page = ReadPage(cursor_, core_->options.Capped(kReadAtOnce));
+  for (const std::string& name : page.behind) {
+    Object* object = objects_->Get(name);
+    if (object == nullptr || elements_->applier.BringUp(*object) == Applier::Level::kFailed) return;
+  }
+  for (const std::string& name : page.pending) {
+    if (!MarkOrNote(name)) return;
+  }
+  Settle();
+  cursor_ = page.upto;
+  if (!page.last && !core_->failed) GoOn(begun, [this] { SettleAlone(); });
 }
 
 void AntiEntropy::NextStep() {

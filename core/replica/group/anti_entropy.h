@@ -67,6 +67,7 @@ class AntiEntropy {
     std::string last = {};  // that it has got
   };
 
+  void SettleAlone();
   void NextStep();
   void BeginRound();
   // Does the next piece, after a rest in proportion to the one that began then.
