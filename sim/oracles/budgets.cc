@@ -22,7 +22,11 @@ std::optional<std::string> OverBudget(const Spent& spent) {
                            50 * spent.objects * (spent.shards + spent.starts))) {
     return over;
   }
-  if (auto over = Over("rounds of one entry", spent.highest_round, 100 + 2 * spent.starts))
+  // Two proposers that lack a quorum preempt each other for as long as the outage lasts. The budget
+  // allows a round for every four of their longest backoffs.
+  const auto for_outages = static_cast<uint64_t>(spent.time.ns / (spent.backoff.ns * 128 + 1));
+  if (auto over =
+          Over("rounds of one entry", spent.highest_round, 100 + 2 * spent.starts + for_outages))
     return over;
   return Over("objects in memory beyond those that may stay", spent.resident_beyond, 500);
 }

@@ -26,6 +26,7 @@ struct Spent {
   // This is the number of membership changes, summed over all shards.
   uint64_t changes = 0;
   Duration time;
+  Duration backoff = Seconds(1);  // This is ShardOptions::backoff.
   uint64_t messages = 0;
   uint64_t highest_round = 0;    // of any ballot
   uint64_t resident_beyond = 0;  // the most objects in the memory of a shard, beyond its limit

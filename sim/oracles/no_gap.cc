@@ -258,6 +258,9 @@ void Answers::CheckIdle(const Asked& asked, const WaitSummary& wait, bool done) 
   if (wait.forwarded && (!done || !all_are_well || MetChange(asked))) return;
   // The log may sync the records of all requests one after another.
   Duration bound = *bounds.idle + bounds.timing.sync * static_cast<int64_t>(wait.crowd * 2);
+  // With a small backlog, writes wait while an engine flushes what was applied together. Each small
+  // segment of that flush needs several syncs.
+  if (HasSmallBacklog(settings)) bound = bound + bounds.timing.sync * 96;
   // A read that begins during a trial round may ask only a failed replica at first. A replica keeps
   // only a few messages of a configuration that it does not know yet.
   if (!all_are_well || (MetChange(asked) && settings.internal_limit_max != UINT32_MAX))

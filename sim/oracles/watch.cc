@@ -167,7 +167,6 @@ void Watch::OnDeleted(NodeId node, ObjectTrack& object) {
 }
 
 void Watch::OnOldDisk(NodeId node, ObjectTrack& object, const LogState& state) {
-  views_.OnOldDisk(node, object);
   OnForgotten(node, object);
   promises_.OnRecovering(object, node, state.chosen);
   const AcceptorState& pending = state.pending;

@@ -73,6 +73,8 @@ class Watch {
 
   // `node` continues from an earlier state of its disk and does not know it.
   void OnOldDisk(NodeId node, ObjectTrack& object, const LogState& state);
+  // `node` has started from an old disk. The other nodes may still have views of its newer disk.
+  void OnOtherDisk(NodeId node, const ObjectTrack& object) { views_.OnOldDisk(node, object); }
 
   // --- From the network and the clients ---
   void OnSend(NodeId from, NodeId to, const Message& message);

@@ -239,6 +239,7 @@ void Run::CheckBudgets() {
   spent.shards = uint64_t{options.nodes} * world_.placement().shards();
   spent.nodes = options.nodes;
   spent.changes = MemberChanges();
+  spent.backoff = options.shard.backoff;
   spent.time = world_.now() - Instant();
   const uint64_t sent = world_.network().total().sent;
   spent.messages = sent - (buggify_.has_value() ? messages_at_healing_.value_or(sent) : 0);

@@ -271,44 +271,6 @@ void ReplicaHost::ForgetDeleted() {
   }
 }
 
-// What the store holds now, beside what the platter was known to hold.
-absl::Status ReplicaHost::CheckRecovered() {
-  const DiskModel::QuietReads quiet(&disk_);
-  std::vector<ObjectTrack>& objects = context_.watch->ledger().objects();
-  for (ObjectTrack& object : objects) {
-    if (context_.placement->ShardOfObject(object.name) != shard_) continue;
-    const absl::StatusOr<LogState> state = process_->replica->Load(object.name);
-    // The shard finds that out by itself, and gives the object up.
-    if (absl::IsDataLoss(state.status()) && context_.options->store.repair) continue;
-    if (!state.ok()) return state.status();
-    // One that knows of its loss is judged when it has told the others: OnAnnounced.
-    if (old_disk_ && !state->recovering) context_.watch->OnOldDisk(node_, object, *state);
-    // Power may have failed between the sync of that announcement and its callback (seed 3180376 of
-    // copy_interrupted).
-    if (state->recovering && generations().announced) context_.watch->OnForgotten(node_, object);
-    context_.watch->OnRecovered(node_, object, *state);
-    if (native() != nullptr)
-      claims().OnRecovered(node_, object.name, *state, native()->Applied(object.name));
-    CheckEngine(object);
-  }
-  old_disk_ = false;
-  return absl::OkStatus();
-}
-
-// The other replicas would give it back, so nobody else would notice. What has not been changed
-// only, but made anew since, may be gone.
-void ReplicaHost::CheckEngine(const ObjectTrack& object) {
-  const auto told = engine_told_.find(object.name);
-  if (told == engine_told_.end()) return;
-  const EntryId applied = process_->replica->Applied(object.name);
-  if (applied >= told->second || disk_.damaged() || disk_.errors_given() > 0) return;
-  if (process_->replica->MayBeMadeAnew(object.name, told->second)) return;
-  context_.judge->Fail(kEngineKeepsName, ActorName(node_, shard_) + " has " + object.name +
-                                             " as of entry " + ToString(applied) +
-                                             ", and had it durably as of " +
-                                             ToString(told->second));
-}
-
 EntryId ReplicaHost::FlushedElements(std::string_view object) const {
   return shadow_ == nullptr ? EntryId() : shadow_->engine().OldestPossible(object).applied;
 }

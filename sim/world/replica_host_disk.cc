@@ -156,6 +156,12 @@ void ReplicaHost::LoseFile(uint32_t which, bool old) {
       is_log ? !is_listed() : lost == storage::MemoryFile::kName && !has_log();
   if (other_one_is_gone && !context_.options->store.repair) return;
   const storage::Sequence named = EndThatMemoryNames();
+  // If the log has gone back already, an old `memory` would complete a rollback of the whole disk.
+  // Only the other replicas can notice that, and the family of rollbacks covers it.
+  if (lost == storage::MemoryFile::kName && WhatIsAttested().last() < named) {
+    if (!context_.options->store.repair) return;
+    old = false;
+  }
   disk_.LoseFile(lost, old);
   // An old state of the log's last file can look like a log that ended there.
   if (old && log_ended_there && WhatIsAttested().last() >= named) disk_.LoseFile(lost, false);

@@ -70,8 +70,12 @@ Reply EvaluateSet(const Command& command, Keyspace& keys) {
                         (before == nullptr || before->value != options->if_equal)) ||
                        (before != nullptr && before->value == options->if_different);
   if (refused) return options->get ? std::move(reply) : Reply::Null();
-  if (options->keep_ttl && before != nullptr) expires_at_ms = before->expires_at_ms;
-  Write(keys, key, command.args[1], expires_at_ms);
+  // A key outlives its expiry time by the margin of the clocks, so a time that is kept must not
+  // erase it.
+  const bool keeps = options->keep_ttl && before != nullptr;
+  if (keeps) expires_at_ms = before->expires_at_ms;
+  Write(keys, key, command.args[1], keeps ? 0 : expires_at_ms);
+  if (keeps) keys.Put(key).expires_at_ms = expires_at_ms;
   return reply;
 }
 

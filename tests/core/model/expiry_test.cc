@@ -27,6 +27,15 @@ TEST(ExpiryTest, AKeyExpiresAtItsTimeAndNotBefore) {
   EXPECT_EQ(ToString(RunCommand({"GET", "k"}, state).reply), "(nil)");
 }
 
+TEST(ExpiryTest, KeepingTheTimeToLiveErasesNoKeyThatTheClockMarginStillProtects) {
+  ObjectState state = WithKey(kNow - 1);
+  state.margin_ms = 2;
+  EXPECT_EQ(ToString(RunCommand({"SET", "k", "w", "GET", "KEEPTTL"}, state).reply), "\"v\"");
+  EXPECT_EQ(ToString(RunCommand({"GET", "k"}, state).reply), "\"w\"");
+  ++state.stamp_ms;
+  EXPECT_EQ(ToString(RunCommand({"GET", "k"}, state).reply), "(nil)");
+}
+
 TEST(ExpiryTest, ReadingAnExpiredKeyRemovesItAndSaysSo) {
   for (const Argv& argv :
        {Argv{"GET", "k"}, Argv{"STRLEN", "k"}, Argv{"GETRANGE", "k", "0", "1"}, Argv{"TTL", "k"},

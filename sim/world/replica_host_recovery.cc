@@ -1,0 +1,50 @@
+// ReplicaHost: the checks of what a store has recovered at its start.
+#include <vector>
+
+#include "sim/world/replica_host.h"
+
+namespace paxosstore::sim {
+
+// Compares what the store has recovered with what the platter was known to hold.
+absl::Status ReplicaHost::CheckRecovered() {
+  const DiskModel::QuietReads quiet(&disk_);
+  std::vector<ObjectTrack>& objects = context_.watch->ledger().objects();
+  for (ObjectTrack& object : objects) {
+    if (context_.placement->ShardOfObject(object.name) != shard_) continue;
+    const absl::StatusOr<LogState> state = replica().Load(object.name);
+    if (old_disk_) context_.watch->OnOtherDisk(node_, object);
+    if (absl::IsDataLoss(state.status()) && context_.options->store.repair) {
+      // The object has a damaged record. The shard finds that out by itself, and gives it up.
+      context_.watch->OnDurableEmpty(node_, object.name);
+      continue;
+    }
+    if (!state.ok()) return state.status();
+    // One that knows of its loss is judged when it has told the others: OnAnnounced.
+    if (old_disk_ && !state->recovering) context_.watch->OnOldDisk(node_, object, *state);
+    // Power may have failed between the sync of that announcement and its callback (seed 3180376 of
+    // copy_interrupted).
+    if (state->recovering && generations().announced) context_.watch->OnForgotten(node_, object);
+    context_.watch->OnRecovered(node_, object, *state);
+    if (native() != nullptr)
+      claims().OnRecovered(node_, object.name, *state, native()->Applied(object.name));
+    CheckEngine(object);
+  }
+  old_disk_ = false;
+  return absl::OkStatus();
+}
+
+// The other replicas would restore lost elements, so no other oracle would notice the loss. An
+// engine may drop the elements of an object that a later entry has created anew.
+void ReplicaHost::CheckEngine(const ObjectTrack& object) {
+  const auto told = engine_told_.find(object.name);
+  if (told == engine_told_.end()) return;
+  const EntryId applied = replica().Applied(object.name);
+  if (applied >= told->second || disk_.damaged() || disk_.errors_given() > 0) return;
+  if (replica().MayBeMadeAnew(object.name, told->second)) return;
+  context_.judge->Fail(kEngineKeepsName, context_.queue->NameOf(actor_) + " has " + object.name +
+                                             " as of entry " + ToString(applied) +
+                                             ", and had it durably as of " +
+                                             ToString(told->second));
+}
+
+}  // namespace paxosstore::sim
