@@ -78,7 +78,8 @@ void Cleaner::Step() {
     if (owed_ == 0 || !Wanted()) return;
     const Sequence before = log_->last();
     absl::Status copied = CopySome(BUGGIFY(kCleanOneGroup) ? 1 : step);
-    if (absl::IsDataLoss(copied) && mend_) copied = CopyByObject();
+    // A salvaged segment has gaps, also on a node that is no member yet and cannot mend objects.
+    if (absl::IsDataLoss(copied) && (mend_ || options_.repair)) copied = CopyByObject();
     if (!copied.ok()) log_->Fail(copied);
     if (free_after_.has_value()) continue;
     if (log_->last() == before) StepSoon();  // nothing becomes durable that would go on with it
@@ -137,7 +138,7 @@ absl::Status Cleaner::CopyByObject() {
     directory_->ReleaseIn(object, segment);
     if (!RestsOn(object.state(), segment)) continue;
     const absl::Status copied = CopyObject(object);
-    if (absl::IsDataLoss(copied)) {
+    if (absl::IsDataLoss(copied) && mend_) {
       mend_(object);
       // Memory may have had a newer entry. Then the damaged one has just become one that is kept.
       directory_->ReleaseIn(object, segment);

@@ -61,8 +61,8 @@ absl::Status WriteMetaAgain(Core* core, BatchWriter* writer, const Loss& loss) {
     if (records->key() > loss.interval.to || PLANTED_BUG(kLsmLostDeletionRevives)) break;
     std::optional<std::string> object = ObjectOfKey(records->key());
     if (!object.has_value() || records->key() != MetaKey(*object)) continue;
-    const bool forgotten = core->objects.FindEvenDropped(*object) == nullptr;
-    if (forgotten && !records->record().deleted) again.push_back(*std::move(object));
+    // A deletion that can be read now may still be the record that the merge failed to read.
+    if (core->objects.FindEvenDropped(*object) == nullptr) again.push_back(*std::move(object));
   }
   for (const std::string& object : again) writer->Rewrite(object);
   return records->status();
