@@ -214,10 +214,16 @@ void Answers::Check(const Stream& stream, Instant now) {
   for (const uint32_t slot : stream.open)
     since = std::max(since, no_gap_->OwesFrom(node_, shard_, slot));
   if (since >= now) return;
-  no_gap_->Note(no_gap_->HoldersOf(shard_, *stream.open.begin()), since,
-                {.longest_gap = now - since});
+  const NoGap::Holders& holders = no_gap_->HoldersOf(shard_, *stream.open.begin());
+  no_gap_->Note(holders, since, {.longest_gap = now - since});
   const GapBounds& bounds = no_gap_->bounds_;
   if (now - since <= bounds.silence) return;
+  // A forwarded write that only one replica may get waits for half of its time-out. The fault that
+  // has just ended may have lost it.
+  const Duration for_lost_write = bounds.timing.settings.request_timeout / 2 + bounds.silence / 4;
+  if (!holders.group.Has(node_) && stream.silent_since < since &&
+      now - stream.silent_since <= for_lost_write)
+    return;
   if (MayBeTransferring(*no_gap_->waits_, bounds, bounds.silence, now)) return;
   no_gap_->judge_->Fail(
       NoGap::kName,
