@@ -124,7 +124,8 @@ class ObjectLog {
   // Starts a new prepare at a higher ballot, with the same value. REQUIRES: attempting().
   void Retry(Effects& fx);
   // Sends the attempt's message again to the replicas that have not answered. Starts again if it
-  // was preempted, or if any replica is known to have promised a higher ballot. REQUIRES:
+  // was preempted. The attempt becomes preempted instead if any replica is known to have promised a
+  // higher ballot. REQUIRES:
   // attempting().
   void Resend(Effects& fx);
 

@@ -42,7 +42,10 @@ void ObjectLog::Resend(Effects& fx) {
   const auto is_outranked = [this](ReplicaIndex i) {
     return pending_.view(i).promised > attempt_->ballot;
   };
-  if (group_->Where(is_outranked).any()) return Retry(fx);
+  if (group_->Where(is_outranked).any()) {
+    attempt_->preempted = fx.preempted = true;
+    return;
+  }
   for (ReplicaIndex i = 0; i < group_->size; ++i) {
     if (i == group_->self) continue;
     const AcceptorState& view = pending_.view(i);

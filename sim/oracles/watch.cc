@@ -166,11 +166,14 @@ void Watch::OnDeleted(NodeId node, ObjectTrack& object) {
   promises_.OnRecovering(object, node, EntryId());
 }
 
-void Watch::OnOldDisk(NodeId node, ObjectTrack& object, const LogState& state) {
+void Watch::OnOldDisk(NodeId node, ObjectTrack& object, const LogState* state) {
+  views_.OnOldDisk(node, object);
+  // A node that knows of its loss is judged when it has told the others.
+  if (state == nullptr || state->recovering) return;
   OnForgotten(node, object);
-  promises_.OnRecovering(object, node, state.chosen);
-  const AcceptorState& pending = state.pending;
-  OnDurableState(node, object, state.chosen.Next(), pending.promised, pending.accepted,
+  promises_.OnRecovering(object, node, state->chosen);
+  const AcceptorState& pending = state->pending;
+  OnDurableState(node, object, state->chosen.Next(), pending.promised, pending.accepted,
                  pending.value);
 }
 

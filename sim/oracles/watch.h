@@ -71,10 +71,9 @@ class Watch {
   // `node` has given the object's shard away, and has deleted it.
   void OnDeleted(NodeId node, ObjectTrack& object);
 
-  // `node` continues from an earlier state of its disk and does not know it.
-  void OnOldDisk(NodeId node, ObjectTrack& object, const LogState& state);
-  // `node` has started from an old disk. The other nodes may still have views of its newer disk.
-  void OnOtherDisk(NodeId node, const ObjectTrack& object) { views_.OnOldDisk(node, object); }
+  // `node` continues from an earlier state of its disk and does not know it. `state` is null if
+  // the object's record is damaged.
+  void OnOldDisk(NodeId node, ObjectTrack& object, const LogState* state);
 
   // --- From the network and the clients ---
   void OnSend(NodeId from, NodeId to, const Message& message);

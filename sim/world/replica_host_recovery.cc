@@ -12,15 +12,13 @@ absl::Status ReplicaHost::CheckRecovered() {
   for (ObjectTrack& object : objects) {
     if (context_.placement->ShardOfObject(object.name) != shard_) continue;
     const absl::StatusOr<LogState> state = replica().Load(object.name);
-    if (old_disk_) context_.watch->OnOtherDisk(node_, object);
+    if (old_disk_) context_.watch->OnOldDisk(node_, object, state.ok() ? &*state : nullptr);
     if (absl::IsDataLoss(state.status()) && context_.options->store.repair) {
       // The object has a damaged record. The shard finds that out by itself, and gives it up.
       context_.watch->OnDurableEmpty(node_, object.name);
       continue;
     }
     if (!state.ok()) return state.status();
-    // One that knows of its loss is judged when it has told the others: OnAnnounced.
-    if (old_disk_ && !state->recovering) context_.watch->OnOldDisk(node_, object, *state);
     // Power may have failed between the sync of that announcement and its callback (seed 3180376 of
     // copy_interrupted).
     if (state->recovering && generations().announced) context_.watch->OnForgotten(node_, object);

@@ -98,13 +98,14 @@ std::optional<Compaction> CompactionPicker::PickForRoom(const Version& version) 
 }
 
 std::optional<Compaction> CompactionPicker::PickStale(
-    const Version& version, absl::FunctionRef<bool(const TableInfo&)> stale) const {
+    const Version& version, Family family, absl::FunctionRef<bool(const TableInfo&)> stale) const {
   // Level 0 comes last: its merge needs the most room.
   for (uint32_t level = kLevels; level-- > 0;) {
-    for (const TablePtr& table : version.level(Family::kElements, level)) {
+    for (const TablePtr& table : version.level(family, level)) {
       if (!stale(table->info())) continue;
-      if (level == 0) return FromLevel0(version, Family::kElements);
+      if (level == 0) return FromLevel0(version, family);
       Compaction picked;
+      picked.family = family;
       picked.output_level = level;
       picked.lower = {table};
       return picked;

@@ -36,9 +36,9 @@ class CompactionPicker {
   // Picks a merge that frees space: moves newer records down while they may make much of the lowest
   // level garbage. That level contains nearly all records. nullopt if there cannot be much garbage.
   std::optional<Compaction> PickForRoom(const Version& version);
-  // Picks one table of elements for which `stale` is true, to rewrite it in its level. From level 0
+  // Picks one table of `family` for which `stale` is true, to rewrite it in its level. From level 0
   // it takes all tables.
-  std::optional<Compaction> PickStale(const Version& version,
+  std::optional<Compaction> PickStale(const Version& version, Family family,
                                       absl::FunctionRef<bool(const TableInfo&)> stale) const;
 
   // In thousandths of the level's limit.

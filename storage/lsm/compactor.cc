@@ -31,12 +31,21 @@ void Compactor::StartSoon() {
 void Compactor::Start() {
   core_->RemoveReleased();
   if (!core_->started || running_ || !core_->error.ok()) return;
+  if (!core_->unread.empty()) {
+    // A later start may read a meta record that this one could not. That record has to go before
+    // the elements of its object do, or the object would come back without them.
+    std::optional<Compaction> first = picker_.PickStale(
+        *core_->version, Family::kMeta,
+        [this](const TableInfo& table) { return core_->unread.contains(table.number); });
+    if (first.has_value()) return Begin(*std::move(first));
+    core_->unread.clear();
+  }
   RemoveIdleRanges();
   if (RemoveDeadTables()) return;
   std::optional<Compaction> picked = picker_.Pick(*core_->version);
   if (!picked.has_value() && core_->short_of_room) picked = picker_.PickForRoom(*core_->version);
   if (!picked.has_value()) {
-    picked = picker_.PickStale(*core_->version, [this](const TableInfo& table) {
+    picked = picker_.PickStale(*core_->version, Family::kElements, [this](const TableInfo& table) {
       return HasStaleRanges(table) || HasEmptied(table);
     });
   }

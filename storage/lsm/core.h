@@ -60,6 +60,7 @@ struct Core {
   std::vector<FileNumber>
       released;                  // declared before all holders of tables, so that it outlives them
   std::set<FileNumber> damaged;  // tables with unreadable parts
+  std::set<FileNumber> unread;   // The start could not read all meta records of these tables.
   mutable TableCache cache;
   Manifest manifest;
   std::shared_ptr<const Version> version;

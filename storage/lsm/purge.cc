@@ -29,8 +29,9 @@ bool Purge::Keeps(Family family, std::string_view key, const RecordView& record)
 bool Purge::KeepsMeta(std::string_view key, const RecordView& record, size_t prefix) const {
   if (record.deleted) return !Lowest(Family::kMeta, key);
   const bool is_range = key.size() > prefix && key[prefix] == '\x01';
-  if (!is_range) return true;
   const ObjectState* state = core_->objects.FindEvenDropped(object_);
+  // The engine has given up an object whose meta record its start could not read.
+  if (!is_range) return state != nullptr || core_->unread.empty();
   if (state == nullptr) return false;
   const std::optional<std::pair<BatchSeq, uint32_t>> range = ParseRangeKey(key);
   const BatchSeq cleared = state->meta.cleared;

@@ -115,6 +115,7 @@ absl::StatusOr<Recovered> Recover(Core* core, BatchWriter* writer) {
   ASSIGN_OR_RETURN(Recovered recovered, ReadManifest(core));
   std::vector<Loss> lost;
   RETURN_IF_ERROR(LoadObjects(core, &lost));
+  for (const Loss& loss : lost) core->unread.insert(loss.table.number);
   RETURN_IF_ERROR(FindLostElements(core, &lost));
   // They may be what a merge has made of the missing ones, and its edit is damaged.
   if (!lost.empty()) core->damaged.insert(recovered.strays.begin(), recovered.strays.end());

@@ -2,7 +2,8 @@
 //
 // Damage never makes it fail. If meta records or elements may be lost, it drops the objects in the
 // damaged range, as if the host had asked for it. These drops are not on the disk yet. If the
-// engine is opened again, it finds the same damage and does the same.
+// engine is opened again, it finds the same damage and does the same, or it finds the objects
+// whole.
 #ifndef PAXOSSTORE_STORAGE_LSM_RECOVERY_H_
 #define PAXOSSTORE_STORAGE_LSM_RECOVERY_H_
 

@@ -304,6 +304,31 @@ TEST(Resending, GoesToThoseWhoHaveNotAnswered) {
   EXPECT_EQ(cluster.ChosenText(N(1)), "x");
 }
 
+TEST(Resending, EndsWhenAReadHasShownAHigherPromise) {
+  Cluster cluster(3);
+  ObjectLog log(&cluster.log(N(1)).group(), LogState(), NodeId());
+  Effects fx;
+  log.StartTrial(fx);
+  log.MarkDurable(EntryId(1), log.pending().actual(), fx);
+  log.ReceiveReport(N(2), EntryId(1), {Ballot{5, N(2)}, Ballot(), nullptr}, fx);
+  ASSERT_FALSE(fx.preempted) << "the third replica could still promise";
+  log.Resend(fx);
+  EXPECT_TRUE(fx.preempted);
+}
+
+TEST(AcceptRequest, CountsAlthoughTheSendersStateLeavesOutAnUnknownValue) {
+  Cluster cluster(3);
+  ObjectLog log(&cluster.log(N(1)).group(), LogState(), NodeId());
+  const Ballot earlier{1, N(3)}, ballot{2, N(2)};
+  PaxosMessage message;
+  message.entry = EntryId(1);
+  message.state = {ballot, earlier, nullptr};
+  message.accept_request = SentState{ballot, ballot, std::make_shared<Value>()};
+  Effects fx;
+  log.Receive(N(2), message, fx);
+  EXPECT_EQ(log.pending().actual().accepted, ballot);
+}
+
 TEST(Resending, WaitsForTheDisk) {
   Cluster cluster(3);
   cluster.Propose(N(1), "x");

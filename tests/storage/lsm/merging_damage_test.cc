@@ -73,6 +73,46 @@ TEST(LsmMergingDamage, AnObjectThatWasCopiedAgainCanBeRead) {
   }
 }
 
+// An object that is missing after a start must not come back later without its elements.
+void StartWithReadErrors(uint32_t sound_reads, uint32_t failures) {
+  EngineMachine machine(LsmFixture([](uint64_t) {
+                          LsmOptions options;
+                          options.level0_tables = 2;
+                          return options;
+                        }),
+                        1);
+  ASSERT_TRUE(machine.Open().ok());
+  ASSERT_TRUE(machine.engine().Apply("object", EntryId(1), PutOne("a", "b")).ok());
+  ASSERT_TRUE(machine.Flush().ok());
+  machine.Crash();
+  uint32_t reads = 0;
+  machine.disk().set_on_read([&] {
+    if (reads >= sound_reads && reads < sound_reads + failures) machine.disk().FailNextReads(1);
+    ++reads;
+  });
+  const absl::Status opened = machine.Open();
+  machine.disk().set_on_read(nullptr);
+  if (!opened.ok()) return;
+  ASSERT_TRUE(machine.engine().Apply("other", EntryId(1), PutOne("c", "d")).ok());
+  ASSERT_TRUE(machine.Flush().ok());
+  ASSERT_TRUE(machine.Settle());
+  machine.Crash();
+  ASSERT_TRUE(machine.Open().ok());
+  if (machine.engine().Applied("object") == EntryId()) return;
+  std::string value;
+  const absl::StatusOr<bool> found = machine.engine().Get("object", "a", &value);
+  EXPECT_TRUE(found.ok() && *found);
+}
+
+TEST(LsmMergingDamage, AStartThatFailsToReadAnObjectLeavesNoPartOfIt) {
+  for (uint32_t sound_reads = 0; sound_reads < 12; ++sound_reads) {
+    for (uint32_t failures = 1; failures <= 12; ++failures) {
+      StartWithReadErrors(sound_reads, failures);
+      if (HasFailure()) FAIL() << failures << " failures after " << sound_reads << " reads";
+    }
+  }
+}
+
 // --- What is none ---
 
 // Cannot open files now and then, as when a process has too many.
