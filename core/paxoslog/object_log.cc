@@ -275,8 +275,9 @@ void ObjectLog::MergePending(NodeId from, const PaxosMessage& message, Effects& 
   const AcceptorState before = pending_.actual();
   const bool knows_ours = !before.accepted.IsNone() && message.view.accepted == before.accepted;
   holds_[index] = knows_ours ? before.accepted : message.state.accepted;
-  // An accept request carries its own value, so it counts even if the value that the sender's state
-  // leaves out is unknown here. A replica forgets its views whenever it evicts the object.
+  // The sender omits its accepted value if it believes that this replica has it, but eviction may
+  // have discarded that copy. An accept request in the same message carries its own value, so it is
+  // processed anyway.
   if (!pending_.MergeState(index, message.state) && !message.accept_request.has_value()) {
     Send(from, MakeMessage(index), fx);  // our view of it tells what we lack
     return;

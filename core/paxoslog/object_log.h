@@ -125,8 +125,7 @@ class ObjectLog {
   void Retry(Effects& fx);
   // Sends the attempt's message again to the replicas that have not answered. Starts again if it
   // was preempted. The attempt becomes preempted instead if any replica is known to have promised a
-  // higher ballot. REQUIRES:
-  // attempting().
+  // higher ballot. REQUIRES: attempting().
   void Resend(Effects& fx);
 
   void Receive(NodeId from, const PaxosMessage& message, Effects& fx);

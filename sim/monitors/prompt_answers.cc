@@ -75,8 +75,8 @@ class PromptAnswersMonitor final : public Monitor {
     ReadQuery query;
   };
   struct Node {
-    // These are the links, as Hop::Key, on which the node's last heartbeat said that it does not
-    // hear the receiver.
+    // A heartbeat tells a peer whether its messages reach the sender. This set holds the links to
+    // the peers that this node has last told that they do not. Hop::Key identifies a link.
     std::set<uint64_t> told_unheard;
     std::map<ShardId, std::vector<Early>> early;
   };

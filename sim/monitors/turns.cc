@@ -141,7 +141,8 @@ class TurnsMonitor final : public Monitor {
     std::map<uint64_t, Write> writes;  // the open ones, by ticket
     EntryId version;
     std::optional<Instant> passed_over_at;
-    // This is true if the replica has sent a claim since one of its own proposals was last chosen.
+    // A replica that loses to other writers sends a claim, which asks them to pause so that it can
+    // write. This is true if it has sent one since its own proposal was last chosen.
     bool has_claimed = false;
     std::optional<Claim> claim;
     std::map<NodeId, Claim> others;

@@ -38,9 +38,8 @@ void ExactlyOnce::OnChosen(uint32_t object, EntryId entry, const Value& value) {
 
 void ExactlyOnce::CheckOne(const Operation& operation) {
   if (operation.effect_entry.value() == 0) return;
-  // A read is in the log only if it has removed an expired key, which any later request would do
-  // too. So it is no violation if its client hears "not done", or gets the answer of another
-  // attempt.
+  // A read causes a log entry only when it deletes an expired key. Clients cannot observe that
+  // deletion, so a read may have an entry although it was refused or answered by a retry.
   if (!MayWrite(operation)) return;
   if (operation.fate == Fate::kNotDone) {
     judge_->Fail(kName, "reported as not done, but took effect at entry " +

@@ -218,8 +218,8 @@ void Answers::Check(const Stream& stream, Instant now) {
   no_gap_->Note(holders, since, {.longest_gap = now - since});
   const GapBounds& bounds = no_gap_->bounds_;
   if (now - since <= bounds.silence) return;
-  // A forwarded write that only one replica may get waits for half of its time-out. The fault that
-  // has just ended may have lost it.
+  // A forwarder cannot retry some writes at another replica, so it waits for half of the request
+  // time-out. Such a write may have been lost in the fault that has just ended.
   const Duration for_lost_write = bounds.timing.settings.request_timeout / 2 + bounds.silence / 4;
   if (!holders.group.Has(node_) && stream.silent_since < since &&
       now - stream.silent_since <= for_lost_write)

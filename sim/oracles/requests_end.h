@@ -33,7 +33,8 @@ class RequestsEnd {
   // The shard was paused for this long.
   void Paused(Duration length) { allowance_ = allowance_ + length; }
   // The shard has received one more piece of a large answer. A transfer has no time-out as long as
-  // it makes progress, so the bound starts again.
+  // it makes progress. Pieces are not matched to requests, so the bound starts again for all open
+  // requests of the shard.
   void OnProgress(Instant now) { progress_ = {now, allowance_}; }
   // Fails if any request is overdue.
   void Check(Instant now);

@@ -168,7 +168,8 @@ void Watch::OnDeleted(NodeId node, ObjectTrack& object) {
 
 void Watch::OnOldDisk(NodeId node, ObjectTrack& object, const LogState* state) {
   views_.OnOldDisk(node, object);
-  // A node that knows of its loss is judged when it has told the others.
+  // A node that knows that it has lost votes is checked later, when it has notified the other
+  // replicas of the loss.
   if (state == nullptr || state->recovering) return;
   OnForgotten(node, object);
   promises_.OnRecovering(object, node, state->chosen);

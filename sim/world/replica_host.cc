@@ -213,8 +213,8 @@ absl::Status ReplicaHost::OnOpened() {
                                                  " has lost votes, although its disk lost nothing");
   }
   if (given_away_ && !generations().configuration.changed()) ForgetDeleted();
-  // The power may have failed after the replica stored that it has joined, and before it reported
-  // that.
+  // A crash may have come after the replica had stored that it joined the group, but before it
+  // notified the simulator. The check of that join is therefore repeated at each start.
   if (generations().own != Generation()) CheckJoinAfterLoss(generations().configuration);
   if (!generations().announced) FollowNewLog();
   if (old_disk_ || native() == nullptr) claims().Excuse();

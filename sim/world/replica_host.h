@@ -234,8 +234,9 @@ class ReplicaHost final : private ClaimReporter {
   bool given_away_ = false;   // since the last empty store was opened
   // This is true from the loss of the disk until the replica has rejoined or was added again.
   bool emptied_ = false;
-  // This is the Member::blank of this node in the last configuration that named it. A different
-  // number means that the node was removed and added again.
+  // A node draws a random number for its empty disk, and the configuration that adds the node
+  // records it (Member::blank). This is the number last seen for this node. It changes if the node
+  // is removed and added again.
   uint64_t joined_with_ = 0;
   uint64_t errors_before_ = 0;            // the disk's errors before this incarnation
   std::optional<std::string> falsified_;  // the object of FalsifyElements

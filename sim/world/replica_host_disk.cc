@@ -156,8 +156,9 @@ void ReplicaHost::LoseFile(uint32_t which, bool old) {
       is_log ? !is_listed() : lost == storage::MemoryFile::kName && !has_log();
   if (other_one_is_gone && !context_.options->store.repair) return;
   const storage::Sequence named = EndThatMemoryNames();
-  // If the log has gone back already, an old `memory` would complete a rollback of the whole disk.
-  // Only the other replicas can notice that, and the family of rollbacks covers it.
+  // The file `memory` records where the log ends. If the log is already older than that, an old
+  // copy of this file would complete a rollback of the whole disk, which a node cannot detect by
+  // itself. Rollbacks are injected as a separate fault.
   if (lost == storage::MemoryFile::kName && WhatIsAttested().last() < named) {
     if (!context_.options->store.repair) return;
     old = false;

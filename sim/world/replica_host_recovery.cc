@@ -19,8 +19,8 @@ absl::Status ReplicaHost::CheckRecovered() {
       continue;
     }
     if (!state.ok()) return state.status();
-    // Power may have failed between the sync of that announcement and its callback (seed 3180376 of
-    // copy_interrupted).
+    // A crash may have come after the replica had stored that its peers know of its lost votes, but
+    // before it notified the simulator (seed 3180376 of copy_interrupted).
     if (state->recovering && generations().announced) context_.watch->OnForgotten(node_, object);
     context_.watch->OnRecovered(node_, object, *state);
     if (native() != nullptr)

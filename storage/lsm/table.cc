@@ -17,7 +17,8 @@ absl::StatusOr<std::shared_ptr<TableReader>> TableCache::Open(const Table& table
 
 absl::StatusOr<std::shared_ptr<const Block>> TableCache::ReadBlock(const TableReader& reader,
                                                                    size_t i) {
-  // A gap may span several blocks, of which the cache may hold the first from before the damage.
+  // A gap is a damaged range that may span several blocks. The cache may still hold the first of
+  // them, and returning that block would hide the loss of the others.
   if (reader.block(i).gap) return reader.ReadBlock(i);
   const std::pair<FileNumber, uint64_t> key(reader.info().number, reader.block(i).offset);
   std::shared_ptr<const Block> block = blocks_.Find(key);

@@ -70,8 +70,8 @@ Reply EvaluateSet(const Command& command, Keyspace& keys) {
                         (before == nullptr || before->value != options->if_equal)) ||
                        (before != nullptr && before->value == options->if_different);
   if (refused) return options->get ? std::move(reply) : Reply::Null();
-  // A key outlives its expiry time by the margin of the clocks, so a time that is kept must not
-  // erase it.
+  // A key is deleted only when its expiry time has passed by more than the possible clock error.
+  // KEEPTTL may therefore keep a time in the past, and that must not delete the key.
   const bool keeps = options->keep_ttl && before != nullptr;
   if (keeps) expires_at_ms = before->expires_at_ms;
   Write(keys, key, command.args[1], keeps ? 0 : expires_at_ms);

@@ -67,7 +67,8 @@ Applier::Level Applier::BringUp(Object& object) {
 // An entry is missing here. Those before it are applied all the same: maybe nobody else has them,
 // and whoever has the missing one can go on from what they lead to.
 void Applier::GiveUpToGap(Object& object, EntryId applied) {
-  // The entries would restore the elements that the copy has dropped, and it would begin again.
+  // A copy may have dropped the object's old elements in order to import new ones. Applying old log
+  // entries would restore those elements and restart the copy.
   if (object.copying.has_value() && object.copying->has_dropped) return;
   const std::vector<ElementsReply::Entry> entries =
       EntriesAfter(core_, object, applied, std::numeric_limits<uint64_t>::max());
