@@ -32,7 +32,10 @@ class LongReads::Read final : public ReadPace {
         fiber_(std::move(stack), [this] { Run(); }) {
     elements_.SetPace(std::max(core->options.read_elements_max / kPieces, 1u), this);
   }
-  ~Read() {
+  ~Read() { GiveUp(); }
+
+  // Runs the evaluation to its end without reading further elements. It uses `op` until then.
+  void GiveUp() {
     given_up_ = true;
     while (!fiber_.done()) fiber_.Resume();
   }
@@ -82,6 +85,7 @@ void LongReads::Start(const Object& object, OpPtr op) {
 
 void LongReads::RefuseAll(const std::string& reason) {
   for (const auto& read : std::exchange(reads_, {})) {
+    read->GiveUp();
     queue_->Refuse(std::move(read->op), Outcome::kRefused, reason);
   }
 }
