@@ -270,8 +270,7 @@ void Shard::Impl::Receive(NodeId from, const UnchangedBundle& bundle) {
 }
 
 void Shard::Impl::Receive(NodeId from, const ReadReply& reply) {
-  members.HearAnswer(from);
-  members.distances.HearAnswer(from, reply.round, core.TimeOfTurn());
+  members.HearAnswer(from, reply.round);
   Object* object = objects.Find(reply.object);
   if (object == nullptr) return;
   objects.Receive(*object, from, reply);

@@ -13,8 +13,8 @@ namespace {
 constexpr int kCases = 10;
 // The nodes learn from this many requests how long an answer usually takes.
 constexpr int kWarmUpRequests = 24;
-// A heartbeat between a query and its answer spoils that estimate, so a slow case is tried again.
-constexpr int kTrials = 6;
+// A request may collide with background work, so a slow case is tried again.
+constexpr int kTrials = 3;
 constexpr Duration kRestAfterRequest = Milliseconds(20);
 
 // `asked` gets a request just after `dead` has stopped. `writer` has written the key before.

@@ -7,6 +7,7 @@
 #include <array>
 #include <cstdint>
 #include <optional>
+#include <utility>
 
 #include "boost/container/flat_map.hpp"
 #include "core/base/ids.h"
@@ -24,14 +25,15 @@ class Distances {
     if (!timed.has_value()) timed = {round, now};
   }
 
-  void HearAnswer(NodeId from, uint64_t round, Instant now) {
+  // Returns the round trip if this answers the question that was being timed.
+  std::optional<Duration> HearAnswer(NodeId from, uint64_t round, Instant now) {
     newest_answered_ = std::max(newest_answered_, round);
     Peer& peer = peers_[from];
     peer.answered = std::max(peer.answered, round);
-    if (!peer.timed.has_value() || round < peer.timed->round) return;
-    if (round == peer.timed->round)
-      peer.took[peer.answers++ % peer.took.size()] = now - peer.timed->at;
-    peer.timed.reset();
+    if (!peer.timed.has_value() || round < peer.timed->round) return std::nullopt;
+    const Question timed = *std::exchange(peer.timed, std::nullopt);
+    if (round != timed.round) return std::nullopt;
+    return peer.took[peer.answers++ % peer.took.size()] = now - timed.at;
   }
 
   // Nothing if it is not known, or if the node owes an answer to a question from before `overdue`.

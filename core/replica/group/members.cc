@@ -113,7 +113,13 @@ void Members::ExpectAnswer(NodeId whom) {
 void Members::Hear(NodeId from) {
   Peer& peer = peers_.at(from);
   peer.heard_at = core_->TimeOfTurn();
-  if (std::exchange(peer.owes_answer, false)) patience_.Note(from, peer.heard_at - peer.asked_at);
+  peer.owes_answer = false;
+}
+
+void Members::HearAnswer(NodeId from, uint64_t round) {
+  peers_.at(from).unanswered_at.reset();
+  const std::optional<Duration> took = distances.HearAnswer(from, round, core_->TimeOfTurn());
+  if (took.has_value()) patience_.Note(from, *took);
 }
 
 bool Members::Hear(NodeId from, Generation generation, const Heartbeat& beat) {

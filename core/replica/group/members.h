@@ -38,8 +38,9 @@ class Members {
   void SendToOthers(const Group& group, const Frame& frame);
   // `whom` should answer soon, from now on. REQUIRES for all nodes below: they are members.
   void ExpectAnswer(NodeId whom);
-  void Hear(NodeId from);  // anything
-  void HearAnswer(NodeId from) { peers_.at(from).unanswered_at.reset(); }
+  // Any message shows that `from` is alive, but only the answer to a read round is timed.
+  void Hear(NodeId from);
+  void HearAnswer(NodeId from, uint64_t round);
   // Another node has waited in vain for some replica. Reads that begin now do not wait for it
   // again.
   void Suspect() { suspects_until_ = core_->TimeOfTurn() + kAnswerTimeLeast; }

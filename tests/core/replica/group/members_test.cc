@@ -24,7 +24,7 @@ TEST(Members, SilentIsWhoHasOwedAnAnswerForLong) {
   replica.Run(Nanoseconds(1));
   EXPECT_EQ(members.Silent(replica.group()), ReplicaSet(0b010));
   members.Hear(n2);
-  members.HearAnswer(n2);
+  members.HearAnswer(n2, /*round=*/1);
   EXPECT_TRUE(members.Silent(replica.group()).none());
 }
 
@@ -42,17 +42,36 @@ TEST(Members, WhoTalksButDoesNotAnswerIsNotAskedUntilItsNextHeartbeat) {
 TEST(Members, WhoAnswersFastIsSilentSoon) {
   LoneReplica replica;
   Members& members = replica.members;
-  for (int i = 0; i < 50; ++i) {
+  for (uint64_t round = 1; round <= 50; ++round) {
     members.ExpectAnswer(n2);
+    members.distances.Ask(n2, round, replica.core.Now());
     replica.Run(Microseconds(200));
     members.Hear(n2);
-    members.HearAnswer(n2);
+    members.HearAnswer(n2, round);
   }
   members.ExpectAnswer(n2);
   replica.Run(Milliseconds(1));
   EXPECT_EQ(members.Silent(replica.group()), ReplicaSet(0b010));
   EXPECT_EQ(members.AnswerTime(replica.group()), Members::kAnswerTimeMost)
       << "the third has never answered";
+}
+
+TEST(Members, AMessageThatIsNoAnswerDoesNotShortenTheTimeOut) {
+  LoneReplica replica;
+  Members& members = replica.members;
+  for (uint64_t round = 1; round <= 50; ++round) {
+    members.ExpectAnswer(n2);
+    members.distances.Ask(n2, round, replica.core.Now());
+    replica.Run(Microseconds(100));
+    members.Hear(n2);
+    replica.Run(Microseconds(1900));
+    members.HearAnswer(n2, round);
+  }
+  members.ExpectAnswer(n2);
+  replica.Run(Milliseconds(2));
+  EXPECT_FALSE(members.IsSilent(n2));
+  replica.Run(Microseconds(100));
+  EXPECT_TRUE(members.IsSilent(n2));
 }
 
 TEST(Members, TheRoundTripIsThatToTheNearestMajorityThatAnswers) {
@@ -86,8 +105,7 @@ TEST(Members, BehindManyQuestionsNoAnswerIsLateThatTakesAsLongAsAllDo) {
     ask(1);
     replica.Run(Milliseconds(20));
     members.Hear(n2);
-    members.HearAnswer(n2);
-    members.distances.HearAnswer(n2, round, replica.core.Now());
+    members.HearAnswer(n2, round);
   }
   round += 1000;  // of other questions, long answered
   ask(3);
