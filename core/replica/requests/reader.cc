@@ -120,6 +120,10 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
       // do nothing. It needs an entry, and what came after it has to wait for that.
       SOMETIMES(kReadBecameWrite);
       (*op)->writes = true;
+      // A read may be repeated, so the object need not remember it. A remembered read would get an
+      // entry even if another entry removes the key first, and that would abort transactions.
+      Request& request = (*op)->request;
+      if (std::ranges::none_of(request.commands, &model::Command::MayWrite)) request.id = {};
       object.decoded.reset();
       put_back(op);
       return true;

@@ -56,6 +56,26 @@ TEST(Expiry, RemovesNothingUntilEnoughClocksAreHeard) {
   EXPECT_FALSE(replica.requests.idle()) << "now it is being removed";
 }
 
+// An entry that changes nothing would abort the transactions that watch the key.
+TEST(Expiry, ANamedReadNeedsNoEntryIfAnotherReplicaReplacesTheExpiredKey) {
+  ServingReplica replica;
+  replica.HearHealthyOthers();
+  replica.AskAndExchange("SET k v PX 10");
+  replica.Run(Milliseconds(100));
+  replica.HearHealthyOthers();
+  const std::string& answer = replica.Ask("GET k", {ClientId(7), 1, EntryId(1)});
+  while (replica.core.stats.entries_proposed < 2) {
+    replica.Run(Milliseconds(1));
+    if (replica.core.stats.entries_proposed < 2) replica.DeliverSent();
+    ASSERT_EQ(answer, "");
+  }
+  replica.network.TakeAll();
+  replica.ChooseElsewhere("k", 2, "new");
+  replica.Exchange();
+  EXPECT_EQ(answer, "\"new\"");
+  EXPECT_EQ(replica.core.stats.entries_proposed, 2u);
+}
+
 TEST(Expiry, ATimeToLiveIsNotShortenedBySlowHeartbeats) {
   ServingReplica replica;
   const WallTime sent = replica.clock.WallNow();
