@@ -37,6 +37,13 @@ void Fairness::OnChosen(Object& object, bool won) {
   if (!waits && contention.others.empty()) object.contention.reset();
 }
 
+// A claim has to outlast the entry that is under way and the claimant's own one. These include
+// several syncs, which may take longer than a `resend_after` that suits a fast network.
+Duration Fairness::PauseMax() const {
+  const Duration for_syncs = std::min(Milliseconds(32), core_->options.request_timeout / 8);
+  return std::max(core_->options.resend_after * 2, for_syncs);
+}
+
 void Fairness::PassOver(Object& object) {
   const Instant now = core_->Now();
   std::optional<Contention::Own>& own = ContentionOf(object).own;

@@ -35,7 +35,7 @@ class Fairness {
 
  private:
   void PassOver(Object& object);
-  Duration PauseMax() const { return core_->options.resend_after * 2; }
+  Duration PauseMax() const;
 
   ShardCore* core_;
   Members* members_;
