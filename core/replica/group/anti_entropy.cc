@@ -8,6 +8,7 @@
 #include "core/base/buggify.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/replica/membership/members_object.h"
 
 namespace paxosstore {
 namespace {
@@ -327,8 +328,8 @@ bool AntiEntropy::ReadShared(NodeId other, std::string_view upto, size_t objects
   return page.seen - before < objects;
 }
 
-// False if the object is being written just now: then some replica is always a little behind, and
-// that is no reason to hurry.
+// Returns true if the difference is a reason to hurry. It is none if the object is being written
+// just now, because then some replica is always a little behind.
 bool AntiEntropy::Answer(NodeId to, const Difference& difference) {
   if (PLANTED_BUG(kAntiEntropySilent)) return false;
   Object* object = objects_->Get(difference.object);
@@ -353,7 +354,10 @@ bool AntiEntropy::Answer(NodeId to, const Difference& difference) {
   PaxosMessage answer = ours > theirs ? log.MakeNotice(/*with_value=*/true) : log.MakeStatus();
   answer.object = object->name;
   members_->Send(to, std::make_shared<const Message>(std::move(answer)));
-  return !is_recent;
+  // The other replica may have removed this tombstone, and would then never list it again.
+  const bool may_be_removed = theirs == EntryId() && ours > theirs &&
+                              !IsInternalObject(object->name) && log.chosen_value()->live_keys == 0;
+  return !is_recent && !may_be_removed;
 }
 
 void AntiEntropy::Receive(const VersionDigestReply& reply) {

@@ -180,6 +180,16 @@ TEST(AntiEntropy, WhatIsBeingWrittenIsNoReasonToHurry) {
               ElementsAre("newer b", "1 differ"));
 }
 
+// The other replica has removed its record, so no number of steps would end the difference.
+TEST(AntiEntropy, ATombstoneThatTheOtherLacksIsNoReasonToHurry) {
+  ComparingReplica replica(LoneOptions{});
+  const EntryId one(1);
+  replica.Learn("b", 2, storage::MakeValue(2, "", /*live_keys=*/0));
+  replica.Run(replica.core.options.anti_entropy_every * 2);
+  EXPECT_THAT(Told(replica, {{"a", one}, {"c", one}, {"d", one}, {"e", one}}),
+              ElementsAre("newer b", "0 differ"));
+}
+
 // 105 objects, of which others have none.
 void LearnMany(ComparingReplica& replica) {
   for (int i = 0; i < 100; ++i) {
