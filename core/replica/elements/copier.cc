@@ -186,6 +186,11 @@ void Copier::Receive(NodeId from, const ElementsReply& reply) {
   object->protocol.ReceiveChosen(reply.newer, step);
   objects_->CarryOut(*object, std::move(step));
   if (core_->failed || !object->copying.has_value()) return;
+  // The object may have lost its elements while the answer was on its way.
+  if (!HasElements(object->log().chosen_value())) {
+    applier_->BringUp(*object);
+    return;
+  }
   // A large piece may always take longer than the wait for it. So a late answer counts too.
   Copying& copying = *object->copying;
   const Group& group = object->log().group();

@@ -171,6 +171,17 @@ TEST(Copier, ACopyEndsIfTheObjectIsDeletedMeanwhile) {
   EXPECT_EQ(replica.looked_again, 1);
 }
 
+TEST(Copier, IgnoresAnAnswerThatArrivesAfterTheObjectWasDeleted) {
+  BehindReplica replica;
+  replica.copier.Prepare(replica.k(), /*wanted=*/true);
+  const auto [donor, query] = replica.Asked();
+  replica.Learn("k", 6, storage::MakeElementsValue(6, "", Value::Elements::kNone));
+  const uint64_t writes = replica.core.stats.engine_writes;
+  replica.copier.Receive(donor, replica.Changes(query, 5, {{"e", "5"}}));
+  EXPECT_EQ(replica.core.stats.engine_writes, writes);
+  EXPECT_FALSE(replica.k().copying.has_value());
+}
+
 TEST(Copier, ACopyEndsIfTheDamageIsReportedAfterTheObjectWasDeleted) {
   CopyingReplica replica;
   replica.Learn("k", 6, storage::MakeElementsValue(6, "", Value::Elements::kNone));
