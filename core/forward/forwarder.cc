@@ -344,7 +344,9 @@ void Forwarder::Receive(NodeId from, const ForwardReply& reply) {
   }
   if (!newest) return;  // the next one has been asked already
   context_.executor->Cancel(passed.timer);
-  if (!reply.ticket.has_value() || passed.asked != from) return AskNext(number, result);
+  const bool has_moved = passed.among != context_.route->members.id;
+  if (!reply.ticket.has_value() || passed.asked != from || has_moved)
+    return AskNext(number, result);
   --passed.position;  // the same replica again, in its current session
   Ask(number);
 }

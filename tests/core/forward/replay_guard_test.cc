@@ -61,6 +61,15 @@ TEST_F(ForwarderTest, LearnsTheSessionOfAReplicaOnceForEachConnection) {
   EXPECT_EQ(Next().second.ticket->session, 0u);
 }
 
+TEST_F(ForwarderTest, DoesNotRepeatAWriteToAFormerReplicaThatNamesItsSession) {
+  Ask({"INCR", "k"});
+  const Question hello = Next();
+  route_.members.id = route_.members.id.Next();
+  std::erase(route_.members.members, Member{hello.first});
+  network_.Issue(hello, Outcome::kRefused, {7, 100});
+  EXPECT_NE(Next().first, hello.first);
+}
+
 TEST_F(ForwarderTest, LearnsTheSessionsOfTheOtherReplicasBeforeItNeedsThem) {
   Ask({"INCR", "k"});
   ASSERT_EQ(network_.greeted.size(), 2u);
