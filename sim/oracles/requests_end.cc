@@ -1,6 +1,7 @@
 #include "sim/oracles/requests_end.h"
 
 #include <string>
+#include <utility>
 #include <variant>
 
 namespace paxosstore::sim {
@@ -11,8 +12,8 @@ bool AsksForNextPiece(const Message& message) {
          query->fetch->offset != ForwardQuery::Fetch::kNoMore;
 }
 
-uint64_t RequestsEnd::Begin(Instant now) {
-  entries_.push_back({now, allowance_});
+uint64_t RequestsEnd::Begin(Instant now, std::string object) {
+  entries_.push_back({now, allowance_, std::move(object)});
   ++open_;
   return first_ + entries_.size() - 1;
 }
@@ -30,14 +31,21 @@ void RequestsEnd::End(uint64_t ticket) {
   }
 }
 
+void RequestsEnd::OnSend(const Message& message, Instant now) {
+  const auto* const query = std::get_if<ForwardQuery>(&message.body);
+  if (query != nullptr && !query->request.object.empty()) forwarded_.insert(query->request.object);
+  if (AsksForNextPiece(message)) last_piece_ = {now, allowance_};
+}
+
 void RequestsEnd::Check(Instant now) {
-  if (entries_.empty()) return;
-  const Entry& oldest = entries_.front();
-  const Entry& since = progress_.begun > oldest.begun ? progress_ : oldest;
-  const Duration age = now - since.begun - (allowance_ - since.allowance);
-  if (age > bound_) {
-    judge_->Fail(kName, "node " + ToString(node_) + " has not answered a request of " +
-                            ToString(oldest.begun) + " yet");
+  const auto is_overdue = [&](const Entry& since) {
+    return now - since.begun - (allowance_ - since.allowance) > bound_;
+  };
+  for (const Entry& entry : entries_) {
+    if (!is_overdue(entry)) return;
+    if (entry.ended || (forwarded_.contains(entry.object) && !is_overdue(last_piece_))) continue;
+    return judge_->Fail(kName, "node " + ToString(node_) + " has not answered a request of " +
+                                   ToString(entry.begun) + " yet");
   }
 }
 

@@ -5,6 +5,8 @@
 
 #include <cstdint>
 #include <deque>
+#include <set>
+#include <string>
 
 #include "core/base/ids.h"
 #include "core/replica/message.h"
@@ -26,16 +28,16 @@ class RequestsEnd {
   RequestsEnd(Judge* judge, NodeId node, Duration bound)
       : judge_(judge), node_(node), bound_(bound) {}
 
-  // A request was submitted. Returns its ticket.
-  uint64_t Begin(Instant now);
+  // A request for `object` was submitted. Returns its ticket.
+  uint64_t Begin(Instant now, std::string object = {});
   // The callback of the request ran. A second call is a failure.
   void End(uint64_t ticket);
   // The shard was paused for this long.
   void Paused(Duration length) { allowance_ = allowance_ + length; }
-  // The shard has received one more piece of a large answer. A transfer has no time-out as long as
-  // it makes progress. Pieces are not matched to requests, so the bound starts again for all open
-  // requests of the shard.
-  void OnProgress(Instant now) { progress_ = {now, allowance_}; }
+  // The shard sends `message`. The transfer of a large answer has no time-out as long as it makes
+  // progress, and the transfers of a shard may wait for each other. So each piece restarts the
+  // bound for the objects whose requests the shard forwards.
+  void OnSend(const Message& message, Instant now);
   // Fails if any request is overdue.
   void Check(Instant now);
   uint64_t open() const { return open_; }
@@ -44,6 +46,7 @@ class RequestsEnd {
   struct Entry {
     Instant begun;
     Duration allowance;  // the allowance at that time
+    std::string object = {};
     bool ended = false;
   };
 
@@ -51,8 +54,9 @@ class RequestsEnd {
   const NodeId node_;
   const Duration bound_;
   Duration allowance_;
-  Entry progress_;
-  std::deque<Entry> entries_;  // the first one has ticket first_
+  Entry last_piece_;
+  std::set<std::string> forwarded_;  // the objects for which the shard has forwarded a request
+  std::deque<Entry> entries_;        // the first one has ticket first_
   uint64_t first_ = 1;
   uint64_t open_ = 0;
 };

@@ -257,6 +257,7 @@ bool ReplicaHost::IsUnharmed() const {
 void ReplicaHost::OnClosed() {
   claims().OnClosed(node_);
   given_away_ = true;
+  deleted_disk_ = joined_with_;
   context_.on_milestone(node_, Milestone::kClosesReplica);
   AddSinceStart(process_->replica->stats(), &ended_);
 }
@@ -331,7 +332,7 @@ void ReplicaHost::Submit(Request request, ResultFn done, Duration extra) {
   if (shard() != nullptr && context_.options->founders == 0 && !HasZones(*context_.options))
     done = process->backlog.Checked(
         request, [this] { return context_.queue->now(); }, std::move(done));
-  const uint64_t ticket = process->requests.Begin(context_.queue->now() + extra);
+  const uint64_t ticket = process->requests.Begin(context_.queue->now() + extra, request.object);
   const Answers::Asked asked = process->answers.Begin(request, context_.queue->now());
   for (Monitor* monitor : *context_.monitors) monitor->OnRequest(node_, ticket, request);
   done = [this, ticket, object = request.object, done = std::move(done)](Result result) mutable {
@@ -373,7 +374,7 @@ void ReplicaHost::CheckRequests() {
 }
 
 void ReplicaHost::OnSend(const Message& message) {
-  if (AsksForNextPiece(message)) process_->requests.OnProgress(context_.queue->now());
+  process_->requests.OnSend(message, context_.queue->now());
 }
 
 ShardStats ReplicaHost::stats() const {
@@ -417,10 +418,10 @@ void ReplicaHost::OnAnnounced() {
   emptied_ = false;
   claims().OnAnnounced(node_);
   // A founder may have to rejoin if it restarts while the cluster is founded. A node that was added
-  // is recognised by the number of its disk.
+  // is recognised by the number of its disk, unless it was added twice with that number.
   const Generations now = generations();
   const Member* const own = now.configuration.Find(node_);
-  if (IsUnharmed() && own != nullptr && own->blank != 0) {
+  if (IsUnharmed() && own != nullptr && own->blank != 0 && own->blank != deleted_disk_) {
     context_.judge->Fail("storage recovers", ActorName(node_, shard_) +
                                                  " has rejoined, although its disk lost nothing");
   }

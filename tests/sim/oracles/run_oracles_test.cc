@@ -47,6 +47,20 @@ TEST_F(RequestsEndTest, AllowsForTheTimeOfAPause) {
   EXPECT_TRUE(judge_.failed());
 }
 
+TEST_F(RequestsEndTest, APieceOfAnAnswerGivesMoreTimeOnlyToForwardedRequests) {
+  ForwardQuery forward, fetch;
+  forward.request.object = "forwarded";
+  fetch.fetch = {.answer = 1, .offset = 10};
+  requests_.Begin(At(0), "forwarded");
+  requests_.OnSend(Message{forward}, At(0));
+  requests_.Begin(At(2), "local");
+  requests_.OnSend(Message{fetch}, At(4));
+  requests_.Check(At(7));
+  EXPECT_FALSE(judge_.failed());
+  requests_.Check(At(8));
+  EXPECT_TRUE(judge_.failed());
+}
+
 TEST_F(RequestsEndTest, RejectsASecondAnswer) {
   const uint64_t ticket = requests_.Begin(At(0));
   requests_.Begin(At(0));
