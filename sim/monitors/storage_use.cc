@@ -4,8 +4,10 @@
 // 1. The changes that an engine keeps only in memory stay in proportion to `backlog_bytes_max`.
 // 2. On a nearly full disk the log is told at once which entry is chosen, so that it can free the
 //    value before that entry.
+#include <algorithm>
 #include <string>
 
+#include "core/elements/element_batch.h"
 #include "sim/monitors/monitors.h"
 #include "sim/oracles/budgets.h"
 #include "sim/world/fault_free.h"
@@ -17,6 +19,14 @@ namespace {
 // change than the backlog does, and one batch may be large.
 constexpr uint64_t kUnflushedFactor = 4, kUnflushedSlackBytes = 16 << 10;
 
+// An engine has to take an entry as a whole, and may keep the object's name with each element.
+uint64_t BytesInEngine(std::string_view object, const Value& value) {
+  constexpr uint64_t kOverheadPerElement = 64;
+  const absl::StatusOr<ElementBatch> batch = DecodeElementBatch(value.effects);
+  const uint64_t elements = batch.ok() ? batch->ops.size() : 0;
+  return value.effects.size() + elements * (object.size() + kOverheadPerElement);
+}
+
 class StorageUseMonitor final : public Monitor {
  public:
   explicit StorageUseMonitor(World* world) : world_(*world), options_(world->options()) {}
@@ -27,6 +37,7 @@ class StorageUseMonitor final : public Monitor {
                                options_.shard.backlog_bytes_max < ShardOptions().backlog_bytes_max;
     if ((!is_nearly_full && !limits_engine) || value.skips() || options_.founders > 0) return;
     if (!WasNeverDisturbed(world_)) return;
+    if (limits_engine) largest_entry_ = std::max(largest_entry_, BytesInEngine(object, value));
     world_.AfterEvent([=, this, name = std::string(object)] {
       // Rule 1 does not apply on a nearly full disk. A replica does not wait for its engines there,
       // because they may need further deletions before they can flush.
@@ -47,13 +58,15 @@ class StorageUseMonitor final : public Monitor {
   void CheckEngine(NodeId node, const std::string& object) {
     const uint64_t unflushed = world_.HostOf(node, object).engine().stats().unflushed_bytes;
     const uint64_t limit = options_.shard.backlog_bytes_max;
-    if (unflushed <= limit * kUnflushedFactor + kUnflushedSlackBytes) return;
+    if (unflushed <= limit * kUnflushedFactor + std::max(kUnflushedSlackBytes, largest_entry_))
+      return;
     world_.judge().Fail(kBudgetsName,
                         "the engines of n" + ToString(node) + " keep " + std::to_string(unflushed) +
                             " bytes only in memory, and the limit is " + std::to_string(limit));
   }
 
   World& world_;
+  uint64_t largest_entry_ = 0;  // in the bytes of BytesInEngine
   const WorldOptions& options_;
 };
 

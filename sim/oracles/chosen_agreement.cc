@@ -11,6 +11,10 @@ std::string Place(const ObjectTrack& object, EntryId entry) {
   return object.name + " entry " + ToString(entry) + ": ";
 }
 
+bool HasVoted(const AcceptTrack& accept, NodeId node) {
+  return ((accept.durable_nodes | accept.replaced_nodes) >> IndexOf(node) & 1) != 0;
+}
+
 // A vote counts in the configuration in which it was given, and in later ones. But after the one in
 // which a value was chosen, only while it is held: those who were outvoted may be a majority there.
 std::optional<uint16_t> FirstWithQuorum(const ObjectTrack& object, EntryId entry,
@@ -18,7 +22,7 @@ std::optional<uint16_t> FirstWithQuorum(const ObjectTrack& object, EntryId entry
   for (uint16_t id = 0; id < object.members.configurations.size(); ++id) {
     const auto has_voted = [&](NodeId node) {
       const size_t i = IndexOf(node);
-      if ((accept.durable_nodes >> i & 1) == 0 || accept.since[i] > id) return false;
+      if (!HasVoted(accept, node) || accept.since[i] > id) return false;
       if (!track.chosen || id <= track.chosen_in) return true;
       return object.nodes[i].held_chosen + 1 == entry.value() &&
              object.nodes[i].held_accept == accept.ballot;
@@ -32,9 +36,8 @@ std::optional<uint16_t> FirstWithQuorum(const ObjectTrack& object, EntryId entry
 std::optional<uint16_t> WithAllVotes(const ObjectTrack& object, const AcceptTrack& accept) {
   const size_t id = ConfigurationOf(accept.ballot).value();
   if (id >= object.members.configurations.size()) return std::nullopt;
-  const bool all = std::ranges::all_of(object.members.configurations[id], [&](NodeId node) {
-    return (accept.durable_nodes >> IndexOf(node) & 1) != 0;
-  });
+  const bool all = std::ranges::all_of(object.members.configurations[id],
+                                       [&](NodeId node) { return HasVoted(accept, node); });
   return all ? std::optional(static_cast<uint16_t>(id)) : std::nullopt;
 }
 

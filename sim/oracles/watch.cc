@@ -150,11 +150,17 @@ void Watch::OnRecovering(NodeId node, std::string_view object, EntryId chosen) {
 // As if the platter had never held anything of the object. What a majority held is chosen all the
 // same.
 void Watch::OnForgotten(NodeId node, ObjectTrack& object) {
+  const auto bit = static_cast<uint16_t>(1u << IndexOf(node));
   views_.OnForgotten(node, object);
   for (EntryTrack& entry : object.entries) {
     entry.durable_promise[IndexOf(node)] = {};
     for (AcceptTrack& accept : entry.accepts) {
-      accept.durable_nodes &= static_cast<uint16_t>(~(1u << IndexOf(node)));
+      if (object.nodes[IndexOf(node)].fenced) {
+        accept.replaced_nodes |= accept.durable_nodes & bit;
+      } else {
+        accept.replaced_nodes &= static_cast<uint16_t>(~bit);
+      }
+      accept.durable_nodes &= static_cast<uint16_t>(~bit);
     }
   }
 }

@@ -64,6 +64,7 @@ class RepairPhase {
   void ChangeMembers();
   Duration RepairTimeMax();
   Problem FindDifference(const std::string& object);
+  Problem FindRejoining();
   Problem FindUnrepaired();
   Problem FindRecovering();
   ReplicaHost& VictimOf(const std::string& object) { return world_.HostOf(victim_, object); }
@@ -89,6 +90,9 @@ bool RepairPhase::Run() {
       !StartLoad() || !InflictDamage()) {
     return false;
   }
+  // The keys that are written until the victim has rejoined lengthen its inventory.
+  if (spec_.damage == Damage::kLostDisk && !Await(RepairTimeMax(), [&] { return FindRejoining(); }))
+    return false;
   if (!Await(RepairTimeMax(), [&] { return FindUnrepaired(); })) return false;
   // The objects that were created during an inventory are recovered right after it. The bound
   // leaves no time to wait for anti-entropy, whose rounds may take minutes.
@@ -242,6 +246,12 @@ Duration RepairPhase::RepairTimeMax() {
 RepairPhase::Problem RepairPhase::FindDifference(const std::string& object) {
   const auto replicas = world_.Replicas(object);
   return replicas.has_value() ? FindDivergence(object, *replicas) : "a node does not serve";
+}
+
+RepairPhase::Problem RepairPhase::FindRejoining() {
+  const ReplicaHost& host = VictimOf(cold_);
+  if (host.holds() && host.generations().announced) return std::nullopt;
+  return "n" + ToString(victim_) + " has not rejoined";
 }
 
 RepairPhase::Problem RepairPhase::FindUnrepaired() {

@@ -144,9 +144,16 @@ bool Run::GracePeriod() {
     world_.no_gap().SetRareChoicesUntil(world_.now());
   }
   messages_at_healing_ = world_.network().total().sent;
-  const Instant end = world_.now() + scenario_.grace;
+  Instant end = world_.now() + scenario_.grace;
+  // A link is down until its connection has been made again, which may outlast a short grace
+  // period.
+  for (const NodeId node : world_.nodes()) {
+    const Instant connected = world_.network().ConnectedFrom(node);
+    if (connected > world_.now())
+      end = std::max(end, connected + std::min(scenario_.grace, Milliseconds(250)));
+  }
   const uint64_t before = events();
-  if (!PassUntil(scenario_.grace, [&] { return budget_.PausesClients(events() - before); })) {
+  if (!PassUntil(end - world_.now(), [&] { return budget_.PausesClients(events() - before); })) {
     return false;
   }
   clients_.PauseUntil(end);

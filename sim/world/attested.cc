@@ -38,7 +38,7 @@ void Attested::ReadSlot(const std::string& name, std::string_view bytes,
   if (bytes.size() < kFirstGroupAt) return;
   const std::optional<SegmentHeader> segment =
       storage::DecodeSegmentHeader(bytes.substr(storage::kSegmentHeaderAt), mark_);
-  if (!segment.has_value()) return HearRest(bytes, kFirstGroupAt);
+  if (!segment.has_value()) return HearRest(name, bytes, kFirstGroupAt);
   // It was written once everything before it was durable.
   durable_ = std::max(durable_, segment->first.Previous());
   oldest_ = std::max(oldest_, segment->oldest);
@@ -58,14 +58,21 @@ void Attested::ReadSlot(const std::string& name, std::string_view bytes,
     next = header->last().Next();
     at = AlignGroup(header->end());
   }
-  HearRest(bytes, at);
+  HearRest(name, bytes, at);
 }
 
-void Attested::HearRest(std::string_view bytes, uint64_t at) {
+void Attested::HearRest(const std::string& name, std::string_view bytes, uint64_t at) {
   for (; at + kHeaderBytes <= bytes.size(); at += kGroupAlignment) {
     const std::optional<GroupHeader> header = DecodeGroupHeader(bytes.substr(at), mark_);
-    if (header.has_value() && header->offset == at) Hear(*header);
+    if (!header.has_value() || header->offset != at) continue;
+    Hear(*header);
+    behind_damage_[name] = std::max(behind_damage_[name], header->last());
   }
+}
+
+bool Attested::MayEndIn(const std::string& file) const {
+  const auto damaged = behind_damage_.find(file);
+  return file == last_file_ || (damaged != behind_damage_.end() && damaged->second > last_);
 }
 
 std::vector<DiskPlace> Attested::Runs() const {

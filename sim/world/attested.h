@@ -5,6 +5,7 @@
 #define PAXOSSTORE_SIM_WORLD_ATTESTED_H_
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -30,6 +31,8 @@ class Attested {
   storage::Sequence last() const { return last_; }
   Incarnation incarnation() const { return incarnation_; }
   const std::string& last_file() const { return last_file_; }  // the file with the last record
+  // True if the file has the last record, or damaged groups that came after it.
+  bool MayEndIn(const std::string& file) const;
 
  private:
   struct Found {
@@ -41,7 +44,7 @@ class Attested {
   void ReadSlot(const std::string& name, std::string_view bytes, std::vector<Found>* found);
   void Hear(const storage::GroupHeader& header);
   // Uses the information in valid headers after `at`, wherever they are.
-  void HearRest(std::string_view bytes, uint64_t at);
+  void HearRest(const std::string& name, std::string_view bytes, uint64_t at);
 
   const storage::LogMark mark_;
   storage::Sequence durable_;
@@ -50,6 +53,8 @@ class Attested {
   Incarnation incarnation_;
   std::string last_file_;
   std::vector<DiskPlace> groups_;
+  // For each file, the highest record that a header at or behind its first damage names.
+  std::map<std::string, storage::Sequence> behind_damage_;
 };
 
 }  // namespace paxosstore::sim

@@ -144,7 +144,7 @@ void ReplicaHost::LoseFile(uint32_t which, bool old) {
   const std::vector<std::string> files = disk_.DurableNames();
   if (files.empty()) return;
   const std::string& lost = files[which % files.size()];
-  const bool log_ended_there = lost == WhatIsAttested().last_file();
+  const bool log_ended_there = WhatIsAttested().MayEndIn(lost);
   // With neither the log nor the file that lists its end, only the other replicas can tell. Without
   // repair they are not asked: then one of the two stays.
   const auto is_listed = [this] {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <set>
 
 #include "core/replica/message.h"
 #include "sim/world/counters.h"
@@ -11,6 +12,19 @@
 
 namespace paxosstore::sim {
 namespace {
+
+// A node that is cut off may be added, released and added again with the same empty disk. If it
+// then hears of the first change, it uses that disk up, and joins as one that has lost its disk.
+bool WasAddedTwiceWithOneDisk(const std::vector<Configuration>& configurations, NodeId node) {
+  std::set<uint64_t> disks;
+  bool was_member = false;
+  for (const Configuration& configuration : configurations) {
+    const Member* const member = configuration.Find(node);
+    if (member != nullptr && !was_member && !disks.insert(member->blank).second) return true;
+    was_member = member != nullptr;
+  }
+  return false;
+}
 
 constexpr Duration kRequestCheckEvery = Seconds(1);
 
@@ -316,8 +330,15 @@ bool World::undamaged(NodeId node) const {
 
 bool World::majority_undamaged() const {
   const bool repairs = options_.store.repair;
-  if (repairs && !options_.majority_may_be_lost) return true;
+  const auto was_added_twice = [&](NodeId node) {
+    return std::ranges::any_of(members_, [node](const ShardMembers& shard) {
+      return WasAddedTwiceWithOneDisk(shard.configurations, node);
+    });
+  };
+  if (repairs && !options_.majority_may_be_lost && std::ranges::none_of(nodes(), was_added_twice))
+    return true;
   const auto has_lost_data = [&](NodeId node) {
+    if (was_added_twice(node)) return true;
     return std::ranges::any_of(NodeAt(node).shards, [&](const auto& shard) {
       // A store that repairs itself discards what it cannot read.
       const DiskCounters& counters = shard->disk().counters();
