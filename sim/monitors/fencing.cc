@@ -25,6 +25,13 @@ class FencingMonitor final : public Monitor {
  public:
   explicit FencingMonitor(World* world) : world_(*world) {}
 
+  // The message itself may decide a change of members that discards the generation of its sender.
+  void OnDeliver(const Hop& hop, const Message& message) override {
+    const ReplicaHost& host = world_.host(hop.to, hop.shard);
+    was_discarded_ = host.shard() != nullptr && IsAboutObjects(message) &&
+                     message.generation < host.entries().generations().Of(hop.from);
+  }
+
   void OnSend(const Hop& hop, const Message& message) override {
     const Message* const request = world_.RepliedTo(hop);
     const ReplicaHost& host = world_.host(hop.from, hop.shard);
@@ -35,7 +42,7 @@ class FencingMonitor final : public Monitor {
     // A commit notice may leave at the end of any turn, so it does not count as an answer.
     const auto* paxos = std::get_if<PaxosMessage>(&message.body);
     if (paxos != nullptr && paxos->entry == EntryId()) return;
-    if (request->generation < host.entries().generations().Of(hop.to))
+    if (was_discarded_)
       FailSend(world_, kFencingName, hop, "answers a generation that it has discarded", message);
   }
 
@@ -51,6 +58,8 @@ class FencingMonitor final : public Monitor {
   }
 
   World& world_;
+  bool was_discarded_ =
+      false;  // The last message came from a generation that its receiver had discarded.
 };
 
 }  // namespace
