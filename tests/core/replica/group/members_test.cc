@@ -39,16 +39,22 @@ TEST(Members, WhoTalksButDoesNotAnswerIsNotAskedUntilItsNextHeartbeat) {
   EXPECT_TRUE(members.Silent(replica.group()).none());
 }
 
+// Node 2 answers 50 read queries, and sends some other message before each answer.
+void AnswerQueries(LoneReplica& replica, Duration other_message_after, Duration answer_after) {
+  for (uint64_t round = 1; round <= 50; ++round) {
+    replica.members.ExpectAnswer(n2);
+    replica.members.distances.Ask(n2, round, replica.core.Now());
+    replica.Run(other_message_after);
+    replica.members.Hear(n2);
+    replica.Run(answer_after - other_message_after);
+    replica.members.HearAnswer(n2, round);
+  }
+}
+
 TEST(Members, WhoAnswersFastIsSilentSoon) {
   LoneReplica replica;
   Members& members = replica.members;
-  for (uint64_t round = 1; round <= 50; ++round) {
-    members.ExpectAnswer(n2);
-    members.distances.Ask(n2, round, replica.core.Now());
-    replica.Run(Microseconds(200));
-    members.Hear(n2);
-    members.HearAnswer(n2, round);
-  }
+  AnswerQueries(replica, /*other_message_after=*/Microseconds(200), Microseconds(200));
   members.ExpectAnswer(n2);
   replica.Run(Milliseconds(1));
   EXPECT_EQ(members.Silent(replica.group()), ReplicaSet(0b010));
@@ -59,14 +65,7 @@ TEST(Members, WhoAnswersFastIsSilentSoon) {
 TEST(Members, AMessageThatIsNoAnswerDoesNotShortenTheTimeOut) {
   LoneReplica replica;
   Members& members = replica.members;
-  for (uint64_t round = 1; round <= 50; ++round) {
-    members.ExpectAnswer(n2);
-    members.distances.Ask(n2, round, replica.core.Now());
-    replica.Run(Microseconds(100));
-    members.Hear(n2);
-    replica.Run(Microseconds(1900));
-    members.HearAnswer(n2, round);
-  }
+  AnswerQueries(replica, /*other_message_after=*/Microseconds(100), Milliseconds(2));
   members.ExpectAnswer(n2);
   replica.Run(Milliseconds(2));
   EXPECT_FALSE(members.IsSilent(n2));
