@@ -25,7 +25,9 @@ class FencingMonitor final : public Monitor {
  public:
   explicit FencingMonitor(World* world) : world_(*world) {}
 
-  // The message itself may decide a change of members that discards the generation of its sender.
+  // The sender's generation is checked before the receiver handles the message. The message may
+  // complete a change of members that fences this generation, and the receiver may then still
+  // reply.
   void OnDeliver(const Hop& hop, const Message& message) override {
     const ReplicaHost& host = world_.host(hop.to, hop.shard);
     was_discarded_ = host.shard() != nullptr && IsAboutObjects(message) &&
@@ -58,8 +60,8 @@ class FencingMonitor final : public Monitor {
   }
 
   World& world_;
-  bool was_discarded_ =
-      false;  // The last message came from a generation that its receiver had discarded.
+  // True if the last delivered message came from a generation that its receiver had discarded.
+  bool was_discarded_ = false;
 };
 
 }  // namespace

@@ -19,7 +19,8 @@ namespace {
 // change than the backlog does, and one batch may be large.
 constexpr uint64_t kUnflushedFactor = 4, kUnflushedSlackBytes = 16 << 10;
 
-// An engine has to take an entry as a whole, and may keep the object's name with each element.
+// Returns about how many bytes of memory a storage engine needs for the changes of one log entry.
+// An engine applies an entry as a whole, and may store the object's name with each element.
 uint64_t BytesInEngine(std::string_view object, const Value& value) {
   constexpr uint64_t kOverheadPerElement = 64;
   const absl::StatusOr<ElementBatch> batch = DecodeElementBatch(value.effects);
@@ -66,7 +67,7 @@ class StorageUseMonitor final : public Monitor {
   }
 
   World& world_;
-  uint64_t largest_entry_ = 0;  // in the bytes of BytesInEngine
+  uint64_t largest_entry_ = 0;  // This is the maximum of BytesInEngine over all chosen entries.
   const WorldOptions& options_;
 };
 

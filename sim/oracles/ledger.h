@@ -43,8 +43,8 @@ struct AcceptTrack {
   Ballot ballot;
   ProposalId id;
   uint16_t durable_nodes = 0;  // bit i: the platter of node i+1 has ever held this accept
-  // Bit i: a disk of node i+1 held this accept before an older machine took its place. The other
-  // replicas may count that vote until the node has rejoined.
+  // Bit i is set if node i+1 made this accept durable, and was then put back on a machine that it
+  // had used earlier. The other replicas may still count the vote until that node has rejoined.
   uint16_t replaced_nodes = 0;
   std::array<uint16_t, kNodesMax> since{};  // the configuration by which the node counted then
   EntryId skip_to = {};                     // as in Value

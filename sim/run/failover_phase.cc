@@ -13,7 +13,7 @@ namespace {
 constexpr int kCases = 10;
 // The nodes learn from this many requests how long an answer usually takes.
 constexpr int kWarmUpRequests = 24;
-// A request may collide with background work, so a slow case is tried again.
+// A case fails only if the failover is too slow in each of this many trials.
 constexpr int kTrials = 3;
 constexpr Duration kRestAfterRequest = Milliseconds(20);
 

@@ -90,7 +90,8 @@ bool RepairPhase::Run() {
       !StartLoad() || !InflictDamage()) {
     return false;
   }
-  // The keys that are written until the victim has rejoined lengthen its inventory.
+  // A node that has lost its disk must fetch every key that exists when it rejoins. So the time
+  // limit for its repair is computed only after it has rejoined.
   if (spec_.damage == Damage::kLostDisk && !Await(RepairTimeMax(), [&] { return FindRejoining(); }))
     return false;
   if (!Await(RepairTimeMax(), [&] { return FindUnrepaired(); })) return false;

@@ -31,7 +31,8 @@ class Attested {
   storage::Sequence last() const { return last_; }
   Incarnation incarnation() const { return incarnation_; }
   const std::string& last_file() const { return last_file_; }  // the file with the last record
-  // True if the file has the last record, or damaged groups that came after it.
+  // Returns true if the log may end in `file`: it holds the last readable record, or later commit
+  // groups that are damaged.
   bool MayEndIn(const std::string& file) const;
 
  private:
@@ -53,7 +54,8 @@ class Attested {
   Incarnation incarnation_;
   std::string last_file_;
   std::vector<DiskPlace> groups_;
-  // For each file, the highest record that a header at or behind its first damage names.
+  // Maps each log file to the highest record number in the commit group headers that were found
+  // after the readable part of the file.
   std::map<std::string, storage::Sequence> behind_damage_;
 };
 

@@ -213,8 +213,9 @@ absl::Status ReplicaHost::OnOpened() {
                                                  " has lost votes, although its disk lost nothing");
   }
   if (given_away_ && !generations().configuration.changed()) ForgetDeleted();
-  // A crash may have come after the replica had stored that it joined the group, but before it
-  // notified the simulator. The check of that join is therefore repeated at each start.
+  // The simulator checks that a node with a wiped disk does not join as a new member. A crash can
+  // hide a join from the simulator after the node has made it durable, so the check is repeated at
+  // each start.
   if (generations().own != Generation()) CheckJoinAfterLoss(generations().configuration);
   if (!generations().announced) FollowNewLog();
   if (old_disk_ || native() == nullptr) claims().Excuse();
@@ -257,7 +258,6 @@ bool ReplicaHost::IsUnharmed() const {
 void ReplicaHost::OnClosed() {
   claims().OnClosed(node_);
   given_away_ = true;
-  deleted_disk_ = joined_with_;
   context_.on_milestone(node_, Milestone::kClosesReplica);
   AddSinceStart(process_->replica->stats(), &ended_);
 }
@@ -418,10 +418,10 @@ void ReplicaHost::OnAnnounced() {
   emptied_ = false;
   claims().OnAnnounced(node_);
   // A founder may have to rejoin if it restarts while the cluster is founded. A node that was added
-  // is recognised by the number of its disk, unless it was added twice with that number.
+  // is recognised by the number of its disk.
   const Generations now = generations();
   const Member* const own = now.configuration.Find(node_);
-  if (IsUnharmed() && own != nullptr && own->blank != 0 && own->blank != deleted_disk_) {
+  if (IsUnharmed() && own != nullptr && own->blank != 0) {
     context_.judge->Fail("storage recovers", ActorName(node_, shard_) +
                                                  " has rejoined, although its disk lost nothing");
   }

@@ -238,8 +238,7 @@ class ReplicaHost final : private ClaimReporter {
   // records it (Member::blank). This is the number last seen for this node. It changes if the node
   // is removed and added again.
   uint64_t joined_with_ = 0;
-  uint64_t deleted_disk_ = 0;   // `joined_with_` at the time when the node last deleted its replica
-  uint64_t errors_before_ = 0;  // the disk's errors before this incarnation
+  uint64_t errors_before_ = 0;            // the disk's errors before this incarnation
   std::optional<std::string> falsified_;  // the object of FalsifyElements
   ConfigurationId counted_by_;
   ConfigurationId newest_counted_by_;  // The deletion of the replica does not reset this one.

@@ -19,8 +19,9 @@ absl::Status ReplicaHost::CheckRecovered() {
       continue;
     }
     if (!state.ok()) return state.status();
-    // A crash may have come after the replica had stored that its peers know of its lost votes, but
-    // before it notified the simulator (seed 3180376 of copy_interrupted).
+    // Once a node has told its peers that it lost its votes, the oracles stop counting those votes.
+    // A crash can hide that step from the simulator after the node has made it durable, so the
+    // oracles are updated again at each start.
     if (state->recovering && generations().announced) context_.watch->OnForgotten(node_, object);
     context_.watch->OnRecovered(node_, object, *state);
     if (native() != nullptr)

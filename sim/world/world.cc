@@ -13,8 +13,9 @@
 namespace paxosstore::sim {
 namespace {
 
-// A node that is cut off may be added, released and added again with the same empty disk. If it
-// then hears of the first change, it uses that disk up, and joins as one that has lost its disk.
+// A partitioned node may be added to a shard, removed and added again without hearing of it. Both
+// additions then name the same empty disk (Member::blank). The node uses that disk for the first
+// membership, and so has to begin the second one like a node that has lost its disk.
 bool WasAddedTwiceWithOneDisk(const std::vector<Configuration>& configurations, NodeId node) {
   std::set<uint64_t> disks;
   bool was_member = false;

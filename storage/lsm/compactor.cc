@@ -32,8 +32,9 @@ void Compactor::Start() {
   core_->RemoveReleased();
   if (!core_->started || running_ || !core_->error.ok()) return;
   if (!core_->unread.empty()) {
-    // A later start may read a meta record that this one could not. That record has to go before
-    // the elements of its object do, or the object would come back without them.
+    // A meta record says that an object exists. If a read error hid one when the engine was opened,
+    // the object was dropped, but the next opening may read the record again. So compaction deletes
+    // such records before the elements, or the object would reappear without its elements.
     std::optional<Compaction> first = picker_.PickStale(
         *core_->version, Family::kMeta,
         [this](const TableInfo& table) { return core_->unread.contains(table.number); });

@@ -60,7 +60,8 @@ struct Core {
   std::vector<FileNumber>
       released;                  // declared before all holders of tables, so that it outlives them
   std::set<FileNumber> damaged;  // tables with unreadable parts
-  std::set<FileNumber> unread;   // The start could not read all meta records of these tables.
+  // These tables have meta records that could not be read when the engine was opened.
+  std::set<FileNumber> unread;
   mutable TableCache cache;
   Manifest manifest;
   std::shared_ptr<const Version> version;

@@ -30,7 +30,8 @@ bool Purge::KeepsMeta(std::string_view key, const RecordView& record, size_t pre
   if (record.deleted) return !Lowest(Family::kMeta, key);
   const bool is_range = key.size() > prefix && key[prefix] == '\x01';
   const ObjectState* state = core_->objects.FindEvenDropped(object_);
-  // The engine has given up an object whose meta record its start could not read.
+  // An object whose meta record was unreadable when the engine was opened has been dropped, so that
+  // record is deleted too.
   if (!is_range) return state != nullptr || core_->unread.empty();
   if (state == nullptr) return false;
   const std::optional<std::pair<BatchSeq, uint32_t>> range = ParseRangeKey(key);

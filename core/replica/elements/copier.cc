@@ -186,7 +186,8 @@ void Copier::Receive(NodeId from, const ElementsReply& reply) {
   object->protocol.ReceiveChosen(reply.newer, step);
   objects_->CarryOut(*object, std::move(step));
   if (core_->failed || !object->copying.has_value()) return;
-  // The object may have lost its elements while the answer was on its way.
+  // The object's last collection may have been deleted while the donor's reply was in transit. Then
+  // there is nothing left to copy, and BringUp ends the copy.
   if (!HasElements(object->log().chosen_value())) {
     applier_->BringUp(*object);
     return;

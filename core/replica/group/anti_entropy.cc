@@ -328,8 +328,9 @@ bool AntiEntropy::ReadShared(NodeId other, std::string_view upto, size_t objects
   return page.seen - before < objects;
 }
 
-// Returns true if the difference is a reason to hurry. It is none if the object is being written
-// just now, because then some replica is always a little behind.
+// Sends the peer what it needs to repair one object whose versions differ. Returns true if the
+// difference should make anti-entropy run faster. That is not so for an object that is being
+// written, because some replica always lags behind a write.
 bool AntiEntropy::Answer(NodeId to, const Difference& difference) {
   if (PLANTED_BUG(kAntiEntropySilent)) return false;
   Object* object = objects_->Get(difference.object);
@@ -354,7 +355,8 @@ bool AntiEntropy::Answer(NodeId to, const Difference& difference) {
   PaxosMessage answer = ours > theirs ? log.MakeNotice(/*with_value=*/true) : log.MakeStatus();
   answer.object = object->name;
   members_->Send(to, std::make_shared<const Message>(std::move(answer)));
-  // The other replica may have removed this tombstone, and would then never list it again.
+  // A peer that lists no version of a deleted object may have garbage-collected its tombstone. That
+  // difference cannot be repaired, so it must not speed anti-entropy up.
   const bool may_be_removed = theirs == EntryId() && ours > theirs &&
                               !IsInternalObject(object->name) && log.chosen_value()->live_keys == 0;
   return !is_recent && !may_be_removed;

@@ -25,7 +25,8 @@ class Distances {
     if (!timed.has_value()) timed = {round, now};
   }
 
-  // Returns the round trip if this answers the question that was being timed.
+  // Records that `from` has answered the read query numbered `round`. Only one query to each peer
+  // is timed at once. Returns the round-trip time if this was that query, and nullopt otherwise.
   std::optional<Duration> HearAnswer(NodeId from, uint64_t round, Instant now) {
     newest_answered_ = std::max(newest_answered_, round);
     Peer& peer = peers_[from];

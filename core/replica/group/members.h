@@ -38,8 +38,10 @@ class Members {
   void SendToOthers(const Group& group, const Frame& frame);
   // `whom` should answer soon, from now on. REQUIRES for all nodes below: they are members.
   void ExpectAnswer(NodeId whom);
-  // Any message shows that `from` is alive, but only the answer to a read round is timed.
+  // Records that some message has arrived from the peer `from`, which shows that it is alive.
   void Hear(NodeId from);
+  // Records that the peer `from` has answered the read query numbered `round`. Only such answers
+  // update the estimate of its round-trip time.
   void HearAnswer(NodeId from, uint64_t round);
   // Another node has waited in vain for some replica. Reads that begin now do not wait for it
   // again.

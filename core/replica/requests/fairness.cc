@@ -37,8 +37,9 @@ void Fairness::OnChosen(Object& object, bool won) {
   if (!waits && contention.others.empty()) object.contention.reset();
 }
 
-// A claim has to outlast the entry that is under way and the claimant's own one. These include
-// several syncs, which may take longer than a `resend_after` that suits a fast network.
+// Returns the longest time for which a claim makes the other replicas pause their writes. The pause
+// has to cover two log entries: the one in progress and the claimant's. Their disk syncs may take
+// longer than `resend_after` on a fast network, so a minimum of up to 32 ms applies.
 Duration Fairness::PauseMax() const {
   const Duration for_syncs = std::min(Milliseconds(32), core_->options.request_timeout / 8);
   return std::max(core_->options.resend_after * 2, for_syncs);

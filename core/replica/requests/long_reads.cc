@@ -34,7 +34,8 @@ class LongReads::Read final : public ReadPace {
   }
   ~Read() { GiveUp(); }
 
-  // Runs the evaluation to its end without reading further elements. It uses `op` until then.
+  // Aborts the read: its paused commands are resumed, get no further elements, and return. These
+  // commands belong to `op`, so call this before `op` is moved or freed.
   void GiveUp() {
     given_up_ = true;
     while (!fiber_.done()) fiber_.Resume();

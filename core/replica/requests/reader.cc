@@ -120,8 +120,9 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
       // do nothing. It needs an entry, and what came after it has to wait for that.
       SOMETIMES(kReadBecameWrite);
       (*op)->writes = true;
-      // A read may be repeated, so the object need not remember it. A remembered read would get an
-      // entry even if another entry removes the key first, and that would abort transactions.
+      // A read is safe to repeat, so its request id is dropped. A write with an id always gets a
+      // log entry, even if another replica deletes the expired key first. That needless entry would
+      // abort the transactions that watch the key.
       Request& request = (*op)->request;
       if (std::ranges::none_of(request.commands, &model::Command::MayWrite)) request.id = {};
       object.decoded.reset();

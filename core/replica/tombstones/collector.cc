@@ -131,8 +131,9 @@ void Collector::OnChosen(const Object& object) {
   if (IsDefaultObject(object.name)) {
     const auto plan = plans_.find(SlotOfObject(object.name));
     if (plan == plans_.end() || !plan->second.proposed) return;
-    // The replica whose value was chosen does step 3. Collectors that compete for all tombstones
-    // of a slot would keep the disks busy and starve the clients.
+    // Only the replica whose skip value was chosen for the default object proposes it to the slot's
+    // tombstones at once. Competing proposals for every tombstone would keep the disks busy and
+    // starve the clients.
     const bool has_won = object.log().chosen_value()->id.proposer == core_->seam.self;
     Schedule(plan->first, has_won ? Duration() : LifetimeIn(plan->first));
   } else {
