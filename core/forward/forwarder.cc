@@ -243,7 +243,7 @@ void Forwarder::OnTimer(uint64_t number) {
       return;
     }
     patience_.NoteLate(passed.asked);
-    passed.left_out->OnSilence(passed.asked, passed.asked_at, now);
+    passed.left_out->OnFailure(passed.asked, passed.asked_at, now);
     probes_.Probe(passed.asked, passed.query.request.object, usual);
   }
   passed.maybe_done = true;
@@ -340,6 +340,8 @@ void Forwarder::Receive(NodeId from, const ForwardReply& reply) {
       if (result.for_good && !passed.MayHaveActed()) return End(number, result);
       // The other replicas would refuse it too, so only an earlier attempt can still succeed.
       if (result.for_good && newest) return AwaitLateAnswer(number, result.reason);
+      if (newest && !reply.ticket.has_value())
+        passed.left_out->OnFailure(from, passed.asked_at, context_.clock->Now());
       break;
   }
   if (!newest) return;  // the next one has been asked already

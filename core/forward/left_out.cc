@@ -8,7 +8,7 @@ namespace paxosstore {
 
 void LeftOut::OnAnswer(NodeId node, Instant now) { replicas_[node] = {now, {}, {}}; }
 
-void LeftOut::OnSilence(NodeId node, Instant asked_at, Instant now) {
+void LeftOut::OnFailure(NodeId node, Instant asked_at, Instant now) {
   Replica& replica = replicas_[node];
   // If it has answered others meanwhile, the request is slow and not the replica.
   if (replica.answered_at > asked_at || replica.pause != Duration()) return;

@@ -1,6 +1,6 @@
-// Replicas that have let a request wait in vain. They are asked last, so that the next requests do
-// not wait too. Now and then one request tries such a replica first again, ever less often while
-// that fails (a circuit breaker). Nothing but speed depends on it.
+// A circuit breaker for replicas that have timed out or refused a request. They are asked last, so
+// that later requests lose no time there. Now and then one request tries such a replica first
+// again, and these trials become rarer while they fail. Only speed depends on this class.
 #ifndef PAXOSSTORE_CORE_FORWARD_LEFT_OUT_H_
 #define PAXOSSTORE_CORE_FORWARD_LEFT_OUT_H_
 
@@ -19,8 +19,9 @@ class LeftOut {
 
   // It has answered before anybody else was asked.
   void OnAnswer(NodeId node, Instant now);
-  // It has not answered in time what it was asked at `asked_at`.
-  void OnSilence(NodeId node, Instant asked_at, Instant now);
+  // The request that was sent to `node` at `asked_at` has timed out, or was refused for a reason
+  // that need not hold at other replicas.
+  void OnFailure(NodeId node, Instant asked_at, Instant now);
   // Moves those that are left out to the end. `may_try`: the request can be the trial of one.
   void Arrange(Placement::Nodes& order, bool may_try, Instant now);
 

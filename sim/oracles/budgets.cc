@@ -23,7 +23,7 @@ std::optional<std::string> OverBudget(const Spent& spent) {
     return over;
   }
   // Two proposers that lack a quorum preempt each other for as long as the outage lasts. The budget
-  // allows a round for every four of their longest backoffs.
+  // allows one round for every 128 initial backoffs.
   const auto for_outages = static_cast<uint64_t>(spent.time.ns / (spent.backoff.ns * 128 + 1));
   if (auto over =
           Over("rounds of one entry", spent.highest_round, 100 + 2 * spent.starts + for_outages))

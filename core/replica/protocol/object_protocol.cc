@@ -11,7 +11,10 @@ namespace paxosstore {
 namespace {
 
 constexpr uint8_t kResendDoublingsMax = 4;
-constexpr uint8_t kBackoffDoublingsMax = 5;
+// Proposers that lack a quorum preempt each other until the outage ends, so the backoff has to
+// grow far. The time for writing a large value is long already, and doubles less often.
+constexpr uint8_t kBackoffDoublingsMax = 8;
+constexpr uint8_t kWriteTimeDoublingsMax = 5;
 // What links and disks carry at least: an answer to a large value takes longer.
 constexpr uint64_t kBytesPerMillisecond = 100 << 10;
 
@@ -385,9 +388,10 @@ Wait ObjectProtocol::Backoff() const {
   const bool is_far = conflicts_ > 0 && resends_ > 0 && !PLANTED_BUG(kBackoffIgnoresDistance);
   const Duration round_trips = is_far ? pace_->answer * (int64_t{1} << resends_) : Duration();
   const Duration writing =
-      MUTATE(kBackoffIgnoresSize, TimeToWrite(log_.PendingBytes()), Duration());
+      MUTATE(kBackoffIgnoresSize, TimeToWrite(log_.PendingBytes()), Duration()) *
+      (int64_t{1} << std::min(conflicts_, kWriteTimeDoublingsMax));
   return {Wait::Kind::kBackoff,
-          std::max(std::max(pace_->backoff, writing) * (int64_t{1} << conflicts_), round_trips)};
+          std::max({pace_->backoff * (int64_t{1} << conflicts_), writing, round_trips})};
 }
 
 void ObjectProtocol::CheckInvariants() const {

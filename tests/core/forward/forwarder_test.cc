@@ -185,6 +185,20 @@ TEST_F(ForwarderTest, ASilentReplicaIsLeftOutUntilItAnswersATrial) {
   EXPECT_EQ(write().first, order[0]);
 }
 
+// A replica that cannot reach a majority refuses every request, and each refusal costs a round
+// trip.
+TEST_F(ForwarderTest, AReplicaThatRefusesIsAskedLastUntilItsNextTrial) {
+  const auto read = [this] { return Ask({"GET", "k"}), Next(); };
+  const Question refused = read();
+  network_.Answer(refused, {Outcome::kRefused, {}, {}, "no majority"});
+  network_.Answer(Next(), Done(1));
+  const Question beside = read();
+  EXPECT_NE(beside.first, refused.first);
+  network_.Answer(beside, Done(1));
+  Run(LeftOut::kPauseLeast);
+  EXPECT_EQ(read().first, refused.first);
+}
+
 TEST_F(ForwarderTest, OneSlowRequestLeavesNobodyOut) {
   Ask({"INCR", "k"});
   const NodeId preferred = Next().first;
