@@ -35,6 +35,7 @@ namespace paxosstore {
 struct EngineHooks {
   // The object survives a crash with at least `entry` applied. Called for every object whose
   // durable entry has increased, when its newest batch is durable (one call for several batches).
+  // A Drop that followed the batch and is not durable yet still takes effect.
   absl::AnyInvocable<void(std::string_view object, EntryId entry)> on_durable;
   // A write or sync has failed. From then on Apply, Import, Drop and Flush return the same error.
   // Destroy the engine and open a new one.

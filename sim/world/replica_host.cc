@@ -174,9 +174,11 @@ std::unique_ptr<Replica> ReplicaHost::MakeReplica(Process* process) {
   return guest != nullptr ? std::move(guest) : std::make_unique<NativeReplica>(seam, events);
 }
 
-// It is to be as new after each restart.
+// The engine has promised to recover the object as of `entry` or later. A report about a batch that
+// precedes a drop promises nothing, because the drop becomes durable after it.
 void ReplicaHost::OnEngineTold(std::string_view object, EntryId entry) {
-  engine_told_[std::string(object)] = entry;
+  EngineReport& report = engine_told_[std::string(object)];
+  if (entry > report.dropped) report.durable = entry;
   claims().OnElements(node_, object, entry);
 }
 
@@ -444,8 +446,8 @@ void ReplicaHost::OnElementsDiffer(std::string_view object, EntryId entry) {
 
 void ReplicaHost::OnElementsDropped(std::string_view object) {
   claims().OnElements(node_, object, EntryId());
-  const auto told = engine_told_.find(object);
-  if (told != engine_told_.end()) engine_told_.erase(told);
+  EngineReport& report = engine_told_[std::string(object)];
+  report = {EntryId(), std::max(report.dropped, replica().Applied(std::string(object)))};
 }
 
 void ReplicaHost::OnDurableBytes(std::string_view file, uint64_t offset, std::string_view bytes) {

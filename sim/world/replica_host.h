@@ -227,7 +227,11 @@ class ReplicaHost final : private ClaimReporter {
   uint32_t data_format_ = storage::kOldestWrittenDataFormat;
   uint64_t starts_ = 0;
   // By object: the entry that the engine has reported as durable.
-  std::map<std::string, EntryId, std::less<>> engine_told_;
+  struct EngineReport {
+    EntryId durable;  // the entry that the engine last reported durable
+    EntryId dropped;  // the highest entry at which this process has dropped the object
+  };
+  std::map<std::string, EngineReport, std::less<>> engine_told_;
   bool memory_lost_ = false;  // the disk was rolled back, and the store must be told
   bool old_disk_ = false;     // the disk was rolled back, and the store is not told
   bool found_old_ = false;    // by the other replicas, and this one cannot repair itself

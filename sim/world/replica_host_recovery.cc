@@ -37,13 +37,14 @@ absl::Status ReplicaHost::CheckRecovered() {
 void ReplicaHost::CheckEngine(const ObjectTrack& object) {
   const auto told = engine_told_.find(object.name);
   if (told == engine_told_.end()) return;
+  told->second.dropped = EntryId();
+  const EntryId durable = told->second.durable;
   const EntryId applied = replica().Applied(object.name);
-  if (applied >= told->second || disk_.damaged() || disk_.errors_given() > 0) return;
-  if (replica().MayBeMadeAnew(object.name, told->second)) return;
+  if (applied >= durable || disk_.damaged() || disk_.errors_given() > 0) return;
+  if (replica().MayBeMadeAnew(object.name, durable)) return;
   context_.judge->Fail(kEngineKeepsName, context_.queue->NameOf(actor_) + " has " + object.name +
                                              " as of entry " + ToString(applied) +
-                                             ", and had it durably as of " +
-                                             ToString(told->second));
+                                             ", and had it durably as of " + ToString(durable));
 }
 
 }  // namespace paxosstore::sim
