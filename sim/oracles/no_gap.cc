@@ -152,12 +152,13 @@ Answers::Asked Answers::Begin(const Request& request, Instant now) {
                     .stream = group.slots.first,
                     .ticket = waits.Begin(request.object, node_, now)};
   connections_[asked.ticket] = request.connection;
-  // A group that was cut out of another one has served before.
+  // A group that results from a change of members has to serve if the cluster has served before.
+  // Its earlier members may still have been meeting, so their silence does not count.
   const bool has_served =
       group.since != ConfigurationId() &&
       std::ranges::any_of(streams_, [](const auto& one) { return one.second.has_answered; });
   Stream& stream = streams_[asked.stream];
-  stream.has_answered |= has_served;
+  if (has_served && !std::exchange(stream.has_answered, true)) stream.silent_since = now;
   if (asked.waits) return asked;
   if (stream.open.empty()) stream.silent_since = now;
   stream.open.insert(slot);
