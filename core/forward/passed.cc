@@ -17,12 +17,14 @@ constexpr uint64_t kLargeBytes = 16 << 10;
 
 }  // namespace
 
-// Who is asked a second time may only need long: an answer can be large. So the time grows with
-// every round. But in the time of a request all replicas can be asked, also in a late one.
+// A replica that timed out may just be slow, because an answer can be large. So the timeout grows
+// with every pass over the replicas. It grows slowly once a replica has refused, because that one
+// may accept soon while the silent one is dead. It stays small enough to ask all replicas within
+// the timeout of the request.
 Duration Passed::Patience(Duration usual, Duration timeout) const {
   const size_t replicas = order.size();
   const size_t round = std::min((position - 1) / replicas, kDoublingsMax);
-  const Duration grown = usual * (int64_t{1} << 3 * round);
+  const Duration grown = usual * (int64_t{1} << (had_setback ? 1 : 3) * round);
   const Duration most = timeout / static_cast<int64_t>(replicas + 1);
   const Duration held = query.newer_than.has_value() ? ChangeWatch::kMost : Duration();
   return (PLANTED_BUG(kPatienceGrowsForEver) && round > 0 ? grown : std::min(grown, most)) + held;
