@@ -197,6 +197,8 @@ void Answers::End(const Asked& asked, const Result& result, Instant now) {
                   {.answers = 1, .sum = took, .slowest = took});
     CheckPace(asked, took);
   }
+  // A node ends a cancelled wait by itself, which does not show that the replicas serve.
+  if (!stream.has_answered && asked.waits && result.version == EntryId()) return;
   stream.silent_since = now;
   // The first heartbeats come at doubling intervals.
   if (!stream.has_answered)
