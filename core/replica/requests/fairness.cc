@@ -86,7 +86,13 @@ void Fairness::Receive(NodeId from, const std::string& name, const EntryClaim& c
     Object* claimed = objects_->Find(name);
     if (claimed == nullptr || !claimed->contention.has_value()) return;
     const auto ended = [&](const Contention::Other& other) { return other.until <= until; };
-    if (std::erase_if(claimed->contention->others, ended) > 0) core_->events->LookAgain(*claimed);
+    const bool has_yielded = Yields(*claimed);
+    if (std::erase_if(claimed->contention->others, ended) == 0) return;
+    // This replica could not use its own claim while it yielded, so it may repeat it at once.
+    // Otherwise a replica whose claims keep coinciding with older ones would starve.
+    if (has_yielded && claimed->contention->own.has_value())
+      claimed->contention->own->claim_at = until;
+    core_->events->LookAgain(*claimed);
   }));
 }
 

@@ -92,6 +92,18 @@ TEST(Fairness, WhoHasWaitedLongerComesFirst) {
   }
 }
 
+TEST(Fairness, AClaimThatYieldedToAnOlderOneIsRepeatedWhenThatEnds) {
+  for (const uint64_t since : {1u, 100u}) {
+    ContendingReplica replica;
+    replica.Ask("INCR k");
+    replica.Lose(Fairness::kPassedOverMax);  // The own claim counts from entry 2.
+    ASSERT_EQ(replica.core.stats.claims, 1u);
+    replica.HearClaim(n3, since, /*pause_us=*/1000);
+    replica.Lose(3);
+    EXPECT_EQ(replica.core.stats.claims, since == 1 ? 2u : 1u) << since;
+  }
+}
+
 TEST(Fairness, ClaimsThatAreInVainTakeAboutAThirdOfTheTime) {
   ContendingReplica replica;
   replica.Lose(10);
