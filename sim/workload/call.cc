@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/planted_bug.h"
+#include "core/replica/requests/evaluator.h"
 #include "sim/workload/client_link.h"
 #include "sim/workload/internal_commands.h"
 #include "sim/world/planned_stops.h"
@@ -163,6 +164,9 @@ void Call::OnAnswer(uint32_t attempt, Result result) {
       return GiveUp();
     case Outcome::kUnknown:
       maybe_done_ = maybe_done_ || !PLANTED_BUG(kClientTakesUnknownForNo);
+      // A forwarder reports an expired request like this if it has also sent it to a replica that
+      // did not answer. Every further attempt would expire too.
+      if (Retries() && answer_.reason == kRequestForgotten) return GiveUp();
       break;
     case Outcome::kRefused:
       if (answer_.for_good && is_newest) return GiveUp();

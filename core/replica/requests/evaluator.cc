@@ -151,7 +151,7 @@ bool Evaluator::AnswerRepeated(Object& object, OpPtr& op) {
     why = "a later request of this client took effect";
   } else if (object.window.MayHaveForgotten(id.since, id.token)) {
     SOMETIMES(kRequestForgotten);
-    why = "the object has forgotten requests as old as this one";
+    why = kRequestForgotten;
   } else if (id.token != 0 && IsFromFuture(id.token, queue_->Token(), object.window)) {
     why = "its token is ahead of the cluster's time";
   } else {

@@ -10,6 +10,9 @@
 
 namespace paxosstore {
 
+// The reason why a request expires if the object's window may have dropped an earlier attempt.
+inline constexpr char kRequestForgotten[] = "the object has forgotten requests as old as this one";
+
 class Evaluator {
  public:
   Evaluator(ShardCore* core, Objects* objects, RequestQueue* queue)
