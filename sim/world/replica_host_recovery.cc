@@ -14,8 +14,10 @@ absl::Status ReplicaHost::CheckRecovered() {
     const absl::StatusOr<LogState> state = replica().Load(object.name);
     if (old_disk_) context_.watch->OnOldDisk(node_, object, state.ok() ? &*state : nullptr);
     if (absl::IsDataLoss(state.status()) && context_.options->store.repair) {
-      // The object has a damaged record. The shard finds that out by itself, and gives it up.
-      context_.watch->OnDurableEmpty(node_, object.name);
+      // A record is damaged. The shard finds that out by itself, and gives its object up. The
+      // record may be that of the default object, whose state this object only inherits.
+      object.nodes[IndexOf(node_)].recorded =
+          native() == nullptr || entries().SummaryOf(object.name).has_value();
       continue;
     }
     if (!state.ok()) return state.status();
