@@ -10,14 +10,24 @@
 namespace paxosstore::sim {
 namespace {
 
+// Returns the earliest end of the logged operations that are not placed yet.
+uint64_t LeastEnd(const HintedVersion& version, size_t logged_done) {
+  uint64_t least = Operation::kNever;
+  for (size_t i = logged_done; i < version.logged.size(); ++i)
+    least = std::min(least, version.logged[i]->end);
+  return least;
+}
+
 class Witness {
  public:
-  bool PlaceVersion(HintedVersion version);
+  bool PlaceVersion(const HintedVersion& version);
   // Describes the operation at which PlaceVersion has failed.
   std::string Obstacle() const;
 
  private:
+  bool TryVersion(HintedVersion version, bool reads_first);
   void PlaceLoose(HintedVersion& version, size_t logged_done);
+  bool PlaceRead(HintedVersion& version, size_t logged_done);
   bool PlaceNext(const Operation& next);
   bool PlaceNameless(HintedVersion& version);
   bool FitsHere(const Operation& operation);
@@ -44,10 +54,7 @@ bool Witness::FitsHere(const Operation& operation) {
 // Places every loose operation that fits here, as early as real time allows: later is never better,
 // for it can only come after more starts.
 void Witness::PlaceLoose(HintedVersion& version, size_t logged_done) {
-  uint64_t least_end = Operation::kNever;  // of those still to come
-  for (size_t i = logged_done; i < version.logged.size(); ++i) {
-    least_end = std::min(least_end, version.logged[i]->end);
-  }
+  uint64_t least_end = LeastEnd(version, logged_done);
   std::vector<const Operation*> rest;
   for (const Operation* operation : version.loose) {
     if (operation->start < least_end && FitsHere(*operation) && Place(*operation)) continue;
@@ -84,10 +91,35 @@ bool Witness::PlaceNameless(HintedVersion& version) {
   return false;
 }
 
-bool Witness::PlaceVersion(HintedVersion version) {
+// Places the first loose read that fits here, even if it changes the state of the model.
+bool Witness::PlaceRead(HintedVersion& version, size_t logged_done) {
+  const uint64_t least_end = LeastEnd(version, logged_done);
+  const auto placed = std::ranges::find_if(version.loose, [&](const Operation* operation) {
+    return operation->start < least_end && !MayWrite(*operation) && PlaceNext(*operation);
+  });
+  if (placed == version.loose.end()) return false;
+  version.loose.erase(placed);
+  return true;
+}
+
+// A read that finds a key expired changes the state of the model, so it matters whether it comes
+// before or after the writes of its entry. The log does not tell, so both orders are tried.
+bool Witness::PlaceVersion(const HintedVersion& version) {
+  if (version.logged.empty() || version.loose.empty())
+    return TryVersion(version, /*reads_first=*/false);
+  Witness other = *this;
+  if (TryVersion(version, /*reads_first=*/false)) return true;
+  if (!other.TryVersion(version, /*reads_first=*/true)) return false;
+  *this = std::move(other);
+  return true;
+}
+
+bool Witness::TryVersion(HintedVersion version, bool reads_first) {
   for (size_t i = 0; i <= version.logged.size(); ++i) {
     const bool logged = i < version.logged.size();
-    PlaceLoose(version, i);
+    do {
+      PlaceLoose(version, i);
+    } while (reads_first && PlaceRead(version, i));
     while (logged ? !PlaceNext(*version.logged[i]) : !version.loose.empty()) {
       stuck_at_ = logged ? version.logged[i] : version.loose.front();
       if (!PlaceNameless(version)) return false;
@@ -112,8 +144,8 @@ std::string Witness::Obstacle() const {
 
 bool ProvenByWitness(const std::vector<Operation>& operations, std::string* obstacle) {
   Witness witness;
-  for (HintedVersion& version : SortByHints(operations)) {
-    if (witness.PlaceVersion(std::move(version))) continue;
+  for (const HintedVersion& version : SortByHints(operations)) {
+    if (witness.PlaceVersion(version)) continue;
     if (obstacle != nullptr) *obstacle = witness.Obstacle();
     return false;
   }

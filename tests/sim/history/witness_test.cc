@@ -29,6 +29,14 @@ TEST(Witness, PlacesAReadInsideABatchOfWrites) {
   EXPECT_TRUE(ProvenByWitness(history.Build()));
 }
 
+TEST(Witness, PlacesAReadOfAnExpiredKeyBeforeTheWriteOfItsEntry) {
+  HistoryBuilder history;
+  At(history.Ok("SET k a PX 50", Reply::Ok(), {1, 2}, 1), 1).time = {10, 10, 9, 9, false};
+  At(history.Ok("SET k b", Reply::Ok(), {3, 9}, 2), 2).time = {100, 100, 99, 99, false};
+  history.Ok("GET k", Reply::Null(), {4, 8}, 2).time = {20, 100, 19, 99, false};
+  EXPECT_TRUE(ProvenByWitness(history.Build()));
+}
+
 // The checker must stop building an order at the first answer that it cannot explain. If it placed
 // the later operations too, it would take quadratic time on the long histories of real nodes.
 TEST(Witness, PlacesNothingThatStartedAfterAWrongAnswer) {
