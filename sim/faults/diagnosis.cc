@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <bit>
 
+#include "sim/world/world_bounds.h"
+
 namespace paxosstore::sim {
 namespace {
 
@@ -31,6 +33,18 @@ bool AreNoWorse(const LinkOptions& links, const LinkOptions& usual) {
   };
   return at_most(links.loss, usual.loss) && at_most(links.reorder, usual.reorder) &&
          links.latency.base + links.latency.jitter <= usual.latency.base + usual.latency.jitter;
+}
+
+// Returns how long the node needs to write what has piled up during a fault of its disk. Each commit
+// group takes one sync, so this matters only if the groups are tiny.
+Duration TimeForBacklog(World& world, NodeId node) {
+  uint64_t bytes = 0;
+  for (const ShardId shard : world.shards()) {
+    if (const Shard* const replica = world.host(node, shard).shard())
+      bytes = std::max(bytes, replica->stats().backlog_bytes);
+  }
+  const auto groups = static_cast<int64_t>(bytes / world.options().store.group_bytes_max);
+  return GapBoundsOf(world.options()).timing.sync * groups;
 }
 
 }  // namespace
@@ -110,9 +124,10 @@ Instant Diagnosis::EndOf(NodeId node, Ailment ailment) const {
     Instant begun = world_->now();  // A slow sync may just have begun, or wait behind a backlog.
     for (const ShardId shard : world_->shards())
       begun = std::max(begun, world_->host(node, shard).disk().busy_until());
-    return begun + slowest_sync_;
+    return begun + slowest_sync_ + TimeForBacklog(*world_, node);
   }
-  return ailment == Ailment::kFullDisk ? world_->now() : world_->network().ConnectedFrom(node);
+  if (ailment == Ailment::kFullDisk) return world_->now() + TimeForBacklog(*world_, node);
+  return world_->network().ConnectedFrom(node);
 }
 
 }  // namespace paxosstore::sim
