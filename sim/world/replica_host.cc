@@ -260,6 +260,7 @@ bool ReplicaHost::IsUnharmed() const {
 void ReplicaHost::OnClosed() {
   claims().OnClosed(node_);
   given_away_ = true;
+  left_with_ = joined_with_;
   context_.on_milestone(node_, Milestone::kClosesReplica);
   AddSinceStart(process_->replica->stats(), &ended_);
 }
@@ -420,10 +421,11 @@ void ReplicaHost::OnAnnounced() {
   emptied_ = false;
   claims().OnAnnounced(node_);
   // A founder may have to rejoin if it restarts while the cluster is founded. A node that was added
-  // is recognised by the number of its disk.
+  // is recognised by the number of its disk, unless it has used that disk for an earlier membership
+  // and deleted it since (see WasAddedTwiceWithOneDisk).
   const Generations now = generations();
   const Member* const own = now.configuration.Find(node_);
-  if (IsUnharmed() && own != nullptr && own->blank != 0) {
+  if (IsUnharmed() && own != nullptr && own->blank != 0 && own->blank != left_with_) {
     context_.judge->Fail("storage recovers", ActorName(node_, shard_) +
                                                  " has rejoined, although its disk lost nothing");
   }

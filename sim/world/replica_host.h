@@ -242,6 +242,7 @@ class ReplicaHost final : private ClaimReporter {
   // records it (Member::blank). This is the number last seen for this node. It changes if the node
   // is removed and added again.
   uint64_t joined_with_ = 0;
+  uint64_t left_with_ = 0;                // `joined_with_` when a replica was last deleted
   uint64_t errors_before_ = 0;            // the disk's errors before this incarnation
   std::optional<std::string> falsified_;  // the object of FalsifyElements
   ConfigurationId counted_by_;
