@@ -1,4 +1,4 @@
-# paxosstore_commit(NAME): a library that defines `const char kCommit[]` (tools/paxosstored/version.h): the commit that the
+# paxosstore_commit(NAME): a library that defines `const char kCommit[]` (net/node/version.h): the commit that the
 # sources are of, with a + if they have been changed since. Looked up at each build, compiled again only if it is another.
 function(paxosstore_commit name)
   set(out "${CMAKE_BINARY_DIR}/generated/${name}.cc")

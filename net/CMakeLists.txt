@@ -1,7 +1,7 @@
 add_subdirectory(resp)
-paxosstore_library(net_loop
-  SOURCES asio_executor.cc mailbox.cc system_clock.cc system_random.cc timer_heap.cc
-  LINK core_runtime Boost::headers Threads::Threads)
+add_subdirectory(asio)
 add_subdirectory(transport)
 add_subdirectory(server)
 add_subdirectory(client)
+add_subdirectory(node)
+add_subdirectory(admin)

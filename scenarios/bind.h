@@ -1,9 +1,9 @@
-// Connects the fields of a scenario file with variables. The same description serves reading and
-// writing (settings/fields.h); each function exists for both.
+// Binds the fields of a scenario file to variables. One description serves both reading and writing
+// (net/node/settings/fields.h), so each template exists for FieldReader and FieldWriter.
 #ifndef PAXOSSTORE_SCENARIOS_BIND_H_
 #define PAXOSSTORE_SCENARIOS_BIND_H_
 
-#include "settings/fields.h"
+#include "net/node/settings/fields.h"
 #include "sim/run/scenario.h"
 #include "sim/shrink/failure_case.h"
 
@@ -12,18 +12,19 @@ namespace paxosstore::scenarios {
 using settings::FieldReader;
 using settings::FieldWriter;
 
-// A message Scenario, without its name.
+// Binds a Scenario message, except for the scenario's name.
 template <typename Io>
 void BindScenario(const Io& io, sim::Scenario* scenario);
 
 // Reports an error for each part of `scenario`, which was read from `in`, that can have no effect.
 void RejectInertParts(const FieldReader& in, const sim::Scenario& scenario);
 
-// A message StoredFailure, without the name of its scenario.
+// Binds a StoredFailure message, except for the name of its scenario.
 template <typename Io>
 void BindFailure(const Io& io, sim::FailureCase* failing);
 
-// Parts of a scenario. Nodes and objects refer to the parts of the scenario that are already bound.
+// These bind the parts of a scenario. References to nodes and objects are resolved against the
+// parts that are already bound.
 template <typename Io>
 void BindLinks(const Io& io, sim::LinkOptions* link);
 template <typename Io>

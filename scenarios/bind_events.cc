@@ -1,19 +1,19 @@
-// Single things: events, operations of clients, choices that are still by chance.
+// Binds individual items: events, client operations, and restrictions of random choices.
 #include <algorithm>
 #include <variant>
 
 #include "absl/strings/str_split.h"
+#include "core/cluster/placement.h"
 #include "core/model/command_table.h"
-#include "core/replica/group/placement.h"
 #include "scenarios/bind.h"
-#include "sim/workload/command_maker.h"
+#include "sim/store/workload/command_maker.h"
 
 namespace paxosstore::scenarios {
 namespace {
 
 using sim::FaultKind;
 
-// What an event's field holds.
+// The kind of content that an event's field holds.
 enum class Shape : uint8_t {
   kNode,
   kNodes,
@@ -200,7 +200,8 @@ void BindShape(const Io& io, const EventRow& row, uint32_t nodes, sim::Fault* fa
   }
 }
 
-// What an event is: of a file, which field is set; of a fault, its kind.
+// Returns the row that describes an event: when reading, by the field that is set; when writing, by
+// the kind of the fault.
 const EventRow* FindRow(const FieldReader& io, const sim::Fault&) {
   for (const EventRow& row : kRows) {
     if (io.Has(row.field)) return &row;
@@ -224,7 +225,7 @@ std::string TextOf(const model::Command& command) {
   return text;
 }
 
-// Splits `text` at spaces. What stands between two backticks is one word, such as a script.
+// Splits `text` at spaces. Text between two backticks, such as a script, is one word.
 std::vector<std::string> SplitIntoWords(const std::string& text) {
   std::vector<std::string> words;
   bool quoted = false;
@@ -239,7 +240,7 @@ std::vector<std::string> SplitIntoWords(const std::string& text) {
   return words;
 }
 
-// The command in words; otherwise what is wrong.
+// Parses `text` as a command. Returns the command or an error message.
 std::variant<model::Command, std::string> CommandOf(const std::string& text) {
   std::vector<std::string> argv = SplitIntoWords(text);
   if (argv.empty()) return "is empty";

@@ -1,4 +1,4 @@
-// The random fault families.
+// Binds the families of random faults.
 #include <string>
 #include <vector>
 
@@ -35,13 +35,13 @@ void BindRate(const Io& io, uint32_t nodes, sim::FaultRate* rate) {
   io.Check(rate->length_min <= rate->length_max, "length_max", "is less than length_min");
 }
 
-// A family that consists of its rate.
+// Binds a fault family whose only setting is its rate.
 template <typename Io>
 void BindFamily(const Io& io, uint32_t nodes, const char* field, sim::FaultRate* rate) {
   io.Sub(field, rate->on(), [&](const Io& sub) { BindRate(sub, nodes, rate); });
 }
 
-// A family that has more than its rate.
+// Binds a fault family that has other settings besides its rate.
 template <typename Io, typename Bind>
 void BindFamily(const Io& io, uint32_t nodes, const char* field, sim::FaultRate* rate, Bind bind) {
   io.Sub(field, rate->on(), [&](const Io& sub) {

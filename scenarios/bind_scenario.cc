@@ -1,4 +1,4 @@
-// Cluster, network, disk, workload, phases, checks.
+// Binds a scenario's cluster, network, disk, workload, phases and checks.
 #include <algorithm>
 #include <optional>
 #include <string>
@@ -7,12 +7,12 @@
 #include <vector>
 
 #include "absl/strings/numbers.h"
+#include "net/node/settings/shard_settings.h"
 #include "scenarios/bind.h"
 #include "scenarios/chance.h"
-#include "settings/shard_settings.h"
-#include "sim/oracles/ledger.h"
 #include "sim/run/end_phases.h"
-#include "sim/workload/commands/forms.h"
+#include "sim/store/oracles/ledger.h"
+#include "sim/store/workload/commands/forms.h"
 #include "storage/log/file_format.h"
 
 namespace paxosstore::scenarios {
@@ -82,7 +82,7 @@ bool IsKnown(std::string_view command) {
   });
 }
 
-// "set 30"
+// Parses a command name and its weight, such as "set 30".
 std::optional<sim::CommandWeight> ParseWeight(const std::string& text) {
   constexpr uint32_t kWeightMax = 1'000'000;
   const size_t space = std::min(text.find(' '), text.size());
@@ -212,7 +212,7 @@ void BindScript(const Io& io, sim::Scenario* scenario) {
   std::stable_sort(script.begin(), script.end(), earlier);
 }
 
-// Left out is not the same as 0: a swarm may draw it.
+// An absent field differs from 0, because a swarm may then draw the value.
 template <typename Io>
 void BindBuggify(const Io& io, std::optional<sim::Ratio>* buggify) {
   if constexpr (Io::kReads) {
@@ -222,7 +222,8 @@ void BindBuggify(const Io& io, std::optional<sim::Ratio>* buggify) {
   if (buggify->has_value()) BindChance(io, "buggify", &**buggify);
 }
 
-// What a scenario lets happen has to be said.
+// Checks that a scenario declares the storage damage and the oracle failures that its faults can
+// cause.
 template <typename Io>
 void CheckDamage(const Io& io, const sim::Scenario& scenario) {
   const sim::FaultSpec& spec = scenario.faults;
@@ -253,7 +254,7 @@ void CheckMemberChanges(const Io& io, const sim::Scenario& scenario) {
            "has to be true where members change");
 }
 
-// Purposes of which nothing is by chance are named in a list of their own.
+// Purposes that keep no random choices at all are named in a separate list.
 template <typename Io>
 void BindRestrictions(const Io& io, std::vector<sim::Restriction>* all) {
   std::vector<std::string> calm;
@@ -299,7 +300,7 @@ void BindScenario(const Io& io, sim::Scenario* scenario) {
   io.Sub("workload", true, [&](const Io& sub) { BindWorkload(sub, &scenario->workload); });
   io.Flag("swarm", &scenario->swarm);
   io.Number("campaign_weight", 0, 1000, &scenario->campaign_weight);
-  const uint32_t nodes = scenario->swarm ? sim::kNodesMax : world.nodes;  // a swarm draws them
+  const uint32_t nodes = scenario->swarm ? sim::kNodesMax : world.nodes;  // a swarm draws the count
   io.Sub("faults", true, [&](const Io& sub) { BindFaults(sub, nodes, &scenario->faults); });
   io.Flag("storage_damage", &scenario->storage_damage);
   io.Flag("wire", &scenario->world.wire);

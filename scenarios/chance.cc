@@ -3,7 +3,7 @@
 #include <optional>
 
 #include "absl/status/status.h"
-#include "settings/units.h"
+#include "net/node/settings/units.h"
 
 namespace paxosstore::scenarios {
 namespace {

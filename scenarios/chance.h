@@ -1,4 +1,4 @@
-// Chances as people write them: "5%".
+// Parses and formats probabilities in a human-readable form, such as "5%".
 #ifndef PAXOSSTORE_SCENARIOS_CHANCE_H_
 #define PAXOSSTORE_SCENARIOS_CHANCE_H_
 
@@ -6,15 +6,15 @@
 #include <string_view>
 
 #include "absl/status/statusor.h"
-#include "sim/sim_random.h"
+#include "sim/kernel/sim_random.h"
 
 namespace paxosstore::scenarios {
 
-// "5%", "0.25%", "1/20", "0" or "1". Never above 1.
+// Accepts forms such as "5%", "0.25%", "1/20", "0" and "1". The result is never above 1.
 absl::StatusOr<sim::Ratio> ParseChance(std::string_view text);
 std::string FormatChance(sim::Ratio ratio);
 
-// The field of a file (settings/fields.h) that holds one.
+// Binds a field of a file (net/node/settings/fields.h) that holds a probability.
 template <typename Io>
 void BindChance(const Io& io, const char* field, sim::Ratio* chance) {
   std::string text = FormatChance(*chance);

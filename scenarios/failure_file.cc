@@ -4,10 +4,10 @@
 #include <sstream>
 
 #include "core/base/status_macros.h"
+#include "net/node/settings/text_file.h"
 #include "scenarios/bind.h"
 #include "scenarios/scenario.pb.h"
 #include "scenarios/writer.h"
-#include "settings/text_file.h"
 
 namespace paxosstore::scenarios {
 namespace {
@@ -19,7 +19,7 @@ std::string Indented(const std::string& text) {
   return indented;
 }
 
-// "steady" of "dir/steady.failure.textproto".
+// Returns "steady" for "dir/steady.failure.textproto".
 std::string NameOf(const std::string& file) {
   const std::string name = std::filesystem::path(file).filename().string();
   return name.substr(0, name.find('.'));

@@ -1,4 +1,4 @@
-// Stored failures: one text file each. The program needs nothing else to repeat the failure.
+// Reads and writes stored failures. Each is one text file, which is enough to reproduce it.
 #ifndef PAXOSSTORE_SCENARIOS_FAILURE_FILE_H_
 #define PAXOSSTORE_SCENARIOS_FAILURE_FILE_H_
 
@@ -13,7 +13,7 @@ namespace paxosstore::scenarios {
 
 inline constexpr char kFailureEnding[] = ".failure.textproto";
 
-// The text of the file: first `remarks` as comment lines, then the part that ParseFailure reads.
+// Returns the text of the file: `remarks` as comment lines, then the part that ParseFailure reads.
 std::string WriteFailure(const sim::FailureCase& failing, const std::vector<std::string>& remarks);
 
 // Errors name `file`, the line and the field.

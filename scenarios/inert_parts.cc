@@ -6,10 +6,10 @@
 #include <vector>
 
 #include "absl/strings/str_join.h"
+#include "net/node/settings/units.h"
 #include "scenarios/bind.h"
-#include "settings/units.h"
-#include "sim/oracles/names.h"
-#include "sim/workload/command_maker.h"
+#include "sim/store/oracles/names.h"
+#include "sim/store/workload/command_maker.h"
 
 namespace paxosstore::scenarios {
 namespace {

@@ -2,13 +2,14 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <utility>
 
 #include "absl/status/status.h"
 #include "core/base/status_macros.h"
+#include "net/node/settings/text_file.h"
 #include "scenarios/bind.h"
 #include "scenarios/failure_file.h"
 #include "scenarios/scenario.pb.h"
-#include "settings/text_file.h"
 
 namespace paxosstore::scenarios {
 namespace {
@@ -16,6 +17,28 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr char kEnding[] = ".textproto";
+constexpr char kRegressionsFolder[] = "regressions";
+
+// Returns the scenario files that lie directly in `folder`.
+std::vector<std::string> FilesIn(const fs::path& folder, std::error_code& error) {
+  std::vector<std::string> paths;
+  for (const fs::directory_entry& entry : fs::directory_iterator(folder, error)) {
+    const std::string path = entry.path().string();
+    if (path.ends_with(kEnding) && !path.ends_with(kFailureEnding)) paths.push_back(path);
+  }
+  return paths;
+}
+
+// Returns the direct subfolders in the order of their names, or none if `folder` cannot be read.
+std::vector<fs::path> SubfoldersOf(const fs::path& folder) {
+  std::vector<fs::path> subfolders;
+  std::error_code error;
+  for (const fs::directory_entry& entry : fs::directory_iterator(folder, error)) {
+    if (entry.is_directory(error)) subfolders.push_back(entry.path());
+  }
+  std::ranges::sort(subfolders);
+  return subfolders;
+}
 
 }  // namespace
 
@@ -36,30 +59,39 @@ absl::StatusOr<sim::Scenario> LoadScenario(const std::string& path) {
 }
 
 absl::StatusOr<std::vector<std::string>> ListScenarios(const std::string& folder) {
-  std::vector<std::string> paths;
   std::error_code error;
-  for (const fs::directory_entry& entry : fs::directory_iterator(folder, error)) {
-    const std::string path = entry.path().string();
-    if (path.ends_with(kEnding) && !path.ends_with(kFailureEnding)) paths.push_back(path);
-  }
+  std::vector<std::string> paths = FilesIn(folder, error);
   if (error) return absl::NotFoundError(folder + ": " + error.message());
+  for (const fs::path& subfolder : SubfoldersOf(folder)) {
+    if (subfolder.filename() == kRegressionsFolder) continue;
+    for (std::string& path : FilesIn(subfolder, error)) paths.push_back(std::move(path));
+    if (error) return absl::NotFoundError(subfolder.string() + ": " + error.message());
+  }
   if (paths.empty()) return absl::NotFoundError(folder + ": holds no *" + kEnding + " files");
-  std::sort(paths.begin(), paths.end());
+  // The scenario of a seed depends on this order, so moving a file must not change it.
+  std::ranges::sort(paths, {}, [](const std::string& path) {
+    return std::pair(fs::path(path).filename().string(), path);
+  });
   return paths;
 }
 
 absl::StatusOr<std::string> FindScenario(const std::string& name,
                                          const std::vector<std::string>& folders) {
-  // A folder without scenarios, such as the results of one, hides none.
-  if (fs::exists(name) && (!fs::is_directory(name) || ListScenarios(name).ok())) return name;
+  // A folder without scenarios, such as the results of a campaign, does not hide a scenario.
+  std::error_code error;
+  if (fs::exists(name) && (!fs::is_directory(name) || !FilesIn(name, error).empty())) return name;
   std::string tried = name;
   for (const std::string& folder : folders) {
-    const std::string path = (fs::path(folder) / (name + kEnding)).string();
-    if (fs::exists(path)) return path;
-    tried += ", " + path;
+    std::vector<fs::path> places = SubfoldersOf(folder);
+    places.insert(places.begin(), folder);
+    for (const fs::path& place : places) {
+      if (const fs::path path = place / (name + kEnding); fs::exists(path)) return path.string();
+    }
+    tried += ", " + (fs::path(folder) / (name + kEnding)).string();
   }
   if (fs::exists(name)) return name;
-  return absl::NotFoundError("no scenario " + name + "; looked for " + tried);
+  return absl::NotFoundError("no scenario " + name + "; looked for " + tried +
+                             ", and in the subfolders");
 }
 
 }  // namespace paxosstore::scenarios

@@ -18,11 +18,12 @@ absl::StatusOr<sim::Scenario> ParseScenario(std::string_view text, const std::st
 
 absl::StatusOr<sim::Scenario> LoadScenario(const std::string& path);
 
-// The scenario files (*.textproto) of a folder in the order of their names, without its subfolders.
+// Returns the scenario files (*.textproto) of a folder and of its direct subfolders, in the order
+// of their file names. A subfolder named "regressions" is left out.
 absl::StatusOr<std::vector<std::string>> ListScenarios(const std::string& folder);
 
-// What a user may mean by `name`: a path to a file or folder, or the bare name of a scenario in one
-// of `folders`. NotFound lists where it was looked for.
+// Resolves `name`, which is a path to a file or folder, or the bare name of a scenario in one of
+// `folders` or their direct subfolders. A NotFound error lists the places that were searched.
 absl::StatusOr<std::string> FindScenario(const std::string& name,
                                          const std::vector<std::string>& folders);
 

@@ -1,8 +1,8 @@
 #include "scenarios/schedule_file.h"
 
 #include "core/base/status_macros.h"
+#include "net/node/settings/text_file.h"
 #include "scenarios/scenario.pb.h"
-#include "settings/text_file.h"
 
 namespace paxosstore::scenarios {
 namespace {

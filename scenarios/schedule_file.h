@@ -1,4 +1,4 @@
-// Schedules that the explorer has found, a text file each.
+// Reads and writes schedules that the explorer has found. Each schedule is one text file.
 #ifndef PAXOSSTORE_SCENARIOS_SCHEDULE_FILE_H_
 #define PAXOSSTORE_SCENARIOS_SCHEDULE_FILE_H_
 
@@ -7,16 +7,16 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "sim/explore/schedule.h"
+#include "sim/store/explore/schedule.h"
 
 namespace paxosstore::scenarios {
 
 inline constexpr char kScheduleEnding[] = ".schedule.textproto";
 
-// The text of the file: first `remarks`, a comment line each, then what ParseSchedule reads.
+// Returns the text of the file: `remarks` as comment lines, then the part that ParseSchedule reads.
 std::string WriteSchedule(const sim::Schedule& schedule, const std::vector<std::string>& remarks);
 
-// `file` is what errors call it: each names it, the line and the field.
+// Errors name `file`, the line and the field.
 absl::StatusOr<sim::Schedule> ParseSchedule(std::string_view text, const std::string& file);
 absl::StatusOr<sim::Schedule> LoadSchedule(const std::string& path);
 

@@ -4,9 +4,9 @@
 
 #include "google/protobuf/descriptor.h"
 #include "google/protobuf/util/message_differencer.h"
+#include "net/node/settings/text_file.h"
 #include "scenarios/bind.h"
 #include "scenarios/scenario.pb.h"
-#include "settings/text_file.h"
 
 namespace paxosstore::scenarios {
 namespace {
@@ -31,7 +31,7 @@ bool SameScalar(const Message& a, const Message& b, const FieldDescriptor* field
       return reflection.GetUInt32(a, field) == reflection.GetUInt32(b, field);
     case FieldDescriptor::CPPTYPE_UINT64:
       return reflection.GetUInt64(a, field) == reflection.GetUInt64(b, field);
-    case FieldDescriptor::CPPTYPE_BOOL:  // what is not written may be true by default
+    case FieldDescriptor::CPPTYPE_BOOL:  // an absent flag may default to true
       return reflection.HasField(b, field) &&
              reflection.GetBool(a, field) == reflection.GetBool(b, field);
     default:
@@ -39,7 +39,7 @@ bool SameScalar(const Message& a, const Message& b, const FieldDescriptor* field
   }
 }
 
-// Of lists, only those of messages have a usual content.
+// Compares two lists of messages. Other kinds of lists have no default content.
 bool SameList(const Message& a, const Message& b, const FieldDescriptor* field) {
   const Reflection& reflection = *a.GetReflection();
   const int size = reflection.FieldSize(a, field);
@@ -55,7 +55,8 @@ bool SameList(const Message& a, const Message& b, const FieldDescriptor* field) 
 
 void DropUsual(Message* message, const Message& usual);
 
-// Whether nothing of the sub-message is left. A mix counts as a whole: that is how it is read.
+// Clears the default values of the sub-message, and returns true if nothing is left. A mix is
+// compared as a whole, because it is also read as a whole.
 bool SubIsUsual(Message* message, const Message& usual, const FieldDescriptor* field) {
   const Reflection& reflection = *message->GetReflection();
   Message* sub = reflection.MutableMessage(message, field);
@@ -65,7 +66,7 @@ bool SubIsUsual(Message* message, const Message& usual, const FieldDescriptor* f
   return sub->ByteSizeLong() == 0;
 }
 
-// Clears what is as in `usual`.
+// Clears the fields of `message` that have the same value in `usual`.
 void DropUsual(Message* message, const Message& usual) {
   const Reflection& reflection = *message->GetReflection();
   std::vector<const FieldDescriptor*> fields;
@@ -76,7 +77,7 @@ void DropUsual(Message* message, const Message& usual) {
       continue;
     }
     const bool part = field->cpp_type() == FieldDescriptor::CPPTYPE_MESSAGE;
-    if (part && !reflection.HasField(usual, field)) continue;  // a fault family that is on
+    if (part && !reflection.HasField(usual, field)) continue;  // an enabled fault family
     const bool same = part ? SubIsUsual(message, usual, field) : SameScalar(*message, usual, field);
     if (same) reflection.ClearField(message, field);
   }

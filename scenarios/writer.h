@@ -1,4 +1,4 @@
-// Scenarios back into text: what ParseScenario reads, it reads as an equal scenario.
+// Converts a scenario to text, from which ParseScenario reads an equal scenario.
 #ifndef PAXOSSTORE_SCENARIOS_WRITER_H_
 #define PAXOSSTORE_SCENARIOS_WRITER_H_
 
@@ -8,7 +8,8 @@
 
 namespace paxosstore::scenarios {
 
-// A line for each part; what has its default is left out. The name is not part of the text.
+// Writes one line for each part, and omits fields that have their default values. The scenario's
+// name is not part of the text.
 std::string WriteScenario(const sim::Scenario& scenario);
 
 }  // namespace paxosstore::scenarios

@@ -8,6 +8,7 @@ add_subdirectory(engine_log)
 add_subdirectory(bitcask)
 add_subdirectory(main_delta)
 add_subdirectory(lsm)
+add_subdirectory(inspect)
 
 # The one door: opens a shard's stores on a Disk.
 paxosstore_library(storage PLANTED

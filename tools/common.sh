@@ -20,7 +20,7 @@ fail() {
 # Prints the comment block at the top of the calling script: its --help.
 usage() { sed -n '2,/^[^#]/{/^#/{s/^# \{0,1\}//;p;};}' "$0"; }
 
-presets=(dev release fast coverage asan tsan clang fuzz alone)
+presets=(dev debug release fast coverage asan tsan clang fuzz alone)
 
 # True iff the argument names a preset.
 is_preset() {

@@ -7,7 +7,7 @@
 
 // The bytes:
 //   varint  format, 1
-//   varint  1 if everything goes first, else 0
+//   varint  1 if all elements are deleted first, else 0
 //   varint  number of operations, then for each:
 //     varint          kind
 //     varint + bytes  name
@@ -62,7 +62,7 @@ absl::StatusOr<ElementBatch> DecodeElementBatch(std::string_view bytes) {
   const uint64_t count = in.Varint();
   if (clear > 1) return Malformed();
   batch.clear = clear == 1;
-  // The count is only a claim: room for more is made as the operations prove to be there.
+  // The count is not trusted, so reserve only a bounded amount of memory for it.
   batch.ops.reserve(std::min(count, kOpsReservedMax));
   for (uint64_t i = 0; i < count; ++i) {
     ElementOp op;

@@ -35,12 +35,12 @@ struct ElementBatch {
   friend bool operator==(const ElementBatch&, const ElementBatch&) = default;
 };
 
-// Of its names and values.
+// Returns the total size of the names and values in `batch`.
 uint64_t BytesOf(const ElementBatch& batch);
 
-// An empty batch is the empty string.
+// An empty batch is encoded as the empty string.
 std::string Encode(const ElementBatch& batch);
-// InvalidArgument if `bytes` is not exactly one encoded batch.
+// Returns InvalidArgument if `bytes` is not exactly one encoded batch.
 absl::StatusOr<ElementBatch> DecodeElementBatch(std::string_view bytes);
 
 }  // namespace paxosstore

@@ -16,7 +16,8 @@ struct Part {
   bool back = false;
 };
 
-// What of the base lies in one part and in none of the deleted ranges, one way.
+// Iterates in one direction over the elements of the base that lie in `part` and in none of the
+// deleted ranges.
 class Below {
  public:
   Below(const ElementView* base, const NameRanges& deleted, const Part& part)
@@ -55,7 +56,7 @@ class Below {
       if (!valid_) return;
       const auto* const range = deleted_.Find(cursor_->name());
       if (range == nullptr) return;
-      // A range may hold very many: it is passed in one leap.
+      // A deleted range may hold very many elements, so skip it with one seek.
       const std::string& far_end = part_.back ? range->first : range->second;
       valid_ = !far_end.empty();
       if (!valid_) return;
@@ -69,8 +70,9 @@ class Below {
   bool valid_ = false;
 };
 
-// Both in the same direction. What is above hides what is below. `visit` also gets the deletions
-// above, without a value.
+// Merges the changes (`above`) with the base (`below`), which must iterate in the same direction. A
+// change hides the base element with the same name. `visit` also gets the deletions among the
+// changes, without a value.
 template <typename Iterator, typename Visitor>
 absl::Status Merge(Iterator above, Iterator end, Below& below, bool back, const Visitor& visit) {
   while (true) {

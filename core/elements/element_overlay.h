@@ -23,10 +23,11 @@
 
 namespace paxosstore {
 
-// Whoever reads very much at once is asked in between whether it may go on.
+// A callback that the overlay invokes periodically during a long read, to ask whether the read may
+// continue.
 class ReadPace {
  public:
-  // False: it has to stop.
+  // Returns false if the read must stop.
   virtual bool ReadOn() = 0;
 
  protected:
@@ -42,16 +43,18 @@ class ElementOverlay {
   // When reading the base has failed, every element reads as absent, and status() tells the reason.
   // The caller must discard everything computed from it.
   const absl::Status& status() const { return status_; }
-  // An element is not what it has to be: as if reading it had failed.
+  // Reports a malformed element. The overlay then behaves as if reading the base had failed.
   void Fail(absl::Status why) { status_ = std::move(why); }
-  // The commands make too much in memory: as if reading had failed.
+  // Reports that the commands have produced too much data in memory. The overlay then behaves as if
+  // reading the base had failed.
   void GiveUp() {
     if (status_.ok()) Fail(absl::OutOfRangeError("too much is made"));
   }
   bool gave_up() const { return absl::IsOutOfRange(status_); }
 
-  // Reads about `every` elements (a large one counts as several), then asks `pace`, and so on.
-  // If it says no, or is null, reading has failed with ResourceExhausted. 0: no bound.
+  // Makes the overlay call `pace` each time it has read about `every` elements (a large one counts
+  // as several). If `pace` returns false or is null, the read fails with ResourceExhausted. If
+  // `every` is 0, reads are unlimited.
   void SetPace(uint32_t every, ReadPace* pace) {
     pace_ = pace;
     every_ = left_ = every;
@@ -76,14 +79,15 @@ class ElementOverlay {
   void ReleaseSavepoint() { savepoint_.reset(); }
 
   bool changed() const { return cleared_ || !ranges_.empty() || !changes_.empty(); }
-  // By how many bytes Put has made the changes longer, in all. Deletions do not lower it.
+  // Returns the total number of bytes that Put has added to the changes. Deletions do not lower it.
   uint64_t grown() const { return grown_; }
-  // While grown() is above this, Put gives up.
+  // Sets a limit on grown(). Once the limit is exceeded, Put calls GiveUp instead of writing.
   void set_grown_max(uint64_t bytes) { grown_max_ = bytes; }
-  // The changes so far as one batch, in a canonical order.
+  // Returns the changes so far as one batch, in a canonical order.
   ElementBatch Batch() const;
 
-  // By name: the new values; with a base also deletions, which have no value.
+  // Maps element names to their new values. If there is a base, it also holds deletions, as
+  // nullopt.
   using Changes = absl::btree_map<std::string, std::optional<std::string>, std::less<>>;
   const Changes& changes() const { return changes_; }
 
@@ -104,10 +108,10 @@ class ElementOverlay {
 
   // Must be called before the entry of `name` in changes_ is replaced or erased.
   void Save(std::string_view name);
-  // The part of the base that the changes do not hide; null: nothing.
+  // Returns the base, or null if there is none or all its elements are deleted.
   const ElementView* beneath() const { return cleared_ ? nullptr : base_; }
   bool Failed(const absl::Status& status);
-  // An element was read. False: it was the last one for now.
+  // Counts one element read against the pace. Returns false if the read must stop.
   bool Count(std::string_view value);
   void ScanPart(std::string_view from, std::string_view to, bool back, Visit visit);
 

@@ -18,14 +18,14 @@ class ElementCursor {
   virtual ~ElementCursor() = default;
   virtual void SeekToFirst() = 0;
   virtual void SeekToLast() = 0;
-  // To the first element at or after `name`.
+  // Moves to the first element at or after `name`.
   virtual void Seek(std::string_view name) = 0;
-  // To the last element at or before `name`.
+  // Moves to the last element at or before `name`.
   virtual void SeekBack(std::string_view name) = 0;
   // REQUIRES: Valid().
   virtual void Next() = 0;
   virtual void Previous() = 0;
-  // False before the first Seek, beyond either end, and after it has found damage.
+  // Returns false before the first seek, beyond either end, and after the cursor has found damage.
   virtual bool Valid() const = 0;
   // REQUIRES: Valid(). The result is valid until the cursor moves.
   virtual std::string_view name() const = 0;
@@ -33,18 +33,19 @@ class ElementCursor {
   // Returns whether the cursor is at an entry of a removed element, which has no value. Only a raw
   // cursor stops at such entries. REQUIRES: Valid().
   virtual bool removed() const { return false; }
-  // DataLoss if the data on disk is damaged; the message names file and offset. The cursor never
-  // returns wrong data.
+  // Returns DataLoss if the data on disk is damaged; the message names file and offset. The cursor
+  // never returns wrong data.
   virtual absl::Status status() const = 0;
 };
 
 class ElementView {
  public:
   virtual ~ElementView() = default;
-  // False if there is no such element; then `*value` is unspecified. DataLoss as for a cursor.
+  // Returns false if there is no such element; then `*value` is unspecified. Returns DataLoss if
+  // the data on disk is damaged.
   [[nodiscard]] virtual absl::StatusOr<bool> Get(std::string_view name,
                                                  std::string* value) const = 0;
-  // Must not outlive the view.
+  // Returns a cursor, which must not outlive the view.
   virtual std::unique_ptr<ElementCursor> NewCursor() const = 0;
   // Like NewCursor, but the cursor also stops at the entries that removed elements have left
   // behind, possibly several times at one name. So no step takes long, and the caller decides how

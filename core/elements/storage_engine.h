@@ -49,17 +49,17 @@ struct EngineHooks {
 struct EngineStats {
   uint64_t objects = 0;
   uint64_t elements = 0;         // as far as known without reading; may include dead elements
-  uint64_t file_bytes = 0;       // of all files that the engine has now
+  uint64_t file_bytes = 0;       // total size of the engine's current files
   uint64_t live_bytes = 0;       // names and values of live elements; an estimate
   uint64_t unflushed_bytes = 0;  // applied, not durable
   uint64_t applied_bytes = 0;    // since the start: names and values given to Apply and Import
-  uint64_t written_bytes = 0;    // since the start: to files. written/applied: write amplification
-  uint64_t read_bytes = 0;       // since the start: from files
+  uint64_t written_bytes = 0;    // to files since the start; written/applied: write amplification
+  uint64_t read_bytes = 0;       // read from files since the start
   uint64_t merges = 0;           // finished since the start
   uint64_t damaged_objects = 0;  // dropped since the start because a part of them was damaged
 };
 
-// By their names in INFO.
+// The fields of EngineStats, with the names under which INFO reports them.
 inline constexpr Counter<EngineStats> kEngineCounters[] = {
     {"objects", &EngineStats::objects},
     {"elements", &EngineStats::elements},
@@ -80,12 +80,13 @@ class StorageEngine {
 
   // --- state of one object
 
-  // The entry that the object's elements correspond to. 0: the engine has nothing of the object, or
-  // an import is in progress. An engine drops objects that it finds damaged when it opens: then
-  // this is 0 too.
+  // Returns the entry that the object's elements correspond to. Returns 0 if the engine has no data
+  // for the object, or if an import is in progress. An engine drops objects that it finds damaged
+  // when it opens; the result is 0 for those too.
   virtual EntryId Applied(std::string_view object) const = 0;
-  // Changes the object's elements to those of `entry`, atomically. Visible at once, durable later.
-  // Ends an import in progress and keeps what was imported. REQUIRES: entry > Applied(object).
+  // Changes the object's elements to those of `entry`, atomically. The change is visible at once
+  // and becomes durable later. Ends an import in progress and keeps what was imported. REQUIRES:
+  // entry > Applied(object).
   [[nodiscard]] virtual absl::Status Apply(std::string_view object, EntryId entry,
                                            const ElementBatch& batch) = 0;
   // Deletes the object, including an import in progress: Applied is 0 again.
@@ -96,15 +97,15 @@ class StorageEngine {
   // REQUIRES: Applied(object) > 0 for both.
   [[nodiscard]] virtual absl::StatusOr<bool> Get(std::string_view object, std::string_view name,
                                                  std::string* value) const = 0;
-  // The elements as of now. Later changes of the object do not affect it. Must not outlive the
-  // engine.
+  // Returns a view of the object's current elements. Later changes of the object do not affect the
+  // view. It must not outlive the engine.
   virtual std::unique_ptr<ElementView> Snapshot(std::string_view object) const = 0;
 
   // --- copying an object to another replica, piece by piece
 
   struct Change {
     std::string name;
-    std::optional<std::string> value;  // none: deleted
+    std::optional<std::string> value;  // nullopt if the element was deleted
     friend bool operator==(const Change&, const Change&) = default;
   };
   struct Changes {
@@ -112,29 +113,32 @@ class StorageEngine {
     std::vector<Change> changes;
     bool finished = false;  // this was the last piece
   };
-  // The elements that changed after entry `since`, with their current values, in the order of their
-  // names, starting after `after` (empty: from the start). Returns at least one element and about
-  // `bytes_max` bytes; unchanged elements may be included. With since = 0 it returns all live
-  // elements (an image).
+  // Returns the elements that changed after entry `since`, with their current values, in the order
+  // of their names, starting after `after` (empty: from the start). Returns at least one element
+  // and about `bytes_max` bytes; unchanged elements may be included. With since = 0 it returns all
+  // live elements (an image).
   //
   // Pieces may be read at different versions. To copy an object: read an image, whose first piece
   // has version v. Then read the changes since v. If they come in several pieces, read the changes
   // since the version of their first piece, and so on, until they come in one piece. The result is
   // the object at the version of that piece.
   //
-  // FailedPrecondition if `since` is older than ChangesKnownSince. REQUIRES: Applied(object) > 0.
+  // Returns FailedPrecondition if `since` is older than ChangesKnownSince. REQUIRES:
+  // Applied(object) > 0.
   [[nodiscard]] virtual absl::StatusOr<Changes> ReadChanges(std::string_view object, EntryId since,
                                                             std::string_view after,
                                                             size_t bytes_max) const = 0;
-  // The engine still knows all deletions since this entry. It is at most Applied(object). A batch
-  // that skipped entries and began with a clear does not name what was added and deleted in
-  // between, so it is not before such a batch.
+  // Returns the entry since which the engine still knows all deletions. The result is at most
+  // Applied(object). It is never before a batch that skipped entries and began with a clear,
+  // because such a batch does not name the elements that were added and deleted in between.
   virtual EntryId ChangesKnownSince(std::string_view object) const = 0;
   // Adds a piece of an image. Applied stays 0 until Apply ends the import. `progress` (not empty)
-  // is a note of the host, stored atomically with the piece. REQUIRES: Applied(object) = 0.
+  // is an opaque marker of the host, stored atomically with the piece. REQUIRES: Applied(object) =
+  // 0.
   [[nodiscard]] virtual absl::Status Import(std::string_view object, const ElementBatch& piece,
                                             std::string_view progress) = 0;
-  // The note of the last Import; empty if no import is in progress. Survives a crash like a batch.
+  // Returns the `progress` of the last Import, or an empty string if no import is in progress. The
+  // value survives a crash in the same way as a batch.
   virtual std::string ImportProgress(std::string_view object) const = 0;
 
   // --- all objects

@@ -56,7 +56,7 @@ void Fetches::Ask(uint64_t number) {
   Fetch& fetch = fetches_.at(number);
   if (fetch.tries++ == kTriesMax) return End(number, std::nullopt);
   Send(number, fetch, fetch.got.size());
-  fetch.timer = executor_->After(patience_ + TimeToCarry(asked_[fetch.from]),
+  fetch.timer = executor_->After(piece_timeout_ + TimeToCarry(asked_[fetch.from]),
                                  [this, number] { Ask(number); });
 }
 
@@ -69,13 +69,13 @@ void Fetches::StopAsking(Fetch& fetch) {
 void Fetches::Send(uint64_t number, const Fetch& fetch, uint64_t offset) {
   ForwardQuery query;
   query.round = fetch.round;
-  query.request.passed_on = number;
+  query.request.forward_id = number;
   query.fetch = {fetch.answer, offset};
   network_->Send(fetch.from, std::make_shared<const Message>(std::move(query)));
 }
 
 void Fetches::OnBreak(NodeId node) {
-  std::vector<uint64_t> cut_off;  // whoever is told may begin new requests
+  std::vector<uint64_t> cut_off;  // collected first, because callbacks may start new requests
   for (const auto& [number, fetch] : fetches_) {
     if (fetch.from == node) cut_off.push_back(number);
   }

@@ -1,5 +1,6 @@
-// Fetches the large answers that replicas offer (core/replica/requests/held_answers.h): each from
-// one replica, piece by piece, the oldest first.
+// Fetches the large answers to forwarded requests. A replica does not send a large answer at once:
+// it keeps the answer and sends an offer, which gives its size. The answer is then fetched from
+// that one replica in pieces (byte ranges of up to 4 MiB). The oldest request is served first.
 #ifndef PAXOSSTORE_CORE_FORWARD_FETCHES_H_
 #define PAXOSSTORE_CORE_FORWARD_FETCHES_H_
 
@@ -10,13 +11,13 @@
 #include <string>
 #include <utility>
 
-#include "core/replica/message.h"
+#include "core/messages/message.h"
 #include "core/runtime/executor.h"
 #include "core/runtime/network.h"
 
 namespace paxosstore {
 
-// What a connection is expected to carry.
+// Returns the time that a connection is expected to need to transfer `bytes`.
 inline Duration TimeToCarry(uint64_t bytes) {
   constexpr uint64_t kBytesPerMillisecond = 25 << 10;
   return Milliseconds(static_cast<int64_t>(bytes / kBytesPerMillisecond));
@@ -24,25 +25,35 @@ inline Duration TimeToCarry(uint64_t bytes) {
 
 class Fetches {
  public:
-  // Asked of one replica at a time. The queue of its connection has to take this, and all other
-  // messages.
+  // At most this many bytes are requested from one replica at a time. The send queue of its
+  // connection must have room for them in addition to all other messages.
   static constexpr uint64_t kAskedBytesMax = 8 * kAnswerPieceBytesMax;
-  static constexpr int kTriesMax = 3;  // for one piece
+  // A fetch fails after the same piece of the answer was requested this many times without a reply.
+  static constexpr int kTriesMax = 3;
 
-  // `number` is Request::passed_on. No result: the replica has failed, or has dropped the answer.
+  // Called when the fetch of a large answer ends. `number` identifies the forwarded request
+  // (Request::forward_id). The result is nullopt if the replica has stopped responding, has dropped
+  // the answer, or has sent one that cannot be decoded.
   using Ended = std::function<void(uint64_t number, std::optional<Result>)>;
-  // A piece may take `patience`, and the time to carry it.
-  Fetches(Executor* executor, Network* network, Duration patience, Ended ended)
-      : executor_(executor), network_(network), patience_(patience), ended_(std::move(ended)) {}
+  // A piece (byte range) of an answer is requested again if it has not arrived after
+  // `piece_timeout` plus the expected transfer time. `ended` receives the outcome of each fetch.
+  Fetches(Executor* executor, Network* network, Duration piece_timeout, Ended ended)
+      : executor_(executor),
+        network_(network),
+        piece_timeout_(piece_timeout),
+        ended_(std::move(ended)) {}
   ~Fetches();
   Fetches(const Fetches&) = delete;
   Fetches& operator=(const Fetches&) = delete;
 
-  // An offer or a piece. An offer is taken if the answer `is_wanted` and is not being fetched.
+  // Handles a reply to the forwarded request `number` that offers a large answer or carries a piece
+  // (byte range) of it. An offer starts a fetch if `is_wanted` is true and the request has no fetch
+  // yet. Otherwise the replica `from` is told to drop the offered answer.
   // REQUIRES: reply.piece is set.
   void Receive(NodeId from, uint64_t number, const ForwardReply& reply, bool is_wanted);
   void OnBreak(NodeId node);
-  // The request has ended in another way.
+  // Stops fetching the answer to the forwarded request `number`, and tells the replica to drop that
+  // answer. Does not call the Ended callback. Does nothing if the request has no fetch.
   void Cancel(uint64_t number);
   bool Has(uint64_t number) const { return fetches_.contains(number); }
 
@@ -52,7 +63,9 @@ class Fetches {
     uint64_t round, answer, total;
     EntryId version;
     std::string got = {};
-    uint64_t asked = 0;  // bytes, at most; 0: it waits for its turn
+    // The maximum size in bytes of the piece of the answer that is being requested. It is 0 while
+    // the fetch waits because too many bytes are already requested from its replica.
+    uint64_t asked = 0;
     int tries = 0;
     TimerId timer = {};
   };
@@ -65,10 +78,11 @@ class Fetches {
 
   Executor* executor_;
   Network* network_;
-  const Duration patience_;
+  const Duration piece_timeout_;
   Ended ended_;
   std::map<uint64_t, Fetch> fetches_;
-  std::map<NodeId, uint64_t> asked_;  // by all
+  // For each replica, the bytes that all fetches have requested from it and not yet received.
+  std::map<NodeId, uint64_t> asked_;
 };
 
 }  // namespace paxosstore

@@ -15,15 +15,16 @@ namespace {
 constexpr Duration kAfterAll = Milliseconds(5);
 constexpr Duration kAfterRefusedWatch = Milliseconds(50);
 constexpr Duration kListAgainAfter = Milliseconds(60);
-// For the answer of a slow replica, when nothing else can tell what became of a write.
+// How long to wait for a slow replica's answer when nothing else can reveal the outcome of a write.
 constexpr Duration kLastWait = Milliseconds(250);
 
-// A replica that is at work on a long read is asked so often whether it still is.
+// A replica that is working on a long read is polled at this interval.
 constexpr Duration kWhileAtWork = Milliseconds(100);
 
 Result Unknown(std::string reason) { return {Outcome::kUnknown, {}, EntryId(), std::move(reason)}; }
 
-// A program that knows no tickets reads this as the release of an answer that does not exist.
+// Returns a query that has no effect. A version without tickets interprets it as the release of an
+// answer that does not exist.
 ForwardQuery QueryWithoutEffect(const std::string& object) {
   ForwardQuery query;
   query.fetch = {0, ForwardQuery::Fetch::kNoMore};
@@ -57,17 +58,17 @@ Forwarder::Forwarder(Context context, Duration request_timeout)
       listing_(ListingOf(context, request_timeout)),
       waiting_({context_.executor, context_.random,
                 [this](Request request, ResultFn done) {
-                  PassOn(std::move(request), std::nullopt, std::move(done));
+                  Forward(std::move(request), std::nullopt, std::move(done));
                 },
                 [](absl::FunctionRef<void()> work) { work(); },
                 [this](const std::string& object) {
                   const auto watch = watches_.find(object);
                   return watch == watches_.end() || !watch->second.has_value();
                 }}),
-      lines_(context_.clock, request_timeout, std::bind_front(&Forwarder::Begin, this)),
+      ordering_(context_.clock, request_timeout, std::bind_front(&Forwarder::Begin, this)),
       fetches_(context_.executor, context_.network, request_timeout / 4 / Fetches::kTriesMax,
                std::bind_front(&Forwarder::OnFetched, this)) {
-  // An answer to an earlier life of this process must not pass for one to ours.
+  // A reply to a request from before a restart must not be mistaken for a reply to a new request.
   if (!PLANTED_BUG(kPassedOnNumbersReused)) {
     last_number_ = context_.random->Next(Draw::kClient) / (2 * kAttemptsMax);
   }
@@ -80,7 +81,7 @@ Forwarder::Forwarder(Context context, Duration request_timeout)
   });
   context_.network->SetBreakHandler([this](NodeId node) {
     tickets_.OnBreak(node);
-    GiveUpAttempts([node](const Passed& passed) { return passed.asked == node; });
+    GiveUpAttempts([node](const ForwardedRequest& forwarded) { return forwarded.asked == node; });
     fetches_.OnBreak(node);
   });
 }
@@ -88,29 +89,30 @@ Forwarder::Forwarder(Context context, Duration request_timeout)
 Forwarder::~Forwarder() {
   context_.network->SetHandler(nullptr);
   context_.network->SetBreakHandler(nullptr);
-  for (auto& [number, passed] : passed_) context_.executor->Cancel(passed.timer);
+  for (auto& [number, forwarded] : forwarded_) context_.executor->Cancel(forwarded.timer);
   for (auto& [object, timer] : watches_) context_.executor->Cancel(timer.value_or(TimerId()));
 }
 
 void Forwarder::Submit(Request request, ResultFn done) {
-  lines_.Add(std::move(request), std::move(done));
+  ordering_.Add(std::move(request), std::move(done));
 }
 
 void Forwarder::OnNewMembers() {
   const Configuration& members = context_.route->members;
   listing_.Regroup(GroupsOf(members), NodeId());
-  // One that has left answers what it was asked, but sees no more changes.
-  GiveUpAttempts([&members](const Passed& passed) {
-    return passed.query.newer_than.has_value() && passed.asked != NodeId() &&
-           !members.Holds(passed.asked, passed.query.request.object);
+  // A replica that has left still answers open requests, but sees no further changes, so its
+  // watches are moved to another replica.
+  GiveUpAttempts([&members](const ForwardedRequest& forwarded) {
+    return forwarded.query.newer_than.has_value() && forwarded.asked != NodeId() &&
+           !members.Holds(forwarded.asked, forwarded.query.request.object);
   });
 }
 
 void Forwarder::Begin(Request request, ResultFn done) {
-  // With a token a request can go to several replicas. A waiter would take its client's word here,
-  // where the data format is not known (RequestId::first).
+  // A request with a token can be sent to several replicas, so it does not need RequestId::first. A
+  // waiter would trust the client's flag, which is unsafe here because the data format is unknown.
   if (request.id.token != 0 || MayWait(request)) request.id.first = false;
-  if (!MayWait(request)) return PassOn(std::move(request), std::nullopt, std::move(done));
+  if (!MayWait(request)) return Forward(std::move(request), std::nullopt, std::move(done));
   if (refuses_waiters_) {
     return context_.executor->Post([done = std::move(done)]() mutable {
       std::move(done)({Outcome::kRefused, {}, EntryId(), kShuttingDown});
@@ -123,8 +125,9 @@ void Forwarder::Begin(Request request, ResultFn done) {
 
 bool Forwarder::StopWaiting(const std::string& object, uint64_t waiter, bool with_error) {
   if (waiting_.Stop(object, waiter, with_error)) return true;
-  // It may not have begun to wait. If it did later, an element would be taken for nobody.
-  ResultFn done = lines_.Withdraw(object, waiter);
+  // The request may still be queued. If it began to wait later, it would pop an element that no
+  // client receives.
+  ResultFn done = ordering_.Withdraw(object, waiter);
   if (done == nullptr) return false;
   context_.executor->Post([done = std::move(done), with_error]() mutable {
     std::move(done)(Waiting::Stopped(EntryId(), with_error));
@@ -148,7 +151,7 @@ void Forwarder::DismissWaiters() {
   waiting_.Dismiss(kShuttingDown, [](std::string_view) { return true; });
 }
 
-// Asks for the version again and again: each answer comes when there is another one.
+// Long-polls the object's version for as long as the object has waiters.
 void Forwarder::Watch(const std::string& object, EntryId seen) {
   if (!waiting_.WaitsFor(object)) {
     watches_.erase(object);
@@ -157,7 +160,7 @@ void Forwarder::Watch(const std::string& object, EntryId seen) {
   Request look;
   look.object = object;
   look.commands.push_back(model::ListKeys(object, "", 0));
-  PassOn(std::move(look), seen, [this, object, seen](const Result& result) {
+  Forward(std::move(look), seen, [this, object, seen](const Result& result) {
     if (result.outcome != Outcome::kOk) {
       watches_[object] = context_.executor->After(kAfterRefusedWatch,
                                                   [this, object, seen] { Watch(object, seen); });
@@ -169,42 +172,43 @@ void Forwarder::Watch(const std::string& object, EntryId seen) {
   });
 }
 
-void Forwarder::PassOn(Request request, std::optional<EntryId> newer_than, ResultFn done) {
+void Forwarder::Forward(Request request, std::optional<EntryId> newer_than, ResultFn done) {
   const uint64_t number = ++last_number_;
-  Passed& passed = passed_[number];
-  passed.writes = MayWrite(request);
-  passed.left_out = passed.writes ? &for_writes_ : &for_reads_;
-  passed.named_here = passed.writes && request.id.client == ClientId(0);
-  if (passed.named_here) request.id = names_.Take(request.object);
+  ForwardedRequest& forwarded = forwarded_[number];
+  forwarded.writes = MayWrite(request);
+  forwarded.breaker = forwarded.writes ? &for_writes_ : &for_reads_;
+  forwarded.named_here = forwarded.writes && request.id.client == ClientId(0);
+  if (forwarded.named_here) request.id = names_.Take(request.object);
   request.waiter = 0;
-  request.passed_on = newer_than.has_value() ? 0 : number;
-  passed.query = {0, std::move(request), newer_than};
-  passed.done = std::move(done);
-  passed.begun = context_.clock->Now();
+  request.forward_id = newer_than.has_value() ? 0 : number;
+  forwarded.query = {0, std::move(request), newer_than};
+  forwarded.done = std::move(done);
+  forwarded.begun = context_.clock->Now();
   AskFirst(number);
 }
 
 void Forwarder::AskFirst(uint64_t number) {
-  Passed& passed = passed_.at(number);
-  passed.among = context_.route->members.id;
-  passed.order = context_.route->OrderOf(passed.query.request.object, passed.writes);
-  passed.position = 0;
-  const bool moves_on_soon = !passed.query.request.id.first && !passed.query.newer_than.has_value();
-  passed.left_out->Arrange(passed.order, /*may_try=*/moves_on_soon, context_.clock->Now());
-  if (probes_.IsSilent(passed.order.front()) && !PLANTED_BUG(kPassedOnToSilent)) {
-    probes_.Probe(passed.order.front(), passed.query.request.object, /*usual=*/{});
-    std::rotate(passed.order.begin(), passed.order.begin() + 1, passed.order.end());
+  ForwardedRequest& forwarded = forwarded_.at(number);
+  forwarded.among = context_.route->members.id;
+  forwarded.order = context_.route->OrderOf(forwarded.query.request.object, forwarded.writes);
+  forwarded.position = 0;
+  const bool moves_on_soon =
+      !forwarded.query.request.id.first && !forwarded.query.newer_than.has_value();
+  forwarded.breaker->Arrange(forwarded.order, /*may_try=*/moves_on_soon, context_.clock->Now());
+  if (probes_.IsSilent(forwarded.order.front()) && !PLANTED_BUG(kPassedOnToSilent)) {
+    probes_.Probe(forwarded.order.front(), forwarded.query.request.object, /*usual=*/{});
+    std::rotate(forwarded.order.begin(), forwarded.order.begin() + 1, forwarded.order.end());
   }
-  if (std::ranges::any_of(passed.order, std::cref(context_.is_stopping)))
-    std::ranges::stable_partition(passed.order, std::not_fn(context_.is_stopping));
+  if (std::ranges::any_of(forwarded.order, std::cref(context_.is_stopping)))
+    std::ranges::stable_partition(forwarded.order, std::not_fn(context_.is_stopping));
   Ask(number);
-  if (!passed.writes) return;
-  for (const NodeId node : passed.order) {
-    if (node == passed.asked || !context_.network->Connected(node) ||
+  if (!forwarded.writes) return;
+  for (const NodeId node : forwarded.order) {
+    if (node == forwarded.asked || !context_.network->Connected(node) ||
         !tickets_.ShouldAskForSession(node)) {
       continue;
     }
-    ForwardQuery query = QueryWithoutEffect(passed.query.request.object);
+    ForwardQuery query = QueryWithoutEffect(forwarded.query.request.object);
     query.round = ++last_number_ * kAttemptsMax;
     query.ticket = tickets_.Next(node, query.round);
     context_.network->Send(node, std::make_shared<const Message>(std::move(query)));
@@ -212,88 +216,91 @@ void Forwarder::AskFirst(uint64_t number) {
 }
 
 void Forwarder::Ask(uint64_t number) {
-  Passed& passed = passed_.at(number);
-  const size_t replicas = passed.order.size();
-  for (size_t i = 0; i < replicas && !passed.CanAskNext(*context_.network); ++i) ++passed.position;
-  passed.asked = passed.order[passed.position++ % replicas];
-  passed.asked_at = passed.patient_until = context_.clock->Now();
-  const uint64_t attempt = passed.attempts++ % kAttemptsMax;
-  passed.in_doubt.set(attempt);
-  ForwardQuery query = passed.query;
+  ForwardedRequest& forwarded = forwarded_.at(number);
+  const size_t replicas = forwarded.order.size();
+  for (size_t i = 0; i < replicas && !forwarded.CanAskNext(*context_.network); ++i)
+    ++forwarded.position;
+  forwarded.asked = forwarded.order[forwarded.position++ % replicas];
+  forwarded.asked_at = forwarded.patient_until = context_.clock->Now();
+  const uint64_t attempt = forwarded.attempts++ % kAttemptsMax;
+  forwarded.in_doubt.set(attempt);
+  ForwardQuery query = forwarded.query;
   query.round = number * kAttemptsMax + attempt;
-  if (passed.writes) query.ticket = tickets_.Next(passed.asked, query.round);
+  if (forwarded.writes) query.ticket = tickets_.Next(forwarded.asked, query.round);
   if (PLANTED_BUG(kPassedOnUnderNewName) && attempt > 0) {
     query.request.id.client = ClientId(context_.random->Next(Draw::kClient));
   }
-  context_.network->Send(passed.asked, std::make_shared<const Message>(std::move(query)));
+  context_.network->Send(forwarded.asked, std::make_shared<const Message>(std::move(query)));
   const Duration wait =
-      passed.Await(probes_, passed.asked_at, patience_.For(passed.asked), request_timeout_);
-  passed.timer = context_.executor->After(wait, [this, number] { OnTimer(number); });
+      forwarded.Await(probes_, forwarded.asked_at, rtt_.For(forwarded.asked), request_timeout_);
+  forwarded.timer = context_.executor->After(wait, [this, number] { OnTimer(number); });
 }
 
 void Forwarder::OnTimer(uint64_t number) {
-  Passed& passed = passed_.at(number);
+  ForwardedRequest& forwarded = forwarded_.at(number);
   const Instant now = context_.clock->Now();
-  const Duration usual = patience_.For(passed.asked);
-  if (!passed.IsProbed() || !probes_.IsSilent(passed.asked)) {
-    if (now < passed.patient_until ||
-        passed.MayBeAtWork(*context_.network, now, request_timeout_)) {
-      passed.timer = context_.executor->After(passed.Await(probes_, now, usual, request_timeout_),
-                                              [this, number] { OnTimer(number); });
+  const Duration usual = rtt_.For(forwarded.asked);
+  if (!forwarded.IsProbed() || !probes_.IsSilent(forwarded.asked)) {
+    if (now < forwarded.patient_until ||
+        forwarded.MayBeAtWork(*context_.network, now, request_timeout_)) {
+      forwarded.timer =
+          context_.executor->After(forwarded.Await(probes_, now, usual, request_timeout_),
+                                   [this, number] { OnTimer(number); });
       return;
     }
-    patience_.NoteLate(passed.asked);
-    passed.left_out->OnFailure(passed.asked, passed.asked_at, now);
-    probes_.Probe(passed.asked, passed.query.request.object, usual);
+    rtt_.NoteLate(forwarded.asked);
+    forwarded.breaker->OnFailure(forwarded.asked, forwarded.asked_at, now);
+    probes_.Probe(forwarded.asked, forwarded.query.request.object, usual);
   }
-  passed.maybe_done = true;
+  forwarded.maybe_done = true;
   GiveUpAttempt(number);
 }
 
-void Forwarder::GiveUpAttempts(absl::FunctionRef<bool(const Passed&)> is_cut_off) {
-  std::vector<uint64_t> cut_off;  // whoever is answered may begin new requests
-  for (const auto& [number, passed] : passed_) {
-    if (is_cut_off(passed)) cut_off.push_back(number);
+void Forwarder::GiveUpAttempts(absl::FunctionRef<bool(const ForwardedRequest&)> is_cut_off) {
+  std::vector<uint64_t> cut_off;  // collected first, because callbacks may start new requests
+  for (const auto& [number, forwarded] : forwarded_) {
+    if (is_cut_off(forwarded)) cut_off.push_back(number);
   }
   for (const uint64_t number : cut_off) {
-    Passed& passed = passed_.at(number);
-    context_.executor->Cancel(passed.timer);
-    if (!PLANTED_BUG(kBrokenTakenForRefusal)) passed.maybe_done = true;
-    if (PLANTED_BUG(kBrokenTakenForRefusal)) passed.in_doubt.reset();
+    ForwardedRequest& forwarded = forwarded_.at(number);
+    context_.executor->Cancel(forwarded.timer);
+    if (!PLANTED_BUG(kBrokenTakenForRefusal)) forwarded.maybe_done = true;
+    if (PLANTED_BUG(kBrokenTakenForRefusal)) forwarded.in_doubt.reset();
     GiveUpAttempt(number);
   }
 }
 
 void Forwarder::GiveUpAttempt(uint64_t number) {
-  const Passed& passed = passed_.at(number);
+  const ForwardedRequest& forwarded = forwarded_.at(number);
   const Result silence = Unknown("no replica of the object has answered");
-  // A first attempt that comes very late would act again, when the object has forgotten what
-  // another replica did under this name. Only a version from before it could tell.
-  if (passed.writes && passed.query.request.id.first) return End(number, silence);
+  // A first attempt that arrives very late would take effect again if the object has forgotten that
+  // another replica executed the same request id. Only a version from before the request could
+  // prevent that, so the write is not retried.
+  if (forwarded.writes && forwarded.query.request.id.first) return End(number, silence);
   AskNext(number, silence);
 }
 
 void Forwarder::AskNext(uint64_t number, const Result& because) {
-  Passed& passed = passed_.at(number);
-  const size_t replicas = passed.order.size();
-  passed.asked = NodeId();
-  const bool in_time = context_.clock->Now() - passed.begun < request_timeout_;
+  ForwardedRequest& forwarded = forwarded_.at(number);
+  const size_t replicas = forwarded.order.size();
+  forwarded.asked = NodeId();
+  const bool in_time = context_.clock->Now() - forwarded.begun < request_timeout_;
   const bool has_moved =
-      passed.among != context_.route->members.id && !PLANTED_BUG(kPassedOnToFormer);
+      forwarded.among != context_.route->members.id && !PLANTED_BUG(kPassedOnToFormer);
   if (in_time && has_moved) return AskFirst(number);
-  while (passed.position % replicas != 0 && !passed.CanAskNext(*context_.network))
-    ++passed.position;
-  const bool all_asked = passed.position % replicas == 0;
-  const bool all_refuse = all_asked && !passed.maybe_done;
+  while (forwarded.position % replicas != 0 && !forwarded.CanAskNext(*context_.network))
+    ++forwarded.position;
+  const bool all_asked = forwarded.position % replicas == 0;
+  const bool all_refuse = all_asked && !forwarded.maybe_done;
   if (!all_refuse && in_time) {
     if (!all_asked) return Ask(number);
-    const size_t round = std::min(passed.position / replicas, kDoublingsMax);
-    passed.timer = context_.executor->After(kAfterAll * (int64_t{1} << round),
-                                            [this, number] { Ask(number); });
+    const size_t round = std::min(forwarded.position / replicas, kDoublingsMax);
+    forwarded.timer = context_.executor->After(kAfterAll * (int64_t{1} << round),
+                                               [this, number] { Ask(number); });
     return;
   }
   Result result = because;
-  const bool may_have_acted = passed.MayHaveActed();
+  const bool may_have_acted = forwarded.MayHaveActed();
   result.outcome = may_have_acted ? Outcome::kUnknown : Outcome::kRefused;
   End(number, std::move(result));
 }
@@ -302,114 +309,115 @@ void Forwarder::Receive(NodeId from, const ForwardReply& reply) {
   const uint64_t number = reply.round / kAttemptsMax;
   if (reply.piece.has_value()) return OnPiece(from, number, reply);
   if (reply.ticket.has_value()) tickets_.Learn(from, reply.round, *reply.ticket);
-  const auto found = passed_.find(number);
-  if (found == passed_.end()) return;
+  const auto found = forwarded_.find(number);
+  if (found == forwarded_.end()) return;
   if (fetches_.Has(number) && reply.result.outcome != Outcome::kOk) return;
   if (reply.at_work) return OnAtWork(number, from);
-  Passed& passed = found->second;
+  ForwardedRequest& forwarded = found->second;
   const uint64_t attempt = reply.round % kAttemptsMax;
-  const bool newest = attempt == (passed.attempts - 1) % kAttemptsMax;
-  if (newest && !passed.query.newer_than.has_value() && !reply.ticket.has_value()) {
-    patience_.Note(from, context_.clock->Now() - passed.asked_at);
-    // Also with a disk that stands still a replica refuses fast.
+  const bool newest = attempt == (forwarded.attempts - 1) % kAttemptsMax;
+  if (newest && !forwarded.query.newer_than.has_value() && !reply.ticket.has_value()) {
+    rtt_.Note(from, context_.clock->Now() - forwarded.asked_at);
+    // A refusal does not show that the replica is healthy: it is fast even with a stalled disk.
     if (reply.result.outcome == Outcome::kOk)
-      passed.left_out->OnAnswer(from, context_.clock->Now());
+      forwarded.breaker->OnAnswer(from, context_.clock->Now());
   }
   const Result& result = reply.result;
-  passed.had_setback = true;  // or it ends now
+  forwarded.had_setback = true;  // irrelevant if the request ends now
   switch (result.outcome) {
     case Outcome::kOk:
       return End(number, result);
     case Outcome::kExpired:
-      // Not done by this attempt. Of an earlier one nobody knows.
-      passed.in_doubt.reset(attempt);
-      if (passed.named_here && passed.query.request.id.first) break;
-      if (passed.in_doubt.any() || passed.attempts >= kAttemptsMax)
+      // This attempt did not take effect. It is unknown whether an earlier one did.
+      forwarded.in_doubt.reset(attempt);
+      if (forwarded.named_here && forwarded.query.request.id.first) break;
+      if (forwarded.in_doubt.any() || forwarded.attempts >= kAttemptsMax)
         return AwaitLateAnswer(number, result.reason);
-      // A client that has named the request may have made attempts that are not known here.
-      if (!passed.named_here) return End(number, result);
-      context_.executor->Cancel(passed.timer);
-      passed.Restart();
+      // A client that set the request id itself may have made attempts that are not known here.
+      if (!forwarded.named_here) return End(number, result);
+      context_.executor->Cancel(forwarded.timer);
+      forwarded.Restart();
       return AskFirst(number);
     case Outcome::kUnknown:
-      passed.maybe_done = true;
-      if (passed.writes && passed.query.request.id.first) return End(number, result);
+      forwarded.maybe_done = true;
+      if (forwarded.writes && forwarded.query.request.id.first) return End(number, result);
       break;
     case Outcome::kRefused:
-      passed.in_doubt.reset(attempt);
-      if (result.for_good && !passed.MayHaveActed()) return End(number, result);
+      forwarded.in_doubt.reset(attempt);
+      if (result.for_good && !forwarded.MayHaveActed()) return End(number, result);
       // The other replicas would refuse it too, so only an earlier attempt can still succeed.
       if (result.for_good && newest) return AwaitLateAnswer(number, result.reason);
       if (newest && !reply.ticket.has_value())
-        passed.left_out->OnFailure(from, passed.asked_at, context_.clock->Now());
+        forwarded.breaker->OnFailure(from, forwarded.asked_at, context_.clock->Now());
       break;
   }
-  if (!newest) return;  // the next one has been asked already
-  context_.executor->Cancel(passed.timer);
-  const bool has_moved = passed.among != context_.route->members.id;
-  if (!reply.ticket.has_value() || passed.asked != from || has_moved)
+  if (!newest) return;  // a later attempt has been sent already
+  context_.executor->Cancel(forwarded.timer);
+  const bool has_moved = forwarded.among != context_.route->members.id;
+  if (!reply.ticket.has_value() || forwarded.asked != from || has_moved)
     return AskNext(number, result);
-  --passed.position;  // the same replica again, in its current session
+  --forwarded.position;  // retry at the same replica, with its current session
   Ask(number);
 }
 
 void Forwarder::OnAtWork(uint64_t number, NodeId replica) {
-  Passed& passed = passed_.at(number);
-  const auto place = std::ranges::find(passed.order, replica);
-  if (place == passed.order.end() || PLANTED_BUG(kLongReadTimesOut)) return;
-  if (!passed.had_setback) passed.begun = context_.clock->Now();
-  passed.left_out->OnAnswer(replica, context_.clock->Now());
-  passed.position = static_cast<size_t>(place - passed.order.begin());
-  passed.asked = replica;
-  context_.executor->Cancel(passed.timer);
-  passed.timer = context_.executor->After(std::min(kWhileAtWork, request_timeout_ / 4),
-                                          [this, number] { Ask(number); });
+  ForwardedRequest& forwarded = forwarded_.at(number);
+  const auto place = std::ranges::find(forwarded.order, replica);
+  if (place == forwarded.order.end() || PLANTED_BUG(kLongReadTimesOut)) return;
+  if (!forwarded.had_setback) forwarded.begun = context_.clock->Now();
+  forwarded.breaker->OnAnswer(replica, context_.clock->Now());
+  forwarded.position = static_cast<size_t>(place - forwarded.order.begin());
+  forwarded.asked = replica;
+  context_.executor->Cancel(forwarded.timer);
+  forwarded.timer = context_.executor->After(std::min(kWhileAtWork, request_timeout_ / 4),
+                                             [this, number] { Ask(number); });
 }
 
-// While its answer is fetched, a request asks nobody else.
+// While the answer to a request is being fetched, no other replica is asked.
 void Forwarder::OnPiece(NodeId from, uint64_t number, const ForwardReply& reply) {
-  fetches_.Receive(from, number, reply, /*is_wanted=*/passed_.contains(number));
+  fetches_.Receive(from, number, reply, /*is_wanted=*/forwarded_.contains(number));
   if (!fetches_.Has(number)) return;
-  Passed& passed = passed_.at(number);
+  ForwardedRequest& forwarded = forwarded_.at(number);
   const Instant now = context_.clock->Now();
-  if (std::exchange(passed.asked, NodeId()) == from) patience_.Note(from, now - passed.asked_at);
-  passed.left_out->OnAnswer(from, now);
-  context_.executor->Cancel(passed.timer);
+  if (std::exchange(forwarded.asked, NodeId()) == from) rtt_.Note(from, now - forwarded.asked_at);
+  forwarded.breaker->OnAnswer(from, now);
+  context_.executor->Cancel(forwarded.timer);
 }
 
 void Forwarder::OnFetched(uint64_t number, std::optional<Result> result) {
   if (result.has_value()) return End(number, *std::move(result));
-  Passed& passed = passed_.at(number);
-  passed.had_setback = true;
-  if (!PLANTED_BUG(kLostAnswerTakenForRefusal)) passed.maybe_done = true;
-  if (PLANTED_BUG(kLostAnswerTakenForRefusal)) passed.in_doubt.reset();
+  ForwardedRequest& forwarded = forwarded_.at(number);
+  forwarded.had_setback = true;
+  if (!PLANTED_BUG(kLostAnswerTakenForRefusal)) forwarded.maybe_done = true;
+  if (PLANTED_BUG(kLostAnswerTakenForRefusal)) forwarded.in_doubt.reset();
   GiveUpAttempt(number);
 }
 
 // Asks no further replica. The outcome is unknown unless an earlier attempt is answered soon.
 void Forwarder::AwaitLateAnswer(uint64_t number, const std::string& reason) {
-  Passed& passed = passed_.at(number);
-  context_.executor->Cancel(passed.timer);
-  passed.asked = NodeId();
-  passed.timer =
+  ForwardedRequest& forwarded = forwarded_.at(number);
+  context_.executor->Cancel(forwarded.timer);
+  forwarded.asked = NodeId();
+  forwarded.timer =
       context_.executor->After(std::clamp(kLastWait, request_timeout_ / 12, request_timeout_ / 4),
                                [this, number, reason] { End(number, Unknown(reason)); });
 }
 
 void Forwarder::End(uint64_t number, Result result) {
-  const auto found = passed_.find(number);
-  Passed passed = std::move(found->second);
-  passed_.erase(found);
-  context_.executor->Cancel(passed.timer);
+  const auto found = forwarded_.find(number);
+  ForwardedRequest forwarded = std::move(found->second);
+  forwarded_.erase(found);
+  context_.executor->Cancel(forwarded.timer);
   fetches_.Cancel(number);
-  const Request& request = passed.query.request;
+  const Request& request = forwarded.query.request;
   if (result.outcome == Outcome::kOk) names_.Learn(request.object, result);
-  // An attempt that is still under way must not be taken for an older request of the next one.
-  if (passed.named_here &&
-      (passed.attempts == 1 || (!passed.maybe_done && result.outcome == Outcome::kOk))) {
+  // The client id is reused only if no attempt can still be in flight. Such an attempt would be
+  // mistaken for a predecessor of the next request with this client id.
+  if (forwarded.named_here &&
+      (forwarded.attempts == 1 || (!forwarded.maybe_done && result.outcome == Outcome::kOk))) {
     names_.GiveBack(request.id);
   }
-  std::move(passed.done)(std::move(result));
+  std::move(forwarded.done)(std::move(result));
 }
 
 }  // namespace paxosstore

@@ -1,19 +1,20 @@
-// Passes on what clients ask about objects that this node does not hold.
+// Forwards client requests for objects that this node does not hold.
 //
-// Reads go to the replica in the node's own zone first, writes to the one that serves the object
-// first, so that replicas do not compete. If one refuses, loses its connection, or is silent for
-// longer than it usually takes, the next one is asked under the same name. So nothing acts twice.
-// Later requests do not wait again for a replica that is dead (probes.h) or slow (left_out.h). One
-// that is at work on a long read says so, and is waited for. Large answers are fetched from one
-// replica (fetches.h).
+// Reads go first to the replica in the node's own zone. Writes go first to the object's preferred
+// replica, so that replicas do not compete. If a replica refuses, loses its connection, or takes
+// longer than usual, the next one is asked with the same request id, so no request takes effect
+// twice. Later requests do not wait again for a replica that is dead (core/peers/probes.h) or slow
+// (core/peers/circuit_breaker.h). A replica that is working on a long read reports this, and the
+// forwarder keeps waiting for it. Large answers are fetched from one replica (fetches.h).
 //
-// A request that came without a name gets one here, with a token and the newest version of its
-// object that is known here (RequestId). If the object has forgotten requests since then, the write
-// stays with one replica; if that one fails, nobody can tell what became of it. A replica handles
-// at most one copy of each attempt of a write (replay_guard.h), so its refusal is final.
+// A write without a request id gets one here. An object remembers only recent ids, so the id also
+// states how old the request is: it has a timestamp (token) and the newest version of the object
+// that this node knows. If the object has forgotten requests since then, the write is resent to one
+// replica only; if that replica fails, the outcome is unknown. A replica handles at most one copy
+// of each attempt of a write (replay_guard.h), so its refusal is final.
 //
-// Who waits for elements (BLPOP) waits here, and nothing is taken before it is sent for: so a node
-// that fails takes no element with it. A replica tells when the object has changed.
+// A blocking request (BLPOP) waits at this node, and a replica reports when the object has changed.
+// Only then is a pop sent, so no list item is removed for a waiter whose node has already failed.
 #ifndef PAXOSSTORE_CORE_FORWARD_FORWARDER_H_
 #define PAXOSSTORE_CORE_FORWARD_FORWARDER_H_
 
@@ -26,21 +27,21 @@
 #include <vector>
 
 #include "absl/functional/function_ref.h"
+#include "core/cluster/placement.h"
+#include "core/cluster/route.h"
 #include "core/forward/fetches.h"
-#include "core/forward/left_out.h"
-#include "core/forward/lines.h"
-#include "core/forward/passed.h"
-#include "core/forward/probes.h"
+#include "core/forward/forwarded_request.h"
+#include "core/forward/ordering_queue.h"
 #include "core/forward/replay_guard.h"
 #include "core/forward/request_names.h"
-#include "core/forward/route.h"
-#include "core/replica/group/patience.h"
-#include "core/replica/group/placement.h"
-#include "core/replica/message.h"
+#include "core/messages/message.h"
+#include "core/messages/shard_service.h"
+#include "core/peers/circuit_breaker.h"
+#include "core/peers/probes.h"
+#include "core/peers/rtt_estimator.h"
 #include "core/replica/requests/object_listing.h"
 #include "core/replica/requests/waiting.h"
 #include "core/replica/shard.h"
-#include "core/replica/shard_service.h"
 #include "core/runtime/clock.h"
 #include "core/runtime/executor.h"
 #include "core/runtime/network.h"
@@ -57,12 +58,14 @@ class Forwarder final : public ShardService {
     Executor* executor;
     Network* network;
     Random* random;
-    // The replica of this node, if it holds other objects of the shard. Listings include them.
+    // Returns this node's own replica of the shard, or null if the node is not a member.
+    // ListObjects merges that replica's objects with those that the other nodes report.
     std::function<const Shard*()> own = [] { return nullptr; };
-    // Whether a node is about to exit (stop_notices.h). It is asked last.
+    // Returns whether a node has announced that it is shutting down. Such a node is asked last.
     std::function<bool(NodeId)> is_stopping = [](NodeId) { return false; };
   };
-  // A request ends after `request_timeout` at the latest, unless it waits for elements.
+  // A forwarded request is retried for up to `request_timeout`. The limit does not apply while a
+  // blocking command (BLPOP) waits for data, or while a replica reports progress on a long read.
   Forwarder(Context context, Duration request_timeout);
   // Drops outstanding requests without running their callbacks.
   ~Forwarder() override;
@@ -72,19 +75,22 @@ class Forwarder final : public ShardService {
   void Submit(Request request, ResultFn done) override;
   bool StopWaiting(const std::string& object, uint64_t waiter, bool with_error) override;
   void ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done) override;
-  // For a clean shutdown: dismisses the blocked requests (Waiting::Dismiss), and refuses new ones.
-  // Other requests are still passed on.
+  // For a clean shutdown: refuses the blocked requests (BLPOP and the like), and all new ones. One
+  // whose pop is already in flight still gets what it pops. Other requests are still forwarded.
   void DismissWaiters();
-  // Route::members has changed.
+  // Call this when the shard's membership (Route::members) has changed. Open listings and watches
+  // for object changes are then directed to the new replicas.
   void OnNewMembers();
-  bool HasEarlier(const Request& request) const { return lines_.HasEarlier(request); }
-  // As Lines::Hold.
-  Work Hold(const Request& request) { return lines_.Hold(request); }
-  uint64_t open() const { return passed_.size(); }
+  bool HasEarlier(const Request& request) const { return ordering_.HasEarlier(request); }
+  // Delays the forwarding of all requests with the same connection and object as `request` until
+  // the returned function is called.
+  // REQUIRES: !HasEarlier(request).
+  Work Hold(const Request& request) { return ordering_.Hold(request); }
+  uint64_t open() const { return forwarded_.size(); }
 
  private:
   void Begin(Request request, ResultFn done);
-  void PassOn(Request request, std::optional<EntryId> newer_than, ResultFn done);
+  void Forward(Request request, std::optional<EntryId> newer_than, ResultFn done);
   void Watch(const std::string& object, EntryId newer_than);
   void AskFirst(uint64_t number);
   void Ask(uint64_t number);
@@ -94,27 +100,30 @@ class Forwarder final : public ShardService {
   void OnFetched(uint64_t number, std::optional<Result> result);
   void AskNext(uint64_t number, const Result& because);
   void OnTimer(uint64_t number);
-  void GiveUpAttempts(absl::FunctionRef<bool(const Passed&)> is_cut_off);
+  void GiveUpAttempts(absl::FunctionRef<bool(const ForwardedRequest&)> is_cut_off);
   void GiveUpAttempt(uint64_t number);
   void AwaitLateAnswer(uint64_t number, const std::string& reason);
   void End(uint64_t number, Result result);
 
   const Context context_;
   const Duration request_timeout_;
-  Patience patience_{Milliseconds(2), Milliseconds(200)};
+  RttEstimator rtt_{Milliseconds(2), Milliseconds(200)};
   Probes probes_{context_.clock, context_.network};
-  LeftOut for_reads_, for_writes_;  // with a slow disk a replica still reads fast
-  // By number; the round of a question is the number and the attempt.
-  std::map<uint64_t, Passed> passed_;
+  // Track which replicas have recently failed or been slow, so that they are not asked first. Reads
+  // and writes are tracked separately, because a replica with a slow disk still reads fast.
+  CircuitBreaker for_reads_, for_writes_;
+  // The unanswered forwarded requests, keyed by a number that this node assigns. The messages of an
+  // attempt carry number * kAttemptsMax + attempt as ForwardQuery::round.
+  std::map<uint64_t, ForwardedRequest> forwarded_;
   uint64_t last_number_ = 0;
   RequestNames names_{context_.clock, context_.random};
   Tickets tickets_;
   ObjectListing listing_;
   Waiting waiting_;
-  Lines lines_;
+  OrderingQueue ordering_;
   Fetches fetches_;
-  // By object for which somebody waits. While the last attempt to watch it has failed: the timer
-  // for the next one.
+  // Has an entry for each object with blocked requests (BLPOP), whose version this node long-polls
+  // at a replica. The value is the retry timer if the last poll failed, and nullopt otherwise.
   std::map<std::string, std::optional<TimerId>> watches_;
   bool refuses_waiters_ = false;
 };

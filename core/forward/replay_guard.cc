@@ -7,7 +7,7 @@
 namespace paxosstore {
 namespace {
 
-// No sender has this many messages under way.
+// No sender has this many messages in flight.
 constexpr uint64_t kSerialsUnderWayMax = uint64_t{1} << 32;
 
 }  // namespace
@@ -55,7 +55,8 @@ bool Tickets::ShouldAskForSession(NodeId node) {
 }
 
 void Tickets::Learn(NodeId from, uint64_t round, const Ticket& issued) {
-  // An earlier life of this process may have used up the serial numbers that were issued to it.
+  // Ignore replies to queries from before a restart. The previous process may have used up the
+  // serial numbers that were issued to it.
   if (round < round_min_ || round > round_max_) return;
   Ticket& last = last_[from];
   if (last.session != issued.session) last = {issued.session, std::max(last.serial, issued.serial)};

@@ -14,56 +14,71 @@
 #include <map>
 #include <set>
 
-#include "core/replica/message.h"
+#include "core/messages/message.h"
 #include "core/runtime/random.h"
 
 namespace paxosstore {
 
-// The side of the receiver.
+// Detects duplicates of forwarded writes at the node that receives them. Each write carries a
+// ticket: a session (a random id of the receiving process) and a serial number from its sender.
 class ReplayGuard {
  public:
   using Ticket = ForwardQuery::Ticket;
-  // For each sender. If there are more gaps, the messages of the oldest one count as lost.
+  // The maximum number of gaps (ranges of serial numbers not yet received) tracked per sender.
+  // Beyond that, the oldest gap is forgotten, and its messages are rejected if they still arrive.
   static constexpr size_t kGapsMax = 256;
 
-  // `random` must outlive this.
+  // `random` must outlive this object.
   explicit ReplayGuard(Random* random) : random_(random) {}
 
   bool IsOfThisSession(const Ticket& ticket) const;
-  // The session, and a serial number above all that an earlier process of `sender` can have used.
+  // Returns the ticket from which `sender` must continue to number its writes: this process's
+  // session id, and a serial number above all that `sender` can have used before a restart.
   Ticket Issue(NodeId sender);
-  // Returns true at most once for each sender and serial number.
+  // Records that the message with this serial number has arrived from `sender`. Returns true if it
+  // should be handled, which happens at most once for each sender and serial number.
   [[nodiscard]] bool Admit(NodeId sender, uint64_t serial);
 
  private:
   struct Seen {
     uint64_t highest = 0;
-    std::map<uint64_t, uint64_t> gaps;  // ranges of unseen numbers below it: the first by the last
+    // The ranges of serial numbers below `highest` that have not arrived. Maps the last number of a
+    // range to its first.
+    std::map<uint64_t, uint64_t> gaps;
   };
 
   Random* const random_;
-  uint64_t session_ = 0;  // drawn by the first Issue
+  // The random id of this process, which valid tickets must carry; 0 until the first call of Issue.
+  uint64_t session_ = 0;
   std::map<NodeId, Seen> seen_;
 };
 
-// The side of the sender.
+// Numbers the writes that this node forwards, so that their receivers can detect duplicates. For
+// each receiver it keeps the session (the id of the receiver's process) and the last serial number.
 class Tickets {
  public:
   using Ticket = ForwardQuery::Ticket;
 
-  // The ticket for the query with this ForwardQuery::round.
+  // Returns the ticket for the next write to `to`: that node's session id (0 if unknown) and a new
+  // serial number. `round` is the id of the query that will carry the ticket (ForwardQuery::round).
   Ticket Next(NodeId to, uint64_t round);
-  // `from` has answered the query of this round with ForwardReply::ticket.
+  // Adopts the session id and starting serial number that `from` has issued in its reply to the
+  // query with id `round`. Ignores replies to queries that this node sent before a restart.
   void Learn(NodeId from, uint64_t round, const Ticket& issued);
-  // The node may come back as another process.
+  // Call this when the connection to `node` breaks. Forgets the node's session (the id of its
+  // process), because the node may have restarted.
   void OnBreak(NodeId node);
-  // Returns true once for each connection to the node, unless its session is known already.
+  // Returns whether the caller should now ask `node` for its session (the id of its process). True
+  // at most once per connection, and only while the session is unknown.
   bool ShouldAskForSession(NodeId node);
 
  private:
   std::map<NodeId, Ticket> last_;
-  std::set<NodeId> asked_;                           // by ShouldAskForSession
-  uint64_t round_min_ = UINT64_MAX, round_max_ = 0;  // of the queries of this process
+  // The nodes that were asked for their session id since their connection last broke.
+  std::set<NodeId> asked_;
+  // The lowest and highest query id (ForwardQuery::round) that this process has passed to Next. A
+  // reply outside this range answers a query from before a restart.
+  uint64_t round_min_ = UINT64_MAX, round_max_ = 0;
 };
 
 }  // namespace paxosstore

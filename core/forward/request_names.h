@@ -1,4 +1,4 @@
-// Names for writes that came without one, so that they can be repeated at another replica.
+// Assigns request ids to writes that have none, so that they can be retried at another replica.
 #ifndef PAXOSSTORE_CORE_FORWARD_REQUEST_NAMES_H_
 #define PAXOSSTORE_CORE_FORWARD_REQUEST_NAMES_H_
 
@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "core/replica/request.h"
-#include "core/replica/token_clock.h"
+#include "core/messages/request.h"
+#include "core/messages/token_clock.h"
 #include "core/runtime/clock.h"
 #include "core/runtime/random.h"
 
@@ -16,10 +16,11 @@ namespace paxosstore {
 
 class RequestNames {
  public:
-  // Both must outlive this.
+  // `clock` and `random` must outlive this object.
   RequestNames(const Clock* clock, Random* random) : clock_(clock), random_(random) {}
 
-  // Requests under one client id must not overlap, so each one under way has its own.
+  // Returns an id for a new request. Requests with the same client id must not overlap, so each
+  // request in flight has its own client id.
   RequestId Take(const std::string& object) {
     if (free_.empty())
       free_.push_back({ClientId(random_->Next(Draw::kClient) | RequestId::kByReplica), 0, {}});
@@ -31,7 +32,9 @@ class RequestNames {
   }
   void GiveBack(const RequestId& id) { free_.push_back(id); }
 
-  // Takes the token and the version for later names from a result with Outcome::kOk.
+  // Records the cluster timestamp (Result::token) and the version of `object` from a successful
+  // result. Later ids carry them to prove that their request is newer than any that the object has
+  // dropped from its deduplication window.
   void Learn(const std::string& object, const Result& result) {
     tokens_.Learn(result.token, clock_->Now());
     if (object.size() > kNameBytesMax) return;
@@ -47,7 +50,8 @@ class RequestNames {
   Random* const random_;
   TokenClock tokens_;
   std::vector<RequestId> free_;
-  std::map<std::string, EntryId> versions_;  // by object
+  // Maps an object's name to the newest version of it that a result has reported.
+  std::map<std::string, EntryId> versions_;
 };
 
 }  // namespace paxosstore

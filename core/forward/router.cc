@@ -13,13 +13,14 @@ constexpr Duration kLookForEarlier = Milliseconds(1);
 
 }  // namespace
 
-Router::Router(Route route, Context context, const ShardOptions& options, Tenancy::Hooks hooks)
+Router::Router(Route route, Context context, const ShardOptions& options,
+               ReplicaLifecycle::Hooks hooks)
     : context_(context),
       request_timeout_(options.request_timeout),
       stop_({route.self, context.clock, context.executor, context.network, hooks.audience,
              options.resend_after, options.request_timeout}),
-      tenancy_(std::move(route), context.executor, context.network, context.disk,
-               options.heartbeat_every, Following(std::move(hooks))) {
+      lifecycle_(std::move(route), context.executor, context.network, context.disk,
+                 options.heartbeat_every, Following(std::move(hooks))) {
   context_.network->SetHandler(
       [this](NodeId from, Frame frame) { Receive(from, std::move(frame)); });
 }
@@ -30,12 +31,12 @@ Router::~Router() {
   context_.executor->Cancel(step_forward_);
 }
 
-Tenancy::Hooks Router::Following(Tenancy::Hooks hooks) {
+ReplicaLifecycle::Hooks Router::Following(ReplicaLifecycle::Hooks hooks) {
   hooks.on_members = [this, first = std::move(hooks.on_members)](const Configuration& now) {
     first(now);
     if (forwarder_.has_value()) forwarder_->OnNewMembers();
     for (const SlotGroup& group : now.GroupsIn(SlotSet::All())) {
-      if (!group.Has(tenancy_.route().self)) stepped_back_ = stepped_back_ - group.slots;
+      if (!group.Has(lifecycle_.route().self)) draining_slots_ = draining_slots_ - group.slots;
     }
   };
   return hooks;
@@ -44,17 +45,17 @@ Tenancy::Hooks Router::Following(Tenancy::Hooks hooks) {
 Forwarder& Router::forwarder() {
   if (forwarder_.has_value()) return *forwarder_;
   return forwarder_.emplace(
-      Forwarder::Context{&tenancy_.route(), context_.clock, context_.executor, &of_forwarder_,
-                         context_.random, [this] { return tenancy_.member(); },
+      Forwarder::Context{&lifecycle_.route(), context_.clock, context_.executor, &of_forwarder_,
+                         context_.random, [this] { return lifecycle_.member(); },
                          [this](NodeId node) { return stop_.IsStopping(node); }},
       request_timeout_);
 }
 
 bool Router::ServesHere(std::string_view object) const {
-  const Shard* const member = tenancy_.member();
-  const Route& route = tenancy_.route();
+  const Shard* const member = lifecycle_.member();
+  const Route& route = lifecycle_.route();
   if (member == nullptr || !route.members.Holds(route.self, object)) return false;
-  if (!stepped_back_.empty() && stepped_back_.Contains(SlotOfObject(object))) return false;
+  if (!draining_slots_.empty() && draining_slots_.Contains(SlotOfObject(object))) return false;
   const Configuration& durable = member->configuration();
   return durable.id == route.members.id || durable.Holds(route.self, object);
 }
@@ -68,27 +69,29 @@ bool Router::StaysHere(const Request& request) const {
 }
 
 bool Router::ReplicaHasEarlier(const Request& request) const {
-  return tenancy_.shard() != nullptr && tenancy_.shard()->HasEarlier(request);
+  return lifecycle_.shard() != nullptr && lifecycle_.shard()->HasEarlier(request);
 }
 
 void Router::Submit(Request request, ResultFn done) {
-  if (!StaysHere(request)) return PassOn(std::move(request), std::move(done));
-  if (!MayWait(request)) return tenancy_.shard()->Submit(std::move(request), std::move(done));
+  if (!StaysHere(request)) return Forward(std::move(request), std::move(done));
+  if (!MayWait(request)) return lifecycle_.shard()->Submit(std::move(request), std::move(done));
   waiters_.insert(request.waiter);
-  tenancy_.shard()->Submit(request, [this, request, done = std::move(done)](Result result) mutable {
-    const bool is_wanted = !waiters_.extract(request.waiter).empty();
-    const bool moves = result.outcome == Outcome::kRefused &&
-                       (stop_.begun() || !ServesHere(request.object)) &&
-                       !PLANTED_BUG(kWaitersLeftBehind);
-    if (!is_wanted || !moves) return std::move(done)(std::move(result));
-    if (result.resume_with != nullptr) request.commands[0] = *result.resume_with;
-    PassOn(std::move(request), std::move(done));
-  });
+  lifecycle_.shard()->Submit(request,
+                             [this, request, done = std::move(done)](Result result) mutable {
+                               const bool is_wanted = !waiters_.extract(request.waiter).empty();
+                               const bool moves = result.outcome == Outcome::kRefused &&
+                                                  (stop_.begun() || !ServesHere(request.object)) &&
+                                                  !PLANTED_BUG(kWaitersLeftBehind);
+                               if (!is_wanted || !moves) return std::move(done)(std::move(result));
+                               if (result.resume_with != nullptr)
+                                 request.commands[0] = *result.resume_with;
+                               Forward(std::move(request), std::move(done));
+                             });
 }
 
 // The request must not overtake earlier ones at the replica. It must not join them either, or a
 // pipeline that never pauses would keep the replica from giving its slots away.
-void Router::PassOn(Request request, ResultFn done) {
+void Router::Forward(Request request, ResultFn done) {
   if (!forwarder().HasEarlier(request) && ReplicaHasEarlier(request) &&
       !PLANTED_BUG(kMoveOvertakes)) {
     Request position;
@@ -109,39 +112,40 @@ void Router::AwaitReplica(Request position, Work then) {
 
 bool Router::StopWaiting(const std::string& object, uint64_t waiter, bool with_error) {
   if (waiters_.erase(waiter) > 0)
-    return tenancy_.shard() != nullptr && tenancy_.shard()->StopWaiting(object, waiter, with_error);
+    return lifecycle_.shard() != nullptr &&
+           lifecycle_.shard()->StopWaiting(object, waiter, with_error);
   return forwarder_.has_value() && forwarder_->StopWaiting(object, waiter, with_error);
 }
 
 void Router::ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done) {
-  if (tenancy_.holder_of_all() == nullptr)
+  if (lifecycle_.holder_of_all() == nullptr)
     return forwarder().ListObjects(from, limit, std::move(done));
-  tenancy_.member()->ListObjects(
+  lifecycle_.member()->ListObjects(
       from, limit, [this, from, limit, done = std::move(done)](ObjectPage page) mutable {
-        if (page.refused.empty() || tenancy_.holder_of_all() != nullptr)
+        if (page.refused.empty() || lifecycle_.holder_of_all() != nullptr)
           return std::move(done)(std::move(page));
         ListObjects(from, limit, std::move(done));
       });
 }
 
-bool Router::StepBack(const SlotSet& slots) {
-  const bool is_alone = tenancy_.route().members.members.size() == 1;
-  if (tenancy_.member() == nullptr || is_alone || PLANTED_BUG(kLeavesWithOpenWrites)) return true;
+bool Router::DrainSlots(const SlotSet& slots) {
+  const bool is_alone = lifecycle_.route().members.members.size() == 1;
+  if (lifecycle_.member() == nullptr || is_alone || PLANTED_BUG(kLeavesWithOpenWrites)) return true;
   context_.executor->Cancel(step_forward_);
-  step_forward_ = context_.executor->After(request_timeout_, [this] { stepped_back_ = {}; });
-  stepped_back_ = slots.empty() ? SlotSet::All() : slots;
-  return tenancy_.member()->DismissWaiters(stepped_back_);
+  step_forward_ = context_.executor->After(request_timeout_, [this] { draining_slots_ = {}; });
+  draining_slots_ = slots.empty() ? SlotSet::All() : slots;
+  return lifecycle_.member()->DismissWaiters(draining_slots_);
 }
 
 void Router::BeginStop() {
   stop_.Begin();
   forwarder().DismissWaiters();
-  if (tenancy_.member() != nullptr) tenancy_.member()->DismissWaiters(SlotSet::All());
+  if (lifecycle_.member() != nullptr) lifecycle_.member()->DismissWaiters(SlotSet::All());
 }
 
 void Router::Drain(Work drained) {
-  if (tenancy_.member() == nullptr) return stop_.AwaitQuiet(std::move(drained));
-  tenancy_.member()->Drain([this, alive = alive_, drained = std::move(drained)]() mutable {
+  if (lifecycle_.member() == nullptr) return stop_.AwaitQuiet(std::move(drained));
+  lifecycle_.member()->Drain([this, alive = alive_, drained = std::move(drained)]() mutable {
     if (*alive) stop_.AwaitQuiet(std::move(drained));
   });
 }
@@ -149,8 +153,8 @@ void Router::Drain(Work drained) {
 bool Router::Admits(NodeId from, const ForwardQuery& query) {
   if (!query.ticket.has_value()) return true;
   if (replays_.IsOfThisSession(*query.ticket)) return replays_.Admit(from, query.ticket->serial);
-  // No process handles a query without a session. Any other one may have reached an earlier
-  // process.
+  // No process handles a query without a session, so it is safe to refuse. A query with another
+  // session may have been handled before a restart, so its outcome is unknown.
   const Outcome outcome = query.ticket->session == 0 ? Outcome::kRefused : Outcome::kUnknown;
   ForwardReply reply{query.round, {outcome, {}, EntryId(), "the connection to its replica is new"}};
   reply.ticket = replays_.Issue(from);
@@ -162,20 +166,20 @@ void Router::Receive(NodeId from, Frame frame) {
   const auto& body = static_cast<const Message&>(*frame).body;
   stop_.Hear(from, static_cast<const Message&>(*frame));
   const auto* notice = std::get_if<MembersNotice>(&body);
-  if (notice != nullptr && !tenancy_.Receive(from, *notice)) return;
+  if (notice != nullptr && !lifecycle_.Receive(from, *notice)) return;
   const auto* query = std::get_if<ForwardQuery>(&body);
   if (query != nullptr && !Admits(from, *query)) return;
   if (query != nullptr && !query->fetch.has_value() &&
       (stop_.begun() || !ServesHere(query->request.object))) {
-    const Route& route = tenancy_.route();
-    if (!route.members.Holds(route.self, query->request.object)) tenancy_.Tell(from);
+    const Route& route = lifecycle_.route();
+    if (!route.members.Holds(route.self, query->request.object)) lifecycle_.Tell(from);
     const Result refusal{
         Outcome::kRefused, {}, EntryId(), stop_.begun() ? kShuttingDown : kGivenAway};
     return context_.network->Send(
         from, std::make_shared<const Message>(ForwardReply{query->round, refusal}));
   }
   if (of_forwarder_.handler != nullptr) of_forwarder_.handler(from, frame);
-  if (tenancy_.shard() != nullptr && !std::holds_alternative<ForwardReply>(body))
+  if (lifecycle_.shard() != nullptr && !std::holds_alternative<ForwardReply>(body))
     of_replica_.handler(from, std::move(frame));
 }
 

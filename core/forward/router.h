@@ -1,7 +1,7 @@
-// One shard as the clients of a node see it, wherever it is: requests go to the node's replica
-// if that holds their object, and are passed on otherwise. When this changes, the requests of a
-// connection for one object keep their order: none overtakes an earlier one that took the other
-// way.
+// The entry point to one shard for the clients of a node. A request goes to the node's own replica
+// if that replica holds the object, and is forwarded otherwise. When the route changes, the
+// requests of a connection for one object keep their order: none overtakes an earlier one that took
+// the other path.
 #ifndef PAXOSSTORE_CORE_FORWARD_ROUTER_H_
 #define PAXOSSTORE_CORE_FORWARD_ROUTER_H_
 
@@ -15,8 +15,8 @@
 
 #include "core/forward/forwarder.h"
 #include "core/forward/replay_guard.h"
+#include "core/forward/replica_lifecycle.h"
 #include "core/forward/stop_notices.h"
-#include "core/forward/tenancy.h"
 
 namespace paxosstore {
 
@@ -30,31 +30,36 @@ class Router final : public ShardService {
     Random* random;
     Disk* disk;
   };
-  Router(Route route, Context context, const ShardOptions& options, Tenancy::Hooks hooks);
+  Router(Route route, Context context, const ShardOptions& options, ReplicaLifecycle::Hooks hooks);
   ~Router() override;
 
-  Tenancy& tenancy() { return tenancy_; }
-  const Tenancy& tenancy() const { return tenancy_; }
-  // For Shard::Context.
+  ReplicaLifecycle& lifecycle() { return lifecycle_; }
+  const ReplicaLifecycle& lifecycle() const { return lifecycle_; }
+  // Returns the network that the local replica must use (in its ShardContext). It sends directly,
+  // but receives only the messages that the router lets through to the replica.
   Network* network_of_replica() { return &of_replica_; }
 
   void Submit(Request request, ResultFn done) override;
   bool StopWaiting(const std::string& object, uint64_t waiter, bool with_error) override;
   void ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done) override;
 
-  // A replica that gives slots away cannot tell what becomes of its open writes. So call this
-  // first, until it returns true: none is open there, and for the time of a request new ones are
-  // passed on. The replica still votes. `slots`: as MemberChange::slots.
-  bool StepBack(const SlotSet& slots);
-  // The first step of a clean shutdown; call it once. From now on blocked requests are dismissed,
-  // and the requests of other nodes are refused. This node's other requests are still served.
+  // Prepares the local replica to give away `slots` (hash slots; empty means all). Afterwards it
+  // could not learn the outcome of its open writes, so call this first, until it returns true: no
+  // request for the slots is then open at the replica. For one request timeout after each call, new
+  // requests for the slots are forwarded to other nodes. The replica still votes.
+  bool DrainSlots(const SlotSet& slots);
+  // The first step of a clean shutdown; call it once. From now on blocking requests (BLPOP) and
+  // requests forwarded by other nodes are refused. Other requests of this node's clients are
+  // served.
   void BeginStop();
-  // The second step, when this node's clients have their answers. Runs `drained` when the process
-  // may exit: Shard::Drain has finished, and no forwarded request is in transit.
+  // The second step of a clean shutdown; call it after BeginStop, when this node's clients have
+  // their answers. Runs `drained` when the process may exit: the local replica has finished its
+  // requests, and forwarded traffic has ceased (or a bounded wait for that has passed).
   void Drain(Work drained);
 
  private:
-  // The network as the replica or the forwarder sees it.
+  // Lets the replica and the forwarder share one Network, `trunk`. Each sends through its own
+  // Branch, and the router dispatches incoming messages to the branch's `handler`.
   struct Branch final : Network {
     explicit Branch(Network* network) : trunk(network) {}
     void Send(NodeId to, Frame frame) override { trunk->Send(to, std::move(frame)); }
@@ -69,22 +74,25 @@ class Router final : public ShardService {
   bool ServesHere(std::string_view object) const;
   bool StaysHere(const Request& request) const;
   bool ReplicaHasEarlier(const Request& request) const;
-  void PassOn(Request request, ResultFn done);
+  void Forward(Request request, ResultFn done);
   void AwaitReplica(Request position, Work then);
   Forwarder& forwarder();
   void Receive(NodeId from, Frame frame);
   bool Admits(NodeId from, const ForwardQuery& query);
-  Tenancy::Hooks Following(Tenancy::Hooks hooks);
+  ReplicaLifecycle::Hooks Following(ReplicaLifecycle::Hooks hooks);
 
   const Context context_;
   const Duration request_timeout_;
   Branch of_replica_{context_.network}, of_forwarder_{context_.network};
   StopNotices stop_;
-  Tenancy tenancy_;
-  std::optional<Forwarder> forwarder_;  // once it was needed
-  std::multiset<uint64_t> waiters_;     // at the replica, and not stopped
+  ReplicaLifecycle lifecycle_;
+  // Sends requests to the replicas on other nodes. It is created on first use.
+  std::optional<Forwarder> forwarder_;
+  // The ids (Request::waiter) of the blocking requests that wait at the local replica and have not
+  // been cancelled by StopWaiting.
+  std::multiset<uint64_t> waiters_;
   ReplayGuard replays_{context_.random};
-  SlotSet stepped_back_;
+  SlotSet draining_slots_;
   TimerId step_forward_;
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
 };

@@ -10,7 +10,7 @@
 namespace paxosstore {
 namespace {
 
-// storage/FORMAT.md has the bytes.
+// storage/FORMAT.md describes the file format.
 constexpr std::string_view kDraft = "route-new", kMagic = "\x89PXRTE01";
 
 }  // namespace
@@ -63,7 +63,7 @@ void ShardFolder::Continue() {
 
 void ShardFolder::Write() {
   durable_.clear();
-  // After a crash the name of an old draft may still belong to the file that it has become.
+  // After a crash, the name of an old draft may still refer to the file that it was renamed to.
   disk_->Remove(kDraft).IgnoreError();
   absl::StatusOr<std::unique_ptr<File>> draft = disk_->Open(kDraft, OpenMode::kCreate);
   if (!draft.ok() || !(*draft)->WriteAt(0, Bytes()).ok()) return;
@@ -76,7 +76,8 @@ void ShardFolder::Write() {
   });
 }
 
-// One at a time: a large file takes long, and other shards use this thread too.
+// Files are removed one at a time, because removing a large file takes long and other shards share
+// this thread.
 void ShardFolder::RemoveOne() {
   const absl::StatusOr<std::vector<std::string>> names = disk_->List();
   if (!names.ok()) return;

@@ -1,8 +1,9 @@
-// What a node keeps of a shard beside its replica, also when it has none: the file `route`, with
-// the newest members that it has heard of. Without it a founder that has given the shard away could
-// not tell its empty folder from a new one.
+// Manages the file `route`, which holds the newest configuration of a shard that this node knows.
+// The file exists even if the node has no replica. Without it, one of the shard's original members
+// that has given the shard away would mistake its empty directory for that of a new cluster.
 //
-// The file also says that the replica is being deleted. So no start ever finds half of one.
+// The file also records that the replica is being deleted, so a restart never opens a partly
+// deleted replica.
 #ifndef PAXOSSTORE_CORE_FORWARD_SHARD_FOLDER_H_
 #define PAXOSSTORE_CORE_FORWARD_SHARD_FOLDER_H_
 
@@ -19,28 +20,33 @@ namespace paxosstore {
 class ShardFolder {
  public:
   static constexpr std::string_view kFile = "route";
-  // No other files are deleted than those of which this says that they are a replica's.
+  // Returns whether a file belongs to the replica. Only such files are deleted.
   using IsReplicaFile = bool (*)(std::string_view name);
 
-  // Reads the file. One that is damaged counts as one that names no members.
+  // Reads the shard's membership configuration from the file `route` on `disk`. A damaged file is
+  // treated as one that names no members. `is_replica_file` selects the files that Delete removes.
   ShardFolder(Disk* disk, IsReplicaFile is_replica_file);
   ~ShardFolder() { *alive_ = false; }
   ShardFolder(const ShardFolder&) = delete;
   ShardFolder& operator=(const ShardFolder&) = delete;
 
-  // Whether it was there at the start.
+  // Whether the file `route`, which stores the shard's configuration, existed at startup.
   bool had_file() const { return had_file_; }
-  // Not changed() if none are known.
+  // Returns the newest membership configuration that was read from disk or passed to Remember. If
+  // there is none, returns an empty configuration, whose changed() is false.
   const Configuration& members() const { return members_; }
-  // Also true if the folder cannot be read.
+  // Whether the directory contains files of a replica. Also true if the directory cannot be read.
   bool HasReplica() const;
-  // No replica may be opened meanwhile.
+  // Whether the replica is being deleted. No replica may be opened meanwhile.
   bool deleting() const { return phase_ != Phase::kKeeps; }
 
-  // These work in the background. REQUIRES for Delete: the replica is closed; members().changed().
+  // Stores `members` as the newest known configuration. The file is written in the background.
   void Remember(const Configuration& members);
+  // Deletes the replica's files in the background, after durably recording the intent to do so.
+  // REQUIRES: the replica is closed, and a configuration is stored (members().changed()).
   void Delete();
-  // Goes on after the start, and after an error of the disk.
+  // Resumes writing the configuration file or deleting the replica's files, if a restart or a disk
+  // error has interrupted that work.
   void Continue();
 
  private:
@@ -48,7 +54,7 @@ class ShardFolder {
   std::string Bytes() const;
   void Write();
   void RemoveOne();
-  // Continues after `then`, which runs if the sync succeeds.
+  // Syncs the directory. If the sync succeeds, runs `then` and calls Continue.
   void SyncNames(absl::AnyInvocable<void()> then);
 
   Disk* const disk_;
@@ -56,7 +62,8 @@ class ShardFolder {
   bool had_file_ = false;
   Configuration members_;
   Phase phase_ = Phase::kKeeps;
-  std::string durable_;  // the file's bytes; empty: unknown
+  // The bytes that the file `route` is known to hold durably; empty if unknown.
+  std::string durable_;
   std::unique_ptr<File> draft_;
   bool syncing_ = false;
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);

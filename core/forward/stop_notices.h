@@ -1,10 +1,11 @@
 // Keeps forwarded requests away from a node that is about to exit.
 //
-// If a node exits while a forwarded write or its reply is in transit, the sender cannot always find
-// out what became of the write. So a stopping node notifies the others, which then ask it last. It
-// exits only after nobody has asked it anything for a few round trips.
+// If a node exits while a forwarded write or its reply is in transit, the sender cannot always
+// learn the outcome of the write. So a stopping node notifies the others, which then ask it last.
+// It exits only after it has received no request for a few round trips.
 //
-// A notice is a refusal in a round that no request has. Older programs ignore it.
+// A stop notice is encoded as the refusal of a forwarded request, with a request id (kRound) that
+// no request uses. Older binaries ignore it.
 #ifndef PAXOSSTORE_CORE_FORWARD_STOP_NOTICES_H_
 #define PAXOSSTORE_CORE_FORWARD_STOP_NOTICES_H_
 
@@ -13,7 +14,7 @@
 #include <map>
 #include <vector>
 
-#include "core/replica/message.h"
+#include "core/messages/message.h"
 #include "core/runtime/clock.h"
 #include "core/runtime/executor.h"
 #include "core/runtime/network.h"
@@ -43,16 +44,19 @@ class StopNotices {
   StopNotices(const StopNotices&) = delete;
   StopNotices& operator=(const StopNotices&) = delete;
 
-  // Notifies the other nodes, now and until this node exits. Call it once.
+  // Announces to the other nodes that this node is shutting down, and repeats the announcement
+  // periodically until it exits. Call it once.
   void Begin();
   bool begun() const { return begun_; }
-  // Runs `done` when no request has arrived, and no message has waited to be sent, for two round
-  // trips. It waits for 16 round trips at most. REQUIRES: begun().
+  // Runs `done` when no forwarded request has arrived, and no outgoing message has been queued, for
+  // two round trips (Context::round_trip), or after 16 round trips at the latest.
+  // REQUIRES: Begin was called.
   void AwaitQuiet(Work done);
 
-  // Call this for every message that arrives.
+  // Call this for every message that arrives. Records other nodes' shutdown announcements, and the
+  // arrival of forwarded requests, which delays AwaitQuiet.
   void Hear(NodeId from, const Message& message);
-  // Whether another node has sent a notice lately.
+  // Whether `node` has announced within the last Context::valid_for that it is shutting down.
   bool IsStopping(NodeId node) const;
 
  private:

@@ -16,33 +16,36 @@ namespace paxosstore::model {
 
 class Collection {
  public:
-  // The collection at `key`; both arguments must outlive this. While it is in use, change `keys`
-  // only through it.
+  // Opens the collection at `key`; both arguments must outlive this object. While it is in use,
+  // change `keys` only through it.
   Collection(Keyspace& keys, std::string_view key, KeyType type);
 
-  // The key holds another type: refuse the command, and call nothing else here.
+  // Returns true if the key holds another type. The caller must then reject the command and call no
+  // other method.
   bool wrong_type() const { return HoldsOther(entry_, type_); }
-  // Null if there is no such key.
+  // Returns the key's entry, or null if there is no such key.
   const KeyEntry* entry() const { return entry_; }
-  // After somebody else has created the key.
+  // Looks up the key's entry again. Call this after creating the key directly in the keyspace.
   void LookAgain() { entry_ = keys_.Find(key_); }
   uint64_t size() const { return entry_ == nullptr ? 0 : entry_->elements; }
 
   std::optional<std::string> Get(std::string_view name) const;
-  // True if there was no element with that name. REQUIRES: a hash, or an existing table.
+  // Sets an element. Returns true if there was no element with that name. REQUIRES: a hash, or an
+  // existing table.
   bool Put(std::string_view name, std::string value);
-  // The same for a caller that already knows whether the element is new.
+  // Like Put above, for a caller that already knows whether the element is new. The element count
+  // grows only if `is_new` is true.
   void Put(std::string_view name, std::string value, bool is_new);
-  // False if there was none.
+  // Deletes an element. Returns false if it did not exist.
   bool Delete(std::string_view name);
-  // The same for a caller that knows of the element, and whether it counts: a sorted set has more
-  // elements than members.
+  // Deletes an element that is known to exist. Pass `counts` = false for an auxiliary element that
+  // is not part of size(), such as a sorted set's index entry.
   void Remove(std::string_view name, bool counts = true);
   // Removes the `count` elements that lie in from <= name < to.
   void RemoveRange(std::string_view from, std::string_view to, uint64_t count);
 
-  // See ElementOverlay::Scan. The names are the collection's own. Without `to` the range has no
-  // upper end.
+  // Scans like ElementOverlay::Scan, but names do not include the collection id. Without `to` the
+  // range has no upper end.
   using Visit = absl::FunctionRef<bool(std::string_view name, std::string_view value)>;
   struct Range {
     std::string_view from;

@@ -13,13 +13,13 @@
 #include "core/model/object_dump.h"
 #include "core/model/pop_options.h"
 #include "core/model/sources.h"
-#include "core/model/stream_options.h"
+#include "core/model/streams/stream_options.h"
 
 namespace paxosstore::model {
 
 namespace {
 
-// Keys at positions that the table knows.
+// Returns the number of keys at the fixed positions that the command table specifies.
 size_t FixedKeys(const Command& command) {
   const CommandSpec& spec = *command.spec;
   if (spec.first_key == 0) return 0;
@@ -35,7 +35,8 @@ std::span<const std::string> KeyAfterStore(std::span<const std::string> args) {
   return {};
 }
 
-// Keys that follow an argument with their number, or a certain word. None if that is wrong.
+// Returns the keys that follow a numkeys argument or a keyword. Returns no keys if the arguments
+// are invalid.
 std::span<const std::string> CountedKeys(const Command& command) {
   const std::span<const std::string> args = command.args;
   if (command.spec->key_count == kKeyAfterStore) return KeyAfterStore(args.subspan(1));
@@ -47,7 +48,8 @@ std::span<const std::string> CountedKeys(const Command& command) {
   return args.subspan(at, static_cast<size_t>(count));
 }
 
-// "XGROUP HELP" is about no key, so no evaluator sees it.
+// Builds the reply to a HELP subcommand, such as XGROUP HELP. It has no key, so no evaluator sees
+// it.
 Reply HelpOf(const CommandSpec& spec, size_t argc) {
   if (argc != 2) return WrongArityError(std::string(spec.name) + "|help");
   const std::string name = absl::AsciiStrToUpper({spec.name.data(), spec.name.size()});
@@ -63,7 +65,7 @@ Reply HelpOf(const CommandSpec& spec, size_t argc) {
   return Reply::Array(std::move(lines));
 }
 
-// Of a command that waits: whether it names ends that there are.
+// Returns whether a blocking command names valid ends (LEFT or RIGHT, MIN or MAX), if it takes any.
 bool HasGoodEnds(const Command& command) {
   const std::span<const std::string> args = command.args;
   if (command.spec->key_count > 0) {
@@ -104,7 +106,7 @@ bool Command::MayGrow() const { return (spec->flags & kFlagDenyOom) != 0; }
 std::optional<int64_t> Command::WaitMs() const {
   if ((spec->flags & kFlagWaits) == 0) return std::nullopt;
   if (spec->group != CommandGroup::kStream) {
-    // What is wrong is told at once.
+    // A command with invalid arguments does not block, so its error is returned at once.
     if (!HasGoodEnds(*this)) return std::nullopt;
     return ParseWaitMs(spec->key_count > 0 ? args.front() : args.back());
   }
@@ -136,13 +138,14 @@ std::variant<Command, Reply> ParseCommand(std::vector<std::string> argv) {
   argv.erase(argv.begin());
   Command command{spec, std::move(argv)};
   if (command.KeyCount() > 0) return command;
-  // Whatever the state: the evaluator says what is wrong.
+  // The command has no keys, so its reply does not depend on any state. Evaluate it on an empty
+  // state to get the reply, which is usually an error.
   ObjectState none;
   ElementOverlay nothing;
   return Evaluate(command, none, nothing).reply;
 }
 
-std::variant<Command, Reply> ParsePassedOn(std::vector<std::string> argv) {
+std::variant<Command, Reply> ParseForwarded(std::vector<std::string> argv) {
   CHECK(!argv.empty());
   for (const CommandSpec* own :
        {LookAt("").spec, ListKeys("", "", 0).spec, ClearObject("").spec, FieldsFrom("", "").spec,

@@ -26,22 +26,23 @@ struct Command {
   // The seed of a script's random numbers. The node that runs the script draws it (seed.h).
   uint64_t seed = 0;
 
-  // The keys of the command, in the given order and with repetitions; at least one. All must belong
-  // to one object when the command is submitted. The results are views into args.
+  // Returns the keys of the command, in the given order and with repetitions; at least one. All
+  // must belong to one object when the command is submitted. The results are views into args.
   std::vector<std::string_view> Keys() const;
-  // The same without allocating. REQUIRES: index < KeyCount().
+  // These give access to the keys without allocating. REQUIRES: index < KeyCount().
   size_t KeyCount() const;
   std::string_view Key(size_t index) const;
-  // False: the command never changes state, whatever its arguments (GET, TTL ...), except for
-  // removing expired keys.
+  // Returns false if the command never changes state, whatever its arguments (GET, TTL ...), except
+  // for removing expired keys.
   bool MayWrite() const;
-  // False: the command does not add data (DEL, EXPIRE ...).
+  // Returns false if the command does not add data (DEL, EXPIRE ...).
   bool MayGrow() const;
-  // For a command that waits until there is something to take (BLPOP), if whoever runs it can wait:
-  // how long, in milliseconds; 0: for ever. Nothing: it does not wait, or its time is wrong.
+  // Returns the timeout of a blocking command (BLPOP ...) in milliseconds, where 0 means forever.
+  // The caller does the blocking, if it can. Returns nullopt if the command does not block or its
+  // arguments are invalid.
   std::optional<int64_t> WaitMs() const;
-  // The data format (storage/FORMAT.md) that a folder must have before this command may write to
-  // it; 0: any.
+  // Returns the data format (storage/FORMAT.md) that a data directory must have before this command
+  // may write to it, or 0 if any format will do.
   uint32_t NeedsDataFormat() const;
 };
 
@@ -49,18 +50,18 @@ struct Command {
 // command, wrong number of arguments, wrong number of keys. REQUIRES: argv is not empty.
 std::variant<Command, Reply> ParseCommand(std::vector<std::string> argv);
 
-// Of a request that another node has passed on: it may also have the commands that clients have
-// not (LookAt and the like).
-std::variant<Command, Reply> ParsePassedOn(std::vector<std::string> argv);
+// Like ParseCommand, for a request that another node has forwarded. It also accepts the internal
+// commands that clients cannot send (LookAt and the like).
+std::variant<Command, Reply> ParseForwarded(std::vector<std::string> argv);
 
 // The results of Evaluate.
 struct Evaluation {
   Reply reply;
-  // The state was changed, or written with an equal value. The replicas must agree on it before the
-  // client gets the reply. A read that finds an expired key removes it, so the key disappears for
-  // clients only when this is in the log. False: the state is the same as before.
+  // True if the state was changed, or written with an equal value. The replicas must then agree on
+  // it before the client gets the reply. A read that finds an expired key removes it, so the key
+  // disappears for clients only when the removal is in the log.
   bool changed = false;
-  uint64_t grown = 0;  // about the bytes that it has added to the state
+  uint64_t grown = 0;  // approximate number of bytes that the command added to the state
 };
 
 // Runs `command` on `state` as of `state.stamp_ms`. The caller has set this to the present time, or
@@ -75,33 +76,35 @@ struct Evaluation {
 // is an error afterwards, discard the reply and both states.
 Evaluation Evaluate(const Command& command, ObjectState& state, ElementOverlay& elements);
 
-// A read of up to `most` keys of the object, from one on, in the order of their names: name, type,
-// name, type ... A last name without a type: it stopped early, go on from there. Clients have no
-// such command.
+// Returns an internal read command that lists up to `most` keys of the object in name order,
+// starting at `from`. Its reply is: name, type, name, type ... A final name without a type means
+// that the listing stopped early and should be resumed from that name.
 Command ListKeys(std::string object, std::string from, uint64_t most);
 
-// A read of the fields of a hash from one on, in the order of their bytes: field, value, field ...
-// It stops after kFieldsOfPiece fields, or once they have kBytesOfPiece. For HSCAN.
+// Returns an internal read command, used for HSCAN, that lists the fields of a hash in byte order,
+// starting at `from`. Its reply is: field, value, field ... It stops after kFieldsOfPiece fields,
+// or once the fields and values reach kBytesOfPiece.
 inline constexpr size_t kFieldsOfPiece = 16'384;
 inline constexpr size_t kBytesOfPiece = 8 << 20;
 Command FieldsFrom(std::string key, std::string from);
 
-// A read that tells the ContentOf a key. Clients have no such command.
+// Returns an internal read command whose reply is the ContentOf `key`.
 Command LookAt(std::string key);
 bool IsLookAt(const Command& command);
 
-// Removes all keys of the object (FLUSHALL). Its time and its count of collections stay. Clients
-// have no such command.
+// Returns an internal command that removes all keys of the object (for FLUSHALL). The object's time
+// and its last collection id are kept.
 Command ClearObject(std::string object);
 
-// The content of a key without its elements, as bytes; empty if there is no such key, or if it has
-// expired. Of two equal strings it is equal. For collections, an equal result means only that it is
-// the same one with as many elements.
+// Returns the encoded entry of a key, without its elements, or an empty string if the key is
+// missing or has expired. Equal strings give equal results. For a collection, an equal result means
+// only that it is the same collection with the same number of elements.
 std::string ContentOf(ObjectState& state, ElementOverlay& elements, std::string_view key);
-// False for the content of a collection.
+// Returns whether `content`, a result of ContentOf, describes the key completely. It does not for a
+// collection.
 bool TellsAll(std::string_view content);
 
-// Removes expired keys, many at once but not always all. False if there were none.
+// Removes a batch of expired keys, which may not be all of them. Returns false if there were none.
 bool RemoveExpired(ObjectState& state, ElementOverlay& elements);
 
 }  // namespace paxosstore::model

@@ -21,8 +21,8 @@ enum CommandFlag : uint8_t {
   kFlagReadOnly = 2,
   kFlagDenyOom = 4,
   kFlagFast = 8,
-  kFlagRandom = 16,  // picks at random (seed.h); not told to clients
-  kFlagWaits = 32,   // told to clients as "blocking"; a time-out stands first or last
+  kFlagRandom = 16,  // picks at random (seed.h); not reported to clients
+  kFlagWaits = 32,   // reported as "blocking"; the timeout is the first or last argument
 };
 
 enum class CommandGroup : uint8_t {
@@ -36,23 +36,25 @@ enum class CommandGroup : uint8_t {
   kTable,
   kScripting
 };
-// "generic", "string", "hash", "list", "set", "sorted_set", "stream", "table", "scripting": the
-// group in COMMAND DOCS, and with an @ the ACL category ("keyspace" for generic).
+// Returns "generic", "string", "hash", "list", "set", "sorted_set", "stream", "table" or
+// "scripting". This is the group in COMMAND DOCS and, prefixed with @, the ACL category (which is
+// "keyspace" for generic).
 std::string_view ToString(CommandGroup group);
 
 // REQUIRES: the number of arguments fits the arity. See Evaluate for what it may do.
 using EvaluateFn = Reply (*)(const Command& command, Keyspace& keys);
 
-// As CommandSpec::key_count: the keys are the first half of what follows the word STREAMS.
+// A special value of CommandSpec::key_count: the keys are the first half of the arguments after the
+// word STREAMS.
 inline constexpr int kKeysAfterStreams = -1;
-// ... or the one that follows the last word STORE.
+// A special value of CommandSpec::key_count: the argument after the last word STORE is a key.
 inline constexpr int kKeyAfterStore = -2;
 
 struct CommandSpec {
   std::string_view name;  // lower case
-  int arity = 0;          // counts the name; negative: at least that many
+  int arity = 0;          // includes the name; -n means at least n
   uint8_t flags = 0;      // CommandFlag bits
-  int first_key = 0;      // positions count the name as 0, which stands for "none"
+  int first_key = 0;      // the command name is at position 0; 0 here means "none"
   int last_key = 0;       // negative: counted from the end, -1 is the last argument
   int key_step = 0;
   CommandGroup group = CommandGroup::kString;
@@ -60,16 +62,16 @@ struct CommandSpec {
       since;  // the Redis version that introduced it; for our own commands, our version
   std::string_view summary;
   EvaluateFn evaluate = nullptr;
-  int key_count = 0;              // the position of a number of keys; they follow it
-  std::string_view differs = {};  // from Redis 7.0, for docs/COMMANDS.md
-  std::string_view help = {};     // of a command with subcommands: what its HELP says, line by line
+  int key_count = 0;              // position of the numkeys argument, which the keys follow
+  std::string_view differs = {};  // differences from Redis 7.0, for docs/COMMANDS.md
+  std::string_view help = {};     // the lines of the HELP reply, if there are subcommands
 };
 
-// Any case; null if there is none.
+// Looks up a command by name, ignoring case. Returns null if there is none.
 const CommandSpec* FindCommand(std::string_view name);
-// All of them, in name order.
+// Returns all commands in name order.
 std::span<const CommandSpec> AllCommands();
-// True if a command line of `argc` words, the name included, has the right length.
+// Returns true if a command line of `argc` words, the name included, has the right length.
 bool ArityFits(const CommandSpec& spec, size_t argc);
 
 }  // namespace paxosstore::model

@@ -1,4 +1,4 @@
-// The words of SSCAN and its relatives.
+// Parses the arguments and builds the replies of SSCAN and related commands.
 #ifndef PAXOSSTORE_CORE_MODEL_CURSOR_H_
 #define PAXOSSTORE_CORE_MODEL_CURSOR_H_
 
@@ -13,21 +13,23 @@
 
 namespace paxosstore::model {
 
-// "" is 0, as in Redis. Nothing if it is no cursor. 0 begins a scan, and ends it in a reply.
+// Parses a cursor; returns nullopt if it is invalid. The empty string is 0, as in Redis. Cursor 0
+// begins a scan in a request and ends it in a reply.
 std::optional<uint64_t> ParseCursor(std::string_view text);
 
 struct CursorOptions {
-  uint64_t count = 10;  // elements to look at, about
+  uint64_t count = 10;  // approximate number of elements to examine
   std::optional<std::string_view> pattern;
-  std::optional<std::string_view> type;  // SCAN alone
+  std::optional<std::string_view> type;  // only for SCAN
   bool Wants(std::string_view name) const { return !pattern || MatchesGlob(name, *pattern); }
 };
 
-// The options in args[from...]; views into them. Sets `error`, and then the result means nothing.
+// Parses the options in args[from...]. The result holds views into `args`. On failure, sets
+// `error`, and the result must be ignored.
 CursorOptions ParseCursorOptions(const std::vector<std::string>& args, size_t from,
                                  std::optional<Reply>& error, bool may_have_type = false);
 
-// The cursor and the elements.
+// Returns the reply of a scan: the next cursor and the items.
 Reply CursorReply(uint64_t cursor, std::vector<Reply> items);
 
 }  // namespace paxosstore::model

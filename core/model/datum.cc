@@ -17,8 +17,8 @@ std::optional<Datum> ParseBool(std::string_view text) {
   return std::nullopt;
 }
 
-// How many bytes the sequence at the front of `text` takes; 0 if it is none: a byte too few,
-// a longer spelling than needed, a surrogate, beyond U+10FFFF.
+// Returns the length of the UTF-8 sequence at the front of `text`, or 0 if it is invalid:
+// truncated, overlong, a surrogate, or beyond U+10FFFF.
 size_t Utf8Sequence(std::string_view text) {
   const auto byte = [&](size_t i) { return static_cast<uint8_t>(text[i]); };
   const uint8_t lead = byte(0);

@@ -19,19 +19,19 @@ enum class ColumnType : uint8_t {
   kBool = 3,
 };
 inline constexpr ColumnType kLastColumnType = ColumnType::kBool;
-// "INT64", "TEXT", "BYTES", "BOOL".
+// Returns "INT64", "TEXT", "BYTES" or "BOOL".
 std::string_view ToString(ColumnType type);
-// Any case.
+// Parses the name of a type, ignoring case.
 std::optional<ColumnType> ParseColumnType(std::string_view name);
 
-// No alternative set: NULL. An integer also represents a BOOL, as 0 or 1.
+// std::monostate represents NULL. An integer also represents a BOOL, as 0 or 1.
 using Datum = std::variant<std::monostate, int64_t, std::string>;
 inline bool IsNull(const Datum& datum) { return std::holds_alternative<std::monostate>(datum); }
 
-// Empty if `text` is not a value of that type. An INT64 is as strict as for INCRBY. A BOOL is 0, 1,
-// true or false in any case.
+// Returns nullopt if `text` is not a value of that type. An INT64 is as strict as for INCRBY. A
+// BOOL is 0, 1, true or false in any case.
 std::optional<Datum> ParseDatum(ColumnType type, std::string_view text);
-// nil, an integer, or a bulk.
+// Converts `datum` to a nil, integer or bulk string reply.
 Reply ToReply(const Datum& datum);
 
 }  // namespace paxosstore::model

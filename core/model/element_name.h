@@ -13,13 +13,13 @@ namespace paxosstore::model {
 
 inline constexpr size_t kCollectionPrefixBytes = 8;
 
-// A field of a hash, for example; may be empty.
+// Returns the full name of an element. `own_name`, such as the field of a hash, may be empty.
 std::string ElementName(uint64_t collection, std::string_view own_name);
-// The range of the names of all elements of `collection`. REQUIRES for CollectionEnd: it is less
-// than the greatest number.
+// These return the bounds of the name range that holds all elements of `collection`.
+// REQUIRES for CollectionEnd: collection < UINT64_MAX.
 std::string CollectionBegin(uint64_t collection);
 std::string CollectionEnd(uint64_t collection);
-// The part after the id; empty if the name is too short.
+// Returns the part of the name after the collection id, or an empty view if the name is too short.
 std::string_view OwnName(std::string_view element_name);
 
 }  // namespace paxosstore::model

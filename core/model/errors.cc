@@ -125,7 +125,7 @@ Reply NoTimeError() {
 
 Reply UnsupportedOptionError(std::string_view option) {
   std::string text = "ERR Unsupported option " + std::string(UpToZero(option));
-  // Only this family of Redis's errors loses the line breaks at its end.
+  // Redis strips trailing line breaks only from this kind of error.
   text.erase(text.find_last_not_of("\r\n") + 1);
   return Reply::Error(OneLine(std::move(text)));
 }

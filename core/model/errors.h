@@ -10,13 +10,13 @@
 
 namespace paxosstore::model {
 
-// Text from a client in the form in which an error may quote it: up to the first zero byte, in one
-// line, not too long.
+// Returns a client's text in a form that an error may quote: cut at the first zero byte, limited in
+// length, and without line breaks.
 std::string Quotable(std::string_view text);
 
-// `argv` starts with the name of the command. The error quotes the beginning.
+// `argv` starts with the name of the command. The error quotes the beginning of `argv`.
 Reply UnknownCommandError(std::span<const std::string> argv);
-// `name` in lower case, "config|get" for a subcommand.
+// `name` is in lower case, and has the form "config|get" for a subcommand.
 Reply WrongArityError(std::string_view name);
 Reply WrongTypeError();
 Reply SyntaxError();
@@ -39,7 +39,8 @@ Reply CursorError();
 Reply NoSuchGroupError(std::string_view key, std::string_view group);
 Reply NoSuchKeyOrGroupError(std::string_view key, std::string_view group);
 Reply NoStreamForGroupError();
-// For a client that has waited for entries. Whatever else is at the key now does not matter to it.
+// The error for a blocked client whose stream or consumer group no longer exists, whatever the key
+// holds now.
 Reply GroupIsGoneError();
 Reply KeyCountError();
 Reply TooLongError();

@@ -7,8 +7,8 @@
 namespace paxosstore::model {
 namespace {
 
-// What a pattern without a closing bracket, or with a backslash at its end, means, is Redis's
-// choice too.
+// Returns whether `c` is in the character class at `at`, and advances `at` past the class. A
+// missing closing bracket or a trailing backslash is treated as in Redis.
 bool ClassHas(std::string_view pattern, size_t& at, uint8_t c) {
   const auto byte = [&](size_t i) { return static_cast<uint8_t>(pattern[i]); };
   const bool negated = at < pattern.size() && pattern[at] == '^';
@@ -30,7 +30,8 @@ bool ClassHas(std::string_view pattern, size_t& at, uint8_t c) {
   return found != negated;
 }
 
-// Whether one character fits what stands at `at`, which is not a star; moves behind that.
+// Returns whether `c` matches the pattern item at `at`, which is not a star. Advances `at` past the
+// item.
 bool FitsOne(std::string_view pattern, size_t& at, char c) {
   const char kind = pattern[at++];
   if (kind == '?') return true;
@@ -43,7 +44,7 @@ bool FitsOne(std::string_view pattern, size_t& at, char c) {
 
 bool MatchesGlob(std::string_view text, std::string_view pattern) {
   size_t i = 0, at = 0;
-  // Where to try again: only the last star can have to take more.
+  // The backtracking point. Only the most recent star ever needs to match more characters.
   size_t star = std::string_view::npos, star_end = 0;
   while (i < text.size()) {
     if (at < pattern.size() && pattern[at] == '*') {

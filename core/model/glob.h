@@ -7,7 +7,7 @@
 
 namespace paxosstore::model {
 
-// In time of at most the product of both lengths.
+// Returns whether `text` matches `pattern`. Takes O(text.size() * pattern.size()) time.
 bool MatchesGlob(std::string_view text, std::string_view pattern);
 
 }  // namespace paxosstore::model

@@ -9,7 +9,7 @@
 namespace paxosstore::model {
 namespace {
 
-// Like ids of collections, but none has them.
+// Reserved collection ids, which no real collection has.
 constexpr uint64_t kKeys = 0;
 constexpr uint64_t kExpiries = uint64_t{1} << 63;
 
@@ -35,7 +35,8 @@ int64_t FirstExpiryMs(ElementOverlay& elements) {
   return first_ms;
 }
 
-// Nothing if that is no entry: then everything computed from it is to be discarded.
+// Decodes a key's entry. If it is malformed, returns nullopt and marks `elements` as failed, so
+// that the evaluation is discarded.
 std::optional<KeyEntry> Decoded(std::string_view key, std::string_view bytes,
                                 ElementOverlay& elements) {
   std::optional<KeyEntry> entry = DecodeKeyEntry(bytes);

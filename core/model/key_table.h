@@ -1,6 +1,6 @@
-// The keys of an object, wherever they are. A single key is in the head of the state. When there
-// are more, a store keeps them as elements (MoveKeysToElements), as it keeps the fields of a hash.
-// So an entry of the log has only the keys that it changes.
+// The keys of an object, wherever they are stored. A single key is in the head of the state. When
+// there are more, a store keeps them as elements (MoveKeysToElements), as it keeps the fields of a
+// hash. So an entry of the log has only the keys that it changes.
 //
 // These elements are named as if they were two more collections (element_name.h):
 //   id 0         key                                    the entry (object_state.h)
@@ -23,42 +23,43 @@ namespace paxosstore::model {
 
 class KeyTable {
  public:
-  // Both must outlive this.
+  // Both arguments must outlive this object.
   KeyTable(ObjectState& state, ElementOverlay& elements);
   KeyTable(const KeyTable&) = delete;
   KeyTable& operator=(const KeyTable&) = delete;
-  // What was changed reaches the state and the elements at the latest now.
+  // Writes any remaining changes to the state and the elements.
   ~KeyTable();
 
-  // Null if there is no such key. Valid until a key is added or erased.
+  // Returns the key's entry, or null if there is no such key. The result is valid until a key is
+  // added or erased.
   const KeyEntry* Find(std::string_view key);
-  // The same for changing it.
+  // Like Find, but the caller may modify the entry.
   KeyEntry* FindForChange(std::string_view key);
   // REQUIRES: there is no such key.
   KeyEntry& Add(std::string_view key);
   // REQUIRES: there is such a key.
   void Erase(std::string_view key);
-  // All keys, and all elements of the object.
+  // Removes all keys and all elements of the object.
   void Clear();
   bool empty();
   // Discards the changes that have not reached the state and the elements yet.
   void DiscardChanges() { seen_.clear(); }
 
-  // The keys from `from` on in the order of their names, until `visit` returns false. It must not
-  // change anything.
+  // Visits the keys in name order, starting at `from`, until `visit` returns false. `visit` must
+  // not change anything.
   using Visit = absl::FunctionRef<bool(std::string_view key, const KeyEntry& entry)>;
   void ScanFrom(std::string_view from, Visit visit);
-  // The keys that expire at `now_ms` or earlier, up to `most` of them.
+  // Returns up to `most` keys that expire at or before `now_ms`.
   std::vector<std::string> ExpiredAt(int64_t now_ms, size_t most);
 
  private:
-  // A key that was looked at.
+  // The cached state of a key that has been looked up in the elements.
   struct Seen {
     KeyEntry entry;
     bool exists = false;
     bool changed = false;
-    bool stored = false;           // there is an element for it
-    int64_t stored_expiry_ms = 0;  // and one for its expiry, unless 0
+    bool stored = false;           // an element exists for the key
+    int64_t stored_expiry_ms = 0;  // the time in the key's expiry element; 0 if it has none
   };
 
   Seen& Look(std::string_view key);
@@ -71,9 +72,10 @@ class KeyTable {
   std::map<std::string, Seen, std::less<>> seen_;
 };
 
-// REQUIRES: state.keys is not empty. Nothing else changes for commands.
+// Moves the keys from the head of the state into elements. Commands see no difference.
+// REQUIRES: state.keys is not empty.
 void MoveKeysToElements(ObjectState& state, ElementOverlay& elements);
-// The opposite.
+// Moves the keys from the elements back into the head of the state.
 void MoveKeysToHead(ObjectState& state, ElementOverlay& elements);
 
 }  // namespace paxosstore::model

@@ -15,7 +15,8 @@
 namespace paxosstore::model {
 namespace {
 
-// Of their names. An entry that is too large would be refused, and tried again for ever.
+// The limit on the total name size of the expired keys removed at once. A log entry that is too
+// large would be rejected and retried forever.
 constexpr size_t kExpiredBytesAtOnce = 1 << 20;
 
 }  // namespace
@@ -79,7 +80,7 @@ const KeyEntry* Keyspace::Live(std::string_view key) {
 }
 
 void Keyspace::DropElements(const KeyEntry& entry) {
-  // What a sorted set has beside its members may be left.
+  // A sorted set without members may still have elements of its rank index.
   if (entry.elements == 0 && entry.type != KeyType::kSortedSet) return;
   elements_.DeleteRange(CollectionBegin(entry.collection), CollectionEnd(entry.collection));
 }
@@ -112,7 +113,7 @@ KeyEntry& Keyspace::Create(std::string_view key, KeyType type) {
 }
 
 bool Keyspace::Erase(std::string_view key) {
-  // An expired key was not there any more: its removal is a change, but not the caller's.
+  // An expired key counts as absent. Removing it is recorded as a change, but Erase returns false.
   const KeyEntry* const entry = Live(key);
   if (entry == nullptr) return false;
   DropElements(*entry);
@@ -121,7 +122,7 @@ bool Keyspace::Erase(std::string_view key) {
   return true;
 }
 
-// The elements stay where they are: their names have the number of the collection, not its key.
+// The elements stay where they are: their names contain the id of the collection, not its key.
 void Keyspace::Rename(const std::string& from, const std::string& to) {
   changed_ = true;
   if (from == to) return;

@@ -19,67 +19,74 @@
 
 namespace paxosstore::model {
 
-// So one entry of the log does not become too large.
+// The maximum number of expired keys removed at once, so that a log entry does not become too
+// large.
 inline constexpr size_t kExpiredAtOnce = 10'000;
 
 class Keyspace {
  public:
-  // Both must outlive this. Meanwhile `elements` gives up if it grows by kMadeBytesMax.
+  // Both arguments must outlive this object. During its lifetime, `elements` fails (see
+  // ElementOverlay::GiveUp) if it grows by more than kMadeBytesMax.
   Keyspace(ObjectState& state, ElementOverlay& elements);
   ~Keyspace() { elements_.set_grown_max(UINT64_MAX); }
 
   // Evaluates a command on these keys.
   Reply Run(const Command& command);
-  // By about how many bytes the commands so far have made strings and elements longer.
+  // Returns approximately how many bytes the commands so far have added to strings and elements.
   uint64_t grown() const { return strings_grown_ + elements_.grown() - elements_grown_before_; }
-  // For a command that finds its reply too long after it has changed something. All is discarded.
+  // Fails the evaluation, so that all its changes are discarded, and returns the error reply. A
+  // command calls this if its reply turns out too long after it has already changed something.
   Reply GiveUp();
   // Runs `work`, and undoes all its changes if it returns false. REQUIRES: nothing has been changed
   // through this keyspace before.
   void UndoUnless(absl::FunctionRef<bool()> work);
 
-  // Empty while the time is unknown (kNoTime): then nothing expires.
+  // Returns the object's time, or nullopt while it is unknown (kNoTime). Nothing expires then.
   std::optional<int64_t> now_ms() const {
     if (state_.stamp_ms == kNoTime) return std::nullopt;
     return state_.stamp_ms;
   }
   // Returns a time in Unix microseconds that is later than all earlier results for this object, and
-  // records a change, because the next script may run at another replica. Empty like now_ms().
+  // records a change, because the next script may run at another replica. Returns nullopt if the
+  // time is unknown.
   std::optional<int64_t> NextScriptTimeUs();
   bool changed() const { return changed_; }
 
-  // For reading. Null if there is no such key. Valid until the next call.
+  // Returns the key's entry for reading, or null if there is no such key. The result is valid until
+  // the next call.
   const KeyEntry* Find(std::string_view key) { return Live(key); }
-  // The names and types of up to `most` keys, from `from` on in the order of their names.
+  // The result of FindFrom: the names and types of up to `most` keys in name order, starting at
+  // `from`.
   struct Found {
     std::vector<std::pair<std::string, KeyType>> keys;
     std::optional<std::string>
-        rest;  // it has removed all expired keys that it may, and stopped here
+        rest;  // where to resume, if the limit on removing expired keys ended the scan
   };
   Found FindFrom(std::string_view from, size_t most);
   // Visits all keys in the order of their names until `visit` returns false, including expired keys
   // that are not removed yet. `visit` may only read, and only through `stored`, where nothing
   // expires.
   void VisitAsStored(absl::FunctionRef<bool(Keyspace& stored, const std::string& key)> visit);
-  // For changing in place. Null if there is no such key; otherwise records a change.
+  // Returns the key's entry for modification and records a change. Returns null if there is no such
+  // key.
   KeyEntry* FindForChange(std::string_view key);
-  // For writing: the string at `key`. If there was no string, a new one (empty, without expiry).
-  // Records a change.
+  // Returns the string at `key` for writing, and records a change. If the key holds no string, it
+  // is replaced by an empty one without expiry.
   KeyEntry& Put(std::string_view key);
   // Creates a collection without elements, with a new id, and replaces whatever was at `key`.
   // Records a change.
   KeyEntry& Create(std::string_view key, KeyType type);
-  // REQUIRES for both: there is a key `from`. They replace whatever was at `to`.
+  // Both replace any existing key `to`. REQUIRES: the key `from` exists.
   void Rename(const std::string& from, const std::string& to);
   void Copy(const std::string& from, const std::string& to);
-  // False if there was no such key.
+  // Removes the key. Returns false if it did not exist.
   bool Erase(std::string_view key);
   void Clear();
-  // Removes expired keys, up to kExpiredAtOnce of them and about 1 MiB of names. False if there
-  // were none.
+  // Removes expired keys, up to kExpiredAtOnce of them and about 1 MiB of names. Returns false if
+  // there were none.
   bool RemoveExpired();
 
-  // The elements of all collections. To change them, first call FindForChange or Create
+  // Returns the elements of all collections. To change them, first call FindForChange or Create
   // (collection.h).
   ElementOverlay& elements() { return elements_; }
 
@@ -102,7 +109,7 @@ inline bool IsPast(int64_t at_ms, const Keyspace& keys) {
   return at_ms <= keys.now_ms().value_or(kNoTime);
 }
 
-// True if a command for `type` has to refuse the key.
+// Returns true if the key exists and holds a type other than `type`.
 inline bool HoldsOther(const KeyEntry* entry, KeyType type) {
   return entry != nullptr && entry->type != type;
 }

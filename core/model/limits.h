@@ -9,25 +9,27 @@
 
 namespace paxosstore::model {
 
-// A string, and any argument of a command. Also limits the results of APPEND and SETRANGE.
+// The maximum size of a string, and of any argument of a command. It also limits the results of
+// APPEND and SETRANGE.
 inline constexpr uint64_t kValueBytesMax = 10 << 20;
-// An object: a key, or all keys that share a {tag}.
+// The maximum size of an object: a key, or all keys that share a {tag}.
 inline constexpr uint64_t kObjectBytesMax = 16 << 20;
-// The name of a new object: its key, or its {tag}. Nodes send each other hundreds of names in one
-// message, and an engine may store the name with each element.
+// The maximum length of the name of a new object: its key, or its {tag}. Nodes send each other
+// hundreds of names in one message, and an engine may store the name with each element.
 inline constexpr uint64_t kObjectNameBytesMax = 16 << 10;
 
-// What one request may make in memory: replies that name something again and again, and what its
-// commands write. A few bytes of request could ask for terabytes. The last reply may exceed it.
+// The maximum amount of data that one request may produce in memory: replies that repeat the same
+// item, and the data that its commands write. Without it, a request of a few bytes could ask for
+// terabytes. The last reply may exceed the limit.
 inline constexpr uint64_t kMadeBytesMax = 192 << 20;
 
-// How long a command may wait for an element: thirty years.
+// The maximum timeout of a blocking command: about thirty years.
 inline constexpr int64_t kWaitMsMax = 1'000'000'000'000;
 
-// How deep the tables that a script returns may nest.
+// The maximum nesting depth of the tables that a script returns.
 inline constexpr int kReplyDepthMax = 32;
 
-// How often a command may name members of a set again (SRANDMEMBER with a negative count).
+// The maximum number of random picks with repetition (SRANDMEMBER with a negative count).
 inline constexpr int64_t kRepeatsMax = 1'000'000;
 
 }  // namespace paxosstore::model

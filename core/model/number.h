@@ -9,23 +9,24 @@
 
 namespace paxosstore::model {
 
-// Also line breaks and tabs, as isspace.
+// Returns true for spaces, tabs and line breaks, like isspace.
 bool IsSpace(char c);
 
-// Decimal: only digits after an optional minus. No spaces, no plus, no leading zeros, no "-0".
+// Parses a decimal integer: only digits after an optional minus. Rejects spaces, a plus sign,
+// leading zeros and "-0".
 std::optional<int64_t> ParseInt64(std::string_view text);
 
-// Everything that strtold accepts, except leading spaces and NaN: "1e3", "0x1p4" and "inf" are
-// numbers.
+// Parses everything that strtold accepts, except leading spaces and NaN: "1e3", "0x1p4" and "inf"
+// are numbers.
 std::optional<long double> ParseLongDouble(std::string_view text);
-// A time-out in seconds, possibly with a fraction, as milliseconds, rounded up. Nothing if it is
-// negative, or too large for anyone to wait.
+// Converts a timeout in seconds, possibly with a fraction, to milliseconds, rounded up. Returns
+// nullopt if it is malformed, negative or above kWaitMsMax.
 std::optional<int64_t> ParseWaitMs(std::string_view seconds);
-// At most 17 digits after the point, no trailing zeros, never an exponent, never "-0".
-// REQUIRES: finite.
+// Formats with at most 17 digits after the point and no trailing zeros. The result never has an
+// exponent and is never "-0". REQUIRES: `value` is finite.
 std::string FormatLongDouble(long double value);
 
-// ASCII only. `lower` is in lower case.
+// Compares two strings, ignoring ASCII case. REQUIRES: `lower` is in lower case.
 bool EqualsIgnoreCase(std::string_view text, std::string_view lower);
 
 }  // namespace paxosstore::model

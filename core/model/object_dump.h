@@ -27,10 +27,10 @@ inline constexpr uint32_t kDataFormatOfObjectDumps = 13;
 // The checksum tells a reader whether the batches that it already has belong to the same state.
 Command DumpObject(std::string object, uint64_t first, uint64_t bytes_max);
 
-// Returns the checksum of a sequence of strings, given the one of all but its last string.
+// Returns the checksum of a sequence of strings, given the checksum of all but its last string.
 uint64_t ExtendChecksum(uint64_t checksum, std::string_view bytes);
 
-// Returns nothing if `batch` is malformed, or has a command that no dump contains.
+// Returns nullopt if `batch` is malformed, or has a command that no dump contains.
 std::optional<std::vector<std::vector<std::string>>> DecodeBatch(std::string_view batch);
 
 }  // namespace paxosstore::model

@@ -5,10 +5,10 @@
 #include <vector>
 
 #include "core/base/codec.h"
-#include "core/model/list_span.h"
-#include "core/model/rank_index.h"
-#include "core/model/stream.h"
-#include "core/model/table_schema.h"
+#include "core/model/lists/list_span.h"
+#include "core/model/sorted_sets/rank_index.h"
+#include "core/model/streams/stream.h"
+#include "core/model/tables/table_schema.h"
 
 // The bytes:
 //   only if a script has read the time: varint 5, and varint that time in microseconds, never 0
@@ -30,7 +30,7 @@
 //     varint          number of elements, of all but strings; 0 only of a table or stream
 // Examples: {stamp 5, "k" = "v" until 9} is 01 05 01 | 01 6b 01 09 01 76;
 // {stamp 5, newest id 3, "h" = hash 2 with 4 fields} is 02 05 03 01 | 01 68 02 02 04.
-// The element of a key has the bytes from its kind on.
+// A key that is stored as an element has the same bytes, starting at the kind.
 // A later type gets kinds and a format of its own, so that bytes written today stay readable.
 
 namespace paxosstore::model {
@@ -41,7 +41,7 @@ constexpr uint64_t kWithCollections = 2;
 constexpr uint64_t kWithListsOrSets = 3;
 constexpr uint64_t kKeysAreElements = 4;
 constexpr uint64_t kScriptTimeFollows = 5;
-// More than anyone can use up, and one more is still a number.
+// The greatest collection id. It is unreachable in practice, and adding one does not overflow.
 constexpr uint64_t kCollectionMax = uint64_t{1} << 62;
 
 absl::Status Malformed(const char* what) {
@@ -66,7 +66,7 @@ bool HasValue(const KeyEntry& entry) {
   return entry.type != KeyType::kHash && entry.type != KeyType::kSet;
 }
 
-// False: the bytes are not those of an entry.
+// Returns false if the bytes are not a valid entry.
 bool DecodeEntry(Decoder& in, KeyEntry& entry) {
   const uint64_t kind = in.Varint();
   if (kind / 2 > static_cast<uint64_t>(KeyType::kStream)) return false;
@@ -105,7 +105,7 @@ size_t EncodedBytes(const KeyEntry& entry) {
   return bytes + VarintBytes(entry.collection) + VarintBytes(entry.elements);
 }
 
-// Whether the newest collection id is among the bytes.
+// Returns whether the encoding contains the newest collection id.
 bool TellsLastCollection(const ObjectState& state) {
   return state.last_collection != 0 || state.stored.count > 0;
 }
@@ -170,7 +170,7 @@ std::string EncodeExactly(const T& what) {
   return bytes;
 }
 
-// Each has an id that was given, and its own.
+// Returns whether each collection has a unique id in the range assigned so far.
 bool IdsAreSound(const ObjectState& state) {
   if (state.last_collection > kCollectionMax) return false;
   std::vector<uint64_t> ids;
@@ -183,7 +183,7 @@ bool IdsAreSound(const ObjectState& state) {
   return std::adjacent_find(ids.begin(), ids.end()) == ids.end();
 }
 
-// False: the keys of a state cannot be elements in such numbers.
+// Returns false if the counts are inconsistent.
 bool DecodeStoredKeys(Decoder& in, StoredKeys& stored) {
   stored.count = in.Varint();
   stored.expiring = in.Varint();
@@ -192,7 +192,7 @@ bool DecodeStoredKeys(Decoder& in, StoredKeys& stored) {
   return stored.expiring <= stored.count && stored.first_expiry_ms != 0;
 }
 
-// False: the keys are not those of a state.
+// Returns false if an entry is malformed or the keys are not in ascending order.
 bool DecodeKeys(Decoder& in, KeyEntries& keys) {
   const uint64_t count = in.Varint();
   for (uint64_t i = 0; i < count; ++i) {
@@ -286,8 +286,8 @@ absl::StatusOr<ObjectState> DecodeObjectState(std::string_view bytes) {
   if (!sound) return Malformed("object state: malformed keys");
   if (!in.Finished()) return Malformed("object state: bytes after its end");
   if (!IdsAreSound(state)) return Malformed("object state: unsound collection ids");
-  // Varints have longer spellings of the same number, and the empty state has a shorter one. Equal
-  // states must have equal bytes: digests are compared.
+  // Reject non-canonical encodings, such as overlong varints or an empty state that is not the
+  // empty string. Equal states must have equal bytes, because their digests are compared.
   if (EncodedBytes(state) != bytes.size() || state == ObjectState{} || FormatOf(state) != format) {
     return Malformed("object state: not the canonical bytes");
   }

@@ -18,8 +18,8 @@ int ConditionsOf(const StringOptions& options) {
          (options.if_equal.has_value() ? 1 : 0) + (options.if_different.has_value() ? 1 : 0);
 }
 
-// An option of SET without a time, from args[i] on; `i` moves to its last word. False: it is none,
-// or excludes an earlier one.
+// Parses the SET option at args[i], other than a time, and advances `i` to its last argument.
+// Returns false if it is unknown or conflicts with an earlier option.
 bool TakeSetOption(const std::vector<std::string>& args, size_t& i, StringOptions& options) {
   const std::string_view option = args[i];
   if (EqualsIgnoreCase(option, "nx")) {

@@ -33,12 +33,12 @@ struct StringOptions {
   std::string_view time;         // as the client wrote it; a view into the arguments
 };
 
-// The options in args[from...]. Empty if they are invalid or exclude each other. GETEX has PERSIST
-// instead of NX, XX, IFEQ, IFNE, GET and KEEPTTL.
+// These parse the options in args[from...], and return nullopt if they are invalid or exclude each
+// other. GETEX has PERSIST instead of NX, XX, IFEQ, IFNE, GET and KEEPTTL.
 std::optional<StringOptions> ParseSetOptions(const std::vector<std::string>& args, size_t from);
 std::optional<StringOptions> ParseGetexOptions(const std::vector<std::string>& args, size_t from);
 
-// `amount` of `unit` as Unix milliseconds; empty on overflow.
+// Converts `amount` of `unit` to Unix milliseconds. Returns nullopt on overflow.
 std::optional<int64_t> ToAbsoluteMs(int64_t amount, TimeUnit unit, int64_t now_ms);
 
 }  // namespace paxosstore::model

@@ -1,5 +1,5 @@
-// The words of LMPOP and ZMPOP: numkeys key [key ...] END [COUNT count]; and the time-outs of the
-// commands that wait.
+// Parses the arguments of LMPOP and ZMPOP (numkeys key [key ...] END [COUNT count]) and the
+// timeouts of blocking commands.
 #ifndef PAXOSSTORE_CORE_MODEL_POP_OPTIONS_H_
 #define PAXOSSTORE_CORE_MODEL_POP_OPTIONS_H_
 
@@ -14,17 +14,18 @@
 namespace paxosstore::model {
 
 struct PopFromFirst {
-  std::span<const std::string> keys;  // elements are removed from the first that has any
+  std::span<const std::string> keys;  // elements are popped from the first non-empty key
   bool second_end = false;
   uint64_t count = 1;
 };
 
-// The ends have these names: left and right, or min and max. An error, or nothing.
+// Parses `args` into `out`. `first_end` and `second_end` are the names of the ends: left and right,
+// or min and max. Returns an error reply, or nullopt on success.
 std::optional<Reply> ParsePopFromFirst(std::span<const std::string> args,
                                        std::string_view first_end, std::string_view second_end,
                                        PopFromFirst& out);
 
-// What is wrong with the time-out of a command that waits; or nothing.
+// Returns an error reply if the timeout of a blocking command is invalid, or else nullopt.
 std::optional<Reply> CheckTimeout(std::string_view seconds);
 
 }  // namespace paxosstore::model

@@ -10,21 +10,21 @@
 #include <variant>
 
 #include "core/model/element_name.h"
-#include "core/model/open_table.h"
 #include "core/model/scattered.h"
-#include "core/model/sorted_set.h"
-#include "core/model/stream_group.h"
-#include "core/model/table_codec.h"
-#include "core/model/table_schema.h"
+#include "core/model/sorted_sets/sorted_set.h"
+#include "core/model/streams/stream_group.h"
+#include "core/model/tables/open_table.h"
+#include "core/model/tables/table_codec.h"
+#include "core/model/tables/table_schema.h"
 
 namespace paxosstore::model {
 namespace {
 
-// So many are written elements at a time, or bytes.
+// One command carries up to about this many elements, or this many bytes.
 constexpr size_t kElementsAtOnce = 100;
 constexpr size_t kBytesAtOnce = 1 << 20;
 
-// Passes commands on until the visitor has returned false once.
+// Forwards commands to the visitor until it returns false.
 class Emit {
  public:
   explicit Emit(VisitWords visit) : visit_(visit) {}
@@ -42,10 +42,10 @@ void ForEachElement(Keyspace& keys, uint64_t collection, ElementOverlay::Visit v
       [&](std::string_view name, std::string_view value) { return visit(OwnName(name), value); });
 }
 
-// How the elements of each type are written again.
+// Describes the command that recreates the elements of a collection type.
 struct Rebuild {
   const char* command;
-  size_t words;  // for each element
+  size_t words;  // arguments per element
   void (*add)(std::string_view name, std::string_view value, Words& words);
 };
 
@@ -104,7 +104,8 @@ Words CreateTable(const std::string& key, const TableSchema& schema) {
   for (const Column& column : schema.columns) {
     words.push_back(column.name);
     words.emplace_back(ToString(column.type));
-    // First: before a column named "text" it would be taken for the name of a column.
+    // INDEX comes first. Directly before a column named like a type ("text"), it would be parsed as
+    // a column name.
     if (column.id == schema.index) words.emplace_back("INDEX");
     if (column.key) words.emplace_back("KEY");
     if (!column.key && column.not_null) words.insert(words.end(), {"NOT", "NULL"});
@@ -191,7 +192,7 @@ void VisitStream(Keyspace& keys, const std::string& key, Emit& emit) {
   if (head.last < head.greatest_deleted) emit({"XSETID", key, ToString(head.last)});
 }
 
-// False: a row is malformed.
+// Returns false if a row is malformed.
 bool VisitTable(Keyspace& keys, const std::string& key, const KeyEntry& entry, Emit& emit) {
   const absl::StatusOr<TableSchema> schema = DecodeTableSchema(entry.value);
   if (!schema.ok()) return false;

@@ -33,7 +33,8 @@ struct Reply {
   std::vector<Reply> items;
 
   static Reply Null() { return {}; }
-  // The same for a command that otherwise tells an array. RESP2 has a null of its own for it.
+  // The null reply of a command that otherwise returns an array. RESP2 encodes it differently from
+  // Null.
   static Reply NullArray() { return {Kind::kNullArray, 0, {}, {}}; }
   static Reply Ok() { return Simple("OK"); }
   static Reply Simple(std::string text) { return {Kind::kSimple, 0, std::move(text), {}}; }
@@ -43,26 +44,28 @@ struct Reply {
   static Reply Array(std::vector<Reply> items) { return {Kind::kArray, 0, {}, std::move(items)}; }
   // RESP2 has no sets, and gets an array.
   static Reply Set(std::vector<Reply> items) { return {Kind::kSet, 0, {}, std::move(items)}; }
-  // A number as the client is to see it. RESP2 gets a string.
+  // A floating-point number, already formatted for the client. RESP2 gets a string.
   static Reply Double(std::string text) { return {Kind::kDouble, 0, std::move(text), {}}; }
   // Members and their scores. RESP3 gets an array of pairs, RESP2 a flat array.
   static Reply Pairs(std::vector<Reply> items) { return {Kind::kPairs, 0, {}, std::move(items)}; }
-  // Keys with what was found at them: a map, but RESP2 gets an array of pairs.
+  // Keys, each followed by its result. RESP3 gets a map, RESP2 an array of pairs.
   static Reply Keyed(std::vector<Reply> items) { return {Kind::kKeyed, 0, {}, std::move(items)}; }
   static Reply Map(std::vector<Reply> items) { return {Kind::kMap, 0, {}, std::move(items)}; }
 
   friend bool operator==(const Reply&, const Reply&) = default;
 };
 
-// About the memory that it takes.
+// Returns the approximate size of `reply` in memory.
 uint64_t BytesOf(const Reply& reply);
 
 std::vector<Reply> Bulks(std::vector<std::string> texts);
-// The first of them. There is none if the elements could not be read.
+// Returns the first text as a bulk string, or a null reply if `texts` is empty, which happens if
+// the elements could not be read.
 Reply FirstBulk(std::vector<std::string> texts);
 
-// One line in the form of redis-cli, for logs, stories and test failures: (integer) 3, "abc",
-// (nil), (error) ERR ... The items of a set are sorted, as their order means nothing.
+// Formats `reply` as one line in the style of redis-cli, for logs, stories and test failures:
+// (integer) 3, "abc", (nil), (error) ERR ... The items of a set are sorted, as their order means
+// nothing.
 std::string ToString(const Reply& reply);
 
 }  // namespace paxosstore::model

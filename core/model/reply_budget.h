@@ -1,4 +1,5 @@
-// For a command that can tell the same thing any number of times: MGET k k k ...
+// Limits the reply size of a command that can return the same data any number of times, such as
+// MGET k k k ...
 #ifndef PAXOSSTORE_CORE_MODEL_REPLY_BUDGET_H_
 #define PAXOSSTORE_CORE_MODEL_REPLY_BUDGET_H_
 
@@ -11,7 +12,8 @@ namespace paxosstore::model {
 
 class ReplyBudget {
  public:
-  // Counts an item of the reply. False if that was too much: stop, and answer with Error().
+  // Counts an item of the reply. Returns false if the budget is exceeded; the caller must then stop
+  // and reply with Error().
   bool Take(uint64_t text_bytes) {
     bytes_ += sizeof(Reply) + text_bytes;
     return !exceeded();

@@ -6,7 +6,8 @@
 namespace paxosstore::model {
 namespace {
 
-// Deeper than any reply; bytes from a damaged disk must not nest without end.
+// This exceeds the depth of any valid reply. It keeps corrupt data from causing unbounded
+// recursion.
 constexpr int kDepthMax = 2 * kReplyDepthMax;
 
 void Put(std::string& out, const std::vector<Reply>& replies) {

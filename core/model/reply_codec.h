@@ -13,7 +13,7 @@
 namespace paxosstore::model {
 
 std::string EncodeReplies(const std::vector<Reply>& replies);
-// InvalidArgument if `bytes` is not exactly one encoded list.
+// Returns InvalidArgument if `bytes` is not exactly one encoded list.
 absl::StatusOr<std::vector<Reply>> DecodeReplies(std::string_view bytes);
 
 }  // namespace paxosstore::model

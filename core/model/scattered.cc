@@ -12,13 +12,13 @@ namespace {
 
 constexpr size_t kPlaceBytes = 8;
 constexpr int kCursorBits = 52;
-// So many elements are read to pick from them. In larger collections a random place is looked at,
-// and one of so many elements behind it is taken: the first one alone would be the likelier, the
-// longer the way to it.
+// A collection of up to kReadAllUpTo elements is read completely to pick from it. In a larger one,
+// a pick seeks to a random place and takes one of the next kBehindPlace elements. Always taking the
+// first would favor elements that follow a large gap.
 constexpr uint64_t kReadAllUpTo = 128;
 constexpr uint64_t kBehindPlace = 16;
 
-// Numbers that follow from a seed.
+// A pseudo-random number generator.
 class Draws {
  public:
   explicit Draws(uint64_t seed) : state_(seed) {}
@@ -116,7 +116,7 @@ std::vector<std::string> Scattered::Pick(uint64_t count, uint64_t random) const 
   Draws draws(random);
   std::vector<std::string> picked;
   if (count > size() / 4 || size() <= kReadAllUpTo) {
-    // Each element is taken with the chance that fills the rest.
+    // Selection sampling: take each element with probability (still wanted) / (still left).
     uint64_t left = size(), wanted = std::min(count, left);
     ScanAll([&](std::string_view name, std::string_view) {
       if (draws.Below(left--) < wanted) {

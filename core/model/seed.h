@@ -1,9 +1,9 @@
-// SEED n at the end of a command that picks at random: SPOP, SRANDMEMBER.
+// Handles the arguments SEED n at the end of a command that picks at random (SPOP, SRANDMEMBER).
 //
-// An evaluation depends only on the command and the state. So whoever submits such a command adds
-// these words, unless the client did. Then the history of a run tells all that the checker needs,
-// and a client can repeat a choice. All arguments of a script belong to the client, so its seed is
-// in Command::seed instead.
+// An evaluation depends only on the command and the state. So the node that submits such a command
+// adds these arguments, unless the client did. Then the history of a run contains all that the
+// checker needs, and a client can repeat a choice. All arguments of a script belong to the client,
+// so its seed is in Command::seed instead.
 #ifndef PAXOSSTORE_CORE_MODEL_SEED_H_
 #define PAXOSSTORE_CORE_MODEL_SEED_H_
 
@@ -21,7 +21,7 @@ struct SeededArgs {
 };
 SeededArgs SplitSeed(const Command& command);
 
-// True for a command that picks at random and has no seed yet.
+// Returns true for a command that picks at random and has no seed yet.
 bool NeedsSeed(const Command& command);
 void AddSeed(Command& command, uint64_t seed);
 

@@ -6,13 +6,13 @@
 
 #include "core/base/codec.h"
 #include "core/model/command_table.h"
-#include "core/model/stream_group.h"
-#include "core/model/stream_options.h"
+#include "core/model/streams/stream_group.h"
+#include "core/model/streams/stream_options.h"
 
 namespace paxosstore::model {
 namespace {
 
-// Nobody asks for more at once.
+// Stream entries are counted only up to this number, as no caller needs more at once.
 constexpr uint64_t kCountedMax = 100;
 
 std::string Pack(KeyType type, std::string_view key, std::string_view group = {},
@@ -29,10 +29,11 @@ SourceLevel LevelOfStream(const std::string& key, std::string_view group, std::s
                           Keyspace& keys) {
   Stream stream(keys, key);
   SourceLevel level{0, ToString(stream.head().last)};
-  if (!stream.exists()) return group.empty() ? level : SourceLevel{1, {}};  // an error at once
-  std::optional<StreamId> from = ParseStreamId(after, 0);                   // nothing: $ or >
+  if (!stream.exists()) return group.empty() ? level : SourceLevel{1, {}};  // fails at once
+  std::optional<StreamId> from = ParseStreamId(after, 0);                   // nullopt for $ or >
   if (!group.empty()) {
-    // What is pending for a consumer comes at once, and a missing group is an error.
+    // The command need not block if it reads a consumer's pending entries, or if the group is
+    // missing, which is an error.
     const StreamGroup its_group(stream, group);
     if (!its_group.exists() || from.has_value()) return {1, level.last_id};
     from = its_group.head().last;
@@ -79,7 +80,8 @@ std::vector<std::string> SourcesOf(const Command& command) {
   }
   const KeyType type =
       command.spec->group == CommandGroup::kList ? KeyType::kList : KeyType::kSortedSet;
-  // Who moves an element has its target behind its source.
+  // A command that moves an element (BLMOVE) waits only on its first key; the second is the
+  // destination.
   const size_t count = command.MayGrow() ? 1 : command.KeyCount();
   for (size_t i = 0; i < count; ++i) sources.push_back(Pack(type, command.Key(i)));
   return sources;

@@ -1,8 +1,8 @@
-// What a command that waits looks at: the elements of a key; the entries of a stream that a
-// consumer group has not got; or the entries behind an id.
+// A source is what a blocking command waits on: the elements of a key, the entries of a stream that
+// were not yet delivered to a consumer group, or the entries after an id.
 //
-// Whoever holds up such a command counts what there is, and runs it when there is something for it.
-// Clients have no such commands.
+// The node that blocks such a command counts the available items of its sources, and runs the
+// command when there are any. It counts them with an internal command that clients cannot send.
 #ifndef PAXOSSTORE_CORE_MODEL_SOURCES_H_
 #define PAXOSSTORE_CORE_MODEL_SOURCES_H_
 
@@ -15,21 +15,24 @@
 
 namespace paxosstore::model {
 
-// Equal sources of several commands are equal strings. REQUIRES: the command waits.
+// Returns the encoded sources of `command`. Equal sources give equal strings, also across commands.
+// REQUIRES: `command` is a blocking command.
 std::vector<std::string> SourcesOf(const Command& command);
-// False for XREAD: what it has read is still there for others.
+// Returns whether the command consumes what it reads. XREAD does not, so its entries remain
+// available to others.
 bool TakesWhatItFinds(const Command& command);
 
-// A read that answers with an item for each source: see ParseLevel. REQUIRES: there are sources.
+// Returns a read command whose reply has one item for each source (see ParseLevel).
+// REQUIRES: `sources` is not empty.
 Command LevelsOf(std::vector<std::string> sources);
 struct SourceLevel {
-  int64_t count = 0;    // of elements or entries, at least up to 100; -1: the key has a wrong type
-  std::string last_id;  // of a stream
+  int64_t count = 0;    // available items (streams count up to 100); -1 for a wrong type
+  std::string last_id;  // the last id, if the source is a stream
 };
 SourceLevel ParseLevel(const Reply& item);
 
-// XREAD with $ reads what comes after it was asked for the first time. This puts the ids that the
-// streams had then in the place of $. `levels` are those of SourcesOf(command).
+// XREAD with $ reads the entries added after the command first arrived. PinStart replaces each $
+// with the last id that its stream had then. `levels` are the levels of SourcesOf(command).
 void PinStart(Command& command, const std::vector<SourceLevel>& levels);
 
 }  // namespace paxosstore::model

@@ -4,13 +4,13 @@
 #include "core/model/element_name.h"
 #include "core/model/key_table.h"
 #include "core/model/scattered.h"
-#include "core/model/sorted_set.h"
+#include "core/model/sorted_sets/sorted_set.h"
 
 namespace paxosstore::model {
 namespace {
 
-// The head as if its collections had been made one after the other in the order of their keys.
-// Nobody sees where a list lies, or how a sorted set finds its ranks.
+// Returns the head with its collections renumbered in key order. It also clears the span of a list
+// and the index levels of a sorted set, which clients cannot observe.
 ObjectState Renumbered(const ObjectState& head) {
   ObjectState out = head;
   out.last_collection = 0;
@@ -21,7 +21,8 @@ ObjectState Renumbered(const ObjectState& head) {
   return out;
 }
 
-// Reading changes nothing where there is nothing beneath.
+// Scans a collection of a const overlay. The overlay has no base, so its changes are all its
+// elements.
 void Scan(const ElementOverlay& elements, uint64_t collection, ElementOverlay::Visit visit) {
   const auto& all = elements.changes();
   const auto end = all.lower_bound(CollectionEnd(collection));

@@ -23,7 +23,8 @@ Evaluation Evaluate(const Command& command, WholeState& state);
 // collections do not matter. For an object without collections these are the bytes of its head.
 std::string ObservableBytes(const WholeState& state);
 
-// For people: k = "v", h = {a: "1"}; "no key".
+// Returns a human-readable description, such as: k = "v", h = {a: "1"}. Returns "no key" if there
+// are no keys.
 std::string InWords(const WholeState& state);
 
 }  // namespace paxosstore::model

@@ -5,7 +5,7 @@
 // discard everything that earlier generations have said, and ignore their late messages. Objects
 // that the replica may have voted on and does not remember are *recovering* (LogState::recovering).
 // It votes on such an object only when the others have done this and it knows what they have. See
-// core/replica/group/rejoining.h, recovery.h and inventory.h.
+// core/replica/repair/rejoining.h, recovery.h and inventory.h.
 #ifndef PAXOSSTORE_CORE_PAXOSLOG_GENERATIONS_H_
 #define PAXOSSTORE_CORE_PAXOSLOG_GENERATIONS_H_
 

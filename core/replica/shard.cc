@@ -9,28 +9,30 @@
 #include "core/base/check.h"
 #include "core/base/sometimes.h"
 #include "core/paxoslog/default_object.h"
+#include "core/replica/context/heartbeats.h"
+#include "core/replica/context/members.h"
+#include "core/replica/context/shard_core.h"
 #include "core/replica/elements/object_elements.h"
-#include "core/replica/group/anti_entropy.h"
-#include "core/replica/group/damaged_files.h"
-#include "core/replica/group/heartbeats.h"
-#include "core/replica/group/inventory.h"
-#include "core/replica/group/members.h"
-#include "core/replica/group/recovery.h"
-#include "core/replica/group/rejoining.h"
 #include "core/replica/membership/reconfiguration.h"
-#include "core/replica/objects.h"
-#include "core/replica/pending_watch.h"
-#include "core/replica/read_answers.h"
+#include "core/replica/objects/object_names.h"
+#include "core/replica/objects/objects.h"
+#include "core/replica/objects/pending_watch.h"
+#include "core/replica/objects/read_answers.h"
+#include "core/replica/repair/anti_entropy.h"
+#include "core/replica/repair/collector.h"
+#include "core/replica/repair/damaged_files.h"
+#include "core/replica/repair/inventory.h"
+#include "core/replica/repair/recovery.h"
+#include "core/replica/repair/rejoining.h"
 #include "core/replica/requests/requests.h"
-#include "core/replica/shard_core.h"
-#include "core/replica/tombstones/collector.h"
 
 namespace paxosstore {
 
-// Owns the parts, hands them what comes, and tells them of each other.
+// Owns the parts of the shard, dispatches incoming messages to them, and routes events between
+// them.
 class Shard::Impl final : private ShardEvents {
  public:
-  Impl(Context context, const ShardOptions& options);
+  Impl(ShardContext context, const ShardOptions& options);
   ~Impl() { *core.alive = false; }
 
   bool stopped() const { return core.failed || draining_ || members.groups.all().empty(); }
@@ -81,18 +83,18 @@ class Shard::Impl final : private ShardEvents {
   absl::AnyInvocable<void() &&> drained_;
 };
 
-Shard::Impl::Impl(Context context, const ShardOptions& options)
+Shard::Impl::Impl(ShardContext context, const ShardOptions& options)
     : core(std::move(context), options, this),
       members(&core),
       objects(&core, &members),
       elements(&core, &members, &objects),
       requests(&core, &members, &objects, &elements.copier),
       recovery(&core, &members, &objects),
-      reconfiguration(
-          &core, &members, &objects, &requests,
-          {[this] { OnMembers(); },
-           [this](NodeId from, const Frame& frame) { ReceiveFrame(from, frame); },
-           [this] { return recovery.MakesDo(); }, [this](NodeId node) { heartbeats_.Poll(node); }}),
+      reconfiguration(&core, &members, &objects, &requests,
+                      {[this] { OnMembers(); },
+                       [this](NodeId from, const Frame& frame) { ReceiveFrame(from, frame); },
+                       [this] { return recovery.IsForced(); },
+                       [this](NodeId node) { heartbeats_.Poll(node); }}),
       heartbeats_(&core, &members),
       rejoining_(&core, &members, &objects, &heartbeats_, [this] { inventory_.Continue(); }),
       inventory_(&core, &members, &objects, &recovery),
@@ -108,7 +110,7 @@ Shard::Impl::Impl(Context context, const ShardOptions& options)
   reconfiguration.Start();
 }
 
-// At the start, and after each change.
+// Runs at the start and after each membership change.
 void Shard::Impl::OnMembers() {
   const Configuration& now = members.configuration;
   if (now.changed() && core.seam.on_members != nullptr) core.seam.on_members(now);
@@ -136,7 +138,7 @@ void Shard::Impl::TakePart() {
   collector_.Start();
 }
 
-// --- what the parts tell
+// --- events from the parts
 
 void Shard::Impl::OnTurnEnd() {
   if (!core.failed) members.CheckInvariants();
@@ -144,7 +146,7 @@ void Shard::Impl::OnTurnEnd() {
   objects.EndTurn();
   if (!draining_) return requests.queue.HandOutResults();
   const std::shared_ptr<bool> alive = core.alive;
-  requests.queue.HandOutResults();  // some may have to be fetched first
+  requests.queue.HandOutResults();  // forwarding nodes may still have to fetch some results
   if (*alive) CheckDrained();
 }
 
@@ -191,13 +193,13 @@ EntryStoreHooks Shard::Impl::StoreHooks() {
   return hooks;
 }
 
-// --- what the other replicas say
+// --- messages from other nodes
 
 void Shard::Impl::ReceiveFrame(NodeId from, const Frame& frame) {
   if (core.failed || from == core.seam.self) return;
   const auto& message = static_cast<const Message&>(*frame);
   Turn turn(&core);
-  // Who asks for a client need not be a member.
+  // A node that forwards a client's request need not be a member.
   if (const auto* query = std::get_if<ForwardQuery>(&message.body)) return Receive(from, *query);
   if (!reconfiguration.Admits(from, frame)) return;
   const auto* listing = std::get_if<ListQuery>(&message.body);
@@ -211,7 +213,8 @@ void Shard::Impl::ReceiveFrame(NodeId from, const Frame& frame) {
   members.Hear(from);
   const std::string* const object = ObjectOf(message);
   if (object != nullptr && !members.groups.Share(from, *object)) return;
-  // What ends an own proposal is never ignored: no new ones begin.
+  // Messages for an object with a proposal of this replica in flight are never dropped. That is
+  // bounded, because no new proposals begin while the backlog is full.
   const Object* const held =
       object != nullptr && core.backlog.IsFull() ? objects.Peek(*object) : nullptr;
   if ((held == nullptr || !held->batch.has_value()) && core.backlog.Ignores(message)) return;
@@ -240,8 +243,8 @@ void Shard::Impl::ReceiveFrame(NodeId from, const Frame& frame) {
     void operator()(const CompareReply& m) const { shard->elements.comparer.Receive(from, m); }
     void operator()(const RejoinQuery& m) const { shard->rejoining_.Receive(from, m); }
     void operator()(const RejoinReply& m) const { shard->rejoining_.Receive(from, m); }
-    void operator()(const ForwardReply&) const {}  // for those that hold no objects here
-    // All heard above.
+    void operator()(const ForwardReply&) const {}  // only a Forwarder handles these
+    // These messages were handled above.
     void operator()(const MembersNotice&) const {}
     void operator()(const ForwardQuery&) const {}
     void operator()(const Heartbeat&) const {}
@@ -282,11 +285,11 @@ void Shard::Impl::Receive(NodeId from, const ReadReply& reply) {
   recovery.Receive(*object, from, reply);
 }
 
-// From a node that holds none of this shard's objects, and has a client that wants one.
+// Handles a client's request that a node without a replica of the object has forwarded.
 void Shard::Impl::Receive(NodeId from, const ForwardQuery& query) {
   if (requests.answers.Receive(from, query) || requests.IsReading(from, query)) return;
   const auto answer = [this, alive = core.alive, from, round = query.round,
-                       number = query.request.passed_on](Result result) {
+                       number = query.request.forward_id](Result result) {
     if (*alive) requests.answers.Answer(from, round, number, std::move(result));
   };
   const auto refuse = [&](const char* why) { answer({Outcome::kRefused, {}, EntryId(), why}); };
@@ -296,7 +299,7 @@ void Shard::Impl::Receive(NodeId from, const ForwardQuery& query) {
   if (!group->IsQuorum(members.Voters(*group))) {
     return refuse("the nodes that hold it do not reach a majority of each other");
   }
-  objects.OnPassedOn(query);
+  objects.OnForwarded(query);
   if (!query.newer_than.has_value()) return requests.Submit(query.request, answer);
   requests.changes.Await(query.request.object, *query.newer_than,
                          [this, request = query.request, answer] {
@@ -304,7 +307,7 @@ void Shard::Impl::Receive(NodeId from, const ForwardQuery& query) {
                          });
 }
 
-// --- the end
+// --- shutdown
 
 const char* Shard::Impl::WhyStopped() const {
   if (members.configuration.WasRemoved(core.seam.self))
@@ -323,8 +326,8 @@ void Shard::Impl::Drain(absl::AnyInvocable<void() &&> drained) {
   drained_ = std::move(drained);
 }
 
-// Once nobody waits any more, what is known to be chosen is written down, and the engine brought up
-// to it, so that the next start need not find out.
+// Once no request is left, records which entries are chosen and applies them to the engine, so that
+// the next start need not determine them again.
 void Shard::Impl::CheckDrained() {
   if (drained_ == nullptr || !requests.idle()) return;
   auto drained = std::exchange(drained_, nullptr);
@@ -370,9 +373,9 @@ ShardStats Shard::Impl::stats() const {
   return stats;
 }
 
-// --- the public face
+// --- the public interface
 
-Shard::Shard(Context context, const ShardOptions& options)
+Shard::Shard(ShardContext context, const ShardOptions& options)
     : impl_(std::make_unique<Impl>(std::move(context), options)) {}
 Shard::~Shard() = default;
 
@@ -397,8 +400,8 @@ void Shard::ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done)
 
 bool Shard::Recover(const std::optional<std::string>& object) {
   if (impl_->core.seam.observer != nullptr) impl_->core.seam.observer->OnLossAccepted();
-  if (!object.has_value()) return impl_->recovery.MakeDoWithAny();
-  return impl_->stopped() || impl_->recovery.MakeDo(*object);
+  if (!object.has_value()) return impl_->recovery.ForceRecoveryOfAll();
+  return impl_->stopped() || impl_->recovery.ForceRecovery(*object);
 }
 
 absl::Status Shard::ChangeMembers(const MemberChange& change) {
@@ -425,7 +428,7 @@ std::vector<ReplicaSet> Shard::VotersByGroup() const {
 
 std::optional<ListReply> Shard::ListHeld(const ListQuery& query) const {
   if (impl_->stopped() || !impl_->members.generations.knows_all) return std::nullopt;
-  const Context& seam = impl_->core.seam;
+  const ShardContext& seam = impl_->core.seam;
   return ListShared(*seam.store, impl_->members, impl_->objects, seam.self, query,
                     impl_->core.options);
 }

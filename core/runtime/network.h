@@ -16,7 +16,7 @@ namespace paxosstore {
 
 // What a protocol sends. The network knows only that it is immutable and shared. Code that encodes
 // it (net/) or prints it (sim/) knows the concrete type. The store's own type is in
-// core/replica/message.h.
+// core/messages/message.h.
 class Payload {
  public:
   virtual ~Payload() = default;

@@ -109,7 +109,7 @@ class PartStream : public google::protobuf::io::ZeroCopyOutputStream {
 
 }  // namespace
 
-// A node of an older version would mistake such a message for one of the founders, or its ballot
+// An older binary would mistake such a message for one of the initial configuration, or its ballot
 // for an ordinary ballot.
 bool IsReadableBy(const Message& message, uint32_t reads_upto) {
   if (reads_upto < kDataFormatOfMembers && message.configuration != ConfigurationId()) return false;
@@ -134,7 +134,7 @@ void FrameWriter::Seal() {
   open_at_ = kNone;
 }
 
-// For a message of about this size.
+// Ensures that a frame is open for a message of about `size` bytes.
 void FrameWriter::MakeRoom(size_t size) {
   if (open_at_ != kNone && frames_.size() - open_at_ + size > kFrameTarget) Seal();
   if (open_at_ == kNone) Open();
@@ -261,8 +261,8 @@ void FrameWriter::Take(std::string* out) {
 PacketReader::PacketReader() : scratch_(std::make_unique<wire::Packet>()) {}
 PacketReader::~PacketReader() = default;
 
-// Decodes the messages at the front of a packet one by one. Returns the rest: from the first thing
-// on that is no correct message.
+// Decodes the messages at the front of a packet one by one. Returns the rest of the payload,
+// starting at the first field that is not a valid message.
 std::string_view PacketReader::TakeMessages(std::string_view payload, DecodedPacket* packet) {
   for (Decoder in(payload); in.Varint() == kMessagesTag; payload = in.rest()) {
     const std::string_view bytes = in.Bytes();
@@ -328,7 +328,7 @@ absl::Status PacketReader::AddPiece(wire::Piece& piece, DecodedPacket* packet) {
   }
   pieces_.push_back(std::move(*piece.mutable_bytes()));
   if (!piece.last()) return absl::OkStatus();
-  // Read where they are: to join them first would take as long as the rest.
+  // Parse the pieces in place: joining them first would take as long as the parsing.
   std::deque<ArrayInputStream> parts;
   std::vector<ZeroCopyInputStream*> streams;
   for (const std::string& one : pieces_) parts.emplace_back(one.data(), one.size());

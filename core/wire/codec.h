@@ -17,7 +17,7 @@
 
 #include "absl/status/status.h"
 #include "core/base/ids.h"
-#include "core/replica/message.h"
+#include "core/messages/message.h"
 #include "core/wire/frame.h"
 #include "core/wire/relay_message.h"
 
@@ -36,15 +36,15 @@ inline constexpr uint32_t kUnannouncedDataFormat = 6;
 // caller must not send the message to a node that cannot.
 bool IsReadableBy(const Message& message, uint32_t reads_upto);
 
-// Where a shard is reached, as its node's configuration says.
+// The network address of a shard, as its node's configuration file gives it.
 struct Place {
   std::string host;
-  uint32_t peer_port = 0;  // of this shard; 0: not told
-  uint32_t resp_port = 0;  // of the node, for clients
+  uint32_t peer_port = 0;  // the shard's port for other nodes; 0 if not announced
+  uint32_t resp_port = 0;  // the node's port for clients
   friend bool operator==(const Place&, const Place&) = default;
 };
 
-// The sender is connected to this node, which says that it is there.
+// A node that the sender is connected to, with the address that this node has announced.
 struct Sighting {
   NodeId node;
   std::string host;
@@ -52,9 +52,9 @@ struct Sighting {
   friend bool operator==(const Sighting&, const Sighting&) = default;
 };
 
-// See net/transport/founding.h.
+// Identifies one bootstrap of a shard. See net/transport/founding.h.
 struct FoundingId {
-  uint64_t number = 0;  // 0: an older program
+  uint64_t number = 0;  // 0 if the sender is an older binary
   bool is_settled = false;
   friend bool operator==(const FoundingId&, const FoundingId&) = default;
 };
@@ -70,7 +70,7 @@ struct Hello {
   uint16_t speaks_upto = kProtocolVersion;       // the newest version that the sender knows
   uint32_t reads_upto = kUnannouncedDataFormat;  // the newest data format that the sender reads
   Place place = {};
-  // That the sender knows the cluster's secret: net/transport/cluster_secret.h.
+  // These fields prove that the sender knows the cluster's secret (net/transport/cluster_secret.h).
   std::string challenge = {};
   std::vector<std::string> proofs = {};
   FoundingId founding = {};
@@ -84,7 +84,7 @@ class FrameWriter {
   FrameWriter();
   ~FrameWriter();
 
-  // False: the message is longer than a frame may be, and was not added.
+  // Returns false, and adds nothing, if the message is longer than a frame may be.
   [[nodiscard]] bool Add(const Message& message);
   void AddHello(const Hello& hello);
   void AddSightings(const std::vector<Sighting>& sightings);
@@ -92,21 +92,22 @@ class FrameWriter {
   // Adds a frame with an empty packet.
   void AddHeartbeat();
 
-  // The newest version that both ends know, from now on. Until then the oldest one, in which both
-  // can say which they know.
+  // Sets the protocol version of later frames, which should be the newest that both ends know.
+  // Until this call the writer uses the oldest version, in which both ends can announce their
+  // versions.
   void Speak(uint16_t version) { version_ = version; }
 
-  // Added and not taken yet.
+  // Returns the number of bytes that were added and not yet taken.
   size_t bytes() const { return frames_.size() + long_bytes_; }
-  // Moves all frames to `*out`, whose old capacity is used for the next ones, and behind them one
-  // piece of a long message.
+  // Moves all frames to `*out`, followed by one piece of a long message if there is any. The old
+  // buffer of `*out` is reused for later frames.
   void Take(std::string* out);
 
  private:
   static constexpr size_t kNone = static_cast<size_t>(-1);
 
-  // Encoded, but for its long strings: the parts that are not sent yet point into `encoded` and
-  // into the message.
+  // A message that is sent in pieces. Its long strings are not copied: `parts` holds the unsent
+  // bytes as views into `encoded` and into `message`.
   struct LongMessage {
     std::unique_ptr<wire::Message> message;
     std::deque<std::string> encoded;
@@ -140,9 +141,9 @@ class PacketReader {
   PacketReader();
   ~PacketReader();
 
-  // Replaces `*packet` by what `payload` holds. InvalidArgument says what is malformed; the packet
-  // is then of no use. Never crashes, whatever the bytes are. A message that comes in pieces is
-  // there with its last one.
+  // Decodes `payload` into `*packet`, replacing its content. Returns InvalidArgument with the
+  // reason if the payload is malformed; `*packet` is then unusable. Never crashes, whatever the
+  // bytes are. A message that arrives in pieces is returned with its last piece.
   [[nodiscard]] absl::Status Decode(std::string_view payload, DecodedPacket* packet);
 
  private:
@@ -150,7 +151,7 @@ class PacketReader {
   absl::Status AddPiece(wire::Piece& piece, DecodedPacket* packet);
 
   std::unique_ptr<wire::Packet> scratch_;
-  std::vector<std::string> pieces_;  // of a message that is on its way
+  std::vector<std::string> pieces_;  // the pieces received so far of an incomplete message
   size_t pieces_bytes_ = 0;
 };
 

@@ -11,7 +11,7 @@ namespace paxosstore {
 namespace {
 
 constexpr size_t kBufferBytes = size_t{64} << 10;
-// A buffer that grew past this for a large frame is given back when it has run empty.
+// A buffer that grew past this size for a large frame is released once it is empty.
 constexpr size_t kBufferKeptMax = size_t{1} << 20;
 
 // Offsets in the header.
@@ -37,8 +37,8 @@ uint16_t Get16(const char* at) {
 
 uint32_t Get32(const char* at) { return Get16(at) | static_cast<uint32_t>(Get16(at + 2)) << 16; }
 
-// What is wrong with a header, or nothing. The version is looked at before the header's checksum:
-// another version may place it elsewhere.
+// Returns what is wrong with a header, or an empty string. The version is checked before the
+// header's checksum, because another version may place the checksum elsewhere.
 std::string HeaderFault(const char* header) {
   if (Get32(header) != kFrameMagic) return "bad magic, this is not a frame";
   const uint16_t version = Get16(header + kVersionAt);
@@ -87,7 +87,8 @@ std::span<char> FrameReader::Space() {
       capacity_ = kBufferBytes;
     }
   }
-  // Doubling towards the wanted size, so that a header alone cannot make us take its length.
+  // The buffer at most doubles, so that the length in a header alone cannot cause a large
+  // allocation.
   const size_t held = end_ - begin_;
   if (capacity_ - end_ < kBufferBytes / 4 || wanted_ > capacity_ - begin_) {
     MakeRoom(std::max(held + kBufferBytes / 2, std::min(wanted_, 2 * held)));

@@ -26,15 +26,15 @@ inline constexpr uint32_t kFrameMagic = 0x31585350;  // "PSX1" in the stream
 inline constexpr uint16_t kProtocolVersion = 6;
 inline constexpr uint16_t kOldestProtocolVersion = 4;
 inline constexpr uint16_t kProtocolOfBundles = 5;
-// "4", or "4 to 6".
+// Returns the supported versions as text, such as "4" or "4 to 6".
 std::string SpokenVersions();
 inline constexpr size_t kFrameHeaderBytes = 20;
 // Writers and readers refuse longer payloads.
 inline constexpr size_t kFramePayloadMax = size_t{256} << 20;
 
-// Fills in the header of the frame that starts at `frame[start]`. There must be kFrameHeaderBytes
-// of any content, then the payload up to the end of the string. REQUIRES: the payload is at most
-// kFramePayloadMax long.
+// Fills in the header of the frame that starts at `frame[start]`. The frame consists of
+// kFrameHeaderBytes of placeholder, followed by the payload up to the end of the string. REQUIRES:
+// the payload is at most kFramePayloadMax long.
 void SealFrame(std::string& frame, size_t start, uint16_t version = kProtocolVersion);
 
 // Cuts a byte stream into payloads. Usage:
@@ -46,14 +46,15 @@ class FrameReader {
  public:
   FrameReader();
 
-  // The space for the next bytes of the stream; never empty. Invalidates payloads.
+  // Returns the buffer for the next bytes of the stream; it is never empty. Invalidates the
+  // payloads that Next() has returned.
   std::span<char> Space();
   // The first `n` bytes of Space() are filled now. REQUIRES: n <= Space().size().
   void Fill(size_t n);
 
-  // The next complete payload, a view that is valid until the next Space(); nullopt: more bytes are
-  // needed. An error names the frame's offset in the stream. After an error the stream cannot be
-  // read further, and every call returns the same error.
+  // Returns the next complete payload as a view that is valid until the next Space(), or nullopt if
+  // more bytes are needed. An error names the frame's offset in the stream. After an error the
+  // stream cannot be read further, and every call returns the same error.
   absl::StatusOr<std::optional<std::string_view>> Next();
 
   // The offset in the stream of the frame that Next() returned or refused last.
@@ -68,7 +69,7 @@ class FrameReader {
   size_t begin_ = 0;     // first byte not consumed
   size_t end_ = 0;       // first byte not filled
   size_t wanted_ = 0;    // size of the next frame, if known
-  uint64_t offset_ = 0;  // of `begin_` in the stream
+  uint64_t offset_ = 0;  // offset of `begin_` in the stream
   uint64_t frame_offset_ = 0;
   absl::Status failed_;
 };

@@ -14,7 +14,8 @@ namespace {
 constexpr uint64_t TagOfNumber(int field) { return static_cast<uint64_t>(field) << 3; }
 constexpr uint64_t TagOfBytes(int field) { return static_cast<uint64_t>(field) << 3 | 2; }
 
-// All that is no string. The longest message has four values, and some 30 other fields.
+// An upper bound on the encoded size of everything except strings. The longest message has four
+// values and about 30 other fields.
 constexpr size_t kNumbersMax = 4 * kValueNumbersMax + 40 * (1 + kVarintBytesMax);
 
 Ballot AsOnWire(Ballot ballot) {
@@ -28,7 +29,7 @@ size_t BytesOf(const std::optional<SentChosen>& chosen) {
   return chosen.has_value() ? BytesOf(chosen->value) : 0;
 }
 
-// The bytes of its strings; SIZE_MAX for other kinds.
+// Returns the total size of the message's strings, or SIZE_MAX if it is not a frequent message.
 size_t BytesOf(const Message& message) {
   if (const auto* paxos = std::get_if<PaxosMessage>(&message.body)) {
     return paxos->object.size() + BytesOf(paxos->state.value) + BytesOf(paxos->view.value) +
@@ -41,7 +42,8 @@ size_t BytesOf(const Message& message) {
   return query == nullptr ? SIZE_MAX : query->object.size();
 }
 
-// Writes fields as the generated code does, if it gets them in the order of their numbers.
+// Writes the same bytes as the generated code, provided that fields are put in the order of their
+// numbers.
 class FieldWriter {
  public:
   FieldWriter(std::string* out, size_t bytes_max) : out_(out, bytes_max) {}
@@ -91,7 +93,7 @@ class FieldWriter {
     if (part.has_value()) Put(field, *part);
   }
 
-  // `put` writes a message inside this one, whose strings have so many bytes.
+  // Writes a nested message by calling `put`. `string_bytes` is the total size of its strings.
   template <typename PutContent>
   void Nest(int field, size_t string_bytes, PutContent put) {
     out_.Varint(TagOfBytes(field));
@@ -102,12 +104,13 @@ class FieldWriter {
   Encoder out_;
 };
 
-// Reads fields that come in the order in which they are asked for. An absent one stays as it is.
+// Reads fields, which must be encoded in the order of the Get calls. For an absent field, Get
+// leaves its output unchanged.
 class FieldReader {
  public:
   explicit FieldReader(std::string_view bytes) : in_(bytes) { Next(); }
 
-  // All was read and understood.
+  // Returns whether the whole input was read without an error or an unexpected field.
   bool Finished() const { return ok_ && tag_ == kEnd && in_.ok(); }
 
   void Get(int field, uint64_t& number) {
@@ -137,7 +140,7 @@ class FieldReader {
     ok_ &= decoded.ok();
     if (decoded.ok()) value = *std::move(decoded);
   }
-  // A message inside this one.
+  // Reads a nested message.
   template <typename Part>
   void Get(int field, Part& part) {
     if (tag_ != TagOfBytes(field)) return;

@@ -1,9 +1,10 @@
-// The three messages that every read and write needs (PaxosMessage, ReadQuery, ReadReply), straight
-// to bytes and back. The bytes are those of wire.proto, but the generated classes are left out:
-// filling, measuring and clearing them took a seventh of a node's time. Private to core/wire.
+// Hand-written encoding and decoding of the three messages that every read and write needs
+// (PaxosMessage, ReadQuery, ReadReply). The bytes are those of wire.proto, but the generated
+// classes are bypassed: filling, measuring and clearing them took a seventh of a node's time.
+// Private to core/wire.
 //
-// This is only a shortcut. Whatever it declines goes through the generated classes, which also say
-// what is wrong with it.
+// This is only a fast path. Any message that it declines goes through the generated classes, and
+// that path also reports why a message is malformed.
 #ifndef PAXOSSTORE_CORE_WIRE_FREQUENT_MESSAGES_H_
 #define PAXOSSTORE_CORE_WIRE_FREQUENT_MESSAGES_H_
 
@@ -11,15 +12,17 @@
 #include <string>
 #include <string_view>
 
-#include "core/replica/message.h"
+#include "core/messages/message.h"
 
 namespace paxosstore {
 
-// The message is of these three, and its names and values have at most `bytes_max` bytes.
+// Returns whether the message is of one of these three types, and its names and values have at most
+// `bytes_max` bytes.
 bool IsFrequent(const Message& message, size_t bytes_max);
 // Appends one element of Packet.messages. REQUIRES: IsFrequent.
 void AppendFrequent(const Message& message, std::string& out);
-// `bytes` is one wire::Message. Null unless it is one that AppendFrequent could have written.
+// Decodes `bytes`, which is one wire::Message. Returns null unless AppendFrequent could have
+// written it.
 std::shared_ptr<const Message> ReadFrequent(std::string_view bytes);
 
 }  // namespace paxosstore

@@ -18,7 +18,7 @@ void MessageBytes::EncodeIn(uint16_t version, const Message& message, std::strin
   writer_.Speak(version);
   CHECK(writer_.Add(message));
   writer_.Take(frames);
-  while (writer_.bytes() > 0) {  // it goes in pieces
+  while (writer_.bytes() > 0) {  // a long message is written in pieces
     writer_.Take(&more_);
     frames->append(more_);
   }
@@ -27,7 +27,7 @@ void MessageBytes::EncodeIn(uint16_t version, const Message& message, std::strin
 absl::StatusOr<std::shared_ptr<const Message>> MessageBytes::Decode(std::string_view frames) {
   if (!packets_.has_value()) packets_.emplace();
   auto decoded = DecodeAll(frames);
-  if (!decoded.ok()) packets_.reset();  // it may hold pieces of this message
+  if (!decoded.ok()) packets_.reset();  // the reader may hold pieces of this message
   return decoded;
 }
 

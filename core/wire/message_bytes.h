@@ -1,5 +1,5 @@
-// One message as the bytes that carry it over a connection, and back. For those who have no
-// connection: the simulator encodes messages by this.
+// Converts a single message to and from the bytes that would carry it over a connection. It is for
+// callers that have no connection, such as the simulator.
 #ifndef PAXOSSTORE_CORE_WIRE_MESSAGE_BYTES_H_
 #define PAXOSSTORE_CORE_WIRE_MESSAGE_BYTES_H_
 
@@ -9,7 +9,7 @@
 #include <string_view>
 
 #include "absl/status/statusor.h"
-#include "core/replica/message.h"
+#include "core/messages/message.h"
 #include "core/wire/codec.h"
 #include "core/wire/frame.h"
 
@@ -17,13 +17,13 @@ namespace paxosstore {
 
 class MessageBytes {
  public:
-  // Replaces `*frames`, in the oldest version of the protocol that has the message. REQUIRES: the
-  // message is not longer than a frame may be.
+  // Replaces `*frames` with the encoded message, in the oldest protocol version that supports the
+  // message. REQUIRES: the message is not longer than a frame may be.
   void Encode(const Message& message, std::string* frames);
-  // The same as on a connection whose ends have agreed on `version`. REQUIRES: that version has the
-  // message.
+  // Like Encode, but in protocol version `version`. REQUIRES: that version supports the message.
   void EncodeIn(uint16_t version, const Message& message, std::string* frames);
-  // `frames` is all that Encode has made of one message. The error says what is damaged.
+  // Decodes `frames`, which is the complete output of Encode for one message. An error says what is
+  // damaged.
   absl::StatusOr<std::shared_ptr<const Message>> Decode(std::string_view frames);
 
  private:

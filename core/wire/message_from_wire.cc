@@ -190,11 +190,11 @@ absl::Status Read(const wire::ForwardQuery& in, ForwardQuery& out) {
   request.id = {ClientId(in.client()), in.sequence(), EntryId(in.since()), in.first(), in.token()};
   if (in.has_ticket()) out.ticket = {in.ticket().session(), in.ticket().serial()};
   request.waiter = in.waiter();
-  request.passed_on = in.passed_on();
+  request.forward_id = in.forward_id();
   if (in.has_fetch()) out.fetch = {in.fetch().answer(), in.fetch().offset()};
   for (const wire::ForwardQuery::Command& words : in.commands()) {
     if (words.argv().empty()) return Malformed("command without a name");
-    auto command = model::ParsePassedOn({words.argv().begin(), words.argv().end()});
+    auto command = model::ParseForwarded({words.argv().begin(), words.argv().end()});
     if (!std::holds_alternative<model::Command>(command)) return Malformed("no valid command");
     request.commands.push_back(std::get<model::Command>(std::move(command)));
   }

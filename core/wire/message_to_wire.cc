@@ -12,7 +12,7 @@ namespace paxosstore {
 
 namespace {
 
-// A default ballot is left out by the callers: absent and "none" are the same.
+// Callers omit a default ballot: an absent ballot means "none".
 void Set(Ballot ballot, wire::Ballot* out) {
   out->set_round(MUTATE(kBallotFieldsSwapped, ballot.round, ballot.replica.value()));
   out->set_replica(
@@ -204,7 +204,7 @@ struct BodyToWire {
       added.set_version(seen.version.value());
     }
     if (in.newer_than.has_value()) to.set_newer_than(in.newer_than->value());
-    to.set_passed_on(request.passed_on);
+    to.set_forward_id(request.forward_id);
     if (!in.fetch.has_value()) return;
     to.mutable_fetch()->set_answer(in.fetch->answer);
     to.mutable_fetch()->set_offset(in.fetch->offset);

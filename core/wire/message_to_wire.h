@@ -1,11 +1,11 @@
-// Converts between core/replica/message.h and the generated classes. Private to core/wire.
+// Converts between core/messages/message.h and the generated classes. Private to core/wire.
 #ifndef PAXOSSTORE_CORE_WIRE_MESSAGE_TO_WIRE_H_
 #define PAXOSSTORE_CORE_WIRE_MESSAGE_TO_WIRE_H_
 
 #include <memory>
 
 #include "absl/status/statusor.h"
-#include "core/replica/message.h"
+#include "core/messages/message.h"
 #include "core/wire/wire.pb.h"
 
 namespace paxosstore {
@@ -14,7 +14,7 @@ namespace paxosstore {
 void ToWire(const Message& message, wire::Message& out);
 // InvalidArgument if no correct node could have sent `in`, as far as the message itself shows.
 absl::StatusOr<std::shared_ptr<const Message>> FromWire(const wire::Message& in);
-// Why no correct node could have sent this; null if one could.
+// Returns the reason why no correct node could have sent the argument, or null if it is valid.
 const char* FaultOf(const SentState& state);
 const char* FaultOf(const SentChosen& chosen);
 

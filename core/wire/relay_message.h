@@ -19,7 +19,7 @@ inline constexpr uint16_t kProtocolOfRelay = 6;
 // sender has skipped bytes, begin with a record. They are sent even if they are empty.
 struct RelaySegment {
   uint64_t stream = 0;  // drawn at random when the sender started; never 0
-  uint64_t offset = 0;  // of `bytes` in the stream
+  uint64_t offset = 0;  // offset of `bytes` in the stream
   uint64_t end = 0;     // the length of the whole stream so far
   // The sender has dropped bytes before this offset that the receiver had not acknowledged.
   uint64_t dropped_upto = 0;

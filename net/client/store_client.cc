@@ -22,7 +22,7 @@ namespace {
 
 std::chrono::nanoseconds ToStd(Duration duration) { return std::chrono::nanoseconds(duration.ns); }
 
-// The cluster's time may have been corrected since a token was fetched.
+// Tokens are refetched this often, because the cluster's time may have been corrected meanwhile.
 constexpr Duration kFetchTokenAfter = Seconds(10);
 
 Instant SteadyNow() {
@@ -30,7 +30,7 @@ Instant SteadyNow() {
       std::chrono::nanoseconds(std::chrono::steady_clock::now().time_since_epoch()).count()};
 }
 
-// The token at the end of the error of an expired attempt; 0 if there is none.
+// Returns the token at the end of the error of an expired attempt, or 0 if there is none.
 uint64_t TokenIn(const std::string& error) {
   uint64_t token = 0;
   return absl::SimpleAtoi(error.substr(error.rfind(' ') + 1), &token) ? token : 0;
@@ -40,7 +40,7 @@ std::vector<StoreClient::Words> Named(const StoreClient::Name& name, bool again,
                                       const std::vector<StoreClient::Words>& commands) {
   StoreClient::Words once = {"CLIENT", "ONCE", std::to_string(name.client),
                              std::to_string(name.sequence)};
-  if (name.token != 0) once.push_back(std::to_string(name.token));  // older nodes take none
+  if (name.token != 0) once.push_back(std::to_string(name.token));  // older nodes take no token
   if (again) once.push_back("AGAIN");
   std::vector<StoreClient::Words> requests = {std::move(once)};
   if (commands.size() > 1) requests.push_back({"MULTI"});
@@ -49,13 +49,13 @@ std::vector<StoreClient::Words> Named(const StoreClient::Name& name, bool again,
   return requests;
 }
 
-// Whether this error ends a request without telling what became of its earlier attempts.
+// Returns whether this error ends a request without revealing the outcome of its earlier attempts.
 bool IsFinalRefusal(std::string_view error) {
   return error.starts_with("ERR not done") || error.starts_with("MOVED") ||
          error.starts_with("NOAUTH");
 }
 
-// Positive, as CLIENT ONCE wants it.
+// Returns a random client id. It is positive, as CLIENT ONCE requires.
 uint64_t DrawClient() {
   std::random_device random;
   return (uint64_t{random()} << 31 | random() >> 1) + 1;
@@ -74,7 +74,7 @@ class StoreClient::Wire {
     return stream_ ? absl::OkStatus() : Broken();
   }
 
-  // The reply to the last of the requests, or to the first one that is refused.
+  // Sends the requests. Returns the first error reply or, if there is none, the last reply.
   absl::StatusOr<Reply> Exchange(const std::vector<Words>& requests) {
     std::string bytes;
     for (const Words& request : requests) net::AppendRequest(request, bytes);
@@ -98,7 +98,7 @@ class StoreClient::Wire {
       unread_.erase(0, unread_.size() - rest.size());
       if (status == net::ParseStatus::kDone) return reply;
       if (status == net::ParseStatus::kError) return absl::UnavailableError(parser_.error());
-      // Waits for one byte, and takes the others that are there.
+      // Block for one byte, then take whatever else has arrived.
       const int first = stream_.get();
       if (!stream_) return Broken();
       unread_ += static_cast<char>(first);
@@ -171,10 +171,10 @@ void StoreClient::MoveOn() {
   node_ = (node_ + 1) % options_.nodes.size();
 }
 
-// The token of a new name may change only as long as every attempt was certainly not done.
+// The token of a new name may change only while it is certain that no attempt was executed.
 absl::StatusOr<Reply> StoreClient::Try(Name name, const std::vector<Words>& commands, Use use) {
-  bool again = use == Use::kBegun;  // an earlier attempt may have been done, or may still be
-  uint64_t offered = 0;             // the token with which the last attempt was answered
+  bool again = use == Use::kBegun;  // an earlier attempt may have run, or may still run
+  uint64_t offered = 0;             // the token in the reply to the last attempt
   std::string why;
   for (uint32_t attempt = 0; attempt < options_.attempts_max; ++attempt) {
     if (attempt > 0 && offered == 0) std::this_thread::sleep_for(ToStd(options_.pause));

@@ -1,12 +1,12 @@
-// A client for C++ programs. It may repeat a command at another node without doing it twice.
+// A client for C++ programs. It may retry a command at another node without executing it twice.
 //
 //   StoreClient store({.nodes = {{"10.0.0.1", 7001}, {"10.0.0.2", 7001}, {"10.0.0.3", 7001}}});
 //   absl::StatusOr<model::Reply> visits = store.Do({"INCR", "visits"});
 //
 // Each command gets a name (CLIENT ONCE, net/README.md), which the store keeps together with its
-// effect. When an answer is lost, the client asks the next node under the same name, and gets the
-// first answer. The client fetches the tokens that names need by itself. All keys of a command need
-// one {tag}.
+// effect. When a reply is lost, the client retries at the next node under the same name, and gets
+// the original reply. The client itself fetches the tokens that names need. All keys of a command
+// must share one {tag}.
 //
 // Blocking, and not thread-safe: each thread needs a client of its own.
 #ifndef PAXOSSTORE_NET_CLIENT_STORE_CLIENT_H_
@@ -20,8 +20,8 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
+#include "core/messages/token_clock.h"
 #include "core/model/reply.h"
-#include "core/replica/token_clock.h"
 #include "core/runtime/time.h"
 
 namespace paxosstore {
@@ -33,8 +33,8 @@ struct StoreClientOptions {
   };
   std::vector<Node> nodes;  // at least one; they are tried in turn
   std::string user = "default";
-  std::string password;  // empty: none is told
-  // Of one attempt. A command that waits (BLPOP) has to wait for less.
+  std::string password;  // empty: no AUTH is sent
+  // The timeout of one attempt. A blocking command (BLPOP) must use a shorter timeout.
   Duration timeout = Seconds(2);
   uint32_t attempts_max = 20;
   Duration pause = Milliseconds(50);  // between attempts
@@ -43,7 +43,8 @@ struct StoreClientOptions {
 class StoreClient {
  public:
   using Words = std::vector<std::string>;
-  // A program that notes this before a command can finish the command after its own restart.
+  // Identifies a command. A program that saves the name before the command can call Finish with it
+  // after its own restart.
   struct Name {
     uint64_t client = 0;
     uint64_t sequence = 0;
@@ -55,17 +56,20 @@ class StoreClient {
   StoreClient(const StoreClient&) = delete;
   StoreClient& operator=(const StoreClient&) = delete;
 
-  // The reply of the store, which may be an error of the command itself (WRONGTYPE ...).
-  // Unavailable: it was not done. Unknown: it was done once or not at all, or will be.
+  // Returns the store's reply, which may be an error of the command itself (WRONGTYPE ...).
+  // Unavailable means that the command was not executed. Unknown means that it was or will be
+  // executed at most once.
   absl::StatusOr<model::Reply> Do(const Words& command);
-  // All or nothing, as one transaction. The reply is an array.
+  // Executes the commands atomically, as one transaction. The reply is an array, except that a
+  // single command gets its own reply, as from Do.
   absl::StatusOr<model::Reply> DoAll(const std::vector<Words>& commands);
 
-  // The name of the next Do or DoAll, which should follow soon. This fixes the token: if a busy
-  // object finds it too old, that command fails as Unavailable instead of getting a newer one.
+  // Returns the name of the next Do or DoAll, which should follow soon. This pins the token: if it
+  // is too old for a busy object, that command fails as Unavailable instead of getting a newer one.
   Name next();
-  // What was begun under this name, possibly by an earlier process. If it was not done yet, it is
-  // done now. Unknown: the store has forgotten the name, and did nothing now.
+  // Returns the result of the commands that were begun under `name`, possibly by an earlier
+  // process, and executes them now if that has not happened yet. Returns Unknown if the store has
+  // forgotten the name; this call has then executed nothing.
   absl::StatusOr<model::Reply> Finish(Name name, const std::vector<Words>& commands);
 
  private:
@@ -81,11 +85,11 @@ class StoreClient {
   const StoreClientOptions options_;
   const uint64_t client_;
   uint64_t sequence_ = 0;
-  std::optional<Name> noted_;  // by next()
+  std::optional<Name> noted_;  // the name that next() has handed out
   TokenClock tokens_;
-  std::optional<Instant> fetched_at_;  // of the last token; nothing: one is due
-  size_t node_ = 0;                    // the one that is asked
-  std::unique_ptr<Wire> wire_;         // to it; null: not connected
+  std::optional<Instant> fetched_at_;  // when the last token was fetched; nullopt: one is due
+  size_t node_ = 0;                    // index of the current node in options_.nodes
+  std::unique_ptr<Wire> wire_;         // the connection to that node; null: not connected
 };
 
 }  // namespace paxosstore

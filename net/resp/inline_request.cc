@@ -4,10 +4,10 @@ namespace paxosstore::net {
 namespace {
 
 bool IsBlank(char c) { return c == ' ' || (c >= '\t' && c <= '\r'); }
-// Redis ends a word at fewer characters than it skips between words.
+// As in Redis, \v and \f are skipped between words but do not end a word.
 bool EndsWord(char c) { return c == ' ' || c == '\n' || c == '\r' || c == '\t'; }
 
-// The digit's value, or -1.
+// Returns the value of a hexadecimal digit, or -1 if `c` is not one.
 int HexDigit(char c) {
   if (c >= '0' && c <= '9') return c - '0';
   if (c >= 'a' && c <= 'f') return c - 'a' + 10;
@@ -32,7 +32,7 @@ char Unescaped(char c) {
   }
 }
 
-// Moves one character of a double-quoted part from the front of `rest`.
+// Moves one character of a double-quoted part from the front of `rest` to `word`.
 void TakeQuotedChar(std::string_view& rest, std::string& word) {
   bool hex = rest.size() >= 4 && rest[0] == '\\' && rest[1] == 'x' && HexDigit(rest[2]) >= 0 &&
              HexDigit(rest[3]) >= 0;
@@ -54,7 +54,8 @@ void TakeSingleQuotedChar(std::string_view& rest, std::string& word) {
   rest.remove_prefix(1);
 }
 
-// `rest` begins after the opening quote, and afterwards after the closing one. False: see above.
+// Consumes a quoted part. `rest` must begin after the opening quote. Returns false if the quote is
+// not closed, or if the closing quote is followed by anything but whitespace.
 bool TakeQuoted(char quote, std::string_view& rest, std::string& word) {
   while (!rest.empty() && rest[0] != quote) {
     if (quote == '"') {
@@ -68,7 +69,7 @@ bool TakeQuoted(char quote, std::string_view& rest, std::string& word) {
   return rest.empty() || IsBlank(rest[0]);
 }
 
-// REQUIRES: rest begins with no blank.
+// REQUIRES: `rest` does not begin with whitespace.
 bool TakeWord(std::string_view& rest, std::string& word) {
   while (!rest.empty() && !EndsWord(rest[0])) {
     char c = rest[0];

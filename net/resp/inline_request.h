@@ -9,9 +9,10 @@
 
 namespace paxosstore::net {
 
-// Splits `line` (without its end) into words at blanks. Double quotes may contain blanks and the
-// escapes \n \r \t \b \a \xHH; single quotes only the escape \'. A closing quote ends its word.
-// nullopt if a quote is not closed, or is followed by anything but a blank.
+// Splits `line` (without its terminator) into words at whitespace. Double quotes may contain
+// whitespace and the escapes \n \r \t \b \a \xHH; single quotes allow only the escape \'. A closing
+// quote ends its word. Returns nullopt if a quote is not closed, or if the closing quote is
+// followed by anything but whitespace.
 std::optional<std::vector<std::string>> SplitInlineRequest(std::string_view line);
 
 }  // namespace paxosstore::net

@@ -14,9 +14,9 @@ using model::Reply;
 constexpr size_t kDepthMax = 64;
 constexpr int64_t kBulkBytesMax = int64_t{1} << 30;
 constexpr int64_t kItemsMax = int64_t{1} << 30;
-// Room made at once for the items that are announced; more is made as they come.
+// At most this many announced items are reserved in advance; the vector grows as more arrive.
 constexpr uint64_t kItemsReservedMax = 64;
-// "txt:" in front of a verbatim string's text.
+// The length of the format prefix of a verbatim string, such as "txt:".
 constexpr size_t kVerbatimFormatBytes = 4;
 
 }  // namespace
@@ -34,7 +34,7 @@ ParseStatus ReplyParser::Next(std::string_view& bytes, Reply& reply) {
     ParseStatus status = TakeOne(bytes, one);
     if (status != ParseStatus::kDone) return status;
     if (open_.size() > depth) continue;
-    // It may be the last item of an array that is the last item of another.
+    // One item may complete several nested arrays at once.
     while (!open_.empty()) {
       Open& last = open_.back();
       last.reply.items.push_back(std::move(one));

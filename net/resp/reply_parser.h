@@ -1,9 +1,9 @@
-// The client's side of a connection: parses the replies of a server. For the load generator and
-// tests.
+// Parses the replies of a server on the client's side of a connection. The load generator and tests
+// use it.
 //
-// Incremental, like the request parser. Other RESP3 types become the most similar kind of Reply: a
-// double, big number or verbatim string becomes a bulk string, a boolean 0 or 1, a set or push an
-// array, a null array a null. Attributes and streamed types are not supported.
+// The parser is incremental, like the request parser. RESP3 types that Reply lacks map to the most
+// similar kind: a double, big number or verbatim string becomes a bulk string, a boolean 0 or 1, a
+// set or push an array, and a null array a null. Attributes and streamed types are not supported.
 #ifndef PAXOSSTORE_NET_RESP_REPLY_PARSER_H_
 #define PAXOSSTORE_NET_RESP_REPLY_PARSER_H_
 
@@ -19,32 +19,32 @@ namespace paxosstore::net {
 
 class ReplyParser {
  public:
-  // Removes bytes from the front of `bytes`. kDone: `reply` is the next reply; there may be more.
-  // kNeedMore: pass the rest of `bytes` again, followed by the next bytes; it may be most of a bulk
-  // string. kError: see error(); the parser stays failed.
+  // Consumes bytes from the front of `bytes`. On kDone, `reply` is the next reply, and more may
+  // follow. On kNeedMore, pass the rest of `bytes` again, followed by new input; that rest may be
+  // most of a bulk string. On kError, see error(); all later calls fail too.
   ParseStatus Next(std::string_view& bytes, model::Reply& reply);
 
   // REQUIRES: Next has returned kError.
   const std::string& error() const { return error_; }
 
  private:
-  // An array or map with missing items.
+  // An array or map whose items have not all been parsed yet.
   struct Open {
     model::Reply reply;
     uint64_t missing = 0;
   };
 
-  // Parses a reply without items, or the head of a reply with items, which goes to open_.
+  // Parses a reply without items, or the header of a reply with items, which is pushed onto open_.
   ParseStatus TakeOne(std::string_view& bytes, model::Reply& reply);
-  // One function for each group of types. `text` is the text of the line, `rest` the bytes after
-  // it.
+  // Each of these parses one group of types. `text` is the line after its type byte, and `rest` is
+  // the input after that line.
   ParseStatus TakeScalar(char type, std::string_view text, model::Reply& reply);
   ParseStatus TakeBulk(char type, std::string_view length, std::string_view& rest,
                        model::Reply& reply);
   ParseStatus TakeHead(char type, std::string_view count, model::Reply& reply);
   ParseStatus Fail(std::string_view what);
 
-  std::string error_;       // empty: not failed
+  std::string error_;       // empty unless parsing has failed
   std::vector<Open> open_;  // outermost first
 };
 

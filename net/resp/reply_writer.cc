@@ -35,7 +35,7 @@ void AppendBulk(std::string_view bytes, std::string& out) {
   out += "\r\n";
 }
 
-// Whether its items come as pairs, each an array of two.
+// Whether the items of `reply` are encoded in pairs, each as an array of two.
 bool InPairs(const Reply& reply, RespVersion version) {
   const bool resp3 = version == RespVersion::kResp3;
   return resp3 ? reply.kind == Reply::Kind::kPairs : reply.kind == Reply::Kind::kKeyed;
@@ -43,7 +43,7 @@ bool InPairs(const Reply& reply, RespVersion version) {
 
 void AppendPairMark(std::string& out) { AppendNumberLine('*', 2, out); }
 
-// Everything but the items.
+// Appends the encoding of `reply` without its items.
 void AppendHead(const Reply& reply, RespVersion version, std::string& out) {
   const bool resp3 = version == RespVersion::kResp3;
   const auto count = static_cast<int64_t>(reply.items.size());

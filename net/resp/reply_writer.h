@@ -16,15 +16,16 @@ enum class RespVersion : uint8_t { kResp2 = 2, kResp3 = 3 };
 // would break the protocol, so it becomes a space.
 void AppendReply(const model::Reply& reply, RespVersion version, std::string& out);
 
-// About how long that is.
+// Returns the approximate length of `reply` when it is encoded.
 size_t EncodedBytes(const model::Reply& reply);
 
-// The same, but piece by piece: a reply may have a million items.
+// Encodes a reply like AppendReply, but incrementally, because a reply may have a million items.
 class ReplyWriter {
  public:
   ReplyWriter(model::Reply reply, RespVersion version);
 
-  // Appends items until `out` has that many bytes, or until done. Frees what it has written.
+  // Appends items until `out` has at least `bytes` bytes or the reply is complete. Frees the items
+  // that it has written.
   void Write(size_t bytes, std::string& out);
   bool done() const { return levels_.empty(); }
 
@@ -36,7 +37,7 @@ class ReplyWriter {
   };
 
   const RespVersion version_;
-  std::vector<Level> levels_;  // the items of the reply, those of the current one of them ...
+  std::vector<Level> levels_;  // one level for each nested reply being written, outermost first
 };
 
 }  // namespace paxosstore::net

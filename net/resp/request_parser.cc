@@ -11,21 +11,22 @@
 namespace paxosstore::net {
 namespace {
 
-// Room made at once for the arguments that are announced; more is made as they come.
+// At most this many announced arguments are reserved in advance; the vector grows as more arrive.
 constexpr uint64_t kArgsReservedMax = 64;
-// The strings of a request that was not taken away are used again, up to this size.
+// Argument strings that the caller has not moved from are reused, up to this capacity.
 constexpr size_t kArgReusedMax = 256;
 constexpr int64_t kArgsMax = std::numeric_limits<int32_t>::max();
 
 std::string ExpectedDollar(char got) {
-  // Errors are one line.
+  // An error reply must not contain a line break.
   std::string text = "expected '$', got '";
   text += got == '\n' ? ' ' : got;
   return text + "'";
 }
 
-// The number on a line such as "$100". Nothing if it is none. Nearly all are short, and are read in
-// one pass: an overloaded node spends its time here on commands that it refuses.
+// Parses the number on a line such as "$100", and leaves `number` empty if it is malformed. Nearly
+// all numbers are short and take a one-pass fast path, which matters because an overloaded node
+// spends its time here on commands that it refuses.
 ParseStatus TakeNumberLine(std::string_view& bytes, std::optional<int64_t>& number) {
   constexpr size_t kDigitsMax = 6;
   if (bytes.size() > kDigitsMax + 2 && bytes[1] != '0') {
@@ -59,7 +60,7 @@ ParseStatus RequestParser::Next(std::string_view& bytes, std::vector<std::string
                          : bytes[0] == '*' ? TakeCount(bytes)
                                            : TakeInline(bytes);
     if (status != ParseStatus::kDone) return status;
-    // Nothing yet after a count, or after an empty line or array, which are passed over.
+    // No request is complete after a count line. Empty lines and empty arrays are skipped.
     if (args_missing_ > 0 || args_taken_ == 0) continue;
     args_.resize(std::exchange(args_taken_, 0));
     std::swap(argv, args_);
@@ -129,14 +130,15 @@ ParseStatus RequestParser::TakeBulkHeader(std::string_view& bytes) {
 ParseStatus RequestParser::TakeBulkBytes(std::string_view& bytes) {
   std::string_view part = bytes.substr(0, *bulk_left_);
   std::string& argument = args_[args_taken_ - 1];
-  // Once an eighth is there, the rest gets its room at once: doubling would copy it several times.
+  // Once an eighth of the argument has arrived, reserve its full size. Growth by doubling would
+  // copy it several times.
   const size_t whole = argument.size() + *bulk_left_;
   if (whole > argument.capacity() && argument.size() + part.size() >= whole / 8)
     argument.reserve(whole);
   argument.append(part);
   bytes.remove_prefix(part.size());
   *bulk_left_ -= part.size();
-  // The line end after the argument: as in Redis, two bytes that are not looked at.
+  // As in Redis, the two bytes of the line terminator after the argument are not checked.
   if (*bulk_left_ > 0 || bytes.size() < 2) return ParseStatus::kNeedMore;
   bytes.remove_prefix(2);
   bulk_left_.reset();

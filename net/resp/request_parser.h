@@ -1,9 +1,9 @@
 // The server's side of a connection: parses the requests of clients, RESP arrays of bulk strings or
 // inline commands. Error texts are exactly those of Redis 7.0.
 //
-// Incremental: bytes may arrive in pieces of any size, and the result does not depend on the
-// pieces. The parser never trusts an announced size: its memory grows only with the bytes that have
-// arrived.
+// The parser is incremental: bytes may arrive in chunks of any size, and the result does not depend
+// on the chunk boundaries. It never trusts an announced size: its memory grows only with the bytes
+// that have arrived.
 #ifndef PAXOSSTORE_NET_RESP_REQUEST_PARSER_H_
 #define PAXOSSTORE_NET_RESP_REQUEST_PARSER_H_
 
@@ -20,29 +20,28 @@
 namespace paxosstore::net {
 
 struct RequestLimits {
-  size_t bulk_bytes_max = size_t{512} << 20;  // one argument
-  // All arguments of a request, including the memory overhead.
+  size_t bulk_bytes_max = size_t{512} << 20;  // limit for one argument
+  // The limit for all arguments of a request together, including their memory overhead.
   size_t request_bytes_max = size_t{1} << 30;
 };
 
 class RequestParser {
  public:
   explicit RequestParser(RequestLimits limits = {}) : limits_(limits) {}
-  // For the arguments from now on.
+  // The new limits apply to the arguments that are parsed from now on.
   void set_limits(RequestLimits limits) { limits_ = limits; }
 
-  // Removes bytes from the front of `bytes`. kDone: `argv` is the next request, never empty; call
-  // again, because there may be more. kNeedMore: pass the rest of `bytes` (less than kLineBytesMax
-  // + 2) again, followed by the next bytes. kError: see error(); the parser stays failed. To read a
-  // pipeline, call this until the result is not kDone. Between calls you may reuse `argv` or move
-  // from it.
+  // Consumes bytes from the front of `bytes`. On kDone, `argv` is the next request and is never
+  // empty. On kNeedMore, pass the rest of `bytes` (less than kLineBytesMax + 2) again, followed by
+  // new input. On kError, see error(); all later calls fail too. To read a pipeline, call this
+  // until the result is not kDone. Between calls you may reuse `argv` or move from it.
   ParseStatus Next(std::string_view& bytes, std::vector<std::string>& argv);
 
-  // The answer to send before closing. REQUIRES: Next has returned kError.
+  // Returns the error reply to send before closing. REQUIRES: Next has returned kError.
   const model::Reply& error() const { return error_; }
 
  private:
-  // Each parses one part of a request; kDone: the part is complete.
+  // Each of these parses one part of a request, and returns kDone when that part is complete.
   ParseStatus TakeInline(std::string_view& bytes);
   ParseStatus TakeCount(std::string_view& bytes);
   ParseStatus TakeArgument(std::string_view& bytes);
@@ -51,12 +50,14 @@ class RequestParser {
   ParseStatus Fail(std::string_view what);
 
   RequestLimits limits_;
-  model::Reply error_;  // null: not failed
-  // The first `args_taken_` are of the current request. The rest are kept for their memory.
+  model::Reply error_;  // null unless parsing has failed
+  // The first `args_taken_` strings belong to the current request. The others are kept so that
+  // their memory can be reused.
   std::vector<std::string> args_;
   size_t args_taken_ = 0;
-  uint64_t args_missing_ = 0;        // includes the last one taken while it is incomplete
-  std::optional<size_t> bulk_left_;  // its missing bytes; empty: between arguments
+  uint64_t args_missing_ = 0;  // includes the current argument while it is incomplete
+  // The number of bytes that the current argument still lacks; nullopt between arguments.
+  std::optional<size_t> bulk_left_;
   size_t request_bytes_ = 0;
 };
 

@@ -25,9 +25,9 @@ bool Admission::IsUsedUp(const Share& share) const {
          (share.in_flight >= kTurn && share.in_flight * sharers >= options_->in_flight_max);
 }
 
-// The wait of the first one comes too late as a measure: the line would grow to several times
-// `wait_max`, and then run empty. So its way to the front tells how fast the line moves, if that
-// was long enough to tell anything.
+// The wait of the first connection in the queue is a lagging signal: with it alone, the queue would
+// grow to several times `wait_max` and then run empty. So the wait of a new arrival is estimated
+// from the rate at which the first connection has advanced, if it started far enough back.
 bool Admission::IsOverdue(Instant now) const {
   constexpr int64_t kTurnsToJudge = 32;
   if (line_.empty()) return false;
@@ -44,10 +44,12 @@ void Admission::Join(Instant now, Work turn) {
   CallSoon();
 }
 
-// Behind a long line nobody gains by an early start. Many commands at once share syncs and packets,
-// so the node fills up in waves. It does not wait long for the room: commands may hang.
+// With a long queue, admitting connections early gains nothing. Commands that run together share
+// syncs and packets, so they are admitted in batches. The wait for capacity is short, because
+// commands may stall.
 //
-// Room also comes when another loop falls idle. Nobody tells of that, so a full loop looks again.
+// Capacity also becomes free when another loop goes idle. There is no notification of that, so a
+// full loop polls.
 void Admission::CallSoon() {
   if (line_.empty() || in_turns_ >= options_->in_flight_max) return;
   const bool gathers =
@@ -63,8 +65,8 @@ void Admission::CallSoon() {
   });
 }
 
-// Of a short line not all at once: the other nodes can work on the first commands while this one
-// reads the next.
+// A short queue is not admitted all at once, so that the other nodes can work on the first commands
+// while this node reads the next ones.
 void Admission::CallSome() {
   const uint64_t enough = IsLong() ? UINT64_MAX : in_turns_ + 4 * kTurn;
   while (!line_.empty() && !IsFull() && in_turns_ < enough) {

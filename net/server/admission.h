@@ -1,19 +1,20 @@
-// How much the clients of a node may have under way. With more than it can work on, a store gets
-// slower, not faster: answers come late, so messages are sent again. Three rules prevent that:
+// Admission control: limits how many commands the clients of a node may have in flight. An
+// overloaded store gets slower, not faster, because late replies cause retransmissions. Three rules
+// prevent that:
 //
 //   - Long pipelines share the node equally, in commands and in bytes. A connection that has used
 //     up its share is not read until some of its commands are answered.
-//   - While the node is full, connections wait in a line, and each has a short turn. A long line
-//     moves in waves of half the limit.
-//   - While the line takes too long, newcomers are refused at once.
+//   - While the node is full, connections wait in a queue, and each gets a short turn. A long queue
+//     is admitted in batches of half the limit.
+//   - While the wait in the queue is too long, new arrivals are refused immediately.
 //
-// Of each connection only one turn counts towards "full". So a few long pipelines on an object that
-// hangs keep nobody out.
+// At most one turn's worth of each connection's commands counts towards "full". So a few long
+// pipelines on a stalled object do not block other clients.
 //
-// Each loop has an Admission and a line of its own. The loops that have commands under way share
-// the limit equally, so they need to know only how many they are. That number does not change while
-// the node is busy. When one more loop begins, the node is above the limit until the others are
-// down to their new parts.
+// Each event loop has its own Admission and its own queue. The loops with commands in flight share
+// the limit equally, so they need to know only the number of such loops. That number does not
+// change while the node is busy. When one more loop becomes busy, the node exceeds the limit until
+// the other loops are down to their new shares.
 #ifndef PAXOSSTORE_NET_SERVER_ADMISSION_H_
 #define PAXOSSTORE_NET_SERVER_ADMISSION_H_
 
@@ -29,37 +30,39 @@ namespace paxosstore::net {
 
 class Admission {
  public:
-  // Commands. With fewer at a time, system calls would take much of the node's time.
+  // The number of commands in one turn. With shorter turns, system calls would take much of the
+  // node's time.
   static constexpr uint32_t kTurn = 16;
-  // How long a long line may stand still although there is some room.
+  // The longest time for which a long queue waits for more capacity when some is already free.
   static constexpr Duration kGatherMax = Milliseconds(20);
-  // Of one connection.
+  // The commands and bytes that one connection has in flight.
   struct Share {
     uint32_t in_flight = 0;
     uint64_t bytes = 0;
   };
 
-  // All must outlive this. `busy_loops` is the same for all loops, and begins with 0.
+  // All arguments must outlive this object. `busy_loops` is shared by all loops and starts at 0.
   Admission(Executor* executor, const ServerOptions* options, std::atomic<uint32_t>* busy_loops)
       : executor_(executor), options_(options), busy_loops_(*busy_loops) {}
   ~Admission() { executor_->Cancel(call_); }
 
-  // A command of so many bytes goes to the store, and is answered.
+  // Call Begin when a command of size `bytes` is submitted to the store, and End when it is
+  // answered.
   void Begin(Share& share, uint64_t bytes = 0);
   void End(Share& share, uint64_t bytes = 0);
   bool IsUsedUp(const Share& share) const;
 
-  // A connection may take a turn without waiting.
+  // Whether a connection may take a turn without waiting.
   bool IsOpen() const { return line_.empty() && !IsFull(); }
-  // A newcomer would wait longer than `wait_max`.
+  // Whether a connection that joins the queue now is expected to wait longer than `wait_max`.
   bool IsOverdue(Instant now) const;
-  // `turn` runs later, on the executor. REQUIRES: !IsOpen().
+  // Joins the queue. `turn` runs later, on the executor. REQUIRES: !IsOpen().
   void Join(Instant now, Work turn);
 
  private:
   struct Waiting {
     Instant since;
-    int64_t ahead;  // connections, then
+    int64_t ahead;  // length of the queue when this connection joined it
     Work turn;
   };
   bool IsFull() const { return in_turns_ * busy_loops_ >= options_->in_flight_max; }
@@ -70,11 +73,11 @@ class Admission {
   Executor* executor_;
   const ServerOptions* options_;
   std::atomic<uint32_t>& busy_loops_;
-  uint64_t in_turns_ = 0;  // commands under way, at most kTurn of each connection
-  uint64_t busy_ = 0;      // connections with commands under way
+  uint64_t in_turns_ = 0;  // commands in flight, counting at most kTurn per connection
+  uint64_t busy_ = 0;      // connections with commands in flight
   std::deque<Waiting> line_;
   TimerId call_;
-  bool gathering_ = false;  // `call_` waits for more room
+  bool gathering_ = false;  // `call_` is delayed to wait for more capacity
 };
 
 }  // namespace paxosstore::net

@@ -1,5 +1,5 @@
-// CLUSTER BACKUP, CLUSTER DUMP: what `paxosctl backup` asks of a node. Each object is one
-// linearizable read (core/model/object_dump.h).
+// CLUSTER BACKUP and CLUSTER DUMP, which `paxosctl backup` sends to a node. Each object is dumped
+// by one linearizable read (core/model/object_dump.h).
 #include <memory>
 #include <utility>
 
@@ -69,8 +69,8 @@ struct BackupPage {
 
 }  // namespace
 
-// CLUSTER BACKUP cursor. The reply has the next cursor, as that of SCAN does, and an array: the
-// name of an object, its dump, the next name, and so on.
+// CLUSTER BACKUP cursor. Like the reply to SCAN, the reply has the next cursor and an array. The
+// array alternates between the name of an object and its dump.
 OptionalReply ClusterBackup(Call& call) {
   Backend& backend = *call.core.backend;
   const std::optional<ScanPosition> from = ParseScanCursor(call.argv[2], backend.shards());

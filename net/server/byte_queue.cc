@@ -9,9 +9,9 @@ namespace paxosstore::net {
 
 std::span<char> ByteQueue::Space() {
   const size_t held = end_ - begin_;
-  // Moving so much at every read would take quadratic time.
+  // Do not compact a large backlog: moving it at every read would take quadratic time.
   if (held > kBytesMax && end_ < capacity_) return {buffer_.get() + end_, capacity_ - end_};
-  // Past kBytesMax only while that much is held, which the caller bounds.
+  // The buffer exceeds kBytesMax only to hold a large backlog, which the caller bounds.
   size_t wanted = std::min(was_full_ ? 2 * capacity_ : capacity_, kBytesMax);
   if (held >= wanted / 2) wanted = std::max(wanted, 2 * held);
   if (wanted != capacity_) {

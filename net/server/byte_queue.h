@@ -14,10 +14,11 @@ class ByteQueue {
  public:
   ByteQueue() : buffer_(new char[kBytesMin]), capacity_(kBytesMin) {}
 
-  // The space for the next bytes; never empty. Invalidates views. It grows when the last bytes have
-  // filled it completely. So an idle connection stays small, and a busy one needs few reads.
+  // Returns the space for the next bytes, which is never empty, and invalidates earlier views. The
+  // buffer grows when the last read has filled it completely. So an idle connection's buffer stays
+  // small, and a busy connection needs few reads.
   std::span<char> Space();
-  // The first `n` bytes of Space() are filled now.
+  // Marks the first `n` bytes of Space() as filled.
   void Fill(size_t n);
   std::string_view bytes() const { return {buffer_.get() + begin_, end_ - begin_}; }
   // Drops the first `n` bytes.

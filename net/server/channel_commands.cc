@@ -1,5 +1,5 @@
-// SUBSCRIBE, PSUBSCRIBE and their opposites, PUBLISH, PUBSUB. The answers to the first four are
-// messages, as many as there are names.
+// SUBSCRIBE, PSUBSCRIBE, UNSUBSCRIBE, PUNSUBSCRIBE, PUBLISH and PUBSUB. The first four reply with
+// one pushed message for each channel or pattern.
 #include <set>
 #include <utility>
 
@@ -26,7 +26,7 @@ void Confirm(Call& call, std::string_view what, Reply name) {
 OptionalReply Add(Call& call, Kind kind, std::string_view what) {
   if (!MayHaveSubscribers(call.core)) return ClusterDownError();
   const uint64_t client = call.client.session().id;
-  // Too many confirmations close the connection.
+  // The connection may be closed during the loop if the confirmations exceed its output limit.
   for (size_t i = 1; i < call.argv.size() && call.core.clients.contains(client); ++i) {
     call.core.subscriptions.Lock()->Add(kind, call.argv[i], client);
     Confirm(call, what, Reply::Bulk(call.argv[i]));
@@ -46,7 +46,8 @@ OptionalReply Remove(Call& call, Kind kind, std::string_view what) {
   return std::nullopt;
 }
 
-// The other loops look for their listeners again: no message may follow an UNSUBSCRIBE.
+// The other loops look up their subscribers again on delivery, because no message may follow an
+// UNSUBSCRIBE.
 Reply DeliverToAll(Call& call, const std::string& channel, const std::string& message) {
   int64_t count = Deliver(call.core, channel, message);
   for (ServerCore& there : call.core.shared->cores) {
@@ -60,7 +61,7 @@ Reply DeliverToAll(Call& call, const std::string& channel, const std::string& me
   return Reply::Integer(count);
 }
 
-// While the relay is congested, the reply waits, and with it the client's later commands.
+// While the relay is congested, the reply is delayed, and so are the client's later commands.
 void RelayToPeers(Call& call, const std::string& channel, const std::string& message) {
   ServerCore& here = call.core;
   ServerCore& first = here.shared->cores.front();
@@ -79,7 +80,7 @@ void RelayToPeers(Call& call, const std::string& channel, const std::string& mes
   });
 }
 
-// Those to which any client of the node listens.
+// Returns the channels or patterns to which any client of the node subscribes.
 std::set<std::string> NamesInUse(SharedState& shared, Kind kind) {
   std::set<std::string> names;
   for (ServerCore& core : shared.cores) {

@@ -1,4 +1,4 @@
-// CLIENT: what connections know and do about each other.
+// The subcommands of CLIENT, which inspect and control connections.
 #include <algorithm>
 #include <map>
 #include <numeric>
@@ -17,7 +17,7 @@ namespace {
 
 int64_t SecondsSince(Instant then, Instant now) { return (now - then).ns / 1'000'000'000; }
 
-// The fields that Redis 7.0 prints and that mean something here.
+// Formats one line of CLIENT LIST, with those fields of Redis 7.0 that apply to this server.
 std::string Line(const ServerCore& core, const Client& client) {
   const Session& s = client.session();
   const Instant now = core.clock->Now();
@@ -30,7 +30,7 @@ std::string Line(const ServerCore& core, const Client& client) {
       s.protocol, s.library_name, s.library_version, client.in_flight(), s.commands, core.thread);
 }
 
-// The reply is what `say` makes of the answers of all loops.
+// Runs `ask` on all loops, and replies with the result of `say` on their answers.
 template <typename Ask, typename Say>
 OptionalReply FromAllLoops(Call& call, Ask ask, Say say) {
   if (call.core.shared->cores.size() == 1) return say({ask(call.core)});
@@ -59,8 +59,8 @@ Reply NoSuchClientType(const std::string& type) {
   return Reply::Error("ERR Unknown client type '" + type + "'");
 }
 
-// A client that listens to channels is of the type pubsub, any other a normal one. The other types
-// of Redis exist and are empty.
+// A subscriber has the type pubsub, and any other client has the type normal. The other client
+// types of Redis are accepted and match no client.
 enum class TypeMatch : uint8_t { kAll, kNormal, kPubsub, kNone, kUnknown };
 TypeMatch MatchType(std::string_view type) {
   if (SameWord(type, "normal")) return TypeMatch::kNormal;
@@ -152,7 +152,7 @@ OptionalReply ClientList(Call& call) {
   } else if (argv.size() > 2) {
     return model::SyntaxError();
   }
-  using Lines = std::map<uint64_t, std::string>;  // by id: in the order of their connection
+  using Lines = std::map<uint64_t, std::string>;  // by id, so in the order of connecting
   const auto list = [type, ids = std::move(ids)](const ServerCore& core) {
     Lines lines;
     for (const auto& [id, client] : core.clients) {

@@ -1,18 +1,19 @@
-// CLUSTER: what clients that choose nodes by themselves ask, and what paxosctl does.
+// The subcommands of CLUSTER that cluster-aware clients and paxosctl use.
 //
-// Every node serves every key. So that such clients spread their requests, the slots are divided
-// among the nodes (Placement::SlotRanges); each part names the node first that serves it best. A
-// key that is always written through one node is written fastest.
+// Every node serves every key. To spread the requests of cluster-aware clients, the slots are
+// divided among the nodes (Placement::SlotRanges), and each range lists its preferred node first.
+// Writes to a key are fastest if they always go through the same node.
 //
-// Such clients keep to the first node, and ask again when it fails. So a node that is down is named
-// last, and its slots are those of the next one. A node without a majority cannot tell whether the
-// others are down or it is cut off. But only they can have a majority, so it names them first.
+// These clients use the first node, and refresh the slot map when that node fails. So a node that
+// is down is listed last, and the next node gets its slots. A node without a majority cannot tell
+// whether the others are down or it is cut off itself. But only the others can have a majority, so
+// it lists them first.
 #include <algorithm>
 #include <utility>
 
 #include "absl/strings/str_format.h"
+#include "core/cluster/placement.h"
 #include "core/model/errors.h"
-#include "core/replica/group/placement.h"
 #include "net/server/server_command.h"
 
 namespace paxosstore::net {
@@ -21,7 +22,7 @@ using model::Reply;
 
 namespace {
 
-// As long as Redis's ids.
+// Formats a node id with 40 hexadecimal digits, the length of Redis's ids.
 std::string IdText(NodeId node) { return absl::StrFormat("%040x", node.value()); }
 
 }  // namespace

@@ -1,4 +1,4 @@
-// COMMAND: what a client can learn about commands, of core/model's table and of this one alike.
+// COMMAND: describes both the data commands of core/model and the server commands to clients.
 #include <fnmatch.h>
 
 #include <algorithm>
@@ -17,7 +17,7 @@ using model::Reply;
 
 namespace {
 
-// Both tables' rows, seen alike.
+// A common representation for the rows of both command tables.
 struct Row {
   std::string name;
   int arity = 0;
@@ -90,7 +90,7 @@ std::vector<Row> AllRows() {
   return rows;
 }
 
-// Also "client|list".
+// Finds a command by name. Also accepts the name of a subcommand, such as "client|list".
 std::optional<Row> FindRow(const std::string& name) {
   if (const model::CommandSpec* spec = model::FindCommand(name)) return RowOf(*spec);
   const size_t bar = name.find('|');

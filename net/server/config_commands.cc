@@ -1,5 +1,5 @@
-// CONFIG: the few settings that can be changed while the node runs, those that clients look at
-// before they start, and those that tune what only Redis has.
+// CONFIG. It covers the few settings that can be changed at run time, those that clients read when
+// they start, and those that tune features which only Redis has.
 #include <fnmatch.h>
 
 #include <algorithm>
@@ -18,7 +18,8 @@ namespace {
 struct Setting {
   const char* name;
   std::function<std::string(const ServerCore&)> get;
-  // Null: cannot be changed, only set to what it is. False: the value makes no sense.
+  // Returns false if the value is out of range. If `set` is null, the setting is immutable and
+  // accepts only its current value.
   std::function<bool(ServerCore&, int64_t)> set;
 };
 
@@ -26,7 +27,7 @@ std::function<std::string(const ServerCore&)> Fixed(std::string value) {
   return [value](const ServerCore&) { return value; };
 }
 
-// In the order of names. What is "Fixed" is true of this store, in Redis's vocabulary.
+// The settings, sorted by name. The Fixed values describe this store in Redis's vocabulary.
 const std::vector<Setting>& Settings() {
   static const auto* const settings = new std::vector<Setting>{
       {"appendfsync", Fixed("always"), nullptr},
@@ -80,8 +81,8 @@ const std::vector<Setting>& Settings() {
   return *settings;
 }
 
-// These tune how Redis keeps its data in memory. Nothing here depends on them, so any value is
-// kept and told again. Scripts that set them for a Redis go on to work.
+// These settings tune how Redis keeps its data in memory and have no effect here. Any value is
+// stored and returned, so that scripts written for Redis keep working.
 struct KeptSetting {
   const char* name;
   const char* usual;
@@ -137,7 +138,7 @@ Reply SetFailed(std::string_view name, const std::string& why) {
                       "') - " + why);
 }
 
-// Without changing anything.
+// Returns the error for an invalid name or type of value, if any. Changes nothing.
 std::optional<Reply> SetFault(const ServerCore& core, const std::string& name,
                               const std::string& value) {
   if (FindKept(name) != nullptr) return std::nullopt;
@@ -180,7 +181,7 @@ OptionalReply ConfigSet(Call& call) {
   if (argv.size() % 2 != 0) {
     return Reply::Error("ERR wrong number of arguments for 'config|set' command");
   }
-  // All names and kinds are looked at before anything is changed.
+  // Validate all names and value types before changing anything.
   for (size_t i = 2; i < argv.size(); i += 2) {
     if (auto fault = SetFault(call.core, argv[i], argv[i + 1])) return fault;
   }

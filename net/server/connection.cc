@@ -7,9 +7,9 @@
 #include <chrono>
 #include <utility>
 
+#include "core/cluster/placement.h"
 #include "core/model/command_table.h"
 #include "core/model/errors.h"
-#include "core/replica/group/placement.h"
 #include "net/server/fan_out.h"
 #include "net/server/keyless_scripts.h"
 #include "net/server/outcome.h"
@@ -22,12 +22,12 @@ namespace {
 using boost::system::error_code;
 using model::Reply;
 
-// Then others have their turn. Scripts without keys run at once, and may each take long.
+// Pump yields to other connections after this time. Keyless scripts run inline and may be slow.
 constexpr Duration kPumpMax = Milliseconds(20);
-// A command on many objects becomes a request for each, which takes about so much memory.
+// A command on many objects becomes one request per object. Each takes about this much memory.
 constexpr uint64_t kBytesOfRequest = 2 << 10;
 
-// The one object of all keys; nothing if they have several.
+// Returns the object that contains all keys of the command, or nullopt if they span several.
 std::optional<std::string_view> CommonObject(const model::Command& command) {
   const std::string_view object = ObjectOfKey(command.Key(0));
   for (size_t i = 1; i < command.KeyCount(); ++i) {
@@ -36,7 +36,7 @@ std::optional<std::string_view> CommonObject(const model::Command& command) {
   return object;
 }
 
-// As commands on keys do.
+// Whether this server command puts load on the store, as data commands do.
 bool LoadsStore(const ServerCommand& command) {
   constexpr std::string_view kNames[] = {"exec",  "watch",     "keys",     "scan",
                                          "hscan", "randomkey", "flushall", "flushdb"};
@@ -67,14 +67,14 @@ Connection::Connection(Socket socket, ServerCore* core, uint64_t id)
 
 Connection::~Connection() = default;
 
-// `core_->clients` points to it until it is closed, so it must not depend on a pending callback.
+// The connection holds a reference to itself, because `core_->clients` points to it until Close.
 void Connection::Start() {
   intrusive_ptr_add_ref(this);
   Read();
 }
 
 void Connection::CheckIdle() {
-  if (session_.waits.has_value() && !reading_) {  // then no read tells that the client is gone
+  if (session_.waits.has_value() && !reading_) {  // no pending read would detect a disconnect
     error_code gone;
     socket_.remote_endpoint(gone);
     if (gone) return Close();
@@ -89,7 +89,7 @@ void Connection::Read() {
   if (reading_) return;
   if (input_ended_) {
     session_.closing = true;
-    StopWaiting();  // nobody may be there to take an element
+    StopWaiting();  // the client may be gone and could not receive an element
     return CloseIfDone();
   }
   reading_ = true;
@@ -103,7 +103,7 @@ void Connection::Read() {
 }
 
 void Connection::OnRead(error_code error, size_t bytes) {
-  // What was asked before the end is still answered: "printf 'PING\r\n' | nc" expects it.
+  // Commands received before EOF are still answered: "printf 'PING\r\n' | nc" expects that.
   input_ended_ = error == boost::asio::error::eof;
   if (error && !input_ended_) return Close();
   core_->counters.bytes_in += bytes;
@@ -121,8 +121,8 @@ bool Connection::MustWait() const {
          output_bytes() >= core_->options.output_pause_bytes || IsOverBudget();
 }
 
-// What does not load the store goes ahead: operators have to see a node that is overloaded. A
-// pipeline that has begun is not refused, nor is a transaction.
+// Commands that put no load on the store bypass the queue, so that operators can inspect an
+// overloaded node. Neither a pipeline that has begun nor a transaction is refused.
 void Connection::Admit() {
   Admission& admission = *core_->admission;
   if (turn_left_ == 0 && admission.IsOpen()) turn_left_ = Admission::kTurn;
@@ -189,8 +189,8 @@ void Connection::Pump() {
   CloseIfDone();
 }
 
-// A client that waits for an element may be gone, and that shows only behind its commands. Many
-// clients send a whole pipeline before they read anything.
+// Reads on while commands cannot run. A blocked client's disconnect shows only after its pending
+// commands are read, and many clients send a whole pipeline before they read any reply.
 void Connection::ReadAhead() {
   if (closed_ || session_.closing) return;
   if (session_.user.empty()) return WatchLogin();
@@ -210,7 +210,7 @@ void Connection::Run(std::vector<std::string>& argv) {
   ++session_.commands;
   silent_ = session_.replies != Session::Replies::kOn;
   if (session_.replies == Session::Replies::kSkipNext) session_.replies = Session::Replies::kOn;
-  // A web page that the user of this machine looks at can send these words, and any below them.
+  // A web page in a browser on this machine can send an HTTP request with commands in its body.
   if (SameWord(argv[0], "post") || SameWord(argv[0], "host:")) {
     if (MayLogFault())
       core_->log->warn("client {}: speaks HTTP; closed, nothing it sent was done",
@@ -236,7 +236,7 @@ void Connection::Run(std::vector<std::string>& argv) {
     }
     return RunServer(*command, argv);
   }
-  // The name is gone, whatever becomes of the command: the next one must not get its answer.
+  // Always consume the request id, or the next command could get this command's reply.
   const RequestId id = std::exchange(session_.request_id, std::nullopt).value_or(RequestId());
   if (turned_away_) return TurnAway();
   auto parsed = ParseClientCommand(std::move(argv));
@@ -244,7 +244,7 @@ void Connection::Run(std::vector<std::string>& argv) {
   RunData(std::move(std::get<model::Command>(parsed)), id);
 }
 
-// What this costs is taken from those who are served.
+// Refuses the current command. This must be cheap, because it takes time from admitted clients.
 void Connection::TurnAway() {
   ++core_->counters.commands_refused;
   if (silent_ || replies_.size() > 0) return Fill(Reserve(), OverloadedError());
@@ -261,7 +261,8 @@ void Connection::RunServer(const ServerCommand& command, const std::vector<std::
   Call call{*core_, *this, argv};
   OptionalReply reply = RunServerCommand(command, call);
   if (!reply.has_value()) return;
-  // CLIENT REPLY ON and RESET are answered; the protocol is the one that HELLO has just chosen.
+  // CLIENT REPLY ON and RESET are answered even if replies were off. The reply to HELLO uses the
+  // protocol that it has just chosen.
   const bool sets_replies =
       command.name == "reset" ||
       (command.name == "client" && argv.size() > 1 && SameWord(argv[1], "reply"));
@@ -300,7 +301,7 @@ void Connection::Submit(model::Command command, std::string_view object, const R
   request.object = object;
   request.connection = session_.id;
   request.id = id;
-  // The first attempt may have taken the last element. Only the log knows, so it is asked at once.
+  // A retry does not block: only the log knows whether the first attempt took the last element.
   const bool takes_again = id.client != ClientId(0) && !id.first && command.MayWrite();
   const bool may_wait = command.WaitMs().has_value() && !takes_again;
   Begun begun{session_.last_command, std::string(command.spec->name), std::string(command.Key(0))};
@@ -339,13 +340,13 @@ void Connection::NoteIfSlow(const Begun& begun) {
   command->client_name = session_.name;
 }
 
-// What comes behind it begins after its answer.
+// Submits a blocking command. Later commands of the connection start after its reply.
 void Connection::SubmitWaiting(Request request) {
   request.waiter = core_->shared->next_waiter++;
   session_.waits = {request.object, request.waiter};
   core_->backend->Submit(std::move(request), [self = Ptr(this), ticket = Reserve()](Result result) {
     self->session_.waits.reset();
-    // Stopped, perhaps before its first look: "there is nothing" might be false.
+    // The command may have been cancelled before its first read, so a null reply might be wrong.
     if (self->input_ended_ && result.outcome == Outcome::kOk &&
         result.replies.at(0).kind == Reply::Kind::kNullArray) {
       result.replies[0] = Reply::Error("UNBLOCKED not done: the client has closed its side");
@@ -380,10 +381,10 @@ void Connection::Push(const Reply& message) {
   const bool resp3 = session_.protocol == 3;
   std::string bytes;
   AppendReply(message, resp3 ? RespVersion::kResp3 : RespVersion::kResp2, bytes);
-  if (resp3 && bytes[0] == '*') bytes[0] = '>';  // so that clients can tell it from a reply
+  if (resp3 && bytes[0] == '*') bytes[0] = '>';  // the push type distinguishes it from a reply
   replies_.Push(std::move(bytes), out_);
   ScheduleFlush();
-  CloseIfSlow();  // one message may match any number of its patterns
+  CloseIfSlow();  // one message may match any number of the client's patterns
 }
 
 ReplyQueue::Ticket Connection::Reserve() {
@@ -400,7 +401,7 @@ void Connection::Fill(ReplyQueue::Ticket ticket, Reply reply) {
   if (waited) SchedulePump();
 }
 
-// Never from inside a callback of the store: one order, no recursion.
+// Posting keeps Pump out of the store's callbacks, which preserves order and avoids recursion.
 void Connection::SchedulePump() {
   if (pump_scheduled_) return;
   pump_scheduled_ = true;
@@ -410,7 +411,7 @@ void Connection::SchedulePump() {
   });
 }
 
-// All replies of a turn of the loop leave in one write.
+// All replies from one iteration of the event loop are sent in one write.
 void Connection::ScheduleFlush() {
   if (waiting_writable_) return CloseIfSlow();
   if (flush_scheduled_) return;
@@ -430,7 +431,7 @@ void Connection::Flush() {
       written_ = 0;
       replies_.Write(out_);
       if (out_.empty()) break;
-      if (std::exchange(wrote, true)) return ScheduleFlush();  // others have their turn
+      if (std::exchange(wrote, true)) return ScheduleFlush();  // yield to other connections
       writing_.swap(out_);
     }
     error_code error;
@@ -492,7 +493,8 @@ void Connection::Close() {
   error_code ignored;
   socket_.shutdown(Socket::shutdown_both, ignored);
   socket_.close(ignored);
-  core_->executor->Post([since_start = Ptr(this, /*add_ref=*/false)] {});  // callers still use it
+  // Release the reference from Start later, because the callers still use this object.
+  core_->executor->Post([since_start = Ptr(this, /*add_ref=*/false)] {});
 }
 
 }  // namespace paxosstore::net

@@ -33,14 +33,14 @@ class Connection final
   Connection(Socket socket, ServerCore* core, uint64_t id);
   ~Connection() override;
 
-  // From now on it lives until it is closed.
+  // Starts reading. From now on the connection keeps itself alive until it is closed.
   void Start();
   // Called about once a second. Closes the connection if it has been idle for too long, or is
   // broken.
   void CheckIdle();
   // Sends the finished replies, as far as the socket accepts them, and closes the connection.
   void CloseFlushed();
-  // Called often while the server drains. Closes the connection once that loses no reply.
+  // Called often while the server drains. Closes the connection as soon as no reply can be lost.
   void CheckDrained();
 
   Answer Defer() override { return Defer(/*bytes=*/0); }
@@ -59,7 +59,7 @@ class Connection final
     Instant at;
     std::string name;
     std::string key;
-    bool loads = true;  // it counts in `share_`
+    bool loads = true;  // whether the command counts in `share_`
     uint64_t bytes = 0;
   };
 
@@ -70,7 +70,7 @@ class Connection final
   // Executes the received commands until it needs more bytes or has to wait.
   void Pump();
   bool MustWait() const;
-  // Runs the command in argv_, now or when it is this connection's turn; or refuses it.
+  // Runs the command in argv_, either now or on this connection's next turn, or refuses it.
   void Admit();
   void TakeTurn();
   void Run(std::vector<std::string>& argv);
@@ -91,13 +91,13 @@ class Connection final
   void ScheduleFlush();
   void Flush();
   void WaitWritable();
-  // The client has gone: no element is taken for it any more.
+  // Cancels the current blocking command, so that it removes no element for a client that is gone.
   void StopWaiting();
   void CloseIfSlow();
   void CloseIfDone();
   void Close();
 
-  // Until the client has logged in (connection_login.cc).
+  // These limit a client that has not logged in yet (connection_login.cc).
   void ChargeUnauthenticated(size_t bytes);
   bool IsOverBudget() const;
   void WatchLogin();
@@ -108,33 +108,34 @@ class Connection final
   ServerCore* core_;
   RequestParser parser_;
   ByteQueue in_;
-  size_t read_ahead_ = 0;  // its part of SharedState::read_ahead
+  size_t read_ahead_ = 0;  // this connection's part of SharedState::read_ahead
   std::vector<std::string> argv_;
-  // The current command that waits for all earlier ones (ServerCommand::barrier).
+  // The command that is waiting for all earlier ones to be answered (ServerCommand::barrier).
   const ServerCommand* barrier_ = nullptr;
   std::vector<std::string> barrier_argv_;
-  bool after_barrier_ = false;  // it has begun, and holds up the later ones until it is answered
+  // Whether a barrier command has started. Later commands wait until it is answered.
+  bool after_barrier_ = false;
 
   Admission::Share share_;
-  uint32_t turn_left_ = 0;    // commands
-  bool in_line_ = false;      // with the command in argv_
-  bool turned_away_ = false;  // the current command
+  uint32_t turn_left_ = 0;    // commands left in the current turn
+  bool in_line_ = false;      // the command in argv_ waits in the admission queue
+  bool turned_away_ = false;  // the current command is refused because of overload
   bool loads_ = false;        // the current command goes to the store
-  bool held_back_ = false;    // it had to wait with commands that have arrived
-  uint32_t pauses_ = 0;       // that the LoginBudget has imposed, and that are not over
+  bool held_back_ = false;    // execution paused before all received commands had run
+  uint32_t pauses_ = 0;       // unfinished pauses that the LoginBudget has imposed
   ReplyQueue replies_;
-  std::string out_;  // replies since the last write started
+  std::string out_;  // replies encoded since the last write started
   std::string writing_;
-  size_t written_ = 0;  // of writing_
+  size_t written_ = 0;  // bytes of writing_ that have been sent
 
   bool reading_ = false;
   bool input_ended_ = false;
   bool pump_scheduled_ = false;
   bool flush_scheduled_ = false;
   bool waiting_writable_ = false;
-  bool silent_ = false;  // of the current command
+  bool silent_ = false;  // the reply to the current command is suppressed
   bool closed_ = false;
-  bool output_ended_ = false;  // by CheckDrained; what the client still sends is discarded
+  bool output_ended_ = false;  // set by CheckDrained; further input is discarded
   Instant busy_at_;            // when CheckDrained last found a command or a reply in progress
 };
 

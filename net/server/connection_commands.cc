@@ -1,4 +1,4 @@
-// PING ECHO QUIT HELLO AUTH SELECT RESET: what a client says first and last.
+// PING, ECHO, QUIT, HELLO, AUTH, SELECT and RESET: commands that set up, test and end a connection.
 #include <spdlog/logger.h>
 
 #include <utility>
@@ -10,7 +10,7 @@ namespace paxosstore::net {
 
 using model::Reply;
 
-// The version that client libraries derive their features from.
+// Client libraries use this version to decide which features are available.
 constexpr char kRedisVersion[] = "7.0.15";
 
 OptionalReply Ping(Call& call) {
@@ -50,7 +50,7 @@ OptionalReply Reset(Call& call) {
 
 namespace {
 
-// The log does not show the name, because people type their password there by mistake.
+// The user name is not logged, because people sometimes type their password there by mistake.
 Reply FailLogin(ServerCore& core, Session& session, Users::Verdict verdict) {
   ++core.counters.failed_logins;
   ++session.failed_logins;
@@ -61,7 +61,7 @@ Reply FailLogin(ServerCore& core, Session& session, Users::Verdict verdict) {
                           : "OVERLOADED not done: too many logins are waiting");
 }
 
-// Checks the password and logs the client in. `done` gets the error, if there is one. It has to
+// Checks the password and logs the client in. `done` gets the error, if there is one. `done` has to
 // keep the client alive, as an Answer does.
 void LogIn(Call& call, const std::string& user, const std::string& password,
            absl::AnyInvocable<void(OptionalReply error) &&> done) {
@@ -88,7 +88,7 @@ bool IsName(std::string_view text) {
   return true;
 }
 
-// What HELLO's options ask for; applied only if all of them are right.
+// The options of HELLO. They are applied only if all of them are valid.
 struct HelloOptions {
   struct Login {
     std::string user;
@@ -177,7 +177,7 @@ OptionalReply HelloCommand(Call& call) {
     apply(session);
     return Greeting(session);
   }
-  // The answer is in the protocol that the client asks for.
+  // The reply uses the protocol that the client asks for.
   const int before = std::exchange(session.protocol, protocol);
   LogIn(call, options.login->user, options.login->password,
         [&session, before, apply, answer = call.client.Defer()](OptionalReply error) mutable {

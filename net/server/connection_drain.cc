@@ -13,13 +13,13 @@
 namespace paxosstore::net {
 namespace {
 
-// A client that is active sends its next command within this time, and is told that it is refused.
+// An active client sends its next command within this time, and then receives a refusal.
 constexpr Duration kQuietBeforeClose = Milliseconds(250);
-// After this time a client that goes on sending in spite of the refusals gets the end of the
-// stream.
+// After this time, the server shuts down its sending side for a client that keeps sending in spite
+// of the refusals.
 constexpr Duration kRefuseFor = Milliseconds(500);
 
-// The end of the stream counts as one byte.
+// Returns the number of sent bytes that TCP has not acknowledged. A FIN counts as one byte.
 int UnacknowledgedBytes(Socket& socket) {
   int bytes = 0;
   return ioctl(socket.native_handle(), SIOCOUTQ, &bytes) == 0 ? bytes : 0;
@@ -29,7 +29,7 @@ int UnacknowledgedBytes(Socket& socket) {
 
 void Connection::CheckDrained() {
   const Instant now = core_->clock->Now();
-  // A client without a password has no reply to lose, and must not be able to delay the stop.
+  // An unauthenticated client has no reply to lose, and must not be able to delay the shutdown.
   if (session_.user.empty() && now - *core_->draining_since >= kRefuseFor) return Close();
   if (replies_.size() > 0 || output_bytes() > 0 || in_line_ || barrier_ != nullptr) {
     busy_at_ = now;

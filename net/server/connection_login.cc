@@ -9,10 +9,12 @@ namespace paxosstore::net {
 
 void Connection::ChargeUnauthenticated(size_t bytes) {
   if (closed_ || !session_.user.empty()) return;
-  std::vector<std::string>().swap(argv_);  // an inline command can have thousands of words
+  // Free the arguments, because an inline command can have thousands of words.
+  std::vector<std::string>().swap(argv_);
   const Instant now = core_->clock->Now();
   Duration pause = core_->shared->login_budget.Lock()->Charge(bytes, now);
-  // A client that sends something else before AUTH has to get there before it can be evicted.
+  // A client that sends other commands before AUTH must be able to reach AUTH within the grace
+  // period, so its pauses are short.
   if (now - session_.since < LoginBudget::kGrace) pause = std::min(pause, LoginBudget::kGrace / 5);
   if (pause == Duration()) return;
   ++pauses_;
@@ -25,7 +27,7 @@ bool Connection::IsOverBudget() const {
   return session_.user.empty() && (pauses_ > 0 || output_bytes() >= LoginBudget::kBufferBytes);
 }
 
-// One more read shows whether the client has left without waiting for the answer.
+// Reads once more during a login, to detect a client that has left without waiting for the reply.
 void Connection::WatchLogin() {
   if (!session_.logging_in) return;
   if (input_ended_) return core_->shared->users->Demote(session_.id);
@@ -37,7 +39,7 @@ void Connection::AbandonLogin() {
   if (session_.user.empty()) core_->shared->login_budget.Lock()->OnClosed(session_.id);
 }
 
-// A client without a password must not be able to fill the log.
+// An unauthenticated client must not be able to flood the log.
 bool Connection::MayLogFault() {
   return !session_.user.empty() ||
          core_->shared->unauthenticated_log.Count(core_->clock->Now()) > 0;

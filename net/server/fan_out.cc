@@ -8,10 +8,10 @@
 #include "absl/container/flat_hash_map.h"
 #include "absl/strings/string_view.h"
 #include "core/base/check.h"
+#include "core/cluster/placement.h"
 #include "core/model/command_table.h"
 #include "core/model/errors.h"
 #include "core/model/reply_budget.h"
-#include "core/replica/group/placement.h"
 #include "net/server/outcome.h"
 
 namespace paxosstore::net {
@@ -32,11 +32,11 @@ Merge MergeOf(std::string_view name) {
 
 struct Part {
   std::string object;
-  std::vector<size_t> keys;  // which of the command's keys
+  std::vector<size_t> keys;  // indices into the keys of the original command
   Command command;
 };
 
-// In the order in which the objects first occur.
+// Splits a command into one part per object, in the order in which the objects first occur.
 std::vector<Part> Split(const Command& command) {
   std::vector<Part> parts;
   absl::flat_hash_map<std::string, size_t> index;  // looked up, never iterated
@@ -52,7 +52,7 @@ std::vector<Part> Split(const Command& command) {
   return parts;
 }
 
-// Waits for all parts. Shared by their callbacks.
+// Collects the results of all parts. Their callbacks share it.
 struct Join {
   Merge merge;
   Answer answer;
@@ -60,7 +60,7 @@ struct Join {
   size_t waiting = 0;
   size_t done = 0;  // parts with an OK outcome
   bool unknown = false;
-  Result failure;  // the last one that was not OK
+  Result failure;  // the last result that was not OK
   Reply error;     // the last error reply of a part that was done
   int64_t sum = 0;
   std::vector<Reply> values;
@@ -97,7 +97,7 @@ void Join::OnResult(const std::vector<size_t>& keys, Result result) {
 
 Reply Join::Whole() {
   if (failure.outcome != Outcome::kOk) {
-    // Refused parts beside done ones: as a whole it must not read as "not done".
+    // If some parts were refused and others were done, the reply must not say "not done".
     if (done > 0 && merge != Merge::kScatter && !unknown) {
       return Reply::Error("UNKNOWN done in part, refused in part: " + failure.reason);
     }

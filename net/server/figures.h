@@ -1,4 +1,4 @@
-// What INFO and Prometheus tell: the sums over all loops of the server, and over all shards.
+// Collects the statistics for INFO and Prometheus, summed over all loops and all shards.
 #ifndef PAXOSSTORE_NET_SERVER_FIGURES_H_
 #define PAXOSSTORE_NET_SERVER_FIGURES_H_
 
@@ -12,8 +12,8 @@ namespace paxosstore::net {
 struct ServerFigures {
   ServerCounters counters;
   size_t clients = 0;
-  size_t waiting = 0;    // clients that wait for an element
-  size_t in_flight = 0;  // commands
+  size_t waiting = 0;    // clients in a blocking command
+  size_t in_flight = 0;  // commands in flight
 };
 
 // `done` runs later, on the loop of `core`.

@@ -10,7 +10,7 @@
 namespace paxosstore::net {
 namespace {
 
-// Cleared at the same time.
+// The number of objects that are cleared concurrently.
 constexpr uint32_t kClearedAtOnce = 512;
 
 struct Flush : std::enable_shared_from_this<Flush> {
@@ -19,9 +19,9 @@ struct Flush : std::enable_shared_from_this<Flush> {
   uint32_t shard = 0;
   ObjectWalk walk;
   ObjectPage page = {};
-  size_t open = 0;  // objects of the page that are not decided yet
+  size_t open = 0;  // objects of the page whose results are outstanding
   bool may_have_cleared = false;
-  Result failure = {Outcome::kOk, {}, {}, {}};  // the last one
+  Result failure = {Outcome::kOk, {}, {}, {}};  // the last failure, or kOk if there was none
 
   Flush(Backend* of, ResultFn then) : backend(of), done(std::move(then)) {}
 

@@ -11,8 +11,9 @@ Inbox::Received Inbox::Receive(const RelaySegment& segment) {
   if (segment.stream == stream_) {
     received.gap = segment.offset > next_;
   } else {
-    // The peer's previous process may have announced more than has arrived. The new stream may
-    // begin above 0 without a gap: this node's previous process has acknowledged the rest.
+    // The peer's previous process may have announced more bytes than have arrived. The new stream
+    // may begin above 0 without a gap, if this node's previous process acknowledged the earlier
+    // bytes.
     received.gap = last_end_ > next_ || segment.dropped_upto > 0;
     stream_ = segment.stream;
     first_end_ = segment.end;
@@ -24,7 +25,7 @@ Inbox::Received Inbox::Receive(const RelaySegment& segment) {
     next_ = segment.offset;
     partial_.clear();
   }
-  // After a reconnection the peer repeats what it has no acknowledgement for.
+  // After a reconnection the peer retransmits unacknowledged bytes. Skip the duplicates.
   if (const uint64_t repeated = next_ - segment.offset; repeated < segment.bytes.size()) {
     partial_.append(segment.bytes, repeated);
     next_ = segment.offset + segment.bytes.size();

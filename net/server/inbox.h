@@ -21,20 +21,20 @@ class Inbox {
   struct Received {
     bool gap = false;  // publications are missing before these
     std::vector<Publication> publications;
-    RelayAck ack;  // for the peer, once they are delivered
+    RelayAck ack;  // to send to the peer after the publications are delivered
   };
 
   // Returns the publications that this segment completes.
   Received Receive(const RelaySegment& segment);
-  // Whether everything has arrived that the peer had kept for this node when they first met.
+  // Whether the backlog that the peer had at the stream's first segment has arrived completely.
   bool caught_up() const { return stream_ != 0 && next_ >= first_end_; }
 
  private:
   uint64_t stream_ = 0;
   uint64_t next_ = 0;       // the offset of the next byte that is expected
   uint64_t first_end_ = 0;  // RelaySegment::end of the stream's first segment
-  uint64_t last_end_ = 0;   // and of its latest one
-  std::string partial_;     // the first part of a record
+  uint64_t last_end_ = 0;   // RelaySegment::end of the stream's latest segment
+  std::string partial_;     // the beginning of an incomplete record
 };
 
 }  // namespace paxosstore::net

@@ -43,7 +43,7 @@ std::string ClientsSection(const Source& from) {
       from.server.in_flight);
 }
 
-// Resident pages, of /proc/self/statm; 0 if that cannot be read.
+// Returns the resident set size from /proc/self/statm, or 0 if that file cannot be read.
 uint64_t ResidentBytes() {
   uint64_t size = 0, resident = 0;
   if (std::FILE* file = std::fopen("/proc/self/statm", "r")) {
@@ -81,7 +81,7 @@ std::string ReplicationSection(const Source& from) {
       from.core.node.all.size(), from.snapshot.peers_up_min);
 }
 
-// In one line, whatever is in them.
+// Joins the names with spaces, and escapes them so that the result is a single line.
 std::string Names(const std::vector<std::string>& names) {
   std::string text;
   for (const std::string& name : names) {
@@ -125,7 +125,7 @@ double WriteAmplification(const EngineStats& stats) {
   return static_cast<double>(stats.written_bytes) / static_cast<double>(stats.applied_bytes);
 }
 
-// A line an engine, in the form of Redis's keyspace.
+// Formats one line per storage engine, in the format of Redis's Keyspace section.
 std::string EnginesSection(const Source& from) {
   std::string text;
   for (size_t i = 0; i < from.snapshot.engines.size(); ++i) {
@@ -160,7 +160,7 @@ std::string CpuSection(const Source&) {
                          SecondsOf(usage.ru_utime));
 }
 
-// Every node answers CLUSTER SLOTS, and clients that route by themselves ask this first.
+// Every node answers CLUSTER SLOTS. Cluster-aware clients check this field before they send it.
 std::string ClusterSection(const Source&) { return "cluster_enabled:1\r\n"; }
 
 std::string KeyspaceSection(const Source& from) {

@@ -1,13 +1,13 @@
-// KEYS, SCAN, RANDOMKEY, HSCAN: commands that look for keys in the whole cluster, or for fields of
-// a hash.
+// KEYS, SCAN, RANDOMKEY and HSCAN: commands that enumerate the keys of the whole cluster, or the
+// fields of a hash.
 #include <algorithm>
 #include <memory>
 #include <utility>
 
+#include "core/cluster/placement.h"
 #include "core/model/cursor.h"
 #include "core/model/errors.h"
 #include "core/model/glob.h"
-#include "core/replica/group/placement.h"
 #include "net/server/key_scan.h"
 #include "net/server/key_walk.h"
 #include "net/server/outcome.h"
@@ -21,7 +21,7 @@ using model::Reply;
 
 constexpr uint32_t kObjectsAtOnce = 256;
 
-// KEYS goes from page to page, so that others have their turn between them.
+// KEYS reads one page at a time, so that other commands can run in between.
 struct KeyCollector : std::enable_shared_from_this<KeyCollector> {
   Backend* backend;
   std::string pattern;
@@ -43,8 +43,8 @@ struct KeyCollector : std::enable_shared_from_this<KeyCollector> {
   }
 };
 
-// RANDOMKEY takes one of the next keys of a walk that goes round and round. So each comes up in
-// time, and nobody has to count them.
+// RANDOMKEY picks a key from the next page of a cyclic walk over all keys. So every key is
+// eventually returned, and the keys need not be counted.
 struct KeyPicker : std::enable_shared_from_this<KeyPicker> {
   ServerCore* core;
   Answer answer;
@@ -61,14 +61,15 @@ struct KeyPicker : std::enable_shared_from_this<KeyPicker> {
                  const uint64_t pick = SystemRandom().Next(Draw::kKnob) % page.keys.size();
                  return std::move(self->answer)(Reply::Bulk(std::move(page.keys[pick].name)));
                }
-               // The first walk may have begun behind the last key.
+               // Give up only at the second end, because the first pass may have begun after the
+               // last key.
                if (self->ends == 2) return std::move(self->answer)(Reply::Null());
                self->Continue();
              });
   }
 };
 
-// One call of HSCAN reads the whole hash in pieces, and answers with a part of it.
+// One call of HSCAN reads the whole hash in pieces, and replies with one page of its fields.
 struct FieldScan : std::enable_shared_from_this<FieldScan> {
   Backend* backend;
   std::string key;

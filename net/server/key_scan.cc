@@ -12,7 +12,7 @@
 namespace paxosstore::net {
 namespace {
 
-// Makes a page by place from a listing of the whole shard by name.
+// Builds a page in place order from a listing of the whole shard in name order.
 struct ListingByName : std::enable_shared_from_this<ListingByName> {
   static constexpr uint32_t kNamesAtOnce = 8192;
   static constexpr uint64_t kObjectsOfPageMax = 1024;  // the caller reads them all at once
@@ -75,7 +75,7 @@ struct KeyScan : std::enable_shared_from_this<KeyScan> {
     SelectKeysAt(place, 0);
   }
 
-  // Adds some keys of the objects at one place to the page, and ends it there.
+  // Adds some keys of the objects at `object_place` to the page, and ends the page there.
   void SelectKeysAt(uint32_t object_place, uint32_t key_place) {
     std::erase_if(objects,
                   [=](const std::string& name) { return PlaceOfObject(name) != object_place; });

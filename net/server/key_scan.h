@@ -1,8 +1,9 @@
-// One call of SCAN: the objects and keys from a position on, in the order of their places.
+// Serves one call of SCAN: lists objects and keys from a position on, in the order of their places
+// (core/base/place.h).
 //
-// A name keeps its place, and each call moves the position forward. So a scan returns every key
-// that exists all the time, and ends, whichever nodes serve its calls and whatever is written
-// meanwhile.
+// The place of a name never changes, and each call moves the position forward. So a scan terminates
+// and returns every key that exists throughout the scan, regardless of concurrent writes and of
+// which nodes serve its calls.
 #ifndef PAXOSSTORE_NET_SERVER_KEY_SCAN_H_
 #define PAXOSSTORE_NET_SERVER_KEY_SCAN_H_
 
@@ -26,13 +27,13 @@ void ListObjectsByPlace(Backend& backend, uint32_t shard, FromPlace from, uint32
 
 struct ScanPage {
   std::vector<KeyPage::Key> keys;
-  ScanPosition next;                  // as ScanCursorOf takes it
-  std::optional<model::Reply> error;  // if set, the other fields mean nothing
+  ScanPosition next;                  // the argument for ScanCursorOf
+  std::optional<model::Reply> error;  // if set, the other fields are invalid
 };
 using ScanPageFn = absl::AnyInvocable<void(ScanPage) &&>;
 
 // Reads the keys of about `count` objects. An object with many keys takes several calls
-// (page_selector.h). `backend` must outlive the call.
+// (page_selector.h). `backend` must stay alive until `done` runs.
 void ScanKeys(Backend& backend, ScanPosition from, uint32_t count, ScanPageFn done);
 
 }  // namespace paxosstore::net

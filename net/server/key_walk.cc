@@ -11,12 +11,12 @@
 namespace paxosstore::net {
 namespace {
 
-// The keys of one page, as its objects answer.
+// Collects the keys of one page as the reads of its objects complete.
 struct KeyJoin {
   struct Part {
     std::string object;
     std::vector<KeyPage::Key> keys;
-    std::optional<std::string> rest;  // there are more, from this one on
+    std::optional<std::string> rest;  // the first key that did not fit, if any
   };
   Backend* backend;
   uint32_t shard;
@@ -45,7 +45,7 @@ struct KeyJoin {
     for (Part& part : parts) {
       std::ranges::move(part.keys, std::back_inserter(page.keys));
       if (!part.rest.has_value()) continue;
-      // What comes behind this object is read again later.
+      // The objects after this one are read again for a later page.
       page.next = KeyPosition{shard, std::move(part.object), std::move(part.rest)};
       break;
     }

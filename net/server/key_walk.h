@@ -1,4 +1,4 @@
-// Walks over all keys of the cluster, page by page, in the order of names: for KEYS and RANDOMKEY.
+// Iterates over all keys of the cluster, page by page, in name order, for KEYS and RANDOMKEY.
 #ifndef PAXOSSTORE_NET_SERVER_KEY_WALK_H_
 #define PAXOSSTORE_NET_SERVER_KEY_WALK_H_
 
@@ -17,28 +17,28 @@ namespace paxosstore::net {
 // One read of an object returns at most this many keys.
 inline constexpr uint64_t kKeysOfObject = 1000;
 
-// Behind an object of a shard, or in it.
+// A position in a shard: after `object`, or inside it if `key` is set.
 struct KeyPosition {
   uint32_t shard = 0;
   std::string object;
-  std::optional<std::string> key = {};  // in the object, from this key on
+  std::optional<std::string> key = {};  // the first key to read in `object`
 };
 
 struct KeyPage {
   struct Key {
     std::string name;
-    std::string type;  // as TYPE tells it
+    std::string type;  // as TYPE reports it
   };
   std::vector<Key> keys;
-  std::optional<KeyPosition> next;    // nothing: these were the last ones
-  std::optional<model::Reply> error;  // then nothing else is known
+  std::optional<KeyPosition> next;    // nullopt if this is the last page
+  std::optional<model::Reply> error;  // if set, the other fields are invalid
 };
 using KeyPageFn = absl::AnyInvocable<void(KeyPage) &&>;
 
-// The keys of about `objects` objects from a position on, or a thousand of one; possibly none,
-// although there are more.
-// Each object is read as it is now, so the pages together are no snapshot. `backend` must outlive
-// the call. `walk`: for one who goes on to the end; `done` has to keep it alive.
+// Reads the keys of about `objects` objects starting at `from`, or up to kKeysOfObject keys of one
+// large object. A page may be empty although more keys follow. Each object is read in its current
+// state, so the pages together are not a snapshot. `backend` must stay alive until `done` runs. A
+// caller that iterates to the end passes `walk`, which `done` has to keep alive.
 void ReadKeys(Backend& backend, const KeyPosition& from, uint32_t objects, KeyPageFn done,
               ObjectWalk* walk = nullptr);
 

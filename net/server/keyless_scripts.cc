@@ -7,7 +7,7 @@
 
 #include "core/model/command_table.h"
 #include "core/model/whole_state.h"
-#include "net/system_random.h"
+#include "net/asio/system_random.h"
 
 namespace paxosstore::net {
 namespace {
@@ -35,7 +35,7 @@ std::variant<model::Command, model::Reply> ParseClientCommand(std::vector<std::s
   const int64_t time_us = NextKeylessTimeUs();
   model::WholeState state;
   state.head.stamp_ms = time_us / 1000;
-  state.head.script_time_us = time_us - 1;  // TIME answers the next microsecond
+  state.head.script_time_us = time_us - 1;  // TIME returns the next microsecond
   return model::Evaluate({spec, std::move(argv), random.Next(Draw::kClient)}, state).reply;
 }
 

@@ -1,4 +1,4 @@
-// Runs scripts without keys. They belong to no object, so the node runs them as it parses them.
+// Runs scripts without keys. They belong to no object, so the node runs them during parsing.
 #ifndef PAXOSSTORE_NET_SERVER_KEYLESS_SCRIPTS_H_
 #define PAXOSSTORE_NET_SERVER_KEYLESS_SCRIPTS_H_
 
@@ -10,8 +10,9 @@
 
 namespace paxosstore::net {
 
-// Like model::ParseCommand, but a script without keys gets a fresh random seed, and a time from the
-// wall clock that is later than that of all earlier such scripts in this process. Thread-safe.
+// Like model::ParseCommand, but runs a script without keys and returns its reply. The script gets a
+// fresh random seed, and a wall-clock time that is later than that of all earlier such scripts in
+// this process. Thread-safe.
 std::variant<model::Command, model::Reply> ParseClientCommand(std::vector<std::string> argv);
 
 }  // namespace paxosstore::net

@@ -1,4 +1,4 @@
-// DBSIZE FLUSHALL WAIT TIME: the server as a whole.
+// DBSIZE, FLUSHALL, WAIT and TIME: commands about the server as a whole.
 #include <algorithm>
 #include <chrono>
 #include <utility>
@@ -36,8 +36,8 @@ OptionalReply FlushAll(Call& call) {
   return std::nullopt;
 }
 
-// A write is answered only when a majority holds it, so nothing is waited for: of the other nodes
-// that hold the key, at least half have it.
+// WAIT never blocks. A write is answered only when a majority has it, so at least half of the key's
+// other replicas have it already.
 OptionalReply Wait(Call& call) {
   const auto replicas = ParseInteger(call.argv[1]);
   if (!replicas.has_value()) return model::NotAnIntegerError();

@@ -1,9 +1,9 @@
-// Relays publications to a node whose program is older than kProtocolOfRelay, during a rolling
-// upgrade. Such a node accepts them only as CLUSTER DELIVER at its client port.
+// Relays publications during a rolling upgrade to a node whose protocol version is older than
+// kProtocolOfRelay. Such a node accepts them only as CLUSTER DELIVER at its client port.
 //
 // This class stands in for that node's Inbox: it takes segments, writes their publications to the
-// client port, and acknowledges what the socket has accepted. The older program cannot recognise a
-// repeated message, so nothing is sent again, and every possible loss is reported instead.
+// client port, and acknowledges what the socket has accepted. The older version cannot detect
+// duplicates, so nothing is retransmitted, and every possible loss is reported instead.
 #ifndef PAXOSSTORE_NET_SERVER_LEGACY_RELAY_H_
 #define PAXOSSTORE_NET_SERVER_LEGACY_RELAY_H_
 
@@ -14,7 +14,7 @@
 #include <string>
 #include <string_view>
 
-#include "net/asio_executor.h"
+#include "net/asio/asio_executor.h"
 #include "net/server/inbox.h"
 #include "net/server/node_facts.h"
 #include "net/server/users.h"
@@ -25,7 +25,7 @@ namespace paxosstore::net {
 
 class LegacyRelay : public std::enable_shared_from_this<LegacyRelay> {
  public:
-  // Both may run inside Send.
+  // Both hooks may run inside Send.
   struct Hooks {
     std::function<void(const RelayAck& ack)> acked;
     std::function<void(const std::string& reason)> lost;  // the node may have missed messages
@@ -34,7 +34,8 @@ class LegacyRelay : public std::enable_shared_from_this<LegacyRelay> {
   // `loop` must outlive this object.
   LegacyRelay(AsioExecutor* loop, const Users& users, Hooks hooks);
 
-  // `peer` says where the node is now. The connection is made when there is something to send.
+  // `peer` has the node's current address. The connection is opened when there is something to
+  // send.
   void Send(const NodeFacts::Peer& peer, const RelaySegment& segment);
   // No hook runs after this call.
   void Stop();
@@ -57,8 +58,8 @@ class LegacyRelay : public std::enable_shared_from_this<LegacyRelay> {
   Socket socket_;
   State state_ = State::kIdle;
   Inbox inbox_;
-  RelayAck received_;       // is acknowledged when `waiting_` has been written
-  int64_t unanswered_ = 0;  // commands
+  RelayAck received_;       // the acknowledgement to report when `waiting_` has been written
+  int64_t unanswered_ = 0;  // commands whose replies have not arrived
   std::string waiting_;
   std::string writing_;
   std::array<char, 4096> replies_;

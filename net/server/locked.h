@@ -1,4 +1,4 @@
-// A value that several threads use, and that cannot be reached without its mutex.
+// A value that several threads share, and that can be accessed only while its mutex is held.
 #ifndef PAXOSSTORE_NET_SERVER_LOCKED_H_
 #define PAXOSSTORE_NET_SERVER_LOCKED_H_
 

@@ -15,7 +15,7 @@ class LogLimit {
   static constexpr Duration kInterval = Seconds(10);
 
   // Counts an event. Returns 0 if it must not be logged. Otherwise returns the number of events
-  // that the line stands for: this one, and those that were not logged before it.
+  // that the log line represents: this one, and those suppressed since the previous line.
   uint64_t Count(Instant now) {
     const std::lock_guard lock(mutex_);
     ++events_;

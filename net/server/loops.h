@@ -1,6 +1,6 @@
-// How a command reaches the clients and counters of the server's other loops: it posts its work
-// there. `here` is the core of the calling loop. Work for `here` is done inside the call, so a
-// server with one loop posts nothing.
+// Helpers with which a command reaches the clients and counters of the server's other event loops,
+// by posting work to them. `here` is the core of the calling loop. Work for `here` runs inside the
+// call, so a server with one loop posts nothing.
 #ifndef PAXOSSTORE_NET_SERVER_LOOPS_H_
 #define PAXOSSTORE_NET_SERVER_LOOPS_H_
 
@@ -12,8 +12,9 @@
 
 namespace paxosstore::net {
 
-// Runs `work(there)` on that loop. The next reply to `client` waits for it. So whoever has the
-// reply finds the work done, and no client can make work faster than the other loop does it.
+// Runs `work(there)` on the loop of `there`, and delays the next reply to `client` until it has
+// run. So the work is done when the client gets the reply, and no client can create work faster
+// than the other loop executes it.
 template <typename Tell>
 void TellLoop(ServerCore& here, Client& client, ServerCore& there, Tell work) {
   if (&here == &there) return work(there);
@@ -23,7 +24,7 @@ void TellLoop(ServerCore& here, Client& client, ServerCore& there, Tell work) {
   });
 }
 
-// Runs `ask(there)` on that loop, and `done` with the answer on this one.
+// Runs `ask(there)` on the loop of `there`, and then `done` with the result on the calling loop.
 template <typename Ask, typename Done>
 void AskLoop(ServerCore& here, ServerCore& there, Ask ask, Done done) {
   if (&here == &there) return std::move(done)(ask(there));
@@ -34,7 +35,7 @@ void AskLoop(ServerCore& here, ServerCore& there, Ask ask, Done done) {
   });
 }
 
-// The same for all loops. `done` gets a vector of the answers, in the order of the loops.
+// Like AskLoop, but for all loops. `done` gets a vector of the results, in the order of the loops.
 template <typename Ask, typename Done>
 void AskAllLoops(ServerCore& here, Ask ask, Done done) {
   using Part = decltype(ask(here));

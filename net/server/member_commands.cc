@@ -1,5 +1,6 @@
-// CLUSTER MEMBERS, PREPARE, STEPBACK and CHANGE: what `paxosctl cluster` says to nodes. Each shard
-// agrees on its members by itself, so each step is about one shard. TRYAGAIN means: repeat it.
+// CLUSTER MEMBERS, PREPARE, STEPBACK and CHANGE, which `paxosctl cluster` sends to nodes. Each
+// shard agrees on its members independently, so each step applies to one shard. The error TRYAGAIN
+// asks the caller to repeat the step.
 #include <algorithm>
 #include <optional>
 #include <utility>
@@ -18,7 +19,7 @@ namespace {
 constexpr uint32_t kNodeIdMax = 1'000'000;
 constexpr size_t kHostBytesMax = 253;
 
-// 0 unless it is a number up to `most`.
+// Parses `word` as a number. Returns 0 if it is malformed or greater than `most`.
 uint32_t NumberUpTo(uint32_t most, const std::string& word) {
   uint32_t number = 0;
   return absl::SimpleAtoi(word, &number) && number <= most ? number : 0;
@@ -30,7 +31,7 @@ Reply StepReply(const absl::Status& status) {
                       std::string(status.message()));
 }
 
-// At the shard that the command names first.
+// Runs `step` on the shard that the first argument of the subcommand names.
 OptionalReply TakeStep(Call& call, Backend::StepFn step) {
   uint32_t shard = 0;
   if (!absl::SimpleAtoi(call.argv[2], &shard) || shard >= call.core.backend->shards())
@@ -41,13 +42,14 @@ OptionalReply TakeStep(Call& call, Backend::StepFn step) {
   return std::nullopt;
 }
 
-// The last word, if there is one more than `before`. Nothing if it is malformed.
+// Parses the optional slot set that follows the first `before` words. Returns an empty set if it is
+// absent, and nullopt if it is malformed.
 std::optional<SlotSet> SlotsAfter(size_t before, const Call& call) {
   if (call.argv.size() == before) return SlotSet();
   return call.argv.size() == before + 1 ? SlotSet::Parse(call.argv.back()) : std::nullopt;
 }
 
-// host peer_port resp_port zone blank
+// Parses the arguments "host peer_port resp_port zone blank". Returns false if they are invalid.
 bool ReadNewMember(const Call& call, Member* member) {
   member->host = call.argv[6];
   member->peer_port =
@@ -62,8 +64,7 @@ bool ReadNewMember(const Call& call, Member* member) {
          (member->blank != 0 || call.argv.size() > 11);
 }
 
-// "0-99:1,2,3 100-16383:2,3,4"
-// A group for which `field` is empty is left out.
+// Formats groups as "0-99:1,2,3 100-16383:2,3,4". A group whose `field` is empty is omitted.
 std::string GroupsText(const std::vector<SlotGroup>& groups,
                        std::vector<NodeId> SlotGroup::*field = &SlotGroup::nodes) {
   std::string text;
@@ -74,7 +75,8 @@ std::string GroupsText(const std::vector<SlotGroup>& groups,
   return text;
 }
 
-// The other nodes of its zone. The configuration does not know the zones of founders.
+// Returns the other nodes in the zone of `member`. They come from NodeFacts, because the
+// configuration does not record the zones of the initial members.
 std::vector<NodeId> InZoneOf(const Member& member, const NodeFacts& node) {
   std::vector<NodeId> nodes;
   for (const NodeFacts::Peer& peer : node.Everybody()) {
@@ -84,7 +86,7 @@ std::vector<NodeId> InZoneOf(const Member& member, const NodeFacts& node) {
   return nodes;
 }
 
-// In the form of INFO.
+// Formats the reply to CLUSTER MEMBERS as "name:value" lines, like INFO.
 std::string MembersText(const NodeFacts& node, const std::vector<Membership>& shards) {
   std::string text =
       absl::StrFormat("cluster_name:%s\r\nnode_id:%u\r\nshards:%u\r\ngroups:%u\r\n", node.cluster,
@@ -122,7 +124,8 @@ std::string NodesText(const std::vector<NodeId>& nodes) {
   return text;
 }
 
-// The first loop is told of a new member before a shard names it. The others hear of it later.
+// The reply is built on the first loop, which learns of a new member before any shard lists it. The
+// other loops are notified later.
 OptionalReply ClusterMembers(Call& call) {
   call.core.backend->Memberships(
       [&core = call.core, answer = call.client.Defer()](std::vector<Membership> shards) mutable {
@@ -137,7 +140,7 @@ OptionalReply ClusterMembers(Call& call) {
 // CLUSTER PREPARE shard
 OptionalReply ClusterPrepare(Call& call) {
   return TakeStep(call, [](Router& router) {
-    const absl::StatusOr<uint64_t> blank = router.tenancy().Prepare();
+    const absl::StatusOr<uint64_t> blank = router.lifecycle().Prepare();
     return blank.ok() ? Reply::Bulk(std::to_string(*blank)) : StepReply(blank.status());
   });
 }
@@ -147,7 +150,7 @@ OptionalReply ClusterStepBack(Call& call) {
   const std::optional<SlotSet> slots = SlotsAfter(3, call);
   if (!slots.has_value()) return Reply::Error("ERR expected slots, such as 0-99,200");
   return TakeStep(
-      call, [slots](Router& router) { return Reply::Integer(router.StepBack(*slots) ? 1 : 0); });
+      call, [slots](Router& router) { return Reply::Integer(router.DrainSlots(*slots) ? 1 : 0); });
 }
 
 // CLUSTER CHANGE shard configuration add|remove|release id [host peer_port resp_port zone blank]
@@ -169,7 +172,7 @@ OptionalReply ClusterChange(Call& call) {
   if (!is_whole || change.member.id == NodeId() || !absl::SimpleAtoi(call.argv[3], &seen))
     return Reply::Error("ERR this is no change of members; use paxosctl cluster");
   return TakeStep(call, [seen, change](Router& router) {
-    return StepReply(router.tenancy().ChangeMembers(ConfigurationId(seen), change));
+    return StepReply(router.lifecycle().ChangeMembers(ConfigurationId(seen), change));
   });
 }
 

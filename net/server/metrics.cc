@@ -19,17 +19,17 @@ using Stream =
 
 constexpr std::chrono::seconds kExchangeMax{10};
 constexpr Duration kListenAgainAfter = Milliseconds(100);
-// This port needs no password, so each request is charged to the LoginBudget, as so many bytes.
+// This port needs no password, so each request is charged to the LoginBudget as this many bytes.
 constexpr size_t kBytesOfExchange = 16 << 10;
 
 class Text {
  public:
-  // One figure. What counts since the start of the node is a counter.
+  // Adds one metric: a counter if it accumulates since the start of the node, otherwise a gauge.
   void Add(const std::string& name, bool since_start, const std::string& help, uint64_t value) {
     Head(name, since_start ? "counter" : "gauge", help);
     absl::StrAppendFormat(&text_, "paxosstore_%s %u\n", name, value);
   }
-  // One for each engine.
+  // Adds one metric with a sample for each storage engine.
   void Add(const Counter<EngineStats>& counter, const BackendSnapshot& snapshot) {
     const std::string name = absl::StrFormat("engine_%s", counter.name);
     Head(name, "untyped", "see INFO engines");
@@ -99,7 +99,7 @@ std::string MetricsText(const ServerCore& core, const ServerFigures& figures,
   return text.Take();
 }
 
-// A request and its answer; then the connection is closed.
+// Serves one HTTP request and then closes the connection.
 class MetricsServer::Exchange : public std::enable_shared_from_this<Exchange> {
  public:
   Exchange(Socket socket, ServerCore* core) : stream_(std::move(socket)), core_(core) {}
@@ -164,7 +164,7 @@ void MetricsServer::Accept() {
       retry_ = loop_->After(kListenAgainAfter, [this] { Accept(); });
       return;
     }
-    // Idle ones must not take the files that the store needs, nor keep new ones out.
+    // Idle connections must not use up the store's file descriptors, nor block new connections.
     std::erase_if(exchanges_, [](const std::weak_ptr<Exchange>& one) { return one.expired(); });
     if (exchanges_.size() == kExchangesMax) {
       exchanges_.front().lock()->Close();

@@ -1,4 +1,4 @@
-// The node's counters for Prometheus: its text format, over HTTP, on a port of its own.
+// Exports the node's counters in the Prometheus text format, over HTTP, on a separate port.
 #ifndef PAXOSSTORE_NET_SERVER_METRICS_H_
 #define PAXOSSTORE_NET_SERVER_METRICS_H_
 
@@ -8,24 +8,25 @@
 #include <string>
 
 #include "absl/status/status.h"
-#include "net/asio_executor.h"
+#include "net/asio/asio_executor.h"
 #include "net/server/core.h"
 #include "net/server/figures.h"
 #include "net/transport/socket.h"
 
 namespace paxosstore::net {
 
-// Of the shards that the node holds, and of its server.
+// Formats the counters of the server and of the shards that the node holds.
 std::string MetricsText(const ServerCore& core, const ServerFigures& figures,
                         const BackendSnapshot& snapshot);
 
 // Answers GET /metrics.
 class MetricsServer {
  public:
-  // With one more connection, the oldest is closed.
+  // The maximum number of open connections. Accepting one more closes the oldest.
   static constexpr size_t kExchangesMax = 16;
 
-  // Both must outlive this. Destroy it on the loop, or while the loop is not running.
+  // Both arguments must outlive this object. Destroy it on the loop, or while the loop is not
+  // running.
   MetricsServer(AsioExecutor* loop, ServerCore* core);
   ~MetricsServer();
   MetricsServer(const MetricsServer&) = delete;
@@ -34,7 +35,8 @@ class MetricsServer {
   // Port 0 selects a free port.
   [[nodiscard]] absl::Status Listen(const std::string& host, uint16_t port);
   uint16_t port() const { return acceptor_.local_endpoint().port(); }
-  // Nothing if it does not listen. REQUIRES: the core has its backend.
+  // Starts accepting; does nothing unless Listen has opened a port. REQUIRES: the core has its
+  // backend.
   void Start() {
     if (acceptor_.is_open()) Accept();
   }

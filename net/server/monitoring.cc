@@ -1,5 +1,5 @@
-// MONITOR, DEBUG: for those who look for a mistake. With MONITOR a client sees every command that
-// comes to this node.
+// The debugging commands MONITOR and DEBUG. With MONITOR a client sees every command that this node
+// receives.
 #include <spdlog/logger.h>
 
 #include <algorithm>
@@ -34,7 +34,7 @@ OptionalReply DebugLog(Call& call) {
 }
 
 void TellMonitors(ServerCore& core, Client& from, const std::vector<std::string>& argv) {
-  // They may hold secrets.
+  // These commands are not shown, because their arguments may contain secrets.
   constexpr std::string_view kHidden[] = {"auth", "hello", "config", "monitor"};
   if (std::ranges::any_of(kHidden,
                           [&](std::string_view name) { return SameWord(argv[0], name); })) {

@@ -13,7 +13,7 @@ void Arrange(const NodeFacts& facts, bool reaches_all, Placement::Nodes& order) 
   const bool is_cut_off = facts.IsCutOffFrom(order, reaches_all);
   std::ranges::stable_partition(
       order, [&](NodeId node) { return facts.down.contains(node) == is_cut_off; });
-  // A new node may not have heard yet that the founders are gone.
+  // A new node may not have learned yet that the initial members have been removed.
   std::erase_if(order, [&](NodeId node) {
     return std::ranges::count(facts.all, node, &NodeFacts::Peer::id) == 0;
   });

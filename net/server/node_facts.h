@@ -1,4 +1,4 @@
-// What a node tells about itself and its cluster: for INFO, HELLO, CLUSTER and MOVED.
+// What a node reports about itself and its cluster in INFO, HELLO, CLUSTER and MOVED.
 #ifndef PAXOSSTORE_NET_SERVER_NODE_FACTS_H_
 #define PAXOSSTORE_NET_SERVER_NODE_FACTS_H_
 
@@ -10,15 +10,15 @@
 #include <vector>
 
 #include "core/base/ids.h"
-#include "core/replica/group/placement.h"
+#include "core/cluster/placement.h"
 
 namespace paxosstore::net {
 
-// The data format of the node's folder, and what the newest one waits for.
+// The data format of the node's data directory, and the nodes that delay an upgrade to the newest.
 struct DataFormats {
   uint32_t now = 0;
-  uint32_t newest = 0;          // that this node reads
-  std::vector<NodeId> awaited;  // have not announced yet that they read it too
+  uint32_t newest = 0;          // the newest format that this node can read
+  std::vector<NodeId> awaited;  // nodes that have not yet announced support for `newest`
 };
 
 struct NodeFacts {
@@ -39,25 +39,26 @@ struct NodeFacts {
     std::string zone = {};
     friend auto operator<=>(const Peer&, const Peer&) = default;
   };
-  // This node, and those that hold anything, as far as it is known where they are; ascending.
+  // This node and all nodes that hold data and whose addresses are known, in ascending order.
   std::vector<Peer> all;
-  std::vector<Peer> idle;  // hold nothing, but may have clients
-  std::set<NodeId> down;   // this node has not reached them for a moment
-  // For each node whose id two processes claim: "ID=HOST:PORT/HOST:PORT", with their peer ports.
+  std::vector<Peer> idle;  // nodes that hold no data, but may have clients
+  std::set<NodeId> down;   // nodes that this node has been unable to reach for a short time
+  // One "ID=HOST:PORT/HOST:PORT" for each node id that two processes claim, with their peer ports.
   std::vector<std::string> twins;
   using Holders = std::map<uint32_t, Configuration>;
-  Holders holders;  // as Placement::SlotRanges takes them
+  Holders holders;  // the argument for Placement::SlotRanges
 
-  // `all` and `idle`.
+  // Returns the nodes of `all` and `idle`.
   std::vector<Peer> Everybody() const;
-  // REQUIRES: it is one of `all`.
+  // REQUIRES: the node `id` is in `all`.
   const Peer& Find(NodeId id) const;
-  // Whether a majority of these holders of a slot can only be among the nodes that are `down`.
-  // `reaches_all`: this node reaches a majority for every slot (Backend::QuorumReachable).
+  // Whether any quorum of `order`, the holders of a slot, can only be among the nodes that are
+  // `down`. `reaches_all` says whether this node reaches a majority for every slot
+  // (Backend::QuorumReachable).
   bool IsCutOffFrom(const Placement::Nodes& order, bool reaches_all) const;
-  // As those of Placement, but each order has only nodes of `all`, one at least. Nodes that are
-  // `down` come last, or first if this node is cut off from the slots. Unless it `reaches_all`,
-  // this node comes after the others that it reaches.
+  // Like the functions of Placement with the same names, but each order is non-empty and contains
+  // only nodes of `all`. Nodes that are `down` come last, or first if this node is cut off from the
+  // slots. If `reaches_all` is false, this node comes after the other nodes that it reaches.
   std::vector<Placement::SlotRange> SlotRanges(bool reaches_all = true) const;
   Placement::Nodes OrderOf(std::string_view object) const;
 };

@@ -7,7 +7,8 @@
 namespace paxosstore::net {
 namespace {
 
-// More than the clients of several nodes write during one round trip.
+// The page size for listing the remaining objects. It exceeds what the clients of several nodes can
+// write during one round trip.
 constexpr uint32_t kListedAhead = 8192;
 
 }  // namespace

@@ -1,8 +1,8 @@
-// Lists the objects for one KEYS or FLUSHALL, so that it ends.
+// Lists the objects for one KEYS or FLUSHALL in a way that guarantees termination.
 //
-// Clients may add keys ahead of the walk as fast as it reads or clears them. Only to list them is
-// much faster. So once the walk has passed more objects than the shard had keys at first, it lists
-// all the rest at once, and goes on with that list.
+// Clients may add keys ahead of the walk as fast as the walk reads or clears them, but listing
+// alone is much faster. So once the walk has visited more objects than the shard initially had
+// keys, it lists all remaining objects at once and continues from that list.
 #ifndef PAXOSSTORE_NET_SERVER_OBJECT_WALK_H_
 #define PAXOSSTORE_NET_SERVER_OBJECT_WALK_H_
 
@@ -17,7 +17,8 @@ namespace paxosstore::net {
 
 class ObjectWalk {
  public:
-  // As Backend::ListObjects, but `done` may run inside the call. `done` has to keep this alive.
+  // Like Backend::ListObjects, but `done` may run inside the call. `done` has to keep this object
+  // alive.
   void List(Backend& backend, uint32_t shard, std::string after, uint32_t limit, ObjectPageFn done);
 
  private:
@@ -26,7 +27,7 @@ class ObjectWalk {
   uint32_t shard_ = 0;
   std::optional<uint64_t> keys_at_first_;
   uint64_t passed_ = 0;
-  std::optional<std::vector<std::string>> rest_;  // ascending
+  std::optional<std::vector<std::string>> rest_;  // the remaining objects, in ascending order
 };
 
 }  // namespace paxosstore::net

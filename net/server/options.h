@@ -14,40 +14,43 @@ namespace paxosstore::net {
 
 struct User {
   std::string name;
-  std::string hash;  // of the password, as crypt(3) makes it: "$y$..."
+  std::string hash;  // the password's hash in the format of crypt(3): "$y$..."
 };
 
 struct ServerOptions {
   uint32_t clients_max = 10'000;
-  uint32_t clients_limit = 1'000'000;  // CONFIG SET allows no more: the others' files are reserved
-  // The number of commands in progress on one connection above which its socket is not read.
+  // The largest `clients_max` that CONFIG SET accepts. The remaining file descriptors are reserved
+  // for other uses.
+  uint32_t clients_limit = 1'000'000;
+  // A connection's socket is not read while it has this many commands in flight.
   uint32_t pipeline_max = 1024;
-  // The number for all connections together, and how long they wait for a turn before further ones
-  // are refused (admission.h).
+  // The limit on commands in flight for all connections together, and the longest wait for a turn
+  // before new arrivals are refused (admission.h).
   uint32_t in_flight_max = 1024;
   Duration wait_max = Milliseconds(250);
-  // The bytes of their arguments. Connections share them equally, but each may have one command.
+  // The limit on the argument bytes of all commands in flight. Connections share it equally, but
+  // each may always have one command in flight.
   uint64_t in_flight_bytes_max = 32 << 20;
-  // Longest argument of a command; at most model::kValueBytesMax.
+  // The maximum size of one argument of a command; at most model::kValueBytesMax.
   size_t bulk_bytes_max = model::kValueBytesMax;
-  // Unread replies of a client: above the first limit its commands wait, above the second it
-  // is closed.
+  // Limits on a client's unsent replies. Above the first its commands wait, and above the second
+  // its connection is closed.
   size_t output_pause_bytes = size_t{1} << 20;
   size_t output_bytes_max = size_t{256} << 20;
-  // Bytes of commands that are received while their clients do not read, or wait for an element;
-  // for all clients together.
+  // The limit, for all clients together, on the bytes of commands that are read ahead while a
+  // client does not read its replies or is in a blocking command.
   size_t read_ahead_max = size_t{256} << 20;
-  // Closes a client that has been idle this long; 0: never.
+  // A client that has been idle this long is disconnected. Zero disables the timeout.
   Duration idle_timeout;
-  // How long a node that is told to stop waits for its commands to end and its replies to be read.
+  // How long a stopping node waits for its commands to finish and its replies to be read.
   Duration drain_max = Seconds(5);
-  // Splits DEL UNLINK EXISTS TOUCH MGET MSET on keys of several objects into one request per
-  // object, which is not atomic. False: refuses them with CROSSSLOT.
+  // If true, DEL, UNLINK, EXISTS, TOUCH, MGET and MSET on keys of several objects are split into
+  // one request per object, which is not atomic. If false, they are refused with CROSSSLOT.
   bool fan_out = true;
-  // Passes on what is asked about keys that this node does not hold. False: tells the client where
-  // they are, with the error MOVED.
+  // If true, requests for keys that this node does not hold are forwarded. If false, the client is
+  // redirected with the error MOVED.
   bool pass_on = true;
-  // If there are any, clients have to say who they are (AUTH).
+  // If there are any users, clients have to authenticate with AUTH.
   std::vector<User> users;
 };
 

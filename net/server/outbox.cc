@@ -46,12 +46,13 @@ std::optional<RelaySegment> Outbox::Next(NodeId node) {
   Peer& peer = peers_[node];
   if (!peer.connected) return std::nullopt;
   if (peer.sent - peer.acked >= kWindowBytes) {
-    // The peer has to know that there is more. Otherwise it sees no gap if this process ends now.
+    // The peer has to learn that the stream has grown. Otherwise it would not detect a gap if this
+    // process ended now.
     if (!std::exchange(peer.must_send, false)) return std::nullopt;
     return RelaySegment{stream_, peer.sent, end_, peer.dropped_upto, {}};
   }
   if (peer.sent < begin()) {
-    // Skipping opens the window again, so a stalled peer first has to take what is on its way.
+    // Skipping reopens the window, so a stalled peer first has to acknowledge the bytes in flight.
     if (peer.acked < peer.sent) return std::nullopt;
     peer.acked = peer.sent = peer.dropped_upto = begin();
     peer.must_send = true;

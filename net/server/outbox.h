@@ -2,9 +2,9 @@
 // (core/wire/relay_message.h), and how much of it each peer has. It does no I/O and reads no clock.
 //
 // A peer is healthy while it is connected and acknowledges what it is sent. A healthy peer misses
-// nothing: the caller slows publishers down while Lag is large. For any other peer records are kept
-// only within kKeptBytesMax and kKeptFor. If it needs a record that is gone, the next segment for
-// it says so.
+// nothing, because the caller throttles publishers while Lag is large. For any other peer, records
+// are kept only within kKeptBytesMax and kKeptFor. If such a peer needs a dropped record, its next
+// segment reports the gap.
 #ifndef PAXOSSTORE_NET_SERVER_OUTBOX_H_
 #define PAXOSSTORE_NET_SERVER_OUTBOX_H_
 
@@ -24,10 +24,10 @@ namespace paxosstore::net {
 class Outbox {
  public:
   static constexpr uint64_t kSegmentBytesMax = 64 << 10;
-  // At most about so much is sent to a peer and not acknowledged. Messages of the consensus share
-  // the connection, and must not wait behind a burst.
+  // The approximate limit on unacknowledged bytes per peer. Consensus messages share the
+  // connection, and must not wait behind a burst.
   static constexpr uint64_t kWindowBytes = 1 << 20;
-  // A peer that owes an acknowledgement for so long is not healthy until it sends one.
+  // A peer whose acknowledgement is outstanding for this long is unhealthy until it sends one.
   static constexpr Duration kStalledAfter = Milliseconds(500);
   static constexpr uint64_t kKeptBytesMax = 64 << 20;
   static constexpr Duration kKeptFor = Seconds(10);
@@ -35,17 +35,17 @@ class Outbox {
   // REQUIRES: `stream` is not 0.
   explicit Outbox(uint64_t stream) : stream_(stream) {}
 
-  // Records are kept for this node from now on. Adding a node again has no effect.
+  // Keeps records for this node from now on. Adding a node again has no effect.
   void AddPeer(NodeId node) { peers_.try_emplace(node); }
   void RemovePeer(NodeId node) { peers_.erase(node); }
-  // There is a new connection to this node. What it has not acknowledged is sent again.
+  // Reports a new connection to this node. Its unacknowledged records are sent again.
   void OnConnected(NodeId node, Instant now);
   void OnDisconnected(NodeId node) { peers_[node].connected = false; }
   // Ignores acknowledgements of other streams and of unknown nodes.
   void OnAck(NodeId node, const RelayAck& ack, Instant now);
 
   void Append(std::string_view channel, std::string_view message, Instant now);
-  // Returns the next segment for this node, or nothing if none may be sent now.
+  // Returns the next segment for this node, or nullopt if none may be sent now.
   std::optional<RelaySegment> Next(NodeId node);
   // Drops the records that no peer needs, and those beyond the limits that no healthy peer needs.
   void Trim(Instant now);
@@ -64,9 +64,9 @@ class Outbox {
     uint64_t acked = 0;  // never above `sent`
     uint64_t sent = 0;
     uint64_t dropped_upto = 0;  // see RelaySegment
-    Instant owes_since;         // its next acknowledgement
+    Instant owes_since;         // since when its next acknowledgement has been outstanding
     bool connected = false;
-    bool must_send = false;  // a segment, even an empty one
+    bool must_send = false;  // a segment must be sent, even an empty one
   };
 
   // The offset of the first byte that is kept.

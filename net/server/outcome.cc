@@ -11,7 +11,7 @@ using model::Reply;
 
 namespace {
 
-// An error line must stay one line.
+// Replaces line breaks with spaces, because an error reply must be a single line.
 std::string OneLine(std::string text) {
   for (char& c : text) {
     if (c == '\r' || c == '\n') c = ' ';

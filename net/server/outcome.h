@@ -1,13 +1,13 @@
-// Turns the outcome of a request into an error for the client. It says "not done" only if this is
-// certain.
+// Turns the outcome of a request into an error for the client. An error says "not done" only if the
+// request has certainly had no effect.
 #ifndef PAXOSSTORE_NET_SERVER_OUTCOME_H_
 #define PAXOSSTORE_NET_SERVER_OUTCOME_H_
 
 #include <optional>
 #include <string_view>
 
+#include "core/messages/request.h"
 #include "core/model/reply.h"
-#include "core/replica/request.h"
 #include "net/server/node_facts.h"
 #include "net/server/options.h"
 
@@ -19,19 +19,19 @@ namespace paxosstore::net {
 // REQUIRES: result.outcome is not kOk.
 model::Reply OutcomeError(const Result& result, bool quorum_reachable);
 
-// For a command, or a transaction, on keys of several objects.
+// The error for a command or a transaction on keys of several objects.
 model::Reply CrossSlotError();
 
-// "MOVED 3999 10.0.0.2:7001", if the client has to ask the node that serves the object first:
-// ServerOptions::pass_on is false, and this node does not hold it.
+// Returns a redirection such as "MOVED 3999 10.0.0.2:7001" if ServerOptions::pass_on is false and
+// this node does not hold `object`. It names the preferred node for the object.
 std::optional<model::Reply> MovedError(const ServerOptions& options, const NodeFacts& node,
                                        std::string_view object);
 
-// For a request that was refused before it was tried.
+// The error for a request that is refused without an attempt, because no quorum is reachable.
 model::Reply ClusterDownError();
-// See admission.h.
+// The error for a command that admission control refuses (admission.h).
 model::Reply OverloadedError();
-// See Server::Drain.
+// The error for a command that arrives during Server::Drain.
 model::Reply ShuttingDownError();
 
 }  // namespace paxosstore::net

@@ -1,9 +1,10 @@
 // Selects a page in the order of places (core/base/place.h) from names that come in another order.
 //
-// The fields of a hash and the keys of a {tag} are stored in the order of their names, and a cursor
-// is too short for a name. So each call of a scan offers all names to a selector. To keep the work
-// of a whole scan linear, pages grow with the number of names: a scan reads them 16 times, or a
-// million names in all if that is more. It takes more calls only where a page would exceed 32 MiB.
+// The fields of a hash and the keys of a {tag} are stored in name order, and a cursor is too short
+// to hold a name. So each call of a scan offers all names to a selector. To keep the work of a
+// whole scan linear, pages grow with the number of names: a scan makes 16 passes over them, or
+// reads a million names in total if that is more. It takes more calls only if a page would exceed
+// 32 MiB.
 #ifndef PAXOSSTORE_NET_SERVER_PAGE_SELECTOR_H_
 #define PAXOSSTORE_NET_SERVER_PAGE_SELECTOR_H_
 
@@ -22,8 +23,8 @@ class PageSelector {
   struct Options {
     PlaceFn place_of;                 // returns the place of a name
     uint64_t from;                    // the first place of the page
-    uint64_t count;                   // the names that the client has asked for; at least 1
-    uint64_t count_max = UINT64_MAX;  // the page grows no further than this
+    uint64_t count;                   // how many names the client has asked for; at least 1
+    uint64_t count_max = UINT64_MAX;  // upper bound on the growth of the page
   };
   explicit PageSelector(Options options) : options_(options) {}
 
@@ -35,13 +36,15 @@ class PageSelector {
     std::string value;
   };
   struct Page {
-    std::vector<Item> items;  // sorted by name; all that were offered with a place in [from, next)
-    std::optional<uint64_t> next;  // greater than `from`; nothing if this is the last page
+    // All offered items with a place in [from, next), sorted by name.
+    std::vector<Item> items;
+    std::optional<uint64_t> next;  // greater than `from`; nullopt if this is the last page
   };
   Page Finish() &&;
 
  private:
-  // Keeps the first `count` items, within the limit of bytes, and all at the place of the last one.
+  // Keeps the first `count` items by place, within the byte limit, and all further items that have
+  // the same place as the last one kept.
   void Trim(uint64_t count);
 
   Options options_;

@@ -8,7 +8,7 @@
 namespace paxosstore::net {
 
 std::string CryptPassword(const std::string& password, const std::string& setting) {
-  if (password.find('\0') != std::string::npos) return "";  // the library would stop there
+  if (password.find('\0') != std::string::npos) return "";  // crypt_r would truncate at the NUL
   const auto data = std::make_unique<crypt_data>();
   const char* const hash = crypt_r(password.c_str(), setting.c_str(), data.get());
   return hash == nullptr || *hash == '*' ? "" : hash;
@@ -25,7 +25,7 @@ absl::StatusOr<std::string> HashPassword(const std::string& password) {
 }
 
 bool IsPasswordHash(const std::string& hash) {
-  // A hash begins with its own setting.
+  // A hash begins with its method and salt, so hashing any password with it gives the same length.
   return hash.starts_with('$') && CryptPassword("", hash).size() == hash.size();
 }
 

@@ -1,4 +1,4 @@
-// Salted hashes of passwords, as crypt(3) makes them: "$y$...".
+// Salted password hashes in the format of crypt(3): "$y$...".
 #ifndef PAXOSSTORE_NET_SERVER_PASSWORD_HASH_H_
 #define PAXOSSTORE_NET_SERVER_PASSWORD_HASH_H_
 
@@ -8,13 +8,13 @@
 
 namespace paxosstore::net {
 
-// The hash of a new password, with a random salt. Takes milliseconds, on purpose. An error if the
-// password is too long.
+// Hashes a new password with a random salt. This deliberately takes milliseconds. Returns an error
+// if the password is too long.
 absl::StatusOr<std::string> HashPassword(const std::string& password);
-// False if no password could ever match.
+// Returns false if no password could ever match `hash`.
 bool IsPasswordHash(const std::string& hash);
-// Equal to `hash` if and only if that is the hash of `password`. Empty if the kind of hash is
-// unknown.
+// Hashes `password` with the method and salt of `hash`. The result equals `hash` if and only if the
+// password is correct. It is empty if the method is unknown.
 std::string CryptPassword(const std::string& password, const std::string& hash);
 
 }  // namespace paxosstore::net

@@ -1,4 +1,5 @@
-// What a client may send: before its password, as another node, and while it listens to channels.
+// Restricts what a client may send before it authenticates, when it is another node, and while it
+// subscribes to channels.
 #ifndef PAXOSSTORE_NET_SERVER_PERMISSIONS_H_
 #define PAXOSSTORE_NET_SERVER_PERMISSIONS_H_
 
@@ -12,14 +13,17 @@
 
 namespace paxosstore::net {
 
-// Before AUTH only what the table marks. Other nodes bring messages and do nothing else.
+// Whether the session may run this command. Before AUTH, only commands with the flag no_auth are
+// allowed. Other nodes may run only CLUSTER DELIVER.
 bool MayRun(const Session& session, const std::vector<std::string>& argv);
 model::Reply NotAllowedError(const Session& session);
 
-// Without a password nobody can make the node hold much.
+// Returns the session's request size limits. They are small before AUTH, so that an unauthenticated
+// client cannot make the node use much memory.
 RequestLimits LimitsFor(const Session& session, const ServerOptions& options);
 
-// In RESP2 a client that listens could not tell replies from messages.
+// Whether a RESP2 subscriber may run this command. Most commands are forbidden, because the client
+// could not distinguish their replies from messages.
 bool IsForListeners(std::string_view command);
 model::Reply OnlyForListenersError(std::string_view command);
 

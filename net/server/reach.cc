@@ -5,9 +5,9 @@
 
 namespace paxosstore::net {
 
-void Reach::Look(const Tenancy& tenancy, bool has_met) {
-  const Route& route = tenancy.route();
-  const Shard* const member = tenancy.member();
+void Reach::Look(const ReplicaLifecycle& lifecycle, bool has_met) {
+  const Route& route = lifecycle.route();
+  const Shard* const member = lifecycle.member();
   const bool has_groups = !route.members.groups.empty();
   const ReplicaSet all = ReplicaSet().set();
   std::vector<ReplicaSet> voters(has_groups ? route.members.groups.size() : 1, all);

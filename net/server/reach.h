@@ -1,5 +1,6 @@
-// Whether the replicas of a shard can be reached from this node, so that clients are told at once
-// if they cannot. The shard's thread looks from time to time; any thread may ask.
+// Tracks whether the replicas of a shard are reachable from this node, so that clients get an
+// immediate error if they are not. The shard's thread polls periodically; any thread may query the
+// result.
 #ifndef PAXOSSTORE_NET_SERVER_REACH_H_
 #define PAXOSSTORE_NET_SERVER_REACH_H_
 
@@ -9,23 +10,25 @@
 #include <string_view>
 #include <vector>
 
-#include "core/forward/tenancy.h"
+#include "core/forward/replica_lifecycle.h"
 #include "net/transport/tcp_network.h"
 
 namespace paxosstore::net {
 
 class Reach {
  public:
-  // It must outlive this.
+  // `network` must outlive this object.
   explicit Reach(const TcpNetwork* network) : network_(network) {}
 
-  // `has_met`: the others have had time to say whether they vote. Clients are not refused for what
-  // may be over in a moment: a missing vote has to be seen twice.
-  void Look(const Tenancy& tenancy, bool has_met);
+  // Polls the shard's state. `has_met` says that the other replicas have had time to report whether
+  // they vote. A replica counts as not voting only after two consecutive polls, so that a transient
+  // state does not cause refusals.
+  void Look(const ReplicaLifecycle& lifecycle, bool has_met);
 
-  // Whoever passes a request on needs one replica: that one tells whether it reaches the others.
+  // Whether a request for `object` can be served. A replica needs a quorum. A node that forwards
+  // the request needs only one replica, which then reports whether it reaches the others.
   bool Reaches(std::string_view object) const;
-  // A quorum of every group.
+  // Whether a quorum of every group is reachable.
   bool ReachesAll() const;
 
  private:
@@ -35,10 +38,11 @@ class Reach {
   const TcpNetwork* const network_;
   std::vector<ReplicaSet> voters_before_;  // by group
   std::atomic<uint32_t> members_ = 0;
-  // While the shard has one group.
+  // These are used while the shard has one group.
   std::atomic<bool> is_member_ = false;
   std::atomic<uint32_t> voters_ = UINT32_MAX;
-  // Otherwise, as of the last look. A connection that has come since may have changed it.
+  // These are used if the shard has several groups. They reflect the last poll, so a connection
+  // that was established since then may have made them stale.
   std::atomic<bool> has_groups_ = false, reaches_all_ = false;
   std::atomic<uint32_t> connected_ = 0;
   std::array<std::atomic<uint64_t>, kSlots / 64> cut_off_ = {};  // a bit for each slot

@@ -14,7 +14,7 @@
 namespace paxosstore::net {
 namespace {
 
-// While the outbox holds records, it is checked this often for peers that have stalled or gone.
+// While the outbox holds records, it is polled at this interval for stalled or disconnected peers.
 constexpr Duration kCheckOutboxEvery = Milliseconds(50);
 
 }  // namespace
@@ -99,7 +99,8 @@ std::shared_ptr<LegacyRelay> Relay::MakeLegacyRelay(NodeId node) {
                                        LegacyRelay::Hooks{acked, lost});
 }
 
-// The acknowledgement waits for all loops. Otherwise a burst would pile up in their queues.
+// The acknowledgement is sent only after all loops have delivered the messages. Otherwise a burst
+// would pile up in their queues.
 void Relay::OnSegment(NodeId node, const RelaySegment& segment) {
   const auto received =
       std::make_shared<const Inbox::Received>(peers_[node].inbox.Receive(segment));
@@ -126,7 +127,7 @@ void Relay::OnAck(NodeId node, const RelayAck& ack) {
   ScheduleFlush();
 }
 
-// What is published in one turn of the loop leaves in one segment.
+// All messages published in one iteration of the event loop are sent together.
 void Relay::ScheduleFlush() {
   if (std::exchange(flush_is_due_, true)) return;
   core_.executor->Cancel(timer_);

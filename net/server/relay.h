@@ -1,8 +1,9 @@
 // Relays pub/sub messages between the nodes, over the peer connections of shard 0.
 //
-// What clients publish here goes through an Outbox to every other node. What other nodes send goes
-// through an Inbox to the subscribers on all loops, and is acknowledged after that. If messages of
-// a peer are missing, all subscribers of this node are disconnected before they get a later one.
+// Messages that clients publish at this node go through an Outbox to every other node. Messages
+// from other nodes go through an Inbox to the subscribers on all loops, and are then acknowledged.
+// If messages of a peer are missing, all subscribers of this node are disconnected before they
+// receive a later one.
 //
 // Use it only on the first loop of the server.
 #ifndef PAXOSSTORE_NET_SERVER_RELAY_H_
@@ -44,22 +45,24 @@ class Relay {
   // Call this when the nodes in the core's NodeFacts have changed.
   void FollowNodes();
 
-  // Never blocks and never refuses. The caller holds the publisher back while IsCongested.
+  // Never blocks and never refuses. The caller must throttle the publisher while IsCongested.
   void Send(std::string_view channel, std::string_view message);
   bool IsCongested() const;
   // Runs `go_on`, possibly inside the call, once no healthy peer lags by more than `bytes`.
   void AwaitLag(uint64_t bytes, Work go_on);
-  // Whether the backlog of every connected peer has arrived. A node that starts waits for this, so
-  // that its first subscribers get neither old messages nor a gap that does not concern them. It is
-  // never true beside an older program, which needs up to a second to connect again.
+  // Whether the backlog of every connected peer has arrived. A starting node waits for this, so
+  // that its first subscribers see neither old messages nor a gap that does not affect them. It is
+  // never true while a connected peer runs an older version, which needs up to a second to
+  // reconnect.
   bool IsCaughtUp() const;
 
  private:
   struct Peer {
-    std::optional<NodeFacts::Peer> facts;  // nothing: it is forgotten when it is not connected
+    // If this is nullopt, the peer is removed as soon as it is disconnected.
+    std::optional<NodeFacts::Peer> facts;
     Inbox inbox;
     RelayAck delivered;
-    std::shared_ptr<LegacyRelay> legacy;  // only while it runs an older program
+    std::shared_ptr<LegacyRelay> legacy;  // set only while the peer runs an older version
   };
   struct Waiter {
     uint64_t lag_bytes;

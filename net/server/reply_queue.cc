@@ -7,7 +7,7 @@
 namespace paxosstore::net {
 namespace {
 
-// Of one write to the socket. Then other connections have their turn.
+// The approximate size of one socket write. After each write, other connections get to run.
 constexpr size_t kWriteBytes = size_t{256} << 10;
 
 }  // namespace

@@ -18,18 +18,19 @@ class ReplyQueue {
  public:
   using Ticket = uint64_t;
 
-  // Reserves the next place. `silent`: the reply is dropped when it is ready.
+  // Reserves the slot for the next reply. If `silent` is true, the reply is dropped when it is
+  // ready.
   Ticket Reserve(RespVersion version, bool silent);
-  // REQUIRES: the place is reserved and not filled yet.
+  // REQUIRES: the slot is reserved and not filled yet.
   void Fill(Ticket ticket, model::Reply reply);
-  // Appends what can be sent now, until `out` is about as long as one write. Call it again when
-  // that has been sent.
+  // Appends the replies that can be sent now, until `out` has about the size of one socket write.
+  // Call it again when `out` has been sent.
   void Write(std::string& out);
-  // A message that answers no command. It comes behind all replies that are ready.
+  // Adds a message that is not a reply to a command. It follows all replies that can be sent now.
   void Push(std::string message, std::string& out);
-  // Reserved places whose replies were not appended yet.
+  // The number of reserved slots whose replies have not been appended yet.
   size_t size() const { return slots_.size(); }
-  // About the length of the replies and messages that are ready and not appended.
+  // The approximate size of the replies and messages that are ready but not appended yet.
   size_t ready_bytes() const { return ready_bytes_; }
 
  private:
@@ -39,15 +40,15 @@ class ReplyQueue {
     bool silent;
     bool ready;
     size_t bytes = 0;
-    std::string behind;  // messages that follow it
+    std::string behind;  // pushed messages that follow this reply
   };
 
-  // True if that was all of it.
+  // Appends the slot's reply, or its next part. Returns true if the reply is now complete.
   bool Write(Slot& slot, std::string& out);
 
   std::deque<Slot> slots_;
-  Ticket first_ = 0;                   // of slots_.front()
-  std::optional<ReplyWriter> writer_;  // has begun with slots_.front()
+  Ticket first_ = 0;                   // the ticket of slots_.front()
+  std::optional<ReplyWriter> writer_;  // set while slots_.front() is partly written
   size_t ready_bytes_ = 0;
 };
 

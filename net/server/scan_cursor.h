@@ -1,12 +1,12 @@
-// The cursors of SCAN and HSCAN. A cursor holds the place (core/base/place.h) from which its scan
-// goes on, so it works at every node and never expires. It is below 2^53, because some clients keep
-// it as a double. The cursor 0 begins and ends a scan. All others have these bits:
+// The cursors of SCAN and HSCAN. A cursor holds the place (core/base/place.h) at which its scan
+// continues, so it works at every node and never expires. It is below 2^53, because some clients
+// store it as a double. The cursor 0 begins and ends a scan. All other cursors have these bits:
 //
 //          bit 52   51 to 40   39 to 12                  11 to 0
 //   SCAN   1        shard      place of an object        place of a key in that object
 //   HSCAN  1        all ones   place of a field ................................
 //
-// So small numbers and the cursors of SSCAN, ZSCAN and older programs are recognised as invalid.
+// So small numbers and the cursors of SSCAN, ZSCAN and older versions are recognised as invalid.
 #ifndef PAXOSSTORE_NET_SERVER_SCAN_CURSOR_H_
 #define PAXOSSTORE_NET_SERVER_SCAN_CURSOR_H_
 
@@ -28,11 +28,12 @@ inline uint64_t PlaceOfField(std::string_view field) {
 struct ScanPosition {
   uint32_t shard = 0;
   uint32_t object_place = 0;
-  // Of the objects at `object_place`, only the keys from this place on are left.
+  // In the objects at `object_place`, only the keys at or after this place remain to be scanned.
   uint32_t key_place = 0;
 };
 
-// Both return nothing if `text` is no cursor of their command. `shards` is the number of shards.
+// Both functions return nullopt if `text` is not a valid cursor for their command. `shards` is the
+// number of shards.
 std::optional<ScanPosition> ParseScanCursor(std::string_view text, uint32_t shards);
 std::optional<uint64_t> ParseFieldCursor(std::string_view text);
 

@@ -10,7 +10,7 @@
 namespace paxosstore::net {
 namespace {
 
-// Clients may make a new script for each call.
+// The cache is bounded, because clients may generate a new script for each call.
 constexpr size_t kBytesMax = 16 << 20;
 
 std::string Lower(std::string_view name) {
@@ -66,7 +66,7 @@ void ScriptCache::Resolve(std::vector<std::string>& argv) {
   }
   const auto found = sources_.find(Lower(argv[1]));
   if (found == sources_.end()) return;
-  argv[0].erase(4, 3);  // "sha"
+  argv[0].erase(4, 3);  // removes "sha"
   argv[1] = found->second;
 }
 

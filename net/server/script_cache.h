@@ -1,6 +1,6 @@
-// The scripts that this node has seen, by their SHA1. A client whose script is not here gets
-// NOSCRIPT and sends it whole; so any of them may be forgotten. Any thread may use it; calls of
-// scripts that are here do not wait for each other.
+// Caches the scripts that this node has seen, by their SHA1. Any script may be evicted, because a
+// client whose script is missing gets NOSCRIPT and sends the source again. The cache is
+// thread-safe, and lookups of cached scripts do not block each other.
 #ifndef PAXOSSTORE_NET_SERVER_SCRIPT_CACHE_H_
 #define PAXOSSTORE_NET_SERVER_SCRIPT_CACHE_H_
 
@@ -17,19 +17,19 @@ namespace paxosstore::net {
 
 class ScriptCache {
  public:
-  // Returns the script's name: 40 hexadecimal digits.
+  // Adds a script and returns its name, the SHA1 in 40 hexadecimal digits.
   std::string Add(std::string source);
-  // In any case of letters.
+  // Whether the script is cached. `name` is case-insensitive.
   bool Has(std::string_view name) const;
   void Clear();
-  // Turns an EVALSHA of a script that is here into an EVAL, and adds the script of an EVAL. Leaves
-  // other commands as they are.
+  // Rewrites an EVALSHA of a cached script into an EVAL, and caches the script of an EVAL. Leaves
+  // other commands unchanged.
   void Resolve(std::vector<std::string>& argv);
 
  private:
-  mutable std::shared_mutex mutex_;  // for all below
+  mutable std::shared_mutex mutex_;  // guards all fields below
   std::map<std::string, std::string> sources_;
-  std::set<std::string_view> known_;  // the same, to find them without their names
+  std::set<std::string_view> known_;  // the values of `sources_`, for lookup by source text
   std::deque<std::string> names_;     // the oldest first
   size_t bytes_ = 0;
 };

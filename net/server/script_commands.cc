@@ -1,4 +1,4 @@
-// SCRIPT EXISTS, FLUSH, KILL, LOAD. They are about this node alone.
+// SCRIPT EXISTS, FLUSH, KILL and LOAD. These commands affect only this node.
 #include "core/model/errors.h"
 #include "core/model/script/script.h"
 #include "net/server/server_command.h"

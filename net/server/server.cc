@@ -35,7 +35,8 @@ void CloseConnections(ServerCore& core) {
   for (Connection* connection : ConnectionsOf(core)) connection->CloseFlushed();
 }
 
-// A socket is watched by the loop that it was made for. On failure the result is closed.
+// Moves a socket to `loop`, because a socket is polled by the loop that it was created for. Returns
+// a closed socket on failure.
 Socket MoveTo(AsioExecutor& loop, Socket socket) {
   error_code error;
   Socket moved(loop.context());
@@ -150,7 +151,7 @@ void Server::Accept() {
       AcceptWaiting();
       return Accept();
     }
-    // As long as it lasts, it would be said ten times a second.
+    // The warning is rate-limited, because a persistent error recurs ten times a second.
     if (const Instant now = first_.clock->Now();
         accept_warned_ == Instant() || now - accept_warned_ > kWarnEvery) {
       accept_warned_ = now;
@@ -160,7 +161,8 @@ void Server::Accept() {
   });
 }
 
-// On a busy node a turn of the loop is long. With one in each, new clients would wait for minutes.
+// Accepts a batch of waiting connections. On a busy node each iteration of the event loop is long,
+// so with one accept per iteration new clients would wait for minutes.
 void Server::AcceptWaiting() {
   error_code error;
   acceptor_.non_blocking(true, error);
@@ -177,8 +179,8 @@ void Server::OnAccept(Socket socket) {
     sockets += core.sockets;
     if (core.sockets < least->sockets) least = &core;
   }
-  // Connections that do not log in must not keep others out. Another loop closes its connection a
-  // moment later, so the node may be above the limit for that long.
+  // Unauthenticated connections must not lock other clients out. An eviction on another loop is
+  // asynchronous, so the node may briefly exceed the limit.
   bool has_room = sockets < shared_.clients_max;
   if (!has_room) {
     const auto oldest = shared_.login_budget.Lock()->EvictOldest();

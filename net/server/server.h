@@ -1,5 +1,5 @@
-// The RESP server of a node. Its first loop accepts clients, and gives each to the loop that has
-// the fewest. A connection stays on its loop.
+// The RESP server of a node. Its first event loop accepts connections, and assigns each to the loop
+// that has the fewest. A connection stays on its loop.
 #ifndef PAXOSSTORE_NET_SERVER_SERVER_H_
 #define PAXOSSTORE_NET_SERVER_SERVER_H_
 
@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "absl/status/status.h"
-#include "net/asio_executor.h"
+#include "net/asio/asio_executor.h"
 #include "net/server/core.h"
 #include "net/server/metrics.h"
 #include "net/transport/socket.h"
@@ -27,32 +27,32 @@ class Server {
   Server(const Server&) = delete;
   Server& operator=(const Server&) = delete;
 
-  // Call this first, so that a used port is reported early. Clients that connect wait until Start.
-  // Port 0 selects a free port.
+  // Call this first, so that a port that is in use is reported early. Clients that connect wait
+  // until Start. Port 0 selects a free port.
   [[nodiscard]] absl::Status Listen(const std::string& host, uint16_t port);
   uint16_t port() const { return first_.node.port; }
-  // The same for Prometheus (metrics.h).
+  // Like Listen, but for the Prometheus port (metrics.h).
   [[nodiscard]] absl::Status ListenForMetrics(const std::string& host, uint16_t port) {
     return metrics_.Listen(host, port);
   }
   uint16_t metrics_port() const { return metrics_.port(); }
   // The pub/sub relay. Attach it to a network before the loops run.
   Relay& relay() { return *shared_.relay; }
-  // A backend for each loop. They must outlive the server.
+  // Starts serving. `backends` has one backend for each loop; they must outlive the server.
   void Start(const std::vector<Backend*>& backends, Incarnation incarnation);
-  // Nodes or slots have moved, or nodes were added or removed.
+  // Call this when nodes or slots have moved, or when nodes were added or removed.
   void SetNodes(std::vector<NodeFacts::Peer> all, std::vector<NodeFacts::Peer> idle,
                 NodeFacts::Holders holders);
   void SetDown(std::set<NodeId> down);
   void SetTwins(std::vector<std::string> twins);
   void SetDataFormats(DataFormats formats);
 
-  // Accepts no new clients and refuses all new commands. Commands that have begun are finished, and
-  // each connection is closed when its client has received all replies. Then `drained` runs. The
-  // backends have to end the blocked commands, and the caller has to limit the time.
+  // Stops accepting clients and refuses all new commands. Commands in flight are finished, and each
+  // connection is closed when its client has received all replies. Then `drained` runs. The
+  // backends have to end blocking commands, and the caller has to enforce a timeout.
   void Drain(Work drained);
-  // Sends the finished replies, as far as the sockets accept them, and closes all connections.
-  // The other loops do it before any work that is posted to them after this call.
+  // Sends the finished replies, as far as the sockets accept them, and closes all connections. The
+  // other loops do so before they run any work that is posted to them after this call.
   void CloseAll();
 
  private:
@@ -62,7 +62,8 @@ class Server {
   void AcceptWaiting();
   Duration AcceptDelay();
   void OnAccept(Socket socket);
-  // Closes a connection that has not logged in. False if there is none.
+  // Closes the connection of `holder` unless it has logged in. Returns false if `holder` is
+  // nullopt.
   bool Evict(std::optional<LoginBudget::Holder> holder);
   void ScheduleTick();
   void CheckDrained(Work drained);

@@ -13,7 +13,7 @@ namespace {
 
 using model::Reply;
 
-// What "CLIENT HELP" answers, made from the table.
+// Builds the reply to a HELP subcommand, such as CLIENT HELP, from the command table.
 Reply HelpOf(const ServerCommand& container) {
   const std::string name =
       absl::AsciiStrToUpper(absl::string_view(container.name.data(), container.name.size()));
@@ -66,8 +66,8 @@ std::optional<int64_t> ParseInteger(std::string_view text) {
   return value;
 }
 
-// Looked up for every command, data commands too: a hash of a lower-case copy that fits the small
-// string.
+// This runs for every command, including data commands, so it is one hash lookup with a lower-case
+// copy of the name that needs no allocation.
 const ServerCommand* FindServerCommand(std::string_view name) {
   static const auto* const table = [] {
     auto* built = new absl::flat_hash_map<std::string, const ServerCommand*>();
@@ -84,9 +84,9 @@ const ServerCommand* FindServerCommand(std::string_view name) {
   return found == table->end() ? nullptr : found->second;
 }
 
-// A run of PUBLISH commands keeps its order by itself, and the first of them has waited for
-// everything before it. Long ones still wait, which bounds the bytes that a connection can add to a
-// congested relay.
+// A short PUBLISH that follows another PUBLISH is not a barrier: consecutive ones stay in order
+// anyway, and the first has waited for all earlier commands. A long PUBLISH still waits, which
+// bounds the bytes that a connection can add to a congested relay.
 bool IsBarrier(const ServerCommand& command, const std::vector<std::string>& argv,
                const Session& session) {
   constexpr size_t kShortPublishBytes = 1 << 10;

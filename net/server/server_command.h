@@ -20,24 +20,26 @@ struct Call {
   const std::vector<std::string>& argv;  // the name of the command first
 };
 
-// nullopt: no reply here. It comes later (Client::Defer) or never (CLIENT REPLY OFF).
+// A handler returns nullopt if the reply comes later (Client::Defer) or never (CLIENT REPLY OFF).
 using ServerHandler = std::optional<model::Reply> (*)(Call& call);
 
 struct ServerCommand {
   std::string_view name;  // lower case
-  int arity;  // counts the name (and that of the subcommand); negative: at least that many
+  // The number of arguments, including the names of the command and the subcommand. A negative
+  // value -N means at least N.
+  int arity;
   std::string_view flags;  // as COMMAND INFO shows them, separated by spaces
   std::string_view group;
   std::string_view since;
   std::string_view summary;
   ServerHandler handler;  // null for a command that only has subcommands
   std::span<const ServerCommand> subcommands = {};
-  // Begins when all earlier commands of its connection have been answered; the later ones begin
-  // after its own answer. For commands on more than one object.
+  // A barrier starts only when all earlier commands of its connection have been answered, and later
+  // commands start only after its own reply. Commands on more than one object need this.
   bool barrier = false;
 };
 
-// Any case; null if there is none.
+// Looks up a command by name, ignoring case. Returns null if there is none.
 const ServerCommand* FindServerCommand(std::string_view name);
 std::span<const ServerCommand> AllServerCommands();
 
@@ -48,11 +50,11 @@ std::optional<model::Reply> RunServerCommand(const ServerCommand& command, Call&
 bool IsBarrier(const ServerCommand& command, const std::vector<std::string>& argv,
                const Session& session);
 
-// As Redis counts it: see ServerCommand::arity.
+// Whether `argc` arguments satisfy `arity`, by the rules of Redis (see ServerCommand::arity).
 bool ArityFits(int arity, size_t argc);
-// Compares without the case of ASCII letters.
+// Compares two strings, ignoring the case of ASCII letters.
 bool SameWord(std::string_view a, std::string_view b);
-// A decimal integer and nothing else.
+// Parses a decimal integer. Returns nullopt if `text` contains anything else.
 std::optional<int64_t> ParseInteger(std::string_view text);
 
 // The handlers, grouped by file.
@@ -140,7 +142,7 @@ OptionalReply ClusterChange(Call& call);
 OptionalReply ClusterMembers(Call& call);
 OptionalReply ClusterPrepare(Call& call);
 OptionalReply ClusterStepBack(Call& call);
-// "1,2,3"
+// Formats node ids as "1,2,3".
 std::string NodesText(const std::vector<NodeId>& nodes);
 // cluster_commands.cc
 OptionalReply ClusterNodes(Call& call);

@@ -1,4 +1,4 @@
-// The state of one client connection, without its bytes. Plain data.
+// The state of one client connection, without its I/O buffers. This is plain data.
 #ifndef PAXOSSTORE_NET_SERVER_SESSION_H_
 #define PAXOSSTORE_NET_SERVER_SESSION_H_
 
@@ -13,14 +13,14 @@
 namespace paxosstore::net {
 
 struct Session {
-  // CLIENT REPLY. kSkipNext: the next command gets no reply, then kOn again.
+  // The mode that CLIENT REPLY sets. kSkipNext suppresses the next reply and then reverts to kOn.
   enum class Replies : uint8_t { kOn, kOff, kSkipNext };
 
   uint64_t id = 0;
-  std::string user;         // empty until AUTH, where that is needed
-  bool logging_in = false;  // its password is being checked
+  std::string user;         // empty until AUTH succeeds, if AUTH is required
+  bool logging_in = false;  // the client's password is being checked
   uint32_t failed_logins = 0;
-  std::string address;        // of the client
+  std::string address;        // the client's address
   std::string local_address;  // the local address of the connection
   std::string name;
   std::string library_name;
@@ -28,15 +28,16 @@ struct Session {
   int protocol = 2;  // RESP 2 or 3
   Replies replies = Replies::kOn;
   Transaction transaction;
-  // The current command waits for elements; no other one begins before it ends.
+  // Set while the current command blocks waiting for elements. No other command starts until it
+  // ends.
   struct Waits {
     std::string object;
     uint64_t number;  // Request::waiter
   };
   std::optional<Waits> waits;
-  // CLIENT ONCE: of the next command on keys, or EXEC.
+  // The id that CLIENT ONCE has set for the next command on keys, or for EXEC.
   std::optional<RequestId> request_id;
-  size_t subscriptions = 0;  // to channels and patterns
+  size_t subscriptions = 0;  // number of subscribed channels and patterns
   bool no_evict = false;
   bool no_touch = false;
   bool closing = false;  // reads no further command; closes when all replies are sent
@@ -46,7 +47,7 @@ struct Session {
   uint64_t commands = 0;
   uint64_t writes = 0;  // commands that may write and were answered OK
 
-  // RESET: the state of a new connection.
+  // Restores the state of a new connection, for RESET.
   void Reset() {
     name.clear();
     protocol = 2;

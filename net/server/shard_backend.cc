@@ -10,7 +10,7 @@ namespace paxosstore::net {
 
 namespace {
 
-// `done`, but on `home`'s loop, whichever thread calls.
+// Wraps `done` so that it runs on `home`, whichever thread calls the wrapper.
 ResultFn PostedTo(Executor* home, ResultFn done) {
   return [home, done = std::move(done)](Result result) mutable {
     home->Post([done = std::move(done), result = std::move(result)]() mutable {
@@ -30,14 +30,14 @@ void Add(const ShardStats& from, ShardStats& to) {
 }
 
 BackendSnapshot SnapshotOf(const ShardBackend::Slice& slice) {
-  const Tenancy& tenancy = slice.router->tenancy();
+  const ReplicaLifecycle& lifecycle = slice.router->lifecycle();
   BackendSnapshot snapshot;
   snapshot.peers_up_min = slice.network->peers_up();
   snapshot.transport = slice.network->stats();
-  const Shard* const shard = tenancy.member();
+  const Shard* const shard = lifecycle.member();
   if (shard == nullptr) {
     snapshot.shards.voters = UINT32_MAX;
-    snapshot.shards.shards_incomplete = tenancy.route().NamesSelf() ? 1 : 0;
+    snapshot.shards.shards_incomplete = lifecycle.route().NamesSelf() ? 1 : 0;
     return snapshot;
   }
   snapshot.live_keys = shard->live_keys();
@@ -62,23 +62,23 @@ BackendSnapshot SumOf(const std::vector<BackendSnapshot>& parts) {
       AddAll(kEngineCounters, part.engines[i], &sum.engines[i]);
     }
   }
-  if (sum.shards.voters == UINT32_MAX) sum.shards.voters = 0;  // it holds nothing
+  if (sum.shards.voters == UINT32_MAX) sum.shards.voters = 0;  // this node holds no shard
   return sum;
 }
 
 Membership MembershipOf(const ShardBackend::Slice& slice) {
-  const Tenancy& tenancy = slice.router->tenancy();
-  Membership told = tenancy.membership();
-  const Shard* const shard = tenancy.member();
+  const ReplicaLifecycle& lifecycle = slice.router->lifecycle();
+  Membership told = lifecycle.membership();
+  const Shard* const shard = lifecycle.member();
   if (shard == nullptr) return told;
   const std::vector<SlotGroup> groups = shard->configuration().GroupsIn(SlotSet::All());
   const std::vector<ReplicaSet> voters = shard->VotersByGroup();
   for (size_t i = 0; i < groups.size(); ++i) {
-    if (!groups[i].Has(tenancy.route().self)) continue;
+    if (!groups[i].Has(lifecycle.route().self)) continue;
     SlotGroup& voting = told.voters.emplace_back(SlotGroup{groups[i].slots, {}});
     for (ReplicaIndex at = 0; at < groups[i].nodes.size(); ++at) {
       const NodeId node = groups[i].nodes[at];
-      if (voters[i][at] && (node == tenancy.route().self || slice.network->Connected(node)))
+      if (voters[i][at] && (node == lifecycle.route().self || slice.network->Connected(node)))
         voting.nodes.push_back(node);
     }
   }
@@ -157,10 +157,11 @@ void ShardBackend::ListObjects(uint32_t shard, ListFrom from, uint32_t limit, Ob
   });
 }
 
-// Of a shard that this node holds whole it knows the number. Of the rest it asks.
+// The count is known locally for a shard that this node holds completely. For the other shards it
+// comes from ListObjects.
 void ShardBackend::CountKeys(CountFn done) {
   const auto count = [](const Slice& slice) {
-    const Shard* const shard = slice.router->tenancy().holder_of_all();
+    const Shard* const shard = slice.router->lifecycle().holder_of_all();
     const bool has_all = shard != nullptr && shard->has_taken_over();
     return has_all ? std::optional(shard->live_keys()) : std::nullopt;
   };
@@ -181,7 +182,7 @@ void ShardBackend::CountKeys(CountFn done) {
 
 void ShardBackend::Token(TokenFn done) {
   const auto token = [](const Slice& slice) -> uint64_t {
-    const Shard* const shard = slice.router->tenancy().member();
+    const Shard* const shard = slice.router->lifecycle().member();
     return shard == nullptr ? 0 : shard->Token();
   };
   AskAll(token, [done = std::move(done)](const std::vector<uint64_t>& tokens) mutable {
@@ -192,7 +193,7 @@ void ShardBackend::Token(TokenFn done) {
 void ShardBackend::Recover(std::optional<std::string> object, RecoverFn done) {
   const Router* const only = object.has_value() ? SliceOf(*object).router : nullptr;
   const auto recover = [only, object](const Slice& slice) {
-    Shard* const shard = slice.router->tenancy().member();
+    Shard* const shard = slice.router->lifecycle().member();
     return shard != nullptr && (only == nullptr || only == slice.router) && shard->Recover(object);
   };
   AskAll(recover, [done = std::move(done)](const std::vector<bool>& recovering) mutable {

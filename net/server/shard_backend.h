@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/replica/group/placement.h"
+#include "core/cluster/placement.h"
 #include "core/runtime/executor.h"
 #include "net/server/backend.h"
 #include "net/server/reach.h"
@@ -25,8 +25,9 @@ class ShardBackend : public Backend {
     const storage::Stores* stores;  // empty while the node does not hold the shard
     const Reach* reach;
   };
-  // One slice for each shard, in the order of their ids. It is used on `home`. All must
-  // outlive the backend. Destroy them only when no loop runs.
+  // `slices` has one slice for each shard, in the order of their ids. The backend is used on the
+  // loop `home`. Everything that the arguments point to must outlive the backend, and may be
+  // destroyed only when no loop runs.
   ShardBackend(const Placement* placement, Executor* home, std::vector<Slice> slices);
 
   void Submit(Request request, ResultFn done) override;

@@ -1,4 +1,4 @@
-// SLOWLOG: the last commands whose answers took long, for those who look for the cause.
+// SLOWLOG: records the most recent slow commands for diagnosis.
 #ifndef PAXOSSTORE_NET_SERVER_SLOW_LOG_H_
 #define PAXOSSTORE_NET_SERVER_SLOW_LOG_H_
 
@@ -15,9 +15,9 @@ namespace paxosstore::net {
 struct SlowCommand {
   uint64_t id = 0;
   int64_t unix_s = 0;
-  Duration took;  // from its arrival to its answer: also what consensus and the disk take
-  std::vector<std::string> words;  // its name and first key
-  std::string client;              // address
+  Duration took;                   // from arrival to reply, including consensus and disk time
+  std::vector<std::string> words;  // the command's name and first key
+  std::string client;              // the client's address
   std::string client_name;
 };
 
@@ -25,11 +25,12 @@ class SlowLog {
  public:
   size_t size_max = 128;
 
-  // A new first one, to be filled in except for its id; null if none are kept. Under overload all
-  // commands are slow, so it has the memory of the one that has to go.
+  // Adds an entry at the front and returns it, or returns null if `size_max` is 0. The caller fills
+  // in everything but the id. The entry reuses the memory of the evicted one, because under
+  // overload all commands are slow.
   SlowCommand* Add();
   void Clear() { commands_.clear(); }
-  // The newest first.
+  // Returns the entries, newest first.
   const std::list<SlowCommand>& commands() const { return commands_; }
 
  private:

@@ -13,7 +13,7 @@ int64_t Deliver(ServerCore& core, const std::string& channel, const std::string&
   const auto listeners = core.subscriptions.Lock()->ListenersTo(channel);
   for (const Subscriptions::Listener& listener : listeners) {
     const auto client = core.clients.find(listener.client);
-    if (client == core.clients.end()) continue;  // was too slow for the message before
+    if (client == core.clients.end()) continue;  // closed as too slow by an earlier Push
     const std::vector<std::string> words =
         listener.pattern.has_value()
             ? std::vector<std::string>{"pmessage", *listener.pattern, channel, message}
@@ -34,8 +34,8 @@ size_t DisconnectSubscribers(ServerCore& core) {
   return subscribers.size();
 }
 
-// Messages are in no group's log. So one group without a quorum does not stop them, as long as most
-// nodes are connected.
+// Published messages do not go through any group's log. So a group without a quorum does not stop
+// them, as long as most nodes are connected.
 bool MayHaveSubscribers(const ServerCore& core) {
   return 2 * core.node.down.size() < core.node.all.size() || core.backend->QuorumReachable();
 }

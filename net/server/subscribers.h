@@ -14,14 +14,14 @@ namespace paxosstore::net {
 // Pushes a message to the subscribers of its channel. Returns how many times it was pushed.
 int64_t Deliver(ServerCore& core, const std::string& channel, const std::string& message);
 
-// Closes and counts the connections of all subscribers, which is the only way to tell Redis clients
-// that they have missed messages. Returns their number.
+// Closes the connections of all subscribers, which is the only way to notify Redis clients that
+// they have missed messages. Adds their number to the counters and returns it.
 size_t DisconnectSubscribers(ServerCore& core);
 
-// False if this node has lost its majority, so that subscribers would miss what most clients
-// publish. REQUIRES: the server has started.
+// Returns false if this node has lost its majority, so that subscribers would miss what most
+// clients publish. REQUIRES: the server has started.
 bool MayHaveSubscribers(const ServerCore& core);
-// Disconnects the subscribers, and logs it, unless MayHaveSubscribers.
+// If MayHaveSubscribers is false, disconnects the subscribers and logs a warning.
 void CheckSubscribers(ServerCore& core);
 
 }  // namespace paxosstore::net

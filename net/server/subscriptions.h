@@ -1,5 +1,5 @@
-// Who listens to which channels on one loop. What is published is in no log: whoever does not
-// listen at that moment never gets it.
+// The subscriptions of the clients of one loop. Published messages are not stored in any log, so a
+// client that is not subscribed at that moment never receives them.
 #ifndef PAXOSSTORE_NET_SERVER_SUBSCRIPTIONS_H_
 #define PAXOSSTORE_NET_SERVER_SUBSCRIPTIONS_H_
 
@@ -20,18 +20,19 @@ class Subscriptions {
  public:
   enum class Kind : uint8_t { kChannel, kPattern };
 
-  // `client` is the number of a connection.
+  // `client` is the id of a connection (Session::id).
   void Add(Kind kind, const std::string& name, uint64_t client);
   void Remove(Kind kind, const std::string& name, uint64_t client);
   void RemoveAll(uint64_t client);
 
   std::vector<std::string> Of(Kind kind, uint64_t client) const;
-  // Channels and patterns together.
+  // Returns the number of channels and patterns to which the client subscribes.
   size_t CountOf(uint64_t client) const;
 
   struct Listener {
     uint64_t client;
-    std::optional<std::string> pattern;  // through which it listens; none: to the channel itself
+    // The pattern that matched, or nullopt if the client subscribes to the channel itself.
+    std::optional<std::string> pattern;
   };
   std::vector<Listener> ListenersTo(std::string_view channel) const;
 
@@ -40,8 +41,10 @@ class Subscriptions {
   const ByName& clients(Kind kind) const { return clients_[static_cast<size_t>(kind)]; }
 
  private:
-  std::array<ByName, 2> clients_;                                                 // by kind
-  std::array<absl::btree_map<uint64_t, absl::btree_set<std::string>>, 2> names_;  // and the reverse
+  // For each Kind, the subscribers of each name.
+  std::array<ByName, 2> clients_;
+  // For each Kind, the names to which each client subscribes.
+  std::array<absl::btree_map<uint64_t, absl::btree_set<std::string>>, 2> names_;
 };
 
 }  // namespace paxosstore::net

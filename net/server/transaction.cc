@@ -5,10 +5,10 @@
 #include <utility>
 #include <variant>
 
+#include "core/cluster/placement.h"
 #include "core/model/command_table.h"
 #include "core/model/errors.h"
 #include "core/model/limits.h"
-#include "core/replica/group/placement.h"
 #include "net/server/keyless_scripts.h"
 #include "net/server/server_command.h"
 
@@ -17,7 +17,7 @@ namespace {
 
 using model::Reply;
 
-// The server commands that answer at once and change no key.
+// The server commands that are allowed inside MULTI. They reply synchronously and change no key.
 constexpr std::string_view kAllowed[] = {"ping",    "echo",    "select",    "time",
                                          "command", "publish", "config",    "wait",
                                          "unwatch", "slowlog", "readwrite", "readonly"};
@@ -48,7 +48,7 @@ Reply Transaction::Queue(std::vector<std::string> argv) {
   auto parsed = Parse(std::move(argv));
   if (const auto* queued = std::get_if<Queued>(&parsed))
     bytes += BytesOf(queued->reply) - sizeof(Reply);
-  // All of it would have to fit one object.
+  // The whole transaction applies to one object, so its size is bounded by that of an object.
   if (bytes > 2 * model::kObjectBytesMax) parsed = Reply::Error("ERR the transaction is too large");
   if (auto* error = std::get_if<Reply>(&parsed)) {
     broken = true;

@@ -1,4 +1,4 @@
-// What a client has said since MULTI, and the keys that it watches.
+// The commands that a client has queued since MULTI, and the keys that it watches.
 #ifndef PAXOSSTORE_NET_SERVER_TRANSACTION_H_
 #define PAXOSSTORE_NET_SERVER_TRANSACTION_H_
 
@@ -9,35 +9,35 @@
 #include <string_view>
 #include <vector>
 
+#include "core/messages/request.h"
 #include "core/model/command.h"
 #include "core/model/reply.h"
-#include "core/replica/request.h"
 
 namespace paxosstore::net {
 
 struct Transaction {
   struct Queued {
     std::optional<model::Command> data;
-    std::vector<std::string> argv;  // of a server command
-    model::Reply reply;             // of a script without keys, which has already run
+    std::vector<std::string> argv;  // set for a server command
+    model::Reply reply;             // set for a script without keys, which has already run
   };
 
   bool open = false;    // after MULTI
   bool broken = false;  // some command was refused, so EXEC does nothing
   std::vector<Queued> commands;
-  size_t bytes = 0;  // of their arguments and replies
+  size_t bytes = 0;  // size of the commands' arguments and replies
   std::vector<SeenKey> watched;
-  std::set<std::string> asked_to_watch;  // also those that are being read
+  std::set<std::string> asked_to_watch;  // includes keys whose read is still in flight
   size_t watched_bytes = 0;
-  bool watch_failed = false;  // then some key may have changed unseen
+  bool watch_failed = false;  // a WATCH failed, so a change may go undetected
 
-  // Takes a command for EXEC: QUEUED, or an error.
+  // Queues a command for EXEC. Returns QUEUED or an error.
   model::Reply Queue(std::vector<std::string> argv);
-  // The object of all commands and watched keys; nothing if they have several.
+  // Returns the object of all commands and watched keys, or nullopt if they span several objects.
   std::optional<std::string> CommonObject() const;
 };
 
-// MULTI, EXEC, DISCARD, WATCH and what ends the connection: these are never queued.
+// Returns true for the commands that are never queued: MULTI, EXEC, DISCARD, WATCH, RESET and QUIT.
 bool IsAboutTransactions(std::string_view command);
 
 }  // namespace paxosstore::net

@@ -1,10 +1,10 @@
-// MULTI EXEC DISCARD WATCH UNWATCH. A transaction on the keys of one object is one request, and so
-// one entry of its log.
+// MULTI, EXEC, DISCARD, WATCH and UNWATCH. A transaction on the keys of one object is one request,
+// and therefore one entry of that object's log.
 #include <memory>
 #include <utility>
 
+#include "core/cluster/placement.h"
 #include "core/model/reply_budget.h"
-#include "core/replica/group/placement.h"
 #include "net/server/outcome.h"
 #include "net/server/server_command.h"
 
@@ -13,7 +13,8 @@ namespace {
 
 using model::Reply;
 
-// Between the replies of the store stand those of commands like PING.
+// Builds the reply to EXEC. Runs the queued server commands, such as PING, and interleaves their
+// replies with those of the store.
 Reply RepliesOf(ServerCore& core, Client& client, const Transaction& done, Result result) {
   std::vector<Reply> replies;
   size_t next = 0;
@@ -37,7 +38,8 @@ Reply RepliesOf(ServerCore& core, Client& client, const Transaction& done, Resul
   return Reply::Array(std::move(replies));
 }
 
-// Counts a name or a content that is kept until EXEC.
+// Accounts for a watched key's name or content, which is kept until EXEC. Returns false if the
+// limit is exceeded.
 bool Fits(Transaction& transaction, std::string_view text) {
   transaction.watched_bytes += sizeof(SeenKey) + 2 * text.size();
   return transaction.watched_bytes <= model::kMadeBytesMax;
@@ -100,7 +102,7 @@ OptionalReply Watch(Call& call) {
     transaction.watch_failed = true;
     return ClusterDownError();
   }
-  // Of a key that is watched already, the first look counts.
+  // A key that is already watched is not read again; its first read counts.
   std::vector<std::string> keys;
   for (const std::string& key : std::span(call.argv).subspan(1)) {
     if (transaction.asked_to_watch.contains(key)) continue;
@@ -111,13 +113,13 @@ OptionalReply Watch(Call& call) {
     transaction.asked_to_watch.insert(keys.emplace_back(key));
   }
   if (keys.empty()) return Reply::Ok();
-  // The answer keeps the client, and with it the transaction.
+  // The deferred answer keeps the client alive, and with it the transaction.
   auto join = std::make_shared<WatchJoin>(
       WatchJoin{&transaction, call.client.Defer(), backend, keys.size(), std::nullopt});
   for (const std::string& key : keys) {
     Request request;
     request.object = ObjectOfKey(key);
-    request.connection = call.client.session().id;  // the reads behind it must not overtake it
+    request.connection = call.client.session().id;  // later reads must not overtake this one
     request.commands.push_back(model::LookAt(key));
     backend->Submit(std::move(request), [join, key = key](Result result) mutable {
       join->Take(std::move(key), std::move(result));
@@ -143,7 +145,7 @@ OptionalReply Exec(Call& call) {
   for (const Transaction::Queued& queued : transaction.commands) {
     if (queued.data.has_value()) request.commands.push_back(*queued.data);
   }
-  // Only to compare the watched keys.
+  // A transaction without data commands still needs a request to compare its watched keys.
   const bool only_compares = request.commands.empty() && !transaction.watched.empty();
   if (only_compares) request.commands.push_back(model::LookAt(transaction.watched[0].key));
   if (request.commands.empty()) return RepliesOf(call.core, call.client, transaction, Result());

@@ -13,17 +13,18 @@
 namespace paxosstore::net {
 namespace {
 
-// After a wrong password the hasher rests for so many times as long as it has worked.
+// After a wrong password, the hashing thread sleeps for this multiple of the time it has worked.
 constexpr int kRestPerWork = 3;
 
-// On a busy machine the elapsed time would make the rests, and so first logins, much too long.
+// The sleep is based on CPU time. On a busy machine, elapsed time would make the sleeps, and
+// therefore first logins, much too long.
 std::chrono::nanoseconds ProcessorTimeOfThread() {
   timespec time{};
   clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
   return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);
 }
 
-// Takes as long for any text of the same length.
+// Compares two secrets in a time that depends only on their lengths.
 bool SameSecret(std::string_view a, std::string_view b) {
   int different = a.size() == b.size() ? 0 : 1;
   for (size_t i = 0; i < a.size() && i < b.size(); ++i) different |= a[i] ^ b[i];
@@ -58,7 +59,7 @@ std::string Users::Fingerprint(const Login& login) const {
                         login.password);
 }
 
-// A name that does not exist takes as long as a wrong password.
+// Checking an unknown user name takes as long as checking a wrong password.
 bool Users::IsRight(const Login& login) const {
   const auto found = hashes_.find(login.name);
   const std::string& hash = (found == hashes_.end() ? hashes_.begin() : found)->second;
@@ -96,7 +97,8 @@ void Users::Cancel(uint64_t client) {
   if (auto found = pending_.extract(client)) Finish(found.mapped(), Verdict::kNotChecked);
 }
 
-// Among equals the newest connection goes first, so a flood that has ended delays nobody.
+// Among logins of equal rank the newest connection goes first, so the backlog of a past flood
+// delays no new client.
 const Users::Pending& Users::NextPending() const {
   std::map<std::string_view, size_t> from_host;
   for (const auto& [client, pending] : pending_) ++from_host[pending.login.host];
@@ -114,7 +116,7 @@ void Users::Finish(Pending& pending, Verdict verdict) {
   });
 }
 
-// Ends the logins with this name and password, and those that have waited for too long.
+// Completes the logins that have this fingerprint, and fails those that have waited too long.
 void Users::FinishAll(const std::string& fingerprint, Verdict verdict) {
   const auto now = std::chrono::steady_clock::now();
   for (auto it = pending_.begin(); it != pending_.end();) {

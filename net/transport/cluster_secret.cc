@@ -29,7 +29,8 @@ std::string Hmac(const std::string& key, const std::string& text) {
   return mac;
 }
 
-// Part of the protocol between nodes: other versions have to make the same bytes.
+// Returns the bytes that a proof signs. They are part of the protocol between nodes, so all
+// versions must produce the same bytes.
 std::string Transcript(Role prover, const Greetings& greetings) {
   std::string text;
   PutBytes(text, prover == Role::kDialler ? "paxosstore dialler" : "paxosstore listener");

@@ -5,12 +5,12 @@
 //   dialler   hello with its proof
 //   listener  hello with its proof, if the dialler's was right
 //
-// A proof is an HMAC-SHA-256 of the prover's role and of both first hellos. So it is of no use on
-// another connection, in the other direction, or for another node.
+// A proof is an HMAC-SHA-256 of the prover's role and of both first hellos, so it cannot be
+// replayed on another connection, in the other direction, or for another node.
 //
-// This keeps out who can only reach a port. It does not keep out who sits between two nodes, or at
-// an old address of one, and passes the hellos on: what follows them is neither signed nor
-// encrypted.
+// This keeps out an attacker who can only reach a port. It does not keep out one who sits between
+// two nodes, or at a node's old address, and forwards the hellos: the traffic after the handshake
+// is neither signed nor encrypted.
 #ifndef PAXOSSTORE_NET_TRANSPORT_CLUSTER_SECRET_H_
 #define PAXOSSTORE_NET_TRANSPORT_CLUSTER_SECRET_H_
 
@@ -29,23 +29,24 @@ struct Greetings {
 enum class Role : uint8_t { kDialler, kListener };
 
 struct ClusterSecret {
-  // One; two while it is being changed. Two nodes need one in common.
+  // Normally one key; two during a key rotation. Two nodes need at least one key in common.
   std::vector<std::string> keys;
-  // Nodes that prove nothing are accepted too: while a running cluster gets its secret.
+  // Whether nodes without a proof are accepted too. This is used while a secret is being rolled out
+  // to a running cluster.
   bool accepts_unproven = false;
 
-  // Empty without keys.
+  // Returns a new random challenge, or an empty string if there are no keys.
   std::string Challenge() const;
-  // One for each key.
+  // Returns one proof for each key.
   std::vector<std::string> Proofs(Role prover, const Greetings& greetings) const;
-  // Why the other end is refused; empty if it is not.
+  // Returns the reason to refuse the other end, or an empty string if one of its `proofs` is valid.
   std::string ProofFault(Role prover, const Greetings& greetings,
                          const std::vector<std::string>& proofs) const;
-  // The same if one of the two ends has no keys.
+  // Like ProofFault, for a connection on which at least one end has no keys.
   std::string UnprovenFault(bool on_loopback) const;
 };
 
-// 256 random bits in hexadecimal digits.
+// Returns 256 random bits as hexadecimal digits.
 std::string NewKey();
 
 }  // namespace paxosstore::net

@@ -1,5 +1,5 @@
 // Decides which refused connections are worth a warning. Neither a node that retries every second
-// nor a stranger that varies its bytes may fill the log.
+// nor an unknown client that sends varying garbage may flood the log.
 #ifndef PAXOSSTORE_NET_TRANSPORT_FAULT_LOG_H_
 #define PAXOSSTORE_NET_TRANSPORT_FAULT_LOG_H_
 
@@ -11,10 +11,10 @@ namespace paxosstore::net {
 
 class FaultLog {
  public:
-  // So many warnings may come at once. After that there is one for each heartbeat interval.
+  // This many warnings may be logged in a burst. After that, one is allowed per heartbeat interval.
   static constexpr int kBurst = 16;
 
-  // False if the last warning said the same, or if there were too many.
+  // Returns false if `fault` repeats the last warning, or if the rate limit is reached.
   bool MayWarn(std::string_view fault) {
     if (fault == last_ || warnings_left_ == 0) return false;
     last_ = fault;

@@ -1,18 +1,19 @@
-// Tells a cluster from an earlier one with the same name and nodes.
+// Distinguishes a cluster from an earlier one with the same name and nodes.
 //
-// Nodes that all start on empty folders found a new cluster, also if their disks are only not
-// mounted. If one folder of the earlier cluster took part in it, its entries would pass for chosen
-// ones and replace what clients have written since. So each founding of a shard has a random id.
+// Nodes that all start with empty data directories bootstrap a new cluster, even if their disks are
+// merely not mounted. If a directory of the earlier cluster joined the new one, its entries would
+// be taken as chosen and replace what clients have written since. So each bootstrap ("founding") of
+// a shard has a random id.
 //
-// Only the first founder makes one: when it votes, and has met all other members, and none of them
-// has one. Nodes whose ids differ refuse each other for ever, so this right does not pass on when
-// the members change: an id may be on its way still. Everybody else takes it from that founder or
-// from a member. Any other node may be left from an earlier founding. Older programs have no id,
-// and are never refused.
+// Only the first initial member creates the id. It does so once it votes, has met all other
+// members, and none of them has an id. Nodes whose ids differ refuse each other forever, so no
+// other node inherits this right when the members change: an id may still be in transit. All other
+// nodes adopt the id from the first initial member or from a current member, because any other node
+// may be left over from an earlier bootstrap. Older versions have no id, and are never refused.
 //
-// A first founder that loses its disk makes another id, unless a member has the first one. So a
-// node that is no member waits until another member has it. What was told too early is not used
-// later, since its teller may be gone by then. It is told again instead.
+// If the first initial member loses its disk, it creates another id, unless a member has the
+// original one. So a non-member waits until another member has the id. An id that arrives too early
+// is not adopted later, since its sender may be gone by then. The sender repeats it instead.
 #ifndef PAXOSSTORE_NET_TRANSPORT_FOUNDING_H_
 #define PAXOSSTORE_NET_TRANSPORT_FOUNDING_H_
 
@@ -30,19 +31,21 @@ namespace paxosstore::net {
 
 class Founding {
  public:
-  // `own`: the settled id, or a random number. `keep` makes the id durable when it is settled.
+  // `own` is the settled id, or a random proposal. `keep` makes the id durable when it is settled.
   Founding(NodeId self, FoundingId own, absl::AnyInvocable<void(FoundingId)> keep)
       : self_(self), id_(own), keep_(std::move(keep)) {}
 
   const FoundingId& id() const { return id_; }
-  // A node that has proved itself tells this. Returns why it has to be refused; empty if it need
-  // not.
+  // Records the id that an authenticated node has announced, and adopts it if allowed. Returns the
+  // reason to refuse the node, or an empty string.
   std::string Meet(NodeId node, FoundingId its);
-  // The members of the shard, as far as this node knows.
+  // Sets the members of the shard, as far as this node knows them.
   void SetMembers(std::vector<NodeId> members, NodeId first_founder);
-  // Call this now and then while this node votes.
+  // Settles the id if this node is the first initial member and no other member has an id. Call
+  // this periodically while this node votes.
   void SettleIfFirst();
-  // It could take this node's id, and has none: tell it again.
+  // Returns whether this node has a settled id and `node` has announced that it has none. The id
+  // should then be sent to `node` again.
   bool IsLackedBy(NodeId node) const;
 
  private:
@@ -55,8 +58,8 @@ class Founding {
   FoundingId id_;
   std::vector<NodeId> members_;
   NodeId first_founder_;
-  std::map<NodeId, FoundingId>
-      told_;  // by those met; number 0: an older program, which cannot tell
+  // The id that each node has announced. Number 0 means an older version, which announces none.
+  std::map<NodeId, FoundingId> told_;
   absl::AnyInvocable<void(FoundingId)> keep_;
 };
 

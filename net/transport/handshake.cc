@@ -11,7 +11,7 @@ namespace {
 
 constexpr size_t kRefusalMax = 200;
 
-// FNV-1a: stable over builds and processes, unlike the hashes of the libraries.
+// FNV-1a is stable across builds and processes, unlike the hash functions of the libraries.
 uint64_t Fnv1a(std::string_view bytes) {
   uint64_t hash = 0xcbf29ce484222325;
   for (char c : bytes) {
@@ -57,7 +57,7 @@ uint64_t ClusterHash(std::string_view name, const std::vector<NodeId>& nodes, ui
 std::string HelloFault(const Hello& hello, const Identity& me,
                        const std::vector<NodeId>& expected) {
   if (!hello.refusal.empty()) {
-    // Anybody may have sent it, and it goes into the log.
+    // The text is untrusted and goes into the log, so truncate and sanitize it.
     std::string why = hello.refusal.substr(0, kRefusalMax);
     std::ranges::replace_if(
         why, [](char c) { return c < ' ' || c > '~'; }, '?');

@@ -21,30 +21,32 @@ struct Identity {
   NodeId self;
   ShardId shard;
   Incarnation incarnation;
-  uint64_t process = 0;  // drawn at random at the start
+  uint64_t process = 0;  // chosen at random when the process starts
   uint32_t reads_upto = kUnannouncedDataFormat;
   Place place = {};
   ClusterSecret secret = {};
-  // Nodes of the cluster may connect of which this one has not heard (TcpNetwork::SetPeers).
+  // Whether to accept nodes of the cluster that this node does not know yet (TcpNetwork::SetPeers).
   bool members_change = false;
-  Founding* founding = nullptr;  // outlives all connections; null: as an older program
+  // Must outlive all connections. If null, this node announces no id, like an older version.
+  Founding* founding = nullptr;
 
   Hello ToHello() const { return ToRefusal({}); }
   Hello ToChallenge() const;
   Hello ToProof(Role mine, const Greetings& greetings) const;
   Hello ToRefusal(std::string why) const;
-  // For a hello of a node that has proved itself: why it has to be refused, if so.
+  // Passes the hello of an authenticated node to Founding::Meet. Returns the reason to refuse the
+  // node, or an empty string.
   std::string Meet(const Hello& hello) const;
 };
 
-// Equal on two nodes if and only if their configurations name the same cluster, members and shards.
-// In a cluster with zones the nodes of each zone come together (they are equally many).
-// Only the ids of the members count, because a node may have different addresses for different
-// nodes.
+// Returns a hash that is equal on two nodes if and only if their configurations name the same
+// cluster, members and shards. In a cluster with zones, `nodes` is grouped by zone (all zones have
+// the same size). Only the ids of the members count, because different nodes may reach a node at
+// different addresses.
 uint64_t ClusterHash(std::string_view name, const std::vector<NodeId>& nodes, uint32_t shards);
 
-// The reason why `hello` is not what `me` expects from one of the `expected` nodes; empty if it is.
-// A refusal by the other side is a fault too: "refused this node: ...".
+// Returns the reason why `hello` is not what `me` expects from one of the `expected` nodes, or an
+// empty string. A refusal by the other side is a fault too: "refused this node: ...".
 std::string HelloFault(const Hello& hello, const Identity& me, const std::vector<NodeId>& expected);
 
 }  // namespace paxosstore::net

@@ -15,7 +15,7 @@ namespace {
 using boost::asio::ip::tcp;
 using boost::system::error_code;
 
-// More than this many at once that have not said who they are: something is knocking at random.
+// The limit on unidentified connections, beyond one per peer. More suggest random probing.
 constexpr ptrdiff_t kStrangersMax = 64;
 constexpr Duration kAcceptRetry = Milliseconds(100);
 constexpr Duration kWarnEvery = Seconds(60);
@@ -60,7 +60,7 @@ void Incoming::Accept() {
       OnAccept(std::move(socket));
       return Accept();
     }
-    // Out of file descriptors, most likely: trying again at once would spin.
+    // The process is most likely out of file descriptors, so retrying at once would spin.
     if (quiet_timer_ == TimerId()) {
       log_->warn("shard {}: cannot accept a peer's connection: {}", me_.shard.value(),
                  error.message());
@@ -71,11 +71,11 @@ void Incoming::Accept() {
 }
 
 void Incoming::OnAccept(Socket socket) {
-  // After a restart all nodes may come at once.
+  // The limit allows for all peers connecting at once after a restart.
   const ptrdiff_t strangers = std::ranges::count(connections_, NodeId(), &Connection::peer);
   if (strangers >= kStrangersMax + std::ssize(peers_)) {
-    // A stranger goes, or idle connections would keep all nodes out: the oldest of those that have
-    // come least far.
+    // Evict an unidentified connection, or idle connections could lock all nodes out. Choose the
+    // oldest of those that have made the least progress in the handshake.
     const auto stranger = std::ranges::min_element(connections_, {}, [](const Connection& each) {
       return std::pair(each.peer != NodeId(), each.challenged.has_value());
     });
@@ -107,7 +107,8 @@ void Incoming::OnPacket(Link& link, DecodedPacket& packet) {
     if (connection->challenged.has_value() && packet.messages.empty()) return;  // a heartbeat
     return Refuse(*connection, "it sent something before its hello", "hello expected first");
   }
-  // A hello later on tells of a founding, or is a refusal: the peer did not like ours.
+  // A hello after the handshake either announces a founding id or is a refusal: the peer has
+  // rejected our hello.
   if (packet.hello.has_value() && packet.hello->refusal.empty()) {
     const std::string fault = me_.Meet(*packet.hello);
     if (!fault.empty()) return Refuse(*connection, fault, "this node says: " + fault);
@@ -120,7 +121,7 @@ void Incoming::OnPacket(Link& link, DecodedPacket& packet) {
   on_content_(connection->peer, packet);
 }
 
-// Nothing that a hello says has any effect before its sender has proved itself.
+// A hello has no effect until its sender is authenticated.
 void Incoming::Shake(Connection& connection, const Hello& hello) {
   std::optional<Greetings>& challenged = connection.challenged;
   const bool may_visit = me_.members_change && hello.node != me_.self && hello.node != NodeId();
@@ -142,10 +143,10 @@ void Incoming::Shake(Connection& connection, const Hello& hello) {
   Welcome(connection, first);
 }
 
-// `hello` is a copy: connections move when one is removed.
+// `hello` is passed by value because removing a connection moves the others.
 void Incoming::Welcome(Connection& connection, Hello hello) {
-  // A node has one connection to us: an older one is a leftover of a broken path or an earlier
-  // life.
+  // A node has only one connection to us. An older one is left over from a broken network path or
+  // an earlier incarnation.
   std::vector<std::shared_ptr<Link>> older;
   for (const Connection& other : connections_) {
     if (other.peer == hello.node) older.push_back(other.link);
@@ -174,7 +175,8 @@ std::string Incoming::ElsewhereFault(const Hello& hello) {
   return TwinsText(hello.node, ", at " + there.host + ":" + std::to_string(there.peer_port));
 }
 
-// Twins that are on different sides of a partition are refused by nobody.
+// No node refuses twins that are on different sides of a partition, so only a sighting reveals
+// them.
 void Incoming::Compare(const Sighting& sighting) {
   const auto connected = std::ranges::find(connections_, sighting.node, &Connection::peer);
   const Place seen{sighting.host, sighting.peer_port};
@@ -182,9 +184,10 @@ void Incoming::Compare(const Sighting& sighting) {
     twins_.Note(sighting.node, connected->place, seen);
 }
 
-// Two processes that run as one node would push each other out for ever. The one that is connected
-// stays, if the other is at another address (a replaced machine has booted) or was here before it.
-// Otherwise the new one is its restart. The connection of a dead machine ends by its silence.
+// Two processes that run as the same node would displace each other forever. The connected process
+// stays if the other one is at a different address (a replaced machine has booted) or was admitted
+// before it. Otherwise the new process is a restart of the connected one. The connection of a dead
+// machine ends by the heartbeat timeout.
 std::string Incoming::TwinFault(const Hello& hello) {
   if (hello.process == 0 || twins_.IsNewest(hello.node, hello.process)) return {};
   if (std::string fault = ElsewhereFault(hello); !fault.empty()) return fault;
@@ -210,7 +213,7 @@ void Incoming::Refuse(Connection& connection, const std::string& fault, const st
 void Incoming::OnClosed(Link& link, std::string_view reason) {
   Connection* connection = Find(link);
   if (connection->peer == NodeId()) {
-    // So that another version of this program learns ours, and can say so in its log.
+    // Send a refusal, so that a peer with another version learns ours and can log it.
     link.SendHello(me_.ToRefusal(std::string(reason)));
     log_->log(faults_.MayWarn(reason) ? spdlog::level::warn : spdlog::level::debug,
               "shard {}: closed the connection from {}, which has not said who it is: {}",
@@ -227,7 +230,7 @@ void Incoming::Tick(int silent_ticks_max) {
   // A tick may close links, which removes them from the list.
   const std::vector<Connection> all = connections_;
   for (const Connection& each : all) {
-    // Before its hello, which ours answers, a heartbeat of ours would be taken for a fault.
+    // Send no heartbeat before the handshake is done: the peer would treat it as a protocol error.
     if (each.peer != NodeId()) each.link->Tick(silent_ticks_max);
   }
   faults_.Tick();

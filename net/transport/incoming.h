@@ -1,5 +1,5 @@
-// The receiving side of a shard's transport. It accepts connections of the other nodes, checks
-// their identity, and passes on their messages. It sends only hellos and heartbeats back.
+// The receiving side of a shard's transport. It accepts connections from the other nodes, checks
+// their identity, and delivers their messages. It sends only hellos and heartbeats back.
 #ifndef PAXOSSTORE_NET_TRANSPORT_INCOMING_H_
 #define PAXOSSTORE_NET_TRANSPORT_INCOMING_H_
 
@@ -38,15 +38,18 @@ class Incoming : public Link::Owner {
   [[nodiscard]] absl::Status Listen(const std::string& host, uint16_t port);
   uint16_t port() const { return port_; }
 
-  // `on_hello`: a node has identified itself, so it is alive. `on_content`: what it sends after
-  // that. Both run on the loop.
+  // Starts to accept connections. `on_hello` is called when a node has identified itself, which
+  // shows that it is alive. `on_content` gets the packets that it sends afterwards. Both run on the
+  // loop.
   void Start(const Identity& me, std::vector<NodeId> peers, OnContent on_content, OnHello on_hello);
   void Tick(int silent_ticks_max);
-  // Whether there is a connection from this node.
+  // Returns whether there is a connection from `node`.
   bool Has(NodeId node) const;
-  // Not empty if the node of this hello is connected from another place.
+  // If the sender of `hello` is already connected from another address, records the twins and
+  // returns the reason to refuse it. Otherwise returns an empty string.
   std::string ElsewhereFault(const Hello& hello);
-  // A third node is connected to a process at this place. That may be a twin.
+  // Handles a third node's report of a node's address. Records twins if that node is connected here
+  // from a different address.
   void Compare(const Sighting& sighting);
   const Twins& twins() const { return twins_; }
 
@@ -55,8 +58,8 @@ class Incoming : public Link::Owner {
     std::shared_ptr<Link> link;
     NodeId peer;  // 0: the handshake is not done yet
     int ticks_without_hello = 0;
-    std::optional<Greetings> challenged = {};  // its proof is to come
-    Place place = {};                          // of the peer, as its hello says
+    std::optional<Greetings> challenged = {};  // set once the peer has been asked for its proof
+    Place place = {};                          // the peer's address, according to its hello
   };
 
   void Accept();
@@ -83,7 +86,7 @@ class Incoming : public Link::Owner {
   Twins twins_;
   FaultLog faults_;
   TimerId retry_timer_;
-  TimerId quiet_timer_;  // since the last warning of that kind
+  TimerId quiet_timer_;  // suppresses repeated warnings about failed accepts
   // Completion handlers that run after this object is destroyed check this.
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
 };

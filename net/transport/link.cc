@@ -14,12 +14,12 @@ namespace {
 using boost::asio::ip::tcp;
 using boost::system::error_code;
 
-// Buffers that grew past this in a burst are given back.
+// A buffer that grew past this size in a burst is freed.
 constexpr size_t kOutKeptMax = size_t{1} << 20;
 constexpr uint64_t kHandshakeBytesMax = 16 << 10;
 constexpr int kUnsentMax = 256 << 10;
-// Written in one turn at most, give or take a frame: a fast peer takes a large value as quickly as
-// it is given.
+// The most bytes written in one turn of the loop, give or take a frame. Without a limit, a fast
+// peer would accept a large value as quickly as it is written, and the loop would do nothing else.
 constexpr size_t kFlushedAtOnce = size_t{256} << 10;
 
 std::string RemoteOf(const Socket& socket) {
@@ -40,7 +40,7 @@ Link::Link(Socket socket, Executor* executor, TransportStats* stats, Owner* owne
   error_code ignored;
   socket_.set_option(tcp::no_delay(true), ignored);
   socket_.non_blocking(true, ignored);
-  // What waits in the kernel cannot be overtaken any more.
+  // Keep the kernel's send queue short: later messages cannot overtake data that waits there.
   const int unsent_max = kUnsentMax;
   setsockopt(socket_.native_handle(), IPPROTO_TCP, TCP_NOTSENT_LOWAT, &unsent_max,
              sizeof(unsent_max));
@@ -57,8 +57,8 @@ bool Link::OnLoopback() const {
 
 void Link::Start() { Read(); }
 
-// One buffer for all that has come: a read may bring many frames. Asio tries the call at once only
-// when the last one left bytes behind, so that a wake-up costs one system call.
+// Reads all available data into one buffer, so a read may bring many frames. Asio tries the system
+// call at once only if the previous read left bytes behind, so a wake-up costs one system call.
 void Link::Read() {
   const std::span<char> space = reader_.Space();
   socket_.async_read_some(
@@ -111,7 +111,7 @@ bool Link::DeliverFrames() {
 }
 
 bool Link::Send(const Message& message, size_t queue_bytes_max) {
-  // A message longer than the whole queue may still go, alone.
+  // The new message does not count, so one that is longer than the queue limit can still be sent.
   if (queued() >= queue_bytes_max) {
     ++stats_->dropped_queue_full;
     return false;
@@ -131,7 +131,7 @@ void Link::SendHello(const Hello& hello) {
 }
 
 void Link::SendSightings(const std::vector<Sighting>& sightings) {
-  if (queued() > 0) return;  // they come again, and must not pile up
+  if (queued() > 0) return;  // sightings are repeated, and must not pile up
   writer_.AddSightings(sightings);
   ScheduleFlush();
 }
@@ -150,7 +150,7 @@ void Link::ScheduleFlush() {
   });
 }
 
-// Tries at once rather than asking first whether the socket is writable: it nearly always is.
+// Writes at once, without first polling whether the socket is writable: it nearly always is.
 void Link::Flush() {
   if (closed_) return;  // `stats_` may be gone
   const uint64_t before = stats_->bytes_sent;
@@ -202,7 +202,7 @@ void Link::Close() {
   HardClose();
 }
 
-// The owner may still add a last word, which goes out if the socket takes it.
+// OnClosed may still queue a final hello, which is sent if the socket accepts it.
 void Link::Fail(std::string_view reason) {
   Owner* owner = std::exchange(owner_, nullptr);
   if (owner == nullptr) return HardClose();

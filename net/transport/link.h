@@ -28,8 +28,8 @@ class Link : public std::enable_shared_from_this<Link> {
     virtual ~Owner() = default;
     // May close the link, and may move from the packet.
     virtual void OnPacket(Link& link, DecodedPacket& packet) = 0;
-    // The link will close, for a reason that is worth a log line. This is the last call. A hello
-    // that is sent now leaves before the end if possible.
+    // Reports that the link is about to close, for a reason that is worth logging. This is the last
+    // call to the owner. A hello that is sent during it is flushed before closing, if possible.
     virtual void OnClosed(Link& link, std::string_view reason) = 0;
   };
 
@@ -39,10 +39,10 @@ class Link : public std::enable_shared_from_this<Link> {
 
   // Starts to read. Call once.
   void Start();
-  // The handshake is done. Until then the other end may send only a few bytes.
+  // Marks the handshake as done. Until then the other end may send only a few bytes.
   void Trust() { trusted_ = true; }
-  // False if the message was not added: the queue is full, or the message is too long (both are
-  // counted).
+  // Returns false if the message was dropped because the queue is full or the message is too long.
+  // Both cases are counted in the stats.
   bool Send(const Message& message, size_t queue_bytes_max);
   void SendHello(const Hello& hello);
   void SendSightings(const std::vector<Sighting>& sightings);
@@ -50,7 +50,7 @@ class Link : public std::enable_shared_from_this<Link> {
   // control window bounds how much it can queue.
   void SendRelay(const RelayMessage& message);
 
-  // Sends what the socket accepts at once, then closes without telling the owner.
+  // Sends what the socket accepts at once, then closes without notifying the owner.
   void Close();
   bool closed() const { return closed_; }
 
@@ -58,16 +58,16 @@ class Link : public std::enable_shared_from_this<Link> {
   // last call. Closes the link if nothing was received during `silent_ticks_max` intervals.
   void Tick(int silent_ticks_max);
 
-  // Bytes that the socket has not accepted yet.
+  // Returns the number of bytes that the socket has not accepted yet.
   size_t queued() const { return writer_.bytes() + out_.size() - written_; }
-  // "10.0.0.2:7002".
+  // Returns the address of the other end, such as "10.0.0.2:7002".
   const std::string& remote() const { return remote_; }
   bool OnLoopback() const;
 
  private:
   void Read();
   void OnRead(size_t bytes);
-  // False if the link was closed in the meantime.
+  // Passes all complete frames to the owner. Returns false if the link was closed meanwhile.
   bool DeliverFrames();
   void ScheduleFlush();
   void Flush();
@@ -89,7 +89,7 @@ class Link : public std::enable_shared_from_this<Link> {
 
   FrameWriter writer_;  // messages since the last write started
   std::string out_;     // the current write
-  size_t written_ = 0;  // of out_
+  size_t written_ = 0;  // bytes of out_ that the socket has accepted
   bool flush_scheduled_ = false;
   bool waiting_writable_ = false;
   bool closed_ = false;

@@ -7,7 +7,7 @@ namespace {
 using boost::asio::ip::tcp;
 using boost::system::error_code;
 
-// Blocks for a name: start-up only.
+// Blocks if `host` is a name, so call this only during start-up.
 tcp::endpoint Resolve(Listener& acceptor, const std::string& host, uint16_t port,
                       error_code& error) {
   const auto address = boost::asio::ip::make_address(host, error);

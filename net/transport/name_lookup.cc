@@ -9,10 +9,10 @@ namespace paxosstore::net {
 
 using boost::asio::ip::tcp;
 
-// With the thread that looks up, which may outlive everything else.
+// State shared with the look-up thread, which may outlive everything else.
 struct NameLookup::Shared {
   std::mutex mutex;
-  Executor* executor;  // null: nobody waits any more
+  Executor* executor;  // null once the NameLookup is destroyed
 };
 
 Endpoints SystemLookUp(const std::string& host, uint16_t port, std::string* error) {
@@ -46,7 +46,7 @@ void NameLookup::Start(const std::string& host, uint16_t port, Found found) {
     if (shared->executor == nullptr) return;
     shared->executor->Post([this, shared, found = std::move(found),
                             endpoints = std::move(endpoints), error]() mutable {
-      if (shared->executor == nullptr) return;  // it went while this was waiting
+      if (shared->executor == nullptr) return;  // the NameLookup was destroyed meanwhile
       running_ = false;
       std::move(found)(std::move(endpoints), error);
     });

@@ -15,14 +15,14 @@
 namespace paxosstore::net {
 
 using Endpoints = std::vector<boost::asio::ip::tcp::endpoint>;
-// Blocks. If `*error` is not empty, nothing was found.
+// A blocking resolver. It sets `*error` if nothing was found.
 using LookUpFn = Endpoints (*)(const std::string& host, uint16_t port, std::string* error);
 Endpoints SystemLookUp(const std::string& host, uint16_t port, std::string* error);
 
 class NameLookup {
  public:
   NameLookup(Executor* executor, LookUpFn look_up);
-  // Later results are dropped.
+  // Drops the result of a look-up that is still running.
   ~NameLookup();
   NameLookup(const NameLookup&) = delete;
   NameLookup& operator=(const NameLookup&) = delete;

@@ -144,14 +144,14 @@ void Outgoing::GiveUp(std::string_view reason) {
   dialling_.reset();
   if (link_ != nullptr) std::exchange(link_, nullptr)->Close();
   if (!was_up && places_.TryOther()) addresses_.clear();
-  // One that is silent takes all the time of an attempt, so each address comes first in turn.
+  // An unresponsive address uses up the whole timeout of an attempt, so rotate the addresses.
   if (!was_up && !addresses_.empty()) std::ranges::rotate(addresses_, addresses_.begin() + 1);
   timer_ = context_.executor->After(NextWait(), [this] { Dial(); });
   if (was_up && context_.broken) context_.broken(node_);
 }
 
-// Between half and all of the current wait, so that nodes that lost each other at one moment do not
-// dial in step.
+// Returns between half and all of the current delay, so that nodes that lost each other at the same
+// moment do not redial in lockstep.
 Duration Outgoing::NextWait() {
   const Duration half = wait_ / 2;
   const uint64_t jitter =
@@ -190,7 +190,7 @@ void Outgoing::Send(const Message& message) {
 void Outgoing::Tick(int silent_ticks_max) {
   if (up() && me_.founding != nullptr &&
       (me_.founding->id() != greetings_.dialler.founding || me_.founding->IsLackedBy(node()))) {
-    greetings_.dialler.founding = me_.founding->id();  // it was settled after the handshake
+    greetings_.dialler.founding = me_.founding->id();  // the id settled after the handshake
     link_->SendHello(me_.ToHello());
   }
   if (std::shared_ptr<Link> link = link_) link->Tick(silent_ticks_max);

@@ -4,14 +4,15 @@
 //   waiting --timer--> dialling --connected--> greeting --its hello--> up
 //      ^-------------------+-----------------------+-----------------+   on any failure
 //
-// Nodes with a secret prove it between greeting and up (cluster_secret.h).
+// Nodes with a secret authenticate each other between greeting and up (cluster_secret.h).
 //
-// While it is not up, messages are dropped. The protocol sends them again if they still matter, and
-// old messages should not arrive late. The wait before a new attempt doubles from `redial_min` to
-// `redial_max`, with jitter. It ends early when the other node connects to this one.
+// While the connection is not up, messages are dropped. The protocol sends them again if they still
+// matter, and old messages should not arrive late. The delay before a new attempt doubles from
+// `redial_min` to `redial_max`, with jitter. It ends early when the other node connects to this
+// one.
 //
-// A node that has moved to another machine, whose address nobody has configured, dials the others
-// and tells its new one. That one is tried too, also if a third node passes it on.
+// A node that has moved to a machine whose address nobody has configured dials the others and
+// announces its new address. That address is tried too, even if a third node has forwarded it.
 //
 // Each attempt looks up the name of the host again. It does not wait for the result if an address
 // is already known, because name servers may be down while the cluster is not.
@@ -45,7 +46,7 @@ struct PeerAddress {
   NodeId node;
   std::string host;
   uint16_t port = 0;
-  // It holds none of the shard's objects, and only passes requests on.
+  // Whether the node holds none of the shard's objects and only forwards requests.
   bool guest = false;
 };
 
@@ -66,36 +67,38 @@ class Outgoing : public std::enable_shared_from_this<Outgoing>, public Link::Own
     TransportStats* stats;
     spdlog::logger* log;
     std::atomic<uint32_t>* peers_up;
-    // The node was reached where it says it is. That may be a new place, or the old one again.
+    // Called when the node was reached at the address that it announces. That may be a new address
+    // or the previous one.
     std::function<void(NodeId node, const Place& place)> moved = {};
-    // The connection was up, and is not any more.
+    // Called when a connection that was up is lost.
     std::function<void(NodeId node)> broken = {};
-    // Not empty if the process that answered is not the one that this node listens to.
+    // Returns the reason to refuse the process that answered if it is not the one from which this
+    // node has an incoming connection. Otherwise returns an empty string.
     std::function<std::string(const Hello& hello)> twin_fault = {};
-    // A new connection is up. `protocol` is the newest version that the node knows.
+    // Called when a new connection is up. `protocol` is the newest version that the node knows.
     std::function<void(NodeId node, uint16_t protocol)> connected = {};
   };
   Outgoing(Context context, const Identity& me, PeerAddress peer, OutgoingOptions options);
 
   void Start() { Dial(); }
-  // Nothing happens after this call.
+  // Closes the connection for good. No callback runs after this call.
   void Stop();
   void Send(const Message& message);
-  // For sending what is no Message. REQUIRES: up().
+  // Returns the link, for sending anything other than a Message. REQUIRES: up().
   Link& link() { return *link_; }
   void Tick(int silent_ticks_max);
-  // The other node has connected to this one, so it is alive: connect now.
+  // Reports that the other node has connected to this one. It is alive, so it is dialled at once.
   void Nudge(const Hello& hello);
-  // A third node is connected to it.
+  // Reports that a third node is connected to the other node. Dials at once if the address is new.
   void Nudge(const Sighting& sighting);
-  // Replaces Context::peers_up.
+  // Counts this connection in `peers_up` from now on, instead of in Context::peers_up.
   void CountIn(std::atomic<uint32_t>* peers_up);
 
   NodeId node() const { return node_; }
   bool up() const { return state_ == State::kUp; }
   // The newest data format that the other node reads; 0 while it is not up.
   uint32_t reads_upto() const { return up() ? greetings_.listener.reads_upto : 0; }
-  // Where it says that it is. REQUIRES: up().
+  // Returns the address that the other node has announced. REQUIRES: up().
   const Place& place() const { return greetings_.listener.place; }
   uint64_t underway() const { return up() ? link_->queued() : 0; }
 
@@ -123,13 +126,13 @@ class Outgoing : public std::enable_shared_from_this<Outgoing>, public Link::Own
   State state_ = State::kWaiting;
   uint64_t attempt_ = 0;  // completions of earlier attempts are ignored
   Duration wait_;
-  std::set<std::string> reasons_logged_;  // logged reasons for failed attempts, since the node was
-                                          // last up
-  Greetings greetings_;                   // of the current connection
+  // The reasons for failed attempts that were logged since the node was last up.
+  std::set<std::string> reasons_logged_;
+  Greetings greetings_;  // the first hellos of the current connection
   TimerId timer_;
   NameLookup lookup_;
   Endpoints addresses_;  // the last known addresses
-  // Shared with the completion of the current attempt.
+  // The socket of the current attempt, shared with its completion handler.
   std::shared_ptr<Socket> dialling_;
   std::shared_ptr<Link> link_;
 };

@@ -18,7 +18,7 @@ struct TransportStats {
   uint64_t dropped_unconnected = 0, dropped_queue_full = 0, dropped_too_long = 0;  // messages
 };
 
-// By their names in INFO.
+// The counters, with their names in INFO.
 inline constexpr Counter<TransportStats> kTransportCounters[] = {
     {"peer_messages_sent", &TransportStats::messages_sent},
     {"peer_messages_received", &TransportStats::messages_received},

@@ -7,13 +7,14 @@
 #include <utility>
 
 #include "core/base/check.h"
-#include "core/replica/message.h"
+#include "core/messages/message.h"
 
 namespace paxosstore::net {
 namespace {
 
-// A new machine dials only the nodes that it knows. The others have to hear of it from these. One
-// node is told at a time, so that each hears about one list a heartbeat, however many there are.
+// Sends the addresses of all connected peers to one random peer. A new machine dials only the nodes
+// that it knows, so the others have to learn its address from those. With one recipient at a time,
+// each node receives about one list per heartbeat, whatever the size of the cluster.
 void TellSightings(const std::vector<std::shared_ptr<Outgoing>>& peers, Random& random) {
   std::vector<Outgoing*> up;
   std::vector<Sighting> sightings;
@@ -100,7 +101,7 @@ void TcpNetwork::OnHello(const Hello& hello) {
   if (moved_) moved_(hello.node, hello.place);
 }
 
-// A few peers: a scan beats any map.
+// There are few peers, so a linear scan is faster than a map.
 Outgoing* TcpNetwork::Find(NodeId node) const {
   for (const auto& peer : outgoing_) {
     if (peer->node() == node) return peer.get();
@@ -145,7 +146,7 @@ std::vector<std::pair<NodeId, uint32_t>> TcpNetwork::DataFormats() const {
 void TcpNetwork::OnContent(NodeId from, DecodedPacket& packet) {
   for (const Sighting& sighting : packet.sightings) {
     incoming_.Compare(sighting);
-    // What a node says of itself goes first.
+    // The address that a node announces itself takes precedence over a sighting.
     Outgoing* const peer = Find(sighting.node);
     if (peer != nullptr && !incoming_.Has(sighting.node)) peer->Nudge(sighting);
   }

@@ -32,7 +32,7 @@ namespace paxosstore::net {
 struct TcpNetworkOptions {
   OutgoingOptions outgoing;
   Duration heartbeat_every = Milliseconds(500);
-  int silent_heartbeats_max = 6;  // then a connection counts as dead
+  int silent_heartbeats_max = 6;  // a connection is dead after this many silent intervals
 };
 
 class TcpNetwork : public Network {
@@ -46,20 +46,21 @@ class TcpNetwork : public Network {
   // free port.
   [[nodiscard]] absl::Status Listen(const std::string& host, uint16_t port);
   uint16_t port() const { return incoming_.port(); }
-  // `moved` hears where nodes are whenever they connect, also if that is no news. Call it before
-  // Start.
+  // `moved` is called with a node's address whenever the node connects, even if the address has not
+  // changed. Call OnMoved before Start.
   using MovedFn = std::function<void(NodeId node, const Place& place)>;
   void OnMoved(MovedFn moved) { moved_ = std::move(moved); }
   // Call this next, once: starts to accept connections and to connect.
   void Start(const Identity& me, const std::vector<PeerAddress>& peers);
-  // These are the peers from now on. Of one without a port, this node waits to hear. Any other node
-  // that connects is a visitor: it is answered, and forgotten when it has gone. It may be about to
-  // be added, or not know yet that it was removed. REQUIRES: Identity::members_change.
+  // Replaces the set of peers. A peer without a port is not dialled until it has connected to this
+  // node. Any other node that connects is a visitor: it is answered, and forgotten when it
+  // disconnects. A visitor may be about to be added, or may not know yet that it was removed.
+  // REQUIRES: Identity::members_change.
   void SetPeers(const std::vector<PeerAddress>& peers);
-  // Guests and visitors too.
+  // Returns the nodes to which a connection is up, including guests and visitors.
   std::vector<NodeId> Reachable() const;
 
-  // REQUIRES: `frame` is a core/replica/message.h Message.
+  // REQUIRES: `frame` is a core/messages/message.h Message.
   void Send(NodeId to, Frame frame) override;
   bool Connected(NodeId to) const override;
   uint64_t Underway(NodeId to) const override;
@@ -80,7 +81,7 @@ class TcpNetwork : public Network {
   // may call this.
   uint32_t peers_up() const { return peers_up_.load(std::memory_order_relaxed); }
   const TransportStats& stats() const { return stats_; }
-  // The newest data format that each other node reads, as it has announced; 0: it is not connected.
+  // Returns the newest data format that each peer has announced it reads; 0 if it is not connected.
   std::vector<std::pair<NodeId, uint32_t>> DataFormats() const;
   // The nodes whose id a second process has claimed within the last `silent_heartbeats_max`
   // heartbeats.

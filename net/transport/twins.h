@@ -1,5 +1,6 @@
-// Which processes have claimed the id of each other node. Two that do so at the same time are
-// twins, for example a replaced machine that has booted again, and its replacement.
+// Tracks which processes have claimed the id of each other node. Two processes that claim one id at
+// the same time are twins, for example a replaced machine that has booted again and its
+// replacement.
 #ifndef PAXOSSTORE_NET_TRANSPORT_TWINS_H_
 #define PAXOSSTORE_NET_TRANSPORT_TWINS_H_
 
@@ -21,7 +22,7 @@ class Twins {
     int age_ticks = 0;
   };
 
-  // `process` is Hello::process in these three.
+  // In IsNewest, WasAdmitted and Admit, `process` is Hello::process.
   bool IsNewest(NodeId node, uint64_t process) const {
     const auto known = processes_.find(node);
     return known != processes_.end() && known->second.back() == process;
@@ -30,7 +31,7 @@ class Twins {
     const auto known = processes_.find(node);
     return known != processes_.end() && std::ranges::count(known->second, process) > 0;
   }
-  // The process takes the place of the earlier ones of its node.
+  // Makes `process` the current process of `node`, superseding the earlier ones.
   void Admit(NodeId node, uint64_t process) {
     std::vector<uint64_t>& known = processes_[node];
     std::erase(known, process);
@@ -39,7 +40,8 @@ class Twins {
     seen_.erase(node);
   }
 
-  // While the node is connected from one place, a second process has claimed its id.
+  // Records that a process at `other` has claimed the id of `node`, which is connected from
+  // `connected`.
   void Note(NodeId node, const Place& connected, const Place& other) {
     seen_[node] = {connected, other};
   }
@@ -53,7 +55,8 @@ class Twins {
  private:
   static constexpr size_t kProcessesKept = 8;
 
-  std::map<NodeId, std::vector<uint64_t>> processes_;  // the last one is valid; none is empty
+  // The admitted processes of each node, with the current one last. No vector is empty.
+  std::map<NodeId, std::vector<uint64_t>> processes_;
   std::map<NodeId, Pair> seen_;
 };
 

@@ -1,6 +1,6 @@
-// Where another node is dialled: where the configuration says, or where the node itself says it is.
-// It may be on a new machine, whose address nobody else has configured. But the configured place
-// may be the right one for this node alone, so it stays the first one to try.
+// Chooses the address at which another node is dialled: the configured one, or the one that the
+// node announces. The node may be on a new machine whose address nobody else has configured. But
+// the configured address may be the only one that works from this node, so it is tried first.
 #ifndef PAXOSSTORE_NET_TRANSPORT_WHEREABOUTS_H_
 #define PAXOSSTORE_NET_TRANSPORT_WHEREABOUTS_H_
 
@@ -11,7 +11,7 @@
 
 namespace paxosstore::net {
 
-// Both are known, and they differ.
+// Returns whether both addresses are known and differ.
 inline bool AreApart(const Place& a, const Place& b) {
   return a.peer_port != 0 && b.peer_port != 0 && (a.host != b.host || a.peer_port != b.peer_port);
 }
@@ -21,9 +21,10 @@ class Whereabouts {
   Whereabouts(std::string host, uint32_t port) : configured_{std::move(host), port, 0} {}
 
   const Place& now() const { return moved_ ? told_ : configured_; }
-  // Whether it was reached where it says it is. Otherwise `told` may be of no use from here.
+  // Returns whether the node was reached at the address that it announces. If not, `told` may be
+  // unreachable from here.
   bool IsAt(const Place& told) const { return moved_ || IsSame(told, configured_); }
-  // The node says where it is. True if that is news.
+  // Records the address that the node announces. Returns true if the address is new.
   bool Hear(const Place& told) {
     const bool is_known = told.peer_port == 0 || IsSame(told, configured_) || IsSame(told, told_);
     if (is_known) return false;
@@ -31,7 +32,7 @@ class Whereabouts {
     moved_ = false;
     return true;
   }
-  // It was not there. True if there is another place to try.
+  // Switches to the other address after a failed attempt. Returns false if there is no other.
   bool TryOther() {
     if (told_.peer_port == 0) return false;
     moved_ = !moved_;
@@ -44,7 +45,7 @@ class Whereabouts {
   }
 
   Place configured_;
-  Place told_;  // without port: nothing yet
+  Place told_;  // the announced address; its port is 0 until there is one
   bool moved_ = false;
 };
 

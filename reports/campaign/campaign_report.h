@@ -108,7 +108,7 @@ struct CampaignReport {
   bool sometimes_required = false;      // then the campaign is red if a branch was never reached
   std::vector<SometimesRow> sometimes;  // in the catalogue's order
   std::vector<WaitRow> waits;           // only of runs with real nodes (`paxsim real`)
-  sim::LatenciesByAilment latencies;    // only of simulated runs
+  sim::LatenciesByFault latencies;      // only of simulated runs
   Timing timing;
 
   // No failure, canaries found, every `when` fired, no run missing, and all rare branches reached

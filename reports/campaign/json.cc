@@ -148,7 +148,7 @@ ordered_json LatenciesJson(const CampaignReport& report) {
   for (size_t i = 0; i < report.latencies.size(); ++i) {
     const sim::Latencies& row = report.latencies[i];
     if (row == sim::Latencies()) continue;
-    rows.push_back({{"others", sim::kAilmentNames[i]},
+    rows.push_back({{"others", sim::kNodeFaultNames[i]},
                     {"answers", row.answers},
                     {"mean_us", row.mean().ns / 1000},
                     {"slowest_us", row.slowest.ns / 1000},

@@ -38,7 +38,7 @@ std::string LatenciesSection(const CampaignReport& report) {
   for (size_t i = 0; i < report.latencies.size(); ++i) {
     const sim::Latencies& row = report.latencies[i];
     if (row == sim::Latencies()) continue;
-    rows += "<tr><th scope=\"row\">" + std::string(sim::kAilmentNames[i]) + "</th>" +
+    rows += "<tr><th scope=\"row\">" + std::string(sim::kNodeFaultNames[i]) + "</th>" +
             NumberCell(Grouped(row.answers)) + cell(row.mean()) + cell(row.slowest) +
             cell(row.longest_gap) + "</tr>\n";
   }

@@ -9,8 +9,8 @@
 
 #include "core/base/sometimes.h"
 #include "sim/faults/injector.h"
-#include "sim/oracles/ailment.h"
-#include "sim/oracles/judge.h"
+#include "sim/store/oracles/judge.h"
+#include "sim/store/oracles/node_fault.h"
 
 namespace paxosstore::reports {
 
@@ -30,7 +30,7 @@ struct RunRecord {
   uint64_t not_done = 0;
   uint64_t entries = 0;        // chosen
   uint64_t probed_images = 0;  // of disks after possible power cuts
-  sim::LatenciesByAilment latencies = {};
+  sim::LatenciesByFault latencies = {};
   bool rerun = false;     // the run was repeated in another process with the same result
   uint64_t ended_ms = 0;  // its end, in the running time of its shard
   sim::FaultCounts faults = {};

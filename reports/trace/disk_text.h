@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "sim/sim_disk.h"
+#include "sim/disk/sim_disk.h"
 
 namespace paxosstore::reports {
 

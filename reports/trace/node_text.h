@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "sim/world/world.h"
+#include "sim/store/world/world.h"
 
 namespace paxosstore::reports {
 

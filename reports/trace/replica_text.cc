@@ -4,9 +4,9 @@
 #include <utility>
 #include <vector>
 
-#include "sim/probe/aside.h"
-#include "sim/probe/crash_image.h"
-#include "sim/probe/recovery.h"
+#include "sim/store/probe/aside.h"
+#include "sim/store/probe/crash_image.h"
+#include "sim/store/probe/recovery.h"
 #include "sim/trace/trace_book.h"
 
 namespace paxosstore::reports {

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "sim/world/world.h"
+#include "sim/store/world/world.h"
 
 namespace paxosstore::reports {
 

@@ -36,8 +36,8 @@ constexpr Milestone kStepsOfRejoining[] = {Milestone::kAsksToRejoin,    Mileston
                                            Milestone::kChangesFiles,    Milestone::kAsksForList,
                                            Milestone::kAsksForElements, Milestone::kGivesList};
 
-// Half of the faults strike at once. The others strike up to 25 ms later, among the steps that
-// follow the milestone.
+// Half of the faults are injected at once. The others are injected up to 25 ms later, among the
+// steps that follow the milestone.
 Condition DrawCondition(std::span<const Milestone> milestones, RandomStream& random) {
   Condition when{.milestone = milestones[random.Below(milestones.size())]};
   when.times = static_cast<uint32_t>(1 + random.Below(uint64_t{1} << random.Below(4)));
@@ -70,7 +70,7 @@ Fault DrawAimedFault(const Spell& spell, const PlanFrame& frame, RandomStream& r
 void PlanAimedFaults(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
                      FaultPlan& plan) {
   const FaultRate& rate = spec.aimed_faults;
-  // This family may also disturb the first start and the founding of the cluster, unless disks are
+  // This family may also disturb the first start and the bootstrap of the cluster, unless disks are
   // damaged too. One damaged disk beside empty ones looks like a cluster that has lost them all.
   const bool damages = spec.wipes.on() || std::ranges::any_of(plan, [](const Fault& fault) {
                          return DamagesStorage(fault.kind) ||
@@ -111,7 +111,8 @@ void PlanCrashLoops(const FaultSpec& spec, const PlanFrame& frame, RandomStream&
   }
 }
 
-// An event takes no virtual time, so a slow read or a slow processor is a short pause after it.
+// An event takes no virtual time, so a slow read or a slow processor is modelled as a short pause
+// after the event.
 void PlanSlowThreads(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
                      FaultPlan& plan) {
   Instant at = frame.begin;
@@ -137,8 +138,8 @@ void PlanFaultsAtSteps(const FaultSpec& spec, const PlanFrame& frame, RandomStre
     Fault fault = DrawAimedFault(spell, frame, random);
     fault.when = is_change ? DrawCondition(kStepsOfChange, random)
                            : DrawCondition(kStepsOfRejoining, random);
-    // One order takes several changes, and may wait for earlier orders. A short fault strikes
-    // often.
+    // One order takes several changes, and may wait for earlier orders. So a short fault is
+    // injected repeatedly.
     if (is_change && spell.end - spell.begin < Milliseconds(50))
       fault.when.repeats = static_cast<uint32_t>(random.Below(8));
     const uint64_t target = random.Below(8);

@@ -2,12 +2,13 @@
 
 #include <variant>
 
-#include "core/replica/membership/members_object.h"
+#include "core/cluster/members_object.h"
 
 namespace paxosstore::sim {
 namespace {
 
-// What a report says, in the terms of conditions. Entry 0, no object: it says nothing of that.
+// A report, reduced to the fields that conditions test. An entry of 0 or an empty object means that
+// the report names none.
 struct Event {
   Milestone milestone = Milestone::kNone;
   NodeId node;
@@ -35,7 +36,8 @@ Milestone MilestoneOf(const Message& message) {
 }
 
 Event Of(const StateReport& report) {
-  // A state with an accept at its promise is that of an accept: it has just been made.
+  // If the accepted ballot equals the promised one, the report is about an accept that has just
+  // been made.
   const bool accepts =
       !report.state.accepted.IsNone() && report.state.accepted == report.state.promised;
   return {accepts ? Milestone::kAccepts : Milestone::kPromises, report.node, report.object,

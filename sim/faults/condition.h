@@ -9,7 +9,7 @@
 #include "absl/functional/any_invocable.h"
 #include "absl/functional/function_ref.h"
 #include "sim/faults/fault.h"
-#include "sim/oracles/report.h"
+#include "sim/store/oracles/report.h"
 
 namespace paxosstore::sim {
 
@@ -19,7 +19,7 @@ bool NeedsReports(const Condition& when);
 
 class WaitingFaults {
  public:
-  // Gets a fault whose condition `node` has met. It must not call Add.
+  // Called when `node` has met the condition of `fault`. It must not call Add.
   using OnMet = absl::AnyInvocable<void(const Fault* fault, NodeId node)>;
   explicit WaitingFaults(OnMet on_met) : on_met_(std::move(on_met)) {}
 

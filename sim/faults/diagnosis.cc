@@ -3,12 +3,13 @@
 #include <algorithm>
 #include <bit>
 
-#include "sim/world/world_bounds.h"
+#include "sim/store/world/world_bounds.h"
 
 namespace paxosstore::sim {
 namespace {
 
-// Bit i: it concerns node i+1. Of two sides that lose each other, the smaller one ails.
+// Returns the nodes that the fault affects; bit i stands for node i+1. In a partition, the smaller
+// side counts as faulty.
 uint32_t Concerned(const Fault& fault, uint32_t nodes) {
   const uint32_t all = (1u << nodes) - 1;
   const uint32_t inside = fault.nodes & all, outside = ~fault.nodes & all;
@@ -35,8 +36,8 @@ bool AreNoWorse(const LinkOptions& links, const LinkOptions& usual) {
          links.latency.base + links.latency.jitter <= usual.latency.base + usual.latency.jitter;
 }
 
-// Returns how long the node needs to write what has piled up during a fault of its disk. Each commit
-// group takes one sync, so this matters only if the groups are tiny.
+// Returns how long the node needs to write what has piled up during a fault of its disk. Each
+// commit group takes one sync, so this matters only if the groups are tiny.
 Duration TimeForBacklog(World& world, NodeId node) {
   uint64_t bytes = 0;
   for (const ShardId shard : world.shards()) {
@@ -60,11 +61,11 @@ void Diagnosis::OnFault(const Fault& fault) {
 
 void Diagnosis::OnFault(const Fault& fault, NodeId node) {
   Health& health = world_->health();
-  // `begun_by`: the kind of fault that begins it.
-  const auto set = [&](Ailment ailment, bool ails, FaultKind begun_by) {
+  // `begun_by` is the kind of fault that causes `node_fault`.
+  const auto set = [&](NodeFault node_fault, bool ails, FaultKind begun_by) {
     const uint64_t cause = static_cast<uint64_t>(begun_by) << 32 | fault.nodes;
-    if (ails) return health.Ail(node, ailment, Health::kForEver, cause);
-    health.Mend(node, ailment, EndOf(node, ailment), cause);
+    if (ails) return health.BeginFault(node, node_fault, Health::kForEver, cause);
+    health.EndFault(node, node_fault, EndOf(node, node_fault), cause);
   };
   switch (const FaultKind kind = fault.kind) {
     case FaultKind::kPartition:
@@ -72,61 +73,61 @@ void Diagnosis::OnFault(const Fault& fault, NodeId node) {
     case FaultKind::kIsolate:
     case FaultKind::kRing:
     case FaultKind::kCutLink:
-      return set(Ailment::kCutOff, true, kind);
+      return set(NodeFault::kCutOff, true, kind);
     case FaultKind::kBlockLink:
-      return set(Ailment::kCutOff, true, FaultKind::kCutLink);
+      return set(NodeFault::kCutOff, true, FaultKind::kCutLink);
     case FaultKind::kMendLink:
-      return set(Ailment::kCutOff, false, FaultKind::kCutLink);
+      return set(NodeFault::kCutOff, false, FaultKind::kCutLink);
     case FaultKind::kUnblock:
-      return health.Mend(node, Ailment::kCutOff, EndOf(node, Ailment::kCutOff));
+      return health.EndFault(node, NodeFault::kCutOff, EndOf(node, NodeFault::kCutOff));
     case FaultKind::kResetConnections:
-      return health.Ail(node, Ailment::kCutOff, EndOf(node, Ailment::kCutOff));
+      return health.BeginFault(node, NodeFault::kCutOff, EndOf(node, NodeFault::kCutOff));
     case FaultKind::kLinks:
     case FaultKind::kBadLink:
-      return set(Ailment::kBadLinks, !AreNoWorse(fault.links, world_->options().link), kind);
+      return set(NodeFault::kBadLinks, !AreNoWorse(fault.links, world_->options().link), kind);
     case FaultKind::kSlowLink:
-      return set(Ailment::kBadLinks, fault.length != Duration(), kind);
+      return set(NodeFault::kBadLinks, fault.length != Duration(), kind);
     case FaultKind::kBandwidth:
     case FaultKind::kCorruptFrames:
-      return set(Ailment::kBadLinks, fault.amount != 0, kind);
+      return set(NodeFault::kBadLinks, fault.amount != 0, kind);
     case FaultKind::kDrift:
     case FaultKind::kJumpWall:
-      return health.Ail(node, Ailment::kWrongClock, world_->now());
+      return health.BeginFault(node, NodeFault::kWrongClock, world_->now());
     case FaultKind::kStallDisk:
-      return health.Ail(node, Ailment::kSlowDisk, world_->now() + fault.length);
+      return health.BeginFault(node, NodeFault::kSlowDisk, world_->now() + fault.length);
     case FaultKind::kSlowDisk:
-      return set(Ailment::kSlowDisk, fault.least + fault.length != Duration() || fault.amount != 0,
-                 kind);
+      return set(NodeFault::kSlowDisk,
+                 fault.least + fault.length != Duration() || fault.amount != 0, kind);
     case FaultKind::kFullDisk:
       if (world_->options().disk.fills_within_bytes == 0) health.NoteFull(node, world_->now());
-      return set(Ailment::kFullDisk, true, kind);
+      return set(NodeFault::kFullDisk, true, kind);
     case FaultKind::kFreeDisk:
-      return set(Ailment::kFullDisk, false, FaultKind::kFullDisk);
+      return set(NodeFault::kFullDisk, false, FaultKind::kFullDisk);
     default:
-      // Damage may come to light at any later time.
+      // Damage may be detected at any later time.
       if (DamagesStorage(kind) || kind == FaultKind::kReadErrors || kind == FaultKind::kMisreads) {
-        health.Ail(node, Ailment::kDamagedDisk);
+        health.BeginFault(node, NodeFault::kDamagedDisk);
       }
   }
 }
 
 void Diagnosis::OnHeal() {
   for (const NodeId node : world_->nodes()) {
-    for (const Ailment ailment :
-         {Ailment::kCutOff, Ailment::kBadLinks, Ailment::kSlowDisk, Ailment::kFullDisk}) {
-      world_->health().Mend(node, ailment, EndOf(node, ailment));
+    for (const NodeFault node_fault :
+         {NodeFault::kCutOff, NodeFault::kBadLinks, NodeFault::kSlowDisk, NodeFault::kFullDisk}) {
+      world_->health().EndFault(node, node_fault, EndOf(node, node_fault));
     }
   }
 }
 
-Instant Diagnosis::EndOf(NodeId node, Ailment ailment) const {
-  if (ailment == Ailment::kSlowDisk) {
+Instant Diagnosis::EndOf(NodeId node, NodeFault node_fault) const {
+  if (node_fault == NodeFault::kSlowDisk) {
     Instant begun = world_->now();  // A slow sync may just have begun, or wait behind a backlog.
     for (const ShardId shard : world_->shards())
       begun = std::max(begun, world_->host(node, shard).disk().busy_until());
     return begun + slowest_sync_ + TimeForBacklog(*world_, node);
   }
-  if (ailment == Ailment::kFullDisk) return world_->now() + TimeForBacklog(*world_, node);
+  if (node_fault == NodeFault::kFullDisk) return world_->now() + TimeForBacklog(*world_, node);
   return world_->network().ConnectedFrom(node);
 }
 

@@ -1,10 +1,11 @@
-// Tells the world's Health whom a fault makes ail, and when that is over. Of crashes and pauses the
-// world tells it itself: they also come about without a fault, or long after it.
+// Notifies the world's Health of which nodes a fault makes faulty, and of when they are healthy
+// again. The world reports crashes and pauses itself, because they also happen without an injected
+// fault, or long after one.
 #ifndef PAXOSSTORE_SIM_FAULTS_DIAGNOSIS_H_
 #define PAXOSSTORE_SIM_FAULTS_DIAGNOSIS_H_
 
 #include "sim/faults/fault.h"
-#include "sim/world/world.h"
+#include "sim/store/world/world.h"
 
 namespace paxosstore::sim {
 
@@ -13,14 +14,14 @@ class Diagnosis {
   // `world` must outlive this.
   explicit Diagnosis(World* world) : world_(world) {}
 
-  // Both after the world has been changed.
+  // Call OnFault and OnHeal after the change has been applied to the world.
   void OnFault(const Fault& fault);
   void OnHeal();
 
  private:
   void OnFault(const Fault& fault, NodeId node);
-  // When `ailment` is over if its cause ends now.
-  Instant EndOf(NodeId node, Ailment ailment) const;
+  // Returns the time at which `node_fault` is over if its cause ends now.
+  Instant EndOf(NodeId node, NodeFault node_fault) const;
 
   World* const world_;
   Duration slowest_sync_;

@@ -11,10 +11,10 @@
 #include <vector>
 
 #include "core/base/ids.h"
-#include "core/replica/membership/member_change.h"
+#include "core/cluster/member_change.h"
 #include "core/runtime/time.h"
-#include "sim/sim_network.h"
-#include "sim/world/milestone.h"
+#include "sim/network/sim_network.h"
+#include "sim/store/world/milestone.h"
 
 namespace paxosstore::sim {
 
@@ -23,7 +23,7 @@ enum class FaultKind : uint8_t {
   kCrashAfterSend,  // the node loses power right after its next message
   kCrashAfterSync,  // the node loses power right after something has become durable
   kKillProcess,     // the process dies, the page cache survives
-  kStopProcess,     // the process finishes its requests and exits (sim/world/planned_stops.h)
+  kStopProcess,     // the process finishes its requests and exits (sim/store/world/planned_stops.h)
   kRestart,         // the node starts if it is down
   kPause,
   kResume,
@@ -46,54 +46,56 @@ enum class FaultKind : uint8_t {
   // Network faults. `nodes` are at the other ends of the node's links.
   kRing,              // each node reaches two neighbours; `amount` selects the ring
   kCutLink,           // no message passes between the node and `nodes`
-  kMendLink,          // ends that
+  kMendLink,          // ends kCutLink or kBlockLink
   kSlowLink,          // messages between the node and `nodes` take `length` longer; zero: normal
   kBandwidth,         // links from the node carry `amount` bytes per second; 0: no limit
-  kCorruptFrames,     // `amount` of a thousand frames arrive damaged; 0: none
+  kCorruptFrames,     // `amount` in 1000 frames arrive damaged; 0: none
   kResetConnections,  // frames in transit from and to the node are lost
   kBlockLink,         // no message passes from the node to `nodes`; kMendLink ends it
   kBadLink,  // the links from the node to `nodes` behave as `links`, in that direction only
 
   // Disk faults that a store can detect: it may refuse to work, but must not be wrong.
-  kReadErrors,        // `amount` of a hundred reads of the node fail; 0: none
-  kMisreads,          // the same, but they return the bytes of another place
+  kReadErrors,        // `amount` percent of the node's reads fail; 0: none
+  kMisreads,          // like kReadErrors, but the reads return the bytes of another place
   kFullDisk,          // no file can be created and no file can grow
-  kFreeDisk,          // ends that
+  kFreeDisk,          // ends kFullDisk
   kBitRot,            // `amount` bits of an attested commit group of the node flip
-  kLostWrite,         // the disk confirms `amount` writes of the node but does not do them
-  kMisdirectedWrite,  // the same, but they land in another place
+  kLostWrite,         // the disk confirms `amount` writes of the node but drops them
+  kMisdirectedWrite,  // like kLostWrite, but the writes land in another place
 
   // Disk faults that a store alone cannot detect.
-  kLostTail,          // like kLostWrite, also if no later data shows the loss
+  kLostTail,          // like kLostWrite, even if no later data reveals the loss
   kLyingSync,         // `amount` syncs of the node report success and do nothing
   kSnapshotDisk,      // remembers the content of the node's disk
   kRollBackDisk,      // the node stops, and its disk goes back to the remembered content
   kWipeDisk,          // the node stops, and its disk is empty
   kLoseFile,          // the node stops, and one file disappears; `amount` selects it
-  kOldFile,           // the same, but the file goes back to its content at kSnapshotDisk
+  kOldFile,           // like kLoseFile, but the file reverts to its content at kSnapshotDisk
   kReplaceMachine,    // like kWipeDisk, but the old machine keeps its disk
-  kReturnOldMachine,  // the node stops, and that machine takes its place again
+  kReturnOldMachine,  // the node stops, and the old machine takes its place again
 
-  // The node stops and starts again from its other build, if it has one (sim/guest).
+  // The node stops and starts again from its other build, if it has one (sim/store/guest).
   kExchangeBuild,
 
-  // An operator asks for it until it is done, or gives up after `lasts` (sim/world/operator.h).
+  // Changes of members. An operator requests the change until it is done, or gives up after `lasts`
+  // (sim/store/world/operator.h).
   kAddMember,
   kRemoveMember,
-  kMoveSlots,  // those of group `amount` (or kAllSlots) go to the node and `nodes`, each in its
-               // zone
-  kAskChange,  // the single step `change` for the node and group `amount`, whether it is legal or
-               // not
+  // The slots of group `amount` (or kAllSlots) move to the node and to `nodes`, each within its
+  // zone.
+  kMoveSlots,
+  // Requests the single step `change` for the node and group `amount`, whether it is legal or not.
+  kAskChange,
 };
 inline constexpr size_t kFaultKinds = 51;
 std::string_view ToString(FaultKind kind);
-// Whether it starts a fault, rather than ending one.
+// Whether this kind starts a fault, rather than ending one.
 bool Injects(FaultKind kind);
-// Whether the node may refuse to continue. Then progress and agreement are required only while a
-// majority of the nodes is not hit.
+// Whether this kind damages stored data, so that the node may refuse to continue. Then progress and
+// agreement are required only while a majority of the nodes is not hit.
 bool DamagesStorage(FaultKind kind);
-// Whether it exceeds what the protocol promises to survive: acknowledged data may be lost without
-// any node knowing. Only for scenarios that list what may fail.
+// Whether this kind exceeds what the protocol promises to survive: acknowledged data may be lost
+// without any node knowing. Such kinds are only for scenarios that list their allowed failures.
 bool ExceedsPromise(FaultKind kind);
 
 std::string_view ToString(Milestone milestone);
@@ -104,27 +106,27 @@ struct Condition {
   NodeId node = {};         // 0: any node
   std::string object = {};  // empty: any object
   EntryId entry = {};       // 0: any entry
-  uint32_t times = 1;       // how often it must happen
-  Duration delay = {};      // from then until the fault
-  uint32_t repeats = 0;     // how often the fault waits anew after it has ended
+  uint32_t times = 1;       // how often the milestone must be reached
+  Duration delay = {};      // the time between meeting the condition and the fault
+  uint32_t repeats = 0;     // how often the fault is re-armed after it has ended
   bool on() const { return milestone != Milestone::kNone; }
 };
-// "when n2 stores accept of entry 3 of k0"
+// Returns a text such as "when n2 stores accept, entry 3 of k0".
 std::string ToString(const Condition& when);
 
 struct Fault {
   Instant at = {};
   FaultKind kind = FaultKind::kUnblock;
-  NodeId node = {};    // if it concerns one node; 0 with `when`: the node that has met it
+  NodeId node = {};    // the target node, if any; with `when`, 0 means the node that met it
   uint32_t nodes = 0;  // bit i: node i+1
   Duration length = {};
   int64_t amount = 0;
   LinkOptions links = {};                                // kLinks, kBadLink
   Duration least = {};                                   // kSlowDisk
   MemberChange::Kind change = MemberChange::Kind::kAdd;  // kAskChange
-  // If it is on, the fault happens at the first moment after its time when this is true.
+  // If when.on(), the fault happens as soon as the condition is met after `at`.
   Condition when = {};
-  // If this is not zero, the fault ends by itself after so long. REQUIRES: CanLast(kind).
+  // If this is not zero, the fault ends by itself after this duration. REQUIRES: CanLast(kind).
   Duration lasts = {};
 };
 using FaultPlan = std::vector<Fault>;
@@ -135,15 +137,15 @@ bool ConcernsOneNode(FaultKind kind);
 bool ChangesMembers(FaultKind kind);
 // Returns true if a fault of this kind may have Fault::lasts.
 bool CanLast(FaultKind kind);
-// Returns what ends the fault, such as a restart after a crash; empty if there is no such event.
-// `normal` describes a link without faults.
+// Returns the events that end the fault, such as a restart after a crash; empty if there is no such
+// event. `normal` describes a link without faults.
 FaultPlan EndsOf(const Fault& fault, const LinkOptions& normal);
 
 // Returns "add", "remove" or "release".
 std::string_view NameOfStep(MemberChange::Kind change);
-// "crash n2"
+// Returns a text such as "crash n2".
 std::string Describe(const Fault& fault);
-// "1.250000s crash n2"
+// Returns a text such as "1.250000s crash n2".
 std::string ToString(const Fault& fault);
 
 }  // namespace paxosstore::sim

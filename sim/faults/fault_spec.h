@@ -3,47 +3,47 @@
 #define PAXOSSTORE_SIM_FAULTS_FAULT_SPEC_H_
 
 #include "core/runtime/time.h"
-#include "sim/sim_random.h"
+#include "sim/kernel/sim_random.h"
 
 namespace paxosstore::sim {
 
-// A family of faults. On average one starts `every` so often in the whole cluster. It lasts a time
-// drawn uniformly from [length_min, length_max]. It may be limited to a part of the run, and to
-// some nodes.
+// A family of faults. `every` is the mean interval between the starts of two faults in the whole
+// cluster. A fault lasts a time drawn uniformly from [length_min, length_max]. A family may be
+// limited to a part of the run, and to some nodes.
 struct FaultRate {
   Duration every;
   Duration length_min = Milliseconds(50);
   Duration length_max = Milliseconds(1500);
-  Duration from = {};   // none starts before that time of the run
-  Duration until = {};  // none starts after that time; zero: no limit
+  Duration from = {};   // no fault starts before this time of the run
+  Duration until = {};  // no fault starts after this time; zero: no limit
   uint32_t nodes = 0;   // bit i: may hit node i+1; 0: any node
   bool on() const { return every.ns > 0; }
 };
 
 struct FaultSpec {
-  // Process faults. A crash hits one node, or every node at once with the chance `all_nodes`. It
-  // happens at a random event, after the node's next message, or after its next sync.
-  // `during_start`: it hits again during the restart.
+  // Process faults. A crash hits one node, or every node at once with the chance `crash_all_nodes`.
+  // It happens at a random event, after the node's next message, or after its next sync. With the
+  // chance `crash_during_start`, the node crashes again during its restart.
   FaultRate crashes;
   Ratio crash_all_nodes{1, 10};
   Ratio crash_during_start{1, 4};
   Ratio crash_keeps_cache{1, 5};  // only the process dies
-  Ratio crash_before_sync{1, 4};  // right after the node has asked for a sync
+  Ratio crash_before_sync{1, 4};  // the node crashes right after it has requested a sync
   FaultRate zone_outages;         // a zone loses power, or fewer than half of the nodes
   FaultRate pauses;
 
   // Aimed faults wait for a milestone of some node.
   FaultRate aimed_faults;   // a crash, a pause, a lost link or a disk fault at a random milestone
   FaultRate crash_loops;    // a node crashes at the same point in several successive lives
-  FaultRate slow_threads;   // a node stands still for a moment after each read or each message
+  FaultRate slow_threads;   // a node pauses briefly after each read or each message
   FaultRate planned_stops;  // a node drains as after SIGTERM, exits, and starts again
   // The chance that a change of members or a lost disk is followed by faults at its steps.
   Ratio faults_at_steps;
 
   // Changes of members. With zones, most of them move slots.
-  FaultRate member_changes;     // one after the other, each until it is done; lengths do not count
+  FaultRate member_changes;     // sequential, each runs until it is done; lengths have no effect
   FaultRate competing_changes;  // two at once, by operators who give up after the length
-  FaultRate arbitrary_changes;  // single steps without a plan, legal or not; also given up
+  FaultRate arbitrary_changes;  // single unplanned steps, legal or not; given up after the length
 
   // Network faults.
   FaultRate partitions;  // two sides, one direction, or one node alone
@@ -56,9 +56,9 @@ struct FaultSpec {
   FaultRate rings;          // each node reaches only its neighbours
   FaultRate flapping;       // one link goes up and down
   Duration flap_max = Milliseconds(60);
-  FaultRate slow_links;  // one link is slower by up to:
+  FaultRate slow_links;  // one link is slower by up to `slow_link_max`
   Duration slow_link_max = Milliseconds(400);
-  FaultRate bandwidth;  // the links of one node have a limited bandwidth, at least:
+  FaultRate bandwidth;  // the links of one node are limited to `bandwidth_min` bytes/s or more
   uint64_t bandwidth_min = 20'000;
   FaultRate corruption;  // frames arrive damaged, and connections are reset
   Ratio corrupt_max{1, 20};
@@ -86,13 +86,13 @@ struct FaultSpec {
   FaultRate bit_rot;
   FaultRate lost_writes;
   FaultRate misdirected_writes;
-  FaultRate lost_files;  // one disappears, or goes back to its state at the start of the fault
+  FaultRate lost_files;  // a file disappears, or reverts to its state at the start of the fault
   Ratio damage_anywhere{1, 8};
 
   // Damage that a store alone cannot detect. Without repair it exceeds what the store promises.
   FaultRate lost_tails;
   FaultRate lying_syncs;
-  FaultRate rollbacks;  // at its end the disk goes back to its state at the start
+  FaultRate rollbacks;  // when the fault ends, the disk reverts to its state at the fault's start
   FaultRate wipes;
   // A second disk is lost while the first node recovers. If the cluster tolerates only one damaged
   // node, that node loses its disk twice, unless WorldOptions::majority_may_be_lost.

@@ -4,8 +4,8 @@
 #include <functional>
 #include <utility>
 
-#include "sim/world/disk_verbs.h"
-#include "sim/world/network_verbs.h"
+#include "sim/store/world/disk_verbs.h"
+#include "sim/store/world/network_verbs.h"
 
 namespace paxosstore::sim {
 
@@ -42,7 +42,8 @@ void Injector::Later(Duration delay, absl::AnyInvocable<void()> work) {
                            });
 }
 
-// The fault cannot strike inside the node's own event. Without a delay it is the next to run.
+// The fault cannot be injected inside the node's own event, so it is scheduled as a separate event,
+// even if it has no delay.
 void Injector::OnMet(const Fault* planned, NodeId node) {
   const bool repeats =
       ++times_met_[static_cast<size_t>(planned - plan_.data())] <= planned->when.repeats;
@@ -54,7 +55,7 @@ void Injector::OnMet(const Fault* planned, NodeId node) {
 }
 
 void Injector::Begin(const Fault& fault, const Fault* again) {
-  Strike(fault);
+  Inject(fault);
   if (fault.lasts == Duration()) {
     if (again != nullptr) waiting_.Add(again);
     return;
@@ -62,11 +63,11 @@ void Injector::Begin(const Fault& fault, const Fault* again) {
   Later(fault.lasts, [this, again, ends = EndsOf(fault, world_->options().link)] {
     // The fault waits again before the restart, so that it sees all of the node's next life.
     if (again != nullptr) waiting_.Add(again);
-    for (const Fault& end : ends) Strike(end);
+    for (const Fault& end : ends) Inject(end);
   });
 }
 
-void Injector::Strike(const Fault& fault) {
+void Injector::Inject(const Fault& fault) {
   ++counts_[static_cast<size_t>(fault.kind)];
   if (observer_ != nullptr) observer_->OnFault(fault);
   Apply(fault);

@@ -12,10 +12,10 @@
 #include "sim/faults/diagnosis.h"
 #include "sim/faults/fault.h"
 #include "sim/faults/fault_observer.h"
-#include "sim/oracles/report.h"
-#include "sim/world/operator.h"
-#include "sim/world/planned_stops.h"
-#include "sim/world/world.h"
+#include "sim/store/oracles/report.h"
+#include "sim/store/world/operator.h"
+#include "sim/store/world/planned_stops.h"
+#include "sim/store/world/world.h"
 
 namespace paxosstore::sim {
 
@@ -30,17 +30,17 @@ class Injector {
   Injector(const Injector&) = delete;
   Injector& operator=(const Injector&) = delete;
 
-  // Whether some fault waits for a milestone that only reports show. Then Hear must get all
-  // reports.
+  // Whether some fault waits for a milestone that only reports show. If so, every report must be
+  // passed to Hear.
   bool listens() const;
   // Called inside an event of a node.
   void Hear(const Report& report) { waiting_.Hear(report); }
-  // Null, or it must outlive its use here.
+  // `observer` may be null. Otherwise it must stay alive while it is set.
   void set_observer(FaultObserver* observer) { observer_ = observer; }
   // Drops the rest of the plan and ends all faults.
   void Heal();
-  // Carries out one fault now. It need not be in the plan.
-  void Strike(const Fault& fault);
+  // Injects one fault now. It need not be in the plan.
+  void Inject(const Fault& fault);
   const FaultCounts& counts() const { return counts_; }
   const FaultPlan& plan() const { return plan_; }
   // Returns the faults of the plan that have a condition which was never met.
@@ -51,15 +51,15 @@ class Injector {
   // A crash that waits for its trigger.
   struct Armed {
     Milestone trigger = Milestone::kNone;
-    Duration delay;  // after the trigger
+    Duration delay;  // the time between the trigger and the crash
   };
 
   void ScheduleNext();
   // Runs `work` after `delay` as an event of the world, unless all faults have ended by then.
   void Later(Duration delay, absl::AnyInvocable<void()> work);
   void OnMet(const Fault* planned, NodeId node);
-  // Carries out the fault and schedules its end. If `again` is not null, that fault of the plan
-  // then waits for its condition once more.
+  // Injects the fault and schedules its end. If `again` is not null, that fault of the plan then
+  // waits for its condition once more.
   void Begin(const Fault& fault, const Fault* again);
   void Apply(const Fault& fault);
   // Each returns false if the fault is not of its kind.
@@ -68,7 +68,7 @@ class Injector {
   bool ApplyToDisk(const Fault& fault);
   bool ApplyToLinks(const Fault& fault);
   void ApplyToNetwork(const Fault& fault);
-  // The nodes at the other ends of the links.
+  // Returns the nodes in Fault::nodes, except Fault::node.
   std::vector<NodeId> NodesOf(const Fault& fault) const;
   void SlowDisk(const Fault& fault);
   void OnMilestone(NodeId node, Milestone milestone);
@@ -84,8 +84,8 @@ class Injector {
   FaultObserver* observer_ = nullptr;
   std::vector<Armed> armed_;  // by node
   WaitingFaults waiting_;
-  std::vector<uint32_t> times_met_;  // for each fault of the plan
-  bool healed_ = false;              // later parts of current faults have no effect
+  std::vector<uint32_t> times_met_;  // how often each planned fault's condition was met
+  bool healed_ = false;              // once set, work scheduled by Later is dropped
 };
 
 }  // namespace paxosstore::sim

@@ -1,4 +1,4 @@
-// Clocks and disks.
+// Clock errors, stalled and slow disks, and failed syncs.
 #include "sim/faults/planner.h"
 
 namespace paxosstore::sim {

@@ -2,16 +2,16 @@
 #include <algorithm>
 #include <vector>
 
+#include "core/cluster/placement.h"
 #include "core/paxos/group.h"
 #include "core/paxoslog/configuration.h"
-#include "core/replica/group/placement.h"
 #include "sim/faults/planner.h"
-#include "sim/world/world_options.h"
+#include "sim/store/world/world_options.h"
 
 namespace paxosstore::sim {
 namespace {
 
-// These limits keep a run below the 255 configurations that the oracles can tell apart.
+// These limits keep a run below the 255 configurations that the oracles can distinguish.
 constexpr size_t kMovesMax = 32, kCompetingMax = 8, kArbitraryMax = 24;
 
 NodeId DrawInZone(uint32_t zone, const PlanFrame& frame, RandomStream& random) {
@@ -20,7 +20,8 @@ NodeId DrawInZone(uint32_t zone, const PlanFrame& frame, RandomStream& random) {
   return NodeId(1 + zone + kZones * static_cast<uint32_t>(random.Below(count)));
 }
 
-// With zones, most orders move one group of slots to one node, so groups often come back.
+// With zones, most orders move one group of slots to one node, so a group often returns to an
+// earlier node.
 Fault DrawOrder(Instant at, const PlanFrame& frame, RandomStream& random) {
   Fault order{.at = at, .kind = FaultKind::kMoveSlots, .node = DrawNode({}, frame, random)};
   const uint64_t choice = random.Below(10);
@@ -105,7 +106,8 @@ void PlanCompetingChanges(const FaultSpec& spec, const PlanFrame& frame, RandomS
   }
 }
 
-// All steps of a run concern the same slots, so that they meet the handovers of earlier ones.
+// All steps of a run concern the same slots, so that they interfere with the handovers that earlier
+// steps began.
 void PlanArbitraryChanges(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
                           FaultPlan& plan) {
   using Kind = MemberChange::Kind;

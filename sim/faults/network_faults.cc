@@ -4,13 +4,13 @@
 namespace paxosstore::sim {
 namespace {
 
-// Not none and not all of the nodes.
+// Draws a non-empty proper subset of the nodes.
 uint32_t DrawSide(const PlanFrame& frame, RandomStream& random) {
   const uint64_t all = (uint64_t{1} << frame.nodes) - 1;
   return static_cast<uint32_t>(1 + random.Below(all - 1));
 }
 
-// 0 .. most, in hundredths of it.
+// Draws a ratio between 0 and `most`, in steps of 1% of `most`.
 Ratio UpTo(Ratio most, RandomStream& random) {
   return {most.numerator * random.Below(101), most.denominator * 100};
 }

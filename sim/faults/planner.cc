@@ -9,7 +9,8 @@ namespace paxosstore::sim {
 
 bool NextSpell(const FaultRate& rate, const PlanFrame& frame, RandomStream& random, Instant& at,
                Spell& spell) {
-  // A gap of up to twice the mean; with what lasts, several spells of one family may overlap.
+  // The gap between two starts is up to twice the mean. Spells of one family may overlap, because
+  // the gap ignores their length.
   at = std::max(at, Instant{} + rate.from) + random.Between({}, rate.every * 2);
   if (at >= frame.end || (rate.until.ns > 0 && at >= Instant{} + rate.until)) return false;
   spell.begin = at;
@@ -49,7 +50,7 @@ uint32_t DrawMinority(const PlanFrame& frame, RandomStream& random) {
   const bool has_zones = frame.groups > 0 && frame.founders == 0;
   // Node i+1 lies in zone i mod 3, and a group has one replica in each zone.
   const uint32_t among = has_zones ? 0b001'001'001'001u << random.Below(3) : ~0u;
-  // Of members that change, three may be left.
+  // If the members change, as few as three may remain, so a minority is one node.
   uint32_t most = frame.founders > 0 ? 1 : std::max((frame.nodes - 1) / 2, 1u);
   if (has_zones) most = std::max(frame.nodes / 3, 1u);
   uint32_t nodes = 0;
@@ -68,7 +69,7 @@ uint32_t DrawDamageNodes(const FaultSpec& spec, const PlanFrame& frame, RandomSt
   const auto add_one = [&] { nodes |= 1u << (DrawAmong(~nodes, frame, random).value() - 1); };
   const bool tolerates_two = frame.nodes == 5 && frame.founders == 0;
   if (spec.double_losses.on() && tolerates_two && std::has_single_bit(nodes)) add_one();
-  // Each group keeps an undamaged replica, since empty disks alone would found a new cluster.
+  // Each group keeps an undamaged replica, since empty disks alone would bootstrap a new cluster.
   if (frame.majority_may_be_lost) add_one();
   return nodes;
 }

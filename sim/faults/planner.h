@@ -7,7 +7,7 @@
 
 #include "sim/faults/fault.h"
 #include "sim/faults/fault_spec.h"
-#include "sim/sim_random.h"
+#include "sim/kernel/sim_random.h"
 
 namespace paxosstore::sim {
 
@@ -19,18 +19,18 @@ struct PlanFrame {
   LinkOptions normal_links;
   uint32_t damage_nodes = 0;          // nodes whose disks may be damaged; 0: any
   uint32_t founders = 0;              // as in WorldOptions
-  uint32_t groups = 0;                // of slots, if the nodes lie in zones
+  uint32_t groups = 0;                // the number of slot groups, if the nodes lie in zones
   bool repair = false;                // as in StoreOptions
   bool majority_may_be_lost = false;  // as in WorldOptions
 };
 
-// In order of time. A pure function of its arguments.
+// Returns a plan sorted by time. The plan is a pure function of the arguments.
 FaultPlan DrawPlan(uint64_t seed, const FaultSpec& spec, const PlanFrame& frame);
 
 // Sorts by time; equal times keep their order.
 void SortPlan(FaultPlan& plan);
 
-// The families, each in its own file. They append faults in any order.
+// One function per family of faults. Each appends its faults to `plan` in any order.
 void PlanCrashes(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
                  FaultPlan& plan);
 void PlanMemberChanges(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
@@ -113,16 +113,17 @@ struct Spell {
   Instant begin;
   Instant end;
 };
-// False when the frame is over. `at` is the end of the last gap, at first frame.begin.
+// Draws the next spell of a family. Returns false if no more spells may start. `at` is the start of
+// the previous spell, initially frame.begin, and is advanced.
 bool NextSpell(const FaultRate& rate, const PlanFrame& frame, RandomStream& random, Instant& at,
                Spell& spell);
-// One of the nodes that the family may hit.
+// Draws one of the nodes that the family may hit.
 NodeId DrawNode(const FaultRate& rate, const PlanFrame& frame, RandomStream& random);
-// The same for a family of damage to disks.
+// Like DrawNode for a family that damages disks: defaults to PlanFrame::damage_nodes.
 NodeId DrawDamaged(const FaultRate& rate, const PlanFrame& frame, RandomStream& random);
 // Returns one node other than `node`, as a set. REQUIRES: there are at least two nodes.
 uint32_t DrawOther(NodeId node, const PlanFrame& frame, RandomStream& random);
-// At least one node, and fewer than half of any group of replicas.
+// Draws a set of nodes that has at least one node, and fewer than half of any group of replicas.
 uint32_t DrawMinority(const PlanFrame& frame, RandomStream& random);
 
 }  // namespace paxosstore::sim

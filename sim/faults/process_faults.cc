@@ -4,7 +4,8 @@
 namespace paxosstore::sim {
 namespace {
 
-constexpr Duration kStartTakes = Milliseconds(3);  // about; a crash within it hits the recovery
+// The approximate duration of a node's start. A crash within this time interrupts the recovery.
+constexpr Duration kStartTakes = Milliseconds(3);
 
 FaultKind DrawCrashKind(const FaultSpec& spec, RandomStream& random) {
   if (random.Chance(spec.crash_keeps_cache)) return FaultKind::kKillProcess;
@@ -54,7 +55,7 @@ void PlanCrashes(const FaultSpec& spec, const PlanFrame& frame, RandomStream& ra
 
 namespace {
 
-// Six nodes and more lie in three zones (World); with fewer, each node is as a zone.
+// Six or more nodes lie in three zones (World). With fewer nodes, each node counts as a zone.
 uint32_t DrawZones(const PlanFrame& frame, RandomStream& random) {
   constexpr uint32_t kZones = 3;
   if (frame.nodes < 2 * kZones) return DrawMinority(frame, random);

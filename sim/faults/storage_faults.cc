@@ -1,4 +1,4 @@
-// What disks do wrong to reads, to space, and to what they hold.
+// Disk faults: bad reads, full disks, and damage to stored data.
 #include <iterator>
 #include <utility>
 
@@ -7,7 +7,7 @@
 namespace paxosstore::sim {
 namespace {
 
-// A fault of that kind, once for each spell, on a node whose disk may be damaged.
+// Plans one fault of `kind` for each spell, on a node whose disk may be damaged.
 void PlanDamage(const FaultRate& rate, FaultKind kind, uint64_t amount_max, const PlanFrame& frame,
                 RandomStream& random, FaultPlan& plan) {
   Instant at = frame.begin;
@@ -18,7 +18,7 @@ void PlanDamage(const FaultRate& rate, FaultKind kind, uint64_t amount_max, cons
   }
 }
 
-// Reads of a node go wrong, for a spell.
+// Plans spells during which some reads of a node fail or are misdirected.
 void PlanBadReads(const FaultRate& rate, FaultKind kind, uint64_t percent_max,
                   const PlanFrame& frame, RandomStream& random, FaultPlan& plan) {
   Instant at = frame.begin;

@@ -4,13 +4,13 @@
 #define PAXOSSTORE_SIM_RUN_BACKGROUND_TIMES_H_
 
 #include "core/runtime/time.h"
-#include "sim/world/world.h"
+#include "sim/store/world/world.h"
 
 namespace paxosstore::sim {
 
-// Each time is for all objects that exist when it is computed.
+// Each bound covers all objects that exist when the bound is computed.
 struct BackgroundTimes {
-  Duration anti_entropy_round;  // A replica tells another one the versions of its objects.
+  Duration anti_entropy_round;  // A replica sends a peer the versions of its objects.
   Duration scrub_round;         // A replica reads its objects back from its log.
   Duration compare_round;       // A replica compares its elements with those of the others.
   Duration inventory;           // A replica lists the objects and recovers or takes over each.
@@ -18,7 +18,8 @@ struct BackgroundTimes {
   Duration collection;          // The tombstones are removed.
 
   // Returns a time in which every difference between the replicas is found and repaired. A replica
-  // draws its partner for anti-entropy, and that one may be behind too, so this takes some rounds.
+  // draws its partner for anti-entropy, and the partner may be behind too, so this takes some
+  // rounds.
   Duration Convergence() const {
     return anti_entropy_round * 8 + (compare_round + inventory + copy) * 2;
   }

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/world/world.h"
+#include "sim/store/world/world.h"
 
 namespace paxosstore::sim {
 
@@ -40,7 +40,7 @@ class BackgroundWriter {
   static void SendAfter(Duration delay, const std::shared_ptr<State>& state);
   static void Send(const std::shared_ptr<State>& state);
 
-  const std::shared_ptr<State> state_;  // Events and callbacks hold it weakly.
+  const std::shared_ptr<State> state_;  // Events and callbacks hold weak pointers to the state.
 };
 
 }  // namespace paxosstore::sim

@@ -10,8 +10,8 @@ constexpr BuggifyInfo kRareChoices[] = {
 #undef PAXOSSTORE_BUGGIFY
 };
 
-// An active point fires at one visit of 2 to 128: some bugs need it nearly always, others hardly
-// ever.
+// An active point fires once in 2 to 128 visits. Some bugs need it to fire nearly always, and
+// others hardly ever.
 constexpr uint64_t kRarities = 7;
 
 #ifdef PAXOSSTORE_PLANTED_BUGS

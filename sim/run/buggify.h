@@ -10,20 +10,20 @@
 #include <vector>
 
 #include "core/base/buggify.h"
-#include "sim/decisions.h"
-#include "sim/event_queue.h"
+#include "sim/kernel/decisions.h"
+#include "sim/kernel/event_queue.h"
 
 namespace paxosstore::sim {
 
 struct BuggifyInfo {
   BuggifyPoint point;
-  std::string_view name;    // "TinyGroup"
-  std::string_view choice;  // a description
+  std::string_view name;    // for example "TinyGroup"
+  std::string_view choice;  // a description of the rare choice
 };
 
-// In the order of the catalogue, as in BuggifyCounts.
+// Returns all buggify points in the order of the catalogue, which is that of BuggifyCounts.
 std::span<const BuggifyInfo> BuggifyPoints();
-// True in the simulation build (targets *_planted). In other builds nothing ever fires.
+// Returns true in the simulation build (targets *_planted). In other builds no point ever fires.
 bool BuggifyIsCompiledIn();
 
 class Buggify final : public BuggifySource {
@@ -39,14 +39,15 @@ class Buggify final : public BuggifySource {
   bool MayFire(BuggifyPoint point) const override {
     return chances_[static_cast<size_t>(point)].numerator != 0;
   }
-  // No point fires any more. Promises of progress hold only without these choices.
+  // Disables all points. The liveness guarantees hold only without the rare choices.
   void Stop() { chances_.fill(Ratio{}); }
   const BuggifyCounts& counts() const { return counts_; }
 
  private:
   Decisions* const decisions_;
   const EventQueue* const queue_;
-  std::array<Ratio, kBuggifyPoints> chances_;  // that a visit fires
+  // For each point, the chance that it fires when it is reached.
+  std::array<Ratio, kBuggifyPoints> chances_;
   std::array<Moments, kBuggifyPoints> moments_;
   BuggifyCounts counts_{};
 };

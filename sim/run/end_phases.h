@@ -7,7 +7,7 @@
 #include "core/runtime/time.h"
 #include "sim/faults/injector.h"
 #include "sim/run/repair_spec.h"
-#include "sim/world/world.h"
+#include "sim/store/world/world.h"
 
 namespace paxosstore::sim {
 
@@ -15,11 +15,11 @@ inline constexpr char kBackgroundWorkEndsName[] = "background work ends";
 inline constexpr char kFailoverName[] = "failover is quick";
 inline constexpr char kRepairEndsName[] = "repair ends under load";
 
-// Lets the given time pass. Returns false if the run is over.
+// Advances the simulation by the given time. Returns false if the run is over.
 using PassFn = absl::FunctionRef<bool(Duration)>;
 
-// Returns true if the promises of these phases apply to the world: it has no guests, its links lose
-// nothing, and no node has damage that it may not repair.
+// Returns true if the guarantees of these phases apply to the world: it has no guests, its links
+// lose nothing, and no node has damage that it may be unable to repair.
 bool IsFitForEndPhases(World& world);
 
 // Returns true if there are at least three fixed members, links and disks have no jitter, and a
@@ -32,8 +32,8 @@ bool SuitsFailoverPhase(const WorldOptions& options);
 bool RunFailoverPhase(World& world, Injector& injector, PassFn pass);
 
 // Leaves the cluster alone until it has finished its background work and is quiet
-// (sim/oracles/idle.h). The run fails if that takes longer than the settings explain. Returns false
-// if the run is over. REQUIRES: the clients have stopped, and the replicas have converged.
+// (sim/store/oracles/idle.h). The run fails if that takes longer than the settings explain. Returns
+// false if the run is over. REQUIRES: the clients have stopped, and the replicas have converged.
 bool RunIdlePhase(World& world, PassFn pass);
 
 // Damages one replica while a writer keeps the cluster busy. Nobody reads the damaged objects. The

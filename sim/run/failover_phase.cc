@@ -17,7 +17,8 @@ constexpr int kWarmUpRequests = 24;
 constexpr int kTrials = 3;
 constexpr Duration kRestAfterRequest = Milliseconds(20);
 
-// `asked` gets a request just after `dead` has stopped. `writer` has written the key before.
+// One failover case. The node `asked` receives a request just after the node `dead` has stopped.
+// The node `writer` has written the key before.
 struct Case {
   std::string key;
   NodeId asked, dead, writer;
@@ -80,8 +81,8 @@ class FailoverPhase {
   // All nodes restart first, so that no earlier fault affects their estimates. This function and
   // the next one return nothing if the run is over.
   std::optional<Duration> MeasureDelay(const Case& one) {
-    for (const NodeId node : world_.nodes()) Strike(FaultKind::kKillProcess, node);
-    for (const NodeId node : world_.nodes()) Strike(FaultKind::kRestart, node);
+    for (const NodeId node : world_.nodes()) Inject(FaultKind::kKillProcess, node);
+    for (const NodeId node : world_.nodes()) Inject(FaultKind::kRestart, node);
     if (!pass_(random_.Between(Seconds(1), Seconds(2)))) return std::nullopt;
     std::optional<Duration> usual;
     for (int i = 0; i < kWarmUpRequests; ++i) {
@@ -89,9 +90,9 @@ class FailoverPhase {
       usual = Time(one.asked, one.key, one.writes);
     }
     if (!usual.has_value() || !Time(one.writer, one.key, /*writes=*/true)) return std::nullopt;
-    Strike(FaultKind::kPause, one.dead);
+    Inject(FaultKind::kPause, one.dead);
     const std::optional<Duration> took = Time(one.asked, one.key, one.writes);
-    Strike(FaultKind::kResume, one.dead);
+    Inject(FaultKind::kResume, one.dead);
     if (!took.has_value()) return std::nullopt;
     return *took - *usual;
   }
@@ -115,8 +116,8 @@ class FailoverPhase {
     return *took;
   }
 
-  void Strike(FaultKind kind, NodeId node) {
-    injector_.Strike({.at = world_.now(), .kind = kind, .node = node});
+  void Inject(FaultKind kind, NodeId node) {
+    injector_.Inject({.at = world_.now(), .kind = kind, .node = node});
   }
 
   World& world_;

@@ -9,7 +9,8 @@
 
 namespace paxosstore::sim {
 
-// The random faults and the events of the scenario, in order of time. REQUIRES: not a swarm.
+// Returns the random faults and the events of the scenario, in order of time. REQUIRES: the
+// scenario is not a swarm.
 FaultPlan PlanFaults(const Scenario& scenario, uint64_t seed);
 
 }  // namespace paxosstore::sim

@@ -9,16 +9,17 @@
 
 #include "absl/cleanup/cleanup.h"
 #include "core/base/slots.h"
-#include "core/replica/membership/members_object.h"
-#include "sim/oracles/idle.h"
+#include "core/cluster/members_object.h"
 #include "sim/run/background_times.h"
 #include "sim/run/end_phases.h"
+#include "sim/store/oracles/idle.h"
 
 namespace paxosstore::sim {
 namespace {
 
 constexpr Duration kIdleCheckEvery = Milliseconds(125);
-// This time is allowed beside the background rounds. Keys may expire, and engines flush and merge.
+// This time is allowed in addition to the background rounds. Keys may expire, and engines flush and
+// merge.
 constexpr Duration kIdleSlack = Seconds(30);
 // Waiting for tombstones that live longer than this would cost too many events.
 constexpr Duration kAwaitedLifetimeMax = Seconds(1);
@@ -86,8 +87,8 @@ std::optional<std::string> FindWorkOf(ReplicaHost& host, const WorldOptions& opt
   return FindUnvisitedRecord(store, *host.shard());
 }
 
-// Finds background work that is not finished. Each member has to be seen without any only once,
-// because a periodic task may keep a few objects in memory at any given moment.
+// Finds background work that is not finished. It is enough to see each member without such work
+// once, because a periodic task may keep a few objects in memory at any given moment.
 class BackgroundWork {
  public:
   std::optional<std::string> Find(World& world) {
@@ -106,7 +107,7 @@ class BackgroundWork {
   std::set<std::pair<NodeId, ShardId>> finished_;
 };
 
-// Notices which disks were written to or synced since the last call.
+// Detects which disks were written to or synced since the last call.
 class DiskActivity {
  public:
   std::optional<std::string> Find(World& world) {

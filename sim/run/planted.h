@@ -13,19 +13,19 @@ namespace paxosstore::sim {
 
 struct PlantedBugInfo {
   PlantedBug bug;
-  std::string_view name;       // "PromiseNotSynced"
-  std::string_view mechanism;  // in one sentence
-  std::string_view anchor;     // where it happened in another system, or empty
+  std::string_view name;       // for example "PromiseNotSynced"
+  std::string_view mechanism;  // what the bug does, in one sentence
+  std::string_view anchor;     // where the same bug occurred in another system, or empty
 };
 
-// All bugs of core/base/planted_bugs.def, in its order.
+// Returns all bugs of core/base/planted_bugs.def, in the order of that file.
 std::span<const PlantedBugInfo> PlantedBugs();
-// REQUIRES: not kNone.
+// REQUIRES: `bug` is not kNone.
 const PlantedBugInfo& InfoOf(PlantedBug bug);
 std::optional<PlantedBugInfo> FindPlantedBug(std::string_view name);
-// True in the test build (targets *_planted).
+// Returns true in the test build (targets *_planted).
 bool PlantedBugsAreCompiledIn();
-// REQUIRES: PlantedBugsAreCompiledIn(), or kNone.
+// REQUIRES: PlantedBugsAreCompiledIn(), or `bug` is kNone.
 void ActivatePlantedBug(PlantedBug bug);
 PlantedBug ActivePlantedBug();
 // Switches these bugs on in addition to the active one, in place of the previous group.

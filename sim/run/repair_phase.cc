@@ -20,7 +20,7 @@ using Load = RepairSpec::Load;
 using Write = BackgroundWriter::Write;
 
 constexpr Duration kRepairCheckEvery = Milliseconds(25);
-// This time is allowed beside the background rounds, for connections and retries.
+// This time is allowed in addition to the background rounds, for connections and retries.
 constexpr Duration kRepairSlack = Seconds(5);
 
 // The objects that are damaged. Nobody uses them after the damage.
@@ -75,10 +75,10 @@ class RepairPhase {
   const PassFn pass_;
   RandomStream random_{SubSeed(world_.seed(), "repair phase"), nullptr};
   const std::string cold_ = spec_.damage == Damage::kWrongElement ? kColdHash : kColdString;
-  NodeId victim_, writer_;  // Both hold `cold_`.
+  NodeId victim_, writer_;  // Both nodes hold a replica of `cold_`.
   std::optional<BackgroundWriter> load_;
-  std::map<ShardId, ConfigurationId> configurations_;  // before the damage
-  EntryId hot_version_;                                // before the damage
+  std::map<ShardId, ConfigurationId> configurations_;  // the configurations before the damage
+  EntryId hot_version_;  // the version of the hot key before the damage
 };
 
 bool RepairPhase::Run() {
@@ -147,14 +147,14 @@ bool RepairPhase::StartLoad() {
 
 bool RepairPhase::InflictDamage() {
   const auto strike = [this](FaultKind kind, NodeId node) {
-    injector_.Strike({.at = world_.now(), .kind = kind, .node = node});
+    injector_.Inject({.at = world_.now(), .kind = kind, .node = node});
   };
   switch (spec_.damage) {
     case Damage::kMissedWrites:
       strike(FaultKind::kIsolate, victim_);
       if (!WriteAll({{"SET", kColdString, "missed"}, {"HSET", kColdHash, "third", "3"}}))
         return false;
-      // Messages that wait in a connection would arrive after all.
+      // Without a reset, messages that are queued in a connection would still arrive.
       strike(FaultKind::kResetConnections, victim_);
       strike(FaultKind::kUnblock, NodeId());
       break;
@@ -188,13 +188,13 @@ void RepairPhase::LoseFirstQueries() {
     if (!asks || hop.from != victim_ || std::exchange(lost, true)) return;
     world_.queue().Schedule(
         world_.now(), kWorld, EventKind::kFault, [injector = &injector_, node = victim_] {
-          injector->Strike({.kind = FaultKind::kResetConnections, .node = node});
+          injector->Inject({.kind = FaultKind::kResetConnections, .node = node});
         });
   });
 }
 
 void RepairPhase::RotColdValue() {
-  world_.health().Ail(victim_, Ailment::kDamagedDisk);
+  world_.health().BeginFault(victim_, NodeFault::kDamagedDisk);
   DiskModel& disk = VictimOf(kColdString).disk();
   for (const std::string& file : disk.DurableNames()) {
     if (!storage::ParseSlotName(file).has_value()) continue;
@@ -204,9 +204,9 @@ void RepairPhase::RotColdValue() {
   }
 }
 
-// The last element gets another name or another value.
+// Changes the name or the value of the last element.
 void RepairPhase::AlterColdElement() {
-  world_.health().Ail(victim_, Ailment::kDamagedDisk);
+  world_.health().BeginFault(victim_, NodeFault::kDamagedDisk);
   ElementBatch batch{.clear = true, .ops = {}};
   for (auto& [name, value] : VictimOf(kColdHash).replica().InspectElements(kColdHash).elements)
     batch.ops.push_back({ElementOp::Kind::kPut, name, *value});
@@ -231,7 +231,7 @@ void RepairPhase::ChangeMembers() {
   } else if (movables > 0 || members.members.size() == kMembersMin) {
     return;
   }
-  injector_.Strike(change);
+  injector_.Inject(change);
 }
 
 // A round that has just passed an object has to end, and the next one has to reach the object.

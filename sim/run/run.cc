@@ -4,11 +4,6 @@
 #include <memory>
 #include <utility>
 
-#include "sim/history/linearizability.h"
-#include "sim/monitors/monitors.h"
-#include "sim/oracles/budgets.h"
-#include "sim/oracles/convergence.h"
-#include "sim/probe/power_cut_probe.h"
 #include "sim/run/background_times.h"
 #include "sim/run/buggify.h"
 #include "sim/run/check_guard.h"
@@ -16,9 +11,14 @@
 #include "sim/run/event_budget.h"
 #include "sim/run/fault_plan.h"
 #include "sim/run/sometimes.h"
+#include "sim/store/history/linearizability.h"
+#include "sim/store/monitors/monitors.h"
+#include "sim/store/oracles/budgets.h"
+#include "sim/store/oracles/convergence.h"
+#include "sim/store/probe/power_cut_probe.h"
+#include "sim/store/workload/client_pool.h"
+#include "sim/store/workload/final_reads.h"
 #include "sim/trace/recorder.h"
-#include "sim/workload/client_pool.h"
-#include "sim/workload/final_reads.h"
 
 namespace paxosstore::sim {
 namespace {

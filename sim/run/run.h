@@ -11,11 +11,11 @@
 #include <string>
 
 #include "core/runtime/time.h"
-#include "sim/oracles/report.h"
 #include "sim/run/run_report.h"
 #include "sim/run/scenario.h"
+#include "sim/store/oracles/report.h"
+#include "sim/store/world/world.h"
 #include "sim/trace/trace.h"
-#include "sim/world/world.h"
 
 namespace paxosstore::sim {
 
@@ -28,12 +28,14 @@ struct RunOptions {
   bool record = false;   // fill RunReport::trace_log
   bool tape = false;     // fill RunReport::tape
   bool history = false;  // fill RunReport::history
-  // Gets every report to the oracles. Slow.
+  // If set, this callback receives every report that goes to the oracles. It slows the run down.
   std::function<void(Instant, const Report&)> hear;
-  std::function<void(const std::string&)> trace;  // gets a line about every event
-  // If not null, gets the run to be drawn, except for Trace::replay. It must be empty before. Slow.
+  // If set, this callback receives one line for every event.
+  std::function<void(const std::string&)> trace;
+  // If not null, the run is recorded here for visualization, except for Trace::replay. The trace
+  // must be empty at the start. Recording slows the run down.
   Trace* recording = nullptr;
-  // Null, or plays some of the nodes.
+  // If not null, this creates the replicas of the guest nodes.
   ReplicaMaker* guests = nullptr;
   // Called at the end of the run, passed or failed, with the final state of its world.
   std::function<void(World&)> at_end;
@@ -41,12 +43,12 @@ struct RunOptions {
 
 RunReport RunScenario(const Scenario& scenario, uint64_t seed, const RunOptions& options = {});
 
-// The scenario with everything that this run has drawn written out: no random faults, no swarm, and
-// a script for the clients. With the same seed it runs in the same way. REQUIRES: the report has a
-// tape.
+// Returns the scenario with everything that this run has drawn written out: it has no random
+// faults, is not a swarm, and has a script for the clients. With the same seed it runs in the same
+// way. REQUIRES: the report has a tape.
 Scenario WrittenOut(const Scenario& scenario, const RunReport& report);
 
-// The name of an actor of a run of `scenario` under `seed`, for FirstDifference.
+// Returns the name of an actor in the run of `scenario` with `seed`, for FirstDifference.
 std::string ActorName(const Scenario& scenario, uint64_t seed, ActorId actor);
 
 }  // namespace paxosstore::sim

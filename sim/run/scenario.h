@@ -9,30 +9,30 @@
 #include <vector>
 
 #include "core/runtime/time.h"
-#include "sim/decisions.h"
 #include "sim/faults/fault.h"
 #include "sim/faults/fault_spec.h"
-#include "sim/oracles/latency_bound.h"
-#include "sim/probe/probe_options.h"
+#include "sim/kernel/decisions.h"
 #include "sim/run/repair_spec.h"
-#include "sim/workload/workload_spec.h"
-#include "sim/world/world_options.h"
+#include "sim/store/oracles/latency_bound.h"
+#include "sim/store/probe/probe_options.h"
+#include "sim/store/workload/workload_spec.h"
+#include "sim/store/world/world_options.h"
 
 namespace paxosstore::sim {
 
 struct Scenario {
   std::string name;
-  WorldOptions world;  // its objects follow from the workload
+  WorldOptions world;  // The objects of the world are derived from the workload.
   WorkloadSpec workload;
   FaultSpec faults;
-  FaultPlan events;  // in addition to the random faults; in any order
-  // Each seed draws its own subset of the fault families, their rates, and settings of cluster,
-  // workload and storage.
+  FaultPlan events;  // Fixed faults, in any order. They occur in addition to the random faults.
+  // If true, each seed draws its own subset of the fault families, their rates, and the settings of
+  // the cluster, the workload and the storage.
   bool swarm = false;
 
   // The chance that a point with a rare but legal choice in core or storage is active in a run.
-  // Nothing: no point is active; in a swarm the seed draws it. Only in the simulation build
-  // (BuggifyIsCompiledIn).
+  // If unset, no point is active, except that a swarm draws the chance. It has an effect only in
+  // the simulation build (BuggifyIsCompiledIn).
   std::optional<Ratio> buggify;
 
   // The phases, in order. First faults happen under load. Then all faults end, and after `grace`
@@ -56,8 +56,8 @@ struct Scenario {
 
   // Faults that damage the content of a disk may occur. An affected node may refuse to continue.
   bool storage_damage = false;
-  // The names of oracles that may fail; the run then ends and passes. For faults that nobody
-  // promises to survive.
+  // The names of the oracles that are allowed to fail. Such a failure ends the run, and the run
+  // passes. This is for faults that the store does not promise to survive.
   std::vector<std::string> may_fail;
 
   // For one in this many seeds, the exact search also checks histories that the witness has proven.
@@ -68,12 +68,13 @@ struct Scenario {
   // Whether a run may pass although no operation of a client was acknowledged.
   bool may_acknowledge_nothing = false;
 
-  // If not 0, a campaign gives this scenario so many seeds for each seed that it gives to one of
-  // the scenarios without a weight. The weight has no effect on a run.
+  // If not 0, a campaign gives this scenario this many seeds for each seed that it gives to a
+  // scenario without a weight. The weight has no effect on a run.
   uint32_t campaign_weight = 0;
 };
 
-// The scenario that this seed runs: the same one, unless it is a swarm. The result is not a swarm.
+// Returns the scenario that this seed runs, which is `scenario` itself unless that is a swarm. The
+// result is never a swarm.
 Scenario DrawSwarm(const Scenario& scenario, uint64_t seed);
 
 }  // namespace paxosstore::sim

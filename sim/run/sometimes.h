@@ -1,4 +1,4 @@
-// The rare branches of core/base/sometimes.def by name, and how often a run has passed them.
+// The rare branches of core/base/sometimes.def by name, and how often a run has reached them.
 #ifndef PAXOSSTORE_SIM_RUN_SOMETIMES_H_
 #define PAXOSSTORE_SIM_RUN_SOMETIMES_H_
 
@@ -10,20 +10,21 @@
 namespace paxosstore::sim {
 
 struct SometimesInfo {
-  std::string_view name;  // "RepeatAnswered"
-  std::string_view what;  // what has happened when the branch is passed
+  std::string_view name;  // for example "RepeatAnswered"
+  std::string_view what;  // what has happened when the branch is reached
 };
 
-// In the order of the catalogue, as in SometimesCounts.
+// Returns all rare branches in the order of the catalogue, which is that of SometimesCounts.
 std::span<const SometimesInfo> SometimesPoints();
-// True in the simulation build (targets *_planted). In other builds nothing is counted.
+// Returns true in the simulation build (targets *_planted). In other builds nothing is counted.
 bool SometimesAreCounted();
 // Resets the counts of this thread.
 void ResetSometimes();
 SometimesCounts CurrentSometimes();
-// `counts` may be empty.
+// Adds `counts`, which may be empty, to `*sum`.
 void AddSometimes(const SometimesCounts& counts, SometimesCounts* sum);
-// How often the point of that name was passed. REQUIRES: it is in the catalogue.
+// Returns how often the rare branch with this name was reached. REQUIRES: the name is in the
+// catalogue.
 uint64_t CountOf(const SometimesCounts& counts, std::string_view name);
 
 }  // namespace paxosstore::sim

@@ -7,8 +7,8 @@
 #ifndef PAXOSSTORE_SIM_RUN_SWARM_H_
 #define PAXOSSTORE_SIM_RUN_SWARM_H_
 
+#include "sim/kernel/sim_random.h"
 #include "sim/run/scenario.h"
-#include "sim/sim_random.h"
 
 namespace paxosstore::sim {
 

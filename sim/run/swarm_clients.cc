@@ -6,7 +6,8 @@
 namespace paxosstore::sim {
 namespace {
 
-// Returns no chance for all but one in `seeds`, and otherwise `most`, or a half or a quarter of it.
+// Returns a chance of zero for all but one in `seeds` seeds. Otherwise returns `most`, or a half or
+// a quarter of it.
 Ratio DrawOptionalChance(RandomStream& random, uint64_t seeds, Ratio most) {
   if (random.Below(seeds) != 0) return {};
   return {most.numerator, most.denominator << random.Below(3)};

@@ -10,7 +10,7 @@ namespace {
 struct Shape {
   uint32_t weight;
   uint32_t nodes;
-  uint32_t founders = 0;  // If this is not 0, the members can change.
+  uint32_t founders = 0;  // The number of initial members. If it is not 0, the members can change.
   uint32_t parts = 0;
   uint32_t groups = 0;
   bool regions = false;
@@ -36,7 +36,7 @@ constexpr Shape kShapes[] = {
     {.weight = 4, .nodes = 7, .founders = 6, .parts = 4},
     {.weight = 1, .nodes = 11, .founders = 9, .parts = 3},
     {.weight = 3, .nodes = 6, .founders = 3, .parts = 2, .regions = true},
-    // Whole sets of shards move, as in a cluster that was founded before data format 11.
+    // Whole sets of shards move, as in a cluster that was bootstrapped before data format 11.
     {.weight = 3, .nodes = 6, .founders = 3, .groups = 2},
 };
 

@@ -6,8 +6,8 @@
 
 #include "core/model/limits.h"
 #include "sim/run/swarm.h"
-#include "sim/workload/command_maker.h"
-#include "sim/workload/commands/forms.h"
+#include "sim/store/workload/command_maker.h"
+#include "sim/store/workload/commands/forms.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -69,8 +69,8 @@ void DrawExpiry(RandomStream& random, bool has_strings, MixDraws& mix, Sizes* si
   mix.Add("get", 20);
 }
 
-// If a guest adds an entry for a request without a name and without an answer, nobody can tell the
-// checker which id the entry has got from the clock.
+// If a guest adds a stream entry for a request that has no id and gets no answer, the checker
+// cannot know which entry id was derived from the clock.
 void DrawStreamMix(RandomStream& random, bool all_named, MixDraws& mix) {
   mix.Remove("xadd/clock");
   if (all_named && random.Below(2) == 0) {
@@ -92,7 +92,7 @@ void DrawMix(RandomStream& random, bool has_size_limit, WorkloadSpec* workload) 
     if (types.contains(forms.type)) mix.AddSome(forms.commands, 4);
   }
   if (has_size_limit && types.contains(model::KeyType::kString)) mix.Add("append", 60);
-  // Large hashes are a matter of the sizes here.
+  // In a swarm, large hashes come from the drawn sizes and not from these forms.
   mix.Remove("hset/old");
   mix.Remove("hmget/old");
   if (types.contains(model::KeyType::kStream))

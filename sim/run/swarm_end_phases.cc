@@ -18,7 +18,7 @@ bool SuitsNewKeys(const Scenario& scenario) {
          ExchangeTime(scenario.world) < Milliseconds(4);
 }
 
-// New keys must come faster than the usual steps of the background work take them in, and slower
+// New keys must come faster than the usual steps of the background work process them, and slower
 // than the links and disks allow. Small steps make that possible with a few hundred writes.
 void LetNewKeysOutrunRepair(RandomStream& random, Scenario* scenario) {
   scenario->repair.load = RepairSpec::Load::kNewKeys;
@@ -58,7 +58,7 @@ void DrawRepairPhase(RandomStream& random, Scenario* scenario) {
   scenario->repair.damage =
       changes ? RepairSpec::Damage::kMemberChange : kDamages[random.Below(std::size(kDamages))];
   world.shard.repair_slowdown_max = 1;  // A slower repair would need a much longer phase.
-  // A scrubber that reads only a few bytes in each step would need that too.
+  // A scrubber that reads only a few bytes in each step would also need a much longer phase.
   if (scenario->repair.damage == RepairSpec::Damage::kLogRot)
     world.shard.internal_limit_max = ShardOptions().internal_limit_max;
   if (world.nodes > kLoadedNodesMax) return;

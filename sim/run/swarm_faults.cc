@@ -11,7 +11,7 @@ enum class Needs : uint8_t { kNothing, kRepair, kFounders };
 
 struct Family {
   FaultRate FaultSpec::*rate;
-  uint32_t weight;  // Its chance to occur in a run is proportional to this.
+  uint32_t weight;  // The chance that the family occurs in a run is proportional to this weight.
   Needs needs = Needs::kNothing;
 };
 
@@ -105,7 +105,7 @@ void DrawFaults(RandomStream& random, Scenario* scenario) {
   faults->faults_at_steps.numerator *= percent == 0 ? 0 : random.Below(3);
   faults->faults_at_steps.denominator *= 2;
   if (!world->store.repair) return;
-  // If all disks of a group forgot everything, the nodes would found a new cluster.
+  // If all disks of a group forgot everything, the nodes would bootstrap a new cluster.
   faults->damage_anywhere = {};
   world->majority_may_be_lost = random.Below(faults->double_losses.on() ? 3 : 12) == 0;
   if (random.Below(3) == 0) world->disk.bad_sectors = {1 + random.Below(2), 2};

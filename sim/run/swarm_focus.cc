@@ -6,7 +6,7 @@ namespace paxosstore::sim {
 namespace {
 
 struct Focus {
-  uint64_t percent;  // of the seeds
+  uint64_t percent;  // the share of the seeds that have this focus
   void (*draw)(RandomStream&, Scenario*);
 };
 

@@ -1,13 +1,13 @@
 // About half of the seeds of a swarm have a focus: they load one part of the store heavily, and
-// keep away the faults that would excuse it from its promises. Independent draws would hardly ever
+// omit the faults under which that part is allowed to fail. Independent draws would hardly ever
 // do both at once. A focus changes only what it needs, and the rest stays as it was drawn.
 #ifndef PAXOSSTORE_SIM_RUN_SWARM_FOCUS_H_
 #define PAXOSSTORE_SIM_RUN_SWARM_FOCUS_H_
 
 #include <cstdint>
 
+#include "sim/kernel/sim_random.h"
 #include "sim/run/scenario.h"
-#include "sim/sim_random.h"
 
 namespace paxosstore::sim {
 

@@ -37,7 +37,8 @@ void DrawForwardingRun(RandomStream& random, Scenario* scenario) {
     scenario->world.shard = {};
     return;
   }
-  // A cluster of six that was founded before data format 11 has a set of shards for each group.
+  // A cluster of six that was bootstrapped before data format 11 has a set of shards for each
+  // group.
   if (kind == 7 && scenario->world.nodes == 6) scenario->world.groups = 8;
   if (kind < 3) {
     // The faults end early, and the nodes have many seconds to return to their usual routes.

@@ -43,7 +43,7 @@ void DrawReadersRun(RandomStream& random, Scenario* scenario) {
   scenario->event_budget = 0;
 }
 
-// The clients write more than may wait for the disks, and some disks stall.
+// The clients write more than the backlog limit allows, and some disks stall.
 void DrawBacklogRun(RandomStream& random, Scenario* scenario) {
   SetShape(scenario, 3);
   WorldOptions& world = scenario->world;

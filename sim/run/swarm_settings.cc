@@ -20,7 +20,7 @@ class SettingDraws {
   void Small(Count* setting, uint64_t least, uint64_t values) {
     if (random_->Chance(chance_)) *setting = static_cast<Count>(least + random_->Below(values));
   }
-  // May set `*setting` to `least` times a power of two, of which there are `powers`.
+  // May set `*setting` to `least` times one of the first `powers` powers of two.
   template <typename Quantity>
   void Scaled(Quantity* setting, std::type_identity_t<Quantity> least, uint64_t powers) {
     if (random_->Chance(chance_)) *setting = least * (1 << random_->Below(powers));

@@ -56,7 +56,7 @@ void AddRecurringFaults(RandomStream& random, Scenario* scenario) {
   }
 }
 
-// The disks of all nodes but one are full, for so long that all nodes have heard of it.
+// The disks of all nodes but one are full, for so long that all nodes have learned of it.
 void FillMostDisks(RandomStream& random, Scenario* scenario) {
   WorldOptions& world = scenario->world;
   const NodeId spared = DrawVictim(random, world);
@@ -78,14 +78,14 @@ void DrawQuietRun(RandomStream& random, Scenario* scenario) {
 }
 
 // Clients rarely compete, and the settings are those of a real node. So most requests have to take
-// the fewest round trips, whatever ails one node.
+// the fewest round trips, whatever fault one node has.
 void DrawPacedRun(RandomStream& random, Scenario* scenario) {
   WorldOptions& world = scenario->world;
   const bool unanimous_writes = world.shard.unanimous_writes;
   world.shard = {.unanimous_writes = unanimous_writes};
   world.store.group_bytes_max = storage::StoreOptions().group_bytes_max;
   world.store.segment_bytes = std::max<uint64_t>(world.store.segment_bytes, 64 << 10);
-  scenario->faults = {};  // A takeover competes with the clients.
+  scenario->faults = {};  // A state transfer would compete with the clients.
   // On slower links, a forwarded write often goes to a second replica while the first is at work.
   world.link.latency.base = std::min(world.link.latency.base, Milliseconds(2));
   world.shards = 1;
@@ -95,7 +95,7 @@ void DrawPacedRun(RandomStream& random, Scenario* scenario) {
   workload.objects = 200;
   workload.hot = {};
   workload.tagged_of_ten = 0;
-  // A retry competes with its own attempt at the failed node, so clients keep away from that one.
+  // A retry competes with its own attempt at the failed node, so clients avoid that node.
   workload.sticky = {1, 1};
   workload.think = Milliseconds(8);
   workload.mix = {{"get", 1}, {"set", 1}};

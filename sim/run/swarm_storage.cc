@@ -9,12 +9,12 @@
 #include <vector>
 
 #include "sim/run/swarm.h"
-#include "sim/workload/command_maker.h"
+#include "sim/store/workload/command_maker.h"
 
 namespace paxosstore::sim {
 namespace {
 
-// Returns `least` times a power of two, of which there are `powers`.
+// Returns `least` times one of the first `powers` powers of two.
 uint64_t DrawScaled(RandomStream& random, uint64_t least, uint64_t powers) {
   return least << random.Below(powers);
 }
@@ -53,7 +53,7 @@ void DrawEngineRules(RandomStream& random, const WorkloadSpec& workload,
   engines->otherwise = draw_kind();
   const bool mixed = random.Below(3) == 0;
   const std::vector<std::string> objects = ObjectNames(workload);
-  // A scenario file without any rule would get the usual ones.
+  // Without any rule, a scenario file would get the default rules.
   engines->rules = {{objects.front(), engines->otherwise}};
   for (size_t i = 1; mixed && i < std::min(objects.size(), kRulesMax); ++i) {
     engines->rules.push_back({objects[i], draw_kind()});
@@ -108,7 +108,8 @@ void DrawMainDelta(RandomStream& random, storage::MainDeltaOptions* main_delta) 
 }
 
 void DrawDisk(RandomStream& random, WorldOptions* world) {
-  // Between once and twice the minimum, the stores have room, but work to save space.
+  // With free space between once and twice the minimum, the stores can write, but try to save
+  // space.
   if (random.Below(8) == 0) world->disk.free_bytes = world->store.free_bytes_min * 3 / 2;
   if (random.Below(3) != 0) world->disk.fills_within_bytes = DrawScaled(random, 256, 6);
   world->disk.other_files_per_rot = static_cast<uint32_t>(DrawScaled(random, 1, 4));

@@ -31,12 +31,13 @@ RunReport Rerun(const FailureCase& failing, RunOptions options) {
   return RunScenario(scenario, failing.seed, options);
 }
 
-// Letters before a number are the name of something of which there are several: k0, t11, n2.
+// Letters directly before a number are part of a numbered name (k0, t11, n2) and are removed with
+// it.
 std::string SignatureOf(const Failure& failure) {
   std::string signature = failure.oracle + ": ";
   const size_t words = signature.size();
   bool number = false;
-  // The first line: what follows are the circumstances.
+  // Only the first line counts; later lines describe the circumstances.
   for (const char c : failure.what.substr(0, failure.what.find('\n'))) {
     const bool digit = absl::ascii_isdigit(static_cast<unsigned char>(c));
     if (digit && !number) {

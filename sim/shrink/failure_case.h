@@ -19,16 +19,16 @@ struct FailureCase {
   uint64_t trace_hash = 0;
 };
 
-// Runs the scenario with the seed, writes it out, and runs the result again. Nothing if the run
-// passes. If the written-out scenario does not fail in the same way, the case has the original
-// scenario.
+// Runs the scenario with the seed, writes it out, and runs the result again. Returns nullopt if the
+// first run passes. If the written-out scenario does not fail in the same way, the case has the
+// original scenario.
 std::optional<FailureCase> Capture(const Scenario& scenario, uint64_t seed,
                                    const RunOptions& options = {});
 
 RunReport Rerun(const FailureCase& failing, RunOptions options = {});
 
-// Equal for failures that seem to have the same cause: the oracle and its message, without numbers
-// and numbered names (k3, n2).
+// Returns a string that is equal for failures that seem to have the same cause: the oracle and its
+// message, without numbers and numbered names (k3, n2).
 std::string SignatureOf(const Failure& failure);
 
 }  // namespace paxosstore::sim

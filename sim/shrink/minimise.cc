@@ -16,11 +16,12 @@ std::vector<size_t> Without(const std::vector<size_t>& list, size_t from, size_t
 
 using Fails = absl::FunctionRef<bool(const std::vector<size_t>& kept)>;
 
-// Leaves chunks out, halving them down to single things, until none of these can go.
+// Removes chunks of `size` elements from `*kept` and halves the size, until no single element can
+// be removed.
 void DropChunks(size_t size, Fails fails, std::vector<size_t>* kept) {
   for (;;) {
     bool smaller = false;
-    // From the end: what comes late is most often what came of it.
+    // Start at the end, because late elements are usually consequences of the failure, not causes.
     for (size_t end = kept->size(); end > 0;) {
       const size_t from = end > size ? end - size : 0;
       std::vector<size_t> rest = Without(*kept, from, end - from);
@@ -38,7 +39,7 @@ void DropChunks(size_t size, Fails fails, std::vector<size_t>* kept) {
   }
 }
 
-// Whether two things that are not neighbours could go together.
+// Tries to remove any two elements together. Returns true if it has removed a pair.
 bool DropPair(Fails fails, std::vector<size_t>* kept) {
   for (size_t second = kept->size(); second-- > 1;) {
     for (size_t first = second; first-- > 0;) {

@@ -9,10 +9,10 @@
 
 namespace paxosstore::sim {
 
-// Returns ascending numbers from [0, count) for which `fails` is true. No single one of them can be
-// removed; if there are at most `pairs_max`, no two of them either. REQUIRES: `fails` is true for
-// all numbers. To end the search early, `fails` can return false from some moment on. The result is
-// then the best one so far.
+// Returns a sorted subset of [0, count) for which `fails` is true. No single index can be removed
+// from it; if it has at most `pairs_max` indices, no pair can be removed either. REQUIRES: `fails`
+// is true for the full set. To end the search early, `fails` can return false from some moment on.
+// The result is then the best one so far.
 std::vector<size_t> Minimise(size_t count,
                              absl::FunctionRef<bool(const std::vector<size_t>& kept)> fails,
                              size_t pairs_max = 0);

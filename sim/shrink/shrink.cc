@@ -3,14 +3,15 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/oracles/convergence.h"
-#include "sim/probe/power_cut_probe.h"
 #include "sim/shrink/minimise.h"
+#include "sim/store/oracles/convergence.h"
+#include "sim/store/probe/power_cut_probe.h"
 
 namespace paxosstore::sim {
 namespace {
 
-// What can come out calm, the strangest first: what is left by chance should be the plainest.
+// The purposes whose choices can be made calm. The most exotic ones are tried first, so that the
+// choices that remain random are the most ordinary ones.
 constexpr Purpose kByChance[] = {
     Purpose::kReorder,      Purpose::kDuplicate,       Purpose::kLoss,
     Purpose::kClientLoss,   Purpose::kAbandon,         Purpose::kFailedSync,
@@ -18,10 +19,12 @@ constexpr Purpose kByChance[] = {
     Purpose::kRetryPause,   Purpose::kClientDelay,     Purpose::kSyncTime,
     Purpose::kDelay,        PurposeOf(Draw::kBackoff), PurposeOf(Draw::kPeerChoice),
     PurposeOf(Draw::kSweep)};
-// A list of choices longer than this explains nothing: then they all stay by chance.
+// A list of choices longer than this explains nothing, so all choices of that purpose then stay
+// random.
 constexpr size_t kKeptMax = 40;
 constexpr size_t kRoundsMax = 4;
-// More operations than this have more pairs than are worth their runs.
+// Pairs of operations are removed only from scripts up to this length; longer ones would take too
+// many runs.
 constexpr size_t kPairsMax = 12;
 
 class Shrinker {
@@ -32,7 +35,7 @@ class Shrinker {
   ShrinkResult Run();
 
  private:
-  // Whether the candidate fails in the same way; then it is the best.
+  // Runs the candidate. If the same oracle fails, makes it the best case and returns true.
   bool Try(const FailureCase& candidate);
   template <typename Change>
   bool TryWith(Change change) {
@@ -75,7 +78,7 @@ bool Shrinker::Try(const FailureCase& candidate) {
   return same;
 }
 
-// The earliest end with which it fails, to a 32nd of the run.
+// Searches for the earliest end time at which the run still fails, in steps of 1/32 of the run.
 void Shrinker::Shorten() {
   step_ = "duration";
   const Instant whole = best_.failure.moment.time;
@@ -87,7 +90,7 @@ void Shrinker::Shorten() {
   }
 }
 
-// What needs the log to go round needs less of everything in a small one.
+// A failure that needs the log to fill its segments takes fewer operations if they are small.
 void Shrinker::SmallSegments() {
   step_ = "segments";
   for (const uint64_t kib : {8, 32}) {
@@ -97,7 +100,8 @@ void Shrinker::SmallSegments() {
   }
 }
 
-// A boundary that was probed by chance is lost with the first event that moves it.
+// A sync boundary that was probed by chance is no longer probed once shrinking moves it, so probe
+// every boundary.
 void Shrinker::ProbeEverywhere() {
   step_ = "probes";
   TryWith([](FailureCase& c) { c.scenario.probe = {1, 8}; });
@@ -120,7 +124,8 @@ void Shrinker::DropEvents() {
   });
 }
 
-// An operation waits for the one before it. At the time when it really began it needs that no more.
+// An operation waits for the previous one. This gives each operation the time at which it actually
+// began, so that it keeps this time if the previous one is removed.
 void Shrinker::Retime() {
   step_ = "operations";
   RunOptions options;
@@ -134,7 +139,7 @@ void Shrinker::DropOperations(size_t pairs_max) {
   Retime();
   const std::vector<ScriptedOperation> all = best_.scenario.workload.script;
   const auto fails = [&](const std::vector<size_t>& kept) {
-    if (kept.empty()) return false;  // no script would mean that clients draw
+    if (kept.empty()) return false;  // an empty script means random operations
     return TryWith([&](FailureCase& c) { c.scenario.workload.script = Pick(all, kept); });
   };
   Minimise(all.size(), fails, pairs_max);
@@ -166,7 +171,7 @@ void Shrinker::Calm(Purpose purpose) {
   if (kept.size() > kKeptMax) best_ = before;
 }
 
-// Settings that the scenario or the swarm chose, each group by itself.
+// Tries to reset the settings that the scenario or the swarm chose, one group at a time.
 void Shrinker::Plain() {
   step_ = "settings";
   const Scenario usual;
@@ -193,7 +198,7 @@ void Shrinker::Plain() {
   set([&](Scenario& s) { s.world.shard = usual.world.shard; });
   set([&](Scenario& s) {
     const storage::StoreOptions its_own = std::exchange(s.world.store, usual.world.store);
-    s.world.store.segment_bytes = its_own.segment_bytes;  // the usual one is slow to recover
+    s.world.store.segment_bytes = its_own.segment_bytes;  // the default is slow to recover
     s.world.store.repair = its_own.repair;                // else a lost disk may lose data
   });
   set([&](Scenario& s) { s.world.disk = usual.world.disk; });
@@ -217,7 +222,7 @@ ShrinkResult Shrinker::Run() {
   const bool at_the_probe = best_.failure.oracle == PowerCutProbe::kName;
   if (at_the_probe || best_.failure.oracle == "storage recovers") SmallSegments();
   if (at_the_probe) ProbeEverywhere();
-  // Liveness is judged at the end of the phases: an earlier end would only hide it.
+  // Liveness is checked at the end of the phases, so an earlier end would only hide the failure.
   const bool at_the_end =
       best_.failure.oracle == kConvergenceName || best_.failure.oracle == "progress after healing";
   for (size_t round = 0; round < kRoundsMax && !stopped_; ++round) {
@@ -234,7 +239,8 @@ ShrinkResult Shrinker::Run() {
     DropEvents();
     if (round > 0 && Size() == before) break;
   }
-  // Until neither pass finds anything: only then each is necessary beside all the others.
+  // Repeat until neither pass removes anything. Only then is every remaining event and operation
+  // necessary.
   for (size_t before = Size() + 1; Size() < before && !stopped_;) {
     before = Size();
     DropOperations(kPairsMax);

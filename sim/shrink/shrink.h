@@ -1,8 +1,8 @@
-// Makes failures small, as long as the same oracle fails: fewer faults, client operations, random
+// Shrinks a failing case as long as the same oracle fails: fewer faults, client operations, random
 // choices and nodes, less time, and simpler settings.
 //
-// Every choice depends only on its occasion (sim/decisions.h). So removing one thing leaves the
-// rest as it was, and most things can be removed without losing the failure.
+// Every choice depends only on its occasion (sim/kernel/decisions.h). So removing one thing leaves
+// the rest as it was, and most things can be removed without losing the failure.
 #ifndef PAXOSSTORE_SIM_SHRINK_SHRINK_H_
 #define PAXOSSTORE_SIM_SHRINK_SHRINK_H_
 
@@ -17,7 +17,8 @@ namespace paxosstore::sim {
 
 struct ShrinkOptions {
   uint64_t runs_max = 3000;
-  // Called after each run with the current step and the best case so far. False ends the search.
+  // Called after each run with the current step and the best case so far. Returning false ends the
+  // search.
   absl::AnyInvocable<bool(const std::string& step, uint64_t runs, const FailureCase& best)>
       progress;
 };
@@ -25,7 +26,7 @@ struct ShrinkOptions {
 struct ShrinkResult {
   FailureCase smallest;
   uint64_t runs = 0;
-  // The search is complete: no single fault event and no single operation can be removed.
+  // Whether the search is complete: no single fault event and no single operation can be removed.
   bool finished = false;
 };
 

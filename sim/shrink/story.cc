@@ -5,7 +5,7 @@
 #include <tuple>
 #include <utility>
 
-#include "sim/oracles/report.h"
+#include "sim/store/oracles/report.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -22,7 +22,7 @@ class Teller {
     now_ = now;
     std::visit([this](const auto& r) { Tell(r); }, report);
   }
-  // A line of the trace, with its time.
+  // Receives a line of the trace, which already includes its time.
   void HearTrace(const std::string& line) {
     if (line.find(" -> n") == std::string::npos || line.find("answer:") != std::string::npos) {
       lines_.push_back(line);

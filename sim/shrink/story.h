@@ -1,5 +1,5 @@
-// Tells in words what happened in a failing run: who promised and accepted what and when, what
-// reached a disk and what did not, which faults happened, and what clients were told.
+// Describes a failing run in words: which replica promised and accepted what and when, what reached
+// a disk and what did not, which faults happened, and which answers clients received.
 #ifndef PAXOSSTORE_SIM_SHRINK_STORY_H_
 #define PAXOSSTORE_SIM_SHRINK_STORY_H_
 
@@ -11,9 +11,9 @@
 
 namespace paxosstore::sim {
 
-// Runs the case again and tells its story, one line per event, in the order of time. A long story
-// has only its last `lines_max` lines, and the first line says so. At the end: what a node believed
-// but no disk held.
+// Runs the case again and returns its story, one line per event, in the order of time. A long story
+// has only its last `lines_max` lines, and the first line says so. The last lines list the state
+// that a node had in memory but not on its disk.
 std::vector<std::string> TellStory(const FailureCase& failing, size_t lines_max = 60);
 
 }  // namespace paxosstore::sim

@@ -5,14 +5,14 @@
 #include <charconv>
 #include <string_view>
 
-#include "sim/history/history_evidence.h"
-#include "sim/oracles/chosen_agreement.h"
-#include "sim/oracles/chosen_kept.h"
-#include "sim/oracles/durable_before_visible.h"
-#include "sim/oracles/exactly_once.h"
-#include "sim/oracles/one_value_per_ballot.h"
-#include "sim/oracles/promises_monotone.h"
-#include "sim/oracles/views_within_actual.h"
+#include "sim/store/history/history_evidence.h"
+#include "sim/store/oracles/chosen_agreement.h"
+#include "sim/store/oracles/chosen_kept.h"
+#include "sim/store/oracles/durable_before_visible.h"
+#include "sim/store/oracles/exactly_once.h"
+#include "sim/store/oracles/one_value_per_ballot.h"
+#include "sim/store/oracles/promises_monotone.h"
+#include "sim/store/oracles/views_within_actual.h"
 #include "sim/trace/report_words.h"
 
 namespace paxosstore::sim {
@@ -20,7 +20,7 @@ namespace {
 
 constexpr uint64_t kSearchBudget = 2'000'000;
 
-// Those that judge what the watch is told.
+// Returns true for the oracles that check the reports to the Watch.
 bool OfTheWatch(std::string_view oracle) {
   constexpr std::array<std::string_view, 7> kNames = {
       ChosenAgreement::kName,   ChosenKept::kName,        DurableBeforeVisible::kName,
@@ -30,7 +30,7 @@ bool OfTheWatch(std::string_view oracle) {
   return std::find(kNames.begin(), kNames.end(), oracle) != kNames.end();
 }
 
-// The number behind the first `word` that has one; 0 if there is none.
+// Returns the number after the first occurrence of `word` that is followed by one, or 0.
 uint64_t NumberAfter(std::string_view text, std::string_view word) {
   for (size_t at = text.find(word); at != text.npos; at = text.find(word, at + 1)) {
     const std::string_view rest = text.substr(at + word.size());
@@ -46,7 +46,7 @@ bool BeginsWithWord(std::string_view text, std::string_view word) {
          (text.size() == word.size() || text[word.size()] == ':' || text[word.size()] == ' ');
 }
 
-// The name as a whole: not c1#2 in c1#23.
+// Returns true if `text` contains the whole name: c1#2 does not match c1#23.
 bool Names(std::string_view text, std::string_view name) {
   for (size_t at = text.find(name); at != text.npos; at = text.find(name, at + 1)) {
     const size_t end = at + name.size();
@@ -66,7 +66,8 @@ void FailureRecorder::Hear(const Report& report) {
 void FailureRecorder::Finish(const Failure& failure) {
   TracedFailure traced;
   traced.failure = failure;
-  // An oracle of the watch judges a report the moment it comes; at the end of a run nobody reports.
+  // An oracle of the Watch checks a report as soon as it arrives, so the last report is relevant
+  // only if it came in the failing event. Checks at the end of a run have no report.
   const bool told = last_.has_value() && heard_.event == failure.moment.event &&
                     heard_.time == failure.moment.time;
   if (told && (OfTheWatch(failure.oracle) || failure.oracle == "check")) {
@@ -88,7 +89,7 @@ void FailureRecorder::ReadWords(TracedFailure* traced) {
   for (ObjectIndex i = 0; i < objects.size() && traced->object == kNoObject; ++i) {
     if (BeginsWithWord(what, objects[i])) traced->object = i;
   }
-  // What is said of an entry is nearer to the point than what the message began with.
+  // An entry that the failure text names takes precedence over the entry of the last report.
   if (traced->object != kNoObject && BeginsWithWord(what, objects[traced->object] + " entry")) {
     traced->entry = EntryId(NumberAfter(what, " entry "));
   }
@@ -105,7 +106,7 @@ void FailureRecorder::MarkNamedOperations(TracedFailure* traced) {
   for (TracedOperation& operation : book_->trace().operations) {
     if (!Names(what, operation.name)) continue;
     operation.guilty = true;
-    traced->entry = EntryId();  // it is about all that the operation did, not about one entry
+    traced->entry = EntryId();  // the failure concerns the whole operation, not one entry
     if (traced->object == kNoObject) traced->object = operation.object;
   }
 }

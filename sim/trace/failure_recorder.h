@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "sim/oracles/report.h"
+#include "sim/store/oracles/report.h"
 #include "sim/trace/operation_recorder.h"
 #include "sim/trace/trace_book.h"
 
@@ -18,11 +18,12 @@ class FailureRecorder {
 
   // Called before the report is judged.
   void Hear(const Report& report);
-  // The run is over: fills the trace's failure, and marks the operations that show it.
+  // Called at the end of the run. Fills the trace's failure, and marks the operations that show it.
   void Finish(const Failure& failure);
 
  private:
-  // Failures from outside the watch name their subject in their text.
+  // Parses node, object and entry from the text of the failure. Failures that do not come from the
+  // Watch name their subject only there.
   void ReadWords(TracedFailure* traced);
   void MarkNamedOperations(TracedFailure* traced);
   void ExplainHistory(TracedFailure* traced);

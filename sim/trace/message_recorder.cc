@@ -58,7 +58,7 @@ void MessageRecorder::OnFrame(FrameNumber number, NodeId from, NodeId to, const 
 }
 
 void MessageRecorder::OnFrameEnd(FrameNumber number, FrameEnd end, bool travelled) {
-  if (first_ == FrameNumber() || number < first_) return;  // sent before anybody looked
+  if (first_ == FrameNumber() || number < first_) return;  // sent before the recording began
   TracedMessage& traced = book_->trace().messages[number.value() - first_.value()];
   traced.end = EndOfMessage(end);
   if (travelled) traced.ended = book_->Now();

@@ -2,7 +2,7 @@
 #ifndef PAXOSSTORE_SIM_TRACE_MESSAGE_RECORDER_H_
 #define PAXOSSTORE_SIM_TRACE_MESSAGE_RECORDER_H_
 
-#include "sim/network_observer.h"
+#include "sim/network/network_observer.h"
 #include "sim/trace/trace_book.h"
 
 namespace paxosstore::sim {
@@ -20,7 +20,7 @@ class MessageRecorder : public NetworkObserver {
   void OnBlocked(NodeId from, NodeId to, bool blocked) override;
 
   TraceBook* const book_;
-  FrameNumber first_;  // the first one seen: trace.messages[0]
+  FrameNumber first_;  // the first recorded frame, which is trace.messages[0]
 };
 
 }  // namespace paxosstore::sim

@@ -32,7 +32,7 @@ bool NodeRecorder::OnNode(NodeId node, NodeChange change, std::string_view why) 
     case NodeChange::kPauses:
       return Add(node, State::kPaused, InWords(change, why)), false;
     case NodeChange::kResumes:
-      // Told while it still stands.
+      // This notification comes while the node is still paused, so StateOf cannot be used.
       return Add(node, book_->world().serving(node) ? State::kServing : State::kStarting,
                  InWords(change, why)),
              false;
@@ -42,7 +42,8 @@ bool NodeRecorder::OnNode(NodeId node, NodeChange change, std::string_view why) 
     case NodeChange::kRefusesToStart:
       break;
   }
-  // Of a store that gave up, the end of the process tells nothing new.
+  // If the store has already given up, the node is recorded as down, and the end of its process
+  // adds nothing.
   if (states_[IndexOf(node)] == State::kDown) return false;
   Add(node, State::kDown, InWords(change, why));
   return true;

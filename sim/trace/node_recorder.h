@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/store/world/node_observer.h"
 #include "sim/trace/trace_book.h"
-#include "sim/world/node_observer.h"
 
 namespace paxosstore::sim {
 
@@ -16,7 +16,7 @@ class NodeRecorder {
   // Records the current state of nodes that are not down.
   explicit NodeRecorder(TraceBook* book);
 
-  // True if the node's process existed until now and has ended.
+  // Records the change. Returns true if it ends a process that was running until now.
   bool OnNode(NodeId node, NodeChange change, std::string_view why);
 
  private:

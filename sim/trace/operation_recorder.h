@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include "sim/store/workload/client_observer.h"
 #include "sim/trace/trace_book.h"
-#include "sim/workload/client_observer.h"
 
 namespace paxosstore::sim {
 
@@ -14,7 +14,8 @@ class OperationRecorder : public ClientObserver {
  public:
   explicit OperationRecorder(TraceBook* book) : book_(book) {}
 
-  // The traced operation; null if it began before the recording. Valid until the next one.
+  // Returns the traced operation, or null if it began before the recording. The pointer is valid
+  // until the next operation begins.
   TracedOperation* Find(History::Handle operation);
 
  private:
@@ -24,14 +25,14 @@ class OperationRecorder : public ClientObserver {
   void OnArrival(Attempt attempt) override;
   void OnReply(Attempt attempt, const Result& result) override;
   void OnAnswer(Attempt attempt) override;
-  // Null if it was sent before the recording.
+  // Returns null if the attempt was sent before the recording.
   TracedOperation::Attempt* Find(Attempt attempt);
 
   struct Lane {
-    size_t operation = 0;                             // the last one begun, in trace.operations
-    uint32_t first = 0;                               // the number of the first recorded attempt
-    std::vector<std::pair<size_t, size_t>> attempts;  // the operation, and the index among its
-                                                      // attempts
+    size_t operation = 0;  // the client's newest, in trace.operations
+    uint32_t first = 0;    // the number of the first recorded attempt
+    // For each attempt: the index of its operation, and its index among that operation's attempts.
+    std::vector<std::pair<size_t, size_t>> attempts;
   };
   Lane& LaneOf(uint32_t client);
 

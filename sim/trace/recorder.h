@@ -27,14 +27,14 @@ namespace paxosstore::sim {
 
 class Recorder : private NodeObserver {
  public:
-  // Both must outlive the recorder; `trace` must be empty. The recorder uses hooks of the world and
-  // frees them when it is destroyed.
+  // `world` and `trace` must outlive the recorder; `trace` must be empty. The recorder uses hooks
+  // of the world and frees them when it is destroyed.
   Recorder(World* world, Trace* trace);
   ~Recorder() override;
   Recorder(const Recorder&) = delete;
   Recorder& operator=(const Recorder&) = delete;
 
-  // For Injector::set_observer and ClientContext::observer.
+  // The observers to pass to Injector::set_observer and ClientContext::observer.
   FaultObserver* faults() { return &faults_; }
   ClientObserver* clients() { return &operations_; }
   // Pass every report of the watch's tap here.

@@ -1,11 +1,11 @@
-// The reports to the oracles in words, and their subjects.
+// Formats the reports to the oracles as text, and extracts their subjects.
 #ifndef PAXOSSTORE_SIM_TRACE_REPORT_WORDS_H_
 #define PAXOSSTORE_SIM_TRACE_REPORT_WORDS_H_
 
 #include <string>
 
-#include "core/replica/message.h"
-#include "sim/oracles/report.h"
+#include "core/messages/message.h"
+#include "sim/store/oracles/report.h"
 
 namespace paxosstore::sim {
 
@@ -18,7 +18,7 @@ Subject SubjectOf(const Report& report);
 // The node that did what is reported.
 NodeId NodeOf(const Report& report);
 
-// "n2 sends to n3: paxos k0[4] ..."
+// Returns a text such as "n2 sends to n3: paxos k0[4] ...".
 std::string InWords(const Report& report);
 
 }  // namespace paxosstore::sim

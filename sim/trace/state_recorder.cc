@@ -8,7 +8,7 @@ namespace {
 
 std::string Text(Ballot ballot) { return ballot.IsNone() ? "" : ToString(ballot); }
 
-// What a record tells, from the platter's side.
+// Describes a record as an action of the platter.
 std::string WordsOf(const EntryRecord& record, const std::string& value) {
   if (IsMark(record))
     return "stores that entry " + ToString(record.entry.Previous()) + " is chosen";
@@ -95,13 +95,13 @@ StateRecorder::Held StateRecorder::After(Held held, const EntryRecord& record) {
   if (record.kind == EntryRecord::Kind::kRemoved) return {};
   const std::string value = book_->See(record.value);
   if (record.kind == EntryRecord::Kind::kChosen) {
-    // A copy of what is there already says nothing of the entry after it.
+    // A record of an entry that is already known to be chosen does not affect the pending entry.
     if (record.entry <= held.chosen) return held;
     return {record.entry, value, {}, {}, {}, ""};
   }
   if (record.entry <= held.chosen || record.entry < held.entry) return held;
   if (record.entry != held.entry) {
-    // Whoever opens an entry holds the one before it as chosen.
+    // A replica that writes a record for an entry knows that the previous entry is chosen.
     const EntryId before = record.entry.Previous();
     if (before > held.chosen) {
       const std::string accepted = held.entry == before ? held.value : "";

@@ -1,5 +1,5 @@
 // Records what each replica holds of each object, in memory and on its platter, and which entries
-// become chosen. Its source are the reports to the oracles.
+// become chosen. It is fed by the reports to the oracles.
 //
 // After a crash a platter may hold more than was reported; after damage, less. The recorder
 // corrects this from what the next start finds.
@@ -11,8 +11,8 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/oracles/ledger.h"
-#include "sim/oracles/report.h"
+#include "sim/store/oracles/ledger.h"
+#include "sim/store/oracles/report.h"
 #include "sim/trace/trace_book.h"
 
 namespace paxosstore::sim {
@@ -24,7 +24,7 @@ class StateRecorder {
 
   // Called before the report is judged.
   void Hear(const Report& report);
-  // The node's process has ended, and its memory is lost.
+  // Records that the node's process has ended and its memory is lost.
   void Forget(NodeId node);
 
  private:
@@ -48,9 +48,9 @@ class StateRecorder {
   void OnEntryChosen(const ObjectTrack& object, EntryId entry, const EntryTrack& track);
 
   Held& At(ObjectIndex object, NodeId node, Where where);
-  // The replica holds this from now on. Recorded if it is new.
+  // Sets the state of the replica to `held`, and records it if it has changed.
   void Become(ObjectIndex object, NodeId node, Where where, Held held, std::string what);
-  // The content of a disk with `held` after it has also stored the record.
+  // Returns the state of a disk that had `held` and then stored `record`.
   Held After(Held held, const EntryRecord& record);
   Held Of(const LogState& state);
 

@@ -44,7 +44,7 @@ void SyncRecorder::OnSyncAsked(ActorId disk, SyncNumber number) {
 
 void SyncRecorder::OnSyncEnded(ActorId disk, SyncNumber number, SyncEnd end) {
   const auto it = open_.find({disk, number});
-  if (it == open_.end()) return;  // asked for before anybody looked
+  if (it == open_.end()) return;  // requested before the recording began
   TracedSync& sync = book_->trace().syncs[it->second];
   sync.ended = book_->Now();
   sync.end = EndOfSync(end);

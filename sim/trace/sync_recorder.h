@@ -5,7 +5,7 @@
 #include <map>
 #include <utility>
 
-#include "sim/sync_observer.h"
+#include "sim/disk/sync_observer.h"
 #include "sim/trace/trace_book.h"
 
 namespace paxosstore::sim {
@@ -21,7 +21,7 @@ class SyncRecorder : public SyncObserver {
   void Listen(SyncObserver* observer);
 
   TraceBook* const book_;
-  std::map<ActorId, NodeId> nodes_;                        // of the disks
+  std::map<ActorId, NodeId> nodes_;                        // the node of each disk
   std::map<std::pair<ActorId, SyncNumber>, size_t> open_;  // index into trace.syncs
 };
 

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "core/base/ids.h"
-#include "sim/oracles/judge.h"
+#include "sim/store/oracles/judge.h"
 
 namespace paxosstore::sim {
 
@@ -33,7 +33,7 @@ struct TracedMessage {
     kInFlight,       // the run ended first
   };
   Moment sent;
-  std::optional<Moment> ended;  // nothing: it never left its sender, or is still in transit
+  std::optional<Moment> ended;  // nullopt if it never left its sender, or is still in transit
   End end = End::kInFlight;
   bool duplicate = false;
   NodeId from, to;
@@ -42,11 +42,11 @@ struct TracedMessage {
   std::string text;  // ToString(Message)
 };
 
-// The state of a node from `from` until its next state.
+// The state of a node from `at` until its next state.
 struct TracedNode {
   enum class State : uint8_t {
     kDown,
-    kStarting,  // it recovers and serves nobody
+    kStarting,  // the node is recovering and does not serve requests yet
     kServing,
     kPaused,
   };
@@ -65,7 +65,7 @@ struct TracedLink {
 
 struct TracedFault {
   Moment at;
-  bool injects = true;  // false: it ends a fault
+  bool injects = true;  // false if this event ends a fault
   uint32_t nodes = 0;   // affected nodes, bit i: node i+1; 0: the network, or all
   std::string text;     // "crash n2"
 };
@@ -81,7 +81,7 @@ struct TracedSync {
 
 // What a replica holds of one object from this moment on.
 struct TracedState {
-  // Memory has what the replica believes; the platter has what survives it.
+  // Memory has what the replica believes; the platter has what survives a crash.
   enum class Where : uint8_t { kMemory, kPlatter };
   Moment at;
   NodeId node;
@@ -91,8 +91,8 @@ struct TracedState {
   std::string chosen_value;  // its proposal id
   EntryId entry;             // the pending entry; 0: none is known
   std::string promised, accepted, value;
-  std::string what;  // what has just happened: "promises 2.1", "accepts 1/1/4 at 2.1", "starts with
-                     // it"
+  // What has just happened, such as "promises 2.1" or "accepts 1/1/4 at 2.1".
+  std::string what;
 };
 
 // An entry has become chosen: a majority of platters holds the accept at one ballot. Possibly no
@@ -117,8 +117,7 @@ struct TracedOperation {
     kUnknown,
     kNotDone,
     kOpen
-  };  // kOpen: not ended when the run
-      // ended
+  };  // kOpen: unfinished at the end of the run
   // One message to one node, and its answer if it came back.
   struct Attempt {
     Moment sent;
@@ -150,7 +149,7 @@ struct TracedFailure {
   ObjectIndex object = kNoObject;
   EntryId entry;
   std::string told;         // this report in words: "n2 sends ... to n3"
-  std::string explanation;  // more than `what`: for a wrong history, why no order explains it
+  std::string explanation;  // extra detail; for a non-linearizable history, why no order fits
 };
 
 struct Trace {

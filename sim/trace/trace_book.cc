@@ -6,7 +6,7 @@
 namespace paxosstore::sim {
 namespace {
 
-// "hash of 3": the elements are not in the payload.
+// Returns a text such as "hash of 3". The elements themselves are not in the payload.
 std::string OfCollection(const model::KeyEntry& entry) {
   return std::string(ToString(entry.type)) + " of " + std::to_string(entry.elements);
 }

@@ -10,17 +10,19 @@
 #include "absl/container/flat_hash_map.h"
 #include "absl/container/flat_hash_set.h"
 #include "core/paxos/value.h"
+#include "sim/store/world/world.h"
 #include "sim/trace/trace.h"
-#include "sim/world/world.h"
 
 namespace paxosstore::sim {
 
-// The length of a shown name or value in code points. Longer ones lose a part of their middle.
+// The maximum length of a shown name or value, in code points. Longer ones lose a part of their
+// middle.
 inline constexpr size_t kShownMax = 200;
 
 class TraceBook {
  public:
-  // Both must outlive the book. It numbers the objects of the world in their order.
+  // `world` and `trace` must outlive the book. The book numbers the objects of the world in their
+  // order.
   TraceBook(World* world, Trace* trace);
   TraceBook(const TraceBook&) = delete;
   TraceBook& operator=(const TraceBook&) = delete;
@@ -30,14 +32,14 @@ class TraceBook {
   Moment Now() const;
   // Gives the object a number when it is first seen.
   ObjectIndex Number(std::string_view object);
-  // The id of the value as text, "" for null. Records its meaning when it is first seen.
+  // Returns the id of the value as text, or "" for null. Records its meaning when it is first seen.
   std::string See(const ValuePtr& value) { return value == nullptr ? "" : See(*value); }
   std::string See(const Value& value);
 
  private:
   World* const world_;
   Trace* const trace_;
-  // For look-ups, never iterated.
+  // These containers are only used for look-ups and never iterated.
   absl::flat_hash_map<std::string, ObjectIndex> objects_;
   absl::flat_hash_set<std::string> values_;
 };

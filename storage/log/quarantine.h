@@ -1,6 +1,6 @@
 // The store does not delete damaged files, because somebody may want to examine them. It renames
 // them. A file is deleted when this replica has again everything that may have been in it
-// (core/replica/group/damaged_files.h).
+// (core/replica/repair/damaged_files.h).
 #ifndef PAXOSSTORE_STORAGE_LOG_QUARANTINE_H_
 #define PAXOSSTORE_STORAGE_LOG_QUARANTINE_H_
 

@@ -3,7 +3,7 @@
 //
 // core/runtime/disk.h has the contract. All calls come from the shard's thread. Completions return
 // through the given executor, so its Post must be callable from any thread, as that of
-// net/asio_executor.h is.
+// net/asio/asio_executor.h is.
 //
 // Errors name the folder, the file and the system's reason.
 #ifndef PAXOSSTORE_STORAGE_POSIX_POSIX_DISK_H_

@@ -10,9 +10,9 @@
 
 #include "core/runtime/disk.h"
 #include "gtest/gtest.h"
-#include "net/asio_executor.h"
-#include "sim/sim_disk.h"
-#include "sim/sim_executor.h"
+#include "net/asio/asio_executor.h"
+#include "sim/disk/sim_disk.h"
+#include "sim/kernel/sim_executor.h"
 #include "storage/posix/posix_disk.h"
 
 namespace paxosstore {

@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "gtest/gtest.h"
-#include "net/asio_executor.h"
-#include "net/system_clock.h"
-#include "sim/sim_executor.h"
+#include "net/asio/asio_executor.h"
+#include "net/asio/system_clock.h"
+#include "sim/kernel/sim_executor.h"
 
 namespace paxosstore {
 namespace {

@@ -10,11 +10,11 @@
 
 #include "absl/functional/function_ref.h"
 #include "core/base/check.h"
-#include "core/replica/message.h"
-#include "net/asio_executor.h"
-#include "net/system_random.h"
+#include "core/messages/message.h"
+#include "net/asio/asio_executor.h"
+#include "net/asio/system_random.h"
 #include "net/transport/tcp_network.h"
-#include "sim/sim_network.h"
+#include "sim/network/sim_network.h"
 #include "tests/conformance/network_conformance.h"
 
 namespace paxosstore {

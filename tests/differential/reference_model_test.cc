@@ -10,9 +10,9 @@
 
 #include "core/model/command_table.h"
 #include "net/resp/reply_parser.h"
-#include "sim/reference/reference.h"
-#include "sim/sim_clock.h"
-#include "sim/workload/command_maker.h"
+#include "sim/kernel/sim_clock.h"
+#include "sim/store/reference/reference.h"
+#include "sim/store/workload/command_maker.h"
 #include "tests/differential/redis_process.h"
 
 namespace paxosstore::sim {

@@ -1,4 +1,4 @@
-#include "tools/paxosstored/folder_format.h"
+#include "net/node/folder_format.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

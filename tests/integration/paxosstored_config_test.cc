@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "tools/paxosstored/config.h"
+#include "net/node/config.h"
 
 namespace paxosstore {
 namespace {

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "core/wire/frame.h"
+#include "net/node/version.h"
 #include "storage/log/file_format.h"
-#include "tools/paxosstored/version.h"
 
 namespace paxosstore {
 namespace {

@@ -20,3 +20,4 @@ paxosstore_test(net_server_test
     server_overload_test.cc server_transactions_test.cc server_users_test.cc
   LIBRARIES net_server
   LABELS unit)
+add_subdirectory(settings)

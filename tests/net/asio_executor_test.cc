@@ -1,4 +1,4 @@
-#include "net/asio_executor.h"
+#include "net/asio/asio_executor.h"
 
 #include <gtest/gtest.h>
 

@@ -6,7 +6,7 @@
 #include <functional>
 
 #include "core/runtime/time.h"
-#include "net/asio_executor.h"
+#include "net/asio/asio_executor.h"
 
 namespace paxosstore::net {
 

@@ -19,9 +19,9 @@
 #include <vector>
 
 #include "core/model/whole_state.h"
-#include "net/asio_executor.h"
+#include "net/asio/asio_executor.h"
+#include "net/asio/system_clock.h"
 #include "net/server/server.h"
-#include "net/system_clock.h"
 #include "tests/net/loop_fixture.h"
 
 namespace paxosstore::net {

@@ -14,9 +14,9 @@
 #include <string>
 #include <vector>
 
-#include "core/replica/message.h"
-#include "net/asio_executor.h"
-#include "net/system_random.h"
+#include "core/messages/message.h"
+#include "net/asio/asio_executor.h"
+#include "net/asio/system_random.h"
 #include "net/transport/tcp_network.h"
 #include "tests/net/loop_fixture.h"
 

@@ -13,10 +13,10 @@
 #include <thread>
 #include <vector>
 
-#include "core/replica/message.h"
+#include "core/messages/message.h"
 #include "core/wire/codec.h"
 #include "core/wire/frame.h"
-#include "net/asio_executor.h"
+#include "net/asio/asio_executor.h"
 #include "net/transport/tcp_network.h"
 #include "tests/net/transport_fixture.h"
 

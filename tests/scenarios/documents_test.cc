@@ -8,13 +8,13 @@
 
 #include "absl/strings/str_split.h"
 #include "google/protobuf/descriptor.h"
+#include "net/node/settings/units.h"
 #include "scenarios/bind.h"
 #include "scenarios/chance.h"
 #include "scenarios/loader.h"
 #include "scenarios/scenario.pb.h"
-#include "settings/units.h"
-#include "sim/oracles/names.h"
-#include "sim/workload/commands/forms.h"
+#include "sim/store/oracles/names.h"
+#include "sim/store/workload/commands/forms.h"
 
 namespace paxosstore::scenarios {
 namespace {

@@ -177,6 +177,19 @@ TEST(FindScenario, FindsABareNameInAFolder) {
   EXPECT_THAT(*path, HasSubstr("steady.textproto"));
 }
 
+TEST(FindScenario, FindsABareNameInASubfolder) {
+  EXPECT_THAT(FindScenario("hot_key", {PAXOSSTORE_SCENARIOS_DIR}).value_or(""),
+              testing::EndsWith("/consensus/hot_key.textproto"));
+}
+
+TEST(ListScenarios, SortsAllThemesByFileNameAndLeavesOutTheRegressions) {
+  const std::vector<std::string> files = ListScenarios(PAXOSSTORE_SCENARIOS_DIR).value();
+  EXPECT_THAT(files, testing::Contains(testing::EndsWith("/consensus/hot_key.textproto")));
+  EXPECT_THAT(files, testing::Not(testing::Contains(HasSubstr("/regressions/"))));
+  EXPECT_TRUE(std::ranges::is_sorted(
+      files, {}, [](const std::string& path) { return path.substr(path.rfind('/')); }));
+}
+
 TEST(FindScenario, SaysWhereItLooked) {
   const absl::StatusOr<std::string> path = FindScenario("nosuch", {"a", "b"});
   ASSERT_FALSE(path.ok());

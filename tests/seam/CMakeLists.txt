@@ -1,6 +1,6 @@
 # The rules of the seam (DESIGN section "The seam") as tests: what the libraries ask the linker for, and what tools/lint says.
 set(deciding
-  core_base core_runtime core_paxos core_paxoslog core_model core_messages core_replica
+  core_base core_runtime core_paxos core_paxoslog core_model core_messages core_cluster core_peers core_replica
   core_elements
   storage storage_log storage_entries storage_engines storage_engine_log storage_bitcask storage_lsm storage_main_delta)
 set(libraries "")

@@ -7,7 +7,7 @@
 
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
-#include "sim/sim_random.h"
+#include "sim/kernel/sim_random.h"
 #include "tests/storage/model_run.h"
 #include "tests/storage/random_commands.h"
 

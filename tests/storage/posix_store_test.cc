@@ -6,7 +6,7 @@
 #include <fstream>
 #include <optional>
 
-#include "net/asio_executor.h"
+#include "net/asio/asio_executor.h"
 #include "storage/log/format.h"
 #include "storage/open.h"
 #include "storage/posix/posix_disk.h"

@@ -4,7 +4,7 @@
 
 #include <cstdint>
 
-#include "sim/sim_random.h"
+#include "sim/kernel/sim_random.h"
 #include "tests/storage/model_run.h"
 
 namespace paxosstore::storage {

@@ -137,7 +137,8 @@ def rewrite(document, command, old, new):
 
 
 def scenarios():
-    return {name[:-10] for name in os.listdir("scenarios") if name.endswith(".textproto")}
+    return {name[:-10] for folder, _, names in os.walk("scenarios") if folder != "scenarios/regressions"
+            for name in names if name.endswith(".textproto")}
 
 
 class Documents(unittest.TestCase):

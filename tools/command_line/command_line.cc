@@ -11,7 +11,7 @@ namespace {
   throw CLI::ValidationError(name, why);
 }
 
-// Throws what ends the parsing if it is none.
+// Parses a decimal number within the bounds. Otherwise throws an exception that ends the parsing.
 template <typename Number>
 Number Parse(const std::string& name, const std::string& text, Number least, Number most) {
   Number value{};
@@ -131,7 +131,7 @@ Argument Command::Real(const std::string& name, double* out, const std::string& 
                       ->default_str(CLI::detail::to_string(*out)));
 }
 
-// One for the whole command line.
+// The state that all commands of one command line share.
 struct Command::Parsed {
   Parsed(const std::string& about, const std::string& program) : app(about, program) {}
   CLI::App app;

@@ -1,4 +1,4 @@
-// The command line of a program: its arguments, its --help, and errors that name the argument.
+// Parses the command line of a program, generates its --help, and reports bad arguments by name.
 //
 // It uses the library CLI11, which is large; only the .cc file includes it. Numbers are decimal.
 // Anything else, and any number out of its bounds, is refused.
@@ -29,12 +29,12 @@ class Argument {
   explicit Argument(CLI::Option* option) : option_(option) {}
 
   Argument Required() const;
-  // The name of the value in --help: "FILE".
+  // Sets the name that --help shows for the value, such as "FILE".
   Argument Named(const std::string& what) const;
   Argument OneOf(const std::vector<std::string>& words) const;
   Argument ExistingFile() const;
   Argument ExistingFolder() const;
-  // Refuses this argument without the other one.
+  // Makes it an error to give this argument without `other`.
   Argument Needs(const Argument& other) const;
   // Takes the value from this environment variable if the argument is not given.
   Argument Or(const std::string& variable) const;
@@ -49,12 +49,12 @@ class Argument {
 class Command {
  public:
   Argument Flag(const std::string& name, bool* out, const std::string& help) const;
-  // A flag that sets `*out` to false.
+  // Adds a flag that sets `*out` to false.
   Argument FlagOff(const std::string& name, bool* out, const std::string& help) const;
   Argument Text(const std::string& name, std::string* out, const std::string& help) const;
   Argument Text(const std::string& name, std::optional<std::string>* out,
                 const std::string& help) const;
-  // Several values, or one value that contains commas.
+  // Adds an argument that takes several values, given separately or separated by commas.
   Argument Texts(const std::string& name, std::vector<std::string>* out,
                  const std::string& help) const;
   template <typename Int>
@@ -69,7 +69,7 @@ class Command {
     return Whole(name, "", help, least, most,
                  [out](uint64_t value) { *out = static_cast<Int>(value); });
   }
-  // Several numbers, separated by commas.
+  // Adds an argument that takes several numbers, separated by commas.
   template <typename Int>
   Argument Numbers(const std::string& name, std::vector<Int>* out, const std::string& help) const {
     const auto add = [out, first = true](uint64_t value) mutable {
@@ -86,9 +86,9 @@ class Command {
 
   // Adds a subcommand. One of the subcommands must then be given.
   Command Add(const std::string& name, const std::string& about) const;
-  // The last part of --help. Commands that are added later inherit it.
+  // Sets the last part of --help. Commands that are added later inherit it.
   void Footer(const std::string& text) const;
-  // The function of the command; returns the exit code.
+  // Sets the function that executes this command. `work` returns the exit code.
   void Runs(std::function<int()> work) const;
 
  protected:
@@ -116,9 +116,10 @@ class CommandLine : public Command {
   CommandLine& operator=(const CommandLine&) = delete;
 
   void Version(const std::string& text);
-  // A flag that prints `text` and ends the program, even if required flags are missing.
+  // Adds a flag that prints `text` and ends the program, even if required flags are missing.
   void Prints(const std::string& name, const std::string& text, const std::string& help);
-  // Nothing if the program should continue. Otherwise its exit code: 0 after --help and --version.
+  // Returns nullopt if the program should continue. Otherwise returns its exit code, which is 0
+  // after --help and --version.
   std::optional<int> Parse(int argc, const char* const* argv);
   // Parses, runs the given command, and returns the exit code of the program.
   int Run(int argc, const char* const* argv);

@@ -6,26 +6,48 @@ from lint_rules.tree import Finding
 
 # Longest prefix first wins; a folder may always include itself.
 _CORE = ("core/base", "core/runtime", "core/paxos", "core/paxoslog")
+_DATA = (*_CORE, "core/elements", "core/model")
+_PEERS = (*_DATA, "core/messages", "core/cluster", "core/peers")
+_CONTEXT = (*_PEERS, "core/replica/protocol", "core/replica/context")
+_ELEMENTS = (*_CONTEXT, "core/replica/objects", "core/replica/elements")
+_KERNEL = ("core/base", "core/runtime", "sim/kernel")
 MAY_INCLUDE = {
     "core/base": (),
     "core/runtime": ("core/base",),
     "core/paxos": ("core/base",),
     "core/paxoslog": _CORE,
     "core/elements": ("core/base", "core/runtime"),
-    "core/model": (*_CORE, "core/elements"),
-    "core/replica": ("core",),
+    "core/model": _DATA,
+    "core/messages": _DATA,
+    "core/wire": (*_DATA, "core/messages"),
+    "core/cluster": (*_DATA, "core/messages"),
+    "core/peers": _PEERS,
+    "core/replica/protocol": (*_DATA, "core/messages"),
+    "core/replica/context": _CONTEXT,
+    "core/replica/objects": _CONTEXT,
+    "core/replica/elements": _ELEMENTS,
+    "core/replica/requests": _ELEMENTS,
+    "core/replica/repair": _ELEMENTS,
+    "core/replica/membership": (*_ELEMENTS, "core/replica/requests", "core/replica/repair"),
+    "core/replica": _PEERS,
+    "core/forward": (*_PEERS, "core/replica"),
     "storage": ("core",),
     "net": ("core", "storage"),
+    # The settings use no sockets, so the simulator can read them too.
+    "net/node/settings": ("core", "storage"),
+    # These parts of the simulator know nothing of PaxosStore.
+    "sim/kernel": _KERNEL,
+    "sim/network": _KERNEL,
+    "sim/disk": _KERNEL,
+    "sim/check": ("core/base",),
     "sim": ("core", "storage"),
-    # Speaks to other builds: in messages, and in the words of settings files.
-    "sim/guest": ("core", "storage", "sim", "settings"),
-    "settings": ("core", "storage"),
-    "scenarios": ("core", "storage", "net", "sim", "settings"),
+    "sim/store/guest": ("core", "storage", "sim", "net/node/settings"),
+    "scenarios": ("core", "storage", "net", "sim"),
     "reports": ("core", "storage", "net", "sim", "scenarios"),
     "tools/command_line": (),
-    "tools/paxosstored": ("core", "storage", "net", "settings", "tools/command_line"),
-    "tools": ("core", "storage", "net", "sim", "settings", "scenarios", "reports"),
-    "tests": ("core", "storage", "net", "sim", "settings", "scenarios", "reports", "tools"),
+    "tools/paxosstored": ("core", "storage", "net", "tools/command_line"),
+    "tools": ("core", "storage", "net", "sim", "scenarios", "reports"),
+    "tests": ("core", "storage", "net", "sim", "scenarios", "reports", "tools"),
 }
 _TOPS = {folder.split("/")[0] for folder in MAY_INCLUDE}
 
@@ -42,7 +64,7 @@ def _allowed(layer, included):
 
 class IncludeDirection:
     name = "include-direction"
-    about = "core <- storage <- {net, sim, settings} <- scenarios, reports <- tools; base <- runtime, paxos <- paxoslog <- model, replica"
+    about = "core <- storage <- net, sim <- scenarios, reports <- tools; the folders of core and of core/replica are layers too"
 
     def check(self, tree):
         for path in tree.cpp():
@@ -77,17 +99,17 @@ class IndependentReference:
     about = "the reference model and the checker of histories use no evaluation code of core/model"
 
     # The model may use only the standard library and the plain data of a reply. The checker also reads commands.
-    _MODEL_MAY_INCLUDE = re.compile(r'<\w+>|"sim/reference/\w+\.h"|"core/model/reply\.h"')
+    _MODEL_MAY_INCLUDE = re.compile(r'<\w+>|"sim/store/reference/\w+\.h"|"core/model/reply\.h"')
     _CHECKER_MAY_INCLUDE = re.compile(r'"core/model/(reply|command|command_table)\.h"|"(?!core/model/).*"|<.*>')
     # These functions are declared in the headers that are allowed.
     _EVALUATES = re.compile(r"\b(Evaluate|ContentOf|RemoveExpired|Bulks|FirstBulk)\s*\(|(->|\.)evaluate\b")
-    _ADVICE = "a mistake in shared code would be on both sides of the comparison: write it anew in sim/reference"
+    _ADVICE = "a mistake in shared code would be on both sides of the comparison: write it anew in sim/store/reference"
 
     def check(self, tree):
         for path in tree.cpp("sim"):
-            if not path.startswith(("sim/reference/", "sim/history/", "sim/check/")) or "/export/" in path:
+            if not path.startswith(("sim/store/reference/", "sim/store/history/", "sim/check/")) or "/export/" in path:
                 continue
-            allowed = self._MODEL_MAY_INCLUDE if path.startswith("sim/reference/") else self._CHECKER_MAY_INCLUDE
+            allowed = self._MODEL_MAY_INCLUDE if path.startswith("sim/store/reference/") else self._CHECKER_MAY_INCLUDE
             for number, line in tree.lines(path):
                 include = re.match(r'\s*#\s*include\s*([<"][^>"]+[>"])', line)
                 if include and not allowed.fullmatch(include.group(1)):

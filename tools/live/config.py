@@ -1,4 +1,4 @@
-"""A node's configuration file, as tools/paxosstored/config.proto has it."""
+"""A node's configuration file, as net/node/config.proto has it."""
 
 import os
 

@@ -8,12 +8,12 @@
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
 #include "core/model/object_dump.h"
-#include "tools/paxosctl/backup_file.h"
+#include "net/admin/backup_file.h"
 #include "tools/paxosctl/backup_flags.h"
 #include "tools/paxosctl/commands.h"
 #include "tools/paxosctl/output.h"
 
-namespace paxosstore::paxosctl {
+namespace paxosstore::admin {
 namespace {
 
 using model::Reply;
@@ -28,10 +28,11 @@ If a node fails, another one is asked. A password is taken from REDISCLI_AUTH.
 
 Exit codes: 0 done, 1 done, but the objects that are named are missing, 2 failed, and no file was made.)";
 
-// How often an object that takes several reads is begun anew because it has changed between them.
+// The maximum number of attempts to read a large object. An attempt fails if the object changes
+// between two of its reads.
 constexpr int kDumpTriesMax = 5;
 
-// Returns the reply, which is an array with two items at least.
+// Sends `command` and returns the reply, which must be an array of at least two items.
 absl::StatusOr<Reply> AskForArray(StoreClient& store, const StoreClient::Words& command) {
   ASSIGN_OR_RETURN(Reply reply, store.Do(command));
   if (reply.items.size() < 2)
@@ -106,4 +107,4 @@ void AddBackup(const Command& paxosctl) {
   command.Runs([flags] { return ExitCode(Backup(*flags)); });
 }
 
-}  // namespace paxosstore::paxosctl
+}  // namespace paxosstore::admin

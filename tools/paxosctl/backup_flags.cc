@@ -3,9 +3,9 @@
 #include <cstdlib>
 
 #include "core/base/status_macros.h"
-#include "tools/paxosctl/cluster_view.h"
+#include "net/admin/cluster_view.h"
 
-namespace paxosstore::paxosctl {
+namespace paxosstore::admin {
 
 void AddBackupFlags(const Command& command, BackupFlags* flags) {
   command.Text("ADDRESS", &flags->address, "host:port, where clients reach any node").Required();
@@ -17,7 +17,7 @@ void AddBackupFlags(const Command& command, BackupFlags* flags) {
 absl::StatusOr<StoreClientOptions> ClientOptionsFor(const BackupFlags& flags) {
   ASSIGN_OR_RETURN(const ClusterView view, ClusterView::At(flags.address));
   StoreClientOptions options;
-  const size_t colon = flags.address.rfind(':');  // ClusterView::At has checked the form
+  const size_t colon = flags.address.rfind(':');  // ClusterView::At has validated the address.
   options.nodes.push_back({flags.address.substr(0, colon),
                            static_cast<uint16_t>(std::atoi(&flags.address[colon + 1]))});
   for (const NodeId id : view.Known()) {
@@ -31,4 +31,4 @@ absl::StatusOr<StoreClientOptions> ClientOptionsFor(const BackupFlags& flags) {
   return options;
 }
 
-}  // namespace paxosstore::paxosctl
+}  // namespace paxosstore::admin

@@ -9,7 +9,7 @@
 #include "net/client/store_client.h"
 #include "tools/command_line/command_line.h"
 
-namespace paxosstore::paxosctl {
+namespace paxosstore::admin {
 
 struct BackupFlags {
   std::string address;
@@ -18,10 +18,10 @@ struct BackupFlags {
 };
 void AddBackupFlags(const Command& command, BackupFlags* flags);
 
-// Returns the options of a client that asks the node at flags.address first, and then all nodes
-// that this one knows. Errors as for ClusterView::At.
+// Returns the options for a client that tries the node at flags.address first, and then all other
+// nodes that this node knows. Returns the same errors as ClusterView::At.
 absl::StatusOr<StoreClientOptions> ClientOptionsFor(const BackupFlags& flags);
 
-}  // namespace paxosstore::paxosctl
+}  // namespace paxosstore::admin
 
 #endif  // PAXOSSTORE_TOOLS_PAXOSCTL_BACKUP_FLAGS_H_

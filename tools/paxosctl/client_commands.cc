@@ -1,12 +1,12 @@
 #include "tools/paxosctl/client_commands.h"
 
-namespace paxosstore::paxosctl {
+namespace paxosstore::admin {
 
 absl::Status ForEachCommand(const NewestObject& object,
                             absl::FunctionRef<void(const Words&)> visit) {
   model::ObjectState state = object.state;
   ElementOverlay elements = object.elements;
-  state.stamp_ms = model::kNoTime;  // what expires is written with its time
+  state.stamp_ms = model::kNoTime;  // Keys that expire are written with their expiry time.
   model::Keyspace keys(state, elements);
   const auto visit_if_redis_knows = [&](const Words& words) {
     if (words[0] != "XGROUP" || words[1] != "SETSEEN") visit(words);
@@ -28,4 +28,4 @@ std::string InProtocol(const Words& words) {
   return text;
 }
 
-}  // namespace paxosstore::paxosctl
+}  // namespace paxosstore::admin

@@ -1,4 +1,4 @@
-// An object's state as commands that a client could send to create it.
+// Converts an object's state into the commands that a client could send to create it.
 #ifndef PAXOSSTORE_TOOLS_PAXOSCTL_CLIENT_COMMANDS_H_
 #define PAXOSSTORE_TOOLS_PAXOSCTL_CLIENT_COMMANDS_H_
 
@@ -7,20 +7,21 @@
 #include "absl/functional/function_ref.h"
 #include "absl/status/status.h"
 #include "core/model/rebuild.h"
-#include "tools/paxosctl/newest_objects.h"
+#include "net/admin/newest_objects.h"
 
-namespace paxosstore::paxosctl {
+namespace paxosstore::admin {
 
 using model::Words;
 
-// Strings and hashes as any Redis understands them; tables with the TABLE commands. Removes each
-// key first. DataLoss if a row is malformed.
+// Calls `visit` with each command that recreates `object`. Strings and hashes use standard Redis
+// commands, and tables use the TABLE commands. The commands remove each key first. Returns DataLoss
+// if a row is malformed.
 absl::Status ForEachCommand(const NewestObject& object,
                             absl::FunctionRef<void(const Words&)> visit);
 
 // Encodes the command for the Redis protocol: "*1\r\n$4\r\nPING\r\n".
 std::string InProtocol(const Words& words);
 
-}  // namespace paxosstore::paxosctl
+}  // namespace paxosstore::admin
 
 #endif  // PAXOSSTORE_TOOLS_PAXOSCTL_CLIENT_COMMANDS_H_

@@ -13,11 +13,11 @@
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
 #include "core/paxos/group.h"
-#include "tools/paxosctl/cluster_mover.h"
+#include "net/admin/cluster_mover.h"
 #include "tools/paxosctl/commands.h"
 #include "tools/paxosctl/output.h"
 
-namespace paxosstore::paxosctl {
+namespace paxosstore::admin {
 namespace {
 
 constexpr int kUnfinished = 1;
@@ -59,7 +59,7 @@ bool IsOnItsWay(const Survey& survey, const Layout& layout) {
   });
 }
 
-// "0-2047"; of many ranges the first, and how many more there are.
+// Formats slots as in "0-2047". For more than two ranges, shows the first and a count of the rest.
 std::string ShortSlots(const SlotSet& slots) {
   const size_t more = slots.ranges().size() - 1;
   return more < 2
@@ -139,8 +139,8 @@ absl::StatusOr<int> CarryOut(const ChangeOrder& order, const Layout& target, Sur
   return kSound;
 }
 
-// `word`: the id of a member, or the address of any node. Clusters can have the same name: a new
-// node proves the rest when it connects to the members.
+// Resolves `word`, which is the id of a member or the address of any node, and adds the node to
+// `survey`. Two clusters can have the same name, so a new node must also be connected to a member.
 absl::StatusOr<NodeId> Meet(const std::string& word, Survey* survey) {
   if (uint32_t id = 0; absl::SimpleAtoi(word, &id)) {
     if (survey->Members().contains(NodeId(id))) return NodeId(id);
@@ -171,7 +171,7 @@ absl::StatusOr<NodeId> Meet(const std::string& word, Survey* survey) {
   return node.id;
 }
 
-// Adds them to the zones of `layout`.
+// Resolves the nodes of `order` and adds them to the zones of `layout`.
 absl::StatusOr<std::set<NodeId>> MeetAll(const ChangeOrder& order, Survey* survey, Layout* layout) {
   std::set<NodeId> nodes;
   for (const std::string& word : order.nodes) {
@@ -295,4 +295,4 @@ void AddClusterChanges(const Command& cluster) {
       ShowStatus);
 }
 
-}  // namespace paxosstore::paxosctl
+}  // namespace paxosstore::admin

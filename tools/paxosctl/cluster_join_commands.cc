@@ -1,4 +1,4 @@
-// paxosctl cluster token, join and replace: the files of a new machine.
+// paxosctl cluster token, join and replace: create the files that a new machine needs.
 #include <google/protobuf/text_format.h>
 
 #include <filesystem>
@@ -9,14 +9,14 @@
 
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
-#include "settings/text_file.h"
-#include "tools/paxosctl/cluster_view.h"
+#include "net/admin/cluster_view.h"
+#include "net/admin/join_token.h"
+#include "net/node/config.pb.h"
+#include "net/node/secret_file.h"
+#include "net/node/settings/text_file.h"
 #include "tools/paxosctl/commands.h"
-#include "tools/paxosctl/join_token.h"
-#include "tools/paxosstored/config.pb.h"
-#include "tools/paxosstored/secret_file.h"
 
-namespace paxosstore::paxosctl {
+namespace paxosstore::admin {
 namespace {
 
 struct NewMachine {
@@ -58,7 +58,7 @@ absl::Status CheckPlace(const NewMachine& machine, const NodeConfig& model, cons
     const NodeConfig::Node& node = survey[id].node;
     if (!machine.replaces)
       return refuse("is a member: take another id, or paxosctl cluster replace");
-    // An older program knows no CLUSTER MEMBERS, and lives all the same.
+    // An older binary does not support CLUSTER MEMBERS, so use INFO to see if the node is running.
     const absl::StatusOr<NodeInfo> info = NodeInfo::Ask(node.host, node.resp_port);
     const bool lives = info.ok() && info->Number("node_id") == machine.id;
     return lives ? refuse("still answers at " + AddressOf(node) + ": stop it for good first")
@@ -76,7 +76,8 @@ absl::Status CheckPlace(const NewMachine& machine, const NodeConfig& model, cons
   return members.size() == 1 ? refuse("cannot join a single node") : absl::OkStatus();
 }
 
-// The settings of `model`, whose text this is, without what belongs to its machine.
+// Returns the configuration file for `machine`. It is a copy of `model`, whose source is `text`,
+// without the settings that are specific to the model's machine.
 std::string ConfigOf(const NewMachine& machine, const NodeConfig& model, const std::string& text,
                      const Survey& survey) {
   config::Config message;
@@ -114,7 +115,7 @@ std::string ConfigOf(const NewMachine& machine, const NodeConfig& model, const s
   return settings::WriteLines(message);
 }
 
-// Nodes on one machine may share the file.
+// Writes the secret file. It may already exist, because nodes on one machine may share it.
 absl::Status WriteSecret(const NodeConfig& config, const std::string& secret) {
   const std::string path = std::filesystem::path(config.file).parent_path() / kSecretFileName;
   if (secret.empty()) return LoadSecret(config).status();
@@ -199,4 +200,4 @@ void AddClusterJoin(const Command& cluster) {
       true);
 }
 
-}  // namespace paxosstore::paxosctl
+}  // namespace paxosstore::admin

@@ -7,10 +7,10 @@
 #include <iostream>
 
 #include "absl/strings/str_format.h"
-#include "tools/paxosctl/data_folder.h"
-#include "tools/paxosctl/read_only_disk.h"
+#include "net/admin/data_folder.h"
+#include "net/admin/read_only_disk.h"
 
-namespace paxosstore::paxosctl {
+namespace paxosstore::admin {
 namespace {
 
 int Refuse(const absl::Status& why) {
@@ -62,4 +62,4 @@ int ForEachShard(const Flags& flags, absl::FunctionRef<absl::StatusOr<int>(const
   return worst;
 }
 
-}  // namespace paxosstore::paxosctl
+}  // namespace paxosstore::admin

@@ -11,12 +11,12 @@
 #include "core/runtime/disk.h"
 #include "tools/command_line/command_line.h"
 
-namespace paxosstore::paxosctl {
+namespace paxosstore::admin {
 
-// In ascending order of severity.
+// The exit codes, in ascending order of severity.
 inline constexpr int kSound = 0;
 inline constexpr int kDamaged = 1;
-inline constexpr int kUnreadable = 2;  // or bad usage
+inline constexpr int kUnreadable = 2;  // Also used for bad usage.
 
 void AddClusterJoin(const Command& cluster);
 void AddClusterChanges(const Command& cluster);
@@ -30,7 +30,7 @@ void AddHealth(const Command& paxosctl);
 void AddRecover(const Command& paxosctl);
 void AddRecoverKeys(const Command& paxosctl);
 
-// The flags that several commands have.
+// The flags that several commands share.
 struct Flags {
   std::string path;
   bool json = false;
@@ -39,17 +39,17 @@ void AddFlags(const Command& command, Flags* flags);
 
 struct Shard {
   std::string folder;
-  std::string file;  // "": the whole log
+  std::string file;  // One file of the log, or empty for the whole log.
   Disk* disk;
 };
 // Asks the operator for a confirmation.
 bool SomebodyAgrees();
-// Errors go to standard error.
+// Returns the exit code in `code`. If `code` is an error, prints it to standard error.
 int ExitCode(const absl::StatusOr<int>& code);
 // Calls `look` for each shard of flags.path, in order, and returns the worst exit code. Prints
 // errors to standard error and continues.
 int ForEachShard(const Flags& flags, absl::FunctionRef<absl::StatusOr<int>(const Shard&)> look);
 
-}  // namespace paxosstore::paxosctl
+}  // namespace paxosstore::admin
 
 #endif  // PAXOSSTORE_TOOLS_PAXOSCTL_COMMANDS_H_

@@ -10,16 +10,16 @@
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
 #include "core/elements/storage_engine.h"
+#include "net/admin/data_folder.h"
+#include "net/admin/no_executor.h"
 #include "storage/bitcask/bitcask_engine.h"
 #include "storage/engines/engine_kind.h"
 #include "storage/lsm/lsm_engine.h"
 #include "storage/main_delta/main_delta_engine.h"
 #include "tools/paxosctl/commands.h"
-#include "tools/paxosctl/data_folder.h"
-#include "tools/paxosctl/no_executor.h"
 #include "tools/paxosctl/output.h"
 
-namespace paxosstore::paxosctl {
+namespace paxosstore::admin {
 namespace {
 
 using storage::EngineKind;
@@ -40,7 +40,7 @@ struct EngineReport {
   EngineKind kind;
   EngineStats stats;
   uint64_t files = 0;
-  uint64_t bytes = 0;  // of these files
+  uint64_t bytes = 0;  // The total size of these files.
 };
 
 absl::StatusOr<std::unique_ptr<StorageEngine>> OpenEngine(EngineKind kind, Disk* disk,
@@ -67,7 +67,7 @@ absl::StatusOr<EngineReport> Look(EngineKind kind, Disk* disk) {
   for (const std::string& name : names) {
     if (name.rfind(FilePrefix(kind), 0) != 0) continue;
     const auto file = disk->Open(name, OpenMode::kExisting);
-    if (absl::IsNotFound(file.status())) continue;  // a node at work has removed it
+    if (absl::IsNotFound(file.status())) continue;  // A running node has removed the file.
     RETURN_IF_ERROR(file.status());
     ASSIGN_OR_RETURN(const uint64_t size, (*file)->Size());
     ++report.files;
@@ -124,4 +124,4 @@ void AddEngineStats(const Command& engine) {
   });
 }
 
-}  // namespace paxosstore::paxosctl
+}  // namespace paxosstore::admin

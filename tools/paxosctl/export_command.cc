@@ -1,4 +1,4 @@
-// paxosctl export: everything as commands.
+// paxosctl export: writes all stored data as client commands.
 #include <algorithm>
 #include <cstdio>
 #include <memory>
@@ -8,14 +8,14 @@
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
 #include "core/model/key_table.h"
+#include "net/admin/data_folder.h"
+#include "net/admin/newest_objects.h"
+#include "net/node/data_identity.h"
 #include "tools/paxosctl/client_commands.h"
 #include "tools/paxosctl/commands.h"
-#include "tools/paxosctl/data_folder.h"
-#include "tools/paxosctl/newest_objects.h"
 #include "tools/paxosctl/output.h"
-#include "tools/paxosstored/data_identity.h"
 
-namespace paxosstore::paxosctl {
+namespace paxosstore::admin {
 namespace {
 
 constexpr char kExportFooter[] = R"(
@@ -42,7 +42,8 @@ struct ExportFlags {
 struct Exported {
   int code = kSound;
   uint64_t objects = 0, commands = 0;
-  uint64_t undecided = 0;  // objects with a value that no folder knows to be chosen
+  // The number of objects with a value that no data directory records as chosen.
+  uint64_t undecided = 0;
 
   void NoteDamage(const std::string& what) {
     code = kDamaged;
@@ -50,7 +51,8 @@ struct Exported {
   }
 };
 
-// Returns the first configuration of each shard; empty ones if no folder tells its identity.
+// Returns the initial configuration of each shard. The configurations are empty if no data
+// directory has a readable identity.
 std::vector<Configuration> FoundersOfShards(const std::vector<std::string>& paths, size_t shards,
                                             Exported& exported) {
   std::vector<Configuration> founders(shards);
@@ -140,4 +142,4 @@ void AddExport(const Command& paxosctl) {
   command.Runs([flags] { return ExitCode(Export(*flags)); });
 }
 
-}  // namespace paxosstore::paxosctl
+}  // namespace paxosstore::admin

@@ -1,4 +1,4 @@
-// paxosctl health: how a running cluster is, and whether one more node may go.
+// paxosctl health: reports the state of a running cluster, and whether it can lose one more node.
 #include <algorithm>
 #include <chrono>
 #include <map>
@@ -13,14 +13,14 @@
 #include "absl/strings/str_replace.h"
 #include "absl/strings/str_split.h"
 #include "core/base/status_macros.h"
-#include "tools/paxosctl/cluster_view.h"
+#include "net/admin/cluster_view.h"
+#include "net/admin/group_health.h"
+#include "net/admin/node_info.h"
+#include "net/node/config.h"
 #include "tools/paxosctl/commands.h"
-#include "tools/paxosctl/group_health.h"
-#include "tools/paxosctl/node_info.h"
 #include "tools/paxosctl/output.h"
-#include "tools/paxosstored/config.h"
 
-namespace paxosstore::paxosctl {
+namespace paxosstore::admin {
 namespace {
 
 constexpr char kHealthFooter[] = R"(
@@ -40,7 +40,7 @@ constexpr int kMayTakeOneDown = 0, kServes = 1, kDoesNotServe = 2;
 struct NodeHealth {
   uint32_t id = 0;
   std::optional<NodeInfo> info;
-  std::string error;  // iff there is none
+  std::string error;  // Set if and only if `info` is missing.
 
   uint64_t ToRestore() const {
     return info->Number("objects_recovering") + info->Number("objects_behind");
@@ -70,7 +70,7 @@ uint64_t NewestFormatInUse(const std::vector<NodeHealth>& nodes) {
   return format;
 }
 
-// What keeps a node from being complete; empty: nothing.
+// Returns why the node is not healthy, or an empty string if it is.
 std::string Trouble(const NodeConfig& config, const NodeHealth& node, const Holdings& holdings,
                     uint64_t format_in_use) {
   if (!node.info.has_value()) return "down: " + node.error;
@@ -78,14 +78,16 @@ std::string Trouble(const NodeConfig& config, const NodeHealth& node, const Hold
   if (cluster != config.cluster) return "belongs to another cluster: '" + cluster + "'";
   if (node.info->Number("node_id") != node.id)
     return "down: node " + node.info->Text("node_id") + " answers at its address";
-  // An empty folder does not stop an old program. The others send it nothing that it cannot read.
-  constexpr uint64_t kOfWhoDoesNotTell = 6;  // programs before release 0.2.0
+  // An old binary starts on an empty data directory even if it cannot read the format in use. The
+  // other nodes send it nothing that it cannot read.
+  constexpr uint64_t kOfWhoDoesNotTell = 6;  // The format of binaries before release 0.2.0.
   const uint64_t reads = node.info->Number("newest_data_format");
   if ((reads == 0 ? kOfWhoDoesNotTell : reads) < format_in_use)
     return "its program does not read data format " + std::to_string(format_in_use) +
            ": upgrade it";
-  // With an empty disk it misses nothing, until the others have told it.
-  // It may have started only after the survey, so its INFO counts too. Older programs do not tell.
+  // A node with an empty disk reports nothing missing until it learns which shards it should hold.
+  // It may have started after the survey, so its INFO is checked too. Older binaries do not report
+  // shards_held.
   const bool tells = !node.info->Text("shards_held").empty();
   if (holdings.unknown > 0 || (tells && node.info->Number("shards_held") < holdings.due))
     return "has not heard yet what it is to hold";
@@ -101,7 +103,7 @@ std::string Trouble(const NodeConfig& config, const NodeHealth& node, const Hold
   return {};
 }
 
-// By how far it gets in a second.
+// Estimates the remaining recovery time from the progress that the nodes make in one second.
 std::string TimeLeft(const NodeConfig& config, const std::vector<NodeHealth>& before) {
   std::this_thread::sleep_for(std::chrono::seconds(1));
   const std::vector<NodeHealth> now = AskAll(config);
@@ -116,7 +118,7 @@ std::string TimeLeft(const NodeConfig& config, const std::vector<NodeHealth>& be
   return "about " + std::to_string(seconds) + " s to go";
 }
 
-// Nothing is wrong then: an upgrade is under way.
+// Prints the nodes that wait for newer binaries on other nodes. This is normal during an upgrade.
 void PrintAwaitedPrograms(const std::vector<NodeHealth>& nodes) {
   for (const NodeHealth& node : nodes) {
     if (!node.info.has_value()) continue;
@@ -127,7 +129,7 @@ void PrintAwaitedPrograms(const std::vector<NodeHealth>& nodes) {
   }
 }
 
-// Prints each node whose id two processes claim. True if there is one.
+// Prints each node id that two processes claim. Returns true if there is one.
 bool PrintDuplicates(const std::vector<NodeHealth>& nodes) {
   std::set<std::string> duplicates;
   for (const NodeHealth& node : nodes) {
@@ -144,7 +146,7 @@ bool PrintDuplicates(const std::vector<NodeHealth>& nodes) {
   return !duplicates.empty();
 }
 
-// If not, it says who does not.
+// Returns whether every node can count on the votes of all replicas. Prints the nodes that cannot.
 bool AllReachEachOther(const std::vector<NodeHealth>& nodes,
                        const std::map<NodeId, Holdings>& holdings, const GroupHealth& groups) {
   bool all = true;
@@ -163,7 +165,7 @@ bool AllReachEachOther(const std::vector<NodeHealth>& nodes,
   return all;
 }
 
-// If not, it says which groups do not, and how many slots they have.
+// Returns whether all groups are served. Prints the unserved groups and their numbers of slots.
 bool AllGroupsServe(const GroupHealth& groups) {
   uint32_t unserved = 0;
   for (const auto& [nodes, slots] : groups.unserved) {
@@ -229,4 +231,4 @@ void AddHealth(const Command& paxosctl) {
   command.Runs([file] { return ExitCode(Health(*file)); });
 }
 
-}  // namespace paxosstore::paxosctl
+}  // namespace paxosstore::admin

@@ -9,13 +9,13 @@
 
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
-#include "core/replica/group/placement.h"
+#include "core/cluster/placement.h"
+#include "storage/inspect/segment_walk.h"
 #include "tools/paxosctl/commands.h"
 #include "tools/paxosctl/output.h"
 #include "tools/paxosctl/record_line.h"
-#include "tools/paxosctl/segment_walk.h"
 
-namespace paxosstore::paxosctl {
+namespace paxosstore::admin {
 namespace {
 
 constexpr char kDumpFooter[] =
@@ -102,4 +102,4 @@ void AddLogDump(const Command& log) {
   dump.Runs([flags] { return Execute(*flags); });
 }
 
-}  // namespace paxosstore::paxosctl
+}  // namespace paxosstore::admin

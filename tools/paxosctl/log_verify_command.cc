@@ -1,4 +1,4 @@
-// paxosctl log verify: is everything readable that was written?
+// paxosctl log verify: checks that everything written to a log is readable.
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <string>
@@ -6,12 +6,12 @@
 
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
+#include "net/admin/data_folder.h"
+#include "storage/inspect/verify_log.h"
 #include "tools/paxosctl/commands.h"
-#include "tools/paxosctl/data_folder.h"
 #include "tools/paxosctl/output.h"
-#include "tools/paxosctl/verify_log.h"
 
-namespace paxosstore::paxosctl {
+namespace paxosstore::admin {
 namespace {
 
 using nlohmann::ordered_json;
@@ -157,4 +157,4 @@ void AddLogVerify(const Command& log) {
   });
 }
 
-}  // namespace paxosstore::paxosctl
+}  // namespace paxosstore::admin

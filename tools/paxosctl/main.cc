@@ -1,10 +1,10 @@
 // paxosctl: the tool for operators of a cluster. See `paxosctl --help`.
 #include <string>
 
+#include "net/node/version.h"
 #include "tools/paxosctl/commands.h"
-#include "tools/paxosstored/version.h"
 
-namespace paxosstore::paxosctl {
+namespace paxosstore::admin {
 namespace {
 
 constexpr char kAbout[] =
@@ -68,11 +68,11 @@ int Main(int argc, char** argv) {
   AddExport(line);
   AddRecover(line);
   AddRecoverKeys(line);
-  line.Footer(kTeach);  // now: the commands would inherit it
+  line.Footer(kTeach);  // Set last, so that the commands do not inherit the footer.
   return line.Run(argc, argv);
 }
 
 }  // namespace
-}  // namespace paxosstore::paxosctl
+}  // namespace paxosstore::admin
 
-int main(int argc, char** argv) { return paxosstore::paxosctl::Main(argc, argv); }
+int main(int argc, char** argv) { return paxosstore::admin::Main(argc, argv); }

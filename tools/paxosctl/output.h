@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-namespace paxosstore::paxosctl {
+namespace paxosstore::admin {
 
 // A table whose columns are as wide as necessary. Columns of numbers are aligned to the right.
 class Table {
@@ -23,13 +23,13 @@ class Table {
   std::vector<std::vector<std::string>> rows_;
 };
 
-// 1234567 as "1.2 MiB".
+// Formats a size: 1234567 becomes "1.2 MiB".
 std::string Size(uint64_t bytes);
-// A name from a client on one line. Invisible characters are shown as \x1f.
+// Formats a client-supplied name on one line. Invisible characters are escaped, as in \x1f.
 std::string Printable(std::string_view name);
-// JSON on one line. Invalid UTF-8 in names is replaced.
+// Formats `json` on one line. Invalid UTF-8 in names is replaced.
 std::string JsonLine(const nlohmann::ordered_json& json);
 
-}  // namespace paxosstore::paxosctl
+}  // namespace paxosstore::admin
 
 #endif  // PAXOSSTORE_TOOLS_PAXOSCTL_OUTPUT_H_

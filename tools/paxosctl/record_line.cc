@@ -8,7 +8,7 @@
 #include "storage/log/kept_codec.h"
 #include "tools/paxosctl/output.h"
 
-namespace paxosstore::paxosctl {
+namespace paxosstore::admin {
 namespace {
 
 using storage::RecordType;
@@ -99,4 +99,4 @@ nlohmann::ordered_json ToJson(const RecordLine& line, const std::string& folder)
   return json;
 }
 
-}  // namespace paxosstore::paxosctl
+}  // namespace paxosstore::admin

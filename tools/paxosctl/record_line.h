@@ -1,4 +1,4 @@
-// One record of a log, as one line.
+// Formats one record of a log as one line of text or JSON.
 #ifndef PAXOSSTORE_TOOLS_PAXOSCTL_RECORD_LINE_H_
 #define PAXOSSTORE_TOOLS_PAXOSCTL_RECORD_LINE_H_
 
@@ -9,18 +9,18 @@
 #include "core/paxos/ballot.h"
 #include "storage/log/record.h"
 
-namespace paxosstore::paxosctl {
+namespace paxosstore::admin {
 
 struct RecordLine {
   storage::Location location;
   storage::Sequence sequence;
   std::string type;
-  std::optional<std::string> object;  // empty for an incarnation
-  EntryId entry;                      // 0: none
-  Ballot promised;                    // of the entry that was being decided
+  std::optional<std::string> object;  // Unset for an incarnation record.
+  EntryId entry;                      // 0 if the record has no entry.
+  Ballot promised;                    // The promise for the pending entry.
   Ballot accepted;
-  bool recovering = false;  // the node may have forgotten votes on it
-  Incarnation incarnation;  // only for an incarnation, otherwise 0
+  bool recovering = false;  // The node may have forgotten votes on the object.
+  Incarnation incarnation;  // 0 unless this is an incarnation record.
 };
 
 RecordLine Describe(const storage::RecordView& record, storage::Sequence sequence);
@@ -29,6 +29,6 @@ std::string RecordTitles();
 std::string ToText(const RecordLine& line);
 nlohmann::ordered_json ToJson(const RecordLine& line, const std::string& folder);
 
-}  // namespace paxosstore::paxosctl
+}  // namespace paxosstore::admin
 
 #endif  // PAXOSSTORE_TOOLS_PAXOSCTL_RECORD_LINE_H_

@@ -1,4 +1,4 @@
-// paxosctl recover: a new cluster out of what is left of an old one.
+// paxosctl recover: creates a new cluster from the surviving data of an old one.
 #include <algorithm>
 #include <filesystem>
 #include <memory>
@@ -8,14 +8,14 @@
 
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
+#include "net/admin/data_folder.h"
+#include "net/admin/new_cluster.h"
+#include "net/admin/newest_objects.h"
+#include "net/node/data_identity.h"
 #include "tools/paxosctl/commands.h"
-#include "tools/paxosctl/data_folder.h"
-#include "tools/paxosctl/new_cluster.h"
-#include "tools/paxosctl/newest_objects.h"
 #include "tools/paxosctl/output.h"
-#include "tools/paxosstored/data_identity.h"
 
-namespace paxosstore::paxosctl {
+namespace paxosstore::admin {
 namespace {
 
 namespace fs = std::filesystem;
@@ -69,7 +69,8 @@ std::vector<Configuration> LastMembersOfAll(const Placement& placement,
   return lasts;
 }
 
-// Members of some shard whose data is whole: two folders of one node prove no more than one does.
+// Returns the nodes that are members of some shard and whose data is complete. Two data directories
+// of the same node count once.
 std::set<NodeId> WholeNodes(const std::vector<DataIdentity>& sources,
                             const std::vector<CopiesOfShard>& shards,
                             const std::vector<Configuration>& lasts) {
@@ -94,7 +95,7 @@ size_t CountNodes(const std::vector<DataIdentity>& sources) {
   return nodes.size();
 }
 
-// Objects of which parts are in none of the folders, though their logs may be whole.
+// Counts the objects with parts that are in no data directory, even if their logs are intact.
 absl::StatusOr<uint64_t> CountBroken(const std::vector<CopiesOfShard>& shards) {
   uint64_t broken = 0;
   for (const CopiesOfShard& copies : shards) {
@@ -106,7 +107,7 @@ absl::StatusOr<uint64_t> CountBroken(const std::vector<CopiesOfShard>& shards) {
   return broken;
 }
 
-// What nobody but the operator can decide.
+// Prints what may be lost, and returns whether the operator agrees to continue.
 bool Agrees(const Order& order, const std::vector<DataIdentity>& sources, size_t members,
             size_t whole, uint64_t broken) {
   absl::PrintF("cluster '%s' had %u replicas of each key; here is the whole data of %u of them\n",
@@ -159,7 +160,7 @@ absl::StatusOr<int> Recover(const Order& order) {
   const auto count_whole = [&whole](const std::vector<NodeId>& nodes) {
     return std::ranges::count_if(nodes, [&](NodeId node) { return whole.contains(node); });
   };
-  // The group counts of which least is here.
+  // The group with the smallest share of complete replicas determines what may be lost.
   const std::vector<NodeId> last = std::ranges::min(
       groups, {}, [&](const auto& nodes) { return 2 * count_whole(nodes) - std::ssize(nodes); });
   if (order.nodes.empty() && last.size() % 2 == 0) {
@@ -219,4 +220,4 @@ void AddRecover(const Command& paxosctl) {
   command.Runs([order] { return ExitCode(Recover(*order)); });
 }
 
-}  // namespace paxosstore::paxosctl
+}  // namespace paxosstore::admin

@@ -1,4 +1,4 @@
-// paxosctl recover-keys: single keys of a running cluster that a majority has forgotten.
+// paxosctl recover-keys: forces recovery of keys that a majority of a running cluster has lost.
 #include <algorithm>
 #include <chrono>
 #include <memory>
@@ -11,12 +11,12 @@
 #include "absl/strings/str_join.h"
 #include "absl/strings/str_split.h"
 #include "core/base/status_macros.h"
-#include "tools/paxosctl/cluster_view.h"
+#include "net/admin/cluster_view.h"
+#include "net/admin/node_info.h"
+#include "net/node/config.h"
 #include "tools/paxosctl/commands.h"
-#include "tools/paxosctl/node_info.h"
-#include "tools/paxosstored/config.h"
 
-namespace paxosstore::paxosctl {
+namespace paxosstore::admin {
 namespace {
 
 constexpr char kRecoverKeysFooter[] = R"(
@@ -44,10 +44,10 @@ struct KeysOrder {
   bool yes = false;
 };
 
-// Of all nodes: how many keys the one that has the most does not trust itself on, and some names.
+// The recovering objects of the cluster: the highest count at any node, and some of their names.
 struct Recovering {
   uint64_t objects = 0;
-  bool incomplete = false;  // a node does not know yet which keys there are
+  bool incomplete = false;  // Some node does not know yet which keys exist.
   std::set<std::string> names;
 };
 
@@ -68,7 +68,8 @@ absl::StatusOr<Recovering> AskForRecovering(const NodeConfig& config) {
   return all;
 }
 
-// Whether some node still is recovering. Without keys: about any.
+// Sends CLUSTER RECOVER to all nodes for each of `keys`, or for all keys if `keys` is empty.
+// Returns whether some node is still recovering.
 absl::StatusOr<bool> TellAll(const NodeConfig& config, const std::vector<std::string>& keys) {
   std::vector<std::vector<std::string>> commands;
   for (const std::string& key : keys) commands.push_back({"CLUSTER", "RECOVER", key});
@@ -121,4 +122,4 @@ void AddRecoverKeys(const Command& paxosctl) {
   command.Runs([order] { return ExitCode(RecoverKeys(*order)); });
 }
 
-}  // namespace paxosstore::paxosctl
+}  // namespace paxosstore::admin

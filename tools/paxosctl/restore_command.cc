@@ -10,12 +10,12 @@
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
 #include "core/model/object_dump.h"
-#include "tools/paxosctl/backup_file.h"
+#include "net/admin/backup_file.h"
 #include "tools/paxosctl/backup_flags.h"
 #include "tools/paxosctl/commands.h"
 #include "tools/paxosctl/output.h"
 
-namespace paxosstore::paxosctl {
+namespace paxosstore::admin {
 namespace {
 
 using model::Reply;
@@ -29,7 +29,7 @@ is interrupted, give it again. Keep clients away until it is done. A password is
 
 Exit codes: 0 done, 1 done, but the objects that are named are missing from the backup, 2 failed.)";
 
-// So many objects are written at the same time, so that they share syncs.
+// This many objects are written concurrently, so that they share syncs.
 constexpr int kRestoreClients = 16;
 
 struct BackupSummary {
@@ -120,4 +120,4 @@ void AddRestore(const Command& paxosctl) {
   command.Runs([flags] { return ExitCode(Restore(*flags)); });
 }
 
-}  // namespace paxosstore::paxosctl
+}  // namespace paxosstore::admin

@@ -12,14 +12,14 @@
 #include <string>
 
 #include "core/wire/frame.h"
+#include "net/node/config.h"
+#include "net/node/data_identity.h"
+#include "net/node/node.h"
+#include "net/node/secret_file.h"
+#include "net/node/version.h"
 #include "net/server/password_hash.h"
 #include "storage/log/file_format.h"
 #include "tools/command_line/command_line.h"
-#include "tools/paxosstored/config.h"
-#include "tools/paxosstored/data_identity.h"
-#include "tools/paxosstored/node.h"
-#include "tools/paxosstored/secret_file.h"
-#include "tools/paxosstored/version.h"
 
 namespace paxosstore {
 namespace {
@@ -62,7 +62,7 @@ backup, you have to start it with --disk-restored.
 Errors that clients see: CLUSTERDOWN and OVERLOADED mean that the request was not done. UNKNOWN means that it
 may be done, now or later.
 
---settings prints the defaults. tools/paxosstored/config.proto and settings/shard.proto explain
+--settings prints the defaults. net/node/config.proto and net/node/settings/shard.proto explain
 the settings.
 Exit codes: 0 stopped by a signal, 1 failed (the last log line says why), 2 bad usage or configuration.
 )";
@@ -78,7 +78,7 @@ struct Arguments {
   uint32_t reads_upto = storage::kDataFormat;
 };
 
-// As many open files as the system allows: more than the soft limit by default.
+// Raises the soft limit on open files to the hard limit, and returns that limit.
 uint64_t RaiseFileLimit() {
   rlimit limit{};
   if (getrlimit(RLIMIT_NOFILE, &limit) != 0) return UINT64_MAX;
@@ -87,8 +87,8 @@ uint64_t RaiseFileLimit() {
   return limit.rlim_max;
 }
 
-// Clients get what the storage and the other nodes can do without: a store that cannot open a file
-// ends.
+// Reserves file descriptors for storage and for peers, and limits clients to the rest. A store that
+// cannot open a file terminates.
 void ReserveFiles(uint64_t files, spdlog::logger& log, NodeConfig* config) {
   constexpr uint64_t kBesideTables = 64;
   const uint64_t wanted = kBesideTables +
@@ -144,7 +144,7 @@ int MakeSecret(const std::string& path) {
   return 0;
 }
 
-// Reads the password from the standard input: a command line can be seen by others.
+// Reads the password from standard input, because other users can see a command line.
 int PrintHash() {
   std::string password;
   if (isatty(STDIN_FILENO) != 0) {
@@ -230,9 +230,9 @@ int Main(int argc, char** argv) {
 }  // namespace
 }  // namespace paxosstore
 
-// Read by jemalloc. By default it gives memory of 8 MiB and more back to the system at once, and
-// does not cut small pieces from large free ones. Then each large value has to get its memory anew
-// from the system, page by page.
+// jemalloc reads this variable. By default it returns blocks of 8 MiB or more to the system
+// immediately, and does not split large free extents for small allocations. Each large value would
+// then have to get its memory from the system again, page by page.
 extern "C" {
 extern const char* malloc_conf;
 const char* malloc_conf = "oversize_threshold:0,lg_extent_max_active_fit:20";

@@ -38,5 +38,5 @@ if(TARGET paxsim-machine)
 endif()
 # With planted bugs and rare choices, so that a run may ask for them here too.
 add_executable(paxsim-guest guest_main.cc)
-target_link_libraries(paxsim-guest PRIVATE sim_guest_planted paxosstored_version paxosstore::warnings)
+target_link_libraries(paxsim-guest PRIVATE sim_guest_planted net_node_version paxosstore::warnings)
 add_dependencies(paxsim paxsim-guest)

@@ -1,4 +1,4 @@
-// paxsim calibrate: are the simulated disk and the simulated links as bad as real ones?
+// paxsim calibrate: checks whether the simulated disk and links behave as badly as real ones.
 #include <unistd.h>
 
 #include <cstdio>

@@ -1,4 +1,4 @@
-// paxsim check: the history checker alone, on a file.
+// paxsim check: runs the history checker on a file.
 #include <cerrno>
 #include <chrono>
 #include <cstdio>
@@ -22,7 +22,7 @@ absl::StatusOr<std::string> ReadWhole(const std::string& path) {
   errno = 0;
   std::ifstream file(path, std::ios::binary);
   std::ostringstream text;
-  // Of a folder, only reading fails, and of that only errno tells.
+  // Opening a folder succeeds. Only reading it fails, and only errno reports that.
   text << file.rdbuf();
   if (!file.is_open() || errno != 0) {
     return absl::NotFoundError(path + ": cannot be read: " + std::strerror(errno));
@@ -87,7 +87,7 @@ int ExitCode(sim::Verdict verdict) {
   return kUndecided;
 }
 
-// Empty if they go together.
+// Returns an error message if the flags contradict each other, and otherwise an empty string.
 std::string Contradiction(const CheckFlags& flags) {
   std::error_code ignored;
   if (std::filesystem::equivalent(flags.file, flags.html, ignored)) {
@@ -117,7 +117,7 @@ int Execute(const CheckFlags& flags) {
   const Clock::time_point begin = Clock::now();
   for (const KeyToCheck& to_check : history->keys) {
     report.keys.push_back(CheckKey(to_check));
-    // At once: the next key may take long.
+    // Print the result immediately, because the next key may take a long time.
     std::fputs(reports::CheckedKeyText(report.keys.back(), history->keys.size()).c_str(), stdout);
     std::fflush(stdout);
   }

@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "core/base/status_macros.h"
-#include "sim/history/file/history_file.h"
-#include "sim/history/history_evidence.h"
-#include "sim/history/linearizability.h"
+#include "sim/store/history/file/history_file.h"
+#include "sim/store/history/history_evidence.h"
+#include "sim/store/history/linearizability.h"
 
 namespace paxosstore::paxsim {
 namespace {

@@ -35,7 +35,7 @@ void AddBugs(const Command& app, const Invocation& invocation);
 void AddCheck(const Command& app);
 void AddExplore(const Command& app, const Invocation& invocation);
 
-// `replay` for a schedule that `explore` has stored; `path` ends in .schedule.textproto.
+// Implements `replay` for a schedule that `explore` has stored. `path` ends in .schedule.textproto.
 int ReplaySchedule(const std::string& path, TraceOutput& trace, const Invocation& invocation);
 
 // Replaces this process with paxsim_planted from the same folder, with the same arguments. Returns

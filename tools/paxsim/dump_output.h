@@ -13,11 +13,11 @@ namespace paxosstore::paxsim {
 
 class DumpOutput {
  public:
-  // Adds the flag. Must outlive the command line.
+  // Adds the flag to `command`. This object must outlive the command line.
   void AddTo(const Command& command);
   bool wanted() const { return !flag_.empty(); }
-  // Call this before a run with `nodes` nodes. False if the flag names no such node; the reason is
-  // on standard error.
+  // Call this before a run with `nodes` nodes. If the flag names a node that does not exist, prints
+  // the reason to standard error and returns false.
   [[nodiscard]] bool Prepare(uint32_t nodes, sim::RunOptions* options);
   // Call this after the run.
   void Print() const;
@@ -25,7 +25,7 @@ class DumpOutput {
  private:
   void LookAt(sim::World& world);
 
-  std::string flag_;  // empty: not requested
+  std::string flag_;  // Empty if no dump was requested.
   std::optional<NodeId> only_;
   std::string text_;
 };

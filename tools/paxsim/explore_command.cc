@@ -1,4 +1,4 @@
-// paxsim explore: every schedule of a small world.
+// paxsim explore: runs every schedule of a small world.
 #include <unistd.h>
 
 #include <algorithm>
@@ -11,7 +11,7 @@
 
 #include "reports/units.h"
 #include "scenarios/schedule_file.h"
-#include "sim/explore/explorer.h"
+#include "sim/store/explore/explorer.h"
 #include "tools/paxsim/commands.h"
 #include "tools/paxsim/failure_files.h"
 
@@ -27,7 +27,7 @@ struct ExploreFlags {
   uint64_t states_max = 100'000'000;
 };
 
-// A line now and then; on a terminal, the same one.
+// Prints a progress line periodically. On a terminal, each line overwrites the previous one.
 class ExploreProgress {
  public:
   void Show(const sim::Exploration& so_far) {

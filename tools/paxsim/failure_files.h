@@ -1,5 +1,5 @@
-// Stored failures, as the commands of paxsim write them: with the story and the command that
-// repeats them.
+// Helpers for the failure files that paxsim writes. Each file also describes the failure and gives
+// the command that replays it.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_FAILURE_FILES_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_FAILURE_FILES_H_
 
@@ -11,23 +11,25 @@
 
 namespace paxosstore::paxsim {
 
-// Writes the file. `shrunk`: every remaining fault and operation is necessary. False if it cannot
-// be written; the reason is on standard error.
+// Writes `failing` to `path`. `shrunk` means that every remaining fault and operation is necessary.
+// If the file cannot be written, prints the reason to standard error and returns false.
 bool WriteFailureFile(const sim::FailureCase& failing, bool shrunk, const std::string& path,
                       const std::string& program);
 
-// "2 fault events, 3 operations of clients, 1 choice by chance ..."
+// Returns a text such as "2 fault events, 3 operations of clients, 1 choice by chance ...".
 std::string SizeOf(const sim::FailureCase& failing);
 
-// Shrinks, and shows the progress on standard error.
+// Shrinks `failing`, and shows the progress on standard error.
 sim::ShrinkResult ShrinkShowing(sim::FailureCase failing, uint64_t runs_max);
 
-// Activates the planted bug and everything else that the case needs. Returns as SwitchBugOn.
+// Activates the planted bug and everything else that `failing` needs. The result has the same
+// meaning as that of SwitchBugOn.
 std::optional<int> Prepare(const sim::FailureCase& failing, const std::string& source,
                            const Invocation& invocation);
 
-// Activates the planted bug for this process. Returns an exit code if this program cannot do it:
-// paxsim_planted takes over, or the name is unknown.
+// Activates the planted bug in this process and returns nullopt. If this binary has no planted
+// bugs, replaces the process with paxsim_planted. Returns an exit code if that fails or if the name
+// is unknown.
 std::optional<int> SwitchBugOn(const std::string& bug, const std::string& source,
                                const Invocation& invocation);
 

@@ -3,7 +3,7 @@
 #include <cstdint>
 
 #include "absl/strings/numbers.h"
-#include "sim/oracles/ledger.h"
+#include "sim/store/oracles/ledger.h"
 
 namespace paxosstore::paxsim {
 

@@ -6,14 +6,14 @@
 #include <vector>
 
 #include "absl/status/status.h"
-#include "sim/guest/guests.h"
+#include "sim/store/guest/guests.h"
 #include "tools/paxsim/commands.h"
 
 namespace paxosstore::paxsim {
 
-// Each is NODE=PROGRAM, or all=PROGRAM.
+// Adds --guest to `command`. Each value is NODE=PROGRAM or all=PROGRAM.
 void AddGuestFlags(const Command& command, std::vector<std::string>* flags);
-// The error names the flag and what is wrong with it.
+// Configures `guests` from `flags`. An error names the flag and says what is wrong with it.
 [[nodiscard]] absl::Status SetGuests(const std::vector<std::string>& flags, sim::Guests* guests);
 
 }  // namespace paxosstore::paxsim

@@ -1,11 +1,11 @@
-// paxsim-guest: the store as a guest of another build's simulator. See sim/guest/README.md.
+// paxsim-guest: the store as a guest of another build's simulator. See sim/store/guest/README.md.
 #include <unistd.h>
 
 #include <cstdio>
 #include <string_view>
 
-#include "sim/guest/guest_node.h"
-#include "tools/paxosstored/version.h"
+#include "net/node/version.h"
+#include "sim/store/guest/guest_node.h"
 
 int main(int argc, char** argv) {
   if (argc > 1) {
@@ -17,7 +17,7 @@ int main(int argc, char** argv) {
                  paxosstore::FullVersion().c_str());
     return asks ? 0 : 2;
   }
-  // Whatever is printed must not get into the pipe.
+  // Redirect standard output, so that printed text cannot corrupt the pipe to the simulator.
   const int to_simulator = dup(STDOUT_FILENO);
   dup2(STDERR_FILENO, STDOUT_FILENO);
   paxosstore::sim::Guest(paxosstore::FullVersion(), STDIN_FILENO, to_simulator).Serve();

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "core/base/status_macros.h"
-#include "sim/history/export/export.h"
-#include "sim/history/file/history_file.h"
+#include "sim/store/history/export/export.h"
+#include "sim/store/history/file/history_file.h"
 
 namespace paxosstore::paxsim {
 namespace {

@@ -4,22 +4,22 @@
 
 #include <string>
 
-#include "sim/history/recorded_history.h"
+#include "sim/store/history/recorded_history.h"
 #include "tools/command_line/command_line.h"
 
 namespace paxosstore::paxsim {
 
 struct HistoryFlags {
-  std::string path;  // empty: not requested
+  std::string path;  // Empty if no history was requested.
   std::string format = "store";
-  std::string key;  // empty: all keys
+  std::string key;  // Empty selects all keys.
 };
 
 // `flags` must outlive the command line.
 void AddHistoryFlags(const Command& run, HistoryFlags* flags);
 
-// Prints what was written. False if the file cannot be written or the format does not support the
-// history; the reason is on standard error. Then there is no file.
+// Writes the history and prints what was written. If the file cannot be written or the format does
+// not support the history, prints the reason to standard error, leaves no file, and returns false.
 [[nodiscard]] bool WriteHistoryTo(const HistoryFlags& flags, const sim::RecordedHistory& history);
 
 }  // namespace paxosstore::paxsim

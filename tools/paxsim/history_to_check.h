@@ -24,16 +24,17 @@ struct CheckFlags {
 inline constexpr uint64_t kEvidenceBudget = 2'000'000;
 
 struct KeyToCheck {
-  std::function<reports::CheckedKey()> judge;    // everything except time and evidence
-  std::function<sim::Evidence()> find_evidence;  // of a violation
+  // Checks the key. The result lacks only the elapsed time and the evidence.
+  std::function<reports::CheckedKey()> judge;
+  std::function<sim::Evidence()> find_evidence;  // Finds the evidence for a violation.
 };
 
 struct HistoryToCheck {
   std::vector<KeyToCheck> keys;
-  std::string about;  // the run that it comes from, if the file says so
+  std::string about;  // Describes the run that produced the history, if the file names it.
 };
 
-// NotFound if the file cannot be read.
+// Returns the contents of the file, or NotFound if it cannot be read.
 absl::StatusOr<std::string> ReadWhole(const std::string& path);
 
 }  // namespace paxosstore::paxsim

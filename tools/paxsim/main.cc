@@ -4,8 +4,9 @@
 
 #include "tools/paxsim/commands.h"
 
-// Read by jemalloc. The next run needs again what this one frees. Given back, it would come
-// as pages that the kernel has to clear first. Huge pages save a tenth to a fifth.
+// jemalloc reads this variable. Freed memory is kept because the next run needs it again, and the
+// kernel would have to clear pages that were returned to it. Huge pages save 10 to 20 % of the
+// time.
 extern "C" {
 extern const char* malloc_conf;
 const char* malloc_conf = "dirty_decay_ms:-1,muzzy_decay_ms:-1,thp:always,metadata_thp:always";

@@ -22,7 +22,7 @@ namespace process = boost::process;
 
 constexpr std::string_view kBeforeHash = "events, hash ";
 
-// A file that is gone with this object.
+// A temporary file that is removed when this object is destroyed.
 class TemporaryFile {
  public:
   TemporaryFile() : path_(fs::temp_directory_path() / "paxsim-XXXXXX") {
@@ -61,7 +61,8 @@ std::string OtherBuild(const SeedRun& run) {
   return use_plain && !planted_only ? plain : planted;
 }
 
-// `passed`: the hash with which the run has passed here.
+// Runs `program` and returns the trace hash that it prints. `passed` is the hash of the run that
+// passed in this process.
 absl::StatusOr<uint64_t> AskHash(const std::string& program,
                                  const std::vector<std::string>& arguments, uint64_t passed) {
   ASSIGN_OR_RETURN(const ProcessOutcome outcome, RunProgram(program, arguments));
@@ -72,7 +73,7 @@ absl::StatusOr<uint64_t> AskHash(const std::string& program,
   const uint64_t hash =
       std::stoull(outcome.output.substr(at + kBeforeHash.size(), 16), nullptr, 16);
   if (hash != passed || outcome.exit_code == 0) return hash;
-  // A sanitizer, for example.
+  // The trace is the same but the process failed, for example because of a sanitizer report.
   return absl::UnknownError(absl::StrFormat(
       "%s: the same trace, but it exits with %d: %s", program, outcome.exit_code,
       outcome.output.substr(std::min(outcome.output.find('\n', at), outcome.output.size()), 2000)));
@@ -88,8 +89,8 @@ std::string ProgramBeside(std::string_view name) {
 absl::StatusOr<ProcessOutcome> RunProgram(const std::string& program,
                                           const std::vector<std::string>& arguments) {
   process::environment environment = boost::this_process::environment();
-  // What is read before it is written is another byte, and lies elsewhere, even without randomised
-  // addresses. The first is for jemalloc, the others are for the C library.
+  // These settings change the contents of uninitialized memory and the heap addresses, even without
+  // address randomization. The first is for jemalloc, the others are for the C library.
   environment["MALLOC_CONF"] = "junk:true,tcache:false";
   environment["MALLOC_PERTURB_"] = "165";
   environment["MALLOC_TOP_PAD_"] = "65536";

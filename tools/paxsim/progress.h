@@ -9,12 +9,12 @@
 
 namespace paxosstore::paxsim {
 
-// A bar of which this part is full: "[####......]".
+// Returns a bar such as "[####......]" that is filled to the given fraction.
 std::string ProgressBar(uint64_t thousandths);
 
 class Progress {
  public:
-  // The progress is measured in `runs`, or in time.
+  // Progress is measured against the number of `runs` or against the time `budget`.
   Progress(std::optional<uint64_t> runs, std::optional<std::chrono::milliseconds> budget);
 
   void CountRun(bool failed, uint64_t events);
@@ -28,7 +28,7 @@ class Progress {
 
  private:
   std::string Line() const;
-  // In thousandths.
+  // Returns the completed fraction, in thousandths.
   uint64_t Done() const;
 
   using Time = std::chrono::steady_clock;

@@ -22,7 +22,7 @@ CampaignHeader HeaderOf(const NamedScenario& named, uint64_t first_seed, uint64_
   header.seeds = seeds;
   header.title = named.scenario.name + ", real nodes";
   header.command = command;
-  header.plain = true;  // nothing counts rare branches in real nodes
+  header.plain = true;  // Real nodes do not count rare branches.
   return header;
 }
 
@@ -34,7 +34,7 @@ RealCampaign::RealCampaign(const NamedScenario& scenario, uint64_t first_seed, u
 
 void RealCampaign::Add(const real::RealReport& report, const std::string& replay) {
   reports::RunRecord run = RecordOf(report.run, path_);
-  // Undecided is never a pass.
+  // An undecided run counts as a failure.
   if (!run.failure.has_value() && !report.undecided.empty()) {
     run.failure = sim::Failure{"undecided",
                                "the checker gave up on " + absl::StrJoin(report.undecided, ", "),

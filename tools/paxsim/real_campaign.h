@@ -15,11 +15,11 @@ namespace paxosstore::paxsim {
 
 class RealCampaign {
  public:
-  // `command` repeats all runs.
+  // `command` is the command line that repeats all runs.
   RealCampaign(const NamedScenario& scenario, uint64_t first_seed, uint64_t seeds,
                const std::string& command);
 
-  // `replay` repeats this run.
+  // Adds a run. `replay` is the command line that repeats it.
   void Add(const real::RealReport& report, const std::string& replay);
 
   // Writes report.html, junit.xml and summary.json.

@@ -41,7 +41,8 @@ way.
 
 Exit codes: 0 passed, 1 a failure was found, 2 bad usage or no run, 3 the checker gave up.)";
 
-// A new one, unless the user wants it somewhere. Empty: the reason is printed.
+// Creates the folder `wanted`, or a temporary folder if `wanted` is empty, and returns its path. On
+// failure, prints the reason and returns an empty string.
 std::string MakeFolder(const std::string& wanted) {
   std::error_code error;
   if (wanted.empty()) {
@@ -84,14 +85,15 @@ int Refuse(const absl::Status& why) {
   return absl::IsCancelled(why) ? 128 + SIGINT : kBadUsage;
 }
 
-// For `paxsim check`, perhaps with a larger budget.
+// Saves the history, so that `paxsim check` can check it again, perhaps with a larger budget.
 void KeepHistory(const std::string& folder, const real::RealReport& report) {
   HistoryFlags history;
   history.path = folder + "/history";
   static_cast<void>(WriteHistoryTo(history, *report.run.history));
 }
 
-// One seed, from its folder to its summary. `flags.folder` is where the user wants the files.
+// Creates the folder for one seed, runs the seed, and prints its summary. `flags.folder` is where
+// the user wants the files.
 int RunSeed(RealFlags& flags, const NamedScenario& named, const std::string& repeat,
             RealCampaign* campaign) {
   flags.options.folder = MakeFolder(flags.folder);

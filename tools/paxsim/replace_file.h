@@ -8,7 +8,8 @@
 
 namespace paxosstore::paxsim {
 
-// What is no regular file, such as /dev/stdout, is written in place.
+// Replaces the file at `path` atomically. A path that is not a regular file, such as /dev/stdout,
+// is written in place.
 [[nodiscard]] absl::Status ReplaceFile(const std::string& path, const std::string& contents);
 
 }  // namespace paxosstore::paxsim

@@ -1,4 +1,4 @@
-// paxsim replay: a stored failure, bit for bit.
+// paxsim replay: repeats a stored failure bit for bit.
 #include <cstdio>
 #include <memory>
 #include <string>

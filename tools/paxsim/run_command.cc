@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
+#include "net/node/settings/units.h"
 #include "reports/text_summary.h"
 #include "scenarios/writer.h"
-#include "settings/units.h"
 #include "sim/run/buggify.h"
 #include "sim/run/run.h"
 #include "tools/paxsim/commands.h"
@@ -78,7 +78,7 @@ int CompareRuns(const RunFlags& flags, const NamedScenario& named, const sim::Ru
   return false;
 }
 
-// What the seed makes of a swarm: cluster, workload, faults, knobs.
+// Prints what the seed draws from a swarm scenario: cluster, workload, faults and knobs.
 void PrintDraw(const sim::Scenario& drawn) {
   std::istringstream lines(scenarios::WriteScenario(drawn));
   std::printf("the seed draws\n");

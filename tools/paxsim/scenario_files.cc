@@ -9,11 +9,10 @@
 namespace paxosstore::paxsim {
 namespace {
 
-// Where bare names are looked for: beside the current folder first, then the sources.
+// Returns the folders that are searched for a bare scenario name: first ./scenarios, then the one
+// in the source tree.
 const std::vector<std::string>& Folders() {
-  static const std::vector<std::string> folders = {"scenarios", "scenarios/regressions",
-                                                   PAXOSSTORE_SCENARIOS_DIR,
-                                                   PAXOSSTORE_SCENARIOS_DIR "/regressions"};
+  static const std::vector<std::string> folders = {"scenarios", PAXOSSTORE_SCENARIOS_DIR};
   return folders;
 }
 

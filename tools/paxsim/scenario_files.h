@@ -13,7 +13,8 @@ namespace paxosstore::paxsim {
 // `name` is a path, or the name of a built-in scenario.
 absl::StatusOr<NamedScenario> ReadScenario(const std::string& name);
 
-// Files, folders and names; if empty: all built-in scenarios.
+// Each of `names` is a file, a folder or the name of a built-in scenario. If `names` is empty,
+// returns all built-in scenarios.
 absl::StatusOr<std::vector<NamedScenario>> ReadScenarios(const std::vector<std::string>& names);
 
 }  // namespace paxosstore::paxsim

@@ -1,12 +1,12 @@
-// paxsim shrink: a failure, as small as it gets.
+// paxsim shrink: makes a failure as small as possible.
 #include <cstdio>
 #include <memory>
 #include <optional>
 #include <string>
 
+#include "net/node/settings/units.h"
 #include "scenarios/failure_file.h"
 #include "scenarios/schedule_file.h"
-#include "settings/units.h"
 #include "sim/run/buggify.h"
 #include "tools/paxsim/commands.h"
 #include "tools/paxsim/failure_files.h"
@@ -30,7 +30,7 @@ int Fail(const absl::Status& status) {
   return kBadUsage;
 }
 
-// The failure of a seed of a scenario.
+// Runs the seed of the scenario and returns its failure.
 absl::StatusOr<sim::FailureCase> CaptureSeed(const ShrinkFlags& flags) {
   absl::StatusOr<NamedScenario> named = ReadScenario(flags.source);
   if (!named.ok()) return named.status();
@@ -80,7 +80,7 @@ int ShrinkAndWrite(const ShrinkFlags& flags, sim::FailureCase failing,
 
 int Execute(const ShrinkFlags& flags, const Invocation& invocation) {
   if (flags.seed.has_value()) {
-    // Campaigns run the simulation build: so do the seeds that they name.
+    // Campaigns run in the simulation build, so a seed that they report must run in it too.
     if (!sim::BuggifyIsCompiledIn()) return HandOverToPlanted(invocation);
     if (const auto code = SwitchBugOn(flags.bug, "--bug", invocation)) return *code;
     absl::StatusOr<sim::FailureCase> failing = CaptureSeed(flags);

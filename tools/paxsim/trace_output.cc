@@ -11,7 +11,7 @@
 namespace paxosstore::paxsim {
 namespace {
 
-// A file's ending, and what is written into it.
+// A file extension and the trace format that it selects.
 struct Form {
   std::string_view ending;
   std::string_view what;

@@ -12,18 +12,20 @@ namespace paxosstore::paxsim {
 
 class TraceOutput {
  public:
-  // Adds the flag. Must outlive the command line.
+  // Adds the flag to `command`. This object must outlive the command line.
   void AddTo(const Command& command);
-  // Call this before the run. False if the file cannot be written; the reason is on standard error.
+  // Call this before the run. If the file cannot be written, prints the reason to standard error
+  // and returns false.
   [[nodiscard]] bool Prepare(sim::RunOptions* options);
-  // The same for something other than a run. `*recording` is null if no file was requested.
+  // Like the overload above, for callers that have no RunOptions. `*recording` is null if no file
+  // was requested.
   [[nodiscard]] bool Prepare(sim::Trace** recording);
-  // Call this after the run. Writes the file, if one was requested, and prints its name. False as
-  // for Prepare.
+  // Call this after the run. Writes the file, if one was requested, and prints its name. Reports
+  // errors as Prepare does.
   [[nodiscard]] bool Write(const std::string& replay);
 
  private:
-  std::string path_;  // empty: not requested
+  std::string path_;  // Empty if no trace was requested.
   sim::Trace trace_;
 };
 

@@ -45,9 +45,9 @@ constexpr int kTickMs = 100;
 
 }  // namespace
 
-// In the worker. Ends when the parent closes its side.
+// The main loop of a worker process. It exits when the parent closes its end of the socket.
 void WorkerPool::Serve(int socket) {
-  // The parent decides when to stop, also if a whole group of processes is told.
+  // The parent decides when to stop, even if a signal is sent to the whole process group.
   std::signal(SIGINT, SIG_IGN);
   std::signal(SIGTERM, SIG_IGN);
   for (uint64_t task = 0; ReadAll(socket, &task, sizeof(task));) {
@@ -70,10 +70,10 @@ bool WorkerPool::Start(Worker& worker) {
     return false;
   }
   if (pid == 0) {
-    // A task may take minutes, and nobody wants its result when the parent is gone.
+    // Die with the parent: a task may take minutes, and its result would be useless.
     ::prctl(PR_SET_PDEATHSIG, SIGKILL);
     if (::getppid() != parent) ::_exit(0);
-    // A worker that holds another's socket would keep it from seeing the end.
+    // If this worker kept another worker's socket open, that worker would never see end-of-file.
     for (const Worker& other : workers_) {
       if (other.socket >= 0) ::close(other.socket);
     }
@@ -95,7 +95,7 @@ void WorkerPool::Feed(Worker& worker, const Next& next) {
   worker.task = next();
   worker.busy = {};
   if (!worker.task.has_value()) return Dismiss(worker);
-  // Should this fail, the end of the socket is seen at the next poll.
+  // If this write fails, the next poll detects the closed socket.
   (void)WriteAll(worker.socket, &*worker.task, sizeof(*worker.task));
 }
 

@@ -18,16 +18,16 @@ namespace paxosstore::paxsim {
 
 class WorkerPool {
  public:
-  // Returns the next task; nothing: no more. Called in this process.
+  // Returns the next task, or nullopt if there are no more. It is called in the parent process.
   using Next = std::function<std::optional<uint64_t>()>;
   // Runs a task, in a worker process.
   using Job = std::function<std::string(uint64_t task)>;
-  // The result of a task. If the worker died, only the signal that ended it. Reported in this
-  // process, in the order of completion.
+  // The result of a task or, if the worker died, the signal that killed it. Outcomes are reported
+  // in the parent process, in the order of completion.
   struct Outcome {
     std::optional<std::string> result;
     int signal = 0;
-    bool hung = false;  // the pool has killed it
+    bool hung = false;  // The pool killed the worker because it exceeded the time limit.
   };
   using Sink = std::function<void(uint64_t task, const Outcome& outcome)>;
   // Called about ten times a second.
@@ -35,10 +35,11 @@ class WorkerPool {
 
   WorkerPool(uint32_t workers, Job job) : count_(workers), job_(std::move(job)) {}
 
-  // Kills a worker whose task takes longer. Time in which this process stands still does not count.
+  // Makes the pool kill a worker whose task takes longer than `limit`. Time during which the parent
+  // process is suspended does not count.
   void LimitTasksTo(std::chrono::milliseconds limit) { limit_ = limit; }
 
-  // Returns when all tasks have ended. False if no worker could be started.
+  // Returns when all tasks have ended. Returns false if no worker could be started.
   bool Run(const Next& next, const Sink& sink, const Tick& tick);
 
  private:
@@ -47,12 +48,12 @@ class WorkerPool {
     int socket = -1;
     std::optional<uint64_t> task;
     std::string received;
-    std::chrono::nanoseconds busy{0};  // with its task
+    std::chrono::nanoseconds busy{0};  // The time spent on the current task.
   };
 
   bool Start(Worker& worker);
   [[noreturn]] void Serve(int socket);
-  // Gives the worker a task, or ends it.
+  // Gives the worker the next task, or stops the worker if there is none.
   void Feed(Worker& worker, const Next& next);
   void Receive(Worker& worker, const Next& next, const Sink& sink);
   void Bury(Worker& worker, const Next& next, const Sink& sink);

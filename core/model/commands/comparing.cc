@@ -1,5 +1,5 @@
-// DELEX, DELIFEQ: a key is removed only while it has a certain value. So a lock is given back by
-// its holder alone. SET with IFEQ is in strings_write.cc.
+// DELEX, DELIFEQ: a key is removed only while it has a certain value. So only the holder of a lock
+// can release it. SET with IFEQ is in strings_write.cc.
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
 #include "core/model/number.h"

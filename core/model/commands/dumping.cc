@@ -1,7 +1,7 @@
 // DUMP, RESTORE: a key as bytes that only this store understands.
 //
-// The bytes are the commands with which a client could make the key anew (rebuild.h). So nobody can
-// forge a value that no command would make:
+// The bytes are the commands with which a client could recreate the key (rebuild.h). So a forged
+// payload cannot create a value that ordinary commands could not:
 //   "PXD1"
 //   for each command: varint, the number of its words; for each word: varint + bytes, the key empty
 //   4 bytes: CRC32C of all before
@@ -38,7 +38,8 @@ Reply EvaluateDump(const Command& command, Keyspace& keys) {
   return Reply::Bulk(std::move(bytes));
 }
 
-// Without their key. Nothing if these are not the bytes of a DUMP.
+// Decodes the commands of a DUMP payload; their key arguments are empty. Returns nullopt if the
+// payload is invalid.
 std::optional<std::vector<Command>> CommandsIn(std::string_view bytes) {
   constexpr size_t kSumBytes = 4;
   if (!bytes.starts_with(kMagic) || bytes.size() < kMagic.size() + kSumBytes) return std::nullopt;
@@ -68,7 +69,8 @@ bool RunAll(const std::vector<Command>& commands, const std::string& key, Keyspa
   return keys.elements().status().ok();
 }
 
-// Tried on a state of its own first: after an error nothing has changed.
+// Returns whether the commands succeed and create `key`. They run on a scratch state, so an error
+// changes nothing.
 bool WouldMakeKey(const std::vector<Command>& commands, const std::string& key,
                   const Keyspace& keys) {
   ObjectState state;
@@ -131,7 +133,7 @@ Reply EvaluateRestore(const Command& command, Keyspace& keys) {
   keys.Erase(key);
   if (*ttl != 0 && IsPast(*at_ms, keys)) return Reply::Ok();
   RunAll(*commands, key, keys);
-  // There is none if elements could not be read.
+  // The key may be missing if elements could not be read.
   if (KeyEntry* const made = *ttl == 0 ? nullptr : keys.FindForChange(key))
     made->expires_at_ms = *at_ms;
   return Reply::Ok();

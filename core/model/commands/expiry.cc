@@ -14,7 +14,7 @@
 namespace paxosstore::model {
 namespace {
 
-// What TTL and its kin answer without a time to tell.
+// The replies of TTL and related commands when there is no time to report.
 constexpr int64_t kNoKey = -2;
 constexpr int64_t kNoExpiry = -1;
 
@@ -25,7 +25,7 @@ struct ExpireConditions {
   bool if_earlier = false;  // LT
 };
 
-// The conditions in args[2...], or an error.
+// Parses the conditions in args[2...]. Returns an error reply, or nullopt on success.
 std::optional<Reply> ParseConditions(const std::vector<std::string>& args, ExpireConditions& out) {
   for (size_t i = 2; i < args.size(); ++i) {
     if (EqualsIgnoreCase(args[i], "nx")) {
@@ -45,7 +45,8 @@ std::optional<Reply> ParseConditions(const std::vector<std::string>& args, Expir
   return std::nullopt;
 }
 
-// A key without expiry lives for ever: no time is later than that, every time is earlier.
+// Returns whether the conditions allow the new expiry time. A key without expiry counts as expiring
+// infinitely late.
 bool Hold(const ExpireConditions& conditions, const KeyEntry& entry, int64_t at_ms) {
   bool has_expiry = entry.expires_at_ms != 0;
   if (conditions.if_none && has_expiry) return false;
@@ -75,10 +76,10 @@ Reply Expire(const Command& command, Keyspace& keys, TimeUnit unit) {
   return Reply::Integer(1);
 }
 
-// Rounded to the nearest second, as Redis does; half a second up.
+// Rounds to the nearest second, and half a second up, as Redis does.
 int64_t ToSeconds(int64_t ms) { return ms / 1000 + (ms % 1000 >= 500 ? 1 : 0); }
 
-// The time of expiry in milliseconds; kNoKey, kNoExpiry.
+// Returns the expiry time in Unix milliseconds, or kNoKey or kNoExpiry.
 int64_t ExpiresAt(const Command& command, Keyspace& keys) {
   const KeyEntry* entry = keys.Find(command.args[0]);
   if (entry == nullptr) return kNoKey;

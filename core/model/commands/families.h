@@ -1,5 +1,5 @@
-// The families of commands. Each file of this folder holds one: its evaluators, and below them its
-// rows of the command table. A new file is declared here, and added to the families in
+// The families of commands. Each family is one file, which holds its evaluators and below them its
+// rows of the command table. A new family is declared here and added to the list in
 // command_table.cc.
 #ifndef PAXOSSTORE_CORE_MODEL_COMMANDS_FAMILIES_H_
 #define PAXOSSTORE_CORE_MODEL_COMMANDS_FAMILIES_H_
@@ -44,12 +44,12 @@ std::span<const CommandSpec> StringWrites();
 std::span<const CommandSpec> TableReads();
 std::span<const CommandSpec> TableWrites();
 
-// The usual flags of a row. "Fast" is what Redis calls so: the cost does not grow with the object.
+// The usual flags of a row. "Fast" has Redis's meaning: the cost does not grow with the object.
 inline constexpr uint8_t kRead = kFlagReadOnly;
 inline constexpr uint8_t kReadFast = kFlagReadOnly | kFlagFast;
 inline constexpr uint8_t kWrite = kFlagWrite;
 inline constexpr uint8_t kWriteFast = kFlagWrite | kFlagFast;
-// These may make the data grow.
+// The flags of commands that may add data.
 inline constexpr uint8_t kGrow = kFlagWrite | kFlagDenyOom;
 inline constexpr uint8_t kGrowFast = kFlagWrite | kFlagDenyOom | kFlagFast;
 

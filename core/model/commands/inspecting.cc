@@ -1,4 +1,4 @@
-// OBJECT, MEMORY: what tools ask to find out how much a key takes.
+// OBJECT, MEMORY: commands with which tools inspect the encoding and size of a key.
 #include <algorithm>
 #include <cstdint>
 #include <optional>
@@ -13,7 +13,7 @@
 namespace paxosstore::model {
 namespace {
 
-// Redis's names, as far as they mean something here.
+// Returns Redis's name for the encoding, as far as one applies here.
 std::string_view EncodingOf(const KeyEntry& entry) {
   constexpr size_t kShort = 44;
   switch (entry.type) {
@@ -52,7 +52,8 @@ Reply EvaluateObject(const Command& command, Keyspace& keys) {
   return Reply::Integer(is("refcount") ? 1 : 0);
 }
 
-// Bytes of the first elements, up to `samples` of them (0: of all), as if all were alike.
+// Estimates the size of all elements by extrapolating from the first `samples` of them. If
+// `samples` is 0, it reads all.
 uint64_t BytesOfElements(const KeyEntry& entry, uint64_t samples, Keyspace& keys) {
   uint64_t seen = 0, bytes = 0;
   keys.elements().Scan(CollectionBegin(entry.collection), CollectionEnd(entry.collection),

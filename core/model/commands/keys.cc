@@ -10,14 +10,14 @@
 namespace paxosstore::model {
 namespace {
 
-// Also UNLINK: memory is given back at once here, and nothing waits for it.
+// Also evaluates UNLINK, which does not differ from DEL here.
 Reply EvaluateDel(const Command& command, Keyspace& keys) {
   int64_t removed = 0;
   for (const std::string& key : command.args) removed += keys.Erase(key) ? 1 : 0;
   return Reply::Integer(removed);
 }
 
-// Also TOUCH: nobody evicts by access time. A key named twice counts twice.
+// Also evaluates TOUCH, because access times are not tracked. A key named twice counts twice.
 Reply EvaluateExists(const Command& command, Keyspace& keys) {
   int64_t found = 0;
   for (const std::string& key : command.args) found += keys.Find(key) != nullptr ? 1 : 0;

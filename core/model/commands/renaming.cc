@@ -1,4 +1,4 @@
-// RENAME, RENAMENX, COPY. The expiry goes with the key.
+// RENAME, RENAMENX, COPY. The destination gets the expiry time of the source.
 #include <cstdint>
 #include <optional>
 #include <string>

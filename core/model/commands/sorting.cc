@@ -9,12 +9,12 @@
 #include "core/model/collection.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
-#include "core/model/list.h"
+#include "core/model/lists/list.h"
 #include "core/model/number.h"
 #include "core/model/reply_budget.h"
 #include "core/model/scattered.h"
-#include "core/model/score.h"
-#include "core/model/sorted_set.h"
+#include "core/model/sorted_sets/score.h"
+#include "core/model/sorted_sets/sorted_set.h"
 
 namespace paxosstore::model {
 namespace {
@@ -29,7 +29,7 @@ struct SortOptions {
   int64_t offset = 0;
   int64_t count = -1;  // all
 
-  // BY a name without a star: as they are.
+  // A BY pattern without a star means that the elements are not sorted.
   bool keeps_order() const { return !by.empty() && by.find('*') == std::string_view::npos; }
 };
 
@@ -62,8 +62,8 @@ std::optional<Reply> ParseSort(const Command& command, SortOptions& options) {
   return std::nullopt;
 }
 
-// Nothing: the key has another type. Those of a list or sorted set
-// come in their order.
+// Returns the elements at `key`, or nullopt if its type cannot be sorted. The elements of a list or
+// sorted set come in their own order.
 std::optional<std::vector<std::string>> ElementsOf(Keyspace& keys, const std::string& key,
                                                    bool descending) {
   std::vector<std::string> elements;
@@ -88,8 +88,8 @@ std::optional<std::vector<std::string>> ElementsOf(Keyspace& keys, const std::st
   return elements;
 }
 
-// What a pattern stands for: "weight_*" for a key, "user_*->age" for a field of a hash, "#" for the
-// element itself.
+// Resolves the patterns of BY and GET: "weight_*" for a key, "user_*->age" for a field of a hash,
+// "#" for the element itself.
 class Patterns {
  public:
   Patterns(Keyspace& keys, std::string_view sorted_key)
@@ -101,9 +101,9 @@ class Patterns {
     budget_.Take(found.has_value() ? found->size() : 0);
     return found;
   }
-  // Some key had another tag: nobody may look at it here.
+  // Returns true if a pattern named a key with another tag, which this command may not read.
   bool leaves_object() const { return leaves_object_; }
-  // Since then nothing was found.
+  // Returns true if the reply budget is exceeded. From then on, Find returns nullopt.
   bool found_too_much() const { return budget_.exceeded(); }
 
  private:
@@ -141,7 +141,7 @@ struct Sortable {
   Score number;
 };
 
-// Nothing: some weight is no number.
+// Computes the sort key of each element. Returns nullopt if a numeric weight is not a number.
 std::optional<std::vector<Sortable>> Weigh(std::vector<std::string> elements,
                                            const SortOptions& options, Patterns& patterns) {
   std::vector<Sortable> weighed;
@@ -159,7 +159,7 @@ std::optional<std::vector<Sortable>> Weigh(std::vector<std::string> elements,
 }
 
 bool SortedBefore(const Sortable& a, const Sortable& b, bool as_text) {
-  if (as_text) return a.text < b.text;  // none comes first
+  if (as_text) return a.text < b.text;  // a missing weight sorts first
   return a.number != b.number ? a.number < b.number : a.element < b.element;
 }
 

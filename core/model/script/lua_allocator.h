@@ -1,4 +1,4 @@
-// Lets containers take their memory from that of a script.
+// An allocator that lets C++ containers allocate from a script's limited memory.
 #ifndef PAXOSSTORE_CORE_MODEL_SCRIPT_LUA_ALLOCATOR_H_
 #define PAXOSSTORE_CORE_MODEL_SCRIPT_LUA_ALLOCATOR_H_
 
@@ -17,7 +17,7 @@ class LuaAllocator {
   template <typename U>
   explicit LuaAllocator(const LuaAllocator<U>& other) : state_(other.state()) {}
 
-  // A lack of memory is an error of the script.
+  // Raises a Lua error in the script if memory runs out.
   T* allocate(size_t count) {
     void* const block = Resize(nullptr, 0, count * sizeof(T));
     if (block == nullptr) luaL_error(state_, "not enough memory");

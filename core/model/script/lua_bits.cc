@@ -26,7 +26,7 @@ int Fold(lua_State* state) {
   return Answer(state, result);
 }
 
-// The second argument is a number of places.
+// The second argument is the number of bits to shift or rotate by.
 template <uint32_t (*kOperation)(uint32_t, int)>
 int Shift(lua_State* state) {
   return Answer(state, kOperation(NumberAt(state, 1), static_cast<int>(NumberAt(state, 2) & 31)));

@@ -12,8 +12,9 @@ extern "C" {
 #include <lua5.1/lua-cjson.h>
 }
 
-// `decode` has a buffer as long as its text, and forgets it when the script runs out of memory or
-// time in the middle. So the linker leads the library's two calls through here.
+// `decode` allocates a buffer as long as its input, and leaks it if the script runs out of memory
+// or time during the call. So the linker redirects the library's calls of strbuf_new and
+// strbuf_free to the wrappers below, which track the buffer.
 namespace {
 thread_local void* decoding_buffer = nullptr;
 }  // namespace
@@ -35,13 +36,14 @@ namespace {
 
 // The library's own default.
 constexpr int kNestedMax = 1000;
-// Its buffer is not in the memory of the script. What is longer would not fit there anyway.
+// The limit on the output of `encode`, whose buffer does not count toward the script's memory. A
+// longer result would not fit into that memory anyway.
 constexpr lua_Number kBytesMax = 256 << 20;
-// In an array, holes become nulls.
+// Limits on sparse arrays, whose holes are encoded as nulls.
 constexpr int kSparseRatioMax = 10;
 constexpr int kSparseSafeMax = 1000;
 
-// Adds to `bytes` what the value on the top takes at most.
+// Adds to `bytes` an upper bound on the encoded size of the value on top of the stack.
 void Measure(lua_State* state, int depth, lua_Number& bytes) {
   bytes += 32;
   const size_t size = BytesAt(state, -1);
@@ -79,7 +81,8 @@ int Decode(lua_State* state) {
   return Wrapped<BeforeDecode>(state);
 }
 
-// The buffer of `encode` is always kept: one for a single call would be forgotten in the same way.
+// Ignores the arguments, so that `encode` always keeps its buffer. A buffer for a single call could
+// leak like that of `decode`.
 void BeforeKeep(lua_State* state) { lua_settop(state, 0); }
 
 void CheckRange(lua_State* state, int index, int least, int most) {
@@ -108,7 +111,7 @@ void OpenJson(lua_State* state) {
   Wrap(state, "encode_max_depth", Wrapped<BeforeDepth>);
   Wrap(state, "decode_max_depth", Wrapped<BeforeDepth>);
   Wrap(state, "encode_sparse_array", Wrapped<BeforeSparse>);
-  lua_pushnil(state);  // another one would have no bounds
+  lua_pushnil(state);  // an instance from cjson.new would have no limits
   lua_setfield(state, -2, "new");
   lua_setglobal(state, "cjson");
 }

@@ -17,13 +17,14 @@ void ChargeWork(lua_State* state, int64_t work) {
   LuaState::Of(state).Charge(state, static_cast<uint64_t>(std::max<int64_t>(work, 0)));
 }
 
-// Of the first argument. A table with holes may claim any length, and the library believes it.
+// Returns the length of the table in the first argument. A table with holes may report any length,
+// and the library trusts it.
 int64_t Length(lua_State* state) {
   luaL_checktype(state, 1, LUA_TTABLE);
   return static_cast<int64_t>(lua_objlen(state, 1));
 }
 
-// Cut to an int, as the library does it.
+// Returns an optional integer argument, truncated to an int as the library does.
 int64_t IntAt(lua_State* state, int index, int64_t otherwise) {
   return static_cast<int>(luaL_optinteger(state, index, otherwise));
 }
@@ -36,7 +37,7 @@ void BeforeUnpack(lua_State* state) {
   ChargeWork(state, count);
 }
 
-// The elements behind the place move.
+// Charges for the elements after the insertion point, which have to move.
 void BeforeInsert(lua_State* state) {
   const int64_t length = Length(state);
   if (lua_gettop(state) == 3) ChargeWork(state, length - IntAt(state, 2, length));
@@ -65,13 +66,14 @@ void BeforeEachEntry(lua_State* state) {
   for (lua_pushnil(state); lua_next(state, 1) != 0; lua_pop(state, 1)) ChargeWork(state, 2);
 }
 
-// For other texts the result is paid for.
+// Charges for repeating an empty string. Other strings are charged by the size of the result.
 void BeforeRepeat(lua_State* state) {
   if (lua_type(state, 1) == LUA_TSTRING && BytesAt(state, 1) == 0)
     ChargeWork(state, IntAt(state, 2, 0));
 }
 
-// The pace of the collector stays as it is: it could be made to run at every allocation.
+// Keeps the default settings of the garbage collector. Otherwise a script could make it run at
+// every allocation.
 void BeforeCollect(lua_State* state) {
   constexpr int kUsualPercent = 200, kWorkEachKibibyte = 1024 / LuaState::kBytesEach;
   const std::string_view what = luaL_optstring(state, 1, "collect");
@@ -83,10 +85,12 @@ void BeforeCollect(lua_State* state) {
   }
 }
 
-// It may end before its first lot of instructions is counted.
+// Charges one batch of instructions in advance, as a coroutine may end before its first batch is
+// counted.
 void BeforeCoroutine(lua_State* state) { ChargeWork(state, LuaState::kInstructionsEach); }
 
-// Too much work is reported from the hook. A handler called from there would not be counted.
+// Calls the script's error handler, unless the work limit is exceeded. That error is raised from
+// the count hook, where the instructions of a handler would not be counted.
 int HandleError(lua_State* state) {
   if (LuaState::Of(state).exhausted()) return 1;
   ChargeWork(state, LuaState::kErrorWork);
@@ -104,7 +108,8 @@ void BeforeHandledCall(lua_State* state) {
 
 void Nothing(lua_State*) {}
 
-// A text that is there already needs no memory, but making it again takes time.
+// Charges for the results of a function. A string that is already interned needs no allocation, but
+// building it again takes time.
 template <void (*kBefore)(lua_State*) = Nothing>
 int WithResults(lua_State* state) {
   const int results = Wrapped<kBefore>(state);

@@ -10,7 +10,7 @@ namespace {
 
 int Code(char c) { return static_cast<unsigned char>(c); }
 
-// %a, %d and so on; %A is what is not in %a.
+// Returns whether `c` is in a class such as %a or %d. An upper-case `name` (%A) negates the class.
 bool InClass(char c, char name) {
   const auto code = static_cast<unsigned char>(c);
   bool in = false;
@@ -51,7 +51,7 @@ bool InClass(char c, char name) {
   return in != (name < 'a');
 }
 
-// [set], of which `last` is the closing bracket.
+// Returns whether `c` is in the [set] that begins at `set`. `last` points to its closing bracket.
 bool InSet(char c, const char* set, const char* last) {
   const char* at = set + 1;
   const bool in = *at != '^';
@@ -90,7 +90,7 @@ const char* LuaMatcher::EndOfItem(const char* item) const {
   if (first != '[') return item;
   const char* const set = item;
   if (*item == '^') ++item;
-  do {  // a bracket at the beginning is one of the set
+  do {  // a closing bracket at the beginning is a member of the set
     if (*item == '\0') Fail("malformed pattern (missing ']')");
     if (*item++ == '%' && *item != '\0') ++item;
   } while (*item != ']');
@@ -130,8 +130,8 @@ void LuaMatcher::Choose(const char* item, const char* least) {
   choices_.push_back({item, next_, at_, least, count_, open_});
 }
 
-// The last choice that is left. The pattern has no loops: so the captures before it are as they
-// were, but for those that have got an end since.
+// Backtracks to the most recent choice that has an alternative left. Patterns have no loops, so the
+// captures before that choice are unchanged, except that some may have been closed since.
 bool LuaMatcher::TakeChoice() {
   while (!choices_.empty()) {
     Choice& choice = choices_.back();

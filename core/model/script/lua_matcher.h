@@ -1,5 +1,5 @@
 // Matches Lua 5.1's patterns: with the same results and errors as Lua's own matcher, but without
-// recursion, and every step is work of the script.
+// recursion, and every step counts toward the script's work limit.
 #ifndef PAXOSSTORE_CORE_MODEL_SCRIPT_LUA_MATCHER_H_
 #define PAXOSSTORE_CORE_MODEL_SCRIPT_LUA_MATCHER_H_
 
@@ -15,7 +15,8 @@ namespace paxosstore::model {
 
 class LuaMatcher {
  public:
-  // REQUIRES: a zero follows `pattern`, which ends at its first one; the bytes outlive this.
+  // REQUIRES: `pattern` is zero-terminated (it ends at its first zero byte); `subject` and
+  // `pattern` outlive this object.
   LuaMatcher(lua_State* state, std::string_view subject, const char* pattern)
       : state_(state),
         bounds_(LuaState::Of(state)),
@@ -24,13 +25,14 @@ class LuaMatcher {
         pattern_(pattern),
         choices_(LuaAllocator<Choice>(state)) {}
 
-  // The end of the match that begins at `from`; null if there is none.
+  // Returns the end of the match that begins at `from`, or null if there is none.
   const char* Match(const char* from);
 
-  // Of the last match, which was [from, to). They push Lua values.
+  // These refer to the last match, which was [from, to). The Push methods push Lua values.
   int captures() const { return count_; }
   void PushCapture(int index, const char* from, const char* to);
-  // All captures, or the whole match if the pattern has none. How many it pushed.
+  // Pushes all captures, or the whole match if the pattern has none. Returns the number of values
+  // pushed.
   int PushCaptures(const char* from, const char* to);
 
  private:
@@ -40,15 +42,16 @@ class LuaMatcher {
     const char* from;
     ptrdiff_t size;
   };
-  static constexpr ptrdiff_t kPosition = -1;  // as a size: "()"
+  static constexpr ptrdiff_t kPosition = -1;  // the Capture::size of a position capture, "()"
 
-  // Where to go on if what follows an item with a suffix does not match.
+  // A backtracking point: where to resume if the rest of the pattern after a quantified item does
+  // not match.
   struct Choice {
-    const char* item;  // takes one character more; null if characters are given back instead
-    const char* rest;  // of the pattern
+    const char* item;  // the lazy item to extend by one character; null for a greedy item
+    const char* rest;  // the pattern after the item
     const char* at;
-    const char* least;  // what is taken ends here or later
-    int count;          // of captures; those open then are open again
+    const char* least;  // a greedy item does not backtrack beyond this point
+    int count;          // count_ to restore; `open` restores open_
     uint32_t open;
   };
 
@@ -56,7 +59,8 @@ class LuaMatcher {
   void ChargeSet(ptrdiff_t size) const;
   const char* EndOfItem(const char* item) const;
   bool Fits(const char* at, const char* item, const char* item_end) const;
-  // One item; false if it does not match. They move on in the subject and the pattern.
+  // Each of these matches one pattern item and advances in the subject and the pattern. They return
+  // false if the item does not match.
   bool Step();
   bool StepBalanced();
   bool StepFrontier();
@@ -75,9 +79,9 @@ class LuaMatcher {
   absl::InlinedVector<Choice, 4, LuaAllocator<Choice>> choices_;
   Capture all_[kCapturesMax];
   int count_ = 0;
-  uint32_t open_ = 0;  // a bit for each capture without an end
+  uint32_t open_ = 0;  // a bit for each capture that is not closed yet
   const char* at_ = nullptr;
-  const char* next_ = nullptr;  // in the pattern
+  const char* next_ = nullptr;  // the current position in the pattern
 };
 
 }  // namespace paxosstore::model

@@ -11,7 +11,7 @@
 namespace paxosstore::model {
 namespace {
 
-// Redis packs nil below that.
+// Tables nested deeper than this are packed as nil, as in Redis.
 constexpr int kPackedMax = 16;
 constexpr int kUnpackedMax = 200;
 
@@ -30,7 +30,7 @@ class Packer {
       bytes_ += static_cast<char>(static_cast<uint64_t>(number) >> (shift -= 8));
     }
   }
-  // `code` is that for 16 bits; the next one is for 32.
+  // `code` is the type code for a 16-bit size; code + 1 is the one for a 32-bit size.
   void PutSize(size_t size, size_t short_max, uint8_t short_code, uint8_t code);
   void PutNumber(lua_Number number);
   void PackTable(int index, int depth);

@@ -13,14 +13,14 @@
 namespace paxosstore::model {
 namespace {
 
-// A zero follows the bytes.
+// Returns the string argument at `index`. It is zero-terminated.
 std::string_view StringAt(lua_State* state, int index) {
   size_t size = 0;
   const char* const bytes = luaL_checklstring(state, index, &size);
   return {bytes, size};
 }
 
-// Only at its beginning, and not for gmatch.
+// Skips a leading ^ and returns whether there was one. In gmatch, ^ is not an anchor.
 bool SkipAnchor(const char*& pattern) {
   if (*pattern != '^') return false;
   ++pattern;
@@ -72,7 +72,8 @@ int Find(lua_State* state) {
   return 1;
 }
 
-// Its upvalues are the subject, the pattern and where to go on.
+// The iterator of gmatch. Its upvalues are the subject, the pattern and the offset at which to
+// resume.
 int NextMatch(lua_State* state) {
   size_t size = 0;
   const char* const begin = lua_tolstring(state, lua_upvalueindex(1), &size);
@@ -114,7 +115,7 @@ void AppendText(lua_State* state, LuaMatcher& matcher, const char* from, const c
       result += text[i];
       continue;
     }
-    const char c = text.data()[++i];  // at the end it is the zero, as in Lua
+    const char c = text.data()[++i];  // a trailing % yields the zero byte, as in Lua
     if (std::isdigit(static_cast<unsigned char>(c)) == 0) {
       result += c;
     } else if (c == '0') {
@@ -157,7 +158,7 @@ int Replace(lua_State* state) {
       state,
       type == LUA_TNUMBER || type == LUA_TSTRING || type == LUA_TFUNCTION || type == LUA_TTABLE, 3,
       "string/function/table expected");
-  // Not on the stack, as functions that replace can call this again.
+  // The matcher is on the heap, because a replacement function can call gsub recursively.
   const auto matcher = std::make_unique<LuaMatcher>(state, subject, pattern);
   LuaText result{LuaAllocator<char>(state)};
   const char* at = subject.data();

@@ -1,4 +1,5 @@
-// string.find, match, gmatch and gsub, with their work counted. Lua's own know no bounds.
+// string.find, match, gmatch and gsub, with their work counted. Lua's own versions can run for an
+// unbounded time.
 #ifndef PAXOSSTORE_CORE_MODEL_SCRIPT_LUA_PATTERNS_H_
 #define PAXOSSTORE_CORE_MODEL_SCRIPT_LUA_PATTERNS_H_
 
@@ -6,7 +7,7 @@
 
 namespace paxosstore::model {
 
-// REQUIRES: the library `string` is there.
+// REQUIRES: the library `string` is open.
 void OpenPatterns(lua_State* state);
 
 }  // namespace paxosstore::model

@@ -21,7 +21,8 @@ namespace {
 
 constexpr uint64_t kCallWork = 100;
 constexpr uint64_t kArgumentWork = 4;
-// The copies are not in the memory of the script: so this bounds them too.
+// The number of bytes copied per unit of work. The copies do not count toward the script's memory,
+// so this cost also limits their size.
 constexpr size_t kCopiedEach = 4;
 
 ScriptRun& RunOf(lua_State* state) {
@@ -30,8 +31,8 @@ ScriptRun& RunOf(lua_State* state) {
 
 uint64_t NextRandom(ScriptRun& run) { return run.random = MixSeed(run.random); }
 
-// TIME is no command on data, but rate limiters cannot do without it. A script is one step, so its
-// time stands still.
+// TIME is not a data command, but rate limiters need it. A script is one atomic step, so TIME
+// returns the same value throughout it.
 Reply TimeOf(ScriptRun& run) {
   if (!run.time_us.has_value()) run.time_us = run.keys.NextScriptTimeUs();
   if (!run.time_us.has_value()) return NoTimeError();
@@ -39,7 +40,7 @@ Reply TimeOf(ScriptRun& run) {
                        Reply::Bulk(std::to_string(*run.time_us % 1'000'000))});
 }
 
-// Whether Redis lets scripts use this command. REQUIRES: the data model does not have it.
+// Returns whether Redis lets scripts use this command. REQUIRES: the data model does not have it.
 bool IsOnlyInRedis(std::string_view name) {
   constexpr std::string_view kNames[] = {"bgsave",
                                          "cluster",
@@ -89,7 +90,7 @@ Reply Run(ScriptRun& run, std::vector<std::string> argv) {
     return Reply::Error(IsOnlyInRedis(argv[0]) ? unknown + kRestriction : unknown);
   }
   const bool waits =
-      (spec->flags & kFlagWaits) != 0 && spec->group != CommandGroup::kStream;  // XREAD may not
+      (spec->flags & kFlagWaits) != 0 && spec->group != CommandGroup::kStream;  // XREAD is allowed
   if (waits || spec->group == CommandGroup::kScripting) {
     return Reply::Error("ERR This Redis command is not allowed from script");
   }
@@ -112,7 +113,8 @@ Reply Run(ScriptRun& run, std::vector<std::string> argv) {
   return run.keys.Run(command);
 }
 
-// Leaves a value on the top; an error is a table with the field `err`.
+// Runs the command given by the Lua arguments and pushes its reply. An error is pushed as a table
+// with the field `err`, and the result is then false.
 bool RunArguments(lua_State* state) {
   Reply reply;
   std::vector<std::string> argv;
@@ -146,7 +148,7 @@ int ProtectedCall(lua_State* state) {
   return 1;
 }
 
-// As Lua's own, but the error of a command becomes its text, as in Redis.
+// Like Lua's pcall, but the error of a command becomes its text, as in Redis.
 int CatchErrors(lua_State* state) {
   luaL_checkany(state, 1);
   if (lua_pcall(state, lua_gettop(state) - 1, LUA_MULTRET, 0) == 0) {
@@ -200,7 +202,7 @@ int Sha1(lua_State* state) {
   return 1;
 }
 
-// The node's log is for its operators: what scripts say there is dropped.
+// The node's log is for its operators, so messages from scripts are dropped.
 int Log(lua_State* state) {
   if (lua_gettop(state) < 2) return Fail(state, "ERR redis.log() requires two arguments or more.");
   return 0;
@@ -211,7 +213,7 @@ int SetProtocol(lua_State* state) {
   return Fail(state, (std::string("ERR RESP version must be 2") + kRestriction).c_str());
 }
 
-// Effects are always what is replicated, and all of them.
+// These two have no effect, because all effects of a script are always replicated.
 int ReplicateCommands(lua_State* state) {
   lua_pushboolean(state, 1);
   return 1;
@@ -239,7 +241,7 @@ constexpr Constant kConstants[] = {{"LOG_DEBUG", 0},    {"LOG_VERBOSE", 1},
                                    {"REPL_REPLICA", 2}, {"REPL_SLAVE", 2},
                                    {"REPL_ALL", 3},     {"REDIS_VERSION_NUM", 0x07000f}};
 
-// Lua's own draws from the process, so a run could not be repeated.
+// Replaces math.random. Lua's version uses process-wide state, so a run would not be deterministic.
 int Random(lua_State* state) {
   const lua_Number part = std::ldexp(static_cast<lua_Number>(NextRandom(RunOf(state)) >> 11), -53);
   const int count = lua_gettop(state);

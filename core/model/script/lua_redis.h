@@ -1,4 +1,4 @@
-// The library `redis` of scripts, through which they run commands, and what is random for them.
+// The library `redis` of scripts, through which they run commands, and their random numbers.
 #ifndef PAXOSSTORE_CORE_MODEL_SCRIPT_LUA_REDIS_H_
 #define PAXOSSTORE_CORE_MODEL_SCRIPT_LUA_REDIS_H_
 
@@ -11,13 +11,13 @@
 
 namespace paxosstore::model {
 
-// The end of the error for a call that Redis would carry out and this store does not. A script that
-// ends with such an error has no effect.
+// The suffix of the error for a call that Redis would carry out and this store does not. A script
+// that ends with such an error has no effect.
 inline constexpr char kRestriction[] = " (a restriction of this store)";
 
 struct ScriptRun {
   Keyspace& keys;
-  std::string_view object;  // that of the script's keys; nothing if it has none
+  std::string_view object;  // the object of the script's keys; empty if it has none
   bool has_keys;
   bool read_only;
   uint64_t random;                      // the state of the script's random numbers

@@ -15,7 +15,7 @@ namespace {
 constexpr size_t kScriptBytesMax = size_t{64} << 20;
 constexpr uint64_t kAllocationWork = 10;
 
-// What would read files, load compiled code, or write to the node's output.
+// Functions that could read files, load compiled code, or write to the node's output.
 constexpr const char* kForbidden[] = {"dofile",  "load",   "loadfile", "print",
                                       "require", "module", "newproxy"};
 
@@ -64,7 +64,8 @@ void* LuaState::Allocate(void* self, void* block, size_t old_size, size_t new_si
 }
 
 void LuaState::Stop(lua_State* state) {
-  // After every instruction from now on: so a script that catches the error meets the next one.
+  // Run the hook after every instruction from now on, so that a script that catches the error gets
+  // another one at once.
   lua_sethook(state, Count, LUA_MASKCOUNT, 1);
   luaL_error(state, "the script takes too long");
   __builtin_unreachable();

@@ -1,7 +1,8 @@
-// A Lua interpreter for one run, with bounds, and without a way out of it.
+// A sandboxed Lua interpreter for one run of a script, with limits on time and memory.
 //
-// Its time is bounded by work, so that a run can be repeated: an instruction is one, and what
-// functions and the allocator do is counted in about as many instructions as take equally long.
+// Time is measured in units of work, so that a run is deterministic. An instruction costs one unit.
+// Library functions and the allocator are charged about as many units as instructions would take
+// the same time.
 #ifndef PAXOSSTORE_CORE_MODEL_SCRIPT_LUA_STATE_H_
 #define PAXOSSTORE_CORE_MODEL_SCRIPT_LUA_STATE_H_
 
@@ -21,12 +22,13 @@ class LuaState {
 
   lua_State* get() const { return state_; }
 
-  static constexpr size_t kBytesEach = 16;     // copied or compared for one work
-  static constexpr uint64_t kErrorWork = 500;  // to raise and catch one
-  // Instructions are counted in lots of so many. Few, as each of them can take long.
+  static constexpr size_t kBytesEach = 16;     // bytes copied or compared per unit of work
+  static constexpr uint64_t kErrorWork = 500;  // the cost of raising and catching an error
+  // Instructions are counted in batches of this size. It is small, as a single instruction can take
+  // long.
   static constexpr int kInstructionsEach = 1000;
 
-  // That of `state` or of the one it is a coroutine of.
+  // Returns the LuaState that owns `state`, which may be a coroutine.
   static LuaState& Of(lua_State* state) {
     void* self = nullptr;
     lua_getallocf(state, &self);
@@ -38,7 +40,7 @@ class LuaState {
     if (exhausted()) Stop(state);
   }
   bool exhausted() const { return work_ > kWorkMax; }
-  // Raises an error for another limit than that of work. `text` must be a literal.
+  // Raises an error for a limit other than the work limit. `text` must be a literal.
   void Exceed(lua_State* state, const char* text) {
     exceeded_ = text;
     luaL_error(state, "%s", text);
@@ -48,7 +50,7 @@ class LuaState {
   const char* exceeded() const { return exhausted() ? "the script takes too long" : exceeded_; }
 
  private:
-  // About a quarter of a second.
+  // The work limit, which corresponds to about a quarter of a second.
   static constexpr uint64_t kWorkMax = 50'000'000;
 
   [[noreturn]] static void Stop(lua_State* state);
@@ -61,10 +63,10 @@ class LuaState {
   lua_State* state_;
 };
 
-// From now on nobody may make a global, or ask for one that is not there.
+// Makes it an error to create a global variable or to read an undefined one.
 void CloseGlobals(lua_State* state);
 
-// As luaL_loadbuffer, but without compiled chunks: they can read and write any memory.
+// Like luaL_loadbuffer, but rejects compiled chunks, because they can read and write any memory.
 int LoadText(lua_State* state, std::string_view text, const char* name);
 
 }  // namespace paxosstore::model

@@ -22,7 +22,7 @@ void PushField(lua_State* state, const char* name, const std::string& text) {
   lua_setfield(state, -2, name);
 }
 
-// In RESP2, maps and pairs are flat, but for what is found at keys.
+// As in RESP2, maps and pairs become flat arrays. Only kKeyed replies become arrays of pairs.
 void PushItems(lua_State* state, const Reply& reply) {
   const bool nested = reply.kind == Reply::Kind::kKeyed;
   luaL_checkstack(state, 4, "the reply is nested too deeply");
@@ -40,7 +40,8 @@ void PushItems(lua_State* state, const Reply& reply) {
   }
 }
 
-// What follows from numbers outside the range is Redis's answer on its usual machines.
+// Truncates to an integer. A number out of range becomes INT64_MIN, as in Redis on its usual
+// machines.
 int64_t Whole(lua_Number number) {
   constexpr lua_Number kEnd = 9223372036854775808.0;
   return number >= -kEnd && number < kEnd ? static_cast<int64_t>(number) : INT64_MIN;
@@ -49,7 +50,8 @@ int64_t Whole(lua_Number number) {
 Reply PopTable(lua_State* state, int depth);
 
 Reply Pop(lua_State* state, int depth) {
-  // What a table has twice is there twice in the reply, which is not in the memory of the script.
+  // A value that a table references twice is copied twice into the reply. The reply does not count
+  // toward the script's memory, so it is charged as work.
   LuaState::Of(state).Charge(state, sizeof(Reply) / 4 + BytesAt(state, -1) / 4);
   Reply reply;
   switch (lua_type(state, -1)) {
@@ -75,7 +77,7 @@ Reply Pop(lua_State* state, int depth) {
   return reply;
 }
 
-// Leaves the table where it is.
+// Converts the table on top of the stack to a reply, but does not pop it.
 Reply PopTable(lua_State* state, int depth) {
   LuaState::Of(state).Charge(state, 100);
   if (depth > kReplyDepthMax) return Reply::Error("ERR reached lua stack limit");

@@ -1,4 +1,4 @@
-// Replies as Lua values, and back, by Redis's rules.
+// Converts replies to Lua values and back, by Redis's rules.
 #ifndef PAXOSSTORE_CORE_MODEL_SCRIPT_LUA_VALUES_H_
 #define PAXOSSTORE_CORE_MODEL_SCRIPT_LUA_VALUES_H_
 
@@ -11,15 +11,17 @@
 
 namespace paxosstore::model {
 
-// Pushes it. An error becomes a table with the field `err`.
+// Pushes `reply` onto the Lua stack. An error becomes a table with the field `err`.
 void PushReply(lua_State* state, const Reply& reply);
-// Pops the value on the top.
+// Pops the top value of the Lua stack and converts it to a reply.
 Reply PopReply(lua_State* state);
-// An argument of redis.call: a string, or a number as text; nothing for anything else.
+// Returns the string or number at `index` as text, as for an argument of redis.call. Returns
+// nullopt for any other type.
 std::optional<std::string> TextAt(lua_State* state, int index);
-// Its length, or 0 if it is no string; lua_objlen would turn a number into one.
+// Returns the length of the string at `index`, or 0 for any other type. (lua_objlen would convert a
+// number to a string.)
 size_t BytesAt(lua_State* state, int index);
-// A field of the table on the top, if it is a string.
+// Returns a field of the table on top of the stack, or nullopt if the field is not a string.
 std::optional<std::string> FieldOf(lua_State* state, const char* name);
 
 }  // namespace paxosstore::model

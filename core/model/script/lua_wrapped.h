@@ -1,4 +1,4 @@
-// Puts a function of ours in front of one of Lua's libraries.
+// Wraps a function of Lua's libraries, so that our code runs before it.
 #ifndef PAXOSSTORE_CORE_MODEL_SCRIPT_LUA_WRAPPED_H_
 #define PAXOSSTORE_CORE_MODEL_SCRIPT_LUA_WRAPPED_H_
 
@@ -6,15 +6,16 @@
 
 namespace paxosstore::model {
 
-// `kBefore` sees the arguments, and may change them.
+// Calls `kBefore`, which may inspect and change the arguments, and then the original function.
 template <void (*kBefore)(lua_State*)>
 int Wrapped(lua_State* state) {
   kBefore(state);
   return lua_tocfunction(state, lua_upvalueindex(2))(state);
 }
 
-// Replaces the field `name`, a C function, of the table on the top. The original runs in the place
-// of `wrapped`, for the sake of its errors, and so finds its own first upvalue there.
+// Replaces the C function `name` in the table on top of the stack with `wrapped`. The original runs
+// in the call frame of `wrapped`, so that its error messages stay the same. Therefore `wrapped`
+// gets the original's first upvalue as its own.
 inline void Wrap(lua_State* state, const char* name, lua_CFunction wrapped) {
   lua_getfield(state, -1, name);
   if (lua_getupvalue(state, -1, 1) == nullptr) lua_pushnil(state);

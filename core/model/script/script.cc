@@ -18,7 +18,7 @@
 namespace paxosstore::model {
 namespace {
 
-// Lua puts it in front of its messages.
+// The chunk name, with which Lua prefixes its error messages.
 constexpr char kChunk[] = "@user_script";
 
 int AppendCode(lua_State*, const void* bytes, size_t size, void* code) {
@@ -26,7 +26,7 @@ int AppendCode(lua_State*, const void* bytes, size_t size, void* code) {
   return 0;
 }
 
-// The compiled form of a script, or what is wrong with it.
+// Returns the bytecode of a script, or the compile error.
 std::variant<std::string, Reply> Compile(std::string_view body) {
   const LuaState lua;
   if (LoadText(lua.get(), body, kChunk) != 0) {
@@ -38,8 +38,8 @@ std::variant<std::string, Reply> Compile(std::string_view body) {
   return code;
 }
 
-// To parse the long scripts of some clients takes a millisecond each time. A script always runs
-// from the compiled form, so nobody can tell whether it was here already.
+// Returns the bytecode of a script from a cache, because parsing a long script takes a millisecond
+// each time. A script always runs from bytecode, so a cache hit behaves exactly like a miss.
 std::variant<std::string_view, Reply> CodeOf(std::string_view body) {
   constexpr size_t kBytesMax = 16 << 20;
   struct Codes {
@@ -66,9 +66,9 @@ void SetGlobal(lua_State* state, const char* name, std::span<const std::string> 
   lua_setglobal(state, name);
 }
 
-// Runs where an error occurs, before the stack is gone: adds the line to the message.
+// The error handler. It runs before the stack is unwound, and adds the line number to the error.
 int AddLine(lua_State* state) {
-  if (LuaState::Of(state).exhausted()) {  // then this is the reason, whatever the error says
+  if (LuaState::Of(state).exhausted()) {  // this is the real cause, whatever the error says
     lua_pushliteral(state, "the script takes too long");
     lua_replace(state, 1);
   }
@@ -81,7 +81,7 @@ int AddLine(lua_State* state) {
   lua_Debug where;
   for (int level = 1; lua_getstack(state, level, &where) != 0; ++level) {
     lua_getinfo(state, "Sl", &where);
-    if (where.currentline < 0) continue;  // a function of ours
+    if (where.currentline < 0) continue;  // a C function
     lua_pushfstring(state, "%d", where.currentline);
     lua_setfield(state, -2, "line");
     break;
@@ -89,12 +89,14 @@ int AddLine(lua_State* state) {
   return 1;
 }
 
-// Of the value on the top. This takes none of the script's memory, so it cannot fail itself.
+// Converts the value on top of the stack to an error reply. This uses none of the script's memory,
+// so it cannot fail itself.
 Reply PlainFailure(lua_State* state) {
   return Reply::Error("ERR " + TextAt(state, -1).value_or("the script has failed"));
 }
 
-// The value on the top is what AddLine has left, or the text of an error without a line.
+// Converts the value on top of the stack to an error reply. The value is the result of AddLine, or
+// the text of an error without a line number.
 Reply Failure(lua_State* state, std::string_view source) {
   if (lua_type(state, -1) != LUA_TTABLE) return PlainFailure(state);
   std::string text = FieldOf(state, "err").value_or("ERR unknown error");
@@ -110,7 +112,7 @@ struct Job {
   Reply reply;
 };
 
-// Under lua_cpcall: so a lack of memory ends here too.
+// Runs the job. It is called through lua_cpcall, so out-of-memory errors are caught too.
 int Do(lua_State* state) {
   Job& job = *static_cast<Job*>(lua_touserdata(state, 1));
   lua_pushcfunction(state, AddLine);

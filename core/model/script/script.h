@@ -1,4 +1,5 @@
-// Runs a Lua script as one command: what it calls sees and changes the keys of one object.
+// Runs a Lua script as one command: the commands that it calls see and change the keys of one
+// object.
 //
 // Only the proposer of an entry runs it; the log has its effects. A script has no access to files,
 // to the machine's clock or to other objects, and has bounds for its time, counted as work
@@ -20,17 +21,17 @@ namespace paxosstore::model {
 
 struct Script {
   std::string_view source;
-  std::span<const std::string> keys;  // of one object
+  std::span<const std::string> keys;  // all belong to one object
   std::span<const std::string> args;
   bool read_only = false;
-  uint64_t seed = 0;  // of its random numbers
+  uint64_t seed = 0;  // the seed of the script's random numbers
 };
 Reply RunScript(const Script& script, Keyspace& keys);
 
-// What is wrong with its syntax, if anything.
+// Returns an error reply if `source` does not compile, or else nullopt.
 std::optional<Reply> CheckScript(std::string_view source);
 
-// 40 hexadecimal digits: the name by which clients call a script again.
+// Returns the SHA-1 digest as 40 hexadecimal digits. Clients name a script by it in EVALSHA.
 std::string Sha1Hex(std::string_view bytes);
 
 }  // namespace paxosstore::model

@@ -9,7 +9,7 @@
 namespace paxosstore::model {
 namespace {
 
-// Those that allow more than a script may anyway change nothing here.
+// These flags are accepted, but have no effect in this store.
 constexpr std::string_view kAllowances[] = {"allow-oom", "allow-stale", "no-cluster",
                                             "allow-cross-slot-keys"};
 

@@ -1,4 +1,4 @@
-// The first line of a script: "#!lua flags=no-writes". Most have none.
+// Parses the optional first line of a script, such as "#!lua flags=no-writes".
 #ifndef PAXOSSTORE_CORE_MODEL_SCRIPT_SHEBANG_H_
 #define PAXOSSTORE_CORE_MODEL_SCRIPT_SHEBANG_H_
 
@@ -8,7 +8,8 @@
 namespace paxosstore::model {
 
 struct Shebang {
-  std::string_view body;  // what follows, from the end of that line on: so lines keep their numbers
+  // The source after the shebang. It includes the line break, so line numbers stay the same.
+  std::string_view body;
   bool read_only = false;
   std::string error;  // empty if there is none
 };

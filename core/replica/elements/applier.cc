@@ -7,20 +7,21 @@
 
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
-#include "core/replica/elements/entry_effects.h"
 #include "core/replica/elements/held_entries.h"
+#include "core/replica/objects/entry_effects.h"
 
 namespace paxosstore {
 namespace {
 
-// For a replica that is so far behind, it pays to look for a gap before the entries are read.
+// If the engine is more than this many entries behind, it pays to check for a gap before the
+// entries are read.
 constexpr uint64_t kFarBehind = 16;
 
 }  // namespace
 
-// An engine makes durable what the log holds already, but the log may hold it as pending: that it
-// was chosen had not been written down. Anything else that is ahead comes from a log that has lost
-// its end; it is of no use without the entry.
+// The engine only makes entries durable that the log already holds. But the log may hold such an
+// entry as pending, because its chosen mark had not been written. If the engine is ahead in any
+// other way, the log has lost its tail, and the elements are useless without their entry.
 void Applier::OnLoaded(Object& object) {
   const StorageEngine& engine = *core_->seam.engine;
   const EntryId applied = engine.Applied(object.name);
@@ -43,8 +44,8 @@ Applier::Level Applier::BringUp(Object& object) {
     if (object.copying.has_value()) copies_->End(object);
     if (!object.in_engine || PLANTED_BUG(kDeletedElementsStay)) return Level::kCurrent;
     SOMETIMES(kElementsDropped);
-    // After a crash the log has to say why they are gone: the entry before rests on them, and the
-    // others may have lost them.
+    // After a crash the log must show why the elements are gone: the previous entry depends on
+    // them, and the other replicas may have lost them.
     if (object.log().needs_mark() && !PLANTED_BUG(kDroppedBeforeMarked)) {
       objects_->MarkChosen(object);
     }
@@ -64,8 +65,8 @@ Applier::Level Applier::BringUp(Object& object) {
   return Level::kBehind;
 }
 
-// An entry is missing here. Those before it are applied all the same: maybe nobody else has them,
-// and whoever has the missing one can go on from what they lead to.
+// Applies the entries that precede a gap in the local log. Possibly no other replica has them, and
+// a replica that has the missing entry can continue from the resulting state.
 void Applier::GiveUpToGap(Object& object, EntryId applied) {
   // A copy may have dropped the object's old elements in order to import new ones. Applying old log
   // entries would restore those elements and restart the copy.
@@ -84,8 +85,9 @@ void Applier::GiveUpToGap(Object& object, EntryId applied) {
         ElementCopy(last, {}, core_->options.CappedBytes(ElementCopy::kGatheredMax));
 }
 
-// The effects of the entries after `applied`, or after the last one that rests on nothing. False if
-// one of them is not here any more, or the store has failed.
+// Collects in `batch` the effects of the entries after `applied`, starting at the last one that
+// does not depend on earlier entries, if any. Returns false if an entry is no longer available, or
+// if the store has failed.
 bool Applier::Gather(Object& object, EntryId applied, ElementBatch* batch) {
   std::vector<ValuePtr> values;
   auto in_memory = object.unapplied.rbegin();

@@ -1,38 +1,43 @@
 // Applies chosen entries to the storage engine. Each replica does this at its own time, with
 // several entries in one write. Consensus does not wait for it. Only evaluating commands and
-// reading need the elements of the newest chosen entry.
+// reading need the engine to be up to date with the newest chosen entry.
 #ifndef PAXOSSTORE_CORE_REPLICA_ELEMENTS_APPLIER_H_
 #define PAXOSSTORE_CORE_REPLICA_ELEMENTS_APPLIER_H_
 
 #include "core/elements/element_batch.h"
 #include "core/replica/elements/open_copies.h"
-#include "core/replica/objects.h"
+#include "core/replica/objects/objects.h"
 
 namespace paxosstore {
 
-// Whether the value's object has elements.
+// Returns whether the object, as of `value`, has elements: data such as hash fields or table rows
+// that the storage engine holds. Returns false for null.
 inline bool HasElements(const ValuePtr& value) {
   return value != nullptr && value->elements != Value::Elements::kNone;
 }
 
 class Applier {
  public:
-  // The state of an object in the engine, compared with its newest chosen entry.
+  // The state of an object in the storage engine. kCurrent: the entries were applied. kBehind: the
+  // local log lacks some, so the data must be copied from other replicas. kFailed: a storage error
+  // has stopped the shard.
   enum class Level : uint8_t { kCurrent, kBehind, kFailed };
 
   Applier(ShardCore* core, Objects* objects, OpenCopies* copies)
       : core_(core), objects_(objects), copies_(copies) {}
 
-  // The object has just been loaded into memory. Checks that its log has the entries that the
-  // engine still needs.
+  // Call this when the object has just been loaded. If the storage engine has applied the entry
+  // whose value the log holds as undecided, learns that it is chosen. If the engine is ahead of the
+  // log otherwise, the log has lost its tail, and the object is dropped from the engine.
   void OnLoaded(Object& object);
-  // Applies the entries up to the newest chosen one, as far as this replica holds them. An object
-  // that stays behind waits for a copy.
+  // Applies the object's chosen entries to the storage engine, as far as the local log has them. If
+  // some are missing, queues the object to be copied from other replicas and returns kBehind.
   Level BringUp(Object& object);
-  // Applies `batch`, which gives the elements of `entry`.
+  // Writes `batch`, which brings the object up to log entry `entry`, to the storage engine. Returns
+  // kFailed on an error, and otherwise kCurrent.
   Level Give(Object& object, EntryId entry, const ElementBatch& batch);
   void Drop(Object& object);
-  // Returns how often Drop was called.
+  // Returns how many times an object's data was dropped from the storage engine.
   uint64_t drops() const { return drops_; }
 
  private:

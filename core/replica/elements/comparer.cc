@@ -12,15 +12,16 @@
 namespace paxosstore {
 namespace {
 
-// Equal elements are read in about as many pieces, whatever the engine. More are not equal.
+// Read stops after this many pieces. Equal elements need about the same number of pieces in any
+// engine, so a range that needs more differs anyway.
 constexpr int kPiecesMax = 4;
-// Objects that one step passes over.
+// One step skips at most this many objects without elements.
 constexpr int kWithoutElementsMax = 1024;
 
 }  // namespace
 
 void Comparer::CompareSome() {
-  piece_.round = 0;  // whoever has not answered by now will not
+  piece_.round = 0;  // Late replies about the previous piece are ignored.
   if (PLANTED_BUG(kElementsNotCompared) || (piece_.upto.empty() && !NextObject())) return;
   const std::string after = std::exchange(piece_.upto, {});
   Object* object = objects_->Get(piece_.object);
@@ -41,7 +42,8 @@ void Comparer::CompareSome() {
                              object->name, piece_.round, piece_.entry, after, piece_.upto}));
 }
 
-// False if none with elements comes soon, and at the end of the round.
+// Advances to the next object with elements. Returns false if none is among the next few objects,
+// or if the round has ended.
 bool Comparer::NextObject() {
   for (int passed = 0; passed < core_->options.Capped(kWithoutElementsMax); ++passed) {
     const std::optional<std::string_view> name = round_.Next(*core_->seam.store);
@@ -64,7 +66,8 @@ void Comparer::Receive(NodeId from, const CompareQuery& query) {
                  std::make_shared<const Message>(CompareReply{query.round, DigestOf(*elements)}));
 }
 
-// Those behind `after`, up to and with `upto`. Nothing if they are damaged.
+// Returns the elements after `after`, up to and including `upto`, or nullopt if they cannot be
+// read.
 std::optional<std::vector<StorageEngine::Change>> Comparer::Read(Object& object,
                                                                  const std::string& after,
                                                                  const std::string& upto) {

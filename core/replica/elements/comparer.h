@@ -1,8 +1,9 @@
-// Compares the elements in the engine with those of the other replicas: a piece of one object with
-// each step of anti-entropy. This finds damage and differences that no access touches, while a
-// majority still has the right elements.
+// Compares the elements (hash fields, table rows and so on) in the storage engine with those of the
+// other replicas: one range of one object's elements in each step of anti-entropy. This finds
+// damage and differences that no access touches, while a majority still has the right elements.
 //
-// Each replica judges only itself, and only if a majority of the others agrees.
+// A replica replaces only its own elements, and only if a quorum of other replicas reports the same
+// differing digest.
 #ifndef PAXOSSTORE_CORE_REPLICA_ELEMENTS_COMPARER_H_
 #define PAXOSSTORE_CORE_REPLICA_ELEMENTS_COMPARER_H_
 
@@ -13,7 +14,7 @@
 #include <vector>
 
 #include "core/replica/elements/copier.h"
-#include "core/replica/object_round.h"
+#include "core/replica/objects/object_round.h"
 
 namespace paxosstore {
 
@@ -22,11 +23,12 @@ class Comparer {
   Comparer(ShardCore* core, Members* members, Objects* objects, Applier* applier, Copier* copier)
       : core_(core), members_(members), objects_(objects), applier_(applier), copier_(copier) {}
 
-  // Compares the next piece.
+  // Asks the other replicas for their digest of the next range of an object's data in the storage
+  // engine, about ShardOptions::compare_bytes long.
   void CompareSome();
   void Receive(NodeId from, const CompareQuery& query);
   void Receive(NodeId from, const CompareReply& reply);
-  // The members have changed: the current comparison is given up.
+  // Abandons the current comparison. Call this after a change of members.
   void Regroup() { piece_.round = 0; }
 
  private:
@@ -34,16 +36,18 @@ class Comparer {
   std::optional<std::vector<StorageEngine::Change>> Read(Object& object, const std::string& after,
                                                          const std::string& upto);
 
-  // The current piece of an object's elements; none while `round` is 0.
+  // The range of an object's elements (such as hash fields) that is being compared with the other
+  // replicas. No comparison is in progress while `round` is 0.
   struct Piece {
     std::string object;
-    std::string upto;  // the end of this piece; the next one continues after it. Empty: the end of
-                       // the object
+    // The name of the last element in the range; the next range starts after it. Empty if the range
+    // extends to the end of the object.
+    std::string upto;
     uint64_t round = 0;
     EntryId entry;
     uint64_t digest = 0;
-    std::array<std::optional<uint64_t>, kReplicasMax> told;  // digests of other replicas that
-                                                             // differ from the own one
+    // For each replica index, the digest that it has reported, if that differs from the local one.
+    std::array<std::optional<uint64_t>, kReplicasMax> told;
   };
   ShardCore* core_;
   Members* members_;

@@ -12,10 +12,10 @@
 namespace paxosstore {
 namespace {
 
-// Of its own entries a replica takes so many pieces' worth in one step.
+// One step reads at most this many pieces' worth of entries from the local log.
 constexpr uint64_t kOwnPiecesAtOnce = 32;
 
-// That came from another replica.
+// Returns the number of bytes in `reply`, or 0 if it was built from the local log.
 uint64_t BytesOf(const ElementsReply& reply) {
   uint64_t bytes = 0;
   if (reply.round == 0) return bytes;
@@ -71,8 +71,9 @@ void Copier::Start(Object& object, bool wanted) {
   AskDonor(object);
 }
 
-// An engine may have forgotten the elements already because of the entry that is pending here: then
-// they are not needed, once that is settled. Otherwise they are lost.
+// Handles missing elements when there is no other replica. The engine may have dropped them because
+// of the pending entry; then they are not needed once that entry is settled. Otherwise they are
+// lost.
 void Copier::DoWithout(Object& object) {
   if (!object.log().HoldsPendingValue()) {
     return core_->Fail(absl::DataLossError(
@@ -82,7 +83,7 @@ void Copier::DoWithout(Object& object) {
   if (!object.protocol.reading() && !object.log().attempting()) objects_->Settle(object);
 }
 
-// The next of the others in turn that is not silent, unless the one asked last has just helped.
+// Sends the query to the current donor or, if that replica is silent, to the next one that is not.
 void Copier::AskDonor(Object& object, bool again) {
   Copying& copying = *object.copying;
   const Group& group = object.log().group();
@@ -142,10 +143,10 @@ void Copier::OnTimer() {
   }
   for (Object* object : late) {
     if (!object->copying.has_value()) continue;
-    // The one asked last has not answered, unless we have been waiting on purpose.
+    // The last donor has sent no useful reply, unless this was a deliberate pause (round 0).
     const bool again = object->copying->round != 0;
     if (again) {
-      // Maybe there is nothing to copy any more. Then nobody will ever help.
+      // There may be nothing left to copy. Then no donor would ever send a useful reply.
       if (!PLANTED_BUG(kCopyOutlivesObject)) applier_->BringUp(*object);
       if (core_->failed) return;
       if (!object->copying.has_value()) continue;
@@ -160,8 +161,8 @@ void Copier::OnTimer() {
   if (!copies_->list().empty()) Arm(next - now);
 }
 
-// Donors forget what has changed, and may never have all of it in one piece. So a copy that relied
-// on them would chase the writers for ever.
+// Donors forget old changes, and the changes may never fit into one piece. So a copy that relied
+// only on donors could chase the writers forever.
 bool Copier::TakeOwnEntries(Object& object) {
   Copying& copying = *object.copying;
   if (!copying.copy.between_passes() || !HasElements(object.log().chosen_value())) return false;
@@ -173,7 +174,7 @@ bool Copier::TakeOwnEntries(Object& object) {
   own.entries = EntriesAfter(core_, object, own.since, BUGGIFY(kTinyPieces) ? 1 : bytes_max);
   if (own.entries.empty()) return core_->failed;
   SOMETIMES(kCopyTookOwnEntries);
-  // If they are of no use, a donor is next.
+  // If these entries turn out to be useless, the timer asks a donor next.
   copying.first_round = copying.round = core_->NextRound();
   Take(object, own);
   return true;
@@ -192,7 +193,7 @@ void Copier::Receive(NodeId from, const ElementsReply& reply) {
     applier_->BringUp(*object);
     return;
   }
-  // A large piece may always take longer than the wait for it. So a late answer counts too.
+  // A large piece may always take longer than the timeout. So a late reply counts too.
   Copying& copying = *object->copying;
   const Group& group = object->log().group();
   if (reply.round < copying.first_round || reply.round > copying.round || !group.Contains(from))
@@ -212,7 +213,7 @@ void Copier::Take(Object& object, const ElementsReply& reply) {
         ElementCopy(applied, progress, core_->options.CappedBytes(ElementCopy::kGatheredMax));
     return AskDonor(object);
   }
-  // A donor that is ahead of its own message is one that we cannot follow yet.
+  // A reply with a version that this replica does not yet know to be chosen cannot be used.
   const EntryId version = reply.entries.empty() ? reply.version : reply.entries.back().entry;
   ElementCopy::Step step;
   if (version <= object.log().chosen()) step = copying.copy.Receive(reply);
@@ -221,7 +222,7 @@ void Copier::Take(Object& object, const ElementsReply& reply) {
   object.held.Forget();
   switch (step.kind) {
     case ElementCopy::Step::Kind::kNothing:
-      // Somebody else, a little later: nobody may be of help now.
+      // Ask another donor after a short delay, because possibly no replica can help right now.
       copying.ask_at = core_->Now() + core_->options.resend_after / 4;
       return Arm(core_->options.resend_after / 4);
     case ElementCopy::Step::Kind::kMore:
@@ -261,24 +262,26 @@ void Copier::Finish(Object& object, const ElementsReply& reply, const ElementCop
   }
   const bool wanted = object.copying.has_value() && object.copying->wanted;
   if (object.copying.has_value()) copies_->End(object);
-  // Entries that were chosen meanwhile are here, or have to be asked for as well.
+  // Entries that were chosen in the meantime are applied from the local log, or copied as well.
   Prepare(object, wanted);
 }
 
-// At once if somebody waits; otherwise so much later as `bytes` may take.
+// Continues the copy: at once if a request waits for it, and otherwise after the delay that the
+// rate limit requires for `bytes`.
 void Copier::AskOn(Object& object, uint64_t bytes) {
   Copying& copying = *object.copying;
   if (copying.wanted && !copying.copy.between_passes()) return AskDonor(object);
   const Duration least = Nanoseconds(static_cast<int64_t>(
       bytes * 1'000'000'000 / std::max<uint64_t>(core_->options.copy_bytes_per_second, 1)));
   const Duration pause = copying.wanted ? Duration() : core_->RestAfterRepair({}, least);
-  copying.round = 0;  // waiting on purpose
+  copying.round = 0;  // Marks a deliberate pause.
   copying.ask_at = core_->Now() + pause;
   Arm(pause);
 }
 
-// The log here does not lead to what came from others, so that a power cut may take it back. Until
-// it is durable nobody gets it from here: he might drop what he has for it.
+// Schedules a flush of the engine. The local log cannot reproduce copied elements, so a power cut
+// may undo the copy. Until the copy is durable, this replica does not donate it: the receiver might
+// drop its own elements in exchange.
 void Copier::MakeDurable(Object& object) {
   ++object.unflushed_copies;
   copied_.push_back(&object);

@@ -1,15 +1,16 @@
-// Copies elements from other replicas when the own ones are behind: as log entries, as changes, or
-// as an image, whichever is cheapest (element_copy.h). If a request waits for the object, it is
-// copied as fast as the donors answer. Other objects are copied at a limited rate.
+// Copies an object's elements (hash fields, table rows and so on) from other replicas when the
+// local storage engine is behind: as log entries, as the changed elements, or in full, whichever is
+// cheapest (element_copy.h). If a request waits for the object, it is copied as fast as the other
+// replicas answer. Other objects are copied at a limited rate.
 #ifndef PAXOSSTORE_CORE_REPLICA_ELEMENTS_COPIER_H_
 #define PAXOSSTORE_CORE_REPLICA_ELEMENTS_COPIER_H_
 
 #include <vector>
 
+#include "core/replica/context/members.h"
 #include "core/replica/elements/applier.h"
 #include "core/replica/elements/open_copies.h"
-#include "core/replica/group/members.h"
-#include "core/replica/objects.h"
+#include "core/replica/objects/objects.h"
 
 namespace paxosstore {
 
@@ -18,24 +19,30 @@ class Copier {
   Copier(ShardCore* core, Members* members, Objects* objects, Applier* applier, OpenCopies* copies)
       : core_(core), members_(members), objects_(objects), applier_(applier), copies_(copies) {}
 
-  // Call this before commands are evaluated. False: the elements are not current yet; the object is
-  // processed again when they have arrived. `wanted`: a request waits for them.
+  // Brings the object's data in the storage engine up to its newest chosen entry; call this before
+  // commands are evaluated. Returns false if the shard has failed, or if data must first be copied
+  // from other replicas; the object is then processed again when it has arrived. `wanted` means
+  // that a request waits, so the copy is not throttled.
   bool Prepare(Object& object, bool wanted);
-  // The object's elements could not be read. If they are damaged, they are copied from the other
-  // replicas.
+  // Call this when reading the object from the storage engine has failed with `status`. After
+  // DataLoss its data is dropped and copied from the other replicas. Any other error fails the
+  // shard.
   void Replace(Object& object, const absl::Status& status);
   void Start(Object& object, bool wanted);
   void Receive(NodeId from, const ElementsReply& reply);
-  // The members have changed, and the objects know it.
+  // Ends the copies of objects that have moved away, and resends the queries of the others. Call
+  // this after a change of members, and after Objects::Regroup.
   void Regroup();
 
  private:
   void DoWithout(Object& object);
-  // `again`: the same question, as no answer has come.
+  // Asks a responsive replica for the next part of the object's data. `again` is true if the query
+  // is a retry because no useful reply has arrived.
   void AskDonor(Object& object, bool again = false);
   void Arm(Duration delay);
   void OnTimer();
-  // False if there are none that lead on.
+  // Continues the copy with entries from the local log. Returns false if the log has none that
+  // advance the copy.
   bool TakeOwnEntries(Object& object);
   void Take(Object& object, const ElementsReply& reply);
   void Finish(Object& object, const ElementsReply& reply, const ElementCopy::Step& step);
@@ -47,7 +54,8 @@ class Copier {
   Objects* objects_;
   Applier* applier_;
   OpenCopies* copies_;
-  std::vector<Object*> copied_;  // to be flushed
+  // The objects whose data was copied from other replicas and waits for a flush of the engine.
+  std::vector<Object*> copied_;
   TimerId timer_;
   Instant timer_at_;
 };

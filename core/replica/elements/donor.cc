@@ -12,17 +12,19 @@
 namespace paxosstore {
 namespace {
 
-// Short answers may follow each other for so long.
+// Queries are dropped once the donor owes other work more than this much time. Until then, short
+// answers may follow each other without a pause.
 constexpr Duration kOwedMax = Milliseconds(50);
-// A pause of the process looks like a long answer.
+// An answer is charged at most this long, because a pause of the process looks like a long answer.
 constexpr Duration kAnswerMax = Seconds(1);
-// With more in the queue to the asker, the last answer may still be in it.
+// Queries are dropped while the send queue to the asker exceeds this size, because the previous
+// answer may still be in it.
 constexpr uint64_t kUnderwayMax = 1 << 20;
 
 }  // namespace
 
-// A replica that was away asks for many objects at once, and again if no answer comes. If all of
-// that were answered, nobody else would be, and most answers would come too late.
+// A replica that was away asks for many objects at once, and again if no answer comes. Answering
+// all of those queries would starve other work, and most answers would arrive too late.
 void Donor::Receive(NodeId from, const ElementsQuery& query) {
   const Instant began = core_->Now();
   if (rested_at_ - began > kOwedMax ||
@@ -41,15 +43,16 @@ void Donor::Answer(NodeId from, const ElementsQuery& query) {
   reply.since = query.since;
   reply.after = query.after;
   if (object->log().chosen() > query.chosen) reply.newer = object->log().MakeNotice(true).chosen;
-  // The own elements first, so that what is given away is as new as can be.
+  // Bring the local elements up to date first, so that the reply is as new as possible.
   applier_->BringUp(*object);
   if (core_->failed) return;
   if (HasElements(object->log().chosen_value())) Give(*object, query, &reply);
   if (!core_->failed) members_->Send(from, std::make_shared<const Message>(std::move(reply)));
 }
 
-// All entries that the asker lacks, if they are no more than a piece of the elements may be; else
-// such a piece. If there is none beyond what he has, those entries that lead him on.
+// Fills `reply` with all entries that the asker lacks if they fit into one piece, and otherwise
+// with a piece of the elements. If the engine has no suitable piece, falls back to the entries that
+// take the asker part of the way.
 void Donor::Give(Object& object, const ElementsQuery& query, ElementsReply* reply) {
   std::vector<ElementsReply::Entry> entries;
   if (query.after.empty() && !BUGGIFY(kNoEntriesToGive)) {
@@ -62,7 +65,7 @@ void Donor::Give(Object& object, const ElementsQuery& query, ElementsReply* repl
   reply->entries = std::move(entries);
 }
 
-// False if the engine has nothing that may be given away.
+// Returns false if the engine has nothing that may be sent to the asker.
 bool Donor::AddPiece(Object& object, const ElementsQuery& query, ElementsReply* reply) {
   if (object.unflushed_copies > 0) return false;
   const StorageEngine& engine = *core_->seam.engine;

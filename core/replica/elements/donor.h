@@ -1,4 +1,5 @@
-// Sends elements and entries to a replica whose elements are behind (see copier.h).
+// Serves a replica whose storage engine is behind on an object, by sending it the missing log
+// entries or the object's elements (hash fields, table rows and so on).
 #ifndef PAXOSSTORE_CORE_REPLICA_ELEMENTS_DONOR_H_
 #define PAXOSSTORE_CORE_REPLICA_ELEMENTS_DONOR_H_
 
@@ -11,7 +12,8 @@ class Donor {
   Donor(ShardCore* core, Members* members, Objects* objects, Applier* applier, Copier* copier)
       : core_(core), members_(members), objects_(objects), applier_(applier), copier_(copier) {}
 
-  // Takes at most half of the time; what comes sooner is not answered.
+  // Answers a lagging replica's query for an object's data. Drops the query if such answers take
+  // more than half of the shard's time, or if the send queue to `from` is long.
   void Receive(NodeId from, const ElementsQuery& query);
 
  private:
@@ -24,7 +26,9 @@ class Donor {
   Objects* objects_;
   Applier* applier_;
   Copier* copier_;
-  Instant rested_at_;  // when others have had as much time as the answers took
+  // The time at which other work will have had as much time as the answers took. Queries are
+  // dropped while it is more than 50 ms away.
+  Instant rested_at_;
 };
 
 }  // namespace paxosstore

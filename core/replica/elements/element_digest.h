@@ -1,4 +1,5 @@
-// One number for a range of an object's elements. Replicas with equal elements get the same number.
+// A digest of a range of an object's elements (hash fields, table rows and so on). Replicas with
+// equal elements get the same digest.
 #ifndef PAXOSSTORE_CORE_REPLICA_ELEMENTS_ELEMENT_DIGEST_H_
 #define PAXOSSTORE_CORE_REPLICA_ELEMENTS_ELEMENT_DIGEST_H_
 
@@ -9,8 +10,8 @@
 
 namespace paxosstore {
 
-// CRC-64 (ECMA-182) of the names and values. REQUIRES: all are live, and in the order of their
-// names.
+// Returns the CRC-64 (ECMA-182) of the names and values in `elements`. REQUIRES: they are sorted by
+// name, and none is a deletion.
 uint64_t DigestOf(const std::vector<StorageEngine::Change>& elements);
 
 }  // namespace paxosstore

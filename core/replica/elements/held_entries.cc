@@ -12,7 +12,8 @@ ValuePtr LoadKept(ShardCore* core, const Object& object, EntryId entry) {
   return nullptr;
 }
 
-// The store keeps nothing before an entry that rests on nothing. So only the first can be one.
+// The store keeps nothing before an entry that does not depend on earlier ones. So only the first
+// held entry can be such an entry.
 bool HasGap(ShardCore* core, const Object& object, EntryId since, EntryId upto) {
   const std::vector<EntryId> held = core->seam.store->HeldEntries(object.name);
   const auto from = std::ranges::upper_bound(held, since);
@@ -27,7 +28,7 @@ std::vector<ElementsReply::Entry> EntriesAfter(ShardCore* core, const Object& ob
                                                uint64_t bytes_max) {
   const EntryId chosen = object.log().chosen();
   std::vector<EntryId> held = core->seam.store->HeldEntries(object.name);
-  // The store may not know yet that the newest one is chosen.
+  // The store may not know yet that the newest entry is chosen.
   if (held.empty() || held.back() < chosen) held.push_back(chosen);
   std::vector<ElementsReply::Entry> entries;
   uint64_t bytes = 0;

@@ -6,21 +6,22 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/replica/message.h"
-#include "core/replica/object.h"
-#include "core/replica/shard_core.h"
+#include "core/messages/message.h"
+#include "core/replica/context/shard_core.h"
+#include "core/replica/objects/object.h"
 
 namespace paxosstore {
 
-// Null if the entry is gone or damaged.
+// Loads the value of `entry` from the store. Returns null if the entry is gone or damaged.
 ValuePtr LoadKept(ShardCore* core, const Object& object, EntryId entry);
 
-// Whether the store lacks one of the entries that lead from the elements of `since` to those of
-// `upto`. Reads at most one of them.
+// Returns whether the store lacks a log entry that is needed to bring the object's data from entry
+// `since` up to entry `upto`. Reads at most one entry from disk.
 bool HasGap(ShardCore* core, const Object& object, EntryId since, EntryId upto);
 
-// The entries that follow the elements of `since`. Each depends on the one before it, or on
-// nothing. Stops at a gap, or at about `bytes_max`.
+// Returns, in order, the object's chosen entries that can be applied on top of entry `since`. Each
+// either directly follows the one before it, or replaces all of the object's data. Stops at a
+// missing entry, or at about `bytes_max`.
 std::vector<ElementsReply::Entry> EntriesAfter(ShardCore* core, const Object& object, EntryId since,
                                                uint64_t bytes_max);
 

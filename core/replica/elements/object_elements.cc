@@ -8,7 +8,7 @@
 namespace paxosstore {
 namespace {
 
-// Before the next copies begin, and how many objects are looked at then.
+// The minimum pause before more queued copies start, and how many objects are examined at a time.
 constexpr Duration kRestLeast = Milliseconds(2);
 constexpr int kLookedAtOnce = 32;
 
@@ -17,7 +17,7 @@ constexpr int kLookedAtOnce = 32;
 void ObjectElements::OnChosen(Object& object) {
   const ValuePtr& value = object.log().chosen_value();
   if (!HasElements(value) && !object.in_engine && object.unapplied.empty()) return;
-  // What rests on nothing makes everything before it needless.
+  // An entry that does not depend on earlier elements supersedes all earlier entries.
   if (value->elements != Value::Elements::kChanged) object.unapplied.clear();
   object.unapplied.emplace_back(object.log().chosen(), value);
   if (object.unapplied.size() >= core_->options.apply_entries_max || BUGGIFY(kApplyAtOnce)) {
@@ -36,7 +36,7 @@ void ObjectElements::OnTimer() {
     Object& object = unapplied_.front();
     unapplied_.pop_front();
     if (applier.BringUp(object) != Applier::Level::kBehind) continue;
-    // The others have what is in memory as well, with what is missing.
+    // The entries in memory can go: the copy fetches their effects together with the missing ones.
     object.unapplied.clear();
     if (copies.HasRoom()) copier.Start(object, /*wanted=*/false);
   }
@@ -59,7 +59,7 @@ void ObjectElements::CopyNextSoon() {
 
 uint64_t ObjectElements::CountLacking() const {
   if (PLANTED_BUG(kLackingElementsUncounted)) return 0;
-  // That these are behind, the timer is about to find out.
+  // Also count the objects that are behind but that OnTimer has not examined yet.
   const auto follows_gap = [this](const Object& object) {
     if (object.copying.has_value() || object.unapplied.empty()) return false;
     const EntryId applied = core_->seam.engine->Applied(object.name);

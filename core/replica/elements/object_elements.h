@@ -1,5 +1,6 @@
-// The elements of a shard's objects in its storage engine: applied from the log, copied from other
-// replicas if they are behind, and compared with theirs.
+// Maintains the elements (hash fields, table rows and so on) of a shard's objects in its storage
+// engine. They are applied from the log, copied from other replicas if they are behind, and
+// compared with theirs.
 #ifndef PAXOSSTORE_CORE_REPLICA_ELEMENTS_OBJECT_ELEMENTS_H_
 #define PAXOSSTORE_CORE_REPLICA_ELEMENTS_OBJECT_ELEMENTS_H_
 
@@ -24,14 +25,16 @@ class ObjectElements {
         core_(core),
         objects_(objects) {}
 
-  // The engine gets the new entry soon, together with the following ones.
+  // Schedules the newly chosen entry to be applied to the storage engine soon, in one batch with
+  // the entries that follow.
   void OnChosen(Object& object);
-  // Applies the chosen entries of all objects now.
+  // Applies the chosen entries of all objects to the storage engine now.
   void ApplyAll();
-  // The engine reports this. From now on this replica keeps the older entries only for others that
-  // may be a little behind.
+  // Call this when the engine has made the object durable up to `entry`. From then on the log keeps
+  // only a few older entries, for replicas that are slightly behind.
   void OnDurable(std::string_view object, EntryId entry);
-  // The objects that are known to lack elements here.
+  // Returns the number of objects whose data in the storage engine is known to be behind, and has
+  // to be copied from other replicas.
   uint64_t CountLacking() const;
 
   OpenCopies copies;

@@ -1,5 +1,6 @@
-// The objects whose elements are being copied from other replicas, and those that wait for their
-// turn. Together they are all of which this replica knows that it lacks elements.
+// The objects whose storage engine data is being copied from other replicas, and those that are
+// queued for such a copy. Together they are all the objects whose data is known to be behind at
+// this replica.
 #ifndef PAXOSSTORE_CORE_REPLICA_ELEMENTS_OPEN_COPIES_H_
 #define PAXOSSTORE_CORE_REPLICA_ELEMENTS_OPEN_COPIES_H_
 
@@ -9,14 +10,15 @@
 #include <utility>
 
 #include "absl/container/btree_set.h"
-#include "core/replica/object.h"
-#include "core/replica/shard_core.h"
+#include "core/replica/context/shard_core.h"
+#include "core/replica/objects/object.h"
 
 namespace paxosstore {
 
 class OpenCopies {
  public:
-  // `may_go_on` is called when some object waits and there is room. It may only schedule.
+  // `may_go_on` is called when an object is waiting and another copy may start. It must only
+  // schedule work, and not start the copy itself.
   OpenCopies(ShardCore* core, std::function<void()> may_go_on)
       : core_(core), may_go_on_(std::move(may_go_on)) {}
 
@@ -33,7 +35,8 @@ class OpenCopies {
     core_->events->LookAgain(object);
     if (HasNext()) may_go_on_();
   }
-  // REQUIRES: it is not being copied.
+  // Queues the object to be copied from other replicas once fewer than ShardOptions::copies_max
+  // copies are running. REQUIRES: the object is not being copied.
   void Enqueue(const std::string& name) {
     waiting_.insert(name);
     if (HasNext()) may_go_on_();
@@ -41,7 +44,7 @@ class OpenCopies {
   bool HasNext() const { return HasRoom() && !waiting_.empty(); }
   std::string TakeNext() { return std::move(waiting_.extract(waiting_.begin()).value()); }
   uint64_t lacking() const { return count_ + waiting_.size(); }
-  // Whether another copy may start that no request waits for.
+  // Returns whether another background copy (one that no request waits for) may start.
   bool HasRoom() const { return count_ < core_->options.copies_max; }
   ObjectList<CopyTag>& list() { return list_; }
 

@@ -8,12 +8,13 @@
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/base/status_macros.h"
-#include "core/replica/membership/members_object.h"
+#include "core/cluster/members_object.h"
 
 namespace paxosstore {
 namespace {
 
-// The disk may stand still for long. What is not kept meanwhile is sent again.
+// Limits on the messages that are buffered while a configuration is adopted, because the disk may
+// stall for long. Messages that are dropped meanwhile are resent by their senders.
 constexpr size_t kEarlyMax = 4096, kEarlyValueBytesMax = 16 << 10;
 constexpr Duration kTellAgainAfter = Milliseconds(5);
 
@@ -26,19 +27,19 @@ Reconfiguration::Reconfiguration(ShardCore* core, Members* members, Objects* obj
       objects_(objects),
       requests_(requests),
       hooks_(std::move(hooks)),
-      takeover_(core, members, objects, requests,
-                [this] {
-                  TellAll();
-                  RemoveLeftovers();
-                }),
-      leftovers_(core, members, objects) {}
+      state_transfer_(core, members, objects, requests,
+                      [this] {
+                        TellAll();
+                        RemoveMovedSlots();
+                      }),
+      cleaner_(core, members, objects) {}
 
 void Reconfiguration::Start() {
   TellAgainAndAgain();
   if (core_->failed) return;
   if (is_member()) {
-    takeover_.Start();
-    ChangeMayBeChosen();  // loads the object, which may be ahead of what was adopted
+    state_transfer_.Start();
+    ChangeMayBeChosen();  // loads the members object, which may have a newer configuration
     return;
   }
   members_->generations.NumberBlank(*core_->seam.random);
@@ -56,23 +57,25 @@ Membership Reconfiguration::membership() const {
   Membership told{now,
                   is_member() || now.changed() ? 0 : blank_,
                   {},
-                  takeover_.objects_taken(),
+                  state_transfer_.objects_taken(),
                   core_->seam.store->counts().objects};
   for (const NodeId node : now.Nodes()) {
     const auto said = taken_over_.find(node);
     const bool has_said = said == taken_over_.end() ? !now.changed() : said->second >= now.id;
-    if (node == core_->seam.self ? takeover_.done() : has_said) told.taken_over.push_back(node);
+    if (node == core_->seam.self ? state_transfer_.done() : has_said)
+      told.taken_over.push_back(node);
   }
   told.keepers = KeepersOf(*core_->seam.placement, core_->seam.shard, now);
   return told;
 }
 
-// --- asking for a change
+// --- requesting a change
 
 absl::Status Reconfiguration::Change(MemberChange change) {
-  // An older program knows no joint quorum, so all four nodes count alike while one may be running.
+  // An older version does not support joint quorums, so all four nodes count equally while such a
+  // version may be running.
   if (core_->seam.store->data_format() < kDataFormatOfHandovers && !change.same_zone.empty()) {
-    // An empty disk begins with an old format, whatever programs the others run.
+    // An empty disk starts with an old data format, whatever versions the other nodes run.
     if (!members_->generations.knows_all)
       return absl::UnavailableError("this node has lost its disk, and does not vote yet");
     change.same_zone.clear();
@@ -124,8 +127,8 @@ absl::Status Reconfiguration::MayChangeNow(const MemberChange& change,
   return CheckNextCanVote(change, next);
 }
 
-// This is not a matter of safety. But a group without a quorum could not even take the change back.
-// A node that is no member yet does not count: nobody has heard it vote.
+// This check is not needed for safety, but a group without a quorum could not even undo the change.
+// A node that is not a member yet does not count, because it has never reported that it votes.
 absl::Status Reconfiguration::CheckNextCanVote(const MemberChange& change,
                                                const Configuration& next) const {
   std::vector<SlotGroup> changed = next.GroupsIn(SlotSet::All());
@@ -157,7 +160,7 @@ absl::Status Reconfiguration::CheckNextCanVote(const MemberChange& change,
   return absl::OkStatus();
 }
 
-// --- learning of it
+// --- learning of a change
 
 bool Reconfiguration::Admits(NodeId from, const Frame& frame) {
   const auto& message = static_cast<const Message&>(*frame);
@@ -172,7 +175,8 @@ bool Reconfiguration::Admits(NodeId from, const Frame& frame) {
     return false;
   }
   if (message.configuration > own && !PLANTED_BUG(kOlderConfigurationHeard)) {
-    // Otherwise its sender would wait for a time-out. The notice may have been overtaken.
+    // The message is buffered, because its sender would otherwise wait for a timeout. The message
+    // may have overtaken the notice of the new configuration.
     const auto* paxos = std::get_if<PaxosMessage>(&message.body);
     const bool is_small = paxos == nullptr || ValueBytes(*paxos) <= kEarlyValueBytesMax;
     if (is_small && early_.size() < core_->options.Capped(kEarlyMax) &&
@@ -182,10 +186,10 @@ bool Reconfiguration::Admits(NodeId from, const Frame& frame) {
   }
   if (message.configuration < own && !PLANTED_BUG(kOlderConfigurationHeard)) return false;
   if (members_->groups.all().empty()) return false;
-  // Who has lost its disk may have known of a change. Then the new member has heard its votes, and
-  // has to be among those who discard them.
+  // A replica that lost its disk may have known of a change. Then the new member has received its
+  // votes, and has to be among the replicas that discard them.
   const bool rejoins = std::holds_alternative<RejoinQuery>(message.body);
-  return !rejoins || !ChangeMayBeChosen() || hooks_.makes_do() ||
+  return !rejoins || !ChangeMayBeChosen() || hooks_.forces_recovery() ||
          PLANTED_BUG(kRejoinsAmongFormerMembers);
 }
 
@@ -208,17 +212,17 @@ void Reconfiguration::Look(const Object& object) {
 }
 
 void Reconfiguration::Receive(NodeId from, const MembersNotice& notice) {
-  // Who has lost its disk takes it back.
+  // A replica that lost its disk withdraws its report that it has finished the state transfer.
   taken_over_[from] = notice.taken_over ? notice.configuration.id : ConfigurationId();
   Adopt(notice.configuration);
-  RemoveLeftovers();
+  RemoveMovedSlots();
 }
 
-void Reconfiguration::RemoveLeftovers() {
+void Reconfiguration::RemoveMovedSlots() {
   const Configuration& now = members_->configuration;
   if (core_->failed || now.groups.empty() || !is_member()) return;
   if (IsQuorum(membership().taken_over, now) || PLANTED_BUG(kRemovedBeforeTakeover))
-    leftovers_.Remove();
+    cleaner_.Remove();
 }
 
 void Reconfiguration::Adopt(const Configuration& newer) {
@@ -232,7 +236,7 @@ void Reconfiguration::Adopt(const Configuration& newer) {
   const Member* const own = newer.Find(self);
   const bool concerns_it = own != nullptr || is_member() || adopting();
   if (newer.id <= generations.configuration.id || !concerns_it) return;
-  blank_ = Generations::kBlankWithoutNumber;  // it is used up
+  blank_ = Generations::kBlankWithoutNumber;  // the disk's number is used up
   if (EntryStore& store = *core_->seam.store; store.data_format() < newer.data_format) {
     absl::Status raised = store.RaiseDataFormat(newer.data_format);
     if (!raised.ok()) return core_->Fail(std::move(raised));
@@ -258,7 +262,7 @@ void Reconfiguration::Adopt(const Configuration& newer) {
 
 void Reconfiguration::CountBy(const Configuration& durable) {
   if (durable.id <= members_->configuration.id) return;
-  if (leftovers_.in_flight()) {
+  if (cleaner_.in_flight()) {
     return core_->seam.store->Barrier(core_->IfDurable([this, durable] { CountBy(durable); }));
   }
   const std::vector<NodeId> before = members_->configuration.Nodes();
@@ -270,13 +274,14 @@ void Reconfiguration::CountBy(const Configuration& durable) {
   hooks_.regrouped();
   TellAgainAndAgain();
   if (core_->failed) return;
-  takeover_.Start();
+  state_transfer_.Start();
   for (const auto& [from, frame] : std::exchange(early_, {})) hooks_.receive(from, frame);
 }
 
-// --- telling of it
+// --- announcing a change
 
-// A member that was away, or has lost its disk, may know none of the others.
+// Sends the configuration periodically, because a member that was down or has lost its disk may
+// know none of the other members.
 void Reconfiguration::TellAgainAndAgain() {
   if (!members_->configuration.changed()) return;
   TellAll();
@@ -293,7 +298,8 @@ void Reconfiguration::TellAll() {
 
 void Reconfiguration::Tell(NodeId node) {
   if (node == core_->seam.self) return;
-  auto notice = std::make_shared<Message>(MembersNotice{members_->configuration, takeover_.done()});
+  auto notice =
+      std::make_shared<Message>(MembersNotice{members_->configuration, state_transfer_.done()});
   notice->configuration = members_->configuration.id;
   ++core_->stats.messages_sent;
   core_->seam.network->Send(node, std::move(notice));

@@ -15,7 +15,7 @@ constexpr uint8_t kResendDoublingsMax = 4;
 // grow far. The time for writing a large value is long already, and doubles less often.
 constexpr uint8_t kBackoffDoublingsMax = 8;
 constexpr uint8_t kWriteTimeDoublingsMax = 5;
-// What links and disks carry at least: an answer to a large value takes longer.
+// The assumed minimum throughput of links and disks. It extends the timeout for a large value.
 constexpr uint64_t kBytesPerMillisecond = 100 << 10;
 
 ReadRound::Report OwnReport(const ObjectLog& log) {
@@ -37,8 +37,8 @@ void ObjectProtocol::StartRead(uint64_t round, bool settles, ReplicaSet silent,
   if (!log_.attempting()) Set(Alarm::kResend, {Wait::Kind::kHedge, {}}, step);
 }
 
-// At first only as many as a quorum needs, leaving out those that owe an answer for long: nothing
-// but speed depends on that choice. Whoever asks again asks all.
+// Unless `all` is set, asks only as many replicas as a quorum needs, and skips the silent ones.
+// Only speed depends on that choice, because a retry asks all replicas.
 void ObjectProtocol::AskOthers(bool all, ReplicaSet silent, ProtocolStep& step) {
   ReplicaSet ask;
   ReplicaSet answers = ReplicaSet().set(group_->self);
@@ -55,12 +55,13 @@ void ObjectProtocol::AskOthers(bool all, ReplicaSet silent, ProtocolStep& step) 
   step.actions.emplace_back(ProtocolStep::Ask{ask, read_->number, /*for_read=*/true});
 }
 
-// What a replica's report says of our version:
+// A replica's report is compared with this replica's version:
 //   its version is older           current: it cannot have accepted anything after ours
 //   the same, nothing accepted     current
 //   the same, a value accepted     pending: that may be chosen, or become so
-// (A newer version has become ours before we come here.) The own report is from the start of the
-// read. While another replica writes without a break, there is always some later value pending.
+// (A newer version has been adopted before this call.) This replica's own report dates from the
+// start of the read, because some later value is always pending while another replica keeps
+// writing.
 bool ObjectProtocol::MayRead(ProtocolStep& step) {
   const EntryId version = log_.chosen();
   if (PLANTED_BUG(kReadAwaitsLaterWrites)) read_->reports[group_->self] = OwnReport(log_);
@@ -81,15 +82,15 @@ bool ObjectProtocol::MayRead(ProtocolStep& step) {
   }
   if (log_.attempting() || alarm_ == Alarm::kTrial) return false;
   if (group_->IsQuorum(here)) {
-    // Those not asked yet may make a majority of current ones, or tell that the entry is chosen,
-    // before a trial begins, which costs two syncs and the owner's fast path.
+    // The replicas not asked yet may complete a quorum of current reports, or report that the entry
+    // is chosen. Either avoids a trial, which costs two syncs and the owner's fast path.
     SOMETIMES(kReadWaitedForPending);
     if (!read_->all_asked) AskOthers(/*all=*/true, {}, step);
     Set(Alarm::kTrial, Backoff(), step);
     return false;
   }
-  // Whatever ended the alarm (an entry was chosen, a trial is over), lost questions are asked
-  // again.
+  // The alarm may have been stopped because an entry was chosen or a trial ended. Set it again, so
+  // that lost queries are resent.
   if (alarm_ == Alarm::kNone && !PLANTED_BUG(kChosenDisarmsReadTimer)) {
     Set(Alarm::kResend, ForAnswer(), step);
   }
@@ -133,8 +134,7 @@ bool ObjectProtocol::MayPropose(ProtocolStep& step) {
   if (alarm_ == Alarm::kHoldBack) return false;
   const bool foreign = log_.HoldsPendingValue() && !log_.attempting();
   if (!foreign || held_back_ || BUGGIFY(kCompeteAtOnce)) return true;
-  // Somebody else's proposal is under way here: competing with it at once would only cost both of
-  // us.
+  // Another replica's proposal is in progress. Competing with it at once would only delay both.
   SOMETIMES(kHeldBack);
   held_back_ = true;
   Set(Alarm::kHoldBack, Backoff(), step);
@@ -149,7 +149,7 @@ void ObjectProtocol::Propose(ValuePtr value, ProtocolStep& step, bool unanimous)
   Add(std::move(fx), /*again=*/false, step);
 }
 
-// --- what happens
+// --- events
 
 void ObjectProtocol::Receive(NodeId from, const PaxosMessage& message, ProtocolStep& step) {
   Effects fx;
@@ -158,7 +158,7 @@ void ObjectProtocol::Receive(NodeId from, const PaxosMessage& message, ProtocolS
 }
 
 void ObjectProtocol::Receive(NodeId from, const ReadReply& reply, ProtocolStep& step) {
-  // The facts in it are worth having, whatever became of the question.
+  // The state in the reply is useful even if its query is no longer current.
   Effects fx;
   if (reply.newer.has_value() && reply.newer->entry > log_.chosen()) {
     // A later ballot may have replaced the one that was held. The answer must not count then: the
@@ -176,7 +176,7 @@ void ObjectProtocol::Receive(NodeId from, const ReadReply& reply, ProtocolStep& 
   }
   if (asked && reply.recovering && !read_->all_asked) {
     SOMETIMES(kReadAskedRecovering);
-    AskOthers(/*all=*/true, {}, step);  // that one cannot say anything for a while
+    AskOthers(/*all=*/true, {}, step);  // a recovering replica cannot confirm the read
   }
   log_.ReceiveReport(from, reply.chosen.Next(), reply.pending, fx);
   Add(std::move(fx), /*again=*/false, step);
@@ -225,7 +225,7 @@ void ObjectProtocol::Retire(ProtocolStep& step) {
   StopAlarm(step);
 }
 
-// What the log asks for, and what follows from it for the read and the alarm.
+// Adds the log's effects to `step`, and updates the read and the alarm accordingly.
 void ObjectProtocol::Add(Effects&& fx, bool again, ProtocolStep& step) {
   for (Effects::Write& write : fx.writes) step.actions.emplace_back(std::move(write));
   for (auto& [to, message] : fx.sends) {
@@ -249,10 +249,10 @@ void ObjectProtocol::Add(Effects&& fx, bool again, ProtocolStep& step) {
 }
 
 void ObjectProtocol::OnChosen(ProtocolStep& step) {
-  // Nobody waits for a round that only settles, and what it was to settle is settled.
+  // A round that only settles a pending entry has no waiting request, and is now complete.
   if (reading() && read_->settles) read_.reset();
-  // The questions of a recovery or a read stay open. Otherwise others who write often enough would
-  // put off for ever that they are asked again.
+  // The alarm for the open queries of a recovery or a read keeps running. Otherwise frequent writes
+  // by other replicas would postpone the resend for ever.
   if (alarm_ == Alarm::kRecovery && asks_witnesses() && !PLANTED_BUG(kChosenPutsOffRecovery))
     return;
   const bool asks_again = reading() && alarm_ == Alarm::kResend;
@@ -266,9 +266,9 @@ void ObjectProtocol::OnChosen(ProtocolStep& step) {
 
 // --- recovering
 
-void ObjectProtocol::StartRecovery(uint64_t round, bool make_do, ProtocolStep& step) {
+void ObjectProtocol::StartRecovery(uint64_t round, bool forced, ProtocolStep& step) {
   if (!asks_witnesses()) recovery_.emplace();
-  recovery_->make_do |= make_do;
+  recovery_->forced |= forced;
   resends_ = 0;
   AskWitnesses(round, step);
 }
@@ -290,20 +290,19 @@ void ObjectProtocol::AskWitnesses(uint64_t round, ProtocolStep& step) {
   Set(Alarm::kRecovery, ForAnswer(), step);
 }
 
-bool ObjectProtocol::Witness(NodeId from, const ReadReply& reply, bool make_do,
-                             ProtocolStep& step) {
+bool ObjectProtocol::Witness(NodeId from, const ReadReply& reply, bool forced, ProtocolStep& step) {
   if (!asks_witnesses() || recovery_->round != reply.round) return false;
   recovery_->reports[group_->IndexOf(from)] = {true, reply.recovering, reply.chosen, reply.pending};
-  return TrustIfWitnessed(make_do, step);
+  return TrustIfWitnessed(forced, step);
 }
 
-bool ObjectProtocol::TrustIfWitnessed(bool make_do, ProtocolStep& step) {
+bool ObjectProtocol::TrustIfWitnessed(bool forced, ProtocolStep& step) {
   if (!asks_witnesses()) return false;
   std::optional<Ballot> promise = recovery_->PromiseToTrust(*group_, log_.chosen());
-  if (!promise.has_value() && (make_do || recovery_->make_do)) {
-    promise = recovery_->PromiseToMakeDo(*group_, log_.chosen());
+  if (!promise.has_value() && (forced || recovery_->forced)) {
+    promise = recovery_->PromiseIfForced(*group_, log_.chosen());
   }
-  if (!promise.has_value()) return false;  // asked again by the alarm
+  if (!promise.has_value()) return false;  // the alarm repeats the queries
   SOMETIMES(kRecoveryEnded);
   recovery_.reset();
   StopAlarm(step);
@@ -380,9 +379,9 @@ Wait ObjectProtocol::ForAnswer() const {
               Milliseconds(static_cast<int64_t>(bytes / kBytesPerMillisecond))};
 }
 
-// The winner needs two round trips in peace. Between continents these take longer than any usual
-// backoff. That shows in how often messages were sent again. A large value takes its time to be
-// written. The wait ends when the entry is chosen.
+// The winning proposer needs two undisturbed round trips. Between continents these take longer than
+// any usual backoff, so the backoff also grows with the number of resends, which indicates the
+// distance. It also covers the time to write a large value. The wait ends when the entry is chosen.
 Wait ObjectProtocol::Backoff() const {
   if (conflicts_ > 2) SOMETIMES(kBackoffGrew);
   const bool is_far = conflicts_ > 0 && resends_ > 0 && !PLANTED_BUG(kBackoffIgnoresDistance);

@@ -1,9 +1,9 @@
 // The protocol of one object on one replica, as one value: its log, the current read, the recovery
 // of forgotten votes, and the waiting times.
 //
-// Pure: events come in through the methods. Each method puts into `step` what the host
-// (core/replica) has to do, in this order. Every method copes with any message at any time: late,
-// repeated, or from an earlier incarnation.
+// The class does no I/O: events come in through the methods. Each method puts into `step` what the
+// host (core/replica) has to do, in this order. Every method copes with any message at any time:
+// late, repeated, or from an earlier incarnation.
 //
 //   a read       StartRead, then MayRead after each step that made progress, until it is true
 //   a write      MayPropose, then Propose; again if another value is chosen at that entry
@@ -16,8 +16,8 @@
 #include <utility>
 
 #include "core/base/rare.h"
+#include "core/messages/message.h"
 #include "core/paxoslog/object_log.h"
-#include "core/replica/message.h"
 #include "core/replica/protocol/protocol_step.h"
 #include "core/replica/protocol/read_round.h"
 #include "core/replica/protocol/vote_recovery.h"
@@ -26,93 +26,122 @@ namespace paxosstore {
 
 class ObjectProtocol {
  public:
-  // The first waiting times. They grow with each repetition.
+  // The initial delays before a resend and before a retried proposal. They grow with each
+  // repetition.
   struct Pace {
-    Duration answer;   // before a message without an answer is sent again; doubles up to 16 times
-    Duration backoff;  // after losing to another proposer; doubles up to 32 times
+    Duration answer;   // before an unanswered message is resent; doubles up to 16 times this value
+    Duration backoff;  // after losing to another proposer; doubles up to 256 times this value
   };
 
-  // `group` and `pace` must outlive this. The other arguments are as for ObjectLog.
+  // `group` (the object's replicas) and `pace` must outlive this. `recovered` is the state loaded
+  // from the store. `fixed_owner` may skip the prepare while the object has never been written;
+  // NodeId(0) if no replica may.
   ObjectProtocol(const Group* group, const Pace* pace, LogState recovered, NodeId fixed_owner)
       : group_(group), pace_(pace), log_(group, std::move(recovered), fixed_owner) {}
 
   const ObjectLog& log() const { return log_; }
   Alarm alarm() const { return alarm_; }
-  // How often this replica was preempted since an entry was chosen. It stops counting after a few.
+  // Returns how often a higher ballot has preempted this replica's proposals since an entry was
+  // last chosen. The count saturates at 8.
   uint8_t conflicts() const { return conflicts_; }
   bool reading() const { return read_.has_value(); }
-  // The number that the queries of the current read carry. REQUIRES: reading().
+  // Returns the number that matches replies to the queries of the current read. REQUIRES:
+  // reading().
   uint64_t read_round() const { return read_->number; }
   bool asks_witnesses() const { return recovery_.has_value(); }
   bool idle() const {
     return !reading() && !asks_witnesses() && !log_.attempting() && alarm_ == Alarm::kNone;
   }
 
-  // The whole state, except the waiting times, which affect no rule.
+  // Appends the state to `words`, so that states can be compared. Omits the retry delays, which
+  // affect no protocol rule.
   void AppendTo(StateWords* words) const;
 
   // --- reading
 
-  // Asks for the newest entry. `round` must be new. No answer is expected soon from the `silent`
-  // replicas. `settles`: no request reads; the round only finishes a pending entry.
+  // Starts a consistent read by asking other replicas for their newest entry. `round` is a number
+  // never used before, which matches replies to this read. The `silent` replicas are unresponsive,
+  // and are skipped at first if a quorum remains. If `settles` is set, the read serves no request
+  // and only finishes an undecided entry.
   void StartRead(uint64_t round, bool settles, ReplicaSet silent, ProtocolStep& step);
-  // Whether the newest entry here was the newest of all replicas at some moment since StartRead. If
-  // so, the read is over. REQUIRES: reading().
+  // Returns whether this replica's newest entry was the newest of all replicas at some moment since
+  // StartRead. If so, the read ends. REQUIRES: reading().
   bool MayRead(ProtocolStep& step);
-  // At the end of the read that has just started, this replica repeats the promises of those that
-  // have answered (membership/takeover.h).
+  // Marks the read that has just started as part of the state transfer after a membership change.
+  // When it ends, this replica adopts the highest promise that the replies report for the next
+  // entry.
   void TakeOverWithRead() { read_->takes_over = true; }
-  // No request waits for the read any more.
+  // Cancels the current read, because no request waits for it any more.
   void AbandonRead() { read_.reset(); }
 
-  // Answers the question of another replica.
+  // Answers the read query of another replica.
   ReadReply Answer(const ReadQuery& query) const;
 
   // --- writing. REQUIRES: not log().recovering().
 
-  // False: not now. A later step will report progress.
+  // Returns whether Propose may be called now. It is false while an attempt of this replica is
+  // settling the next entry, and briefly while another replica's value is pending there. A later
+  // step then sets ProtocolStep::progress.
   bool MayPropose(ProtocolStep& step);
-  // Tries to get `value` chosen at the pending entry, until some value is chosen there. REQUIRES:
-  // MayPropose; for `unanimous`, also log().MayGoUnanimous().
+  // Tries to get `value` chosen at the entry after the newest chosen one, until some value is
+  // chosen there. With `unanimous` it skips the prepare but needs the votes of all three replicas.
+  // REQUIRES: MayPropose; for `unanimous`, also log().MayGoUnanimous().
   void Propose(ValuePtr value, ProtocolStep& step, bool unanimous = false);
 
   // --- events
 
   void Receive(NodeId from, const PaxosMessage& message, ProtocolStep& step);
-  // An answer to a read, or to a question of a recovery, which has the same form.
+  // Handles the reply to a read query or to a recovery query; both have the same form.
   void Receive(NodeId from, const ReadReply& reply, ProtocolStep& step);
-  // Another replica has reported a chosen entry with its value.
+  // Learns a chosen entry that another replica has reported. Does nothing if `chosen` is empty or
+  // not newer than the local log.
   void ReceiveChosen(const std::optional<SentChosen>& chosen, ProtocolStep& step);
-  // As for ObjectLog.
+  // Learns that the value accepted at the next entry is chosen. REQUIRES:
+  // log().HoldsPendingValue().
   void LearnPending(ProtocolStep& step);
+  // Reports that the acceptor state `state` of `entry` has reached the disk.
   void MarkDurable(EntryId entry, const AcceptorState& state, ProtocolStep& step);
+  // Declares that only `state` is durable so far, of the acceptor state given to the constructor.
+  // Call it before any other step.
   void SetDurable(const AcceptorState& state) { log_.SetDurable(state); }
-  // As ObjectLog::RepeatPromise.
+  // Promises the ballot `promised` at the next entry, unless this replica's promise is higher.
   void Promise(Ballot promised, ProtocolStep& step);
+  // Returns the record that tells the store that the newest entry is chosen, and clears
+  // log().needs_mark(). REQUIRES: log().needs_mark().
   EntryRecord ChosenMark() { return log_.ChosenMark(); }
-  // The replica has begun a new generation: discards what it said before.
+  // Discards all earlier reports of `replica`, because it has lost data and may have forgotten
+  // them.
   void Disregard(ReplicaIndex replica);
-  // The members have changed: asks the new ones whatever is open. Arguments as for the constructor.
+  // Switches to the replicas of `group` after a membership change, and resends all open queries to
+  // them. `fixed_owner` may skip the prepare while the object has never been written.
   void Regroup(const Group* group, NodeId fixed_owner, ProtocolStep& step);
-  // This replica does not hold the object any more: ends all that is open, until Regroup.
+  // Cancels all activity until the next Regroup, because this replica no longer holds the object.
   void Retire(ProtocolStep& step);
-  // The alarm went off. False if there was nothing left to do.
+  // Handles the expiry of the object's timer by resending, retrying or resuming, as alarm() says.
+  // Returns false if there was nothing left to do.
   bool OnAlarm(ProtocolStep& step);
 
   // --- recovering forgotten votes. REQUIRES: log().recovering().
 
-  // Asks all replicas, unless this was done before. `make_do`: asks again, because the operator has
-  // decided to use what is left of the object.
-  void StartRecovery(uint64_t round, bool make_do, ProtocolStep& step);
-  // Call this after Alarm::kRecovery. Gives up if no replica answers and no request waits.
+  // Starts or restarts the recovery of forgotten votes by querying all other replicas; `round`
+  // identifies the queries. `forced` means that the operator accepts a possible loss of data.
+  void StartRecovery(uint64_t round, bool forced, ProtocolStep& step);
+  // Repeats the queries about forgotten votes under the new number `round`; call it when
+  // Alarm::kRecovery expires. Gives up after several attempts, unless `awaited` says that a request
+  // waits for the object.
   void AskAgain(uint64_t round, bool awaited, ProtocolStep& step);
-  // `from` has answered. True if this replica may vote again.
-  bool Witness(NodeId from, const ReadReply& reply, bool make_do, ProtocolStep& step);
-  // The same for the answers so far. It is as if the last one had come now.
-  bool TrustIfWitnessed(bool make_do, ProtocolStep& step);
-  // This replica has never voted on the object.
+  // Records the reply of `from` to a query about votes that this replica may have forgotten.
+  // Returns true if this replica may vote again. `forced` means that the operator accepts a
+  // possible loss of data.
+  bool Witness(NodeId from, const ReadReply& reply, bool forced, ProtocolStep& step);
+  // Ends the recovery of forgotten votes and returns true if the replies so far allow this replica
+  // to vote again. `forced` means that the operator accepts a possible loss of data.
+  bool TrustIfWitnessed(bool forced, ProtocolStep& step);
+  // Lets this replica vote again without asking the others. Call it only if this replica has never
+  // voted on the object.
   void Trust(ProtocolStep& step);
-  // CHECKs what holds at the end of a turn: also that whoever waits for answers will ask again.
+  // CHECKs the invariants that hold after each event. In particular, an alarm is set whenever
+  // answers are awaited.
   void CheckInvariants() const;
 
  private:
@@ -132,9 +161,10 @@ class ObjectProtocol {
   std::optional<ReadRound> read_;
   Rare<VoteRecovery> recovery_;
   Alarm alarm_ = Alarm::kNone;
-  uint8_t resends_ = 0;     // of the current attempt or round, for doubling the wait
-  uint8_t conflicts_ = 0;   // since an entry was chosen, for doubling the wait
-  bool held_back_ = false;  // has waited once for another replica's pending value
+  uint8_t resends_ = 0;    // resends of the current attempt or round; each doubles the delay
+  uint8_t conflicts_ = 0;  // preemptions since an entry was chosen; each doubles the backoff
+  // True if this replica has already delayed its proposal once for another replica's pending value.
+  bool held_back_ = false;
 };
 
 }  // namespace paxosstore

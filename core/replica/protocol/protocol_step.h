@@ -14,26 +14,38 @@ namespace paxosstore {
 // The purpose of an object's single timer.
 enum class Alarm : uint8_t {
   kNone,
-  kResend,     // no answer arrived: send or ask again
-  kRetry,      // preempted: propose at a higher ballot
-  kHoldBack,   // another replica's proposal has had enough time: propose
-  kTrial,      // a read has waited long enough for a pending entry: finish it
-  kRecovery,   // ask again about forgotten votes
-  kThirdVote,  // a unanimous attempt has waited long enough: prepare
+  // No answer arrived in time: resend the proposal or the read query.
+  kResend,
+  // A higher ballot preempted the proposal, and the backoff is over: propose at a new ballot.
+  kRetry,
+  // Stop waiting for another replica's proposal, and propose.
+  kHoldBack,
+  // A read is blocked by an undecided entry: run a ballot without a value of its own to decide it.
+  kTrial,
+  // Ask the other replicas again about votes that this one may have forgotten.
+  kRecovery,
+  // An attempt that needs all three votes still lacks one: fall back to a prepare.
+  kThirdVote,
 };
 
 struct Wait {
   enum class Kind : uint8_t {
-    kHedge,    // for an answer that others can give too: the host knows how long they usually take
-    kAnswer,   // for an answer that may have been lost
-    kBackoff,  // for a competing proposer; randomise this, so that the two do not collide again
-    kThirdVote,  // for the slowest replica: the host knows how long the others took
+    // Waits the usual response time of the replicas asked, before the others are asked too.
+    kHedge,
+    // Waits for an answer before the message is assumed lost.
+    kAnswer,
+    // Waits for a competing proposer. The host randomises this, so that the two do not collide
+    // again.
+    kBackoff,
+    // Waits for the last vote of an attempt that needs all three, based on how long the first two
+    // took.
+    kThirdVote,
   };
   Kind kind = Kind::kHedge;
   Duration mean;
 };
 
-// What a slow disk needs for so many bytes.
+// Returns the time that a slow disk needs to write this many bytes.
 inline Duration TimeToWrite(uint64_t bytes) {
   return Nanoseconds(50) * static_cast<int64_t>(bytes);
 }
@@ -47,21 +59,29 @@ struct ProtocolStep {
   struct Ask {
     ReplicaSet whom;
     uint64_t round = 0;
-    bool for_read = false;  // a replica that does not answer soon is left out next time
+    // True if the query belongs to a read. Later reads skip a replica that answers it late.
+    bool for_read = false;
   };
-  struct SetAlarm {  // replaces an earlier alarm
+  // Starts the object's timer, replacing any earlier one.
+  struct SetAlarm {
     Alarm alarm;
     Wait wait;
   };
   struct StopAlarm {};
   using Action = std::variant<Effects::Write, Send, Ask, SetAlarm, StopAlarm>;
 
-  absl::InlinedVector<Action, 4> actions;  // carry these out in this order
-  bool chosen = false;                     // there is a newer entry
-  bool notice = false;                     // tell the others soon that it is chosen
-  bool progress = false;                   // a waiting read or proposal may be possible now
-  bool fell_back = false;  // an attempt without a prepare has become an ordinary one
-  bool caught_up = false;  // the newer entry came in an answer of another replica
+  // The writes, sends and timer changes that the host must perform, in this order.
+  absl::InlinedVector<Action, 4> actions;
+  // True if this step has learned of a newer chosen entry.
+  bool chosen = false;
+  // True if the other replicas should soon be notified that the newest entry is chosen.
+  bool notice = false;
+  // True if a waiting read or proposal may be able to proceed now.
+  bool progress = false;
+  // True if an attempt that skipped the prepare has fallen back to a prepare.
+  bool fell_back = false;
+  // True if a newer chosen entry was learned from another replica's read reply.
+  bool caught_up = false;
 };
 
 }  // namespace paxosstore

@@ -16,19 +16,25 @@ struct ReadRound {
   struct Report {
     bool here = false;
     EntryId chosen;
-    bool pending = false;  // an accepted value at chosen+1
-    Ballot promised = {};  // there; matters only if the round takes over
+    // True if the replica has accepted a value at the entry after `chosen`.
+    bool pending = false;
+    // The replica's promise at the entry after `chosen`. Only a state transfer's read uses it.
+    Ballot promised = {};
   };
   uint64_t number = 0;
-  bool settles = false;     // no request reads: the round only finishes a pending entry
-  bool takes_over = false;  // see ObjectProtocol::TakeOverWithRead
+  // True if the read serves no request and only finishes an undecided entry.
+  bool settles = false;
+  // True if the read is part of the state transfer after a membership change. At its end this
+  // replica adopts the highest reported promise.
+  bool takes_over = false;
   std::array<Report, kReplicasMax> reports;
   bool all_asked = false;
-  // A trial that started for an earlier round may have got its promises before this round started.
-  // Then it proves nothing here.
+  // Whether a trial (a ballot without a value of its own) has begun during this round. A trial of
+  // an earlier round may have collected its promises before this round started, so it proves
+  // nothing for this round.
   bool trial_begun = false;
-  std::optional<EntryId> clear_at;  // the trial of this round found nothing accepted after this
-                                    // version
+  // If set, a prepare during this read found that no value was accepted after this chosen entry.
+  std::optional<EntryId> clear_at;
 
   void AppendTo(const Group& group, StateWords* words) const {
     words->Add(number);

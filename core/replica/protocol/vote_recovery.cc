@@ -28,7 +28,7 @@ std::optional<Ballot> VoteRecovery::PromiseToTrust(const Group& group, EntryId v
   return promise;
 }
 
-std::optional<Ballot> VoteRecovery::PromiseToMakeDo(const Group& group, EntryId version) const {
+std::optional<Ballot> VoteRecovery::PromiseIfForced(const Group& group, EntryId version) const {
   ReplicaSet witnesses;
   Ballot promise;
   for (ReplicaIndex i = 0; i < group.size; ++i) {
@@ -47,7 +47,7 @@ std::optional<Ballot> VoteRecovery::PromiseToMakeDo(const Group& group, EntryId 
 
 void VoteRecovery::AppendTo(const Group& group, StateWords* words) const {
   words->Add(round);
-  words->Add(uint64_t{make_do});
+  words->Add(uint64_t{forced});
   words->ForEach(group, [&](ReplicaIndex i) {
     words->Add(uint64_t{reports[i].here} | uint64_t{reports[i].recovering} << 1);
     words->Add(reports[i].chosen);

@@ -23,7 +23,7 @@ void ChangeWatch::OnChosen(const Object& object) {
   for (const auto& [number, watch] : found->second) {
     if (object.log().chosen() > watch.newer_than) ended.push_back(number);
   }
-  // Never at once: an entry may come in the middle of a step.
+  // The work is posted, because an entry may be chosen in the middle of a protocol step.
   for (const uint64_t number : ended) {
     core_->seam.executor->Post(
         core_->Guarded([this, name = object.name, number] { End(name, number); }));

@@ -1,5 +1,5 @@
-// Tells nodes that hold no replica of an object when it changes: their clients may wait for
-// elements (BLPOP).
+// Notifies nodes that hold no replica of an object when the object changes, because their clients
+// may be blocked until it has data (BLPOP).
 #ifndef PAXOSSTORE_CORE_REPLICA_REQUESTS_CHANGE_WATCH_H_
 #define PAXOSSTORE_CORE_REPLICA_REQUESTS_CHANGE_WATCH_H_
 
@@ -7,20 +7,21 @@
 #include <map>
 #include <string>
 
-#include "core/replica/objects.h"
+#include "core/replica/objects/objects.h"
 
 namespace paxosstore {
 
 class ChangeWatch {
  public:
-  // After so long the work is done, changed or not: so the other node knows that this one lives,
-  // and hears of what this one has missed.
+  // A remote node's long poll for a change of an object is answered after this time even without a
+  // change. This shows the node that this replica is alive, and its next poll reveals log entries
+  // that this replica has missed.
   static constexpr Duration kMost = Milliseconds(500);
 
   ChangeWatch(ShardCore* core, Objects* objects) : core_(core), objects_(objects) {}
 
-  // Does `work` when the object has a newer chosen entry than `newer_than`, possibly at once. Drops
-  // it if the store fails.
+  // Runs `work` when the object has a chosen entry newer than `newer_than`, possibly at once, and
+  // after kMost at the latest. Drops `work` if the store fails.
   void Await(const std::string& object, EntryId newer_than, Work work);
   void OnChosen(const Object& object);
 
@@ -33,7 +34,9 @@ class ChangeWatch {
 
   ShardCore* core_;
   Objects* objects_;
-  std::map<std::string, std::map<uint64_t, Watch>> watches_;  // by object, then by number
+  // The pending waits for a change: maps an object's name to its watches, each keyed by a unique
+  // serial number.
+  std::map<std::string, std::map<uint64_t, Watch>> watches_;
   uint64_t last_number_ = 0;
 };
 

@@ -10,7 +10,8 @@
 namespace paxosstore {
 namespace {
 
-// With its object, its timer and the messages that it sends again and again.
+// The estimated memory overhead of a proposal: its object, its timer and the messages that it
+// resends.
 constexpr uint64_t kBytesOfAnyProposal = 4096;
 
 std::vector<NodeId> NodesOf(const Group& group) {
@@ -53,7 +54,8 @@ void Deadlines::Look() {
   if (!active_.empty() && !PLANTED_BUG(kDeadlinesAskedOnce)) Arm();
 }
 
-// What was proposed may still be chosen. Everything else has certainly not happened.
+// A proposed request may still be chosen, so its outcome is unknown. All other requests have
+// certainly not taken effect.
 void Deadlines::Expire(Object& object) {
   const Instant now = core_->Now();
   const auto late = [now](const OpPtr& op) {

@@ -1,8 +1,9 @@
 // Finds the requests that have timed out. It checks all objects with requests several times per
 // time-out, instead of using a timer for each request.
 //
-// A proposal that has timed out stays until its entry is decided. If a group hangs for long, they
-// would fill the memory, so its writes are refused when there are many.
+// A proposal that has timed out stays in memory until its entry is decided. If a group of replicas
+// has no quorum for long, such proposals would fill the memory, so the group's writes are refused
+// when there are many.
 #ifndef PAXOSSTORE_CORE_REPLICA_REQUESTS_DEADLINES_H_
 #define PAXOSSTORE_CORE_REPLICA_REQUESTS_DEADLINES_H_
 
@@ -18,7 +19,8 @@ class Deadlines {
  public:
   Deadlines(ShardCore* core, RequestQueue* queue) : core_(core), queue_(queue) {}
 
-  // The object has new requests, or some have ended.
+  // Adds the object to the list that is checked for timeouts if it has requests in progress, and
+  // removes it otherwise. Call this when the object has new requests, or when some have ended.
   void Update(Object& object);
   ObjectList<ActiveTag>& active() { return active_; }
   bool Hangs(const Group& group) const;
@@ -31,8 +33,9 @@ class Deadlines {
   ShardCore* core_;
   RequestQueue* queue_;
   ObjectList<ActiveTag> active_;
-  std::map<std::vector<NodeId>, uint64_t>
-      timed_out_;  // bytes of proposals by group, at the last look
+  // Maps the nodes of a replica group to the estimated memory, in bytes, of the group's proposals
+  // that have timed out but are still undecided, as of the last periodic check.
+  std::map<std::vector<NodeId>, uint64_t> timed_out_;
   bool armed_ = false;
 };
 

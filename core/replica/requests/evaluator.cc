@@ -48,14 +48,16 @@ namespace {
 // floor above the tokens of all honest clients.
 constexpr uint64_t kTokenAheadMaxUs = 1'000'000;
 
-// If the clocks were wrong, the window may be ahead already. The token right above it does no harm.
+// If the clocks were wrong, the window's token bound may already be in the future. The token just
+// above that bound does no harm, and is accepted.
 bool IsFromFuture(uint64_t token, uint64_t now, const RequestWindow& window) {
   return token > now + kTokenAheadMaxUs && token - 1 > window.TokenBound() &&
          !PLANTED_BUG(kFutureTokenAccepted);
 }
 
-// The version is that of the object. So a string that shares it with other keys is compared by its
-// value alone. The head of a collection does not tell whether its elements have changed.
+// Whether a watched key is also compared by version. The version belongs to the whole object, so a
+// string that shares its object with other keys is compared by value alone. A collection needs the
+// version, because its head does not show whether its elements have changed.
 bool GoesByVersion(const Object& object, const SeenKey& seen) {
   const bool has_no_tag = seen.key == object.name && !PLANTED_BUG(kWatchComparesValue);
   return has_no_tag || !model::TellsAll(seen.content);
@@ -133,7 +135,7 @@ bool Evaluator::AnswerRepeated(Object& object, OpPtr& op) {
   const RequestWindow::ClientSlot* slot = object.window.FindClient(id.client);
   if (slot != nullptr && (slot->sequence == id.sequence || PLANTED_BUG(kSequenceNotCompared))) {
     if (slot->entry > object.log().chosen()) {
-      return false;  // of the batch being made: not decided yet
+      return false;  // the earlier attempt is in the current batch, and is not decided yet
     }
     SOMETIMES(kRepeatAnswered);
     Result result{Outcome::kOk, {}, slot->entry, {}};

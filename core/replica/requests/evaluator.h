@@ -5,12 +5,13 @@
 
 #include <vector>
 
-#include "core/replica/objects.h"
+#include "core/replica/objects/objects.h"
 #include "core/replica/requests/request_queue.h"
 
 namespace paxosstore {
 
-// The reason why a request expires if the object's window may have dropped an earlier attempt.
+// The error text for a request that is older than the object's record of recent request ids, so
+// that it is unknown whether an earlier attempt took effect.
 inline constexpr char kRequestForgotten[] = "the object has forgotten requests as old as this one";
 
 class Evaluator {
@@ -18,30 +19,39 @@ class Evaluator {
   Evaluator(ShardCore* core, Objects* objects, RequestQueue* queue)
       : core_(core), objects_(objects), queue_(queue) {}
 
-  // Sets `state` and `window` of the object to those of the newest chosen entry. False if the store
-  // has failed.
+  // Decodes the object's newest chosen log entry into `object.state` (its keys) and `object.window`
+  // (its recent request ids, for deduplication). Returns false, and fails the shard, if the entry
+  // is malformed.
   bool Decode(Object& object);
-  // Resets the elements to those of the newest chosen entry.
+  // Discards the in-memory changes to the object's elements (hash fields, list items and the like),
+  // so that they are again those of the newest chosen log entry.
   static void ForgetChanges(Object& object);
-  // Runs the request on the object's state; true if that changed it. A long read fails, so that
-  // somebody who can wait evaluates it: then ReadsTooMuch is true. Adds to `grown` about the bytes
-  // by which the state has grown.
+  // Runs the request `op` on the object's in-memory state, appends to `replies`, and returns true
+  // if the state changed. A read that visits too many elements (hash fields, list items and the
+  // like) is aborted, so that LongReads can evaluate it incrementally; ReadsTooMuch is then true.
+  // If `grown` is not null, adds to it the approximate number of bytes by which the state has
+  // grown.
   bool Run(Object& object, const Op& op, std::vector<model::Reply>& replies,
            uint64_t* grown = nullptr);
   static bool ReadsTooMuch(const Object& object);
   static bool RunCommands(const Request& request, model::ObjectState& state,
                           ElementOverlay& elements, std::vector<model::Reply>& replies,
                           uint64_t* grown = nullptr);
-  // The answer if the elements gave up. The state has to be discarded then.
+  // Returns the permanent refusal for a request whose writes and replies exceed
+  // model::kMadeBytesMax. The caller must then discard the object's in-memory state, which the
+  // request has partly changed.
   static Result TooMuchMade();
-  // A request that already took effect gets its first answer. If nobody knows any more whether it
-  // did, it expires. False if the request has to be evaluated.
+  // Deduplicates retries by request id. If `op` already took effect, it gets its original answer.
+  // If the object can no longer tell whether it did, it ends with Outcome::kExpired. In both cases
+  // `op` is consumed and the result is true. Returns false if `op` has to be evaluated.
   bool AnswerRepeated(Object& object, OpPtr& op);
-  // Call this when an entry was chosen. Advances RequestId::since of the queued requests that have
-  // not taken effect, so that they do not expire while they wait for a busy object.
-  // REQUIRES: there is no batch.
+  // Call this when a log entry was chosen. Records in each queued write that has not taken effect
+  // that this still holds at the new version (RequestId::since). Otherwise a write that waits for a
+  // busy object would become too old for the object's deduplication window, and be rejected.
+  // REQUIRES: this replica has no undecided proposal for the object (Object::batch).
   void KeepQueueCurrent(Object& object);
-  // Whether a key that the request watches has changed in a way that cannot be undone.
+  // Whether the request is a transaction whose WATCH condition can never hold again: a watched key
+  // is compared by its object's version, and the object now has a newer version.
   static bool IsOutdated(const Object& object, const Request& request);
 
  private:

@@ -13,9 +13,10 @@ namespace paxosstore {
 namespace {
 
 constexpr Duration kLookEvery = Milliseconds(100);
-// So long the others leave it to the preferred replica.
+// The other replicas leave an expired key to the preferred replica for this long.
 constexpr uint32_t kPatienceSeconds = 3;
-// At one look. Nothing leaves the memory before the turn ends.
+// One check loads at most this many bytes of objects, because nothing is evicted before the turn
+// ends.
 constexpr uint64_t kLoadedBytesMax = 16 << 20;
 
 bool HasExpired(const Object& object, uint32_t now_s) {
@@ -41,7 +42,7 @@ void Expiry::RemoveExpired() {
     bool ours;
   };
   std::vector<Due> due;
-  const Shard::Context& seam = core_->seam;
+  const ShardContext& seam = core_->seam;
   seam.store->VisitExpired(
       now_s, core_->options.expire_objects, [&](std::string_view name, uint32_t first_s) {
         if (members_->groups.Of(name) == nullptr) return;
@@ -60,8 +61,8 @@ void Expiry::RemoveExpired() {
 
 void Expiry::Look(Object& object, bool ours, uint32_t now_s) {
   if (!HasExpired(object, now_s)) {
-    // The store does not know yet what became of the entry that it names: it would name it for
-    // ever.
+    // The store does not know the outcome of the object's last entry yet. Unless that is resolved,
+    // the store would report the object as expired forever.
     if (object.log().needs_mark()) return objects_->MarkChosen(object);
     if (object.log().HoldsPendingValue()) objects_->Settle(object);
   } else if (ours) {

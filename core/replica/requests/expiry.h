@@ -1,11 +1,12 @@
-// Removes expired keys, whether or not a client uses them. The preferred replica of the object
-// removes them with an ordinary entry. If it does not, the others do.
+// Removes expired keys, whether or not a client accesses them. The object's preferred replica (the
+// one that has priority when proposers compete) removes them with an ordinary log entry. If it has
+// not done so three seconds after the expiry, the other replicas do.
 #ifndef PAXOSSTORE_CORE_REPLICA_REQUESTS_EXPIRY_H_
 #define PAXOSSTORE_CORE_REPLICA_REQUESTS_EXPIRY_H_
 
 #include <cstdint>
 
-#include "core/replica/objects.h"
+#include "core/replica/objects/objects.h"
 #include "core/replica/requests/request_queue.h"
 
 namespace paxosstore {
@@ -15,7 +16,7 @@ class Expiry {
   Expiry(ShardCore* core, Members* members, Objects* objects, RequestQueue* queue)
       : core_(core), members_(members), objects_(objects), queue_(queue) {}
 
-  // Starts the repeated checks.
+  // Starts to check periodically for expired keys and to remove them.
   void Start();
   void Stop() { stopped_ = true; }
 

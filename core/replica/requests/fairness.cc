@@ -5,12 +5,13 @@
 #include <utility>
 
 #include "core/base/planted_bug.h"
-#include "core/replica/backoff.h"
+#include "core/replica/objects/backoff.h"
 
 namespace paxosstore {
 namespace {
 
-// A disk that lags so many records behind the object would only hold the others up.
+// A replica with more unfinished disk writes than this for the object makes no claim, because it
+// would only delay the others.
 constexpr uint32_t kWritesInFlightMax = 64;
 
 Contention& ContentionOf(Object& object) {
@@ -70,7 +71,8 @@ void Fairness::Receive(NodeId from, const std::string& name, const EntryClaim& c
   // it again at any moment.
   Object* object = objects_->Get(name);
   if (object == nullptr || PLANTED_BUG(kOwnerNeverYields)) return;
-  // First the entry that is under way has to be chosen, and the sender has to learn it.
+  // The pause is extended, because the entry in progress has to be chosen first, and the claimant
+  // has to learn it.
   const Instant overdue = core_->Now() - core_->options.resend_after;
   const Duration round_trip = std::max(members_->RoundTrip(object->log().group()),
                                        members_->distances.To(from, overdue).value_or(Duration()));

@@ -1,36 +1,42 @@
 // Lets replicas that write the same object take turns.
 //
-// Back-off cannot do that. The owner of the next entry proposes it in the very message that tells
-// of the last one, so whoever competes can only help to choose the owner's value. A replica whose
-// writes are passed over therefore *claims* the next entry. The others propose nothing until it has
-// had one, unless their own writes have waited longer.
+// Back-off cannot achieve this. The replica that won the previous log entry owns the next one: it
+// may skip the prepare phase. It proposes that entry in the same message that announces the
+// previous one, so a competing replica can only help to choose the owner's value. A replica whose
+// writes keep losing therefore *claims* the next entry. The other replicas propose nothing until
+// the claimant has won an entry, unless their own writes have waited longer.
 //
-// A claim is no lease: safety does not depend on it, and it ends after about as long as its sender
-// had waited. One that was in vain is repeated for twice as long, with twice that time in between.
-// So a replica that cannot use its claims takes at most a third of the time. If it is far, or
-// a majority is, each claim lasts two round trips longer.
+// A claim is not a lease: safety does not depend on it. It lasts about as long as its sender had
+// waited. An unsuccessful claim is repeated with twice the duration, and the gap between claims is
+// twice their duration. So a replica that cannot use its claims blocks the others for at most a
+// third of the time. If the claimant or a majority is far away, each claim lasts two round trips
+// longer.
 #ifndef PAXOSSTORE_CORE_REPLICA_REQUESTS_FAIRNESS_H_
 #define PAXOSSTORE_CORE_REPLICA_REQUESTS_FAIRNESS_H_
 
 #include <string>
 
-#include "core/replica/objects.h"
+#include "core/replica/objects/objects.h"
 
 namespace paxosstore {
 
 class Fairness {
  public:
-  // Handing an object over takes about three round trips, so it should not happen at every entry.
-  // If entries are slow, fewer will do: those of `resend_after`.
+  // A replica asks the others to leave an object's next log entry to it once its waiting writes
+  // have lost this many entries, or fewer if they have waited for ShardOptions::resend_after.
+  // Switching the proposer takes about three round trips, so it should not happen at every entry.
   static constexpr uint32_t kPassedOverMax = 4;
 
   Fairness(ShardCore* core, Members* members, Objects* objects)
       : core_(core), members_(members), objects_(objects) {}
 
-  // The object has a newer chosen entry. `won`: the last proposal of this replica took effect.
+  // Call this when the object has a newer chosen entry. `won` is true if this replica's last
+  // proposal took effect. If its writes keep losing, asks the other replicas to pause theirs.
   void OnChosen(Object& object, bool won);
   void Receive(NodeId from, const std::string& name, const EntryClaim& claim);
-  // True if another replica comes first. The object is looked at again when that ends.
+  // Returns true if this replica must not propose for the object now, because another replica whose
+  // writes have waited longer has claimed the next log entry. The object's requests are processed
+  // again when that claim ends.
   bool Yields(const Object& object) const;
 
  private:

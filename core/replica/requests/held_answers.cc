@@ -9,7 +9,8 @@
 namespace paxosstore {
 namespace {
 
-// Up to this part of a piece, an answer sent twice costs less than the round trip of a fetch.
+// An answer of up to 1/kSmallPart of a piece is sent directly, because sending it twice costs less
+// than the round trip of a fetch.
 constexpr uint64_t kSmallPart = 32;
 
 }  // namespace
@@ -32,14 +33,14 @@ void HeldAnswers::Answer(NodeId to, uint64_t round, uint64_t number, Result resu
 }
 
 bool HeldAnswers::Receive(NodeId from, const ForwardQuery& query) {
-  const Name name{from, query.request.passed_on};
+  const Name name{from, query.request.forward_id};
   const auto found = held_.find(name);
   if (!query.fetch.has_value()) {
     if (found != held_.end()) Send(name, query.round, 0, 0);
     return found != held_.end();
   }
   const auto [answer, offset] = *query.fetch;
-  // It may have been dropped and evaluated again, on a later state.
+  // The answer may have been dropped, and the request evaluated again on a later state.
   if (found == held_.end() ||
       (found->second.answer != answer && !PLANTED_BUG(kPiecesOfTwoAnswers))) {
     if (offset != ForwardQuery::Fetch::kNoMore)

@@ -1,8 +1,9 @@
-// Answers the requests that other nodes pass on (core/forward/forwarder.h).
+// Answers the requests that other nodes forward (core/forward/forwarder.h).
 //
-// A large answer takes long, so its asker would turn to the other replicas and get it from each. It
-// would also fill the queue of the connection. So it is held here and only offered. The asker
-// fetches it from one replica, piece by piece (core/forward/fetches.h).
+// A large answer takes long to send, so the requester would fail over to the other replicas and
+// receive it from each of them. It would also fill the send queue of the connection. So a large
+// answer is held here, and the reply only offers it by stating its size. The requester fetches it
+// from one replica, one byte range (piece) at a time (core/forward/fetches.h).
 #ifndef PAXOSSTORE_CORE_REPLICA_REQUESTS_HELD_ANSWERS_H_
 #define PAXOSSTORE_CORE_REPLICA_REQUESTS_HELD_ANSWERS_H_
 
@@ -12,22 +13,26 @@
 #include <string>
 #include <utility>
 
-#include "core/replica/message.h"
-#include "core/replica/shard_core.h"
+#include "core/messages/message.h"
+#include "core/replica/context/shard_core.h"
 
 namespace paxosstore {
 
 class HeldAnswers {
  public:
-  // With so much held, a further large answer is lost: its outcome is unknown.
+  // While the answers that wait to be fetched total this many bytes, further large answers are
+  // dropped, and their requests are answered with Outcome::kUnknown.
   static constexpr uint64_t kBytesMax = 256 << 20;
 
   explicit HeldAnswers(ShardCore* core) : core_(core) {}
 
-  // Sends the result, or offers it. `number` is Request::passed_on. What is not fetched for as long
-  // as a request may take is dropped.
+  // Answers a request that node `to` has forwarded. A small result is sent at once. A large one is
+  // kept for `to` to fetch, and is dropped if no fetch arrives for one request timeout. `round` is
+  // the query's id, which the reply echoes. `number` is the request's id across all its attempts
+  // (Request::forward_id); if it is 0, the result is always sent at once.
   void Answer(NodeId to, uint64_t round, uint64_t number, Result result);
-  // True if that was all: a fetch, or another attempt of a request whose answer is here.
+  // Returns true if the forwarded query was fully handled here: it asks for part of a large answer,
+  // or it retries a request whose large answer is still kept. Otherwise the caller must execute it.
   bool Receive(NodeId from, const ForwardQuery& query);
   void DropAll();
   bool empty() const { return held_.empty(); }
@@ -38,7 +43,9 @@ class HeldAnswers {
     uint64_t answer;
     EntryId version;
     std::string replies;
-    std::optional<uint64_t> sent_from = {};  // the last piece
+    // The byte offset in `replies` that the requester asked for last; nullopt before its first
+    // fetch.
+    std::optional<uint64_t> sent_from = {};
     TimerId timer = {};
   };
   void Send(const Name& name, uint64_t round, uint64_t offset, uint64_t length);

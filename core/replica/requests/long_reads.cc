@@ -11,11 +11,13 @@
 namespace paxosstore {
 namespace {
 
-// Then others have what they ask for, and do not wait for the next piece.
+// The pause between two pieces. It lets other requests finish without waiting for the next piece.
 constexpr Duration kBetweenPieces = Microseconds(20);
-// Further ones wait, as each keeps in memory what it has read so far.
+// At most this many long reads take turns. Further ones wait, because each read keeps its partial
+// result in memory.
 constexpr size_t kTakeTurns = 4;
-// Of what others would hardly notice; these they hardly measure.
+// A piece is `read_elements_max` divided by this number, so that it delays other requests even less
+// than the largest ordinary read does.
 constexpr uint32_t kPieces = 4;
 
 }  // namespace
@@ -41,14 +43,14 @@ class LongReads::Read final : public ReadPace {
     while (!fiber_.done()) fiber_.Resume();
   }
 
-  // Evaluates the next piece. False: it was the last one.
+  // Evaluates the next piece. Returns false if it was the last one.
   bool GoOn() {
     begun = true;
     fiber_.Resume();
     return !fiber_.done();
   }
   const ElementOverlay& elements() const { return elements_; }
-  // REQUIRES: that was the last piece.
+  // REQUIRES: the last piece has been evaluated.
   FiberStackPtr TakeStack() { return fiber_.TakeStack(); }
 
   OpPtr op;
@@ -91,11 +93,11 @@ void LongReads::RefuseAll(const std::string& reason) {
   }
 }
 
-LongReads::State LongReads::StateOf(uint64_t passed_on) const {
-  const auto found = std::ranges::find(reads_, passed_on, [](const std::unique_ptr<Read>& read) {
-    return read->op->request.passed_on;
+LongReads::State LongReads::StateOf(uint64_t forward_id) const {
+  const auto found = std::ranges::find(reads_, forward_id, [](const std::unique_ptr<Read>& read) {
+    return read->op->request.forward_id;
   });
-  if (passed_on == 0 || found == reads_.end()) return State::kUnknown;
+  if (forward_id == 0 || found == reads_.end()) return State::kUnknown;
   return (*found)->begun ? State::kBegun : State::kWaits;
 }
 
@@ -129,8 +131,8 @@ void LongReads::Finish(Read& read) {
     return queue_->Finish(std::move(read.op),
                           Result{Outcome::kOk, std::move(read.replies), read.version, {}});
   }
-  // An element was damaged, or a key has expired: the ordinary way deals with both. But the read
-  // must not see what was asked for after it.
+  // An element was damaged, or a key has expired. The ordinary read path handles both cases. But
+  // the read must not see the effects of requests that arrived after it.
   Object* const object = objects_->Get(read.name);
   if (object == nullptr || object->log().chosen() != read.version || !object->queue.empty() ||
       object->batch.has_value()) {

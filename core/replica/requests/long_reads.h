@@ -1,6 +1,6 @@
-// Reads of so many elements that everybody else would have to wait. Each sees its object as of one
-// moment, and is evaluated in pieces. Between them the shard does what else there is to do, also to
-// the same object.
+// Evaluates reads that visit so many elements (hash fields, list items and the like) that they
+// would delay all other requests. Each read sees a snapshot of its object, and is evaluated in
+// short steps. Between the steps the shard does other work, including work on the same object.
 #ifndef PAXOSSTORE_CORE_REPLICA_REQUESTS_LONG_READS_H_
 #define PAXOSSTORE_CORE_REPLICA_REQUESTS_LONG_READS_H_
 
@@ -8,7 +8,7 @@
 #include <memory>
 
 #include "core/base/fiber.h"
-#include "core/replica/objects.h"
+#include "core/replica/objects/objects.h"
 #include "core/replica/requests/request_queue.h"
 
 namespace paxosstore {
@@ -18,12 +18,16 @@ class LongReads {
   LongReads(ShardCore* core, Objects* objects, RequestQueue* queue);
   ~LongReads();
 
-  // REQUIRES: the object's newest entry is decoded and unchanged, and the engine has it.
+  // Starts to evaluate the read `op` in short steps, on a snapshot of the object.
+  // REQUIRES: `object.state` is that of the newest chosen log entry, without changes, and the
+  // storage engine has applied that entry.
   void Start(const Object& object, OpPtr op);
   void RefuseAll(const std::string& reason);
-  // Of the read with this Request::passed_on.
+  // The progress of a long read: there is no such read here (kUnknown), it is queued and has not
+  // run yet (kWaits), or it is partly evaluated (kBegun).
   enum class State : uint8_t { kUnknown, kWaits, kBegun };
-  State StateOf(uint64_t passed_on) const;
+  // Returns the progress of the read that another node has forwarded with this Request::forward_id.
+  State StateOf(uint64_t forward_id) const;
   bool empty() const { return reads_.empty(); }
 
  private:
@@ -37,7 +41,8 @@ class LongReads {
   Objects* objects_;
   RequestQueue* queue_;
   std::deque<std::unique_ptr<Read>> reads_;
-  FiberStackPtr spare_stack_;  // of the last one, for the next
+  // The fiber stack of the last finished read, kept so that the next read need not allocate one.
+  FiberStackPtr spare_stack_;
   bool posted_ = false;
 };
 

@@ -59,7 +59,7 @@ void ObjectListing::Receive(NodeId from, const ListReply& reply) {
     return;
   }
   ListReply& kept = found->second.replies[from] = reply;
-  // Older programs do not tell it, and look at no more than they name.
+  // Older versions do not send `upto`. Their scan ends at the last object that they list.
   if (kept.upto.empty() && !kept.objects.empty() && !kept.next_place.has_value())
     kept.upto = kept.objects.back();
   EndIfComplete(reply.round);
@@ -86,7 +86,7 @@ void ObjectListing::EndIfComplete(uint64_t round) {
               std::ranges::any_of(context_.groups, has_answered))) {
     return;
   }
-  // Only as far as all of them have looked.
+  // The page extends only as far as all replicas that answered have scanned.
   ObjectPage page;
   page.finished = true;
   page.next_place = kObjectPlaces;
@@ -111,7 +111,7 @@ void ObjectListing::EndIfComplete(uint64_t round) {
   End(round, std::move(page));
 }
 
-// A replica may still be taking over, so the largest number counts.
+// A replica may still be in its state transfer, so the largest count of each group is used.
 uint64_t ObjectListing::CountKeys(const Listing& listing) const {
   uint64_t keys = 0;
   for (size_t i = 0; i < context_.groups.size(); ++i) {

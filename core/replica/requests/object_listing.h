@@ -1,9 +1,10 @@
 // Lists the objects of a shard that may have keys, page by page, for commands on the whole key
 // space.
 //
-// It asks every replica, and takes what a quorum of each group names. This covers every
-// acknowledged write, because some replica of every quorum knows it. The pages are no snapshot:
-// an object that appears meanwhile may be missing.
+// The listing asks every replica, and merges the replies of a quorum of each group (set of nodes
+// that replicate the same slots). This covers every acknowledged write, because some replica of
+// every quorum knows it. The pages are not a snapshot: an object that is created meanwhile may be
+// missing.
 #ifndef PAXOSSTORE_CORE_REPLICA_REQUESTS_OBJECT_LISTING_H_
 #define PAXOSSTORE_CORE_REPLICA_REQUESTS_OBJECT_LISTING_H_
 
@@ -14,9 +15,9 @@
 #include <string>
 #include <vector>
 
+#include "core/messages/message.h"
+#include "core/messages/object_page.h"
 #include "core/paxos/group.h"
-#include "core/replica/message.h"
-#include "core/replica/object_page.h"
 #include "core/runtime/clock.h"
 #include "core/runtime/executor.h"
 
@@ -24,17 +25,21 @@ namespace paxosstore {
 
 class ObjectListing {
  public:
-  using Groups = std::vector<Group>;  // Only their nodes and quorums matter.
-  // What this node itself answers.
+  // The replica groups among which a shard's objects are divided. A listing uses only the nodes and
+  // the quorum rule of each group.
+  using Groups = std::vector<Group>;
+  // The local replica's contribution to a listing, which is obtained without a message.
   struct Own {
     NodeId node;
     ListReply reply;
-    bool has_all = false;  // of its groups: its numbers of keys count, and no others
+    // True if the local replica has every object of the replica groups that it belongs to. The key
+    // count of such a group is then taken from it, not from the replica that reports the most keys.
+    bool has_all = false;
   };
   struct Context {
     Clock* clock;
     Executor* executor;
-    Groups groups;  // all that hold the objects
+    Groups groups;  // all groups that hold objects of the shard
     std::function<void(NodeId to, const ListQuery& query)> ask;
     Duration resend_after;
     Duration timeout;
@@ -44,12 +49,16 @@ class ObjectListing {
   ObjectListing(const ObjectListing&) = delete;
   ObjectListing& operator=(const ObjectListing&) = delete;
 
-  // Returns the query for about `limit` objects that may have keys.
+  // Returns a query for about `limit` objects that may have keys, starting at the cursor `from`.
+  // `round` is the id by which replies are matched to the query.
   static ListQuery QueryFor(uint64_t round, const ListFrom& from, uint32_t limit);
-  // The answer to `query`, whose round is a new one. `done` runs later, never inside the call.
+  // Asks the replicas for the page of object names that `query` describes, and passes the merged
+  // page to `done`, never inside this call. `own` is the local replica's reply, if there is one.
+  // REQUIRES: the query's id (`round`) has not been used before.
   void Next(ListQuery query, std::optional<Own> own, ObjectPageFn done);
   void Receive(NodeId from, const ListReply& reply);
-  // These hold the objects now, and have to answer again; all but `self`.
+  // Sets the replica groups after a membership change. Listings in progress discard all replies
+  // except that of `self`, the local node, and ask those replicas again.
   void Regroup(Groups groups, NodeId self);
   void RefuseAll(const std::string& why);
 
@@ -61,7 +70,9 @@ class ObjectListing {
     std::map<NodeId, ListReply> replies;
     NodeId has_all;
     TimerId timer;
-    bool met_older_program = false;  // a replica has answered a query by place with a list by name
+    // True if a replica runs an older binary: it was asked to list in hash order
+    // (ListQuery::from_place), but has listed in name order.
+    bool met_older_program = false;
   };
   void Ask(Listing& listing);
   void OnTimer(uint64_t round);
@@ -70,7 +81,8 @@ class ObjectListing {
   void End(uint64_t round, ObjectPage page);
 
   Context context_;
-  std::map<uint64_t, Listing> listings_;  // by round
+  // The listings in progress, keyed by the id of their query (ListQuery::round).
+  std::map<uint64_t, Listing> listings_;
 };
 
 }  // namespace paxosstore

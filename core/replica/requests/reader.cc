@@ -11,15 +11,16 @@
 namespace paxosstore {
 namespace {
 
-// When so much has been told, other objects have their turn.
+// After this many bytes of replies, other objects get their turn.
 constexpr size_t kToldAtOnce = 256 << 10;
 
-// If so, it is removed from the decoded state.
+// Returns whether the request names an expired key. If so, that key is removed from the decoded
+// state.
 bool NamesExpiredKey(Object& object, const Request& request) {
   const model::StoredKeys keys = model::CountKeys(object.state);
   if (keys.expiring == 0 || keys.first_expiry_ms > object.state.expired_upto_ms()) return false;
-  // Each only once: to look at a key is to read its value, and MGET may name it any number of
-  // times.
+  // Each key is checked only once, because a check reads the key's value, and MGET may name a key
+  // any number of times.
   absl::btree_set<std::string_view> named;
   for (const model::Command& command : request.commands) {
     for (const std::string_view key : command.Keys()) named.insert(key);
@@ -71,7 +72,8 @@ void Reader::Answer(Object& object, std::vector<OpPtr> ops) {
   if (!object.queue.empty()) queue_->LookAgain(object);
 }
 
-// False if some of the object's elements could not be read: the rest has to wait for them.
+// Returns false if some of the object's elements could not be read. The remaining requests then
+// have to wait for those elements.
 bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
   const auto put_back = [&](std::vector<OpPtr>::iterator first) {
     queue_->PutBack(object, {std::make_move_iterator(first), std::make_move_iterator(ops.end())});
@@ -83,7 +85,7 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
       put_back(op);
       return true;
     }
-    if (evaluator_->AnswerRepeated(object, *op)) continue;  // meanwhile, by another attempt
+    if (evaluator_->AnswerRepeated(object, *op)) continue;  // another attempt was decided meanwhile
     if ((*op)->too_large == Op::TooLarge::kReading) {
       (*op)->too_large = Op::TooLarge::kOnNewestState;
       put_back(op);
@@ -100,8 +102,8 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
       changed = changed || NamesExpiredKey(object, (*op)->request);
       if (!changed) {
         long_reads_->Start(object, std::move(*op));
-        told +=
-            core_->options.CappedBytes(kToldAtOnce) / 8;  // it has read its first elements in vain
+        // Account for the elements that the aborted evaluation has read.
+        told += core_->options.CappedBytes(kToldAtOnce) / 8;
         continue;
       }
     }
@@ -116,8 +118,9 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
       return false;
     }
     if (changed) {
-      // A change after all: a key has expired, or the object has changed since a write was found to
-      // do nothing. It needs an entry, and what came after it has to wait for that.
+      // The request changes the object after all: a key has expired, or the object has changed
+      // since a write was found to have no effect. The request needs an entry, and later requests
+      // have to wait for it.
       SOMETIMES(kReadBecameWrite);
       (*op)->writes = true;
       // A read is safe to repeat, so its request id is dropped. A write with an id always gets a

@@ -1,5 +1,5 @@
-// Consistent read: when the object's protocol says that the own copy is current, the commands are
-// evaluated on it. This takes one round trip and no disk access.
+// Serves consistent reads. When a quorum of replicas confirms that the local copy of the object is
+// current, the commands are evaluated on that copy. This takes one round trip and no disk access.
 #ifndef PAXOSSTORE_CORE_REPLICA_REQUESTS_READER_H_
 #define PAXOSSTORE_CORE_REPLICA_REQUESTS_READER_H_
 
@@ -23,9 +23,11 @@ class Reader {
         evaluator_(evaluator),
         long_reads_(long_reads) {}
 
+  // Starts one quorum round that confirms the local copy of the object for all the reads in `ops`.
   // REQUIRES: `ops` is not empty.
   void Start(Object& object, std::vector<OpPtr> ops);
-  // Checks whether the own copy is current now. REQUIRES: a read is in progress.
+  // Checks whether the local copy is now known to be current, and if so answers the reads.
+  // REQUIRES: a read is in progress.
   void Check(Object& object);
 
  private:

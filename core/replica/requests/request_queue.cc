@@ -11,7 +11,8 @@
 namespace paxosstore {
 namespace {
 
-// The answer to a named request may be a remembered one, and clients choose the names.
+// Whether the result evidently belongs to a different request. The answer to a request with an id
+// may be a remembered one, and a client may have reused the id.
 bool IsAnswerToAnother(const Request& request, const Result& result) {
   if (request.id.client == ClientId(0) || result.outcome != Outcome::kOk) return false;
   if (result.replies.empty()) return request.unchanged.empty();
@@ -80,7 +81,7 @@ void RequestQueue::Finish(OpPtr op, Result result) {
   if (result.outcome == Outcome::kOk) ++(op->writes ? stats.writes : stats.reads);
   if (result.outcome == Outcome::kUnknown) ++stats.unknown;
   if (result.outcome == Outcome::kRefused) ++stats.refused;
-  if (op->done != nullptr) Answer(*op, std::move(result));  // else it timed out
+  if (op->done != nullptr) Answer(*op, std::move(result));  // otherwise it has timed out
 }
 
 void RequestQueue::Answer(Op& op, Result result) {

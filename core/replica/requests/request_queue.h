@@ -1,4 +1,5 @@
-// Keeps requests until their object is ready for them, and results until the end of the turn.
+// Queues each request until its object is ready for it. Also buffers results until the current task
+// of the event loop (a turn) ends, so that no callback finds an object in the middle of an update.
 #ifndef PAXOSSTORE_CORE_REPLICA_REQUESTS_REQUEST_QUEUE_H_
 #define PAXOSSTORE_CORE_REPLICA_REQUESTS_REQUEST_QUEUE_H_
 
@@ -6,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "core/replica/group/members.h"
-#include "core/replica/object.h"
-#include "core/replica/shard_core.h"
+#include "core/replica/context/members.h"
+#include "core/replica/context/shard_core.h"
+#include "core/replica/objects/object.h"
 
 namespace paxosstore {
 
@@ -16,34 +17,41 @@ class RequestQueue {
  public:
   RequestQueue(ShardCore* core, const Members* members) : core_(core), members_(members) {}
 
-  // The requests of one turn of the loop are processed together at its end. So requests that arrive
-  // together are merged.
+  // Queues a request. The requests of one turn of the event loop are processed together at its end,
+  // so requests that arrive together are batched.
   void Add(Object& object, OpPtr op);
   void LookAgain(Object& object);
-  // Puts requests back to the front, in their order, because another value was chosen at their
-  // entry. A request that was answered as unknown in the meantime did not happen and is not tried
-  // again.
+  // Puts requests back at the front of the object's queue, in their order, for example because
+  // their proposal lost to another value. A request whose client has already received
+  // Outcome::kUnknown (a timeout) is dropped instead of retried.
   void PutBack(Object& object, std::vector<OpPtr> ops);
 
   void Finish(OpPtr op, Result result);
   void Refuse(OpPtr op, Outcome outcome, std::string reason);
-  // Refuses a request that was never added. Also works after the shard has failed.
+  // Posts a task that calls `done` with Outcome::kRefused and `reason`. For requests that were
+  // never queued. Also works after the shard has failed.
   void RefuseLater(ResultFn done, std::string reason);
-  // Answers the client. The request itself may still continue. REQUIRES: it was not answered yet;
-  // while it is proposed, its outcome is unknown.
+  // Gives the client of `op` its result without ending `op`: after a timeout, for example, its
+  // proposal may still be chosen.
+  // REQUIRES: `op` was not answered yet. If it is in an undecided proposal, the outcome is
+  // kUnknown.
   void Answer(Op& op, Result result);
   void Answer(ResultFn done, Result result) {
     finished_.push_back({std::move(done), std::move(result)});
   }
-  // Call this at the end of a turn.
+  // Runs the callbacks of all buffered results. Call this at the end of each task of the event loop
+  // (Turn), when no object is in the middle of an update.
   void HandOutResults();
 
-  // See Shard::Token.
+  // Returns the cluster's time in Unix microseconds (the local time if that is unknown), with which
+  // clients date new requests for deduplication (RequestId::token). Returns 0 while the store's
+  // data format is too old for such tokens.
   uint64_t Token() const;
 
   uint64_t size() const { return size_; }
   bool LooksAgain() const { return !dirty_.empty(); }
-  void ForgetAll() { dirty_.clear(); }  // the store has failed
+  // Cancels the scheduled processing of all objects' queues. For use when the shard stops.
+  void ForgetAll() { dirty_.clear(); }
 
  private:
   void AdvanceDirty();

@@ -8,12 +8,12 @@
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/model/seed.h"
-#include "core/replica/group/inventory.h"
+#include "core/replica/objects/object_names.h"
 
 namespace paxosstore {
 namespace {
 
-// Deleting is always allowed: it makes room.
+// Whether the request may need more disk space. Deleting is always allowed, because it frees space.
 bool MayGrow(const Request& request) {
   return std::any_of(request.commands.begin(), request.commands.end(),
                      [](const model::Command& command) { return command.MayGrow(); });
@@ -27,7 +27,8 @@ uint32_t NeedsDataFormat(const Request& request) {
   return format;
 }
 
-// Expiry and takeover have no commands, and go on for as long as the replica holds the object.
+// Whether a client waits for an answer about the object. Expiry and state transfer do not count:
+// their requests have no commands, and continue for as long as the replica holds the object.
 bool OwesAnswer(const Object& object) {
   const auto any = [](const auto& ops) {
     return std::ranges::any_of(
@@ -108,7 +109,7 @@ void Requests::ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn do
 }
 
 bool Requests::IsReading(NodeId from, const ForwardQuery& query) {
-  const LongReads::State state = long_reads_.StateOf(query.request.passed_on);
+  const LongReads::State state = long_reads_.StateOf(query.request.forward_id);
   if (state == LongReads::State::kBegun) {
     SOMETIMES(kToldAtWork);
     core_->seam.network->Send(
@@ -168,7 +169,7 @@ void Requests::Queue(Request request, ResultFn done) {
 void Requests::Advance(Object& object) {
   if (object.protocol.reading()) reader_.Check(object);
   if (core_->failed || object.protocol.reading() || object.batch.has_value()) return;
-  if (object.copying.has_value() && object.copying->wanted) return;  // looked at again at its end
+  if (object.copying.has_value() && object.copying->wanted) return;  // resumed when the copy ends
   if (object.queue.empty()) return;
   if (core_->backlog.HoldsBackWrites() && std::ranges::any_of(object.queue, &Op::writes)) return;
   writer_.StartNext(object);
@@ -195,7 +196,7 @@ void Requests::RefuseAll(const char* why) {
 void Requests::Regroup() {
   listing.Regroup(GroupsOf(*members_), core_->seam.self);
   if (members_->configuration.groups.empty()) return;
-  listing.RefuseAll(kGivenAway);  // other nodes have the rest
+  listing.RefuseAll(kGivenAway);  // other nodes hold the remaining objects
   const auto is_gone = [this](std::string_view name) {
     return members_->groups.Of(name) == nullptr;
   };

@@ -1,9 +1,9 @@
-// The requests of clients to a shard, from arrival to answer.
+// Handles the client requests to a shard, from arrival to answer.
 #ifndef PAXOSSTORE_CORE_REPLICA_REQUESTS_REQUESTS_H_
 #define PAXOSSTORE_CORE_REPLICA_REQUESTS_REQUESTS_H_
 
 #include "core/replica/elements/copier.h"
-#include "core/replica/objects.h"
+#include "core/replica/objects/objects.h"
 #include "core/replica/requests/change_watch.h"
 #include "core/replica/requests/deadlines.h"
 #include "core/replica/requests/evaluator.h"
@@ -24,24 +24,37 @@ class Requests {
  public:
   Requests(ShardCore* core, Members* members, Objects* objects, Copier* copier);
 
-  // As Shard::Submit. Refuses requests that this node cannot take now.
+  // Executes a client request and passes its result to `done`, never inside this call. A blocking
+  // command (BLPOP) may wait for data. The request is refused if this replica does not hold the
+  // object, is overloaded, lacks disk space or a quorum for writes, or has too old a data format.
   void Submit(Request request, ResultFn done);
-  // The same, but never waits for elements.
+  // Executes a request like Submit, except that a blocking command (BLPOP) does not wait for data:
+  // if there is none, it gets an empty reply.
   void Queue(Request request, ResultFn done);
-  // Whether an earlier attempt of this query is a long read here. Once that has begun, `from` is
-  // told to wait.
+  // Returns whether this replica already has an earlier attempt of the forwarded `query` as a long
+  // read (one that is evaluated in steps), so that the query must not be executed again. If that
+  // read has begun, also notifies `from` that it should keep waiting.
   bool IsReading(NodeId from, const ForwardQuery& query);
-  // As Shard::ListObjects. REQUIRES: the shard has one group.
+  // Lists about `limit` objects that may have keys, starting at the cursor `from`, and passes the
+  // page to `done`. The page merges the lists of a quorum of replicas.
+  // REQUIRES: all members of the shard hold all of its objects (it has one group).
   void ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done);
-  // Does everything that the object is ready for. REQUIRES: this replica votes on it.
+  // Answers the object's reads if a quorum has confirmed them. Then, if no read or proposal is in
+  // progress, starts its next queued requests.
+  // REQUIRES: this replica votes on the object.
   void Advance(Object& object);
-  // The object has a newer chosen entry.
+  // Call this when the object has a newer chosen entry. Answers or requeues the writes that this
+  // replica had proposed, and wakes the requests that wait for a change of the object.
   void OnChosen(Object& object);
-  // The shard stops. Requests that were proposed may take effect; all others certainly do not.
+  // Ends all requests because the shard stops. Requests that were proposed may still take effect;
+  // all others certainly do not.
   void RefuseAll(const char* why);
-  // The members have changed: the same for the objects that this replica does not hold any more.
+  // Call this when the shard's members have changed. Ends the requests for objects that this
+  // replica no longer holds: proposed writes with Outcome::kUnknown, and all others with
+  // Outcome::kRefused.
   void Regroup();
-  // As Shard::DismissWaiters.
+  // Refuses the blocked requests (BLPOP) for objects in `slots`. Returns true if all client
+  // requests for these slots have been answered, so that the replica can give the slots away.
   bool Vacate(const SlotSet& slots);
   // True if no request is in progress.
   bool idle() {

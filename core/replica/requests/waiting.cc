@@ -14,15 +14,17 @@ namespace paxosstore {
 namespace {
 
 constexpr Duration kAfterRefusal = Milliseconds(50);
-// However short its time, a waiter gets what is there already.
+// A waiter that times out before the first read has returned gets this much extra time, so that it
+// receives an element that is already there.
 constexpr Duration kForFirstAnswer = Seconds(1);
-// Whose time is over waits no longer for a majority that does not come.
+// A waiter that has timed out or was dismissed retries at most this many times, so that it does not
+// wait forever for a majority.
 constexpr int kLateAttemptsMax = 5;
-// A connection that breaks and comes back at once ends no waiter.
+// Waiters are refused only after several failed checks, so a brief disconnect does not end them.
 constexpr Duration kCheckMajorityEvery = Milliseconds(500);
 constexpr int kFailedChecksMax = 2;
 
-// By source. What somebody has been sent for does not count any more.
+// The element counts by source. Elements that are assigned to a waiter are subtracted.
 using Levels = std::map<std::string, model::SourceLevel>;
 
 bool FindsOne(const model::Command& command, Levels& levels, bool or_wrong_type) {
@@ -37,7 +39,7 @@ bool FindsOne(const model::Command& command, Levels& levels, bool or_wrong_type)
   return false;
 }
 
-// XREADGROUP.
+// Whether the command is XREADGROUP.
 bool IsOfGroup(const model::Command& command) {
   return command.spec->group == model::CommandGroup::kStream && TakesWhatItFinds(command);
 }
@@ -56,7 +58,7 @@ Result Refusal(std::string why) { return {Outcome::kRefused, {}, EntryId(), std:
 
 }  // namespace
 
-// A callback for later: a turn of its own, unless this is gone.
+// Returns a callback that runs `work` in its own turn, unless this object has been destroyed.
 template <typename F>
 auto Waiting::InTurn(F work) {
   return [this, alive = alive_, work = std::move(work)](auto&&... result) mutable {
@@ -113,7 +115,7 @@ void Waiting::OnChosen(const std::string& object) {
   if (found->second.open == 0) ServeAfter({}, object);
 }
 
-// Never at once: an entry may come in the middle of a step.
+// Never serves synchronously, because an entry may be chosen in the middle of a protocol step.
 void Waiting::ServeAfter(Duration pause, const std::string& object) {
   Crowd& crowd = crowds_[object];
   crowd.changed = true;
@@ -142,10 +144,10 @@ void Waiting::Serve(const std::string& object) {
 void Waiting::Take(const std::string& object, const model::Command& look, const Result& result) {
   Crowd& crowd = crowds_[object];
   if (result.outcome != Outcome::kOk) {
-    // Who has just come is told. The others go on waiting.
+    // New waiters and those that have timed out get the error. The others keep waiting.
     const std::list<WaiterPtr> waiters = crowd.waiters;
     for (const WaiterPtr& waiter : waiters) {
-      // Whose time has come meanwhile is asking the log by itself.
+      // A waiter that has timed out meanwhile may have its own attempt in flight.
       if ((waiter->seen.has_value() && !waiter->over) || waiter->taking) continue;
       End(object, waiter, {result.outcome, {}, {}, result.reason});
     }
@@ -159,15 +161,16 @@ void Waiting::Take(const std::string& object, const model::Command& look, const 
   const Levels all = levels;
   const std::list<WaiterPtr> waiters = crowd.waiters;
   for (const WaiterPtr& waiter : waiters) {
-    // To a later waiter the answer would be stale. It is looked at next time.
+    // The counts would be stale for a waiter that arrived after the read began. The next read
+    // covers that waiter.
     if (waiter->taking || !waiter->asked_for) continue;
     model::Command& command = waiter->request.commands[0];
-    // Where an earlier attempt may have acted, its version stays. With a newer one, another element
-    // would be taken when the object has forgotten the first.
+    // If an earlier attempt may have taken effect, its version is kept. With a newer version, a
+    // second element would be taken once the object has forgotten that attempt.
     RequestId& id = waiter->request.id;
     if (std::exchange(id.first, false) || !waiter->MayHaveActed()) id.since = result.version;
-    // Who has just come is to hear of a wrong type. To the others it means that there is nothing,
-    // unless it is their consumer group that has gone with the stream.
+    // A new waiter gets an error for a key of the wrong type. The other waiters treat such a key as
+    // empty, unless their consumer group was deleted with the stream.
     const bool or_wrong_type = IsOfGroup(command) || !waiter->seen.has_value();
     // An attempt with an unknown outcome may have taken the last element.
     if (FindsOne(command, levels, or_wrong_type) || waiter->unknown) {
@@ -194,9 +197,9 @@ void Waiting::Attempt(const std::string& object, const WaiterPtr& waiter) {
 
 void Waiting::OnAttempt(const std::string& object, const WaiterPtr& waiter, Result result) {
   waiter->taking = false;
-  if (waiter->done == nullptr) return;  // ended meanwhile
+  if (waiter->done == nullptr) return;  // the waiter has ended meanwhile
   if (result.outcome != Outcome::kOk) return OnFailedAttempt(object, waiter, std::move(result));
-  waiter->unknown = false;  // this is the answer under its name, whichever attempt acted
+  waiter->unknown = false;  // this answer covers all attempts with this request id
   const std::string& text = result.replies.at(0).text;
   const bool is_gone = result.replies[0].kind == model::Reply::Kind::kError &&
                        (text.starts_with("NOGROUP") || text.starts_with("WRONGTYPE"));
@@ -215,7 +218,8 @@ void Waiting::OnAttempt(const std::string& object, const WaiterPtr& waiter, Resu
 
 void Waiting::OnFailedAttempt(const std::string& object, const WaiterPtr& waiter, Result result) {
   if (result.outcome == Outcome::kUnknown) waiter->unknown = true;
-  // This attempt was certainly not done; of an earlier one nobody can tell any more.
+  // An expired attempt certainly had no effect, but the outcome of an earlier one can no longer be
+  // determined.
   const bool lost = result.outcome == Outcome::kExpired && waiter->MayHaveActed();
   const bool refused = result.outcome == Outcome::kRefused;
   const bool dismissed = waiter->dismissed.has_value();
@@ -233,7 +237,8 @@ void Waiting::OnFailedAttempt(const std::string& object, const WaiterPtr& waiter
   }
   if (result.outcome == Outcome::kExpired) {
     if (!std::exchange(waiter->outrun, true)) return ServeAfter({}, object);
-    // So busy an object outruns any version. Without one, this attempt cannot be repeated.
+    // The object is so busy that any version is too old on arrival. The next attempt is sent
+    // without a version, so it cannot be retried.
     waiter->request.id.first = true;
   }
   Attempt(object, waiter);
@@ -243,9 +248,9 @@ void Waiting::OnTime(const std::string& object, const WaiterPtr& waiter) {
   if (waiter->done == nullptr) return;
   const bool was_over = std::exchange(waiter->over, true);
   if (waiter->taking) return;
-  // Its client may have asked another replica meanwhile, which took an element under the same name.
-  // Only the log knows.
-  // And whoever was sent for the element that was there may have left it.
+  // The timeout is final only if no element can be due to this waiter. A client that set the
+  // request id may have retried at another replica, which took an element; only the log knows.
+  // Also, the waiter to which an element was assigned may not have taken it.
   const bool is_certain =
       waiter->named ? PLANTED_BUG(kTimeoutNotInLog) : !waiter->passed_over && !waiter->unknown;
   if (!is_certain) return Attempt(object, waiter);
@@ -266,7 +271,7 @@ void Waiting::FinishOne(const std::string& object) {
 }
 
 void Waiting::End(const std::string& object, const WaiterPtr& waiter, Result result) {
-  // An earlier attempt may have taken something, whatever became of the last one.
+  // An earlier attempt may have taken an element, whatever the outcome of the last one.
   if (waiter->unknown) result = {Outcome::kUnknown, {}, EntryId(), result.reason};
   if (result.outcome == Outcome::kRefused && !PLANTED_BUG(kStreamStartForgotten))
     result.resume_with = std::make_shared<const model::Command>(waiter->request.commands[0]);

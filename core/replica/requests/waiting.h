@@ -1,15 +1,16 @@
-// Requests that wait until there is something to take: BLPOP and its relatives.
+// Manages blocking requests (waiters), which wait until there is an element (such as a list item)
+// to take: BLPOP and similar commands.
 //
-// They live at the node that serves their client, whether it holds the object or not. When their
-// object has a new entry, one read tells how many elements each key has, and so many waiters ask
-// for one, in the order in which they came. Between the nodes the log decides. An idle waiter costs
-// nothing but its memory.
+// A waiter stays at the node that serves its client, whether or not that node holds the object.
+// When the object has a new entry, one read finds out how many elements each key has, and that many
+// waiters try to pop one, in the order of their arrival. The log decides between waiters at
+// different nodes. An idle waiter costs nothing but its memory.
 //
-// Each of these requests has a name in the log, so an attempt with an unknown outcome is repeated,
-// and takes one element at most.
+// Each waiter has a request id that the log records, so an attempt with an unknown outcome can be
+// retried and still takes at most one element.
 //
-// Without a majority a node hears of no new entries. If that lasts for a second, its waiters are
-// refused, so that their clients can go to another node.
+// A node that cannot reach a majority learns of no new entries. If that lasts for a second, its
+// waiters are refused, so that their clients can go to another node.
 #ifndef PAXOSSTORE_CORE_REPLICA_REQUESTS_WAITING_H_
 #define PAXOSSTORE_CORE_REPLICA_REQUESTS_WAITING_H_
 
@@ -23,8 +24,8 @@
 #include <vector>
 
 #include "absl/functional/function_ref.h"
+#include "core/messages/request.h"
 #include "core/model/command.h"
-#include "core/replica/request.h"
 #include "core/runtime/executor.h"
 #include "core/runtime/random.h"
 
@@ -35,9 +36,11 @@ class Waiting {
   struct Context {
     Executor* executor;
     Random* random;
-    // Runs a request without waiting.
+    // Executes a request and passes its result to `done`. A blocking command must not block there:
+    // if it finds no data, it gets an empty reply.
     std::function<void(Request request, ResultFn done)> submit;
-    // Runs a piece of work, or drops it if nobody is to be served any more.
+    // Runs `work` at once as one unit of the shard's work (a Turn, at whose end results are
+    // delivered), or drops it if the shard has failed.
     std::function<void(absl::FunctionRef<void()> work)> turn;
     // Whether a majority of the object's replicas can be reached, as far as this node knows.
     std::function<bool(const std::string& object)> has_majority;
@@ -47,26 +50,34 @@ class Waiting {
   Waiting(const Waiting&) = delete;
   Waiting& operator=(const Waiting&) = delete;
 
-  // REQUIRES: MayWait(request).
+  // Registers a blocking request (BLPOP or similar). `done` runs when the request gets data, times
+  // out, is stopped or fails.
+  // REQUIRES: MayWait(request): it is a single blocking command that is allowed to wait.
   void Start(Request request, ResultFn done);
-  // Whether somebody waits for the object.
+  // Whether blocking requests (BLPOP and the like) are waiting for the object at this node.
   bool WaitsFor(const std::string& object) const { return crowds_.contains(object); }
-  // The object has a newer chosen entry.
+  // Call this when the object has a newer chosen entry. The requests that are blocked on the object
+  // then check it for data again.
   void OnChosen(const std::string& object);
-  // Ends the waiter with this number (Request::waiter): as after its time, or with an error. False
-  // if there is none. An element that is being taken for it is still delivered.
+  // Ends the blocked request whose Request::waiter id is `waiter`: with an UNBLOCKED error if
+  // `with_error` is true, and otherwise as if it had timed out. Returns false if there is no such
+  // request. If a pop for it is already in flight, it still gets what that pop takes.
   bool Stop(const std::string& object, uint64_t waiter, bool with_error);
-  // What such a waiter is answered. `seen`: at that version there was nothing for it.
+  // Returns the result for a blocked request that was cancelled: an UNBLOCKED error if `with_error`
+  // is true, and otherwise the empty reply of a timeout. `seen` is a version of the object at which
+  // there was no data for the request; it becomes the result's version.
   static Result Stopped(EntryId seen, bool with_error);
-  // Refuses the waiters of these objects without losing an element. A waiter whose pop is under way
-  // stays until the outcome is known, and gets the element if one was taken. Returns true if no
-  // such waiter is left.
+  // Refuses, with the reason `why`, the blocked requests of all objects for which `concerns`
+  // returns true. No popped item is lost: a request whose pop is under way stays until the outcome
+  // is known, and gets the item if one was taken. Returns true if no such request is left.
   bool Dismiss(const std::string& why, absl::FunctionRef<bool(std::string_view object)> concerns);
-  // These two end the waiters at once, when the replica cannot go on. The outcome of a pop that is
-  // under way is unknown.
+  // Ends all blocked requests at once with the reason `why`, for use when the replica cannot
+  // continue. A request whose pop is in flight gets Outcome::kUnknown.
   void RefuseAll(const std::string& why) {
     Refuse(why, [](std::string_view) { return true; });
   }
+  // Ends at once, with the reason `why`, the blocked requests of all objects for which `concerns`
+  // returns true. A request whose pop is in flight gets Outcome::kUnknown.
   void Refuse(const std::string& why, absl::FunctionRef<bool(std::string_view object)> concerns);
 
  private:
@@ -74,27 +85,48 @@ class Waiting {
     Request request;
     ResultFn done;
     TimerId timer;
-    bool named = false;    // by its client, who may repeat it elsewhere under the same name
-    bool unknown = false;  // what became of an earlier attempt under this name
+    bool named = false;  // the client set the request id, and may retry elsewhere with it
+    // True if an earlier pop with this request id has an unknown outcome, and may have taken an
+    // item.
+    bool unknown = false;
     bool taking = false;
-    bool outrun = false;            // an attempt came with a version that was too old already
-    bool asked_for = false;         // it was there when the last question was asked
-    bool over = false;              // its time has come, before its answer was known
-    std::optional<Result> stopped;  // while it was taking: the answer, unless it gets something
-    std::optional<std::string> dismissed;  // why it is refused, unless it gets something
-    int late_attempts = 0;        // after its time or its dismissal, with an unknown outcome
-    std::optional<EntryId> seen;  // at that version there was nothing for it
-    bool passed_over = false;     // there was something, but somebody else was sent for it
+    // True once a pop was rejected because the object had changed so often since the preceding read
+    // that its deduplication window no longer reached back to that read (Outcome::kExpired).
+    bool outrun = false;
+    // True once a read of how many items are available has covered this waiter's keys. The result
+    // of a read that began before the waiter arrived must not be used for it.
+    bool asked_for = false;
+    // True once the blocking command's own timeout has passed. The waiter may still have to learn
+    // the outcome of a read or a pop before it is answered.
+    bool over = false;
+    // Set if Waiting::Stop cancelled the waiter while its pop was in flight. The client gets this
+    // result unless the pop takes an item.
+    std::optional<Result> stopped;
+    // Set if Waiting::Dismiss was called while the outcome of the waiter's pop was open. The waiter
+    // is refused with this reason unless the pop takes an item.
+    std::optional<std::string> dismissed;
+    // The number of pops that have failed since the waiter timed out or was dismissed. It limits
+    // the retries.
+    int late_attempts = 0;
+    // The last version of the object at which there was no data for this waiter; nullopt until the
+    // first check has finished.
+    std::optional<EntryId> seen;
+    // True if the last check found an item for this waiter, but assigned it to an earlier waiter.
+    bool passed_over = false;
 
     bool MayHaveActed() const { return named || unknown; }
   };
   using WaiterPtr = std::shared_ptr<Waiter>;
-  // All that wait for one object.
+  // The blocked requests (waiters) of one object, and the state of the work to serve them.
   struct Crowd {
     std::list<WaiterPtr> waiters;
-    size_t open = 0;  // questions and attempts under way
+    // The number of reads, pops and retry timers in progress for this object's waiters. The object
+    // is checked for data again only when this is 0.
+    size_t open = 0;
     bool changed = false;
-    int checks_failed = 0;  // of has_majority, in a row
+    // The number of consecutive periodic checks at which no majority of the object's replicas was
+    // reachable.
+    int checks_failed = 0;
   };
 
   std::vector<WaiterPtr> WaitersOf(absl::FunctionRef<bool(std::string_view object)> concerns) const;
@@ -114,7 +146,8 @@ class Waiting {
 
   const Context context_;
   std::map<std::string, Crowd> crowds_;
-  bool checks_majorities_ = false;  // the timer is set
+  // True while a timer is set for the next check that each object's majority is reachable.
+  bool checks_majorities_ = false;
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
 };
 

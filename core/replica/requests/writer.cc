@@ -10,10 +10,10 @@
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/cluster/members_object.h"
 #include "core/model/key_table.h"
 #include "core/model/limits.h"
 #include "core/model/reply_codec.h"
-#include "core/replica/membership/members_object.h"
 
 namespace paxosstore {
 namespace {
@@ -26,21 +26,23 @@ uint32_t SecondsOf(int64_t expiry_ms) {
 // Whether the object remembers the request, so that another attempt of it does not act again.
 bool IsTracked(const Op& op) { return op.request.id.client != ClientId(0) && op.writes; }
 
-// An entry must not wait for a long read, nor fail with a request that is too large.
+// Whether the request must not be batched. An entry must not wait for a long read, nor fail because
+// of one request that is too large.
 bool GoesAlone(const OpPtr& op) {
   return op->pieces == Op::Pieces::kSeveral || op->too_large != Op::TooLarge::kNo;
 }
 
 bool Writes(const OpPtr& op) { return op->writes; }
 
-// An object from before the limit can still be changed and deleted.
+// An object that was created before the limit existed can still be changed and deleted.
 bool IsNameTooLong(const Object& object) {
   const size_t bytes = object.name.size();
   return (bytes > model::kObjectNameBytesMax && object.log().IsUnwritten()) ||
          bytes * object.elements.changes().size() > model::kMadeBytesMax;
 }
 
-// While some node cannot read the time of the last script, only this replica's memory has it.
+// Encodes the state. While some node cannot decode the time of the last script, that time is kept
+// only in this replica's memory.
 std::string EncodeFor(uint32_t data_format, model::ObjectState& state) {
   const int64_t script_time_us = state.script_time_us;
   if (data_format < model::kDataFormatOfScriptTime) state.script_time_us = 0;
@@ -68,7 +70,7 @@ void Writer::StartNext(Object& object) {
   const size_t count =
       one ? 1 : std::min<size_t>(object.queue.size(), core_->options.batch_commands_max);
   auto last = std::find_if(begin + 1, begin + static_cast<ptrdiff_t>(count), GoesAlone);
-  // WATCH is told the number of its entry, so it has to see the state at the end of that entry.
+  // WATCH returns the number of its entry, so it has to see the state at the end of that entry.
   if (!PLANTED_BUG(kWrittenBehindWatch)) {
     last = std::find_if(std::find_if(begin, last, IsWatch), last, Writes);
   }
@@ -131,8 +133,8 @@ void Writer::TryBatch(Object& object, std::vector<OpPtr> ops) {
   if (op != ops.end()) SOMETIMES(kBatchCutByWindow);
   if (!changed || object.state.stamp_ms == model::kNoTime) object.state.stamp_ms = stamp;
   if (changed) return Propose(object, std::move(batch));
-  // Nothing would change (SETNX on a key that exists): the answers are reads, and need a read's
-  // certainty.
+  // Nothing would change (for example SETNX on an existing key). The requests are then reads, and
+  // must be confirmed by a quorum like any read.
   if (!batch.ops.empty()) {
     SOMETIMES(kWriteWasRead);
     return reader_->Start(object, std::move(batch.ops));
@@ -140,14 +142,15 @@ void Writer::TryBatch(Object& object, std::vector<OpPtr> ops) {
   if (!object.queue.empty()) StartNext(object);
 }
 
-// Adds the request to the batch, evaluated; true if it needs an entry. A second attempt of a
-// request that is in the batch already shares its answer.
+// Evaluates the request and adds it to the batch. Returns true if the request needs an entry. A
+// retry of a request that is already in the batch shares its answer.
 bool Writer::AddToBatch(Object& object, Batch& batch, OpPtr op) {
   std::vector<model::Reply> replies;
   const RequestId& id = op->request.id;
-  // No attempt of it can act any more, so nothing has to be remembered. An entry for it would make
-  // the transactions of others fail, and theirs the next one of this client. (Older programs
-  // compare strings by value, so there an attempt still could act.)
+  // If a watched key is outdated, no attempt of the request can take effect, so nothing has to be
+  // remembered. An entry for it would abort the transactions of other clients, whose entries would
+  // in turn abort this client's next one. (Older versions compare strings by value, so an attempt
+  // could still take effect there.)
   const bool all_compare_versions = core_->seam.store->data_format() >= kDataFormatOfMembers;
   if (all_compare_versions && Evaluator::IsOutdated(object, op->request) &&
       !PLANTED_BUG(kFailedExecIsAnEntry)) {
@@ -157,15 +160,15 @@ bool Writer::AddToBatch(Object& object, Batch& batch, OpPtr op) {
   const RequestWindow::ClientSlot* slot = tracked ? object.window.FindClient(id.client) : nullptr;
   bool changed = false;
   if (slot != nullptr && slot->sequence == id.sequence && !PLANTED_BUG(kRepeatInBatchActsTwice)) {
-    CHECK(slot->entry == batch.entry);  // older ones have been answered
+    CHECK(slot->entry == batch.entry);  // retries of older entries were answered already
     SOMETIMES(kRepeatMerged);
     absl::StatusOr<std::vector<model::Reply>> first = model::DecodeReplies(slot->answer);
     CHECK(first.ok());
     replies = *std::move(first);
   } else {
     changed = evaluator_->Run(object, *op, replies, &batch.made);
-    // A tracked request goes through the log even if it changes nothing: another attempt of it may
-    // come later, when it would, and must find this answer.
+    // A tracked request goes through the log even if it changes nothing. A retry may arrive later,
+    // when it would change something, and must find this answer.
     if (tracked && !PLANTED_BUG(kUnchangedNotRemembered)) changed = true;
     if (tracked && changed) {
       object.window.RememberClient(
@@ -192,7 +195,7 @@ void Writer::Propose(Object& object, Batch batch) {
   batch.id = value->id;
   batch.bytes = value->payload.size() + value->effects.size();
   if (batch.ops.size() > 1) SOMETIMES(kCommandsMerged);
-  // Until this is decided, the decoded state is that of the entry to be.
+  // Until the proposal is decided, the decoded state is that of the proposed entry.
   object.decoded.reset();
   for (size_t i = 0; i < batch.ops.size(); ++i) {
     batch.ops[i]->proposed = true;
@@ -221,8 +224,8 @@ ValuePtr Writer::MakeValue(Object& object) {
   }
   if (!PLANTED_BUG(kWindowNotReplicated)) value->window = object.window.Encode();
   value->payload = EncodeFor(core_->seam.store->data_format(), object.state);
-  // An object whose last collection has gone needs no engine any more; one that gets its first
-  // starts from nothing.
+  // An object whose last collection was deleted no longer needs the storage engine. An object that
+  // gets its first collection starts without elements.
   if (!model::HasElements(object.state)) return value;
   value->elements =
       HasElements(object.log().chosen_value()) ? Value::Elements::kChanged : Value::Elements::kAll;
@@ -230,7 +233,7 @@ ValuePtr Writer::MakeValue(Object& object) {
   return value;
 }
 
-// Smaller than it was is always fine: a limit may have been lowered.
+// A value that does not grow is always allowed, because the limit may have been lowered.
 bool Writer::TooLarge(const Object& object, const Value& value) const {
   const size_t bytes = value.payload.size() + value.effects.size();
   const ValuePtr& before = object.log().chosen_value();
@@ -238,8 +241,9 @@ bool Writer::TooLarge(const Object& object, const Value& value) const {
   return bytes > core_->options.object_bytes_max && grows && !PLANTED_BUG(kObjectsGrowForEver);
 }
 
-// What grows without bound ends as a value that no link carries, and takes its node with it. Who of
-// several makes the object too large shows when they are tried one by one.
+// An object that grows without bound would become too large to send, and would crash its node. If
+// the batch has several requests, they are retried one by one to find the one that exceeds the
+// limit.
 void Writer::RefuseTooLarge(Object& object, Batch batch) {
   SOMETIMES(kObjectTooLarge);
   const std::string why = IsNameTooLong(object)
@@ -295,7 +299,8 @@ bool Writer::Settle(Object& object) {
   return true;
 }
 
-// Afterwards the object's state is that of the newest entry, in any case.
+// Returns whether the batch's value was chosen. In either case, the object's decoded state is that
+// of the newest entry afterwards.
 bool Writer::Won(Object& object, const Batch& batch) {
   if (object.log().chosen_value()->id == batch.id) {
     object.decoded = object.log().chosen();
@@ -303,7 +308,7 @@ bool Writer::Won(Object& object, const Batch& batch) {
     return true;
   }
   if (!evaluator_->Decode(object)) return false;
-  // The log holds the newest entry only; whether ours was an earlier one, its window tells.
+  // The log holds only the newest entry. Its window shows whether our proposal was chosen earlier.
   const ProposalId* newest = object.window.FindProposer(core_->seam.self);
   const bool won =
       newest != nullptr && (*newest == batch.id || PLANTED_BUG(kOwnProposalNotCompared));

@@ -1,6 +1,6 @@
-// Consistent write: evaluates the waiting commands of an object on its newest chosen state and
-// proposes the result as the next entry. If another value is chosen there, it evaluates the
-// commands again. This is an optimistic transaction on one object.
+// Serves consistent writes. Evaluates the waiting commands of an object on its newest chosen state
+// and proposes the result as the next entry. If another value is chosen there, the commands are
+// evaluated again. This is an optimistic transaction on one object.
 #ifndef PAXOSSTORE_CORE_REPLICA_REQUESTS_WRITER_H_
 #define PAXOSSTORE_CORE_REPLICA_REQUESTS_WRITER_H_
 
@@ -25,11 +25,15 @@ class Writer {
         reader_(reader),
         fairness_(fairness) {}
 
-  // Starts with the requests that have waited longest. REQUIRES: there are some, and neither a read
-  // nor a batch is in progress.
+  // Takes the oldest requests from the object's queue, and starts them as one quorum read or, if
+  // any of them writes, as one proposal. Leaves them queued if this replica may not propose now.
+  // REQUIRES: the queue is not empty, and the object has no read or proposal in progress.
   void StartNext(Object& object);
-  // An entry was chosen at the batch's entry or later. True if the batch's value was chosen.
-  // REQUIRES: there is a batch.
+  // Resolves the object's batch (the requests that this replica has proposed as one log entry)
+  // after a value was chosen at that entry or a later one. If the batch's value was chosen, answers
+  // the requests and returns true. Otherwise requeues them, or ends them with Outcome::kUnknown if
+  // it cannot tell.
+  // REQUIRES: `object.batch` is set.
   bool Settle(Object& object);
 
  private:

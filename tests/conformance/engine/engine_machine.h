@@ -9,8 +9,8 @@
 #include <string_view>
 
 #include "absl/status/status.h"
-#include "sim/sim_disk.h"
-#include "sim/sim_executor.h"
+#include "sim/disk/sim_disk.h"
+#include "sim/kernel/sim_executor.h"
 #include "tests/conformance/engine/engine_fixture.h"
 
 namespace paxosstore {

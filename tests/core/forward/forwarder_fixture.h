@@ -12,12 +12,12 @@
 
 #include "core/forward/forwarder.h"
 #include "core/model/command_table.h"
-#include "sim/decisions.h"
-#include "sim/determinism_hash.h"
-#include "sim/event_queue.h"
-#include "sim/sim_clock.h"
-#include "sim/sim_executor.h"
-#include "sim/sim_random.h"
+#include "sim/kernel/decisions.h"
+#include "sim/kernel/determinism_hash.h"
+#include "sim/kernel/event_queue.h"
+#include "sim/kernel/sim_clock.h"
+#include "sim/kernel/sim_executor.h"
+#include "sim/kernel/sim_random.h"
 
 namespace paxosstore {
 

@@ -177,7 +177,7 @@ TEST_F(ForwarderTest, ASilentReplicaIsLeftOutUntilItAnswersATrial) {
   const Question beside = write();
   EXPECT_EQ(beside.first, order[1]);
   network_.Answer(beside, Done(2));
-  Run(LeftOut::kPauseLeast);
+  Run(CircuitBreaker::kPauseLeast);
   const Question trial = write();
   EXPECT_EQ(trial.first, order[0]);
   EXPECT_EQ(write().first, order[1]) << "one trial at a time";
@@ -195,7 +195,7 @@ TEST_F(ForwarderTest, AReplicaThatRefusesIsAskedLastUntilItsNextTrial) {
   const Question beside = read();
   EXPECT_NE(beside.first, refused.first);
   network_.Answer(beside, Done(1));
-  Run(LeftOut::kPauseLeast);
+  Run(CircuitBreaker::kPauseLeast);
   EXPECT_EQ(read().first, refused.first);
 }
 
@@ -413,7 +413,7 @@ TEST_F(ForwarderTest, WaitsForALongReadWhileItsReplicaIsAtWork) {
     ASSERT_EQ(network_.asked.size(), 1u);
     const Question again = Next();
     ASSERT_EQ(again.first, first.first);
-    EXPECT_EQ(again.second.request.passed_on, first.second.request.passed_on);
+    EXPECT_EQ(again.second.request.forward_id, first.second.request.forward_id);
     network_.Answer(again, {}, /*at_work=*/true);
   }
   Run(Milliseconds(300));

@@ -1,4 +1,4 @@
-#include "core/forward/probes.h"
+#include "core/peers/probes.h"
 
 #include "tests/core/forward/forwarder_fixture.h"
 #include "tests/core/replica/planted_bug_cases.h"

@@ -1,4 +1,4 @@
-#include "core/model/list.h"
+#include "core/model/lists/list.h"
 
 #include <gtest/gtest.h>
 

@@ -8,9 +8,9 @@
 #include <tuple>
 
 #include "core/base/codec.h"
-#include "core/model/list_span.h"
-#include "core/model/stream.h"
-#include "core/model/table_schema.h"
+#include "core/model/lists/list_span.h"
+#include "core/model/streams/stream.h"
+#include "core/model/tables/table_schema.h"
 #include "tests/core/model/run_command.h"
 
 namespace paxosstore::model {

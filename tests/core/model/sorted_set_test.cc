@@ -1,4 +1,4 @@
-#include "core/model/sorted_set.h"
+#include "core/model/sorted_sets/sorted_set.h"
 
 #include <gtest/gtest.h>
 

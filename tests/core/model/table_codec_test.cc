@@ -1,4 +1,4 @@
-#include "core/model/table_codec.h"
+#include "core/model/tables/table_codec.h"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>

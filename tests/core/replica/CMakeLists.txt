@@ -4,10 +4,12 @@ paxosstore_library(lone_replica PLANTED
   LINK core_replica storage_machine)
 
 paxosstore_test(core_replica_test
-  SOURCES backlog_test.cc objects_test.cc planted_bug_cases.cc planted_bugs_test.cc read_answers_test.cc read_queries_test.cc resident_objects_test.cc
+  SOURCES context/backlog_test.cc context/heartbeats_test.cc context/members_test.cc context/read_queries_test.cc
+    context/unanimity_test.cc objects/objects_test.cc objects/read_answers_test.cc objects/resident_objects_test.cc
+    planted_bug_cases.cc planted_bugs_test.cc
   LIBRARIES lone_replica_planted
   LABELS unit)
 add_subdirectory(protocol)
-add_subdirectory(group)
+add_subdirectory(repair)
 add_subdirectory(elements)
 add_subdirectory(requests)

@@ -37,8 +37,8 @@ EngineHooks SilentHooks() {
   return hooks;
 }
 
-Shard::Context SeamOf(LoneReplica& replica) {
-  Shard::Context seam;
+ShardContext SeamOf(LoneReplica& replica) {
+  ShardContext seam;
   seam.self = n1;
   seam.placement = &replica.placement;
   seam.clock = &replica.clock;

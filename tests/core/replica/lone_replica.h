@@ -12,12 +12,12 @@
 #include <vector>
 
 #include "absl/status/status.h"
-#include "core/replica/group/members.h"
-#include "core/replica/message.h"
-#include "core/replica/objects.h"
-#include "core/replica/shard_core.h"
-#include "sim/decisions.h"
-#include "sim/sim_clock.h"
+#include "core/messages/message.h"
+#include "core/replica/context/members.h"
+#include "core/replica/context/shard_core.h"
+#include "core/replica/objects/objects.h"
+#include "sim/kernel/decisions.h"
+#include "sim/kernel/sim_clock.h"
 #include "tests/conformance/engine/reference_engine.h"
 #include "tests/storage/machine.h"
 

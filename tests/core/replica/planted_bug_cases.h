@@ -1,6 +1,6 @@
 // Shows that tests can fail. For each case, a test of this binary runs again in a process of its
 // own, with a planted bug switched on (core/base/planted_bug.h), and must fail. By hand:
-// PLANTED_BUG=kOldFolderBelieved core_replica_group_test
+// PLANTED_BUG=kOldFolderBelieved core_replica_test
 #ifndef PAXOSSTORE_TESTS_CORE_REPLICA_PLANTED_BUG_CASES_H_
 #define PAXOSSTORE_TESTS_CORE_REPLICA_PLANTED_BUG_CASES_H_
 

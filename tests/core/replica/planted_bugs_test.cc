@@ -17,6 +17,11 @@ INSTANTIATE_TEST_SUITE_P(
         {"kNewRivalNotAwaited", "Objects.FarFromAMajorityEachNewRivalGetsItsTime"},
         {"kMarkedOnlyWhenFull", "Objects.TheStoreHearsAtOnceWhatIsChosenIfThatGivesItRoom"},
         {"kEngineBacklogUncounted", "Backlog.WhatAnEngineHasGotCountsUntilItIsDurable"},
+        {"kReadRoundReused", "Members.QuestionsHaveNewNumbersInEachGeneration"},
+        {"kOthersRoomIgnored", "Members.NewDataNeedsRoomAtAMajority"},
+        {"kReturnAwaitsHeartbeat", "Heartbeats.WhoIsHeardAgainIsToldSoAtOnce"},
+        {"kOldFolderBelieved", "Heartbeats.WhoRemembersALongerLogIsBelieved"},
+        {"kThirdVoteAwaited", "UnanimityTest.ALateThirdVoteLeadsToAPrepare"},
     }),
     PlantedBugCases::NameOf);
 

@@ -135,7 +135,7 @@ std::string All(const Request& request) {
   const RequestId& id = request.id;
   std::string all =
       absl::StrCat(request.object, " ", request.waiter, " ", id.client.value(), " ", id.sequence,
-                   " ", id.since.value(), " ", id.first, " ", id.token, " ", request.passed_on);
+                   " ", id.since.value(), " ", id.first, " ", id.token, " ", request.forward_id);
   for (const model::Command& command : request.commands) {
     absl::StrAppend(&all, "|", std::string(command.spec->name), " ",
                     absl::StrJoin(command.args, " "));
@@ -246,7 +246,7 @@ std::vector<Message> AllKinds() {
   all.emplace_back(ReadBundle{queries}).generation = Generation(6);
   all.emplace_back(UnchangedBundle{queries}).configuration = members.id;
   ForwardQuery fetch;
-  fetch.request.passed_on = UINT64_MAX;
+  fetch.request.forward_id = UINT64_MAX;
   fetch.fetch = {2, ForwardQuery::Fetch::kNoMore};
   all.emplace_back(fetch);
   all.emplace_back(ForwardReply{3, {}, /*at_work=*/true});

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "core/replica/message.h"
+#include "core/messages/message.h"
 
 namespace paxosstore {
 

@@ -3,8 +3,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "sim/world/disk_verbs.h"
-#include "tests/sim/world/cluster.h"
+#include "sim/store/world/disk_verbs.h"
+#include "tests/sim/store/world/cluster.h"
 
 namespace paxosstore::reports {
 namespace {

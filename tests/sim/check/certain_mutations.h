@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "sim/check/register_history.h"
-#include "sim/sim_random.h"
+#include "sim/kernel/sim_random.h"
 
 namespace paxosstore::sim {
 

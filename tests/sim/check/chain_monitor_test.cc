@@ -7,7 +7,7 @@
 #include "sim/check/drawing.h"
 #include "sim/check/register_check.h"
 #include "sim/check/register_steps.h"
-#include "sim/sim_random.h"
+#include "sim/kernel/sim_random.h"
 
 namespace paxosstore::sim {
 namespace {

@@ -5,10 +5,10 @@
 #include <set>
 
 #include "sim/faults/planner.h"
-#include "sim/history/linearizability.h"
 #include "sim/run/planted.h"
 #include "sim/run/run.h"
-#include "tests/sim/history/history_builder.h"
+#include "sim/store/history/linearizability.h"
+#include "tests/sim/store/history/history_builder.h"
 
 namespace paxosstore::sim {
 namespace {

@@ -5,9 +5,9 @@
 
 #include <algorithm>
 
-#include "sim/oracles/exactly_once.h"
 #include "sim/run/planted.h"
 #include "sim/run/run.h"
+#include "sim/store/oracles/exactly_once.h"
 #include "tests/sim/trace/recorded_world.h"
 
 namespace paxosstore::sim {

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "sim/world/network_verbs.h"
+#include "sim/store/world/network_verbs.h"
 #include "tests/sim/trace/recorded_world.h"
 
 namespace paxosstore::sim {

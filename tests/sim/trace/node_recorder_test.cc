@@ -4,7 +4,7 @@
 #include <gmock/gmock.h>
 
 #include "sim/faults/injector.h"
-#include "sim/world/disk_verbs.h"
+#include "sim/store/world/disk_verbs.h"
 #include "tests/sim/trace/recorded_world.h"
 
 namespace paxosstore::sim {

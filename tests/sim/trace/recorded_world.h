@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "sim/trace/recorder.h"
-#include "tests/sim/history/history_builder.h"
+#include "tests/sim/store/history/history_builder.h"
 
 namespace paxosstore::sim {
 

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "sim/world/disk_verbs.h"
+#include "sim/store/world/disk_verbs.h"
 #include "tests/sim/trace/recorded_world.h"
 
 namespace paxosstore::sim {

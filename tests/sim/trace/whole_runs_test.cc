@@ -5,9 +5,9 @@
 #include <functional>
 #include <map>
 
-#include "sim/probe/crash_image.h"
-#include "sim/probe/recovery.h"
 #include "sim/run/run.h"
+#include "sim/store/probe/crash_image.h"
+#include "sim/store/probe/recovery.h"
 
 namespace paxosstore::sim {
 namespace {

@@ -1,5 +1,5 @@
 // Which value `export` and `recover` take where the copies have voted for different ones.
-#include "tools/paxosctl/newest_objects.h"
+#include "net/admin/newest_objects.h"
 
 #include <gtest/gtest.h>
 
@@ -9,7 +9,7 @@
 #include "tests/tools/paxosctl/real_shard.h"
 #include "tests/tools/paxosctl/shell.h"
 
-namespace paxosstore::paxosctl {
+namespace paxosstore::admin {
 namespace {
 
 class NewestObjectsTest : public FolderTest {
@@ -46,4 +46,4 @@ TEST_F(NewestObjectsTest, TwoUnanimousVotesOutrankTheOwnerButNoOrdinaryBallot) {
 }
 
 }  // namespace
-}  // namespace paxosstore::paxosctl
+}  // namespace paxosstore::admin

@@ -13,7 +13,7 @@
 #include "tests/tools/paxosctl/real_shard.h"
 #include "tests/tools/paxosctl/shell.h"
 
-namespace paxosstore::paxosctl {
+namespace paxosstore::admin {
 namespace {
 
 using nlohmann::json;
@@ -230,4 +230,4 @@ TEST_F(PaxosctlTest, NothingOnTheDiskChanges) {
 }
 
 }  // namespace
-}  // namespace paxosstore::paxosctl
+}  // namespace paxosstore::admin

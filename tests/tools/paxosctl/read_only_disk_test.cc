@@ -1,10 +1,10 @@
-#include "tools/paxosctl/read_only_disk.h"
+#include "net/admin/read_only_disk.h"
 
 #include <gtest/gtest.h>
 
 #include "tests/tools/paxosctl/shell.h"
 
-namespace paxosstore::paxosctl {
+namespace paxosstore::admin {
 namespace {
 
 class ReadOnlyDiskTest : public FolderTest {
@@ -45,4 +45,4 @@ TEST_F(ReadOnlyDiskTest, EveryChangeIsRefusedAndNothingChanges) {
 }
 
 }  // namespace
-}  // namespace paxosstore::paxosctl
+}  // namespace paxosstore::admin

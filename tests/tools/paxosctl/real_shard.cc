@@ -6,7 +6,7 @@
 
 #include "tests/storage/machine.h"
 
-namespace paxosstore::paxosctl {
+namespace paxosstore::admin {
 
 using storage::EngineKind;
 
@@ -64,4 +64,4 @@ void RealShard::Await(absl::FunctionRef<void(Done)> call) {
   EXPECT_TRUE(answer.ok()) << answer;
 }
 
-}  // namespace paxosstore::paxosctl
+}  // namespace paxosstore::admin

@@ -6,11 +6,11 @@
 #include <string>
 
 #include "core/elements/element_batch.h"
-#include "net/asio_executor.h"
+#include "net/asio/asio_executor.h"
 #include "storage/posix/posix_disk.h"
 #include "storage/stores.h"
 
-namespace paxosstore::paxosctl {
+namespace paxosstore::admin {
 
 // The store is open from construction to destruction; the folder stays.
 class RealShard {
@@ -38,6 +38,6 @@ class RealShard {
   storage::Stores stores_;
 };
 
-}  // namespace paxosstore::paxosctl
+}  // namespace paxosstore::admin
 
 #endif  // PAXOSSTORE_TESTS_TOOLS_PAXOSCTL_REAL_SHARD_H_

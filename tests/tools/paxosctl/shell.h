@@ -11,7 +11,7 @@
 #include <map>
 #include <string>
 
-namespace paxosstore::paxosctl {
+namespace paxosstore::admin {
 
 struct Said {
   int code = -1;
@@ -49,6 +49,6 @@ class FolderTest : public testing::Test {
   std::string folder_;
 };
 
-}  // namespace paxosstore::paxosctl
+}  // namespace paxosstore::admin
 
 #endif  // PAXOSSTORE_TESTS_TOOLS_PAXOSCTL_SHELL_H_

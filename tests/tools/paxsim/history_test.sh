@@ -53,6 +53,6 @@ sed '2s/\["\(get\|set\)",[^]]*\]/["bitpos","k0","1"]/; 2s/"object":"[^"]*"/"obje
   "$whole" >"$work/unknown.jsonl"
 expect AnUnknownCommandIsUndecided 3 '^key k0: undecided: the reference model .* does not know' check "$work/unknown.jsonl" --format store
 
-real=$(dirname "${BASH_SOURCE[0]}")/../../sim/history/real_restarts.jsonl
+real=$(dirname "${BASH_SOURCE[0]}")/../../sim/store/history/real_restarts.jsonl
 expect AKeyOfRealNodesMayBeJudgedAlone 0 '^linearizable: 140 operations on 1 key' check "$real" --format store
 exit $failed

@@ -46,7 +46,7 @@ CASES = [
 
 
 def run(paxsim, scenario, seed, *flags):
-    command = [paxsim, "run", f"scenarios/{scenario}.textproto", "--seed", str(seed), *flags]
+    command = [paxsim, "run", scenario, "--seed", str(seed), *flags]
     code = subprocess.run(command, capture_output=True, check=False).returncode
     if code not in (0, 1):
         sys.exit(f"{' '.join(command)}: exit {code}")

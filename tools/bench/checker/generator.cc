@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/base/check.h"
-#include "sim/sim_random.h"
+#include "sim/kernel/sim_random.h"
 
 namespace paxosstore::bench {
 namespace {
@@ -54,7 +54,7 @@ class Generator {
   sim::RegisterHistories histories_;
   std::vector<RegisterOperation>& operations_;
   std::vector<Client> clients_;
-  std::vector<uint32_t> late_;  // given up, and still to take effect
+  std::vector<uint32_t> late_;  // abandoned operations that have yet to take effect
   ValueId state_ = sim::kAbsent;
   uint64_t events_ = 0, processes_ = 0, written_ = 0;
   uint32_t given_up_ = 0, open_ = 0;
@@ -83,7 +83,7 @@ void Generator::Begin(Client& client) {
   RegisterOperation operation;
   operation.process = std::to_string(client.process);
   operation.span.start = ++events_;
-  // Evenly: as much of the unanswered as of all.
+  // Spread the unanswered operations evenly over the history.
   const bool give_up =
       uint64_t{given_up_} * plan_.operations < uint64_t{plan_.unanswered} * operations_.size() ||
       plan_.operations - operations_.size() <= plan_.unanswered - given_up_;
@@ -100,13 +100,13 @@ void Generator::Begin(Client& client) {
   if (give_up && MayBeGivenUp()) GiveUp(client);
 }
 
-// The largest value is only for those that are answered: see Ending::kStale.
+// Only answered operations write the largest value: see Ending::kStale.
 ValueId Generator::NewValue(bool given_up) {
   if (plan_.values == 0) return Value(++written_);
   return Value(random_.Below(plan_.values - (given_up ? 1 : 0)));
 }
 
-// Nobody waits for it any more. The client comes back as another process.
+// Abandons the client's operation. The client continues under a new process number.
 void Generator::GiveUp(Client& client) {
   ++given_up_;
   --open_;

@@ -22,7 +22,7 @@ enum class Ending : uint8_t {
 
 struct HistoryPlan {
   uint64_t seed = 1;
-  uint32_t operations = 1000;  // without the operations at the end
+  uint32_t operations = 1000;  // not counting the operations that `ending` adds
   uint32_t clients = 10;
   uint32_t unanswered = 0;  // spread evenly; half of them take effect, now or much later
   uint32_t values = 0;      // 0: no value is written twice, and there is no compare-and-set

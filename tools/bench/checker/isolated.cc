@@ -50,7 +50,7 @@ Ended HowItEnded(int status) {
 
 void Teller::Tell(std::string line) {
   line += '\n';
-  // Short enough for a pipe to take it at once.
+  // The line is short enough for a single write to the pipe.
   if (write(pipe_, line.data(), line.size()) != static_cast<ssize_t>(line.size())) _exit(1);
 }
 

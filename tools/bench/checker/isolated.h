@@ -14,7 +14,7 @@ namespace paxosstore::bench {
 
 struct Limits {
   uint32_t seconds = 30;
-  uint64_t memory_bytes = uint64_t{4} << 30;  // of address space
+  uint64_t memory_bytes = uint64_t{4} << 30;  // the limit of the address space
 };
 
 enum class Ended : uint8_t { kDone, kOutOfTime, kOutOfMemory, kFailed };
@@ -22,16 +22,16 @@ enum class Ended : uint8_t { kDone, kOutOfTime, kOutOfMemory, kFailed };
 struct Isolated {
   Ended ended = Ended::kFailed;
   std::vector<std::string> lines;  // the lines that it sent before it ended
-  int64_t peak_kb = 0;             // of resident memory
+  int64_t peak_kb = 0;             // peak resident memory
 };
 
 // In the working process: sends lines to the process that waits for it.
 class Teller {
  public:
   explicit Teller(int pipe) : pipe_(pipe) {}
-  // The longest line, without its end.
+  // Sends one line, given without its newline. It must be short enough for one write to a pipe.
   void Tell(std::string line);
-  // Starts the time limit again.
+  // Restarts the time limit.
   void Rewind(const Limits& limits);
 
  private:

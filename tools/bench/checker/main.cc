@@ -62,7 +62,7 @@ void PrintHead() {
               "aim");
 }
 
-// The operations of the counterexample.
+// Returns the number of operations in the counterexample, as a table cell.
 std::string ExampleOf(const Row& row, const json& found) {
   const bool wanted = row.evidence && found.value("wrong", 0) > 0;
   return wanted && !found.contains("evidence") ? "limit" : Figure(found, "evidence", "%.0f");
@@ -84,7 +84,7 @@ void Print(const Row& row, const json& found) {
   std::fflush(stdout);
 }
 
-// Writes instead of measuring.
+// Writes the generated histories to `folder` instead of measuring them.
 absl::Status Write(const std::vector<Row>& rows, const std::string& folder) {
   for (const Row& row : rows) {
     if (!row.plan.has_value()) continue;

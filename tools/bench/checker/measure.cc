@@ -32,7 +32,7 @@ struct Judged {
   double ms = 0;
 };
 
-// Of all keys, whatever the first of them says.
+// Checks all keys, even after one of them has shown a violation.
 Judged Judge(NamedHistories& named, uint64_t budget) {
   Judged judged;
   const Clock::time_point begin = Clock::now();
@@ -109,7 +109,7 @@ json JudgeAll(std::vector<NamedHistories>& all, const MeasureOptions& options) {
   return found;
 }
 
-// Of the first key that has any.
+// Measures the counterexample of the first key that has one.
 json FindEvidence(NamedHistories& named, uint64_t budget) {
   const Clock::time_point begin = Clock::now();
   for (const sim::RegisterHistory& key : named.histories.keys) {
@@ -121,7 +121,7 @@ json FindEvidence(NamedHistories& named, uint64_t budget) {
   return json::object();
 }
 
-// Each piece of news as soon as it is there: a limit may end the rest.
+// Sends each result as soon as it is known, because a limit may end the process at any time.
 void Work(const MeasureOptions& options, MakeHistories make, Teller& teller) {
   absl::StatusOr<std::vector<NamedHistories>> all = make();
   if (!all.ok()) return teller.Tell(json{{"error", std::string(all.status().message())}}.dump());
@@ -157,7 +157,7 @@ json Measure(const MeasureOptions& options, MakeHistories make) {
   if (!idle.ok() || !run.ok()) return {{"error", "cannot start a process"}};
   json found = json::object();
   for (const std::string& line : run->lines) found.update(json::parse(line));
-  // Once the verdict is there, a limit has ended the search for a counterexample only.
+  // If the verdict has arrived, a limit can only have ended the search for a counterexample.
   found["ended"] = found.contains("ms") ? "done" : NameOf(run->ended);
   if (!found.contains("peak_kb")) found["peak_kb"] = run->peak_kb;
   for (const char* name : {"history_kb", "peak_kb"}) {

@@ -25,12 +25,12 @@ using MakeHistories = absl::FunctionRef<absl::StatusOr<std::vector<NamedHistorie
 
 struct MeasureOptions {
   Limits limits;
-  uint32_t rounds = 5;  // the median counts; fewer rounds if one takes long
-  uint64_t budget = 0;  // of CheckRegister
+  uint32_t rounds = 5;  // the median is reported; slow histories get fewer rounds
+  uint64_t budget = 0;  // the search budget of CheckRegister
   bool evidence = false;
 };
 
-// A JSON object; "error" says that nothing could be measured. Its fields are:
+// Returns a JSON object. It has the field "error" if nothing could be measured, otherwise these:
 //
 //   ended            "done", "out of time", "out of memory" or "failed"
 //   histories, operations, unanswered

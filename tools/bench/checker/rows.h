@@ -14,14 +14,14 @@ namespace paxosstore::bench {
 struct Row {
   std::string name;
   std::string aim;
-  std::vector<ListedHistory> listed;  // either these
-  std::optional<HistoryPlan> plan;    // or this
-  std::string skipped;                // neither, and why
+  std::vector<ListedHistory> listed;  // recorded histories, or
+  std::optional<HistoryPlan> plan;    // a generated history, or
+  std::string skipped;                // the reason why the row is skipped
   bool evidence = false;              // also measure the counterexample
 };
 
 struct RowOptions {
-  std::string histories;  // the folder of the recorded ones; may be absent
+  std::string histories;  // the directory of recorded histories; may be absent
   std::string data;       // tests/data/histories
   bool quick = false;     // leave out everything that takes long
 };

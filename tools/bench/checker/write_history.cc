@@ -58,7 +58,7 @@ std::string EtcdText(const sim::RegisterHistory& history, const sim::Values& val
 }
 
 std::string KvText(const sim::RegisterHistory& history, const sim::Values& values) {
-  // What was never written is empty in this format.
+  // A key that was never written is empty in this format.
   const auto quoted = [&values](sim::ValueId value) {
     return "\"" + (value == sim::kAbsent ? std::string() : values.Text(value)) + "\"";
   };

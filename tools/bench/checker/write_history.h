@@ -9,9 +9,9 @@
 
 namespace paxosstore::bench {
 
-// One register in the format `etcd` of sim/check/formats/formats.h.
+// Returns the history of one register in the format `etcd` of sim/check/formats/formats.h.
 std::string EtcdText(const sim::RegisterHistory& history, const sim::Values& values);
-// The same in the format `kv`. REQUIRES: there is no compare-and-set.
+// Returns the history in the format `kv`. REQUIRES: there is no compare-and-set.
 std::string KvText(const sim::RegisterHistory& history, const sim::Values& values);
 bool HasCompareAndSet(const sim::RegisterHistory& history);
 

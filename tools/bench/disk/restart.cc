@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "core/base/status_macros.h"
-#include "net/asio_executor.h"
+#include "net/asio/asio_executor.h"
 #include "storage/open.h"
 #include "storage/posix/posix_disk.h"
 
@@ -17,7 +17,7 @@ namespace {
 
 constexpr uint32_t kFlying = 256;
 
-// One life of a store.
+// A store from its opening to its closing.
 class Life {
  public:
   absl::Status Open(const std::string& folder, bool hints) {

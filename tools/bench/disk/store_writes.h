@@ -11,7 +11,7 @@
 
 #include "absl/status/statusor.h"
 #include "core/paxoslog/entry_store.h"
-#include "net/asio_executor.h"
+#include "net/asio/asio_executor.h"
 #include "storage/posix/posix_disk.h"
 #include "tools/bench/load/recorder.h"
 
@@ -27,7 +27,7 @@ class StoreWrites {
   // Opens a store in `folder`, which must exist and be empty.
   StoreWrites(const std::string& folder, uint32_t objects, size_t value_bytes);
 
-  // One run for each depth, of `length` each.
+  // Does one run of duration `length` for each depth.
   absl::StatusOr<std::vector<Run>> Measure(const std::vector<uint32_t>& depths, Nanos length);
 
  private:

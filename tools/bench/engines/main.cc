@@ -43,8 +43,8 @@ struct Options {
   Load load;
 };
 
-// In a process of its own: nothing of one system is left when the next one begins, and the
-// kernel's counters are those of one.
+// Measures a system in a child process, so that it leaves no state for the next system and the
+// kernel's counters cover only this one.
 absl::Status MeasureApart(const SystemKind& kind, const Options& options, Measured* measured) {
   std::string folder = options.folder + "/bench-engines-XXXXXX";
   if (mkdtemp(folder.data()) == nullptr) return absl::InternalError("cannot make " + folder);

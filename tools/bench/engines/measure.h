@@ -15,7 +15,7 @@ struct Load {
   uint64_t value_bytes = 100;
   uint64_t batch = 100;  // keys put and synced together
   uint64_t gets = 1'000'000;
-  uint64_t scans = 2'000;  // of `scan_keys` each
+  uint64_t scans = 2'000;  // each reads `scan_keys` keys
   uint64_t scan_keys = 100;
   uint64_t seed = 1;
 };
@@ -29,8 +29,8 @@ struct Measured {
   double scan = 0;       // keys read by scans of `scan_keys` from random places
   double whole_scan = 0;
   double reopen = 0;               // seconds
-  double space = 0;                // bytes of files : bytes of keys and values that live
-  double write_amplification = 0;  // bytes written to the kernel : bytes put
+  double space = 0;                // file bytes per byte of live keys and values
+  double write_amplification = 0;  // bytes written to the kernel per byte put
 };
 
 // `folder` must exist and be empty.

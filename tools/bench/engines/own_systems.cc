@@ -1,7 +1,7 @@
 // Our own stores as a shard uses them: what is put is durable in the log, and visible in an engine.
 #include <optional>
 
-#include "net/asio_executor.h"
+#include "net/asio/asio_executor.h"
 #include "storage/posix/posix_disk.h"
 #include "storage/stores.h"
 #include "tools/bench/engines/system.h"
@@ -39,7 +39,7 @@ class OwnSystem : public System {
       stores_ = *std::move(stores);
       return absl::OkStatus();
     });
-    // The log makes its first segments.
+    // In a new directory, wait until the log has created its first segments.
     return opened.ok() && names->empty() ? Rest() : opened;
   }
 
@@ -61,7 +61,7 @@ class OwnSystem : public System {
       return absl::OkStatus();
     });
   }
-  // Until nothing is written any more.
+  // Runs the loop until the process has stopped writing.
   absl::Status Rest() {
     for (uint64_t before = 0; before != BytesWritten();) {
       before = BytesWritten();
@@ -119,7 +119,7 @@ class Strings final : public OwnSystem {
   absl::Status Settle() override { return Rest(); }
 };
 
-// All keys are elements of one object, each batch an entry of it.
+// All keys are elements of one object, and each batch is one entry of its log.
 class OnEngine final : public OwnSystem {
  public:
   using OwnSystem::OwnSystem;
@@ -138,8 +138,8 @@ class OnEngine final : public OwnSystem {
     record.object = kObject;
     record.entry = EntryId(written_);
     record.value = std::move(value);
-    // The engine gets it while the log is being synced: a shard does not wait for its engine
-    // either.
+    // The engine applies the batch while the log is being synced. A shard does not wait for its
+    // engine either.
     return RunUntilDone([&](Done done) {
       stores_.entries->Write(record, std::move(done));
       loop_.Post([&] { failure_.Update(stores_.engine->Apply(kObject, record.entry, effects)); });

@@ -1,6 +1,6 @@
-// LevelDB and RocksDB as Debian ships them, with their defaults but for what makes the comparison
-// even: every batch is synced, ten bits of bloom filter a key, a block cache of 64 MiB, no
-// compression (the values are random).
+// LevelDB and RocksDB as Debian ships them, with their defaults except for the settings that make
+// the comparison fair: every batch is synced, ten bits of bloom filter a key, a block cache of 64
+// MiB, no compression (the values are random).
 #include <leveldb/cache.h>
 #include <leveldb/db.h>
 #include <leveldb/filter_policy.h>

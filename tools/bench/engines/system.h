@@ -14,7 +14,7 @@
 
 namespace paxosstore::bench {
 
-// For the block cache, if a system has one.
+// The size of the block cache, if a system has one.
 inline constexpr size_t kCacheBytes = 64 << 20;
 
 // The bytes that this process has written with system calls.
@@ -31,8 +31,8 @@ class System {
   virtual absl::Status Put(const Batch& batch) = 0;
   // NotFound if the key is absent.
   virtual absl::Status Get(const std::string& key, std::string* value) = 0;
-  // Up to `limit` keys starting at `from`, in their order. UnimplementedError if the system has no
-  // scans.
+  // Visits up to `limit` keys starting at `from`, in their order. UnimplementedError if the system
+  // has no scans.
   virtual absl::Status Scan(const std::string& from, size_t limit,
                             absl::FunctionRef<void(std::string_view, std::string_view)> visit) = 0;
   // Returns when all background work has ended.

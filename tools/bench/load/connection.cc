@@ -42,7 +42,7 @@ void Connection::Dial(Nanos now) {
       errno != EINPROGRESS) {
     return Lose(std::strerror(errno));
   }
-  // Edge-triggered, once for both directions: no epoll_ctl on the way of a request.
+  // Register once, edge-triggered, for both directions, so that requests need no epoll_ctl.
   epoll_event event{.events = EPOLLIN | EPOLLOUT | EPOLLRDHUP | EPOLLET, .data = {.ptr = this}};
   if (epoll_ctl(epoll_, EPOLL_CTL_ADD, fd_, &event) != 0) Lose(std::strerror(errno));
 }
@@ -90,7 +90,7 @@ void Connection::Receive(std::span<char> scratch) {
         dialect_->Take({scratch.data(), static_cast<size_t>(size)}, out_, answered);
     if (!taken.ok()) return Lose(std::string(taken.message()));
     if (!out_.empty()) Flush();
-    // A short read has emptied the socket: the next bytes will be an edge of their own.
+    // A short read has emptied the socket: the next bytes will trigger a new event.
     if (state_ != State::kUp || static_cast<size_t>(size) < scratch.size()) return;
   }
 }

@@ -31,7 +31,7 @@ class Connection {
 
   // Connects to the next endpoint when it is time. Does nothing while there is a connection.
   void Dial(Nanos now);
-  // Whether it can take a batch.
+  // Whether the client can accept a batch.
   bool idle() const { return state_ == State::kUp && outstanding_ == 0; }
   bool down() const { return state_ == State::kDown; }
   // Whether there was ever a connection.

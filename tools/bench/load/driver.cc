@@ -17,7 +17,7 @@ constexpr uint64_t kFillBatch = 16;
 constexpr Nanos kSecond = 1'000'000'000;
 constexpr Nanos kConnectPatience = 10 * kSecond;
 constexpr Nanos kUnansweredAfter = kSecond;
-// How often the loop looks up although nothing arrives: to dial again, and to end in time.
+// The longest wait in epoll. The loop wakes up this often to reconnect and to stop on time.
 constexpr Nanos kPatience = 5'000'000;
 
 Nanos ToNanos(double seconds) { return static_cast<Nanos>(seconds * 1e9); }
@@ -170,8 +170,8 @@ void Driver::Serve(Source source, absl::FunctionRef<bool(Nanos now)> done) {
   for (Nanos dial_at = 0;;) {
     const Nanos now = Now();
     if (done(now)) return;
-    // A look at thousands of clients in every turn would take the processor's cache from the
-    // server.
+    // Scanning thousands of clients in every iteration would evict the server's data from the CPU
+    // cache.
     if (now >= dial_at) {
       DialAll(now);
       dial_at = now + kPatience;
@@ -195,7 +195,8 @@ void Driver::FeedNext(Source source, Nanos now) {
 void Driver::Feed(Source source, Nanos now) {
   if (options_.in_turn) return FeedNext(source, now);
   while (!idle_.empty()) {
-    // At a low rate the client that was answered last would do all the work, at one node.
+    // With --spread, take clients in FIFO order. Otherwise, at a low rate, the client that was
+    // answered last would send all requests, to one node.
     Connection* client = options_.spread ? idle_.front() : idle_.back();
     Nanos start = 0;
     if (client->idle()) {

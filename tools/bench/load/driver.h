@@ -50,8 +50,8 @@ class Driver {
   void Poll(Source source);
   Nanos Patience(Nanos now) const;
   Connection* DialAll(Nanos now);
-  // Counts requests that have waited for long. Without them the server would look better than it
-  // is.
+  // Counts requests that have been unanswered for a long time as errors. Without them the server
+  // would look better than it is.
   void CountUnanswered(Nanos now);
 
   const Options options_;

@@ -1,5 +1,5 @@
-// etcd's KV service as its own clients speak it: gRPC on HTTP/2, one connection a client. What
-// arrives without the status 0, or without the message that belongs to it, is an error.
+// etcd's KV service as its own clients speak it: gRPC on HTTP/2, one connection a client. A
+// response without the status 0, or without its message, is an error.
 #include <nghttp2/nghttp2.h>
 
 #include <array>
@@ -66,7 +66,8 @@ bool HoldsKey(std::string_view message) {
   return false;
 }
 
-// The message in a gRPC body, if the body is exactly one uncompressed message.
+// Extracts the message from a gRPC body. Returns false unless the body is exactly one uncompressed
+// message.
 bool Unframe(std::string_view body, std::string_view& message) {
   if (body.size() < kGrpcPrefix || body[0] != 0) return false;
   size_t length = 0;

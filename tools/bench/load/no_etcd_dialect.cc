@@ -1,4 +1,4 @@
-// Stands for etcd_dialect.cc where libnghttp2 is missing.
+// Replaces etcd_dialect.cc where libnghttp2 is missing.
 #include "tools/bench/load/dialect.h"
 
 namespace paxosstore::bench {

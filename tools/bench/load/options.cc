@@ -15,7 +15,7 @@ const std::map<std::string, Mix> kMixes = {{"get", Mix::kGet},
 const std::map<std::string, Protocol> kProtocols = {{"resp", Protocol::kResp},
                                                     {"etcd", Protocol::kEtcd}};
 
-// What is given by name.
+// The enum options, as the names that the command line uses for them.
 struct Names {
   std::string protocol = "resp";
   std::string command = "set";

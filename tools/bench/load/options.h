@@ -34,7 +34,7 @@ struct Options {
   bool json = false;
 };
 
-// Nothing if the program should end now with `exit_code`.
+// Returns nullopt if the program should end now with `exit_code`.
 std::optional<Options> ParseOptions(int argc, char** argv, int& exit_code);
 
 const char* NameOf(Mix mix);

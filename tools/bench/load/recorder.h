@@ -25,7 +25,7 @@ enum class Outcome : uint8_t {
 
 class Recorder {
  public:
-  // The answers that came in one part of the time.
+  // The answers that arrived in one interval of length kInterval.
   static constexpr Nanos kInterval = 100'000'000;
   struct Interval {
     uint64_t completed = 0, errors = 0;

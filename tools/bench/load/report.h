@@ -1,4 +1,4 @@
-// The results of a run, for people and for programs.
+// Formats the results of a run as text or as JSON.
 #ifndef PAXOSSTORE_TOOLS_BENCH_LOAD_REPORT_H_
 #define PAXOSSTORE_TOOLS_BENCH_LOAD_REPORT_H_
 

@@ -1,4 +1,4 @@
-// RESP2, as much of it as answers to GET, SET and INCR can be.
+// The subset of RESP2 that is needed for GET, SET and INCR.
 #include <charconv>
 #include <deque>
 

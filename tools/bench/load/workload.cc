@@ -10,7 +10,7 @@ constexpr size_t kDigits = 12;
 constexpr size_t kStampDigits = 12;
 constexpr uint64_t kKeysOfSeed = 100'000'000;
 constexpr uint64_t kSeeds = 9'999;
-// Has no factor in common with kKeysOfSeed, so its multiples reach each key once.
+// The stride has no factor in common with kKeysOfSeed, so its multiples reach each key once.
 constexpr uint64_t kStride = 61'803'399;
 
 void WriteDigits(uint64_t number, char* end, size_t digits) {

@@ -15,8 +15,8 @@ struct Request {
   uint64_t key = 0;
 };
 
-// The name of the key: 16 bytes, as in redis-benchmark. Counters have separate names, because INCR
-// fails on a value from SET.
+// Appends the name of the key: 16 bytes, as in redis-benchmark. Counters have separate names,
+// because INCR fails on a value from SET.
 void AppendKey(Request request, std::string& out);
 
 // kInsert sets keys that nobody has set before: each seed below 9,999 has 100 million of its own.
@@ -24,9 +24,9 @@ enum class Mix : uint8_t { kGet, kSet, kInsert, kIncr, kMixed };
 
 class Workload {
  public:
-  // REQUIRES: keys > 0, reads_percent <= 100 (of Mix::kMixed).
+  // REQUIRES: keys > 0, reads_percent <= 100 (used by Mix::kMixed).
   Workload(Mix mix, uint64_t keys, uint32_t reads_percent, uint64_t seed);
-  // Uniform over the keys, without end. New keys come in no order.
+  // Returns the next request. Keys are drawn uniformly; the new keys of kInsert are not sorted.
   Request Next();
 
  private:

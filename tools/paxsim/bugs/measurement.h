@@ -26,7 +26,8 @@ struct BugSearchOptions {
   std::chrono::milliseconds run_limit = std::chrono::seconds(10);  // See SeedSearch::Options.
 };
 
-// Prints finds, failing seeds and its progress. REQUIRES: sim::PlantedBugsAreCompiledIn().
+// Runs the measurement, and prints the bugs found, the failing seeds and the progress. REQUIRES:
+// sim::PlantedBugsAreCompiledIn().
 class BugMeasurement {
  public:
   // Stores the table. It is called every few seconds and at the end of each step.

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/sim_random.h"
+#include "sim/kernel/sim_random.h"
 
 namespace paxosstore::paxsim {
 namespace {
@@ -99,7 +99,7 @@ SeedFindings SeedSearch::TryInGroups() {
       rest.push_back(bug);
     }
   }
-  // Besides the quiet group, a seed pays either for one bug alone or for the disturbing group.
+  // Besides the quiet group, each seed runs either one bug alone or the disturbing group.
   const bool one_alone = !rest.empty() && random.Below(2) == 0;
   if (one_alone) {
     const auto chosen = std::ranges::min_element(rest, DeservesRunAloneMore);

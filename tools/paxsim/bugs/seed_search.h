@@ -48,7 +48,7 @@ class SeedSearch {
   struct Options {
     uint64_t seed = 0;
     bool is_rerun = false;  // The campaign runs this seed twice.
-    // A bug hangs if its run takes this much processor time, and 20 times that of the clean run.
+    // A run counts as hung if it takes this much CPU time, and also 20 times that of the clean run.
     std::chrono::microseconds run_limit = std::chrono::seconds(10);
   };
   using Runner = std::function<TrialResult(const Trial&)>;
@@ -65,7 +65,7 @@ class SeedSearch {
   TrialResult Run(std::span<SoughtBug* const> group, std::chrono::microseconds limit);
   std::chrono::microseconds ShortLimit() const;
   std::chrono::microseconds LongLimit() const;
-  // Both return whether the run has failed.
+  // These two functions return whether the run has failed.
   bool TryAlone(SoughtBug* bug, bool with_long_limit);
   bool Bisect(std::span<SoughtBug* const> group);
 

@@ -28,7 +28,7 @@ enum class BugKind : uint8_t {
 };
 
 struct BugRow {
-  // People write these three fields.
+  // These three fields are written by hand.
   BugKind kind = BugKind::kStore;
   std::string test;    // A hand-written ctest test that finds the bug, or empty.
   std::string reason;  // Why the stock campaign misses the bug, or empty.
@@ -65,7 +65,7 @@ struct BugScore {
 };
 // Counts a bug as found only if its seed is at most `last_seed`.
 BugScore ScoreOf(const BugTable& table, uint64_t last_seed = kMeasuredSeeds);
-// "290 of 317 planted bugs in core and storage (91.4 %)"
+// Returns a text such as "290 of 317 planted bugs in core and storage (91.4 %)".
 std::string ScoreText(const BugScore& score);
 
 }  // namespace paxosstore::paxsim

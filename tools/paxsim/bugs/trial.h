@@ -23,7 +23,8 @@ struct Trial {
 };
 
 struct TrialResult {
-  // The oracle that failed, kProcessDied, or kRunHung if the limit was exceeded. Empty: passed.
+  // The oracle that failed, kProcessDied, or kRunHung if the limit was exceeded. It is empty if the
+  // run passed.
   std::string oracle;
   uint64_t trace_hash = 0;
   std::chrono::microseconds cpu{0};

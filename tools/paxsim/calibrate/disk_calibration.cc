@@ -9,8 +9,8 @@
 
 #include "core/base/check.h"
 #include "core/base/status_macros.h"
-#include "net/asio_executor.h"
-#include "sim/sim_random.h"
+#include "net/asio/asio_executor.h"
+#include "sim/kernel/sim_random.h"
 #include "storage/posix/posix_disk.h"
 #include "tools/paxsim/calibrate/recorded_device.h"
 #include "tools/paxsim/calibrate/volume.h"
@@ -58,7 +58,7 @@ class RealWorld {
       fs::create_directories(Path(name));
     }
     constexpr uint64_t kBytesOfExt4 = uint64_t{16} << 20;
-    constexpr uint64_t kBytesOfOthers = uint64_t{320} << 20;  // they want as much
+    constexpr uint64_t kBytesOfOthers = uint64_t{320} << 20;  // xfs and btrfs need more space
     const uint64_t bytes = options_.file_system == "ext4" ? kBytesOfExt4 : kBytesOfOthers;
     ASSIGN_OR_RETURN(device_, RecordedDevice::Mount(Path("device"), bytes));
     RETURN_IF_ERROR(MakeFileSystem(options_.file_system, device_->path()));
@@ -82,7 +82,7 @@ class RealWorld {
   }
   uint64_t position() const { return device_->position(); }
 
-  // What the file system finds after a power cut at `position`.
+  // Returns the files that the file system recovers after a power cut at `position`.
   absl::StatusOr<Files> AfterPowerCut(uint64_t position) {
     const std::string image = Path("image");
     std::ofstream(image, std::ios::binary) << device_->AfterPowerCut(position, random_);
@@ -121,7 +121,7 @@ std::string Story(const Play& play, size_t last) {
   return story;
 }
 
-// Where to cut between two positions, both included: at both ends, and at some in between.
+// Returns the positions at which to cut the power: `begun`, `ended`, and some in between.
 std::vector<uint64_t> Cuts(uint64_t begun, uint64_t ended, sim::RandomStream& random) {
   if (begun == ended) {
     return random.Chance({1, 8}) ? std::vector<uint64_t>{begun} : std::vector<uint64_t>{};
@@ -144,7 +144,7 @@ absl::StatusOr<CalibrationResult> CalibrateDisk(const Play& play,
     RETURN_IF_ERROR(real.Do(play[i]));
     simulated.Begin(play[i]);
     ++result.steps;
-    // A sync has been called here, and is not complete.
+    // If the step is a sync, the simulated disk has started it but not yet completed it.
     for (const uint64_t cut : Cuts(begun, real.position(), random)) {
       ASSIGN_OR_RETURN(const Files found, real.AfterPowerCut(cut));
       const sim::RemainsVerdict verdict = sim::JudgeRemains(simulated.model(), found);

@@ -6,27 +6,28 @@
 #include <string>
 
 #include "absl/status/statusor.h"
-#include "sim/sim_disk_remains.h"
+#include "sim/disk/sim_disk_remains.h"
 #include "tools/paxsim/calibrate/play.h"
 
 namespace paxosstore::paxsim::calibrate {
 
 struct CalibrationOptions {
   std::string file_system = "ext4";
-  std::string folder;  // an empty one, for mounts
+  std::string folder;  // an empty directory for mount points
   uint64_t seed = 1;   // decides when the power is cut, and what survives
-  // For tests: the disk lies, so files are found that the model must call impossible.
+  // For tests: the device ignores flushes, which leaves files that the model must reject as
+  // impossible.
   bool ignore_flushes = false;
 };
 
 struct CalibrationResult {
   uint64_t steps = 0;
   uint64_t cuts = 0;
-  // Of what was not synced when the power was cut.
+  // The fates of the pages and names that were not synced when the power was cut.
   sim::PageFates pages;
   sim::NameFates names;
-  // The first files found that the simulated disk could not have left, with the steps before; empty
-  // if there are none.
+  // Describes the first state of the files that the simulated disk could not have left, and the
+  // steps that led to it. Empty if there is no such state.
   std::string impossible;
 };
 

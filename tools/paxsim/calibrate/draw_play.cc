@@ -1,6 +1,6 @@
 #include <algorithm>
 
-#include "sim/sim_random.h"
+#include "sim/kernel/sim_random.h"
 #include "tools/paxsim/calibrate/play_sources.h"
 
 namespace paxosstore::paxsim::calibrate {
@@ -8,7 +8,7 @@ namespace {
 
 constexpr size_t kSteps = 40;
 constexpr uint64_t kFileBytesMax = 48 << 10;
-// Unsynced operations on names: every subset of them is tried.
+// The limit on unsynced directory operations. It is small because every subset of them is tried.
 constexpr uint32_t kNamesMax = 6;
 
 class Author {
@@ -49,7 +49,8 @@ class Author {
     Add({.kind = Step::Kind::kOpen, .file = number, .name = files_.back().name});
   }
 
-  // Appends, rewrites of single sectors, blocks of zeros. Every write has bytes of its own.
+  // Adds a write at a random offset: unaligned bytes, whole pages, or pages of zeros. Except for
+  // the zeros, each write uses its own fill byte.
   void AddWrite(uint32_t file) {
     const auto mark = static_cast<char>('!' + play_.size());
     const bool whole_pages = random_.Chance({1, 3});
@@ -62,7 +63,7 @@ class Author {
          .bytes = std::string(length, zeros ? '\0' : mark)});
   }
 
-  // Every second time over a file that is there.
+  // Renames a file. About half of the renames replace an existing file, if there is another one.
   void Rename(size_t which) {
     const std::string from = files_[which].name;
     const size_t other = random_.Below(files_.size());

@@ -4,7 +4,7 @@
 #include <map>
 #include <memory>
 
-#include "sim/sim_network.h"
+#include "sim/network/sim_network.h"
 
 namespace paxosstore::paxsim::calibrate {
 namespace {
@@ -12,7 +12,7 @@ namespace {
 using Kind = LinkFault::Kind;
 
 constexpr NodeId kStruck(1), kOther(2);
-constexpr uint64_t kHeaderBytes = 120;  // of a message, its frame, and packets
+constexpr uint64_t kHeaderBytes = 120;  // message, frame and packet headers
 
 struct Numbered : Payload {
   explicit Numbered(size_t n) : number(n) {}
@@ -139,7 +139,7 @@ std::string ToString(const LinkFault& fault) {
 }
 
 Exchange SimulateExchange(const LinkFault& fault, uint64_t seed) {
-  // Some messages are underway when the fault begins.
+  // Vary the start time so that, for some seeds, messages are in flight when the fault begins.
   const Duration shift = Microseconds(static_cast<int64_t>(seed * 50 % 5000));
   return SimulatedTrial(fault, seed).Run(shift);
 }

@@ -1,5 +1,5 @@
-// Two nodes send each other a message every few milliseconds, and one fault strikes between them.
-// This happens over real TCP connections and over the simulated network.
+// Two nodes send each other a message every few milliseconds, and one fault is injected between
+// them. This happens over real TCP connections and over the simulated network.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_CALIBRATE_LINK_TRIAL_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_CALIBRATE_LINK_TRIAL_H_
 
@@ -20,16 +20,16 @@ struct LinkFault {
     kCutOneWay,  // nothing from node 1 arrives
     kReset,      // all connections end
     kSlow,       // node 1 sends more than the link carries
-    kPause,      // the process of node 1 stands still
-    kPowerLoss,  // node 1 is gone without a word, and returns
+    kPause,      // the process of node 1 is suspended
+    kPowerLoss,  // node 1 vanishes without closing connections, then restarts
   };
   Kind kind;
   Duration lasts;
 };
-// "a cut of 2500 ms"
+// Returns a description such as "a cut for 2500 ms".
 std::string ToString(const LinkFault& fault);
 
-// The fault begins at this time, and the trial ends so long after the fault.
+// The fault begins at kFaultAt. The trial ends kAftermath after the end of the fault.
 inline constexpr Instant kFaultAt = Instant{} + Milliseconds(500);
 inline constexpr Duration kAftermath = Seconds(4);
 // The nodes are connected by this time.
@@ -40,15 +40,16 @@ inline constexpr uint64_t kSlowBytesPerSecond = 30'000;
 
 struct SentMessage {
   Instant at;
-  std::optional<Instant> arrived;  // nothing: it is lost
+  std::optional<Instant> arrived;  // nullopt if the message was lost
 };
 // What node 1 sent to node 2, and what node 2 sent to node 1, in this order.
 using Exchange = std::array<std::vector<SentMessage>, 2>;
 
 Exchange SimulateExchange(const LinkFault& fault, uint64_t seed);
 
-// All at the same time, each between two network namespaces of its own. REQUIRES: this process has
-// only one thread, and calls this once. Unavailable if this machine does not allow it.
+// Runs one trial per fault, all at the same time, each between two network namespaces of its own.
+// REQUIRES: this process has only one thread, and calls this once. Unavailable if this machine does
+// not allow it.
 absl::StatusOr<std::vector<Exchange>> RealExchanges(const std::vector<LinkFault>& faults);
 
 }  // namespace paxosstore::paxsim::calibrate

@@ -16,14 +16,14 @@ struct Step {
   enum class Kind : uint8_t { kOpen, kWrite, kTruncate, kSync, kRename, kRemove, kSyncDirectory };
   Kind kind;
   uint32_t file = 0;       // the number that kOpen gave it; not for operations on names
-  std::string name = {};   // of kOpen, kRename, kRemove
-  std::string to = {};     // of kRename
-  uint64_t offset = 0;     // of kWrite; the size of kTruncate
-  std::string bytes = {};  // of kWrite
+  std::string name = {};   // for kOpen, kRename, kRemove
+  std::string to = {};     // the new name, for kRename
+  uint64_t offset = 0;     // for kWrite; the new size for kTruncate
+  std::string bytes = {};  // for kWrite
 };
 using Play = std::vector<Step>;
 
-// "write 512 bytes to file 3 at 4096"
+// Returns a description such as "write 512 bytes to file 3 at 4096".
 std::string ToString(const Step& step);
 
 class Player {

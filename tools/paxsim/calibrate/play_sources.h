@@ -1,4 +1,4 @@
-// Where the sequences come from.
+// Generates the sequences of disk operations that the calibration plays.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_CALIBRATE_PLAY_SOURCES_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_CALIBRATE_PLAY_SOURCES_H_
 
@@ -6,11 +6,11 @@
 
 namespace paxosstore::paxsim::calibrate {
 
-// Any operations on a few files, with few syncs between them.
+// Returns random operations on a few files, with few syncs between them.
 Play DrawPlay(uint64_t seed);
 
-// What our store does on its disk while it starts, takes a few dozen records, makes and frees
-// segments.
+// Returns the disk operations of our store while it starts, writes a few dozen records, and creates
+// and frees segments.
 Play RecordStore(uint64_t seed);
 
 }  // namespace paxosstore::paxsim::calibrate

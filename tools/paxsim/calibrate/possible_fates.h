@@ -1,6 +1,6 @@
 // What the simulated network may do to a message, by the time at which it is sent: whether it may
-// be lost, and how late it may arrive. Learned from many seeds, so that this is what the simulator
-// does, and not what somebody believes that it does.
+// be lost, and how late it may arrive. The fates are learned from many seeds, so they reflect the
+// simulator's actual behavior.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_CALIBRATE_POSSIBLE_FATES_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_CALIBRATE_POSSIBLE_FATES_H_
 
@@ -13,16 +13,16 @@
 
 namespace paxosstore::paxsim::calibrate {
 
-// How much later than usual a message may be, judged by those that came before any fault: on a busy
-// machine, threads wait for their turn.
+// Returns how much later than usual a message may arrive, estimated from the messages that arrived
+// before any fault. On a busy machine, threads wait to be scheduled.
 Duration SlackOf(const std::vector<Exchange>& real);
 
 class PossibleFates {
  public:
   void Learn(const Exchange& simulated);
 
-  // The first message of `real` whose fate the simulator never draws, for people; empty if there is
-  // none. `slack`: a busy machine may do everything so much later.
+  // Describes the first message of `real` whose fate never occurs in the simulator. Returns an
+  // empty string if there is none. `slack` is the extra delay allowed for a busy machine.
   std::string FindImpossible(const Exchange& real, Duration slack) const;
 
  private:
@@ -30,7 +30,7 @@ class PossibleFates {
     bool lost = false;
     Duration took_max = {};
   };
-  // Of all messages that are sent within `slack` of `at`.
+  // Returns the combined fate of all messages that are sent within `slack` of `at`.
   Fate Around(size_t sender, Instant at, Duration slack) const;
 
   std::array<std::map<int64_t, Fate>, 2> fates_;  // by sender and milliseconds

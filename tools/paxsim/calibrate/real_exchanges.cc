@@ -10,9 +10,9 @@
 
 #include "core/base/check.h"
 #include "core/base/status_macros.h"
-#include "core/replica/message.h"
-#include "net/asio_executor.h"
-#include "net/system_random.h"
+#include "core/messages/message.h"
+#include "net/asio/asio_executor.h"
+#include "net/asio/system_random.h"
 #include "net/transport/tcp_network.h"
 #include "tools/paxsim/calibrate/link_trial.h"
 #include "tools/paxsim/real/links.h"
@@ -28,7 +28,7 @@ using real::Stopwatch;
 
 constexpr uint16_t kPort = 7000;
 
-// Both ends write here.
+// An Exchange that the threads of both ends update.
 class SharedExchange {
  public:
   size_t Send(uint32_t end, Instant now) {
@@ -54,7 +54,7 @@ struct Place {
   net::PeerAddress address;
 };
 
-// One node: end 0 is struck by the fault, as far as it strikes a process.
+// One node of a trial. Faults that affect a process are injected into end 0.
 class RealEnd {
  public:
   RealEnd(uint32_t end, std::array<Place, 2> places, const LinkFault& fault, const Stopwatch* clock,
@@ -77,7 +77,7 @@ class RealEnd {
     }
     if (end_ == 0 && fault_.kind == Kind::kPowerLoss) {
       At(kFaultAt, [this] { network_.reset(); });
-      // When the links are back.
+      // Restart after the links have been restored.
       At(kFaultAt + fault_.lasts + Milliseconds(50), [this] { Boot(); });
     }
     At(kFaultAt + fault_.lasts + kAftermath, [this] { loop_.Stop(); });
@@ -105,7 +105,7 @@ class RealEnd {
   }
 
   void SendForEver() {
-    // The kernel outlives this power loss: nothing may wait in it then.
+    // The kernel survives this power loss, so stop sending early enough for its buffers to drain.
     const bool loses_power = end_ == 0 && fault_.kind == Kind::kPowerLoss;
     const Duration before = kFaultAt - clock_.now();
     const bool silent = loses_power && before > Duration{} && before < Milliseconds(100);
@@ -132,7 +132,8 @@ class RealEnd {
   std::thread thread_;  // last: it uses all of the above
 };
 
-// As far as the fault strikes the links. `node` is the struck one of two neighbours.
+// Begins or ends the part of the fault that affects links. `node` is the faulty node, and `node` +
+// 1 is its peer.
 void Strike(Links& links, const LinkFault& fault, uint32_t node, bool begins) {
   const uint32_t other = 1u << node;  // node + 1, as a bit
   switch (fault.kind) {
@@ -140,7 +141,7 @@ void Strike(Links& links, const LinkFault& fault, uint32_t node, bool begins) {
       if (begins) return links.BlockOneWay(1u << (node - 1));
       return links.SetCut(NodeId(node), other, false);
     case Kind::kCut:
-    case Kind::kPowerLoss:  // so that not even the kernel can say goodbye
+    case Kind::kPowerLoss:  // the kernel must not be able to close the connection
       return links.SetCut(NodeId(node), other, begins);
     case Kind::kReset:
       return begins ? links.ResetConnections(NodeId(node)) : void();
@@ -155,7 +156,7 @@ void Strike(Links& links, const LinkFault& fault, uint32_t node, bool begins) {
 
 absl::StatusOr<std::vector<Exchange>> RealExchanges(const std::vector<LinkFault>& faults) {
   const auto pairs = static_cast<uint32_t>(faults.size());
-  CHECK_LE(pairs, 16u);  // a link's verbs take a bit for each node
+  CHECK_LE(pairs, 16u);  // Links takes 32-bit masks of nodes
   ASSIGN_OR_RETURN(const real::Machines machines, real::MakeMachines(2 * pairs));
   const sim::LinkOptions options;
   Links links(machines.interfaces, real::LinkTable(1, 2 * pairs, options, options));

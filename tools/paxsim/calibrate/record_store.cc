@@ -3,15 +3,15 @@
 #include "core/base/check.h"
 #include "core/base/status_macros.h"
 #include "core/paxoslog/entry_store.h"
-#include "sim/sim_disk.h"
-#include "sim/sim_executor.h"
+#include "sim/disk/sim_disk.h"
+#include "sim/kernel/sim_executor.h"
 #include "storage/open.h"
 #include "tools/paxsim/calibrate/play_sources.h"
 
 namespace paxosstore::paxsim::calibrate {
 namespace {
 
-// Passes everything on to another disk, and writes it down.
+// Forwards all operations to another disk and records them in a Play.
 class RecordingDisk : public Disk {
  public:
   RecordingDisk(Disk* disk, Play* play) : disk_(disk), play_(play) {}
@@ -74,7 +74,7 @@ class RecordingDisk : public Disk {
   uint32_t files_ = 0;
 };
 
-// So small that a few dozen records go round the log.
+// Returns options for a log so small that a few dozen records make it reuse segments.
 storage::StoreOptions SmallLog() {
   storage::StoreOptions options;
   options.segment_bytes = 16 << 10;

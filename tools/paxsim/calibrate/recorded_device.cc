@@ -38,7 +38,7 @@ namespace {
 constexpr char kFile[] = "/device";
 constexpr uint64_t kSectorBytes = 512;
 
-// How a write that no flush followed ends up.
+// Applies none, all, or some sectors of a write that was not flushed.
 void ApplyByChance(const DeviceEvent& write, sim::RandomStream& random, std::string* content) {
   const uint64_t draw = random.Below(5);
   if (draw < 2) return;
@@ -122,7 +122,8 @@ absl::StatusOr<std::unique_ptr<RecordedDevice>> RecordedDevice::Mount(std::strin
 RecordedDevice::RecordedDevice(std::unique_ptr<Recording> recording)
     : recording_(std::move(recording)) {}
 
-// The thread ends after its next request. Only then may the descriptor that it reads be closed.
+// The server thread ends after its next request. Only then may the descriptor that it reads be
+// closed.
 RecordedDevice::~RecordedDevice() {
   fuse_exit(recording_->session);
   std::thread waker([this] {

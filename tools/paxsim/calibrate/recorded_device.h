@@ -1,5 +1,6 @@
-// A disk that records what happens to it, so that its power can be cut at any moment, afterwards.
-// It is a file of fixed size, served through FUSE; a loop device makes a block device of it.
+// A disk that records its writes and flushes, so that a power cut at any past moment can be
+// reconstructed. It is a file of fixed size, served through FUSE; a loop device makes a block
+// device of it.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_CALIBRATE_RECORDED_DEVICE_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_CALIBRATE_RECORDED_DEVICE_H_
 
@@ -8,7 +9,7 @@
 #include <string>
 
 #include "absl/status/statusor.h"
-#include "sim/sim_random.h"
+#include "sim/kernel/sim_random.h"
 
 namespace paxosstore::paxsim::calibrate {
 
@@ -24,16 +25,17 @@ class RecordedDevice {
   RecordedDevice(const RecordedDevice&) = delete;
   RecordedDevice& operator=(const RecordedDevice&) = delete;
 
-  // Of the file.
+  // Returns the path of the file that backs the device.
   std::string path() const;
-  // Forgets what was recorded: the power is not cut before this moment.
+  // Discards the recording so far. Power cuts can be reconstructed only from this moment on.
   void Begin();
   // How many writes and flushes there were since Begin.
   uint64_t position() const;
-  // The whole content after a power cut when there were `position` of them: everything up to the
-  // last flush, and of each later write nothing, everything, or some sectors.
+  // Returns the whole content after a power cut that follows the first `position` writes and
+  // flushes: everything up to the last flush, and of each later write nothing, everything, or some
+  // sectors.
   std::string AfterPowerCut(uint64_t position, sim::RandomStream& random) const;
-  // For tests: a disk that confirms flushes and does nothing.
+  // For tests: makes the device acknowledge flushes without making anything durable.
   void IgnoreFlushes();
 
  private:

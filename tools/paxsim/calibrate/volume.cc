@@ -35,10 +35,11 @@ class Descriptor {
   const int fd_;
 };
 
-// Somebody else may take the free device first.
+// Another process may take the free device first.
 constexpr int kAttempts = 100;
 
-// What file systems do later, and would change the disk at moments of their own.
+// Returns mkfs flags that disable discards and lazy initialization, which would change the disk at
+// unpredictable times.
 std::vector<std::string> MakingFlags(const std::string& type) {
   if (type == "ext4") {
     return {"-q", "-F", "-b", "4096", "-E", "nodiscard,lazy_itable_init=0,lazy_journal_init=0"};
@@ -84,7 +85,7 @@ absl::StatusOr<std::unique_ptr<Volume>> Volume::Mount(const std::string& type,
     const Descriptor device(path, O_RDWR);
     loop_config config{};
     config.fd = static_cast<uint32_t>(backing.get());
-    config.info.lo_flags = LO_FLAGS_AUTOCLEAR;  // it is free again when nobody uses it
+    config.info.lo_flags = LO_FLAGS_AUTOCLEAR;  // frees the device after its last use
     if (device.get() < 0) return Error(path);
     if (::ioctl(device.get(), LOOP_CONFIGURE, &config) != 0) {
       if (errno == EBUSY) continue;

@@ -1,4 +1,4 @@
-// A file system on a file that stands for a disk.
+// A file system in a disk image file.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_CALIBRATE_VOLUME_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_CALIBRATE_VOLUME_H_
 
@@ -9,11 +9,11 @@
 
 namespace paxosstore::paxsim::calibrate {
 
-// The mounts of this process, and of the threads that it starts later, are its own from now on.
-// Unavailable without the rights of root.
+// Moves this process, and the threads that it starts later, to a private mount namespace. Returns
+// Unavailable without root privileges.
 [[nodiscard]] absl::Status LeaveMountsOfMachine();
 
-// `type` is ext4, xfs or btrfs. Unavailable if its program mkfs is missing.
+// `type` is ext4, xfs or btrfs. Unavailable if its mkfs binary is missing.
 [[nodiscard]] absl::Status MakeFileSystem(const std::string& type, const std::string& file);
 
 class Volume {
@@ -27,7 +27,7 @@ class Volume {
   Volume(const Volume&) = delete;
   Volume& operator=(const Volume&) = delete;
 
-  // Brings everything that was written so far to the disk.
+  // Flushes everything that was written so far to the disk.
   void SyncAll() const;
 
  private:

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "core/base/check.h"
-#include "sim/guest/guests.h"
+#include "sim/store/guest/guests.h"
 #include "tools/paxsim/campaign/one_run.h"
 #include "tools/paxsim/campaign/results_lines.h"
 #include "tools/paxsim/campaign/rotation.h"
@@ -67,7 +67,7 @@ void Campaign::Collect(uint64_t task, const WorkerPool::Outcome& outcome) {
 }
 
 bool Campaign::Run() {
-  sim::Guests guests;  // each worker has its own
+  sim::Guests guests;  // Each worker process has its own copy.
   WorkerPool pool(plan_.jobs, [this, &guests](uint64_t task) {
     if (guests.empty()) CHECK(SetGuests(plan_.guests, &guests).ok());
     return RunLine(RunOne(plan_, SeedOf(task), guests.empty() ? nullptr : &guests));
@@ -77,7 +77,7 @@ bool Campaign::Run() {
       [this] { return Next(); },
       [this](uint64_t task, const WorkerPool::Outcome& outcome) { Collect(task, outcome); },
       [this] { events_.tick(); });
-  // A seed that could still be begun was left because nobody was there to run it.
+  // If a seed is still left to start, no worker was available to run it.
   return ran && ended_ == begun_ && !Next().has_value();
 }
 
@@ -87,8 +87,8 @@ const NamedScenario& ScenarioOfSeed(const CampaignPlan& plan, uint64_t seed) {
   return plan.scenarios[TurnOfSeed(plan.scenarios, seed).scenario];
 }
 
-// Each scenario repeats one in so many of its own seeds. The offset keeps the scenarios from all
-// doing so in the same round, which a short campaign might not contain.
+// Each scenario reruns one in `rerun_one_in` of its own seeds. The offset keeps the scenarios from
+// all doing so in the same round, which a short campaign might not contain.
 bool IsRerunSeed(const CampaignPlan& plan, uint64_t seed) {
   if (plan.rerun_one_in == 0) return false;
   const Turn turn = TurnOfSeed(plan.scenarios, seed);

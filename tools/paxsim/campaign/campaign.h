@@ -21,29 +21,31 @@
 
 namespace paxosstore::paxsim {
 
-// The oracles of a run whose process died, and of one that went on for too long.
+// The oracle names reported for a run whose process died and for one that exceeded its time limit.
 inline constexpr char kProcessDied[] = "crash", kRunHung[] = "hang";
 inline bool HasEnded(const sim::Failure& failure) {
   return failure.oracle != kProcessDied && failure.oracle != kRunHung;
 }
 
 struct CampaignPlan {
-  std::string program = "paxsim";  // for the commands that repeat a run
+  std::string program = "paxsim";  // The program name used in replay commands.
   std::vector<NamedScenario> scenarios;
   uint64_t first_seed = 1;
-  // The number of runs over all shards; nothing: no limit.
+  // The number of runs over all shards; nullopt means no limit.
   std::optional<uint64_t> seeds = 1000;
-  // No new run starts after this time; nothing: no limit.
+  // No new run starts after this time; nullopt means no limit.
   std::optional<std::chrono::milliseconds> budget;
-  std::chrono::milliseconds run_limit = std::chrono::minutes(20);  // then a run has hung
+  // A run that takes longer than this counts as hung.
+  std::chrono::milliseconds run_limit = std::chrono::minutes(20);
   Shard shard;
   uint32_t jobs = 1;
   PlantedBug bug = PlantedBug::kNone;
   Canaries canaries;
-  // Of each scenario, one in so many seeds runs twice, the second time in another process
-  // (other_process.h). Both runs must be equal. 0: none.
+  // One in this many seeds of each scenario runs twice, the second time in another process
+  // (other_process.h). Both runs must be equal. 0 disables reruns.
   uint64_t rerun_one_in = 0;
-  std::string rerun_with;  // the program of the second run; empty: the one beside this program
+  // The program for the second run. If empty, a program from the folder of this one is used.
+  std::string rerun_with;
   std::vector<std::string> guests;     // the --guest flags
   std::vector<std::string> run_flags;  // the flags of `paxsim run` besides path and seed
   // The seeds that an earlier process has already run, and the time that it took.
@@ -51,24 +53,25 @@ struct CampaignPlan {
   std::chrono::milliseconds elapsed{0};
 };
 
-// Gets each run when it ends, in any order, and regular ticks.
+// The callbacks of a campaign. `ended` receives each finished run, in any order, and `tick` is
+// called regularly.
 struct CampaignEvents {
   std::function<void(const reports::RunRecord&)> ended;
   std::function<void()> tick;
-  // Called before each run; true: start no more.
+  // Called before each run. If it returns true, no more runs are started.
   std::function<bool()> stop;
 };
 
-// The scenario of a seed, unless it is a canary.
+// Returns the scenario that `seed` runs if the seed is not a canary.
 const NamedScenario& ScenarioOfSeed(const CampaignPlan& plan, uint64_t seed);
 
-// Whether the seed runs a second time, in another process.
+// Returns whether the seed runs a second time, in another process.
 bool IsRerunSeed(const CampaignPlan& plan, uint64_t seed);
 
-// How many runs of the plan this shard has to do. REQUIRES: the number of seeds is limited.
+// Returns how many runs of the plan belong to this shard. REQUIRES: the number of seeds is limited.
 uint64_t RunsOfShard(const CampaignPlan& plan);
 
-// False: ended early, because processes could not be started.
+// Returns false if the campaign ended early because worker processes could not be started.
 [[nodiscard]] bool RunCampaign(const CampaignPlan& plan, const CampaignEvents& events);
 
 }  // namespace paxosstore::paxsim

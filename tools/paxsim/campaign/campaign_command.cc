@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "settings/units.h"
+#include "net/node/settings/units.h"
 #include "sim/run/sometimes.h"
 #include "tools/paxsim/campaign/flags.h"
 #include "tools/paxsim/campaign/runner.h"

@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "reports/campaign/confidence.h"
+#include "sim/kernel/sim_random.h"
 #include "sim/run/planted.h"
-#include "sim/sim_random.h"
 #include "tools/paxsim/bugs/table.h"
 #include "tools/paxsim/scenario_files.h"
 
@@ -16,7 +16,7 @@ std::vector<CanaryBug> CanaryBugs() {
   for (const sim::PlantedBugInfo& info : sim::PlantedBugs()) {
     const uint64_t hits = table.at(std::string(info.name)).hits;
     if (hits == 0) continue;
-    // The true rate may be lower than the measured one, and that must not make a campaign red.
+    // The true rate may be lower than the measured one, and that must not fail a campaign.
     const double rate = reports::ShareBetween(hits, kHitRateRuns).lower;
     bugs.push_back({info.bug, info.name, static_cast<uint64_t>(rate * 1000)});
   }

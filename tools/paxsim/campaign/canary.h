@@ -1,6 +1,6 @@
-// Canaries: some seeds run with a planted bug, and the oracles must find it. So a campaign without
-// failures shows that it would have found some: that workers run the right code, that oracles are
-// on, and that failures reach the report.
+// Canaries are seeds that run with a planted bug, which the oracles must find. They show that a
+// campaign without failures was able to find failures: the workers run the right code, the oracles
+// are enabled, and failures reach the report.
 //
 // A canary runs the swarm with a bug that the swarm finds often; `paxsim bugs --canaries` measures
 // how often. A canary never counts as a failure of the store.
@@ -28,15 +28,15 @@ struct CanaryBug {
   uint64_t expected_permille = 0;
 };
 
-// The bugs with measurements, in the order of the catalogue.
+// Returns the bugs that have a measured hit rate, in the order of the catalogue.
 std::vector<CanaryBug> CanaryBugs();
 
-// Whether the seed is a canary if about one of `one_in` seeds is; 0: none is.
+// Returns whether `seed` is a canary. About one in `one_in` seeds is; 0 disables canaries.
 bool IsCanarySeed(uint64_t seed, uint64_t one_in);
 
 class Canaries {
  public:
-  // About one of `one_in` seeds; 0: none.
+  // Makes about one in `one_in` seeds a canary; 0 disables canaries.
   static absl::StatusOr<Canaries> Load(uint64_t one_in);
   Canaries() = default;
 
@@ -44,8 +44,8 @@ class Canaries {
     const CanaryBug* bug;
     const NamedScenario* scenario;
   };
-  // What the seed runs instead of its own scenario. A null bug: the seed is not a canary. The same
-  // in all campaigns.
+  // Returns the bug and the scenario that `seed` runs instead of its own scenario. The bug is null
+  // if the seed is not a canary. The choice is the same in all campaigns.
   Canary Of(uint64_t seed) const;
   uint64_t one_in() const { return one_in_; }
 

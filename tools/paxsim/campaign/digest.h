@@ -7,7 +7,7 @@
 
 namespace paxosstore::paxsim {
 
-// 16 hexadecimal digits.
+// Returns the digest of `text` as 16 hexadecimal digits.
 std::string DigestOf(std::string_view text);
 
 }  // namespace paxosstore::paxsim

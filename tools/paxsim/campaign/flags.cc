@@ -7,8 +7,8 @@
 
 #include "absl/strings/str_join.h"
 #include "core/base/status_macros.h"
+#include "net/node/settings/units.h"
 #include "scenarios/writer.h"
-#include "settings/units.h"
 #include "sim/run/planted.h"
 #include "tools/paxsim/campaign/digest.h"
 #include "tools/paxsim/commands.h"
@@ -38,7 +38,7 @@ absl::Status FillShard(const CampaignFlags& flags, CampaignPlan* plan, CampaignH
   } else {
     ASSIGN_OR_RETURN(const std::optional<Shard> told, ShardFromEnvironment(&::getenv));
     plan->shard = told.value_or(Shard());
-    // By this GoogleTest's runners know that the program heeds its shards.
+    // Creating this file signals to GoogleTest runners that the program supports sharding.
     const char* heeded = ::getenv("GTEST_SHARD_STATUS_FILE");
     if (plan->shard.source == "GTEST_SHARD_INDEX" && heeded != nullptr) std::ofstream file(heeded);
   }
@@ -60,7 +60,7 @@ absl::Status FillScenarios(const CampaignFlags& flags, CampaignPlan* plan, Campa
   return absl::OkStatus();
 }
 
-// Makes the campaign again, in one process: no shard, no folder.
+// Returns the command that repeats the campaign in one process, without --shard and --out.
 std::string CommandOf(const CampaignFlags& flags, const CampaignPlan& plan) {
   std::string command = ShellQuoted(plan.program) + " campaign";
   for (const std::string& scenario : flags.scenarios) command += " " + ShellQuoted(scenario);
@@ -175,7 +175,7 @@ absl::Status MakePlan(const CampaignFlags& flags, const std::string& program, Ca
   if (!flags.bug.empty()) plan->run_flags.insert(plan->run_flags.end(), {"--bug", flags.bug});
   plan->guests = flags.guests;
   for (const std::string& guest : flags.guests) {
-    std::ostringstream bytes;  // another build at the same path is another guest
+    std::ostringstream bytes;  // A different build at the same path counts as a different guest.
     bytes << std::ifstream(guest.substr(guest.find('=') + 1), std::ios::binary).rdbuf();
     header->guests += (header->guests.empty() ? "" : " ") + guest + "#" + DigestOf(bytes.str());
     plan->run_flags.insert(plan->run_flags.end(), {"--guest", guest});

@@ -51,7 +51,7 @@ absl::StatusOr<std::chrono::milliseconds> ParseTimeFlag(const std::string& flag,
 
 void AddFlags(const Command& campaign, CampaignFlags* flags);
 
-// Fills plan and header. Errors name the flag.
+// Fills `plan` and `header` from `flags`. An error names the invalid flag.
 absl::Status MakePlan(const CampaignFlags& flags, const std::string& program, CampaignPlan* plan,
                       CampaignHeader* header);
 

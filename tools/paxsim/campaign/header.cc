@@ -31,7 +31,7 @@ std::optional<std::string> ScenariosDiffer(const CampaignHeader& a, const Campai
   return std::nullopt;
 }
 
-// The linker's note, unique to what was linked.
+// Returns the build id from the linker's ELF note, which is unique to the linked binary.
 std::string BuildIdOf(const dl_phdr_info& object) {
   for (int i = 0; i < object.dlpi_phnum; ++i) {
     const ElfW(Phdr)& header = object.dlpi_phdr[i];
@@ -81,7 +81,7 @@ std::string BuildOfThisProgram() {
   ::dl_iterate_phdr(
       [](dl_phdr_info* object, size_t, void* out) {
         *static_cast<std::string*>(out) = BuildIdOf(*object);
-        return 1;  // the first one is the program itself
+        return 1;  // Stop here: the first object is the program itself.
       },
       &id);
   return id;

@@ -25,10 +25,10 @@ using Time = std::chrono::steady_clock;
 namespace fs = std::filesystem;
 
 constexpr uint64_t kShrinkRunsMax = 3000;
-// More kinds than that tell nobody more.
+// At most this many kinds of failure are stored, because more would add little information.
 constexpr size_t kKindsMax = 20;
 
-// What a worker made of a kind.
+// The result of a worker that has stored one kind of failure.
 struct Kept {
   std::string stored, trace, size, trouble;
 };
@@ -55,7 +55,7 @@ class Keeper {
   const Time::time_point shrink_until_ = Time::now() + options_.shrink_time;
 };
 
-// True if nothing more can be left out.
+// Returns true if shrinking has finished, so that nothing more can be removed.
 bool Keeper::Shrink(sim::FailureCase* failing) const {
   if (options_.shrink_time.count() == 0) return false;
   sim::ShrinkOptions shrink;
@@ -74,7 +74,7 @@ Kept Keeper::Keep(const reports::RunRecord& run) const {
   sim::ActivatePlantedBug(plan_.bug);
   std::optional<sim::FailureCase> failing =
       sim::Capture(ScenarioOfSeed(plan_, run.seed).scenario, run.seed);
-  // It runs without guests here, and so may fail otherwise or not at all.
+  // The seed runs without guests here, so it may fail differently or not at all.
   if (!failing.has_value() || failing->failure.oracle != run.failure->oracle) return kept;
   if (plan_.bug != PlantedBug::kNone) failing->bug = std::string(sim::InfoOf(plan_.bug).name);
   const bool shrunk = Shrink(&*failing);
@@ -102,7 +102,7 @@ Kept Keeper::Keep(const reports::RunRecord& run) const {
 }
 
 bool Keeper::Collect(size_t kind, const WorkerPool::Outcome& outcome) {
-  if (!outcome.result.has_value()) return true;  // it takes down any process that runs it
+  if (!outcome.result.has_value()) return true;  // The failure kills any process that runs it.
   const Kept kept = nlohmann::json::parse(*outcome.result).get<Kept>();
   reports::FailureGroup& group = report_->groups[kind];
   group.stored = kept.stored;
@@ -113,7 +113,7 @@ bool Keeper::Collect(size_t kind, const WorkerPool::Outcome& outcome) {
   return false;
 }
 
-// On a terminal again and again.
+// Prints the progress: repeatedly on a terminal, otherwise only once.
 void Keeper::Show(size_t done, size_t kinds) {
   if (shown_ && !terminal_) return;
   shown_ = true;

@@ -33,7 +33,7 @@ absl::StatusOr<KnownFailures> KnownFailures::Load(const std::string& folder) {
 
 bool KnownFailures::AnyNew(const reports::CampaignReport& report) const {
   return std::ranges::any_of(report.groups, [this](const reports::FailureGroup& group) {
-    // All crashes look alike, and so do all hangs.
+    // Signatures cannot distinguish one crash or hang from another, so these always count as new.
     return !signatures_.contains(group.signature) || !HasEnded(*group.runs.front().failure);
   });
 }

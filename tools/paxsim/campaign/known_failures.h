@@ -1,4 +1,4 @@
-// The failures of an earlier campaign, to tell which of this one are new.
+// The failures of an earlier campaign, used to determine which failures of this campaign are new.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_CAMPAIGN_KNOWN_FAILURES_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_CAMPAIGN_KNOWN_FAILURES_H_
 
@@ -12,12 +12,13 @@ namespace paxosstore::paxsim {
 
 class KnownFailures {
  public:
-  // Of the campaign whose --out folder this is. The error names the file.
+  // Loads the failures of the campaign whose --out folder is `folder`. An error names the file.
   [[nodiscard]] static absl::StatusOr<KnownFailures> Load(const std::string& folder);
 
-  // Some failure of the report has a signature that the earlier campaign did not have.
+  // Returns whether `report` has a failure whose signature the earlier campaign did not have.
+  // Crashes and hangs always count as new.
   bool AnyNew(const reports::CampaignReport& report) const;
-  // A line for each signature: new, known, or gone.
+  // Returns one line for each signature, which marks it as new, known, or gone.
   std::string Compare(const reports::CampaignReport& report) const;
 
  private:

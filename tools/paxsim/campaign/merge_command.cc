@@ -1,4 +1,4 @@
-// paxsim merge: the results of several shards as one report.
+// paxsim merge: combines the results of several shards into one report.
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>
@@ -32,7 +32,7 @@ struct MergeFlags {
   bool json = false;
 };
 
-// All results files in the folders and below, in ascending order.
+// Returns all results files in `folders` and their subfolders, in ascending order.
 absl::StatusOr<std::vector<fs::path>> FindResults(const std::vector<std::string>& folders) {
   std::vector<fs::path> files;
   for (const std::string& folder : folders) {
@@ -84,7 +84,8 @@ absl::Status Merger::Add(const fs::path& file, const CampaignHeader& header) {
   return absl::OkStatus();
 }
 
-// A file that some shard has kept, copied beside the report; its name, or nothing if none has it.
+// Copies the file `name` from the shard that has stored it to the folder of the report. Returns the
+// name, or an empty string if no shard has the file.
 absl::StatusOr<std::string> Merger::Bring(const fs::path& name) const {
   for (const fs::path& results : files_) {
     const fs::path from = results.parent_path() / name;
@@ -100,7 +101,7 @@ absl::StatusOr<std::string> Merger::Bring(const fs::path& name) const {
   return std::string();
 }
 
-// The first failure of a kind is the first of its kind in its shard, too.
+// The first failure of a kind is also the first of that kind in its shard, which has stored it.
 absl::Status Merger::BringFailures(reports::CampaignReport* report) const {
   for (reports::FailureGroup& group : report->groups) {
     const reports::RunRecord& first = group.runs.front();
@@ -118,7 +119,7 @@ absl::Status Merger::BringFailures(reports::CampaignReport* report) const {
 
 absl::StatusOr<reports::CampaignReport> Merger::Merge() {
   ASSIGN_OR_RETURN(files_, FindResults(flags_.folders));
-  // The one of the first shard speaks for all; which file is named first decides nothing.
+  // The header of the lowest shard represents all shards, so the order of the files is irrelevant.
   std::vector<std::pair<CampaignHeader, fs::path>> shards;
   for (const fs::path& file : files_) {
     ASSIGN_OR_RETURN(CampaignHeader header,
@@ -128,7 +129,7 @@ absl::StatusOr<reports::CampaignReport> Merger::Merge() {
   std::sort(shards.begin(), shards.end(),
             [](const auto& a, const auto& b) { return a.first.shard.index < b.first.shard.index; });
   const auto& [first, first_file] = shards.front();
-  // A campaign may have been extended, and not all of its shards have heard of it.
+  // A campaign may have been extended with more seeds in only some of its shards.
   CampaignHeader most = first;
   for (const auto& [header, file] : shards) {
     most.seeds = std::max(most.seeds, header.seeds);
@@ -150,7 +151,7 @@ absl::StatusOr<reports::CampaignReport> Merger::Merge() {
   return report;
 }
 
-// What is not there cannot be judged.
+// Missing shards or runs yield kBadUsage unless the available results already show a failure.
 int ExitCode(const reports::CampaignReport& report) {
   for (const reports::Trouble trouble : reports::TroublesOf(report)) {
     switch (trouble) {

@@ -9,7 +9,7 @@
 namespace paxosstore::paxsim {
 
 struct NamedScenario {
-  std::string path;  // as a user would type it
+  std::string path;  // The path as a user would type it.
   sim::Scenario scenario;
 };
 

@@ -21,11 +21,11 @@ uint64_t CpuMicroseconds() {
   return static_cast<uint64_t>(now.tv_sec) * 1'000'000 + static_cast<uint64_t>(now.tv_nsec) / 1000;
 }
 
-// What a seed has to run, and how a user would ask for it.
+// The scenario and the bug that a seed runs, and the flags with which a user would run them.
 struct Assignment {
   const NamedScenario* scenario;
   PlantedBug bug;
-  std::string canary;  // its name
+  std::string canary;  // The name of the canary's bug, or empty.
   std::vector<std::string> flags;
 };
 
@@ -55,11 +55,12 @@ void Rerun(const CampaignPlan& plan, const Assignment& assignment, const sim::Ru
   run->rerun = !difference.has_value();
   if (run->rerun) return;
   run->failure = sim::Failure{"determinism", *difference, {first.ended_at, first.events}};
-  run->replay = " --check-determinism";  // the end of the command
+  run->replay = " --check-determinism";  // The suffix of the replay command.
   if (!plan.rerun_with.empty()) run->replay += " --rerun-with " + ShellQuoted(plan.rerun_with);
 }
 
-// This program has no bugs compiled in; its sibling has, and its exit code tells what it found.
+// Runs a canary in paxsim_planted, because this binary has no planted bugs. The exit code shows
+// whether the bug was found.
 reports::RunRecord RunCanaryBeside(const Assignment& assignment, uint64_t seed) {
   reports::RunRecord run;
   run.seed = seed;

@@ -6,8 +6,8 @@
 #include <string>
 
 #include "reports/campaign/run_record.h"
-#include "sim/replica/native_replica.h"
 #include "sim/run/run_report.h"
+#include "sim/store/replica/native_replica.h"
 #include "tools/paxsim/campaign/campaign.h"
 
 namespace paxosstore::paxsim {
@@ -16,10 +16,10 @@ namespace paxosstore::paxsim {
 // says so. `guests` may be null.
 reports::RunRecord RunOne(const CampaignPlan& plan, uint64_t seed, sim::ReplicaMaker* guests);
 
-// What a report keeps of a run of the scenario at `path`.
+// Returns the record that a campaign report keeps for a run of the scenario at `path`.
 reports::RunRecord RecordOf(const sim::RunReport& report, const std::string& path);
 
-// The record of a run whose process was ended by `signal`.
+// Returns the record for a run whose process was killed by `signal`.
 reports::RunRecord DeadRun(const CampaignPlan& plan, uint64_t seed, int signal);
 
 }  // namespace paxosstore::paxsim

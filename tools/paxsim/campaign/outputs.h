@@ -10,7 +10,7 @@
 
 namespace paxosstore::paxsim {
 
-// Their paths; all empty if `folder` is empty.
+// Returns the paths of the output files in `folder`. They are all empty if `folder` is empty.
 reports::CampaignFiles FilesIn(const std::string& folder);
 
 // Replaces each file atomically: a reader sees either the old or the new one.

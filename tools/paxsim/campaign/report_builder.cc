@@ -14,10 +14,10 @@
 namespace paxosstore::paxsim {
 namespace {
 
-// Rarer than this is no bad luck.
+// An outcome with a lower probability than this is not attributed to chance.
 constexpr double kTooUnlikely = 0.001;
 
-// By which two tellings of one run are compared.
+// Returns the digest that is used to compare two records of the same run.
 uint64_t ResultOf(const reports::RunRecord& run) {
   return run.trace_hash * 2 + (run.failure.has_value() ? 1 : 0);
 }
@@ -46,7 +46,7 @@ bool BySeed(const reports::RunRecord& a, const reports::RunRecord& b) { return a
 }  // namespace
 
 double ChanceOfAtMost(uint64_t found, const std::vector<uint64_t>& permille) {
-  // chances[k]: of exactly k hits in the runs so far; those beyond `found` are left out.
+  // chances[k] is the probability of exactly k hits in the runs so far, for k up to `found`.
   std::vector<double> chances(found + 1, 0.0);
   chances[0] = 1;
   for (const uint64_t p : permille) {

@@ -20,10 +20,11 @@ class ReportBuilder {
   // `header` may be that of any shard. Add accepts runs of all shards.
   explicit ReportBuilder(CampaignHeader header);
 
-  // A repeated run counts once. An error if its result is different, because a seed has only one
-  // result.
+  // Adds a run. A repeated run counts once. Returns an error if its result differs from the earlier
+  // one, because a seed has only one result.
   [[nodiscard]] absl::Status Add(const reports::RunRecord& run);
-  // All results of this shard were added; it ran for `wall_ms`. `ended`: of its own accord.
+  // Records that all results of shard `index` were added and that the shard ran for `wall_ms`.
+  // `ended` is false if the shard was interrupted.
   void AddShard(uint32_t index, uint64_t wall_ms, bool ended = true);
 
   reports::CampaignReport Finish() const;
@@ -35,15 +36,17 @@ class ReportBuilder {
 
   const CampaignHeader header_;
   reports::CampaignReport report_;
-  std::map<std::string, size_t> rows_;  // path -> row
+  std::map<std::string, size_t> rows_;  // Maps a scenario's path to its row.
   std::map<std::string, reports::FailureGroup> groups_;
   std::map<std::string, reports::CanaryRow> canaries_;
   SometimesCounts sometimes_;
-  std::map<uint32_t, uint64_t> shards_;              // index -> time
-  absl::flat_hash_map<uint64_t, uint64_t> results_;  // seed -> digest of its result; never iterated
+  std::map<uint32_t, uint64_t> shards_;  // Maps a shard's index to its wall time in ms.
+  // Maps a seed to the digest of its result. This map is never iterated.
+  absl::flat_hash_map<uint64_t, uint64_t> results_;
 };
 
-// The probability of at most `found` hits, if each run hits with its own chance, in thousandths.
+// Returns the probability of at most `found` hits if run i hits with a probability of `permille[i]`
+// thousandths.
 double ChanceOfAtMost(uint64_t found, const std::vector<uint64_t>& permille);
 
 }  // namespace paxosstore::paxsim

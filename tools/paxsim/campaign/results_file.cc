@@ -21,21 +21,21 @@ constexpr std::chrono::seconds kSyncEvery{1};
 
 struct Scan {
   std::optional<CampaignHeader> header;
-  uint64_t whole_bytes = 0;  // up to the end of the last whole line
+  uint64_t whole_bytes = 0;  // The offset of the end of the last complete line.
 };
 
 absl::Status At(const std::string& path, uint64_t line, const absl::Status& why) {
   return {why.code(), path + ":" + std::to_string(line) + ": " + std::string(why.message())};
 }
 
-// A power cut may also leave zeros.
+// Returns whether `text` may be a partly written header. A power cut may also leave zeros.
 bool MayBeTornHeader(std::string_view text) {
   constexpr std::string_view kBeginning = R"({"campaign":)";
   text = text.substr(0, std::min(text.find('\0'), kBeginning.size()));
   return kBeginning.starts_with(text);
 }
 
-// A line that is not whole may only be followed by others like it.
+// Reads the file. A torn line may only be followed by other torn lines.
 absl::StatusOr<Scan> ScanFile(const std::string& path,
                               absl::FunctionRef<void(const reports::RunRecord&)> visit) {
   std::ifstream in(path, std::ios::binary);
@@ -116,7 +116,7 @@ absl::Status ResultsFile::Error(const char* what) const {
   return absl::UnavailableError(path_ + ": " + what + ": " + std::strerror(errno));
 }
 
-// One call for the whole line, so that a process that is killed leaves it whole.
+// Writes the whole line with one call, so that killing the process does not tear the line.
 absl::Status ResultsFile::AppendLine(std::string line) {
   line += '\n';
   for (size_t at = 0; at < line.size();) {

@@ -22,28 +22,28 @@ namespace paxosstore::paxsim {
 
 inline constexpr char kResultsName[] = "results.jsonl";
 
-// Calls `visit` for each run in the file at `path`, in its order. Returns the last header. NotFound
-// if there is no file, or no complete line.
+// Calls `visit` for each run in the file at `path`, in file order, and returns the last header.
+// Returns NotFound if there is no file or no complete line.
 absl::StatusOr<CampaignHeader> ReadResults(
     const std::string& path, absl::FunctionRef<void(const reports::RunRecord&)> visit);
 
 class ResultsFile {
  public:
-  // Creates the file and its folder if necessary. FailedPrecondition if another process has it
-  // open. Does not change an existing file yet.
+  // Creates the file and its folder if necessary. Returns FailedPrecondition if another process has
+  // the file open. Does not change an existing file yet.
   static absl::StatusOr<std::unique_ptr<ResultsFile>> Open(const std::string& path);
   ~ResultsFile();
   ResultsFile(const ResultsFile&) = delete;
   ResultsFile& operator=(const ResultsFile&) = delete;
 
-  // Reads the existing results. Returns the last header, or nothing for a new file.
+  // Reads the existing results. Returns the last header, or nullopt for a new file.
   absl::StatusOr<std::optional<CampaignHeader>> Read(
       absl::FunctionRef<void(const reports::RunRecord&)> visit);
-  // Cuts off a torn end, and appends the header. REQUIRES: Read.
+  // Truncates a torn end, and appends the header. REQUIRES: Read was called.
   [[nodiscard]] absl::Status Begin(const CampaignHeader& header);
   // The line is in the page cache when this returns, so a killed process loses nothing.
   [[nodiscard]] absl::Status Append(const reports::RunRecord& run);
-  // Appends the header again, as that of a campaign that has ended.
+  // Appends the header again, with `ended` set.
   [[nodiscard]] absl::Status End(CampaignHeader header);
   // Syncs the file if the last sync was more than a second ago. Call it regularly.
   [[nodiscard]] absl::Status SyncIfDue();

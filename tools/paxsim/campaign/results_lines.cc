@@ -12,7 +12,7 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-// The line ends with it: `,"crc":"89abcdef"}`.
+// Each line ends with its checksum: `,"crc":"89abcdef"}`.
 constexpr std::string_view kBeforeCrc = ",\"crc\":\"";
 constexpr size_t kTail = kBeforeCrc.size() + 8 + 2;
 
@@ -22,21 +22,21 @@ std::string Crc32c(std::string_view bytes) {
   return absl::StrFormat("%08x", crc.checksum());
 }
 
-// By ailment: [answers, their sum, the slowest, the longest gap], times in nanoseconds.
-Json LatenciesJson(const sim::LatenciesByAilment& all) {
+// Encodes [answers, sum, slowest, longest gap] for each NodeFault. Times are in nanoseconds.
+Json LatenciesJson(const sim::LatenciesByFault& all) {
   Json json = Json::object();
   for (size_t i = 0; i < all.size(); ++i) {
     if (all[i] == sim::Latencies()) continue;
-    json[std::string(sim::kAilmentNames[i])] = {all[i].answers, all[i].sum.ns, all[i].slowest.ns,
-                                                all[i].longest_gap.ns};
+    json[std::string(sim::kNodeFaultNames[i])] = {all[i].answers, all[i].sum.ns, all[i].slowest.ns,
+                                                  all[i].longest_gap.ns};
   }
   return json;
 }
 
-sim::LatenciesByAilment LatenciesFrom(const Json& json) {
-  sim::LatenciesByAilment all;
+sim::LatenciesByFault LatenciesFrom(const Json& json) {
+  sim::LatenciesByFault all;
   for (size_t i = 0; i < all.size(); ++i) {
-    const auto row = json.find(std::string(sim::kAilmentNames[i]));
+    const auto row = json.find(std::string(sim::kNodeFaultNames[i]));
     if (row == json.end()) continue;
     all[i] = {row->at(0), Nanoseconds(row->at(1)), Nanoseconds(row->at(2)),
               Nanoseconds(row->at(3))};
@@ -66,7 +66,7 @@ absl::StatusOr<Json> Unsealed(std::string_view line) {
 
 std::string Hex(uint64_t number) { return absl::StrFormat("%016x", number); }
 
-// Counters that are not zero, by name.
+// Returns the nonzero counters, keyed by name.
 template <typename Counts, typename NameOf>
 Json Named(const Counts& counts, NameOf name_of) {
   Json json = Json::object();
@@ -225,7 +225,7 @@ std::string RunLine(const reports::RunRecord& run) {
 absl::StatusOr<ResultsLine> ParseLine(std::string_view line) {
   const absl::StatusOr<Json> json = Unsealed(line);
   if (!json.ok()) return json.status();
-  // The library tells of fields that lack or have another type by exceptions; they end here.
+  // The JSON library reports missing fields and wrong types with exceptions.
   try {
     return LineFrom(*json);
   } catch (const std::exception& error) {

@@ -13,14 +13,14 @@
 
 namespace paxosstore::paxsim {
 
-// Without the end of the line.
+// Encodes `header` as a line, without the trailing newline.
 std::string HeaderLine(const CampaignHeader& header);
-// Invalid UTF-8 becomes U+FFFD.
+// Encodes `run` in the same way. Invalid UTF-8 becomes U+FFFD.
 std::string RunLine(const reports::RunRecord& run);
 
 using ResultsLine = std::variant<CampaignHeader, reports::RunRecord>;
-// DataLoss if the checksum does not match. InvalidArgument with the field if the line is intact but
-// unknown, for example from another version of this program.
+// Returns DataLoss if the checksum does not match. Returns InvalidArgument, naming the field, if
+// the line is intact but not understood, for example because another version of paxsim wrote it.
 absl::StatusOr<ResultsLine> ParseLine(std::string_view line);
 
 }  // namespace paxosstore::paxsim

@@ -2,7 +2,7 @@
 
 #include <vector>
 
-#include "sim/sim_random.h"
+#include "sim/kernel/sim_random.h"
 
 namespace paxosstore::paxsim {
 

@@ -91,7 +91,7 @@ bool CampaignRunner::RunAll() {
   std::signal(SIGINT, EndCleanly);
   std::signal(SIGTERM, EndCleanly);
   const bool whole = RunCampaign(plan_, events);
-  // What is still to be done can be done again.
+  // The remaining work can be repeated later, so a signal may now terminate the process.
   std::signal(SIGINT, SIG_DFL);
   if (signalled == 0) std::signal(SIGTERM, SIG_DFL);
   progress.Finish();
@@ -106,13 +106,13 @@ reports::CampaignReport CampaignRunner::MakeReport() const {
   ReportBuilder builder = builder_;
   builder.AddShard(header_.shard.index, elapsed_ms_, ended_);
   reports::CampaignReport report = builder.Finish();
-  report.missing_shards.clear();  // are others' to do
+  report.missing_shards.clear();  // Other processes run the other shards.
   return report;
 }
 
 absl::Status CampaignRunner::WriteFiles(std::chrono::seconds shrink_time,
                                         reports::CampaignReport* report) const {
-  // First of all, lest somebody ends this before failures are small.
+  // Write the report first, in case the process is killed while it shrinks the failures.
   RETURN_IF_ERROR(WriteOutputs(*report, folder_));
   if (report->groups.empty()) return absl::OkStatus();
   KeepOptions keep;
@@ -134,7 +134,7 @@ void CampaignRunner::Print(const reports::CampaignReport& report) const {
   if (known_.has_value()) std::printf("%s", known_->Compare(report).c_str());
 }
 
-// Failures that were there before are somebody's already, if the user says so.
+// With --fail-on new, failures that the earlier campaign also had do not fail this campaign.
 bool CampaignRunner::Passed(const reports::CampaignReport& report) const {
   if (flags_.fail_on != "new" || known_->AnyNew(report)) return report.green();
   reports::CampaignReport others = report;

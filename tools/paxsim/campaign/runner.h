@@ -47,11 +47,11 @@ class CampaignRunner {
   CampaignPlan plan_;
   const CampaignHeader header_;
   ReportBuilder builder_;
-  const std::string folder_;  // empty: stores nothing
+  const std::string folder_;  // If empty, no files are written.
   std::unique_ptr<ResultsFile> results_;
   std::optional<KnownFailures> known_;
   uint64_t elapsed_ms_ = 0;
-  bool ended_ = false;  // of its own accord
+  bool ended_ = false;  // Whether the campaign finished without being interrupted.
   absl::Status trouble_;
 };
 

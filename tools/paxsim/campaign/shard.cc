@@ -32,7 +32,7 @@ absl::StatusOr<Shard> FromGoogleTest(const Environment& get) {
   return Checked(uint64_t{index} + 1, count, "GTEST_SHARD_INDEX");
 }
 
-// The array may begin anywhere and have gaps of one size: 10-40:10 are four tasks.
+// A Slurm array may start at any index and have a step: 10-40:10 has four tasks.
 absl::StatusOr<Shard> FromSlurm(const Environment& get) {
   ASSIGN_OR_RETURN(const uint32_t id, Number(get, "SLURM_ARRAY_TASK_ID"));
   ASSIGN_OR_RETURN(const uint32_t first, Number(get, "SLURM_ARRAY_TASK_MIN"));

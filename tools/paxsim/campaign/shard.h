@@ -1,5 +1,5 @@
-// The part of a campaign that this process does. Several shards share the work, on one or more
-// machines, without communication. Together they have the same results as one process.
+// A shard is the part of a campaign that one process runs. Several shards share the work, on one or
+// more machines, without communication. Together they produce the same results as one process.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_CAMPAIGN_SHARD_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_CAMPAIGN_SHARD_H_
 
@@ -21,21 +21,21 @@ uint32_t ShardOf(uint64_t task, uint32_t count);
 struct Shard {
   uint32_t index = 1;  // 1 ... count
   uint32_t count = 1;
-  std::string source = {};  // where it was read; empty: the command line
+  std::string source = {};  // The variable that defined the shard; empty for the command line.
 
   bool Holds(uint64_t task) const { return ShardOf(task, count) == index; }
-  // "shard-3-of-8"
+  // Returns a folder name such as "shard-3-of-8".
   std::string Folder() const;
 };
 
-// "3/8".
+// Parses a text such as "3/8".
 absl::StatusOr<Shard> ParseShard(std::string_view text);
 
 // Reads the shard from a scheduler's environment: GoogleTest (GTEST_SHARD_INDEX,
 // GTEST_TOTAL_SHARDS), a Slurm array (SLURM_ARRAY_TASK_ID, with _MIN, _COUNT and _STEP), an indexed
 // Kubernetes job (JOB_COMPLETION_INDEX, and JOB_COMPLETIONS, which its manifest has to set).
-// Nothing if none is set. An error if one is set incompletely, because then every task would do the
-// same.
+// Returns nullopt if none is set. Returns an error if one is set incompletely, because then every
+// task would run the same seeds.
 using Environment = std::function<const char*(const char* name)>;
 absl::StatusOr<std::optional<Shard>> ShardFromEnvironment(const Environment& get);
 

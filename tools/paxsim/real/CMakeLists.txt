@@ -1,8 +1,8 @@
 paxosstore_library(tools_paxsim_real
   SOURCES abilities.cc client.cc cluster.cc disks.cc etcd_connection.cc etcd_requests.cc figures.cc final_reads.cc injector.cc link_table.cc links.cc load.cc
-    machine_faults.cc machines.cc node_plan.cc outcome.cc packet.cc preparation.cc process.cc resp_connection.cc room.cc run.cc run_progress.cc stream.cc strikes.cc summary.cc
+    machine_faults.cc machines.cc node_plan.cc outcome.cc packet.cc preparation.cc process.cc resp_connection.cc testbed.cc run.cc run_progress.cc stream.cc applied_faults.cc summary.cc
     operator.cc verdict.cc vitals.cc waits.cc
-  LINK net_resp paxosstored_config reports reports_campaign settings sim_run storage_log tools_paxsim_progress nlohmann_json::nlohmann_json absl::str_format absl::strings)
+  LINK net_resp net_node_config reports reports_campaign settings sim_run storage_log tools_paxsim_progress nlohmann_json::nlohmann_json absl::str_format absl::strings)
 # Loaded into the nodes. Sanitizers want to be the first library themselves.
 if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   add_library(paxsim-machine MODULE preloaded/preloaded.cc)

@@ -60,7 +60,7 @@ Needs NeedsOf(FaultKind kind) {
   }
 }
 
-// Lines "intro name, name: why", one for each reason.
+// Returns lines of the form "intro name, name: why", one for each reason.
 std::vector<std::string> Lines(const std::map<std::string_view, std::set<std::string_view>>& names,
                                const std::string& intro) {
   std::vector<std::string> lines;

@@ -1,4 +1,4 @@
-// What becomes of the simulator's faults when nodes are processes.
+// Decides which of the simulator's faults can be injected when the nodes are real processes.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_ABILITIES_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_ABILITIES_H_
 
@@ -11,7 +11,7 @@
 
 namespace paxosstore::paxsim::real {
 
-// What this machine allows.
+// The means of fault injection that are available in this run.
 struct Means {
   bool network = false;    // links between the nodes can be cut, slowed, damaged
   bool disks = false;      // each node has a small disk of its own, which can be filled
@@ -20,18 +20,18 @@ struct Means {
   bool without_libc = false;  // the nodes call the kernel themselves, as Go programs do
 };
 
-// Done by the library of machine_faults.h.
+// Returns true if the preloaded library (machine_faults.h) injects this kind of fault.
 bool IsOfMachine(sim::FaultKind kind);
 
-// Empty if the fault can be done.
+// Returns why the fault cannot be injected, or an empty string if it can.
 std::string_view WhyNot(const sim::Fault& fault, const Means& means);
-// How it differs from what the simulator does; empty if it does not.
+// Returns how the real fault differs from the simulated one, or an empty string if it does not.
 std::string_view HowElse(sim::FaultKind kind);
 
-// Removes what cannot be done from the plan. Returns what is removed or different, a line for each
-// reason: "not done: sync error: ...".
+// Removes the faults that cannot be injected from the plan. Returns the removed and the differing
+// faults, one line for each reason: "not done: sync error: ...".
 std::vector<std::string> Adapt(const Means& means, sim::FaultPlan* plan);
-// The same for the rest of the scenario: nothing in it is skipped in silence.
+// Returns such lines for the rest of the scenario, so that no setting is skipped silently.
 std::vector<std::string> Differences(const sim::Scenario& scenario, const Means& means);
 
 }  // namespace paxosstore::paxsim::real

@@ -67,7 +67,8 @@ void Client::Do(uint32_t object, const model::Command& command, NodeId node) {
   }
   context_.history->EndWithout(handle, all);
   ++(all == Fate::kUnknown ? counters_.unknown : counters_.not_done);
-  // As the simulated client does, whose next request must not be taken for this one.
+  // Like the simulated client, take a new id so that the next request is not confused with this
+  // one.
   if (all == Fate::kUnknown) TakeNewName();
 }
 

@@ -1,5 +1,5 @@
 // One client of real nodes, in a thread of its own. It draws the operations that a simulated client
-// (sim/workload/client.h) draws for the same seed, as a Redis client has to ask them:
+// (sim/store/workload/client.h) draws for the same seed, with the limitations of a Redis client:
 //
 // - Requests have no ids. A write whose outcome is unknown is not sent again; a read is.
 // - There are no transactions. Two commands that are one request in the simulator are two here.
@@ -10,16 +10,16 @@
 #include <memory>
 #include <vector>
 
-#include "sim/workload/client.h"
-#include "sim/workload/client_draws.h"
-#include "sim/workload/command_maker.h"
+#include "sim/store/workload/client.h"
+#include "sim/store/workload/client_draws.h"
+#include "sim/store/workload/command_maker.h"
 #include "tools/paxsim/real/connection.h"
 #include "tools/paxsim/real/shared_history.h"
 #include "tools/paxsim/real/stop_signal.h"
 
 namespace paxosstore::paxsim::real {
 
-// What the clients of a run share.
+// The state that all clients of a run share.
 struct ClientContext {
   const sim::WorkloadSpec* spec;
   const sim::CommandMaker* commands;
@@ -30,11 +30,11 @@ struct ClientContext {
   const StopSignal* stop;
 };
 
-// A client wanted something from `from` on, and got no answer until `to`.
+// A period in which a client waited for an answer.
 struct Wait {
   Instant from;
   Instant to;
-  NodeId node;  // the first that it asked
+  NodeId node;  // the first node that the client asked
 };
 
 class Client {
@@ -42,17 +42,17 @@ class Client {
   // `number` counts from 1.
   Client(const ClientContext& context, uint32_t number);
 
-  // Until the stop signal.
+  // Issues operations until the stop signal is given.
   void Run();
 
-  // REQUIRES for all: Run has returned.
+  // REQUIRES for both accessors: Run has returned.
   const sim::ClientCounters& counters() const { return counters_; }
   const std::vector<Wait>& waits() const { return waits_; }
 
  private:
   void TakeNewName();
   void Do(uint32_t object, const model::Command& command, NodeId node);
-  // What the attempt tells: done, certainly not done, or unknown.
+  // Sends the command once and returns its fate: done, certainly not done, or unknown.
   sim::Fate Try(const model::Command& command, NodeId node, model::Reply* reply);
   void OnOk(SharedHistory::Handle handle, model::Reply reply, NodeId node, uint32_t attempts);
 
@@ -62,7 +62,7 @@ class Client {
   ClientId name_;
   uint64_t sequence_ = 0;
   uint64_t drawn_ = 0;       // requests under this name
-  uint64_t operations_ = 0;  // drawn in all
+  uint64_t operations_ = 0;  // operations drawn under all names
   NodeId last_good_;
   Wait wait_;
   bool waiting_ = false;

@@ -1,4 +1,4 @@
-// The nodes of a run as processes, and somebody who starts them again when they end by themselves.
+// The node processes of a run, with a supervisor that restarts them when they exit on their own.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_CLUSTER_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_CLUSTER_H_
 
@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/base/ids.h"
-#include "sim/world/supervisor.h"
+#include "sim/store/world/supervisor.h"
 #include "tools/paxsim/real/node_plan.h"
 #include "tools/paxsim/real/process.h"
 
@@ -16,33 +16,34 @@ namespace paxosstore::paxsim::real {
 
 class Cluster {
  public:
-  // `networks`: the namespaces of the nodes; empty: all share that of paxsim. The thread that calls
-  // Start and Supervise has to outlive the nodes.
+  // `networks` has the network namespace of each node. If it is empty, all nodes share that of
+  // paxsim. The thread that calls Start and Supervise has to outlive the nodes.
   Cluster(std::vector<NodePlan> plans, std::vector<int> networks);
 
-  // Does nothing if the node runs. `now` counts from the start of the run.
+  // Starts the node, unless it is already running.
   void Start(NodeId node);
   void Kill(NodeId node);
   void Pause(NodeId node);
   void Resume(NodeId node);
   bool running(NodeId node) const { return At(node).process != nullptr; }
-  // It was started, and is gone.
+  // Returns true if the node was started and its process has exited.
   bool HasEnded(NodeId node) { return running(node) && At(node).process->HowItEnded().has_value(); }
   bool paused(NodeId node) const { return At(node).paused; }
 
-  // Nodes that have ended by themselves start again, after longer and longer pauses. Call it often.
+  // Restarts the nodes that have exited on their own, with increasing backoff. Call it often. `now`
+  // counts from the start of the run.
   void Supervise(Instant now);
-  // The supervisor forgets earlier ends.
+  // Resets the restart backoff of all nodes.
   void Forgive();
-  // The node's next start is one after its folder was restored.
+  // Makes the node's next start use --disk-restored.
   void TellRestored(NodeId node) { At(node).restored = true; }
 
   const NodePlan& plan(NodeId node) const { return At(node).plan; }
-  // 0: it does not run.
+  // Returns 0 if the node is not running.
   pid_t pid(NodeId node) const { return running(node) ? At(node).process->pid() : 0; }
   std::vector<NodeId> nodes() const;
   uint64_t starts() const { return starts_; }
-  // How often the node has ended by itself, and how it last did: "exit code 1".
+  // How often the node has exited on its own, and the last exit status, such as "exit code 1".
   struct Ends {
     uint64_t times = 0;
     std::string last;
@@ -57,7 +58,7 @@ class Cluster {
     bool paused = false;
     bool restored = false;
     uint64_t starts = 0;
-    bool waits = false;  // for its next start, at start_at
+    bool waits = false;  // the node will be restarted at start_at
     Instant start_at = {};
     sim::Supervisor supervisor = {};
     Ends ends = {};
@@ -71,9 +72,9 @@ class Cluster {
   uint64_t starts_ = 0;
 };
 
-// What a node says instead of answering a read at this moment; "" if it answers.
+// Sends the node a read. Returns why the read failed, or "" if it succeeded.
 std::string WhyNotServing(const Address& node);
-// The end of what the node has printed.
+// Returns the last `lines` lines of the file `log`, indented.
 std::string LastLines(const std::string& log, size_t lines);
 
 }  // namespace paxosstore::paxsim::real

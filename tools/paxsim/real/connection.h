@@ -1,4 +1,4 @@
-// A connection of a client to a node, or to a server of another system. Every wait ends.
+// A connection of a client to a node, or to a server of another system. Every wait has a timeout.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_CONNECTION_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_CONNECTION_H_
 
@@ -23,8 +23,8 @@ struct Address {
 struct Answer {
   enum class Kind : uint8_t {
     kReply,
-    kNotSent,  // mostly because nobody listens there: certainly not done
-    kLost,     // the connection ended or the time was up: it may be done, now or later
+    kNotSent,  // certainly not executed; usually the connection was refused
+    kLost,     // disconnected or timed out; the command may take effect, now or later
   };
   Kind kind = Kind::kNotSent;
   model::Reply reply = {};
@@ -34,13 +34,14 @@ class Connection {
  public:
   virtual ~Connection() = default;
 
-  // `argv` is a command of Redis, whatever the server speaks. Connects first if necessary. After
-  // kLost the connection is closed, so a late reply is not taken for that of another request.
+  // Sends `argv`, a Redis command whatever the server's protocol, and waits for the reply with the
+  // timeout `patience`. Connects first if necessary. After kLost the connection is closed, so a
+  // late reply is not taken for that of another request.
   virtual Answer Ask(const std::vector<std::string>& argv, Duration patience) = 0;
 };
 
 std::unique_ptr<Connection> MakeRespConnection(const Address& address);
-// Through the JSON gateway that each member has (etcd_requests.h).
+// Returns a connection that uses the JSON gateway of an etcd member (etcd_requests.h).
 std::unique_ptr<Connection> MakeEtcdConnection(const Address& address);
 
 inline std::unique_ptr<Connection> MakeConnection(const Address& address) {

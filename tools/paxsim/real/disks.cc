@@ -17,13 +17,13 @@ namespace fs = std::filesystem;
 constexpr std::chrono::seconds kSettled{1};
 constexpr int kTries = 1000;
 
-// Nobody but an operator can restore the file that says whose folder this is: it is spared. A lock
-// has no content.
+// IDENTITY is spared because only an operator can restore it. LOCK has no content.
 bool IsSpared(const fs::path& file) {
   return file.filename() == "IDENTITY" || file.filename() == "LOCK";
 }
 
-// In the order of their names. What goes away meanwhile is left out.
+// Returns the non-empty files that are not spared, sorted by path. Files that disappear during the
+// listing are omitted.
 std::vector<fs::path> FilesIn(const fs::path& folder) {
   std::vector<fs::path> files;
   std::error_code error;
@@ -66,7 +66,7 @@ bool FlipBit(int fd, uint64_t size, sim::RandomStream& random) {
 
 void Disks::Fill(NodeId node) {
   const int fd = ::open(Ballast(node).c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0644);
-  // Smaller and smaller pieces, until not one page is left.
+  // Write smaller and smaller pieces, until not one page is left.
   for (size_t bytes = 1 << 20; bytes >= 4096; bytes /= 2) {
     const std::string piece(bytes, 'x');
     while (::write(fd, piece.data(), bytes) > 0) {
@@ -99,7 +99,7 @@ void Disks::Rot(NodeId node, uint64_t bits) {
 
 void Disks::Snapshot(NodeId node) {
   const bool was_paused = cluster_->paused(node);
-  // So that the copy is of one moment.
+  // Pause the node so that the copy is a point-in-time snapshot.
   cluster_->Pause(node);
   Replace(Copy(node), Store(node));
   if (!was_paused) cluster_->Resume(node);

@@ -1,4 +1,4 @@
-// Faults of the nodes' disks, done to their folders.
+// Injects disk faults by changing the data directories of the nodes.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_DISKS_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_DISKS_H_
 
@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <vector>
 
-#include "sim/sim_random.h"
+#include "sim/kernel/sim_random.h"
 #include "tools/paxsim/real/cluster.h"
 
 namespace paxosstore::paxsim::real {
@@ -20,16 +20,16 @@ class Disks {
   // REQUIRES for Fill: the node has a disk of its own.
   void Fill(NodeId node);
   void Free(NodeId node);
-  // Flips bits of one file that the node does not write at the moment: nobody can tell damage to
-  // the newest writes from a torn end.
+  // Flips bits in one file that the node has not written recently, because damage to the newest
+  // writes cannot be distinguished from a torn write.
   void Rot(NodeId node, uint64_t bits);
   void Snapshot(NodeId node);
 
-  // These stop the node first. `which` selects the file.
+  // The following methods kill the node first. `which` selects the file.
   void RollBack(NodeId node);
   void Wipe(NodeId node);
   void LoseFile(NodeId node, uint64_t which);
-  // It goes back to its state at Snapshot.
+  // Restores one file to its state at the last Snapshot.
   void ReturnOldFile(NodeId node, uint64_t which);
 
  private:

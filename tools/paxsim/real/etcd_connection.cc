@@ -22,7 +22,7 @@ class EtcdConnection final : public Connection {
 
  private:
   Answer Do(const model::Command& command);
-  // Nothing: no answer, or an error. Errors do not tell whether a write is done.
+  // Returns nullopt if there is no answer or an error. Neither shows whether a write took effect.
   std::optional<json> Post(const std::string& method, const std::string& body);
 
   const Address address_;

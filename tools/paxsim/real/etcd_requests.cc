@@ -8,7 +8,7 @@
 #include "core/model/command_table.h"
 #include "core/model/number.h"
 #include "core/model/whole_state.h"
-#include "sim/workload/commands/forms.h"
+#include "sim/store/workload/commands/forms.h"
 
 namespace paxosstore::paxsim::real {
 namespace {
@@ -41,7 +41,7 @@ std::string RangeRequest(const model::Command& command) {
 }
 
 EtcdKey KeyIn(const json& answer) {
-  // What is zero or empty is left out.
+  // The gateway omits fields that are zero or empty.
   if (!answer.contains("kvs")) return {};
   const json& found = answer["kvs"][0];
   EtcdKey key;

@@ -1,6 +1,6 @@
-// Commands on one string as a client of etcd does them: it reads the key, computes what the command
-// makes of it, and writes that in a transaction, unless the key has changed meanwhile. Requests and
-// answers are those of the JSON gateway of etcd 3.4 and later.
+// Executes commands on one string key as a client of etcd does: the client reads the key, computes
+// the new value, and writes that in a transaction, unless the key has changed meanwhile. Requests
+// and answers are those of the JSON gateway of etcd 3.4 and later.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_ETCD_REQUESTS_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_ETCD_REQUESTS_H_
 
@@ -10,11 +10,11 @@
 #include <string>
 
 #include "core/model/command.h"
-#include "sim/workload/workload_spec.h"
+#include "sim/store/workload/workload_spec.h"
 
 namespace paxosstore::paxsim::real {
 
-// Why etcd cannot serve this workload; "": it can.
+// Returns why etcd cannot serve this workload, or "" if it can.
 std::string WhyNotEtcd(const sim::WorkloadSpec& workload);
 
 // The state of a key.
@@ -23,18 +23,18 @@ struct EtcdKey {
   std::string value = {};
 };
 
-// False: the command writes the same whatever the key holds (SET).
+// Returns false if the command does not depend on the current value (a plain SET).
 bool ReadsFirst(const model::Command& command);
-// The body of /v3/kv/range.
+// Returns the body of the /v3/kv/range request that reads the command's key.
 std::string RangeRequest(const model::Command& command);
-// `answer` is that to a RangeRequest.
+// Returns the state of the key from the answer to a RangeRequest.
 EtcdKey KeyIn(const nlohmann::json& answer);
 
 struct EtcdStep {
-  model::Reply reply;       // if the transaction succeeds, or there is none
+  model::Reply reply;       // valid if the transaction succeeds or is empty
   std::string transaction;  // the body of /v3/kv/txn; "": the command changes nothing
 };
-// REQUIRES: `key` is there if ReadsFirst(command).
+// REQUIRES: `key` has a value if ReadsFirst(command).
 EtcdStep StepOf(const model::Command& command, const std::optional<EtcdKey>& key);
 
 }  // namespace paxosstore::paxsim::real

@@ -10,7 +10,8 @@ namespace {
 
 constexpr Duration kInfoTakesMax = Seconds(5);
 
-// Lines of the form "reads:12". False if the text is of another system.
+// Adds the counters from lines such as "reads:12" to `sum`. Returns false if a counter is missing,
+// as in the INFO of another system.
 bool AddCounters(std::string_view info, ShardStats* sum) {
   return std::ranges::all_of(kShardCounters, [&](const ShardCounter& counter) {
     const std::string before = "\n" + std::string(counter.name) + ":";

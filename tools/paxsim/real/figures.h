@@ -1,5 +1,6 @@
-// The same figures of a run with real nodes and of the simulated run of its seed, side by side.
-// Where they differ, one of the worlds is wrong, or the machine is.
+// Compares the statistics of a run with real nodes with those of the simulated run of the same
+// seed. A difference points to a flaw in the simulator, in the real runtime, or in the test
+// machine.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_FIGURES_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_FIGURES_H_
 
@@ -8,22 +9,23 @@
 #include <string>
 #include <vector>
 
-#include "core/replica/shard_stats.h"
-#include "sim/history/recorded_history.h"
+#include "core/replica/context/shard_stats.h"
+#include "sim/store/history/recorded_history.h"
 #include "tools/paxsim/real/connection.h"
 
 namespace paxosstore::paxsim::real {
 
 struct Figures {
-  ShardStats shards;           // the sum of the counters; of real nodes, since their last start
-  uint64_t syncs = 0;          // of files and folders, for the same time
-  std::vector<Duration> took;  // the operations that were answered, ascending
+  ShardStats shards;           // summed counters; real nodes count from their last start
+  uint64_t syncs = 0;          // syncs of files and directories in the same period
+  std::vector<Duration> took;  // latencies of the answered operations, ascending
 };
 
-// What the nodes say in INFO. Nothing if one does not answer, or is no paxosstored.
+// Returns the sum of the nodes' INFO counters, or nullopt if a node does not answer or is not a
+// paxosstored.
 std::optional<ShardStats> AskForCounters(const std::vector<Address>& nodes);
 std::vector<Duration> TimesOf(const sim::RecordedHistory& history);
-// A table for people.
+// Formats both sets of figures as a human-readable table.
 std::string SideBySide(const Figures& real, const Figures& simulated);
 
 }  // namespace paxosstore::paxsim::real

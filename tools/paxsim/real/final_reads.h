@@ -1,4 +1,4 @@
-// Reads everything back from each node once the clients have stopped. All have to say the same.
+// Reads everything back from each node once the clients have stopped. All nodes must agree.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_FINAL_READS_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_FINAL_READS_H_
 
@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/workload/command_maker.h"
+#include "sim/store/workload/command_maker.h"
 #include "tools/paxsim/real/connection.h"
 #include "tools/paxsim/real/shared_history.h"
 
@@ -17,8 +17,8 @@ namespace paxosstore::paxsim::real {
 class FinalReads {
  public:
   struct Difference {
-    std::string text;      // for people
-    bool silence = false;  // a node gave no answer, rather than another one
+    std::string text;      // a human-readable description
+    bool silence = false;  // a node did not answer at all
   };
 
   // The reads are operations of the history too, so the checker judges them with all others. The
@@ -26,13 +26,13 @@ class FinalReads {
   FinalReads(const std::vector<Address>& nodes, const sim::CommandMaker* commands,
              SharedHistory* history);
 
-  // The keys of one object. A write of unknown outcome may still take effect, so different answers
-  // count only if they stay different until `deadline`.
+  // Compares the keys of one object on all nodes. A write of unknown outcome may still take effect,
+  // so different answers count only if they stay different until `deadline`.
   std::optional<Difference> FindDifference(uint32_t object, Instant deadline);
   uint64_t reads() const { return reads_; }
 
  private:
-  // Nothing if the node does not answer until `deadline`.
+  // Returns nullopt if the node does not answer before `deadline`.
   std::optional<model::Reply> Read(size_t node, uint32_t object, const model::Command& command,
                                    Instant deadline);
   std::optional<Difference> Compare(uint32_t object, const model::Command& command,

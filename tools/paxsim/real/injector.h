@@ -1,4 +1,4 @@
-// Carries out a fault plan on processes, links and folders.
+// Executes a fault plan on processes, links and data directories.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_INJECTOR_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_INJECTOR_H_
 
@@ -14,7 +14,7 @@
 
 namespace paxosstore::paxsim::real {
 
-// What an injector changes.
+// The components into which faults are injected.
 struct Targets {
   Cluster* cluster;
   Disks* disks;
@@ -24,16 +24,16 @@ struct Targets {
 
 class Injector {
  public:
-  // REQUIRES: the plan has only what is possible here (abilities.h), in order of time.
+  // REQUIRES: the plan is sorted by time and has only supported faults (abilities.h).
   Injector(const Targets& targets, sim::FaultPlan plan);
 
-  // Carries out what is due.
+  // Injects the faults that are due.
   void Tick(Instant now);
   // Drops the rest of the plan and ends all faults.
   void Heal();
 
   const sim::FaultCounts& counts() const { return counts_; }
-  // With the times at which they happened.
+  // Returns the faults injected so far, with their actual times.
   const sim::FaultPlan& done() const { return done_; }
   const Operator& changes() const { return operator_; }
 

@@ -1,4 +1,4 @@
-// Ctrl-C and SIGTERM end a run in order: nothing of it is left behind.
+// Lets Ctrl-C and SIGTERM end a run cleanly, so that the run leaves nothing behind.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_INTERRUPTION_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_INTERRUPTION_H_
 

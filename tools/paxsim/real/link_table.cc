@@ -5,7 +5,7 @@
 namespace paxosstore::paxsim::real {
 namespace {
 
-// As in the simulator: a longer queue drops packets.
+// As in the simulator, a link drops packets while its backlog exceeds this duration.
 constexpr Duration kBacklogMax = Milliseconds(500);
 
 }  // namespace

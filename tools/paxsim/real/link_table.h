@@ -1,22 +1,22 @@
 // The state of all links between the machines of a run, and the fate of each packet. Machine 0 is
-// that of the clients; the others are nodes. The verbs are those of the simulator
-// (sim/world/network_verbs.h).
+// that of the clients; the others are nodes. The fault operations are those of the simulator
+// (sim/store/world/network_verbs.h).
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_LINK_TABLE_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_LINK_TABLE_H_
 
 #include <cstdint>
 #include <vector>
 
-#include "sim/sim_network.h"
-#include "sim/sim_random.h"
+#include "sim/kernel/sim_random.h"
+#include "sim/network/sim_network.h"
 
 namespace paxosstore::paxsim::real {
 
-// What happens to one packet: it arrives so often, after these times.
+// The fate of one packet. It is delivered once for each delay in `arrivals`.
 struct PacketFate {
   std::vector<Duration> arrivals;
   bool damaged = false;
-  bool resets = false;  // it becomes the end of its connection
+  bool resets = false;  // the packet is turned into a TCP reset
 };
 
 class LinkTable {
@@ -34,7 +34,7 @@ class LinkTable {
     At(from, to).bytes_per_second = bytes_per_second;
   }
   void SetCorruption(sim::Ratio frames) { corruption_ = frames; }
-  // Connections that send something before `until` end.
+  // Resets every connection that sends a packet over this link before `until`.
   void ResetUntil(uint32_t from, uint32_t to, Instant until) { At(from, to).resets_until = until; }
   void Heal();
 
@@ -53,7 +53,8 @@ class LinkTable {
   };
 
   Link& At(uint32_t from, uint32_t to) { return links_[from * machines_ + to]; }
-  // False: the queue before the link is full.
+  // Applies the bandwidth limit and stores the delay in `waits`. Returns false if the link's queue
+  // is full.
   bool Queue(Link& link, size_t bytes, Instant now, Duration* waits);
   Duration Travel(const Link& link);
 

@@ -12,10 +12,10 @@
 namespace paxosstore::paxsim::real {
 namespace {
 
-constexpr Duration kLook = Milliseconds(20);  // for the end of the run
+constexpr Duration kLook = Milliseconds(20);  // how often to poll for the end of the run
 constexpr size_t kPacketMax = 2048;           // the interfaces carry 1500 bytes
 constexpr int kPacketsAtOnce = 64;
-// Short enough to spare the connections that replace those that are reset.
+// Packets become resets for this long. It is short so that the reconnections are not reset too.
 constexpr Duration kResetTime = Milliseconds(50);
 
 bool IsIn(uint32_t nodes, uint32_t node) { return (nodes >> (node - 1) & 1) != 0; }
@@ -72,7 +72,7 @@ void Links::Deliver() {
   const Instant now = clock_.now();
   while (!underway_.empty() && underway_.top().due <= now) {
     const Underway& next = underway_.top();
-    // Like any network: what does not fit is lost.
+    // As on any network, a packet that does not fit in the receiver's buffer is dropped.
     if (::write(interfaces_[next.to], next.packet.data(), next.packet.size()) < 0) {
       const std::lock_guard lock(mutex_);
       table_.CountUndeliverable();
@@ -119,7 +119,7 @@ void Links::UnblockAll() {
       [](LinkTable& table, uint32_t from, uint32_t to) { table.SetBlocked(from, to, false); });
 }
 
-// The rings of sim/world/network_verbs.h.
+// The rings of sim/store/world/network_verbs.h.
 void Links::MakeRing(uint32_t variant) {
   ForEachPair([variant](LinkTable& table, uint32_t from, uint32_t to) {
     const uint32_t nodes = table.nodes();

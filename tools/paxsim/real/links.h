@@ -1,7 +1,7 @@
 // The network between the machines of a run. Each machine is a network namespace with one interface
-// (machines.h). A thread reads all packets from there and delivers them as link_table.h decides. So
-// every Linux can lose, delay, repeat, damage and reorder packets, one way or both ways, without
-// rules in its firewall.
+// (machines.h). A thread reads all packets from there and delivers them as link_table.h decides.
+// Packets can thus be dropped, delayed, duplicated, corrupted and reordered on any Linux, in one or
+// both directions, without firewall rules.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_LINKS_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_LINKS_H_
 
@@ -21,7 +21,8 @@ namespace paxosstore::paxsim::real {
 
 class Links {
  public:
-  // `interfaces`: of the clients' machine, and of the nodes in their order.
+  // `interfaces` has the interface of the clients' machine, followed by those of the nodes in
+  // order.
   Links(std::vector<int> interfaces, LinkTable table);
   ~Links();
   Links(const Links&) = delete;
@@ -29,7 +30,7 @@ class Links {
 
   // Bit i of `nodes` is node i+1.
   void SetAllLinks(const sim::LinkOptions& options);
-  void Partition(uint32_t nodes);  // these, and the others
+  void Partition(uint32_t nodes);  // separates these nodes from the others
   void BlockOneWay(uint32_t nodes);
   void Isolate(NodeId node);
   void UnblockAll();
@@ -46,7 +47,7 @@ class Links {
  private:
   struct Underway {
     Instant due;
-    uint64_t order;  // equal times keep their order
+    uint64_t order;  // breaks ties between equal times
     uint32_t to;
     std::string packet;
     bool operator<(const Underway& other) const {

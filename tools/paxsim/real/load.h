@@ -1,4 +1,4 @@
-// All clients of a run, and what they saw.
+// All clients of a run, and the history that they record.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_LOAD_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_LOAD_H_
 
@@ -12,13 +12,13 @@
 
 namespace paxosstore::paxsim::real {
 
-// The number of the first client among the actors of the simulator, where the world and the shards
-// of all nodes come first. Draws depend on it.
+// Returns the simulator's actor number of the first client; the world and the shards of all nodes
+// come before it. The clients' random draws depend on this number.
 uint32_t FirstClientActor(const sim::WorldOptions& world);
 
 class Load {
  public:
-  // The clients begin at once, and the time of the run with them. `scenario` must outlive this.
+  // Starts the clients and the clock of the run. `scenario` must outlive this.
   Load(const sim::Scenario& scenario, uint64_t seed, const std::vector<Address>& nodes);
   ~Load() { Stop(); }
 
@@ -28,7 +28,7 @@ class Load {
   Instant now() const { return history_.clock().now(); }
   SharedHistory& history() { return history_; }
   const sim::CommandMaker& commands() const { return commands_; }
-  // REQUIRES for both: Stop.
+  // REQUIRES for both accessors: Stop has returned.
   sim::ClientCounters counters() const;
   std::vector<Wait> waits() const;
 

@@ -11,7 +11,7 @@
 namespace paxosstore::paxsim::real {
 namespace {
 
-// By the clock that the library compares with.
+// Reads the clock against which the preloaded library compares times.
 int64_t MonotonicNow() {
   timespec time{};
   ::clock_gettime(CLOCK_MONOTONIC, &time);

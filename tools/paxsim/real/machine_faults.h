@@ -1,5 +1,5 @@
-// Wrong clocks, slow and failing disks of real nodes. A library that is loaded into each node
-// (preloaded/) does what this class tells it.
+// Injects clock faults and slow or failing disk calls into real nodes. This class controls a
+// library that is loaded into each node (preloaded/).
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_MACHINE_FAULTS_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_MACHINE_FAULTS_H_
 
@@ -16,7 +16,8 @@ namespace paxosstore::paxsim::real {
 
 class MachineFaults {
  public:
-  // Adds to the plans what loads the library. If it is "", no fault has any effect.
+  // Adds the environment variables that load `library` to the plans. If `library` is "", no fault
+  // has any effect.
   MachineFaults(const std::string& library, std::vector<NodePlan>* nodes);
   ~MachineFaults();
   MachineFaults(const MachineFaults&) = delete;
@@ -25,14 +26,14 @@ class MachineFaults {
   void SetDrift(NodeId node, int64_t parts_per_million);
   void JumpWall(NodeId node, Duration by) { At(node).wall_ahead += by.ns; }
   void StallDisk(NodeId node, Duration length);
-  // Syncs take up to so much longer; zero ends it.
+  // Delays each sync by up to `most`. Zero ends the fault.
   void SlowDisk(NodeId node, Duration most) { At(node).sync_takes_max = most.ns; }
   void FailNextSync(NodeId node) { ++At(node).syncs_to_fail; }
   void SetReadErrors(NodeId node, int64_t percent) { At(node).read_errors = percent; }
   void SetMisreads(NodeId node, int64_t percent) { At(node).misreads = percent; }
   // How many syncs all nodes have done since their last start.
   uint64_t CountSyncs() const;
-  // Clocks run at the right rate again, and disks are well. Wall clocks stay apart.
+  // Ends all clock drift and disk faults. The clocks keep their offsets.
   void Heal();
 
  private:

@@ -22,7 +22,7 @@
 namespace paxosstore::paxsim::real {
 namespace {
 
-// The last byte of an address is the number of the node (kClientsHost: of the clients).
+// The last byte of an address is the number of the node (kClientsHost for the clients).
 constexpr char kNetwork[] = "10.99.0.";
 constexpr char kInterface[] = "net0";
 constexpr char kThisNetwork[] = "/proc/thread-self/ns/net";
@@ -31,7 +31,7 @@ absl::Status Error(const std::string& what) {
   return absl::UnavailableError(what + ": " + std::strerror(errno));
 }
 
-// Who is root inside has the rights of the user outside.
+// Enters a new user namespace whose root is mapped to the current user.
 absl::Status BecomeRootInside() {
   const std::string user = std::to_string(::geteuid()), group = std::to_string(::getegid());
   if (::unshare(CLONE_NEWUSER) != 0) return Error("no user namespace");
@@ -84,7 +84,7 @@ absl::Status MakeInterface(int tun) {
 absl::StatusOr<int> EnterNewNetwork(const std::string& host) {
   if (::unshare(CLONE_NEWNET) != 0) return Error("no network namespace");
   const int socket = ::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
-  // First: if anything else fails, the nodes share this network, and meet there.
+  // Bring up loopback first: if a later step fails, the nodes share this namespace and use it.
   absl::Status done = Up(socket, "lo");
   const int interface = ::open("/dev/net/tun", O_RDWR | O_NONBLOCK | O_CLOEXEC);
   if (done.ok() && interface < 0) done = Error("/dev/net/tun");
@@ -118,7 +118,7 @@ absl::StatusOr<Machines> MakeMachines(uint32_t nodes) {
 }
 
 Machines OneMachine(uint32_t nodes) {
-  // Two runs at the same time differ in the bytes that come from the process.
+  // The middle bytes come from the process id, so that concurrent runs use different addresses.
   const auto process = static_cast<uint32_t>(::getpid());
   const std::string network = "127." + std::to_string(1 + process / 250 % 250) + "." +
                               std::to_string(1 + process % 250) + ".";

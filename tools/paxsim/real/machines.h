@@ -1,6 +1,6 @@
-// Machines for nodes and clients, as far as this one allows: each is a network namespace with one
-// interface, whose packets this program carries (links.h). Folders that are mounted are seen only
-// by this program and its nodes. All of it is gone when the program ends.
+// Separate machines for nodes and clients, as far as the host allows. Each is a network namespace
+// with one interface, whose packets this program carries (links.h). Mounts are visible only to this
+// program and its nodes. All of it is gone when the program ends.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_MACHINES_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_MACHINES_H_
 
@@ -13,24 +13,25 @@
 
 namespace paxosstore::paxsim::real {
 
-// The last byte of an address is the number of the node; for the clients it is this.
+// The last byte of an address is the number of the node; the clients use this value.
 inline constexpr uint8_t kClientsHost = 100;
 
 struct Machines {
   Machines() = default;
   Machines(Machines&&) = default;
-  ~Machines();  // closes the files below
+  ~Machines();  // closes the file descriptors below
 
   std::vector<std::string> hosts;  // addresses of the nodes
   std::vector<int> networks;       // their namespaces; empty: they share one network
-  std::vector<int> interfaces;     // of the clients, then of the nodes; empty like networks
+  std::vector<int> interfaces;  // the clients' interface, then the nodes'; empty if `networks` is
 };
 
-// Needs no root where a user may have a user namespace. An error says what is not allowed.
-// REQUIRES: this process has only one thread. It then belongs to the clients' machine.
+// Creates the namespaces. Does not need root if the user may create a user namespace. An error says
+// what is not allowed. REQUIRES: this process has only one thread. Afterwards that thread is on the
+// clients' machine.
 absl::StatusOr<Machines> MakeMachines(uint32_t nodes);
 
-// Nodes that share this machine: each has an address of the loopback network.
+// Returns machines that share the host's network. Each node gets its own loopback address.
 Machines OneMachine(uint32_t nodes);
 
 // Mounts a disk of this size, in memory, at `folder`. REQUIRES: MakeMachines has succeeded.

@@ -8,9 +8,9 @@
 #include "absl/strings/str_replace.h"
 #include "core/base/status_macros.h"
 #include "core/paxos/group.h"
-#include "settings/shard_settings.h"
-#include "settings/text_file.h"
-#include "tools/paxosstored/config.pb.h"
+#include "net/node/config.pb.h"
+#include "net/node/settings/shard_settings.h"
+#include "net/node/settings/text_file.h"
 
 namespace paxosstore::paxsim::real {
 namespace {
@@ -48,7 +48,7 @@ std::string ConfigText(const sim::Scenario& scenario, const std::vector<std::str
     if (sim::HasZones(scenario.world))
       node->set_zone(sim::ZonesOf(scenario.world).at(NodeId(node->id())));
   }
-  // Zone by zone.
+  // List the initial members zone by zone.
   const size_t founders = scenario.world.founders,
                zones = founders > kReplicasMax ? Placement::kZones : 1;
   for (size_t zone = 0; zone < zones; ++zone) {
@@ -74,7 +74,7 @@ absl::Status WritePrivately(const std::string& path, const std::string& text) {
   return absl::UnavailableError(path + ": cannot be written");
 }
 
-// With its own defaults.
+// Returns the command line of an etcd member, which keeps etcd's default tuning.
 std::string EtcdCommand(const std::vector<std::string>& hosts) {
   const std::string peer_port = std::to_string(kPeerPort);
   std::string members;
@@ -100,9 +100,9 @@ absl::StatusOr<std::vector<NodePlan>> PlanNodes(const sim::Scenario& scenario,
   for (size_t self = 1; self <= hosts.size(); ++self) {
     ASSIGN_OR_RETURN(NodePlan plan, PlaceOf(folder, self, hosts[self - 1]));
     const std::string path = plan.folder + "/node.textproto";
-    // The store makes a folder of its own: an empty one that it finds may be a lost disk.
+    // The store must create its data directory itself: an existing empty one may be a lost disk.
     RETURN_IF_ERROR(WritePrivately(path, ConfigText(scenario, hosts, self, plan.data + "/store")));
-    // The other program may be older than secrets.
+    // The other binary may be a version without support for cluster secrets.
     RETURN_IF_ERROR(WritePrivately(plan.folder + "/cluster.secret",
                                    std::string(kKey) + (other_binary.empty() ? "" : "unproven\n")));
     plan.argv = {binary, "--config", path, "--any-size"};

@@ -1,4 +1,5 @@
-// What it takes to start the nodes of a scenario as processes.
+// The directories, configurations and command lines that start the nodes of a scenario as
+// processes.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_NODE_PLAN_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_NODE_PLAN_H_
 
@@ -13,14 +14,14 @@
 namespace paxosstore::paxsim::real {
 
 struct NodePlan {
-  std::string folder;  // of its configuration and log
-  std::string data;    // below that: its disk
+  std::string folder;  // holds the node's configuration and log
+  std::string data;    // the data directory, inside `folder`
   std::string log;
   std::vector<std::string> argv;
-  std::string other_binary;              // of every second start; empty: the same one
-  std::vector<std::string> environment;  // more of it: "NAME=value"
+  std::string other_binary;              // if not empty, used for every second start
+  std::vector<std::string> environment;  // additional variables: "NAME=value"
   Address address;                       // for clients
-  bool founder = true;                   // else it waits to be added
+  bool founder = true;                   // an initial member; others wait to be added
   std::set<NodeId> receivers = {};       // sim::ReceiversWith
   std::vector<SlotSet> movables;         // sim::SlotsOfMovable
 };
@@ -36,8 +37,8 @@ absl::StatusOr<std::vector<NodePlan>> PlanNodes(const sim::Scenario& scenario,
 
 inline constexpr char kEtcd[] = "etcd";
 
-// The same for another system: kEtcd, or the command of any server that speaks RESP, in which
-// {node}, {host}, {port} and {folder} stand for those of the node.
+// Like PlanNodes, but for another system. `system` is kEtcd, or the command of any server that
+// speaks RESP, in which {node}, {host}, {port} and {folder} stand for those of the node.
 absl::StatusOr<std::vector<NodePlan>> PlanOtherSystem(const std::string& system,
                                                       const std::string& folder,
                                                       const std::vector<std::string>& hosts);

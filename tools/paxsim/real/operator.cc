@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <optional>
 
-#include "sim/world/world_options.h"
+#include "sim/store/world/world_options.h"
 
 namespace paxosstore::paxsim::real {
 
@@ -39,7 +39,8 @@ std::vector<NodeId> Operator::ReceiversOf(const sim::Fault& move) const {
   return receivers;
 }
 
-// Such an order would be refused. But a removed node has ended, so paxosctl takes it for down.
+// Returns true if the change involves a removed node. Such a change would be refused, but a removed
+// node has exited, so paxosctl would treat it as down instead.
 bool Operator::NeedsRemoved(const sim::Fault& order) const {
   const auto was_removed = [this](NodeId node) { return std::ranges::count(removed_, node) > 0; };
   return order.kind == sim::FaultKind::kMoveSlots

@@ -1,4 +1,4 @@
-// Adds and removes nodes, and moves slots, with the paxosctl that lies beside the nodes' program.
+// Adds and removes nodes, and moves slots, with the paxosctl in the directory of the nodes' binary.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_OPERATOR_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_OPERATOR_H_
 
@@ -18,15 +18,15 @@ class Operator {
  public:
   explicit Operator(const Cluster* cluster);
 
-  // After those before, until it is made or refused. REQUIRES: kAddMember, kRemoveMember or
-  // kMoveSlots.
+  // Queues a change. Changes run in order, and each is retried until it succeeds or is refused.
+  // REQUIRES: its kind is kAddMember, kRemoveMember or kMoveSlots.
   void Order(const sim::Fault& change) { orders_.push_back(change); }
-  // Call it often.
+  // Starts paxosctl for the next change, or checks whether it has exited. Call it often.
   void Tick();
 
   bool idle() const { return orders_.empty(); }
   const std::vector<NodeId>& members() const { return members_; }
-  // The file with what paxosctl has printed.
+  // Returns the path of the file with the output of paxosctl.
   std::string log() const { return cluster_->plan(NodeId(1)).folder + "/../paxosctl.log"; }
 
  private:

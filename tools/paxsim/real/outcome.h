@@ -3,12 +3,13 @@
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_OUTCOME_H_
 
 #include "core/model/reply.h"
-#include "sim/history/history.h"
+#include "sim/store/history/history.h"
 
 namespace paxosstore::paxsim::real {
 
-// Done, also with an error such as WRONGTYPE; certainly not done; or unknown. Knows the words of
-// our nodes (net/server/outcome.h) and of Redis.
+// Returns whether the command was executed (even with an error such as WRONGTYPE), was certainly
+// not executed, or has an unknown outcome. Recognizes the error prefixes of our nodes
+// (net/server/outcome.h) and of Redis.
 sim::Fate FateOf(const model::Reply& reply);
 
 }  // namespace paxosstore::paxsim::real

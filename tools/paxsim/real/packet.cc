@@ -23,7 +23,7 @@ void SetWord(size_t at, uint32_t word, std::string* packet) {
   (*packet)[at + 1] = static_cast<char>(word & 0xFF);
 }
 
-// Where the TCP header begins; 0: this is not TCP.
+// Returns the offset of the TCP header, or 0 if the packet is not TCP.
 size_t TcpAt(const std::string& packet) {
   if (packet.size() < kIpHeaderMin || ByteAt(packet, kProtocolAt) != IPPROTO_TCP) return 0;
   const size_t at = (ByteAt(packet, 0) & 0x0F) * size_t{4};

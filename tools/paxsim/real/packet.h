@@ -1,4 +1,4 @@
-// IPv4 packets that carry TCP: where they go, and two ways to spoil them.
+// Inspects and corrupts IPv4 packets that carry TCP.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_PACKET_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_PACKET_H_
 
@@ -8,11 +8,12 @@
 
 namespace paxosstore::paxsim::real {
 
-// The last byte of its destination; nothing if it is not IPv4.
+// Returns the last byte of the destination address, or nullopt if the packet is not IPv4.
 std::optional<uint8_t> DestinationOf(const std::string& packet);
 
 // Swaps two pairs of bytes of the payload. TCP's checksum is the same afterwards, so only the
-// receiving program can notice. `which` selects the pairs. False if there are no different ones.
+// receiving program can notice. `which` selects the pairs. Returns false if the payload has no two
+// pairs that differ.
 bool Damage(uint64_t which, std::string* packet);
 
 // Turns a TCP segment into one that resets its connection.

@@ -15,14 +15,15 @@
 namespace paxosstore::paxsim::real {
 namespace {
 
-// Enough for what a store keeps free, the segments of its log, and the data of a run. It is memory.
+// Returns a disk size that covers the store's free-space reserve, its log segments and the data of
+// a run. The disk is in memory.
 uint64_t SmallDiskBytes(const sim::WorldOptions& world) {
   const uint64_t segments =
       sim::PlacementOf(world).shards() * (world.store.spare_segments + uint64_t{3});
   return world.store.free_bytes_min + segments * world.store.segment_bytes + (64 << 20);
 }
 
-// At once: progress follows.
+// Prints a line and flushes it, because progress output follows.
 void Say(const std::string& line) {
   std::printf("  %s\n", line.c_str());
   std::fflush(stdout);
@@ -41,7 +42,7 @@ bool FillsDisks(const sim::FaultPlan& plan) {
                      [](const auto& fault) { return fault.kind == sim::FaultKind::kFullDisk; });
 }
 
-// Only if the plan fills them: a disk in memory syncs faster than a real one.
+// Called only if the plan fills disks, because a disk in memory syncs faster than a real one.
 absl::Status MountDisks(const std::vector<NodePlan>& nodes, uint64_t bytes) {
   for (const NodePlan& node : nodes) {
     RETURN_IF_ERROR(MountSmallDisk(node.data, bytes));
@@ -51,8 +52,8 @@ absl::Status MountDisks(const std::vector<NodePlan>& nodes, uint64_t bytes) {
 
 }  // namespace
 
-absl::StatusOr<std::unique_ptr<Room>> PrepareRoom(const sim::Scenario& scenario, uint64_t seed,
-                                                  const RealOptions& options) {
+absl::StatusOr<std::unique_ptr<Testbed>> PrepareTestbed(const sim::Scenario& scenario,
+                                                        uint64_t seed, const RealOptions& options) {
   const bool etcd = options.system == kEtcd;
   if (const std::string why = etcd ? WhyNotEtcd(scenario.workload) : ""; !why.empty()) {
     return absl::InvalidArgumentError(why);
@@ -81,14 +82,14 @@ absl::StatusOr<std::unique_ptr<Room>> PrepareRoom(const sim::Scenario& scenario,
         links.SetDistance(from, to, scenario.world.between_regions);
     }
   }
-  // In our own nodes it also counts syncs.
+  // Our own nodes always preload the library, because it also counts syncs.
   const bool preloads = options.system.empty() ||
                         std::any_of(faults.begin(), faults.end(), [](const sim::Fault& fault) {
                           return IsOfMachine(fault.kind);
                         });
-  return std::make_unique<Room>(RoomPlan{seed, std::move(nodes), std::move(machines),
-                                         std::move(links), preloads ? options.preloaded : "",
-                                         std::move(faults)});
+  return std::make_unique<Testbed>(TestbedPlan{seed, std::move(nodes), std::move(machines),
+                                               std::move(links), preloads ? options.preloaded : "",
+                                               std::move(faults)});
 }
 
 }  // namespace paxosstore::paxsim::real

@@ -1,4 +1,4 @@
-// Decides how the nodes of a run are separated, and what of the scenario is possible here.
+// Decides how the nodes of a run are separated, and which parts of the scenario are possible here.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_PREPARATION_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_PREPARATION_H_
 
@@ -7,14 +7,15 @@
 
 #include "absl/status/statusor.h"
 #include "sim/run/scenario.h"
-#include "tools/paxsim/real/room.h"
 #include "tools/paxsim/real/run.h"
+#include "tools/paxsim/real/testbed.h"
 
 namespace paxosstore::paxsim::real {
 
-// Prints what is not done, or done in another way than in the simulator. REQUIRES: one thread.
-absl::StatusOr<std::unique_ptr<Room>> PrepareRoom(const sim::Scenario& scenario, uint64_t seed,
-                                                  const RealOptions& options);
+// Creates the testbed. Prints the parts of the scenario that are skipped or differ from the
+// simulator. REQUIRES: this process has only one thread.
+absl::StatusOr<std::unique_ptr<Testbed>> PrepareTestbed(const sim::Scenario& scenario,
+                                                        uint64_t seed, const RealOptions& options);
 
 }  // namespace paxosstore::paxsim::real
 

@@ -15,9 +15,9 @@
 namespace paxosstore::paxsim::real {
 namespace {
 
-constexpr int kCannotStart = 127;  // as of a shell
+constexpr int kCannotStart = 127;  // the exit code that a shell uses
 
-// As exec takes them: these words, then those of `more`, if it is not null.
+// Returns a null-terminated array for exec: `words`, followed by `more` if that is not null.
 std::vector<char*> Pointers(const std::vector<std::string>& words, char** more) {
   std::vector<char*> pointers;
   for (const std::string& word : words) pointers.push_back(const_cast<char*>(word.c_str()));
@@ -26,7 +26,7 @@ std::vector<char*> Pointers(const std::vector<std::string>& words, char** more) 
   return pointers;
 }
 
-// After fork: only system calls.
+// Runs in the child after fork, so it must use only system calls.
 [[noreturn]] void Become(const ProgramStart& start, char* const* argv, char* const* environment) {
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
   ::setpgid(0, 0);  // Ctrl-C is for paxsim
@@ -52,7 +52,7 @@ Process::Process(const ProgramStart& start) {
   if (::pipe2(until_exec, O_CLOEXEC) == 0) pid_ = ::fork();
   if (pid_ == 0) Become(start, argv.data(), environment.data());
   if (pid_ < 0) {
-    // It counts as ended: a signal to -1 would go to every process of this user.
+    // Mark the process as exited, because a signal to -1 would go to every process of this user.
     status_ = W_EXITCODE(kCannotStart, 0);
     std::fprintf(stderr, "%s: cannot start: %s\n", argv[0], std::strerror(errno));
   }

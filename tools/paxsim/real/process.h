@@ -1,4 +1,4 @@
-// A process of this run: started, signalled, watched. It never outlives paxsim.
+// Starts, signals and monitors a child process. The child never outlives paxsim.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_PROCESS_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_PROCESS_H_
 
@@ -13,31 +13,32 @@ namespace paxosstore::paxsim::real {
 struct ProgramStart {
   std::vector<std::string> argv;
   std::vector<std::string> environment;  // in addition to that of paxsim: "NAME=value"
-  std::string folder;                    // it is started there
-  std::string log;                       // gets what it prints, behind what is there already
+  std::string folder;                    // the working directory
+  std::string log;                       // the file to which its output is appended
   int network = -1;                      // its network namespace; -1: that of paxsim
 };
 
 class Process {
  public:
-  // Returns when the process is no copy of paxsim any more, so that what is measured is its own.
-  // REQUIRES: this thread lives as long as the process, which dies with it.
+  // Returns after the child has called exec, so that measurements do not see a forked copy of
+  // paxsim. REQUIRES: the calling thread outlives the process, which is killed when that thread
+  // exits.
   explicit Process(const ProgramStart& start);
-  // Kills it.
+  // Kills the process.
   ~Process();
   Process(const Process&) = delete;
   Process& operator=(const Process&) = delete;
 
   void Signal(int signal) const;
-  // Returns when it is gone.
+  // Kills the process and waits until it has exited.
   void Kill();
-  // How it ended, for people: "exit code 1"; nothing while it runs.
+  // Returns the exit status as text, such as "exit code 1", or nullopt while the process runs.
   std::optional<std::string> HowItEnded();
   pid_t pid() const { return pid_; }
 
  private:
   pid_t pid_ = -1;
-  std::optional<int> status_;  // as of waitpid; nothing while it runs
+  std::optional<int> status_;  // from waitpid; nullopt while the process runs
 };
 
 }  // namespace paxosstore::paxsim::real

@@ -51,7 +51,8 @@ bool RespConnection::Receive(model::Reply* reply) {
 
 Answer RespConnection::Ask(const std::vector<std::string>& argv, Duration patience) {
   std::string request;
-  // RESP3 tells a map from an array. Who does not know it says so, and goes on with RESP2.
+  // RESP3 distinguishes maps from arrays. A server without RESP3 rejects HELLO and continues with
+  // RESP2.
   const bool greets = stream_ == nullptr;
   if (greets) {
     stream_ = Stream::Open(address_, patience);

@@ -8,9 +8,9 @@
 #include <utility>
 
 #include "core/base/status_macros.h"
-#include "sim/oracles/convergence.h"
 #include "sim/run/run.h"
-#include "sim/world/operator.h"
+#include "sim/store/oracles/convergence.h"
+#include "sim/store/world/operator.h"
 #include "tools/paxsim/real/final_reads.h"
 #include "tools/paxsim/real/interruption.h"
 #include "tools/paxsim/real/load.h"
@@ -28,9 +28,9 @@ constexpr size_t kLogLinesShown = 15;
 
 class Run {
  public:
-  Run(const sim::Scenario& scenario, uint64_t seed, Room* room)
+  Run(const sim::Scenario& scenario, uint64_t seed, Testbed* room)
       : scenario_(scenario),
-        room_(room),
+        testbed_(room),
         progress_(scenario.fault_time + scenario.grace + scenario.calm_time),
         load_(scenario, seed, room->Addresses(room->cluster().nodes())),
         judge_([this] { return sim::Moment{load_.now()}; }) {}
@@ -46,11 +46,11 @@ class Run {
   void WaitUntilAllServe();
   void JudgeSilence(const std::string& oracle, const std::string& what);
   std::vector<Address> Members() const {
-    return room_->Addresses(room_->injector().changes().members());
+    return testbed_->Addresses(testbed_->injector().changes().members());
   }
 
   const sim::Scenario& scenario_;
-  Room* const room_;
+  Testbed* const testbed_;
   RunProgress progress_;
   Load load_;
   sim::Judge judge_;
@@ -59,7 +59,7 @@ class Run {
 
 void Run::PassUntil(Instant end, const char* what) {
   while (load_.now() < end && !Interrupted()) {
-    room_->Step(load_.now());
+    testbed_->Step(load_.now());
     progress_.Show(what, load_.now());
     std::this_thread::sleep_for(kStep);
   }
@@ -68,19 +68,19 @@ void Run::PassUntil(Instant end, const char* what) {
 void Run::Faults() { PassUntil(Instant{} + scenario_.fault_time, "clients and faults"); }
 
 void Run::Calm() {
-  room_->Heal();
+  testbed_->Heal();
   WaitForChanges();
   WaitUntilAllServe();
   PassUntil(Instant{} + scenario_.fault_time + scenario_.grace + scenario_.calm_time,
             "clients, no faults");
   load_.Stop();
   if (const std::optional<ShardStats> counters = AskForCounters(Members())) {
-    report_.figures = Figures{*counters, room_->CountSyncs(), {}};
+    report_.figures = Figures{*counters, testbed_->CountSyncs(), {}};
   }
 }
 
 void Run::WaitForChanges() {
-  const Operator& changes = room_->injector().changes();
+  const Operator& changes = testbed_->injector().changes();
   const Instant deadline = load_.now() + kServeMax;
   while (!changes.idle() && load_.now() < deadline && !Interrupted()) {
     PassUntil(load_.now() + Milliseconds(50), "members change");
@@ -90,10 +90,10 @@ void Run::WaitForChanges() {
 }
 
 void Run::JudgeSilence(const std::string& oracle, const std::string& what) {
-  // The judge keeps only one failure, and an excused one must not hide a wrong answer.
+  // The judge keeps only one failure, and an allowed failure must not hide a wrong answer.
   if (MayFail(scenario_, oracle)) {
     report_.run.excused = sim::Failure{oracle, what, {load_.now()}};
-  } else if (MajorityUndamaged(room_->injector().done(), scenario_)) {
+  } else if (MajorityUndamaged(testbed_->injector().done(), scenario_)) {
     judge_.Fail(oracle, what);
   } else {
     report_.run.excused =
@@ -103,10 +103,10 @@ void Run::JudgeSilence(const std::string& oracle, const std::string& what) {
 
 void Run::WaitUntilAllServe() {
   const Instant healed = load_.now();
-  std::optional<NodeId> silent = room_->FindSilent();
+  std::optional<NodeId> silent = testbed_->FindSilent();
   while (silent.has_value() && load_.now() < healed + kServeMax && !Interrupted()) {
     PassUntil(load_.now() + Milliseconds(50), "nodes come back");
-    silent = room_->FindSilent();
+    silent = testbed_->FindSilent();
   }
   if (!silent.has_value()) {
     report_.serves_again = load_.now() - healed;
@@ -114,9 +114,9 @@ void Run::WaitUntilAllServe() {
   }
   JudgeSilence("progress after healing",
                "node " + ToString(*silent) + ": " +
-                   WhyNotServing(room_->cluster().plan(*silent).address) +
+                   WhyNotServing(testbed_->cluster().plan(*silent).address) +
                    "; the end of its log:\n" +
-                   LastLines(room_->cluster().plan(*silent).log, kLogLinesShown));
+                   LastLines(testbed_->cluster().plan(*silent).log, kLogLinesShown));
 }
 
 void Run::ReadBack() {
@@ -126,7 +126,7 @@ void Run::ReadBack() {
   for (uint32_t object = 0; object < load_.history().whole().objects(); ++object) {
     if (load_.history().whole().of(object).empty() || Interrupted()) continue;
     progress_.Show("reading everything back from each node", load_.now());
-    room_->Step(load_.now());
+    testbed_->Step(load_.now());
     const std::optional<FinalReads::Difference> difference = reads.FindDifference(object, deadline);
     if (!difference.has_value()) continue;
     if (difference->silence) {
@@ -145,15 +145,15 @@ RealReport Run::Finish(uint64_t seed, uint64_t budget) {
   run.seed = seed;
   run.ended_at = load_.now();
   run.nodes = scenario_.world.nodes;
-  run.starts = room_->cluster().starts();
+  run.starts = testbed_->cluster().starts();
   run.clients = load_.counters();
-  run.faults = room_->injector().counts();
-  run.network = room_->links();
+  run.faults = testbed_->injector().counts();
+  run.network = testbed_->links();
   run.history = SplitByKey(Record(load_.history().whole(), ObjectNames(scenario_.workload)));
   if (report_.figures.has_value()) report_.figures->took = TimesOf(*run.history);
   const auto wall = std::chrono::system_clock::now().time_since_epoch();
   const auto began = wall - std::chrono::nanoseconds(load_.now().ns);
-  AddWallTimes(room_->injector().done(), began / std::chrono::milliseconds(1), &*run.history);
+  AddWallTimes(testbed_->injector().done(), began / std::chrono::milliseconds(1), &*run.history);
   run.history->scenario = scenario_.name;
   run.history->seed = seed;
   progress_.Show("checking the history", run.ended_at);
@@ -162,13 +162,13 @@ RealReport Run::Finish(uint64_t seed, uint64_t budget) {
   if (run.failure.has_value() && MayFail(scenario_, run.failure->oracle)) {
     run.excused = std::exchange(run.failure, std::nullopt);
   }
-  const std::vector<Strike> strikes =
-      StrikesOf(room_->injector().done(), run.nodes, Instant{} + scenario_.fault_time);
+  const std::vector<AppliedFault> strikes =
+      AppliedFaultsOf(testbed_->injector().done(), run.nodes, Instant{} + scenario_.fault_time);
   report_.waits = LongestWaits(strikes, load_.waits());
-  report_.vitals = room_->vitals();
-  for (const NodeId node : room_->cluster().nodes()) {
-    report_.ends.push_back(room_->cluster().ends(node));
-    report_.logs.push_back(CountLogLines(room_->cluster().plan(node).log));
+  report_.vitals = testbed_->vitals();
+  for (const NodeId node : testbed_->cluster().nodes()) {
+    report_.ends.push_back(testbed_->cluster().ends(node));
+    report_.logs.push_back(CountLogLines(testbed_->cluster().plan(node).log));
   }
   return std::move(report_);
 }
@@ -180,8 +180,8 @@ Figures Simulate(const sim::Scenario& scenario, uint64_t seed) {
   return {run.shards, run.disks.syncs, TimesOf(*run.history)};
 }
 
-// Clients begin when everybody serves: a run measures faults, not the start of a cluster.
-absl::Status StartNodes(Room& room) {
+// Clients begin only when all nodes serve: a run measures faults, not the start of a cluster.
+absl::Status StartNodes(Testbed& room) {
   const Stopwatch clock;
   for (const NodeId node : room.cluster().nodes()) room.cluster().Start(node);
   for (;;) {
@@ -204,7 +204,7 @@ absl::Status StartNodes(Room& room) {
 
 absl::StatusOr<RealReport> RunForReal(const sim::Scenario& scenario, uint64_t seed,
                                       const RealOptions& options) {
-  ASSIGN_OR_RETURN(const std::unique_ptr<Room> room, PrepareRoom(scenario, seed, options));
+  ASSIGN_OR_RETURN(const std::unique_ptr<Testbed> room, PrepareTestbed(scenario, seed, options));
   const InterruptionGuard guard;
   RETURN_IF_ERROR(StartNodes(*room));
   Run run(scenario, seed, room.get());

@@ -1,4 +1,4 @@
-// Where a run is: a bar on a terminal, a line now and then elsewhere.
+// Shows the progress of a run: as a bar on a terminal, otherwise as one line per phase.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_RUN_PROGRESS_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_RUN_PROGRESS_H_
 
@@ -15,7 +15,7 @@ class RunProgress {
   RunProgress(const RunProgress&) = delete;
   RunProgress& operator=(const RunProgress&) = delete;
 
-  // `what` happens now: "faults".
+  // `what` names the current phase, such as "faults".
   void Show(const std::string& what, Instant now);
 
  private:

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/history/history.h"
+#include "sim/store/history/history.h"
 #include "tools/paxsim/real/stopwatch.h"
 
 namespace paxosstore::paxsim::real {
@@ -18,7 +18,7 @@ class SharedHistory {
 
   explicit SharedHistory(uint32_t objects) : history_(objects) {}
 
-  // A client has a new name after each request of unknown outcome.
+  // Returns an unused client id. A client takes a new name after each request of unknown outcome.
   ClientId NewName() {
     const std::lock_guard lock(mutex_);
     return ClientId(++names_);
@@ -37,7 +37,7 @@ class SharedHistory {
                                 : history_.EndNotDone(handle, clock_.now());
   }
   const Stopwatch& clock() const { return clock_; }
-  // REQUIRES: no client is at work.
+  // REQUIRES: no client is running.
   const sim::History& whole() const { return history_; }
 
  private:

@@ -1,4 +1,4 @@
-// Tells all threads of a run to end, and wakes those that sleep.
+// Signals all threads of a run to stop, and wakes those that sleep.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_STOP_SIGNAL_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_STOP_SIGNAL_H_
 
@@ -19,7 +19,7 @@ class StopSignal {
     }
     changed_.notify_all();
   }
-  // False if the signal came.
+  // Sleeps for `length`. Returns false, without sleeping on, once the signal is given.
   bool Sleep(Duration length) const {
     std::unique_lock lock(mutex_);
     return !changed_.wait_for(lock, std::chrono::nanoseconds(length.ns), [this] { return given_; });

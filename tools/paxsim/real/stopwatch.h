@@ -1,4 +1,4 @@
-// The time of a run of real nodes: from 0, like that of a simulated one.
+// The clock of a run with real nodes. It starts at 0, like simulated time.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_STOPWATCH_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_STOPWATCH_H_
 

@@ -1,4 +1,4 @@
-// The bytes of a connection, in both directions. Every wait ends.
+// A blocking TCP byte stream. Every wait has a timeout.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_STREAM_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_STREAM_H_
 
@@ -12,14 +12,14 @@ namespace paxosstore::paxsim::real {
 
 class Stream {
  public:
-  // Null: nobody listens there, or not in time.
+  // Returns null if the connection is refused or times out.
   static std::unique_ptr<Stream> Open(const Address& address, Duration patience);
 
-  // From now on, for all that follows together.
+  // Sets one deadline, `patience` from now, for all following operations.
   void SetPatience(Duration patience);
   void Send(const std::string& bytes) { socket_ << bytes << std::flush; }
-  // Waits for the first byte, and appends all that came with it. False: the connection has ended,
-  // or the time is up.
+  // Waits for the first byte, and appends all that came with it. Returns false if the connection is
+  // closed or the deadline has passed.
   bool Receive(std::string* input);
 
  private:

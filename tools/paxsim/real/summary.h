@@ -1,4 +1,4 @@
-// The result of a run of real nodes, for people.
+// Formats the result of a run with real nodes as human-readable text.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_SUMMARY_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_SUMMARY_H_
 
@@ -8,7 +8,7 @@
 
 namespace paxosstore::paxsim::real {
 
-// `replay`: the command that repeats the run.
+// `replay` is the command that repeats the run.
 std::string Summary(const RealReport& report, const std::string& replay);
 
 }  // namespace paxosstore::paxsim::real

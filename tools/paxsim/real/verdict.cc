@@ -7,14 +7,14 @@
 #include <string_view>
 #include <utility>
 
-#include "sim/history/linearizability.h"
-#include "sim/history/sequential.h"
+#include "sim/store/history/linearizability.h"
+#include "sim/store/history/sequential.h"
 
 namespace paxosstore::paxsim::real {
 
 namespace {
 
-// Of all operations; "": they are about several keys at once.
+// Returns the only key that the operation uses, or "" if it uses several keys.
 std::string KeyOf(const sim::Operation& operation) {
   const std::string key(operation.commands.front().Key(0));
   for (const model::Command& command : operation.commands) {

@@ -7,31 +7,32 @@
 #include <vector>
 
 #include "sim/faults/fault.h"
-#include "sim/history/recorded_history.h"
-#include "sim/oracles/judge.h"
 #include "sim/run/scenario.h"
+#include "sim/store/history/recorded_history.h"
+#include "sim/store/oracles/judge.h"
 
 namespace paxosstore::paxsim::real {
 
-// The same history with an entry for each key instead of each object. A history is linearizable if
-// that of each key is, and two small ones are decided sooner than one large one. Objects with
-// requests on several keys stay whole.
+// Returns the same history with an entry for each key instead of each object. A history is
+// linearizable if that of each key is, and two small ones are decided sooner than one large one.
+// Objects with requests on several keys stay whole.
 sim::RecordedHistory SplitByKey(sim::RecordedHistory history);
 
 // Tells the checker that no key may expire before its time to live is over, unless `done` has a
 // clock fault. `began_ms` is the Unix time in milliseconds at the start of the run.
 void AddWallTimes(const sim::FaultPlan& done, int64_t began_ms, sim::RecordedHistory* history);
 
-// With the checker of the simulator. RESP answers have no versions, so its search decides more
-// often. Returns the keys on which it gave up. A command that the model lacks is a failure.
+// Checks the history with the simulator's checker. RESP answers have no versions, so the checker
+// needs its search more often. Returns the keys on which the checker gave up. A command that the
+// model lacks is a failure.
 std::vector<std::string> CheckHistory(const sim::RecordedHistory& history, uint64_t budget,
                                       sim::Judge* judge);
 
-// False: too many disks were damaged to promise progress. Wrong answers are never excused by that.
-// As in the simulator, damage does not count where nodes repair it.
+// Returns false if too many disks were damaged to guarantee progress. Wrong answers are not allowed
+// even then. As in the simulator, damage does not count where nodes repair it.
 bool MajorityUndamaged(const sim::FaultPlan& done, const sim::Scenario& scenario);
 
-// The scenario says that this oracle may fail.
+// Returns true if the scenario allows this oracle to fail.
 bool MayFail(const sim::Scenario& scenario, const std::string& oracle);
 
 }  // namespace paxosstore::paxsim::real

@@ -12,7 +12,7 @@ namespace paxosstore::paxsim::real {
 namespace {
 
 constexpr size_t kShown = 3;
-constexpr size_t kLevelAt = 24;  // behind "2026-01-31 12:00:00.000 "
+constexpr size_t kLevelAt = 24;  // the offset after "2026-01-31 12:00:00.000 "
 
 }  // namespace
 

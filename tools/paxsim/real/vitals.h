@@ -1,4 +1,4 @@
-// What the nodes take of the machine, and what their logs complain about.
+// The resource usage of the nodes, and the warnings and errors in their logs.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_VITALS_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_VITALS_H_
 
@@ -10,12 +10,12 @@
 
 namespace paxosstore::paxsim::real {
 
-// The most of a node over the run.
+// The peak resource usage of one node during the run.
 struct Vitals {
   uint64_t memory_bytes = 0;
   uint64_t open_files = 0;
 
-  // Looks at the process; 0: it does not run.
+  // Samples the process and updates the peaks. Does nothing if `pid` is 0.
   void Look(pid_t pid);
 };
 
@@ -24,7 +24,7 @@ struct LogLines {
   uint64_t errors = 0;
   std::vector<std::string> first_errors;  // a few
 };
-// Of a log of paxosstored.
+// Counts the warnings and errors in the paxosstored log file `log`.
 LogLines CountLogLines(const std::string& log);
 
 }  // namespace paxosstore::paxsim::real

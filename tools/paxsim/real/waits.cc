@@ -6,18 +6,19 @@
 namespace paxosstore::paxsim::real {
 namespace {
 
-bool Overlap(const Wait& wait, const Strike& strike) {
+bool Overlap(const Wait& wait, const AppliedFault& strike) {
   return wait.from <= strike.end && wait.to >= strike.begin;
 }
 
-bool IsStruck(const Strike& strike, NodeId node) {
+bool IsStruck(const AppliedFault& strike, NodeId node) {
   return (strike.nodes >> (node.value() - 1) & 1) != 0;
 }
 
-// The only strike that the wait overlaps; `*several`: there are more.
-const Strike* FindStrike(const std::vector<Strike>& strikes, const Wait& wait, bool* several) {
-  const Strike* found = nullptr;
-  for (const Strike& strike : strikes) {
+// Returns a fault that overlaps the wait, or null. Sets `*several` if there is more than one.
+const AppliedFault* FindStrike(const std::vector<AppliedFault>& strikes, const Wait& wait,
+                               bool* several) {
+  const AppliedFault* found = nullptr;
+  for (const AppliedFault& strike : strikes) {
     if (!Overlap(wait, strike)) continue;
     *several = found != nullptr;
     found = &strike;
@@ -28,18 +29,18 @@ const Strike* FindStrike(const std::vector<Strike>& strikes, const Wait& wait, b
 
 }  // namespace
 
-std::vector<WaitRow> LongestWaits(const std::vector<Strike>& strikes,
+std::vector<WaitRow> LongestWaits(const std::vector<AppliedFault>& strikes,
                                   const std::vector<Wait>& waits) {
   WaitRow calm{"no fault"}, mixed{"several at once"};
   std::map<sim::FaultKind, WaitRow> rows;
-  for (const Strike& strike : strikes) {
+  for (const AppliedFault& strike : strikes) {
     WaitRow& row = rows[strike.kind];
     row.fault = std::string(sim::ToString(strike.kind));
     ++row.times;
   }
   for (const Wait& wait : waits) {
     bool several = false;
-    const Strike* strike = FindStrike(strikes, wait, &several);
+    const AppliedFault* strike = FindStrike(strikes, wait, &several);
     WaitRow& row = several ? mixed : strike == nullptr ? calm : rows[strike->kind];
     const bool struck = strike != nullptr && !several && IsStruck(*strike, wait.node);
     Duration& longest = struck ? row.struck : row.others;

@@ -1,5 +1,5 @@
-// How long clients waited for an answer, by the fault that was there. With several faults at once
-// nobody can say which one it was: they have a row of their own.
+// How long clients waited for an answer, grouped by the fault that was active. A wait that overlaps
+// several faults cannot be attributed to one of them, so such waits have their own row.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_REAL_WAITS_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_REAL_WAITS_H_
 
@@ -8,15 +8,15 @@
 #include <vector>
 
 #include "reports/campaign/campaign_report.h"
+#include "tools/paxsim/real/applied_faults.h"
 #include "tools/paxsim/real/client.h"
-#include "tools/paxsim/real/strikes.h"
 
 namespace paxosstore::paxsim::real {
 
 using reports::WaitRow;
 
-// A row for no fault, one for each kind that occurs, and one for several at once.
-std::vector<WaitRow> LongestWaits(const std::vector<Strike>& strikes,
+// Returns a row for no fault, one for each kind that occurs, and one for several at once.
+std::vector<WaitRow> LongestWaits(const std::vector<AppliedFault>& strikes,
                                   const std::vector<Wait>& waits);
 
 }  // namespace paxosstore::paxsim::real

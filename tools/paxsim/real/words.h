@@ -16,7 +16,7 @@ inline std::vector<std::string> WordsOf(const model::Command& command) {
   return words;
 }
 
-// For people: "get k0".
+// Returns the command as human-readable text, such as "get k0".
 inline std::string Text(const model::Command& command) {
   std::string text(command.spec->name);
   for (const std::string& arg : command.args) text += " " + arg;

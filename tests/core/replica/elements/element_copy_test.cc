@@ -1,7 +1,7 @@
 // The pieces of a copy come from donors at versions of their own, while the object goes on
 // changing. Whatever their order, what the copy says is the state of an entry is the state of that
 // entry.
-#include "core/replica/elements/element_copy.h"
+#include "core/replica/objects/element_copy.h"
 
 #include <map>
 #include <memory>

@@ -5,7 +5,7 @@
 #include <stdexcept>
 #include <vector>
 
-#include "sim/explore/small_replica.h"
+#include "sim/store/explore/small_replica.h"
 #include "tests/core/paxoslog/golden_script.h"
 #include "tests/core/paxoslog/show.h"
 

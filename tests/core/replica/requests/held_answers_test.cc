@@ -21,7 +21,7 @@ class HeldAnswersTest : public testing::Test {
   }
   static ForwardQuery Attempt() {
     ForwardQuery query;
-    query.request.passed_on = 7;
+    query.request.forward_id = 7;
     return query;
   }
   ForwardReply Sent() {

@@ -4,7 +4,8 @@
 #include <gtest/gtest.h>
 
 #include "core/base/place.h"
-#include "core/replica/group/inventory.h"
+#include "core/replica/objects/object_names.h"
+#include "core/replica/repair/inventory.h"
 #include "tests/core/replica/requests/serving_replica.h"
 
 namespace paxosstore {

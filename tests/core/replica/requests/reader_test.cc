@@ -115,7 +115,7 @@ TEST(Reader, WhoAsksAgainForALongReadIsToldToWait) {
   FillLongHash(replica);
   ForwardQuery query{
       1, {"long", {std::get<model::Command>(model::ParseCommand({"HVALS", "long"}))}, {}}};
-  query.request.passed_on = 7;
+  query.request.forward_id = 7;
   bool is_done = false;
   replica.requests.Submit(query.request, [&](const Result&) { is_done = true; });
   while (replica.network.Take<ForwardReply>().empty()) {
@@ -126,10 +126,10 @@ TEST(Reader, WhoAsksAgainForALongReadIsToldToWait) {
   }
   EXPECT_TRUE(replica.requests.IsReading(n2, query));
   EXPECT_TRUE(replica.network.Take<ForwardReply>().at(0).second.at_work);
-  query.request.passed_on = 8;
+  query.request.forward_id = 8;
   EXPECT_FALSE(replica.requests.IsReading(n2, query));
   replica.Exchange();
-  query.request.passed_on = 7;
+  query.request.forward_id = 7;
   EXPECT_FALSE(replica.requests.IsReading(n2, query));
 }
 

@@ -3,8 +3,8 @@
 
 #include "core/model/command_table.h"
 #include "sim/run/run.h"
-#include "sim/workload/client_draws.h"
-#include "sim/workload/command_maker.h"
+#include "sim/store/workload/client_draws.h"
+#include "sim/store/workload/command_maker.h"
 #include "tools/paxsim/real/load.h"
 
 namespace paxosstore::paxsim::real {

@@ -16,7 +16,7 @@ TEST(Strikes, EndWhereThePlanEndsThem) {
       {.at = At(200), .kind = FaultKind::kRestart, .node = NodeId(1)},
       {.at = At(300), .kind = FaultKind::kPartition, .nodes = 0b011},
   };
-  const std::vector<Strike> strikes = StrikesOf(done, 3, At(1000));
+  const std::vector<AppliedFault> strikes = AppliedFaultsOf(done, 3, At(1000));
   ASSERT_EQ(strikes.size(), 2u);
   EXPECT_EQ(strikes[0].end, At(200));
   EXPECT_EQ(strikes[0].nodes, 0b001u);
@@ -25,9 +25,9 @@ TEST(Strikes, EndWhereThePlanEndsThem) {
 }
 
 TEST(Waits, TellTheStruckNodesClientsFromOthers) {
-  const std::vector<Strike> strikes = {{FaultKind::kPause, 0b001, At(100), At(200)},
-                                       {FaultKind::kPause, 0b001, At(500), At(700)},
-                                       {FaultKind::kIsolate, 0b010, At(600), At(800)}};
+  const std::vector<AppliedFault> strikes = {{FaultKind::kPause, 0b001, At(100), At(200)},
+                                             {FaultKind::kPause, 0b001, At(500), At(700)},
+                                             {FaultKind::kIsolate, 0b010, At(600), At(800)}};
   const std::vector<Wait> waits = {{At(110), At(190), NodeId(1)},
                                    {At(120), At(125), NodeId(2)},
                                    {At(610), At(650), NodeId(2)},

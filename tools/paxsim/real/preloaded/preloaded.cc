@@ -1,5 +1,5 @@
-// Loaded into a node before its other libraries (LD_PRELOAD). It stands between the node and the
-// system calls for clocks, reads and syncs, and does what machine_state.h says.
+// Loaded into a node before its other libraries (LD_PRELOAD). It intercepts the node's calls for
+// clocks, reads and syncs, and injects the faults described in machine_state.h.
 #include <fcntl.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
@@ -45,7 +45,7 @@ int64_t RealTime(clockid_t clock) {
   return time.tv_sec * kSecond + time.tv_nsec;
 }
 
-// Good enough to choose calls, and needs no library.
+// Returns a number below `below`. It is random enough to pick calls, and needs no library.
 int64_t Draw(int64_t below) {
   const auto now = static_cast<uint64_t>(RealTime(CLOCK_MONOTONIC));
   return static_cast<int64_t>((now * 0x9E3779B97F4A7C15ull >> 33) % static_cast<uint64_t>(below));

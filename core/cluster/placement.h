@@ -1,0 +1,102 @@
+// Which nodes hold an object, and in which order they serve it.
+//
+// In a cluster of 3 or 5 nodes (or 1) every node holds every object. In a mini-cluster, 3·C nodes
+// lie in three zones, such as data centres, and every object has one replica in each zone. A
+// pattern gives the order of an object's replicas: which one is asked first, and which one next if
+// the first is down. Over all patterns, each node is first for equally many objects. If a node
+// fails, the nodes outside its zone take equal parts of its load, so each then has 1 + 1/(2·C)
+// times its usual load. (PaxosStore, VLDB 2017, section 4.1, has the pattern for C = 2.)
+//
+// This placement applies at bootstrap. Afterwards the configuration of each shard says which nodes
+// hold which of its slots (core/replica/membership).
+//
+// Objects are assigned to shards by their slots, so each shard has objects of every group. Clusters
+// from before data format 11 may instead have several *sets* of shards. Each set covers different
+// slots and has one group of nodes as its initial members.
+#ifndef PAXOSSTORE_CORE_CLUSTER_PLACEMENT_H_
+#define PAXOSSTORE_CORE_CLUSTER_PLACEMENT_H_
+
+#include <array>
+#include <cstdint>
+#include <map>
+#include <string_view>
+#include <vector>
+
+#include "core/base/ids.h"
+#include "core/base/object_of_key.h"  // IWYU pragma: export
+#include "core/base/slots.h"          // IWYU pragma: export
+#include "core/paxoslog/configuration.h"
+
+namespace paxosstore {
+
+class Placement {
+ public:
+  using Nodes = std::vector<NodeId>;
+  static constexpr size_t kZones = 3;
+  // Larger zones would need more patterns than there are slots.
+  static constexpr size_t kNodesOfZoneMax = 52, kNodesOfZoneWithSetsMax = 4;
+
+  // Every node holds every object. REQUIRES: ascending nodes; slices > 0; sets > 0.
+  Placement(Nodes nodes, uint32_t slices, uint32_t sets = 1);
+  // A mini-cluster. REQUIRES: zones of equal size C, at most kNodesOfZoneMax; slices > 0; 1 or C³
+  // sets.
+  Placement(const std::array<Nodes, kZones>& zones, uint32_t slices, uint32_t sets = 1);
+  // Returns a mini-cluster if there are more than five `founders` (the initial members), and a
+  // fully replicated placement otherwise. `founders` is listed zone by zone for a mini-cluster, and
+  // in ascending order otherwise.
+  static Placement Of(const Nodes& founders, uint32_t slices, uint32_t sets);
+
+  const Nodes& nodes() const { return nodes_; }  // all, ascending
+  uint32_t sets() const { return static_cast<uint32_t>(sets_.size()); }
+  // Returns the number of shards in each set. The shards of set s start at s * slices().
+  uint32_t slices() const { return slices_; }
+  uint32_t shards() const { return sets() * slices_; }
+  // Returns the slots of the shard's set. The shard holds every slices()-th of these slots.
+  const SlotSet& SlotsOf(ShardId shard) const { return sets_[shard.value() / slices_].slots; }
+  // Returns the shard's initial configuration.
+  const Configuration& FoundersOf(ShardId shard) const {
+    return sets_[shard.value() / slices_].founders;
+  }
+
+  ShardId ShardOfObject(std::string_view object) const;
+  // Returns the replicas of an object in the order in which they serve it. The first is the
+  // preferred replica, which owns the first entry and backs off least when proposers compete. `now`
+  // is the configuration of the object's shard.
+  Nodes OrderOf(std::string_view object, const Configuration& now) const;
+  NodeId PreferredReplica(std::string_view object, const Configuration& now) const;
+
+  // A range of slots with its nodes, in the order in which they should be asked. This is for
+  // clients that choose nodes themselves.
+  struct SlotRange {
+    uint32_t first, last;  // both included
+    Nodes order;
+  };
+  // Returns all ranges in ascending order. `changed` maps a set to the configuration of one of its
+  // shards; sets that still have their initial configuration may be omitted.
+  std::vector<SlotRange> SlotRanges(const std::map<uint32_t, Configuration>& changed = {}) const;
+
+ private:
+  struct Set {
+    Configuration founders;
+    SlotSet slots = {};
+  };
+  struct Pattern {
+    uint32_t set;
+    Nodes order;
+  };
+  void FoundOneSet(const std::array<Nodes, kZones>& zones);
+  void FoundSetForEachGroup(const std::array<Nodes, kZones>& zones);
+  void DealOutSlots();
+  const Pattern& PatternOf(uint32_t slot) const;
+  size_t TurnOf(size_t members, uint32_t slot) const;
+
+  Nodes nodes_;
+  uint32_t slices_;
+  uint32_t runs_ = 1;  // number of equal slot ranges; each lies within one set
+  std::vector<Set> sets_;
+  std::vector<Pattern> patterns_;  // used for sets whose configuration has no groups
+};
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_CORE_CLUSTER_PLACEMENT_H_

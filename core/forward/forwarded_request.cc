@@ -1,0 +1,72 @@
+#include "core/forward/forwarded_request.h"
+
+#include <algorithm>
+
+#include "core/base/planted_bug.h"
+#include "core/forward/fetches.h"
+#include "core/replica/requests/change_watch.h"
+
+namespace paxosstore {
+namespace {
+
+// A live replica gets this much time for a write, plus the transfer time, before another replica is
+// asked and competes with it.
+constexpr Duration kWriteTime = Milliseconds(20);
+// Smaller requests cost little if they are sent twice.
+constexpr uint64_t kLargeBytes = 16 << 10;
+
+}  // namespace
+
+// A replica that timed out may just be slow, because an answer can be large. So the timeout grows
+// with every pass over the replicas. It grows slowly once a replica has refused, because that one
+// may accept soon while the silent one is dead. It stays small enough to ask all replicas within
+// the timeout of the request.
+Duration ForwardedRequest::Timeout(Duration usual, Duration timeout) const {
+  const size_t replicas = order.size();
+  const size_t round = std::min((position - 1) / replicas, kDoublingsMax);
+  const Duration grown = usual * (int64_t{1} << (had_setback ? 1 : 3) * round);
+  const Duration most = timeout / static_cast<int64_t>(replicas + 1);
+  const Duration held = query.newer_than.has_value() ? ChangeWatch::kMost : Duration();
+  return (PLANTED_BUG(kPatienceGrowsForEver) && round > 0 ? grown : std::min(grown, most)) + held;
+}
+
+void ForwardedRequest::Restart() {
+  maybe_done = false;
+  query.request.id.first = true;
+  query.request.id.token = 0;  // The token may have been ahead of the cluster's time.
+}
+
+bool ForwardedRequest::IsProbed() const {
+  return writes && position < order.size() && !query.request.id.first &&
+         BytesOf(query.request) <= kLargeBytes && !PLANTED_BUG(kDeadTakenForBusy);
+}
+
+Duration ForwardedRequest::Await(Probes& probes, Instant now, Duration usual, Duration timeout) {
+  if (now >= patient_until) patient_until = now + Timeout(usual, timeout);
+  if (!IsProbed()) return patient_until - now;
+  probes.Probe(asked, query.request.object, usual);
+  return std::min(patient_until - now, probes.PatienceWith(asked));
+}
+
+// A large value may be in transit for long, and sending another copy would delay it further. Also,
+// replicas that propose the same write compete with each other, and send each other its value.
+bool ForwardedRequest::MayBeAtWork(const Network& network, Instant now, Duration timeout) const {
+  if (now >= begun + timeout) return false;
+  const Request& request = query.request;
+  const Duration needs = kWriteTime + TimeToCarry(BytesOf(request));
+  const Duration share = timeout / (std::ssize(order) + 1);
+  // The send queue may also be long because the replica is paused.
+  const bool waits_for_queue = (writes && request.id.first) ||
+                               (BytesOf(request) > kLargeBytes && now - asked_at < share + needs) ||
+                               PLANTED_BUG(kPassedOnBehindFullQueue);
+  if (waits_for_queue && network.Underway(asked) > 0) return true;
+  if (!writes || !network.Connected(asked)) return false;
+  if (request.id.first) {
+    // No other replica can be asked. A blocking request keeps waiting rather than risk losing an
+    // element.
+    return request.commands[0].WaitMs().has_value() || now - begun < timeout / 2 + needs;
+  }
+  return now - asked_at < std::min(needs, share);
+}
+
+}  // namespace paxosstore

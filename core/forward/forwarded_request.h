@@ -1,0 +1,81 @@
+// The state of a forwarded request, and the rules for how long to wait for a replica's answer.
+#ifndef PAXOSSTORE_CORE_FORWARD_FORWARDED_REQUEST_H_
+#define PAXOSSTORE_CORE_FORWARD_FORWARDED_REQUEST_H_
+
+#include <bitset>
+#include <cstddef>
+#include <cstdint>
+
+#include "core/cluster/placement.h"
+#include "core/messages/message.h"
+#include "core/peers/circuit_breaker.h"
+#include "core/peers/probes.h"
+#include "core/runtime/executor.h"
+#include "core/runtime/network.h"
+
+namespace paxosstore {
+
+// The retry delay and the attempt timeout of a forwarded request grow each time that all replicas
+// have been tried, but at most this many times.
+inline constexpr size_t kDoublingsMax = 5;
+
+struct ForwardedRequest {
+  bool CanAskNext(const Network& network) const {
+    return network.Connected(order[position % order.size()]);
+  }
+  bool MayHaveActed() const { return writes && (maybe_done || in_doubt.any()); }
+  // Prepares to resend a write that was rejected as too old for the object's deduplication window.
+  // Marks it as a first attempt (RequestId::first), which the replica need not check against
+  // requests that the object has forgotten.
+  // REQUIRES: no earlier attempt can have taken effect.
+  void Restart();
+  // Returns the timeout of the current attempt. `usual` is the normal timeout for the replica that
+  // was asked. `timeout` is the timeout of the whole request.
+  Duration Timeout(Duration usual, Duration timeout) const;
+  // Whether the asked replica is sent liveness probes, so that the request fails over as soon as
+  // one is missed. True for a small write that may be retried elsewhere, until it has reached the
+  // last replica in `order`. Reads are not probed, because they fail over quickly anyway.
+  bool IsProbed() const;
+  // Returns the delay from `now` until the current attempt must be checked again: when the attempt
+  // or a liveness probe times out. If IsProbed(), also probes the asked replica. `usual` is that
+  // replica's normal timeout, and `timeout` is the timeout of the whole request.
+  Duration Await(Probes& probes, Instant now, Duration usual, Duration timeout);
+  // Called when the current attempt has timed out. Returns true if the replica may still be
+  // receiving or executing the request, so that waiting longer is better than failing over.
+  // `timeout` is the timeout of the whole request.
+  bool MayBeAtWork(const Network& network, Instant now, Duration timeout) const;
+
+  ForwardQuery query;
+  ResultFn done;
+  // When the request began, or when a replica last reported that it is working on it.
+  Instant begun;
+  // The membership configuration from which `order`, the list of replicas to try, was computed.
+  ConfigurationId among;
+  Placement::Nodes order;
+  // The next replica to ask is order[position % order.size()]. The value does not wrap around, so
+  // it also shows how often the whole list of replicas has been tried.
+  size_t position = 0;
+  uint64_t attempts = 0;
+  NodeId asked;  // the replica whose answer is awaited; 0 if there is none
+  Instant asked_at, patient_until;
+  bool writes = false;
+  // Tracks which replicas have recently failed or been slow, so that they are not asked first.
+  // Points to the Forwarder's breaker for writes if this request writes, and to that for reads
+  // otherwise.
+  CircuitBreaker* breaker = nullptr;
+  bool named_here = false;
+  // True if an earlier attempt may have been executed: it timed out, lost its connection or its
+  // answer, or was answered with Outcome::kUnknown.
+  bool maybe_done = false;
+  // True once an attempt has failed. A replica's report that it is still working then no longer
+  // extends the request's timeout, because the request might otherwise be retried forever.
+  bool had_setback = false;
+  // Bit i is set if attempt i (modulo kAttemptsMax) was sent and no replica has reported it as
+  // refused or expired, so that it may have taken effect.
+  std::bitset<kAttemptsMax> in_doubt;
+  TimerId timer;
+};
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_CORE_FORWARD_FORWARDED_REQUEST_H_

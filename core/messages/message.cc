@@ -1,0 +1,187 @@
+#include "core/messages/message.h"
+
+#include "core/model/command_table.h"
+
+namespace paxosstore {
+namespace {
+
+std::string Show(const SentState& state) {
+  std::string text = "m=" + ToString(state.promised) + " n=" + ToString(state.accepted);
+  if (state.value != nullptr) text += " v=" + ToString(state.value->id);
+  return text;
+}
+
+std::string Show(const SentChosen& chosen) {
+  std::string text = ToString(chosen.entry) + "@" + ToString(chosen.ballot);
+  if (chosen.value != nullptr) text += " v=" + ToString(chosen.value->id);
+  return text;
+}
+
+std::string Show(const PaxosMessage& m) {
+  std::string text = "paxos " + m.object;
+  if (m.entry != EntryId(0)) {
+    text += "[" + ToString(m.entry) + "] state(" + Show(m.state) + ") view(" + Show(m.view) + ")";
+  }
+  if (m.accept_request.has_value()) text += " accept request(" + Show(*m.accept_request) + ")";
+  if (m.chosen.has_value()) text += " chosen(" + Show(*m.chosen) + ")";
+  if (m.claim.has_value()) text += " claim(since " + ToString(m.claim->since) + ")";
+  return text;
+}
+
+std::string Show(const ReadQuery& m) {
+  return "read? " + m.object + " round " + std::to_string(m.round) + " at " + ToString(m.chosen) +
+         (m.holds.IsNone() ? "" : " holds " + ToString(m.holds));
+}
+
+std::string Show(const ReadReply& m) {
+  std::string text = "read! " + m.object + " round " + std::to_string(m.round) + " at " +
+                     ToString(m.chosen) + " pending(" + Show(m.pending) + ")";
+  if (m.newer.has_value()) text += " newer(" + Show(*m.newer) + ")";
+  if (m.writing) text += " writing";
+  return m.recovering ? text + " recovering" : text;
+}
+
+std::string Show(const std::vector<ReadQuery>& queries) {
+  std::string text;
+  for (const ReadQuery& query : queries)
+    text += (text.empty() ? "" : ", ") + query.object + " at " + ToString(query.chosen);
+  return text;
+}
+std::string Show(const ReadBundle& m) { return "read? " + Show(m.queries); }
+std::string Show(const UnchangedBundle& m) { return "read! unchanged: " + Show(m.queries); }
+
+std::string Show(const VersionDigest& m) {
+  return "versions (" + m.after + ", " + m.upto + "] " + std::to_string(m.items.size()) +
+         " objects";
+}
+
+std::string Show(const VersionDigestReply& m) {
+  return "versions! " + std::to_string(m.differ) + " differ";
+}
+
+std::string Show(const ListQuery& m) {
+  return m.from_place.has_value() ? "list? from place " + std::to_string(*m.from_place)
+                                  : "list? after " + m.after;
+}
+
+std::string Show(const ListReply& m) {
+  return "list! " + std::to_string(m.objects.size()) + " objects" + (m.finished ? ", end" : "");
+}
+
+std::string Show(const ElementsQuery& m) {
+  return "elements? " + m.object + " round " + std::to_string(m.round) + " at " +
+         ToString(m.chosen) + " since " + ToString(m.since) + " after " +
+         std::to_string(m.after.size()) + " bytes";
+}
+
+std::string Show(const ElementsReply& m) {
+  std::string text = "elements! " + m.object + " round " + std::to_string(m.round);
+  if (m.newer.has_value()) text += " newer(" + Show(*m.newer) + ")";
+  if (!m.entries.empty()) {
+    return text + " entries " + ToString(m.entries.front().entry) + ".." +
+           ToString(m.entries.back().entry);
+  }
+  if (m.version == EntryId()) return text + " nothing";
+  return text + (m.image ? " image" : " changes") + " of " + ToString(m.version) + ": " +
+         std::to_string(m.changes.size()) + (m.finished ? ", end" : "");
+}
+
+std::string Show(const RejoinQuery& m) { return "rejoin? generation " + ToString(m.generation); }
+
+std::string Show(const RejoinReply& m) { return "rejoin! generation " + ToString(m.known); }
+
+std::string Show(const CompareQuery& m) {
+  return "compare? " + m.object + " round " + std::to_string(m.round) + " of " + ToString(m.entry);
+}
+
+std::string Show(const CompareReply& m) { return "compare! round " + std::to_string(m.round); }
+
+std::string Show(const ForwardQuery& m) {
+  if (m.fetch.has_value()) {
+    if (m.request.forward_id == 0) return "probe";
+    const bool drops = m.fetch->offset == ForwardQuery::Fetch::kNoMore;
+    return "fetch " + std::to_string(m.round) +
+           (drops ? ": no more" : " from " + std::to_string(m.fetch->offset));
+  }
+  std::string text = "pass on " + std::to_string(m.round) + " " + m.request.object + ":";
+  for (const model::Command& command : m.request.commands) {
+    text += " ";
+    text += command.spec->name;
+  }
+  return text;
+}
+
+std::string Show(const ForwardReply& m) {
+  if (m.at_work) return "passed on " + std::to_string(m.round) + ": at work";
+  if (m.piece.has_value()) {
+    if (m.round == 0) return "probe!";
+    return "passed on " + std::to_string(m.round) + ": " + std::to_string(m.piece->bytes.size()) +
+           " of " + std::to_string(m.piece->total) + " bytes, from " +
+           std::to_string(m.piece->offset);
+  }
+  return "passed on " + std::to_string(m.round) + ": " + std::string(ToString(m.result.outcome)) +
+         " as of " + ToString(m.result.version);
+}
+
+std::string Show(const MembersNotice& m) {
+  return "members of " + ToString(m.configuration) + (m.taken_over ? ", has taken over" : "");
+}
+
+std::string Show(const Heartbeat& m) {
+  std::string text = "heartbeat log " + std::to_string(m.log_upto) + ", knows generation " +
+                     ToString(m.known) + " log " + std::to_string(m.known_upto);
+  if (!m.hears) text += ", hears nothing";
+  if (!m.votes) text += ", does not vote";
+  if (!m.has_room) text += ", has no room";
+  if (m.repair.is_under_way) text += ", repairs";
+  if (m.repair.slowdown > 1) text += ", slows repair " + std::to_string(m.repair.slowdown) + "x";
+  return m.first ? text + ", first" : text;
+}
+
+}  // namespace
+
+const std::string* ObjectOf(const Message& message) {
+  const auto object_of = [](const auto& body) -> const std::string* {
+    if constexpr (requires { body.object; }) return &body.object;
+    return nullptr;
+  };
+  return std::visit(object_of, message.body);
+}
+
+std::string ToString(const Message& message) {
+  std::string text = std::visit([](const auto& body) { return Show(body); }, message.body);
+  if (!message.excluded.empty())
+    text += " (excludes " + std::to_string(message.excluded.size()) + ")";
+  if (message.configuration == ConfigurationId()) return text;
+  return text + " (configuration " + ToString(message.configuration) + ")";
+}
+
+bool IsBundle(const Message& message) {
+  return std::holds_alternative<ReadBundle>(message.body) ||
+         std::holds_alternative<UnchangedBundle>(message.body);
+}
+
+std::vector<Message> Unbundle(const Message& bundle) {
+  const auto* asked = std::get_if<ReadBundle>(&bundle.body);
+  std::vector<Message> singles;
+  for (const ReadQuery& query :
+       asked != nullptr ? asked->queries : std::get<UnchangedBundle>(bundle.body).queries) {
+    Message& single = singles.emplace_back(query);
+    if (asked == nullptr) single.body = Unchanged(query);
+    single.generation = bundle.generation;
+    single.configuration = bundle.configuration;
+  }
+  return singles;
+}
+
+bool HasUnanimousBallot(const Message& message) {
+  const auto has = [](const SentState& state) {
+    return state.promised.IsUnanimous() || state.accepted.IsUnanimous();
+  };
+  if (const auto* reply = std::get_if<ReadReply>(&message.body)) return has(reply->pending);
+  const auto* paxos = std::get_if<PaxosMessage>(&message.body);
+  return paxos != nullptr && (has(paxos->state) || has(paxos->view) ||
+                              (paxos->accept_request.has_value() && has(*paxos->accept_request)));
+}
+
+}  // namespace paxosstore

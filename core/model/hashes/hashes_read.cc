@@ -1,0 +1,206 @@
+// HGET, HMGET, HEXISTS, HLEN, HSTRLEN, HGETALL, HKEYS, HVALS, HRANDFIELD. Fields come in the order
+// of their bytes.
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "core/base/mix_seed.h"
+#include "core/model/collection.h"
+#include "core/model/commands/families.h"
+#include "core/model/errors.h"
+#include "core/model/limits.h"
+#include "core/model/number.h"
+#include "core/model/reply_budget.h"
+#include "core/model/seed.h"
+
+namespace paxosstore::model {
+namespace {
+
+Reply BulkOrNull(std::optional<std::string> value) {
+  return value.has_value() ? Reply::Bulk(*std::move(value)) : Reply::Null();
+}
+
+Reply Field(const Command& command, Keyspace& keys, Reply (*tell)(std::optional<std::string>)) {
+  const Collection hash(keys, command.args[0], KeyType::kHash);
+  if (hash.wrong_type()) return WrongTypeError();
+  return tell(hash.Get(command.args[1]));
+}
+
+struct Parts {
+  bool fields, values;
+};
+
+Reply All(const Command& command, Keyspace& keys, Parts parts) {
+  const Collection hash(keys, command.args[0], KeyType::kHash);
+  if (hash.wrong_type()) return WrongTypeError();
+  std::vector<Reply> items;
+  items.reserve(hash.size() * (parts.fields && parts.values ? 2 : 1));
+  hash.ScanAll([&](std::string_view field, std::string_view value) {
+    if (parts.fields) items.push_back(Reply::Bulk(std::string(field)));
+    if (parts.values) items.push_back(Reply::Bulk(std::string(value)));
+    return true;
+  });
+  const bool is_map = parts.fields && parts.values;
+  return is_map ? Reply::Map(std::move(items)) : Reply::Array(std::move(items));
+}
+
+Reply EvaluateHget(const Command& command, Keyspace& keys) {
+  return Field(command, keys, BulkOrNull);
+}
+
+Reply EvaluateHexists(const Command& command, Keyspace& keys) {
+  return Field(command, keys, [](std::optional<std::string> value) {
+    return Reply::Integer(value.has_value() ? 1 : 0);
+  });
+}
+
+Reply EvaluateHstrlen(const Command& command, Keyspace& keys) {
+  return Field(command, keys, [](std::optional<std::string> value) {
+    return Reply::Integer(value.has_value() ? static_cast<int64_t>(value->size()) : 0);
+  });
+}
+
+Reply EvaluateHmget(const Command& command, Keyspace& keys) {
+  const Collection hash(keys, command.args[0], KeyType::kHash);
+  if (hash.wrong_type()) return WrongTypeError();
+  std::vector<Reply> items;
+  ReplyBudget budget;
+  for (size_t i = 1; i < command.args.size(); ++i) {
+    items.push_back(BulkOrNull(hash.Get(command.args[i])));
+    if (!budget.Take(items.back())) return ReplyBudget::Error();
+  }
+  return Reply::Array(std::move(items));
+}
+
+// Returns the fields at the ascending `ranks`. With `values`, each field is followed by its value.
+std::vector<Reply> FieldsAt(const Collection& hash, const std::vector<uint64_t>& ranks, bool values,
+                            ReplyBudget& budget) {
+  std::vector<Reply> items;
+  auto next = ranks.begin();
+  uint64_t rank = 0;
+  hash.ScanAll([&](std::string_view field, std::string_view value) {
+    for (; next != ranks.end() && *next == rank; ++next) {
+      if (!budget.Take(field.size() + (values ? value.size() : 0))) return false;
+      items.push_back(Reply::Bulk(std::string(field)));
+      if (values) items.push_back(Reply::Bulk(std::string(value)));
+    }
+    ++rank;
+    return next != ranks.end();
+  });
+  return items;
+}
+
+// Returns up to `count` distinct random ranks below `size`, in ascending order. If `count` is
+// negative, returns -count ranks, which may repeat.
+std::vector<uint64_t> DrawRanks(uint64_t size, int64_t count, uint64_t seed) {
+  std::vector<uint64_t> ranks;
+  if (count < 0) {
+    for (; count < 0; ++count) ranks.push_back((seed = MixSeed(seed)) % size);
+    std::ranges::sort(ranks);
+    return ranks;
+  }
+  // Selection sampling: take each rank with probability (still wanted) / (still left).
+  uint64_t wanted = std::min(static_cast<uint64_t>(count), size);
+  for (uint64_t rank = 0; wanted > 0; ++rank) {
+    if ((seed = MixSeed(seed)) % (size - rank) >= wanted) continue;
+    ranks.push_back(rank);
+    --wanted;
+  }
+  return ranks;
+}
+
+Reply EvaluateHrandfield(const Command& command, Keyspace& keys) {
+  const auto [args, seed] = SplitSeed(command);
+  const bool values = args.size() == 3 && EqualsIgnoreCase(args[2], "withvalues");
+  const std::optional<int64_t> count = args.size() > 1 ? ParseInt64(args[1]) : 1;
+  if (!count.has_value()) return NotAnIntegerError();
+  if (args.size() > 3 || (args.size() == 3 && !values)) return SyntaxError();
+  if (*count < -kRepeatsMax) return OutOfRangeError();
+  const Collection hash(keys, args[0], KeyType::kHash);
+  if (hash.wrong_type()) return WrongTypeError();
+  if (hash.size() == 0) return args.size() > 1 ? Reply::Array({}) : Reply::Null();
+  ReplyBudget budget;
+  std::vector<Reply> items = FieldsAt(hash, DrawRanks(hash.size(), *count, seed), values, budget);
+  if (budget.exceeded()) return ReplyBudget::Error();
+  if (args.size() == 1) return items.empty() ? Reply::Null() : std::move(items[0]);
+  return values ? Reply::Pairs(std::move(items)) : Reply::Array(std::move(items));
+}
+
+// See FieldsFrom.
+Reply EvaluateFieldsFrom(const Command& command, Keyspace& keys) {
+  const Collection hash(keys, command.args[0], KeyType::kHash);
+  if (hash.wrong_type()) return WrongTypeError();
+  const int64_t most = ParseInt64(command.args[2]).value_or(1);
+  // Older versions ask for fewer fields and take a short reply for the end of the hash, so the byte
+  // limit does not apply to them.
+  const size_t bytes_max = most == int64_t{kFieldsOfPiece} ? kBytesOfPiece : SIZE_MAX;
+  size_t bytes = 0;
+  std::vector<Reply> items;
+  hash.Scan({.from = command.args[1], .to = {}},
+            [&](std::string_view field, std::string_view value) {
+              items.push_back(Reply::Bulk(std::string(field)));
+              items.push_back(Reply::Bulk(std::string(value)));
+              bytes += field.size() + value.size();
+              return std::ssize(items) < 2 * most && bytes < bytes_max;
+            });
+  return Reply::Array(std::move(items));
+}
+
+Reply EvaluateHlen(const Command& command, Keyspace& keys) {
+  const Collection hash(keys, command.args[0], KeyType::kHash);
+  if (hash.wrong_type()) return WrongTypeError();
+  return Reply::Integer(static_cast<int64_t>(hash.size()));
+}
+
+Reply EvaluateHgetall(const Command& command, Keyspace& keys) {
+  return All(command, keys, {.fields = true, .values = true});
+}
+
+Reply EvaluateHkeys(const Command& command, Keyspace& keys) {
+  return All(command, keys, {.fields = true, .values = false});
+}
+
+Reply EvaluateHvals(const Command& command, Keyspace& keys) {
+  return All(command, keys, {.fields = false, .values = true});
+}
+
+}  // namespace
+
+Command FieldsFrom(std::string key, std::string from) {
+  static constexpr CommandSpec kSpec = {
+      "(fields from one on)", 4, kRead, 1, 1, 1, CommandGroup::kHash, "0.3.0", "Tells some fields",
+      EvaluateFieldsFrom};
+  return {&kSpec, {std::move(key), std::move(from), std::to_string(kFieldsOfPiece)}};
+}
+
+std::span<const CommandSpec> HashReads() {
+  static constexpr CommandSpec kRows[] = {
+      {"hexists", 3, kReadFast, 1, 1, 1, CommandGroup::kHash, "2.0.0",
+       "Tells whether there is such a field", EvaluateHexists},
+      {"hget", 3, kReadFast, 1, 1, 1, CommandGroup::kHash, "2.0.0", "Tells the value of a field",
+       EvaluateHget},
+      {"hgetall", 2, kRead, 1, 1, 1, CommandGroup::kHash, "2.0.0",
+       "Tells all fields and their values", EvaluateHgetall, 0,
+       "The order is that of the bytes of the fields"},
+      {"hkeys", 2, kRead, 1, 1, 1, CommandGroup::kHash, "2.0.0", "Tells all fields", EvaluateHkeys},
+      {"hlen", 2, kReadFast, 1, 1, 1, CommandGroup::kHash, "2.0.0", "Counts the fields",
+       EvaluateHlen},
+      {"hmget", -3, kReadFast, 1, 1, 1, CommandGroup::kHash, "2.0.0",
+       "Tells the values of several fields", EvaluateHmget},
+      {"hrandfield", -2, kRead | kFlagRandom, 1, 1, 1, CommandGroup::kHash, "6.2.0",
+       "Tells fields at random", EvaluateHrandfield, 0,
+       "Costs as much as the hash is large; SEED n at its end repeats a choice; at most 1,000,000 "
+       "repeats"},
+      {"hstrlen", 3, kReadFast, 1, 1, 1, CommandGroup::kHash, "3.2.0",
+       "Tells the length of a field's value", EvaluateHstrlen},
+      {"hvals", 2, kRead, 1, 1, 1, CommandGroup::kHash, "2.0.0", "Tells the values of all fields",
+       EvaluateHvals},
+  };
+  return kRows;
+}
+
+}  // namespace paxosstore::model

@@ -1,0 +1,37 @@
+// Encodes rows as elements. The primary key becomes the name of the element, so rows are in the
+// order of their keys. The other columns become its value.
+#ifndef PAXOSSTORE_CORE_MODEL_TABLES_TABLE_CODEC_H_
+#define PAXOSSTORE_CORE_MODEL_TABLES_TABLE_CODEC_H_
+
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/model/datum.h"
+#include "core/model/tables/table_schema.h"
+
+namespace paxosstore::model {
+
+// The values in the order of the schema's columns.
+using Row = std::vector<Datum>;
+
+// Adds one column of a primary key. Encoded keys compare like their columns, one after another. No
+// encoded key is a prefix of another with the same columns. REQUIRES: `datum` is not NULL.
+void AppendKeyColumn(ColumnType type, const Datum& datum, std::string& out);
+std::string EncodeKey(const TableSchema& schema, const Row& row);
+// Returns the smallest string that is greater than every string with the prefix `bytes`, or an
+// empty string if there is none.
+std::string PrefixEnd(std::string_view bytes);
+
+// Encodes the columns that are not in the key and not NULL.
+std::string EncodeRow(const TableSchema& schema, const Row& row);
+// Ignores columns that the schema does not have any more. Columns that the row does not have are
+// NULL. Returns nullopt if `key` or `value` is malformed.
+std::optional<Row> DecodeRow(const TableSchema& schema, std::string_view key,
+                             std::string_view value);
+
+}  // namespace paxosstore::model
+
+#endif  // PAXOSSTORE_CORE_MODEL_TABLES_TABLE_CODEC_H_

@@ -1,0 +1,103 @@
+#include "core/replica/context/backlog.h"
+
+#include <utility>
+#include <variant>
+
+#include "core/base/planted_bug.h"
+#include "core/base/sometimes.h"
+#include "core/replica/context/shard_core.h"
+
+namespace paxosstore {
+namespace {
+
+// Each record also keeps its callback and its object in memory.
+constexpr uint64_t kBytesOfAnyRecord = 512;
+// An engine may also keep the name of the object with each element.
+constexpr uint64_t kBytesOfAnyElement = 64;
+
+// Returns whether handling the message may cause writes. A VersionDigest may, because it is
+// answered with values or with queries for values.
+bool LeadsToWrites(const Message& message) {
+  if (const auto* reply = std::get_if<ReadReply>(&message.body)) return reply->newer.has_value();
+  return std::holds_alternative<PaxosMessage>(message.body) ||
+         std::holds_alternative<ElementsReply>(message.body) ||
+         std::holds_alternative<VersionDigest>(message.body);
+}
+
+}  // namespace
+
+uint64_t Backlog::OnWrite(const EntryRecord& record) {
+  uint64_t bytes = kBytesOfAnyRecord + record.object.size();
+  if (const ValuePtr& value = record.value; value != nullptr)
+    bytes += value->payload.size() + value->effects.size() + value->window.size();
+  if (of_log_ == 0) awaited_since_ = core_->TimeOfTurn();
+  of_log_ += bytes;
+  return bytes;
+}
+
+void Backlog::OnDurable(uint64_t bytes) {
+  of_log_ -= bytes;
+  awaited_since_ = core_->TimeOfTurn();
+  OnShrunk();
+}
+
+void Backlog::OnApplied(std::string_view object, const ElementBatch& batch) {
+  if (PLANTED_BUG(kEngineBacklogUncounted)) return;
+  of_engine_ += BytesOf(batch) + batch.ops.size() * (kBytesOfAnyElement + object.size());
+  FlushIfDue();
+}
+
+// Engines also flush by themselves, but only the completion of this flush shows how much is
+// durable. Up to a quarter of the limit needs no flush, because it holds no write back.
+void Backlog::FlushIfDue() {
+  if (flushing_ || of_engine_ <= core_->options.backlog_bytes_max / 4) return;
+  flushing_ = true;
+  core_->seam.engine->Flush(core_->IfDurable([this, flushed = of_engine_] {
+    flushing_ = false;
+    of_engine_ -= flushed;
+    FlushIfDue();
+    OnShrunk();
+  }));
+}
+
+// On a full disk an engine may be waiting for the very deletions that would be held back.
+uint64_t Backlog::Counted() const {
+  const bool engine_counts = of_engine_ > 0 && !core_->seam.store->ShortOfRoom();
+  return of_log_ + (engine_counts ? of_engine_ : 0);
+}
+
+bool Backlog::IsHalfFull() const { return Counted() > core_->options.backlog_bytes_max / 2; }
+
+bool Backlog::HoldsBackWrites() {
+  if (!IsHalfFull()) return false;
+  // The store checks for free space when it writes, but it may get no writes now.
+  if (of_log_ == 0) core_->seam.store->LookForRoom();
+  if (!IsHalfFull()) return false;
+  SOMETIMES(kWriteHeldBackByDisk);
+  return has_held_back_ = true;
+}
+
+void Backlog::OnShrunk() {
+  if (!has_held_back_ || IsHalfFull()) return;
+  has_held_back_ = false;
+  if (!PLANTED_BUG(kHeldBackForEver)) core_->events->LookAtAllAgain();
+}
+
+bool Backlog::IsFull() const {
+  return Counted() > core_->options.backlog_bytes_max && !PLANTED_BUG(kBacklogUnbounded);
+}
+
+bool Backlog::Ignores(const Message& message) {
+  if (!IsFull() || !LeadsToWrites(message)) return false;
+  SOMETIMES(kIgnoredForBacklog);
+  ignored_at_ = core_->TimeOfTurn();
+  return true;
+}
+
+bool Backlog::IsStalled() const {
+  const Instant long_ago = core_->Now() - core_->options.request_timeout;
+  return (of_log_ > 0 && awaited_since_ < long_ago) ||
+         (ignored_at_.has_value() && *ignored_at_ > long_ago);
+}
+
+}  // namespace paxosstore

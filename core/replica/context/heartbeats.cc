@@ -1,0 +1,112 @@
+#include "core/replica/context/heartbeats.h"
+
+#include <algorithm>
+#include <memory>
+
+#include "core/base/planted_bug.h"
+#include "core/base/sometimes.h"
+
+namespace paxosstore {
+namespace {
+
+// The known lengths of the peers' logs are persisted once one of them has grown by more than this
+// many records.
+constexpr uint64_t kRecordsUnwritten = 100;
+// An operator's tool may need seconds to ask again, while it waits for nodes that are down.
+constexpr Duration kPollFor = Seconds(30);
+
+}  // namespace
+
+void Heartbeats::Start() {
+  if (members_->groups.alone()) return;
+  core_->seam.store->LookForRoom();
+  SendAll();
+  PollAgain();
+  WriteHeardLogs();
+  core_->seam.executor->After(pause_, core_->Guarded([this] { Start(); }));
+  pause_ = std::min(pause_ * 2, core_->options.heartbeat_every);
+}
+
+void Heartbeats::SendAll() {
+  for (const NodeId node : members_->groups.neighbours()) Send(node);
+}
+
+void Heartbeats::Poll(NodeId node) {
+  if (!members_->spoken_as.contains(node) || members_->groups.IsNeighbour(node)) return;
+  const Polled now{members_->configuration.id, core_->Now()};
+  const auto [last, is_new] = polled_.try_emplace(node, now);
+  const bool is_under_way = !is_new && last->second.in == now.in &&
+                            now.at - last->second.at < core_->options.resend_after;
+  if (is_under_way) return;
+  last->second = now;
+  Send(node, /*asks=*/true);
+}
+
+void Heartbeats::PollAgain() {
+  std::erase_if(polled_, [this](const auto& one) {
+    return one.second.in != members_->configuration.id || core_->Now() - one.second.at > kPollFor;
+  });
+  for (const auto& [node, polled] : polled_) Send(node, /*asks=*/true);
+}
+
+void Heartbeats::Send(NodeId node, bool asks) {
+  Heartbeat beat;
+  // A rejoining replica sends under the generation that the receiver knows. That may be the
+  // generation of its replacement, whose data directory would look outdated if it were compared
+  // with the length of this log.
+  if (members_->spoken_as.at(node) == members_->generations.own)
+    beat.log_upto = core_->seam.store->durable_upto();
+  beat.known = members_->generations.Of(node);
+  beat.known_upto = members_->generations.LogOf(node);
+  beat.hears = members_->Hears(node);
+  told_unheard_.erase(node);
+  if (!beat.hears && !asks) told_unheard_.insert(node);
+  beat.votes = members_->generations.knows_all;
+  beat.has_room = core_->seam.store->HasRoom();
+  beat.echo = members_->time.ClockOf(node, core_->Now());
+  beat.shown = core_->seam.clock->WallNow();
+  beat.first = asks || !members_->HasMet(node);
+  beat.repair = core_->repair.Say(core_->Now());
+  members_->Send(node, std::make_shared<const Message>(beat));
+}
+
+void Heartbeats::Receive(NodeId from, Generation generation, const Heartbeat& beat) {
+  members_->Hear(from, generation, beat);
+  core_->repair.Hear(core_->Now(), from, beat.repair);
+  // A replica that believes its messages are not arriving refuses its clients, so it must learn at
+  // once that they arrive again.
+  const bool is_back = told_unheard_.contains(from) && !PLANTED_BUG(kReturnAwaitsHeartbeat);
+  // The sender may need what this replica remembers about it before it can vote.
+  if (beat.first || is_back) Send(from);
+  // Record the log length even if the sender does not know all objects yet, because the votes that
+  // it has cast count.
+  if (generation == members_->generations.Of(from)) {
+    members_->generations.HearLog(from, beat.log_upto);
+  }
+  if (!members_->rejoining && IsOutdated(members_->generations.own, beat.known, beat.known_upto))
+    StopAsOutdated(from);
+}
+
+bool Heartbeats::IsOutdated(Generation own, Generation known, uint64_t known_upto) const {
+  if (PLANTED_BUG(kOldFolderBelieved)) return false;
+  return known > own || (known == own && known_upto > core_->seam.store->durable_upto());
+}
+
+void Heartbeats::StopAsOutdated(NodeId witness) {
+  SOMETIMES(kOldFolderFound);
+  core_->Fail(absl::AbortedError("the data folder is an old one: node " + ToString(witness) +
+                                 " remembers this node with more than it holds"));
+}
+
+// Persists the known lengths of the peers' logs. They may lag by kRecordsUnwritten records; a
+// replica that has lost more than that is still detected.
+void Heartbeats::WriteHeardLogs() {
+  if (members_->rejoining) return;
+  const Generations& written = core_->seam.store->generations();
+  const bool longer = std::ranges::any_of(members_->groups.neighbours(), [&](NodeId node) {
+    return members_->generations.LogOf(node) > written.LogOf(node) + kRecordsUnwritten;
+  });
+  if (longer) members_->WriteGenerations([] {});
+}
+
+}  // namespace paxosstore

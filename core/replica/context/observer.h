@@ -1,0 +1,78 @@
+// The shard calls this interface for observers: the simulator's checks and traces, the node's
+// counters. Observing changes nothing.
+#ifndef PAXOSSTORE_CORE_REPLICA_CONTEXT_OBSERVER_H_
+#define PAXOSSTORE_CORE_REPLICA_CONTEXT_OBSERVER_H_
+
+#include <cstdint>
+#include <string_view>
+#include <vector>
+
+#include "core/base/ids.h"
+#include "core/paxos/acceptor_state.h"
+#include "core/paxoslog/generations.h"
+#include "core/paxoslog/object_log.h"
+
+namespace paxosstore {
+
+namespace model {
+struct ObjectState;
+struct Reply;
+}  // namespace model
+struct Request;
+
+class ShardObserver {
+ public:
+  virtual ~ShardObserver() = default;
+  // This replica is about to evaluate commands on `state`, or to remove its expired keys. `state`
+  // carries the time that the evaluation uses.
+  virtual void OnEvaluating(std::string_view /*object*/, const model::ObjectState& /*state*/) {}
+  // This replica is about to propose `value`. The method is called for each request in the value,
+  // in the order of their evaluation. The request gets `replies` if the value is chosen.
+  virtual void OnProposing(const Value& /*value*/, const Request& /*request*/,
+                           const std::vector<model::Reply>& /*replies*/) {}
+  // This replica has learnt that `value` is chosen at `entry`.
+  virtual void OnChosen(std::string_view object, EntryId entry, const Value& value) = 0;
+  // The acceptor state of `entry` has changed in memory (not durable yet).
+  virtual void OnState(std::string_view object, EntryId entry, const AcceptorState& state) = 0;
+  // This replica may have forgotten its votes on the object. It knows only that entry `chosen` is
+  // chosen.
+  virtual void OnRecovering(std::string_view object, EntryId chosen) = 0;
+  // This replica has finished announcing a loss of data: all other replicas have discarded its
+  // earlier messages about the objects whose votes it may have forgotten.
+  virtual void OnAnnounced() = 0;
+  // The object's data in the storage engine, as of log entry `entry`, differed from that of a
+  // majority. It is now dropped and copied from the other replicas.
+  virtual void OnElementsDiffer(std::string_view object, EntryId entry) = 0;
+  // The storage engine is about to drop all of the object's data (its elements).
+  virtual void OnElementsDropped(std::string_view object) = 0;
+
+  // --- Claims, reported at the moment when the replica makes them. An observer may ignore them.
+
+  // The replica begins a Paxos attempt at `entry` with this ballot. `previous` is the value chosen
+  // at the entry before, or null if there is none.
+  virtual void OnBallot(std::string_view /*object*/, EntryId /*entry*/, Ballot /*ballot*/,
+                        const Value* /*previous*/) {}
+  // A consistent read begins. Its queries carry the number `round`.
+  virtual void OnReadBegun(std::string_view /*object*/, uint64_t /*round*/) {}
+  // The read ends: a quorum has confirmed that `version` is the newest entry.
+  virtual void OnReadEnded(std::string_view /*object*/, EntryId /*version*/) {}
+  // The replica begins to write `generations` to its disk. They say whether it has announced its
+  // last loss of data, whether it knows which objects exist, and for which configuration it has
+  // finished its state transfer.
+  virtual void OnGenerations(const Generations& /*generations*/) {}
+  // The replica proposes this configuration as the successor of its current one.
+  virtual void OnChangeProposed(const Configuration& /*next*/) {}
+  // The replica begins to remove its copy of an object whose slot has moved to other nodes.
+  virtual void OnLeftoverRemoved(std::string_view /*object*/) {}
+  // The operator has told the replica to accept a possible loss of data (Shard::Recover).
+  virtual void OnLossAccepted() {}
+};
+
+// Reports to `observer` a log record of `object` that is about to be written: the new acceptor
+// state, and the ballot if the record begins an attempt. `log` is the object's log.
+void ObserveWrite(ShardObserver& observer, std::string_view object, const ObjectLog& log,
+                  const Effects::Write& write);
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_CORE_REPLICA_CONTEXT_OBSERVER_H_

@@ -1,0 +1,48 @@
+// What the host of a shard gives it: its identity, the runtime interfaces, its storage, and the
+// callbacks through which it reports to the host.
+#ifndef PAXOSSTORE_CORE_REPLICA_CONTEXT_SHARD_CONTEXT_H_
+#define PAXOSSTORE_CORE_REPLICA_CONTEXT_SHARD_CONTEXT_H_
+
+#include "absl/functional/any_invocable.h"
+#include "absl/status/status.h"
+#include "core/cluster/placement.h"
+#include "core/elements/storage_engine.h"
+#include "core/paxoslog/entry_store.h"
+#include "core/replica/context/observer.h"
+#include "core/runtime/clock.h"
+#include "core/runtime/executor.h"
+#include "core/runtime/network.h"
+#include "core/runtime/random.h"
+
+namespace paxosstore {
+
+struct ShardContext {
+  NodeId self;
+  ShardId shard;
+  const Placement* placement;
+  Clock* clock;
+  Executor* executor;
+  Network* network;
+  Random* random;
+  EntryStore* store;
+  StorageEngine* engine;
+  ShardObserver* observer = nullptr;
+  // Called once when the store has failed. The shard no longer answers anything: destroy it and
+  // reopen everything. The code kAborted means that the disk is in an older state than the other
+  // replicas remember: reopen it with StoreOptions::memory_lost.
+  absl::AnyInvocable<void(absl::Status)> on_failure;
+  // Reports a configuration other than the initial one. Called at the start and after each change,
+  // before anything is sent to the new members. It must not call the shard. A shard that has left
+  // the configuration no longer answers anything.
+  absl::AnyInvocable<void(const Configuration&)> on_members = nullptr;
+  // Whether this replica may bootstrap a new cluster. It is false if the cluster is known to exist;
+  // initial members with empty disks then do not form a new one.
+  bool may_found = true;
+  // Set if the node is known not to be a member of the shard. With an empty disk it then waits for
+  // a membership change to add it, even if the initial configuration lists it.
+  bool waits_to_be_added = false;
+};
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_CORE_REPLICA_CONTEXT_SHARD_CONTEXT_H_

@@ -1,0 +1,103 @@
+// The settings of a shard, with their defaults. net/node/settings/shard.proto names them in
+// configuration files and scenarios.
+#ifndef PAXOSSTORE_CORE_REPLICA_CONTEXT_SHARD_OPTIONS_H_
+#define PAXOSSTORE_CORE_REPLICA_CONTEXT_SHARD_OPTIONS_H_
+
+#include <algorithm>
+#include <cstdint>
+
+#include "core/messages/message.h"
+#include "core/model/limits.h"
+#include "core/runtime/time.h"
+
+namespace paxosstore {
+
+struct ShardOptions {
+  // After this time a request ends as kUnknown, or as kRefused if it was never proposed.
+  Duration request_timeout = Seconds(3);
+  // The delay before an unanswered message is resent. It doubles up to 16 times this value.
+  Duration resend_after = Milliseconds(60);
+  Duration backoff = Milliseconds(4);  // mean wait after losing to another proposer; doubles
+  // After this time a replica finishes an entry that another replica has left pending.
+  Duration settle_after = Milliseconds(500);
+  // Whether a write may skip the prepare by collecting the votes of all three replicas.
+  bool unanimous_writes = true;
+  // The interval between heartbeats to each node that shares objects with this one.
+  Duration heartbeat_every = Seconds(1);
+  // A peer counts as unreachable after this many heartbeat intervals without a message.
+  int64_t silent_heartbeats_max = 5;
+  // The interval between background comparisons with another replica.
+  Duration anti_entropy_every = Seconds(1);
+  // The number of objects whose newest entries are compared with a peer's in each background step.
+  uint32_t anti_entropy_objects = 256;
+  // The number of objects read back from disk in each background step, to find damage.
+  uint32_t scrub_objects = 64;
+  uint32_t expire_objects = 2000;  // expired objects checked every tenth of a second
+  // A deleted key keeps its record, and the answers of its last requests, for about this long.
+  Duration tombstone_lifetime = Seconds(30);
+  // The most objects per second that are checked against the other replicas after a lost disk or a
+  // membership change.
+  uint32_t inventory_rate = 10'000;
+  // The bytes of storage engine data that are compared with other replicas in each background step.
+  uint32_t compare_bytes = 256 << 10;
+  // The most requests that may wait for one object. More are refused at once.
+  uint32_t queue_per_object_max = 4096;
+  uint32_t queue_total_max = 100'000;
+  // The most commands that are merged into one log entry.
+  uint32_t batch_commands_max = 1024;
+  // A read yields to other requests after this many elements (hash fields, table rows and so on).
+  uint32_t read_elements_max = 2000;
+  uint64_t object_bytes_max = model::kObjectBytesMax;  // larger objects are refused
+  // Limits for unused objects in memory, by bytes and by number.
+  uint64_t resident_bytes_max = uint64_t{1} << 30;
+  uint32_t resident_objects_max = UINT32_MAX;
+  // The limit on data in memory that is not on disk yet. Above half of it, new writes wait. Above
+  // all of it, peers' messages that would cause writes are dropped.
+  uint64_t backlog_bytes_max = 128 << 20;
+  // A large answer to a forwarded request is sent to the forwarding node in chunks of this size.
+  uint32_t answer_piece_bytes = kAnswerPieceBytesMax;
+  // A Paxos value above this size is not resent while an earlier copy may still be in transit or
+  // being written.
+  uint32_t small_value_bytes_max = 16 << 10;
+  // The number of client requests that each object remembers, so that a retry is not executed
+  // twice.
+  uint32_t request_window = 32;
+  // Chosen entries are collected for this long, and then applied to the storage engine together.
+  Duration apply_after = Milliseconds(20);
+  // An object's chosen entries are applied to the engine at once when this many have collected.
+  uint32_t apply_entries_max = 64;
+  // The number of entries per object that the log keeps for lagging replicas after the storage
+  // engine has made them durable.
+  uint32_t kept_entries = 16;
+  // The approximate size of one message when an object's data is copied to a lagging replica.
+  uint32_t copy_piece_bytes = 128 << 10;
+  // No background copy of an object from other replicas starts while this many copies are running.
+  uint32_t copies_max = 16;
+  // The rate limit for copying objects that no request waits for.
+  uint64_t copy_bytes_per_second = 16 << 20;
+  // The largest factor by which repair is throttled while it slows clients down
+  // (core/peers/repair_pace.h). The value 1 disables throttling.
+  uint32_t repair_slowdown_max = 16;
+  // Damaged files are kept until their content is restored from other replicas. If they exceed this
+  // size, the shard stops.
+  uint64_t quarantine_bytes_max = uint64_t{4} << 30;
+  // This caps the page sizes, step sizes and queue lengths that have no setting of their own. The
+  // simulator lowers it, so that a small run reaches those limits. REQUIRES: at least 2.
+  uint32_t internal_limit_max = UINT32_MAX;
+
+  // Returns `limit`, a number of items, capped at `internal_limit_max`.
+  template <typename Count>
+  Count Capped(Count limit) const {
+    return static_cast<uint64_t>(limit) < internal_limit_max
+               ? limit
+               : static_cast<Count>(internal_limit_max);
+  }
+  // Returns `limit`, a number of bytes, capped at 64 times `internal_limit_max`.
+  uint64_t CappedBytes(uint64_t limit) const {
+    return std::min(limit, uint64_t{internal_limit_max} * 64);
+  }
+};
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_CORE_REPLICA_CONTEXT_SHARD_OPTIONS_H_

@@ -1,0 +1,50 @@
+// What a shard counts, for INFO, reports, benchmarks and the simulator's checks.
+#ifndef PAXOSSTORE_CORE_REPLICA_CONTEXT_SHARD_STATS_H_
+#define PAXOSSTORE_CORE_REPLICA_CONTEXT_SHARD_STATS_H_
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "core/base/counter.h"
+#include "core/base/ids.h"
+
+namespace paxosstore {
+
+struct ShardStats {
+#define PAXOSSTORE_COUNTER(group, name, what) uint64_t name = 0;
+#include "core/replica/context/shard_counters.def"
+#undef PAXOSSTORE_COUNTER
+
+  // The remaining fields describe the current state and are not cumulative.
+  bool disk_full = false;  // this replica's disk has no space for new data
+  // The number of replicas that can vote, in the held group (slots on the same nodes) that has the
+  // fewest. A peer counts if messages have recently arrived in both directions and it is not
+  // restoring a lost disk.
+  uint32_t voters = 0;
+  // The names of a few objects on which this replica may have forgotten votes, as last found by the
+  // background scan.
+  std::vector<std::string> recovering;
+  // The nodes that have yet to acknowledge this replica's loss of data, before it can vote on the
+  // affected objects again.
+  std::vector<NodeId> awaited;
+};
+
+enum class CounterGroup : uint8_t { kRequests, kLog, kReads, kReplicas, kElements, kNow };
+
+// Describes one counter of ShardStats, under the name that it has in INFO.
+struct ShardCounter : Counter<ShardStats> {
+  CounterGroup group;
+  const char* what;  // the text printed after the counter's value
+};
+
+inline constexpr ShardCounter kShardCounters[] = {
+#define PAXOSSTORE_COUNTER(group, name, what) \
+  {{#name, &ShardStats::name}, CounterGroup::group, what},
+#include "core/replica/context/shard_counters.def"
+#undef PAXOSSTORE_COUNTER
+};
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_CORE_REPLICA_CONTEXT_SHARD_STATS_H_

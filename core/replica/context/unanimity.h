@@ -1,0 +1,71 @@
+// Decides when a write tries the unanimous path (core/paxos/README.md). That path saves the
+// prepare, but needs the votes of all three replicas. So it is tried only while all three replicas
+// are expected to vote in time. Apart from the check of the data format, only speed depends on this
+// class.
+#ifndef PAXOSSTORE_CORE_REPLICA_CONTEXT_UNANIMITY_H_
+#define PAXOSSTORE_CORE_REPLICA_CONTEXT_UNANIMITY_H_
+
+#include <optional>
+
+#include "boost/container/flat_map.hpp"
+#include "core/paxoslog/object_log.h"
+#include "core/replica/context/members.h"
+#include "core/replica/context/shard_core.h"
+
+namespace paxosstore {
+
+class Unanimity {
+ public:
+  // After a replica's vote was late, writes that need all three votes are avoided for a pause
+  // within these bounds. The pause grows fourfold with each late vote, until the replica votes in
+  // time.
+  static constexpr Duration kPauseLeast = Milliseconds(20), kPauseMost = Seconds(30);
+  // The largest value that is proposed without a prepare to all three replicas. For a larger one a
+  // prepare costs relatively little, and a resend after a late vote costs much.
+  static constexpr size_t kValueBytesMax = 64 << 10;
+
+  Unanimity(ShardCore* core, const Members* members) : core_(core), members_(members) {}
+
+  // Returns whether `value` should be proposed without a prepare, needing all three votes. It
+  // should if it is small, all replicas are healthy, and the previous writer's fast path does not
+  // apply.
+  bool Suits(const ObjectLog& log, const Value& value) const;
+  // Returns how long to wait for the third vote, given that the first two needed `took`. This is
+  // twice the recent lag of third votes, capped at `took`, plus a millisecond.
+  Duration Timeout(Duration took) const;
+  // Records that an attempt that needs all three votes still lacks one, `took` after it began. Such
+  // attempts are then avoided for a while.
+  void OnLate(const ObjectLog& log, Duration took);
+  // Records that a request was forwarded here instead of to `node`, presumably because `node` is
+  // slow or down. Attempts that need its vote are then avoided briefly.
+  void OnPassedBy(NodeId node);
+  // Records that an attempt has not reached a majority and is being resent.
+  void OnUnanswered(const ObjectLog& log);
+  // Records that the newest entry has just been chosen. `two_voted_at` is the time of the second
+  // vote, or zero if the attempt did not wait for a third vote.
+  void OnChosen(const ObjectLog& log, Instant two_voted_at);
+
+ private:
+  struct Pause {
+    Duration length;
+    Instant until;
+  };
+  bool IsPaused(NodeId node) const;
+  void NoteLag(Duration lag);
+
+  ShardCore* core_;
+  const Members* members_;
+  boost::container::flat_map<NodeId, Pause> late_;  // replicas whose last vote was late
+  // The longest recent delay between the second and the third vote. It decays over time.
+  std::optional<Duration> lag_;
+  Instant lag_fades_at_;
+  // Set when a unanimous attempt gets no majority; disables attempts that need all three votes
+  // until a value of this replica is chosen again. Otherwise a replica that can send but not
+  // receive would leave its values pending everywhere, and the other replicas would have to finish
+  // them.
+  bool unanswered_ = false;
+};
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_CORE_REPLICA_CONTEXT_UNANIMITY_H_

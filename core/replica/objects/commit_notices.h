@@ -1,0 +1,37 @@
+// Commit notices say "this entry is chosen". A replica that finds an entry chosen sends them to the
+// others soon, unless the next message about the object has informed them first.
+#ifndef PAXOSSTORE_CORE_REPLICA_OBJECTS_COMMIT_NOTICES_H_
+#define PAXOSSTORE_CORE_REPLICA_OBJECTS_COMMIT_NOTICES_H_
+
+#include "core/replica/context/members.h"
+#include "core/replica/context/shard_core.h"
+#include "core/replica/objects/object.h"
+
+namespace paxosstore {
+
+class CommitNotices {
+ public:
+  CommitNotices(ShardCore* core, Members* members) : core_(core), members_(members) {}
+
+  void Owe(Object& object);
+  // Notifies the other replicas at once that the object's newest entry is chosen. Does nothing
+  // unless Owe has queued such a notice.
+  void Send(Object& object);
+  // Sends the object's queued commit notice at once, unless it could overtake a large value that is
+  // still in transit.
+  void Hurry(Object& object);
+  void Forget(Object& object) { Unlink<NoticeTag>(object); }
+
+ private:
+  void SendAll();
+  bool WouldOvertakeValue(const Object& object) const;
+
+  ShardCore* core_;
+  Members* members_;
+  ObjectList<NoticeTag> owed_;
+  bool armed_ = false;
+};
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_CORE_REPLICA_OBJECTS_COMMIT_NOTICES_H_

@@ -1,0 +1,102 @@
+// How a replica copies the elements of an object (its hash fields, table rows and so on) from other
+// replicas, one piece (a message with a range of elements) at a time. The class does no I/O: it
+// takes replies, and returns the next query and the operations on the engine.
+//
+// A donor (the replica that is asked) reads each piece at its current version (last applied log
+// entry). So the pieces of one pass over the elements may be inconsistent: they have elements of
+// versions between the lowest (`base`) and the highest (`top`) seen. The next pass asks for the
+// changes after `base`, from a donor that is at `top` or later. That pass corrects the
+// inconsistencies, and is smaller. A pass of only one piece is consistent by itself and ends the
+// copy. Usually the replica has learned the entries after `base` itself. Those entries then take
+// the place of the next pass, however many there are. As a result, donors store nothing for a copy,
+// each piece may come from another donor, and a copy continues after a crash of either side.
+#ifndef PAXOSSTORE_CORE_REPLICA_OBJECTS_ELEMENT_COPY_H_
+#define PAXOSSTORE_CORE_REPLICA_OBJECTS_ELEMENT_COPY_H_
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "core/base/ids.h"
+#include "core/elements/element_batch.h"
+#include "core/messages/message.h"
+
+namespace paxosstore {
+
+class ElementCopy {
+ public:
+  static constexpr uint64_t kGatheredMax = 8 << 20;
+
+  // `applied` is the object's last log entry in the storage engine, and `progress` is the engine's
+  // resume point of an unfinished import, or empty. The copy buffers at most `gathered_max` bytes;
+  // with more it drops the old data and writes each reply to the engine directly.
+  ElementCopy(EntryId applied, std::string_view progress, uint64_t gathered_max = kGatheredMax);
+  // Returns whether the storage engine's last applied entry and import resume point for the object
+  // are still those that this copy expects. The engine may have dropped a damaged object in the
+  // meantime: then start a new copy.
+  bool RestsOn(EntryId applied, std::string_view progress) const {
+    return applied == applied_ && progress == progress_;
+  }
+
+  // Returns true if one pass over the object's data has ended, and the next, which fetches what
+  // changed meanwhile, has not begun.
+  bool between_passes() const { return top_ != EntryId() && base_ == EntryId(); }
+
+  // Returns the next query to a replica that has the data. The caller fills in the object's name,
+  // the query number (`round`) and this replica's newest chosen entry.
+  ElementsQuery Query() const;
+
+  struct Step {
+    enum class Kind : uint8_t {
+      kNothing,  // the reply was useless: ask another replica
+      // Nothing has to be written to the storage engine yet: send the next query.
+      kMore,
+      kImport,  // pass `batch` and `progress` to the engine's Import, and ask for more
+      // Pass `batch` to the engine's Apply: it brings the object's data up to log entry `entry`.
+      kApply,
+      // Drop the object from the engine, and send the next query. The copy starts over, because the
+      // changes exceed the memory limit or the sender no longer knows them.
+      kDrop,
+    };
+    Kind kind = Kind::kNothing;
+    ElementBatch batch;
+    std::string progress;
+    EntryId entry;
+  };
+  // Consumes a reply and returns what the caller has to do next. REQUIRES: the reply reflects no
+  // log entry beyond this replica's newest chosen one.
+  Step Receive(const ElementsReply& reply);
+
+ private:
+  Step ReceiveEntries(const ElementsReply& reply);
+  Step ReceivePiece(const ElementsReply& reply);
+  Step Keep(ElementBatch batch, bool last, EntryId entry);
+  Step BeginImage();
+  std::string Progress() const;
+  void Restart();
+
+  uint64_t gathered_max_;
+  // If false, the engine holds an old state, which must stay complete until the new one is
+  // complete. Then the changes or a full copy are gathered in memory. If true, the engine holds
+  // nothing or a partial import, and each reply is written to the engine directly.
+  bool importing_ = false;
+  // The object's last log entry that the storage engine has applied.
+  EntryId applied_;
+  // The resume point of an unfinished import, as stored in the engine; empty if there is none.
+  std::string progress_;
+  // Queries ask for the changes after this log entry; 0 asks for all of the object's data.
+  EntryId since_;
+  // The oldest log entry that a reply reflected in the current pass over the object's data; 0
+  // before the first reply of the pass.
+  EntryId base_;
+  // The newest log entry that any reply has reflected.
+  EntryId top_;
+  // The name of the last element (such as a hash field) received. The next query resumes after it.
+  std::string after_;
+  ElementBatch gathered_;
+  uint64_t gathered_bytes_ = 0;
+};
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_CORE_REPLICA_OBJECTS_ELEMENT_COPY_H_

@@ -1,0 +1,91 @@
+#include "core/replica/objects/inheritance.h"
+
+#include <utility>
+
+#include "core/base/planted_bug.h"
+#include "core/base/sometimes.h"
+#include "core/paxoslog/default_object.h"
+#include "core/replica/objects/objects.h"
+
+namespace paxosstore {
+namespace {
+
+// An empty record means "removed". So an object without any state is recorded with this promise,
+// which is below every ballot that a proposer uses.
+constexpr Ballot kLowestBallot{Ballot::kUnanimous, NodeId(1)};
+
+}  // namespace
+
+const Object* Inheritance::DefaultOf(std::string_view name) {
+  const EntryStore& store = *core_->seam.store;
+  if (store.counts().defaults == 0 || IsDefaultObject(name)) return nullptr;
+  const std::string default_name = DefaultObjectOf(SlotOfObject(name));
+  if (!store.SummaryOf(default_name).has_value() || PLANTED_BUG(kDefaultNotInherited))
+    return nullptr;
+  return objects_->Get(default_name);
+}
+
+void Inheritance::OnLoaded(Object& object, const Object* from) {
+  if (IsDefaultObject(object.name)) return;
+  ListOf(SlotOfObject(object.name)).push_back(object);
+  if (from == nullptr) return;
+  object.inherited.emplace(StateOf(object.log()));
+  const Instance& pending = from->log().pending();
+  if (pending.durable() == pending.actual()) return;
+  // The object must not reveal the inherited vote before a record of it is durable.
+  SOMETIMES(kInheritedUnsyncedVote);
+  object.protocol.SetDurable(pending.durable());
+  Record(object);
+}
+
+void Inheritance::BeforeWrite(Object& object) {
+  if (IsDefaultObject(object.name)) return Detach(SlotOfObject(object.name));
+  Unlink<UnrecordedTag>(object);
+  if (!object.inherited.has_value()) return;
+  core_->seam.store->WriteState(object.name, *object.inherited, Done());
+  object.inherited.reset();
+}
+
+void Inheritance::Exclude(const std::vector<std::string>& names) {
+  if (PLANTED_BUG(kExcludedNotRecorded)) return;
+  for (const std::string& name : names) {
+    if (core_->failed || core_->seam.store->SummaryOf(name).has_value()) continue;
+    SOMETIMES(kExcludedRecorded);
+    if (Object* object = objects_->Get(name)) Record(*object);
+  }
+}
+
+void Inheritance::Record(Object& object) {
+  const LogState state = StateOf(object.log());
+  if (state.chosen == EntryId() && state.pending.promised.IsNone() && !state.recovering) {
+    ProtocolStep step;
+    object.protocol.Promise(kLowestBallot, step);
+    return objects_->Do(object, step);
+  }
+  if (!IsLinked<UnrecordedTag>(object)) return;
+  Unlink<UnrecordedTag>(object);
+  object.inherited.reset();
+  ++object.writes_in_flight;
+  core_->seam.store->WriteState(object.name, state, core_->IfDurable([this, &object, state] {
+    --object.writes_in_flight;
+    ProtocolStep step;
+    object.protocol.MarkDurable(state.chosen.Next(), state.pending, step);
+    objects_->CarryOut(object, std::move(step));
+  }));
+}
+
+// Idle objects of other slots in the same list leave too, so that the list is short next time.
+void Inheritance::Detach(uint32_t slot) {
+  ObjectList<UnrecordedTag>& list = ListOf(slot);
+  for (auto next = list.begin(); next != list.end() && !core_->failed;) {
+    Object& object = *next++;
+    if (object.Idle()) {
+      objects_->Evict(object.name);
+    } else if (SlotOfObject(object.name) == slot) {
+      SOMETIMES(kRecordedWhileInUse);
+      Record(object);
+    }
+  }
+}
+
+}  // namespace paxosstore

@@ -1,0 +1,33 @@
+#include "core/replica/objects/pending_watch.h"
+
+#include "core/base/sometimes.h"
+
+namespace paxosstore {
+
+void PendingWatch::Watch(Object& object) {
+  object.settle_at = core_->Now() + core_->options.settle_after;
+  Unlink<SettleTag>(object);
+  watched_.push_back(object);
+  if (!armed_) Arm(core_->options.settle_after);
+}
+
+void PendingWatch::Arm(Duration delay) {
+  armed_ = true;
+  core_->seam.executor->After(delay, core_->Guarded([this] { SettleDue(); }));
+}
+
+void PendingWatch::SettleDue() {
+  armed_ = false;
+  const Instant now = core_->Now();
+  while (!watched_.empty() && watched_.front().settle_at <= now) {
+    Object& object = watched_.front();
+    watched_.pop_front();
+    if (!object.log().HoldsPendingValue() || object.log().attempting()) continue;
+    if (object.batch.has_value() || object.protocol.reading()) continue;
+    SOMETIMES(kSettleBegun);
+    objects_->Settle(object);
+  }
+  if (!watched_.empty()) Arm(watched_.front().settle_at - now);
+}
+
+}  // namespace paxosstore

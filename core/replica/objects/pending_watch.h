@@ -1,0 +1,32 @@
+// Watches values that another replica has proposed and that this one has accepted without learning
+// the outcome. If such an entry is still undecided after ShardOptions::settle_after, this replica
+// finishes it.
+#ifndef PAXOSSTORE_CORE_REPLICA_OBJECTS_PENDING_WATCH_H_
+#define PAXOSSTORE_CORE_REPLICA_OBJECTS_PENDING_WATCH_H_
+
+#include "core/replica/objects/objects.h"
+
+namespace paxosstore {
+
+class PendingWatch {
+ public:
+  PendingWatch(ShardCore* core, Objects* objects) : core_(core), objects_(objects) {}
+
+  // Starts the timeout after which this replica finishes the object's undecided entry. Call this
+  // when it has accepted a new value of another replica there.
+  void Watch(Object& object);
+
+ private:
+  void Arm(Duration delay);
+  void SettleDue();
+
+  ShardCore* core_;
+  Objects* objects_;
+  // The objects with an undecided entry, ordered by when this replica will finish it.
+  ObjectList<SettleTag> watched_;
+  bool armed_ = false;
+};
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_CORE_REPLICA_OBJECTS_PENDING_WATCH_H_

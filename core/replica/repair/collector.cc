@@ -1,0 +1,268 @@
+#include "core/replica/repair/collector.h"
+
+#include <algorithm>
+
+#include "core/base/planted_bug.h"
+#include "core/base/sometimes.h"
+#include "core/cluster/members_object.h"
+#include "core/paxoslog/default_object.h"
+
+namespace paxosstore {
+namespace {
+
+// While there is work, a step follows after this time, and looks at about this many objects.
+constexpr Duration kCollectEvery = Milliseconds(10);
+constexpr size_t kCollectedAtOnce = 256;
+// No further slot is visited while this many proposals are undecided.
+constexpr size_t kSkipsUnderWayMax = 512;
+// One visit handles at most this many tombstones. The others are left for the next one.
+constexpr size_t kTombstonesPerVisitMax = 4096;
+// Messages about a default object name all records of the slot. To bound that cost, a slot is left
+// alone while it has more than this many records for each tombstone.
+constexpr size_t kRecordsPerTombstoneMax = 16;
+// New tombstones are looked for, and records removed, this many times in each lifetime.
+constexpr int64_t kLooksPerLifetime = 16;
+
+bool HasOpenRound(const Object& object) {
+  const ObjectLog& log = object.log();
+  bool promised = !log.pending().actual().promised.IsNone();
+  for (ReplicaIndex i = 0; i < log.group().size; ++i)
+    promised |= !log.pending().view(i).promised.IsNone();
+  return promised || log.recovering() || !object.protocol.idle();
+}
+
+// Reports of other replicas about the default object count too: they did not speak for the object
+// while it had a record.
+bool HasStateOfDefault(const Object& object, const Object& default_object) {
+  return object.log().chosen_value() != nullptr &&
+         SameValue(object.log().chosen_value(), default_object.log().chosen_value()) &&
+         !HasOpenRound(object) && !HasOpenRound(default_object);
+}
+
+}  // namespace
+
+void Collector::Start() { StepIn(core_->options.tombstone_lifetime / kLooksPerLifetime); }
+
+void Collector::StepIn(Duration delay) {
+  const Instant at = core_->Now() + delay;
+  if (timer_ != TimerId() && step_at_ <= at) return;
+  if (timer_ != TimerId()) core_->seam.executor->Cancel(timer_);
+  step_at_ = at;
+  timer_ = core_->seam.executor->After(delay, core_->Guarded([this] { Step(); }));
+}
+
+void Collector::Step() {
+  timer_ = TimerId();
+  if (stopped_ || PLANTED_BUG(kTombstonesStay)) return;
+  const Instant now = core_->Now();
+  const Duration look_every = core_->options.tombstone_lifetime / kLooksPerLifetime;
+  EntryStore& store = *core_->seam.store;
+  if (store.data_format() < kDataFormatOfDefaultObjects || !store.HasRoom() ||
+      !members_->generations.knows_all || core_->backlog.HoldsBackWrites()) {
+    return StepIn(std::max(look_every, kCollectEvery));
+  }
+  if (now >= find_at_) {
+    find_at_ = now + look_every;
+    FindSlots();
+    if (store.counts().defaults > 0) DropOrphans();
+  }
+  if (now >= remove_at_ && !removable_.empty()) FlushEngine();
+  for (size_t i = 0;
+       i < 2 * core_->options.Capped(kCollectedAtOnce) && !flushed_.empty() && !core_->failed;
+       ++i) {
+    const auto next = flushed_.extract(flushed_.begin());
+    Remove(next.key(), next.mapped());
+  }
+  std::erase_if(proposing_, [this](const std::string& name) {
+    const Object* object = objects_->Peek(name);
+    return object == nullptr || !object->log().attempting();
+  });
+  for (size_t seen = 0; seen < core_->options.Capped(kCollectedAtOnce) &&
+                        proposing_.size() < core_->options.Capped(kSkipsUnderWayMax) &&
+                        !by_due_.empty() && by_due_.begin()->first <= now && !core_->failed;) {
+    seen += Visit(by_due_.extract(by_due_.begin()).value().second);
+  }
+  Instant next = flushed_.empty() ? find_at_ : now;
+  if (!by_due_.empty()) next = std::min(next, by_due_.begin()->first);
+  if (!removable_.empty()) next = std::min(next, remove_at_);
+  StepIn(std::max(next - now, kCollectEvery));
+}
+
+void Collector::FindSlots() {
+  const EntryStore& store = *core_->seam.store;
+  for (auto slot = store.NextSlotWithTombstone(0); slot.has_value();
+       slot = store.NextSlotWithTombstone(*slot + 1)) {
+    if (plans_.contains(*slot) || members_->groups.OfSlot(*slot) == nullptr) continue;
+    Schedule(*slot, LifetimeIn(*slot) - core_->options.tombstone_lifetime);
+  }
+}
+
+// A log that was damaged may have lost the record of an object that the others have removed since.
+// Then only the engine still names it. One pass after each start and each loss finds such objects.
+void Collector::DropOrphans() {
+  if (sweep_.generation != members_->generations.own) sweep_ = {members_->generations.own, ""};
+  if (!sweep_.after.has_value()) return;
+  std::vector<std::string> names;
+  core_->seam.engine->Visit(*sweep_.after, core_->options.Capped(kTombstonesPerVisitMax),
+                            [&](std::string_view name, EntryId) { names.emplace_back(name); });
+  sweep_.after = names.size() < core_->options.Capped(kTombstonesPerVisitMax)
+                     ? std::nullopt
+                     : std::optional(names.back());
+  for (const std::string& name : names) {
+    if (core_->failed || core_->seam.store->SummaryOf(name).has_value()) continue;
+    if (Object* object = objects_->Get(name)) applier_->BringUp(*object);
+  }
+}
+
+Duration Collector::LifetimeIn(uint32_t slot) const {
+  const bool preferred = members_->Preferred(DefaultObjectOf(slot)) == core_->seam.self;
+  return core_->options.tombstone_lifetime * (preferred ? 1 : 2);
+}
+
+void Collector::Schedule(uint32_t slot, Duration delay) {
+  Plan& plan = plans_[slot];
+  by_due_.erase({plan.due, slot});
+  plan.due = core_->Now() + delay;
+  by_due_.emplace(plan.due, slot);
+}
+
+void Collector::OnChosen(const Object& object) {
+  if (!object.log().chosen_value()->skips()) return;
+  if (IsDefaultObject(object.name)) {
+    const auto plan = plans_.find(SlotOfObject(object.name));
+    if (plan == plans_.end() || !plan->second.proposed) return;
+    // Only the replica whose skip value was chosen for the default object proposes it to the slot's
+    // tombstones at once. Competing proposals for every tombstone would keep the disks busy and
+    // starve the clients.
+    const bool has_won = object.log().chosen_value()->id.proposer == core_->seam.self;
+    Schedule(plan->first, has_won ? Duration() : LifetimeIn(plan->first));
+  } else {
+    removable_[object.name] = object.log().chosen();
+  }
+  StepIn(kCollectEvery);
+}
+
+size_t Collector::Visit(uint32_t slot) {
+  Object* const default_object = objects_->Get(DefaultObjectOf(slot));
+  if (default_object == nullptr) {
+    plans_.erase(slot);
+    return 1;
+  }
+  const ObjectLog& log = default_object->log();
+  Plan& plan = plans_.at(slot);
+  plan.proposed = false;
+  if (log.recovering() || !log.group().IsQuorum(members_->Voters(log.group()))) {
+    Schedule(slot, LifetimeIn(slot));
+    return 1;
+  }
+  if (!plan.summary.has_value() || plan.summary->IsCoveredBy(log))
+    return VisitTombstones(slot, *default_object);
+  Schedule(slot, LifetimeIn(slot));
+  plan.proposed = true;
+  TombstoneSummary next = *plan.summary;
+  if (next.Add(log)) {
+    SOMETIMES(kDefaultAdvanced);
+    Propose(*default_object,
+            next.MakeSkip({core_->seam.self, log.group().incarnation, ++core_->last_proposal}));
+  }
+  return 1;
+}
+
+size_t Collector::VisitTombstones(uint32_t slot, const Object& default_object) {
+  std::vector<std::string> names;
+  size_t records = 0, tombstones = 0;
+  bool default_is_open = false;
+  VisitSlot(*core_->seam.store, slot, [&](const EntryStore::Summary& s) {
+    default_is_open |= s.tombstone && s.object == default_object.name;
+    if (IsInternalObject(s.object)) return;
+    ++records;
+    // Such a record is probably redundant already, and its removal needs no message.
+    if (s.tombstone && s.chosen == default_object.log().chosen() && !s.pending)
+      removable_.emplace(s.object, s.chosen);
+    if (s.tombstone && ++tombstones <= core_->options.Capped(kTombstonesPerVisitMax))
+      names.emplace_back(s.object);
+  });
+  Plan& plan = plans_.at(slot);
+  const bool has_advanced = std::exchange(plan.summary, std::nullopt).has_value();
+  if (tombstones == 0 && !default_is_open) {
+    plans_.erase(slot);
+    return 1;
+  }
+  if (!has_advanced && !default_is_open && records > tombstones * kRecordsPerTombstoneMax) {
+    Schedule(slot, LifetimeIn(slot) * 4);
+    return 1 + records / kRecordsPerTombstoneMax;
+  }
+  // An abandoned promise would make each new object of the slot begin with a prepare.
+  if (default_is_open && !plan.summary.emplace().Add(default_object.log())) plan.summary.reset();
+  for (const std::string& name : names) {
+    const bool was_resident = objects_->Peek(name) != nullptr;
+    Object* const object = objects_->Get(name);
+    if (object == nullptr) return names.size();
+    VisitTombstone(*object, default_object, plan);
+    if (!was_resident && !core_->failed) objects_->Evict(name);
+  }
+  Schedule(slot, LifetimeIn(slot));
+  return 1 + names.size();
+}
+
+void Collector::VisitTombstone(Object& object, const Object& default_object, Plan& plan) {
+  const ObjectLog& log = object.log();
+  if (!object.Idle() || log.recovering()) return;
+  if (log.HoldsPendingValue()) return objects_->Settle(object);
+  if (log.chosen_value() != nullptr && log.chosen_value()->live_keys > 0) return;
+  TombstoneSummary summary;
+  if (!summary.Add(log)) return;
+  if (HasStateOfDefault(object, default_object)) return;
+  if (!summary.IsCoveredBy(default_object.log())) {
+    (plan.summary.has_value() ? *plan.summary : plan.summary.emplace()).Add(summary);
+  } else if (PLANTED_BUG(kRemovedWithoutSkip)) {
+    removable_[object.name] = log.chosen();
+  } else {
+    Propose(object, default_object.log().chosen_value());
+  }
+}
+
+void Collector::Propose(Object& object, ValuePtr value) {
+  if (!object.protocol.idle()) return;
+  proposing_.push_back(object.name);
+  objects_->Propose(object, std::move(value));
+}
+
+// The engine's removal of elements has to be durable before the record goes. After a crash nothing
+// else would refer to those elements.
+void Collector::FlushEngine() {
+  remove_at_ = core_->Now() + core_->options.tombstone_lifetime / kLooksPerLifetime;
+  StorageEngine& engine = *core_->seam.engine;
+  for (const auto& [name, version] : removable_) {
+    if (engine.Applied(name) == EntryId() && engine.ImportProgress(name).empty()) continue;
+    if (Object* object = objects_->Get(name)) applier_->BringUp(*object);
+    if (core_->failed) return;
+  }
+  auto go_on = [this, batch = std::exchange(removable_, {}), drops = applier_->drops()]() mutable {
+    drops_flushed_ = drops;
+    flushed_.merge(batch);
+    StepIn(kCollectEvery);
+  };
+  if (applier_->drops() == drops_flushed_) return go_on();
+  engine.Flush(core_->IfDurable(std::move(go_on)));
+}
+
+void Collector::Remove(const std::string& name, EntryId version) {
+  EntryStore& store = *core_->seam.store;
+  if (!store.SummaryOf(name).has_value()) return;
+  Object* const object = objects_->Get(name);
+  const Object* const default_object =
+      object == nullptr ? nullptr : objects_->inheritance.DefaultOf(name);
+  if (default_object == nullptr || object->log().chosen() != version || object->in_engine) return;
+  if (!HasStateOfDefault(*object, *default_object) && !PLANTED_BUG(kRemovedWithoutSkip)) return;
+  objects_->SendNotice(*object);
+  if (!objects_->Evict(name)) {
+    removable_.emplace(name, version);
+    return;
+  }
+  SOMETIMES(kTombstoneRemoved);
+  ++core_->stats.tombstones_removed;
+  store.Write(RemovalOf(name), Done());
+}
+
+}  // namespace paxosstore

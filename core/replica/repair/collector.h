@@ -1,0 +1,100 @@
+// Removes tombstones (records of objects without keys), one hash slot at a time (docs/DESIGN.md,
+// "Removing tombstones"). Each slot has a default object, whose state stands for all objects
+// without a record. A skip value has no keys and moves a log on to a later entry.
+//
+// 1. The collector makes a summary of the slot's tombstones, and waits for
+//    ShardOptions::tombstone_lifetime.
+// 2. It proposes a skip value that covers the summary to the slot's default object.
+// 3. It proposes the same value to each tombstone that the value covers.
+// 4. Each replica removes the records that now have the state of the default object.
+//
+// Steps 2 and 3 are ordinary Paxos rounds that need a majority. Step 4 changes no state, only how
+// it is stored. So a collector may stop anywhere, and several may work on one slot. One replica of
+// each slot (Members::Preferred) goes first, and the others wait twice as long.
+#ifndef PAXOSSTORE_CORE_REPLICA_REPAIR_COLLECTOR_H_
+#define PAXOSSTORE_CORE_REPLICA_REPAIR_COLLECTOR_H_
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/replica/elements/applier.h"
+#include "core/replica/objects/objects.h"
+#include "core/replica/repair/tombstone_summary.h"
+
+namespace paxosstore {
+
+class Collector {
+ public:
+  Collector(ShardCore* core, Members* members, Objects* objects, Applier* applier)
+      : core_(core), members_(members), objects_(objects), applier_(applier) {}
+
+  // Starts the periodic search for tombstones and their removal.
+  void Start();
+  void Stop() { stopped_ = true; }
+  void OnChosen(const Object& object);
+
+ private:
+  struct Plan {
+    // When the slot's tombstones are examined next.
+    Instant due;
+    // What must be preserved of the tombstones that the last examination of the slot could not
+    // remove.
+    std::optional<TombstoneSummary> summary;
+    // True while a value that preserves `summary` is being proposed to the slot's default object,
+    // whose state stands for all objects without a record.
+    bool proposed = false;
+  };
+
+  // The progress of a scan for objects that the storage engine holds but the log has no record of.
+  // The scan runs after each start and each loss of data.
+  struct Sweep {
+    Generation generation;
+    std::optional<std::string> after = "";  // The last object seen; nullopt if the pass has ended.
+  };
+
+  void Step();
+  void StepIn(Duration delay);
+  void FindSlots();
+  void DropOrphans();
+  Duration LifetimeIn(uint32_t slot) const;
+  void Schedule(uint32_t slot, Duration delay);
+  // Takes the next step in removing the tombstones of `slot`. Returns about how many objects it has
+  // examined.
+  size_t Visit(uint32_t slot);
+  // Examines the tombstones of `slot`: proposes the default object's value to those whose state it
+  // preserves, and summarizes the others. Returns about how many objects it has examined.
+  size_t VisitTombstones(uint32_t slot, const Object& default_object);
+  void VisitTombstone(Object& object, const Object& default_object, Plan& plan);
+  void Propose(Object& object, ValuePtr value);
+  void FlushEngine();
+  void Remove(const std::string& name, EntryId version);
+
+  ShardCore* core_;
+  Members* members_;
+  Objects* objects_;
+  Applier* applier_;
+  // Maps each slot that has tombstones to the progress of their removal.
+  std::map<uint32_t, Plan> plans_;
+  std::set<std::pair<Instant, uint32_t>> by_due_;  // The slots of `plans_`, by due time.
+  // The objects for which a proposal of this collector is still undecided.
+  std::vector<std::string> proposing_;
+  // These map each object whose record is to be removed to its newest chosen entry. An object moves
+  // from `removable_` to `flushed_` once the deletion of its data in the engine is durable.
+  std::map<std::string, EntryId> removable_, flushed_;
+  // The value of Applier::drops() when the last completed flush of the engine began. No flush is
+  // needed while it is unchanged.
+  uint64_t drops_flushed_ = 0;
+  Instant find_at_, remove_at_, step_at_;
+  TimerId timer_;
+  Sweep sweep_;
+  bool stopped_ = false;
+};
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_CORE_REPLICA_REPAIR_COLLECTOR_H_

@@ -1,0 +1,45 @@
+// Damaged files of the store are kept until this replica has restored everything that they may have
+// contained. This takes one round of anti-entropy over all objects. Each object that the round
+// found without its votes or its storage engine data must then be restored.
+#ifndef PAXOSSTORE_CORE_REPLICA_REPAIR_DAMAGED_FILES_H_
+#define PAXOSSTORE_CORE_REPLICA_REPAIR_DAMAGED_FILES_H_
+
+#include <map>
+#include <string>
+
+#include "core/replica/context/members.h"
+#include "core/replica/objects/objects.h"
+
+namespace paxosstore {
+
+class DamagedFiles {
+ public:
+  DamagedFiles(ShardCore* core, Members* members, Objects* objects)
+      : core_(core), members_(members), objects_(objects) {}
+
+  // Call this when anti-entropy begins a round. Starts to track the damaged files that the store
+  // has set aside, if there are any.
+  void Look();
+  // Call this when anti-entropy finds that an object lacks its votes or its storage engine data.
+  // `chosen` is the object's newest chosen entry.
+  void NoteMissing(std::string_view name, EntryId chosen);
+  void Check(bool all_seen);
+  const Quarantine& files() const { return files_; }
+
+ private:
+  bool IsBack(const std::string& name, EntryId chosen);
+
+  enum class Phase : uint8_t { kNothing, kLooking, kWaiting };
+  ShardCore* core_;
+  Members* members_;
+  Objects* objects_;
+  Phase phase_ = Phase::kNothing;
+  // The damaged files that the store had set aside when the current scan of all objects began.
+  Quarantine files_;
+  // Maps each object that is not restored yet to the log entry that the engine must reach for it.
+  std::map<std::string, EntryId> missing_;
+};
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_CORE_REPLICA_REPAIR_DAMAGED_FILES_H_

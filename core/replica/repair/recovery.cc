@@ -1,0 +1,62 @@
+#include "core/replica/repair/recovery.h"
+
+#include <utility>
+
+#include "core/base/planted_bug.h"
+#include "core/paxoslog/default_object.h"
+
+namespace paxosstore {
+namespace {
+
+// The operator's command to force the recovery of all objects stays in effect for this long.
+constexpr Duration kForcedRecoveryFor = Seconds(5);
+
+}  // namespace
+
+void Recovery::Start(Object& object) {
+  if (object.protocol.asks_witnesses() || members_->rejoining) return;
+  ProtocolStep step;
+  object.protocol.StartRecovery(core_->NextRound(), /*forced=*/false, step);
+  objects_->Do(object, step);
+}
+
+void Recovery::Receive(Object& object, NodeId from, const ReadReply& reply) {
+  ProtocolStep step;
+  if (object.protocol.Witness(from, reply, IsForced(), step)) End(object, std::move(step));
+}
+
+void Recovery::LookAgain(Object& object) {
+  if (!object.protocol.asks_witnesses() || PLANTED_BUG(kRecoveryNeedsAPause)) return;
+  ProtocolStep step;
+  if (object.protocol.TrustIfWitnessed(IsForced(), step)) End(object, std::move(step));
+}
+
+void Recovery::End(Object& object, ProtocolStep step) {
+  objects_->CarryOut(object, std::move(step));
+  // If the object has no state, nothing was written above, and its record still says "recovering".
+  const bool may_record = core_->seam.store->data_format() >= kDataFormatOfDefaultObjects;
+  if (!core_->failed && may_record && core_->seam.store->SummaryOf(object.name).has_value()) {
+    objects_->inheritance.Record(object);
+  }
+  if (!core_->failed) core_->events->Advance(object);
+  if (!core_->failed) core_->events->OnRecovered(object);
+}
+
+bool Recovery::ForceRecovery(const std::string& name) {
+  Turn turn(core_);
+  Object* object = objects_->Get(name);
+  if (object == nullptr) return true;
+  if (!object->log().recovering()) return false;
+  if (members_->rejoining) return true;  // as in Start
+  ProtocolStep step;
+  object->protocol.StartRecovery(core_->NextRound(), /*forced=*/true, step);
+  objects_->Do(*object, step);
+  return true;
+}
+
+bool Recovery::ForceRecoveryOfAll() {
+  forced_until_ = core_->Now() + kForcedRecoveryFor;
+  return core_->seam.store->counts().recovering > 0 || !members_->generations.knows_all;
+}
+
+}  // namespace paxosstore

@@ -1,0 +1,51 @@
+// Recovers objects that this replica may have voted on and forgotten. This part asks the other
+// replicas about them, and handles the operator's command. The rule for voting again is in
+// core/replica/protocol/vote_recovery.h.
+#ifndef PAXOSSTORE_CORE_REPLICA_REPAIR_RECOVERY_H_
+#define PAXOSSTORE_CORE_REPLICA_REPAIR_RECOVERY_H_
+
+#include <string>
+
+#include "core/replica/context/members.h"
+#include "core/replica/objects/objects.h"
+
+namespace paxosstore {
+
+class Recovery {
+ public:
+  Recovery(ShardCore* core, Members* members, Objects* objects)
+      : core_(core), members_(members), objects_(objects) {}
+
+  // Starts to ask the other replicas about votes on the object that this one may have forgotten.
+  // Does nothing if it is asking already, or until all of them have acknowledged its loss of data;
+  // the object is then tried again later.
+  void Start(Object& object);
+  // Handles a read reply. If it answers a query about forgotten votes and completes the evidence
+  // needed, this replica votes on the object again.
+  void Receive(Object& object, NodeId from, const ReadReply& reply);
+  // Checks the replies received so far again, because the entry that they were waiting for may be
+  // chosen now. Asking again would not help: under continuous writes, new replies would always name
+  // a later entry.
+  void LookAgain(Object& object);
+
+  // Forces recovery of the object from the state that the replicas have left, accepting a possible
+  // loss of data. Returns false if this replica has no forgotten votes on it.
+  bool ForceRecovery(const std::string& name);
+  // For the next few seconds, forces recovery of all objects from the state that is left, accepting
+  // a possible loss of data. Returns false if nothing is left to recover.
+  bool ForceRecoveryOfAll();
+  // Returns true while forced recovery of all objects is in effect.
+  bool IsForced() const { return core_->Now() < forced_until_; }
+
+ private:
+  void End(Object& object, ProtocolStep step);
+
+  ShardCore* core_;
+  Members* members_;
+  Objects* objects_;
+  Instant forced_until_;
+};
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_CORE_REPLICA_REPAIR_RECOVERY_H_

@@ -1,0 +1,35 @@
+// Scrubbing: reads the objects back from the disk, a few at each step, so that corruption is found
+// while the other replicas are still intact.
+#ifndef PAXOSSTORE_CORE_REPLICA_REPAIR_SCRUBBER_H_
+#define PAXOSSTORE_CORE_REPLICA_REPAIR_SCRUBBER_H_
+
+#include <cstdint>
+
+#include "core/replica/context/members.h"
+#include "core/replica/context/shard_core.h"
+#include "core/replica/objects/object_round.h"
+
+namespace paxosstore {
+
+class Scrubber {
+ public:
+  Scrubber(ShardCore* core, const Members* members) : core_(core), members_(members) {}
+
+  // Reads up to ShardOptions::scrub_objects objects, each in a separate task of the executor,
+  // because some are large.
+  void Step();
+
+ private:
+  void ReadNext();
+
+  ShardCore* core_;
+  const Members* members_;
+  ObjectRound round_;
+  uint32_t left_ = 0;  // The number of objects that this step may still read.
+  // The bytes read so far. Each step subtracts its budget, and reads only if nothing remains.
+  uint64_t bytes_ = 0;
+};
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_CORE_REPLICA_REPAIR_SCRUBBER_H_

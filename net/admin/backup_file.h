@@ -1,0 +1,83 @@
+// The file of `paxosctl backup`. It has the line "paxosstore backup 1", and then records:
+//
+//   1 byte    the kind: 'b' a batch (core/model/object_dump.h); 'o' the name of the object to which
+//             the batches since the last name belong; 'm' the name of an object that is missing;
+//             'e' the end
+//   4 bytes   the length of the content, little-endian
+//             the content
+//   8 bytes   the checksum of the file so far: ExtendChecksum with each record's first three fields
+//
+// So a reader notices records that are damaged, missing or out of order, and a file that was cut
+// off.
+#ifndef PAXOSSTORE_NET_ADMIN_BACKUP_FILE_H_
+#define PAXOSSTORE_NET_ADMIN_BACKUP_FILE_H_
+
+#include <cstdint>
+#include <cstdio>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "absl/status/statusor.h"
+
+namespace paxosstore::admin {
+
+struct BackupObject {
+  std::string name;
+  std::vector<std::string> batches;
+  bool missing = false;  // the backup could not read it; there are no batches
+};
+
+struct FileCloser {
+  void operator()(std::FILE* file) const { std::fclose(file); }
+};
+
+// The file gets its name only when it is complete and durable. Only its owner may read it.
+class BackupWriter {
+ public:
+  // AlreadyExists if there is a file at `path`. Other errors name the file and the cause.
+  static absl::StatusOr<std::unique_ptr<BackupWriter>> Create(const std::string& path);
+  ~BackupWriter();
+
+  [[nodiscard]] absl::Status Add(const BackupObject& object);
+  // Returns the checksum of the file.
+  absl::StatusOr<uint64_t> Finish();
+
+ private:
+  BackupWriter() = default;
+  absl::Status WriteRecord(char kind, std::string_view content);
+
+  std::string path_, temporary_;
+  std::unique_ptr<std::FILE, FileCloser> file_;
+  uint64_t checksum_ = 0;
+};
+
+class BackupReader {
+ public:
+  // Returns InvalidArgument if the file is not a backup in a format that this binary reads.
+  static absl::StatusOr<BackupReader> Open(const std::string& path);
+
+  // Returns the next object, or nothing after the last one. DataLoss, with the offset, if the file
+  // is damaged or incomplete.
+  absl::StatusOr<std::optional<BackupObject>> Next();
+  // Returns the checksum of what was read so far. At the end, this is the checksum of the file.
+  uint64_t checksum() const { return checksum_; }
+
+ private:
+  BackupReader() = default;
+  // Returns the kind, and the content in `*content`.
+  absl::StatusOr<char> ReadRecord(std::string* content);
+  absl::Status Damaged(const std::string& what) const;
+
+  std::string path_;
+  std::unique_ptr<std::FILE, FileCloser> file_;
+  uint64_t offset_ = 0;  // offset of the record that was read last
+  uint64_t checksum_ = 0;
+  bool ended_ = false;
+};
+
+}  // namespace paxosstore::admin
+
+#endif  // PAXOSSTORE_NET_ADMIN_BACKUP_FILE_H_

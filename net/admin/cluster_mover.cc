@@ -1,0 +1,297 @@
+#include "net/admin/cluster_mover.h"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstdio>
+#include <iterator>
+#include <optional>
+#include <set>
+#include <thread>
+#include <utility>
+#include <vector>
+
+#include "absl/strings/str_format.h"
+#include "absl/strings/strip.h"
+#include "core/base/status_macros.h"
+
+namespace paxosstore::admin {
+namespace {
+
+using Steady = std::chrono::steady_clock;
+
+constexpr std::chrono::milliseconds kAskEvery{50};
+// Few shards move at once, because each state transfer takes capacity away from clients.
+constexpr size_t kShardsAtOnce = 2;
+constexpr size_t kBarWidth = 20;
+
+// Prints what the move is waiting for. On a terminal it updates one line; otherwise it prints a
+// line every two seconds.
+class Progress {
+ public:
+  explicit Progress(std::chrono::seconds patience) : patience_(patience) {}
+  ~Progress() {
+    if (terminal_) std::fprintf(stderr, "\r\033[K");
+  }
+  // `done` is between 0 and 1. Returns DeadlineExceeded if it has not changed for too long.
+  absl::Status Show(double done, const std::string& what) {
+    const Steady::time_point now = Steady::now();
+    if (std::exchange(done_, done) != done) got_on_ = now;
+    if (now - got_on_ > patience_) return absl::DeadlineExceededError(what);
+    if (!terminal_ && now - shown_ < std::chrono::seconds(2)) return absl::OkStatus();
+    shown_ = now;
+    const std::chrono::duration<double> spent = now - began_;
+    const std::string left =
+        done > 0 ? absl::StrFormat("about %.0f s left; ", spent.count() * (1 - done) / done + 0.5)
+                 : "";
+    absl::FPrintF(stderr, "%s[%-*s] %s%s%s", terminal_ ? "\r\033[K" : "", int{kBarWidth},
+                  std::string(static_cast<size_t>(kBarWidth * done), '#'), left, what,
+                  terminal_ ? "" : "\n");
+    return absl::OkStatus();
+  }
+
+ private:
+  const bool terminal_ = isatty(STDERR_FILENO) != 0;
+  const std::chrono::seconds patience_;
+  const Steady::time_point began_ = Steady::now();
+  Steady::time_point got_on_ = began_, shown_ = began_;
+  double done_ = 0;
+};
+
+// Returns the nodes that an earlier, interrupted run may have added. If such a node is down, it
+// cannot report whether its state transfer has finished.
+std::set<NodeId> MayHaveBeenAdded(const Layout::Difference& way, const Layout& target) {
+  std::set<NodeId> added;
+  if (way.now.size() <= way.wanted.size()) return added;
+  for (const NodeId leaves : way.now) {
+    if (way.wanted.contains(leaves)) continue;
+    const auto successor = std::ranges::find(way.wanted, target.zones.at(leaves),
+                                             [&](NodeId node) { return target.zones.at(node); });
+    if (successor != way.wanted.end()) {
+      added.insert(*successor);
+    } else if (way.wanted.size() <= 3) {  // otherwise three copies remain without it
+      return way.wanted;
+    }
+  }
+  return added;
+}
+
+// Moves one shard to the target layout.
+class ShardMove {
+ public:
+  ShardMove(const Layout* target, const Survey* survey, size_t shard)
+      : target_(target),
+        survey_(survey),
+        shard_(shard),
+        distance_(DistanceOf(now())),
+        seen_(distance_),
+        before_(distance_) {
+    for (const Layout::Difference& way : target->DifferencesOf(now().Groups())) {
+      std::ranges::set_difference(way.wanted, way.now, std::inserter(gaining_, gaining_.end()));
+      gaining_.merge(MayHaveBeenAdded(way, *target));
+    }
+  }
+
+  // Advances the move. Returns OK if it is complete, or Unavailable with what it is waiting for.
+  absl::Status Step() {
+    const uint64_t left = DistanceOf(now());
+    if (left > seen_) return absl::AbortedError("somebody else changes the members");
+    if (left < seen_) {
+      before_ = std::exchange(seen_, left);
+    }
+    const std::optional<MemberChange> change =
+        target_->NextChange(now().configuration, now().slots);
+    // A node gives up slots only when the remaining members hold all data.
+    if (!change.has_value() || change->kind != MemberChange::Kind::kAdd)
+      RETURN_IF_ERROR(AwaitTakeover());
+    if (!change.has_value()) return absl::OkStatus();
+    RETURN_IF_ERROR(AskFor(*change));
+    return absl::UnavailableError("the members have just changed");
+  }
+
+  // Returns the progress, from 0 to 1.
+  double Done() const {
+    double taken = 1;
+    uint64_t all = 1;
+    for (const NodeId node : now().configuration.Nodes()) all = std::max(all, Of(node).objects);
+    for (const NodeId node : now().configuration.Nodes()) {
+      if (Stays(node) && (*survey_)[node].view.ok() && !WorkLeft(*survey_, shard_, node).empty()) {
+        taken =
+            std::min(taken, static_cast<double>(Of(node).objects_taken) / static_cast<double>(all));
+      }
+    }
+    if (distance_ == 0) return taken;
+    const double left =
+        static_cast<double>(seen_) + (1 - taken) * static_cast<double>(before_ - seen_);
+    return 1 - left / static_cast<double>(distance_);
+  }
+
+ private:
+  const ShardView& now() const { return survey_->shards()[shard_]; }
+  bool Stays(NodeId node) const {
+    return std::ranges::any_of(target_->parts, [&](const Layout::Part& part) {
+      return part.nodes.contains(node) && !(part.slots & now().slots).empty();
+    });
+  }
+  // Returns the node's view of the shard, or an empty view if the node does not answer or has not
+  // learned of the last change.
+  ShardView Of(NodeId node) const {
+    const absl::StatusOr<ClusterView>& view = (*survey_)[node].view;
+    return view.ok() && view->shards[shard_].configuration.id == now().configuration.id
+               ? view->shards[shard_]
+               : ShardView();
+  }
+  // Returns the number of slot replicas that still have to be added or removed.
+  uint64_t DistanceOf(const ShardView& shard) const {
+    uint64_t replicas = 0;
+    for (const Layout::Difference& way : target_->DifferencesOf(shard.Groups())) {
+      std::vector<NodeId> differ;
+      std::ranges::set_symmetric_difference(way.now, way.wanted, std::back_inserter(differ));
+      replicas += differ.size() * way.slots.size();
+    }
+    return replicas;
+  }
+
+  absl::Status AwaitTakeover() const {
+    if (!now().configuration.changed()) return absl::OkStatus();
+    std::vector<NodeId> done;
+    for (const NodeId node : now().configuration.Nodes()) {
+      const bool is_up = (*survey_)[node].view.ok();
+      const std::string left = is_up ? WorkLeft(*survey_, shard_, node) : "is down";
+      const bool is_awaited = Stays(node) && (is_up || gaining_.contains(node));
+      if (is_awaited && !left.empty())
+        return absl::UnavailableError("node " + ToString(node) + " " + left);
+      if (left.empty()) done.push_back(node);
+    }
+    return IsQuorum(done, now().configuration)
+               ? absl::OkStatus()
+               : absl::UnavailableError("no majority of the members has taken over");
+  }
+
+  absl::StatusOr<std::string> Say(NodeId to, const char* step,
+                                  const std::vector<std::string>& more = {}) const {
+    std::vector<std::string> words = {"CLUSTER", step, std::to_string(shard_)};
+    words.insert(words.end(), more.begin(), more.end());
+    const Survey::Asked& asked = (*survey_)[to];
+    if (!asked.view.ok()) return absl::UnavailableError("node " + ToString(to) + " is down");
+    const absl::StatusOr<std::string> answer =
+        AskNode(asked.node.host, asked.node.resp_port, words);
+    absl::string_view text = answer.status().message();
+    if (answer.ok()) return answer;
+    if (absl::ConsumePrefix(&text, "ERR ")) return absl::FailedPreconditionError(text);
+    absl::ConsumePrefix(&text, "TRYAGAIN ");
+    return absl::UnavailableError("node " + ToString(to) + " says: " + std::string(text));
+  }
+
+  // Prepares the node to receive slots. Returns the number of its empty disk (Generations::blank),
+  // or "0" if it already holds slots of the shard.
+  absl::StatusOr<std::string> Prepare(NodeId id) const {
+    if (!now().Has(id)) return Say(id, "PREPARE");
+    const NodeConfig::Node& node = (*survey_)[id].node;
+    const absl::StatusOr<NodeInfo> info = NodeInfo::Ask(node.host, node.resp_port);
+    if (info.ok() && info->Number("disk_full") == 0) return "0";
+    return absl::UnavailableError("node " + ToString(id) +
+                                  (info.ok() ? " says: its disk is full" : " is down"));
+  }
+
+  // Returns OK if the node has no request in progress in these slots, or is down.
+  absl::Status DrainSlots(NodeId id, const std::vector<std::string>& slots) const {
+    if (!(*survey_)[id].view.ok()) return absl::OkStatus();
+    ASSIGN_OR_RETURN(const std::string is_idle, Say(id, "STEPBACK", slots));
+    if (is_idle == "0")
+      return absl::UnavailableError("node " + ToString(id) + " finishes its requests");
+    return absl::OkStatus();
+  }
+
+  absl::Status AskFor(const MemberChange& change) {
+    const NodeConfig::Node& node = (*survey_)[change.member.id].node;
+    std::vector<std::string> words = {ToString(now().configuration.id)}, slots;
+    if (!change.slots.empty()) slots.push_back(ToString(change.slots));
+    if (change.kind == MemberChange::Kind::kAdd) {
+      ASSIGN_OR_RETURN(const std::string blank, Prepare(node.id));
+      words.insert(words.end(),
+                   {"add", ToString(node.id), node.host, std::to_string(node.peer_port),
+                    std::to_string(node.resp_port), node.zone, blank});
+    } else {
+      // With five members, one has to leave before another is added, but only once its successor is
+      // ready.
+      for (const Layout::Difference& way : target_->DifferencesOf(now().Groups())) {
+        for (const NodeId next : way.wanted) {
+          if (!way.now.contains(next)) RETURN_IF_ERROR(Prepare(next).status());
+        }
+      }
+      RETURN_IF_ERROR(DrainSlots(node.id, slots));
+      words.insert(words.end(), {change.kind == MemberChange::Kind::kRemove ? "remove" : "release",
+                                 ToString(node.id)});
+    }
+    words.insert(words.end(), slots.begin(), slots.end());
+    std::vector<NodeId> others;
+    for (const NodeId keeper : now().keepers) {
+      if (keeper != node.id && Of(keeper).Has(keeper)) others.push_back(keeper);
+    }
+    if (others.empty()) return absl::UnavailableError("no other member answers");
+    return Say(others[attempts_++ % others.size()], "CHANGE", words).status();
+  }
+
+  const Layout* target_;
+  const Survey* survey_;
+  size_t shard_;
+  uint64_t distance_;       // DistanceOf at the start of the move
+  uint64_t seen_, before_;  // DistanceOf after the last change, and before it
+  std::set<NodeId> gaining_;
+  size_t attempts_ = 0;
+};
+
+}  // namespace
+
+std::string ZoneOf(const NodeConfig::Node& node) {
+  return node.zone.empty() ? "of node " + ToString(node.id) : node.zone;
+}
+
+bool MayHoldParts(const Survey::Asked& node) {
+  return !node.view.ok() || node.view->info.Number("newest_data_format") >= kDataFormatOfGroups;
+}
+
+Layout LayoutOf(const Survey& survey) {
+  Layout layout{{}, {}, survey.Former()};
+  for (size_t shard = 0; shard < survey.shards().size(); shard += survey.Slices())
+    layout.Include(survey.shards()[shard].Groups());
+  for (const NodeId node : survey.Members()) {
+    layout.zones[node] = ZoneOf(survey[node].node);
+    layout.may_cut &= MayHoldParts(survey[node]);
+  }
+  return layout;
+}
+
+std::string WorkLeft(const Survey& survey, size_t shard, NodeId node) {
+  const ShardView& own = survey[node].view->shards[shard];
+  if (own.configuration.id < survey.shards()[shard].configuration.id)
+    return "has not heard of the last change";
+  return own.taken_over ? "" : "has taken over " + std::to_string(own.objects_taken) + " objects";
+}
+
+absl::Status MoveTo(const Layout& target, std::chrono::seconds patience, Survey* survey) {
+  std::vector<ShardMove> moves;
+  for (size_t shard = 0; shard < survey->shards().size(); ++shard)
+    moves.emplace_back(&target, survey, shard);
+  std::vector<bool> had_work;
+  for (const ShardMove& move : moves) had_work.push_back(move.Done() < 1);
+  Progress progress(patience);
+  for (;; survey->AskAgain()) {
+    std::vector<std::string> awaited;
+    double done = 0, all = 0;
+    for (size_t shard = 0; shard < moves.size(); ++shard) {
+      if (had_work[shard]) done += moves[shard].Done(), all += 1;
+      if (awaited.size() == kShardsAtOnce) continue;
+      const absl::Status step = moves[shard].Step();
+      if (step.ok()) continue;
+      if (!absl::IsUnavailable(step)) return step;
+      awaited.push_back("shard " + std::to_string(shard) + ": " + std::string(step.message()));
+    }
+    if (awaited.empty()) return absl::OkStatus();
+    RETURN_IF_ERROR(progress.Show(done / std::max(all, 1.0), awaited.front()));
+    std::this_thread::sleep_for(kAskEvery);
+  }
+}
+
+}  // namespace paxosstore::admin

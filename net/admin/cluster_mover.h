@@ -1,0 +1,33 @@
+// Moves a running cluster to a target layout, one membership change at a time. It keeps no
+// persistent state: the remaining work follows from what the nodes report.
+#ifndef PAXOSSTORE_NET_ADMIN_CLUSTER_MOVER_H_
+#define PAXOSSTORE_NET_ADMIN_CLUSTER_MOVER_H_
+
+#include <chrono>
+#include <string>
+
+#include "absl/status/status.h"
+#include "core/cluster/layout.h"
+#include "net/admin/cluster_view.h"
+
+namespace paxosstore::admin {
+
+// Returns the current layout of the cluster. A node without a zone counts as a zone of its own.
+Layout LayoutOf(const Survey& survey);
+std::string ZoneOf(const NodeConfig::Node& node);
+// Returns false if the node is known to run a version that can hold only whole shards.
+bool MayHoldParts(const Survey::Asked& node);
+
+// Describes what this member of the shard still has to do after the last change. Returns an empty
+// string if it is done. REQUIRES: the node has answered the survey.
+std::string WorkLeft(const Survey& survey, size_t shard, NodeId node);
+
+// Moves the cluster to `target` and prints the progress. Returns when all members that are up hold
+// all their data. DeadlineExceeded if there is no progress within the timeout `patience`; Aborted
+// if somebody else changes the members; FailedPrecondition if a node refuses permanently.
+[[nodiscard]] absl::Status MoveTo(const Layout& target, std::chrono::seconds patience,
+                                  Survey* survey);
+
+}  // namespace paxosstore::admin
+
+#endif  // PAXOSSTORE_NET_ADMIN_CLUSTER_MOVER_H_

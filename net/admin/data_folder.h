@@ -1,0 +1,28 @@
+// Interprets a path on the command line: a node's data directory with a subdirectory for each
+// shard, the directory of one shard, or one file in it.
+#ifndef PAXOSSTORE_NET_ADMIN_DATA_FOLDER_H_
+#define PAXOSSTORE_NET_ADMIN_DATA_FOLDER_H_
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "absl/status/statusor.h"
+
+namespace paxosstore::admin {
+
+struct DataPath {
+  std::vector<std::string> shards;  // the directories of the shards, in order; at least one
+  std::string file;                 // for a single file: its name in the only directory
+};
+
+// Returns NotFound if `path` is none of these. The message says what is expected.
+[[nodiscard]] absl::StatusOr<DataPath> ResolveDataPath(const std::string& path);
+
+// Returns the process id of the node that has locked this shard's directory, or nullopt if there is
+// none or the lock file cannot be opened.
+std::optional<int> NodeAtWork(const std::string& shard);
+
+}  // namespace paxosstore::admin
+
+#endif  // PAXOSSTORE_NET_ADMIN_DATA_FOLDER_H_

@@ -1,0 +1,23 @@
+// What a new node needs to join a cluster, in one line: a member's settings and the secret.
+#ifndef PAXOSSTORE_NET_ADMIN_JOIN_TOKEN_H_
+#define PAXOSSTORE_NET_ADMIN_JOIN_TOKEN_H_
+
+#include <string>
+
+#include "absl/status/statusor.h"
+
+namespace paxosstore::admin {
+
+struct JoinToken {
+  std::string config;  // the text of a configuration file
+  std::string secret;  // the text of cluster.secret; empty: there is none
+};
+
+// Encodes the token as one line. The line is not encrypted.
+std::string ToLine(const JoinToken& token);
+// Ignores white space. InvalidArgument if `line` is not a token, or is truncated or damaged.
+absl::StatusOr<JoinToken> ParseJoinToken(std::string line);
+
+}  // namespace paxosstore::admin
+
+#endif  // PAXOSSTORE_NET_ADMIN_JOIN_TOKEN_H_

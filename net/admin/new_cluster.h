@@ -1,0 +1,31 @@
+// Creates the data directories of a new cluster from the data of an old one. All nodes get the same
+// data, so no node has to fetch any from another.
+#ifndef PAXOSSTORE_NET_ADMIN_NEW_CLUSTER_H_
+#define PAXOSSTORE_NET_ADMIN_NEW_CLUSTER_H_
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "absl/status/statusor.h"
+#include "net/admin/newest_objects.h"
+#include "net/node/data_identity.h"
+
+namespace paxosstore::admin {
+
+struct NewClusterReport {
+  uint64_t objects = 0;
+  uint64_t finished = 0;                // objects with a value that may not have been chosen
+  std::vector<std::string> incomplete;  // names of objects with missing elements
+  std::vector<std::string> unreadable;  // names of objects without any readable data
+};
+
+// Creates the directory `to` with one data_dir for each member in `identity`: node-1, node-2, ...
+// Everything is durable on return. `copies` is indexed by the shards of the old cluster; the new
+// cluster may be sharded differently.
+[[nodiscard]] absl::StatusOr<NewClusterReport> MakeNewCluster(
+    const std::vector<CopiesOfShard>& copies, const DataIdentity& identity, const std::string& to);
+
+}  // namespace paxosstore::admin
+
+#endif  // PAXOSSTORE_NET_ADMIN_NEW_CLUSTER_H_

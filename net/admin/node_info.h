@@ -1,0 +1,37 @@
+// The INFO of a running node.
+#ifndef PAXOSSTORE_NET_ADMIN_NODE_INFO_H_
+#define PAXOSSTORE_NET_ADMIN_NODE_INFO_H_
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "absl/status/statusor.h"
+
+namespace paxosstore::admin {
+
+// Sends a command to a node and returns its reply: a string, or an integer in decimal. Unavailable,
+// with the reason, after an error or if there is no reply within two seconds.
+[[nodiscard]] absl::StatusOr<std::string> AskNode(const std::string& host, uint16_t port,
+                                                  const std::vector<std::string>& words);
+
+class NodeInfo {
+ public:
+  // `words` is a command whose reply has the format of INFO.
+  [[nodiscard]] static absl::StatusOr<NodeInfo> Ask(const std::string& host, uint16_t port,
+                                                    const std::vector<std::string>& words = {
+                                                        "INFO"});
+
+  // These return an empty string or 0 if the node does not report the field.
+  std::string Text(const std::string& field) const;
+  uint64_t Number(const std::string& field) const;
+  const std::map<std::string, std::string>& fields() const { return fields_; }
+
+ private:
+  std::map<std::string, std::string> fields_;
+};
+
+}  // namespace paxosstore::admin
+
+#endif  // PAXOSSTORE_NET_ADMIN_NODE_INFO_H_

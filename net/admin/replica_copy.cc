@@ -1,0 +1,50 @@
+#include "net/admin/replica_copy.h"
+
+#include <utility>
+
+#include "core/base/status_macros.h"
+#include "core/forward/shard_folder.h"
+#include "storage/bitcask/bitcask_engine.h"
+#include "storage/log/slot.h"
+#include "storage/log/store_files.h"
+#include "storage/lsm/lsm_engine.h"
+#include "storage/main_delta/main_delta_engine.h"
+#include "storage/stores.h"
+
+namespace paxosstore::admin {
+
+absl::StatusOr<std::unique_ptr<ReplicaCopy>> ReplicaCopy::Open(const std::string& folder,
+                                                               NodeId node) {
+  std::unique_ptr<ReplicaCopy> copy(new ReplicaCopy());
+  copy->folder_ = folder;
+  copy->node_ = node;
+  ASSIGN_OR_RETURN(copy->disk_, ReadOnlyDisk::Open(folder));
+  Disk* disk = copy->disk_.get();
+  const ShardFolder beside(disk, storage::IsStoreFile);
+  copy->held_ = beside.HasReplica() && !beside.deleting();
+  copy->has_moved_ = beside.members().changed();
+  Executor* executor = &copy->executor_;
+  storage::StoreOptions options;
+  options.repair = options.keep_votes = true;
+  auto entries = storage::LogEntryStore::Recover(disk, executor, options);
+  if (!entries.ok()) return storage::WithFile(folder, entries.status());
+  copy->entries_ = *std::move(entries);
+  storage::EngineSet::Engines engines;
+  ASSIGN_OR_RETURN(engines[0], storage::BitcaskEngine::Open(disk, executor, {}, {}));
+  ASSIGN_OR_RETURN(engines[1], storage::LsmEngine::Open(disk, executor, {}, {}));
+  ASSIGN_OR_RETURN(engines[2], storage::MainDeltaEngine::Open(disk, executor, {}, {}));
+  copy->engine_ = std::make_unique<storage::EngineSet>(
+      std::move(engines), std::vector<storage::EngineRule>{}, storage::EngineKind::kLsm);
+  return copy;
+}
+
+bool ReplicaCopy::incomplete() const {
+  const Generations& generations = entries_->generations();
+  return !held_ || !generations.announced || !generations.knows_all;
+}
+
+bool ReplicaCopy::IsWholeFor(const SlotGroup& group) const {
+  return group.Has(node_) && !incomplete() && entries_->generations().taken_over >= group.since;
+}
+
+}  // namespace paxosstore::admin

@@ -1,0 +1,51 @@
+// The data of one shard of one node, opened as the node would open it, but read-only.
+#ifndef PAXOSSTORE_NET_ADMIN_REPLICA_COPY_H_
+#define PAXOSSTORE_NET_ADMIN_REPLICA_COPY_H_
+
+#include <memory>
+#include <string>
+
+#include "absl/status/statusor.h"
+#include "net/admin/no_executor.h"
+#include "net/admin/read_only_disk.h"
+#include "storage/engines/engine_set.h"
+#include "storage/entries/log_entry_store.h"
+
+namespace paxosstore::admin {
+
+class ReplicaCopy {
+ public:
+  // Opens the copy, and reads everything that is still readable in damaged data. FailedPrecondition
+  // if this binary does not know its format. `node` is the owner of the data, if known.
+  [[nodiscard]] static absl::StatusOr<std::unique_ptr<ReplicaCopy>> Open(const std::string& folder,
+                                                                         NodeId node = {});
+
+  const EntryStore& entries() const { return *entries_; }
+  const StorageEngine& engine() const { return *engine_; }
+  const std::string& folder() const { return folder_; }
+  NodeId node() const { return node_; }
+  // Returns whether the replica lacked some data, or some of its data is unreadable. Another copy
+  // may then be better.
+  bool incomplete() const;
+  // Returns whether this copy is a replica of the group with all objects as of the group's last
+  // change. That excludes a copy from before the change, or from an unfinished state transfer.
+  bool IsWholeFor(const SlotGroup& group) const;
+  // Returns false if the node never held the shard, or has handed it over.
+  bool held() const { return held_; }
+  bool has_moved() const { return has_moved_; }
+
+ private:
+  ReplicaCopy() = default;
+
+  std::string folder_;
+  NodeId node_;
+  bool held_ = false, has_moved_ = false;
+  std::unique_ptr<ReadOnlyDisk> disk_;
+  NoExecutor executor_;
+  std::unique_ptr<EntryStore> entries_;
+  std::unique_ptr<StorageEngine> engine_;
+};
+
+}  // namespace paxosstore::admin
+
+#endif  // PAXOSSTORE_NET_ADMIN_REPLICA_COPY_H_

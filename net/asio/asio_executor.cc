@@ -1,0 +1,161 @@
+#include "net/asio/asio_executor.h"
+
+#include <algorithm>
+#include <boost/asio/post.hpp>
+#include <chrono>
+#include <utility>
+
+#include "absl/cleanup/cleanup.h"
+#include "core/base/check.h"
+
+namespace paxosstore::net {
+namespace {
+
+using SteadyClock = std::chrono::steady_clock;
+
+// Socket input and posted work take turns of about this length, so that neither starves the other.
+// Shorter turns would be expensive, because polling the sockets costs more than a short piece of
+// work.
+constexpr Duration kTurn = Microseconds(250);
+// If the posted work took longer than kTurn, the sockets get as much time, up to this limit.
+// Otherwise thousands of sockets queue up under overload, and the replies of other nodes wait in
+// that queue until the requests are resent.
+constexpr Duration kSocketsTurnMax = Milliseconds(10);
+
+thread_local AsioExecutor* loop_of_thread = nullptr;  // set during Run
+
+Instant SteadyNow() {
+  return {
+      std::chrono::duration_cast<std::chrono::nanoseconds>(SteadyClock::now().time_since_epoch())
+          .count()};
+}
+
+SteadyClock::time_point ToTimePoint(Instant at) {
+  return SteadyClock::time_point(
+      std::chrono::duration_cast<SteadyClock::duration>(std::chrono::nanoseconds(at.ns)));
+}
+
+}  // namespace
+
+AsioExecutor::AsioExecutor()
+    : context_(1), guard_(boost::asio::make_work_guard(context_)), timer_(context_) {}
+
+AsioExecutor::~AsioExecutor() {
+  // Drop pending work before the context is destroyed, because the work may own sockets. Move it
+  // out of the members first, since its destructors may call back into this executor.
+  const std::vector<Work> posted = std::move(posted_);
+  const std::vector<Work> running = std::move(running_);
+  TimerHeap timers;
+  std::swap(timers, timers_);
+  std::vector<Work> foreign;
+  mailbox_.TakeAll(&foreign);
+}
+
+void AsioExecutor::Post(Work work) {
+  if (loop_of_thread == this) return posted_.push_back(std::move(work));
+  if (loop_of_thread == nullptr) {
+    std::vector<Work> alone;
+    alone.push_back(std::move(work));
+    return Receive(std::move(alone));
+  }
+  auto& all = loop_of_thread->for_others_;
+  auto own = std::ranges::find(all, this, [](const auto& to) { return to.first; });
+  if (own == all.end()) own = all.emplace(own, this, std::vector<Work>());
+  own->second.push_back(std::move(work));
+}
+
+// The loop sets `sleeps_` before it checks the mailbox a last time, so it either sees this work or
+// is woken.
+void AsioExecutor::Receive(std::vector<Work> work) {
+  mailbox_.Put(std::move(work));
+  if (sleeps_.exchange(false)) boost::asio::post(context_, [] {});
+}
+
+void AsioExecutor::HandOver() {
+  for (auto& [loop, work] : for_others_) loop->Receive(std::move(work));
+  for_others_.clear();
+}
+
+TimerId AsioExecutor::After(Duration delay, Work work) {
+  return timers_.Add(SteadyNow() + std::max(delay, Duration{}), std::move(work));
+}
+
+void AsioExecutor::Cancel(TimerId timer) { timers_.Cancel(timer); }
+
+void AsioExecutor::Run() {
+  CHECK(loop_of_thread == nullptr);
+  loop_of_thread = this;
+  const absl::Cleanup leave = [] { loop_of_thread = nullptr; };
+  context_.restart();
+  while (!stop_) {
+    mailbox_.TakeAll(&posted_);
+    RunPosted();
+    RunDueTimers();
+    HandOver();
+    if (!stop_) WaitForSockets();
+    HandOver();
+  }
+  stop_ = false;
+}
+
+void AsioExecutor::Stop() {
+  stop_ = true;
+  context_.stop();
+}
+
+bool AsioExecutor::HasReadyWork() const { return !posted_.empty() || !mailbox_.empty(); }
+
+void AsioExecutor::RunPosted() {
+  // A batch that Stop interrupted comes first.
+  if (next_running_ == running_.size()) {
+    running_.clear();
+    next_running_ = 0;
+    running_.swap(posted_);
+  }
+  while (next_running_ < running_.size() && !stop_) {
+    Work work = std::move(running_[next_running_++]);
+    std::move(work)();
+  }
+}
+
+void AsioExecutor::RunDueTimers() {
+  if (timers_.size() == 0) return;
+  const Instant now = SteadyNow();
+  while (!stop_) {
+    std::optional<Work> due = timers_.TakeDue(now);
+    if (!due) return;
+    std::move (*due)();
+  }
+}
+
+void AsioExecutor::ArmTimer() {
+  const std::optional<Instant> earliest = timers_.Earliest();
+  // A timer that fires too early is harmless. Since most timers are cancelled, leaving it armed is
+  // cheaper than rearming it.
+  if (!earliest || (armed_ && armed_for_ <= *earliest)) return;
+  armed_ = true;
+  armed_for_ = *earliest;
+  timer_.expires_at(ToTimePoint(*earliest));
+  timer_.async_wait([this](const boost::system::error_code& error) {
+    if (!error) armed_ = false;
+  });
+}
+
+void AsioExecutor::WaitForSockets() {
+  // A Stop that raced with the end of the previous Run may reach the context only now.
+  if (context_.stopped() && !stop_) context_.restart();
+  const Duration worked = SteadyNow() - polled_at_;
+  if (HasReadyWork()) {
+    if (worked < kTurn) return;
+  } else {
+    ArmTimer();
+    sleeps_ = true;
+    if (mailbox_.empty()) context_.run_one();
+    sleeps_ = false;
+  }
+  polled_at_ = SteadyNow();
+  const Instant end = polled_at_ + std::clamp(worked, kTurn, kSocketsTurnMax);
+  while (polled_at_ < end && context_.poll_one() > 0) polled_at_ = SteadyNow();
+}
+
+}  // namespace paxosstore::net

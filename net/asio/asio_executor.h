@@ -1,0 +1,83 @@
+// The event loop of one shard in production: an Executor over a Boost.Asio io_context that runs on
+// one thread.
+//
+// The sockets of the shard use context(). Their handlers run between pieces of posted work. Any
+// thread may call Post and Stop (the disk's I/O thread answers through Post). Call After, Cancel
+// and the destructor only on the loop's thread, or while the loop is not running.
+//
+// Work that one loop posts to another is handed over in a batch, before the posting loop polls its
+// sockets or after it has read them. Otherwise each request would wake the other thread. So a loop
+// must not block on work that it has posted, and order is preserved only within each pair of loops.
+//
+// All delayed work shares one steady_timer, set for the earliest. So a timer costs a heap
+// insertion, and a timer that is cancelled before it is the earliest never reaches the kernel.
+#ifndef PAXOSSTORE_NET_ASIO_ASIO_EXECUTOR_H_
+#define PAXOSSTORE_NET_ASIO_ASIO_EXECUTOR_H_
+
+#include <atomic>
+#include <boost/asio/executor_work_guard.hpp>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/steady_timer.hpp>
+#include <cstdint>
+#include <utility>
+#include <vector>
+
+#include "core/runtime/executor.h"
+#include "net/asio/mailbox.h"
+#include "net/asio/timer_heap.h"
+
+namespace paxosstore::net {
+
+class AsioExecutor : public Executor {
+ public:
+  AsioExecutor();
+  ~AsioExecutor() override;
+  AsioExecutor(const AsioExecutor&) = delete;
+  AsioExecutor& operator=(const AsioExecutor&) = delete;
+
+  // May be called from any thread. Needs no lock and no system call while the loop is awake.
+  void Post(Work work) override;
+  TimerId After(Duration delay, Work work) override;
+  void Cancel(TimerId timer) override;
+
+  // Runs the loop on this thread until Stop. May be called again afterwards.
+  void Run();
+  // May be called from any thread and from work. Run returns when the current piece of work ends.
+  // If the loop is not running, the next Run returns at once. The remaining work waits for the Run
+  // after that.
+  void Stop();
+
+  // Returns the io_context for sockets. Only one thread runs it.
+  boost::asio::io_context& context() { return context_; }
+
+ private:
+  bool HasReadyWork() const;
+  void Receive(std::vector<Work> work);
+  void HandOver();
+  void RunPosted();
+  void RunDueTimers();
+  void ArmTimer();
+  void WaitForSockets();
+
+  std::atomic<bool> sleeps_ = false, stop_ = false;
+  Mailbox mailbox_;
+
+  // Used only by the loop's thread.
+  std::vector<Work> posted_;   // the next batch
+  std::vector<Work> running_;  // the current batch, from next_running_ on
+  size_t next_running_ = 0;
+  std::vector<std::pair<AsioExecutor*, std::vector<Work>>> for_others_;  // not handed over yet
+  Instant polled_at_;
+  TimerHeap timers_;
+  bool armed_ = false;
+  Instant armed_for_;
+
+  // Destroyed first, because waiting handlers may own objects that call this executor.
+  boost::asio::io_context context_;
+  boost::asio::executor_work_guard<boost::asio::io_context::executor_type> guard_;
+  boost::asio::steady_timer timer_;
+};
+
+}  // namespace paxosstore::net
+
+#endif  // PAXOSSTORE_NET_ASIO_ASIO_EXECUTOR_H_

@@ -1,0 +1,18 @@
+// The clocks of this machine: CLOCK_MONOTONIC and CLOCK_REALTIME.
+#ifndef PAXOSSTORE_NET_ASIO_SYSTEM_CLOCK_H_
+#define PAXOSSTORE_NET_ASIO_SYSTEM_CLOCK_H_
+
+#include "core/runtime/clock.h"
+
+namespace paxosstore::net {
+
+// Has no state, so one object can serve all threads.
+class SystemClock : public Clock {
+ public:
+  Instant Now() const override;
+  WallTime WallNow() const override;
+};
+
+}  // namespace paxosstore::net
+
+#endif  // PAXOSSTORE_NET_ASIO_SYSTEM_CLOCK_H_

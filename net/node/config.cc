@@ -1,0 +1,279 @@
+#include "net/node/config.h"
+
+#include <google/protobuf/text_format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "core/base/check.h"
+#include "core/base/status_macros.h"
+#include "core/paxos/group.h"
+#include "net/node/config.pb.h"
+#include "net/node/machine_memory.h"
+#include "net/node/settings/shard_settings.h"
+#include "net/node/settings/text_file.h"
+#include "net/server/password_hash.h"
+
+namespace paxosstore {
+
+namespace {
+
+using settings::FieldReader;
+
+constexpr uint32_t kShardsMax = 64;
+
+void ReadNode(const FieldReader& in, NodeConfig::Node* node) {
+  uint32_t id = 0, peer_port = 0, resp_port = 0, metrics_port = 0;
+  for (const char* required : {"id", "host", "peer_port", "resp_port"}) in.Require(required);
+  in.Number("id", 1, 1'000'000, &id);
+  in.Text("host", &node->host);
+  in.Number("peer_port", 1, 65'535, &peer_port);
+  in.Number("resp_port", 1, 65'535, &resp_port);
+  in.Number("metrics_port", 1, 65'535, &metrics_port);
+  in.Text("zone", &node->zone);
+  in.Check(IsZoneName(node->zone), "zone", "has more than 64 bytes, or control characters");
+  node->id = NodeId(id);
+  node->peer_port = static_cast<uint16_t>(peer_port);
+  node->resp_port = static_cast<uint16_t>(resp_port);
+  node->metrics_port = static_cast<uint16_t>(metrics_port);
+}
+
+// Two nodes on one machine must not share a port.
+void CheckPorts(const FieldReader& whole, const NodeConfig& config) {
+  const uint32_t shards = config.AllShards();
+  std::set<std::pair<std::string, uint32_t>> taken;
+  for (const NodeConfig::Node& node : config.nodes) {
+    bool unique = taken.emplace(node.host, node.resp_port).second;
+    if (node.metrics_port != 0) {
+      unique = taken.emplace(node.host, node.metrics_port).second && unique;
+    }
+    whole.Check(node.peer_port + shards <= 65'536, "nodes",
+                "node " + ToString(node.id) + " needs " + std::to_string(shards) +
+                    " ports from peer_port on, up to 65535");
+    for (uint32_t s = 0; s < shards; ++s) {
+      unique = taken.emplace(node.host, node.peer_port + s).second && unique;
+    }
+    whole.Check(unique, "nodes",
+                "node " + ToString(node.id) + " uses a port of " + node.host +
+                    " that is used already (a node takes resp_port, and " + std::to_string(shards) +
+                    " from peer_port on)");
+  }
+}
+
+bool CheckZones(const FieldReader& whole, const NodeConfig& config) {
+  const size_t count = config.nodes.size();
+  std::map<std::string, size_t> zones;
+  for (const NodeConfig::Node& node : config.nodes) ++zones[node.zone];
+  if (!config.founders.empty()) return true;
+  if (!config.FoundedInZones()) {
+    const bool apart = zones.size() == (zones.contains("") ? 1 : count);
+    whole.Check(apart, "nodes",
+                "each of " + std::to_string(count) +
+                    " nodes holds everything: give each a `zone` of its own, or none");
+    return apart;
+  }
+  const bool equal = zones.size() == Placement::kZones && !zones.contains("") &&
+                     std::ranges::all_of(zones, [&config](const auto& zone) {
+                       return zone.second == config.NodesOfZone();
+                     });
+  whole.Check(equal, "nodes",
+              std::to_string(count) + " nodes need three zones with " +
+                  std::to_string(config.NodesOfZone()) + " nodes each: give each node its `zone`");
+  return equal;
+}
+
+bool IsSizeOfCluster(size_t nodes) {
+  return nodes == 5 || (nodes > 0 && nodes % Placement::kZones == 0 &&
+                        nodes <= Placement::kZones * Placement::kNodesOfZoneMax);
+}
+
+void ReadFounders(const FieldReader& whole, NodeConfig& config) {
+  std::vector<uint32_t> given;
+  whole.Numbers("founders", &given);
+  const std::set<uint32_t> ids(given.begin(), given.end());
+  const bool known_size = ids.empty() || IsSizeOfCluster(ids.size());
+  whole.Check(known_size && ids.size() == given.size() && !ids.contains(0), "founders",
+              "expected 3, 5, or 6, 9 ... 156 different ids, from 1");
+  if (known_size && ids.size() == given.size()) {
+    for (const uint32_t id : given) config.founders.emplace_back(id);
+  }
+  if (!config.FoundedInZones()) std::ranges::sort(config.founders);
+  whole.Flag("joins", &config.joins);
+}
+
+void ReadNodes(const FieldReader& whole, NodeConfig& config) {
+  whole.Each("nodes", &config.nodes, ReadNode);
+  std::sort(config.nodes.begin(), config.nodes.end(),
+            [](const auto& a, const auto& b) { return a.id < b.id; });
+  const size_t count = config.nodes.size();
+  const bool known_size = !config.founders.empty() || count == 1 || IsSizeOfCluster(count);
+  whole.Check(
+      known_size, "nodes",
+      std::to_string(count) + " nodes; a cluster has 3 or 5 (or 1), or 6, 9 ... 156 in zones");
+  for (size_t i = 1; i < count; ++i) {
+    whole.Check(config.nodes[i].id != config.nodes[i - 1].id, "nodes",
+                "id " + ToString(config.nodes[i].id) + " occurs twice");
+  }
+  const uint32_t of_zone = config.NodesOfZone();
+  const bool has_sets = config.FoundedInZones() ? config.groups == of_zone * of_zone * of_zone
+                                                : config.CountFounders() > 1;
+  whole.Check(config.groups == 1 || has_sets, "groups",
+              "is for a cluster that begins with 3 or 5 nodes; 6, 9 or 12 can have 8, 27 or 64");
+  if (known_size && CheckZones(whole, config)) CheckPorts(whole, config);
+}
+
+void ReadSelf(const FieldReader& whole, std::optional<uint32_t> override, NodeConfig& config) {
+  uint32_t self = 0;
+  whole.Number("self", 1, 1'000'000, &self);
+  self = override.value_or(self);
+  config.self = NodeId(self);
+  const auto ids = config.NodeIds();
+  const bool known = std::find(ids.begin(), ids.end(), config.self) != ids.end();
+  whole.Check(self != 0, "self", "is missing; set it, or give --node on the command line");
+  whole.Check(self == 0 || known, "self",
+              "there is no node " + std::to_string(self) + " among the nodes");
+}
+
+void ReadUser(const FieldReader& in, net::User* user) {
+  in.Require("hash");
+  user->name = "default";
+  in.Text("name", &user->name);
+  in.Text("hash", &user->hash);
+  in.Check(net::IsPasswordHash(user->hash), "hash",
+           "is no hash of a password; paxosstored --hash-password makes one");
+}
+
+template <typename Io>
+void BindResp(const Io& io, net::ServerOptions* server) {
+  io.Number("clients_max", 1, 1'000'000, &server->clients_max);
+  io.Number("pipeline_max", 1, 1'000'000, &server->pipeline_max);
+  io.Number("in_flight_max", 1, 100'000'000, &server->in_flight_max);
+  io.Time("wait_max", Milliseconds(1), Seconds(3600), &server->wait_max);
+  io.Size("bulk_max", 1 << 10, model::kValueBytesMax, &server->bulk_bytes_max);
+  io.Size("output_max", 1 << 20, uint64_t{1} << 40, &server->output_bytes_max);
+  io.Time("idle_timeout", Seconds(0), Seconds(1'000'000), &server->idle_timeout);
+  io.Time("drain_max", Seconds(1), Seconds(3600), &server->drain_max);
+  io.Flag("fan_out", &server->fan_out);
+  io.Flag("pass_on", &server->pass_on);
+}
+
+template <typename Io>
+void BindPeers(const Io& io, net::TcpNetworkOptions* network) {
+  io.Size("queue_max", 64 << 10, uint64_t{1} << 40, &network->outgoing.queue_bytes_max);
+  io.Time("heartbeat_every", Milliseconds(10), Seconds(60), &network->heartbeat_every);
+  io.Number("silent_heartbeats", 2, 1000, &network->silent_heartbeats_max);
+  io.Time("redial_max", Milliseconds(10), Seconds(3600), &network->outgoing.redial_max);
+}
+
+// Binds the settings that have a default. REQUIRES: `config->shards` is already set.
+template <typename Io>
+void BindSettings(const Io& io, bool any_size, NodeConfig* config) {
+  config->shard.resident_bytes_max = MachineMemory() / 8 / config->ShardsHere();
+  config->server.in_flight_max *= config->shards;
+  io.Sub("resp", true, [config](const Io& in) { BindResp(in, &config->server); });
+  io.Sub("peers", true, [config](const Io& in) { BindPeers(in, &config->network); });
+  settings::BindShard(io, {.shards = config->ShardsHere(), .simulated = any_size},
+                      {&config->shard, &config->store, &config->engines});
+  io.Sub("log", true, [config](const Io& in) {
+    in.Word("level", {"debug", "info", "warn", "error"}, &config->log_level);
+  });
+}
+
+void Read(const FieldReader& whole, std::optional<uint32_t> self, bool any_size,
+          NodeConfig& config) {
+  for (const char* required : {"cluster", "data_dir", "nodes"}) whole.Require(required);
+  whole.Text("cluster", &config.cluster);
+  whole.Text("data_dir", &config.data_dir);
+  whole.Number("shards", 1, kShardsMax, &config.shards);
+  whole.Number("groups", 1, kShardsMax, &config.groups);
+  whole.Number("threads", 1, 1024, &config.threads);
+  ReadFounders(whole, config);
+  if (whole.Has("nodes")) {
+    ReadNodes(whole, config);
+    ReadSelf(whole, self, config);
+  }
+  whole.Sub("resp", true, [&](const FieldReader& in) {
+    in.Text("listen", &config.resp_listen);
+    in.Each("users", &config.server.users, ReadUser);
+  });
+  whole.Sub("peers", true, [&](const FieldReader& in) {
+    in.Text("listen", &config.peer_listen);
+    in.Text("secret_file", &config.secret_file);
+  });
+  BindSettings(whole, any_size, &config);
+  // Replicas have their own heartbeats, which must not time out before the connection does.
+  const Duration silence = config.network.heartbeat_every * config.network.silent_heartbeats_max;
+  config.shard.silent_heartbeats_max = std::max(config.shard.silent_heartbeats_max,
+                                                silence.ns / config.shard.heartbeat_every.ns + 1);
+}
+
+}  // namespace
+
+const NodeConfig::Node* NodeConfig::Find(NodeId id) const {
+  const auto found = std::ranges::find(nodes, id, &Node::id);
+  return found == nodes.end() ? nullptr : &*found;
+}
+
+const NodeConfig::Node& NodeConfig::Self() const {
+  CHECK(Find(self) != nullptr);
+  return *Find(self);
+}
+
+std::vector<NodeId> NodeConfig::NodeIds() const {
+  std::vector<NodeId> ids;
+  for (const Node& node : nodes) ids.push_back(node.id);
+  return ids;
+}
+
+std::vector<NodeId> NodeConfig::FoundersByZone() const {
+  if (!founders.empty()) return founders;
+  std::vector<NodeId> ids = NodeIds();
+  const auto first_of_zone = [this](NodeId id) {
+    return std::ranges::find(nodes, Find(id)->zone, &Node::zone)->id;
+  };
+  std::ranges::stable_sort(ids, {}, first_of_zone);
+  return ids;
+}
+
+Placement NodeConfig::MakePlacement() const {
+  return Placement::Of(FoundersByZone(), shards, groups);
+}
+
+uint32_t NodeConfig::ShardsHere() const {
+  return FoundedInZones() ? shards * std::max(groups / NodesOfZone(), 1u) : AllShards();
+}
+
+absl::StatusOr<NodeConfig> ParseConfig(const std::string& text, const std::string& file,
+                                       std::optional<uint32_t> self, bool any_size,
+                                       uint32_t groups) {
+  config::Config message;
+  NodeConfig config;
+  config.groups = groups;
+  config.file = file;
+  RETURN_IF_ERROR(settings::ReadFields(text, file, &message, [&](const FieldReader& whole) {
+    Read(whole, self, any_size, config);
+  }));
+  if (config.resp_listen.empty()) config.resp_listen = config.Self().host;
+  if (config.peer_listen.empty()) config.peer_listen = config.Self().host;
+  return config;
+}
+
+absl::StatusOr<NodeConfig> LoadConfig(const std::string& file, std::optional<uint32_t> self,
+                                      bool any_size, uint32_t groups) {
+  ASSIGN_OR_RETURN(const std::string text, settings::ReadText(file));
+  return ParseConfig(text, file, self, any_size, groups);
+}
+
+std::string DefaultSettings() {
+  config::Config message;
+  NodeConfig config;
+  message.set_shards(config.shards);
+  BindSettings(settings::FieldWriter(&message), false, &config);
+  std::string text;
+  google::protobuf::TextFormat::PrintToString(message, &text);
+  return text;
+}
+
+}  // namespace paxosstore

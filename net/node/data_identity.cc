@@ -1,0 +1,158 @@
+#include "net/node/data_identity.h"
+
+#include <filesystem>
+#include <optional>
+#include <regex>
+#include <sstream>
+#include <string>
+
+#include "absl/strings/numbers.h"
+#include "core/base/status_macros.h"
+#include "net/node/small_file.h"
+#include "storage/log/file_format.h"
+
+namespace paxosstore {
+namespace {
+
+constexpr const char* kFile = "IDENTITY";
+
+// The content of the identity file. Files from before format 4 name no format.
+struct Identity {
+  std::string whose;
+  uint32_t format = storage::kOldestDataFormat;
+};
+
+constexpr std::string_view kFormatWords = ", format ";
+
+std::string Whose(const DataIdentity& of) {
+  std::string members;
+  for (size_t i = 0; i < of.members.size(); ++i) {
+    if (of.zoned && i > 0 && i % (of.members.size() / Placement::kZones) == 0) members += " /";
+    members += " " + ToString(of.members[i]);
+  }
+  // An older version reads the "groups" clause as part of the cluster name, so it refuses the
+  // directory instead of reporting damage. An identity with zones but without the clause is from
+  // before format 11, and has a set of shards for each group.
+  const std::string groups =
+      of.zoned != (of.groups > 1) ? ", groups '" + std::to_string(of.groups) + "'" : "";
+  return "node " + ToString(of.node) + " of cluster '" + of.cluster + "'" + groups + ", members" +
+         members + ", shards " + std::to_string(of.shards);
+}
+
+std::string TextOf(const std::string& whose, uint32_t format) {
+  return whose + std::string(kFormatWords) + std::to_string(format) + "\n";
+}
+
+Identity Parse(std::string text) {
+  while (!text.empty() && text.back() == '\n') text.pop_back();
+  const size_t at = text.rfind(kFormatWords);
+  Identity identity{text.substr(0, at)};
+  if (at == std::string::npos) return identity;
+  const absl::string_view number(text.data() + at + kFormatWords.size());
+  if (!absl::SimpleAtoi(number, &identity.format)) identity.format = 0;
+  return identity;
+}
+
+bool HasShardFolder(const std::string& folder) {
+  std::error_code error;
+  for (const auto& entry : std::filesystem::directory_iterator(folder, error)) {
+    if (entry.path().filename().string().starts_with("shard-")) return true;
+  }
+  return false;
+}
+
+// A cluster name may contain any character, so it ends where the rest of the pattern matches.
+std::optional<DataIdentity> ParseWhose(const std::string& text) {
+  static const std::regex& form = *new std::regex(
+      "node (\\d+) of cluster '(.*?)'(?:, groups '(\\d{1,2})')?, members((?: \\d+| /)+), shards "
+      "(\\d+)");
+  std::smatch part;
+  if (!std::regex_match(text, part, form)) return std::nullopt;
+  DataIdentity identity;
+  identity.node = NodeId(static_cast<uint32_t>(std::stoul(part[1])));
+  identity.cluster = part[2];
+  std::istringstream members(part[4]);
+  for (std::string word; members >> word;) {
+    if (word == "/") {
+      identity.zoned = true;
+    } else {
+      identity.members.emplace_back(static_cast<uint32_t>(std::stoul(word)));
+    }
+  }
+  identity.shards = static_cast<uint32_t>(std::stoul(part[5]));
+  const auto of_zone = static_cast<uint32_t>(identity.members.size() / Placement::kZones);
+  if (identity.zoned) identity.groups = of_zone * of_zone * of_zone;
+  if (part[3].matched) identity.groups = static_cast<uint32_t>(std::stoul(part[3]));
+  return identity;
+}
+
+}  // namespace
+
+std::string Whose(const NodeConfig& config) {
+  return Whose(DataIdentity{config.self, config.cluster, config.FoundersByZone(), config.shards,
+                            config.FoundedInZones(), config.groups});
+}
+
+absl::Status CheckFormatIsKnown(const std::string& folder) {
+  const std::string path = folder + "/" + kFile;
+  const uint32_t format = Parse(ReadSmallFile(path).value_or("")).format;
+  if (format <= storage::kDataFormat) return absl::OkStatus();
+  return absl::FailedPreconditionError(path + ": the folder is of data format " +
+                                       std::to_string(format) + "; use the program that wrote it");
+}
+
+absl::StatusOr<DataIdentity> ReadDataIdentity(const std::string& folder) {
+  const std::string path = folder + "/" + kFile;
+  const std::optional<std::string> text = ReadSmallFile(path);
+  std::optional<DataIdentity> identity;
+  if (text.has_value()) identity = ParseWhose(Parse(*text).whose);
+  if (identity.has_value()) return *std::move(identity);
+  return absl::FailedPreconditionError(path + ": does not say whose data this is");
+}
+
+absl::Status WriteDataIdentity(const std::string& folder, const DataIdentity& identity) {
+  return WriteSmallFile(folder, kFile, TextOf(Whose(identity), storage::kDataFormat));
+}
+
+absl::StatusOr<uint32_t> ClaimDataFolder(const NodeConfig& config) {
+  const std::string path = config.data_dir + "/" + kFile;
+  const std::string ours = Whose(config);
+  const std::string text_if_new = TextOf(ours, storage::kOldestWrittenDataFormat);
+  std::optional<std::string> text = ReadSmallFile(path);
+  if (!text.has_value()) {
+    if (HasShardFolder(config.data_dir)) {
+      return absl::FailedPreconditionError(
+          "data folder " + config.data_dir + " holds data but no file " + kFile +
+          ", which says whose it is: put that file back, or use another folder");
+    }
+    RETURN_IF_ERROR(WriteSmallFile(config.data_dir, kFile, text_if_new));
+    text = ReadSmallFile(path);
+  }
+  const Identity theirs = Parse(text.value_or("nobody"));
+  if (!ParseWhose(theirs.whose).has_value()) {
+    return absl::FailedPreconditionError(
+        path +
+        ": is damaged. If this is the folder of the configured node, write this line into it: " +
+        text_if_new);
+  }
+  if (theirs.whose != ours) {
+    const bool others = ParseWhose(theirs.whose)->members != config.FoundersByZone();
+    return absl::FailedPreconditionError(
+        path + ": the folder is that of " + theirs.whose + "; the configuration says " + ours +
+        (others ? ". To change members, use paxosctl cluster" : ""));
+  }
+  if (theirs.format >= storage::kOldestDataFormat && theirs.format <= config.reads_upto) {
+    return theirs.format;
+  }
+  return absl::FailedPreconditionError(
+      path + ": the folder is of data format " + std::to_string(theirs.format) +
+      ", and this program reads " + std::to_string(storage::kOldestDataFormat) + " to " +
+      std::to_string(config.reads_upto) +
+      ": start the program that has written it; nothing has been changed");
+}
+
+absl::Status SetDataFormat(const NodeConfig& config, uint32_t format) {
+  return WriteSmallFile(config.data_dir, kFile, TextOf(Whose(config), format));
+}
+
+}  // namespace paxosstore

@@ -1,0 +1,75 @@
+#include "net/node/folder_format.h"
+
+#include <spdlog/logger.h>
+
+#include <string>
+
+#include "core/base/status_macros.h"
+#include "net/node/data_identity.h"
+#include "storage/log/file_format.h"
+
+namespace paxosstore {
+namespace {
+
+constexpr Duration kRetryAfter = Seconds(60);
+
+}  // namespace
+
+FolderFormat::FolderFormat(const NodeConfig* config, std::shared_ptr<spdlog::logger> log)
+    : config_(config), log_(std::move(log)) {}
+
+absl::Status FolderFormat::ClaimFolder() {
+  ASSIGN_OR_RETURN(now_, ClaimDataFolder(*config_));
+  return absl::OkStatus();
+}
+
+absl::Status FolderFormat::LeaveUnwritable() {
+  const uint32_t found = now_;
+  if (found >= storage::kOldestWrittenDataFormat) return absl::OkStatus();
+  RETURN_IF_ERROR(Raise(storage::kOldestWrittenDataFormat));
+  log_->warn(
+      "the data folder had format {}, which this program reads but does not write: it has format "
+      "{} now, and older programs refuse it",
+      found, now());
+  return absl::OkStatus();
+}
+
+// The new format is made durable before now() reports it.
+absl::Status FolderFormat::Raise(uint32_t format) {
+  const std::lock_guard lock(raising_);
+  if (format <= now_) return absl::OkStatus();
+  RETURN_IF_ERROR(SetDataFormat(*config_, format));
+  now_ = format;
+  return absl::OkStatus();
+}
+
+absl::Status FolderFormat::Claim(uint32_t format) {
+  RETURN_IF_ERROR(storage::CheckMayFollow(config_->reads_upto, format));
+  RETURN_IF_ERROR(Raise(format));
+  log_->info("another node uses data format {}: the data folder has it now", format);
+  return absl::OkStatus();
+}
+
+void FolderFormat::Follow(const Announced& others, Instant time) {
+  const uint32_t all_read = storage::FormatThatAllRead(config_->reads_upto, others);
+  if (all_read <= now_ || time < not_before_) return;
+  if (absl::Status raised = Raise(all_read); !raised.ok()) {
+    not_before_ = time + kRetryAfter;
+    log_->warn("the data folder keeps format {}: {}", now(), std::string(raised.message()));
+    return;
+  }
+  log_->info(
+      "all nodes read data format {}: the data folder has it now, and older programs refuse it",
+      all_read);
+}
+
+std::vector<NodeId> FolderFormat::Awaited(const Announced& others) const {
+  std::vector<NodeId> awaited;
+  if (now_ == config_->reads_upto) return awaited;
+  for (const auto& [node, reads_upto] : others) {
+    if (reads_upto < config_->reads_upto) awaited.push_back(node);
+  }
+  return awaited;
+}
+
+}  // namespace paxosstore

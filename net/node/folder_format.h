@@ -1,0 +1,61 @@
+// The data format of this node's data directory.
+//
+// A newer binary keeps the format of the older one until all nodes of the cluster read the newer
+// format. Until then, each node can be downgraded. storage/FORMAT.md has the steps.
+#ifndef PAXOSSTORE_NET_NODE_FOLDER_FORMAT_H_
+#define PAXOSSTORE_NET_NODE_FOLDER_FORMAT_H_
+
+#include <atomic>
+#include <cstdint>
+#include <memory>
+#include <mutex>
+#include <vector>
+
+#include "absl/status/status.h"
+#include "core/runtime/time.h"
+#include "net/node/config.h"
+#include "storage/log/format_negotiation.h"
+
+namespace spdlog {
+class logger;
+}
+
+namespace paxosstore {
+
+class FolderFormat {
+ public:
+  using Announced = storage::AnnouncedFormats;
+
+  // `config` must outlive this object.
+  FolderFormat(const NodeConfig* config, std::shared_ptr<spdlog::logger> log);
+
+  // Claims the data directory with ClaimDataFolder. Call this first.
+  [[nodiscard]] absl::Status ClaimFolder();
+  // Raises the format if it is too old for this binary to write. Call this next, when the directory
+  // is known to be valid, and before anything is written.
+  [[nodiscard]] absl::Status LeaveUnwritable();
+
+  // Returns the newest format in which anything may be written now. Any thread may call this.
+  uint32_t now() const { return now_; }
+  // Raises the format if all nodes read a newer one, and blocks until the change is durable. If the
+  // write fails, the format stays unchanged, and later calls try again.
+  void Follow(const Announced& others, Instant time);
+  // Raises the format to `format` regardless of what the other nodes have announced, because one of
+  // them already uses it. Any thread may call this.
+  [[nodiscard]] absl::Status Claim(uint32_t format);
+  // Returns the nodes that keep this node from switching to its newest format.
+  std::vector<NodeId> Awaited(const Announced& others) const;
+
+ private:
+  absl::Status Raise(uint32_t format);
+
+  const NodeConfig* config_;
+  std::shared_ptr<spdlog::logger> log_;
+  std::mutex raising_;
+  std::atomic<uint32_t> now_ = 0;
+  Instant not_before_;  // the earliest retry after a failed write
+};
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_NET_NODE_FOLDER_FORMAT_H_

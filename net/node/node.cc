@@ -1,0 +1,300 @@
+#include "net/node/node.h"
+
+#include <spdlog/logger.h>
+
+#include <algorithm>
+#include <csignal>
+#include <filesystem>
+#include <functional>
+#include <map>
+#include <thread>
+#include <utility>
+
+#include "core/base/status_macros.h"
+#include "net/node/data_identity.h"
+#include "net/node/small_file.h"
+#include "net/node/version.h"
+
+namespace paxosstore {
+
+namespace {
+
+constexpr Duration kJoinMax = Seconds(1);
+constexpr Duration kJoinPoll = Milliseconds(2);
+// A removed node keeps running this long, because the members may not know of the removal yet.
+constexpr Duration kTellOfRemovalFor = Milliseconds(2500);
+// How long a removed node waits to learn the members of all shards. Members redial and identify
+// themselves once a second.
+constexpr Duration kHearOfAllShards = Seconds(5);
+constexpr Duration kLookForNewerPrograms = Seconds(1);
+// Clients are redirected away from a node that has been unreachable for kDownAfter, or that was
+// never reached within kFirstContactMax.
+constexpr Duration kDownAfter = Milliseconds(200), kFirstContactMax = Seconds(3);
+
+template <typename T, typename Owners>
+std::vector<T*> PointersTo(const Owners& owners) {
+  std::vector<T*> pointers;
+  for (const auto& owner : owners) pointers.push_back(owner.get());
+  return pointers;
+}
+
+// Returns the twins in the form of NodeFacts::twins. Shard s listens on its node's peer port + s.
+std::vector<std::string> TwinsOf(const net::TcpNetwork& network, ShardId shard) {
+  const auto address = [shard](const Place& place) {
+    return place.host + ":" + std::to_string(place.peer_port - shard.value());
+  };
+  std::vector<std::string> twins;
+  for (const auto& [node, pair] : network.twins()) {
+    const std::string one = address(pair.connected), other = address(pair.other);
+    twins.push_back(ToString(node) + "=" + std::min(one, other) + "/" + std::max(one, other));
+  }
+  return twins;
+}
+
+}  // namespace
+
+Node::Node(NodeConfig config, std::shared_ptr<spdlog::logger> log)
+    : config_(std::move(config)),
+      log_(std::move(log)),
+      placement_(config_.MakePlacement()),
+      data_format_(&config_, log_) {
+  config_.store.format_to_write = [this] { return data_format_.now(); };
+  config_.store.raise_format = [this](uint32_t format) { return data_format_.Claim(format); };
+  MakeHosts();
+}
+
+// Assigns the shards to the threads round-robin, beginning with those of which this node is an
+// initial member, since they have the most work. Shard 0 carries pub/sub, so it always runs on the
+// home loop, with the relay.
+void Node::MakeHosts() {
+  const uint32_t processors = std::max(std::thread::hardware_concurrency(), 1u);
+  const uint32_t threads =
+      std::min(config_.threads == 0 ? processors : config_.threads, placement_.shards());
+  while (loops_.size() < threads) loops_.push_back(std::make_unique<net::AsioExecutor>());
+  std::vector<ShardId> shards;
+  for (uint32_t s = 0; s < placement_.shards(); ++s) shards.emplace_back(s);
+  std::ranges::stable_partition(shards, [this](ShardId shard) {
+    return placement_.FoundersOf(shard).Find(config_.self) != nullptr;
+  });
+  hosts_.resize(shards.size());
+  for (size_t i = 0; i < shards.size(); ++i) {
+    const ShardId shard = shards[i];
+    ShardHost::Events events{[this](Incarnation incarnation) {
+                               home().Post([this, incarnation] { OnShardReady(incarnation); });
+                             },
+                             [this](absl::Status status) {
+                               home().Post([this, status = std::move(status)] { Fail(status); });
+                             },
+                             [this, shard](const Configuration& now) {
+                               home().Post([this, shard, now] { OnMembers(shard, now); });
+                             }};
+    hosts_[shard.value()] = std::make_unique<ShardHost>(
+        &config_, shard, loops_[shard == ShardId(0) ? 0 : i % threads].get(), log_,
+        std::move(events));
+  }
+  shards_.first = shards.front();
+  hosts_[shards_.first.value()]->network().OnMoved(
+      std::bind_front(&Node::OnMoved, this, shards_.first));
+}
+
+absl::Status Node::Prepare() {
+  std::error_code error;
+  std::filesystem::create_directories(config_.data_dir, error);
+  if (error) {
+    return absl::UnavailableError("cannot make the data folder " + config_.data_dir + ": " +
+                                  error.message());
+  }
+  RETURN_IF_ERROR(data_format_.ClaimFolder());
+  const bool has_started = std::filesystem::exists(config_.data_dir + "/" + kStartedFile, error);
+  for (uint32_t s = 0; s < hosts_.size(); ++s)
+    RETURN_IF_ERROR(hosts_[s]->Prepare({config_.self, ShardId(s), &placement_}, has_started));
+  if (!has_started)
+    WriteSmallFile(config_.data_dir, kStartedFile, "").IgnoreError();  // the disk may be full
+  log_->info("paxosstored {}: node {} of cluster '{}', {} nodes, {} shard(s), data in {}",
+             FullVersion(), config_.self.value(), config_.cluster, config_.nodes.size(),
+             hosts_.size(), config_.data_dir);
+  RETURN_IF_ERROR(data_format_.LeaveUnwritable());
+  net::NodeFacts facts;
+  facts.self = config_.self;
+  facts.placement = &placement_;
+  facts.cluster = config_.cluster;
+  facts.data_dir = config_.data_dir;
+  facts.config_file = config_.file;
+  facts.version = FullVersion();
+  facts.all = book_.Peers();
+  facts.idle = book_.Idle();
+  server_ = std::make_unique<net::Server>(PointersTo<net::AsioExecutor>(loops_), &clock_, log_,
+                                          config_.server, facts);
+  server_->relay().Attach(&hosts_.front()->network());
+  RETURN_IF_ERROR(server_->Listen(config_.resp_listen, config_.Self().resp_port));
+  if (const uint16_t port = config_.Self().metrics_port; port != 0) {
+    RETURN_IF_ERROR(server_->ListenForMetrics(config_.resp_listen, port));
+  }
+  WatchSignals();
+  return absl::OkStatus();
+}
+
+std::optional<int> Node::Run() {
+  joining_since_ = clock_.Now();
+  for (const auto& host : hosts_) host->Start(NodesToDial());
+  std::vector<std::thread> threads;
+  for (const auto& loop : loops_) threads.emplace_back([&loop] { loop->Run(); });
+  for (std::thread& thread : threads) thread.join();
+  return exit_code_;
+}
+
+void Node::WatchSignals() {
+  signals_ = std::make_unique<boost::asio::signal_set>(home().context(), SIGTERM, SIGINT);
+  signals_->async_wait([this](const boost::system::error_code& error, int number) {
+    if (!error) BeginShutdown(number == SIGTERM ? "SIGTERM" : "SIGINT");
+  });
+}
+
+void Node::OnShardReady(Incarnation incarnation) {
+  shards_.incarnation = std::max(shards_.incarnation, incarnation);
+  if (++shards_.ready < hosts_.size() || stopping_) return;
+  std::vector<net::ShardBackend::Slice> slices;
+  for (const auto& host : hosts_) slices.push_back(host->slice());
+  for (const auto& loop : loops_) {
+    backends_.push_back(std::make_unique<net::ShardBackend>(&placement_, loop.get(), slices));
+  }
+  LeaveIfRemoved();
+  JoinThenServe();
+}
+
+// Delays serving briefly, so that the first clients do not get CLUSTERDOWN while the peers are
+// still being dialled.
+void Node::JoinThenServe() {
+  if (stopping_) return;
+  const bool waited_enough = clock_.Now() - joining_since_ > kJoinMax;
+  const bool has_joined = backends_.front()->QuorumReachable() && server_->relay().IsCaughtUp();
+  if (has_joined || waited_enough) return Serve();
+  home().After(kJoinPoll, [this] { JoinThenServe(); });
+}
+
+void Node::Serve() {
+  if (!backends_.front()->QuorumReachable()) {
+    log_->warn(
+        "no majority of the nodes is reachable yet: commands on keys are refused until then");
+  }
+  WatchDataFormat();
+  WatchOthers({});
+  server_->Start(PointersTo<net::Backend>(backends_), shards_.incarnation);
+  log_->info("ready: clients are served at {}:{}, peers at {}:{}", config_.resp_listen,
+             config_.Self().resp_port, config_.peer_listen, config_.Self().peer_port);
+}
+
+void Node::OnMoved(ShardId shard, NodeId node, const Place& place) {
+  const net::NodeFacts::Peer peer{node, place.host, static_cast<uint16_t>(place.resp_port),
+                                  static_cast<uint16_t>(place.peer_port - shard.value())};
+  if (!book_.Move(peer)) return;
+  server_->SetNodes(book_.Peers(), book_.Idle(), book_.Holders());
+  if (config_.Find(node) == nullptr) return;
+  log_->info("node {} has moved: clients find it at {}:{}", node.value(), peer.host, peer.port);
+}
+
+void Node::OnMembers(ShardId shard, const Configuration& now) {
+  book_.SetMembers(shard, now);
+  shards_.have_moved = true;
+  server_->SetNodes(book_.Peers(), book_.Idle(), book_.Holders());
+  const ShardHost::Nodes nodes = NodesToDial();
+  for (const auto& host : hosts_) host->SetNodes(nodes);
+  LeaveIfRemoved();
+}
+
+// Shards remove a node one by one, and the remaining shards may still need it. So every shard must
+// have read its directory first. After a lost disk, only the other nodes know the members.
+void Node::LeaveIfRemoved() {
+  if (shards_.ready < hosts_.size() || !book_.WasRemoved(config_.self)) return;
+  home().After(book_.HaveAllChanged() ? Duration() : kHearOfAllShards, [this] {
+    if (book_.WasRemoved(config_.self))
+      BeginShutdown("this node was removed from the cluster, and never serves again");
+  });
+}
+
+ShardHost::Nodes Node::NodesToDial() const {
+  return {book_.ToDial(), shards_.have_moved || !config_.founders.empty()};
+}
+
+FolderFormat::Announced Node::DataFormatsOfOthers() const {
+  std::map<NodeId, uint32_t> formats;
+  for (const NodeId node : book_.Members()) {
+    if (node != config_.self) formats[node] = 0;
+  }
+  for (const auto& [node, format] : hosts_[shards_.first.value()]->network().DataFormats()) {
+    if (formats.contains(node)) formats[node] = format;
+  }
+  return {formats.begin(), formats.end()};
+}
+
+void Node::WatchDataFormat() {
+  const FolderFormat::Announced others = DataFormatsOfOthers();
+  data_format_.Follow(others, clock_.Now());
+  server_->SetDataFormats({data_format_.now(), config_.reads_upto, data_format_.Awaited(others)});
+  home().After(kLookForNewerPrograms, [this] { WatchDataFormat(); });
+}
+
+void Node::WatchOthers(std::map<NodeId, Instant> down_from) {
+  const Instant now = clock_.Now();
+  std::set<NodeId> down;
+  for (const NodeId node : book_.Members()) {
+    Instant& from = down_from.try_emplace(node, now + kFirstContactMax).first->second;
+    if (node == config_.self || hosts_[shards_.first.value()]->network().Connected(node))
+      from = now + kDownAfter;
+    if (now >= from) down.insert(node);
+  }
+  server_->SetDown(std::move(down));
+  server_->SetTwins(TwinsOf(hosts_[shards_.first.value()]->network(), shards_.first));
+  home().After(kDownAfter / 2,
+               [this, known = std::move(down_from)]() mutable { WatchOthers(std::move(known)); });
+}
+
+void Node::BeginShutdown(const std::string& why) {
+  if (stopping_) return;
+  stopping_ = true;
+  log_->info("{}: finishing what is under way", why);
+  // The shards serve until the clients are done: one command may consist of many requests.
+  server_->Drain([this] {
+    for (const auto& host : hosts_) host->Drain([this] { home().Post([this] { OnDrained(); }); });
+  });
+  for (const auto& host : hosts_) host->BeginStop();
+  home().After(config_.server.drain_max, [this] {
+    if (shards_.drained == hosts_.size()) return;
+    log_->warn(
+        "some requests have not ended, or their replies were not read, within resp {{ drain_max }} "
+        "({}); stopping without them",
+        ToString(config_.server.drain_max));
+    StopAll();
+  });
+}
+
+void Node::OnDrained() {
+  if (++shards_.drained < placement_.shards()) return;
+  log_->info("stopped");
+  if (!book_.WasRemoved(config_.self)) return StopAll();
+  home().After(kTellOfRemovalFor, [this] { StopAll(); });
+}
+
+void Node::Fail(const absl::Status& status) {
+  if (stopping_ && !exit_code_.has_value()) return;
+  if (!absl::IsAborted(status)) {
+    exit_code_ = 1;
+    log_->critical("stopping: {}", std::string(status.message()));
+  } else if (stopping_) {
+    log_->warn("{}; the next start will see to that", std::string(status.message()));
+  } else {
+    exit_code_ = std::nullopt;
+    log_->warn("{}; beginning anew, as after a lost disk", std::string(status.message()));
+  }
+  stopping_ = true;
+  StopAll();
+}
+
+void Node::StopAll() {
+  server_->CloseAll();
+  // Post the stop, because the other loops still have to send their last replies.
+  for (const auto& loop : loops_) loop->Post([&loop] { loop->Stop(); });
+  home().Stop();
+}
+
+}  // namespace paxosstore

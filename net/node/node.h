@@ -1,0 +1,86 @@
+// A production node: a host for each shard of the cluster, on a few threads. Each thread also
+// serves a part of the clients; the first one accepts them.
+//
+//   Prepare: folders, locks, ports      an error here or during recovery: exit 1
+//   recover: all shards read their disks in parallel
+//   join:    wait until a majority is connected, for at most a second
+//   serve:   until SIGTERM or SIGINT, until it is removed from the cluster, or until a store fails
+//            (exit 1: it may not vote any more)
+//   drain:   finish the commands that have begun and deliver their replies, then those of other
+//            nodes; for at most ServerOptions::drain_max; then exit 0
+#ifndef PAXOSSTORE_NET_NODE_NODE_H_
+#define PAXOSSTORE_NET_NODE_NODE_H_
+
+#include <boost/asio/signal_set.hpp>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "absl/status/status.h"
+#include "net/node/address_book.h"
+#include "net/node/config.h"
+#include "net/node/folder_format.h"
+#include "net/node/shard_host.h"
+#include "net/server/server.h"
+#include "net/server/shard_backend.h"
+
+namespace paxosstore {
+
+class Node {
+ public:
+  Node(NodeConfig config, std::shared_ptr<spdlog::logger> log);
+
+  [[nodiscard]] absl::Status Prepare();
+  // Returns the exit code, or nullopt if the data directory is out of date. In that case, start
+  // again with StoreOptions::memory_lost.
+  std::optional<int> Run();
+
+ private:
+  net::AsioExecutor& home() { return *loops_.front(); }
+  void MakeHosts();
+
+  // All of these run on the home loop.
+  void OnShardReady(Incarnation incarnation);
+  void OnMoved(ShardId shard, NodeId node, const Place& place);
+  void OnMembers(ShardId shard, const Configuration& now);
+  void LeaveIfRemoved();
+  ShardHost::Nodes NodesToDial() const;
+  FolderFormat::Announced DataFormatsOfOthers() const;
+  void JoinThenServe();
+  void WatchDataFormat();
+  void WatchOthers(std::map<NodeId, Instant> down_from);
+  void Serve();
+  void WatchSignals();
+  void BeginShutdown(const std::string& why);
+  void OnDrained();
+  void Fail(const absl::Status& status);
+  void StopAll();
+
+  NodeConfig config_;
+  std::shared_ptr<spdlog::logger> log_;
+  Placement placement_;
+  AddressBook book_{&config_, &placement_};
+  FolderFormat data_format_;
+  net::SystemClock clock_;
+  std::vector<std::unique_ptr<net::AsioExecutor>> loops_;
+  std::vector<std::unique_ptr<ShardHost>> hosts_;  // by shard
+  std::unique_ptr<boost::asio::signal_set> signals_;
+  std::vector<std::unique_ptr<net::ShardBackend>> backends_;  // by loop
+  std::unique_ptr<net::Server> server_;
+
+  struct {
+    size_t ready = 0, drained = 0;
+    ShardId first;            // runs on the home loop, and is connected to all nodes
+    Incarnation incarnation;  // the highest among the shards
+    bool have_moved = false;
+  } shards_;
+  Instant joining_since_;
+  bool stopping_ = false;
+  std::optional<int> exit_code_ = 0;
+};
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_NET_NODE_NODE_H_

@@ -1,0 +1,30 @@
+// Settings files in the text format of Protocol Buffers.
+#ifndef PAXOSSTORE_NET_NODE_SETTINGS_TEXT_FILE_H_
+#define PAXOSSTORE_NET_NODE_SETTINGS_TEXT_FILE_H_
+
+#include <string>
+#include <string_view>
+
+#include "absl/functional/function_ref.h"
+#include "absl/status/status.h"
+#include "absl/status/statusor.h"
+#include "google/protobuf/message.h"
+#include "net/node/settings/fields.h"
+
+namespace paxosstore::settings {
+
+// Reads the whole file. NotFound with the path if it does not exist.
+absl::StatusOr<std::string> ReadText(const std::string& path);
+
+// Parses `text` into `*message`, then calls `bind` to read the fields. InvalidArgument lists all
+// errors, one a line; `file` is the name of the text in them.
+absl::Status ReadFields(std::string_view text, const std::string& file,
+                        google::protobuf::Message* message,
+                        absl::FunctionRef<void(const FieldReader&)> bind);
+
+// Returns the message in text format, with one line for each field.
+std::string WriteLines(const google::protobuf::Message& message);
+
+}  // namespace paxosstore::settings
+
+#endif  // PAXOSSTORE_NET_NODE_SETTINGS_TEXT_FILE_H_

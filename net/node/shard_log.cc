@@ -1,0 +1,72 @@
+#include "net/node/shard_log.h"
+
+#include <spdlog/logger.h>
+
+namespace paxosstore {
+
+void ShardLog::OnOpened(const EntryStore& store, bool is_member, Instant now) {
+  before_ = {};
+  copies_told_ = 0;
+  log_->info("shard {}: {} objects with {} keys recovered from {} in {} ms, incarnation {}", shard_,
+             store.counts().objects, store.counts().live_keys, folder_,
+             (now - opening_since_).ns / 1'000'000, store.incarnation().value());
+  const Generations& generations = store.generations();
+  if (!is_member) {
+    if (generations.blank != 0) log_->info("shard {}: an empty replica waits to be added", shard_);
+  } else if (generations.blank != 0) {
+    log_->info(
+        "shard {}: its folder is empty; whether this node is new, or has lost its disk, is known "
+        "once all other nodes have answered",
+        shard_);
+  } else if (!generations.announced) {
+    log_->warn(
+        "shard {}: has lost something of what it had on disk; asks the other nodes for it, and "
+        "votes on what it may have forgotten once all of them have answered",
+        shard_);
+  }
+}
+
+void ShardLog::Warn(const std::string& line) { log_->warn("shard {}: {}", shard_, line); }
+
+void ShardLog::OnMembers(const Configuration& now) {
+  log_->info("shard {}: the members are those of {}", shard_, ToString(now));
+}
+
+void ShardLog::OnGivenAway() {
+  log_->info("shard {}: its members have taken over; this node deletes its replica in {}", shard_,
+             folder_);
+}
+
+void ShardLog::Look(const ShardStats& now) {
+  if (now.disk_full && !before_.disk_full) {
+    log_->error(
+        "shard {}: the disk of {} is full: reads and deletions go on, what adds data is refused",
+        shard_, folder_);
+  } else if (before_.disk_full && !now.disk_full) {
+    log_->info("shard {}: the disk has room again", shard_);
+  }
+  if (now.shards_stalled > before_.shards_stalled) {
+    log_->error("shard {}: the disk of {} does not keep up: votes are late or missing", shard_,
+                folder_);
+  } else if (now.shards_stalled < before_.shards_stalled) {
+    log_->info("shard {}: the disk keeps up again", shard_);
+  }
+  if (now.quarantine_files > before_.quarantine_files) {
+    log_->warn(
+        "shard {}: {} damaged file(s), {} bytes, are kept as damaged-* in {} until the other "
+        "nodes have given back what was in them",
+        shard_, now.quarantine_files, now.quarantine_bytes, folder_);
+  } else if (now.quarantine_files == 0 && before_.quarantine_files > 0) {
+    log_->info("shard {}: everything is back that was in damaged files; they are removed", shard_);
+  }
+  // A node copies objects after it was down or lost files of an engine. Log once, when copying
+  // ends.
+  if (now.copies == before_.copies && now.copies > copies_told_) {
+    log_->info("shard {}: {} objects were missing here or behind, and are copied from other nodes",
+               shard_, now.copies - copies_told_);
+    copies_told_ = now.copies;
+  }
+  before_ = now;
+}
+
+}  // namespace paxosstore

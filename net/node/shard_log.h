@@ -1,0 +1,47 @@
+// Writes the events of one shard to the node's log. Clients learn of a problem from every reply;
+// the log reports it only once.
+#ifndef PAXOSSTORE_NET_NODE_SHARD_LOG_H_
+#define PAXOSSTORE_NET_NODE_SHARD_LOG_H_
+
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <utility>
+
+#include "core/paxoslog/entry_store.h"
+#include "core/replica/context/shard_stats.h"
+
+namespace spdlog {
+class logger;
+}
+
+namespace paxosstore {
+
+class ShardLog {
+ public:
+  ShardLog(ShardId shard, std::string folder, std::shared_ptr<spdlog::logger> log)
+      : shard_(shard.value()), folder_(std::move(folder)), log_(std::move(log)) {}
+
+  const std::string& folder() const { return folder_; }
+
+  void Warn(const std::string& line);
+  void OnOpening(Instant now) { opening_since_ = now; }
+  // `is_member` says whether this node is a member of the shard, as far as it knows.
+  void OnOpened(const EntryStore& store, bool is_member, Instant now);
+  void OnMembers(const Configuration& now);
+  void OnGivenAway();
+  // Logs changes in the stats since the last call. Call this every second while the store is open.
+  void Look(const ShardStats& now);
+
+ private:
+  const uint32_t shard_;
+  const std::string folder_;
+  const std::shared_ptr<spdlog::logger> log_;
+  Instant opening_since_;
+  ShardStats before_;
+  uint64_t copies_told_ = 0;
+};
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_NET_NODE_SHARD_LOG_H_

@@ -1,0 +1,17 @@
+// The version of this binary, from CMakeLists.txt, and its commit.
+#ifndef PAXOSSTORE_NET_NODE_VERSION_H_
+#define PAXOSSTORE_NET_NODE_VERSION_H_
+
+#include <string>
+
+namespace paxosstore {
+
+inline constexpr char kVersion[] = PAXOSSTORE_VERSION;
+extern const char kCommit[];
+
+// Returns, for example, "0.3.0 (commit 5821e22, data format 7)".
+std::string FullVersion();
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_NET_NODE_VERSION_H_

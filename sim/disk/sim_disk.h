@@ -1,0 +1,372 @@
+// The disk of one shard: a platter that survives crashes, a page cache over it, and the view of
+// both that one incarnation has. The contract is core/runtime/disk.h; this disk behaves as badly as
+// the contract allows.
+//
+// A write goes to the page cache and to a list of unsynced writes. When a sync completes,
+// everything that was written before its call moves to the platter, and no more. A crash decides
+// for each page, each file and each name how much of the rest reaches the platter:
+// - of a page: nothing, everything, its content at some earlier moment, a different moment for each
+//   sector (512 bytes), or one moment before some byte and another after it;
+// - of a file's size: its value at some moment since the last sync;
+// - of the names: any subset of the creations, renames and removals.
+//
+// All of these are choices of the run (sim/kernel/decisions.h): the same seed gives the same crash.
+//
+// Pages that were never written cost nothing, so a preallocated segment of zeros is cheap.
+#ifndef PAXOSSTORE_SIM_DISK_SIM_DISK_H_
+#define PAXOSSTORE_SIM_DISK_SIM_DISK_H_
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "absl/functional/any_invocable.h"
+#include "absl/functional/function_ref.h"
+#include "absl/status/status.h"
+#include "absl/status/statusor.h"
+#include "core/base/counter.h"
+#include "core/runtime/disk.h"
+#include "sim/disk/sim_disk_directory.h"
+#include "sim/disk/sim_disk_file.h"
+#include "sim/disk/sim_disk_syncs.h"
+#include "sim/kernel/decisions.h"
+#include "sim/kernel/event_queue.h"
+
+namespace paxosstore::sim {
+
+struct DiskOptions {
+  LatencyModel sync_latency{Microseconds(100), Microseconds(100), {}, {}};
+  // If not 0, a sync also waits until the disk has written all earlier data at this rate.
+  uint64_t bytes_per_second = 0;
+  // The fraction of torn pages that are torn inside a sector. The others are torn between sectors.
+  Ratio torn_inside_sector{1, 3};
+  // The fraction of reads that fail, and the fraction that return the bytes of another place in the
+  // file. After a wrong read the next two are right, so reading again detects it.
+  Ratio read_errors;
+  Ratio misreads;
+  // The fraction of flipped bits that the disk detects itself. Reads of such a bit fail until it is
+  // overwritten.
+  Ratio bad_sectors;
+  // The free space that the disk reports while it is not full. Writing does not reduce it.
+  uint64_t free_bytes = UINT64_MAX;
+  // If not 0, SetFull leaves a random amount of room up to this, and the disk seems to have plenty
+  // until that is used up. So it fills in the middle of a write, without warning.
+  uint64_t fills_within_bytes = 0;
+  // The number of files other than the log that one bit rot fault damages, if the store repairs
+  // itself.
+  uint32_t other_files_per_rot = 1;
+};
+
+// Totals since the start of the run, for the report.
+struct DiskCounters {
+  uint64_t writes = 0;
+  uint64_t bytes_written = 0;
+  uint64_t syncs = 0;
+  uint64_t failed_syncs = 0;
+  uint64_t crashes = 0;
+  uint64_t pages_kept = 0;  // unsynced pages that survived a crash
+  uint64_t pages_lost = 0;
+  uint64_t pages_torn = 0;  // neither the old nor the new content
+  uint64_t names_kept = 0;  // unsynced creations, renames and removals that survived a crash
+  uint64_t names_lost = 0;
+  // Faults that happened.
+  uint64_t failed_reads = 0;
+  uint64_t misreads = 0;
+  uint64_t refused_writes = 0;  // no space
+  uint64_t lost_writes = 0;
+  uint64_t late_writes = 0;  // lost writes that happened late after all: see SettleStrayWrites
+  uint64_t misdirected_writes = 0;
+  uint64_t lying_syncs = 0;
+  uint64_t bytes_lied_away = 0;  // lost in crashes, although a sync had confirmed them
+  uint64_t flipped_bits = 0;
+  uint64_t wipes = 0;
+  uint64_t rollbacks = 0;
+  uint64_t lost_files = 0;  // files that were removed or replaced by an old version
+};
+
+// The counters with their labels. A report prints each label after its number.
+inline constexpr Counter<DiskCounters> kDiskWork[] = {
+    {"writes", &DiskCounters::writes},         {"bytes written", &DiskCounters::bytes_written},
+    {"syncs", &DiskCounters::syncs},           {"crashes", &DiskCounters::crashes},
+    {"pages kept", &DiskCounters::pages_kept}, {"pages lost", &DiskCounters::pages_lost},
+    {"pages torn", &DiskCounters::pages_torn}, {"names kept", &DiskCounters::names_kept},
+    {"names lost", &DiskCounters::names_lost},
+};
+inline constexpr Counter<DiskCounters> kDiskFaults[] = {
+    {"syncs failed", &DiskCounters::failed_syncs},
+    {"reads failed", &DiskCounters::failed_reads},
+    {"reads misdirected", &DiskCounters::misreads},
+    {"without space", &DiskCounters::refused_writes},
+    {"bits flipped", &DiskCounters::flipped_bits},
+    {"writes lost", &DiskCounters::lost_writes},
+    {"of them late", &DiskCounters::late_writes},
+    {"writes misdirected", &DiskCounters::misdirected_writes},
+    {"syncs lied", &DiskCounters::lying_syncs},
+    {"bytes lost by lies", &DiskCounters::bytes_lied_away},
+    {"rolled back", &DiskCounters::rollbacks},
+    {"wiped", &DiskCounters::wipes},
+    {"files lost or old", &DiskCounters::lost_files},
+};
+static_assert(AreWhole(kDiskWork, kDiskFaults));
+
+struct DiskPlace {
+  std::string file;
+  uint64_t offset = 0;
+  uint64_t length = 0;
+};
+
+class SimDisk;
+
+// The platter and the cache. They belong to the machine and outlive every incarnation.
+class DiskModel {
+ public:
+  // Bytes of `file` from `offset` have just become durable. Called once for each contiguous range
+  // when a sync completes, before its completion runs. `file` is the name of the file in the cache.
+  // Zeros written in blocks of at least a page may be reported in several pieces. Not called for
+  // data that happens to survive a crash: read the platter after the crash.
+  using DurableHook =
+      absl::AnyInvocable<void(std::string_view file, uint64_t offset, std::string_view bytes)>;
+
+  // The random choices and the completion events belong to `actor`. `queue` and `decisions` must
+  // outlive the model.
+  DiskModel(EventQueue* queue, ActorId actor, Decisions* decisions, DiskOptions options = {});
+  DiskModel(const DiskModel&) = delete;
+  DiskModel& operator=(const DiskModel&) = delete;
+
+  // Returns a view of the disk for the current life of the actor. When this life has ended, or
+  // after Crash or Wipe, the view is invalid and every call returns an error. The model must
+  // outlive the view, and the view its files.
+  std::unique_ptr<SimDisk> Mount();
+
+  // The machine loses power: each unsynced write and name survives or not. Then the cache has the
+  // content of the platter. Call this after EventQueue::Kill(actor).
+  void Crash();
+  // The process dies and the machine continues: the cache stays, and unsynced writes stay unsynced.
+  void ProcessKilled();
+
+  // --- Faults ---
+
+  void set_options(const DiskOptions& options) { options_ = options; }
+  const DiskOptions& options() const { return options_; }
+  // No sync completes before `until`.
+  void StallUntil(Instant until);
+  // Cancels faults that have not happened yet, ends a stall, and frees space. Existing damage
+  // stays.
+  void ClearFaults();
+  // The next `count` syncs of files fail. Some of their pages reach the platter. The others never
+  // will, although the cache still shows them and a later sync reports success.
+  void FailNextSyncs(uint32_t count) { armed_.failed_syncs += count; }
+  // The next `count` reads fail.
+  void FailNextReads(uint32_t count) { armed_.failed_reads += count; }
+  // The next `count` reads return the bytes of another place in the file.
+  void MisdirectNextReads(uint32_t count) { armed_.misreads += count; }
+  // Each of the next `count` syncs loses its last write: it never reaches the platter, and the
+  // cache does not show it any more.
+  void LoseNextWrites(uint32_t count) { armed_.lost_writes += count; }
+  // Like LoseNextWrites, but SettleStrayWrites cannot undo the loss.
+  void LoseNextTails(uint32_t count) { armed_.lost_tails += count; }
+  // Like LoseNextWrites, but the write lands in another place, in whole sectors, in one of
+  // `stray_targets`.
+  void MisdirectNextWrites(uint32_t count) { armed_.misdirected_writes += count; }
+  // Sets the places where misdirected writes may land. By default they land anywhere in any file.
+  void set_stray_targets(absl::AnyInvocable<std::vector<DiskPlace>()> targets) {
+    stray_targets_ = std::move(targets);
+  }
+  // Repairs lost and misplaced writes for which `attested` is false: they reach their own place
+  // after all. This is for runs that allow only damage that the store can detect. Call this when
+  // the process has ended, before Crash.
+  using AttestedFn = absl::FunctionRef<bool(uint64_t offset, std::string_view bytes)>;
+  void SettleStrayWrites(AttestedFn attested);
+  // The next `count` syncs of files report success and do nothing. The next crash loses everything
+  // that is not durable in that file, unless a real sync comes first.
+  void LieAboutNextSyncs(uint32_t count) { armed_.lying_syncs += count; }
+  // While the disk is full, no file can be created and no file can grow. The first write that would
+  // need more space is done as far as there is room.
+  void SetFull(bool full);
+  // Overrides DiskOptions::free_bytes.
+  void set_free_bytes(uint64_t bytes) { free_bytes_ = bytes; }
+  // Replaces the disk with an empty one. All views become invalid, as after RollBack.
+  void Wipe();
+  void TakeSnapshot();
+  // Sets the disk back to its state at TakeSnapshot. Returns false if there is no snapshot.
+  bool RollBack();
+  // These work like TakeSnapshot and RollBack, but on a copy of their own. REQUIRES for PutBack:
+  // SetAside was called.
+  void SetAside();
+  void PutBack();
+  // Removes the file. If `old` is true, sets it back to its state at TakeSnapshot, if it existed
+  // then. A wiped disk is a new device, so it has no old state of a file from before the wipe.
+  void LoseFile(const std::string& name, bool old);
+  // Bit rot: inverts bit `bit` (0-7) of the byte at `offset` on the platter, and in the cache
+  // unless that page has unsynced writes. Returns NotFound if there is no durable name `file`, or
+  // if the file is shorter.
+  [[nodiscard]] absl::Status FlipBit(std::string_view file, uint64_t offset, uint32_t bit);
+
+  // The faults that will happen next, and how often.
+  struct Armed {
+    uint32_t failed_syncs = 0;
+    uint32_t failed_reads = 0;
+    uint32_t misreads = 0;
+    uint32_t lost_writes = 0;
+    uint32_t lost_tails = 0;
+    uint32_t misdirected_writes = 0;
+    uint32_t lying_syncs = 0;
+    bool full = false;
+    bool filling = false;  // The disk becomes full when `room` is used up.
+    uint64_t room = 0;     // the bytes that still fit while the disk is full or filling
+  };
+  const Armed& armed() const { return armed_; }
+  Instant stalled_until() const { return stalled_until_; }
+  // Returns the time at which the disk will have written its backlog, if
+  // DiskOptions::bytes_per_second limits its rate.
+  Instant busy_until() const { return busy_until_; }
+
+  // Whether data that was reported durable may have changed.
+  bool damaged() const;
+  // The number of errors and wrong reads so far.
+  uint64_t errors_given() const {
+    return counters_.failed_syncs + counters_.failed_reads + counters_.misreads;
+  }
+
+  // --- For oracles and tests ---
+
+  // While this object exists, reads have no faults.
+  class QuietReads {
+   public:
+    explicit QuietReads(DiskModel* disk) : disk_(disk) { ++disk_->quiet_; }
+    ~QuietReads() { --disk_->quiet_; }
+    QuietReads(const QuietReads&) = delete;
+    QuietReads& operator=(const QuietReads&) = delete;
+
+   private:
+    DiskModel* const disk_;
+  };
+
+  // Names on the platter, in ascending order.
+  std::vector<std::string> DurableNames() const;
+  [[nodiscard]] absl::StatusOr<uint64_t> DurableSize(std::string_view file) const;
+  // Returns up to `length` bytes from `offset` of the file with that name on the platter; fewer
+  // only at its end.
+  [[nodiscard]] absl::StatusOr<std::string> DurableContents(std::string_view file, uint64_t offset,
+                                                            uint64_t length) const;
+  // Returns an offset after which the file has only zeros on the platter.
+  uint64_t DurableDataEnd(std::string_view file) const;
+  // A digest of all durable names and contents.
+  uint64_t DurableDigest() const;
+  void set_on_durable(DurableHook hook) { on_durable_ = std::move(hook); }
+  // Called when a file sync was requested, before any of its data is durable.
+  void set_on_sync_asked(absl::AnyInvocable<void()> hook) { on_sync_asked_ = std::move(hook); }
+  // Called when a sync of the directory was requested.
+  void set_on_directory_sync_asked(absl::AnyInvocable<void()> hook) {
+    on_directory_sync_asked_ = std::move(hook);
+  }
+  // Called before each read, except under QuietReads.
+  void set_on_read(absl::AnyInvocable<void()> hook) { on_read_ = std::move(hook); }
+  // `observer` may be null. Otherwise it must stay alive while it is set.
+  void set_sync_observer(SyncObserver* observer) { sync_observer_ = observer; }
+  // Called before and after each sync that completes, so that an oracle can inspect what a power
+  // cut would leave.
+  using BoundaryHook = absl::AnyInvocable<void()>;
+  void set_on_boundary(BoundaryHook hook) { on_boundary_ = std::move(hook); }
+  const SimDirectory& directory() const { return directory_; }
+  const DiskCounters& counters() const { return counters_; }
+  uint64_t reads() const { return reads_; }
+
+ private:
+  friend class SimDisk;
+  using MountId = Id<struct MountTag, uint32_t>;
+  static constexpr uint64_t kLastRoom = 700;
+  // A write that a sync has confirmed, but that was lost or misdirected.
+  struct StrayWrite {
+    SimDirectory::FilePtr file;
+    uint64_t offset;
+    std::string bytes;
+    bool lost_for_good;
+  };
+
+  // The completion time of a sync that is called now.
+  Instant SyncTime();
+  SyncNumber BeginSync();
+  void EndSync(SyncNumber number, SyncEnd end);
+  absl::Status CompleteFileSync(const SimDirectory::FilePtr& file,
+                                const PendingSyncs::Asked& asked);
+  void Commit(SimDiskFile* file, uint64_t upto);
+  bool CommitAstray(const SimDirectory::FilePtr& file, uint64_t upto);
+  std::optional<DiskPlace> DrawStrayPlace(uint64_t length);
+  void WriteOverStray(const SimDiskFile* file, uint64_t offset, std::string_view bytes);
+  absl::Status BeforeRead(const SimDiskFile& file, uint64_t* offset, uint64_t length);
+  absl::Status CheckNotFull(std::string_view file);
+  uint64_t TakeRoom(uint64_t bytes);
+  RandomStream Choose(Purpose purpose);
+  void AtBoundary() {
+    if (on_boundary_) on_boundary_();
+  }
+  void Count(const PageFates& fates);
+  absl::StatusOr<SimDirectory::FilePtr> FindDurable(std::string_view file) const;
+
+  EventQueue* const queue_;
+  const ActorId actor_;
+  Decisions* const decisions_;
+  Moments moments_;
+  DiskOptions options_;
+  DiskCounters counters_;
+  DurableHook on_durable_;
+  absl::AnyInvocable<void()> on_sync_asked_;
+  absl::AnyInvocable<void()> on_directory_sync_asked_;
+  absl::AnyInvocable<void()> on_read_;
+  BoundaryHook on_boundary_;
+  SyncObserver* sync_observer_ = nullptr;
+  SyncNumber syncs_asked_;
+  MountId mount_{1};  // only views with this id are valid
+  uint64_t free_bytes_ = options_.free_bytes;
+  Instant stalled_until_;
+  Instant busy_until_;
+  uint64_t bytes_at_last_sync_ = 0;  // DiskCounters::bytes_written at the last sync
+  Armed armed_;
+  std::vector<StrayWrite> stray_;
+  absl::AnyInvocable<std::vector<DiskPlace>()> stray_targets_;
+  bool damaged_ = false;
+  uint32_t quiet_ = 0;
+  uint64_t reads_ = 0;
+  uint32_t reads_in_place_ = 0;  // this many upcoming reads are not misdirected by chance
+  std::optional<SimDirectory::Names> snapshot_;
+  bool wiped_since_snapshot_ = false;
+  std::optional<SimDirectory::Names> set_aside_;
+  SimDirectory directory_;
+};
+
+// The view of the disk that one incarnation has, created by DiskModel::Mount.
+class SimDisk : public Disk {
+ public:
+  ~SimDisk() override;
+  SimDisk(const SimDisk&) = delete;
+  SimDisk& operator=(const SimDisk&) = delete;
+
+  [[nodiscard]] absl::StatusOr<std::unique_ptr<File>> Open(std::string_view name,
+                                                           OpenMode mode) override;
+  [[nodiscard]] absl::Status Rename(std::string_view from, std::string_view to) override;
+  [[nodiscard]] absl::Status Remove(std::string_view name) override;
+  [[nodiscard]] absl::StatusOr<std::vector<std::string>> List() const override;
+  void SyncDirectory(Done done) override;
+  uint64_t FreeBytes() const override { return model_->armed_.full ? 0 : model_->free_bytes_; }
+
+ private:
+  friend class DiskModel;
+  class OpenFile;
+
+  explicit SimDisk(DiskModel* model);
+  // Returns an error if this view is invalid.
+  absl::Status Check() const;
+
+  DiskModel* const model_;
+  const DiskModel::MountId mount_;
+  const Life life_;
+  PendingSyncs directory_syncs_;
+};
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_DISK_SIM_DISK_H_

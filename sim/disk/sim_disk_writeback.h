@@ -1,0 +1,75 @@
+// What reaches the platter of a file although no sync has succeeded: the rule for every power loss
+// and every failed sync.
+//
+// Data and size become durable independently: pages are written back one by one, at any time, in
+// any order, while the size and truncations go through a journal, in order. So the size is that of
+// some moment since the last sync, and each page has a fate of its own. But a file grows as its
+// pages are written back: it may also end with any of the pages by which it grew. (Found with
+// `paxsim calibrate` on ext4.)
+//
+// The caller chooses the outcome: sim_disk_crash.cc draws one at random, and
+// sim/store/probe/crash_image.cc enumerates them. sim_disk_remains.cc, which checks the files of a
+// real file system, shares only the rule for the size.
+#ifndef PAXOSSTORE_SIM_DISK_SIM_DISK_WRITEBACK_H_
+#define PAXOSSTORE_SIM_DISK_SIM_DISK_WRITEBACK_H_
+
+#include <cstdint>
+#include <map>
+#include <vector>
+
+#include "absl/functional/function_ref.h"
+#include "sim/disk/sim_disk_file.h"
+
+namespace paxosstore::sim {
+
+struct PageFate {
+  // The bytes up to `until` get the first `writes` of the unsynced writes to the page. The caller
+  // must fill `spans` so that they cover the whole page, in ascending order.
+  struct Span {
+    uint64_t until;
+    uint32_t writes;
+  };
+  std::vector<Span> spans;
+  uint32_t writes = 0;                  // the number of unsynced writes to the page
+  uint64_t low = kPageBytes, high = 0;  // these writes lie in [low, high) of the page
+};
+
+// How a file has grown since its last sync or truncation.
+struct Growth {
+  uint64_t from;
+  uint64_t to;
+
+  // The number of page boundaries strictly between `from` and `to`. The file may also end at any of
+  // them. PageEnd numbers them from 0.
+  uint64_t page_ends() const {
+    return to > PageEnd(0) ? (to - 1) / kPageBytes - from / kPageBytes : 0;
+  }
+  uint64_t PageEnd(uint64_t number) const { return (from / kPageBytes + 1 + number) * kPageBytes; }
+};
+
+class Writeback {
+ public:
+  // Covers the first `count` unsynced operations of `file`. `file` must keep them until the last
+  // Replay ends.
+  Writeback(const SimDiskFile& file, uint64_t count);
+  explicit Writeback(const SimDiskFile& file) : Writeback(file, ~uint64_t{0}) {}
+
+  uint64_t count() const { return operations_.size(); }
+  // The pages that the operations may change, by page index.
+  std::map<uint64_t, PageFate>& pages() { return pages_; }
+  // Returns the growth of the file if the journal has committed the first `journal` operations.
+  const Growth& growth(uint64_t journal) const { return growth_[journal]; }
+
+  // Calls `apply` for everything that reaches the platter, in order, if the file ends at `size`.
+  using ApplyFn = absl::FunctionRef<void(const SimDiskFile::Unsynced&)>;
+  void Replay(uint64_t journal, uint64_t size, ApplyFn apply) const;
+
+ private:
+  std::vector<SimDiskFile::Unsynced> operations_;
+  std::vector<Growth> growth_;
+  std::map<uint64_t, PageFate> pages_;
+};
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_DISK_SIM_DISK_WRITEBACK_H_

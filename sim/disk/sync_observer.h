@@ -1,0 +1,35 @@
+// Observes each sync of a disk's files. Observing changes nothing.
+#ifndef PAXOSSTORE_SIM_DISK_SYNC_OBSERVER_H_
+#define PAXOSSTORE_SIM_DISK_SYNC_OBSERVER_H_
+
+#include <cstdint>
+
+#include "core/base/ids.h"
+#include "sim/kernel/determinism_hash.h"
+
+namespace paxosstore::sim {
+
+// Numbers the syncs of one disk from 1, in the order of the requests.
+using SyncNumber = Id<struct SyncNumberTag, uint64_t>;
+
+enum class SyncEnd : uint8_t {
+  kOk,
+  kFailed,
+  kLied,     // reported success and did nothing
+  kDropped,  // its file was closed first, because the process died
+};
+
+class SyncObserver {
+ public:
+  virtual ~SyncObserver() = default;
+
+  // `disk` is the actor that owns the disk.
+  virtual void OnSyncAsked(ActorId disk, SyncNumber number) = 0;
+  // Called once for each sync that ends: when its data is durable, and before the caller gets the
+  // result.
+  virtual void OnSyncEnded(ActorId disk, SyncNumber number, SyncEnd end) = 0;
+};
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_DISK_SYNC_OBSERVER_H_

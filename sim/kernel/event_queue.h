@@ -1,0 +1,158 @@
+// The event queue of the simulator: virtual time and all future events.
+//
+// One queue serves the whole simulated world. Events run in the order of (time, order of
+// scheduling); nothing else decides. Each event belongs to an actor. When an actor is killed, its
+// events are dropped; while it is paused, they wait. This is the whole crash model.
+//
+// This code is the hot path of every campaign. Events for the current time wait in a FIFO queue,
+// all others in a heap. The elements of both are 16 bytes and trivially copyable; the callables
+// stay in a slab. A closure of up to two words needs no allocation (absl::AnyInvocable holds it
+// inline), so keep captures that small.
+//
+// Not for production: net/ has its own loop. Single-threaded; a campaign runs one queue per
+// process.
+#ifndef PAXOSSTORE_SIM_KERNEL_EVENT_QUEUE_H_
+#define PAXOSSTORE_SIM_KERNEL_EVENT_QUEUE_H_
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/runtime/executor.h"
+#include "core/runtime/time.h"
+#include "sim/kernel/determinism_hash.h"
+
+namespace paxosstore::sim {
+
+// Counts how often an actor has been killed. The executor, disk view and network endpoint of an
+// earlier life are invalid: what they schedule is dropped.
+using Life = Id<struct LifeTag, uint32_t>;
+
+// What happens to an event if its actor is killed before its time.
+enum class OnKill : uint8_t {
+  kDrop,
+  kKeep,  // the event still runs, in a later life; used for messages in transit
+};
+
+class EventQueue {
+ public:
+  // Mixes every event that runs into `*hash`, which must outlive the queue.
+  explicit EventQueue(DeterminismHash* hash);
+  // Drops the remaining events without running them.
+  ~EventQueue();
+  EventQueue(const EventQueue&) = delete;
+  EventQueue& operator=(const EventQueue&) = delete;
+
+  // --- Actors ---
+
+  // Adds an actor with a human-readable `name` ("n1/s0"). Ids are assigned in call order, from 1.
+  ActorId AddActor(std::string name);
+  const std::string& NameOf(ActorId actor) const;
+  Life life(ActorId actor) const { return actors_[actor.value()].life; }
+  // Ends the actor's life. Its events are destroyed at once without running, except those with
+  // OnKill::kKeep. A pause ends. The next life begins immediately. An event of the same actor may
+  // call this, but everything that this event uses (shard, network handler) must live until it
+  // returns. So crash a node between events.
+  void Kill(ActorId actor);
+  // Pause defers the actor's events. Resume runs them in their order, as soon as possible. The
+  // current event runs to its end.
+  void Pause(ActorId actor);
+  void Resume(ActorId actor);
+  bool paused(ActorId actor) const { return actors_[actor.value()].paused; }
+
+  // --- Events ---
+
+  // Runs `work` at `at` (now, if `at` is in the past), after everything that is already scheduled
+  // for that time. The id is not zero and is never used again.
+  TimerId Schedule(Instant at, ActorId actor, EventKind kind, Work work,
+                   OnKill on_kill = OnKill::kDrop);
+  // Destroys the event if it has not started. Otherwise, or if the id is zero, does nothing. O(1).
+  void Cancel(TimerId id);
+
+  // --- Running ---
+
+  // The current time; during an event, the time of this event. Starts at 0 and never goes back.
+  Instant now() const { return now_; }
+  // Runs the next event. Returns false if there is none (events of paused actors do not count).
+  bool RunOne();
+  // Like RunOne, but runs only an event with a time of at most `deadline`.
+  bool RunOneBefore(Instant deadline);
+  // Runs all events up to and including `deadline`, then sets the time to `deadline`. If an event
+  // calls Stop, returns at once without advancing the time. Returns the number of events that ran.
+  uint64_t RunUntil(Instant deadline);
+  void Stop() { stop_ = true; }
+  // The time of the next event that would run; nullopt if there is none.
+  std::optional<Instant> NextTime();
+
+  // The actor whose event is running, or ran last.
+  ActorId running() const { return running_; }
+  // The number of events that have run, and the number that are waiting.
+  uint64_t dispatched() const { return dispatched_; }
+  size_t pending() const { return live_; }
+  // The number of elements, including those of cancelled events. Tests use it to check the size of
+  // the queue.
+  size_t elements() const { return heap_.size() + due_.size() - next_due_; }
+  DeterminismHash* hash() const { return hash_; }
+
+ private:
+  // key = sequence << kSlotBits | slot. The key orders events with equal times and finds the
+  // callable.
+  struct Element {
+    int64_t time;
+    uint64_t key;
+  };
+  struct Slot {
+    Work work;
+    uint64_t key = 0;  // 0: free. An element is invalid if its key differs from its slot's
+    ActorId actor;
+    EventKind kind = EventKind::kWorld;
+    OnKill on_kill = OnKill::kDrop;
+  };
+  struct Actor {
+    std::string name;
+    Life life;
+    bool paused = false;
+    std::vector<Element> deferred;  // events whose time came during a pause, in order
+  };
+  static constexpr int kSlotBits = 24;
+  static constexpr uint64_t kSlotMask = (uint64_t{1} << kSlotBits) - 1;
+
+  static bool Earlier(const Element& a, const Element& b);
+  Slot& SlotOf(uint64_t key) { return slots_[key & kSlotMask]; }
+  uint32_t TakeSlot();
+  // Frees the slot and returns its work. The caller runs or destroys it when the queue is
+  // consistent again.
+  Work Release(uint64_t key);
+  void Push(Element element);
+  void SiftDown(size_t hole, Element element);
+  // The earliest element, or nullptr.
+  const Element* First() const;
+  void Remove(const Element* first);
+  // Returns the earliest element that may run, or nullptr. Removes invalid elements before it, and
+  // defers those of paused actors.
+  const Element* Settle();
+  void Dispatch(const Element* first);
+  void CompactIfMostlyStale();
+
+  DeterminismHash* const hash_;
+  Instant now_;
+  ActorId running_ = kWorld;
+  uint64_t sequence_ = 0;
+  uint64_t dispatched_ = 0;
+  size_t live_ = 0;
+  bool stop_ = false;
+  std::vector<Element> heap_;  // 4-ary
+  // A FIFO queue of the events that were already due when they were scheduled. Its head is at
+  // next_due_.
+  std::vector<Element> due_;
+  size_t next_due_ = 0;
+  std::vector<Slot> slots_;
+  std::vector<uint32_t> free_slots_;
+  std::vector<Actor> actors_;
+};
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_KERNEL_EVENT_QUEUE_H_

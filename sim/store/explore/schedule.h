@@ -1,0 +1,34 @@
+// A failure that the explorer has found, with everything needed to repeat it: the cluster and its
+// moves, one by one.
+#ifndef PAXOSSTORE_SIM_STORE_EXPLORE_SCHEDULE_H_
+#define PAXOSSTORE_SIM_STORE_EXPLORE_SCHEDULE_H_
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/store/explore/small_replica.h"
+#include "sim/store/oracles/judge.h"
+#include "sim/trace/trace.h"
+
+namespace paxosstore::sim {
+
+struct Schedule {
+  SmallWorldLimits world;
+  std::string bug;                 // the planted bug of the run, or empty
+  std::vector<std::string> moves;  // as StateSpace::Text writes them
+  Failure failure;
+};
+
+// Makes the moves until an oracle fails, and returns that failure. Returns nullopt if no oracle
+// fails, or if a move is not possible; in that case `*impossible` gets the text of the move. If
+// `recording` is not null, it gets the trace to be drawn.
+std::optional<Failure> Play(const Schedule& schedule, std::string* impossible = nullptr,
+                            Trace* recording = nullptr);
+
+// Removes the moves that the failure does not need.
+Schedule Shorten(Schedule schedule);
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_EXPLORE_SCHEDULE_H_

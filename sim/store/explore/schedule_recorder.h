@@ -1,0 +1,47 @@
+// Records a schedule of a small cluster as a trace, with one millisecond per move.
+#ifndef PAXOSSTORE_SIM_STORE_EXPLORE_SCHEDULE_RECORDER_H_
+#define PAXOSSTORE_SIM_STORE_EXPLORE_SCHEDULE_RECORDER_H_
+
+#include <array>
+#include <cstddef>
+#include <deque>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "sim/store/explore/state_space.h"
+#include "sim/trace/trace.h"
+
+namespace paxosstore::sim {
+
+class ScheduleRecorder {
+ public:
+  // The recorder fills `*trace`. It does nothing if `trace` is null.
+  ScheduleRecorder(const SmallWorldLimits& world, Trace* trace);
+
+  // Records that `move` led from `before` to `after`.
+  void Record(StateSpace& space, const StateSpace::State& before, const Move& move,
+              const StateSpace::State& after);
+  void Finish(const std::optional<Failure>& failure);
+
+ private:
+  void OnMessages(StateSpace& space, const Move& move, const SmallReplica::Output& output);
+  void OnDisk(const Move& move, const SmallReplica::Output& output);
+  void OnClient(const Move& move, const SmallReplica::Output& output);
+  void OnTold(const SmallReplica::Told& told);
+  void See(const ValuePtr& value);
+  TracedState& Become(NodeId node, TracedState::Where where, std::string what);
+
+  Trace* trace_;
+  Moment now_;
+  // Maps the receiver and text of a message to its index in the trace.
+  std::map<std::string, size_t> sent_;
+  std::array<std::deque<size_t>, kReplicasMax> unsynced_;
+  std::array<std::optional<size_t>, kReplicasMax> operations_;  // each client's current operation
+  std::map<std::pair<NodeId, TracedState::Where>, TracedState> states_;
+};
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_EXPLORE_SCHEDULE_RECORDER_H_

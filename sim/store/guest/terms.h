@@ -1,0 +1,44 @@
+// Converts the store's types to the messages of guest.proto, and back.
+#ifndef PAXOSSTORE_SIM_STORE_GUEST_TERMS_H_
+#define PAXOSSTORE_SIM_STORE_GUEST_TERMS_H_
+
+#include "absl/status/status.h"
+#include "absl/status/statusor.h"
+#include "core/messages/request.h"
+#include "core/paxoslog/entry_store.h"
+#include "core/replica/context/shard_stats.h"
+#include "sim/store/guest/guest.pb.h"
+
+namespace paxosstore::sim {
+
+// The version of guest.proto. It is incremented when a change makes an older simulator incompatible
+// with a newer guest, or the other way round.
+inline constexpr uint32_t kGuestProtocol = 1;
+
+// The newest version of core/wire that this build and the other end know, given the fields
+// `speaks_upto` and `bundles` of the other end.
+uint16_t CommonWireVersion(uint32_t speaks_upto, bool bundles);
+
+void ToMessage(const absl::Status& status, guest::Status* out);
+absl::Status FromMessage(const guest::Status& in);
+
+void ToMessage(const AcceptorState& state, guest::State* out);
+void ToMessage(const LogState& state, guest::Object* out);
+void ToMessage(const Result& result, guest::Result* out);
+void ToMessage(const Request& request, guest::Submit* out);
+void ToMessage(const ShardStats& stats, guest::Done* out);
+std::string BytesOf(const Configuration& members);
+
+// These CHECK that the input is well-formed, because the other end is one of our own binaries.
+ValuePtr ValueFrom(const std::string& bytes);
+Configuration MembersFrom(const std::string& bytes, Configuration founders = {});
+AcceptorState FromMessage(const guest::State& in);
+LogState FromMessage(const guest::Object& in);
+Result FromMessage(const guest::Result& in);
+Request FromMessage(const guest::Submit& in);
+// Counters that this build does not know are left out.
+ShardStats StatsFrom(const guest::Done& in);
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_GUEST_TERMS_H_

@@ -1,0 +1,91 @@
+#include <algorithm>
+#include <cctype>
+#include <optional>
+
+#include "absl/container/flat_hash_map.h"
+#include "sim/store/history/export/event_order.h"
+#include "sim/store/history/export/writers.h"
+
+namespace paxosstore::sim {
+namespace {
+
+// Accepts at most nine digits, because readers of the format may store the number in 32 bits.
+bool IsPlainNumber(const std::string& text) {
+  const bool digits = std::all_of(text.begin(), text.end(), [](char c) {
+    return std::isdigit(static_cast<unsigned char>(c)) != 0;
+  });
+  return digits && !text.empty() && text.size() <= 9 && (text == "0" || text[0] != '0');
+}
+
+// The format's values are numbers. If all our values are numbers, they are kept. Otherwise each
+// value is numbered in order of first appearance, which does not affect the verdict.
+class ValueNames {
+ public:
+  explicit ValueNames(const std::vector<RegisterCall>& calls) {
+    for (const RegisterCall& call : calls) {
+      for (const RegisterValue* value : {&call.value, &call.seen}) {
+        if (!value->has_value()) continue;
+        numbers_.try_emplace(**value, numbers_.size() + 1);
+        renamed_ = renamed_ || !IsPlainNumber(**value);
+      }
+    }
+  }
+  bool renamed() const { return renamed_; }
+  std::string Of(const RegisterValue& value) const {
+    if (!value.has_value()) return "nil";
+    return renamed_ ? std::to_string(numbers_.at(*value)) : *value;
+  }
+
+ private:
+  absl::flat_hash_map<std::string, size_t> numbers_;
+  bool renamed_ = false;
+};
+
+const char* EtcdVerb(RegisterVerb verb) {
+  switch (verb) {
+    case RegisterVerb::kRead:
+      return "read";
+    case RegisterVerb::kCas:
+      return "cas";
+    default:
+      return "write";
+  }
+}
+
+std::string ArgumentOf(const CallEvent& event, const ValueNames& names) {
+  const RegisterCall& call = *event.call;
+  if (!event.begins && call.unknown()) return ":timed-out";
+  switch (call.verb) {
+    case RegisterVerb::kRead:
+      return event.begins ? "nil" : names.Of(call.seen);
+    case RegisterVerb::kCas:
+      return "[nil " + names.Of(call.value) + "]";
+    default:
+      return names.Of(call.value);
+  }
+}
+
+const char* EtcdType(const CallEvent& event) {
+  const RegisterCall& call = *event.call;
+  if (event.begins) return ":invoke";
+  if (call.unknown()) return call.verb == RegisterVerb::kRead ? ":fail" : ":info";
+  return call.refused ? ":fail" : ":ok";
+}
+
+}  // namespace
+
+std::string WriteEtcd(RegisterCalls calls, std::vector<std::string>* notes) {
+  LeaveOutNotDone(&calls, notes);
+  const ValueNames names(calls.calls);
+  if (names.renamed()) {
+    notes->push_back("values are no numbers: they are numbered from 1, as they appear");
+  }
+  std::string text;
+  for (const CallEvent& event : InOrder(calls.calls)) {
+    text += "INFO  jepsen.util - " + std::to_string(event.process) + "\t" + EtcdType(event) +
+            "\t:" + EtcdVerb(event.call->verb) + "\t" + ArgumentOf(event, names) + "\n";
+  }
+  return text;
+}
+
+}  // namespace paxosstore::sim

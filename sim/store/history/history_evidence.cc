@@ -1,0 +1,31 @@
+#include "sim/store/history/history_evidence.h"
+
+#include <string>
+
+#include "sim/check/wrong_part.h"
+#include "sim/store/history/state_table.h"
+
+namespace paxosstore::sim {
+
+Evidence FindEvidence(const std::vector<Operation>& operations, uint64_t budget) {
+  constexpr size_t kStatesMax = 4;
+  StateTable table(operations);
+  const WrongPart part = FindWrongPart(table, budget);
+  Evidence evidence;
+  size_t shown = 0;
+  for (size_t i = 0; i < part.before.size(); ++i) {
+    for (const reference::State& state : table.StateOf(part.before[i]).states) {
+      if (++shown > kStatesMax + 1) break;
+      evidence.before += shown == 1 ? "" : " or ";
+      evidence.before += shown <= kStatesMax ? reference::InWords(state) : "others";
+    }
+  }
+  for (const WrongPart::Piece& piece : part.pieces) {
+    const Operation& operation = operations[piece.operation];
+    evidence.guilty.push_back(
+        {"c" + ToString(operation.client), WhatHappened(operation), piece.span});
+  }
+  return evidence;
+}
+
+}  // namespace paxosstore::sim

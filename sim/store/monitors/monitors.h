@@ -1,0 +1,44 @@
+// These oracles check how nodes use their messages. A violation usually gives no wrong answer. It
+// makes the store slower or less available, but by too little to exceed the time bounds of the
+// oracle "no gap". Each source file of this folder states its rules at its top.
+#ifndef PAXOSSTORE_SIM_STORE_MONITORS_MONITORS_H_
+#define PAXOSSTORE_SIM_STORE_MONITORS_MONITORS_H_
+
+#include <memory>
+#include <vector>
+
+#include "sim/store/world/monitor.h"
+#include "sim/store/world/world.h"
+
+namespace paxosstore::sim {
+
+inline constexpr char kForwardingName[] = "forwarding rules";
+inline constexpr char kFencingName[] = "old generations are fenced";
+inline constexpr char kPromptAnswersName[] = "answers are prompt";
+inline constexpr char kRepairPaceName[] = "repair keeps its pace";
+inline constexpr char kTurnsName[] = "writers take turns";
+
+// The world must outlive each of these monitors.
+std::unique_ptr<Monitor> MakeFencingMonitor(World* world);
+std::unique_ptr<Monitor> MakeForwardingMonitor(World* world);
+std::unique_ptr<Monitor> MakeLargeValuesMonitor(World* world);
+std::unique_ptr<Monitor> MakePromptAnswersMonitor(World* world);
+std::unique_ptr<Monitor> MakeRepairPaceMonitor(World* world);
+std::unique_ptr<Monitor> MakeStorageUseMonitor(World* world);
+std::unique_ptr<Monitor> MakeTurnsMonitor(World* world);
+
+// Adds all monitors to the world, unless it has guests, which may follow older rules. The caller
+// keeps the result while the world runs. REQUIRES: an Injector causes all faults.
+std::vector<std::unique_ptr<Monitor>> AttachMonitors(World* world);
+
+// Returns true if the receiver will accept the message: the receiver is a member, it uses the same
+// configuration as the sender, and it knows the sender's generation.
+bool IsCurrent(World& world, const Hop& hop, const Message& message);
+
+// Reports that the sender of `hop` has done `what` by sending `message`.
+void FailSend(World& world, const char* oracle, const Hop& hop, const std::string& what,
+              const Message& message);
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_MONITORS_MONITORS_H_

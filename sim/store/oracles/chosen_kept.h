@@ -1,0 +1,42 @@
+// Oracle "chosen never forgotten": every majority includes a node that still knows a chosen value.
+//
+// "One chosen value" counts platters that have ever held an accept. This oracle looks at what they
+// hold now. When a node comes back with less than it had, it checks the nodes that hold neither the
+// newest chosen value (at the ballot at which it was chosen, or above) nor anything newer. There
+// must be too few of them for a majority, because a majority could choose another value. Nodes that
+// do not come back do not vote. Neither does a node that knows that the object is recovering, until
+// it votes again.
+//
+// This is weaker than "promises monotone", which no single node may break. It reports when one disk
+// too many has forgotten.
+#ifndef PAXOSSTORE_SIM_STORE_ORACLES_CHOSEN_KEPT_H_
+#define PAXOSSTORE_SIM_STORE_ORACLES_CHOSEN_KEPT_H_
+
+#include "core/paxoslog/entry_store.h"
+#include "sim/store/oracles/judge.h"
+#include "sim/store/oracles/ledger.h"
+
+namespace paxosstore::sim {
+
+class ChosenKept {
+ public:
+  static constexpr char kName[] = "chosen never forgotten";
+
+  explicit ChosenKept(Judge* judge) : judge_(judge) {}
+
+  // The platter of `node` now holds the record.
+  void OnDurable(ObjectTrack& object, NodeId node, const EntryRecord& record);
+  // `node` has restarted and holds exactly this.
+  void OnRecovered(ObjectTrack& object, NodeId node, const LogState& state);
+  // `node` is the first node to use the newest configuration for quorums.
+  void OnNewMembers(const ObjectTrack& object, NodeId node);
+
+ private:
+  void Check(const ObjectTrack& object, NodeId back, const char* occasion);
+
+  Judge* const judge_;
+};
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_ORACLES_CHOSEN_KEPT_H_

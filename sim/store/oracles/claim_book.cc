@@ -1,0 +1,80 @@
+#include "sim/store/oracles/claim_book.h"
+
+#include <algorithm>
+#include <set>
+
+namespace paxosstore::sim {
+
+ClaimBook::ClaimBook(Judge* judge, Ledger* ledger, const Placement* placement, ShardId shard)
+    : judge_(judge),
+      ledger_(ledger),
+      placement_(placement),
+      shard_(shard),
+      known_{placement->FoundersOf(shard)},
+      nodes_(ledger->nodes()) {}
+
+void ClaimBook::Fail(const char* oracle, NodeId node, const std::string& what) const {
+  const auto was_lied_to = [](const NodeClaims& one) { return one.facts->DiskHasLied(); };
+  if (excused_ || std::ranges::any_of(nodes_, was_lied_to)) return;
+  FailAlways(oracle, node, what);
+}
+
+void ClaimBook::FailAlways(const char* oracle, NodeId node, const std::string& what) const {
+  judge_->Fail(oracle, "n" + ToString(node) + "/s" + ToString(shard_) + " " + what);
+}
+
+ObjectClaims& ClaimBook::Of(std::string_view object) {
+  const auto found = by_name_.find(absl::string_view(object.data(), object.size()));
+  if (found != by_name_.end()) return *found->second;
+  const ObjectTrack& track = ledger_->Of(object);
+  ObjectClaims& added = objects_.emplace_back();
+  added.in_ledger = static_cast<size_t>(&track - ledger_->objects().data());
+  by_name_.emplace(track.name, &added);
+  by_slot_[track.slot].push_back(&added);
+  return added;
+}
+
+const std::vector<ObjectClaims*>& ClaimBook::SlotOf(const ObjectClaims& object) {
+  return by_slot_[TrackOf(object).slot];
+}
+
+void ClaimBook::CountBy(NodeId node, const Configuration& configuration) {
+  if (configuration.id.value() == known_.size()) known_.push_back(configuration);
+  NodeClaims& claims = Of(node);
+  claims.counts_by = configuration.id;
+  claims.newest_known = std::max(claims.newest_known, configuration.id);
+  claims.listed_by.reset();
+}
+
+std::vector<MembersTrack> ClaimBook::HistoriesUpTo(ConfigurationId last,
+                                                   const Configuration* next) const {
+  const SlotSet& slots = placement_->SlotsOf(shard_);
+  std::vector<std::vector<SlotGroup>> steps;
+  for (size_t id = 0; id <= last.value(); ++id) steps.push_back(known_[id].GroupsIn(slots));
+  if (next != nullptr) steps.push_back(next->GroupsIn(slots));
+  std::set<uint32_t> firsts;
+  for (const std::vector<SlotGroup>& groups : steps) {
+    for (const SlotGroup& group : groups) firsts.insert(group.slots.first);
+  }
+  std::vector<MembersTrack> histories;
+  for (const uint32_t slot : firsts) {
+    MembersTrack& history = histories.emplace_back();
+    for (const std::vector<SlotGroup>& groups : steps) {
+      const SlotGroup* const group = FindGroup(groups, slot);
+      CHECK_MSG(group != nullptr, "slot " + std::to_string(slot) + " has no replicas");
+      history.Add(group->nodes, group->handover);
+    }
+  }
+  return histories;
+}
+
+bool IsHolder(const MembersTrack& members, ConfigurationId configuration, NodeId node) {
+  return std::ranges::count(members.configurations[configuration.value()], node) > 0;
+}
+
+bool HasQuorum(const MembersTrack& members, ConfigurationId configuration, NodeMask nodes) {
+  return members.IsQuorum(configuration.value(),
+                          [nodes](NodeId node) { return nodes[IndexOf(node)]; });
+}
+
+}  // namespace paxosstore::sim

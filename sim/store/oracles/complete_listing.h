@@ -1,0 +1,51 @@
+// Oracle "listings are complete": a walk over the objects of a shard advances with every page,
+// names no object twice and no foreign one, and names every object that has had keys all the time.
+// Its count of keys is one that the replicas can have had.
+#ifndef PAXOSSTORE_SIM_STORE_ORACLES_COMPLETE_LISTING_H_
+#define PAXOSSTORE_SIM_STORE_ORACLES_COMPLETE_LISTING_H_
+
+#include <cstdint>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "core/messages/object_page.h"
+#include "sim/store/oracles/judge.h"
+#include "sim/store/oracles/ledger.h"
+
+namespace paxosstore::sim {
+
+class CompleteListing {
+ public:
+  static constexpr char kName[] = "listings are complete";
+
+  // Construct the oracle when the walk begins. `objects` are the ledger indexes of all objects that
+  // clients use in the shard. Both pointers must outlive this object.
+  CompleteListing(Judge* judge, const Ledger* ledger, const std::vector<uint32_t>& objects);
+
+  // The shard has answered with `page` when it was asked for the objects from `from` on.
+  // REQUIRES: the page is not refused.
+  void OnPage(const ListFrom& from, const ObjectPage& page);
+  // Judges ObjectPage::live_keys. REQUIRES: no replica has lost data or changed its slots.
+  void CheckCount(uint64_t live_keys) const;
+  // Returns the ledger indexes of the objects that the pages have named.
+  std::vector<uint32_t> Listed() const;
+
+ private:
+  struct Tracked {
+    uint32_t place;
+    uint64_t chosen;        // The newest chosen entry when the walk began.
+    uint64_t known_to_all;  // The version of the replica that was furthest behind then.
+  };
+
+  void CheckNothingIsMissing() const;
+
+  Judge* const judge_;
+  const Ledger* const ledger_;
+  std::vector<Tracked> objects_;
+  std::set<std::string> listed_;
+};
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_ORACLES_COMPLETE_LISTING_H_

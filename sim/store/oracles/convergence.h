@@ -1,0 +1,32 @@
+// Oracle "replicas converge": when all nodes are up and the network is healthy, all replicas
+// eventually have the same version and value of every object, with nothing pending.
+#ifndef PAXOSSTORE_SIM_STORE_ORACLES_CONVERGENCE_H_
+#define PAXOSSTORE_SIM_STORE_ORACLES_CONVERGENCE_H_
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/base/ids.h"
+#include "core/paxoslog/entry_store.h"
+#include "core/replica/shard.h"
+
+namespace paxosstore::sim {
+
+inline constexpr char kConvergenceName[] = "replicas converge";
+
+// The state of an object at one replica.
+struct ReplicaState {
+  NodeId node;
+  LogState log;
+  Shard::Elements held;  // The elements in the replica's engine.
+};
+
+// Compares one object at all replicas, which may be in any order. Returns the difference as text,
+// or nullopt if there is none. An engine that is behind its log counts as a difference.
+std::optional<std::string> FindDivergence(const std::string& object,
+                                          const std::vector<ReplicaState>& replicas);
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_ORACLES_CONVERGENCE_H_

@@ -1,0 +1,47 @@
+// Oracle "an idle cluster is quiet": some time after the last request and the last fault, no disk
+// is written to, and the only messages are the periodic ones, at their usual rate.
+//
+// This class measures for how long the cluster has been quiet. The idle phase of a run
+// (sim/run/idle_phase.cc) demands a quiet period that is longer than every timer of a shard.
+#ifndef PAXOSSTORE_SIM_STORE_ORACLES_IDLE_H_
+#define PAXOSSTORE_SIM_STORE_ORACLES_IDLE_H_
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <string>
+#include <utility>
+
+#include "core/messages/message.h"
+#include "core/replica/shard.h"
+#include "sim/store/oracles/traffic.h"
+
+namespace paxosstore::sim {
+
+class Idle {
+ public:
+  static constexpr char kName[] = "an idle cluster is quiet";
+
+  // The measurement begins at `now`.
+  Idle(const ShardOptions& options, Instant now) : options_(options), quiet_since_(now) {}
+
+  void OnSend(const Hop& hop, const Message& message, Instant now);
+  // Reports any other activity, such as a write. `what` describes it.
+  void OnActivity(std::string what, Instant now);
+
+  // Returns true if nothing has happened for longer than any retry or periodic task may wait.
+  bool IsQuiet(Instant now) const;
+  // Describes what has ended the last quiet period.
+  const std::string& last_activity() const { return last_activity_; }
+
+ private:
+  const ShardOptions options_;
+  Instant quiet_since_;
+  std::string last_activity_;
+  // The periodic messages of the current quiet period, by hop and by type of message.
+  std::map<std::pair<uint64_t, size_t>, int64_t> sent_;
+};
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_ORACLES_IDLE_H_

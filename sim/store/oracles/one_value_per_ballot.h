@@ -1,0 +1,29 @@
+// Oracle "one value per ballot": equal ballots of one entry have equal values, on every platter and
+// in every message.
+#ifndef PAXOSSTORE_SIM_STORE_ORACLES_ONE_VALUE_PER_BALLOT_H_
+#define PAXOSSTORE_SIM_STORE_ORACLES_ONE_VALUE_PER_BALLOT_H_
+
+#include "sim/store/oracles/judge.h"
+#include "sim/store/oracles/ledger.h"
+
+namespace paxosstore::sim {
+
+class OneValuePerBallot {
+ public:
+  static constexpr char kName[] = "one value per ballot";
+
+  explicit OneValuePerBallot(Judge* judge) : judge_(judge) {}
+
+  // Reports that `id` was accepted or proposed at `ballot`. Returns the track of this ballot, and
+  // creates it if necessary. The reference is valid until another track is added to the entry.
+  // REQUIRES: `ballot` is not none.
+  AcceptTrack& See(const ObjectTrack& object, EntryId entry, EntryTrack& track, Ballot ballot,
+                   ProposalId id);
+
+ private:
+  Judge* const judge_;
+};
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_ORACLES_ONE_VALUE_PER_BALLOT_H_

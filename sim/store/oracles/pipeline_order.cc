@@ -1,0 +1,37 @@
+#include "sim/store/oracles/pipeline_order.h"
+
+#include <string_view>
+
+#include "core/model/command_table.h"
+
+namespace paxosstore::sim {
+namespace {
+
+// Whether the operation only adds to its key, and is answered with the new length.
+bool TellsNewLength(const Operation& operation) {
+  const std::string_view name = operation.commands[0].spec->name;
+  return operation.commands.size() == 1 &&
+         (name == "append" || name == "lpush" || name == "rpush") &&
+         operation.replies.at(0).kind == model::Reply::Kind::kInteger;
+}
+
+// Versions do not show the order within an entry, but lengths do.
+bool HasShrunk(const Operation& earlier, const Operation& later) {
+  return TellsNewLength(earlier) && TellsNewLength(later) &&
+         earlier.commands[0].Key(0) == later.commands[0].Key(0) &&
+         later.replies[0].integer < earlier.replies[0].integer;
+}
+
+}  // namespace
+
+std::optional<std::string> FindOvertaking(const Operation& earlier, const Operation& later,
+                                          bool are_adjacent) {
+  if (earlier.fate != Fate::kOk || later.fate != Fate::kOk) return std::nullopt;
+  const bool within_entry = are_adjacent && later.version == earlier.version;
+  if (later.version >= earlier.version && !(within_entry && HasShrunk(earlier, later))) {
+    return std::nullopt;
+  }
+  return ToString(later) + " has overtaken " + ToString(earlier);
+}
+
+}  // namespace paxosstore::sim

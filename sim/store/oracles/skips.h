@@ -1,0 +1,33 @@
+// Oracle "removal changes nothing", and the meaning of skip values for the other oracles.
+//
+// A node that has a default object for a slot may remove the record of another object there only if
+// its platter holds the same state for both (core/paxoslog/default_object.h). All other rules about
+// default objects are judged by the other oracles, because Watch reports each record of a default
+// object also for every object that has no record on that platter.
+#ifndef PAXOSSTORE_SIM_STORE_ORACLES_SKIPS_H_
+#define PAXOSSTORE_SIM_STORE_ORACLES_SKIPS_H_
+
+#include "sim/store/oracles/judge.h"
+#include "sim/store/oracles/ledger.h"
+
+namespace paxosstore::sim {
+
+class Skips {
+ public:
+  static constexpr char kName[] = "removal changes nothing";
+
+  explicit Skips(Judge* judge) : judge_(judge) {}
+
+  // If a skip value is chosen at `entry`, notes that it is also chosen at the entry that it names.
+  // This may add entries to the object.
+  void Follow(ObjectTrack& object, EntryId entry);
+  // `node` has durably stored the removal of `object`, and a record of `default_object`.
+  void OnRemoved(const ObjectTrack& object, const ObjectTrack& default_object, NodeId node);
+
+ private:
+  Judge* const judge_;
+};
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_ORACLES_SKIPS_H_

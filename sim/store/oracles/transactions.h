@@ -1,0 +1,33 @@
+// Oracle "WATCH isolates": EXEC runs only if the watched key has not changed, and it is aborted
+// only if some other request may have written the object.
+//
+// WATCH and EXEC both read the key. The linearizability check verifies these reads, so comparing
+// them needs no model of the commands.
+#ifndef PAXOSSTORE_SIM_STORE_ORACLES_TRANSACTIONS_H_
+#define PAXOSSTORE_SIM_STORE_ORACLES_TRANSACTIONS_H_
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/base/ids.h"
+#include "sim/store/history/history.h"
+
+namespace paxosstore::sim {
+
+inline constexpr char kWatchIsolatesName[] = "WATCH isolates";
+
+// Checks an EXEC that has run. Returns the violation, or nullopt. `has_tag` is true if the key
+// shares its object with others. REQUIRES: both operations are kOk and begin with the same read.
+std::optional<std::string> FindMissedChange(const Operation& watch, const Operation& exec,
+                                            bool has_tag);
+
+// Judges an EXEC that has just been aborted. `operations` is the history of its object so far.
+// REQUIRES: the key has no tag, and WATCH saw it present and without an expiry. Otherwise the store
+// may write the object by itself.
+std::optional<std::string> FindNeedlessAbort(const std::vector<Operation>& operations,
+                                             const Operation& watch, const Operation& exec);
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_ORACLES_TRANSACTIONS_H_

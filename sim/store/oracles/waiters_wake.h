@@ -1,0 +1,34 @@
+// Oracle "waiters wake": a blocked request does not keep waiting while an element is available.
+// Without faults, its node reads the object again within a bound after each write. A node that is
+// cut off refuses its waiters, but a move of their key does not make it refuse them.
+// sim/store/workload/cancelled_wait.cc checks the preconditions and the last two promises.
+#ifndef PAXOSSTORE_SIM_STORE_ORACLES_WAITERS_WAKE_H_
+#define PAXOSSTORE_SIM_STORE_ORACLES_WAITERS_WAKE_H_
+
+#include <vector>
+
+#include "core/base/ids.h"
+#include "core/runtime/time.h"
+#include "sim/store/history/history.h"
+
+namespace paxosstore::sim {
+
+inline constexpr char kWaitersWakeName[] = "waiters wake";
+
+// A blocking request without an id that its node has answered.
+struct EndedWait {
+  Instant arrived_at, answered_at;
+  // The entry in which the request took an element, or else the last entry that it read. It is 0 if
+  // there is neither.
+  EntryId version;
+  bool took = false;
+};
+
+// Returns a write to which the waiter has not reacted within `bound`, or null. `operations` is the
+// history of its object so far.
+const Operation* FindOverslept(const std::vector<Operation>& operations, const EndedWait& wait,
+                               Duration bound);
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_ORACLES_WAITERS_WAKE_H_

@@ -1,0 +1,66 @@
+// Oracle "damage is noticed": a store whose disk has one damaged file refuses to start, knows that
+// it has lost data, reports errors when it reads, or has all its data. It never returns wrong or
+// outdated data as if nothing had happened.
+//
+// The probe damages copies of a disk (image_damage.h) and opens the log or the engines on them. So
+// it tries much more damage than the cluster could survive, and changes nothing of the run.
+#ifndef PAXOSSTORE_SIM_STORE_PROBE_DAMAGE_PROBE_H_
+#define PAXOSSTORE_SIM_STORE_PROBE_DAMAGE_PROBE_H_
+
+#include <cstdint>
+#include <deque>
+#include <optional>
+#include <string>
+
+#include "core/paxoslog/generations.h"
+#include "sim/store/probe/image_damage.h"
+#include "sim/store/probe/recovery.h"
+#include "sim/store/world/world.h"
+
+namespace paxosstore::sim {
+
+// Probes the disk of one shard of one node.
+class DamageProbe {
+ public:
+  static constexpr char kName[] = "damage is noticed";
+
+  // The world must outlive the probe.
+  DamageProbe(World* world, NodeId node, ShardId shard)
+      : world_(world), node_(node), shard_(shard) {}
+
+  // Call this at every boundary of a sync. It remembers earlier states of the disk.
+  void Observe(RandomStream& random);
+  // Tries a few kinds of damage. Does nothing unless the disk is undamaged and the shard runs in
+  // this process.
+  void Probe(RandomStream& random);
+
+ private:
+  // What the log held durably at some time.
+  struct Sample {
+    Instant at;
+    uint64_t last_record;
+    Generations generations;
+  };
+
+  ReplicaHost& host() const { return world_->host(node_, shard_); }
+  void ProbeLog(const DamageSources& sources, RandomStream& random);
+  // Returns what is wrong with the store that was opened on the damaged image, or nullopt.
+  std::optional<std::string> JudgeLog(const ImageDamage& damage, Recovery& damaged,
+                                      EntryStore& intact) const;
+  std::optional<std::string> CompareLogs(const ImageDamage& damage, EntryStore& damaged,
+                                         EntryStore& intact) const;
+  // Returns the newest sample that the store has had the time to record in a second file, or null.
+  const Sample* Settled() const;
+
+  World* const world_;
+  const NodeId node_;
+  const ShardId shard_;
+  std::deque<Sample> samples_;  // The samples since the last start of the shard, oldest first.
+  uint64_t life_ = 0;
+  uint64_t boundaries_ = 0;
+  SimDirectory::Names earlier_;
+};
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_PROBE_DAMAGE_PROBE_H_

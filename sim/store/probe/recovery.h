@@ -1,0 +1,42 @@
+// Runs only the recovery code on the image of a disk: with its own event queue, without network and
+// shard.
+#ifndef PAXOSSTORE_SIM_STORE_PROBE_RECOVERY_H_
+#define PAXOSSTORE_SIM_STORE_PROBE_RECOVERY_H_
+
+#include <memory>
+#include <optional>
+
+#include "core/paxoslog/entry_store.h"
+#include "sim/kernel/determinism_hash.h"
+#include "sim/kernel/event_queue.h"
+#include "sim/kernel/sim_executor.h"
+#include "sim/store/probe/image_disk.h"
+#include "storage/options.h"
+
+namespace paxosstore::sim {
+
+class Recovery {
+ public:
+  // Runs until the store is open and durable, or has failed.
+  Recovery(DiskImage image, const storage::StoreOptions& options);
+  Recovery(const Recovery&) = delete;
+  Recovery& operator=(const Recovery&) = delete;
+
+  const absl::Status& status() const { return status_; }
+  // REQUIRES: status() is OK.
+  EntryStore& store() { return *store_; }
+  // Returns the files as recovery has left them.
+  const DiskImage& image() const { return disk_.image(); }
+
+ private:
+  DeterminismHash hash_;
+  EventQueue queue_;
+  SimExecutor executor_;
+  ImageDisk disk_;
+  absl::Status status_;
+  std::unique_ptr<EntryStore> store_;
+};
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_PROBE_RECOVERY_H_

@@ -1,0 +1,88 @@
+// The keys of one object in the reference model. Each data type is the standard container that
+// resembles it most.
+#ifndef PAXOSSTORE_SIM_STORE_REFERENCE_STATE_H_
+#define PAXOSSTORE_SIM_STORE_REFERENCE_STATE_H_
+
+#include <compare>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <variant>
+#include <vector>
+
+namespace paxosstore::sim::reference {
+
+using Hash = std::map<std::string, std::string>;
+using List = std::vector<std::string>;
+using Set = std::set<std::string>;
+// Maps members to their scores. Scores are only added and compared, which gives the same result on
+// every machine.
+using SortedSet = std::map<std::string, double>;
+
+struct Stream {
+  using Id = std::pair<int64_t, int64_t>;
+  struct Group {
+    Id delivered;                       // the last entry that a consumer has got
+    std::map<Id, std::string> pending;  // maps unacknowledged entries to their consumers
+    friend auto operator<=>(const Group&, const Group&) = default;
+  };
+
+  std::map<Id, std::vector<std::string>> entries;
+  Id last;  // the greatest id that was ever added
+  std::map<std::string, Group> groups;
+  friend auto operator<=>(const Stream&, const Stream&) = default;
+};
+
+struct Table {
+  struct Column {
+    std::string name;
+    bool is_number = false;
+    bool is_key = false;
+    bool has_index = false;
+    friend auto operator<=>(const Column&, const Column&) = default;
+  };
+  using Cell = std::variant<std::monostate, int64_t, std::string>;  // the first one is NULL
+  using Cells = std::vector<Cell>;
+
+  std::vector<Column> columns;
+  std::map<Cells, Cells> rows;  // maps the cells of the primary key to all cells
+  friend auto operator<=>(const Table&, const Table&) = default;
+};
+
+using Value = std::variant<std::string, Hash, List, Set, SortedSet, Stream, Table>;
+
+// A key expires at some time between these two, in Unix milliseconds. The exact time is unknown if
+// the time at which its time to live began is unknown.
+struct Deadline {
+  int64_t min = 0;
+  int64_t max = 0;
+  friend auto operator<=>(const Deadline&, const Deadline&) = default;
+};
+
+struct Entry {
+  // Never null. Copies of a state share their values until one of them changes (Call::Edit).
+  std::shared_ptr<Value> value;
+  std::optional<Deadline> deadline;
+};
+// These compare the values, not their addresses.
+bool operator==(const Entry& a, const Entry& b);
+std::partial_ordering operator<=>(const Entry& a, const Entry& b);
+
+using State = std::map<std::string, Entry>;
+
+// Returns the answer of TYPE for such a value.
+std::string TypeOf(const Value& value);
+// Returns true for a hash, list, set or sorted set without elements. No key holds such a value.
+bool IsEmptyCollection(const Value& value);
+// Estimates the memory of a state that shares nothing. The result is the same in every build.
+uint64_t BytesOf(const State& state);
+// Returns a description for people, such as `k = "a", h = {f: "1"}`.
+std::string InWords(const State& state);
+
+}  // namespace paxosstore::sim::reference
+
+#endif  // PAXOSSTORE_SIM_STORE_REFERENCE_STATE_H_

@@ -1,0 +1,100 @@
+// A replica that runs in this process, on the given implementations of core/runtime.
+#ifndef PAXOSSTORE_SIM_STORE_REPLICA_NATIVE_REPLICA_H_
+#define PAXOSSTORE_SIM_STORE_REPLICA_NATIVE_REPLICA_H_
+
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "core/cluster/placement.h"
+#include "core/forward/router.h"
+#include "core/runtime/clock.h"
+#include "core/runtime/disk.h"
+#include "core/runtime/executor.h"
+#include "core/runtime/network.h"
+#include "core/runtime/random.h"
+#include "sim/store/replica/replica.h"
+#include "storage/stores.h"
+
+namespace paxosstore::sim {
+
+class StoreShadow;
+struct CheckedStores;
+
+// All pointers outlive the replica.
+struct ReplicaSeam {
+  NodeId self;
+  ShardId shard;
+  const Placement* placement;
+  Clock* clock;
+  Executor* executor;
+  Disk* disk;
+  Network* network;
+  Random* random;
+  // The zone of every node. If the map is empty, only the initial members exist.
+  std::map<NodeId, std::string> zones = {};
+  bool parts_move = false;        // Whether WorldOptions::parts is set.
+  StoreShadow* shadow = nullptr;  // The shadow checks the stores. It may be null.
+};
+
+// Makes replicas that do not run in this process.
+class ReplicaMaker {
+ public:
+  virtual ~ReplicaMaker() = default;
+  // Returns null if this replica runs in this process.
+  virtual std::unique_ptr<Replica> Make(const ReplicaSeam& seam, ReplicaEvents* events) = 0;
+  // Returns the newest data format that the binary of this replica reads, or nullopt if the replica
+  // runs in this process. The interfaces in `seam` may be null.
+  virtual std::optional<uint32_t> ReadsUpto(const ReplicaSeam& seam) = 0;
+};
+
+class NativeReplica final : public Replica {
+ public:
+  NativeReplica(const ReplicaSeam& seam, ReplicaEvents* events) : seam_(seam), events_(events) {}
+
+  void Start(const ReplicaOptions& options) override;
+  bool serves() const override { return serves_; }
+  bool holds() const override { return shard_ != nullptr; }
+  void Submit(Request request, ResultFn done) override;
+  ShardStats stats() const override;
+  absl::StatusOr<uint64_t> Prepare() override { return router_->lifecycle().Prepare(); }
+  bool DrainSlots(const SlotSet& slots) override { return router_->DrainSlots(slots); }
+  absl::Status ChangeMembers(ConfigurationId seen, const MemberChange& change) override {
+    return router_->lifecycle().ChangeMembers(seen, change);
+  }
+  Standing standing() const override;
+  Generations generations() const override { return stores_.entries->generations(); }
+  absl::StatusOr<LogState> Load(const std::string& object) const override;
+  EntryId Applied(const std::string& object) const override;
+  bool MayBeMadeAnew(const std::string& object, EntryId after) const override;
+  LogState Inspect(const std::string& object) const override { return shard_->Inspect(object); }
+  Shard::Elements InspectElements(const std::string& object) const override {
+    return shard_->InspectElements(object);
+  }
+
+  Router& router() { return *router_; }
+  Shard* shard() const { return shard_.get(); }
+  const EntryStore& entries() const { return *stores_.entries; }
+  StorageEngine& engine() const;
+
+ private:
+  void Open();
+  EngineHooks MakeHooks();
+  void OnOpened(const absl::Status& status);
+  void Close();
+  void BeginToServe();
+
+  const ReplicaSeam seam_;
+  ReplicaEvents* const events_;
+  ReplicaOptions options_;
+  bool serves_ = false;
+  std::optional<Router> router_;
+  storage::Stores stores_;
+  std::shared_ptr<CheckedStores> checked_;  // Null if there is no shadow.
+  std::unique_ptr<Shard> shard_;            // Destroyed first, because it uses the stores.
+};
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_REPLICA_NATIVE_REPLICA_H_

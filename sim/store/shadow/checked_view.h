@@ -1,0 +1,39 @@
+// Compares every answer of an engine's snapshot, and of its cursors, with a map of the elements.
+#ifndef PAXOSSTORE_SIM_STORE_SHADOW_CHECKED_VIEW_H_
+#define PAXOSSTORE_SIM_STORE_SHADOW_CHECKED_VIEW_H_
+
+#include <memory>
+#include <string>
+#include <string_view>
+
+#include "core/elements/element_view.h"
+#include "sim/store/shadow/engine_shadow.h"
+#include "sim/store/shadow/shadow_context.h"
+
+namespace paxosstore::sim {
+
+// The elements that the reads of one object must return.
+struct ExpectedElements {
+  const ShadowContext* context;
+  std::string object;
+  std::shared_ptr<const ElementMap> elements;
+
+  void Fail(const std::string& what) const;
+  // Reports a failure unless the disk is harmed (ShadowContext::harmed), which allows errors.
+  void CheckError(const absl::Status& error) const;
+  // `value` is what a read has returned for the element; null means that there is none.
+  void CheckElement(std::string_view name, const std::string* value) const;
+  void CheckGet(std::string_view name, const absl::StatusOr<bool>& found,
+                const std::string& value) const;
+};
+
+// Returns a view that forwards all calls to `view`. The context must outlive it.
+std::unique_ptr<ElementView> NewCheckedView(std::unique_ptr<ElementView> view,
+                                            ExpectedElements expected);
+
+// Returns the beginning of a name or value in quotes, with escapes, for a failure message.
+std::string QuoteBytes(std::string_view bytes);
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_SHADOW_CHECKED_VIEW_H_

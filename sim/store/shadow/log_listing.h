@@ -1,0 +1,20 @@
+// Compares everything that a log says about its objects without reading the disk (StoredObjects)
+// with the shadow: the lists in all orders, the summaries and the counts.
+#ifndef PAXOSSTORE_SIM_STORE_SHADOW_LOG_LISTING_H_
+#define PAXOSSTORE_SIM_STORE_SHADOW_LOG_LISTING_H_
+
+#include <optional>
+#include <string>
+
+#include "core/paxoslog/stored_objects.h"
+#include "sim/store/shadow/log_shadow.h"
+
+namespace paxosstore::sim {
+
+// Returns the first difference, in words. Takes time in proportion to the number of objects, and
+// compares nothing while the shadow does not know the state of one of them.
+std::optional<std::string> FindWrongListing(const StoredObjects& store, const LogShadow& shadow);
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_SHADOW_LOG_LISTING_H_

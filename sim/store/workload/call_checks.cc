@@ -1,0 +1,73 @@
+#include "sim/store/workload/call_checks.h"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+
+#include "core/model/object_state.h"
+#include "sim/store/oracles/exactly_once.h"
+#include "sim/store/oracles/pipeline_order.h"
+#include "sim/store/oracles/transactions.h"
+
+namespace paxosstore::sim {
+namespace {
+
+// In older data formats, an aborted transaction is an entry and so aborts others.
+bool AllCompareVersions(World& world, const std::string& object) {
+  return std::ranges::all_of(world.nodes(), [&](NodeId node) {
+    return world.HostOf(node, object).data_format() >= kDataFormatOfMembers;
+  });
+}
+
+std::optional<std::string> FindWrongExec(World& world, const Call& watch, const Call& exec) {
+  const uint32_t object = exec.terms().handle.object;
+  const SeenKey& seen = exec.terms().unchanged.at(0);
+  const bool has_tag = seen.key != world.options().objects[object];
+  if (exec.operation().fate == Fate::kOk) {
+    return FindMissedChange(watch.operation(), exec.operation(), has_tag);
+  }
+  const std::optional<model::KeyEntry> key = model::DecodeKeyEntry(seen.content);
+  if (has_tag || !key.has_value() || key->expires_at_ms != 0) return std::nullopt;
+  if (!AllCompareVersions(world, seen.key)) return std::nullopt;
+  return FindNeedlessAbort(world.history().of(object), watch.operation(), exec.operation());
+}
+
+// A connection takes new requests only while one is open, so its calls are the client's last ones.
+std::optional<std::string> FindWrongOrder(const std::deque<Call>& calls, const Call& call) {
+  const uint64_t connection = call.terms().connection;
+  for (auto other = calls.rbegin();
+       other != calls.rend() && other->terms().connection == connection; ++other) {
+    if (&*other == &call) continue;
+    const bool is_earlier = other->terms().number < call.terms().number;
+    const Call& earlier = is_earlier ? *other : call;
+    const Call& later = is_earlier ? call : *other;
+    const bool are_adjacent = earlier.terms().number + 1 == later.terms().number &&
+                              earlier.arrives_at() == later.arrives_at();
+    auto wrong = FindOvertaking(earlier.operation(), later.operation(), are_adjacent);
+    if (wrong.has_value()) return wrong;
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+void CheckEndedCall(World& world, const std::deque<Call>& calls, const Call& call) {
+  if (call.answer().outcome != Outcome::kOk) return;
+  const auto report = [&](const char* oracle, const std::optional<std::string>& wrong) {
+    if (wrong.has_value()) world.judge().Fail(oracle, *wrong);
+  };
+  switch (call.terms().kind) {
+    case OperationKind::kExec:
+      return report(kWatchIsolatesName, FindWrongExec(world, calls[calls.size() - 2], call));
+    case OperationKind::kPipelined:
+      return report(kPipelineOrderName, FindWrongOrder(calls, call));
+    case OperationKind::kFutureToken:
+      return report(ExactlyOnce::kName, "a token from the future, which makes the requests of " +
+                                            std::string("others expire, was accepted: ") +
+                                            ToString(call.operation()));
+    default:
+      return;
+  }
+}
+
+}  // namespace paxosstore::sim

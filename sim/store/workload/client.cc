@@ -1,0 +1,187 @@
+#include "sim/store/workload/client.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "core/base/planted_bug.h"
+#include "sim/store/workload/call_checks.h"
+
+namespace paxosstore::sim {
+namespace {
+
+// In Unix microseconds. No clock fault reaches this time.
+constexpr uint64_t kFarFutureToken = uint64_t{1} << 60;
+
+// Half of the requests of a pipeline are sent together with the one before.
+Duration DrawPipelineGap(const ClientDraws& draws, uint64_t operation) {
+  RandomStream random = draws.At(Purpose::kThink, operation, 0);
+  if (random.Below(2) == 0) return {};
+  return random.Between({}, Microseconds(int64_t{50} << random.Below(8)));
+}
+
+}  // namespace
+
+Client::Client(ClientContext context, uint32_t number)
+    : session_{context, number,
+               context.world->queue().AddActor("client " + std::to_string(number))},
+      known_(context.spec->objects),
+      must_read_(context.spec->objects) {
+  TakeNewName();
+  for (const ScriptedOperation& operation : context.spec->script) {
+    if (operation.client == number) plan_.push_back(operation);
+  }
+}
+
+void Client::TakeNewName() {
+  name_ = ClientId(++*session_.context.client_ids);
+  sequence_ = 0;
+}
+
+void Client::ExpectAnswers() {
+  session_.answers_expected = true;
+  if (session_.spec().script.empty()) plan_.clear();
+  if (!calls_.empty()) calls_.back().RenewAttempts();
+}
+
+bool Client::Joins(const ScriptedOperation& next) const {
+  if (next.kind != OperationKind::kPipelined || calls_.empty()) return false;
+  const Call& last = calls_.back();
+  const std::vector<model::Command>& commands = last.operation().commands;
+  const bool blocks = commands.size() == 1 && commands[0].WaitMs().has_value();
+  return last.terms().kind == OperationKind::kPipelined && last.terms().number == operations_ &&
+         last.terms().handle.object == next.object && !blocks;
+}
+
+void Client::ScheduleNext() {
+  const bool is_scripted = !session_.spec().script.empty();
+  if (is_scheduled_ || (is_scripted && plan_.empty())) return;
+  if (open_ > 0 && (plan_.empty() || !Joins(plan_.front()))) return;
+  Duration pause;
+  if (is_scripted) {
+    pause = std::max(plan_.front().at - session_.world().now(), Duration());
+  } else if (open_ > 0) {
+    pause = DrawPipelineGap(session_.draws(), operations_ + 1);
+  } else {
+    pause = session_.draws().Think(operations_ + 1);
+  }
+  is_scheduled_ = true;
+  session_.After(pause, [this] { BeginNext(); });
+}
+
+void Client::BeginNext() {
+  is_scheduled_ = false;
+  if (session_.stopped || (plan_.empty() && open_ > 0)) return;
+  const Instant now = session_.world().now();
+  const bool is_scripted = !session_.spec().script.empty();
+  if (!is_scripted && now < paused_until_) {
+    session_.After(paused_until_ - now, [this] { ScheduleNext(); });
+    return;
+  }
+  if (plan_.empty()) {
+    const uint64_t unique = uint64_t{session_.number} * 10'000'000 + operations_ + 1;
+    plan_ = DrawPlan(session_, operations_ + 1, unique, must_read_);
+  }
+  ScriptedOperation next = std::move(plan_.front());
+  plan_.pop_front();
+  next.client = session_.number;
+  next.number = operations_ = is_scripted ? next.number : operations_ + 1;
+  next.at = now;
+  if (open_ > 0) next.node = calls_.back().terms().first_node;
+  if (next.node == NodeId()) next.node = session_.draws().FirstNode(operations_, last_good_);
+  if (session_.context.record != nullptr) session_.context.record->push_back(next);
+  if (next.kind != OperationKind::kList) return BeginCall(std::move(next));
+  ++open_;
+  listings_.emplace_back(&session_, next, [this, is_scripted](const std::vector<uint32_t>& found) {
+    --open_;
+    if (!is_scripted && !session_.answers_expected) {
+      plan_ = DrawAfterListing(session_, operations_, found);
+    }
+    ScheduleNext();
+  });
+}
+
+void Client::BeginCall(ScriptedOperation operation) {
+  Call::Terms terms;
+  terms.kind = operation.kind;
+  terms.number = operation.number;
+  terms.first_node = operation.node;
+  if (terms.kind == OperationKind::kExec) {
+    const std::optional<SeenKey> watched = WatchedFor(operation);
+    if (watched.has_value()) terms.unchanged = {*watched};
+    if (!watched.has_value()) terms.kind = OperationKind::kPlain;
+  }
+  if (open_ > 0) {
+    TakeNewName();  // Operations under one client id must not overlap in a history.
+    terms.connection = calls_.back().terms().connection;
+    terms.behind = open_;
+    terms.arrives_from = calls_.back().arrives_at();
+  } else if (terms.kind == OperationKind::kPipelined) {
+    terms.connection = uint64_t{session_.number} << 32 | operation.number;
+  }
+  if (!PLANTED_BUG(kClientReusesNumber) || sequence_ == 0) ++sequence_;
+  terms.id = MakeId(operation);
+  terms.handle = session_.world().history().Start(
+      operation.object, name_, sequence_, std::move(operation.commands), session_.world().now());
+  if (ClientObserver* observer = session_.context.observer) {
+    observer->OnBegin(session_.number, terms.handle);
+  }
+  ++open_;
+  calls_.emplace_back(&session_, std::move(terms), [this](Call& call) { OnCallEnded(call); })
+      .Begin();
+  ScheduleNext();
+}
+
+std::optional<RequestId> Client::MakeId(const ScriptedOperation& operation) const {
+  if (operation.kind == OperationKind::kPipelined || operation.kind == OperationKind::kLongWait) {
+    return std::nullopt;
+  }
+  if (operation.kind == OperationKind::kFutureToken) {
+    return RequestId{name_, sequence_, EntryId(), false, kFarFutureToken};
+  }
+  // A client that expects an answer must be able to ask again.
+  if (!session_.answers_expected && session_.draws()
+                                        .At(Purpose::kCommand, operation.number, 1)
+                                        .Chance(session_.spec().nameless)) {
+    return std::nullopt;
+  }
+  const uint64_t token = session_.spec().once ? session_.known_token : 0;
+  return RequestId{name_, sequence_, token == 0 ? known_[operation.object] : EntryId(), false,
+                   token};
+}
+
+std::optional<SeenKey> Client::WatchedFor(const ScriptedOperation& exec) const {
+  if (calls_.empty() || calls_.back().terms().kind != OperationKind::kWatch) return std::nullopt;
+  const Operation& watch = calls_.back().operation();
+  const model::Command& read = watch.commands[0];
+  if (watch.fate != Fate::kOk || exec.commands.size() < 2 || read.spec != exec.commands[0].spec ||
+      read.args != exec.commands[0].args) {
+    return std::nullopt;
+  }
+  return SeenKey{std::string(read.Key(0)), calls_.back().answer().replies.at(0).text,
+                 watch.version};
+}
+
+void Client::OnCallEnded(const Call& call) {
+  --open_;
+  const uint32_t object = call.terms().handle.object;
+  const std::optional<RequestId>& id = call.terms().id;
+  // A client that expects answers stops preferring a node that is permanently down.
+  if (session_.answers_expected && last_good_ != NodeId() && !session_.world().running(last_good_))
+    last_good_ = NodeId();
+  if (call.answer().outcome == Outcome::kOk) {
+    ++progress_;
+    last_good_ = call.answered_by();
+    known_[object] = std::max(known_[object], call.answer().version);
+    must_read_[object] = false;
+  } else if (call.answer().outcome == Outcome::kExpired) {
+    must_read_[object] = !id.has_value() || id->token == 0;
+  }
+  // The request may still take effect, so it must not be mistaken for an older request of the same
+  // client id.
+  if (call.operation().fate == Fate::kUnknown) TakeNewName();
+  CheckEndedCall(session_.world(), calls_, call);
+  ScheduleNext();
+}
+
+}  // namespace paxosstore::sim

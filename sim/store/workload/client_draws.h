@@ -1,0 +1,47 @@
+// The random choices of one client about its operations. A client of the simulator and one of real
+// nodes (tools/paxsim/real) draw in the same way, so a seed gives the same requests in both.
+#ifndef PAXOSSTORE_SIM_STORE_WORKLOAD_CLIENT_DRAWS_H_
+#define PAXOSSTORE_SIM_STORE_WORKLOAD_CLIENT_DRAWS_H_
+
+#include <cstdint>
+
+#include "core/base/ids.h"
+#include "sim/kernel/decisions.h"
+#include "sim/store/workload/workload_spec.h"
+
+namespace paxosstore::sim {
+
+class ClientDraws {
+ public:
+  // `actor` identifies the client. The cluster has the nodes 1 to `nodes`. The pointers must
+  // outlive this object.
+  ClientDraws(Decisions* decisions, const WorkloadSpec* spec, ActorId actor, uint32_t nodes)
+      : decisions_(decisions), spec_(spec), actor_(actor), nodes_(nodes) {}
+
+  RandomStream At(Purpose purpose, uint64_t operation, uint64_t ordinal) const {
+    return decisions_->At(purpose, {actor_.value(), static_cast<int64_t>(operation), ordinal},
+                          actor_);
+  }
+
+  // Returns the pause before this operation.
+  Duration Think(uint64_t operation) const;
+  // Returns the node for the first attempt. `last_good` is the node that answered the client's last
+  // successful operation, or 0 if there is none.
+  NodeId FirstNode(uint64_t operation, NodeId last_good) const;
+  // Returns the node for the next attempt, after `attempts` attempts. The result differs from
+  // `last` unless there is only one node.
+  NodeId OtherNode(uint64_t operation, uint32_t attempts, NodeId last) const;
+  Duration RetryPause(uint64_t operation, uint32_t attempts) const;
+  // Returns true if the client gives up after this attempt has timed out.
+  bool Abandons(uint64_t operation, uint32_t attempts) const;
+
+ private:
+  Decisions* const decisions_;
+  const WorkloadSpec* const spec_;
+  const ActorId actor_;
+  const uint32_t nodes_;
+};
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_WORKLOAD_CLIENT_DRAWS_H_

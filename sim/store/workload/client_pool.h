@@ -1,0 +1,71 @@
+// All simulated clients of a run.
+#ifndef PAXOSSTORE_SIM_STORE_WORKLOAD_CLIENT_POOL_H_
+#define PAXOSSTORE_SIM_STORE_WORKLOAD_CLIENT_POOL_H_
+
+#include <algorithm>
+#include <cstdint>
+#include <memory>
+#include <vector>
+
+#include "sim/store/workload/client.h"
+
+namespace paxosstore::sim {
+
+class ClientPool {
+ public:
+  // REQUIRES: the world's objects are ObjectNames(spec). The world must outlive the pool, and none
+  // of its events may run after the pool is gone. If `record` is not null, each operation is
+  // appended to it when it begins. If `observer` is not null, it must outlive the pool.
+  ClientPool(World* world, const WorkloadSpec& spec,
+             std::vector<ScriptedOperation>* record = nullptr, ClientObserver* observer = nullptr)
+      : spec_(spec), commands_(&spec_) {
+    const ClientContext context{world,        &spec_, &commands_, &counters_,
+                                &client_ids_, record, observer};
+    for (uint32_t i = 1; i <= spec_.clients; ++i) {
+      clients_.push_back(std::make_unique<Client>(context, i));
+    }
+  }
+
+  void Begin() {
+    for (auto& client : clients_) client->Begin();
+  }
+  void Stop() {
+    for (auto& client : clients_) client->Stop();
+  }
+  // No client draws a new operation before `until`.
+  void PauseUntil(Instant until) {
+    for (auto& client : clients_) client->PauseUntil(until);
+  }
+  void ResetProgress() {
+    for (auto& client : clients_) client->ResetProgress();
+  }
+  // Returns true if every client has had this many operations answered since ResetProgress.
+  bool AllProgressed(uint32_t operations) const {
+    return std::ranges::all_of(
+        clients_, [&](const auto& client) { return client->progress() >= operations; });
+  }
+  // Returns true if no client has an open operation.
+  bool idle() const {
+    return std::all_of(clients_.begin(), clients_.end(), [](const auto& c) { return c->idle(); });
+  }
+  // See Client::ExpectAnswers. Also ends all faults of the clients' links; clients do not give up
+  // early any more.
+  void ExpectAnswers() {
+    spec_.loss = {};
+    spec_.links = {};
+    spec_.abandon = {};
+    for (auto& client : clients_) client->ExpectAnswers();
+  }
+  const ClientCounters& counters() const { return counters_; }
+
+ private:
+  WorkloadSpec spec_;
+  const CommandMaker commands_;
+  ClientCounters counters_;
+  uint64_t client_ids_ = 0;
+  std::vector<std::unique_ptr<Client>> clients_;
+};
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_WORKLOAD_CLIENT_POOL_H_

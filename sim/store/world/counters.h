@@ -1,0 +1,18 @@
+// Sums of counters, over incarnations, shards and nodes.
+#ifndef PAXOSSTORE_SIM_STORE_WORLD_COUNTERS_H_
+#define PAXOSSTORE_SIM_STORE_WORLD_COUNTERS_H_
+
+#include "core/replica/context/shard_stats.h"
+
+namespace paxosstore::sim {
+
+// Adds the counters since the start, but not the current values.
+inline void AddSinceStart(const ShardStats& from, ShardStats* to) {
+  for (const ShardCounter& counter : kShardCounters) {
+    if (counter.group != CounterGroup::kNow) to->*counter.value += from.*counter.value;
+  }
+}
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_WORLD_COUNTERS_H_

@@ -1,0 +1,32 @@
+// Preconditions of the promises that the store makes only while nothing goes wrong.
+#ifndef PAXOSSTORE_SIM_STORE_WORLD_FAULT_FREE_H_
+#define PAXOSSTORE_SIM_STORE_WORLD_FAULT_FREE_H_
+
+#include <string_view>
+
+#include "sim/store/world/world.h"
+
+namespace paxosstore::sim {
+
+// Returns true if the links lose nothing, and every node has been healthy from some time before
+// `since` until now. That time lets the nodes notice each other. One node may be in a planned stop,
+// and the members may change.
+bool IsFaultFreeSince(World& world, Instant since);
+
+// Returns true if IsFaultFreeSince holds, no node is stopping, and the store has made no rare
+// choice (core/base/buggify.h) since then.
+bool IsUndisturbedSince(World& world, Instant since);
+
+// Returns true if the cluster has bootstrapped, and the run has had neither a fault nor a rare
+// choice.
+bool WasNeverDisturbed(World& world);
+
+// Returns the longest time that a message, a sync and the answer take without faults.
+Duration LongestRoundTrip(const WorldOptions& options);
+
+// Returns the id of the newest configuration of the object's shard.
+ConfigurationId ConfigurationOfObject(const World& world, std::string_view object);
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_WORLD_FAULT_FREE_H_

@@ -1,0 +1,37 @@
+// Observes the processes of a world. Observing changes nothing.
+#ifndef PAXOSSTORE_SIM_STORE_WORLD_NODE_OBSERVER_H_
+#define PAXOSSTORE_SIM_STORE_WORLD_NODE_OBSERVER_H_
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "core/base/ids.h"
+
+namespace paxosstore::sim {
+
+enum class NodeChange : uint8_t {
+  kStarts,
+  kServes,  // All shards of the node serve.
+  kLosesPower,
+  kIsKilled,
+  kStops,           // The node's store has failed.
+  kRefusesToStart,  // The node's store cannot be opened.
+  kPauses,
+  kResumes,
+};
+
+class NodeObserver {
+ public:
+  virtual ~NodeObserver() = default;
+
+  // `why` is the store's error, for kStops and kRefusesToStart.
+  virtual void OnNode(NodeId node, NodeChange change, std::string_view why) = 0;
+};
+
+// Returns a text such as "refuses to start: segment 3: ...".
+std::string InWords(NodeChange change, std::string_view why);
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_WORLD_NODE_OBSERVER_H_

@@ -1,0 +1,52 @@
+// Stops nodes as SIGTERM stops a real one: the node refuses new requests, answers the open ones,
+// drains its shards and exits.
+//
+// Oracle "planned changes are clean": without faults, a stop ends in time, and neither a stop nor a
+// change of members leaves the outcome of a request unknown.
+#ifndef PAXOSSTORE_SIM_STORE_WORLD_PLANNED_STOPS_H_
+#define PAXOSSTORE_SIM_STORE_WORLD_PLANNED_STOPS_H_
+
+#include <cstddef>
+#include <map>
+
+#include "core/messages/request.h"
+#include "sim/store/world/world.h"
+
+namespace paxosstore::sim {
+
+class PlannedStops {
+ public:
+  static constexpr char kName[] = "planned changes are clean";
+
+  // No event of the world may run after this object is destroyed.
+  explicit PlannedStops(World* world) : world_(world) {}
+
+  // Begins to stop the node. A node that does not serve, or that runs as a guest, is killed.
+  void Stop(NodeId node);
+  // Starts the node. If it is stopping, it starts after it has exited.
+  void Start(NodeId node);
+  // Kills the nodes that are still stopping.
+  void KillAll();
+
+ private:
+  struct Stopping {
+    Instant since;
+    bool is_draining = false;
+    size_t shards_drained = 0;
+    bool restarts = false;
+    TimerId poll = {};
+  };
+
+  bool IsStopping(NodeId node) const { return world_->host(node, ShardId(0)).stopping(); }
+  void Poll(NodeId node);
+
+  World* const world_;
+  std::map<NodeId, Stopping> stops_;  // The last stop of each node.
+};
+
+// Checks the `result` that `node` returns now for a request that arrived at `arrived`.
+void CheckOutcomeIsKnown(World& world, NodeId node, Instant arrived, const Result& result);
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_WORLD_PLANNED_STOPS_H_

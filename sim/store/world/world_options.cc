@@ -1,0 +1,67 @@
+#include "sim/store/world/world_options.h"
+
+#include <algorithm>
+
+namespace paxosstore::sim {
+namespace {
+
+uint32_t CountFounders(const WorldOptions& options) {
+  return options.founders > 0 ? options.founders : options.nodes;
+}
+
+bool HasRegions(const WorldOptions& options) { return options.between_regions > Duration(); }
+
+}  // namespace
+
+bool HasZones(const WorldOptions& options) {
+  return options.groups > 0 || options.parts > 0 || CountFounders(options) > kReplicasMax;
+}
+
+std::map<NodeId, std::string> ZonesOf(const WorldOptions& options) {
+  std::map<NodeId, std::string> zones;
+  for (uint32_t i = 0; i < options.nodes; ++i) {
+    const char* const region = !HasRegions(options)    ? ""
+                               : i < Placement::kZones ? "east/"
+                                                       : "west/";
+    zones[NodeId(i + 1)] =
+        region + ("zone-" + std::to_string(HasZones(options) ? i % Placement::kZones : i));
+  }
+  return zones;
+}
+
+std::set<NodeId> ReceiversWith(const WorldOptions& options, NodeId node) {
+  std::set<NodeId> receivers = {node};
+  for (NodeId other(1); HasRegions(options) && other.value() <= options.nodes;
+       other = other.Next()) {
+    if (!InDifferentRegions(options, node, other)) receivers.insert(other);
+  }
+  return receivers;
+}
+
+bool InDifferentRegions(const WorldOptions& options, NodeId one, NodeId other) {
+  return HasRegions(options) &&
+         (one.value() <= Placement::kZones) != (other.value() <= Placement::kZones);
+}
+
+uint32_t CountMovables(const WorldOptions& options) {
+  if (!HasZones(options)) return 0;
+  return options.parts > 0 ? options.parts : std::max(options.groups, 1u);
+}
+
+SlotSet SlotsOfMovable(const WorldOptions& options, uint32_t number) {
+  number %= std::max(CountMovables(options), 1u);
+  if (options.parts > 0) return *Slots().Part(number, options.parts);
+  return PlacementOf(options).SlotsOf(ShardId(number * options.shards));
+}
+
+Placement PlacementOf(const WorldOptions& options) {
+  const uint32_t count = CountFounders(options);
+  const uint32_t zones = count > kReplicasMax ? Placement::kZones : 1;
+  Placement::Nodes founders;
+  for (uint32_t zone = 0; zone < zones; ++zone) {
+    for (uint32_t i = zone; i < count; i += zones) founders.emplace_back(i + 1);
+  }
+  return Placement::Of(founders, options.shards, std::max(options.groups, 1u));
+}
+
+}  // namespace paxosstore::sim

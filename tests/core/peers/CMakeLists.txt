@@ -1,0 +1,3 @@
+paxosstore_test(core_peers_test
+  SOURCES cluster_time_test.cc planted_bugs_test.cc repair_pace_test.cc rtt_estimator_test.cc ../replica/planted_bug_cases.cc
+  LIBRARIES core_peers_planted LABELS unit)

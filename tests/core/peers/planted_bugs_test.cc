@@ -1,0 +1,16 @@
+#include "tests/core/replica/planted_bug_cases.h"
+
+namespace paxosstore {
+namespace {
+
+INSTANTIATE_TEST_SUITE_P(Peers, PlantedBugCases,
+                         testing::ValuesIn<PlantedBugCase>({
+                             {"kOwnClockDecides", "ClusterTime.IsThatOfTheMiddleClock"},
+                             {"kUsualLearntInRepair", "RepairPace.NobodyGetsUsedToARepair"},
+                             {"kRepairSlowForNobody", "RepairPace.WithoutClientsNothingWaits"},
+                             {"kRushStaysUsual", "RepairPace.NeitherAPastRushNorOneStallIsUsual"},
+                         }),
+                         PlantedBugCases::NameOf);
+
+}  // namespace
+}  // namespace paxosstore

@@ -1,3 +1,0 @@
-paxosstore_test(settings_test
-  SOURCES old_names_test.cc units_test.cc
-  LIBRARIES settings paxosstored_config_proto LABELS unit)

@@ -1,0 +1,106 @@
+// The oracles that watch how replicas evaluate commands, and the record that helps the checker.
+#include <gtest/gtest.h>
+
+#include "sim/store/oracles/request_log.h"
+#include "sim/store/oracles/size_limit.h"
+#include "sim/store/oracles/store_time.h"
+#include "tests/sim/store/history/history_builder.h"
+
+namespace paxosstore::sim {
+namespace {
+
+model::ObjectState StateAt(int64_t stamp_ms, int64_t expired_upto_ms) {
+  model::ObjectState state;
+  state.stamp_ms = stamp_ms;
+  state.margin_ms = stamp_ms - expired_upto_ms;
+  return state;
+}
+
+// Three nodes at a true time of 50,000 ms.
+struct StoreTimeTest : testing::Test {
+  bool Accepts(int64_t stamp_ms, int64_t expired_upto_ms, const std::vector<uint32_t>& ahead = {}) {
+    Judge judge{[] { return Moment(); }};
+    StoreTime oracle(&judge, {3, WallTime{0}, Seconds(1), false, [this] { return settled; }});
+    for (const uint32_t node : ahead) oracle.OnJump(NodeId(node), Seconds(60));
+    oracle.OnEvaluating(NodeId(1), "k", StateAt(stamp_ms, expired_upto_ms),
+                        Instant() + Seconds(50));
+    return !judge.failed();
+  }
+  bool settled = false;
+};
+
+TEST_F(StoreTimeTest, ATimeToLiveBeginsAtTheTrueTime) {
+  EXPECT_TRUE(Accepts(50'000, 49'900));
+  EXPECT_FALSE(Accepts(49'900, 49'899));
+  EXPECT_FALSE(Accepts(50'100, 49'900));
+}
+
+TEST_F(StoreTimeTest, OnlyTwoWrongClocksExpireKeysEarly) {
+  EXPECT_FALSE(Accepts(50'001, 50'001));
+  EXPECT_FALSE(Accepts(110'000, 109'999, {1}));
+  EXPECT_TRUE(Accepts(110'000, 109'999, {1, 2}));
+}
+
+TEST_F(StoreTimeTest, AClusterThatIsWellKnowsTheTime) {
+  EXPECT_TRUE(Accepts(model::kNoTime, model::kNoTime));
+  EXPECT_TRUE(Accepts(50'000, 45'000));
+  settled = true;
+  EXPECT_FALSE(Accepts(model::kNoTime, model::kNoTime));
+  EXPECT_FALSE(Accepts(50'000, 45'000));
+}
+
+struct SizeLimitTest : testing::Test {
+  void Choose(uint64_t entry, size_t bytes) {
+    Value value;
+    value.payload.resize(bytes);
+    oracle.OnChosen("k", EntryId(entry), value);
+  }
+  ResultFn Append() {
+    return oracle.Checked({"k", {MakeCommand("APPEND k x")}, {}}, [](Result) {});
+  }
+
+  const Result too_large{Outcome::kRefused, {}, {}, "the key would hold more than 1000", true};
+  Judge judge{[] { return Moment(); }};
+  SizeLimit oracle{&judge, 1000};
+};
+
+TEST_F(SizeLimitTest, NoEntryGrowsBeyondIt) {
+  Choose(1, 1000);
+  EXPECT_FALSE(judge.failed());
+  Choose(2, 1001);
+  EXPECT_TRUE(judge.failed());
+}
+
+TEST_F(SizeLimitTest, ARefusalNeedsALargeStateDuringTheRequest) {
+  Choose(1, 1000);
+  ResultFn early = Append();
+  Choose(2, 10);
+  std::move(early)(too_large);
+  EXPECT_FALSE(judge.failed());
+  Append()(too_large);
+  EXPECT_TRUE(judge.failed());
+}
+
+TEST(RequestLog, TellsThePlaceAndTheTimeOfARequestWithoutNameOrAnswer) {
+  const auto at = [](int64_t ms) { return Instant() + Milliseconds(ms); };
+  const Request request{"k", {MakeCommand("SET k v PX 9")}, {}};
+  History history(1);
+  RequestLog log({"k"});
+  log.OnEvaluating("k", StateAt(900, 899), at(1));
+  history.Start(0, ClientId(1), 1, request.commands, at(2));
+  log.OnEvaluating("k", StateAt(500, 480), at(3));
+  Value lost, chosen;
+  chosen.id.number = 2;
+  log.OnProposing(lost, request, {model::Reply::Null()}, at(3));
+  log.OnProposing(chosen, request, {model::Reply::Ok()}, at(3));
+  log.OnChosen("k", EntryId(7), chosen);
+  log.AddHints(&history);
+  log.AddTimes(&history);
+  const Operation& operation = history.of(0).at(0);
+  EXPECT_EQ(operation.effect_entry, EntryId(7));
+  EXPECT_EQ(operation.logged_replies, std::vector{model::Reply::Ok()});
+  EXPECT_EQ(operation.time, (reference::TimeBounds{500, 500, 480, 899, false}));
+}
+
+}  // namespace
+}  // namespace paxosstore::sim

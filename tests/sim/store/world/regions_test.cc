@@ -1,0 +1,147 @@
+// Two regions, each the home of half of the slots.
+#include "sim/store/world/operator.h"
+#include "tests/core/replica/planted_bug_cases.h"
+#include "tests/sim/store/world/cluster.h"
+
+namespace paxosstore::sim {
+namespace {
+
+// "b" lives on nodes 1 to 3, "a" on nodes 4 to 6.
+class TwoRegions : public Cluster {
+ public:
+  // `in_sets`: each half has a shard of its own.
+  explicit TwoRegions(Duration far, bool in_sets = false) : Cluster(With(far, in_sets), 1) {
+    operator_.Move(1, n4);
+    for (int i = 0; i < 600 && operator_.FindUnfinished().has_value(); ++i)
+      RunFor(Milliseconds(100));
+    EXPECT_EQ(operator_.FindUnfinished(), std::nullopt);
+    watch().set_tap([this](const Report& report) {
+      const auto* sent = std::get_if<SendReport>(&report);
+      if (sent != nullptr && InDifferentRegions(options(), sent->from, sent->to) &&
+          !std::holds_alternative<MembersNotice>(sent->message.body))
+        ++crossed;
+    });
+  }
+  // Of the slowest of 100 writes and as many reads.
+  Duration Count(NodeId node, const std::string& key) {
+    Duration slowest;
+    for (int i = 0; i < 200; ++i) {
+      const Instant begun = now();
+      EXPECT_EQ(Do(node, (i % 2 == 0 ? "INCR " : "GET ") + key)->outcome, Outcome::kOk);
+      slowest = std::max(slowest, now() - begun);
+    }
+    return slowest;
+  }
+
+  uint64_t crossed = 0;  // messages, but for those that tell of members
+
+ private:
+  static WorldOptions With(Duration far, bool in_sets) {
+    WorldOptions options = Options(6, /*repair=*/true);
+    options.founders = 3;
+    (in_sets ? options.groups : options.parts) = 2;
+    options.between_regions = far;
+    return options;
+  }
+
+  Operator operator_{this};
+};
+
+TEST(Regions, LocalRequestsNeedNothingOfTheOtherOne) {
+  TwoRegions cluster(Milliseconds(40));
+  EXPECT_LT(cluster.Count(n1, "b"), Milliseconds(40));
+  EXPECT_LT(cluster.Count(n4, "a"), Milliseconds(40));
+  cluster.Partition({{n1, n2, n3}, {n4, n5, n6}});
+  cluster.RunFor(Seconds(10));
+  EXPECT_LT(cluster.Count(n2, "b"), Milliseconds(40));
+  EXPECT_LT(cluster.Count(n5, "a"), Milliseconds(40));
+  EXPECT_EQ(cluster.crossed, 0u);
+  EXPECT_EQ(cluster.Ask(n1, "GET a"), "refused");
+}
+
+TEST(Regions, ARemoteRequestCrossesOnceAndComesBack) {
+  for (const int64_t ms : {5, 40, 150}) {
+    for (const bool in_sets : {false, true}) {
+      const Duration far = Milliseconds(ms);
+      SCOPED_TRACE(ToString(far));
+      TwoRegions cluster(far, in_sets);
+      ASSERT_FALSE(HasFailure());
+      cluster.Count(n1, "a");  // it learns how far they are
+      cluster.crossed = 0;
+      EXPECT_LT(cluster.Count(n1, "a"), far * 2 + Milliseconds(10));
+      // After 200 ms a second replica is asked, however long answers usually take.
+      EXPECT_LE(cluster.crossed, (far < Milliseconds(100) ? 2 : 4) * 200u + 20);
+      EXPECT_EQ(cluster.Ask(n4, "GET a"), "\"200\"");
+    }
+  }
+}
+
+// While slots move, their replicas are in both regions for a while.
+Duration SlowestOfFourWriters(bool have_read) {
+  WorldOptions options = Cluster::Options(5, /*repair=*/true);
+  options.between_regions = Milliseconds(15);
+  Cluster cluster(options, 1);
+  cluster.Partition({{n2, n3, n4, n5}, {n1}});
+  const std::vector<NodeId> writers = {n2, n3, n4, n5};
+  for (int i = 0; have_read && i < 4; ++i) {
+    for (const NodeId node : writers) cluster.Ask(node, "GET a");  // they learn how far they are
+  }
+  Duration slowest;
+  for (int round = 0; round < 100; ++round) {
+    const Instant begun = cluster.now();
+    std::vector<Cluster::Answer> answers;
+    for (const NodeId node : writers) answers.push_back(cluster.Begin(node, "INCR a"));
+    for (const Cluster::Answer& answer : answers)
+      cluster.RunUntil([&answer] { return answer->has_value(); }, Seconds(10));
+    // Without reads they learn it from their first conflicts.
+    if (have_read || round >= 4) slowest = std::max(slowest, cluster.now() - begun);
+  }
+  return slowest;
+}
+
+TEST(Regions, ProposersThatNeedTheOtherOneLetEachOtherFinish) {
+  // Two round trips for each, one after the other, are 240 ms.
+  EXPECT_LT(SlowestOfFourWriters(/*have_read=*/true), Milliseconds(330));
+  EXPECT_LT(SlowestOfFourWriters(/*have_read=*/false), Milliseconds(330));
+}
+
+TEST(Regions, TheOracleNoticesAQuestionToTheOtherOne) {
+  Judge judge([] { return Moment(); });
+  Regions regions(&judge, [](NodeId one, NodeId other) { return (one <= n3) != (other <= n3); });
+  regions.OnMembers(n1, ShardId(), Configuration::OfFounders({n1, n2, n3}));
+  regions.OnSend(n1, n2, ShardId(), ConfigurationId(), Message(ReadQuery{}));
+  regions.OnSend(n1, n4, ShardId(), ConfigurationId(), Message(ForwardReply{}));
+  regions.OnSend(n4, n1, ShardId(), ConfigurationId(), Message(ForwardQuery{}));
+  EXPECT_FALSE(judge.failed());
+  regions.OnSend(n1, n4, ShardId(), ConfigurationId(), Message(ReadQuery{}));
+  EXPECT_TRUE(judge.failed());
+}
+
+TEST(Regions, TheOracleNoticesThatALocalRequestIsPassedOnToTheOtherOne) {
+  Judge judge([] { return Moment(); });
+  Regions regions(&judge, [](NodeId one, NodeId other) { return (one <= n3) != (other <= n3); });
+  Configuration members = Configuration::OfFounders({n1, n2, n3, n4, n5, n6});
+  members.groups = {{{0, 8191}, {n1, n2, n3}}, {{8192, kSlots - 1}, {n4, n5, n6}}};
+  regions.OnMembers(n1, ShardId(), members);
+  ForwardQuery passed;
+  for (const char* object : {"a", "b"}) {
+    EXPECT_FALSE(judge.failed());
+    passed.request.object = object;
+    regions.OnSend(n1, n4, ShardId(), ConfigurationId(), Message(passed));
+  }
+  EXPECT_TRUE(judge.failed());
+}
+
+INSTANTIATE_TEST_SUITE_P(Regions, PlantedBugCases,
+                         testing::Values(PlantedBugCase{
+                             "kBackoffIgnoresDistance",
+                             "Regions.ARemoteRequestCrossesOnceAndComesBack"}),
+                         PlantedBugCases::NameOf);
+INSTANTIATE_TEST_SUITE_P(NearRegions, PlantedBugCases,
+                         testing::Values(PlantedBugCase{
+                             "kBackoffIgnoresDistance",
+                             "Regions.ProposersThatNeedTheOtherOneLetEachOtherFinish"}),
+                         PlantedBugCases::NameOf);
+
+}  // namespace
+}  // namespace paxosstore::sim

@@ -1,0 +1,182 @@
+// How fast a node repairs, and when it says that it is done.
+#include "sim/store/world/operator.h"
+#include "tests/core/replica/planted_bug_cases.h"
+#include "tests/sim/store/world/cluster.h"
+
+namespace paxosstore::sim {
+namespace {
+
+enum class Cause : uint8_t { kLostDisk, kNewMember };
+
+// Node 1 has a client all the time. The node that repairs has none.
+Duration TimeOf(Cause cause, bool clients_suffer) {
+  WorldOptions options = Cluster::Options(4, /*repair=*/true);
+  options.founders = 3;
+  options.shard.inventory_rate = 500;
+  options.shard.anti_entropy_objects = 1;
+  Cluster cluster(options, 1);
+  Operator changes(&cluster);
+  for (int i = 0; i < 1000; ++i)
+    EXPECT_EQ(cluster.Ask(n1, "SET k" + std::to_string(i) + " v"), "OK");
+  const Instant begun = cluster.now();
+  const NodeId node = cause == Cause::kLostDisk ? n3 : n4;
+  ReplicaHost& host = cluster.host(node, ShardId());
+  if (cause == Cause::kLostDisk) {
+    cluster.Crash(node);
+    host.WipeDisk();
+    cluster.Start(node);
+  } else {
+    changes.Add(node);
+  }
+  // Once the repair has begun: what comes before it is usual.
+  cluster.RunFor(Milliseconds(1050));
+  DiskOptions slow = options.disk;
+  slow.sync_latency.base = Milliseconds(20);
+  if (clients_suffer) cluster.SetDisk(n1, slow), cluster.SetDisk(n2, slow);
+  const auto is_done = [&] {
+    return host.holds() && host.shard()->is_member() && host.generations().knows_all &&
+           host.shard()->has_taken_over();
+  };
+  while (!is_done() && cluster.now() - begun < Seconds(60))
+    EXPECT_EQ(cluster.Ask(n1, "SET k v"), "OK");
+  return cluster.now() - begun;
+}
+
+TEST(Repair, SlowsDownForTheClientsOfOthersAndEndsAllTheSame) {
+  for (const Cause cause : {Cause::kLostDisk, Cause::kNewMember}) {
+    EXPECT_LT(TimeOf(cause, /*clients_suffer=*/false), Seconds(3));
+    const Duration slowed = TimeOf(cause, /*clients_suffer=*/true);
+    EXPECT_GT(slowed, Seconds(4));
+    EXPECT_LT(slowed, Seconds(60));
+  }
+}
+
+// As `paxosctl health` judges it.
+bool SaysItIsComplete(Cluster& cluster, NodeId node) {
+  if (!cluster.host(node, ShardId()).holds()) return false;
+  const ShardStats stats = cluster.host(node, ShardId()).replica().stats();
+  return stats.shards_incomplete + stats.objects_recovering + stats.objects_behind == 0;
+}
+
+TEST(Repair, AllDisksAreReplacedInTurnAsSoonAsEachNodeSaysItIsComplete) {
+  for (const int hashes : {1, 40}) {
+    WorldOptions options = Cluster::Options(3, /*repair=*/true);
+    options.shard.copies_max = 4;
+    options.shard.copy_piece_bytes = 64;
+    options.shard.copy_bytes_per_second = 200;
+    Cluster cluster(options, 1);
+    for (int i = 0; i < 20 * hashes; ++i) {
+      const std::string words = std::to_string(i % hashes) + " f" + std::to_string(i);
+      ASSERT_EQ(cluster.Ask(n1, "HSET h" + words + " " + std::string(40, 'v')), "(integer) 1");
+    }
+    for (const NodeId node : {n3, n2, n1}) {
+      ReplicaHost& host = cluster.host(node, ShardId());
+      cluster.Crash(node);
+      host.WipeDisk();
+      cluster.Start(node);
+      if (node == n2) {
+        cluster.RunFor(Seconds(2));
+        cluster.Restart(node);  // it forgets what it was copying
+      }
+      ASSERT_TRUE(cluster.RunUntil([&] { return SaysItIsComplete(cluster, node); }, Seconds(120)));
+      for (int i = 0; i < hashes; ++i)
+        ASSERT_EQ(host.replica().InspectElements("h" + std::to_string(i)).elements.size(), 20u);
+    }
+  }
+}
+
+TEST(Repair, EndsWhileAKeyIsWrittenWithoutABreak) {
+  for (uint64_t seed = 1; seed <= 5; ++seed) {
+    Cluster cluster(3, seed, /*repair=*/true);
+    ASSERT_EQ(cluster.Ask(n1, "SET k v"), "OK");
+    cluster.Crash(n3);
+    cluster.host(n3, ShardId()).WipeDisk();
+    cluster.Start(n3);
+    // So node 1 has a pending entry almost all the time.
+    DiskOptions slow = cluster.options().disk;
+    slow.sync_latency.base = Milliseconds(20);
+    cluster.SetDisk(n2, slow);
+    // The first question about the key is lost.
+    bool has_asked = false;
+    cluster.watch().set_tap([&](const Report& report) {
+      const auto* sent = std::get_if<SendReport>(&report);
+      if (sent != nullptr && sent->from == n3 && sent->to == n2 &&
+          std::holds_alternative<ReadQuery>(sent->message.body) && !std::exchange(has_asked, true))
+        cluster.queue().Schedule(cluster.now(), kWorld, EventKind::kWorld,
+                                 [&] { cluster.network().ResetConnection(n3, n2); });
+    });
+    const Instant end = cluster.now() + Seconds(4);
+    while (!SaysItIsComplete(cluster, n3) && cluster.now() < end)
+      ASSERT_EQ(cluster.Ask(n1, "SET k v"), "OK");
+    EXPECT_TRUE(cluster.host(n3, ShardId()).generations().knows_all) << "seed " << seed;
+    EXPECT_TRUE(has_asked);
+  }
+}
+
+TEST(Repair, TakesInTheKeysThatAreMadeMeanwhile) {
+  WorldOptions options = Cluster::Options(3, /*repair=*/true);
+  options.shard.inventory_rate = 200;
+  options.shard.repair_slowdown_max = 1;  // without node 3 a new key takes twice as long
+  options.shard.anti_entropy_objects = 1;
+  options.shard.resident_objects_max = 20;
+  Cluster cluster(options, 1);
+  for (int i = 0; i < 1000; ++i)
+    ASSERT_EQ(cluster.Ask(n1, "SET old" + std::to_string(i) + " v"), "OK");
+  ReplicaHost& host = cluster.host(n3, ShardId());
+  cluster.Crash(n3);
+  host.WipeDisk();
+  cluster.Start(n3);
+  const Instant end = cluster.now() + Seconds(30);
+  int made = 999'999;  // each name comes first: the lists are past it
+  while (!(host.holds() && host.generations().knows_all) && cluster.now() < end)
+    ASSERT_EQ(cluster.Ask(n1, "SET new" + std::to_string(made--) + " v"), "OK");
+  ASSERT_TRUE(host.generations().knows_all);
+  const auto left = static_cast<int64_t>(host.replica().stats().objects_recovering);
+  ASSERT_GT(left, 100);
+  const auto is_complete = [&] { return SaysItIsComplete(cluster, n3); };
+  const Duration at_its_rate = Seconds(1) * left / options.shard.inventory_rate;
+  EXPECT_FALSE(cluster.RunUntil(is_complete, at_its_rate / 2)) << "clients go first";
+  EXPECT_LT(host.replica().stats().objects_recovering, left * 3 / 4);
+  cluster.Restart(n3);
+  EXPECT_TRUE(cluster.RunUntil(is_complete, options.shard.anti_entropy_every + at_its_rate * 2));
+}
+
+// As with the numbers of orders, each name is the last one of the lists.
+TEST(Repair, VotesAgainWhileNewKeysComeFasterThanItChecks) {
+  WorldOptions options = Cluster::Options(3, /*repair=*/true);
+  options.shard.inventory_rate = 2000;
+  options.shard.anti_entropy_every = Milliseconds(50);
+  options.shard.anti_entropy_objects = 1;
+  Cluster cluster(options, 1);
+  int made = 100'000;
+  const auto make_some = [&] {
+    for (int i = 0; i < 7; ++i) cluster.Begin(n1, "SET order" + std::to_string(made++) + " v");
+    EXPECT_EQ(cluster.Ask(n1, "SET order" + std::to_string(made++) + " v"), "OK");
+  };
+  for (int i = 0; i < 100; ++i) make_some();
+  ReplicaHost& host = cluster.host(n3, ShardId());
+  cluster.Crash(n3);
+  host.WipeDisk();
+  cluster.Start(n3);
+  ASSERT_TRUE(
+      cluster.RunUntil([&] { return host.holds() && host.generations().announced; }, Seconds(5)));
+  const Instant end = cluster.now() + Seconds(2);
+  while (!host.generations().knows_all && cluster.now() < end) make_some();
+  EXPECT_TRUE(host.generations().knows_all);
+}
+
+INSTANTIATE_TEST_SUITE_P(
+    Repair, PlantedBugCases,
+    testing::ValuesIn<PlantedBugCase>({
+        {"kRepairHeedsOwnClients", "Repair.SlowsDownForTheClientsOfOthersAndEndsAllTheSame"},
+        {"kLackingElementsUncounted",
+         "Repair.AllDisksAreReplacedInTurnAsSoonAsEachNodeSaysItIsComplete"},
+        {"kRecoveryNeedsAPause", "Repair.EndsWhileAKeyIsWrittenWithoutABreak"},
+        {"kChosenPutsOffRecovery", "Repair.EndsWhileAKeyIsWrittenWithoutABreak"},
+        {"kInventoryChasesNewKeys", "Repair.VotesAgainWhileNewKeysComeFasterThanItChecks"},
+        {"kNewKeysLeftToAntiEntropy", "Repair.TakesInTheKeysThatAreMadeMeanwhile"},
+    }),
+    PlantedBugCases::NameOf);
+
+}  // namespace
+}  // namespace paxosstore::sim

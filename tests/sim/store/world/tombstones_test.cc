@@ -1,0 +1,196 @@
+// Tombstones are removed, and each danger of that has a script.
+#include <gmock/gmock.h>
+
+#include <string>
+#include <vector>
+
+#include "core/cluster/members_object.h"
+#include "core/paxoslog/default_object.h"
+#include "sim/store/world/disk_verbs.h"
+#include "sim/store/world/operator.h"
+#include "tests/core/replica/planted_bug_cases.h"
+#include "tests/sim/store/world/cluster.h"
+
+namespace paxosstore::sim {
+namespace {
+
+constexpr Duration kLifetime = Milliseconds(100);
+
+class Collecting : public Cluster {
+ public:
+  explicit Collecting(uint32_t nodes = 3, Duration anti_entropy_every = Seconds(1))
+      : Cluster(With(nodes, anti_entropy_every), 1) {
+    RunFor(Milliseconds(50));
+  }
+
+  // Returns the `n`th other name in the slot of "k".
+  static std::string Neighbour(int n) {
+    for (int number = 0;; ++number) {
+      std::string name = "n" + std::to_string(number);
+      if (SlotOfObject(name) == SlotOfObject("k") && n-- == 0) return name;
+    }
+  }
+  ReplicaHost& At(NodeId node) { return host(node, ShardId()); }
+  ShardStats StatsOf(NodeId node) { return At(node).shard()->stats(); }
+  bool HasRecord(NodeId node, const std::string& name) {
+    return !At(node).replica().Load(name).value().unrecorded;
+  }
+  // Creates and deletes the key.
+  void Bury(const std::string& key) {
+    EXPECT_EQ(Ask(n1, "SET " + key + " v"), "OK");
+    EXPECT_EQ(Do(n1, "DEL " + key)->outcome, Outcome::kOk);
+  }
+  bool Removes(const std::string& key, const std::vector<NodeId>& nodes) {
+    const auto has_it = [&](NodeId node) { return HasRecord(node, key); };
+    RunFor(Milliseconds(10));
+    return RunUntil([&] { return std::ranges::none_of(nodes, has_it); }, Seconds(20));
+  }
+
+ private:
+  static WorldOptions With(uint32_t nodes, Duration anti_entropy_every) {
+    WorldOptions options = Options(nodes, /*repair=*/true);
+    options.shard.tombstone_lifetime = kLifetime;
+    options.shard.anti_entropy_every = anti_entropy_every;
+    return options;
+  }
+};
+
+TEST(Tombstones, OfDeletedAndExpiredKeysLeaveOnlyTheDefaultObject) {
+  Collecting cluster;
+  const std::string expiring = Collecting::Neighbour(0), hash = Collecting::Neighbour(1);
+  cluster.Bury("k");
+  ASSERT_EQ(cluster.Ask(n2, "SET " + expiring + " v PX 50"), "OK");
+  cluster.Do(n3, "HSET " + hash + " f v");
+  cluster.RunFor(Milliseconds(100));
+  cluster.Do(n3, "DEL " + hash);
+  cluster.RunFor(Seconds(4));
+  for (const NodeId node : {n1, n2, n3}) {
+    EXPECT_EQ(cluster.StatsOf(node).stored_objects, 1u);
+    EXPECT_EQ(cluster.StatsOf(node).tombstones, 0u);
+    EXPECT_EQ(cluster.At(node).engine().Applied(hash), EntryId());
+  }
+  cluster.CrashAll();
+  cluster.StartAll();
+  cluster.AwaitServing(n1);
+  EXPECT_EQ(cluster.StatsOf(n1).stored_objects, 1u);
+  EXPECT_TRUE(cluster.Converges());
+}
+
+TEST(Tombstones, ANewKeyStillNeedsNoPrepare) {
+  for (const uint32_t nodes : {3, 5}) {
+    Collecting cluster(nodes);
+    cluster.Bury("k");
+    ASSERT_TRUE(cluster.Removes("k", cluster.nodes()));
+    const NodeId preferred =
+        cluster.placement().PreferredReplica("k", cluster.At(n1).shard()->configuration());
+    const uint64_t prepares = cluster.stats().prepares;
+    EXPECT_EQ(cluster.Ask(preferred, "SET k again"), "OK");
+    EXPECT_EQ(cluster.stats().prepares, prepares);
+  }
+}
+
+TEST(Tombstones, TheVersionGoesOnSoThatWatchSeesAKeyThatCameAndWent) {
+  Collecting cluster;
+  const EntryId watched = cluster.Do(n2, "GET k")->version;
+  cluster.Bury("k");
+  const EntryId deleted = cluster.Do(n2, "GET k")->version;
+  ASSERT_TRUE(cluster.Removes("k", {n1, n2, n3}));
+  EXPECT_GT(cluster.Do(n2, "GET k")->version, deleted);
+
+  Request exec;
+  exec.object = "k";
+  exec.commands.push_back(MakeCommand("SET k v"));
+  exec.unchanged.push_back({"k", "", watched});
+  std::optional<Result> result;
+  cluster.At(n2).Submit(exec, [&](Result answer) { result = std::move(answer); });
+  ASSERT_TRUE(cluster.RunUntil([&] { return result.has_value(); }, Seconds(5)));
+  EXPECT_EQ(result->outcome, Outcome::kOk);
+  EXPECT_THAT(result->replies, testing::IsEmpty());
+}
+
+TEST(Tombstones, ARequestFromBeforeTheDeletionDoesNotActAgain) {
+  Collecting cluster;
+  const RequestId id{ClientId(1), 1, EntryId()};
+  ASSERT_EQ(cluster.Ask(n1, "SET k v", id), "OK");
+  cluster.Do(n1, "DEL k");
+  ASSERT_TRUE(cluster.Removes("k", {n1, n2, n3}));
+  EXPECT_EQ(cluster.Do(n2, "SET k v", id)->outcome, Outcome::kExpired);
+  EXPECT_EQ(cluster.Ask(n3, "GET k"), cluster.Ask(n3, "GET never"));
+}
+
+TEST(Tombstones, AReplicaThatWasDownBringsNoKeyBackAndHidesNone) {
+  Collecting cluster(3, Seconds(3600));
+  const std::string missed = Collecting::Neighbour(0);
+  ASSERT_EQ(cluster.Ask(n1, "SET k old"), "OK");
+  cluster.RunFor(Milliseconds(300));
+  cluster.Crash(n3);
+  ASSERT_EQ(cluster.Ask(n1, "SET " + missed + " kept"), "OK");
+  const std::string kept = cluster.Ask(n1, "GET " + missed);
+  cluster.Do(n1, "DEL k");
+  ASSERT_TRUE(cluster.Removes("k", {n1, n2}));
+  cluster.Start(n3);
+  cluster.AwaitServing(n3);
+  // Node 3 learns of the default object before anybody asks it about the key that it has missed.
+  cluster.Bury(Collecting::Neighbour(1));
+  ASSERT_TRUE(cluster.Removes(Collecting::Neighbour(1), {n1, n2, n3}));
+  EXPECT_EQ(cluster.Ask(n3, "GET " + missed), kept);
+  EXPECT_EQ(cluster.Ask(n3, "GET k"), cluster.Ask(n3, "GET never"));
+  EXPECT_TRUE(cluster.Removes("k", {n3}));
+}
+
+TEST(Tombstones, ARestoredDiskBringsNoKeyBackAndTrustsNoDefaultObject) {
+  Collecting cluster;
+  const std::string early = Collecting::Neighbour(0);
+  cluster.Bury(early);
+  ASSERT_TRUE(cluster.Removes(early, {n1, n2, n3}));
+  ASSERT_EQ(cluster.Ask(n1, "SET k old"), "OK");
+  cluster.RunFor(Milliseconds(300));
+  SnapshotDisk(cluster, n3);
+  cluster.Do(n1, "DEL k");
+  ASSERT_TRUE(cluster.Removes("k", {n1, n2, n3}));
+  RollBackDisk(cluster, n3);
+  cluster.Pause(n1);
+  cluster.Start(n3);
+  cluster.AwaitServing(n3);
+  // Without its lost records, the node cannot tell which objects the default object spoke for.
+  EXPECT_EQ(cluster.At(n3).shard()->Inspect(Collecting::Neighbour(1)).chosen, EntryId());
+  cluster.Resume(n1);
+  EXPECT_TRUE(cluster.Converges());
+  EXPECT_EQ(cluster.Ask(n3, "GET k"), cluster.Ask(n3, "GET never"));
+  EXPECT_TRUE(cluster.Removes("k", {n1, n2, n3}));
+}
+
+TEST(Tombstones, InTheSlotOfTheConfigurationDoNotKeepMembersFromChanging) {
+  WorldOptions options = Cluster::Options(4, /*repair=*/true);
+  options.founders = 3;
+  options.shard.tombstone_lifetime = kLifetime;
+  Cluster cluster(options, 1);
+  const uint32_t slot = SlotOfObject(MembersObjectOf(cluster.placement(), ShardId()));
+  std::string key;
+  for (int number = 0; key.empty() || SlotOfObject(key) != slot; ++number)
+    key = "n" + std::to_string(number);
+  ASSERT_EQ(cluster.Ask(n1, "SET " + key + " v PX 1"), "OK");
+  cluster.RunFor(Seconds(3));
+  ASSERT_GT(cluster.stats().tombstones_removed, 0u);
+  Operator person(&cluster);
+  person.Add(n4);
+  for (int i = 0; i < 100 && person.FindUnfinished().has_value(); ++i)
+    cluster.RunFor(Milliseconds(100));
+  EXPECT_EQ(person.FindUnfinished(), std::nullopt);
+  EXPECT_TRUE(cluster.Converges());
+}
+
+INSTANTIATE_TEST_SUITE_P(
+    Tombstones, PlantedBugCases,
+    testing::ValuesIn<PlantedBugCase>({
+        {"kTombstonesStay", "Tombstones.OfDeletedAndExpiredKeysLeaveOnlyTheDefaultObject"},
+        {"kDefaultNotInherited", "Tombstones.TheVersionGoesOnSoThatWatchSeesAKeyThatCameAndWent"},
+        {"kSkipForgetsRequests", "Tombstones.ARequestFromBeforeTheDeletionDoesNotActAgain"},
+        {"kExcludedNotRecorded", "Tombstones.AReplicaThatWasDownBringsNoKeyBackAndHidesNone"},
+        {"kDefaultKeptAfterLoss",
+         "Tombstones.ARestoredDiskBringsNoKeyBackAndTrustsNoDefaultObject"},
+    }),
+    PlantedBugCases::NameOf);
+
+}  // namespace
+}  // namespace paxosstore::sim
