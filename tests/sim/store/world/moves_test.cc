@@ -312,6 +312,26 @@ TEST(Stops, NoForwardedRequestIsInTransitWhenANodeExits) {
     ASSERT_THAT(cluster.Await(answer), testing::StartsWith("(integer)"));
 }
 
+// A forwarder that is idle during the stop gets no refusal, so only the notice can keep it away.
+TEST(Stops, AnIdleForwarderAvoidsANodeThatIsAboutToExit) {
+  Moving cluster;
+  const auto increment = [](int key) { return "INCR n" + std::to_string(key); };
+  for (int key = 0; key < 20; ++key) cluster.Await(cluster.Submit(n7, increment(key), 0));
+  bool drained = false;
+  cluster.At(n1).router()->BeginStop();
+  cluster.At(n1).router()->Drain([&drained] { drained = true; });
+  cluster.RunUntil([&drained] { return drained; }, Seconds(1));
+  ASSERT_TRUE(drained);
+  int writes_to_n1 = 0;
+  cluster.set_on_message([&](const Hop& hop, const Message& message) {
+    const auto* query = std::get_if<ForwardQuery>(&message.body);
+    if (hop.to == n1 && query != nullptr && MayWrite(query->request)) ++writes_to_n1;
+  });
+  for (int key = 0; key < 20; ++key)
+    EXPECT_EQ(cluster.Await(cluster.Submit(n7, increment(key), 0)), "(integer) 2");
+  EXPECT_EQ(writes_to_n1, 0);
+}
+
 INSTANTIATE_TEST_SUITE_P(
     Moves, PlantedBugCases,
     testing::ValuesIn<PlantedBugCase>({
@@ -330,7 +350,7 @@ INSTANTIATE_TEST_SUITE_P(
         {"kPipelineKeepsReplica", "Moves.APipelineThatNeverPausesDoesNotHoldThemUp"},
         {"kStreamStartForgotten", "Moves.AStreamReaderMissesNoEntry"},
         {"kDismissedWhileTaking", "Stops.AJobIsDeliveredOrStaysInItsList"},
-        {"kStopNotAnnounced", "Stops.NoForwardedRequestIsInTransitWhenANodeExits"},
+        {"kStopNotAnnounced", "Stops.AnIdleForwarderAvoidsANodeThatIsAboutToExit"},
         {"kLeavesWithOpenWrites", "Moves.ClientsOfTheNodeThatLeavesNoticeNothing"},
     }),
     PlantedBugCases::NameOf);

@@ -105,6 +105,15 @@ TEST(Regions, ProposersThatNeedTheOtherOneLetEachOtherFinish) {
   EXPECT_LT(SlowestOfFourWriters(/*have_read=*/false), Milliseconds(330));
 }
 
+// A move needs about ten round trips between the regions, if competing proposers let each other
+// finish.
+TEST(Regions, SlotsMoveToAnotherContinentWithoutLongDuels) {
+  for (const int64_t ms : {150, 200, 250, 300}) {
+    const TwoRegions cluster(Milliseconds(ms), /*in_sets=*/true);
+    EXPECT_LT(cluster.now() - Instant(), Milliseconds(ms) * 2 * 13) << ms << " ms";
+  }
+}
+
 TEST(Regions, TheOracleNoticesAQuestionToTheOtherOne) {
   Judge judge([] { return Moment(); });
   Regions regions(&judge, [](NodeId one, NodeId other) { return (one <= n3) != (other <= n3); });
@@ -135,7 +144,7 @@ TEST(Regions, TheOracleNoticesThatALocalRequestIsPassedOnToTheOtherOne) {
 INSTANTIATE_TEST_SUITE_P(Regions, PlantedBugCases,
                          testing::Values(PlantedBugCase{
                              "kBackoffIgnoresDistance",
-                             "Regions.ARemoteRequestCrossesOnceAndComesBack"}),
+                             "Regions.SlotsMoveToAnotherContinentWithoutLongDuels"}),
                          PlantedBugCases::NameOf);
 INSTANTIATE_TEST_SUITE_P(NearRegions, PlantedBugCases,
                          testing::Values(PlantedBugCase{
