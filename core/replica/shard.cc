@@ -467,6 +467,7 @@ uint64_t Shard::live_keys() const { return impl_->objects.CountKeys(Slots()); }
 uint64_t Shard::expiring_keys() const { return impl_->core.seam.store->counts().expiring_keys; }
 
 ShardStats Shard::stats() const { return impl_->stats(); }
+uint64_t Shard::backlog_bytes() const { return impl_->core.backlog.bytes(); }
 
 LogState Shard::Inspect(const std::string& name) const {
   const Object* object = impl_->objects.Peek(name);

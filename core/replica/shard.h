@@ -89,6 +89,9 @@ class Shard final : public ShardService {
   // Returns the number of keys that have a time to live.
   uint64_t expiring_keys() const;
   ShardStats stats() const;
+  // Returns ShardStats::backlog_bytes. Unlike stats(), this never makes the store check its disk
+  // for free space, so an oracle can call it without changing the run.
+  uint64_t backlog_bytes() const;
 
   // For the simulator's checks: returns the object's log state as this replica knows it, without
   // asking other replicas.

@@ -42,7 +42,7 @@ Duration TimeForBacklog(World& world, NodeId node) {
   uint64_t bytes = 0;
   for (const ShardId shard : world.shards()) {
     if (const Shard* const replica = world.host(node, shard).shard())
-      bytes = std::max(bytes, replica->stats().backlog_bytes);
+      bytes = std::max(bytes, replica->backlog_bytes());
   }
   const auto groups = static_cast<int64_t>(bytes / world.options().store.group_bytes_max);
   return GapBoundsOf(world.options()).timing.sync * groups;
