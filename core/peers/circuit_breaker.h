@@ -1,6 +1,7 @@
-// A circuit breaker for replicas that have timed out or refused a request. They are asked last, so
-// that later requests lose no time there. Now and then one request tries such a replica first
-// again, and these trials become rarer while they fail. Only speed depends on this class.
+// A circuit breaker for replicas that have timed out or refused a request. Such a replica is not
+// asked first while a healthy one exists, but it may still be asked second. Now and then one
+// request tries it first again, and these trials become rarer while they fail. Only speed depends
+// on this class.
 #ifndef PAXOSSTORE_CORE_PEERS_CIRCUIT_BREAKER_H_
 #define PAXOSSTORE_CORE_PEERS_CIRCUIT_BREAKER_H_
 

@@ -80,7 +80,8 @@ class Distances {
     uint64_t answered = 0;  // the newest round that the peer has answered
   };
   boost::container::flat_map<NodeId, Peer> peers_;
-  uint64_t newest_asked_ = 0, newest_answered_ = 0;  // rounds
+  // The number of the newest question to any peer, and of the newest one that counts as answered.
+  uint64_t newest_asked_ = 0, newest_answered_ = 0;
 };
 
 }  // namespace paxosstore

@@ -75,6 +75,7 @@ class Survey {
   std::set<NodeId> Former() const;
   // Queries the non-members that members know, and returns those that answer.
   std::map<NodeId, NodeConfig::Node> AskIdle() const;
+  // Returns the result of querying `node`.
   // REQUIRES: `node` is or was a member, or was passed to Include.
   const Asked& operator[](NodeId node) const { return asked_.at(node); }
 

@@ -24,7 +24,7 @@ class ReplyParser {
   // most of a bulk string. On kError, see error(); all later calls fail too.
   ParseStatus Next(std::string_view& bytes, model::Reply& reply);
 
-  // REQUIRES: Next has returned kError.
+  // Returns why the input is not a valid reply. REQUIRES: Next has returned kError.
   const std::string& error() const { return error_; }
 
  private:

@@ -50,7 +50,7 @@ struct NodeFacts {
 
   // Returns the nodes of `all` and `idle`.
   std::vector<Peer> Everybody() const;
-  // REQUIRES: the node `id` is in `all`.
+  // Returns the entry of the node `id`. REQUIRES: that node is in the member `all`.
   const Peer& Find(NodeId id) const;
   // Whether any quorum of `order`, the holders of a slot, can only be among the nodes that are
   // `down`. `reaches_all` says whether this node reaches a majority for every slot

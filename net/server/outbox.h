@@ -71,7 +71,7 @@ class Outbox {
 
   // The offset of the first byte that is kept.
   uint64_t begin() const { return records_.empty() ? end_ : records_.front().offset; }
-  // REQUIRES: begin() <= offset < end_.
+  // Returns the record at this offset of the stream. REQUIRES: begin() <= offset < end_.
   std::deque<Record>::const_iterator RecordAt(uint64_t offset) const;
 
   const uint64_t stream_;

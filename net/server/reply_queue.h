@@ -21,6 +21,7 @@ class ReplyQueue {
   // Reserves the slot for the next reply. If `silent` is true, the reply is dropped when it is
   // ready.
   Ticket Reserve(RespVersion version, bool silent);
+  // Stores the reply in the slot that `ticket` names.
   // REQUIRES: the slot is reserved and not filled yet.
   void Fill(Ticket ticket, model::Reply reply);
   // Appends the replies that can be sent now, until `out` has about the size of one socket write.

@@ -15,7 +15,8 @@ struct TransportStats {
   uint64_t connects = 0;           // handshakes completed, in either direction
   uint64_t refusals = 0;           // handshakes refused, by either side
   uint64_t damaged = 0;            // connections that were closed because of invalid bytes
-  uint64_t dropped_unconnected = 0, dropped_queue_full = 0, dropped_too_long = 0;  // messages
+  // These count the messages that were not sent, by the reason.
+  uint64_t dropped_unconnected = 0, dropped_queue_full = 0, dropped_too_long = 0;
 };
 
 // The counters, with their names in INFO.

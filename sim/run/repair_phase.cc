@@ -75,7 +75,9 @@ class RepairPhase {
   const PassFn pass_;
   RandomStream random_{SubSeed(world_.seed(), "repair phase"), nullptr};
   const std::string cold_ = spec_.damage == Damage::kWrongElement ? kColdHash : kColdString;
-  NodeId victim_, writer_;  // Both nodes hold a replica of `cold_`.
+  // The phase damages or removes `victim_`, and submits its background writes at `writer_`. Both
+  // nodes hold a replica of `cold_`, the object that no client reads.
+  NodeId victim_, writer_;
   std::optional<BackgroundWriter> load_;
   std::map<ShardId, ConfigurationId> configurations_;  // the configurations before the damage
   EntryId hot_version_;  // the version of the hot key before the damage

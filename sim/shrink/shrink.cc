@@ -124,8 +124,9 @@ void Shrinker::DropEvents() {
   });
 }
 
-// An operation waits for the previous one. This gives each operation the time at which it actually
-// began, so that it keeps this time if the previous one is removed.
+// Sets the start time of each client operation to the time at which it began in the failing run.
+// An operation waits for its client's previous one, so it could otherwise begin earlier when the
+// shrinker removes that one.
 void Shrinker::Retime() {
   step_ = "operations";
   RunOptions options;

@@ -36,8 +36,10 @@ class MemberRange {
   std::optional<Reply> ParseNames(std::string_view min, std::string_view max);
 
   const By by_;
-  int64_t first_ = 0, last_ = 0;    // ranks
-  std::optional<Bound> from_, to_;  // nullopt means the end of the set
+  // A range by rank has these first and last ranks.
+  int64_t first_ = 0, last_ = 0;
+  // A range by score or by name has these bounds. nullopt stands for the end of the set.
+  std::optional<Bound> from_, to_;
 };
 
 // Applies LIMIT offset count to `part`, counting in the order of the reply. A negative count means

@@ -22,8 +22,9 @@ using Words = std::span<const std::string>;
 // Parses: column type [KEY] [NOT NULL] [INDEX] ...
 std::variant<TableSchema, Reply> ParseColumns(Words words);
 
-// The parsed form of: column value ... [NULL column ...]. Each column may appear at most once, and
-// all columns of the primary key must appear.
+// The values that a command writes to one row of a table. They are parsed from arguments of the
+// form "column value ... [NULL column ...]". Each column may appear at most once, and all columns
+// of the primary key must appear.
 struct RowChange {
   std::vector<std::optional<Datum>> columns;  // in schema order; nullopt if not given
 };

@@ -137,7 +137,9 @@ class Answers {
     Instant silent_since;
     bool has_answered = false;  // A new cluster serves only after all of its nodes have connected.
     Instant started;            // By then the nodes of a new cluster know that all of them vote.
-    std::array<std::bitset<kInARow>, 2> slow;  // Which recent reads [0] and writes [1] were slow.
+    // Element 0 has a bit for each of the last kInARow reads, and element 1 for the writes. A bit
+    // is set if the request took longer than its round trips and syncs explain.
+    std::array<std::bitset<kInARow>, 2> slow;
   };
   void Check(const Stream& stream, Instant now);
   void CheckWait(const Asked& asked, Instant now);
