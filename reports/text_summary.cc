@@ -138,8 +138,9 @@ std::string RunSummary(const sim::RunReport& report, const std::string& replay) 
   if (report.failure.has_value()) {
     return text + FailureText(*report.failure, report.seed, replay);
   }
-  if (report.excused.has_value()) {
-    text += absl::StrFormat("  excused   %s: %s\n", report.excused->oracle, report.excused->what);
+  if (report.allowed_failure.has_value()) {
+    text += absl::StrFormat("  excused   %s: %s\n", report.allowed_failure->oracle,
+                            report.allowed_failure->what);
   }
   for (const auto& [event, fired] : report.conditions) {
     if (!fired) text += "  warning   the `when` of this event never fired: " + event + "\n";

@@ -59,7 +59,7 @@ constexpr EventRow kRows[] = {
     {"crash_zone", FaultKind::kCrashZone, Shape::kNodes},
     {"ring", FaultKind::kRing, Shape::kNumber},
     {"cut_link", FaultKind::kCutLink, Shape::kLink},
-    {"mend_link", FaultKind::kMendLink, Shape::kLink},
+    {"restore_link", FaultKind::kRestoreLink, Shape::kLink},
     {"slow_link", FaultKind::kSlowLink, Shape::kLink},
     {"bandwidth", FaultKind::kBandwidth, Shape::kCount},
     {"corrupt_frames", FaultKind::kCorruptFrames, Shape::kNumber},

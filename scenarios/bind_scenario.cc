@@ -21,28 +21,32 @@ namespace {
 template <typename Io>
 void BindCluster(const Io& io, sim::WorldOptions* world) {
   const auto can_found = [](uint32_t nodes) { return nodes == 1 || nodes == 5 || nodes % 3 == 0; };
-  if (Io::kReads || world->founders > 0) io.Number("founders", 3, sim::kNodesMax, &world->founders);
+  if (Io::kReads || world->initial_members > 0)
+    io.Number("initial_members", 3, sim::kNodesMax, &world->initial_members);
   io.Number("nodes", 1, sim::kNodesMax, &world->nodes);
-  io.Check(can_found(world->founders) && world->founders <= world->nodes, "founders",
-           "have to be 3, 5, 6, 9 or 12 of the nodes");
-  io.Check(world->founders > 0 || can_found(world->nodes), "nodes",
+  io.Check(can_found(world->initial_members) && world->initial_members <= world->nodes,
+           "initial_members", "have to be 3, 5, 6, 9 or 12 of the nodes");
+  io.Check(world->initial_members > 0 || can_found(world->nodes), "nodes",
            "the number of nodes has to be 1, 3 or 5, or 6, 9 or 12 for three zones");
   if (Io::kReads || world->groups > 0) io.Number("groups", 1, 8, &world->groups);
-  const uint32_t founders = world->founders > 0 ? world->founders : world->nodes;
-  io.Check(world->groups == 0 || world->founders == 3 || (founders == 6 && world->groups == 8),
-           "groups", "need 3 `founders`, or are the 8 of six");
+  const uint32_t initial_members =
+      world->initial_members > 0 ? world->initial_members : world->nodes;
+  io.Check(world->groups == 0 || world->initial_members == 3 ||
+               (initial_members == 6 && world->groups == 8),
+           "groups", "need 3 `initial_members`, or are the 8 of six");
   if (Io::kReads || world->old_data_format > 0) {
     io.Number("old_data_format", kDataFormatOfGroups, storage::kDataFormat,
               &world->old_data_format);
   }
   if (Io::kReads || world->parts > 0) io.Number("parts", 1, 16, &world->parts);
-  io.Check(world->parts == 0 || world->founders == 3 || founders >= 6, "parts",
-           "need 3, 6, 9 or 12 `founders`");
+  io.Check(world->parts == 0 || world->initial_members == 3 || initial_members >= 6, "parts",
+           "need 3, 6, 9 or 12 `initial_members`");
   if (Io::kReads || world->between_regions > Duration())
     io.Time("between_regions", &world->between_regions);
-  io.Check(world->between_regions == Duration() ||
-               (world->groups + world->parts > 0 && world->founders == 3 && world->nodes == 6),
-           "between_regions", "needs `parts` or `groups`, 3 `founders` and 6 `nodes`");
+  io.Check(
+      world->between_regions == Duration() ||
+          (world->groups + world->parts > 0 && world->initial_members == 3 && world->nodes == 6),
+      "between_regions", "needs `parts` or `groups`, 3 `initial_members` and 6 `nodes`");
   io.Number("shards", 1, 16, &world->shards);
 }
 
@@ -181,8 +185,8 @@ void BindRepairPhase(const Io& io, sim::Scenario* scenario) {
   io.Check(!scenario->swarm, "damage", "is drawn by a swarm, to suit the cluster that it draws");
   io.Check(scenario->idle && world.store.repair && world.nodes > 1, "damage",
            "needs `idle`, `repair: true` and more than one node");
-  io.Check(repair.damage != sim::RepairSpec::Damage::kMemberChange || world.founders > 0, "damage",
-           "needs a cluster that names its `founders`");
+  io.Check(repair.damage != sim::RepairSpec::Damage::kMemberChange || world.initial_members > 0,
+           "damage", "needs a cluster that names its `initial_members`");
 }
 
 template <typename Io>
@@ -194,9 +198,10 @@ void BindPhases(const Io& io, sim::Scenario* scenario) {
   if (Io::kReads || scenario->event_budget > 0)
     io.Number("event_budget", 0, 1'000'000'000, &scenario->event_budget);
   if (Io::kReads || scenario->failover) io.Flag("failover", &scenario->failover);
-  io.Check(!scenario->failover || sim::SuitsFailoverPhase(scenario->world), "failover",
-           "needs three or more nodes without `founders`, a `latency` of at most 2ms, and no "
-           "jitter of links and disks");
+  io.Check(
+      !scenario->failover || sim::SuitsFailoverPhase(scenario->world), "failover",
+      "needs three or more nodes without `initial_members`, a `latency` of at most 2ms, and no "
+      "jitter of links and disks");
   if (Io::kReads || scenario->idle) io.Flag("idle", &scenario->idle);
   io.Sub("repair", scenario->repair.damage != sim::RepairSpec::Damage::kNone,
          [&](const Io& sub) { BindRepairPhase(sub, scenario); });
@@ -248,8 +253,8 @@ void CheckMemberChanges(const Io& io, const sim::Scenario& scenario) {
   bool changes = !scenario.swarm && (spec.member_changes.on() || spec.competing_changes.on() ||
                                      spec.arbitrary_changes.on());
   for (const sim::Fault& event : scenario.events) changes |= sim::ChangesMembers(event.kind);
-  io.Check(!changes || scenario.world.founders > 0, "cluster",
-           "has to name its `founders` where members change");
+  io.Check(!changes || scenario.world.initial_members > 0, "cluster",
+           "has to name its `initial_members` where members change");
   io.Check(!changes || scenario.world.store.repair, "repair",
            "has to be true where members change");
 }

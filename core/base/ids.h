@@ -41,7 +41,7 @@ using Incarnation = Id<struct IncarnationTag, uint64_t>;
 // Counts how often a shard of a node has forgotten what it had promised. After each time, the
 // others treat it as a new acceptor.
 using Generation = Id<struct GenerationTag, uint32_t>;
-// Counts the changes of a shard's members. 0: those with which the cluster was founded.
+// Counts the changes of a shard's members. 0: those with which the cluster was bootstrapped.
 using ConfigurationId = Id<struct ConfigurationTag, uint32_t>;
 // The issuer of requests with sequence numbers of its own; 0 means anonymous (its requests are not
 // de-duplicated).

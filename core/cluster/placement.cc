@@ -70,27 +70,27 @@ Placement::Placement(const std::array<Nodes, kZones>& zones, uint32_t slices, ui
   DealOutSlots();
 }
 
-Placement Placement::Of(const Nodes& founders, uint32_t slices, uint32_t sets) {
-  if (founders.size() <= kReplicasMax) return Placement(founders, slices, sets);
+Placement Placement::Of(const Nodes& initial_members, uint32_t slices, uint32_t sets) {
+  if (initial_members.size() <= kReplicasMax) return Placement(initial_members, slices, sets);
   std::array<Nodes, kZones> zones;
-  for (size_t i = 0; i < founders.size(); ++i)
-    zones[i * kZones / founders.size()].push_back(founders[i]);
+  for (size_t i = 0; i < initial_members.size(); ++i)
+    zones[i * kZones / initial_members.size()].push_back(initial_members[i]);
   return Placement(zones, slices, sets);
 }
 
 // A Latin square: any two nodes of different zones share exactly one of C² groups. In a group each
 // of the six orders has equally many slots.
 void Placement::FoundOneSet(const std::array<Nodes, kZones>& zones) {
-  Configuration founders = Configuration::OfFounders(nodes_);
-  founders.data_format = kDataFormatOfGroups;
+  Configuration initial_members = Configuration::OfFounders(nodes_);
+  initial_members.data_format = kDataFormatOfGroups;
   const auto size = static_cast<uint32_t>(zones[0].size());
   for (uint32_t i = 0; i < size * size; ++i) {
     const uint32_t third = MUTATE(kTwoZonesPaired, i / size + i, i) % size;
-    founders.groups.push_back(
+    initial_members.groups.push_back(
         {*Slots().Part(i, size * size),
          Ascending({zones[0][i / size], zones[1][i % size], zones[2][third]})});
   }
-  sets_.push_back({std::move(founders)});
+  sets_.push_back({std::move(initial_members)});
   patterns_.push_back({0, {}});
 }
 
@@ -170,7 +170,7 @@ NodeId Placement::PreferredReplica(std::string_view object, const Configuration&
 std::vector<Placement::SlotRange> Placement::SlotRanges(
     const std::map<uint32_t, Configuration>& changed) const {
   const auto newest = [&](uint32_t set) -> const Configuration& {
-    return changed.contains(set) ? changed.at(set) : sets_[set].founders;
+    return changed.contains(set) ? changed.at(set) : sets_[set].initial_members;
   };
   std::vector<SlotRange> ranges;
   for (uint32_t set = 0; set < sets(); ++set) {

@@ -41,10 +41,10 @@ class Placement {
   // A mini-cluster. REQUIRES: zones of equal size C, at most kNodesOfZoneMax; slices > 0; 1 or C³
   // sets.
   Placement(const std::array<Nodes, kZones>& zones, uint32_t slices, uint32_t sets = 1);
-  // Returns a mini-cluster if there are more than five `founders` (the initial members), and a
-  // fully replicated placement otherwise. `founders` is listed zone by zone for a mini-cluster, and
-  // in ascending order otherwise.
-  static Placement Of(const Nodes& founders, uint32_t slices, uint32_t sets);
+  // Returns a mini-cluster if there are more than five `initial_members` (the initial members), and
+  // a fully replicated placement otherwise. `initial_members` is listed zone by zone for a
+  // mini-cluster, and in ascending order otherwise.
+  static Placement Of(const Nodes& initial_members, uint32_t slices, uint32_t sets);
 
   const Nodes& nodes() const { return nodes_; }  // all, ascending
   uint32_t sets() const { return static_cast<uint32_t>(sets_.size()); }
@@ -54,8 +54,8 @@ class Placement {
   // Returns the slots of the shard's set. The shard holds every slices()-th of these slots.
   const SlotSet& SlotsOf(ShardId shard) const { return sets_[shard.value() / slices_].slots; }
   // Returns the shard's initial configuration.
-  const Configuration& FoundersOf(ShardId shard) const {
-    return sets_[shard.value() / slices_].founders;
+  const Configuration& InitialMembersOf(ShardId shard) const {
+    return sets_[shard.value() / slices_].initial_members;
   }
 
   ShardId ShardOfObject(std::string_view object) const;
@@ -77,7 +77,7 @@ class Placement {
 
  private:
   struct Set {
-    Configuration founders;
+    Configuration initial_members;
     SlotSet slots = {};
   };
   struct Pattern {

@@ -16,7 +16,7 @@ struct Route {
   ShardId shard;
   const Placement* placement;
   std::map<NodeId, std::string> zones = {};  // zones of this node and of the initial members
-  Configuration members = placement->FoundersOf(shard);
+  Configuration members = placement->InitialMembersOf(shard);
 
   bool NamesSelf() const { return members.Find(self) != nullptr; }
   // Returns the other replicas of the object in the order in which they are asked. For a read, a

@@ -1,4 +1,4 @@
 paxosstore_library(core_forward PLANTED
   PLANTED_SOURCES fetches.cc forwarded_request.cc forwarder.cc ordering_queue.cc replay_guard.cc replica_lifecycle.cc
-    router.cc shard_folder.cc stop_notices.cc
+    router.cc shard_directory.cc stop_notices.cc
   LINK core_replica)

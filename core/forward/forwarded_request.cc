@@ -42,10 +42,10 @@ bool ForwardedRequest::IsProbed() const {
 }
 
 Duration ForwardedRequest::Await(Probes& probes, Instant now, Duration usual, Duration timeout) {
-  if (now >= patient_until) patient_until = now + Timeout(usual, timeout);
-  if (!IsProbed()) return patient_until - now;
+  if (now >= timeout_at) timeout_at = now + Timeout(usual, timeout);
+  if (!IsProbed()) return timeout_at - now;
   probes.Probe(asked, query.request.object, usual);
-  return std::min(patient_until - now, probes.PatienceWith(asked));
+  return std::min(timeout_at - now, probes.TimeoutFor(asked));
 }
 
 // A large value may be in transit for long, and sending another copy would delay it further. Also,

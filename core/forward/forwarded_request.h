@@ -57,7 +57,7 @@ struct ForwardedRequest {
   size_t position = 0;
   uint64_t attempts = 0;
   NodeId asked;  // the replica whose answer is awaited; 0 if there is none
-  Instant asked_at, patient_until;
+  Instant asked_at, timeout_at;
   bool writes = false;
   // Tracks which replicas have recently failed or been slow, so that they are not asked first.
   // Points to the Forwarder's breaker for writes if this request writes, and to that for reads

@@ -74,7 +74,7 @@ Forwarder::Forwarder(Context context, Duration request_timeout)
   }
   context_.network->SetHandler([this](NodeId from, const Frame& frame) {
     const auto& message = static_cast<const Message&>(*frame);
-    probes_.Hear(from, message);
+    probes_.Receive(from, message);
     if (const auto* reply = std::get_if<ForwardReply>(&message.body)) Receive(from, *reply);
     if (message.configuration != context_.route->members.id) return;
     if (const auto* reply = std::get_if<ListReply>(&message.body)) listing_.Receive(from, *reply);
@@ -221,7 +221,7 @@ void Forwarder::Ask(uint64_t number) {
   for (size_t i = 0; i < replicas && !forwarded.CanAskNext(*context_.network); ++i)
     ++forwarded.position;
   forwarded.asked = forwarded.order[forwarded.position++ % replicas];
-  forwarded.asked_at = forwarded.patient_until = context_.clock->Now();
+  forwarded.asked_at = forwarded.timeout_at = context_.clock->Now();
   const uint64_t attempt = forwarded.attempts++ % kAttemptsMax;
   forwarded.in_doubt.set(attempt);
   ForwardQuery query = forwarded.query;
@@ -241,7 +241,7 @@ void Forwarder::OnTimer(uint64_t number) {
   const Instant now = context_.clock->Now();
   const Duration usual = rtt_.For(forwarded.asked);
   if (!forwarded.IsProbed() || !probes_.IsSilent(forwarded.asked)) {
-    if (now < forwarded.patient_until ||
+    if (now < forwarded.timeout_at ||
         forwarded.MayBeAtWork(*context_.network, now, request_timeout_)) {
       forwarded.timer =
           context_.executor->After(forwarded.Await(probes_, now, usual, request_timeout_),

@@ -19,11 +19,11 @@ constexpr uint64_t kNumberOfNoDisk = 4;
 }  // namespace
 
 ReplicaLifecycle::ReplicaLifecycle(Route route, Executor* executor, Network* network, Disk* disk,
-                                   Duration tell_every, Hooks hooks)
+                                   Duration notify_every, Hooks hooks)
     : route_(std::move(route)),
       executor_(executor),
       network_(network),
-      tell_every_(tell_every),
+      notify_every_(notify_every),
       hooks_(std::move(hooks)),
       folder_(disk, hooks_.is_replica_file) {}
 
@@ -92,7 +92,7 @@ bool ReplicaLifecycle::Receive(NodeId from, const MembersNotice& notice) {
   if (!notice.taken_over || route_.members.Find(from) == nullptr) {
     taken_over_.erase(from);
   } else if (taken_over_.insert(from).second && MayDelete()) {
-    LookAfter(Duration());
+    PollAfter(Duration());
   }
   return true;
 }
@@ -103,10 +103,10 @@ void ReplicaLifecycle::Learn(const Configuration& members) {
   taken_over_.clear();
   folder_.Remember(members);
   hooks_.on_members(members);
-  LookAfter(Duration());
+  PollAfter(Duration());
 }
 
-void ReplicaLifecycle::Tell(NodeId node) {
+void ReplicaLifecycle::Notify(NodeId node) {
   if (!route_.members.changed()) return;
   const bool taken_over = std::ranges::count(membership().taken_over, route_.self) > 0;
   const auto notice = std::make_shared<Message>(MembersNotice{route_.members, taken_over});
@@ -116,23 +116,23 @@ void ReplicaLifecycle::Tell(NodeId node) {
 
 // --- opening and deleting the replica
 
-void ReplicaLifecycle::LookAfter(Duration pause) {
+void ReplicaLifecycle::PollAfter(Duration pause) {
   pause_ = pause;
   executor_->Cancel(timer_);
-  timer_ = executor_->After(pause, [this] { Look(); });
+  timer_ = executor_->After(pause, [this] { Poll(); });
 }
 
-void ReplicaLifecycle::Look() {
-  LookAfter(std::min(std::max(pause_ * 2, kFirstPause), tell_every_));
+void ReplicaLifecycle::Poll() {
+  PollAfter(std::min(std::max(pause_ * 2, kFirstPause), notify_every_));
   for (const NodeId node : hooks_.audience()) {
     if (node != route_.self && route_.members.Find(node) == nullptr &&
         !PLANTED_BUG(kOutsidersNotTold))
-      Tell(node);
+      Notify(node);
   }
   // The replica is deleted only at the second poll that allows it, because its last answers may
   // still be on their way to clients.
   const bool could_before = std::exchange(may_delete_, MayDelete());
-  if (may_delete_ && !could_before) LookAfter(kFirstPause);
+  if (may_delete_ && !could_before) PollAfter(kFirstPause);
   if (may_delete_ && could_before) {
     SOMETIMES(kReplicaDeleted);
     shard_ = nullptr;

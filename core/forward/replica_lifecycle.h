@@ -21,7 +21,7 @@
 
 #include "absl/status/statusor.h"
 #include "core/cluster/route.h"
-#include "core/forward/shard_folder.h"
+#include "core/forward/shard_directory.h"
 #include "core/messages/message.h"
 #include "core/replica/shard.h"
 
@@ -40,11 +40,11 @@ class ReplicaLifecycle {
     std::function<void(const Configuration&)> on_members;
     // Returns the nodes to which messages can be sent.
     std::function<std::vector<NodeId>()> audience;
-    ShardFolder::IsReplicaFile is_replica_file;
+    ShardDirectory::IsReplicaFile is_replica_file;
   };
   // All pointers must outlive this object.
   ReplicaLifecycle(Route route, Executor* executor, Network* network, Disk* disk,
-                   Duration tell_every, Hooks hooks);
+                   Duration notify_every, Hooks hooks);
   ~ReplicaLifecycle();
 
   // Loads the stored configuration, and opens the replica if this node is a member of the shard or
@@ -66,7 +66,7 @@ class ReplicaLifecycle {
   // its state transfer. Returns false if the notice must not be delivered to the local replica: its
   // configuration is outdated, and this node has no replica that is a member.
   bool Receive(NodeId from, const MembersNotice& notice);
-  void Tell(NodeId node);
+  void Notify(NodeId node);
 
   const Route& route() const { return route_; }
   bool opening() const { return is_open_ && shard_ == nullptr; }
@@ -91,15 +91,15 @@ class ReplicaLifecycle {
   void Learn(const Configuration& members);
   void Open();
   bool MayDelete() const;
-  void Look();
-  void LookAfter(Duration pause);
+  void Poll();
+  void PollAfter(Duration pause);
 
   Route route_;
   Executor* const executor_;
   Network* const network_;
-  const Duration tell_every_;
+  const Duration notify_every_;
   const Hooks hooks_;
-  ShardFolder folder_;
+  ShardDirectory folder_;
   bool is_open_ = false;
   // True if the last periodic check found that the replica is no longer needed. Its files are
   // deleted when two checks in a row find this.

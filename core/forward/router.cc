@@ -164,7 +164,7 @@ bool Router::Admits(NodeId from, const ForwardQuery& query) {
 
 void Router::Receive(NodeId from, Frame frame) {
   const auto& body = static_cast<const Message&>(*frame).body;
-  stop_.Hear(from, static_cast<const Message&>(*frame));
+  stop_.Receive(from, static_cast<const Message&>(*frame));
   const auto* notice = std::get_if<MembersNotice>(&body);
   if (notice != nullptr && !lifecycle_.Receive(from, *notice)) return;
   const auto* query = std::get_if<ForwardQuery>(&body);
@@ -172,7 +172,7 @@ void Router::Receive(NodeId from, Frame frame) {
   if (query != nullptr && !query->fetch.has_value() &&
       (stop_.begun() || !ServesHere(query->request.object))) {
     const Route& route = lifecycle_.route();
-    if (!route.members.Holds(route.self, query->request.object)) lifecycle_.Tell(from);
+    if (!route.members.Holds(route.self, query->request.object)) lifecycle_.Notify(from);
     const Result refusal{
         Outcome::kRefused, {}, EntryId(), stop_.begun() ? kShuttingDown : kGivenAway};
     return context_.network->Send(

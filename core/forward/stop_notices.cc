@@ -44,7 +44,7 @@ void StopNotices::Tick() {
     context_.executor->Post(std::exchange(on_quiet_, nullptr));
 }
 
-void StopNotices::Hear(NodeId from, const Message& message) {
+void StopNotices::Receive(NodeId from, const Message& message) {
   if (begun_ && std::holds_alternative<ForwardQuery>(message.body))
     active_at_ = context_.clock->Now();
   const auto* reply = std::get_if<ForwardReply>(&message.body);

@@ -55,7 +55,7 @@ class StopNotices {
 
   // Call this for every message that arrives. Records other nodes' shutdown announcements, and the
   // arrival of forwarded requests, which delays AwaitQuiet.
-  void Hear(NodeId from, const Message& message);
+  void Receive(NodeId from, const Message& message);
   // Whether `node` has announced within the last Context::valid_for that it is shutting down.
   bool IsStopping(NodeId node) const;
 

@@ -29,11 +29,11 @@ int64_t MedianOf(Clocks& clocks) {
 
 }  // namespace
 
-void ClusterTime::Hear(NodeId replica, WallTime shown, Instant now) {
+void ClusterTime::Receive(NodeId replica, WallTime shown, Instant now) {
   heard_[replica].at_least.Add(AheadUs(shown, now));
 }
 
-void ClusterTime::HearEcho(NodeId replica, const Echo& echo, WallTime own, Instant now) {
+void ClusterTime::ReceiveEcho(NodeId replica, const Echo& echo, WallTime own, Instant now) {
   Samples& at_most = heard_[replica].at_most;
   if (!echo.receiver.has_value()) {
     at_most = {};

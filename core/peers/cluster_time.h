@@ -32,7 +32,7 @@ class ClusterTime {
   static constexpr int64_t kApartMaxMs = 10'000;
 
   // Records that `replica` has just reported the wall clock time `shown`.
-  void Hear(NodeId replica, WallTime shown, Instant now);
+  void Receive(NodeId replica, WallTime shown, Instant now);
   // Returns the median of the known clocks. Returns nullopt if this replica has received no peer's
   // clock since its start, or if the only two known clocks contradict each other. `own` is the
   // local wall clock time.
@@ -45,7 +45,7 @@ class ClusterTime {
     WallTime sender;
     std::optional<WallTime> receiver;  // the sender's ClockOf this replica; older binaries omit it
   };
-  void HearEcho(NodeId replica, const Echo& echo, WallTime own, Instant now);
+  void ReceiveEcho(NodeId replica, const Echo& echo, WallTime own, Instant now);
   // Returns `own`, or an upper bound of the median clock if that is earlier. With correct clocks
   // the result is `own`. A heartbeat without an echo is assumed to take at most kApartMaxMs.
   WallTime Latest(std::span<const NodeId> others, WallTime own, Instant now) const;

@@ -28,7 +28,7 @@ class Distances {
 
   // Records that `from` has answered the read query numbered `round`. Only one query to each peer
   // is timed at once. Returns the round-trip time if this was that query, and nullopt otherwise.
-  std::optional<Duration> HearAnswer(NodeId from, uint64_t round, Instant now) {
+  std::optional<Duration> ReceiveAnswer(NodeId from, uint64_t round, Instant now) {
     newest_answered_ = std::max(newest_answered_, round);
     Peer& peer = peers_[from];
     peer.answered = std::max(peer.answered, round);

@@ -22,7 +22,7 @@ class Probes {
  public:
   // The round number of a probe and of its answer. No request uses this number.
   static constexpr uint64_t kRound = 0;
-  static constexpr Duration kPatienceLeast = Milliseconds(1), kPatienceMost = Milliseconds(200);
+  static constexpr Duration kTimeoutMin = Milliseconds(1), kTimeoutMax = Milliseconds(200);
   // A node whose answers take at least this long is not probed, as that would hardly save any time.
   static constexpr Duration kFar = Milliseconds(10);
   // An unanswered probe may be repeated after this time, because it may have been lost.
@@ -35,10 +35,10 @@ class Probes {
   // `object` is any object that the node holds. `usual` is the node's usual response time.
   void Probe(NodeId node, const std::string& object, Duration usual);
   // Records a message from `from`. Call it for every message, even one for this node's own replica.
-  void Hear(NodeId from, const Message& message);
+  void Receive(NodeId from, const Message& message);
   bool IsSilent(NodeId node) const;
   // Returns the probe timeout: the node counts as silent this long after an unanswered probe.
-  Duration PatienceWith(NodeId node) const { return rtt_.For(node); }
+  Duration TimeoutFor(NodeId node) const { return rtt_.For(node); }
 
  private:
   struct Replica {
@@ -46,12 +46,12 @@ class Probes {
     std::optional<Instant> owes_since;
     // When the timed probe was sent. Only one probe is timed at once, so that a stall counts once.
     std::optional<Instant> timed;
-    Duration took = kPatienceMost;  // round-trip time of the previous timed probe
+    Duration took = kTimeoutMax;  // round-trip time of the previous timed probe
   };
 
   Clock* const clock_;
   Network* const network_;
-  RttEstimator rtt_{kPatienceLeast, kPatienceMost};
+  RttEstimator rtt_{kTimeoutMin, kTimeoutMax};
   std::map<NodeId, Replica> replicas_;
 };
 

@@ -86,7 +86,7 @@ Heartbeat::Repair RepairPace::Say(Instant now) {
   return {now < repairs_until_, slowdown_};
 }
 
-void RepairPace::Hear(Instant now, NodeId from, Heartbeat::Repair word) {
+void RepairPace::Receive(Instant now, NodeId from, Heartbeat::Repair word) {
   heard_[from] = {word.slowdown, now + word_lasts_};
   if (word.is_under_way)
     anybody_repairs_until_ = std::max(anybody_repairs_until_, now + word_lasts_);

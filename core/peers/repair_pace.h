@@ -48,7 +48,7 @@ class RepairPace {
   Duration TimeFor(Instant now, Duration least);
 
   Heartbeat::Repair Say(Instant now);
-  void Hear(Instant now, NodeId from, Heartbeat::Repair word);
+  void Receive(Instant now, NodeId from, Heartbeat::Repair word);
   // Returns whether the other members should be notified before the next regular heartbeat, and
   // clears that flag.
   bool TakeNews() { return std::exchange(has_news_, false); }

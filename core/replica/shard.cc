@@ -57,8 +57,8 @@ class Shard::Impl final : private ShardEvents {
   void OnRecovered(Object& object) override { inventory_.OnRecovered(object); }
   void OnActivity(Object& object) override { requests.deadlines.Update(object); }
   void Advance(Object& object) override;
-  void LookAgain(Object& object) override { requests.queue.LookAgain(object); }
-  void LookAtAllAgain() override;
+  void Reschedule(Object& object) override { requests.queue.Reschedule(object); }
+  void RescheduleAll() override;
 
   void OnMembers();
   void TakePart();
@@ -155,20 +155,20 @@ void Shard::Impl::OnForgotten() {
   rejoining_.Begin();
 }
 
-void Shard::Impl::LookAtAllAgain() {
-  for (Object& object : requests.deadlines.active()) LookAgain(object);
+void Shard::Impl::RescheduleAll() {
+  for (Object& object : requests.deadlines.active()) Reschedule(object);
 }
 
 void Shard::Impl::OnLoaded(Object& object) {
   elements.applier.OnLoaded(object);
-  if (!core.failed) reconfiguration.Look(object);
+  if (!core.failed) reconfiguration.Inspect(object);
 }
 
 void Shard::Impl::OnChosen(Object& object) {
   elements.OnChosen(object);
   if (!core.failed) requests.OnChosen(object);
   if (!core.failed) collector_.OnChosen(object);
-  if (!core.failed) reconfiguration.Look(object);
+  if (!core.failed) reconfiguration.Inspect(object);
 }
 
 void Shard::Impl::Advance(Object& object) {
@@ -210,7 +210,7 @@ void Shard::Impl::ReceiveFrame(NodeId from, const Frame& frame) {
     return heartbeats_.Receive(from, message.generation, *beat);
   }
   if (rejoining_.Disregards(from, message)) return;
-  members.Hear(from);
+  members.Receive(from);
   const std::string* const object = ObjectOf(message);
   if (object != nullptr && !members.groups.Share(from, *object)) return;
   // Messages for an object with a proposal of this replica in flight are never dropped. That is
@@ -264,7 +264,7 @@ void Shard::Impl::Receive(NodeId from, const PaxosMessage& message) {
   ProtocolStep step;
   object->protocol.Receive(from, message, step);
   objects.CarryOut(*object, std::move(step));
-  if (!core.failed) recovery.LookAgain(*object);
+  if (!core.failed) recovery.CheckAgain(*object);
   if (core.failed || !object->log().HoldsPendingValue() || object->log().attempting()) return;
   if (!held_before || entry_before != object->log().pending_entry()) pending_.Watch(*object);
 }
@@ -276,7 +276,7 @@ void Shard::Impl::Receive(NodeId from, const UnchangedBundle& bundle) {
 }
 
 void Shard::Impl::Receive(NodeId from, const ReadReply& reply) {
-  members.HearAnswer(from, reply.round);
+  members.ReceiveAnswer(from, reply.round);
   Object* object = objects.Find(reply.object);
   if (object == nullptr) return;
   objects.Receive(*object, from, reply);

@@ -179,8 +179,8 @@ void FrameWriter::AddHello(const Hello& hello) {
   out.set_resp_port(hello.place.resp_port);
   out.set_challenge(hello.challenge);
   for (const std::string& proof : hello.proofs) out.add_proofs(proof);
-  out.set_founding(hello.founding.number);
-  out.set_founding_is_settled(hello.founding.is_settled);
+  out.set_bootstrap(hello.bootstrap.number);
+  out.set_bootstrap_is_settled(hello.bootstrap.is_settled);
   AddAlone(packet);
 }
 
@@ -304,7 +304,7 @@ absl::Status PacketReader::Decode(std::string_view payload, DecodedPacket* packe
                           {in.host(), in.peer_port(), in.resp_port()},
                           in.challenge(),
                           {in.proofs().begin(), in.proofs().end()},
-                          {in.founding(), in.founding_is_settled()}};
+                          {in.bootstrap(), in.bootstrap_is_settled()}};
   }
   for (const wire::Sighting& in : scratch_->sightings())
     packet->sightings.push_back({NodeId(in.node()), in.host(), in.peer_port()});

@@ -52,11 +52,11 @@ struct Sighting {
   friend bool operator==(const Sighting&, const Sighting&) = default;
 };
 
-// Identifies one bootstrap of a shard. See net/transport/founding.h.
-struct FoundingId {
+// Identifies one bootstrap of a shard. See net/transport/bootstrap.h.
+struct BootstrapId {
   uint64_t number = 0;  // 0 if the sender is an older binary
   bool is_settled = false;
-  friend bool operator==(const FoundingId&, const FoundingId&) = default;
+  friend bool operator==(const BootstrapId&, const BootstrapId&) = default;
 };
 
 // The identity of the sender: the first packet in each direction.
@@ -73,7 +73,7 @@ struct Hello {
   // These fields prove that the sender knows the cluster's secret (net/transport/cluster_secret.h).
   std::string challenge = {};
   std::vector<std::string> proofs = {};
-  FoundingId founding = {};
+  BootstrapId bootstrap = {};
   friend bool operator==(const Hello&, const Hello&) = default;
 };
 

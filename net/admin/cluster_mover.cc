@@ -29,7 +29,7 @@ constexpr size_t kBarWidth = 20;
 // line every two seconds.
 class Progress {
  public:
-  explicit Progress(std::chrono::seconds patience) : patience_(patience) {}
+  explicit Progress(std::chrono::seconds timeout) : timeout_(timeout) {}
   ~Progress() {
     if (terminal_) std::fprintf(stderr, "\r\033[K");
   }
@@ -37,7 +37,7 @@ class Progress {
   absl::Status Show(double done, const std::string& what) {
     const Steady::time_point now = Steady::now();
     if (std::exchange(done_, done) != done) got_on_ = now;
-    if (now - got_on_ > patience_) return absl::DeadlineExceededError(what);
+    if (now - got_on_ > timeout_) return absl::DeadlineExceededError(what);
     if (!terminal_ && now - shown_ < std::chrono::seconds(2)) return absl::OkStatus();
     shown_ = now;
     const std::chrono::duration<double> spent = now - began_;
@@ -52,7 +52,7 @@ class Progress {
 
  private:
   const bool terminal_ = isatty(STDERR_FILENO) != 0;
-  const std::chrono::seconds patience_;
+  const std::chrono::seconds timeout_;
   const Steady::time_point began_ = Steady::now();
   Steady::time_point got_on_ = began_, shown_ = began_;
   double done_ = 0;
@@ -270,13 +270,13 @@ std::string WorkLeft(const Survey& survey, size_t shard, NodeId node) {
   return own.taken_over ? "" : "has taken over " + std::to_string(own.objects_taken) + " objects";
 }
 
-absl::Status MoveTo(const Layout& target, std::chrono::seconds patience, Survey* survey) {
+absl::Status MoveTo(const Layout& target, std::chrono::seconds timeout, Survey* survey) {
   std::vector<ShardMove> moves;
   for (size_t shard = 0; shard < survey->shards().size(); ++shard)
     moves.emplace_back(&target, survey, shard);
   std::vector<bool> had_work;
   for (const ShardMove& move : moves) had_work.push_back(move.Done() < 1);
-  Progress progress(patience);
+  Progress progress(timeout);
   for (;; survey->AskAgain()) {
     std::vector<std::string> awaited;
     double done = 0, all = 0;

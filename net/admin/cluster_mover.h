@@ -23,9 +23,9 @@ bool MayHoldParts(const Survey::Asked& node);
 std::string WorkLeft(const Survey& survey, size_t shard, NodeId node);
 
 // Moves the cluster to `target` and prints the progress. Returns when all members that are up hold
-// all their data. DeadlineExceeded if there is no progress within the timeout `patience`; Aborted
+// all their data. DeadlineExceeded if there is no progress within the `timeout`; Aborted
 // if somebody else changes the members; FailedPrecondition if a node refuses permanently.
-[[nodiscard]] absl::Status MoveTo(const Layout& target, std::chrono::seconds patience,
+[[nodiscard]] absl::Status MoveTo(const Layout& target, std::chrono::seconds timeout,
                                   Survey* survey);
 
 }  // namespace paxosstore::admin

@@ -14,7 +14,7 @@ void Mark(Slots slots, SlotBits& bits) {
 }
 
 // A node is judged by the configuration that it uses for quorums, which may not be the newest one.
-void HearVoters(NodeId node, const ShardView& own, SlotBits& served, GroupHealth& health) {
+void RecordVoters(NodeId node, const ShardView& own, SlotBits& served, GroupHealth& health) {
   const std::vector<SlotGroup> groups = own.configuration.GroupsIn(SlotSet::All());
   for (const SlotGroup& voters : *own.voters) {
     const SlotGroup* const group = FindGroup(groups, voters.slots.first);
@@ -35,7 +35,7 @@ GroupHealth JudgeGroups(const Survey& survey, const std::set<NodeId>& reach_all)
     for (const NodeId node : survey.shards()[shard].configuration.Nodes()) {
       const absl::StatusOr<ClusterView>& view = survey[node].view;
       if (view.ok() && view->shards[shard].voters.has_value()) {
-        HearVoters(node, view->shards[shard], served, health);
+        RecordVoters(node, view->shards[shard], served, health);
         continue;
       }
       for (const SlotGroup& group : groups) {

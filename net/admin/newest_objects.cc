@@ -8,7 +8,7 @@
 #include "core/base/status_macros.h"
 #include "core/cluster/members_object.h"
 #include "core/elements/element_batch.h"
-#include "net/admin/data_folder.h"
+#include "net/admin/data_directory.h"
 #include "net/node/data_identity.h"
 #include "net/node/shard_owner.h"
 
@@ -223,7 +223,7 @@ bool AreOfOneCluster(const DataIdentity& a, const DataIdentity& b) {
 
 // Copies from different bootstraps must not be merged: the entries of one would replace those of
 // the other only because they have higher numbers.
-absl::Status FoundedApart(const std::string& folder, const std::string& other) {
+absl::Status BootstrappedApart(const std::string& folder, const std::string& other) {
   return absl::InvalidArgumentError(folder + ": is of another cluster than " + other +
                                     ", with the same name: give only the folders of one of them");
 }
@@ -237,11 +237,12 @@ absl::Status HeldByOthers(const std::string& what) {
 // Returns the slots that the copy holds by its own configuration, or none if its node is not in
 // `group`. The copy may predate the move of the group's slots to its node.
 SlotSet SlotsHeldOf(const SlotGroup& group, const ReplicaCopy& copy,
-                    const Configuration& founders) {
+                    const Configuration& initial_members) {
   if (!copy.held() || !group.Has(copy.node())) return {};
   const Configuration& known = copy.entries().generations().configuration;
   SlotSet held;
-  for (const SlotGroup& own : (known.changed() ? known : founders).GroupsIn(SlotSet::All())) {
+  for (const SlotGroup& own :
+       (known.changed() ? known : initial_members).GroupsIn(SlotSet::All())) {
     if (own.Has(copy.node())) held = held | own.slots;
   }
   return held;
@@ -251,12 +252,13 @@ absl::Status CheckAllSlotsAreHere(const std::vector<CopiesOfShard>& shards,
                                   const std::optional<Placement>& placement) {
   const bool is_spread = placement.has_value() && placement->sets() > 1;
   for (size_t i = 0; i < shards.size(); ++i) {
-    const Configuration founders = placement.has_value()
-                                       ? placement->FoundersOf(ShardId(static_cast<uint32_t>(i)))
-                                       : Configuration();
-    for (const SlotGroup& group : LastMembers(shards[i], founders).groups) {
+    const Configuration initial_members =
+        placement.has_value() ? placement->InitialMembersOf(ShardId(static_cast<uint32_t>(i)))
+                              : Configuration();
+    for (const SlotGroup& group : LastMembers(shards[i], initial_members).groups) {
       SlotSet lacking = group.slots;
-      for (const auto& copy : shards[i]) lacking = lacking - SlotsHeldOf(group, *copy, founders);
+      for (const auto& copy : shards[i])
+        lacking = lacking - SlotsHeldOf(group, *copy, initial_members);
       if (!lacking.empty()) return HeldByOthers("slots " + ToString(lacking));
     }
     if (std::ranges::any_of(shards[i], &ReplicaCopy::held)) continue;
@@ -277,17 +279,18 @@ Configuration LastMembers(const CopiesOfShard& copies, Configuration last) {
   return last;
 }
 
-bool AreWhole(const CopiesOfShard& copies, const Configuration& founders) {
+bool AreWhole(const CopiesOfShard& copies, const Configuration& initial_members) {
   if (std::ranges::all_of(copies, &ReplicaCopy::incomplete)) return false;
-  const Configuration last = LastMembers(copies, founders);
+  const Configuration last = LastMembers(copies, initial_members);
   if (!last.changed() && last.groups.empty()) return true;
   return std::ranges::all_of(last.GroupsIn(SlotSet::All()), [&copies](const SlotGroup& group) {
     return std::ranges::any_of(copies, [&](const auto& copy) { return copy->IsWholeFor(group); });
   });
 }
 
-bool AreMajority(const CopiesOfShard& copies, const Configuration& founders) {
-  const std::vector<SlotGroup> groups = LastMembers(copies, founders).GroupsIn(SlotSet::All());
+bool AreMajority(const CopiesOfShard& copies, const Configuration& initial_members) {
+  const std::vector<SlotGroup> groups =
+      LastMembers(copies, initial_members).GroupsIn(SlotSet::All());
   return std::ranges::all_of(groups, [&](const SlotGroup& group) {
     return 2 * CountWhole(copies, group) > group.nodes.size();
   });
@@ -296,7 +299,7 @@ bool AreMajority(const CopiesOfShard& copies, const Configuration& founders) {
 absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(const std::vector<std::string>& data_dirs) {
   std::vector<CopiesOfShard> shards;
   std::optional<DataIdentity> first;
-  std::map<size_t, std::string> founded;  // by shard: the first directory with a founding id
+  std::map<size_t, std::string> bootstrapped;  // by shard: the first directory with a bootstrap id
   for (const std::string& data_dir : data_dirs) {
     ASSIGN_OR_RETURN(const DataPath path, ResolveDataPath(data_dir));
     if (!path.file.empty()) return absl::InvalidArgumentError(data_dir + ": is no folder");
@@ -324,9 +327,9 @@ absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(const std::vector<std::str
             ": a node runs here, and changes the files while they are read: stop it "
             "first; the others go on");
       }
-      if (const std::optional<uint64_t> founding = ReadFounding(path.shards[i])) {
-        const std::string& other = founded.try_emplace(i, path.shards[i]).first->second;
-        if (ReadFounding(other) != founding) return FoundedApart(path.shards[i], other);
+      if (const std::optional<uint64_t> bootstrap = ReadBootstrapId(path.shards[i])) {
+        const std::string& other = bootstrapped.try_emplace(i, path.shards[i]).first->second;
+        if (ReadBootstrapId(other) != bootstrap) return BootstrappedApart(path.shards[i], other);
       }
       ASSIGN_OR_RETURN(std::unique_ptr<ReplicaCopy> copy, ReplicaCopy::Open(path.shards[i], node));
       shards[i].push_back(std::move(copy));

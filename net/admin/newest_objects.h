@@ -28,10 +28,10 @@ using CopiesOfShard = std::vector<std::unique_ptr<ReplicaCopy>>;
     const std::vector<std::string>& data_dirs);
 
 // Returns false if, for some slots, every copy is incomplete or predates the slots' last move.
-bool AreWhole(const CopiesOfShard& copies, const Configuration& founders);
+bool AreWhole(const CopiesOfShard& copies, const Configuration& initial_members);
 
 // Returns false if, for some slots, fewer than a majority of the replicas have a whole copy here.
-bool AreMajority(const CopiesOfShard& copies, const Configuration& founders);
+bool AreMajority(const CopiesOfShard& copies, const Configuration& initial_members);
 
 struct NewestObject {
   std::string name;

@@ -12,7 +12,7 @@
 namespace paxosstore::admin {
 namespace {
 
-constexpr timeval kPatience = {2, 0};
+constexpr timeval kInfoTimeout = {2, 0};
 
 struct Free {
   void operator()(redisContext* context) const { redisFree(context); }
@@ -24,11 +24,11 @@ struct Free {
 absl::StatusOr<std::string> AskNode(const std::string& host, uint16_t port,
                                     const std::vector<std::string>& words) {
   const std::unique_ptr<redisContext, Free> client(
-      redisConnectWithTimeout(host.c_str(), port, kPatience));
+      redisConnectWithTimeout(host.c_str(), port, kInfoTimeout));
   if (client == nullptr || client->err != 0) {
     return absl::UnavailableError(client == nullptr ? "no memory" : client->errstr);
   }
-  redisSetTimeout(client.get(), kPatience);
+  redisSetTimeout(client.get(), kInfoTimeout);
   // redis-cli uses the same variable. A wrong password shows in the reply to the actual command.
   const char* const password = std::getenv("REDISCLI_AUTH");
   if (password != nullptr) {

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "core/base/status_macros.h"
-#include "core/forward/shard_folder.h"
+#include "core/forward/shard_directory.h"
 #include "storage/bitcask/bitcask_engine.h"
 #include "storage/log/slot.h"
 #include "storage/log/store_files.h"
@@ -20,7 +20,7 @@ absl::StatusOr<std::unique_ptr<ReplicaCopy>> ReplicaCopy::Open(const std::string
   copy->node_ = node;
   ASSIGN_OR_RETURN(copy->disk_, ReadOnlyDisk::Open(folder));
   Disk* disk = copy->disk_.get();
-  const ShardFolder beside(disk, storage::IsStoreFile);
+  const ShardDirectory beside(disk, storage::IsStoreFile);
   copy->held_ = beside.HasReplica() && !beside.deleting();
   copy->has_moved_ = beside.members().changed();
   Executor* executor = &copy->executor_;

@@ -7,7 +7,7 @@ paxosstore_library(net_node_config
 paxosstore_commit(net_node_commit)
 paxosstore_library(net_node_version SOURCES version.cc LINK storage_log net_node_commit)
 target_compile_definitions(net_node_version PUBLIC PAXOSSTORE_VERSION="${PROJECT_VERSION}")
-paxosstore_library(net_node_identity SOURCES data_identity.cc folder_format.cc shard_owner.cc small_file.cc
+paxosstore_library(net_node_identity SOURCES data_identity.cc directory_format.cc shard_owner.cc small_file.cc
   LINK net_node_config storage_log spdlog::spdlog)
 paxosstore_library(net_node
   SOURCES address_book.cc node.cc shard_host.cc shard_log.cc shard_peers.cc

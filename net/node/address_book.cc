@@ -16,7 +16,7 @@ AddressBook::AddressBook(const NodeConfig* config, const Placement* placement)
     : config_(config), placement_(placement) {
   for (const NodeConfig::Node& node : config->nodes) known_[node.id] = PeerOf(node);
   for (uint32_t s = 0; s < placement->shards(); ++s)
-    shards_.push_back(placement->FoundersOf(ShardId(s)));
+    shards_.push_back(placement->InitialMembersOf(ShardId(s)));
 }
 
 bool AddressBook::Move(Peer peer) {

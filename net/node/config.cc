@@ -66,8 +66,8 @@ bool CheckZones(const FieldReader& whole, const NodeConfig& config) {
   const size_t count = config.nodes.size();
   std::map<std::string, size_t> zones;
   for (const NodeConfig::Node& node : config.nodes) ++zones[node.zone];
-  if (!config.founders.empty()) return true;
-  if (!config.FoundedInZones()) {
+  if (!config.initial_members.empty()) return true;
+  if (!config.BootstrappedInZones()) {
     const bool apart = zones.size() == (zones.contains("") ? 1 : count);
     whole.Check(apart, "nodes",
                 "each of " + std::to_string(count) +
@@ -89,17 +89,17 @@ bool IsSizeOfCluster(size_t nodes) {
                         nodes <= Placement::kZones * Placement::kNodesOfZoneMax);
 }
 
-void ReadFounders(const FieldReader& whole, NodeConfig& config) {
+void ReadInitialMembers(const FieldReader& whole, NodeConfig& config) {
   std::vector<uint32_t> given;
-  whole.Numbers("founders", &given);
+  whole.Numbers("initial_members", &given);
   const std::set<uint32_t> ids(given.begin(), given.end());
   const bool known_size = ids.empty() || IsSizeOfCluster(ids.size());
-  whole.Check(known_size && ids.size() == given.size() && !ids.contains(0), "founders",
+  whole.Check(known_size && ids.size() == given.size() && !ids.contains(0), "initial_members",
               "expected 3, 5, or 6, 9 ... 156 different ids, from 1");
   if (known_size && ids.size() == given.size()) {
-    for (const uint32_t id : given) config.founders.emplace_back(id);
+    for (const uint32_t id : given) config.initial_members.emplace_back(id);
   }
-  if (!config.FoundedInZones()) std::ranges::sort(config.founders);
+  if (!config.BootstrappedInZones()) std::ranges::sort(config.initial_members);
   whole.Flag("joins", &config.joins);
 }
 
@@ -108,7 +108,7 @@ void ReadNodes(const FieldReader& whole, NodeConfig& config) {
   std::sort(config.nodes.begin(), config.nodes.end(),
             [](const auto& a, const auto& b) { return a.id < b.id; });
   const size_t count = config.nodes.size();
-  const bool known_size = !config.founders.empty() || count == 1 || IsSizeOfCluster(count);
+  const bool known_size = !config.initial_members.empty() || count == 1 || IsSizeOfCluster(count);
   whole.Check(
       known_size, "nodes",
       std::to_string(count) + " nodes; a cluster has 3 or 5 (or 1), or 6, 9 ... 156 in zones");
@@ -117,8 +117,8 @@ void ReadNodes(const FieldReader& whole, NodeConfig& config) {
                 "id " + ToString(config.nodes[i].id) + " occurs twice");
   }
   const uint32_t of_zone = config.NodesOfZone();
-  const bool has_sets = config.FoundedInZones() ? config.groups == of_zone * of_zone * of_zone
-                                                : config.CountFounders() > 1;
+  const bool has_sets = config.BootstrappedInZones() ? config.groups == of_zone * of_zone * of_zone
+                                                     : config.CountInitialMembers() > 1;
   whole.Check(config.groups == 1 || has_sets, "groups",
               "is for a cluster that begins with 3 or 5 nodes; 6, 9 or 12 can have 8, 27 or 64");
   if (known_size && CheckZones(whole, config)) CheckPorts(whole, config);
@@ -156,7 +156,7 @@ void BindResp(const Io& io, net::ServerOptions* server) {
   io.Time("idle_timeout", Seconds(0), Seconds(1'000'000), &server->idle_timeout);
   io.Time("drain_max", Seconds(1), Seconds(3600), &server->drain_max);
   io.Flag("fan_out", &server->fan_out);
-  io.Flag("pass_on", &server->pass_on);
+  io.Flag("forward", &server->forward);
 }
 
 template <typename Io>
@@ -189,7 +189,7 @@ void Read(const FieldReader& whole, std::optional<uint32_t> self, bool any_size,
   whole.Number("shards", 1, kShardsMax, &config.shards);
   whole.Number("groups", 1, kShardsMax, &config.groups);
   whole.Number("threads", 1, 1024, &config.threads);
-  ReadFounders(whole, config);
+  ReadInitialMembers(whole, config);
   if (whole.Has("nodes")) {
     ReadNodes(whole, config);
     ReadSelf(whole, self, config);
@@ -227,8 +227,8 @@ std::vector<NodeId> NodeConfig::NodeIds() const {
   return ids;
 }
 
-std::vector<NodeId> NodeConfig::FoundersByZone() const {
-  if (!founders.empty()) return founders;
+std::vector<NodeId> NodeConfig::InitialMembersByZone() const {
+  if (!initial_members.empty()) return initial_members;
   std::vector<NodeId> ids = NodeIds();
   const auto first_of_zone = [this](NodeId id) {
     return std::ranges::find(nodes, Find(id)->zone, &Node::zone)->id;
@@ -238,11 +238,11 @@ std::vector<NodeId> NodeConfig::FoundersByZone() const {
 }
 
 Placement NodeConfig::MakePlacement() const {
-  return Placement::Of(FoundersByZone(), shards, groups);
+  return Placement::Of(InitialMembersByZone(), shards, groups);
 }
 
 uint32_t NodeConfig::ShardsHere() const {
-  return FoundedInZones() ? shards * std::max(groups / NodesOfZone(), 1u) : AllShards();
+  return BootstrappedInZones() ? shards * std::max(groups / NodesOfZone(), 1u) : AllShards();
 }
 
 absl::StatusOr<NodeConfig> ParseConfig(const std::string& text, const std::string& file,

@@ -37,8 +37,9 @@ struct NodeConfig {
   NodeId self;
   std::string data_dir;
   std::vector<Node> nodes;  // ascending by id
-  // The initial members, ordered as by FoundersByZone. If empty, all `nodes` are initial members.
-  std::vector<NodeId> founders;
+  // The initial members, ordered as by InitialMembersByZone. If empty, all `nodes` are initial
+  // members.
+  std::vector<NodeId> initial_members;
   bool joins = false;
   uint32_t shards = 1;   // shards in each set
   uint32_t groups = 1;   // sets of shards (Placement)
@@ -60,15 +61,15 @@ struct NodeConfig {
   const Node* Find(NodeId id) const;
   std::vector<NodeId> NodeIds() const;
   // Returns whether the cluster was bootstrapped as a mini-cluster of 6, 9, 12 ... nodes in zones.
-  bool FoundedInZones() const { return CountFounders() > 5; }
-  uint32_t CountFounders() const {
-    return static_cast<uint32_t>(founders.empty() ? nodes.size() : founders.size());
+  bool BootstrappedInZones() const { return CountInitialMembers() > 5; }
+  uint32_t CountInitialMembers() const {
+    return static_cast<uint32_t>(initial_members.empty() ? nodes.size() : initial_members.size());
   }
   // Returns the initial members grouped by zone; 3 or 5 members are simply in ascending order. The
   // zone that has the smallest node id comes first, whatever the names of the zones are.
-  std::vector<NodeId> FoundersByZone() const;
+  std::vector<NodeId> InitialMembersByZone() const;
   Placement MakePlacement() const;
-  uint32_t NodesOfZone() const { return CountFounders() / Placement::kZones; }
+  uint32_t NodesOfZone() const { return CountInitialMembers() / Placement::kZones; }
   // These return the number of shards that each initial member holds at first, and the total.
   uint32_t ShardsHere() const;
   uint32_t AllShards() const { return shards * groups; }

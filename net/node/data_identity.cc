@@ -53,7 +53,7 @@ Identity Parse(std::string text) {
   return identity;
 }
 
-bool HasShardFolder(const std::string& folder) {
+bool HasShardDirectory(const std::string& folder) {
   std::error_code error;
   for (const auto& entry : std::filesystem::directory_iterator(folder, error)) {
     if (entry.path().filename().string().starts_with("shard-")) return true;
@@ -89,8 +89,8 @@ std::optional<DataIdentity> ParseWhose(const std::string& text) {
 }  // namespace
 
 std::string Whose(const NodeConfig& config) {
-  return Whose(DataIdentity{config.self, config.cluster, config.FoundersByZone(), config.shards,
-                            config.FoundedInZones(), config.groups});
+  return Whose(DataIdentity{config.self, config.cluster, config.InitialMembersByZone(),
+                            config.shards, config.BootstrappedInZones(), config.groups});
 }
 
 absl::Status CheckFormatIsKnown(const std::string& folder) {
@@ -114,13 +114,13 @@ absl::Status WriteDataIdentity(const std::string& folder, const DataIdentity& id
   return WriteSmallFile(folder, kFile, TextOf(Whose(identity), storage::kDataFormat));
 }
 
-absl::StatusOr<uint32_t> ClaimDataFolder(const NodeConfig& config) {
+absl::StatusOr<uint32_t> ClaimDataDirectory(const NodeConfig& config) {
   const std::string path = config.data_dir + "/" + kFile;
   const std::string ours = Whose(config);
   const std::string text_if_new = TextOf(ours, storage::kOldestWrittenDataFormat);
   std::optional<std::string> text = ReadSmallFile(path);
   if (!text.has_value()) {
-    if (HasShardFolder(config.data_dir)) {
+    if (HasShardDirectory(config.data_dir)) {
       return absl::FailedPreconditionError(
           "data folder " + config.data_dir + " holds data but no file " + kFile +
           ", which says whose it is: put that file back, or use another folder");
@@ -136,7 +136,7 @@ absl::StatusOr<uint32_t> ClaimDataFolder(const NodeConfig& config) {
         text_if_new);
   }
   if (theirs.whose != ours) {
-    const bool others = ParseWhose(theirs.whose)->members != config.FoundersByZone();
+    const bool others = ParseWhose(theirs.whose)->members != config.InitialMembersByZone();
     return absl::FailedPreconditionError(
         path + ": the folder is that of " + theirs.whose + "; the configuration says " + ours +
         (others ? ". To change members, use paxosctl cluster" : ""));

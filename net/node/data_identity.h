@@ -46,7 +46,7 @@ absl::Status CheckFormatIsKnown(const std::string& folder);
 // return. A new directory gets the oldest format that this binary writes. FailedPrecondition if the
 // directory belongs to another node, has an unknown data format, or has data but no identity.
 // Unavailable if it cannot be read or written.
-absl::StatusOr<uint32_t> ClaimDataFolder(const NodeConfig& config);
+absl::StatusOr<uint32_t> ClaimDataDirectory(const NodeConfig& config);
 // Records durably that the data directory has this format from now on. Call it before anything is
 // written in the format.
 absl::Status SetDataFormat(const NodeConfig& config, uint32_t format);

@@ -74,7 +74,7 @@ void Node::MakeHosts() {
   std::vector<ShardId> shards;
   for (uint32_t s = 0; s < placement_.shards(); ++s) shards.emplace_back(s);
   std::ranges::stable_partition(shards, [this](ShardId shard) {
-    return placement_.FoundersOf(shard).Find(config_.self) != nullptr;
+    return placement_.InitialMembersOf(shard).Find(config_.self) != nullptr;
   });
   hosts_.resize(shards.size());
   for (size_t i = 0; i < shards.size(); ++i) {
@@ -213,10 +213,10 @@ void Node::LeaveIfRemoved() {
 }
 
 ShardHost::Nodes Node::NodesToDial() const {
-  return {book_.ToDial(), shards_.have_moved || !config_.founders.empty()};
+  return {book_.ToDial(), shards_.have_moved || !config_.initial_members.empty()};
 }
 
-FolderFormat::Announced Node::DataFormatsOfOthers() const {
+DirectoryFormat::Announced Node::DataFormatsOfOthers() const {
   std::map<NodeId, uint32_t> formats;
   for (const NodeId node : book_.Members()) {
     if (node != config_.self) formats[node] = 0;
@@ -228,7 +228,7 @@ FolderFormat::Announced Node::DataFormatsOfOthers() const {
 }
 
 void Node::WatchDataFormat() {
-  const FolderFormat::Announced others = DataFormatsOfOthers();
+  const DirectoryFormat::Announced others = DataFormatsOfOthers();
   data_format_.Follow(others, clock_.Now());
   server_->SetDataFormats({data_format_.now(), config_.reads_upto, data_format_.Awaited(others)});
   home().After(kLookForNewerPrograms, [this] { WatchDataFormat(); });

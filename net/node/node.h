@@ -21,7 +21,7 @@
 #include "absl/status/status.h"
 #include "net/node/address_book.h"
 #include "net/node/config.h"
-#include "net/node/folder_format.h"
+#include "net/node/directory_format.h"
 #include "net/node/shard_host.h"
 #include "net/server/server.h"
 #include "net/server/shard_backend.h"
@@ -47,7 +47,7 @@ class Node {
   void OnMembers(ShardId shard, const Configuration& now);
   void LeaveIfRemoved();
   ShardHost::Nodes NodesToDial() const;
-  FolderFormat::Announced DataFormatsOfOthers() const;
+  DirectoryFormat::Announced DataFormatsOfOthers() const;
   void JoinThenServe();
   void WatchDataFormat();
   void WatchOthers(std::map<NodeId, Instant> down_from);
@@ -62,7 +62,7 @@ class Node {
   std::shared_ptr<spdlog::logger> log_;
   Placement placement_;
   AddressBook book_{&config_, &placement_};
-  FolderFormat data_format_;
+  DirectoryFormat data_format_;
   net::SystemClock clock_;
   std::vector<std::unique_ptr<net::AsioExecutor>> loops_;
   std::vector<std::unique_ptr<ShardHost>> hosts_;  // by shard

@@ -33,7 +33,7 @@ ShardHost::ShardHost(const NodeConfig* config, ShardId shard, net::AsioExecutor*
 
 absl::Status ShardHost::Prepare(Route first, bool had_folder) {
   for (const NodeConfig::Node& node : config_->nodes) first.zones[node.id] = node.zone;
-  RETURN_IF_ERROR(owner_.Look(had_folder));
+  RETURN_IF_ERROR(owner_.Inspect(had_folder));
   ASSIGN_OR_RETURN(disk_, storage::PosixDisk::Open(news_.folder(), loop_));
   if (absl::Status known = storage::CheckFormats(disk_.get()); !known.ok()) {
     return storage::WithFile(news_.folder(), known);
@@ -84,7 +84,7 @@ void ShardHost::OpenStore() {
   news_.OnOpening(clock_.Now());
   storage::StoreOptions options = config_->store;
   options.salt = random_.Next(Draw::kKnob);
-  options.repair = config_->CountFounders() > 1;
+  options.repair = config_->CountInitialMembers() > 1;
   if (is_connected_)
     options.memory_lost = false;  // the flag applies only to the store opened at start-up
   storage::EngineOptions engines = config_->engines;
@@ -123,9 +123,9 @@ void ShardHost::OnStoreOpen(absl::Status status) {
   shard_ =
       std::make_unique<Shard>(router_->lifecycle().Complete(std::move(context)), config_->shard);
   router_->lifecycle().Attach(shard_.get());
-  reach_.Look(router_->lifecycle(), /*has_met=*/false);
+  reach_.Poll(router_->lifecycle(), /*has_met=*/false);
   news_.OnOpened(*stores_.entries, route().NamesSelf(), clock_.Now());
-  news_.Look(shard_->stats());
+  news_.Poll(shard_->stats());
   if (at_start) AwaitOthers(clock_.Now() + kAwaitMax);
 }
 
@@ -149,7 +149,7 @@ void ShardHost::CloseStore() {
 void ShardHost::WatchNews() {
   if (shard_ != nullptr) {
     stores_.entries->LookForRoom();  // a replica that waits to be added writes nothing
-    news_.Look(shard_->stats());
+    news_.Poll(shard_->stats());
   }
   loop_->After(kLookForNews, [this] { WatchNews(); });
 }
@@ -160,7 +160,7 @@ void ShardHost::Connect(Incarnation incarnation) {
   is_connected_ = true;
   net::Identity me =
       IdentityOf(*config_, route().shard, incarnation, random_.Next(Draw::kKnob) | 1);
-  me.founding = owner_.founding();
+  me.bootstrap = owner_.bootstrap();
   network_.Start(me, {});
   FollowRoute();
   WatchVoters(0, clock_.Now());
@@ -168,18 +168,18 @@ void ShardHost::Connect(Incarnation incarnation) {
 }
 
 void ShardHost::FollowRoute() {
-  const Configuration& founders = route().placement->FoundersOf(route().shard);
-  owner_.founding()->SetMembers(route().members.Nodes(), founders.members.front().id);
+  const Configuration& initial_members = route().placement->InitialMembersOf(route().shard);
+  owner_.bootstrap()->SetMembers(route().members.Nodes(), initial_members.members.front().id);
   if (is_connected_) network_.SetPeers(PeersOf(route(), nodes_.all, nodes_.may_have_moved));
-  reach_.Look(router_->lifecycle(), /*has_met=*/false);
+  reach_.Poll(router_->lifecycle(), /*has_met=*/false);
 }
 
 // A node that has just connected has not announced yet whether it votes, so it gets kTimeToMeet.
 void ShardHost::WatchVoters(uint32_t connected, Instant since) {
   if (std::exchange(connected, network_.peers_up()) < network_.peers_up()) since = clock_.Now();
-  reach_.Look(router_->lifecycle(), clock_.Now() - since >= kTimeToMeet);
+  reach_.Poll(router_->lifecycle(), clock_.Now() - since >= kTimeToMeet);
   if (shard_ != nullptr && stores_.entries->generations().knows_all)
-    owner_.founding()->SettleIfFirst();
+    owner_.bootstrap()->SettleIfFirst();
   loop_->After(kLookForVoters, [=, this] { WatchVoters(connected, since); });
 }
 

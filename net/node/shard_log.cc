@@ -37,7 +37,7 @@ void ShardLog::OnGivenAway() {
              folder_);
 }
 
-void ShardLog::Look(const ShardStats& now) {
+void ShardLog::Poll(const ShardStats& now) {
   if (now.disk_full && !before_.disk_full) {
     log_->error(
         "shard {}: the disk of {} is full: reads and deletions go on, what adds data is refused",

@@ -31,7 +31,7 @@ class ShardLog {
   void OnMembers(const Configuration& now);
   void OnGivenAway();
   // Logs changes in the stats since the last call. Call this every second while the store is open.
-  void Look(const ShardStats& now);
+  void Poll(const ShardStats& now);
 
  private:
   const uint32_t shard_;

@@ -15,8 +15,8 @@ constexpr const char* kOwnerFile = "OWNER";
 
 std::string TextOf(const ShardOwner::Record& owner) {
   const std::string text = absl::StrFormat(
-      "%s\n%s %016x%s\n", owner.whose, owner.founding.is_settled ? "founding" : "proposal",
-      owner.founding.number, owner.replaces_lost ? ", in place of a lost folder" : "");
+      "%s\n%s %016x%s\n", owner.whose, owner.bootstrap.is_settled ? "founding" : "proposal",
+      owner.bootstrap.number, owner.replaces_lost ? ", in place of a lost folder" : "");
   return absl::StrFormat("%schecksum %08x\n", text, Crc32c(text));
 }
 
@@ -44,15 +44,15 @@ bool IsEmpty(const std::string& folder) {
 
 }  // namespace
 
-std::optional<uint64_t> ReadFounding(const std::string& folder) {
+std::optional<uint64_t> ReadBootstrapId(const std::string& folder) {
   const std::optional<ShardOwner::Record> record = ReadRecord(folder);
-  if (!record.has_value() || !record->founding.is_settled) return std::nullopt;
-  return record->founding.number;
+  if (!record.has_value() || !record->bootstrap.is_settled) return std::nullopt;
+  return record->bootstrap.number;
 }
 
-absl::Status ShardOwner::Look(bool had_folder) {
+absl::Status ShardOwner::Inspect(bool had_folder) {
   record_.replaces_lost = had_folder && IsEmpty(folder_);
-  if (record_.replaces_lost && config_->CountFounders() == 1) {
+  if (record_.replaces_lost && config_->CountInitialMembers() == 1) {
     return absl::FailedPreconditionError(folder_ +
                                          " is missing or empty, and no other node has its keys: "
                                          "put it back. To go on without them, remove " +
@@ -70,13 +70,13 @@ absl::Status ShardOwner::Claim(ShardId shard, uint64_t proposal) {
                                          "; expected: " + ours + ". Nothing has been changed");
   }
   if (!found.has_value()) Write();
-  if (record_.replaces_lost && !record_.founding.is_settled) {
+  if (record_.replaces_lost && !record_.bootstrap.is_settled) {
     warn_(folder_ +
           " was missing or empty; the node waits for the others to give its data back. If it is "
           "lost on all nodes, paxosctl recover-keys goes on without it");
   }
-  founding_.emplace(config_->self, record_.founding, [this](FoundingId settled) {
-    record_.founding = settled;
+  bootstrap_.emplace(config_->self, record_.bootstrap, [this](BootstrapId settled) {
+    record_.bootstrap = settled;
     Write();
   });
   return absl::OkStatus();

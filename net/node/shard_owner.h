@@ -1,5 +1,5 @@
 // The file OWNER in a shard's directory records which shard, node and cluster the directory belongs
-// to, and its founding id (net/transport/founding.h). Entries in the directory of another shard,
+// to, and its bootstrap id (net/transport/bootstrap.h). Entries in the directory of another shard,
 // node or cluster would be taken as chosen, and spread to all replicas.
 //
 // If the file is missing or damaged, the directory is assumed to be the node's own, because older
@@ -15,22 +15,22 @@
 #include "absl/functional/any_invocable.h"
 #include "absl/status/status.h"
 #include "net/node/config.h"
-#include "net/transport/founding.h"
+#include "net/transport/bootstrap.h"
 
 namespace paxosstore {
 
 // This file is created in the data directory once every shard has its directory there.
 inline constexpr char kStartedFile[] = "STARTED";
 
-// Returns the founding id in a shard's directory, or nullopt if no id is settled yet.
-std::optional<uint64_t> ReadFounding(const std::string& folder);
+// Returns the bootstrap id in a shard's directory, or nullopt if no id is settled yet.
+std::optional<uint64_t> ReadBootstrapId(const std::string& folder);
 
 class ShardOwner {
  public:
   // The content of the file.
   struct Record {
     std::string whose;
-    FoundingId founding;
+    BootstrapId bootstrap;
     bool replaces_lost = false;  // the node had an earlier directory for this shard, and lost it
   };
 
@@ -42,14 +42,14 @@ class ShardOwner {
   // Checks whether the directory was lost. Call this before it is created. `had_folder` says
   // whether it existed at an earlier start. FailedPrecondition if it is lost and no other node can
   // restore its data.
-  absl::Status Look(bool had_folder);
+  absl::Status Inspect(bool had_folder);
   // Reads or creates the file. Call this once the directory is locked. `proposal` is a random
-  // candidate for the founding id. FailedPrecondition if the directory has another owner.
+  // candidate for the bootstrap id. FailedPrecondition if the directory has another owner.
   absl::Status Claim(ShardId shard, uint64_t proposal);
 
   // REQUIRES for both: Claim has succeeded.
   bool may_found() const { return !config_->joins && !record_.replaces_lost; }
-  net::Founding* founding() { return &*founding_; }
+  net::Bootstrap* bootstrap() { return &*bootstrap_; }
 
  private:
   void Write();
@@ -58,7 +58,7 @@ class ShardOwner {
   const std::string folder_;
   absl::AnyInvocable<void(const std::string&)> warn_;
   Record record_;
-  std::optional<net::Founding> founding_;
+  std::optional<net::Bootstrap> bootstrap_;
 };
 
 }  // namespace paxosstore

@@ -11,11 +11,11 @@ net::Identity IdentityOf(const NodeConfig& config, ShardId shard, Incarnation in
                          uint64_t process) {
   // The number of sets is hashed, so that two sets of one shard differ from one set of two shards.
   // With zones the rule is inverted for compatibility: older versions derive the number from them.
-  const bool names_sets = config.FoundedInZones() != (config.groups > 1);
+  const bool names_sets = config.BootstrappedInZones() != (config.groups > 1);
   const std::string name =
       config.cluster + (names_sets ? "\n" + std::to_string(config.groups) : "");
   const NodeConfig::Node& self = config.Self();
-  return {net::ClusterHash(name, config.FoundersByZone(), config.AllShards()),
+  return {net::ClusterHash(name, config.InitialMembersByZone(), config.AllShards()),
           config.self,
           shard,
           incarnation,
@@ -23,7 +23,7 @@ net::Identity IdentityOf(const NodeConfig& config, ShardId shard, Incarnation in
           config.reads_upto,
           {self.host, self.peer_port + shard.value(), self.resp_port},
           config.secret,
-          /*members_change=*/config.CountFounders() > 1};
+          /*members_change=*/config.CountInitialMembers() > 1};
 }
 
 std::vector<net::PeerAddress> PeersOf(const Route& route,

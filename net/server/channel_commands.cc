@@ -55,8 +55,8 @@ Reply DeliverToAll(Call& call, const std::string& channel, const std::string& me
     const int64_t listeners = std::ssize(there.subscriptions.Lock()->ListenersTo(channel));
     if (listeners == 0) continue;
     count += listeners;
-    TellLoop(call.core, call.client, there,
-             [channel, message](ServerCore& core) { Deliver(core, channel, message); });
+    NotifyLoop(call.core, call.client, there,
+               [channel, message](ServerCore& core) { Deliver(core, channel, message); });
   }
   return Reply::Integer(count);
 }

@@ -200,7 +200,7 @@ OptionalReply ConfigSet(Call& call) {
 
 OptionalReply ConfigResetStat(Call& call) {
   for (ServerCore& there : call.core.shared->cores) {
-    TellLoop(call.core, call.client, there, [](ServerCore& core) { core.counters = {}; });
+    NotifyLoop(call.core, call.client, there, [](ServerCore& core) { core.counters = {}; });
   }
   return Reply::Ok();
 }

@@ -219,7 +219,7 @@ void Connection::Run(std::vector<std::string>& argv) {
   }
   if (core_->draining_since.has_value()) return Fill(Reserve(), ShuttingDownError());
   if (!MayRun(session_, argv)) return Fill(Reserve(), NotAllowedError(session_));
-  if (core_->shared->monitors > 0) TellMonitors(*core_, *this, argv);
+  if (core_->shared->monitors > 0) NotifyMonitors(*core_, *this, argv);
   core_->shared->scripts.Resolve(argv);
   if (session_.transaction.open && !IsAboutTransactions(argv[0])) {
     return Fill(Reserve(), session_.transaction.Queue(std::move(argv)));

@@ -15,8 +15,8 @@ namespace paxosstore::net {
 // Runs `work(there)` on the loop of `there`, and delays the next reply to `client` until it has
 // run. So the work is done when the client gets the reply, and no client can create work faster
 // than the other loop executes it.
-template <typename Tell>
-void TellLoop(ServerCore& here, Client& client, ServerCore& there, Tell work) {
+template <typename Work>
+void NotifyLoop(ServerCore& here, Client& client, ServerCore& there, Work work) {
   if (&here == &there) return work(there);
   there.executor->Post([&here, &there, work = std::move(work), go_on = client.Hold()]() mutable {
     work(there);

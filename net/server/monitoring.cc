@@ -33,7 +33,7 @@ OptionalReply DebugLog(Call& call) {
   return Reply::Ok();
 }
 
-void TellMonitors(ServerCore& core, Client& from, const std::vector<std::string>& argv) {
+void NotifyMonitors(ServerCore& core, Client& from, const std::vector<std::string>& argv) {
   // These commands are not shown, because their arguments may contain secrets.
   constexpr std::string_view kHidden[] = {"auth", "hello", "config", "monitor"};
   if (std::ranges::any_of(kHidden,
@@ -53,7 +53,7 @@ void TellMonitors(ServerCore& core, Client& from, const std::vector<std::string>
     }
   };
   for (ServerCore& there : core.shared->cores) {
-    if (there.has_monitors) TellLoop(core, from, there, show);
+    if (there.has_monitors) NotifyLoop(core, from, there, show);
   }
 }
 

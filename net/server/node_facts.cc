@@ -51,7 +51,7 @@ Placement::Nodes NodeFacts::OrderOf(std::string_view object) const {
   const ShardId shard = placement->ShardOfObject(object);
   const auto moved = holders.find(shard.value() / placement->slices());
   Placement::Nodes order = placement->OrderOf(
-      object, moved == holders.end() ? placement->FoundersOf(shard) : moved->second);
+      object, moved == holders.end() ? placement->InitialMembersOf(shard) : moved->second);
   Arrange(*this, /*reaches_all=*/true, order);
   return order;
 }

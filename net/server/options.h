@@ -49,7 +49,7 @@ struct ServerOptions {
   bool fan_out = true;
   // If true, requests for keys that this node does not hold are forwarded. If false, the client is
   // redirected with the error MOVED.
-  bool pass_on = true;
+  bool forward = true;
   // If there are any users, clients have to authenticate with AUTH.
   std::vector<User> users;
 };

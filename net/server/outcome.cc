@@ -48,7 +48,7 @@ Reply CrossSlotError() {
 
 std::optional<Reply> MovedError(const ServerOptions& options, const NodeFacts& node,
                                 std::string_view object) {
-  if (options.pass_on) return {};
+  if (options.forward) return {};
   const Placement::Nodes order = node.OrderOf(object);
   if (std::ranges::count(order, node.self) > 0) return {};
   const NodeFacts::Peer& peer = node.Find(order.front());

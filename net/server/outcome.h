@@ -22,7 +22,7 @@ model::Reply OutcomeError(const Result& result, bool quorum_reachable);
 // The error for a command or a transaction on keys of several objects.
 model::Reply CrossSlotError();
 
-// Returns a redirection such as "MOVED 3999 10.0.0.2:7001" if ServerOptions::pass_on is false and
+// Returns a redirection such as "MOVED 3999 10.0.0.2:7001" if ServerOptions::forward is false and
 // this node does not hold `object`. It names the preferred node for the object.
 std::optional<model::Reply> MovedError(const ServerOptions& options, const NodeFacts& node,
                                        std::string_view object);

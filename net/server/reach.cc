@@ -5,7 +5,7 @@
 
 namespace paxosstore::net {
 
-void Reach::Look(const ReplicaLifecycle& lifecycle, bool has_met) {
+void Reach::Poll(const ReplicaLifecycle& lifecycle, bool has_met) {
   const Route& route = lifecycle.route();
   const Shard* const member = lifecycle.member();
   const bool has_groups = !route.members.groups.empty();
@@ -15,15 +15,15 @@ void Reach::Look(const ReplicaLifecycle& lifecycle, bool has_met) {
     voters = member->VotersByGroup();
   const std::vector<ReplicaSet> before = std::exchange(voters_before_, voters);
   for (size_t i = 0; i < voters.size(); ++i) voters[i] |= i < before.size() ? before[i] : all;
-  if (has_groups) LookAtGroups(route, member, voters);
+  if (has_groups) PollGroups(route, member, voters);
   voters_ = has_groups ? UINT32_MAX : static_cast<uint32_t>(voters.front().count());
   members_ = static_cast<uint32_t>(route.members.members.size());
   is_member_ = member != nullptr;
   has_groups_ = has_groups;
 }
 
-void Reach::LookAtGroups(const Route& route, const Shard* member,
-                         const std::vector<ReplicaSet>& voters) {
+void Reach::PollGroups(const Route& route, const Shard* member,
+                       const std::vector<ReplicaSet>& voters) {
   std::array<uint64_t, kSlots / 64> cut_off = {};
   bool reaches_all = true;
   for (size_t i = 0; i < voters.size(); ++i) {

@@ -23,7 +23,7 @@ class Reach {
   // Polls the shard's state. `has_met` says that the other replicas have had time to report whether
   // they vote. A replica counts as not voting only after two consecutive polls, so that a transient
   // state does not cause refusals.
-  void Look(const ReplicaLifecycle& lifecycle, bool has_met);
+  void Poll(const ReplicaLifecycle& lifecycle, bool has_met);
 
   // Whether a request for `object` can be served. A replica needs a quorum. A node that forwards
   // the request needs only one replica, which then reports whether it reaches the others.
@@ -32,7 +32,7 @@ class Reach {
   bool ReachesAll() const;
 
  private:
-  void LookAtGroups(const Route& route, const Shard* member, const std::vector<ReplicaSet>& voters);
+  void PollGroups(const Route& route, const Shard* member, const std::vector<ReplicaSet>& voters);
   bool ReachesOfOneGroup(uint32_t replicas) const;
 
   const TcpNetwork* const network_;

@@ -79,7 +79,7 @@ OptionalReply ClusterDeliver(Call& call);
 OptionalReply Monitor(Call& call);
 OptionalReply DebugLog(Call& call);
 void StopMonitoring(ServerCore& core, uint64_t client);
-void TellMonitors(ServerCore& core, Client& from, const std::vector<std::string>& argv);
+void NotifyMonitors(ServerCore& core, Client& from, const std::vector<std::string>& argv);
 // script_commands.cc
 OptionalReply ScriptExists(Call& call);
 OptionalReply ScriptFlush(Call& call);

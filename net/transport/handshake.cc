@@ -26,12 +26,12 @@ uint64_t Fnv1a(std::string_view bytes) {
 Hello Identity::ToRefusal(std::string why) const {
   Hello hello{cluster,          self,       shard, incarnation, std::move(why), process,
               kProtocolVersion, reads_upto, place};
-  if (founding != nullptr) hello.founding = founding->id();
+  if (bootstrap != nullptr) hello.bootstrap = bootstrap->id();
   return hello;
 }
 
 std::string Identity::Meet(const Hello& hello) const {
-  return founding == nullptr ? "" : founding->Meet(hello.node, hello.founding);
+  return bootstrap == nullptr ? "" : bootstrap->Meet(hello.node, hello.bootstrap);
 }
 
 Hello Identity::ToChallenge() const {

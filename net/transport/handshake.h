@@ -10,8 +10,8 @@
 
 #include "core/base/ids.h"
 #include "core/wire/codec.h"
+#include "net/transport/bootstrap.h"
 #include "net/transport/cluster_secret.h"
-#include "net/transport/founding.h"
 
 namespace paxosstore::net {
 
@@ -28,13 +28,13 @@ struct Identity {
   // Whether to accept nodes of the cluster that this node does not know yet (TcpNetwork::SetPeers).
   bool members_change = false;
   // Must outlive all connections. If null, this node announces no id, like an older version.
-  Founding* founding = nullptr;
+  Bootstrap* bootstrap = nullptr;
 
   Hello ToHello() const { return ToRefusal({}); }
   Hello ToChallenge() const;
   Hello ToProof(Role mine, const Greetings& greetings) const;
   Hello ToRefusal(std::string why) const;
-  // Passes the hello of an authenticated node to Founding::Meet. Returns the reason to refuse the
+  // Passes the hello of an authenticated node to Bootstrap::Meet. Returns the reason to refuse the
   // node, or an empty string.
   std::string Meet(const Hello& hello) const;
 };

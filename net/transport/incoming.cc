@@ -107,7 +107,7 @@ void Incoming::OnPacket(Link& link, DecodedPacket& packet) {
     if (connection->challenged.has_value() && packet.messages.empty()) return;  // a heartbeat
     return Refuse(*connection, "it sent something before its hello", "hello expected first");
   }
-  // A hello after the handshake either announces a founding id or is a refusal: the peer has
+  // A hello after the handshake either announces a bootstrap id or is a refusal: the peer has
   // rejected our hello.
   if (packet.hello.has_value() && packet.hello->refusal.empty()) {
     const std::string fault = me_.Meet(*packet.hello);

@@ -162,14 +162,14 @@ Duration Outgoing::NextWait() {
 
 void Outgoing::Nudge(const Hello& hello) {
   if (up() && hello.process == greetings_.listener.process) return;
-  const bool is_news = places_.Hear(hello.place);
+  const bool is_news = places_.Receive(hello.place);
   if (up() && (is_news || AreApart(place(), hello.place)))
     GiveUp("another process has taken its place");
   DialSoon();
 }
 
 void Outgoing::Nudge(const Sighting& sighting) {
-  if (state_ == State::kWaiting && places_.Hear({sighting.host, sighting.peer_port})) DialSoon();
+  if (state_ == State::kWaiting && places_.Receive({sighting.host, sighting.peer_port})) DialSoon();
 }
 
 void Outgoing::DialSoon() {
@@ -188,9 +188,9 @@ void Outgoing::Send(const Message& message) {
 }
 
 void Outgoing::Tick(int silent_ticks_max) {
-  if (up() && me_.founding != nullptr &&
-      (me_.founding->id() != greetings_.dialler.founding || me_.founding->IsLackedBy(node()))) {
-    greetings_.dialler.founding = me_.founding->id();  // the id settled after the handshake
+  if (up() && me_.bootstrap != nullptr &&
+      (me_.bootstrap->id() != greetings_.dialler.bootstrap || me_.bootstrap->IsLackedBy(node()))) {
+    greetings_.dialler.bootstrap = me_.bootstrap->id();  // the id settled after the handshake
     link_->SendHello(me_.ToHello());
   }
   if (std::shared_ptr<Link> link = link_) link->Tick(silent_ticks_max);

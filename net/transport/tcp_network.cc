@@ -15,7 +15,7 @@ namespace {
 // Sends the addresses of all connected peers to one random peer. A new machine dials only the nodes
 // that it knows, so the others have to learn its address from those. With one recipient at a time,
 // each node receives about one list per heartbeat, whatever the size of the cluster.
-void TellSightings(const std::vector<std::shared_ptr<Outgoing>>& peers, Random& random) {
+void SendSightings(const std::vector<std::shared_ptr<Outgoing>>& peers, Random& random) {
   std::vector<Outgoing*> up;
   std::vector<Sighting> sightings;
   for (const auto& peer : peers) {
@@ -167,7 +167,7 @@ void TcpNetwork::ScheduleTick() {
       if (gone) peer->Stop();
       return gone;
     });
-    TellSightings(outgoing_, *random_);
+    SendSightings(outgoing_, *random_);
     ScheduleTick();
   });
 }

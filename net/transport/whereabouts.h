@@ -25,7 +25,7 @@ class Whereabouts {
   // unreachable from here.
   bool IsAt(const Place& told) const { return moved_ || IsSame(told, configured_); }
   // Records the address that the node announces. Returns true if the address is new.
-  bool Hear(const Place& told) {
+  bool Receive(const Place& told) {
     const bool is_known = told.peer_port == 0 || IsSame(told, configured_) || IsSame(told, told_);
     if (is_known) return false;
     told_ = told;

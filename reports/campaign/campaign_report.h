@@ -25,7 +25,7 @@ struct ScenarioRow {
   std::string path;
   uint64_t runs = 0;
   uint64_t failures = 0;
-  uint64_t excused = 0;  // failures that the scenario allows
+  uint64_t allowed_failures = 0;  // failures that the scenario allows
   uint64_t events = 0;
   Duration virtual_time = {};
   uint64_t answered = 0, unknown = 0, not_done = 0;
@@ -76,7 +76,7 @@ struct SometimesRow {
 struct WaitRow {
   std::string fault;  // "no fault" and "several at once" are rows too
   uint64_t times = 0;
-  Duration struck = {};  // of clients that had asked a struck node first
+  Duration faulty = {};  // of clients that had asked a faulty node first
   Duration others = {};
 };
 

@@ -5,10 +5,10 @@
 namespace paxosstore::reports {
 namespace {
 
-enum class Struck : uint8_t { kProcess, kNetwork, kClock, kDisk };
+enum class FaultTarget : uint8_t { kProcess, kNetwork, kClock, kDisk };
 
 // Without a default: a new kind has to be put somewhere.
-Struck StruckBy(sim::FaultKind kind) {
+FaultTarget TargetOf(sim::FaultKind kind) {
   switch (kind) {
     case sim::FaultKind::kCrash:
     case sim::FaultKind::kCrashAfterSend:
@@ -26,7 +26,7 @@ Struck StruckBy(sim::FaultKind kind) {
     case sim::FaultKind::kRemoveMember:
     case sim::FaultKind::kMoveSlots:
     case sim::FaultKind::kAskChange:
-      return Struck::kProcess;
+      return FaultTarget::kProcess;
     case sim::FaultKind::kPartition:
     case sim::FaultKind::kBlockOneWay:
     case sim::FaultKind::kIsolate:
@@ -34,17 +34,17 @@ Struck StruckBy(sim::FaultKind kind) {
     case sim::FaultKind::kLinks:
     case sim::FaultKind::kRing:
     case sim::FaultKind::kCutLink:
-    case sim::FaultKind::kMendLink:
+    case sim::FaultKind::kRestoreLink:
     case sim::FaultKind::kSlowLink:
     case sim::FaultKind::kBandwidth:
     case sim::FaultKind::kCorruptFrames:
     case sim::FaultKind::kResetConnections:
     case sim::FaultKind::kBlockLink:
     case sim::FaultKind::kBadLink:
-      return Struck::kNetwork;
+      return FaultTarget::kNetwork;
     case sim::FaultKind::kDrift:
     case sim::FaultKind::kJumpWall:
-      return Struck::kClock;
+      return FaultTarget::kClock;
     case sim::FaultKind::kStallDisk:
     case sim::FaultKind::kSlowDisk:
     case sim::FaultKind::kSyncError:
@@ -66,7 +66,7 @@ Struck StruckBy(sim::FaultKind kind) {
     case sim::FaultKind::kReturnOldMachine:
       break;
   }
-  return Struck::kDisk;
+  return FaultTarget::kDisk;
 }
 
 }  // namespace
@@ -75,7 +75,7 @@ std::vector<FaultFamily> FaultFamilies() {
   std::vector<FaultFamily> families = {
       {"Process", {}}, {"Network", {}}, {"Clock", {}}, {"Disk", {}}};
   for (const sim::FaultKind kind : InjectingKinds()) {
-    families[static_cast<size_t>(StruckBy(kind))].kinds.push_back(kind);
+    families[static_cast<size_t>(TargetOf(kind))].kinds.push_back(kind);
   }
   return families;
 }

@@ -35,7 +35,7 @@ ordered_json Row(const ScenarioRow& row) {
           {"name", row.name},
           {"runs", row.runs},
           {"failures", row.failures},
-          {"excused", row.excused},
+          {"excused", row.allowed_failures},
           {"events", row.events},
           {"virtual_ms", row.virtual_time.ns / 1'000'000},
           {"answered", row.answered},
@@ -137,7 +137,7 @@ ordered_json WaitsJson(const CampaignReport& report) {
   for (const WaitRow& row : report.waits) {
     rows.push_back({{"fault", row.fault},
                     {"times", row.times},
-                    {"struck_ms", row.struck.ns / 1'000'000},
+                    {"struck_ms", row.faulty.ns / 1'000'000},
                     {"others_ms", row.others.ns / 1'000'000}});
   }
   return rows;

@@ -44,7 +44,7 @@ std::string Failed(const ScenarioRow& row) {
 
 // Columns that a campaign may have no use for.
 struct Columns {
-  bool excused = false, images = false;
+  bool allowed_failures = false, images = false;
 };
 
 std::string Row(const ScenarioRow& row, const std::string& name, const Columns& columns) {
@@ -53,7 +53,7 @@ std::string Row(const ScenarioRow& row, const std::string& name, const Columns& 
                      "<td class=\"rate\">" + PassBar(row) + "<span class=\"number\">" +
                      PassRate(row.runs - row.failures, row.runs) + "</span></td>" +
                      NumberCell(Failed(row));
-  if (columns.excused) html += NumberCell(AmountOrDash(row.excused));
+  if (columns.allowed_failures) html += NumberCell(AmountOrDash(row.allowed_failures));
   html += NumberCell(AmountOrDash(row.events)) + NumberCell(LongTime(virtual_ms)) +
           NumberCell(AmountOrDash(row.answered)) + NumberCell(AmountOrDash(row.unknown));
   html +=
@@ -69,7 +69,7 @@ std::string HeadCell(const char* name) {
 std::string HeadRow(const Columns& columns) {
   return "<tr><th scope=\"col\">Scenario</th>" + HeadCell("Runs") +
          "<th class=\"rate\" scope=\"col\">Passed</th>" + HeadCell("Failed") +
-         (columns.excused ? HeadCell("Excused") : "") + HeadCell("Events") +
+         (columns.allowed_failures ? HeadCell("Excused") : "") + HeadCell("Events") +
          HeadCell("Virtual time") + HeadCell("Answered") + HeadCell("Unknown") +
          HeadCell("Entries") + HeadCell("Faults") + (columns.images ? HeadCell("Power cuts") : "") +
          "</tr>";
@@ -88,7 +88,7 @@ std::string Legend(const Columns& columns) {
   std::string text =
       "Unknown: operations without an answer, which may or may not have acted; the checker allows "
       "for both.";
-  if (columns.excused)
+  if (columns.allowed_failures)
     text +=
         " Excused: failed in a way that the scenario allows, since it does more harm than the "
         "protocol promises to bear.";
@@ -102,7 +102,7 @@ std::string Legend(const Columns& columns) {
 std::string ScenariosSection(const CampaignReport& report) {
   if (report.scenarios.empty()) return "";
   const ScenarioRow& all = report.all;
-  const Columns columns = {all.excused > 0, all.probed_images > 0};
+  const Columns columns = {all.allowed_failures > 0, all.probed_images > 0};
   std::string html =
       "<h2 id=\"scenarios\">Scenarios</h2>\n<div class=\"wide\" role=\"region\" tabindex=\"0\" "
       "aria-label=\"Scenarios\">\n<table "

@@ -21,7 +21,7 @@ std::string WaitsSection(const CampaignReport& report) {
   std::string rows;
   for (const WaitRow& row : report.waits) {
     rows += "<tr><th scope=\"row\">" + row.fault + "</th>" +
-            NumberCell(row.times == 0 ? "" : Grouped(row.times)) + WaitCell(row.struck) +
+            NumberCell(row.times == 0 ? "" : Grouped(row.times)) + WaitCell(row.faulty) +
             WaitCell(row.others) + "</tr>\n";
   }
   return "<h2 id=\"waits\">Longest waits for an answer</h2>\n<table>\n<thead><tr><th>fault</th>"

@@ -19,8 +19,8 @@ struct RunRecord {
   std::string scenario;  // its path, as the campaign knows it
   std::string canary;    // the planted bug of this run; empty: an ordinary run
   std::optional<sim::Failure> failure;
-  std::string excused;  // the oracle of a failure that the scenario allows, or empty
-  std::string replay;   // if the run failed: the command that repeats it
+  std::string allowed_failure;  // the oracle of a failure that the scenario allows, or empty
+  std::string replay;           // if the run failed: the command that repeats it
   uint64_t trace_hash = 0;
   uint64_t events = 0;
   Duration virtual_time = {};

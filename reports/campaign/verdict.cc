@@ -126,8 +126,9 @@ std::string InWords(Trouble trouble, const CampaignReport& report) {
 std::string PassedInWords(const CampaignReport& report) {
   std::string text = report.all.runs == 1 ? "The one run passed"
                                           : "All " + Count(report.all.runs, "run") + " passed";
-  if (report.all.excused > 0) {
-    text += ", " + Grouped(report.all.excused) + " of them by an excuse that their scenario allows";
+  if (report.all.allowed_failures > 0) {
+    text += ", " + Grouped(report.all.allowed_failures) +
+            " of them by an excuse that their scenario allows";
   }
   if (report.canaries.found > 0) text += ", and the canaries were found";
   return text + ".";

@@ -62,9 +62,9 @@ void Diagnosis::OnFault(const Fault& fault) {
 void Diagnosis::OnFault(const Fault& fault, NodeId node) {
   Health& health = world_->health();
   // `begun_by` is the kind of fault that causes `node_fault`.
-  const auto set = [&](NodeFault node_fault, bool ails, FaultKind begun_by) {
+  const auto set = [&](NodeFault node_fault, bool is_faulty, FaultKind begun_by) {
     const uint64_t cause = static_cast<uint64_t>(begun_by) << 32 | fault.nodes;
-    if (ails) return health.BeginFault(node, node_fault, Health::kForEver, cause);
+    if (is_faulty) return health.BeginFault(node, node_fault, Health::kForEver, cause);
     health.EndFault(node, node_fault, EndOf(node, node_fault), cause);
   };
   switch (const FaultKind kind = fault.kind) {
@@ -76,7 +76,7 @@ void Diagnosis::OnFault(const Fault& fault, NodeId node) {
       return set(NodeFault::kCutOff, true, kind);
     case FaultKind::kBlockLink:
       return set(NodeFault::kCutOff, true, FaultKind::kCutLink);
-    case FaultKind::kMendLink:
+    case FaultKind::kRestoreLink:
       return set(NodeFault::kCutOff, false, FaultKind::kCutLink);
     case FaultKind::kUnblock:
       return health.EndFault(node, NodeFault::kCutOff, EndOf(node, NodeFault::kCutOff));

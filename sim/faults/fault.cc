@@ -162,7 +162,7 @@ FaultPlan EndsOf(const Fault& fault, const LinkOptions& normal) {
       return {Fault{.kind = FaultKind::kUnblock}};
     case FaultKind::kCutLink:
     case FaultKind::kBlockLink:
-      return end(FaultKind::kMendLink);
+      return end(FaultKind::kRestoreLink);
     case FaultKind::kFullDisk:
       return end(FaultKind::kFreeDisk);
     case FaultKind::kBadLink:

@@ -46,12 +46,12 @@ enum class FaultKind : uint8_t {
   // Network faults. `nodes` are at the other ends of the node's links.
   kRing,              // each node reaches two neighbours; `amount` selects the ring
   kCutLink,           // no message passes between the node and `nodes`
-  kMendLink,          // ends kCutLink or kBlockLink
+  kRestoreLink,       // ends kCutLink or kBlockLink
   kSlowLink,          // messages between the node and `nodes` take `length` longer; zero: normal
   kBandwidth,         // links from the node carry `amount` bytes per second; 0: no limit
   kCorruptFrames,     // `amount` in 1000 frames arrive damaged; 0: none
   kResetConnections,  // frames in transit from and to the node are lost
-  kBlockLink,         // no message passes from the node to `nodes`; kMendLink ends it
+  kBlockLink,         // no message passes from the node to `nodes`; kRestoreLink ends it
   kBadLink,  // the links from the node to `nodes` behave as `links`, in that direction only
 
   // Disk faults that a store can detect: it may refuse to work, but must not be wrong.

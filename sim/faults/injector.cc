@@ -200,7 +200,7 @@ bool Injector::ApplyToLinks(const Fault& fault) {
     case FaultKind::kRing:
       return MakeRing(*world_, static_cast<uint32_t>(fault.amount)), true;
     case FaultKind::kCutLink:
-    case FaultKind::kMendLink:
+    case FaultKind::kRestoreLink:
       for (const NodeId other : NodesOf(fault)) {
         SetLinkCut(*world_, node, other, fault.kind == FaultKind::kCutLink);
       }

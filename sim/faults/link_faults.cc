@@ -27,7 +27,7 @@ void PlanFlapping(const FaultSpec& spec, const PlanFrame& frame, RandomStream& r
       fault.kind = FaultKind::kCutLink;
       plan.push_back(fault);
       fault.at = when = when + flap();
-      fault.kind = FaultKind::kMendLink;
+      fault.kind = FaultKind::kRestoreLink;
       plan.push_back(fault);
       when = when + flap();
     }

@@ -41,7 +41,7 @@ Fault DrawOrder(Instant at, const PlanFrame& frame, RandomStream& random) {
 void PlanMoves(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
                FaultPlan& plan) {
   // Some clusters first grow by their spare nodes, one after the other.
-  NodeId spare(random.Below(4) == 0 ? frame.founders + 1 : frame.nodes + 1);
+  NodeId spare(random.Below(4) == 0 ? frame.initial_members + 1 : frame.nodes + 1);
   Instant at = frame.begin;
   size_t orders = 0;
   for (Spell spell; orders < kMovesMax && NextSpell(spec.member_changes, frame, random, at, spell);
@@ -70,7 +70,7 @@ void PlanMemberChanges(const FaultSpec& spec, const PlanFrame& frame, RandomStre
   if (frame.groups > 0) return PlanMoves(spec, frame, random, plan);
   std::vector<NodeId> members;
   NodeId next(1);
-  for (; next.value() <= frame.founders; next = next.Next()) members.push_back(next);
+  for (; next.value() <= frame.initial_members; next = next.Next()) members.push_back(next);
   Instant at = frame.begin;
   for (Spell spell; NextSpell(spec.member_changes, frame, random, at, spell);) {
     const bool may_add = members.size() < kReplicasMax && next.value() <= frame.nodes;
@@ -96,9 +96,10 @@ void PlanCompetingChanges(const FaultSpec& spec, const PlanFrame& frame, RandomS
     for (int rival = 0; rival < 2; ++rival, ++orders) {
       Fault order = DrawOrder(spell.begin, frame, random);
       // Few other orders are possible before a spare node has been added.
-      if (order.kind != FaultKind::kMoveSlots && frame.founders < frame.nodes && orders < 2) {
+      if (order.kind != FaultKind::kMoveSlots && frame.initial_members < frame.nodes &&
+          orders < 2) {
         order.kind = FaultKind::kAddMember;
-        order.node = DrawNode({.every = {}, .nodes = ~0u << frame.founders}, frame, random);
+        order.node = DrawNode({.every = {}, .nodes = ~0u << frame.initial_members}, frame, random);
       }
       order.lasts = std::max(spell.end - spell.begin, Microseconds(1));
       plan.push_back(order);

@@ -47,11 +47,11 @@ uint32_t DrawOther(NodeId node, const PlanFrame& frame, RandomStream& random) {
 }
 
 uint32_t DrawMinority(const PlanFrame& frame, RandomStream& random) {
-  const bool has_zones = frame.groups > 0 && frame.founders == 0;
+  const bool has_zones = frame.groups > 0 && frame.initial_members == 0;
   // Node i+1 lies in zone i mod 3, and a group has one replica in each zone.
   const uint32_t among = has_zones ? 0b001'001'001'001u << random.Below(3) : ~0u;
   // If the members change, as few as three may remain, so a minority is one node.
-  uint32_t most = frame.founders > 0 ? 1 : std::max((frame.nodes - 1) / 2, 1u);
+  uint32_t most = frame.initial_members > 0 ? 1 : std::max((frame.nodes - 1) / 2, 1u);
   if (has_zones) most = std::max(frame.nodes / 3, 1u);
   uint32_t nodes = 0;
   for (uint64_t left = 1 + random.Below(most); left > 0; --left) {
@@ -67,7 +67,7 @@ uint32_t DrawDamageNodes(const FaultSpec& spec, const PlanFrame& frame, RandomSt
   if (random.Chance(spec.damage_anywhere)) return 0;
   uint32_t nodes = DrawMinority(frame, random);
   const auto add_one = [&] { nodes |= 1u << (DrawAmong(~nodes, frame, random).value() - 1); };
-  const bool tolerates_two = frame.nodes == 5 && frame.founders == 0;
+  const bool tolerates_two = frame.nodes == 5 && frame.initial_members == 0;
   if (spec.double_losses.on() && tolerates_two && std::has_single_bit(nodes)) add_one();
   // Each group keeps an undamaged replica, since empty disks alone would bootstrap a new cluster.
   if (frame.majority_may_be_lost) add_one();

@@ -18,7 +18,7 @@ struct PlanFrame {
   uint32_t nodes;
   LinkOptions normal_links;
   uint32_t damage_nodes = 0;          // nodes whose disks may be damaged; 0: any
-  uint32_t founders = 0;              // as in WorldOptions
+  uint32_t initial_members = 0;       // as in WorldOptions
   uint32_t groups = 0;                // the number of slot groups, if the nodes lie in zones
   bool repair = false;                // as in StoreOptions
   bool majority_may_be_lost = false;  // as in WorldOptions

@@ -130,7 +130,7 @@ class FailoverPhase {
 
 bool SuitsFailoverPhase(const WorldOptions& options) {
   const LatencyModel& link = options.link.latency;
-  return options.nodes >= 3 && options.founders == 0 && link.jitter == Duration() &&
+  return options.nodes >= 3 && options.initial_members == 0 && link.jitter == Duration() &&
          link.base <= Milliseconds(2) && options.disk.sync_latency.jitter == Duration();
 }
 

@@ -13,7 +13,7 @@ FaultPlan PlanFaults(const Scenario& scenario, uint64_t seed) {
   FaultPlan plan = DrawPlan(
       seed, scenario.faults,
       {kFaultsBegin, Instant{} + scenario.fault_time, scenario.world.nodes, scenario.world.link,
-       /*damage_nodes=*/0, scenario.world.founders, CountMovables(scenario.world),
+       /*damage_nodes=*/0, scenario.world.initial_members, CountMovables(scenario.world),
        scenario.world.store.repair, scenario.world.majority_may_be_lost});
   plan.insert(plan.end(), scenario.events.begin(), scenario.events.end());
   SortPlan(plan);

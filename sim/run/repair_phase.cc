@@ -148,17 +148,17 @@ bool RepairPhase::StartLoad() {
 }
 
 bool RepairPhase::InflictDamage() {
-  const auto strike = [this](FaultKind kind, NodeId node) {
+  const auto inject = [this](FaultKind kind, NodeId node) {
     injector_.Inject({.at = world_.now(), .kind = kind, .node = node});
   };
   switch (spec_.damage) {
     case Damage::kMissedWrites:
-      strike(FaultKind::kIsolate, victim_);
+      inject(FaultKind::kIsolate, victim_);
       if (!WriteAll({{"SET", kColdString, "missed"}, {"HSET", kColdHash, "third", "3"}}))
         return false;
       // Without a reset, messages that are queued in a connection would still arrive.
-      strike(FaultKind::kResetConnections, victim_);
-      strike(FaultKind::kUnblock, NodeId());
+      inject(FaultKind::kResetConnections, victim_);
+      inject(FaultKind::kUnblock, NodeId());
       break;
     case Damage::kLogRot:
       RotColdValue();
@@ -168,8 +168,8 @@ bool RepairPhase::InflictDamage() {
       break;
     case Damage::kLostDisk:
       if (VictimOf(kHotHash).holds()) hot_version_ = VictimOf(kHotHash).replica().Applied(kHotHash);
-      strike(FaultKind::kWipeDisk, victim_);
-      strike(FaultKind::kRestart, victim_);
+      inject(FaultKind::kWipeDisk, victim_);
+      inject(FaultKind::kRestart, victim_);
       if (spec_.load == Load::kHotKey && random_.Below(2) == 0) LoseFirstQueries();
       break;
     case Damage::kMemberChange:

@@ -92,7 +92,7 @@ class Run {
   void CheckBudgets();
   void EndPhases();
   // The failure is one of which the scenario says that it may happen.
-  bool Excused();
+  bool IsAllowedFailure();
   Tape MakeTape();
 
   const Scenario& scenario_;
@@ -306,7 +306,7 @@ void Run::Finish() {
     recorder_->Finish();
     options_.recording->scenario = scenario_.name;
     options_.recording->clients = scenario_.workload.clients;
-    if (auto& failure = options_.recording->failure; failure.has_value() && Excused()) {
+    if (auto& failure = options_.recording->failure; failure.has_value() && IsAllowedFailure()) {
       failure->explanation.insert(0, "The scenario allows this oracle to fail. ");
     }
   }
@@ -323,7 +323,7 @@ Tape Run::MakeTape() {
   return tape;
 }
 
-bool Run::Excused() {
+bool Run::IsAllowedFailure() {
   const auto& failure = judge().failure();
   const auto& may_fail = scenario_.may_fail;
   return failure.has_value() &&
@@ -335,7 +335,7 @@ RunReport Run::Report() {
   report.scenario = scenario_.name;
   report.seed = world_.seed();
   report.failure = judge().failure();
-  if (Excused()) std::swap(report.failure, report.excused);
+  if (IsAllowedFailure()) std::swap(report.failure, report.allowed_failure);
   report.trace_hash = world_.hash().value();
   report.events = world_.queue().dispatched();
   report.ended_at = world_.now();

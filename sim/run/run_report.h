@@ -35,8 +35,8 @@ struct Tape {
 struct RunReport {
   std::string scenario;
   uint64_t seed = 0;
-  std::optional<Failure> failure;  // nullopt if the run passed
-  std::optional<Failure> excused;  // a failure that the scenario allows
+  std::optional<Failure> failure;          // nullopt if the run passed
+  std::optional<Failure> allowed_failure;  // a failure that the scenario allows
   uint64_t trace_hash = 0;
   uint64_t events = 0;
   Instant ended_at;  // virtual time

@@ -10,7 +10,8 @@ namespace {
 struct Shape {
   uint32_t weight;
   uint32_t nodes;
-  uint32_t founders = 0;  // The number of initial members. If it is not 0, the members can change.
+  uint32_t initial_members =
+      0;  // The number of initial members. If it is not 0, the members can change.
   uint32_t parts = 0;
   uint32_t groups = 0;
   bool regions = false;
@@ -26,18 +27,18 @@ constexpr Shape kShapes[] = {
     {.weight = 2, .nodes = 9},
     {.weight = 1, .nodes = 12},
     // Members come and go, and each holds all slots.
-    {.weight = 7, .nodes = 5, .founders = 3},
-    {.weight = 8, .nodes = 7, .founders = 3},
-    {.weight = 4, .nodes = 7, .founders = 5},
+    {.weight = 7, .nodes = 5, .initial_members = 3},
+    {.weight = 8, .nodes = 7, .initial_members = 3},
+    {.weight = 4, .nodes = 7, .initial_members = 5},
     // Slots move between the nodes of each zone.
-    {.weight = 6, .nodes = 4, .founders = 3, .parts = 2},
-    {.weight = 8, .nodes = 6, .founders = 3, .parts = 3},
-    {.weight = 2, .nodes = 9, .founders = 3, .parts = 2},
-    {.weight = 4, .nodes = 7, .founders = 6, .parts = 4},
-    {.weight = 1, .nodes = 11, .founders = 9, .parts = 3},
-    {.weight = 3, .nodes = 6, .founders = 3, .parts = 2, .regions = true},
+    {.weight = 6, .nodes = 4, .initial_members = 3, .parts = 2},
+    {.weight = 8, .nodes = 6, .initial_members = 3, .parts = 3},
+    {.weight = 2, .nodes = 9, .initial_members = 3, .parts = 2},
+    {.weight = 4, .nodes = 7, .initial_members = 6, .parts = 4},
+    {.weight = 1, .nodes = 11, .initial_members = 9, .parts = 3},
+    {.weight = 3, .nodes = 6, .initial_members = 3, .parts = 2, .regions = true},
     // Whole sets of shards move, as in a cluster that was bootstrapped before data format 11.
-    {.weight = 3, .nodes = 6, .founders = 3, .groups = 2},
+    {.weight = 3, .nodes = 6, .initial_members = 3, .groups = 2},
 };
 
 const Shape& DrawShape(RandomStream& random) {
@@ -56,13 +57,13 @@ void DrawCluster(RandomStream& random, Scenario* scenario) {
   WorldOptions& world = scenario->world;
   const Shape& shape = DrawShape(random);
   world.nodes = shape.nodes;
-  world.founders = shape.founders;
+  world.initial_members = shape.initial_members;
   world.parts = shape.parts;
   world.groups = shape.groups;
   world.between_regions = shape.regions ? Milliseconds(5 << random.Below(3)) : Duration();
   world.shards = shape.nodes <= 6 && shape.groups == 0 && random.Below(3) == 0 ? 2 : 1;
   // A change of members needs repair. A single node has no other replica to repair it from.
-  world.store.repair = shape.founders > 0 || (shape.nodes > 1 && random.Below(8) != 0);
+  world.store.repair = shape.initial_members > 0 || (shape.nodes > 1 && random.Below(8) != 0);
   world.wire = world.wire || random.Below(4) == 0;
   world.disk.sync_latency.base = Microseconds(20 << random.Below(8));
   world.link.latency.base = Microseconds(20 << random.Below(10));

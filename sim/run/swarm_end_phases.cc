@@ -54,7 +54,7 @@ void DrawRepairPhase(RandomStream& random, Scenario* scenario) {
       RepairSpec::Damage::kWrongElement, RepairSpec::Damage::kLostDisk,
       RepairSpec::Damage::kLostDisk};
   WorldOptions& world = scenario->world;
-  const bool changes = world.founders > 0 && random.Below(3) == 0;
+  const bool changes = world.initial_members > 0 && random.Below(3) == 0;
   scenario->repair.damage =
       changes ? RepairSpec::Damage::kMemberChange : kDamages[random.Below(std::size(kDamages))];
   world.shard.repair_slowdown_max = 1;  // A slower repair would need a much longer phase.

@@ -7,7 +7,7 @@
 namespace paxosstore::sim {
 namespace {
 
-enum class Needs : uint8_t { kNothing, kRepair, kFounders };
+enum class Needs : uint8_t { kNothing, kRepair, kInitialMembers };
 
 struct Family {
   FaultRate FaultSpec::*rate;
@@ -49,9 +49,9 @@ constexpr Family kFamilies[] = {
     {&FaultSpec::wipes, 3, Needs::kRepair},
     {&FaultSpec::double_losses, 2, Needs::kRepair},
     {&FaultSpec::replacements, 1, Needs::kRepair},
-    {&FaultSpec::member_changes, 0, Needs::kFounders},
-    {&FaultSpec::competing_changes, 3, Needs::kFounders},
-    {&FaultSpec::arbitrary_changes, 3, Needs::kFounders},
+    {&FaultSpec::member_changes, 0, Needs::kInitialMembers},
+    {&FaultSpec::competing_changes, 3, Needs::kInitialMembers},
+    {&FaultSpec::arbitrary_changes, 3, Needs::kInitialMembers},
 };
 
 // Estimates how long the fault phase lasts before the event budget ends it.
@@ -95,7 +95,7 @@ void DrawFaults(RandomStream& random, Scenario* scenario) {
     const Ratio chance = family.weight == 0 ? Ratio{7, 8} : Ratio{percent * family.weight, 100};
     const bool is_possible =
         family.needs == Needs::kNothing ||
-        (world->store.repair && (family.needs == Needs::kRepair || world->founders > 0));
+        (world->store.repair && (family.needs == Needs::kRepair || world->initial_members > 0));
     DrawRate(*scenario, random, rate);
     if (!random.Chance(chance) || !is_possible) rate->every = {};
   }

@@ -38,10 +38,10 @@ void RemoveFaults(Scenario* scenario) {
 
 }  // namespace
 
-void SetShape(Scenario* scenario, uint32_t nodes, uint32_t founders, uint32_t parts) {
+void SetShape(Scenario* scenario, uint32_t nodes, uint32_t initial_members, uint32_t parts) {
   WorldOptions& world = scenario->world;
   world.nodes = nodes;
-  world.founders = founders;
+  world.initial_members = initial_members;
   world.parts = parts;
   world.groups = 0;
   world.shards = 1;

@@ -37,7 +37,7 @@ void DrawDamageRun(RandomStream& random, Scenario* scenario);
 
 // Replaces the drawn shape of the cluster by one with a single shard. The arguments are those of
 // WorldOptions. The cluster repairs itself, and its members do not change.
-void SetShape(Scenario* scenario, uint32_t nodes, uint32_t founders = 0, uint32_t parts = 0);
+void SetShape(Scenario* scenario, uint32_t nodes, uint32_t initial_members = 0, uint32_t parts = 0);
 // Makes the clients use a few lists as queues, with blocking commands.
 void UseQueues(RandomStream& random, WorkloadSpec* workload);
 // Returns a rate of one fault in `every_ms` milliseconds, which lasts up to `length_max_ms`.

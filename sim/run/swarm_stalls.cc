@@ -12,12 +12,12 @@ namespace {
 // A slow disk or link takes up to this much longer.
 constexpr Duration kLimpBy = Milliseconds(50);
 
-uint32_t FoundersOf(const WorldOptions& world) {
-  return world.founders > 0 ? world.founders : world.nodes;
+uint32_t InitialMembersOf(const WorldOptions& world) {
+  return world.initial_members > 0 ? world.initial_members : world.nodes;
 }
 
 NodeId DrawVictim(RandomStream& random, const WorldOptions& world) {
-  return NodeId(static_cast<uint32_t>(1 + random.Below(FoundersOf(world))));
+  return NodeId(static_cast<uint32_t>(1 + random.Below(InitialMembersOf(world))));
 }
 
 // One node has one fault from early in the run until the calm phase.

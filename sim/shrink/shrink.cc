@@ -186,7 +186,7 @@ void Shrinker::Plain() {
       s.world.nodes = 3;
       s.world.groups = s.world.parts = 0;
       s.world.between_regions = {};
-      s.world.founders = std::min(s.world.founders, 3u);
+      s.world.initial_members = std::min(s.world.initial_members, 3u);
       std::erase_if(s.events, [](const Fault& f) {
         return f.node.value() > 3 || f.when.node.value() > 3 || (f.nodes != 0 && f.nodes % 8 == 0);
       });

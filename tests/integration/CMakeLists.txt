@@ -1,5 +1,5 @@
 paxosstore_test(paxosstored_config_test
-  SOURCES folder_format_test.cc paxosstored_config_test.cc releases_test.cc
+  SOURCES directory_format_test.cc paxosstored_config_test.cc releases_test.cc
   LIBRARIES core_wire net_node_config net_node_identity net_node_version
   LABELS unit)
 paxosstore_library(integration_support

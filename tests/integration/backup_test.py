@@ -19,7 +19,7 @@ sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
-from patience import PATIENCE  # noqa: E402
+from timeouts import TIMEOUT  # noqa: E402
 from real_nodes import RealNodes  # noqa: E402
 
 # "%" is a prefix: each of these keys exists alone, and under a shared tag.
@@ -97,7 +97,7 @@ class Backups(unittest.TestCase):
             self.nodes.ask(number, ("CLUSTER", "BACKUP", 0))  # once all have met
 
     def ctl(self, *words, code=0):
-        done = subprocess.run([self.paxosctl, *map(str, words)], capture_output=True, text=True, check=False, timeout=4 * PATIENCE)
+        done = subprocess.run([self.paxosctl, *map(str, words)], capture_output=True, text=True, check=False, timeout=4 * TIMEOUT)
         self.assertEqual(done.returncode, code, done.stderr)
         return done
 

@@ -16,7 +16,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
 from live import resp  # noqa: E402
-from patience import BUSY_PEERS, PATIENCE  # noqa: E402
+from timeouts import BUSY_PEERS, TIMEOUT  # noqa: E402
 from real_nodes import RealNodes  # noqa: E402
 
 
@@ -34,7 +34,7 @@ class Crowds(unittest.TestCase):
             cls.nodes.ask(node, *[("RPUSH", f"warm{i}", "up") for i in range(40)])  # all shards have met
 
     def connect(self, number=0):
-        return resp.Client(self.nodes.port + number % 6, timeout=PATIENCE)
+        return resp.Client(self.nodes.port + number % 6, timeout=TIMEOUT)
 
     def at_once(self, clients, work, *args):
         """What `work(client, number, *args)` returns for each of them."""

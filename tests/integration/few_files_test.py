@@ -15,7 +15,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
 from live import resp  # noqa: E402
-from patience import ANSWER  # noqa: E402
+from timeouts import ANSWER  # noqa: E402
 from real_nodes import RealNodes  # noqa: E402
 
 FILES, CLIENTS = 200, 300

@@ -19,7 +19,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
 from live import config, resp  # noqa: E402
-from patience import ANSWER, PATIENCE, REQUESTS, SLOWNESS  # noqa: E402
+from timeouts import ANSWER, TIMEOUT, REQUESTS, SLOWNESS  # noqa: E402
 from ports import free_port  # noqa: E402
 
 SKIPPED = 77
@@ -60,7 +60,7 @@ class Nodes(unittest.TestCase):
 
     def ask(self, *commands):
         """Their replies, once the node answers at all."""
-        deadline = time.monotonic() + PATIENCE
+        deadline = time.monotonic() + TIMEOUT
         while True:
             try:
                 with resp.Client(self.port, timeout=ANSWER) as client:
@@ -89,7 +89,7 @@ class FullDisk(Nodes):
 
     def write_until(self, enough):
         """Writes fields until `enough(replies)`."""
-        deadline = time.monotonic() + PATIENCE
+        deadline = time.monotonic() + TIMEOUT
         while True:
             new = range(self.fields, self.fields + 100)
             replies = self.ask(*[("HSET", f"h{i % 20}", f"f{i}", VALUE) for i in new])
@@ -168,7 +168,7 @@ class DeletedThird(Nodes):
             written += taken
         deleted = written[::3]
         self.assertEqual(set(self.ask(*[delete(i) for i in deleted])), {1})
-        again, deadline = 0, time.monotonic() + PATIENCE
+        again, deadline = 0, time.monotonic() + TIMEOUT
         while again < len(deleted) / 2:
             if time.monotonic() > deadline:
                 self.fail(f"of {len(deleted)} that were deleted, there is room for {again}\n{self.state()}")

@@ -18,7 +18,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
 from live import resp  # noqa: E402
-from patience import BUSY_PEERS, PATIENCE, SLOWNESS  # noqa: E402
+from timeouts import BUSY_PEERS, TIMEOUT, SLOWNESS  # noqa: E402
 from real_nodes import RealNodesTest  # noqa: E402
 
 LONG = "x" * (1 << 20)
@@ -36,7 +36,7 @@ class GreedyClients(RealNodesTest):
             resource.prlimit(node.pid, resource.RLIMIT_AS, (4 << 30,) * 2)
 
     def replies(self, *commands):
-        with resp.Client(self.nodes.port, timeout=PATIENCE) as client:
+        with resp.Client(self.nodes.port, timeout=TIMEOUT) as client:
             return client.pipeline(commands)
 
     def refused(self, why, *commands):
@@ -69,14 +69,14 @@ class GreedyClients(RealNodesTest):
         self.refused("too large", ("MULTI",), *[("EVAL", "return ('x'):rep(1e7)", 0)] * 5)
 
     def test_the_object_of_a_refused_transaction_goes_on(self):
-        with resp.Client(self.nodes.port, timeout=PATIENCE) as other:
+        with resp.Client(self.nodes.port, timeout=TIMEOUT) as other:
             other.pipeline([("MULTI",), *[("SETRANGE", f"{{p}}{i}", LAST_BYTE, "x") for i in range(100)]])
             refusal, counted = other.pipeline([("EXEC",), ("INCR", "{p}n")])
         self.assertEqual(("would write or tell more" in str(refusal), counted), (True, 1), refusal)
         self.assertEqual(self.nodes.ask(3, ("GET", "{p}n"), ("EXISTS", "{p}0")), ["1", 0])
 
     def test_a_listener_with_many_patterns_is_closed(self):
-        with resp.Client(self.nodes.port, timeout=PATIENCE) as listener:
+        with resp.Client(self.nodes.port, timeout=TIMEOUT) as listener:
             listener.pipeline([("PSUBSCRIBE", f"[c{i}]") for i in range(OFTEN)])
             self.assertEqual(self.replies(("PUBLISH", "c", LONG)), [256], "so many fill the 256 MiB that may wait for a client")
 
@@ -91,7 +91,7 @@ class GreedyClients(RealNodesTest):
                     gone.sendall(resp.encode(("ECHO", LONG)))
             self.assertEqual(blocked(), 1)
             gone.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
-        deadline = time.monotonic() + PATIENCE
+        deadline = time.monotonic() + TIMEOUT
         while blocked() > 0:
             self.assertLess(time.monotonic(), deadline)
             time.sleep(0.1)

@@ -17,7 +17,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
 from live import resp  # noqa: E402
-from patience import PATIENCE, SLOWNESS  # noqa: E402
+from timeouts import TIMEOUT, SLOWNESS  # noqa: E402
 from real_nodes import RealNodes  # noqa: E402
 
 MIB = 1 << 20
@@ -83,7 +83,7 @@ class LargeValues(unittest.TestCase):
             self.nodes.ask(1, ("HSET", "hash", field, VALUE[:100_000]))
         self.nodes.start(3)
         deadline = time.monotonic() + 40 * SLOWNESS
-        with resp.Client(self.nodes.port, timeout=PATIENCE) as writer:
+        with resp.Client(self.nodes.port, timeout=TIMEOUT) as writer:
             while not re.search(r"copied_by_\w+:[1-9]", self.nodes.ask(3, ("INFO",))[0]):
                 self.assertLess(time.monotonic(), deadline, "each pass is outrun by the writer")
                 for _ in range(100):
@@ -95,7 +95,7 @@ class LargeValues(unittest.TestCase):
         at = int((time.time() + 3 * SLOWNESS) * 1000)
         for first in range(0, 1200, 100):
             self.nodes.ask(1, *[("SET", f"{{t}}{i}{VALUE[:10_000]}", "v", "PXAT", at) for i in range(first, first + 100)])
-        deadline = time.monotonic() + PATIENCE
+        deadline = time.monotonic() + TIMEOUT
         while self.nodes.ask(1, ("DBSIZE",)) != [3]:
             self.assertLess(time.monotonic(), deadline, "one entry cannot remove them all")
             time.sleep(0.2)

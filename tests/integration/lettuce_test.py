@@ -16,7 +16,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
 from live import resp  # noqa: E402
-from patience import PATIENCE  # noqa: E402
+from timeouts import TIMEOUT  # noqa: E402
 from real_nodes import RealNodes  # noqa: E402
 
 # Single spaces, and no carriage return. The three numbers are times and an epoch.
@@ -55,7 +55,7 @@ class Lettuce(unittest.TestCase):
         views = []
         for port in ports:
             for protocol in (2, 3):
-                with self.subTest(port=port, protocol=protocol), Client(port, timeout=PATIENCE) as client:
+                with self.subTest(port=port, protocol=protocol), Client(port, timeout=TIMEOUT) as client:
                     self.shake_hands(client, protocol)
                     self.check_info(client)
                     views.append(self.topology(client, port))
@@ -65,7 +65,7 @@ class Lettuce(unittest.TestCase):
             self.assertEqual(sorted(slot for _, slots in view.values() for slot in slots), list(range(16384)))
         nodes.kill(1)
         nodes.await_down(2, [1])
-        with Client(ports[1], timeout=PATIENCE) as client:
+        with Client(ports[1], timeout=TIMEOUT) as client:
             slots = dict(self.topology(client, ports[1]).values())
         self.assertEqual(slots[("127.0.0.1", ports[0])], [], "it would go on sending them to the dead node")
         self.assertEqual(sum(map(len, slots.values())), 16384)

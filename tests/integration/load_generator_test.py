@@ -14,7 +14,7 @@ sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
-from patience import PATIENCE  # noqa: E402
+from timeouts import TIMEOUT  # noqa: E402
 from real_nodes import RealNodesTest  # noqa: E402
 
 CLIENTS = 90  # each has its turn once
@@ -31,7 +31,7 @@ class LoadGenerator(RealNodesTest):
         before = self.commands_by_node()
         ports = ",".join(str(self.nodes.port + i) for i in range(3))
         options = f"--ports {ports} --spread --clients {CLIENTS} --rate 50 --requests {CLIENTS} --warmup 0 --command get --no-fill"
-        subprocess.run([self.generator, *options.split()], timeout=PATIENCE, check=True)
+        subprocess.run([self.generator, *options.split()], timeout=TIMEOUT, check=True)
         shares = [now - then for now, then in zip(self.commands_by_node(), before)]
         self.assertGreaterEqual(min(shares), CLIENTS / 3, shares)
 

@@ -9,7 +9,7 @@ import time
 import unittest
 
 from live import config
-from patience import PATIENCE, REQUESTS
+from timeouts import TIMEOUT, REQUESTS
 from ports import free_port
 from real_nodes import RealNodes
 
@@ -55,7 +55,7 @@ class MachinesTest(unittest.TestCase):
     binary = paxosctl = None
 
     def found(self, settings, zones=(None,) * 3):
-        """`zones`: of each founder."""
+        """`zones`: of each initial member."""
         folder = self.enterContext(tempfile.TemporaryDirectory(prefix="machines-"))
         self.nodes = Machines(self.binary, folder, settings, zones)
         self.addCleanup(self.nodes.end)
@@ -84,7 +84,7 @@ class MachinesTest(unittest.TestCase):
         return text
 
     def wait_until(self, condition):
-        deadline = time.monotonic() + PATIENCE
+        deadline = time.monotonic() + TIMEOUT
         while not condition():
             if time.monotonic() > deadline:
                 self.fail(f"it does not come true{self.evidence()}")

@@ -19,7 +19,7 @@ sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, ".."
 
 from live import resp, writer  # noqa: E402
 from machines import MachinesTest  # noqa: E402
-from patience import PATIENCE  # noqa: E402
+from timeouts import TIMEOUT  # noqa: E402
 
 SHARDS = 2
 FIELDS = 300
@@ -46,7 +46,7 @@ class Members(MachinesTest):
         self.assertIn("removed: 1,2,3", self.remove(3, asked=6))
         self.nodes.start(1)  # it knows nothing of all that
         for node in (1, 2, 3):
-            self.assertEqual(self.nodes.running[node].wait(PATIENCE), 0)
+            self.assertEqual(self.nodes.running[node].wait(TIMEOUT), 0)
             self.assertIn("was removed from the cluster", self.nodes.log(node))
         load.stop()
         self.nodes.kill(4, 5, 6)
@@ -103,14 +103,14 @@ class Members(MachinesTest):
             self.nodes.kill(5)
         self.nodes.start(5)
         self.remove(4, asked=1)
-        self.assertEqual(self.nodes.running[5].wait(PATIENCE), 0)
+        self.assertEqual(self.nodes.running[5].wait(TIMEOUT), 0)
 
     def test_a_node_that_holds_nothing_does_not_hand_its_founding_on(self):
-        def founding(node):
+        def bootstrap_id(node):
             return re.findall("founding.*", pathlib.Path(self.nodes.data(node), "shard-0", "OWNER").read_text("utf-8"))
 
         self.join(4)
-        self.wait_until(lambda: founding(4))
+        self.wait_until(lambda: bootstrap_id(4))
         self.nodes.kill(1, 2, 3)
         for node in (1, 2, 3):
             shutil.rmtree(self.nodes.data(node))
@@ -119,8 +119,8 @@ class Members(MachinesTest):
         self.nodes.start(1, 3)
         for node in (1, 3):
             self.nodes.ask(node, ("PING",))
-        self.wait_until(lambda: founding(1) and founding(1) == founding(2) == founding(3))
-        self.assertNotEqual(founding(1), founding(4))
+        self.wait_until(lambda: bootstrap_id(1) and bootstrap_id(1) == bootstrap_id(2) == bootstrap_id(3))
+        self.assertNotEqual(bootstrap_id(1), bootstrap_id(4))
 
     def test_a_dead_machine_is_replaced_and_an_added_one_loses_its_disk(self):
         self.add(4)
@@ -196,14 +196,14 @@ class Members(MachinesTest):
         self.nodes.kill(2)
         self.nodes.ask(5, ("SET", "a", 2), ("SET", "b", 2))
 
-    def wait_until_well(self):
+    def wait_until_healthy(self):
         self.wait_until(lambda: self.run_ctl("health", self.nodes.config(1)).returncode == 0)
 
     def replace_node_2(self):
         self.nodes.kill(2)
         self.files("replace", 5, node=2)
         self.nodes.start(5)
-        self.wait_until_well()
+        self.wait_until_healthy()
 
     def boot_old_node_2(self):
         self.nodes.start(2)
@@ -217,7 +217,7 @@ class Members(MachinesTest):
         for machine in (2, 5):
             self.assertIn(f"127.0.0.1:{self.nodes.ports(machine)[0]}", said)
         self.nodes.kill(2)
-        self.wait_until_well()
+        self.wait_until_healthy()
 
     def test_a_wiped_node_and_a_replaced_machine_are_no_majority(self):
         self.replace_node_2()
@@ -235,7 +235,7 @@ class Members(MachinesTest):
         self.assertNotEqual(written, "OK")
         self.nodes.kill(2)
         self.nodes.start(1)
-        self.wait_until_well()
+        self.wait_until_healthy()
         self.assertEqual([self.nodes.ask(machine, ("GET", "j")) for machine in (1, 5, 3)], [["new"]] * 3)
 
     def test_clients_are_sent_to_a_node_that_is_back_at_its_first_address(self):

@@ -18,7 +18,7 @@ sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, ".."
 
 from live import resp, writer  # noqa: E402
 from machines import MachinesTest  # noqa: E402
-from patience import PATIENCE, SLOWNESS  # noqa: E402
+from timeouts import TIMEOUT, SLOWNESS  # noqa: E402
 from real_nodes import Waiter  # noqa: E402
 
 KEYS = 400
@@ -70,7 +70,7 @@ class Moves(MachinesTest):
         self.nodes.start(3, 6)
         self.cluster("remove", "1,2,3")
         for node in (1, 2, 3):
-            self.assertEqual(self.nodes.running[node].wait(PATIENCE), 0)
+            self.assertEqual(self.nodes.running[node].wait(TIMEOUT), 0)
         load.stop()
         self.assertIsNone(load.gave_up)
         self.assertEqual(writer.lost(load, self.nodes.ports(6)[1]), [])
@@ -120,7 +120,7 @@ class Moves(MachinesTest):
         self.nodes.start(4, 5, 6)
         self.cluster("move-slots", 1, 2, 3, "--groups", 1)
         self.assertIn("still answers", self.files("join", 7, node=4, code=2, zone="us/a"))
-        with resp.Client(self.nodes.ports(4)[1], timeout=PATIENCE) as listener:
+        with resp.Client(self.nodes.ports(4)[1], timeout=TIMEOUT) as listener:
             listener.call("SUBSCRIBE", "news")
             self.nodes.ask(2, ("PUBLISH", "news", "also for nodes that hold nothing"))
             self.wait_until(lambda: listener.call("PING")[0] == "message")
@@ -149,7 +149,7 @@ class Moves(MachinesTest):
         shutil.rmtree(self.nodes.data(4))
         self.nodes.start(4)  # It cannot rejoin without node 1, which keeps the configuration.
         self.wait_until(lambda: "before it has heard from node 1" in health().stdout)
-        remove = ("cluster", "remove", self.nodes.address(2), 1, "--patience", 2)
+        remove = ("cluster", "remove", self.nodes.address(2), 1, "--timeout", 2)
         self.wait_until(lambda: "node 4" in self.run_ctl(*remove).stderr)
         self.assertEqual(self.holders(2, 0), {1, 2, 3})
         self.check_keys(2)
@@ -165,7 +165,7 @@ class Moves(MachinesTest):
         file = pathlib.Path(self.nodes.config(4))
         file.write_text(file.read_text("utf-8").replace("consensus {", "consensus { inventory_rate: 1"), "utf-8")
         self.nodes.start(4)
-        move = ("cluster", "move-slots", self.nodes.address(2), self.nodes.address(4), "--slots", "0-8191", "--patience", 1)
+        move = ("cluster", "move-slots", self.nodes.address(2), self.nodes.address(4), "--slots", "0-8191", "--timeout", 1)
         self.wait_until(lambda: "node 4 has taken over" in self.run_ctl(*move).stderr)
         for zone, asked in (((1, 4), 2), ((2,), 4)):
             self.nodes.kill(*zone)
@@ -196,7 +196,7 @@ class Moves(MachinesTest):
         file = pathlib.Path(self.nodes.config(4))
         file.write_text(file.read_text("utf-8").replace("consensus {", "consensus { inventory_rate: 1"), "utf-8")
         self.nodes.start(4)
-        self.wait_until(lambda: "has taken over" in self.run_ctl("cluster", "add", *map(self.nodes.address, (1, 4)), "--patience", 1).stderr)
+        self.wait_until(lambda: "has taken over" in self.run_ctl("cluster", "add", *map(self.nodes.address, (1, 4)), "--timeout", 1).stderr)
         self.nodes.stop(4)
         done = self.run_ctl("export", "--allow-minority", self.nodes.data(4))
         self.assertEqual((done.returncode, "keys may be missing" in done.stderr), (1, True), done.stderr)
@@ -221,7 +221,7 @@ class Moves(MachinesTest):
         file = pathlib.Path(self.nodes.config(4))
         file.write_text(file.read_text("utf-8").replace("consensus {", "consensus { inventory_rate: 1"), "utf-8")
         self.nodes.start(4)
-        move = ("cluster", "move-slots", self.nodes.address(2), self.nodes.address(4), "--slots", "0-16383", "--patience", 1)
+        move = ("cluster", "move-slots", self.nodes.address(2), self.nodes.address(4), "--slots", "0-16383", "--timeout", 1)
         self.wait_until(lambda: "node 4 has taken over" in self.run_ctl(*move).stderr)
         self.nodes.kill(4)
         self.assertIn("node 4 is down", self.run_ctl(*move[:3], 4, *move[4:-1], 3 * SLOWNESS).stderr)
@@ -274,16 +274,16 @@ class Moves(MachinesTest):
         self.assertIn("is lost for good", self.ctl("recover", old, *map(self.nodes.data, (1, 2, 5)), *order, code=1))
 
     def test_a_move_right_after_the_founding_does_not_split_the_cluster(self):
-        def founding(node):
+        def bootstrap_id(node):
             return re.findall("founding.*", pathlib.Path(self.nodes.data(node), "shard-0", "OWNER").read_text("utf-8"))
 
-        self.begin('peers { heartbeat_every: "60s" }', "abcabc")  # so the id of the founding spreads slowly
-        self.wait_until(lambda: founding(1))
+        self.begin('peers { heartbeat_every: "60s" }', "abcabc")  # so the id of the bootstrap spreads slowly
+        self.wait_until(lambda: bootstrap_id(1))
         self.cluster("move-slots", 4, 5, 6, "--slots", "0-16383")
         self.nodes.stop(1, 2, 3, 4, 5, 6)
         self.nodes.start(1, 2, 3, 4, 5, 6)
-        self.wait_until(lambda: all(map(founding, range(1, 7))))
-        self.assertEqual([founding(node) for node in range(1, 7)], [founding(1)] * 6)
+        self.wait_until(lambda: all(map(bootstrap_id, range(1, 7))))
+        self.assertEqual([bootstrap_id(node) for node in range(1, 7)], [bootstrap_id(1)] * 6)
         self.check_keys(1)
 
     def test_of_five_members_none_goes_while_the_next_one_has_no_room(self):
@@ -294,7 +294,7 @@ class Moves(MachinesTest):
         file.write_text(usual.replace("store {", 'store { free_min: "1000GiB"'), "utf-8")
         self.nodes.start(6)
         self.nodes.ask(6, ("PING",))
-        self.assertIn("disk is full", self.run_ctl("cluster", "add", self.nodes.address(2), self.nodes.address(6), "--patience", 2).stderr)
+        self.assertIn("disk is full", self.run_ctl("cluster", "add", self.nodes.address(2), self.nodes.address(6), "--timeout", 2).stderr)
         self.assertEqual(self.holders(2, 0) | self.holders(2, 16383), {1, 2, 3, 4, 5})
         self.assertEqual(self.replicas_on_disk(1), 2)
         self.nodes.stop(6)

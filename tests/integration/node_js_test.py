@@ -15,7 +15,7 @@ sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
-from patience import PATIENCE  # noqa: E402
+from timeouts import TIMEOUT  # noqa: E402
 from real_nodes import RealNodesTest  # noqa: E402
 
 CLIENTS = os.path.join(HERE, "clients")
@@ -42,7 +42,7 @@ class NodeJs(RealNodesTest):
     def run_script(self, name):
         modules = os.path.join(self.installed, "node_modules")
         done = subprocess.run(["node", os.path.join(CLIENTS, name), str(self.nodes.port)], capture_output=True, text=True,
-                              env={**os.environ, "NODE_PATH": modules}, timeout=PATIENCE, check=False)
+                              env={**os.environ, "NODE_PATH": modules}, timeout=TIMEOUT, check=False)
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
 
     def test_ioredis(self):

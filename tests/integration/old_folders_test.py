@@ -18,7 +18,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
 from live import config, resp  # noqa: E402
-from patience import ANSWER, PATIENCE  # noqa: E402
+from timeouts import ANSWER, TIMEOUT  # noqa: E402
 from ports import free_port  # noqa: E402
 
 FOLDERS = os.path.join(HERE, "..", "data", "folders")
@@ -62,14 +62,14 @@ class OldFolders(unittest.TestCase):
         """What the node says instead of starting. No file may be another afterwards."""
         before = self.files(number)
         node = self.start(number)
-        said = node.communicate(timeout=PATIENCE)[1]
+        said = node.communicate(timeout=TIMEOUT)[1]
         self.assertEqual(node.returncode, 1, said)
         after = self.files(number)
         self.assertEqual([name for name in before | after if before.get(name) != after.get(name)], [])
         return said
 
     def ask_all(self, commands):
-        deadline = time.monotonic() + PATIENCE
+        deadline = time.monotonic() + TIMEOUT
         while True:
             try:
                 with resp.Client(self.port, timeout=ANSWER) as client:
@@ -107,13 +107,13 @@ class OldFolders(unittest.TestCase):
         self.assertEqual(keys, [f"value{i}" for i in range(1000)])
         fields = self.ask_all([("HGET", f"hash{i}", "f") for i in range(20)])
         self.assertEqual(fields, [f"v{i}" for i in range(20)])
-        deadline = time.monotonic() + PATIENCE
+        deadline = time.monotonic() + TIMEOUT
         while "format 13" not in self.identity(1):
             self.assertLess(time.monotonic(), deadline, "the format does not rise")
             time.sleep(0.1)
         for node in nodes:
             node.terminate()
-            node.wait(PATIENCE)
+            node.wait(TIMEOUT)
         # Builds of before format 4 demand exactly the text that they would write themselves.
         self.assertEqual(self.identity(1), old.replace("\n", ", format 13\n"))
         self.assertIn("had format 3, which this program reads but does not write: it has format 6 now", nodes[0].stderr.read())

@@ -20,7 +20,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
 from live.resp import RespError  # noqa: E402
-from patience import PATIENCE, SLOWNESS  # noqa: E402
+from timeouts import TIMEOUT, SLOWNESS  # noqa: E402
 from real_nodes import RealNodes  # noqa: E402
 
 KEYS = 500
@@ -60,7 +60,7 @@ class Operations(unittest.TestCase):
 
     def health(self, wanted):
         """Asks until the verdict is `wanted`; what was printed."""
-        deadline = time.monotonic() + PATIENCE
+        deadline = time.monotonic() + TIMEOUT
         while True:
             said = self.ctl("health", self.nodes.config(1))
             if said.returncode == wanted:
@@ -240,7 +240,7 @@ class Operations(unittest.TestCase):
         shutil.rmtree(self.nodes.data(3))
         shutil.copytree(self.nodes.data("-old"), self.nodes.data(3))
         self.nodes.start(3)
-        self.assertEqual(self.nodes.running.pop(3).wait(PATIENCE), 1)
+        self.assertEqual(self.nodes.running.pop(3).wait(TIMEOUT), 1)
         self.assertIn("the folder is that of node 3 of cluster 'shop'", self.nodes.log(3))
 
     def test_recover_says_beforehand_that_elements_are_in_none_of_the_folders(self):
@@ -256,7 +256,7 @@ class Operations(unittest.TestCase):
         self.nodes.stop(2)
         shutil.rmtree(self.nodes.data(2))
         self.nodes.start(2)
-        deadline = time.monotonic() + PATIENCE
+        deadline = time.monotonic() + TIMEOUT
         while len(re.findall(r"(?m)^ *[23] +3 .*1 objects to restore", self.ctl("health", self.nodes.config(1)).stdout)) < 2:
             self.assertLess(time.monotonic(), deadline)
         self.nodes.stop(1, 2, 3)

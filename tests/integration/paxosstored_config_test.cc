@@ -36,12 +36,12 @@ TEST(ConfigTest, LeastFileIsEnoughAndDefaultsAreThoseOfTheParts) {
 }
 
 TEST(ConfigTest, ReplicasWaitForASilentNodeAsLongAsConnectionsDo) {
-  const auto patience = [](const std::string& settings) {
+  const auto timeout = [](const std::string& settings) {
     const ShardOptions shard = ParseConfig(kLeast + settings, "n", std::nullopt).value().shard;
     return shard.heartbeat_every * shard.silent_heartbeats_max;
   };
-  EXPECT_EQ(patience(""), Seconds(5));
-  EXPECT_GE(patience("peers { silent_heartbeats: 31 }"), Milliseconds(31 * 500));
+  EXPECT_EQ(timeout(""), Seconds(5));
+  EXPECT_GE(timeout("peers { silent_heartbeats: 31 }"), Milliseconds(31 * 500));
 }
 
 TEST(ConfigTest, TheSettingsThatArePrintedAreTheDefaults) {
@@ -67,7 +67,7 @@ TEST(ConfigTest, EverySettingReachesItsOption) {
   const auto config = ParseConfig(kLeast + R"(
 shards: 2
 resp { listen: "0.0.0.0" clients_max: 5 pipeline_max: 7 bulk_max: "2MiB" output_max: "3MiB"
-       idle_timeout: "4s" drain_max: "7s" fan_out: false pass_on: false }
+       idle_timeout: "4s" drain_max: "7s" fan_out: false forward: false }
 peers { listen: "::" queue_max: "1MiB" heartbeat_every: "20ms" silent_heartbeats: 9 redial_max: "2s" }
 consensus { request_timeout: "5s" resend_after: "6ms" backoff: "70us" settle_after: "8ms"
             anti_entropy_every: "9ms" anti_entropy_objects: 10 queue_per_object_max: 11 queue_total_max: 12
@@ -94,7 +94,7 @@ engines { otherwise: "bitcask" rules { prefix: "t" engine: "main_delta" }
   EXPECT_EQ(config->server.idle_timeout, Seconds(4));
   EXPECT_EQ(config->server.drain_max, Seconds(7));
   EXPECT_FALSE(config->server.fan_out);
-  EXPECT_FALSE(config->server.pass_on);
+  EXPECT_FALSE(config->server.forward);
   EXPECT_EQ(config->peer_listen, "::");
   EXPECT_EQ(config->network.outgoing.queue_bytes_max, 1u << 20);
   EXPECT_EQ(config->network.heartbeat_every, Milliseconds(20));
@@ -233,8 +233,8 @@ std::string SixNodes(const std::string& zones) {
 TEST(ConfigTest, SixNodesLieInThreeZonesWhateverTheirNames) {
   const auto config = ParseConfig(SixNodes("cbacba"), "n", std::nullopt);
   ASSERT_TRUE(config.ok()) << config.status().message();
-  EXPECT_EQ(config->FoundersByZone(), (std::vector<NodeId>{NodeId(1), NodeId(4), NodeId(2),
-                                                           NodeId(5), NodeId(3), NodeId(6)}));
+  EXPECT_EQ(config->InitialMembersByZone(), (std::vector<NodeId>{NodeId(1), NodeId(4), NodeId(2),
+                                                                 NodeId(5), NodeId(3), NodeId(6)}));
   EXPECT_EQ(config->ShardsHere(), 1u);
   EXPECT_EQ(config->MakePlacement().shards(), 1u);
   const auto older = ParseConfig(SixNodes("cbacba") + "groups: 8", "n", std::nullopt);

@@ -19,9 +19,9 @@ sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, ".."
 
 from live import resp  # noqa: E402
 from machines import MachinesTest  # noqa: E402
-from patience import PATIENCE  # noqa: E402
+from timeouts import TIMEOUT  # noqa: E402
 
-PATIENT = f'resp {{ drain_max: "{PATIENCE:.0f}s" }}'
+PATIENT = f'resp {{ drain_max: "{TIMEOUT:.0f}s" }}'
 LARGE = "x" * 1_000_000
 
 
@@ -30,7 +30,7 @@ class Looper(threading.Thread):
 
     def __init__(self, port, batch):
         super().__init__(daemon=True)
-        self.client, self.batch = resp.Client(port, timeout=PATIENCE), batch
+        self.client, self.batch = resp.Client(port, timeout=TIMEOUT), batch
         self.done, self.errors, self.over = [], [], False
         self.start()
 
@@ -89,7 +89,7 @@ class PlannedStops(MachinesTest):
 
         def remove():
             self.remove(1, asked=2)
-            self.assertEqual(self.nodes.running.pop(1).wait(PATIENCE), 0)
+            self.assertEqual(self.nodes.running.pop(1).wait(TIMEOUT), 0)
 
         self.check_queue("q", 1, remove)
 
@@ -111,7 +111,7 @@ class PlannedStops(MachinesTest):
         keys = 20_000
         for first in range(0, keys, 1000):
             self.nodes.ask(1, ("MSET", *(word for i in range(first, first + 1000) for word in (f"k{i}", 1))))
-        with resp.Client(self.port(1), timeout=PATIENCE) as client:
+        with resp.Client(self.port(1), timeout=TIMEOUT) as client:
             client._socket.sendall(resp.encode(("FLUSHALL",)))  # pylint: disable=protected-access
             self.wait_until(lambda: self.nodes.ask(2, ("DBSIZE",))[0] < keys)
             self.nodes.stop(1)
@@ -121,7 +121,7 @@ class PlannedStops(MachinesTest):
         """Returns a connection to node 1 that has asked for 20 large elements, and has read nothing."""
         for _ in range(20):
             self.nodes.ask(1, ("RPUSH", "q", LARGE))
-        client = self.enterContext(socket.create_connection(("127.0.0.1", self.port(1)), timeout=PATIENCE))
+        client = self.enterContext(socket.create_connection(("127.0.0.1", self.port(1)), timeout=TIMEOUT))
         client.sendall(resp.encode(("LPOP", "q")) * 20)
         self.wait_until(lambda: self.nodes.ask(2, ("LLEN", "q")) == [0])
         self.nodes.running[1].terminate()
@@ -136,13 +136,13 @@ class PlannedStops(MachinesTest):
         replies = client.makefile("rb").read()
         self.assertEqual(replies.count(LARGE.encode()), 20)
         self.assertRegex(replies[-100:].decode(), "not done: this node is shutting down")
-        self.assertEqual(self.nodes.running.pop(1).wait(PATIENCE), 0)
+        self.assertEqual(self.nodes.running.pop(1).wait(TIMEOUT), 0)
         self.assertEqual(self.nodes.ask(2, ("EXISTS", "late")), [0])
 
     def test_a_client_that_never_reads_holds_a_node_up_only_until_the_limit(self):
         self.begin('resp { drain_max: "1s" }')
         self.stop_with_unread_replies()
-        self.assertEqual(self.nodes.running.pop(1).wait(PATIENCE), 0)
+        self.assertEqual(self.nodes.running.pop(1).wait(TIMEOUT), 0)
         self.assertIn("stopping without them", self.nodes.log(1))
 
 

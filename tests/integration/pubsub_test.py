@@ -18,7 +18,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
 from live import resp  # noqa: E402
-from patience import PATIENCE  # noqa: E402
+from timeouts import TIMEOUT  # noqa: E402
 from real_nodes import RealNodes  # noqa: E402
 
 LONG = "x" * 100_000
@@ -46,7 +46,7 @@ class PubSub(unittest.TestCase):
             self.add_settings(number, line)
 
     def wait_until(self, condition):
-        deadline = time.monotonic() + PATIENCE
+        deadline = time.monotonic() + TIMEOUT
         while not (result := condition()):
             self.assertLess(time.monotonic(), deadline)
             time.sleep(0.01)
@@ -55,7 +55,7 @@ class PubSub(unittest.TestCase):
     def connect(self, number):
         def attempt():
             try:
-                return resp.Client(self.nodes.port + number - 1, self.hosts.get(number, "127.0.0.1"), PATIENCE)
+                return resp.Client(self.nodes.port + number - 1, self.hosts.get(number, "127.0.0.1"), TIMEOUT)
             except ConnectionRefusedError:
                 return None
 
@@ -146,7 +146,7 @@ class PubSub(unittest.TestCase):
         self.assertEqual(numbers, list(range(len(numbers))))
         self.assertLess(len(numbers), 800)
         self.wait_until(lambda: "disconnected 1 subscriber(s)" in self.nodes.log(2))
-        self.assertEqual(resp.info(self.nodes.port + 1, PATIENCE)["disconnected_subscribers"], "1")
+        self.assertEqual(resp.info(self.nodes.port + 1, TIMEOUT)["disconnected_subscribers"], "1")
 
     def test_a_node_without_a_majority_has_no_subscribers(self):
         self.start(1, 2, 3)

@@ -19,7 +19,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
 from live import resp  # noqa: E402
-from patience import PATIENCE  # noqa: E402
+from timeouts import TIMEOUT  # noqa: E402
 from real_nodes import RealNodes, Waiter  # noqa: E402
 
 
@@ -103,7 +103,7 @@ class Queues(unittest.TestCase):
             client = None
             while not over.is_set():
                 try:
-                    client = client or resp.Client(self.nodes.port + number - 1, timeout=PATIENCE)
+                    client = client or resp.Client(self.nodes.port + number - 1, timeout=TIMEOUT)
                     reply = client.pipeline([("BLPOP", "jobs", "0.2")])[0]
                     if isinstance(reply, list):
                         done[reply[1]] += 1
@@ -120,7 +120,7 @@ class Queues(unittest.TestCase):
                 self.nodes.kill(3)
             if i == 2 * jobs // 3:
                 self.nodes.start(3)
-        deadline = time.monotonic() + PATIENCE
+        deadline = time.monotonic() + TIMEOUT
         while sum(done.values()) < jobs and time.monotonic() < deadline:
             time.sleep(0.05)
         over.set()

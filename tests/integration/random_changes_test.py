@@ -25,7 +25,7 @@ sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, ".."
 
 from live import resp  # noqa: E402
 from machines import MachinesTest  # noqa: E402
-from patience import PATIENCE  # noqa: E402
+from timeouts import TIMEOUT  # noqa: E402
 
 ZONES = "abc"
 LISTS = [f"list{i}" for i in range(40)]
@@ -171,7 +171,7 @@ class RandomChanges(MachinesTest):
 
     def finish(self, *words):
         command = self.command(*words)
-        deadline = time.monotonic() + PATIENCE
+        deadline = time.monotonic() + TIMEOUT
         while (done := self.run_ctl(*command)).returncode == 1 and time.monotonic() < deadline:  # "try again"
             time.sleep(0.1)
         if done.returncode:

@@ -8,7 +8,7 @@ import time
 import unittest
 
 from live import config, resp
-from patience import ANSWER, PATIENCE, REQUESTS
+from timeouts import ANSWER, TIMEOUT, REQUESTS
 from ports import free_port
 
 
@@ -50,7 +50,7 @@ class RealNodes:
         for number in numbers:
             self.running[number].terminate()
         for number in numbers:
-            self.running.pop(number).wait(PATIENCE)
+            self.running.pop(number).wait(TIMEOUT)
 
     def kill(self, *numbers):
         for number in numbers:
@@ -68,7 +68,7 @@ class RealNodes:
 
     def ask(self, number, *commands):
         """Replies, once none of them is an error."""
-        deadline = time.monotonic() + PATIENCE
+        deadline = time.monotonic() + TIMEOUT
         while True:
             replies = None
             try:
@@ -83,7 +83,7 @@ class RealNodes:
 
     def await_down(self, number, down=()):
         """Until node `number` tells clients that exactly these nodes are down."""
-        deadline = time.monotonic() + PATIENCE
+        deadline = time.monotonic() + TIMEOUT
         while True:
             lines = self.ask(number, ("CLUSTER", "NODES"))[0].splitlines()
             if [int(line.split()[0], 16) for line in lines if "fail" in line] == list(down):
@@ -97,7 +97,7 @@ class Waiter(threading.Thread):
 
     def __init__(self, nodes, number, *command):
         super().__init__(daemon=True)
-        self.client = resp.Client(nodes.port + number - 1, timeout=PATIENCE)
+        self.client = resp.Client(nodes.port + number - 1, timeout=TIMEOUT)
         self.command, self.reply = command, None
         self.start()
 
@@ -110,7 +110,7 @@ class Waiter(threading.Thread):
             self.client.close()
 
     def answer(self):
-        self.join(PATIENCE)
+        self.join(TIMEOUT)
         assert not self.is_alive(), f"{self.command} has no answer"
         return self.reply
 

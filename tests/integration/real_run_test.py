@@ -18,7 +18,7 @@ sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path.insert(0, HERE)
 
-from patience import PATIENCE, REQUESTS, SLOWNESS  # noqa: E402
+from timeouts import TIMEOUT, REQUESTS, SLOWNESS  # noqa: E402
 
 PAXSIM = PAXOSSTORED = None
 # Clients are patient: a slow machine is no fault.
@@ -65,7 +65,7 @@ class RealRun(unittest.TestCase):
         return [PAXSIM, "real", path, "--binary", PAXOSSTORED, *flags]
 
     def run_real(self, scenario, *flags):
-        ran = subprocess.run(self.command(scenario, *flags), capture_output=True, text=True, timeout=8 * PATIENCE, check=False,
+        ran = subprocess.run(self.command(scenario, *flags), capture_output=True, text=True, timeout=8 * TIMEOUT, check=False,
                              env={**os.environ, "TMPDIR": self.folder})
         return ran.returncode, ran.stdout + ran.stderr
 
@@ -120,7 +120,7 @@ class RealRun(unittest.TestCase):
                                stdout=subprocess.DEVNULL)
         time.sleep(2)
         run.send_signal(signal.SIGINT)
-        self.assertEqual(run.wait(PATIENCE), 128 + signal.SIGINT)
+        self.assertEqual(run.wait(TIMEOUT), 128 + signal.SIGINT)
         self.assertEqual(os.listdir(self.folder), ["test.textproto"])
 
 

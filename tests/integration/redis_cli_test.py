@@ -13,7 +13,7 @@ sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
-from patience import PATIENCE  # noqa: E402
+from timeouts import TIMEOUT  # noqa: E402
 from real_nodes import RealNodesTest  # noqa: E402
 
 
@@ -22,7 +22,7 @@ class RedisCli(RealNodesTest):
         return ["redis-cli", "-p", str(self.nodes.port + node - 1), *words]
 
     def cli(self, *words, node=1, said=None):
-        done = subprocess.run(self.command(node, *words), input=said, capture_output=True, text=True, timeout=PATIENCE,
+        done = subprocess.run(self.command(node, *words), input=said, capture_output=True, text=True, timeout=TIMEOUT,
                               check=True)
         return done.stdout.strip()
 
@@ -57,7 +57,7 @@ class RedisCli(RealNodesTest):
              subprocess.Popen(self.command(3, "subscribe", "news"), stdout=subprocess.PIPE, text=True) as listens:
             self.assertEqual([listens.stdout.readline().strip() for _ in range(3)], ["subscribe", "news", "1"])
             self.cli("rpush", "queue", "job")
-            self.assertEqual(waits.communicate(timeout=PATIENCE)[0].split(), ["queue", "job"])
+            self.assertEqual(waits.communicate(timeout=TIMEOUT)[0].split(), ["queue", "job"])
             self.cli("publish", "news", "hello")
             self.assertEqual([listens.stdout.readline().strip() for _ in range(3)], ["message", "news", "hello"])
             listens.kill()

@@ -15,7 +15,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
 from debians_redis import redis  # noqa: E402
-from patience import PATIENCE  # noqa: E402
+from timeouts import TIMEOUT  # noqa: E402
 from real_nodes import RealNodesTest  # noqa: E402
 
 
@@ -82,7 +82,7 @@ class RedisPy(RealNodesTest):
         for i in range(100):
             self.one.xadd("jobs", {"n": i})
         for worker in workers:
-            worker.join(PATIENCE)
+            worker.join(TIMEOUT)
         self.assertEqual(sorted(map(int, got)), list(range(100)))
         self.assertEqual(self.one.xpending("jobs", "workers")["pending"], 0)
 
@@ -98,7 +98,7 @@ class RedisPy(RealNodesTest):
         self.one.publish("news", "hello")
         for listener in listeners:
             heard = {}
-            deadline = time.monotonic() + PATIENCE
+            deadline = time.monotonic() + TIMEOUT
             while len(heard) < 2 and time.monotonic() < deadline:
                 message = listener.get_message(timeout=0.1)
                 if message is not None:
@@ -119,7 +119,7 @@ class RedisPy(RealNodesTest):
     def test_a_read_waits_for_an_entry_from_another_node(self):
         threading.Timer(0.3, self.other.xadd, ("news", {"n": 1})).start()
         began = time.monotonic()
-        (_, entries), = self.one.xread({"news": "$"}, block=int(PATIENCE * 1000))
+        (_, entries), = self.one.xread({"news": "$"}, block=int(TIMEOUT * 1000))
         self.assertEqual(entries[0][1], {"n": "1"})
         self.assertGreater(time.monotonic() - began, 0.2)
 

@@ -16,7 +16,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
 from live import resp  # noqa: E402
-from patience import PATIENCE  # noqa: E402
+from timeouts import TIMEOUT  # noqa: E402
 from real_nodes import RealNodes  # noqa: E402
 
 # Reads, and writes what depends on it: two of them that overlap would give the same number twice.
@@ -41,7 +41,7 @@ class Scripts(unittest.TestCase):
         taken, errors = [], []
 
         def take(number):
-            with resp.Client(self.nodes.port + number - 1, timeout=PATIENCE) as client:
+            with resp.Client(self.nodes.port + number - 1, timeout=TIMEOUT) as client:
                 for _ in range(100):
                     reply = client.pipeline([("EVAL", NEXT, "2", "{n}last", "{n}all")])[0]
                     (taken if isinstance(reply, int) else errors).append(reply)
@@ -51,7 +51,7 @@ class Scripts(unittest.TestCase):
             thread.start()
         self.nodes.kill(3)
         for thread in threads:
-            thread.join(PATIENCE)
+            thread.join(TIMEOUT)
         self.assertEqual(len(set(taken)), len(taken), "two scripts saw the same number")
         stored = [int(n) for n in self.nodes.ask(2, ("LRANGE", "{n}all", "0", "-1"))[0]]
         self.assertEqual(stored, list(range(1, len(stored) + 1)))

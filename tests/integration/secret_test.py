@@ -16,7 +16,7 @@ sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
-from patience import PATIENCE  # noqa: E402
+from timeouts import TIMEOUT  # noqa: E402
 from real_nodes import RealNodes  # noqa: E402
 
 OLD, NEW = "o" * 32 + "\n", "n" * 32 + "\n"
@@ -36,7 +36,7 @@ class Secret(unittest.TestCase):
         self.file.chmod(mode)
 
     def run_node(self, *words):
-        return subprocess.run([self.binary, *words], capture_output=True, text=True, timeout=PATIENCE, check=False)
+        return subprocess.run([self.binary, *words], capture_output=True, text=True, timeout=TIMEOUT, check=False)
 
     def complaint(self):
         checked = self.run_node("--config", self.nodes.config(1), "--check-config")
@@ -58,7 +58,7 @@ class Secret(unittest.TestCase):
         self.nodes.stop(3)
         self.write(OLD)
         self.nodes.start(3)
-        deadline = time.monotonic() + PATIENCE
+        deadline = time.monotonic() + TIMEOUT
         while "it has another secret" not in self.nodes.log(3):
             self.assertLess(time.monotonic(), deadline)
             time.sleep(0.05)

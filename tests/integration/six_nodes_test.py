@@ -19,7 +19,7 @@ sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, ".."
 
 from debians_redis import redis  # noqa: E402
 from live import resp  # noqa: E402
-from patience import PATIENCE  # noqa: E402
+from timeouts import TIMEOUT  # noqa: E402
 from real_nodes import RealNodes, Waiter  # noqa: E402
 
 ALL = range(1, 7)
@@ -77,7 +77,7 @@ class SixNodes(unittest.TestCase):
 
     def test_a_pipeline_keeps_its_order_at_every_node(self):
         for node in ALL:
-            with resp.Client(self.nodes.port + node - 1, timeout=PATIENCE) as client:
+            with resp.Client(self.nodes.port + node - 1, timeout=TIMEOUT) as client:
                 for key in range(8):
                     commands = [word for i in range(20) for word in (("SET", f"p{key}", i), ("GET", f"p{key}"))]
                     self.assertEqual(client.pipeline(commands)[1::2], [str(i) for i in range(20)])
@@ -131,7 +131,7 @@ class SixNodes(unittest.TestCase):
                 number += 1
                 key, item = f"l{number % 20}", f"{node}-{number}"
                 try:
-                    client = client or resp.Client(self.nodes.port + node - 1, timeout=PATIENCE)
+                    client = client or resp.Client(self.nodes.port + node - 1, timeout=TIMEOUT)
                     client.call("RPUSH", key, item)
                     acknowledged[node].add(item)
                 except resp.RespError:
@@ -151,7 +151,7 @@ class SixNodes(unittest.TestCase):
         time.sleep(1)
         over.set()
         for thread in threads:
-            thread.join(PATIENCE)
+            thread.join(TIMEOUT)
         for node in ALL:
             lists = self.nodes.ask(node, *(("LRANGE", f"l{i}", 0, -1) for i in range(20)))
             items = collections.Counter(item for one in lists for item in one)

@@ -19,7 +19,7 @@ sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
-from patience import PATIENCE, SLOWNESS  # noqa: E402
+from timeouts import TIMEOUT, SLOWNESS  # noqa: E402
 from real_nodes import RealNodes  # noqa: E402
 
 MIB = 1 << 20
@@ -47,8 +47,8 @@ class StalledDisk(unittest.TestCase):
         with unittest.mock.patch.dict(os.environ, LD_PRELOAD=library, PAXSIM_MACHINE_STATE=str(self.machine)):
             self.nodes.start(3)
         self.nodes.ask(3, ("HSET", "warm", "up", 1))
-        # Once, after the founding, the node's own thread syncs this file.
-        deadline = time.monotonic() + PATIENCE
+        # Once, after the bootstrap, the node's own thread syncs this file.
+        deadline = time.monotonic() + TIMEOUT
         while "founding" not in pathlib.Path(self.nodes.data(3), "shard-0", "OWNER").read_text():
             self.assertLess(time.monotonic(), deadline)
             time.sleep(0.05)
@@ -75,7 +75,7 @@ class StalledDisk(unittest.TestCase):
         self.assertIn("its disk does not keep up", self.health().stdout)
         self.nodes.ask(1, ("SET", "k0", "last"), ("HSET", "hash", 0, "last"))
         self.stall_until(0)
-        deadline = time.monotonic() + PATIENCE
+        deadline = time.monotonic() + TIMEOUT
         while self.health().returncode != 0:
             self.assertLess(time.monotonic(), deadline, self.health().stdout)
             time.sleep(0.2)

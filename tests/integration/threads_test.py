@@ -22,7 +22,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
 from live import config, resp  # noqa: E402
-from patience import PATIENCE, REQUESTS  # noqa: E402
+from timeouts import TIMEOUT, REQUESTS  # noqa: E402
 from ports import free_port  # noqa: E402
 from real_nodes import RealNodes  # noqa: E402
 
@@ -70,7 +70,7 @@ class ThreadsTest(unittest.TestCase):
         cls.addClassCleanup(cls.nodes.end)
 
     def until(self, condition):
-        deadline = time.monotonic() + PATIENCE
+        deadline = time.monotonic() + TIMEOUT
         while not (result := condition()):
             self.assertLess(time.monotonic(), deadline, self.nodes.log(1))
             time.sleep(0.01)
@@ -79,7 +79,7 @@ class ThreadsTest(unittest.TestCase):
     def connect(self, node=1):
         def attempt():
             with contextlib.suppress(ConnectionRefusedError):
-                return resp.Client(self.nodes.ports[node], timeout=PATIENCE)
+                return resp.Client(self.nodes.ports[node], timeout=TIMEOUT)
             return None
 
         return self.enterContext(self.until(attempt))
@@ -147,7 +147,7 @@ class OneNode(ThreadsTest):
             client.pipeline([("PING",), ("NONSENSE",)])
         said = info(self.clients[1])
         self.assertEqual([said[name] for name in ("connected_clients", "total_commands_processed", "total_error_replies")], ["4", "9", "4"])
-        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.nodes.ports[1] + 1, timeout=PATIENCE)) as prometheus:
+        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.nodes.ports[1] + 1, timeout=TIMEOUT)) as prometheus:
             prometheus.request("GET", "/metrics")
             lines = prometheus.getresponse().read().decode().splitlines()
         self.assertLessEqual({"paxosstore_clients 4", "paxosstore_commands_total 9", "paxosstore_errors_total 4"}, set(lines))

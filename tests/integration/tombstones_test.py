@@ -15,7 +15,7 @@ import unittest
 
 TESTS = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 sys.path[:0] = [TESTS, os.path.join(os.path.dirname(TESTS), "tools")]
-from patience import PATIENCE  # noqa: E402
+from timeouts import TIMEOUT  # noqa: E402
 from real_nodes import RealNodes  # noqa: E402
 
 ROUNDS = 4
@@ -51,7 +51,7 @@ class Tombstones(unittest.TestCase):
             if records <= 3 * (self.slots + 1) and tombstones == 0:
                 return
             if least is None or records < least:
-                least, deadline = records, time.monotonic() + PATIENCE
+                least, deadline = records, time.monotonic() + TIMEOUT
             self.assertLess(time.monotonic(), deadline, f"{records} records and {tombstones} tombstones stay")
             time.sleep(0.2)
 

@@ -19,7 +19,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
 from live import config, resp  # noqa: E402
-from patience import PATIENCE  # noqa: E402
+from timeouts import TIMEOUT  # noqa: E402
 from real_nodes import RealNodes  # noqa: E402
 
 
@@ -35,7 +35,7 @@ class Unauthenticated(unittest.TestCase):
         self.began = time.monotonic()
         self.nodes.start(1, 2, 3)
         while "ready: clients are served" not in self.nodes.log(1):
-            self.assertLess(self.elapsed(), PATIENCE)
+            self.assertLess(self.elapsed(), TIMEOUT)
             time.sleep(0.02)
 
     def elapsed(self):
@@ -43,13 +43,13 @@ class Unauthenticated(unittest.TestCase):
         return time.monotonic() - self.began
 
     def stranger(self, sent=b""):
-        connection = socket.create_connection(("127.0.0.1", self.nodes.port), PATIENCE)
+        connection = socket.create_connection(("127.0.0.1", self.nodes.port), TIMEOUT)
         self.addCleanup(connection.close)
         connection.sendall(sent)
         return connection
 
     def log_in(self):
-        client = resp.Client(self.nodes.port, timeout=PATIENCE)
+        client = resp.Client(self.nodes.port, timeout=TIMEOUT)
         self.addCleanup(client.close)
         self.assertEqual(client.call("AUTH", "open"), "OK")
         return client
@@ -82,14 +82,14 @@ class Unauthenticated(unittest.TestCase):
             self.stranger(b"*1\r\nx\r\n").close()
         user = self.log_in()
         while self.counter(user, "failed_logins") < 500:
-            self.assertLess(self.elapsed(), PATIENCE)
+            self.assertLess(self.elapsed(), TIMEOUT)
             time.sleep(0.02)
         for text in ("failed login", "Protocol error"):
             self.assertIn(self.nodes.log(1).count(text), range(1, 2 + int(self.elapsed() / 10)))
 
     def test_strangers_at_the_peer_port_do_not_fill_the_log(self):
         for version in range(100, 300):
-            with socket.create_connection(("127.0.0.1", self.nodes.port + config.PEER_PORT_OFFSET), PATIENCE) as stranger:
+            with socket.create_connection(("127.0.0.1", self.nodes.port + config.PEER_PORT_OFFSET), TIMEOUT) as stranger:
                 stranger.sendall(b"PSX1" + version.to_bytes(16, "little"))
                 stranger.recv(1000)
         self.assertIn(self.nodes.log(1).count("has not said who it is"), range(1, 18 + int(2 * self.elapsed())))

@@ -21,7 +21,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
 from live import resp  # noqa: E402
-from patience import PATIENCE  # noqa: E402
+from timeouts import TIMEOUT  # noqa: E402
 from real_nodes import RealNodes  # noqa: E402
 
 BEFORE_LISTS = 6
@@ -75,7 +75,7 @@ class Upgrade(unittest.TestCase):
         return subprocess.run([self.paxosctl, "health", self.nodes.config(1)], capture_output=True, text=True, check=False)
 
     def wait(self, condition, otherwise):
-        deadline = time.monotonic() + PATIENCE
+        deadline = time.monotonic() + TIMEOUT
         while not condition():
             self.assertLess(time.monotonic(), deadline, f"{otherwise}\n{self.health().stdout}{self.nodes.log(1)[-2000:]}")
             time.sleep(0.1)
@@ -128,7 +128,7 @@ class Upgrade(unittest.TestCase):
         self.nodes.stop(2)
         before = self.files(2)
         self.start(2, OLD)
-        self.assertEqual(self.nodes.running[2].wait(PATIENCE), 1)
+        self.assertEqual(self.nodes.running[2].wait(TIMEOUT), 1)
         self.assertIn(f"is of data format {NEW}, and this program reads 3 to {OLD}: start the program that has written it; "
                       "nothing has been changed", self.nodes.log(2))
         self.assertEqual(self.files(2), before)

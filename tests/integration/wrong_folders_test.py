@@ -18,7 +18,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
 from live.resp import RespError  # noqa: E402
-from patience import PATIENCE  # noqa: E402
+from timeouts import TIMEOUT  # noqa: E402
 from real_nodes import RealNodes  # noqa: E402
 
 
@@ -34,7 +34,7 @@ class WrongFolders(unittest.TestCase):
         nodes.start(*nodes.numbers)
         for _ in range(times):
             nodes.ask(1, ("SET", "k", value))
-        self.await_founding(nodes)
+        self.await_bootstrap(nodes)
         nodes.stop(*nodes.numbers)
         return nodes
 
@@ -42,9 +42,9 @@ class WrongFolders(unittest.TestCase):
     def shard(nodes, number):
         return pathlib.Path(nodes.data(number), "shard-0")
 
-    def await_founding(self, nodes):
+    def await_bootstrap(self, nodes):
         """Until all have the same id."""
-        deadline = time.monotonic() + PATIENCE
+        deadline = time.monotonic() + TIMEOUT
         while True:
             lines = {(self.shard(nodes, i) / "OWNER").read_text(encoding="utf-8").splitlines()[1] for i in nodes.numbers}
             if len(lines) == 1 and lines.pop().startswith("founding"):
@@ -53,14 +53,14 @@ class WrongFolders(unittest.TestCase):
             time.sleep(0.05)
 
     def await_log(self, nodes, number, words):
-        deadline = time.monotonic() + PATIENCE
+        deadline = time.monotonic() + TIMEOUT
         while words not in nodes.log(number):
             self.assertLess(time.monotonic(), deadline, nodes.log(number))
             time.sleep(0.05)
 
     def assert_refuses(self, nodes, number, words):
         nodes.start(number)
-        self.assertEqual(nodes.running[number].wait(PATIENCE), 1)
+        self.assertEqual(nodes.running[number].wait(TIMEOUT), 1)
         self.assertIn(words, nodes.log(number))
 
     def test_a_folder_of_an_earlier_cluster_of_the_same_name_is_refused(self):
@@ -91,7 +91,7 @@ class WrongFolders(unittest.TestCase):
         nodes.start(1, 2, 3)
         for number in nodes.numbers:
             self.assertEqual(nodes.ask(number, ("GET", "k")), ["v"])
-        self.await_founding(nodes)
+        self.await_bootstrap(nodes)
 
     def test_a_shard_that_is_lost_everywhere_begins_anew_if_the_operator_says_so(self):
         nodes = self.cluster("v")
@@ -155,7 +155,7 @@ class WrongFolders(unittest.TestCase):
         for file in (*others, own):
             file.write_text("evidence", encoding="utf-8")
         nodes.start(1, 2, 3)
-        deadline = time.monotonic() + PATIENCE
+        deadline = time.monotonic() + TIMEOUT
         while own.exists():
             self.assertLess(time.monotonic(), deadline)
             time.sleep(0.05)

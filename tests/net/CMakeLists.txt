@@ -12,7 +12,7 @@ paxosstore_test(net_loop_test
   LIBRARIES net_loop
   LABELS unit)
 paxosstore_test(net_transport_test
-  SOURCES cluster_secret_test.cc founding_test.cc transport_test.cc
+  SOURCES cluster_secret_test.cc bootstrap_test.cc transport_test.cc
   LIBRARIES net_loop net_transport core_replica
   LABELS unit)
 paxosstore_test(net_server_test

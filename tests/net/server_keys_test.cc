@@ -177,16 +177,16 @@ TEST_F(ServerTest, WhereNothingIsPassedOnClientsAreToldWhereAKeyIs) {
                  Placement::Nodes{NodeId(3), NodeId(6)}},
                 1);
   ServerOptions options;
-  options.pass_on = false;
+  options.forward = false;
   StartServer(options);
   auto wire = Connect();
   std::string here, there;
   for (char key = 'a'; key <= 'z'; ++key) {
     const std::string name(1, key);
-    (placement_.FoundersOf(ShardId()).Holds(NodeId(1), name) ? here : there) = name;
+    (placement_.InitialMembersOf(ShardId()).Holds(NodeId(1), name) ? here : there) = name;
   }
-  const std::string node =
-      std::to_string(placement_.PreferredReplica(there, placement_.FoundersOf(ShardId())).value());
+  const std::string node = std::to_string(
+      placement_.PreferredReplica(there, placement_.InitialMembersOf(ShardId())).value());
   const std::string moved =
       "-MOVED " + std::to_string(SlotOfObject(there)) + " h" + node + ":" + node + "\r\n";
   EXPECT_TRUE(Says(*wire, "SET " + here + " 1\r\n", "+OK\r\n"));

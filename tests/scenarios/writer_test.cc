@@ -48,7 +48,7 @@ TEST(Writer, EveryKindOfEventIsReadAsItWasWritten) {
         fault.kind == sim::FaultKind::kDrift || fault.kind == sim::FaultKind::kJumpWall;
     fault.amount = either_way ? -77 : 77;
     scenario.storage_damage = true;
-    scenario.world.founders = 3;
+    scenario.world.initial_members = 3;
     scenario.world.store.repair = true;
     scenario.may_fail = {"linearizability"};
     fault.links.loss = {3, 17};

@@ -68,7 +68,7 @@ class Filled {
     return machine.engine().stats().file_bytes;
   }
   // Without the file, or with the bit at `offset` flipped.
-  void Strike(std::string_view prefix, std::optional<uint64_t> offset) {
+  void Inject(std::string_view prefix, std::optional<uint64_t> offset) {
     for (const std::string& name : machine.disk().DurableNames()) {
       if (!name.starts_with(prefix)) continue;
       offset.has_value() ? machine.disk().FlipBit(name, *offset, 0).IgnoreError()
@@ -165,7 +165,7 @@ TEST(Quarantine, HasTheTablesOfAnLsmTreeWhoseManifestsAreDamaged) {
   filled.Fill(4, 500);
   filled.machine.Crash();
   const int64_t files = filled.CountFiles("lsm-") - filled.CountFiles("lsm-manifest-new");
-  filled.Strike("lsm-manifest-", 50);
+  filled.Inject("lsm-manifest-", 50);
   ASSERT_TRUE(filled.machine.Open().ok() && filled.machine.Settle());
   EXPECT_EQ(filled.CountFiles("damaged-lsm-"), files);
 }
@@ -175,7 +175,7 @@ TEST(Quarantine, HasTheMainFilesOfALostDeltaLog) {
   filled.Fill(4, 500);
   filled.machine.Crash();
   const int64_t files = filled.CountFiles("md-main-");
-  filled.Strike("md-log-", std::nullopt);
+  filled.Inject("md-log-", std::nullopt);
   ASSERT_TRUE(filled.machine.Open().ok() && filled.machine.Settle());
   EXPECT_EQ(filled.CountFiles("damaged-md-main-"), files);
 }
@@ -184,8 +184,8 @@ TEST(Quarantine, HasSegmentsOfBitcaskInWhichAStartHasFoundDamage) {
   Filled filled(Bitcask());
   filled.Fill(1, 200);
   filled.machine.Crash();
-  filled.Strike("bitcask-hint-", std::nullopt);
-  filled.Strike("bitcask-0", 200);
+  filled.Inject("bitcask-hint-", std::nullopt);
+  filled.Inject("bitcask-0", 200);
   ASSERT_TRUE(filled.machine.Open().ok() && filled.machine.Settle());
   EXPECT_GT(filled.CountFiles("damaged-bitcask-"), 0);
 }

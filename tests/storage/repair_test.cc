@@ -37,7 +37,7 @@ class Decay {
   Decay(Machine* machine, uint64_t seed) : machine_(machine), random_(seed) {}
 
   uint64_t Below(uint64_t bound) { return random_() % bound; }
-  void Strike() {
+  void Inject() {
     sim::DiskModel& disk = machine_->disk();
     const bool wiped = Below(4) == 0;
     for (const std::string& name : disk.DurableNames()) {
@@ -80,7 +80,7 @@ TEST(Repair, ALogOpensAndKeepsNewRecordsWhateverBecameOfItsFiles) {
       ASSERT_EQ(machine.Open(), absl::OkStatus());
       ASSERT_EQ(machine.store().Load("k").value_or(LogState()).chosen, EntryId(entry));
       machine.Crash();
-      decay.Strike();
+      decay.Inject();
     }
   }
 }

@@ -31,8 +31,8 @@ class ClusterTest(unittest.TestCase):
         self.cluster = Cluster(self.folder)
         self.cluster.create(3, free_port(), FAKE)
         self.addCleanup(self.cluster.stop)
-        self.addCleanup(setattr, cluster_module, "STOP_PATIENCE", cluster_module.STOP_PATIENCE)
-        self.addCleanup(setattr, cluster_module, "START_PATIENCE", cluster_module.START_PATIENCE)
+        self.addCleanup(setattr, cluster_module, "STOP_TIMEOUT", cluster_module.STOP_TIMEOUT)
+        self.addCleanup(setattr, cluster_module, "START_TIMEOUT", cluster_module.START_TIMEOUT)
 
     def start(self):
         return [node.number for node in self.cluster.start(self.cluster.nodes)]
@@ -93,7 +93,7 @@ class ClusterTest(unittest.TestCase):
     def test_a_node_that_does_not_hear_is_killed(self):
         self.mood(1, "deaf")
         self.start()
-        cluster_module.STOP_PATIENCE = 0.2
+        cluster_module.STOP_TIMEOUT = 0.2
         self.assertEqual(self.cluster.stop(), {1: "killed", 2: "stopped", 3: "stopped"})
         self.assertEqual(self.pids(), [None] * 3)
 

@@ -12,8 +12,8 @@ from contextlib import contextmanager
 from live import config, resp
 from live.process import Process
 
-START_PATIENCE = 60.0  # a node reads back all of its data first
-STOP_PATIENCE = 10.0
+START_TIMEOUT = 60.0  # a node reads back all of its data first
+STOP_TIMEOUT = 10.0
 LOG_TAIL = 15
 
 
@@ -148,21 +148,21 @@ class Cluster:
 
     @staticmethod
     def _wait(nodes, ready, otherwise):
-        deadline = time.monotonic() + START_PATIENCE
+        deadline = time.monotonic() + START_TIMEOUT
         for node in nodes:
             while not ready(node):
                 what = None
                 if node.process.pid() is None:
                     what = "ended at once"
                 elif time.monotonic() > deadline:
-                    what = f"{otherwise} after {START_PATIENCE:.0f} s"
+                    what = f"{otherwise} after {START_TIMEOUT:.0f} s"
                 if what:
                     raise ClusterError(f"node {node.number} {what}; the end of {node.log}:\n{node.log_tail()}")
                 time.sleep(0.05)
 
     def kill(self, node):
         """SIGKILL; False if it did not run."""
-        return node.process.send(signal.SIGKILL) and node.process.wait_gone(STOP_PATIENCE)
+        return node.process.send(signal.SIGKILL) and node.process.wait_gone(STOP_TIMEOUT)
 
     def replace(self, node, port):
         """Starts a new machine in the place of the stopped `node`: with an empty disk, and an address that only its own
@@ -177,4 +177,4 @@ class Cluster:
         """Asks `nodes` (all of them) to end, at once, and waits; {node number: "stopped", "killed" or "not running"}."""
         nodes = self.nodes if nodes is None else nodes
         asked = {node.number for node in nodes if node.process.send(signal.SIGTERM)}
-        return {n.number: n.process.end(STOP_PATIENCE) if n.number in asked else "not running" for n in nodes}
+        return {n.number: n.process.end(STOP_TIMEOUT) if n.number in asked else "not running" for n in nodes}

@@ -66,10 +66,10 @@ class Process:
             time.sleep(0.02)
         return True
 
-    def end(self, patience):
-        """For a process that was asked to end: SIGKILL if it has not after `patience` seconds. "stopped" or "killed"."""
-        if self.wait_gone(patience):
+    def end(self, timeout):
+        """For a process that was asked to end: SIGKILL if it has not after `timeout` seconds. "stopped" or "killed"."""
+        if self.wait_gone(timeout):
             return "stopped"
         self.send(signal.SIGKILL)
-        self.wait_gone(patience)
+        self.wait_gone(timeout)
         return "killed"

@@ -13,7 +13,7 @@ SLOTS = 16384
 _TIMEOUT = 2.0
 _REST = 0.2  # so long a node that cannot be reached is asked last
 _REFRESH = 0.5  # a node that is back gets its slots again
-_PATIENCE = 20.0
+_ACK_TIMEOUT = 20.0
 
 
 def slot(key):
@@ -67,8 +67,8 @@ class Load:
             while not self._write(connections, key, step):
                 if self._stop.is_set():
                     return
-                if time.monotonic() - began > _PATIENCE:
-                    self.gave_up = f"{key} was not acknowledged within {_PATIENCE:.0f} s"
+                if time.monotonic() - began > _ACK_TIMEOUT:
+                    self.gave_up = f"{key} was not acknowledged within {_ACK_TIMEOUT:.0f} s"
                     return
                 time.sleep(0.002)
             self.longest = max(self.longest, time.monotonic() - began)

@@ -27,7 +27,7 @@ struct ChangeOrder {
   std::vector<std::string> nodes;
   std::vector<uint32_t> ids, groups;
   std::string slots;
-  uint32_t patience_s = 30;
+  uint32_t timeout_s = 30;
   bool dry_run = false;
 };
 
@@ -124,14 +124,14 @@ absl::StatusOr<int> CarryOut(const ChangeOrder& order, const Layout& target, Sur
   if (!moves) absl::PrintF("All slots are where they belong already.\n");
   if (order.dry_run) return kSound;
   std::fflush(stdout);
-  const auto is_as_founded = [survey] {
+  const auto has_initial_layout = [survey] {
     return std::ranges::all_of(
         survey->shards(), [](const ShardView& shard) { return !shard.configuration.changed(); });
   };
-  const bool was_as_founded = is_as_founded();
-  RETURN_IF_ERROR(MoveTo(target, std::chrono::seconds(order.patience_s), survey));
+  const bool had_initial_layout = has_initial_layout();
+  RETURN_IF_ERROR(MoveTo(target, std::chrono::seconds(order.timeout_s), survey));
   PrintStatus(*survey);
-  if (was_as_founded && !is_as_founded()) {
+  if (had_initial_layout && !has_initial_layout()) {
     absl::PrintF(
         "Now put `joins: true` into the founders' files; no restart is needed.\n"
         "Else they would found a new cluster if all of them were started with empty folders.\n");
@@ -267,7 +267,7 @@ void AddClusterChanges(const Command& cluster) {
     const Command command = cluster.Add(name, about);
     command.Text("ADDRESS", &order->address, "host:port where clients reach any member").Required();
     if (run != ShowStatus) {
-      command.Number("--patience", &order->patience_s,
+      command.Number("--timeout", &order->timeout_s,
                      "Give up after so many seconds without progress", 1);
       command.Flag("--dry-run", &order->dry_run, "Only show what would move");
     }

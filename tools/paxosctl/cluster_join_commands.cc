@@ -86,8 +86,8 @@ std::string ConfigOf(const NewMachine& machine, const NodeConfig& model, const s
   message.set_data_dir(machine.data_dir);
   message.set_joins(true);
   if (survey.first().sets() > 1) message.set_groups(survey.first().sets());
-  message.clear_founders();
-  for (const NodeId node : model.FoundersByZone()) message.add_founders(node.value());
+  message.clear_initial_members();
+  for (const NodeId node : model.InitialMembersByZone()) message.add_initial_members(node.value());
   const auto is_any = [](const std::string& host) { return host == "0.0.0.0" || host == "::"; };
   if (message.has_resp() && !is_any(model.resp_listen)) message.mutable_resp()->clear_listen();
   if (message.has_peers() && !is_any(model.peer_listen)) message.mutable_peers()->clear_listen();

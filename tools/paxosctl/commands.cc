@@ -7,7 +7,7 @@
 #include <iostream>
 
 #include "absl/strings/str_format.h"
-#include "net/admin/data_folder.h"
+#include "net/admin/data_directory.h"
 #include "net/admin/read_only_disk.h"
 
 namespace paxosstore::admin {

@@ -10,7 +10,7 @@
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
 #include "core/elements/storage_engine.h"
-#include "net/admin/data_folder.h"
+#include "net/admin/data_directory.h"
 #include "net/admin/no_executor.h"
 #include "storage/bitcask/bitcask_engine.h"
 #include "storage/engines/engine_kind.h"

@@ -8,7 +8,7 @@
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
 #include "core/model/key_table.h"
-#include "net/admin/data_folder.h"
+#include "net/admin/data_directory.h"
 #include "net/admin/newest_objects.h"
 #include "net/node/data_identity.h"
 #include "tools/paxosctl/client_commands.h"
@@ -53,9 +53,9 @@ struct Exported {
 
 // Returns the initial configuration of each shard. The configurations are empty if no data
 // directory has a readable identity.
-std::vector<Configuration> FoundersOfShards(const std::vector<std::string>& paths, size_t shards,
-                                            Exported& exported) {
-  std::vector<Configuration> founders(shards);
+std::vector<Configuration> InitialMembersOfShards(const std::vector<std::string>& paths,
+                                                  size_t shards, Exported& exported) {
+  std::vector<Configuration> initial_members(shards);
   for (const std::string& path : paths) {
     const absl::StatusOr<DataIdentity> identity = ReadDataIdentity(path);
     if (!identity.ok()) {
@@ -65,9 +65,9 @@ std::vector<Configuration> FoundersOfShards(const std::vector<std::string>& path
     }
     const Placement placement = identity->MakePlacement();
     for (uint32_t shard = 0; shard < shards; ++shard)
-      founders[shard] = placement.FoundersOf(ShardId(shard));
+      initial_members[shard] = placement.InitialMembersOf(ShardId(shard));
   }
-  return founders;
+  return initial_members;
 }
 
 absl::Status ExportObject(NewestObject object, Exported& exported) {
@@ -92,9 +92,9 @@ absl::Status ExportObject(NewestObject object, Exported& exported) {
 absl::StatusOr<int> Export(const ExportFlags& flags) {
   ASSIGN_OR_RETURN(const std::vector<CopiesOfShard> shards, OpenCopies(flags.paths));
   Exported exported;
-  const std::vector<Configuration> founders =
-      FoundersOfShards(flags.paths, shards.size(), exported);
-  if (!std::ranges::equal(shards, founders, AreMajority)) {
+  const std::vector<Configuration> initial_members =
+      InitialMembersOfShards(flags.paths, shards.size(), exported);
+  if (!std::ranges::equal(shards, initial_members, AreMajority)) {
     if (!flags.allow_minority) {
       return absl::FailedPreconditionError(
           std::string(kMinorityRisks) +
@@ -104,12 +104,12 @@ absl::StatusOr<int> Export(const ExportFlags& flags) {
   }
   for (size_t shard = 0; shard < shards.size(); ++shard) {
     const CopiesOfShard& copies = shards[shard];
-    if (!AreWhole(copies, founders[shard])) {
+    if (!AreWhole(copies, initial_members[shard])) {
       exported.NoteDamage(
           copies[0]->folder() +
           ": is damaged, or the node had not got everything back yet: keys may be missing, or old");
     }
-    const Configuration members = LastMembers(copies, founders[shard]);
+    const Configuration members = LastMembers(copies, initial_members[shard]);
     const auto write = [&](NewestObject object) {
       return ExportObject(std::move(object), exported);
     };

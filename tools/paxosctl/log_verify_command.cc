@@ -6,7 +6,7 @@
 
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
-#include "net/admin/data_folder.h"
+#include "net/admin/data_directory.h"
 #include "storage/inspect/verify_log.h"
 #include "tools/paxosctl/commands.h"
 #include "tools/paxosctl/output.h"

@@ -8,7 +8,7 @@
 
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
-#include "net/admin/data_folder.h"
+#include "net/admin/data_directory.h"
 #include "net/admin/new_cluster.h"
 #include "net/admin/newest_objects.h"
 #include "net/node/data_identity.h"
@@ -65,7 +65,7 @@ std::vector<Configuration> LastMembersOfAll(const Placement& placement,
                                             const std::vector<CopiesOfShard>& shards) {
   std::vector<Configuration> lasts;
   for (uint32_t i = 0; i < shards.size(); ++i)
-    lasts.push_back(LastMembers(shards[i], placement.FoundersOf(ShardId(i))));
+    lasts.push_back(LastMembers(shards[i], placement.InitialMembersOf(ShardId(i))));
   return lasts;
 }
 
@@ -197,7 +197,7 @@ absl::StatusOr<int> Recover(const Order& order) {
   absl::PrintF("In all configurations now: cluster: \"%s\"\n", order.cluster);
   if (old.sets() > 1) absl::PrintF("... and no `groups`.\n");
   if (std::ranges::any_of(lasts, &Configuration::changed) || sources[0].zoned)
-    absl::PrintF("They name exactly these nodes, and no `founders`.\n");
+    absl::PrintF("They name exactly these nodes, and no `initial_members`.\n");
   const bool all_there =
       report.incomplete.empty() && report.unreadable.empty() && whole.size() == CountNodes(sources);
   return all_there ? kSound : kDamaged;

@@ -170,15 +170,15 @@ int Run(const Arguments& arguments) {
     return kExitUsage;
   }
   auto config = LoadConfig(arguments.config, arguments.node, arguments.any_size);
-  if (config.ok() && config->FoundedInZones() && config->groups == 1) {
-    const absl::StatusOr<DataIdentity> founded = ReadDataIdentity(config->data_dir);
-    if (founded.ok() && founded->zoned && founded->groups > 1 &&
-        founded->members == config->FoundersByZone()) {
+  if (config.ok() && config->BootstrappedInZones() && config->groups == 1) {
+    const absl::StatusOr<DataIdentity> identity = ReadDataIdentity(config->data_dir);
+    if (identity.ok() && identity->zoned && identity->groups > 1 &&
+        identity->members == config->InitialMembersByZone()) {
       std::fprintf(stderr,
                    "%s: add `groups: %u`, as the data folder has it. Without it, the other nodes "
                    "refuse this one after it has lost its disk\n",
-                   config->file.c_str(), founded->groups);
-      config = LoadConfig(arguments.config, arguments.node, arguments.any_size, founded->groups);
+                   config->file.c_str(), identity->groups);
+      config = LoadConfig(arguments.config, arguments.node, arguments.any_size, identity->groups);
     }
   }
   if (!config.ok()) return Complain(config.status(), kExitUsage);

@@ -56,7 +56,7 @@ void RealCampaign::AddWaits(const std::vector<reports::WaitRow>& waits) {
       continue;
     }
     known->times += row.times;
-    known->struck = std::max(known->struck, row.struck);
+    known->faulty = std::max(known->faulty, row.faulty);
     known->others = std::max(known->others, row.others);
   }
 }

@@ -80,7 +80,7 @@ bool Backlog::HoldsBackWrites() {
 void Backlog::OnShrunk() {
   if (!has_held_back_ || IsHalfFull()) return;
   has_held_back_ = false;
-  if (!PLANTED_BUG(kHeldBackForEver)) core_->events->LookAtAllAgain();
+  if (!PLANTED_BUG(kHeldBackForEver)) core_->events->RescheduleAll();
 }
 
 bool Backlog::IsFull() const {

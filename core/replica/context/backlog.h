@@ -33,7 +33,7 @@ class Backlog {
   bool IsHalfFull() const;
   bool IsFull() const;
   // Returns true if no new write may begin, because the data that is not on disk yet exceeds half
-  // of its limit. ShardEvents::LookAtAllAgain is called when writes may resume.
+  // of its limit. ShardEvents::RescheduleAll is called when writes may resume.
   bool HoldsBackWrites();
   bool Ignores(const Message& message);
 

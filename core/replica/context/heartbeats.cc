@@ -58,7 +58,7 @@ void Heartbeats::Send(NodeId node, bool asks) {
     beat.log_upto = core_->seam.store->durable_upto();
   beat.known = members_->generations.Of(node);
   beat.known_upto = members_->generations.LogOf(node);
-  beat.hears = members_->Hears(node);
+  beat.hears = members_->ReceivesFrom(node);
   told_unheard_.erase(node);
   if (!beat.hears && !asks) told_unheard_.insert(node);
   beat.votes = members_->generations.knows_all;
@@ -71,8 +71,8 @@ void Heartbeats::Send(NodeId node, bool asks) {
 }
 
 void Heartbeats::Receive(NodeId from, Generation generation, const Heartbeat& beat) {
-  members_->Hear(from, generation, beat);
-  core_->repair.Hear(core_->Now(), from, beat.repair);
+  members_->Receive(from, generation, beat);
+  core_->repair.Receive(core_->Now(), from, beat.repair);
   // A replica that believes its messages are not arriving refuses its clients, so it must learn at
   // once that they arrive again.
   const bool is_back = told_unheard_.contains(from) && !PLANTED_BUG(kReturnAwaitsHeartbeat);

@@ -33,10 +33,10 @@ std::vector<std::string> RecordedBeside(const StoredObjects& store, std::string_
 
 Members::Members(ShardCore* core) : generations(core->seam.store->generations()), core_(core) {
   const ShardContext& seam = core->seam;
-  Configuration founders = seam.placement->FoundersOf(seam.shard);
+  Configuration initial_members = seam.placement->InitialMembersOf(seam.shard);
   if (seam.waits_to_be_added && generations.blank != 0)
-    std::erase(founders.members, Member{seam.self});
-  Regroup(generations.configuration.changed() ? generations.configuration : founders);
+    std::erase(initial_members.members, Member{seam.self});
+  Regroup(generations.configuration.changed() ? generations.configuration : initial_members);
   BeginGeneration();
 }
 
@@ -111,19 +111,19 @@ void Members::ExpectAnswer(NodeId whom) {
   if (!peer.unanswered_at.has_value()) peer.unanswered_at = now;
 }
 
-void Members::Hear(NodeId from) {
+void Members::Receive(NodeId from) {
   Peer& peer = peers_.at(from);
   peer.heard_at = core_->TimeOfTurn();
   peer.owes_answer = false;
 }
 
-void Members::HearAnswer(NodeId from, uint64_t round) {
+void Members::ReceiveAnswer(NodeId from, uint64_t round) {
   peers_.at(from).unanswered_at.reset();
-  const std::optional<Duration> took = distances.HearAnswer(from, round, core_->TimeOfTurn());
+  const std::optional<Duration> took = distances.ReceiveAnswer(from, round, core_->TimeOfTurn());
   if (took.has_value()) rtt_.Note(from, *took);
 }
 
-bool Members::Hear(NodeId from, Generation generation, const Heartbeat& beat) {
+bool Members::Receive(NodeId from, Generation generation, const Heartbeat& beat) {
   Peer& peer = peers_.at(from);
   peer.met = true;
   peer.unanswered_at.reset();  // the peer gets another chance to answer
@@ -131,8 +131,8 @@ bool Members::Hear(NodeId from, Generation generation, const Heartbeat& beat) {
   peer.hears_us = beat.hears;
   peer.votes = beat.votes && generation == generations.Of(from);
   peer.has_room = beat.has_room;
-  time.Hear(from, beat.shown, core_->Now());
-  time.HearEcho(from, {beat.shown, beat.echo}, core_->seam.clock->WallNow(), core_->Now());
+  time.Receive(from, beat.shown, core_->Now());
+  time.ReceiveEcho(from, {beat.shown, beat.echo}, core_->seam.clock->WallNow(), core_->Now());
   return peer.votes;
 }
 
@@ -189,14 +189,14 @@ Duration Members::RoundTrip(const Group& group) const {
   return trips.back().first;
 }
 
-bool Members::Hears(NodeId node) const {
+bool Members::ReceivesFrom(NodeId node) const {
   return core_->TimeOfTurn() - peers_.at(node).heard_at <
          core_->options.heartbeat_every * core_->options.silent_heartbeats_max;
 }
 
 ReplicaSet Members::PeersWhere(const Group& group, bool (*holds)(const Peer&)) const {
   return group.Where([&](ReplicaIndex i) {
-    return i != group.self && holds(peers_.at(group.nodes[i])) && Hears(group.nodes[i]);
+    return i != group.self && holds(peers_.at(group.nodes[i])) && ReceivesFrom(group.nodes[i]);
   });
 }
 

@@ -40,17 +40,17 @@ class Members {
   void ExpectAnswer(NodeId whom);
   // Records that some message has arrived from the peer `from`, which shows that it is alive.
   // REQUIRES: `from` is another member.
-  void Hear(NodeId from);
+  void Receive(NodeId from);
   // Records that the peer `from` has answered the read query numbered `round`. Only such answers
   // update the estimate of its round-trip time. REQUIRES: `from` is another member.
-  void HearAnswer(NodeId from, uint64_t round);
+  void ReceiveAnswer(NodeId from, uint64_t round);
   // Records that another node has timed out waiting for some replica. Reads that begin now use the
   // minimum timeout, so that they do not wait for that replica again.
   void Suspect() { suspects_until_ = core_->TimeOfTurn() + kAnswerTimeLeast; }
   // Records a heartbeat that `from` sent under `generation` (its count of data losses). Returns
   // true if `from` is able to vote and that generation is the one known here. REQUIRES: `from` is
   // another member.
-  bool Hear(NodeId from, Generation generation, const Heartbeat& beat);
+  bool Receive(NodeId from, Generation generation, const Heartbeat& beat);
 
   // Returns the replicas that have not answered in their usual time, are not connected, or have
   // lost their disk and do not vote yet. Also includes replicas that send messages but do not seem
@@ -69,7 +69,7 @@ class Members {
   Duration RoundTrip(const Group& group) const;
   // Returns whether this replica has recently received a message from `node`. REQUIRES: `node` is
   // another member.
-  bool Hears(NodeId node) const;
+  bool ReceivesFrom(NodeId node) const;
   // Returns whether this replica has ever received a heartbeat from `node`. REQUIRES: `node` is
   // another member.
   bool HasMet(NodeId node) const { return peers_.at(node).met; }

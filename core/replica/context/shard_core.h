@@ -37,10 +37,10 @@ class ShardEvents {
   // of its forgotten votes.
   virtual void Advance(Object& object) = 0;
   // Schedules a call of Advance, which serves the requests that wait for the object.
-  virtual void LookAgain(Object& object) = 0;
+  virtual void Reschedule(Object& object) = 0;
   // Reschedules all objects with waiting requests, because this replica votes again or has less
   // data waiting for the disk.
-  virtual void LookAtAllAgain() = 0;
+  virtual void RescheduleAll() = 0;
 
  protected:
   ~ShardEvents() = default;

@@ -94,8 +94,8 @@ void Copier::AskDonor(Object& object, bool again) {
   copying.round = core_->NextRound();
   if (!again || PLANTED_BUG(kLatePieceDiscarded)) copying.first_round = copying.round;
   const Duration most = core_->options.resend_after;
-  if (copying.patience == Duration()) copying.patience = members_->AnswerTime(group) * 4;
-  const Duration wait = copying.wanted ? std::min(copying.patience, most) : most;
+  if (copying.timeout == Duration()) copying.timeout = members_->AnswerTime(group) * 4;
+  const Duration wait = copying.wanted ? std::min(copying.timeout, most) : most;
   copying.ask_at = core_->Now() + wait;
   ElementsQuery query = copying.copy.Query();
   query.object = object.name;
@@ -152,8 +152,8 @@ void Copier::OnTimer() {
       if (!object->copying.has_value()) continue;
       SOMETIMES(kCopyAskedNext);
       object->copying->donor = (object->copying->donor + 1) % object->log().group().size;
-      object->copying->patience =
-          std::min(object->copying->patience * 2, core_->options.resend_after);
+      object->copying->timeout =
+          std::min(object->copying->timeout * 2, core_->options.resend_after);
     }
     if (again || !TakeOwnEntries(*object)) AskDonor(*object, again);
     if (core_->failed) return;

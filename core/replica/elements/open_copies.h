@@ -32,7 +32,7 @@ class OpenCopies {
     object.copying.reset();
     --count_;
     Unlink<CopyTag>(object);
-    core_->events->LookAgain(object);
+    core_->events->Reschedule(object);
     if (HasNext()) may_go_on_();
   }
   // Queues the object to be copied from other replicas once fewer than ShardOptions::copies_max

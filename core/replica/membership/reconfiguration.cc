@@ -29,13 +29,13 @@ Reconfiguration::Reconfiguration(ShardCore* core, Members* members, Objects* obj
       hooks_(std::move(hooks)),
       state_transfer_(core, members, objects, requests,
                       [this] {
-                        TellAll();
+                        NotifyAll();
                         RemoveMovedSlots();
                       }),
       cleaner_(core, members, objects) {}
 
 void Reconfiguration::Start() {
-  TellAgainAndAgain();
+  NotifyPeriodically();
   if (core_->failed) return;
   if (is_member()) {
     state_transfer_.Start();
@@ -168,7 +168,7 @@ bool Reconfiguration::Admits(NodeId from, const Frame& frame) {
   if (message.configuration < own && core_->Now() >= quiet_until_[from]) {
     SOMETIMES(kOlderConfigurationRefused);
     quiet_until_[from] = core_->Now() + kTellAgainAfter;
-    Tell(from);
+    Notify(from);
   }
   if (const auto* notice = std::get_if<MembersNotice>(&message.body)) {
     Receive(from, *notice);
@@ -206,7 +206,7 @@ bool Reconfiguration::ChangeMayBeChosen() {
   return pending.has_value() && pending->id > members_->configuration.id;
 }
 
-void Reconfiguration::Look(const Object& object) {
+void Reconfiguration::Inspect(const Object& object) {
   if (!IsMembersObject(object.name)) return;
   if (const auto chosen = ConfigurationIn(object.log().chosen_value())) Adopt(*chosen);
 }
@@ -269,10 +269,10 @@ void Reconfiguration::CountBy(const Configuration& durable) {
   if (!is_member()) members_->BeginGeneration();
   members_->Regroup(durable);
   for (const NodeId node : before) {
-    if (durable.Find(node) == nullptr) Tell(node);
+    if (durable.Find(node) == nullptr) Notify(node);
   }
   hooks_.regrouped();
-  TellAgainAndAgain();
+  NotifyPeriodically();
   if (core_->failed) return;
   state_transfer_.Start();
   for (const auto& [from, frame] : std::exchange(early_, {})) hooks_.receive(from, frame);
@@ -282,21 +282,21 @@ void Reconfiguration::CountBy(const Configuration& durable) {
 
 // Sends the configuration periodically, because a member that was down or has lost its disk may
 // know none of the other members.
-void Reconfiguration::TellAgainAndAgain() {
+void Reconfiguration::NotifyPeriodically() {
   if (!members_->configuration.changed()) return;
-  TellAll();
+  NotifyAll();
   core_->seam.executor->After(core_->options.heartbeat_every, [this, alive = core_->alive,
                                                                id = members_->configuration.id] {
     if (*alive && id == members_->configuration.id && !(core_->failed && is_member()))
-      TellAgainAndAgain();
+      NotifyPeriodically();
   });
 }
 
-void Reconfiguration::TellAll() {
-  for (const Member& member : members_->configuration.members) Tell(member.id);
+void Reconfiguration::NotifyAll() {
+  for (const Member& member : members_->configuration.members) Notify(member.id);
 }
 
-void Reconfiguration::Tell(NodeId node) {
+void Reconfiguration::Notify(NodeId node) {
   if (node == core_->seam.self) return;
   auto notice =
       std::make_shared<Message>(MembersNotice{members_->configuration, state_transfer_.done()});

@@ -80,7 +80,7 @@ class Reconfiguration {
   bool Admits(NodeId from, const Frame& frame);
   // Call this when an object was loaded or has a newer chosen entry. If it is the special object
   // that stores the shard's configuration, and that configuration is newer, this replica adopts it.
-  void Look(const Object& object);
+  void Inspect(const Object& object);
 
  private:
   bool adopting() const {
@@ -94,9 +94,9 @@ class Reconfiguration {
   void Receive(NodeId from, const MembersNotice& notice);
   void Adopt(const Configuration& newer);
   void CountBy(const Configuration& durable);
-  void TellAgainAndAgain();
-  void TellAll();
-  void Tell(NodeId node);
+  void NotifyPeriodically();
+  void NotifyAll();
+  void Notify(NodeId node);
 
   ShardCore* core_;
   Members* members_;

@@ -38,7 +38,7 @@ struct Copying {
   bool wanted = false;
   // The timeout after which a copy that a request waits for asks the next replica. It doubles with
   // each retry, because a large reply may take long to arrive.
-  Duration patience = {};
+  Duration timeout = {};
   // The number under which the current query was first sent. Retries use higher numbers, and a
   // reply to any of them counts.
   uint64_t first_round = 0;

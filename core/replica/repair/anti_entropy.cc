@@ -98,14 +98,14 @@ void AntiEntropy::GoOn(Instant begun, F next) {
 void AntiEntropy::Read(VersionDigest digest, size_t left) {
   const Instant begun = core_->Now();
   Page page = ReadPage(digest.upto, std::min(left, core_->options.Capped(kReadAtOnce)));
-  Mend(page);
+  RepairPage(page);
   if (core_->failed) return;
   left -= std::min(left, page.seen);
   round_.expected -= static_cast<int64_t>(page.seen);
   digest.upto = page.upto;
   UseMemory(page.items);
   std::ranges::move(page.items, std::back_inserter(digest.items));
-  if (page.last || left == 0) return Tell(std::move(digest), page.last);
+  if (page.last || left == 0) return SendDigest(std::move(digest), page.last);
   GoOn(begun, [this, left, rest = std::move(digest)]() mutable { Read(std::move(rest), left); });
 }
 
@@ -117,7 +117,7 @@ void AntiEntropy::BeginRound() {
             .expected = static_cast<int64_t>(counts.objects),
             .found_little = few && (round_.found_little || !round_.has_gaps),
             .has_gaps = false};
-  damaged_->Look();
+  damaged_->Poll();
 }
 
 AntiEntropy::Page AntiEntropy::ReadPage(std::string_view after, size_t objects) {
@@ -149,7 +149,7 @@ void AntiEntropy::UseMemory(std::vector<VersionDigest::Item>& items) const {
   }
 }
 
-void AntiEntropy::Tell(VersionDigest digest, bool last) {
+void AntiEntropy::SendDigest(VersionDigest digest, bool last) {
   step_.reading = false;
   damaged_->Check(/*all_seen=*/last);
   if (core_->failed) return;
@@ -178,14 +178,14 @@ NodeId AntiEntropy::ChoosePeer(const Group& group) {
   // itself.
   const ReplicaSet silent = members_->Silent(group);
   const auto good = [&](ReplicaIndex i) {
-    return i != group.self && members_->Hears(group.nodes[i]) && !silent[i];
+    return i != group.self && members_->ReceivesFrom(group.nodes[i]) && !silent[i];
   };
   ReplicaIndex other = (group.self + 1 + drawn) % group.size;
   for (size_t i = 1; i < group.size && !good(other); ++i) other = (other + 1) % group.size;
   return group.nodes[other == group.self ? (other + 1) % group.size : other];
 }
 
-void AntiEntropy::Mend(const Page& page) {
+void AntiEntropy::RepairPage(const Page& page) {
   for (const std::string& name : page.behind) {
     if (core_->failed || PLANTED_BUG(kBehindUntilAsked)) break;
     if (!elements_->copies.HasRoom()) {

@@ -82,9 +82,9 @@ class AntiEntropy {
   void GoOn(Instant begun, F next);
   void Read(VersionDigest digest, size_t left);
   Page ReadPage(std::string_view after, size_t objects);
-  void Tell(VersionDigest digest, bool last);
+  void SendDigest(VersionDigest digest, bool last);
   NodeId ChoosePeer(const Group& group);
-  void Mend(const Page& page);
+  void RepairPage(const Page& page);
   bool MarkOrNote(const std::string& name);
   uint32_t Settle();
   void HurryOn(bool repairs);

@@ -10,7 +10,7 @@ constexpr int kLookedAtMax = 256;
 
 }  // namespace
 
-void DamagedFiles::Look() {
+void DamagedFiles::Poll() {
   if (phase_ != Phase::kNothing) return;
   files_ = core_->seam.store->quarantine();
   if (files_.files.empty()) return;

@@ -19,7 +19,7 @@ class DamagedFiles {
 
   // Call this when anti-entropy begins a round. Starts to track the damaged files that the store
   // has set aside, if there are any.
-  void Look();
+  void Poll();
   // Call this when anti-entropy finds that an object lacks its votes or its storage engine data.
   // `chosen` is the object's newest chosen entry.
   void NoteMissing(std::string_view name, EntryId chosen);

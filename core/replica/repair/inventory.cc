@@ -176,7 +176,7 @@ void Inventory::End() {
     ProtocolStep step;
     object.protocol.Trust(step);
     objects_->Do(object, step);
-    core_->events->LookAgain(object);
+    core_->events->Reschedule(object);
   });
   has_begun_own_ = false;
   if (!core_->failed) BeginOwn();

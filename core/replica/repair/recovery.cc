@@ -25,7 +25,7 @@ void Recovery::Receive(Object& object, NodeId from, const ReadReply& reply) {
   if (object.protocol.Witness(from, reply, IsForced(), step)) End(object, std::move(step));
 }
 
-void Recovery::LookAgain(Object& object) {
+void Recovery::CheckAgain(Object& object) {
   if (!object.protocol.asks_witnesses() || PLANTED_BUG(kRecoveryNeedsAPause)) return;
   ProtocolStep step;
   if (object.protocol.TrustIfWitnessed(IsForced(), step)) End(object, std::move(step));

@@ -26,7 +26,7 @@ class Recovery {
   // Checks the replies received so far again, because the entry that they were waiting for may be
   // chosen now. Asking again would not help: under continuous writes, new replies would always name
   // a later entry.
-  void LookAgain(Object& object);
+  void CheckAgain(Object& object);
 
   // Forces recovery of the object from the state that the replicas have left, accepting a possible
   // loss of data. Returns false if this replica has no forgotten votes on it.

@@ -24,7 +24,7 @@ void Rejoining::Begin() {
   generations.announced = false;
   members_->rejoining = true;
   attempt_ = std::make_unique<Attempt>();
-  attempt_->patience = core_->options.resend_after;
+  attempt_->timeout = core_->options.resend_after;
   // Rejoining must resume after a restart, because some replicas may know the new generation by
   // then.
   members_->WriteGenerations([this] { AskAll(); });
@@ -46,9 +46,9 @@ void Rejoining::AskAll() {
   attempt_->round = core_->seam.random->Next(Draw::kPeerChoice);
   attempt_->replies.clear();
   for (const NodeId node : Others()) Ask(node);
-  core_->seam.executor->After(attempt_->patience, core_->Guarded([this, round = attempt_->round] {
+  core_->seam.executor->After(attempt_->timeout, core_->Guarded([this, round = attempt_->round] {
     if (attempt_ == nullptr || attempt_->round != round) return;
-    attempt_->patience = std::min(attempt_->patience * 2, core_->options.request_timeout);
+    attempt_->timeout = std::min(attempt_->timeout * 2, core_->options.request_timeout);
     AskAll();
   }));
 }
@@ -115,7 +115,7 @@ void Rejoining::CheckReplies() {
   if (Awaited().empty()) return Finish();
   // A replica that rejoins at the same time will soon be confirmed too.
   if (was_confirmed) return;
-  attempt_->patience = core_->options.resend_after;
+  attempt_->timeout = core_->options.resend_after;
   AskAll();
 }
 
@@ -159,7 +159,7 @@ void Rejoining::Finish() {
     if (again) return Begin();
     heartbeats_->SendAll();  // From now on this replica's vote counts.
     if (core_->seam.observer != nullptr) core_->seam.observer->OnAnnounced();
-    core_->events->LookAtAllAgain();
+    core_->events->RescheduleAll();
     if (!core_->failed) on_rejoined_();
   });
 }
@@ -182,7 +182,7 @@ void Rejoining::FinishAsNew() {
       object.protocol.Trust(step);
       objects_->CarryOut(object, std::move(step));
     });
-    core_->events->LookAtAllAgain();
+    core_->events->RescheduleAll();
   });
 }
 

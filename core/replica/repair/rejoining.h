@@ -76,7 +76,7 @@ class Rejoining {
     uint64_t round = 0;
     // The timeout after which all others are asked again. It grows with each retry, because links
     // may be slow.
-    Duration patience;
+    Duration timeout;
     // The generation (count of data losses) that this replica announces; 0 while it is still asking
     // which one the others know.
     Generation generation;

@@ -39,10 +39,10 @@ void Deadlines::Arm() {
   if (armed_) return;
   armed_ = true;
   core_->seam.executor->After(core_->options.request_timeout / 8,
-                              core_->Guarded([this] { Look(); }));
+                              core_->Guarded([this] { Poll(); }));
 }
 
-void Deadlines::Look() {
+void Deadlines::Poll() {
   armed_ = false;
   timed_out_.clear();
   for (auto at = active_.begin(); at != active_.end();) {
@@ -68,7 +68,7 @@ void Deadlines::Expire(Object& object) {
   }
   object.queue.erase(object.queue.begin(), first_kept);
   // Reads may have waited behind a write that was held back.
-  if (!object.queue.empty() && core_->backlog.IsHalfFull()) queue_->LookAgain(object);
+  if (!object.queue.empty() && core_->backlog.IsHalfFull()) queue_->Reschedule(object);
   if (object.protocol.reading()) {
     std::vector<OpPtr>& ops = object.reading;
     const bool settles = ops.empty();
@@ -79,7 +79,7 @@ void Deadlines::Expire(Object& object) {
     }
     std::erase(ops, nullptr);
     if (ops.empty() && !settles) object.protocol.AbandonRead();
-    if (!object.protocol.reading() && !object.queue.empty()) queue_->LookAgain(object);
+    if (!object.protocol.reading() && !object.queue.empty()) queue_->Reschedule(object);
   }
   if (!object.batch.has_value()) return;
   for (OpPtr& op : object.batch->ops) {

@@ -27,7 +27,7 @@ class Deadlines {
 
  private:
   void Arm();
-  void Look();
+  void Poll();
   void Expire(Object& object);
 
   ShardCore* core_;

@@ -14,7 +14,7 @@ namespace {
 
 constexpr Duration kLookEvery = Milliseconds(100);
 // The other replicas leave an expired key to the preferred replica for this long.
-constexpr uint32_t kPatienceSeconds = 3;
+constexpr uint32_t kPreferredTimeoutSeconds = 3;
 // One check loads at most this many bytes of objects, because nothing is evicted before the turn
 // ends.
 constexpr uint64_t kLoadedBytesMax = 16 << 20;
@@ -47,7 +47,8 @@ void Expiry::RemoveExpired() {
       now_s, core_->options.expire_objects, [&](std::string_view name, uint32_t first_s) {
         if (members_->groups.Of(name) == nullptr) return;
         const bool preferred = members_->Preferred(name) == seam.self;
-        due.push_back({std::string(name), preferred || now_s - first_s >= kPatienceSeconds});
+        due.push_back(
+            {std::string(name), preferred || now_s - first_s >= kPreferredTimeoutSeconds});
       });
   const uint64_t bytes_max =
       objects_->resident().bytes() + core_->options.CappedBytes(kLoadedBytesMax);
@@ -55,11 +56,11 @@ void Expiry::RemoveExpired() {
     if (objects_->resident().bytes() > bytes_max) return;
     Object* object = objects_->Get(name);
     if (object == nullptr) return;
-    if (object->Idle() && !object->log().recovering()) Look(*object, ours, now_s);
+    if (object->Idle() && !object->log().recovering()) Inspect(*object, ours, now_s);
   }
 }
 
-void Expiry::Look(Object& object, bool ours, uint32_t now_s) {
+void Expiry::Inspect(Object& object, bool ours, uint32_t now_s) {
   if (!HasExpired(object, now_s)) {
     // The store does not know the outcome of the object's last entry yet. Unless that is resolved,
     // the store would report the object as expired forever.

@@ -22,7 +22,7 @@ class Expiry {
 
  private:
   void RemoveExpired();
-  void Look(Object& object, bool ours, uint32_t now_s);
+  void Inspect(Object& object, bool ours, uint32_t now_s);
 
   ShardCore* core_;
   Members* members_;

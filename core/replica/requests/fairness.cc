@@ -94,7 +94,7 @@ void Fairness::Receive(NodeId from, const std::string& name, const EntryClaim& c
     // Otherwise a replica whose claims keep coinciding with older ones would starve.
     if (has_yielded && claimed->contention->own.has_value())
       claimed->contention->own->claim_at = until;
-    core_->events->LookAgain(*claimed);
+    core_->events->Reschedule(*claimed);
   }));
 }
 

@@ -143,7 +143,7 @@ void LongReads::Finish(Read& read) {
   std::vector<OpPtr> again;
   again.push_back(std::move(read.op));
   queue_->PutBack(*object, std::move(again));
-  queue_->LookAgain(*object);
+  queue_->Reschedule(*object);
 }
 
 }  // namespace paxosstore

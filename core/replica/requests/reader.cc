@@ -69,7 +69,7 @@ void Reader::Answer(Object& object, std::vector<OpPtr> ops) {
   if (!EvaluateAll(object, ops)) return copier_->Replace(object, object.elements.status());
   object.state.stamp_ms = stamp;
   object.held.Forget();
-  if (!object.queue.empty()) queue_->LookAgain(object);
+  if (!object.queue.empty()) queue_->Reschedule(object);
 }
 
 // Returns false if some of the object's elements could not be read. The remaining requests then

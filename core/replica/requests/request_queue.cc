@@ -26,10 +26,10 @@ void RequestQueue::Add(Object& object, OpPtr op) {
   object.queue.push_back(std::move(op));
   ++size_;
   core_->events->OnActivity(object);
-  LookAgain(object);
+  Reschedule(object);
 }
 
-void RequestQueue::LookAgain(Object& object) {
+void RequestQueue::Reschedule(Object& object) {
   if (object.dirty) return;
   object.dirty = true;
   dirty_.push_back(&object);

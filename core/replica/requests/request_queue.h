@@ -20,7 +20,7 @@ class RequestQueue {
   // Queues a request. The requests of one turn of the event loop are processed together at its end,
   // so requests that arrive together are batched.
   void Add(Object& object, OpPtr op);
-  void LookAgain(Object& object);
+  void Reschedule(Object& object);
   // Puts requests back at the front of the object's queue, in their order, for example because
   // their proposal lost to another value. A request whose client has already received
   // Outcome::kUnknown (a timeout) is dropped instead of retried.
@@ -49,7 +49,7 @@ class RequestQueue {
   uint64_t Token() const;
 
   uint64_t size() const { return size_; }
-  bool LooksAgain() const { return !dirty_.empty(); }
+  bool HasScheduled() const { return !dirty_.empty(); }
   // Cancels the scheduled processing of all objects' queues. For use when the shard stops.
   void ForgetAll() { dirty_.clear(); }
 

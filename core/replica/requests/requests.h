@@ -58,7 +58,7 @@ class Requests {
   bool Vacate(const SlotSet& slots);
   // True if no request is in progress.
   bool idle() {
-    return deadlines.active().empty() && !queue.LooksAgain() && long_reads_.empty() &&
+    return deadlines.active().empty() && !queue.HasScheduled() && long_reads_.empty() &&
            answers.empty();
   }
 

@@ -1,5 +1,5 @@
-// Settings that were renamed or moved. A file that still has the old name is refused, and the error
-// says where the setting is now.
+// Settings and scenario fields that were renamed or moved. A file that still has the old name is
+// refused, and the error says where the field is now.
 #ifndef PAXOSSTORE_NET_NODE_SETTINGS_OLD_NAMES_H_
 #define PAXOSSTORE_NET_NODE_SETTINGS_OLD_NAMES_H_
 

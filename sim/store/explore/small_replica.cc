@@ -303,14 +303,14 @@ void SmallReplica::MarkChosen(Output* out) {
 }
 
 // A replica that only votes never starts anything, so that all such replicas stay interchangeable.
-bool SmallReplica::MayLosePatience() const {
+bool SmallReplica::MayTimeOut() const {
   if (protocol_.alarm() != Alarm::kNone) return true;
   const ObjectLog& log = protocol_.log();
   return RequestsMax() > 0 && log.HoldsPendingValue() && !log.attempting() && !protocol_.reading();
 }
 
 // Fires the alarm. If none is set, settles a value that another replica has left pending.
-void SmallReplica::LosePatience(Output* out) {
+void SmallReplica::TimeOut(Output* out) {
   if (default_.has_value()) SmallCollector(this, out).BeforeUse();
   ProtocolStep step;
   if (protocol_.alarm() == Alarm::kNone) {

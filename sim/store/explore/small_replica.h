@@ -114,7 +114,7 @@ class SmallReplica {
   bool writes() const { return rank() < limits_->writers; }
   size_t unsynced() const { return unsynced_.size(); }
   bool MayMark() const { return protocol_.log().needs_mark(); }
-  bool MayLosePatience() const;
+  bool MayTimeOut() const;
   uint32_t generation() const { return generation_; }
   // Returns the generation that messages from `other` must have to be accepted.
   uint32_t heard_as(ReplicaIndex other) const { return heard_as_[other]; }
@@ -137,7 +137,7 @@ class SmallReplica {
   void Receive(const SentMessage& sent, Output* out);
   void Sync(Output* out);        // syncs the oldest write
   void MarkChosen(Output* out);  // writes that the newest entry is chosen
-  void LosePatience(Output* out);
+  void TimeOut(Output* out);
   // Simulates a power cut, which the oldest `kept` unsynced writes survive.
   void Crash(size_t kept, Output* out);
   void LoseDisk(Output* out);

@@ -128,7 +128,7 @@ void StateSpace::ForEachInput(const State& state, ReplicaIndex at,
   if (replica.unsynced() > 0) visit({Move::Kind::kSync, self});
   if (state.marks < limits_->marks && replica.MayMark()) visit({Move::Kind::kMark, self});
   ForEachMessage(state, at, InboxOf(state.replicas[at]).ignored, visit);
-  if (state.alarms < limits_->alarms && replica.MayLosePatience()) {
+  if (state.alarms < limits_->alarms && replica.MayTimeOut()) {
     visit({Move::Kind::kAlarm, self});
   }
   for (uint32_t kept = 0; state.crashes < limits_->crashes && kept <= replica.unsynced(); ++kept) {
@@ -286,7 +286,7 @@ StateSpace::Reaction StateSpace::MakeReaction(uint32_t number, const Move& move,
         replica.MarkChosen(&reaction.output);
         break;
       case Move::Kind::kAlarm:
-        replica.LosePatience(&reaction.output);
+        replica.TimeOut(&reaction.output);
         break;
       case Move::Kind::kCrash:
         replica.Crash(move.which, &reaction.output);

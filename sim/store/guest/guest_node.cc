@@ -61,12 +61,12 @@ ReplicaOptions OptionsFrom(const guest::Begin& begin) {
 }
 
 Placement PlacementOf(const guest::Begin& begin) {
-  Placement::Nodes founders(begin.nodes().begin(), begin.nodes().end());
-  if (founders.size() > kReplicasMax) {
-    std::ranges::stable_sort(founders, {},
+  Placement::Nodes initial_members(begin.nodes().begin(), begin.nodes().end());
+  if (initial_members.size() > kReplicasMax) {
+    std::ranges::stable_sort(initial_members, {},
                              [](NodeId node) { return (node.value() - 1) % Placement::kZones; });
   }
-  return Placement::Of(founders, begin.shards(), std::max(begin.groups(), 1u));
+  return Placement::Of(initial_members, begin.shards(), std::max(begin.groups(), 1u));
 }
 
 std::map<NodeId, std::string> ZonesOf(const guest::Begin& begin) {

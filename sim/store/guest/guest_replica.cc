@@ -161,8 +161,8 @@ absl::Status GuestReplica::ChangeMembers(ConfigurationId seen, const MemberChang
 
 Replica::Standing GuestReplica::standing() const {
   const guest::Standing told = LookAt(guest::Look::STANDING).standing();
-  const Configuration& founders = seam_.placement->FoundersOf(seam_.shard);
-  Standing seen{MembersFrom(told.members(), founders), {}, told.has_files()};
+  const Configuration& initial_members = seam_.placement->InitialMembersOf(seam_.shard);
+  Standing seen{MembersFrom(told.members(), initial_members), {}, told.has_files()};
   for (const uint32_t node : told.taken_over()) seen.taken_over.emplace_back(node);
   return seen;
 }

@@ -64,7 +64,8 @@ GuestProcess* Guests::PlayerOf(const ReplicaSeam& seam) {
   // in any other cluster.
   const bool is_plain =
       seam.placement->sets() == 1 && seam.zones.size() <= seam.placement->nodes().size();
-  const bool has_parts = seam.parts_move || !seam.placement->FoundersOf(seam.shard).groups.empty();
+  const bool has_parts =
+      seam.parts_move || !seam.placement->InitialMembersOf(seam.shard).groups.empty();
   if ((!is_plain && !(*guest)->moves()) || (has_parts && !(*guest)->holds_parts())) {
     left_out_.insert(program->second);
     return nullptr;

@@ -108,8 +108,8 @@ std::string BytesOf(const Configuration& members) {
   return members.changed() ? Encode(members) : std::string();
 }
 
-Configuration MembersFrom(const std::string& bytes, Configuration founders) {
-  if (bytes.empty()) return founders;
+Configuration MembersFrom(const std::string& bytes, Configuration initial_members) {
+  if (bytes.empty()) return initial_members;
   absl::StatusOr<Configuration> members = DecodeConfiguration(bytes);
   CHECK_MSG(members.ok(), "members: " + std::string(members.status().message()));
   return *std::move(members);

@@ -31,7 +31,7 @@ std::string BytesOf(const Configuration& members);
 
 // These CHECK that the input is well-formed, because the other end is one of our own binaries.
 ValuePtr ValueFrom(const std::string& bytes);
-Configuration MembersFrom(const std::string& bytes, Configuration founders = {});
+Configuration MembersFrom(const std::string& bytes, Configuration initial_members = {});
 AcceptorState FromMessage(const guest::State& in);
 LogState FromMessage(const guest::Object& in);
 Result FromMessage(const guest::Result& in);

@@ -36,7 +36,8 @@ class StorageUseMonitor final : public Monitor {
     const bool is_nearly_full = options_.disk.free_bytes < options_.store.free_bytes_min * 2;
     const bool limits_engine = value.elements != Value::Elements::kNone &&
                                options_.shard.backlog_bytes_max < ShardOptions().backlog_bytes_max;
-    if ((!is_nearly_full && !limits_engine) || value.skips() || options_.founders > 0) return;
+    if ((!is_nearly_full && !limits_engine) || value.skips() || options_.initial_members > 0)
+      return;
     if (!WasNeverDisturbed(world_)) return;
     if (limits_engine) largest_entry_ = std::max(largest_entry_, BytesInEngine(object, value));
     world_.AfterEvent([=, this, name = std::string(object)] {

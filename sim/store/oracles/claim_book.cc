@@ -10,12 +10,12 @@ ClaimBook::ClaimBook(Judge* judge, Ledger* ledger, const Placement* placement, S
       ledger_(ledger),
       placement_(placement),
       shard_(shard),
-      known_{placement->FoundersOf(shard)},
+      known_{placement->InitialMembersOf(shard)},
       nodes_(ledger->nodes()) {}
 
 void ClaimBook::Fail(const char* oracle, NodeId node, const std::string& what) const {
   const auto was_lied_to = [](const NodeClaims& one) { return one.facts->DiskHasLied(); };
-  if (excused_ || std::ranges::any_of(nodes_, was_lied_to)) return;
+  if (exempt_ || std::ranges::any_of(nodes_, was_lied_to)) return;
   FailAlways(oracle, node, what);
 }
 

@@ -115,7 +115,7 @@ class ClaimBook {
   // Like Fail, but reports the claim even after such a loss.
   void FailAlways(const char* oracle, NodeId node, const std::string& what) const;
   // Makes Fail ignore all later claims, because a replica has lost data without knowing it.
-  void Exempt() { excused_ = true; }
+  void Exempt() { exempt_ = true; }
 
   NodeClaims& Of(NodeId node) { return nodes_[IndexOf(node)]; }
   // The reference stays valid as long as the book does.
@@ -146,7 +146,7 @@ class ClaimBook {
   Ledger* const ledger_;
   const Placement* const placement_;
   const ShardId shard_;
-  bool excused_ = false;
+  bool exempt_ = false;
   std::vector<Configuration> known_;  // Indexed by configuration id.
   std::vector<NodeClaims> nodes_;
   std::deque<ObjectClaims> objects_;

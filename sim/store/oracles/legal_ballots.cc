@@ -22,7 +22,7 @@ const char* LegalBallots::CheckFast(NodeId node, ObjectClaims& object, EntryId e
   if (previous == nullptr || previous->skips()) {
     const Placement& placement = book_->placement();
     const NodeId owner = placement.PreferredReplica(book_->TrackOf(object).name,
-                                                    placement.FoundersOf(book_->shard()));
+                                                    placement.InitialMembersOf(book_->shard()));
     return node == owner ? nullptr : "the unwritten object belongs to another replica";
   }
   if (previous->id.proposer != node) return "another replica proposed the entry before";

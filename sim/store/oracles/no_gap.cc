@@ -41,7 +41,7 @@ NoGap::NoGap(Judge* judge, const Placement* placement, const Health* health, Gap
       holders_(placement->shards()),
       waits_(std::make_unique<Waits>(bounds.timing)) {
   for (ShardId shard; shard.value() < placement->shards(); shard = shard.Next())
-    OnMembers(shard, placement->FoundersOf(shard), Instant());
+    OnMembers(shard, placement->InitialMembersOf(shard), Instant());
 }
 
 NoGap::~NoGap() = default;
@@ -69,8 +69,8 @@ const NoGap::Holders& NoGap::HoldersOf(ShardId shard, uint32_t slot) const {
 }
 
 Instant NoGap::FitFrom(NodeId node) const {
-  const std::optional<Instant> well = health_->HealthyFrom(node);
-  return well.has_value() ? *well + bounds_.healthy_for : Instant();
+  const std::optional<Instant> healthy_from = health_->HealthyFrom(node);
+  return healthy_from.has_value() ? *healthy_from + bounds_.healthy_for : Instant();
 }
 
 Instant NoGap::MajorityFrom(const Holders& holders) const {
@@ -262,10 +262,10 @@ void Answers::CheckIdle(const Asked& asked, const WaitSummary& wait, bool done) 
   const NoGap::Holders& holders = no_gap_->HoldersOf(shard_, asked.slot);
   const GapBounds& bounds = no_gap_->bounds_;
   const ShardOptions& settings = bounds.timing.settings;
-  const bool all_are_well = SettledFrom(no_gap_->AllFrom(holders), bounds) <= asked.at;
+  const bool all_are_healthy = SettledFrom(no_gap_->AllFrom(holders), bounds) <= asked.at;
   // A node that forwards a request needs a time-out to skip a replica that has failed. After a
   // change of members, that replica may be a former member.
-  if (wait.forwarded && (!done || !all_are_well || MetChange(asked))) return;
+  if (wait.forwarded && (!done || !all_are_healthy || MetChange(asked))) return;
   // The log may sync the records of all requests one after another.
   Duration bound = *bounds.idle + bounds.timing.sync * static_cast<int64_t>(wait.crowd * 2);
   // With a small backlog, writes wait while an engine flushes what was applied together. Each small
@@ -273,7 +273,7 @@ void Answers::CheckIdle(const Asked& asked, const WaitSummary& wait, bool done) 
   if (HasSmallBacklog(settings)) bound = bound + bounds.timing.sync * 96;
   // A read that begins during a trial round may ask only a failed replica at first. A replica keeps
   // only a few messages of a configuration that it does not know yet.
-  if (!all_are_well || (MetChange(asked) && settings.internal_limit_max != UINT32_MAX))
+  if (!all_are_healthy || (MetChange(asked) && settings.internal_limit_max != UINT32_MAX))
     bound = bound + settings.resend_after * 2;
   if (wait.idle <= bound) return;
   Fail(asked, "has waited for " + ToString(wait.idle) +

@@ -10,7 +10,7 @@ namespace paxosstore::sim {
 uint64_t Waits::Begin(const std::string& name, NodeId node, Instant now) {
   Activity& object = objects_[name];
   Wait& wait = waits_[++last_ticket_];
-  wait = {&object, node, std::max(now, object.excused_until), 0, {}};
+  wait = {&object, node, std::max(now, object.exempt_until), 0, {}};
   wait.summary.crowd = waits_.size();
   object.open.push_back(&wait);
   for (Wait* one : object.open) one->summary.alone &= object.open.size() == 1;
@@ -122,7 +122,7 @@ void Waits::AllowResend(Activity& object, Instant now) {
 }
 
 void Waits::Exempt(Activity& object, Instant from, Instant until) {
-  object.excused_until = std::max(object.excused_until, until);
+  object.exempt_until = std::max(object.exempt_until, until);
   for (Wait* wait : object.open) {
     wait->overtaken = 0;
     Exempt(*wait, from, until);

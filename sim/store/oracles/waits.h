@@ -71,7 +71,7 @@ class Waits {
     std::vector<std::pair<EntryId, Ballot>> ballots;  // The ballots sent for the last few entries.
     EntryId entry;      // The highest entry for which a ballot was sent.
     Instant opened_at;  // The time of the first ballot of `entry`.
-    Instant excused_until;
+    Instant exempt_until;
   };
 
   void OnPaxos(NodeId from, const PaxosMessage& message, Instant now);

@@ -50,10 +50,10 @@ const DamageProbe::Sample* DamageProbe::Settled() const {
   if (!host().holds() || life_ != host().starts()) return nullptr;
   // If the write of that file fails, the log tries again only after its next record.
   if (disk.errors_given() + disk.counters().refused_writes > 0) return nullptr;
-  const Instant well_from = world_->health().HealthyFrom(node_).value_or(Instant());
+  const Instant healthy_from = world_->health().HealthyFrom(node_).value_or(Instant());
   const Sample* settled = nullptr;
   for (const Sample& sample : samples_) {
-    if (sample.at >= well_from && world_->now() - sample.at >= kSettledAfter) settled = &sample;
+    if (sample.at >= healthy_from && world_->now() - sample.at >= kSettledAfter) settled = &sample;
   }
   return settled;
 }

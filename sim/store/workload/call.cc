@@ -114,7 +114,7 @@ void Call::Arrive(uint32_t attempt, bool is_duplicate) {
     wait_ = std::make_unique<CancelledWait>(
         session_, CancelledWait::Target{terms_.number, terms_.handle, At(attempt).node,
                                         request.waiter, terms_.connection != 0});
-    extra = extra + wait_->patience();
+    extra = extra + wait_->timeout();
   }
   host.Submit(
       std::move(request),

@@ -12,7 +12,7 @@ namespace paxosstore::sim {
 namespace {
 
 constexpr Duration kWaitTick = Milliseconds(100);
-constexpr Duration kLongPatienceMax = Seconds(6);
+constexpr Duration kLongTimeoutMax = Seconds(6);
 
 // A replica that has missed a commit notice finishes the entry by itself after `settle_after`. A
 // node without a replica asks again after ChangeWatch::kMost. Its read may be behind other
@@ -35,8 +35,8 @@ CancelledWait::CancelledWait(const ClientSession* session, const Target& target)
   // Short times race with the first read and with a pop. Long ones outlast faults.
   RandomStream random = session_->draws().At(Purpose::kCommand, target_.number, 2);
   const bool is_long = !target_.is_pipelined && random.Below(2) == 0;
-  patience_ = random.Between(
-      {}, is_long ? kLongPatienceMax : Microseconds(int64_t{200} << random.Below(11)));
+  timeout_ = random.Between(
+      {}, is_long ? kLongTimeoutMax : Microseconds(int64_t{200} << random.Below(11)));
   with_error_ = random.Below(2) == 0;
   TickLater();
 }
@@ -56,7 +56,7 @@ uint64_t CancelledWait::CountHeard() const {
 
 // Time is counted in small steps, so that a pause of the node counts as one step.
 void CancelledWait::TickLater() {
-  const Duration step = std::min(kWaitTick, patience_ - waited_);
+  const Duration step = std::min(kWaitTick, timeout_ - waited_);
   tick_ = session_->AfterAt(host(), step, [this, step] { Tick(step); });
 }
 
@@ -67,7 +67,7 @@ void CancelledWait::Tick(Duration step) {
   isolated_for_ = heard == heard_ ? isolated_for_ + std::min(step, clock - ticked_at_) : Duration();
   heard_ = heard;
   ticked_at_ = clock;
-  if (waited_ < patience_ && !session_->answers_expected && !session_->stopped) return TickLater();
+  if (waited_ < timeout_ && !session_->answers_expected && !session_->stopped) return TickLater();
   Router* const router = host().router();
   const std::string& object = session_->NameOf(target_.handle.object);
   if (router != nullptr && router->StopWaiting(object, target_.waiter, with_error_)) {

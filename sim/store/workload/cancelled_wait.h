@@ -29,7 +29,7 @@ class CancelledWait {
 
   // Returns the timeout after which the request is cancelled at the latest. Pauses of the node do
   // not count.
-  Duration patience() const { return patience_; }
+  Duration timeout() const { return timeout_; }
   // Called when the node answers the request.
   void OnReply(const Result& result);
   // Returns true if the answer only confirms the cancellation, and so says nothing about the
@@ -52,7 +52,7 @@ class CancelledWait {
   // The number of requests that all nodes had refused when this request arrived.
   const uint64_t refused_before_;
   const ConfigurationId configuration_;
-  Duration patience_;
+  Duration timeout_;
   bool with_error_ = false;
   Duration waited_;
   TimerId tick_;

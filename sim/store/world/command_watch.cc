@@ -17,14 +17,14 @@ StoreTime::Cluster ClocksOf(World* world) {
   const bool alone = options.nodes == 1;
   // A new member has not yet received the other clocks, and a lossy link may lose any number of
   // messages.
-  const bool can_settle = options.founders == 0 && options.link.loss.numerator == 0;
+  const bool can_settle = options.initial_members == 0 && options.link.loss.numerator == 0;
   const Duration settling = options.shard.heartbeat_every * 2 + lag_max;
   return {options.nodes, SimClock::kWallStart, lag_max, alone, [world, can_settle, settling] {
             // A test that causes faults without the injector does not report all of them.
             if (!can_settle || !world->no_gap().has_begun()) return false;
             return std::ranges::all_of(world->nodes(), [&](NodeId node) {
-              const Instant well = world->health().HealthyFrom(node).value_or(Instant());
-              return world->serving(node) && well + settling <= world->now();
+              const Instant healthy_from = world->health().HealthyFrom(node).value_or(Instant());
+              return world->serving(node) && healthy_from + settling <= world->now();
             });
           }};
 }

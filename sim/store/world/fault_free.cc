@@ -4,7 +4,7 @@
 
 namespace paxosstore::sim {
 
-constexpr Duration kFoundingTime = Milliseconds(150);
+constexpr Duration kBootstrapTime = Milliseconds(150);
 
 bool IsFaultFreeSince(World& world, Instant since) {
   const WorldOptions& options = world.options();
@@ -13,7 +13,7 @@ bool IsFaultFreeSince(World& world, Instant since) {
                        std::max(options.shard.resend_after * 16, options.shard.heartbeat_every) -
                        LongestRoundTrip(options);
   // The nodes of a new cluster need some round trips to meet.
-  if (since < Instant() + kFoundingTime + LongestRoundTrip(options) * 16) return false;
+  if (since < Instant() + kBootstrapTime + LongestRoundTrip(options) * 16) return false;
   size_t stopping = 0;
   for (const NodeId node : world.nodes()) {
     if (world.host(node, ShardId(0)).stopping()) {

@@ -21,26 +21,26 @@ Operator::Operator(World* world)
   if (has_only_grown_ && world_->placement().sets() == 1) rules_.CheckPartners(Groups());
 }
 
-void Operator::Add(NodeId node, Duration patience) { Take({Order::Kind::kAdd, node}, patience); }
+void Operator::Add(NodeId node, Duration timeout) { Take({Order::Kind::kAdd, node}, timeout); }
 
-void Operator::Remove(NodeId node, Duration patience) {
-  Take({Order::Kind::kRemove, node}, patience);
+void Operator::Remove(NodeId node, Duration timeout) {
+  Take({Order::Kind::kRemove, node}, timeout);
 }
 
-void Operator::Move(int64_t movable, NodeId node, std::vector<NodeId> others, Duration patience) {
-  Take({Order::Kind::kMove, node, movable, std::move(others)}, patience);
+void Operator::Move(int64_t movable, NodeId node, std::vector<NodeId> others, Duration timeout) {
+  Take({Order::Kind::kMove, node, movable, std::move(others)}, timeout);
 }
 
-void Operator::AskFor(MemberChange::Kind step, int64_t movable, NodeId node, Duration patience) {
-  Take({Order::Kind::kStep, node, movable, {}, step}, std::max(patience, kAskEvery));
+void Operator::AskFor(MemberChange::Kind step, int64_t movable, NodeId node, Duration timeout) {
+  Take({Order::Kind::kStep, node, movable, {}, step}, std::max(timeout, kAskEvery));
 }
 
-void Operator::Take(Order order, Duration patience) {
+void Operator::Take(Order order, Duration timeout) {
   if (orders_.empty() && rivals_.empty()) WorkLater();
-  if (patience == Duration()) return orders_.push_back(std::move(order));
+  if (timeout == Duration()) return orders_.push_back(std::move(order));
   has_competed_ = true;
   world_->no_gap().SetZones({});  // A group of four may now lack its joint quorum.
-  order.give_up_at = world_->now() + patience;
+  order.give_up_at = world_->now() + timeout;
   order.rounds = rivals_.size() + 1;
   rivals_.push_back(std::move(order));
 }

@@ -22,17 +22,17 @@ class Operator {
   // No event of the world may run after the operator is destroyed.
   explicit Operator(World* world);
 
-  // `patience` is a timeout. An order without it is carried out after the earlier orders. An order
+  // An order without `timeout` is carried out after the earlier orders. An order
   // with it begins at once, competes with all others, and is abandoned after that time. An order
   // that is not possible when it begins is dropped.
-  void Add(NodeId node, Duration patience = {});
-  void Remove(NodeId node, Duration patience = {});
+  void Add(NodeId node, Duration timeout = {});
+  void Remove(NodeId node, Duration timeout = {});
   // `node` and `others` take the places of the nodes of their zones for these slots
   // (SlotsOfMovable, ReceiversWith).
-  void Move(int64_t movable, NodeId node, std::vector<NodeId> others = {}, Duration patience = {});
+  void Move(int64_t movable, NodeId node, std::vector<NodeId> others = {}, Duration timeout = {});
   // Requests a single step at once and without a plan, until the step is made or refused or the
-  // timeout `patience` expires. The store has to refuse an illegal step.
-  void AskFor(MemberChange::Kind step, int64_t movable, NodeId node, Duration patience);
+  // `timeout` expires. The store has to refuse an illegal step.
+  void AskFor(MemberChange::Kind step, int64_t movable, NodeId node, Duration timeout);
   // Describes a change that is not made yet, a member that has not taken over, or a replica that
   // was given away and still exists. Returns nullopt if there is none.
   std::optional<std::string> FindUnfinished() const;
@@ -50,7 +50,7 @@ class Operator {
     uint64_t rounds = 0;  // This counter selects the keeper that is asked next.
   };
 
-  void Take(Order order, Duration patience);
+  void Take(Order order, Duration timeout);
   void WorkLater();
   // Asks for the next step of each shard. Returns true if the order has ended.
   bool Work(Order& order);

@@ -7,7 +7,7 @@
 
 #include "core/base/check.h"
 #include "core/base/status_macros.h"
-#include "core/forward/shard_folder.h"
+#include "core/forward/shard_directory.h"
 #include "sim/store/oracles/backlog_limit.h"
 #include "sim/store/shadow/store_shadow.h"
 #include "sim/store/world/counters.h"
@@ -334,7 +334,7 @@ Generations ReplicaHost::generations() const { return process_->replica->generat
 void ReplicaHost::Submit(Request request, ResultFn done, Duration extra) {
   Process* const process = process_.get();
   done = context_.commands->size_limit.Checked(request, std::move(done));
-  if (shard() != nullptr && context_.options->founders == 0 && !HasZones(*context_.options))
+  if (shard() != nullptr && context_.options->initial_members == 0 && !HasZones(*context_.options))
     done = process->backlog.Checked(
         request, [this] { return context_.queue->now(); }, std::move(done));
   const uint64_t ticket = process->requests.Begin(context_.queue->now() + extra, request.object);
@@ -462,7 +462,8 @@ void ReplicaHost::OnDurableBytes(std::string_view file, uint64_t offset, std::st
                        context_.watch->OnDurable(node_, record);
                      });
   context_.on_milestone(node_, Milestone::kSyncs);
-  if (file.starts_with(ShardFolder::kFile)) context_.on_milestone(node_, Milestone::kStoresMembers);
+  if (file.starts_with(ShardDirectory::kFile))
+    context_.on_milestone(node_, Milestone::kStoresMembers);
 }
 
 }  // namespace paxosstore::sim

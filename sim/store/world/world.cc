@@ -47,7 +47,7 @@ World::World(uint64_t seed, WorldOptions options)
       watch_(&judge_, &history_, options_.nodes, std::bind_front(&World::TrackOf, this)) {
   for (uint32_t i = 1; i <= options_.nodes; ++i) ids_.emplace_back(i);
   for (uint32_t s = 0; s < placement_.shards(); ++s)
-    members_.push_back({{placement_.FoundersOf(ShardId(s))}});
+    members_.push_back({{placement_.InitialMembersOf(ShardId(s))}});
   for (const std::string& object : options_.objects) watch_.Intern(object);
   for (const ShardId shard : shards())
     claims_.emplace_back(&judge_, &watch_.ledger(), &placement_, shard);

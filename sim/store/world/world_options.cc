@@ -5,8 +5,8 @@
 namespace paxosstore::sim {
 namespace {
 
-uint32_t CountFounders(const WorldOptions& options) {
-  return options.founders > 0 ? options.founders : options.nodes;
+uint32_t CountInitialMembers(const WorldOptions& options) {
+  return options.initial_members > 0 ? options.initial_members : options.nodes;
 }
 
 bool HasRegions(const WorldOptions& options) { return options.between_regions > Duration(); }
@@ -14,7 +14,7 @@ bool HasRegions(const WorldOptions& options) { return options.between_regions > 
 }  // namespace
 
 bool HasZones(const WorldOptions& options) {
-  return options.groups > 0 || options.parts > 0 || CountFounders(options) > kReplicasMax;
+  return options.groups > 0 || options.parts > 0 || CountInitialMembers(options) > kReplicasMax;
 }
 
 std::map<NodeId, std::string> ZonesOf(const WorldOptions& options) {
@@ -55,13 +55,13 @@ SlotSet SlotsOfMovable(const WorldOptions& options, uint32_t number) {
 }
 
 Placement PlacementOf(const WorldOptions& options) {
-  const uint32_t count = CountFounders(options);
+  const uint32_t count = CountInitialMembers(options);
   const uint32_t zones = count > kReplicasMax ? Placement::kZones : 1;
-  Placement::Nodes founders;
+  Placement::Nodes initial_members;
   for (uint32_t zone = 0; zone < zones; ++zone) {
-    for (uint32_t i = zone; i < count; i += zones) founders.emplace_back(i + 1);
+    for (uint32_t i = zone; i < count; i += zones) initial_members.emplace_back(i + 1);
   }
-  return Placement::Of(founders, options.shards, std::max(options.groups, 1u));
+  return Placement::Of(initial_members, options.shards, std::max(options.groups, 1u));
 }
 
 }  // namespace paxosstore::sim

@@ -22,7 +22,7 @@ struct WorldOptions {
   uint32_t nodes = 3;
   // If this is not 0, only this many nodes are initial members, and the others wait to be added.
   // Six initial members form a mini-cluster.
-  uint32_t founders = 0;
+  uint32_t initial_members = 0;
   // If this is not 0, the nodes lie in three zones, and there are this many sets of shards
   // (Placement).
   uint32_t groups = 0;

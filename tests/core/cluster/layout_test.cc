@@ -28,7 +28,7 @@ Nodes Join(Layout& layout, uint32_t count, const std::string& region = "") {
   return joining;
 }
 
-Layout ThreeFounders(const std::string& region = "") {
+Layout ThreeInitialMembers(const std::string& region = "") {
   Layout layout;
   layout.parts = {{SlotSet::All(), Join(layout, 3, region)}};
   return layout;
@@ -92,7 +92,7 @@ Configuration Follow(const Layout& layout, Configuration now) {
 const Configuration kThree = Configuration::OfFounders({NodeId(1), NodeId(2), NodeId(3)});
 
 TEST(Layouts, EachNodeOfSixSharesAsMuchWithEachOfTheOtherZones) {
-  Layout layout = ThreeFounders();
+  Layout layout = ThreeInitialMembers();
   ASSERT_TRUE(layout.Balance(Join(layout, 3)).ok());
   ExpectEven(layout);
   for (uint32_t a = 1; a <= 6; ++a) {
@@ -110,7 +110,7 @@ TEST(Layouts, EachNodeOfSixSharesAsMuchWithEachOfTheOtherZones) {
 }
 
 TEST(Layouts, HardlyMoreMovesThanWhatANewNodeGets) {
-  Layout layout = ThreeFounders();
+  Layout layout = ThreeInitialMembers();
   Configuration now = kThree;
   while (layout.zones.size() < 21) {
     const Nodes joining = Join(layout, 1);
@@ -137,13 +137,13 @@ TEST(Layouts, HardlyMoreMovesThanWhatANewNodeGets) {
 }
 
 TEST(Layouts, AThousandNodesGetEqualShares) {
-  Layout layout = ThreeFounders();
+  Layout layout = ThreeInitialMembers();
   ASSERT_TRUE(layout.Balance(Join(layout, 997)).ok());
   ExpectEven(layout);
 }
 
 TEST(Layouts, AGroupHasAReplicaInEachZoneAtEveryStep) {
-  Layout layout = ThreeFounders();
+  Layout layout = ThreeInitialMembers();
   Join(layout, 3);
   layout.zones[NodeId(4)].swap(layout.zones[NodeId(6)]);
   ASSERT_TRUE(layout.Move(SlotSet::All(), Ids({4, 5, 6})).ok());
@@ -174,7 +174,7 @@ void ExpectAnyZoneMayBeDownOnTheWay(const Layout& layout, const Configuration& f
 }
 
 TEST(Layouts, AnyZoneMayBeDownAtEveryStepAlsoAfterAMoveWasGivenUp) {
-  Layout layout = ThreeFounders();
+  Layout layout = ThreeInitialMembers();
   Join(layout, 4);
   layout.zones[NodeId(8)] = "d";
   Layout first = layout;
@@ -233,7 +233,7 @@ TEST(Layouts, QuorumsOverlapAcrossEveryChange) {
 }
 
 TEST(Layouts, ASingleSlotMoves) {
-  Layout layout = ThreeFounders();
+  Layout layout = ThreeInitialMembers();
   ASSERT_TRUE(layout.Move(Slots{9, 9}, Join(layout, 1)).ok());
   EXPECT_EQ(ToString(Follow(layout, kThree)),
             "configuration 2: 1 2 3 (0-8), 2 3 4 (9), 1 2 3 (10-16383)");
@@ -253,7 +253,7 @@ TEST(Layouts, AGroupThatHasLostTheFifthMemberOnItsWayGetsOneAgain) {
 }
 
 TEST(Layouts, SlotsStayInTheirRegion) {
-  Layout layout = ThreeFounders("eu/");
+  Layout layout = ThreeInitialMembers("eu/");
   const Nodes abroad = Join(layout, 3, "us/");
   EXPECT_THAT(Layout(layout).Balance(abroad).message(), HasSubstr("would hold nothing"));
   const SlotSet some = Slots{100, 199};
@@ -266,7 +266,7 @@ TEST(Layouts, SlotsStayInTheirRegion) {
 }
 
 TEST(Layouts, WhatIsNotPossibleIsRefusedWithItsReason) {
-  Layout layout = ThreeFounders();
+  Layout layout = ThreeInitialMembers();
   layout.may_cut = false;
   const Nodes joining = Join(layout, 1);
   EXPECT_THAT(Layout(layout).Balance(joining).message(),

@@ -167,14 +167,14 @@ TEST(MiniClusters, RangesOfSlotsAreWhatTheObjectsGoBy) {
       const std::string object = "key:" + std::to_string(i);
       const ShardId shard = *shards.insert(placement.ShardOfObject(object)).first;
       ASSERT_TRUE(placement.SlotsOf(shard).Contains(SlotOfObject(object)));
-      const Configuration& founders = placement.FoundersOf(shard);
-      Placement::Nodes order = placement.OrderOf(object, founders);
+      const Configuration& initial_members = placement.InitialMembersOf(shard);
+      Placement::Nodes order = placement.OrderOf(object, initial_members);
       ASSERT_EQ(order, std::ranges::lower_bound(ranges, uint32_t{SlotOfObject(object)}, {},
                                                 &Placement::SlotRange::last)
                            ->order);
-      ASSERT_EQ(order.front(), placement.PreferredReplica(object, founders));
+      ASSERT_EQ(order.front(), placement.PreferredReplica(object, initial_members));
       std::ranges::sort(order);
-      ASSERT_EQ(order, founders.HoldersOf(object));
+      ASSERT_EQ(order, initial_members.HoldersOf(object));
     }
     EXPECT_EQ(shards.size(), placement.shards());
   });

@@ -37,7 +37,7 @@ class ProbesTest : public ForwarderTest {
   }
   void ExpectFailover() {
     EXPECT_EQ(Write().first, order_[0]);
-    Run(Probes::kPatienceLeast);
+    Run(Probes::kTimeoutMin);
     ASSERT_EQ(network_.asked.size(), 1u);
     network_.Answer(Next(), Done(2));
   }
@@ -49,7 +49,7 @@ TEST_F(ProbesTest, AWriteWaitsForASlowDiskUntilItsMachineDies) {
   Write();
   Live(Milliseconds(15));
   EXPECT_TRUE(network_.asked.empty());
-  Run(Probes::kPatienceLeast * 2);
+  Run(Probes::kTimeoutMin * 2);
   EXPECT_EQ(network_.asked.size(), 1u);
 }
 

@@ -99,7 +99,7 @@ TEST(RepairPace, WithoutClientsNothingWaits) {
 
 TEST(RepairPace, AMembersWordCountsUpToTheOwnLimitAndNotForEver) {
   Clients clients(/*slowdown_max=*/4);
-  clients.pace.Hear(clients.now, kOther, {.slowdown = UINT32_MAX});
+  clients.pace.Receive(clients.now, kOther, {.slowdown = UINT32_MAX});
   EXPECT_EQ(clients.Slowdown(), 4);
   clients.Ask(Seconds(2));
   EXPECT_EQ(clients.Slowdown(), 1);

@@ -12,14 +12,14 @@ constexpr NodeId kNode{2};
 
 // Of 100,000 answers. `micros` makes the time of one from random bits.
 int CountLate(uint64_t (*micros)(uint64_t), bool times_late_ones) {
-  RttEstimator patience(Duration(), Seconds(1));
+  RttEstimator estimator(Duration(), Seconds(1));
   std::mt19937_64 random;
   int late = 0;
   for (int i = 0; i < 100'000; ++i) {
     const Duration took = Microseconds(static_cast<int64_t>(micros(random())));
-    const bool is_late = took > patience.For(kNode);
+    const bool is_late = took > estimator.For(kNode);
     late += is_late ? 1 : 0;
-    is_late && !times_late_ones ? patience.NoteLate(kNode) : patience.Note(kNode, took);
+    is_late && !times_late_ones ? estimator.NoteLate(kNode) : estimator.Note(kNode, took);
   }
   return late;
 }
@@ -37,9 +37,9 @@ TEST(RttEstimator, OneAnswerInAHundredIsLate) {
 }
 
 TEST(RttEstimator, AStallIsSoonForgotten) {
-  RttEstimator patience(Duration(), Seconds(1));
-  for (int i = 0; i < 100; ++i) patience.Note(kNode, Milliseconds(i == 50 ? 100 : 1));
-  EXPECT_LT(patience.For(kNode), Milliseconds(2));
+  RttEstimator estimator(Duration(), Seconds(1));
+  for (int i = 0; i < 100; ++i) estimator.Note(kNode, Milliseconds(i == 50 ? 100 : 1));
+  EXPECT_LT(estimator.For(kNode), Milliseconds(2));
 }
 
 }  // namespace

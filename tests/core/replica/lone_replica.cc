@@ -86,7 +86,7 @@ void LoneReplica::SetRoom(bool has_room) {
 
 void LoneReplica::HearHealthyOthers() {
   for (const NodeId node : placement.nodes()) {
-    if (node != n1) members.Hear(node, Generation(), Healthy(clock.WallNow()));
+    if (node != n1) members.Receive(node, Generation(), Healthy(clock.WallNow()));
   }
 }
 
@@ -94,7 +94,7 @@ void LoneReplica::MeasureRoundTrip(NodeId node, Duration round_trip) {
   for (int i = 0; i < 2; ++i) {
     const uint64_t round = core.NextRound();
     members.distances.Ask(node, round, core.Now() - round_trip);
-    members.distances.HearAnswer(node, round, core.Now());
+    members.distances.ReceiveAnswer(node, round, core.Now());
   }
 }
 

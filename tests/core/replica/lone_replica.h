@@ -117,13 +117,13 @@ class LoneReplica : public LoneMachine, public ShardEvents {
   void OnTurnEnd() override { objects.EndTurn(); }
   void OnFailure() override {}
   void OnForgotten() override {}
-  void LookAtAllAgain() override { ++told_voting; }
+  void RescheduleAll() override { ++told_voting; }
   void OnLoaded(Object&) override {}
   void OnChosen(Object&) override {}
   void OnRecovered(Object& object) override { told_recovered.push_back(object.name); }
   void OnActivity(Object&) override {}
   void Advance(Object&) override {}
-  void LookAgain(Object&) override {}
+  void Reschedule(Object&) override {}
 
   int told_voting = 0;
   std::vector<std::string> told_recovered;

@@ -17,6 +17,8 @@ TEST(OldNames, ASettingThatWasRenamedIsRefusedWithItsNewName) {
   EXPECT_EQ(ErrorOf("consensus { sweep_every: \"1s\" }"),
             "f:1:24: Message type \"paxosstore.settings.Consensus\" has no field named "
             "\"sweep_every\". It is consensus.anti_entropy_every");
+  EXPECT_TRUE(ErrorOf("founders: 1").ends_with(" It is initial_members"));
+  EXPECT_TRUE(ErrorOf("resp { pass_on: false }").ends_with(" It is resp.forward"));
 }
 
 TEST(OldNames, ASettingInAWrongPartIsToldTheRightOne) {

@@ -120,9 +120,9 @@ TEST(CampaignPage, ABugThatIsNeverFoundIsMarkedAlthoughTheOthersAre) {
   CampaignReport report = Passed(2, 10);
   AddCanaries(&report, 4 * sim::PlantedBugs().size(), 6);  // all of the first bug
   EXPECT_THAT(Section(CampaignPage(report), "canaries"), HasSubstr("1 bug far too seldom found"));
-  CampaignReport well = Passed(2, 10);
-  AddCanaries(&well, 700, 1);
-  EXPECT_THAT(Section(CampaignPage(well), "canaries"), Not(HasSubstr("far too seldom")));
+  CampaignReport healthy = Passed(2, 10);
+  AddCanaries(&healthy, 700, 1);
+  EXPECT_THAT(Section(CampaignPage(healthy), "canaries"), Not(HasSubstr("far too seldom")));
 }
 
 TEST(CampaignPage, WithoutCanariesItSaysWhatIsNotShown) {

@@ -93,7 +93,7 @@ CampaignReport Large() {
   AddGroup(&report, "k2: a read returned version 12 after version 14 had been returned", 1);
   AddGroup(&report, "n4: a vote for entry 9 was sent and its disk held entry 8 only", 17, 2);
   AddCanaries(&report, 520, 9);
-  report.scenarios[7].excused = report.all.excused = 41;
+  report.scenarios[7].allowed_failures = report.all.allowed_failures = 41;
   return report;
 }
 

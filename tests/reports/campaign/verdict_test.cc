@@ -71,7 +71,7 @@ TEST(Verdict, ABranchNeverReachedIsRedOnlyIfItWasRequired) {
 
 TEST(Verdict, WhatAScenarioExcusesIsNoFailureAndIsTold) {
   CampaignReport report = Passed(3, 10);
-  report.all.excused = 2;
+  report.all.allowed_failures = 2;
   EXPECT_TRUE(report.green());
   EXPECT_THAT(PassedInWords(report), HasSubstr("2 of them"));
 }

@@ -22,7 +22,7 @@ class Drawing {
         unanswered_left_(kind.unanswered ? size.unanswered_max : 0),
         idle_(1 + static_cast<uint32_t>(random.Below(size.processes_max))),
         haste_(1 + random.Below(6)),
-        patience_(2 + random.Below(5)),
+        timeout_(2 + random.Below(5)),
         looks_(random.Below(3)),
         values_(2 + random.Below(3)) {}
 
@@ -45,10 +45,10 @@ class Drawing {
   RandomStream& random_;
   DrawnHistory history_;
   uint32_t left_, unanswered_left_, idle_;
-  const uint64_t haste_;     // how eagerly operations begin
-  const uint64_t patience_;  // how long they are waited for
-  const uint64_t looks_;     // how many read
-  const uint64_t values_;    // how many, where they repeat
+  const uint64_t haste_;    // how eagerly operations begin
+  const uint64_t timeout_;  // how long they are waited for
+  const uint64_t looks_;    // how many read
+  const uint64_t values_;   // how many, where they repeat
   std::vector<Open> open_;
   uint32_t waited_for_ = 0;  // of those: not abandoned
   ValueId state_ = kAbsent;
@@ -94,7 +94,7 @@ void Drawing::Begin() {
 // A step of an open operation. True: it has ended.
 bool Drawing::Proceed(size_t which) {
   Open& open = open_[which];
-  if (unanswered_left_ > 0 && !open.abandoned && random_.Below(patience_) == 0) {
+  if (unanswered_left_ > 0 && !open.abandoned && random_.Below(timeout_) == 0) {
     open.abandoned = true;
     --unanswered_left_;
     history_.operations[open.index].refused = false;

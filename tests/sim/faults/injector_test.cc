@@ -16,15 +16,15 @@ WorldOptions Options() {
 }
 
 // A cluster that serves, and a plan whose times count from there.
-class Struck {
+class FaultyRun {
  public:
-  explicit Struck(FaultPlan plan) : world_(1, Options()) {
+  explicit FaultyRun(FaultPlan plan) : world_(1, Options()) {
     world_.StartAll();
     world_.RunFor(Milliseconds(100));
     for (Fault& fault : plan) fault.at = world_.now() + (fault.at - Instant{});
     injector_.emplace(&world_, std::move(plan));
   }
-  ~Struck() { EXPECT_FALSE(world_.judge().failed()) << world_.judge().failure()->what; }
+  ~FaultyRun() { EXPECT_FALSE(world_.judge().failed()) << world_.judge().failure()->what; }
 
   World& world() { return world_; }
   uint64_t count(FaultKind kind) const { return injector_->counts()[static_cast<size_t>(kind)]; }
@@ -45,7 +45,7 @@ class Struck {
 constexpr Instant At(int64_t ms) { return Instant{} + Milliseconds(ms); }
 
 TEST(Injector, ACrashBeforeASyncStrikesBetweenItsBeginAndItsEnd) {
-  Struck run({{.at = At(1), .kind = FaultKind::kCrashBeforeSync, .node = n1}});
+  FaultyRun run({{.at = At(1), .kind = FaultKind::kCrashBeforeSync, .node = n1}});
   run.world().RunFor(Milliseconds(500));  // nothing is written: not even a seal
   ASSERT_TRUE(run.world().running(n1));
   const uint64_t syncs = run.world().host(n1, ShardId(0)).disk().counters().syncs;
@@ -56,7 +56,7 @@ TEST(Injector, ACrashBeforeASyncStrikesBetweenItsBeginAndItsEnd) {
 }
 
 TEST(Injector, ACrashDuringAStartStrikesSoLongAfterItsBegin) {
-  Struck run(
+  FaultyRun run(
       {{.at = At(1), .kind = FaultKind::kCrash, .node = n2},
        {.at = At(2), .kind = FaultKind::kCrashDuringStart, .node = n2, .length = Microseconds(150)},
        {.at = At(10), .kind = FaultKind::kRestart, .node = n2},
@@ -72,16 +72,16 @@ TEST(Injector, ACrashDuringAStartStrikesSoLongAfterItsBegin) {
 }
 
 TEST(Injector, AZoneCrashesAsOne) {
-  Struck run({{.at = At(1), .kind = FaultKind::kCrashZone, .nodes = 0b101}});
+  FaultyRun run({{.at = At(1), .kind = FaultKind::kCrashZone, .nodes = 0b101}});
   run.world().RunFor(Milliseconds(2));
   EXPECT_FALSE(run.world().running(n1));
   EXPECT_TRUE(run.world().running(n2));
   EXPECT_FALSE(run.world().running(n3));
 }
 
-TEST(Injector, ALinkIsCutAndMendedByItself) {
-  Struck run({{.at = At(1), .kind = FaultKind::kCutLink, .node = n1, .nodes = 0b100},
-              {.at = At(5), .kind = FaultKind::kMendLink, .node = n1, .nodes = 0b100}});
+TEST(Injector, ALinkIsCutAndRestoredByItself) {
+  FaultyRun run({{.at = At(1), .kind = FaultKind::kCutLink, .node = n1, .nodes = 0b100},
+                 {.at = At(5), .kind = FaultKind::kRestoreLink, .node = n1, .nodes = 0b100}});
   NetworkModel& network = run.world().network();
   run.world().RunFor(Milliseconds(2));
   EXPECT_TRUE(network.blocked(n1, n3) && network.blocked(n3, n1));
@@ -91,9 +91,10 @@ TEST(Injector, ALinkIsCutAndMendedByItself) {
 }
 
 TEST(Injector, ASlowDiskStaysSlowWhileItsReadsFail) {
-  Struck run({{.at = At(1), .kind = FaultKind::kSlowDisk, .node = n1, .length = Milliseconds(90)},
-              {.at = At(2), .kind = FaultKind::kReadErrors, .node = n1, .amount = 30},
-              {.at = At(3), .kind = FaultKind::kSlowDisk, .node = n1}});
+  FaultyRun run(
+      {{.at = At(1), .kind = FaultKind::kSlowDisk, .node = n1, .length = Milliseconds(90)},
+       {.at = At(2), .kind = FaultKind::kReadErrors, .node = n1, .amount = 30},
+       {.at = At(3), .kind = FaultKind::kSlowDisk, .node = n1}});
   const auto options = [&] { return run.world().host(n1, ShardId(0)).disk().options(); };
   run.world().RunFor(Milliseconds(2));
   EXPECT_EQ(options().sync_latency.jitter, Milliseconds(90));
@@ -104,7 +105,7 @@ TEST(Injector, ASlowDiskStaysSlowWhileItsReadsFail) {
 }
 
 TEST(Injector, RotWaitsForNothingAndIsCountedWhereItStruck) {
-  Struck run({{.at = At(300), .kind = FaultKind::kBitRot, .node = n3, .amount = 2}});
+  FaultyRun run({{.at = At(300), .kind = FaultKind::kBitRot, .node = n3, .amount = 2}});
   run.Write(n1);
   run.world().RunFor(Milliseconds(400));
   EXPECT_EQ(run.world().disk_counters().flipped_bits, 2u);
@@ -113,8 +114,8 @@ TEST(Injector, RotWaitsForNothingAndIsCountedWhereItStruck) {
 }
 
 TEST(Injector, APlannedStopFinishesAnOpenWriteAndPutsOffTheRestart) {
-  Struck run({{.at = At(0), .kind = FaultKind::kStopProcess, .node = n1},
-              {.at = At(1), .kind = FaultKind::kRestart, .node = n1}});
+  FaultyRun run({{.at = At(0), .kind = FaultKind::kStopProcess, .node = n1},
+                 {.at = At(1), .kind = FaultKind::kRestart, .node = n1}});
   run.Write(n1);
   run.world().RunFor(Milliseconds(50));
   ReplicaHost& host = run.world().HostOf(n1, "k");
@@ -138,7 +139,7 @@ TEST(Injector, EveryDiskAndLinkFaultIsCarriedOutUnderItsOwnName) {
                     .amount = 1});
   }
   const FaultPlan copy = plan;
-  Struck run(std::move(plan));
+  FaultyRun run(std::move(plan));
   run.world().RunFor(Seconds(1));
   for (const Fault& fault : copy) EXPECT_EQ(run.count(fault.kind), 1u) << ToString(fault);
 }
@@ -146,17 +147,17 @@ TEST(Injector, EveryDiskAndLinkFaultIsCarriedOutUnderItsOwnName) {
 TEST(Injector, AFaultOfOneDirectionLeavesTheOtherAloneAndEndsByItself) {
   LinkOptions lossy;
   lossy.loss = {1, 2};
-  Struck run({{.at = At(1),
-               .kind = FaultKind::kBlockLink,
-               .node = n1,
-               .nodes = 0b010,
-               .lasts = Milliseconds(5)},
-              {.at = At(1),
-               .kind = FaultKind::kBadLink,
-               .node = n1,
-               .nodes = 0b100,
-               .links = lossy,
-               .lasts = Milliseconds(5)}});
+  FaultyRun run({{.at = At(1),
+                  .kind = FaultKind::kBlockLink,
+                  .node = n1,
+                  .nodes = 0b010,
+                  .lasts = Milliseconds(5)},
+                 {.at = At(1),
+                  .kind = FaultKind::kBadLink,
+                  .node = n1,
+                  .nodes = 0b100,
+                  .links = lossy,
+                  .lasts = Milliseconds(5)}});
   NetworkModel& network = run.world().network();
   run.world().RunFor(Milliseconds(2));
   EXPECT_TRUE(network.blocked(n1, n2));
@@ -169,11 +170,12 @@ TEST(Injector, AFaultOfOneDirectionLeavesTheOtherAloneAndEndsByItself) {
 }
 
 TEST(Injector, ARepeatedCrashStrikesTheNodeThatMeetsItsConditionInSuccessiveLives) {
-  Struck run({{.at = At(1), .kind = FaultKind::kCrash, .node = n2, .lasts = Milliseconds(10)},
-              {.at = At(1),
-               .kind = FaultKind::kKillProcess,
-               .when = {.milestone = Milestone::kStarts, .delay = Microseconds(50), .repeats = 2},
-               .lasts = Milliseconds(10)}});
+  FaultyRun run(
+      {{.at = At(1), .kind = FaultKind::kCrash, .node = n2, .lasts = Milliseconds(10)},
+       {.at = At(1),
+        .kind = FaultKind::kKillProcess,
+        .when = {.milestone = Milestone::kStarts, .delay = Microseconds(50), .repeats = 2},
+        .lasts = Milliseconds(10)}});
   run.world().RunFor(Seconds(1));
   EXPECT_EQ(run.count(FaultKind::kKillProcess), 3u);
   EXPECT_EQ(run.world().host(n2, ShardId(0)).starts(), 5u);

@@ -95,9 +95,9 @@ TEST(Planner, DamageStaysWithinAMinorityUnlessItMayBeAnywhere) {
     spec.damage_anywhere = anywhere ? Ratio{1, 1} : Ratio{};
     size_t most = 0;
     for (uint64_t seed = 1; seed <= 20; ++seed) {
-      std::set<NodeId> struck;
-      for (const Fault& fault : DrawPlan(seed, spec, frame)) struck.insert(fault.node);
-      most = std::max(most, struck.size());
+      std::set<NodeId> faulty;
+      for (const Fault& fault : DrawPlan(seed, spec, frame)) faulty.insert(fault.node);
+      most = std::max(most, faulty.size());
     }
     EXPECT_EQ(most, anywhere ? 5u : 2u);
   }
@@ -143,9 +143,9 @@ TEST(Planner, DoubleLossesHitOnlyAsManyNodesAsTheFrameAllows) {
     PlanFrame frame = kFrame;
     frame.nodes = nodes;
     frame.majority_may_be_lost = majority_may_be_lost;
-    std::set<NodeId> struck;
-    for (const Fault& fault : DrawPlan(1, spec, frame)) struck.insert(fault.node);
-    return struck.size();
+    std::set<NodeId> faulty;
+    for (const Fault& fault : DrawPlan(1, spec, frame)) faulty.insert(fault.node);
+    return faulty.size();
   };
   EXPECT_EQ(count_victims(3, false), 1u);
   EXPECT_EQ(count_victims(3, true), 2u);

@@ -96,7 +96,7 @@ TEST(Run, EveryFaultFamilyOccursSomewhere) {
   Scenario growing = AllFaults();
   growing.swarm = false;
   growing.world.nodes = 5;
-  growing.world.founders = 3;
+  growing.world.initial_members = 3;
   growing.world.store.repair = true;
   growing.faults.member_changes.every = Milliseconds(300);
   Scenario moving = growing;
@@ -118,7 +118,7 @@ TEST(Run, EveryFaultFamilyOccursSomewhere) {
 
 // Half of the syncs of a majority lie: somebody forgets, an oracle notices, and the run passes only
 // because its scenario says that this may happen.
-TEST(Run, AFailureIsExcusedOnlyWhereTheScenarioSaysSo) {
+TEST(Run, AFailureIsAllowedOnlyWhereTheScenarioSaysSo) {
   Scenario scenario;
   scenario.fault_time = Seconds(3);
   scenario.faults.crashes.every = Milliseconds(300);
@@ -129,10 +129,10 @@ TEST(Run, AFailureIsExcusedOnlyWhereTheScenarioSaysSo) {
   scenario.may_fail = {"another oracle"};
   EXPECT_TRUE(RunScenario(scenario, 1).failure.has_value());
   scenario.may_fail.push_back(strict.failure->oracle);
-  const RunReport excused = RunScenario(scenario, 1);
-  EXPECT_FALSE(excused.failure.has_value());
-  ASSERT_TRUE(excused.excused.has_value());
-  EXPECT_EQ(excused.excused->what, strict.failure->what);
+  const RunReport tolerant = RunScenario(scenario, 1);
+  EXPECT_FALSE(tolerant.failure.has_value());
+  ASSERT_TRUE(tolerant.allowed_failure.has_value());
+  EXPECT_EQ(tolerant.allowed_failure->what, strict.failure->what);
 }
 
 TEST(Run, DamageToAMajorityCostsProgressNothingElse) {

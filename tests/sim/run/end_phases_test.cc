@@ -102,7 +102,7 @@ TEST_F(EndPhases, AHashIsCopiedWhileItIsWritten) {
 
 TEST_F(EndPhases, AChangeOfMembersEndsWhileKeysAreCreated) {
   scenario_.world.nodes = 5;
-  scenario_.world.founders = 3;
+  scenario_.world.initial_members = 3;
   MakeInventoriesSlow();
   DamageWhileKeysAreCreated(RepairSpec::Damage::kMemberChange);
   ExpectFailsOnlyWith("TakeoverChasesNewKeys");

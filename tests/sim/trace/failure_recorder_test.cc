@@ -156,7 +156,7 @@ TEST_F(Failures, AFailureThatTheScenarioAllowsIsInTheTraceAndSaysSo) {
   options.recording = &trace;
   const RunReport report = RunScenario(scenario, 1, options);
   ASSERT_FALSE(report.failure.has_value());
-  ASSERT_TRUE(report.excused.has_value());
+  ASSERT_TRUE(report.allowed_failure.has_value());
   ASSERT_TRUE(trace.failure.has_value());
   EXPECT_EQ(trace.failure->failure.oracle, "durable before visible");
   EXPECT_THAT(trace.failure->explanation, StartsWith("The scenario allows this"));

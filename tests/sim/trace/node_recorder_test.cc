@@ -193,7 +193,7 @@ TEST(FaultRecorder, FaultsStrikeAtTheirTimeOnTheirNodes) {
                      {.at = At(500), .kind = FaultKind::kRestart, .node = n2},
                      {.at = At(600), .kind = FaultKind::kPartition, .nodes = 0b011},
                      {.at = At(700), .kind = FaultKind::kCutLink, .node = n1, .nodes = 0b100},
-                     {.at = At(800), .kind = FaultKind::kMendLink, .node = n1, .nodes = 0b100},
+                     {.at = At(800), .kind = FaultKind::kRestoreLink, .node = n1, .nodes = 0b100},
                      {.at = At(5000), .kind = FaultKind::kCrash, .node = n1}});
   injector.set_observer(world.recorder().faults());
   world.RunTo(At(1000));

@@ -83,9 +83,9 @@ TEST_P(WholeRun, FaultsSyncsAndChosenEntriesAreThoseThatAreCounted) {
   RunOptions options;
   options.recording = &trace;
   const RunReport report = RunScenario(Harsh(), GetParam(), options);
-  uint64_t struck = 0;
-  for (const uint64_t count : report.faults) struck += count;
-  EXPECT_EQ(trace.faults.size(), struck + 1);
+  uint64_t injected = 0;
+  for (const uint64_t count : report.faults) injected += count;
+  EXPECT_EQ(trace.faults.size(), injected + 1);
   EXPECT_EQ(trace.faults.back().text, "all faults end");
   EXPECT_EQ(trace.chosen.size(), report.entries_chosen);
   const auto count = [&trace](TracedSync::End end) {

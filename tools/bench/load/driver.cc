@@ -15,10 +15,10 @@ namespace {
 constexpr size_t kScratch = 256 << 10;
 constexpr uint64_t kFillBatch = 16;
 constexpr Nanos kSecond = 1'000'000'000;
-constexpr Nanos kConnectPatience = 10 * kSecond;
+constexpr Nanos kConnectTimeout = 10 * kSecond;
 constexpr Nanos kUnansweredAfter = kSecond;
 // The longest wait in epoll. The loop wakes up this often to reconnect and to stop on time.
-constexpr Nanos kPatience = 5'000'000;
+constexpr Nanos kPollTimeout = 5'000'000;
 
 Nanos ToNanos(double seconds) { return static_cast<Nanos>(seconds * 1e9); }
 
@@ -88,7 +88,7 @@ absl::Status Driver::Run() {
 }
 
 absl::Status Driver::Connect() {
-  const Nanos deadline = Now() + kConnectPatience;
+  const Nanos deadline = Now() + kConnectTimeout;
   const auto up = [](const auto& client) { return client->was_up(); };
   Connection* refused = nullptr;
   Serve([](Nanos, Nanos&) { return false; },
@@ -174,7 +174,7 @@ void Driver::Serve(Source source, absl::FunctionRef<bool(Nanos now)> done) {
     // cache.
     if (now >= dial_at) {
       DialAll(now);
-      dial_at = now + kPatience;
+      dial_at = now + kPollTimeout;
     }
     Feed(source, now);
     Poll(source);
@@ -208,15 +208,15 @@ void Driver::Feed(Source source, Nanos now) {
   }
 }
 
-Nanos Driver::Patience(Nanos now) const {
+Nanos Driver::PollTimeout(Nanos now) const {
   const bool may_be_due = options_.rate > 0 && !idle_.empty();
-  return may_be_due ? std::clamp<Nanos>(due_ - now, 0, kPatience) : kPatience;
+  return may_be_due ? std::clamp<Nanos>(due_ - now, 0, kPollTimeout) : kPollTimeout;
 }
 
 void Driver::Poll(Source source) {
   std::array<epoll_event, 64> events;
-  const timespec patience{.tv_sec = 0, .tv_nsec = Patience(Now())};
-  const int ready = epoll_pwait2(epoll_, events.data(), events.size(), &patience, nullptr);
+  const timespec timeout{.tv_sec = 0, .tv_nsec = PollTimeout(Now())};
+  const int ready = epoll_pwait2(epoll_, events.data(), events.size(), &timeout, nullptr);
   for (int i = 0; i < ready; ++i) {
     auto* client = static_cast<Connection*>(events[i].data.ptr);
     client->OnReady(events[i].events, scratch_);

@@ -48,7 +48,7 @@ class Driver {
   void FeedNext(Source source, Nanos now);
   // Waits a short time for answers and handles them.
   void Poll(Source source);
-  Nanos Patience(Nanos now) const;
+  Nanos PollTimeout(Nanos now) const;
   Connection* DialAll(Nanos now);
   // Counts requests that have been unanswered for a long time as errors. Without them the server
   // would look better than it is.

@@ -8,7 +8,7 @@ import time
 from live import resp
 from live.cluster import ClusterError
 
-PATIENCE = 120
+TIMEOUT = 120
 KEY = "hash"
 FIELDS_A_WRITE = 100  # 12 KB
 # Writes that the node misses. Entries are sent while they fit into one piece (`copy_piece_size`, 128 KiB). The engine knows
@@ -30,7 +30,7 @@ def value(number, version):
 
 def counters(port):
     """The numbers in INFO, with those of the engine that keeps the hash."""
-    said = resp.info(port, timeout=PATIENCE)
+    said = resp.info(port, timeout=TIMEOUT)
     said.update(pair.split("=") for pair in said["engine_lsm"].split(","))
     return {name: int(text) for name, text in said.items() if text.isdigit()}
 
@@ -41,14 +41,14 @@ class Hash:
         self._port = nodes.ports()[2]
         self._changing = range(0, size, size // FIELDS_A_WRITE)
         self._version = 0
-        with resp.Client(nodes.ports()[0], timeout=PATIENCE) as client:
+        with resp.Client(nodes.ports()[0], timeout=TIMEOUT) as client:
             for first in range(0, size, 1000):
                 self._write(client, range(first, min(first + 1000, size)))
 
     def catch_up(self, way):
         """Raises ClusterError if the node takes another way, or does not hold the hash afterwards."""
         (self._nodes.lose if way == "image" else self._nodes.kill)(3)
-        with resp.Client(self._nodes.ports()[0], timeout=PATIENCE) as client:
+        with resp.Client(self._nodes.ports()[0], timeout=TIMEOUT) as client:
             for _ in range(MISSED[way]):
                 self._version += 1
                 self._write(client, self._changing)
@@ -67,7 +67,7 @@ class Hash:
     def _watch(self, way, began, restart):
         """Counters begin at 0 with the process."""
         up = copying = None
-        while time.monotonic() < began + PATIENCE:
+        while time.monotonic() < began + TIMEOUT:
             if restart.done():
                 restart.result()  # raises why it did not start
             time.sleep(0.002 if copying is None else min(0.002 + (time.monotonic() - began - copying) / 100, 0.05))
@@ -84,7 +84,7 @@ class Hash:
             if any(now[f"copied_by_{one}"] for one in MISSED) and not now["unflushed_bytes"]:
                 restart.result()
                 return Return(up, copying - up, seconds - copying, seconds, now["peer_bytes_received"]), now
-        raise self._failure(way, f"has {'not finished its' if copying else 'begun no'} copy after {PATIENCE} s")
+        raise self._failure(way, f"has {'not finished its' if copying else 'begun no'} copy after {TIMEOUT} s")
 
     def _check_way(self, way, now):
         taken = {one: now[f"copied_by_{one}"] for one in MISSED}
@@ -96,7 +96,7 @@ class Hash:
         if before["elements"] < self._size:  # it counts overwritten ones too
             raise self._failure(way, f"has only {before['elements']:,} fields in its engine")
         numbers = range(self._size) if way == "image" else self._changing
-        with resp.Client(self._port, timeout=PATIENCE) as client:
+        with resp.Client(self._port, timeout=TIMEOUT) as client:
             for first in range(0, len(numbers), 1000):
                 some = numbers[first:first + 1000]
                 for number, read in zip(some, client.call("HMGET", KEY, *map(field, some))):

@@ -10,7 +10,7 @@ import time
 import urllib.error
 import urllib.request
 
-START_PATIENCE = 30.0
+START_TIMEOUT = 30.0
 _PR_SET_PDEATHSIG = 1
 
 
@@ -59,7 +59,7 @@ class Etcd:
         self._wait_for_leader()
 
     def _wait_for_leader(self):
-        deadline = time.monotonic() + START_PATIENCE
+        deadline = time.monotonic() + START_TIMEOUT
         while self._leader() is None:
             if time.monotonic() > deadline or any(p.poll() is not None for p in self._processes):
                 raise EtcdError(f"etcd did not elect a leader; see {self._folder}/m*.log")

@@ -73,9 +73,9 @@ def on_cores(cores):
         os.sched_setaffinity(0, before)
 
 
-def wait_for_quiet(patience, cores=0.4):
-    """Returns once the machine is nearly idle, or `patience` seconds have passed."""
-    deadline = time.monotonic() + patience
+def wait_for_quiet(timeout, cores=0.4):
+    """Returns once the machine is nearly idle, or `timeout` seconds have passed."""
+    deadline = time.monotonic() + timeout
     while time.monotonic() < deadline:
         with Usage([]) as usage:
             time.sleep(0.3)

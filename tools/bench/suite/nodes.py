@@ -12,10 +12,10 @@ class Nodes:
     protocol = "resp"
     commands = ("set", "insert", "get", "incr")
 
-    def __init__(self, folder, first_port, binary, count=3, settings="", shards=1, founders=0):
-        """`founders`: only so many are members at first; 0: all."""
-        self._founders = founders or count
-        settings += "".join(f"\nfounders: {i + 1}" for i in range(founders))
+    def __init__(self, folder, first_port, binary, count=3, settings="", shards=1, initial_members=0):
+        """`initial_members`: only so many are members at first; 0: all."""
+        self._initial_members = initial_members or count
+        settings += "".join(f"\ninitial_members: {i + 1}" for i in range(initial_members))
         self._cluster = Cluster(folder)
         self._cluster.create(count, first_port, binary, small_segments=False)
         nodes = self._cluster.nodes
@@ -26,8 +26,8 @@ class Nodes:
                 file.write(f"{config.text(node, nodes, small_segments=False)}shards: {shards}\n{settings}")
 
     def start(self):
-        self._cluster.start(self._cluster.nodes[self._founders:])
-        self._cluster.start(self._cluster.nodes[:self._founders])
+        self._cluster.start(self._cluster.nodes[self._initial_members:])
+        self._cluster.start(self._cluster.nodes[:self._initial_members])
 
     def ports(self):
         return [node.port for node in self._cluster.nodes]

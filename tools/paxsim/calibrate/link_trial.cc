@@ -11,7 +11,7 @@ namespace {
 
 using Kind = LinkFault::Kind;
 
-constexpr NodeId kStruck(1), kOther(2);
+constexpr NodeId kFaulty(1), kOther(2);
 constexpr uint64_t kHeaderBytes = 120;  // message, frame and packet headers
 
 struct Numbered : Payload {
@@ -23,13 +23,13 @@ class SimulatedTrial {
  public:
   SimulatedTrial(const LinkFault& fault, uint64_t seed) : fault_(fault), decisions_(seed, &hash_) {
     model_.set_frame_size([](const Frame&) { return kMessageBytes + kHeaderBytes; });
-    for (const NodeId node : {kStruck, kOther})
+    for (const NodeId node : {kFaulty, kOther})
       actors_[node] = queue_.AddActor("n" + ToString(node));
   }
 
   Exchange Run(Duration shift) {
     queue_.RunUntil(Instant{} + shift);
-    for (const NodeId node : {kStruck, kOther}) Boot(node);
+    for (const NodeId node : {kFaulty, kOther}) Boot(node);
     const sim::ActorId hand = queue_.AddActor("hand");
     const auto at = [&](Instant time, std::function<void()> work) {
       queue_.Schedule(time, hand, sim::EventKind::kTimer, std::move(work));
@@ -53,17 +53,17 @@ class SimulatedTrial {
     queue_.Schedule(queue_.now() + kSendEvery, actors_[node], sim::EventKind::kTimer, [this, node] {
       std::vector<SentMessage>& sent = SentBy(node);
       sent.push_back({queue_.now(), std::nullopt});
-      ends_[node]->Send(node == kStruck ? kOther : kStruck,
+      ends_[node]->Send(node == kFaulty ? kOther : kFaulty,
                         std::make_shared<Numbered>(sent.size() - 1));
       SendForEver(node);
     });
   }
 
-  std::vector<SentMessage>& SentBy(NodeId node) { return exchange_[node == kStruck ? 0 : 1]; }
+  std::vector<SentMessage>& SentBy(NodeId node) { return exchange_[node == kFaulty ? 0 : 1]; }
 
   void SetCut(bool cut) {
-    model_.SetBlocked(kStruck, kOther, cut);
-    if (fault_.kind != Kind::kCutOneWay) model_.SetBlocked(kOther, kStruck, cut);
+    model_.SetBlocked(kFaulty, kOther, cut);
+    if (fault_.kind != Kind::kCutOneWay) model_.SetBlocked(kOther, kFaulty, cut);
   }
 
   void Begin() {
@@ -72,16 +72,16 @@ class SimulatedTrial {
       case Kind::kCutOneWay:
         return SetCut(true);
       case Kind::kReset:
-        model_.ResetConnection(kStruck, kOther);
-        return model_.ResetConnection(kOther, kStruck);
+        model_.ResetConnection(kFaulty, kOther);
+        return model_.ResetConnection(kOther, kFaulty);
       case Kind::kSlow:
-        return model_.SetBandwidth(kStruck, kOther, kSlowBytesPerSecond);
+        return model_.SetBandwidth(kFaulty, kOther, kSlowBytesPerSecond);
       case Kind::kPause:
-        model_.BeginSilence(kStruck);
-        return queue_.Pause(actors_[kStruck]);
+        model_.BeginSilence(kFaulty);
+        return queue_.Pause(actors_[kFaulty]);
       case Kind::kPowerLoss:
-        ends_[kStruck].reset();
-        return queue_.Kill(actors_[kStruck]);
+        ends_[kFaulty].reset();
+        return queue_.Kill(actors_[kFaulty]);
     }
   }
 
@@ -93,12 +93,12 @@ class SimulatedTrial {
       case Kind::kReset:
         return;
       case Kind::kSlow:
-        return model_.SetBandwidth(kStruck, kOther, 0);
+        return model_.SetBandwidth(kFaulty, kOther, 0);
       case Kind::kPause:
-        if (fault_.lasts > sim::NetworkModel::kHeldMax) model_.EndSilence(kStruck);
-        return queue_.Resume(actors_[kStruck]);
+        if (fault_.lasts > sim::NetworkModel::kHeldMax) model_.EndSilence(kFaulty);
+        return queue_.Resume(actors_[kFaulty]);
       case Kind::kPowerLoss:
-        return Boot(kStruck);
+        return Boot(kFaulty);
     }
   }
 

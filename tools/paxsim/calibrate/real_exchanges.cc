@@ -134,7 +134,7 @@ class RealEnd {
 
 // Begins or ends the part of the fault that affects links. `node` is the faulty node, and `node` +
 // 1 is its peer.
-void Strike(Links& links, const LinkFault& fault, uint32_t node, bool begins) {
+void Inject(Links& links, const LinkFault& fault, uint32_t node, bool begins) {
   const uint32_t other = 1u << node;  // node + 1, as a bit
   switch (fault.kind) {
     case Kind::kCutOneWay:
@@ -162,7 +162,7 @@ absl::StatusOr<std::vector<Exchange>> RealExchanges(const std::vector<LinkFault>
   Links links(machines.interfaces, real::LinkTable(1, 2 * pairs, options, options));
   const Stopwatch clock;
   std::vector<SharedExchange> exchanges(pairs);
-  std::multimap<Instant, std::function<void()>> strikes;
+  std::multimap<Instant, std::function<void()>> injections;
   {
     std::vector<std::unique_ptr<RealEnd>> ends;
     for (uint32_t pair = 0; pair < pairs; ++pair) {
@@ -176,14 +176,14 @@ absl::StatusOr<std::vector<Exchange>> RealExchanges(const std::vector<LinkFault>
         ends.push_back(std::make_unique<RealEnd>(end, places, fault, &clock, &exchanges[pair]));
       }
       for (const bool begins : {true, false}) {
-        strikes.emplace(begins ? kFaultAt : kFaultAt + fault.lasts, [&links, &fault, pair, begins] {
-          Strike(links, fault, 2 * pair + 1, begins);
-        });
+        injections.emplace(
+            begins ? kFaultAt : kFaultAt + fault.lasts,
+            [&links, &fault, pair, begins] { Inject(links, fault, 2 * pair + 1, begins); });
       }
     }
-    for (const auto& [at, strike] : strikes) {
+    for (const auto& [at, inject] : injections) {
       std::this_thread::sleep_for(std::chrono::nanoseconds((at - clock.now()).ns));
-      strike();
+      inject();
     }
   }
   std::vector<Exchange> taken;

@@ -85,7 +85,7 @@ reports::RunRecord RecordOf(const sim::RunReport& report, const std::string& pat
   run.seed = report.seed;
   run.scenario = path;
   run.failure = report.failure;
-  if (report.excused.has_value()) run.excused = report.excused->oracle;
+  if (report.allowed_failure.has_value()) run.allowed_failure = report.allowed_failure->oracle;
   run.trace_hash = report.trace_hash;
   run.events = report.events;
   run.virtual_time = report.ended_at - Instant{};

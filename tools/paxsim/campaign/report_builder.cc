@@ -25,7 +25,7 @@ uint64_t ResultOf(const reports::RunRecord& run) {
 void AddRun(const reports::RunRecord& run, reports::ScenarioRow* row) {
   ++row->runs;
   row->failures += run.failure.has_value() ? 1 : 0;
-  row->excused += run.excused.empty() ? 0 : 1;
+  row->allowed_failures += run.allowed_failure.empty() ? 0 : 1;
   row->events += run.events;
   row->virtual_time = row->virtual_time + run.virtual_time;
   row->answered += run.answered;

@@ -110,7 +110,7 @@ reports::RunRecord RunFrom(const Json& json) {
                                found->at("what"),
                                {Instant{found->at("time_ns")}, found->at("event")}};
   }
-  run.excused = json.value("excused", "");
+  run.allowed_failure = json.value("excused", "");
   run.replay = json.value("replay", "");
   run.trace_hash = std::stoull(json.at("hash").get<std::string>(), nullptr, 16);
   run.events = json.at("events");
@@ -202,7 +202,7 @@ std::string RunLine(const reports::RunRecord& run) {
   Json json = {{"seed", run.seed}, {"scenario", run.scenario}};
   if (!run.canary.empty()) json["canary"] = run.canary;
   if (run.failure.has_value()) json["failure"] = FailureJson(*run.failure);
-  if (!run.excused.empty()) json["excused"] = run.excused;
+  if (!run.allowed_failure.empty()) json["excused"] = run.allowed_failure;
   if (!run.replay.empty()) json["replay"] = run.replay;
   json["hash"] = Hex(run.trace_hash);
   json["events"] = run.events;

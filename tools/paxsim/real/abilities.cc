@@ -20,7 +20,7 @@ Needs NeedsOf(FaultKind kind) {
     case FaultKind::kLinks:
     case FaultKind::kRing:
     case FaultKind::kCutLink:
-    case FaultKind::kMendLink:
+    case FaultKind::kRestoreLink:
     case FaultKind::kSlowLink:
     case FaultKind::kBandwidth:
     case FaultKind::kCorruptFrames:

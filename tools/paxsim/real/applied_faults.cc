@@ -12,7 +12,7 @@ using sim::FaultKind;
 uint32_t Bit(NodeId node) { return node.value() == 0 ? 0 : 1u << (node.value() - 1); }
 
 // Returns the nodes that the fault affects most. For a partition, this is the smaller side.
-uint32_t Struck(const Fault& fault, uint32_t nodes) {
+uint32_t FaultyNodes(const Fault& fault, uint32_t nodes) {
   const uint32_t all = (1u << nodes) - 1;
   switch (fault.kind) {
     case FaultKind::kPartition:
@@ -44,7 +44,7 @@ FaultKind EndOf(FaultKind kind) {
     case FaultKind::kRing:
       return FaultKind::kUnblock;
     case FaultKind::kCutLink:
-      return FaultKind::kMendLink;
+      return FaultKind::kRestoreLink;
     case FaultKind::kFullDisk:
       return FaultKind::kFreeDisk;
     case FaultKind::kLinks:
@@ -93,7 +93,7 @@ bool EndsByItself(FaultKind kind) {
 }  // namespace
 
 std::vector<AppliedFault> AppliedFaultsOf(const sim::FaultPlan& done, uint32_t nodes, Instant end) {
-  std::vector<AppliedFault> strikes;
+  std::vector<AppliedFault> injections;
   for (auto fault = done.begin(); fault != done.end(); ++fault) {
     if (!sim::Injects(fault->kind) || IsOver(*fault)) continue;
     const FaultKind ends = EndOf(fault->kind);
@@ -103,9 +103,9 @@ std::vector<AppliedFault> AppliedFaultsOf(const sim::FaultPlan& done, uint32_t n
     });
     Instant until = over == done.end() ? end : over->at;
     if (EndsByItself(fault->kind)) until = fault->at + fault->length;
-    strikes.push_back({fault->kind, Struck(*fault, nodes), fault->at, until});
+    injections.push_back({fault->kind, FaultyNodes(*fault, nodes), fault->at, until});
   }
-  return strikes;
+  return injections;
 }
 
 }  // namespace paxosstore::paxsim::real

@@ -35,9 +35,9 @@ class Connection {
   virtual ~Connection() = default;
 
   // Sends `argv`, a Redis command whatever the server's protocol, and waits for the reply with the
-  // timeout `patience`. Connects first if necessary. After kLost the connection is closed, so a
+  // `timeout`. Connects first if necessary. After kLost the connection is closed, so a
   // late reply is not taken for that of another request.
-  virtual Answer Ask(const std::vector<std::string>& argv, Duration patience) = 0;
+  virtual Answer Ask(const std::vector<std::string>& argv, Duration timeout) = 0;
 };
 
 std::unique_ptr<Connection> MakeRespConnection(const Address& address);

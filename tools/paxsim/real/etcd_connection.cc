@@ -18,7 +18,7 @@ class EtcdConnection final : public Connection {
  public:
   explicit EtcdConnection(Address address) : address_(std::move(address)) {}
 
-  Answer Ask(const std::vector<std::string>& argv, Duration patience) override;
+  Answer Ask(const std::vector<std::string>& argv, Duration timeout) override;
 
  private:
   Answer Do(const model::Command& command);
@@ -66,14 +66,14 @@ Answer EtcdConnection::Do(const model::Command& command) {
   }
 }
 
-Answer EtcdConnection::Ask(const std::vector<std::string>& argv, Duration patience) {
+Answer EtcdConnection::Ask(const std::vector<std::string>& argv, Duration timeout) {
   std::variant<model::Command, model::Reply> parsed = model::ParseCommand(argv);
   if (const auto* error = std::get_if<model::Reply>(&parsed)) {
     return {Answer::Kind::kReply, *error};
   }
-  if (stream_ == nullptr) stream_ = Stream::Open(address_, patience);
+  if (stream_ == nullptr) stream_ = Stream::Open(address_, timeout);
   if (stream_ == nullptr) return {};
-  stream_->SetPatience(patience);
+  stream_->SetTimeout(timeout);
   Answer answer = Do(std::get<model::Command>(parsed));
   if (answer.kind != Answer::Kind::kReply) stream_.reset();
   return answer;

@@ -10,7 +10,7 @@
 namespace paxosstore::paxsim::real {
 namespace {
 
-constexpr Duration kPatience = Seconds(5);
+constexpr Duration kFinalReadTimeout = Seconds(5);
 constexpr std::chrono::milliseconds kPause{50};
 
 }  // namespace
@@ -25,7 +25,7 @@ std::optional<model::Reply> FinalReads::Read(size_t node, uint32_t object,
                                              const model::Command& command, Instant deadline) {
   const SharedHistory::Handle handle = history_->Start(object, name_, ++reads_, command);
   do {
-    Answer answer = connections_[node]->Ask(WordsOf(command), kPatience);
+    Answer answer = connections_[node]->Ask(WordsOf(command), kFinalReadTimeout);
     if (answer.kind == Answer::Kind::kReply && FateOf(answer.reply) == sim::Fate::kOk) {
       history_->EndOk(handle, answer.reply);
       return std::move(answer.reply);

@@ -137,7 +137,7 @@ void Injector::ApplyToLinks(const Fault& fault) {
     case FaultKind::kRing:
       return links_->MakeRing(static_cast<uint32_t>(fault.amount));
     case FaultKind::kCutLink:
-    case FaultKind::kMendLink:
+    case FaultKind::kRestoreLink:
       return links_->SetCut(fault.node, fault.nodes, fault.kind == FaultKind::kCutLink);
     case FaultKind::kSlowLink:
       return links_->SlowDown(fault.node, fault.nodes, fault.length);

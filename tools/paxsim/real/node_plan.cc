@@ -49,11 +49,11 @@ std::string ConfigText(const sim::Scenario& scenario, const std::vector<std::str
       node->set_zone(sim::ZonesOf(scenario.world).at(NodeId(node->id())));
   }
   // List the initial members zone by zone.
-  const size_t founders = scenario.world.founders,
-               zones = founders > kReplicasMax ? Placement::kZones : 1;
+  const size_t initial_members = scenario.world.initial_members,
+               zones = initial_members > kReplicasMax ? Placement::kZones : 1;
   for (size_t zone = 0; zone < zones; ++zone) {
-    for (size_t i = zone; i < founders; i += zones)
-      config.add_founders(static_cast<uint32_t>(i + 1));
+    for (size_t i = zone; i < initial_members; i += zones)
+      config.add_initial_members(static_cast<uint32_t>(i + 1));
   }
   if (scenario.world.groups > 0) config.set_groups(scenario.world.groups);
   sim::WorldOptions world = scenario.world;
@@ -107,7 +107,8 @@ absl::StatusOr<std::vector<NodePlan>> PlanNodes(const sim::Scenario& scenario,
                                    std::string(kKey) + (other_binary.empty() ? "" : "unproven\n")));
     plan.argv = {binary, "--config", path, "--any-size"};
     plan.other_binary = other_binary;
-    plan.founder = scenario.world.founders == 0 || self <= scenario.world.founders;
+    plan.is_initial_member =
+        scenario.world.initial_members == 0 || self <= scenario.world.initial_members;
     plan.receivers = sim::ReceiversWith(scenario.world, NodeId(static_cast<uint32_t>(self)));
     for (uint32_t m = 0; m < std::max(sim::CountMovables(scenario.world), 1u); ++m)
       plan.movables.push_back(sim::SlotsOfMovable(scenario.world, m));

@@ -21,7 +21,7 @@ struct NodePlan {
   std::string other_binary;              // if not empty, used for every second start
   std::vector<std::string> environment;  // additional variables: "NAME=value"
   Address address;                       // for clients
-  bool founder = true;                   // an initial member; others wait to be added
+  bool is_initial_member = true;         // an initial member; others wait to be added
   std::set<NodeId> receivers = {};       // sim::ReceiversWith
   std::vector<SlotSet> movables;         // sim::SlotsOfMovable
 };

@@ -10,7 +10,7 @@ namespace paxosstore::paxsim::real {
 
 Operator::Operator(const Cluster* cluster) : cluster_(cluster) {
   for (const NodeId node : cluster->nodes()) {
-    if (cluster->plan(node).founder) members_.push_back(node);
+    if (cluster->plan(node).is_initial_member) members_.push_back(node);
   }
 }
 

@@ -28,7 +28,7 @@ class RespConnection final : public Connection {
  public:
   explicit RespConnection(Address address) : address_(std::move(address)) {}
 
-  Answer Ask(const std::vector<std::string>& argv, Duration patience) override;
+  Answer Ask(const std::vector<std::string>& argv, Duration timeout) override;
 
  private:
   bool Receive(model::Reply* reply);
@@ -49,20 +49,20 @@ bool RespConnection::Receive(model::Reply* reply) {
   }
 }
 
-Answer RespConnection::Ask(const std::vector<std::string>& argv, Duration patience) {
+Answer RespConnection::Ask(const std::vector<std::string>& argv, Duration timeout) {
   std::string request;
   // RESP3 distinguishes maps from arrays. A server without RESP3 rejects HELLO and continues with
   // RESP2.
   const bool greets = stream_ == nullptr;
   if (greets) {
-    stream_ = Stream::Open(address_, patience);
+    stream_ = Stream::Open(address_, timeout);
     if (stream_ == nullptr) return {};
     parser_ = {};
     input_.clear();
     net::AppendRequest(std::vector<std::string>{"HELLO", "3"}, request);
   }
   net::AppendRequest(argv, request);
-  stream_->SetPatience(patience);
+  stream_->SetTimeout(timeout);
   stream_->Send(request);
   Answer answer{Answer::Kind::kReply};
   if ((!greets || Receive(&answer.reply)) && Receive(&answer.reply)) {

@@ -92,11 +92,11 @@ void Run::WaitForChanges() {
 void Run::JudgeSilence(const std::string& oracle, const std::string& what) {
   // The judge keeps only one failure, and an allowed failure must not hide a wrong answer.
   if (MayFail(scenario_, oracle)) {
-    report_.run.excused = sim::Failure{oracle, what, {load_.now()}};
+    report_.run.allowed_failure = sim::Failure{oracle, what, {load_.now()}};
   } else if (MajorityUndamaged(testbed_->injector().done(), scenario_)) {
     judge_.Fail(oracle, what);
   } else {
-    report_.run.excused =
+    report_.run.allowed_failure =
         sim::Failure{oracle, "too many disks were damaged; " + what, {load_.now()}};
   }
 }
@@ -160,11 +160,11 @@ RealReport Run::Finish(uint64_t seed, uint64_t budget) {
   report_.undecided = CheckHistory(*run.history, budget, &judge_);
   run.failure = judge_.failure();
   if (run.failure.has_value() && MayFail(scenario_, run.failure->oracle)) {
-    run.excused = std::exchange(run.failure, std::nullopt);
+    run.allowed_failure = std::exchange(run.failure, std::nullopt);
   }
-  const std::vector<AppliedFault> strikes =
+  const std::vector<AppliedFault> injections =
       AppliedFaultsOf(testbed_->injector().done(), run.nodes, Instant{} + scenario_.fault_time);
-  report_.waits = LongestWaits(strikes, load_.waits());
+  report_.waits = LongestWaits(injections, load_.waits());
   report_.vitals = testbed_->vitals();
   for (const NodeId node : testbed_->cluster().nodes()) {
     report_.ends.push_back(testbed_->cluster().ends(node));

@@ -6,9 +6,9 @@ namespace paxosstore::paxsim::real {
 
 using boost::asio::ip::tcp;
 
-std::unique_ptr<Stream> Stream::Open(const Address& address, Duration patience) {
+std::unique_ptr<Stream> Stream::Open(const Address& address, Duration timeout) {
   auto stream = std::make_unique<Stream>();
-  stream->SetPatience(patience);
+  stream->SetTimeout(timeout);
   stream->socket_.connect(tcp::endpoint(boost::asio::ip::make_address(address.host), address.port));
   if (!stream->socket_.good()) return nullptr;
   boost::system::error_code ignored;
@@ -16,8 +16,8 @@ std::unique_ptr<Stream> Stream::Open(const Address& address, Duration patience) 
   return stream;
 }
 
-void Stream::SetPatience(Duration patience) {
-  socket_.expires_after(std::chrono::nanoseconds(patience.ns));
+void Stream::SetTimeout(Duration timeout) {
+  socket_.expires_after(std::chrono::nanoseconds(timeout.ns));
 }
 
 bool Stream::Receive(std::string* input) {

@@ -13,10 +13,10 @@ namespace paxosstore::paxsim::real {
 class Stream {
  public:
   // Returns null if the connection is refused or times out.
-  static std::unique_ptr<Stream> Open(const Address& address, Duration patience);
+  static std::unique_ptr<Stream> Open(const Address& address, Duration timeout);
 
-  // Sets one deadline, `patience` from now, for all following operations.
-  void SetPatience(Duration patience);
+  // Sets one deadline, `timeout` from now, for all following operations.
+  void SetTimeout(Duration timeout);
   void Send(const std::string& bytes) { socket_ << bytes << std::flush; }
   // Waits for the first byte, and appends all that came with it. Returns false if the connection is
   // closed or the deadline has passed.

@@ -43,7 +43,7 @@ std::string WaitTable(const std::vector<WaitRow>& waits) {
       "  longest wait for an answer     times   client of a struck node   other clients\n";
   for (const WaitRow& row : waits) {
     text += absl::StrFormat("    %-28s %5s %25s %15s\n", row.fault,
-                            row.times == 0 ? "" : std::to_string(row.times), Time(row.struck),
+                            row.times == 0 ? "" : std::to_string(row.times), Time(row.faulty),
                             Time(row.others));
   }
   return text;
@@ -77,8 +77,9 @@ std::string Summary(const RealReport& report, const std::string& replay) {
           WaitTable(report.waits);
   if (report.simulated.has_value()) text += SideBySide(*report.figures, *report.simulated);
   if (run.failure.has_value()) return text + reports::FailureText(*run.failure, run.seed, replay);
-  if (run.excused.has_value()) {
-    text += absl::StrFormat("  excused   %s: %s\n", run.excused->oracle, run.excused->what);
+  if (run.allowed_failure.has_value()) {
+    text += absl::StrFormat("  excused   %s: %s\n", run.allowed_failure->oracle,
+                            run.allowed_failure->what);
   }
   if (report.undecided.empty()) return text + "passed\n";
   return text + "undecided: the checker gave up on " + absl::StrJoin(report.undecided, ", ") +

@@ -6,22 +6,22 @@
 namespace paxosstore::paxsim::real {
 namespace {
 
-bool Overlap(const Wait& wait, const AppliedFault& strike) {
-  return wait.from <= strike.end && wait.to >= strike.begin;
+bool Overlap(const Wait& wait, const AppliedFault& fault) {
+  return wait.from <= fault.end && wait.to >= fault.begin;
 }
 
-bool IsStruck(const AppliedFault& strike, NodeId node) {
-  return (strike.nodes >> (node.value() - 1) & 1) != 0;
+bool IsFaulty(const AppliedFault& fault, NodeId node) {
+  return (fault.nodes >> (node.value() - 1) & 1) != 0;
 }
 
 // Returns a fault that overlaps the wait, or null. Sets `*several` if there is more than one.
-const AppliedFault* FindStrike(const std::vector<AppliedFault>& strikes, const Wait& wait,
-                               bool* several) {
+const AppliedFault* FindFault(const std::vector<AppliedFault>& faults, const Wait& wait,
+                              bool* several) {
   const AppliedFault* found = nullptr;
-  for (const AppliedFault& strike : strikes) {
-    if (!Overlap(wait, strike)) continue;
+  for (const AppliedFault& fault : faults) {
+    if (!Overlap(wait, fault)) continue;
     *several = found != nullptr;
-    found = &strike;
+    found = &fault;
     if (*several) break;
   }
   return found;
@@ -29,21 +29,21 @@ const AppliedFault* FindStrike(const std::vector<AppliedFault>& strikes, const W
 
 }  // namespace
 
-std::vector<WaitRow> LongestWaits(const std::vector<AppliedFault>& strikes,
+std::vector<WaitRow> LongestWaits(const std::vector<AppliedFault>& faults,
                                   const std::vector<Wait>& waits) {
   WaitRow calm{"no fault"}, mixed{"several at once"};
   std::map<sim::FaultKind, WaitRow> rows;
-  for (const AppliedFault& strike : strikes) {
-    WaitRow& row = rows[strike.kind];
-    row.fault = std::string(sim::ToString(strike.kind));
+  for (const AppliedFault& fault : faults) {
+    WaitRow& row = rows[fault.kind];
+    row.fault = std::string(sim::ToString(fault.kind));
     ++row.times;
   }
   for (const Wait& wait : waits) {
     bool several = false;
-    const AppliedFault* strike = FindStrike(strikes, wait, &several);
-    WaitRow& row = several ? mixed : strike == nullptr ? calm : rows[strike->kind];
-    const bool struck = strike != nullptr && !several && IsStruck(*strike, wait.node);
-    Duration& longest = struck ? row.struck : row.others;
+    const AppliedFault* fault = FindFault(faults, wait, &several);
+    WaitRow& row = several ? mixed : fault == nullptr ? calm : rows[fault->kind];
+    const bool faulty = fault != nullptr && !several && IsFaulty(*fault, wait.node);
+    Duration& longest = faulty ? row.faulty : row.others;
     longest = std::max(longest, wait.to - wait.from);
   }
   std::vector<WaitRow> all{calm};

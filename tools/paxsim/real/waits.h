@@ -16,7 +16,7 @@ namespace paxosstore::paxsim::real {
 using reports::WaitRow;
 
 // Returns a row for no fault, one for each kind that occurs, and one for several at once.
-std::vector<WaitRow> LongestWaits(const std::vector<AppliedFault>& strikes,
+std::vector<WaitRow> LongestWaits(const std::vector<AppliedFault>& faults,
                                   const std::vector<Wait>& waits);
 
 }  // namespace paxosstore::paxsim::real

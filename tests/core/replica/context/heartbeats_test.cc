@@ -73,7 +73,7 @@ TEST(Heartbeats, WhoIsHeardAgainIsToldSoAtOnce) {
   replica.heartbeats.Start();
   replica.Run(Seconds(7));
   ASSERT_FALSE(replica.network.Take<Heartbeat>().back().second.hears);
-  replica.members.Hear(n3);  // any other message may come first
+  replica.members.Receive(n3);  // any other message may come first
   for (int i = 0; i < 2; ++i) replica.heartbeats.Receive(n3, Generation(), Healthy());
   const auto answers = replica.network.Take<Heartbeat>();
   ASSERT_EQ(answers.size(), 1u);

@@ -23,8 +23,8 @@ TEST(Members, SilentIsWhoHasOwedAnAnswerForLong) {
   members.ExpectAnswer(n3);
   replica.Run(Nanoseconds(1));
   EXPECT_EQ(members.Silent(replica.group()), ReplicaSet(0b010));
-  members.Hear(n2);
-  members.HearAnswer(n2, /*round=*/1);
+  members.Receive(n2);
+  members.ReceiveAnswer(n2, /*round=*/1);
   EXPECT_TRUE(members.Silent(replica.group()).none());
 }
 
@@ -33,9 +33,9 @@ TEST(Members, WhoTalksButDoesNotAnswerIsNotAskedUntilItsNextHeartbeat) {
   Members& members = replica.members;
   members.ExpectAnswer(n2);
   replica.Run(Members::kAnswerTimeMost * 2);
-  members.Hear(n2);
+  members.Receive(n2);
   EXPECT_EQ(members.Silent(replica.group()), ReplicaSet(0b010));
-  members.Hear(n2, Generation(), Healthy());
+  members.Receive(n2, Generation(), Healthy());
   EXPECT_TRUE(members.Silent(replica.group()).none());
 }
 
@@ -45,9 +45,9 @@ void AnswerQueries(LoneReplica& replica, Duration other_message_after, Duration 
     replica.members.ExpectAnswer(n2);
     replica.members.distances.Ask(n2, round, replica.core.Now());
     replica.Run(other_message_after);
-    replica.members.Hear(n2);
+    replica.members.Receive(n2);
     replica.Run(answer_after - other_message_after);
-    replica.members.HearAnswer(n2, round);
+    replica.members.ReceiveAnswer(n2, round);
   }
 }
 
@@ -80,7 +80,7 @@ TEST(Members, TheRoundTripIsThatToTheNearestMajorityThatAnswers) {
   const auto answers = [&](NodeId node, Duration after) {
     members.distances.Ask(node, ++round, replica.core.Now());
     replica.Run(after);
-    members.distances.HearAnswer(node, round, replica.core.Now());
+    members.distances.ReceiveAnswer(node, round, replica.core.Now());
     return members.RoundTrip(replica.group());
   };
   EXPECT_EQ(answers(n2, Milliseconds(30)), Duration()) << "once may be a pause";
@@ -103,8 +103,8 @@ TEST(Members, BehindManyQuestionsNoAnswerIsLateThatTakesAsLongAsAllDo) {
   for (int i = 0; i < 2; ++i) {
     ask(1);
     replica.Run(Milliseconds(20));
-    members.Hear(n2);
-    members.HearAnswer(n2, round);
+    members.Receive(n2);
+    members.ReceiveAnswer(n2, round);
   }
   round += 1000;  // of other questions, long answered
   ask(3);
@@ -129,9 +129,9 @@ TEST(Members, SilentIsWhoHasForgottenItsVotes) {
   LoneReplica replica;
   Heartbeat emptied = Healthy();
   emptied.votes = false;
-  replica.members.Hear(n3, Generation(), emptied);
+  replica.members.Receive(n3, Generation(), emptied);
   EXPECT_EQ(replica.members.Silent(replica.group()), ReplicaSet(0b100));
-  replica.members.Hear(n3, Generation(), Healthy());
+  replica.members.Receive(n3, Generation(), Healthy());
   EXPECT_TRUE(replica.members.Silent(replica.group()).none());
 }
 
@@ -139,49 +139,49 @@ TEST(Members, AreHeardUntilFiveHeartbeatsAreMissing) {
   LoneReplica replica;
   const Duration every = replica.core.options.heartbeat_every;
   replica.Run(every * 3);
-  replica.members.Hear(n2, Generation(), Healthy());
+  replica.members.Receive(n2, Generation(), Healthy());
   replica.Run(every * 4);
-  EXPECT_TRUE(replica.members.Hears(n2));
-  EXPECT_FALSE(replica.members.Hears(n3)) << "not heard since the start";
+  EXPECT_TRUE(replica.members.ReceivesFrom(n2));
+  EXPECT_FALSE(replica.members.ReceivesFrom(n3)) << "not heard since the start";
   replica.Run(every);
-  EXPECT_FALSE(replica.members.Hears(n2));
+  EXPECT_FALSE(replica.members.ReceivesFrom(n2));
 }
 
 TEST(Members, VotersAreThoseThatHearUsAndWhoseLossesAreKnown) {
   LoneReplica replica;
   Members& members = replica.members;
-  EXPECT_TRUE(members.Hear(n2, Generation(), Healthy()));
-  EXPECT_TRUE(members.Hear(n3, Generation(), Healthy()));
+  EXPECT_TRUE(members.Receive(n2, Generation(), Healthy()));
+  EXPECT_TRUE(members.Receive(n3, Generation(), Healthy()));
   EXPECT_EQ(members.Voters(replica.group()).count(), 3u);
   replica.Run(Seconds(4));
-  members.Hear(n2, Generation(), Healthy());
+  members.Receive(n2, Generation(), Healthy());
   replica.Run(Seconds(4));
   EXPECT_EQ(members.Voters(replica.group()).count(), 2u) << "n3 is gone";
-  members.Hear(n3, Generation(), Healthy());
+  members.Receive(n3, Generation(), Healthy());
 
   Heartbeat deaf = Healthy();
   deaf.hears = false;
-  members.Hear(n3, Generation(), deaf);
+  members.Receive(n3, Generation(), deaf);
   EXPECT_EQ(members.Voters(replica.group()).count(), 2u);
 
   members.generations.Begin(n2, Generation(1));
-  EXPECT_FALSE(members.Hear(n2, Generation(), Healthy())) << "of before its loss";
+  EXPECT_FALSE(members.Receive(n2, Generation(), Healthy())) << "of before its loss";
   EXPECT_EQ(members.Voters(replica.group()).count(), 1u);
 }
 
 TEST(Members, NewDataNeedsRoomAtAMajority) {
   LoneReplica replica;
   Members& members = replica.members;
-  members.Hear(n2, Generation(), WithoutRoom());
-  members.Hear(n3, Generation(), Healthy());
+  members.Receive(n2, Generation(), WithoutRoom());
+  members.Receive(n3, Generation(), Healthy());
   EXPECT_FALSE(members.TooFewHaveRoom(replica.group()));
-  members.Hear(n3, Generation(), WithoutRoom());
+  members.Receive(n3, Generation(), WithoutRoom());
   EXPECT_TRUE(members.TooFewHaveRoom(replica.group()));
-  members.Hear(n2, Generation(), Healthy());
-  members.Hear(n3, Generation(), Healthy());
+  members.Receive(n2, Generation(), Healthy());
+  members.Receive(n3, Generation(), Healthy());
   replica.SetRoom(false);
   EXPECT_FALSE(members.TooFewHaveRoom(replica.group())) << "the two others have it";
-  members.Hear(n3, Generation(), WithoutRoom());
+  members.Receive(n3, Generation(), WithoutRoom());
   EXPECT_TRUE(members.TooFewHaveRoom(replica.group()));
 }
 
@@ -194,13 +194,13 @@ TEST(Members, AFullDiskLeavesGrowthToTheOthers) {
     message.accept_request = SentState{{}, {}, storage::MakeValue(2, payload)};
     return message;
   };
-  members.Hear(n2, Generation(), Healthy());
-  members.Hear(n3, Generation(), Healthy());
+  members.Receive(n2, Generation(), Healthy());
+  members.Receive(n3, Generation(), Healthy());
   EXPECT_FALSE(members.LeftToOthers(object.log(), accept("12345"))) << "there is room";
   replica.SetRoom(false);
   EXPECT_TRUE(members.LeftToOthers(object.log(), accept("12345")));
   EXPECT_FALSE(members.LeftToOthers(object.log(), accept("1234"))) << "no growth";
-  members.Hear(n3, Generation(), WithoutRoom());
+  members.Receive(n3, Generation(), WithoutRoom());
   EXPECT_FALSE(members.LeftToOthers(object.log(), accept("12345"))) << "n2 cannot do it alone";
 }
 

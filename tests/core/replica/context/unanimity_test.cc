@@ -126,7 +126,7 @@ TEST_F(UnanimityTest, IsNotTriedWhileAReplicaCannotVote) {
   for (bool Heartbeat::*flag : {&Heartbeat::hears, &Heartbeat::votes, &Heartbeat::has_room}) {
     Heartbeat beat = Healthy();
     beat.*flag = false;
-    replica_.members.Hear(n3, Generation(), beat);
+    replica_.members.Receive(n3, Generation(), beat);
     EXPECT_FALSE(TriesUnanimous());
   }
   replica_.HearHealthyOthers();

@@ -14,7 +14,7 @@ struct BehindReplica : CopyingReplica {
     if (has_first) Put(1, "a", "1");
     Put(5, "e", "5");
   }
-  void LookAgain(Object&) override { ++looked_again; }
+  void Reschedule(Object&) override { ++looked_again; }
 
   // The newest question, and to whom.
   std::pair<NodeId, ElementsQuery> Asked() {

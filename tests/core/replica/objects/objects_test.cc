@@ -11,7 +11,8 @@ namespace {
 // As if the others had answered all questions so far.
 void AnswerQuestions(LoneReplica& replica) {
   const uint64_t round = replica.core.NextRound();
-  for (const NodeId node : {n2, n3}) replica.members.distances.HearAnswer(node, round, Instant());
+  for (const NodeId node : {n2, n3})
+    replica.members.distances.ReceiveAnswer(node, round, Instant());
 }
 
 TEST(Objects, OneThatComesBackIntoMemoryHasItsPendingEntry) {

@@ -73,8 +73,8 @@ class World {
       Require(replica.unsynced() > 0, "nothing is to be synced");
       replica.Sync(&out);
     } else if (verb == "alarm") {
-      Require(replica.MayLosePatience(), "it waits for nothing");
-      replica.LosePatience(&out);
+      Require(replica.MayTimeOut(), "it waits for nothing");
+      replica.TimeOut(&out);
     } else if (verb == "crash") {
       replica.Crash(extra, &out);
     } else if (verb == "lose") {

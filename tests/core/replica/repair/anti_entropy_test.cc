@@ -220,7 +220,7 @@ TEST(AntiEntropy, GivesClientsATurnWhereMuchDiffers) {
 TEST(AntiEntropy, TakesSmallerStepsWhileClientsSuffer) {
   ComparingReplica replica(LoneOptions{});
   LearnMany(replica);
-  replica.core.repair.Hear(replica.core.Now(), n3, {.slowdown = 8});
+  replica.core.repair.Receive(replica.core.Now(), n3, {.slowdown = 8});
   replica.anti_entropy.Receive(n2, VersionDigest());
   replica.Run(Milliseconds(1));
   const VersionDigestReply reply = replica.network.Take<VersionDigestReply>().at(0).second;
@@ -238,7 +238,7 @@ TEST(AntiEntropy, LeavesALostDiskToTheInventoryUnlessThatLacksAWitness) {
   replica.Step();
   Heartbeat lost = Healthy(replica.clock.WallNow());
   lost.votes = false;
-  replica.members.Hear(n3, Generation(), lost);
+  replica.members.Receive(n3, Generation(), lost);
   EXPECT_NE(replica.AnswerStep(100), "none");
 }
 
@@ -305,7 +305,7 @@ TEST(AntiEntropy, DoesNotCompareWithAReplicaThatHasLostItsDisk) {
   size_t digests = 0;
   for (int step = 0; step < 20; ++step) {
     replica.HearHealthyOthers();
-    replica.members.Hear(n2, Generation(), lost);
+    replica.members.Receive(n2, Generation(), lost);
     replica.network.TakeAll();
     replica.Run(replica.core.options.anti_entropy_every);
     for (const auto& [to, digest] : replica.network.Take<VersionDigest>()) {

@@ -17,7 +17,7 @@ struct DamagedReplica : LoneReplica {
   }
   // Anti-entropy looks at all objects, and misses these.
   void LookAtAll(const std::map<std::string, uint64_t>& missing) {
-    damaged.Look();
+    damaged.Poll();
     for (const auto& [name, entry] : missing) damaged.NoteMissing(name, EntryId(entry));
     damaged.Check(/*all_seen=*/true);
   }
@@ -43,7 +43,7 @@ TEST(DamagedFiles, AreKeptUntilEverythingIsBack) {
 
 TEST(DamagedFiles, AreKeptUntilAllObjectsWereLookedAt) {
   DamagedReplica replica;
-  replica.damaged.Look();
+  replica.damaged.Poll();
   replica.damaged.Check(/*all_seen=*/false);
   EXPECT_EQ(replica.files(), 1u);
   replica.damaged.Check(/*all_seen=*/true);
@@ -64,7 +64,7 @@ TEST(DamagedFiles, TooManyStopTheShard) {
   ShardOptions options;
   options.quarantine_bytes_max = 10;
   DamagedReplica replica(options);
-  replica.damaged.Look();
+  replica.damaged.Poll();
   replica.Sync();
   ASSERT_TRUE(replica.failure.has_value());
   EXPECT_TRUE(absl::IsFailedPrecondition(*replica.failure));

@@ -80,7 +80,7 @@ TEST(Expiry, ATimeToLiveIsNotShortenedBySlowHeartbeats) {
   ServingReplica replica;
   const WallTime sent = replica.clock.WallNow();
   replica.Run(Milliseconds(600));
-  for (const NodeId node : {n2, n3}) replica.members.Hear(node, Generation(), Healthy(sent));
+  for (const NodeId node : {n2, n3}) replica.members.Receive(node, Generation(), Healthy(sent));
   const Instant asked = replica.core.Now();
   EXPECT_EQ(replica.AskAndExchange("SET l x NX PX 2000"), "OK");
   replica.HearHealthyOthers();

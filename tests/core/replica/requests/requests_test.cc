@@ -22,8 +22,8 @@ TEST(Requests, NothingIsAddedWhileTheOtherDisksAreFull) {
   ServingReplica replica;
   Heartbeat full;
   full.hears = full.votes = true;
-  replica.members.Hear(n2, Generation(), full);
-  replica.members.Hear(n3, Generation(), full);
+  replica.members.Receive(n2, Generation(), full);
+  replica.members.Receive(n3, Generation(), full);
   EXPECT_EQ(replica.AskAndExchange("SET k v"), "refused");
   EXPECT_EQ(replica.AskAndExchange("DEL k"), "(integer) 0");
 }

@@ -61,7 +61,7 @@ class ServingReplica : public LoneReplica {
   void OnChosen(Object& object) override;
   void OnActivity(Object& object) override { requests.deadlines.Update(object); }
   void Advance(Object& object) override;
-  void LookAgain(Object& object) override { requests.queue.LookAgain(object); }
+  void Reschedule(Object& object) override { requests.queue.Reschedule(object); }
 
   ObjectElements elements{&core, &members, &objects};
   Requests requests{&core, &members, &objects, &elements.copier};

@@ -26,7 +26,7 @@ struct PlayedReplica final : ReplicaFacts {
   bool is_behind = false;
 };
 
-// Nodes 1 to 3 are the founders, and nodes 4 and 5 may be added.
+// Nodes 1 to 3 are the initial members, and nodes 4 and 5 may be added.
 class ClaimsTest : public testing::Test {
  protected:
   static constexpr NodeId n1{1}, n2{2}, n3{3}, n4{4}, n5{5};
@@ -118,9 +118,9 @@ class ClaimsTest : public testing::Test {
   Judge judge_{[] { return Moment(); }};
   const Placement placement_{Placement::Nodes{n1, n2, n3}, 1};
   Ledger ledger_{5, [](std::string_view) {
-                   MembersTrack founders;
-                   founders.Add({n1, n2, n3}, {});
-                   return founders;
+                   MembersTrack initial_members;
+                   initial_members.Add({n1, n2, n3}, {});
+                   return initial_members;
                  }};
   std::array<PlayedReplica, 5> replicas_;
   Claims claims_{&judge_, &ledger_, &placement_, ShardId()};

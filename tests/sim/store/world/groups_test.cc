@@ -14,8 +14,8 @@ namespace {
 
 using Kind = MemberChange::Kind;
 
-struct Founding {
-  uint32_t founders = 3;
+struct InitialCluster {
+  uint32_t initial_members = 3;
   uint32_t objects_a_second = 10'000;
   Duration anti_entropy_every = Seconds(3600);  // then only a takeover brings data
 };
@@ -24,7 +24,9 @@ struct Founding {
 // the configuration.
 class Split : public Cluster {
  public:
-  explicit Split(const Founding& setup = {}) : Cluster(With(setup), 1) { RunFor(Milliseconds(50)); }
+  explicit Split(const InitialCluster& setup = {}) : Cluster(With(setup), 1) {
+    RunFor(Milliseconds(50));
+  }
 
   const uint32_t half = SlotOfObject(MembersObjectOf(placement(), ShardId())) < kSlots / 2 ? 1 : 0;
   const SlotSet moving = SlotsOfMovable(options(), half);
@@ -105,9 +107,9 @@ class Split : public Cluster {
   Ballot promised_alone;
 
  private:
-  static WorldOptions With(const Founding& setup) {
+  static WorldOptions With(const InitialCluster& setup) {
     WorldOptions options = Options(7, /*repair=*/true);
-    options.founders = setup.founders;
+    options.initial_members = setup.initial_members;
     options.parts = 2;
     options.shard.inventory_rate = setup.objects_a_second;
     options.shard.anti_entropy_every = setup.anti_entropy_every;
@@ -165,7 +167,7 @@ TEST(Groups, ElementsGoAwayAlsoIfTheLogHasLostTheirObjects) {
 }
 
 TEST(Groups, EveryNodeListsAndCountsAllKeys) {
-  Split cluster({.founders = 6});
+  Split cluster({.initial_members = 6});
   cluster.Fill(SlotSet::All(), 100);
   cluster.Crash(n5);
   for (const NodeId node : {n1, n2, n3, n4, n6, n7}) {
@@ -237,7 +239,7 @@ TEST(Groups, ALostDiskIsToldToTheNeighbourThatOnlyTheKeepersKnow) {
 }
 
 TEST(Groups, WhoHasLostItsDiskKnowsAllOnlyWhenItKnowsEachGroup) {
-  Split cluster({.founders = 6, .anti_entropy_every = Seconds(1)});
+  Split cluster({.initial_members = 6, .anti_entropy_every = Seconds(1)});
   std::vector<std::string> keys = cluster.Fill(SlotSet::All(), 200);
   std::erase_if(keys, [&](const auto& key) { return !cluster.NewestOf(ShardId()).Holds(n1, key); });
   WipeDisk(cluster, n1);
@@ -257,7 +259,7 @@ TEST(Groups, WhoHasLostItsDiskKnowsAllOnlyWhenItKnowsEachGroup) {
 }
 
 TEST(Groups, WhoWasAwayCatchesUpInEachOfThem) {
-  Split cluster({.founders = 6, .anti_entropy_every = Milliseconds(100)});
+  Split cluster({.initial_members = 6, .anti_entropy_every = Milliseconds(100)});
   cluster.Crash(n4);
   cluster.Fill(SlotSet::All(), 40);
   cluster.RunFor(Seconds(5));
@@ -303,7 +305,7 @@ TEST(Groups, OnlyThoseThatChangeAreTakenOverAndWaitedFor) {
 }
 
 TEST(Groups, TheSlotsOfADeadNodeGoToTheOtherOneOfItsZone) {
-  Split cluster({.founders = 6});
+  Split cluster({.initial_members = 6});
   const auto keys = cluster.Fill(SlotSet::All(), 50);
   cluster.Crash(n5);
   cluster.RunFor(Seconds(3));

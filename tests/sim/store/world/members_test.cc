@@ -57,7 +57,7 @@ class Growing : public Cluster {
  private:
   static WorldOptions With(Duration anti_entropy_every, bool unanimous_writes) {
     WorldOptions options = Options(6, /*repair=*/true);
-    options.founders = 3;
+    options.initial_members = 3;
     options.shard.anti_entropy_every = anti_entropy_every;
     options.shard.unanimous_writes = unanimous_writes;
     return options;
@@ -138,10 +138,10 @@ TEST(Members, TwoChangesAtOnceAreMadeOneAfterTheOther) {
   EXPECT_THAT(cluster.MembersOf(ShardId()), ElementsAre(n1, n2, n3, n4, n5));
 }
 
-TEST(Members, FoundersTakeOverFromEachOtherBeforeOneGoes) {
-  const Configuration founders = Configuration::OfFounders({n1, n2, n3, n4, n5});
-  const Configuration first = AfterChange(founders, Growing::Remove(n2)).value();
-  EXPECT_EQ(first.members, founders.members);
+TEST(Members, InitialMembersTakeOverFromEachOtherBeforeOneGoes) {
+  const Configuration initial_members = Configuration::OfFounders({n1, n2, n3, n4, n5});
+  const Configuration first = AfterChange(initial_members, Growing::Remove(n2)).value();
+  EXPECT_EQ(first.members, initial_members.members);
   EXPECT_THAT(AfterChange(first, Growing::Remove(n2))->Nodes(), ElementsAre(n1, n3, n4, n5));
 }
 

@@ -69,7 +69,7 @@ class Moving : public Cluster {
  private:
   static WorldOptions With(uint32_t objects_a_second) {
     WorldOptions options = Options(7, /*repair=*/true);
-    options.founders = 3;
+    options.initial_members = 3;
     options.groups = 1;
     options.shard.inventory_rate = objects_a_second;
     return options;

@@ -49,7 +49,7 @@ TEST(NetworkVerbs, InARingOfThreeTwoDoNotReachEachOther) {
   }
 }
 
-TEST(NetworkVerbs, ACutLinkIsCutBothWaysAndMended) {
+TEST(NetworkVerbs, ACutLinkIsCutBothWaysAndRestored) {
   Cluster cluster;
   SetLinkCut(cluster, n1, n2, true);
   EXPECT_EQ(Reached(cluster, n1), 2u);

@@ -38,7 +38,7 @@ class TwoRegions : public Cluster {
  private:
   static WorldOptions With(Duration far, bool in_sets) {
     WorldOptions options = Options(6, /*repair=*/true);
-    options.founders = 3;
+    options.initial_members = 3;
     (in_sets ? options.groups : options.parts) = 2;
     options.between_regions = far;
     return options;

@@ -11,7 +11,7 @@ enum class Cause : uint8_t { kLostDisk, kNewMember };
 // Node 1 has a client all the time. The node that repairs has none.
 Duration TimeOf(Cause cause, bool clients_suffer) {
   WorldOptions options = Cluster::Options(4, /*repair=*/true);
-  options.founders = 3;
+  options.initial_members = 3;
   options.shard.inventory_rate = 500;
   options.shard.anti_entropy_objects = 1;
   Cluster cluster(options, 1);

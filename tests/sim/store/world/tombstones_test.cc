@@ -162,7 +162,7 @@ TEST(Tombstones, ARestoredDiskBringsNoKeyBackAndTrustsNoDefaultObject) {
 
 TEST(Tombstones, InTheSlotOfTheConfigurationDoNotKeepMembersFromChanging) {
   WorldOptions options = Cluster::Options(4, /*repair=*/true);
-  options.founders = 3;
+  options.initial_members = 3;
   options.shard.tombstone_lifetime = kLifetime;
   Cluster cluster(options, 1);
   const uint32_t slot = SlotOfObject(MembersObjectOf(cluster.placement(), ShardId()));

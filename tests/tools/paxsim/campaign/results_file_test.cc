@@ -37,7 +37,7 @@ reports::RunRecord SomeRun(uint64_t seed) {
   run.scenario = "scenarios/a.textproto";
   run.canary = "PromiseNotSynced";
   run.failure = sim::Failure{"one chosen value", "entry 3 of \"k\":\n\ttwo", {Instant{-5}, 77}};
-  run.excused = "x";
+  run.allowed_failure = "x";
   run.replay = "paxsim run";
   run.trace_hash = ~uint64_t{0} - seed;
   run.events = 3;

@@ -1,4 +1,4 @@
-#include "net/node/folder_format.h"
+#include "net/node/directory_format.h"
 
 #include <spdlog/logger.h>
 
@@ -15,15 +15,15 @@ constexpr Duration kRetryAfter = Seconds(60);
 
 }  // namespace
 
-FolderFormat::FolderFormat(const NodeConfig* config, std::shared_ptr<spdlog::logger> log)
+DirectoryFormat::DirectoryFormat(const NodeConfig* config, std::shared_ptr<spdlog::logger> log)
     : config_(config), log_(std::move(log)) {}
 
-absl::Status FolderFormat::ClaimFolder() {
-  ASSIGN_OR_RETURN(now_, ClaimDataFolder(*config_));
+absl::Status DirectoryFormat::ClaimFolder() {
+  ASSIGN_OR_RETURN(now_, ClaimDataDirectory(*config_));
   return absl::OkStatus();
 }
 
-absl::Status FolderFormat::LeaveUnwritable() {
+absl::Status DirectoryFormat::LeaveUnwritable() {
   const uint32_t found = now_;
   if (found >= storage::kOldestWrittenDataFormat) return absl::OkStatus();
   RETURN_IF_ERROR(Raise(storage::kOldestWrittenDataFormat));
@@ -35,7 +35,7 @@ absl::Status FolderFormat::LeaveUnwritable() {
 }
 
 // The new format is made durable before now() reports it.
-absl::Status FolderFormat::Raise(uint32_t format) {
+absl::Status DirectoryFormat::Raise(uint32_t format) {
   const std::lock_guard lock(raising_);
   if (format <= now_) return absl::OkStatus();
   RETURN_IF_ERROR(SetDataFormat(*config_, format));
@@ -43,14 +43,14 @@ absl::Status FolderFormat::Raise(uint32_t format) {
   return absl::OkStatus();
 }
 
-absl::Status FolderFormat::Claim(uint32_t format) {
+absl::Status DirectoryFormat::Claim(uint32_t format) {
   RETURN_IF_ERROR(storage::CheckMayFollow(config_->reads_upto, format));
   RETURN_IF_ERROR(Raise(format));
   log_->info("another node uses data format {}: the data folder has it now", format);
   return absl::OkStatus();
 }
 
-void FolderFormat::Follow(const Announced& others, Instant time) {
+void DirectoryFormat::Follow(const Announced& others, Instant time) {
   const uint32_t all_read = storage::FormatThatAllRead(config_->reads_upto, others);
   if (all_read <= now_ || time < not_before_) return;
   if (absl::Status raised = Raise(all_read); !raised.ok()) {
@@ -63,7 +63,7 @@ void FolderFormat::Follow(const Announced& others, Instant time) {
       all_read);
 }
 
-std::vector<NodeId> FolderFormat::Awaited(const Announced& others) const {
+std::vector<NodeId> DirectoryFormat::Awaited(const Announced& others) const {
   std::vector<NodeId> awaited;
   if (now_ == config_->reads_upto) return awaited;
   for (const auto& [node, reads_upto] : others) {

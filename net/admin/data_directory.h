@@ -1,7 +1,7 @@
 // Interprets a path on the command line: a node's data directory with a subdirectory for each
 // shard, the directory of one shard, or one file in it.
-#ifndef PAXOSSTORE_NET_ADMIN_DATA_FOLDER_H_
-#define PAXOSSTORE_NET_ADMIN_DATA_FOLDER_H_
+#ifndef PAXOSSTORE_NET_ADMIN_DATA_DIRECTORY_H_
+#define PAXOSSTORE_NET_ADMIN_DATA_DIRECTORY_H_
 
 #include <optional>
 #include <string>
@@ -25,4 +25,4 @@ std::optional<int> NodeAtWork(const std::string& shard);
 
 }  // namespace paxosstore::admin
 
-#endif  // PAXOSSTORE_NET_ADMIN_DATA_FOLDER_H_
+#endif  // PAXOSSTORE_NET_ADMIN_DATA_DIRECTORY_H_

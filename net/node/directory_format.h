@@ -2,8 +2,8 @@
 //
 // A newer binary keeps the format of the older one until all nodes of the cluster read the newer
 // format. Until then, each node can be downgraded. storage/FORMAT.md has the steps.
-#ifndef PAXOSSTORE_NET_NODE_FOLDER_FORMAT_H_
-#define PAXOSSTORE_NET_NODE_FOLDER_FORMAT_H_
+#ifndef PAXOSSTORE_NET_NODE_DIRECTORY_FORMAT_H_
+#define PAXOSSTORE_NET_NODE_DIRECTORY_FORMAT_H_
 
 #include <atomic>
 #include <cstdint>
@@ -22,14 +22,14 @@ class logger;
 
 namespace paxosstore {
 
-class FolderFormat {
+class DirectoryFormat {
  public:
   using Announced = storage::AnnouncedFormats;
 
   // `config` must outlive this object.
-  FolderFormat(const NodeConfig* config, std::shared_ptr<spdlog::logger> log);
+  DirectoryFormat(const NodeConfig* config, std::shared_ptr<spdlog::logger> log);
 
-  // Claims the data directory with ClaimDataFolder. Call this first.
+  // Claims the data directory with ClaimDataDirectory. Call this first.
   [[nodiscard]] absl::Status ClaimFolder();
   // Raises the format if it is too old for this binary to write. Call this next, when the directory
   // is known to be valid, and before anything is written.
@@ -58,4 +58,4 @@ class FolderFormat {
 
 }  // namespace paxosstore
 
-#endif  // PAXOSSTORE_NET_NODE_FOLDER_FORMAT_H_
+#endif  // PAXOSSTORE_NET_NODE_DIRECTORY_FORMAT_H_

@@ -4,8 +4,8 @@
 //
 // The file also records that the replica is being deleted, so a restart never opens a partly
 // deleted replica.
-#ifndef PAXOSSTORE_CORE_FORWARD_SHARD_FOLDER_H_
-#define PAXOSSTORE_CORE_FORWARD_SHARD_FOLDER_H_
+#ifndef PAXOSSTORE_CORE_FORWARD_SHARD_DIRECTORY_H_
+#define PAXOSSTORE_CORE_FORWARD_SHARD_DIRECTORY_H_
 
 #include <memory>
 #include <string>
@@ -17,7 +17,7 @@
 
 namespace paxosstore {
 
-class ShardFolder {
+class ShardDirectory {
  public:
   static constexpr std::string_view kFile = "route";
   // Returns whether a file belongs to the replica. Only such files are deleted.
@@ -25,10 +25,10 @@ class ShardFolder {
 
   // Reads the shard's membership configuration from the file `route` on `disk`. A damaged file is
   // treated as one that names no members. `is_replica_file` selects the files that Delete removes.
-  ShardFolder(Disk* disk, IsReplicaFile is_replica_file);
-  ~ShardFolder() { *alive_ = false; }
-  ShardFolder(const ShardFolder&) = delete;
-  ShardFolder& operator=(const ShardFolder&) = delete;
+  ShardDirectory(Disk* disk, IsReplicaFile is_replica_file);
+  ~ShardDirectory() { *alive_ = false; }
+  ShardDirectory(const ShardDirectory&) = delete;
+  ShardDirectory& operator=(const ShardDirectory&) = delete;
 
   // Whether the file `route`, which stores the shard's configuration, existed at startup.
   bool had_file() const { return had_file_; }
@@ -71,4 +71,4 @@ class ShardFolder {
 
 }  // namespace paxosstore
 
-#endif  // PAXOSSTORE_CORE_FORWARD_SHARD_FOLDER_H_
+#endif  // PAXOSSTORE_CORE_FORWARD_SHARD_DIRECTORY_H_

@@ -1,10 +1,10 @@
-#include "net/transport/founding.h"
+#include "net/transport/bootstrap.h"
 
 #include <algorithm>
 
 namespace paxosstore::net {
 
-std::string Founding::Meet(NodeId node, FoundingId its) {
+std::string Bootstrap::Meet(NodeId node, BootstrapId its) {
   told_[node] = its;
   if (!its.is_settled) return {};
   if (!id_.is_settled && MayTakeFrom(node)) Settle(its.number);
@@ -13,31 +13,31 @@ std::string Founding::Meet(NodeId node, FoundingId its) {
          "data folders of the wrong one away";
 }
 
-void Founding::SetMembers(std::vector<NodeId> members, NodeId first_founder) {
-  first_founder_ = first_founder;
+void Bootstrap::SetMembers(std::vector<NodeId> members, NodeId first_initial_member) {
+  first_initial_member_ = first_initial_member;
   members_ = std::move(members);
 }
 
-void Founding::SettleIfFirst() {
-  if (id_.is_settled || self_ != first_founder_ || !IsMember(self_)) return;
+void Bootstrap::SettleIfFirst() {
+  if (id_.is_settled || self_ != first_initial_member_ || !IsMember(self_)) return;
   const auto has_none = [this](NodeId node) { return node == self_ || HasNone(node); };
   if (std::ranges::all_of(members_, has_none)) Settle(id_.number);
 }
 
-bool Founding::IsLackedBy(NodeId node) const { return id_.is_settled && HasNone(node); }
+bool Bootstrap::IsLackedBy(NodeId node) const { return id_.is_settled && HasNone(node); }
 
-bool Founding::IsMember(NodeId node) const { return std::ranges::count(members_, node) > 0; }
+bool Bootstrap::IsMember(NodeId node) const { return std::ranges::count(members_, node) > 0; }
 
-bool Founding::MayTakeFrom(NodeId node) const {
-  return node == first_founder_ ? IsMember(self_) || !IsMember(node) : IsMember(node);
+bool Bootstrap::MayTakeFrom(NodeId node) const {
+  return node == first_initial_member_ ? IsMember(self_) || !IsMember(node) : IsMember(node);
 }
 
-bool Founding::HasNone(NodeId node) const {
+bool Bootstrap::HasNone(NodeId node) const {
   const auto told = told_.find(node);
   return told != told_.end() && told->second.number != 0 && !told->second.is_settled;
 }
 
-void Founding::Settle(uint64_t number) {
+void Bootstrap::Settle(uint64_t number) {
   id_ = {number, /*is_settled=*/true};
   keep_(id_);
 }

@@ -1,4 +1,4 @@
-#include "net/node/folder_format.h"
+#include "net/node/directory_format.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -21,9 +21,9 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
 
-class FolderFormatTest : public testing::Test {
+class DirectoryFormatTest : public testing::Test {
  protected:
-  FolderFormatTest() {
+  DirectoryFormatTest() {
     std::filesystem::create_directories(folder_);
     config_.cluster = "shop";
     config_.self = NodeId(1);
@@ -31,13 +31,13 @@ class FolderFormatTest : public testing::Test {
     config_.data_dir = folder_;
     config_.reads_upto = kDataFormat + 2;
   }
-  ~FolderFormatTest() override { std::filesystem::remove_all(folder_); }
+  ~DirectoryFormatTest() override { std::filesystem::remove_all(folder_); }
 
   std::string Identity() const {
     std::ifstream in(folder_ + "/IDENTITY");
     return std::string(std::istreambuf_iterator<char>(in), {});
   }
-  static FolderFormat::Announced Others(uint32_t second, uint32_t third) {
+  static DirectoryFormat::Announced Others(uint32_t second, uint32_t third) {
     return {{NodeId(2), second}, {NodeId(3), third}};
   }
 
@@ -48,8 +48,8 @@ class FolderFormatTest : public testing::Test {
   NodeConfig config_;
 };
 
-TEST_F(FolderFormatTest, RisesToWhatAllNodesReadAndNoFurther) {
-  FolderFormat format(&config_, log_);
+TEST_F(DirectoryFormatTest, RisesToWhatAllNodesReadAndNoFurther) {
+  DirectoryFormat format(&config_, log_);
   ASSERT_TRUE(format.ClaimFolder().ok());
   ASSERT_TRUE(format.LeaveUnwritable().ok());
   EXPECT_EQ(format.now(), storage::kOldestWrittenDataFormat) << "others may have an older program";
@@ -69,8 +69,8 @@ TEST_F(FolderFormatTest, RisesToWhatAllNodesReadAndNoFurther) {
   EXPECT_THAT(format.Awaited(Others(kDataFormat, 0)), IsEmpty());
 }
 
-TEST_F(FolderFormatTest, NothingIsWrittenInAFormatThatIsNotDurable) {
-  FolderFormat format(&config_, log_);
+TEST_F(DirectoryFormatTest, NothingIsWrittenInAFormatThatIsNotDurable) {
+  DirectoryFormat format(&config_, log_);
   ASSERT_TRUE(format.ClaimFolder().ok());
   const auto all = Others(kDataFormat + 2, kDataFormat + 2);
   std::filesystem::create_directory(folder_ + "/IDENTITY.new");  // in the way

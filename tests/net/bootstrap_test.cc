@@ -1,4 +1,4 @@
-#include "net/transport/founding.h"
+#include "net/transport/bootstrap.h"
 
 #include <gtest/gtest.h>
 
@@ -16,108 +16,110 @@ namespace {
 constexpr NodeId n1(1), n2(2), n3(3), n4(4);
 
 struct Node {
-  Node(NodeId self, FoundingId own) : founding(self, own, [this](FoundingId id) { kept = id; }) {
-    founding.SetMembers({n1, n2, n3}, n1);
+  Node(NodeId self, BootstrapId own) : bootstrap(self, own, [this](BootstrapId id) { kept = id; }) {
+    bootstrap.SetMembers({n1, n2, n3}, n1);
   }
 
   bool Settles() {
-    founding.SettleIfFirst();
-    return founding.id().is_settled;
+    bootstrap.SettleIfFirst();
+    return bootstrap.id().is_settled;
   }
 
-  FoundingId kept;
-  Founding founding;
+  BootstrapId kept;
+  Bootstrap bootstrap;
 };
 
-TEST(Founding, TheFirstFounderSettlesWhenItHasMetAllOthers) {
+TEST(Bootstrap, TheFirstInitialMemberSettlesWhenItHasMetAllOthers) {
   Node node(n1, {11});
-  EXPECT_EQ(node.founding.Meet(n2, {22}), "");
+  EXPECT_EQ(node.bootstrap.Meet(n2, {22}), "");
   EXPECT_FALSE(node.Settles()) << "node 3 may have the id of an existing cluster";
-  node.founding.Meet(n3, {33});
+  node.bootstrap.Meet(n3, {33});
   EXPECT_TRUE(node.Settles());
-  EXPECT_EQ(node.kept, (FoundingId{11, true}));
+  EXPECT_EQ(node.kept, (BootstrapId{11, true}));
 }
 
 // The first may have lost its disk since, and have another number.
-TEST(Founding, NobodyElseDoes) {
+TEST(Bootstrap, NobodyElseDoes) {
   Node node(n2, {22});
-  node.founding.Meet(n1, {11});
-  node.founding.Meet(n3, {33});
+  node.bootstrap.Meet(n1, {11});
+  node.bootstrap.Meet(n3, {33});
   EXPECT_FALSE(node.Settles());
 }
 
 // The id of the first may not have arrived yet.
-TEST(Founding, NobodyDoesAfterTheFirstHasGone) {
+TEST(Bootstrap, NobodyDoesAfterTheFirstHasGone) {
   Node first(n1, {11}), second(n2, {22});
-  first.founding.Meet(n2, {22});
+  first.bootstrap.Meet(n2, {22});
   for (Node* node : {&first, &second}) {
-    node->founding.Meet(n3, {33});
-    node->founding.SetMembers({n2, n3}, n1);
+    node->bootstrap.Meet(n3, {33});
+    node->bootstrap.SetMembers({n2, n3}, n1);
     EXPECT_FALSE(node->Settles());
   }
 }
 
-TEST(Founding, TheIdIsNotTakenFromANodeThatHoldsNothing) {
+TEST(Bootstrap, TheIdIsNotTakenFromANodeThatHoldsNothing) {
   Node node(n2, {22});
-  EXPECT_EQ(node.founding.Meet(n4, {7, true}), "");
+  EXPECT_EQ(node.bootstrap.Meet(n4, {7, true}), "");
   EXPECT_FALSE(node.Settles());
-  node.founding.SetMembers({n1, n2, n3, n4}, n1);  // it had lost its disk, and learns of the change
-  node.founding.Meet(n4, {7, true});
-  EXPECT_EQ(node.kept, (FoundingId{7, true}));
+  node.bootstrap.SetMembers({n1, n2, n3, n4},
+                            n1);  // it had lost its disk, and learns of the change
+  node.bootstrap.Meet(n4, {7, true});
+  EXPECT_EQ(node.kept, (BootstrapId{7, true}));
 }
 
-TEST(Founding, ANodeThatHoldsNothingWaitsUntilASecondMemberHasTheId) {
+TEST(Bootstrap, ANodeThatHoldsNothingWaitsUntilASecondMemberHasTheId) {
   Node node(n4, {44});
-  node.founding.Meet(n1, {7, true});
+  node.bootstrap.Meet(n1, {7, true});
   EXPECT_FALSE(node.Settles());
-  node.founding.Meet(n2, {8, true});  // node 1 has lost its disk
-  EXPECT_EQ(node.kept, (FoundingId{8, true}));
+  node.bootstrap.Meet(n2, {8, true});  // node 1 has lost its disk
+  EXPECT_EQ(node.kept, (BootstrapId{8, true}));
 }
 
-TEST(Founding, TheIdIsToldAgainToThoseWhoCanTakeItAndHaveNone) {
+TEST(Bootstrap, TheIdIsToldAgainToThoseWhoCanTakeItAndHaveNone) {
   Node node(n1, {7, true});
-  node.founding.Meet(n2, {22});
-  node.founding.Meet(n3, {});
-  EXPECT_TRUE(node.founding.IsLackedBy(n2));
-  EXPECT_FALSE(node.founding.IsLackedBy(n3));
-  node.founding.Meet(n2, {7, true});
-  EXPECT_FALSE(node.founding.IsLackedBy(n2));
+  node.bootstrap.Meet(n2, {22});
+  node.bootstrap.Meet(n3, {});
+  EXPECT_TRUE(node.bootstrap.IsLackedBy(n2));
+  EXPECT_FALSE(node.bootstrap.IsLackedBy(n3));
+  node.bootstrap.Meet(n2, {7, true});
+  EXPECT_FALSE(node.bootstrap.IsLackedBy(n2));
 }
 
-TEST(Founding, ButFromTheFirstFounderAfterItHasGone) {
+TEST(Bootstrap, ButFromTheFirstInitialMemberAfterItHasGone) {
   Node node(n2, {22});
-  node.founding.SetMembers({n2, n3}, n1);
-  node.founding.Meet(n1, {7, true});
-  EXPECT_EQ(node.kept, (FoundingId{7, true}));
+  node.bootstrap.SetMembers({n2, n3}, n1);
+  node.bootstrap.Meet(n1, {7, true});
+  EXPECT_EQ(node.kept, (BootstrapId{7, true}));
 }
 
-TEST(Founding, ANodeThatHasLostItsDiskTakesTheSettledId) {
+TEST(Bootstrap, ANodeThatHasLostItsDiskTakesTheSettledId) {
   Node node(n1, {11});
-  node.founding.Meet(n2, {22});
-  EXPECT_EQ(node.founding.Meet(n3, {7, true}), "");
+  node.bootstrap.Meet(n2, {22});
+  EXPECT_EQ(node.bootstrap.Meet(n3, {7, true}), "");
   EXPECT_TRUE(node.Settles());
-  EXPECT_EQ(node.kept, (FoundingId{7, true}));
+  EXPECT_EQ(node.kept, (BootstrapId{7, true}));
 }
 
-TEST(Founding, OnlySettledIdsThatDifferAreRefused) {
+TEST(Bootstrap, OnlySettledIdsThatDifferAreRefused) {
   Node node(n1, {7, true});
-  EXPECT_EQ(node.founding.Meet(n2, {7, true}), "");
-  EXPECT_EQ(node.founding.Meet(n2, {8}), "");
-  EXPECT_EQ(node.founding.Meet(n2, {}), "");
-  EXPECT_NE(node.founding.Meet(n2, {8, true}), "");
-  EXPECT_EQ(node.founding.id(), (FoundingId{7, true}));
+  EXPECT_EQ(node.bootstrap.Meet(n2, {7, true}), "");
+  EXPECT_EQ(node.bootstrap.Meet(n2, {8}), "");
+  EXPECT_EQ(node.bootstrap.Meet(n2, {}), "");
+  EXPECT_NE(node.bootstrap.Meet(n2, {8, true}), "");
+  EXPECT_EQ(node.bootstrap.id(), (BootstrapId{7, true}));
 }
 
 // Its folder may have an id that it cannot tell.
-TEST(Founding, NothingIsSettledWhileAMemberRunsAnOlderProgram) {
+TEST(Bootstrap, NothingIsSettledWhileAMemberRunsAnOlderProgram) {
   Node node(n1, {11});
-  node.founding.Meet(n2, {22});
-  node.founding.Meet(n3, {});
+  node.bootstrap.Meet(n2, {22});
+  node.bootstrap.Meet(n3, {});
   EXPECT_FALSE(node.Settles());
 }
 
-// Three founders and two further nodes. These are added, the first founder goes, nodes hear of that
-// late, and disks are lost: the next one when the node before has met all members again.
+// Three initial members and two further nodes. These are added, the first initial member goes,
+// nodes hear of that late, and disks are lost: the next one when the node before has met all
+// members again.
 class World {
  public:
   explicit World(uint64_t seed) : random_(seed) {
@@ -144,7 +146,7 @@ class World {
 
   void BeginEmpty(NodeId node) {
     nodes_.erase(node);
-    nodes_.try_emplace(node, node, FoundingId{++proposals_}, [](FoundingId) {});
+    nodes_.try_emplace(node, node, BootstrapId{++proposals_}, [](BootstrapId) {});
     nodes_.at(node).SetMembers(members_, n1);
   }
   void LoseDisk(NodeId node) {
@@ -169,7 +171,7 @@ class World {
   }
 
   std::mt19937_64 random_;
-  std::map<NodeId, Founding> nodes_;
+  std::map<NodeId, Bootstrap> nodes_;
   std::vector<NodeId> members_ = {n1, n2, n3};
   std::optional<NodeId> recovering_;
   std::set<NodeId> unmet_;  // by it
@@ -177,7 +179,7 @@ class World {
   std::string story_;
 };
 
-TEST(Founding, NodesOfOneClusterNeverRefuseEachOther) {
+TEST(Bootstrap, NodesOfOneClusterNeverRefuseEachOther) {
   constexpr uint64_t kSeeds = 20'000;
   uint64_t complete = 0;
   for (uint64_t seed = 0; seed < kSeeds; ++seed) {

@@ -1,4 +1,4 @@
-#include "core/forward/shard_folder.h"
+#include "core/forward/shard_directory.h"
 
 #include <algorithm>
 #include <utility>
@@ -15,7 +15,7 @@ constexpr std::string_view kDraft = "route-new", kMagic = "\x89PXRTE01";
 
 }  // namespace
 
-ShardFolder::ShardFolder(Disk* disk, IsReplicaFile is_replica_file)
+ShardDirectory::ShardDirectory(Disk* disk, IsReplicaFile is_replica_file)
     : disk_(disk), is_replica_file_(is_replica_file) {
   const absl::StatusOr<std::unique_ptr<File>> file = disk->Open(kFile, OpenMode::kExisting);
   had_file_ = !absl::IsNotFound(file.status()) && !PLANTED_BUG(kRouteForgotten);
@@ -31,7 +31,7 @@ ShardFolder::ShardFolder(Disk* disk, IsReplicaFile is_replica_file)
   if (deletes && members_.changed() && !PLANTED_BUG(kHalfAReplicaOpened)) phase_ = Phase::kDeletes;
 }
 
-std::string ShardFolder::Bytes() const {
+std::string ShardDirectory::Bytes() const {
   std::string checked, bytes(kMagic);
   PutVarint(checked, phase_ == Phase::kDeletes ? 1 : 0);
   checked += Encode(members_);
@@ -39,29 +39,29 @@ std::string ShardFolder::Bytes() const {
   return bytes + checked;
 }
 
-bool ShardFolder::HasReplica() const {
+bool ShardDirectory::HasReplica() const {
   const absl::StatusOr<std::vector<std::string>> names = disk_->List();
   return !names.ok() || std::ranges::any_of(*names, is_replica_file_);
 }
 
-void ShardFolder::Remember(const Configuration& members) {
+void ShardDirectory::Remember(const Configuration& members) {
   members_ = members;
   Continue();
 }
 
-void ShardFolder::Delete() {
+void ShardDirectory::Delete() {
   phase_ = Phase::kDeletes;
   Continue();
 }
 
-void ShardFolder::Continue() {
+void ShardDirectory::Continue() {
   if (syncing_ || !members_.changed()) return;
   if (durable_ != Bytes()) return Write();
   if (phase_ == Phase::kDeletes) return RemoveOne();
   phase_ = Phase::kKeeps;
 }
 
-void ShardFolder::Write() {
+void ShardDirectory::Write() {
   durable_.clear();
   // After a crash, the name of an old draft may still refer to the file that it was renamed to.
   disk_->Remove(kDraft).IgnoreError();
@@ -78,7 +78,7 @@ void ShardFolder::Write() {
 
 // Files are removed one at a time, because removing a large file takes long and other shards share
 // this thread.
-void ShardFolder::RemoveOne() {
+void ShardDirectory::RemoveOne() {
   const absl::StatusOr<std::vector<std::string>> names = disk_->List();
   if (!names.ok()) return;
   const auto next = std::ranges::find_if(*names, is_replica_file_);
@@ -86,7 +86,7 @@ void ShardFolder::RemoveOne() {
   if (disk_->Remove(*next).ok()) SyncNames([] {});
 }
 
-void ShardFolder::SyncNames(absl::AnyInvocable<void()> then) {
+void ShardDirectory::SyncNames(absl::AnyInvocable<void()> then) {
   syncing_ = true;
   disk_->SyncDirectory(
       [this, alive = alive_, then = std::move(then)](const absl::Status& synced) mutable {

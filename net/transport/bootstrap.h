@@ -2,7 +2,7 @@
 //
 // Nodes that all start with empty data directories bootstrap a new cluster, even if their disks are
 // merely not mounted. If a directory of the earlier cluster joined the new one, its entries would
-// be taken as chosen and replace what clients have written since. So each bootstrap ("founding") of
+// be taken as chosen and replace what clients have written since. So each bootstrap of
 // a shard has a random id.
 //
 // Only the first initial member creates the id. It does so once it votes, has met all other
@@ -14,8 +14,8 @@
 // If the first initial member loses its disk, it creates another id, unless a member has the
 // original one. So a non-member waits until another member has the id. An id that arrives too early
 // is not adopted later, since its sender may be gone by then. The sender repeats it instead.
-#ifndef PAXOSSTORE_NET_TRANSPORT_FOUNDING_H_
-#define PAXOSSTORE_NET_TRANSPORT_FOUNDING_H_
+#ifndef PAXOSSTORE_NET_TRANSPORT_BOOTSTRAP_H_
+#define PAXOSSTORE_NET_TRANSPORT_BOOTSTRAP_H_
 
 #include <cstdint>
 #include <map>
@@ -29,18 +29,18 @@
 
 namespace paxosstore::net {
 
-class Founding {
+class Bootstrap {
  public:
   // `own` is the settled id, or a random proposal. `keep` makes the id durable when it is settled.
-  Founding(NodeId self, FoundingId own, absl::AnyInvocable<void(FoundingId)> keep)
+  Bootstrap(NodeId self, BootstrapId own, absl::AnyInvocable<void(BootstrapId)> keep)
       : self_(self), id_(own), keep_(std::move(keep)) {}
 
-  const FoundingId& id() const { return id_; }
+  const BootstrapId& id() const { return id_; }
   // Records the id that an authenticated node has announced, and adopts it if allowed. Returns the
   // reason to refuse the node, or an empty string.
-  std::string Meet(NodeId node, FoundingId its);
+  std::string Meet(NodeId node, BootstrapId its);
   // Sets the members of the shard, as far as this node knows them.
-  void SetMembers(std::vector<NodeId> members, NodeId first_founder);
+  void SetMembers(std::vector<NodeId> members, NodeId first_initial_member);
   // Settles the id if this node is the first initial member and no other member has an id. Call
   // this periodically while this node votes.
   void SettleIfFirst();
@@ -55,14 +55,14 @@ class Founding {
   void Settle(uint64_t number);
 
   const NodeId self_;
-  FoundingId id_;
+  BootstrapId id_;
   std::vector<NodeId> members_;
-  NodeId first_founder_;
+  NodeId first_initial_member_;
   // The id that each node has announced. Number 0 means an older version, which announces none.
-  std::map<NodeId, FoundingId> told_;
-  absl::AnyInvocable<void(FoundingId)> keep_;
+  std::map<NodeId, BootstrapId> told_;
+  absl::AnyInvocable<void(BootstrapId)> keep_;
 };
 
 }  // namespace paxosstore::net
 
-#endif  // PAXOSSTORE_NET_TRANSPORT_FOUNDING_H_
+#endif  // PAXOSSTORE_NET_TRANSPORT_BOOTSTRAP_H_

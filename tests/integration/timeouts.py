@@ -3,7 +3,7 @@
 import os
 
 SLOWNESS = int(os.environ.get("PAXOSSTORE_SLOWNESS", "1"))
-PATIENCE = 30.0 * SLOWNESS  # for something to happen
+TIMEOUT = 30.0 * SLOWNESS  # for something to happen
 ANSWER = 5.0 * SLOWNESS  # for one answer of a node
 REQUESTS = f'consensus {{ request_timeout: "{3 * SLOWNESS}s" }}\n'  # as long the nodes try, in their configuration
 BUSY_PEERS = f"peers {{ silent_heartbeats: {6 * SLOWNESS} }}"  # where one command takes long, its node is not given up sooner

@@ -1,4 +1,4 @@
-#include "net/admin/data_folder.h"
+#include "net/admin/data_directory.h"
 
 #include <fcntl.h>
 #include <sys/file.h>
