@@ -4,6 +4,7 @@
 #include <memory>
 #include <vector>
 
+#include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/model/reply_codec.h"
@@ -15,6 +16,7 @@ Fetches::~Fetches() {
 }
 
 void Fetches::Receive(NodeId from, uint64_t number, const ForwardReply& reply, bool is_wanted) {
+  CHECK(reply.piece.has_value());
   const ForwardReply::Piece& piece = *reply.piece;
   const auto found = fetches_.find(number);
   if (found != fetches_.end() && found->second.from == from &&

@@ -57,6 +57,10 @@ class Fetches {
   void Cancel(uint64_t number);
   bool Has(uint64_t number) const { return fetches_.contains(number); }
 
+  // Checks that each fetch is incomplete and has a timer exactly while a piece is requested, and
+  // that the requested bytes are counted and bounded.
+  void CheckInvariants() const;
+
  private:
   struct Fetch {
     NodeId from;

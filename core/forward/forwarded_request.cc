@@ -2,9 +2,11 @@
 
 #include <algorithm>
 
+#include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/forward/fetches.h"
 #include "core/replica/requests/change_watch.h"
+#include "core/runtime/backoff.h"
 
 namespace paxosstore {
 namespace {
@@ -22,15 +24,18 @@ constexpr uint64_t kLargeBytes = 16 << 10;
 // may accept soon while the silent one is dead. It stays small enough to ask all replicas within
 // the timeout of the request.
 Duration ForwardedRequest::Timeout(Duration usual, Duration timeout) const {
+  CHECK_GT(position, 0u);
   const size_t replicas = order.size();
   const size_t round = std::min((position - 1) / replicas, kDoublingsMax);
-  const Duration grown = usual * (int64_t{1} << (had_setback ? 1 : 3) * round);
-  const Duration most = timeout / static_cast<int64_t>(replicas + 1);
+  ExponentialBackoff backoff{usual, timeout / static_cast<int64_t>(replicas + 1),
+                             /*factor=*/had_setback ? 2 : 8};
+  if (PLANTED_BUG(kPatienceGrowsForEver) && round > 0) backoff.most = Seconds(86'400);
   const Duration held = query.newer_than.has_value() ? ChangeWatch::kMost : Duration();
-  return (PLANTED_BUG(kPatienceGrowsForEver) && round > 0 ? grown : std::min(grown, most)) + held;
+  return backoff.At(round) + held;
 }
 
 void ForwardedRequest::Restart() {
+  CHECK(in_doubt.none());
   maybe_done = false;
   query.request.id.first = true;
   query.request.id.token = 0;  // The token may have been ahead of the cluster's time.
@@ -41,11 +46,12 @@ bool ForwardedRequest::IsProbed() const {
          BytesOf(query.request) <= kLargeBytes && !PLANTED_BUG(kDeadTakenForBusy);
 }
 
-Duration ForwardedRequest::Await(Probes& probes, Instant now, Duration usual, Duration timeout) {
+Duration ForwardedRequest::Await(FailureDetector& detector, Network& network, Instant now,
+                                 Duration usual, Duration timeout) {
   if (now >= timeout_at) timeout_at = now + Timeout(usual, timeout);
   if (!IsProbed()) return timeout_at - now;
-  probes.Probe(asked, query.request.object, usual);
-  return std::min(timeout_at - now, probes.TimeoutFor(asked));
+  SendProbe(detector, network, asked, query.request.object, usual, now);
+  return std::min(timeout_at - now, detector.Timeout(asked));
 }
 
 // A large value may be in transit for long, and sending another copy would delay it further. Also,

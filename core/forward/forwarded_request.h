@@ -7,9 +7,9 @@
 #include <cstdint>
 
 #include "core/cluster/placement.h"
+#include "core/forward/probes.h"
 #include "core/messages/message.h"
-#include "core/peers/circuit_breaker.h"
-#include "core/peers/probes.h"
+#include "core/peers/failure_detector.h"
 #include "core/runtime/executor.h"
 #include "core/runtime/network.h"
 
@@ -23,6 +23,10 @@ struct ForwardedRequest {
   bool CanAskNext(const Network& network) const {
     return network.Connected(order[position % order.size()]);
   }
+  FailureDetector::Service service() const {
+    return writes ? FailureDetector::Service::kWrites : FailureDetector::Service::kReads;
+  }
+  // Returns whether the request is a write that some attempt may have executed.
   bool MayHaveActed() const { return writes && (maybe_done || in_doubt.any()); }
   // Prepares to resend a write that was rejected as too old for the object's deduplication window.
   // Marks it as a first attempt (RequestId::first), which the replica need not check against
@@ -39,7 +43,8 @@ struct ForwardedRequest {
   // Returns the delay from `now` until the current attempt must be checked again: when the attempt
   // or a liveness probe times out. If IsProbed(), also probes the asked replica. `usual` is that
   // replica's normal timeout, and `timeout` is the timeout of the whole request.
-  Duration Await(Probes& probes, Instant now, Duration usual, Duration timeout);
+  Duration Await(FailureDetector& detector, Network& network, Instant now, Duration usual,
+                 Duration timeout);
   // Called when the current attempt has timed out. Returns true if the replica may still be
   // receiving or executing the request, so that waiting longer is better than failing over.
   // `timeout` is the timeout of the whole request.
@@ -59,10 +64,6 @@ struct ForwardedRequest {
   NodeId asked;  // the replica whose answer is awaited; 0 if there is none
   Instant asked_at, timeout_at;
   bool writes = false;
-  // Tracks which replicas have recently failed or been slow, so that they are not asked first.
-  // Points to the Forwarder's breaker for writes if this request writes, and to that for reads
-  // otherwise.
-  CircuitBreaker* breaker = nullptr;
   bool named_here = false;
   // True if an earlier attempt may have been executed: it timed out, lost its connection or its
   // answer, or was answered with Outcome::kUnknown.
@@ -74,6 +75,10 @@ struct ForwardedRequest {
   // refused or expired, so that it may have taken effect.
   std::bitset<kAttemptsMax> in_doubt;
   TimerId timer;
+
+  // Checks that the request is unanswered and was sent, that it waits only for a replica of its
+  // object, and that a write has an id with which it can be retried.
+  void CheckInvariants() const;
 };
 
 }  // namespace paxosstore

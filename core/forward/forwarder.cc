@@ -6,13 +6,16 @@
 #include <utility>
 #include <variant>
 
+#include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/forward/stop_notices.h"
+#include "core/runtime/backoff.h"
 
 namespace paxosstore {
 namespace {
 
-constexpr Duration kAfterAll = Milliseconds(5);
+// The pause after each pass over all replicas.
+constexpr auto kAfterAll = ExponentialBackoff::Doubling(Milliseconds(5), kDoublingsMax);
 constexpr Duration kAfterRefusedWatch = Milliseconds(50);
 constexpr Duration kListAgainAfter = Milliseconds(60);
 // How long to wait for a slow replica's answer when nothing else can reveal the outcome of a write.
@@ -74,7 +77,7 @@ Forwarder::Forwarder(Context context, Duration request_timeout)
   }
   context_.network->SetHandler([this](NodeId from, const Frame& frame) {
     const auto& message = static_cast<const Message&>(*frame);
-    probes_.Receive(from, message);
+    ReportMessage(detector_, from, message, context_.clock->Now());
     if (const auto* reply = std::get_if<ForwardReply>(&message.body)) Receive(from, *reply);
     if (message.configuration != context_.route->members.id) return;
     if (const auto* reply = std::get_if<ListReply>(&message.body)) listing_.Receive(from, *reply);
@@ -176,7 +179,7 @@ void Forwarder::Forward(Request request, std::optional<EntryId> newer_than, Resu
   const uint64_t number = ++last_number_;
   ForwardedRequest& forwarded = forwarded_[number];
   forwarded.writes = MayWrite(request);
-  forwarded.breaker = forwarded.writes ? &for_writes_ : &for_reads_;
+
   forwarded.named_here = forwarded.writes && request.id.client == ClientId(0);
   if (forwarded.named_here) request.id = names_.Take(request.object);
   request.waiter = 0;
@@ -194,9 +197,11 @@ void Forwarder::AskFirst(uint64_t number) {
   forwarded.position = 0;
   const bool moves_on_soon =
       !forwarded.query.request.id.first && !forwarded.query.newer_than.has_value();
-  forwarded.breaker->Arrange(forwarded.order, /*may_try=*/moves_on_soon, context_.clock->Now());
-  if (probes_.IsSilent(forwarded.order.front()) && !PLANTED_BUG(kPassedOnToSilent)) {
-    probes_.Probe(forwarded.order.front(), forwarded.query.request.object, /*usual=*/{});
+  const Instant now = context_.clock->Now();
+  detector_.Arrange(forwarded.order, forwarded.service(), /*may_try=*/moves_on_soon, now);
+  if (HasMissedProbe(detector_, forwarded.order.front(), now) && !PLANTED_BUG(kPassedOnToSilent)) {
+    SendProbe(detector_, *context_.network, forwarded.order.front(), forwarded.query.request.object,
+              /*usual=*/{}, now);
     std::rotate(forwarded.order.begin(), forwarded.order.begin() + 1, forwarded.order.end());
   }
   if (std::ranges::any_of(forwarded.order, std::cref(context_.is_stopping)))
@@ -232,25 +237,27 @@ void Forwarder::Ask(uint64_t number) {
   }
   context_.network->Send(forwarded.asked, std::make_shared<const Message>(std::move(query)));
   const Duration wait =
-      forwarded.Await(probes_, forwarded.asked_at, rtt_.For(forwarded.asked), request_timeout_);
+      forwarded.Await(detector_, *context_.network, forwarded.asked_at,
+                      detector_.request_time().For(forwarded.asked), request_timeout_);
   forwarded.timer = context_.executor->After(wait, [this, number] { OnTimer(number); });
 }
 
 void Forwarder::OnTimer(uint64_t number) {
   ForwardedRequest& forwarded = forwarded_.at(number);
   const Instant now = context_.clock->Now();
-  const Duration usual = rtt_.For(forwarded.asked);
-  if (!forwarded.IsProbed() || !probes_.IsSilent(forwarded.asked)) {
+  const Duration usual = detector_.request_time().For(forwarded.asked);
+  if (!forwarded.IsProbed() || !HasMissedProbe(detector_, forwarded.asked, now)) {
     if (now < forwarded.timeout_at ||
         forwarded.MayBeAtWork(*context_.network, now, request_timeout_)) {
-      forwarded.timer =
-          context_.executor->After(forwarded.Await(probes_, now, usual, request_timeout_),
-                                   [this, number] { OnTimer(number); });
+      forwarded.timer = context_.executor->After(
+          forwarded.Await(detector_, *context_.network, now, usual, request_timeout_),
+          [this, number] { OnTimer(number); });
       return;
     }
-    rtt_.NoteLate(forwarded.asked);
-    forwarded.breaker->OnFailure(forwarded.asked, forwarded.asked_at, now);
-    probes_.Probe(forwarded.asked, forwarded.query.request.object, usual);
+    detector_.request_time().NoteLate(forwarded.asked);
+    detector_.OnFailure(forwarded.asked, forwarded.service(), forwarded.asked_at, now);
+    SendProbe(detector_, *context_.network, forwarded.asked, forwarded.query.request.object, usual,
+              now);
   }
   forwarded.maybe_done = true;
   GiveUpAttempt(number);
@@ -294,8 +301,7 @@ void Forwarder::AskNext(uint64_t number, const Result& because) {
   const bool all_refuse = all_asked && !forwarded.maybe_done;
   if (!all_refuse && in_time) {
     if (!all_asked) return Ask(number);
-    const size_t round = std::min(forwarded.position / replicas, kDoublingsMax);
-    forwarded.timer = context_.executor->After(kAfterAll * (int64_t{1} << round),
+    forwarded.timer = context_.executor->After(kAfterAll.At(forwarded.position / replicas),
                                                [this, number] { Ask(number); });
     return;
   }
@@ -317,10 +323,10 @@ void Forwarder::Receive(NodeId from, const ForwardReply& reply) {
   const uint64_t attempt = reply.round % kAttemptsMax;
   const bool newest = attempt == (forwarded.attempts - 1) % kAttemptsMax;
   if (newest && !forwarded.query.newer_than.has_value() && !reply.ticket.has_value()) {
-    rtt_.Note(from, context_.clock->Now() - forwarded.asked_at);
+    detector_.request_time().Note(from, context_.clock->Now() - forwarded.asked_at);
     // A refusal does not show that the replica is healthy: it is fast even with a stalled disk.
     if (reply.result.outcome == Outcome::kOk)
-      forwarded.breaker->OnAnswer(from, context_.clock->Now());
+      detector_.OnServed(from, forwarded.service(), context_.clock->Now());
   }
   const Result& result = reply.result;
   forwarded.had_setback = true;  // irrelevant if the request ends now
@@ -348,7 +354,7 @@ void Forwarder::Receive(NodeId from, const ForwardReply& reply) {
       // The other replicas would refuse it too, so only an earlier attempt can still succeed.
       if (result.for_good && newest) return AwaitLateAnswer(number, result.reason);
       if (newest && !reply.ticket.has_value())
-        forwarded.breaker->OnFailure(from, forwarded.asked_at, context_.clock->Now());
+        detector_.OnFailure(from, forwarded.service(), forwarded.asked_at, context_.clock->Now());
       break;
   }
   if (!newest) return;  // a later attempt has been sent already
@@ -365,7 +371,7 @@ void Forwarder::OnAtWork(uint64_t number, NodeId replica) {
   const auto place = std::ranges::find(forwarded.order, replica);
   if (place == forwarded.order.end() || PLANTED_BUG(kLongReadTimesOut)) return;
   if (!forwarded.had_setback) forwarded.begun = context_.clock->Now();
-  forwarded.breaker->OnAnswer(replica, context_.clock->Now());
+  detector_.OnServed(replica, forwarded.service(), context_.clock->Now());
   forwarded.position = static_cast<size_t>(place - forwarded.order.begin());
   forwarded.asked = replica;
   context_.executor->Cancel(forwarded.timer);
@@ -379,8 +385,9 @@ void Forwarder::OnPiece(NodeId from, uint64_t number, const ForwardReply& reply)
   if (!fetches_.Has(number)) return;
   ForwardedRequest& forwarded = forwarded_.at(number);
   const Instant now = context_.clock->Now();
-  if (std::exchange(forwarded.asked, NodeId()) == from) rtt_.Note(from, now - forwarded.asked_at);
-  forwarded.breaker->OnAnswer(from, now);
+  if (std::exchange(forwarded.asked, NodeId()) == from)
+    detector_.request_time().Note(from, now - forwarded.asked_at);
+  detector_.OnServed(from, forwarded.service(), now);
   context_.executor->Cancel(forwarded.timer);
 }
 
@@ -404,6 +411,7 @@ void Forwarder::AwaitLateAnswer(uint64_t number, const std::string& reason) {
 }
 
 void Forwarder::End(uint64_t number, Result result) {
+  CHECK(forwarded_.contains(number));
   const auto found = forwarded_.find(number);
   ForwardedRequest forwarded = std::move(found->second);
   forwarded_.erase(found);

@@ -3,8 +3,8 @@
 // Reads go first to the replica in the node's own zone. Writes go first to the object's preferred
 // replica, so that replicas do not compete. If a replica refuses, loses its connection, or takes
 // longer than usual, the next one is asked with the same request id, so no request takes effect
-// twice. Later requests do not wait again for a replica that is dead (core/peers/probes.h) or slow
-// (core/peers/circuit_breaker.h). A replica that is working on a long read reports this, and the
+// twice. Later requests do not wait again for a replica that is dead or slow
+// (core/peers/failure_detector.h). A replica that is working on a long read reports this, and the
 // forwarder keeps waiting for it. Large answers are fetched from one replica (fetches.h).
 //
 // A write without a request id gets one here. An object remembers only recent ids, so the id also
@@ -32,13 +32,12 @@
 #include "core/forward/fetches.h"
 #include "core/forward/forwarded_request.h"
 #include "core/forward/ordering_queue.h"
+#include "core/forward/probes.h"
 #include "core/forward/replay_guard.h"
 #include "core/forward/request_names.h"
 #include "core/messages/message.h"
 #include "core/messages/shard_service.h"
-#include "core/peers/circuit_breaker.h"
-#include "core/peers/probes.h"
-#include "core/peers/rtt_estimator.h"
+#include "core/peers/failure_detector.h"
 #include "core/replica/requests/object_listing.h"
 #include "core/replica/requests/waiting.h"
 #include "core/replica/shard.h"
@@ -81,12 +80,17 @@ class Forwarder final : public ShardService {
   // Call this when the shard's membership (Route::members) has changed. Open listings and watches
   // for object changes are then directed to the new replicas.
   void OnNewMembers();
+  // Returns whether an earlier request of the same connection for the same object is unanswered.
   bool HasEarlier(const Request& request) const { return ordering_.HasEarlier(request); }
   // Delays the forwarding of all requests with the same connection and object as `request` until
   // the returned function is called.
   // REQUIRES: !HasEarlier(request).
   Work Hold(const Request& request) { return ordering_.Hold(request); }
   uint64_t open() const { return forwarded_.size(); }
+
+  // Checks that no replica is asked while an answer is being fetched, and the invariants of the
+  // requests and the parts.
+  void CheckInvariants() const;
 
  private:
   void Begin(Request request, ResultFn done);
@@ -107,11 +111,7 @@ class Forwarder final : public ShardService {
 
   const Context context_;
   const Duration request_timeout_;
-  RttEstimator rtt_{Milliseconds(2), Milliseconds(200)};
-  Probes probes_{context_.clock, context_.network};
-  // Track which replicas have recently failed or been slow, so that they are not asked first. Reads
-  // and writes are tracked separately, because a replica with a slow disk still reads fast.
-  CircuitBreaker for_reads_, for_writes_;
+  FailureDetector detector_{kForwarderDetection};
   // The unanswered forwarded requests, keyed by a number that this node assigns. The messages of an
   // attempt carry number * kAttemptsMax + attempt as ForwardQuery::round.
   std::map<uint64_t, ForwardedRequest> forwarded_;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/check.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore {
@@ -17,6 +18,7 @@ void OrderingQueue::Add(Request request, ResultFn done) {
 }
 
 Work OrderingQueue::Hold(const Request& request) {
+  CHECK(!HasEarlier(request));
   const Name name{request.connection, request.object};
   lines_.try_emplace(name);
   return [this, name] { Next(name, /*has_failed=*/false); };

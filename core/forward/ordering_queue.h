@@ -38,6 +38,9 @@ class OrderingQueue {
   // returns its callback. Returns null if that request has already been started or is unknown.
   ResultFn Withdraw(const std::string& object, uint64_t waiter);
 
+  // Checks that only requests of a connection are queued, oldest first.
+  void CheckInvariants() const;
+
  private:
   using Name = std::pair<uint64_t, std::string>;
   struct Waiting {

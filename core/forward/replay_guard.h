@@ -39,6 +39,9 @@ class ReplayGuard {
   // should be handled, which happens at most once for each sender and serial number.
   [[nodiscard]] bool Admit(NodeId sender, uint64_t serial);
 
+  // Checks that the gaps of each sender are few, disjoint, and below its highest serial number.
+  void CheckInvariants() const;
+
  private:
   struct Seen {
     uint64_t highest = 0;
@@ -71,6 +74,9 @@ class Tickets {
   // Returns whether the caller should now ask `node` for its session (the id of its process). True
   // at most once per connection, and only while the session is unknown.
   bool ShouldAskForSession(NodeId node);
+
+  // Checks that a session is known only after a query of this process has asked for it.
+  void CheckInvariants() const;
 
  private:
   std::map<NodeId, Ticket> last_;

@@ -4,9 +4,11 @@
 #include <memory>
 #include <utility>
 
+#include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/cluster/members_object.h"
+#include "core/runtime/backoff.h"
 
 namespace paxosstore {
 namespace {
@@ -52,7 +54,10 @@ ShardContext ReplicaLifecycle::Complete(ShardContext context) {
   return context;
 }
 
-void ReplicaLifecycle::Attach(Shard* shard) { shard_ = shard; }
+void ReplicaLifecycle::Attach(Shard* shard) {
+  CHECK(opening());
+  shard_ = shard;
+}
 
 absl::StatusOr<uint64_t> ReplicaLifecycle::Prepare() {
   if (route_.NamesSelf()) return absl::UnavailableError("it has not heard of the last change yet");
@@ -123,7 +128,7 @@ void ReplicaLifecycle::PollAfter(Duration pause) {
 }
 
 void ReplicaLifecycle::Poll() {
-  PollAfter(std::min(std::max(pause_ * 2, kFirstPause), notify_every_));
+  PollAfter(ExponentialBackoff{kFirstPause, notify_every_}.After(pause_));
   for (const NodeId node : hooks_.audience()) {
     if (node != route_.self && route_.members.Find(node) == nullptr &&
         !PLANTED_BUG(kOutsidersNotTold))

@@ -87,6 +87,10 @@ class ReplicaLifecycle {
   // (the members that vote on configuration changes) are filled in.
   Membership membership() const;
 
+  // Checks that no replica is open while its files are being deleted, that the route is at least as
+  // new as the replica's configuration, and that only members count as having taken over.
+  void CheckInvariants() const;
+
  private:
   void Learn(const Configuration& members);
   void Open();

@@ -43,6 +43,9 @@ class RequestNames {
     known = std::max(known, result.version);
   }
 
+  // Checks that the memory for versions is bounded, and that only ids from here are reused.
+  void CheckInvariants() const;
+
  private:
   static constexpr size_t kVersionsMax = 100'000, kNameBytesMax = 256;
 

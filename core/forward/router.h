@@ -57,6 +57,10 @@ class Router final : public ShardService {
   // requests, and forwarded traffic has ceased (or a bounded wait for that has passed).
   void Drain(Work drained);
 
+  // Checks the invariants of the router, the forwarder and the local replica. The simulator calls
+  // this after each event of the shard.
+  void CheckInvariants() const;
+
  private:
   // Lets the replica and the forwarder share one Network, `trunk`. Each sends through its own
   // Branch, and the router dispatches incoming messages to the branch's `handler`.

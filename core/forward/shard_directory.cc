@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/check.h"
 #include "core/base/codec.h"
 #include "core/base/crc32c.h"
 #include "core/base/planted_bug.h"
@@ -50,6 +51,7 @@ void ShardDirectory::Remember(const Configuration& members) {
 }
 
 void ShardDirectory::Delete() {
+  CHECK(members_.changed());
   phase_ = Phase::kDeletes;
   Continue();
 }

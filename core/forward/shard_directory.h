@@ -49,6 +49,9 @@ class ShardDirectory {
   // error has interrupted that work.
   void Continue();
 
+  // Checks that a deletion is recorded together with a configuration.
+  void CheckInvariants() const;
+
  private:
   enum class Phase : uint8_t { kKeeps, kDeletes, kHasDeleted };
   std::string Bytes() const;

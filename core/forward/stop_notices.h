@@ -59,6 +59,9 @@ class StopNotices {
   // Whether `node` has announced within the last Context::valid_for that it is shutting down.
   bool IsStopping(NodeId node) const;
 
+  // Checks that notices are repeated exactly while the node is stopping.
+  void CheckInvariants() const;
+
  private:
   void Tick();
 

@@ -1,3 +1,3 @@
 paxosstore_library(core_peers PLANTED
-  PLANTED_SOURCES circuit_breaker.cc cluster_time.cc probes.cc repair_pace.cc
+  PLANTED_SOURCES cluster_time.cc failure_detector.cc repair_pace.cc
   LINK core_cluster)

@@ -39,6 +39,7 @@ class Shard::Impl final : private ShardEvents {
   const char* WhyStopped() const;
   void Drain(absl::AnyInvocable<void() &&> drained);
   ShardStats stats() const;
+  void CheckInvariants();
 
   ShardCore core;
   Members members;
@@ -52,13 +53,7 @@ class Shard::Impl final : private ShardEvents {
   void OnTurnEnd() override;
   void OnFailure() override { requests.RefuseAll("the store has failed"); }
   void OnForgotten() override;
-  void OnLoaded(Object& object) override;
-  void OnChosen(Object& object) override;
   void OnRecovered(Object& object) override { inventory_.OnRecovered(object); }
-  void OnActivity(Object& object) override { requests.deadlines.Update(object); }
-  void Advance(Object& object) override;
-  void Reschedule(Object& object) override { requests.queue.Reschedule(object); }
-  void RescheduleAll() override;
 
   void OnMembers();
   void TakePart();
@@ -88,8 +83,9 @@ Shard::Impl::Impl(ShardContext context, const ShardOptions& options)
       members(&core),
       objects(&core, &members),
       elements(&core, &members, &objects),
-      requests(&core, &members, &objects, &elements.copier),
-      recovery(&core, &members, &objects),
+      requests(&core, &members, &objects, &elements.copier,
+               [this](Object& object) { recovery.Start(object); }),
+      recovery(&core, &members.generations, &objects),
       reconfiguration(&core, &members, &objects, &requests,
                       {[this] { OnMembers(); },
                        [this](NodeId from, const Frame& frame) { ReceiveFrame(from, frame); },
@@ -103,6 +99,7 @@ Shard::Impl::Impl(ShardContext context, const ShardOptions& options)
       pending_(&core, &objects),
       answers_(&core, &members, &objects),
       collector_(&core, &members, &objects, &elements.applier) {
+  objects.SetListeners({&elements, &requests, &collector_, &reconfiguration});
   core.seam.network->SetHandler([this, alive = core.alive](NodeId from, const Frame& frame) {
     if (*alive) ReceiveFrame(from, frame);
   });
@@ -131,7 +128,7 @@ void Shard::Impl::OnMembers() {
 
 void Shard::Impl::TakePart() {
   if (!members.groups.alone()) core.seam.store->SetHooks(StoreHooks());
-  if (!members.generations.announced) rejoining_.Begin();
+  if (!members.generations->announced) rejoining_.Begin();
   anti_entropy_.Start();
   heartbeats_.Start();
   requests.expiry.Start();
@@ -141,7 +138,6 @@ void Shard::Impl::TakePart() {
 // --- events from the parts
 
 void Shard::Impl::OnTurnEnd() {
-  if (!core.failed) members.CheckInvariants();
   if (core.repair.TakeNews() && !core.failed) heartbeats_.SendAll();
   objects.EndTurn();
   if (!draining_) return requests.queue.HandOutResults();
@@ -153,31 +149,6 @@ void Shard::Impl::OnTurnEnd() {
 void Shard::Impl::OnForgotten() {
   ++core.stats.damaged_objects;
   rejoining_.Begin();
-}
-
-void Shard::Impl::RescheduleAll() {
-  for (Object& object : requests.deadlines.active()) Reschedule(object);
-}
-
-void Shard::Impl::OnLoaded(Object& object) {
-  elements.applier.OnLoaded(object);
-  if (!core.failed) reconfiguration.Inspect(object);
-}
-
-void Shard::Impl::OnChosen(Object& object) {
-  elements.OnChosen(object);
-  if (!core.failed) requests.OnChosen(object);
-  if (!core.failed) collector_.OnChosen(object);
-  if (!core.failed) reconfiguration.Inspect(object);
-}
-
-void Shard::Impl::Advance(Object& object) {
-  if (!object.log().recovering()) {
-    requests.Advance(object);
-  } else if (!object.queue.empty()) {
-    recovery.Start(object);
-  }
-  OnActivity(object);
 }
 
 EntryStoreHooks Shard::Impl::StoreHooks() {
@@ -210,17 +181,19 @@ void Shard::Impl::ReceiveFrame(NodeId from, const Frame& frame) {
     return heartbeats_.Receive(from, message.generation, *beat);
   }
   if (rejoining_.Disregards(from, message)) return;
-  members.Receive(from);
+  members.health.detector.OnMessage(from, core.TimeOfTurn());
   const std::string* const object = ObjectOf(message);
   if (object != nullptr && !members.groups.Share(from, *object)) return;
   // Messages for an object with a proposal of this replica in flight are never dropped. That is
   // bounded, because no new proposals begin while the backlog is full.
   const Object* const held =
       object != nullptr && core.backlog.IsFull() ? objects.Peek(*object) : nullptr;
-  if ((held == nullptr || !held->batch.has_value()) && core.backlog.Ignores(message)) return;
+  if ((held == nullptr || !held->HasBatch()) && core.backlog.Ignores(message)) return;
   // A replica that may still bootstrap would record the excluded objects as having lost their
   // votes. If a majority did that, no quorum could ever vouch for those objects again.
-  if (!message.excluded.empty() && (members.generations.blank != 0 || members.beginning)) return;
+  if (!message.excluded.empty() &&
+      (members.generations->blank != 0 || members.generations.bootstrapping()))
+    return;
   objects.inheritance.Exclude(message.excluded);
   if (core.failed) return;
   struct Dispatch {
@@ -258,7 +231,7 @@ void Shard::Impl::Receive(NodeId from, const PaxosMessage& message) {
   if (message.entry == EntryId(0) && BUGGIFY(kNoticeIgnored)) return;
   Object* object = objects.Get(message.object);
   if (object == nullptr) return;
-  if (members.LeftToOthers(object->log(), message)) return SOMETIMES(kGrowthLeftToOthers);
+  if (members.health.LeftToOthers(object->log(), message)) return SOMETIMES(kGrowthLeftToOthers);
   const EntryId entry_before = object->log().pending_entry();
   const bool held_before = object->log().HoldsPendingValue();
   ProtocolStep step;
@@ -276,12 +249,12 @@ void Shard::Impl::Receive(NodeId from, const UnchangedBundle& bundle) {
 }
 
 void Shard::Impl::Receive(NodeId from, const ReadReply& reply) {
-  members.ReceiveAnswer(from, reply.round);
+  members.health.detector.OnAnswer(from, reply.round, core.TimeOfTurn());
   Object* object = objects.Find(reply.object);
   if (object == nullptr) return;
   objects.Receive(*object, from, reply);
   if (core.failed) return;
-  if (object->protocol.reading()) Advance(*object);
+  if (object->protocol.reading()) requests.Advance(*object);
   recovery.Receive(*object, from, reply);
 }
 
@@ -296,7 +269,7 @@ void Shard::Impl::Receive(NodeId from, const ForwardQuery& query) {
   if (stopped()) return refuse(WhyStopped());
   const Group* const group = members.groups.Of(query.request.object);
   if (group == nullptr) return refuse(kGivenAway);
-  if (!group->IsQuorum(members.Voters(*group))) {
+  if (!group->IsQuorum(members.health.Voters(*group))) {
     return refuse("the nodes that hold it do not reach a majority of each other");
   }
   objects.OnForwarded(query);
@@ -334,7 +307,7 @@ void Shard::Impl::CheckDrained() {
   elements.ApplyAll();
   if (!core.failed) {
     objects.ForEach([&](Object& object) {
-      if (object.log().needs_mark() && !object.batch.has_value()) objects.MarkChosen(object);
+      if (object.log().needs_mark() && !object.HasBatch()) objects.writer.MarkChosen(object);
     });
   }
   if (core.failed) return core.seam.executor->Post(std::move(drained));
@@ -354,7 +327,8 @@ ShardStats Shard::Impl::stats() const {
   stats.disk_full = !core.seam.store->HasRoom();
   stats.voters = reconfiguration.is_member() ? UINT32_MAX : 0;
   for (const Group* group : members.groups.all())
-    stats.voters = std::min(stats.voters, static_cast<uint32_t>(members.Voters(*group).count()));
+    stats.voters =
+        std::min(stats.voters, static_cast<uint32_t>(members.health.Voters(*group).count()));
   const EntryStore::Counts counts = core.seam.store->counts();
   stats.stored_objects = counts.objects;
   stats.tombstones = counts.tombstones;
@@ -362,7 +336,7 @@ ShardStats Shard::Impl::stats() const {
   if (stats.objects_recovering == 0) stats.recovering.clear();
   stats.objects_behind += elements.CountLacking();
   stats.awaited = rejoining_.Awaited();
-  const bool complete = members.generations.knows_all && anti_entropy_.found_little() &&
+  const bool complete = members.generations->knows_all && anti_entropy_.found_little() &&
                         reconfiguration.has_taken_over();
   stats.shards_held = reconfiguration.is_member() ? 1 : 0;
   stats.shards_incomplete = members.groups.alone() || complete ? 0 : 1;
@@ -371,6 +345,25 @@ ShardStats Shard::Impl::stats() const {
   stats.quarantine_files = damaged_.files().files.size();
   stats.quarantine_bytes = damaged_.files().bytes;
   return stats;
+}
+
+void Shard::Impl::CheckInvariants() {
+  if (core.failed) return;
+  core.CheckInvariants();
+  members.CheckInvariants();
+  objects.CheckInvariants();
+  elements.CheckInvariants();
+  requests.CheckInvariants();
+  reconfiguration.CheckInvariants();
+  heartbeats_.CheckInvariants();
+  rejoining_.CheckInvariants();
+  inventory_.CheckInvariants();
+  damaged_.CheckInvariants();
+  anti_entropy_.CheckInvariants();
+  pending_.CheckInvariants();
+  collector_.CheckInvariants();
+  CHECK(drained_ == nullptr || draining_);
+  CHECK(takes_part_ || members.groups.all().empty());
 }
 
 // --- the public interface
@@ -421,29 +414,19 @@ std::vector<ReplicaSet> Shard::VotersByGroup() const {
   std::vector<ReplicaSet> voters;
   for (const SlotGroup& group : configuration().GroupsIn(SlotSet::All())) {
     const Group* const held = impl_->members.groups.OfSlot(group.slots.first);
-    voters.push_back(held == nullptr ? ReplicaSet() : impl_->members.Voters(*held));
+    voters.push_back(held == nullptr ? ReplicaSet() : impl_->members.health.Voters(*held));
   }
   return voters;
 }
 
 std::optional<ListReply> Shard::ListHeld(const ListQuery& query) const {
-  if (impl_->stopped() || !impl_->members.generations.knows_all) return std::nullopt;
+  if (impl_->stopped() || !impl_->members.generations->knows_all) return std::nullopt;
   const ShardContext& seam = impl_->core.seam;
   return ListShared(*seam.store, impl_->members, impl_->objects, seam.self, query,
                     impl_->core.options);
 }
 
-bool Shard::HasEarlier(const Request& request) const {
-  const Object* object = impl_->objects.Peek(request.object);
-  if (object == nullptr || request.connection == 0) return false;
-  const auto has = [&request](const auto& ops) {
-    return std::ranges::any_of(ops, [&request](const OpPtr& op) {
-      return op->request.connection == request.connection && op->done != nullptr;
-    });
-  };
-  return has(object->queue) || has(object->reading) ||
-         (object->batch.has_value() && has(object->batch->ops));
-}
+bool Shard::HasEarlier(const Request& request) const { return impl_->requests.HasEarlier(request); }
 
 bool Shard::DismissWaiters(const SlotSet& slots) { return impl_->requests.Vacate(slots); }
 
@@ -458,16 +441,18 @@ void Shard::OnEngineFailure(absl::Status status) {
   impl_->core.Fail(std::move(status));
 }
 
-bool Shard::KnowsTime() const { return impl_->members.TimeOrNone() != model::kNoTime; }
+bool Shard::KnowsTime() const { return impl_->members.clock.TimeOrNone() != model::kNoTime; }
 
 uint64_t Shard::Token() const { return impl_->requests.queue.Token(); }
 
-uint64_t Shard::live_keys() const { return impl_->objects.CountKeys(Slots()); }
+uint64_t Shard::live_keys() const { return impl_->objects.writer.CountKeys(Slots()); }
 
 uint64_t Shard::expiring_keys() const { return impl_->core.seam.store->counts().expiring_keys; }
 
 ShardStats Shard::stats() const { return impl_->stats(); }
 uint64_t Shard::backlog_bytes() const { return impl_->core.backlog.bytes(); }
+
+void Shard::CheckInvariants() { impl_->CheckInvariants(); }
 
 LogState Shard::Inspect(const std::string& name) const {
   const Object* object = impl_->objects.Peek(name);

@@ -93,6 +93,10 @@ class Shard final : public ShardService {
   // for free space, so an oracle can call it without changing the run.
   uint64_t backlog_bytes() const;
 
+  // Checks the invariants of all parts, and of the objects that were used since the last call. The
+  // simulator calls this after each event of the shard. It changes nothing that the shard acts on.
+  void CheckInvariants();
+
   // For the simulator's checks: returns the object's log state as this replica knows it, without
   // asking other replicas.
   LogState Inspect(const std::string& object) const;

@@ -178,7 +178,7 @@ void Node::Serve() {
         "no majority of the nodes is reachable yet: commands on keys are refused until then");
   }
   WatchDataFormat();
-  WatchOthers({});
+  WatchOthers(FailureDetector({kDownAfter, kDownAfter}));
   server_->Start(PointersTo<net::Backend>(backends_), shards_.incarnation);
   log_->info("ready: clients are served at {}:{}, peers at {}:{}", config_.resp_listen,
              config_.Self().resp_port, config_.peer_listen, config_.Self().peer_port);
@@ -234,19 +234,20 @@ void Node::WatchDataFormat() {
   home().After(kLookForNewerPrograms, [this] { WatchDataFormat(); });
 }
 
-void Node::WatchOthers(std::map<NodeId, Instant> down_from) {
+void Node::WatchOthers(FailureDetector detector) {
   const Instant now = clock_.Now();
   std::set<NodeId> down;
   for (const NodeId node : book_.Members()) {
-    Instant& from = down_from.try_emplace(node, now + kFirstContactMax).first->second;
     if (node == config_.self || hosts_[shards_.first.value()]->network().Connected(node))
-      from = now + kDownAfter;
-    if (now >= from) down.insert(node);
+      detector.OnMessage(node, now);
+    detector.ExpectAnswer(node, now);
+    const Duration allowed = detector.LastMessage(node).has_value() ? kDownAfter : kFirstContactMax;
+    if (now >= *detector.Deadline(node, allowed)) down.insert(node);
   }
   server_->SetDown(std::move(down));
   server_->SetTwins(TwinsOf(hosts_[shards_.first.value()]->network(), shards_.first));
   home().After(kDownAfter / 2,
-               [this, known = std::move(down_from)]() mutable { WatchOthers(std::move(known)); });
+               [this, known = std::move(detector)]() mutable { WatchOthers(std::move(known)); });
 }
 
 void Node::BeginShutdown(const std::string& why) {

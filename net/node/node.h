@@ -19,6 +19,7 @@
 #include <vector>
 
 #include "absl/status/status.h"
+#include "core/peers/failure_detector.h"
 #include "net/node/address_book.h"
 #include "net/node/config.h"
 #include "net/node/directory_format.h"
@@ -50,7 +51,7 @@ class Node {
   DirectoryFormat::Announced DataFormatsOfOthers() const;
   void JoinThenServe();
   void WatchDataFormat();
-  void WatchOthers(std::map<NodeId, Instant> down_from);
+  void WatchOthers(FailureDetector detector);
   void Serve();
   void WatchSignals();
   void BeginShutdown(const std::string& why);

@@ -6,6 +6,8 @@
 #include <boost/asio/connect.hpp>
 #include <utility>
 
+#include "core/runtime/backoff.h"
+
 namespace paxosstore::net {
 
 namespace {
@@ -156,7 +158,7 @@ Duration Outgoing::NextWait() {
   const Duration half = wait_ / 2;
   const uint64_t jitter =
       context_.random->Below(Draw::kBackoff, static_cast<uint64_t>(half.ns) + 1);
-  wait_ = std::min(wait_ * 2, options_.redial_max);
+  wait_ = ExponentialBackoff{options_.redial_min, options_.redial_max}.After(wait_);
   return half + Nanoseconds(static_cast<int64_t>(jitter));
 }
 

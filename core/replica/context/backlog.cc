@@ -3,6 +3,7 @@
 #include <utility>
 #include <variant>
 
+#include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/replica/context/shard_core.h"
@@ -36,6 +37,7 @@ uint64_t Backlog::OnWrite(const EntryRecord& record) {
 }
 
 void Backlog::OnDurable(uint64_t bytes) {
+  CHECK_LE(bytes, of_log_);
   of_log_ -= bytes;
   awaited_since_ = core_->TimeOfTurn();
   OnShrunk();
@@ -80,7 +82,7 @@ bool Backlog::HoldsBackWrites() {
 void Backlog::OnShrunk() {
   if (!has_held_back_ || IsHalfFull()) return;
   has_held_back_ = false;
-  if (!PLANTED_BUG(kHeldBackForEver)) core_->events->RescheduleAll();
+  if (!PLANTED_BUG(kHeldBackForEver)) core_->scheduler->RescheduleAll();
 }
 
 bool Backlog::IsFull() const {

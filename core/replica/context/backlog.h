@@ -33,7 +33,7 @@ class Backlog {
   bool IsHalfFull() const;
   bool IsFull() const;
   // Returns true if no new write may begin, because the data that is not on disk yet exceeds half
-  // of its limit. ShardEvents::RescheduleAll is called when writes may resume.
+  // of its limit. RequestScheduler::RescheduleAll is called when writes may resume.
   bool HoldsBackWrites();
   bool Ignores(const Message& message);
 
@@ -41,6 +41,9 @@ class Backlog {
   // Returns whether pending log writes have made no progress for `request_timeout`, or a message
   // was dropped within that time.
   bool IsStalled() const;
+
+  // Checks that the engine is being flushed whenever its share exceeds a quarter of the limit.
+  void CheckInvariants() const;
 
  private:
   uint64_t Counted() const;

@@ -5,6 +5,7 @@
 
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/runtime/backoff.h"
 
 namespace paxosstore {
 namespace {
@@ -24,7 +25,7 @@ void Heartbeats::Start() {
   PollAgain();
   WriteHeardLogs();
   core_->seam.executor->After(pause_, core_->Guarded([this] { Start(); }));
-  pause_ = std::min(pause_ * 2, core_->options.heartbeat_every);
+  pause_ = ExponentialBackoff{.first = {}, .most = core_->options.heartbeat_every}.After(pause_);
 }
 
 void Heartbeats::SendAll() {
@@ -54,18 +55,18 @@ void Heartbeats::Send(NodeId node, bool asks) {
   // A rejoining replica sends under the generation that the receiver knows. That may be the
   // generation of its replacement, whose data directory would look outdated if it were compared
   // with the length of this log.
-  if (members_->spoken_as.at(node) == members_->generations.own)
+  if (members_->spoken_as.at(node) == members_->generations->own)
     beat.log_upto = core_->seam.store->durable_upto();
-  beat.known = members_->generations.Of(node);
-  beat.known_upto = members_->generations.LogOf(node);
-  beat.hears = members_->ReceivesFrom(node);
+  beat.known = members_->generations->Of(node);
+  beat.known_upto = members_->generations->LogOf(node);
+  beat.hears = members_->health.ReceivesFrom(node);
   told_unheard_.erase(node);
   if (!beat.hears && !asks) told_unheard_.insert(node);
-  beat.votes = members_->generations.knows_all;
+  beat.votes = members_->generations->knows_all;
   beat.has_room = core_->seam.store->HasRoom();
-  beat.echo = members_->time.ClockOf(node, core_->Now());
+  beat.echo = members_->clock.ClockOf(node);
   beat.shown = core_->seam.clock->WallNow();
-  beat.first = asks || !members_->HasMet(node);
+  beat.first = asks || !members_->health.HasMet(node);
   beat.repair = core_->repair.Say(core_->Now());
   members_->Send(node, std::make_shared<const Message>(beat));
 }
@@ -80,10 +81,11 @@ void Heartbeats::Receive(NodeId from, Generation generation, const Heartbeat& be
   if (beat.first || is_back) Send(from);
   // Record the log length even if the sender does not know all objects yet, because the votes that
   // it has cast count.
-  if (generation == members_->generations.Of(from)) {
-    members_->generations.HearLog(from, beat.log_upto);
+  if (generation == members_->generations->Of(from)) {
+    members_->generations.LearnLogLength(from, beat.log_upto);
   }
-  if (!members_->rejoining && IsOutdated(members_->generations.own, beat.known, beat.known_upto))
+  if (!members_->generations.rejoining() &&
+      IsOutdated(members_->generations->own, beat.known, beat.known_upto))
     StopAsOutdated(from);
 }
 
@@ -101,12 +103,12 @@ void Heartbeats::StopAsOutdated(NodeId witness) {
 // Persists the known lengths of the peers' logs. They may lag by kRecordsUnwritten records; a
 // replica that has lost more than that is still detected.
 void Heartbeats::WriteHeardLogs() {
-  if (members_->rejoining) return;
+  if (members_->generations.rejoining()) return;
   const Generations& written = core_->seam.store->generations();
   const bool longer = std::ranges::any_of(members_->groups.neighbours(), [&](NodeId node) {
-    return members_->generations.LogOf(node) > written.LogOf(node) + kRecordsUnwritten;
+    return members_->generations->LogOf(node) > written.LogOf(node) + kRecordsUnwritten;
   });
-  if (longer) members_->WriteGenerations([] {});
+  if (longer) members_->generations.Write([] {});
 }
 
 }  // namespace paxosstore

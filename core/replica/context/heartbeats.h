@@ -41,6 +41,9 @@ class Heartbeats {
   // than the local disk holds. The host then restarts the shard as if its disk had been lost.
   void StopAsOutdated(NodeId witness);
 
+  // Checks that this replica neither polls itself nor reports that it does not receive from itself.
+  void CheckInvariants() const;
+
  private:
   struct Polled {
     ConfigurationId in;

@@ -4,12 +4,14 @@
 #include <utility>
 
 #include "core/base/buggify.h"
+#include "core/base/check.h"
 #include "core/base/sometimes.h"
 #include "core/model/limits.h"
 
 namespace paxosstore {
 
 void ReadQueries::Ask(NodeId whom, ReadQuery query) {
+  CHECK_NE(whom, core_->seam.self);
   std::vector<ReadQuery>& queries = unsent_[whom];
   // A read may use an object name that is too long for any write. Many such names would not fit
   // into one frame.

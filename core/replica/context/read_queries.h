@@ -23,6 +23,9 @@ class ReadQueries {
   // Sends all collected queries. Call it at the end of each task of the shard's executor.
   void Send();
 
+  // Checks that no query is left unsent after a turn.
+  void CheckInvariants() const;
+
  private:
   void Send(NodeId to, std::vector<ReadQuery>& queries);
 

@@ -20,30 +20,40 @@ namespace paxosstore {
 
 struct Object;
 
-// The components of a shard report events through this interface. The shard forwards each event to
-// the components that it concerns.
+// The rare events that concern the whole shard. The shard forwards each to the parts that it
+// concerns.
 class ShardEvents {
  public:
+  // The outermost Turn has ended, so no object is in the middle of a step.
   virtual void OnTurnEnd() = 0;
-  virtual void OnFailure() = 0;    // the store has failed: no request is served any more
-  virtual void OnForgotten() = 0;  // the store has discarded data, possibly votes
-  virtual void OnLoaded(Object& object) = 0;
-  virtual void OnChosen(Object& object) = 0;  // the object has a newer chosen entry
+  // The store has failed, and no request is served any more.
+  virtual void OnFailure() = 0;
+  // The store has discarded damaged data, possibly votes.
+  virtual void OnForgotten() = 0;
   // This replica has recovered its forgotten votes on the object, and votes on it again.
   virtual void OnRecovered(Object& object) = 0;
-  virtual void OnActivity(Object& object) = 0;  // a request started to wait for the object, or the
-                                                // last one stopped
+
+ protected:
+  ~ShardEvents() = default;
+};
+
+// The interface through which the parts of a shard resume the requests that wait for an object.
+// requests/requests.h implements it.
+class RequestScheduler {
+ public:
+  // A request has started to wait for the object, or may have stopped waiting.
+  virtual void OnActivity(Object& object) = 0;
   // Starts or continues, right now, the reads and writes that wait for the object, or the recovery
   // of its forgotten votes.
   virtual void Advance(Object& object) = 0;
-  // Schedules a call of Advance, which serves the requests that wait for the object.
+  // Schedules a call of Advance for a later task of the executor.
   virtual void Reschedule(Object& object) = 0;
   // Reschedules all objects with waiting requests, because this replica votes again or has less
   // data waiting for the disk.
   virtual void RescheduleAll() = 0;
 
  protected:
-  ~ShardEvents() = default;
+  ~RequestScheduler() = default;
 };
 
 struct ShardCore {
@@ -67,22 +77,24 @@ struct ShardCore {
   // no state in memory may be trusted or sent any more.
   void Fail(absl::Status status);
 
-  // Runs `work` as its own turn. Dropped if the shard is destroyed by then, or has failed.
-  template <typename F>
   // Returns a callback that runs `work` inside a Turn, so that results are delivered after it. The
   // callback does nothing if the shard has been destroyed or has failed by then.
-  auto Guarded(F work);
-  // A callback for the store: runs `work` in the same way, when the written data is durable.
   template <typename F>
+  auto Guarded(F work);
   // Returns a completion callback for a write. It runs `work` inside a Turn if the write succeeded,
   // and fails the shard otherwise. It does nothing if the shard has been destroyed or has failed.
+  template <typename F>
   auto IfDurable(F work);
+
+  // Checks that no turn is open, and the invariants of the backlog.
+  void CheckInvariants() const;
 
   ShardContext seam;
   const ShardOptions options;
   const ObjectProtocol::Pace pace;
   ShardEvents* const events;
-  ShardStats stats;  // only the counters; Shard::stats() fills in the gauges
+  RequestScheduler* scheduler = nullptr;  // The implementation sets this when it is constructed.
+  ShardStats stats;                       // only the counters; Shard::stats() fills in the gauges
   RepairPace repair{options.repair_slowdown_max, options.heartbeat_every * 2};
   Backlog backlog{this};
   uint64_t last_round = 0;

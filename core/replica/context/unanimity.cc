@@ -2,14 +2,20 @@
 
 #include <algorithm>
 
+#include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 
 namespace paxosstore {
+namespace {
+
+constexpr FailureDetector::Service kVotes = FailureDetector::Service::kWrites;
+constexpr Duration kLagDecaysEvery = Milliseconds(20);
+
+}  // namespace
 
 bool Unanimity::IsPaused(NodeId node) const {
-  const auto late = late_.find(node);
-  return late != late_.end() && core_->Now() < late->second.until;
+  return health_->detector.IsAvoided(node, kVotes, core_->Now());
 }
 
 bool Unanimity::Suits(const ObjectLog& log, const Value& value) const {
@@ -18,7 +24,7 @@ bool Unanimity::Suits(const ObjectLog& log, const Value& value) const {
   if (!core_->options.unanimous_writes || unanswered_ || !log.MayGoUnanimous()) return false;
   if (StringBytes(value) > core_->options.CappedBytes(kValueBytesMax)) return false;
   if (core_->seam.store->data_format() < kDataFormatOfUnanimity) return false;
-  return members_->AllTakeWrites(log.group()) &&
+  return health_->AllTakeWrites(log.group()) &&
          std::ranges::none_of(log.group().Nodes(), [this](NodeId node) { return IsPaused(node); });
 }
 
@@ -27,11 +33,12 @@ Duration Unanimity::Timeout(Duration took) const {
   return (knows_lag ? std::min(took, *lag_ * 2) : took) + Milliseconds(1);
 }
 
-// Votes arrive in batches, so a long lag decays at most once per kPauseLeast, not with each vote.
+// Votes arrive in batches, so a long lag decays at most once per kLagDecaysEvery, not with each
+// vote.
 void Unanimity::NoteLag(Duration lag) {
   lag_ = std::max(lag, lag_.value_or(lag));
   if (core_->TimeOfTurn() < lag_fades_at_) return;
-  lag_fades_at_ = core_->TimeOfTurn() + kPauseLeast;
+  lag_fades_at_ = core_->TimeOfTurn() + kLagDecaysEvery;
   lag_ = *lag_ - (*lag_ - lag) / 16;
 }
 
@@ -42,17 +49,13 @@ void Unanimity::OnLate(const ObjectLog& log, Duration took) {
   const Group& group = log.group();
   for (ReplicaIndex i = 0; i < group.size; ++i) {
     const bool has_voted = log.pending().view(i).accepted == log.pending().actual().accepted;
-    // One stall makes many votes late, so a pause that is already running is not extended.
-    if (i == group.self || has_voted || IsPaused(group.nodes[i])) continue;
-    Pause& pause = late_[group.nodes[i]];
-    pause.length = std::min(std::max({kPauseLeast, took * 2, pause.length * 4}), kPauseMost);
-    pause.until = core_->Now() + pause.length;
+    if (i != group.self && !has_voted)
+      health_->detector.OnLate(group.nodes[i], kVotes, core_->Now(), /*at_least=*/took * 2);
   }
 }
 
 void Unanimity::OnPassedBy(NodeId node) {
-  Instant& until = late_[node].until;
-  until = std::max(until, core_->Now() + kPauseLeast);
+  health_->detector.OnReportedLate(node, kVotes, core_->Now());
 }
 
 void Unanimity::OnUnanswered(const ObjectLog& log) {
@@ -60,12 +63,13 @@ void Unanimity::OnUnanswered(const ObjectLog& log) {
 }
 
 void Unanimity::OnChosen(const ObjectLog& log, Instant two_voted_at) {
+  CHECK(log.chosen_value() != nullptr);
   if (log.chosen_value()->id.proposer != core_->seam.self) return;
   unanswered_ = false;
   if (!log.chosen_ballot().IsUnanimous()) return;
   NoteLag(two_voted_at == Instant() ? Duration() : core_->Now() - two_voted_at);
   for (const NodeId node : log.group().Nodes()) {
-    if (!IsPaused(node)) late_.erase(node);
+    if (!IsPaused(node)) health_->detector.OnServed(node, kVotes, core_->Now());
   }
 }
 

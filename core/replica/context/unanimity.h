@@ -7,24 +7,19 @@
 
 #include <optional>
 
-#include "boost/container/flat_map.hpp"
 #include "core/paxoslog/object_log.h"
-#include "core/replica/context/members.h"
+#include "core/replica/context/peer_health.h"
 #include "core/replica/context/shard_core.h"
 
 namespace paxosstore {
 
 class Unanimity {
  public:
-  // After a replica's vote was late, writes that need all three votes are avoided for a pause
-  // within these bounds. The pause grows fourfold with each late vote, until the replica votes in
-  // time.
-  static constexpr Duration kPauseLeast = Milliseconds(20), kPauseMost = Seconds(30);
   // The largest value that is proposed without a prepare to all three replicas. For a larger one a
   // prepare costs relatively little, and a resend after a late vote costs much.
   static constexpr size_t kValueBytesMax = 64 << 10;
 
-  Unanimity(ShardCore* core, const Members* members) : core_(core), members_(members) {}
+  Unanimity(ShardCore* core, PeerHealth* health) : core_(core), health_(health) {}
 
   // Returns whether `value` should be proposed without a prepare, needing all three votes. It
   // should if it is small, all replicas are healthy, and the previous writer's fast path does not
@@ -45,17 +40,15 @@ class Unanimity {
   // vote, or zero if the attempt did not wait for a third vote.
   void OnChosen(const ObjectLog& log, Instant two_voted_at);
 
+  // Checks that the measured lag of third votes is not negative.
+  void CheckInvariants() const;
+
  private:
-  struct Pause {
-    Duration length;
-    Instant until;
-  };
   bool IsPaused(NodeId node) const;
   void NoteLag(Duration lag);
 
   ShardCore* core_;
-  const Members* members_;
-  boost::container::flat_map<NodeId, Pause> late_;  // replicas whose last vote was late
+  PeerHealth* health_;
   // The longest recent delay between the second and the third vote. It decays over time.
   std::optional<Duration> lag_;
   Instant lag_fades_at_;

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/replica/elements/held_entries.h"
@@ -25,7 +26,7 @@ constexpr uint64_t kFarBehind = 16;
 void Applier::OnLoaded(Object& object) {
   const StorageEngine& engine = *core_->seam.engine;
   const EntryId applied = engine.Applied(object.name);
-  object.in_engine = applied != EntryId() || !engine.ImportProgress(object.name).empty();
+  object.engine.has_data = applied != EntryId() || !engine.ImportProgress(object.name).empty();
   if (applied <= object.log().chosen()) return;
   if (applied != object.log().pending_entry() || !object.log().HoldsPendingValue()) {
     return Drop(object);
@@ -37,31 +38,32 @@ void Applier::OnLoaded(Object& object) {
 }
 
 Applier::Level Applier::BringUp(Object& object) {
+  objects_->Touch(object);
   Unlink<ApplyTag>(object);
   const EntryId chosen = object.log().chosen();
   if (!HasElements(object.log().chosen_value())) {
-    object.unapplied.clear();
-    if (object.copying.has_value()) copies_->End(object);
-    if (!object.in_engine || PLANTED_BUG(kDeletedElementsStay)) return Level::kCurrent;
+    object.engine.unapplied.clear();
+    if (object.IsCopying()) copies_->End(object);
+    if (!object.engine.has_data || PLANTED_BUG(kDeletedElementsStay)) return Level::kCurrent;
     SOMETIMES(kElementsDropped);
     // After a crash the log must show why the elements are gone: the previous entry depends on
     // them, and the other replicas may have lost them.
     if (object.log().needs_mark() && !PLANTED_BUG(kDroppedBeforeMarked)) {
-      objects_->MarkChosen(object);
+      objects_->writer.MarkChosen(object);
     }
     Drop(object);
     return core_->failed ? Level::kFailed : Level::kCurrent;
   }
   const EntryId applied = core_->seam.engine->Applied(object.name);
   if (applied == chosen) {
-    object.unapplied.clear();
+    object.engine.unapplied.clear();
     return Level::kCurrent;
   }
   ElementBatch batch;
   if (Gather(object, applied, &batch)) return Give(object, chosen, batch);
   if (!core_->failed) GiveUpToGap(object, applied);
   if (core_->failed) return Level::kFailed;
-  if (!object.copying.has_value()) copies_->Enqueue(object.name);
+  if (!object.IsCopying()) copies_->Enqueue(object.name);
   return Level::kBehind;
 }
 
@@ -70,7 +72,7 @@ Applier::Level Applier::BringUp(Object& object) {
 void Applier::GiveUpToGap(Object& object, EntryId applied) {
   // A copy may have dropped the object's old elements in order to import new ones. Applying old log
   // entries would restore those elements and restart the copy.
-  if (object.copying.has_value() && object.copying->has_dropped) return;
+  if (object.IsCopying() && object.engine.copying->has_dropped) return;
   const std::vector<ElementsReply::Entry> entries =
       EntriesAfter(core_, object, applied, std::numeric_limits<uint64_t>::max());
   if (entries.empty()) return;
@@ -80,8 +82,8 @@ void Applier::GiveUpToGap(Object& object, EntryId applied) {
     if (!AppendEffects(*entry.value, &batch).ok()) return;
   }
   if (Give(object, last, batch) == Level::kFailed) return;
-  if (object.copying.has_value())
-    object.copying->copy =
+  if (object.IsCopying())
+    object.engine.copying->copy =
         ElementCopy(last, {}, core_->options.CappedBytes(ElementCopy::kGatheredMax));
 }
 
@@ -90,14 +92,14 @@ void Applier::GiveUpToGap(Object& object, EntryId applied) {
 // if the store has failed.
 bool Applier::Gather(Object& object, EntryId applied, ElementBatch* batch) {
   std::vector<ValuePtr> values;
-  auto in_memory = object.unapplied.rbegin();
+  auto in_memory = object.engine.unapplied.rbegin();
   bool looked = false;
   for (EntryId entry = object.log().chosen(); entry > applied; entry = entry.Previous()) {
     ValuePtr value;
-    while (in_memory != object.unapplied.rend() && in_memory->first > entry) ++in_memory;
+    while (in_memory != object.engine.unapplied.rend() && in_memory->first > entry) ++in_memory;
     if (entry == object.log().chosen()) {
       value = object.log().chosen_value();
-    } else if (in_memory != object.unapplied.rend() && in_memory->first == entry) {
+    } else if (in_memory != object.engine.unapplied.rend() && in_memory->first == entry) {
       value = in_memory->second;
     } else {
       const bool is_far = entry.value() - applied.value() > core_->options.Capped(kFarBehind);
@@ -127,9 +129,10 @@ bool Applier::Gather(Object& object, EntryId applied, ElementBatch* batch) {
 }
 
 Applier::Level Applier::Give(Object& object, EntryId entry, const ElementBatch& batch) {
+  CHECK_LE(entry, object.log().chosen());
   object.held.Forget();
-  object.unapplied.clear();
-  object.in_engine = true;
+  object.engine.unapplied.clear();
+  object.engine.has_data = true;
   ++core_->stats.engine_writes;
   absl::Status applied = core_->seam.engine->Apply(object.name, entry, batch);
   if (!applied.ok()) {
@@ -138,13 +141,13 @@ Applier::Level Applier::Give(Object& object, EntryId entry, const ElementBatch& 
   }
   core_->backlog.OnApplied(object.name, batch);
   if (PLANTED_BUG(kReleasedEarly)) core_->seam.store->Release(object.name, entry);
-  if (object.copying.has_value() && entry == object.log().chosen()) copies_->End(object);
+  if (object.IsCopying() && entry == object.log().chosen()) copies_->End(object);
   return Level::kCurrent;
 }
 
 void Applier::Drop(Object& object) {
   object.held.Forget();
-  object.in_engine = false;
+  object.engine.has_data = false;
   ++drops_;
   if (core_->seam.observer != nullptr) core_->seam.observer->OnElementsDropped(object.name);
   absl::Status dropped = core_->seam.engine->Drop(object.name);

@@ -31,6 +31,9 @@ class Comparer {
   // Abandons the current comparison. Call this after a change of members.
   void Regroup() { piece_.round = 0; }
 
+  // Checks that a comparison in progress refers to an entry, and counts only digests that differ.
+  void CheckInvariants() const;
+
  private:
   bool NextObject();
   std::optional<std::vector<StorageEngine::Change>> Read(Object& object, const std::string& after,

@@ -5,9 +5,11 @@
 #include <utility>
 
 #include "core/base/buggify.h"
+#include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/replica/elements/held_entries.h"
+#include "core/runtime/backoff.h"
 
 namespace paxosstore {
 namespace {
@@ -42,21 +44,22 @@ bool Copier::Prepare(Object& object, bool wanted) {
 }
 
 void Copier::Replace(Object& object, const absl::Status& status) {
+  CHECK(!status.ok());
   if (!absl::IsDataLoss(status)) return core_->Fail(status);
   SOMETIMES(kElementsDamaged);
   ++core_->stats.damaged_elements;
-  object.decoded.reset();
+  object.ForgetDecoded();
   applier_->Drop(object);
   if (!core_->failed) Start(object, /*wanted=*/true);
 }
 
 void Copier::Start(Object& object, bool wanted) {
   if (members_->groups.alone()) return DoWithout(object);
-  if (object.copying.has_value()) {
-    if (wanted && !object.copying->wanted) {
-      object.copying->wanted = true;
-      object.copying->ask_at =
-          std::min(object.copying->ask_at, core_->Now() + core_->options.resend_after);
+  if (object.IsCopying()) {
+    if (wanted && !object.engine.copying->wanted) {
+      object.engine.copying->wanted = true;
+      object.engine.copying->ask_at =
+          std::min(object.engine.copying->ask_at, core_->Now() + core_->options.resend_after);
       Arm(core_->options.resend_after);
     }
     return;
@@ -85,16 +88,17 @@ void Copier::DoWithout(Object& object) {
 
 // Sends the query to the current donor or, if that replica is silent, to the next one that is not.
 void Copier::AskDonor(Object& object, bool again) {
-  Copying& copying = *object.copying;
+  CHECK(object.IsCopying());
+  Copying& copying = *object.engine.copying;
   const Group& group = object.log().group();
-  for (size_t i = 0; i < group.size && members_->IsSilent(group.nodes[copying.donor]); ++i) {
+  for (size_t i = 0; i < group.size && members_->health.IsSilent(group.nodes[copying.donor]); ++i) {
     copying.donor = (copying.donor + 1) % group.size;
   }
   if (copying.donor == group.self) copying.donor = (group.self + 1) % group.size;
   copying.round = core_->NextRound();
   if (!again || PLANTED_BUG(kLatePieceDiscarded)) copying.first_round = copying.round;
   const Duration most = core_->options.resend_after;
-  if (copying.timeout == Duration()) copying.timeout = members_->AnswerTime(group) * 4;
+  if (copying.timeout == Duration()) copying.timeout = members_->health.AnswerTime(group) * 4;
   const Duration wait = copying.wanted ? std::min(copying.timeout, most) : most;
   copying.ask_at = core_->Now() + wait;
   ElementsQuery query = copying.copy.Query();
@@ -111,7 +115,7 @@ void Copier::Regroup() {
     if (members_->groups.Of(object.name) == nullptr) {
       copies_->End(object);
     } else {
-      object.copying->donor %= object.log().group().size;
+      object.engine.copying->donor %= object.log().group().size;
       AskDonor(object);
     }
   }
@@ -135,25 +139,27 @@ void Copier::OnTimer() {
   std::vector<Object*> late;
   Instant next = now + core_->options.resend_after * 16;
   for (Object& object : copies_->list()) {
-    if (object.copying->ask_at <= now) {
+    if (object.engine.copying->ask_at <= now) {
       late.push_back(&object);
     } else {
-      next = std::min(next, object.copying->ask_at);
+      next = std::min(next, object.engine.copying->ask_at);
     }
   }
   for (Object* object : late) {
-    if (!object->copying.has_value()) continue;
+    if (!object->IsCopying()) continue;
     // The last donor has sent no useful reply, unless this was a deliberate pause (round 0).
-    const bool again = object->copying->round != 0;
+    const bool again = object->engine.copying->round != 0;
     if (again) {
       // There may be nothing left to copy. Then no donor would ever send a useful reply.
       if (!PLANTED_BUG(kCopyOutlivesObject)) applier_->BringUp(*object);
       if (core_->failed) return;
-      if (!object->copying.has_value()) continue;
+      if (!object->IsCopying()) continue;
       SOMETIMES(kCopyAskedNext);
-      object->copying->donor = (object->copying->donor + 1) % object->log().group().size;
-      object->copying->timeout =
-          std::min(object->copying->timeout * 2, core_->options.resend_after);
+      object->engine.copying->donor =
+          (object->engine.copying->donor + 1) % object->log().group().size;
+      object->engine.copying->timeout =
+          ExponentialBackoff{.first = {}, .most = core_->options.resend_after}.After(
+              object->engine.copying->timeout);
     }
     if (again || !TakeOwnEntries(*object)) AskDonor(*object, again);
     if (core_->failed) return;
@@ -164,7 +170,7 @@ void Copier::OnTimer() {
 // Donors forget old changes, and the changes may never fit into one piece. So a copy that relied
 // only on donors could chase the writers forever.
 bool Copier::TakeOwnEntries(Object& object) {
-  Copying& copying = *object.copying;
+  Copying& copying = *object.engine.copying;
   if (!copying.copy.between_passes() || !HasElements(object.log().chosen_value())) return false;
   if (BUGGIFY(kNoEntriesToGive) || PLANTED_BUG(kCopyChasesWrites)) return false;
   ElementsReply own;
@@ -186,7 +192,7 @@ void Copier::Receive(NodeId from, const ElementsReply& reply) {
   ProtocolStep step;
   object->protocol.ReceiveChosen(reply.newer, step);
   objects_->CarryOut(*object, std::move(step));
-  if (core_->failed || !object->copying.has_value()) return;
+  if (core_->failed || !object->IsCopying()) return;
   // The object's last collection may have been deleted while the donor's reply was in transit. Then
   // there is nothing left to copy, and BringUp ends the copy.
   if (!HasElements(object->log().chosen_value())) {
@@ -194,7 +200,7 @@ void Copier::Receive(NodeId from, const ElementsReply& reply) {
     return;
   }
   // A large piece may always take longer than the timeout. So a late reply counts too.
-  Copying& copying = *object->copying;
+  Copying& copying = *object->engine.copying;
   const Group& group = object->log().group();
   if (reply.round < copying.first_round || reply.round > copying.round || !group.Contains(from))
     return;
@@ -203,7 +209,8 @@ void Copier::Receive(NodeId from, const ElementsReply& reply) {
 }
 
 void Copier::Take(Object& object, const ElementsReply& reply) {
-  Copying& copying = *object.copying;
+  CHECK(object.IsCopying());
+  Copying& copying = *object.engine.copying;
   StorageEngine& engine = *core_->seam.engine;
   const EntryId applied = engine.Applied(object.name);
   const std::string progress = engine.ImportProgress(object.name);
@@ -229,7 +236,7 @@ void Copier::Take(Object& object, const ElementsReply& reply) {
       break;
     case ElementCopy::Step::Kind::kImport: {
       SOMETIMES(kCopyImported);
-      object.in_engine = true;
+      object.engine.has_data = true;
       absl::Status imported = engine.Import(object.name, step.batch, step.progress);
       if (!imported.ok()) return core_->Fail(std::move(imported));
       core_->backlog.OnApplied(object.name, step.batch);
@@ -260,8 +267,8 @@ void Copier::Finish(Object& object, const ElementsReply& reply, const ElementCop
     if (applier_->Give(object, step.entry, step.batch) == Applier::Level::kFailed) return;
     MakeDurable(object);
   }
-  const bool wanted = object.copying.has_value() && object.copying->wanted;
-  if (object.copying.has_value()) copies_->End(object);
+  const bool wanted = object.AwaitsCopy();
+  if (object.IsCopying()) copies_->End(object);
   // Entries that were chosen in the meantime are applied from the local log, or copied as well.
   Prepare(object, wanted);
 }
@@ -269,7 +276,7 @@ void Copier::Finish(Object& object, const ElementsReply& reply, const ElementCop
 // Continues the copy: at once if a request waits for it, and otherwise after the delay that the
 // rate limit requires for `bytes`.
 void Copier::AskOn(Object& object, uint64_t bytes) {
-  Copying& copying = *object.copying;
+  Copying& copying = *object.engine.copying;
   if (copying.wanted && !copying.copy.between_passes()) return AskDonor(object);
   const Duration least = Nanoseconds(static_cast<int64_t>(
       bytes * 1'000'000'000 / std::max<uint64_t>(core_->options.copy_bytes_per_second, 1)));
@@ -283,14 +290,14 @@ void Copier::AskOn(Object& object, uint64_t bytes) {
 // may undo the copy. Until the copy is durable, this replica does not donate it: the receiver might
 // drop its own elements in exchange.
 void Copier::MakeDurable(Object& object) {
-  ++object.unflushed_copies;
+  ++object.engine.unflushed_copies;
   copied_.push_back(&object);
   if (copied_.size() > 1) return;
   core_->seam.executor->After(core_->options.resend_after, core_->Guarded([this] {
     std::vector<Object*> copied = std::exchange(copied_, {});
     core_->seam.engine->Flush([core = core_, alive = core_->alive, copied](absl::Status s) {
       if (!*alive || core->failed || !s.ok()) return;
-      for (Object* one : copied) --one->unflushed_copies;
+      for (Object* one : copied) --one->engine.unflushed_copies;
     });
   }));
 }

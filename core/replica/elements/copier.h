@@ -34,6 +34,10 @@ class Copier {
   // this after a change of members, and after Objects::Regroup.
   void Regroup();
 
+  // Checks that each copy has a donor in its group and a running timer, and that each copy that
+  // waits for a flush is counted.
+  void CheckInvariants() const;
+
  private:
   void DoWithout(Object& object);
   // Asks a responsive replica for the next part of the object's data. `again` is true if the query

@@ -67,7 +67,7 @@ void Donor::Give(Object& object, const ElementsQuery& query, ElementsReply* repl
 
 // Returns false if the engine has nothing that may be sent to the asker.
 bool Donor::AddPiece(Object& object, const ElementsQuery& query, ElementsReply* reply) {
-  if (object.unflushed_copies > 0) return false;
+  if (object.engine.unflushed_copies > 0) return false;
   const StorageEngine& engine = *core_->seam.engine;
   const EntryId applied = engine.Applied(object.name);
   if (applied == EntryId() || applied < query.at_least || applied < query.since) return false;

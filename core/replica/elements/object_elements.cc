@@ -16,18 +16,23 @@ constexpr int kLookedAtOnce = 32;
 
 void ObjectElements::OnChosen(Object& object) {
   const ValuePtr& value = object.log().chosen_value();
-  if (!HasElements(value) && !object.in_engine && object.unapplied.empty()) return;
+  if (!HasElements(value) && !object.engine.has_data && object.engine.unapplied.empty()) return;
   // An entry that does not depend on earlier elements supersedes all earlier entries.
-  if (value->elements != Value::Elements::kChanged) object.unapplied.clear();
-  object.unapplied.emplace_back(object.log().chosen(), value);
-  if (object.unapplied.size() >= core_->options.apply_entries_max || BUGGIFY(kApplyAtOnce)) {
-    if (applier.BringUp(object) == Applier::Level::kBehind) object.unapplied.clear();
+  if (value->elements != Value::Elements::kChanged) object.engine.unapplied.clear();
+  object.engine.unapplied.emplace_back(object.log().chosen(), value);
+  if (object.engine.unapplied.size() >= core_->options.apply_entries_max || BUGGIFY(kApplyAtOnce)) {
+    if (applier.BringUp(object) == Applier::Level::kBehind) object.engine.unapplied.clear();
     return;
   }
   if (!IsLinked<ApplyTag>(object)) unapplied_.push_back(object);
   if (armed_) return;
   armed_ = true;
   core_->seam.executor->After(core_->options.apply_after, core_->Guarded([this] { OnTimer(); }));
+}
+
+void ObjectElements::OnMovedAway(Object& object) {
+  object.engine.unapplied.clear();
+  Unlink<ApplyTag>(object);
 }
 
 void ObjectElements::OnTimer() {
@@ -37,7 +42,7 @@ void ObjectElements::OnTimer() {
     unapplied_.pop_front();
     if (applier.BringUp(object) != Applier::Level::kBehind) continue;
     // The entries in memory can go: the copy fetches their effects together with the missing ones.
-    object.unapplied.clear();
+    object.engine.unapplied.clear();
     if (copies.HasRoom()) copier.Start(object, /*wanted=*/false);
   }
 }
@@ -61,12 +66,12 @@ uint64_t ObjectElements::CountLacking() const {
   if (PLANTED_BUG(kLackingElementsUncounted)) return 0;
   // Also count the objects that are behind but that OnTimer has not examined yet.
   const auto follows_gap = [this](const Object& object) {
-    if (object.copying.has_value() || object.unapplied.empty()) return false;
+    if (object.IsCopying() || object.engine.unapplied.empty()) return false;
     const EntryId applied = core_->seam.engine->Applied(object.name);
-    const auto& [first, value] = object.unapplied.front();
+    const auto& [first, value] = object.engine.unapplied.front();
     const bool rests_on_earlier = value->elements == Value::Elements::kChanged;
     const EntryId from = rests_on_earlier ? applied : first.Previous();
-    return from.value() + object.unapplied.size() < object.log().chosen().value();
+    return from.value() + object.engine.unapplied.size() < object.log().chosen().value();
   };
   return copies.lacking() + static_cast<uint64_t>(std::ranges::count_if(unapplied_, follows_gap));
 }

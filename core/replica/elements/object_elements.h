@@ -14,7 +14,7 @@
 
 namespace paxosstore {
 
-class ObjectElements {
+class ObjectElements final : public ObjectListener {
  public:
   ObjectElements(ShardCore* core, Members* members, Objects* objects)
       : copies(core, [this] { CopyNextSoon(); }),
@@ -27,7 +27,9 @@ class ObjectElements {
 
   // Schedules the newly chosen entry to be applied to the storage engine soon, in one batch with
   // the entries that follow.
-  void OnChosen(Object& object);
+  void OnChosen(Object& object) override;
+  void OnLoaded(Object& object) override { applier.OnLoaded(object); }
+  void OnMovedAway(Object& object) override;
   // Applies the chosen entries of all objects to the storage engine now.
   void ApplyAll();
   // Call this when the engine has made the object durable up to `entry`. From then on the log keeps
@@ -36,6 +38,10 @@ class ObjectElements {
   // Returns the number of objects whose data in the storage engine is known to be behind, and has
   // to be copied from other replicas.
   uint64_t CountLacking() const;
+
+  // Checks that a timer runs while entries wait to be applied or a queued copy could start, and the
+  // invariants of the parts.
+  void CheckInvariants() const;
 
   OpenCopies copies;
   Applier applier;

@@ -23,16 +23,16 @@ class OpenCopies {
       : core_(core), may_go_on_(std::move(may_go_on)) {}
 
   void Begin(Object& object, Copying copying) {
-    object.copying.emplace(std::move(copying));
+    object.engine.copying.emplace(std::move(copying));
     waiting_.erase(object.name);
     ++count_;
     list_.push_back(object);
   }
   void End(Object& object) {
-    object.copying.reset();
+    object.engine.copying.reset();
     --count_;
     Unlink<CopyTag>(object);
-    core_->events->Reschedule(object);
+    core_->scheduler->Reschedule(object);
     if (HasNext()) may_go_on_();
   }
   // Queues the object to be copied from other replicas once fewer than ShardOptions::copies_max
@@ -47,6 +47,9 @@ class OpenCopies {
   // Returns whether another background copy (one that no request waits for) may start.
   bool HasRoom() const { return count_ < core_->options.copies_max; }
   ObjectList<CopyTag>& list() { return list_; }
+
+  // Checks that the count matches the list, and that no object is both queued and being copied.
+  void CheckInvariants() const;
 
  private:
   ShardCore* core_;

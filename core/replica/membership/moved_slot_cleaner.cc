@@ -54,7 +54,7 @@ void MovedSlotCleaner::Remove() {
 // A replica that has lost data may be using an old configuration. Its forgotten votes could belong
 // to a later one, and a removal would wrongly imply that there were none.
 bool MovedSlotCleaner::MayGoOn() {
-  const Generations& generations = members_->generations;
+  const Generations& generations = *members_->generations;
   return sweeping_ = begun_in_ == epoch() && generations.configuration.id == begun_in_.first &&
                      generations.announced && generations.knows_all;
 }

@@ -33,12 +33,16 @@ class MovedSlotCleaner {
   // Whether deletions of objects have been written to the log but are not durable yet.
   bool in_flight() const { return in_flight_; }
 
+  // Checks that deletions are in flight only during a sweep, and that no sweep is for a future
+  // configuration.
+  void CheckInvariants() const;
+
  private:
   // The period during which a completed deletion of moved objects need not be repeated: it ends
   // when the configuration or this replica's generation (its count of data losses) changes. Deleted
   // objects may reappear after a data loss.
   using Epoch = std::pair<ConfigurationId, Generation>;
-  Epoch epoch() const { return {members_->configuration.id, members_->generations.own}; }
+  Epoch epoch() const { return {members_->configuration.id, members_->generations->own}; }
   bool MayGoOn();
   void DropElements();
   void RemoveRecord(const std::string& name);

@@ -5,6 +5,7 @@
 #include <optional>
 #include <variant>
 
+#include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/base/status_macros.h"
@@ -42,8 +43,8 @@ void Reconfiguration::Start() {
     ChangeMayBeChosen();  // loads the members object, which may have a newer configuration
     return;
   }
-  members_->generations.NumberBlank(*core_->seam.random);
-  members_->WriteGenerations([this, blank = members_->generations.blank] {
+  members_->generations.NumberEmptyDisk();
+  members_->generations.Write([this, blank = members_->generations->blank] {
     if (!adopting()) blank_ = blank;
   });
 }
@@ -76,7 +77,7 @@ absl::Status Reconfiguration::Change(MemberChange change) {
   // version may be running.
   if (core_->seam.store->data_format() < kDataFormatOfHandovers && !change.same_zone.empty()) {
     // An empty disk starts with an old data format, whatever versions the other nodes run.
-    if (!members_->generations.knows_all)
+    if (!members_->generations->knows_all)
       return absl::UnavailableError("this node has lost its disk, and does not vote yet");
     change.same_zone.clear();
   }
@@ -91,7 +92,7 @@ absl::Status Reconfiguration::Change(MemberChange change) {
   if (change.member.blank != 0 && !core_->seam.network->Connected(change.member.id)) {
     return absl::UnavailableError("the members do not reach the new node; their logs say why");
   }
-  const Generations& known = members_->generations;
+  const Generations& known = *members_->generations;
   for (Member& member : next.members) {
     const Generation newest = member.id == core_->seam.self ? known.own : known.Of(member.id);
     member.generation = std::max(member.generation, newest);
@@ -114,7 +115,7 @@ absl::Status Reconfiguration::MayChangeNow(const MemberChange& change,
     return absl::UnavailableError(
         "not all nodes have been seen with a program that can make this change");
   }
-  if (!core_->seam.store->HasRoom() || members_->TooFewHaveRoom(*keepers)) {
+  if (!core_->seam.store->HasRoom() || members_->health.TooFewHaveRoom(*keepers)) {
     return absl::UnavailableError("disks are full");
   }
   const std::vector<NodeId> taken_over = membership().taken_over;
@@ -137,7 +138,7 @@ absl::Status Reconfiguration::CheckNextCanVote(const MemberChange& change,
   const NodeId gets = change.member.id;
   if (change.kind == MemberChange::Kind::kAdd && members_->configuration.Find(gets) != nullptr) {
     hooks_.poll(gets);  // The step may only end a handover, and leave this node out.
-    if (!members_->SurelyVotes(gets)) {
+    if (!members_->health.SurelyVotes(gets)) {
       return absl::UnavailableError("node " + ToString(gets) +
                                     " is to get slots, but is not known to vote");
     }
@@ -146,7 +147,7 @@ absl::Status Reconfiguration::CheckNextCanVote(const MemberChange& change,
     std::vector<NodeId> voters;
     std::string others;
     for (const NodeId node : group.nodes) {
-      if (members_->SurelyVotes(node)) {
+      if (members_->health.SurelyVotes(node)) {
         voters.push_back(node);
       } else {
         others += (others.empty() ? "" : ",") + ToString(node);
@@ -226,7 +227,7 @@ void Reconfiguration::RemoveMovedSlots() {
 }
 
 void Reconfiguration::Adopt(const Configuration& newer) {
-  Generations& generations = members_->generations;
+  const Generations& generations = *members_->generations;
   const NodeId self = core_->seam.self;
   if (newer.id == generations.configuration.id) {
     CHECK_MSG(
@@ -245,22 +246,21 @@ void Reconfiguration::Adopt(const Configuration& newer) {
   if (waits_with_empty_disk &&
       (own->blank == generations.blank || PLANTED_BUG(kAnyEmptyDiskJoins))) {
     SOMETIMES(kJoinedAsNew);
-    generations.announced = generations.knows_all = true;
-    generations.blank = 0;
-    generations.own = own->generation;
+    members_->generations.JoinAsNew(own->generation);
   }
   for (const Member& member : newer.members) {
     const bool is_news = member.id != self && member.generation > generations.Of(member.id);
     if (is_news && !PLANTED_BUG(kGenerationsNotHandedOn))
-      generations.Begin(member.id, member.generation);
+      members_->generations.LearnGeneration(member.id, member.generation);
   }
-  generations.configuration = newer;
+  members_->generations.Adopt(newer);
   const auto count_by = [this, newer] { CountBy(newer); };
-  members_->WriteGenerations(count_by);
+  members_->generations.Write(count_by);
   if (PLANTED_BUG(kConfigurationNotSynced)) core_->seam.executor->Post(core_->Guarded(count_by));
 }
 
 void Reconfiguration::CountBy(const Configuration& durable) {
+  CHECK_LE(durable.id, members_->generations->configuration.id);
   if (durable.id <= members_->configuration.id) return;
   if (cleaner_.in_flight()) {
     return core_->seam.store->Barrier(core_->IfDurable([this, durable] { CountBy(durable); }));

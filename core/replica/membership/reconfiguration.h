@@ -44,7 +44,7 @@
 
 namespace paxosstore {
 
-class Reconfiguration {
+class Reconfiguration final : public ObjectListener {
  public:
   struct Hooks {
     // Called when this replica has switched to a new configuration, which may exclude this node.
@@ -78,13 +78,20 @@ class Reconfiguration {
   // Consumes membership notices, buffers messages of a newer configuration, and drops those of an
   // older one. Returns true if the message should be delivered to the rest of the replica.
   bool Admits(NodeId from, const Frame& frame);
-  // Call this when an object was loaded or has a newer chosen entry. If it is the special object
-  // that stores the shard's configuration, and that configuration is newer, this replica adopts it.
-  void Inspect(const Object& object);
+
+  void OnLoaded(Object& object) override { Inspect(object); }
+  void OnChosen(Object& object) override { Inspect(object); }
+
+  // Checks that a member offers no empty disk, that buffered messages are newer than the
+  // configuration, and the invariants of the parts.
+  void CheckInvariants() const;
 
  private:
+  // Adopts the configuration in `object`, if that is the special object that stores it and it is
+  // newer.
+  void Inspect(const Object& object);
   bool adopting() const {
-    return members_->generations.configuration.id > members_->configuration.id;
+    return members_->generations->configuration.id > members_->configuration.id;
   }
   std::string ObjectName() const;
   absl::Status MayChangeNow(const MemberChange& change, const Configuration& next) const;

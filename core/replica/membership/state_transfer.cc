@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <memory>
 
+#include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/paxoslog/default_object.h"
@@ -38,7 +39,7 @@ void StateTransfer::Start() {
   keys_ = UINT64_MAX;
   if (done()) return;
   due_ = {};
-  const ConfigurationId last = MUTATE(kEarlierChangeNotTakenOver, members_->generations.taken_over,
+  const ConfigurationId last = MUTATE(kEarlierChangeNotTakenOver, members_->generations->taken_over,
                                       members_->configuration.id.Previous());
   for (const SlotGroup& group : members_->configuration.GroupsIn(SlotSet::All())) {
     if (group.since > last && group.Has(core_->seam.self)) due_ = due_ | group.slots;
@@ -48,7 +49,7 @@ void StateTransfer::Start() {
 
 void StateTransfer::List() {
   // This replica's own list counts towards the majority, so it has to be complete.
-  if (!members_->generations.knows_all)
+  if (!members_->generations->knows_all)
     return Later(core_->options.resend_after, &StateTransfer::List);
   const ListQuery query{core_->NextRound(), page_.upto};
   const NodeId self = core_->seam.self;
@@ -98,10 +99,11 @@ void StateTransfer::ReadSome() {
 // The read may have been batched with a write of this replica. That is just as good: the earlier
 // members never learn of the write's entry, so they have promised nothing after it.
 void StateTransfer::OnRead(std::string name, bool read) {
+  CHECK_GT(reading_, 0u);
   if (read) {
     ++taken_;
     Object* object = objects_->Find(name);
-    if (object != nullptr && object->log().needs_mark()) objects_->MarkChosen(*object);
+    if (object != nullptr && object->log().needs_mark()) objects_->writer.MarkChosen(*object);
     // The default object stands for the objects that the others have removed. An object that got
     // its record here after the listing may be one of them, at an older version.
     if (IsDefaultObject(name)) {
@@ -123,9 +125,10 @@ void StateTransfer::Rest() {
 }
 
 void StateTransfer::Finish() {
+  CHECK_EQ(reading_, 0u);
   auto write_down = InThisRun([this] {
-    members_->generations.taken_over = members_->configuration.id;
-    members_->WriteGenerations(InThisRun([this] {
+    members_->generations.EndStateTransfer(members_->configuration.id);
+    members_->generations.Write(InThisRun([this] {
       SOMETIMES(kTakenOver);
       done_in_ = members_->configuration.id;
       ended_();

@@ -48,6 +48,10 @@ class StateTransfer {
   bool done() const { return done_in_ == members_->configuration.id; }
   uint64_t objects_taken() const { return taken_; }
 
+  // Checks that a transfer counts as done only after that was recorded, and never for a future
+  // configuration.
+  void CheckInvariants() const;
+
  private:
   // Returns a callback that runs `work` as one unit of the shard's work (a Turn). The callback does
   // nothing if the transfer has since been stopped or restarted, or the shard has failed.
@@ -65,7 +69,7 @@ class StateTransfer {
   Objects* objects_;
   Requests* requests_;
   std::function<void()> ended_;
-  ConfigurationId done_in_ = members_->generations.taken_over;
+  ConfigurationId done_in_ = members_->generations->taken_over;
   uint64_t run_ = 0;
   SlotSet due_;
   // The current page of the listing of objects to transfer. A name is removed when its read starts.

@@ -40,7 +40,7 @@ void CommitNotices::SendAll() {
 // Small messages overtake large ones. A replica that receives the notice before the value asks for
 // the value, and so receives it twice.
 bool CommitNotices::WouldOvertakeValue(const Object& object) const {
-  if (core_->Now() >= object.written_by || PLANTED_BUG(kNoticeOvertakesValue)) return false;
+  if (core_->Now() >= object.host.written_by || PLANTED_BUG(kNoticeOvertakesValue)) return false;
   return std::ranges::any_of(object.log().group().Nodes(), [this](NodeId node) {
     return node != core_->seam.self && core_->seam.network->Underway(node) > 0;
   });

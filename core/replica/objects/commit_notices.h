@@ -22,6 +22,9 @@ class CommitNotices {
   void Hurry(Object& object);
   void Forget(Object& object) { Unlink<NoticeTag>(object); }
 
+  // Checks that a timer runs while a notice is queued.
+  void CheckInvariants() const;
+
  private:
   void SendAll();
   bool WouldOvertakeValue(const Object& object) const;

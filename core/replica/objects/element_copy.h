@@ -67,6 +67,10 @@ class ElementCopy {
   // log entry beyond this replica's newest chosen one.
   Step Receive(const ElementsReply& reply);
 
+  // Checks that a pass begins no later than it ends, and that memory holds only what the limit
+  // allows.
+  void CheckInvariants() const;
+
  private:
   Step ReceiveEntries(const ElementsReply& reply);
   Step ReceivePiece(const ElementsReply& reply);

@@ -29,7 +29,7 @@ void Inheritance::OnLoaded(Object& object, const Object* from) {
   if (IsDefaultObject(object.name)) return;
   ListOf(SlotOfObject(object.name)).push_back(object);
   if (from == nullptr) return;
-  object.inherited.emplace(StateOf(object.log()));
+  object.host.inherited.emplace(StateOf(object.log()));
   const Instance& pending = from->log().pending();
   if (pending.durable() == pending.actual()) return;
   // The object must not reveal the inherited vote before a record of it is durable.
@@ -41,9 +41,9 @@ void Inheritance::OnLoaded(Object& object, const Object* from) {
 void Inheritance::BeforeWrite(Object& object) {
   if (IsDefaultObject(object.name)) return Detach(SlotOfObject(object.name));
   Unlink<UnrecordedTag>(object);
-  if (!object.inherited.has_value()) return;
-  core_->seam.store->WriteState(object.name, *object.inherited, Done());
-  object.inherited.reset();
+  if (!object.host.inherited.has_value()) return;
+  core_->seam.store->WriteState(object.name, *object.host.inherited, Done());
+  object.host.inherited.reset();
 }
 
 void Inheritance::Exclude(const std::vector<std::string>& names) {
@@ -64,10 +64,10 @@ void Inheritance::Record(Object& object) {
   }
   if (!IsLinked<UnrecordedTag>(object)) return;
   Unlink<UnrecordedTag>(object);
-  object.inherited.reset();
-  ++object.writes_in_flight;
+  object.host.inherited.reset();
+  ++object.host.writes_in_flight;
   core_->seam.store->WriteState(object.name, state, core_->IfDurable([this, &object, state] {
-    --object.writes_in_flight;
+    --object.host.writes_in_flight;
     ProtocolStep step;
     object.protocol.MarkDurable(state.chosen.Next(), state.pending, step);
     objects_->CarryOut(object, std::move(step));

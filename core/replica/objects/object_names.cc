@@ -84,10 +84,10 @@ ListReply ListShared(const EntryStore& store, const Members& members, const Obje
   ListReply reply = NamesHeld(
       store, query, [&](std::string_view object) { return members.groups.Share(other, object); },
       options);
-  reply.live_keys = objects.CountKeys(Slots());
+  reply.live_keys = objects.writer.CountKeys(Slots());
   if (!query.with_keys) return reply;
   for (const SlotGroup& group : members.configuration.groups)
-    reply.keys_by_group.push_back(group.Has(other) ? objects.CountKeys(group.slots) : 0);
+    reply.keys_by_group.push_back(group.Has(other) ? objects.writer.CountKeys(group.slots) : 0);
   return reply;
 }
 

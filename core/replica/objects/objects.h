@@ -6,28 +6,51 @@
 #include <cstdint>
 #include <optional>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 #include "absl/functional/function_ref.h"
 #include "core/replica/context/members.h"
-#include "core/replica/context/read_queries.h"
 #include "core/replica/context/shard_core.h"
 #include "core/replica/context/unanimity.h"
+#include "core/replica/objects/alarms.h"
 #include "core/replica/objects/commit_notices.h"
 #include "core/replica/objects/inheritance.h"
+#include "core/replica/objects/log_writer.h"
 #include "core/replica/objects/object.h"
 #include "core/replica/objects/resident_objects.h"
+#include "core/replica/objects/sender.h"
 
 namespace paxosstore {
+
+// A part of the shard that follows what happens to objects. No method is called after a failure.
+class ObjectListener {
+ public:
+  // The object has just been loaded from the store.
+  virtual void OnLoaded(Object& /*object*/) {}
+  // The object has a newer chosen entry.
+  virtual void OnChosen(Object& /*object*/) {}
+  // The object is still in memory, but its slot has moved to other nodes.
+  virtual void OnMovedAway(Object& /*object*/) {}
+
+ protected:
+  ~ObjectListener() = default;
+};
 
 class Objects {
  public:
   Objects(ShardCore* core, Members* members)
       : inheritance(core, this),
+        writer(core, this),
+        sender(core, members),
         core_(core),
         members_(members),
         notices_(core, members),
-        queries_(core, members),
-        unanimity_(core, members) {}
+        unanimity_(core, &members->health),
+        alarms_(core, members, this, &unanimity_) {}
+
+  // Sets the parts that are notified of events, in this order. Call it before any object is loaded.
+  void SetListeners(std::vector<ObjectListener*> listeners) { listeners_ = std::move(listeners); }
 
   // Returns the object, and loads it from the store if it is not in memory. Returns null if the
   // store has failed, or if this replica does not hold the object.
@@ -53,23 +76,13 @@ class Objects {
   // has bypassed the object's usual replica, this one avoids waiting for a replica that may be
   // down.
   void OnForwarded(const ForwardQuery& query);
-  // Starts a read for the requests in `object.reading`. Without requests it only finishes a pending
-  // entry.
-  void StartRead(Object& object);
-  // Answers the read query of `to` with the object's Paxos state, unless the reply would repeat a
-  // large value that `to` may not have received yet.
-  void Answer(Object& object, NodeId to, const ReadQuery& query);
+  // Starts a quorum read of the object. If `settles` is set, no request waits for the read, and it
+  // only finishes a pending entry.
+  void StartRead(Object& object, bool settles);
   // Handles another replica's reply to a read query about the object.
   void Receive(Object& object, NodeId from, const ReadReply& reply);
-  // Returns whether `value` exceeds ShardOptions::small_value_bytes_max, above which needless
-  // resends are avoided. `value` may be null.
-  bool IsLarge(const ValuePtr& value) const;
-  // Returns true if this replica has accepted a value above ShardOptions::small_value_bytes_max at
-  // the object's next entry, and is still writing it to disk.
-  bool IsWritingLarge(const Object& object) const;
+  // Finishes the object's pending entry, which another replica may have abandoned.
   void Settle(Object& object);
-  // Records in the store that the newest entry is chosen. REQUIRES: log().needs_mark().
-  void MarkChosen(Object& object);
   // Returns the state that the disk should hold for the object, or nullopt if the object is not in
   // memory.
   std::optional<LogState> Recall(std::string_view name);
@@ -87,41 +100,27 @@ class Objects {
   // Takes the object out of memory. Returns false if it is still in use.
   bool Evict(std::string_view name);
 
-  // Returns the number of keys in `slots`, including changes that are known only in memory.
-  uint64_t CountKeys(Slots slots) const;
+  // Records that the object may have changed, so that CheckInvariants examines it.
+  void Touch(Object& object) { resident_.Touch(object); }
+  // Checks the invariants of the parts, and of the objects that were touched since the last call.
+  void CheckInvariants();
 
   Inheritance inheritance;
+  LogWriter writer;
+  Sender sender;
 
  private:
   NodeId OwnerOfFirstEntry(std::string_view name) const;
-  bool ClaimFormatOf(const EntryRecord& record);
-  void Do(Object& object, Effects::Write& write);
-  bool IsLarge(const PaxosMessage& message) const;
-  bool MayStillBeWritten(Object& object, const ProtocolStep::Send& send);
-  bool MayStillBeRead(Object& object, const ProtocolStep::Send& send);
-  void Do(Object& object, ProtocolStep::Send& send);
-  void Do(Object& object, const ProtocolStep::Ask& ask);
-  void Do(Object& object, const ProtocolStep::SetAlarm& set);
-  void Do(Object& object, const ProtocolStep::StopAlarm& stop);
-  void BackOff(Object& object, const ProtocolStep::SetAlarm& set);
-  void AskHowFar(Object& object);
-  void OnAlarm(Object& object);
-  void AskWitnessesAgain(Object& object);
-  void AskRival(Object& object);
-  bool RivalIsSilent(const Object& object, const ProtocolStep::SetAlarm& set) const;
-  Duration TimeFor(const Object& object, const ProtocolStep::SetAlarm& set) const;
   void OnChosen(Object& object);
-  void CountLive(Object& object);
-  EntryRecord TakeMark(Object& object);
+  void Notify(void (ObjectListener::*event)(Object&), Object& object);
 
   ShardCore* core_;
   Members* members_;
   ResidentObjects resident_;
   CommitNotices notices_;
-  ReadQueries queries_;
   Unanimity unanimity_;
-  // For each slot, how many more keys the chosen values in memory have than the store has counted.
-  SlotCounts live_difference_;
+  Alarms alarms_;
+  std::vector<ObjectListener*> listeners_;
 };
 
 }  // namespace paxosstore

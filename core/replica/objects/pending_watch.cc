@@ -1,11 +1,13 @@
 #include "core/replica/objects/pending_watch.h"
 
+#include "core/base/check.h"
 #include "core/base/sometimes.h"
 
 namespace paxosstore {
 
 void PendingWatch::Watch(Object& object) {
-  object.settle_at = core_->Now() + core_->options.settle_after;
+  CHECK(object.log().HoldsPendingValue());
+  object.host.settle_at = core_->Now() + core_->options.settle_after;
   Unlink<SettleTag>(object);
   watched_.push_back(object);
   if (!armed_) Arm(core_->options.settle_after);
@@ -19,15 +21,15 @@ void PendingWatch::Arm(Duration delay) {
 void PendingWatch::SettleDue() {
   armed_ = false;
   const Instant now = core_->Now();
-  while (!watched_.empty() && watched_.front().settle_at <= now) {
+  while (!watched_.empty() && watched_.front().host.settle_at <= now) {
     Object& object = watched_.front();
     watched_.pop_front();
     if (!object.log().HoldsPendingValue() || object.log().attempting()) continue;
-    if (object.batch.has_value() || object.protocol.reading()) continue;
+    if (object.HasBatch() || object.protocol.reading()) continue;
     SOMETIMES(kSettleBegun);
     objects_->Settle(object);
   }
-  if (!watched_.empty()) Arm(watched_.front().settle_at - now);
+  if (!watched_.empty()) Arm(watched_.front().host.settle_at - now);
 }
 
 }  // namespace paxosstore

@@ -16,6 +16,9 @@ class PendingWatch {
   // when it has accepted a new value of another replica there.
   void Watch(Object& object);
 
+  // Checks that a timer runs while an object is watched, and that the first object is due first.
+  void CheckInvariants() const;
+
  private:
   void Arm(Duration delay);
   void SettleDue();

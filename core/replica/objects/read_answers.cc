@@ -44,11 +44,11 @@ bool ReadAnswers::IsUnchanged(const ReadQuery& query) const {
   bool pending = false;
   bool recovering = !core_->seam.store->generations().knows_all;
   if (const Object* object = objects_->Peek(query.object)) {
-    if (objects_->IsWritingLarge(*object)) return false;
+    if (objects_->sender.IsWritingLarge(*object)) return false;
     chosen = object->log().chosen();
     pending = !object->log().pending().durable().promised.IsNone();
     recovering = !object->log().vouches();
-  } else if (members_->beginning) {
+  } else if (members_->generations.bootstrapping()) {
     return false;
   } else if (const auto stored = SummaryOrInherited(*core_->seam.store, query.object)) {
     chosen = stored->chosen;
@@ -60,7 +60,7 @@ bool ReadAnswers::IsUnchanged(const ReadQuery& query) const {
 }
 
 void ReadAnswers::AnswerInFull(NodeId to, const ReadQuery& query) {
-  if (Object* object = objects_->Get(query.object)) objects_->Answer(*object, to, query);
+  if (Object* object = objects_->Get(query.object)) objects_->sender.Answer(*object, to, query);
 }
 
 }  // namespace paxosstore

@@ -23,8 +23,9 @@ Object* ResidentObjects::Find(std::string_view name) {
   Prefetch(object);
   Prefetch(object->log().chosen_value().get());
   Prefetch(object->log().pending().actual().value.get());
-  __builtin_prefetch(object->in_store.place);
-  object->used = true;
+  __builtin_prefetch(object->host.in_store.place);
+  object->host.used = true;
+  Touch(*object);
   return object;
 }
 
@@ -44,19 +45,21 @@ Object& ResidentObjects::Add(std::unique_ptr<Object> object) {
   ++size_;
   by_recency_.push_front(added);
   Weigh(added);
+  Touch(added);
   return added;
 }
 
 void ResidentObjects::Remove(Object& object) {
-  bytes_ -= object.weight;
+  CHECK(object.Idle());
+  bytes_ -= object.host.weight;
   const Wanted wanted(object.name);
   size_ -= by_name_[wanted.table()].erase(wanted);
 }
 
 void ResidentObjects::Weigh(Object& object) {
-  bytes_ -= object.weight;
-  object.weight = object.Weigh();
-  bytes_ += object.weight;
+  bytes_ -= object.host.weight;
+  object.host.weight = object.Weigh();
+  bytes_ += object.host.weight;
 }
 
 void ResidentObjects::Shrink(size_t keep, uint64_t keep_bytes,
@@ -67,10 +70,9 @@ void ResidentObjects::Shrink(size_t keep, uint64_t keep_bytes,
     by_recency_.pop_back();
     // An object stays in memory while another replica claims its next entry. Eviction would forget
     // the claim, and this replica would keep writing ahead of the claimant.
-    const bool is_claimed = object.contention.has_value() && !object.contention->others.empty();
-    if (object.used || !object.Idle() || is_claimed) {
+    if (object.host.used || !object.Idle() || object.IsClaimed()) {
       SOMETIMES(kSecondChance);
-      object.used = false;
+      object.host.used = false;
       by_recency_.push_front(object);
       continue;
     }

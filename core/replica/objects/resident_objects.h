@@ -29,6 +29,14 @@ class ResidentObjects {
   void Shrink(size_t keep, uint64_t keep_bytes, absl::FunctionRef<void(Object&)> leaving);
   // Visits all objects, the most recently added or spared from eviction first.
   void ForEach(absl::FunctionRef<void(Object&)> visit);
+  // Records that the object may have changed. Find and Add do so too.
+  void Touch(Object& object) {
+    if (!IsLinked<UncheckedTag>(object)) unchecked_.push_back(object);
+  }
+  // Checks that the totals fit the number of objects, and that each object that was touched since
+  // the last call can be found by its name and satisfies its own invariants.
+  void CheckInvariants();
+
   size_t size() const { return size_; }
   uint64_t bytes() const { return bytes_; }
 
@@ -71,6 +79,7 @@ class ResidentObjects {
   // The eviction order: new objects and those spared for a recent use go to the front, and eviction
   // takes from the back.
   ObjectList<RecencyTag> by_recency_;
+  ObjectList<UncheckedTag> unchecked_;
 };
 
 }  // namespace paxosstore

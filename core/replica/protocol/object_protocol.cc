@@ -6,6 +6,7 @@
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/runtime/backoff.h"
 
 namespace paxosstore {
 namespace {
@@ -17,6 +18,10 @@ constexpr uint8_t kBackoffDoublingsMax = 8;
 constexpr uint8_t kWriteTimeDoublingsMax = 5;
 // The assumed minimum throughput of links and disks. It extends the timeout for a large value.
 constexpr uint64_t kBytesPerMillisecond = 100 << 10;
+
+Duration ResendDelay(const ObjectProtocol::Pace& pace, size_t resends) {
+  return ExponentialBackoff::Doubling(pace.answer, kResendDoublingsMax).At(resends);
+}
 
 ReadRound::Report OwnReport(const ObjectLog& log) {
   return {true, log.chosen(), log.HoldsPendingValue()};
@@ -63,6 +68,7 @@ void ObjectProtocol::AskOthers(bool all, ReplicaSet silent, ProtocolStep& step) 
 // start of the read, because some later value is always pending while another replica keeps
 // writing.
 bool ObjectProtocol::MayRead(ProtocolStep& step) {
+  CHECK(reading());
   const EntryId version = log_.chosen();
   if (PLANTED_BUG(kReadAwaitsLaterWrites)) read_->reports[group_->self] = OwnReport(log_);
   const auto blocks = [&](const ReadRound::Report& report) {
@@ -142,6 +148,8 @@ bool ObjectProtocol::MayPropose(ProtocolStep& step) {
 }
 
 void ObjectProtocol::Propose(ValuePtr value, ProtocolStep& step, bool unanimous) {
+  CHECK(!log_.recovering());
+  CHECK(!log_.attempting());
   resends_ = 0;
   Effects fx;
   unanimous ? log_.ProposeUnanimous(std::move(value), fx) : log_.Propose(std::move(value), fx);
@@ -190,6 +198,7 @@ void ObjectProtocol::ReceiveChosen(const std::optional<SentChosen>& chosen, Prot
 }
 
 void ObjectProtocol::LearnPending(ProtocolStep& step) {
+  CHECK(log_.HoldsPendingValue());
   Effects fx;
   log_.LearnPending(fx);
   Add(std::move(fx), /*again=*/false, step);
@@ -267,6 +276,7 @@ void ObjectProtocol::OnChosen(ProtocolStep& step) {
 // --- recovering
 
 void ObjectProtocol::StartRecovery(uint64_t round, bool forced, ProtocolStep& step) {
+  CHECK(log_.recovering());
   if (!asks_witnesses()) recovery_.emplace();
   recovery_->forced |= forced;
   resends_ = 0;
@@ -374,9 +384,8 @@ void ObjectProtocol::StopAlarm(ProtocolStep& step) {
 
 Wait ObjectProtocol::ForAnswer() const {
   const uint64_t bytes = ValueBytes(log_.pending().actual().value);
-  return {Wait::Kind::kAnswer,
-          pace_->answer * (int64_t{1} << resends_) +
-              Milliseconds(static_cast<int64_t>(bytes / kBytesPerMillisecond))};
+  return {Wait::Kind::kAnswer, ResendDelay(*pace_, resends_) + Milliseconds(static_cast<int64_t>(
+                                                                   bytes / kBytesPerMillisecond))};
 }
 
 // The winning proposer needs two undisturbed round trips. Between continents these take longer than
@@ -385,12 +394,14 @@ Wait ObjectProtocol::ForAnswer() const {
 Wait ObjectProtocol::Backoff() const {
   if (conflicts_ > 2) SOMETIMES(kBackoffGrew);
   const bool is_far = conflicts_ > 0 && resends_ > 0 && !PLANTED_BUG(kBackoffIgnoresDistance);
-  const Duration round_trips = is_far ? pace_->answer * (int64_t{1} << resends_) : Duration();
+  const Duration round_trips = is_far ? ResendDelay(*pace_, resends_) : Duration();
   const Duration writing =
-      MUTATE(kBackoffIgnoresSize, TimeToWrite(log_.PendingBytes()), Duration()) *
-      (int64_t{1} << std::min(conflicts_, kWriteTimeDoublingsMax));
-  return {Wait::Kind::kBackoff,
-          std::max({pace_->backoff * (int64_t{1} << conflicts_), writing, round_trips})};
+      MUTATE(kBackoffIgnoresSize, TimeToWrite(log_.PendingBytes()), Duration());
+  return {
+      Wait::Kind::kBackoff,
+      std::max({ExponentialBackoff::Doubling(pace_->backoff, kBackoffDoublingsMax).At(conflicts_),
+                ExponentialBackoff::Doubling(writing, kWriteTimeDoublingsMax).At(conflicts_),
+                round_trips})};
 }
 
 void ObjectProtocol::CheckInvariants() const {

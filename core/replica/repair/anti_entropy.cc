@@ -176,9 +176,9 @@ NodeId AntiEntropy::ChoosePeer(const Group& group) {
   const uint64_t drawn = core_->seam.random->Below(Draw::kPeerChoice, group.size - 1);
   // Prefer a replica that answers. A replica that has lost its disk fetches what it lacks by
   // itself.
-  const ReplicaSet silent = members_->Silent(group);
+  const ReplicaSet silent = members_->health.Silent(group);
   const auto good = [&](ReplicaIndex i) {
-    return i != group.self && members_->ReceivesFrom(group.nodes[i]) && !silent[i];
+    return i != group.self && members_->health.ReceivesFrom(group.nodes[i]) && !silent[i];
   };
   ReplicaIndex other = (group.self + 1 + drawn) % group.size;
   for (size_t i = 1; i < group.size && !good(other); ++i) other = (other + 1) % group.size;
@@ -190,7 +190,7 @@ void AntiEntropy::RepairPage(const Page& page) {
     if (core_->failed || PLANTED_BUG(kBehindUntilAsked)) break;
     if (!elements_->copies.HasRoom()) {
       const Object* held = objects_->Peek(name);
-      if (held == nullptr || !held->copying.has_value()) elements_->copies.Enqueue(name);
+      if (held == nullptr || !held->IsCopying()) elements_->copies.Enqueue(name);
       continue;
     }
     Object* object = objects_->Get(name);
@@ -221,7 +221,7 @@ bool AntiEntropy::MarkOrNote(const std::string& name) {
   if (!object->Idle()) return true;
   if (object->log().needs_mark()) {
     SOMETIMES(kAntiEntropyMarked);
-    objects_->MarkChosen(*object);
+    objects_->writer.MarkChosen(*object);
   } else {
     step_.unsettled.push_back(name);
   }
@@ -344,18 +344,18 @@ bool AntiEntropy::Answer(NodeId to, const Difference& difference) {
   if (object == nullptr) return false;
   // The version in the store's summary may be too high if the record has turned out to be damaged.
   const EntryId theirs = difference.theirs;
-  const bool inherits = object->inherited.has_value();
+  const bool inherits = object->IsInherited();
   const EntryId ours =
       inherits ? object->log().chosen() : std::min(difference.ours, object->log().chosen());
   if (inherits && ours == theirs) return false;
-  const bool is_recent = core_->Now() - object->chosen_at <= core_->options.anti_entropy_every;
+  const bool is_recent = core_->Now() - object->chosen_at() <= core_->options.anti_entropy_every;
   // A replica that is briefly one entry behind most likely has the value, and lacks only the commit
   // notice.
   const ObjectLog& log = object->log();
   const bool they_hold =
-      ours == theirs.Next() && is_recent && objects_->IsLarge(log.chosen_value());
+      ours == theirs.Next() && is_recent && objects_->sender.IsLarge(log.chosen_value());
   const bool we_hold = theirs == ours.Next() && (!object->Idle() || IsLinked<SettleTag>(*object)) &&
-                       objects_->IsLarge(log.pending().actual().value);
+                       objects_->sender.IsLarge(log.pending().actual().value);
   if ((they_hold || we_hold) && !PLANTED_BUG(kAntiEntropyRepeatsLarge)) return false;
   ++core_->stats.catch_ups;
   if (ours > theirs) SOMETIMES(kAntiEntropyGave);

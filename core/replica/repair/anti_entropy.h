@@ -34,7 +34,7 @@ class AntiEntropy {
         recovery_(recovery),
         inventory_(inventory),
         damaged_(damaged),
-        scrubber_(core, members) {}
+        scrubber_(core, &members->groups) {}
 
   // Starts the periodic background comparison with other replicas.
   void Start();
@@ -43,6 +43,10 @@ class AntiEntropy {
   // Returns true if the last comparison of all objects with other replicas found almost none that
   // differ.
   bool found_little() const { return round_.found_little; }
+
+  // Checks that no reply is awaited before a step has sent its digest, and the invariants of the
+  // scrubber.
+  void CheckInvariants() const;
 
  private:
   // A run of objects that are consecutive by name, as the local store knows them.

@@ -58,7 +58,7 @@ void Collector::Step() {
   const Duration look_every = core_->options.tombstone_lifetime / kLooksPerLifetime;
   EntryStore& store = *core_->seam.store;
   if (store.data_format() < kDataFormatOfDefaultObjects || !store.HasRoom() ||
-      !members_->generations.knows_all || core_->backlog.HoldsBackWrites()) {
+      !members_->generations->knows_all || core_->backlog.HoldsBackWrites()) {
     return StepIn(std::max(look_every, kCollectEvery));
   }
   if (now >= find_at_) {
@@ -100,7 +100,7 @@ void Collector::FindSlots() {
 // A log that was damaged may have lost the record of an object that the others have removed since.
 // Then only the engine still names it. One pass after each start and each loss finds such objects.
 void Collector::DropOrphans() {
-  if (sweep_.generation != members_->generations.own) sweep_ = {members_->generations.own, ""};
+  if (sweep_.generation != members_->generations->own) sweep_ = {members_->generations->own, ""};
   if (!sweep_.after.has_value()) return;
   std::vector<std::string> names;
   core_->seam.engine->Visit(*sweep_.after, core_->options.Capped(kTombstonesPerVisitMax),
@@ -126,7 +126,7 @@ void Collector::Schedule(uint32_t slot, Duration delay) {
   by_due_.emplace(plan.due, slot);
 }
 
-void Collector::OnChosen(const Object& object) {
+void Collector::OnChosen(Object& object) {
   if (!object.log().chosen_value()->skips()) return;
   if (IsDefaultObject(object.name)) {
     const auto plan = plans_.find(SlotOfObject(object.name));
@@ -151,7 +151,7 @@ size_t Collector::Visit(uint32_t slot) {
   const ObjectLog& log = default_object->log();
   Plan& plan = plans_.at(slot);
   plan.proposed = false;
-  if (log.recovering() || !log.group().IsQuorum(members_->Voters(log.group()))) {
+  if (log.recovering() || !log.group().IsQuorum(members_->health.Voters(log.group()))) {
     Schedule(slot, LifetimeIn(slot));
     return 1;
   }
@@ -253,7 +253,8 @@ void Collector::Remove(const std::string& name, EntryId version) {
   Object* const object = objects_->Get(name);
   const Object* const default_object =
       object == nullptr ? nullptr : objects_->inheritance.DefaultOf(name);
-  if (default_object == nullptr || object->log().chosen() != version || object->in_engine) return;
+  if (default_object == nullptr || object->log().chosen() != version || object->IsInEngine())
+    return;
   if (!HasStateOfDefault(*object, *default_object) && !PLANTED_BUG(kRemovedWithoutSkip)) return;
   objects_->SendNotice(*object);
   if (!objects_->Evict(name)) {

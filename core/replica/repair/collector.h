@@ -28,7 +28,7 @@
 
 namespace paxosstore {
 
-class Collector {
+class Collector final : public ObjectListener {
  public:
   Collector(ShardCore* core, Members* members, Objects* objects, Applier* applier)
       : core_(core), members_(members), objects_(objects), applier_(applier) {}
@@ -36,7 +36,10 @@ class Collector {
   // Starts the periodic search for tombstones and their removal.
   void Start();
   void Stop() { stopped_ = true; }
-  void OnChosen(const Object& object);
+  void OnChosen(Object& object) override;
+
+  // Checks that each slot with a plan is scheduled exactly once.
+  void CheckInvariants() const;
 
  private:
   struct Plan {

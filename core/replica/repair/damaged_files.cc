@@ -29,14 +29,14 @@ void DamagedFiles::NoteMissing(std::string_view name, EntryId chosen) {
 
 void DamagedFiles::Check(bool all_seen) {
   if (phase_ == Phase::kLooking && all_seen) phase_ = Phase::kWaiting;
-  if (phase_ != Phase::kWaiting || members_->rejoining) return;
+  if (phase_ != Phase::kWaiting || members_->generations.rejoining()) return;
   for (int i = 0; i < core_->options.Capped(kLookedAtMax) && !missing_.empty(); ++i) {
     const auto first = missing_.begin();
     if (!IsBack(first->first, first->second)) return;
     if (core_->failed) return;
     missing_.erase(first);
   }
-  if (!missing_.empty() || !members_->generations.knows_all) return;
+  if (!missing_.empty() || !members_->generations->knows_all) return;
   SOMETIMES(kQuarantineEmptied);
   core_->seam.store->EmptyQuarantine(files_.files);
   files_ = {};

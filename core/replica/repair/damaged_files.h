@@ -26,6 +26,9 @@ class DamagedFiles {
   void Check(bool all_seen);
   const Quarantine& files() const { return files_; }
 
+  // Checks that objects are tracked only while there are damaged files.
+  void CheckInvariants() const;
+
  private:
   bool IsBack(const std::string& name, EntryId chosen);
 

@@ -20,7 +20,7 @@ constexpr int64_t kStartedAtOnce = 16;
 // A replica that does not know all objects does not answer, because its list would be mistaken for
 // a complete one. It does answer while the operator forces recovery.
 void Inventory::Receive(NodeId from, const ListQuery& query) {
-  if (!members_->generations.knows_all && !recovery_->IsForced()) return;
+  if (!members_->generations->knows_all && !recovery_->IsForced()) return;
   const auto message = std::make_shared<Message>(
       ListShared(*core_->seam.store, *members_, *objects_,
                  query.with_keys ? core_->seam.self : from, query, core_->options));
@@ -30,9 +30,9 @@ void Inventory::Receive(NodeId from, const ListQuery& query) {
 }
 
 void Inventory::Continue() {
-  if (members_->rejoining) return;
+  if (members_->generations.rejoining()) return;
   if (round_ == nullptr) {
-    if (members_->generations.knows_all) return BeginOwn();
+    if (members_->generations->knows_all) return BeginOwn();
     round_ = std::make_unique<Round>();
     round_->asked = members_->configuration.members.front().id;
     return AskNext();
@@ -49,16 +49,16 @@ void Inventory::Continue() {
     if (core_->Now() >= round_->answer_by) AskNext();
     return;
   }
-  if (members_->generations.knows_all) return ListOwn();
+  if (members_->generations->knows_all) return ListOwn();
   if (!round_->last_page) return AskForMore();
   round_->done.insert(round_->asked);
   AskNext();
 }
 
 bool Inventory::FetchesAll() const {
-  return !members_->generations.knows_all &&
+  return !members_->generations->knows_all &&
          std::ranges::all_of(members_->groups.all(), [this](const Group* group) {
-           return group->IsQuorum(members_->Voters(*group));
+           return group->IsQuorum(members_->health.Voters(*group));
          });
 }
 
@@ -165,8 +165,8 @@ void Inventory::EndWhenDurable() {
 void Inventory::End() {
   SOMETIMES(kInventoryEnded);
   round_.reset();
-  members_->generations.knows_all = true;
-  members_->WriteGenerations([] {});
+  members_->generations.EndInventory();
+  members_->generations.Write([] {});
   // Objects that were only queried are in no peer's list, and in no store where anti-entropy would
   // find them. So their recovery ends here.
   objects_->ForEach([this](Object& object) {
@@ -176,7 +176,7 @@ void Inventory::End() {
     ProtocolStep step;
     object.protocol.Trust(step);
     objects_->Do(object, step);
-    core_->events->Reschedule(object);
+    core_->scheduler->Reschedule(object);
   });
   has_begun_own_ = false;
   if (!core_->failed) BeginOwn();

@@ -47,6 +47,10 @@ class Inventory {
     has_begun_own_ = false;
   }
 
+  // Checks that a page is not requested while another is being checked, and that this replica never
+  // counts as its own witness.
+  void CheckInvariants() const;
+
  private:
   struct Round {
     // The number that identifies the outstanding query for a page of names; 0 if there is none.

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/paxoslog/default_object.h"
 
@@ -14,7 +15,8 @@ constexpr Duration kForcedRecoveryFor = Seconds(5);
 }  // namespace
 
 void Recovery::Start(Object& object) {
-  if (object.protocol.asks_witnesses() || members_->rejoining) return;
+  CHECK(object.log().recovering());
+  if (object.protocol.asks_witnesses() || generations_->rejoining()) return;
   ProtocolStep step;
   object.protocol.StartRecovery(core_->NextRound(), /*forced=*/false, step);
   objects_->Do(object, step);
@@ -38,7 +40,7 @@ void Recovery::End(Object& object, ProtocolStep step) {
   if (!core_->failed && may_record && core_->seam.store->SummaryOf(object.name).has_value()) {
     objects_->inheritance.Record(object);
   }
-  if (!core_->failed) core_->events->Advance(object);
+  if (!core_->failed) core_->scheduler->Advance(object);
   if (!core_->failed) core_->events->OnRecovered(object);
 }
 
@@ -47,7 +49,7 @@ bool Recovery::ForceRecovery(const std::string& name) {
   Object* object = objects_->Get(name);
   if (object == nullptr) return true;
   if (!object->log().recovering()) return false;
-  if (members_->rejoining) return true;  // as in Start
+  if (generations_->rejoining()) return true;  // as in Start
   ProtocolStep step;
   object->protocol.StartRecovery(core_->NextRound(), /*forced=*/true, step);
   objects_->Do(*object, step);
@@ -56,7 +58,7 @@ bool Recovery::ForceRecovery(const std::string& name) {
 
 bool Recovery::ForceRecoveryOfAll() {
   forced_until_ = core_->Now() + kForcedRecoveryFor;
-  return core_->seam.store->counts().recovering > 0 || !members_->generations.knows_all;
+  return core_->seam.store->counts().recovering > 0 || !(*generations_)->knows_all;
 }
 
 }  // namespace paxosstore

@@ -6,15 +6,15 @@
 
 #include <string>
 
-#include "core/replica/context/members.h"
+#include "core/replica/context/generation_tracker.h"
 #include "core/replica/objects/objects.h"
 
 namespace paxosstore {
 
 class Recovery {
  public:
-  Recovery(ShardCore* core, Members* members, Objects* objects)
-      : core_(core), members_(members), objects_(objects) {}
+  Recovery(ShardCore* core, const GenerationTracker* generations, Objects* objects)
+      : core_(core), generations_(generations), objects_(objects) {}
 
   // Starts to ask the other replicas about votes on the object that this one may have forgotten.
   // Does nothing if it is asking already, or until all of them have acknowledged its loss of data;
@@ -41,7 +41,7 @@ class Recovery {
   void End(Object& object, ProtocolStep step);
 
   ShardCore* core_;
-  Members* members_;
+  const GenerationTracker* generations_;
   Objects* objects_;
   Instant forced_until_;
 };

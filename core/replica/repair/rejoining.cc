@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/cluster/members_object.h"
+#include "core/runtime/backoff.h"
 
 namespace paxosstore {
 
@@ -18,16 +20,13 @@ void Rejoining::Begin() {
     return core_->Fail(
         absl::DataLossError("the log has lost something, and no other replica has it"));
   }
-  Generations& generations = members_->generations;
-  SOMETIMES_IF(generations.blank == 0, kMemoryLost);
-  generations.NumberBlank(*core_->seam.random);
-  generations.announced = false;
-  members_->rejoining = true;
+  SOMETIMES_IF(members_->generations->blank == 0, kMemoryLost);
+  members_->generations.BeginRejoining();
   attempt_ = std::make_unique<Attempt>();
   attempt_->timeout = core_->options.resend_after;
   // Rejoining must resume after a restart, because some replicas may know the new generation by
   // then.
-  members_->WriteGenerations([this] { AskAll(); });
+  members_->generations.Write([this] { AskAll(); });
 }
 
 std::set<NodeId> Rejoining::Others() const {
@@ -43,18 +42,21 @@ std::set<NodeId> Rejoining::Others() const {
 // Each timeout starts a new round and asks all replicas again, because a reply counts only for the
 // round of its query.
 void Rejoining::AskAll() {
+  CHECK(attempt_ != nullptr);
   attempt_->round = core_->seam.random->Next(Draw::kPeerChoice);
   attempt_->replies.clear();
   for (const NodeId node : Others()) Ask(node);
   core_->seam.executor->After(attempt_->timeout, core_->Guarded([this, round = attempt_->round] {
     if (attempt_ == nullptr || attempt_->round != round) return;
-    attempt_->timeout = std::min(attempt_->timeout * 2, core_->options.request_timeout);
+    attempt_->timeout =
+        ExponentialBackoff{core_->options.resend_after, core_->options.request_timeout}.After(
+            attempt_->timeout);
     AskAll();
   }));
 }
 
 void Rejoining::Ask(NodeId node) {
-  const Generations& generations = members_->generations;
+  const Generations& generations = *members_->generations;
   members_->Send(node, std::make_shared<const Message>(
                            RejoinQuery{attempt_->round, attempt_->generation, generations.blank,
                                        generations.Of(node), generations.LogOf(node)}));
@@ -62,14 +64,14 @@ void Rejoining::Ask(NodeId node) {
 
 void Rejoining::Receive(NodeId from, const RejoinReply& reply) {
   if (attempt_ == nullptr || attempt_->round != reply.round || attempt_->finished) return;
-  Generations& generations = members_->generations;
+  const Generations& generations = *members_->generations;
   // A generation that this disk has not announced belongs to the disk's replacement. This replica
   // must not use that generation to report its own outdated state of the objects.
   const Generation announced = std::max(generations.own, generations.Of(core_->seam.self));
   if (generations.knows_all && reply.known > announced && !PLANTED_BUG(kStaleDiskRejoinsAsIs))
     return heartbeats_->StopAsOutdated(from);
   attempt_->replies[from] = {reply.known, reply.may_be_new, reply.own, reply.outdated};
-  generations.Meet(from, reply.blank);
+  members_->generations.MeetEmptyDisk(from, reply.blank);
   members_->spoken_as.at(from) = reply.known;
   LearnOfOthers(from, reply);
   CheckReplies();
@@ -77,12 +79,12 @@ void Rejoining::Receive(NodeId from, const RejoinReply& reply) {
 
 // All of this is durable before the replica votes again: Finish writes it.
 void Rejoining::LearnOfOthers(NodeId from, const RejoinReply& reply) {
-  Generations& generations = members_->generations;
+  const Generations& generations = *members_->generations;
   if (reply.own > generations.Of(from)) PutAside(from, reply.own);
   for (const auto& [node, generation, log_upto] : reply.others) {
     if (!members_->spoken_as.contains(node) || PLANTED_BUG(kFencesForgotten)) continue;
     if (generation > generations.Of(node)) PutAside(node, generation);
-    if (generation == generations.Of(node)) generations.HearLog(node, log_upto);
+    if (generation == generations.Of(node)) members_->generations.LearnLogLength(node, log_upto);
   }
   // An empty data directory has the oldest format. If the format cannot be raised now, the host
   // tries again later.
@@ -97,8 +99,8 @@ void Rejoining::CheckReplies() {
     return replies.contains(node) &&
            (replies.at(node).may_be_new || PLANTED_BUG(kEmptyDiskTakenForNew));
   };
-  const bool may_found = core_->seam.may_found && !members_->generations.configuration.changed();
-  if (may_found && members_->generations.blank != 0 &&
+  const bool may_found = core_->seam.may_found && !members_->generations->configuration.changed();
+  if (may_found && members_->generations->blank != 0 &&
       std::ranges::all_of(members_->groups.neighbours(), may_be_new)) {
     return FinishAsNew();
   }
@@ -110,7 +112,7 @@ void Rejoining::CheckReplies() {
     agreed = agreed && replies.at(node).known == attempt_->generation;
   }
   if (!agreed || attempt_->generation == Generation())
-    return Announce(std::max(newest, members_->generations.own).Next());
+    return Announce(std::max(newest, members_->generations->own).Next());
   const bool was_confirmed = std::exchange(attempt_->confirmed, true);
   if (Awaited().empty()) return Finish();
   // A replica that rejoins at the same time will soon be confirmed too.
@@ -125,41 +127,37 @@ void Rejoining::Announce(Generation generation) {
     attempt_->generation = generation;
     AskAll();
   };
-  Generations& generations = members_->generations;
-  if (!generations.knows_all) return ask();
+  if (!members_->generations->knows_all) return ask();
   // After a restart the replica must be able to distinguish this generation from that of a
   // replacement. Until the generation is durable, the new round number disables the timer and the
   // replies of the previous round.
   ++attempt_->round;
-  generations.Begin(core_->seam.self, std::max(generation, generations.Of(core_->seam.self)));
-  members_->WriteGenerations(ask);
+  members_->generations.Announce(generation);
+  members_->generations.Write(ask);
 }
 
 bool Rejoining::HasCurrentReply(NodeId node) const {
   const auto reply = attempt_->replies.find(node);
   if (reply == attempt_->replies.end()) return false;
   const bool is_stale =
-      reply->second.outdated || reply->second.own < members_->generations.Of(node);
+      reply->second.outdated || reply->second.own < members_->generations->Of(node);
   return !is_stale || PLANTED_BUG(kStaleAnswerCounts);
 }
 
 void Rejoining::Finish() {
+  CHECK(attempt_->confirmed);
   attempt_->finished = true;
-  Generations& generations = members_->generations;
-  generations.own = attempt_->generation;
-  generations.announced = !attempt_->again;
-  generations.blank = 0;
-  generations.met_blank.clear();
-  members_->WriteGenerations([this] {
+  members_->generations.Rejoin(attempt_->generation, attempt_->again);
+  members_->generations.Write([this] {
     SOMETIMES(kRejoined);
     const bool again = End();
     members_->BeginGeneration();
     // Members that were not asked follow when they become neighbours.
-    for (auto& [node, known] : members_->spoken_as) known = members_->generations.own;
+    for (auto& [node, known] : members_->spoken_as) known = members_->generations->own;
     if (again) return Begin();
     heartbeats_->SendAll();  // From now on this replica's vote counts.
     if (core_->seam.observer != nullptr) core_->seam.observer->OnAnnounced();
-    core_->events->RescheduleAll();
+    core_->scheduler->RescheduleAll();
     if (!core_->failed) on_rejoined_();
   });
 }
@@ -167,12 +165,9 @@ void Rejoining::Finish() {
 // Bootstraps this replica as a member of a new cluster. Objects that were loaded in the meantime
 // are marked as recovering, and would stay so unless they were trusted here.
 void Rejoining::FinishAsNew() {
-  attempt_->finished = members_->beginning = true;
-  Generations& generations = members_->generations;
-  generations.announced = !attempt_->again;
-  generations.knows_all = true;
-  generations.blank = 0;
-  members_->WriteGenerations([this] {
+  attempt_->finished = true;
+  members_->generations.Bootstrap(attempt_->again);
+  members_->generations.Write([this] {
     SOMETIMES(kBeganAsNew);
     if (End()) return Begin();  // what was lost meanwhile may have been voted on
     heartbeats_->SendAll();
@@ -182,13 +177,13 @@ void Rejoining::FinishAsNew() {
       object.protocol.Trust(step);
       objects_->CarryOut(object, std::move(step));
     });
-    core_->events->RescheduleAll();
+    core_->scheduler->RescheduleAll();
   });
 }
 
 // Ends the attempt. Returns true if rejoining has to begin again.
 bool Rejoining::End() {
-  members_->rejoining = members_->beginning = false;
+  members_->generations.EndRejoining();
   return std::exchange(attempt_, nullptr)->again;
 }
 
@@ -204,23 +199,23 @@ std::vector<NodeId> Rejoining::Awaited() const {
 // The query is answered even while this replica is rejoining itself, because it asks only to
 // discard an earlier generation, and not for a vote.
 void Rejoining::Receive(NodeId from, const RejoinQuery& query) {
-  Generations& generations = members_->generations;
+  const Generations& generations = *members_->generations;
   if (attempt_ == nullptr &&
       heartbeats_->IsOutdated(generations.own, query.known, query.known_upto))
     return heartbeats_->StopAsOutdated(from);
   const Generation known = std::max(generations.Of(from), query.generation);
-  generations.Meet(from, query.blank);
+  members_->generations.MeetEmptyDisk(from, query.blank);
   // The sender may be the last node of a new cluster to start, so ask it without waiting for the
   // next timeout.
   if (generations.blank != 0 && !attempt_->replies.contains(from)) Ask(from);
   auto reply = std::make_shared<const Message>(MakeReply(from, query));
   if (query.generation < known || known == Generation()) return members_->Send(from, reply);
   if (known > generations.Of(from)) PutAside(from, known);
-  members_->WriteGenerations([this, from, reply] { members_->Send(from, reply); });
+  members_->generations.Write([this, from, reply] { members_->Send(from, reply); });
 }
 
 RejoinReply Rejoining::MakeReply(NodeId to, const RejoinQuery& query) const {
-  const Generations& generations = members_->generations;
+  const Generations& generations = *members_->generations;
   RejoinReply reply{query.round, std::max(generations.Of(to), query.generation),
                     members_->spoken_as.at(to), generations.blank,
                     generations.MayBeNew(to, query.blank)};
@@ -237,7 +232,7 @@ RejoinReply Rejoining::MakeReply(NodeId to, const RejoinQuery& query) const {
 
 void Rejoining::PutAside(NodeId other, Generation generation) {
   SOMETIMES(kGenerationBegun);
-  members_->generations.Begin(other, generation);
+  members_->generations.LearnGeneration(other, generation);
   if (PLANTED_BUG(kEarlierGenerationBelieved)) return;
   objects_->ForEach([other](Object& object) {
     const Group& group = object.log().group();
@@ -251,15 +246,15 @@ void Rejoining::Regroup() {
 
 void Rejoining::Follow(NodeId from, Generation generation) {
   if (!members_->configuration.changed() || PLANTED_BUG(kGenerationsNotHandedOn)) return;
-  if (generation <= members_->generations.Of(from)) return;
+  if (generation <= members_->generations->Of(from)) return;
   PutAside(from, generation);
-  members_->WriteGenerations([] {});
+  members_->generations.Write([] {});
 }
 
 bool Rejoining::Disregards(NodeId from, const Message& message) const {
   if (std::holds_alternative<RejoinQuery>(message.body)) return false;
   if (std::holds_alternative<RejoinReply>(message.body)) return false;
-  if (message.generation == members_->generations.Of(from)) return false;
+  if (message.generation == members_->generations->Of(from)) return false;
   SOMETIMES(kEarlierGenerationHeard);
   return !PLANTED_BUG(kEarlierGenerationBelieved);
 }

@@ -71,6 +71,10 @@ class Rejoining {
   // Returns the nodes that have yet to acknowledge this replica's loss of data.
   std::vector<NodeId> Awaited() const;
 
+  // Checks that an attempt runs exactly while the replica rejoins, that a member with an
+  // unannounced loss is rejoining, and that only a proposed generation is confirmed.
+  void CheckInvariants() const;
+
  private:
   struct Attempt {
     uint64_t round = 0;
@@ -121,7 +125,7 @@ class Rejoining {
   // Called once all other replicas have acknowledged this replica's loss of data.
   std::function<void()> on_rejoined_;
   // The announcement of a data loss that is in progress; non-null exactly while
-  // members_->rejoining.
+  // members_->generations.rejoining().
   std::unique_ptr<Attempt> attempt_;
 };
 

@@ -25,7 +25,7 @@ void Scrubber::Step() {
 void Scrubber::ReadNext() {
   core_->seam.executor->Post(core_->Guarded([this] {
     const std::optional<std::string_view> name = round_.Next(*core_->seam.store);
-    if (name.has_value() && members_->groups.Of(*name) != nullptr)
+    if (name.has_value() && groups_->Of(*name) != nullptr)
       bytes_ += core_->seam.store->Scrub(*name);
     left_ = name.has_value() && bytes_ < core_->options.CappedBytes(kBytesAtOnce) ? left_ - 1 : 0;
     if (left_ > 0) ReadNext();

@@ -5,7 +5,7 @@
 
 #include <cstdint>
 
-#include "core/replica/context/members.h"
+#include "core/cluster/held_groups.h"
 #include "core/replica/context/shard_core.h"
 #include "core/replica/objects/object_round.h"
 
@@ -13,17 +13,20 @@ namespace paxosstore {
 
 class Scrubber {
  public:
-  Scrubber(ShardCore* core, const Members* members) : core_(core), members_(members) {}
+  Scrubber(ShardCore* core, const HeldGroups* groups) : core_(core), groups_(groups) {}
 
   // Reads up to ShardOptions::scrub_objects objects, each in a separate task of the executor,
   // because some are large.
   void Step();
 
+  // Checks that a step reads no more objects than the settings allow.
+  void CheckInvariants() const;
+
  private:
   void ReadNext();
 
   ShardCore* core_;
-  const Members* members_;
+  const HeldGroups* groups_;
   ObjectRound round_;
   uint32_t left_ = 0;  // The number of objects that this step may still read.
   // The bytes read so far. Each step subtracts its budget, and reads only if nothing remains.

@@ -25,6 +25,9 @@ class ChangeWatch {
   void Await(const std::string& object, EntryId newer_than, Work work);
   void OnChosen(const Object& object);
 
+  // Checks that an object is listed only while it has a watch.
+  void CheckInvariants() const;
+
  private:
   struct Watch {
     EntryId newer_than;

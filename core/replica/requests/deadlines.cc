@@ -21,8 +21,7 @@ std::vector<NodeId> NodesOf(const Group& group) {
 }  // namespace
 
 void Deadlines::Update(Object& object) {
-  const bool active =
-      !object.queue.empty() || object.batch.has_value() || object.protocol.reading();
+  const bool active = object.HasQueued() || object.HasBatch() || object.protocol.reading();
   if (active == IsLinked<ActiveTag>(object)) return;
   if (!active) return Unlink<ActiveTag>(object);
   active_.push_back(object);
@@ -61,16 +60,16 @@ void Deadlines::Expire(Object& object) {
   const auto late = [now](const OpPtr& op) {
     return op->deadline <= now || BUGGIFY(kEarlyTimeout);
   };
-  auto first_kept = object.queue.begin();
-  for (; first_kept != object.queue.end() && late(*first_kept); ++first_kept) {
+  auto first_kept = object.requests.queued.begin();
+  for (; first_kept != object.requests.queued.end() && late(*first_kept); ++first_kept) {
     SOMETIMES(kTimedOutInQueue);
     queue_->Refuse(std::move(*first_kept), Outcome::kRefused, "timed out before it was proposed");
   }
-  object.queue.erase(object.queue.begin(), first_kept);
+  object.requests.queued.erase(object.requests.queued.begin(), first_kept);
   // Reads may have waited behind a write that was held back.
-  if (!object.queue.empty() && core_->backlog.IsHalfFull()) queue_->Reschedule(object);
+  if (object.HasQueued() && core_->backlog.IsHalfFull()) queue_->Reschedule(object);
   if (object.protocol.reading()) {
-    std::vector<OpPtr>& ops = object.reading;
+    std::vector<OpPtr>& ops = object.requests.reading;
     const bool settles = ops.empty();
     for (OpPtr& op : ops) {
       if (!late(op)) continue;
@@ -79,17 +78,17 @@ void Deadlines::Expire(Object& object) {
     }
     std::erase(ops, nullptr);
     if (ops.empty() && !settles) object.protocol.AbandonRead();
-    if (!object.protocol.reading() && !object.queue.empty()) queue_->Reschedule(object);
+    if (!object.protocol.reading() && object.HasQueued()) queue_->Reschedule(object);
   }
-  if (!object.batch.has_value()) return;
-  for (OpPtr& op : object.batch->ops) {
+  if (!object.HasBatch()) return;
+  for (OpPtr& op : object.requests.batch->ops) {
     if (op->done == nullptr || !late(op)) continue;
     SOMETIMES(kTimedOutProposed);
     const Outcome outcome = MUTATE(kTimeoutReportedAsRefusal, Outcome::kUnknown, Outcome::kRefused);
     queue_->Answer(*op, Result{outcome, {}, EntryId(), "timed out: no majority answered"});
   }
-  if (object.batch->ops.front()->done == nullptr)
-    timed_out_[NodesOf(object.log().group())] += kBytesOfAnyProposal + object.batch->bytes;
+  if (object.requests.batch->ops.front()->done == nullptr)
+    timed_out_[NodesOf(object.log().group())] += kBytesOfAnyProposal + object.requests.batch->bytes;
 }
 
 }  // namespace paxosstore

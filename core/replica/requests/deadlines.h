@@ -23,7 +23,12 @@ class Deadlines {
   // removes it otherwise. Call this when the object has new requests, or when some have ended.
   void Update(Object& object);
   ObjectList<ActiveTag>& active() { return active_; }
+  bool empty() const { return active_.empty(); }
+  // Returns whether so many proposals of the group have timed out that new writes must be refused.
   bool Hangs(const Group& group) const;
+
+  // Checks that a timer runs while any object has requests.
+  void CheckInvariants() const;
 
  private:
   void Arm();

@@ -12,9 +12,9 @@
 namespace paxosstore {
 
 bool Evaluator::Decode(Object& object) {
-  if (object.decoded == object.log().chosen()) return true;
-  object.state = {};
-  object.window = {};
+  if (object.decoded.entry == object.log().chosen()) return true;
+  object.decoded.state = {};
+  object.decoded.window = {};
   ForgetChanges(object);
   if (const ValuePtr& value = object.log().chosen_value(); value != nullptr) {
     absl::StatusOr<model::ObjectState> state = model::DecodeObjectState(value->payload);
@@ -24,12 +24,12 @@ bool Evaluator::Decode(Object& object) {
                                       ToString(object.log().chosen()) + ": malformed value"));
       return false;
     }
-    object.state = *std::move(state);
-    if (!(PLANTED_BUG(kRequestIdsForgottenAtRestart) && object.recovered)) {
-      object.window = *std::move(window);
+    object.decoded.state = *std::move(state);
+    if (!(PLANTED_BUG(kRequestIdsForgottenAtRestart) && object.IsAsLoaded())) {
+      object.decoded.window = *std::move(window);
     }
   }
-  object.decoded = object.log().chosen();
+  object.decoded.entry = object.log().chosen();
   objects_->Weigh(object);
   return true;
 }
@@ -37,9 +37,9 @@ bool Evaluator::Decode(Object& object) {
 void Evaluator::ForgetChanges(Object& object) {
   const ValuePtr& value = object.log().chosen_value();
   const bool has = value != nullptr && value->elements != Value::Elements::kNone;
-  object.changed = false;
+  object.decoded.changed = false;
   object.held.Forget();
-  object.elements = ElementOverlay(has ? &object.held : nullptr);
+  object.decoded.elements = ElementOverlay(has ? &object.held : nullptr);
 }
 
 namespace {
@@ -64,8 +64,10 @@ bool GoesByVersion(const Object& object, const SeenKey& seen) {
 }
 
 bool IsAsSeen(Object& object, const SeenKey& seen) {
-  if (ContentOf(object.state, object.elements, seen.key) != seen.content) return false;
-  return !GoesByVersion(object, seen) || (object.log().chosen() == seen.version && !object.changed);
+  if (ContentOf(object.decoded.state, object.decoded.elements, seen.key) != seen.content)
+    return false;
+  return !GoesByVersion(object, seen) ||
+         (object.log().chosen() == seen.version && !object.decoded.changed);
 }
 
 }  // namespace
@@ -78,25 +80,27 @@ bool Evaluator::IsOutdated(const Object& object, const Request& request) {
 
 bool Evaluator::Run(Object& object, const Op& op, std::vector<model::Reply>& replies,
                     uint64_t* grown) {
+  CHECK(object.decoded.entry == object.log().chosen());
   const bool bounded = !op.writes && op.pieces != Op::Pieces::kOne;
   const uint32_t bound = bounded ? core_->options.read_elements_max : 0;
   // The watched keys are compared without a bound, because a long read only runs the commands.
-  object.elements.SetPace(MUTATE(kLongReadSkipsWatch, 0u, bound), nullptr);
+  object.decoded.elements.SetPace(MUTATE(kLongReadSkipsWatch, 0u, bound), nullptr);
   if (ShardObserver* const observer = core_->seam.observer) {
-    observer->OnEvaluating(object.name, object.state);
+    observer->OnEvaluating(object.name, object.decoded.state);
   }
-  if (op.expire) return model::RemoveExpired(object.state, object.elements);
+  if (op.expire) return model::RemoveExpired(object.decoded.state, object.decoded.elements);
   for (const SeenKey& seen : op.request.unchanged) {
     if (!IsAsSeen(object, seen)) return false;
   }
-  object.elements.SetPace(bound, nullptr);
-  const bool changes = RunCommands(op.request, object.state, object.elements, replies, grown);
-  object.changed |= changes;
+  object.decoded.elements.SetPace(bound, nullptr);
+  const bool changes =
+      RunCommands(op.request, object.decoded.state, object.decoded.elements, replies, grown);
+  object.decoded.changed |= changes;
   return changes;
 }
 
 bool Evaluator::ReadsTooMuch(const Object& object) {
-  return absl::IsResourceExhausted(object.elements.status());
+  return absl::IsResourceExhausted(object.decoded.elements.status());
 }
 
 Result Evaluator::TooMuchMade() {
@@ -132,7 +136,7 @@ bool Evaluator::AnswerRepeated(Object& object, OpPtr& op) {
   if (std::exchange(id.first, false) || PLANTED_BUG(kAgainTakenForFirst))
     id.since = object.log().chosen();
   if (id.client == ClientId(0) || !op->writes) return false;
-  const RequestWindow::ClientSlot* slot = object.window.FindClient(id.client);
+  const RequestWindow::ClientSlot* slot = object.decoded.window.FindClient(id.client);
   if (slot != nullptr && (slot->sequence == id.sequence || PLANTED_BUG(kSequenceNotCompared))) {
     if (slot->entry > object.log().chosen()) {
       return false;  // the earlier attempt is in the current batch, and is not decided yet
@@ -151,30 +155,32 @@ bool Evaluator::AnswerRepeated(Object& object, OpPtr& op) {
   if (overtaken) {
     SOMETIMES(kRequestOvertaken);
     why = "a later request of this client took effect";
-  } else if (object.window.MayHaveForgotten(id.since, id.token)) {
+  } else if (object.decoded.window.MayHaveForgotten(id.since, id.token)) {
     SOMETIMES(kRequestForgotten);
     why = kRequestForgotten;
-  } else if (id.token != 0 && IsFromFuture(id.token, queue_->Token(), object.window)) {
+  } else if (id.token != 0 && IsFromFuture(id.token, queue_->Token(), object.decoded.window)) {
     why = "its token is ahead of the cluster's time";
   } else {
     if (!PLANTED_BUG(kExpiresWhileQueued)) id.since = std::max(id.since, object.log().chosen());
     return false;
   }
   Result expired{Outcome::kExpired, {}, EntryId(), why};
-  if (const uint64_t bound = object.window.TokenBound(); bound > 0) expired.token = bound + 1;
+  if (const uint64_t bound = object.decoded.window.TokenBound(); bound > 0)
+    expired.token = bound + 1;
   queue_->Finish(std::move(op), std::move(expired));
   return true;
 }
 
 void Evaluator::KeepQueueCurrent(Object& object) {
+  CHECK(!object.HasBatch());
   if (PLANTED_BUG(kExpiresWhileQueued)) return;
-  for (const OpPtr& op : object.queue) {
+  for (const OpPtr& op : object.requests.queued) {
     RequestId& id = op->request.id;
     if (id.client == ClientId(0) || !op->writes) continue;
     if (!Decode(object)) return;
-    const RequestWindow::ClientSlot* slot = object.window.FindClient(id.client);
+    const RequestWindow::ClientSlot* slot = object.decoded.window.FindClient(id.client);
     if (slot != nullptr && slot->sequence >= id.sequence) continue;
-    if (!object.window.MayHaveForgotten(id.since, id.token))
+    if (!object.decoded.window.MayHaveForgotten(id.since, id.token))
       id.since = std::max(id.since, object.log().chosen());
   }
 }

@@ -19,9 +19,9 @@ class Evaluator {
   Evaluator(ShardCore* core, Objects* objects, RequestQueue* queue)
       : core_(core), objects_(objects), queue_(queue) {}
 
-  // Decodes the object's newest chosen log entry into `object.state` (its keys) and `object.window`
-  // (its recent request ids, for deduplication). Returns false, and fails the shard, if the entry
-  // is malformed.
+  // Decodes the object's newest chosen log entry into `object.decoded.state` (its keys) and
+  // `object.decoded.window` (its recent request ids, for deduplication). Returns false, and fails
+  // the shard, if the entry is malformed.
   bool Decode(Object& object);
   // Discards the in-memory changes to the object's elements (hash fields, list items and the like),
   // so that they are again those of the newest chosen log entry.
@@ -48,7 +48,7 @@ class Evaluator {
   // Call this when a log entry was chosen. Records in each queued write that has not taken effect
   // that this still holds at the new version (RequestId::since). Otherwise a write that waits for a
   // busy object would become too old for the object's deduplication window, and be rejected.
-  // REQUIRES: this replica has no undecided proposal for the object (Object::batch).
+  // REQUIRES: this replica has no undecided proposal for the object (RequestsPart::batch).
   void KeepQueueCurrent(Object& object);
   // Whether the request is a transaction whose WATCH condition can never hold again: a watched key
   // is compared by its object's version, and the object now has a newer version.

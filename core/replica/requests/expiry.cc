@@ -34,7 +34,7 @@ void Expiry::Start() {
 }
 
 void Expiry::RemoveExpired() {
-  const int64_t now_ms = members_->TimeOrNone();
+  const int64_t now_ms = members_->clock.TimeOrNone();
   if (now_ms == model::kNoTime || stopped_ || PLANTED_BUG(kExpiredOnlyIfAsked)) return;
   const auto now_s = static_cast<uint32_t>(std::clamp<int64_t>(now_ms / 1000, 0, UINT32_MAX));
   struct Due {
@@ -64,7 +64,7 @@ void Expiry::Inspect(Object& object, bool ours, uint32_t now_s) {
   if (!HasExpired(object, now_s)) {
     // The store does not know the outcome of the object's last entry yet. Unless that is resolved,
     // the store would report the object as expired forever.
-    if (object.log().needs_mark()) return objects_->MarkChosen(object);
+    if (object.log().needs_mark()) return objects_->writer.MarkChosen(object);
     if (object.log().HoldsPendingValue()) objects_->Settle(object);
   } else if (ours) {
     SOMETIMES(kExpiredUnasked);

@@ -6,6 +6,7 @@
 
 #include "core/base/planted_bug.h"
 #include "core/replica/objects/backoff.h"
+#include "core/runtime/backoff.h"
 
 namespace paxosstore {
 namespace {
@@ -15,27 +16,27 @@ namespace {
 constexpr uint32_t kWritesInFlightMax = 64;
 
 Contention& ContentionOf(Object& object) {
-  return object.contention.has_value() ? *object.contention : object.contention.emplace();
+  return object.IsContended() ? *object.requests.contention : object.requests.contention.emplace();
 }
 
 bool CouldPropose(const Object& object) {
-  return !object.log().recovering() && !object.copying.has_value() &&
-         object.writes_in_flight <= kWritesInFlightMax;
+  return !object.log().recovering() && !object.IsCopying() &&
+         object.writes_in_flight() <= kWritesInFlightMax;
 }
 
 }  // namespace
 
 void Fairness::OnChosen(Object& object, bool won) {
-  const bool waits = !won && std::ranges::any_of(object.queue, &Op::writes);
+  const bool waits = !won && std::ranges::any_of(object.requests.queued, &Op::writes);
   if (waits) PassOver(object);
-  if (!object.contention.has_value()) return;
-  Contention& contention = *object.contention;
+  if (!object.IsContended()) return;
+  Contention& contention = *object.requests.contention;
   if (!waits) contention.own.reset();
   std::erase_if(contention.others, [&](const Contention::Other& other) {
     return other.node == object.log().chosen_value()->id.proposer &&
            other.since < object.log().chosen();
   });
-  if (!waits && contention.others.empty()) object.contention.reset();
+  if (!waits && contention.others.empty()) object.requests.contention.reset();
 }
 
 // Returns the longest time for which a claim makes the other replicas pause their writes. The pause
@@ -55,9 +56,9 @@ void Fairness::PassOver(Object& object) {
   const bool is_due = ++own->passed_over >= kPassedOverMax || is_late;
   if (!is_due || now < own->claim_at || !CouldPropose(object)) return;
   if (core_->backlog.IsHalfFull()) return;
-  const Duration pause =
-      own->pause == Duration() ? now - own->at + core_->options.backoff : own->pause * 2;
-  own->pause = std::min(pause, PauseMax());
+  const Duration first =
+      own->pause == Duration() ? now - own->at + core_->options.backoff : own->pause;
+  own->pause = ExponentialBackoff{first, PauseMax()}.After(own->pause);
   own->claim_at = now + own->pause * 3;
   ++core_->stats.claims;
   PaxosMessage message;
@@ -74,8 +75,9 @@ void Fairness::Receive(NodeId from, const std::string& name, const EntryClaim& c
   // The pause is extended, because the entry in progress has to be chosen first, and the claimant
   // has to learn it.
   const Instant overdue = core_->Now() - core_->options.resend_after;
-  const Duration round_trip = std::max(members_->RoundTrip(object->log().group()),
-                                       members_->distances.To(from, overdue).value_or(Duration()));
+  const Duration round_trip =
+      std::max(members_->health.RoundTrip(object->log().group()),
+               members_->health.detector.RoundTrip(from, overdue).value_or(Duration()));
   const Duration under_way =
       MUTATE(kClaimIgnoresDistance, TimeForWinner(*core_, round_trip), Duration());
   const Duration pause = std::min(Microseconds(claim.pause_us), PauseMax()) + under_way;
@@ -86,25 +88,26 @@ void Fairness::Receive(NodeId from, const std::string& name, const EntryClaim& c
   if (PLANTED_BUG(kYieldsForEver)) return;
   core_->seam.executor->After(pause, core_->Guarded([this, name, until] {
     Object* claimed = objects_->Find(name);
-    if (claimed == nullptr || !claimed->contention.has_value()) return;
+    if (claimed == nullptr || !claimed->IsContended()) return;
     const auto ended = [&](const Contention::Other& other) { return other.until <= until; };
     const bool has_yielded = Yields(*claimed);
-    if (std::erase_if(claimed->contention->others, ended) == 0) return;
+    if (std::erase_if(claimed->requests.contention->others, ended) == 0) return;
     // This replica could not use its own claim while it yielded, so it may repeat it at once.
     // Otherwise a replica whose claims keep coinciding with older ones would starve.
-    if (has_yielded && claimed->contention->own.has_value())
-      claimed->contention->own->claim_at = until;
-    core_->events->Reschedule(*claimed);
+    if (has_yielded && claimed->requests.contention->own.has_value())
+      claimed->requests.contention->own->claim_at = until;
+    core_->scheduler->Reschedule(*claimed);
   }));
 }
 
 bool Fairness::Yields(const Object& object) const {
-  if (!object.contention.has_value()) return false;
-  const std::optional<Contention::Own>& own = object.contention->own;
-  return std::ranges::any_of(object.contention->others, [&](const Contention::Other& other) {
-    return !own.has_value() || PLANTED_BUG(kYieldsToYounger) ||
-           std::pair(other.since, other.node) < std::pair(own->since, core_->seam.self);
-  });
+  if (!object.IsContended()) return false;
+  const std::optional<Contention::Own>& own = object.requests.contention->own;
+  return std::ranges::any_of(
+      object.requests.contention->others, [&](const Contention::Other& other) {
+        return !own.has_value() || PLANTED_BUG(kYieldsToYounger) ||
+               std::pair(other.since, other.node) < std::pair(own->since, core_->seam.self);
+      });
 }
 
 }  // namespace paxosstore

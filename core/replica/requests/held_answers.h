@@ -37,6 +37,9 @@ class HeldAnswers {
   void DropAll();
   bool empty() const { return held_.empty(); }
 
+  // Checks that the byte count matches the answers, and that each answer will be dropped some time.
+  void CheckInvariants() const;
+
  private:
   using Name = std::pair<NodeId, uint64_t>;
   struct Held {

@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/check.h"
 #include "core/base/fiber.h"
 #include "core/base/sometimes.h"
 #include "core/replica/requests/evaluator.h"
@@ -28,7 +29,7 @@ class LongReads::Read final : public ReadPace {
       : op(std::move(its_op)),
         name(object.name),
         version(object.log().chosen()),
-        state_(object.state),
+        state_(object.decoded.state),
         view_(core->seam.engine->Snapshot(name)),
         elements_(view_.get()),
         fiber_(std::move(stack), [this] { Run(); }) {
@@ -81,6 +82,7 @@ LongReads::LongReads(ShardCore* core, Objects* objects, RequestQueue* queue)
 LongReads::~LongReads() = default;
 
 void LongReads::Start(const Object& object, OpPtr op) {
+  CHECK(!object.decoded.changed);
   SOMETIMES(kReadInPieces);
   reads_.push_back(std::make_unique<Read>(object, core_, std::move(spare_stack_), std::move(op)));
   Schedule();
@@ -134,8 +136,8 @@ void LongReads::Finish(Read& read) {
   // An element was damaged, or a key has expired. The ordinary read path handles both cases. But
   // the read must not see the effects of requests that arrived after it.
   Object* const object = objects_->Get(read.name);
-  if (object == nullptr || object->log().chosen() != read.version || !object->queue.empty() ||
-      object->batch.has_value()) {
+  if (object == nullptr || object->log().chosen() != read.version || object->HasQueued() ||
+      object->HasBatch()) {
     return queue_->Refuse(std::move(read.op), Outcome::kRefused,
                           "the object has changed during this read, try again");
   }

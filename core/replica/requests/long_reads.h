@@ -19,8 +19,8 @@ class LongReads {
   ~LongReads();
 
   // Starts to evaluate the read `op` in short steps, on a snapshot of the object.
-  // REQUIRES: `object.state` is that of the newest chosen log entry, without changes, and the
-  // storage engine has applied that entry.
+  // REQUIRES: `object.decoded.state` is that of the newest chosen log entry, without changes, and
+  // the storage engine has applied that entry.
   void Start(const Object& object, OpPtr op);
   void RefuseAll(const std::string& reason);
   // The progress of a long read: there is no such read here (kUnknown), it is queued and has not
@@ -29,6 +29,9 @@ class LongReads {
   // Returns the progress of the read that another node has forwarded with this Request::forward_id.
   State StateOf(uint64_t forward_id) const;
   bool empty() const { return reads_.empty(); }
+
+  // Checks that a step is scheduled while a read is unfinished.
+  void CheckInvariants() const;
 
  private:
   class Read;

@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "core/base/check.h"
 #include "core/base/place.h"
 #include "core/base/planted_bug.h"
 
@@ -21,6 +22,7 @@ ListQuery ObjectListing::QueryFor(uint64_t round, const ListFrom& from, uint32_t
 }
 
 void ObjectListing::Next(ListQuery query, std::optional<Own> own, ObjectPageFn done) {
+  CHECK(!listings_.contains(query.round));
   const uint64_t round = query.round;
   Listing& listing = listings_[round];
   listing.query = std::move(query);

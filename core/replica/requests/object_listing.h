@@ -62,6 +62,9 @@ class ObjectListing {
   void Regroup(Groups groups, NodeId self);
   void RefuseAll(const std::string& why);
 
+  // Checks that each listing still owes its page, and has a timer that will resend or end it.
+  void CheckInvariants() const;
+
  private:
   struct Listing {
     ListQuery query;

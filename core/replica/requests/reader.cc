@@ -17,8 +17,9 @@ constexpr size_t kToldAtOnce = 256 << 10;
 // Returns whether the request names an expired key. If so, that key is removed from the decoded
 // state.
 bool NamesExpiredKey(Object& object, const Request& request) {
-  const model::StoredKeys keys = model::CountKeys(object.state);
-  if (keys.expiring == 0 || keys.first_expiry_ms > object.state.expired_upto_ms()) return false;
+  const model::StoredKeys keys = model::CountKeys(object.decoded.state);
+  if (keys.expiring == 0 || keys.first_expiry_ms > object.decoded.state.expired_upto_ms())
+    return false;
   // Each key is checked only once, because a check reads the key's value, and MGET may name a key
   // any number of times.
   absl::btree_set<std::string_view> named;
@@ -26,19 +27,23 @@ bool NamesExpiredKey(Object& object, const Request& request) {
     for (const std::string_view key : command.Keys()) named.insert(key);
   }
   return std::ranges::any_of(named, [&](std::string_view key) {
-    return Evaluate(model::LookAt(std::string(key)), object.state, object.elements).changed;
+    return Evaluate(model::LookAt(std::string(key)), object.decoded.state, object.decoded.elements)
+        .changed;
   });
 }
 
 }  // namespace
 
 void Reader::Start(Object& object, std::vector<OpPtr> ops) {
-  object.reading = std::move(ops);
-  if (object.reading.size() > 1) SOMETIMES(kReadSharedRound);
-  objects_->StartRead(object);
+  CHECK(!ops.empty());
+  CHECK(object.requests.reading.empty());
+  object.requests.reading = std::move(ops);
+  if (object.requests.reading.size() > 1) SOMETIMES(kReadSharedRound);
+  objects_->StartRead(object, /*settles=*/false);
   if (core_->seam.observer != nullptr)
     core_->seam.observer->OnReadBegun(object.name, object.protocol.read_round());
-  if (std::ranges::any_of(object.reading, &Op::takes_over)) object.protocol.TakeOverWithRead();
+  if (std::ranges::any_of(object.requests.reading, &Op::takes_over))
+    object.protocol.TakeOverWithRead();
   Check(object);
 }
 
@@ -47,11 +52,11 @@ void Reader::Check(Object& object) {
   const bool may_read = object.protocol.MayRead(step);
   objects_->Do(object, step);
   if (!may_read) return;
-  std::vector<OpPtr> ops = std::exchange(object.reading, {});
+  std::vector<OpPtr> ops = std::exchange(object.requests.reading, {});
   if (core_->seam.observer != nullptr && !ops.empty())
     core_->seam.observer->OnReadEnded(object.name, object.log().chosen());
   if (!ops.empty()) Answer(object, std::move(ops));
-  core_->events->OnActivity(object);
+  core_->scheduler->OnActivity(object);
 }
 
 void Reader::Answer(Object& object, std::vector<OpPtr> ops) {
@@ -65,11 +70,11 @@ void Reader::Answer(Object& object, std::vector<OpPtr> ops) {
     SOMETIMES(kReadWaitedForElements);
     return queue_->PutBack(object, std::move(ops));
   }
-  const int64_t stamp = object.state.stamp_ms;
-  if (!EvaluateAll(object, ops)) return copier_->Replace(object, object.elements.status());
-  object.state.stamp_ms = stamp;
+  const int64_t stamp = object.decoded.state.stamp_ms;
+  if (!EvaluateAll(object, ops)) return copier_->Replace(object, object.decoded.elements.status());
+  object.decoded.state.stamp_ms = stamp;
   object.held.Forget();
-  if (!object.queue.empty()) queue_->Reschedule(object);
+  if (object.HasQueued()) queue_->Reschedule(object);
 }
 
 // Returns false if some of the object's elements could not be read. The remaining requests then
@@ -91,13 +96,13 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
       put_back(op);
       return true;
     }
-    StampNow(*members_, *core_->seam.clock, object.state);
+    clock_->Stamp(object.decoded.state);
     std::vector<model::Reply> replies;
     bool changed = evaluator_->Run(object, **op, replies);
     if (Evaluator::ReadsTooMuch(object)) {
-      object.decoded.reset();
+      object.ForgetDecoded();
       CHECK(evaluator_->Decode(object));  // as just before
-      StampNow(*members_, *core_->seam.clock, object.state);
+      clock_->Stamp(object.decoded.state);
       // A snapshot cannot put an expiry into the log.
       changed = changed || NamesExpiredKey(object, (*op)->request);
       if (!changed) {
@@ -107,13 +112,13 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
         continue;
       }
     }
-    if (object.elements.gave_up()) {
+    if (object.decoded.elements.gave_up()) {
       queue_->Finish(std::move(*op), Evaluator::TooMuchMade());
-      object.decoded.reset();
+      object.ForgetDecoded();
       CHECK(evaluator_->Decode(object));  // as just before
       continue;
     }
-    if (!object.elements.status().ok()) {
+    if (!object.decoded.elements.status().ok()) {
       put_back(op);
       return false;
     }
@@ -128,7 +133,7 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
       // abort the transactions that watch the key.
       Request& request = (*op)->request;
       if (std::ranges::none_of(request.commands, &model::Command::MayWrite)) request.id = {};
-      object.decoded.reset();
+      object.ForgetDecoded();
       put_back(op);
       return true;
     }

@@ -13,10 +13,10 @@ namespace paxosstore {
 
 class Reader {
  public:
-  Reader(ShardCore* core, Members* members, Objects* objects, Copier* copier, RequestQueue* queue,
-         Evaluator* evaluator, LongReads* long_reads)
+  Reader(ShardCore* core, const ShardClock* clock, Objects* objects, Copier* copier,
+         RequestQueue* queue, Evaluator* evaluator, LongReads* long_reads)
       : core_(core),
-        members_(members),
+        clock_(clock),
         objects_(objects),
         copier_(copier),
         queue_(queue),
@@ -35,7 +35,7 @@ class Reader {
   bool EvaluateAll(Object& object, std::vector<OpPtr>& ops);
 
   ShardCore* core_;
-  Members* members_;
+  const ShardClock* clock_;
   Objects* objects_;
   Copier* copier_;
   RequestQueue* queue_;

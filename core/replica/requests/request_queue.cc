@@ -22,16 +22,17 @@ bool IsAnswerToAnother(const Request& request, const Result& result) {
 }  // namespace
 
 void RequestQueue::Add(Object& object, OpPtr op) {
+  CHECK(op->done != nullptr);
   op->deadline = core_->Now() + core_->options.request_timeout;
-  object.queue.push_back(std::move(op));
+  object.requests.queued.push_back(std::move(op));
   ++size_;
-  core_->events->OnActivity(object);
+  core_->scheduler->OnActivity(object);
   Reschedule(object);
 }
 
 void RequestQueue::Reschedule(Object& object) {
-  if (object.dirty) return;
-  object.dirty = true;
+  if (object.requests.scheduled) return;
+  object.requests.scheduled = true;
   dirty_.push_back(&object);
   if (posted_) return;
   posted_ = true;
@@ -43,8 +44,8 @@ void RequestQueue::AdvanceDirty() {
   const std::vector<Object*> dirty = std::exchange(dirty_, {});
   for (size_t i = 0; i < dirty.size(); ++i) {
     if (i + 1 < dirty.size()) Prefetch(dirty[i + 1]);
-    dirty[i]->dirty = false;
-    if (!core_->failed) core_->events->Advance(*dirty[i]);
+    dirty[i]->requests.scheduled = false;
+    if (!core_->failed) core_->scheduler->Advance(*dirty[i]);
   }
 }
 
@@ -57,11 +58,13 @@ void RequestQueue::PutBack(Object& object, std::vector<OpPtr> ops) {
     }
   }
   std::erase(ops, nullptr);
-  object.queue.insert(object.queue.begin(), std::make_move_iterator(ops.begin()),
-                      std::make_move_iterator(ops.end()));
+  object.requests.queued.insert(object.requests.queued.begin(),
+                                std::make_move_iterator(ops.begin()),
+                                std::make_move_iterator(ops.end()));
 }
 
 void RequestQueue::Finish(OpPtr op, Result result) {
+  CHECK_GT(size_, 0u);
   --size_;
   if (op->expire) return;
   if (op->takes_over) {
@@ -85,12 +88,14 @@ void RequestQueue::Finish(OpPtr op, Result result) {
 }
 
 void RequestQueue::Answer(Op& op, Result result) {
+  CHECK(op.done != nullptr);
   CHECK(!op.proposed || result.outcome == Outcome::kUnknown);
   if (op.request.id.client != ClientId(0)) result.token = std::max(result.token, Token());
   Answer(std::exchange(op.done, nullptr), std::move(result));
 }
 
 void RequestQueue::Refuse(OpPtr op, Outcome outcome, std::string reason) {
+  CHECK(outcome != Outcome::kOk);
   Finish(std::move(op), Result{outcome, {}, EntryId(), std::move(reason)});
 }
 
@@ -103,7 +108,7 @@ void RequestQueue::RefuseLater(ResultFn done, std::string reason) {
 
 uint64_t RequestQueue::Token() const {
   if (core_->seam.store->data_format() < kDataFormatOfTokens) return 0;
-  int64_t now_ms = members_->TimeOrNone();
+  int64_t now_ms = clock_->TimeOrNone();
   if (now_ms == model::kNoTime) now_ms = core_->seam.clock->WallNow().ms;
   return static_cast<uint64_t>(std::max<int64_t>(now_ms, 1)) * 1000;
 }

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "core/replica/context/members.h"
+#include "core/replica/context/shard_clock.h"
 #include "core/replica/context/shard_core.h"
 #include "core/replica/objects/object.h"
 
@@ -15,7 +15,7 @@ namespace paxosstore {
 
 class RequestQueue {
  public:
-  RequestQueue(ShardCore* core, const Members* members) : core_(core), members_(members) {}
+  RequestQueue(ShardCore* core, const ShardClock* clock) : core_(core), clock_(clock) {}
 
   // Queues a request. The requests of one turn of the event loop are processed together at its end,
   // so requests that arrive together are batched.
@@ -53,6 +53,9 @@ class RequestQueue {
   // Cancels the scheduled processing of all objects' queues. For use when the shard stops.
   void ForgetAll() { dirty_.clear(); }
 
+  // Checks that all results were delivered, and that a task is posted while objects are scheduled.
+  void CheckInvariants() const;
+
  private:
   void AdvanceDirty();
 
@@ -61,7 +64,7 @@ class RequestQueue {
     Result result;
   };
   ShardCore* core_;
-  const Members* members_;
+  const ShardClock* clock_;
   uint64_t size_ = 0;
   std::vector<Object*> dirty_;
   bool posted_ = false;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/buggify.h"
+#include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/model/seed.h"
@@ -27,15 +28,20 @@ uint32_t NeedsDataFormat(const Request& request) {
   return format;
 }
 
+// Returns whether `holds` is true for any unanswered request for the object.
+bool AnyUnanswered(const Object& object, absl::FunctionRef<bool(const Request&)> holds) {
+  const auto any = [holds](const auto& ops) {
+    return std::ranges::any_of(
+        ops, [holds](const OpPtr& op) { return op->done != nullptr && holds(op->request); });
+  };
+  return any(object.requests.queued) || any(object.requests.reading) ||
+         (object.HasBatch() && any(object.requests.batch->ops));
+}
+
 // Whether a client waits for an answer about the object. Expiry and state transfer do not count:
 // their requests have no commands, and continue for as long as the replica holds the object.
 bool OwesAnswer(const Object& object) {
-  const auto any = [](const auto& ops) {
-    return std::ranges::any_of(
-        ops, [](const OpPtr& op) { return op->done != nullptr && !op->request.commands.empty(); });
-  };
-  return any(object.queue) || any(object.reading) ||
-         (object.batch.has_value() && any(object.batch->ops));
+  return AnyUnanswered(object, [](const Request& request) { return !request.commands.empty(); });
 }
 
 bool HasMajority(const ShardCore& core, const Members& members, std::string_view object) {
@@ -44,7 +50,7 @@ bool HasMajority(const ShardCore& core, const Members& members, std::string_view
   const ReplicaSet connected = group->Where([&](ReplicaIndex i) {
     return i == group->self || core.seam.network->Connected(group->nodes[i]);
   });
-  return group->IsQuorum(connected & members.Voters(*group));
+  return group->IsQuorum(connected & members.health.Voters(*group));
 }
 
 ObjectListing::Groups GroupsOf(const Members& members) {
@@ -66,8 +72,9 @@ ObjectListing::Context ListingOf(ShardCore* core, Members* members) {
 
 }  // namespace
 
-Requests::Requests(ShardCore* core, Members* members, Objects* objects, Copier* copier)
-    : queue(core, members),
+Requests::Requests(ShardCore* core, Members* members, Objects* objects, Copier* copier,
+                   std::function<void(Object&)> recover)
+    : queue(core, &members->clock),
       deadlines(core, &queue),
       expiry(core, members, objects, &queue),
       listing(ListingOf(core, members)),
@@ -88,13 +95,16 @@ Requests::Requests(ShardCore* core, Members* members, Objects* objects, Copier* 
       core_(core),
       members_(members),
       objects_(objects),
+      recover_(std::move(recover)),
       evaluator_(core, objects, &queue),
       long_reads_(core, objects, &queue),
-      reader_(core, members, objects, copier, &queue, &evaluator_, &long_reads_),
-      writer_(core, members, objects, copier, &queue, &evaluator_, &reader_, &fairness) {}
+      reader_(core, &members->clock, objects, copier, &queue, &evaluator_, &long_reads_),
+      writer_(core, &members->clock, objects, copier, &queue, &evaluator_, &reader_, &fairness) {
+  core->scheduler = this;
+}
 
 void Requests::ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done) {
-  if (!members_->generations.knows_all) {
+  if (!members_->generations->knows_all) {
     return core_->seam.executor->Post([done = std::move(done)]() mutable {
       std::move(done)(
           ObjectPage::Refused("this node does not know all objects yet; ask another one"));
@@ -138,7 +148,7 @@ void Requests::Queue(Request request, ResultFn done) {
     const bool here = !core_->seam.store->HasRoom();
     if (here) SOMETIMES(kRefusedForFullDisk);
     if (here) return queue.RefuseLater(std::move(done), "the disk of this node is full");
-    if (members_->TooFewHaveRoom(*group)) {
+    if (members_->health.TooFewHaveRoom(*group)) {
       SOMETIMES(kRefusedForOthersRoom);
       return queue.RefuseLater(std::move(done), "the disks of too many nodes are full");
     }
@@ -151,7 +161,7 @@ void Requests::Queue(Request request, ResultFn done) {
   Object* object = objects_->Get(request.object);
   if (object == nullptr) return queue.RefuseLater(std::move(done), "this shard has stopped");
   const size_t leaked = MUTATE(kRefusedKeepsItsPlace, 0, core_->stats.refused);
-  const bool full = object->queue.size() + leaked >= core_->options.queue_per_object_max;
+  const bool full = object->requests.queued.size() + leaked >= core_->options.queue_per_object_max;
   if (full || BUGGIFY(kRefuseEarly)) {
     SOMETIMES(kRefusedForOverload);
     return queue.RefuseLater(std::move(done), "too many requests wait for this object");
@@ -166,19 +176,48 @@ void Requests::Queue(Request request, ResultFn done) {
   queue.Add(*object, std::move(op));
 }
 
+bool Requests::HasEarlier(const Request& request) const {
+  const Object* object = objects_->Peek(request.object);
+  if (object == nullptr || request.connection == 0) return false;
+  return AnyUnanswered(*object, [&request](const Request& earlier) {
+    return earlier.connection == request.connection;
+  });
+}
+
+void Requests::OnActivity(Object& object) {
+  objects_->Touch(object);
+  deadlines.Update(object);
+}
+
+void Requests::RescheduleAll() {
+  for (Object& object : deadlines.active()) queue.Reschedule(object);
+}
+
 void Requests::Advance(Object& object) {
+  if (!object.log().recovering()) {
+    Serve(object);
+  } else if (object.HasQueued()) {
+    recover_(object);
+  }
+  OnActivity(object);
+}
+
+// Answers the object's reads if a quorum has confirmed them. Then, if no read or proposal is in
+// progress, starts its next queued requests.
+void Requests::Serve(Object& object) {
   if (object.protocol.reading()) reader_.Check(object);
-  if (core_->failed || object.protocol.reading() || object.batch.has_value()) return;
-  if (object.copying.has_value() && object.copying->wanted) return;  // resumed when the copy ends
-  if (object.queue.empty()) return;
-  if (core_->backlog.HoldsBackWrites() && std::ranges::any_of(object.queue, &Op::writes)) return;
+  if (core_->failed || object.protocol.reading() || object.HasBatch()) return;
+  if (object.AwaitsCopy()) return;  // resumed when the copy ends
+  if (object.requests.queued.empty()) return;
+  if (core_->backlog.HoldsBackWrites() && std::ranges::any_of(object.requests.queued, &Op::writes))
+    return;
   writer_.StartNext(object);
 }
 
 void Requests::OnChosen(Object& object) {
-  const bool won = object.batch.has_value() && writer_.Settle(object);
+  const bool won = object.HasBatch() && writer_.Settle(object);
   if (!core_->failed) fairness.OnChosen(object, won);
-  if (object.decoded != object.log().chosen()) object.decoded.reset();
+  if (object.decoded.entry != object.log().chosen()) object.ForgetDecoded();
   if (!core_->failed) evaluator_.KeepQueueCurrent(object);
   waiting.OnChosen(object.name);
   changes.OnChosen(object);
@@ -224,14 +263,14 @@ void Requests::Refuse(Object& object, const char* why) {
   const auto refuse = [this, why](OpPtr& op, Outcome outcome) {
     queue.Refuse(std::move(op), outcome, why);
   };
-  for (OpPtr& op : std::exchange(object.queue, {})) refuse(op, Outcome::kRefused);
-  for (OpPtr& op : std::exchange(object.reading, {})) refuse(op, Outcome::kRefused);
+  for (OpPtr& op : std::exchange(object.requests.queued, {})) refuse(op, Outcome::kRefused);
+  for (OpPtr& op : std::exchange(object.requests.reading, {})) refuse(op, Outcome::kRefused);
   object.protocol.AbandonRead();
-  if (object.batch.has_value()) {
+  if (object.HasBatch()) {
     SOMETIMES(kStoreFailedUnderProposal);
     const Outcome outcome = MUTATE(kFailureTakenForRefusal, Outcome::kUnknown, Outcome::kRefused);
-    for (OpPtr& op : object.batch->ops) refuse(op, outcome);
-    object.batch.reset();
+    for (OpPtr& op : object.requests.batch->ops) refuse(op, outcome);
+    object.requests.batch.reset();
   }
   Unlink<ActiveTag>(object);
 }

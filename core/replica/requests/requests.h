@@ -2,6 +2,8 @@
 #ifndef PAXOSSTORE_CORE_REPLICA_REQUESTS_REQUESTS_H_
 #define PAXOSSTORE_CORE_REPLICA_REQUESTS_REQUESTS_H_
 
+#include <functional>
+
 #include "core/replica/elements/copier.h"
 #include "core/replica/objects/objects.h"
 #include "core/replica/requests/change_watch.h"
@@ -20,9 +22,12 @@ namespace paxosstore {
 
 inline constexpr char kGivenAway[] = "the key is on its way to other nodes";
 
-class Requests {
+class Requests final : public RequestScheduler, public ObjectListener {
  public:
-  Requests(ShardCore* core, Members* members, Objects* objects, Copier* copier);
+  // `recover` is called with an object whose requests wait until this replica has recovered the
+  // votes on it that it may have forgotten.
+  Requests(ShardCore* core, Members* members, Objects* objects, Copier* copier,
+           std::function<void(Object&)> recover);
 
   // Executes a client request and passes its result to `done`, never inside this call. A blocking
   // command (BLPOP) may wait for data. The request is refused if this replica does not hold the
@@ -39,13 +44,15 @@ class Requests {
   // page to `done`. The page merges the lists of a quorum of replicas.
   // REQUIRES: all members of the shard hold all of its objects (it has one group).
   void ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done);
-  // Answers the object's reads if a quorum has confirmed them. Then, if no read or proposal is in
-  // progress, starts its next queued requests.
-  // REQUIRES: this replica votes on the object.
-  void Advance(Object& object);
   // Call this when the object has a newer chosen entry. Answers or requeues the writes that this
   // replica had proposed, and wakes the requests that wait for a change of the object.
-  void OnChosen(Object& object);
+  void OnChosen(Object& object) override;
+  void OnActivity(Object& object) override;
+  void Advance(Object& object) override;
+  void Reschedule(Object& object) override { queue.Reschedule(object); }
+  void RescheduleAll() override;
+  // Returns whether an earlier request of the same connection for the same object is unanswered.
+  bool HasEarlier(const Request& request) const;
   // Ends all requests because the shard stops. Requests that were proposed may still take effect;
   // all others certainly do not.
   void RefuseAll(const char* why);
@@ -62,6 +69,9 @@ class Requests {
            answers.empty();
   }
 
+  // Checks that no request is counted that no part holds, and the invariants of the parts.
+  void CheckInvariants() const;
+
   RequestQueue queue;
   Deadlines deadlines;
   Expiry expiry;
@@ -72,11 +82,13 @@ class Requests {
   HeldAnswers answers;
 
  private:
+  void Serve(Object& object);
   void Refuse(Object& object, const char* why);
 
   ShardCore* core_;
   Members* members_;
   Objects* objects_;
+  const std::function<void(Object&)> recover_;
   Evaluator evaluator_;
   LongReads long_reads_;
   Reader reader_;

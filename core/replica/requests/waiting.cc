@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/model/command_table.h"
@@ -67,6 +68,7 @@ auto Waiting::InTurn(F work) {
 }
 
 void Waiting::Start(Request request, ResultFn done) {
+  CHECK(MayWait(request));
   auto waiter = std::make_shared<Waiter>();
   const std::string object = request.object;
   const int64_t wait_ms = request.commands[0].WaitMs().value_or(0);
@@ -271,6 +273,7 @@ void Waiting::FinishOne(const std::string& object) {
 }
 
 void Waiting::End(const std::string& object, const WaiterPtr& waiter, Result result) {
+  CHECK(waiter->done != nullptr);
   // An earlier attempt may have taken an element, whatever the outcome of the last one.
   if (waiter->unknown) result = {Outcome::kUnknown, {}, EntryId(), result.reason};
   if (result.outcome == Outcome::kRefused && !PLANTED_BUG(kStreamStartForgotten))

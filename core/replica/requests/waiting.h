@@ -80,6 +80,10 @@ class Waiting {
   // returns true. A request whose pop is in flight gets Outcome::kUnknown.
   void Refuse(const std::string& why, absl::FunctionRef<bool(std::string_view object)> concerns);
 
+  // Checks that each waiter is unanswered, that an object with a pop in flight or an unseen change
+  // has work under way, and that the majorities are being checked.
+  void CheckInvariants() const;
+
  private:
   struct Waiter {
     Request request;

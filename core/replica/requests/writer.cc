@@ -38,7 +38,7 @@ bool Writes(const OpPtr& op) { return op->writes; }
 bool IsNameTooLong(const Object& object) {
   const size_t bytes = object.name.size();
   return (bytes > model::kObjectNameBytesMax && object.log().IsUnwritten()) ||
-         bytes * object.elements.changes().size() > model::kMadeBytesMax;
+         bytes * object.decoded.elements.changes().size() > model::kMadeBytesMax;
 }
 
 // Encodes the state. While some node cannot decode the time of the last script, that time is kept
@@ -54,7 +54,7 @@ std::string EncodeFor(uint32_t data_format, model::ObjectState& state) {
 // A later proposal of this replica can be in the window only if the window comes from a skip value,
 // which has the newest proposals of all removed objects of the slot. Ours may be hidden behind it.
 bool MayHaveWonBeforeRemoval(const Object& object, const Batch& batch) {
-  const ProposalId* newest = object.window.FindProposer(batch.id.proposer);
+  const ProposalId* newest = object.decoded.window.FindProposer(batch.id.proposer);
   return newest != nullptr && *newest > batch.id;
 }
 
@@ -65,10 +65,12 @@ bool IsWatch(const OpPtr& op) {
 }  // namespace
 
 void Writer::StartNext(Object& object) {
-  const auto begin = object.queue.begin();
-  const bool one = object.too_large || GoesAlone(*begin) || BUGGIFY(kOneAtATime);
+  CHECK(object.HasQueued());
+  CHECK(!object.HasBatch());
+  const auto begin = object.requests.queued.begin();
+  const bool one = object.requests.too_large || GoesAlone(*begin) || BUGGIFY(kOneAtATime);
   const size_t count =
-      one ? 1 : std::min<size_t>(object.queue.size(), core_->options.batch_commands_max);
+      one ? 1 : std::min<size_t>(object.requests.queued.size(), core_->options.batch_commands_max);
   auto last = std::find_if(begin + 1, begin + static_cast<ptrdiff_t>(count), GoesAlone);
   // WATCH returns the number of its entry, so it has to see the state at the end of that entry.
   if (!PLANTED_BUG(kWrittenBehindWatch)) {
@@ -86,7 +88,7 @@ void Writer::StartNext(Object& object) {
     if (!may_propose) return;
   }
   std::vector<OpPtr> ops(std::make_move_iterator(begin), std::make_move_iterator(last));
-  object.queue.erase(begin, last);
+  object.requests.queued.erase(begin, last);
   if (!writes) return reader_->Start(object, std::move(ops));
   TryBatch(object, std::move(ops));
 }
@@ -99,8 +101,8 @@ void Writer::TryBatch(Object& object, std::vector<OpPtr> ops) {
     return;
   }
   if (!copier_->Prepare(object, /*wanted=*/true)) return queue_->PutBack(object, std::move(ops));
-  const int64_t stamp = object.state.stamp_ms;
-  StampNow(*members_, *core_->seam.clock, object.state);
+  const int64_t stamp = object.decoded.state.stamp_ms;
+  clock_->Stamp(object.decoded.state);
   Batch batch;
   batch.entry = object.log().pending_entry();
   batch.window = BUGGIFY(kSmallWindow) ? 1 : core_->options.request_window;
@@ -109,7 +111,7 @@ void Writer::TryBatch(Object& object, std::vector<OpPtr> ops) {
   // One entry must not push more than half of the remembered requests out of the window, and a
   // pipeline of short commands must not fill the memory.
   for (; op != ops.end() && batch.remembered * 2 < std::max(batch.window, 2u) &&
-         batch.made <= model::kObjectBytesMax && object.elements.status().ok();
+         batch.made <= model::kObjectBytesMax && object.decoded.elements.status().ok();
        ++op) {
     if (evaluator_->AnswerRepeated(object, *op)) continue;
     changed |= AddToBatch(object, batch, std::move(*op));
@@ -118,20 +120,21 @@ void Writer::TryBatch(Object& object, std::vector<OpPtr> ops) {
   if (Evaluator::ReadsTooMuch(object)) {
     batch.ops.back()->pieces = Op::Pieces::kSeveral;
     queue_->PutBack(object, std::move(batch.ops));
-    object.decoded.reset();
+    object.ForgetDecoded();
     return StartNext(object);
   }
-  if (object.elements.gave_up()) {
+  if (object.decoded.elements.gave_up()) {
     Op::TooLarge& too_large = batch.ops.back()->too_large;
     too_large = std::max(too_large, Op::TooLarge::kSuspected);
     return Refuse(object, std::move(batch), Evaluator::TooMuchMade());
   }
-  if (!object.elements.status().ok()) {
+  if (!object.decoded.elements.status().ok()) {
     queue_->PutBack(object, std::move(batch.ops));
-    return copier_->Replace(object, object.elements.status());
+    return copier_->Replace(object, object.decoded.elements.status());
   }
   if (op != ops.end()) SOMETIMES(kBatchCutByWindow);
-  if (!changed || object.state.stamp_ms == model::kNoTime) object.state.stamp_ms = stamp;
+  if (!changed || object.decoded.state.stamp_ms == model::kNoTime)
+    object.decoded.state.stamp_ms = stamp;
   if (changed) return Propose(object, std::move(batch));
   // Nothing would change (for example SETNX on an existing key). The requests are then reads, and
   // must be confirmed by a quorum like any read.
@@ -139,7 +142,7 @@ void Writer::TryBatch(Object& object, std::vector<OpPtr> ops) {
     SOMETIMES(kWriteWasRead);
     return reader_->Start(object, std::move(batch.ops));
   }
-  if (!object.queue.empty()) StartNext(object);
+  if (object.HasQueued()) StartNext(object);
 }
 
 // Evaluates the request and adds it to the batch. Returns true if the request needs an entry. A
@@ -157,7 +160,8 @@ bool Writer::AddToBatch(Object& object, Batch& batch, OpPtr op) {
     op->writes = false;
   }
   const bool tracked = IsTracked(*op);
-  const RequestWindow::ClientSlot* slot = tracked ? object.window.FindClient(id.client) : nullptr;
+  const RequestWindow::ClientSlot* slot =
+      tracked ? object.decoded.window.FindClient(id.client) : nullptr;
   bool changed = false;
   if (slot != nullptr && slot->sequence == id.sequence && !PLANTED_BUG(kRepeatInBatchActsTwice)) {
     CHECK(slot->entry == batch.entry);  // retries of older entries were answered already
@@ -171,12 +175,12 @@ bool Writer::AddToBatch(Object& object, Batch& batch, OpPtr op) {
     // when it would change something, and must find this answer.
     if (tracked && !PLANTED_BUG(kUnchangedNotRemembered)) changed = true;
     if (tracked && changed) {
-      object.window.RememberClient(
+      object.decoded.window.RememberClient(
           {id.client, id.sequence, batch.entry, model::EncodeReplies(replies), id.token},
           batch.window);
       ++batch.remembered;
     }
-    CHECK(!tracked || object.window.Covers(id.client, id.sequence, batch.entry));
+    CHECK(!tracked || object.decoded.window.Covers(id.client, id.sequence, batch.entry));
   }
   for (const model::Reply& reply : replies) batch.made += BytesOf(reply);
   batch.ops.push_back(std::move(op));
@@ -185,18 +189,21 @@ bool Writer::AddToBatch(Object& object, Batch& batch, OpPtr op) {
 }
 
 void Writer::Propose(Object& object, Batch batch) {
-  if (!object.log().IsUnwritten()) object.window.RememberProposal(object.log().chosen_value()->id);
-  object.window.EvictLargeAnswers(batch.entry);
+  CHECK(!batch.ops.empty());
+  CHECK_EQ(batch.entry, object.log().pending_entry());
+  if (!object.log().IsUnwritten())
+    object.decoded.window.RememberProposal(object.log().chosen_value()->id);
+  object.decoded.window.EvictLargeAnswers(batch.entry);
   ValuePtr value = MakeValue(object);
   if (TooLarge(object, *value) || IsNameTooLong(object))
     return RefuseTooLarge(object, std::move(batch));
-  object.too_large = false;
+  object.requests.too_large = false;
   CHECK(batch.remembered == 0 || !value->window.empty());
   batch.id = value->id;
   batch.bytes = value->payload.size() + value->effects.size();
   if (batch.ops.size() > 1) SOMETIMES(kCommandsMerged);
   // Until the proposal is decided, the decoded state is that of the proposed entry.
-  object.decoded.reset();
+  object.ForgetDecoded();
   for (size_t i = 0; i < batch.ops.size(); ++i) {
     batch.ops[i]->proposed = true;
     if (ShardObserver* const observer = core_->seam.observer) {
@@ -205,7 +212,7 @@ void Writer::Propose(Object& object, Batch batch) {
     if (!PLANTED_BUG(kAnsweredWhenProposed)) continue;
     queue_->Answer(*batch.ops[i], Result{Outcome::kOk, batch.replies[i], batch.entry, {}});
   }
-  object.batch = std::move(batch);
+  object.requests.batch = std::move(batch);
   objects_->Propose(object, std::move(value));
 }
 
@@ -213,23 +220,23 @@ ValuePtr Writer::MakeValue(Object& object) {
   auto value = std::make_shared<Value>();
   value->id = {core_->seam.self, object.log().group().incarnation, ++core_->last_proposal};
   const bool stores_keys = core_->seam.store->data_format() >= model::kDataFormatOfStoredKeys;
-  if (object.state.keys.size() > 1 && stores_keys) {
+  if (object.decoded.state.keys.size() > 1 && stores_keys) {
     SOMETIMES(kKeysMovedToElements);
-    MoveKeysToElements(object.state, object.elements);
+    MoveKeysToElements(object.decoded.state, object.decoded.elements);
   }
-  const model::StoredKeys keys = CountKeys(object.state);
+  const model::StoredKeys keys = CountKeys(object.decoded.state);
   value->live_keys = IsMembersObject(object.name) ? 0 : static_cast<uint32_t>(keys.count);
   if (keys.expiring > 0) {
     value->expiry = {static_cast<uint32_t>(keys.expiring), SecondsOf(keys.first_expiry_ms)};
   }
-  if (!PLANTED_BUG(kWindowNotReplicated)) value->window = object.window.Encode();
-  value->payload = EncodeFor(core_->seam.store->data_format(), object.state);
+  if (!PLANTED_BUG(kWindowNotReplicated)) value->window = object.decoded.window.Encode();
+  value->payload = EncodeFor(core_->seam.store->data_format(), object.decoded.state);
   // An object whose last collection was deleted no longer needs the storage engine. An object that
   // gets its first collection starts without elements.
-  if (!model::HasElements(object.state)) return value;
+  if (!model::HasElements(object.decoded.state)) return value;
   value->elements =
       HasElements(object.log().chosen_value()) ? Value::Elements::kChanged : Value::Elements::kAll;
-  value->effects = Encode(object.elements.Batch());
+  value->effects = Encode(object.decoded.elements.Batch());
   return value;
 }
 
@@ -250,13 +257,13 @@ void Writer::RefuseTooLarge(Object& object, Batch batch) {
                               ? "the key, or its {tag}, is too long"
                               : "the key, or the keys that share its {tag}, would hold more than " +
                                     std::to_string(core_->options.object_bytes_max) + " bytes";
-  object.too_large = batch.ops.size() > 1;
+  object.requests.too_large = batch.ops.size() > 1;
   Refuse(object, std::move(batch), {Outcome::kRefused, {}, EntryId(), why, /*for_good=*/true});
 }
 
 // See Op::too_large.
 void Writer::Refuse(Object& object, Batch batch, Result refusal) {
-  object.decoded.reset();
+  object.ForgetDecoded();
   Op::TooLarge& too_large = batch.ops[0]->too_large;
   if (batch.ops.size() > 1) {
     queue_->PutBack(object, std::move(batch.ops));
@@ -266,14 +273,16 @@ void Writer::Refuse(Object& object, Batch batch, Result refusal) {
     too_large = Op::TooLarge::kReading;
     return reader_->Start(object, std::move(batch.ops));
   }
-  if (!object.queue.empty()) StartNext(object);
+  if (object.HasQueued()) StartNext(object);
 }
 
 bool Writer::Settle(Object& object) {
-  Batch batch = *std::move(object.batch);
+  CHECK(object.HasBatch());
+  CHECK_LE(object.requests.batch->entry, object.log().chosen());
+  Batch batch = *std::move(object.requests.batch);
   std::optional<model::ObjectState> lost;
-  if (PLANTED_BUG(kEvaluatedOnLostState)) lost = object.state;
-  object.batch.reset();
+  if (PLANTED_BUG(kEvaluatedOnLostState)) lost = object.decoded.state;
+  object.requests.batch.reset();
   const bool won = Won(object, batch);
   if (core_->failed || (!won && MayHaveWonBeforeRemoval(object, batch))) {
     const char* const why = core_->failed ? "the store has failed"
@@ -283,14 +292,14 @@ bool Writer::Settle(Object& object) {
   }
   if (!won) {
     SOMETIMES(kBatchLost);
-    if (lost.has_value()) object.state = *std::move(lost);
+    if (lost.has_value()) object.decoded.state = *std::move(lost);
     queue_->PutBack(object, std::move(batch.ops));
     return false;
   }
   for (size_t i = 0; i < batch.ops.size(); ++i) {
     Op& op = *batch.ops[i];
     const RequestId& id = op.request.id;
-    CHECK(!IsTracked(op) || object.window.Covers(id.client, id.sequence, batch.entry));
+    CHECK(!IsTracked(op) || object.decoded.window.Covers(id.client, id.sequence, batch.entry));
     op.proposed = false;
     if (batch.ops[i]->done == nullptr) SOMETIMES(kTimedOutAndDone);
     queue_->Finish(std::move(batch.ops[i]),
@@ -303,13 +312,13 @@ bool Writer::Settle(Object& object) {
 // of the newest entry afterwards.
 bool Writer::Won(Object& object, const Batch& batch) {
   if (object.log().chosen_value()->id == batch.id) {
-    object.decoded = object.log().chosen();
+    object.decoded.entry = object.log().chosen();
     Evaluator::ForgetChanges(object);  // the entry has them now
     return true;
   }
   if (!evaluator_->Decode(object)) return false;
   // The log holds only the newest entry. Its window shows whether our proposal was chosen earlier.
-  const ProposalId* newest = object.window.FindProposer(core_->seam.self);
+  const ProposalId* newest = object.decoded.window.FindProposer(core_->seam.self);
   const bool won =
       newest != nullptr && (*newest == batch.id || PLANTED_BUG(kOwnProposalNotCompared));
   if (won) SOMETIMES(kBatchFoundInWindow);

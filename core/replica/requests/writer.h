@@ -14,10 +14,10 @@ namespace paxosstore {
 
 class Writer {
  public:
-  Writer(ShardCore* core, Members* members, Objects* objects, Copier* copier, RequestQueue* queue,
-         Evaluator* evaluator, Reader* reader, const Fairness* fairness)
+  Writer(ShardCore* core, const ShardClock* clock, Objects* objects, Copier* copier,
+         RequestQueue* queue, Evaluator* evaluator, Reader* reader, const Fairness* fairness)
       : core_(core),
-        members_(members),
+        clock_(clock),
         objects_(objects),
         copier_(copier),
         queue_(queue),
@@ -33,7 +33,7 @@ class Writer {
   // after a value was chosen at that entry or a later one. If the batch's value was chosen, answers
   // the requests and returns true. Otherwise requeues them, or ends them with Outcome::kUnknown if
   // it cannot tell.
-  // REQUIRES: `object.batch` is set.
+  // REQUIRES: `object.requests.batch` is set.
   bool Settle(Object& object);
 
  private:
@@ -47,7 +47,7 @@ class Writer {
   bool Won(Object& object, const Batch& batch);
 
   ShardCore* core_;
-  Members* members_;
+  const ShardClock* clock_;
   Objects* objects_;
   Copier* copier_;
   RequestQueue* queue_;

@@ -94,6 +94,7 @@ World::World(uint64_t seed, WorldOptions options)
       made.shards.push_back(std::make_unique<ReplicaHost>(
           context, node, shard, made.clock.get(), &claims_[shard.value()],
           [this, node](const absl::Status& why, bool refused) { OnStopped(node, why, refused); }));
+      by_actor_[made.shards.back()->actor()] = made.shards.back().get();
     }
   }
   AgreeOnFirstDataFormat(*this);
@@ -448,6 +449,9 @@ void World::HealAll() {
 
 bool World::RunOneBefore(Instant deadline) {
   if (!queue_.RunOneBefore(deadline)) return false;
+  if (const auto host = by_actor_.find(queue_.running()); host != by_actor_.end()) {
+    if (const Router* router = host->second->router()) router->CheckInvariants();
+  }
   for (Work& check : std::exchange(after_event_, {})) std::move(check)();
   return true;
 }

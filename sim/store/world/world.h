@@ -252,6 +252,7 @@ class World {
   MessageHook on_message_;
   std::vector<Monitor*> monitors_;
   std::vector<Work> after_event_;
+  std::map<ActorId, ReplicaHost*> by_actor_;
   struct {
     uint64_t event = 0;
     Hop hop;

@@ -27,9 +27,9 @@ class PlayedNetwork : public Network {
     const auto& message = static_cast<const Message&>(*frame);
     if (const auto* query = std::get_if<ForwardQuery>(&message.body)) {
       const bool is_for_session = query->fetch.has_value() && query->ticket.has_value();
-      (is_for_session                   ? greeted
-       : query->round == Probes::kRound ? probed
-                                        : asked)
+      (is_for_session                ? greeted
+       : query->round == kProbeRound ? probed
+                                     : asked)
           .push_back({to, *query});
     }
     if (const auto* query = std::get_if<ListQuery>(&message.body)) listed.push_back({to, *query});

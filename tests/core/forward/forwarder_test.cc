@@ -177,7 +177,7 @@ TEST_F(ForwarderTest, ASilentReplicaIsLeftOutUntilItAnswersATrial) {
   const Question beside = write();
   EXPECT_EQ(beside.first, order[1]);
   network_.Answer(beside, Done(2));
-  Run(CircuitBreaker::kPauseLeast);
+  Run(kForwarderDetection.pauses.first);
   const Question trial = write();
   EXPECT_EQ(trial.first, order[0]);
   EXPECT_EQ(write().first, order[1]) << "one trial at a time";
@@ -195,7 +195,7 @@ TEST_F(ForwarderTest, AReplicaThatRefusesIsAskedLastUntilItsNextTrial) {
   const Question beside = read();
   EXPECT_NE(beside.first, refused.first);
   network_.Answer(beside, Done(1));
-  Run(CircuitBreaker::kPauseLeast);
+  Run(kForwarderDetection.pauses.first);
   EXPECT_EQ(read().first, refused.first);
 }
 

@@ -1,4 +1,4 @@
-#include "core/peers/probes.h"
+#include "core/forward/probes.h"
 
 #include "tests/core/forward/forwarder_fixture.h"
 #include "tests/core/replica/planted_bug_cases.h"
@@ -37,7 +37,7 @@ class ProbesTest : public ForwarderTest {
   }
   void ExpectFailover() {
     EXPECT_EQ(Write().first, order_[0]);
-    Run(Probes::kTimeoutMin);
+    Run(kForwarderDetection.timeout_min);
     ASSERT_EQ(network_.asked.size(), 1u);
     network_.Answer(Next(), Done(2));
   }
@@ -49,7 +49,7 @@ TEST_F(ProbesTest, AWriteWaitsForASlowDiskUntilItsMachineDies) {
   Write();
   Live(Milliseconds(15));
   EXPECT_TRUE(network_.asked.empty());
-  Run(Probes::kTimeoutMin * 2);
+  Run(kForwarderDetection.timeout_min * 2);
   EXPECT_EQ(network_.asked.size(), 1u);
 }
 
@@ -66,7 +66,7 @@ TEST_F(ProbesTest, NoRequestTriesASilentReplicaUntilItIsHeard) {
   ExpectFailover();
   for (int i = 0; i < 50; ++i) {
     network_.probed.clear();
-    Run(Probes::kAgainAfter);
+    Run(FailureDetector::kProbeAgainAfter);
     ASSERT_EQ(Writer(), order_[1]);
   }
   Live(Milliseconds(1));

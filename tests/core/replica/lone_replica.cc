@@ -75,7 +75,10 @@ LoneReplica::LoneReplica(const LoneOptions& options)
     : LoneMachine(options),
       core(SeamOf(*this), options.shard, this),
       members(&core),
-      objects(&core, &members) {}
+      objects(&core, &members) {
+  core.scheduler = this;
+  objects.SetListeners({this});
+}
 
 void LoneReplica::Run(Duration time) { process.queue().RunUntil(process.queue().now() + time); }
 
@@ -93,8 +96,8 @@ void LoneReplica::HearHealthyOthers() {
 void LoneReplica::MeasureRoundTrip(NodeId node, Duration round_trip) {
   for (int i = 0; i < 2; ++i) {
     const uint64_t round = core.NextRound();
-    members.distances.Ask(node, round, core.Now() - round_trip);
-    members.distances.ReceiveAnswer(node, round, core.Now());
+    members.health.detector.OnQuery(node, round, core.Now() - round_trip);
+    members.health.detector.OnAnswer(node, round, core.Now());
   }
 }
 
@@ -112,7 +115,7 @@ void LoneReplica::Hear(NodeId from, const ReadReply& reply) {
   Object* object = objects.Get(reply.object);
   CHECK(object != nullptr);
   objects.Receive(*object, from, reply);
-  if (object->protocol.reading()) Advance(*object);
+  if (object->protocol.reading()) core.scheduler->Advance(*object);
 }
 
 Object& LoneReplica::Accept(const std::string& object, uint64_t entry, ValuePtr value) {

@@ -65,6 +65,15 @@ class SentMessages : public Network {
 // A heartbeat of a replica without any trouble.
 Heartbeat Healthy(WallTime shown = {});
 
+// Lets a test put the generations into any state, without the transitions that lead there.
+struct GenerationTrackerPeer {
+  Generations& state() { return tracker.state_; }
+  bool& rejoining() { return tracker.rejoining_; }
+  bool& bootstrapping() { return tracker.bootstrapping_; }
+
+  GenerationTracker& tracker;
+};
+
 struct LoneOptions {
   ShardOptions shard;
   // The disk was empty at the start: it may be new, or may replace a lost one.
@@ -89,7 +98,10 @@ struct LoneMachine {
   SentMessages network;
 };
 
-class LoneReplica : public LoneMachine, public ShardEvents {
+class LoneReplica : public LoneMachine,
+                    public ShardEvents,
+                    public RequestScheduler,
+                    public ObjectListener {
  public:
   explicit LoneReplica(const LoneOptions& options = {});
   virtual ~LoneReplica() { *core.alive = false; }
@@ -118,8 +130,7 @@ class LoneReplica : public LoneMachine, public ShardEvents {
   void OnFailure() override {}
   void OnForgotten() override {}
   void RescheduleAll() override { ++told_voting; }
-  void OnLoaded(Object&) override {}
-  void OnChosen(Object&) override {}
+
   void OnRecovered(Object& object) override { told_recovered.push_back(object.name); }
   void OnActivity(Object&) override {}
   void Advance(Object&) override {}

@@ -31,8 +31,8 @@ TEST(Heartbeats, AreFrequentAtFirstAndThenComeEachSecond) {
 
 TEST(Heartbeats, SayWhatIsRememberedOfTheReceiver) {
   BeatingReplica replica;
-  replica.members.generations.Begin(n2, Generation(3));
-  replica.members.generations.HearLog(n2, 77);
+  GenerationTrackerPeer{replica.members.generations}.state().Begin(n2, Generation(3));
+  GenerationTrackerPeer{replica.members.generations}.state().HearLog(n2, 77);
   replica.SetRoom(false);
   replica.heartbeats.SendAll();
   const auto beats = replica.network.Take<Heartbeat>();
@@ -73,7 +73,8 @@ TEST(Heartbeats, WhoIsHeardAgainIsToldSoAtOnce) {
   replica.heartbeats.Start();
   replica.Run(Seconds(7));
   ASSERT_FALSE(replica.network.Take<Heartbeat>().back().second.hears);
-  replica.members.Receive(n3);  // any other message may come first
+  replica.members.health.detector.OnMessage(
+      n3, replica.core.Now());  // any other message may come first
   for (int i = 0; i < 2; ++i) replica.heartbeats.Receive(n3, Generation(), Healthy());
   const auto answers = replica.network.Take<Heartbeat>();
   ASSERT_EQ(answers.size(), 1u);
@@ -104,19 +105,19 @@ TEST(Heartbeats, TheLogOfWhoDoesNotKnowAllObjectsYetIsRememberedToo) {
   beat.votes = false;
   beat.log_upto = 9;
   replica.heartbeats.Receive(n2, Generation(), beat);
-  EXPECT_EQ(replica.members.generations.LogOf(n2), 9u);
+  EXPECT_EQ(replica.members.generations->LogOf(n2), 9u);
 }
 
 TEST(Heartbeats, ALogOfAnEarlierGenerationSaysNothing) {
   BeatingReplica replica;
-  replica.members.generations.own = Generation(2);
+  GenerationTrackerPeer{replica.members.generations}.state().own = Generation(2);
   replica.HearMemory(Generation(1), 1'000'000);
   EXPECT_EQ(replica.failure, std::nullopt);
 }
 
 TEST(Heartbeats, WhoIsRejoiningNeedNotBeToldThatItHasForgotten) {
   BeatingReplica replica;
-  replica.members.rejoining = true;
+  GenerationTrackerPeer{replica.members.generations}.rejoining() = true;
   replica.HearMemory(Generation(1), 1'000'000);
   EXPECT_EQ(replica.failure, std::nullopt);
 }
@@ -135,7 +136,7 @@ TEST(Heartbeats, TheLengthsOfTheOthersLogsAreWrittenNowAndThen) {
   replica.heartbeats.Start();
   EXPECT_EQ(hear_log(Generation(), 100), 0u) << "a few records are not worth a write";
   EXPECT_EQ(hear_log(Generation(), 101), 101u);
-  replica.members.generations.Begin(n2, Generation(1));
+  GenerationTrackerPeer{replica.members.generations}.state().Begin(n2, Generation(1));
   EXPECT_EQ(hear_log(Generation(), 900), 101u) << "this log is lost";
   EXPECT_EQ(hear_log(Generation(1), 300), 300u);
 }

@@ -16,38 +16,39 @@ Heartbeat WithoutRoom() {
 TEST(Members, SilentIsWhoHasOwedAnAnswerForLong) {
   LoneReplica replica;
   Members& members = replica.members;
-  members.ExpectAnswer(n2);
-  replica.Run(Members::kAnswerTimeMost);
-  EXPECT_TRUE(members.Silent(replica.group()).none()) << "an answer may take so long";
-  members.ExpectAnswer(n2);  // another question does not give it more time for the first
-  members.ExpectAnswer(n3);
+  members.health.detector.ExpectAnswer(n2, replica.core.Now());
+  replica.Run(PeerHealth::kAnswerTimeMost);
+  EXPECT_TRUE(members.health.Silent(replica.group()).none()) << "an answer may take so long";
+  members.health.detector.ExpectAnswer(
+      n2, replica.core.Now());  // another question does not give it more time for the first
+  members.health.detector.ExpectAnswer(n3, replica.core.Now());
   replica.Run(Nanoseconds(1));
-  EXPECT_EQ(members.Silent(replica.group()), ReplicaSet(0b010));
-  members.Receive(n2);
-  members.ReceiveAnswer(n2, /*round=*/1);
-  EXPECT_TRUE(members.Silent(replica.group()).none());
+  EXPECT_EQ(members.health.Silent(replica.group()), ReplicaSet(0b010));
+  members.health.detector.OnMessage(n2, replica.core.Now());
+  members.health.detector.OnAnswer(n2, /*round=*/1, replica.core.Now());
+  EXPECT_TRUE(members.health.Silent(replica.group()).none());
 }
 
 TEST(Members, WhoTalksButDoesNotAnswerIsNotAskedUntilItsNextHeartbeat) {
   LoneReplica replica;
   Members& members = replica.members;
-  members.ExpectAnswer(n2);
-  replica.Run(Members::kAnswerTimeMost * 2);
-  members.Receive(n2);
-  EXPECT_EQ(members.Silent(replica.group()), ReplicaSet(0b010));
+  members.health.detector.ExpectAnswer(n2, replica.core.Now());
+  replica.Run(PeerHealth::kAnswerTimeMost * 2);
+  members.health.detector.OnMessage(n2, replica.core.Now());
+  EXPECT_EQ(members.health.Silent(replica.group()), ReplicaSet(0b010));
   members.Receive(n2, Generation(), Healthy());
-  EXPECT_TRUE(members.Silent(replica.group()).none());
+  EXPECT_TRUE(members.health.Silent(replica.group()).none());
 }
 
 // Node 2 answers 50 read queries, and sends some other message before each answer.
 void AnswerQueries(LoneReplica& replica, Duration other_message_after, Duration answer_after) {
   for (uint64_t round = 1; round <= 50; ++round) {
-    replica.members.ExpectAnswer(n2);
-    replica.members.distances.Ask(n2, round, replica.core.Now());
+    replica.members.health.detector.ExpectAnswer(n2, replica.core.Now());
+    replica.members.health.detector.OnQuery(n2, round, replica.core.Now());
     replica.Run(other_message_after);
-    replica.members.Receive(n2);
+    replica.members.health.detector.OnMessage(n2, replica.core.Now());
     replica.Run(answer_after - other_message_after);
-    replica.members.ReceiveAnswer(n2, round);
+    replica.members.health.detector.OnAnswer(n2, round, replica.core.Now());
   }
 }
 
@@ -55,10 +56,10 @@ TEST(Members, WhoAnswersFastIsSilentSoon) {
   LoneReplica replica;
   Members& members = replica.members;
   AnswerQueries(replica, /*other_message_after=*/Microseconds(200), Microseconds(200));
-  members.ExpectAnswer(n2);
+  members.health.detector.ExpectAnswer(n2, replica.core.Now());
   replica.Run(Milliseconds(1));
-  EXPECT_EQ(members.Silent(replica.group()), ReplicaSet(0b010));
-  EXPECT_EQ(members.AnswerTime(replica.group()), Members::kAnswerTimeMost)
+  EXPECT_EQ(members.health.Silent(replica.group()), ReplicaSet(0b010));
+  EXPECT_EQ(members.health.AnswerTime(replica.group()), PeerHealth::kAnswerTimeMost)
       << "the third has never answered";
 }
 
@@ -66,11 +67,11 @@ TEST(Members, AMessageThatIsNoAnswerDoesNotShortenTheTimeOut) {
   LoneReplica replica;
   Members& members = replica.members;
   AnswerQueries(replica, /*other_message_after=*/Microseconds(100), Milliseconds(2));
-  members.ExpectAnswer(n2);
+  members.health.detector.ExpectAnswer(n2, replica.core.Now());
   replica.Run(Milliseconds(2));
-  EXPECT_FALSE(members.IsSilent(n2));
+  EXPECT_FALSE(members.health.IsSilent(n2));
   replica.Run(Microseconds(100));
-  EXPECT_TRUE(members.IsSilent(n2));
+  EXPECT_TRUE(members.health.IsSilent(n2));
 }
 
 TEST(Members, TheRoundTripIsThatToTheNearestMajorityThatAnswers) {
@@ -78,18 +79,18 @@ TEST(Members, TheRoundTripIsThatToTheNearestMajorityThatAnswers) {
   Members& members = replica.members;
   uint64_t round = 0;
   const auto answers = [&](NodeId node, Duration after) {
-    members.distances.Ask(node, ++round, replica.core.Now());
+    members.health.detector.OnQuery(node, ++round, replica.core.Now());
     replica.Run(after);
-    members.distances.ReceiveAnswer(node, round, replica.core.Now());
-    return members.RoundTrip(replica.group());
+    members.health.detector.OnAnswer(node, round, replica.core.Now());
+    return members.health.RoundTrip(replica.group());
   };
   EXPECT_EQ(answers(n2, Milliseconds(30)), Duration()) << "once may be a pause";
   EXPECT_EQ(answers(n2, Milliseconds(40)), Milliseconds(30));
   answers(n3, Milliseconds(2));
   EXPECT_EQ(answers(n3, Milliseconds(50)), Milliseconds(2));
-  members.distances.Ask(n3, ++round, replica.core.Now());
+  members.health.detector.OnQuery(n3, ++round, replica.core.Now());
   replica.Run(replica.core.options.resend_after * 2);
-  EXPECT_EQ(members.RoundTrip(replica.group()), Milliseconds(30)) << "n3 answers no more";
+  EXPECT_EQ(members.health.RoundTrip(replica.group()), Milliseconds(30)) << "n3 answers no more";
 }
 
 TEST(Members, BehindManyQuestionsNoAnswerIsLateThatTakesAsLongAsAllDo) {
@@ -97,32 +98,34 @@ TEST(Members, BehindManyQuestionsNoAnswerIsLateThatTakesAsLongAsAllDo) {
   Members& members = replica.members;
   uint64_t round = 0;
   const auto ask = [&](int questions) {
-    members.ExpectAnswer(n2);
-    for (int i = 0; i < questions; ++i) members.distances.Ask(n2, ++round, replica.core.Now());
+    members.health.detector.ExpectAnswer(n2, replica.core.Now());
+    for (int i = 0; i < questions; ++i)
+      members.health.detector.OnQuery(n2, ++round, replica.core.Now());
   };
   for (int i = 0; i < 2; ++i) {
     ask(1);
     replica.Run(Milliseconds(20));
-    members.Receive(n2);
-    members.ReceiveAnswer(n2, round);
+    members.health.detector.OnMessage(n2, replica.core.Now());
+    members.health.detector.OnAnswer(n2, round, replica.core.Now());
   }
   round += 1000;  // of other questions, long answered
   ask(3);
   replica.Run(Milliseconds(15));
-  EXPECT_EQ(members.Silent(replica.group()), ReplicaSet(0b010)) << "asking another costs little";
-  EXPECT_EQ(members.AnswerTime(replica.group()), Members::kAnswerTimeMost);
+  EXPECT_EQ(members.health.Silent(replica.group()), ReplicaSet(0b010))
+      << "asking another costs little";
+  EXPECT_EQ(members.health.AnswerTime(replica.group()), PeerHealth::kAnswerTimeMost);
   ask(100);
-  members.distances.Ask(n2, 1, replica.core.Now());  // an old one again
-  EXPECT_TRUE(members.Silent(replica.group()).none());
-  EXPECT_EQ(members.AnswerTime(replica.group()), Milliseconds(40));
+  members.health.detector.OnQuery(n2, 1, replica.core.Now());  // an old one again
+  EXPECT_TRUE(members.health.Silent(replica.group()).none());
+  EXPECT_EQ(members.health.AnswerTime(replica.group()), Milliseconds(40));
   replica.Run(Milliseconds(26));
-  EXPECT_EQ(members.Silent(replica.group()), ReplicaSet(0b010));
+  EXPECT_EQ(members.health.Silent(replica.group()), ReplicaSet(0b010));
 }
 
 TEST(Members, SilentIsWhoIsNotConnected) {
   LoneReplica replica;
   replica.network.unconnected = n3;
-  EXPECT_EQ(replica.members.Silent(replica.group()), ReplicaSet(0b100));
+  EXPECT_EQ(replica.members.health.Silent(replica.group()), ReplicaSet(0b100));
 }
 
 TEST(Members, SilentIsWhoHasForgottenItsVotes) {
@@ -130,9 +133,9 @@ TEST(Members, SilentIsWhoHasForgottenItsVotes) {
   Heartbeat emptied = Healthy();
   emptied.votes = false;
   replica.members.Receive(n3, Generation(), emptied);
-  EXPECT_EQ(replica.members.Silent(replica.group()), ReplicaSet(0b100));
+  EXPECT_EQ(replica.members.health.Silent(replica.group()), ReplicaSet(0b100));
   replica.members.Receive(n3, Generation(), Healthy());
-  EXPECT_TRUE(replica.members.Silent(replica.group()).none());
+  EXPECT_TRUE(replica.members.health.Silent(replica.group()).none());
 }
 
 TEST(Members, AreHeardUntilFiveHeartbeatsAreMissing) {
@@ -141,10 +144,10 @@ TEST(Members, AreHeardUntilFiveHeartbeatsAreMissing) {
   replica.Run(every * 3);
   replica.members.Receive(n2, Generation(), Healthy());
   replica.Run(every * 4);
-  EXPECT_TRUE(replica.members.ReceivesFrom(n2));
-  EXPECT_FALSE(replica.members.ReceivesFrom(n3)) << "not heard since the start";
+  EXPECT_TRUE(replica.members.health.ReceivesFrom(n2));
+  EXPECT_FALSE(replica.members.health.ReceivesFrom(n3)) << "not heard since the start";
   replica.Run(every);
-  EXPECT_FALSE(replica.members.ReceivesFrom(n2));
+  EXPECT_FALSE(replica.members.health.ReceivesFrom(n2));
 }
 
 TEST(Members, VotersAreThoseThatHearUsAndWhoseLossesAreKnown) {
@@ -152,21 +155,21 @@ TEST(Members, VotersAreThoseThatHearUsAndWhoseLossesAreKnown) {
   Members& members = replica.members;
   EXPECT_TRUE(members.Receive(n2, Generation(), Healthy()));
   EXPECT_TRUE(members.Receive(n3, Generation(), Healthy()));
-  EXPECT_EQ(members.Voters(replica.group()).count(), 3u);
+  EXPECT_EQ(members.health.Voters(replica.group()).count(), 3u);
   replica.Run(Seconds(4));
   members.Receive(n2, Generation(), Healthy());
   replica.Run(Seconds(4));
-  EXPECT_EQ(members.Voters(replica.group()).count(), 2u) << "n3 is gone";
+  EXPECT_EQ(members.health.Voters(replica.group()).count(), 2u) << "n3 is gone";
   members.Receive(n3, Generation(), Healthy());
 
   Heartbeat deaf = Healthy();
   deaf.hears = false;
   members.Receive(n3, Generation(), deaf);
-  EXPECT_EQ(members.Voters(replica.group()).count(), 2u);
+  EXPECT_EQ(members.health.Voters(replica.group()).count(), 2u);
 
-  members.generations.Begin(n2, Generation(1));
+  GenerationTrackerPeer{members.generations}.state().Begin(n2, Generation(1));
   EXPECT_FALSE(members.Receive(n2, Generation(), Healthy())) << "of before its loss";
-  EXPECT_EQ(members.Voters(replica.group()).count(), 1u);
+  EXPECT_EQ(members.health.Voters(replica.group()).count(), 1u);
 }
 
 TEST(Members, NewDataNeedsRoomAtAMajority) {
@@ -174,15 +177,15 @@ TEST(Members, NewDataNeedsRoomAtAMajority) {
   Members& members = replica.members;
   members.Receive(n2, Generation(), WithoutRoom());
   members.Receive(n3, Generation(), Healthy());
-  EXPECT_FALSE(members.TooFewHaveRoom(replica.group()));
+  EXPECT_FALSE(members.health.TooFewHaveRoom(replica.group()));
   members.Receive(n3, Generation(), WithoutRoom());
-  EXPECT_TRUE(members.TooFewHaveRoom(replica.group()));
+  EXPECT_TRUE(members.health.TooFewHaveRoom(replica.group()));
   members.Receive(n2, Generation(), Healthy());
   members.Receive(n3, Generation(), Healthy());
   replica.SetRoom(false);
-  EXPECT_FALSE(members.TooFewHaveRoom(replica.group())) << "the two others have it";
+  EXPECT_FALSE(members.health.TooFewHaveRoom(replica.group())) << "the two others have it";
   members.Receive(n3, Generation(), WithoutRoom());
-  EXPECT_TRUE(members.TooFewHaveRoom(replica.group()));
+  EXPECT_TRUE(members.health.TooFewHaveRoom(replica.group()));
 }
 
 TEST(Members, AFullDiskLeavesGrowthToTheOthers) {
@@ -196,12 +199,13 @@ TEST(Members, AFullDiskLeavesGrowthToTheOthers) {
   };
   members.Receive(n2, Generation(), Healthy());
   members.Receive(n3, Generation(), Healthy());
-  EXPECT_FALSE(members.LeftToOthers(object.log(), accept("12345"))) << "there is room";
+  EXPECT_FALSE(members.health.LeftToOthers(object.log(), accept("12345"))) << "there is room";
   replica.SetRoom(false);
-  EXPECT_TRUE(members.LeftToOthers(object.log(), accept("12345")));
-  EXPECT_FALSE(members.LeftToOthers(object.log(), accept("1234"))) << "no growth";
+  EXPECT_TRUE(members.health.LeftToOthers(object.log(), accept("12345")));
+  EXPECT_FALSE(members.health.LeftToOthers(object.log(), accept("1234"))) << "no growth";
   members.Receive(n3, Generation(), WithoutRoom());
-  EXPECT_FALSE(members.LeftToOthers(object.log(), accept("12345"))) << "n2 cannot do it alone";
+  EXPECT_FALSE(members.health.LeftToOthers(object.log(), accept("12345")))
+      << "n2 cannot do it alone";
 }
 
 TEST(Members, EachHearsTheGenerationThatItKnows) {
@@ -219,7 +223,7 @@ TEST(Members, QuestionsHaveNewNumbersInEachGeneration) {
   LoneReplica replica;
   const uint64_t first = replica.core.NextRound();
   EXPECT_GE(first, uint64_t{1} << 32) << "those of earlier starts are below";
-  replica.members.generations.own = Generation(1);
+  GenerationTrackerPeer{replica.members.generations}.state().own = Generation(1);
   replica.members.BeginGeneration();
   EXPECT_GT(replica.core.NextRound(), first + (uint64_t{1} << 32));
 }

@@ -114,7 +114,7 @@ TEST_F(UnanimityTest, AChangeOfMembersLeadsToAPrepareAtOnce) {
 }
 
 TEST_F(UnanimityTest, IsNotTriedWhereWritersCompete) {
-  replica_.objects.Get("k0")->contention.emplace();
+  replica_.objects.Get("k0")->requests.contention.emplace();
   replica_.Learn("k0", 1, ValueOf({n2, Incarnation(1), 1}));
   EXPECT_FALSE(TriesUnanimous());
 }
@@ -151,7 +151,7 @@ TEST_F(UnanimityTest, WaitsForItsDataFormatWhichAVoteRaises) {
 }
 
 TEST_F(UnanimityTest, IsNotForLargeValues) {
-  const Unanimity unanimity(&replica_.core, &replica_.members);
+  const Unanimity unanimity(&replica_.core, &replica_.members.health);
   const ObjectLog& log = replica_.objects.Get("k")->log();
   Value value;
   value.payload.resize(Unanimity::kValueBytesMax);

@@ -66,7 +66,7 @@ TEST(Copier, AsksTheNextReplicaIfOneDoesNotAnswer) {
   BehindReplica replica;
   replica.copier.Prepare(replica.k(), /*wanted=*/true);
   EXPECT_EQ(replica.Asked().first, n2);
-  replica.Run(Members::kAnswerTimeMost * 4);
+  replica.Run(PeerHealth::kAnswerTimeMost * 4);
   EXPECT_EQ(replica.Asked().first, n3);
   replica.Run(replica.core.options.resend_after / 2);
   EXPECT_TRUE(replica.network.TakeAll().empty()) << "an answer may be long: it has more time now";
@@ -167,7 +167,7 @@ TEST(Copier, ACopyEndsIfTheObjectIsDeletedMeanwhile) {
   replica.copier.Prepare(replica.k(), /*wanted=*/true);
   replica.Learn("k", 6, storage::MakeElementsValue(6, "", Value::Elements::kNone));
   replica.Run(ShardOptions().resend_after);
-  EXPECT_FALSE(replica.k().copying.has_value());
+  EXPECT_FALSE(replica.k().engine.copying.has_value());
   EXPECT_EQ(replica.looked_again, 1);
 }
 
@@ -179,7 +179,7 @@ TEST(Copier, IgnoresAnAnswerThatArrivesAfterTheObjectWasDeleted) {
   const uint64_t writes = replica.core.stats.engine_writes;
   replica.copier.Receive(donor, replica.Changes(query, 5, {{"e", "5"}}));
   EXPECT_EQ(replica.core.stats.engine_writes, writes);
-  EXPECT_FALSE(replica.k().copying.has_value());
+  EXPECT_FALSE(replica.k().engine.copying.has_value());
 }
 
 TEST(Copier, ACopyEndsIfTheDamageIsReportedAfterTheObjectWasDeleted) {
@@ -187,7 +187,7 @@ TEST(Copier, ACopyEndsIfTheDamageIsReportedAfterTheObjectWasDeleted) {
   replica.Learn("k", 6, storage::MakeElementsValue(6, "", Value::Elements::kNone));
   replica.elements.copier.Replace(replica.k(), absl::DataLossError("a late comparison"));
   replica.Run(ShardOptions().resend_after);
-  EXPECT_FALSE(replica.k().copying.has_value());
+  EXPECT_FALSE(replica.k().engine.copying.has_value());
 }
 
 TEST(Copier, AloneLostElementsAreTheEnd) {
@@ -221,7 +221,7 @@ TEST(Copier, CorrectsItsPiecesByTheEntriesThatItHasLearntMeanwhile) {
 TEST(Copier, DoesNotReadTheEntriesBehindAGapAgainAndAgain) {
   BehindReplica replica(/*has_first=*/false);
   for (uint64_t entry = 6; entry <= 500; ++entry) replica.Put(entry, "b", "v");
-  EXPECT_LT(replica.k().unapplied.size(), replica.core.options.apply_entries_max)
+  EXPECT_LT(replica.k().engine.unapplied.size(), replica.core.options.apply_entries_max)
       << "nor keep them";
   replica.Run(replica.core.options.apply_after);
   const uint64_t reads = replica.process.disk().reads();

@@ -12,7 +12,7 @@ namespace {
 void AnswerQuestions(LoneReplica& replica) {
   const uint64_t round = replica.core.NextRound();
   for (const NodeId node : {n2, n3})
-    replica.members.distances.ReceiveAnswer(node, round, Instant());
+    replica.members.health.detector.OnAnswer(node, round, Instant());
 }
 
 TEST(Objects, OneThatComesBackIntoMemoryHasItsPendingEntry) {
@@ -66,7 +66,7 @@ TEST(Objects, AReplicaThatAsksOftenGetsALargeValueAgainOnlyAfterItHasReadOn) {
   replica.Sync();
   for (int copy = 0; copy < 2; ++copy) {
     for (uint64_t round = 1; round <= 5; ++round)
-      replica.objects.Answer(*replica.objects.Get("k"), n3, {"k", round, EntryId()});
+      replica.objects.sender.Answer(*replica.objects.Get("k"), n3, {"k", round, EntryId()});
     EXPECT_EQ(replica.network.Take<ReadReply>().size(), 1u);
     AnswerQuestions(replica);
   }
@@ -103,7 +103,7 @@ TEST(Objects, AnAnswerWithoutItsValueCountsOnlyIfThatIsStillHeld) {
   for (const bool held : {true, false}) {
     LoneReplica replica;
     Object& object = *replica.objects.Get("k");
-    replica.objects.StartRead(object);
+    replica.objects.StartRead(object, /*settles=*/true);
     replica.Accept("k", 1, storage::MakeValue(1, std::string(20 << 10, 'x')));
     replica.Run(Seconds(1));  // it asks again
     const ReadQuery query = replica.network.Take<ReadQuery>().back().second;
@@ -191,7 +191,7 @@ TEST(Objects, TheNoticeOfALargeValueWaitsUntilThatHasLeft) {
   replica.objects.CarryOut(object, std::move(step));
   replica.Sync();
   PaxosMessage vote = replica.network.Take<PaxosMessage>().at(0).second;
-  object.written_by = replica.core.Now() + Milliseconds(400);  // as for 8 MiB
+  object.host.written_by = replica.core.Now() + Milliseconds(400);  // as for 8 MiB
   replica.Hear(n2, vote);
   ASSERT_EQ(object.log().chosen(), EntryId(1));
   replica.Run(Milliseconds(100));

@@ -52,7 +52,7 @@ TEST(ReadAnswers, WhoMayHaveForgottenAVoteVouchesForNothing) {
 
 TEST(ReadAnswers, NorDoesAReplicaWhoseBeginningIsNotDurable) {
   LoneReplica replica;
-  replica.members.beginning = true;
+  GenerationTrackerPeer{replica.members.generations}.bootstrapping() = true;
   EXPECT_FALSE(IsUnchanged(replica, 0));
 }
 

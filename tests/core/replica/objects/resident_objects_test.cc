@@ -41,9 +41,9 @@ TEST_F(ResidentObjectsTest, AreFoundByName) {
 TEST_F(ResidentObjectsTest, UnusedOnesLeaveFirst) {
   std::vector<Object*> all;
   for (const char* name : {"a", "b", "c", "d"}) all.push_back(&Add(name));
-  for (Object* object : all) object->dirty = true;
+  for (Object* object : all) object->requests.scheduled = true;
   EXPECT_TRUE(Shrink(0).empty());  // that they are new is forgotten
-  for (Object* object : all) object->dirty = false;
+  for (Object* object : all) object->requests.scheduled = false;
   objects_.Find("a");
   objects_.Peek("b");  // looking does not count as use
   EXPECT_EQ(Shrink(2), (std::vector<std::string>{"b", "c"}));

@@ -52,7 +52,7 @@ struct ComparingReplica : LoneReplica {
 
   uint64_t last_round = 0;
   ObjectElements elements{&core, &members, &objects};
-  Recovery recovery{&core, &members, &objects};
+  Recovery recovery{&core, &members.generations, &objects};
   Inventory inventory{&core, &members, &objects, &recovery};
   DamagedFiles damaged{&core, &members, &objects};
   AntiEntropy anti_entropy{&core, &members, &objects, &elements, &recovery, &inventory, &damaged};
@@ -230,7 +230,7 @@ TEST(AntiEntropy, TakesSmallerStepsWhileClientsSuffer) {
 
 TEST(AntiEntropy, LeavesALostDiskToTheInventoryUnlessThatLacksAWitness) {
   ComparingReplica replica;
-  replica.members.generations.knows_all = false;
+  GenerationTrackerPeer{replica.members.generations}.state().knows_all = false;
   replica.HearHealthyOthers();
   replica.anti_entropy.Start();
   replica.Step();

@@ -52,10 +52,10 @@ TEST(DamagedFiles, AreKeptUntilAllObjectsWereLookedAt) {
 
 TEST(DamagedFiles, AreKeptWhileObjectsMayBeForgottenCompletely) {
   DamagedReplica replica;
-  replica.members.generations.knows_all = false;
+  GenerationTrackerPeer{replica.members.generations}.state().knows_all = false;
   replica.LookAtAll({});
   EXPECT_EQ(replica.files(), 1u);
-  replica.members.generations.knows_all = true;
+  GenerationTrackerPeer{replica.members.generations}.state().knows_all = true;
   replica.damaged.Check(/*all_seen=*/false);
   EXPECT_EQ(replica.files(), 0u);
 }

@@ -34,9 +34,9 @@ struct ListingReplica : LoneReplica {
       recovery.Receive(*objects.Get(query.object), to, reply);
     }
   }
-  bool knows_all() const { return members.generations.knows_all; }
+  bool knows_all() const { return members.generations->knows_all; }
 
-  Recovery recovery{&core, &members, &objects};
+  Recovery recovery{&core, &members.generations, &objects};
   Inventory inventory{&core, &members, &objects, &recovery};
 };
 

@@ -19,7 +19,7 @@ struct ForgetfulReplica : LoneReplica {
     Hear(from, reply);
     recovery.Receive(k(), from, reply);
   }
-  Recovery recovery{&core, &members, &objects};
+  Recovery recovery{&core, &members.generations, &objects};
 };
 
 TEST(Recovery, AnObjectIsVotedOnOnceAllOthersHaveAnswered) {
@@ -51,7 +51,7 @@ TEST(Recovery, WaitsForAValueThatAForgottenVoteMayHaveChosen) {
 
 TEST(Recovery, AsksNobodyWhoMayStillBelieveForgottenVotes) {
   ForgetfulReplica replica;
-  replica.members.rejoining = true;
+  GenerationTrackerPeer{replica.members.generations}.rejoining() = true;
   replica.recovery.Start(replica.k());
   EXPECT_TRUE(replica.network.TakeAll().empty());
 }

@@ -54,7 +54,7 @@ TEST(Rejoining, ALostDiskVotesAgainOnceAllOthersKnowOfIt) {
   RejoiningReplica replica(kLostDisk);
   RejoinQuery query = replica.BeginAndAsk();
   EXPECT_EQ(query.generation, Generation()) << "nothing to announce before it is known which";
-  EXPECT_FALSE(replica.members.generations.knows_all);
+  EXPECT_FALSE(replica.members.generations->knows_all);
   replica.Answer(n2, query, 0);
   replica.Answer(n3, query, 4);  // it has been lost before
 
@@ -63,13 +63,13 @@ TEST(Rejoining, ALostDiskVotesAgainOnceAllOthersKnowOfIt) {
   replica.Answer(n2, query, 5);
   EXPECT_EQ(replica.rejoining.Awaited(), std::vector<NodeId>{n3});
   replica.Sync();
-  EXPECT_TRUE(replica.members.rejoining) << "n3 may still believe what was forgotten";
+  EXPECT_TRUE(replica.members.generations.rejoining()) << "n3 may still believe what was forgotten";
   replica.Answer(n3, query, 5);
-  EXPECT_TRUE(replica.members.rejoining) << "this is not durable yet";
+  EXPECT_TRUE(replica.members.generations.rejoining()) << "this is not durable yet";
   EXPECT_EQ(replica.told_voting, 0);
 
   replica.Sync();
-  EXPECT_FALSE(replica.members.rejoining);
+  EXPECT_FALSE(replica.members.generations.rejoining());
   EXPECT_EQ(replica.told_voting, 1);
   const Generations& written = replica.store().generations();
   EXPECT_EQ(written.own, Generation(5));
@@ -87,10 +87,10 @@ TEST(Rejoining, AnAnswerCountsForItsOwnQuestionOnly) {
   replica.Answer(n2, second, 1);
   replica.Answer(n3, first, 1);
   replica.Sync();
-  EXPECT_TRUE(replica.members.rejoining);
+  EXPECT_TRUE(replica.members.generations.rejoining());
   replica.Answer(n3, second, 1);
   replica.Sync();
-  EXPECT_FALSE(replica.members.rejoining);
+  EXPECT_FALSE(replica.members.generations.rejoining());
 }
 
 TEST(Rejoining, AsksAgainUntilAllAnswer) {
@@ -108,7 +108,7 @@ TEST(Rejoining, ANewClusterBeginsOnlyWhereAllDisksWereEmpty) {
   RejoiningReplica is_new(kLostDisk);
   RejoinQuery query = is_new.BeginAndAsk();
   is_new.Answer(n2, query, 0, /*may_be_new=*/true);
-  EXPECT_TRUE(is_new.members.rejoining);
+  EXPECT_TRUE(is_new.members.generations.rejoining());
   is_new.Answer(n3, query, 0, /*may_be_new=*/true);
   is_new.Sync();
   EXPECT_EQ(is_new.told_voting, 1);
@@ -120,7 +120,7 @@ TEST(Rejoining, ANewClusterBeginsOnlyWhereAllDisksWereEmpty) {
   was_lost.Answer(n2, query, 0, /*may_be_new=*/true);
   was_lost.Answer(n3, query, 0, /*may_be_new=*/false);
   was_lost.Sync();
-  EXPECT_TRUE(was_lost.members.rejoining);
+  EXPECT_TRUE(was_lost.members.generations.rejoining());
   EXPECT_EQ(was_lost.Asked().generation, Generation(1));
 }
 
@@ -134,7 +134,7 @@ TEST(Rejoining, WhatIsLostMeanwhileIsAnnouncedAsWell) {
   replica.Answer(n2, query, 1);
   replica.Answer(n3, query, 1);
   replica.Sync();
-  EXPECT_TRUE(replica.members.rejoining);
+  EXPECT_TRUE(replica.members.generations.rejoining());
   EXPECT_EQ(replica.told_voting, 0);
   query = replica.Asked();
   replica.Answer(n2, query, 1);
@@ -226,7 +226,7 @@ TEST(Rejoining, TwoThatRejoinDoNotWaitForEachOther) {
   const RejoinQuery query = replica.Asked();
   EXPECT_TRUE(replica.ReplyTo(n2, of_n2).outdated);
   replica.AnswerWithFence(query, /*of_n2=*/1, /*outdated=*/true);
-  EXPECT_TRUE(replica.members.rejoining);
+  EXPECT_TRUE(replica.members.generations.rejoining());
   EXPECT_FALSE(replica.ReplyTo(n2, of_n2).outdated) << "all have confirmed its generation";
 }
 
@@ -281,12 +281,12 @@ TEST(Rejoining, LateMessagesOfAnEarlierGenerationAreDisregarded) {
 
 TEST(Rejoining, WhoAsksWithAnOldGenerationLearnsTheNewestOne) {
   RejoiningReplica replica;
-  replica.members.generations.Begin(n2, Generation(3));
+  GenerationTrackerPeer{replica.members.generations}.state().Begin(n2, Generation(3));
   replica.rejoining.Receive(n2, RejoinQuery{8, Generation(2), 0});
   const auto replies = replica.network.Take<RejoinReply>();
   ASSERT_EQ(replies.size(), 1u);
   EXPECT_EQ(replies[0].second.known, Generation(3));
-  EXPECT_EQ(replica.members.generations.Of(n2), Generation(3));
+  EXPECT_EQ(replica.members.generations->Of(n2), Generation(3));
 }
 
 }  // namespace

@@ -40,7 +40,7 @@ class ScrubberTest : public testing::Test {
   }
 
   LoneReplica replica_{TwoAtEachStep()};
-  Scrubber scrubber_{&replica_.core, &replica_.members};
+  Scrubber scrubber_{&replica_.core, &replica_.members.groups};
   bool found_ = false;
 };
 

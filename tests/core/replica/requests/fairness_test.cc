@@ -20,7 +20,7 @@ struct ContendingReplica : ServingReplica {
       ChooseElsewhere("k", ++newest, "0");
     }
   }
-  bool Proposes() { return objects.Find("k")->batch.has_value(); }
+  bool Proposes() { return objects.Find("k")->requests.batch.has_value(); }
 
   uint64_t newest = 1;
 };

@@ -101,7 +101,7 @@ TEST(ObjectListing, LeavesOutObjectsWithoutKeysButGoesOnBehindThem) {
   }
   for (const char* key : {"a", "b", "d"}) {
     replica.AskAndExchange(std::string("DEL ") + key);
-    replica.objects.MarkChosen(*replica.objects.Get(key));  // as when it leaves memory
+    replica.objects.writer.MarkChosen(*replica.objects.Get(key));  // as when it leaves memory
   }
   replica.Run(Milliseconds(10));
   const EntryStore& store = *replica.core.seam.store;

@@ -23,13 +23,13 @@ struct QueueingReplica : LoneReplica {
   }
   std::string Waiting(const Object& object) {
     std::string letters;
-    for (const OpPtr& op : object.queue) letters += op->request.object;
+    for (const OpPtr& op : object.requests.queued) letters += op->request.object;
     return letters;
   }
 
   std::string advanced;
   std::string answers;
-  RequestQueue queue{&core, &members};
+  RequestQueue queue{&core, &members.clock};
 };
 
 TEST(RequestQueue, RequestsOfOneTurnAreProcessedTogether) {
@@ -52,13 +52,13 @@ TEST(RequestQueue, WhatIsPutBackComesFirstAndInItsOrder) {
   for (const char letter : {'a', 'b', 'c'}) replica.queue.Add(k, replica.MakeOp(letter));
   std::vector<OpPtr> proposed;
   for (int i = 0; i < 2; ++i) {
-    proposed.push_back(std::move(k.queue.front()));
-    k.queue.erase(k.queue.begin());
+    proposed.push_back(std::move(k.requests.queued.front()));
+    k.requests.queued.erase(k.requests.queued.begin());
     proposed.back()->proposed = true;
   }
   replica.queue.PutBack(k, std::move(proposed));
   EXPECT_EQ(replica.Waiting(k), "abc");
-  EXPECT_FALSE(k.queue.front()->proposed);
+  EXPECT_FALSE(k.requests.queued.front()->proposed);
 }
 
 TEST(RequestQueue, WhatWasAnsweredAsUnknownIsNotTriedAgain) {
@@ -66,7 +66,7 @@ TEST(RequestQueue, WhatWasAnsweredAsUnknownIsNotTriedAgain) {
   Object& k = *replica.objects.Get("k");
   for (const char letter : {'a', 'b'}) replica.queue.Add(k, replica.MakeOp(letter));
   std::vector<OpPtr> proposed;
-  for (OpPtr& op : std::exchange(k.queue, {})) proposed.push_back(std::move(op));
+  for (OpPtr& op : std::exchange(k.requests.queued, {})) proposed.push_back(std::move(op));
   proposed[0]->proposed = true;
   replica.queue.Answer(*proposed[0], Result{});
   replica.queue.PutBack(k, std::move(proposed));
@@ -82,8 +82,8 @@ TEST(RequestQueue, AnswersComeWhenTheTurnEnds) {
     replica.queue.Add(k, replica.MakeOp('a'));
     {
       Turn inner(&replica.core);
-      replica.queue.Refuse(std::move(k.queue.front()), Outcome::kRefused, "");
-      k.queue.erase(k.queue.begin());
+      replica.queue.Refuse(std::move(k.requests.queued.front()), Outcome::kRefused, "");
+      k.requests.queued.erase(k.requests.queued.begin());
     }
     EXPECT_EQ(replica.answers, "") << "the object may be in the middle of a step";
   }

@@ -63,6 +63,7 @@ void OtherReplica::CarryOut(const std::string& object, ProtocolStep step, Sent* 
 ServingReplica::ServingReplica(const ShardOptions& options)
     : LoneReplica({.shard = options, .empty_disk = false, .nodes = 3}) {
   for (const NodeId node : {n2, n3}) others_.try_emplace(node, node, &placement);
+  objects.SetListeners({&elements, &requests});
 }
 
 const std::string& ServingReplica::Ask(const std::string& command, RequestId id) {
@@ -126,16 +127,6 @@ void ServingReplica::ChooseElsewhere(const std::string& key, uint64_t entry,
   chosen->window = window.Encode();
   notice.chosen = SentChosen{EntryId(entry), Ballot(), std::move(chosen)};
   for (const NodeId node : {n3, n2, n1}) Deliver(node == n2 ? n3 : n2, node, Message(notice));
-}
-
-void ServingReplica::OnChosen(Object& object) {
-  elements.OnChosen(object);
-  if (!core.failed) requests.OnChosen(object);
-}
-
-void ServingReplica::Advance(Object& object) {
-  requests.Advance(object);
-  OnActivity(object);
 }
 
 }  // namespace paxosstore

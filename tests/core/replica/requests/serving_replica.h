@@ -57,14 +57,9 @@ class ServingReplica : public LoneReplica {
     requests.queue.HandOutResults();
   }
   void OnFailure() override { requests.RefuseAll("the store has failed"); }
-  void OnLoaded(Object& object) override { elements.applier.OnLoaded(object); }
-  void OnChosen(Object& object) override;
-  void OnActivity(Object& object) override { requests.deadlines.Update(object); }
-  void Advance(Object& object) override;
-  void Reschedule(Object& object) override { requests.queue.Reschedule(object); }
 
   ObjectElements elements{&core, &members, &objects};
-  Requests requests{&core, &members, &objects, &elements.copier};
+  Requests requests{&core, &members, &objects, &elements.copier, /*recover=*/[](Object&) {}};
 
  private:
   void Deliver(NodeId from, NodeId to, const Message& message);

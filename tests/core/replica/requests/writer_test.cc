@@ -98,7 +98,7 @@ TEST(Writer, RecognisesItsOwnEntryAfterOthersHaveGoneOn) {
   ServingReplica replica;
   const std::string& won = replica.Ask("INCR n");
   replica.Run(Milliseconds(1));
-  const ProposalId ours = replica.objects.Find("n")->batch->id;
+  const ProposalId ours = replica.objects.Find("n")->requests.batch->id;
   replica.ChooseElsewhere("n", 2, "5", /*before=*/ours);
   EXPECT_EQ(won, "(integer) 1");
 

@@ -1,0 +1,62 @@
+// The invariants of the classes in this folder. They hold between any two events of a shard that
+// has not failed. The headers state them in words.
+#include "core/base/check.h"
+#include "core/replica/context/backlog.h"
+#include "core/replica/context/generation_tracker.h"
+#include "core/replica/context/heartbeats.h"
+#include "core/replica/context/members.h"
+#include "core/replica/context/peer_health.h"
+#include "core/replica/context/read_queries.h"
+#include "core/replica/context/shard_core.h"
+#include "core/replica/context/unanimity.h"
+
+namespace paxosstore {
+
+void ShardCore::CheckInvariants() const {
+  CHECK_EQ(turn_depth, 0);
+  backlog.CheckInvariants();
+}
+
+void Backlog::CheckInvariants() const {
+  CHECK(flushing_ || of_engine_ <= core_->options.backlog_bytes_max / 4);
+  CHECK(!flushing_ || of_engine_ > 0);
+}
+
+void GenerationTracker::CheckInvariants() const {
+  CHECK(state_.blank == 0 || !state_.knows_all);
+  CHECK(rejoining_ || !bootstrapping_);
+  CHECK_LE(state_.taken_over, state_.configuration.id);
+}
+
+void Members::CheckInvariants() const {
+  for (const Group* group : groups.all()) {
+    CHECK_EQ(group->SelfId(), core_->seam.self);
+    CHECK(configuration.changed() || group->size % 2 == 1);
+  }
+  // A new generation or configuration counts only once it is durable.
+  CHECK_LE(groups.incarnation(),
+           MakeIncarnation(generations->own.value(), core_->seam.store->incarnation().value()));
+  CHECK_LE(configuration.id, generations->configuration.id);
+  for (const NodeId node : groups.neighbours()) CHECK(spoken_as.contains(node));
+  generations.CheckInvariants();
+  health.CheckInvariants();
+}
+
+void PeerHealth::CheckInvariants() const {
+  CHECK(!peers_.contains(core_->seam.self));
+  for (const NodeId node : groups_->neighbours()) CHECK(peers_.contains(node));
+  detector.CheckInvariants();
+}
+
+void Heartbeats::CheckInvariants() const {
+  CHECK(!polled_.contains(core_->seam.self));
+  CHECK(!told_unheard_.contains(core_->seam.self));
+}
+
+void ReadQueries::CheckInvariants() const {
+  for (const auto& [to, queries] : unsent_) CHECK(queries.empty());
+}
+
+void Unanimity::CheckInvariants() const { CHECK_GE(lag_.value_or(Duration()), Duration()); }
+
+}  // namespace paxosstore

@@ -1,0 +1,148 @@
+#include "core/replica/context/peer_health.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "absl/container/inlined_vector.h"
+#include "core/base/check.h"
+#include "core/base/planted_bug.h"
+
+namespace paxosstore {
+namespace {
+
+// Returns how long an answer may take because of queueing. With many queries in flight, an answer
+// is late because it waits behind the others. If even the nearest replicas take that long, asking
+// more replicas only adds to the load.
+Duration QueueTime(const PeerHealth& health, const Group& group, const ShardOptions& options) {
+  constexpr uint64_t kMany = 32;
+  if (health.detector.backlog() < kMany) return {};
+  return std::min(health.RoundTrip(group) * 2, options.resend_after);
+}
+
+}  // namespace
+
+void PeerHealth::Regroup(const Configuration& next) {
+  const auto before = std::exchange(peers_, {});
+  for (const NodeId node : next.Nodes()) {
+    if (node == core_->seam.self) continue;
+    // Only neighbours send heartbeats all the time. Any other member starts afresh, as if it had
+    // just been in contact.
+    if (groups_->IsNeighbour(node)) {
+      peers_[node] = before.at(node);
+    } else {
+      peers_[node] = {};
+      detector.OnMessage(node, core_->TimeOfTurn());
+      detector.OnHeartbeat(node, core_->TimeOfTurn());
+    }
+  }
+}
+
+bool PeerHealth::Receive(NodeId from, Generation generation, const Heartbeat& beat) {
+  CHECK(peers_.contains(from));
+  detector.OnHeartbeat(from, core_->TimeOfTurn());
+  const bool votes = beat.votes && generation == (*generations_)->Of(from);
+  peers_[from] = {/*met=*/true, core_->TimeOfTurn(), beat.hears, votes, beat.has_room};
+  return votes;
+}
+
+bool PeerHealth::IsSilent(NodeId node, Duration queue_time) const {
+  const auto found = peers_.find(node);
+  if (found == peers_.end()) return false;
+  const std::optional<Instant> deadline = detector.Deadline(node, queue_time);
+  const bool is_late = deadline.has_value() && core_->TimeOfTurn() > *deadline;
+  return !found->second.votes || is_late || !core_->seam.network->Connected(node);
+}
+
+ReplicaSet PeerHealth::Silent(const Group& group) const {
+  const Duration queue_time = QueueTime(*this, group, core_->options);
+  const Instant long_ago = core_->TimeOfTurn() - std::max(kAnswerTimeMost, queue_time);
+  ReplicaSet silent;
+  for (ReplicaIndex i = 0; i < group.size; ++i) {
+    if (i == group.self) continue;
+    silent[i] = detector.IsUnansweredSince(group.nodes[i], long_ago) ||
+                IsSilent(group.nodes[i], queue_time);
+  }
+  return silent;
+}
+
+Duration PeerHealth::AnswerTime(const Group& group) const {
+  Duration of_all, of_asked;
+  for (const NodeId node : group.Nodes()) {
+    if (node == group.SelfId() || IsSilent(node)) continue;
+    of_all = std::max(of_all, detector.Timeout(node));
+    if (detector.Deadline(node).has_value() && !PLANTED_BUG(kUnaskedAwaited))
+      of_asked = std::max(of_asked, detector.Timeout(node));
+  }
+  if (core_->TimeOfTurn() < suspects_until_) of_asked = kAnswerTimeLeast;
+  return std::max({kAnswerTimeLeast, QueueTime(*this, group, core_->options),
+                   of_asked > Duration() ? of_asked : of_all});
+}
+
+Duration PeerHealth::RoundTrip(const Group& group) const {
+  absl::InlinedVector<std::pair<Duration, ReplicaIndex>, kReplicasMax> trips;
+  trips.emplace_back(Duration(), group.self);
+  const Instant overdue = core_->TimeOfTurn() - core_->options.resend_after;
+  for (ReplicaIndex i = 0; i < group.size; ++i) {
+    const std::optional<Duration> trip = detector.RoundTrip(group.nodes[i], overdue);
+    if (trip.has_value() && core_->seam.network->Connected(group.nodes[i]))
+      trips.emplace_back(*trip, i);
+  }
+  std::ranges::sort(trips);
+  ReplicaSet nearest;
+  for (const auto& [trip, replica] : trips) {
+    if (group.IsQuorum(nearest.set(replica))) return trip;
+  }
+  return trips.back().first;
+}
+
+bool PeerHealth::ReceivesFrom(NodeId node) const {
+  CHECK(peers_.contains(node));
+  return core_->TimeOfTurn() - *detector.LastMessage(node) <
+         core_->options.heartbeat_every * core_->options.silent_heartbeats_max;
+}
+
+ReplicaSet PeerHealth::PeersWhere(const Group& group, bool (*holds)(const Peer&)) const {
+  return group.Where([&](ReplicaIndex i) {
+    return i != group.self && holds(peers_.at(group.nodes[i])) && ReceivesFrom(group.nodes[i]);
+  });
+}
+
+// A replica that lost its disk votes on almost nothing until it has learnt from the others which
+// objects exist, so it is not counted. A replica that lost a single object still votes on the rest.
+ReplicaSet PeerHealth::Voters(const Group& group) const {
+  return PeersWhere(group, [](const Peer& peer) { return peer.hears_us && peer.votes; })
+      .set(group.self, (*generations_)->knows_all);
+}
+
+bool PeerHealth::SurelyVotes(NodeId node) const {
+  if (node == core_->seam.self) return (*generations_)->knows_all;
+  if (!peers_.contains(node) || !core_->seam.network->Connected(node)) return false;
+  if (PLANTED_BUG(kConnectedTakenForVoter) && !groups_->IsNeighbour(node)) return true;
+  const Peer& peer = peers_.at(node);
+  return peer.met && peer.hears_us && peer.votes &&
+         core_->TimeOfTurn() - peer.beat_at < core_->options.heartbeat_every * 2;
+}
+
+bool PeerHealth::AllTakeWrites(const Group& group) const {
+  const auto takes = [](const Peer& peer) { return peer.hears_us && peer.votes && peer.has_room; };
+  return PeersWhere(group, takes).count() + 1 == group.size && Silent(group).none();
+}
+
+// A write that adds data needs a quorum with free space. The remaining space of a full disk is
+// reserved for finishing pending entries and for deletions.
+bool PeerHealth::TooFewHaveRoom(const Group& group) const {
+  if (PLANTED_BUG(kOthersRoomIgnored)) return false;
+  const bool here = core_->seam.store->HasRoom();
+  if (here && PeersWhere(group, [](const Peer& peer) { return !peer.has_room; }).none())
+    return false;
+  ReplicaSet have_room = PeersWhere(group, [](const Peer& peer) { return peer.has_room; });
+  return !group.IsQuorum(have_room.set(group.self, here));
+}
+
+bool PeerHealth::LeftToOthers(const ObjectLog& log, const PaxosMessage& message) const {
+  if (core_->seam.store->HasRoom() || TooFewHaveRoom(log.group())) return false;
+  const ValuePtr& held = log.chosen_value();
+  return ValueBytes(message) > (held == nullptr ? 0 : held->payload.size() + held->effects.size());
+}
+
+}  // namespace paxosstore

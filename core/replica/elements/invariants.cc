@@ -1,0 +1,38 @@
+// The invariants of the classes in this folder. They hold between any two events of a shard that
+// has not failed. The headers state them in words.
+#include "core/base/check.h"
+#include "core/replica/elements/comparer.h"
+#include "core/replica/elements/copier.h"
+#include "core/replica/elements/object_elements.h"
+#include "core/replica/elements/open_copies.h"
+
+namespace paxosstore {
+
+void ObjectElements::CheckInvariants() const {
+  CHECK(armed_ || unapplied_.empty());
+  CHECK(copies_next_ || !copies.HasNext());
+  copies.CheckInvariants();
+  copier.CheckInvariants();
+  comparer.CheckInvariants();
+}
+
+void OpenCopies::CheckInvariants() const {
+  CHECK_EQ(count_, list_.size());
+  for (const Object& object : list_) CHECK(!waiting_.contains(object.name));
+}
+
+void Copier::CheckInvariants() const {
+  for (const Object& object : copies_->list()) {
+    CHECK_LT(object.engine.copying->donor, object.log().group().size);
+    CHECK(timer_ != TimerId());
+  }
+  for (const Object* object : copied_) CHECK_GT(object->engine.unflushed_copies, 0u);
+}
+
+void Comparer::CheckInvariants() const {
+  if (piece_.round == 0) return;
+  CHECK_NE(piece_.entry, EntryId());
+  for (const std::optional<uint64_t>& digest : piece_.told) CHECK(digest != piece_.digest);
+}
+
+}  // namespace paxosstore

@@ -1,0 +1,145 @@
+#include "core/replica/objects/alarms.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "core/base/buggify.h"
+#include "core/base/check.h"
+#include "core/base/planted_bug.h"
+#include "core/base/sometimes.h"
+#include "core/replica/objects/backoff.h"
+#include "core/replica/objects/objects.h"
+
+namespace paxosstore {
+namespace {
+
+// Returns the highest ballot that any replica is known to have promised for the pending entry.
+Ballot HighestPromise(const ObjectLog& log) {
+  Ballot highest = log.pending().actual().promised;
+  for (ReplicaIndex i = 0; i < log.group().size; ++i)
+    highest = std::max(highest, log.pending().view(i).promised);
+  return highest;
+}
+
+// Returns the other member whose ballot is the highest promised one, if any.
+std::optional<ReplicaIndex> RivalOf(const ObjectLog& log) {
+  const Group& group = log.group();
+  const Ballot highest = HighestPromise(log);
+  if (highest.replica == group.SelfId() || !group.Contains(highest.replica)) return std::nullopt;
+  return group.IndexOf(highest.replica);
+}
+
+}  // namespace
+
+void Alarms::Set(Object& object, const ProtocolStep::SetAlarm& set) {
+  CHECK(set.alarm != Alarm::kNone);
+  if (set.alarm == Alarm::kThirdVote) object.host.two_voted_at = core_->Now();
+  if (set.alarm == Alarm::kRetry) {
+    ++core_->stats.preempted;
+    AskHowFar(object);
+  }
+  core_->seam.executor->Cancel(object.host.timer);
+  if (set.wait.kind == Wait::Kind::kBackoff) return BackOff(object, set);
+  object.host.timer = core_->seam.executor->After(
+      TimeFor(object, set), core_->Guarded([this, &object] { OnAlarm(object); }));
+}
+
+// If a majority is far away, the backoff is barely random: three proposers would wake in turn and
+// preempt each other. So a rival that has started in the meantime gets its full time too.
+void Alarms::BackOff(Object& object, const ProtocolStep::SetAlarm& set) {
+  const auto on_end = [this, &object, set, awaited = HighestPromise(object.log())] {
+    const bool has_new_rival =
+        HighestPromise(object.log()) > awaited && !PLANTED_BUG(kNewRivalNotAwaited);
+    if (has_new_rival &&
+        TimeForWinner(*core_, members_->health.RoundTrip(object.log().group())) > Duration())
+      return BackOff(object, set);
+    OnAlarm(object);
+  };
+  object.host.timer = core_->seam.executor->After(TimeFor(object, set), core_->Guarded(on_end));
+}
+
+void Alarms::Stop(Object& object) {
+  core_->seam.executor->Cancel(object.host.timer);
+  object.host.timer = TimerId();
+}
+
+// Measures the round-trip times for the backoff. A replica that has only written lacks them.
+void Alarms::AskHowFar(Object& object) {
+  const Group& group = object.log().group();
+  const Instant overdue = core_->Now() - core_->options.resend_after;
+  ReplicaSet unknown;
+  for (ReplicaIndex i = 0; i < group.size; ++i)
+    unknown[i] =
+        i != group.self && members_->health.detector.NeedsMeasurement(group.nodes[i], overdue);
+  if (unknown.any())
+    objects_->sender.Ask(object,
+                         ProtocolStep::Ask{unknown, core_->NextRound(), /*for_read=*/false});
+}
+
+void Alarms::OnAlarm(Object& object) {
+  object.host.timer = TimerId();
+  const Alarm alarm = object.protocol.alarm();
+  if (alarm == Alarm::kRecovery) return AskWitnessesAgain(object);
+  if (alarm == Alarm::kResend) {
+    ++core_->stats.resends;
+    unanimity_->OnUnanswered(object.log());
+  }
+  if (alarm == Alarm::kRetry) AskRival(object);
+  if (alarm == Alarm::kThirdVote)
+    unanimity_->OnLate(object.log(), core_->Now() - object.host.proposed_at);
+  ProtocolStep step;
+  if (!object.protocol.OnAlarm(step)) return;
+  if (alarm == Alarm::kHoldBack) return core_->scheduler->Advance(object);
+  if (alarm == Alarm::kRetry || alarm == Alarm::kThirdVote) ++core_->stats.prepares;
+  if (alarm == Alarm::kTrial) ++core_->stats.trial_rounds;
+  objects_->CarryOut(object, std::move(step));
+}
+
+void Alarms::AskWitnessesAgain(Object& object) {
+  ProtocolStep step;
+  object.protocol.AskAgain(core_->NextRound(), /*awaited=*/object.HasQueued(), step);
+  objects_->Do(object, step);
+}
+
+// Probes a rival that has not finished in time. If it stays silent, it gets no further backoff.
+void Alarms::AskRival(Object& object) {
+  const std::optional<ReplicaIndex> rival = RivalOf(object.log());
+  if (!rival.has_value()) return;
+  members_->health.detector.ExpectAnswer(object.log().group().nodes[*rival], core_->TimeOfTurn());
+  objects_->sender.Ask(
+      object, ProtocolStep::Ask{ReplicaSet().set(*rival), core_->NextRound(), /*for_read=*/false});
+}
+
+// A silent rival cannot finish, so it gets no backoff, except after a second conflict: two
+// proposers that cannot reach each other would preempt each other forever via a third replica.
+bool Alarms::RivalIsSilent(const Object& object, const ProtocolStep::SetAlarm& set) const {
+  const ObjectLog& log = object.log();
+  if (set.alarm != Alarm::kRetry)
+    return members_->health.IsSilent(log.pending().actual().accepted.replica);
+  const std::optional<ReplicaIndex> rival = RivalOf(log);
+  return rival.has_value() && object.protocol.conflicts() <= 1 &&
+         members_->health.Silent(log.group())[*rival] && !PLANTED_BUG(kDeafRivalAwaited);
+}
+
+Duration Alarms::TimeFor(const Object& object, const ProtocolStep::SetAlarm& set) const {
+  switch (set.wait.kind) {
+    case Wait::Kind::kHedge:
+      return members_->health.AnswerTime(object.log().group());
+    case Wait::Kind::kAnswer:
+      return BUGGIFY(kResendAtOnce) ? Microseconds(50) : set.wait.mean;
+    case Wait::Kind::kThirdVote:
+      return unanimity_->Timeout(core_->Now() - object.host.proposed_at);
+    case Wait::Kind::kBackoff:
+      break;
+  }
+  if (RivalIsSilent(object, set)) {
+    SOMETIMES(kProposerNotAwaited);
+    return {};
+  }
+  const bool preferred = members_->Preferred(object.name) == core_->seam.self;
+  return BackoffDelay(*core_, object, preferred, set.wait.mean) +
+         TimeForWinner(*core_, members_->health.RoundTrip(object.log().group()));
+}
+
+}  // namespace paxosstore

@@ -1,0 +1,78 @@
+// The invariants of the classes in this folder. They hold between any two events of a shard that
+// has not failed. The headers state them in words.
+#include <utility>
+
+#include "core/base/check.h"
+#include "core/replica/objects/commit_notices.h"
+#include "core/replica/objects/element_copy.h"
+#include "core/replica/objects/object.h"
+#include "core/replica/objects/objects.h"
+#include "core/replica/objects/pending_watch.h"
+#include "core/replica/objects/resident_objects.h"
+
+namespace paxosstore {
+
+void Object::CheckInvariants() const {
+  protocol.CheckInvariants();
+  CHECK_EQ(protocol.alarm() != Alarm::kNone, host.timer != TimerId());
+  CHECK(!IsInherited() || IsLinked<UnrecordedTag>(*this));
+  // A vote that is not durable is being written.
+  CHECK(log().pending().durable() == log().pending().actual() || host.writes_in_flight > 0);
+  const ValuePtr& chosen = log().chosen_value();
+  CHECK_EQ(host.live_in_store + host.live_difference,
+           chosen == nullptr ? 0 : int64_t{chosen->live_keys});
+
+  // Every request is watched by the deadlines, and waits for something that is under way.
+  CHECK(IsLinked<ActiveTag>(*this) || !(HasQueued() || HasBatch() || protocol.reading()));
+  CHECK(requests.reading.empty() || protocol.reading());
+  for (const OpPtr& op : requests.queued) CHECK(op->done != nullptr && !op->proposed);
+  if (HasBatch()) {
+    CHECK_EQ(requests.batch->entry, log().pending_entry());
+    CHECK_EQ(requests.batch->ops.size(), requests.batch->replies.size());
+    CHECK(requests.reading.empty());
+    CHECK(!decoded.entry.has_value());
+    for (const OpPtr& op : requests.batch->ops) CHECK(op->proposed);
+  }
+  if (decoded.entry.has_value()) CHECK_EQ(*decoded.entry, log().chosen());
+
+  CHECK_EQ(IsCopying(), IsLinked<CopyTag>(*this));
+  if (IsCopying()) engine.copying->copy.CheckInvariants();
+  EntryId previous;
+  for (const auto& [entry, value] : engine.unapplied)
+    CHECK_LT(std::exchange(previous, entry), entry);
+  CHECK_LE(previous, log().chosen());
+}
+
+void ResidentObjects::CheckInvariants() {
+  CHECK_EQ(size_ == 0, by_recency_.empty());
+  CHECK_GE(bytes_, size_ * kBesideBytes);
+  CHECK(size_ > 0 || bytes_ == 0);
+  for (; !unchecked_.empty(); unchecked_.pop_front()) {
+    const Object& object = unchecked_.front();
+    CHECK(Peek(object.name) == &object);
+    object.CheckInvariants();
+  }
+}
+
+void Objects::CheckInvariants() {
+  resident_.CheckInvariants();
+  notices_.CheckInvariants();
+  unanimity_.CheckInvariants();
+  sender.CheckInvariants();
+}
+
+void CommitNotices::CheckInvariants() const { CHECK(armed_ || owed_.empty()); }
+
+void PendingWatch::CheckInvariants() const {
+  if (watched_.empty()) return;
+  CHECK(armed_);
+  CHECK_LE(watched_.front().host.settle_at, watched_.back().host.settle_at);
+}
+
+void ElementCopy::CheckInvariants() const {
+  CHECK_LE(base_, top_);
+  CHECK_LE(gathered_bytes_, gathered_max_);
+  CHECK(!importing_ || gathered_.ops.empty());
+}
+
+}  // namespace paxosstore

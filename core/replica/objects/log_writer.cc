@@ -1,0 +1,88 @@
+#include "core/replica/objects/log_writer.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/base/check.h"
+#include "core/base/prefetch.h"
+#include "core/paxoslog/default_object.h"
+#include "core/replica/objects/objects.h"
+
+namespace paxosstore {
+
+// Raises the data format if needed: a peer's value may be newer than anything on this disk.
+bool LogWriter::ClaimFormatOf(const EntryRecord& record) {
+  EntryStore& store = *core_->seam.store;
+  uint32_t format = record.value == nullptr ? 0 : model::DataFormatOf(record.value->payload);
+  if (record.value != nullptr)
+    format = std::max(format, RequestWindow::DataFormatOf(record.value->window));
+  if (record.promised.IsUnanimous() || record.accepted.IsUnanimous())
+    format = std::max(format, kDataFormatOfUnanimity);
+  if (IsDefaultObject(record.object) || (record.value != nullptr && record.value->skips()))
+    format = std::max(format, kDataFormatOfDefaultObjects);
+  if (format <= store.data_format()) return true;
+  absl::Status raised = store.RaiseDataFormat(format);
+  if (!raised.ok()) core_->Fail(std::move(raised));
+  return !core_->failed;
+}
+
+void LogWriter::Write(Object& object, Effects::Write& write) {
+  write.record.object = object.name;
+  if (!ClaimFormatOf(write.record)) return;
+  objects_->inheritance.BeforeWrite(object);
+  write.record.handle = &object.host.in_store;
+  if (write.record.kind == EntryRecord::Kind::kChosen) {
+    object.host.live_in_store = write.record.value->live_keys;
+  } else if (write.record.previous_is_chosen) {
+    object.host.live_in_store = object.log().chosen_value()->live_keys;
+  }
+  if (core_->seam.observer != nullptr)
+    ObserveWrite(*core_->seam.observer, object.name, object.log(), write);
+  ++object.host.writes_in_flight;
+  const uint64_t bytes = core_->backlog.OnWrite(write.record);
+  core_->seam.store->Write(write.record,
+                           core_->IfDurable([this, &object, bytes, entry = write.record.entry,
+                                             state = std::move(write.state)] {
+                             Prefetch(&object);
+                             --object.host.writes_in_flight;
+                             core_->backlog.OnDurable(bytes);
+                             if (!state.has_value()) return;
+                             ProtocolStep step;
+                             object.protocol.MarkDurable(entry, *state, step);
+                             objects_->CarryOut(object, std::move(step));
+                           }));
+}
+
+// The store counts the keys of the entries that it knows to be chosen; we may know of a newer one.
+void LogWriter::CountLive(Object& object) {
+  const ValuePtr& value = object.log().chosen_value();
+  const int64_t now = value == nullptr ? 0 : int64_t{value->live_keys} - object.host.live_in_store;
+  if (now == object.host.live_difference) return;
+  live_difference_.Add(SlotOfObject(object.name), now - object.host.live_difference);
+  object.host.live_difference = now;
+}
+
+EntryRecord LogWriter::TakeMark(Object& object) {
+  CHECK(object.log().needs_mark());
+  EntryRecord mark = object.protocol.ChosenMark();
+  mark.object = object.name;
+  mark.handle = &object.host.in_store;
+  object.host.live_in_store = object.log().chosen_value()->live_keys;
+  CountLive(object);
+  return mark;
+}
+
+void LogWriter::MarkChosen(Object& object) {
+  core_->seam.store->Write(TakeMark(object), [core = core_, alive = core_->alive](absl::Status s) {
+    if (!*alive || core->failed || s.ok()) return;
+    Turn turn(core);
+    core->Fail(std::move(s));
+  });
+}
+
+uint64_t LogWriter::CountKeys(Slots slots) const {
+  return static_cast<uint64_t>(static_cast<int64_t>(core_->seam.store->CountKeys(slots)) +
+                               live_difference_.Sum(slots));
+}
+
+}  // namespace paxosstore

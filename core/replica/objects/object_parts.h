@@ -1,0 +1,151 @@
+// The state that each layer of the shard keeps for an object in memory (object.h). Only the layer
+// that owns a struct may name its fields; tools/lint checks this. Other layers use the methods of
+// Object.
+#ifndef PAXOSSTORE_CORE_REPLICA_OBJECTS_OBJECT_PARTS_H_
+#define PAXOSSTORE_CORE_REPLICA_OBJECTS_OBJECT_PARTS_H_
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "absl/container/inlined_vector.h"
+#include "core/base/rare.h"
+#include "core/elements/element_overlay.h"
+#include "core/model/object_state.h"
+#include "core/paxoslog/request_window.h"
+#include "core/replica/objects/element_copy.h"
+#include "core/replica/objects/op.h"
+#include "core/replica/objects/sent_values.h"
+#include "core/replica/protocol/object_protocol.h"
+#include "core/runtime/executor.h"
+
+namespace paxosstore {
+
+// The state of a transfer that fetches an object's storage engine data from other replicas.
+struct Copying {
+  ElementCopy copy;
+  // The number that identifies the latest query; 0 while the copy pauses between queries.
+  uint64_t round = 0;
+  ReplicaIndex donor = 0;
+  // When to send the next query, or to give up on the replica that was asked and try the next one.
+  Instant ask_at;
+  // True if a request waits for the copy. Otherwise the copy is throttled.
+  bool wanted = false;
+  // The timeout after which a copy that a request waits for asks the next replica. It doubles with
+  // each retry, because a large reply may take long to arrive.
+  Duration timeout = {};
+  // The number under which the current query was first sent. Retries use higher numbers, and a
+  // reply to any of them counts.
+  uint64_t first_round = 0;
+  // True if the copy has dropped the object's old data from the storage engine, in order to import
+  // a full copy.
+  bool has_dropped = false;
+};
+
+// The replicas that wait to write a contended object. A replica that keeps losing entries sends a
+// claim, which asks the others to pause their writes (requests/fairness.h).
+struct Contention {
+  struct Own {
+    // The first log entry that another replica won while this one was waiting to write.
+    EntryId since;
+    // When this replica first lost an entry to another proposer.
+    Instant at;
+    // How many entries other replicas have won while this one was waiting to write.
+    uint32_t passed_over = 0;
+    // For how long this replica last asked the others to pause their writes.
+    Duration pause = {};
+    // The earliest time at which this replica may ask the others to pause again.
+    Instant claim_at = {};
+  };
+  struct Other {
+    NodeId node;
+    EntryId since;
+    Instant until;
+  };
+  std::optional<Own> own;
+  std::vector<Other> others;
+};
+
+// Owned by objects/: what is needed to keep the object in memory and to carry out its protocol.
+struct HostPart {
+  // The store's handle for the object, which saves a lookup with each write.
+  StoreHandle in_store;
+  // The state inherited from the slot's default object, which stands for all objects without a
+  // record in the store. Cleared when this object gets a record.
+  Rare<LogState> inherited;
+  // The number of the object's log records that are not durable yet.
+  uint32_t writes_in_flight = 0;
+  // The number of keys that the store counts for this object, and how many more keys the newest
+  // chosen value has (negative if it has fewer).
+  uint32_t live_in_store = 0;
+  int64_t live_difference = 0;
+
+  // The timer for the protocol's next resend, retry or other timeout.
+  TimerId timer;
+  // When the last attempt that needs all three votes was proposed, and when it had two of them.
+  Instant proposed_at, two_voted_at;
+  // When this replica will finish the entry that another replica has left pending.
+  Instant settle_at;
+  // When the other replicas should have finished writing the large value that was sent last.
+  Instant written_by;
+  // For each replica index, which large values were last sent to it, to avoid needless resends.
+  Rare<std::array<SentValues, kReplicasMax>> sent;
+
+  // When this replica learned that the newest entry is chosen. The time is far in the past if the
+  // entry was loaded from the store.
+  Instant chosen_at = Instant() - Seconds(3600);
+  NodeId last_writer;  // The proposer of the entry that was last found chosen.
+  // True if no entry has been chosen since the object was loaded from the store.
+  bool recovered = true;
+  // True if the object was used since it was last considered for eviction.
+  bool used = true;
+  size_t weight = 0;  // The object's memory in bytes, as last measured.
+};
+
+// Owned by requests/: the requests for the object. Each is queued, proposed or waiting for a read.
+struct RequestsPart {
+  // The requests that have not been started, in the order of arrival.
+  absl::InlinedVector<OpPtr, 1> queued;
+  // The requests in this replica's undecided proposal, if there is one.
+  std::optional<Batch> batch;
+  // The requests that wait for a quorum to confirm the current read.
+  std::vector<OpPtr> reading;
+  // Set while several replicas compete for the object's next entry.
+  Rare<Contention> contention;
+  // True if the last proposal of merged requests was too large, so that they are retried one by
+  // one.
+  bool too_large = false;
+  // True if the object is already scheduled to process its queued requests.
+  bool scheduled = false;
+};
+
+// Owned by requests/: the value on which commands are evaluated. It is the newest chosen value or,
+// while a proposal is undecided, the proposed one.
+struct DecodedPart {
+  // The chosen entry from which the fields below were decoded; nullopt if they do not reflect one.
+  std::optional<EntryId> entry;
+  model::ObjectState state;  // The object's keys.
+  RequestWindow window;      // The ids and answers of the object's recent requests.
+  // The engine's elements (hash fields, table rows and so on) plus the changes of commands.
+  ElementOverlay elements;
+  // True if commands have changed `state` or `elements` since the chosen value was decoded.
+  bool changed = false;
+};
+
+// Owned by elements/: how far the storage engine is behind the object's log.
+struct EnginePart {
+  // Chosen entries that the engine does not have yet, ascending; the last one is the newest.
+  std::vector<std::pair<EntryId, ValuePtr>> unapplied;
+  // Set while the object's data is being copied from other replicas.
+  Rare<Copying> copying;
+  // The number of finished copies that the engine has not made durable yet.
+  uint32_t unflushed_copies = 0;
+  // True if the engine holds any data of the object, even if only a partial import.
+  bool has_data = false;
+};
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_CORE_REPLICA_OBJECTS_OBJECT_PARTS_H_

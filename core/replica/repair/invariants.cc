@@ -1,0 +1,48 @@
+// The invariants of the classes in this folder. They hold between any two events of a shard that
+// has not failed. The headers state them in words.
+#include "core/base/check.h"
+#include "core/replica/repair/anti_entropy.h"
+#include "core/replica/repair/collector.h"
+#include "core/replica/repair/damaged_files.h"
+#include "core/replica/repair/inventory.h"
+#include "core/replica/repair/rejoining.h"
+#include "core/replica/repair/scrubber.h"
+
+namespace paxosstore {
+
+void Rejoining::CheckInvariants() const {
+  const GenerationTracker& generations = members_->generations;
+  CHECK_EQ(attempt_ != nullptr, generations.rejoining());
+  CHECK(attempt_ != nullptr || generations->announced || members_->groups.all().empty());
+  if (attempt_ == nullptr) return;
+  CHECK(!attempt_->confirmed || attempt_->generation != Generation());
+  CHECK(attempt_->finished || !generations.bootstrapping());
+}
+
+void Inventory::CheckInvariants() const {
+  if (round_ == nullptr) return;
+  CHECK(round_->question == 0 || round_->open.empty());
+  CHECK(round_->question == 0 || !round_->resting);
+  CHECK(!round_->done.contains(core_->seam.self));
+}
+
+void AntiEntropy::CheckInvariants() const {
+  CHECK(!step_.reading || step_.awaited == 0);
+  scrubber_.CheckInvariants();
+}
+
+void Scrubber::CheckInvariants() const { CHECK_LE(left_, core_->options.scrub_objects); }
+
+void DamagedFiles::CheckInvariants() const {
+  CHECK_EQ(phase_ == Phase::kNothing, files_.files.empty());
+  CHECK(phase_ != Phase::kNothing || missing_.empty());
+}
+
+void Collector::CheckInvariants() const {
+  CHECK_EQ(plans_.size(), by_due_.size());
+  if (by_due_.empty()) return;
+  const auto& [due, slot] = *by_due_.begin();
+  CHECK_EQ(plans_.at(slot).due, due);
+}
+
+}  // namespace paxosstore

@@ -1,0 +1,67 @@
+// The invariants of the classes in this folder. They hold between any two events of a shard that
+// has not failed. The headers state them in words.
+#include "core/base/check.h"
+#include "core/replica/requests/change_watch.h"
+#include "core/replica/requests/deadlines.h"
+#include "core/replica/requests/held_answers.h"
+#include "core/replica/requests/long_reads.h"
+#include "core/replica/requests/object_listing.h"
+#include "core/replica/requests/request_queue.h"
+#include "core/replica/requests/requests.h"
+#include "core/replica/requests/waiting.h"
+
+namespace paxosstore {
+
+void Requests::CheckInvariants() const {
+  CHECK(queue.size() == 0 || !deadlines.empty() || !long_reads_.empty());
+  queue.CheckInvariants();
+  deadlines.CheckInvariants();
+  listing.CheckInvariants();
+  waiting.CheckInvariants();
+  changes.CheckInvariants();
+  answers.CheckInvariants();
+  long_reads_.CheckInvariants();
+}
+
+void RequestQueue::CheckInvariants() const {
+  CHECK(finished_.empty());
+  CHECK(posted_ || dirty_.empty());
+  if (!dirty_.empty()) CHECK(dirty_.back()->requests.scheduled);
+}
+
+void Deadlines::CheckInvariants() const { CHECK(armed_ || active_.empty()); }
+
+void ObjectListing::CheckInvariants() const {
+  for (const auto& [round, listing] : listings_) {
+    CHECK(listing.done != nullptr);
+    CHECK(listing.timer != TimerId());
+  }
+}
+
+void Waiting::CheckInvariants() const {
+  CHECK(checks_majorities_ || crowds_.empty());
+  for (const auto& [object, crowd] : crowds_) {
+    CHECK(crowd.open > 0 || (!crowd.waiters.empty() && !crowd.changed));
+    for (const WaiterPtr& waiter : crowd.waiters) {
+      CHECK(waiter->done != nullptr);
+      CHECK(!waiter->taking || crowd.open > 0);
+    }
+  }
+}
+
+void ChangeWatch::CheckInvariants() const {
+  for (const auto& [object, watches] : watches_) CHECK(!watches.empty());
+}
+
+void HeldAnswers::CheckInvariants() const {
+  uint64_t bytes = 0;
+  for (const auto& [name, held] : held_) {
+    CHECK(held.timer != TimerId());
+    bytes += held.replies.size();
+  }
+  CHECK_EQ(bytes, bytes_);
+}
+
+void LongReads::CheckInvariants() const { CHECK(posted_ || reads_.empty()); }
+
+}  // namespace paxosstore
