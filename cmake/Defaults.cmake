@@ -35,6 +35,9 @@ if(NOT DEFINED CMAKE_UNITY_BUILD_BATCH_SIZE)
   set(CMAKE_UNITY_BUILD_BATCH_SIZE 8)
 endif()
 
+# With a larger first heap (in KiB), g++ compiles most batches without running its garbage collector. The code is the same.
+add_compile_options($<$<COMPILE_LANG_AND_ID:CXX,GNU>:--param=ggc-min-heapsize=262144>)
+
 # No compiler cache: with precompiled headers, each miss took as long again as the compiling (measured with ccache 4.7).
 # -DCMAKE_CXX_COMPILER_LAUNCHER=ccache brings it back.
 find_program(PAXOSSTORE_LLD ld.lld)

@@ -4,3 +4,4 @@ paxosstore_library(reports PLANTED
   LINK sim_check sim_run absl::str_format absl::strings)
 add_subdirectory(campaign)
 add_subdirectory(trace)
+add_subdirectory(real)

@@ -9,9 +9,13 @@
 #include <string>
 #include <vector>
 
-#include "reports/campaign/run_record.h"
+#include "sim/campaign/run_record.h"
+#include "sim/campaign/wait_row.h"
 
 namespace paxosstore::reports {
+
+using sim::RunRecord;
+using sim::WaitRow;
 
 // The runs that could tell whether the `when` of an event fires, and those in which it did.
 struct ConditionCounts {
@@ -70,14 +74,6 @@ struct SometimesRow {
   std::string name;
   std::string what;  // what has happened when the branch is passed
   uint64_t count = 0;
-};
-
-// The longest waits of clients of real nodes for an answer, while there was one fault of one kind.
-struct WaitRow {
-  std::string fault;  // "no fault" and "several at once" are rows too
-  uint64_t times = 0;
-  Duration faulty = {};  // of clients that had asked a faulty node first
-  Duration others = {};
 };
 
 // The only part that differs between equal campaigns.

@@ -1,4 +1,4 @@
-// The faults of a run, drawn before it begins. Real nodes (tools/paxsim/real) get the same ones.
+// The faults of a run, drawn before it begins. Real nodes (sim/store/real) get the same ones.
 #ifndef PAXOSSTORE_SIM_RUN_FAULT_PLAN_H_
 #define PAXOSSTORE_SIM_RUN_FAULT_PLAN_H_
 

@@ -31,7 +31,7 @@ paxosstore_test(node_errors_e2e_test
 foreach(what disk link)
   paxosstore_test(${what}_calibration_test
     SOURCES ${what}_calibration_test.cc
-    LIBRARIES tools_paxsim_calibrate
+    LIBRARIES sim_calibrate
     LABELS e2e)
 endforeach()
 

@@ -2,8 +2,8 @@
 // namespaces are not allowed.
 #include <gtest/gtest.h>
 
-#include "tools/paxsim/calibrate/link_trial.h"
-#include "tools/paxsim/calibrate/possible_fates.h"
+#include "sim/calibrate/link_trial.h"
+#include "sim/calibrate/possible_fates.h"
 
 namespace paxosstore::paxsim::calibrate {
 namespace {

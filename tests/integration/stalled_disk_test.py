@@ -26,7 +26,7 @@ MIB = 1 << 20
 BACKLOG_MAX = 8 * MIB
 VALUE = "v" * 200_000
 WRITES = 30 * BACKLOG_MAX // len(VALUE)
-SYNCS_STALL_UNTIL = 40  # its offset in tools/paxsim/real/preloaded/machine_state.h
+SYNCS_STALL_UNTIL = 40  # its offset in sim/store/real/preloaded/machine_state.h
 
 
 @unittest.skipIf(SLOWNESS > 1, "sanitizers allow no library before theirs")

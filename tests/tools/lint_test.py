@@ -70,6 +70,11 @@ BAD = {
         ("net/a.cc", '#include "sim/store/world.h"\n', 1),
         ("sim/a.cc", '#include "net/wire.h"\n', 1),
         ("sim/a.cc", '#include "scenarios/scenario.h"\n', 1),
+        ("sim/run/a.cc", '#include "sim/os/program.h"\n', 1),
+        ("sim/store/world/a.cc", '#include "sim/store/real/run.h"\n', 1),
+        ("sim/store/guest/a.cc", '#include "sim/campaign/campaign.h"\n', 1),
+        ("sim/campaign/a.cc", '#include "sim/store/bugs/table.h"\n', 1),
+        ("sim/campaign/a.cc", '#include "reports/units.h"\n', 1),
         ("tools/paxosstored/a.cc", '#include "sim/store/world.h"\n', 1),
         ("reports/a.cc", '#include "tools/paxsim/args.h"\n', 1),
         ("net/a.cc", '#include "wire.h"\n', 1),
@@ -91,6 +96,7 @@ BAD = {
     ],
     "header-comment": [("core/a.h", "#ifndef PAXOSSTORE_CORE_A_H_\n", 1)],
     "file-length": [("core/a.cc", "\n" * 501, 500), ("tools/script", "\n" * 501, 500)],
+    "folder-readme": [("core/a.cc", "int a;\n", 1)],
     "planted-sources": [("core/CMakeLists.txt", "\npaxosstore_library(core_a PLANTED\n  PLANTED_SOURCES a.cc)\n", 2)],
     "joined-names": [
         ("core/a.cc", "namespace {\n\nint Of(int a) { return a; }\nconstexpr int kMax = 1;\n\n}  // namespace\n", 4),
@@ -148,6 +154,8 @@ GOOD = {
     "tools/paxsim/a.cc": '#include "sim/store/world.h"\n',
     "tests/a.cc": '#include "sim/store/world.h"\n#include "storage/posix/disk.h"\n',
     "build/dev/generated/a.h": "int   not_ours;\n",
+    **{f"{folder}/README.md": "What lives here.\n"
+       for folder in ("core", "core/base", "core/replica", "storage/posix", "net", "sim", "tools/paxsim")},
 }
 
 

@@ -29,15 +29,6 @@ Number Parse(const std::string& name, const std::string& text, Number least, Num
 
 }  // namespace
 
-std::string ShellQuoted(const std::string& word) {
-  constexpr std::string_view kPlain =
-      "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-./%+=:,@";
-  if (!word.empty() && word.find_first_not_of(kPlain) == std::string::npos) return word;
-  std::string quoted = "'";
-  for (const char c : word) c == '\'' ? quoted += "'\\''" : quoted += c;
-  return quoted + "'";
-}
-
 Argument Argument::Required() const {
   option_->required();
   return *this;

@@ -13,15 +13,14 @@
 #include <string>
 #include <vector>
 
+#include "core/base/shell_quoted.h"
+
 namespace CLI {
 class App;
 class Option;
 }  // namespace CLI
 
 namespace paxosstore {
-
-// Quotes `word` for a shell, for commands that are printed to be run again.
-std::string ShellQuoted(const std::string& word);
 
 // An argument of a command. The functions add properties to it.
 class Argument {

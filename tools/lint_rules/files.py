@@ -1,5 +1,6 @@
 """The shape of a file: its guard, its first words, its length."""
 
+import os
 import re
 
 from lint_rules.tree import Finding
@@ -51,6 +52,18 @@ class FileLength:
                                   "find the idea in it that deserves a file of its own")
 
 
+class FolderReadme:
+    name = "folder-readme"
+    about = "each folder with C++ sources outside tests/ has a README.md"
+
+    def check(self, tree):
+        first_source = {os.path.dirname(path): path for path in reversed(tree.cpp()) if not path.startswith("tests/")}
+        for folder, path in first_source.items():
+            if os.path.join(folder, "README.md") not in tree.files:
+                yield Finding(path, 1, self.name, "is in a folder without a README.md",
+                              "say in a few lines what lives there, what it may include, and where to start")
+
+
 class Unfinished:
     name = "no-todo"
     about = "what is not done is not in the tree"
@@ -65,4 +78,4 @@ class Unfinished:
                         yield Finding(path, number, self.name, f"says {mark.group(1)}", "do it, or open an issue")
 
 
-RULES = [HeaderGuard(), HeaderComment(), FileLength(), Unfinished()]
+RULES = [HeaderGuard(), HeaderComment(), FileLength(), FolderReadme(), Unfinished()]

@@ -11,6 +11,9 @@ _PEERS = (*_DATA, "core/messages", "core/cluster", "core/peers")
 _CONTEXT = (*_PEERS, "core/replica/protocol", "core/replica/context")
 _ELEMENTS = (*_CONTEXT, "core/replica/objects", "core/replica/elements")
 _KERNEL = ("core/base", "core/runtime", "sim/kernel")
+_SIM = ("core", "storage", "sim")
+# These folders use processes, sockets or real time. Within sim/, only a layer that names one of them may include it.
+_OUTSIDE_RUNS = ("sim/os", "sim/campaign", "sim/store/bugs", "sim/store/real", "sim/calibrate")
 MAY_INCLUDE = {
     "core/base": (),
     "core/runtime": ("core/base",),
@@ -40,11 +43,16 @@ MAY_INCLUDE = {
     "sim/network": _KERNEL,
     "sim/disk": _KERNEL,
     "sim/check": ("core/base",),
+    "sim/os": ("core/base",),
     "sim": ("core", "storage"),
     "sim/store/guest": ("core", "storage", "sim", "net/node/settings"),
+    "sim/campaign": (*_SIM, "sim/os"),
+    "sim/store/bugs": (*_SIM, "sim/os", "sim/campaign"),
+    "sim/store/real": (*_SIM, "sim/os", "sim/campaign", "net"),
+    "sim/calibrate": (*_SIM, "sim/os", "sim/store/real", "net"),
     "scenarios": ("core", "storage", "net", "sim"),
     "reports": ("core", "storage", "net", "sim", "scenarios"),
-    "tools/command_line": (),
+    "tools/command_line": ("core/base",),
     "tools/paxosstored": ("core", "storage", "net", "tools/command_line"),
     "tools": ("core", "storage", "net", "sim", "scenarios", "reports"),
     "tests": ("core", "storage", "net", "sim", "scenarios", "reports", "tools"),
@@ -59,6 +67,8 @@ def layer_of(path):
 
 
 def _allowed(layer, included):
+    if layer.split("/")[0] == "sim" and layer_of(included) in _OUTSIDE_RUNS:
+        return layer_of(included) in (layer, *MAY_INCLUDE[layer])
     return any(included.startswith(folder + "/") for folder in (layer, *MAY_INCLUDE[layer]))
 
 

@@ -6,11 +6,11 @@
 #include <memory>
 #include <vector>
 
-#include "tools/paxsim/calibrate/disk_calibration.h"
-#include "tools/paxsim/calibrate/link_trial.h"
-#include "tools/paxsim/calibrate/play_sources.h"
-#include "tools/paxsim/calibrate/possible_fates.h"
-#include "tools/paxsim/calibrate/volume.h"
+#include "sim/calibrate/disk_calibration.h"
+#include "sim/calibrate/link_trial.h"
+#include "sim/calibrate/play_sources.h"
+#include "sim/calibrate/possible_fates.h"
+#include "sim/calibrate/volume.h"
 #include "tools/paxsim/commands.h"
 #include "tools/paxsim/progress.h"
 

@@ -1,22 +1,15 @@
 // The commands of paxsim. Each has its own file and adds itself to the command line.
-//
-// Exit codes: 0 passed, 1 a failure was found, 2 bad usage or a bad file; for check also 3,
-// undecided.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_COMMANDS_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_COMMANDS_H_
 
 #include <string>
 
+#include "sim/campaign/exit_codes.h"
 #include "sim/run/scenario.h"
 #include "tools/command_line/command_line.h"
 #include "tools/paxsim/trace_output.h"
 
 namespace paxosstore::paxsim {
-
-inline constexpr int kPassed = 0;
-inline constexpr int kFailureFound = 1;
-inline constexpr int kBadUsage = 2;
-inline constexpr int kUndecided = 3;
 
 // How this program was called: its name for replay commands, and its arguments for paxsim_planted.
 struct Invocation {

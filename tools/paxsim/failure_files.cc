@@ -10,10 +10,10 @@
 
 #include "absl/strings/str_format.h"
 #include "scenarios/failure_file.h"
+#include "sim/os/replace_file.h"
 #include "sim/run/buggify.h"
 #include "sim/run/planted.h"
 #include "sim/shrink/story.h"
-#include "tools/paxsim/replace_file.h"
 
 namespace paxosstore::paxsim {
 namespace {

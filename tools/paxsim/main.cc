@@ -30,7 +30,9 @@ int main(int argc, char** argv) {
   AddShrink(line, invocation);
   AddBugs(line, invocation);
   AddExplore(line, invocation);
+#ifndef PAXOSSTORE_PLANTED_BUGS
   AddCheck(line);
+#endif
   line.Footer(
       "Exit codes: 0 passed, 1 a failure was found, 2 bad usage or a bad file, 3 undecided "
       "(check),\n128 + N ended early by signal N (campaign).");

@@ -6,8 +6,8 @@
 #include <string>
 
 #include "scenarios/chance.h"
+#include "sim/os/program.h"
 #include "tools/paxsim/commands.h"
-#include "tools/paxsim/other_process.h"
 
 namespace paxosstore::paxsim {
 

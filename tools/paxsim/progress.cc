@@ -7,19 +7,14 @@
 
 #include "absl/strings/str_format.h"
 #include "reports/text_summary.h"
+#include "sim/os/progress_bar.h"
 
 namespace paxosstore::paxsim {
 namespace {
 
-constexpr size_t kBarWidth = 30;
 constexpr std::chrono::seconds kLineEvery{5};
 
 }  // namespace
-
-std::string ProgressBar(uint64_t thousandths) {
-  const size_t full = kBarWidth * thousandths / 1000;
-  return "[" + std::string(full, '#') + std::string(kBarWidth - full, '.') + "]";
-}
 
 Progress::Progress(std::optional<uint64_t> runs, std::optional<std::chrono::milliseconds> budget)
     : runs_(runs), budget_(budget), terminal_(::isatty(STDERR_FILENO) == 1) {}

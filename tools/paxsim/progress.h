@@ -9,9 +9,6 @@
 
 namespace paxosstore::paxsim {
 
-// Returns a bar such as "[####......]" that is filled to the given fraction.
-std::string ProgressBar(uint64_t thousandths);
-
 class Progress {
  public:
   // Progress is measured against the number of `runs` or against the time `budget`.

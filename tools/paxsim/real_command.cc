@@ -7,14 +7,14 @@
 #include <string>
 #include <system_error>
 
-#include "tools/paxsim/campaign/outputs.h"
+#include "reports/campaign/outputs.h"
+#include "reports/real/real_campaign.h"
+#include "reports/real/summary.h"
+#include "sim/os/program.h"
+#include "sim/store/real/machines.h"
+#include "sim/store/real/run.h"
 #include "tools/paxsim/commands.h"
 #include "tools/paxsim/history_output.h"
-#include "tools/paxsim/other_process.h"
-#include "tools/paxsim/real/machines.h"
-#include "tools/paxsim/real/run.h"
-#include "tools/paxsim/real/summary.h"
-#include "tools/paxsim/real_campaign.h"
 #include "tools/paxsim/scenario_files.h"
 
 namespace paxosstore::paxsim {

@@ -9,6 +9,7 @@
 #include "net/node/settings/units.h"
 #include "reports/text_summary.h"
 #include "scenarios/writer.h"
+#include "sim/campaign/other_process.h"
 #include "sim/run/buggify.h"
 #include "sim/run/run.h"
 #include "tools/paxsim/commands.h"
@@ -16,7 +17,6 @@
 #include "tools/paxsim/failure_files.h"
 #include "tools/paxsim/guest_flags.h"
 #include "tools/paxsim/history_output.h"
-#include "tools/paxsim/other_process.h"
 #include "tools/paxsim/scenario_files.h"
 #include "tools/paxsim/trace_output.h"
 

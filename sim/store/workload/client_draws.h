@@ -1,5 +1,5 @@
 // The random choices of one client about its operations. A client of the simulator and one of real
-// nodes (tools/paxsim/real) draw in the same way, so a seed gives the same requests in both.
+// nodes (sim/store/real) draw in the same way, so a seed gives the same requests in both.
 #ifndef PAXOSSTORE_SIM_STORE_WORKLOAD_CLIENT_DRAWS_H_
 #define PAXOSSTORE_SIM_STORE_WORKLOAD_CLIENT_DRAWS_H_
 

@@ -1,8 +1,3 @@
-paxosstore_test(paxsim_test
-  SOURCES worker_pool_test.cc campaign/campaign_test.cc campaign/canary_test.cc campaign/report_builder_test.cc
-    campaign/results_file_test.cc campaign/rotation_test.cc campaign/shard_test.cc bugs/seed_search_test.cc bugs/table_test.cc
-  LIBRARIES tools_paxsim LABELS unit)
-
 # The programs themselves: what they print, and how they exit. The second argument is the test to which
 # `paxsim bugs` leaves a bug: it has to exist.
 add_test(NAME paxsim_cli_test COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/cli_test.sh" $<TARGET_FILE:paxsim>
@@ -24,7 +19,7 @@ add_test(NAME paxsim_trace_test COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/trace_test.
   WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
 set_tests_properties(paxsim_trace_test PROPERTIES LABELS scenario TIMEOUT ${SECONDS_300})
 
-# The seeds in tools/paxsim/bugs/table.json still find their bugs. If a change has moved them, the first 100 seeds must
+# The seeds in sim/store/bugs/table.json still find their bugs. If a change has moved them, the first 100 seeds must
 # find about as many bugs as they did when the table was measured.
 add_test(NAME paxsim_bugs_test COMMAND paxsim bugs --verify --seeds 100 WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
 set_tests_properties(paxsim_bugs_test PROPERTIES LABELS scenario TIMEOUT ${SECONDS_900})
@@ -47,4 +42,3 @@ add_test(NAME paxsim_planted_bugs_page_test
   COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/planted_bugs_page_test.sh" $<TARGET_FILE:paxsim>
   WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
 set_tests_properties(paxsim_planted_bugs_page_test PROPERTIES LABELS scenario TIMEOUT ${SECONDS_60})
-add_subdirectory(real)

@@ -2,15 +2,18 @@
 
 #include <cstdlib>
 #include <fstream>
+#include <memory>
 #include <sstream>
 #include <utility>
 
 #include "absl/strings/str_join.h"
+#include "core/base/check.h"
 #include "core/base/status_macros.h"
 #include "net/node/settings/units.h"
 #include "scenarios/writer.h"
+#include "sim/campaign/digest.h"
 #include "sim/run/planted.h"
-#include "tools/paxsim/campaign/digest.h"
+#include "sim/store/bugs/canary_bugs.h"
 #include "tools/paxsim/commands.h"
 #include "tools/paxsim/guest_flags.h"
 #include "tools/paxsim/scenario_files.h"
@@ -56,7 +59,13 @@ absl::Status FillScenarios(const CampaignFlags& flags, CampaignPlan* plan, Campa
   }
   header->title =
       flags.scenarios.empty() ? "all built-in scenarios" : absl::StrJoin(flags.scenarios, " ");
-  ASSIGN_OR_RETURN(plan->canaries, Canaries::Load(flags.canary_one_in));
+  if (flags.canary_one_in == 0) return absl::OkStatus();
+  absl::StatusOr<NamedScenario> swarm = ReadScenario(kCanaryScenario);
+  if (!swarm.ok()) {
+    return absl::NotFoundError(std::string(swarm.status().message()) +
+                               "; canaries run there: --canary 0 does without them");
+  }
+  plan->canaries = Canaries(flags.canary_one_in, CanaryBugs(), *std::move(swarm));
   return absl::OkStatus();
 }
 
@@ -173,7 +182,6 @@ absl::Status MakePlan(const CampaignFlags& flags, const std::string& program, Ca
   plan->bug = sim::ActivePlantedBug();
   if (!header->buggify.empty()) plan->run_flags = {"--buggify", header->buggify};
   if (!flags.bug.empty()) plan->run_flags.insert(plan->run_flags.end(), {"--bug", flags.bug});
-  plan->guests = flags.guests;
   for (const std::string& guest : flags.guests) {
     std::ostringstream bytes;  // A different build at the same path counts as a different guest.
     bytes << std::ifstream(guest.substr(guest.find('=') + 1), std::ios::binary).rdbuf();
@@ -183,6 +191,13 @@ absl::Status MakePlan(const CampaignFlags& flags, const std::string& program, Ca
   sim::Guests tried;
   RETURN_IF_ERROR(SetGuests(flags.guests, &tried));
   header->unjudged = tried.Unjudged();
+  if (!tried.empty()) {
+    plan->start_guests = [programs = flags.guests] {
+      auto guests = std::make_unique<sim::Guests>();
+      CHECK(SetGuests(programs, guests.get()).ok());
+      return guests;
+    };
+  }
   RETURN_IF_ERROR(FillTimes(flags, plan, header));
   RETURN_IF_ERROR(FillShard(flags, plan, header));
   RETURN_IF_ERROR(FillScenarios(flags, plan, header));

@@ -12,13 +12,12 @@
 
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
+#include "sim/campaign/campaign.h"
+#include "sim/campaign/header.h"
 #include "tools/command_line/command_line.h"
-#include "tools/paxsim/campaign/campaign.h"
-#include "tools/paxsim/campaign/header.h"
 
 namespace paxosstore::paxsim {
 
-inline constexpr uint64_t kCanaryOneInByDefault = 100;
 inline constexpr uint64_t kRerunOneInByDefault = 50;
 
 struct CampaignFlags {

@@ -12,11 +12,11 @@
 
 #include "reports/trace/page.h"
 #include "scenarios/failure_file.h"
+#include "sim/os/worker_pool.h"
 #include "sim/run/planted.h"
 #include "sim/shrink/shrink.h"
 #include "sim/trace/trace.h"
 #include "tools/paxsim/failure_files.h"
-#include "tools/paxsim/worker_pool.h"
 
 namespace paxosstore::paxsim {
 namespace {

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "reports/campaign/campaign_report.h"
-#include "tools/paxsim/campaign/campaign.h"
+#include "sim/campaign/campaign.h"
 
 namespace paxosstore::paxsim {
 

@@ -8,10 +8,10 @@
 
 #include "core/base/status_macros.h"
 #include "reports/campaign/json.h"
+#include "reports/campaign/outputs.h"
 #include "reports/campaign/text.h"
 #include "reports/text_summary.h"
 #include "tools/paxsim/campaign/kept_failures.h"
-#include "tools/paxsim/campaign/outputs.h"
 #include "tools/paxsim/commands.h"
 
 namespace paxosstore::paxsim {

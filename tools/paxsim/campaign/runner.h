@@ -11,11 +11,11 @@
 
 #include "absl/status/status.h"
 #include "reports/campaign/campaign_report.h"
-#include "tools/paxsim/campaign/campaign.h"
+#include "reports/campaign/known_failures.h"
+#include "reports/campaign/report_builder.h"
+#include "sim/campaign/campaign.h"
+#include "sim/campaign/results_file.h"
 #include "tools/paxsim/campaign/flags.h"
-#include "tools/paxsim/campaign/known_failures.h"
-#include "tools/paxsim/campaign/report_builder.h"
-#include "tools/paxsim/campaign/results_file.h"
 #include "tools/paxsim/progress.h"
 
 namespace paxosstore::paxsim {

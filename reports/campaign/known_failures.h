@@ -1,0 +1,31 @@
+// The failures of an earlier campaign, used to determine which failures of this campaign are new.
+#ifndef PAXOSSTORE_REPORTS_CAMPAIGN_KNOWN_FAILURES_H_
+#define PAXOSSTORE_REPORTS_CAMPAIGN_KNOWN_FAILURES_H_
+
+#include <set>
+#include <string>
+
+#include "absl/status/statusor.h"
+#include "reports/campaign/campaign_report.h"
+
+namespace paxosstore::paxsim {
+
+class KnownFailures {
+ public:
+  // Loads the failures of the campaign whose --out folder is `folder`. An error names the file.
+  [[nodiscard]] static absl::StatusOr<KnownFailures> Load(const std::string& folder);
+
+  // Returns whether `report` has a failure whose signature the earlier campaign did not have.
+  // Crashes and hangs always count as new.
+  bool AnyNew(const reports::CampaignReport& report) const;
+  // Returns one line for each signature, which marks it as new, known, or gone.
+  std::string Compare(const reports::CampaignReport& report) const;
+
+ private:
+  std::string folder_;
+  std::set<std::string> signatures_;
+};
+
+}  // namespace paxosstore::paxsim
+
+#endif  // PAXOSSTORE_REPORTS_CAMPAIGN_KNOWN_FAILURES_H_

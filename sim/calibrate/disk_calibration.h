@@ -1,0 +1,40 @@
+// Plays the same operations on a real file system and on the simulated disk, and cuts the power of
+// the real one.
+#ifndef PAXOSSTORE_SIM_CALIBRATE_DISK_CALIBRATION_H_
+#define PAXOSSTORE_SIM_CALIBRATE_DISK_CALIBRATION_H_
+
+#include <string>
+
+#include "absl/status/statusor.h"
+#include "sim/calibrate/play.h"
+#include "sim/disk/sim_disk_remains.h"
+
+namespace paxosstore::paxsim::calibrate {
+
+struct CalibrationOptions {
+  std::string file_system = "ext4";
+  std::string folder;  // an empty directory for mount points
+  uint64_t seed = 1;   // decides when the power is cut, and what survives
+  // For tests: the device ignores flushes, which leaves files that the model must reject as
+  // impossible.
+  bool ignore_flushes = false;
+};
+
+struct CalibrationResult {
+  uint64_t steps = 0;
+  uint64_t cuts = 0;
+  // The fates of the pages and names that were not synced when the power was cut.
+  sim::PageFates pages;
+  sim::NameFates names;
+  // Describes the first state of the files that the simulated disk could not have left, and the
+  // steps that led to it. Empty if there is no such state.
+  std::string impossible;
+};
+
+// REQUIRES: LeaveMountsOfMachine was called. Unavailable if this machine does not allow it.
+[[nodiscard]] absl::StatusOr<CalibrationResult> CalibrateDisk(const Play& play,
+                                                              const CalibrationOptions& options);
+
+}  // namespace paxosstore::paxsim::calibrate
+
+#endif  // PAXOSSTORE_SIM_CALIBRATE_DISK_CALIBRATION_H_

@@ -1,0 +1,41 @@
+// What the simulated network may do to a message, by the time at which it is sent: whether it may
+// be lost, and how late it may arrive. The fates are learned from many seeds, so they reflect the
+// simulator's actual behavior.
+#ifndef PAXOSSTORE_SIM_CALIBRATE_POSSIBLE_FATES_H_
+#define PAXOSSTORE_SIM_CALIBRATE_POSSIBLE_FATES_H_
+
+#include <array>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "sim/calibrate/link_trial.h"
+
+namespace paxosstore::paxsim::calibrate {
+
+// Returns how much later than usual a message may arrive, estimated from the messages that arrived
+// before any fault. On a busy machine, threads wait to be scheduled.
+Duration SlackOf(const std::vector<Exchange>& real);
+
+class PossibleFates {
+ public:
+  void Learn(const Exchange& simulated);
+
+  // Describes the first message of `real` whose fate never occurs in the simulator. Returns an
+  // empty string if there is none. `slack` is the extra delay allowed for a busy machine.
+  std::string FindImpossible(const Exchange& real, Duration slack) const;
+
+ private:
+  struct Fate {
+    bool lost = false;
+    Duration took_max = {};
+  };
+  // Returns the combined fate of all messages that are sent within `slack` of `at`.
+  Fate Around(size_t sender, Instant at, Duration slack) const;
+
+  std::array<std::map<int64_t, Fate>, 2> fates_;  // by sender and milliseconds
+};
+
+}  // namespace paxosstore::paxsim::calibrate
+
+#endif  // PAXOSSTORE_SIM_CALIBRATE_POSSIBLE_FATES_H_

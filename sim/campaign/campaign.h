@@ -1,0 +1,82 @@
+// Runs many seeds of many scenarios in several processes. Task k runs seed first_seed + k of the
+// scenario that rotation.h assigns to this seed. So its result does not depend on the number of
+// processes or on earlier tasks.
+#ifndef PAXOSSTORE_SIM_CAMPAIGN_CAMPAIGN_H_
+#define PAXOSSTORE_SIM_CAMPAIGN_CAMPAIGN_H_
+
+#include <chrono>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "absl/container/flat_hash_set.h"
+#include "core/base/planted_bug.h"
+#include "sim/campaign/canary.h"
+#include "sim/campaign/named_scenario.h"
+#include "sim/campaign/run_record.h"
+#include "sim/campaign/shard.h"
+#include "sim/run/run_report.h"
+#include "sim/store/replica/native_replica.h"
+
+namespace paxosstore::paxsim {
+
+// The oracle names reported for a run whose process died and for one that exceeded its time limit.
+inline constexpr char kProcessDied[] = "crash", kRunHung[] = "hang";
+inline bool HasEnded(const sim::Failure& failure) {
+  return failure.oracle != kProcessDied && failure.oracle != kRunHung;
+}
+
+struct CampaignPlan {
+  std::string program = "paxsim";  // The program name used in replay commands.
+  std::vector<NamedScenario> scenarios;
+  uint64_t first_seed = 1;
+  // The number of runs over all shards; nullopt means no limit.
+  std::optional<uint64_t> seeds = 1000;
+  // No new run starts after this time; nullopt means no limit.
+  std::optional<std::chrono::milliseconds> budget;
+  // A run that takes longer than this counts as hung.
+  std::chrono::milliseconds run_limit = std::chrono::minutes(20);
+  Shard shard;
+  uint32_t jobs = 1;
+  PlantedBug bug = PlantedBug::kNone;
+  Canaries canaries;
+  // One in this many seeds of each scenario runs twice, the second time in another process
+  // (other_process.h). Both runs must be equal. 0 disables reruns.
+  uint64_t rerun_one_in = 0;
+  // The program for the second run. If empty, a program from the folder of this one is used.
+  std::string rerun_with;
+  // Each worker process calls this once to start its guests. It is empty if there are no guests.
+  std::function<std::unique_ptr<sim::ReplicaMaker>()> start_guests;
+  std::vector<std::string> run_flags;  // the flags of `paxsim run` besides path and seed
+  // The seeds that an earlier process has already run, and the time that it took.
+  absl::flat_hash_set<uint64_t> done;
+  std::chrono::milliseconds elapsed{0};
+};
+
+// The callbacks of a campaign. `ended` receives each finished run, in any order, and `tick` is
+// called regularly.
+struct CampaignEvents {
+  std::function<void(const sim::RunRecord&)> ended;
+  std::function<void()> tick;
+  // Called before each run. If it returns true, no more runs are started.
+  std::function<bool()> stop;
+};
+
+// Returns the scenario that `seed` runs if the seed is not a canary.
+const NamedScenario& ScenarioOfSeed(const CampaignPlan& plan, uint64_t seed);
+
+// Returns whether the seed runs a second time, in another process.
+bool IsRerunSeed(const CampaignPlan& plan, uint64_t seed);
+
+// Returns how many runs of the plan belong to this shard. REQUIRES: the number of seeds is limited.
+uint64_t RunsOfShard(const CampaignPlan& plan);
+
+// Returns false if the campaign ended early because worker processes could not be started.
+[[nodiscard]] bool RunCampaign(const CampaignPlan& plan, const CampaignEvents& events);
+
+}  // namespace paxosstore::paxsim
+
+#endif  // PAXOSSTORE_SIM_CAMPAIGN_CAMPAIGN_H_

@@ -1,0 +1,59 @@
+// Canaries are seeds that run with a planted bug, which the oracles must find. They show that a
+// campaign without failures was able to find failures: the workers run the right code, the oracles
+// are enabled, and failures reach the report.
+//
+// A canary runs the swarm with a bug that the swarm finds often; `paxsim bugs --canaries` measures
+// how often. A canary never counts as a failure of the store.
+#ifndef PAXOSSTORE_SIM_CAMPAIGN_CANARY_H_
+#define PAXOSSTORE_SIM_CAMPAIGN_CANARY_H_
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "core/base/planted_bug.h"
+#include "sim/campaign/named_scenario.h"
+
+namespace paxosstore::paxsim {
+
+inline constexpr char kCanaryScenario[] = "everything";
+inline constexpr uint64_t kCanaryOneInByDefault = 100;
+
+// A bug that a campaign may plant.
+struct CanaryBug {
+  PlantedBug bug = PlantedBug::kNone;
+  std::string_view name;
+  // At least this many of a thousand seeds find it, with 95 % confidence.
+  uint64_t expected_permille = 0;
+};
+
+// Returns whether `seed` is a canary. About one in `one_in` seeds is; 0 disables canaries.
+bool IsCanarySeed(uint64_t seed, uint64_t one_in);
+
+class Canaries {
+ public:
+  // Makes about one in `one_in` seeds a canary; 0 disables canaries.
+  Canaries(uint64_t one_in, std::vector<CanaryBug> bugs, NamedScenario scenario)
+      : one_in_(one_in), bugs_(std::move(bugs)), scenario_(std::move(scenario)) {}
+  Canaries() = default;
+
+  struct Canary {
+    const CanaryBug* bug;
+    const NamedScenario* scenario;
+  };
+  // Returns the bug and the scenario that `seed` runs instead of its own scenario. The bug is null
+  // if the seed is not a canary. The choice is the same in all campaigns.
+  Canary Of(uint64_t seed) const;
+  uint64_t one_in() const { return one_in_; }
+
+ private:
+  uint64_t one_in_ = 0;
+  std::vector<CanaryBug> bugs_;
+  NamedScenario scenario_;
+};
+
+}  // namespace paxosstore::paxsim
+
+#endif  // PAXOSSTORE_SIM_CAMPAIGN_CANARY_H_

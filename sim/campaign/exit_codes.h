@@ -1,0 +1,14 @@
+// The exit codes of paxsim. A campaign reads them when it runs a seed in another process.
+#ifndef PAXOSSTORE_SIM_CAMPAIGN_EXIT_CODES_H_
+#define PAXOSSTORE_SIM_CAMPAIGN_EXIT_CODES_H_
+
+namespace paxosstore::paxsim {
+
+inline constexpr int kPassed = 0;
+inline constexpr int kFailureFound = 1;
+inline constexpr int kBadUsage = 2;   // The arguments or a file are invalid.
+inline constexpr int kUndecided = 3;  // `paxsim check` has reached no verdict.
+
+}  // namespace paxosstore::paxsim
+
+#endif  // PAXOSSTORE_SIM_CAMPAIGN_EXIT_CODES_H_

@@ -1,0 +1,18 @@
+// A scenario and its file.
+#ifndef PAXOSSTORE_SIM_CAMPAIGN_NAMED_SCENARIO_H_
+#define PAXOSSTORE_SIM_CAMPAIGN_NAMED_SCENARIO_H_
+
+#include <string>
+
+#include "sim/run/scenario.h"
+
+namespace paxosstore::paxsim {
+
+struct NamedScenario {
+  std::string path;  // The path as a user would type it.
+  sim::Scenario scenario;
+};
+
+}  // namespace paxosstore::paxsim
+
+#endif  // PAXOSSTORE_SIM_CAMPAIGN_NAMED_SCENARIO_H_

@@ -1,0 +1,33 @@
+// Repeats a run in another process. That process has different heap contents and addresses, and may
+// be a different build. The result must be the same.
+#ifndef PAXOSSTORE_SIM_CAMPAIGN_OTHER_PROCESS_H_
+#define PAXOSSTORE_SIM_CAMPAIGN_OTHER_PROCESS_H_
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/run/scenario.h"
+
+namespace paxosstore::paxsim {
+
+// A seed that has run in this process, with its command line.
+struct SeedRun {
+  std::string path;  // The path of the scenario.
+  const sim::Scenario* scenario = nullptr;
+  uint64_t seed = 1;
+  std::vector<std::string> flags;  // The other flags of `paxsim run`.
+  std::optional<Instant> until;    // The value of --until, which is also in `flags`.
+  uint64_t trace_hash = 0;
+};
+
+// Runs the seed with `program` in another process. If `program` is empty, paxsim uses
+// paxsim_planted and vice versa, unless only paxsim_planted can run the seed. Returns nullopt if
+// the traces are equal. Otherwise returns the first difference, or the reason why the traces could
+// not be compared.
+std::optional<std::string> DifferenceInOtherProcess(const SeedRun& run, const std::string& program);
+
+}  // namespace paxosstore::paxsim
+
+#endif  // PAXOSSTORE_SIM_CAMPAIGN_OTHER_PROCESS_H_

@@ -1,0 +1,34 @@
+// Assigns the seeds of a campaign to its scenarios. The scenario of a seed depends only on the seed
+// and on the list of scenarios, so campaigns with different first seeds agree on it.
+//
+// The seeds form blocks. In each block, a scenario with a `campaign_weight` gets that many seeds,
+// and one seed goes to the next of the other scenarios. Each block, and each round through the
+// other scenarios, starts at a pseudo-random position. Otherwise short campaigns whose first seeds
+// are multiples of a round number would always skip the same scenarios.
+#ifndef PAXOSSTORE_SIM_CAMPAIGN_ROTATION_H_
+#define PAXOSSTORE_SIM_CAMPAIGN_ROTATION_H_
+
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string_view>
+
+#include "sim/campaign/named_scenario.h"
+
+namespace paxosstore::paxsim {
+
+// Maps each aligned range of `length` indices onto the positions 0 to length - 1. The range is
+// rotated by an amount that depends on its number and on `purpose`.
+uint64_t RotatedPosition(uint64_t index, uint64_t length, std::string_view purpose);
+
+struct Turn {
+  size_t scenario = 0;   // The index in the list of scenarios.
+  uint64_t ordinal = 0;  // Numbers the seeds of this scenario, without gaps.
+};
+
+// REQUIRES: `scenarios` is not empty.
+Turn TurnOfSeed(std::span<const NamedScenario> scenarios, uint64_t seed);
+
+}  // namespace paxosstore::paxsim
+
+#endif  // PAXOSSTORE_SIM_CAMPAIGN_ROTATION_H_

@@ -1,0 +1,24 @@
+#include "sim/store/bugs/canary_bugs.h"
+
+#include <string>
+
+#include "sim/campaign/statistics.h"
+#include "sim/run/planted.h"
+#include "sim/store/bugs/table.h"
+
+namespace paxosstore::paxsim {
+
+std::vector<CanaryBug> CanaryBugs() {
+  std::vector<CanaryBug> bugs;
+  const BugTable table = BuiltInBugTable();
+  for (const sim::PlantedBugInfo& info : sim::PlantedBugs()) {
+    const uint64_t hits = table.at(std::string(info.name)).hits;
+    if (hits == 0) continue;
+    // The true rate may be lower than the measured one, and that must not fail a campaign.
+    const double rate = sim::ShareBetween(hits, kHitRateRuns).lower;
+    bugs.push_back({info.bug, info.name, static_cast<uint64_t>(rate * 1000)});
+  }
+  return bugs;
+}
+
+}  // namespace paxosstore::paxsim

@@ -1,0 +1,158 @@
+#include "sim/store/real/abilities.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+namespace paxosstore::paxsim::real {
+namespace {
+
+using sim::FaultKind;
+
+enum class Needs : uint8_t { kNothing, kNetwork, kSmallDisk, kOurFiles, kLibrary, kSimulator };
+
+Needs NeedsOf(FaultKind kind) {
+  switch (kind) {
+    case FaultKind::kPartition:
+    case FaultKind::kBlockOneWay:
+    case FaultKind::kIsolate:
+    case FaultKind::kUnblock:
+    case FaultKind::kLinks:
+    case FaultKind::kRing:
+    case FaultKind::kCutLink:
+    case FaultKind::kRestoreLink:
+    case FaultKind::kSlowLink:
+    case FaultKind::kBandwidth:
+    case FaultKind::kCorruptFrames:
+    case FaultKind::kResetConnections:
+      return Needs::kNetwork;
+    case FaultKind::kFullDisk:
+    case FaultKind::kFreeDisk:
+      return Needs::kSmallDisk;
+    case FaultKind::kBitRot:
+    case FaultKind::kSnapshotDisk:
+    case FaultKind::kRollBackDisk:
+    case FaultKind::kWipeDisk:
+    case FaultKind::kLoseFile:
+    case FaultKind::kOldFile:
+    case FaultKind::kAddMember:
+    case FaultKind::kRemoveMember:
+    case FaultKind::kMoveSlots:
+      return Needs::kOurFiles;
+    case FaultKind::kDrift:
+    case FaultKind::kJumpWall:
+    case FaultKind::kStallDisk:
+    case FaultKind::kSlowDisk:
+    case FaultKind::kSyncError:
+    case FaultKind::kReadErrors:
+    case FaultKind::kMisreads:
+      return Needs::kLibrary;
+    case FaultKind::kLostWrite:
+    case FaultKind::kMisdirectedWrite:
+    case FaultKind::kLostTail:
+    case FaultKind::kLyingSync:
+    case FaultKind::kStopProcess:
+    case FaultKind::kReplaceMachine:
+    case FaultKind::kReturnOldMachine:
+      return Needs::kSimulator;
+    default:
+      return Needs::kNothing;
+  }
+}
+
+// Returns lines of the form "intro name, name: why", one for each reason.
+std::vector<std::string> Lines(const std::map<std::string_view, std::set<std::string_view>>& names,
+                               const std::string& intro) {
+  std::vector<std::string> lines;
+  for (const auto& [why, all] : names) {
+    std::string line;
+    for (const std::string_view name : all) line += (line.empty() ? "" : ", ") + std::string(name);
+    lines.push_back(intro + line + ": " + std::string(why));
+  }
+  return lines;
+}
+
+}  // namespace
+
+bool IsOfMachine(FaultKind kind) { return NeedsOf(kind) == Needs::kLibrary; }
+
+std::string_view WhyNot(const sim::Fault& fault, const Means& means) {
+  if (fault.when.on()) return "nobody sees the moment for which it waits";
+  if (fault.lasts.ns > 0 || fault.kind == FaultKind::kBlockLink ||
+      fault.kind == FaultKind::kBadLink || fault.kind == FaultKind::kAskChange) {
+    return "only the simulator does that";
+  }
+  switch (NeedsOf(fault.kind)) {
+    case Needs::kNetwork:
+      return means.network ? "" : "the nodes share one network";
+    case Needs::kSmallDisk:
+      return means.disks ? "" : "no disk may be mounted";
+    case Needs::kOurFiles:
+      return means.other_system ? "only known for files of paxosstored" : "";
+    case Needs::kLibrary:
+      if (means.without_libc) return "this system does not call the C library";
+      return means.preloaded ? "" : "this build has no library for it";
+    case Needs::kSimulator:
+      return "only the simulator does that";
+    case Needs::kNothing:
+      break;
+  }
+  return "";
+}
+
+std::string_view HowElse(FaultKind kind) {
+  switch (kind) {
+    case FaultKind::kCrash:
+    case FaultKind::kCrashZone:
+    case FaultKind::kCrashDuringStart:
+      return "kill -9; what was written and not synced survives";
+    case FaultKind::kCrashAfterSend:
+    case FaultKind::kCrashAfterSync:
+    case FaultKind::kCrashBeforeSync:
+      return "kill -9 at its time, not at that step of the node";
+    case FaultKind::kLinks:
+      return "of IP packets, which TCP sends again";
+    case FaultKind::kSyncError:
+      return "the call fails; no data is lost";
+    default:
+      return "";
+  }
+}
+
+std::vector<std::string> Adapt(const Means& means, sim::FaultPlan* plan) {
+  std::map<std::string_view, std::set<std::string_view>> impossible, different;
+  for (const sim::Fault& fault : *plan) {
+    const std::string_view why = WhyNot(fault, means);
+    const std::string_view how = HowElse(fault.kind);
+    if (!why.empty() && (sim::Injects(fault.kind) || fault.when.on())) {
+      impossible[why].insert(sim::ToString(fault.kind));
+    } else if (!how.empty()) {
+      different[how].insert(sim::ToString(fault.kind));
+    }
+  }
+  std::erase_if(*plan, [&](const sim::Fault& fault) { return !WhyNot(fault, means).empty(); });
+  std::vector<std::string> lines = Lines(impossible, "not done: ");
+  const std::vector<std::string> others = Lines(different, "done as: ");
+  lines.insert(lines.end(), others.begin(), others.end());
+  return lines;
+}
+
+std::vector<std::string> Differences(const sim::Scenario& scenario, const Means& means) {
+  std::vector<std::string> lines;
+  if (scenario.workload.tagged_of_ten > 0 && scenario.workload.script.empty()) {
+    lines.push_back(
+        "done as: requests of two commands: one after the other, because RESP has none");
+  }
+  if (scenario.buggify.has_value()) {
+    lines.push_back("not done: buggify: only the simulator's build has such places");
+  }
+  if (scenario.world.disk.bad_sectors.numerator > 0) {
+    lines.push_back("done as: bad_sectors: the bits flip, and can still be read");
+  }
+  if (!means.network) {
+    lines.push_back("not done: latency and loss of links: the nodes share one network");
+  }
+  return lines;
+}
+
+}  // namespace paxosstore::paxsim::real

@@ -1,0 +1,75 @@
+// One client of real nodes, in a thread of its own. It draws the operations that a simulated client
+// (sim/store/workload/client.h) draws for the same seed, with the limitations of a Redis client:
+//
+// - Requests have no ids. A write whose outcome is unknown is not sent again; a read is.
+// - There are no transactions. Two commands that are one request in the simulator are two here.
+#ifndef PAXOSSTORE_SIM_STORE_REAL_CLIENT_H_
+#define PAXOSSTORE_SIM_STORE_REAL_CLIENT_H_
+
+#include <cstdint>
+#include <memory>
+#include <vector>
+
+#include "sim/store/real/connection.h"
+#include "sim/store/real/shared_history.h"
+#include "sim/store/real/stop_signal.h"
+#include "sim/store/workload/client.h"
+#include "sim/store/workload/client_draws.h"
+#include "sim/store/workload/command_maker.h"
+
+namespace paxosstore::paxsim::real {
+
+// The state that all clients of a run share.
+struct ClientContext {
+  const sim::WorkloadSpec* spec;
+  const sim::CommandMaker* commands;
+  sim::Decisions* decisions;
+  std::vector<Address> nodes;
+  uint32_t first_actor;  // the simulator's number of the first client
+  SharedHistory* history;
+  const StopSignal* stop;
+};
+
+// A period in which a client waited for an answer.
+struct Wait {
+  Instant from;
+  Instant to;
+  NodeId node;  // the first node that the client asked
+};
+
+class Client {
+ public:
+  // `number` counts from 1.
+  Client(const ClientContext& context, uint32_t number);
+
+  // Issues operations until the stop signal is given.
+  void Run();
+
+  // REQUIRES for both accessors: Run has returned.
+  const sim::ClientCounters& counters() const { return counters_; }
+  const std::vector<Wait>& waits() const { return waits_; }
+
+ private:
+  void TakeNewName();
+  void Do(uint32_t object, const model::Command& command, NodeId node);
+  // Sends the command once and returns its fate: done, certainly not done, or unknown.
+  sim::Fate Try(const model::Command& command, NodeId node, model::Reply* reply);
+  void OnOk(SharedHistory::Handle handle, model::Reply reply, NodeId node, uint32_t attempts);
+
+  const ClientContext context_;
+  const sim::ClientDraws draws_;
+  std::vector<std::unique_ptr<Connection>> connections_;  // by node
+  ClientId name_;
+  uint64_t sequence_ = 0;
+  uint64_t drawn_ = 0;       // requests under this name
+  uint64_t operations_ = 0;  // operations drawn under all names
+  NodeId last_good_;
+  Wait wait_;
+  bool waiting_ = false;
+  sim::ClientCounters counters_;
+  std::vector<Wait> waits_;
+};
+
+}  // namespace paxosstore::paxsim::real
+
+#endif  // PAXOSSTORE_SIM_STORE_REAL_CLIENT_H_

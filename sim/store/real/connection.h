@@ -1,0 +1,54 @@
+// A connection of a client to a node, or to a server of another system. Every wait has a timeout.
+#ifndef PAXOSSTORE_SIM_STORE_REAL_CONNECTION_H_
+#define PAXOSSTORE_SIM_STORE_REAL_CONNECTION_H_
+
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "core/model/reply.h"
+#include "core/runtime/time.h"
+
+namespace paxosstore::paxsim::real {
+
+enum class Protocol : uint8_t { kResp, kEtcd };
+
+struct Address {
+  std::string host;
+  uint16_t port = 0;
+  Protocol protocol = Protocol::kResp;
+};
+
+struct Answer {
+  enum class Kind : uint8_t {
+    kReply,
+    kNotSent,  // certainly not executed; usually the connection was refused
+    kLost,     // disconnected or timed out; the command may take effect, now or later
+  };
+  Kind kind = Kind::kNotSent;
+  model::Reply reply = {};
+};
+
+class Connection {
+ public:
+  virtual ~Connection() = default;
+
+  // Sends `argv`, a Redis command whatever the server's protocol, and waits for the reply with the
+  // `timeout`. Connects first if necessary. After kLost the connection is closed, so a
+  // late reply is not taken for that of another request.
+  virtual Answer Ask(const std::vector<std::string>& argv, Duration timeout) = 0;
+};
+
+std::unique_ptr<Connection> MakeRespConnection(const Address& address);
+// Returns a connection that uses the JSON gateway of an etcd member (etcd_requests.h).
+std::unique_ptr<Connection> MakeEtcdConnection(const Address& address);
+
+inline std::unique_ptr<Connection> MakeConnection(const Address& address) {
+  return address.protocol == Protocol::kEtcd ? MakeEtcdConnection(address)
+                                             : MakeRespConnection(address);
+}
+
+}  // namespace paxosstore::paxsim::real
+
+#endif  // PAXOSSTORE_SIM_STORE_REAL_CONNECTION_H_

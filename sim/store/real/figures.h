@@ -1,0 +1,33 @@
+// Compares the statistics of a run with real nodes with those of the simulated run of the same
+// seed. A difference points to a flaw in the simulator, in the real runtime, or in the test
+// machine.
+#ifndef PAXOSSTORE_SIM_STORE_REAL_FIGURES_H_
+#define PAXOSSTORE_SIM_STORE_REAL_FIGURES_H_
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/replica/context/shard_stats.h"
+#include "sim/store/history/recorded_history.h"
+#include "sim/store/real/connection.h"
+
+namespace paxosstore::paxsim::real {
+
+struct Figures {
+  ShardStats shards;           // summed counters; real nodes count from their last start
+  uint64_t syncs = 0;          // syncs of files and directories in the same period
+  std::vector<Duration> took;  // latencies of the answered operations, ascending
+};
+
+// Returns the sum of the nodes' INFO counters, or nullopt if a node does not answer or is not a
+// paxosstored.
+std::optional<ShardStats> AskForCounters(const std::vector<Address>& nodes);
+std::vector<Duration> TimesOf(const sim::RecordedHistory& history);
+// Formats both sets of figures as a human-readable table.
+std::string SideBySide(const Figures& real, const Figures& simulated);
+
+}  // namespace paxosstore::paxsim::real
+
+#endif  // PAXOSSTORE_SIM_STORE_REAL_FIGURES_H_

@@ -1,0 +1,50 @@
+// Reads everything back from each node once the clients have stopped. All nodes must agree.
+#ifndef PAXOSSTORE_SIM_STORE_REAL_FINAL_READS_H_
+#define PAXOSSTORE_SIM_STORE_REAL_FINAL_READS_H_
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/store/real/connection.h"
+#include "sim/store/real/shared_history.h"
+#include "sim/store/workload/command_maker.h"
+
+namespace paxosstore::paxsim::real {
+
+class FinalReads {
+ public:
+  struct Difference {
+    std::string text;      // a human-readable description
+    bool silence = false;  // a node did not answer at all
+  };
+
+  // The reads are operations of the history too, so the checker judges them with all others. The
+  // pointers must outlive this.
+  FinalReads(const std::vector<Address>& nodes, const sim::CommandMaker* commands,
+             SharedHistory* history);
+
+  // Compares the keys of one object on all nodes. A write of unknown outcome may still take effect,
+  // so different answers count only if they stay different until `deadline`.
+  std::optional<Difference> FindDifference(uint32_t object, Instant deadline);
+  uint64_t reads() const { return reads_; }
+
+ private:
+  // Returns nullopt if the node does not answer before `deadline`.
+  std::optional<model::Reply> Read(size_t node, uint32_t object, const model::Command& command,
+                                   Instant deadline);
+  std::optional<Difference> Compare(uint32_t object, const model::Command& command,
+                                    Instant deadline);
+
+  std::vector<std::unique_ptr<Connection>> connections_;
+  const sim::CommandMaker* const commands_;
+  SharedHistory* const history_;
+  const ClientId name_;
+  uint64_t reads_ = 0;
+};
+
+}  // namespace paxosstore::paxsim::real
+
+#endif  // PAXOSSTORE_SIM_STORE_REAL_FINAL_READS_H_

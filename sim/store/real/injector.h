@@ -1,0 +1,63 @@
+// Executes a fault plan on processes, links and data directories.
+#ifndef PAXOSSTORE_SIM_STORE_REAL_INJECTOR_H_
+#define PAXOSSTORE_SIM_STORE_REAL_INJECTOR_H_
+
+#include <optional>
+#include <vector>
+
+#include "sim/faults/injector.h"
+#include "sim/store/real/cluster.h"
+#include "sim/store/real/disks.h"
+#include "sim/store/real/links.h"
+#include "sim/store/real/machine_faults.h"
+#include "sim/store/real/operator.h"
+
+namespace paxosstore::paxsim::real {
+
+// The components into which faults are injected.
+struct Targets {
+  Cluster* cluster;
+  Disks* disks;
+  MachineFaults* machines;
+  Links* links;  // null: the nodes share one network
+};
+
+class Injector {
+ public:
+  // REQUIRES: the plan is sorted by time and has only supported faults (abilities.h).
+  Injector(const Targets& targets, sim::FaultPlan plan);
+
+  // Injects the faults that are due.
+  void Tick(Instant now);
+  // Drops the rest of the plan and ends all faults.
+  void Heal();
+
+  const sim::FaultCounts& counts() const { return counts_; }
+  // Returns the faults injected so far, with their actual times.
+  const sim::FaultPlan& done() const { return done_; }
+  const Operator& changes() const { return operator_; }
+
+ private:
+  void Apply(const sim::Fault& fault, Instant now);
+  // Each returns false if the fault is not of its kind.
+  bool ApplyToProcess(const sim::Fault& fault, Instant now);
+  bool ApplyToDisk(const sim::Fault& fault);
+  bool ApplyToMachine(const sim::Fault& fault);
+  void ApplyToLinks(const sim::Fault& fault);
+  void Start(NodeId node, Instant now);
+
+  Cluster* const cluster_;
+  Disks* const disks_;
+  MachineFaults* const machines_;
+  Links* const links_;
+  Operator operator_{cluster_};
+  sim::FaultPlan plan_;
+  size_t next_ = 0;
+  std::vector<std::optional<Duration>> dies_after_start_;  // by node
+  sim::FaultCounts counts_{};
+  sim::FaultPlan done_;
+};
+
+}  // namespace paxosstore::paxsim::real
+
+#endif  // PAXOSSTORE_SIM_STORE_REAL_INJECTOR_H_

@@ -1,0 +1,47 @@
+// Injects clock faults and slow or failing disk calls into real nodes. This class controls a
+// library that is loaded into each node (preloaded/).
+#ifndef PAXOSSTORE_SIM_STORE_REAL_MACHINE_FAULTS_H_
+#define PAXOSSTORE_SIM_STORE_REAL_MACHINE_FAULTS_H_
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "core/base/ids.h"
+#include "core/runtime/time.h"
+#include "sim/store/real/node_plan.h"
+#include "sim/store/real/preloaded/machine_state.h"
+
+namespace paxosstore::paxsim::real {
+
+class MachineFaults {
+ public:
+  // Adds the environment variables that load `library` to the plans. If `library` is "", no fault
+  // has any effect.
+  MachineFaults(const std::string& library, std::vector<NodePlan>* nodes);
+  ~MachineFaults();
+  MachineFaults(const MachineFaults&) = delete;
+  MachineFaults& operator=(const MachineFaults&) = delete;
+
+  void SetDrift(NodeId node, int64_t parts_per_million);
+  void JumpWall(NodeId node, Duration by) { At(node).wall_ahead += by.ns; }
+  void StallDisk(NodeId node, Duration length);
+  // Delays each sync by up to `most`. Zero ends the fault.
+  void SlowDisk(NodeId node, Duration most) { At(node).sync_takes_max = most.ns; }
+  void FailNextSync(NodeId node) { ++At(node).syncs_to_fail; }
+  void SetReadErrors(NodeId node, int64_t percent) { At(node).read_errors = percent; }
+  void SetMisreads(NodeId node, int64_t percent) { At(node).misreads = percent; }
+  // How many syncs all nodes have done since their last start.
+  uint64_t CountSyncs() const;
+  // Ends all clock drift and disk faults. The clocks keep their offsets.
+  void Heal();
+
+ private:
+  MachineState& At(NodeId node) { return *states_[node.value() - 1]; }
+
+  std::vector<MachineState*> states_;
+};
+
+}  // namespace paxosstore::paxsim::real
+
+#endif  // PAXOSSTORE_SIM_STORE_REAL_MACHINE_FAULTS_H_

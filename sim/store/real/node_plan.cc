@@ -1,0 +1,140 @@
+#include "sim/store/real/node_plan.h"
+
+#include <filesystem>
+#include <fstream>
+#include <system_error>
+#include <utility>
+
+#include "absl/strings/str_replace.h"
+#include "core/base/status_macros.h"
+#include "core/paxos/group.h"
+#include "net/node/config.pb.h"
+#include "net/node/settings/shard_settings.h"
+#include "net/node/settings/text_file.h"
+
+namespace paxosstore::paxsim::real {
+namespace {
+
+// Every node has a host of its own, so all use the same ports.
+constexpr uint16_t kClientPort = 7001;
+constexpr uint16_t kPeerPort = 8001;
+constexpr char kKey[] = "only for the nodes of a test on one machine\n";
+
+absl::StatusOr<NodePlan> PlaceOf(const std::string& folder, size_t number,
+                                 const std::string& host) {
+  NodePlan plan;
+  plan.folder = folder + "/node-" + std::to_string(number);
+  plan.data = plan.folder + "/data";
+  plan.log = plan.folder + "/node.log";
+  plan.address = {host, kClientPort, Protocol::kResp};
+  std::error_code error;
+  std::filesystem::create_directories(plan.data, error);
+  if (!error) return plan;
+  return absl::UnavailableError(plan.data + ": cannot be made: " + error.message());
+}
+
+std::string ConfigText(const sim::Scenario& scenario, const std::vector<std::string>& hosts,
+                       size_t self, const std::string& data) {
+  config::Config config;
+  config.set_cluster("paxsim");
+  config.set_self(static_cast<uint32_t>(self));
+  config.set_data_dir(data);
+  for (size_t i = 0; i < hosts.size(); ++i) {
+    config::Node* node = config.add_nodes();
+    node->set_id(static_cast<uint32_t>(i + 1));
+    node->set_host(hosts[i]);
+    node->set_peer_port(kPeerPort);
+    node->set_resp_port(kClientPort);
+    if (sim::HasZones(scenario.world))
+      node->set_zone(sim::ZonesOf(scenario.world).at(NodeId(node->id())));
+  }
+  // List the initial members zone by zone.
+  const size_t initial_members = scenario.world.initial_members,
+               zones = initial_members > kReplicasMax ? Placement::kZones : 1;
+  for (size_t zone = 0; zone < zones; ++zone) {
+    for (size_t i = zone; i < initial_members; i += zones)
+      config.add_initial_members(static_cast<uint32_t>(i + 1));
+  }
+  if (scenario.world.groups > 0) config.set_groups(scenario.world.groups);
+  sim::WorldOptions world = scenario.world;
+  config.set_shards(world.shards);
+  settings::BindShard(settings::FieldWriter(&config), {.shards = world.shards, .simulated = true},
+                      {&world.shard, &world.store, &world.engines});
+  return "# Node " + std::to_string(self) + " of the scenario " + scenario.name + "\n" +
+         settings::WriteLines(config);
+}
+
+absl::Status WritePrivately(const std::string& path, const std::string& text) {
+  std::ofstream file(path);
+  file << text;
+  file.close();
+  std::error_code error;
+  std::filesystem::permissions(path, std::filesystem::perms{0600}, error);
+  if (file.good() && !error) return absl::OkStatus();
+  return absl::UnavailableError(path + ": cannot be written");
+}
+
+// Returns the command line of an etcd member, which keeps etcd's default tuning.
+std::string EtcdCommand(const std::vector<std::string>& hosts) {
+  const std::string peer_port = std::to_string(kPeerPort);
+  std::string members;
+  for (size_t i = 0; i < hosts.size(); ++i) {
+    members += std::to_string(i + 1) + "=http://" + hosts[i] + ":" + peer_port + ",";
+  }
+  members.pop_back();
+  return "etcd --name {node} --data-dir {folder}/store --log-level error"
+         " --listen-client-urls http://{host}:{port} --advertise-client-urls http://{host}:{port}"
+         " --listen-peer-urls http://{host}:" +
+         peer_port + " --initial-advertise-peer-urls http://{host}:" + peer_port +
+         " --initial-cluster " + members;
+}
+
+}  // namespace
+
+absl::StatusOr<std::vector<NodePlan>> PlanNodes(const sim::Scenario& scenario,
+                                                const std::string& binary,
+                                                const std::string& other_binary,
+                                                const std::string& folder,
+                                                const std::vector<std::string>& hosts) {
+  std::vector<NodePlan> plans;
+  for (size_t self = 1; self <= hosts.size(); ++self) {
+    ASSIGN_OR_RETURN(NodePlan plan, PlaceOf(folder, self, hosts[self - 1]));
+    const std::string path = plan.folder + "/node.textproto";
+    // The store must create its data directory itself: an existing empty one may be a lost disk.
+    RETURN_IF_ERROR(WritePrivately(path, ConfigText(scenario, hosts, self, plan.data + "/store")));
+    // The other binary may be a version without support for cluster secrets.
+    RETURN_IF_ERROR(WritePrivately(plan.folder + "/cluster.secret",
+                                   std::string(kKey) + (other_binary.empty() ? "" : "unproven\n")));
+    plan.argv = {binary, "--config", path, "--any-size"};
+    plan.other_binary = other_binary;
+    plan.is_initial_member =
+        scenario.world.initial_members == 0 || self <= scenario.world.initial_members;
+    plan.receivers = sim::ReceiversWith(scenario.world, NodeId(static_cast<uint32_t>(self)));
+    for (uint32_t m = 0; m < std::max(sim::CountMovables(scenario.world), 1u); ++m)
+      plan.movables.push_back(sim::SlotsOfMovable(scenario.world, m));
+    plans.push_back(std::move(plan));
+  }
+  return plans;
+}
+
+absl::StatusOr<std::vector<NodePlan>> PlanOtherSystem(const std::string& system,
+                                                      const std::string& folder,
+                                                      const std::vector<std::string>& hosts) {
+  const bool etcd = system == kEtcd;
+  const std::string command = etcd ? EtcdCommand(hosts) : system;
+  std::vector<NodePlan> plans;
+  for (size_t self = 1; self <= hosts.size(); ++self) {
+    ASSIGN_OR_RETURN(NodePlan plan, PlaceOf(folder, self, hosts[self - 1]));
+    if (etcd) plan.address.protocol = Protocol::kEtcd;
+    const std::string filled =
+        absl::StrReplaceAll(command, {{"{node}", std::to_string(self)},
+                                      {"{host}", plan.address.host},
+                                      {"{port}", std::to_string(plan.address.port)},
+                                      {"{folder}", plan.data}});
+    plan.argv = {"/bin/sh", "-c", "exec " + filled};
+    plans.push_back(std::move(plan));
+  }
+  return plans;
+}
+
+}  // namespace paxosstore::paxsim::real

@@ -1,0 +1,23 @@
+#include "sim/store/real/outcome.h"
+
+#include <string_view>
+
+namespace paxosstore::paxsim::real {
+namespace {
+
+constexpr std::string_view kRefusals[] = {"CLUSTERDOWN", "OVERLOADED", "ERR not done", "LOADING",
+                                          "BUSY",        "DENIED",     "TRYAGAIN",     "MASTERDOWN",
+                                          "OOM",         "MISCONF",    "READONLY"};
+
+}  // namespace
+
+sim::Fate FateOf(const model::Reply& reply) {
+  if (reply.kind != model::Reply::Kind::kError) return sim::Fate::kOk;
+  if (reply.text.starts_with("UNKNOWN ")) return sim::Fate::kUnknown;
+  for (const std::string_view word : kRefusals) {
+    if (reply.text.starts_with(word)) return sim::Fate::kNotDone;
+  }
+  return sim::Fate::kOk;
+}
+
+}  // namespace paxosstore::paxsim::real

@@ -1,0 +1,24 @@
+// Inspects and corrupts IPv4 packets that carry TCP.
+#ifndef PAXOSSTORE_SIM_STORE_REAL_PACKET_H_
+#define PAXOSSTORE_SIM_STORE_REAL_PACKET_H_
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+namespace paxosstore::paxsim::real {
+
+// Returns the last byte of the destination address, or nullopt if the packet is not IPv4.
+std::optional<uint8_t> DestinationOf(const std::string& packet);
+
+// Swaps two pairs of bytes of the payload. TCP's checksum is the same afterwards, so only the
+// receiving program can notice. `which` selects the pairs. Returns false if the payload has no two
+// pairs that differ.
+bool Damage(uint64_t which, std::string* packet);
+
+// Turns a TCP segment into one that resets its connection.
+void MakeReset(std::string* packet);
+
+}  // namespace paxosstore::paxsim::real
+
+#endif  // PAXOSSTORE_SIM_STORE_REAL_PACKET_H_

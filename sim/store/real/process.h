@@ -1,0 +1,46 @@
+// Starts, signals and monitors a child process. The child never outlives paxsim.
+#ifndef PAXOSSTORE_SIM_STORE_REAL_PROCESS_H_
+#define PAXOSSTORE_SIM_STORE_REAL_PROCESS_H_
+
+#include <sys/types.h>
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace paxosstore::paxsim::real {
+
+struct ProgramStart {
+  std::vector<std::string> argv;
+  std::vector<std::string> environment;  // in addition to that of paxsim: "NAME=value"
+  std::string folder;                    // the working directory
+  std::string log;                       // the file to which its output is appended
+  int network = -1;                      // its network namespace; -1: that of paxsim
+};
+
+class Process {
+ public:
+  // Returns after the child has called exec, so that measurements do not see a forked copy of
+  // paxsim. REQUIRES: the calling thread outlives the process, which is killed when that thread
+  // exits.
+  explicit Process(const ProgramStart& start);
+  // Kills the process.
+  ~Process();
+  Process(const Process&) = delete;
+  Process& operator=(const Process&) = delete;
+
+  void Signal(int signal) const;
+  // Kills the process and waits until it has exited.
+  void Kill();
+  // Returns the exit status as text, such as "exit code 1", or nullopt while the process runs.
+  std::optional<std::string> HowItEnded();
+  pid_t pid() const { return pid_; }
+
+ private:
+  pid_t pid_ = -1;
+  std::optional<int> status_;  // from waitpid; nullopt while the process runs
+};
+
+}  // namespace paxosstore::paxsim::real
+
+#endif  // PAXOSSTORE_SIM_STORE_REAL_PROCESS_H_

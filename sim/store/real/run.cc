@@ -1,0 +1,220 @@
+#include "sim/store/real/run.h"
+
+#include <algorithm>
+#include <chrono>
+#include <cstdio>
+#include <optional>
+#include <thread>
+#include <utility>
+
+#include "core/base/status_macros.h"
+#include "sim/run/run.h"
+#include "sim/store/oracles/convergence.h"
+#include "sim/store/real/final_reads.h"
+#include "sim/store/real/interruption.h"
+#include "sim/store/real/load.h"
+#include "sim/store/real/preparation.h"
+#include "sim/store/real/run_progress.h"
+#include "sim/store/real/verdict.h"
+#include "sim/store/world/operator.h"
+
+namespace paxosstore::paxsim::real {
+namespace {
+
+constexpr std::chrono::milliseconds kStep{10};
+// Nodes read back all of their data first, and this machine may be slow.
+constexpr Duration kServeMax = Seconds(60);
+constexpr size_t kLogLinesShown = 15;
+
+class Run {
+ public:
+  Run(const sim::Scenario& scenario, uint64_t seed, Testbed* room)
+      : scenario_(scenario),
+        testbed_(room),
+        progress_(scenario.fault_time + scenario.grace + scenario.calm_time),
+        load_(scenario, seed, room->Addresses(room->cluster().nodes())),
+        judge_([this] { return sim::Moment{load_.now()}; }) {}
+
+  void Faults();
+  void Calm();
+  void ReadBack();
+  RealReport Finish(uint64_t seed, uint64_t budget);
+
+ private:
+  void PassUntil(Instant end, const char* what);
+  void WaitForChanges();
+  void WaitUntilAllServe();
+  void JudgeSilence(const std::string& oracle, const std::string& what);
+  std::vector<Address> Members() const {
+    return testbed_->Addresses(testbed_->injector().changes().members());
+  }
+
+  const sim::Scenario& scenario_;
+  Testbed* const testbed_;
+  RunProgress progress_;
+  Load load_;
+  sim::Judge judge_;
+  RealReport report_;
+};
+
+void Run::PassUntil(Instant end, const char* what) {
+  while (load_.now() < end && !Interrupted()) {
+    testbed_->Step(load_.now());
+    progress_.Show(what, load_.now());
+    std::this_thread::sleep_for(kStep);
+  }
+}
+
+void Run::Faults() { PassUntil(Instant{} + scenario_.fault_time, "clients and faults"); }
+
+void Run::Calm() {
+  testbed_->Heal();
+  WaitForChanges();
+  WaitUntilAllServe();
+  PassUntil(Instant{} + scenario_.fault_time + scenario_.grace + scenario_.calm_time,
+            "clients, no faults");
+  load_.Stop();
+  if (const std::optional<ShardStats> counters = AskForCounters(Members())) {
+    report_.figures = Figures{*counters, testbed_->CountSyncs(), {}};
+  }
+}
+
+void Run::WaitForChanges() {
+  const Operator& changes = testbed_->injector().changes();
+  const Instant deadline = load_.now() + kServeMax;
+  while (!changes.idle() && load_.now() < deadline && !Interrupted()) {
+    PassUntil(load_.now() + Milliseconds(50), "members change");
+  }
+  if (changes.idle()) return;
+  judge_.Fail(sim::Operator::kName, "paxosctl says:\n" + LastLines(changes.log(), kLogLinesShown));
+}
+
+void Run::JudgeSilence(const std::string& oracle, const std::string& what) {
+  // The judge keeps only one failure, and an allowed failure must not hide a wrong answer.
+  if (MayFail(scenario_, oracle)) {
+    report_.run.allowed_failure = sim::Failure{oracle, what, {load_.now()}};
+  } else if (MajorityUndamaged(testbed_->injector().done(), scenario_)) {
+    judge_.Fail(oracle, what);
+  } else {
+    report_.run.allowed_failure =
+        sim::Failure{oracle, "too many disks were damaged; " + what, {load_.now()}};
+  }
+}
+
+void Run::WaitUntilAllServe() {
+  const Instant healed = load_.now();
+  std::optional<NodeId> silent = testbed_->FindSilent();
+  while (silent.has_value() && load_.now() < healed + kServeMax && !Interrupted()) {
+    PassUntil(load_.now() + Milliseconds(50), "nodes come back");
+    silent = testbed_->FindSilent();
+  }
+  if (!silent.has_value()) {
+    report_.serves_again = load_.now() - healed;
+    return;
+  }
+  JudgeSilence("progress after healing",
+               "node " + ToString(*silent) + ": " +
+                   WhyNotServing(testbed_->cluster().plan(*silent).address) +
+                   "; the end of its log:\n" +
+                   LastLines(testbed_->cluster().plan(*silent).log, kLogLinesShown));
+}
+
+void Run::ReadBack() {
+  if (judge_.failed() || !report_.serves_again.has_value()) return;
+  FinalReads reads(Members(), &load_.commands(), &load_.history());
+  const Instant deadline = load_.now() + std::max(scenario_.convergence_max, kServeMax);
+  for (uint32_t object = 0; object < load_.history().whole().objects(); ++object) {
+    if (load_.history().whole().of(object).empty() || Interrupted()) continue;
+    progress_.Show("reading everything back from each node", load_.now());
+    testbed_->Step(load_.now());
+    const std::optional<FinalReads::Difference> difference = reads.FindDifference(object, deadline);
+    if (!difference.has_value()) continue;
+    if (difference->silence) {
+      JudgeSilence(sim::kConvergenceName, difference->text);
+    } else {
+      judge_.Fail(sim::kConvergenceName, difference->text);
+    }
+    break;  // the deadline has passed
+  }
+  report_.reads_back = reads.reads();
+}
+
+RealReport Run::Finish(uint64_t seed, uint64_t budget) {
+  sim::RunReport& run = report_.run;
+  run.scenario = scenario_.name;
+  run.seed = seed;
+  run.ended_at = load_.now();
+  run.nodes = scenario_.world.nodes;
+  run.starts = testbed_->cluster().starts();
+  run.clients = load_.counters();
+  run.faults = testbed_->injector().counts();
+  run.network = testbed_->links();
+  run.history = SplitByKey(Record(load_.history().whole(), ObjectNames(scenario_.workload)));
+  if (report_.figures.has_value()) report_.figures->took = TimesOf(*run.history);
+  const auto wall = std::chrono::system_clock::now().time_since_epoch();
+  const auto began = wall - std::chrono::nanoseconds(load_.now().ns);
+  AddWallTimes(testbed_->injector().done(), began / std::chrono::milliseconds(1), &*run.history);
+  run.history->scenario = scenario_.name;
+  run.history->seed = seed;
+  progress_.Show("checking the history", run.ended_at);
+  report_.undecided = CheckHistory(*run.history, budget, &judge_);
+  run.failure = judge_.failure();
+  if (run.failure.has_value() && MayFail(scenario_, run.failure->oracle)) {
+    run.allowed_failure = std::exchange(run.failure, std::nullopt);
+  }
+  const std::vector<AppliedFault> injections =
+      AppliedFaultsOf(testbed_->injector().done(), run.nodes, Instant{} + scenario_.fault_time);
+  report_.waits = LongestWaits(injections, load_.waits());
+  report_.vitals = testbed_->vitals();
+  for (const NodeId node : testbed_->cluster().nodes()) {
+    report_.ends.push_back(testbed_->cluster().ends(node));
+    report_.logs.push_back(CountLogLines(testbed_->cluster().plan(node).log));
+  }
+  return std::move(report_);
+}
+
+Figures Simulate(const sim::Scenario& scenario, uint64_t seed) {
+  sim::RunOptions options;
+  options.history = true;
+  const sim::RunReport run = sim::RunScenario(scenario, seed, options);
+  return {run.shards, run.disks.syncs, TimesOf(*run.history)};
+}
+
+// Clients begin only when all nodes serve: a run measures faults, not the start of a cluster.
+absl::Status StartNodes(Testbed& room) {
+  const Stopwatch clock;
+  for (const NodeId node : room.cluster().nodes()) room.cluster().Start(node);
+  for (;;) {
+    const std::optional<NodeId> silent = room.FindSilent();
+    if (!silent.has_value()) return absl::OkStatus();
+    if (Interrupted()) return absl::CancelledError("interrupted");
+    const NodePlan& plan = room.cluster().plan(*silent);
+    const bool ended = room.cluster().HasEnded(*silent);
+    if (ended || clock.now() > Instant{} + kServeMax) {
+      return absl::UnavailableError(
+          "node " + ToString(*silent) +
+          (ended ? " ended at once" : ": " + WhyNotServing(plan.address)) + "; the end of " +
+          plan.log + ":\n" + LastLines(plan.log, kLogLinesShown));
+    }
+    std::this_thread::sleep_for(kStep);
+  }
+}
+
+}  // namespace
+
+absl::StatusOr<RealReport> RunForReal(const sim::Scenario& scenario, uint64_t seed,
+                                      const RealOptions& options) {
+  ASSIGN_OR_RETURN(const std::unique_ptr<Testbed> room, PrepareTestbed(scenario, seed, options));
+  const InterruptionGuard guard;
+  RETURN_IF_ERROR(StartNodes(*room));
+  Run run(scenario, seed, room.get());
+  run.Faults();
+  run.Calm();
+  run.ReadBack();
+  if (Interrupted()) return absl::CancelledError("interrupted");
+  RealReport report = run.Finish(seed, options.budget);
+  if (report.figures.has_value()) report.simulated = Simulate(scenario, seed);
+  return report;
+}
+
+}  // namespace paxosstore::paxsim::real

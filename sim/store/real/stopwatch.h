@@ -1,0 +1,24 @@
+// The clock of a run with real nodes. It starts at 0, like simulated time.
+#ifndef PAXOSSTORE_SIM_STORE_REAL_STOPWATCH_H_
+#define PAXOSSTORE_SIM_STORE_REAL_STOPWATCH_H_
+
+#include <chrono>
+
+#include "core/runtime/time.h"
+
+namespace paxosstore::paxsim::real {
+
+class Stopwatch {
+ public:
+  Instant now() const {
+    const auto passed = std::chrono::steady_clock::now() - began_;
+    return Instant{std::chrono::duration_cast<std::chrono::nanoseconds>(passed).count()};
+  }
+
+ private:
+  const std::chrono::steady_clock::time_point began_ = std::chrono::steady_clock::now();
+};
+
+}  // namespace paxosstore::paxsim::real
+
+#endif  // PAXOSSTORE_SIM_STORE_REAL_STOPWATCH_H_

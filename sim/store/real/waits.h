@@ -1,0 +1,24 @@
+// How long clients waited for an answer, grouped by the fault that was active. A wait that overlaps
+// several faults cannot be attributed to one of them, so such waits have their own row.
+#ifndef PAXOSSTORE_SIM_STORE_REAL_WAITS_H_
+#define PAXOSSTORE_SIM_STORE_REAL_WAITS_H_
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "sim/campaign/wait_row.h"
+#include "sim/store/real/applied_faults.h"
+#include "sim/store/real/client.h"
+
+namespace paxosstore::paxsim::real {
+
+using sim::WaitRow;
+
+// Returns a row for no fault, one for each kind that occurs, and one for several at once.
+std::vector<WaitRow> LongestWaits(const std::vector<AppliedFault>& faults,
+                                  const std::vector<Wait>& waits);
+
+}  // namespace paxosstore::paxsim::real
+
+#endif  // PAXOSSTORE_SIM_STORE_REAL_WAITS_H_

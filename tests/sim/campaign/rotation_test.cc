@@ -1,0 +1,61 @@
+#include "sim/campaign/rotation.h"
+
+#include <gtest/gtest.h>
+
+#include <set>
+#include <vector>
+
+#include "sim/campaign/shard.h"
+
+namespace paxosstore::paxsim {
+namespace {
+
+// Scenario 4 has the weight 3, and the ten others have none. A round has 40 seeds.
+std::vector<NamedScenario> OneWeightedOfEleven() {
+  std::vector<NamedScenario> scenarios(11);
+  scenarios[4].scenario.campaign_weight = 3;
+  return scenarios;
+}
+
+TEST(Rotation, EachScenarioGetsItsShareOfEveryRound) {
+  const std::vector<NamedScenario> scenarios = OneWeightedOfEleven();
+  std::vector<std::set<uint64_t>> ordinals(scenarios.size());
+  for (uint64_t seed = 1; seed <= 400; ++seed) {
+    const Turn turn = TurnOfSeed(scenarios, seed);
+    ordinals[turn.scenario].insert(turn.ordinal);
+    if (seed % 40 != 0) continue;
+    for (size_t i = 0; i < scenarios.size(); ++i) {
+      ASSERT_EQ(ordinals[i].size(), seed / 40 * (i == 4 ? 30 : 1)) << i;
+      ASSERT_EQ(*ordinals[i].rbegin() + 1, ordinals[i].size()) << i;
+    }
+  }
+}
+
+TEST(Rotation, AWeightedScenarioAloneGetsAllSeeds) {
+  std::vector<NamedScenario> scenarios(1);
+  scenarios[0].scenario.campaign_weight = 3;
+  for (uint64_t seed = 0; seed < 10; ++seed) EXPECT_EQ(TurnOfSeed(scenarios, seed).scenario, 0u);
+}
+
+TEST(Rotation, ShortCampaignsFromRoundFirstSeedsSkipDifferentScenarios) {
+  const std::vector<NamedScenario> scenarios = OneWeightedOfEleven();
+  std::set<size_t> seen;
+  for (uint64_t first = 1; first < 40'000'000; first += 1'000'000) {
+    for (uint64_t seed = first; seed < first + 8; ++seed) {
+      seen.insert(TurnOfSeed(scenarios, seed).scenario);
+    }
+  }
+  EXPECT_EQ(seen.size(), scenarios.size());
+}
+
+TEST(Rotation, EachShardGivesTheWeightedScenarioItsShare) {
+  const std::vector<NamedScenario> scenarios = OneWeightedOfEleven();
+  std::vector<int> weighted(4);
+  for (uint64_t task = 0; task < 4000; ++task) {
+    weighted[ShardOf(task, 4) - 1] += TurnOfSeed(scenarios, task + 1).scenario == 4 ? 1 : 0;
+  }
+  for (const int runs : weighted) EXPECT_NEAR(runs, 750, 60);
+}
+
+}  // namespace
+}  // namespace paxosstore::paxsim

@@ -1,3 +1,0 @@
-paxosstore_library(tools_paxsim_calibrate
-  SOURCES disk_calibration.cc draw_play.cc link_trial.cc play.cc possible_fates.cc real_exchanges.cc record_store.cc recorded_device.cc volume.cc
-  LINK net_loop net_transport storage storage_posix sim_world_base tools_paxsim tools_paxsim_real paxosstore::fuse3)
