@@ -7,6 +7,7 @@ find_package(Protobuf REQUIRED)
 find_package(spdlog REQUIRED)
 find_package(CLI11 REQUIRED)
 find_package(nlohmann_json REQUIRED)
+find_path(PAXOSSTORE_MUSTACHE_INCLUDE kainjow/mustache.hpp REQUIRED)  # This library is one header.
 # None of these tells CMake of itself in a way that all Debian packages of it have.
 foreach(name isal lz4 sodium zstd)
   string(TOUPPER ${name} upper)

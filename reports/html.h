@@ -14,14 +14,10 @@
 
 namespace paxosstore::reports {
 
-// Escapes any bytes for the text of a page, or for an attribute in either kind of quotes.
-// Characters that cannot be shown become U+FFFD.
-std::string Escape(std::string_view text);
-
 struct Page {
-  std::string_view title;                // not escaped yet
+  std::string_view title;                // plain text
   std::string_view style;                // additional CSS rules for this kind of page
-  std::string_view body;                 // markup
+  std::string_view body;                 // markup from Render()
   const EmbeddedText* script = nullptr;  // embedded as SCRIPT; runs after the body has loaded
   std::string_view data = {};            // JSON for the script, in the element #data
 };

@@ -5,30 +5,13 @@
 #include <map>
 #include <numeric>
 
-#include "absl/strings/str_format.h"
-#include "reports/html.h"
+#include "reports/render.h"
 #include "sim/check/columns.h"
 #include "sim/check/shown_text.h"
 
 namespace paxosstore::reports {
 
-const std::string_view kTimeLineStyle = R"css(
-.timeline { overflow-x: auto; border: 1px solid var(--line); border-radius: 6px; margin: 0.75rem 0; }
-.timeline svg { display: block; font: 12px var(--mono); }
-.timeline .who { fill: var(--text); text-anchor: end; font-weight: 600; }
-.timeline .lane { stroke: var(--line); }
-.timeline .guide { stroke: var(--line); stroke-dasharray: 1 4; }
-.timeline .bar { fill: var(--bar); stroke: var(--bar-edge); }
-.timeline .open { fill: var(--bar-pale); stroke-dasharray: 5 3; }
-.timeline .ends { stroke: var(--bar-edge); stroke-width: 3; }
-.timeline .what { fill: var(--text); }
-.timeline .axis { stroke: var(--muted); fill: none; }
-.timeline .note { fill: var(--muted); font: 12px system-ui, sans-serif; }
-@media print {
-  .timeline { overflow: visible; border: 0; }
-  .timeline svg { max-width: 100%; height: auto; }
-}
-)css";
+extern const EmbeddedText kTimeLineTemplate;
 
 namespace {
 
@@ -68,8 +51,7 @@ class Picture {
     return bars_[bar].span.answered() ? x_[columns_.of[bar].end] : x_.back();
   }
   size_t LaneTop(size_t lane) const { return kPad + lane * kLaneHeight; }
-  std::string DrawLane(size_t lane) const;
-  std::string DrawBar(size_t bar) const;
+  TemplateData BarData(size_t bar) const;
 
   const std::vector<sim::Bar>& bars_;
   const sim::Columns columns_;
@@ -139,59 +121,51 @@ void Picture::PlaceColumns() {
   for (const size_t width : widths) x_.push_back(x_.back() + width);
 }
 
-std::string Picture::DrawLane(size_t lane) const {
-  const size_t middle = LaneTop(lane) + kLaneHeight / 2;
-  std::string svg =
-      absl::StrFormat("<line class=\"lane\" x1=\"%d\" y1=\"%d\" x2=\"%d\" y2=\"%d\"/>", gutter_,
-                      middle, x_.back(), middle);
-  if (lanes_[lane].empty()) return svg + "\n";
-  return svg + absl::StrFormat("<text class=\"who\" x=\"%d\" y=\"%d\">%s</text>\n", gutter_ - 10,
-                               middle + 4, Escape(sim::Shortened(lanes_[lane], kWhoMax)));
-}
-
-std::string Picture::DrawBar(size_t bar) const {
+TemplateData Picture::BarData(size_t bar) const {
   const bool answered = bars_[bar].span.answered();
   const size_t left = Left(bar), right = Right(bar);
   const size_t top = LaneTop(lane_of_[bar]) + (kLaneHeight - kBarHeight) / 2;
-  const size_t bottom = top + kBarHeight, middle = top + kBarHeight / 2;
+  const size_t middle = top + kBarHeight / 2;
   const size_t words = right - left - kPad + 4 - (answered ? 0 : kArrow);
   const size_t fits = std::max<size_t>(words * 4 / 29, 4);
-  std::string svg =
-      absl::StrFormat("<g><title>%s: %s</title>", Escape(bars_[bar].who), Escape(bars_[bar].what));
-  if (answered) {
-    svg += absl::StrFormat(
-        "<path class=\"bar\" d=\"M%d %dH%dV%dH%dZ\"/><path class=\"ends\" d=\"M%d %dV%dM%d "
-        "%dV%d\"/>",
-        left, top, right, bottom, left, left, top, bottom, right, top, bottom);
-  } else {
-    svg += absl::StrFormat(
-        "<path class=\"bar open\" d=\"M%d %dH%dL%d %dL%d %dH%d\"/><path class=\"ends\" d=\"M%d "
-        "%dV%d\"/>",
-        left, top, right - kArrow, right, middle, right - kArrow, bottom, left, left, top, bottom);
-  }
-  return svg + absl::StrFormat("<text class=\"what\" x=\"%d\" y=\"%d\">%s</text></g>\n",
-                               left + kPad / 2, middle + 4,
-                               Escape(sim::Shortened(bars_[bar].what, fits)));
+  return {{"who", bars_[bar].who},
+          {"what", bars_[bar].what},
+          {"answered", answered},
+          {"left", left},
+          {"right", right},
+          {"arrow", right - kArrow},
+          {"top", top},
+          {"middle", middle},
+          {"bottom", top + kBarHeight},
+          {"text_x", left + kPad / 2},
+          {"text_y", middle + 4},
+          {"text", sim::Shortened(bars_[bar].what, fits)}};
 }
 
 std::string Picture::Draw(std::string_view label) const {
+  TemplateData guides, lanes, bars;
+  for (size_t column = 0; columns_.count <= kGuidesMax && column < columns_.count; ++column) {
+    guides.push_back(x_[column]);
+  }
+  for (size_t lane = 0; lane < lanes_.size(); ++lane) {
+    const size_t y = LaneTop(lane) + kLaneHeight / 2;
+    const std::string who = sim::Shortened(lanes_[lane], kWhoMax);
+    lanes.push_back({{"y", y}, {"who", who}, {"text_x", gutter_ - 10}, {"text_y", y + 4}});
+  }
+  for (size_t bar = 0; bar < bars_.size(); ++bar) bars.push_back(BarData(bar));
   const size_t axis = LaneTop(lanes_.size()) + kPad;
   const size_t width = std::max(x_.back(), gutter_ + kNoteWidth) + kPad;
-  const size_t height = axis + kAxisHeight;
-  std::string svg = absl::StrFormat(
-      "<svg role=\"img\" aria-label=\"%s\" width=\"%d\" height=\"%d\" viewBox=\"0 0 %d %d\">\n",
-      Escape(label), width, height, width, height);
-  for (size_t column = 0; columns_.count <= kGuidesMax && column < columns_.count; ++column) {
-    svg += absl::StrFormat("<line class=\"guide\" x1=\"%d\" y1=\"%d\" x2=\"%d\" y2=\"%d\"/>\n",
-                           x_[column], kPad, x_[column], axis);
-  }
-  for (size_t lane = 0; lane < lanes_.size(); ++lane) svg += DrawLane(lane);
-  for (size_t bar = 0; bar < bars_.size(); ++bar) svg += DrawBar(bar);
-  return svg + absl::StrFormat(
-                   "<path class=\"axis\" d=\"M%d %dH%dm-6 -4l6 4l-6 4\"/>"
-                   "<text class=\"note\" x=\"%d\" y=\"%d\">real time (only the order "
-                   "counts)</text>\n</svg>\n",
-                   gutter_, axis, x_.back(), gutter_, axis + 18);
+  return Render(kTimeLineTemplate.text, {{"label", label},
+                                         {"width", width},
+                                         {"height", axis + kAxisHeight},
+                                         {"left", gutter_},
+                                         {"right", x_.back()},
+                                         {"top", kPad},
+                                         {"axis", axis},
+                                         {"note_y", axis + 18},
+                                         {"guides", guides},
+                                         {"lanes", lanes},
+                                         {"bars", bars}});
 }
 
 }  // namespace

@@ -14,11 +14,8 @@ namespace paxosstore::reports {
 // the order of the ends of the bars matters; their length follows their text. An unanswered
 // operation ends in an arrow. The full text appears when the mouse is over a bar. For people who
 // cannot see the picture there is only its `label`, so write the same information as text beside
-// it.
+// it. The CSS rules of the picture are in templates/check.css.
 std::string TimeLineSvg(const std::vector<sim::Bar>& bars, std::string_view label);
-
-// The CSS rules for it (Page::style).
-extern const std::string_view kTimeLineStyle;
 
 }  // namespace paxosstore::reports
 

@@ -6,12 +6,14 @@
 
 #include "absl/strings/str_format.h"
 #include "reports/campaign/derived.h"
-#include "reports/campaign/markup.h"
 #include "reports/campaign/verdict.h"
-#include "reports/html.h"
+#include "reports/render.h"
 #include "reports/units.h"
 
 namespace paxosstore::reports {
+
+extern const EmbeddedText kJUnitTemplate;
+
 namespace {
 
 constexpr size_t kSeedsInCase = 10;
@@ -130,21 +132,14 @@ std::vector<Case> Cases(const CampaignReport& report) {
   return cases;
 }
 
-std::string CaseXml(const Case& result) {
-  std::string xml = "    <testcase classname=\"paxsim\" name=\"" + Escape(result.name) + "\"";
-  if (result.cpu_us.has_value()) xml += " time=\"" + Seconds(*result.cpu_us) + "\"";
-  switch (result.outcome) {
-    case Case::Outcome::kPassed:
-      return xml + "/>\n";
-    case Case::Outcome::kSkipped:
-      return xml + ">\n      <skipped message=\"" + Escape(result.message) +
-             "\"/>\n    </testcase>\n";
-    case Case::Outcome::kFailed:
-      break;
-  }
-  return xml + ">\n      <failure type=\"" + Escape(result.type) + "\" message=\"" +
-         Escape(result.message) + "\">" + EscapeLines(result.text) +
-         "</failure>\n    </testcase>\n";
+TemplateData CaseData(const Case& result) {
+  return {{"name", result.name},
+          {"time", result.cpu_us.has_value() ? Seconds(*result.cpu_us) : ""},
+          {"passed", result.outcome == Case::Outcome::kPassed},
+          {"failed", result.outcome == Case::Outcome::kFailed},
+          {"type", result.type},
+          {"message", result.message},
+          {"text", TextLines(result.text)}};
 }
 
 size_t CasesOf(const std::vector<Case>& cases, Case::Outcome outcome) {
@@ -157,15 +152,15 @@ size_t CasesOf(const std::vector<Case>& cases, Case::Outcome outcome) {
 
 std::string JUnitXml(const CampaignReport& report) {
   const std::vector<Case> cases = Cases(report);
-  std::string counts = absl::StrFormat("tests=\"%d\" failures=\"%d\" errors=\"0\" skipped=\"%d\"",
-                                       cases.size(), CasesOf(cases, Case::Outcome::kFailed),
-                                       CasesOf(cases, Case::Outcome::kSkipped));
-  if (report.timing.cpu_us > 0) counts += " time=\"" + Seconds(report.timing.cpu_us) + "\"";
-  const std::string name = Escape("paxsim campaign " + FirstLine(report.title));
-  std::string xml = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"" + name +
-                    "\" " + counts + ">\n  <testsuite name=\"" + name + "\" " + counts + ">\n";
-  for (const Case& result : cases) xml += CaseXml(result);
-  return xml + "  </testsuite>\n</testsuites>\n";
+  TemplateData rows;
+  for (const Case& result : cases) rows.push_back(CaseData(result));
+  return Render(kJUnitTemplate.text,
+                {{"title", FirstLine(report.title)},
+                 {"tests", cases.size()},
+                 {"failures", CasesOf(cases, Case::Outcome::kFailed)},
+                 {"skipped", CasesOf(cases, Case::Outcome::kSkipped)},
+                 {"time", report.timing.cpu_us > 0 ? Seconds(report.timing.cpu_us) : ""},
+                 {"cases", rows}});
 }
 
 }  // namespace paxosstore::reports

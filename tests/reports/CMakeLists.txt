@@ -1,5 +1,5 @@
 paxosstore_test(reports_test
-  SOURCES check_page_test.cc check_text_test.cc html_test.cc time_line_svg_test.cc units_test.cc
+  SOURCES check_page_test.cc check_text_test.cc html_test.cc render_test.cc time_line_svg_test.cc units_test.cc
   LIBRARIES reports LABELS unit)
 
 find_package(Python3 REQUIRED COMPONENTS Interpreter)

@@ -9,18 +9,6 @@ namespace {
 using testing::HasSubstr;
 using testing::Not;
 
-TEST(Html, EveryCharacterOfMarkupIsEscaped) {
-  EXPECT_EQ(Escape("<b a=\"1\" c='2'>&amp;"), "&lt;b a=&quot;1&quot; c=&#39;2&#39;&gt;&amp;amp;");
-}
-
-TEST(Html, WellFormedTextStays) { EXPECT_EQ(Escape("naïve 値 🙂"), "naïve 値 🙂"); }
-
-TEST(Html, WhatXmlCannotHoldIsReplaced) {
-  EXPECT_EQ(Escape(std::string("a\0b\x1b\n", 5)), "a�b��");
-  EXPECT_EQ(Escape("\xff\xc3"), "��");
-  EXPECT_EQ(Escape("\xef\xbf\xbe"), "�");
-}
-
 TEST(Html, ATitleIsEscaped) {
   const std::string html = ToHtml({"</title><script>", "", ""});
   EXPECT_THAT(html, HasSubstr("<title>&lt;/title&gt;&lt;script&gt;</title>"));

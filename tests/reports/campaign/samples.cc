@@ -128,6 +128,18 @@ CampaignReport NeverFound() {
   return report;
 }
 
+// Has the sections and sentences that no other sample has.
+CampaignReport WithRareSections() {
+  CampaignReport report = Passed(2, 10);
+  report.scenarios[1].runs = 0;
+  report.unjudged = {"old/paxsim-guest: elements agree"};
+  report.waits = {{"no fault", 0, {}, Seconds(1)}, {"crash", 12, Seconds(2), Seconds(1)}};
+  report.latencies[0].answers = 1'000;
+  report.latencies[0].slowest = report.latencies[0].longest_gap = Seconds(1);
+  AddCanaries(&report, 4 * sim::PlantedBugs().size(), 6);
+  return report;
+}
+
 CampaignReport WithHostileTexts() {
   CampaignReport report = Passed(2, 4);
   report.title = report.command = report.scenarios[0].name = Hostile();
@@ -225,6 +237,7 @@ std::vector<std::pair<std::string, CampaignReport>> Samples() {
           {"groups", WithManyGroups()},
           {"interrupted", Interrupted()},
           {"never_found", NeverFound()},
+          {"rare_sections", WithRareSections()},
           {"hostile", WithHostileTexts()},
           {"folder_of_120", Passed(120, 7)},
           {"empty", CampaignReport{}}};
