@@ -9,7 +9,7 @@ import atexit
 import contextlib
 import socket
 
-from live import config
+from live.ports import check_free, of_cluster
 
 BLOCK = 10
 # Above those of tools/run and the benchmarks; with the peers' ports, below what the kernel takes for outgoing connections.
@@ -18,21 +18,12 @@ _reserved = contextlib.ExitStack()
 atexit.register(_reserved.close)
 
 
-def ports_of(port, nodes, shards=1):
-    """All ports of a cluster whose node 1 serves clients at `port`."""
-    peers = port + config.PEER_PORT_OFFSET
-    return [*range(port, port + nodes), *range(peers, peers + nodes * shards)]
-
-
 def _reserve(ports):
     """All of them, or none and an OSError."""
     with contextlib.ExitStack() as names:
         for block in sorted({port // BLOCK for port in ports}):
             names.enter_context(socket.socket(socket.AF_UNIX)).bind(f"\0paxosstore-test-ports-{block}")
-        for port in ports:
-            with socket.socket() as probe:
-                probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)  # as the nodes do: ended connections do not count
-                probe.bind(("127.0.0.1", port))
+        check_free(*ports)
         _reserved.push(names.pop_all())
 
 
@@ -40,6 +31,6 @@ def free_port(nodes=3, shards=1):
     """Node 1's port. No other test gets a port of this cluster while this process lives."""
     for port in FIRST_PORTS:
         with contextlib.suppress(OSError):
-            _reserve(ports_of(port, nodes, shards))
+            _reserve(of_cluster(port, nodes, shards))
             return port
     raise AssertionError("no free ports")

@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: redis_suite.py PATH/TO/paxosstored PATH/TO/paxosctl
 
 Runs the tests on data that Redis has for itself, unchanged, at three nodes. What fails has to stand in

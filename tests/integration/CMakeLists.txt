@@ -35,7 +35,6 @@ foreach(what disk link)
     LABELS e2e)
 endforeach()
 
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 # python_test(NAME seconds programs...): NAME.py, given the programs. Exit code 77: skipped.
 function(python_test name seconds)
   add_test(NAME ${name} COMMAND Python3::Interpreter "${CMAKE_CURRENT_SOURCE_DIR}/${name}.py" ${ARGN})

@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: backup_test.py PATH/TO/paxosstored PATH/TO/paxosctl
 
 `paxosctl backup`, `restore` and `export` on real nodes.

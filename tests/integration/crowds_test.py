@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: crowds_test.py PATH/TO/paxosstored
 
 Many clients that pipeline their commands, on the same keys, at all of six nodes: three hold a key, three pass requests on.

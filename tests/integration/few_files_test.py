@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: few_files_test.py PATH/TO/paxosstored
 
 More clients come than the node may have open files: it keeps those that its storage and the other nodes need.

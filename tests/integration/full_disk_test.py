@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: full_disk_test.py PATH/TO/paxosstored
 
 Three nodes share a small disk that somebody fills: none ends, reads are answered, and all goes on when there is room. Three
@@ -18,9 +18,8 @@ sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
-from live import config, resp  # noqa: E402
-from timeouts import ANSWER, TIMEOUT, REQUESTS, SLOWNESS  # noqa: E402
-from ports import free_port  # noqa: E402
+from timeouts import TIMEOUT, SLOWNESS  # noqa: E402
+from real_nodes import RealNodes  # noqa: E402
 
 SKIPPED = 77
 VALUE = "x" * 2000
@@ -36,35 +35,34 @@ def mount(folder, size="240m"):
     return subprocess.run(["mount", "-t", "tmpfs", "-o", f"size={size}", "tmpfs", folder], capture_output=True, check=False).returncode == 0
 
 
+class NodesOnDisk(RealNodes):
+    """Only the data is on the disks that the test fills. Configurations and logs are not."""
+
+    def data(self, number):
+        return f"{self.folder}/disk/d{number}/data"
+
+
 class Nodes(unittest.TestCase):
     def setUp(self):
-        folder = tempfile.TemporaryDirectory(prefix="full-disk-")
-        self.addCleanup(folder.cleanup)
-        self.disk, self.port, self.nodes, self.fields = folder.name, free_port(), {}, 0
+        self.nodes = NodesOnDisk(BINARY, self.enterContext(tempfile.TemporaryDirectory(prefix="full-disk-")))
+        self.disk, self.fields = f"{self.nodes.folder}/disk", 0
+        os.mkdir(self.disk)
 
     def mount(self, folder, size):
         self.assertTrue(mount(folder, size))
         self.addCleanup(lambda: subprocess.run(["umount", "-l", folder], check=True))
 
-    def start(self, number):
-        self.nodes[number] = subprocess.Popen([BINARY, "--config", f"{self.disk}/n{number}.textproto"], stderr=subprocess.DEVNULL)
-        self.addCleanup(lambda node=self.nodes[number]: (node.kill(), node.wait()))
-
     def start_all(self, settings):
-        nodes = "".join(f'nodes {{ id: {i} host: "127.0.0.1" peer_port: {self.port + i - 1 + config.PEER_PORT_OFFSET} '
-                        f'resp_port: {self.port + i - 1} }}\n' for i in (1, 2, 3))
-        for number in (1, 2, 3):
-            with open(f"{self.disk}/n{number}.textproto", "w", encoding="utf-8") as file:
-                file.write(f'cluster: "full"\nself: {number}\ndata_dir: "{self.disk}/d{number}/data"\n{nodes}{REQUESTS}{settings}')
-            self.start(number)
+        self.nodes.configure("full", settings)
+        self.addCleanup(self.nodes.end)
+        self.nodes.start(1, 2, 3)
 
     def ask(self, *commands):
         """Their replies, once the node answers at all."""
         deadline = time.monotonic() + TIMEOUT
         while True:
             try:
-                with resp.Client(self.port, timeout=ANSWER) as client:
-                    return client.pipeline(commands)
+                return self.nodes.try_once(1, *commands)
             except OSError:
                 self.assertLess(time.monotonic(), deadline, "no answer")
                 time.sleep(0.05)
@@ -109,14 +107,13 @@ class FullDisk(Nodes):
         self.write_until(lambda replies: self.fill() and "the disk of this node is full" in str(replies[-1])
                          and "disk_full:1" in self.ask(("INFO", "consensus"))[0])
         time.sleep(1.5)  # the engines have had something to write meanwhile
-        self.nodes[2].kill()
-        self.nodes[2].wait()
-        self.start(2)
+        self.nodes.kill(2)
+        self.nodes.start(2)
         self.assertEqual(self.ask(("HGET", "early", "f"))[0], "v")
         self.assertEqual(self.ask(("HDEL", "early", "f"))[0], 1)
         os.remove(os.path.join(self.disk, "ballast"))
         self.write_until(lambda replies: replies[-1] == 1)
-        self.assertEqual([node.poll() for node in self.nodes.values()], [None] * 3)
+        self.assertEqual([node.poll() for node in self.nodes.running.values()], [None] * 3)
 
     def test_bitcask(self):
         self.check("bitcask")
@@ -155,8 +152,7 @@ class DeletedThird(Nodes):
             files = [os.path.join(path, name) for path, _, names in os.walk(folder) for name in names]
             lines.append(f"node {number}: {os.statvfs(folder).f_bavail * os.statvfs(folder).f_frsize >> 20} MiB free")
             lines += sorted(f"  {os.path.getsize(file):>10} {os.path.relpath(file, folder)}" for file in files)
-            with resp.Client(self.port + number - 1, timeout=ANSWER) as client:
-                lines.append(client.pipeline([("INFO", "consensus")])[0])
+            lines += self.nodes.try_once(number, ("INFO", "consensus"))
         return "\n".join(lines)
 
     def check(self, engine, put, delete):
@@ -176,7 +172,7 @@ class DeletedThird(Nodes):
             again += taken
             if not taken:
                 time.sleep(0.2)
-        self.assertEqual([node.poll() for node in self.nodes.values()], [None] * 3)
+        self.assertEqual([node.poll() for node in self.nodes.running.values()], [None] * 3)
 
     def check_hashes(self, engine):
         self.check(engine, lambda i, value: ("HSET", f"h{i % 50}", f"f{i}", value), lambda i: ("HDEL", f"h{i % 50}", f"f{i}"))

@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: greedy_clients_test.py PATH/TO/paxosstored
 
 Short requests that ask for gigabytes. Each is refused, changes nothing, and leaves the node serving.

@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: large_values_test.py PATH/TO/paxosstored
 
 Values of 300 KB, more than the nodes may hold in memory; and values that would be longer than the nodes can send.

@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: lettuce_test.py PATH/TO/paxosstored
 
 What lettuce, a client for Java, asks when it connects to a cluster, and what it needs of the answers. Lettuce itself does not
@@ -10,6 +10,8 @@ import re
 import sys
 import tempfile
 import unittest
+
+import redis
 
 sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -23,13 +25,16 @@ from real_nodes import RealNodes  # noqa: E402
 NODE = re.compile(r"(?P<id>\S+) (?P<host>[^\s:]+):(?P<port>\d+)(@\S+)? (?P<flags>\S+) - \d+ \d+ \d+ (dis)?connected(?P<slots>( \d+(-\d+)?)*)")
 
 
-class Client(resp.Client):
-    """Also reads the maps of RESP3."""
+class MapParser(resp.Parser):
+    """Also reads the maps of RESP3. Debian's redis-py rejects the header of a map, and quotes it in the exception."""
 
-    def _reply(self):
-        if self._input.peek(1)[:1] == b"%":
-            return {self._reply(): self._reply() for _ in range(int(self._line()[1:]))}
-        return super()._reply()
+    def read_response(self, disable_decoding=False):
+        try:
+            return super().read_response(disable_decoding)
+        except redis.InvalidResponse as error:
+            if not (header := re.search(r"b'%(\d+)'$", str(error))):
+                raise
+        return {self.read_response(): self.read_response() for _ in range(int(header[1]))}
 
 
 class Lettuce(unittest.TestCase):
@@ -55,7 +60,7 @@ class Lettuce(unittest.TestCase):
         views = []
         for port in ports:
             for protocol in (2, 3):
-                with self.subTest(port=port, protocol=protocol), Client(port, timeout=TIMEOUT) as client:
+                with self.subTest(port=port, protocol=protocol), resp.Client(port, timeout=TIMEOUT, parser=MapParser) as client:
                     self.shake_hands(client, protocol)
                     self.check_info(client)
                     views.append(self.topology(client, port))
@@ -65,7 +70,7 @@ class Lettuce(unittest.TestCase):
             self.assertEqual(sorted(slot for _, slots in view.values() for slot in slots), list(range(16384)))
         nodes.kill(1)
         nodes.await_down(2, [1])
-        with Client(ports[1], timeout=TIMEOUT) as client:
+        with resp.Client(ports[1], timeout=TIMEOUT) as client:
             slots = dict(self.topology(client, ports[1]).values())
         self.assertEqual(slots[("127.0.0.1", ports[0])], [], "it would go on sending them to the dead node")
         self.assertEqual(sum(map(len, slots.values())), 16384)

@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: load_generator_test.py PATH/TO/paxosstored PATH/TO/paxosstore-load
 
 The benchmarks rest on the generator's word. Here the nodes tell what it really did.

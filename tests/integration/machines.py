@@ -8,8 +8,7 @@ import tempfile
 import time
 import unittest
 
-from live import config
-from timeouts import TIMEOUT, REQUESTS
+from timeouts import TIMEOUT
 from ports import free_port
 from real_nodes import RealNodes
 
@@ -28,27 +27,26 @@ class Machines(RealNodes):
 
     def __init__(self, binary, folder, settings, zones):
         self.zones = zones
-        super().__init__(binary, folder, settings=settings, count=9, port=_first_port())
+        super().__init__(binary, folder, settings=settings, count=9, port=_first_port(), peer_ports=PEER_PORTS)
 
     def config(self, number):
-        os.makedirs(os.path.join(self.folder, f"m{number}"), exist_ok=True)
-        return os.path.join(self.folder, f"m{number}", "node.textproto")
+        os.makedirs(self.node(number).folder, exist_ok=True)  # paxosctl writes the file of a machine that joins.
+        return super().config(number)
 
     def ports(self, number):
         """For nodes, and for clients."""
-        return self.port + config.PEER_PORT_OFFSET + (number - 1) * PEER_PORTS, self.port + number - 1
+        return self.node(number).peer_port, self.node(number).port
 
     def address(self, number):
         return f"127.0.0.1:{self.ports(number)[1]}"
 
     def configure(self, cluster, settings=""):
-        line = 'nodes {{ id: {} host: "127.0.0.1" peer_port: {} resp_port: {} {} }}\n'
-        nodes = "".join(line.format(i, *self.ports(i), f'zone: "{zone}"' if zone else "") for i, zone in enumerate(self.zones, 1))
-        for i in range(1, len(self.zones) + 1):
-            file = pathlib.Path(self.config(i))
-            file.write_text(f'cluster: "{cluster}" self: {i} data_dir: "{self.data(i)}"\n{nodes}{REQUESTS}{SMALL} {settings}', "utf-8")
-            file.with_name("cluster.secret").touch(0o600)
-            file.with_name("cluster.secret").write_text("k" * 32, "utf-8")
+        for number, zone in enumerate(self.zones, 1):
+            self.node(number).zone = zone
+            secret = pathlib.Path(self.config(number)).with_name("cluster.secret")
+            secret.touch(0o600)
+            secret.write_text("k" * 32, "utf-8")
+        super().configure(cluster, f"{SMALL} {settings}", range(1, len(self.zones) + 1))
 
 
 class MachinesTest(unittest.TestCase):

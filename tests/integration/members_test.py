@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: members_test.py PATH/TO/paxosstored PATH/TO/paxosctl
 
 "Adding and removing nodes" of docs/OPERATIONS.md, on real nodes with two shards and a secret.

@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: moves_test.py PATH/TO/paxosstored PATH/TO/paxosctl
 
 "Zones, and slots that move" of docs/OPERATIONS.md, on real nodes.

@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: node_js_test.py PATH/TO/paxosstored FOLDER
 
 What users of Node.js run, unchanged, at three nodes: ioredis, node-redis, the queues of BullMQ, the locks of Redlock.

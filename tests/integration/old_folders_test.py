@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: old_folders_test.py PATH/TO/paxosstored
 
 Today's nodes on the data folders of earlier builds, and on those of later ones: all keys are there, or the node refuses
@@ -6,6 +6,7 @@ with a sentence and leaves every file as it was.
 """
 
 import os
+import pathlib
 import subprocess
 import sys
 import tarfile
@@ -17,9 +18,8 @@ sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
-from live import config, resp  # noqa: E402
-from timeouts import ANSWER, TIMEOUT  # noqa: E402
-from ports import free_port  # noqa: E402
+from timeouts import TIMEOUT  # noqa: E402
+from real_nodes import RealNodes  # noqa: E402
 
 FOLDERS = os.path.join(HERE, "..", "data", "folders")
 # Who runs there now.
@@ -32,15 +32,11 @@ class OldFolders(unittest.TestCase):
     def unpack(self, build, settings=""):
         folder = tempfile.TemporaryDirectory(prefix="old-folders-")
         self.addCleanup(folder.cleanup)
-        self.folder, self.port = folder.name, free_port()
+        self.folder = folder.name
         with tarfile.open(os.path.join(FOLDERS, build + ".tar.xz")) as archive:
             archive.extractall(self.folder)
-        for number in (1, 2, 3):
-            nodes = "".join(f'nodes {{ id: {i} host: "127.0.0.1" peer_port: {self.port + i - 1 + config.PEER_PORT_OFFSET} '
-                            f'resp_port: {self.port + i - 1} }}\n' for i in (1, 2, 3))
-            with open(os.path.join(self.folder, f"n{number}.textproto"), "w", encoding="utf-8") as file:
-                file.write(f'cluster: "t21100"\nself: {number}\ndata_dir: "{self.folder}/d{number}"\n{nodes}'
-                           'store { segment_size: "1MiB" }\n' + settings)
+        self.nodes = RealNodes(self.binary, self.folder, "t21100", 'store { segment_size: "1MiB" }\n' + settings)
+        self.addCleanup(self.nodes.end)
 
     def files(self, number):
         """{path: contents} of a data folder."""
@@ -52,35 +48,20 @@ class OldFolders(unittest.TestCase):
                         found[os.path.relpath(os.path.join(folder, name), self.folder)] = file.read()
         return found
 
-    def start(self, number):
-        node = subprocess.Popen([self.binary, "--config", os.path.join(self.folder, f"n{number}.textproto")],
-                                stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True)
-        self.addCleanup(lambda: (node.kill(), node.communicate()))
-        return node
-
     def refused(self, number):
         """What the node says instead of starting. No file may be another afterwards."""
         before = self.files(number)
-        node = self.start(number)
-        said = node.communicate(timeout=TIMEOUT)[1]
-        self.assertEqual(node.returncode, 1, said)
+        pathlib.Path(self.nodes.node(number).log).unlink(missing_ok=True)
+        self.nodes.start(number)
+        code = self.nodes.running[number].wait(TIMEOUT)
+        said = self.nodes.log(number)
+        self.assertEqual(code, 1, said)
         after = self.files(number)
         self.assertEqual([name for name in before | after if before.get(name) != after.get(name)], [])
         return said
 
     def ask_all(self, commands):
-        deadline = time.monotonic() + TIMEOUT
-        while True:
-            try:
-                with resp.Client(self.port, timeout=ANSWER) as client:
-                    replies = client.pipeline(commands)
-                if not any(isinstance(reply, resp.RespError) for reply in replies):
-                    return replies
-            except OSError:
-                pass
-            if time.monotonic() > deadline:
-                self.fail("no answers")
-            time.sleep(0.1)
+        return self.nodes.ask(1, *commands)
 
     def identity(self, number):
         with open(os.path.join(self.folder, f"d{number}", "IDENTITY"), encoding="utf-8") as file:
@@ -102,7 +83,7 @@ class OldFolders(unittest.TestCase):
     def test_the_last_format_is_read_and_no_older_program_may_open_it_any_more(self):
         self.unpack("5821e22")
         old = self.identity(1)
-        nodes = [self.start(number) for number in (1, 2, 3)]
+        self.nodes.start(1, 2, 3)
         keys = self.ask_all([("GET", f"key{i}") for i in range(1000)])
         self.assertEqual(keys, [f"value{i}" for i in range(1000)])
         fields = self.ask_all([("HGET", f"hash{i}", "f") for i in range(20)])
@@ -111,12 +92,10 @@ class OldFolders(unittest.TestCase):
         while "format 13" not in self.identity(1):
             self.assertLess(time.monotonic(), deadline, "the format does not rise")
             time.sleep(0.1)
-        for node in nodes:
-            node.terminate()
-            node.wait(TIMEOUT)
+        self.nodes.stop(1, 2, 3)
         # Builds of before format 4 demand exactly the text that they would write themselves.
         self.assertEqual(self.identity(1), old.replace("\n", ", format 13\n"))
-        self.assertIn("had format 3, which this program reads but does not write: it has format 6 now", nodes[0].stderr.read())
+        self.assertIn("had format 3, which this program reads but does not write: it has format 6 now", self.nodes.log(1))
         self.set_format(1, "format 13", "format 14")
         self.assertIn("is of data format 14, and this program reads 3 to 13", self.refused(1))
 
@@ -127,15 +106,14 @@ class OldFolders(unittest.TestCase):
         self.assertRegex(version, r"\(commit .+, data format 13\)$")
         self.assertRegex(said, r"(?m)^files: log segment 3, .*\nprotocol between nodes: 4 to 6$")
         self.unpack("5821e22")
-        nodes = [self.start(number) for number in (1, 2, 3)]
-        self.assertIn(f" paxosstored {version}: node 1 ", nodes[0].stderr.readline())
+        self.nodes.start(1, 2, 3)
         self.assertIn(f"paxosstore_version:{version}\r\n", self.ask_all([("INFO", "server")])[0])
+        self.assertIn(f" paxosstored {version}: node 1 ", self.nodes.log(1).splitlines()[0])
 
     def test_every_engine_reads_what_it_wrote_before_a_crash(self):
         rules = " ".join(f'rules {{ prefix: "{name[0]}" engine: "{name}" }}' for name in ("bitcask", "lsm", "main_delta"))
         self.unpack("d82e9c6", f"engines {{ {rules} }}\n")
-        for number in (1, 2, 3):
-            self.start(number)
+        self.nodes.start(1, 2, 3)
         names = [f"{engine}{i}" for engine in "blm" for i in range(20)]
         found = dict(zip(names, self.ask_all([("HGETALL", name) for name in names])))
         for name, flat in found.items():

@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: operations_test.py PATH/TO/paxosstored PATH/TO/paxosctl
 
 What docs/OPERATIONS.md tells operators to do, done on real nodes; and what happens to those who forget it.

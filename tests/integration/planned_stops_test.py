@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: planned_stops_test.py PATH/TO/paxosstored PATH/TO/paxosctl
 
 A node is stopped or removed under load. No element is lost, and no command ends with an unknown outcome.
@@ -112,10 +112,10 @@ class PlannedStops(MachinesTest):
         for first in range(0, keys, 1000):
             self.nodes.ask(1, ("MSET", *(word for i in range(first, first + 1000) for word in (f"k{i}", 1))))
         with resp.Client(self.port(1), timeout=TIMEOUT) as client:
-            client._socket.sendall(resp.encode(("FLUSHALL",)))  # pylint: disable=protected-access
+            client.send("FLUSHALL")
             self.wait_until(lambda: self.nodes.ask(2, ("DBSIZE",))[0] < keys)
             self.nodes.stop(1)
-            self.assertEqual(client._reply(), "OK")  # pylint: disable=protected-access
+            self.assertEqual(client.receive(), "OK")
 
     def stop_with_unread_replies(self):
         """Returns a connection to node 1 that has asked for 20 large elements, and has read nothing."""

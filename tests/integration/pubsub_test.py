@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: pubsub_test.py PATH/TO/paxosstored [PATH/TO/older/paxosstored]
 
 Pub/sub between three nodes: a subscriber gets every message, or is disconnected. With a program of protocol version 5 as
@@ -85,7 +85,7 @@ class PubSub(unittest.TestCase):
         numbers = []
         try:
             while len(numbers) < count:
-                numbers.append(int(subscriber.call_encoded(b"")[2].split()[0]))
+                numbers.append(int(subscriber.receive()[2].split()[0]))
         except ConnectionError:
             pass
         return numbers

@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: queues_test.py PATH/TO/paxosstored
 
 Three nodes as a queue: who waits at one of them gets what was pushed at another, once, also while a node is killed.
@@ -54,8 +54,8 @@ class Queues(unittest.TestCase):
     def test_nothing_is_taken_for_a_client_that_has_gone(self):
         waiter = Waiter(self.nodes, 1, "BLPOP", "queue", "0")
         time.sleep(0.3)
-        waiter.client._socket.sendall(resp.encode(("SET", "k", "x" * 500_000)))  # pylint: disable=protected-access
-        waiter.client._socket.shutdown(socket.SHUT_RDWR)  # pylint: disable=protected-access
+        waiter.client.send("SET", "k", "x" * 500_000)
+        waiter.client.socket.shutdown(socket.SHUT_RDWR)
         waiter.answer()
         time.sleep(0.3)
         self.nodes.ask(2, ("RPUSH", "queue", "a"))

@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: random_changes_test.py PATH/TO/paxosstored PATH/TO/paxosctl [SEED [CHANGES]]
 
 An operator changes a real cluster at random, under load. Each command is killed early, a fault strikes, and the command is

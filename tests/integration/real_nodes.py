@@ -1,56 +1,58 @@
 """A few real nodes in a folder, for tests that break them by hand. REQUIRES: tools/ and tests/ are on the path."""
 
 import os
-import subprocess
 import tempfile
 import threading
 import time
 import unittest
 
-from live import config, resp
+from live import resp
+from live.cluster import Cluster
 from timeouts import ANSWER, TIMEOUT, REQUESTS
 from ports import free_port
 
 
 class RealNodes:
-    """Three nodes, or six in three zones. Node i has its data in folder/d<i>, its configuration in folder/n<i>.textproto, its log in folder/n<i>.log."""
+    """Lets a test address the nodes of a live.cluster.Cluster by number, and start them without waiting for them.
 
-    def __init__(self, binary, folder, cluster="test", settings="", count=3, port=None):
-        self.binary, self.folder, self.port = binary, folder, port or free_port(count)
+    The nodes are children of the test: `running` maps the number of each started node to its Popen."""
+
+    def __init__(self, binary, folder, cluster="test", settings="", count=3, port=None, peer_ports=1):
+        self.binary, self.folder, self.port = binary, folder, port or free_port(count, peer_ports)
         self.numbers = range(1, count + 1)
         self.running = {}
+        self._cluster = Cluster(folder)
+        self._cluster.create(count, self.port, binary, peer_ports)
+        self.node = self._cluster.node
+        for number in self.numbers:
+            self.node(number).data = self.data(number)
         self.configure(cluster, settings)
 
     def data(self, number):
         return os.path.join(self.folder, f"d{number}")
 
     def config(self, number):
-        return os.path.join(self.folder, f"n{number}.textproto")
+        return self.node(number).config_file
 
     def log(self, number):
-        with open(os.path.join(self.folder, f"n{number}.log"), encoding="utf-8", errors="replace") as file:
+        with open(self.node(number).log, encoding="utf-8", errors="replace") as file:
             return file.read()
 
-    def configure(self, cluster, settings=""):
-        nodes = ""
-        for i, zone in zip(self.numbers, config.zones(len(self.numbers))):
-            peer_port = self.port + config.PEER_PORT_OFFSET + i - 1
-            nodes += f'nodes {{ id: {i} host: "127.0.0.1" peer_port: {peer_port} resp_port: {self.port + i - 1} '
-            nodes += f'zone: "{zone}" }}\n' if zone else "}\n"
-        for number in self.numbers:
-            with open(self.config(number), "w", encoding="utf-8") as file:
-                file.write(f'cluster: "{cluster}"\nself: {number}\ndata_dir: "{self.data(number)}"\n{nodes}{REQUESTS}{settings}\n')
+    def configure(self, cluster, settings="", members=None):
+        """Writes the configuration files of the nodes with the numbers `members`, by default of all nodes."""
+        nodes = [self.node(number) for number in members or self.numbers]
+        for node in nodes:
+            node.configure(nodes, REQUESTS + settings, cluster)
 
     def start(self, *numbers, flags=()):
         for number in numbers:
-            with open(os.path.join(self.folder, f"n{number}.log"), "ab") as log:
-                self.running[number] = subprocess.Popen([self.binary, "--config", self.config(number), *flags], stderr=log)
+            self.running[number] = self.node(number).launch(self.binary, flags, detached=False)
 
     def stop(self, *numbers):
+        outcomes = self._cluster.stop([self.node(number) for number in numbers], TIMEOUT)
         for number in numbers:
-            self.running[number].terminate()
-        for number in numbers:
-            self.running.pop(number).wait(TIMEOUT)
+            self.running.pop(number).wait()
+        assert "killed" not in outcomes.values(), f"a node did not stop within {TIMEOUT:.0f} s: {outcomes}"
 
     def kill(self, *numbers):
         for number in numbers:
@@ -63,7 +65,7 @@ class RealNodes:
 
     def try_once(self, number, *commands):
         """Replies, errors among them; an OSError if the node does not answer."""
-        with resp.Client(self.port + number - 1, timeout=ANSWER) as client:
+        with resp.Client(self.node(number).port, timeout=ANSWER) as client:
             return client.pipeline(commands)
 
     def ask(self, number, *commands):
@@ -97,7 +99,7 @@ class Waiter(threading.Thread):
 
     def __init__(self, nodes, number, *command):
         super().__init__(daemon=True)
-        self.client = resp.Client(nodes.port + number - 1, timeout=TIMEOUT)
+        self.client = resp.Client(nodes.node(number).port, timeout=TIMEOUT)
         self.command, self.reply = command, None
         self.start()
 

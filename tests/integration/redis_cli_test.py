@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: redis_cli_test.py PATH/TO/paxosstored
 
 What people type first: Debian's redis-cli at three nodes, with and without RESP3.

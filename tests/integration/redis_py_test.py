@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: redis_py_test.py PATH/TO/paxosstored
 
 What users of Python write with redis-py, the client from Redis's makers, at three nodes and with its defaults.
@@ -10,11 +10,12 @@ import threading
 import time
 import unittest
 
+import redis
+
 sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
-from debians_redis import redis  # noqa: E402
 from timeouts import TIMEOUT  # noqa: E402
 from real_nodes import RealNodesTest  # noqa: E402
 

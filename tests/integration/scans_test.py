@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: scans_test.py PATH/TO/paxosstored PATH/TO/paxosctl
 
 Every scan command ends and keeps Redis's guarantee, although each of its calls goes to another node.

@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: scripts_test.py PATH/TO/paxosstored
 
 Lua scripts at three nodes: each is one step, wherever it runs, also while a node is killed.

@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: secret_test.py PATH/TO/paxosstored
 
 "The cluster's secret" of docs/OPERATIONS.md, on real nodes.
@@ -29,11 +29,13 @@ class Secret(unittest.TestCase):
         folder = self.enterContext(tempfile.TemporaryDirectory(prefix="secret-"))
         self.nodes = RealNodes(self.binary, folder, settings='store { segment_size: "1MiB" }')
         self.addCleanup(self.nodes.end)
-        self.file = pathlib.Path(folder, "cluster.secret")  # a node reads it when it starts
+        self.file = pathlib.Path(self.nodes.config(1)).with_name("cluster.secret")  # a node reads it when it starts
 
     def write(self, text, mode=0o600):
-        self.file.write_text(text, encoding="utf-8")
-        self.file.chmod(mode)
+        for number in self.nodes.numbers:
+            file = pathlib.Path(self.nodes.config(number)).with_name(self.file.name)
+            file.write_text(text, encoding="utf-8")
+            file.chmod(mode)
 
     def run_node(self, *words):
         return subprocess.run([self.binary, *words], capture_output=True, text=True, timeout=TIMEOUT, check=False)

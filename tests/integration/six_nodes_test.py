@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: six_nodes_test.py PATH/TO/paxosstored
 
 Six nodes in three zones, each key on three of them: every node serves every key, also while a whole zone is dead.
@@ -13,11 +13,12 @@ import threading
 import time
 import unittest
 
+import redis
+
 sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
-from debians_redis import redis  # noqa: E402
 from live import resp  # noqa: E402
 from timeouts import TIMEOUT  # noqa: E402
 from real_nodes import RealNodes, Waiter  # noqa: E402

@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: stalled_disk_test.py PATH/TO/paxosstored PATH/TO/paxosctl
 
 The disk of one node stands still while clients write much through another.

@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: threads_test.py PATH/TO/paxosstored
 
 A node spreads its clients over four threads, and is one server to them.
@@ -9,7 +9,6 @@ import contextlib
 import hashlib
 import http.client
 import os
-import pathlib
 import shutil
 import subprocess
 import sys
@@ -22,13 +21,12 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
 from live import config, resp  # noqa: E402
-from timeouts import TIMEOUT, REQUESTS  # noqa: E402
+from timeouts import TIMEOUT  # noqa: E402
 from ports import free_port  # noqa: E402
 from real_nodes import RealNodes  # noqa: E402
 
 THREADS = 4
-SETTINGS = f"shards: {THREADS} threads: {THREADS} " + REQUESTS + 'store { segment_size: "1MiB" }'
-NOTHING = b""  # to send, to get the next reply or message
+SETTINGS = f"shards: {THREADS} threads: {THREADS} " + 'store { segment_size: "1MiB" }'
 
 
 def fields(line):
@@ -41,11 +39,12 @@ def info(client):
 
 def send(client, *command):
     """Without waiting for its reply."""
-    client.call_encoded(resp.encode(["PING"]) + resp.encode(command))
+    client.socket.sendall(resp.encode(["PING"]) + resp.encode(command))
+    client.receive()
 
 
 def take(client, count):
-    return [client.call_encoded(NOTHING) for _ in range(count)]
+    return [client.receive() for _ in range(count)]
 
 
 class Nodes(RealNodes):
@@ -53,11 +52,10 @@ class Nodes(RealNodes):
 
     def configure(self, cluster, settings=""):
         self.ports = {i: free_port(THREADS) for i in self.numbers}  # as many for peers as it has shards
-        line = 'nodes {{ id: {} host: "127.0.0.1" resp_port: {} metrics_port: {} peer_port: {} }}\n'
-        nodes = "".join(line.format(i, port, port + 1, port + config.PEER_PORT_OFFSET) for i, port in self.ports.items())
-        for i in self.numbers:
-            text = f'cluster: "{cluster}" self: {i} data_dir: "{self.data(i)}"\n{nodes}{SETTINGS} {settings}'
-            pathlib.Path(self.config(i)).write_text(text, "utf-8")
+        for number, port in self.ports.items():
+            node = self.node(number)
+            node.port, node.metrics_port, node.peer_port = port, port + 1, port + config.PEER_PORT_OFFSET
+        super().configure(cluster, f"{SETTINGS} {settings}")
 
 
 class ThreadsTest(unittest.TestCase):

@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: unauthenticated_test.py PATH/TO/paxosstored
 
 Clients without the password flood a node. They get little done, and clients with the password are served.

@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: upgrade_test.py PATH/TO/paxosstored PATH/TO/paxosctl [PATH/TO/older/paxosstored]
 
 A cluster is upgraded node by node under load to a program with a newer data format. Each node can go back until the last

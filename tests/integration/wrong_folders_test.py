@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: wrong_folders_test.py PATH/TO/paxosstored PATH/TO/paxosctl
 
 Folders and files in the wrong place. Each of these has once replaced or lost what clients had written.

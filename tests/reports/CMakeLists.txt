@@ -2,7 +2,6 @@ paxosstore_test(reports_test
   SOURCES check_page_test.cc check_text_test.cc html_test.cc render_test.cc time_line_svg_test.cc units_test.cc
   LIBRARIES reports LABELS unit)
 
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 # Whole pages, as strict XML, from the program itself.
 add_test(NAME check_page_xml_test
   COMMAND Python3::Interpreter "${CMAKE_CURRENT_SOURCE_DIR}/check_page_xml_test.py" $<TARGET_FILE:paxsim>

@@ -18,7 +18,6 @@ if(TARGET paxosstored)
   set(node --node $<TARGET_FILE:paxosstored>)
 endif()
 
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME seam_symbols_test
   COMMAND Python3::Interpreter "${CMAKE_CURRENT_SOURCE_DIR}/symbols_test.py"
           --compiler "${CMAKE_CXX_COMPILER}" --deciding ${libraries} ${node})

@@ -4,7 +4,6 @@ function(paxosstore_script_test name)
   set_tests_properties(${name} PROPERTIES LABELS "unit;tools" TIMEOUT ${SECONDS_120})
 endfunction()
 
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 paxosstore_script_test(tools_lint_test Python3::Interpreter "${CMAKE_CURRENT_SOURCE_DIR}/lint_test.py")
 paxosstore_script_test(tools_scripts_test Python3::Interpreter "${CMAKE_CURRENT_SOURCE_DIR}/scripts_test.py")
 paxosstore_script_test(tools_cluster_test Python3::Interpreter "${CMAKE_CURRENT_SOURCE_DIR}/cluster_test.py")

@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """tools/cluster against a stand-in for the node: what it does when things are not as they should be."""
 
 import io
@@ -14,7 +14,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
 from live import cluster as cluster_module  # noqa: E402
-from live import config, resp, table  # noqa: E402
+from live import resp, status  # noqa: E402
 from live.cluster import Cluster, ClusterError  # noqa: E402
 from live.writer import Writer  # noqa: E402
 from ports import free_port  # noqa: E402
@@ -30,6 +30,7 @@ class ClusterTest(unittest.TestCase):
         self.folder = folder.name
         self.cluster = Cluster(self.folder)
         self.cluster.create(3, free_port(), FAKE)
+        self.cluster.configure()
         self.addCleanup(self.cluster.stop)
         self.addCleanup(setattr, cluster_module, "STOP_TIMEOUT", cluster_module.STOP_TIMEOUT)
         self.addCleanup(setattr, cluster_module, "START_TIMEOUT", cluster_module.START_TIMEOUT)
@@ -117,10 +118,31 @@ class ClusterTest(unittest.TestCase):
         self.start()
         self.cluster.kill(self.cluster.node(2))
         with redirect_stdout(io.StringIO()) as said:
-            table.show(self.cluster)
+            status.show(self.cluster)
         rows = [line.split() for line in said.getvalue().split("\n")]
-        self.assertEqual([row[3] for row in rows[1:4]], ["answers", "stopped", "answers"])
+        self.assertEqual([row[3] for row in rows[2:5]], ["answers", "stopped", "answers"])
         self.assertEqual(resp.info(self.cluster.node(1).port)["keys"], "5")
+
+
+class ClientTest(unittest.TestCase):
+    """The client must undo the conveniences of redis-py."""
+
+    def setUp(self):
+        server = self.enterContext(socket.create_server(("127.0.0.1", 0)))
+        self.client = self.enterContext(resp.Client(server.getsockname()[1]))
+        self.node = self.enterContext(server.accept()[0])
+
+    def test_errors_keep_their_codes_and_the_connection(self):
+        self.node.sendall(b"-ERR no\r\n-NOAUTH who\r\n*2\r\n-OOM full\r\n:1\r\n+OK\r\n")
+        *errors, last = self.client.pipeline([("PING",)] * 4)
+        self.assertEqual([(type(error), str(error)) for error in errors],
+                         [(resp.RespError, text) for text in ("ERR no", "NOAUTH who", "OOM full")])
+        self.assertEqual(last, "OK")
+
+    def test_a_closed_connection_is_not_reopened(self):
+        self.node.close()
+        self.assertRaises(ConnectionResetError, self.client.receive)
+        self.assertRaises(OSError, self.client.send, "PING")
 
 
 class WriterTest(unittest.TestCase):

@@ -1,1 +1,1 @@
-"""A cluster of real nodes on this machine: what tools/cluster and the demonstration of tools/run share."""
+"""Starts real nodes on this machine and talks to them. The scripts, the benchmarks and the tests share this package."""

@@ -5,11 +5,10 @@ import json
 import os
 import shutil
 import signal
-import socket
 import time
 from contextlib import contextmanager
 
-from live import config, resp
+from live import config, ports, resp
 from live.process import Process
 
 START_TIMEOUT = 60.0  # a node reads back all of its data first
@@ -26,11 +25,22 @@ class Node:
         self.number = number
         self.port = port
         self.peer_port = peer_port
+        self.metrics_port = None
         self.zone = zone
         self.folder = os.path.join(folder, f"node-{number}")
+        self.data = os.path.join(self.folder, "data")
         self.config_file = os.path.join(self.folder, "node.textproto")
         self.log = os.path.join(self.folder, "node.log")
         self.process = Process(os.path.join(self.folder, "node.pid"))
+
+    def configure(self, members, settings=config.SMALL_SEGMENTS, name="local"):
+        os.makedirs(self.folder, exist_ok=True)
+        with open(self.config_file, "w", encoding="utf-8") as file:
+            file.write(config.text(self, members, name, settings))
+
+    def launch(self, binary, flags=(), detached=True):
+        """Starts the node's process and returns its Popen, without waiting until the node answers."""
+        return self.process.start([os.path.abspath(binary), "--config", self.config_file, *flags], self.log, self.folder, detached)
 
     def answers(self):
         try:
@@ -69,9 +79,9 @@ class Cluster:
         except (ValueError, TypeError) as error:
             raise ClusterError(f"{self._file} is damaged ({error}); remove {self.folder} to begin anew") from error
 
-    def _shape(self, nodes, port, binary):
+    def _shape(self, nodes, port, binary, peer_ports=1):
         first = port + config.PEER_PORT_OFFSET
-        self.nodes = [Node(i + 1, port + i, first + i, zone, self.folder)
+        self.nodes = [Node(i + 1, port + i, first + i * peer_ports, zone, self.folder)
                       for i, zone in enumerate(config.zones(nodes))]
         self.port = port
         self.binary = binary
@@ -95,21 +105,21 @@ class Cluster:
                 raise ClusterError(f"another tools/cluster is at work on {self.folder}; wait for it") from error
             yield
 
-    def create(self, nodes, port, binary, small_segments=True):
-        """Writes the configurations. An existing cluster of the same shape keeps its data."""
+    def create(self, nodes, port, binary, peer_ports=1):
+        """Assigns folders and ports to the nodes; a node needs one peer port for each shard. An existing cluster of the same
+        shape keeps its data. Call `configure` next."""
         if self.exists() and (len(self.nodes), self.port) != (nodes, port):
             raise ClusterError(f"{self.folder} holds a cluster of {len(self.nodes)} nodes from port {self.port}; start that one, "
                                "give another --dir, or --fresh to throw its data away")
-        self._shape(nodes, port, binary)
-        for node in self.nodes:
-            os.makedirs(node.folder, exist_ok=True)
-            self._write(node, small_segments)
+        self._shape(nodes, port, binary, peer_ports)
+        os.makedirs(self.folder, exist_ok=True)
         with open(self._file, "w", encoding="utf-8") as file:
-            json.dump({"nodes": nodes, "port": port, "binary": binary}, file)
+            json.dump({"nodes": nodes, "port": port, "binary": binary, "peer_ports": peer_ports}, file)
 
-    def _write(self, node, small_segments=True):
-        with open(node.config_file, "w", encoding="utf-8") as file:
-            file.write(config.text(node, self.nodes, small_segments))
+    def configure(self, settings=config.SMALL_SEGMENTS):
+        """Writes the configuration file of each node."""
+        for node in self.nodes:
+            node.configure(self.nodes, settings)
 
     def wipe(self):
         """Forgets the stopped cluster and all of its data."""
@@ -127,7 +137,7 @@ class Cluster:
             self._check_ports(node)
         try:
             for node in asleep:
-                node.process.start([self.binary, "--config", node.config_file], node.log, node.folder)
+                node.launch(self.binary)
             self._wait(nodes, Node.answers, "does not answer")
             if all(node.process.pid() for node in self.nodes):
                 self._wait(nodes, Node.serves, "does not reach the others")
@@ -138,13 +148,11 @@ class Cluster:
 
     def _check_ports(self, node):
         for port in (node.port, node.peer_port):
-            with socket.socket() as probe:
-                probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-                try:
-                    probe.bind(("127.0.0.1", port))
-                except OSError as error:
-                    raise ClusterError(f"node {node.number} wants port {port}, which somebody else uses ({error.strerror}); "
-                                       "choose another --port") from error
+            try:
+                ports.check_free(port)
+            except OSError as error:
+                raise ClusterError(f"node {node.number} wants port {port}, which somebody else uses ({error.strerror}); "
+                                   "choose another --port") from error
 
     @staticmethod
     def _wait(nodes, ready, otherwise):
@@ -168,13 +176,12 @@ class Cluster:
         """Starts a new machine in the place of the stopped `node`: with an empty disk, and an address that only its own
         configuration names."""
         shutil.rmtree(node.folder)
-        os.makedirs(node.folder)
         node.port, node.peer_port = port, port + config.PEER_PORT_OFFSET + len(self.nodes)
-        self._write(node)
+        node.configure(self.nodes)
         self.start([node])
 
-    def stop(self, nodes=None):
+    def stop(self, nodes=None, timeout=None):
         """Asks `nodes` (all of them) to end, at once, and waits; {node number: "stopped", "killed" or "not running"}."""
         nodes = self.nodes if nodes is None else nodes
         asked = {node.number for node in nodes if node.process.send(signal.SIGTERM)}
-        return {n.number: n.process.end(STOP_TIMEOUT) if n.number in asked else "not running" for n in nodes}
+        return {n.number: n.process.end(timeout or STOP_TIMEOUT) if n.number in asked else "not running" for n in nodes}

@@ -1,10 +1,10 @@
 """A node's configuration file, as net/node/config.proto has it."""
 
-import os
-
 HOST = "127.0.0.1"
 # Where the nodes speak to each other: far enough above the clients' ports to stay clear of them.
 PEER_PORT_OFFSET = 1000
+# A node fills each segment with zeros in advance, so small segments suit a disk that holds all nodes.
+SMALL_SEGMENTS = 'store { segment_size: "16MiB" }\n'
 
 
 def zones(nodes):
@@ -16,18 +16,16 @@ def _quoted(text):
     return '"' + text.replace("\\", "\\\\").replace('"', '\\"') + '"'
 
 
-def text(node, nodes, small_segments=True):
-    """The file of `node`, one of `nodes`. Segments are written full of zeros beforehand: small ones suit a machine that
-    holds all nodes."""
+def text(node, nodes, name, settings):
+    """Returns the file of `node`, one of the `nodes` of the cluster `name`. `settings` is appended as it is."""
     lines = [
         f"# Node {node.number} of a local cluster, written anew by each start; paxosstored --help names all fields.",
-        'cluster: "local"',
+        f"cluster: {_quoted(name)}",
         f"self: {node.number}",
-        f"data_dir: {_quoted(os.path.join(node.folder, 'data'))}",
+        f"data_dir: {_quoted(node.data)}",
     ]
     for other in nodes:
-        zone = f' zone: "{other.zone}"' if other.zone else ""
-        lines.append(f'nodes {{ id: {other.number} host: "{HOST}" peer_port: {other.peer_port} resp_port: {other.port}{zone} }}')
-    if small_segments:
-        lines.append('store { segment_size: "16MiB" }')
-    return "\n".join(lines) + "\n"
+        more = f' zone: "{other.zone}"' if other.zone else ""
+        more += f" metrics_port: {other.metrics_port}" if other.metrics_port else ""
+        lines.append(f'nodes {{ id: {other.number} host: "{HOST}" peer_port: {other.peer_port} resp_port: {other.port}{more} }}')
+    return "\n".join([*lines, settings, ""])

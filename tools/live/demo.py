@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """usage: demo.py BINARY : six real nodes in three zones under load; a node dies, a zone dies, a machine is replaced. A part of
 tools/run.
 
@@ -8,7 +8,6 @@ Exit 0 iff every step did what it says. Leaves no process and no file behind.
 import os
 import shlex
 import signal
-import socket
 import subprocess
 import sys
 import tempfile
@@ -17,9 +16,10 @@ import time
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 
-from live import config, resp  # noqa: E402
+from live import resp  # noqa: E402
 from live.cluster import Cluster, ClusterError  # noqa: E402
 from live.picture import Picture, pause  # noqa: E402
+from live.ports import free_ports  # noqa: E402
 from live.routed import Load, missing  # noqa: E402
 
 COLOUR = sys.stdout.isatty() and not os.environ.get("NO_COLOR")
@@ -66,20 +66,6 @@ class Stage:
         answer = (said.stdout + said.stderr).strip()
         self.say(f"    $ redis-cli -p {node.port} {shlex.join(words)}\n    {_paint('1', answer)}")
         return answer
-
-
-def free_port(nodes):
-    """A port such that the clients' and the nodes' own ports of two clusters from there on are free now."""
-    for port in range(17001, 24000, 200):
-        peers = port + config.PEER_PORT_OFFSET
-        try:
-            for wanted in [*range(port, port + 2 * nodes), *range(peers, peers + 2 * nodes)]:
-                with socket.socket() as probe:
-                    probe.bind(("127.0.0.1", wanted))
-            return port
-        except OSError:
-            continue
-    raise Failed("no free ports from 17001 to 24000")
 
 
 def write_and_read(stage, nodes):
@@ -200,7 +186,8 @@ def main():
     with tempfile.TemporaryDirectory(prefix="paxosstore-demo-") as folder:
         cluster, stage = Cluster(folder), Stage()
         try:
-            cluster.create(NODES, free_port(NODES), os.path.abspath(sys.argv[1]))
+            cluster.create(NODES, free_ports(3 * NODES), sys.argv[1])  # The replacement needs ports too.
+            cluster.configure()
             demonstrate(cluster, stage)
         except (Failed, RuntimeError, ClusterError, OSError, resp.RespError, subprocess.TimeoutExpired) as error:
             print(f"\n    {_paint('31', '✗')} {error}", file=sys.stderr)

@@ -1,4 +1,4 @@
-"""A process that outlives the script that started it, known again by its pid file.
+"""A process that may outlive the script that started it, known again by its pid file.
 
 The file holds the pid and the time at which that process began, so that a pid which the system has since given to somebody
 else is never taken for ours.
@@ -35,16 +35,18 @@ class Process:
         except (OSError, ValueError):
             return None
 
-    def start(self, command, log, folder):
-        """Starts `command` on its own: no terminal, a session of its own, output appended to `log`."""
+    def start(self, command, log, folder, detached):
+        """Starts `command` in `folder`, appends its output to `log`, and returns its Popen. A `detached` process gets a
+        session of its own. For any other process the caller has to wait."""
         with open(log, "ab") as output:
             child = subprocess.Popen(command, cwd=folder, stdin=subprocess.DEVNULL, stdout=output, stderr=output,
-                                     start_new_session=True)
+                                     start_new_session=detached)
         with open(self._pid_file + ".new", "w", encoding="utf-8") as file:
             file.write(f"{child.pid} {_began(child.pid) or 'gone'}\n")
         os.replace(self._pid_file + ".new", self._pid_file)
-        # Nobody waits for it: a dead one counts as gone (see _began) and is buried with this script at the latest.
-        child.returncode = 0
+        if detached:
+            child.returncode = 0  # Popen must not warn that the process still runs. A zombie counts as gone (see _began).
+        return child
 
     def send(self, number):
         """Sends a signal; False if nothing runs."""

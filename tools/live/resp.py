@@ -1,30 +1,47 @@
-"""A RESP2 client of one connection: enough to ask a node something, with a bound on every wait."""
+"""Adapts redis-py (Debian's python3-redis) for callers that must see exactly what a node replied.
 
-import socket
+The class redis.Redis reconnects, repeats commands, converts replies and strips the codes of errors. Any of these could hide
+a lost or doubled write, so this module uses only redis.Connection.
+"""
 
+import redis
 
-class RespError(Exception):
-    """The node answered with an error."""
+RespError = redis.ResponseError
+_ENCODER = redis.Connection()  # This connection is never opened.
 
 
 def encode(words):
-    """A command as a client sends it."""
-    parts = [str(word).encode() for word in words]
-    return b"*%d\r\n" % len(parts) + b"".join(b"$%d\r\n%s\r\n" % (len(p), p) for p in parts)
+    """Returns the bytes that a client sends for a command."""
+    return b"".join(_ENCODER.pack_command(*map(str, words)))
+
+
+class Parser(redis.connection.PythonParser):
+    def parse_error(self, response):
+        """Keeps the whole text of an error reply, and never treats it as a failure of the connection."""
+        return RespError(response)
+
+
+def _raising_os_errors(operation):
+    """Calls `operation`, and turns redis-py's failures of a connection back into OSError."""
+    try:
+        return operation()
+    except (redis.ConnectionError, redis.TimeoutError, redis.InvalidResponse) as error:
+        raise error.__context__ if isinstance(error.__context__, OSError) else ConnectionResetError(str(error)) from None
 
 
 class Client:
-    """Commands go one at a time. Raises OSError when the node cannot be reached, hangs up or says nothing in time; the
-    connection is then useless, and the outcome of the command unknown."""
+    """One connection, which is never reopened. A method raises OSError if the node cannot be reached, closes the connection
+    or does not reply in time; the outcome of the command is then unknown."""
 
-    def __init__(self, port, host="127.0.0.1", timeout=2.0):
-        self._socket = socket.create_connection((host, port), timeout=timeout)
-        self._socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-        self._input = self._socket.makefile("rb")
+    def __init__(self, port, host="127.0.0.1", timeout=2.0, parser=Parser):
+        self._connection = redis.Connection(host, port, socket_timeout=timeout, parser_class=parser,
+                                            decode_responses=True, encoding_errors="replace")
+        _raising_os_errors(self._connection.connect)
+        # Commands are written to the socket, because Connection.send_command would reconnect.
+        self.socket = self._connection._sock  # pylint: disable=protected-access
 
     def close(self):
-        self._input.close()
-        self._socket.close()
+        self._connection.disconnect()
 
     def __enter__(self):
         return self
@@ -32,54 +49,34 @@ class Client:
     def __exit__(self, *_):
         self.close()
 
-    def call(self, *words):
-        """The reply as str, int, None or a list of those."""
-        return self.call_encoded(encode(words))
+    def send(self, *words):
+        """Sends a command without waiting for its reply."""
+        self.socket.sendall(encode(words))
 
-    def call_encoded(self, command):
-        """The same for what `encode` returned."""
-        self._socket.sendall(command)
-        return self._reply()
+    def receive(self):
+        """Returns the next reply as str, int, None or list. Raises RespError for an error, also for one in a list."""
+        if self.socket.fileno() < 0:
+            raise ConnectionResetError("the connection is closed")
+        reply = _raising_os_errors(self._connection.read_response)
+        for element in reply if isinstance(reply, list) else ():
+            if isinstance(element, RespError):
+                raise element
+        return reply
+
+    def call(self, *words):
+        self.send(*words)
+        return self.receive()
 
     def pipeline(self, commands):
-        """Replies of many commands sent at once; errors are returned, not raised."""
-        self._socket.sendall(b"".join(encode(words) for words in commands))
+        """Sends all commands at once and returns their replies. Error replies are returned, not raised."""
+        self.socket.sendall(b"".join(map(encode, commands)))
         replies = []
         for _ in commands:
             try:
-                replies.append(self._reply())
+                replies.append(self.receive())
             except RespError as error:
                 replies.append(error)
         return replies
-
-    def _line(self):
-        line = self._input.readline()
-        if not line.endswith(b"\r\n"):
-            raise ConnectionResetError("the node hung up")
-        return line[:-2].decode(errors="replace")
-
-    def _reply(self):
-        line = self._line()
-        kind, rest = line[:1], line[1:]
-        if kind == "+":
-            return rest
-        if kind == "-":
-            raise RespError(rest)
-        if kind == ":":
-            return int(rest)
-        if kind == "$":
-            return self._bulk(int(rest))
-        if kind == "*":
-            return None if int(rest) < 0 else [self._reply() for _ in range(int(rest))]
-        raise ConnectionAbortedError(f"not a RESP2 reply: {line[:80]!r}")
-
-    def _bulk(self, length):
-        if length < 0:
-            return None
-        body = self._input.read(length + 2)
-        if len(body) != length + 2:
-            raise ConnectionResetError("the node hung up")
-        return body[:-2].decode(errors="replace")
 
 
 def ask(port, *words, timeout=2.0):

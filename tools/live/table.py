@@ -1,34 +1,30 @@
-"""The table of tools/cluster status."""
+"""Tables of text."""
 
-from live import resp
-
-# (what a node's INFO calls it, the title). There is no leader, so no column for one.
-_COLUMNS = [
-    ("incarnation", "starts"),
-    ("uptime_in_seconds", "up s"),
-    ("peers_up", "peers up"),
-    ("keys", "keys"),
-    ("reads", "reads"),
-    ("writes", "writes"),
-    ("catch_ups", "caught up"),
-]
+import math
 
 
-def _row(node):
-    pid = node.process.pid()
-    if pid is None:
-        return [node.number, node.port, "-", "stopped"] + ["-"] * len(_COLUMNS)
-    try:
-        said = resp.info(node.port)
-        return [node.number, node.port, pid, "answers"] + [said.get(key, "-") for key, _ in _COLUMNS]
-    except (OSError, resp.RespError):
-        return [node.number, node.port, pid, "silent"] + ["-"] * len(_COLUMNS)
-
-
-def show(cluster):
-    rows = [["node", "port", "pid", "state"] + [title for _, title in _COLUMNS]]
-    rows += [[str(cell) for cell in _row(node)] for node in cluster.nodes]
+def text(rows, right_from=1):
+    """Columns as wide as their widest cell; those from number `right_from` on are aligned to the right."""
+    rows = [[str(cell) for cell in row] for row in rows]
     widths = [max(len(row[i]) for row in rows) for i in range(len(rows[0]))]
-    for row in rows:
-        print("  ".join(cell.rjust(width) for cell, width in zip(row, widths)))
-    print(f"logs and data: {cluster.folder}/node-*")
+    lines = []
+    for number, row in enumerate(rows):
+        cells = [cell.rjust(w) if i >= right_from else cell.ljust(w) for i, (cell, w) in enumerate(zip(row, widths))]
+        lines.append("  ".join(cells).rstrip())
+        if number == 0:
+            lines.append("  ".join("-" * w for w in widths))
+    return "\n".join(lines)
+
+
+def count(number):
+    return "-" if number is None or math.isnan(number) else f"{number:,.0f}"
+
+
+def micros(number):
+    if number is None:
+        return "-"
+    return f"{number:,.0f} us" if number < 10000 else f"{number / 1000:,.1f} ms"
+
+
+def ratio(ours, theirs):
+    return "-" if not ours or not theirs else f"{ours / theirs:.2f}"

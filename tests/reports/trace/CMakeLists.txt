@@ -9,7 +9,6 @@ set_target_properties(write_trace_pages PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${C
 add_dependencies(tests_reports write_trace_pages)
 
 # Whole pages, as strict XML.
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME trace_page_xml_test
   COMMAND Python3::Interpreter "${CMAKE_CURRENT_SOURCE_DIR}/page_xml_test.py" $<TARGET_FILE:write_trace_pages>
   WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")

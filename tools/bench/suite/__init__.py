@@ -1,1 +1,1 @@
-"""What the benchmark scripts share: systems to load, the load, the machine they run on, tables."""
+"""What the benchmark scripts share: systems to load, the load, and the machine they run on."""

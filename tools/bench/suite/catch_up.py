@@ -47,7 +47,7 @@ class Hash:
 
     def catch_up(self, way):
         """Raises ClusterError if the node takes another way, or does not hold the hash afterwards."""
-        (self._nodes.lose if way == "image" else self._nodes.kill)(3)
+        self._nodes.crash(3, lose_disk=way == "image")
         with resp.Client(self._nodes.ports()[0], timeout=TIMEOUT) as client:
             for _ in range(MISSED[way]):
                 self._version += 1

@@ -1,9 +1,8 @@
-"""The machine: what it is, what it is busy with, which of its ports and folders may be used."""
+"""The machine: what it is and what it is busy with."""
 
 import contextlib
 import os
 import platform
-import socket
 import subprocess
 import time
 
@@ -81,24 +80,6 @@ def wait_for_quiet(timeout, cores=0.4):
             time.sleep(0.3)
         if usage.all < cores:
             return
-
-
-def free_ports(count, start):
-    """The first of `count` consecutive ports from `start` up that nobody uses."""
-    for first in range(start, 60000, count):
-        if all(_is_free(port) for port in range(first, first + count)):
-            return first
-    raise OSError("no free ports")
-
-
-def _is_free(port):
-    with socket.socket() as probe:
-        probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        try:
-            probe.bind(("127.0.0.1", port))
-            return True
-        except OSError:
-            return False
 
 
 def file_system_of(folder):

@@ -1,51 +1,36 @@
-"""Nodes of ours on this machine, with the settings that a node has by default."""
+"""A PaxosStore cluster as a system that the benchmarks load. Its nodes have the default settings."""
 
-import os
 import shutil
 
-from live import config
 from live.cluster import Cluster
 
 
-class Nodes:
+class Nodes(Cluster):
     name = "paxosstore"
     protocol = "resp"
     commands = ("set", "insert", "get", "incr")
 
     def __init__(self, folder, first_port, binary, count=3, settings="", shards=1, initial_members=0):
-        """`initial_members`: only so many are members at first; 0: all."""
+        """Only the first `initial_members` nodes are initial members; 0 means all nodes."""
+        super().__init__(folder)
         self._initial_members = initial_members or count
-        settings += "".join(f"\ninitial_members: {i + 1}" for i in range(initial_members))
-        self._cluster = Cluster(folder)
-        self._cluster.create(count, first_port, binary, small_segments=False)
-        nodes = self._cluster.nodes
-        for i, node in enumerate(nodes):
-            node.peer_port = nodes[0].peer_port + i * shards
-        for node in nodes:
-            with open(node.config_file, "w", encoding="utf-8") as file:
-                file.write(f"{config.text(node, nodes, small_segments=False)}shards: {shards}\n{settings}")
+        self.create(count, first_port, binary, peer_ports=shards)
+        self.configure(f"shards: {shards}\n{settings}" + "".join(f"\ninitial_members: {i + 1}" for i in range(initial_members)))
 
     def start(self):
-        self._cluster.start(self._cluster.nodes[self._initial_members:])
-        self._cluster.start(self._cluster.nodes[:self._initial_members])
-
-    def ports(self):
-        return [node.port for node in self._cluster.nodes]
-
-    def kill(self, number):
-        self._cluster.kill(self._cluster.node(number))
-
-    def lose(self, number):
-        """The node is killed, and its disk is empty."""
-        node = self._cluster.node(number)
-        self._cluster.kill(node)
-        shutil.rmtree(os.path.join(node.folder, "data"))
+        super().start(self.nodes[self._initial_members:])
+        super().start(self.nodes[:self._initial_members])
 
     def restart(self, number):
-        self._cluster.start([self._cluster.node(number)])
+        super().start([self.node(number)])
+
+    def crash(self, number, lose_disk=False):
+        self.kill(self.node(number))
+        if lose_disk:
+            shutil.rmtree(self.node(number).data)
+
+    def ports(self):
+        return [node.port for node in self.nodes]
 
     def pids(self):
-        return [pid for pid in (node.process.pid() for node in self._cluster.nodes) if pid is not None]
-
-    def stop(self):
-        self._cluster.stop()
+        return [pid for pid in (node.process.pid() for node in self.nodes) if pid is not None]

@@ -5,39 +5,15 @@ import subprocess
 import time
 
 from live import resp
+from suite.server import Server
 
 
-class Redis:
-    name = "redis"
-    protocol = "resp"
+class Redis(Server):
+    probe = ("PING",)  # A member of a Redis Cluster accepts no write before the cluster is created.
 
-    def __init__(self, folder, port, flags=()):
-        self._folder, self._port, self._flags, self._process = folder, port, flags, None
-
-    def start(self):
-        os.makedirs(self._folder)
-        self._process = subprocess.Popen(
-            ["redis-server", "--port", str(self._port), "--save", "", "--appendonly", "yes", "--appendfsync", "always",
-             "--dir", self._folder, *self._flags], stdout=subprocess.DEVNULL)
-        for _ in range(100):
-            try:
-                with resp.Client(self._port) as client:
-                    client.call("PING")
-                    return
-            except OSError:
-                time.sleep(0.05)
-        raise OSError("redis-server does not answer")
-
-    def ports(self):
-        return [self._port]
-
-    def pids(self):
-        return [self._process.pid]
-
-    def stop(self):
-        if self._process is not None:
-            self._process.kill()
-            self._process.wait()
+    def __init__(self, folder, port, flags=""):
+        command = "exec redis-server --port {port} --dir {dir} --save '' --appendonly yes --appendfsync always "
+        super().__init__("redis", command + flags, folder, port)
 
 
 class RedisCluster:
@@ -45,7 +21,7 @@ class RedisCluster:
 
     def __init__(self, folder, first_port):
         self._servers = [Redis(os.path.join(folder, f"r{i}"), first_port + i,
-                               ("--cluster-enabled", "yes", "--cluster-port", str(first_port + 9 + i), "--repl-diskless-sync-delay", "0"))
+                               f"--cluster-enabled yes --cluster-port {first_port + 9 + i} --repl-diskless-sync-delay 0")
                          for i in range(9)]
 
     def start(self):
@@ -64,7 +40,7 @@ class RedisCluster:
         return [server.ports()[0] for server in self._servers]
 
     def pids(self):
-        return [server.pids()[0] for server in self._servers]
+        return [pid for server in self._servers for pid in server.pids()]
 
     def stop(self):
         for server in self._servers:

@@ -16,6 +16,7 @@ START_SECONDS = 120
 class Server:
     protocol = "resp"
     commands = ("set", "insert", "get")
+    probe = ("SET", "ready", "yes")  # The server is ready once this command succeeds.
 
     def __init__(self, name, command, folder, port):
         """In `command`, {port} and {dir} stand for the port of its clients and for an empty folder."""
@@ -28,10 +29,10 @@ class Server:
         deadline = time.monotonic() + START_SECONDS
         while self._process.poll() is None and time.monotonic() < deadline:
             with contextlib.suppress(OSError, resp.RespError), resp.Client(self._port) as client:
-                client.call("SET", "ready", "yes")
+                client.call(*self.probe)
                 return
             time.sleep(0.1)
-        why = "takes no SET" if self._process.poll() is None else f"ended with {self._process.returncode}; it has to stay in the foreground"
+        why = f"takes no {self.probe[0]}" if self._process.poll() is None else f"ended with {self._process.returncode}; it has to stay in the foreground"
         raise OSError(f"{self.name}: `{self._command}` {why}")
 
     def ports(self):

@@ -3,7 +3,8 @@
 import dataclasses
 import statistics
 
-from suite import peers, table
+from live import table
+from suite import peers
 
 
 def _median(values):
