@@ -47,7 +47,7 @@ struct StoreOptions {
   std::function<uint32_t()> format_to_write = [] { return kDataFormat; };
   // EntryStore::RaiseDataFormat.
   std::function<absl::Status(uint32_t format)> raise_format = [](uint32_t format) {
-    return absl::FailedPreconditionError("this program does not write data format " +
+    return absl::FailedPreconditionError("this version does not write data format " +
                                          std::to_string(format));
   };
 };

@@ -213,8 +213,8 @@ absl::Status Layout::Balance(const Nodes& joining) {
   const NodeId node = *idle.begin();
   if (leaving.contains(node)) return Refuse(node, "was removed, and an id is never used again");
   return Refuse(node,
-                "would hold nothing: zone '" + zones.at(node) +
-                    (may_cut ? "' has no slots to share. move-slots gives it some"
+                "would hold no slots: zone '" + zones.at(node) +
+                    (may_cut ? "' has no slots to share; assign some with move-slots"
                              : "' has fewer groups of slots than nodes. Groups can be cut once "
                                "all nodes run a program with data format 11"));
 }
@@ -224,7 +224,7 @@ absl::Status Layout::Move(const SlotSet& moved, const Nodes& to) {
   for (const NodeId node : to) {
     if (leaving.contains(node)) return Refuse(node, "was removed, and an id is never used again");
     if (!taken.insert(zones.at(node)).second)
-      return Refuse(node, "is the second one in zone '" + zones.at(node) + "'");
+      return Refuse(node, "is the second target node in zone '" + zones.at(node) + "'");
   }
   for (size_t i = 0, count = parts.size(); i < count; ++i) {
     const SlotSet inside = parts[i].slots & moved;
@@ -236,8 +236,8 @@ absl::Status Layout::Move(const SlotSet& moved, const Nodes& to) {
     for (const NodeId node : to) {
       const auto in_its_zone = [&](NodeId other) { return zones.at(other) == zones.at(node); };
       if (std::erase_if(nodes, in_its_zone) == 0 && nodes.size() != kReplicasMax - 1) {
-        return Refuse(node, "has nobody to replace in zone '" + zones.at(node) +
-                                "': name all nodes that are to hold the slots");
+        return Refuse(node, "has no node to replace in zone '" + zones.at(node) +
+                                "': list all nodes that should hold the slots");
       }
       nodes.insert(node);
     }

@@ -19,9 +19,9 @@ const char* WhyNot(const MemberChange& change, const SlotGroup& group) {
   if (change.kind != Kind::kAdd) {
     return size > kMembersMin
                ? nullptr
-               : "cannot go: fewer than three members would be left; add another one first";
+               : "cannot be removed: fewer than three members would be left; add another one first";
   }
-  if (size < kMembersMin) return "cannot join a single node";
+  if (size < kMembersMin) return "cannot join a single-node cluster";
   return size < kReplicasMax ? nullptr : "cannot join: there are five members; remove one first";
 }
 
@@ -128,7 +128,7 @@ absl::StatusOr<Configuration> AfterChange(const Configuration& now, const Member
   if (change.kind == Kind::kAdd && now.WasRemoved(node))
     return refuse("was removed, and an id is never used again");
   if (change.kind == Kind::kRemove && !is_member && !now.WasRemoved(node))
-    return refuse("is no member");
+    return refuse("is not a member");
   Configuration next = now;
   next.id = now.id.Next();
   next.data_format = std::max(now.data_format, kDataFormatOfMoves);
@@ -144,7 +144,7 @@ absl::StatusOr<Configuration> AfterChange(const Configuration& now, const Member
   }
   if (!alters) return now;
   if (next.id > kLastConfiguration)
-    return refuse("cannot come or go: the members have changed too often");
+    return refuse("cannot be added or removed: the membership has changed too often");
   if (EndHandovers(change, next)) return next;
   if (now.changed() || change.kind == Kind::kAdd) {
     next.groups = Altered(next.groups, change,

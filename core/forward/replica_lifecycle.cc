@@ -60,7 +60,8 @@ void ReplicaLifecycle::Attach(Shard* shard) {
 }
 
 absl::StatusOr<uint64_t> ReplicaLifecycle::Prepare() {
-  if (route_.NamesSelf()) return absl::UnavailableError("it has not heard of the last change yet");
+  if (route_.NamesSelf())
+    return absl::UnavailableError("it has not received the latest membership change yet");
   Open();
   const uint64_t blank =
       shard_ == nullptr ? Generations::kBlankWithoutNumber : shard_->membership().blank;
@@ -71,13 +72,14 @@ absl::StatusOr<uint64_t> ReplicaLifecycle::Prepare() {
   if (shard_ != nullptr && shard_->stats().disk_full)
     return absl::UnavailableError("its disk is full");
   if (blank == Generations::kBlankWithoutNumber)
-    return absl::UnavailableError("it makes the files of a replica, if its disk has room");
+    return absl::UnavailableError(
+        "it is creating the files of a replica, which needs free disk space");
   return blank;
 }
 
 absl::Status ReplicaLifecycle::ChangeMembers(ConfigurationId seen, const MemberChange& change) {
   if (member() == nullptr || shard_->configuration().id != seen)
-    return absl::UnavailableError("the members have just changed");
+    return absl::UnavailableError("the membership has just changed");
   return shard_->ChangeMembers(change);
 }
 

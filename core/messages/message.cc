@@ -112,14 +112,14 @@ std::string Show(const ForwardQuery& m) {
 }
 
 std::string Show(const ForwardReply& m) {
-  if (m.at_work) return "passed on " + std::to_string(m.round) + ": at work";
+  if (m.at_work) return "forwarded " + std::to_string(m.round) + ": in progress";
   if (m.piece.has_value()) {
     if (m.round == 0) return "probe!";
-    return "passed on " + std::to_string(m.round) + ": " + std::to_string(m.piece->bytes.size()) +
+    return "forwarded " + std::to_string(m.round) + ": " + std::to_string(m.piece->bytes.size()) +
            " of " + std::to_string(m.piece->total) + " bytes, from " +
            std::to_string(m.piece->offset);
   }
-  return "passed on " + std::to_string(m.round) + ": " + std::string(ToString(m.result.outcome)) +
+  return "forwarded " + std::to_string(m.round) + ": " + std::string(ToString(m.result.outcome)) +
          " as of " + ToString(m.result.version);
 }
 

@@ -170,7 +170,7 @@ std::string Encode(const Configuration& configuration) {
 }
 
 absl::StatusOr<Configuration> DecodeConfiguration(std::string_view bytes) {
-  const auto malformed = [] { return absl::InvalidArgumentError("a malformed list of members"); };
+  const auto malformed = [] { return absl::InvalidArgumentError("malformed list of members"); };
   Decoder in(bytes);
   Configuration out;
   out.id = ConfigurationId(static_cast<uint32_t>(in.Varint()));

@@ -324,7 +324,7 @@ absl::Status PacketReader::Decode(std::string_view payload, DecodedPacket* packe
 absl::Status PacketReader::AddPiece(wire::Piece& piece, DecodedPacket* packet) {
   pieces_bytes_ += piece.bytes().size();
   if (pieces_bytes_ > kFramePayloadMax) {
-    return absl::InvalidArgumentError("a message in pieces is longer than any may be");
+    return absl::InvalidArgumentError("a fragmented message exceeds the size limit");
   }
   pieces_.push_back(std::move(*piece.mutable_bytes()));
   if (!piece.last()) return absl::OkStatus();
@@ -338,7 +338,7 @@ absl::Status PacketReader::AddPiece(wire::Piece& piece, DecodedPacket* packet) {
   const bool parsed = in.ParseFromZeroCopyStream(&whole);
   pieces_.clear();
   pieces_bytes_ = 0;
-  if (!parsed) return absl::InvalidArgumentError("malformed message in pieces");
+  if (!parsed) return absl::InvalidArgumentError("malformed message fragment");
   absl::StatusOr<std::shared_ptr<const Message>> message = FromWire(in);
   if (!message.ok()) return message.status();
   packet->messages.push_back(*std::move(message));

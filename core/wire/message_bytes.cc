@@ -47,7 +47,7 @@ absl::StatusOr<std::shared_ptr<const Message>> MessageBytes::DecodeAll(std::stri
       if (!packet_.messages.empty()) message = std::move(packet_.messages.back());
     }
   }
-  if (message == nullptr) return absl::InvalidArgumentError("no whole message");
+  if (message == nullptr) return absl::InvalidArgumentError("incomplete message");
   return message;
 }
 

@@ -45,7 +45,7 @@ absl::Status SyncFolderOf(const std::string& path) {
 
 absl::StatusOr<std::unique_ptr<BackupWriter>> BackupWriter::Create(const std::string& path) {
   if (access(path.c_str(), F_OK) == 0)
-    return absl::AlreadyExistsError(path + ": exists already, and is not overwritten");
+    return absl::AlreadyExistsError(path + ": already exists, and will not be overwritten");
   std::string temporary = path + ".partial-XXXXXX";
   const int descriptor = mkstemp(temporary.data());
   if (descriptor < 0) return FileError(path);
@@ -95,8 +95,8 @@ absl::StatusOr<BackupReader> BackupReader::Open(const std::string& path) {
   if (reader.file_ == nullptr) return FileError(path);
   std::string magic;
   if (!AppendFromFile(reader.file_.get(), kBackupMagic.size(), magic) || magic != kBackupMagic)
-    return absl::InvalidArgumentError(path +
-                                      ": is no file of `paxosctl backup` that this program reads");
+    return absl::InvalidArgumentError(
+        path + ": is not a `paxosctl backup` file that this version can read");
   return reader;
 }
 
@@ -114,7 +114,7 @@ absl::StatusOr<std::optional<BackupObject>> BackupReader::Next() {
     } else if (kind != kEndRecord || !object.batches.empty()) {
       return Damaged("unexpected record");
     } else if (std::fgetc(file_.get()) != EOF) {
-      return Damaged("bytes after the end");
+      return Damaged("unexpected bytes after the end");
     } else {
       ended_ = true;
     }

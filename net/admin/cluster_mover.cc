@@ -95,7 +95,7 @@ class ShardMove {
   // Advances the move. Returns OK if it is complete, or Unavailable with what it is waiting for.
   absl::Status Step() {
     const uint64_t left = DistanceOf(now());
-    if (left > seen_) return absl::AbortedError("somebody else changes the members");
+    if (left > seen_) return absl::AbortedError("another membership change is in progress");
     if (left < seen_) {
       before_ = std::exchange(seen_, left);
     }
@@ -106,7 +106,7 @@ class ShardMove {
       RETURN_IF_ERROR(AwaitTakeover());
     if (!change.has_value()) return absl::OkStatus();
     RETURN_IF_ERROR(AskFor(*change));
-    return absl::UnavailableError("the members have just changed");
+    return absl::UnavailableError("the membership has just changed");
   }
 
   // Returns the progress, from 0 to 1.
@@ -165,7 +165,7 @@ class ShardMove {
     }
     return IsQuorum(done, now().configuration)
                ? absl::OkStatus()
-               : absl::UnavailableError("no majority of the members has taken over");
+               : absl::UnavailableError("the state transfer has not finished on a quorum");
   }
 
   absl::StatusOr<std::string> Say(NodeId to, const char* step,
@@ -191,7 +191,7 @@ class ShardMove {
     const absl::StatusOr<NodeInfo> info = NodeInfo::Ask(node.host, node.resp_port);
     if (info.ok() && info->Number("disk_full") == 0) return "0";
     return absl::UnavailableError("node " + ToString(id) +
-                                  (info.ok() ? " says: its disk is full" : " is down"));
+                                  (info.ok() ? " reports that its disk is full" : " is down"));
   }
 
   // Returns OK if the node has no request in progress in these slots, or is down.
@@ -199,7 +199,7 @@ class ShardMove {
     if (!(*survey_)[id].view.ok()) return absl::OkStatus();
     ASSIGN_OR_RETURN(const std::string is_idle, Say(id, "STEPBACK", slots));
     if (is_idle == "0")
-      return absl::UnavailableError("node " + ToString(id) + " finishes its requests");
+      return absl::UnavailableError("node " + ToString(id) + " is finishing its requests");
     return absl::OkStatus();
   }
 
@@ -266,8 +266,8 @@ Layout LayoutOf(const Survey& survey) {
 std::string WorkLeft(const Survey& survey, size_t shard, NodeId node) {
   const ShardView& own = survey[node].view->shards[shard];
   if (own.configuration.id < survey.shards()[shard].configuration.id)
-    return "has not heard of the last change";
-  return own.taken_over ? "" : "has taken over " + std::to_string(own.objects_taken) + " objects";
+    return "has not received the latest membership change";
+  return own.taken_over ? "" : "has transferred " + std::to_string(own.objects_taken) + " objects";
 }
 
 absl::Status MoveTo(const Layout& target, std::chrono::seconds timeout, Survey* survey) {

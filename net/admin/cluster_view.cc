@@ -68,7 +68,8 @@ absl::StatusOr<ClusterView> ClusterView::At(const std::string& address) {
   uint32_t port = 0;
   if (colon == std::string::npos || !absl::SimpleAtoi(address.substr(colon + 1), &port) ||
       port > UINT16_MAX) {
-    return absl::InvalidArgumentError(address + ": expected host:port, where clients reach a node");
+    return absl::InvalidArgumentError(address +
+                                      ": expected the client address of a node, as host:port");
   }
   absl::StatusOr<ClusterView> view =
       At(NodeConfig::Node{NodeId(), address.substr(0, colon), 0, static_cast<uint16_t>(port)});
@@ -140,7 +141,7 @@ void Survey::AskAgain() {
 }
 
 void Survey::Ask(NodeConfig::Node node) {
-  absl::StatusOr<ClusterView> view = absl::UnavailableError("nobody knows where it is");
+  absl::StatusOr<ClusterView> view = absl::UnavailableError("its address is unknown");
   if (!node.host.empty()) view = ClusterView::At(node);
   if (view.ok() && (view->cluster() != first_.cluster() || view->shards.size() != shards_.size())) {
     view = absl::UnavailableError("a node of another cluster answers there");

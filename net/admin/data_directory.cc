@@ -39,7 +39,7 @@ absl::StatusOr<bool> IsShard(const std::string& folder) {
 
 absl::StatusOr<DataPath> ResolveDataPath(const std::string& path) {
   std::error_code ignored;
-  if (!fs::exists(path, ignored)) return absl::NotFoundError(path + ": there is no such file");
+  if (!fs::exists(path, ignored)) return absl::NotFoundError(path + ": no such file or directory");
   if (!IsFolder(path)) {
     const std::string parent = fs::path(path).parent_path().string();
     return DataPath{{parent.empty() ? "." : parent}, fs::path(path).filename().string()};
@@ -53,8 +53,8 @@ absl::StatusOr<DataPath> ResolveDataPath(const std::string& path) {
   ASSIGN_OR_RETURN(const bool is_shard, IsShard(path));
   if (is_shard) return DataPath{{path}, ""};
   return absl::NotFoundError(path +
-                             ": no node keeps its data here. Give a node's data_dir, or one of the "
-                             "folders shard-0, shard-1, ... in it");
+                             ": contains no node data. Specify a node's data_dir, or one of its "
+                             "subdirectories shard-0, shard-1, ...");
 }
 
 std::optional<int> NodeAtWork(const std::string& shard) {

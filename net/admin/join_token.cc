@@ -25,14 +25,15 @@ std::string ToLine(const JoinToken& token) {
 absl::StatusOr<JoinToken> ParseJoinToken(std::string line) {
   std::erase_if(line, [](unsigned char c) { return absl::ascii_isspace(c); });
   if (!line.starts_with(kTokenBegins)) {
-    return absl::InvalidArgumentError("is no join token; paxosctl cluster token makes one");
+    return absl::InvalidArgumentError(
+        "is not a join token; create one with paxosctl cluster token");
   }
   std::string bytes;
   absl::WebSafeBase64Unescape(line.substr(kTokenBegins.size()), &bytes);
   Decoder in(bytes);
   JoinToken token{std::string(in.Bytes()), std::string(in.Bytes())};
   if (ToLine(token) == line) return token;
-  return absl::InvalidArgumentError("the token is cut off or damaged; copy it again");
+  return absl::InvalidArgumentError("the token is truncated or damaged; copy it again");
 }
 
 }  // namespace paxosstore::admin

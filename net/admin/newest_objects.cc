@@ -224,14 +224,15 @@ bool AreOfOneCluster(const DataIdentity& a, const DataIdentity& b) {
 // Copies from different bootstraps must not be merged: the entries of one would replace those of
 // the other only because they have higher numbers.
 absl::Status BootstrappedApart(const std::string& folder, const std::string& other) {
-  return absl::InvalidArgumentError(folder + ": is of another cluster than " + other +
-                                    ", with the same name: give only the folders of one of them");
+  return absl::InvalidArgumentError(
+      folder + ": belongs to a different cluster than " + other +
+      ", although the names are equal: specify the directories of only one cluster");
 }
 
 absl::Status HeldByOthers(const std::string& what) {
-  return absl::InvalidArgumentError(
-      "other nodes hold " + what +
-      ": give the folders of all nodes of a zone, in each region, and none from before a move");
+  return absl::InvalidArgumentError("other nodes hold " + what +
+                                    ": specify the data directories of all nodes of one zone in "
+                                    "each region, and none from before a slot move");
 }
 
 // Returns the slots that the copy holds by its own configuration, or none if its node is not in
@@ -302,30 +303,30 @@ absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(const std::vector<std::str
   std::map<size_t, std::string> bootstrapped;  // by shard: the first directory with a bootstrap id
   for (const std::string& data_dir : data_dirs) {
     ASSIGN_OR_RETURN(const DataPath path, ResolveDataPath(data_dir));
-    if (!path.file.empty()) return absl::InvalidArgumentError(data_dir + ": is no folder");
+    if (!path.file.empty()) return absl::InvalidArgumentError(data_dir + ": is not a directory");
     const absl::StatusOr<DataIdentity> identity = ReadDataIdentity(data_dir);
     if (identity.ok() && identity->AllShards() != path.shards.size()) {
       return absl::InvalidArgumentError(data_dir + ": has " + std::to_string(path.shards.size()) +
                                         " of " + std::to_string(identity->AllShards()) +
-                                        " shards: find the others first");
+                                        " shards: restore the missing shard directories first");
     }
     if (identity.ok()) RETURN_IF_ERROR(CheckFormatIsKnown(data_dir));
     const NodeId node = identity.ok() ? identity->node : NodeId();
     if (identity.ok() && !first.has_value()) first = *identity;
     if (identity.ok() && !AreOfOneCluster(*identity, *first)) {
-      return absl::InvalidArgumentError(data_dir + ": is of another cluster than " + data_dirs[0]);
+      return absl::InvalidArgumentError(data_dir + ": belongs to a different cluster than " +
+                                        data_dirs[0]);
     }
     if (!shards.empty() && path.shards.size() != shards.size()) {
-      return absl::InvalidArgumentError(data_dir + ": has another number of shards than " +
+      return absl::InvalidArgumentError(data_dir + ": has a different number of shards than " +
                                         data_dirs[0]);
     }
     shards.resize(path.shards.size());
     for (size_t i = 0; i < path.shards.size(); ++i) {
       if (NodeAtWork(path.shards[i]).has_value()) {
-        return absl::FailedPreconditionError(
-            data_dir +
-            ": a node runs here, and changes the files while they are read: stop it "
-            "first; the others go on");
+        return absl::FailedPreconditionError(data_dir +
+                                             ": a running node is using this directory: stop it "
+                                             "first; the other nodes keep serving");
       }
       if (const std::optional<uint64_t> bootstrap = ReadBootstrapId(path.shards[i])) {
         const std::string& other = bootstrapped.try_emplace(i, path.shards[i]).first->second;

@@ -48,7 +48,7 @@ absl::StatusOr<std::string> AskNode(const std::string& host, uint16_t port,
   const std::string text(reply->str, reply->len);
   if (text.starts_with("NOAUTH")) {
     return absl::UnavailableError(password == nullptr
-                                      ? "the node wants a password: put it into REDISCLI_AUTH"
+                                      ? "the node requires a password: set REDISCLI_AUTH"
                                       : "the password in REDISCLI_AUTH is wrong");
   }
   if (reply->type != REDIS_REPLY_STRING) return absl::UnavailableError(text);

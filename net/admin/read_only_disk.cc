@@ -18,7 +18,7 @@ using storage::FileDescriptor;
 using storage::PosixError;
 
 absl::Status Refusal(std::string_view path) {
-  return absl::PermissionDeniedError(std::string(path) + ": is only read here");
+  return absl::PermissionDeniedError(std::string(path) + ": is opened read-only");
 }
 
 // Only a file's owner may use O_NOATIME, so this falls back to a plain open.

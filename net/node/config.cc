@@ -33,7 +33,8 @@ void ReadNode(const FieldReader& in, NodeConfig::Node* node) {
   in.Number("resp_port", 1, 65'535, &resp_port);
   in.Number("metrics_port", 1, 65'535, &metrics_port);
   in.Text("zone", &node->zone);
-  in.Check(IsZoneName(node->zone), "zone", "has more than 64 bytes, or control characters");
+  in.Check(IsZoneName(node->zone), "zone",
+           "is longer than 64 bytes or contains control characters");
   node->id = NodeId(id);
   node->peer_port = static_cast<uint16_t>(peer_port);
   node->resp_port = static_cast<uint16_t>(resp_port);
@@ -51,14 +52,14 @@ void CheckPorts(const FieldReader& whole, const NodeConfig& config) {
     }
     whole.Check(node.peer_port + shards <= 65'536, "nodes",
                 "node " + ToString(node.id) + " needs " + std::to_string(shards) +
-                    " ports from peer_port on, up to 65535");
+                    " consecutive ports starting at peer_port, none above 65535");
     for (uint32_t s = 0; s < shards; ++s) {
       unique = taken.emplace(node.host, node.peer_port + s).second && unique;
     }
     whole.Check(unique, "nodes",
                 "node " + ToString(node.id) + " uses a port of " + node.host +
-                    " that is used already (a node takes resp_port, and " + std::to_string(shards) +
-                    " from peer_port on)");
+                    " that is already in use (a node uses resp_port, and " +
+                    std::to_string(shards) + " starting at peer_port)");
   }
 }
 
@@ -71,7 +72,7 @@ bool CheckZones(const FieldReader& whole, const NodeConfig& config) {
     const bool apart = zones.size() == (zones.contains("") ? 1 : count);
     whole.Check(apart, "nodes",
                 "each of " + std::to_string(count) +
-                    " nodes holds everything: give each a `zone` of its own, or none");
+                    " nodes holds all keys: give each a different `zone`, or none");
     return apart;
   }
   const bool equal = zones.size() == Placement::kZones && !zones.contains("") &&
@@ -131,7 +132,7 @@ void ReadSelf(const FieldReader& whole, std::optional<uint32_t> override, NodeCo
   config.self = NodeId(self);
   const auto ids = config.NodeIds();
   const bool known = std::find(ids.begin(), ids.end(), config.self) != ids.end();
-  whole.Check(self != 0, "self", "is missing; set it, or give --node on the command line");
+  whole.Check(self != 0, "self", "is missing; set it, or pass --node on the command line");
   whole.Check(self == 0 || known, "self",
               "there is no node " + std::to_string(self) + " among the nodes");
 }
@@ -142,7 +143,7 @@ void ReadUser(const FieldReader& in, net::User* user) {
   in.Text("name", &user->name);
   in.Text("hash", &user->hash);
   in.Check(net::IsPasswordHash(user->hash), "hash",
-           "is no hash of a password; paxosstored --hash-password makes one");
+           "is not a password hash; create one with paxosstored --hash-password");
 }
 
 template <typename Io>

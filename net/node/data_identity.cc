@@ -97,8 +97,8 @@ absl::Status CheckFormatIsKnown(const std::string& folder) {
   const std::string path = folder + "/" + kFile;
   const uint32_t format = Parse(ReadSmallFile(path).value_or("")).format;
   if (format <= storage::kDataFormat) return absl::OkStatus();
-  return absl::FailedPreconditionError(path + ": the folder is of data format " +
-                                       std::to_string(format) + "; use the program that wrote it");
+  return absl::FailedPreconditionError(path + ": the data directory has data format " +
+                                       std::to_string(format) + "; use the version that wrote it");
 }
 
 absl::StatusOr<DataIdentity> ReadDataIdentity(const std::string& folder) {
@@ -107,7 +107,7 @@ absl::StatusOr<DataIdentity> ReadDataIdentity(const std::string& folder) {
   std::optional<DataIdentity> identity;
   if (text.has_value()) identity = ParseWhose(Parse(*text).whose);
   if (identity.has_value()) return *std::move(identity);
-  return absl::FailedPreconditionError(path + ": does not say whose data this is");
+  return absl::FailedPreconditionError(path + ": does not identify a cluster and node");
 }
 
 absl::Status WriteDataIdentity(const std::string& folder, const DataIdentity& identity) {
@@ -122,33 +122,33 @@ absl::StatusOr<uint32_t> ClaimDataDirectory(const NodeConfig& config) {
   if (!text.has_value()) {
     if (HasShardDirectory(config.data_dir)) {
       return absl::FailedPreconditionError(
-          "data folder " + config.data_dir + " holds data but no file " + kFile +
-          ", which says whose it is: put that file back, or use another folder");
+          "data directory " + config.data_dir + " holds data but no file " + kFile +
+          ", which identifies its node: restore that file, or use another directory");
     }
     RETURN_IF_ERROR(WriteSmallFile(config.data_dir, kFile, text_if_new));
     text = ReadSmallFile(path);
   }
   const Identity theirs = Parse(text.value_or("nobody"));
   if (!ParseWhose(theirs.whose).has_value()) {
-    return absl::FailedPreconditionError(
-        path +
-        ": is damaged. If this is the folder of the configured node, write this line into it: " +
-        text_if_new);
+    return absl::FailedPreconditionError(path +
+                                         ": is damaged. If this is the data directory of the "
+                                         "configured node, write this line into the file: " +
+                                         text_if_new);
   }
   if (theirs.whose != ours) {
     const bool others = ParseWhose(theirs.whose)->members != config.InitialMembersByZone();
     return absl::FailedPreconditionError(
-        path + ": the folder is that of " + theirs.whose + "; the configuration says " + ours +
+        path + ": the directory belongs to " + theirs.whose + "; the configuration says " + ours +
         (others ? ". To change members, use paxosctl cluster" : ""));
   }
   if (theirs.format >= storage::kOldestDataFormat && theirs.format <= config.reads_upto) {
     return theirs.format;
   }
   return absl::FailedPreconditionError(
-      path + ": the folder is of data format " + std::to_string(theirs.format) +
-      ", and this program reads " + std::to_string(storage::kOldestDataFormat) + " to " +
+      path + ": the data directory has data format " + std::to_string(theirs.format) +
+      ", and this version reads " + std::to_string(storage::kOldestDataFormat) + " to " +
       std::to_string(config.reads_upto) +
-      ": start the program that has written it; nothing has been changed");
+      ": start the version that wrote it; nothing has been changed");
 }
 
 absl::Status SetDataFormat(const NodeConfig& config, uint32_t format) {

@@ -46,7 +46,7 @@ absl::Status DirectoryFormat::Raise(uint32_t format) {
 absl::Status DirectoryFormat::Claim(uint32_t format) {
   RETURN_IF_ERROR(storage::CheckMayFollow(config_->reads_upto, format));
   RETURN_IF_ERROR(Raise(format));
-  log_->info("another node uses data format {}: the data folder has it now", format);
+  log_->info("another node uses data format {}: the data directory is upgraded to it", format);
   return absl::OkStatus();
 }
 
@@ -55,11 +55,13 @@ void DirectoryFormat::Follow(const Announced& others, Instant time) {
   if (all_read <= now_ || time < not_before_) return;
   if (absl::Status raised = Raise(all_read); !raised.ok()) {
     not_before_ = time + kRetryAfter;
-    log_->warn("the data folder keeps format {}: {}", now(), std::string(raised.message()));
+    log_->warn("cannot upgrade the data directory from format {}: {}", now(),
+               std::string(raised.message()));
     return;
   }
   log_->info(
-      "all nodes read data format {}: the data folder has it now, and older programs refuse it",
+      "all nodes read data format {}: the data directory is upgraded to it, and older versions "
+      "refuse it",
       all_read);
 }
 

@@ -101,7 +101,7 @@ absl::Status Node::Prepare() {
   std::error_code error;
   std::filesystem::create_directories(config_.data_dir, error);
   if (error) {
-    return absl::UnavailableError("cannot make the data folder " + config_.data_dir + ": " +
+    return absl::UnavailableError("cannot create the data directory " + config_.data_dir + ": " +
                                   error.message());
   }
   RETURN_IF_ERROR(data_format_.ClaimFolder());
@@ -174,8 +174,7 @@ void Node::JoinThenServe() {
 
 void Node::Serve() {
   if (!backends_.front()->QuorumReachable()) {
-    log_->warn(
-        "no majority of the nodes is reachable yet: commands on keys are refused until then");
+    log_->warn("no quorum is reachable yet: commands on keys are refused until one is");
   }
   WatchDataFormat();
   WatchOthers(FailureDetector({kDownAfter, kDownAfter}));
@@ -190,7 +189,8 @@ void Node::OnMoved(ShardId shard, NodeId node, const Place& place) {
   if (!book_.Move(peer)) return;
   server_->SetNodes(book_.Peers(), book_.Idle(), book_.Holders());
   if (config_.Find(node) == nullptr) return;
-  log_->info("node {} has moved: clients find it at {}:{}", node.value(), peer.host, peer.port);
+  log_->info("node {} has moved: its client address is now {}:{}", node.value(), peer.host,
+             peer.port);
 }
 
 void Node::OnMembers(ShardId shard, const Configuration& now) {
@@ -208,7 +208,7 @@ void Node::LeaveIfRemoved() {
   if (shards_.ready < hosts_.size() || !book_.WasRemoved(config_.self)) return;
   home().After(book_.HaveAllChanged() ? Duration() : kHearOfAllShards, [this] {
     if (book_.WasRemoved(config_.self))
-      BeginShutdown("this node was removed from the cluster, and never serves again");
+      BeginShutdown("this node was removed from the cluster, and cannot serve again");
   });
 }
 
@@ -253,7 +253,7 @@ void Node::WatchOthers(FailureDetector detector) {
 void Node::BeginShutdown(const std::string& why) {
   if (stopping_) return;
   stopping_ = true;
-  log_->info("{}: finishing what is under way", why);
+  log_->info("{}: finishing the requests in progress", why);
   // The shards serve until the clients are done: one command may consist of many requests.
   server_->Drain([this] {
     for (const auto& host : hosts_) host->Drain([this] { home().Post([this] { OnDrained(); }); });
@@ -262,8 +262,8 @@ void Node::BeginShutdown(const std::string& why) {
   home().After(config_.server.drain_max, [this] {
     if (shards_.drained == hosts_.size()) return;
     log_->warn(
-        "some requests have not ended, or their replies were not read, within resp {{ drain_max }} "
-        "({}); stopping without them",
+        "some requests have not finished, or their replies were not read, within resp {{ drain_max "
+        "}} ({}); stopping without them",
         ToString(config_.server.drain_max));
     StopAll();
   });
@@ -282,10 +282,10 @@ void Node::Fail(const absl::Status& status) {
     exit_code_ = 1;
     log_->critical("stopping: {}", std::string(status.message()));
   } else if (stopping_) {
-    log_->warn("{}; the next start will see to that", std::string(status.message()));
+    log_->warn("{}; the next start will handle this", std::string(status.message()));
   } else {
     exit_code_ = std::nullopt;
-    log_->warn("{}; beginning anew, as after a lost disk", std::string(status.message()));
+    log_->warn("{}; restarting with recovery, as after a lost disk", std::string(status.message()));
   }
   stopping_ = true;
   StopAll();

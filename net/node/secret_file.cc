@@ -32,15 +32,16 @@ absl::StatusOr<net::ClusterSecret> ParseSecret(const std::string& text, const st
     } else if (line.size() < kKeyBytesLeast) {
       return absl::InvalidArgumentError(
           absl::StrCat(at, "a key has at least ", kKeyBytesLeast,
-                       " characters; paxosstored --new-secret makes one"));
+                       " characters; create one with paxosstored --new-secret"));
     } else if (secret.keys.size() == kKeysMax) {
-      return absl::InvalidArgumentError(at + "a third key; remove the oldest one");
+      return absl::InvalidArgumentError(at + "more than two keys; remove the oldest one");
     } else {
       secret.keys.emplace_back(line);
     }
   }
   if (!secret.keys.empty() || secret.accepts_unproven) return secret;
-  return absl::InvalidArgumentError(path + ": has no key; paxosstored --new-secret makes one");
+  return absl::InvalidArgumentError(path +
+                                    ": has no key; create one with paxosstored --new-secret");
 }
 
 // Failing at start-up is better than running a node that refuses all its peers.
@@ -74,14 +75,14 @@ absl::StatusOr<net::ClusterSecret> LoadSecret(const NodeConfig& config) {
   }
   ASSIGN_OR_RETURN(const std::string text, settings::ReadText(path));
   if ((fs::status(path, ignored).permissions() & fs::perms::others_all) != fs::perms::none) {
-    return absl::PermissionDeniedError(path + ": is open to every user; chmod o= " + path);
+    return absl::PermissionDeniedError(path + ": is accessible to all users; run chmod o= " + path);
   }
   return ParseSecret(text, path);
 }
 
 absl::Status WriteNewPrivateFile(const std::string& path, const std::string& text) {
   const auto failed = [&path] {
-    return absl::UnavailableError(path + ": cannot be made: " + std::strerror(errno));
+    return absl::UnavailableError(path + ": cannot be created: " + std::strerror(errno));
   };
   const int file = open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
   if (file < 0) return failed();

@@ -55,7 +55,7 @@ absl::Status ShardOwner::Inspect(bool had_folder) {
   if (record_.replaces_lost && config_->CountInitialMembers() == 1) {
     return absl::FailedPreconditionError(folder_ +
                                          " is missing or empty, and no other node has its keys: "
-                                         "put it back. To go on without them, remove " +
+                                         "restore it. To continue without them, remove " +
                                          config_->data_dir + "/" + kStartedFile);
   }
   return absl::OkStatus();
@@ -66,14 +66,14 @@ absl::Status ShardOwner::Claim(ShardId shard, uint64_t proposal) {
   const std::optional<Record> found = ReadRecord(folder_);
   record_ = found.value_or(Record{ours, {proposal | 1}, record_.replaces_lost});
   if (record_.whose != ours) {
-    return absl::FailedPreconditionError(folder_ + ": the folder is that of " + record_.whose +
+    return absl::FailedPreconditionError(folder_ + ": the directory belongs to " + record_.whose +
                                          "; expected: " + ours + ". Nothing has been changed");
   }
   if (!found.has_value()) Write();
   if (record_.replaces_lost && !record_.bootstrap.is_settled) {
     warn_(folder_ +
-          " was missing or empty; the node waits for the others to give its data back. If it is "
-          "lost on all nodes, paxosctl recover-keys goes on without it");
+          " was missing or empty; the node is waiting to restore its data from the other nodes. If "
+          "it is lost on all nodes, run paxosctl recover-keys to continue without it");
   }
   bootstrap_.emplace(config_->self, record_.bootstrap, [this](BootstrapId settled) {
     record_.bootstrap = settled;

@@ -24,13 +24,12 @@ constexpr uint64_t kBytesOfObjectOnPage = 128 << 10;
 OptionalReply WhyNoBackup(const ServerCore& core) {
   if (!core.backend->QuorumReachable()) return ClusterDownError();
   if (core.node.data_formats.now >= model::kDataFormatOfObjectDumps) return std::nullopt;
-  return OutcomeError(
-      {Outcome::kRefused,
-       {},
-       EntryId(),
-       "a backup can be made once all nodes have a program that reads data format " +
-           std::to_string(model::kDataFormatOfObjectDumps)},
-      true);
+  return OutcomeError({Outcome::kRefused,
+                       {},
+                       EntryId(),
+                       "a backup needs all nodes to run a version that reads data format " +
+                           std::to_string(model::kDataFormatOfObjectDumps)},
+                      true);
 }
 
 void ReadDump(Backend& backend, const std::string& object, uint64_t first, uint64_t bytes_max,

@@ -213,7 +213,7 @@ void Connection::Run(std::vector<std::string>& argv) {
   // A web page in a browser on this machine can send an HTTP request with commands in its body.
   if (SameWord(argv[0], "post") || SameWord(argv[0], "host:")) {
     if (MayLogFault())
-      core_->log->warn("client {}: speaks HTTP; closed, nothing it sent was done",
+      core_->log->warn("client {}: sent an HTTP request; closed, nothing was executed",
                        session_.address);
     return Close();
   }
@@ -463,7 +463,7 @@ void Connection::WaitWritable() {
 void Connection::CloseIfSlow() {
   if (closed_ || output_bytes() <= core_->options.output_bytes_max) return;
   ++core_->counters.connections_closed_slow;
-  core_->log->warn("client {}: closed, it does not read its replies ({} bytes wait)",
+  core_->log->warn("client {}: closed, it does not read its replies ({} bytes are pending)",
                    session_.address, output_bytes());
   Close();
 }

@@ -170,7 +170,7 @@ OptionalReply ClusterChange(Call& call) {
   change.same_zone = InZoneOf(change.member, call.core.node);
   uint32_t seen = 0;
   if (!is_whole || change.member.id == NodeId() || !absl::SimpleAtoi(call.argv[3], &seen))
-    return Reply::Error("ERR this is no change of members; use paxosctl cluster");
+    return Reply::Error("ERR invalid membership change; use paxosctl cluster");
   return TakeStep(call, [seen, change](Router& router) {
     return StepReply(router.lifecycle().ChangeMembers(ConfigurationId(seen), change));
   });

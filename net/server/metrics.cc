@@ -60,31 +60,35 @@ std::string MetricsText(const ServerCore& core, const ServerFigures& figures,
   const auto counted = [&](const char* name, const char* help, uint64_t value) {
     text.Add(name, /*since_start=*/true, help, value);
   };
-  now("quorum_reachable", "1: a majority is reachable for every key",
+  now("quorum_reachable", "1 if a quorum is reachable for every key",
       core.backend->QuorumReachable() ? 1 : 0);
-  now("voters", "replicas whose votes count, where they are fewest", snapshot.shards.voters);
-  now("peers_up", "connected nodes with the same keys, where they are fewest",
-      snapshot.peers_up_min);
-  now("disk_full", "1: nothing is taken that adds data", snapshot.shards.disk_full ? 1 : 0);
+  now("voters", "lowest number of voting replicas for any key", snapshot.shards.voters);
+  now("peers_up", "lowest number of connected peers for any key", snapshot.peers_up_min);
+  now("disk_full", "1 if the disk is full and commands that add data are refused",
+      snapshot.shards.disk_full ? 1 : 0);
   now("keys", "keys that this node holds", snapshot.live_keys);
-  now("expiring_keys", "of them, those that will expire", snapshot.expiring_keys);
+  now("expiring_keys", "keys on this node that have an expiry time", snapshot.expiring_keys);
   now("clients", "connected clients", figures.clients);
   const ServerCounters& server = figures.counters;
-  counted("connections_total", "accepted connections of clients", server.connections);
-  counted("rejected_connections_total", "refused, because there were too many",
+  counted("connections_total", "accepted client connections", server.connections);
+  counted("rejected_connections_total",
+          "client connections refused because of the connection limit",
           server.connections_rejected);
-  counted("evicted_unauthenticated_clients_total", "closed to make room for a new connection",
+  counted("evicted_unauthenticated_clients_total",
+          "unauthenticated connections closed to make room for a new one",
           server.connections_evicted);
-  counted("failed_logins_total", "wrong passwords, and those that were not checked",
+  counted("failed_logins_total", "logins with a wrong password, or refused without a check",
           server.failed_logins);
-  counted("commands_total", "commands of clients", server.commands);
-  counted("refused_commands_total", "because too many clients waited", server.commands_refused);
+  counted("commands_total", "commands received from clients", server.commands);
+  counted("refused_commands_total", "commands refused because too many clients were waiting",
+          server.commands_refused);
   counted("errors_total", "error replies", server.errors);
   counted("client_bytes_in_total", "bytes from clients", server.bytes_in);
   counted("client_bytes_out_total", "bytes to clients", server.bytes_out);
-  counted("pubsub_gaps_total", "losses of messages between nodes that concerned subscribers",
+  counted("pubsub_gaps_total", "losses of pub/sub messages between nodes that affected subscribers",
           server.pubsub_gaps);
-  counted("disconnected_subscribers_total", "because of a gap, or without a majority",
+  counted("disconnected_subscribers_total",
+          "subscribers disconnected after lost messages or the loss of the quorum",
           server.subscribers_disconnected);
   for (const ShardCounter& counter : kShardCounters) {
     const bool since_start = counter.group != CounterGroup::kNow;
@@ -92,7 +96,7 @@ std::string MetricsText(const ServerCore& core, const ServerFigures& figures,
              snapshot.shards.*counter.value);
   }
   for (const auto& counter : kTransportCounters) {
-    text.Add(std::string(counter.name) + "_total", true, "between the nodes",
+    text.Add(std::string(counter.name) + "_total", true, "traffic between the nodes",
              snapshot.transport.*counter.value);
   }
   for (const auto& counter : kEngineCounters) text.Add(counter, snapshot);

@@ -57,7 +57,8 @@ std::optional<Reply> MovedError(const ServerOptions& options, const NodeFacts& n
 }
 
 Reply OverloadedError() {
-  return Reply::Error("OVERLOADED not done: too many clients wait at this node; try again later");
+  return Reply::Error(
+      "OVERLOADED not done: too many clients are waiting at this node; try again later");
 }
 
 Reply ShuttingDownError() {
@@ -65,8 +66,7 @@ Reply ShuttingDownError() {
 }
 
 Reply ClusterDownError() {
-  return Reply::Error(
-      "CLUSTERDOWN not done: this node does not reach a majority of the nodes at the moment");
+  return Reply::Error("CLUSTERDOWN not done: this node cannot reach a quorum");
 }
 
 }  // namespace paxosstore::net

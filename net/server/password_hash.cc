@@ -16,7 +16,7 @@ std::string CryptPassword(const std::string& password, const std::string& settin
 
 absl::StatusOr<std::string> HashPassword(const std::string& password) {
   char* const setting = crypt_gensalt_ra(nullptr, 0, nullptr, 0);
-  if (setting == nullptr) return absl::UnavailableError("cannot make a salt");
+  if (setting == nullptr) return absl::UnavailableError("cannot generate a salt");
   std::string hash = CryptPassword(password, setting);
   std::free(setting);
   if (hash.empty())

@@ -39,8 +39,10 @@ RequestLimits LimitsFor(const Session& session, const ServerOptions& options) {
 }
 
 Reply NotAllowedError(const Session& session) {
-  return Reply::Error(session.user.empty() ? "NOAUTH Authentication required."
-                                           : "NOPERM nodes only bring messages");
+  return Reply::Error(
+      session.user.empty()
+          ? "NOAUTH Authentication required."
+          : "NOPERM a connection from another node may only deliver pub/sub messages");
 }
 
 }  // namespace paxosstore::net

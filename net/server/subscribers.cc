@@ -43,7 +43,7 @@ bool MayHaveSubscribers(const ServerCore& core) {
 void CheckSubscribers(ServerCore& core) {
   if (core.backend == nullptr || MayHaveSubscribers(core)) return;
   if (const size_t count = DisconnectSubscribers(core); count > 0)
-    core.log->warn("disconnected {} subscriber(s): this node does not reach a majority", count);
+    core.log->warn("disconnected {} subscriber(s): this node cannot reach a quorum", count);
 }
 
 }  // namespace paxosstore::net

@@ -45,7 +45,9 @@ bool Fits(Transaction& transaction, std::string_view text) {
   return transaction.watched_bytes <= model::kMadeBytesMax;
 }
 
-Reply WatchesTooMuchError() { return Reply::Error("ERR too much is watched"); }
+Reply WatchesTooMuchError() {
+  return Reply::Error("ERR the watched keys and values exceed the size limit");
+}
 
 struct WatchJoin {
   Transaction* transaction;

@@ -9,8 +9,8 @@ std::string Bootstrap::Meet(NodeId node, BootstrapId its) {
   if (!its.is_settled) return {};
   if (!id_.is_settled && MayTakeFrom(node)) Settle(its.number);
   if (!id_.is_settled || its.number == id_.number) return {};
-  return "its data is of another cluster with the same name, founded at another time; move the "
-         "data folders of the wrong one away";
+  return "its data belongs to another cluster with the same name, bootstrapped at another time; "
+         "move the data directories of the wrong cluster away";
 }
 
 void Bootstrap::SetMembers(std::vector<NodeId> members, NodeId first_initial_member) {

@@ -65,13 +65,14 @@ std::string ClusterSecret::ProofFault(Role prover, const Greetings& greetings,
       if (sodium_memcmp(proof.data(), right.data(), right.size()) == 0) return {};
     }
   }
-  return "it has another secret; give all nodes the same file cluster.secret";
+  return "it has a different secret; give all nodes the same file cluster.secret";
 }
 
 std::string ClusterSecret::UnprovenFault(bool on_loopback) const {
   if (accepts_unproven || (keys.empty() && on_loopback)) return {};
   if (!keys.empty()) return "it has no secret; give all nodes the same file cluster.secret";
-  return "it is not on loopback, and there is no secret here; paxosstored --new-secret makes one";
+  return "it is not on loopback, and no secret is configured here; create one with paxosstored "
+         "--new-secret";
 }
 
 std::string NewKey() { return absl::BytesToHexString(RandomBytes()); }

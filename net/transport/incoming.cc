@@ -21,8 +21,8 @@ constexpr Duration kAcceptRetry = Milliseconds(100);
 constexpr Duration kWarnEvery = Seconds(60);
 
 std::string TwinsText(NodeId node, const std::string& where) {
-  return "another process says that it is node " + ToString(node) + " too" + where +
-         ": one of them has to be stopped";
+  return "another process claims to be node " + ToString(node) + " too" + where +
+         ": stop one of them";
 }
 
 }  // namespace
@@ -79,7 +79,7 @@ void Incoming::OnAccept(Socket socket) {
     const auto stranger = std::ranges::min_element(connections_, {}, [](const Connection& each) {
       return std::pair(each.peer != NodeId(), each.challenged.has_value());
     });
-    Refuse(*stranger, "it never said who it is", "no hello came in time");
+    Refuse(*stranger, "it did not identify itself", "timed out waiting for the hello message");
   }
   auto link = std::make_shared<Link>(std::move(socket), executor_, stats_, this);
   connections_.push_back({link, NodeId(), 0});
@@ -105,7 +105,7 @@ void Incoming::OnPacket(Link& link, DecodedPacket& packet) {
   if (connection->peer == NodeId()) {
     if (packet.hello.has_value()) return Shake(*connection, *packet.hello);
     if (connection->challenged.has_value() && packet.messages.empty()) return;  // a heartbeat
-    return Refuse(*connection, "it sent something before its hello", "hello expected first");
+    return Refuse(*connection, "it sent data before its hello message", "hello expected first");
   }
   // A hello after the handshake either announces a bootstrap id or is a refusal: the peer has
   // rejected our hello.
@@ -216,7 +216,7 @@ void Incoming::OnClosed(Link& link, std::string_view reason) {
     // Send a refusal, so that a peer with another version learns ours and can log it.
     link.SendHello(me_.ToRefusal(std::string(reason)));
     log_->log(faults_.MayWarn(reason) ? spdlog::level::warn : spdlog::level::debug,
-              "shard {}: closed the connection from {}, which has not said who it is: {}",
+              "shard {}: closed the connection from {}, which has not identified itself: {}",
               me_.shard.value(), link.remote(), reason);
   } else {
     log_->info("shard {}: connection from node {} at {} ended: {}", me_.shard.value(),
@@ -241,7 +241,7 @@ void Incoming::Tick(int silent_ticks_max) {
     }
   }
   for (const auto& link : mute) {
-    Refuse(*Find(*link), "it never said who it is", "no hello came in time");
+    Refuse(*Find(*link), "it did not identify itself", "timed out waiting for the hello message");
   }
 }
 

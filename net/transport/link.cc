@@ -188,7 +188,7 @@ void Link::Tick(int silent_ticks_max) {
   if (closed_) return;
   silent_ticks_ = heard_since_tick_ ? 0 : silent_ticks_ + 1;
   heard_since_tick_ = false;
-  if (silent_ticks_ >= silent_ticks_max) return Fail("nothing heard from it any more");
+  if (silent_ticks_ >= silent_ticks_max) return Fail("heartbeat timeout");
   if (!sent_since_tick_ && queued() == 0) {
     writer_.AddHeartbeat();
     Flush();

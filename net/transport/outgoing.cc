@@ -46,8 +46,8 @@ void Outgoing::CountIn(std::atomic<uint32_t>* peers_up) {
 void Outgoing::Dial() {
   state_ = State::kDialling;
   ++attempt_;
-  timer_ =
-      context_.executor->After(options_.attempt_timeout, [this] { GiveUp("no answer in time"); });
+  timer_ = context_.executor->After(options_.attempt_timeout,
+                                    [this] { GiveUp("timed out waiting for an answer"); });
   error_code error;
   const auto address = boost::asio::ip::make_address(places_.now().host, error);
   if (error) {
@@ -93,7 +93,7 @@ void Outgoing::Greet(Socket socket) {
 
 void Outgoing::OnPacket(Link& link, DecodedPacket& packet) {
   if (state_ == State::kUp) return;  // a heartbeat
-  if (!packet.hello.has_value()) return GiveUp("it sent something before its hello");
+  if (!packet.hello.has_value()) return GiveUp("it sent data before its hello message");
   const Hello& hello = *packet.hello;
   std::string fault = HelloFault(hello, me_, {node_});
   if (fault.empty() && state_ == State::kProving) {
@@ -166,7 +166,7 @@ void Outgoing::Nudge(const Hello& hello) {
   if (up() && hello.process == greetings_.listener.process) return;
   const bool is_news = places_.Receive(hello.place);
   if (up() && (is_news || AreApart(place(), hello.place)))
-    GiveUp("another process has taken its place");
+    GiveUp("another process has replaced it");
   DialSoon();
 }
 

@@ -180,7 +180,7 @@ absl::Status Segments::Read(SegmentNumber number, uint64_t offset, uint64_t leng
   } else if (const auto freed = freed_.find(number); freed != freed_.end()) {
     file = freed->second.file.get();
   }
-  if (file == nullptr) return Damage(number, offset, "the segment is gone");
+  if (file == nullptr) return Damage(number, offset, "the segment is missing");
   read_bytes_ += length;
   const absl::Status read = file->ReadAt(offset, length, out);
   return read.ok() ? read : WithFile(FileName(options_.prefix, kSegmentKind, number), read);

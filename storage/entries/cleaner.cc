@@ -112,7 +112,7 @@ absl::Status Cleaner::CopySome(uint64_t step) {
     ASSIGN_OR_RETURN(const std::optional<SegmentReader::Group> group, reader_->ReadGroup(offset_));
     if (!group.has_value()) return DamageError(segment.slot.name, offset_, reader_->why());
     if (group->header.segment != segment.number) {
-      return DamageError(segment.slot.name, offset_, "commit group is of another segment");
+      return DamageError(segment.slot.name, offset_, "commit group belongs to another segment");
     }
     RETURN_IF_ERROR(CopyGroup(*group));
     const uint64_t next = AlignGroup(group->header.end());
@@ -122,7 +122,8 @@ absl::Status Cleaner::CopySome(uint64_t step) {
   }
   if (offset_ < segment.end) return absl::OkStatus();
   if (directory_->usage().live_bytes(segment.number) > 0) {
-    return DamageError(segment.slot.name, kFirstGroupAt, "records that are still needed are gone");
+    return DamageError(segment.slot.name, kFirstGroupAt,
+                       "records that are still needed are missing");
   }
   FinishSegment();
   return absl::OkStatus();

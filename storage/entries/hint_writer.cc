@@ -16,7 +16,7 @@ constexpr uint64_t kReadPerByte = 2;
 // Read in one step, give or take a group.
 constexpr uint64_t kReadAtOnce = 64 << 10;
 
-absl::Status Unsound() { return absl::DataLossError("segment is not sound"); }
+absl::Status Unsound() { return absl::DataLossError("segment is damaged"); }
 
 }  // namespace
 

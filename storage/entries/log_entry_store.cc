@@ -60,7 +60,7 @@ absl::Status CheckNothingIsGone(const Directory& directory, const RecoveredLog& 
   const uint64_t oldest = log.segments.empty() ? 1 : log.segments.front().number.value();
   const SegmentNumber first_used = directory.usage().first_live();
   if (first_used == SegmentNumber() || first_used.value() >= oldest) return absl::OkStatus();
-  return absl::DataLossError("segment " + ToString(first_used) + " is gone but still needed");
+  return absl::DataLossError("segment " + ToString(first_used) + " is missing but still needed");
 }
 
 // What rests on a segment that could not be found is not there.
@@ -145,9 +145,8 @@ absl::StatusOr<std::unique_ptr<LogEntryStore>> LogEntryStore::Recover(Disk* disk
   if (memory.ok() && memory->number < named && !PLANTED_BUG(kOldMemoryBelieved)) {
     SOMETIMES(kMemoryWasOlder);
     memory = absl::DataLossError(
-        "memory: " +
-        std::string(memory->number == MemoryNumber() ? "is missing" : "is an old one") +
-        ": the log knows of a newer one");
+        "memory: " + std::string(memory->number == MemoryNumber() ? "is missing" : "is stale") +
+        ": the log refers to a newer one");
     if (!options.repair) return memory.status();
     found = memory.status();
   }

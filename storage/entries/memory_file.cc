@@ -80,7 +80,7 @@ std::string EncodeMemory(const StoredMemory& memory) {
 
 absl::StatusOr<StoredMemory> DecodeMemory(std::string_view bytes) {
   if (bytes.size() < kChecked || bytes.substr(0, kMagic.size()) != kMagic) {
-    return Damaged("is no memory file");
+    return Damaged("is not a memory file");
   }
   RETURN_IF_ERROR(CheckFormat(kName, bytes));
   const std::string_view checked = bytes.substr(kChecked);

@@ -10,7 +10,7 @@ namespace paxosstore::storage {
 namespace {
 
 absl::Status OtherObject(std::string_view object) {
-  return absl::DataLossError("record is not of object " + std::string(object));
+  return absl::DataLossError("record does not belong to object " + std::string(object));
 }
 
 absl::Status NotInside(EntryId entry) {

@@ -34,7 +34,7 @@ class Walk {
         more = Take(*group);
       } else {
         const std::string why =
-            group.has_value() ? "commit group does not follow on the one before" : reader_.why();
+            group.has_value() ? "commit group does not follow the previous one" : reader_.why();
         ASSIGN_OR_RETURN(more, StepOver(why));
       }
       if (!more) break;

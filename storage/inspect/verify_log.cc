@@ -79,7 +79,7 @@ absl::StatusOr<LogReport> ReadSegment(Disk* disk, const std::string& name) {
   ASSIGN_OR_RETURN(const LogFile file, ReadLogFile(disk, name));
   if (!file.mark.has_value()) {
     if (!storage::ParseSlotName(name).has_value()) {
-      return absl::InvalidArgumentError(name + ": is no segment of a log");
+      return absl::InvalidArgumentError(name + ": is not a log segment");
     }
     report.damages.push_back({name, 0, storage::kHeaderBytes, "slot header is damaged", {}});
     return report;

@@ -30,7 +30,7 @@ absl::StatusOr<ChainReader::Stop> ChainReader::ReadSegment(const Slot& slot,
       stop.why = reader.why();
     } else if (!Follows(group->header, header.segment, limit)) {
       SOMETIMES(kStaleGroupCut);
-      stop.why = "commit group does not follow on the one before";
+      stop.why = "commit group does not follow the previous one";
     } else {
       RETURN_IF_ERROR(Accept(slot, *group));
       stop.offset = AlignGroup(group->header.end());
@@ -90,8 +90,7 @@ absl::Status ChainReader::Replay(const Slot& slot, const SegmentReader::Group& g
     return DamageError(slot.name, record->location.offset, std::string(replayed.message()));
   }
   if ((records != header.records || !cursor.AtEnd()) && !PLANTED_BUG(kTornTailAccepted)) {
-    return DamageError(slot.name, header.offset,
-                       "commit group does not hold the records it counts");
+    return DamageError(slot.name, header.offset, "commit group has the wrong number of records");
   }
   return absl::OkStatus();
 }

@@ -35,8 +35,8 @@ constexpr Kind kTable = {"lsm table", "\x89PXLSMT\n", 48, 1, 1};
 absl::Status Unknown(std::string_view name, const Kind& kind, uint32_t version) {
   return absl::FailedPreconditionError(
       std::string(name) + ": is a " + std::string(kind.what) + " of format " +
-      std::to_string(version) + ", and this program reads " + std::to_string(kind.version) +
-      ": start the program that has written it; nothing has been changed");
+      std::to_string(version) + ", and this version reads " + std::to_string(kind.version) +
+      ": start the version that wrote it; nothing has been changed");
 }
 
 // At the end of a sorted table: the checksum, ..., the version, the magic.

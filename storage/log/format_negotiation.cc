@@ -16,7 +16,7 @@ uint32_t FormatThatAllRead(uint32_t reads_upto, const AnnouncedFormats& others) 
 absl::Status CheckMayFollow(uint32_t reads_upto, uint32_t format) {
   if (format <= reads_upto) return absl::OkStatus();
   return absl::FailedPreconditionError("another node has sent data of format " +
-                                       std::to_string(format) + ", which this program cannot read");
+                                       std::to_string(format) + ", which this version cannot read");
 }
 
 }  // namespace paxosstore::storage

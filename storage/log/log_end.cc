@@ -36,7 +36,7 @@ absl::Status CheckLogEnd(Disk* disk, const LogEnd& end, const RecoveredLog& foun
     }
     if (!file.ok()) return WithFile(name, file.status());
     ASSIGN_OR_RETURN(const uint64_t bytes, (*file)->Size());
-    if (bytes < listed.bytes) return DamageError(name, bytes, "the file was longer");
+    if (bytes < listed.bytes) return DamageError(name, bytes, "the file is truncated");
   }
   if (found.last >= end.upto) return absl::OkStatus();
   const std::string what = "the log ends at record " + ToString(found.last) + ", and record " +

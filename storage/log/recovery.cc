@@ -113,7 +113,7 @@ absl::Status Recovery::FindChain() {
   const FoundSlot& last = chain_.rbegin()->second;
   floor_ = last.header->oldest;
   if (floor_ == SegmentNumber() || floor_ > newest()) {
-    return DamageError(last.slot.name, kSegmentHeaderAt, "segment header contradicts itself");
+    return DamageError(last.slot.name, kSegmentHeaderAt, "segment header is inconsistent");
   }
   PutFreedAside(floor_);
   floor_ = std::max(floor_, whole_from_);
@@ -235,7 +235,8 @@ absl::Status Recovery::LookAgain() {
   if (!group.has_value() || !chain_reader_.Follows(group->header, number, std::nullopt)) {
     return absl::OkStatus();
   }
-  return DamageError(last.slot.name, end_.offset, "two readings of one place differ");
+  return DamageError(last.slot.name, end_.offset,
+                     "two reads of the same offset returned different data");
 }
 
 RecoveredLog Recovery::Result() {

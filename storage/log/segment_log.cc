@@ -88,7 +88,7 @@ absl::Status SegmentLog::RewriteUnattested() {
       segment.slot.file->ReadAt(unattested_from_, segment.end - unattested_from_, &bytes));
   const bool may_differ = PLANTED_BUG(kTornTailAccepted) || PLANTED_BUG(kStaleGroupAccepted);
   if (!may_differ && !AreWholeGroups(bytes, unattested_from_, segment.number, mark_)) {
-    return absl::DataLossError("two readings of the end of the log differ");
+    return absl::DataLossError("two reads of the end of the log returned different data");
   }
   return segment.slot.file->WriteAt(unattested_from_, bytes);
 }

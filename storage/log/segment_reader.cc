@@ -62,11 +62,11 @@ std::optional<SegmentReader::Group> SegmentReader::Reject(std::string why) {
 absl::StatusOr<std::optional<SegmentReader::Group>> SegmentReader::ReadGroup(uint64_t offset) {
   ASSIGN_OR_RETURN(std::string_view bytes, Bytes(offset, kHeaderBytes));
   const std::optional<GroupHeader> header = HeaderAt(bytes, offset);
-  if (!header.has_value()) return Reject("no sound commit group header");
+  if (!header.has_value()) return Reject("no valid commit group header");
   if (header->end() > slot_->bytes) return Reject("commit group runs past the end of the file");
   ASSIGN_OR_RETURN(bytes, Bytes(offset, uint64_t{kHeaderBytes} + header->payload_length));
   const std::string_view payload = bytes.substr(std::min<size_t>(kHeaderBytes, bytes.size()));
-  if (payload.size() != header->payload_length) return Reject("commit group is cut short");
+  if (payload.size() != header->payload_length) return Reject("commit group is truncated");
   if (Crc32c(payload) != header->payload_crc && !PLANTED_BUG(kTornTailAccepted)) {
     SOMETIMES(kTornGroupCut);
     return Reject("commit group checksum mismatch");

@@ -25,7 +25,7 @@ absl::Status CheckSlotHeader(const Slot& slot, const std::optional<SlotHeader>& 
     return DamageError(slot.name, kSlotHeaderAt, "slot header is damaged");
   }
   if (header->slot == slot.number) return absl::OkStatus();
-  return DamageError(slot.name, kSlotHeaderAt, "slot header is that of " + SlotName(header->slot));
+  return DamageError(slot.name, kSlotHeaderAt, "slot header belongs to " + SlotName(header->slot));
 }
 
 // Nothing here tells which of them is this replica's. The entries of a stranger would pass for
@@ -36,7 +36,7 @@ absl::Status CheckOneLog(const std::map<uint64_t, std::vector<std::string>>& nam
   for (const auto& [mark, names] : names_by_mark) logs.insert(absl::StrJoin(names, ", "));
   return absl::FailedPreconditionError(
       "these files belong to different logs: (" + absl::StrJoin(logs, ") and (") +
-      "). Move those that came from another folder away, or all of them");
+      "). Move away the files that came from another directory, or all of them");
 }
 
 }  // namespace

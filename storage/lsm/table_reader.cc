@@ -118,7 +118,7 @@ size_t TableReader::FindBlock(std::string_view key) const {
 
 absl::StatusOr<std::shared_ptr<const Block>> TableReader::ReadBlock(size_t i) const {
   const IndexEntry& entry = index_[i];
-  if (entry.gap) return Damage(i, "no sound block");
+  if (entry.gap) return Damage(i, "no valid block");
   for (int attempt = 0; attempt < kReadAttempts; ++attempt) {
     const absl::StatusOr<std::string> read = ReadOnce(entry.offset, entry.length);
     if (!read.ok()) continue;

@@ -156,7 +156,7 @@ absl::StatusOr<StorageEngine::Changes> MainDeltaEngine::ReadChanges(std::string_
   const Table& table = Existing(object);
   const TableView view(table.main, table.Layers());
   if (since != EntryId() && since < table.history.since()) {
-    return absl::FailedPreconditionError(absl::StrCat("what was deleted is known since entry ",
+    return absl::FailedPreconditionError(absl::StrCat("deletions are known since entry ",
                                                       table.history.since().value(), ", not since ",
                                                       since.value()));
   }

@@ -111,7 +111,7 @@ class Backups(unittest.TestCase):
         reads = [*commands(READS), ("GET", ""), ("GET", "long"), ("LRANGE", "large", 0, -1)]
         before = self.nodes.ask(1, *reads)
         checksum = self.ctl("backup", self.address(1), self.file).stdout.split()[-1]
-        self.assertIn("exists already", self.ctl("backup", self.address(1), self.file, code=2).stderr)
+        self.assertIn("already exists", self.ctl("backup", self.address(1), self.file, code=2).stderr)
         self.start_empty_cluster()
         for _ in range(2):  # the second restore replaces the keys
             self.assertIn(checksum, self.ctl("restore", self.address(2), self.file).stdout)

@@ -76,7 +76,7 @@ TEST_F(DirectoryFormatTest, NothingIsWrittenInAFormatThatIsNotDurable) {
   std::filesystem::create_directory(folder_ + "/IDENTITY.new");  // in the way
   format.Follow(all, Instant());
   EXPECT_EQ(format.now(), storage::kOldestWrittenDataFormat);
-  EXPECT_THAT(lines_.str(), HasSubstr("the data folder keeps format"));
+  EXPECT_THAT(lines_.str(), HasSubstr("cannot upgrade the data directory"));
   std::filesystem::remove(folder_ + "/IDENTITY.new");
   format.Follow(all, Instant() + Seconds(1));
   EXPECT_EQ(format.now(), storage::kOldestWrittenDataFormat)

@@ -78,8 +78,8 @@ class Members(MachinesTest):
             peer_port, resp_port = self.nodes.ports(node)
             blank = self.nodes.ask(node, ("CLUSTER", "PREPARE", 0))[0]
             step = ("CLUSTER", "CHANGE", 0, node - 4, "add", node, "127.0.0.1", peer_port, resp_port, "", blank)
-            self.wait_until(lambda: "not agreed on it yet" in str(self.nodes.try_once(1, step)))
-            self.wait_until(lambda: "ask for it again" in self.run_ctl("cluster", "status", self.nodes.address(1)).stdout)
+            self.wait_until(lambda: "not agreed on the change yet" in str(self.nodes.try_once(1, step)))
+            self.wait_until(lambda: "run its command again" in self.run_ctl("cluster", "status", self.nodes.address(1)).stdout)
 
         add_to_first_shard(4)
         self.ctl("cluster", "add", self.nodes.address(2), self.nodes.address(4))
@@ -90,8 +90,8 @@ class Members(MachinesTest):
 
     def test_a_node_that_one_shard_has_removed_goes_on_for_the_others(self):
         self.add(4)
-        self.wait_until(lambda: "not agreed on it yet" in str(self.nodes.try_once(1, ("CLUSTER", "CHANGE", 0, 1, "remove", 4))))
-        self.wait_until(lambda: "ask for it again" in self.run_ctl("cluster", "status", self.nodes.address(1)).stdout)
+        self.wait_until(lambda: "not agreed on the change yet" in str(self.nodes.try_once(1, ("CLUSTER", "CHANGE", 0, 1, "remove", 4))))
+        self.wait_until(lambda: "run its command again" in self.run_ctl("cluster", "status", self.nodes.address(1)).stdout)
         self.nodes.kill(4)
         self.files("replace", 5, node=4)
         for _ in range(2):  # on an empty disk, and on its own
@@ -178,9 +178,9 @@ class Members(MachinesTest):
         node = self.enterContext(socketserver.TCPServer(("127.0.0.1", self.nodes.ports(4)[1]), Replay))
         threading.Thread(target=node.serve_forever, daemon=True).start()
         self.addCleanup(node.shutdown)
-        self.assertIn("has not heard yet", self.ctl("health", self.nodes.config(1), code=1))
+        self.assertIn("has not received its slot assignment", self.ctl("health", self.nodes.config(1), code=1))
         answers.update(older)  # a program that does not tell in INFO what it holds
-        self.assertIn("has not heard yet", self.ctl("health", self.nodes.config(1), code=1))
+        self.assertIn("has not received its slot assignment", self.ctl("health", self.nodes.config(1), code=1))
 
     def test_a_replaced_machine_that_boots_again_does_not_push_out_the_new_one(self):
         self.nodes.kill(2)
@@ -189,10 +189,10 @@ class Members(MachinesTest):
         self.check_hashes(5)
         self.nodes.await_down(5)
         self.nodes.start(2)
-        self.wait_until(lambda: "one of them has to be stopped" in self.nodes.log(2))
+        self.wait_until(lambda: "stop one of them" in self.nodes.log(2))
         self.nodes.ask(5, ("SET", "a", 1), ("SET", "b", 1))
         self.assertIsInstance(self.nodes.try_once(2, ("GET", "a"))[0], resp.RespError)
-        self.assertNotIn("one of them has to be stopped", self.nodes.log(5))
+        self.assertNotIn("stop one of them", self.nodes.log(5))
         self.nodes.kill(2)
         self.nodes.ask(5, ("SET", "a", 2), ("SET", "b", 2))
 
@@ -207,7 +207,7 @@ class Members(MachinesTest):
 
     def boot_old_node_2(self):
         self.nodes.start(2)
-        self.wait_until(lambda: "one of them has to be stopped" in self.nodes.log(2))
+        self.wait_until(lambda: "stop one of them" in self.nodes.log(2))
 
     def test_health_names_a_replaced_machine_that_runs(self):
         self.replace_node_2()
@@ -226,7 +226,7 @@ class Members(MachinesTest):
         self.boot_old_node_2()
         self.nodes.start(3)  # its file names the old machine
         self.wait_until(
-            lambda: "the data folder is an old one" in self.nodes.log(2) or "shards_incomplete:0" in self.nodes.ask(3, ("INFO",))[0]
+            lambda: "the data directory is stale" in self.nodes.log(2) or "shards_incomplete:0" in self.nodes.ask(3, ("INFO",))[0]
         )
         self.nodes.ask(5, ("SET", "j", "new"))
         self.nodes.stop(1)
@@ -270,15 +270,15 @@ class Members(MachinesTest):
 
     def test_mistakes_are_refused(self):
         self.assertIn("fewer than three", self.remove(3, asked=1, code=2))
-        self.assertIn("is a member", self.files("join", 4, node=2, code=2))
-        self.assertIn("expected host:port", self.ctl("cluster", "status", "nowhere", code=2))
+        self.assertIn("is already a member", self.files("join", 4, node=2, code=2))
+        self.assertIn("as host:port", self.ctl("cluster", "status", "nowhere", code=2))
         self.join(4)
         self.assertEqual(self.nodes.ask(4, ("HLEN", "h0")), [FIELDS], "it passes requests on")
-        self.assertIn("holds nothing", self.remove(4, asked=1, code=2))
+        self.assertIn("holds no slots", self.remove(4, asked=1, code=2))
         for step in (("CHANGE", 0, 0, "add", 4, "a b", 1, 1, "", 2), ("CHANGE", 0, 0, "swap", 2), ("PREPARE", SHARDS), ("STEPBACK", -1)):
             self.assertRegex(str(self.nodes.try_once(1, ("CLUSTER", *step))[0]), "^ERR")
         self.token.write_text(self.token.read_text("utf-8")[:-9], "utf-8")
-        self.assertIn("cut off", self.files("join", 5, node=5, code=2))
+        self.assertIn("truncated", self.files("join", 5, node=5, code=2))
 
 
 if __name__ == "__main__":

@@ -82,7 +82,7 @@ class Moves(MachinesTest):
             self.join(node, zone=zone)
         add = ["cluster", "add", *map(self.nodes.address, (1, 7, 8, 9))]
         with subprocess.Popen([self.paxosctl, *add], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as first:
-            self.wait_until(lambda: "the members are those of" in self.nodes.log(7))
+            self.wait_until(lambda: "the membership is now" in self.nodes.log(7))
             first.kill()
         self.wait_until(lambda: self.run_ctl(*add).returncode == 0)
         self.wait_until(lambda: sum(self.keys_at(*range(1, 10))) == 3 * KEYS)
@@ -100,12 +100,12 @@ class Moves(MachinesTest):
         for node, zone in zip((4, 5, 6), "abc"):
             self.join(node, zone=f"us/{zone}")
         abroad = list(map(self.nodes.address, (4, 5, 6)))
-        self.assertIn("would hold nothing", self.cluster("add", *abroad, code=2))
+        self.assertIn("would hold no slots", self.cluster("add", *abroad, code=2))
         self.assertIn("within 0-16383", self.cluster("move-slots", *abroad, "--slots", "9-16384", code=2))
         self.assertIn("slots 9000: nodes 1,2,3 -> 4,5,6", self.cluster("move-slots", *abroad, "--slots", 9000, "--dry-run"))
         self.assertEqual(self.holders(1, 9000), {1, 2, 3})
         self.cluster("move-slots", *abroad, "--slots", "8192-16383")
-        self.assertIn("where they belong already", self.cluster("rebalance"))
+        self.assertIn("No slots need to move", self.cluster("rebalance"))
         self.wait_until(lambda: self.holders(1, 9000) == {4, 5, 6} and self.holders(4, 0) == {1, 2, 3})
         self.check_keys(1)
         # Each region serves its own slots without the other one: those of "b" are 3300, of "c" 7365, of "a" 15495.
@@ -115,7 +115,7 @@ class Moves(MachinesTest):
         self.nodes.kill(4, 5, 6)
         self.nodes.ask(1, ("SET", "b", "eu"))
         self.assertIn("CLUSTERDOWN", str(self.nodes.try_once(1, ("GET", "a"))))
-        self.wait_until(lambda: "does not reach a majority" in str(self.nodes.try_once(1, ("GET", "a"))))
+        self.wait_until(lambda: "cannot reach a quorum" in str(self.nodes.try_once(1, ("GET", "a"))))
         self.assertEqual(self.nodes.ask(1, ("MGET", "b", "c"), ("WATCH", "b")), [["eu", None], "OK"])
         self.nodes.start(4, 5, 6)
         self.cluster("move-slots", 1, 2, 3, "--groups", 1)
@@ -148,7 +148,7 @@ class Moves(MachinesTest):
         self.nodes.kill(1, 4)
         shutil.rmtree(self.nodes.data(4))
         self.nodes.start(4)  # It cannot rejoin without node 1, which keeps the configuration.
-        self.wait_until(lambda: "before it has heard from node 1" in health().stdout)
+        self.wait_until(lambda: "until it has heard from node 1" in health().stdout)
         remove = ("cluster", "remove", self.nodes.address(2), 1, "--timeout", 2)
         self.wait_until(lambda: "node 4" in self.run_ctl(*remove).stderr)
         self.assertEqual(self.holders(2, 0), {1, 2, 3})
@@ -166,7 +166,7 @@ class Moves(MachinesTest):
         file.write_text(file.read_text("utf-8").replace("consensus {", "consensus { inventory_rate: 1"), "utf-8")
         self.nodes.start(4)
         move = ("cluster", "move-slots", self.nodes.address(2), self.nodes.address(4), "--slots", "0-8191", "--timeout", 1)
-        self.wait_until(lambda: "node 4 has taken over" in self.run_ctl(*move).stderr)
+        self.wait_until(lambda: "node 4 has transferred" in self.run_ctl(*move).stderr)
         for zone, asked in (((1, 4), 2), ((2,), 4)):
             self.nodes.kill(*zone)
             self.check_keys(asked)
@@ -180,7 +180,7 @@ class Moves(MachinesTest):
     def test_a_node_that_holds_nothing_follows_machines_that_are_replaced(self):
         self.begin("", "abc")
         self.join(4, zone="a")
-        self.wait_until(lambda: re.search(r"\n *4 +a .* holds nothing", self.run_ctl("cluster", "status", self.nodes.address(1)).stdout))
+        self.wait_until(lambda: re.search(r"\n *4 +a .* holds no slots", self.run_ctl("cluster", "status", self.nodes.address(1)).stdout))
         for node, machine in ((1, 5), (2, 6)):
             self.nodes.kill(node)
             self.files("replace", machine, node=node, asked=3)
@@ -196,7 +196,7 @@ class Moves(MachinesTest):
         file = pathlib.Path(self.nodes.config(4))
         file.write_text(file.read_text("utf-8").replace("consensus {", "consensus { inventory_rate: 1"), "utf-8")
         self.nodes.start(4)
-        self.wait_until(lambda: "has taken over" in self.run_ctl("cluster", "add", *map(self.nodes.address, (1, 4)), "--timeout", 1).stderr)
+        self.wait_until(lambda: "transfer" in self.run_ctl("cluster", "add", *map(self.nodes.address, (1, 4)), "--timeout", 1).stderr)
         self.nodes.stop(4)
         done = self.run_ctl("export", "--allow-minority", self.nodes.data(4))
         self.assertEqual((done.returncode, "keys may be missing" in done.stderr), (1, True), done.stderr)
@@ -210,7 +210,7 @@ class Moves(MachinesTest):
         self.nodes.kill(2, 4)  # node 4 will wait for node 2
         shutil.rmtree(self.nodes.data(4))
         self.nodes.start(4)
-        self.wait_until(lambda: "before it has heard from node 2" in self.run_ctl("health", self.nodes.config(1)).stdout)
+        self.wait_until(lambda: "until it has heard from node 2" in self.run_ctl("health", self.nodes.config(1)).stdout)
         self.nodes.stop(1, 4)
         done = self.run_ctl("export", "--allow-minority", self.nodes.data(1), self.nodes.data(4))
         self.assertEqual((done.returncode, "keys may be missing" in done.stderr), (1, True), done.stderr)
@@ -222,7 +222,7 @@ class Moves(MachinesTest):
         file.write_text(file.read_text("utf-8").replace("consensus {", "consensus { inventory_rate: 1"), "utf-8")
         self.nodes.start(4)
         move = ("cluster", "move-slots", self.nodes.address(2), self.nodes.address(4), "--slots", "0-16383", "--timeout", 1)
-        self.wait_until(lambda: "node 4 has taken over" in self.run_ctl(*move).stderr)
+        self.wait_until(lambda: "node 4 has transferred" in self.run_ctl(*move).stderr)
         self.nodes.kill(4)
         self.assertIn("node 4 is down", self.run_ctl(*move[:3], 4, *move[4:-1], 3 * SLOWNESS).stderr)
         self.assertEqual(self.keys_at(1), [KEYS])
@@ -247,9 +247,9 @@ class Moves(MachinesTest):
         self.nodes.stop(1, 2, 3, 4, 5, 6)
         made = os.path.join(self.nodes.folder, "made")
         order = ("--cluster", "new", "--to", made, "--yes")
-        self.assertIn("--nodes: is needed", self.ctl("recover", *map(self.nodes.data, (1, 4)), *order, code=2))
+        self.assertIn("--nodes: is required", self.ctl("recover", *map(self.nodes.data, (1, 4)), *order, code=2))
         self.assertIn("other nodes hold slots", self.ctl("recover", *map(self.nodes.data, (1, 2)), *order, code=2))
-        self.assertIn("Nothing is lost", self.ctl("recover", *map(self.nodes.data, (1, 4, 2, 5)), *order, "--nodes", "1,2,3"))
+        self.assertIn("No acknowledged write is lost", self.ctl("recover", *map(self.nodes.data, (1, 4, 2, 5)), *order, "--nodes", "1,2,3"))
         self.nodes.zones = "abc"
         self.nodes.configure("new")
         for node in (1, 2, 3):
@@ -271,7 +271,7 @@ class Moves(MachinesTest):
         self.assertIn("not a majority", self.ctl("export", *map(self.nodes.data, (1, 2, 5)), code=2))
         self.assertEqual(self.ctl("export", *map(self.nodes.data, (1, 2, 4, 5))).count("HSET"), KEYS)
         order = ("--cluster", "new", "--to", os.path.join(self.nodes.folder, "made"), "--yes", "--nodes", "1,2,3")
-        self.assertIn("is lost for good", self.ctl("recover", old, *map(self.nodes.data, (1, 2, 5)), *order, code=1))
+        self.assertIn("are lost permanently", self.ctl("recover", old, *map(self.nodes.data, (1, 2, 5)), *order, code=1))
 
     def test_a_move_right_after_the_founding_does_not_split_the_cluster(self):
         def bootstrap_id(node):

@@ -70,7 +70,8 @@ TEST(NodeErrorsTest, AFolderOfAnotherNodeOrAnotherSetOfMembersIsNotOpened) {
   for (uint32_t node = 1; node <= 3; ++node) cluster.Kill(node);
   NodeProcess other({"--config", cluster.config_file(1), "--node", "2"});
   EXPECT_EQ(other.Wait(), 1);
-  EXPECT_THAT(other.log(), HasSubstr("data-1/IDENTITY: the folder is that of node 1 of cluster"));
+  EXPECT_THAT(other.log(),
+              HasSubstr("data-1/IDENTITY: the data directory belongs to node 1 of cluster"));
   EXPECT_THAT(other.log(), HasSubstr("the configuration says node 2 of cluster 'test'"));
   const std::string identity = cluster.data_dir(1) + "/IDENTITY";
   std::filesystem::rename(identity, identity + ".away");
@@ -81,8 +82,9 @@ TEST(NodeErrorsTest, AFolderOfAnotherNodeOrAnotherSetOfMembersIsNotOpened) {
   std::ofstream(identity) << "node 1 of clusuer 'test', members 1 2 3, shards 1, format 6\n";
   NodeProcess rotten({"--config", cluster.config_file(1)});
   EXPECT_EQ(rotten.Wait(), 1);
-  EXPECT_THAT(rotten.log(), HasSubstr("is damaged. If this is the folder of the configured node"));
-  const std::string told = rotten.log().substr(rotten.log().find("into it: ") + 9);
+  EXPECT_THAT(rotten.log(),
+              HasSubstr("is damaged. If this is the data directory of the configured node"));
+  const std::string told = rotten.log().substr(rotten.log().find("into the file: ") + 15);
   std::ofstream(identity) << told.substr(0, told.find('\n') + 1);
   cluster.StartAll();
   EXPECT_EQ(cluster.Client(2)->Call({"GET", "k"}), Reply::Bulk("v"));
@@ -122,7 +124,7 @@ TEST(NodeErrorsTest, ADamagedSegmentIsMendedFromTheOtherNodes) {
   ASSERT_TRUE(damaged);
   cluster.Start(1);
   ASSERT_TRUE(cluster.WaitReady(1));
-  EXPECT_THAT(cluster.process(1).log(), HasSubstr("has lost something"));
+  EXPECT_THAT(cluster.process(1).log(), HasSubstr("has lost data"));
   ExpectAll(cluster, 1);
 }
 

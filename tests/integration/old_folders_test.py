@@ -77,8 +77,8 @@ class OldFolders(unittest.TestCase):
         self.unpack("d546ae4")
         for number in (1, 2, 3):
             said = self.refused(number)
-            self.assertIn(f"/d{number}/shard-0: log-000001: is a log segment of format 2, and this program reads 3", said)
-            self.assertIn("start the program that has written it", said)
+            self.assertIn(f"/d{number}/shard-0: log-000001: is a log segment of format 2, and this version reads 3", said)
+            self.assertIn("start the version that wrote it", said)
 
     def test_the_last_format_is_read_and_no_older_program_may_open_it_any_more(self):
         self.unpack("5821e22")
@@ -97,7 +97,7 @@ class OldFolders(unittest.TestCase):
         self.assertEqual(self.identity(1), old.replace("\n", ", format 13\n"))
         self.assertIn("had format 3, which this program reads but does not write: it has format 6 now", self.nodes.log(1))
         self.set_format(1, "format 13", "format 14")
-        self.assertIn("is of data format 14, and this program reads 3 to 13", self.refused(1))
+        self.assertIn("has data format 14, and this version reads 3 to 13", self.refused(1))
 
     def test_a_node_says_which_formats_it_has(self):
         said = subprocess.run([self.binary, "--version"], capture_output=True, text=True, check=True).stdout

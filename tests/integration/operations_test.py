@@ -124,7 +124,7 @@ class Operations(unittest.TestCase):
         self.check(3)
         self.nodes.ask(2, ("SET", "new", "v"))
         time.sleep(HEARD)
-        self.assertRegex(self.nodes.log(3), "[0-9]+ objects were missing here or behind")
+        self.assertRegex(self.nodes.log(3), "[0-9]+ objects were missing or stale")
 
     def test_an_old_folder_is_not_believed(self):
         self.nodes.start(1, 2, 3)
@@ -140,7 +140,7 @@ class Operations(unittest.TestCase):
         shutil.copytree(self.nodes.data("-backup"), self.nodes.data(2))
         self.nodes.start(2)
         self.health(MAY_TAKE_ONE_DOWN)
-        self.assertIn("the data folder is an old one", self.nodes.log(2))
+        self.assertIn("the data directory is stale", self.nodes.log(2))
         self.nodes.stop(3)
         self.check(2)
         self.check(2, "later-")
@@ -178,7 +178,7 @@ class Operations(unittest.TestCase):
         self.nodes.start(1, 3)  # neither knows what has been acknowledged since node 3 went
         time.sleep(HEARD)
         # A slow build gets so much time that node 3 does not even try any more.
-        refusal = "no majority answered" if SLOWNESS == 1 else "does not reach a majority"
+        refusal = "no majority answered" if SLOWNESS == 1 else "cannot reach a quorum"
         self.assertIn(refusal, str(self.nodes.try_once(3, ("SET", "key1", "y"))[0]))
         self.nodes.start(2)
         self.health(MAY_TAKE_ONE_DOWN)
@@ -230,7 +230,7 @@ class Operations(unittest.TestCase):
         time.sleep(HEARD)
         self.assertIn("not done", str(self.nodes.try_once(2, ("SET", "key1", "x"))[0]))
         self.nodes.kill(1, 2, 3)
-        self.assertIn("here is the whole data of 1 of them", self.recover(2))
+        self.assertIn("the directories hold the complete data of 1 of them", self.recover(2))
         self.nodes.start(1, 2, 3)
         self.check(1)
         self.health(MAY_TAKE_ONE_DOWN)
@@ -241,7 +241,7 @@ class Operations(unittest.TestCase):
         shutil.copytree(self.nodes.data("-old"), self.nodes.data(3))
         self.nodes.start(3)
         self.assertEqual(self.nodes.running.pop(3).wait(TIMEOUT), 1)
-        self.assertIn("the folder is that of node 3 of cluster 'shop'", self.nodes.log(3))
+        self.assertIn("the data directory belongs to node 3 of cluster 'shop'", self.nodes.log(3))
 
     def test_recover_says_beforehand_that_elements_are_in_none_of_the_folders(self):
         for number in self.nodes.numbers:
@@ -262,8 +262,8 @@ class Operations(unittest.TestCase):
         self.nodes.stop(1, 2, 3)
         said = self.ctl("recover", self.nodes.data(2), self.nodes.data(3), "--cluster", "new", "--to", self.nodes.data(9),
                         stdin=subprocess.DEVNULL)
-        self.assertIn("1 objects are lost, or parts of them", said.stdout)
-        self.assertNotIn("Nothing is lost", said.stdout)
+        self.assertIn("1 objects are partly or completely lost", said.stdout)
+        self.assertNotIn("No acknowledged write is lost", said.stdout)
 
     def test_what_is_recovered_may_have_another_number_of_nodes(self):
         self.nodes.start(1, 2, 3)
@@ -305,7 +305,7 @@ class Operations(unittest.TestCase):
         said = self.ctl("export", "--allow-minority", self.nodes.data(1))
         self.assertEqual(said.returncode, 1, said.stderr)
         self.assertIn("is damaged", said.stderr)
-        self.assertIn("here is the whole data of 1 of them", self.recover(1, 2, damaged=True))
+        self.assertIn("the directories hold the complete data of 1 of them", self.recover(1, 2, damaged=True))
         self.nodes.start(1, 2, 3)
         self.assertEqual(set(self.nodes.ask(1, *[("GET", f"key{i}") for i in range(KEYS)])), {"newer"})
 
@@ -321,7 +321,7 @@ class Operations(unittest.TestCase):
         self.nodes.stop(3)
         said = self.ctl("export", "--allow-minority", self.nodes.data(3))
         self.assertEqual(said.returncode, 1, said.stderr)
-        self.assertIn("had not got everything back", said.stderr)
+        self.assertIn("had not finished recovering", said.stderr)
 
     def test_a_backup_that_may_be_wrong_is_not_called_done(self):
         self.nodes.start(1, 2, 3)
@@ -334,10 +334,10 @@ class Operations(unittest.TestCase):
         identity = pathlib.Path(self.nodes.data(2), "IDENTITY")
         identity.write_text(identity.read_text("utf-8").replace("shop", "club"), "utf-8")
         said = self.ctl("export", "--allow-minority", self.nodes.data(1), self.nodes.data(2))
-        self.assertEqual((said.returncode, "of another cluster" in said.stderr), (2, True), said.stderr)
+        self.assertEqual((said.returncode, "belongs to a different cluster" in said.stderr), (2, True), said.stderr)
         identity.unlink()
         said = self.ctl("export", "--allow-minority", self.nodes.data(2))
-        self.assertEqual((said.returncode, "whether all keys are here" in said.stderr), (1, True), said.stderr)
+        self.assertEqual((said.returncode, "that all keys are present" in said.stderr), (1, True), said.stderr)
 
     def test_backups_of_different_hours_become_one_cluster(self):
         self.nodes.start(1, 2, 3)
@@ -362,7 +362,7 @@ class Operations(unittest.TestCase):
         self.assertRegex(self.nodes.ask(1, ("INFO", "keyspace"))[0], r"keys=\d+,expires=1,")
         refused = self.ctl("export", "--allow-minority", self.nodes.data(3))
         self.assertEqual(refused.returncode, 2)
-        self.assertIn("a node runs here", refused.stderr)
+        self.assertIn("a running node is using this directory", refused.stderr)
         self.nodes.stop(3)
         commands = subprocess.run([self.paxosctl, "export", "--allow-minority", self.nodes.data(3)], capture_output=True, check=True)
         self.assertTrue(re.search(rb"\d+ objects, \d+ commands", commands.stderr), commands.stderr)

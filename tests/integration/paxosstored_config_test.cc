@@ -163,9 +163,9 @@ engines { rules { prefix: "user" engine: "main_delta" } rules { prefix: "user:s"
 TEST(ConfigTest, WrongEnginesAreToldWithTheirPlaceAndTheRightOnes) {
   const std::string at = "n.textproto:" + std::to_string(6) + ":";
   EXPECT_EQ(ErrorOf(kLeast + "\nengines { otherwise: \"rocks\" }"),
-            at + "11: engines.otherwise: \"rocks\" is none of bitcask, lsm, main_delta");
+            at + "11: engines.otherwise: \"rocks\" is not one of bitcask, lsm, main_delta");
   EXPECT_EQ(ErrorOf(kLeast + "\nengines { rules { prefix: \"a\" engine: \"LSM\" } }"),
-            at + "31: engines.rules[0].engine: \"LSM\" is none of bitcask, lsm, main_delta");
+            at + "31: engines.rules[0].engine: \"LSM\" is not one of bitcask, lsm, main_delta");
   EXPECT_EQ(ErrorOf(kLeast + "\nengines { rules { engine: \"lsm\" } }"),
             at + "11: engines.rules[0].prefix: is missing; for all other keys, set "
                  "engines.otherwise");
@@ -173,9 +173,9 @@ TEST(ConfigTest, WrongEnginesAreToldWithTheirPlaceAndTheRightOnes) {
             at + "11: engines.rules[0].engine: is missing");
   EXPECT_EQ(ErrorOf(kLeast + "\nengines { rules { prefix: \"a\" engine: \"lsm\" }\n"
                              "rules { prefix: \"a\" engine: \"bitcask\" } }"),
-            "n.textproto:7:9: engines.rules[1].prefix: there is a rule for it already");
+            "n.textproto:7:9: engines.rules[1].prefix: already has a rule");
   EXPECT_EQ(ErrorOf(kLeast + "\nengines { lsm { compression: \"gzip\" } }"),
-            at + "17: engines.lsm.compression: \"gzip\" is none of none, lz4, zstd");
+            at + "17: engines.lsm.compression: \"gzip\" is not one of none, lz4, zstd");
 }
 
 TEST(ConfigTest, CommandLineGoesBeforeTheFile) {
@@ -202,7 +202,7 @@ TEST(ConfigTest, WrongValuesNameTheFieldAndSayWhatIsAllowed) {
             at + "9: store.segment_size: \"64MB\" is not a size such as 4096, 64KiB or 1GiB");
   EXPECT_EQ(ErrorOf(kLeast + "\nshards: 1000"), at + "1: shards: 1000 is not between 1 and 64");
   EXPECT_EQ(ErrorOf(kLeast + "\nlog { level: \"loud\" }"),
-            at + "7: log.level: \"loud\" is none of debug, info, warn, error");
+            at + "7: log.level: \"loud\" is not one of debug, info, warn, error");
 }
 
 TEST(ConfigTest, ClustersThatCannotWorkAreRefused) {
@@ -213,7 +213,7 @@ TEST(ConfigTest, ClustersThatCannotWorkAreRefused) {
               HasSubstr("nodes: id 1 occurs twice"));
   EXPECT_THAT(ErrorOf("cluster: \"x\" data_dir: \"d\" self: 1 shards: 3\n"
                       "nodes { id: 1 host: \"a\" peer_port: 8001 resp_port: 8003 }"),
-              HasSubstr("node 1 uses a port of a that is used already"));
+              HasSubstr("node 1 uses a port of a that is already in use"));
   EXPECT_THAT(ErrorOf("cluster: \"x\" data_dir: \"d\" self: 1\nnodes { id: 1 host: \"a\" }"),
               HasSubstr("nodes[0].peer_port: is missing"));
 }
@@ -254,7 +254,7 @@ TEST(ConfigTest, ThreeNodesMayHaveAZoneEachAndSeveralGroups) {
   EXPECT_EQ(ParseConfig(SixNodes("abc") + "groups: 8 shards: 2", "n", std::nullopt)->AllShards(),
             16u);
   for (const std::string wrong : {"aab", "ab "})
-    EXPECT_THAT(ErrorOf(SixNodes(wrong)), HasSubstr("a `zone` of its own, or none"));
+    EXPECT_THAT(ErrorOf(SixNodes(wrong)), HasSubstr("a different `zone`, or none"));
 }
 
 TEST(ConfigTest, AllErrorsAreReportedAtOnce) {

@@ -125,7 +125,7 @@ class PlannedStops(MachinesTest):
         client.sendall(resp.encode(("LPOP", "q")) * 20)
         self.wait_until(lambda: self.nodes.ask(2, ("LLEN", "q")) == [0])
         self.nodes.running[1].terminate()
-        self.wait_until(lambda: "finishing what is under way" in self.nodes.log(1))
+        self.wait_until(lambda: "finishing the requests in progress" in self.nodes.log(1))
         return client
 
     def test_replies_wait_for_a_slow_client(self):

@@ -155,7 +155,7 @@ class PubSub(unittest.TestCase):
         self.assertEqual(self.receive(subscriber, 1), [])
         self.assertRaisesRegex(resp.RespError, "CLUSTERDOWN", other.call, "SUBSCRIBE", "news")
         self.assertIn("disconnected_subscribers:1", other.call("INFO", "stats"))
-        self.assertIn("disconnected 1 subscriber(s): this node does not reach a majority", self.nodes.log(1))
+        self.assertIn("disconnected 1 subscriber(s): this node cannot reach a quorum", self.nodes.log(1))
 
     def start_beside_older(self):
         """Node 1 has the older program."""

@@ -61,7 +61,7 @@ class Secret(unittest.TestCase):
         self.write(OLD)
         self.nodes.start(3)
         deadline = time.monotonic() + TIMEOUT
-        while "it has another secret" not in self.nodes.log(3):
+        while "it has a different secret" not in self.nodes.log(3):
             self.assertLess(time.monotonic(), deadline)
             time.sleep(0.05)
         self.assertIn("CLUSTERDOWN", str(self.nodes.try_once(3, ("GET", "step"))))
@@ -79,7 +79,7 @@ class Secret(unittest.TestCase):
 
     def test_a_bad_file_is_named(self):
         for text, mode, words in (("# ours\nhunter2\n", 0o600, ":2: a key has at least 32"), ("", 0o600, ": has no key"),
-                                  (OLD + NEW + OLD, 0o600, ":3: a third key"), (OLD, 0o644, ": is open to every user")):
+                                  (OLD + NEW + OLD, 0o600, ":3: more than two keys"), (OLD, 0o644, ": is accessible to all users")):
             self.write(text, mode)
             self.assertIn(f"{self.file}{words}", self.complaint())
         self.nodes.configure("test", 'peers { secret_file: "gone" }')

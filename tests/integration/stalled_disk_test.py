@@ -72,7 +72,7 @@ class StalledDisk(unittest.TestCase):
         for i in range(WRITES // 2):
             self.nodes.ask(1, ("SET", f"k{i % 20}", f"{i}{VALUE}"), ("HSET", "hash", i % 20, f"{i}{VALUE}"))
         self.assertLess(self.memory() - before, 5 * BACKLOG_MAX)
-        self.assertIn("its disk does not keep up", self.health().stdout)
+        self.assertIn("its disk is too slow", self.health().stdout)
         self.nodes.ask(1, ("SET", "k0", "last"), ("HSET", "hash", 0, "last"))
         self.stall_until(0)
         deadline = time.monotonic() + TIMEOUT

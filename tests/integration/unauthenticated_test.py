@@ -92,7 +92,7 @@ class Unauthenticated(unittest.TestCase):
             with socket.create_connection(("127.0.0.1", self.nodes.port + config.PEER_PORT_OFFSET), TIMEOUT) as stranger:
                 stranger.sendall(b"PSX1" + version.to_bytes(16, "little"))
                 stranger.recv(1000)
-        self.assertIn(self.nodes.log(1).count("has not said who it is"), range(1, 18 + int(2 * self.elapsed())))
+        self.assertIn(self.nodes.log(1).count("has not identified itself"), range(1, 18 + int(2 * self.elapsed())))
 
     def test_idle_connections_do_not_keep_users_out(self):
         user = self.log_in()

@@ -104,7 +104,7 @@ class Upgrade(unittest.TestCase):
         self.waits_for(1, "2,3")
         self.exchange(2, NEW)
         self.waits_for(1, "3")
-        self.assertIn(f"Node 2 keeps data format {OLD} until the program of node 3 reads {NEW}.\n", self.health().stdout)
+        self.assertIn(f"Node 2 keeps data format {OLD} until node 3 runs a version that reads {NEW}.\n", self.health().stdout)
         self.exchange(1, OLD)
         self.waits_for(2, "1,3")
         self.exchange(1, NEW)
@@ -129,7 +129,7 @@ class Upgrade(unittest.TestCase):
         before = self.files(2)
         self.start(2, OLD)
         self.assertEqual(self.nodes.running[2].wait(TIMEOUT), 1)
-        self.assertIn(f"is of data format {NEW}, and this program reads 3 to {OLD}: start the program that has written it; "
+        self.assertIn(f"has data format {NEW}, and this version reads 3 to {OLD}: start the version that wrote it; "
                       "nothing has been changed", self.nodes.log(2))
         self.assertEqual(self.files(2), before)
         self.start(2, NEW)

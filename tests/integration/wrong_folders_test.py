@@ -79,7 +79,7 @@ class WrongFolders(unittest.TestCase):
     def test_folders_of_two_foundings_are_not_merged(self):
         nodes, earlier = self.cluster("new"), self.cluster("old", times=5)
         done = subprocess.run([self.paxosctl, "export", nodes.data(1), earlier.data(3)], capture_output=True, text=True, check=False)
-        self.assertEqual((done.returncode, "is of another cluster" in done.stderr), (2, True), done.stdout)
+        self.assertEqual((done.returncode, "belongs to a different cluster" in done.stderr), (2, True), done.stdout)
 
     def test_folders_without_an_id_get_one_although_their_nodes_found_nothing(self):
         nodes = self.cluster("v")
@@ -99,7 +99,7 @@ class WrongFolders(unittest.TestCase):
             shutil.rmtree(self.shard(nodes, number))
         nodes.start(1, 2, 3)
         for number in nodes.numbers:
-            self.await_log(nodes, number, "recover-keys goes on without it")
+            self.await_log(nodes, number, "recover-keys to continue without it")
             nodes.ask(number, ("PING",))
         subprocess.run([self.paxosctl, "recover-keys", nodes.config(1), "--yes"], capture_output=True, check=True)
         self.assertEqual(nodes.ask(1, ("GET", "k")), [None])
@@ -108,7 +108,7 @@ class WrongFolders(unittest.TestCase):
         nodes = self.cluster("v")
         shutil.rmtree(self.shard(nodes, 3))
         shutil.copytree(self.shard(nodes, 1), self.shard(nodes, 3))
-        self.assert_refuses(nodes, 3, "the folder is that of shard 0 of node 1 of cluster 'shop'")
+        self.assert_refuses(nodes, 3, "the directory belongs to shard 0 of node 1 of cluster 'shop'")
 
     def test_a_file_of_another_log_is_refused(self):
         nodes, other = self.cluster("own"), self.cluster("foreign", times=5, name="other")

@@ -52,8 +52,8 @@ TEST_F(TransportTest, NodesNeedOneKeyInCommon) {
                         {{{"a", "b"}}, {{"b"}}, ""},
                         {{{"a"}, true}, {}, ""},
                         {{{"a"}, true}, {{"a"}}, ""},
-                        {{{"a"}}, {{"b"}}, "it has another secret"},
-                        {{{"a"}, true}, {{"b"}, true}, "it has another secret"},
+                        {{{"a"}}, {{"b"}}, "it has a different secret"},
+                        {{{"a"}, true}, {{"b"}, true}, "it has a different secret"},
                         {{{"a"}}, {}, "it has no secret"}};
   for (const Case& each : cases) {
     SCOPED_TRACE(&each - cases);
@@ -123,7 +123,7 @@ TEST_F(TransportTest, AnImpostorThatIsDialledIsToldNothing) {
   const std::string bytes =
       SaidAtOnce({overheard.listener, b.me.ToProof(Role::kListener, overheard)});
   boost::asio::write(socket, boost::asio::buffer(bytes));
-  ASSERT_TRUE(RunUntil(loop_, [&] { return a.Logged("it has another secret"); }));
+  ASSERT_TRUE(RunUntil(loop_, [&] { return a.Logged("it has a different secret"); }));
   EXPECT_EQ(a.network->stats().connects, 0u);
 }
 

@@ -188,9 +188,8 @@ TEST_F(ServerTest, OutcomesAreNeverToldAsNotDoneUnlessThatIsCertain) {
   backend_.quorum = false;
   const size_t before = backend_.objects.size();
   EXPECT_TRUE(Says(*wire, "GET a\r\nFLUSHALL\r\n",
-                   "-CLUSTERDOWN not done: this node does not reach a majority of the nodes at the "
-                   "moment\r\n-CLUSTERDOWN not done: this node does not reach a majority of the "
-                   "nodes at the moment\r\n"));
+                   "-CLUSTERDOWN not done: this node cannot reach a quorum\r\n"
+                   "-CLUSTERDOWN not done: this node cannot reach a quorum\r\n"));
   EXPECT_EQ(backend_.objects.size(), before);
 }
 

@@ -86,7 +86,7 @@ TEST_F(OverloadTest, NewcomersAreRefusedAndPipelinesAreFinished) {
   Wire& late = Sends("");
   EXPECT_TRUE(
       Says(late, "INCR n\r\n",
-           "-OVERLOADED not done: too many clients wait at this node; try again later\r\n"));
+           "-OVERLOADED not done: too many clients are waiting at this node; try again later\r\n"));
   while (!NextRound().empty()) continue;
   backend_.hold = false;
   EXPECT_TRUE(Says(late, "INCR n\r\n", ":1\r\n"));
@@ -99,7 +99,7 @@ TEST_F(OverloadTest, ARefusalKeepsItsPlaceAmongTheRepliesAndMayBeSkipped) {
   Sends("GET b\r\n");
   Wire& late = Sends("");
   const std::string refusal =
-      "-OVERLOADED not done: too many clients wait at this node; try again later\r\n";
+      "-OVERLOADED not done: too many clients are waiting at this node; try again later\r\n";
   EXPECT_TRUE(Says(late, "CLIENT REPLY SKIP\r\nINCR n\r\nPING\r\nINCR n\r\nPING\r\n",
                    "+PONG\r\n" + refusal + "+PONG\r\n"));
 }

@@ -132,7 +132,8 @@ TEST_F(UsersTest, OtherNodesOnlyBringMessages) {
   EXPECT_TRUE(Says(*wire, "AUTH (node) x\r\n", kWrong));
   EXPECT_TRUE(Says(*wire, "AUTH (node) " + same.node_password() + "\r\n", "+OK\r\n"));
   EXPECT_TRUE(Says(*wire, "CLUSTER DELIVER news hello\r\n", ":0\r\n"));
-  EXPECT_TRUE(Says(*wire, "GET k\r\n", "-NOPERM nodes only bring messages\r\n"));
+  EXPECT_TRUE(Says(*wire, "GET k\r\n",
+                   "-NOPERM a connection from another node may only deliver pub/sub messages\r\n"));
 }
 
 }  // namespace

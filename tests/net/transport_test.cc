@@ -164,7 +164,7 @@ TEST_F(TransportTest, TheSecondAddressOfANameIsTriedIfTheFirstIsSilent) {
   a.network->Start(a.me, {{NodeId(2), "both", port}});
   b.network->Start(b.me, {a.address()});
   EXPECT_TRUE(RunUntil(loop_, [&] { return a.network->peers_up() == 1; })) << a.lines.str();
-  EXPECT_TRUE(a.Logged("no answer in time"));
+  EXPECT_TRUE(a.Logged("timed out waiting for an answer"));
 }
 
 TEST_F(TransportTest, TwoProcessesOfOneNodeAreToldSo) {
@@ -175,7 +175,7 @@ TEST_F(TransportTest, TwoProcessesOfOneNodeAreToldSo) {
   other.Listen();
   other.network->Start(other.me, {a.address()});
   ASSERT_TRUE(RunUntil(loop_, [&] {
-    return one.Logged("another process says that it is node 2 too: one of them has to be stopped");
+    return one.Logged("another process claims to be node 2 too: stop one of them");
   })) << one.lines.str();
   EXPECT_EQ(other.network->peers_up(), 1u);
 }
@@ -281,7 +281,7 @@ TEST_F(TransportTest, DeadPeerIsNoticedByItsSilence) {
   accept();
   a.network->Start(a.me, {{NodeId(2), "127.0.0.1", stuck.local_endpoint().port()}});
   ASSERT_TRUE(RunUntil(loop_, [&] { return held.size() >= 2; }));
-  EXPECT_TRUE(a.Logged("nothing heard from it any more")) << a.lines.str();
+  EXPECT_TRUE(a.Logged("heartbeat timeout")) << a.lines.str();
   stuck.close();
 }
 
@@ -393,7 +393,7 @@ TEST_F(TransportTest, RandomKnockersAreToldOffAndLogged) {
   std::string bytes;
   writer.Take(&bytes);
   Answer(loop_, a.network->port(), bytes);
-  EXPECT_TRUE(a.Logged("it sent something before its hello")) << a.lines.str();
+  EXPECT_TRUE(a.Logged("it sent data before its hello")) << a.lines.str();
   EXPECT_TRUE(a.rounds.empty());
 }
 

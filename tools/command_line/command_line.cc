@@ -18,10 +18,10 @@ Number Parse(const std::string& name, const std::string& text, Number least, Num
   const char* end = text.data() + text.size();
   const auto [rest, error] = std::from_chars(text.data(), end, value);
   if (error == std::errc::invalid_argument || rest != end) {
-    Refuse(name, "'" + text + "' is no decimal number" + (least >= 0 ? " from 0 on" : ""));
+    Refuse(name, "'" + text + "' is not a decimal number" + (least >= 0 ? " >= 0" : ""));
   }
   if (error != std::errc() || !(value >= least && value <= most)) {
-    Refuse(name, text + " is not from " + CLI::detail::to_string(least) + " to " +
+    Refuse(name, text + " is not in the range " + CLI::detail::to_string(least) + " to " +
                      CLI::detail::to_string(most));
   }
   return value;

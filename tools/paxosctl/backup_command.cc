@@ -22,11 +22,11 @@ constexpr char kBackupFooter[] = R"(
   paxosctl backup 10.0.0.1:7001 monday.backup
   paxosctl restore 10.0.0.9:7001 monday.backup
 
-The backup holds every write that was acknowledged before it began. All keys of one {tag} are of one moment;
-different objects are of different moments. An object above 192 MiB that keeps changing is named and left out.
+The backup holds every write that was acknowledged before it began. All keys of one {tag} are read atomically;
+different objects are read at different times. An object above 192 MiB that keeps changing is reported and left out.
 If a node fails, another one is asked. A password is taken from REDISCLI_AUTH.
 
-Exit codes: 0 done, 1 done, but the objects that are named are missing, 2 failed, and no file was made.)";
+Exit codes: 0 done, 1 done, but the reported objects are missing, 2 failed, and no file was created.)";
 
 // The maximum number of attempts to read a large object. An attempt fails if the object changes
 // between two of its reads.
@@ -36,7 +36,7 @@ constexpr int kDumpTriesMax = 5;
 absl::StatusOr<Reply> AskForArray(StoreClient& store, const StoreClient::Words& command) {
   ASSIGN_OR_RETURN(Reply reply, store.Do(command));
   if (reply.items.size() < 2)
-    return absl::FailedPreconditionError("the node answers " + ToString(reply));
+    return absl::FailedPreconditionError("unexpected reply from the node: " + ToString(reply));
   return reply;
 }
 
@@ -84,9 +84,10 @@ absl::StatusOr<int> Backup(const BackupFlags& flags) {
       }
       if (object.missing) {
         code = kDamaged;
-        absl::FPrintF(stderr,
-                      "paxosctl: %s: is missing: it is too large for one read, and kept changing\n",
-                      Printable(object.name));
+        absl::FPrintF(
+            stderr,
+            "paxosctl: %s: is missing: it is too large for a single read, and kept changing\n",
+            Printable(object.name));
       }
       if (object.missing || !object.batches.empty()) RETURN_IF_ERROR(file->Add(object));
       if (!object.batches.empty()) ++objects;

@@ -8,10 +8,11 @@
 namespace paxosstore::admin {
 
 void AddBackupFlags(const Command& command, BackupFlags* flags) {
-  command.Text("ADDRESS", &flags->address, "host:port, where clients reach any node").Required();
+  command.Text("ADDRESS", &flags->address, "The client address of any node, as host:port")
+      .Required();
   command.Text("FILE", &flags->file, "The backup").Required();
   command.Number("--timeout", &flags->timeout_s,
-                 "Seconds to wait for one answer before another node is asked", 1, 86'400);
+                 "Seconds to wait for a reply before trying another node", 1, 86'400);
 }
 
 absl::StatusOr<StoreClientOptions> ClientOptionsFor(const BackupFlags& flags) {

@@ -88,7 +88,7 @@ int PrintStatus(const Survey& survey) {
   }
   for (const auto& [id, node] : survey.AskIdle()) {
     nodes.Add({ToString(id), node.zone.empty() ? "-" : node.zone, AddressOf(node), "0", "",
-               "holds nothing, and passes requests on"});
+               "holds no slots, and forwards requests"});
   }
   Table groups({"group", "nodes", "slots"});
   for (size_t i = 0; i < layout.parts.size(); ++i)
@@ -97,7 +97,9 @@ int PrintStatus(const Survey& survey) {
   absl::PrintF("%s%s", nodes.Text(), layout.parts.size() > 1 ? "\n" + groups.Text() : "");
   if (!layout.leaving.empty()) absl::PrintF("removed: %s\n", ListOf(layout.leaving));
   if (IsOnItsWay(survey, layout)) {
-    absl::PrintF("A change is under way, or was broken off: then ask for it again.\n");
+    absl::PrintF(
+        "A change is in progress or was interrupted. If it was interrupted, run its command "
+        "again.\n");
     return kUnfinished;
   }
   if (std::ranges::any_of(layout.parts, [](const auto& part) { return part.nodes.size() == 4; }))
@@ -111,7 +113,7 @@ absl::StatusOr<int> CarryOut(const ChangeOrder& order, const Layout& target, Sur
   for (const NodeId node : survey->Members()) {
     if (absl::IsUnimplemented((*survey)[node].view.status()))
       return absl::FailedPreconditionError("node " + ToString(node) +
-                                           " runs an older program: upgrade it first");
+                                           " runs an older version: upgrade it first");
   }
   bool moves = false;
   for (size_t shard = 0; shard < survey->shards().size(); shard += survey->Slices()) {
@@ -121,7 +123,7 @@ absl::StatusOr<int> CarryOut(const ChangeOrder& order, const Layout& target, Sur
       moves = true;
     }
   }
-  if (!moves) absl::PrintF("All slots are where they belong already.\n");
+  if (!moves) absl::PrintF("No slots need to move.\n");
   if (order.dry_run) return kSound;
   std::fflush(stdout);
   const auto has_initial_layout = [survey] {
@@ -133,8 +135,10 @@ absl::StatusOr<int> CarryOut(const ChangeOrder& order, const Layout& target, Sur
   PrintStatus(*survey);
   if (had_initial_layout && !has_initial_layout()) {
     absl::PrintF(
-        "Now put `joins: true` into the founders' files; no restart is needed.\n"
-        "Else they would found a new cluster if all of them were started with empty folders.\n");
+        "Now set `joins: true` in the configuration files of the initial members; no restart is "
+        "needed.\n"
+        "Otherwise they would bootstrap a new cluster if all were started with empty data "
+        "directories.\n");
   }
   return kSound;
 }
@@ -145,7 +149,7 @@ absl::StatusOr<NodeId> Meet(const std::string& word, Survey* survey) {
   if (uint32_t id = 0; absl::SimpleAtoi(word, &id)) {
     if (survey->Members().contains(NodeId(id))) return NodeId(id);
     return absl::FailedPreconditionError("node " + word +
-                                         " holds nothing: name it by its address, host:port");
+                                         " holds no slots: specify it by its address, host:port");
   }
   ASSIGN_OR_RETURN(const ClusterView view, ClusterView::At(word));
   const NodeConfig::Node node = view.Where(view.self());
@@ -153,18 +157,18 @@ absl::StatusOr<NodeId> Meet(const std::string& word, Survey* survey) {
   if (view.cluster() != survey->first().cluster() ||
       view.shards.size() != survey->shards().size() ||
       (is_member && AddressOf((*survey)[node.id].node) != AddressOf(node))) {
-    return absl::FailedPreconditionError(word +
-                                         ": is of another cluster, or another member has its id");
+    return absl::FailedPreconditionError(
+        word + ": belongs to another cluster, or another member has its id");
   }
   const absl::StatusOr<NodeInfo> info = NodeInfo::Ask(node.host, node.resp_port);
   if (!info.ok() || info->Number("peers_up") == 0)
     return absl::UnavailableError(AddressOf(node) +
-                                  ": is not connected to any member; its log says why");
+                                  ": is not connected to any member; see its log");
   const NodeConfig::Node member = survey->first().Where(survey->first().self());
   const absl::StatusOr<NodeInfo> of_member = NodeInfo::Ask(member.host, member.resp_port);
   if (!is_member && of_member.ok() &&
       info->Number("newest_data_format") < of_member->Number("data_format")) {
-    return absl::FailedPreconditionError(word + ": its program does not read data format " +
+    return absl::FailedPreconditionError(word + ": its version does not read data format " +
                                          of_member->Text("data_format") + ": upgrade it first");
   }
   survey->Include(view);
@@ -208,7 +212,8 @@ absl::StatusOr<int> RemoveNodes(const ChangeOrder& order) {
     const NodeId node(id);
     if (!layout.zones.contains(node) && !layout.leaving.contains(node))
       return absl::FailedPreconditionError(
-          "node " + ToString(node) + " is no member: it holds nothing, and can simply be stopped");
+          "node " + ToString(node) +
+          " is not a member: it holds no slots, and can simply be stopped");
     layout.leaving.insert(node);
   }
   RETURN_IF_ERROR(layout.Balance());
@@ -217,13 +222,13 @@ absl::StatusOr<int> RemoveNodes(const ChangeOrder& order) {
 
 absl::StatusOr<SlotSet> SlotsToMove(const ChangeOrder& order, const Layout& layout) {
   if (order.groups.empty() == order.slots.empty())
-    return absl::InvalidArgumentError("say what is to move: either --slots or --groups");
+    return absl::InvalidArgumentError("specify what to move: either --slots or --groups");
   std::optional<SlotSet> slots = order.groups.empty() ? SlotSet::Parse(order.slots) : SlotSet();
   if (!slots.has_value())
     return absl::InvalidArgumentError("--slots: expected slots or ranges, within 0-16383");
   for (const uint32_t group : order.groups) {
     if (group >= layout.parts.size()) {
-      return absl::InvalidArgumentError("--groups: the cluster has those from 0 to " +
+      return absl::InvalidArgumentError("--groups: the cluster has groups 0 to " +
                                         std::to_string(layout.parts.size() - 1));
     }
     slots = *slots | layout.parts[group].slots;
@@ -238,7 +243,7 @@ absl::StatusOr<int> MoveSlots(const ChangeOrder& order) {
   ASSIGN_OR_RETURN(const std::set<NodeId> nodes, MeetAll(order, &survey, &layout));
   RETURN_IF_ERROR(layout.Move(slots, nodes));
   if (!order.groups.empty())
-    absl::PrintF("To repeat this, say --slots %s: groups get new numbers.\n", ToString(slots));
+    absl::PrintF("To repeat this move, use --slots %s: groups are renumbered.\n", ToString(slots));
   return CarryOut(order, layout, &survey);
 }
 
@@ -250,9 +255,9 @@ absl::StatusOr<int> ShowStatus(const ChangeOrder& order) {
 int ExitCodeOfChange(const absl::StatusOr<int>& ended) {
   const int code = ExitCode(ended);
   if (absl::IsDeadlineExceeded(ended.status()) || absl::IsAborted(ended.status())) {
-    std::fprintf(
-        stderr,
-        "The change is not finished, and may still be made. The same command goes on with it.\n");
+    std::fprintf(stderr,
+                 "The change is not finished, and may still take effect. Run the same command to "
+                 "resume it.\n");
     return kUnfinished;
   }
   return absl::IsUnavailable(ended.status()) ? kUnfinished : code;
@@ -265,22 +270,25 @@ void AddClusterChanges(const Command& cluster) {
   const auto add = [&](const char* name, const char* about,
                        absl::StatusOr<int> (*run)(const ChangeOrder&)) {
     const Command command = cluster.Add(name, about);
-    command.Text("ADDRESS", &order->address, "host:port where clients reach any member").Required();
+    command.Text("ADDRESS", &order->address, "The client address of any member, as host:port")
+        .Required();
     if (run != ShowStatus) {
       command.Number("--timeout", &order->timeout_s,
-                     "Give up after so many seconds without progress", 1);
+                     "Give up after this many seconds without progress", 1);
       command.Flag("--dry-run", &order->dry_run, "Only show what would move");
     }
     command.Runs([order, run] { return ExitCodeOfChange(run(*order)); });
     return command;
   };
   add("add",
-      "Gives running new nodes their share of their zones' slots; in a new zone, a further replica",
+      "Gives running new nodes their share of their zones' slots; a node in a new zone becomes an "
+      "additional replica",
       AddNodes)
-      .Texts("NEW", &order->nodes, "host:port where clients reach each new node")
+      .Texts("NEW", &order->nodes, "The client address of each new node, as host:port")
       .Required();
-  add("remove", "Removes nodes for good; others of their zones get their slots", RemoveNodes)
-      .Numbers("NODE", &order->ids, "Their ids")
+  add("remove", "Removes nodes permanently; other nodes of their zones get their slots",
+      RemoveNodes)
+      .Numbers("NODE", &order->ids, "The ids of the nodes")
       .Required();
   const Command move = add("move-slots", "Moves slots to other nodes", MoveSlots);
   move.Texts("TO", &order->nodes,
@@ -289,9 +297,9 @@ void AddClusterChanges(const Command& cluster) {
       .Required();
   move.Text("--slots", &order->slots, "These move: 5061, or 0-4095,8192-9000");
   move.Numbers("--groups", &order->groups,
-               "Or those of these groups, by the numbers that `status` shows");
-  add("rebalance", "Gives the nodes of each zone equally many slots", AddNodes);
-  add("status", "Shows which nodes hold which slots, and how far the last change has come",
+               "Move the slots of these groups, by the numbers that `status` shows");
+  add("rebalance", "Gives the nodes of each zone an equal number of slots", AddNodes);
+  add("status", "Shows which nodes hold which slots, and the progress of the last change",
       ShowStatus);
 }
 

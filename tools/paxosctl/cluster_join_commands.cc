@@ -37,7 +37,7 @@ absl::StatusOr<int> WriteToken(const std::string& file, std::optional<uint32_t> 
   JoinToken token{settings::WriteLines(message), secret.accepts_unproven ? "unproven\n" : ""};
   for (const std::string& key : secret.keys) token.secret += key + "\n";
   RETURN_IF_ERROR(WriteNewPrivateFile(out, ToLine(token) + "\n"));
-  absl::PrintF("%s: made. Copy it to the new machine, for paxosctl cluster join or replace.\n",
+  absl::PrintF("%s: created. Copy it to the new machine, for paxosctl cluster join or replace.\n",
                out);
   return kSound;
 }
@@ -48,8 +48,9 @@ absl::Status CheckPlace(const NewMachine& machine, const NodeConfig& model, cons
     return absl::FailedPreconditionError("--node: node " + ToString(id) + " " + why);
   };
   if (const std::string name = survey.first().cluster(); name != model.cluster) {
-    return absl::FailedPreconditionError(absl::StrFormat(
-        "%s: is of cluster '%s', and the token of '%s'", machine.address, name, model.cluster));
+    return absl::FailedPreconditionError(
+        absl::StrFormat("%s: belongs to cluster '%s', but the token is for '%s'", machine.address,
+                        name, model.cluster));
   }
   const std::set<NodeId> members = survey.Members();
   if (survey.Former().contains(id) && !members.contains(id))
@@ -57,23 +58,23 @@ absl::Status CheckPlace(const NewMachine& machine, const NodeConfig& model, cons
   if (members.contains(id)) {
     const NodeConfig::Node& node = survey[id].node;
     if (!machine.replaces)
-      return refuse("is a member: take another id, or paxosctl cluster replace");
+      return refuse("is already a member: choose another id, or use paxosctl cluster replace");
     // An older binary does not support CLUSTER MEMBERS, so use INFO to see if the node is running.
     const absl::StatusOr<NodeInfo> info = NodeInfo::Ask(node.host, node.resp_port);
     const bool lives = info.ok() && info->Number("node_id") == machine.id;
-    return lives ? refuse("still answers at " + AddressOf(node) + ": stop it for good first")
+    return lives ? refuse("still answers at " + AddressOf(node) + ": stop it permanently first")
                  : absl::OkStatus();
   }
   if (const NodeConfig::Node idle = survey.first().Where(id);
       !idle.host.empty() && ClusterView::At(idle).ok()) {
-    return refuse("holds nothing, but still answers at " + AddressOf(idle) +
-                  ": stop it for good first");
+    return refuse("holds no slots, but still answers at " + AddressOf(idle) +
+                  ": stop it permanently first");
   }
-  if (machine.replaces) return refuse("is no member: paxosctl cluster join is for new ones");
+  if (machine.replaces) return refuse("is not a member: use paxosctl cluster join for a new node");
   if (machine.zone.empty() && !survey[*members.begin()].node.zone.empty())
     return absl::InvalidArgumentError(
-        "--zone: is needed; `paxosctl cluster status` shows those that there are");
-  return members.size() == 1 ? refuse("cannot join a single node") : absl::OkStatus();
+        "--zone: is required; `paxosctl cluster status` shows the existing zones");
+  return members.size() == 1 ? refuse("cannot join a single-node cluster") : absl::OkStatus();
 }
 
 // Returns the configuration file for `machine`. It is a copy of `model`, whose source is `text`,
@@ -124,7 +125,8 @@ absl::Status WriteSecret(const NodeConfig& config, const std::string& secret) {
   for (const std::string& key : there.keys) {
     if (secret.find(key) != std::string::npos) return absl::OkStatus();
   }
-  return absl::AlreadyExistsError(path + ": has another secret than the token; move it away");
+  return absl::AlreadyExistsError(path +
+                                  ": contains a different secret than the token; move it away");
 }
 
 absl::StatusOr<int> WriteFiles(const NewMachine& machine) {
@@ -145,7 +147,8 @@ absl::StatusOr<int> WriteFiles(const NewMachine& machine) {
   absl::PrintF("%s: made. Next:\n  paxosstored --config %s\n", machine.out,
                ShellQuoted(machine.out));
   if (machine.replaces) {
-    absl::PrintF("  paxosctl health %s    # until all is well\n", ShellQuoted(machine.out));
+    absl::PrintF("  paxosctl health %s    # until the cluster is healthy\n",
+                 ShellQuoted(machine.out));
   } else {
     absl::PrintF("  paxosctl cluster add %s %s\n", machine.address, AddressOf(config.Self()));
   }
@@ -155,26 +158,28 @@ absl::StatusOr<int> WriteFiles(const NewMachine& machine) {
 void AddNewMachine(const Command& command, bool replaces) {
   const auto machine = std::make_shared<NewMachine>();
   machine->replaces = replaces;
-  command.Text("ADDRESS", &machine->address, "host:port where clients reach any member").Required();
+  command.Text("ADDRESS", &machine->address, "The client address of any member, as host:port")
+      .Required();
   command.Text("--token", &machine->token_file, "The file with the join token")
       .Named("FILE")
       .Required();
   command
       .Number("--node", &machine->id,
-              replaces ? "The id of the dead node" : "An id that no node has had", 1)
+              replaces ? "The id of the dead node" : "An id that has never been used", 1)
       .Required();
   command.Text("--host", &machine->host, "The address or name by which others reach this machine")
       .Required();
   if (!replaces)
     command.Text("--zone", &machine->zone,
-                 "Its zone, if the nodes have zones: one that exists, or a new one");
-  command.Text("--data-dir", &machine->data_dir, "The folder for its data").Required();
+                 "Its zone, if the nodes have zones: an existing one or a new one");
+  command.Text("--data-dir", &machine->data_dir, "Its data directory").Required();
   command
-      .Text("--out", &machine->out, "The configuration file to make; the secret is put beside it")
+      .Text("--out", &machine->out,
+            "The configuration file to create; the secret is written beside it")
       .Named("FILE")
       .Required();
-  const std::string usual = "; left out: as on the node that made the token";
-  command.Number("--peer-port", &machine->peer_port, "For the other nodes" + usual, 1);
+  const std::string usual = "; default: as on the node that created the token";
+  command.Number("--peer-port", &machine->peer_port, "The port for the other nodes" + usual, 1);
   command.Number("--resp-port", &machine->resp_port, "For clients" + usual, 1);
   command.Number("--metrics-port", &machine->metrics_port, "For Prometheus, 0: none" + usual);
   command.Runs([machine] { return ExitCode(WriteFiles(*machine)); });
@@ -186,18 +191,17 @@ void AddClusterJoin(const Command& cluster) {
   const auto file = std::make_shared<std::string>(), out = std::make_shared<std::string>();
   const auto node = std::make_shared<std::optional<uint32_t>>();
   const Command token = cluster.Add(
-      "token", "Makes a join token. It holds the cluster's secret: treat it as a password");
+      "token", "Creates a join token. It contains the cluster's secret: treat it as a password");
   token.Text("FILE", file.get(), "The configuration file of a member").Required();
   token.Number("--node", node.get(), "Its id, if the file has no `self`");
-  token.Text("--out", out.get(), "The file to make; only its owner can read it")
+  token.Text("--out", out.get(), "The file to create; only its owner can read it")
       .Named("FILE")
       .Required();
   token.Runs([file, node, out] { return ExitCode(WriteToken(*file, *node, *out)); });
   AddNewMachine(cluster.Add("join", "Writes the files of a new node, which can then be added"),
                 false);
-  AddNewMachine(
-      cluster.Add("replace", "Writes the files of a machine that takes the place of a dead node"),
-      true);
+  AddNewMachine(cluster.Add("replace", "Writes the files of a machine that replaces a dead node"),
+                true);
 }
 
 }  // namespace paxosstore::admin

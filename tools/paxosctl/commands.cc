@@ -25,7 +25,7 @@ int ExitCode(const absl::StatusOr<int>& code) { return code.ok() ? *code : Refus
 
 bool SomebodyAgrees() {
   if (isatty(STDIN_FILENO) == 0) {
-    std::fprintf(stderr, "paxosctl: nobody is here to agree; --yes does\n");
+    std::fprintf(stderr, "paxosctl: cannot ask for confirmation without a terminal; use --yes\n");
     return false;
   }
   absl::PrintF("Go on? (yes/no) ");
@@ -38,7 +38,7 @@ bool SomebodyAgrees() {
 void AddFlags(const Command& command, Flags* flags) {
   command
       .Text("PATH", &flags->path,
-            "The data_dir of a node, the folder of a shard in it, or a file in that folder")
+            "The data_dir of a node, the directory of a shard in it, or a file in that directory")
       .Required();
   command.Flag("--json", &flags->json, "Print JSON, one object per line");
 }

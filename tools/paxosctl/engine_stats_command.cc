@@ -92,7 +92,8 @@ std::string JsonText(const std::string& folder, const EngineReport& report) {
 
 absl::StatusOr<int> Stats(const Flags& flags, const Shard& shard) {
   if (!shard.file.empty()) {
-    return absl::InvalidArgumentError(flags.path + ": is a file; give the folder that it is in");
+    return absl::InvalidArgumentError(flags.path +
+                                      ": is a file; specify the directory that contains it");
   }
   Table table({"engine", "objects", "elements", "files", "on disk", "live", "damaged objects"});
   int code = kSound;

@@ -19,18 +19,18 @@ namespace paxosstore::admin {
 namespace {
 
 constexpr char kExportFooter[] = R"(
-  paxosctl export /mnt/node-1 /mnt/node-2 > keys.resp      from stopped nodes, or from copies of their folders
+  paxosctl export /mnt/node-1 /mnt/node-2 > keys.resp      from stopped nodes, or from copies of their data
   redis-cli -p 7001 --pipe < keys.resp                     into a cluster, or into any Redis
 
-Each key is exported with the newest state in any of the folders. With the folders of a majority of each key's
+Each key is exported with the newest state in any of the directories. With those of a majority of each key's
 replicas, that includes every write that was acknowledged before the first of them was stopped. For a running
 cluster, use `paxosctl backup`.
 
-Exit codes: 0 done, 1 done, but some data was unreadable or incomplete, 2 what was written, if anything, is of no use.)";
+Exit codes: 0 done, 1 done, but some data was unreadable or incomplete, 2 failed, and the output is unusable.)";
 
 constexpr char kMinorityRisks[] =
-    "these folders are not a majority of the replicas of every key. Acknowledged writes may be "
-    "missing, deleted keys may be back, and a value may be one that was never chosen";
+    "these directories are not a majority of the replicas of every key. Acknowledged writes may be "
+    "missing, deleted keys may reappear, and a value may be one that was never chosen";
 constexpr uint64_t kUndecidedNamedMax = 20;
 
 struct ExportFlags {
@@ -60,7 +60,7 @@ std::vector<Configuration> InitialMembersOfShards(const std::vector<std::string>
     const absl::StatusOr<DataIdentity> identity = ReadDataIdentity(path);
     if (!identity.ok()) {
       exported.NoteDamage(std::string(identity.status().message()) +
-                          "; so nobody can tell whether all keys are here");
+                          "; cannot verify that all keys are present");
       continue;
     }
     const Placement placement = identity->MakePlacement();
@@ -96,9 +96,9 @@ absl::StatusOr<int> Export(const ExportFlags& flags) {
       InitialMembersOfShards(flags.paths, shards.size(), exported);
   if (!std::ranges::equal(shards, initial_members, AreMajority)) {
     if (!flags.allow_minority) {
-      return absl::FailedPreconditionError(
-          std::string(kMinorityRisks) +
-          ". Give more folders, use `paxosctl backup`, or accept this with --allow-minority");
+      return absl::FailedPreconditionError(std::string(kMinorityRisks) +
+                                           ". Specify more directories, use `paxosctl backup`, or "
+                                           "accept this with --allow-minority");
     }
     std::fprintf(stderr, "paxosctl: warning: %s\n", kMinorityRisks);
   }
@@ -107,7 +107,7 @@ absl::StatusOr<int> Export(const ExportFlags& flags) {
     if (!AreWhole(copies, initial_members[shard])) {
       exported.NoteDamage(
           copies[0]->folder() +
-          ": is damaged, or the node had not got everything back yet: keys may be missing, or old");
+          ": is damaged, or the node had not finished recovering: keys may be missing or stale");
     }
     const Configuration members = LastMembers(copies, initial_members[shard]);
     const auto write = [&](NewestObject object) {
@@ -120,8 +120,8 @@ absl::StatusOr<int> Export(const ExportFlags& flags) {
     return absl::UnavailableError("cannot write to standard output");
   if (exported.undecided > 0) {
     absl::FPrintF(stderr,
-                  "paxosctl: %u objects have a last write that no folder knows to be chosen. It is "
-                  "exported, because it may have been acknowledged\n",
+                  "paxosctl: %u objects have a last write that no directory records as chosen. It "
+                  "is exported, because it may have been acknowledged\n",
                   exported.undecided);
   }
   absl::FPrintF(stderr, "%u objects, %u commands\n", exported.objects, exported.commands);

@@ -26,14 +26,14 @@ namespace {
 constexpr char kHealthFooter[] = R"(
 FILE is the configuration file of any node of the cluster.
   votes        the number of nodes whose votes count, as this node sees it
-  to restore   objects that this node may have forgotten, whose elements it lacks, or that differed in its
+  to restore   objects that this node may have lost, whose elements it lacks, or that differed in its
                last comparison with another node. Until it is 0, they have fewer good copies than they should
 
 Exit codes, for scripts that stop one node after another:
   0 every node is up and complete: it is safe to stop any one of them
   1 the cluster serves, but do not stop another node; or the disk of a node is full, or two
     processes claim the id of one node
-  2 some slots are not served (it says how many, and whose), or the file cannot be read)";
+  2 some slots are not served (it prints how many, and their nodes), or the file cannot be read)";
 
 constexpr int kMayTakeOneDown = 0, kServes = 1, kDoesNotServe = 2;
 
@@ -83,23 +83,23 @@ std::string Trouble(const NodeConfig& config, const NodeHealth& node, const Hold
   constexpr uint64_t kOfWhoDoesNotTell = 6;  // The format of binaries before release 0.2.0.
   const uint64_t reads = node.info->Number("newest_data_format");
   if ((reads == 0 ? kOfWhoDoesNotTell : reads) < format_in_use)
-    return "its program does not read data format " + std::to_string(format_in_use) +
+    return "its version does not read data format " + std::to_string(format_in_use) +
            ": upgrade it";
   // A node with an empty disk reports nothing missing until it learns which shards it should hold.
   // It may have started after the survey, so its INFO is checked too. Older binaries do not report
   // shards_held.
   const bool tells = !node.info->Text("shards_held").empty();
   if (holdings.unknown > 0 || (tells && node.info->Number("shards_held") < holdings.due))
-    return "has not heard yet what it is to hold";
+    return "has not received its slot assignment yet";
   const std::string awaited = node.info->Text("awaited_nodes");
-  if (!awaited.empty()) return "cannot take part before it has heard from node " + awaited;
+  if (!awaited.empty()) return "cannot vote until it has heard from node " + awaited;
   if (node.info->Number("quorum_reachable") == 0)
-    return "reaches no majority for some slots, or all";
-  if (node.info->Number("disk_full") > 0) return "its disk is full: it takes no more data";
+    return "cannot reach a quorum for some or all slots";
+  if (node.info->Number("disk_full") > 0) return "its disk is full: it accepts no more data";
   if (node.info->Number("shards_stalled") > 0)
-    return "its disk does not keep up: its votes are late or missing";
+    return "its disk is too slow: its votes are late or missing";
   if (node.ToRestore() > 0) return std::to_string(node.ToRestore()) + " objects to restore";
-  if (node.info->Number("shards_incomplete") > 0) return "finds out whether it lacks something";
+  if (node.info->Number("shards_incomplete") > 0) return "is checking for missing objects";
   return {};
 }
 
@@ -112,7 +112,7 @@ std::string TimeLeft(const NodeConfig& config, const std::vector<NodeHealth>& be
     if (!now[i].info.has_value() || !before[i].info.has_value()) continue;
     const uint64_t left = now[i].ToRestore(), was = before[i].ToRestore();
     if (left == 0) continue;
-    if (left >= was) return "nobody can say yet how long that will take";
+    if (left >= was) return "the remaining time is not known yet";
     seconds = std::max(seconds, left / (was - left) + 1);
   }
   return "about " + std::to_string(seconds) + " s to go";
@@ -124,8 +124,9 @@ void PrintAwaitedPrograms(const std::vector<NodeHealth>& nodes) {
     if (!node.info.has_value()) continue;
     const std::string awaited = node.info->Text("newest_data_format_awaits");
     if (awaited.empty()) continue;
-    absl::PrintF("Node %u keeps data format %s until the program of node %s reads %s.\n", node.id,
-                 node.info->Text("data_format"), awaited, node.info->Text("newest_data_format"));
+    absl::PrintF("Node %u keeps data format %s until node %s runs a version that reads %s.\n",
+                 node.id, node.info->Text("data_format"), awaited,
+                 node.info->Text("newest_data_format"));
   }
 }
 
@@ -158,8 +159,9 @@ bool AllReachEachOther(const std::vector<NodeHealth>& nodes,
             ? told->second
             : GroupHealth::Votes{node.info->Number("voters"), its.replicas};
     if (its.due == 0 || votes.counted >= votes.replicas) continue;
-    absl::PrintF("Node %u can count on only %u of %u votes. Its log says whom it does not reach.\n",
-                 node.id, votes.counted, votes.replicas);
+    absl::PrintF(
+        "Node %u can count on only %u of %u votes. Its log names the nodes that it cannot reach.\n",
+        node.id, votes.counted, votes.replicas);
     all = false;
   }
   return all;
@@ -206,13 +208,13 @@ absl::StatusOr<int> Health(const std::string& file) {
   PrintAwaitedPrograms(nodes);
   const bool has_duplicates = PrintDuplicates(nodes);
   if (!survey.has_value() && reach_all.empty()) {
-    absl::PrintF("The cluster does not serve: no node reaches a majority for all slots.\n");
+    absl::PrintF("The cluster does not serve: no node reaches a quorum for all slots.\n");
     return kDoesNotServe;
   }
   const GroupHealth groups = survey.has_value() ? JudgeGroups(*survey, reach_all) : GroupHealth();
   if (!AllGroupsServe(groups)) return kDoesNotServe;
   if (!has_duplicates && whole == nodes.size() && AllReachEachOther(nodes, holdings, groups)) {
-    absl::PrintF("All is well: any one node may be taken down now.\n");
+    absl::PrintF("The cluster is healthy: any one node may be taken down now.\n");
     return kMayTakeOneDown;
   }
   absl::PrintF("The cluster serves. Take no other node down now%s.\n",

@@ -21,7 +21,7 @@ namespace {
 constexpr char kDumpFooter[] =
     R"(Each record has the whole state of one object after a write. An object is a key, or all keys that share a
 {tag}.
-  segment, offset  the place of the record; `paxosctl log verify` and the errors of the node use the same names
+  segment, offset  the position of the record; `paxosctl log verify` and the errors of the node use the same names
   sequence         the number of the record in this shard, from 1
   type             promise, accept: a vote in a round of Paxos; chosen: a write that is decided; snapshot, kept:
                    a copy of an older record, made when space was freed; incarnation: a start of the node,
@@ -30,7 +30,7 @@ constexpr char kDumpFooter[] =
                    being decided, otherwise the newest decided write
   promised, accepted   the ballots of the write that was being decided: round.node
   bytes            the size of the record
-  (recovering)       the node may have forgotten votes on this object. It asks the other nodes before it votes
+  (recovering)       the node may have lost votes on this object. It asks the other nodes before it votes
                    again
 
 Example: paxosctl log dump /var/lib/paxosstore --object '{cart7}:items' --json
@@ -52,7 +52,7 @@ class Dump {
     if (!shard.file.empty()) {
       ASSIGN_OR_RETURN(file, ReadLogFile(shard.disk, shard.file));
       if (!file->segment.has_value()) {
-        return absl::InvalidArgumentError(shard.file + ": is no segment of a log");
+        return absl::InvalidArgumentError(shard.file + ": is not a log segment");
       }
       segments = {SegmentOf(*file, files)};
     }

@@ -36,8 +36,8 @@ There is nothing to do.
 
 constexpr char kWhatNext[] = R"(
 What next: the other nodes have everything that was acknowledged, and serve without this node. Check the disk
-first (dmesg, smartctl). Then start the node on this folder. It repairs its data from the other nodes, or says
-why it cannot. Keep this folder: on an empty one the node would have to copy everything.
+first (dmesg, smartctl). Then start the node on this directory. It repairs its data from the other nodes, or logs
+why it cannot. Keep this directory: on an empty one the node would have to copy everything.
 )";
 
 const char* VerdictOf(const LogReport& report) {
@@ -71,7 +71,7 @@ std::string ObjectsText(const Objects& objects) {
     }
     text += (shown++ == 0 ? "" : ", ") + Printable(name) + (damaged ? " (damaged)" : "");
   }
-  return text.empty() ? "none that can still be told" : text;
+  return text.empty() ? "none that can be identified" : text;
 }
 
 void PrintDamage(const Damage& damage) {
@@ -85,8 +85,7 @@ void PrintDamage(const Damage& damage) {
 
 void PrintTorn(const std::string& folder, const SegmentReport& last) {
   if (NodeAtWork(folder).has_value()) {
-    absl::PrintF("sound: the node that runs here is writing on at %s, offset %u\n", last.file,
-                 last.end);
+    absl::PrintF("sound: a running node is appending to %s, offset %u\n", last.file, last.end);
   } else {
     absl::PrintF(kTorn, last.file, last.end);
   }
@@ -147,9 +146,7 @@ absl::StatusOr<int> Verify(const Flags& flags, const Shard& shard) {
 
 void AddLogVerify(const Command& log) {
   const auto flags = std::make_shared<Flags>();
-  const Command verify = log.Add(
-      "verify",
-      "Is everything readable that was written? Reads all of a log, and compares checksums");
+  const Command verify = log.Add("verify", "Reads a whole log and verifies its checksums");
   AddFlags(verify, flags.get());
   verify.Footer(kVerifyFooter);
   verify.Runs([flags] {

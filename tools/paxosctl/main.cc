@@ -9,11 +9,12 @@ namespace {
 
 constexpr char kAbout[] =
     "paxosctl is the tool for operators of a cluster. It shows the health of a cluster and what a\n"
-    "node has on its disk, makes and restores backups, and makes a new cluster from what is left\n"
-    "of an old one. It never changes existing files.";
+    "node has on its disk, creates and restores backups, and builds a new cluster from the "
+    "remaining\n"
+    "data of an old one. It never changes existing files.";
 
 constexpr char kTeach[] = R"(
-PATH is the data_dir of a node, the folder of one of its shards (data_dir/shard-0), or a file in that folder.
+PATH is the data_dir of a node, the directory of one of its shards (data_dir/shard-0), or a file in that directory.
 
   paxosctl health node-1.textproto                         is the cluster healthy? is it safe to stop a node now?
   paxosctl cluster --help                                  add, remove or replace a node
@@ -31,13 +32,13 @@ Each command explains more with --help.
 Exit codes: 0 no damage, 1 damage found, 2 bad usage or an unreadable file.)";
 
 constexpr char kTeachCluster[] = R"(
-A fourth node. The first line runs on a member, the next two on the new machine:
+To add a fourth node, the first line runs on a member, the next two on the new machine:
 
   paxosctl cluster token node.textproto --out token
   paxosctl cluster join 10.0.0.1:7001 --token token --node 4 --host 10.0.0.4 --data-dir /var/lib/paxosstore --out node.textproto
   paxosstored --config node.textproto
   paxosctl cluster add 10.0.0.1:7001 10.0.0.4:7001
-  paxosctl cluster remove 10.0.0.1:7001 2       if node 4 is to take the place of node 2
+  paxosctl cluster remove 10.0.0.1:7001 2       if node 4 replaces node 2
 
 With zones, give `join` a --zone. Then new nodes take their share of the slots:
 

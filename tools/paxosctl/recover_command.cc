@@ -30,13 +30,13 @@ newest. Only you can decide to continue with it. With all nodes stopped:
   #   cluster: "shop-2"
   # then start them
 
-paxosctl takes the newest state of each key in any of the folders. A write that one of the nodes had accepted
+paxosctl takes the newest state of each key in any of the directories. A write that one of the nodes had accepted
 counts as done. The cluster gets a new name, so that it refuses a node that still runs on a disk of the old
-cluster. Move that folder away and start the node without it.
+cluster. Move that data directory away and start the node without it.
 
 The new cluster has 1, 3 or 5 nodes, also if the old one had more: `paxosctl cluster add` lets it grow again.
 
-paxosctl only reads the given folders. Exit codes: 0 done, 1 done, but some data is incomplete, 2 nothing done.)";
+paxosctl only reads the given directories. Exit codes: 0 done, 1 done, but some data is incomplete, 2 nothing done.)";
 
 struct Order {
   std::vector<std::string> from;
@@ -53,10 +53,9 @@ absl::StatusOr<std::vector<DataIdentity>> WhoseData(const Order& order) {
     sources.push_back(std::move(one));
   }
   if (order.cluster == sources[0].cluster) {
-    return absl::InvalidArgumentError(
-        "--cluster: '" + order.cluster +
-        "' is the old cluster's name; give it a new one, so that what "
-        "is left of the old one cannot be taken for a part of it");
+    return absl::InvalidArgumentError("--cluster: '" + order.cluster +
+                                      "' is the old cluster's name; choose a new one, so that "
+                                      "nodes of the old cluster cannot join the new one");
   }
   return sources;
 }
@@ -110,16 +109,19 @@ absl::StatusOr<uint64_t> CountBroken(const std::vector<CopiesOfShard>& shards) {
 // Prints what may be lost, and returns whether the operator agrees to continue.
 bool Agrees(const Order& order, const std::vector<DataIdentity>& sources, size_t members,
             size_t whole, uint64_t broken) {
-  absl::PrintF("cluster '%s' had %u replicas of each key; here is the whole data of %u of them\n",
-               sources[0].cluster, members, whole);
+  absl::PrintF(
+      "cluster '%s' had %u replicas of each key; the directories hold the complete data of %u of "
+      "them\n",
+      sources[0].cluster, members, whole);
   if (broken > 0)
-    absl::PrintF("%u objects are lost, or parts of them: no folder has all of them.\n", broken);
+    absl::PrintF("%u objects are partly or completely lost: no directory has a complete copy.\n",
+                 broken);
   if (2 * whole <= members) {
     absl::PrintF(
-        "What the others had acknowledged without these is lost for good: the last writes "
-        "before these nodes went down, or were cut off.\n");
+        "Writes that only the other replicas acknowledged are lost permanently: the last writes "
+        "before these nodes went down or were cut off.\n");
   } else if (broken == 0) {
-    absl::PrintF("Nothing is lost that was acknowledged, if none of it is an old copy.\n");
+    absl::PrintF("No acknowledged write is lost, unless one of the directories is an old copy.\n");
   }
   return order.yes || SomebodyAgrees();
 }
@@ -133,14 +135,14 @@ absl::Status CheckOrder(const Order& order) {
     return absl::InvalidArgumentError("--nodes: a cluster has 1, 3 or 5 nodes, with ids from 1");
   }
   if (fs::exists(order.to) && !fs::is_empty(order.to)) {
-    return absl::InvalidArgumentError("--to: " + order.to + " is there already, and not empty");
+    return absl::InvalidArgumentError("--to: " + order.to + " already exists and is not empty");
   }
   const fs::path to = fs::weakly_canonical(order.to);
   for (const std::string& folder : order.from) {
     const fs::path from = fs::weakly_canonical(folder);
     if (std::ranges::mismatch(from, to).in1 == from.end()) {
       return absl::InvalidArgumentError("--to: " + order.to + " is in " + folder +
-                                        ", which is only read");
+                                        ", which is a read-only source");
     }
   }
   return absl::OkStatus();
@@ -165,12 +167,12 @@ absl::StatusOr<int> Recover(const Order& order) {
       groups, {}, [&](const auto& nodes) { return 2 * count_whole(nodes) - std::ssize(nodes); });
   if (order.nodes.empty() && last.size() % 2 == 0) {
     return absl::InvalidArgumentError(
-        "--nodes: is needed; the old cluster had four, and a new one has 3 or 5");
+        "--nodes: is required; the old cluster had four nodes, and a new one has 3 or 5");
   }
   const bool is_spread = old.sets() > 1 || !lasts.front().groups.empty();
   if (order.nodes.empty() && is_spread && groups.size() > 1) {
     return absl::InvalidArgumentError(
-        "--nodes: is needed; the slots were on different nodes, and a new cluster has 3 or 5");
+        "--nodes: is required; the slots were on different nodes, and a new cluster has 3 or 5");
   }
   DataIdentity identity = sources[0];
   identity.cluster = order.cluster;
@@ -183,7 +185,7 @@ absl::StatusOr<int> Recover(const Order& order) {
   if (!Agrees(order, sources, last.size(), static_cast<size_t>(count_whole(last)), broken))
     return absl::CancelledError("nothing has been done");
   ASSIGN_OR_RETURN(const NewClusterReport report, MakeNewCluster(shards, identity, order.to));
-  absl::PrintF("%u objects; %u writes were taken to have been made that may not have been\n",
+  absl::PrintF("%u objects; %u writes with an unknown outcome were treated as chosen\n",
                report.objects, report.finished);
   for (const std::string& name : report.incomplete) {
     absl::PrintF("%s: fields or rows are missing: no copy has all of them\n", Printable(name));
@@ -194,10 +196,10 @@ absl::StatusOr<int> Recover(const Order& order) {
   for (const NodeId node : identity.members) {
     absl::PrintF("%s/node-%u: the data_dir of node %u\n", order.to, node.value(), node.value());
   }
-  absl::PrintF("In all configurations now: cluster: \"%s\"\n", order.cluster);
+  absl::PrintF("Now set in all configuration files: cluster: \"%s\"\n", order.cluster);
   if (old.sets() > 1) absl::PrintF("... and no `groups`.\n");
   if (std::ranges::any_of(lasts, &Configuration::changed) || sources[0].zoned)
-    absl::PrintF("They name exactly these nodes, and no `initial_members`.\n");
+    absl::PrintF("The files must list exactly these nodes, and no `initial_members`.\n");
   const bool all_there =
       report.incomplete.empty() && report.unreadable.empty() && whole.size() == CountNodes(sources);
   return all_there ? kSound : kDamaged;
@@ -208,10 +210,11 @@ absl::StatusOr<int> Recover(const Order& order) {
 void AddRecover(const Command& paxosctl) {
   const auto order = std::make_shared<Order>();
   const Command command =
-      paxosctl.Add("recover", "Makes a new cluster from the data that is left of an old one");
+      paxosctl.Add("recover", "Creates a new cluster from the remaining data of an old one");
   command.Texts("DATA_DIR", &order->from, "The data_dir of each node whose data still exists")
       .Required();
-  command.Text("--to", &order->to, "Folder for the new data folders, one for each node").Required();
+  command.Text("--to", &order->to, "Where to create the new data directories, one for each node")
+      .Required();
   command.Text("--cluster", &order->cluster, "The name of the new cluster").Required();
   command.Numbers("--nodes", &order->nodes,
                   "The ids of its nodes: 1, 3 or 5 of them; default: those of the old cluster");

@@ -23,7 +23,7 @@ constexpr char kRecoverKeysFooter[] = R"(
 FILE is the configuration file of any node of the cluster. All nodes must be up.
 
 Use this when most copies of some keys are lost. For example: a disk was replaced, and another node's copy of a key
-was damaged before the first node had restored its own. Now two of three nodes have forgotten their votes on this
+was damaged before the first node had restored its own. Now two of three nodes have lost their votes on this
 key, and all nodes refuse it, because the copy that is left may not be the newest. Only you can decide to continue
 with it.
 
@@ -56,7 +56,7 @@ absl::StatusOr<Recovering> AskForRecovering(const NodeConfig& config) {
   for (const NodeConfig::Node& node : config.nodes) {
     const absl::StatusOr<NodeInfo> info = NodeInfo::Ask(node.host, node.resp_port);
     if (!info.ok()) {
-      return absl::UnavailableError("node " + ToString(node.id) + " has to be up for this: " +
+      return absl::UnavailableError("node " + ToString(node.id) + " must be up for this command: " +
                                     std::string(info.status().message()));
     }
     all.objects = std::max(all.objects, info->Number("objects_recovering"));
@@ -93,7 +93,7 @@ absl::StatusOr<int> RecoverKeys(const KeysOrder& order) {
   }
   absl::PrintF("%u keys are recovering%s%s\n", recovering.objects,
                recovering.names.empty() ? "" : ": ", absl::StrJoin(recovering.names, " "));
-  absl::PrintF("Of those that most nodes have forgotten, the last writes may be lost for good.\n");
+  absl::PrintF("For keys that most nodes have lost, the last writes may be lost permanently.\n");
   if (!order.yes && !SomebodyAgrees()) return absl::CancelledError("nothing has been done");
   for (int round = 0; round < kRounds; ++round) {
     ASSIGN_OR_RETURN(const bool some_left, TellAll(config, order.keys));
@@ -103,7 +103,8 @@ absl::StatusOr<int> RecoverKeys(const KeysOrder& order) {
     }
     std::this_thread::sleep_for(kPause);
   }
-  absl::PrintF("Some are still recovering. `paxosctl health` says what the nodes wait for.\n");
+  absl::PrintF(
+      "Some are still recovering. `paxosctl health` shows what the nodes are waiting for.\n");
   return kDamaged;
 }
 
@@ -111,9 +112,9 @@ absl::StatusOr<int> RecoverKeys(const KeysOrder& order) {
 
 void AddRecoverKeys(const Command& paxosctl) {
   const auto order = std::make_shared<KeysOrder>();
-  const Command command = paxosctl.Add(
-      "recover-keys",
-      "Makes a running cluster serve keys again that most of its nodes have forgotten");
+  const Command command =
+      paxosctl.Add("recover-keys",
+                   "Forces a running cluster to serve keys again that most of its nodes have lost");
   command.Text("FILE", &order->file, "The configuration file of any node of the cluster")
       .Required();
   command.Texts("KEY", &order->keys, "Only these keys; default: all keys that are recovering");

@@ -25,9 +25,9 @@ constexpr char kRestoreFooter[] = R"(
 
 The checksum of the whole file is verified before anything is written. Each key of the backup replaces the key of
 that name; other keys stay. If a node fails, another one is asked, and no write takes effect twice. If the command
-is interrupted, give it again. Keep clients away until it is done. A password is taken from REDISCLI_AUTH.
+is interrupted, run it again. Keep clients away until it is done. A password is taken from REDISCLI_AUTH.
 
-Exit codes: 0 done, 1 done, but the objects that are named are missing from the backup, 2 failed.)";
+Exit codes: 0 done, 1 done, but the reported objects are missing from the backup, 2 failed.)";
 
 // This many objects are written concurrently, so that they share syncs.
 constexpr int kRestoreClients = 16;

@@ -56,8 +56,8 @@ A new cluster starts to serve when all of its nodes have contacted each other. T
 error; "ready:" means that it serves clients. SIGTERM and SIGINT stop the node after the requests in
 progress. SIGKILL loses nothing that was acknowledged.
 
-The node repairs damaged and lost data from the other nodes by itself. Only if its folder was restored from a
-backup, you have to start it with --disk-restored.
+The node repairs damaged and lost data from the other nodes by itself. If its data directory was restored
+from a backup, start it with --disk-restored.
 
 Errors that clients see: CLUSTERDOWN and OVERLOADED mean that the request was not done. UNKNOWN means that it
 may be done, now or later.
@@ -117,8 +117,8 @@ int Serve(NodeConfig config) {
   ReserveFiles(RaiseFileLimit(), *log, &config);
   if (config.secret.accepts_unproven) {
     log->warn(
-        "whoever reaches this node's peer ports may act as a node: remove the line \"unproven\" "
-        "from the secret's file once all nodes have a key");
+        "anyone who can reach this node's peer ports may act as a node: remove the line "
+        "\"unproven\" from the secret file once all nodes have a key");
   }
   for (;;) {
     Node node(config, log);
@@ -139,7 +139,7 @@ int Complain(const absl::Status& status, int exit_code) {
 int MakeSecret(const std::string& path) {
   if (const absl::Status made = WriteNewPrivateFile(path, net::NewKey() + "\n"); !made.ok())
     return Complain(made, kExitFailure);
-  std::printf("%s: made. Each node needs it as %s beside its configuration.\n", path.c_str(),
+  std::printf("%s: created. Each node needs it as %s beside its configuration.\n", path.c_str(),
               kSecretFileName);
   return 0;
 }
@@ -202,25 +202,25 @@ int Main(int argc, char** argv) {
   line.Footer(kTeach);
   line.Version("paxosstored " + FullVersion() + "\nfiles: " + storage::KnownFormats() +
                "\nprotocol between nodes: " + SpokenVersions());
-  line.Prints("--settings", DefaultSettings(), "Print all settings with their defaults, and end");
+  line.Prints("--settings", DefaultSettings(), "Print all settings with their defaults, and exit");
   line.Text("--config", &arguments.config, "The configuration file of the node").Named("FILE");
   line.Number("--node", &arguments.node,
               "The id of this node in the configuration; overrides `self`");
   line.Flag("--check-config", &arguments.check,
-            "Check the configuration, print what is wrong with it, and exit");
+            "Check the configuration, print any errors, and exit");
   line.Flag("--hash-password", &arguments.hash_password,
-            "Read a password from the standard input, and print a user for the configuration");
+            "Read a password from standard input, and print a user entry for the configuration");
   line.Text("--new-secret", &arguments.new_secret,
-            "Make a file with a new secret for a cluster, and exit")
+            "Create a file with a new cluster secret, and exit")
       .Named("FILE");
-  line.Flag(
-      "--disk-restored", &arguments.disk_restored,
-      "Needed at the first start after the data folder was restored from a backup or snapshot.\n"
-      "The node may have forgotten votes since then, and asks the other nodes before it votes");
+  line.Flag("--disk-restored", &arguments.disk_restored,
+            "Required at the first start after the data directory was restored from a backup or "
+            "snapshot.\n"
+            "The node may have lost votes since then, and asks the other nodes before it votes");
   line.Flag("--any-size", &arguments.any_size,
             "For tests: accept sizes and times that are too small for production");
   line.Number("--play-data-format", &arguments.reads_upto,
-              "For tests: be another program, whose newest data format has this number",
+              "For tests: act as another version, whose newest data format is N",
               storage::kOldestWrittenDataFormat)
       .Named("N");
   if (const std::optional<int> code = line.Parse(argc, argv)) return *code;

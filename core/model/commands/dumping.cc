@@ -147,7 +147,7 @@ std::span<const CommandSpec> Dumping() {
        "Returns a key as bytes for RESTORE", EvaluateDump, 0,
        "The bytes are this store's own: Redis does not read them"},
       {"restore", -4, kGrow, 1, 1, 1, CommandGroup::kGeneric, "2.6.0",
-       "Makes a key from the bytes of DUMP", EvaluateRestore, 0,
+       "Creates a key from the bytes of DUMP", EvaluateRestore, 0,
        "Reads only what this store has dumped, up to the longest argument"},
   };
   return kRows;

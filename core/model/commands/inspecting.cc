@@ -93,7 +93,7 @@ std::span<const CommandSpec> Inspecting() {
        "Only USAGE: the bytes of the data itself, of one replica",
        "USAGE <key> [SAMPLES <count>]\n    Estimates the bytes of a key."},
       {"object", -3, kRead, 2, 2, 1, CommandGroup::kGeneric, "2.2.3",
-       "Tells how a key is kept: ENCODING, REFCOUNT, IDLETIME, FREQ", EvaluateObject, 0,
+       "Returns how a key is stored: ENCODING, REFCOUNT, IDLETIME, FREQ", EvaluateObject, 0,
        "No access times are kept: IDLETIME is 0. Collections have one encoding, whatever their "
        "size",
        "ENCODING <key>\n    How a key is kept, in Redis's words.\n"

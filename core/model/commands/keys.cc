@@ -55,9 +55,16 @@ Reply EvaluateClear(const Command&, Keyspace& keys) {
 }  // namespace
 
 Command LookAt(std::string key) {
-  static constexpr CommandSpec kSpec = {
-      "(content of a key)", 2, kRead, 1, 1, 1, CommandGroup::kGeneric, "0.3.0", "Tells the content",
-      EvaluateLookAt};
+  static constexpr CommandSpec kSpec = {"(content of a key)",
+                                        2,
+                                        kRead,
+                                        1,
+                                        1,
+                                        1,
+                                        CommandGroup::kGeneric,
+                                        "0.3.0",
+                                        "Returns the content",
+                                        EvaluateLookAt};
   return {&kSpec, {std::move(key)}};
 }
 
@@ -65,7 +72,7 @@ bool IsLookAt(const Command& command) { return command.spec->evaluate == Evaluat
 
 Command ListKeys(std::string object, std::string from, uint64_t most) {
   static constexpr CommandSpec kSpec = {
-      "(keys of an object)", 4, kRead, 1, 1, 1, CommandGroup::kGeneric, "0.3.0", "Tells all keys",
+      "(keys of an object)", 4, kRead, 1, 1, 1, CommandGroup::kGeneric, "0.3.0", "Returns all keys",
       EvaluateListKeys};
   return {&kSpec, {std::move(object), std::move(from), std::to_string(most)}};
 }
@@ -87,8 +94,8 @@ std::span<const CommandSpec> KeyCommands() {
       {"touch", -2, kReadFast, 1, -1, 1, CommandGroup::kGeneric, "3.2.1",
        "Counts those of the keys that exist", EvaluateExists, 0,
        "Keys with different tags: one after the other, not atomic"},
-      {"type", 2, kReadFast, 1, 1, 1, CommandGroup::kGeneric, "1.0.0", "Tells the kind of value",
-       EvaluateType},
+      {"type", 2, kReadFast, 1, 1, 1, CommandGroup::kGeneric, "1.0.0",
+       "Returns the type of the value", EvaluateType},
       {"unlink", -2, kWriteFast, 1, -1, 1, CommandGroup::kGeneric, "4.0.0", "Removes keys",
        EvaluateDel, 0, "Keys with different tags: one after the other, not atomic"},
   };

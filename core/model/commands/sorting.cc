@@ -228,11 +228,11 @@ Reply EvaluateSort(const Command& command, Keyspace& keys) {
 std::span<const CommandSpec> Sorting() {
   static constexpr CommandSpec kRows[] = {
       {"sort", -2, kGrow, 1, 1, 1, CommandGroup::kGeneric, "1.0.0",
-       "Tells or stores the sorted elements of a list, set or sorted set", EvaluateSort,
-       kKeyAfterStore, "What BY, GET and STORE name needs the tag of the key"},
+       "Returns or stores the sorted elements of a list, set or sorted set", EvaluateSort,
+       kKeyAfterStore, "The keys in BY, GET and STORE need the tag of the sorted key"},
       {"sort_ro", -2, kRead, 1, 1, 1, CommandGroup::kGeneric, "7.0.0",
-       "Tells the sorted elements of a list, set or sorted set", EvaluateSort, 0,
-       "What BY and GET name needs the tag of the key"},
+       "Returns the sorted elements of a list, set or sorted set", EvaluateSort, 0,
+       "The keys in BY and GET need the tag of the sorted key"},
   };
   return kRows;
 }

@@ -171,33 +171,41 @@ Reply EvaluateHvals(const Command& command, Keyspace& keys) {
 }  // namespace
 
 Command FieldsFrom(std::string key, std::string from) {
-  static constexpr CommandSpec kSpec = {
-      "(fields from one on)", 4, kRead, 1, 1, 1, CommandGroup::kHash, "0.3.0", "Tells some fields",
-      EvaluateFieldsFrom};
+  static constexpr CommandSpec kSpec = {"(fields from one on)",
+                                        4,
+                                        kRead,
+                                        1,
+                                        1,
+                                        1,
+                                        CommandGroup::kHash,
+                                        "0.3.0",
+                                        "Returns some fields",
+                                        EvaluateFieldsFrom};
   return {&kSpec, {std::move(key), std::move(from), std::to_string(kFieldsOfPiece)}};
 }
 
 std::span<const CommandSpec> HashReads() {
   static constexpr CommandSpec kRows[] = {
       {"hexists", 3, kReadFast, 1, 1, 1, CommandGroup::kHash, "2.0.0",
-       "Tells whether there is such a field", EvaluateHexists},
-      {"hget", 3, kReadFast, 1, 1, 1, CommandGroup::kHash, "2.0.0", "Tells the value of a field",
+       "Returns whether a field exists", EvaluateHexists},
+      {"hget", 3, kReadFast, 1, 1, 1, CommandGroup::kHash, "2.0.0", "Returns the value of a field",
        EvaluateHget},
       {"hgetall", 2, kRead, 1, 1, 1, CommandGroup::kHash, "2.0.0",
-       "Tells all fields and their values", EvaluateHgetall, 0,
+       "Returns all fields and their values", EvaluateHgetall, 0,
        "The order is that of the bytes of the fields"},
-      {"hkeys", 2, kRead, 1, 1, 1, CommandGroup::kHash, "2.0.0", "Tells all fields", EvaluateHkeys},
+      {"hkeys", 2, kRead, 1, 1, 1, CommandGroup::kHash, "2.0.0", "Returns all fields",
+       EvaluateHkeys},
       {"hlen", 2, kReadFast, 1, 1, 1, CommandGroup::kHash, "2.0.0", "Counts the fields",
        EvaluateHlen},
       {"hmget", -3, kReadFast, 1, 1, 1, CommandGroup::kHash, "2.0.0",
-       "Tells the values of several fields", EvaluateHmget},
+       "Returns the values of several fields", EvaluateHmget},
       {"hrandfield", -2, kRead | kFlagRandom, 1, 1, 1, CommandGroup::kHash, "6.2.0",
-       "Tells fields at random", EvaluateHrandfield, 0,
-       "Costs as much as the hash is large; SEED n at its end repeats a choice; at most 1,000,000 "
-       "repeats"},
+       "Returns fields at random", EvaluateHrandfield, 0,
+       "The cost is proportional to the size of the hash; a final SEED n makes the choice "
+       "repeatable; at most 1,000,000 repeats"},
       {"hstrlen", 3, kReadFast, 1, 1, 1, CommandGroup::kHash, "3.2.0",
-       "Tells the length of a field's value", EvaluateHstrlen},
-      {"hvals", 2, kRead, 1, 1, 1, CommandGroup::kHash, "2.0.0", "Tells the values of all fields",
+       "Returns the length of a field's value", EvaluateHstrlen},
+      {"hvals", 2, kRead, 1, 1, 1, CommandGroup::kHash, "2.0.0", "Returns the values of all fields",
        EvaluateHvals},
   };
   return kRows;

@@ -102,9 +102,9 @@ std::span<const CommandSpec> HashWrites() {
       {"hmset", -4, kGrowFast, 1, 1, 1, CommandGroup::kHash, "2.0.0", "Sets several fields",
        EvaluateHmset},
       {"hset", -4, kGrowFast, 1, 1, 1, CommandGroup::kHash, "2.0.0",
-       "Sets fields, and tells how many of them are new", EvaluateHset},
+       "Sets fields, and returns how many of them are new", EvaluateHset},
       {"hsetnx", 4, kGrowFast, 1, 1, 1, CommandGroup::kHash, "2.0.0",
-       "Sets a field unless it is there", EvaluateHsetnx},
+       "Sets a field unless it exists", EvaluateHsetnx},
   };
   return kRows;
 }

@@ -107,13 +107,13 @@ Reply EvaluateLpos(const Command& command, Keyspace& keys) {
 std::span<const CommandSpec> ListReads() {
   static constexpr CommandSpec kRows[] = {
       {"lindex", 3, kRead, 1, 1, 1, CommandGroup::kList, "1.0.0",
-       "Tells the element with this index", EvaluateLindex},
+       "Returns the element with this index", EvaluateLindex},
       {"llen", 2, kReadFast, 1, 1, 1, CommandGroup::kList, "1.0.0", "Counts the elements",
        EvaluateLlen},
       {"lpos", -3, kRead, 1, 1, 1, CommandGroup::kList, "6.0.6",
-       "Tells the index of equal elements", EvaluateLpos},
+       "Returns the index of equal elements", EvaluateLpos},
       {"lrange", 4, kRead, 1, 1, 1, CommandGroup::kList, "1.0.0",
-       "Tells the elements from one index to another", EvaluateLrange},
+       "Returns the elements from one index to another", EvaluateLrange},
   };
   return kRows;
 }

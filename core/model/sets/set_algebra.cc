@@ -140,19 +140,19 @@ Reply EvaluateSintercard(const Command& command, Keyspace& keys) {
 std::span<const CommandSpec> SetAlgebra() {
   static constexpr CommandSpec kRows[] = {
       {"sdiff", -2, kRead, 1, -1, 1, CommandGroup::kSet, "1.0.0",
-       "Tells the members of the first set that no other has", EvaluateSdiff},
-      {"sdiffstore", -3, kGrow, 1, -1, 1, CommandGroup::kSet, "1.0.0",
-       "Stores what SDIFF would tell", EvaluateSdiffstore},
+       "Returns the members of the first set that no other has", EvaluateSdiff},
+      {"sdiffstore", -3, kGrow, 1, -1, 1, CommandGroup::kSet, "1.0.0", "Stores the result of SDIFF",
+       EvaluateSdiffstore},
       {"sinter", -2, kRead, 1, -1, 1, CommandGroup::kSet, "1.0.0",
-       "Tells the members that all sets have", EvaluateSinter},
+       "Returns the members that all sets have", EvaluateSinter},
       {"sintercard", -3, kRead, 0, 0, 0, CommandGroup::kSet, "7.0.0",
        "Counts the members that all sets have", EvaluateSintercard, 1},
       {"sinterstore", -3, kGrow, 1, -1, 1, CommandGroup::kSet, "1.0.0",
-       "Stores what SINTER would tell", EvaluateSinterstore},
+       "Stores the result of SINTER", EvaluateSinterstore},
       {"sunion", -2, kRead, 1, -1, 1, CommandGroup::kSet, "1.0.0",
-       "Tells the members that any of the sets has", EvaluateSunion},
+       "Returns the members that any of the sets has", EvaluateSunion},
       {"sunionstore", -3, kGrow, 1, -1, 1, CommandGroup::kSet, "1.0.0",
-       "Stores what SUNION would tell", EvaluateSunionstore},
+       "Stores the result of SUNION", EvaluateSunionstore},
   };
   return kRows;
 }

@@ -73,8 +73,8 @@ std::span<const CommandSpec> SetWrites() {
       {"smove", 4, kGrowFast, 1, 2, 1, CommandGroup::kSet, "1.0.0",
        "Moves a member from one set to another", EvaluateSmove},
       {"spop", -2, kWriteFast | kFlagRandom, 1, 1, 1, CommandGroup::kSet, "1.0.0",
-       "Removes members at random, and tells them", EvaluateSpop, 0,
-       "SEED n at its end repeats a choice"},
+       "Removes and returns random members", EvaluateSpop, 0,
+       "A final SEED n makes the choice repeatable"},
       {"srem", -3, kWriteFast, 1, 1, 1, CommandGroup::kSet, "1.0.0", "Removes members",
        EvaluateSrem},
   };

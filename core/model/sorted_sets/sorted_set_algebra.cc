@@ -194,19 +194,19 @@ std::span<const CommandSpec> SortedSetAlgebra() {
   using enum Combination;
   static constexpr CommandSpec kRows[] = {
       {"zdiff", -3, kRead, 0, 0, 0, CommandGroup::kSortedSet, "6.2.0",
-       "Tells the members of the first set that no other has", Evaluate<kDiff, Use::kTell>, 1},
+       "Returns the members of the first set that no other has", Evaluate<kDiff, Use::kTell>, 1},
       {"zdiffstore", -4, kGrow, 1, 1, 1, CommandGroup::kSortedSet, "6.2.0",
-       "Stores what ZDIFF would tell", Evaluate<kDiff, Use::kStore>, 2},
+       "Stores the result of ZDIFF", Evaluate<kDiff, Use::kStore>, 2},
       {"zinter", -3, kRead, 0, 0, 0, CommandGroup::kSortedSet, "6.2.0",
-       "Tells the members that all sets have", Evaluate<kInter, Use::kTell>, 1},
+       "Returns the members that all sets have", Evaluate<kInter, Use::kTell>, 1},
       {"zintercard", -3, kRead, 0, 0, 0, CommandGroup::kSortedSet, "7.0.0",
        "Counts the members that all sets have", Evaluate<kInter, Use::kCount>, 1},
       {"zinterstore", -4, kGrow, 1, 1, 1, CommandGroup::kSortedSet, "2.0.0",
-       "Stores what ZINTER would tell", Evaluate<kInter, Use::kStore>, 2},
+       "Stores the result of ZINTER", Evaluate<kInter, Use::kStore>, 2},
       {"zunion", -3, kRead, 0, 0, 0, CommandGroup::kSortedSet, "6.2.0",
-       "Tells the members that any of the sets has", Evaluate<kUnion, Use::kTell>, 1},
+       "Returns the members that any of the sets has", Evaluate<kUnion, Use::kTell>, 1},
       {"zunionstore", -4, kGrow, 1, 1, 1, CommandGroup::kSortedSet, "2.0.0",
-       "Stores what ZUNION would tell", Evaluate<kUnion, Use::kStore>, 2},
+       "Stores the result of ZUNION", Evaluate<kUnion, Use::kStore>, 2},
   };
   return kRows;
 }

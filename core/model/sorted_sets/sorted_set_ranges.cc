@@ -161,15 +161,15 @@ Reply EvaluateZremrangebylex(const Command& command, Keyspace& keys) {
 std::span<const CommandSpec> SortedSetRanges() {
   static constexpr CommandSpec kRows[] = {
       {"zrange", -4, kRead, 1, 1, 1, CommandGroup::kSortedSet, "1.2.0",
-       "Tells the members from one rank, score or name to another", EvaluateZrange, 0,
-       "A score has the digits that the client wrote: 0.1, where Redis 7.0 tells "
+       "Returns the members from one rank, score or name to another", EvaluateZrange, 0,
+       "A score has the digits that the client wrote: 0.1, where Redis 7.0 returns "
        "0.10000000000000001"},
       {"zrangebylex", -4, kRead, 1, 1, 1, CommandGroup::kSortedSet, "2.8.9",
-       "Tells the members from one name to another", EvaluateZrangebylex},
+       "Returns the members from one name to another", EvaluateZrangebylex},
       {"zrangebyscore", -4, kRead, 1, 1, 1, CommandGroup::kSortedSet, "1.0.5",
-       "Tells the members with scores from one to another", EvaluateZrangebyscore},
+       "Returns the members with scores from one to another", EvaluateZrangebyscore},
       {"zrangestore", -5, kGrow, 1, 2, 1, CommandGroup::kSortedSet, "6.2.0",
-       "Stores what ZRANGE would tell", EvaluateZrangestore},
+       "Stores the result of ZRANGE", EvaluateZrangestore},
       {"zremrangebylex", 4, kWrite, 1, 1, 1, CommandGroup::kSortedSet, "2.8.9",
        "Removes the members from one name to another", EvaluateZremrangebylex},
       {"zremrangebyrank", 4, kWrite, 1, 1, 1, CommandGroup::kSortedSet, "2.0.0",
@@ -177,11 +177,11 @@ std::span<const CommandSpec> SortedSetRanges() {
       {"zremrangebyscore", 4, kWrite, 1, 1, 1, CommandGroup::kSortedSet, "1.2.0",
        "Removes the members with scores from one to another", EvaluateZremrangebyscore},
       {"zrevrange", -4, kRead, 1, 1, 1, CommandGroup::kSortedSet, "1.2.0",
-       "Tells the members from one rank to another, the highest score first", EvaluateZrevrange},
+       "Returns the members from one rank to another, the highest score first", EvaluateZrevrange},
       {"zrevrangebylex", -4, kRead, 1, 1, 1, CommandGroup::kSortedSet, "2.8.9",
-       "Tells the members from one name back to another", EvaluateZrevrangebylex},
+       "Returns the members from one name back to another", EvaluateZrevrangebylex},
       {"zrevrangebyscore", -4, kRead, 1, 1, 1, CommandGroup::kSortedSet, "2.2.0",
-       "Tells the members with scores from one back to another", EvaluateZrevrangebyscore},
+       "Returns the members with scores from one back to another", EvaluateZrevrangebyscore},
   };
   return kRows;
 }

@@ -140,24 +140,24 @@ std::span<const CommandSpec> SortedSetReads() {
       {"zlexcount", 4, kReadFast, 1, 1, 1, CommandGroup::kSortedSet, "2.8.9",
        "Counts the members from one name to another", EvaluateZlexcount},
       {"zmscore", -3, kReadFast, 1, 1, 1, CommandGroup::kSortedSet, "6.2.0",
-       "Tells the scores of several members", EvaluateZmscore, 0,
-       "A score has the digits that the client wrote: 0.1, where Redis 7.0 tells "
+       "Returns the scores of several members", EvaluateZmscore, 0,
+       "A score has the digits that the client wrote: 0.1, where Redis 7.0 returns "
        "0.10000000000000001"},
       {"zrandmember", -2, kRead | kFlagRandom, 1, 1, 1, CommandGroup::kSortedSet, "6.2.0",
-       "Tells members at random", EvaluateZrandmember, 0,
-       "SEED n at its end repeats a choice; at most 1,000,000 repeats"},
+       "Returns members at random", EvaluateZrandmember, 0,
+       "A final SEED n makes the choice repeatable; at most 1,000,000 repeats"},
       {"zrank", -3, kReadFast, 1, 1, 1, CommandGroup::kSortedSet, "2.0.0",
-       "Tells how many members come before one", EvaluateZrank, 0,
+       "Returns how many members come before one", EvaluateZrank, 0,
        "Also WITHSCORE, as in Redis 7.2"},
       {"zrevrank", -3, kReadFast, 1, 1, 1, CommandGroup::kSortedSet, "2.0.0",
-       "Tells how many members come after one", EvaluateZrevrank, 0,
+       "Returns how many members come after one", EvaluateZrevrank, 0,
        "Also WITHSCORE, as in Redis 7.2"},
       {"zscan", -3, kRead, 1, 1, 1, CommandGroup::kSortedSet, "2.8.0",
-       "Tells some members with their scores, and where to go on", EvaluateZscan, 0,
-       "COUNT is kept for small sets too"},
+       "Returns some members with their scores, and the next cursor", EvaluateZscan, 0,
+       "COUNT applies to small sets too"},
       {"zscore", 3, kReadFast, 1, 1, 1, CommandGroup::kSortedSet, "1.2.0",
-       "Tells the score of a member", EvaluateZscore, 0,
-       "A score has the digits that the client wrote: 0.1, where Redis 7.0 tells "
+       "Returns the score of a member", EvaluateZscore, 0,
+       "A score has the digits that the client wrote: 0.1, where Redis 7.0 returns "
        "0.10000000000000001"},
   };
   return kRows;

@@ -292,7 +292,7 @@ Reply EvaluateXpending(const Command& command, Keyspace& keys) {
 std::span<const CommandSpec> StreamGroups() {
   static constexpr CommandSpec kRows[] = {
       {"xack", -4, kWriteFast, 1, 1, 1, CommandGroup::kStream, "5.0.0",
-       "Entries that a consumer group has dealt with", EvaluateXack},
+       "Acknowledges entries for a consumer group", EvaluateXack},
       {"xgroup", -3, kGrow, 2, 2, 1, CommandGroup::kStream, "5.0.0",
        "Creates, changes and removes consumer groups and consumers", EvaluateXgroup, 0,
        "Also SETSEEN key group consumer unix-ms, which sets when a consumer was last seen",
@@ -303,10 +303,10 @@ std::span<const CommandSpec> StreamGroups() {
        "SETID <key> <group> <id|$> [ENTRIESREAD <n>]\n    Sets what was delivered last.\n"
        "SETSEEN <key> <group> <consumer> <unix-ms>\n    Sets when a consumer was last seen."},
       {"xpending", -3, kRead, 1, 1, 1, CommandGroup::kStream, "5.0.0",
-       "Tells what was delivered to a consumer group and not acknowledged", EvaluateXpending},
+       "Returns what was delivered to a consumer group and not acknowledged", EvaluateXpending},
       {"xreadgroup", -7, kGrow | kFlagWaits, 0, 0, 0, CommandGroup::kStream, "5.0.0",
        "Delivers entries to a consumer of a group; may wait for one", EvaluateXreadgroup,
-       kKeysAfterStreams, "A read that delivers nothing does not count as a sign of life"},
+       kKeysAfterStreams, "A read that delivers nothing does not update the consumer's seen time"},
   };
   return kRows;
 }

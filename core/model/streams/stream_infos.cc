@@ -190,7 +190,7 @@ Reply EvaluateXinfo(const Command& command, Keyspace& keys) {
 std::span<const CommandSpec> StreamInfos() {
   static constexpr CommandSpec kRows[] = {
       {"xinfo", -3, kRead, 2, 2, 1, CommandGroup::kStream, "5.0.0",
-       "Tells about a stream, its groups, or the consumers of one", EvaluateXinfo, 0,
+       "Describes a stream, its groups, or the consumers of a group", EvaluateXinfo, 0,
        "There is no radix tree: its figures are what it would be with full leaves",
        "CONSUMERS <key> <group>\n    The consumers of a group.\n"
        "GROUPS <key>\n    The groups of a stream.\n"

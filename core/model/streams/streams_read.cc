@@ -81,11 +81,11 @@ std::span<const CommandSpec> StreamReads() {
       {"xlen", 2, kReadFast, 1, 1, 1, CommandGroup::kStream, "5.0.0", "Counts the entries",
        EvaluateXlen},
       {"xrange", -4, kRead, 1, 1, 1, CommandGroup::kStream, "5.0.0",
-       "Tells the entries from one id to another", EvaluateXrange},
+       "Returns the entries from one id to another", EvaluateXrange},
       {"xread", -4, kRead | kFlagWaits, 0, 0, 0, CommandGroup::kStream, "5.0.0",
-       "Tells the entries behind an id; may wait for one", EvaluateXread, kKeysAfterStreams},
+       "Returns the entries after an id; may wait for one", EvaluateXread, kKeysAfterStreams},
       {"xrevrange", -4, kRead, 1, 1, 1, CommandGroup::kStream, "5.0.0",
-       "Tells the entries from one id back to another", EvaluateXrevrange},
+       "Returns the entries from one id back to another", EvaluateXrevrange},
   };
   return kRows;
 }

@@ -163,11 +163,11 @@ std::span<const CommandSpec> Bits() {
       {"bitop", -4, kGrow, 2, -1, 1, CommandGroup::kString, "2.6.0",
        "Stores AND, OR, XOR or NOT of values", EvaluateBitop},
       {"bitpos", -3, kRead, 1, 1, 1, CommandGroup::kString, "2.8.7",
-       "Tells where the first bit of this kind is", EvaluateBitpos},
-      {"getbit", 3, kReadFast, 1, 1, 1, CommandGroup::kString, "2.2.0", "Tells a bit",
+       "Returns where the first bit of this kind is", EvaluateBitpos},
+      {"getbit", 3, kReadFast, 1, 1, 1, CommandGroup::kString, "2.2.0", "Returns a bit",
        EvaluateGetbit},
       {"setbit", 4, kGrow, 1, 1, 1, CommandGroup::kString, "2.2.0",
-       "Sets a bit, and tells the one before", EvaluateSetbit},
+       "Sets a bit, and returns its previous value", EvaluateSetbit},
   };
   return kRows;
 }

@@ -64,10 +64,10 @@ Reply EvaluateIncrbyfloat(const Command& command, Keyspace& keys) {
 
 std::span<const CommandSpec> Counters() {
   static constexpr CommandSpec kRows[] = {
-      {"decr", 2, kGrowFast, 1, 1, 1, CommandGroup::kString, "1.0.0", "Takes one from an integer",
-       EvaluateDecr},
+      {"decr", 2, kGrowFast, 1, 1, 1, CommandGroup::kString, "1.0.0",
+       "Subtracts one from an integer", EvaluateDecr},
       {"decrby", 3, kGrowFast, 1, 1, 1, CommandGroup::kString, "1.0.0",
-       "Takes a number from an integer", EvaluateDecrby},
+       "Subtracts a number from an integer", EvaluateDecrby},
       {"incr", 2, kGrowFast, 1, 1, 1, CommandGroup::kString, "1.0.0", "Adds one to an integer",
        EvaluateIncr},
       {"incrby", 3, kGrowFast, 1, 1, 1, CommandGroup::kString, "1.0.0",

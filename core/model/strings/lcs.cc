@@ -123,7 +123,7 @@ Reply EvaluateLcs(const Command& command, Keyspace& keys) {
 std::span<const CommandSpec> Lcs() {
   static constexpr CommandSpec kRows[] = {
       {"lcs", -3, kRead, 1, 2, 1, CommandGroup::kString, "7.0.0",
-       "Tells the longest common subsequence of two values", EvaluateLcs, 0,
+       "Returns the longest common subsequence of two values", EvaluateLcs, 0,
        "The product of both lengths is at most 33,554,432"},
   };
   return kRows;

@@ -61,16 +61,16 @@ Reply EvaluateGetrange(const Command& command, Keyspace& keys) {
 
 std::span<const CommandSpec> StringReads() {
   static constexpr CommandSpec kRows[] = {
-      {"get", 2, kReadFast, 1, 1, 1, CommandGroup::kString, "1.0.0", "Tells the value",
+      {"get", 2, kReadFast, 1, 1, 1, CommandGroup::kString, "1.0.0", "Returns the value",
        EvaluateGet},
-      {"getrange", 4, kRead, 1, 1, 1, CommandGroup::kString, "2.4.0", "Tells a part of the value",
+      {"getrange", 4, kRead, 1, 1, 1, CommandGroup::kString, "2.4.0", "Returns a part of the value",
        EvaluateGetrange},
       {"mget", -2, kReadFast, 1, -1, 1, CommandGroup::kString, "1.0.0",
-       "Tells the values of several keys", EvaluateMget, 0,
+       "Returns the values of several keys", EvaluateMget, 0,
        "Keys with different tags: one after the other, not atomic"},
       {"strlen", 2, kReadFast, 1, 1, 1, CommandGroup::kString, "2.2.0",
-       "Tells the length of the value", EvaluateStrlen},
-      {"substr", 4, kRead, 1, 1, 1, CommandGroup::kString, "1.0.0", "Tells a part of the value",
+       "Returns the length of the value", EvaluateStrlen},
+      {"substr", 4, kRead, 1, 1, 1, CommandGroup::kString, "1.0.0", "Returns a part of the value",
        EvaluateGetrange},
   };
   return kRows;

@@ -131,11 +131,11 @@ std::span<const CommandSpec> TableReads() {
       {"table.count", -2, kRead, 1, 1, 1, CommandGroup::kTable, "0.1.0",
        "Counts the rows of a table, or of a range", EvaluateTableCount},
       {"table.describe", 2, kReadFast, 1, 1, 1, CommandGroup::kTable, "0.1.0",
-       "Tells the columns of a table", EvaluateTableDescribe},
+       "Returns the columns of a table", EvaluateTableDescribe},
       {"table.get", -3, kReadFast, 1, 1, 1, CommandGroup::kTable, "0.1.0",
-       "Tells the row of a primary key", EvaluateTableGet},
+       "Returns the row of a primary key", EvaluateTableGet},
       {"table.scan", -2, kRead, 1, 1, 1, CommandGroup::kTable, "0.1.0",
-       "Tells the rows of a range, in the order of their primary keys", EvaluateTableScan},
+       "Returns the rows of a range, in the order of their primary keys", EvaluateTableScan},
   };
   return kRows;
 }

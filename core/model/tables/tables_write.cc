@@ -101,19 +101,19 @@ Reply EvaluateTableDrop(const Command& command, Keyspace& keys) {
 std::span<const CommandSpec> TableWrites() {
   static constexpr CommandSpec kRows[] = {
       {"table.create", -5, kGrow, 1, 1, 1, CommandGroup::kTable, "0.1.0",
-       "Makes a table with these columns", EvaluateTableCreate},
+       "Creates a table with these columns", EvaluateTableCreate},
       {"table.delete", -3, kWriteFast, 1, 1, 1, CommandGroup::kTable, "0.1.0",
        "Removes the row of a primary key", EvaluateTableDelete},
       {"table.drop", 2, kWriteFast, 1, 1, 1, CommandGroup::kTable, "0.3.0", "Removes a table",
        EvaluateTableDrop},
       {"table.insert", -4, kGrowFast, 1, 1, 1, CommandGroup::kTable, "0.3.0",
-       "Makes a row unless there is one with this primary key",
+       "Inserts a row unless there is one with this primary key",
        EvaluateTablePut<RowWrite::kInsert>},
       {"table.update", -4, kGrowFast, 1, 1, 1, CommandGroup::kTable, "0.3.0",
        "Changes columns of the row with this primary key, if there is one",
        EvaluateTablePut<RowWrite::kUpdate>},
       {"table.upsert", -4, kGrowFast, 1, 1, 1, CommandGroup::kTable, "0.1.0",
-       "Makes a row, or changes columns of the one with this primary key",
+       "Inserts a row, or changes columns of the one with this primary key",
        EvaluateTablePut<RowWrite::kUpsert>},
   };
   return kRows;

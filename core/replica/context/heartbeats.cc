@@ -96,8 +96,8 @@ bool Heartbeats::IsOutdated(Generation own, Generation known, uint64_t known_upt
 
 void Heartbeats::StopAsOutdated(NodeId witness) {
   SOMETIMES(kOldFolderFound);
-  core_->Fail(absl::AbortedError("the data folder is an old one: node " + ToString(witness) +
-                                 " remembers this node with more than it holds"));
+  core_->Fail(absl::AbortedError("the data directory is stale: node " + ToString(witness) +
+                                 " has seen newer data of this node"));
 }
 
 // Persists the known lengths of the peers' logs. They may lag by kRecordsUnwritten records; a

@@ -106,7 +106,8 @@ void Comparer::Receive(NodeId from, const CompareReply& reply) {
   }
   Object* object = objects_->Get(piece_.object);
   if (object == nullptr) return;
-  copier_->Replace(*object, absl::DataLossError("a majority holds other elements"));
+  copier_->Replace(
+      *object, absl::DataLossError("the elements differ from those of a majority of the replicas"));
 }
 
 }  // namespace paxosstore

@@ -87,10 +87,10 @@ absl::Status Reconfiguration::Change(MemberChange change) {
   if (next.id == now.id) return absl::OkStatus();
   RETURN_IF_ERROR(MayChangeNow(change, next));
   if (change.member.blank == Generations::kBlankWithoutNumber) {
-    return absl::UnavailableError("the new node had not finished its start");
+    return absl::UnavailableError("the new node had not finished starting");
   }
   if (change.member.blank != 0 && !core_->seam.network->Connected(change.member.id)) {
-    return absl::UnavailableError("the members do not reach the new node; their logs say why");
+    return absl::UnavailableError("the members cannot reach the new node; see their logs");
   }
   const Generations& known = *members_->generations;
   for (Member& member : next.members) {
@@ -104,16 +104,17 @@ absl::Status Reconfiguration::Change(MemberChange change) {
                        if (*alive) proposing_ = false;
                      });
   }
-  return absl::UnavailableError("the members have not agreed on it yet");
+  return absl::UnavailableError("the members have not agreed on the change yet");
 }
 
 absl::Status Reconfiguration::MayChangeNow(const MemberChange& change,
                                            const Configuration& next) const {
   const Group* const keepers = members_->groups.Of(ObjectName());
-  if (keepers == nullptr) return absl::UnavailableError("other nodes keep the configuration");
+  if (keepers == nullptr)
+    return absl::UnavailableError("this node does not store the configuration");
   if (core_->seam.store->data_format() < next.data_format) {
     return absl::UnavailableError(
-        "not all nodes have been seen with a program that can make this change");
+        "this change needs a newer version; upgrade and connect all nodes");
   }
   if (!core_->seam.store->HasRoom() || members_->health.TooFewHaveRoom(*keepers)) {
     return absl::UnavailableError("disks are full");
@@ -123,7 +124,8 @@ absl::Status Reconfiguration::MayChangeNow(const MemberChange& change,
     const bool may = MUTATE(kKeepersSpeakForAll, IsQuorum(taken_over, group),
                             IsQuorum(taken_over, SlotGroup{{}, membership().keepers}));
     if (change.Alters(group) && !may && !PLANTED_BUG(kChangeBeforeTakeover))
-      return absl::UnavailableError("no majority has taken over all objects since the last change");
+      return absl::UnavailableError(
+          "the state transfer after the last change has not finished on a quorum");
   }
   return CheckNextCanVote(change, next);
 }
@@ -140,7 +142,7 @@ absl::Status Reconfiguration::CheckNextCanVote(const MemberChange& change,
     hooks_.poll(gets);  // The step may only end a handover, and leave this node out.
     if (!members_->health.SurelyVotes(gets)) {
       return absl::UnavailableError("node " + ToString(gets) +
-                                    " is to get slots, but is not known to vote");
+                                    " would receive slots, but is not known to be voting");
     }
   }
   for (const SlotGroup& group : changed) {
@@ -155,7 +157,8 @@ absl::Status Reconfiguration::CheckNextCanVote(const MemberChange& change,
     }
     if (IsQuorum(voters, group)) continue;
     return absl::UnavailableError(
-        "too few of the other members are up to be a majority afterwards; not known to vote: " +
+        "the members that are up would not form a quorum after the change; not known to be "
+        "voting: " +
         others);
   }
   return absl::OkStatus();

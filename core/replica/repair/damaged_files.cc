@@ -16,9 +16,9 @@ void DamagedFiles::Poll() {
   if (files_.files.empty()) return;
   if (files_.bytes > core_->options.quarantine_bytes_max) {
     return core_->Fail(absl::FailedPreconditionError(
-        std::to_string(files_.bytes) + " bytes of damaged files, from " + files_.files[0] +
-        " on, and the other nodes have not given back yet what was "
-        "in them: look after this node's disk"));
+        std::to_string(files_.bytes) + " bytes of damaged files are in quarantine (the first is " +
+        files_.files[0] +
+        "), and their content is not yet restored from the other nodes; check this node's disk"));
   }
   phase_ = Phase::kLooking;
 }

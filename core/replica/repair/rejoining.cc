@@ -17,8 +17,8 @@ void Rejoining::Begin() {
     return;
   }
   if (members_->groups.alone()) {
-    return core_->Fail(
-        absl::DataLossError("the log has lost something, and no other replica has it"));
+    return core_->Fail(absl::DataLossError(
+        "the log has lost data, and there is no other replica to restore it from"));
   }
   SOMETIMES_IF(members_->generations->blank == 0, kMemoryLost);
   members_->generations.BeginRejoining();

@@ -76,7 +76,7 @@ void FieldReader::Word(const char* field, const Words& known, std::string* out) 
   Text(field, &text);
   for (const std::string_view word : known) list += (list.empty() ? "" : ", ") + std::string(word);
   const bool good = std::find(known.begin(), known.end(), text) != known.end();
-  Check(good, field, "\"" + text + "\" is none of " + list);
+  Check(good, field, "\"" + text + "\" is not one of " + list);
   if (good) *out = text;
 }
 

@@ -134,8 +134,7 @@ void BindRules(const Io& io, std::vector<storage::EngineRule>* rules) {
     in.Require("engine");
     BindKind(in, "engine", &rule->kind);
     for (const storage::EngineRule& earlier : *rules) {
-      in.Check(&earlier == rule || earlier.prefix != rule->prefix, "prefix",
-               "there is a rule for it already");
+      in.Check(&earlier == rule || earlier.prefix != rule->prefix, "prefix", "already has a rule");
     }
   });
 }

@@ -112,7 +112,7 @@ void ReplicaHost::Start() {
   ++starts_;
   errors_before_ = disk_.errors_given();
   process_ = std::make_unique<Process>(this);
-  if (found_old_) return OnStopped(absl::AbortedError("the data folder is an old one"), true);
+  if (found_old_) return OnStopped(absl::AbortedError("the data directory is stale"), true);
   if (data_format_ > reads_upto_) {
     return context_.judge->Fail(
         "storage recovers", ActorName(node_, shard_) +

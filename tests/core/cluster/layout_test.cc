@@ -255,7 +255,7 @@ TEST(Layouts, AGroupThatHasLostTheFifthMemberOnItsWayGetsOneAgain) {
 TEST(Layouts, SlotsStayInTheirRegion) {
   Layout layout = ThreeInitialMembers("eu/");
   const Nodes abroad = Join(layout, 3, "us/");
-  EXPECT_THAT(Layout(layout).Balance(abroad).message(), HasSubstr("would hold nothing"));
+  EXPECT_THAT(Layout(layout).Balance(abroad).message(), HasSubstr("would hold no slots"));
   const SlotSet some = Slots{100, 199};
   ASSERT_TRUE(layout.Move(some, abroad).ok());
   layout.zones[NodeId(7)] = "us/d";
@@ -272,7 +272,7 @@ TEST(Layouts, WhatIsNotPossibleIsRefusedWithItsReason) {
   EXPECT_THAT(Layout(layout).Balance(joining).message(),
               HasSubstr("fewer groups of slots than nodes"));
   EXPECT_THAT(Layout(layout).Move(SlotSet::All(), Ids({1, 2, 4})).message(),
-              HasSubstr("second one in zone"));
+              HasSubstr("second target node in zone"));
   layout.leaving = Ids({2});
   EXPECT_THAT(Layout(layout).Balance().message(), HasSubstr("fewer than three"));
   EXPECT_THAT(Layout(layout).Move(SlotSet::All(), Ids({2})).message(),

@@ -146,12 +146,12 @@ TEST_F(PaxosctlTest, WhatIsNoLogIsRefusedByName) {
     EXPECT_EQ(said.code, 2) << arguments;
     EXPECT_THAT(said.text, HasSubstr(why)) << arguments;
   };
-  refused("log verify " + folder_ + "/letter.txt", "letter.txt: is no segment of a log");
-  refused("log verify " + folder_ + "/empty", "empty: is no segment of a log");
-  refused("log dump " + folder_ + "/letter.txt", "letter.txt: is no segment of a log");
-  refused("log verify " + folder_ + "/nosuch", "/nosuch: there is no such file");
-  refused("engine stats " + folder_ + "/letter.txt", "give the folder that it is in");
-  refused("engine stats " + folder_, "no node keeps its data here");
+  refused("log verify " + folder_ + "/letter.txt", "letter.txt: is not a log segment");
+  refused("log verify " + folder_ + "/empty", "empty: is not a log segment");
+  refused("log dump " + folder_ + "/letter.txt", "letter.txt: is not a log segment");
+  refused("log verify " + folder_ + "/nosuch", "/nosuch: no such file or directory");
+  refused("engine stats " + folder_ + "/letter.txt", "specify the directory that contains it");
+  refused("engine stats " + folder_, "contains no node data");
   refused("log verify", "PATH");
   refused("log", "subcommand");
 }

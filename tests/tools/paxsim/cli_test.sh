@@ -99,7 +99,7 @@ for format in store etcd jepsen kv; do
   expect AnEmptyFileProvesNothing 2 'empty.log' check "$work/empty.log" --format "$format"
 done
 expect SeedsAreDecimal 0 'seed 10: ' run "$work/short.textproto" --seed 010
-expect ANegativeNumberIsRefused 2 "'-3' is no decimal number" campaign --seeds -3
+expect ANegativeNumberIsRefused 2 "'-3' is not a decimal number" campaign --seeds -3
 
 # The command that is printed to run a failure again, in a folder whose name has a space. No operation of these clients ends.
 mkdir "$work/two words"

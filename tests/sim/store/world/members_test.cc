@@ -82,7 +82,7 @@ TEST(Members, DataOutlivesAllFounders) {
 TEST(Members, ChangesThatAreNotAllowedSayWhy) {
   Growing cluster;
   EXPECT_THAT(cluster.Make(n1, cluster.Remove(n2)), HasSubstr("fewer than three"));
-  EXPECT_THAT(cluster.Make(n1, cluster.Remove(n5)), HasSubstr("is no member"));
+  EXPECT_THAT(cluster.Make(n1, cluster.Remove(n5)), HasSubstr("is not a member"));
   ASSERT_EQ(cluster.Make(n1, cluster.Add(n4)), "");
   ASSERT_EQ(cluster.Make(n1, cluster.Add(n5)), "");
   EXPECT_THAT(cluster.Make(n1, cluster.Add(NodeId(6))), HasSubstr("five members"));
@@ -90,7 +90,7 @@ TEST(Members, ChangesThatAreNotAllowedSayWhy) {
   cluster.Crash(n2);
   cluster.Crash(n3);
   cluster.StartAgain(n1);  // it has not missed them yet
-  EXPECT_THAT(cluster.Make(n1, cluster.Remove(n4)), HasSubstr("too few of the other members"));
+  EXPECT_THAT(cluster.Make(n1, cluster.Remove(n4)), HasSubstr("would not form a quorum"));
   ASSERT_EQ(cluster.Make(n1, cluster.Remove(n2)), "");
   EXPECT_THAT(cluster.Make(n1, {MemberChange::Kind::kAdd, {n2}}), HasSubstr("never used again"));
 }
