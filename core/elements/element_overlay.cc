@@ -111,7 +111,7 @@ bool ElementOverlay::Count(std::string_view value) {
   }
   left_ = every_;
   const bool on = pace_ != nullptr && pace_->ReadOn();
-  if (!on) Fail(absl::ResourceExhaustedError("too much to be read at once"));
+  if (!on) Fail(absl::ResourceExhaustedError("the read is too large to be done at once"));
   return on;
 }
 

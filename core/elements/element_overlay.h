@@ -48,7 +48,7 @@ class ElementOverlay {
   // Reports that the commands have produced too much data in memory. The overlay then behaves as if
   // reading the base had failed.
   void GiveUp() {
-    if (status_.ok()) Fail(absl::OutOfRangeError("too much is made"));
+    if (status_.ok()) Fail(absl::OutOfRangeError("the commands produce too much data"));
   }
   bool gave_up() const { return absl::IsOutOfRange(status_); }
 

@@ -22,7 +22,8 @@ using ListFrom = std::variant<std::string, FromPlace>;
 
 // The reason given when a listing by place is refused because the majority includes an older
 // binary.
-inline constexpr char kListsOnlyByName[] = "a replica lists its objects only by name";
+inline constexpr char kListsOnlyByName[] =
+    "a replica runs an older version that can list objects only by name";
 
 struct ObjectPage {
   std::string refused;               // if not empty: why the listing was refused

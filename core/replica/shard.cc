@@ -270,7 +270,7 @@ void Shard::Impl::Receive(NodeId from, const ForwardQuery& query) {
   const Group* const group = members.groups.Of(query.request.object);
   if (group == nullptr) return refuse(kGivenAway);
   if (!group->IsQuorum(members.health.Voters(*group))) {
-    return refuse("the nodes that hold it do not reach a majority of each other");
+    return refuse("the replicas of the key cannot reach a quorum");
   }
   objects.OnForwarded(query);
   if (!query.newer_than.has_value()) return requests.Submit(query.request, answer);
@@ -285,7 +285,7 @@ void Shard::Impl::Receive(NodeId from, const ForwardQuery& query) {
 const char* Shard::Impl::WhyStopped() const {
   if (members.configuration.WasRemoved(core.seam.self))
     return "this node was removed from the cluster";
-  if (!reconfiguration.is_member()) return "this node does not hold it";
+  if (!reconfiguration.is_member()) return "this node does not hold the key";
   return core.failed ? "this shard has stopped" : "this node is shutting down";
 }
 

@@ -56,15 +56,15 @@ class GreedyClients(RealNodesTest):
         # With the DEL this can be repeated: a slow node may still be reconnecting after the test before.
         self.nodes.ask(1, ("DEL", "one", "many"), ("XADD", "one", 1, "f", LONG), ("XGROUP", "CREATE", "one", "g", 0),
                        *[("XADD", "many", "*", "f", "v")] * OFTEN, ("XGROUP", "CREATE", "many", "g", 0))
-        self.refused("would write or tell more", ("XCLAIM", "one", "g", "c", 0, *[1] * OFTEN, "FORCE"))
-        self.refused("would write or tell more", ("XREADGROUP", "GROUP", "g", LONG, "STREAMS", "many", ">"))
+        self.refused("would write or return more", ("XCLAIM", "one", "g", "c", 0, *[1] * OFTEN, "FORCE"))
+        self.refused("would write or return more", ("XREADGROUP", "GROUP", "g", LONG, "STREAMS", "many", ">"))
         self.assertEqual([pending[0] for pending in self.nodes.ask(2, ("XPENDING", "one", "g"), ("XPENDING", "many", "g"))], [0, 0])
 
     def test_transactions(self):
         self.nodes.ask(1, ("SET", "string", LONG), ("HSET", "fields", "f", LONG))
         for commands in ([("GET", "string")] * OFTEN, [("HGETALL", "fields")] * OFTEN,
                          [("SETRANGE", f"{{m}}{i}", LAST_BYTE, "x") for i in range(OFTEN)]):
-            self.refused("would write or tell more", ("MULTI",), *commands, ("EXEC",))
+            self.refused("would write or return more", ("MULTI",), *commands, ("EXEC",))
         self.assertEqual(self.nodes.ask(2, ("EXISTS", "{m}0"), ("STRLEN", "string")), [0, len(LONG)])
         self.refused("too large", ("MULTI",), *[("EVAL", "return ('x'):rep(1e7)", 0)] * 5)
 
@@ -72,7 +72,7 @@ class GreedyClients(RealNodesTest):
         with resp.Client(self.nodes.port, timeout=TIMEOUT) as other:
             other.pipeline([("MULTI",), *[("SETRANGE", f"{{p}}{i}", LAST_BYTE, "x") for i in range(100)]])
             refusal, counted = other.pipeline([("EXEC",), ("INCR", "{p}n")])
-        self.assertEqual(("would write or tell more" in str(refusal), counted), (True, 1), refusal)
+        self.assertEqual(("would write or return more" in str(refusal), counted), (True, 1), refusal)
         self.assertEqual(self.nodes.ask(3, ("GET", "{p}n"), ("EXISTS", "{p}0")), ["1", 0])
 
     def test_a_listener_with_many_patterns_is_closed(self):

@@ -178,7 +178,7 @@ class Operations(unittest.TestCase):
         self.nodes.start(1, 3)  # neither knows what has been acknowledged since node 3 went
         time.sleep(HEARD)
         # A slow build gets so much time that node 3 does not even try any more.
-        refusal = "no majority answered" if SLOWNESS == 1 else "cannot reach a quorum"
+        refusal = "no quorum answered" if SLOWNESS == 1 else "cannot reach a quorum"
         self.assertIn(refusal, str(self.nodes.try_once(3, ("SET", "key1", "y"))[0]))
         self.nodes.start(2)
         self.health(MAY_TAKE_ONE_DOWN)

@@ -149,7 +149,7 @@ class Upgrade(unittest.TestCase):
         for number in (1, 2, 3):
             self.nodes.start(number, flags=("--play-data-format", str(BEFORE_LISTS)) if number == 3 else ())
         self.nodes.ask(1, ("SET", "key", "value"))
-        self.assertIn("not done: this type of data can be used once all nodes", str(self.nodes.try_once(1, ("RPUSH", "queue", "a"))))
+        self.assertIn("not done: this data type needs a newer data format", str(self.nodes.try_once(1, ("RPUSH", "queue", "a"))))
         self.assertEqual(self.nodes.ask(1, ("LLEN", "queue")), [0])
         self.nodes.stop(3)
         self.nodes.start(3)

@@ -74,7 +74,7 @@ void Deadlines::Expire(Object& object) {
     for (OpPtr& op : ops) {
       if (!late(op)) continue;
       SOMETIMES(kTimedOutReading);
-      queue_->Refuse(std::move(op), Outcome::kRefused, "timed out: no majority answered");
+      queue_->Refuse(std::move(op), Outcome::kRefused, "timed out: no quorum answered");
     }
     std::erase(ops, nullptr);
     if (ops.empty() && !settles) object.protocol.AbandonRead();
@@ -85,7 +85,7 @@ void Deadlines::Expire(Object& object) {
     if (op->done == nullptr || !late(op)) continue;
     SOMETIMES(kTimedOutProposed);
     const Outcome outcome = MUTATE(kTimeoutReportedAsRefusal, Outcome::kUnknown, Outcome::kRefused);
-    queue_->Answer(*op, Result{outcome, {}, EntryId(), "timed out: no majority answered"});
+    queue_->Answer(*op, Result{outcome, {}, EntryId(), "timed out: no quorum answered"});
   }
   if (object.requests.batch->ops.front()->done == nullptr)
     timed_out_[NodesOf(object.log().group())] += kBytesOfAnyProposal + object.requests.batch->bytes;

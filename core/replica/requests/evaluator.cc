@@ -107,7 +107,8 @@ Result Evaluator::TooMuchMade() {
   return {Outcome::kRefused,
           {},
           EntryId(),
-          "it would write or tell more than " + std::to_string(model::kMadeBytesMax) + " bytes",
+          "the request would write or return more than " + std::to_string(model::kMadeBytesMax) +
+              " bytes",
           /*for_good=*/true};
 }
 
@@ -159,7 +160,7 @@ bool Evaluator::AnswerRepeated(Object& object, OpPtr& op) {
     SOMETIMES(kRequestForgotten);
     why = kRequestForgotten;
   } else if (id.token != 0 && IsFromFuture(id.token, queue_->Token(), object.decoded.window)) {
-    why = "its token is ahead of the cluster's time";
+    why = "the request's token is ahead of the cluster's time";
   } else {
     if (!PLANTED_BUG(kExpiresWhileQueued)) id.since = std::max(id.since, object.log().chosen());
     return false;

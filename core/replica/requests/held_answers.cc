@@ -23,7 +23,10 @@ void HeldAnswers::Answer(NodeId to, uint64_t round, uint64_t number, Result resu
   const Name name{to, number};
   if (!held_.contains(name)) {
     if (bytes_ >= kBytesMax)
-      return Send(to, {round, {Outcome::kUnknown, {}, EntryId(), "too many large answers wait"}});
+      return Send(
+          to,
+          {round,
+           {Outcome::kUnknown, {}, EntryId(), "too many large replies are waiting to be fetched"}});
     SOMETIMES(kAnswerOffered);
     Held held{core_->NextRound(), result.version, model::EncodeReplies(result.replies)};
     bytes_ += held.replies.size();

@@ -118,7 +118,7 @@ void LongReads::Step() {
   reads_.pop_front();
   if (!read->begun && read->op->deadline <= core_->Now()) {
     return queue_->Refuse(std::move(read->op), Outcome::kRefused,
-                          "timed out while others read as much");
+                          "timed out behind other large reads");
   }
   if (!read->GoOn()) return Finish(*read);
   const size_t place = std::min(reads_.size(), kTakeTurns - 1);

@@ -49,7 +49,7 @@ void ObjectListing::OnTimer(uint64_t round) {
   Listing& listing = listings_.at(round);
   if (listing.met_older_program) return End(round, ObjectPage::Refused(kListsOnlyByName));
   if (context_.clock->Now() < listing.deadline) return Ask(listing);
-  End(round, ObjectPage::Refused("no majority answered"));
+  End(round, ObjectPage::Refused("no quorum answered"));
 }
 
 void ObjectListing::Receive(NodeId from, const ListReply& reply) {

@@ -75,7 +75,7 @@ void RequestQueue::Finish(OpPtr op, Result result) {
     result = {Outcome::kRefused,
               {},
               EntryId(),
-              "this name was used for another request",
+              "this request id was used for another request",
               /*for_good=*/true};
   }
   const Instant now = core_->Now();

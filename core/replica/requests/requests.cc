@@ -107,7 +107,7 @@ void Requests::ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn do
   if (!members_->generations->knows_all) {
     return core_->seam.executor->Post([done = std::move(done)]() mutable {
       std::move(done)(
-          ObjectPage::Refused("this node does not know all objects yet; ask another one"));
+          ObjectPage::Refused("this node does not know all objects yet; try another node"));
     });
   }
   const ListQuery query = ObjectListing::QueryFor(core_->NextRound(), from, limit);
@@ -140,10 +140,10 @@ void Requests::Queue(Request request, ResultFn done) {
   const Group* const group = members_->groups.Of(request.object);
   if (group == nullptr) return queue.RefuseLater(std::move(done), kGivenAway);
   if (queue.size() >= core_->options.queue_total_max) {
-    return queue.RefuseLater(std::move(done), "too many requests wait on this shard");
+    return queue.RefuseLater(std::move(done), "too many requests are waiting on this shard");
   }
   if (deadlines.Hangs(*group) && MayWrite(request))
-    return queue.RefuseLater(std::move(done), "no majority has answered to many earlier writes");
+    return queue.RefuseLater(std::move(done), "too many writes are waiting for a quorum");
   if (MayGrow(request) && !PLANTED_BUG(kFullDiskIgnored)) {
     const bool here = !core_->seam.store->HasRoom();
     if (here) SOMETIMES(kRefusedForFullDisk);
@@ -154,8 +154,8 @@ void Requests::Queue(Request request, ResultFn done) {
     }
   }
   if (core_->seam.store->data_format() < NeedsDataFormat(request)) {
-    return queue.RefuseLater(std::move(done),
-                             "this type of data can be used once all nodes have met and know it");
+    return queue.RefuseLater(
+        std::move(done), "this data type needs a newer data format; upgrade and connect all nodes");
   }
   Turn turn(core_);
   Object* object = objects_->Get(request.object);
@@ -164,7 +164,7 @@ void Requests::Queue(Request request, ResultFn done) {
   const bool full = object->requests.queued.size() + leaked >= core_->options.queue_per_object_max;
   if (full || BUGGIFY(kRefuseEarly)) {
     SOMETIMES(kRefusedForOverload);
-    return queue.RefuseLater(std::move(done), "too many requests wait for this object");
+    return queue.RefuseLater(std::move(done), "too many requests are waiting for this object");
   }
   for (model::Command& command : request.commands) {
     if (NeedsSeed(command)) AddSeed(command, core_->seam.random->Next(Draw::kClient));

@@ -103,7 +103,7 @@ void Waiting::CheckMajorities() {
     if (crowd.checks_failed > kFailedChecksMax) cut_off.insert(object);
   }
   if (!cut_off.empty()) {
-    Dismiss("this node does not reach a majority of the replicas",
+    Dismiss("this node cannot reach a quorum of the replicas",
             [&cut_off](std::string_view object) { return cut_off.contains(object); });
   }
   if (!crowds_.empty()) CheckMajoritiesLater();
@@ -257,7 +257,7 @@ void Waiting::OnTime(const std::string& object, const WaiterPtr& waiter) {
       waiter->named ? PLANTED_BUG(kTimeoutNotInLog) : !waiter->passed_over && !waiter->unknown;
   if (!is_certain) return Attempt(object, waiter);
   if (waiter->seen.has_value()) return End(object, waiter, NothingAt(*waiter->seen));
-  if (was_over) return End(object, waiter, Refusal("timed out: no majority answered"));
+  if (was_over) return End(object, waiter, Refusal("timed out: no quorum answered"));
   waiter->timer = context_.executor->After(
       kForFirstAnswer, InTurn([this, object, waiter] { OnTime(object, waiter); }));
 }

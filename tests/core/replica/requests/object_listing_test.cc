@@ -91,7 +91,7 @@ TEST(ObjectListing, RepeatsItsQuestionAndIsRefusedInTheEnd) {
   EXPECT_GE(replica.network.Take<ListQuery>().size(), 2u);
   replica.Run(Seconds(4));
   ASSERT_TRUE(replica.page.has_value());
-  EXPECT_EQ(replica.page->refused, "no majority answered");
+  EXPECT_EQ(replica.page->refused, "no quorum answered");
 }
 
 TEST(ObjectListing, LeavesOutObjectsWithoutKeysButGoesOnBehindThem) {

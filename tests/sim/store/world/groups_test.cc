@@ -176,7 +176,7 @@ TEST(Groups, EveryNodeListsAndCountsAllKeys) {
     EXPECT_EQ(page.live_keys, 100u);
   }
   cluster.Crash(n6);
-  EXPECT_EQ(cluster.ListAt(n2).refused, "no majority answered");
+  EXPECT_EQ(cluster.ListAt(n2).refused, "no quorum answered");
 }
 
 TEST(Groups, NothingIsRemovedBeforeTheGroupHoldsAllOfIt) {
