@@ -1,5 +1,5 @@
-# paxosstore_commit(NAME): a library that defines `const char kCommit[]` (net/node/version.h): the commit that the
-# sources are of, with a + if they have been changed since. Looked up at each build, compiled again only if it is another.
+# paxosstore_commit(NAME): a library that defines `const char kCommit[]` (net/node/version.h): the commit of the
+# sources, with a + if they have uncommitted changes. Each build looks it up, and recompiles only if it has changed.
 function(paxosstore_commit name)
   set(out "${CMAKE_BINARY_DIR}/generated/${name}.cc")
   add_custom_target(${name}_lookup BYPRODUCTS "${out}"

@@ -1,4 +1,4 @@
-# With PAXOSSTORE_COVERAGE, the code of a folder that calls paxosstore_count_coverage() counts its lines and branches for
+# With PAXOSSTORE_COVERAGE, the code of a directory that calls paxosstore_count_coverage() counts its lines and branches for
 # gcov. tools/coverage builds and reads it.
 option(PAXOSSTORE_COVERAGE "Count the lines and branches of core and storage that run" OFF)
 

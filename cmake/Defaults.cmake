@@ -1,4 +1,4 @@
-# Language level, output folders and build speed. Everything here is a default that a preset or the command line may change.
+# Language level, output directories and build speed. Everything here is a default that a preset or the command line may change.
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
@@ -20,14 +20,14 @@ endif()
 set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "${PAXOSSTORE_LEVEL} -g1")
 set(CMAKE_CXX_FLAGS_RELEASE "-O3")
 set(CMAKE_CXX_FLAGS_DEBUG "-O0 -g")
-# add_compile_options(${PAXOSSTORE_BUILT_SOON}) is for folders whose code is read by people or run once: it is compiled in
+# add_compile_options(${PAXOSSTORE_BUILT_SOON}) is for directories whose code need not run fast. They then compile in
 # two thirds of the time.
 set(PAXOSSTORE_BUILT_SOON $<$<CONFIG:RelWithDebInfo>:-Og>)
-# And this takes it back for a folder below. Never go above the level of the precompiled headers: g++ 12 crashes.
+# This option restores the usual level for a subdirectory. Never go above the level of the precompiled headers: g++ 12 crashes.
 set(PAXOSSTORE_RUN_FAST $<$<CONFIG:RelWithDebInfo>:${PAXOSSTORE_LEVEL}>)
 
-# The sources of a target are compiled joined, some at a time: most of the time goes into parsing the same headers. Smaller
-# lots make an edit cheaper and a whole build dearer. The preset `alone` compiles each by itself.
+# The sources of a target are compiled in unity batches, because parsing the same headers takes most of the time. Smaller
+# batches make an incremental build faster and a full build slower. The preset `alone` compiles each source separately.
 if(NOT DEFINED CMAKE_UNITY_BUILD)
   set(CMAKE_UNITY_BUILD ON)
 endif()
@@ -41,7 +41,7 @@ add_compile_options($<$<COMPILE_LANG_AND_ID:CXX,GNU>:--param=ggc-min-heapsize=26
 # No compiler cache: with precompiled headers, each miss took as long again as the compiling (measured with ccache 4.7).
 # -DCMAKE_CXX_COMPILER_LAUNCHER=ccache brings it back.
 find_program(PAXOSSTORE_LLD ld.lld)
-if(PAXOSSTORE_LLD AND NOT PAXOSSTORE_PROFILE STREQUAL "use")  # it cannot optimise what g++ has compiled
+if(PAXOSSTORE_LLD AND NOT PAXOSSTORE_PROFILE STREQUAL "use")  # lld cannot optimise what g++ has compiled
   add_link_options(-fuse-ld=lld)
 endif()
 
@@ -49,6 +49,6 @@ endif()
 add_compile_options(-ffile-prefix-map=${CMAKE_SOURCE_DIR}/=)
 include_directories("${CMAKE_SOURCE_DIR}")
 
-# A static library does not wait for the libraries that it links. So a program with planted bugs is built without the
+# A static library does not wait for the libraries that it links. So a binary with planted bugs is built without the
 # ordinary variants of its libraries.
 set(CMAKE_OPTIMIZE_DEPENDENCIES ON)

@@ -8,7 +8,7 @@ find_package(spdlog REQUIRED)
 find_package(CLI11 REQUIRED)
 find_package(nlohmann_json REQUIRED)
 find_path(PAXOSSTORE_MUSTACHE_INCLUDE kainjow/mustache.hpp REQUIRED)  # This library is one header.
-# None of these tells CMake of itself in a way that all Debian packages of it have.
+# These libraries are found by name, because not all of their Debian packages ship a CMake configuration.
 foreach(name isal lz4 sodium zstd)
   string(TOUPPER ${name} upper)
   find_path(PAXOSSTORE_${upper}_INCLUDE NAMES ${name}.h isa-l.h REQUIRED)
@@ -17,12 +17,12 @@ foreach(name isal lz4 sodium zstd)
   set_target_properties(paxosstore::${name} PROPERTIES
     IMPORTED_LOCATION "${PAXOSSTORE_${upper}_LIBRARY}" INTERFACE_INCLUDE_DIRECTORIES "${PAXOSSTORE_${upper}_INCLUDE}")
 endforeach()
-# Lua as a static library of C++: its errors are exceptions, and so run the destructors on their way.
+# Lua is linked as a static C++ library, so that its errors are exceptions and run destructors.
 find_library(PAXOSSTORE_LUA_LIBRARY liblua5.1-c++.a REQUIRED)
 find_library(PAXOSSTORE_CJSON_LIBRARY liblua5.1-cjson.a REQUIRED)
 add_library(paxosstore::lua INTERFACE IMPORTED)
 target_link_libraries(paxosstore::lua INTERFACE "${PAXOSSTORE_CJSON_LIBRARY}" "${PAXOSSTORE_LUA_LIBRARY}" ${CMAKE_DL_LIBS} m)
-# For core/model/script/lua_json.cc, which frees what the library forgets.
+# For core/model/script/lua_json.cc, which frees the memory that the library leaks.
 target_link_options(paxosstore::lua INTERFACE "LINKER:--wrap=strbuf_new,--wrap=strbuf_free")
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(FUSE3 REQUIRED IMPORTED_TARGET GLOBAL fuse3)

@@ -21,7 +21,7 @@ set(text "")
 string(REPLACE "|" ";" FILES "${FILES}")
 foreach(file IN LISTS FILES)
   file(READ "${file}" part)
-  # What would end the element, the wrapping or the literal below cannot be allowed, not even in a comment.
+  # Text that would end the HTML element, the wrapping or the string literal below is rejected, even in a comment.
   foreach(mark IN ITEMS "</script" "</style" "<!--" "]]>" ")embedded\"")
     string(FIND "${part}" "${mark}" at)
     if(SCRIPT AND NOT at EQUAL -1)

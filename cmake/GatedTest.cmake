@@ -1,7 +1,7 @@
 # paxosstore_test(NAME SOURCES a.cc... LIBRARIES x... LABELS unit... [TIMEOUT seconds]): one GoogleTest binary, one ctest
-# entry. One entry a binary (rather than one a test case) keeps ctest's start-up cost small; GoogleTest prints the cases.
+# entry. One entry per binary (rather than per test case) keeps ctest's start-up cost small; GoogleTest prints the cases.
 #
-# The folder below tests/ is a label too, and the target tests_<folder> builds all of its tests.
+# The directory below tests/ is a label too, and the target tests_<directory> builds all of its tests.
 include(CMakeParseArguments)
 
 set(PAXOSSTORE_TEST_FOLDERS core storage net sim scenarios reports conformance differential integration tools seam)
@@ -9,7 +9,7 @@ foreach(folder IN LISTS PAXOSSTORE_TEST_FOLDERS)
   add_custom_target(tests_${folder})
 endforeach()
 
-# Limits of time are written as SECONDS_60 and so on: with sanitizers everything takes some times as long.
+# Timeouts are written as SECONDS_60 and so on, because tests take several times as long with sanitizers.
 set(PAXOSSTORE_SLOWNESS 1 CACHE STRING "Factor for the time limits of all tests")
 foreach(seconds 60 120 180 300 600 900 1800)
   math(EXPR SECONDS_${seconds} "${seconds} * ${PAXOSSTORE_SLOWNESS}")

@@ -1,4 +1,4 @@
-# paxosstore_use_jemalloc(TARGET): a faster allocator, if it is installed. It is worth half the processor time of a node
+# paxosstore_use_jemalloc(TARGET): a faster allocator, if it is installed. It saves half the CPU time of a node
 # under a pipelined load, and about 3 % of the simulator's. Sanitizers bring their own.
 find_library(PAXOSSTORE_JEMALLOC jemalloc)
 

@@ -1,7 +1,7 @@
 # paxosstore_library(NAME [PLANTED] SOURCES a.cc... [PLANTED_SOURCES b.cc...] LINK x...): a static library with our
 # warnings. PLANTED also makes NAME_planted, with the planted bugs compiled in (core/base/planted_bug.h). It links the
-# planted variant of each of its libraries that has one, so that a binary never mixes the two. Only PLANTED_SOURCES, those
-# that see such a bug, are compiled twice (tools/lint watches over it): of all others both libraries hold the same objects.
+# planted variant of each of its libraries that has one, so that a binary never mixes the two. Only PLANTED_SOURCES, the sources
+# that contain such a bug, are compiled twice (tools/lint checks this). Both libraries share the objects of all other sources.
 function(paxosstore_library name)
   cmake_parse_arguments(L "PLANTED" "" "SOURCES;PLANTED_SOURCES;LINK" ${ARGN})
   set(common ${L_SOURCES})

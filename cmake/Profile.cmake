@@ -1,5 +1,5 @@
-# Profile-guided optimisation with g++. Programs built with PAXOSSTORE_PROFILE=record count their branches into files beside
-# their objects; `use` compiles them anew by these counts, and across files. `tools/build fast` does both, in one folder.
+# Profile-guided optimisation with g++. Binaries built with PAXOSSTORE_PROFILE=record count their branches into files beside
+# their objects; `use` recompiles them with these counts and link-time optimisation. `tools/build fast` does both, in one directory.
 set(PAXOSSTORE_PROFILE "" CACHE STRING "record, use, or empty")
 
 if(PAXOSSTORE_PROFILE STREQUAL "record")

@@ -1,5 +1,5 @@
 # paxosstore_protobuf(NAME file.proto...): generated code as a target of its own, with headers included as "dir/file.pb.h"
-# from the source root. (CMake 3.25's protobuf_generate places them relative to the calling folder instead.)
+# from the source root. (CMake 3.25's protobuf_generate places them relative to the calling directory instead.)
 function(paxosstore_protobuf name)
   set(out "${CMAKE_BINARY_DIR}/generated")
   file(MAKE_DIRECTORY "${out}")

@@ -139,7 +139,7 @@ std::string RunSummary(const sim::RunReport& report, const std::string& replay) 
     return text + FailureText(*report.failure, report.seed, replay);
   }
   if (report.allowed_failure.has_value()) {
-    text += absl::StrFormat("  excused   %s: %s\n", report.allowed_failure->oracle,
+    text += absl::StrFormat("  allowed   %s: %s\n", report.allowed_failure->oracle,
                             report.allowed_failure->what);
   }
   for (const auto& [event, fired] : report.conditions) {

@@ -174,7 +174,7 @@ void BindShape(const Io& io, const EventRow& row, uint32_t nodes, sim::Fault* fa
         BindNode(sub, "node", nodes, fault);
         sub.Signed(row.shape == Shape::kMillis ? "ms" : "ppm", &fault->amount);
         sub.Check(row.shape == Shape::kMillis || fault->amount > -1'000'000, "ppm",
-                  "would stop the clock");
+                  "must not stop the clock");
       });
     case Shape::kCount:
       return io.Sub(row.field, true, [&](const Io& sub) {
@@ -292,7 +292,7 @@ void BindCondition(const Io& io, uint32_t nodes, sim::Condition* when) {
   io.Require("does");
   io.Text("does", &does);
   const auto milestone = sim::FindMilestone(does);
-  io.Check(milestone.has_value(), "does", does + " is nothing that a fault can wait for");
+  io.Check(milestone.has_value(), "does", does + " is not a milestone that a fault can wait for");
   if (milestone.has_value()) when->milestone = *milestone;
   uint32_t node = when->node.value();
   io.Number("node", 0, nodes, &node);
@@ -342,7 +342,7 @@ void BindOperation(const Io& io, const sim::Scenario& scenario, sim::ScriptedOpe
   for (const model::Command& command : operation->commands) {
     for (const std::string_view key : command.Keys()) {
       io.Check(ObjectOfKey(key) == name, "command",
-               "the key " + std::string(key) + " is not of the object " + name);
+               "the key " + std::string(key) + " does not belong to the object " + name);
     }
   }
 }
@@ -352,7 +352,7 @@ void BindRestriction(const Io& io, sim::Restriction* restriction) {
   std::string purpose(ToString(restriction->purpose));
   io.Text("purpose", &purpose);
   const auto found = sim::FindPurpose(purpose);
-  io.Check(found.has_value(), "purpose", purpose + " is not a purpose of choices");
+  io.Check(found.has_value(), "purpose", purpose + " is not the purpose of any random choice");
   if (found.has_value()) restriction->purpose = *found;
   io.Each("kept", &restriction->kept, BindOccasion<Io>);
   std::sort(restriction->kept.begin(), restriction->kept.end());

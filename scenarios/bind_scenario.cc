@@ -76,7 +76,7 @@ void BindTypes(const Io& io, sim::TypesOfTen* of_ten) {
     uint32_t* const keys = &(*of_ten)[static_cast<size_t>(type)];
     io.Number(field, 0, 10, keys);
     all += *keys;
-    io.Check(all <= 10, field, "these types are more than ten of ten");
+    io.Check(all <= 10, field, "the shares of the data types add up to more than ten");
   }
 }
 
@@ -108,12 +108,15 @@ void BindMix(const Io& io, std::vector<sim::CommandWeight>* mix) {
     mix->clear();
     for (const std::string& text : texts) {
       const std::optional<sim::CommandWeight> weight = ParseWeight(text);
-      io.Check(weight.has_value(), "mix",
-               "\"" + text + "\" is not a command of the workload and its weight: \"set 30\"");
+      io.Check(
+          weight.has_value(), "mix",
+          "\"" + text +
+              "\" is not a command of the workload followed by its weight, such as \"set 30\"");
       if (weight.has_value()) mix->push_back(*weight);
     }
     const bool only_del = mix->size() == 1 && mix->front().command == "del";
-    io.Check(!only_del, "mix", "DEL alone does not tell keys of which type are meant");
+    io.Check(!only_del, "mix",
+             "DEL alone does not determine the type of the keys; add a command of that type");
   }
 }
 
@@ -182,7 +185,8 @@ void BindRepairPhase(const Io& io, sim::Scenario* scenario) {
   BindEnum(io, "load", {"none", "new_keys", "hot_key"}, &repair.load);
   io.Time("pause", &repair.pause);
   const sim::WorldOptions& world = scenario->world;
-  io.Check(!scenario->swarm, "damage", "is drawn by a swarm, to suit the cluster that it draws");
+  io.Check(!scenario->swarm, "damage",
+           "cannot be set in a swarm, which draws the damage to suit its cluster");
   io.Check(scenario->idle && world.store.repair && world.nodes > 1, "damage",
            "needs `idle`, `repair: true` and more than one node");
   io.Check(repair.damage != sim::RepairSpec::Damage::kMemberChange || world.initial_members > 0,
@@ -241,9 +245,10 @@ void CheckDamage(const Io& io, const sim::Scenario& scenario) {
     beyond = beyond || ExceedsPromise(event.kind);
   }
   io.Check(!damage || scenario.storage_damage, "storage_damage",
-           "has to be true where faults damage what disks hold");
-  io.Check(!beyond || !scenario.may_fail.empty() || scenario.world.store.repair, "may_fail",
-           "has to name an oracle where faults exceed what is promised, and nothing is repaired");
+           "has to be true if faults damage stored data");
+  io.Check(
+      !beyond || !scenario.may_fail.empty() || scenario.world.store.repair, "may_fail",
+      "has to name an oracle if the faults exceed what the store tolerates and `repair` is off");
 }
 
 template <typename Io>
@@ -254,9 +259,8 @@ void CheckMemberChanges(const Io& io, const sim::Scenario& scenario) {
                                      spec.arbitrary_changes.on());
   for (const sim::Fault& event : scenario.events) changes |= sim::ChangesMembers(event.kind);
   io.Check(!changes || scenario.world.initial_members > 0, "cluster",
-           "has to name its `initial_members` where members change");
-  io.Check(!changes || scenario.world.store.repair, "repair",
-           "has to be true where members change");
+           "has to name its `initial_members` if members change");
+  io.Check(!changes || scenario.world.store.repair, "repair", "has to be true if members change");
 }
 
 // Purposes that keep no random choices at all are named in a separate list.
@@ -276,7 +280,7 @@ void BindRestrictions(const Io& io, std::vector<sim::Restriction>* all) {
   if constexpr (Io::kReads) *all = some;
   for (const std::string& name : calm) {
     const auto purpose = sim::FindPurpose(name);
-    io.Check(purpose.has_value(), "calm", name + " is not a purpose of choices");
+    io.Check(purpose.has_value(), "calm", name + " is not the purpose of any random choice");
     if (Io::kReads && purpose.has_value()) all->push_back({*purpose, {}});
   }
 }

@@ -91,7 +91,7 @@ absl::StatusOr<std::string> FindScenario(const std::string& name,
   }
   if (fs::exists(name)) return name;
   return absl::NotFoundError("no scenario " + name + "; looked for " + tried +
-                             ", and in the subfolders");
+                             ", and in the subdirectories");
 }
 
 }  // namespace paxosstore::scenarios

@@ -33,7 +33,7 @@ void BindWorld(const Io& io, World* world) {
   io.Check(!world->agrees || world->changes() > 0, "agrees", "needs added or removed");
   io.Check(world->replicas % 2 == 1 || world->changes() > 0, "replicas", "is 1, 3 or 5");
   io.Check(world->writers + world->readers <= world->replicas, "readers",
-           "writers and readers together are at most as many as replicas");
+           "writers and readers together must not exceed replicas");
 }
 
 template <typename Io, typename Schedule>

@@ -1,5 +1,5 @@
-# Sourced by the scripts beside it: where the tree is, and how they speak. Colour on a terminal, plain text elsewhere (and
-# where NO_COLOR is set).
+# The scripts in tools/ source this file. It sets `root` and defines their output functions, which use colour only on a
+# terminal and only if NO_COLOR is not set.
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
 
 if [[ -t 1 && -z "${NO_COLOR:-}" ]]; then
@@ -8,7 +8,7 @@ else
   bold='' dim='' red='' green='' cyan='' plain=''
 fi
 
-# A heading, a line of detail, a success, and the end with an error.
+# These functions print a heading, a line of detail, a success, and a fatal error.
 step() { printf '\n%s==> %s%s\n' "$bold$cyan" "$*" "$plain"; }
 note() { printf '    %s%s%s\n' "$dim" "$*" "$plain"; }
 good() { printf '    %s✓%s %s\n' "$green" "$plain" "$*"; }
@@ -22,7 +22,7 @@ usage() { sed -n '2,/^[^#]/{/^#/{s/^# \{0,1\}//;p;};}' "$0"; }
 
 presets=(dev debug release fast coverage asan tsan clang fuzz alone)
 
-# True iff the argument names a preset.
+# Succeeds if the argument names a preset.
 is_preset() {
   local preset
   for preset in "${presets[@]}"; do

@@ -14,18 +14,19 @@ absl::StatusOr<KnownFailures> KnownFailures::Load(const std::string& folder) {
   const std::string path = FilesIn(folder).json;
   std::ifstream file(path);
   if (!file.good()) {
-    return absl::NotFoundError(path + ": cannot be read; wants the --out folder of a campaign");
+    return absl::NotFoundError(path +
+                               ": cannot be read; expected the --out directory of a campaign");
   }
   const nlohmann::json json = nlohmann::json::parse(file, nullptr, /*allow_exceptions=*/false);
   if (!json.is_object() || !json.contains("groups") || !json["groups"].is_array()) {
-    return absl::InvalidArgumentError(path + ": is no summary of a campaign");
+    return absl::InvalidArgumentError(path + ": is not the summary of a campaign");
   }
   KnownFailures known;
   known.folder_ = folder;
   for (const nlohmann::json& group : json["groups"]) {
     const auto signature = group.find("signature");
     if (signature == group.end() || !signature->is_string())
-      return absl::InvalidArgumentError(path + ": groups: one has no signature");
+      return absl::InvalidArgumentError(path + ": groups: a group has no signature");
     known.signatures_.insert(signature->get<std::string>());
   }
   return known;

@@ -86,7 +86,8 @@ absl::Status ReportBuilder::Add(const reports::RunRecord& run) {
   if (!added) {
     if (known->second == ResultOf(run)) return absl::OkStatus();
     return absl::DataLossError(absl::StrFormat(
-        "seed %d is there twice, with other results: the files are not of one campaign", run.seed));
+        "seed %d appears twice with different results: the files belong to different campaigns",
+        run.seed));
   }
   report_.trace_hash += run.trace_hash * (2 * run.seed + 1);
   report_.timing.cpu_us += run.cpu_us;

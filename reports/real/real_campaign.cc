@@ -64,7 +64,7 @@ void RealCampaign::AddWaits(const std::vector<reports::WaitRow>& waits) {
 absl::Status RealCampaign::Write(const std::string& folder) const {
   std::error_code error;
   std::filesystem::create_directories(folder, error);
-  if (error) return absl::UnavailableError(folder + ": cannot be made: " + error.message());
+  if (error) return absl::UnavailableError(folder + ": cannot be created: " + error.message());
   ReportBuilder builder = builder_;
   builder.AddShard(1, wall_ms_);
   reports::CampaignReport report = builder.Finish();

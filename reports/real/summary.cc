@@ -40,7 +40,7 @@ std::string LinkLine(const sim::LinkCounters& links) {
 
 std::string WaitTable(const std::vector<WaitRow>& waits) {
   std::string text =
-      "  longest wait for an answer     times   client of a struck node   other clients\n";
+      "  longest wait for an answer     times   client of a faulty node   other clients\n";
   for (const WaitRow& row : waits) {
     text += absl::StrFormat("    %-28s %5s %25s %15s\n", row.fault,
                             row.times == 0 ? "" : std::to_string(row.times), Time(row.faulty),
@@ -59,7 +59,8 @@ std::string NodeLines(const RealReport& report) {
                         i + 1, most.memory_bytes >> 20, most.open_files, log.warnings, log.errors);
     const Cluster::Ends& ends = report.ends[i];
     if (ends.times > 0) {
-      text += absl::StrFormat("    ended by itself %d times; last: %s\n", ends.times, ends.last);
+      text +=
+          absl::StrFormat("    exited unexpectedly %d times; last: %s\n", ends.times, ends.last);
     }
     for (const std::string& line : log.first_errors) text += "    " + line + "\n";
   }
@@ -78,7 +79,7 @@ std::string Summary(const RealReport& report, const std::string& replay) {
   if (report.simulated.has_value()) text += SideBySide(*report.figures, *report.simulated);
   if (run.failure.has_value()) return text + reports::FailureText(*run.failure, run.seed, replay);
   if (run.allowed_failure.has_value()) {
-    text += absl::StrFormat("  excused   %s: %s\n", run.allowed_failure->oracle,
+    text += absl::StrFormat("  allowed   %s: %s\n", run.allowed_failure->oracle,
                             run.allowed_failure->what);
   }
   if (report.undecided.empty()) return text + "passed\n";

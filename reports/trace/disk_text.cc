@@ -13,10 +13,10 @@ std::string Armed(const sim::DiskModel::Armed& armed) {
       {armed.failed_syncs, "sync fails"},
       {armed.lying_syncs, "sync lies"},
       {armed.failed_reads, "read fails"},
-      {armed.misreads, "read gives other bytes"},
+      {armed.misreads, "read returns wrong bytes"},
       {armed.lost_writes, "write is lost"},
-      {armed.lost_tails, "write is lost for good"},
-      {armed.misdirected_writes, "write lands elsewhere"},
+      {armed.lost_tails, "write is lost permanently"},
+      {armed.misdirected_writes, "write is misdirected"},
   };
   std::string text;
   for (const auto& [count, what] : next) {
@@ -28,7 +28,7 @@ std::string Armed(const sim::DiskModel::Armed& armed) {
 }
 
 std::string Condition(const sim::DiskModel& disk, Instant now) {
-  std::string text = disk.damaged() ? "damaged: not all that it reported durable is as written"
+  std::string text = disk.damaged() ? "damaged: some data that it reported durable has changed"
                                     : "keeps what it reported durable";
   if (disk.armed().full) text += "; full";
   if (disk.stalled_until() > now) text += "; stalled until " + ToString(disk.stalled_until());
@@ -46,7 +46,7 @@ std::string Unsynced(const sim::SimDiskFile& file) {
   });
   if (operations == 0) return "all synced";
   return Count(operations, "write") + " not synced, " + Count(bytes, "byte") +
-         (file.lied_to() ? ", of which a sync has lied" : "");
+         (file.lied_to() ? ", falsely reported as synced" : "");
 }
 
 const sim::SimDiskFile* Find(const sim::SimDirectory::Names& names, const std::string& name) {
@@ -57,11 +57,11 @@ const sim::SimDiskFile* Find(const sim::SimDirectory::Names& names, const std::s
 std::string FileText(const sim::SimDirectory& directory, const std::string& name) {
   const sim::SimDiskFile* const cached = Find(directory.cached(), name);
   const sim::SimDiskFile* const durable = Find(directory.durable(), name);
-  if (cached == nullptr) return "removed; after a power loss perhaps there again";
+  if (cached == nullptr) return "removed; a power loss may bring it back";
   std::string text = absl::StrFormat("%s bytes, durable %s; %s", Grouped(cached->size()),
                                      Grouped(cached->platter_size()), Unsynced(*cached));
   if (durable == nullptr) return text + "; its name is not durable";
-  return durable == cached ? text : text + "; on the platter its name is another file's";
+  return durable == cached ? text : text + "; on the platter its name refers to another file";
 }
 
 }  // namespace

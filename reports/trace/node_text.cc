@@ -35,7 +35,7 @@ std::string ClockText(const sim::World& world, NodeId node) {
   const int64_t ahead_us = (clock.Now() - world.now()).ns / 1000;
   const int64_t wall_ms =
       clock.WallNow().ms - sim::SimClock::kWallStart.ms - world.now().ns / 1'000'000;
-  return absl::StrFormat("%s, %+d µs from the true time, runs %+d ppm wrong; wall clock %+d ms",
+  return absl::StrFormat("%s, %+d µs from the true time, drifts by %+d ppm; wall clock %+d ms",
                          ToString(clock.Now()), ahead_us, clock.drift().value(), wall_ms);
 }
 
@@ -48,8 +48,8 @@ std::string LinkText(sim::World& world, NodeId node) {
   }
   if (to.empty() && from.empty()) return "all open";
   std::string text;
-  if (!to.empty()) text = "nothing passes to " + Names(to);
-  if (!from.empty()) text += (text.empty() ? "" : "; ") + ("nothing comes from " + Names(from));
+  if (!to.empty()) text = "blocked to " + Names(to);
+  if (!from.empty()) text += (text.empty() ? "" : "; ") + ("blocked from " + Names(from));
   return text;
 }
 

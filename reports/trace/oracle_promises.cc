@@ -12,30 +12,32 @@ struct Row {
 
 constexpr std::array kPromises = {
     Row{"one chosen value",
-        "Once a majority of platters holds a value of an entry, accepted at one ballot, that value "
-        "is chosen: no other is ever chosen there, and nobody takes an entry for chosen before."},
+        "Once a majority of disks durably hold a value of an entry, accepted at one ballot, that "
+        "value is chosen. No other value is ever chosen there, and no replica treats the entry as "
+        "chosen earlier."},
     Row{"chosen never forgotten",
-        "A chosen value stays on so many platters that every later majority meets it: never have "
-        "so many nodes come back without it that they could choose anew."},
+        "A chosen value stays on enough disks that every later majority includes one of them. The "
+        "nodes that restart without it can never choose another value."},
     Row{"changes of members end",
-        "Once the faults are over, each change of members that was asked for is made or refused, "
-        "and every member takes over all objects."},
+        "Once the faults are over, each requested change of members is made or refused, and every "
+        "member completes its state transfer."},
     Row{"layout rules",
         "Every group of replicas has three to five nodes. Planned changes keep it in three zones "
         "and in its region, and give the nodes of a zone equal shares."},
     Row{"latency bound",
         "The share of all operations that the scenario names is answered within its time."},
     Row{"one value per ballot",
-        "A ballot belongs to one proposer, and that one proposes one value with it: equal ballots "
-        "of an entry carry equal values, on platters and in messages."},
+        "A ballot belongs to one proposer, which proposes one value with it. Equal ballots of an "
+        "entry carry equal values, on disks and in messages."},
     Row{"promises monotone",
-        "What a replica has promised, accepted and learnt never goes back, over restarts too, and "
-        "it accepts at no ballot other than the one it has promised."},
+        "A replica's promise, accepted value and chosen version never go back, even across "
+        "restarts. It accepts only at the ballot that it has promised."},
     Row{"durable before visible",
-        "A node tells others only what its own platter already holds, and a client gets its answer "
-        "only when a majority of platters holds the entry: a power cut takes nothing back."},
+        "A node reveals only state that is durable on its own disk, and a client gets its answer "
+        "only when the entry is durable on a majority. So a power cut revokes nothing."},
     Row{"views within actual",
-        "What one replica believes of another, that one's platter has really held."},
+        "A replica's view of another replica is a state that has been durable on that replica's "
+        "disk."},
     Row{"removal changes nothing",
         "A replica removes the record of an object only if its platter has the same state for the "
         "default object of that slot."},
@@ -54,8 +56,8 @@ constexpr std::array kPromises = {
         "Quorums before and after a change overlap. The next change and every deletion wait until "
         "a quorum durably holds what the earlier members decided."},
     Row{"exactly once",
-        "A request takes effect in at most one entry, however often it is sent; the answer names "
-        "that entry; and what was told as not done never takes effect."},
+        "A request takes effect in at most one entry, however often it is sent. The answer names "
+        "that entry, and a request that was reported as not done never takes effect."},
     Row{"WATCH isolates",
         "EXEC runs only if the watched key has not changed, and it is aborted only if another "
         "request may have written the object."},
@@ -65,13 +67,16 @@ constexpr std::array kPromises = {
     Row{"listings are complete",
         "A walk over a shard names each object once, and every object that has had keys all the "
         "time."},
-    Row{"answers are prompt", "A replica does not leave to a timer what it can answer at once."},
+    Row{"answers are prompt",
+        "A replica that can answer a message at once does not wait for a timer."},
     Row{"failover is quick", "A node that stops costs the next request at most two round trips."},
     Row{"forwarding rules",
-        "A forwarded request goes to a replica that can serve it, and moves on in time."},
-    Row{"old generations are fenced", "Nobody counts what a replica said before it lost its disk."},
+        "A forwarded request goes to a replica that can serve it, and is sent to another replica "
+        "in time if the first does not answer."},
+    Row{"old generations are fenced",
+        "No replica counts a message that another replica sent before it lost its disk."},
     Row{"repair keeps its pace",
-        "Background repair covers all groups, and heeds its settings and the clients."},
+        "Background repair covers all groups, obeys its rate limits, and slows down for clients."},
     Row{"writers take turns", "A write that waits for a busy object neither expires nor starves."},
     Row{"waiters wake",
         "A blocked request reacts soon to a write, and stays when its key moves. A node that is "
@@ -79,22 +84,22 @@ constexpr std::array kPromises = {
     Row{"planned changes are clean",
         "Without faults, a planned stop ends in time, and neither a stop nor a change of members "
         "leaves the outcome of a request unknown."},
-    Row{"all requests end",
-        "A node that runs answers each request once, and within its time limit."},
+    Row{"all requests end", "A running node answers each request once, and within its time limit."},
     Row{"requests stay in their region",
-        "What a node holds together with others of its region, it serves without a message to "
-        "another region."},
+        "If all replicas of an object are in a node's region, the node serves the object without a "
+        "message to another region."},
     Row{"no gap",
-        "A node that has been well for a while, together with a majority of an object's replicas, "
-        "goes on answering, whatever becomes of the others."},
+        "A node keeps answering if it and a majority of an object's replicas have been healthy for "
+        "a while, whatever happens to the other nodes."},
     Row{"progress after healing",
-        "With enough nodes up and the network whole again, clients get their answers."},
+        "When enough nodes are up and the network has healed, clients get their answers."},
     Row{"replicas converge",
-        "Once the faults are over and the clients quiet, all replicas come to hold the same "
-        "version and value of each object, and nothing is left pending."},
+        "Once the faults are over and the clients have stopped, all replicas reach the same "
+        "version and value of each object, and no entry stays pending."},
     Row{"no needless transfers",
-        "A replica does not repeat a large value to one that is silent, writes it or holds it. It "
-        "does not answer an answer, and it adds no repair data to a full connection."},
+        "A replica does not resend a large value to a replica that is silent, is writing the value "
+        "or holds it. It does not answer an answer, and it adds no repair data to a full "
+        "connection."},
     Row{"background work ends",
         "Without clients, every member becomes complete, keeps to its memory limits, and removes "
         "its tombstones and damaged files."},
@@ -116,12 +121,10 @@ constexpr std::array kPromises = {
         "No log entry grows beyond the size limit, and no write is refused as too large for a "
         "state that the object no longer has."},
     Row{"a full disk ends nobody",
-        "A store that has something to write, and finds no room for it, waits until there is "
-        "some."},
+        "A store that cannot write because its disk is full waits until there is free space."},
     Row{"an engine keeps what it has told",
-        "What a storage engine has once said to hold durably it holds after a power cut, though "
-        "the "
-        "other replicas would give it back."},
+        "Data that a storage engine has reported as durable survives a power cut, even though the "
+        "other replicas could restore it."},
     Row{"an engine returns what it was given",
         "Every read of a storage engine returns the elements that were applied, also after a "
         "restart. It fails only if the disk is damaged."},
@@ -129,22 +132,22 @@ constexpr std::array kPromises = {
         "The log returns the states and entries that were written to it, also after a restart, "
         "and lists its objects correctly."},
     Row{"log and engine keep the elements",
-        "An engine is never ahead of the durable log, and neither of the two gives up what the "
-        "other one still needs."},
+        "An engine is never ahead of the durable log, and neither of them discards data that the "
+        "other still needs."},
     Row{"damage is noticed",
         "A store with a damaged file refuses to start, knows of its loss, or reports errors. It "
         "never returns wrong or outdated data as if nothing had happened."},
     Row{"space is given back",
-        "Storage engines from which all objects were dropped come to rest, and their files "
-        "shrink."},
+        "After all objects are dropped, the storage engines finish their background work, and "
+        "their files shrink."},
     Row{"budgets kept",
         "Messages, ballots and memory stay in proportion to what clients have asked for."},
     Row{"storage recovers",
-        "A disk that was only cut from power, slow, or failed a sync can be opened again, and "
-        "every object on it be read."},
+        "After a power cut, a slow disk or a failed sync, the store can be opened again, and every "
+        "object in it can be read."},
     Row{"power-cut recoverable",
-        "Whenever the power goes, what recovery finds is all that the platter was known to hold, "
-        "and nothing that the node never had in mind."},
+        "After a power cut at any moment, recovery finds all state that was known to be durable, "
+        "and no state that the node never had in memory."},
     Row{"the wire carries messages",
         "A message arrives as it was sent, and one with a flipped bit is refused."},
     Row{"something is acknowledged",

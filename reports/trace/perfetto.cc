@@ -91,8 +91,8 @@ void Drawing::DrawLinks() {
   std::map<std::pair<NodeId, NodeId>, Instant> blocked;
   const auto draw = [this](NodeId from, NodeId to, Instant begin, Instant until) {
     events_.AsyncSlice(Cluster(kLinks), "link",
-                       "nothing passes from n" + ToString(from) + " to n" + ToString(to), begin,
-                       until, {});
+                       "blocked from n" + ToString(from) + " to n" + ToString(to), begin, until,
+                       {});
   };
   for (const sim::TracedLink& link : trace_.links) {
     const std::pair<NodeId, NodeId> ends{link.from, link.to};

@@ -12,7 +12,7 @@ std::string_view EndName(sim::TracedMessage::End end) {
     case End::kBlocked:
       return "blocked";
     case End::kUndeliverable:
-      return "nobody there";
+      return "undeliverable";
     case End::kCorrupted:
       return "damaged";
     case End::kReset:

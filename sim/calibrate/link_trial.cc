@@ -117,7 +117,7 @@ std::string_view NameOf(Kind kind) {
     case Kind::kCut:
       return "a cut";
     case Kind::kCutOneWay:
-      return "a cut in one direction";
+      return "a one-way partition";
     case Kind::kReset:
       return "a reset";
     case Kind::kSlow:

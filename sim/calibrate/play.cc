@@ -23,7 +23,7 @@ std::string ToString(const Step& step) {
     case Step::Kind::kRemove:
       return "remove " + step.name;
     case Step::Kind::kSyncDirectory:
-      return "sync the folder";
+      return "sync the directory";
   }
   return "?";
 }

@@ -58,7 +58,7 @@ std::string PossibleFates::FindImpossible(const Exchange& real, Duration slack) 
       const std::string which = "a message from node " + std::to_string(sender + 1) + ", sent " +
                                 ToText(message.at - kFaultAt) + " after the fault began, ";
       if (!message.arrived.has_value()) {
-        if (!fate.lost) return which + "was lost; no simulated one is";
+        if (!fate.lost) return which + "was lost; the simulated network loses none";
       } else if (const Duration took = *message.arrived - message.at;
                  took > fate.took_max + slack) {
         return which + "arrived after " + ToText(took) + "; simulated ones take " +

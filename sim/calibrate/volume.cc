@@ -53,7 +53,7 @@ std::vector<std::string> MakingFlags(const std::string& type) {
 absl::Status LeaveMountsOfMachine() {
   if (::unshare(CLONE_NEWNS) != 0 ||
       ::mount("none", "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0) {
-    return Error("this needs the rights of root: no mounts of its own");
+    return Error("this needs root privileges: cannot create private mounts");
   }
   return absl::OkStatus();
 }

@@ -68,11 +68,11 @@ std::optional<std::string> WhyNotTogether(const CampaignHeader& a, const Campaig
   if (a.buggify != b.buggify) return Differ("--buggify", a.buggify, b.buggify);
   if (a.bug != b.bug) return Differ("--bug", a.bug, b.bug);
   if (a.guests != b.guests) return Differ("--guest", a.guests, b.guests);
-  if (a.plain != b.plain) return "--plain: in one, and not in the other";
+  if (a.plain != b.plain) return "--plain: only one of the campaigns uses it";
   if (a.shard.count != b.shard.count) {
     return Differ("shards", std::to_string(a.shard.count), std::to_string(b.shard.count));
   }
-  if (a.build != b.build) return Differ("another build of the program", a.build, b.build);
+  if (a.build != b.build) return Differ("another build of paxsim", a.build, b.build);
   return std::nullopt;
 }
 

@@ -104,7 +104,8 @@ std::optional<std::string> DifferenceInOtherProcess(const SeedRun& run,
   const auto difference = sim::FirstDifference(
       here.trace_log, log.Contents(),
       [&](sim::ActorId actor) { return sim::ActorName(*run.scenario, run.seed, actor); });
-  return hashes + "; " + difference.value_or("when told to keep a log, both ran alike");
+  return hashes + "; " +
+         difference.value_or("the two runs were equal when they were repeated with a log");
 }
 
 }  // namespace paxosstore::paxsim

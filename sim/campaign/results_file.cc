@@ -51,15 +51,15 @@ absl::StatusOr<Scan> ScanFile(const std::string& path,
     if (!line.ok() && !absl::IsDataLoss(line.status())) return At(path, number, line.status());
     if (!line.ok()) {
       if (number == 1 && !MayBeTornHeader(text))
-        return absl::InvalidArgumentError(path + ":1: these are no results of a campaign");
+        return absl::InvalidArgumentError(path + ":1: this is not the results file of a campaign");
       if (!torn.has_value()) torn = At(path, number, line.status());
       continue;
     }
     if (torn.has_value()) {
       return absl::DataLossError(std::string(torn->message()) + ", and line " +
                                  std::to_string(number) +
-                                 " after it is whole: the file was changed or damaged. Remove the "
-                                 "damaged line, and --resume runs again what it told of.");
+                                 " after it is intact: the file was changed or damaged. Remove the "
+                                 "damaged line, and --resume repeats its run.");
     }
     scan.whole_bytes = bytes;
     if (auto* run = std::get_if<sim::RunRecord>(&*line)) {
@@ -98,7 +98,7 @@ absl::StatusOr<std::optional<CampaignHeader>> ResultsFile::Read(
 }
 
 absl::Status ResultsFile::Begin(const CampaignHeader& header) {
-  if (::ftruncate(fd_, static_cast<off_t>(whole_bytes_)) != 0) return Error("cannot be cut");
+  if (::ftruncate(fd_, static_cast<off_t>(whole_bytes_)) != 0) return Error("cannot be truncated");
   RETURN_IF_ERROR(AppendLine(HeaderLine(header)));
   return Sync();
 }

@@ -87,7 +87,8 @@ absl::Status FromNamed(const Json& json, const char* field, NameOf name_of, Coun
     ++known;
   }
   if (known == named.size()) return absl::OkStatus();
-  return absl::InvalidArgumentError(std::string(field) + ": has a name that this program lacks");
+  return absl::InvalidArgumentError(std::string(field) +
+                                    ": has a name that this binary does not know");
 }
 
 std::string_view FaultName(size_t i) { return sim::ToString(static_cast<sim::FaultKind>(i)); }

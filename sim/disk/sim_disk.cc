@@ -272,7 +272,7 @@ absl::Status SimDisk::Check() const {
   if (model_->mount_ == mount_ && model_->queue_->life(model_->actor_) == life_) [[likely]] {
     return absl::OkStatus();
   }
-  return absl::FailedPreconditionError("disk: of a process that has ended");
+  return absl::FailedPreconditionError("disk: the process that opened it has ended");
 }
 
 absl::StatusOr<std::unique_ptr<File>> SimDisk::Open(std::string_view name, OpenMode mode) {

@@ -28,7 +28,8 @@ class FileRemains {
   // Returns why no crash can leave the content `found`. If a crash can, returns an empty string and
   // adds the pages to `*fates`.
   std::string WhyNot(std::string_view found, PageFates* fates) const {
-    std::string reason = "its size is " + std::to_string(found.size()) + ", which it never was";
+    std::string reason =
+        "its size is " + std::to_string(found.size()) + ", a size that the file never had";
     // Try the newest journal position first, because it explains the most.
     for (size_t journal = operations_.size() + 1; journal-- > 0;) {
       if (!MayEndAt(found.size(), journal)) continue;
@@ -41,7 +42,7 @@ class FileRemains {
         return {};
       }
       reason = "of its " + std::to_string(found.size()) + " bytes, the sector at byte " +
-               std::to_string(*strange) + " was never like this";
+               std::to_string(*strange) + " never had this content";
     }
     return reason;
   }

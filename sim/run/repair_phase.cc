@@ -123,8 +123,9 @@ bool RepairPhase::WriteAll(const std::vector<Write>& writes) {
   const BackgroundWriter writer(&world_, writer_, Duration(), [&writes](uint64_t number) {
     return number < writes.size() ? writes[number] : Write();
   });
-  return Await(kRepairSlack + world_.options().shard.request_timeout * 4,
-               [&] { return writer.finished() ? Problem() : "a healthy majority takes no write"; });
+  return Await(kRepairSlack + world_.options().shard.request_timeout * 4, [&] {
+    return writer.finished() ? Problem() : "a healthy majority accepts no write";
+  });
 }
 
 bool RepairPhase::WriteColdObjects() {

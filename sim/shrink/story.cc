@@ -102,7 +102,7 @@ void Teller::Tell(const RecoveredReport& report) {
   if (state.chosen.value() == 0 && state.pending == AcceptorState{}) return;
   memory_[{report.object, state.chosen.Next(), report.node}] = {state.pending.promised,
                                                                 state.pending.accepted};
-  Say(Name(report.node) + " starts with what its disk held of " + report.object +
+  Say(Name(report.node) + " restarts with the durable state of " + report.object +
       ": chosen up to " + ToString(state.chosen) + ", then " + ToString(state.pending));
 }
 

@@ -117,7 +117,7 @@ void FailureRecorder::ExplainHistory(TracedFailure* traced) {
   const std::vector<Operation>& operations = history.of(traced->object);
   const Evidence evidence = FindEvidence(operations, kSearchBudget);
   if (evidence.guilty.empty()) return;
-  std::string text = "No order of these explains what they answered";
+  std::string text = "No order of these operations explains their answers";
   if (!evidence.before.empty()) text += "; before them the object held: " + evidence.before;
   for (const Bar& bar : evidence.guilty) {
     // No two operations start at one event of the history.

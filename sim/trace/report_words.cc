@@ -23,12 +23,12 @@ std::string Words(const StateReport& r) {
   return Name(r.node) + " has in memory for " + Of(r.object, r.entry) + ": " + Words(r.state);
 }
 std::string Words(const ChosenReport& r) {
-  return Name(r.node) + " comes to know that " + Of(r.object, r.entry) + " is chosen: value " +
+  return Name(r.node) + " learns that " + Of(r.object, r.entry) + " is chosen: value " +
          ToString(r.value.id);
 }
 std::string Words(const DurableReport& r) {
   const std::string where = Of(r.record.object, r.record.entry);
-  const std::string who = "the disk of " + Name(r.node) + " comes to hold ";
+  const std::string who = "the disk of " + Name(r.node) + " now holds ";
   if (IsMark(r.record))
     return who + "that " + Of(r.record.object, r.record.entry.Previous()) + " is chosen";
   switch (r.record.kind) {
@@ -45,7 +45,7 @@ std::string Words(const DurableReport& r) {
   return who + "a record of " + where;
 }
 std::string Words(const RecoveredReport& r) {
-  return Name(r.node) + " starts and finds on its disk of " + r.object + ": version " +
+  return Name(r.node) + " restarts with the durable state of " + r.object + ": version " +
          ToString(r.state.chosen) + ", value " + IdOf(r.state.chosen_value) + "; pending " +
          Words(r.state.pending);
 }

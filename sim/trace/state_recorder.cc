@@ -141,7 +141,7 @@ StateRecorder::Held StateRecorder::Of(const LogState& state) {
 void StateRecorder::Hear(const RecoveredReport& report) {
   const ObjectIndex object = book_->Number(report.object);
   const Held held = Of(report.state);
-  Become(object, report.node, Where::kPlatter, held, "is found to hold this by a start");
+  Become(object, report.node, Where::kPlatter, held, "is found to hold this state at a restart");
   Become(object, report.node, Where::kMemory, held, "starts with what its disk holds");
 }
 

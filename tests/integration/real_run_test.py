@@ -74,7 +74,7 @@ class RealRun(unittest.TestCase):
         self.assertEqual(code, 0, said)
         self.assertRegex(said, r"(?m)^passed$")
         self.assertRegex(said, r"kill process +1 ")
-        self.assertIn("not done: crash: nobody sees the moment", said)
+        self.assertIn("not done: crash: its trigger cannot be observed", said)
         self.assertEqual(os.listdir(self.folder), ["test.textproto"])
 
     def test_every_type_of_data_outlives_a_zone(self):
@@ -101,7 +101,7 @@ class RealRun(unittest.TestCase):
         code, said = self.run_real(two_disks_lost(seconds_apart=0) + 'may_fail: "progress after healing"')
         self.assertEqual(code, 0, said)
         self.assertNotIn("every node answered", said)
-        self.assertRegex(said, "excused +progress after healing: node")
+        self.assertRegex(said, "allowed +progress after healing: node")
 
     @unittest.skipIf(shutil.which("etcd") is None, "etcd is not installed (tools/setup --bench)")
     def test_etcd_survives_the_same_faults(self):

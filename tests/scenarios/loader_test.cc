@@ -157,7 +157,7 @@ TEST(Loader, AMixNamesCommandsOfTheWorkloadWithTheirWeights) {
     EXPECT_THAT(ErrorOf("workload { mix: [\"get 1\", \"" + wrong + "\"] }"),
                 HasSubstr("workload.mix: \"" + wrong + "\" is not"));
   }
-  EXPECT_THAT(ErrorOf("workload { mix: \"del 3\" }"), HasSubstr("of which type"));
+  EXPECT_THAT(ErrorOf("workload { mix: \"del 3\" }"), HasSubstr("the type of the keys"));
 }
 
 TEST(Loader, EveryBuiltInScenarioIsSound) {

@@ -121,8 +121,8 @@ TEST(Loader, AScriptNamesItsErrors) {
   EXPECT_THAT(error("operation { object: \"zz\" command: \"GET k0\" }"),
               HasSubstr("not an object"));
   EXPECT_THAT(error("operation { object: \"k1\" command: \"SET k0 v\" }"),
-              HasSubstr("operation[0].command: the key k0 is not of the object k1"));
-  EXPECT_THAT(error("calm: \"luck\""), HasSubstr("f:1:1: calm: luck is not a purpose"));
+              HasSubstr("operation[0].command: the key k0 does not belong to the object k1"));
+  EXPECT_THAT(error("calm: \"luck\""), HasSubstr("f:1:1: calm: luck is not the purpose"));
   EXPECT_THAT(error("\n\nonly { purpose: \"luck\" }"), HasSubstr("f:3:8: only[0].purpose: luck"));
 }
 

@@ -202,7 +202,7 @@ void AddBugs(const Command& app, const Invocation& invocation) {
   bugs.Footer(
       "Seeds that found a bug before are tried first. Exit code 1: a seed fails without a bug, a\n"
       "bug of --bug is missed, or less than 90 % of the bugs in core and storage are found.");
-  bugs.Texts("--bug", &flags->bugs, "Only these planted bugs");
+  bugs.Texts("--bug", &flags->bugs, "Search only for these planted bugs");
   bugs.Number("--first-seed", &flags->search.first_seed, "Begin the search at this seed", 1,
               kMeasuredSeeds);
   bugs.Number("--seeds", &flags->search.last_seed,
@@ -211,7 +211,8 @@ void AddBugs(const Command& app, const Invocation& invocation) {
   bugs.Text("--scenario", &flags->search.scenario,
             "Search only the seeds that the stock campaign gives to the scenario of this name");
   bugs.Text("--time", &flags->time, "End the search after this time, such as 2m");
-  bugs.Text("--run-limit", &flags->run_limit, "A run that takes more processor time is a hang");
+  bugs.Text("--run-limit", &flags->run_limit,
+            "A run that takes more CPU time than this counts as a hang");
   bugs.Number("--jobs", &flags->jobs, "Number of processes; with 1 the search is repeatable", 1,
               1024);
   bugs.Flag("--alone", &flags->search.alone,

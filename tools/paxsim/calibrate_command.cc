@@ -28,16 +28,16 @@ struct CalibrateFlags {
 
 constexpr char kAboutCalibrate[] =
     R"(A file system is made on a disk that records everything written to it. Its power is cut at many
-moments; of what no flush followed, some writes survive, some do not, and some are torn. The files
+moments. Some unflushed writes survive, some are lost, and some are torn. The files
 that the file system then finds must be among those that the simulated disk may leave. Otherwise
-the simulator is kinder than reality.
+the simulator misses real faults.
 
-Three of four plays are drawn at random; every fourth is recorded from our own log.
+Three of four sequences of operations are random; every fourth is recorded from our own log.
 This needs root, FUSE and loop devices, and mkfs for the type of file system.
 
 With --links, nodes send each other messages over TCP, while their links are cut, slowed down or
-reset, or while one node stands still or loses its power. Each message that is lost or late must
-have a fate that the simulated network draws, too. This needs network namespaces.
+reset, or while one node is paused or loses power. Each message that is lost or late must
+have an outcome that the simulated network can produce. This needs network namespaces.
 
 Exit codes: 0 all files found are possible, 1 some are not, 2 not possible on this machine.)";
 
@@ -78,7 +78,7 @@ int PlayAll(const CalibrateFlags& flags, const std::string& folder) {
     if (!result.ok()) return CannotCalibrate(result.status());
     if (!result->impossible.empty()) {
       progress.Finish();
-      std::printf("%s, seed %llu: the simulated disk cannot leave what was found: %s",
+      std::printf("%s, seed %llu: the simulated disk cannot produce the files that were found: %s",
                   flags.file_system.c_str(), static_cast<unsigned long long>(seed),
                   result->impossible.c_str());
       return kFailureFound;
@@ -128,8 +128,8 @@ int CalibrateLinks(const CalibrateFlags& flags) {
   const std::vector<calibrate::LinkFault> faults = FaultsOfLinks();
   const auto real = calibrate::RealExchanges(faults);
   if (!real.ok()) return CannotCalibrate(real.status());
-  std::printf("%38s %26s %26s\n%38s %6s %6s %8s %6s %6s %8s\n", "", "from the struck node",
-              "to the struck node", "", "sent", "lost", "latest", "sent", "lost", "latest");
+  std::printf("%38s %26s %26s\n%38s %6s %6s %8s %6s %6s %8s\n", "", "from the faulty node",
+              "to the faulty node", "", "sent", "lost", "latest", "sent", "lost", "latest");
   const Duration slack = calibrate::SlackOf(*real);
   int code = kPassed;
   for (size_t i = 0; i < faults.size(); ++i) {
@@ -143,7 +143,7 @@ int CalibrateLinks(const CalibrateFlags& flags) {
     std::printf("  %s\n", impossible.c_str());
     code = kFailureFound;
   }
-  if (code == kPassed) std::printf("the simulated network does all of this, too\n");
+  if (code == kPassed) std::printf("the simulated network can produce all of these outcomes\n");
   return code;
 }
 
@@ -151,7 +151,8 @@ int Calibrate(const CalibrateFlags& flags) {
   if (flags.links) return CalibrateLinks(flags);
   std::error_code error;
   std::string folder = (fs::temp_directory_path(error) / "paxsim-calibrate-XXXXXX").string();
-  if (::mkdtemp(folder.data()) == nullptr) return CannotCalibrate(absl::InternalError("no folder"));
+  if (::mkdtemp(folder.data()) == nullptr)
+    return CannotCalibrate(absl::InternalError("cannot create a temporary directory"));
   const absl::Status left = calibrate::LeaveMountsOfMachine();
   const int code = left.ok() ? PlayAll(flags, folder) : CannotCalibrate(left);
   fs::remove_all(folder, error);
@@ -162,14 +163,15 @@ int Calibrate(const CalibrateFlags& flags) {
 
 void AddCalibrate(const Command& app) {
   const auto flags = std::make_shared<CalibrateFlags>();
-  const Command calibrate = app.Add("calibrate",
-                                    "Cut the power of a real file system, and ask whether the "
-                                    "simulated disk could have left the\n"
-                                    "same files.");
-  calibrate.Number("--seed", &flags->seed, "Decides the operations, and what survives");
-  calibrate.Number("--plays", &flags->plays, "How many sequences of operations", 1);
+  const Command calibrate = app.Add(
+      "calibrate",
+      "Simulate power cuts under a real file system, and check that the simulated disk could have\n"
+      "left the same files.");
+  calibrate.Number("--seed", &flags->seed,
+                   "The seed decides the operations, and which writes survive");
+  calibrate.Number("--plays", &flags->plays, "Number of sequences of operations", 1);
   calibrate.Text("--file-system", &flags->file_system, "ext4, xfs or btrfs");
-  calibrate.Flag("--links", &flags->links, "The links between nodes instead of a disk");
+  calibrate.Flag("--links", &flags->links, "Calibrate the links between nodes instead of a disk");
   calibrate.Footer(kAboutCalibrate);
   calibrate.Runs([flags] { return Calibrate(*flags); });
 }

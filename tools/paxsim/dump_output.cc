@@ -37,7 +37,7 @@ void DumpOutput::LookAt(sim::World& world) {
       text_ += "\n" + reports::NodeText(world, node);
     } catch (const sim::CheckFailed& failed) {
       // After a failed assertion a process may be in any state.
-      text_ += "n" + ToString(node) + " cannot be looked at: " + failed.message + "\n";
+      text_ += "n" + ToString(node) + " cannot be inspected: " + failed.message + "\n";
     }
   }
 }

@@ -98,8 +98,9 @@ int Execute(const ExploreFlags& flags, const Invocation& invocation) {
     return kBadUsage;
   }
   if (flags.world.agrees && flags.world.lost_disks > 0 && flags.world.MembersIn(0).count() == 1) {
-    std::fprintf(stderr,
-                 "--lost-disks: a single founder does not start without its disk; lower --added\n");
+    std::fprintf(
+        stderr,
+        "--lost-disks: a single initial member does not start without its disk; lower --added\n");
     return kBadUsage;
   }
   if (const auto code = SwitchBugOn(flags.bug, "--bug", invocation)) return *code;
@@ -123,7 +124,7 @@ int Execute(const ExploreFlags& flags, const Invocation& invocation) {
       "--states-max, or explore a smaller world.\n",
       states.c_str(), found.depth);
   if (found.suspected.has_value()) {
-    std::printf("One of those may break this: %s: %s\n", found.suspected->oracle.c_str(),
+    std::printf("An omitted state may violate this: %s: %s\n", found.suspected->oracle.c_str(),
                 found.suspected->what.c_str());
   }
   return kUndecided;
@@ -149,8 +150,8 @@ int ReplaySchedule(const std::string& path, TraceOutput& trace, const Invocation
     std::printf("%s: %s\n", failure->oracle.c_str(), failure->what.c_str());
     return kFailureFound;
   }
-  std::printf("It does not fail any more%s%s; stored was: %s: %s\n",
-              impossible.empty() ? "" : ", for this does not happen: ", impossible.c_str(),
+  std::printf("It does not fail any more%s%s; the stored failure was: %s: %s\n",
+              impossible.empty() ? "" : ", because this move is impossible: ", impossible.c_str(),
               stored->failure.oracle.c_str(), stored->failure.what.c_str());
   return kPassed;
 }
@@ -161,17 +162,19 @@ void AddExplore(const Command& app, const Invocation& invocation) {
       app.Add("explore",
               "Try every order of messages, syncs and crashes of a few replicas. Exit code 0: all "
               "orders tried, 1: a promise is broken, 3: some orders not tried.");
-  explore.Number(
-      "--replicas", &flags->world.replicas,
-      "Number of replicas: 1, 3 or 5. Five with two writers have more states than can be "
-      "tried: 30 million were not all",
-      1, 5);
-  explore.Number("--writers", &flags->world.writers, "Replicas with a client that writes", 0, 5);
-  explore.Number("--writes", &flags->world.writes, "Writes of each of these clients", 1, 10);
+  explore.Number("--replicas", &flags->world.replicas,
+                 "Number of replicas: 1, 3 or 5. Five replicas with two writers have more than 30 "
+                 "million states, too many to try",
+                 1, 5);
+  explore.Number("--writers", &flags->world.writers, "Number of replicas with a client that writes",
+                 0, 5);
+  explore.Number("--writes", &flags->world.writes, "Number of writes of each writing client", 1,
+                 10);
   explore.Number("--entries", &flags->world.entries,
-                 "Log entries; a client whose write gets into none of them gives up", 1, 10);
-  explore.Number("--readers", &flags->world.readers, "Replicas with a client that reads once", 0,
-                 5);
+                 "Number of log entries; a client gives up if its write is chosen in none of them",
+                 1, 10);
+  explore.Number("--readers", &flags->world.readers,
+                 "Number of replicas with a client that reads once", 0, 5);
   explore.Number("--alarms", &flags->world.alarms,
                  "Number of time-outs: a replica sends again, or starts a new proposal", 0, 10);
   explore.Number("--crashes", &flags->world.crashes, "Number of power cuts", 0, 10);
@@ -182,11 +185,11 @@ void AddExplore(const Command& app, const Invocation& invocation) {
                  "anything else to write",
                  0, 10);
   explore.Number("--added", &flags->world.added,
-                 "So many of the replicas become members later, one by one; then any number of "
-                 "replicas is allowed",
+                 "This many of the replicas become members later, one by one; any number of "
+                 "replicas is then allowed",
                  0, 4);
   explore.Number("--removed", &flags->world.removed,
-                 "So many members are removed after that, one by one", 0, 4);
+                 "This many members are removed after the additions, one by one", 0, 4);
   explore.Number("--replaced", &flags->world.replaced,
                  "With --replicas 4: replica 4 takes the place of this one, with a joint quorum. "
                  "--added 1 leads to that quorum, and --removed 1 removes this replica from it",
@@ -194,14 +197,15 @@ void AddExplore(const Command& app, const Invocation& invocation) {
   explore.Flag("--given-up", &flags->world.given_up,
                "With --replaced and --removed 1: replica 4 is removed again instead");
   explore.Number("--skips", &flags->world.skips,
-                 "Replica 1 proposes so many skip values; with 2 a tombstone is removed", 0, 4);
-  explore.Flag("--returns", &flags->world.returns,
-               "The one removed last comes back, and may have removed the object; it has a client");
+                 "Replica 1 proposes this many skip values; with 2 a tombstone is removed", 0, 4);
+  explore.Flag(
+      "--returns", &flags->world.returns,
+      "The replica that was removed last returns with a client, and may have removed the object");
   explore.Flag("--agrees", &flags->world.agrees,
                "The object is the configuration: each write is the next change of members, which "
                "takes effect only by being chosen");
   explore.Flag("--unanimous", &flags->world.unanimous,
-               "Whoever does not own an entry tries a unanimous ballot before it prepares");
+               "A replica that does not own an entry tries a unanimous ballot before it prepares");
   explore.Text("--bug", &flags->bug, "Run with this planted bug (`paxsim bugs --list`)");
   explore.Number("--states-max", &flags->states_max, "Stop after about this many states", 1);
   explore.Text("--out", &flags->out, "Write a schedule that breaks a promise to this file");

@@ -31,7 +31,8 @@ std::vector<std::string> Remarks(const sim::FailureCase& failing, bool shrunk,
   remarks.push_back("  " + ShellQuoted(program) + " replay " + ShellQuoted(path));
   remarks.push_back("");
   remarks.push_back("It takes " + SizeOf(failing) + ".");
-  if (shrunk) remarks.push_back("Each event and operation is necessary: without it, no failure.");
+  if (shrunk)
+    remarks.push_back("Each event and operation is necessary: without it, the run does not fail.");
   remarks.push_back("");
   remarks.push_back("What happened:");
   for (const std::string& line : sim::TellStory(failing)) remarks.push_back("  " + line);
@@ -44,7 +45,7 @@ std::vector<std::string> Remarks(const sim::FailureCase& failing, bool shrunk,
 std::string SizeOf(const sim::FailureCase& failing) {
   size_t kept = 0;
   for (const sim::Restriction& only : failing.scenario.only) kept += only.kept.size();
-  std::string chance = std::to_string(kept) + " choices by chance";
+  std::string chance = std::to_string(kept) + " random choices";
   std::string free;
   for (const sim::Purpose purpose : sim::ByChance()) {
     const auto& all = failing.scenario.only;

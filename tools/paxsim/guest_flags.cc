@@ -8,10 +8,9 @@
 namespace paxosstore::paxsim {
 
 void AddGuestFlags(const Command& command, std::vector<std::string>* flags) {
-  command.Texts(
-      "--guest", flags,
-      "NODE=PROGRAM or all=PROGRAM: this node begins in a process of its own, which may be "
-      "built from another commit (its paxsim-guest)");
+  command.Texts("--guest", flags,
+                "NODE=BINARY or all=BINARY: this node starts in a process of its own, which may be "
+                "built from another commit (its paxsim-guest)");
 }
 
 absl::Status SetGuests(const std::vector<std::string>& flags, sim::Guests* guests) {
@@ -22,7 +21,7 @@ absl::Status SetGuests(const std::vector<std::string>& flags, sim::Guests* guest
     if (nodes.size() + 1 >= flag.size() || (!one && nodes != "all")) {
       return absl::InvalidArgumentError(
           "--guest " + flag +
-          ": wants NODE=PROGRAM or all=PROGRAM, such as 1=old/bin/paxsim-guest");
+          ": expected NODE=BINARY or all=BINARY, such as 1=old/bin/paxsim-guest");
     }
     for (uint32_t node = 1; node <= sim::kNodesMax; ++node) {
       if (one && named != node) continue;

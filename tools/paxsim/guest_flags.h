@@ -11,7 +11,7 @@
 
 namespace paxosstore::paxsim {
 
-// Adds --guest to `command`. Each value is NODE=PROGRAM or all=PROGRAM.
+// Adds --guest to `command`. Each value is NODE=BINARY or all=BINARY.
 void AddGuestFlags(const Command& command, std::vector<std::string>* flags);
 // Configures `guests` from `flags`. An error names the flag and says what is wrong with it.
 [[nodiscard]] absl::Status SetGuests(const std::vector<std::string>& flags, sim::Guests* guests);

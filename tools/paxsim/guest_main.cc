@@ -12,8 +12,8 @@ int main(int argc, char** argv) {
     const bool asks = argv[1] == std::string_view("--version");
     std::fprintf(asks ? stdout : stderr,
                  asks ? "paxsim-guest %s\n"
-                      : "paxsim-guest %s\nThe simulator starts this program: paxsim run SCENARIO "
-                        "--guest 1=PATH\n",
+                      : "paxsim-guest %s\n"
+                        "The simulator starts this binary: paxsim run SCENARIO --guest 1=PATH\n",
                  paxosstore::FullVersion().c_str());
     return asks ? 0 : 2;
   }

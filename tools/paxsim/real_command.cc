@@ -36,8 +36,8 @@ constexpr char kAboutReal[] =
 which faults happen when, but not what happens at the same moment: run a seed several times.
 
 Each node has a network of its own if this machine allows it; that needs root, or user
-namespaces. A line at the start says what of the scenario is not possible, or done in another
-way.
+namespaces. A line at the start says which parts of the scenario are skipped, or done in
+another way.
 
 Exit codes: 0 passed, 1 a failure was found, 2 bad usage or no run, 3 the checker gave up.)";
 
@@ -49,12 +49,12 @@ std::string MakeFolder(const std::string& wanted) {
     std::string pattern = (fs::temp_directory_path(error) / "paxsim-real-XXXXXX").string();
     if (::mkdtemp(pattern.data()) != nullptr) return pattern;
   } else if (fs::exists(wanted, error) && !fs::is_empty(wanted, error)) {
-    std::fprintf(stderr, "--dir: %s is not empty; give a new folder\n", wanted.c_str());
+    std::fprintf(stderr, "--dir: %s is not empty; give a new directory\n", wanted.c_str());
     return "";
   } else if (fs::create_directories(wanted, error); !error) {
     return fs::absolute(wanted).string();
   }
-  std::fprintf(stderr, "--dir: no folder can be made: %s\n", error.message().c_str());
+  std::fprintf(stderr, "--dir: cannot create a directory: %s\n", error.message().c_str());
   return "";
 }
 
@@ -163,18 +163,20 @@ void AddReal(const Command& app, const Invocation& invocation) {
       "sockets. The same checker judges what the clients saw.");
   real.Text("SCENARIO", &flags->scenario, "A scenario file, or the name of a built-in scenario")
       .Required();
-  real.Number("--seed", &flags->seed, "Decides what the clients ask, and the faults");
-  real.Number("--seeds", &flags->seeds, "Run so many seeds, one after another", 1);
+  real.Number("--seed", &flags->seed,
+              "The seed decides the requests of the clients, and the faults");
+  real.Number("--seeds", &flags->seeds, "Run this many seeds, one after another", 1);
   real.Text("--binary", &flags->options.binary,
-            "The program of the nodes; otherwise paxosstored beside paxsim")
+            "The binary of the nodes; default: paxosstored beside paxsim")
       .ExistingFile();
   real.Text("--other-binary", &flags->options.other_binary,
-            "Every second start of a node uses this program: an upgrade, and the way back")
+            "Every second start of a node uses this binary, which tests upgrades and downgrades")
       .ExistingFile();
-  real.Text("--dir", &flags->folder,
-            "Keep the nodes' files in this new folder; otherwise they are kept after a failure");
+  real.Text(
+      "--dir", &flags->folder,
+      "Keep the nodes' files in this new directory; by default they are kept only after a failure");
   real.Flag("--one-machine", &flags->options.one_machine,
-            "Let the nodes share the network of this machine: no faults of links");
+            "Let the nodes share the network of this machine; link faults are then not injected");
   real.Text(
       "--system", &flags->options.system,
       "Another system in place of the nodes: etcd, or a server that speaks RESP, as a command "
@@ -182,7 +184,7 @@ void AddReal(const Command& app, const Invocation& invocation) {
   real.Number("--budget", &flags->options.budget,
               "Give up on the history of a key after this many steps");
   real.Text("--out", &flags->out,
-            "Write report.html, junit.xml and summary.json to this folder, as a campaign does");
+            "Write report.html, junit.xml and summary.json to this directory, as a campaign does");
   real.Footer(kAboutReal);
   real.Runs([flags, invocation] { return Execute(*flags, invocation); });
 }

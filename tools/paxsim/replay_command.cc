@@ -25,19 +25,19 @@ struct ReplayFlags {
 
 int Judge(const sim::FailureCase& stored, const sim::RunReport& report) {
   if (!report.failure.has_value()) {
-    std::printf("It does not fail any more; stored was: %s: %s\n", stored.failure.oracle.c_str(),
-                stored.failure.what.c_str());
+    std::printf("It does not fail any more; the stored failure was: %s: %s\n",
+                stored.failure.oracle.c_str(), stored.failure.what.c_str());
     return kPassed;
   }
   if (report.trace_hash == stored.trace_hash && report.failure->what == stored.failure.what) {
     std::printf("As stored, bit for bit: trace hash %016llx\n",
                 static_cast<unsigned long long>(report.trace_hash));
   } else if (report.failure->oracle == stored.failure.oracle) {
-    std::printf("The same oracle fails, on another trace: %016llx, stored was %016llx\n",
+    std::printf("The same oracle fails, on another trace: %016llx, the stored hash is %016llx\n",
                 static_cast<unsigned long long>(report.trace_hash),
                 static_cast<unsigned long long>(stored.trace_hash));
   } else {
-    std::printf("Another oracle fails; stored was: %s\n", stored.failure.oracle.c_str());
+    std::printf("Another oracle fails; the stored one was: %s\n", stored.failure.oracle.c_str());
   }
   return kFailureFound;
 }
@@ -45,7 +45,8 @@ int Judge(const sim::FailureCase& stored, const sim::RunReport& report) {
 int Execute(ReplayFlags& flags, const Invocation& invocation) {
   if (flags.file.ends_with(scenarios::kScheduleEnding)) {
     if (flags.story || flags.verbose || flags.dump.wanted()) {
-      std::fprintf(stderr, "%s: a schedule tells its story itself, move by move: read the file\n",
+      std::fprintf(stderr,
+                   "%s: a schedule already lists what happens, move by move: read the file\n",
                    flags.file.c_str());
       return kBadUsage;
     }

@@ -149,7 +149,7 @@ void AddRun(const Command& app, const Invocation& invocation) {
   const Argument twice = run.Flag("--check-determinism", &flags->check_determinism,
                                   "Run again in another process and report the first difference");
   run.Text("--rerun-with", &flags->rerun_with,
-           "... and use this program for it: the paxsim of another build")
+           "Use this binary for the second run: the paxsim of another build")
       .ExistingFile()
       .Needs(twice);
   run.Text("--trace-log", &flags->trace_log,

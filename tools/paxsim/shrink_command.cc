@@ -89,7 +89,8 @@ int Execute(const ShrinkFlags& flags, const Invocation& invocation) {
   }
   if (flags.source.ends_with(scenarios::kScheduleEnding)) {
     return Fail(absl::InvalidArgumentError(
-        flags.source + ": `explore` has left out already whatever the schedule does not need"));
+        flags.source +
+        ": `explore` has already removed every move that the schedule does not need"));
   }
   absl::StatusOr<sim::FailureCase> stored = scenarios::LoadFailure(flags.source);
   if (!stored.ok()) return Fail(stored.status());

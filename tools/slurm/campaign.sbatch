@@ -2,9 +2,9 @@
 # usage: sbatch --array=1-N tools/slurm/campaign.sbatch --out DIR CAMPAIGN-ARGUMENT...
 #
 # Each task of the array is a shard of one campaign; `paxsim campaign` reads which one from the variables that Slurm sets.
-# DIR has to be seen by all nodes, and so has the program: PAXSIM names it (default build/dev/bin/paxsim, from the folder
+# All nodes need access to DIR and to the binary, which PAXSIM names (default build/dev/bin/paxsim, relative to the directory
 # where sbatch is called). Partition, account and limits are set as for any job: on the command line or as SBATCH_PARTITION
-# and so on. `tools/slurm/submit` submits this and the merging together.
+# and so on. `tools/slurm/submit` submits this job and the merge job together.
 #
 #SBATCH --job-name=paxsim
 #SBATCH --array=1-15
@@ -12,9 +12,9 @@
 #SBATCH --time=04:00:00
 #SBATCH --output=paxsim-%A_%a.log
 #SBATCH --open-mode=append
-# A task whose node dies or that is preempted begins again, and goes on where it was: --resume below.
+# A task whose node dies or that is preempted is requeued, and continues where it stopped (--resume below).
 #SBATCH --requeue
-# Two minutes before the time limit this script hears of it.
+# Slurm signals this script two minutes before the time limit.
 #SBATCH --signal=B:USR1@120
 set -euo pipefail
 
@@ -23,7 +23,7 @@ echo "shard $SLURM_ARRAY_TASK_ID of $SLURM_ARRAY_TASK_MIN-$SLURM_ARRAY_TASK_MAX 
 "$paxsim" campaign --resume --jobs "${SLURM_CPUS_PER_TASK:-1}" "$@" &
 campaign=$!
 
-# A signal ends a `wait` before the campaign has ended, so there has to be another one.
+# A signal ends a `wait` before the campaign has ended, so the script has to wait again.
 signalled=0 out_of_time=0
 trap 'signalled=1; kill -TERM "$campaign"' TERM
 trap 'signalled=1; out_of_time=1; kill -TERM "$campaign"' USR1
@@ -34,7 +34,7 @@ while ((signalled)); do
   wait "$campaign" || status=$?
 done
 
-# 143: ended by SIGTERM, with work left. Whoever cancels the job means it; the time limit only means another turn.
+# Status 143 means that SIGTERM ended the campaign with work left. The task is requeued at the time limit, but not if it was cancelled.
 if ((out_of_time && status == 143)); then
   echo "out of time: the rest in another turn"
   scontrol requeue "$SLURM_JOB_ID"

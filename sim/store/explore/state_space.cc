@@ -354,8 +354,9 @@ StateSpace::State StateSpace::Next(const State& state, const Move& move, const R
     return next;
   }
   if (limits_->agrees && move.kind == Move::Kind::kRecover && counts_by < state.agreed_at_loss) {
-    *failure =
-        Failure{"members", "a replica rejoins among earlier members than it may have known", {}};
+    *failure = Failure{"members",
+                       "a replica rejoins in a configuration older than one that it may have known",
+                       {}};
     return next;
   }
   // If the state is unchanged, the reports are repetitions that the oracles have already checked.

@@ -129,7 +129,7 @@ void GuestNode::OnTurn(const guest::Turn& turn, guest::Done* done) {
     case guest::Turn::kLook:
       return Look(turn.look(), done);
     default:
-      CHECK_MSG(false, "a turn that this guest does not know");
+      CHECK_MSG(false, "the guest does not know this kind of turn");
   }
 }
 
@@ -227,7 +227,7 @@ void GuestNode::Look(const guest::Look& look, guest::Done* done) const {
       return;
     }
     default:
-      CHECK_MSG(false, "an oracle's question that this guest does not know");
+      CHECK_MSG(false, "the guest does not know this question of an oracle");
   }
 }
 

@@ -89,7 +89,8 @@ absl::StatusOr<std::unique_ptr<GuestProcess>> GuestProcess::Start(const std::str
   guest::Acts acts;
   if (!guest->pipe_.Write(hello) || !guest->pipe_.Read(&acts) || acts.acts_size() != 1 ||
       !acts.acts(0).done().has_hello()) {
-    return NoGuest(program, "is no guest: it does not answer as one (sim/store/guest/README.md)");
+    return NoGuest(program,
+                   "is no guest: it does not speak the guest protocol (sim/store/guest/README.md)");
   }
   const guest::Hello& is = acts.acts(0).done().hello();
   guest->build_ = is.build();
@@ -103,13 +104,13 @@ absl::StatusOr<std::unique_ptr<GuestProcess>> GuestProcess::Start(const std::str
   if (is.shared_memory() != 0) guest->pipe_.Share(std::move(boxes));
   if (is.protocol() != kGuestProtocol) {
     return NoGuest(program, "speaks version " + std::to_string(is.protocol()) +
-                                " of the guests' protocol, this simulator version " +
+                                " of the guest protocol, but this simulator speaks version " +
                                 std::to_string(kGuestProtocol));
   }
   for (const guest::Look::At needed : {guest::Look::GENERATIONS, guest::Look::STORED}) {
     if (guest->Tells(needed)) continue;
     return NoGuest(program, "does not answer " + guest::Look::At_Name(needed) +
-                                ", without which no run can be judged");
+                                ", which the oracles need in every run");
   }
   return guest;
 }

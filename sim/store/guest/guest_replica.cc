@@ -65,11 +65,11 @@ guest::Turn GuestReplica::MakeTurn() const {
 
 guest::Done GuestReplica::Play(const guest::Turn& turn) {
   absl::Cleanup lose = [this] { guest_->Abandon(); };  // if a check fails meanwhile
-  CHECK_MSG(guest_->Write(turn), guest_->program() + " has ended by itself");
+  CHECK_MSG(guest_->Write(turn), guest_->program() + " exited unexpectedly");
   guest::Acts acts;
   for (;;) {
     CHECK_MSG(guest_->Read(&acts) && acts.acts_size() > 0,
-              guest_->program() + " has ended by itself");
+              guest_->program() + " exited unexpectedly");
     for (const guest::Act& act : acts.acts()) CarryOut(act);
     guest::Act* const last = acts.mutable_acts(acts.acts_size() - 1);
     if (last->has_done()) {
@@ -79,7 +79,7 @@ guest::Done GuestReplica::Play(const guest::Turn& turn) {
     CHECK(last->has_question());
     guest::Turn reply = MakeTurn();
     Answer(last->question(), reply.mutable_answer());
-    CHECK_MSG(guest_->Write(reply), guest_->program() + " has ended by itself");
+    CHECK_MSG(guest_->Write(reply), guest_->program() + " exited unexpectedly");
   }
 }
 
@@ -173,7 +173,8 @@ void GuestReplica::CarryOut(const guest::Act& act) {
   switch (act.what_case()) {
     case guest::Act::kSend: {
       absl::StatusOr<std::shared_ptr<const Message>> message = bytes_.Decode(act.send().frames());
-      CHECK_MSG(message.ok(), "a guest's message: " + std::string(message.status().message()));
+      CHECK_MSG(message.ok(),
+                "cannot decode a message from a guest: " + std::string(message.status().message()));
       return seam_.network->Send(NodeId(act.send().to()), *std::move(message));
     }
     case guest::Act::kListen:
@@ -322,7 +323,7 @@ void GuestReplica::Answer(const Question& question, guest::Answer* answer) {
     case Question::RARE_CHOICE:
       return answer->set_number(MakesRareChoice(question.name()) ? 1 : 0);
     default:
-      CHECK_MSG(false, "a guest's question that this simulator does not know");
+      CHECK_MSG(false, "the simulator does not know this question of a guest");
   }
 }
 

@@ -160,8 +160,8 @@ void RemoteNetwork::SetBreakHandler(BreakHandler handler) {
 
 void RemoteNetwork::Deliver(NodeId from, std::string_view frames) {
   absl::StatusOr<std::shared_ptr<const Message>> message = bytes_.Decode(frames);
-  CHECK_MSG(message.ok(),
-            "a message of node " + ToString(from) + ": " + std::string(message.status().message()));
+  CHECK_MSG(message.ok(), "cannot decode a message from node " + ToString(from) + ": " +
+                              std::string(message.status().message()));
   handler_(from, *std::move(message));
 }
 

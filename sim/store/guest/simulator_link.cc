@@ -60,7 +60,7 @@ uint64_t SimulatorLink::Keep(Work work) {
 
 void SimulatorLink::Run(uint64_t number, absl::Status status) {
   const auto at = works_.find(number);
-  CHECK_MSG(at != works_.end(), "the simulator runs what is not kept");
+  CHECK_MSG(at != works_.end(), "the simulator runs a callback that the guest does not hold");
   Work work = std::move(at->second);
   works_.erase(at);
   std::move(work)(std::move(status));

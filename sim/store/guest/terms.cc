@@ -117,7 +117,8 @@ Configuration MembersFrom(const std::string& bytes, Configuration initial_member
 
 ValuePtr ValueFrom(const std::string& bytes) {
   absl::StatusOr<ValuePtr> value = DecodeValue(bytes);
-  CHECK_MSG(value.ok(), "of a guest: " + std::string(value.status().message()));
+  CHECK_MSG(value.ok(),
+            "cannot decode a value from a guest: " + std::string(value.status().message()));
   return *std::move(value);
 }
 

@@ -153,7 +153,8 @@ class ForwardingMonitor final : public Monitor {
     if (heard_at == Instant() || now - heard_at >= silence_min) return;
     if (!IsUndisturbedSince(world_, first.at)) return;
     FailSend(world_, kForwardingName, hop,
-             "has just heard from n" + ToString(first.to) + ", but repeats a write", message);
+             "has just received a message from n" + ToString(first.to) + ", but repeats a write",
+             message);
   }
 
   void CheckWaits(NodeId id, Node& node) {

@@ -64,7 +64,7 @@ class PromptAnswersMonitor final : public Monitor {
       world_.judge().Fail(kPromptAnswersName,
                           "n" + ToString(node) +
                               " has stored the new members, but drops a query of n" +
-                              ToString(due_.begin()->first) + " that came before");
+                              ToString(due_.begin()->first) + " that arrived earlier");
     });
   }
 

@@ -93,7 +93,8 @@ class RepairPaceMonitor final : public Monitor {
       const auto is_member = [&](NodeId other) { return group.Has(other); };
       if (!group.Has(node) || std::ranges::any_of(told, is_member)) continue;
       world_.judge().Fail(kRepairPaceName, "n" + ToString(node) + " compares the objects of slot " +
-                                               std::to_string(group.slots.first) + " with nobody");
+                                               std::to_string(group.slots.first) +
+                                               " with no other replica");
     }
   }
 
@@ -138,7 +139,7 @@ class RepairPaceMonitor final : public Monitor {
       const Peer& peer = replica.peers[node];
       if (!IsFresh(peer) || peer.helps_since.value_or(world_.now()) > *third_last) return;
     }
-    FailSend(world_, kRepairPaceName, hop, "hurries past its own inventory", message);
+    FailSend(world_, kRepairPaceName, hop, "runs anti-entropy ahead of its own inventory", message);
   }
 
   World& world_;

@@ -7,7 +7,7 @@ namespace {
 
 std::optional<std::string> Over(const char* what, uint64_t spent, uint64_t budget) {
   if (spent <= budget) return std::nullopt;
-  return std::to_string(spent) + " " + what + ", and " + std::to_string(budget) + " are many";
+  return std::to_string(spent) + " " + what + ", and " + std::to_string(budget) + " are allowed";
 }
 
 }  // namespace

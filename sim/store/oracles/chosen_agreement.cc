@@ -98,7 +98,7 @@ void ChosenAgreement::OnClaim(const ObjectTrack& object, EntryId entry, EntryTra
     track.digest = stamp.digest;
   } else if (track.digest != stamp.digest) {
     judge_->Fail(kName, Place(object, entry) + "node " + ToString(node) + " " + std::string(how) +
-                            " value " + ToString(stamp.id) + " with a content of its own");
+                            " value " + ToString(stamp.id) + " with different contents");
   }
 }
 

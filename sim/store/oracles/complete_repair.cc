@@ -60,7 +60,7 @@ void CompleteRepair::CheckConfirmedBy(NodeId other, NodeId node, const Generatio
   for (const auto& [fenced, fence] : confirmation->second) {
     const bool is_member = book_->ConfigurationOf(node).Find(fenced) != nullptr;
     if (is_member && std::pair(now.Of(fenced), now.LogOf(fenced)) < fence)
-      fail("has told it more about node " + ToString(fenced) + " than it remembers");
+      fail("has reported a newer generation of node " + ToString(fenced) + " than it remembers");
   }
 }
 

@@ -25,7 +25,7 @@ void ExactlyOnce::OnChosen(uint32_t object, EntryId entry, const Value& value) {
     if (slot.answer == model::EncodeReplies({})) continue;  // An aborted EXEC has no effect.
     const std::optional<History::Handle> handle = history_->Find(slot.client, slot.sequence);
     if (!handle.has_value() || handle->object != object) {
-      judge_->Fail(kName, "entry " + ToString(entry) + " names a request that nobody made: c" +
+      judge_->Fail(kName, "entry " + ToString(entry) + " names a request that no client sent: c" +
                               ToString(slot.client) + "#" + std::to_string(slot.sequence));
       return;
     }

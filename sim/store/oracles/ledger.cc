@@ -57,7 +57,7 @@ bool MembersTrack::Note(NodeId node, const Configuration& configuration, std::st
   if (is_first) Add(holders, handover);
   CHECK_MSG(
       id < configurations.size() && configurations[id] == holders && handovers[id] == handover,
-      "node " + ToString(node) + " alone counts by its configuration " +
+      "node " + ToString(node) + " is the only node that uses its configuration " +
           ToString(configuration.id));
   return is_first;
 }

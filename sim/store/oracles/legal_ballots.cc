@@ -33,7 +33,7 @@ const char* LegalBallots::CheckFast(NodeId node, ObjectClaims& object, EntryId e
 const char* LegalBallots::CheckUnanimous(NodeId node, Ballot ballot) {
   const uint64_t life = book_->Of(node).life;
   const auto first = used_[IndexOf(node)].life_of_unanimous.try_emplace(ballot, life).first;
-  return first->second == life ? nullptr : "it used that ballot in an earlier life";
+  return first->second == life ? nullptr : "it used that ballot in an earlier incarnation";
 }
 
 const char* LegalBallots::CheckOrdinary(NodeId node, const ObjectClaims& object, Ballot ballot) {
@@ -64,7 +64,7 @@ void LegalBallots::OnState(NodeId node, ObjectClaims& object, EntryId entry,
   unanimous_vote = state.accepted.IsUnanimous() ? entry : EntryId();
   const ConfigurationId configuration = book_->Of(node).counts_by;
   if (state.accepted.IsUnanimous() && ConfigurationOf(state.accepted) != configuration)
-    fail("counts by configuration " + ToString(configuration));
+    fail("uses configuration " + ToString(configuration));
 }
 
 }  // namespace paxosstore::sim

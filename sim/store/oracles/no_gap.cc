@@ -229,10 +229,10 @@ void Answers::Check(const Stream& stream, Instant now) {
       now - stream.silent_since <= for_lost_write)
     return;
   if (MayBeTransferring(*no_gap_->waits_, bounds, bounds.silence, now)) return;
-  no_gap_->judge_->Fail(
-      NoGap::kName,
-      "node " + ToString(node_) + " has answered nobody for " + ToString(now - since) +
-          ", although it is well, and so is a majority of those that hold what it is asked for");
+  no_gap_->judge_->Fail(NoGap::kName, "node " + ToString(node_) + " has answered no client for " +
+                                          ToString(now - since) +
+                                          ", although it is healthy, and so is a majority of the "
+                                          "replicas of the requested objects");
 }
 
 void Answers::CheckWait(const Asked& asked, Instant now) {
@@ -305,7 +305,7 @@ void Answers::CheckRefusal(const Asked& asked, const WaitSummary& wait, const Re
 void Answers::Fail(const Asked& asked, const std::string& what) {
   no_gap_->judge_->Fail(NoGap::kName, std::string(asked.writes ? "a write" : "a read") +
                                           " at node " + ToString(node_) + " " + what +
-                                          ", although the node is well, and so is a majority");
+                                          ", although the node is healthy, and so is a majority");
 }
 
 // A read takes one round trip. A write takes two, and three consecutive syncs: for the proposer's
@@ -324,7 +324,7 @@ void Answers::CheckPace(const Asked& asked, Duration took) {
   no_gap_->judge_->Fail(NoGap::kName, std::string("most ") + (writes ? "writes" : "reads") +
                                           " at node " + ToString(node_) + " take longer than " +
                                           ToString(bound) + ", the last one " + ToString(took) +
-                                          ", although it is well, and so is a majority");
+                                          ", although the node is healthy, and so is a majority");
 }
 
 }  // namespace paxosstore::sim

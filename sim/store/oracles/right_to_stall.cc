@@ -12,7 +12,7 @@ std::string_view Reason(Ability ability) {
     case Ability::kDown:
       return "is down";
     case Ability::kPaused:
-      return "stands still";
+      return "is paused";
     case Ability::kDamaged:
       return "has a damaged disk";
   }

@@ -58,14 +58,14 @@ void StoreTime::OnEvaluating(NodeId node, std::string_view object, const model::
   }
   if (wrong_) return;
   if (state.stamp_ms == model::kNoTime) {
-    if (cluster_.is_settled()) fail("without knowing the time, although all nodes are well");
+    if (cluster_.is_settled()) fail("without knowing the time, although all nodes are healthy");
   } else if (state.stamp_ms > true_ms + kRoundingMs ||
              state.stamp_ms < std::min(true_ms, expired_ms + kTrustedAheadMs)) {
     fail("at a time that is off by " + std::to_string(state.stamp_ms - true_ms) +
          " ms, although all clocks are correct");
   } else if (true_ms - expired_ms > cluster_.lag_max.ns / kNanosInMs && cluster_.is_settled()) {
     fail("and expires keys " + std::to_string(true_ms - expired_ms) +
-         " ms late, although all nodes are well");
+         " ms late, although all nodes are healthy");
   }
 }
 

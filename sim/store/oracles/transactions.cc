@@ -32,7 +32,7 @@ std::optional<std::string> FindNeedlessAbort(const std::vector<Operation>& opera
     return &other != &exec && MayHaveWrittenSince(other, watch);
   };
   if (std::any_of(operations.rbegin(), operations.rend(), explains)) return std::nullopt;
-  return "EXEC was aborted although nobody has written since WATCH: " + ToString(watch) +
+  return "EXEC was aborted although no request has written since WATCH: " + ToString(watch) +
          ", then " + ToString(exec);
 }
 

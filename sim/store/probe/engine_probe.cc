@@ -115,7 +115,8 @@ void ProbeEngineSpace(DiskImage image, const storage::EngineOptions& options, En
   }
   engines.engine()->Flush([](const absl::Status& status) { CHECK(status.ok()); });
   if (!engines.RunUntilRest()) {
-    return context.fail(kSpaceGivenBackName, "engines without objects do not come to rest");
+    return context.fail(kSpaceGivenBackName,
+                        "engines without objects do not finish their background work");
   }
   // An LSM-tree may keep its manifests and the records of dropped objects, but no elements.
   const EngineStats lsm = engines.engine()->engine(storage::EngineKind::kLsm).stats();

@@ -89,7 +89,7 @@ class ImageDisk::OpenFile : public File {
   absl::Status ReadAt(uint64_t offset, uint64_t length, std::string* out) const override {
     // A store that loops forever on a damaged image would hang the whole run.
     constexpr uint64_t kReadsMax = 1'000'000;
-    CHECK_MSG(++reads_ < kReadsMax, "a store reads a file of a disk image without end");
+    CHECK_MSG(++reads_ < kReadsMax, "a store reads a file of a disk image in an endless loop");
     file_->Read(offset, length, out);
     return absl::OkStatus();
   }

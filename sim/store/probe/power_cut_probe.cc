@@ -173,12 +173,12 @@ std::optional<std::string> PowerCutProbe::Judge(const Machine& machine, EntrySto
       return "cannot read " + objects[index].name + ": " + std::string(state.status().message());
     }
     if (auto wrong = JudgeObject(machine, index, *state)) {
-      return "holds of " + objects[index].name + " version " + ToString(state->chosen) +
+      return "recovers for " + objects[index].name + " version " + ToString(state->chosen) +
              ", pending " + ToString(state->pending) + ": " + *wrong;
     }
     written += state->unrecorded ? 0 : 1;
   }
-  if (store.counts().objects > written) return "holds objects that nobody wrote";
+  if (store.counts().objects > written) return "holds objects that were never written";
   return std::nullopt;
 }
 

@@ -77,10 +77,10 @@ std::vector<std::string> Lines(const std::map<std::string_view, std::set<std::st
 bool IsOfMachine(FaultKind kind) { return NeedsOf(kind) == Needs::kLibrary; }
 
 std::string_view WhyNot(const sim::Fault& fault, const Means& means) {
-  if (fault.when.on()) return "nobody sees the moment for which it waits";
+  if (fault.when.on()) return "its trigger cannot be observed in a real node";
   if (fault.lasts.ns > 0 || fault.kind == FaultKind::kBlockLink ||
       fault.kind == FaultKind::kBadLink || fault.kind == FaultKind::kAskChange) {
-    return "only the simulator does that";
+    return "only the simulator can inject it";
   }
   switch (NeedsOf(fault.kind)) {
     case Needs::kNetwork:
@@ -88,12 +88,12 @@ std::string_view WhyNot(const sim::Fault& fault, const Means& means) {
     case Needs::kSmallDisk:
       return means.disks ? "" : "no disk may be mounted";
     case Needs::kOurFiles:
-      return means.other_system ? "only known for files of paxosstored" : "";
+      return means.other_system ? "only possible with the files of paxosstored" : "";
     case Needs::kLibrary:
       if (means.without_libc) return "this system does not call the C library";
       return means.preloaded ? "" : "this build has no library for it";
     case Needs::kSimulator:
-      return "only the simulator does that";
+      return "only the simulator can inject it";
     case Needs::kNothing:
       break;
   }
@@ -109,9 +109,9 @@ std::string_view HowElse(FaultKind kind) {
     case FaultKind::kCrashAfterSend:
     case FaultKind::kCrashAfterSync:
     case FaultKind::kCrashBeforeSync:
-      return "kill -9 at its time, not at that step of the node";
+      return "kill -9 at the planned time, not at that step of the node";
     case FaultKind::kLinks:
-      return "of IP packets, which TCP sends again";
+      return "applied to IP packets, which TCP retransmits";
     case FaultKind::kSyncError:
       return "the call fails; no data is lost";
     default:

@@ -71,20 +71,20 @@ std::string SideBySide(const Figures& real, const Figures& simulated) {
       return Ratio(f.shards.*counter, f.shards.entries_proposed);
     });
   };
-  add("writes in a proposal",
+  add("writes per proposal",
       [](const Figures& f) { return Ratio(f.shards.writes, f.shards.entries_proposed); });
-  per_entry("messages a proposal", &ShardStats::messages_sent);
-  per_entry("of them sent again", &ShardStats::resends);
-  add("syncs a proposal", [](const Figures& f) {
+  per_entry("messages per proposal", &ShardStats::messages_sent);
+  per_entry("resends per proposal", &ShardStats::resends);
+  add("syncs per proposal", [](const Figures& f) {
     return f.syncs == 0 ? "-" : Ratio(f.syncs, f.shards.entries_proposed);
   });
   per_entry("proposals on the fast path", &ShardStats::fast_proposals);
   per_entry("proposals preempted", &ShardStats::preempted);
   add("reads answered at once",
       [](const Figures& f) { return Ratio(f.shards.quick_reads, f.shards.reads); });
-  add("an answer takes, median", [](const Figures& f) { return Percentile(f.took, 50); });
-  add("99 of 100 take at most", [](const Figures& f) { return Percentile(f.took, 99); });
-  add("the longest", [](const Figures& f) { return Percentile(f.took, 100); });
+  add("latency, median", [](const Figures& f) { return Percentile(f.took, 50); });
+  add("latency, 99th percentile", [](const Figures& f) { return Percentile(f.took, 99); });
+  add("latency, maximum", [](const Figures& f) { return Percentile(f.took, 100); });
   return text;
 }
 

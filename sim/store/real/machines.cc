@@ -48,7 +48,7 @@ absl::Status LeaveMachine() {
     if (::unshare(CLONE_NEWNS) != 0) return Error("no mount namespace");
   }
   if (::mount("none", "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0) {
-    return Error("no mounts of its own");
+    return Error("cannot create private mounts");
   }
   return absl::OkStatus();
 }

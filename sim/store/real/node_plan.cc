@@ -30,7 +30,7 @@ absl::StatusOr<NodePlan> PlaceOf(const std::string& folder, size_t number,
   std::error_code error;
   std::filesystem::create_directories(plan.data, error);
   if (!error) return plan;
-  return absl::UnavailableError(plan.data + ": cannot be made: " + error.message());
+  return absl::UnavailableError(plan.data + ": cannot be created: " + error.message());
 }
 
 std::string ConfigText(const sim::Scenario& scenario, const std::vector<std::string>& hosts,

@@ -105,7 +105,7 @@ void Run::WaitUntilAllServe() {
   const Instant healed = load_.now();
   std::optional<NodeId> silent = testbed_->FindSilent();
   while (silent.has_value() && load_.now() < healed + kServeMax && !Interrupted()) {
-    PassUntil(load_.now() + Milliseconds(50), "nodes come back");
+    PassUntil(load_.now() + Milliseconds(50), "nodes restart");
     silent = testbed_->FindSilent();
   }
   if (!silent.has_value()) {

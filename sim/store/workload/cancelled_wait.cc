@@ -111,7 +111,8 @@ void CancelledWait::OnReply(const Result& result) {
   // A request whose pop is under way rightly stays, and is not answered at once.
   if (IsCancellation(result) && cancelled_at_ == world.now() &&
       isolated_for_ > IsolationBound().value_or(isolated_for_)) {
-    fail("has heard from no other node for " + ToString(isolated_for_) + ", but keeps a waiter");
+    fail("has received nothing from any other node for " + ToString(isolated_for_) +
+         ", but keeps a waiter");
   }
   if (!IsFaultFreeSince(world, arrived_at_) || world.stats().refused != refused_before_) return;
   if (result.outcome == Outcome::kRefused && result.reason == kGivenAway) {

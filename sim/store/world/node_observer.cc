@@ -18,9 +18,9 @@ std::string_view Verb(NodeChange change) {
     case NodeChange::kRefusesToStart:
       return "refuses to start";
     case NodeChange::kPauses:
-      return "stands still";
+      return "is paused";
     case NodeChange::kResumes:
-      return "goes on";
+      return "resumes";
   }
   return "?";
 }

@@ -112,13 +112,13 @@ void ReplicaHost::Start() {
   ++starts_;
   errors_before_ = disk_.errors_given();
   process_ = std::make_unique<Process>(this);
-  if (found_old_) return OnStopped(absl::AbortedError("the data directory is stale"), true);
+  if (found_old_) return OnStopped(absl::AbortedError("the data directory is outdated"), true);
   if (data_format_ > reads_upto_) {
-    return context_.judge->Fail(
-        "storage recovers", ActorName(node_, shard_) +
-                                " cannot start: its folder has data format " +
-                                std::to_string(data_format_) + ", and its program reads up to " +
-                                std::to_string(reads_upto_));
+    return context_.judge->Fail("storage recovers",
+                                ActorName(node_, shard_) +
+                                    " cannot start: its data directory has data format " +
+                                    std::to_string(data_format_) + ", and its binary reads up to " +
+                                    std::to_string(reads_upto_));
   }
   ReplicaOptions options{context_.options->shard, context_.options->store,
                          context_.options->engines};
@@ -225,7 +225,7 @@ absl::Status ReplicaHost::OnOpened() {
   claims().OnOpened(node_, generations());
   if (!disk_.damaged() && generations().knows_all && generations().configuration.id < counted_by_) {
     context_.judge->Fail(DurableBeforeVisible::kName,
-                         ActorName(node_, shard_) + " has counted by configuration " +
+                         ActorName(node_, shard_) + " has used configuration " +
                              ToString(counted_by_) + ", which its disk does not hold");
   }
   counted_by_ = generations().configuration.id;

@@ -167,14 +167,15 @@ MembersTrack World::TrackOf(std::string_view object) const {
 }
 
 void World::OnMembers(NodeId node, ShardId shard, const Configuration& configuration) {
-  if (tracing()) Trace("n" + ToString(node) + " counts by " + ToString(configuration));
+  if (tracing()) Trace("n" + ToString(node) + " uses the configuration " + ToString(configuration));
   auto& [known, counts_by, taken_over] = members_[shard.value()];
   const auto id = static_cast<uint16_t>(configuration.id.value());
   if (id > counts_by[IndexOf(node)]) Reach(node, Milestone::kSwitchesMembers);
   counts_by[IndexOf(node)] = std::max(counts_by[IndexOf(node)], id);
   if (id == known.size()) no_gap_.OnMembers(shard, known.emplace_back(configuration), now());
   CHECK_MSG(id < known.size() && ToString(known[id]) == ToString(configuration),
-            "node " + ToString(node) + " alone counts by " + ToString(configuration));
+            "node " + ToString(node) + " is the only node that uses the configuration " +
+                ToString(configuration));
   if (regions_.has_value()) regions_->OnMembers(node, shard, configuration);
   for (Monitor* monitor : monitors_) monitor->OnMembers(node, shard, configuration);
   for (ObjectTrack& object : watch_.ledger().objects()) {

@@ -23,7 +23,7 @@ TEST(NodeText, AServingNodeOnAQuietClusterHasNothingToTell) {
   ASSERT_TRUE(cluster.Converges());
   EXPECT_THAT(NodeText(cluster, n2),
               AllOf(HasSubstr("n2 at "), HasSubstr("  process  serving; started 1 time\n"),
-                    HasSubstr("  links    all open\n"), HasSubstr("runs +0 ppm wrong"),
+                    HasSubstr("  links    all open\n"), HasSubstr("drifts by +0 ppm"),
                     HasSubstr("disk keeps what it reported durable\n"), HasSubstr("log-000001"),
                     HasSubstr("      k, resident\n        memory   version 1, value 1/1/1, k = "
                               "\"some\"; nothing pending\n")));
@@ -92,7 +92,7 @@ TEST(NodeText, WhatASyncHasLiedAboutIsNotDurable) {
   ASSERT_EQ(cluster.Ask(n1, "SET k more"), "OK");
   cluster.RunFor(Milliseconds(2));
   EXPECT_THAT(NodeText(cluster, n2), HasSubstr("not synced, "));
-  EXPECT_THAT(NodeText(cluster, n2), HasSubstr(", of which a sync has lied"));
+  EXPECT_THAT(NodeText(cluster, n2), HasSubstr(", falsely reported as synced"));
 }
 
 // Its reads would meet the faults of the disk, and use them up.
@@ -115,9 +115,8 @@ TEST(NodeText, BlockedLinksAreToldByDirection) {
   Cluster cluster;
   cluster.BlockOneWay(n1, n2);
   cluster.BlockOneWay(n3, n1);
-  EXPECT_THAT(NodeText(cluster, n1),
-              HasSubstr("  links    nothing passes to n2; nothing comes from n3\n"));
-  EXPECT_THAT(NodeText(cluster, n2), HasSubstr("  links    nothing comes from n1\n"));
+  EXPECT_THAT(NodeText(cluster, n1), HasSubstr("  links    blocked to n2; blocked from n3\n"));
+  EXPECT_THAT(NodeText(cluster, n2), HasSubstr("  links    blocked from n1\n"));
 }
 
 TEST(NodeText, AWrongClockIsToldByHowMuch) {
@@ -126,7 +125,7 @@ TEST(NodeText, AWrongClockIsToldByHowMuch) {
   cluster.RunFor(Seconds(1));
   cluster.JumpWall(n1, Milliseconds(1500));
   EXPECT_THAT(NodeText(cluster, n1),
-              AllOf(HasSubstr("-200 µs from the true time"), HasSubstr("runs -200 ppm wrong"),
+              AllOf(HasSubstr("-200 µs from the true time"), HasSubstr("drifts by -200 ppm"),
                     HasSubstr("wall clock +1500 ms")));
 }
 

@@ -27,7 +27,7 @@ std::string DataOf(const std::string& page) {
 TEST(TracePage, AFailureIsToldOnTopWithWhatItsOraclePromises) {
   const std::string page = TracePage(Make({.entries = 10, .fails = true}));
   EXPECT_THAT(page, HasSubstr("Failed: one chosen value"));
-  EXPECT_THAT(page, HasSubstr("no other is ever chosen there"));
+  EXPECT_THAT(page, HasSubstr("No other value is ever chosen there"));
   EXPECT_THAT(page, HasSubstr("and now a majority of platters hold value"));
   EXPECT_THAT(page, HasSubstr("the platter of n2 holds the accept"));
   EXPECT_THAT(page, HasSubstr("<header class=\"bad\">"));

@@ -261,12 +261,12 @@ TEST(Perfetto, ABlockedLinkLastsUntilItOpensOrTheEnd) {
   Trace trace = OneOfEverything();
   trace.links.push_back({At(8'000), kOne, kThree, true});
   const json events = EventsOf(trace);
-  const auto restored = Named(events, "nothing passes from n2 to n3");
+  const auto restored = Named(events, "blocked from n2 to n3");
   ASSERT_EQ(restored.size(), 2u);
   EXPECT_EQ(TrackOf(events, restored[0]), "cluster/blocked links");
   EXPECT_DOUBLE_EQ(restored[0]["ts"], 0.1);
   EXPECT_DOUBLE_EQ(restored[1]["ts"], 5);
-  const auto open = Named(events, "nothing passes from n1 to n3");
+  const auto open = Named(events, "blocked from n1 to n3");
   ASSERT_EQ(open.size(), 2u);
   EXPECT_DOUBLE_EQ(open[1]["ts"], 9000);
   EXPECT_NE(open[0]["id"], restored[0]["id"]);

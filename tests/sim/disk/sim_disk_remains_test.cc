@@ -57,11 +57,11 @@ TEST(SimDiskRemainsTest, WhatWasSyncedMustBeThere) {
   EXPECT_EQ(JudgeRemains(machine.model(), {{"f", std::string(5000, 'x')}}).impossible, "");
   EXPECT_EQ(JudgeRemains(machine.model(), {}).impossible, "no crash leaves the names {}");
   EXPECT_EQ(JudgeRemains(machine.model(), {{"f", std::string(4999, 'x')}}).impossible,
-            "file f: its size is 4999, which it never was");
+            "file f: its size is 4999, a size that the file never had");
   std::string damaged(5000, 'x');
   damaged[4700] = 'z';
   EXPECT_EQ(JudgeRemains(machine.model(), {{"f", damaged}}).impossible,
-            "file f: of its 5000 bytes, the sector at byte 4608 was never like this");
+            "file f: of its 5000 bytes, the sector at byte 4608 never had this content");
 }
 
 TEST(SimDiskRemainsTest, EachSectorHasAMomentOfItsOwnButNoneHasTwo) {

@@ -124,7 +124,7 @@ TEST_F(Failures, AWrongHistoryMarksItsGuiltyOperationsAndExplains) {
   const auto guilty = Guilty(trace);
   ASSERT_GE(guilty.size(), 2u) << "a write, and a read that has not seen it";
   EXPECT_LT(guilty.size(), trace.operations.size());
-  EXPECT_THAT(failure.explanation, StartsWith("No order of these explains"));
+  EXPECT_THAT(failure.explanation, StartsWith("No order of these operations explains"));
   for (const TracedOperation* operation : guilty) {
     EXPECT_EQ(operation->object, failure.object);
     EXPECT_THAT(failure.explanation, HasSubstr("\n" + operation->name + " "));

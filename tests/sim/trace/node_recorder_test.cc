@@ -57,7 +57,7 @@ TEST(NodeRecorder, APauseEndsInWhatTheNodeWas) {
   world.Resume(n1);
   EXPECT_THAT(StatesOf(world.trace(), n1),
               ElementsAre(Pair(State::kStarting, "starts"), Pair(State::kServing, "serves"),
-                          Pair(State::kPaused, "stands still"), Pair(State::kServing, "goes on")));
+                          Pair(State::kPaused, "is paused"), Pair(State::kServing, "resumes")));
 }
 
 TEST(NodeRecorder, OneThatIsPausedWhileItStartsStartsOn) {
@@ -68,8 +68,8 @@ TEST(NodeRecorder, OneThatIsPausedWhileItStartsStartsOn) {
   world.Resume(n1);
   world.Await(n1);
   EXPECT_THAT(StatesOf(world.trace(), n1),
-              ElementsAre(Pair(State::kStarting, "starts"), Pair(State::kPaused, "stands still"),
-                          Pair(State::kStarting, "goes on"), Pair(State::kServing, "serves")));
+              ElementsAre(Pair(State::kStarting, "starts"), Pair(State::kPaused, "is paused"),
+                          Pair(State::kStarting, "resumes"), Pair(State::kServing, "serves")));
 }
 
 TEST(NodeRecorder, ACrashAndAKillSayWhich) {
@@ -93,7 +93,7 @@ TEST(NodeRecorder, ANodeThatDiesWhilePausedIsDownAndStartsAsUsual) {
   world.Await(n1);
   EXPECT_THAT(StatesOf(world.trace(), n1),
               ElementsAre(Pair(State::kStarting, "starts"), Pair(State::kServing, "serves"),
-                          Pair(State::kPaused, "stands still"), Pair(State::kDown, "loses power"),
+                          Pair(State::kPaused, "is paused"), Pair(State::kDown, "loses power"),
                           Pair(State::kStarting, "starts"), Pair(State::kServing, "serves")));
 }
 

@@ -26,12 +26,12 @@ for format in store kv jepsen etcd; do
   expect "AFailedRunWritesItsHistoryIn_$format" 1 'history: ' "${run[@]}" --bug SequenceNotCompared --history "$work/$format" --history-format "$format" "${key[@]}"
   expect "AndIsReadAsWrongFrom_$format" 1 '^NOT linearizable' check "$work/$format" --format "$format"
 done
-expect AppendsHaveAFormInKv 0 'lengths that APPEND answered' run appends --seed 1 --history "$work/appends" --history-format kv
+expect AppendsHaveAFormInKv 0 'lengths that APPEND returned' run appends --seed 1 --history "$work/appends" --history-format kv
 expect AndAreRightThere 0 '^linearizable: [0-9,]+ operations on 6 keys' check "$work/appends" --format kv
 expect ARunThatEndsInTheMiddleHasAHistory 0 'history: ' run registers --until 700ms --history "$work/short"
 expect AndOpenOperationsAreNoFault 0 '^linearizable' check "$work/short" --format store
 
-expect WhatHasNoFormIsNamed 2 '--history: object k[0-9]+: c[0-9]+#[0-9]+ .*: this command has no form in the format jepsen' \
+expect WhatHasNoFormIsNamed 2 '--history: object k[0-9]+: c[0-9]+#[0-9]+ .*: this command cannot be expressed in the format jepsen' \
   run appends --seed 1 --history "$work/none" --history-format jepsen
 holds AndNothingIsWritten [ ! -e "$work/none" ]
 expect AKeyThatIsNotThereIsNamed 2 'no operation touches the key nosuch' "${run[@]}" --history "$work/none" --history-key nosuch
@@ -45,7 +45,7 @@ expect AWrongAnswerIsFound 1 '^key k[0-3]: NOT linearizable: ' check "$work/wron
 expect AndShown 1 'get k[0-3] -> "invented" +\|-' check "$work/wrong.jsonl" --format store
 expect TooSmallABudgetLeavesItUndecided 3 '^undecided' check "$whole" --format store --ignore-versions --budget 3
 sed '5s/"start":[0-9]*/"start":1/' "$whole" >"$work/bad.jsonl"
-expect AnErrorNamesFileLineAndField 2 'bad.jsonl:5: start: event 1 is one of line 2 already' check "$work/bad.jsonl" --format store
+expect AnErrorNamesFileLineAndField 2 'bad.jsonl:5: start: event 1 appears in line 2 already' check "$work/bad.jsonl" --format store
 head -n 9 "$whole" >"$work/cut.jsonl"
 expect ACutFileIsMissed 2 'cut.jsonl:1: operations: the file holds 8, not' check "$work/cut.jsonl" --format store
 expect AMissingFileIsNamed 2 'none.jsonl: cannot be read' check "$work/none.jsonl" --format store

@@ -21,7 +21,7 @@ int Execute(const CampaignFlags& flags, const Invocation& invocation) {
     return kBadUsage;
   }
   if (flags.plain && !flags.bug.empty()) {
-    std::fprintf(stderr, "--bug: the program of --plain has none compiled in\n");
+    std::fprintf(stderr, "--bug: the binary that --plain uses contains no planted bugs\n");
     return kBadUsage;
   }
   if (!flags.plain && !sim::SometimesAreCounted()) return HandOverToPlanted(invocation);
@@ -48,8 +48,9 @@ void AddCampaign(const Command& app, const Invocation& invocation) {
   const Command campaign = app.Add("campaign", "Run many seeds, spread over the scenarios.");
   campaign.Footer(
       "Ctrl-C stops the campaign and prints the report so far. --resume continues a campaign\n"
-      "that has an --out folder. Shards can run on any machine. `paxsim merge` makes one report\n"
-      "from their folders.");
+      "that has an --out directory. Shards can run on any machine. `paxsim merge` makes one "
+      "report\n"
+      "from their directories.");
   AddFlags(campaign, flags.get());
   campaign.Runs([flags, invocation] { return Execute(*flags, invocation); });
 }

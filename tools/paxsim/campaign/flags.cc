@@ -53,7 +53,7 @@ absl::Status FillScenarios(const CampaignFlags& flags, CampaignPlan* plan, Campa
   ASSIGN_OR_RETURN(plan->scenarios, ReadScenarios(flags.scenarios));
   for (NamedScenario& named : plan->scenarios) {
     if (!SetBuggify(header->buggify, &named.scenario)) {
-      return absl::InvalidArgumentError("--buggify wants a chance");
+      return absl::InvalidArgumentError("--buggify needs a chance");
     }
     header->scenarios.push_back({named.path, DigestOf(scenarios::WriteScenario(named.scenario))});
   }
@@ -93,7 +93,7 @@ std::string CommandOf(const CampaignFlags& flags, const CampaignPlan& plan) {
 
 void AddScopeOptions(const Command& campaign, CampaignFlags* flags) {
   campaign.Texts("SCENARIO", &flags->scenarios,
-                 "Scenario files, folders or names; default: all built-in scenarios");
+                 "Scenario files, directories or names; default: all built-in scenarios");
   campaign.Number(
       "--seeds", &flags->seeds,
       "Number of runs over all scenarios and shards; default: 1000, or no limit with --time");
@@ -116,7 +116,7 @@ void AddCheckOptions(const Command& campaign, CampaignFlags* flags) {
       "One seed in N runs again in another process, and both runs must be equal; 0: none");
   campaign
       .Text("--rerun-with", &flags->rerun_with,
-            "... and use this program for it: the paxsim of another build")
+            "Use this binary for the second run: the paxsim of another build")
       .ExistingFile();
   campaign.Flag("--require-sometimes", &flags->require_sometimes,
                 "Fail if no run reaches some rare branch of the catalogue");
@@ -132,20 +132,20 @@ void AddCheckOptions(const Command& campaign, CampaignFlags* flags) {
 }
 
 void AddOutputOptions(const Command& campaign, CampaignFlags* flags) {
-  const Argument out = campaign.Text(
-      "--out", &flags->out,
-      "Folder for the results. At the end it also has report.html, junit.xml, summary.json, and "
-      "one failure of each kind, stored and drawn. A shard uses a folder in it");
+  const Argument out = campaign.Text("--out", &flags->out,
+                                     "Directory for the results. At the end it also contains "
+                                     "report.html, junit.xml, summary.json, and one stored failure "
+                                     "of each kind with its trace. A shard uses a subdirectory");
   campaign.Flag("--resume", &flags->resume, "Continue the campaign that is in --out").Needs(out);
   const Argument known = campaign.Text(
       "--known", &flags->known,
-      "Compare with the campaign in this --out folder: which failures are new, known or gone");
+      "Compare with the campaign in this --out directory: which failures are new, known or gone");
   campaign
       .Text("--fail-on", &flags->fail_on,
             "all or new: whether failures that --known has already seen make the campaign fail")
       .Needs(known);
   campaign.Text("--shrink", &flags->shrink_time,
-                "Spend at most this long on making the stored failures smaller; 0s: do not");
+                "Spend at most this long on shrinking the stored failures; 0s: do not shrink");
   campaign.Flag("--json", &flags->json, "Print the summary as JSON");
 }
 

@@ -138,7 +138,7 @@ absl::StatusOr<reports::CampaignReport> Merger::Merge() {
   builder_.emplace(most);
   for (const auto& [header, file] : shards) {
     if (const auto why = WhyNotTogether(first, header)) {
-      return absl::FailedPreconditionError(file.string() + " is of another campaign than " +
+      return absl::FailedPreconditionError(file.string() + " belongs to another campaign than " +
                                            first_file.string() + ": " + *why);
     }
     RETURN_IF_ERROR(Add(file, header));
@@ -191,9 +191,11 @@ void AddMerge(const Command& app) {
   const auto flags = std::make_shared<MergeFlags>();
   const Command merge =
       app.Add("merge", "Make one report from the results of all shards of a campaign.");
-  merge.Texts("DIR", &flags->folders, "Folders of shards, or folders that hold them; in any order")
+  merge
+      .Texts("DIR", &flags->folders,
+             "Directories of shards, or directories that contain them; in any order")
       .Required();
-  merge.Text("--out", &flags->out, "Folder for the report; default: the first DIR");
+  merge.Text("--out", &flags->out, "Directory for the report; default: the first DIR");
   merge.Footer(
       "Exit codes: as for campaign; 2 also if a shard or a run is missing, or a shard was cut "
       "short.");

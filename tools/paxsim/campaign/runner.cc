@@ -38,7 +38,8 @@ absl::Status CampaignRunner::OpenResults() {
   const std::string path = (std::filesystem::path(folder_) / kResultsName).string();
   if (!flags_.resume && std::filesystem::exists(path)) {
     return absl::FailedPreconditionError(
-        path + " is there already: --resume goes on with that campaign; or name another folder");
+        path +
+        " already exists: use --resume to continue that campaign, or name another directory");
   }
   ASSIGN_OR_RETURN(results_, ResultsFile::Open(path));
   absl::Status added;
@@ -51,10 +52,10 @@ absl::Status CampaignRunner::OpenResults() {
   RETURN_IF_ERROR(added);
   if (before.has_value()) {
     std::optional<std::string> difference = WhyNotTogether(header_, *before);
-    if (header_.shard.index != before->shard.index) difference = "--shard: another one";
+    if (header_.shard.index != before->shard.index) difference = "--shard: the shard differs";
     if (difference.has_value()) {
       return absl::FailedPreconditionError("--resume: " + path +
-                                           " is of another campaign: " + *difference);
+                                           " belongs to another campaign: " + *difference);
     }
   }
   plan_.elapsed = std::chrono::milliseconds(elapsed_ms_);
@@ -121,7 +122,7 @@ absl::Status CampaignRunner::WriteFiles(std::chrono::seconds shrink_time,
   keep.shrink_time = signalled != 0 ? std::chrono::seconds(0) : shrink_time;
   const bool kept = KeepFailures(plan_, keep, report);
   RETURN_IF_ERROR(WriteOutputs(*report, folder_));
-  return kept ? absl::OkStatus() : absl::UnavailableError("not all failures could be kept");
+  return kept ? absl::OkStatus() : absl::UnavailableError("not all failures could be stored");
 }
 
 void CampaignRunner::Print(const reports::CampaignReport& report) const {
@@ -145,9 +146,9 @@ bool CampaignRunner::Passed(const reports::CampaignReport& report) const {
 
 int CampaignRunner::ExitCode(const reports::CampaignReport& report) const {
   if (signalled == 0) return Passed(report) ? kPassed : kFailureFound;
-  std::fprintf(
-      stderr, "interrupted by %s; %s\n", signalled == SIGINT ? "Ctrl-C" : "a signal",
-      folder_.empty() ? "the same command begins anew" : "the same command with --resume goes on");
+  std::fprintf(stderr, "interrupted by %s; %s\n", signalled == SIGINT ? "Ctrl-C" : "a signal",
+               folder_.empty() ? "the same command starts from the beginning"
+                               : "the same command with --resume continues");
   return 128 + signalled;
 }
 
@@ -157,12 +158,14 @@ int CampaignRunner::Execute(std::chrono::seconds shrink_time) {
     return kBadUsage;
   };
   if (flags_.fail_on != "all" && flags_.fail_on != "new") {
-    return fail(absl::InvalidArgumentError("--fail-on " + flags_.fail_on + ": wants all or new"));
+    return fail(
+        absl::InvalidArgumentError("--fail-on " + flags_.fail_on + ": expected all or new"));
   }
   if (!flags_.known.empty()) {
     std::error_code ignored;
     if (std::filesystem::equivalent(flags_.known, folder_, ignored))
-      return fail(absl::InvalidArgumentError("--known is the folder of this very campaign"));
+      return fail(
+          absl::InvalidArgumentError("--known names the directory of this campaign itself"));
     absl::StatusOr<KnownFailures> known = KnownFailures::Load(flags_.known);
     if (!known.ok()) return fail(known.status());
     known_ = *std::move(known);

@@ -14,8 +14,8 @@ void LeaveOutNotDone(RegisterCalls* calls, std::vector<std::string>* notes) {
   });
   if (out == 0) return;
   notes->push_back(std::to_string(out) +
-                   " operations that were refused, and so had no effect, have no form here: they "
-                   "are left out, which changes no verdict");
+                   " operations were refused and had no effect; this format cannot express them, "
+                   "so they are omitted, which changes no verdict");
 }
 
 std::string QuoteEdn(std::string_view text) {

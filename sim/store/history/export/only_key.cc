@@ -31,8 +31,8 @@ absl::StatusOr<RecordedHistory> OnlyKey(const RecordedHistory& history, std::str
       if (touched.others > 0) {
         return absl::FailedPreconditionError(
             ToString(operation) + ": touches other keys than " + std::string(key) +
-            ", so that this key alone has no history; leave --history-key away, or run a scenario "
-            "with tagged_of_ten: 0");
+            ", so this key has no history of its own; omit --history-key, or run a scenario with "
+            "tagged_of_ten: 0");
       }
       kept.operations.push_back(operation);
     }

@@ -53,9 +53,9 @@ absl::Status Translator::NoForm(const NamedOperation& named, std::string_view wh
   const std::string name(form_.name);
   return absl::FailedPreconditionError(
       "object " + *named.object + ": " + ToString(*named.operation) + ": " + std::string(why) +
-      " in the format " + name + ", which knows " + std::string(form_.knows) +
-      ". Take the format store, which knows everything, or --history-key KEY for a key that has "
-      "nothing else, or a scenario whose clients do nothing else (" +
+      " in the format " + name + ", which supports " + std::string(form_.knows) +
+      ". Use the format store, which supports everything, or --history-key KEY for a key without "
+      "other commands, or a scenario whose clients send no other commands (" +
       std::string(form_.scenarios) + ")");
 }
 
@@ -114,7 +114,7 @@ bool Translator::Translate(const model::Command& command, const Reply* reply, Re
 absl::Status Translator::Add(const NamedOperation& named) {
   const Operation& operation = *named.operation;
   if (operation.commands.size() != 1) {
-    return NoForm(named, "several commands in one step have no form");
+    return NoForm(named, "several commands in one step cannot be expressed");
   }
   const model::Command& command = operation.commands[0];
   const Reply* reply = operation.fate == Fate::kOk ? &operation.replies[0] : nullptr;
@@ -124,15 +124,16 @@ absl::Status Translator::Add(const NamedOperation& named) {
   if (!Translate(command, reply, &call)) {
     RegisterCall unanswered;
     const bool known = reply != nullptr && Translate(command, nullptr, &unanswered);
-    return NoForm(named, known ? "this answer has no form" : "this command has no form");
+    return NoForm(named,
+                  known ? "this answer cannot be expressed" : "this command cannot be expressed");
   }
   if (!HasForm(call.value) || !HasForm(call.seen) || !IsUtf8(call.key)) {
-    return NoForm(named, "this value or key has no form");
+    return NoForm(named, "this value or key cannot be expressed");
   }
   if (format_ == ForeignFormat::kEtcd && !result_.calls.empty() &&
       result_.calls.front().key != call.key) {
-    return NoForm(named,
-                  "a second register (the first is " + result_.calls.front().key + ") has no form");
+    return NoForm(named, "a second register (the first is " + result_.calls.front().key +
+                             ") cannot be expressed");
   }
   result_.calls.push_back(std::move(call));
   return absl::OkStatus();
@@ -142,9 +143,11 @@ RegisterCalls Translator::Finish() && {
   const auto note = [this](size_t count, const char* what) {
     if (count > 0) result_.notes.push_back(std::to_string(count) + " " + what);
   };
-  note(lengths_lost_, "lengths that APPEND answered have no form here: only their appends stand");
-  note(removals_lost_, "times DEL answered that there was something: only the removal stands");
-  note(refusals_lost_, "SETNX were refused: that they found something has no form here");
+  note(
+      lengths_lost_,
+      "lengths that APPEND returned cannot be expressed in this format: only the appends are kept");
+  note(removals_lost_, "times DEL reported that the key existed: only the removal is kept");
+  note(refusals_lost_, "SETNX were refused: this format cannot express that they found a value");
   return std::move(result_);
 }
 

@@ -78,7 +78,7 @@ std::string WriteEtcd(RegisterCalls calls, std::vector<std::string>* notes) {
   LeaveOutNotDone(&calls, notes);
   const ValueNames names(calls.calls);
   if (names.renamed()) {
-    notes->push_back("values are no numbers: they are numbered from 1, as they appear");
+    notes->push_back("values are not numbers: they are numbered from 1 in order of appearance");
   }
   std::string text;
   for (const CallEvent& event : InOrder(calls.calls)) {

@@ -10,7 +10,7 @@ namespace paxosstore::sim {
 FieldReader::FieldReader(const nlohmann::json& line, std::string place)
     : line_(line), place_(std::move(place)) {
   if (!line_.is_object()) {
-    status_ = absl::InvalidArgumentError(place_ + ": wanted an object: {\"NAME\": VALUE, ...}");
+    status_ = absl::InvalidArgumentError(place_ + ": expected an object: {\"NAME\": VALUE, ...}");
   }
 }
 
@@ -35,7 +35,7 @@ bool FieldReader::Has(const std::string& name) const { return line_.contains(nam
 uint64_t FieldReader::Number(const std::string& name) {
   const nlohmann::json& value = Take(name);
   if (value.is_number_unsigned()) return value.get<uint64_t>();
-  Fail(name, "wanted a whole number from 0 to 2^64 - 1");
+  Fail(name, "expected an integer from 0 to 2^64 - 1");
   return 0;
 }
 
@@ -47,7 +47,7 @@ std::optional<uint64_t> FieldReader::NumberOrNull(const std::string& name) {
 std::string FieldReader::Bytes(const std::string& name) {
   std::optional<std::string> bytes = BytesFromJson(Take(name));
   if (bytes.has_value()) return *std::move(bytes);
-  Fail(name, "wanted a string, or {\"hex\": \"00ff\"} for bytes that are not UTF-8");
+  Fail(name, "expected a string, or {\"hex\": \"00ff\"} for bytes that are not UTF-8");
   return "";
 }
 

@@ -33,7 +33,7 @@ void ReadTimeBounds(FieldReader& in, reference::TimeBounds& bounds) {
   const bool good = list.is_array() && list.size() == 5 && list[4].is_boolean() &&
                     std::all_of(list.begin(), list.begin() + 4, is_time) && list[0] <= list[1] &&
                     list[2] <= list[3];
-  if (!good) return in.Fail("time_ms", "wanted [MIN, MAX, MIN, MAX, true or false]");
+  if (!good) return in.Fail("time_ms", "expected [MIN, MAX, MIN, MAX, true or false]");
   bounds = {list[0].get<int64_t>(), list[1].get<int64_t>(), list[2].get<int64_t>(),
             list[3].get<int64_t>(), list[4].get<bool>()};
 }
@@ -77,9 +77,10 @@ absl::StatusOr<RecordedHistory> HistoryReader::Run() {
   while (at_ < text_.size()) RETURN_IF_ERROR(ReadOperation());
   const size_t found = line_ - 1;
   if (found != expected_) {
-    return absl::InvalidArgumentError(file_ + ":1: operations: the file holds " +
-                                      std::to_string(found) + ", not " + std::to_string(expected_) +
-                                      ": is it whole? (who leaves some out corrects the number)");
+    return absl::InvalidArgumentError(
+        file_ + ":1: operations: the file holds " + std::to_string(found) + ", not " +
+        std::to_string(expected_) +
+        ": is it truncated? (if you removed operations, correct the number)");
   }
   return std::move(history_);
 }
@@ -88,7 +89,7 @@ absl::StatusOr<Json> HistoryReader::NextLine() {
   ++line_;
   const size_t end = text_.find('\n', at_);
   if (end == std::string_view::npos) {
-    return absl::InvalidArgumentError(Place() + ": the line has no end: is the file whole?");
+    return absl::InvalidArgumentError(Place() + ": the line has no end: is the file truncated?");
   }
   const std::string_view line = text_.substr(at_, end - at_);
   at_ = end + 1;
@@ -99,7 +100,7 @@ absl::Status HistoryReader::ReadHeader() {
   ASSIGN_OR_RETURN(const Json line, NextLine());
   FieldReader in(line, Place());
   if (in.Bytes("format") != kHistoryFormat) {
-    in.Fail("format", "wanted \"" + std::string(kHistoryFormat) + "\"");
+    in.Fail("format", "expected \"" + std::string(kHistoryFormat) + "\"");
   }
   if (in.Number("version") != kHistoryVersion) {
     in.Fail("version", "only " + std::to_string(kHistoryVersion) + " is known");
@@ -132,7 +133,7 @@ absl::Status HistoryReader::ReadOperation() {
 void HistoryReader::ReadCommands(FieldReader& in, const std::string& object, Operation& operation) {
   const Json& list = in.Take("commands");
   if (!list.is_array() || list.empty()) {
-    return in.Fail("commands", "wanted at least one: [[\"get\", \"k\"], ...]");
+    return in.Fail("commands", "expected at least one: [[\"get\", \"k\"], ...]");
   }
   for (size_t i = 0; i < list.size() && !in.failed(); ++i) {
     ReadCommand(in, i, list[i], object, operation);
@@ -142,12 +143,12 @@ void HistoryReader::ReadCommands(FieldReader& in, const std::string& object, Ope
 void HistoryReader::ReadCommand(FieldReader& in, size_t index, const Json& json,
                                 const std::string& object, Operation& operation) {
   const std::string name = Numbered("commands", index);
-  if (!json.is_array() || json.empty()) return in.Fail(name, "wanted [\"NAME\", ARGUMENT, ...]");
+  if (!json.is_array() || json.empty()) return in.Fail(name, "expected [\"NAME\", ARGUMENT, ...]");
   std::vector<std::string> words;
   for (const Json& word : json) {
     std::optional<std::string> bytes = BytesFromJson(word);
     if (!bytes.has_value()) {
-      return in.Fail(name, "wanted strings, or {\"hex\": \"00ff\"} for bytes that are not UTF-8");
+      return in.Fail(name, "expected strings, or {\"hex\": \"00ff\"} for bytes that are not UTF-8");
     }
     words.push_back(*std::move(bytes));
   }
@@ -160,7 +161,7 @@ void HistoryReader::ReadCommand(FieldReader& in, size_t index, const Json& json,
   }
   for (const std::string_view key : command.Keys()) {
     if (key == object || ObjectOfKey(key) == object) continue;
-    return in.Fail(name, "the key " + std::string(key) + " is of another object");
+    return in.Fail(name, "the key " + std::string(key) + " belongs to another object");
   }
   operation.commands.push_back(std::move(command));
 }
@@ -172,15 +173,15 @@ void HistoryReader::ReadFate(FieldReader& in, Operation& operation) {
   } else if (fate == "not done") {
     operation.fate = Fate::kNotDone;
   } else if (fate != "unknown") {
-    in.Fail("fate", "wanted \"ok\", \"unknown\" or \"not done\"");
+    in.Fail("fate", "expected \"ok\", \"unknown\" or \"not done\"");
   }
 }
 
 void HistoryReader::ClaimEvent(FieldReader& in, const char* name, uint64_t event) {
   const auto [at, added] = events_.try_emplace(event, line_);
   if (added) return;
-  in.Fail(name, "event " + std::to_string(event) + " is one of line " + std::to_string(at->second) +
-                    " already");
+  in.Fail(name, "event " + std::to_string(event) + " appears in line " +
+                    std::to_string(at->second) + " already");
 }
 
 void HistoryReader::ReadEvents(FieldReader& in, Operation& operation) {
@@ -196,7 +197,7 @@ void HistoryReader::ReadEvents(FieldReader& in, Operation& operation) {
   latest_start_ = operation.start;
   const std::optional<uint64_t> end = in.NumberOrNull("end");
   if (end.has_value() != (operation.fate == Fate::kOk)) {
-    return in.Fail("end", "wanted an event number if the fate is ok, else null");
+    return in.Fail("end", "expected an event number if the fate is ok, else null");
   }
   if (!end.has_value()) return;
   operation.end = *end;
@@ -213,10 +214,10 @@ void HistoryReader::ReadTimes(FieldReader& in, Operation& operation) {
   if (ended.value_or(0) > kMax) in.Fail("ended_ns", "is too large");
   if (ended.has_value() && *ended < started) in.Fail("ended_ns", "is before started_ns");
   if (operation.fate == Fate::kOk && !ended.has_value()) {
-    in.Fail("ended_ns", "wanted a time, since the fate is ok");
+    in.Fail("ended_ns", "expected a time, since the fate is ok");
   }
   if (operation.fate != Fate::kOk && ended == uint64_t{0}) {
-    in.Fail("ended_ns", "wanted null: nobody gives up at once");
+    in.Fail("ended_ns", "expected null: an operation cannot be abandoned at time 0");
   }
   operation.started_at = Instant{static_cast<int64_t>(started)};
   operation.ended_at = Instant{static_cast<int64_t>(ended.value_or(0))};
@@ -226,14 +227,14 @@ void HistoryReader::ReadAnswer(FieldReader& in, Operation& operation) {
   const Json& replies = in.Take("replies");
   const std::optional<uint64_t> version = in.NumberOrNull("version");
   if (operation.fate != Fate::kOk) {
-    if (!replies.is_null()) in.Fail("replies", "wanted null: it got no answer");
-    if (version.has_value()) in.Fail("version", "wanted null: it got no answer");
+    if (!replies.is_null()) in.Fail("replies", "expected null: the operation got no answer");
+    if (version.has_value()) in.Fail("version", "expected null: the operation got no answer");
     return;
   }
-  if (!version.has_value()) in.Fail("version", "wanted a number, since the fate is ok");
+  if (!version.has_value()) in.Fail("version", "expected a number, since the fate is ok");
   operation.version = EntryId(version.value_or(0));
   if (!replies.is_array() || replies.size() != operation.commands.size()) {
-    return in.Fail("replies", "wanted one for each of the " +
+    return in.Fail("replies", "expected one for each of the " +
                                   std::to_string(operation.commands.size()) + " commands");
   }
   for (size_t i = 0; i < replies.size(); ++i) {
@@ -241,7 +242,7 @@ void HistoryReader::ReadAnswer(FieldReader& in, Operation& operation) {
     if (!reply.has_value()) {
       return in.Fail(
           Numbered("replies", i),
-          "wanted null, or {KIND: VALUE} with simple, error, integer, bulk, array or map");
+          "expected null, or {KIND: VALUE} with simple, error, integer, bulk, array or map");
     }
     operation.replies.push_back(*std::move(reply));
   }
@@ -253,7 +254,7 @@ void HistoryReader::ReadEffect(FieldReader& in, Operation& operation) {
   const bool both = effect.is_object() && effect.size() == 2 && effect.contains("entry") &&
                     effect.contains("position") && effect["entry"].is_number_unsigned() &&
                     effect["position"].is_number_unsigned();
-  if (!both) return in.Fail("effect", "wanted null, or {\"entry\": E, \"position\": P}");
+  if (!both) return in.Fail("effect", "expected null, or {\"entry\": E, \"position\": P}");
   operation.effect_entry = EntryId(effect["entry"].get<uint64_t>());
   const uint64_t position = effect["position"].get<uint64_t>();
   if (operation.effect_entry == EntryId()) in.Fail("effect.entry", "entries are numbered from 1");

@@ -27,7 +27,7 @@ class Watcher : public nlohmann::json_sax<Json> {
   bool end_array() override { return Close(); }
   bool key(string_t& name) override {
     if (names_.back().insert(name).second) return true;
-    what_ = ": " + name + ": is there twice";
+    what_ = ": " + name + ": appears twice";
     return false;
   }
   bool parse_error(size_t position, const std::string&, const Json::exception&) override {

@@ -96,8 +96,9 @@ TEST_F(GuestsTest, TheBugOfOneGuestIsFound) {
 TEST_F(GuestsTest, AProgramThatIsNoGuestIsNamed) {
   EXPECT_EQ(guests_.Set(NodeId(1), "/no/such/program").message(),
             "/no/such/program: cannot be started: No such file or directory");
-  EXPECT_EQ(guests_.Set(NodeId(1), "/bin/true").message(),
-            "/bin/true: is no guest: it does not answer as one (sim/store/guest/README.md)");
+  EXPECT_EQ(
+      guests_.Set(NodeId(1), "/bin/true").message(),
+      "/bin/true: is no guest: it does not speak the guest protocol (sim/store/guest/README.md)");
 }
 
 TEST_F(GuestsTest, OraclesThatAGuestDoesNotAnswerAreNamedAndLeaveItAlone) {
@@ -120,7 +121,7 @@ TEST_F(GuestsTest, WithoutSomeAnswersNothingCanBeJudged) {
   setenv("CANNOT_TELL", "STORED", 1);
   EXPECT_EQ(
       guests_.Set(NodeId(1), SILENT_GUEST).message(),
-      std::string(SILENT_GUEST) + ": does not answer STORED, without which no run can be judged");
+      std::string(SILENT_GUEST) + ": does not answer STORED, which the oracles need in every run");
 }
 
 }  // namespace

@@ -111,7 +111,7 @@ TEST(Export, SetnxIsACompareAndSetFromAbsentAndDelAWriteOfNothing) {
             "INFO  jepsen.util - 0\t:invoke\t:read\tnil\n"
             "INFO  jepsen.util - 0\t:ok\t:read\tnil\n");
   EXPECT_THAT(Notes(builder, ForeignFormat::kEtcd),
-              ElementsAre(HasSubstr("1 times DEL answered that there was something")));
+              ElementsAre(HasSubstr("1 times DEL reported that the key existed")));
   EXPECT_THAT(Notes(builder, ForeignFormat::kJepsen),
               ElementsAre(HasSubstr("1 times DEL"), HasSubstr("1 SETNX were refused")));
 }
@@ -150,11 +150,11 @@ TEST(Export, WhatIsLeftOutOrLostIsTold) {
   GivenUp(builder, "SET k 5", 1, 2).fate = Fate::kNotDone;
   Answered(builder, "APPEND k 6", Reply::Integer(1), {3, 4});
   EXPECT_THAT(Notes(builder, ForeignFormat::kKv),
-              ElementsAre(HasSubstr("1 lengths that APPEND answered"),
-                          HasSubstr("1 operations that were refused")));
+              ElementsAre(HasSubstr("1 lengths that APPEND returned"),
+                          HasSubstr("1 operations were refused")));
 }
 
-// Each of these operations, alone in a history, has no form in that format.
+// Each of these operations, alone in a history, cannot be expressed in that format.
 struct Formless {
   ForeignFormat format;
   const char* line;
@@ -163,18 +163,18 @@ struct Formless {
 };
 const Formless kFormless[] = {
     {ForeignFormat::kKv, "INCRBY k 1", Reply::Integer(1), "incrby k 1 -> (integer) 1"},
-    {ForeignFormat::kKv, "SETNX k 1", Reply::Integer(1), "this command has no form"},
-    {ForeignFormat::kKv, "DEL k", Reply::Integer(1), "this command has no form"},
-    {ForeignFormat::kKv, "SET k 1 NX", Reply::Ok(), "this command has no form"},
-    {ForeignFormat::kKv, "GET k", Reply::Bulk(""), "this value or key has no form"},
-    {ForeignFormat::kKv, "GET k", Reply::Error("ERR"), "this answer has no form"},
-    {ForeignFormat::kKv, "SET k \xff", Reply::Ok(), "this value or key has no form"},
-    {ForeignFormat::kEtcd, "APPEND k 1", Reply::Integer(1), "this command has no form"},
-    {ForeignFormat::kEtcd, "SET k 1", Reply::Null(), "this answer has no form"},
-    {ForeignFormat::kEtcd, "SETNX k 1", Reply::Integer(2), "this answer has no form"},
-    {ForeignFormat::kEtcd, "DEL k j", Reply::Integer(1), "this command has no form"},
-    {ForeignFormat::kJepsen, "GETSET k 1", Reply::Null(), "this command has no form"},
-    {ForeignFormat::kJepsen, "SET k \xff", Reply::Ok(), "this value or key has no form"},
+    {ForeignFormat::kKv, "SETNX k 1", Reply::Integer(1), "this command cannot be expressed"},
+    {ForeignFormat::kKv, "DEL k", Reply::Integer(1), "this command cannot be expressed"},
+    {ForeignFormat::kKv, "SET k 1 NX", Reply::Ok(), "this command cannot be expressed"},
+    {ForeignFormat::kKv, "GET k", Reply::Bulk(""), "this value or key cannot be expressed"},
+    {ForeignFormat::kKv, "GET k", Reply::Error("ERR"), "this answer cannot be expressed"},
+    {ForeignFormat::kKv, "SET k \xff", Reply::Ok(), "this value or key cannot be expressed"},
+    {ForeignFormat::kEtcd, "APPEND k 1", Reply::Integer(1), "this command cannot be expressed"},
+    {ForeignFormat::kEtcd, "SET k 1", Reply::Null(), "this answer cannot be expressed"},
+    {ForeignFormat::kEtcd, "SETNX k 1", Reply::Integer(2), "this answer cannot be expressed"},
+    {ForeignFormat::kEtcd, "DEL k j", Reply::Integer(1), "this command cannot be expressed"},
+    {ForeignFormat::kJepsen, "GETSET k 1", Reply::Null(), "this command cannot be expressed"},
+    {ForeignFormat::kJepsen, "SET k \xff", Reply::Ok(), "this value or key cannot be expressed"},
 };
 
 TEST(Export, WhatHasNoFormIsAnErrorThatNamesItAndSaysWhatToDo) {
@@ -184,7 +184,7 @@ TEST(Export, WhatHasNoFormIsAnErrorThatNamesItAndSaysWhatToDo) {
     const std::string error = Text(Of(builder), formless.format);
     EXPECT_THAT(error, HasSubstr("object k: c1#1 ")) << formless.line;
     EXPECT_THAT(error, HasSubstr(formless.why)) << formless.line;
-    EXPECT_THAT(error, HasSubstr("Take the format store")) << formless.line;
+    EXPECT_THAT(error, HasSubstr("Use the format store")) << formless.line;
     EXPECT_THAT(error, HasSubstr("--history-key")) << formless.line;
   }
 }
@@ -202,7 +202,7 @@ TEST(Export, ASecondKeyIsASecondRegister) {
   const RecordedHistory history{"s", 1, {{"k", k.Build()}, {"j", j.Build()}}};
   EXPECT_THAT(Text(history, ForeignFormat::kEtcd),
               HasSubstr("object j: c1#1 get j -> ? [0.000000s..]: a second register (the first is "
-                        "k) has no form in the format etcd"));
+                        "k) cannot be expressed in the format etcd"));
   EXPECT_THAT(Text(history, ForeignFormat::kJepsen), HasSubstr("[\"j\" nil]"));
 }
 

@@ -132,61 +132,68 @@ struct Mistake {
   const char* error;
 };
 const Mistake kMistakes[] = {
-    {"paxosstore history", "history", "dir/f:1: format: wanted \"paxosstore history\""},
+    {"paxosstore history", "history", "dir/f:1: format: expected \"paxosstore history\""},
     {"\"version\":1", "\"version\":2", "dir/f:1: version: only 1 is known"},
-    {"\"seed\":7", "\"seed\":-7", "dir/f:1: seed: wanted a whole number from 0 to 2^64 - 1"},
+    {"\"seed\":7", "\"seed\":-7", "dir/f:1: seed: expected an integer from 0 to 2^64 - 1"},
     {"\"seed\":7,", "", "dir/f:1: seed: is missing"},
     {"\"operations\":5", "\"operations\":6",
-     "dir/f:1: operations: the file holds 5, not 6: is it whole? (who leaves some out corrects the "
-     "number)"},
+     "dir/f:1: operations: the file holds 5, not 6: is it truncated? (if you removed operations, "
+     "correct the number)"},
     {"\"effect\":null", "\"effect\":null,\"colour\":1",
      "dir/f:3: colour: no such field in this version of the format"},
     {"\"fate\":\"ok\",", "", "dir/f:2: fate: is missing"},
-    {"\"fate\":\"ok\"", "\"fate\":\"ok\",\"fate\":\"ok\"", "dir/f:2: fate: is there twice"},
+    {"\"fate\":\"ok\"", "\"fate\":\"ok\",\"fate\":\"ok\"", "dir/f:2: fate: appears twice"},
     {"\"fate\":\"ok\"", "\"fate\":\"fine\"",
-     "dir/f:2: fate: wanted \"ok\", \"unknown\" or \"not done\""},
+     "dir/f:2: fate: expected \"ok\", \"unknown\" or \"not done\""},
     {"\"ok\",\"start\":1", "\"ok\" \"start\":1", "dir/f:2:86: not JSON here"},
-    {"\"start\":2", "\"start\":3", "dir/f:3: start: event 3 is one of line 2 already"},
-    {"\"start\":4", "\"start\":2", "dir/f:4: start: event 2 is one of line 3 already"},
-    {"\"start\":7,", "\"start\":4.0,", "dir/f:6: start: wanted a whole number from 0 to 2^64 - 1"},
+    {"\"start\":2", "\"start\":3", "dir/f:3: start: event 3 appears in line 2 already"},
+    {"\"start\":4", "\"start\":2", "dir/f:4: start: event 2 appears in line 3 already"},
+    {"\"start\":7,", "\"start\":4.0,", "dir/f:6: start: expected an integer from 0 to 2^64 - 1"},
     {"\"start\":1", "\"start\":0", "dir/f:2: start: events are numbered from 1"},
     {"\"start\":4", "\"start\":10", "dir/f:4: end: is not after start"},
     {"\"start\":7", "\"start\":18446744073709551615", "dir/f:6: start: is too large"},
     {"\"end\":8", "\"end\":4", "dir/f:4: end: is not after start"},
     {"\"end\":8", "\"end\":null",
-     "dir/f:4: end: wanted an event number if the fate is ok, else null"},
+     "dir/f:4: end: expected an event number if the fate is ok, else null"},
     {"\"end\":null", "\"end\":9",
-     "dir/f:5: end: wanted an event number if the fate is ok, else null"},
+     "dir/f:5: end: expected an event number if the fate is ok, else null"},
     {"\"ended_ns\":250", "\"ended_ns\":99", "dir/f:2: ended_ns: is before started_ns"},
     {"\"ended_ns\":250", "\"ended_ns\":null",
-     "dir/f:2: ended_ns: wanted a time, since the fate is ok"},
-    {"\"ended_ns\":9", "\"ended_ns\":0", "dir/f:6: ended_ns: wanted null: nobody gives up at once"},
+     "dir/f:2: ended_ns: expected a time, since the fate is ok"},
+    {"\"ended_ns\":9", "\"ended_ns\":0",
+     "dir/f:6: ended_ns: expected null: an operation cannot be abandoned at time 0"},
     {"\"started_ns\":100", "\"started_ns\":9223372036854775808",
      "dir/f:2: started_ns: is too large"},
-    {"\"replies\":null", "\"replies\":[null]", "dir/f:5: replies: wanted null: it got no answer"},
-    {"\"version\":null", "\"version\":3", "dir/f:5: version: wanted null: it got no answer"},
-    {"[{\"simple\":\"OK\"}]", "[]", "dir/f:2: replies: wanted one for each of the 1 commands"},
+    {"\"replies\":null", "\"replies\":[null]",
+     "dir/f:5: replies: expected null: the operation got no answer"},
+    {"\"version\":null", "\"version\":3",
+     "dir/f:5: version: expected null: the operation got no answer"},
+    {"[{\"simple\":\"OK\"}]", "[]", "dir/f:2: replies: expected one for each of the 1 commands"},
     {"{\"simple\":\"OK\"}", "{\"sample\":\"OK\"}",
-     "dir/f:2: replies[0]: wanted null, or {KIND: VALUE} with simple, error, integer, bulk, array "
+     "dir/f:2: replies[0]: expected null, or {KIND: VALUE} with simple, error, integer, bulk, "
+     "array "
      "or map"},
     {"{\"integer\":5}", "{\"integer\":9223372036854775808}",
-     "dir/f:4: replies[0]: wanted null, or {KIND: VALUE} with simple, error, integer, bulk, array "
+     "dir/f:4: replies[0]: expected null, or {KIND: VALUE} with simple, error, integer, bulk, "
+     "array "
      "or map"},
     {"[\"get\",\"k\"]", "[\"got\",\"k\"]",
      "dir/f:3: commands[0]: ERR unknown command 'got', with args beginning with: 'k' "},
     {"[\"get\",\"k\"]", "[\"get\"]",
      "dir/f:3: commands[0]: ERR wrong number of arguments for 'get' command"},
     {"[\"get\",\"k\"]", "[\"GET\",\"k\"]", "dir/f:3: commands[0]: here it is called get"},
-    {"[\"get\",\"k\"]", "[\"get\",\"j\"]", "dir/f:3: commands[0]: the key j is of another object"},
-    {"[[\"get\",\"k\"]]", "[]", "dir/f:3: commands: wanted at least one: [[\"get\", \"k\"], ...]"},
+    {"[\"get\",\"k\"]", "[\"get\",\"j\"]",
+     "dir/f:3: commands[0]: the key j belongs to another object"},
+    {"[[\"get\",\"k\"]]", "[]",
+     "dir/f:3: commands: expected at least one: [[\"get\", \"k\"], ...]"},
     {"{\"hex\":\"ff\"}", "{\"hex\":\"FF\"}",
-     "dir/f:5: commands[0]: wanted strings, or {\"hex\": \"00ff\"} for bytes that are not UTF-8"},
+     "dir/f:5: commands[0]: expected strings, or {\"hex\": \"00ff\"} for bytes that are not UTF-8"},
     {"{\"hex\":\"ff\"}", "{\"hex\":\"61\"}",
-     "dir/f:5: commands[0]: wanted strings, or {\"hex\": \"00ff\"} for bytes that are not UTF-8"},
+     "dir/f:5: commands[0]: expected strings, or {\"hex\": \"00ff\"} for bytes that are not UTF-8"},
     {"\"entry\":1", "\"entry\":0", "dir/f:2: effect.entry: entries are numbered from 1"},
     {"\"position\":0", "\"position\":4294967296", "dir/f:2: effect.position: is too large"},
     {"\"position\":0", "\"place\":0",
-     "dir/f:2: effect: wanted null, or {\"entry\": E, \"position\": P}"},
+     "dir/f:2: effect: expected null, or {\"entry\": E, \"position\": P}"},
 };
 
 TEST(HistoryFile, ErrorsNameFileLineAndField) {
@@ -223,9 +230,9 @@ TEST(HistoryFile, NothingMayStandBesideTheJson) {
 
 TEST(HistoryFile, WhatIsNoHistoryAtAllIsAnErrorInItsFirstLine) {
   EXPECT_EQ(std::string(ReadHistory("", "f").status().message()),
-            "f:1: the line has no end: is the file whole?");
+            "f:1: the line has no end: is the file truncated?");
   EXPECT_EQ(std::string(ReadHistory("[1]\n", "f").status().message()),
-            "f:1: wanted an object: {\"NAME\": VALUE, ...}");
+            "f:1: expected an object: {\"NAME\": VALUE, ...}");
   EXPECT_EQ(std::string(ReadHistory(std::string(100'000, '[') + "\n", "f").status().message()),
             "f:1: nested too deep");
 }

@@ -229,7 +229,7 @@ TEST_F(ClaimsTest, ARejoinedReplicaKnowsTheFencesThatItWasTold) {
   Confirm(n2, now.own, {{n3, Generation(), 7}});
   Confirm(n3, now.own);
   claims_.OnGenerations(n1, now);
-  ExpectFailure(CompleteRepair::kName, "more about node 3");
+  ExpectFailure(CompleteRepair::kName, "a newer generation of node 3");
 }
 
 TEST_F(ClaimsTest, AReplicaThatCopiesElementsSaysThatItIsBehind) {
@@ -258,7 +258,7 @@ TEST_F(ClaimsTest, AUnanimousBallotBelongsToOneLife) {
   ExpectFine();
   claims_.OnOpened(n1, {});
   claims_.OnBallot(n1, "k", EntryId(3), ballot, nullptr);
-  ExpectFailure(LegalBallots::kName, "earlier life");
+  ExpectFailure(LegalBallots::kName, "earlier incarnation");
 }
 
 TEST_F(ClaimsTest, AReplicaThatGetsAnObjectBackUsesHigherRounds) {

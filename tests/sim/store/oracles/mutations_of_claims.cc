@@ -227,7 +227,7 @@ std::vector<Mutation> MutationsOfClaims() {
       OfSentChosen("send another ballot as chosen", SendOtherBallot),
       OfSentChosen("send another value as chosen", SendOtherValue),
       OfSentChosen("send it as chosen one entry later", SendItLater),
-      OfChosen("a request that nobody made", kOnce, RequestOfNobody),
+      OfChosen("a request that no client sent", kOnce, RequestOfNobody),
       OfChosen("an unreadable request window", kOnce, UnreadableWindow),
       OfChosen("a request acts twice", kOnce, RequestActsTwice),
       OfChosen("a request acts on another object", kOnce, RequestOfAnotherObject),

@@ -30,7 +30,7 @@ TEST(RightToStall, GivenWithoutAMajority) {
 TEST(RightToStall, EveryReplicaIsNamedWithItsReason) {
   EXPECT_EQ(WhoCouldVote(Of({kVotes, kDown, kVotes})), "n1, n3 could have voted; n2 is down");
   EXPECT_EQ(WhoCouldVote(Of({kDamaged, Ability::kPaused})),
-            "nobody could have voted; n1 has a damaged disk; n2 stands still");
+            "nobody could have voted; n1 has a damaged disk; n2 is paused");
 }
 
 }  // namespace

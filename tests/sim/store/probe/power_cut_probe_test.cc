@@ -142,7 +142,7 @@ const Lie kLies[] = {
        object = {"another", object.slot, object.members, {}};
        for (const NodeId node : {NodeId(1), NodeId(2), NodeId(3)}) world.Isolate(node);
      },
-     "nobody wrote"},
+     "were never written"},
 };
 INSTANTIATE_TEST_SUITE_P(All, LyingLedgers, testing::ValuesIn(kLies),
                          [](const auto& lie) { return lie.param.name; });

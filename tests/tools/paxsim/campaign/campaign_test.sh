@@ -31,7 +31,7 @@ holds TheSummaryHasAllRuns python3 -c "import json
 report = json.load(open('$work/whole/summary.json'))
 assert report['canaries']['runs'] > 0, report['canaries']
 assert sum(row['runs'] for row in report['scenarios']) + report['canaries']['runs'] == $seeds, report"
-expect AFolderWithResultsIsNotOverwritten 2 '--resume goes on' campaign "${scenarios[@]}" --seeds $seeds --out "$work/whole"
+expect AFolderWithResultsIsNotOverwritten 2 'use --resume to continue' campaign "${scenarios[@]}" --seeds $seeds --out "$work/whole"
 expect WhatIsResumedHasToBeTheSame 2 'first-seed: 2, and 1 there' campaign "${scenarios[@]}" --first-seed 2 --canary 20 --out "$work/whole" --resume
 expect ResumeWantsAFolder 2 '--out' campaign "${scenarios[@]}" --resume
 
@@ -74,9 +74,9 @@ guest="$(dirname "$paxsim")/paxsim-guest"
 same_hash() { diff <("$paxsim" "$@" | grep 'hash of all') <("$paxsim" "$@" --guest "all=$guest" | grep 'hash of all'); }
 holds AGuestRunsTheSameCampaign same_hash campaign "${scenarios[@]}" --seeds 6 --canary 0 --rerun 3
 expect WhatIsNoGuestIsNamed 2 '/bin/true: is no guest' campaign "${scenarios[@]}" --guest 1=/bin/true
-expect ANodeThatNoClusterHasIsRefused 2 'NODE=PROGRAM' campaign "${scenarios[@]}" --guest "13=$guest"
-expect AGuestWantsAProgram 2 'NODE=PROGRAM' campaign "${scenarios[@]}" --guest 1=
-expect AGuestWantsANode 2 'NODE=PROGRAM' campaign "${scenarios[@]}" --guest /bin/true
+expect ANodeThatNoClusterHasIsRefused 2 'NODE=BINARY' campaign "${scenarios[@]}" --guest "13=$guest"
+expect AGuestWantsAProgram 2 'NODE=BINARY' campaign "${scenarios[@]}" --guest 1=
+expect AGuestWantsANode 2 'NODE=BINARY' campaign "${scenarios[@]}" --guest /bin/true
 
 # --- in shards
 
@@ -147,7 +147,7 @@ interrupt TERM "$work/told" --time 5h
 holds NorIsItsOwnReportGreen grep -q '"green": false' "$work/told/summary.json"
 expect ARunThatDoesNotEndFails 1 'hang: the run did not end' campaign "$work/endless.textproto" --seeds 1 --canary 0 --run-limit 300ms --out "$work/hung"
 expect AndIsNeverAKnownFailure 1 'hang' campaign "$work/endless.textproto" --seeds 1 --canary 0 --run-limit 300ms --known "$work/hung" --fail-on new
-expect ACampaignIsNotComparedWithItself 2 'this very campaign' campaign "$work/endless.textproto" --out "$work/hung" --resume --known "$work/hung"
+expect ACampaignIsNotComparedWithItself 2 'this campaign itself' campaign "$work/endless.textproto" --out "$work/hung" --resume --known "$work/hung"
 
 # --- what else could pass wrongly
 
@@ -159,7 +159,7 @@ expect TheSecondRunHasToPassToo 1 'check-determinism --rerun-with' campaign "$wo
 "$paxsim" campaign "${scenarios[@]}" --seeds 12 --canary 0 --shard 2/2 --out "$work/extended" >/dev/null 2>&1
 expect EachShardOwesItsPartOfTheMost 2 '4 runs that were asked for' merge "$work/extended"
 mkdir "$work/foreign" && echo '{"mine": 1}' >"$work/foreign/results.jsonl"
-expect ResultsOfSomethingElseAreRefused 2 'no results of a campaign' campaign "$work/calm.textproto" --out "$work/foreign" --resume
+expect ResultsOfSomethingElseAreRefused 2 'not the results file of a campaign' campaign "$work/calm.textproto" --out "$work/foreign" --resume
 holds AndKept grep -q mine "$work/foreign/results.jsonl"
 "$paxsim" campaign "$work/calm.textproto" --seeds 1 --json >/dev/full 2>/dev/null
 holds AReportThatIsLostIsNoPass test $? -eq 2
@@ -189,7 +189,7 @@ expect ItsFileReplays 1 'bit for bit' replay "$work/bug/calm-1.failure.textproto
 expect AndItsCommandToo 1 'durable before visible' $(sed -n 's/.*"replay": "[^ ]* \(run .*\)".*/\1/p' "$work/bug/summary.json" | head -1)
 holds ThePictureMarksIt grep -q 'durable before visible' "$work/bug/calm-1.html"
 expect AnUnknownBugIsRefused 2 'no planted bug is called Nosuch' campaign --bug Nosuch
-expect ThePlainProgramHasNone 2 'has none' campaign --bug AcceptNotSynced --plain
+expect ThePlainProgramHasNone 2 'contains no planted bugs' campaign --bug AcceptNotSynced --plain
 
 # --- canaries
 
