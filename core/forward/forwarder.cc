@@ -70,7 +70,14 @@ Forwarder::Forwarder(Context context, Duration request_timeout)
                 }}),
       ordering_(context_.clock, request_timeout, std::bind_front(&Forwarder::Begin, this)),
       fetches_(context_.executor, context_.network, request_timeout / 4 / Fetches::kTriesMax,
-               std::bind_front(&Forwarder::OnFetched, this)) {
+               [this](uint64_t number, std::optional<Result> result) {
+                 if (result.has_value()) return End(number, *std::move(result));
+                 ForwardedRequest& forwarded = forwarded_.at(number);
+                 forwarded.had_setback = true;
+                 if (!PLANTED_BUG(kLostAnswerTakenForRefusal)) forwarded.maybe_done = true;
+                 if (PLANTED_BUG(kLostAnswerTakenForRefusal)) forwarded.in_doubt.reset();
+                 GiveUpAttempt(number);
+               }) {
   // A reply to a request from before a restart must not be mistaken for a reply to a new request.
   if (!PLANTED_BUG(kPassedOnNumbersReused)) {
     last_number_ = context_.random->Next(Draw::kClient) / (2 * kAttemptsMax);
@@ -389,15 +396,6 @@ void Forwarder::OnPiece(NodeId from, uint64_t number, const ForwardReply& reply)
     detector_.request_time().Note(from, now - forwarded.asked_at);
   detector_.OnServed(from, forwarded.service(), now);
   context_.executor->Cancel(forwarded.timer);
-}
-
-void Forwarder::OnFetched(uint64_t number, std::optional<Result> result) {
-  if (result.has_value()) return End(number, *std::move(result));
-  ForwardedRequest& forwarded = forwarded_.at(number);
-  forwarded.had_setback = true;
-  if (!PLANTED_BUG(kLostAnswerTakenForRefusal)) forwarded.maybe_done = true;
-  if (PLANTED_BUG(kLostAnswerTakenForRefusal)) forwarded.in_doubt.reset();
-  GiveUpAttempt(number);
 }
 
 // Asks no further replica. The outcome is unknown unless an earlier attempt is answered soon.

@@ -101,7 +101,6 @@ class Forwarder final : public ShardService {
   void Receive(NodeId from, const ForwardReply& reply);
   void OnAtWork(uint64_t number, NodeId replica);
   void OnPiece(NodeId from, uint64_t number, const ForwardReply& reply);
-  void OnFetched(uint64_t number, std::optional<Result> result);
   void AskNext(uint64_t number, const Result& because);
   void OnTimer(uint64_t number);
   void GiveUpAttempts(absl::FunctionRef<bool(const ForwardedRequest&)> is_cut_off);
