@@ -1,4 +1,5 @@
 paxosstore_library(core_forward PLANTED
-  PLANTED_SOURCES fetches.cc forwarded_request.cc forwarder.cc invariants.cc ordering_queue.cc probes.cc replay_guard.cc
+  SOURCES invariants.cc
+  PLANTED_SOURCES fetches.cc forwarded_request.cc forwarder.cc ordering_queue.cc probes.cc replay_guard.cc
     replica_lifecycle.cc router.cc shard_directory.cc stop_notices.cc
   LINK core_replica)

@@ -63,6 +63,7 @@ void Fetches::Ask(uint64_t number) {
 }
 
 void Fetches::StopAsking(Fetch& fetch) {
+  CHECK_LE(fetch.asked, asked_[fetch.from]);
   executor_->Cancel(std::exchange(fetch.timer, {}));
   asked_[fetch.from] -= std::exchange(fetch.asked, 0);
   fetch.tries = 0;

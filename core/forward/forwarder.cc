@@ -183,6 +183,7 @@ void Forwarder::Watch(const std::string& object, EntryId seen) {
 }
 
 void Forwarder::Forward(Request request, std::optional<EntryId> newer_than, ResultFn done) {
+  CHECK(!request.commands.empty());
   const uint64_t number = ++last_number_;
   ForwardedRequest& forwarded = forwarded_[number];
   forwarded.writes = MayWrite(request);

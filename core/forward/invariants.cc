@@ -94,6 +94,7 @@ void StopNotices::CheckInvariants() const { CHECK_EQ(begun_, timer_ != TimerId()
 void ReplicaLifecycle::CheckInvariants() const {
   CHECK(is_open_ || shard_ == nullptr);
   CHECK(!is_open_ || !folder_.deleting());
+  CHECK_LE(folder_.members().id, route_.members.id);
   if (shard_ != nullptr) CHECK_LE(shard_->configuration().id, route_.members.id);
   for (const NodeId node : taken_over_) CHECK(route_.members.Find(node) != nullptr);
   folder_.CheckInvariants();

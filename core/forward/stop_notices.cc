@@ -18,6 +18,7 @@ constexpr int64_t kRoundTripsMax = 16;
 }  // namespace
 
 void StopNotices::Begin() {
+  CHECK(!begun_);
   begun_ = true;
   Tick();
 }

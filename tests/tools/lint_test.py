@@ -48,6 +48,10 @@ BAD = {
         ("core/a.cc", "int a;\nclass A {\n" + "".join(f"  int F{i}(int a = {{}});\n" for i in range(26)) + "};\n", 2),
         ("sim/a.cc", "class A : public B {\n" + "".join(f"  std::map<int, int> f{i}_;\n" for i in range(16)) + "};\n", 1),
     ],
+    "state-owner": [
+        ("core/replica/repair/a.cc", "int a;\nvoid f() { object.engine.copying.reset(); }\n", 2),
+        ("core/replica/a.cc", "bool b = object->engine.has_data;\n", 1),
+    ],
     "seam-float": [("core/a.cc", "int a;\ndouble rate;\n", 2), ("storage/a.cc", "float f;\n", 1)],
     "hashed-iteration": [
         ("core/a.cc", "absl::flat_hash_map<int, V<int>> m;\nvoid f() {\n  for (auto& [k, v] : m) g(k);\n}\n", 3),
@@ -114,6 +118,11 @@ BAD = {
 
 # What a rule needs beside its bad file.
 BESIDE = {
+    "state-owner": {
+        "core/replica/objects/object_parts.h":
+            "// Owned by elements/.\nstruct EnginePart {\n  Rare<Copying> copying;\n  bool has_data = false;\n};\n",
+        "core/replica/elements/a.cc": "bool b = object.engine.has_data;\n",
+    },
     "joined-names": {
         "core/CMakeLists.txt": "paxosstore_library(core_a\n  SOURCES b.cc a.cc LINK c)\n",
         "core/b.cc": "namespace {\n\nusing Name = char;\nint Of(char b) { return b; }\nint kMax = 2;\nclass Item {\n};\n\n}  // namespace\n",

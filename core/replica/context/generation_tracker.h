@@ -74,8 +74,9 @@ class GenerationTracker {
     core_->seam.store->WriteGenerations(state_, core_->IfDurable(std::move(durable)));
   }
 
-  // Checks that an empty disk never counts as complete, that a bootstrap is part of rejoining, and
-  // that no state transfer is ahead of the configuration.
+  // Checks that an empty disk never counts as complete, that a bootstrap is part of rejoining, that
+  // no state transfer is ahead of the configuration, and that nothing is older than what was
+  // written.
   void CheckInvariants() const;
 
  private:

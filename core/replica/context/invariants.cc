@@ -26,6 +26,10 @@ void GenerationTracker::CheckInvariants() const {
   CHECK(state_.blank == 0 || !state_.knows_all);
   CHECK(rejoining_ || !bootstrapping_);
   CHECK_LE(state_.taken_over, state_.configuration.id);
+  const Generations& written = core_->seam.store->generations();
+  CHECK_LE(written.own, state_.own);
+  CHECK_LE(written.configuration.id, state_.configuration.id);
+  for (const auto& [node, generation] : written.others) CHECK_LE(generation, state_.Of(node));
 }
 
 void Members::CheckInvariants() const {
@@ -38,6 +42,7 @@ void Members::CheckInvariants() const {
            MakeIncarnation(generations->own.value(), core_->seam.store->incarnation().value()));
   CHECK_LE(configuration.id, generations->configuration.id);
   for (const NodeId node : groups.neighbours()) CHECK(spoken_as.contains(node));
+  CHECK(!spoken_as.contains(core_->seam.self));
   generations.CheckInvariants();
   health.CheckInvariants();
 }

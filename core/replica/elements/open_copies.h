@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "absl/container/btree_set.h"
+#include "core/base/check.h"
 #include "core/replica/context/shard_core.h"
 #include "core/replica/objects/object.h"
 
@@ -23,12 +24,14 @@ class OpenCopies {
       : core_(core), may_go_on_(std::move(may_go_on)) {}
 
   void Begin(Object& object, Copying copying) {
+    CHECK(!object.IsCopying());
     object.engine.copying.emplace(std::move(copying));
     waiting_.erase(object.name);
     ++count_;
     list_.push_back(object);
   }
   void End(Object& object) {
+    CHECK(object.IsCopying());
     object.engine.copying.reset();
     --count_;
     Unlink<CopyTag>(object);
@@ -42,7 +45,10 @@ class OpenCopies {
     if (HasNext()) may_go_on_();
   }
   bool HasNext() const { return HasRoom() && !waiting_.empty(); }
-  std::string TakeNext() { return std::move(waiting_.extract(waiting_.begin()).value()); }
+  std::string TakeNext() {
+    CHECK(!waiting_.empty());
+    return std::move(waiting_.extract(waiting_.begin()).value());
+  }
   uint64_t lacking() const { return count_ + waiting_.size(); }
   // Returns whether another background copy (one that no request waits for) may start.
   bool HasRoom() const { return count_ < core_->options.copies_max; }

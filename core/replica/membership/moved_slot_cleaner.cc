@@ -4,6 +4,7 @@
 #include <set>
 #include <string_view>
 
+#include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/paxoslog/default_object.h"
@@ -91,6 +92,7 @@ void MovedSlotCleaner::DropElements() {
 }
 
 void MovedSlotCleaner::RemoveRecord(const std::string& name) {
+  CHECK(members_->groups.Of(name) == nullptr);
   if (!core_->seam.store->SummaryOf(name).has_value()) return;
   SOMETIMES(kObjectRemoved);
   if (IsDefaultObject(name)) objects_->inheritance.Detach(SlotOfObject(name));

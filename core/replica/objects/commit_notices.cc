@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/check.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore {
@@ -16,6 +17,7 @@ constexpr Duration kNoticeDelay = Milliseconds(2);
 }  // namespace
 
 void CommitNotices::Owe(Object& object) {
+  CHECK(object.log().chosen_value() != nullptr);
   if (IsLinked<NoticeTag>(object)) return;
   owed_.push_back(object);
   if (armed_) return;

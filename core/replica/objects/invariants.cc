@@ -16,6 +16,11 @@ void Object::CheckInvariants() const {
   protocol.CheckInvariants();
   CHECK_EQ(protocol.alarm() != Alarm::kNone, host.timer != TimerId());
   CHECK(!IsInherited() || IsLinked<UnrecordedTag>(*this));
+  CHECK(!IsLinked<NoticeTag>(*this) || !log().IsUnwritten());
+  // A replica that may have forgotten votes proposes nothing.
+  CHECK(log().recovering() || !protocol.asks_witnesses());
+  CHECK(!log().recovering() || !log().attempting());
+  CHECK(!log().recovering() || !HasBatch());
   // A vote that is not durable is being written.
   CHECK(log().pending().durable() == log().pending().actual() || host.writes_in_flight > 0);
   const ValuePtr& chosen = log().chosen_value();
@@ -26,24 +31,34 @@ void Object::CheckInvariants() const {
   CHECK(IsLinked<ActiveTag>(*this) || !(HasQueued() || HasBatch() || protocol.reading()));
   CHECK(requests.reading.empty() || protocol.reading());
   for (const OpPtr& op : requests.queued) CHECK(op->done != nullptr && !op->proposed);
+  for (const OpPtr& op : requests.reading) CHECK(op->done != nullptr && !op->proposed);
+  if (HasQueued()) CHECK_LE(requests.queued.front()->deadline, requests.queued.back()->deadline);
+  if (IsClaimed()) CHECK_NE(requests.contention->others.back().node, log().group().SelfId());
   if (HasBatch()) {
     CHECK_EQ(requests.batch->entry, log().pending_entry());
     CHECK_EQ(requests.batch->ops.size(), requests.batch->replies.size());
     CHECK(requests.reading.empty());
     CHECK(!decoded.entry.has_value());
+    CHECK_EQ(requests.batch->id.proposer, log().group().SelfId());
+    CHECK_LE(requests.batch->remembered, requests.batch->ops.size());
     for (const OpPtr& op : requests.batch->ops) CHECK(op->proposed);
   }
   if (decoded.entry.has_value()) CHECK_EQ(*decoded.entry, log().chosen());
+  CHECK(!decoded.entry.has_value() || !decoded.changed);
 
   CHECK_EQ(IsCopying(), IsLinked<CopyTag>(*this));
-  if (IsCopying()) engine.copying->copy.CheckInvariants();
+  if (IsCopying()) {
+    CHECK(engine.copying->round == 0 || engine.copying->first_round <= engine.copying->round);
+    engine.copying->copy.CheckInvariants();
+  }
+  CHECK(!IsLinked<ApplyTag>(*this) || !engine.unapplied.empty());
   EntryId previous;
   for (const auto& [entry, value] : engine.unapplied)
     CHECK_LT(std::exchange(previous, entry), entry);
   CHECK_LE(previous, log().chosen());
 }
 
-void ResidentObjects::CheckInvariants() {
+void ResidentObjects::CheckInvariants(absl::FunctionRef<void(const Object&)> also) {
   CHECK_EQ(size_ == 0, by_recency_.empty());
   CHECK_GE(bytes_, size_ * kBesideBytes);
   CHECK(size_ > 0 || bytes_ == 0);
@@ -51,11 +66,19 @@ void ResidentObjects::CheckInvariants() {
     const Object& object = unchecked_.front();
     CHECK(Peek(object.name) == &object);
     object.CheckInvariants();
+    also(object);
   }
 }
 
 void Objects::CheckInvariants() {
-  resident_.CheckInvariants();
+  resident_.CheckInvariants([this](const Object& object) {
+    const Group* const group = members_->groups.Of(object.name);
+    if (group == nullptr) return;
+    CHECK(&object.log().group() == group);
+    const EntryId applied = core_->seam.engine->Applied(object.name);
+    CHECK_LE(applied, object.log().chosen());
+    CHECK(applied == EntryId() || object.IsInEngine());
+  });
   notices_.CheckInvariants();
   unanimity_.CheckInvariants();
   sender.CheckInvariants();

@@ -102,7 +102,8 @@ class Objects {
 
   // Records that the object may have changed, so that CheckInvariants examines it.
   void Touch(Object& object) { resident_.Touch(object); }
-  // Checks the invariants of the parts, and of the objects that were touched since the last call.
+  // Checks the invariants of the parts and of the objects that were touched since the last call.
+  // Such an object uses its current group, and the storage engine is not ahead of its log.
   void CheckInvariants();
 
   Inheritance inheritance;

@@ -34,8 +34,9 @@ class ResidentObjects {
     if (!IsLinked<UncheckedTag>(object)) unchecked_.push_back(object);
   }
   // Checks that the totals fit the number of objects, and that each object that was touched since
-  // the last call can be found by its name and satisfies its own invariants.
-  void CheckInvariants();
+  // the last call can be found by its name and satisfies its own invariants. Also calls `also` with
+  // each of these objects.
+  void CheckInvariants(absl::FunctionRef<void(const Object&)> also);
 
   size_t size() const { return size_; }
   uint64_t bytes() const { return bytes_; }

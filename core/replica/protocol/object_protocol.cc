@@ -33,6 +33,7 @@ ReadRound::Report OwnReport(const ObjectLog& log) {
 
 void ObjectProtocol::StartRead(uint64_t round, bool settles, ReplicaSet silent,
                                ProtocolStep& step) {
+  CHECK(!reading());
   read_.emplace();
   read_->number = round;
   read_->settles = settles;
@@ -136,6 +137,7 @@ ReadReply ObjectProtocol::Answer(const ReadQuery& query) const {
 // --- writing
 
 bool ObjectProtocol::MayPropose(ProtocolStep& step) {
+  CHECK(!log_.recovering());
   if (!log_.MayPropose()) return false;  // a trial of ours is about to settle the pending entry
   if (alarm_ == Alarm::kHoldBack) return false;
   const bool foreign = log_.HoldsPendingValue() && !log_.attempting();
@@ -150,6 +152,7 @@ bool ObjectProtocol::MayPropose(ProtocolStep& step) {
 void ObjectProtocol::Propose(ValuePtr value, ProtocolStep& step, bool unanimous) {
   CHECK(!log_.recovering());
   CHECK(!log_.attempting());
+  CHECK(!unanimous || log_.MayGoUnanimous());
   resends_ = 0;
   Effects fx;
   unanimous ? log_.ProposeUnanimous(std::move(value), fx) : log_.Propose(std::move(value), fx);
@@ -323,6 +326,7 @@ bool ObjectProtocol::TrustIfWitnessed(bool forced, ProtocolStep& step) {
 }
 
 void ObjectProtocol::Trust(ProtocolStep& step) {
+  CHECK(log_.recovering());
   recovery_.reset();
   StopAlarm(step);
   Effects fx;

@@ -17,6 +17,7 @@ void Rejoining::CheckInvariants() const {
   if (attempt_ == nullptr) return;
   CHECK(!attempt_->confirmed || attempt_->generation != Generation());
   CHECK(attempt_->finished || !generations.bootstrapping());
+  for (const auto& [node, reply] : attempt_->replies) CHECK(members_->spoken_as.contains(node));
 }
 
 void Inventory::CheckInvariants() const {
@@ -43,6 +44,7 @@ void Collector::CheckInvariants() const {
   if (by_due_.empty()) return;
   const auto& [due, slot] = *by_due_.begin();
   CHECK_EQ(plans_.at(slot).due, due);
+  CHECK(!plans_.at(slot).proposed || plans_.at(slot).summary.has_value());
 }
 
 }  // namespace paxosstore

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/cluster/members_object.h"
@@ -100,6 +101,7 @@ bool Inventory::Receive(const ListReply& reply) {
 }
 
 void Inventory::BeginPage(const ListReply& reply) {
+  CHECK(round_->open.empty());
   std::string& cursor = round_->cursors[round_->asked];
   round_->open.insert(reply.objects.begin(), reply.objects.end());
   // New keys may lengthen a list faster than it is checked. This replica learns of them as they are

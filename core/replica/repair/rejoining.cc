@@ -56,6 +56,7 @@ void Rejoining::AskAll() {
 }
 
 void Rejoining::Ask(NodeId node) {
+  CHECK(attempt_ != nullptr);
   const Generations& generations = *members_->generations;
   members_->Send(node, std::make_shared<const Message>(
                            RejoinQuery{attempt_->round, attempt_->generation, generations.blank,

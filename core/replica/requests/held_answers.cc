@@ -2,6 +2,7 @@
 
 #include <memory>
 
+#include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/model/reply_codec.h"
@@ -78,6 +79,7 @@ void HeldAnswers::Send(NodeId to, ForwardReply reply) {
 }
 
 void HeldAnswers::Drop(Name name) {
+  CHECK(held_.contains(name));
   const auto dropped = held_.extract(name);
   core_->seam.executor->Cancel(dropped.mapped().timer);
   bytes_ -= dropped.mapped().replies.size();

@@ -45,6 +45,9 @@ void Waiting::CheckInvariants() const {
     for (const WaiterPtr& waiter : crowd.waiters) {
       CHECK(waiter->done != nullptr);
       CHECK(!waiter->taking || crowd.open > 0);
+      // A waiter outlives its cancellation only while it may have taken an element.
+      CHECK(!waiter->stopped.has_value() || waiter->taking);
+      CHECK(!waiter->dismissed.has_value() || waiter->taking || waiter->unknown);
     }
   }
 }

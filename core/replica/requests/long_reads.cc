@@ -114,6 +114,7 @@ void LongReads::Schedule() {
 }
 
 void LongReads::Step() {
+  CHECK(!reads_.empty());
   std::unique_ptr<Read> read = std::move(reads_.front());
   reads_.pop_front();
   if (!read->begun && read->op->deadline <= core_->Now()) {

@@ -188,6 +188,7 @@ void Waiting::Take(const std::string& object, const model::Command& look, const 
 }
 
 void Waiting::Attempt(const std::string& object, const WaiterPtr& waiter) {
+  CHECK(!waiter->taking);
   ++crowds_[object].open;
   waiter->taking = true;
   context_.submit(waiter->request, InTurn([this, object, waiter](Result result) {

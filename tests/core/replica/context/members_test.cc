@@ -25,7 +25,7 @@ TEST(Members, SilentIsWhoHasOwedAnAnswerForLong) {
   replica.Run(Nanoseconds(1));
   EXPECT_EQ(members.health.Silent(replica.group()), ReplicaSet(0b010));
   members.health.detector.OnMessage(n2, replica.core.Now());
-  members.health.detector.OnAnswer(n2, /*round=*/1, replica.core.Now());
+  members.health.detector.OnAnswer(n2, /*id=*/1, replica.core.Now());
   EXPECT_TRUE(members.health.Silent(replica.group()).none());
 }
 

@@ -29,7 +29,7 @@ struct QueueingReplica : LoneReplica {
 
   std::string advanced;
   std::string answers;
-  RequestQueue queue{&core, &members.clock};
+  RequestQueue queue{&core, &members.time};
 };
 
 TEST(RequestQueue, RequestsOfOneTurnAreProcessedTogether) {
