@@ -25,8 +25,6 @@ void FailureDetector::OnQuery(NodeId peer, uint64_t id, Instant now) {
   if (id > newest_asked_ && backlog() == 0) newest_answered_ = id - 1;
   newest_asked_ = std::max(newest_asked_, id);
   std::optional<Query>& timed = peers_[peer].timed;
-  if (options_.ignores_stalls && timed && now - timed->sent_at > options_.timeout_max)
-    timed.reset();  // HACK
   if (!timed.has_value()) timed = {id, now};
 }
 
@@ -49,7 +47,6 @@ void FailureDetector::OnAnswer(NodeId peer, uint64_t id, Instant now) {
   state.unanswered_since.reset();
   state.answered = std::max(state.answered, id);
   if (!state.timed.has_value() || id < state.timed->id) return;
-  if (options_.ignores_stalls && id != state.timed->id) return;  // HACK
   const Query timed = *std::exchange(state.timed, std::nullopt);
   if (id != timed.id) return;  // The timed query or its answer was lost.
   Duration took = now - timed.sent_at;

@@ -16,7 +16,7 @@ void Object::CheckInvariants() const {
   protocol.CheckInvariants();
   CHECK_EQ(protocol.alarm() != Alarm::kNone, host.timer != TimerId());
   CHECK(!IsInherited() || IsLinked<UnrecordedTag>(*this));
-  CHECK(!IsLinked<NoticeTag>(*this) || !log().IsUnwritten());
+  CHECK(!IsLinked<NoticeTag>(*this) || log().chosen_value() != nullptr);
   // A replica that may have forgotten votes proposes nothing.
   CHECK(log().recovering() || !protocol.asks_witnesses());
   CHECK(!log().recovering() || !log().attempting());
@@ -27,8 +27,9 @@ void Object::CheckInvariants() const {
   CHECK_EQ(host.live_in_store + host.live_difference,
            chosen == nullptr ? 0 : int64_t{chosen->live_keys});
 
-  // Every request is watched by the deadlines, and waits for something that is under way.
-  CHECK(IsLinked<ActiveTag>(*this) || !(HasQueued() || HasBatch() || protocol.reading()));
+  // The deadlines watch every request, or will do so when the object is processed next.
+  CHECK(IsLinked<ActiveTag>(*this) || requests.scheduled ||
+        !(HasQueued() || HasBatch() || protocol.reading()));
   CHECK(requests.reading.empty() || protocol.reading());
   for (const OpPtr& op : requests.queued) CHECK(op->done != nullptr && !op->proposed);
   for (const OpPtr& op : requests.reading) CHECK(op->done != nullptr && !op->proposed);

@@ -143,7 +143,7 @@ void Objects::OnForwarded(const ForwardQuery& query) {
 void Objects::CarryOut(Object& object, ProtocolStep&& step) {
   Do(object, step);
   if (core_->failed) return;
-  writer.CountLive(object);
+
   if (step.fell_back) ++core_->stats.prepares;
   if (step.notice) notices_.Owe(object);
   const NodeId writer_before = object.host.last_writer;
@@ -193,6 +193,7 @@ void Objects::Do(Object& object, ProtocolStep& step) {
       alarms_.Stop(object);
     }
   }
+  writer.CountLive(object);
 }
 
 void Objects::Receive(Object& object, NodeId from, const ReadReply& reply) {

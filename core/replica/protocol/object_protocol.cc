@@ -150,9 +150,7 @@ bool ObjectProtocol::MayPropose(ProtocolStep& step) {
 }
 
 void ObjectProtocol::Propose(ValuePtr value, ProtocolStep& step, bool unanimous) {
-  CHECK(!log_.recovering());
-  CHECK(!log_.attempting());
-  CHECK(!unanimous || log_.MayGoUnanimous());
+  CHECK(alarm_ != Alarm::kHoldBack);
   resends_ = 0;
   Effects fx;
   unanimous ? log_.ProposeUnanimous(std::move(value), fx) : log_.Propose(std::move(value), fx);

@@ -13,7 +13,7 @@
 namespace paxosstore {
 
 void Requests::CheckInvariants() const {
-  CHECK(queue.size() == 0 || !deadlines.empty() || !long_reads_.empty());
+  CHECK(queue.size() == 0 || queue.HasScheduled() || !deadlines.empty() || !long_reads_.empty());
   queue.CheckInvariants();
   deadlines.CheckInvariants();
   listing.CheckInvariants();
