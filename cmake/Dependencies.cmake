@@ -17,6 +17,11 @@ foreach(name isal lz4 sodium zstd)
   set_target_properties(paxosstore::${name} PROPERTIES
     IMPORTED_LOCATION "${PAXOSSTORE_${upper}_LIBRARY}" INTERFACE_INCLUDE_DIRECTORIES "${PAXOSSTORE_${upper}_INCLUDE}")
 endforeach()
+foreach(name hiredis nghttp2)
+  find_library(PAXOSSTORE_${name}_LIBRARY ${name} REQUIRED)
+  add_library(paxosstore::${name} INTERFACE IMPORTED)
+  target_link_libraries(paxosstore::${name} INTERFACE "${PAXOSSTORE_${name}_LIBRARY}")
+endforeach()
 # Lua is linked as a static C++ library, so that its errors are exceptions and run destructors.
 find_library(PAXOSSTORE_LUA_LIBRARY liblua5.1-c++.a REQUIRED)
 find_library(PAXOSSTORE_CJSON_LIBRARY liblua5.1-cjson.a REQUIRED)

@@ -1,4 +1,4 @@
 paxosstore_library(core_paxos PLANTED
   SOURCES acceptor_state.cc
-  PLANTED_SOURCES group.cc instance.cc value.cc
-  LINK core_base)
+  PLANTED_SOURCES adoption.cc group.cc instance.cc value.cc
+  LINK core_base absl::function_ref)

@@ -5,6 +5,7 @@
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/paxos/adoption.h"
 
 namespace paxosstore {
 namespace {
@@ -127,20 +128,9 @@ bool Instance::MayIssueUnanimousAccept() const {
 
 ValuePtr Instance::Adopted() const {
   const AcceptorState none;
-  const AcceptorState* best = &actual_;
-  if (PLANTED_BUG(kIssueAcceptTwice) && actual_.accepted == actual_.promised) best = &none;
-  for (size_t i = 0; i < group_->size; ++i) {
-    const AcceptorState& slot = views_[i];
-    if (slot.accepted.IsNone()) continue;
-    const bool better = MUTATE(kAdoptsLowestBallot, slot.accepted > best->accepted,
-                               best->accepted.IsNone() || slot.accepted < best->accepted);
-    if (better) best = &slot;
-  }
-  // Three may have chosen it before a fourth joined, which brought another value along.
-  if (!best->accepted.IsOrdinary() && !PLANTED_BUG(kOwnerOutranksTwo)) {
-    if (const AcceptorState* held_by_two = NearlyUnanimous(*this)) best = held_by_two;
-  }
-  return MUTATE(kAdoptsNothing, best->value, nullptr);
+  const bool ignores_own = PLANTED_BUG(kIssueAcceptTwice) && actual_.accepted == actual_.promised;
+  return ValueToAdopt(ignores_own ? none : actual_, std::span(views_).first(group_->size),
+                      [this](Ballot ballot) { return VotersAt(ballot).count(); });
 }
 
 void Instance::IssueAccept(Ballot ballot, ValuePtr value) {

@@ -58,8 +58,7 @@ class Instance {
   // have promised or accepted anything.
   bool MayIssueUnanimousAccept() const;
 
-  // The value that an accept must use: the accepted value with the largest ballot over all slots,
-  // or null if no slot has one. Two votes at a unanimous ballot outrank all but ordinary ballots.
+  // The value that an accept must use (ValueToAdopt over all slots), or null if no slot has one.
   ValuePtr Adopted() const;
 
   // Accepts `value` at `ballot`. REQUIRES: MayIssueAccept(ballot), or MayIssueFastAccept() and the

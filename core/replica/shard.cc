@@ -441,7 +441,7 @@ void Shard::OnEngineFailure(absl::Status status) {
   impl_->core.Fail(std::move(status));
 }
 
-bool Shard::KnowsTime() const { return impl_->members.time.TimeOrNone() != model::kNoTime; }
+bool Shard::KnowsTime() const { return impl_->members.wall_clock.TimeOrNone() != model::kNoTime; }
 
 uint64_t Shard::Token() const { return impl_->requests.queue.Token(); }
 

@@ -1,9 +1,6 @@
 #include "net/admin/cluster_mover.h"
 
-#include <unistd.h>
-
 #include <algorithm>
-#include <cstdio>
 #include <iterator>
 #include <optional>
 #include <set>
@@ -11,9 +8,9 @@
 #include <utility>
 #include <vector>
 
-#include "absl/strings/str_format.h"
 #include "absl/strings/strip.h"
 #include "core/base/status_macros.h"
+#include "net/console/progress_line.h"
 
 namespace paxosstore::admin {
 namespace {
@@ -23,40 +20,6 @@ using Steady = std::chrono::steady_clock;
 constexpr std::chrono::milliseconds kAskEvery{50};
 // Few shards move at once, because each state transfer takes capacity away from clients.
 constexpr size_t kShardsAtOnce = 2;
-constexpr size_t kBarWidth = 20;
-
-// Prints what the move is waiting for. On a terminal it updates one line; otherwise it prints a
-// line every two seconds.
-class Progress {
- public:
-  explicit Progress(std::chrono::seconds timeout) : timeout_(timeout) {}
-  ~Progress() {
-    if (terminal_) std::fprintf(stderr, "\r\033[K");
-  }
-  // `done` is between 0 and 1. Returns DeadlineExceeded if it has not changed for too long.
-  absl::Status Show(double done, const std::string& what) {
-    const Steady::time_point now = Steady::now();
-    if (std::exchange(done_, done) != done) got_on_ = now;
-    if (now - got_on_ > timeout_) return absl::DeadlineExceededError(what);
-    if (!terminal_ && now - shown_ < std::chrono::seconds(2)) return absl::OkStatus();
-    shown_ = now;
-    const std::chrono::duration<double> spent = now - began_;
-    const std::string left =
-        done > 0 ? absl::StrFormat("about %.0f s left; ", spent.count() * (1 - done) / done + 0.5)
-                 : "";
-    absl::FPrintF(stderr, "%s[%-*s] %s%s%s", terminal_ ? "\r\033[K" : "", int{kBarWidth},
-                  std::string(static_cast<size_t>(kBarWidth * done), '#'), left, what,
-                  terminal_ ? "" : "\n");
-    return absl::OkStatus();
-  }
-
- private:
-  const bool terminal_ = isatty(STDERR_FILENO) != 0;
-  const std::chrono::seconds timeout_;
-  const Steady::time_point began_ = Steady::now();
-  Steady::time_point got_on_ = began_, shown_ = began_;
-  double done_ = 0;
-};
 
 // Returns the nodes that an earlier, interrupted run may have added. If such a node is down, it
 // cannot report whether its state transfer has finished.
@@ -276,7 +239,9 @@ absl::Status MoveTo(const Layout& target, std::chrono::seconds timeout, Survey* 
     moves.emplace_back(&target, survey, shard);
   std::vector<bool> had_work;
   for (const ShardMove& move : moves) had_work.push_back(move.Done() < 1);
-  Progress progress(timeout);
+  ProgressLine progress(std::chrono::seconds(2));
+  double last_done = 0;
+  Steady::time_point advanced_at = Steady::now();
   for (;; survey->AskAgain()) {
     std::vector<std::string> awaited;
     double done = 0, all = 0;
@@ -289,7 +254,9 @@ absl::Status MoveTo(const Layout& target, std::chrono::seconds timeout, Survey* 
       awaited.push_back("shard " + std::to_string(shard) + ": " + std::string(step.message()));
     }
     if (awaited.empty()) return absl::OkStatus();
-    RETURN_IF_ERROR(progress.Show(done / std::max(all, 1.0), awaited.front()));
+    if (std::exchange(last_done, done) != done) advanced_at = Steady::now();
+    if (Steady::now() - advanced_at > timeout) return absl::DeadlineExceededError(awaited.front());
+    if (progress.IsDue()) progress.Show(awaited.front(), done / std::max(all, 1.0));
     std::this_thread::sleep_for(kAskEvery);
   }
 }

@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "core/base/status_macros.h"
 #include "core/cluster/members_object.h"
 #include "core/elements/element_batch.h"
+#include "core/paxos/adoption.h"
 #include "net/admin/data_directory.h"
 #include "net/node/data_identity.h"
 #include "net/node/shard_owner.h"
@@ -34,27 +36,6 @@ absl::Status ApplyEffects(const Value& value, ElementOverlay* elements) {
   if (batch.clear || value.elements == Value::Elements::kAll) elements->DeleteRange({}, {});
   for (const ElementOp& op : batch.ops) ApplyOp(op, elements);
   return absl::OkStatus();
-}
-
-// The vote of one node for an entry that no copy knows to be chosen.
-struct Vote {
-  NodeId node;
-  const AcceptorState* state;
-};
-
-// Returns the vote whose value may have been chosen, by the rule of Instance::Adopted.
-// REQUIRES: `votes` is not empty.
-const AcceptorState& Adopted(const std::vector<Vote>& votes) {
-  const auto ballot = [](const Vote& vote) { return vote.state->accepted; };
-  const AcceptorState& highest = *std::ranges::max(votes, {}, ballot).state;
-  if (highest.accepted.IsOrdinary()) return highest;
-  for (const Vote& one : votes) {
-    for (const Vote& other : votes) {
-      if (ballot(one).IsUnanimous() && ballot(one) == ballot(other) && one.node != other.node)
-        return *one.state;
-    }
-  }
-  return highest;
 }
 
 // Returns the number of different replicas of the group that have a whole copy here.
@@ -112,10 +93,12 @@ class Finder {
       found_.entry = state.chosen;
       found_.value = state.chosen_value;
     }
-    std::vector<Vote> votes;
+    std::vector<AcceptorState> votes;           // for the entry that no copy knows to be chosen
+    std::map<Ballot, std::set<NodeId>> voters;  // several copies may be of the same node
     for (const auto& [node, state] : states) {
-      if (state.chosen == found_.entry && !state.pending.accepted.IsNone())
-        votes.push_back({node, &state.pending});
+      if (state.chosen != found_.entry || state.pending.accepted.IsNone()) continue;
+      votes.push_back(state.pending);
+      voters[state.pending.accepted].insert(node);
     }
     // A readable state may be older than a lost one, but it is the best that is available.
     found_.unreadable = is_lost_ && found_.value == nullptr && votes.empty();
@@ -123,7 +106,7 @@ class Finder {
                                 HaveAllReplicas(copies_, *members_, found_.name);
     if (votes.empty() || was_not_chosen) return absl::OkStatus();
     found_.entry = found_.entry.Next();
-    found_.value = Adopted(votes).value;
+    found_.value = ValueToAdopt({}, votes, [&](Ballot ballot) { return voters[ballot].size(); });
     found_.finished = true;
     return absl::OkStatus();
   }

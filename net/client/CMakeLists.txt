@@ -1,3 +1,7 @@
 paxosstore_library(net_client
-  SOURCES store_client.cc
-  LINK core_model core_runtime net_resp absl::status absl::statusor absl::strings Boost::headers)
+  SOURCES resp_client.cc store_client.cc tcp_stream.cc
+  LINK core_model core_runtime net_resp paxosstore::hiredis absl::status absl::statusor absl::strings Boost::headers)
+paxosstore_protobuf(net_etcd_proto etcd.proto)
+paxosstore_library(net_etcd
+  SOURCES etcd_session.cc
+  LINK net_etcd_proto paxosstore::nghttp2 absl::any_invocable absl::status absl::statusor)

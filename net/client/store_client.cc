@@ -1,6 +1,6 @@
 #include "net/client/store_client.h"
 
-#include <boost/asio/ip/tcp.hpp>
+#include <algorithm>
 #include <chrono>
 #include <optional>
 #include <random>
@@ -11,8 +11,7 @@
 #include "absl/strings/numbers.h"
 #include "core/base/check.h"
 #include "core/base/status_macros.h"
-#include "net/resp/reply_parser.h"
-#include "net/resp/request_writer.h"
+#include "net/client/resp_client.h"
 
 namespace paxosstore {
 
@@ -61,62 +60,22 @@ uint64_t DrawClient() {
   return (uint64_t{random()} << 31 | random() >> 1) + 1;
 }
 
+// Sends the requests. Returns the first error reply or, if there is none, the last reply.
+absl::StatusOr<Reply> Exchange(net::RespClient& node,
+                               const std::vector<StoreClient::Words>& requests) {
+  std::optional<std::vector<Reply>> replies = node.Exchange(requests);
+  if (!replies.has_value()) return absl::UnavailableError(node.error());
+  const auto refused = std::ranges::find(*replies, Reply::Kind::kError, &Reply::kind);
+  return std::move(refused != replies->end() ? *refused : replies->back());
+}
+
+// A single command is sent without MULTI, so its reply is not yet an array of replies.
+absl::StatusOr<Reply> AsTransaction(absl::StatusOr<Reply> reply, size_t commands) {
+  if (commands != 1 || !reply.ok() || reply->kind == Reply::Kind::kError) return reply;
+  return Reply::Array({*std::move(reply)});
+}
+
 }  // namespace
-
-// A connection to one node.
-class StoreClient::Wire {
- public:
-  explicit Wire(Duration timeout) : timeout_(timeout) {}
-
-  absl::Status Connect(const StoreClientOptions::Node& node) {
-    stream_.expires_after(ToStd(timeout_));
-    stream_.connect(node.host, std::to_string(node.port));
-    return stream_ ? absl::OkStatus() : Broken();
-  }
-
-  // Sends the requests. Returns the first error reply or, if there is none, the last reply.
-  absl::StatusOr<Reply> Exchange(const std::vector<Words>& requests) {
-    std::string bytes;
-    for (const Words& request : requests) net::AppendRequest(request, bytes);
-    stream_.expires_after(ToStd(timeout_));
-    stream_.write(bytes.data(), static_cast<std::streamsize>(bytes.size()));
-    stream_.flush();
-    std::optional<Reply> refused;
-    Reply reply;
-    for (size_t i = 0; i < requests.size(); ++i) {
-      ASSIGN_OR_RETURN(reply, Read());
-      if (reply.kind == Reply::Kind::kError && !refused.has_value()) refused = reply;
-    }
-    return std::move(refused).value_or(std::move(reply));
-  }
-
- private:
-  absl::StatusOr<Reply> Read() {
-    for (Reply reply;;) {
-      std::string_view rest = unread_;
-      const net::ParseStatus status = parser_.Next(rest, reply);
-      unread_.erase(0, unread_.size() - rest.size());
-      if (status == net::ParseStatus::kDone) return reply;
-      if (status == net::ParseStatus::kError) return absl::UnavailableError(parser_.error());
-      // Block for one byte, then take whatever else has arrived.
-      const int first = stream_.get();
-      if (!stream_) return Broken();
-      unread_ += static_cast<char>(first);
-      char more[16 << 10];
-      unread_.append(more, static_cast<size_t>(stream_.readsome(more, sizeof(more))));
-    }
-  }
-
-  absl::Status Broken() const {
-    return absl::UnavailableError(stream_.error() ? stream_.error().message()
-                                                  : "the node has closed the connection");
-  }
-
-  const Duration timeout_;
-  boost::asio::ip::tcp::iostream stream_;
-  net::ReplyParser parser_;
-  std::string unread_;
-};
 
 StoreClient::StoreClient(StoreClientOptions options)
     : options_(std::move(options)), client_(DrawClient()) {
@@ -125,9 +84,13 @@ StoreClient::StoreClient(StoreClientOptions options)
 
 StoreClient::~StoreClient() = default;
 
-absl::StatusOr<Reply> StoreClient::Do(const Words& command) { return DoAll({command}); }
+absl::StatusOr<Reply> StoreClient::Do(const Words& command) { return Begin({command}); }
 
 absl::StatusOr<Reply> StoreClient::DoAll(const std::vector<Words>& commands) {
+  return AsTransaction(Begin(commands), commands.size());
+}
+
+absl::StatusOr<Reply> StoreClient::Begin(const std::vector<Words>& commands) {
   const std::optional<Name> noted = std::exchange(noted_, std::nullopt);
   const Name name = noted.value_or(Name{client_, sequence_ + 1});
   ++sequence_;
@@ -142,23 +105,24 @@ StoreClient::Name StoreClient::next() {
 }
 
 absl::StatusOr<Reply> StoreClient::Finish(Name name, const std::vector<Words>& commands) {
-  return Try(name, commands, Use::kBegun);
+  return AsTransaction(Try(name, commands, Use::kBegun), commands.size());
 }
 
 absl::Status StoreClient::Prepare() {
   if (wire_ == nullptr) {
-    wire_ = std::make_unique<Wire>(options_.timeout);
-    RETURN_IF_ERROR(wire_->Connect(options_.nodes[node_]));
+    const StoreClientOptions::Node& node = options_.nodes[node_];
+    wire_ = std::make_unique<net::RespClient>(node.host, node.port, options_.timeout);
+    if (!wire_->ok()) return absl::UnavailableError(wire_->error());
     if (!options_.password.empty()) {
       ASSIGN_OR_RETURN(const Reply reply,
-                       wire_->Exchange({Words{"AUTH", options_.user, options_.password}}));
+                       Exchange(*wire_, {Words{"AUTH", options_.user, options_.password}}));
       if (reply.text.starts_with("OVERLOADED")) return absl::UnavailableError(reply.text);
       if (reply.kind == Reply::Kind::kError) return absl::UnauthenticatedError(reply.text);
     }
   }
   if (fetched_at_.has_value() && SteadyNow() - *fetched_at_ < kFetchTokenAfter)
     return absl::OkStatus();
-  ASSIGN_OR_RETURN(const Reply token, wire_->Exchange({Words{"CLIENT", "TOKEN"}}));
+  ASSIGN_OR_RETURN(const Reply token, Exchange(*wire_, {Words{"CLIENT", "TOKEN"}}));
   fetched_at_ = SteadyNow();
   // An older node answers with an error.
   if (token.kind == Reply::Kind::kInteger)
@@ -187,7 +151,7 @@ absl::StatusOr<Reply> StoreClient::Try(Name name, const std::vector<Words>& comm
     }
     if (use == Use::kNew && !again) name.token = offered != 0 ? offered : tokens_.At(SteadyNow());
     offered = 0;
-    const absl::StatusOr<Reply> reply = wire_->Exchange(Named(name, again, commands));
+    const absl::StatusOr<Reply> reply = Exchange(*wire_, Named(name, again, commands));
     const bool is_error = reply.ok() && reply->kind == Reply::Kind::kError;
     const std::string_view error = is_error ? std::string_view(reply->text) : "";
     if (error.starts_with("UNKNOWN not done by this attempt")) {

@@ -26,6 +26,10 @@
 
 namespace paxosstore {
 
+namespace net {
+class RespClient;
+}  // namespace net
+
 struct StoreClientOptions {
   struct Node {
     std::string host;
@@ -60,23 +64,24 @@ class StoreClient {
   // Unavailable means that the command was not executed. Unknown means that it was or will be
   // executed at most once.
   absl::StatusOr<model::Reply> Do(const Words& command);
-  // Executes the commands atomically, as one transaction. The reply is an array, except that a
-  // single command gets its own reply, as from Do.
+  // Executes the commands atomically, as one transaction. The reply is an array with one item for
+  // each command, or an error if the transaction, or its only command, has failed.
   absl::StatusOr<model::Reply> DoAll(const std::vector<Words>& commands);
 
   // Returns the name of the next Do or DoAll, which should follow soon. This pins the token: if it
   // is too old for a busy object, that command fails as Unavailable instead of getting a newer one.
   Name next();
   // Returns the result of the commands that were begun under `name`, possibly by an earlier
-  // process, and executes them now if that has not happened yet. Returns Unknown if the store has
-  // forgotten the name; this call has then executed nothing.
+  // process, and executes them now if that has not happened yet. The reply has the form of DoAll's.
+  // Returns Unknown if the store has forgotten the name; this call has then executed nothing.
   absl::StatusOr<model::Reply> Finish(Name name, const std::vector<Words>& commands);
 
  private:
-  class Wire;
   // What is known about a name before the first attempt.
   enum class Use : uint8_t { kNew, kNoted, kBegun };
 
+  // Executes the commands under the next name.
+  absl::StatusOr<model::Reply> Begin(const std::vector<Words>& commands);
   absl::StatusOr<model::Reply> Try(Name name, const std::vector<Words>& commands, Use use);
   // Connects if necessary, and fetches a token if one is due. On an error no command was sent.
   absl::Status Prepare();
@@ -87,9 +92,9 @@ class StoreClient {
   uint64_t sequence_ = 0;
   std::optional<Name> noted_;  // the name that next() has handed out
   TokenClock tokens_;
-  std::optional<Instant> fetched_at_;  // when the last token was fetched; nullopt: one is due
-  size_t node_ = 0;                    // index of the current node in options_.nodes
-  std::unique_ptr<Wire> wire_;         // the connection to that node; null: not connected
+  std::optional<Instant> fetched_at_;      // when the last token was fetched; nullopt: one is due
+  size_t node_ = 0;                        // index of the current node in options_.nodes
+  std::unique_ptr<net::RespClient> wire_;  // the connection to that node; null: not connected
 };
 
 }  // namespace paxosstore

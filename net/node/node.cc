@@ -79,7 +79,7 @@ void Node::MakeHosts() {
   hosts_.resize(shards.size());
   for (size_t i = 0; i < shards.size(); ++i) {
     const ShardId shard = shards[i];
-    ShardHost::Events events{[this](Incarnation incarnation) {
+    NodeShard::Events events{[this](Incarnation incarnation) {
                                home().Post([this, incarnation] { OnShardReady(incarnation); });
                              },
                              [this](absl::Status status) {
@@ -88,7 +88,7 @@ void Node::MakeHosts() {
                              [this, shard](const Configuration& now) {
                                home().Post([this, shard, now] { OnMembers(shard, now); });
                              }};
-    hosts_[shard.value()] = std::make_unique<ShardHost>(
+    hosts_[shard.value()] = std::make_unique<NodeShard>(
         &config_, shard, loops_[shard == ShardId(0) ? 0 : i % threads].get(), log_,
         std::move(events));
   }
@@ -197,7 +197,7 @@ void Node::OnMembers(ShardId shard, const Configuration& now) {
   book_.SetMembers(shard, now);
   shards_.have_moved = true;
   server_->SetNodes(book_.Peers(), book_.Idle(), book_.Holders());
-  const ShardHost::Nodes nodes = NodesToDial();
+  const NodeShard::Nodes nodes = NodesToDial();
   for (const auto& host : hosts_) host->SetNodes(nodes);
   LeaveIfRemoved();
 }
@@ -212,7 +212,7 @@ void Node::LeaveIfRemoved() {
   });
 }
 
-ShardHost::Nodes Node::NodesToDial() const {
+NodeShard::Nodes Node::NodesToDial() const {
   return {book_.ToDial(), shards_.have_moved || !config_.initial_members.empty()};
 }
 

@@ -23,7 +23,7 @@
 #include "net/node/address_book.h"
 #include "net/node/config.h"
 #include "net/node/directory_format.h"
-#include "net/node/shard_host.h"
+#include "net/node/node_shard.h"
 #include "net/server/server.h"
 #include "net/server/shard_backend.h"
 
@@ -47,7 +47,7 @@ class Node {
   void OnMoved(ShardId shard, NodeId node, const Place& place);
   void OnMembers(ShardId shard, const Configuration& now);
   void LeaveIfRemoved();
-  ShardHost::Nodes NodesToDial() const;
+  NodeShard::Nodes NodesToDial() const;
   DirectoryFormat::Announced DataFormatsOfOthers() const;
   void JoinThenServe();
   void WatchDataFormat();
@@ -66,7 +66,7 @@ class Node {
   DirectoryFormat data_format_;
   net::SystemClock clock_;
   std::vector<std::unique_ptr<net::AsioExecutor>> loops_;
-  std::vector<std::unique_ptr<ShardHost>> hosts_;  // by shard
+  std::vector<std::unique_ptr<NodeShard>> hosts_;  // by shard
   std::unique_ptr<boost::asio::signal_set> signals_;
   std::vector<std::unique_ptr<net::ShardBackend>> backends_;  // by loop
   std::unique_ptr<net::Server> server_;

@@ -1,5 +1,5 @@
-// Parses the replies of a server on the client's side of a connection. The load generator and tests
-// use it.
+// Parses the replies of a server on the client's side of a connection. Clients that read RESP3 use
+// it, because Debian 12's hiredis knows only RESP2.
 //
 // The parser is incremental, like the request parser. RESP3 types that Reply lacks map to the most
 // similar kind: a double, big number or verbatim string becomes a bulk string, a boolean 0 or 1, a

@@ -3,8 +3,8 @@ paxosstore_test(paxosstored_config_test
   LIBRARIES core_wire net_node_config net_node_identity net_node_version
   LABELS unit)
 paxosstore_library(integration_support
-  SOURCES node_process.cc resp_client.cc
-  LINK net_resp GTest::gtest)
+  SOURCES node_process.cc
+  LINK child_process net_client GTest::gtest)
 target_compile_definitions(integration_support PRIVATE PAXOSSTORED_BINARY="$<TARGET_FILE:paxosstored>")
 add_dependencies(integration_support paxosctl paxosstored)
 paxosstore_test(cluster_e2e_test
@@ -15,10 +15,9 @@ paxosstore_test(elements_e2e_test
   SOURCES elements_e2e_test.cc
   LIBRARIES integration_support
   LABELS e2e)
-find_library(PAXOSSTORE_HIREDIS hiredis REQUIRED)
 paxosstore_test(hiredis_e2e_test
   SOURCES hiredis_e2e_test.cc
-  LIBRARIES integration_support "${PAXOSSTORE_HIREDIS}"
+  LIBRARIES integration_support paxosstore::hiredis
   LABELS e2e)
 paxosstore_test(store_client_e2e_test
   SOURCES store_client_e2e_test.cc

@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "tests/integration/node_process.h"
-#include "tests/integration/resp_client.h"
 
 namespace paxosstore {
 namespace {

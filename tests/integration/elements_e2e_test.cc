@@ -14,7 +14,6 @@
 
 #include "storage/log/file_format.h"
 #include "tests/integration/node_process.h"
-#include "tests/integration/resp_client.h"
 
 namespace paxosstore {
 namespace {

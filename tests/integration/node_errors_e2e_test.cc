@@ -9,7 +9,6 @@
 
 #include "core/wire/frame.h"
 #include "tests/integration/node_process.h"
-#include "tests/integration/resp_client.h"
 
 namespace paxosstore {
 namespace {
@@ -148,7 +147,7 @@ TEST(NodeErrorsTest, MalformedRequestsEndTheirConnectionAndNothingElse) {
   ASSERT_TRUE(broken->SendRaw("*1\r\n$4\r\nPING\r\n*2\r\n$x\r\n"));
   EXPECT_EQ(broken->Read(), Reply::Simple("PONG"));
   EXPECT_EQ(broken->Read(), Reply::Error("ERR Protocol error: invalid bulk length"));
-  EXPECT_TRUE(broken->WaitClosed());
+  EXPECT_TRUE(WaitClosed(*broken));
   EXPECT_TRUE(cluster.process(1).WaitForLog("Protocol error: invalid bulk length"));
   EXPECT_EQ(bystander->Call({"GET", "k"}), Reply::Bulk("v"));
 }
@@ -156,14 +155,14 @@ TEST(NodeErrorsTest, MalformedRequestsEndTheirConnectionAndNothingElse) {
 TEST(NodeErrorsTest, MalformedFramesAreLoggedAndTheClusterGoesOn) {
   TestCluster cluster(3);
   cluster.StartAll();
-  auto knock = RespClient::Connect(cluster.peer_port(1));
+  auto knock = ConnectTo(cluster.peer_port(1));
   ASSERT_NE(knock, nullptr);
   std::string frame(kFrameHeaderBytes, '\0');
   frame += "not a packet";
   SealFrame(frame, 0);
   frame.back() ^= 1;
   ASSERT_TRUE(knock->SendRaw(frame));
-  EXPECT_TRUE(knock->WaitClosed());
+  EXPECT_TRUE(WaitClosed(*knock));
   EXPECT_TRUE(cluster.process(1).WaitForLog("frame at offset 0: checksum mismatch"));
   EXPECT_EQ(cluster.Client(1)->Call({"SET", "k", "v"}), Reply::Ok());
 }

@@ -1,27 +1,45 @@
 #include "tests/integration/node_process.h"
 
 #include <arpa/inet.h>
-#include <fcntl.h>
 #include <gtest/gtest.h>
-#include <poll.h>
+#include <sys/mman.h>
 #include <sys/socket.h>
 #include <sys/un.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
-#include <csignal>
+#include <chrono>
 #include <cstddef>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <functional>
+#include <thread>
+#include <utility>
 
 namespace paxosstore {
 
 namespace {
 
-constexpr int kReadyWithinMs = 30'000;
+constexpr std::chrono::seconds kWaitMax{30};
+constexpr Duration kReplyWithin = Seconds(10);
 // Shards take one port each; tests use two shards at most.
 constexpr uint16_t kPeerPorts = 2;
+
+std::vector<std::string> WithBinary(std::vector<std::string> arguments) {
+  arguments.insert(arguments.begin(), PAXOSSTORED_BINARY);
+  return arguments;
+}
+
+// The path is valid in a child too, until the child calls exec.
+std::string PathOf(int descriptor) { return "/proc/self/fd/" + std::to_string(descriptor); }
+
+// Returns when `condition` holds or kWaitMax has passed.
+void WaitUntil(const std::function<bool()>& condition) {
+  const auto deadline = std::chrono::steady_clock::now() + kWaitMax;
+  while (!condition() && std::chrono::steady_clock::now() < deadline) {
+    std::this_thread::sleep_for(std::chrono::milliseconds(2));
+  }
+}
 
 bool CanListen(uint16_t port) {
   const int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
@@ -52,6 +70,26 @@ bool Reserve(int block) {
 
 }  // namespace
 
+std::unique_ptr<RespClient> ConnectTo(uint16_t port) {
+  auto client = std::make_unique<RespClient>("127.0.0.1", port, kReplyWithin);
+  return client->ok() ? std::move(client) : nullptr;
+}
+
+model::Reply CallEventually(RespClient& client, const RespClient::Words& argv) {
+  model::Reply reply;
+  for (int tries = 0; tries < 10'000; ++tries) {
+    reply = client.Call(argv);
+    if (reply.kind != model::Reply::Kind::kError || !reply.text.starts_with("CLUSTERDOWN")) break;
+  }
+  return reply;
+}
+
+bool WaitClosed(RespClient& client) {
+  client.stream().ExpireAfter(kReplyWithin);
+  for (std::string ignored; client.stream().Receive(&ignored);) ignored.clear();
+  return !client.stream().timed_out();
+}
+
 uint16_t FreePorts(uint16_t count) {
   constexpr uint16_t kBlock = 10;
   EXPECT_LE(count, kBlock);
@@ -64,70 +102,26 @@ uint16_t FreePorts(uint16_t count) {
   return 0;
 }
 
-NodeProcess::NodeProcess(const std::vector<std::string>& arguments) {
-  int ends[2];
-  EXPECT_EQ(pipe2(ends, O_CLOEXEC), 0);
-  std::vector<char*> argv = {const_cast<char*>(PAXOSSTORED_BINARY)};
-  for (const std::string& argument : arguments) argv.push_back(const_cast<char*>(argument.c_str()));
-  argv.push_back(nullptr);
-  pid_ = fork();
-  if (pid_ < 0) exit_code_ = 127;  // so that no signal goes to -1, which means everybody
-  if (pid_ == 0) {
-    dup2(ends[1], STDERR_FILENO);
-    dup2(ends[1], STDOUT_FILENO);
-    execv(argv[0], argv.data());
-    _exit(127);
-  }
-  close(ends[1]);
-  pipe_ = ends[0];
-}
+NodeProcess::NodeProcess(std::vector<std::string> arguments)
+    : log_(memfd_create("log", MFD_CLOEXEC)),
+      process_({WithBinary(std::move(arguments)), {}, ".", PathOf(log_)}) {}
 
-NodeProcess::~NodeProcess() {
-  Kill();
-  close(pipe_);
-}
+NodeProcess::~NodeProcess() { close(log_); }
 
-bool NodeProcess::ReadLog() {
-  pollfd wait{pipe_, POLLIN, 0};
-  if (poll(&wait, 1, kReadyWithinMs) <= 0) return false;
-  char chunk[4096];
-  const ssize_t n = read(pipe_, chunk, sizeof(chunk));
-  if (n <= 0) return false;
-  log_.append(chunk, static_cast<size_t>(n));
-  return true;
+std::string NodeProcess::log() const {
+  std::ifstream file(PathOf(log_));
+  return {std::istreambuf_iterator<char>(file), {}};
 }
 
 bool NodeProcess::WaitForLog(const std::string& text) {
-  while (log_.find(text) == std::string::npos) {
-    if (!ReadLog()) return false;
-  }
-  return true;
-}
-
-void NodeProcess::Signal(int signal) {
-  if (!exit_code_.has_value()) kill(pid_, signal);
-}
-
-void NodeProcess::Kill() {
-  Signal(SIGKILL);
-  Wait();
+  const auto is_logged = [&] { return log().find(text) != std::string::npos; };
+  WaitUntil([&] { return is_logged() || process_.HowItEnded().has_value(); });
+  return is_logged();
 }
 
 int NodeProcess::Wait() {
-  if (exit_code_.has_value()) return *exit_code_;
-  // The pipe closes when the process ends; a bound, then, on what waitpid waits for.
-  while (ReadLog()) {
-  }
-  int status = 0;
-  if (waitpid(pid_, &status, WNOHANG) == 0) {
-    // The pipe's end and the process's are a moment apart, unless it hangs.
-    pollfd nothing{-1, 0, 0};
-    for (int tries = 0; tries < 1000 && waitpid(pid_, &status, WNOHANG) == 0; ++tries) {
-      poll(&nothing, 1, 1);
-    }
-  }
-  exit_code_ = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
-  return *exit_code_;
+  WaitUntil([&] { return process_.HowItEnded().has_value(); });
+  return process_.exit_code().value_or(-1);
 }
 
 TestCluster::TestCluster(uint32_t nodes, const std::string& settings) {
@@ -190,7 +184,7 @@ void TestCluster::StartAll() {
 void TestCluster::Kill(uint32_t node) { process(node).Kill(); }
 
 std::unique_ptr<RespClient> TestCluster::Client(uint32_t node) {
-  auto client = RespClient::Connect(resp_port(node));
+  auto client = ConnectTo(resp_port(node));
   EXPECT_NE(client, nullptr) << "node " << node;
   return client;
 }

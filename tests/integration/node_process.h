@@ -2,45 +2,38 @@
 #ifndef PAXOSSTORE_TESTS_INTEGRATION_NODE_PROCESS_H_
 #define PAXOSSTORE_TESTS_INTEGRATION_NODE_PROCESS_H_
 
-#include <sys/types.h>
-
 #include <cstdint>
 #include <memory>
-#include <optional>
 #include <string>
 #include <vector>
 
-#include "tests/integration/resp_client.h"
+#include "net/client/resp_client.h"
+#include "sim/store/real/process.h"
 
 namespace paxosstore {
 
-// One process. Its log (standard error and output) is read through a pipe, so that waiting for a
-// line needs no polling.
+using net::RespClient;
+
+// One paxosstored process and its log (standard error and output).
 class NodeProcess {
  public:
-  explicit NodeProcess(const std::vector<std::string>& arguments);
-  // Kills what still runs.
+  explicit NodeProcess(std::vector<std::string> arguments);
+  // Kills the process if it still runs.
   ~NodeProcess();
-  NodeProcess(const NodeProcess&) = delete;
-  NodeProcess& operator=(const NodeProcess&) = delete;
 
-  // False if `text` does not come within 30 seconds, or the log ends without it.
+  // Returns false if `text` does not appear within 30 seconds, or the process exits without it.
   bool WaitForLog(const std::string& text);
-  void Signal(int signal);
-  // SIGKILL, and waits until it is gone.
-  void Kill();
-  // Its exit code once it has ended; -1 if it was killed by a signal or does not end in 30 seconds.
+  void Signal(int signal) { process_.Signal(signal); }
+  // Sends SIGKILL, and waits until the process has exited.
+  void Kill() { process_.Kill(); }
+  // Returns the exit code, or -1 if a signal has killed the process or it still runs in 30 seconds.
   int Wait();
-  // What it has said so far.
-  const std::string& log() const { return log_; }
+  // Returns all that the process has written so far.
+  std::string log() const;
 
  private:
-  bool ReadLog();
-
-  pid_t pid_;
-  int pipe_;
-  std::string log_;
-  std::optional<int> exit_code_;
+  const int log_;  // the descriptor of a file in memory
+  paxsim::real::Process process_;
 };
 
 // A cluster on loopback in a folder of its own, which is removed at the end.
@@ -75,6 +68,14 @@ class TestCluster {
   std::vector<Ports> ports_;
   std::vector<std::unique_ptr<NodeProcess>> processes_;
 };
+
+// Connects to a port on loopback, with a timeout of ten seconds for each call. Returns null if
+// nobody listens.
+std::unique_ptr<RespClient> ConnectTo(uint16_t port);
+// Repeats the call while the node says that it did nothing because it reaches no majority.
+model::Reply CallEventually(RespClient& client, const RespClient::Words& argv);
+// Returns true if the server closes the connection within ten seconds, whatever it sends before.
+bool WaitClosed(RespClient& client);
 
 // `count` ports in a row that nobody listens on at the moment.
 uint16_t FreePorts(uint16_t count);

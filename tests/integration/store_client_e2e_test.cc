@@ -69,7 +69,19 @@ TEST(StoreClientTest, FinishesWhatAnEarlierProcessBegan) {
   StoreClient store(At(cluster, 2));
   EXPECT_EQ(store.Finish(name, transfer).value(), both) << "the first answer";
   EXPECT_EQ(store.Do({"GET", "{bank}bob"}).value(), Reply::Bulk("5"));
-  EXPECT_EQ(store.Finish(unused, {{"INCR", "{bank}bob"}}).value(), Reply::Integer(6));
+  EXPECT_EQ(store.Finish(unused, {{"INCR", "{bank}bob"}}).value(),
+            Reply::Array({Reply::Integer(6)}));
+}
+
+TEST(StoreClientTest, ATransactionOfOneCommandReturnsAnArray) {
+  TestCluster cluster(1);
+  cluster.StartAll();
+  StoreClient store(At(cluster));
+  const std::vector<StoreClient::Words> one = {{"INCR", "n"}};
+  const StoreClient::Name name = store.next();
+  EXPECT_EQ(store.DoAll(one).value(), Reply::Array({Reply::Integer(1)}));
+  EXPECT_EQ(store.Finish(name, one).value(), Reply::Array({Reply::Integer(1)}));
+  EXPECT_EQ(store.Do(one.front()).value(), Reply::Integer(2));
 }
 
 TEST(StoreClientTest, MoreClientsThanAKeyRemembersAllSucceed) {

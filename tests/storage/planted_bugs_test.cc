@@ -2,13 +2,12 @@
 // the first few hundred seeds.
 #include <gtest/gtest.h>
 
-#include <stdexcept>
 #include <string>
 
-#include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "sim/kernel/sim_random.h"
 #include "tests/storage/model_run.h"
+#include "tests/storage/planted_bug_harness.h"
 #include "tests/storage/random_commands.h"
 
 namespace paxosstore::storage {
@@ -16,65 +15,33 @@ namespace {
 
 constexpr uint64_t kSeeds = 300;
 
-struct Case {
-  PlantedBug bug;
-  const char* name;
-};
-
-[[noreturn]] void Throw(const std::string& message) { throw std::runtime_error(message); }
-
 std::string FailureOf(uint64_t seed) {
-  try {
-    ModelRun run(seed, OptionsOf(seed));
-    sim::RandomStream stream(seed, nullptr);
-    for (int step = 0; step < 1500 && run.failure().empty(); ++step) run.Do(RandomCommand(stream));
-    return run.failure();
-  } catch (const std::runtime_error& failed_check) {
-    return failed_check.what();
-  }
+  ModelRun run(seed, OptionsOf(seed));
+  sim::RandomStream stream(seed, nullptr);
+  for (int step = 0; step < 1500 && run.failure().empty(); ++step) run.Do(RandomCommand(stream));
+  return run.failure();
 }
 
-class StorageBug : public testing::TestWithParam<Case> {
- protected:
-  StorageBug() : before_(SetCheckFailureHandler(Throw)) {
-    internal_planted_bug::active = GetParam().bug;
-  }
-  ~StorageBug() override {
-    internal_planted_bug::active = PlantedBug::kNone;
-    SetCheckFailureHandler(before_);
-  }
+class StorageBug : public testing::TestWithParam<BugCase> {};
 
- private:
-  CheckFailureHandler before_;
-};
+TEST_P(StorageBug, IsFound) { ExpectFound(GetParam(), kSeeds, FailureOf); }
 
-TEST_P(StorageBug, IsFound) {
-  for (uint64_t seed = 0; seed < kSeeds; ++seed) {
-    const std::string failure = FailureOf(seed);
-    if (failure.empty()) continue;
-    std::printf("found with seed %d: %.200s\n", static_cast<int>(seed), failure.c_str());
-    return;
-  }
-  FAIL() << GetParam().name << " was not found with " << kSeeds << " seeds";
-}
-
-#define CASE(name) \
-  Case { BugNamed(#name), #name }
 INSTANTIATE_TEST_SUITE_P(All, StorageBug,
-                         testing::Values(CASE(kTornTailAccepted), CASE(kStaleGroupAccepted),
-                                         CASE(kTailNotRewritten), CASE(kDurableBeforeSync),
-                                         CASE(kSyncErrorForgotten), CASE(kGroupAttestsItself),
-                                         CASE(kSlotReusedAtOnce), CASE(kCleanerFreesEarly),
-                                         CASE(kPromiseNotLive), CASE(kKeptNotLive),
-                                         CASE(kKeptNotRecovered), CASE(kDroppedEntriesStay),
-                                         CASE(kKeptIsTheNext), CASE(kNewestReleased),
-                                         CASE(kHintOfEarlierUse), CASE(kRemovedComesBack)),
-                         [](const auto& one) { return std::string(one.param.name); });
+                         testing::Values(BUG_CASE(kTornTailAccepted), BUG_CASE(kStaleGroupAccepted),
+                                         BUG_CASE(kTailNotRewritten), BUG_CASE(kDurableBeforeSync),
+                                         BUG_CASE(kSyncErrorForgotten),
+                                         BUG_CASE(kGroupAttestsItself), BUG_CASE(kSlotReusedAtOnce),
+                                         BUG_CASE(kCleanerFreesEarly), BUG_CASE(kPromiseNotLive),
+                                         BUG_CASE(kKeptNotLive), BUG_CASE(kKeptNotRecovered),
+                                         BUG_CASE(kDroppedEntriesStay), BUG_CASE(kKeptIsTheNext),
+                                         BUG_CASE(kNewestReleased), BUG_CASE(kHintOfEarlierUse),
+                                         BUG_CASE(kRemovedComesBack)),
+                         NameOfCase);
 
 // The model run has no bit rot; this bug needs it.
 TEST(StorageBugOfRot, AttestedDamageCutIsFound) {
   for (PlantedBug bug : {PlantedBug::kNone, BugNamed("kAttestedDamageCut")}) {
-    internal_planted_bug::active = bug;
+    const ScopedBug planted(bug);
     Machine machine(1);
     ASSERT_TRUE(machine.Open().ok());
     for (uint64_t entry = 1; entry <= 3; ++entry) {
@@ -93,13 +60,12 @@ TEST(StorageBugOfRot, AttestedDamageCutIsFound) {
       EXPECT_LT(machine.store().Load("a")->chosen, EntryId(3));
     }
   }
-  internal_planted_bug::active = PlantedBug::kNone;
 }
 
 // Nor does it lose writes. Once the disk is full, the log goes round in the two slots it has.
 TEST(StorageBugOfLostWrites, FreedSlotNotHeardIsFound) {
   for (PlantedBug bug : {PlantedBug::kNone, BugNamed("kFreedSlotNotHeard")}) {
-    internal_planted_bug::active = bug;
+    const ScopedBug planted(bug);
     bool opened = false;
     for (uint64_t before = 20; before < 40 && !opened; ++before) {
       StoreOptions options;
@@ -119,13 +85,12 @@ TEST(StorageBugOfLostWrites, FreedSlotNotHeardIsFound) {
     }
     EXPECT_EQ(opened, bug != PlantedBug::kNone);
   }
-  internal_planted_bug::active = PlantedBug::kNone;
 }
 
 // Nor do files of other logs get into its folder.
 TEST(StorageBugOfStrangers, ForeignSlotSalvagedIsFound) {
   for (PlantedBug bug : {PlantedBug::kNone, BugNamed("kForeignSlotSalvaged")}) {
-    internal_planted_bug::active = bug;
+    const ScopedBug planted(bug);
     StoreOptions options = SmallOptions();
     options.repair = true;
     Machine own(1, options);
@@ -149,7 +114,6 @@ TEST(StorageBugOfStrangers, ForeignSlotSalvagedIsFound) {
     EXPECT_NE(opened.message().find("(log-000001) and (log-000002)"), std::string::npos) << opened;
     EXPECT_EQ(own.disk().DurableDigest(), before);
   }
-  internal_planted_bug::active = PlantedBug::kNone;
 }
 
 }  // namespace

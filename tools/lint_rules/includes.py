@@ -36,7 +36,9 @@ MAY_INCLUDE = {
     "core/forward": (*_PEERS, "core/replica"),
     "storage": ("core",),
     "net": ("core", "storage"),
-    # The settings use no sockets, so the simulator can read them too.
+    "net/console": (),
+    # The shard host and the settings use no sockets, so the simulator can use them too.
+    "net/node/host": ("core", "storage"),
     "net/node/settings": ("core", "storage"),
     # These parts of the simulator know nothing of PaxosStore.
     "sim/kernel": _KERNEL,
@@ -45,6 +47,7 @@ MAY_INCLUDE = {
     "sim/check": ("core/base",),
     "sim/os": ("core/base",),
     "sim": ("core", "storage"),
+    "sim/store/replica": ("core", "storage", "sim", "net/node/host"),
     "sim/store/guest": ("core", "storage", "sim", "net/node/settings"),
     "sim/campaign": (*_SIM, "sim/os"),
     "sim/store/bugs": (*_SIM, "sim/os", "sim/campaign"),

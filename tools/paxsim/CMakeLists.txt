@@ -3,10 +3,10 @@ add_compile_options(${PAXOSSTORE_BUILT_SOON})
 # `paxsim bugs` hand over to the second, and tools/run builds only that one before its first campaign.
 paxosstore_library(tools_paxsim PLANTED
   SOURCES bugs_command.cc dump_output.cc explore_command.cc failure_files.cc guest_flags.cc history_output.cc planted_sibling.cc
-    progress.cc replay_command.cc run_command.cc scenario_files.cc shrink_command.cc trace_output.cc
+     replay_command.cc run_command.cc scenario_files.cc shrink_command.cc trace_output.cc
     campaign/campaign_command.cc campaign/flags.cc campaign/kept_failures.cc campaign/merge_command.cc campaign/runner.cc
   LINK reports reports_campaign reports_trace scenarios sim_bugs sim_campaign sim_guest sim_history_export sim_history_file sim_shrink
-    tools_command_line nlohmann_json::nlohmann_json absl::flat_hash_map absl::flat_hash_set absl::str_format)
+    tools_command_line net_console nlohmann_json::nlohmann_json absl::flat_hash_map absl::flat_hash_set absl::str_format)
 # These commands have no use for planted bugs. Their libraries are built without, and must not get into a binary that has some.
 paxosstore_library(tools_paxsim_plain
   SOURCES calibrate_command.cc check_command.cc check_registers.cc check_store.cc real_command.cc

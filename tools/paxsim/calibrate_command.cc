@@ -6,13 +6,13 @@
 #include <memory>
 #include <vector>
 
+#include "net/console/progress_line.h"
 #include "sim/calibrate/disk_calibration.h"
 #include "sim/calibrate/link_trial.h"
 #include "sim/calibrate/play_sources.h"
 #include "sim/calibrate/possible_fates.h"
 #include "sim/calibrate/volume.h"
 #include "tools/paxsim/commands.h"
-#include "tools/paxsim/progress.h"
 
 namespace paxosstore::paxsim {
 namespace {
@@ -68,7 +68,7 @@ void Print(const CalibrateFlags& flags, const calibrate::CalibrationResult& sum)
 }
 
 int PlayAll(const CalibrateFlags& flags, const std::string& folder) {
-  Progress progress(flags.plays, std::nullopt);
+  ProgressLine progress;
   calibrate::CalibrationResult sum;
   for (uint64_t seed = flags.seed; seed < flags.seed + flags.plays; ++seed) {
     const calibrate::Play play =
@@ -77,17 +77,19 @@ int PlayAll(const CalibrateFlags& flags, const std::string& folder) {
         play, {.file_system = flags.file_system, .folder = folder, .seed = seed});
     if (!result.ok()) return CannotCalibrate(result.status());
     if (!result->impossible.empty()) {
-      progress.Finish();
+      progress.Clear();
       std::printf("%s, seed %llu: the simulated disk cannot produce the files that were found: %s",
                   flags.file_system.c_str(), static_cast<unsigned long long>(seed),
                   result->impossible.c_str());
       return kFailureFound;
     }
     Add(*result, &sum);
-    progress.CountRun(/*failed=*/false, result->cuts);
-    progress.Tick();
+    if (!progress.IsDue()) continue;
+    const double done =
+        static_cast<double>(seed + 1 - flags.seed) / static_cast<double>(flags.plays);
+    progress.Show(std::to_string(sum.cuts) + " power cuts", done);
   }
-  progress.Finish();
+  progress.Clear();
   Print(flags, sum);
   return kPassed;
 }

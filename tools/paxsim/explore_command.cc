@@ -1,6 +1,4 @@
 // paxsim explore: runs every schedule of a small world.
-#include <unistd.h>
-
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
@@ -9,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "absl/strings/str_format.h"
+#include "net/console/progress_line.h"
 #include "reports/units.h"
 #include "scenarios/schedule_file.h"
 #include "sim/store/explore/explorer.h"
@@ -18,8 +18,6 @@
 namespace paxosstore::paxsim {
 namespace {
 
-using Clock = std::chrono::steady_clock;
-
 struct ExploreFlags {
   sim::SmallWorldLimits world{.alarms = 0, .crashes = 0};
   std::string bug;
@@ -27,29 +25,12 @@ struct ExploreFlags {
   uint64_t states_max = 100'000'000;
 };
 
-// Prints a progress line periodically. On a terminal, each line overwrites the previous one.
-class ExploreProgress {
- public:
-  void Show(const sim::Exploration& so_far) {
-    const auto now = Clock::now();
-    if (now - shown_ < (terminal_ ? std::chrono::seconds(1) : std::chrono::seconds(10))) return;
-    shown_ = now;
-    const auto ms = std::chrono::duration_cast<std::chrono::milliseconds>(now - began_).count();
-    std::fprintf(
-        stderr, "%s%s seen, %u moves deep, %s a minute%s", terminal_ ? "\r\033[K" : "",
-        reports::Count(so_far.states, "state").c_str(), so_far.depth,
-        reports::Count(so_far.states * 60'000 / static_cast<uint64_t>(ms + 1), "state").c_str(),
-        terminal_ ? "" : "\n");
-  }
-  void Finish() const {
-    if (terminal_) std::fprintf(stderr, "\r\033[K");
-  }
-
- private:
-  const bool terminal_ = ::isatty(STDERR_FILENO) != 0;
-  const Clock::time_point began_ = Clock::now();
-  Clock::time_point shown_ = began_;
-};
+std::string ProgressText(const sim::Exploration& so_far, double seconds) {
+  const auto per_minute = static_cast<uint64_t>(static_cast<double>(so_far.states) * 60 / seconds);
+  return absl::StrFormat("%s seen, %d moves deep, %s a minute",
+                         reports::Count(so_far.states, "state"), so_far.depth,
+                         reports::Count(per_minute, "state"));
+}
 
 int Store(const ExploreFlags& flags, sim::Schedule schedule, const Invocation& invocation) {
   schedule = sim::Shorten(std::move(schedule));
@@ -104,12 +85,12 @@ int Execute(const ExploreFlags& flags, const Invocation& invocation) {
     return kBadUsage;
   }
   if (const auto code = SwitchBugOn(flags.bug, "--bug", invocation)) return *code;
-  ExploreProgress progress;
+  ProgressLine progress(std::chrono::seconds(10));
   const sim::Exploration found = sim::Explore(flags.world, [&](const sim::Exploration& so_far) {
-    progress.Show(so_far);
+    if (progress.IsDue()) progress.Show(ProgressText(so_far, progress.elapsed()));
     return so_far.states < flags.states_max;
   });
-  progress.Finish();
+  progress.Clear();
   if (found.failure.has_value()) {
     return Store(flags, {flags.world, flags.bug, found.path, *found.failure}, invocation);
   }

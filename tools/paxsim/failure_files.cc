@@ -1,7 +1,5 @@
 #include "tools/paxsim/failure_files.h"
 
-#include <unistd.h>
-
 #include <algorithm>
 #include <cstdio>
 #include <sstream>
@@ -9,6 +7,7 @@
 #include <vector>
 
 #include "absl/strings/str_format.h"
+#include "net/console/progress_line.h"
 #include "scenarios/failure_file.h"
 #include "sim/os/replace_file.h"
 #include "sim/run/buggify.h"
@@ -69,25 +68,17 @@ bool WriteFailureFile(const sim::FailureCase& failing, bool shrunk, const std::s
 }
 
 sim::ShrinkResult ShrinkShowing(sim::FailureCase failing, uint64_t runs_max) {
-  const bool terminal = ::isatty(STDERR_FILENO) != 0;
+  ProgressLine progress;
   sim::ShrinkOptions options;
   options.runs_max = runs_max;
-  options.progress = [terminal](const std::string& step, uint64_t runs,
-                                const sim::FailureCase& best) {
-    if (terminal) {
-      std::fprintf(stderr, "\r\033[K%llu runs, %zu faults, %zu operations; now: %s",
-                   static_cast<unsigned long long>(runs), best.scenario.events.size(),
-                   best.scenario.workload.script.size(), step.c_str());
-    } else if (runs % 500 == 0) {
-      std::fprintf(stderr, "%llu runs, %zu faults, %zu operations\n",
-                   static_cast<unsigned long long>(runs), best.scenario.events.size(),
-                   best.scenario.workload.script.size());
-    }
+  options.progress = [&](const std::string& step, uint64_t runs, const sim::FailureCase& best) {
+    if (!progress.IsDue()) return true;
+    progress.Show(absl::StrFormat("%d runs, %d faults, %d operations; now: %s", runs,
+                                  best.scenario.events.size(), best.scenario.workload.script.size(),
+                                  step));
     return true;
   };
-  sim::ShrinkResult result = sim::Shrink(std::move(failing), std::move(options));
-  if (terminal) std::fprintf(stderr, "\r\033[K");
-  return result;
+  return sim::Shrink(std::move(failing), std::move(options));
 }
 
 std::optional<int> SwitchBugOn(const std::string& bug, const std::string& source,

@@ -64,7 +64,7 @@ void Heartbeats::Send(NodeId node, bool asks) {
   if (!beat.hears && !asks) told_unheard_.insert(node);
   beat.votes = members_->generations->knows_all;
   beat.has_room = core_->seam.store->HasRoom();
-  beat.echo = members_->time.ClockOf(node);
+  beat.echo = members_->wall_clock.ClockOf(node);
   beat.shown = core_->seam.clock->WallNow();
   beat.first = asks || !members_->health.HasMet(node);
   beat.repair = core_->repair.Say(core_->Now());

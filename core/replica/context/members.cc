@@ -23,7 +23,7 @@ std::vector<std::string> RecordedBeside(const StoredObjects& store, std::string_
 Members::Members(ShardCore* core)
     : generations(core),
       health(core, &groups, &generations),
-      time(core->seam.clock, &groups),
+      wall_clock(core->seam.clock, &groups),
       core_(core) {
   const ShardContext& seam = core->seam;
   Configuration initial_members = seam.placement->InitialMembersOf(seam.shard);
@@ -62,7 +62,7 @@ void Members::BeginGeneration() {
 }
 
 bool Members::Receive(NodeId from, Generation generation, const Heartbeat& beat) {
-  time.Receive(from, beat);
+  wall_clock.Receive(from, beat);
   return health.Receive(from, generation, beat);
 }
 

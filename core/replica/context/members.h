@@ -49,7 +49,7 @@ class Members {
   boost::container::flat_map<NodeId, Generation> spoken_as;
   GenerationTracker generations;
   PeerHealth health;
-  ShardClock time;
+  ShardClock wall_clock;
 
  private:
   ShardCore* core_;

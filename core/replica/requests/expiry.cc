@@ -34,7 +34,7 @@ void Expiry::Start() {
 }
 
 void Expiry::RemoveExpired() {
-  const int64_t now_ms = members_->time.TimeOrNone();
+  const int64_t now_ms = members_->wall_clock.TimeOrNone();
   if (now_ms == model::kNoTime || stopped_ || PLANTED_BUG(kExpiredOnlyIfAsked)) return;
   const auto now_s = static_cast<uint32_t>(std::clamp<int64_t>(now_ms / 1000, 0, UINT32_MAX));
   struct Due {

@@ -74,7 +74,7 @@ ObjectListing::Context ListingOf(ShardCore* core, Members* members) {
 
 Requests::Requests(ShardCore* core, Members* members, Objects* objects, Copier* copier,
                    std::function<void(Object&)> recover)
-    : queue(core, &members->time),
+    : queue(core, &members->wall_clock),
       deadlines(core, &queue),
       expiry(core, members, objects, &queue),
       listing(ListingOf(core, members)),
@@ -98,8 +98,9 @@ Requests::Requests(ShardCore* core, Members* members, Objects* objects, Copier* 
       recover_(std::move(recover)),
       evaluator_(core, objects, &queue),
       long_reads_(core, objects, &queue),
-      reader_(core, &members->time, objects, copier, &queue, &evaluator_, &long_reads_),
-      writer_(core, &members->time, objects, copier, &queue, &evaluator_, &reader_, &fairness) {
+      reader_(core, &members->wall_clock, objects, copier, &queue, &evaluator_, &long_reads_),
+      writer_(core, &members->wall_clock, objects, copier, &queue, &evaluator_, &reader_,
+              &fairness) {
   core->scheduler = this;
 }
 

@@ -41,7 +41,7 @@ class Connection {
 };
 
 std::unique_ptr<Connection> MakeRespConnection(const Address& address);
-// Returns a connection that uses the JSON gateway of an etcd member (etcd_requests.h).
+// Returns a connection to an etcd member (etcd_requests.h).
 std::unique_ptr<Connection> MakeEtcdConnection(const Address& address);
 
 inline std::unique_ptr<Connection> MakeConnection(const Address& address) {

@@ -1,18 +1,16 @@
-#include <boost/beast/http/parser.hpp>
-#include <boost/beast/http/string_body.hpp>
-#include <nlohmann/json.hpp>
 #include <optional>
 #include <utility>
 #include <variant>
 
+#include "net/client/etcd_session.h"
+#include "net/client/tcp_stream.h"
+#include "sim/store/real/connection.h"
 #include "sim/store/real/etcd_requests.h"
-#include "sim/store/real/stream.h"
 
 namespace paxosstore::paxsim::real {
 namespace {
 
-namespace http = boost::beast::http;
-using nlohmann::json;
+using google::protobuf::MessageLite;
 
 class EtcdConnection final : public Connection {
  public:
@@ -22,47 +20,44 @@ class EtcdConnection final : public Connection {
 
  private:
   Answer Do(const model::Command& command);
-  // Returns nullopt if there is no answer or an error. Neither shows whether a write took effect.
-  std::optional<json> Post(const std::string& method, const std::string& body);
+  // Returns false if there is no answer or an error. Neither shows whether a write took effect.
+  bool Call(const char* method, const MessageLite& request, MessageLite* response);
 
   const Address address_;
-  std::unique_ptr<Stream> stream_;  // null: not connected
+  // Both are nullopt while there is no connection.
+  std::optional<net::TcpStream> stream_;
+  std::optional<net::EtcdSession> session_;
 };
 
-std::optional<json> EtcdConnection::Post(const std::string& method, const std::string& body) {
-  stream_->Send("POST /v3/kv/" + method + " HTTP/1.1\r\nHost: etcd\r\nContent-Length: " +
-                std::to_string(body.size()) + "\r\n\r\n" + body);
-  http::response_parser<http::string_body> parser;
-  parser.eager(true);
-  std::string input;
-  while (!parser.is_done()) {
-    if (!stream_->Receive(&input)) return std::nullopt;
-    boost::system::error_code error;
-    input.erase(0, parser.put(boost::asio::buffer(input), error));
-    if (error && error != http::error::need_more) return std::nullopt;
+bool EtcdConnection::Call(const char* method, const MessageLite& request, MessageLite* response) {
+  std::optional<bool> answered;
+  session_->Call(method, request, [&](absl::StatusOr<std::string> result) {
+    answered = result.ok() && response->ParseFromString(*result);
+  });
+  while (!answered.has_value()) {
+    std::string out, in;
+    session_->Drain(out);
+    if (!stream_->Send(out) || !stream_->Receive(&in) || !session_->Take(in).ok()) return false;
   }
-  if (parser.get().result() != http::status::ok) return std::nullopt;
-  json answer = json::parse(parser.get().body(), nullptr, false);
-  if (!answer.is_object()) return std::nullopt;
-  return answer;
+  return *answered;
 }
 
 Answer EtcdConnection::Do(const model::Command& command) {
   for (;;) {
     std::optional<EtcdKey> key;
     if (ReadsFirst(command)) {
-      const std::optional<json> found = Post("range", RangeRequest(command));
+      etcd::RangeResponse found;
       // A write is certainly not done before its transaction is sent.
-      if (!found.has_value()) {
+      if (!Call("Range", RangeRequest(command), &found)) {
         return {command.MayWrite() ? Answer::Kind::kNotSent : Answer::Kind::kLost};
       }
-      key = KeyIn(*found);
+      key = KeyIn(found);
     }
     EtcdStep step = StepOf(command, key);
-    if (step.transaction.empty()) return {Answer::Kind::kReply, std::move(step.reply)};
-    const std::optional<json> written = Post("txn", step.transaction);
-    if (!written.has_value()) return {Answer::Kind::kLost};
-    if (written->value("succeeded", false)) return {Answer::Kind::kReply, std::move(step.reply)};
+    if (!step.transaction.has_value()) return {Answer::Kind::kReply, std::move(step.reply)};
+    etcd::TxnResponse written;
+    if (!Call("Txn", *step.transaction, &written)) return {Answer::Kind::kLost};
+    if (written.succeeded()) return {Answer::Kind::kReply, std::move(step.reply)};
   }
 }
 
@@ -71,11 +66,17 @@ Answer EtcdConnection::Ask(const std::vector<std::string>& argv, Duration timeou
   if (const auto* error = std::get_if<model::Reply>(&parsed)) {
     return {Answer::Kind::kReply, *error};
   }
-  if (stream_ == nullptr) stream_ = Stream::Open(address_, timeout);
-  if (stream_ == nullptr) return {};
-  stream_->SetTimeout(timeout);
+  if (!stream_.has_value() || !stream_->ok()) {
+    stream_.emplace(address_.host, address_.port, timeout);
+    session_.emplace();
+  }
+  if (!stream_->ok()) return {};
+  stream_->ExpireAfter(timeout);
   Answer answer = Do(std::get<model::Command>(parsed));
-  if (answer.kind != Answer::Kind::kReply) stream_.reset();
+  if (answer.kind != Answer::Kind::kReply) {
+    stream_.reset();
+    session_.reset();
+  }
   return answer;
 }
 

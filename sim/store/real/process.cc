@@ -80,8 +80,13 @@ std::optional<std::string> Process::HowItEnded() {
   int status = 0;
   if (!status_.has_value() && ::waitpid(pid_, &status, WNOHANG) == pid_) status_ = status;
   if (!status_.has_value()) return std::nullopt;
-  if (WIFEXITED(*status_)) return "exit code " + std::to_string(WEXITSTATUS(*status_));
+  if (const std::optional<int> code = exit_code()) return "exit code " + std::to_string(*code);
   return std::string(::strsignal(WTERMSIG(*status_)));
+}
+
+std::optional<int> Process::exit_code() const {
+  if (!status_.has_value() || !WIFEXITED(*status_)) return std::nullopt;
+  return WEXITSTATUS(*status_);
 }
 
 }  // namespace paxosstore::paxsim::real

@@ -1,4 +1,4 @@
-// Starts, signals and monitors a child process. The child never outlives paxsim.
+// Starts, signals and monitors a child process. The child never outlives its parent.
 #ifndef PAXOSSTORE_SIM_STORE_REAL_PROCESS_H_
 #define PAXOSSTORE_SIM_STORE_REAL_PROCESS_H_
 
@@ -34,6 +34,8 @@ class Process {
   void Kill();
   // Returns the exit status as text, such as "exit code 1", or nullopt while the process runs.
   std::optional<std::string> HowItEnded();
+  // Returns the exit code if HowItEnded has seen the process exit, and no signal has killed it.
+  std::optional<int> exit_code() const;
   pid_t pid() const { return pid_; }
 
  private:

@@ -1,11 +1,10 @@
 #include <map>
+#include <optional>
 #include <string>
-#include <string_view>
 #include <utility>
 
-#include "net/resp/reply_parser.h"
-#include "net/resp/request_writer.h"
-#include "sim/store/real/stream.h"
+#include "net/client/resp_client.h"
+#include "sim/store/real/connection.h"
 
 namespace paxosstore::paxsim::real {
 namespace {
@@ -31,46 +30,28 @@ class RespConnection final : public Connection {
   Answer Ask(const std::vector<std::string>& argv, Duration timeout) override;
 
  private:
-  bool Receive(model::Reply* reply);
-
   const Address address_;
-  std::unique_ptr<Stream> stream_;  // null: not connected
-  net::ReplyParser parser_;
-  std::string input_;
+  std::optional<net::RespClient> client_;  // nullopt: not connected
 };
 
-bool RespConnection::Receive(model::Reply* reply) {
-  for (;;) {
-    std::string_view rest = input_;
-    const net::ParseStatus status = parser_.Next(rest, *reply);
-    input_.erase(0, input_.size() - rest.size());
-    if (status == net::ParseStatus::kDone) return true;
-    if (status == net::ParseStatus::kError || !stream_->Receive(&input_)) return false;
-  }
-}
-
 Answer RespConnection::Ask(const std::vector<std::string>& argv, Duration timeout) {
-  std::string request;
-  // RESP3 distinguishes maps from arrays. A server without RESP3 rejects HELLO and continues with
-  // RESP2.
-  const bool greets = stream_ == nullptr;
-  if (greets) {
-    stream_ = Stream::Open(address_, timeout);
-    if (stream_ == nullptr) return {};
-    parser_ = {};
-    input_.clear();
-    net::AppendRequest(std::vector<std::string>{"HELLO", "3"}, request);
+  std::vector<net::RespClient::Words> requests;
+  if (!client_.has_value() || !client_->ok()) {
+    client_.emplace(address_.host, address_.port, timeout, net::RespClient::Version::kResp3);
+    if (!client_->ok()) return {};
+    // RESP3 distinguishes maps from arrays. A server without RESP3 rejects HELLO and continues with
+    // RESP2.
+    requests.push_back({"HELLO", "3"});
   }
-  net::AppendRequest(argv, request);
-  stream_->SetTimeout(timeout);
-  stream_->Send(request);
-  Answer answer{Answer::Kind::kReply};
-  if ((!greets || Receive(&answer.reply)) && Receive(&answer.reply)) {
-    if (argv.front() == "hgetall") SortMap(&answer.reply);
-    return answer;
+  requests.push_back(argv);
+  client_->set_timeout(timeout);
+  std::optional<std::vector<model::Reply>> replies = client_->Exchange(requests);
+  if (!replies.has_value()) {
+    client_.reset();
+    return {Answer::Kind::kLost};
   }
-  stream_.reset();
-  return {Answer::Kind::kLost};
+  if (argv.front() == "hgetall") SortMap(&replies->back());
+  return {Answer::Kind::kReply, std::move(replies->back())};
 }
 
 }  // namespace

@@ -8,13 +8,13 @@
 #include <utility>
 
 #include "core/base/status_macros.h"
+#include "net/console/progress_line.h"
 #include "sim/run/run.h"
 #include "sim/store/oracles/convergence.h"
 #include "sim/store/real/final_reads.h"
 #include "sim/store/real/interruption.h"
 #include "sim/store/real/load.h"
 #include "sim/store/real/preparation.h"
-#include "sim/store/real/run_progress.h"
 #include "sim/store/real/verdict.h"
 #include "sim/store/world/operator.h"
 
@@ -31,7 +31,6 @@ class Run {
   Run(const sim::Scenario& scenario, uint64_t seed, Testbed* room)
       : scenario_(scenario),
         testbed_(room),
-        progress_(scenario.fault_time + scenario.grace + scenario.calm_time),
         load_(scenario, seed, room->Addresses(room->cluster().nodes())),
         judge_([this] { return sim::Moment{load_.now()}; }) {}
 
@@ -41,6 +40,7 @@ class Run {
   RealReport Finish(uint64_t seed, uint64_t budget);
 
  private:
+  void ShowPhase(const std::string& phase);
   void PassUntil(Instant end, const char* what);
   void WaitForChanges();
   void WaitUntilAllServe();
@@ -51,16 +51,23 @@ class Run {
 
   const sim::Scenario& scenario_;
   Testbed* const testbed_;
-  RunProgress progress_;
+  ProgressLine progress_;
+  std::string phase_;  // the phase that was shown last
   Load load_;
   sim::Judge judge_;
   RealReport report_;
 };
 
+void Run::ShowPhase(const std::string& phase) {
+  if (std::exchange(phase_, phase) == phase && !progress_.IsDue()) return;
+  const Duration whole = scenario_.fault_time + scenario_.grace + scenario_.calm_time;
+  progress_.Show(phase, static_cast<double>(load_.now().ns) / static_cast<double>(whole.ns + 1));
+}
+
 void Run::PassUntil(Instant end, const char* what) {
   while (load_.now() < end && !Interrupted()) {
     testbed_->Step(load_.now());
-    progress_.Show(what, load_.now());
+    ShowPhase(what);
     std::this_thread::sleep_for(kStep);
   }
 }
@@ -125,7 +132,7 @@ void Run::ReadBack() {
   const Instant deadline = load_.now() + std::max(scenario_.convergence_max, kServeMax);
   for (uint32_t object = 0; object < load_.history().whole().objects(); ++object) {
     if (load_.history().whole().of(object).empty() || Interrupted()) continue;
-    progress_.Show("reading everything back from each node", load_.now());
+    ShowPhase("reading everything back from each node");
     testbed_->Step(load_.now());
     const std::optional<FinalReads::Difference> difference = reads.FindDifference(object, deadline);
     if (!difference.has_value()) continue;
@@ -156,7 +163,7 @@ RealReport Run::Finish(uint64_t seed, uint64_t budget) {
   AddWallTimes(testbed_->injector().done(), began / std::chrono::milliseconds(1), &*run.history);
   run.history->scenario = scenario_.name;
   run.history->seed = seed;
-  progress_.Show("checking the history", run.ended_at);
+  ShowPhase("checking the history");
   report_.undecided = CheckHistory(*run.history, budget, &judge_);
   run.failure = judge_.failure();
   if (run.failure.has_value() && MayFail(scenario_, run.failure->oracle)) {

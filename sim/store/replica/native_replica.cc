@@ -3,90 +3,59 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/status_macros.h"
 #include "core/paxoslog/default_object.h"
 #include "sim/store/shadow/store_shadow.h"
-#include "storage/log/store_files.h"
 
 namespace paxosstore::sim {
 
 StorageEngine& NativeReplica::engine() const {
-  return checked_ != nullptr ? *checked_->engine : *stores_.engine;
+  return checked_ != nullptr ? *checked_->engine : *host_.stores().engine;
 }
 
 void NativeReplica::Start(const ReplicaOptions& options) {
   options_ = options;
-  const auto all_nodes = [this] {
+  ShardHost::Hooks hooks;
+  hooks.on_opening = [this] { return ShardHost::StorageOptions{options_.store, options_.engines}; };
+  hooks.on_opened = [this](ShardContext* context) { return OnOpened(context); };
+  hooks.on_started = [this] { BeginToServe(); };
+  hooks.on_closing = [this] {
+    events_->OnClosed();
+    if (seam_.shadow != nullptr) seam_.shadow->OnDeleted();
+    checked_ = nullptr;
+  };
+  hooks.on_failure = [this](absl::Status why, bool refused) { events_->OnStopped(why, refused); };
+  hooks.on_members = [](const Configuration&) {};
+  hooks.audience = [this] {
     std::vector<NodeId> nodes;
     for (const auto& [node, zone] : seam_.zones) nodes.push_back(node);
     return nodes;
   };
-  router_.emplace(
-      Route{seam_.self, seam_.shard, seam_.placement, seam_.zones},
-      Router::Context{seam_.clock, seam_.executor, seam_.network, seam_.random, seam_.disk},
-      options.shard,
-      ReplicaLifecycle::Hooks{[this] { Open(); }, [this] { Close(); }, [](const Configuration&) {},
-                              all_nodes, storage::IsStoreFile});
-  router_->lifecycle().Start();
-  options_.store.memory_lost = false;  // A store that is opened later is a new one.
-  if (!router_->lifecycle().opening()) BeginToServe();
-}
-
-void NativeReplica::Open() {
-  absl::StatusOr<storage::Stores> stores =
-      storage::OpenStores(seam_.disk, seam_.executor, options_.store, options_.engines, MakeHooks(),
-                          [this](const absl::Status& status) { OnOpened(status); });
-  if (!stores.ok()) return events_->OnStopped(stores.status(), true);
-  stores_ = *std::move(stores);
-}
-
-EngineHooks NativeReplica::MakeHooks() {
-  EngineHooks hooks;
-  hooks.on_durable = [this](std::string_view object, EntryId entry) {
+  hooks.on_engine_durable = [this](std::string_view object, EntryId entry) {
     if (seam_.shadow != nullptr) seam_.shadow->OnEngineDurable(object, entry);
     // The engine may still report an earlier state of an object that has just been dropped.
-    if (stores_.engine->Applied(object) != EntryId()) events_->OnEngineTold(object, entry);
-    if (shard_ != nullptr) shard_->OnEngineDurable(object, entry);
+    if (host_.stores().engine->Applied(object) != EntryId()) events_->OnEngineTold(object, entry);
   };
-  hooks.on_failure = [this](absl::Status status) {
-    if (shard_ != nullptr) return shard_->OnEngineFailure(std::move(status));
-    events_->OnStopped(status, true);
-  };
-  return hooks;
+  host_.Init(Route{seam_.self, seam_.shard, seam_.placement, seam_.zones},
+             {seam_.clock, seam_.executor, seam_.network, seam_.random, seam_.disk},
+             &options_.shard, std::move(hooks));
+  host_.lifecycle().Start();
+  options_.store.memory_lost = false;  // A store that is opened later is a new one.
+  if (!host_.lifecycle().opening()) BeginToServe();
 }
 
-void NativeReplica::OnOpened(const absl::Status& status) {
-  if (!status.ok()) return events_->OnStopped(status, false);
-  const absl::Status opened = events_->OnOpened();
-  if (!opened.ok()) return events_->OnStopped(opened, true);
-  if (seam_.shadow != nullptr) {
-    checked_ = seam_.shadow->Wrap(stores_.entries.get(), stores_.engine.get(), seam_.executor);
-  }
-  ShardContext context{
-      .self = seam_.self,
-      .shard = seam_.shard,
-      .placement = seam_.placement,
-      .clock = seam_.clock,
-      .executor = seam_.executor,
-      .network = router_->network_of_replica(),
-      .random = seam_.random,
-      .store = checked_ != nullptr ? checked_->entries.get() : stores_.entries.get(),
-      .engine = &engine(),
-      .observer = events_,
-      .on_failure = [this](const absl::Status& why) { events_->OnStopped(why, false); },
-      .on_members = [this](const Configuration& now) { events_->OnMembers(now); }};
-  shard_ =
-      std::make_unique<Shard>(router_->lifecycle().Complete(std::move(context)), options_.shard);
-  router_->lifecycle().Attach(shard_.get());
-  BeginToServe();
-}
-
-void NativeReplica::Close() {
-  events_->OnClosed();
-  if (seam_.shadow != nullptr) seam_.shadow->OnDeleted();
-  shard_.reset();
-  checked_.reset();
-  stores_.engine.reset();
-  stores_.entries.reset();
+absl::Status NativeReplica::OnOpened(ShardContext* context) {
+  RETURN_IF_ERROR(events_->OnOpened());
+  context->observer = events_;
+  context->on_members = [this](const Configuration& now) { events_->OnMembers(now); };
+  if (seam_.shadow == nullptr) return absl::OkStatus();
+  std::unique_ptr<CheckedStores> checked =
+      seam_.shadow->Wrap(context->store, context->engine, seam_.executor);
+  context->store = checked->entries.get();
+  context->engine = checked->engine.get();
+  checked_ = checked.get();
+  host_.OwnWrappers(std::move(checked));
+  return absl::OkStatus();
 }
 
 void NativeReplica::BeginToServe() {
@@ -94,29 +63,29 @@ void NativeReplica::BeginToServe() {
 }
 
 void NativeReplica::Submit(Request request, ResultFn done) {
-  router_->Submit(std::move(request), std::move(done));
+  host_.router().Submit(std::move(request), std::move(done));
 }
 
 ShardStats NativeReplica::stats() const {
-  return shard_ == nullptr ? ShardStats() : shard_->stats();
+  return shard() == nullptr ? ShardStats() : shard()->stats();
 }
 
 Replica::Standing NativeReplica::standing() const {
-  Membership seen = router_->lifecycle().membership();
+  Membership seen = host_.lifecycle().membership();
   return {std::move(seen.configuration), std::move(seen.taken_over),
-          shard_ != nullptr && shard_->membership().configuration.changed()};
+          shard() != nullptr && shard()->membership().configuration.changed()};
 }
 
 absl::StatusOr<LogState> NativeReplica::Load(const std::string& object) const {
-  return LoadOrInherit(*stores_.entries, object);
+  return LoadOrInherit(*host_.stores().entries, object);
 }
 
 EntryId NativeReplica::Applied(const std::string& object) const {
-  return stores_.engine->Applied(object);
+  return host_.stores().engine->Applied(object);
 }
 
 bool NativeReplica::MayBeMadeAnew(const std::string& object, EntryId after) const {
-  const EntryStore& entries = *stores_.entries;
+  const EntryStore& entries = *host_.stores().entries;
   for (const EntryId entry : entries.HeldEntries(object)) {
     if (entry <= after) continue;
     const absl::StatusOr<ValuePtr> value = entries.LoadEntry(object, entry);

@@ -8,14 +8,13 @@
 #include <string>
 
 #include "core/cluster/placement.h"
-#include "core/forward/router.h"
 #include "core/runtime/clock.h"
 #include "core/runtime/disk.h"
 #include "core/runtime/executor.h"
 #include "core/runtime/network.h"
 #include "core/runtime/random.h"
+#include "net/node/host/shard_host.h"
 #include "sim/store/replica/replica.h"
-#include "storage/stores.h"
 
 namespace paxosstore::sim {
 
@@ -55,44 +54,39 @@ class NativeReplica final : public Replica {
 
   void Start(const ReplicaOptions& options) override;
   bool serves() const override { return serves_; }
-  bool holds() const override { return shard_ != nullptr; }
+  bool holds() const override { return shard() != nullptr; }
   void Submit(Request request, ResultFn done) override;
   ShardStats stats() const override;
-  absl::StatusOr<uint64_t> Prepare() override { return router_->lifecycle().Prepare(); }
-  bool DrainSlots(const SlotSet& slots) override { return router_->DrainSlots(slots); }
+  absl::StatusOr<uint64_t> Prepare() override { return host_.lifecycle().Prepare(); }
+  bool DrainSlots(const SlotSet& slots) override { return host_.router().DrainSlots(slots); }
   absl::Status ChangeMembers(ConfigurationId seen, const MemberChange& change) override {
-    return router_->lifecycle().ChangeMembers(seen, change);
+    return host_.lifecycle().ChangeMembers(seen, change);
   }
   Standing standing() const override;
-  Generations generations() const override { return stores_.entries->generations(); }
+  Generations generations() const override { return host_.stores().entries->generations(); }
   absl::StatusOr<LogState> Load(const std::string& object) const override;
   EntryId Applied(const std::string& object) const override;
   bool MayBeMadeAnew(const std::string& object, EntryId after) const override;
-  LogState Inspect(const std::string& object) const override { return shard_->Inspect(object); }
+  LogState Inspect(const std::string& object) const override { return shard()->Inspect(object); }
   Shard::Elements InspectElements(const std::string& object) const override {
-    return shard_->InspectElements(object);
+    return shard()->InspectElements(object);
   }
 
-  Router& router() { return *router_; }
-  Shard* shard() const { return shard_.get(); }
-  const EntryStore& entries() const { return *stores_.entries; }
+  Router& router() { return host_.router(); }
+  Shard* shard() const { return host_.shard(); }
+  const EntryStore& entries() const { return *host_.stores().entries; }
   StorageEngine& engine() const;
 
  private:
-  void Open();
-  EngineHooks MakeHooks();
-  void OnOpened(const absl::Status& status);
-  void Close();
+  absl::Status OnOpened(ShardContext* context);
   void BeginToServe();
 
   const ReplicaSeam seam_;
   ReplicaEvents* const events_;
   ReplicaOptions options_;
   bool serves_ = false;
-  std::optional<Router> router_;
-  storage::Stores stores_;
-  std::shared_ptr<CheckedStores> checked_;  // Null if there is no shadow.
-  std::unique_ptr<Shard> shard_;            // Destroyed first, because it uses the stores.
+  const CheckedStores* checked_ = nullptr;  // Owned by host_. Null if there is no shadow.
+  ShardHost host_;
 };
 
 }  // namespace paxosstore::sim

@@ -2,7 +2,6 @@
 // its seeds; with none planted, the legal but rare choices (BUGGIFY) must fail none.
 #include <gtest/gtest.h>
 
-#include <stdexcept>
 #include <string>
 
 #include "core/base/buggify.h"
@@ -11,6 +10,7 @@
 #include "tests/conformance/engine/engine_run.h"
 #include "tests/storage/lsm/lsm_fixture.h"
 #include "tests/storage/lsm/rot.h"
+#include "tests/storage/planted_bug_harness.h"
 
 namespace paxosstore {
 namespace {
@@ -21,85 +21,28 @@ using storage::lsm::Family;
 constexpr uint64_t kSeeds = 150;
 constexpr int kCommands = 400;
 
-[[noreturn]] void Throw(const std::string& message) { throw std::runtime_error(message); }
-
-// Half of the points are active in a run; each of those fires at one visit in eight.
-class RandomChoices final : public BuggifySource {
- public:
-  explicit RandomChoices(uint64_t seed)
-      : active_(sim::SubSeed(seed, "active")), stream_(sim::SubSeed(seed, "buggify"), nullptr) {
-    internal_buggify::source = this;
-  }
-  ~RandomChoices() { internal_buggify::source = nullptr; }
-  bool Fires(BuggifyPoint point) override {
-    if ((active_ >> (static_cast<uint64_t>(point) % 64) & 1) == 0) return false;
-    const bool fires = stream_.Below(8) == 0;
-    if (fires) ++counts[static_cast<size_t>(point)];
-    return fires;
-  }
-  static BuggifyCounts counts;
-
- private:
-  const uint64_t active_;
-  sim::RandomStream stream_;
-};
-BuggifyCounts RandomChoices::counts{};
-
 std::string FailureOf(uint64_t seed) {
   const RandomChoices choices(seed);
-  try {
-    return RunEngine(LsmFixture(), seed, kCommands);
-  } catch (const std::runtime_error& failed_check) {
-    return failed_check.what();
-  }
+  return RunEngine(LsmFixture(), seed, kCommands);
 }
 
-struct Case {
-  PlantedBug bug;
-  const char* name;
-};
+class LsmBug : public testing::TestWithParam<BugCase> {};
 
-class LsmBug : public testing::TestWithParam<Case> {
- protected:
-  LsmBug() : before_(SetCheckFailureHandler(Throw)) {
-    internal_planted_bug::active = GetParam().bug;
-  }
-  ~LsmBug() override {
-    internal_planted_bug::active = PlantedBug::kNone;
-    SetCheckFailureHandler(before_);
-  }
+TEST_P(LsmBug, IsFound) { ExpectFound(GetParam(), kSeeds, FailureOf); }
 
- private:
-  CheckFailureHandler before_;
-};
-
-TEST_P(LsmBug, IsFound) {
-  for (uint64_t seed = 0; seed < kSeeds; ++seed) {
-    const std::string failure = FailureOf(seed);
-    if (failure.empty()) continue;
-    std::printf("found with seed %d: %.200s\n", static_cast<int>(seed), failure.c_str());
-    return;
-  }
-  FAIL() << GetParam().name << " was not found with " << kSeeds << " seeds";
-}
-
-#define CASE(name) \
-  Case { BugNamed(#name), #name }
-INSTANTIATE_TEST_SUITE_P(All, LsmBug,
-                         testing::Values(CASE(kLsmFilterLosesKey), CASE(kLsmTombstoneDroppedEarly),
-                                         CASE(kLsmUndurableClearPurges),
-                                         CASE(kLsmInputsRemovedEarly), CASE(kLsmManifestNotSynced),
-                                         CASE(kLsmNamesNotSynced), CASE(kLsmFilesRemovedUnderViews),
-                                         CASE(kLsmBarrierIgnored), CASE(kLsmRangeTakenBackEarly),
-                                         CASE(kLsmChangesForgotten)),
-                         [](const auto& one) { return std::string(one.param.name); });
+INSTANTIATE_TEST_SUITE_P(
+    All, LsmBug,
+    testing::Values(BUG_CASE(kLsmFilterLosesKey), BUG_CASE(kLsmTombstoneDroppedEarly),
+                    BUG_CASE(kLsmUndurableClearPurges), BUG_CASE(kLsmInputsRemovedEarly),
+                    BUG_CASE(kLsmManifestNotSynced), BUG_CASE(kLsmNamesNotSynced),
+                    BUG_CASE(kLsmFilesRemovedUnderViews), BUG_CASE(kLsmBarrierIgnored),
+                    BUG_CASE(kLsmRangeTakenBackEarly), BUG_CASE(kLsmChangesForgotten)),
+    NameOfCase);
 
 TEST(LsmWithoutBug, RareChoicesBreakNothing) {
-  for (uint64_t seed = 0; seed < 40; ++seed) ASSERT_EQ(FailureOf(seed), "") << "seed " << seed;
-  for (const BuggifyPoint point : {BuggifyPoint::kLsmTinyMemtable, BuggifyPoint::kLsmTinyBlock,
-                                   BuggifyPoint::kLsmCompactAtOnce, BuggifyPoint::kLsmTinyStep}) {
-    EXPECT_GT(RandomChoices::counts[static_cast<size_t>(point)], 0u);
-  }
+  ExpectRareChoicesBreakNothing(FailureOf,
+                                {BuggifyPoint::kLsmTinyMemtable, BuggifyPoint::kLsmTinyBlock,
+                                 BuggifyPoint::kLsmCompactAtOnce, BuggifyPoint::kLsmTinyStep});
 }
 
 // --- Bugs that need a moment which the engine suite seldom meets ---
@@ -125,14 +68,13 @@ bool ForgetsWhatItToldOf(uint64_t events, uint64_t seed) {
 
 TEST(LsmBugOfCache, FoundTakenForDurableIsFound) {
   for (const PlantedBug bug : {PlantedBug::kNone, BugNamed("kLsmFoundTakenForDurable")}) {
-    internal_planted_bug::active = bug;
+    const ScopedBug planted(bug);
     uint64_t forgotten = 0;
     for (uint64_t run = 0; run < 1000; ++run) {
       forgotten += ForgetsWhatItToldOf(run % 50, run / 50) ? 1 : 0;
     }
     EXPECT_EQ(forgotten > 0, bug != PlantedBug::kNone);
   }
-  internal_planted_bug::active = PlantedBug::kNone;
 }
 
 // --- Bugs that need bit rot, which it has not ---
@@ -149,14 +91,9 @@ void WriteDurably(EngineMachine& machine, const std::string& object, uint64_t en
   ASSERT_TRUE(machine.Settle());
 }
 
-class LsmBugOfRot : public testing::Test {
- protected:
-  ~LsmBugOfRot() override { internal_planted_bug::active = PlantedBug::kNone; }
-};
-
-TEST_F(LsmBugOfRot, BlockNotComparedIsFound) {
+TEST(LsmBugOfRot, BlockNotComparedIsFound) {
   for (const PlantedBug bug : {PlantedBug::kNone, BugNamed("kLsmBlockNotCompared")}) {
-    internal_planted_bug::active = bug;
+    const ScopedBug planted(bug);
     EngineMachine machine(LsmFixture(MergingPairs), 1);
     ASSERT_TRUE(machine.Open().ok());
     WriteDurably(machine, "object", 1);
@@ -170,9 +107,9 @@ TEST_F(LsmBugOfRot, BlockNotComparedIsFound) {
 }
 
 // 1. A merge leaves out what was damaged of an object. 2. The power fails.
-TEST_F(LsmBugOfRot, DamageForgottenIsFound) {
+TEST(LsmBugOfRot, DamageForgottenIsFound) {
   for (const PlantedBug bug : {PlantedBug::kNone, BugNamed("kLsmDamageForgotten")}) {
-    internal_planted_bug::active = bug;
+    const ScopedBug planted(bug);
     EngineMachine machine(LsmFixture(MergingPairs), 1);
     ASSERT_TRUE(machine.Open().ok());
     WriteDurably(machine, "object", 1);
@@ -188,9 +125,9 @@ TEST_F(LsmBugOfRot, DamageForgottenIsFound) {
 
 // 1. An object is in a table of level 1. 2. It is dropped; that is durable, in level 0, and memory
 // forgets the object. 3. The record of it rots. 4. Both tables are merged.
-TEST_F(LsmBugOfRot, LostDeletionRevivesIsFound) {
+TEST(LsmBugOfRot, LostDeletionRevivesIsFound) {
   for (const PlantedBug bug : {PlantedBug::kNone, BugNamed("kLsmLostDeletionRevives")}) {
-    internal_planted_bug::active = bug;
+    const ScopedBug planted(bug);
     EngineMachine machine(LsmFixture(MergingPairs), 1);
     ASSERT_TRUE(machine.Open().ok());
     WriteDurably(machine, "object", 5);

@@ -31,7 +31,7 @@ class Dialect {
 // All connections share `values`, which must outlive them.
 std::unique_ptr<Dialect> MakeRespDialect(Values& values);
 // etcd's own protocol, gRPC over HTTP/2 without TLS; a pipeline is concurrent streams of one
-// connection. Null if this program was built without libnghttp2.
+// connection.
 std::unique_ptr<Dialect> MakeEtcdDialect(Values& values);
 
 }  // namespace paxosstore::bench

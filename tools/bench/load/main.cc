@@ -2,7 +2,6 @@
 #include <cstdio>
 #include <string>
 
-#include "tools/bench/load/dialect.h"
 #include "tools/bench/load/driver.h"
 #include "tools/bench/load/options.h"
 #include "tools/bench/load/report.h"
@@ -12,14 +11,6 @@ int main(int argc, char** argv) {
   int exit_code = 0;
   const auto options = ParseOptions(argc, argv, exit_code);
   if (!options) return exit_code;
-  Values probe(1);
-  if (options->protocol == Protocol::kEtcd && MakeEtcdDialect(probe) == nullptr) {
-    std::fputs(
-        "paxosstore-load: built without libnghttp2; install libnghttp2-dev and configure "
-        "again\n",
-        stderr);
-    return 1;
-  }
   Driver driver(*options);
   const absl::Status status = driver.Run();
   if (!status.ok()) {

@@ -1,24 +1,16 @@
-// The subset of RESP2 that is needed for GET, SET and INCR.
-#include <charconv>
+// GET, SET and INCR in RESP.
+#include <array>
 #include <deque>
+#include <span>
 
-#include "absl/status/statusor.h"
+#include "net/resp/reply_parser.h"
+#include "net/resp/request_writer.h"
 #include "tools/bench/load/dialect.h"
 
 namespace paxosstore::bench {
 namespace {
 
-constexpr int64_t kBulkMax = int64_t{512} << 20;
-
-void AppendBulk(std::string_view bytes, std::string& out) {
-  char digits[24];
-  const auto end = std::to_chars(digits, digits + sizeof(digits), bytes.size()).ptr;
-  out += '$';
-  out.append(digits, end);
-  out += "\r\n";
-  out += bytes;
-  out += "\r\n";
-}
+using model::Reply;
 
 class RespDialect final : public Dialect {
  public:
@@ -27,82 +19,55 @@ class RespDialect final : public Dialect {
   void Open(std::string&) override {}
 
   void Ask(Request request, std::string& out) override {
-    switch (request.op) {
-      case Op::kGet:
-        out += "*2\r\n$3\r\nGET\r\n";
-        break;
-      case Op::kSet:
-        out += "*3\r\n$3\r\nSET\r\n";
-        break;
-      case Op::kIncr:
-        out += "*2\r\n$4\r\nINCR\r\n";
-        break;
-    }
-    key_.clear();
-    AppendKey(request, key_);
-    AppendBulk(key_, out);
-    if (request.op == Op::kSet) AppendBulk(values_.Next(), out);
+    const bool sets = request.op == Op::kSet;
+    words_[0] = sets ? "SET" : request.op == Op::kGet ? "GET" : "INCR";
+    words_[1].clear();
+    AppendKey(request, words_[1]);
+    if (sets) words_[2] = values_.Next();
+    net::AppendRequest(std::span(words_).first(sets ? 3 : 2), out);
     asked_.push_back(request.op);
   }
 
   absl::Status Take(std::string_view bytes, std::string&, Sink sink) override {
-    if (!partial_.empty()) {
-      partial_ += bytes;
-      bytes = partial_;
+    if (!partial_.empty()) bytes = partial_ += bytes;
+    Reply reply;
+    net::ParseStatus status;
+    while ((status = parser_.Next(bytes, reply)) == net::ParseStatus::kDone) {
+      if (asked_.empty()) return absl::DataLossError("an answer that nobody asked for");
+      const Op op = asked_.front();
+      asked_.pop_front();
+      Judge(op, reply, sink);
     }
-    size_t used = 0;
-    while (used < bytes.size()) {
-      const absl::StatusOr<size_t> one = TakeOne(bytes.substr(used), sink);
-      if (!one.ok()) return one.status();
-      if (*one == 0) break;
-      used += *one;
-    }
+    if (status == net::ParseStatus::kError) return absl::DataLossError(parser_.error());
     // A long answer must not be copied again with each of its pieces.
-    partial_.empty() ? partial_.assign(bytes.substr(used)) : partial_.erase(0, used);
+    partial_.empty() ? partial_.assign(bytes) : partial_.erase(0, partial_.size() - bytes.size());
     return absl::OkStatus();
   }
 
  private:
-  // Length of the answer at the front of `bytes`, 0 if it is not complete yet.
-  absl::StatusOr<size_t> TakeOne(std::string_view bytes, Sink sink) {
-    const size_t eol = bytes.find("\r\n");
-    if (eol == std::string_view::npos) return 0;
-    if (asked_.empty()) return absl::DataLossError("an answer that nobody asked for");
-    const std::string_view line = bytes.substr(1, eol - 1);
-    size_t length = eol + 2;
-    int64_t bulk = -1;
-    if (bytes[0] == '$') {
-      const auto [end, error] = std::from_chars(line.data(), line.data() + line.size(), bulk);
-      if (error != std::errc() || end != line.data() + line.size() || bulk > kBulkMax) {
-        return absl::DataLossError("not a RESP length");
-      }
-      if (bulk >= 0) length += static_cast<size_t>(bulk) + 2;
-      if (bytes.size() < length) return 0;
-    }
-    const Op op = asked_.front();
-    asked_.pop_front();
-    Judge(op, bytes[0], line, bulk, sink);
-    return length;
-  }
-
-  void Judge(Op op, char kind, std::string_view line, int64_t bulk, Sink sink) const {
-    if (kind == '-') {
-      sink(Outcome::kError, line);
-    } else if (op == Op::kGet && (kind == '_' || (kind == '$' && bulk < 0))) {
+  void Judge(Op op, const Reply& reply, Sink sink) const {
+    using enum Reply::Kind;
+    if (reply.kind == kError) {
+      sink(Outcome::kError, reply.text);
+    } else if (op == Op::kGet && reply.kind == kNull) {
       sink(Outcome::kAbsent, {});
-    } else if ((op == Op::kGet && kind == '$' && bulk == static_cast<int64_t>(values_.size())) ||
-               (op == Op::kSet && kind == '+' && line == "OK") ||
-               (op == Op::kIncr && kind == ':')) {
+    } else if ((op == Op::kGet && reply.kind == kBulk && reply.text.size() == values_.size()) ||
+               (op == Op::kSet && reply.kind == kSimple && reply.text == "OK") ||
+               (op == Op::kIncr && reply.kind == kInteger)) {
       sink(Outcome::kDone, {});
     } else {
-      sink(Outcome::kError, "(wrong answer) " + std::string(1, kind) + std::string(line));
+      // The report counts errors by their text, so the text must not contain a value.
+      sink(Outcome::kError,
+           "(wrong answer) " + (reply.kind == kBulk ? std::to_string(reply.text.size()) + " bytes"
+                                                    : ToString(reply)));
     }
   }
 
   Values& values_;
+  std::array<std::string, 3> words_;  // reused, so that a request needs no allocation
   std::deque<Op> asked_;
-  std::string partial_;
-  std::string key_;
+  net::ReplyParser parser_;
+  std::string partial_;  // the start of an incomplete answer
 };
 
 }  // namespace

@@ -1,7 +1,5 @@
 #include "tools/paxsim/campaign/kept_failures.h"
 
-#include <unistd.h>
-
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>
@@ -10,6 +8,8 @@
 #include <optional>
 #include <utility>
 
+#include "absl/strings/str_format.h"
+#include "net/console/progress_line.h"
 #include "reports/trace/page.h"
 #include "scenarios/failure_file.h"
 #include "sim/os/worker_pool.h"
@@ -45,13 +45,10 @@ class Keeper {
   Kept Keep(const reports::RunRecord& run) const;
   bool Shrink(sim::FailureCase* failing) const;
   bool Collect(size_t kind, const WorkerPool::Outcome& outcome);
-  void Show(size_t done, size_t kinds);
 
   const CampaignPlan& plan_;
   const KeepOptions& options_;
   reports::CampaignReport* const report_;
-  const bool terminal_ = ::isatty(STDERR_FILENO) == 1;
-  bool shown_ = false;
   const Time::time_point shrink_until_ = Time::now() + options_.shrink_time;
 };
 
@@ -113,20 +110,17 @@ bool Keeper::Collect(size_t kind, const WorkerPool::Outcome& outcome) {
   return false;
 }
 
-// Prints the progress: repeatedly on a terminal, otherwise only once.
-void Keeper::Show(size_t done, size_t kinds) {
-  if (shown_ && !terminal_) return;
-  shown_ = true;
-  const auto left = std::chrono::duration_cast<std::chrono::seconds>(shrink_until_ - Time::now());
-  std::fprintf(stderr, "%skeeping failures: %zu of %zu kinds, up to %lld s for making them small%s",
-               terminal_ ? "\r\033[K" : "", done, kinds,
-               static_cast<long long>(std::max<int64_t>(left.count(), 0)), terminal_ ? "" : "\n");
-}
-
 bool Keeper::KeepAll() {
   const size_t kinds = std::min(report_->groups.size(), kKindsMax);
   size_t next = 0, done = 0;
   bool good = true;
+  ProgressLine progress;
+  const auto show = [&] {
+    const auto left = std::chrono::duration_cast<std::chrono::seconds>(shrink_until_ - Time::now());
+    progress.Show(absl::StrFormat("keeping failures: %d of %d kinds, up to %d s for shrinking them",
+                                  done, kinds, std::max<int64_t>(left.count(), 0)));
+  };
+  show();
   WorkerPool pool(options_.jobs, [this](uint64_t kind) {
     return nlohmann::json(Keep(report_->groups[kind].runs.front())).dump();
   });
@@ -139,8 +133,10 @@ bool Keeper::KeepAll() {
         ++done;
         good = Collect(kind, outcome) && good;
       },
-      [&] { Show(done, kinds); });
-  if (terminal_) std::fprintf(stderr, "\r\033[K");
+      [&] {
+        if (progress.IsDue()) show();
+      });
+  progress.Clear();
   if (kinds < report_->groups.size()) {
     std::fprintf(stderr, "stored: the first %zu of %zu kinds of failures\n", kinds,
                  report_->groups.size());

@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <optional>
 
+#include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
 #include "reports/campaign/json.h"
 #include "reports/campaign/outputs.h"
@@ -62,15 +63,35 @@ absl::Status CampaignRunner::OpenResults() {
   return results_->Begin(header_);
 }
 
-void CampaignRunner::OnEnded(const reports::RunRecord& run, Progress* progress) {
+void CampaignRunner::OnEnded(const reports::RunRecord& run, const ProgressLine& progress) {
   elapsed_ms_ = std::max(elapsed_ms_, run.ended_ms);
   if (results_ != nullptr) trouble_.Update(results_->Append(run));
   trouble_.Update(builder_.Add(run));
   const bool failed = run.failure.has_value() && run.canary.empty();
-  progress->CountRun(failed, run.events);
-  if (failed && !flags_.json) {
-    progress->Print(reports::FailureText(*run.failure, run.seed, run.replay));
+  ++totals_.runs;
+  totals_.failures += failed ? 1 : 0;
+  totals_.events += run.events;
+  if (!failed || flags_.json) return;
+  progress.Clear();
+  std::printf("%s", reports::FailureText(*run.failure, run.seed, run.replay).c_str());
+  std::fflush(stdout);
+}
+
+void CampaignRunner::ShowProgress(std::optional<uint64_t> runs, ProgressLine* progress) const {
+  const double seconds = progress->elapsed();
+  std::string count = std::to_string(totals_.runs);
+  double done = 0;
+  if (plan_.budget.has_value()) {
+    const std::chrono::duration<double> budget = *plan_.budget - plan_.elapsed;
+    done = seconds / std::max(budget.count(), seconds);
+  } else if (runs.has_value()) {
+    count += "/" + std::to_string(*runs);
+    done = static_cast<double>(totals_.runs) / static_cast<double>(std::max<uint64_t>(*runs, 1));
   }
+  const auto rate = static_cast<uint64_t>(static_cast<double>(totals_.events) / seconds);
+  progress->Show(absl::StrFormat("%s runs, %d failed, %s events/s", count, totals_.failures,
+                                 reports::Thousands(rate)),
+                 done);
 }
 
 bool CampaignRunner::RunAll() {
@@ -79,14 +100,12 @@ bool CampaignRunner::RunAll() {
     runs = RunsOfShard(plan_);
     runs = *runs - std::min<uint64_t>(*runs, plan_.done.size());
   }
-  std::optional<std::chrono::milliseconds> budget;
-  if (plan_.budget.has_value()) budget = std::max(*plan_.budget - plan_.elapsed, {});
-  Progress progress(runs, budget);
+  ProgressLine progress;
   CampaignEvents events;
-  events.ended = [&](const reports::RunRecord& run) { OnEnded(run, &progress); };
+  events.ended = [&](const reports::RunRecord& run) { OnEnded(run, progress); };
   events.tick = [&] {
     if (results_ != nullptr) trouble_.Update(results_->SyncIfDue());
-    progress.Tick();
+    if (progress.IsDue()) ShowProgress(runs, &progress);
   };
   events.stop = [this] { return signalled != 0 || !trouble_.ok(); };
   std::signal(SIGINT, EndCleanly);
@@ -95,7 +114,7 @@ bool CampaignRunner::RunAll() {
   // The remaining work can be repeated later, so a signal may now terminate the process.
   std::signal(SIGINT, SIG_DFL);
   if (signalled == 0) std::signal(SIGTERM, SIG_DFL);
-  progress.Finish();
+  progress.Clear();
   ended_ = whole && signalled == 0 && trouble_.ok();
   if (results_ == nullptr) return whole;
   if (ended_ && !plan_.seeds.has_value()) trouble_.Update(results_->End(header_));

@@ -6,17 +6,18 @@
 #include <chrono>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 
 #include "absl/status/status.h"
+#include "net/console/progress_line.h"
 #include "reports/campaign/campaign_report.h"
 #include "reports/campaign/known_failures.h"
 #include "reports/campaign/report_builder.h"
 #include "sim/campaign/campaign.h"
 #include "sim/campaign/results_file.h"
 #include "tools/paxsim/campaign/flags.h"
-#include "tools/paxsim/progress.h"
 
 namespace paxosstore::paxsim {
 
@@ -36,7 +37,9 @@ class CampaignRunner {
   std::string Folder() const;
   absl::Status OpenResults();
   bool RunAll();
-  void OnEnded(const reports::RunRecord& run, Progress* progress);
+  void OnEnded(const reports::RunRecord& run, const ProgressLine& progress);
+  // `runs` is the number of runs that this process has to do, if the plan limits it.
+  void ShowProgress(std::optional<uint64_t> runs, ProgressLine* progress) const;
   reports::CampaignReport MakeReport() const;
   absl::Status WriteFiles(std::chrono::seconds shrink_time, reports::CampaignReport* report) const;
   void Print(const reports::CampaignReport& report) const;
@@ -51,6 +54,10 @@ class CampaignRunner {
   std::unique_ptr<ResultsFile> results_;
   std::optional<KnownFailures> known_;
   uint64_t elapsed_ms_ = 0;
+  // The totals of this process, without the runs of a campaign that it resumes.
+  struct {
+    uint64_t runs = 0, failures = 0, events = 0;
+  } totals_;
   bool ended_ = false;  // Whether the campaign finished without being interrupted.
   absl::Status trouble_;
 };

@@ -29,7 +29,7 @@ struct QueueingReplica : LoneReplica {
 
   std::string advanced;
   std::string answers;
-  RequestQueue queue{&core, &members.time};
+  RequestQueue queue{&core, &members.wall_clock};
 };
 
 TEST(RequestQueue, RequestsOfOneTurnAreProcessedTogether) {

@@ -2,42 +2,41 @@
 
 #include <gtest/gtest.h>
 
-#include <nlohmann/json.hpp>
+#include <string>
 #include <variant>
 
 namespace paxosstore::paxsim::real {
 namespace {
 
 using model::Reply;
-using nlohmann::json;
 
 model::Command Parse(std::vector<std::string> argv) {
   return std::get<model::Command>(model::ParseCommand(std::move(argv)));
 }
 
-// "k" is "aw==" and "5" is "NQ==" in base 64.
-const json kPutFive = {{"request_put", {{"key", "aw=="}, {"value", "NQ=="}}}};
-const json kDelete = {{"request_delete_range", {{"key", "aw=="}}}};
+const std::string kPutFive = R"(success { request_put { key: "k" value: "5" } })";
+const std::string kDelete = R"(success { request_delete_range { key: "k" } })";
 
-json Unchanged(const std::string& revision) {
-  return json::array({{{"key", "aw=="}, {"target", "MOD"}, {"mod_revision", revision}}});
+std::string Unchanged(int64_t revision) {
+  return R"(compare { target: MOD key: "k" mod_revision: )" + std::to_string(revision) + " } ";
 }
 
 TEST(EtcdRequests, AKeyIsReadFromTheAnswer) {
-  EXPECT_EQ(RangeRequest(Parse({"GET", "k"})), R"({"key":"aw=="})");
-  const EtcdKey found =
-      KeyIn(json::parse(R"({"kvs":[{"key":"aw==","mod_revision":"7","value":"NQ=="}]})"));
-  EXPECT_EQ(found.revision, 7);
-  EXPECT_EQ(found.value, "5");
-  EXPECT_EQ(KeyIn(json::parse(R"({"kvs":[{"key":"aw==","mod_revision":"7"}]})")).value, "");
-  EXPECT_EQ(KeyIn(json::parse(R"({"header":{}})")).revision, 0);
+  EXPECT_EQ(RangeRequest(Parse({"GET", "k"})).key(), "k");
+  etcd::RangeResponse answer;
+  EXPECT_EQ(KeyIn(answer).revision, 0);
+  answer.add_kvs()->set_mod_revision(7);
+  EXPECT_EQ(KeyIn(answer).revision, 7);
+  EXPECT_EQ(KeyIn(answer).value, "");
+  answer.mutable_kvs(0)->set_value("5");
+  EXPECT_EQ(KeyIn(answer).value, "5");
 }
 
 TEST(EtcdRequests, ASetIsWrittenWithoutAskingFirst) {
   EXPECT_FALSE(ReadsFirst(Parse({"SET", "k", "5"})));
   const EtcdStep step = StepOf(Parse({"SET", "k", "5"}), std::nullopt);
   EXPECT_EQ(step.reply, Reply::Ok());
-  EXPECT_EQ(json::parse(step.transaction), json({{"success", json::array({kPutFive})}}));
+  EXPECT_EQ(step.transaction.value().ShortDebugString(), kPutFive);
 }
 
 TEST(EtcdRequests, WhatDependsOnTheKeyIsWrittenOnlyIfItHasNotChanged) {
@@ -45,7 +44,7 @@ TEST(EtcdRequests, WhatDependsOnTheKeyIsWrittenOnlyIfItHasNotChanged) {
     std::vector<std::string> argv;
     EtcdKey key;
     Reply reply;
-    json writes;  // null: nothing
+    std::string writes;  // empty: nothing
   } cases[] = {
       {{"GET", "k"}, {}, Reply::Null(), {}},
       {{"GET", "k"}, {3, "4"}, Reply::Bulk("4"), {}},
@@ -66,11 +65,9 @@ TEST(EtcdRequests, WhatDependsOnTheKeyIsWrittenOnlyIfItHasNotChanged) {
     EXPECT_TRUE(ReadsFirst(command));
     const EtcdStep step = StepOf(command, one.key);
     EXPECT_EQ(step.reply, one.reply);
-    ASSERT_EQ(step.transaction.empty(), one.writes.is_null());
-    if (one.writes.is_null()) continue;
-    EXPECT_EQ(json::parse(step.transaction),
-              json({{"success", json::array({one.writes})},
-                    {"compare", Unchanged(std::to_string(one.key.revision))}}));
+    ASSERT_EQ(step.transaction.has_value(), !one.writes.empty());
+    if (one.writes.empty()) continue;
+    EXPECT_EQ(step.transaction->ShortDebugString(), Unchanged(one.key.revision) + one.writes);
   }
 }
 

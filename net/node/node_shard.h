@@ -1,30 +1,28 @@
-// One shard of the cluster at this node: its directory, its network, the Router that clients use,
-// and, while the node holds the shard, its stores and its replica.
-#ifndef PAXOSSTORE_NET_NODE_SHARD_HOST_H_
-#define PAXOSSTORE_NET_NODE_SHARD_HOST_H_
+// One shard of the cluster at this node: its directory, its network, and the ShardHost that runs
+// on them.
+#ifndef PAXOSSTORE_NET_NODE_NODE_SHARD_H_
+#define PAXOSSTORE_NET_NODE_NODE_SHARD_H_
 
 #include <memory>
-#include <optional>
 #include <string>
 #include <vector>
 
 #include "absl/functional/any_invocable.h"
 #include "absl/status/status.h"
-#include "core/forward/router.h"
 #include "net/asio/asio_executor.h"
 #include "net/asio/system_clock.h"
 #include "net/asio/system_random.h"
 #include "net/node/config.h"
+#include "net/node/host/shard_host.h"
 #include "net/node/shard_log.h"
 #include "net/node/shard_owner.h"
 #include "net/server/shard_backend.h"
 #include "net/transport/tcp_network.h"
 #include "storage/posix/posix_disk.h"
-#include "storage/stores.h"
 
 namespace paxosstore {
 
-class ShardHost {
+class NodeShard {
  public:
   // These run on the shard's loop.
   struct Events {
@@ -39,11 +37,11 @@ class ShardHost {
     bool may_have_moved = false;
   };
 
-  // All pointers must outlive the host. Create and destroy it while the loop is not running.
-  ShardHost(const NodeConfig* config, ShardId shard, net::AsioExecutor* loop,
+  // All pointers must outlive this object. Create and destroy it while the loop is not running.
+  NodeShard(const NodeConfig* config, ShardId shard, net::AsioExecutor* loop,
             std::shared_ptr<spdlog::logger> log, Events events);
-  ShardHost(const ShardHost&) = delete;
-  ShardHost& operator=(const ShardHost&) = delete;
+  NodeShard(const NodeShard&) = delete;
+  NodeShard& operator=(const NodeShard&) = delete;
 
   // Locks the shard's directory, checks that its formats are known, and binds the port. Call this
   // before the loop runs. `first` is the route at bootstrap. `had_folder` says whether the
@@ -60,18 +58,20 @@ class ShardHost {
 
   net::TcpNetwork& network() { return network_; }
   // REQUIRES: Prepare has succeeded.
-  net::ShardBackend::Slice slice() { return {&*router_, &network_, loop_, &stores_, &reach_}; }
+  net::ShardBackend::Slice slice() {
+    return {&host_.router(), &network_, loop_, &host_.stores(), &reach_};
+  }
 
  private:
-  void OpenStore();
-  void OnStoreOpen(absl::Status status);
-  void CloseStore();
+  ShardHost::StorageOptions OnOpening();
+  void OnStarted();
   void Connect(Incarnation incarnation);
   void FollowRoute();
   void AwaitOthers(Instant deadline);
   void WatchVoters(uint32_t connected, Instant since);
   void WatchNews();
-  const Route& route() { return router_->lifecycle().route(); }
+  const Route& route() { return host_.lifecycle().route(); }
+  EntryStore& entries() { return *host_.stores().entries; }
 
   const NodeConfig* const config_;
   net::AsioExecutor* const loop_;
@@ -79,6 +79,7 @@ class ShardHost {
   Events events_;
   Nodes nodes_;
   bool is_connected_ = false;
+  bool opens_at_start_ = false;  // the latest opening of the stores is part of the start
 
   // These are declared in dependency order.
   net::SystemClock clock_;
@@ -87,11 +88,9 @@ class ShardHost {
   ShardOwner owner_;
   net::TcpNetwork network_;
   net::Reach reach_{&network_};
-  std::optional<Router> router_;
-  storage::Stores stores_;
-  std::unique_ptr<Shard> shard_;
+  ShardHost host_;
 };
 
 }  // namespace paxosstore
 
-#endif  // PAXOSSTORE_NET_NODE_SHARD_HOST_H_
+#endif  // PAXOSSTORE_NET_NODE_NODE_SHARD_H_

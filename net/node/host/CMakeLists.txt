@@ -1,0 +1,3 @@
+paxosstore_library(net_shard_host PLANTED
+  SOURCES shard_host.cc
+  LINK core_forward core_replica storage)
