@@ -28,12 +28,8 @@ void BindCluster(const Io& io, sim::WorldOptions* world) {
            "initial_members", "have to be 3, 5, 6, 9 or 12 of the nodes");
   io.Check(world->initial_members > 0 || can_found(world->nodes), "nodes",
            "the number of nodes has to be 1, 3 or 5, or 6, 9 or 12 for three zones");
-  if (Io::kReads || world->groups > 0) io.Number("groups", 1, 8, &world->groups);
   const uint32_t initial_members =
       world->initial_members > 0 ? world->initial_members : world->nodes;
-  io.Check(world->groups == 0 || world->initial_members == 3 ||
-               (initial_members == 6 && world->groups == 8),
-           "groups", "need 3 `initial_members`, or are the 8 of six");
   if (Io::kReads || world->old_data_format > 0) {
     io.Number("old_data_format", kDataFormatOfGroups, storage::kDataFormat,
               &world->old_data_format);
@@ -43,10 +39,9 @@ void BindCluster(const Io& io, sim::WorldOptions* world) {
            "need 3, 6, 9 or 12 `initial_members`");
   if (Io::kReads || world->between_regions > Duration())
     io.Time("between_regions", &world->between_regions);
-  io.Check(
-      world->between_regions == Duration() ||
-          (world->groups + world->parts > 0 && world->initial_members == 3 && world->nodes == 6),
-      "between_regions", "needs `parts` or `groups`, 3 `initial_members` and 6 `nodes`");
+  io.Check(world->between_regions == Duration() ||
+               (world->parts > 0 && world->initial_members == 3 && world->nodes == 6),
+           "between_regions", "needs `parts`, 3 `initial_members` and 6 `nodes`");
   io.Number("shards", 1, 16, &world->shards);
 }
 

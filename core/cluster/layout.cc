@@ -199,10 +199,10 @@ absl::Status Layout::Balance(const Nodes& joining) {
   const std::vector<Part> before = parts;
   // With fewer parts, some nodes of different zones would share none.
   for (uint32_t most = kSlots / (largest * largest) + 1;; most /= 2) {
-    if (may_cut) parts = CutTo(std::max(most, kPartLeast), before);
+    parts = CutTo(std::max(most, kPartLeast), before);
     bool is_even = true;
     for (const auto& [zone, nodes] : by_zone) is_even &= BalanceZone(*this, zone, nodes, joining);
-    if (is_even || !may_cut || most <= kPartLeast) break;
+    if (is_even || most <= kPartLeast) break;
   }
   Nodes idle = joining;
   for (const Part& part : parts) {
@@ -212,11 +212,8 @@ absl::Status Layout::Balance(const Nodes& joining) {
   if (idle.empty()) return absl::OkStatus();
   const NodeId node = *idle.begin();
   if (leaving.contains(node)) return Refuse(node, "was removed, and an id is never used again");
-  return Refuse(node,
-                "would hold no slots: zone '" + zones.at(node) +
-                    (may_cut ? "' has no slots to share; assign some with move-slots"
-                             : "' has fewer groups of slots than nodes. Groups can be cut once "
-                               "all nodes run a program with data format 11"));
+  return Refuse(node, "would hold no slots: zone '" + zones.at(node) +
+                          "' has no slots to share; assign some with move-slots");
 }
 
 absl::Status Layout::Move(const SlotSet& moved, const Nodes& to) {
@@ -229,7 +226,7 @@ absl::Status Layout::Move(const SlotSet& moved, const Nodes& to) {
   for (size_t i = 0, count = parts.size(); i < count; ++i) {
     const SlotSet inside = parts[i].slots & moved;
     if (inside.empty()) continue;
-    if (may_cut && inside != parts[i].slots)
+    if (inside != parts[i].slots)
       parts.push_back({std::exchange(parts[i].slots, inside) - inside, parts[i].nodes});
     Nodes& nodes = parts[i].nodes;
     if (to.size() >= kMembersMin) nodes = to;
@@ -263,10 +260,9 @@ std::vector<Layout::Difference> Layout::DifferencesOf(const std::vector<SlotGrou
   return differences;
 }
 
-std::optional<MemberChange> Layout::NextChange(const Configuration& now,
-                                               const SlotSet& of_shard) const {
+std::optional<MemberChange> Layout::NextChange(const Configuration& now) const {
   std::map<Step, SlotSet> steps;
-  for (const Difference& difference : DifferencesOf(now.GroupsIn(of_shard))) {
+  for (const Difference& difference : DifferencesOf(now.GroupsIn(SlotSet::All()))) {
     SlotSet& slots = steps[NextStep(*this, difference)];
     slots = slots | difference.slots;
   }
@@ -277,7 +273,7 @@ std::optional<MemberChange> Layout::NextChange(const Configuration& now,
       {step.node}};
   if (step.adds)
     change = {MemberChange::Kind::kAdd, {.id = step.node, .zone = zones.at(step.node)}};
-  if (!now.groups.empty() || slots != of_shard) change.slots = slots;
+  if (!now.groups.empty() || slots != SlotSet::All()) change.slots = slots;
   return change;
 }
 

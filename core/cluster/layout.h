@@ -32,8 +32,6 @@ struct Layout {
   // The zone of each node in `parts`, and of each node that is to receive slots.
   std::map<NodeId, std::string> zones;
   std::set<NodeId> leaving;  // nodes that are leaving the cluster
-  // Whether parts may be split into smaller ones. This needs kDataFormatOfGroups.
-  bool may_cut = true;
 
   // Adds a part for each set of nodes among the groups of a shard.
   void Include(const std::vector<SlotGroup>& groups);
@@ -48,7 +46,7 @@ struct Layout {
   // Returns the next change that a shard has to make, or nullopt if the shard matches the layout.
   // During a move, a slot has at most one replica more than before or after it. For a new member,
   // only the id and the zone are filled in.
-  std::optional<MemberChange> NextChange(const Configuration& now, const SlotSet& of_shard) const;
+  std::optional<MemberChange> NextChange(const Configuration& now) const;
   // Slots whose current nodes differ from the nodes that the layout assigns to them.
   struct Difference {
     SlotSet slots;

@@ -115,8 +115,7 @@ bool MemberChange::Alters(const SlotGroup& group) const {
          (slots.empty() || !(slots & group.slots).empty());
 }
 
-absl::StatusOr<Configuration> AfterChange(const Configuration& now, const MemberChange& change,
-                                          const SlotSet& of_shard) {
+absl::StatusOr<Configuration> AfterChange(const Configuration& now, const MemberChange& change) {
   const NodeId node = change.member.id;
   const auto refuse = [node](const std::string& why) {
     return absl::FailedPreconditionError("node " + ToString(node) + " " + why);
@@ -132,7 +131,7 @@ absl::StatusOr<Configuration> AfterChange(const Configuration& now, const Member
   Configuration next = now;
   next.id = now.id.Next();
   next.data_format = std::max(now.data_format, kDataFormatOfMoves);
-  next.groups = now.GroupsIn(of_shard);
+  next.groups = now.GroupsIn(SlotSet::All());
   bool alters = false;
   for (SlotGroup& group : next.groups) {
     // An initial member that has lost a disk may lack elements, and nothing has checked that yet.

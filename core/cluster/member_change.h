@@ -28,11 +28,9 @@ struct MemberChange {
 };
 
 // Returns the next configuration towards `change`, or `now` itself if the change is complete.
-// Returns FailedPrecondition with the reason if the change is not allowed. `of_shard` is the result
-// of Placement::SlotsOf. Every quorum of a group of the result overlaps with every quorum that its
-// slots have in `now`.
-absl::StatusOr<Configuration> AfterChange(const Configuration& now, const MemberChange& change,
-                                          const SlotSet& of_shard = SlotSet::All());
+// Returns FailedPrecondition with the reason if the change is not allowed. Every quorum of a group
+// of the result overlaps with every quorum that its slots have in `now`.
+absl::StatusOr<Configuration> AfterChange(const Configuration& now, const MemberChange& change);
 
 // Returns whether `nodes` contains a quorum of the group, or of every group of the configuration.
 bool IsQuorum(const std::vector<NodeId>& nodes, const SlotGroup& group);

@@ -10,15 +10,12 @@
 // This placement applies at bootstrap. Afterwards the configuration of each shard says which nodes
 // hold which of its slots (core/replica/membership).
 //
-// Objects are assigned to shards by their slots, so each shard has objects of every group. Clusters
-// from before data format 11 may instead have several *sets* of shards. Each set covers different
-// slots and has one group of nodes as its initial members.
+// Objects are assigned to shards by their slots, so each shard has objects of every group.
 #ifndef PAXOSSTORE_CORE_CLUSTER_PLACEMENT_H_
 #define PAXOSSTORE_CORE_CLUSTER_PLACEMENT_H_
 
 #include <array>
 #include <cstdint>
-#include <map>
 #include <string_view>
 #include <vector>
 
@@ -34,29 +31,21 @@ class Placement {
   using Nodes = std::vector<NodeId>;
   static constexpr size_t kZones = 3;
   // Larger zones would need more patterns than there are slots.
-  static constexpr size_t kNodesOfZoneMax = 52, kNodesOfZoneWithSetsMax = 4;
+  static constexpr size_t kNodesOfZoneMax = 52;
 
-  // Every node holds every object. REQUIRES: ascending nodes; slices > 0; sets > 0.
-  Placement(Nodes nodes, uint32_t slices, uint32_t sets = 1);
-  // A mini-cluster. REQUIRES: zones of equal size C, at most kNodesOfZoneMax; slices > 0; 1 or C³
-  // sets.
-  Placement(const std::array<Nodes, kZones>& zones, uint32_t slices, uint32_t sets = 1);
+  // Every node holds every object. REQUIRES: ascending nodes; shards > 0.
+  Placement(Nodes nodes, uint32_t shards);
+  // A mini-cluster. REQUIRES: zones of equal size C, at most kNodesOfZoneMax; shards > 0.
+  Placement(const std::array<Nodes, kZones>& zones, uint32_t shards);
   // Returns a mini-cluster if there are more than five `initial_members` (the initial members), and
   // a fully replicated placement otherwise. `initial_members` is listed zone by zone for a
   // mini-cluster, and in ascending order otherwise.
-  static Placement Of(const Nodes& initial_members, uint32_t slices, uint32_t sets);
+  static Placement Of(const Nodes& initial_members, uint32_t shards);
 
   const Nodes& nodes() const { return nodes_; }  // all, ascending
-  uint32_t sets() const { return static_cast<uint32_t>(sets_.size()); }
-  // Returns the number of shards in each set. The shards of set s start at s * slices().
-  uint32_t slices() const { return slices_; }
-  uint32_t shards() const { return sets() * slices_; }
-  // Returns the slots of the shard's set. The shard holds every slices()-th of these slots.
-  const SlotSet& SlotsOf(ShardId shard) const { return sets_[shard.value() / slices_].slots; }
-  // Returns the shard's initial configuration.
-  const Configuration& InitialMembersOf(ShardId shard) const {
-    return sets_[shard.value() / slices_].initial_members;
-  }
+  uint32_t shards() const { return shards_; }
+  // Returns the shard's initial configuration, which is the same for all shards.
+  const Configuration& InitialMembersOf(ShardId) const { return initial_members_; }
 
   ShardId ShardOfObject(std::string_view object) const;
   // Returns the replicas of an object in the order in which they serve it. The first is the
@@ -71,30 +60,16 @@ class Placement {
     uint32_t first, last;  // both included
     Nodes order;
   };
-  // Returns all ranges in ascending order. `changed` maps a set to the configuration of one of its
-  // shards; sets that still have their initial configuration may be omitted.
-  std::vector<SlotRange> SlotRanges(const std::map<uint32_t, Configuration>& changed = {}) const;
+  // Returns all ranges in ascending order. `newest` is the configuration of one of the shards; it
+  // may be empty if the members have never changed.
+  std::vector<SlotRange> SlotRanges(const Configuration& newest = {}) const;
 
  private:
-  struct Set {
-    Configuration initial_members;
-    SlotSet slots = {};
-  };
-  struct Pattern {
-    uint32_t set;
-    Nodes order;
-  };
-  void FoundOneSet(const std::array<Nodes, kZones>& zones);
-  void FoundSetForEachGroup(const std::array<Nodes, kZones>& zones);
-  void DealOutSlots();
-  const Pattern& PatternOf(uint32_t slot) const;
-  size_t TurnOf(size_t members, uint32_t slot) const;
+  size_t PreferredIndex(const Configuration& now, uint32_t slot) const;
 
   Nodes nodes_;
-  uint32_t slices_;
-  uint32_t runs_ = 1;  // number of equal slot ranges; each lies within one set
-  std::vector<Set> sets_;
-  std::vector<Pattern> patterns_;  // used for sets whose configuration has no groups
+  uint32_t shards_;
+  Configuration initial_members_;
 };
 
 }  // namespace paxosstore

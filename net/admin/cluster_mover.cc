@@ -62,8 +62,7 @@ class ShardMove {
     if (left < seen_) {
       before_ = std::exchange(seen_, left);
     }
-    const std::optional<MemberChange> change =
-        target_->NextChange(now().configuration, now().slots);
+    const std::optional<MemberChange> change = target_->NextChange(now().configuration);
     // A node gives up slots only when the remaining members hold all data.
     if (!change.has_value() || change->kind != MemberChange::Kind::kAdd)
       RETURN_IF_ERROR(AwaitTakeover());
@@ -92,9 +91,8 @@ class ShardMove {
  private:
   const ShardView& now() const { return survey_->shards()[shard_]; }
   bool Stays(NodeId node) const {
-    return std::ranges::any_of(target_->parts, [&](const Layout::Part& part) {
-      return part.nodes.contains(node) && !(part.slots & now().slots).empty();
-    });
+    return std::ranges::any_of(target_->parts,
+                               [&](const Layout::Part& part) { return part.nodes.contains(node); });
   }
   // Returns the node's view of the shard, or an empty view if the node does not answer or has not
   // learned of the last change.
@@ -211,18 +209,10 @@ std::string ZoneOf(const NodeConfig::Node& node) {
   return node.zone.empty() ? "of node " + ToString(node.id) : node.zone;
 }
 
-bool MayHoldParts(const Survey::Asked& node) {
-  return !node.view.ok() || node.view->info.Number("newest_data_format") >= kDataFormatOfGroups;
-}
-
 Layout LayoutOf(const Survey& survey) {
   Layout layout{{}, {}, survey.Former()};
-  for (size_t shard = 0; shard < survey.shards().size(); shard += survey.Slices())
-    layout.Include(survey.shards()[shard].Groups());
-  for (const NodeId node : survey.Members()) {
-    layout.zones[node] = ZoneOf(survey[node].node);
-    layout.may_cut &= MayHoldParts(survey[node]);
-  }
+  layout.Include(survey.shards().front().Groups());
+  for (const NodeId node : survey.Members()) layout.zones[node] = ZoneOf(survey[node].node);
   return layout;
 }
 

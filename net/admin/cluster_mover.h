@@ -15,8 +15,6 @@ namespace paxosstore::admin {
 // Returns the current layout of the cluster. A node without a zone counts as a zone of its own.
 Layout LayoutOf(const Survey& survey);
 std::string ZoneOf(const NodeConfig::Node& node);
-// Returns false if the node is known to run a version that can hold only whole shards.
-bool MayHoldParts(const Survey::Asked& node);
 
 // Describes what this member of the shard still has to do after the last change. Returns an empty
 // string if it is done. REQUIRES: the node has answered the survey.

@@ -33,7 +33,7 @@ std::vector<SlotGroup> ParseGroups(const std::string& text) {
   return groups;
 }
 
-ShardView ParseShard(const NodeInfo& info, uint64_t number, uint64_t set) {
+ShardView ParseShard(const NodeInfo& info, uint64_t number) {
   const std::string name = "_" + std::to_string(number);
   ShardView shard;
   uint32_t id = 0;
@@ -43,7 +43,6 @@ ShardView ParseShard(const NodeInfo& info, uint64_t number, uint64_t set) {
   shard.configuration = Configuration::OfFounders(NodesIn(members));
   shard.configuration.id = ConfigurationId(id);
   shard.configuration.former = NodesIn(former);
-  shard.slots = SlotSet::Parse(info.Text("group_" + std::to_string(set))).value_or(SlotSet());
   shard.configuration.groups = ParseGroups(info.Text("slots" + name));
   const std::vector<SlotGroup> handovers = ParseGroups(info.Text("handovers" + name));
   for (SlotGroup& group : shard.configuration.groups) {
@@ -83,10 +82,8 @@ absl::StatusOr<ClusterView> ClusterView::At(const NodeConfig::Node& node) {
   if (node.id != NodeId() && node.id != view.self())
     return absl::UnavailableError("node " + ToString(view.self()) + " answers there");
   const uint64_t shards = view.info.Number("shards");
-  if (view.sets() == 0 || shards < view.sets())
-    return absl::UnimplementedError("it runs an older program");
-  for (uint64_t i = 0; i < shards; ++i)
-    view.shards.push_back(ParseShard(view.info, i, i / (shards / view.sets())));
+  if (shards == 0) return absl::UnavailableError("its reply names no shards");
+  for (uint64_t i = 0; i < shards; ++i) view.shards.push_back(ParseShard(view.info, i));
   return view;
 }
 

@@ -17,7 +17,6 @@ namespace paxosstore::admin {
 
 struct ShardView {
   Configuration configuration;  // its members have only their ids set
-  SlotSet slots;                // Placement::SlotsOf
   std::vector<NodeId> keepers;
   // The state transfer progress of the reporting node.
   bool taken_over = false;
@@ -25,7 +24,7 @@ struct ShardView {
   std::optional<std::vector<SlotGroup>> voters;  // Membership::voters; older versions omit it
 
   bool Has(NodeId node) const { return configuration.Find(node) != nullptr; }
-  std::vector<SlotGroup> Groups() const { return configuration.GroupsIn(slots); }
+  std::vector<SlotGroup> Groups() const { return configuration.GroupsIn(SlotSet::All()); }
 };
 
 // The cluster as one node reports it.
@@ -38,8 +37,6 @@ struct ClusterView {
 
   NodeId self() const { return NodeId(static_cast<uint32_t>(info.Number("node_id"))); }
   std::string cluster() const { return info.Text("cluster_name"); }
-  // Returns the number of sets of shards.
-  uint32_t sets() const { return static_cast<uint32_t>(info.Number("groups")); }
   // Returns the address and zone of `node`. The host is empty if the reporting node does not know
   // it.
   NodeConfig::Node Where(NodeId node) const;
@@ -69,7 +66,6 @@ class Survey {
   const ClusterView& first() const { return first_; }
   // Returns the newest known configuration of each shard.
   const std::vector<ShardView>& shards() const { return shards_; }
-  size_t Slices() const { return shards_.size() / first_.sets(); }
   // These return the current and the former members of any shard.
   std::set<NodeId> Members() const;
   std::set<NodeId> Former() const;

@@ -44,7 +44,7 @@ GroupHealth JudgeGroups(const Survey& survey, const std::set<NodeId>& reach_all)
     }
     for (const SlotGroup& group : groups) {
       for (uint32_t slot = group.slots.first; slot <= group.slots.last; ++slot) {
-        const bool is_of_shard = slot % survey.Slices() == shard % survey.Slices();
+        const bool is_of_shard = slot % survey.shards().size() == shard;
         if (is_of_shard && !served[slot]) ++health.unserved[group.nodes];
       }
     }

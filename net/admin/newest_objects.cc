@@ -200,8 +200,7 @@ std::map<std::string, bool> NamesAfter(const CopiesOfShard& copies, const std::s
 }
 
 bool AreOfOneCluster(const DataIdentity& a, const DataIdentity& b) {
-  return a.cluster == b.cluster && a.shards == b.shards && a.groups == b.groups &&
-         a.members == b.members;
+  return a.cluster == b.cluster && a.shards == b.shards && a.members == b.members;
 }
 
 // Copies from different bootstraps must not be merged: the entries of one would replace those of
@@ -234,7 +233,6 @@ SlotSet SlotsHeldOf(const SlotGroup& group, const ReplicaCopy& copy,
 
 absl::Status CheckAllSlotsAreHere(const std::vector<CopiesOfShard>& shards,
                                   const std::optional<Placement>& placement) {
-  const bool is_spread = placement.has_value() && placement->sets() > 1;
   for (size_t i = 0; i < shards.size(); ++i) {
     const Configuration initial_members =
         placement.has_value() ? placement->InitialMembersOf(ShardId(static_cast<uint32_t>(i)))
@@ -246,7 +244,7 @@ absl::Status CheckAllSlotsAreHere(const std::vector<CopiesOfShard>& shards,
       if (!lacking.empty()) return HeldByOthers("slots " + ToString(lacking));
     }
     if (std::ranges::any_of(shards[i], &ReplicaCopy::held)) continue;
-    if (!is_spread && std::ranges::none_of(shards[i], &ReplicaCopy::has_moved))
+    if (std::ranges::none_of(shards[i], &ReplicaCopy::has_moved))
       continue;  // the shard was lost, not moved
     return HeldByOthers("shard " + std::to_string(i));
   }
@@ -287,13 +285,13 @@ absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(const std::vector<std::str
   for (const std::string& data_dir : data_dirs) {
     ASSIGN_OR_RETURN(const DataPath path, ResolveDataPath(data_dir));
     if (!path.file.empty()) return absl::InvalidArgumentError(data_dir + ": is not a directory");
+    RETURN_IF_ERROR(CheckIsSupported(data_dir));
     const absl::StatusOr<DataIdentity> identity = ReadDataIdentity(data_dir);
-    if (identity.ok() && identity->AllShards() != path.shards.size()) {
+    if (identity.ok() && identity->shards != path.shards.size()) {
       return absl::InvalidArgumentError(data_dir + ": has " + std::to_string(path.shards.size()) +
-                                        " of " + std::to_string(identity->AllShards()) +
+                                        " of " + std::to_string(identity->shards) +
                                         " shards: restore the missing shard directories first");
     }
-    if (identity.ok()) RETURN_IF_ERROR(CheckFormatIsKnown(data_dir));
     const NodeId node = identity.ok() ? identity->node : NodeId();
     if (identity.ok() && !first.has_value()) first = *identity;
     if (identity.ok() && !AreOfOneCluster(*identity, *first)) {

@@ -12,8 +12,7 @@ AddressBook::Peer PeerOf(const NodeConfig::Node& node) {
 
 }  // namespace
 
-AddressBook::AddressBook(const NodeConfig* config, const Placement* placement)
-    : config_(config), placement_(placement) {
+AddressBook::AddressBook(const NodeConfig* config, const Placement* placement) : config_(config) {
   for (const NodeConfig::Node& node : config->nodes) known_[node.id] = PeerOf(node);
   for (uint32_t s = 0; s < placement->shards(); ++s)
     shards_.push_back(placement->InitialMembersOf(ShardId(s)));
@@ -70,15 +69,6 @@ std::vector<AddressBook::Peer> AddressBook::Idle() const {
       peers.push_back(peer);
   }
   return peers;
-}
-
-net::NodeFacts::Holders AddressBook::Holders() const {
-  net::NodeFacts::Holders holders;
-  for (uint32_t set = 0; set < placement_->sets(); ++set) {
-    const Configuration& first = shards_[set * placement_->slices()];
-    if (first.changed()) holders[set] = first;
-  }
-  return holders;
 }
 
 std::vector<AddressBook::Peer> AddressBook::ToDial() const {

@@ -34,14 +34,13 @@ class AddressBook {
   // These return what clients are shown: NodeFacts::all, idle and holders.
   std::vector<Peer> Peers() const;
   std::vector<Peer> Idle() const;
-  net::NodeFacts::Holders Holders() const;
+  const Configuration& Holders() const { return shards_.front(); }
   // Returns the nodes that shards dial: the members, and all other nodes in the configuration file
   // that were not removed. Addresses in the file take precedence.
   std::vector<Peer> ToDial() const;
 
  private:
   const NodeConfig* const config_;
-  const Placement* const placement_;
   std::vector<Configuration> shards_;
   std::map<NodeId, Peer> known_;
 };

@@ -43,7 +43,7 @@ void ReadNode(const FieldReader& in, NodeConfig::Node* node) {
 
 // Two nodes on one machine must not share a port.
 void CheckPorts(const FieldReader& whole, const NodeConfig& config) {
-  const uint32_t shards = config.AllShards();
+  const uint32_t shards = config.shards;
   std::set<std::pair<std::string, uint32_t>> taken;
   for (const NodeConfig::Node& node : config.nodes) {
     bool unique = taken.emplace(node.host, node.resp_port).second;
@@ -117,11 +117,6 @@ void ReadNodes(const FieldReader& whole, NodeConfig& config) {
     whole.Check(config.nodes[i].id != config.nodes[i - 1].id, "nodes",
                 "id " + ToString(config.nodes[i].id) + " occurs twice");
   }
-  const uint32_t of_zone = config.NodesOfZone();
-  const bool has_sets = config.BootstrappedInZones() ? config.groups == of_zone * of_zone * of_zone
-                                                     : config.CountInitialMembers() > 1;
-  whole.Check(config.groups == 1 || has_sets, "groups",
-              "is for a cluster that begins with 3 or 5 nodes; 6, 9 or 12 can have 8, 27 or 64");
   if (known_size && CheckZones(whole, config)) CheckPorts(whole, config);
 }
 
@@ -171,11 +166,11 @@ void BindPeers(const Io& io, net::TcpNetworkOptions* network) {
 // Binds the settings that have a default. REQUIRES: `config->shards` is already set.
 template <typename Io>
 void BindSettings(const Io& io, bool any_size, NodeConfig* config) {
-  config->shard.resident_bytes_max = MachineMemory() / 8 / config->ShardsHere();
+  config->shard.resident_bytes_max = MachineMemory() / 8 / config->shards;
   config->server.in_flight_max *= config->shards;
   io.Sub("resp", true, [config](const Io& in) { BindResp(in, &config->server); });
   io.Sub("peers", true, [config](const Io& in) { BindPeers(in, &config->network); });
-  settings::BindShard(io, {.shards = config->ShardsHere(), .simulated = any_size},
+  settings::BindShard(io, {.shards = config->shards, .simulated = any_size},
                       {&config->shard, &config->store, &config->engines});
   io.Sub("log", true, [config](const Io& in) {
     in.Word("level", {"debug", "info", "warn", "error"}, &config->log_level);
@@ -188,7 +183,6 @@ void Read(const FieldReader& whole, std::optional<uint32_t> self, bool any_size,
   whole.Text("cluster", &config.cluster);
   whole.Text("data_dir", &config.data_dir);
   whole.Number("shards", 1, kShardsMax, &config.shards);
-  whole.Number("groups", 1, kShardsMax, &config.groups);
   whole.Number("threads", 1, 1024, &config.threads);
   ReadInitialMembers(whole, config);
   if (whole.Has("nodes")) {
@@ -239,19 +233,13 @@ std::vector<NodeId> NodeConfig::InitialMembersByZone() const {
 }
 
 Placement NodeConfig::MakePlacement() const {
-  return Placement::Of(InitialMembersByZone(), shards, groups);
-}
-
-uint32_t NodeConfig::ShardsHere() const {
-  return BootstrappedInZones() ? shards * std::max(groups / NodesOfZone(), 1u) : AllShards();
+  return Placement::Of(InitialMembersByZone(), shards);
 }
 
 absl::StatusOr<NodeConfig> ParseConfig(const std::string& text, const std::string& file,
-                                       std::optional<uint32_t> self, bool any_size,
-                                       uint32_t groups) {
+                                       std::optional<uint32_t> self, bool any_size) {
   config::Config message;
   NodeConfig config;
-  config.groups = groups;
   config.file = file;
   RETURN_IF_ERROR(settings::ReadFields(text, file, &message, [&](const FieldReader& whole) {
     Read(whole, self, any_size, config);
@@ -262,9 +250,9 @@ absl::StatusOr<NodeConfig> ParseConfig(const std::string& text, const std::strin
 }
 
 absl::StatusOr<NodeConfig> LoadConfig(const std::string& file, std::optional<uint32_t> self,
-                                      bool any_size, uint32_t groups) {
+                                      bool any_size) {
   ASSIGN_OR_RETURN(const std::string text, settings::ReadText(file));
-  return ParseConfig(text, file, self, any_size, groups);
+  return ParseConfig(text, file, self, any_size);
 }
 
 std::string DefaultSettings() {

@@ -41,8 +41,7 @@ struct NodeConfig {
   // members.
   std::vector<NodeId> initial_members;
   bool joins = false;
-  uint32_t shards = 1;   // shards in each set
-  uint32_t groups = 1;   // sets of shards (Placement)
+  uint32_t shards = 1;
   uint32_t threads = 0;  // 0: one per processor
   std::string resp_listen;
   std::string peer_listen;
@@ -70,20 +69,16 @@ struct NodeConfig {
   std::vector<NodeId> InitialMembersByZone() const;
   Placement MakePlacement() const;
   uint32_t NodesOfZone() const { return CountInitialMembers() / Placement::kZones; }
-  // These return the number of shards that each initial member holds at first, and the total.
-  uint32_t ShardsHere() const;
-  uint32_t AllShards() const { return shards * groups; }
 };
 
 // Reads and checks a configuration file. Returns InvalidArgument with one line for each error, or
 // NotFound if the file cannot be read. `self` overrides the value in the file. `any_size` allows
-// the sizes and times of a simulated node. `groups` is the default if the file does not set it.
+// the sizes and times of a simulated node.
 absl::StatusOr<NodeConfig> LoadConfig(const std::string& file, std::optional<uint32_t> self,
-                                      bool any_size = false, uint32_t groups = 1);
+                                      bool any_size = false);
 // Like LoadConfig, but parses `text`. Errors use `file` as its name.
 absl::StatusOr<NodeConfig> ParseConfig(const std::string& text, const std::string& file,
-                                       std::optional<uint32_t> self, bool any_size = false,
-                                       uint32_t groups = 1);
+                                       std::optional<uint32_t> self, bool any_size = false);
 
 // Returns all settings that have a default, with their defaults, in the syntax of the file.
 std::string DefaultSettings();

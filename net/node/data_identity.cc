@@ -23,6 +23,9 @@ struct Identity {
 };
 
 constexpr std::string_view kFormatWords = ", format ";
+// An identity has this clause if and only if it has zones. Any other use of it marks a cluster with
+// several sets of shards, which is not supported.
+constexpr const char* kGroupsOfZones = ", groups '1'";
 
 std::string Whose(const DataIdentity& of) {
   std::string members;
@@ -30,11 +33,7 @@ std::string Whose(const DataIdentity& of) {
     if (of.zoned && i > 0 && i % (of.members.size() / Placement::kZones) == 0) members += " /";
     members += " " + ToString(of.members[i]);
   }
-  // An older version reads the "groups" clause as part of the cluster name, so it refuses the
-  // directory instead of reporting damage. An identity with zones but without the clause is from
-  // before format 11, and has a set of shards for each group.
-  const std::string groups =
-      of.zoned != (of.groups > 1) ? ", groups '" + std::to_string(of.groups) + "'" : "";
+  const std::string groups = of.zoned ? kGroupsOfZones : "";
   return "node " + ToString(of.node) + " of cluster '" + of.cluster + "'" + groups + ", members" +
          members + ", shards " + std::to_string(of.shards);
 }
@@ -64,14 +63,14 @@ bool HasShardDirectory(const std::string& folder) {
 // A cluster name may contain any character, so it ends where the rest of the pattern matches.
 std::optional<DataIdentity> ParseWhose(const std::string& text) {
   static const std::regex& form = *new std::regex(
-      "node (\\d+) of cluster '(.*?)'(?:, groups '(\\d{1,2})')?, members((?: \\d+| /)+), shards "
+      "node (\\d+) of cluster '(.*?)'(?:, groups '\\d{1,2}')?, members((?: \\d+| /)+), shards "
       "(\\d+)");
   std::smatch part;
   if (!std::regex_match(text, part, form)) return std::nullopt;
   DataIdentity identity;
   identity.node = NodeId(static_cast<uint32_t>(std::stoul(part[1])));
   identity.cluster = part[2];
-  std::istringstream members(part[4]);
+  std::istringstream members(part[3]);
   for (std::string word; members >> word;) {
     if (word == "/") {
       identity.zoned = true;
@@ -79,24 +78,29 @@ std::optional<DataIdentity> ParseWhose(const std::string& text) {
       identity.members.emplace_back(static_cast<uint32_t>(std::stoul(word)));
     }
   }
-  identity.shards = static_cast<uint32_t>(std::stoul(part[5]));
-  const auto of_zone = static_cast<uint32_t>(identity.members.size() / Placement::kZones);
-  if (identity.zoned) identity.groups = of_zone * of_zone * of_zone;
-  if (part[3].matched) identity.groups = static_cast<uint32_t>(std::stoul(part[3]));
+  identity.shards = static_cast<uint32_t>(std::stoul(part[4]));
   return identity;
+}
+
+absl::Status CheckPlacement(const std::string& path, const std::string& whose) {
+  const std::optional<DataIdentity> identity = ParseWhose(whose);
+  if (!identity.has_value() || Whose(*identity) == whose) return absl::OkStatus();
+  return absl::FailedPreconditionError(
+      path + ": the folder has several sets of shards (the former setting `groups`), which this " +
+      "program does not support: start the program that has written it; nothing has been changed");
 }
 
 }  // namespace
 
 std::string Whose(const NodeConfig& config) {
   return Whose(DataIdentity{config.self, config.cluster, config.InitialMembersByZone(),
-                            config.shards, config.BootstrappedInZones(), config.groups});
+                            config.shards, config.BootstrappedInZones()});
 }
 
-absl::Status CheckFormatIsKnown(const std::string& folder) {
+absl::Status CheckIsSupported(const std::string& folder) {
   const std::string path = folder + "/" + kFile;
-  const uint32_t format = Parse(ReadSmallFile(path).value_or("")).format;
-  if (format <= storage::kDataFormat) return absl::OkStatus();
+  const auto [whose, format] = Parse(ReadSmallFile(path).value_or(""));
+  if (format <= storage::kDataFormat) return CheckPlacement(path, whose);
   return absl::FailedPreconditionError(path + ": the data directory has data format " +
                                        std::to_string(format) + "; use the version that wrote it");
 }
@@ -135,6 +139,7 @@ absl::StatusOr<uint32_t> ClaimDataDirectory(const NodeConfig& config) {
                                          "configured node, write this line into the file: " +
                                          text_if_new);
   }
+  RETURN_IF_ERROR(CheckPlacement(path, theirs.whose));
   if (theirs.whose != ours) {
     const bool others = ParseWhose(theirs.whose)->members != config.InitialMembersByZone();
     return absl::FailedPreconditionError(

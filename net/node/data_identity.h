@@ -25,26 +25,25 @@ struct DataIdentity {
   std::string cluster;
   std::vector<NodeId> members;  // the initial members
   uint32_t shards = 0;
-  bool zoned = false;   // whether `members` is grouped by zone
-  uint32_t groups = 1;  // sets of shards
+  bool zoned = false;  // whether `members` is grouped by zone
 
-  uint32_t AllShards() const { return shards * groups; }
-  Placement MakePlacement() const { return Placement::Of(members, shards, groups); }
+  Placement MakePlacement() const { return Placement::Of(members, shards); }
   friend bool operator==(const DataIdentity&, const DataIdentity&) = default;
 };
 // Returns the owner as the identity names it: "node 1 of cluster 'shop', members 1 2 3, shards 2".
 std::string Whose(const NodeConfig& config);
 // Reads the identity of a data directory of any format. FailedPrecondition if there is none.
 [[nodiscard]] absl::StatusOr<DataIdentity> ReadDataIdentity(const std::string& folder);
-// Returns FailedPrecondition if the identity names a data format that is too new for this binary.
-absl::Status CheckFormatIsKnown(const std::string& folder);
+// Returns FailedPrecondition if the identity names a data format or a placement that this binary
+// does not support. Returns OK if there is no readable identity.
+absl::Status CheckIsSupported(const std::string& folder);
 // Writes the identity of a data directory that has none. The file is durable on return.
 [[nodiscard]] absl::Status WriteDataIdentity(const std::string& folder,
                                              const DataIdentity& identity);
 
 // Claims config.data_dir, which must exist, and returns its data format. The claim is durable on
 // return. A new directory gets the oldest format that this binary writes. FailedPrecondition if the
-// directory belongs to another node, has an unknown data format, or has data but no identity.
+// directory belongs to another node, is not supported, or has data but no identity.
 // Unavailable if it cannot be read or written.
 absl::StatusOr<uint32_t> ClaimDataDirectory(const NodeConfig& config);
 // Records durably that the data directory has this format from now on. Call it before anything is

@@ -63,22 +63,16 @@ Node::Node(NodeConfig config, std::shared_ptr<spdlog::logger> log)
   MakeHosts();
 }
 
-// Assigns the shards to the threads round-robin, beginning with those of which this node is an
-// initial member, since they have the most work. Shard 0 carries pub/sub, so it always runs on the
-// home loop, with the relay.
+// Assigns the shards to the threads round-robin. Shard 0 runs on the home loop with the relay,
+// because it carries pub/sub. It is connected to all nodes.
 void Node::MakeHosts() {
   const uint32_t processors = std::max(std::thread::hardware_concurrency(), 1u);
   const uint32_t threads =
       std::min(config_.threads == 0 ? processors : config_.threads, placement_.shards());
   while (loops_.size() < threads) loops_.push_back(std::make_unique<net::AsioExecutor>());
-  std::vector<ShardId> shards;
-  for (uint32_t s = 0; s < placement_.shards(); ++s) shards.emplace_back(s);
-  std::ranges::stable_partition(shards, [this](ShardId shard) {
-    return placement_.InitialMembersOf(shard).Find(config_.self) != nullptr;
-  });
-  hosts_.resize(shards.size());
-  for (size_t i = 0; i < shards.size(); ++i) {
-    const ShardId shard = shards[i];
+  hosts_.resize(placement_.shards());
+  for (uint32_t i = 0; i < placement_.shards(); ++i) {
+    const ShardId shard(i);
     NodeShard::Events events{[this](Incarnation incarnation) {
                                home().Post([this, incarnation] { OnShardReady(incarnation); });
                              },
@@ -88,13 +82,10 @@ void Node::MakeHosts() {
                              [this, shard](const Configuration& now) {
                                home().Post([this, shard, now] { OnMembers(shard, now); });
                              }};
-    hosts_[shard.value()] = std::make_unique<NodeShard>(
-        &config_, shard, loops_[shard == ShardId(0) ? 0 : i % threads].get(), log_,
-        std::move(events));
+    hosts_[shard.value()] = std::make_unique<NodeShard>(&config_, shard, loops_[i % threads].get(),
+                                                        log_, std::move(events));
   }
-  shards_.first = shards.front();
-  hosts_[shards_.first.value()]->network().OnMoved(
-      std::bind_front(&Node::OnMoved, this, shards_.first));
+  hosts_.front()->network().OnMoved(std::bind_front(&Node::OnMoved, this, ShardId(0)));
 }
 
 absl::Status Node::Prepare() {
@@ -221,7 +212,7 @@ DirectoryFormat::Announced Node::DataFormatsOfOthers() const {
   for (const NodeId node : book_.Members()) {
     if (node != config_.self) formats[node] = 0;
   }
-  for (const auto& [node, format] : hosts_[shards_.first.value()]->network().DataFormats()) {
+  for (const auto& [node, format] : hosts_.front()->network().DataFormats()) {
     if (formats.contains(node)) formats[node] = format;
   }
   return {formats.begin(), formats.end()};
@@ -238,14 +229,14 @@ void Node::WatchOthers(FailureDetector detector) {
   const Instant now = clock_.Now();
   std::set<NodeId> down;
   for (const NodeId node : book_.Members()) {
-    if (node == config_.self || hosts_[shards_.first.value()]->network().Connected(node))
+    if (node == config_.self || hosts_.front()->network().Connected(node))
       detector.OnMessage(node, now);
     detector.ExpectAnswer(node, now);
     const Duration allowed = detector.LastMessage(node).has_value() ? kDownAfter : kFirstContactMax;
     if (now >= *detector.Deadline(node, allowed)) down.insert(node);
   }
   server_->SetDown(std::move(down));
-  server_->SetTwins(TwinsOf(hosts_[shards_.first.value()]->network(), shards_.first));
+  server_->SetTwins(TwinsOf(hosts_.front()->network(), ShardId(0)));
   home().After(kDownAfter / 2,
                [this, known = std::move(detector)]() mutable { WatchOthers(std::move(known)); });
 }

@@ -73,7 +73,6 @@ class Node {
 
   struct {
     size_t ready = 0, drained = 0;
-    ShardId first;            // runs on the home loop, and is connected to all nodes
     Incarnation incarnation;  // the highest among the shards
     bool have_moved = false;
   } shards_;

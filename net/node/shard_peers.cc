@@ -9,13 +9,10 @@ namespace paxosstore {
 
 net::Identity IdentityOf(const NodeConfig& config, ShardId shard, Incarnation incarnation,
                          uint64_t process) {
-  // The number of sets is hashed, so that two sets of one shard differ from one set of two shards.
-  // With zones the rule is inverted for compatibility: older versions derive the number from them.
-  const bool names_sets = config.BootstrappedInZones() != (config.groups > 1);
-  const std::string name =
-      config.cluster + (names_sets ? "\n" + std::to_string(config.groups) : "");
+  // The suffix is part of the protocol: all versions have to compute the same hash.
+  const std::string name = config.cluster + (config.BootstrappedInZones() ? "\n1" : "");
   const NodeConfig::Node& self = config.Self();
-  return {net::ClusterHash(name, config.InitialMembersByZone(), config.AllShards()),
+  return {net::ClusterHash(name, config.InitialMembersByZone(), config.shards),
           config.self,
           shard,
           incarnation,

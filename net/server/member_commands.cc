@@ -88,9 +88,8 @@ std::vector<NodeId> InZoneOf(const Member& member, const NodeFacts& node) {
 
 // Formats the reply to CLUSTER MEMBERS as "name:value" lines, like INFO.
 std::string MembersText(const NodeFacts& node, const std::vector<Membership>& shards) {
-  std::string text =
-      absl::StrFormat("cluster_name:%s\r\nnode_id:%u\r\nshards:%u\r\ngroups:%u\r\n", node.cluster,
-                      node.self.value(), shards.size(), node.placement->sets());
+  std::string text = absl::StrFormat("cluster_name:%s\r\nnode_id:%u\r\nshards:%u\r\n", node.cluster,
+                                     node.self.value(), shards.size());
   for (size_t i = 0; i < shards.size(); ++i) {
     const Membership& shard = shards[i];
     absl::StrAppendFormat(&text, "shard_%u:%u %s %u %u %u %s\r\n", i,
@@ -103,10 +102,6 @@ std::string MembersText(const NodeFacts& node, const std::vector<Membership>& sh
     absl::StrAppendFormat(&text, "slots_%u:%s\r\nkeepers_%u:%s\r\nhandovers_%u:%s\r\n", i,
                           GroupsText(groups), i, NodesText(shard.keepers), i,
                           GroupsText(groups, &SlotGroup::handover));
-  }
-  for (uint32_t set = 0; set < node.placement->sets(); ++set) {
-    const ShardId first(set * node.placement->slices());
-    absl::StrAppendFormat(&text, "group_%u:%s\r\n", set, ToString(node.placement->SlotsOf(first)));
   }
   absl::StrAppendFormat(&text, "newest_data_format:%u\r\n", node.data_formats.newest);
   for (const NodeFacts::Peer& peer : node.Everybody()) {

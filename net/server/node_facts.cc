@@ -48,10 +48,8 @@ std::vector<Placement::SlotRange> NodeFacts::SlotRanges(bool reaches_all) const 
 }
 
 Placement::Nodes NodeFacts::OrderOf(std::string_view object) const {
-  const ShardId shard = placement->ShardOfObject(object);
-  const auto moved = holders.find(shard.value() / placement->slices());
   Placement::Nodes order = placement->OrderOf(
-      object, moved == holders.end() ? placement->InitialMembersOf(shard) : moved->second);
+      object, holders.changed() ? holders : placement->InitialMembersOf(ShardId(0)));
   Arrange(*this, /*reaches_all=*/true, order);
   return order;
 }

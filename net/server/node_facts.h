@@ -45,8 +45,7 @@ struct NodeFacts {
   std::set<NodeId> down;   // nodes that this node has been unable to reach for a short time
   // One "ID=HOST:PORT/HOST:PORT" for each node id that two processes claim, with their peer ports.
   std::vector<std::string> twins;
-  using Holders = std::map<uint32_t, Configuration>;
-  Holders holders;  // the argument for Placement::SlotRanges
+  Configuration holders;  // of shard 0; may be empty if the members have never changed
 
   // Returns the nodes of `all` and `idle`.
   std::vector<Peer> Everybody() const;

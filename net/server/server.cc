@@ -108,7 +108,7 @@ void Server::Start(const std::vector<Backend*>& backends, Incarnation incarnatio
 }
 
 void Server::SetNodes(std::vector<NodeFacts::Peer> all, std::vector<NodeFacts::Peer> idle,
-                      NodeFacts::Holders holders) {
+                      Configuration holders) {
   OnEachLoop([all, idle, holders](ServerCore& core) {
     core.node.idle = idle;
     core.node.holders = holders;

@@ -42,7 +42,7 @@ class Server {
   void Start(const std::vector<Backend*>& backends, Incarnation incarnation);
   // Call this when nodes or slots have moved, or when nodes were added or removed.
   void SetNodes(std::vector<NodeFacts::Peer> all, std::vector<NodeFacts::Peer> idle,
-                NodeFacts::Holders holders);
+                Configuration holders);
   void SetDown(std::set<NodeId> down);
   void SetTwins(std::vector<std::string> twins);
   void SetDataFormats(DataFormats formats);

@@ -64,8 +64,7 @@ std::string HelloFault(const Hello& hello, const Identity& me,
     return "refused this node: " + why;
   }
   if (hello.cluster != me.cluster) {
-    return "it belongs to another cluster (name, members, zones, groups or number of shards "
-           "differ)";
+    return "it belongs to another cluster (name, members, zones or number of shards differ)";
   }
   if (std::find(expected.begin(), expected.end(), hello.node) == expected.end()) {
     std::string wanted;

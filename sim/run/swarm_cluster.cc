@@ -13,7 +13,6 @@ struct Shape {
   uint32_t initial_members =
       0;  // The number of initial members. If it is not 0, the members can change.
   uint32_t parts = 0;
-  uint32_t groups = 0;
   bool regions = false;
 };
 
@@ -37,8 +36,8 @@ constexpr Shape kShapes[] = {
     {.weight = 4, .nodes = 7, .initial_members = 6, .parts = 4},
     {.weight = 1, .nodes = 11, .initial_members = 9, .parts = 3},
     {.weight = 3, .nodes = 6, .initial_members = 3, .parts = 2, .regions = true},
-    // Whole sets of shards move, as in a cluster that was bootstrapped before data format 11.
-    {.weight = 3, .nodes = 6, .initial_members = 3, .groups = 2},
+    // Whole shards move.
+    {.weight = 3, .nodes = 6, .initial_members = 3, .parts = 1},
 };
 
 const Shape& DrawShape(RandomStream& random) {
@@ -59,9 +58,8 @@ void DrawCluster(RandomStream& random, Scenario* scenario) {
   world.nodes = shape.nodes;
   world.initial_members = shape.initial_members;
   world.parts = shape.parts;
-  world.groups = shape.groups;
   world.between_regions = shape.regions ? Milliseconds(5 << random.Below(3)) : Duration();
-  world.shards = shape.nodes <= 6 && shape.groups == 0 && random.Below(3) == 0 ? 2 : 1;
+  world.shards = shape.nodes <= 6 && random.Below(3) == 0 ? 2 : 1;
   // A change of members needs repair. A single node has no other replica to repair it from.
   world.store.repair = shape.initial_members > 0 || (shape.nodes > 1 && random.Below(8) != 0);
   world.wire = world.wire || random.Below(4) == 0;

@@ -43,7 +43,6 @@ void SetShape(Scenario* scenario, uint32_t nodes, uint32_t initial_members, uint
   world.nodes = nodes;
   world.initial_members = initial_members;
   world.parts = parts;
-  world.groups = 0;
   world.shards = 1;
   world.between_regions = {};
   world.store.repair = true;

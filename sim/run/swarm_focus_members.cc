@@ -37,9 +37,6 @@ void DrawForwardingRun(RandomStream& random, Scenario* scenario) {
     scenario->world.shard = {};
     return;
   }
-  // A cluster of six that was bootstrapped before data format 11 has a set of shards for each
-  // group.
-  if (kind == 7 && scenario->world.nodes == 6) scenario->world.groups = 8;
   if (kind < 3) {
     // The faults end early, and the nodes have many seconds to return to their usual routes.
     workload = {.clients = 6, .objects = 12, .think = Milliseconds(40), .sticky = {}};

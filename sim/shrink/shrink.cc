@@ -184,7 +184,7 @@ void Shrinker::Plain() {
   if (best_.scenario.world.nodes > 3) {
     set([](Scenario& s) {
       s.world.nodes = 3;
-      s.world.groups = s.world.parts = 0;
+      s.world.parts = 0;
       s.world.between_regions = {};
       s.world.initial_members = std::min(s.world.initial_members, 3u);
       std::erase_if(s.events, [](const Fault& f) {

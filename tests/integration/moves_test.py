@@ -227,20 +227,17 @@ class Moves(MachinesTest):
         self.assertIn("node 4 is down", self.run_ctl(*move[:3], 4, *move[4:-1], 3 * SLOWNESS).stderr)
         self.assertEqual(self.keys_at(1), [KEYS])
 
-    def test_zones_from_before_data_format_11_keep_their_shards_and_grow(self):
-        self.begin("groups: 8", "abcabc")
-        self.nodes.stop(1, 2, 3, 4, 5, 6)
-        self.nodes.configure(re.search('cluster: "(.*?)"', pathlib.Path(self.nodes.config(1)).read_text("utf-8"))[1])
-        self.nodes.start(1, 2, 3, 4, 5, 6)
-        self.check_keys(1)
-        self.assertIn("add `groups: 8`", self.nodes.log(1))
-        self.assertEqual([self.replicas_on_disk(node) for node in range(1, 7)], [4] * 6)
-        self.join(7, zone="a")
-        self.cluster("add", self.nodes.address(7))
-        self.wait_until(lambda: sum(self.keys_at(1, 4, 7)) == KEYS)
-        self.assertLess(max(self.keys_at(1, 4, 7)), 0.4 * KEYS)
-        self.nodes.kill(2, 5)
-        self.check_keys(7)
+    def test_a_folder_with_several_sets_of_shards_is_refused(self):
+        self.begin("", "abcabc")
+        self.nodes.stop(1)
+        identity = pathlib.Path(self.nodes.data(1), "IDENTITY")
+        with_sets = identity.read_text("utf-8").replace(", groups '1'", "")
+        identity.write_text(with_sets, "utf-8")
+        self.nodes.start(1)
+        self.assertEqual(self.nodes.running[1].wait(TIMEOUT), 1)
+        self.assertIn("has several sets of shards", self.nodes.log(1))
+        self.assertIn("has several sets of shards", self.ctl("export", "--allow-minority", self.nodes.data(1), code=2))
+        self.assertEqual(identity.read_text("utf-8"), with_sets)
 
     def test_two_zones_of_six_nodes_become_a_new_cluster(self):
         self.begin("", "abcabc")
@@ -287,7 +284,7 @@ class Moves(MachinesTest):
         self.check_keys(1)
 
     def test_of_five_members_none_goes_while_the_next_one_has_no_room(self):
-        self.begin("groups: 2", "abcde")
+        self.begin("shards: 2", "abcde")
         self.files("join", 6, node=6, zone="a")
         file = pathlib.Path(self.nodes.config(6))
         usual = file.read_text("utf-8")

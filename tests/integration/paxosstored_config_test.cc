@@ -235,11 +235,7 @@ TEST(ConfigTest, SixNodesLieInThreeZonesWhateverTheirNames) {
   ASSERT_TRUE(config.ok()) << config.status().message();
   EXPECT_EQ(config->InitialMembersByZone(), (std::vector<NodeId>{NodeId(1), NodeId(4), NodeId(2),
                                                                  NodeId(5), NodeId(3), NodeId(6)}));
-  EXPECT_EQ(config->ShardsHere(), 1u);
   EXPECT_EQ(config->MakePlacement().shards(), 1u);
-  const auto older = ParseConfig(SixNodes("cbacba") + "groups: 8", "n", std::nullopt);
-  EXPECT_EQ(older->ShardsHere(), 4u);
-  EXPECT_EQ(older->MakePlacement().shards(), 8u);
   std::string many;
   while (many.size() < 156) many += "abc";
   EXPECT_EQ(ParseConfig(SixNodes(many), "n", std::nullopt)->MakePlacement().nodes().size(), 156u);
@@ -247,12 +243,11 @@ TEST(ConfigTest, SixNodesLieInThreeZonesWhateverTheirNames) {
   for (const std::string wrong : {"aabbc ", "aaabbc", "aabbcd", "      "}) {
     EXPECT_THAT(ErrorOf(SixNodes(wrong)), HasSubstr("6 nodes need three zones with 2 nodes each"));
   }
-  EXPECT_THAT(ErrorOf(SixNodes("cbacba") + "groups: 2"), HasSubstr("begins with 3 or 5"));
+  EXPECT_THAT(ErrorOf(SixNodes("cbacba") + "groups: 8"), HasSubstr("Sets of shards are no longer"));
 }
 
-TEST(ConfigTest, ThreeNodesMayHaveAZoneEachAndSeveralGroups) {
-  EXPECT_EQ(ParseConfig(SixNodes("abc") + "groups: 8 shards: 2", "n", std::nullopt)->AllShards(),
-            16u);
+TEST(ConfigTest, ThreeNodesMayHaveAZoneEach) {
+  EXPECT_TRUE(ParseConfig(SixNodes("abc"), "n", std::nullopt).ok());
   for (const std::string wrong : {"aab", "ab "})
     EXPECT_THAT(ErrorOf(SixNodes(wrong)), HasSubstr("a different `zone`, or none"));
 }

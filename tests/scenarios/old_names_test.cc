@@ -16,5 +16,10 @@ TEST(OldNames, AScenarioFieldThatWasRenamedIsRefusedWithItsNewName) {
               testing::EndsWith(" It is event.restore_link"));
 }
 
+TEST(OldNames, SetsOfShardsAreRefused) {
+  EXPECT_THAT(std::string(ParseScenario("cluster { groups: 2 }", "f").status().message()),
+              testing::HasSubstr("Sets of shards are no longer supported"));
+}
+
 }  // namespace
 }  // namespace paxosstore::scenarios

@@ -110,20 +110,12 @@ int PrintStatus(const Survey& survey) {
 // --- changes
 
 absl::StatusOr<int> CarryOut(const ChangeOrder& order, const Layout& target, Survey* survey) {
-  for (const NodeId node : survey->Members()) {
-    if (absl::IsUnimplemented((*survey)[node].view.status()))
-      return absl::FailedPreconditionError("node " + ToString(node) +
-                                           " runs an older version: upgrade it first");
+  const std::vector<Layout::Difference> ways = target.DifferencesOf(survey->shards()[0].Groups());
+  for (const Layout::Difference& way : ways) {
+    absl::PrintF("slots %s: nodes %s -> %s\n", ShortSlots(way.slots), ListOf(way.now),
+                 ListOf(way.wanted));
   }
-  bool moves = false;
-  for (size_t shard = 0; shard < survey->shards().size(); shard += survey->Slices()) {
-    for (const Layout::Difference& way : target.DifferencesOf(survey->shards()[shard].Groups())) {
-      absl::PrintF("slots %s: nodes %s -> %s\n", ShortSlots(way.slots), ListOf(way.now),
-                   ListOf(way.wanted));
-      moves = true;
-    }
-  }
-  if (!moves) absl::PrintF("No slots need to move.\n");
+  if (ways.empty()) absl::PrintF("No slots need to move.\n");
   if (order.dry_run) return kSound;
   std::fflush(stdout);
   const auto has_initial_layout = [survey] {
@@ -183,17 +175,7 @@ absl::StatusOr<std::set<NodeId>> MeetAll(const ChangeOrder& order, Survey* surve
     nodes.insert(node);
   }
   *layout = LayoutOf(*survey);
-  for (const NodeId node : nodes) {
-    layout->zones[node] = ZoneOf((*survey)[node].node);
-    layout->may_cut &= MayHoldParts((*survey)[node]);
-  }
-  std::set<NodeId> older = survey->Members();
-  older.insert(nodes.begin(), nodes.end());
-  std::erase_if(older, [survey](NodeId node) { return MayHoldParts((*survey)[node]); });
-  if (!older.empty()) {
-    absl::FPrintF(stderr, "Only whole groups can move: the program of node %s is older.\n",
-                  ListOf(older));
-  }
+  for (const NodeId node : nodes) layout->zones[node] = ZoneOf((*survey)[node].node);
   return nodes;
 }
 

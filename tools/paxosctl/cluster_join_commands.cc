@@ -86,7 +86,6 @@ std::string ConfigOf(const NewMachine& machine, const NodeConfig& model, const s
   message.set_self(machine.id);
   message.set_data_dir(machine.data_dir);
   message.set_joins(true);
-  if (survey.first().sets() > 1) message.set_groups(survey.first().sets());
   message.clear_initial_members();
   for (const NodeId node : model.InitialMembersByZone()) message.add_initial_members(node.value());
   const auto is_any = [](const std::string& host) { return host == "0.0.0.0" || host == "::"; };

@@ -152,8 +152,7 @@ absl::StatusOr<int> Recover(const Order& order) {
   RETURN_IF_ERROR(CheckOrder(order));
   ASSIGN_OR_RETURN(const std::vector<DataIdentity> sources, WhoseData(order));
   ASSIGN_OR_RETURN(const std::vector<CopiesOfShard> shards, OpenCopies(order.from));
-  const Placement old = sources[0].MakePlacement();
-  const std::vector<Configuration> lasts = LastMembersOfAll(old, shards);
+  const std::vector<Configuration> lasts = LastMembersOfAll(sources[0].MakePlacement(), shards);
   const std::set<NodeId> whole = WholeNodes(sources, shards, lasts);
   std::set<std::vector<NodeId>> groups;
   for (const Configuration& one : lasts) {
@@ -169,8 +168,7 @@ absl::StatusOr<int> Recover(const Order& order) {
     return absl::InvalidArgumentError(
         "--nodes: is required; the old cluster had four nodes, and a new one has 3 or 5");
   }
-  const bool is_spread = old.sets() > 1 || !lasts.front().groups.empty();
-  if (order.nodes.empty() && is_spread && groups.size() > 1) {
+  if (order.nodes.empty() && !lasts.front().groups.empty() && groups.size() > 1) {
     return absl::InvalidArgumentError(
         "--nodes: is required; the slots were on different nodes, and a new cluster has 3 or 5");
   }
@@ -180,7 +178,6 @@ absl::StatusOr<int> Recover(const Order& order) {
   for (const uint32_t node : order.nodes) identity.members.emplace_back(node);
   std::ranges::sort(identity.members);
   identity.zoned = false;
-  identity.groups = 1;
   ASSIGN_OR_RETURN(const uint64_t broken, CountBroken(shards));
   if (!Agrees(order, sources, last.size(), static_cast<size_t>(count_whole(last)), broken))
     return absl::CancelledError("nothing has been done");
@@ -197,7 +194,6 @@ absl::StatusOr<int> Recover(const Order& order) {
     absl::PrintF("%s/node-%u: the data_dir of node %u\n", order.to, node.value(), node.value());
   }
   absl::PrintF("Now set in all configuration files: cluster: \"%s\"\n", order.cluster);
-  if (old.sets() > 1) absl::PrintF("... and no `groups`.\n");
   if (std::ranges::any_of(lasts, &Configuration::changed) || sources[0].zoned)
     absl::PrintF("The files must list exactly these nodes, and no `initial_members`.\n");
   const bool all_there =

@@ -13,7 +13,6 @@
 
 #include "core/wire/frame.h"
 #include "net/node/config.h"
-#include "net/node/data_identity.h"
 #include "net/node/node.h"
 #include "net/node/secret_file.h"
 #include "net/node/version.h"
@@ -92,8 +91,8 @@ uint64_t RaiseFileLimit() {
 void ReserveFiles(uint64_t files, spdlog::logger& log, NodeConfig* config) {
   constexpr uint64_t kBesideTables = 64;
   const uint64_t wanted = kBesideTables +
-                          config->ShardsHere() * (config->engines.lsm.open_tables + kBesideTables) +
-                          config->AllShards() * 2 * config->nodes.size();
+                          config->shards * (config->engines.lsm.open_tables + kBesideTables) +
+                          config->shards * 2 * config->nodes.size();
   const uint64_t left = files - std::min(wanted, files / 2);
   config->server.clients_limit =
       static_cast<uint32_t>(std::min<uint64_t>(left, config->server.clients_limit));
@@ -170,17 +169,6 @@ int Run(const Arguments& arguments) {
     return kExitUsage;
   }
   auto config = LoadConfig(arguments.config, arguments.node, arguments.any_size);
-  if (config.ok() && config->BootstrappedInZones() && config->groups == 1) {
-    const absl::StatusOr<DataIdentity> identity = ReadDataIdentity(config->data_dir);
-    if (identity.ok() && identity->zoned && identity->groups > 1 &&
-        identity->members == config->InitialMembersByZone()) {
-      std::fprintf(stderr,
-                   "%s: add `groups: %u`, as the data folder has it. Without it, the other nodes "
-                   "refuse this one after it has lost its disk\n",
-                   config->file.c_str(), identity->groups);
-      config = LoadConfig(arguments.config, arguments.node, arguments.any_size, identity->groups);
-    }
-  }
   if (!config.ok()) return Complain(config.status(), kExitUsage);
   absl::StatusOr<net::ClusterSecret> secret = LoadSecret(*config);
   if (!secret.ok()) return Complain(secret.status(), kExitUsage);
@@ -188,7 +176,7 @@ int Run(const Arguments& arguments) {
   if (arguments.check) {
     std::printf("%s: ok: node %u of cluster '%s', %zu nodes, %u shard(s)\n", config->file.c_str(),
                 config->self.value(), config->cluster.c_str(), config->nodes.size(),
-                config->ShardsHere());
+                config->shards);
     return 0;
   }
   config->store.memory_lost = arguments.disk_restored;

@@ -82,8 +82,7 @@ absl::Status Reconfiguration::Change(MemberChange change) {
     change.same_zone.clear();
   }
   const Configuration& now = members_->configuration;
-  ASSIGN_OR_RETURN(Configuration next,
-                   AfterChange(now, change, core_->seam.placement->SlotsOf(core_->seam.shard)));
+  ASSIGN_OR_RETURN(Configuration next, AfterChange(now, change));
   if (next.id == now.id) return absl::OkStatus();
   RETURN_IF_ERROR(MayChangeNow(change, next));
   if (change.member.blank == Generations::kBlankWithoutNumber) {

@@ -43,6 +43,8 @@ std::string WhereItIsNow(const std::string& error, const Descriptor& file) {
   if (at == std::string::npos) return {};
   const size_t begin = at + kUnknown.size();
   std::string name = error.substr(begin, error.find('"', begin) - begin);
+  if (name == "groups")
+    return " Sets of shards are no longer supported; any slots can move without them";
   const auto* renamed = std::ranges::find(kRenamed, std::string_view(name), &Renamed::before);
   const bool was_renamed = renamed != std::end(kRenamed);
   if (was_renamed) name = renamed->now;

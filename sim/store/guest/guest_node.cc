@@ -66,7 +66,7 @@ Placement PlacementOf(const guest::Begin& begin) {
     std::ranges::stable_sort(initial_members, {},
                              [](NodeId node) { return (node.value() - 1) % Placement::kZones; });
   }
-  return Placement::Of(initial_members, begin.shards(), std::max(begin.groups(), 1u));
+  return Placement::Of(initial_members, begin.shards());
 }
 
 std::map<NodeId, std::string> ZonesOf(const guest::Begin& begin) {

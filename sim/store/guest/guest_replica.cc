@@ -91,8 +91,7 @@ void GuestReplica::Start(const ReplicaOptions& options) {
   begin->set_node(seam_.self.value());
   begin->set_shard(seam_.shard.value());
   for (const NodeId node : seam_.placement->nodes()) begin->add_nodes(node.value());
-  begin->set_shards(seam_.placement->slices());
-  begin->set_groups(seam_.placement->sets());
+  begin->set_shards(seam_.placement->shards());
   for (const auto& [node, zone] : seam_.zones) begin->add_zones(zone);
   ReplicaOptions written = options;
   // A default value is not written, so an older binary does not reject the unknown setting.

@@ -62,8 +62,7 @@ GuestProcess* Guests::PlayerOf(const ReplicaSeam& seam) {
   CHECK_MSG(guest.ok(), std::string(guest.status().message()));
   // A guest that supports only the initial members with one group of slots would fail every oracle
   // in any other cluster.
-  const bool is_plain =
-      seam.placement->sets() == 1 && seam.zones.size() <= seam.placement->nodes().size();
+  const bool is_plain = seam.zones.size() <= seam.placement->nodes().size();
   const bool has_parts =
       seam.parts_move || !seam.placement->InitialMembersOf(seam.shard).groups.empty();
   if ((!is_plain && !(*guest)->moves()) || (has_parts && !(*guest)->holds_parts())) {

@@ -48,10 +48,10 @@ void ClaimBook::CountBy(NodeId node, const Configuration& configuration) {
 
 std::vector<MembersTrack> ClaimBook::HistoriesUpTo(ConfigurationId last,
                                                    const Configuration* next) const {
-  const SlotSet& slots = placement_->SlotsOf(shard_);
   std::vector<std::vector<SlotGroup>> steps;
-  for (size_t id = 0; id <= last.value(); ++id) steps.push_back(known_[id].GroupsIn(slots));
-  if (next != nullptr) steps.push_back(next->GroupsIn(slots));
+  for (size_t id = 0; id <= last.value(); ++id)
+    steps.push_back(known_[id].GroupsIn(SlotSet::All()));
+  if (next != nullptr) steps.push_back(next->GroupsIn(SlotSet::All()));
   std::set<uint32_t> firsts;
   for (const std::vector<SlotGroup>& groups : steps) {
     for (const SlotGroup& group : groups) firsts.insert(group.slots.first);

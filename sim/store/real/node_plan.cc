@@ -55,7 +55,6 @@ std::string ConfigText(const sim::Scenario& scenario, const std::vector<std::str
     for (size_t i = zone; i < initial_members; i += zones)
       config.add_initial_members(static_cast<uint32_t>(i + 1));
   }
-  if (scenario.world.groups > 0) config.set_groups(scenario.world.groups);
   sim::WorldOptions world = scenario.world;
   config.set_shards(world.shards);
   settings::BindShard(settings::FieldWriter(&config), {.shards = world.shards, .simulated = true},

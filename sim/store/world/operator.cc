@@ -18,7 +18,7 @@ Operator::Operator(World* world)
     : world_(world),
       rules_(&world->judge(), ZonesOf(world->options())),
       has_only_grown_(!world->NewestOf(ShardId()).changed()) {
-  if (has_only_grown_ && world_->placement().sets() == 1) rules_.CheckPartners(Groups());
+  if (has_only_grown_) rules_.CheckPartners(Groups());
 }
 
 void Operator::Add(NodeId node, Duration timeout) { Take({Order::Kind::kAdd, node}, timeout); }
@@ -86,7 +86,7 @@ bool Operator::Work(Order& order) {
   has_only_grown_ = has_only_grown_ && order.kind == Order::Kind::kAdd;
   if (order.kind == Order::Kind::kMove) return true;
   rules_.CheckRegionsKept(before_, Groups());
-  if (!order.target->may_cut) return true;
+  if (world_->options().parts == 0) return true;
   rules_.CheckEven(Groups());
   if (has_only_grown_) rules_.CheckPartners(Groups());
   return true;
@@ -98,30 +98,21 @@ SlotSet Operator::SlotsOf(int64_t movable) const {
 }
 
 std::vector<SlotGroup> Operator::Groups() const {
-  const Placement& placement = world_->placement();
-  std::vector<SlotGroup> groups;
-  for (uint32_t set = 0; set < placement.sets(); ++set) {
-    const ShardId first(set * placement.slices());
-    for (SlotGroup& group : world_->NewestOf(first).GroupsIn(placement.SlotsOf(first)))
-      groups.push_back(std::move(group));
-  }
-  return groups;
+  return world_->NewestOf(ShardId()).GroupsIn(SlotSet::All());
 }
 
 std::optional<Layout> Operator::Plan(const Order& order) const {
   const std::map<NodeId, std::string> zones = ZonesOf(world_->options());
-  const Placement& placement = world_->placement();
   std::set<NodeId> receivers = ReceiversWith(world_->options(), order.node);
   if (receivers.size() == 1) receivers.insert(order.others.begin(), order.others.end());
-  Layout layout{{}, {}, {}, /*may_cut=*/world_->options().parts > 0};
+  Layout layout;
   for (const NodeId node : receivers) layout.zones[node] = zones.at(node);
   for (const ShardId shard : world_->shards()) {
     const Configuration& now = world_->NewestOf(shard);
     layout.leaving.insert(now.former.begin(), now.former.end());
-    if (shard.value() % placement.slices() != 0) continue;
-    layout.Include(now.GroupsIn(placement.SlotsOf(shard)));
-    for (const NodeId node : now.Nodes()) layout.zones[node] = zones.at(node);
   }
+  layout.Include(Groups());
+  for (const NodeId node : world_->NewestOf(ShardId()).Nodes()) layout.zones[node] = zones.at(node);
   if (order.kind == Order::Kind::kRemove) layout.leaving.insert(order.node);
   const absl::Status possible = order.kind == Order::Kind::kMove
                                     ? layout.Move(SlotsOf(order.movable), receivers)
@@ -133,11 +124,10 @@ std::optional<Layout> Operator::Plan(const Order& order) const {
 }
 
 std::optional<MemberChange> Operator::NextChange(const Order& order, ShardId shard) const {
-  const SlotSet& of_shard = world_->placement().SlotsOf(shard);
-  if (order.target.has_value()) return order.target->NextChange(world_->NewestOf(shard), of_shard);
-  MemberChange change{order.step, {order.node}, SlotsOf(order.movable) & of_shard};
+  if (order.target.has_value()) return order.target->NextChange(world_->NewestOf(shard));
+  MemberChange change{order.step, {order.node}, SlotsOf(order.movable)};
   change.member.zone = ZonesOf(world_->options()).at(order.node);
-  return change.slots.empty() ? std::nullopt : std::optional(change);
+  return change;
 }
 
 Replica* Operator::Reach(NodeId node, ShardId shard) const {
@@ -156,9 +146,7 @@ absl::Status Operator::Ask(const Order& order, ShardId shard, MemberChange chang
     if (now.Find(change.member.id) == nullptr && !now.WasRemoved(change.member.id)) {
       ASSIGN_OR_RETURN(change.member.blank, concerned->Prepare());
     }
-  } else if (concerned != nullptr &&
-             AfterChange(world_->NewestOf(shard), change, world_->placement().SlotsOf(shard))
-                 .ok()) {
+  } else if (concerned != nullptr && AfterChange(world_->NewestOf(shard), change).ok()) {
     // A node that has drained its slots refuses forwarded requests for one time-out. If changes
     // compete, it may stay a member, and so may other nodes that have drained theirs.
     if (has_competed_) {

@@ -14,7 +14,7 @@ bool HasRegions(const WorldOptions& options) { return options.between_regions > 
 }  // namespace
 
 bool HasZones(const WorldOptions& options) {
-  return options.groups > 0 || options.parts > 0 || CountInitialMembers(options) > kReplicasMax;
+  return options.parts > 0 || CountInitialMembers(options) > kReplicasMax;
 }
 
 std::map<NodeId, std::string> ZonesOf(const WorldOptions& options) {
@@ -44,14 +44,12 @@ bool InDifferentRegions(const WorldOptions& options, NodeId one, NodeId other) {
 }
 
 uint32_t CountMovables(const WorldOptions& options) {
-  if (!HasZones(options)) return 0;
-  return options.parts > 0 ? options.parts : std::max(options.groups, 1u);
+  return HasZones(options) ? std::max(options.parts, 1u) : 0;
 }
 
 SlotSet SlotsOfMovable(const WorldOptions& options, uint32_t number) {
-  number %= std::max(CountMovables(options), 1u);
-  if (options.parts > 0) return *Slots().Part(number, options.parts);
-  return PlacementOf(options).SlotsOf(ShardId(number * options.shards));
+  const uint32_t parts = std::max(options.parts, 1u);
+  return *Slots().Part(number % parts, parts);
 }
 
 Placement PlacementOf(const WorldOptions& options) {
@@ -61,7 +59,7 @@ Placement PlacementOf(const WorldOptions& options) {
   for (uint32_t zone = 0; zone < zones; ++zone) {
     for (uint32_t i = zone; i < count; i += zones) initial_members.emplace_back(i + 1);
   }
-  return Placement::Of(initial_members, options.shards, std::max(options.groups, 1u));
+  return Placement::Of(initial_members, options.shards);
 }
 
 }  // namespace paxosstore::sim

@@ -23,13 +23,9 @@ struct WorldOptions {
   // If this is not 0, only this many nodes are initial members, and the others wait to be added.
   // Six initial members form a mini-cluster.
   uint32_t initial_members = 0;
-  // If this is not 0, the nodes lie in three zones, and there are this many sets of shards
-  // (Placement).
-  uint32_t groups = 0;
   // If this is not 0, the nodes lie in three zones, and slots move in this many equal parts.
-  // Otherwise each set of shards moves as a whole.
   uint32_t parts = 0;
-  uint32_t shards = 1;  // The number of shards in each set.
+  uint32_t shards = 1;
   // If this is not 0, nodes 4 to 6 of six form a second region, and messages between the regions
   // take this much longer. It requires zones.
   Duration between_regions;
@@ -77,10 +73,9 @@ std::map<NodeId, std::string> ZonesOf(const WorldOptions& options);
 // nodes of its region, and otherwise only `node`.
 std::set<NodeId> ReceiversWith(const WorldOptions& options, NodeId node);
 bool InDifferentRegions(const WorldOptions& options, NodeId one, NodeId other);
-// Returns the number of units that can move, which are parts or sets of shards. Returns 0 without
-// zones.
+// Returns the number of parts in which slots move. Returns 0 without zones.
 uint32_t CountMovables(const WorldOptions& options);
-// Stands for all slots in place of the number of a part or a set.
+// Stands for all slots in place of the number of a part.
 inline constexpr int64_t kAllSlots = -1;
 SlotSet SlotsOfMovable(const WorldOptions& options, uint32_t number);
 Placement PlacementOf(const WorldOptions& options);

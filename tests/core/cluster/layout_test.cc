@@ -78,7 +78,7 @@ void ExpectEven(const Layout& layout) {
 
 // Makes all changes that lead to the layout.
 Configuration Follow(const Layout& layout, Configuration now) {
-  while (const std::optional<MemberChange> change = layout.NextChange(now, SlotSet::All())) {
+  while (const std::optional<MemberChange> change = layout.NextChange(now)) {
     now = AfterChange(now, *change).value();
     EXPECT_EQ(DecodeConfiguration(Encode(now)).value(), now);
     for (const SlotGroup& group : now.GroupsIn(SlotSet::All())) {
@@ -123,7 +123,7 @@ TEST(Layouts, HardlyMoreMovesThanWhatANewNodeGets) {
     now = Follow(layout, now);
     JoinEqualParts(layout);
     ASSERT_TRUE(layout.Balance().ok());
-    EXPECT_FALSE(layout.NextChange(now, SlotSet::All()).has_value()) << "it has come to rest";
+    EXPECT_FALSE(layout.NextChange(now).has_value()) << "it has come to rest";
     JoinEqualParts(layout);
   }
   for (uint32_t id = 1; id <= 18; ++id) {
@@ -154,7 +154,7 @@ TEST(Layouts, AGroupHasAReplicaInEachZoneAtEveryStep) {
 
 // The next step towards the layout, as a node makes it: it knows the zones.
 std::optional<Configuration> StepWithZones(const Layout& layout, const Configuration& now) {
-  std::optional<MemberChange> change = layout.NextChange(now, SlotSet::All());
+  std::optional<MemberChange> change = layout.NextChange(now);
   if (!change.has_value()) return std::nullopt;
   for (const auto& [node, zone] : layout.zones) {
     if (node != change->member.id && zone == change->member.zone) change->same_zone.push_back(node);
@@ -267,10 +267,10 @@ TEST(Layouts, SlotsStayInTheirRegion) {
 
 TEST(Layouts, WhatIsNotPossibleIsRefusedWithItsReason) {
   Layout layout = ThreeInitialMembers();
-  layout.may_cut = false;
-  const Nodes joining = Join(layout, 1);
-  EXPECT_THAT(Layout(layout).Balance(joining).message(),
-              HasSubstr("fewer groups of slots than nodes"));
+  Join(layout, 1);
+  Layout alone = layout;
+  alone.zones[NodeId(4)] = "elsewhere/a";
+  EXPECT_THAT(alone.Balance(Ids({4})).message(), HasSubstr("has no slots to share"));
   EXPECT_THAT(Layout(layout).Move(SlotSet::All(), Ids({1, 2, 4})).message(),
               HasSubstr("second target node in zone"));
   layout.leaving = Ids({2});
@@ -280,21 +280,15 @@ TEST(Layouts, WhatIsNotPossibleIsRefusedWithItsReason) {
 }
 
 TEST(Layouts, ClientsAreToldTheOrderThatNodesUse) {
-  const Placement placement(kThree.Nodes(), /*slices=*/2, /*sets=*/5);
-  const Member fourth{NodeId(4)};
-  const std::map<uint32_t, Configuration> moved = {
-      {1, AfterChange(kThree, {.member = fourth}, placement.SlotsOf(ShardId(2))).value()},
-      {3, AfterChange(kThree, {.member = fourth, .slots = Slots{0, 11'000}},
-                      placement.SlotsOf(ShardId(6)))
-              .value()}};
+  const Placement placement(kThree.Nodes(), /*shards=*/2);
+  const Configuration moved =
+      AfterChange(kThree, {.member = {NodeId(4)}, .slots = Slots{0, 11'000}}).value();
   const std::vector<Placement::SlotRange> ranges = placement.SlotRanges(moved);
   for (int i = 0; i < 5000; ++i) {
     const std::string object = std::to_string(i);
     const auto range = std::ranges::lower_bound(ranges, uint32_t{SlotOfObject(object)}, {},
                                                 &Placement::SlotRange::last);
-    const uint32_t set = placement.ShardOfObject(object).value() / 2;
-    ASSERT_EQ(range->order,
-              placement.OrderOf(object, moved.contains(set) ? moved.at(set) : kThree));
+    ASSERT_EQ(range->order, placement.OrderOf(object, moved));
   }
 }
 

@@ -106,21 +106,18 @@ TEST_P(PlacementOf, ShardsAreNumberedFromZero) {
 INSTANTIATE_TEST_SUITE_P(Shards, PlacementOf, testing::Values(1u, 2u, 3u, 8u));
 
 // Zone z has the nodes z+1, z+4, z+7 ...
-Placement MiniCluster(uint32_t nodes_of_zone, uint32_t slices, uint32_t sets) {
+Placement MiniCluster(uint32_t nodes_of_zone, uint32_t shards) {
   std::array<Placement::Nodes, Placement::kZones> zones;
   for (uint32_t i = 0; i < nodes_of_zone * zones.size(); ++i)
     zones[i % zones.size()].push_back(NodeId(i + 1));
-  return {zones, slices, sets};
+  return {zones, shards};
 }
 size_t ZoneOf(NodeId node) { return (node.value() - 1) % Placement::kZones; }
 
-// Every size, and those of before data format 11.
 void ForEachMiniCluster(const std::function<void(size_t size, const Placement&)>& check) {
   for (uint32_t size = 1; size <= Placement::kNodesOfZoneMax; ++size) {
     SCOPED_TRACE(size);
-    check(size, MiniCluster(size, 3, 1));
-    if (size <= Placement::kNodesOfZoneWithSetsMax)
-      check(size, MiniCluster(size, 3, size * size * size));
+    check(size, MiniCluster(size, 3));
   }
 }
 
@@ -166,7 +163,6 @@ TEST(MiniClusters, RangesOfSlotsAreWhatTheObjectsGoBy) {
     for (int i = 0; i < 20'000; ++i) {
       const std::string object = "key:" + std::to_string(i);
       const ShardId shard = *shards.insert(placement.ShardOfObject(object)).first;
-      ASSERT_TRUE(placement.SlotsOf(shard).Contains(SlotOfObject(object)));
       const Configuration& initial_members = placement.InitialMembersOf(shard);
       Placement::Nodes order = placement.OrderOf(object, initial_members);
       ASSERT_EQ(order, std::ranges::lower_bound(ranges, uint32_t{SlotOfObject(object)}, {},

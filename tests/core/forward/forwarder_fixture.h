@@ -71,16 +71,14 @@ class PlayedNetwork : public Network {
   BreakHandler on_break_;
 };
 
-// At one of the three nodes that do not hold "k".
+// At node 5, which does not hold "k". It lies in the zone of the second replica.
 class ForwarderTest : public testing::Test {
  protected:
   using Question = std::pair<NodeId, ForwardQuery>;
 
   ForwarderTest() {
-    for (const NodeId node : placement_.nodes()) {
-      if (!route_.members.Holds(node, "k")) route_.self = node;
-      route_.zones[node] = std::to_string(node.value() % Placement::kZones);
-    }
+    for (const uint32_t id : {1, 2, 3, 5})
+      route_.zones[NodeId(id)] = std::to_string(id % Placement::kZones);
     Start();
   }
 
@@ -120,12 +118,8 @@ class ForwarderTest : public testing::Test {
   sim::SimExecutor executor_{&queue_, actor_, &clock_};
   sim::SimRandom random_{&decisions_, &queue_, actor_};
   PlayedNetwork network_;
-  const Placement placement_{
-      {Placement::Nodes{NodeId(1), NodeId(4)}, Placement::Nodes{NodeId(2), NodeId(5)},
-       Placement::Nodes{NodeId(3), NodeId(6)}},
-      /*slices=*/1,
-      /*sets=*/8};  // so that the shard has one group
-  Route route_{NodeId(), placement_.ShardOfObject("k"), &placement_};
+  const Placement placement_{Placement::Nodes{NodeId(1), NodeId(2), NodeId(3)}, /*shards=*/1};
+  Route route_{NodeId(5), placement_.ShardOfObject("k"), &placement_};
   std::optional<Forwarder> forwarder_;
   std::optional<Result> answer_;
 };

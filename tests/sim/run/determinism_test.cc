@@ -100,7 +100,7 @@ TEST(Run, EveryFaultFamilyOccursSomewhere) {
   growing.world.store.repair = true;
   growing.faults.member_changes.every = Milliseconds(300);
   Scenario moving = growing;
-  moving.world.groups = 2;
+  moving.world.parts = 2;
   growing.faults.arbitrary_changes.every = Seconds(1);
   for (uint64_t seed = 0; seed <= 13; ++seed) {
     const RunReport report = RunScenario(seed == 0    ? growing

@@ -59,13 +59,13 @@ TEST_F(GuestsTest, AGuestOfTheSameBuildRepeatsTheRunEventForEvent) {
 TEST_F(GuestsTest, SlotsMoveBetweenGuestsAndOthersAsWithoutGuests) {
   Scenario scenario = ManyFaults();
   scenario.world.nodes = 6;
-  scenario.world.groups = 2;
+  scenario.world.parts = 2;
   scenario.faults.member_changes.every = Milliseconds(100);
   scenario.faults.connection_resets.every = Milliseconds(300);
   for (const uint32_t node : {1, 2, 4, 6}) Play(node);
   for (uint64_t seed = 1; seed <= 4; ++seed) {
     scenario.world.initial_members = seed < 4 ? 3 : 6;
-    if (scenario.world.initial_members == 6) scenario.world.groups = 0;
+    if (scenario.world.initial_members == 6) scenario.world.parts = 0;
     const RunReport played = RunWith(scenario, seed, &guests_);
     EXPECT_FALSE(played.failure.has_value()) << played.failure->what;
     EXPECT_EQ(played.trace_hash, RunWith(scenario, seed, nullptr).trace_hash) << "seed " << seed;

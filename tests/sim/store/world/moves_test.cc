@@ -70,7 +70,7 @@ class Moving : public Cluster {
   static WorldOptions With(uint32_t objects_a_second) {
     WorldOptions options = Options(7, /*repair=*/true);
     options.initial_members = 3;
-    options.groups = 1;
+    options.parts = 1;
     options.shard.inventory_rate = objects_a_second;
     return options;
   }

@@ -9,9 +9,9 @@ namespace {
 // "b" lives on nodes 1 to 3, "a" on nodes 4 to 6.
 class TwoRegions : public Cluster {
  public:
-  // `in_sets`: each half has a shard of its own.
-  explicit TwoRegions(Duration far, bool in_sets = false) : Cluster(With(far, in_sets), 1) {
-    operator_.Move(1, n4);
+  // With one part, all slots live on nodes 4 to 6, and the others do not hold the shard.
+  explicit TwoRegions(Duration far, uint32_t parts = 2) : Cluster(With(far, parts), 1) {
+    operator_.Move(parts - 1, n4);
     for (int i = 0; i < 600 && operator_.FindUnfinished().has_value(); ++i)
       RunFor(Milliseconds(100));
     EXPECT_EQ(operator_.FindUnfinished(), std::nullopt);
@@ -36,10 +36,10 @@ class TwoRegions : public Cluster {
   uint64_t crossed = 0;  // messages, but for those that tell of members
 
  private:
-  static WorldOptions With(Duration far, bool in_sets) {
+  static WorldOptions With(Duration far, uint32_t parts) {
     WorldOptions options = Options(6, /*repair=*/true);
     options.initial_members = 3;
-    (in_sets ? options.groups : options.parts) = 2;
+    options.parts = parts;
     options.between_regions = far;
     return options;
   }
@@ -61,10 +61,10 @@ TEST(Regions, LocalRequestsNeedNothingOfTheOtherOne) {
 
 TEST(Regions, ARemoteRequestCrossesOnceAndComesBack) {
   for (const int64_t ms : {5, 40, 150}) {
-    for (const bool in_sets : {false, true}) {
+    for (const uint32_t parts : {1, 2}) {
       const Duration far = Milliseconds(ms);
       SCOPED_TRACE(ToString(far));
-      TwoRegions cluster(far, in_sets);
+      TwoRegions cluster(far, parts);
       ASSERT_FALSE(HasFailure());
       cluster.Count(n1, "a");  // it learns how far they are
       cluster.crossed = 0;
@@ -109,7 +109,7 @@ TEST(Regions, ProposersThatNeedTheOtherOneLetEachOtherFinish) {
 // finish.
 TEST(Regions, SlotsMoveToAnotherContinentWithoutLongDuels) {
   for (const int64_t ms : {150, 200, 250, 300}) {
-    const TwoRegions cluster(Milliseconds(ms), /*in_sets=*/true);
+    const TwoRegions cluster(Milliseconds(ms), /*parts=*/1);
     EXPECT_LT(cluster.now() - Instant(), Milliseconds(ms) * 2 * 13) << ms << " ms";
   }
 }
