@@ -31,7 +31,7 @@ void BindCluster(const Io& io, sim::WorldOptions* world) {
   const uint32_t initial_members =
       world->initial_members > 0 ? world->initial_members : world->nodes;
   if (Io::kReads || world->old_data_format > 0) {
-    io.Number("old_data_format", kDataFormatOfGroups, storage::kDataFormat,
+    io.Number("old_data_format", storage::kOldestDataFormat, storage::kDataFormat,
               &world->old_data_format);
   }
   if (Io::kReads || world->parts > 0) io.Number("parts", 1, 16, &world->parts);

@@ -9,15 +9,14 @@ void HeldGroups::Regroup(const Configuration& now, NodeId self) {
   ranges_.clear();
   all_.clear();
   std::set<NodeId> others;
-  for (const SlotGroup& held : now.GroupsIn(SlotSet::All())) {
+  for (const SlotGroup& held : now.AllGroups()) {
     if (!held.Has(self)) continue;
     Group& group = by_nodes_[{held.nodes, held.handover}];
     group = held.Replicas();
     group.self = group.IndexOf(self);
     group.incarnation = incarnation_;
     group.configuration = now.id;
-    if (now.data_format >= kDataFormatOfGroups)
-      group.rounds_before = now.id.value() * kRoundsOfConfiguration;
+    if (now.has_had_groups) group.rounds_before = now.id.value() * kRoundsOfConfiguration;
     ranges_.emplace_back(held.slots, &group);
     if (std::ranges::count(all_, &group) == 0) all_.push_back(&group);
     others.insert(held.nodes.begin(), held.nodes.end());

@@ -262,7 +262,7 @@ std::vector<Layout::Difference> Layout::DifferencesOf(const std::vector<SlotGrou
 
 std::optional<MemberChange> Layout::NextChange(const Configuration& now) const {
   std::map<Step, SlotSet> steps;
-  for (const Difference& difference : DifferencesOf(now.GroupsIn(SlotSet::All()))) {
+  for (const Difference& difference : DifferencesOf(now.AllGroups())) {
     SlotSet& slots = steps[NextStep(*this, difference)];
     slots = slots | difference.slots;
   }

@@ -91,7 +91,7 @@ void JoinEqualGroups(Configuration& next) {
     joined.clear();
   }
   next.groups = std::move(joined);
-  if (!next.groups.empty()) next.data_format = std::max(next.data_format, kDataFormatOfGroups);
+  if (!next.groups.empty()) next.has_had_groups = true;
 }
 
 // Makes `next` a step that keeps all nodes and only ends the handovers that block the change.
@@ -121,8 +121,7 @@ absl::StatusOr<Configuration> AfterChange(const Configuration& now, const Member
     return absl::FailedPreconditionError("node " + ToString(node) + " " + why);
   };
   if (change.slots.empty() && !now.groups.empty())
-    return refuse(
-        "cannot come or go as a whole: the slots lie on different nodes; upgrade paxosctl");
+    return refuse("cannot come or go as a whole: the slots lie on different nodes");
   const bool is_member = now.Find(node) != nullptr;
   if (change.kind == Kind::kAdd && now.WasRemoved(node))
     return refuse("was removed, and an id is never used again");
@@ -130,8 +129,7 @@ absl::StatusOr<Configuration> AfterChange(const Configuration& now, const Member
     return refuse("is not a member");
   Configuration next = now;
   next.id = now.id.Next();
-  next.data_format = std::max(now.data_format, kDataFormatOfMoves);
-  next.groups = now.GroupsIn(SlotSet::All());
+  next.groups = now.AllGroups();
   bool alters = false;
   for (SlotGroup& group : next.groups) {
     // An initial member that has lost a disk may lack elements, and nothing has checked that yet.
@@ -168,7 +166,7 @@ bool IsQuorum(const std::vector<NodeId>& nodes, const SlotGroup& group) {
 }
 
 bool IsQuorum(const std::vector<NodeId>& nodes, const Configuration& configuration) {
-  return std::ranges::all_of(configuration.GroupsIn(SlotSet::All()),
+  return std::ranges::all_of(configuration.AllGroups(),
                              [&](const SlotGroup& group) { return IsQuorum(nodes, group); });
 }
 

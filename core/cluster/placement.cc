@@ -61,7 +61,7 @@ Placement::Placement(const std::array<Nodes, kZones>& zones, uint32_t shards) : 
   }
   std::ranges::sort(nodes_);
   initial_members_ = Configuration::OfFounders(nodes_);
-  initial_members_.data_format = kDataFormatOfGroups;
+  initial_members_.has_had_groups = true;
   for (uint32_t i = 0; i < size * size; ++i) {
     const uint32_t third = MUTATE(kTwoZonesPaired, i / size + i, i) % size;
     initial_members_.groups.push_back(
@@ -111,7 +111,7 @@ std::vector<Placement::SlotRange> Placement::SlotRanges(const Configuration& new
   const Configuration& now = newest.changed() ? newest : initial_members_;
   std::vector<SlotRange> ranges;
   if (now.changed() || !now.groups.empty()) {
-    for (const SlotGroup& group : now.GroupsIn(SlotSet::All())) AddRanges(group, ranges);
+    for (const SlotGroup& group : now.AllGroups()) AddRanges(group, ranges);
     return ranges;
   }
   const auto count = static_cast<uint32_t>(nodes_.size());

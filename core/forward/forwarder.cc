@@ -38,8 +38,7 @@ ForwardQuery QueryWithoutEffect(const std::string& object) {
 
 ObjectListing::Groups GroupsOf(const Configuration& members) {
   ObjectListing::Groups groups;
-  for (const SlotGroup& group : members.GroupsIn(SlotSet::All()))
-    groups.push_back(group.Replicas());
+  for (const SlotGroup& group : members.AllGroups()) groups.push_back(group.Replicas());
   return groups;
 }
 

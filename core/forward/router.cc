@@ -35,7 +35,7 @@ ReplicaLifecycle::Hooks Router::Following(ReplicaLifecycle::Hooks hooks) {
   hooks.on_members = [this, first = std::move(hooks.on_members)](const Configuration& now) {
     first(now);
     if (forwarder_.has_value()) forwarder_->OnNewMembers();
-    for (const SlotGroup& group : now.GroupsIn(SlotSet::All())) {
+    for (const SlotGroup& group : now.AllGroups()) {
       if (!group.Has(lifecycle_.route().self)) draining_slots_ = draining_slots_ - group.slots;
     }
   };

@@ -174,14 +174,4 @@ std::vector<Message> Unbundle(const Message& bundle) {
   return singles;
 }
 
-bool HasUnanimousBallot(const Message& message) {
-  const auto has = [](const SentState& state) {
-    return state.promised.IsUnanimous() || state.accepted.IsUnanimous();
-  };
-  if (const auto* reply = std::get_if<ReadReply>(&message.body)) return has(reply->pending);
-  const auto* paxos = std::get_if<PaxosMessage>(&message.body);
-  return paxos != nullptr && (has(paxos->state) || has(paxos->view) ||
-                              (paxos->accept_request.has_value() && has(*paxos->accept_request)));
-}
-
 }  // namespace paxosstore

@@ -280,10 +280,6 @@ bool IsBundle(const Message& message);
 // Splits a bundle into one message per object, for a receiver that does not support bundles.
 std::vector<Message> Unbundle(const Message& bundle);
 
-// Returns whether the message reports a promise or a vote at a unanimous ballot. An older binary
-// would mistake that ballot for a high ordinary one, so it must not receive the message.
-bool HasUnanimousBallot(const Message& message);
-
 }  // namespace paxosstore
 
 #endif  // PAXOSSTORE_CORE_MESSAGES_MESSAGE_H_

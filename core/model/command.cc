@@ -115,18 +115,6 @@ std::optional<int64_t> Command::WaitMs() const {
   return good ? options.wait_ms : std::nullopt;
 }
 
-uint32_t Command::NeedsDataFormat() const {
-  const bool with_index =
-      spec->name == "table.create" && std::ranges::any_of(args, [](const std::string& word) {
-        return EqualsIgnoreCase(word, "index");
-      });
-  const bool newer = with_index || spec->group == CommandGroup::kList ||
-                     spec->group == CommandGroup::kSet || spec->group == CommandGroup::kSortedSet ||
-                     spec->group == CommandGroup::kStream ||
-                     spec->group == CommandGroup::kScripting || spec->name == "restore";
-  return newer && MayWrite() ? kDataFormatOfListsAndSets : 0;
-}
-
 std::variant<Command, Reply> ParseCommand(std::vector<std::string> argv) {
   CHECK(!argv.empty());
   const CommandSpec* spec = FindCommand(argv[0]);

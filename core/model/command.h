@@ -41,9 +41,6 @@ struct Command {
   // The caller does the blocking, if it can. Returns nullopt if the command does not block or its
   // arguments are invalid.
   std::optional<int64_t> WaitMs() const;
-  // Returns the data format (storage/FORMAT.md) that a data directory must have before this command
-  // may write to it, or 0 if any format will do.
-  uint32_t NeedsDataFormat() const;
 };
 
 // `argv` starts with the name of the command, in any case. The error texts are Redis's: unknown

@@ -262,9 +262,7 @@ std::optional<KeyEntry> DecodeKeyEntry(std::string_view bytes) {
 
 uint32_t DataFormatOf(std::string_view bytes) {
   const uint8_t format = bytes.empty() ? 0 : static_cast<uint8_t>(bytes[0]);
-  if (format == kScriptTimeFollows) return kDataFormatOfScriptTime;
-  if (format == kKeysAreElements) return kDataFormatOfStoredKeys;
-  return format == kWithListsOrSets ? kDataFormatOfListsAndSets : 0;
+  return format == kScriptTimeFollows ? kDataFormatOfScriptTime : 0;
 }
 
 absl::StatusOr<ObjectState> DecodeObjectState(std::string_view bytes) {

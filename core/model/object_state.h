@@ -52,12 +52,6 @@ struct KeyEntry {
   friend bool operator==(const KeyEntry&, const KeyEntry&) = default;
 };
 
-// The data format since which objects may hold lists, sets, sorted sets and streams.
-inline constexpr uint32_t kDataFormatOfListsAndSets = 7;
-
-// The data format since which keys may be elements.
-inline constexpr uint32_t kDataFormatOfStoredKeys = 8;
-
 // The data format since which a state may contain the time of its last script.
 inline constexpr uint32_t kDataFormatOfScriptTime = 13;
 
@@ -111,7 +105,7 @@ std::string Encode(const KeyEntry& entry);
 // Returns nullopt if `bytes` is not exactly one encoded entry.
 std::optional<KeyEntry> DecodeKeyEntry(std::string_view bytes);
 // Returns the data format (storage/FORMAT.md) that a node must support before it receives this
-// encoded state.
+// encoded state, or 0 if every format can hold it.
 uint32_t DataFormatOf(std::string_view bytes);
 // Returns InvalidArgument if `bytes` is not exactly one encoded state.
 absl::StatusOr<ObjectState> DecodeObjectState(std::string_view bytes);

@@ -37,9 +37,6 @@ struct Ballot {
 
 constexpr Ballot FastBallot(NodeId owner) { return {0, owner}; }
 
-// The data format since which records may hold unanimous ballots.
-inline constexpr uint32_t kDataFormatOfUnanimity = 12;
-
 // Its value is sent before the disk has it. So the ballot names all that lets a replica forget it:
 // the start, the generation, and the configuration, after which the object may be removed.
 constexpr Ballot UnanimousBallot(NodeId proposer, ConfigurationId configuration,

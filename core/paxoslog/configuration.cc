@@ -104,11 +104,9 @@ std::vector<NodeId> Configuration::Nodes() const {
   return nodes;
 }
 
-std::vector<SlotGroup> Configuration::GroupsIn(const SlotSet& of_shard) const {
+std::vector<SlotGroup> Configuration::AllGroups() const {
   if (!groups.empty()) return groups;
-  std::vector<SlotGroup> whole;
-  for (const Slots& slots : of_shard.ranges()) whole.push_back({slots, Nodes(), id});
-  return whole;
+  return {SlotGroup{Slots(), Nodes(), id}};
 }
 
 std::vector<NodeId> Configuration::HoldersOf(std::string_view object) const {
@@ -154,9 +152,8 @@ std::string Encode(const Configuration& configuration) {
   }
   PutVarint(out, configuration.former.size());
   for (const NodeId node : configuration.former) PutVarint(out, node.value());
-  if (configuration.data_format < kDataFormatOfMoves) return out;
   for (const Member& member : configuration.members) PutBytes(out, member.zone);
-  if (configuration.data_format < kDataFormatOfGroups) return out;
+  if (!configuration.has_had_groups) return out;
   PutVarint(out, configuration.groups.size());
   for (const SlotGroup& group : configuration.groups) {
     PutVarint(out, group.slots.first);
@@ -192,13 +189,9 @@ absl::StatusOr<Configuration> DecodeConfiguration(std::string_view bytes) {
     out.former.emplace_back(static_cast<uint32_t>(in.Varint()));
     if (out.Find(out.former.back()) != nullptr) return malformed();
   }
-  if (in.Finished()) {
-    out.data_format = kDataFormatOfMembers;
-  } else {
-    for (Member& member : out.members) member.zone = in.Bytes();
-  }
+  for (Member& member : out.members) member.zone = in.Bytes();
   if (!in.Finished()) {
-    out.data_format = kDataFormatOfGroups;
+    out.has_had_groups = true;
     if (!DecodeGroups(in, out)) return malformed();
   }
   if (!in.Finished()) {

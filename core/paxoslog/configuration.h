@@ -16,13 +16,7 @@
 
 namespace paxosstore {
 
-// The data format since which members may change.
-inline constexpr uint32_t kDataFormatOfMembers = 9;
-// ... and since which they have zones, and may leave a shard and return to it.
-inline constexpr uint32_t kDataFormatOfMoves = 10;
-// ... and since which members may hold only some of its slots, and remove the objects of others.
-inline constexpr uint32_t kDataFormatOfGroups = 11;
-// ... and since which a group may have a handover.
+// The data format since which a group may have a handover.
 inline constexpr uint32_t kDataFormatOfHandovers = 13;
 // A change leaves at least so many: with two, one lost disk would stop everything.
 inline constexpr size_t kMembersMin = 3;
@@ -61,12 +55,14 @@ const SlotGroup* FindGroup(const std::vector<SlotGroup>& groups, uint32_t slot);
 
 struct Configuration {
   ConfigurationId id;
-  std::vector<Member> members;                // ascending
-  std::vector<NodeId> former;                 // have left the cluster, and never come back
-  uint32_t data_format = kDataFormatOfMoves;  // that it needs
+  std::vector<Member> members;  // ascending
+  std::vector<NodeId> former;   // have left the cluster, and never come back
+  uint32_t data_format = 0;     // that it needs; 0 if every format can hold it
   // Ascending; each member is in one at least. Empty: every member holds all slots of the shard,
   // and there is no handover.
   std::vector<SlotGroup> groups = {};
+  // Whether this configuration or an earlier one has `groups`. Only then are they encoded.
+  bool has_had_groups = false;
 
   static Configuration OfFounders(const std::vector<NodeId>& nodes);
   // Whether the members have ever changed.
@@ -75,8 +71,8 @@ struct Configuration {
   const Member* Find(NodeId node) const;
   bool WasRemoved(NodeId node) const;
   std::vector<NodeId> Nodes() const;
-  // `groups`, also if there is only one. `of_shard`: all slots of the shard.
-  std::vector<SlotGroup> GroupsIn(const SlotSet& of_shard) const;
+  // Returns `groups` or, if all members hold all slots, the one group that they form.
+  std::vector<SlotGroup> AllGroups() const;
   // The nodes that hold the object, ascending. REQUIRES for both: it belongs to this shard.
   std::vector<NodeId> HoldersOf(std::string_view object) const;
   bool Holds(NodeId node, std::string_view object) const;

@@ -135,7 +135,7 @@ class EntryStore : public StoredObjects {
   // commits. After a failure, every `durable` gets the same error, now and later: the store has
   // latched, and the caller must stop and recover from disk. REQUIRES: for kPromise and kAccept,
   // record.entry is chosen+1 (or the pending entry+1 with previous_is_chosen); for kChosen, it is
-  // greater than chosen; for kRemoved, the data format is kDataFormatOfGroups at least.
+  // greater than chosen.
   virtual void Write(const EntryRecord& record, Done durable) = 0;
   // Like Write, but gives an object its whole state in one record. REQUIRES: it has no record yet.
   virtual void WriteState(std::string_view object, const LogState& state, Done durable) = 0;

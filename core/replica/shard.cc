@@ -412,7 +412,7 @@ bool Shard::has_taken_over() const { return impl_->reconfiguration.has_taken_ove
 
 std::vector<ReplicaSet> Shard::VotersByGroup() const {
   std::vector<ReplicaSet> voters;
-  for (const SlotGroup& group : configuration().GroupsIn(SlotSet::All())) {
+  for (const SlotGroup& group : configuration().AllGroups()) {
     const Group* const held = impl_->members.groups.OfSlot(group.slots.first);
     voters.push_back(held == nullptr ? ReplicaSet() : impl_->members.health.Voters(*held));
   }

@@ -62,7 +62,7 @@ class Shard final : public ShardService {
   // Returns whether this replica has finished the state transfer after the last membership change:
   // it has read every object whose replicas changed, and made the result durable.
   bool has_taken_over() const;
-  // Returns, for each group (slots on the same nodes) of configuration().GroupsIn(SlotSet::All()),
+  // Returns, for each group (slots on the same nodes) of configuration().AllGroups(),
   // the replicas that are reachable and able to vote. The set is empty for a group that this
   // replica does not hold.
   std::vector<ReplicaSet> VotersByGroup() const;

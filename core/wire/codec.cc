@@ -39,14 +39,9 @@ constexpr size_t kPrefixMax = 1 + 5;
 constexpr uint8_t kMessagesTag = WireFormatLite::MakeTag(wire::Packet::kMessagesFieldNumber,
                                                          WireFormatLite::WIRETYPE_LENGTH_DELIMITED);
 
-// Builds that knew only version 4 did not say so.
 uint16_t SpokenUpto(const wire::Hello& hello) {
-  const uint32_t upto = std::min<uint32_t>(hello.speaks_upto(), UINT16_MAX);
-  return upto == 0 ? uint16_t{4} : static_cast<uint16_t>(upto);
-}
-
-uint32_t ReadUpto(const wire::Hello& hello) {
-  return hello.reads_upto() == 0 ? kUnannouncedDataFormat : hello.reads_upto();
+  return static_cast<uint16_t>(
+      std::clamp<uint32_t>(hello.speaks_upto(), kOldestProtocolVersion, UINT16_MAX));
 }
 
 std::optional<RelayMessage> RelayMessageOf(const wire::Packet& packet) {
@@ -109,15 +104,10 @@ class PartStream : public google::protobuf::io::ZeroCopyOutputStream {
 
 }  // namespace
 
-// An older binary would mistake such a message for one of the initial configuration, or its ballot
-// for an ordinary ballot.
 bool IsReadableBy(const Message& message, uint32_t reads_upto) {
-  if (reads_upto < kDataFormatOfMembers && message.configuration != ConfigurationId()) return false;
-  if (reads_upto < kDataFormatOfDefaultObjects) {
-    const std::string* const object = ObjectOf(message);
-    if (object != nullptr && IsDefaultObject(*object)) return false;
-  }
-  return reads_upto >= kDataFormatOfUnanimity || !HasUnanimousBallot(message);
+  if (reads_upto >= kDataFormatOfDefaultObjects) return true;
+  const std::string* const object = ObjectOf(message);
+  return object == nullptr || !IsDefaultObject(*object);
 }
 
 FrameWriter::FrameWriter() : scratch_(std::make_unique<wire::Message>()) {}
@@ -300,7 +290,7 @@ absl::Status PacketReader::Decode(std::string_view payload, DecodedPacket* packe
                           in.refusal(),
                           in.process(),
                           SpokenUpto(in),
-                          ReadUpto(in),
+                          in.reads_upto(),
                           {in.host(), in.peer_port(), in.resp_port()},
                           in.challenge(),
                           {in.proofs().begin(), in.proofs().end()},

@@ -29,8 +29,9 @@ class Piece;
 
 namespace paxosstore {
 
-// Builds that do not announce their newest data format read this one.
-inline constexpr uint32_t kUnannouncedDataFormat = 6;
+// A node accepts a peer only if the peer reads this data format or a newer one. It equals
+// storage::kOldestDataFormat.
+inline constexpr uint32_t kOldestPeerDataFormat = 12;
 
 // Returns whether a node that reads data formats up to `reads_upto` can decode the message. The
 // caller must not send the message to a node that cannot.
@@ -67,8 +68,8 @@ struct Hello {
   Incarnation incarnation;
   std::string refusal;   // not empty: the reason why the sender closes the connection
   uint64_t process = 0;  // drawn at random when the sender started; 0: unknown
-  uint16_t speaks_upto = kProtocolVersion;       // the newest version that the sender knows
-  uint32_t reads_upto = kUnannouncedDataFormat;  // the newest data format that the sender reads
+  uint16_t speaks_upto = kProtocolVersion;      // the newest version that the sender knows
+  uint32_t reads_upto = kOldestPeerDataFormat;  // the newest data format that the sender reads
   Place place = {};
   // These fields prove that the sender knows the cluster's secret (net/transport/cluster_secret.h).
   std::string challenge = {};

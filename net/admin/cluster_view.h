@@ -24,7 +24,7 @@ struct ShardView {
   std::optional<std::vector<SlotGroup>> voters;  // Membership::voters; older versions omit it
 
   bool Has(NodeId node) const { return configuration.Find(node) != nullptr; }
-  std::vector<SlotGroup> Groups() const { return configuration.GroupsIn(SlotSet::All()); }
+  std::vector<SlotGroup> Groups() const { return configuration.AllGroups(); }
 };
 
 // The cluster as one node reports it.

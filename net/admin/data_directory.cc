@@ -10,6 +10,7 @@
 
 #include "core/base/status_macros.h"
 #include "net/admin/read_only_disk.h"
+#include "net/node/data_identity.h"
 #include "storage/log/format.h"
 #include "storage/posix/posix_disk.h"
 #include "storage/posix/posix_error.h"
@@ -44,6 +45,7 @@ absl::StatusOr<DataPath> ResolveDataPath(const std::string& path) {
     const std::string parent = fs::path(path).parent_path().string();
     return DataPath{{parent.empty() ? "." : parent}, fs::path(path).filename().string()};
   }
+  RETURN_IF_ERROR(CheckIsSupported(path));
   DataPath found;
   const std::string shard = path + "/shard-";
   for (int i = 0; IsFolder(shard + std::to_string(i)); ++i) {

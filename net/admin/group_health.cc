@@ -15,7 +15,7 @@ void Mark(Slots slots, SlotBits& bits) {
 
 // A node is judged by the configuration that it uses for quorums, which may not be the newest one.
 void RecordVoters(NodeId node, const ShardView& own, SlotBits& served, GroupHealth& health) {
-  const std::vector<SlotGroup> groups = own.configuration.GroupsIn(SlotSet::All());
+  const std::vector<SlotGroup> groups = own.configuration.AllGroups();
   for (const SlotGroup& voters : *own.voters) {
     const SlotGroup* const group = FindGroup(groups, voters.slots.first);
     if (group == nullptr) continue;

@@ -49,7 +49,7 @@ size_t CountWhole(const CopiesOfShard& copies, const SlotGroup& group) {
 // Whether the object has three replicas or more, and there is a whole copy of each.
 bool HaveAllReplicas(const CopiesOfShard& copies, const Configuration& members,
                      std::string_view object) {
-  const std::vector<SlotGroup> groups = members.GroupsIn(SlotSet::All());
+  const std::vector<SlotGroup> groups = members.AllGroups();
   const SlotGroup* const group = FindGroup(groups, SlotOfObject(object));
   return group != nullptr && group->nodes.size() >= 3 &&
          CountWhole(copies, *group) == group->nodes.size();
@@ -224,8 +224,7 @@ SlotSet SlotsHeldOf(const SlotGroup& group, const ReplicaCopy& copy,
   if (!copy.held() || !group.Has(copy.node())) return {};
   const Configuration& known = copy.entries().generations().configuration;
   SlotSet held;
-  for (const SlotGroup& own :
-       (known.changed() ? known : initial_members).GroupsIn(SlotSet::All())) {
+  for (const SlotGroup& own : (known.changed() ? known : initial_members).AllGroups()) {
     if (own.Has(copy.node())) held = held | own.slots;
   }
   return held;
@@ -265,14 +264,13 @@ bool AreWhole(const CopiesOfShard& copies, const Configuration& initial_members)
   if (std::ranges::all_of(copies, &ReplicaCopy::incomplete)) return false;
   const Configuration last = LastMembers(copies, initial_members);
   if (!last.changed() && last.groups.empty()) return true;
-  return std::ranges::all_of(last.GroupsIn(SlotSet::All()), [&copies](const SlotGroup& group) {
+  return std::ranges::all_of(last.AllGroups(), [&copies](const SlotGroup& group) {
     return std::ranges::any_of(copies, [&](const auto& copy) { return copy->IsWholeFor(group); });
   });
 }
 
 bool AreMajority(const CopiesOfShard& copies, const Configuration& initial_members) {
-  const std::vector<SlotGroup> groups =
-      LastMembers(copies, initial_members).GroupsIn(SlotSet::All());
+  const std::vector<SlotGroup> groups = LastMembers(copies, initial_members).AllGroups();
   return std::ranges::all_of(groups, [&](const SlotGroup& group) {
     return 2 * CountWhole(copies, group) > group.nodes.size();
   });
@@ -285,7 +283,6 @@ absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(const std::vector<std::str
   for (const std::string& data_dir : data_dirs) {
     ASSIGN_OR_RETURN(const DataPath path, ResolveDataPath(data_dir));
     if (!path.file.empty()) return absl::InvalidArgumentError(data_dir + ": is not a directory");
-    RETURN_IF_ERROR(CheckIsSupported(data_dir));
     const absl::StatusOr<DataIdentity> identity = ReadDataIdentity(data_dir);
     if (identity.ok() && identity->shards != path.shards.size()) {
       return absl::InvalidArgumentError(data_dir + ": has " + std::to_string(path.shards.size()) +

@@ -18,7 +18,7 @@ class AddressBook {
  public:
   using Peer = net::NodeFacts::Peer;
 
-  // `config` and `placement` must outlive the book.
+  // `config` must outlive the book.
   AddressBook(const NodeConfig* config, const Placement* placement);
 
   // Records the address that a node has announced. Returns false if it was already known.

@@ -16,10 +16,10 @@ namespace {
 
 constexpr const char* kFile = "IDENTITY";
 
-// The content of the identity file. Files from before format 4 name no format.
+// The content of the identity file. A file that names no format is of format 3.
 struct Identity {
   std::string whose;
-  uint32_t format = storage::kOldestDataFormat;
+  uint32_t format = 3;
 };
 
 constexpr std::string_view kFormatWords = ", format ";
@@ -82,12 +82,25 @@ std::optional<DataIdentity> ParseWhose(const std::string& text) {
   return identity;
 }
 
-absl::Status CheckPlacement(const std::string& path, const std::string& whose) {
-  const std::optional<DataIdentity> identity = ParseWhose(whose);
-  if (!identity.has_value() || Whose(*identity) == whose) return absl::OkStatus();
-  return absl::FailedPreconditionError(
-      path + ": the folder has several sets of shards (the former setting `groups`), which this " +
-      "program does not support: start the program that has written it; nothing has been changed");
+// Returns OK also if the identity is damaged, because its content then means nothing.
+absl::Status CheckIdentity(const std::string& path, const Identity& found, uint32_t reads_upto) {
+  const std::optional<DataIdentity> identity = ParseWhose(found.whose);
+  if (!identity.has_value()) return absl::OkStatus();
+  const auto refuse = [&path](const std::string& why) {
+    return absl::FailedPreconditionError(
+        path + ": the data directory " + why +
+        ": start the version that wrote it; nothing has been changed");
+  };
+  const std::string is_of = "has data format " + std::to_string(found.format);
+  if (found.format < storage::kOldestDataFormat) {
+    return refuse(is_of + ", and the oldest supported format is " +
+                  std::to_string(storage::kOldestDataFormat));
+  }
+  if (found.format > reads_upto)
+    return refuse(is_of + ", and the newest supported format is " + std::to_string(reads_upto));
+  if (Whose(*identity) != found.whose)
+    return refuse("has several sets of shards (`groups`), which are no longer supported");
+  return absl::OkStatus();
 }
 
 }  // namespace
@@ -99,10 +112,7 @@ std::string Whose(const NodeConfig& config) {
 
 absl::Status CheckIsSupported(const std::string& folder) {
   const std::string path = folder + "/" + kFile;
-  const auto [whose, format] = Parse(ReadSmallFile(path).value_or(""));
-  if (format <= storage::kDataFormat) return CheckPlacement(path, whose);
-  return absl::FailedPreconditionError(path + ": the data directory has data format " +
-                                       std::to_string(format) + "; use the version that wrote it");
+  return CheckIdentity(path, Parse(ReadSmallFile(path).value_or("")), storage::kDataFormat);
 }
 
 absl::StatusOr<DataIdentity> ReadDataIdentity(const std::string& folder) {
@@ -121,7 +131,7 @@ absl::Status WriteDataIdentity(const std::string& folder, const DataIdentity& id
 absl::StatusOr<uint32_t> ClaimDataDirectory(const NodeConfig& config) {
   const std::string path = config.data_dir + "/" + kFile;
   const std::string ours = Whose(config);
-  const std::string text_if_new = TextOf(ours, storage::kOldestWrittenDataFormat);
+  const std::string text_if_new = TextOf(ours, storage::kOldestDataFormat);
   std::optional<std::string> text = ReadSmallFile(path);
   if (!text.has_value()) {
     if (HasShardDirectory(config.data_dir)) {
@@ -139,21 +149,14 @@ absl::StatusOr<uint32_t> ClaimDataDirectory(const NodeConfig& config) {
                                          "configured node, write this line into the file: " +
                                          text_if_new);
   }
-  RETURN_IF_ERROR(CheckPlacement(path, theirs.whose));
+  RETURN_IF_ERROR(CheckIdentity(path, theirs, config.reads_upto));
   if (theirs.whose != ours) {
     const bool others = ParseWhose(theirs.whose)->members != config.InitialMembersByZone();
     return absl::FailedPreconditionError(
         path + ": the directory belongs to " + theirs.whose + "; the configuration says " + ours +
         (others ? ". To change members, use paxosctl cluster" : ""));
   }
-  if (theirs.format >= storage::kOldestDataFormat && theirs.format <= config.reads_upto) {
-    return theirs.format;
-  }
-  return absl::FailedPreconditionError(
-      path + ": the data directory has data format " + std::to_string(theirs.format) +
-      ", and this version reads " + std::to_string(storage::kOldestDataFormat) + " to " +
-      std::to_string(config.reads_upto) +
-      ": start the version that wrote it; nothing has been changed");
+  return theirs.format;
 }
 
 absl::Status SetDataFormat(const NodeConfig& config, uint32_t format) {

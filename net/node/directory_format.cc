@@ -6,7 +6,6 @@
 
 #include "core/base/status_macros.h"
 #include "net/node/data_identity.h"
-#include "storage/log/file_format.h"
 
 namespace paxosstore {
 namespace {
@@ -20,17 +19,6 @@ DirectoryFormat::DirectoryFormat(const NodeConfig* config, std::shared_ptr<spdlo
 
 absl::Status DirectoryFormat::ClaimFolder() {
   ASSIGN_OR_RETURN(now_, ClaimDataDirectory(*config_));
-  return absl::OkStatus();
-}
-
-absl::Status DirectoryFormat::LeaveUnwritable() {
-  const uint32_t found = now_;
-  if (found >= storage::kOldestWrittenDataFormat) return absl::OkStatus();
-  RETURN_IF_ERROR(Raise(storage::kOldestWrittenDataFormat));
-  log_->warn(
-      "the data folder had format {}, which this program reads but does not write: it has format "
-      "{} now, and older programs refuse it",
-      found, now());
   return absl::OkStatus();
 }
 

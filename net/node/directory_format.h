@@ -31,9 +31,6 @@ class DirectoryFormat {
 
   // Claims the data directory with ClaimDataDirectory. Call this first.
   [[nodiscard]] absl::Status ClaimFolder();
-  // Raises the format if it is too old for this binary to write. Call this next, when the directory
-  // is known to be valid, and before anything is written.
-  [[nodiscard]] absl::Status LeaveUnwritable();
 
   // Returns the newest format in which anything may be written now. Any thread may call this.
   uint32_t now() const { return now_; }

@@ -104,7 +104,6 @@ absl::Status Node::Prepare() {
   log_->info("paxosstored {}: node {} of cluster '{}', {} nodes, {} shard(s), data in {}",
              FullVersion(), config_.self.value(), config_.cluster, config_.nodes.size(),
              hosts_.size(), config_.data_dir);
-  RETURN_IF_ERROR(data_format_.LeaveUnwritable());
   net::NodeFacts facts;
   facts.self = config_.self;
   facts.placement = &placement_;

@@ -71,7 +71,7 @@ Membership MembershipOf(const ShardBackend::Slice& slice) {
   Membership told = lifecycle.membership();
   const Shard* const shard = lifecycle.member();
   if (shard == nullptr) return told;
-  const std::vector<SlotGroup> groups = shard->configuration().GroupsIn(SlotSet::All());
+  const std::vector<SlotGroup> groups = shard->configuration().AllGroups();
   const std::vector<ReplicaSet> voters = shard->VotersByGroup();
   for (size_t i = 0; i < groups.size(); ++i) {
     if (!groups[i].Has(lifecycle.route().self)) continue;

@@ -63,6 +63,10 @@ std::string HelloFault(const Hello& hello, const Identity& me,
         why, [](char c) { return c < ' ' || c > '~'; }, '?');
     return "refused this node: " + why;
   }
+  if (hello.reads_upto < kOldestPeerDataFormat) {
+    return "it reads data formats only up to " + std::to_string(hello.reads_upto) +
+           ", and the oldest supported format is " + std::to_string(kOldestPeerDataFormat);
+  }
   if (hello.cluster != me.cluster) {
     return "it belongs to another cluster (name, members, zones or number of shards differ)";
   }

@@ -22,7 +22,7 @@ struct Identity {
   ShardId shard;
   Incarnation incarnation;
   uint64_t process = 0;  // chosen at random when the process starts
-  uint32_t reads_upto = kUnannouncedDataFormat;
+  uint32_t reads_upto = kOldestPeerDataFormat;
   Place place = {};
   ClusterSecret secret = {};
   // Whether to accept nodes of the cluster that this node does not know yet (TcpNetwork::SetPeers).

@@ -129,7 +129,7 @@ absl::StatusOr<LogEntryStore::Found> LogEntryStore::Read(Disk* disk, const Store
 absl::StatusOr<std::unique_ptr<LogEntryStore>> LogEntryStore::Recover(Disk* disk,
                                                                       Executor* executor,
                                                                       const StoreOptions& options) {
-  CHECK_GE(options.format_to_write(), kOldestWrittenDataFormat);
+  CHECK_GE(options.format_to_write(), kOldestDataFormat);
   absl::StatusOr<StoredMemory> memory = MemoryFile(disk).Read();
   const bool memory_damaged = !memory.ok();
   if (!memory.ok() && !(absl::IsDataLoss(memory.status()) && options.repair)) {

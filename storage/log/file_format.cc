@@ -18,19 +18,19 @@ struct Kind {
   std::string_view what;
   std::string_view magic;
   size_t header_bytes;
-  uint32_t version;  // that this program writes
-  uint32_t oldest;   // that it reads
+  uint32_t version;  // that this program reads and writes
 };
 
-// The formats themselves are described where they are written.
+// The formats themselves are described where they are written. Version 1 of the delta log had a
+// magic of its own, which is listed so that such a file is refused and not taken for damage.
 constexpr Kind kKinds[] = {
-    {"log segment", "\x89PXSLT01", 64, 3, 3},    {"hint", "\x89PXHNT01", 96, 1, 1},
-    {"memory", "\x89PXMEM01", kWholeFile, 2, 1}, {"bitcask segment", "\x89PXBIT01", 64, 1, 1},
-    {"lsm manifest", "\x89PXLSMM\n", 32, 1, 1},  {"delta log", "\x89PXSMDL2", 64, 2, 2},
-    {"delta log", "\x89PXSMDL1", 32, 1, 1},      {"main part", "\x89PXSMDM1", 32, 1, 1},
+    {"log segment", "\x89PXSLT01", 64, 3},    {"hint", "\x89PXHNT01", 96, 1},
+    {"memory", "\x89PXMEM01", kWholeFile, 2}, {"bitcask segment", "\x89PXBIT01", 64, 1},
+    {"lsm manifest", "\x89PXLSMM\n", 32, 1},  {"delta log", "\x89PXSMDL2", 64, 2},
+    {"delta log", "\x89PXSMDL1", 32, 2},      {"main part", "\x89PXSMDM1", 32, 1},
 };
 constexpr size_t kHeaderBytesMax = 96;
-constexpr Kind kTable = {"lsm table", "\x89PXLSMT\n", 48, 1, 1};
+constexpr Kind kTable = {"lsm table", "\x89PXLSMT\n", 48, 1};
 
 absl::Status Unknown(std::string_view name, const Kind& kind, uint32_t version) {
   return absl::FailedPreconditionError(
@@ -74,8 +74,7 @@ absl::Status CheckFormat(std::string_view name, std::string_view bytes) {
   Decoder in(bytes.substr(kMagicBytes));
   if (in.Fixed32() != Crc32c(bytes.substr(kCheckedFrom))) return absl::OkStatus();
   const uint32_t version = in.Fixed32();
-  const bool known = version >= kind->oldest && version <= kind->version;
-  return known ? absl::OkStatus() : Unknown(name, *kind, version);
+  return version == kind->version ? absl::OkStatus() : Unknown(name, *kind, version);
 }
 
 absl::Status CheckFormats(Disk* disk) {
@@ -90,7 +89,7 @@ absl::Status CheckFormats(Disk* disk) {
 std::string KnownFormats() {
   std::string text;
   for (const Kind& kind : kKinds) {
-    if (text.find(kind.what) != std::string::npos) continue;  // an older one, only read
+    if (text.find(kind.what) != std::string::npos) continue;  // it has two magics
     text += std::string(kind.what) + " " + std::to_string(kind.version) + ", ";
   }
   return text + std::string(kTable.what) + " " + std::to_string(kTable.version);

@@ -18,20 +18,16 @@
 namespace paxosstore::storage {
 
 // The format of a data folder as a whole. Every change to any kind of file raises it. The folder's
-// IDENTITY has the new number durably before anything is written in the new format. Folders before
-// format 4 do not name their format.
+// IDENTITY has the new number durably before anything is written in the new format.
 //
 // kDataFormat is the newest one that this program reads. It is not always the one to write: a
 // folder keeps its format until all nodes of the cluster read the newer one. Whoever writes asks
 // StoreOptions::format_to_write.
 //
-// 7: objects may hold lists, sets, sorted sets and streams. 8: their keys may be elements.
-// 9: the members may have changed. 10: shards may have moved. 11: a shard may have several groups,
-// and objects may have been removed. 12: ballots may be unanimous. storage/FORMAT.md, "A newer
-// format", lists the changes of format 13. Otherwise the files are those of format 6.
+// This program reads and writes every format from kOldestDataFormat on, and an empty folder begins
+// with that one. storage/FORMAT.md, "A newer format", lists what each later format adds.
 inline constexpr uint32_t kDataFormat = 13;
-inline constexpr uint32_t kOldestDataFormat = 3;         // that this program reads
-inline constexpr uint32_t kOldestWrittenDataFormat = 6;  // that it can still write
+inline constexpr uint32_t kOldestDataFormat = 12;
 
 // `bytes` is the beginning of file `name`. FailedPrecondition, with the file and both versions, if
 // it is a sound header of another version. OK if it is not a sound header.

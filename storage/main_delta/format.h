@@ -23,7 +23,7 @@ std::string EncodeMainHeader(uint64_t number);
 // Identifies a record of the delta log for ever, because file numbers are not used twice. 0: none.
 struct Lsn {
   uint64_t file = 0;
-  uint32_t at = 0;  // offset of the record; in a file of format 1 its ordinal, from 1
+  uint32_t at = 0;  // offset of the record
   bool none() const { return file == 0; }
   friend auto operator<=>(const Lsn&, const Lsn&) = default;
 };

@@ -1,12 +1,10 @@
 #include "storage/main_delta/recovery.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "core/base/status_macros.h"
 #include "storage/engine_log/careful_read.h"
 #include "storage/engine_log/segment_scan.h"
-#include "storage/main_delta/old_log.h"
 
 namespace paxosstore::storage::main_delta {
 namespace {
@@ -40,7 +38,6 @@ class LogReader {
 
   absl::StatusOr<RecoveredLog> Read() {
     ASSIGN_OR_RETURN(Inventory inventory, engine_log::TakeInventory(disk_, LogOptions(options_)));
-    SetFreeFilesAside(inventory);
     found_.log.next = inventory.next;
     found_.log.segments =
         std::make_unique<engine_log::Segments>(disk_, LogOptions(options_), std::move(inventory));
@@ -49,47 +46,17 @@ class LogReader {
   }
 
  private:
-  // Files of format 1 had their names until a later group was durable that called them free, and
-  // may have them again after a crash.
-  static void SetFreeFilesAside(Inventory& inventory) {
-    uint64_t oldest = 0;
-    for (auto at = inventory.segments.rbegin(); at != inventory.segments.rend() && oldest == 0;
-         ++at) {
-      const File& file = *at->second.file;
-      if (!IsOldLog(engine_log::ReadCarefully(file, kOldMagicBytes))) continue;
-      const std::string bytes = engine_log::ReadCarefully(file, at->second.bytes);
-      oldest = ReadOldLog(bytes, at->first.value(), [](auto&&...) {}).oldest;
-    }
-    auto& segments = inventory.segments;
-    while (!segments.empty() && segments.begin()->first.value() < oldest) {
-      inventory.rubbish.push_back(segments.begin()->second.name);
-      segments.erase(segments.begin());
-    }
-  }
-
   void ReadFile(SegmentNumber number, Segment& segment) {
     const std::string bytes = engine_log::ReadCarefully(*segment.file, segment.bytes);
     found_.read_bytes += bytes.size();
-    uint64_t last_group = 0;
-    if (IsOldLog(bytes)) {
-      const OldLog old = ReadOldLog(
-          bytes, number.value(),
-          [&](const Lsn& lsn, const LogRecord& record) { Replay(record, lsn, found_.tables); });
-      const bool is_last = number == found_.log.segments->table().rbegin()->first;
-      segment.damaged = !old.clean && !is_last;  // the last one's end may be torn
-      segment.end = old.end;
-      last_group = old.last_group;
-    } else {
-      RecordReader reader(found_.tables);
-      const engine_log::SegmentScan scan =
-          engine_log::ScanSegment(bytes, found_.log.segments->mark(), number, reader);
-      segment.damaged = scan.damaged;
-      segment.end = scan.end;
-      last_group = scan.last_group;
-    }
-    found_.log.tail = {{number, last_group}, {}};
-    if (last_group == 0) return;
-    found_.log.tail.bytes = bytes.substr(last_group, segment.end - last_group);
+    RecordReader reader(found_.tables);
+    const engine_log::SegmentScan scan =
+        engine_log::ScanSegment(bytes, found_.log.segments->mark(), number, reader);
+    segment.damaged = scan.damaged;
+    segment.end = scan.end;
+    found_.log.tail = {{number, scan.last_group}, {}};
+    if (scan.last_group == 0) return;
+    found_.log.tail.bytes = bytes.substr(scan.last_group, segment.end - scan.last_group);
   }
 
   Disk* const disk_;

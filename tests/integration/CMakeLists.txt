@@ -40,7 +40,7 @@ function(python_test name seconds)
   set_tests_properties(${name} PROPERTIES LABELS "e2e;integration" TIMEOUT ${SECONDS_${seconds}} SKIP_RETURN_CODE 77
     ENVIRONMENT PAXOSSTORE_SLOWNESS=${PAXOSSTORE_SLOWNESS})
 endfunction()
-python_test(old_folders_test 120 $<TARGET_FILE:paxosstored>)
+python_test(old_folders_test 120 $<TARGET_FILE:paxosstored> $<TARGET_FILE:paxosctl>)
 python_test(few_files_test 120 $<TARGET_FILE:paxosstored>)
 python_test(node_js_test 180 $<TARGET_FILE:paxosstored> "${CMAKE_CURRENT_BINARY_DIR}/clients")
 python_test(tombstones_test 180 $<TARGET_FILE:paxosstored>)

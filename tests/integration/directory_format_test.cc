@@ -51,11 +51,10 @@ class DirectoryFormatTest : public testing::Test {
 TEST_F(DirectoryFormatTest, RisesToWhatAllNodesReadAndNoFurther) {
   DirectoryFormat format(&config_, log_);
   ASSERT_TRUE(format.ClaimFolder().ok());
-  ASSERT_TRUE(format.LeaveUnwritable().ok());
-  EXPECT_EQ(format.now(), storage::kOldestWrittenDataFormat) << "others may have an older program";
+  EXPECT_EQ(format.now(), storage::kOldestDataFormat) << "others may have an older program";
   const auto down = Others(kDataFormat + 2, 0);
   format.Follow(down, Instant());
-  EXPECT_EQ(format.now(), storage::kOldestWrittenDataFormat);
+  EXPECT_EQ(format.now(), storage::kOldestDataFormat);
   EXPECT_THAT(format.Awaited(down), ElementsAre(NodeId(3)));
   const auto one_newer = Others(kDataFormat + 2, kDataFormat + 1);
   format.Follow(one_newer, Instant());
@@ -75,11 +74,11 @@ TEST_F(DirectoryFormatTest, NothingIsWrittenInAFormatThatIsNotDurable) {
   const auto all = Others(kDataFormat + 2, kDataFormat + 2);
   std::filesystem::create_directory(folder_ + "/IDENTITY.new");  // in the way
   format.Follow(all, Instant());
-  EXPECT_EQ(format.now(), storage::kOldestWrittenDataFormat);
+  EXPECT_EQ(format.now(), storage::kOldestDataFormat);
   EXPECT_THAT(lines_.str(), HasSubstr("cannot upgrade the data directory"));
   std::filesystem::remove(folder_ + "/IDENTITY.new");
   format.Follow(all, Instant() + Seconds(1));
-  EXPECT_EQ(format.now(), storage::kOldestWrittenDataFormat)
+  EXPECT_EQ(format.now(), storage::kOldestDataFormat)
       << "a full disk is not asked, nor told of, every second";
   format.Follow(all, Instant() + Seconds(61));
   EXPECT_EQ(format.now(), kDataFormat + 2);

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "core/wire/codec.h"
 #include "core/wire/frame.h"
 #include "net/node/version.h"
 #include "storage/log/file_format.h"
@@ -18,6 +19,8 @@ std::string Range(uint32_t oldest, uint32_t newest) {
   const std::string end = std::to_string(newest);
   return oldest == newest ? end : std::to_string(oldest) + " to " + end;
 }
+
+static_assert(kOldestPeerDataFormat == storage::kOldestDataFormat);
 
 struct Release {
   std::string row;
@@ -43,7 +46,7 @@ TEST(ReleasesTest, TheLastRowIsThisProgram) {
   EXPECT_EQ(Releases().back().row,
             "| " + std::string(kVersion) + " | " + SpokenVersions() + " | " +
                 Range(storage::kOldestDataFormat, storage::kDataFormat) + " | " +
-                Range(storage::kOldestWrittenDataFormat, storage::kDataFormat) + " |");
+                Range(storage::kOldestDataFormat, storage::kDataFormat) + " |");
 }
 
 TEST(ReleasesTest, EveryReleaseIsStillUnderstood) {

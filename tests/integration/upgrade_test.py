@@ -2,8 +2,8 @@
 """usage: upgrade_test.py PATH/TO/paxosstored PATH/TO/paxosctl [PATH/TO/older/paxosstored]
 
 A cluster is upgraded node by node under load to a program with a newer data format. Each node can go back until the last
-one has the new program. The newer program is today's, which calls its format by the next number. The older one is today's
-too, or another build.
+one has the new program. The newer program is today's. The older one is another build, or today's, which then reads and writes only
+the oldest data format.
 """
 
 import os
@@ -24,7 +24,7 @@ from live import resp  # noqa: E402
 from timeouts import TIMEOUT  # noqa: E402
 from real_nodes import RealNodes  # noqa: E402
 
-BEFORE_LISTS = 6
+OLDEST = 12  # storage::kOldestDataFormat
 LOOKED = 3  # seconds in which a node would have raised its format, if it did
 
 
@@ -61,8 +61,8 @@ class Upgrade(unittest.TestCase):
         self.addCleanup(self.nodes.end)
 
     def start(self, number, program):
-        self.nodes.binary = self.older if program == OLD else self.paxosstored
-        self.nodes.start(number, flags=("--play-data-format", str(NEW)) if program == NEW else ())
+        self.nodes.binary = self.older if program == OLD and self.older else self.paxosstored
+        self.nodes.start(number, flags=("--play-data-format", str(program)) if self.nodes.binary != self.older else ())
 
     def exchange(self, number, program):
         """As an operator does it."""
@@ -129,7 +129,7 @@ class Upgrade(unittest.TestCase):
         before = self.files(2)
         self.start(2, OLD)
         self.assertEqual(self.nodes.running[2].wait(TIMEOUT), 1)
-        self.assertIn(f"has data format {NEW}, and this version reads 3 to {OLD}: start the version that wrote it; "
+        self.assertIn(f"has data format {NEW}, and the newest supported format is {OLD}: start the version that wrote it; "
                       "nothing has been changed", self.nodes.log(2))
         self.assertEqual(self.files(2), before)
         self.start(2, NEW)
@@ -145,16 +145,15 @@ class Upgrade(unittest.TestCase):
         self.wait(lambda: f"does not read data format {NEW}: upgrade it" in self.health().stdout, "nobody says so")
         self.assertEqual(self.health().returncode, 1)
 
-    def test_lists_can_be_made_once_all_nodes_know_them(self):
+    def test_tokens_are_given_once_all_nodes_know_them(self):
+        if OLD != OLDEST:
+            self.skipTest("the older program knows tokens")
         for number in (1, 2, 3):
-            self.nodes.start(number, flags=("--play-data-format", str(BEFORE_LISTS)) if number == 3 else ())
+            self.start(number, OLD if number == 3 else NEW)
         self.nodes.ask(1, ("SET", "key", "value"))
-        self.assertIn("not done: this data type needs a newer data format", str(self.nodes.try_once(1, ("RPUSH", "queue", "a"))))
-        self.assertEqual(self.nodes.ask(1, ("LLEN", "queue")), [0])
-        self.nodes.stop(3)
-        self.nodes.start(3)
-        self.wait(lambda: self.nodes.try_once(2, ("RPUSH", "queue", "b")) == [1], "no list can be made")
-        self.assertEqual(self.nodes.ask(3, ("LRANGE", "queue", 0, -1)), [["b"]])
+        self.assertEqual(int(self.nodes.ask(1, ("CLIENT", "TOKEN"))[0]), 0)
+        self.exchange(3, NEW)
+        self.wait(lambda: int(self.nodes.ask(1, ("CLIENT", "TOKEN"))[0]) != 0, "no token is given")
 
     def files(self, number):
         found = {}
@@ -166,10 +165,15 @@ class Upgrade(unittest.TestCase):
         return found
 
 
+def format_of(program):
+    return int(re.search(r"data format (\d+)", subprocess.check_output([program, "--version"], text=True))[1])
+
+
 if __name__ == "__main__":
-    Upgrade.older = os.path.abspath(sys.argv.pop(3) if len(sys.argv) > 3 and os.path.exists(sys.argv[3]) else sys.argv[1])
+    if len(sys.argv) > 3 and os.path.exists(sys.argv[3]):
+        Upgrade.older = os.path.abspath(sys.argv.pop(3))
     Upgrade.paxosctl = os.path.abspath(sys.argv.pop(2))
     Upgrade.paxosstored = os.path.abspath(sys.argv.pop(1))
-    OLD = int(re.search(r"data format (\d+)", subprocess.check_output([Upgrade.paxosstored, "--version"], text=True))[1])
-    NEW = OLD + 1
+    OLD = format_of(Upgrade.older) if Upgrade.older else OLDEST
+    NEW = max(format_of(Upgrade.paxosstored), OLD + 1)
     unittest.main()

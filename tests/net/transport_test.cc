@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "core/messages/message.h"
+#include "core/paxoslog/default_object.h"
 #include "core/wire/codec.h"
 #include "core/wire/frame.h"
 #include "net/asio/asio_executor.h"
@@ -40,22 +41,22 @@ TEST_F(TransportTest, NodesAnnounceWhichDataTheyRead) {
   using Formats = std::vector<std::pair<NodeId, uint32_t>>;
   Endpoint a(&loop_, 1);
   auto b = std::make_unique<Endpoint>(&loop_, 2);
-  b->me.reads_upto = 9;
+  b->me.reads_upto = 14;
   Connect(a, *b);
-  EXPECT_EQ(a.network->DataFormats(), (Formats{{NodeId(2), 9}}));
-  EXPECT_EQ(b->network->DataFormats(), (Formats{{NodeId(1), kUnannouncedDataFormat}}));
+  EXPECT_EQ(a.network->DataFormats(), (Formats{{NodeId(2), 14}}));
+  EXPECT_EQ(b->network->DataFormats(), (Formats{{NodeId(1), kOldestPeerDataFormat}}));
   b.reset();
   ASSERT_TRUE(RunUntil(loop_, [&] { return a.network->peers_up() == 0; }));
   EXPECT_EQ(a.network->DataFormats(), (Formats{{NodeId(2), 0}}));
 }
 
-TEST_F(TransportTest, AnOlderProgramGetsNoUnanimousBallot) {
+TEST_F(TransportTest, AnOlderProgramGetsNoDefaultObject) {
   Endpoint a(&loop_, 1), b(&loop_, 2);
-  a.me.reads_upto = kDataFormatOfUnanimity;
-  b.me.reads_upto = kDataFormatOfUnanimity - 1;
+  a.me.reads_upto = kDataFormatOfDefaultObjects;
+  b.me.reads_upto = kDataFormatOfDefaultObjects - 1;
   Connect(a, b);
   ReadReply reply;
-  reply.pending.promised = UnanimousBallot(NodeId(1), ConfigurationId(), Incarnation(1));
+  reply.object = "{default}1";
   a.network->Send(NodeId(2), std::make_shared<const Message>(reply));
   b.network->Send(NodeId(1), std::make_shared<const Message>(reply));
   EXPECT_EQ(a.network->stats().messages_sent, 0u);
@@ -340,6 +341,9 @@ TEST_F(TransportTest, WrongNodeOrShardIsRefused) {
             "it is node 4, expected 2 or 3");
   EXPECT_EQ(HelloFault({kCluster, NodeId(2), ShardId(1), Incarnation(1), ""}, me, peers),
             "it is shard 1, expected 0");
+  const Identity old{kCluster, NodeId(2), ShardId(0), Incarnation(1), 0, /*reads_upto=*/11};
+  EXPECT_EQ(HelloFault(old.ToHello(), me, peers),
+            "it reads data formats only up to 11, and the oldest supported format is 12");
   EXPECT_EQ(HelloFault(me.ToRefusal("no\nforged line"), me, peers),
             "refused this node: no?forged line");
   EXPECT_NE(ClusterHash("a", peers, 1), ClusterHash("b", peers, 1));

@@ -201,18 +201,15 @@ TEST(KeptFormats, EveryFormatThatIsKeptIsReadWithEqualContents) {
   written.WriteAll();
   const std::string contents = written.Contents();
   EXPECT_NE(contents.find("elements of entry 40"), std::string::npos) << contents;
-  int read = 0;
   for (uint32_t format = kOldestDataFormat; format <= kDataFormat; ++format) {
     const std::optional<std::string> kept = Kept(format);
-    if (!kept.has_value()) continue;
+    ASSERT_TRUE(kept.has_value()) << PathOf(format) << ": run from the source root";
     Folder folder;
     folder.Put(FromText(*kept));
     const absl::Status opened = folder.Open();
     ASSERT_TRUE(opened.ok()) << PathOf(format) << ": " << opened;
     EXPECT_EQ(folder.Contents(), contents) << PathOf(format);
-    ++read;
   }
-  EXPECT_GT(read, 0) << "run from the source root";
 }
 
 }  // namespace

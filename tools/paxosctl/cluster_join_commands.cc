@@ -59,7 +59,6 @@ absl::Status CheckPlace(const NewMachine& machine, const NodeConfig& model, cons
     const NodeConfig::Node& node = survey[id].node;
     if (!machine.replaces)
       return refuse("is already a member: choose another id, or use paxosctl cluster replace");
-    // An older binary does not support CLUSTER MEMBERS, so use INFO to see if the node is running.
     const absl::StatusOr<NodeInfo> info = NodeInfo::Ask(node.host, node.resp_port);
     const bool lives = info.ok() && info->Number("node_id") == machine.id;
     return lives ? refuse("still answers at " + AddressOf(node) + ": stop it permanently first")

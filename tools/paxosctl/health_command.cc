@@ -80,9 +80,7 @@ std::string Trouble(const NodeConfig& config, const NodeHealth& node, const Hold
     return "down: node " + node.info->Text("node_id") + " answers at its address";
   // An old binary starts on an empty data directory even if it cannot read the format in use. The
   // other nodes send it nothing that it cannot read.
-  constexpr uint64_t kOfWhoDoesNotTell = 6;  // The format of binaries before release 0.2.0.
-  const uint64_t reads = node.info->Number("newest_data_format");
-  if ((reads == 0 ? kOfWhoDoesNotTell : reads) < format_in_use)
+  if (node.info->Number("newest_data_format") < format_in_use)
     return "its version does not read data format " + std::to_string(format_in_use) +
            ": upgrade it";
   // A node with an empty disk reports nothing missing until it learns which shards it should hold.

@@ -77,7 +77,7 @@ std::set<NodeId> WholeNodes(const std::vector<DataIdentity>& sources,
   for (size_t source = 0; source < sources.size(); ++source) {
     size_t held = 0, whole = 0;
     for (size_t i = 0; i < shards.size(); ++i) {
-      for (const SlotGroup& group : lasts[i].GroupsIn(SlotSet::All())) {
+      for (const SlotGroup& group : lasts[i].AllGroups()) {
         if (!group.Has(sources[source].node)) continue;
         ++held;
         if (shards[i][source]->IsWholeFor(group)) ++whole;
@@ -156,7 +156,7 @@ absl::StatusOr<int> Recover(const Order& order) {
   const std::set<NodeId> whole = WholeNodes(sources, shards, lasts);
   std::set<std::vector<NodeId>> groups;
   for (const Configuration& one : lasts) {
-    for (const SlotGroup& group : one.GroupsIn(SlotSet::All())) groups.insert(group.nodes);
+    for (const SlotGroup& group : one.AllGroups()) groups.insert(group.nodes);
   }
   const auto count_whole = [&whole](const std::vector<NodeId>& nodes) {
     return std::ranges::count_if(nodes, [&](NodeId node) { return whole.contains(node); });

@@ -209,7 +209,7 @@ int Main(int argc, char** argv) {
             "For tests: accept sizes and times that are too small for production");
   line.Number("--play-data-format", &arguments.reads_upto,
               "For tests: act as another version, whose newest data format is N",
-              storage::kOldestWrittenDataFormat)
+              storage::kOldestDataFormat)
       .Named("N");
   if (const std::optional<int> code = line.Parse(argc, argv)) return *code;
   return Run(arguments);

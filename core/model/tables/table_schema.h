@@ -48,7 +48,7 @@ inline constexpr size_t kColumnNameBytesMax = 64;
 bool IsColumnName(std::string_view name);
 
 std::string Encode(const TableSchema& schema);
-// Returns whether the table has an index. Older versions cannot read such a table.
+// Returns whether the table has an index.
 bool HasIndex(std::string_view encoded_schema);
 // Returns InvalidArgument if `bytes` is not exactly one encoded schema that could have been
 // created.

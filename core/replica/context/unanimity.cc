@@ -23,7 +23,6 @@ bool Unanimity::Suits(const ObjectLog& log, const Value& value) const {
   if (log.MayGoFast() && !log.IsUnwritten()) return false;
   if (!core_->options.unanimous_writes || unanswered_ || !log.MayGoUnanimous()) return false;
   if (StringBytes(value) > core_->options.CappedBytes(kValueBytesMax)) return false;
-  if (core_->seam.store->data_format() < kDataFormatOfUnanimity) return false;
   return health_->AllTakeWrites(log.group()) &&
          std::ranges::none_of(log.group().Nodes(), [this](NodeId node) { return IsPaused(node); });
 }

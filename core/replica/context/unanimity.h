@@ -1,7 +1,6 @@
 // Decides when a write tries the unanimous path (core/paxos/README.md). That path saves the
 // prepare, but needs the votes of all three replicas. So it is tried only while all three replicas
-// are expected to vote in time. Apart from the check of the data format, only speed depends on this
-// class.
+// are expected to vote in time. Only speed depends on this class.
 #ifndef PAXOSSTORE_CORE_REPLICA_CONTEXT_UNANIMITY_H_
 #define PAXOSSTORE_CORE_REPLICA_CONTEXT_UNANIMITY_H_
 

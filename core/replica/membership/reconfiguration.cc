@@ -119,7 +119,7 @@ absl::Status Reconfiguration::MayChangeNow(const MemberChange& change,
     return absl::UnavailableError("disks are full");
   }
   const std::vector<NodeId> taken_over = membership().taken_over;
-  for (const SlotGroup& group : members_->configuration.GroupsIn(SlotSet::All())) {
+  for (const SlotGroup& group : members_->configuration.AllGroups()) {
     const bool may = MUTATE(kKeepersSpeakForAll, IsQuorum(taken_over, group),
                             IsQuorum(taken_over, SlotGroup{{}, membership().keepers}));
     if (change.Alters(group) && !may && !PLANTED_BUG(kChangeBeforeTakeover))
@@ -133,7 +133,7 @@ absl::Status Reconfiguration::MayChangeNow(const MemberChange& change,
 // A node that is not a member yet does not count, because it has never reported that it votes.
 absl::Status Reconfiguration::CheckNextCanVote(const MemberChange& change,
                                                const Configuration& next) const {
-  std::vector<SlotGroup> changed = next.GroupsIn(SlotSet::All());
+  std::vector<SlotGroup> changed = next.AllGroups();
   std::erase_if(changed, [&](const SlotGroup& group) { return group.since != next.id; });
   for (const SlotGroup& group : changed) std::ranges::for_each(group.nodes, hooks_.poll);
   const NodeId gets = change.member.id;

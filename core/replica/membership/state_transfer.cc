@@ -41,7 +41,7 @@ void StateTransfer::Start() {
   due_ = {};
   const ConfigurationId last = MUTATE(kEarlierChangeNotTakenOver, members_->generations->taken_over,
                                       members_->configuration.id.Previous());
-  for (const SlotGroup& group : members_->configuration.GroupsIn(SlotSet::All())) {
+  for (const SlotGroup& group : members_->configuration.AllGroups()) {
     if (group.since > last && group.Has(core_->seam.self)) due_ = due_ | group.slots;
   }
   due_.empty() ? Finish() : List();

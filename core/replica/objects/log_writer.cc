@@ -16,8 +16,7 @@ bool LogWriter::ClaimFormatOf(const EntryRecord& record) {
   uint32_t format = record.value == nullptr ? 0 : model::DataFormatOf(record.value->payload);
   if (record.value != nullptr)
     format = std::max(format, RequestWindow::DataFormatOf(record.value->window));
-  if (record.promised.IsUnanimous() || record.accepted.IsUnanimous())
-    format = std::max(format, kDataFormatOfUnanimity);
+
   if (IsDefaultObject(record.object) || (record.value != nullptr && record.value->skips()))
     format = std::max(format, kDataFormatOfDefaultObjects);
   if (format <= store.data_format()) return true;

@@ -60,10 +60,7 @@ void ObjectListing::Receive(NodeId from, const ListReply& reply) {
     found->second.met_older_program = true;
     return;
   }
-  ListReply& kept = found->second.replies[from] = reply;
-  // Older versions do not send `upto`. Their scan ends at the last object that they list.
-  if (kept.upto.empty() && !kept.objects.empty() && !kept.next_place.has_value())
-    kept.upto = kept.objects.back();
+  found->second.replies[from] = reply;
   EndIfComplete(reply.round);
 }
 

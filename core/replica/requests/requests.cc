@@ -20,14 +20,6 @@ bool MayGrow(const Request& request) {
                      [](const model::Command& command) { return command.MayGrow(); });
 }
 
-uint32_t NeedsDataFormat(const Request& request) {
-  uint32_t format = request.id.token == 0 ? 0 : kDataFormatOfTokens;
-  for (const model::Command& command : request.commands) {
-    format = std::max(format, command.NeedsDataFormat());
-  }
-  return format;
-}
-
 // Returns whether `holds` is true for any unanswered request for the object.
 bool AnyUnanswered(const Object& object, absl::FunctionRef<bool(const Request&)> holds) {
   const auto any = [holds](const auto& ops) {
@@ -154,9 +146,9 @@ void Requests::Queue(Request request, ResultFn done) {
       return queue.RefuseLater(std::move(done), "the disks of too many nodes are full");
     }
   }
-  if (core_->seam.store->data_format() < NeedsDataFormat(request)) {
-    return queue.RefuseLater(
-        std::move(done), "this data type needs a newer data format; upgrade and connect all nodes");
+  if (request.id.token != 0 && core_->seam.store->data_format() < kDataFormatOfTokens) {
+    return queue.RefuseLater(std::move(done),
+                             "tokens need data format 13; upgrade and connect all nodes");
   }
   Turn turn(core_);
   Object* object = objects_->Get(request.object);
@@ -250,8 +242,8 @@ bool Requests::Vacate(const SlotSet& slots) {
   const auto goes = [&slots](std::string_view name) { return slots.Contains(SlotOfObject(name)); };
   if (!waiting.Dismiss(kGivenAway, goes)) return false;
   // A replica that keeps no slot drops its long reads, and the answers that wait to be fetched.
-  const bool keeps_some = std::ranges::any_of(
-      members_->configuration.GroupsIn(SlotSet::All()), [&](const SlotGroup& group) {
+  const bool keeps_some =
+      std::ranges::any_of(members_->configuration.AllGroups(), [&](const SlotGroup& group) {
         return group.Has(core_->seam.self) && !(group.slots - slots).empty();
       });
   if (!keeps_some && !(long_reads_.empty() && answers.empty())) return false;

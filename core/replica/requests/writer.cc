@@ -152,11 +152,8 @@ bool Writer::AddToBatch(Object& object, Batch& batch, OpPtr op) {
   const RequestId& id = op->request.id;
   // If a watched key is outdated, no attempt of the request can take effect, so nothing has to be
   // remembered. An entry for it would abort the transactions of other clients, whose entries would
-  // in turn abort this client's next one. (Older versions compare strings by value, so an attempt
-  // could still take effect there.)
-  const bool all_compare_versions = core_->seam.store->data_format() >= kDataFormatOfMembers;
-  if (all_compare_versions && Evaluator::IsOutdated(object, op->request) &&
-      !PLANTED_BUG(kFailedExecIsAnEntry)) {
+  // in turn abort this client's next one.
+  if (Evaluator::IsOutdated(object, op->request) && !PLANTED_BUG(kFailedExecIsAnEntry)) {
     op->writes = false;
   }
   const bool tracked = IsTracked(*op);
@@ -219,8 +216,7 @@ void Writer::Propose(Object& object, Batch batch) {
 ValuePtr Writer::MakeValue(Object& object) {
   auto value = std::make_shared<Value>();
   value->id = {core_->seam.self, object.log().group().incarnation, ++core_->last_proposal};
-  const bool stores_keys = core_->seam.store->data_format() >= model::kDataFormatOfStoredKeys;
-  if (object.decoded.state.keys.size() > 1 && stores_keys) {
+  if (object.decoded.state.keys.size() > 1) {
     SOMETIMES(kKeysMovedToElements);
     MoveKeysToElements(object.decoded.state, object.decoded.elements);
   }

@@ -329,7 +329,7 @@ void Guest::Greet(const guest::Hello& simulator) {
   hello->set_plays_many(true);
   hello->set_moves(true);
   hello->set_holds_parts(true);
-  hello->set_unanimous(role_.reads_upto >= kDataFormatOfUnanimity);
+  hello->set_unanimous(true);
   hello->set_bundles(role_.speaks_upto >= kProtocolOfBundles);
   hello->set_reads_upto(role_.reads_upto);
   hello->set_speaks_upto(role_.speaks_upto);

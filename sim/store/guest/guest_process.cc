@@ -14,11 +14,11 @@
 #include <string_view>
 #include <utility>
 
-#include "core/wire/codec.h"
 #include "sim/store/guest/terms.h"
 #include "sim/store/oracles/convergence.h"
 #include "sim/store/oracles/requests_end.h"
 #include "sim/store/replica/replica.h"
+#include "storage/log/file_format.h"
 
 extern char** environ;
 
@@ -39,10 +39,11 @@ constexpr std::array kNeeds = {
     Need{guest::Look::ELEMENTS, kConvergenceName},
 };
 
-// Extracts the data format from a text such as "0.3.0 (commit 787e5f9, data format 10)".
+// Extracts the data format from a text such as "0.3.0 (commit 787e5f9, data format 12)".
+// Returns 0 if the text names none.
 uint32_t FormatNamedIn(const std::string& build) {
   constexpr std::string_view kWords = "data format ";
-  uint32_t format = kUnannouncedDataFormat;
+  uint32_t format = 0;
   if (const size_t at = build.find(kWords); at != std::string::npos)
     std::from_chars(build.data() + at + kWords.size(), build.data() + build.size(), format);
   return format;
@@ -96,7 +97,6 @@ absl::StatusOr<std::unique_ptr<GuestProcess>> GuestProcess::Start(const std::str
   guest->build_ = is.build();
   guest->plays_many_ = is.plays_many();
   guest->moves_ = is.moves();
-  guest->holds_parts_ = is.holds_parts();
   guest->negotiates_ = is.reads_upto() != 0;
   guest->reads_upto_ = guest->negotiates_ ? is.reads_upto() : FormatNamedIn(is.build());
   guest->wire_version_ = CommonWireVersion(is.speaks_upto(), is.bundles());
@@ -106,6 +106,11 @@ absl::StatusOr<std::unique_ptr<GuestProcess>> GuestProcess::Start(const std::str
     return NoGuest(program, "speaks version " + std::to_string(is.protocol()) +
                                 " of the guest protocol, but this simulator speaks version " +
                                 std::to_string(kGuestProtocol));
+  }
+  if (guest->reads_upto_ < storage::kOldestDataFormat) {
+    return NoGuest(program, "reads data formats only up to " + std::to_string(guest->reads_upto_) +
+                                ", and the oldest supported format is " +
+                                std::to_string(storage::kOldestDataFormat));
   }
   for (const guest::Look::At needed : {guest::Look::GENERATIONS, guest::Look::STORED}) {
     if (guest->Tells(needed)) continue;

@@ -38,7 +38,6 @@ class GuestProcess {
   bool plays_many() const { return plays_many_; }
   // Returns true if the guest can run in a cluster with zones, or one whose members change.
   bool moves() const { return moves_; }
-  bool holds_parts() const { return holds_parts_; }
   // Returns the newest data format that the guest reads.
   uint32_t reads_upto() const { return reads_upto_; }
   // Returns false for an older guest, which writes format reads_upto() regardless of the format of
@@ -65,7 +64,7 @@ class GuestProcess {
   Pipe pipe_;
   std::string build_;
   std::vector<int> cannot_tell_;  // values of guest::Look::At
-  bool plays_many_ = false, moves_ = false, holds_parts_ = false, negotiates_ = false;
+  bool plays_many_ = false, moves_ = false, negotiates_ = false;
   uint32_t reads_upto_ = 0;
   uint16_t wire_version_ = 0;
   bool abandoned_ = false;

@@ -94,8 +94,6 @@ void GuestReplica::Start(const ReplicaOptions& options) {
   begin->set_shards(seam_.placement->shards());
   for (const auto& [node, zone] : seam_.zones) begin->add_zones(zone);
   ReplicaOptions written = options;
-  // A default value is not written, so an older binary does not reject the unknown setting.
-  if (guest_->reads_upto() < kDataFormatOfUnanimity) written.shard.unanimous_writes = true;
   // Older binaries reject smaller sizes.
   for (uint64_t* bytes : {&written.store.segment_bytes, &written.engines.bitcask.segment_bytes,
                           &written.engines.main_delta.all_deltas_bytes_max}) {

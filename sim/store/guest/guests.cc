@@ -27,9 +27,8 @@ std::vector<std::string> Guests::Unjudged() const {
     }
   }
   for (const std::string& program : left_out_)
-    unjudged.push_back(
-        program +
-        ": nothing; it is too old for such zones or changes of members, and did not play");
+    unjudged.push_back(program +
+                       ": nothing; it supports no zones or changes of members, and did not play");
   return unjudged;
 }
 
@@ -62,10 +61,9 @@ GuestProcess* Guests::PlayerOf(const ReplicaSeam& seam) {
   CHECK_MSG(guest.ok(), std::string(guest.status().message()));
   // A guest that supports only the initial members with one group of slots would fail every oracle
   // in any other cluster.
-  const bool is_plain = seam.zones.size() <= seam.placement->nodes().size();
-  const bool has_parts =
-      seam.parts_move || !seam.placement->InitialMembersOf(seam.shard).groups.empty();
-  if ((!is_plain && !(*guest)->moves()) || (has_parts && !(*guest)->holds_parts())) {
+  const bool is_plain = seam.zones.size() <= seam.placement->nodes().size() &&
+                        seam.placement->InitialMembersOf(seam.shard).groups.empty();
+  if (!is_plain && !(*guest)->moves()) {
     left_out_.insert(program->second);
     return nullptr;
   }

@@ -88,7 +88,7 @@ class RepairPaceMonitor final : public Monitor {
 
   void CheckGroups(NodeId node, ShardId shard) {
     const std::set<NodeId>& told = replicas_[{node, shard}].told;
-    for (const SlotGroup& group : world_.NewestOf(shard).GroupsIn(SlotSet::All())) {
+    for (const SlotGroup& group : world_.NewestOf(shard).AllGroups()) {
       const auto is_member = [&](NodeId other) { return group.Has(other); };
       if (!group.Has(node) || std::ranges::any_of(told, is_member)) continue;
       world_.judge().Fail(kRepairPaceName, "n" + ToString(node) + " compares the objects of slot " +

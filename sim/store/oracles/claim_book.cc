@@ -49,9 +49,8 @@ void ClaimBook::CountBy(NodeId node, const Configuration& configuration) {
 std::vector<MembersTrack> ClaimBook::HistoriesUpTo(ConfigurationId last,
                                                    const Configuration* next) const {
   std::vector<std::vector<SlotGroup>> steps;
-  for (size_t id = 0; id <= last.value(); ++id)
-    steps.push_back(known_[id].GroupsIn(SlotSet::All()));
-  if (next != nullptr) steps.push_back(next->GroupsIn(SlotSet::All()));
+  for (size_t id = 0; id <= last.value(); ++id) steps.push_back(known_[id].AllGroups());
+  if (next != nullptr) steps.push_back(next->AllGroups());
   std::set<uint32_t> firsts;
   for (const std::vector<SlotGroup>& groups : steps) {
     for (const SlotGroup& group : groups) firsts.insert(group.slots.first);

@@ -41,7 +41,7 @@ void CompleteRepair::OnRejoined(NodeId node, const Generations& now) {
                     ToString(book_->Of(node).newest_known));
   }
   std::set<NodeId> others(keepers.begin(), keepers.end());
-  for (const SlotGroup& group : configuration.GroupsIn(SlotSet::All())) {
+  for (const SlotGroup& group : configuration.AllGroups()) {
     if (group.Has(node)) others.insert(group.nodes.begin(), group.nodes.end());
   }
   others.erase(node);

@@ -20,7 +20,7 @@ void LayoutRules::CheckLegal(ShardId shard, const Configuration& now) {
   if (!now.changed()) return;
   std::set<NodeId>& removed = removed_[shard];
   removed.insert(now.former.begin(), now.former.end());
-  for (const SlotGroup& group : now.GroupsIn(SlotSet::All())) {
+  for (const SlotGroup& group : now.AllGroups()) {
     if (group.nodes.size() < 3 || group.nodes.size() > 5)
       judge_->Fail(kName, "a group does not have three to five nodes in " + ToString(now));
     if (std::ranges::any_of(group.nodes, [&](NodeId node) { return removed.contains(node); }))
@@ -30,7 +30,7 @@ void LayoutRules::CheckLegal(ShardId shard, const Configuration& now) {
 
 void LayoutRules::CheckZones(const Configuration& now) {
   if (!now.changed()) return;
-  for (const SlotGroup& group : now.GroupsIn(SlotSet::All())) {
+  for (const SlotGroup& group : now.AllGroups()) {
     std::set<std::string> zones;
     for (const NodeId node : group.nodes) zones.insert(zones_.at(node));
     if (zones.size() < 3)
@@ -39,7 +39,7 @@ void LayoutRules::CheckZones(const Configuration& now) {
 }
 
 void LayoutRules::CheckJointQuorums(const Configuration& now) {
-  for (const SlotGroup& group : now.GroupsIn(SlotSet::All())) {
+  for (const SlotGroup& group : now.AllGroups()) {
     if (group.nodes.size() != 4) continue;
     std::vector<NodeId> sharing;
     for (const NodeId node : group.nodes) {

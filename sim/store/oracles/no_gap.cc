@@ -52,7 +52,7 @@ void NoGap::OnSend(NodeId from, const Message& message, Instant now) {
 
 void NoGap::OnMembers(ShardId shard, const Configuration& members, Instant now) {
   std::vector<Holders> next;
-  for (const SlotGroup& group : members.GroupsIn(SlotSet::All())) {
+  for (const SlotGroup& group : members.AllGroups()) {
     Instant fit;
     for (const Holders& earlier : holders_[shard.value()]) {
       if (!(earlier.group.slots & SlotSet(group.slots)).empty())

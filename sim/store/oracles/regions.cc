@@ -26,7 +26,7 @@ void Regions::OnMembers(NodeId node, ShardId shard, const Configuration& configu
   };
   at_home_.erase({node, shard});
   if (configuration.Find(node) != nullptr &&
-      std::ranges::none_of(configuration.GroupsIn(SlotSet::All()), reaches_out))
+      std::ranges::none_of(configuration.AllGroups(), reaches_out))
     at_home_[{node, shard}] = configuration;
 }
 

@@ -33,7 +33,6 @@ struct ReplicaSeam {
   Random* random;
   // The zone of every node. If the map is empty, only the initial members exist.
   std::map<NodeId, std::string> zones = {};
-  bool parts_move = false;        // Whether WorldOptions::parts is set.
   StoreShadow* shadow = nullptr;  // The shadow checks the stores. It may be null.
 };
 

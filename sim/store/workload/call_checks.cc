@@ -12,13 +12,6 @@
 namespace paxosstore::sim {
 namespace {
 
-// In older data formats, an aborted transaction is an entry and so aborts others.
-bool AllCompareVersions(World& world, const std::string& object) {
-  return std::ranges::all_of(world.nodes(), [&](NodeId node) {
-    return world.HostOf(node, object).data_format() >= kDataFormatOfMembers;
-  });
-}
-
 std::optional<std::string> FindWrongExec(World& world, const Call& watch, const Call& exec) {
   const uint32_t object = exec.terms().handle.object;
   const SeenKey& seen = exec.terms().unchanged.at(0);
@@ -28,7 +21,6 @@ std::optional<std::string> FindWrongExec(World& world, const Call& watch, const 
   }
   const std::optional<model::KeyEntry> key = model::DecodeKeyEntry(seen.content);
   if (has_tag || !key.has_value() || key->expires_at_ms != 0) return std::nullopt;
-  if (!AllCompareVersions(world, seen.key)) return std::nullopt;
   return FindNeedlessAbort(world.history().of(object), watch.operation(), exec.operation());
 }
 

@@ -97,9 +97,7 @@ SlotSet Operator::SlotsOf(int64_t movable) const {
                               : SlotsOfMovable(world_->options(), static_cast<uint32_t>(movable));
 }
 
-std::vector<SlotGroup> Operator::Groups() const {
-  return world_->NewestOf(ShardId()).GroupsIn(SlotSet::All());
-}
+std::vector<SlotGroup> Operator::Groups() const { return world_->NewestOf(ShardId()).AllGroups(); }
 
 std::optional<Layout> Operator::Plan(const Order& order) const {
   const std::map<NodeId, std::string> zones = ZonesOf(world_->options());

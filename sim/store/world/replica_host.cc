@@ -159,8 +159,7 @@ ReplicaSeam ReplicaHost::SeamOf(Process* process) {
           process == nullptr ? nullptr : process->disk.get(),
           process == nullptr ? nullptr : process->network.get(),
           &random_,
-          ZonesOf(*context_.options),
-          context_.options->parts > 0};
+          ZonesOf(*context_.options)};
 }
 
 std::unique_ptr<Replica> ReplicaHost::MakeReplica(Process* process) {

@@ -87,7 +87,7 @@ class ReplicaHost final : private ClaimReporter {
   // From the next start on, the shard runs in this process if it ran as a guest, and vice versa.
   void ExchangeBuild();
   // The newest data format that the shard's binary reads, and the format of its data directory. An
-  // empty directory has the oldest format that can be written; see data_formats.h.
+  // empty directory has the oldest supported format; see data_formats.h.
   uint32_t reads_upto() const { return reads_upto_; }
   uint32_t data_format() const { return data_format_; }
   // Implements StoreOptions::raise_format. The new format is durable at once.
@@ -226,7 +226,7 @@ class ReplicaHost final : private ClaimReporter {
   std::unique_ptr<StoreShadow> shadow_;
   bool may_be_guest_ = true;
   uint32_t reads_upto_ = FindReadsUpto();
-  uint32_t data_format_ = storage::kOldestWrittenDataFormat;
+  uint32_t data_format_ = storage::kOldestDataFormat;
   uint64_t starts_ = 0;
   // What the engine has reported about one object.
   struct EngineReport {

@@ -78,7 +78,7 @@ void ReplicaHost::WipeDisk() {
   found_old_ = false;
   emptied_ = true;
   disk_.Wipe();
-  data_format_ = storage::kOldestWrittenDataFormat;
+  data_format_ = storage::kOldestDataFormat;
   platter_.Resume(Incarnation(), storage::Sequence());
 }
 

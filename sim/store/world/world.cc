@@ -353,7 +353,7 @@ bool World::majority_undamaged() const {
     // After a change of members, any two nodes may have been in one group of three.
     if (NewestOf(shard).changed() && std::ranges::count_if(nodes(), has_lost_data) > 1)
       return false;
-    for (const SlotGroup& group : NewestOf(shard).GroupsIn(SlotSet::All())) {
+    for (const SlotGroup& group : NewestOf(shard).AllGroups()) {
       const auto lost = static_cast<size_t>(std::ranges::count_if(group.nodes, has_lost_data));
       if (2 * lost >= group.nodes.size()) return false;
     }

@@ -81,7 +81,7 @@ Configuration Follow(const Layout& layout, Configuration now) {
   while (const std::optional<MemberChange> change = layout.NextChange(now)) {
     now = AfterChange(now, *change).value();
     EXPECT_EQ(DecodeConfiguration(Encode(now)).value(), now);
-    for (const SlotGroup& group : now.GroupsIn(SlotSet::All())) {
+    for (const SlotGroup& group : now.AllGroups()) {
       EXPECT_LE(group.nodes.size(), 4u);
       EXPECT_EQ(CountZones(layout, group.nodes), 3u);
     }
@@ -117,7 +117,7 @@ TEST(Layouts, HardlyMoreMovesThanWhatANewNodeGets) {
     ASSERT_TRUE(layout.Balance(joining).ok());
     ExpectEven(layout);
     uint32_t needless = 0;
-    for (const Layout::Difference& way : layout.DifferencesOf(now.GroupsIn(SlotSet::All())))
+    for (const Layout::Difference& way : layout.DifferencesOf(now.AllGroups()))
       needless += way.wanted.contains(*joining.begin()) ? 0 : way.slots.size();
     EXPECT_LE(needless, kSlots / 20);
     now = Follow(layout, now);
@@ -149,7 +149,8 @@ TEST(Layouts, AGroupHasAReplicaInEachZoneAtEveryStep) {
   ASSERT_TRUE(layout.Move(SlotSet::All(), Ids({4, 5, 6})).ok());
   const Configuration moved = Follow(layout, kThree);
   EXPECT_EQ(moved.id, ConfigurationId(6));
-  EXPECT_EQ(moved.data_format, kDataFormatOfMoves) << "older programs can do this";
+  EXPECT_FALSE(moved.has_had_groups);
+  EXPECT_EQ(moved.data_format, 0u) << "older programs can do this";
 }
 
 // The next step towards the layout, as a node makes it: it knows the zones.
@@ -183,7 +184,7 @@ TEST(Layouts, AnyZoneMayBeDownAtEveryStepAlsoAfterAMoveWasGivenUp) {
   ASSERT_EQ(ToString(half_way), "configuration 1: 1 2 3 4 [1 4] (0-99), 1 2 3 (100-16383)");
   for (const Configuration& from : {kThree, half_way}) {
     layout.parts.clear();
-    layout.Include(from.GroupsIn(SlotSet::All()));
+    layout.Include(from.AllGroups());
     for (const Nodes& to : {Ids({1}), Ids({4}), Ids({7}), Ids({5}), Ids({5, 6}), Ids({4, 5, 6}),
                             Ids({2, 3, 8}), Ids({1, 2, 3, 8}), Ids({5, 6, 7, 8})}) {
       Layout moved = layout;
@@ -224,7 +225,7 @@ TEST(Layouts, QuorumsOverlapAcrossEveryChange) {
         ASSERT_EQ(DecodeConfiguration(Encode(*next)).value(), *next);
         ASSERT_TRUE(AllQuorumsOverlap(now, *next) && AllQuorumsOverlap(*next, *next))
             << ToString(now) << ", then " << ToString(*next);
-        ASSERT_EQ(next->GroupsIn(SlotSet::All()).front().since, next->id) << "it is taken over";
+        ASSERT_EQ(next->AllGroups().front().since, next->id) << "it is taken over";
         if (seen.emplace(next->Nodes(), next->HandoverOf("k")).second) open.push_back(*next);
       }
     }

@@ -113,19 +113,8 @@ TEST(ObjectStateTest, TheExampleWithAHashIsTrue) {
 TEST(ObjectStateTest, KeysThatAreElementsAreOnlyCounted) {
   const ObjectState state{.stamp_ms = 5, .keys = {}, .stored = {300, 2, 9}, .last_collection = 3};
   EXPECT_EQ(Encode(state), "\x04\x05\x03\xac\x02\x02\x09");
-  EXPECT_EQ(DataFormatOf(Encode(state)), kDataFormatOfStoredKeys);
+  EXPECT_EQ(DataFormatOf(Encode(state)), 0u);
   EXPECT_TRUE(HasElements(state));
-}
-
-TEST(ObjectStateTest, ListsAreOfALaterDataFormat) {
-  WholeState state;
-  RunCommand({"HSET", "h", "f", "v"}, state);
-  EXPECT_LT(DataFormatOf(Encode(state.head)), kDataFormatOfListsAndSets);
-  RunCommand({"LPUSH", "l", "a"}, state);
-  EXPECT_EQ(DataFormatOf(Encode(state.head)), kDataFormatOfListsAndSets);
-  RunCommand({"LPOP", "l"}, state);
-  EXPECT_LT(DataFormatOf(Encode(state.head)), kDataFormatOfListsAndSets);
-  EXPECT_LT(DataFormatOf(""), kDataFormatOfListsAndSets);
 }
 
 // No key is left, but an id was given: it must never be given again.

@@ -287,13 +287,13 @@ TEST(CodecTest, WhoKnowsNoBundlesGetsTheirParts) {
   EXPECT_EQ(frames, expected_frames);
 }
 
-TEST(CodecTest, WhoDoesNotNameItsVersionsHasTheFirstOnes) {
+TEST(CodecTest, WhoDoesNotNameItsVersionsHasTheOldestProtocolAndNoDataFormat) {
   wire::Packet packet;
   packet.mutable_hello()->set_node(2);
   DecodedPacket decoded;
   ASSERT_TRUE(PacketReader().Decode(packet.SerializeAsString(), &decoded).ok());
   EXPECT_EQ(decoded.hello->speaks_upto, 4);
-  EXPECT_EQ(decoded.hello->reads_upto, 6);
+  EXPECT_EQ(decoded.hello->reads_upto, 0u);
 }
 
 // --- what is kept: tests/data/formats/README.md tells what to do when these fail
@@ -326,7 +326,7 @@ TEST(KeptMessages, NoMessageChangesWithoutANewVersion) {
 }
 
 // The first thing that two nodes say to each other, before either knows the other's versions.
-TEST(KeptMessages, TheHelloOfRelease0_2_0IsUnderstood) {
+TEST(KeptMessages, AHelloOfTheOldestProtocolIsUnderstood) {
   const Hello said{7, NodeId(2), ShardId(1), Incarnation(300), "why", 9, 4, 6};
   const std::string kept = absl::HexStringToBytes(
       "12220907000000000000001002180120ac022a0377687931090000000000000038044006");

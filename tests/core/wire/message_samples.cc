@@ -226,16 +226,14 @@ std::vector<Message> AllKinds() {
   all.emplace_back(ListReply{3, {"x"}, false, "y", UINT64_MAX});
   Configuration members = Configuration::OfFounders({NodeId(1), NodeId(3), NodeId(4)});
   members.id = ConfigurationId(2);
-  members.data_format = kDataFormatOfMembers;
   all.emplace_back(MembersNotice{members, true}).configuration = members.id;
   PaxosMessage claim;
   claim.claim = {EntryId(7), UINT32_MAX};
   all.emplace_back(claim);
-  members.data_format = kDataFormatOfMoves;
   members.members.back() = {NodeId(4), "host", 8001, 7001, 6, FirstGeneration(members.id),
                             "eu/north"};
   all.emplace_back(MembersNotice{members, false}).configuration = members.id;
-  members.data_format = kDataFormatOfGroups;
+  members.has_had_groups = true;
   members.groups = {{{0, 99}, members.Nodes(), ConfigurationId(1)},
                     {{200, kSlots - 1}, members.Nodes(), members.id}};
   all.emplace_back(MembersNotice{members, false}).configuration = members.id;

@@ -31,34 +31,13 @@ TEST(MainDeltaFormat, TheWorkedExampleIsWhatTheEngineWrites) {
             InHex({files["md-log-000001"], files["md-main-000001"]}));
 }
 
-// What format 1 of the log had in the place of this example: a batch, and the merge that took it
-// in.
-const char kOldLog[] =
-    "89505853 4d444c31 7dac8a79 01000000 01000000 00000000 00000000 00000000"
-    "b10ce8a9 eaf2ccec 37000000 00000000 01000000 01000000 00000000 e1e42cfb"
-    "1d010174 00000116 01000200 05726f77 2d310178 0005726f 772d3202 797a1804"
-    "01740101 01000101 01201a0c 9b0ae02c 0205726f 772d31";
-
-std::string FromHex(std::string hex) {
-  std::erase(hex, ' ');
-  return absl::HexStringToBytes(hex);
-}
-
-TEST(MainDeltaFormat, LogFilesOfFormat1AreReadAndGoneOn) {
-  const std::string main = FilesInPage("storage/main_delta/FORMAT.md").at(1);
-  DamagedDisk disk({{"md-log-000001", FromHex(kOldLog)}, {"md-main-000001", main}});
-  for (uint64_t entry = 1; entry < 4; ++entry) {
-    ASSERT_TRUE(disk.Open({}).ok());
-    ASSERT_EQ(disk.engine().Applied("t"), EntryId(entry));
-    std::string value;
-    ASSERT_TRUE(*disk.engine().Get("t", "row-2", &value));
-    EXPECT_EQ(value, entry == 1 ? "yz" : "new");
-    disk.engine().Start();
-    ElementBatch batch;
-    batch.ops.push_back({ElementOp::Kind::kPut, "row-2", "new"});
-    ASSERT_TRUE(disk.engine().Apply("t", EntryId(entry + 1), batch).ok());
-    ASSERT_TRUE(disk.Settle());
-  }
+TEST(MainDeltaFormat, ALogFileOfFormat1IsRefused) {
+  const std::string header =
+      absl::HexStringToBytes("895058534d444c317dac8a790100000001000000000000000000000000000000");
+  DamagedDisk disk(Files{{"md-log-000001", header}});
+  const absl::Status opened = disk.Open({});
+  EXPECT_TRUE(absl::IsFailedPrecondition(opened)) << opened;
+  EXPECT_NE(opened.ToString().find("is a delta log of format 1"), std::string::npos) << opened;
 }
 
 TEST(MainDeltaFormat, ARecordComesBackOnlyWhereItBelongs) {

@@ -142,14 +142,6 @@ TEST_F(UnanimityTest, IsNotTriedByAReplicaThatGetsNoAnswers) {
   EXPECT_TRUE(TriesUnanimous());
 }
 
-TEST_F(UnanimityTest, WaitsForItsDataFormatWhichAVoteRaises) {
-  replica_.data_format = kDataFormatOfUnanimity - 1;
-  EXPECT_FALSE(TriesUnanimous());
-  Says(n2, *replica_.objects.Get("other"), UnanimousBallot(n2, ConfigurationId(), Incarnation(1)),
-       ValueOf({n2, Incarnation(1), 1}));
-  EXPECT_EQ(replica_.data_format, kDataFormatOfUnanimity);
-}
-
 TEST_F(UnanimityTest, IsNotForLargeValues) {
   const Unanimity unanimity(&replica_.core, &replica_.members.health);
   const ObjectLog& log = replica_.objects.Get("k")->log();

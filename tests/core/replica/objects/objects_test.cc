@@ -32,13 +32,14 @@ TEST(Objects, OneThatComesBackIntoMemoryHasItsPendingEntry) {
 // from now on.
 TEST(Objects, AValueInANewerDataFormatRaisesThatOfTheFolderFirst) {
   LoneReplica replica;
-  replica.data_format = model::kDataFormatOfListsAndSets - 1;
+  replica.data_format = model::kDataFormatOfScriptTime - 1;
   model::WholeState state;
-  Evaluate(std::get<model::Command>(model::ParseCommand({"RPUSH", "l", "a"})), state);
+  Evaluate(std::get<model::Command>(model::ParseCommand({"SET", "l", "a"})), state);
+  state.head.script_time_us = 1;
   replica.Accept("k", 1, storage::MakeValue(1, "v"));
-  EXPECT_LT(replica.data_format, model::kDataFormatOfListsAndSets);
+  EXPECT_LT(replica.data_format, model::kDataFormatOfScriptTime);
   replica.Accept("l", 1, storage::MakeValue(1, Encode(state.head)));
-  EXPECT_EQ(replica.data_format, model::kDataFormatOfListsAndSets);
+  EXPECT_EQ(replica.data_format, model::kDataFormatOfScriptTime);
 }
 
 TEST(Objects, ALargeValueIsNotSentAgainWhileItIsUnderWay) {

@@ -232,7 +232,7 @@ TEST(Rejoining, TwoThatRejoinDoNotWaitForEachOther) {
 
 TEST(Rejoining, ALostDiskTakesTheDataFormatOfTheOthers) {
   RejoiningReplica other, replica(kLostDisk);
-  replica.data_format = storage::kOldestWrittenDataFormat;
+  replica.data_format = storage::kOldestDataFormat;
   replica.rejoining.Receive(n2, other.ReplyTo(n2, replica.BeginAndAsk()));
   EXPECT_EQ(replica.data_format, storage::kDataFormat);
 }

@@ -28,16 +28,6 @@ TEST(Requests, NothingIsAddedWhileTheOtherDisksAreFull) {
   EXPECT_EQ(replica.AskAndExchange("DEL k"), "(integer) 0");
 }
 
-TEST(Requests, ListsWaitUntilAllNodesReadThem) {
-  ServingReplica replica;
-  replica.data_format = model::kDataFormatOfListsAndSets - 1;
-  EXPECT_EQ(replica.AskAndExchange("RPUSH l a"), "refused");
-  EXPECT_EQ(replica.AskAndExchange("SET k v"), "OK");
-  EXPECT_EQ(replica.AskAndExchange("LLEN l"), "(integer) 0");
-  replica.data_format = model::kDataFormatOfListsAndSets;
-  EXPECT_EQ(replica.AskAndExchange("RPUSH l a"), "(integer) 1");
-}
-
 TEST(Requests, TooManyForOneObjectAreRefusedUntilSomeHaveEnded) {
   ShardOptions options;
   options.queue_per_object_max = 2;

@@ -47,14 +47,10 @@ TEST(Writer, ALargeAnswerIsNotCarriedByLaterEntriesAndStillActsOnce) {
   EXPECT_EQ(replica.AskAndExchange("LPOP l", name), "expired");
 }
 
-TEST(Writer, KeysStayInTheHeadUntilAllNodesReadThemElsewhere) {
+TEST(Writer, SeveralKeysOfAnObjectBecomeElements) {
   ServingReplica replica;
-  replica.data_format = model::kDataFormatOfStoredKeys - 1;
   replica.AskAndExchange("SET {t}a v");
-  replica.AskAndExchange("SET {t}b v");
   EXPECT_EQ(replica.objects.Find("t")->log().chosen_value()->elements, Value::Elements::kNone);
-  replica.data_format = model::kDataFormatOfStoredKeys;
-  EXPECT_EQ(replica.AskAndExchange("GET {t}a"), "\"v\"");
   EXPECT_EQ(replica.AskAndExchange("SET {t}b w"), "OK");
   EXPECT_EQ(replica.objects.Find("t")->log().chosen_value()->elements, Value::Elements::kAll);
   EXPECT_EQ(replica.AskAndExchange("GET {t}a"), "\"v\"");

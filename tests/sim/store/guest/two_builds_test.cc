@@ -110,10 +110,10 @@ TEST_F(OlderBuildTest, TheFormatRisesWhenTheLastNodeIsUpgradedAndAllAreConnected
   world.StartAll();
   world.ExchangeBuild(NodeId(1));
   world.ExchangeBuild(NodeId(2));
-  EXPECT_EQ(format_later(), kDataFormatOfUnanimity - 1);
+  EXPECT_EQ(format_later(), storage::kOldestDataFormat);
   world.Isolate(NodeId(3));
   world.ExchangeBuild(NodeId(3));
-  EXPECT_EQ(format_later(), kDataFormatOfUnanimity - 1);
+  EXPECT_EQ(format_later(), storage::kOldestDataFormat);
   world.HealNetwork();
   EXPECT_EQ(format_later(), storage::kDataFormat);
   world.ExchangeBuild(NodeId(1));

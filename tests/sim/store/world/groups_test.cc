@@ -390,8 +390,9 @@ TEST(Groups, OnlyAWholeListOfThemIsDecoded) {
       ConfigurationId(3),
       {{n1}, {n2}, {n3}, {n4}},
       {},
-      kDataFormatOfGroups,
-      {{{0, 9}, {n1, n2, n3}, ConfigurationId(1)}, {{10, 99}, {n2, n3, n4}, ConfigurationId(3)}}};
+      /*data_format=*/0,
+      {{{0, 9}, {n1, n2, n3}, ConfigurationId(1)}, {{10, 99}, {n2, n3, n4}, ConfigurationId(3)}},
+      /*has_had_groups=*/true};
   EXPECT_EQ(DecodeConfiguration(Encode(whole)).value(), whole);
   for (const SlotGroup& wrong :
        std::vector<SlotGroup>{{{9, 99}, {n2, n3, n4}},

@@ -294,12 +294,8 @@ TEST(Members, OnlyAWholeConfigurationIsDecoded) {
       {n2}};
   const std::string bytes = Encode(whole);
   EXPECT_EQ(DecodeConfiguration(bytes).value(), whole);
-  Configuration older = whole;
-  older.data_format = kDataFormatOfMembers;
-  older.members.back().zone = "";
-  EXPECT_EQ(DecodeConfiguration(Encode(older)).value(), older);
   for (size_t size = 0; size < bytes.size(); ++size) {
-    EXPECT_EQ(DecodeConfiguration(bytes.substr(0, size)).ok(), size == Encode(older).size());
+    EXPECT_FALSE(DecodeConfiguration(bytes.substr(0, size)).ok()) << size;
   }
   EXPECT_FALSE(DecodeConfiguration(bytes + "x").ok());
   EXPECT_FALSE(DecodeConfiguration(Encode(Configuration{whole.id, {{n1}, {n3}, {n3}}, {}})).ok());
