@@ -14,7 +14,7 @@ namespace {
 using sim::FaultKind;
 
 // The kind of content that an event's field holds.
-enum class Shape : uint8_t {
+enum class ArgumentShape : uint8_t {
   kNode,
   kNodes,
   kNothing,
@@ -32,61 +32,61 @@ enum class Shape : uint8_t {
 struct EventRow {
   const char* field;
   FaultKind kind;
-  Shape shape;
+  ArgumentShape shape;
 };
 
 constexpr EventRow kRows[] = {
-    {"crash", FaultKind::kCrash, Shape::kNode},
-    {"crash_after_send", FaultKind::kCrashAfterSend, Shape::kNode},
-    {"crash_after_sync", FaultKind::kCrashAfterSync, Shape::kNode},
-    {"kill_process", FaultKind::kKillProcess, Shape::kNode},
-    {"stop_process", FaultKind::kStopProcess, Shape::kNode},
-    {"start", FaultKind::kRestart, Shape::kNode},
-    {"pause", FaultKind::kPause, Shape::kNode},
-    {"resume", FaultKind::kResume, Shape::kNode},
-    {"isolate", FaultKind::kIsolate, Shape::kNode},
-    {"partition", FaultKind::kPartition, Shape::kNodes},
-    {"block_one_way", FaultKind::kBlockOneWay, Shape::kNodes},
-    {"unblock", FaultKind::kUnblock, Shape::kNothing},
-    {"links", FaultKind::kLinks, Shape::kLinks},
-    {"clock_drift", FaultKind::kDrift, Shape::kPartsPerMillion},
-    {"clock_jump", FaultKind::kJumpWall, Shape::kMillis},
-    {"stall_disk", FaultKind::kStallDisk, Shape::kLength},
-    {"slow_disk", FaultKind::kSlowDisk, Shape::kSlowDisk},
-    {"sync_error", FaultKind::kSyncError, Shape::kNode},
-    {"crash_before_sync", FaultKind::kCrashBeforeSync, Shape::kNode},
-    {"crash_during_start", FaultKind::kCrashDuringStart, Shape::kLength},
-    {"crash_zone", FaultKind::kCrashZone, Shape::kNodes},
-    {"ring", FaultKind::kRing, Shape::kNumber},
-    {"cut_link", FaultKind::kCutLink, Shape::kLink},
-    {"restore_link", FaultKind::kRestoreLink, Shape::kLink},
-    {"slow_link", FaultKind::kSlowLink, Shape::kLink},
-    {"bandwidth", FaultKind::kBandwidth, Shape::kCount},
-    {"corrupt_frames", FaultKind::kCorruptFrames, Shape::kNumber},
-    {"reset_connections", FaultKind::kResetConnections, Shape::kNode},
-    {"read_errors", FaultKind::kReadErrors, Shape::kCount},
-    {"misreads", FaultKind::kMisreads, Shape::kCount},
-    {"full_disk", FaultKind::kFullDisk, Shape::kNode},
-    {"free_disk", FaultKind::kFreeDisk, Shape::kNode},
-    {"bit_rot", FaultKind::kBitRot, Shape::kCount},
-    {"lost_write", FaultKind::kLostWrite, Shape::kCount},
-    {"misdirected_write", FaultKind::kMisdirectedWrite, Shape::kCount},
-    {"lost_tail", FaultKind::kLostTail, Shape::kCount},
-    {"lying_sync", FaultKind::kLyingSync, Shape::kCount},
-    {"snapshot_disk", FaultKind::kSnapshotDisk, Shape::kNode},
-    {"roll_back_disk", FaultKind::kRollBackDisk, Shape::kNode},
-    {"wipe_disk", FaultKind::kWipeDisk, Shape::kNode},
-    {"lose_file", FaultKind::kLoseFile, Shape::kCount},
-    {"old_file", FaultKind::kOldFile, Shape::kCount},
-    {"exchange_build", FaultKind::kExchangeBuild, Shape::kNode},
-    {"add_member", FaultKind::kAddMember, Shape::kNode},
-    {"remove_member", FaultKind::kRemoveMember, Shape::kNode},
-    {"move_slots", FaultKind::kMoveSlots, Shape::kChange},
-    {"ask_change", FaultKind::kAskChange, Shape::kChange},
-    {"block_link", FaultKind::kBlockLink, Shape::kLink},
-    {"bad_link", FaultKind::kBadLink, Shape::kLink},
-    {"replace_machine", FaultKind::kReplaceMachine, Shape::kNode},
-    {"return_old_machine", FaultKind::kReturnOldMachine, Shape::kNode},
+    {"crash", FaultKind::kCrash, ArgumentShape::kNode},
+    {"crash_after_send", FaultKind::kCrashAfterSend, ArgumentShape::kNode},
+    {"crash_after_sync", FaultKind::kCrashAfterSync, ArgumentShape::kNode},
+    {"kill_process", FaultKind::kKillProcess, ArgumentShape::kNode},
+    {"stop_process", FaultKind::kStopProcess, ArgumentShape::kNode},
+    {"start", FaultKind::kRestart, ArgumentShape::kNode},
+    {"pause", FaultKind::kPause, ArgumentShape::kNode},
+    {"resume", FaultKind::kResume, ArgumentShape::kNode},
+    {"isolate", FaultKind::kIsolate, ArgumentShape::kNode},
+    {"partition", FaultKind::kPartition, ArgumentShape::kNodes},
+    {"block_one_way", FaultKind::kBlockOneWay, ArgumentShape::kNodes},
+    {"unblock", FaultKind::kUnblock, ArgumentShape::kNothing},
+    {"links", FaultKind::kLinks, ArgumentShape::kLinks},
+    {"clock_drift", FaultKind::kDrift, ArgumentShape::kPartsPerMillion},
+    {"clock_jump", FaultKind::kJumpWall, ArgumentShape::kMillis},
+    {"stall_disk", FaultKind::kStallDisk, ArgumentShape::kLength},
+    {"slow_disk", FaultKind::kSlowDisk, ArgumentShape::kSlowDisk},
+    {"sync_error", FaultKind::kSyncError, ArgumentShape::kNode},
+    {"crash_before_sync", FaultKind::kCrashBeforeSync, ArgumentShape::kNode},
+    {"crash_during_start", FaultKind::kCrashDuringStart, ArgumentShape::kLength},
+    {"crash_zone", FaultKind::kCrashZone, ArgumentShape::kNodes},
+    {"ring", FaultKind::kRing, ArgumentShape::kNumber},
+    {"cut_link", FaultKind::kCutLink, ArgumentShape::kLink},
+    {"restore_link", FaultKind::kRestoreLink, ArgumentShape::kLink},
+    {"slow_link", FaultKind::kSlowLink, ArgumentShape::kLink},
+    {"bandwidth", FaultKind::kBandwidth, ArgumentShape::kCount},
+    {"corrupt_frames", FaultKind::kCorruptFrames, ArgumentShape::kNumber},
+    {"reset_connections", FaultKind::kResetConnections, ArgumentShape::kNode},
+    {"read_errors", FaultKind::kReadErrors, ArgumentShape::kCount},
+    {"misreads", FaultKind::kMisreads, ArgumentShape::kCount},
+    {"full_disk", FaultKind::kFullDisk, ArgumentShape::kNode},
+    {"free_disk", FaultKind::kFreeDisk, ArgumentShape::kNode},
+    {"bit_rot", FaultKind::kBitRot, ArgumentShape::kCount},
+    {"lost_write", FaultKind::kLostWrite, ArgumentShape::kCount},
+    {"misdirected_write", FaultKind::kMisdirectedWrite, ArgumentShape::kCount},
+    {"lost_tail", FaultKind::kLostTail, ArgumentShape::kCount},
+    {"lying_sync", FaultKind::kLyingSync, ArgumentShape::kCount},
+    {"snapshot_disk", FaultKind::kSnapshotDisk, ArgumentShape::kNode},
+    {"roll_back_disk", FaultKind::kRollBackDisk, ArgumentShape::kNode},
+    {"wipe_disk", FaultKind::kWipeDisk, ArgumentShape::kNode},
+    {"lose_file", FaultKind::kLoseFile, ArgumentShape::kCount},
+    {"old_file", FaultKind::kOldFile, ArgumentShape::kCount},
+    {"exchange_build", FaultKind::kExchangeBuild, ArgumentShape::kNode},
+    {"add_member", FaultKind::kAddMember, ArgumentShape::kNode},
+    {"remove_member", FaultKind::kRemoveMember, ArgumentShape::kNode},
+    {"move_slots", FaultKind::kMoveSlots, ArgumentShape::kChange},
+    {"ask_change", FaultKind::kAskChange, ArgumentShape::kChange},
+    {"block_link", FaultKind::kBlockLink, ArgumentShape::kLink},
+    {"bad_link", FaultKind::kBadLink, ArgumentShape::kLink},
+    {"replace_machine", FaultKind::kReplaceMachine, ArgumentShape::kNode},
+    {"return_old_machine", FaultKind::kReturnOldMachine, ArgumentShape::kNode},
 };
 
 template <typename Io>
@@ -154,38 +154,38 @@ template <typename Io>
 void BindShape(const Io& io, const EventRow& row, uint32_t nodes, sim::Fault* fault) {
   bool yes = true;
   switch (row.shape) {
-    case Shape::kNode:
+    case ArgumentShape::kNode:
       return BindNode(io, row.field, nodes, fault);
-    case Shape::kNodes:
+    case ArgumentShape::kNodes:
       return io.Sub(row.field, true,
                     [&](const Io& sub) { BindNodes(sub, "node", nodes, &fault->nodes); });
-    case Shape::kNothing:
+    case ArgumentShape::kNothing:
       return io.Flag(row.field, &yes);
-    case Shape::kLinks:
+    case ArgumentShape::kLinks:
       return io.Sub(row.field, true, [&](const Io& sub) { BindLinks(sub, &fault->links); });
-    case Shape::kLength:
+    case ArgumentShape::kLength:
       return io.Sub(row.field, true, [&](const Io& sub) {
         BindNode(sub, "node", nodes, fault);
         sub.Time("length", &fault->length);
       });
-    case Shape::kPartsPerMillion:
-    case Shape::kMillis:
+    case ArgumentShape::kPartsPerMillion:
+    case ArgumentShape::kMillis:
       return io.Sub(row.field, true, [&](const Io& sub) {
         BindNode(sub, "node", nodes, fault);
-        sub.Signed(row.shape == Shape::kMillis ? "ms" : "ppm", &fault->amount);
-        sub.Check(row.shape == Shape::kMillis || fault->amount > -1'000'000, "ppm",
+        sub.Signed(row.shape == ArgumentShape::kMillis ? "ms" : "ppm", &fault->amount);
+        sub.Check(row.shape == ArgumentShape::kMillis || fault->amount > -1'000'000, "ppm",
                   "must not stop the clock");
       });
-    case Shape::kCount:
+    case ArgumentShape::kCount:
       return io.Sub(row.field, true, [&](const Io& sub) {
         BindNode(sub, "node", nodes, fault);
         sub.Signed("count", &fault->amount);
         sub.Require("count");
         sub.Check(fault->amount >= 0, "count", "is negative");
       });
-    case Shape::kNumber:
+    case ArgumentShape::kNumber:
       return BindAmount(io, row.field, fault);
-    case Shape::kLink:
+    case ArgumentShape::kLink:
       return io.Sub(row.field, true, [&](const Io& sub) {
         BindNode(sub, "node", nodes, fault);
         BindNodes(sub, "to", nodes, &fault->nodes);
@@ -193,9 +193,9 @@ void BindShape(const Io& io, const EventRow& row, uint32_t nodes, sim::Fault* fa
         sub.Sub("network", row.kind == FaultKind::kBadLink,
                 [&](const Io& in) { BindLinks(in, &fault->links); });
       });
-    case Shape::kSlowDisk:
+    case ArgumentShape::kSlowDisk:
       return io.Sub(row.field, true, [&](const Io& sub) { BindSlowDisk(sub, nodes, fault); });
-    case Shape::kChange:
+    case ArgumentShape::kChange:
       return io.Sub(row.field, true, [&](const Io& sub) { BindChange(sub, nodes, fault); });
   }
 }

@@ -70,7 +70,7 @@ struct BackupPage {
 
 // CLUSTER BACKUP cursor. Like the reply to SCAN, the reply has the next cursor and an array. The
 // array alternates between the name of an object and its dump.
-OptionalReply ClusterBackup(Call& call) {
+OptionalReply ClusterBackup(ServerCall& call) {
   Backend& backend = *call.core.backend;
   const std::optional<ScanPosition> from = ParseScanCursor(call.argv[2], backend.shards());
   if (!from.has_value()) return model::CursorError();
@@ -96,7 +96,7 @@ OptionalReply ClusterBackup(Call& call) {
 }
 
 // CLUSTER DUMP object first-batch
-OptionalReply ClusterDump(Call& call) {
+OptionalReply ClusterDump(ServerCall& call) {
   const int64_t first = ParseInteger(call.argv[3]).value_or(-1);
   if (first < 0) return model::NotAnIntegerError();
   if (ObjectOfKey(call.argv[2]) != call.argv[2]) return Reply::Error("ERR no object has this name");

@@ -16,14 +16,14 @@ namespace {
 using model::Reply;
 using Kind = Subscriptions::Kind;
 
-void Confirm(Call& call, std::string_view what, Reply name) {
+void Confirm(ServerCall& call, std::string_view what, Reply name) {
   Session& session = call.client.session();
   session.subscriptions = call.core.subscriptions.Lock()->CountOf(session.id);
   call.client.Push(Reply::Array({Reply::Bulk(std::string(what)), std::move(name),
                                  Reply::Integer(static_cast<int64_t>(session.subscriptions))}));
 }
 
-OptionalReply Add(Call& call, Kind kind, std::string_view what) {
+OptionalReply Add(ServerCall& call, Kind kind, std::string_view what) {
   if (!MayHaveSubscribers(call.core)) return ClusterDownError();
   const uint64_t client = call.client.session().id;
   // The connection may be closed during the loop if the confirmations exceed its output limit.
@@ -34,7 +34,7 @@ OptionalReply Add(Call& call, Kind kind, std::string_view what) {
   return std::nullopt;
 }
 
-OptionalReply Remove(Call& call, Kind kind, std::string_view what) {
+OptionalReply Remove(ServerCall& call, Kind kind, std::string_view what) {
   const uint64_t client = call.client.session().id;
   std::vector<std::string> names(call.argv.begin() + 1, call.argv.end());
   if (names.empty()) names = call.core.subscriptions.Lock()->Of(kind, client);
@@ -48,7 +48,7 @@ OptionalReply Remove(Call& call, Kind kind, std::string_view what) {
 
 // The other loops look up their subscribers again on delivery, because no message may follow an
 // UNSUBSCRIBE.
-Reply DeliverToAll(Call& call, const std::string& channel, const std::string& message) {
+Reply DeliverToAll(ServerCall& call, const std::string& channel, const std::string& message) {
   int64_t count = Deliver(call.core, channel, message);
   for (ServerCore& there : call.core.shared->cores) {
     if (&there == &call.core) continue;
@@ -62,7 +62,7 @@ Reply DeliverToAll(Call& call, const std::string& channel, const std::string& me
 }
 
 // While the relay is congested, the reply is delayed, and so are the client's later commands.
-void RelayToPeers(Call& call, const std::string& channel, const std::string& message) {
+void RelayToPeers(ServerCall& call, const std::string& channel, const std::string& message) {
   ServerCore& here = call.core;
   ServerCore& first = here.shared->cores.front();
   Relay& relay = *here.shared->relay;
@@ -92,21 +92,23 @@ std::set<std::string> NamesInUse(SharedState& shared, Kind kind) {
 
 }  // namespace
 
-OptionalReply Subscribe(Call& call) { return Add(call, Kind::kChannel, "subscribe"); }
-OptionalReply PatternSubscribe(Call& call) { return Add(call, Kind::kPattern, "psubscribe"); }
-OptionalReply Unsubscribe(Call& call) { return Remove(call, Kind::kChannel, "unsubscribe"); }
-OptionalReply PatternUnsubscribe(Call& call) {
+OptionalReply Subscribe(ServerCall& call) { return Add(call, Kind::kChannel, "subscribe"); }
+OptionalReply PatternSubscribe(ServerCall& call) { return Add(call, Kind::kPattern, "psubscribe"); }
+OptionalReply Unsubscribe(ServerCall& call) { return Remove(call, Kind::kChannel, "unsubscribe"); }
+OptionalReply PatternUnsubscribe(ServerCall& call) {
   return Remove(call, Kind::kPattern, "punsubscribe");
 }
 
-OptionalReply Publish(Call& call) {
+OptionalReply Publish(ServerCall& call) {
   RelayToPeers(call, call.argv[1], call.argv[2]);
   return DeliverToAll(call, call.argv[1], call.argv[2]);
 }
 
-OptionalReply ClusterDeliver(Call& call) { return DeliverToAll(call, call.argv[2], call.argv[3]); }
+OptionalReply ClusterDeliver(ServerCall& call) {
+  return DeliverToAll(call, call.argv[2], call.argv[3]);
+}
 
-OptionalReply PubsubChannels(Call& call) {
+OptionalReply PubsubChannels(ServerCall& call) {
   if (call.argv.size() > 3) return model::WrongArityError("pubsub|channels");
   std::vector<Reply> names;
   for (const std::string& name : NamesInUse(*call.core.shared, Kind::kChannel)) {
@@ -116,7 +118,7 @@ OptionalReply PubsubChannels(Call& call) {
   return Reply::Array(std::move(names));
 }
 
-OptionalReply PubsubNumsub(Call& call) {
+OptionalReply PubsubNumsub(ServerCall& call) {
   std::vector<Reply> counts;
   for (size_t i = 2; i < call.argv.size(); ++i) {
     size_t count = 0;
@@ -132,7 +134,7 @@ OptionalReply PubsubNumsub(Call& call) {
   return Reply::Array(std::move(counts));
 }
 
-OptionalReply PubsubNumpat(Call& call) {
+OptionalReply PubsubNumpat(ServerCall& call) {
   return Reply::Integer(std::ssize(NamesInUse(*call.core.shared, Kind::kPattern)));
 }
 

@@ -18,7 +18,7 @@ namespace {
 int64_t SecondsSince(Instant then, Instant now) { return (now - then).ns / 1'000'000'000; }
 
 // Formats one line of CLIENT LIST, with those fields of Redis 7.0 that apply to this server.
-std::string Line(const ServerCore& core, const Client& client) {
+std::string Line(const ServerCore& core, const ServerClient& client) {
   const Session& s = client.session();
   const Instant now = core.clock->Now();
   return absl::StrFormat(
@@ -32,7 +32,7 @@ std::string Line(const ServerCore& core, const Client& client) {
 
 // Runs `ask` on all loops, and replies with the result of `say` on their answers.
 template <typename Ask, typename Say>
-OptionalReply FromAllLoops(Call& call, Ask ask, Say say) {
+OptionalReply FromAllLoops(ServerCall& call, Ask ask, Say say) {
   if (call.core.shared->cores.size() == 1) return say({ask(call.core)});
   AskAllLoops(call.core, std::move(ask), [say, answer = call.client.Defer()](auto parts) mutable {
     std::move(answer)(say(std::move(parts)));
@@ -78,12 +78,12 @@ bool IsOfType(const Session& session, TypeMatch type) {
 
 }  // namespace
 
-OptionalReply ClientIdentity(Call& call) {
+OptionalReply ClientIdentity(ServerCall& call) {
   return Reply::Integer(static_cast<int64_t>(call.client.session().id));
 }
 
 // CLIENT ONCE client sequence [token] [AGAIN]
-OptionalReply ClientOnce(Call& call) {
+OptionalReply ClientOnce(ServerCall& call) {
   const auto& argv = call.argv;
   const bool again = argv.size() > 4 && SameWord(argv.back(), "again");
   const size_t numbers = argv.size() - (again ? 3 : 2);
@@ -100,19 +100,19 @@ OptionalReply ClientOnce(Call& call) {
   return Reply::Ok();
 }
 
-OptionalReply ClientToken(Call& call) {
+OptionalReply ClientToken(ServerCall& call) {
   call.core.backend->Token([answer = call.client.Defer()](uint64_t token) mutable {
     std::move(answer)(Reply::Integer(static_cast<int64_t>(token)));
   });
   return std::nullopt;
 }
 
-OptionalReply ClientGetName(Call& call) {
+OptionalReply ClientGetName(ServerCall& call) {
   const std::string& name = call.client.session().name;
   return name.empty() ? Reply::Null() : Reply::Bulk(name);
 }
 
-OptionalReply ClientSetName(Call& call) {
+OptionalReply ClientSetName(ServerCall& call) {
   if (!IsPlain(call.argv[2])) {
     return Reply::Error("ERR Client names cannot contain spaces, newlines or special characters.");
   }
@@ -120,7 +120,7 @@ OptionalReply ClientSetName(Call& call) {
   return Reply::Ok();
 }
 
-OptionalReply ClientSetInfo(Call& call) {
+OptionalReply ClientSetInfo(ServerCall& call) {
   const std::string& what = call.argv[2];
   Session& session = call.client.session();
   const bool is_name = SameWord(what, "lib-name");
@@ -134,9 +134,11 @@ OptionalReply ClientSetInfo(Call& call) {
   return Reply::Ok();
 }
 
-OptionalReply ClientInfo(Call& call) { return Reply::Bulk(Line(call.core, call.client) + "\n"); }
+OptionalReply ClientInfo(ServerCall& call) {
+  return Reply::Bulk(Line(call.core, call.client) + "\n");
+}
 
-OptionalReply ClientList(Call& call) {
+OptionalReply ClientList(ServerCall& call) {
   const std::vector<std::string>& argv = call.argv;
   std::vector<uint64_t> ids;
   TypeMatch type = TypeMatch::kAll;
@@ -215,11 +217,11 @@ std::optional<Reply> ReadKillOption(const std::string& name, const std::string& 
 }
 
 int64_t KillMatching(ServerCore& core, const KillFilter& filter, uint64_t me) {
-  std::vector<Client*> victims;
+  std::vector<ServerClient*> victims;
   for (const auto& [id, client] : core.clients) {
     if (filter.Matches(client->session(), me)) victims.push_back(client);
   }
-  for (Client* victim : victims) {
+  for (ServerClient* victim : victims) {
     // This connection still gets its reply.
     if (victim->session().id == me) {
       victim->session().closing = true;
@@ -232,7 +234,7 @@ int64_t KillMatching(ServerCore& core, const KillFilter& filter, uint64_t me) {
 
 }  // namespace
 
-OptionalReply ClientKill(Call& call) {
+OptionalReply ClientKill(ServerCall& call) {
   const std::vector<std::string>& argv = call.argv;
   KillFilter filter;
   const auto kill = [&](Reply (*say)(const std::vector<int64_t>&)) {
@@ -255,7 +257,7 @@ OptionalReply ClientKill(Call& call) {
   return kill(SumOfCounts);
 }
 
-OptionalReply ClientReply(Call& call) {
+OptionalReply ClientReply(ServerCall& call) {
   Session& session = call.client.session();
   if (SameWord(call.argv[2], "on")) {
     session.replies = Session::Replies::kOn;
@@ -272,15 +274,15 @@ OptionalReply ClientReply(Call& call) {
   return model::SyntaxError();
 }
 
-OptionalReply ClientNoEvict(Call& call) {
+OptionalReply ClientNoEvict(ServerCall& call) {
   return OnOrOff(call.argv[2], call.client.session().no_evict);
 }
 
-OptionalReply ClientNoTouch(Call& call) {
+OptionalReply ClientNoTouch(ServerCall& call) {
   return OnOrOff(call.argv[2], call.client.session().no_touch);
 }
 
-OptionalReply ClientUnblock(Call& call) {
+OptionalReply ClientUnblock(ServerCall& call) {
   const std::optional<int64_t> id = ParseInteger(call.argv[2]);
   if (!id.has_value()) return model::NotAnIntegerError();
   const bool with_error = call.argv.size() == 4 && SameWord(call.argv[3], "error");

@@ -27,11 +27,11 @@ std::string IdText(NodeId node) { return absl::StrFormat("%040x", node.value());
 
 }  // namespace
 
-OptionalReply ClusterKeySlot(Call& call) {
+OptionalReply ClusterKeySlot(ServerCall& call) {
   return Reply::Integer(SlotOfObject(ObjectOfKey(call.argv[2])));
 }
 
-OptionalReply ClusterRecover(Call& call) {
+OptionalReply ClusterRecover(ServerCall& call) {
   if (call.argv.size() > 3) return model::SyntaxError();
   std::optional<std::string> object;
   if (call.argv.size() == 3) object = ObjectOfKey(call.argv[2]);
@@ -42,9 +42,9 @@ OptionalReply ClusterRecover(Call& call) {
   return std::nullopt;
 }
 
-OptionalReply ClusterMyId(Call& call) { return Reply::Bulk(IdText(call.core.node.self)); }
+OptionalReply ClusterMyId(ServerCall& call) { return Reply::Bulk(IdText(call.core.node.self)); }
 
-OptionalReply ClusterInfo(Call& call) {
+OptionalReply ClusterInfo(ServerCall& call) {
   const bool ok = call.core.backend->QuorumReachable();
   return Reply::Bulk(
       absl::StrFormat("cluster_enabled:1\r\ncluster_state:%s\r\ncluster_slots_assigned:16384\r\n"
@@ -70,7 +70,7 @@ Reply PeerOfShard(const NodeFacts::Peer& node, bool first, bool has_failed) {
 
 }  // namespace
 
-OptionalReply ClusterSlots(Call& call) {
+OptionalReply ClusterSlots(ServerCall& call) {
   const NodeFacts& facts = call.core.node;
   std::vector<Reply> ranges;
   for (const Placement::SlotRange& slots : facts.SlotRanges(call.core.backend->QuorumReachable())) {
@@ -81,7 +81,7 @@ OptionalReply ClusterSlots(Call& call) {
   return Reply::Array(std::move(ranges));
 }
 
-OptionalReply ClusterShards(Call& call) {
+OptionalReply ClusterShards(ServerCall& call) {
   const NodeFacts& facts = call.core.node;
   std::vector<Reply> shards;
   const bool reaches_all = call.core.backend->QuorumReachable();
@@ -100,7 +100,7 @@ OptionalReply ClusterShards(Call& call) {
   return Reply::Array(std::move(shards));
 }
 
-OptionalReply ClusterNodes(Call& call) {
+OptionalReply ClusterNodes(ServerCall& call) {
   const NodeFacts& facts = call.core.node;
   const std::vector<Placement::SlotRange> ranges =
       facts.SlotRanges(call.core.backend->QuorumReachable());

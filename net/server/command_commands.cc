@@ -18,14 +18,14 @@ using model::Reply;
 namespace {
 
 // A common representation for the rows of both command tables.
-struct Row {
+struct CommandInfoRow {
   std::string name;
   int arity = 0;
   std::vector<Reply> flags;
   int first_key = 0, last_key = 0, key_step = 0;
   std::string group, since, summary;
   std::vector<Reply> categories;
-  std::vector<Row> subcommands;
+  std::vector<CommandInfoRow> subcommands;
 };
 
 std::vector<Reply> FlagsOf(const model::CommandSpec& spec) {
@@ -39,18 +39,18 @@ std::vector<Reply> FlagsOf(const model::CommandSpec& spec) {
   return flags;
 }
 
-Row RowOf(const model::CommandSpec& spec) {
-  Row row{std::string(spec.name),
-          spec.arity,
-          FlagsOf(spec),
-          spec.first_key,
-          spec.last_key,
-          spec.key_step,
-          std::string(ToString(spec.group)),
-          std::string(spec.since),
-          std::string(spec.summary),
-          {},
-          {}};
+CommandInfoRow RowOf(const model::CommandSpec& spec) {
+  CommandInfoRow row{std::string(spec.name),
+                     spec.arity,
+                     FlagsOf(spec),
+                     spec.first_key,
+                     spec.last_key,
+                     spec.key_step,
+                     std::string(ToString(spec.group)),
+                     std::string(spec.since),
+                     std::string(spec.summary),
+                     {},
+                     {}};
   const bool writes = (spec.flags & model::kFlagWrite) != 0;
   row.categories.push_back(Reply::Simple(writes ? "@write" : "@read"));
   const bool generic = spec.group == model::CommandGroup::kGeneric;
@@ -63,8 +63,8 @@ Row RowOf(const model::CommandSpec& spec) {
   return row;
 }
 
-Row RowOf(const ServerCommand& command, const std::string& container = {}) {
-  Row row;
+CommandInfoRow RowOf(const ServerCommand& command, const std::string& container = {}) {
+  CommandInfoRow row;
   row.name =
       container.empty() ? std::string(command.name) : container + "|" + std::string(command.name);
   row.arity = command.arity;
@@ -83,15 +83,15 @@ Row RowOf(const ServerCommand& command, const std::string& container = {}) {
   return row;
 }
 
-std::vector<Row> AllRows() {
-  std::vector<Row> rows;
+std::vector<CommandInfoRow> AllRows() {
+  std::vector<CommandInfoRow> rows;
   for (const model::CommandSpec& spec : model::AllCommands()) rows.push_back(RowOf(spec));
   for (const ServerCommand& command : AllServerCommands()) rows.push_back(RowOf(command));
   return rows;
 }
 
 // Finds a command by name. Also accepts the name of a subcommand, such as "client|list".
-std::optional<Row> FindRow(const std::string& name) {
+std::optional<CommandInfoRow> FindRow(const std::string& name) {
   if (const model::CommandSpec* spec = model::FindCommand(name)) return RowOf(*spec);
   const size_t bar = name.find('|');
   const ServerCommand* command = FindServerCommand(name.substr(0, bar));
@@ -105,22 +105,22 @@ std::optional<Row> FindRow(const std::string& name) {
   return std::nullopt;
 }
 
-Reply InfoOf(const Row& row) {
+Reply InfoOf(const CommandInfoRow& row) {
   std::vector<Reply> subcommands;
-  for (const Row& sub : row.subcommands) subcommands.push_back(InfoOf(sub));
+  for (const CommandInfoRow& sub : row.subcommands) subcommands.push_back(InfoOf(sub));
   return Reply::Array({Reply::Bulk(row.name), Reply::Integer(row.arity), Reply::Array(row.flags),
                        Reply::Integer(row.first_key), Reply::Integer(row.last_key),
                        Reply::Integer(row.key_step), Reply::Array(row.categories), Reply::Array({}),
                        Reply::Array({}), Reply::Array(std::move(subcommands))});
 }
 
-Reply DocsOf(const Row& row) {
+Reply DocsOf(const CommandInfoRow& row) {
   std::vector<Reply> items = {Reply::Bulk("summary"), Reply::Bulk(row.summary),
                               Reply::Bulk("since"),   Reply::Bulk(row.since),
                               Reply::Bulk("group"),   Reply::Bulk(row.group)};
   if (!row.subcommands.empty()) {
     std::vector<Reply> subcommands;
-    for (const Row& sub : row.subcommands) {
+    for (const CommandInfoRow& sub : row.subcommands) {
       subcommands.push_back(Reply::Bulk(sub.name));
       subcommands.push_back(DocsOf(sub));
     }
@@ -132,18 +132,18 @@ Reply DocsOf(const Row& row) {
 
 }  // namespace
 
-OptionalReply CommandAll(Call&) {
+OptionalReply CommandAll(ServerCall&) {
   std::vector<Reply> all;
-  for (const Row& row : AllRows()) all.push_back(InfoOf(row));
+  for (const CommandInfoRow& row : AllRows()) all.push_back(InfoOf(row));
   return Reply::Array(std::move(all));
 }
 
-OptionalReply CommandCount(Call&) {
+OptionalReply CommandCount(ServerCall&) {
   return Reply::Integer(
       static_cast<int64_t>(model::AllCommands().size() + AllServerCommands().size()));
 }
 
-OptionalReply CommandInfo(Call& call) {
+OptionalReply CommandInfo(ServerCall& call) {
   if (call.argv.size() == 2) return CommandAll(call);
   std::vector<Reply> infos;
   model::ReplyBudget budget;
@@ -155,15 +155,15 @@ OptionalReply CommandInfo(Call& call) {
   return Reply::Array(std::move(infos));
 }
 
-OptionalReply CommandDocs(Call& call) {
-  std::vector<Row> rows;
+OptionalReply CommandDocs(ServerCall& call) {
+  std::vector<CommandInfoRow> rows;
   if (call.argv.size() == 2) rows = AllRows();
   for (size_t i = 2; i < call.argv.size(); ++i) {
     if (auto row = FindRow(call.argv[i])) rows.push_back(*std::move(row));
   }
   std::vector<Reply> docs;
   model::ReplyBudget budget;
-  for (const Row& row : rows) {
+  for (const CommandInfoRow& row : rows) {
     docs.push_back(Reply::Bulk(row.name));
     docs.push_back(DocsOf(row));
     if (!budget.Take(docs.back())) return model::ReplyBudget::Error();
@@ -171,7 +171,7 @@ OptionalReply CommandDocs(Call& call) {
   return Reply::Map(std::move(docs));
 }
 
-OptionalReply CommandList(Call& call) {
+OptionalReply CommandList(ServerCall& call) {
   const std::vector<std::string>& argv = call.argv;
   std::string pattern = "*";
   std::string category;
@@ -185,7 +185,7 @@ OptionalReply CommandList(Call& call) {
     return model::SyntaxError();
   }
   std::vector<Reply> names;
-  for (const Row& row : AllRows()) {
+  for (const CommandInfoRow& row : AllRows()) {
     const bool in_category =
         category.empty() || std::any_of(row.categories.begin(), row.categories.end(),
                                         [&](const Reply& c) { return c.text == category; });
@@ -196,7 +196,7 @@ OptionalReply CommandList(Call& call) {
   return Reply::Array(std::move(names));
 }
 
-OptionalReply CommandGetKeys(Call& call) {
+OptionalReply CommandGetKeys(ServerCall& call) {
   std::vector<std::string> line(call.argv.begin() + 2, call.argv.end());
   const model::CommandSpec* spec = model::FindCommand(line[0]);
   if (spec == nullptr) {

@@ -159,7 +159,7 @@ std::optional<Reply> SetFault(const ServerCore& core, const std::string& name,
 
 }  // namespace
 
-OptionalReply ConfigGet(Call& call) {
+OptionalReply ConfigGet(ServerCall& call) {
   auto all = call.core.shared->kept_settings.Lock().value;
   for (const KeptSetting& setting : kKept) all.emplace(setting.name, setting.usual);
   for (const Setting& setting : Settings()) all.emplace(setting.name, setting.get(call.core));
@@ -176,7 +176,7 @@ OptionalReply ConfigGet(Call& call) {
   return Reply::Map(std::move(found));
 }
 
-OptionalReply ConfigSet(Call& call) {
+OptionalReply ConfigSet(ServerCall& call) {
   const std::vector<std::string>& argv = call.argv;
   if (argv.size() % 2 != 0) {
     return Reply::Error("ERR wrong number of arguments for 'config|set' command");
@@ -198,7 +198,7 @@ OptionalReply ConfigSet(Call& call) {
   return Reply::Ok();
 }
 
-OptionalReply ConfigResetStat(Call& call) {
+OptionalReply ConfigResetStat(ServerCall& call) {
   for (ServerCore& there : call.core.shared->cores) {
     NotifyLoop(call.core, call.client, there, [](ServerCore& core) { core.counters = {}; });
   }

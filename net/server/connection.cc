@@ -258,7 +258,7 @@ void Connection::RunServer(const ServerCommand& command, const std::vector<std::
   session_.last_command_name = command.name;
   if (argv.size() > 1 && !command.subcommands.empty()) session_.last_command_name += "|" + argv[1];
   loads_ = LoadsStore(command);
-  Call call{*core_, *this, argv};
+  ServerCall call{*core_, *this, argv};
   OptionalReply reply = RunServerCommand(command, call);
   if (!reply.has_value()) return;
   // CLIENT REPLY ON and RESET are answered even if replies were off. The reply to HELLO uses the

@@ -26,7 +26,7 @@ namespace paxosstore::net {
 // Has its own reference count instead of a shared_ptr. So a callback with a connection and a ticket
 // fits the inline buffer of its closure, and a command needs no allocation.
 class Connection final
-    : public Client,
+    : public ServerClient,
       public boost::intrusive_ref_counter<Connection, boost::thread_safe_counter> {
  public:
   // Registers itself with `core`, which must outlive it.

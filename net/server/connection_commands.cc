@@ -13,7 +13,7 @@ using model::Reply;
 // Client libraries use this version to decide which features are available.
 constexpr char kRedisVersion[] = "7.0.15";
 
-OptionalReply Ping(Call& call) {
+OptionalReply Ping(ServerCall& call) {
   if (call.argv.size() > 2) return model::WrongArityError("ping");
   const Session& session = call.client.session();
   if (session.subscriptions > 0 && session.protocol == 2) {
@@ -22,25 +22,25 @@ OptionalReply Ping(Call& call) {
   return call.argv.size() == 2 ? Reply::Bulk(call.argv[1]) : Reply::Simple("PONG");
 }
 
-OptionalReply Echo(Call& call) { return Reply::Bulk(call.argv[1]); }
+OptionalReply Echo(ServerCall& call) { return Reply::Bulk(call.argv[1]); }
 
-OptionalReply Quit(Call& call) {
+OptionalReply Quit(ServerCall& call) {
   call.client.session().closing = true;
   return Reply::Ok();
 }
 
-OptionalReply WhoAmI(Call& call) { return Reply::Bulk(call.client.session().user); }
+OptionalReply WhoAmI(ServerCall& call) { return Reply::Bulk(call.client.session().user); }
 
-OptionalReply ReplyOk(Call&) { return Reply::Ok(); }
+OptionalReply ReplyOk(ServerCall&) { return Reply::Ok(); }
 
-OptionalReply Select(Call& call) {
+OptionalReply Select(ServerCall& call) {
   const auto index = ParseInteger(call.argv[1]);
   if (!index.has_value()) return Reply::Error("ERR invalid DB index");
   if (*index != 0) return Reply::Error("ERR DB index is out of range");
   return Reply::Ok();
 }
 
-OptionalReply Reset(Call& call) {
+OptionalReply Reset(ServerCall& call) {
   call.core.subscriptions.Lock()->RemoveAll(call.client.session().id);
   StopMonitoring(call.core, call.client.session().id);
   call.client.session().Reset();
@@ -63,7 +63,7 @@ Reply FailLogin(ServerCore& core, Session& session, Users::Verdict verdict) {
 
 // Checks the password and logs the client in. `done` gets the error, if there is one. `done` has to
 // keep the client alive, as an Answer does.
-void LogIn(Call& call, const std::string& user, const std::string& password,
+void LogIn(ServerCall& call, const std::string& user, const std::string& password,
            absl::AnyInvocable<void(OptionalReply error) &&> done) {
   ServerCore& core = call.core;
   Session& session = call.client.session();
@@ -135,7 +135,7 @@ Reply Greeting(const Session& session) {
 
 }  // namespace
 
-OptionalReply Auth(Call& call) {
+OptionalReply Auth(ServerCall& call) {
   const auto& argv = call.argv;
   if (argv.size() > 3) return model::SyntaxError();
   if (argv.size() == 2 && !call.core.shared->users->needed()) {
@@ -150,7 +150,7 @@ OptionalReply Auth(Call& call) {
   return std::nullopt;
 }
 
-OptionalReply HelloCommand(Call& call) {
+OptionalReply HelloCommand(ServerCall& call) {
   Session& session = call.client.session();
   int protocol = session.protocol;
   if (call.argv.size() >= 2) {

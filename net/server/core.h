@@ -44,9 +44,9 @@ namespace paxosstore::net {
 using Answer = absl::AnyInvocable<void(model::Reply) &&>;
 
 // The interface through which server commands use a connection.
-class Client {
+class ServerClient {
  public:
-  virtual ~Client() = default;
+  virtual ~ServerClient() = default;
   Session& session() { return session_; }
   const Session& session() const { return session_; }
   // Defers the reply to the current command until the returned function is called.
@@ -100,9 +100,9 @@ struct alignas(kCacheLine) ServerCore {
   std::optional<Instant> draining_since;  // see Server::Drain
   ServerCounters counters;
   std::unique_ptr<Admission> admission;
-  absl::btree_map<uint64_t, Client*> clients;  // by id
-  absl::btree_set<uint64_t> monitors;          // ids of the clients that ran MONITOR
-  KeyPosition random_from;                     // where the next RANDOMKEY starts
+  absl::btree_map<uint64_t, ServerClient*> clients;  // by id
+  absl::btree_set<uint64_t> monitors;                // ids of the clients that ran MONITOR
+  KeyPosition random_from;                           // where the next RANDOMKEY starts
 
   SharedState* shared = nullptr;
   size_t thread = 0;  // index of this core in SharedState::cores

@@ -211,7 +211,7 @@ std::string InfoText(const Source& from, const std::vector<std::string>& asked) 
 
 }  // namespace
 
-OptionalReply Info(Call& call) {
+OptionalReply Info(ServerCall& call) {
   std::vector<std::string> asked(call.argv.begin() + 1, call.argv.end());
   CollectFigures(call.core,
                  [answer = call.client.Defer(), core = &call.core, asked = std::move(asked)](

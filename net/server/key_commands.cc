@@ -117,7 +117,7 @@ struct FieldScan : std::enable_shared_from_this<FieldScan> {
 
 }  // namespace
 
-OptionalReply RandomKey(Call& call) {
+OptionalReply RandomKey(ServerCall& call) {
   if (!call.core.backend->QuorumReachable()) return ClusterDownError();
   auto picker = std::make_shared<KeyPicker>();
   picker->core = &call.core;
@@ -126,7 +126,7 @@ OptionalReply RandomKey(Call& call) {
   return std::nullopt;
 }
 
-OptionalReply Keys(Call& call) {
+OptionalReply Keys(ServerCall& call) {
   if (!call.core.backend->QuorumReachable()) return ClusterDownError();
   auto collector = std::make_shared<KeyCollector>();
   collector->backend = call.core.backend;
@@ -136,7 +136,7 @@ OptionalReply Keys(Call& call) {
   return std::nullopt;
 }
 
-OptionalReply Scan(Call& call) {
+OptionalReply Scan(ServerCall& call) {
   Backend& backend = *call.core.backend;
   const std::optional<ScanPosition> from = ParseScanCursor(call.argv[1], backend.shards());
   if (!from.has_value()) return model::CursorError();
@@ -162,7 +162,7 @@ OptionalReply Scan(Call& call) {
   return std::nullopt;
 }
 
-OptionalReply HashScan(Call& call) {
+OptionalReply HashScan(ServerCall& call) {
   const std::optional<uint64_t> from = ParseFieldCursor(call.argv[2]);
   if (!from.has_value()) return model::CursorError();
   std::optional<Reply> error;

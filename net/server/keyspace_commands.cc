@@ -12,7 +12,7 @@ namespace paxosstore::net {
 
 using model::Reply;
 
-OptionalReply DbSize(Call& call) {
+OptionalReply DbSize(ServerCall& call) {
   call.core.backend->CountKeys(
       [answer = call.client.Defer()](std::optional<uint64_t> keys) mutable {
         std::move(answer)(keys.has_value() ? Reply::Integer(static_cast<int64_t>(*keys))
@@ -21,7 +21,7 @@ OptionalReply DbSize(Call& call) {
   return std::nullopt;
 }
 
-OptionalReply FlushAll(Call& call) {
+OptionalReply FlushAll(ServerCall& call) {
   const std::vector<std::string>& argv = call.argv;
   const bool has_mode =
       argv.size() == 2 && (SameWord(argv[1], "async") || SameWord(argv[1], "sync"));
@@ -38,7 +38,7 @@ OptionalReply FlushAll(Call& call) {
 
 // WAIT never blocks. A write is answered only when a majority has it, so at least half of the key's
 // other replicas have it already.
-OptionalReply Wait(Call& call) {
+OptionalReply Wait(ServerCall& call) {
   const auto replicas = ParseInteger(call.argv[1]);
   if (!replicas.has_value()) return model::NotAnIntegerError();
   const auto timeout = ParseInteger(call.argv[2]);
@@ -50,7 +50,7 @@ OptionalReply Wait(Call& call) {
   return Reply::Integer(static_cast<int64_t>(holders / 2));
 }
 
-OptionalReply Time(Call&) {
+OptionalReply Time(ServerCall&) {
   const auto now = std::chrono::system_clock::now().time_since_epoch();
   const int64_t us = std::chrono::duration_cast<std::chrono::microseconds>(now).count();
   return Reply::Array(

@@ -16,7 +16,7 @@ namespace paxosstore::net {
 // run. So the work is done when the client gets the reply, and no client can create work faster
 // than the other loop executes it.
 template <typename Work>
-void NotifyLoop(ServerCore& here, Client& client, ServerCore& there, Work work) {
+void NotifyLoop(ServerCore& here, ServerClient& client, ServerCore& there, Work work) {
   if (&here == &there) return work(there);
   there.executor->Post([&here, &there, work = std::move(work), go_on = client.Hold()]() mutable {
     work(there);

@@ -32,7 +32,7 @@ Reply StepReply(const absl::Status& status) {
 }
 
 // Runs `step` on the shard that the first argument of the subcommand names.
-OptionalReply TakeStep(Call& call, Backend::StepFn step) {
+OptionalReply TakeStep(ServerCall& call, Backend::StepFn step) {
   uint32_t shard = 0;
   if (!absl::SimpleAtoi(call.argv[2], &shard) || shard >= call.core.backend->shards())
     return Reply::Error("ERR expected the number of a shard");
@@ -44,13 +44,13 @@ OptionalReply TakeStep(Call& call, Backend::StepFn step) {
 
 // Parses the optional slot set that follows the first `before` words. Returns an empty set if it is
 // absent, and nullopt if it is malformed.
-std::optional<SlotSet> SlotsAfter(size_t before, const Call& call) {
+std::optional<SlotSet> SlotsAfter(size_t before, const ServerCall& call) {
   if (call.argv.size() == before) return SlotSet();
   return call.argv.size() == before + 1 ? SlotSet::Parse(call.argv.back()) : std::nullopt;
 }
 
 // Parses the arguments "host peer_port resp_port zone blank". Returns false if they are invalid.
-bool ReadNewMember(const Call& call, Member* member) {
+bool ReadNewMember(const ServerCall& call, Member* member) {
   member->host = call.argv[6];
   member->peer_port =
       static_cast<uint16_t>(NumberUpTo(UINT16_MAX + 1 - call.core.backend->shards(), call.argv[7]));
@@ -121,7 +121,7 @@ std::string NodesText(const std::vector<NodeId>& nodes) {
 
 // The reply is built on the first loop, which learns of a new member before any shard lists it. The
 // other loops are notified later.
-OptionalReply ClusterMembers(Call& call) {
+OptionalReply ClusterMembers(ServerCall& call) {
   call.core.backend->Memberships(
       [&core = call.core, answer = call.client.Defer()](std::vector<Membership> shards) mutable {
         const auto text = [shards = std::move(shards)](const ServerCore& first) {
@@ -133,7 +133,7 @@ OptionalReply ClusterMembers(Call& call) {
 }
 
 // CLUSTER PREPARE shard
-OptionalReply ClusterPrepare(Call& call) {
+OptionalReply ClusterPrepare(ServerCall& call) {
   return TakeStep(call, [](Router& router) {
     const absl::StatusOr<uint64_t> blank = router.lifecycle().Prepare();
     return blank.ok() ? Reply::Bulk(std::to_string(*blank)) : StepReply(blank.status());
@@ -141,7 +141,7 @@ OptionalReply ClusterPrepare(Call& call) {
 }
 
 // CLUSTER STEPBACK shard [slots]
-OptionalReply ClusterStepBack(Call& call) {
+OptionalReply ClusterStepBack(ServerCall& call) {
   const std::optional<SlotSet> slots = SlotsAfter(3, call);
   if (!slots.has_value()) return Reply::Error("ERR expected slots, such as 0-99,200");
   return TakeStep(
@@ -150,7 +150,7 @@ OptionalReply ClusterStepBack(Call& call) {
 
 // CLUSTER CHANGE shard configuration add|remove|release id [host peer_port resp_port zone blank]
 // [slots]
-OptionalReply ClusterChange(Call& call) {
+OptionalReply ClusterChange(ServerCall& call) {
   using Kind = MemberChange::Kind;
   const std::string& verb = call.argv[4];
   MemberChange change{verb == "add"      ? Kind::kAdd

@@ -14,7 +14,7 @@ namespace paxosstore::net {
 
 using model::Reply;
 
-OptionalReply Monitor(Call& call) {
+OptionalReply Monitor(ServerCall& call) {
   if (call.core.monitors.insert(call.client.session().id).second) ++call.core.shared->monitors;
   call.core.has_monitors = true;
   return Reply::Ok();
@@ -26,14 +26,14 @@ void StopMonitoring(ServerCore& core, uint64_t client) {
   core.has_monitors = !core.monitors.empty();
 }
 
-OptionalReply DebugLog(Call& call) {
+OptionalReply DebugLog(ServerCall& call) {
   constexpr size_t kLongest = 1000;
   call.core.log->info("client {}: {}", call.client.session().address,
                       model::Quotable(std::string_view(call.argv[2]).substr(0, kLongest)));
   return Reply::Ok();
 }
 
-void NotifyMonitors(ServerCore& core, Client& from, const std::vector<std::string>& argv) {
+void NotifyMonitors(ServerCore& core, ServerClient& from, const std::vector<std::string>& argv) {
   // These commands are not shown, because their arguments may contain secrets.
   constexpr std::string_view kHidden[] = {"auth", "hello", "config", "monitor"};
   if (std::ranges::any_of(kHidden,

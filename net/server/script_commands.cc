@@ -7,7 +7,7 @@ namespace paxosstore::net {
 
 using model::Reply;
 
-OptionalReply ScriptExists(Call& call) {
+OptionalReply ScriptExists(ServerCall& call) {
   std::vector<Reply> known;
   for (size_t i = 2; i < call.argv.size(); ++i) {
     known.push_back(Reply::Integer(call.core.shared->scripts.Has(call.argv[i]) ? 1 : 0));
@@ -15,7 +15,7 @@ OptionalReply ScriptExists(Call& call) {
   return Reply::Array(std::move(known));
 }
 
-OptionalReply ScriptFlush(Call& call) {
+OptionalReply ScriptFlush(ServerCall& call) {
   const auto& argv = call.argv;
   const bool good = argv.size() == 2 ||
                     (argv.size() == 3 && (SameWord(argv[2], "sync") || SameWord(argv[2], "async")));
@@ -24,11 +24,11 @@ OptionalReply ScriptFlush(Call& call) {
   return Reply::Ok();
 }
 
-OptionalReply ScriptKill(Call&) {
+OptionalReply ScriptKill(ServerCall&) {
   return Reply::Error("NOTBUSY No scripts in execution right now.");
 }
 
-OptionalReply ScriptLoad(Call& call) {
+OptionalReply ScriptLoad(ServerCall& call) {
   if (auto error = model::CheckScript(call.argv[2])) return error;
   return Reply::Bulk(call.core.shared->scripts.Add(call.argv[2]));
 }

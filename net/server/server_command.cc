@@ -30,7 +30,7 @@ Reply HelpOf(const ServerCommand& container) {
   return Reply::Array(std::move(lines));
 }
 
-OptionalReply RunSubcommand(const ServerCommand& container, Call& call) {
+OptionalReply RunSubcommand(const ServerCommand& container, ServerCall& call) {
   const std::string& word = call.argv[1];
   for (const ServerCommand& sub : container.subcommands) {
     if (!SameWord(sub.name, word)) continue;
@@ -96,7 +96,7 @@ bool IsBarrier(const ServerCommand& command, const std::vector<std::string>& arg
   return command.barrier && !continues_run;
 }
 
-OptionalReply RunServerCommand(const ServerCommand& command, Call& call) {
+OptionalReply RunServerCommand(const ServerCommand& command, ServerCall& call) {
   if (!ArityFits(command.arity, call.argv.size())) return model::WrongArityError(command.name);
   const bool has_subcommand = !command.subcommands.empty() && call.argv.size() > 1;
   return has_subcommand ? RunSubcommand(command, call) : command.handler(call);

@@ -14,14 +14,15 @@
 
 namespace paxosstore::net {
 
-struct Call {
+struct ServerCall {
   ServerCore& core;
-  Client& client;
+  ServerClient& client;
   const std::vector<std::string>& argv;  // the name of the command first
 };
 
-// A handler returns nullopt if the reply comes later (Client::Defer) or never (CLIENT REPLY OFF).
-using ServerHandler = std::optional<model::Reply> (*)(Call& call);
+// A handler returns nullopt if the reply comes later (ServerClient::Defer) or never (CLIENT REPLY
+// OFF).
+using ServerHandler = std::optional<model::Reply> (*)(ServerCall& call);
 
 struct ServerCommand {
   std::string_view name;  // lower case
@@ -44,7 +45,7 @@ const ServerCommand* FindServerCommand(std::string_view name);
 std::span<const ServerCommand> AllServerCommands();
 
 // Checks the number of arguments, finds the subcommand and runs it.
-std::optional<model::Reply> RunServerCommand(const ServerCommand& command, Call& call);
+std::optional<model::Reply> RunServerCommand(const ServerCommand& command, ServerCall& call);
 
 // Whether the command in `argv` is a barrier on this connection now.
 bool IsBarrier(const ServerCommand& command, const std::vector<std::string>& argv,
@@ -60,100 +61,100 @@ std::optional<int64_t> ParseInteger(std::string_view text);
 // The handlers, grouped by file.
 using OptionalReply = std::optional<model::Reply>;
 // transaction_commands.cc
-OptionalReply Multi(Call& call);
-OptionalReply Exec(Call& call);
-OptionalReply Discard(Call& call);
-OptionalReply Watch(Call& call);
-OptionalReply Unwatch(Call& call);
+OptionalReply Multi(ServerCall& call);
+OptionalReply Exec(ServerCall& call);
+OptionalReply Discard(ServerCall& call);
+OptionalReply Watch(ServerCall& call);
+OptionalReply Unwatch(ServerCall& call);
 // channel_commands.cc
-OptionalReply Subscribe(Call& call);
-OptionalReply Unsubscribe(Call& call);
-OptionalReply PatternSubscribe(Call& call);
-OptionalReply PatternUnsubscribe(Call& call);
-OptionalReply Publish(Call& call);
-OptionalReply PubsubChannels(Call& call);
-OptionalReply PubsubNumpat(Call& call);
-OptionalReply PubsubNumsub(Call& call);
-OptionalReply ClusterDeliver(Call& call);
+OptionalReply Subscribe(ServerCall& call);
+OptionalReply Unsubscribe(ServerCall& call);
+OptionalReply PatternSubscribe(ServerCall& call);
+OptionalReply PatternUnsubscribe(ServerCall& call);
+OptionalReply Publish(ServerCall& call);
+OptionalReply PubsubChannels(ServerCall& call);
+OptionalReply PubsubNumpat(ServerCall& call);
+OptionalReply PubsubNumsub(ServerCall& call);
+OptionalReply ClusterDeliver(ServerCall& call);
 // monitoring.cc
-OptionalReply Monitor(Call& call);
-OptionalReply DebugLog(Call& call);
+OptionalReply Monitor(ServerCall& call);
+OptionalReply DebugLog(ServerCall& call);
 void StopMonitoring(ServerCore& core, uint64_t client);
-void NotifyMonitors(ServerCore& core, Client& from, const std::vector<std::string>& argv);
+void NotifyMonitors(ServerCore& core, ServerClient& from, const std::vector<std::string>& argv);
 // script_commands.cc
-OptionalReply ScriptExists(Call& call);
-OptionalReply ScriptFlush(Call& call);
-OptionalReply ScriptKill(Call& call);
-OptionalReply ScriptLoad(Call& call);
+OptionalReply ScriptExists(ServerCall& call);
+OptionalReply ScriptFlush(ServerCall& call);
+OptionalReply ScriptKill(ServerCall& call);
+OptionalReply ScriptLoad(ServerCall& call);
 // key_commands.cc
-OptionalReply Keys(Call& call);
-OptionalReply RandomKey(Call& call);
-OptionalReply Scan(Call& call);
-OptionalReply HashScan(Call& call);
+OptionalReply Keys(ServerCall& call);
+OptionalReply RandomKey(ServerCall& call);
+OptionalReply Scan(ServerCall& call);
+OptionalReply HashScan(ServerCall& call);
 // backup_commands.cc
-OptionalReply ClusterBackup(Call& call);
-OptionalReply ClusterDump(Call& call);
+OptionalReply ClusterBackup(ServerCall& call);
+OptionalReply ClusterDump(ServerCall& call);
 // connection_commands.cc
-OptionalReply Ping(Call& call);
-OptionalReply Echo(Call& call);
-OptionalReply Quit(Call& call);
-OptionalReply HelloCommand(Call& call);
-OptionalReply Auth(Call& call);
-OptionalReply Select(Call& call);
-OptionalReply Reset(Call& call);
-OptionalReply ReplyOk(Call& call);
-OptionalReply WhoAmI(Call& call);
+OptionalReply Ping(ServerCall& call);
+OptionalReply Echo(ServerCall& call);
+OptionalReply Quit(ServerCall& call);
+OptionalReply HelloCommand(ServerCall& call);
+OptionalReply Auth(ServerCall& call);
+OptionalReply Select(ServerCall& call);
+OptionalReply Reset(ServerCall& call);
+OptionalReply ReplyOk(ServerCall& call);
+OptionalReply WhoAmI(ServerCall& call);
 // client_commands.cc
-OptionalReply ClientIdentity(Call& call);
-OptionalReply ClientGetName(Call& call);
-OptionalReply ClientSetName(Call& call);
-OptionalReply ClientSetInfo(Call& call);
-OptionalReply ClientInfo(Call& call);
-OptionalReply ClientList(Call& call);
-OptionalReply ClientKill(Call& call);
-OptionalReply ClientReply(Call& call);
-OptionalReply ClientOnce(Call& call);
-OptionalReply ClientToken(Call& call);
-OptionalReply ClientNoEvict(Call& call);
-OptionalReply ClientNoTouch(Call& call);
-OptionalReply ClientUnblock(Call& call);
+OptionalReply ClientIdentity(ServerCall& call);
+OptionalReply ClientGetName(ServerCall& call);
+OptionalReply ClientSetName(ServerCall& call);
+OptionalReply ClientSetInfo(ServerCall& call);
+OptionalReply ClientInfo(ServerCall& call);
+OptionalReply ClientList(ServerCall& call);
+OptionalReply ClientKill(ServerCall& call);
+OptionalReply ClientReply(ServerCall& call);
+OptionalReply ClientOnce(ServerCall& call);
+OptionalReply ClientToken(ServerCall& call);
+OptionalReply ClientNoEvict(ServerCall& call);
+OptionalReply ClientNoTouch(ServerCall& call);
+OptionalReply ClientUnblock(ServerCall& call);
 // command_commands.cc
-OptionalReply CommandAll(Call& call);
-OptionalReply CommandCount(Call& call);
-OptionalReply CommandDocs(Call& call);
-OptionalReply CommandInfo(Call& call);
-OptionalReply CommandList(Call& call);
-OptionalReply CommandGetKeys(Call& call);
+OptionalReply CommandAll(ServerCall& call);
+OptionalReply CommandCount(ServerCall& call);
+OptionalReply CommandDocs(ServerCall& call);
+OptionalReply CommandInfo(ServerCall& call);
+OptionalReply CommandList(ServerCall& call);
+OptionalReply CommandGetKeys(ServerCall& call);
 // config_commands.cc
-OptionalReply ConfigGet(Call& call);
-OptionalReply ConfigSet(Call& call);
-OptionalReply ConfigResetStat(Call& call);
+OptionalReply ConfigGet(ServerCall& call);
+OptionalReply ConfigSet(ServerCall& call);
+OptionalReply ConfigResetStat(ServerCall& call);
 // keyspace_commands.cc
-OptionalReply DbSize(Call& call);
-OptionalReply FlushAll(Call& call);
-OptionalReply Wait(Call& call);
-OptionalReply Time(Call& call);
-OptionalReply ClusterKeySlot(Call& call);
-OptionalReply ClusterMyId(Call& call);
-OptionalReply ClusterRecover(Call& call);
-OptionalReply ClusterInfo(Call& call);
+OptionalReply DbSize(ServerCall& call);
+OptionalReply FlushAll(ServerCall& call);
+OptionalReply Wait(ServerCall& call);
+OptionalReply Time(ServerCall& call);
+OptionalReply ClusterKeySlot(ServerCall& call);
+OptionalReply ClusterMyId(ServerCall& call);
+OptionalReply ClusterRecover(ServerCall& call);
+OptionalReply ClusterInfo(ServerCall& call);
 // member_commands.cc
-OptionalReply ClusterChange(Call& call);
-OptionalReply ClusterMembers(Call& call);
-OptionalReply ClusterPrepare(Call& call);
-OptionalReply ClusterStepBack(Call& call);
+OptionalReply ClusterChange(ServerCall& call);
+OptionalReply ClusterMembers(ServerCall& call);
+OptionalReply ClusterPrepare(ServerCall& call);
+OptionalReply ClusterStepBack(ServerCall& call);
 // Formats node ids as "1,2,3".
 std::string NodesText(const std::vector<NodeId>& nodes);
 // cluster_commands.cc
-OptionalReply ClusterNodes(Call& call);
-OptionalReply ClusterShards(Call& call);
-OptionalReply ClusterSlots(Call& call);
+OptionalReply ClusterNodes(ServerCall& call);
+OptionalReply ClusterShards(ServerCall& call);
+OptionalReply ClusterSlots(ServerCall& call);
 // slow_log.cc
-OptionalReply SlowLogGet(Call& call);
-OptionalReply SlowLogLen(Call& call);
-OptionalReply SlowLogReset(Call& call);
+OptionalReply SlowLogGet(ServerCall& call);
+OptionalReply SlowLogLen(ServerCall& call);
+OptionalReply SlowLogReset(ServerCall& call);
 // info.cc
-OptionalReply Info(Call& call);
+OptionalReply Info(ServerCall& call);
 
 }  // namespace paxosstore::net
 

@@ -20,7 +20,7 @@ SlowCommand* SlowLog::Add() {
   return &commands_.front();
 }
 
-OptionalReply SlowLogGet(Call& call) {
+OptionalReply SlowLogGet(ServerCall& call) {
   constexpr int64_t kUsualCount = 10;
   int64_t count = kUsualCount;
   if (call.argv.size() > 3)
@@ -44,11 +44,11 @@ OptionalReply SlowLogGet(Call& call) {
   return Reply::Array(std::move(found));
 }
 
-OptionalReply SlowLogLen(Call& call) {
+OptionalReply SlowLogLen(ServerCall& call) {
   return Reply::Integer(std::ssize(call.core.shared->slow_log.Lock()->commands()));
 }
 
-OptionalReply SlowLogReset(Call& call) {
+OptionalReply SlowLogReset(ServerCall& call) {
   call.core.shared->slow_log.Lock()->Clear();
   return Reply::Ok();
 }

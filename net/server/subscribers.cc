@@ -25,11 +25,11 @@ int64_t Deliver(ServerCore& core, const std::string& channel, const std::string&
 }
 
 size_t DisconnectSubscribers(ServerCore& core) {
-  std::vector<Client*> subscribers;
+  std::vector<ServerClient*> subscribers;
   for (const auto& [id, client] : core.clients) {
     if (client->session().subscriptions > 0) subscribers.push_back(client);
   }
-  for (Client* subscriber : subscribers) subscriber->Kill();
+  for (ServerClient* subscriber : subscribers) subscriber->Kill();
   core.counters.subscribers_disconnected += subscribers.size();
   return subscribers.size();
 }

@@ -15,7 +15,7 @@ using model::Reply;
 
 // Builds the reply to EXEC. Runs the queued server commands, such as PING, and interleaves their
 // replies with those of the store.
-Reply RepliesOf(ServerCore& core, Client& client, const Transaction& done, Result result) {
+Reply RepliesOf(ServerCore& core, ServerClient& client, const Transaction& done, Result result) {
   std::vector<Reply> replies;
   size_t next = 0;
   model::ReplyBudget budget;
@@ -28,7 +28,7 @@ Reply RepliesOf(ServerCore& core, Client& client, const Transaction& done, Resul
       replies.push_back(queued.reply);
       continue;
     }
-    Call call{core, client, queued.argv};
+    ServerCall call{core, client, queued.argv};
     replies.push_back(
         budget.exceeded()
             ? model::ReplyBudget::Error()
@@ -71,14 +71,14 @@ struct WatchJoin {
 
 }  // namespace
 
-OptionalReply Multi(Call& call) {
+OptionalReply Multi(ServerCall& call) {
   Transaction& transaction = call.client.session().transaction;
   if (transaction.open) return Reply::Error("ERR MULTI calls can not be nested");
   transaction.open = true;
   return Reply::Ok();
 }
 
-OptionalReply Discard(Call& call) {
+OptionalReply Discard(ServerCall& call) {
   call.client.session().request_id.reset();
   Transaction& transaction = call.client.session().transaction;
   if (!transaction.open) return Reply::Error("ERR DISCARD without MULTI");
@@ -86,7 +86,7 @@ OptionalReply Discard(Call& call) {
   return Reply::Ok();
 }
 
-OptionalReply Unwatch(Call& call) {
+OptionalReply Unwatch(ServerCall& call) {
   Transaction& transaction = call.client.session().transaction;
   transaction.watched.clear();
   transaction.asked_to_watch.clear();
@@ -95,7 +95,7 @@ OptionalReply Unwatch(Call& call) {
   return Reply::Ok();
 }
 
-OptionalReply Watch(Call& call) {
+OptionalReply Watch(ServerCall& call) {
   Transaction& transaction = call.client.session().transaction;
   if (transaction.open) return Reply::Error("ERR WATCH inside MULTI is not allowed");
   Backend* backend = call.core.backend;
@@ -130,7 +130,7 @@ OptionalReply Watch(Call& call) {
   return std::nullopt;
 }
 
-OptionalReply Exec(Call& call) {
+OptionalReply Exec(ServerCall& call) {
   const RequestId id =
       std::exchange(call.client.session().request_id, std::nullopt).value_or(RequestId());
   if (!call.client.session().transaction.open) return Reply::Error("ERR EXEC without MULTI");

@@ -37,7 +37,7 @@ namespace paxosstore::reports {
 //   sometimes_required, never_reached[]
 //   waits            null if nodes were simulated, or [] of fault, times, struck_ms, others_ms: the
 //                    longest waits of clients for an answer
-//   latencies[]      at simulated nodes that were well: others (what ailed them), answers, mean_us,
+//   latencies[]      at simulated nodes that were healthy: others (their fault), answers, mean_us,
 //                    slowest_us, longest_gap_us
 //   timing           what differs between equal campaigns: shards, wall_ms, cpu_us,
 //                    scenario_cpu_us {name: number}

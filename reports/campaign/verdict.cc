@@ -128,7 +128,7 @@ std::string PassedInWords(const CampaignReport& report) {
                                           : "All " + Count(report.all.runs, "run") + " passed";
   if (report.all.allowed_failures > 0) {
     text += ", " + Grouped(report.all.allowed_failures) +
-            " of them by an excuse that their scenario allows";
+            " of them with a failure that their scenario allows";
   }
   if (report.canaries.found > 0) text += ", and the canaries were found";
   return text + ".";

@@ -5,160 +5,202 @@
 namespace paxosstore::reports {
 namespace {
 
-struct Row {
+struct PromiseRow {
   std::string_view oracle;
   std::string_view promise;
 };
 
 constexpr std::array kPromises = {
-    Row{"one chosen value",
+    PromiseRow{
+        "one chosen value",
         "Once a majority of disks durably hold a value of an entry, accepted at one ballot, that "
         "value is chosen. No other value is ever chosen there, and no replica treats the entry as "
         "chosen earlier."},
-    Row{"chosen never forgotten",
+    PromiseRow{
+        "chosen never forgotten",
         "A chosen value stays on enough disks that every later majority includes one of them. The "
         "nodes that restart without it can never choose another value."},
-    Row{"changes of members end",
+    PromiseRow{
+        "changes of members end",
         "Once the faults are over, each requested change of members is made or refused, and every "
         "member completes its state transfer."},
-    Row{"layout rules",
+    PromiseRow{
+        "layout rules",
         "Every group of replicas has three to five nodes. Planned changes keep it in three zones "
         "and in its region, and give the nodes of a zone equal shares."},
-    Row{"latency bound",
-        "The share of all operations that the scenario names is answered within its time."},
-    Row{"one value per ballot",
+    PromiseRow{"latency bound",
+               "The share of all operations that the scenario names is answered within its time."},
+    PromiseRow{
+        "one value per ballot",
         "A ballot belongs to one proposer, which proposes one value with it. Equal ballots of an "
         "entry carry equal values, on disks and in messages."},
-    Row{"promises monotone",
-        "A replica's promise, accepted value and chosen version never go back, even across "
-        "restarts. It accepts only at the ballot that it has promised."},
-    Row{"durable before visible",
+    PromiseRow{"promises monotone",
+               "A replica's promise, accepted value and chosen version never go back, even across "
+               "restarts. It accepts only at the ballot that it has promised."},
+    PromiseRow{
+        "durable before visible",
         "A node reveals only state that is durable on its own disk, and a client gets its answer "
         "only when the entry is durable on a majority. So a power cut revokes nothing."},
-    Row{"views within actual",
+    PromiseRow{
+        "views within actual",
         "A replica's view of another replica is a state that has been durable on that replica's "
         "disk."},
-    Row{"removal changes nothing",
+    PromiseRow{
+        "removal changes nothing",
         "A replica removes the record of an object only if its platter has the same state for the "
         "default object of that slot."},
-    Row{"reads have a quorum",
-        "A read ends only at a version that a quorum has confirmed since the read began."},
-    Row{"votes are remembered",
+    PromiseRow{"reads have a quorum",
+               "A read ends only at a version that a quorum has confirmed since the read began."},
+    PromiseRow{
+        "votes are remembered",
         "What a replica says about an object includes what it has shown before. After a loss it "
         "says nothing until it has recovered what the others had shown."},
-    Row{"ballots are legal",
+    PromiseRow{
+        "ballots are legal",
         "Only the owner of an entry uses the fast path, and no replica uses a ballot that it may "
         "have used and forgotten."},
-    Row{"repair is complete",
+    PromiseRow{
+        "repair is complete",
         "A replica that has lost data claims to be back only when the others have fenced its past "
         "and a quorum has listed its objects."},
-    Row{"changes of members are safe",
+    PromiseRow{
+        "changes of members are safe",
         "Quorums before and after a change overlap. The next change and every deletion wait until "
         "a quorum durably holds what the earlier members decided."},
-    Row{"exactly once",
+    PromiseRow{
+        "exactly once",
         "A request takes effect in at most one entry, however often it is sent. The answer names "
         "that entry, and a request that was reported as not done never takes effect."},
-    Row{"WATCH isolates",
+    PromiseRow{
+        "WATCH isolates",
         "EXEC runs only if the watched key has not changed, and it is aborted only if another "
         "request may have written the object."},
-    Row{"pipelines keep their order",
+    PromiseRow{
+        "pipelines keep their order",
         "The requests of one connection for one object take effect in the order in which they "
         "were sent."},
-    Row{"listings are complete",
+    PromiseRow{
+        "listings are complete",
         "A walk over a shard names each object once, and every object that has had keys all the "
         "time."},
-    Row{"answers are prompt",
-        "A replica that can answer a message at once does not wait for a timer."},
-    Row{"failover is quick", "A node that stops costs the next request at most two round trips."},
-    Row{"forwarding rules",
+    PromiseRow{"answers are prompt",
+               "A replica that can answer a message at once does not wait for a timer."},
+    PromiseRow{"failover is quick",
+               "A node that stops costs the next request at most two round trips."},
+    PromiseRow{
+        "forwarding rules",
         "A forwarded request goes to a replica that can serve it, and is sent to another replica "
         "in time if the first does not answer."},
-    Row{"old generations are fenced",
-        "No replica counts a message that another replica sent before it lost its disk."},
-    Row{"repair keeps its pace",
+    PromiseRow{"old generations are fenced",
+               "No replica counts a message that another replica sent before it lost its disk."},
+    PromiseRow{
+        "repair keeps its pace",
         "Background repair covers all groups, obeys its rate limits, and slows down for clients."},
-    Row{"writers take turns", "A write that waits for a busy object neither expires nor starves."},
-    Row{"waiters wake",
+    PromiseRow{"writers take turns",
+               "A write that waits for a busy object neither expires nor starves."},
+    PromiseRow{
+        "waiters wake",
         "A blocked request reacts soon to a write, and stays when its key moves. A node that is "
         "cut off refuses it."},
-    Row{"planned changes are clean",
+    PromiseRow{
+        "planned changes are clean",
         "Without faults, a planned stop ends in time, and neither a stop nor a change of members "
         "leaves the outcome of a request unknown."},
-    Row{"all requests end", "A running node answers each request once, and within its time limit."},
-    Row{"requests stay in their region",
+    PromiseRow{"all requests end",
+               "A running node answers each request once, and within its time limit."},
+    PromiseRow{
+        "requests stay in their region",
         "If all replicas of an object are in a node's region, the node serves the object without a "
         "message to another region."},
-    Row{"no gap",
+    PromiseRow{
+        "no gap",
         "A node keeps answering if it and a majority of an object's replicas have been healthy for "
         "a while, whatever happens to the other nodes."},
-    Row{"progress after healing",
-        "When enough nodes are up and the network has healed, clients get their answers."},
-    Row{"replicas converge",
-        "Once the faults are over and the clients have stopped, all replicas reach the same "
-        "version and value of each object, and no entry stays pending."},
-    Row{"no needless transfers",
+    PromiseRow{"progress after healing",
+               "When enough nodes are up and the network has healed, clients get their answers."},
+    PromiseRow{"replicas converge",
+               "Once the faults are over and the clients have stopped, all replicas reach the same "
+               "version and value of each object, and no entry stays pending."},
+    PromiseRow{
+        "no needless transfers",
         "A replica does not resend a large value to a replica that is silent, is writing the value "
         "or holds it. It does not answer an answer, and it adds no repair data to a full "
         "connection."},
-    Row{"background work ends",
+    PromiseRow{
+        "background work ends",
         "Without clients, every member becomes complete, keeps to its memory limits, and removes "
         "its tombstones and damaged files."},
-    Row{"an idle cluster is quiet",
+    PromiseRow{
+        "an idle cluster is quiet",
         "Without clients and faults, the cluster stops writing and sends only periodic messages."},
-    Row{"repair ends under load",
-        "Damage that nobody reads is found and repaired in bounded time, even while clients "
-        "write."},
-    Row{"elements agree",
+    PromiseRow{"repair ends under load",
+               "Damage that nobody reads is found and repaired in bounded time, even while clients "
+               "write."},
+    PromiseRow{
+        "elements agree",
         "Replicas whose engines have applied the same entry of an object hold the same elements of "
         "it."},
-    Row{"linearizability",
+    PromiseRow{
+        "linearizability",
         "One order of all operations on an object explains every answer, and an operation that "
         "ended before another began comes first in it."},
-    Row{"the time is right",
+    PromiseRow{
+        "the time is right",
         "A single wrong clock expires no key early. With correct clocks, a time to live begins at "
         "the true time and ends soon after its deadline."},
-    Row{"size limit",
+    PromiseRow{
+        "size limit",
         "No log entry grows beyond the size limit, and no write is refused as too large for a "
         "state that the object no longer has."},
-    Row{"a full disk ends nobody",
+    PromiseRow{
+        "a full disk ends nobody",
         "A store that cannot write because its disk is full waits until there is free space."},
-    Row{"an engine keeps what it has told",
+    PromiseRow{
+        "an engine keeps what it has told",
         "Data that a storage engine has reported as durable survives a power cut, even though the "
         "other replicas could restore it."},
-    Row{"an engine returns what it was given",
+    PromiseRow{
+        "an engine returns what it was given",
         "Every read of a storage engine returns the elements that were applied, also after a "
         "restart. It fails only if the disk is damaged."},
-    Row{"the log returns what it was given",
+    PromiseRow{
+        "the log returns what it was given",
         "The log returns the states and entries that were written to it, also after a restart, "
         "and lists its objects correctly."},
-    Row{"log and engine keep the elements",
+    PromiseRow{
+        "log and engine keep the elements",
         "An engine is never ahead of the durable log, and neither of them discards data that the "
         "other still needs."},
-    Row{"damage is noticed",
+    PromiseRow{
+        "damage is noticed",
         "A store with a damaged file refuses to start, knows of its loss, or reports errors. It "
         "never returns wrong or outdated data as if nothing had happened."},
-    Row{"space is given back",
+    PromiseRow{
+        "space is given back",
         "After all objects are dropped, the storage engines finish their background work, and "
         "their files shrink."},
-    Row{"budgets kept",
-        "Messages, ballots and memory stay in proportion to what clients have asked for."},
-    Row{"storage recovers",
+    PromiseRow{"budgets kept",
+               "Messages, ballots and memory stay in proportion to what clients have asked for."},
+    PromiseRow{
+        "storage recovers",
         "After a power cut, a slow disk or a failed sync, the store can be opened again, and every "
         "object in it can be read."},
-    Row{"power-cut recoverable",
+    PromiseRow{
+        "power-cut recoverable",
         "After a power cut at any moment, recovery finds all state that was known to be durable, "
         "and no state that the node never had in memory."},
-    Row{"the wire carries messages",
-        "A message arrives as it was sent, and one with a flipped bit is refused."},
-    Row{"something is acknowledged",
+    PromiseRow{"the wire carries messages",
+               "A message arrives as it was sent, and one with a flipped bit is refused."},
+    PromiseRow{
+        "something is acknowledged",
         "Some operation of a client is answered in every run, unless its scenario says otherwise."},
-    Row{"check", "No assertion of the store's own code fails."},
+    PromiseRow{"check", "No assertion of the store's own code fails."},
 };
 
 }  // namespace
 
 std::string_view PromiseOf(std::string_view oracle) {
-  for (const Row& row : kPromises) {
+  for (const PromiseRow& row : kPromises) {
     if (row.oracle == oracle) return row.promise;
   }
   return {};

@@ -6,7 +6,7 @@
 
 #include "sim/store/probe/aside.h"
 #include "sim/store/probe/crash_image.h"
-#include "sim/store/probe/recovery.h"
+#include "sim/store/probe/image_recovery.h"
 #include "sim/trace/trace_book.h"
 
 namespace paxosstore::reports {
@@ -53,7 +53,7 @@ class Platter {
   }
 
   const sim::Aside aside_;
-  sim::Recovery recovery_;
+  sim::ImageRecovery recovery_;
 };
 
 std::optional<LogState> InMemory(sim::ReplicaHost& host, const std::string& object) {

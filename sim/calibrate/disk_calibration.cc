@@ -24,7 +24,7 @@ using Files = std::map<std::string, std::string>;
 // The simulated disk, with a process that never ends.
 class SimulatedWorld {
  public:
-  void Begin(const Step& step) {
+  void Begin(const DiskStep& step) {
     done_ = false;
     player_.Do(step, [this](const absl::Status& status) {
       CHECK_MSG(status.ok(), status.ToString());
@@ -71,7 +71,7 @@ class RealWorld {
     return absl::OkStatus();
   }
 
-  absl::Status Do(const Step& step) {
+  absl::Status Do(const DiskStep& step) {
     absl::Status result;
     player_->Do(step, [&](absl::Status status) {
       result = std::move(status);

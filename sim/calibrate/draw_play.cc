@@ -25,20 +25,20 @@ class Author {
     const uint64_t draw = random_.Below(100);
     if (names_changed_ >= kNamesMax || (draw >= 94 && names_changed_ > 0)) {
       names_changed_ = 0;
-      return Add({.kind = Step::Kind::kSyncDirectory});
+      return Add({.kind = DiskStep::Kind::kSyncDirectory});
     }
     if (files_.empty() || (draw < 8 && files_.size() < 4)) return Create();
     const size_t which = random_.Below(files_.size());
     if (draw < 60) return AddWrite(files_[which].number);
     if (draw < 66) {
-      return Add({.kind = Step::Kind::kTruncate,
+      return Add({.kind = DiskStep::Kind::kTruncate,
                   .file = files_[which].number,
                   .offset = random_.Below(kFileBytesMax)});
     }
-    if (draw < 84) return Add({.kind = Step::Kind::kSync, .file = files_[which].number});
+    if (draw < 84) return Add({.kind = DiskStep::Kind::kSync, .file = files_[which].number});
     ++names_changed_;
     if (draw < 91) return Rename(which);
-    Add({.kind = Step::Kind::kRemove, .name = files_[which].name});
+    Add({.kind = DiskStep::Kind::kRemove, .name = files_[which].name});
     files_.erase(files_.begin() + static_cast<ptrdiff_t>(which));
   }
 
@@ -46,7 +46,7 @@ class Author {
     ++names_changed_;
     const uint32_t number = ++last_;
     files_.push_back({number, "file-" + std::to_string(number)});
-    Add({.kind = Step::Kind::kOpen, .file = number, .name = files_.back().name});
+    Add({.kind = DiskStep::Kind::kOpen, .file = number, .name = files_.back().name});
   }
 
   // Adds a write at a random offset: unaligned bytes, whole pages, or pages of zeros. Except for
@@ -57,7 +57,7 @@ class Author {
     const uint64_t unit = whole_pages ? 4096 : 1;
     const uint64_t length = whole_pages ? 4096 * (1 + random_.Below(4)) : 1 + random_.Below(6000);
     const bool zeros = whole_pages && random_.Chance({1, 4});
-    Add({.kind = Step::Kind::kWrite,
+    Add({.kind = DiskStep::Kind::kWrite,
          .file = file,
          .offset = random_.Below((kFileBytesMax - length) / unit) * unit,
          .bytes = std::string(length, zeros ? '\0' : mark)});
@@ -75,10 +75,10 @@ class Author {
     } else {
       files_[which].name = to;
     }
-    Add({.kind = Step::Kind::kRename, .name = from, .to = to});
+    Add({.kind = DiskStep::Kind::kRename, .name = from, .to = to});
   }
 
-  void Add(Step step) { play_.push_back(std::move(step)); }
+  void Add(DiskStep step) { play_.push_back(std::move(step)); }
 
   struct Named {
     uint32_t number;

@@ -6,50 +6,50 @@
 
 namespace paxosstore::paxsim::calibrate {
 
-std::string ToString(const Step& step) {
+std::string ToString(const DiskStep& step) {
   const std::string file = "file " + std::to_string(step.file);
   switch (step.kind) {
-    case Step::Kind::kOpen:
+    case DiskStep::Kind::kOpen:
       return "open " + step.name + " as " + file;
-    case Step::Kind::kWrite:
+    case DiskStep::Kind::kWrite:
       return "write " + std::to_string(step.bytes.size()) + " bytes to " + file + " at " +
              std::to_string(step.offset);
-    case Step::Kind::kTruncate:
+    case DiskStep::Kind::kTruncate:
       return "cut " + file + " to " + std::to_string(step.offset) + " bytes";
-    case Step::Kind::kSync:
+    case DiskStep::Kind::kSync:
       return "sync " + file;
-    case Step::Kind::kRename:
+    case DiskStep::Kind::kRename:
       return "rename " + step.name + " to " + step.to;
-    case Step::Kind::kRemove:
+    case DiskStep::Kind::kRemove:
       return "remove " + step.name;
-    case Step::Kind::kSyncDirectory:
+    case DiskStep::Kind::kSyncDirectory:
       return "sync the directory";
   }
   return "?";
 }
 
-void Player::Do(const Step& step, Done done) {
-  if (step.kind == Step::Kind::kSync) return files_.at(step.file)->Sync(std::move(done));
-  if (step.kind == Step::Kind::kSyncDirectory) return disk_->SyncDirectory(std::move(done));
+void Player::Do(const DiskStep& step, Done done) {
+  if (step.kind == DiskStep::Kind::kSync) return files_.at(step.file)->Sync(std::move(done));
+  if (step.kind == DiskStep::Kind::kSyncDirectory) return disk_->SyncDirectory(std::move(done));
   std::move(done)(DoAtOnce(step));
 }
 
-absl::Status Player::DoAtOnce(const Step& step) {
+absl::Status Player::DoAtOnce(const DiskStep& step) {
   switch (step.kind) {
-    case Step::Kind::kOpen: {
+    case DiskStep::Kind::kOpen: {
       ASSIGN_OR_RETURN(files_[step.file], disk_->Open(step.name, OpenMode::kOpenOrCreate));
       return absl::OkStatus();
     }
-    case Step::Kind::kWrite:
+    case DiskStep::Kind::kWrite:
       return files_.at(step.file)->WriteAt(step.offset, step.bytes);
-    case Step::Kind::kTruncate:
+    case DiskStep::Kind::kTruncate:
       return files_.at(step.file)->Truncate(step.offset);
-    case Step::Kind::kRename:
+    case DiskStep::Kind::kRename:
       return disk_->Rename(step.name, step.to);
-    case Step::Kind::kRemove:
+    case DiskStep::Kind::kRemove:
       return disk_->Remove(step.name);
-    case Step::Kind::kSync:
-    case Step::Kind::kSyncDirectory:
+    case DiskStep::Kind::kSync:
+    case DiskStep::Kind::kSyncDirectory:
       break;
   }
   return absl::InternalError("a sync is never done at once");

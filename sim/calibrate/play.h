@@ -12,7 +12,7 @@
 
 namespace paxosstore::paxsim::calibrate {
 
-struct Step {
+struct DiskStep {
   enum class Kind : uint8_t { kOpen, kWrite, kTruncate, kSync, kRename, kRemove, kSyncDirectory };
   Kind kind;
   uint32_t file = 0;       // the number that kOpen gave it; not for operations on names
@@ -21,10 +21,10 @@ struct Step {
   uint64_t offset = 0;     // for kWrite; the new size for kTruncate
   std::string bytes = {};  // for kWrite
 };
-using Play = std::vector<Step>;
+using Play = std::vector<DiskStep>;
 
 // Returns a description such as "write 512 bytes to file 3 at 4096".
-std::string ToString(const Step& step);
+std::string ToString(const DiskStep& step);
 
 class Player {
  public:
@@ -32,10 +32,10 @@ class Player {
 
   // Carries out the step. `done` runs when it is complete: later, for syncs, else before this
   // returns.
-  void Do(const Step& step, Done done);
+  void Do(const DiskStep& step, Done done);
 
  private:
-  absl::Status DoAtOnce(const Step& step);
+  absl::Status DoAtOnce(const DiskStep& step);
 
   Disk* const disk_;
   std::map<uint32_t, std::unique_ptr<File>> files_;

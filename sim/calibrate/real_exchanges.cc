@@ -49,7 +49,7 @@ class SharedExchange {
   Exchange exchange_;
 };
 
-struct Place {
+struct NetworkEndpoint {
   int network;  // the namespace
   net::PeerAddress address;
 };
@@ -57,8 +57,8 @@ struct Place {
 // One node of a trial. Faults that affect a process are injected into end 0.
 class RealEnd {
  public:
-  RealEnd(uint32_t end, std::array<Place, 2> places, const LinkFault& fault, const Stopwatch* clock,
-          SharedExchange* exchange)
+  RealEnd(uint32_t end, std::array<NetworkEndpoint, 2> places, const LinkFault& fault,
+          const Stopwatch* clock, SharedExchange* exchange)
       : end_(end),
         places_(std::move(places)),
         fault_(fault),
@@ -119,7 +119,7 @@ class RealEnd {
   }
 
   const uint32_t end_;
-  const std::array<Place, 2> places_;
+  const std::array<NetworkEndpoint, 2> places_;
   const LinkFault fault_;
   const Stopwatch& clock_;
   SharedExchange& exchange_;
@@ -167,10 +167,10 @@ absl::StatusOr<std::vector<Exchange>> RealExchanges(const std::vector<LinkFault>
     std::vector<std::unique_ptr<RealEnd>> ends;
     for (uint32_t pair = 0; pair < pairs; ++pair) {
       const auto place = [&](uint32_t machine) {
-        return Place{machines.networks[machine],
-                     {NodeId(machine + 1), machines.hosts[machine], kPort}};
+        return NetworkEndpoint{machines.networks[machine],
+                               {NodeId(machine + 1), machines.hosts[machine], kPort}};
       };
-      const std::array<Place, 2> places = {place(2 * pair), place(2 * pair + 1)};
+      const std::array<NetworkEndpoint, 2> places = {place(2 * pair), place(2 * pair + 1)};
       const LinkFault& fault = faults[pair];
       for (const uint32_t end : {0u, 1u}) {
         ends.push_back(std::make_unique<RealEnd>(end, places, fault, &clock, &exchanges[pair]));

@@ -19,21 +19,21 @@ class RecordingDisk : public Disk {
   absl::StatusOr<std::unique_ptr<File>> Open(std::string_view name, OpenMode mode) override {
     ASSIGN_OR_RETURN(std::unique_ptr<File> file, disk_->Open(name, mode));
     const uint32_t number = ++files_;
-    play_->push_back({.kind = Step::Kind::kOpen, .file = number, .name = std::string(name)});
+    play_->push_back({.kind = DiskStep::Kind::kOpen, .file = number, .name = std::string(name)});
     return std::make_unique<RecordingFile>(std::move(file), number, play_);
   }
   absl::Status Rename(std::string_view from, std::string_view to) override {
     play_->push_back(
-        {.kind = Step::Kind::kRename, .name = std::string(from), .to = std::string(to)});
+        {.kind = DiskStep::Kind::kRename, .name = std::string(from), .to = std::string(to)});
     return disk_->Rename(from, to);
   }
   absl::Status Remove(std::string_view name) override {
-    play_->push_back({.kind = Step::Kind::kRemove, .name = std::string(name)});
+    play_->push_back({.kind = DiskStep::Kind::kRemove, .name = std::string(name)});
     return disk_->Remove(name);
   }
   absl::StatusOr<std::vector<std::string>> List() const override { return disk_->List(); }
   void SyncDirectory(Done done) override {
-    play_->push_back({.kind = Step::Kind::kSyncDirectory});
+    play_->push_back({.kind = DiskStep::Kind::kSyncDirectory});
     disk_->SyncDirectory(std::move(done));
   }
 
@@ -44,7 +44,7 @@ class RecordingDisk : public Disk {
         : file_(std::move(file)), number_(number), play_(play) {}
 
     absl::Status WriteAt(uint64_t offset, std::string_view bytes) override {
-      play_->push_back({.kind = Step::Kind::kWrite,
+      play_->push_back({.kind = DiskStep::Kind::kWrite,
                         .file = number_,
                         .offset = offset,
                         .bytes = std::string(bytes)});
@@ -55,11 +55,11 @@ class RecordingDisk : public Disk {
     }
     absl::StatusOr<uint64_t> Size() const override { return file_->Size(); }
     absl::Status Truncate(uint64_t size) override {
-      play_->push_back({.kind = Step::Kind::kTruncate, .file = number_, .offset = size});
+      play_->push_back({.kind = DiskStep::Kind::kTruncate, .file = number_, .offset = size});
       return file_->Truncate(size);
     }
     void Sync(Done done) override {
-      play_->push_back({.kind = Step::Kind::kSync, .file = number_});
+      play_->push_back({.kind = DiskStep::Kind::kSync, .file = number_});
       file_->Sync(std::move(done));
     }
 

@@ -14,10 +14,10 @@
 
 #include "absl/container/flat_hash_set.h"
 #include "core/base/planted_bug.h"
+#include "sim/campaign/campaign_shard.h"
 #include "sim/campaign/canary.h"
 #include "sim/campaign/named_scenario.h"
 #include "sim/campaign/run_record.h"
-#include "sim/campaign/shard.h"
 #include "sim/run/run_report.h"
 #include "sim/store/replica/native_replica.h"
 
@@ -39,7 +39,7 @@ struct CampaignPlan {
   std::optional<std::chrono::milliseconds> budget;
   // A run that takes longer than this counts as hung.
   std::chrono::milliseconds run_limit = std::chrono::minutes(20);
-  Shard shard;
+  CampaignShard shard;
   uint32_t jobs = 1;
   PlantedBug bug = PlantedBug::kNone;
   Canaries canaries;

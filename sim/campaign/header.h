@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/campaign/shard.h"
+#include "sim/campaign/campaign_shard.h"
 
 namespace paxosstore::paxsim {
 
@@ -28,7 +28,7 @@ struct CampaignHeader {
   std::string bug;     // The bug that is planted in all runs.
   std::string guests;  // The --guest flags, with digests of their binaries.
   bool plain = false;
-  Shard shard;
+  CampaignShard shard;
   // These two fields determine how many seeds run. A later process may raise them.
   std::optional<uint64_t> seeds;
   std::optional<uint64_t> time_ms;

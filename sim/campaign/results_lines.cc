@@ -157,7 +157,7 @@ CampaignHeader HeaderFrom(const Json& json) {
 absl::StatusOr<ResultsLine> LineFrom(const Json& json) {
   if (json.contains("campaign")) {
     CampaignHeader header = HeaderFrom(json["campaign"]);
-    const Shard& shard = header.shard;
+    const CampaignShard& shard = header.shard;
     if (shard.index >= 1 && shard.index <= shard.count && !header.scenarios.empty()) return header;
     return absl::InvalidArgumentError("campaign: has no such shard, or no scenario");
   }

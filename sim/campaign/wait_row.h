@@ -12,7 +12,7 @@ namespace paxosstore::sim {
 struct WaitRow {
   std::string fault;  // "no fault" and "several at once" are rows too
   uint64_t times = 0;
-  Duration faulty = {};  // of clients that had asked a struck node first
+  Duration faulty = {};  // of clients that had asked an affected node first
   Duration others = {};
 };
 

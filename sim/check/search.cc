@@ -11,7 +11,7 @@ namespace {
 
 constexpr uint64_t kTriedAtLeast = 10'000;  // situations
 
-struct Event {
+struct SearchEvent {
   uint64_t number;
   uint32_t index;  // of the operation
   bool end;
@@ -39,7 +39,7 @@ class Search {
     }
   };
 
-  std::vector<Event> Events() const;
+  std::vector<SearchEvent> Events() const;
   bool Begin(uint32_t index);  // false: too many are open
   void BeginUnanswered(uint32_t index);
   void ForgetCrowds();
@@ -88,8 +88,8 @@ Search::Search(Steps& steps, const SweepOptions& options)
 }
 
 // Drops what says nothing: operations that were not done, and unanswered ones that cannot write.
-std::vector<Event> Search::Events() const {
-  std::vector<Event> events;
+std::vector<SearchEvent> Search::Events() const {
+  std::vector<SearchEvent> events;
   for (uint32_t i = 0; i < traits_.size(); ++i) {
     const Span span = steps_.SpanOf(i);
     if (!traits_[i].counts || (!span.answered() && !traits_[i].writes)) continue;
@@ -97,7 +97,7 @@ std::vector<Event> Search::Events() const {
     if (span.answered()) events.push_back({span.end, i, true});
   }
   std::sort(events.begin(), events.end(),
-            [](const Event& a, const Event& b) { return a.number < b.number; });
+            [](const SearchEvent& a, const SearchEvent& b) { return a.number < b.number; });
   return events;
 }
 
@@ -357,7 +357,7 @@ SweepResult Search::Run() {
     return SweepResult{sure ? verdict : Verdict::kUndecided, culprit, options_.budget - budget_,
                        !exact_ && !sure};
   };
-  for (const Event& event : Events()) {
+  for (const SearchEvent& event : Events()) {
     now_ = event.number;
     if (!event.end) {
       if (!Begin(event.index)) return result(Verdict::kUndecided, event.index);

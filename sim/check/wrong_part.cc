@@ -33,7 +33,7 @@ class PartSteps : public Steps {
 };
 
 // What may have stood there after an event.
-struct Moment {
+struct StatesAtEvent {
   uint64_t event;
   std::vector<Steps::StateId> held;
 };
@@ -56,9 +56,9 @@ class Finder {
   bool Misses(const Piece& piece, const Piece& gone) const;
   void MakeUnseen(Mend mend, std::vector<bool>* out) const;
   bool IsWrong(const Pieces& pieces, const std::vector<Steps::StateId>& before);
-  std::vector<Moment> LastMoments(const Pieces& pieces);
-  bool WasPossible(const Piece& culprit, const Moment& moment);
-  WrongPart Cut(const Pieces& pieces, const std::vector<Moment>& moments);
+  std::vector<StatesAtEvent> LastMoments(const Pieces& pieces);
+  bool WasPossible(const Piece& culprit, const StatesAtEvent& moment);
+  WrongPart Cut(const Pieces& pieces, const std::vector<StatesAtEvent>& moments);
   bool TryWithout(size_t begin, size_t end, Mend mend);
   size_t Culprit() const;
   void LeaveOut();
@@ -127,12 +127,12 @@ bool Finder::IsWrong(const Pieces& pieces, const std::vector<Steps::StateId>& be
   return result.verdict == Verdict::kViolation;
 }
 
-std::vector<Moment> Finder::LastMoments(const Pieces& pieces) {
+std::vector<StatesAtEvent> Finder::LastMoments(const Pieces& pieces) {
   constexpr size_t kMomentsMax = 4096;
-  std::deque<Moment> moments;
+  std::deque<StatesAtEvent> moments;
   PartSteps part(steps_, pieces);
   const auto watch = [&](uint64_t event, const std::vector<Standing>& standings) {
-    Moment& moment = moments.emplace_back(Moment{event, {}});
+    StatesAtEvent& moment = moments.emplace_back(StatesAtEvent{event, {}});
     for (const Standing& standing : standings) moment.held.push_back(standing.state);
     std::sort(moment.held.begin(), moment.held.end());
     moment.held.erase(std::unique(moment.held.begin(), moment.held.end()), moment.held.end());
@@ -143,7 +143,7 @@ std::vector<Moment> Finder::LastMoments(const Pieces& pieces) {
 }
 
 // If so, what follows tells how that was lost.
-bool Finder::WasPossible(const Piece& culprit, const Moment& moment) {
+bool Finder::WasPossible(const Piece& culprit, const StatesAtEvent& moment) {
   return std::any_of(moment.held.begin(), moment.held.end(), [&](Steps::StateId held) {
     return steps_.After(held, culprit.operation) != Steps::kMismatch;
   });
@@ -152,10 +152,10 @@ bool Finder::WasPossible(const Piece& culprit, const Moment& moment) {
 // What follows one of the moments, without what it does not need; nothing if that is never wrong.
 // As late as possible: step by step, for what is open at a cut may hide it, and then twice as far
 // back each time.
-WrongPart Finder::Cut(const Pieces& pieces, const std::vector<Moment>& moments) {
+WrongPart Finder::Cut(const Pieces& pieces, const std::vector<StatesAtEvent>& moments) {
   constexpr size_t kSteps = 64;
   for (size_t back = 1; back <= moments.size(); back < kSteps ? ++back : back *= 2) {
-    const Moment& moment = moments[moments.size() - back];
+    const StatesAtEvent& moment = moments[moments.size() - back];
     found_ = {Suffix(pieces, moment.event), moment.held};
     if (!IsWrong(found_.pieces, found_.before)) continue;
     LeaveOut();
@@ -211,9 +211,9 @@ WrongPart Finder::Find() {
   if (!IsWrong(found_.pieces, {})) found_.pieces = Prefix(Span::kNever - 1);
   const Pieces prefix = found_.pieces;
   const Piece culprit = prefix[Culprit()];
-  const std::vector<Moment> moments = LastMoments(prefix);
-  std::vector<Moment> possible;
-  for (const Moment& moment : moments) {
+  const std::vector<StatesAtEvent> moments = LastMoments(prefix);
+  std::vector<StatesAtEvent> possible;
+  for (const StatesAtEvent& moment : moments) {
     if (WasPossible(culprit, moment)) possible.push_back(moment);
   }
   const WrongPart with_reason = Cut(prefix, possible);

@@ -13,34 +13,34 @@ namespace {
 //   lost    ....    kept    ####    moment  ##..  the first few writes only
 //   sectors #.2#    each sector from a moment of its own
 //   inside  ##|.    one moment below some byte, another from there on
-enum class Shape { kLost, kKept, kMoment, kSectors, kInside };
+enum class CrashShape { kLost, kKept, kMoment, kSectors, kInside };
 
-Shape DrawShape(RandomStream& stream, Ratio torn_inside_sector) {
+CrashShape DrawShape(RandomStream& stream, Ratio torn_inside_sector) {
   const uint64_t draw = PLANTED_BUG(kDiskKeepsEverything) ? 5 : stream.Below(10);
-  if (draw < 3) return Shape::kLost;
-  if (draw < 6) return Shape::kKept;
-  if (draw < 7) return Shape::kMoment;
-  return stream.Chance(torn_inside_sector) ? Shape::kInside : Shape::kSectors;
+  if (draw < 3) return CrashShape::kLost;
+  if (draw < 6) return CrashShape::kKept;
+  if (draw < 7) return CrashShape::kMoment;
+  return stream.Chance(torn_inside_sector) ? CrashShape::kInside : CrashShape::kSectors;
 }
 
 std::vector<PageFate::Span> DrawSpans(const PageFate& fate, RandomStream& stream,
                                       Ratio torn_inside_sector) {
   const auto some = [&] { return static_cast<uint32_t>(stream.Below(fate.writes + 1)); };
   switch (DrawShape(stream, torn_inside_sector)) {
-    case Shape::kLost:
+    case CrashShape::kLost:
       return {{kPageBytes, 0}};
-    case Shape::kKept:
+    case CrashShape::kKept:
       return {{kPageBytes, fate.writes}};
-    case Shape::kMoment:
+    case CrashShape::kMoment:
       return {{kPageBytes, some()}};
-    case Shape::kSectors: {
+    case CrashShape::kSectors: {
       std::vector<PageFate::Span> spans;
       for (uint64_t end = kSectorBytes; end <= kPageBytes; end += kSectorBytes) {
         spans.push_back({end, some()});
       }
       return spans;
     }
-    case Shape::kInside: {
+    case CrashShape::kInside: {
       // The cut lies among the written bytes, because elsewhere it would have no effect.
       const uint64_t cut = fate.low + 1 + stream.Below(fate.high - fate.low);
       const uint32_t below = some();

@@ -9,7 +9,7 @@ namespace {
 
 // A report, reduced to the fields that conditions test. An entry of 0 or an empty object means that
 // the report names none.
-struct Event {
+struct MilestoneEvent {
   Milestone milestone = Milestone::kNone;
   NodeId node;
   std::string_view object = {};
@@ -35,7 +35,7 @@ Milestone MilestoneOf(const Message& message) {
   return Milestone::kNone;
 }
 
-Event Of(const StateReport& report) {
+MilestoneEvent Of(const StateReport& report) {
   // If the accepted ballot equals the promised one, the report is about an accept that has just
   // been made.
   const bool accepts =
@@ -44,7 +44,7 @@ Event Of(const StateReport& report) {
           report.entry, IfMembers(report.object, Milestone::kProposesMembers)};
 }
 
-Event Of(const DurableReport& report) {
+MilestoneEvent Of(const DurableReport& report) {
   const EntryRecord& record = report.record;
   if (record.kind == EntryRecord::Kind::kRemoved)
     return {Milestone::kRemovesObject, report.node, record.object};
@@ -57,28 +57,28 @@ Event Of(const DurableReport& report) {
           IfMembers(record.object, Milestone::kStoresMembers)};
 }
 
-Event Of(const ChosenReport& report) {
+MilestoneEvent Of(const ChosenReport& report) {
   return {Milestone::kLearns, report.node, report.object, report.entry,
           IfMembers(report.object, Milestone::kLearnsMembers)};
 }
 
-Event Of(const RecoveredReport& report) {
+MilestoneEvent Of(const RecoveredReport& report) {
   return {Milestone::kRecovers, report.node, report.object, report.state.chosen};
 }
 
-Event Of(const SendReport& report) {
+MilestoneEvent Of(const SendReport& report) {
   return {Milestone::kSends, report.from, {}, {}, MilestoneOf(report.message)};
 }
 
-Event Of(const AnswerReport& report) {
+MilestoneEvent Of(const AnswerReport& report) {
   return {Milestone::kAnswers, report.node, report.object, report.version};
 }
 
-Event EventOf(const Report& report) {
+MilestoneEvent EventOf(const Report& report) {
   return std::visit([](const auto& r) { return Of(r); }, report);
 }
 
-bool Matches(const Event& event, const Condition& when) {
+bool Matches(const MilestoneEvent& event, const Condition& when) {
   return (event.milestone == when.milestone || event.special == when.milestone) &&
          (when.node.value() == 0 || when.node == event.node) &&
          (when.object.empty() || when.object == event.object) &&
@@ -97,7 +97,7 @@ bool NeedsReports(const Condition& when) {
 
 void WaitingFaults::Hear(const Report& report) {
   if (waiting_.empty()) return;
-  const Event event = EventOf(report);
+  const MilestoneEvent event = EventOf(report);
   Count(event.node,
         [&](const Condition& when) { return NeedsReports(when) && Matches(event, when); });
 }

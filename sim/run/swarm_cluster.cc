@@ -7,7 +7,7 @@
 namespace paxosstore::sim {
 namespace {
 
-struct Shape {
+struct ClusterShape {
   uint32_t weight;
   uint32_t nodes;
   uint32_t initial_members =
@@ -17,7 +17,7 @@ struct Shape {
 };
 
 // Small clusters have most of the weight, because they do more for each event.
-constexpr Shape kShapes[] = {
+constexpr ClusterShape kShapes[] = {
     // The members are fixed.
     {.weight = 4, .nodes = 1},
     {.weight = 30, .nodes = 3},
@@ -40,10 +40,10 @@ constexpr Shape kShapes[] = {
     {.weight = 3, .nodes = 6, .initial_members = 3, .parts = 1},
 };
 
-const Shape& DrawShape(RandomStream& random) {
+const ClusterShape& DrawShape(RandomStream& random) {
   uint64_t total = 0;
-  for (const Shape& shape : kShapes) total += shape.weight;
-  const Shape* shape = kShapes;
+  for (const ClusterShape& shape : kShapes) total += shape.weight;
+  const ClusterShape* shape = kShapes;
   for (uint64_t drawn = random.Below(total); drawn >= shape->weight; ++shape) {
     drawn -= shape->weight;
   }
@@ -54,7 +54,7 @@ const Shape& DrawShape(RandomStream& random) {
 
 void DrawCluster(RandomStream& random, Scenario* scenario) {
   WorldOptions& world = scenario->world;
-  const Shape& shape = DrawShape(random);
+  const ClusterShape& shape = DrawShape(random);
   world.nodes = shape.nodes;
   world.initial_members = shape.initial_members;
   world.parts = shape.parts;

@@ -16,7 +16,7 @@ std::string Of(std::string_view object, EntryId entry) {
 
 std::string Name(NodeId node) { return "n" + ToString(node); }
 
-class Teller {
+class StoryWriter {
  public:
   void Hear(Instant now, const Report& report) {
     now_ = now;
@@ -58,7 +58,7 @@ class Teller {
   std::map<Place, Held> disk_;
 };
 
-void Teller::Tell(const StateReport& report) {
+void StoryWriter::Tell(const StateReport& report) {
   Held& held = memory_[{report.object, report.entry, report.node}];
   const std::string where = " for " + Of(report.object, report.entry);
   if (report.state.accepted != held.accepted && report.state.value != nullptr) {
@@ -71,7 +71,7 @@ void Teller::Tell(const StateReport& report) {
   held = {report.state.promised, report.state.accepted};
 }
 
-void Teller::Tell(const DurableReport& report) {
+void StoryWriter::Tell(const DurableReport& report) {
   const EntryRecord& record = report.record;
   const std::string disk = "the disk of " + Name(report.node) + " holds ";
   if (IsMark(record))
@@ -94,7 +94,7 @@ void Teller::Tell(const DurableReport& report) {
   }
 }
 
-void Teller::Tell(const RecoveredReport& report) {
+void StoryWriter::Tell(const RecoveredReport& report) {
   const LogState& state = report.state;
   for (auto& [place, held] : memory_) {
     if (std::get<0>(place) == report.object && std::get<2>(place) == report.node) held = {};
@@ -106,7 +106,7 @@ void Teller::Tell(const RecoveredReport& report) {
       ": chosen up to " + ToString(state.chosen) + ", then " + ToString(state.pending));
 }
 
-std::vector<std::string> Teller::Finish(size_t lines_max) {
+std::vector<std::string> StoryWriter::Finish(size_t lines_max) {
   std::vector<std::string> told;
   if (lines_.size() > lines_max) {
     const size_t left_out = lines_.size() - lines_max;
@@ -130,7 +130,7 @@ std::vector<std::string> Teller::Finish(size_t lines_max) {
 }  // namespace
 
 std::vector<std::string> TellStory(const FailureCase& failing, size_t lines_max) {
-  Teller teller;
+  StoryWriter teller;
   RunOptions options;
   options.hear = [&teller](Instant now, const Report& report) { teller.Hear(now, report); };
   options.trace = [&teller](const std::string& line) { teller.HearTrace(line); };

@@ -14,8 +14,8 @@ using bitcask::Directory;
 using bitcask::GroupWriter;
 using bitcask::Loaded;
 using bitcask::Object;
-using bitcask::Recorder;
 using bitcask::RecordFoot;
+using bitcask::RecordWriter;
 
 // --- Opening ---
 
@@ -127,7 +127,7 @@ void BitcaskEngine::DropObject(Object& object) {
   object.ForgetDeletions();
   object.progress.clear();
   object.origin = SegmentNumber();
-  recorder_.Begin(Recorder::FootBytesMax(object));
+  recorder_.Begin(RecordWriter::FootBytesMax(object));
   OweMerging(live, recorder_.Finish(object, RecordFoot::Type::kDrop));
   BurySoon();
 }

@@ -17,9 +17,9 @@
 #include "storage/bitcask/hint_writer.h"
 #include "storage/bitcask/loader.h"
 #include "storage/bitcask/log.h"
-#include "storage/bitcask/merger.h"
 #include "storage/bitcask/options.h"
-#include "storage/bitcask/recorder.h"
+#include "storage/bitcask/record_writer.h"
+#include "storage/bitcask/segment_merger.h"
 #include "storage/bitcask/snapshot.h"
 
 namespace paxosstore::storage {
@@ -78,9 +78,9 @@ class BitcaskEngine : public StorageEngine {
   const std::unique_ptr<bitcask::Segments> segments_;
   bitcask::GroupWriter writer_;
   const bitcask::ValueReader reader_;
-  bitcask::Recorder recorder_;
+  bitcask::RecordWriter recorder_;
   bitcask::HintWriter hints_;
-  bitcask::Merger merger_;
+  bitcask::SegmentMerger merger_;
   bool burying_ = false;
   uint64_t buried_bytes_ = 0;  // of which the merger has not heard yet
   uint64_t applied_bytes_ = 0;

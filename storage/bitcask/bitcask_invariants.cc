@@ -15,7 +15,7 @@ void bitcask::Object::CheckInvariants() const {
   CHECK_GT(origin, SegmentNumber());
 }
 
-void bitcask::Merger::CheckInvariants() const {
+void bitcask::SegmentMerger::CheckInvariants() const {
   if (phase_ == Phase::kResting) return;
   const bool freeing = phase_ == Phase::kFreeing;
   CHECK_LT(victim_, writer_->whole_before());

@@ -57,7 +57,7 @@ void Copier::GatherOps(const Object& object, const Record& record, Needed& neede
       return;
     }
     needed.elements.emplace_back(element, placed.op.value);
-    needed.bytes += placed.length + Recorder::kOpBytesMax;
+    needed.bytes += placed.length + RecordWriter::kOpBytesMax;
   });
   if (!sound) met_damage_ = true;
 }
@@ -73,7 +73,7 @@ void Copier::Copy(Object& object, const Needed& needed) {
   }
   if (needed.elements.empty() && !needed.foot) return;
   directory_->TakeFoot(object);
-  recorder_.Begin(Recorder::FootBytesMax(object) + needed.bytes);
+  recorder_.Begin(RecordWriter::FootBytesMax(object) + needed.bytes);
   for (const auto& [element, value] : needed.elements) {
     const Element::State state = element->state();
     CHECK_EQ(state.segment, segment_);  // not overwritten since

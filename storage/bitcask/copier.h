@@ -11,7 +11,7 @@
 #include "absl/container/btree_map.h"
 #include "storage/bitcask/directory.h"
 #include "storage/bitcask/log.h"
-#include "storage/bitcask/recorder.h"
+#include "storage/bitcask/record_writer.h"
 
 namespace paxosstore::storage::bitcask {
 
@@ -45,7 +45,7 @@ class Copier {
 
   Directory* const directory_;
   Segments* const segments_;
-  Recorder recorder_;
+  RecordWriter recorder_;
   SegmentNumber segment_;
   uint64_t at_ = 0;
   uint64_t end_ = 0;

@@ -55,7 +55,7 @@ bool Salvager::MoveElement(Object& object, Element* element) {
   std::string value;
   if (state.live && !reader_->ReadFromDisk(element->name(), state, &value).ok()) return false;
   directory_->TakeFoot(object);
-  recorder_.Begin(Recorder::FootBytesMax(object) + Recorder::kOpBytesMax + state.length);
+  recorder_.Begin(RecordWriter::FootBytesMax(object) + RecordWriter::kOpBytesMax + state.length);
   if (state.live) {
     recorder_.CopyPut(object, element, value);
   } else {

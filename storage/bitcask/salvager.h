@@ -11,7 +11,7 @@
 #include "absl/functional/any_invocable.h"
 #include "storage/bitcask/directory.h"
 #include "storage/bitcask/log.h"
-#include "storage/bitcask/recorder.h"
+#include "storage/bitcask/record_writer.h"
 #include "storage/bitcask/value_reader.h"
 
 namespace paxosstore::storage::bitcask {
@@ -35,7 +35,7 @@ class Salvager {
   bool MoveElement(Object& object, Element* element);
 
   Directory* const directory_;
-  Recorder recorder_;
+  RecordWriter recorder_;
   const ValueReader* const reader_;
   absl::AnyInvocable<void(Object&)> give_up_;
   SegmentNumber segment_;

@@ -199,7 +199,7 @@ absl::Status Cleaner::CopyState(const RecordView& record) {
   return CopyObject(*object);
 }
 
-bool Cleaner::RestsOn(const ObjectState& state, SegmentNumber segment) const {
+bool Cleaner::RestsOn(const ObjectLogState& state, SegmentNumber segment) const {
   bool rests = false;
   ForEachRecordOf(state, [&](const Location& at) { rests = rests || at.segment == segment; });
   return rests;
@@ -207,7 +207,7 @@ bool Cleaner::RestsOn(const ObjectState& state, SegmentNumber segment) const {
 
 // The whole state in one record: afterwards nothing of the object is in an old segment.
 absl::Status Cleaner::CopyObject(Directory::Object& object) {
-  ObjectState state = object.state();
+  ObjectLogState state = object.state();
   StateRecord copy = Describe(object.name(), state);
   if (PLANTED_BUG(kCleanerForgetsPromise)) copy.promised = copy.accepted;
   std::string chosen, accepted;

@@ -62,7 +62,7 @@ class Cleaner {
   absl::Status CopyObject(Directory::Object& object);
   absl::Status Inside(std::string_view object, EntryId entry, const ValueRef& ref,
                       std::string* bytes, StoredValue* stored);
-  bool RestsOn(const ObjectState& state, SegmentNumber segment) const;
+  bool RestsOn(const ObjectLogState& state, SegmentNumber segment) const;
 
   Directory* const directory_;
   SegmentLog* const log_;

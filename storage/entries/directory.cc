@@ -36,13 +36,13 @@ bool Directory::Object::IsTombstone() const {
   return has_state && ObjectOfKey(name()) == name();  // Internal objects have a {tag}.
 }
 
-ObjectState Directory::Object::state() const {
+ObjectLogState Directory::Object::state() const {
   if (pending_ == nullptr) return {chosen_, chosen_value_, {}, {}, {}, newest_, recovering_};
   return {chosen_,         chosen_value_, pending_->promised, pending_->accepted,
           pending_->value, newest_,       recovering_};
 }
 
-void Directory::Object::Set(const ObjectState& state) {
+void Directory::Object::Set(const ObjectLogState& state) {
   chosen_ = state.chosen;
   chosen_value_ = state.chosen_value;
   newest_ = state.newest;
@@ -133,12 +133,12 @@ void Directory::VisitByPlace(uint32_t from, absl::FunctionRef<bool(const Object&
 
 namespace {
 
-const Value::Expiry& NewestExpiry(const ObjectState& state) {
+const Value::Expiry& NewestExpiry(const ObjectLogState& state) {
   return state.accepted_value.present() ? state.accepted_value.expiry : state.chosen_value.expiry;
 }
 
 // 0: never.
-uint32_t FirstExpiry(const ObjectState& state) {
+uint32_t FirstExpiry(const ObjectLogState& state) {
   const uint32_t chosen = state.chosen_value.expiry.first_s;
   const uint32_t accepted = state.accepted_value.expiry.first_s;
   return chosen == 0 || accepted == 0 ? std::max(chosen, accepted) : std::min(chosen, accepted);
@@ -154,15 +154,15 @@ void Directory::VisitExpired(uint32_t by_s, size_t limit,
   }
 }
 
-bool Directory::GoesOn(const ObjectState& from, const ObjectState& to) {
+bool Directory::GoesOn(const ObjectLogState& from, const ObjectLogState& to) {
   if (from.recovering || to.recovering) return true;  // something was lost
   if (to.removed()) return true;
   if (to.chosen != from.chosen) return to.chosen > from.chosen;
   return to.promised >= from.promised && to.accepted >= from.accepted;
 }
 
-void Directory::Update(Object& object, const ObjectState& state) {
-  const ObjectState before = object.state();
+void Directory::Update(Object& object, const ObjectLogState& state) {
+  const ObjectLogState before = object.state();
   CHECK(GoesOn(before, state));
   KeepOrDrop(object, state);
   const uint32_t expired = FirstExpiry(before), expires = FirstExpiry(state);
@@ -204,7 +204,7 @@ void Directory::Drop(Object& object, Gone gone) {
   object.keeps_ = false;
 }
 
-void Directory::KeepOrDrop(Object& object, const ObjectState& next) {
+void Directory::KeepOrDrop(Object& object, const ObjectLogState& next) {
   const bool released = object.newest_released_;
   if (next.chosen != object.chosen_) object.newest_released_ = false;
   if (next.chosen_value.elements != Value::Elements::kChanged) {
@@ -230,7 +230,7 @@ void Directory::Keep(Object& object, const KeptEntry& kept) {
 
 void Directory::Release(Object& object, EntryId upto) {
   if (PLANTED_BUG(kNewestReleased) && upto >= object.chosen_) {
-    ObjectState state = object.state();
+    ObjectLogState state = object.state();
     state.chosen_value = ValueRef();
     Update(object, state);
   }

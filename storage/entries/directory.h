@@ -24,7 +24,7 @@
 #include "core/base/ids.h"
 #include "core/base/slots.h"
 #include "storage/entries/kept_entries.h"
-#include "storage/entries/object_state.h"
+#include "storage/entries/object_log_state.h"
 #include "storage/entries/segment_usage.h"
 
 namespace paxosstore::storage {
@@ -35,7 +35,7 @@ class Directory {
    public:
     explicit Object(std::string_view name);
     std::string_view name() const { return {name_.get(), name_size_}; }
-    ObjectState state() const;
+    ObjectLogState state() const;
     // See StoredObjects::Summary::tombstone.
     bool IsTombstone() const;
     // Since this directory was made, some state of the object has dropped its earlier entries.
@@ -47,7 +47,7 @@ class Directory {
       Ballot promised, accepted;
       ValueRef value;
     };
-    void Set(const ObjectState& state);
+    void Set(const ObjectLogState& state);
 
     // Of millions of objects, few have a pending entry.
     std::unique_ptr<Pending> pending_;
@@ -71,11 +71,11 @@ class Directory {
   Object& FindOrAdd(std::string_view name);
   // If `state` has a newer entry that depends on earlier ones, keeps the previous newest entry. If
   // the newest entry depends on no earlier one, drops all kept entries. REQUIRES: GoesOn.
-  void Update(Object& object, const ObjectState& state);
+  void Update(Object& object, const ObjectLogState& state);
   // Frees an object, and moves the last one to its place. REQUIRES: its state is removed().
   void Erase(Object& object);
   // False if `to` takes back an entry or a vote. A file of an earlier log can say such a thing.
-  static bool GoesOn(const ObjectState& from, const ObjectState& to);
+  static bool GoesOn(const ObjectLogState& from, const ObjectLogState& to);
   // Call it once after the last change of a bulk load, before Visit. Erases removed objects.
   // Forgets kept entries in segments before `oldest`, because they had been released.
   void FinishLoading(SegmentNumber oldest);
@@ -166,7 +166,7 @@ class Directory {
     }
   };
 
-  void KeepOrDrop(Object& object, const ObjectState& next);
+  void KeepOrDrop(Object& object, const ObjectLogState& next);
   template <typename Gone>
   void Drop(Object& object, Gone gone);
 

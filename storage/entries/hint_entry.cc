@@ -72,13 +72,13 @@ bool MayApply(const HintEntry& entry, const Directory& directory) {
 bool ApplyHintEntry(const HintEntry& entry, Directory& directory) {
   Directory::Object& object = directory.FindOrAdd(entry.state.object);
   if (entry.newest.segment != SegmentNumber()) {
-    const ObjectState state = StateOf(entry.state, entry.newest);
+    const ObjectLogState state = StateOf(entry.state, entry.newest);
     if (!Directory::GoesOn(object.state(), state)) return false;
     const bool rests = state.chosen_value.elements == Value::Elements::kChanged;
     if (rests && entry.dropped_earlier) {
       // Not a mere release: if the object came back at the same version, that would hit its new
       // entry.
-      ObjectState removed;
+      ObjectLogState removed;
       removed.newest = entry.newest;
       directory.Update(object, removed);
     }

@@ -6,7 +6,7 @@
 
 #include "core/runtime/disk.h"
 #include "storage/entries/directory.h"
-#include "storage/log/recovery.h"
+#include "storage/log/log_recovery.h"
 
 namespace paxosstore::storage {
 

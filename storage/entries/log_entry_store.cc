@@ -12,8 +12,8 @@
 #include "storage/entries/replay.h"
 #include "storage/entries/state_record.h"
 #include "storage/entries/value_record.h"
+#include "storage/log/log_recovery.h"
 #include "storage/log/quarantine.h"
-#include "storage/log/recovery.h"
 
 namespace paxosstore::storage {
 namespace {
@@ -79,7 +79,7 @@ void ForgetWhatIsGone(const std::vector<LiveSegment>& segments, Directory& direc
     ForEachRecordOf(object.state(),
                     [&](const Location& at) { whole = whole && is_here(at.segment); });
     if (whole) continue;
-    ObjectState nothing;
+    ObjectLogState nothing;
     nothing.recovering = true;
     directory.Update(object, nothing);
   }
@@ -273,7 +273,7 @@ void LogEntryStore::WriteGenerations(const Generations& generations, Done durabl
 void LogEntryStore::Write(const EntryRecord& record, Done durable) {
   CHECK_MSG(opened_, "written to before the incarnation is durable");
   Directory::Object& object = ObjectOf(record, *directory_);
-  ObjectState next = Follow(object.state(), record);
+  ObjectLogState next = Follow(object.state(), record);
   StateRecord stored = Describe(record.object, next);
   stored.previous_is_chosen = record.previous_is_chosen;
   ValueRef* place = nullptr;  // of the record's own value
@@ -367,7 +367,7 @@ void LogEntryStore::SetHooks(EntryStoreHooks hooks) {
 uint64_t LogEntryStore::Scrub(std::string_view name) {
   Directory::Object* object = directory_->Find(name);
   if (object == nullptr || !repair_) return 0;
-  const ObjectState state = object->state();
+  const ObjectLogState state = object->state();
   uint64_t bytes = uint64_t{state.chosen_value.at.length} + state.accepted_value.at.length;
   for (const EntryId entry : HeldEntries(name)) {
     if (entry == state.chosen) break;  // below, with the rest of the state
@@ -423,7 +423,7 @@ absl::StatusOr<LogState> LogEntryStore::Load(std::string_view name) const {
     log.unrecorded = true;
     return log;
   }
-  const ObjectState state = object->state();
+  const ObjectLogState state = object->state();
   log.recovering = state.recovering;
   log.chosen = state.chosen;
   log.pending.promised = state.promised;
@@ -470,7 +470,7 @@ void LogEntryStore::Barrier(Done durable) {
 absl::StatusOr<ValuePtr> LogEntryStore::LoadEntry(std::string_view name, EntryId entry) const {
   const Directory::Object* object = std::as_const(*directory_).Find(name);
   if (object == nullptr || entry == EntryId()) return ValuePtr();
-  const ObjectState state = object->state();
+  const ObjectLogState state = object->state();
   if (entry == state.chosen) return LoadValue(name, entry, state.chosen_value.at);
   const Location* kept = directory_->kept(*object).Find(entry);
   if (kept == nullptr) return ValuePtr();

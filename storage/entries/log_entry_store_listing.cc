@@ -7,7 +7,7 @@ namespace paxosstore::storage {
 namespace {
 
 EntryStore::Summary Summarize(const Directory::Object& object) {
-  const ObjectState state = object.state();
+  const ObjectLogState state = object.state();
   return {object.name(),
           state.chosen,
           state.chosen_value.live_keys,

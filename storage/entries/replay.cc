@@ -27,7 +27,7 @@ absl::Status Replay(const RecordView& view, Directory& directory) {
   const std::optional<StateRecord> record = DecodeState(view.payload);
   if (!record.has_value()) return absl::DataLossError("record is malformed");
   Directory::Object& object = directory.FindOrAdd(record->object);
-  const ObjectState state = StateOf(*record, view.location);
+  const ObjectLogState state = StateOf(*record, view.location);
   if (!Directory::GoesOn(object.state(), state))
     return absl::DataLossError("record is older than the one before it");
   directory.Update(object, state);
@@ -39,10 +39,10 @@ absl::Status ReplayRecovering(const RecordView& view, Directory& directory, bool
   const std::optional<StateRecord> record = DecodeState(view.payload);
   if (!record.has_value()) return absl::OkStatus();
   Directory::Object& object = directory.FindOrAdd(record->object);
-  ObjectState state = StateOf(*record, view.location);
+  ObjectLogState state = StateOf(*record, view.location);
   // A default object speaks for the objects without a record, and records may have been lost.
   if (IsDefaultObject(record->object) && !PLANTED_BUG(kDefaultKeptAfterLoss)) {
-    state = ObjectState();
+    state = ObjectLogState();
     state.newest = view.location;
   }
   if (state.chosen < object.state().chosen) return absl::OkStatus();

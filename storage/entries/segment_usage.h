@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/base/check.h"
-#include "storage/entries/object_state.h"
+#include "storage/entries/object_log_state.h"
 
 namespace paxosstore::storage {
 
@@ -24,10 +24,10 @@ class SegmentUsage {
     live -= at.length;
     total_ -= at.length;
   }
-  void Add(const ObjectState& state) {
+  void Add(const ObjectLogState& state) {
     ForEachRecordOf(state, [this](const Location& at) { Add(at); });
   }
-  void Remove(const ObjectState& state) {
+  void Remove(const ObjectLogState& state) {
     ForEachRecordOf(state, [this](const Location& at) { Remove(at); });
   }
   uint64_t live_bytes(SegmentNumber segment) const {

@@ -28,7 +28,7 @@ ValueRef RefOf(const StoredValue& stored, const Location& at) {
 // Its place is not known yet.
 ValueRef RefTo(const Value& value) { return {{}, value.live_keys, value.elements, value.expiry}; }
 
-void CheckAllowed(const ObjectState& state, const EntryRecord& record) {
+void CheckAllowed(const ObjectLogState& state, const EntryRecord& record) {
   const auto detail = [&] {
     return record.object + " entry " + ToString(record.entry) + ", chosen " +
            ToString(state.chosen);
@@ -56,10 +56,10 @@ void CheckAllowed(const ObjectState& state, const EntryRecord& record) {
 
 }  // namespace
 
-ObjectState Follow(const ObjectState& state, const EntryRecord& record) {
+ObjectLogState Follow(const ObjectLogState& state, const EntryRecord& record) {
   if (record.kind == EntryRecord::Kind::kRemoved) return {};
   CheckAllowed(state, record);
-  ObjectState next = state;
+  ObjectLogState next = state;
   if (record.previous_is_chosen || record.kind == EntryRecord::Kind::kChosen) {
     next.chosen = record.previous_is_chosen ? record.entry.Previous() : record.entry;
     const bool keeps = PLANTED_BUG(kMarkKeepsOldValue) && state.chosen_value.present();
@@ -85,7 +85,7 @@ ObjectState Follow(const ObjectState& state, const EntryRecord& record) {
   return next;
 }
 
-StateRecord Describe(std::string_view object, const ObjectState& state) {
+StateRecord Describe(std::string_view object, const ObjectLogState& state) {
   StateRecord record;
   record.object = object;
   record.chosen = state.chosen;
@@ -97,8 +97,8 @@ StateRecord Describe(std::string_view object, const ObjectState& state) {
   return record;
 }
 
-ObjectState StateOf(const StateRecord& record, const Location& at) {
-  ObjectState state;
+ObjectLogState StateOf(const StateRecord& record, const Location& at) {
+  ObjectLogState state;
   state.chosen = record.chosen;
   state.chosen_value = RefOf(record.chosen_value, at);
   state.promised = record.promised;

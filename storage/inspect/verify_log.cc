@@ -9,7 +9,7 @@
 #include "storage/entries/memory_file.h"
 #include "storage/inspect/log_files.h"
 #include "storage/inspect/segment_walk.h"
-#include "storage/log/recovery.h"
+#include "storage/log/log_recovery.h"
 
 namespace paxosstore::admin {
 namespace {

@@ -1,6 +1,6 @@
 // Checks a shard's log. Reads every used byte, also where a starting node would use a hint instead.
 //
-// The verdict is that of recovery (storage/log/recovery.h). Recovery stops at the first damage;
+// The verdict is that of recovery (storage/log/log_recovery.h). Recovery stops at the first damage;
 // this code reports all of it, with the affected objects.
 #ifndef PAXOSSTORE_STORAGE_INSPECT_VERIFY_LOG_H_
 #define PAXOSSTORE_STORAGE_INSPECT_VERIFY_LOG_H_

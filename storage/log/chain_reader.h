@@ -16,7 +16,7 @@
 
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
-#include "storage/log/recovery.h"
+#include "storage/log/log_recovery.h"
 #include "storage/log/segment_reader.h"
 
 namespace paxosstore::storage {

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "core/base/status_macros.h"
-#include "storage/log/recovery.h"
+#include "storage/log/log_recovery.h"
 #include "storage/log/slot.h"
 
 namespace paxosstore::storage {

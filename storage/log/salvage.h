@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "storage/log/recovery.h"
+#include "storage/log/log_recovery.h"
 #include "storage/log/slot_inventory.h"
 
 namespace paxosstore::storage {

@@ -30,8 +30,8 @@
 #include "storage/log/alive.h"
 #include "storage/log/commit_group.h"
 #include "storage/log/group_builder.h"
+#include "storage/log/log_recovery.h"
 #include "storage/log/record.h"
-#include "storage/log/recovery.h"
 #include "storage/log/slot_pool.h"
 #include "storage/options.h"
 

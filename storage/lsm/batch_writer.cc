@@ -24,9 +24,9 @@ struct BatchWriter::Effects {
 };
 
 // The object's range deletions stay until the clearing is durable: a crash may undo it.
-ObjectState& BatchWriter::Begin(std::string_view object, bool clear) {
+DirectoryEntry& BatchWriter::Begin(std::string_view object, bool clear) {
   core_->last = core_->last.Next();
-  ObjectState& state = core_->objects.Change(object);
+  DirectoryEntry& state = core_->objects.Change(object);
   if (state.dropped) {
     state.meta = ObjectMeta();
     state.durable_known_since = EntryId();
@@ -44,10 +44,10 @@ void BatchWriter::NoteWideDeletion(std::string_view object) {
 }
 
 void BatchWriter::Apply(std::string_view object, EntryId entry, const ElementBatch& batch) {
-  const ObjectState* before = core_->objects.Find(object);
+  const DirectoryEntry* before = core_->objects.Find(object);
   const bool bare = before == nullptr || batch.clear;
   const Effects effects = EffectsOf(object, batch, bare);
-  ObjectState& state = Begin(object, batch.clear);
+  DirectoryEntry& state = Begin(object, batch.clear);
   ObjectMeta& meta = state.meta;
   // What an image does not show, and what went at once, was deleted nobody knows when.
   const bool begins_log = before == nullptr && entry == EntryId(1);
@@ -67,7 +67,7 @@ void BatchWriter::Import(std::string_view object, const ElementBatch& piece,
                          std::string_view progress) {
   const bool bare = core_->objects.Find(object) == nullptr || piece.clear;
   const Effects effects = EffectsOf(object, piece, bare);
-  ObjectState& state = Begin(object, piece.clear);
+  DirectoryEntry& state = Begin(object, piece.clear);
   state.meta.progress = progress;
   Write(object, EntryId(), effects, bare);
   WriteMeta(object, state);
@@ -75,7 +75,7 @@ void BatchWriter::Import(std::string_view object, const ElementBatch& piece,
 
 void BatchWriter::Drop(std::string_view object) {
   if (core_->objects.Find(object) == nullptr) return;
-  ObjectState& state = Begin(object, true);
+  DirectoryEntry& state = Begin(object, true);
   state.dropped = true;
   RecordView record;
   record.seq = core_->last;
@@ -84,7 +84,7 @@ void BatchWriter::Drop(std::string_view object) {
 }
 
 void BatchWriter::Rewrite(std::string_view object) {
-  ObjectState& state = core_->objects.Change(object);
+  DirectoryEntry& state = core_->objects.Change(object);
   core_->last = core_->last.Next();
   state.last = core_->last;
   if (state.dropped) {
@@ -103,7 +103,7 @@ void BatchWriter::Rewrite(std::string_view object) {
 }
 
 void BatchWriter::RemoveRanges(std::string_view object, BatchSeq upto) {
-  const ObjectState* state = core_->objects.FindEvenDropped(object);
+  const DirectoryEntry* state = core_->objects.FindEvenDropped(object);
   if (state == nullptr || state->ranges == nullptr) return;
   const std::shared_ptr<const RangeDeletes> ranges = state->ranges;
   RangeDeletes kept;
@@ -187,7 +187,7 @@ void BatchWriter::Write(std::string_view object, EntryId entry, const Effects& e
   }
 }
 
-void BatchWriter::WriteMeta(std::string_view object, const ObjectState& state) {
+void BatchWriter::WriteMeta(std::string_view object, const DirectoryEntry& state) {
   const std::string value = Encode(state.meta);
   core_->memtable->Add(Family::kMeta, MetaKey(object),
                        {core_->last, state.meta.applied, false, value});

@@ -26,12 +26,12 @@ class BatchWriter {
   // The effects of a batch.
   struct Effects;
   // Begins a batch. If the object is new or cleared, no older record counts from then on.
-  ObjectState& Begin(std::string_view object, bool clear);
+  DirectoryEntry& Begin(std::string_view object, bool clear);
   Effects EffectsOf(std::string_view object, const ElementBatch& batch, bool bare);
   void DeleteRange(std::string_view object, const ElementOp& op, Effects& effects);
   void Write(std::string_view object, EntryId entry, const Effects& effects, bool bare);
   void NoteWideDeletion(std::string_view object);
-  void WriteMeta(std::string_view object, const ObjectState& state);
+  void WriteMeta(std::string_view object, const DirectoryEntry& state);
 
   Core* const core_;
 };

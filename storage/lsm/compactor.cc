@@ -107,7 +107,7 @@ void Compactor::RemoveIdleRanges() {
   for (; it != names.end() && objects.size() < objects_max; ++it) objects.push_back(*it);
   ranges_from_ = objects.size() == objects_max ? objects.back() + '\0' : std::string();
   for (const std::string& object : objects) {
-    const ObjectState* state = core_->objects.FindEvenDropped(object);
+    const DirectoryEntry* state = core_->objects.FindEvenDropped(object);
     const BatchSeq upto = PurgedUpto(object);
     if (state->ranges->front().seq <= upto) writer_->RemoveRanges(object, upto);
   }

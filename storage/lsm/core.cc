@@ -25,7 +25,7 @@ Core::Core(Disk* the_disk, Executor* the_executor, const LsmOptions& the_options
       version(std::make_shared<Version>()),
       memtable(std::make_shared<MemTable>()) {}
 
-SnapshotState Core::SnapshotOf(std::string_view object, const ObjectState& state) const {
+SnapshotState Core::SnapshotOf(std::string_view object, const DirectoryEntry& state) const {
   SnapshotState snapshot;
   snapshot.cache = &cache;
   snapshot.memtables.push_back(memtable);

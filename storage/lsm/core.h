@@ -21,7 +21,7 @@
 #include "storage/lsm/object_directory.h"
 #include "storage/lsm/options.h"
 #include "storage/lsm/snapshot.h"
-#include "storage/lsm/table.h"
+#include "storage/lsm/sstable.h"
 #include "storage/lsm/version.h"
 
 namespace paxosstore::storage::lsm {
@@ -32,7 +32,7 @@ struct Core {
   Core& operator=(const Core&) = delete;
 
   // The current state of the object's elements, for reading. `state` is the object's state.
-  SnapshotState SnapshotOf(std::string_view object, const ObjectState& state) const;
+  SnapshotState SnapshotOf(std::string_view object, const DirectoryEntry& state) const;
   // Installs the version that results from the manifest's durable edits.
   void InstallVersion();
   FileNumber NewFile();
@@ -47,7 +47,7 @@ struct Core {
   // An edit that contains the current file and batch numbers.
   VersionEdit NewEdit() const;
   void CheckInvariants() const;
-  void CheckInvariants(const ObjectState& state) const;
+  void CheckInvariants(const DirectoryEntry& state) const;
 
   Disk* const disk;
   Executor* const executor;

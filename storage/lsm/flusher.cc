@@ -159,7 +159,7 @@ void Flusher::TellSome() {
 // An object that was dropped, cleared or made after the flush has nothing to do with what that says
 // of it.
 void Flusher::TakeOver(const Flushed& flushed, BatchSeq before, BatchSeq upto) {
-  const ObjectState* state = core_->objects.FindEvenDropped(flushed.object);
+  const DirectoryEntry* state = core_->objects.FindEvenDropped(flushed.object);
   if (state == nullptr || state->meta.cleared > upto) return;
   if (state->meta.cleared > before) core_->cleared_since = true;
   if (state->dropped) return core_->objects.Erase(flushed.object);

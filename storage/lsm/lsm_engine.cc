@@ -13,7 +13,7 @@
 #include "storage/lsm/compactor.h"
 #include "storage/lsm/core.h"
 #include "storage/lsm/flusher.h"
-#include "storage/lsm/recovery.h"
+#include "storage/lsm/lsm_recovery.h"
 #include "storage/lsm/snapshot.h"
 
 namespace paxosstore::storage {
@@ -41,7 +41,7 @@ class LsmEngine::Impl {
   void ReportRecovered(const std::string& from);
   void FlushDeletions();
   void AfterWrite(uint64_t bytes);
-  const lsm::ObjectState& StateOf(std::string_view object) const;
+  const lsm::DirectoryEntry& StateOf(std::string_view object) const;
 
   lsm::Core core;
   lsm::BatchWriter writer;
@@ -110,8 +110,8 @@ void LsmEngine::Impl::AfterWrite(uint64_t bytes) {
   core.CheckInvariants();
 }
 
-const lsm::ObjectState& LsmEngine::Impl::StateOf(std::string_view object) const {
-  const lsm::ObjectState* state = core.objects.Find(object);
+const lsm::DirectoryEntry& LsmEngine::Impl::StateOf(std::string_view object) const {
+  const lsm::DirectoryEntry* state = core.objects.Find(object);
   CHECK(state != nullptr);
   CHECK(state->meta.applied > EntryId());
   return *state;
@@ -147,7 +147,7 @@ void LsmEngine::SetShortOfRoom(bool is_short) {
 }
 
 EntryId LsmEngine::Applied(std::string_view object) const {
-  const lsm::ObjectState* state = impl_->core.objects.Find(object);
+  const lsm::DirectoryEntry* state = impl_->core.objects.Find(object);
   return state == nullptr ? EntryId() : state->meta.applied;
 }
 
@@ -191,7 +191,7 @@ std::unique_ptr<ElementView> LsmEngine::Snapshot(std::string_view object) const 
 absl::StatusOr<StorageEngine::Changes> LsmEngine::ReadChanges(std::string_view object,
                                                               EntryId since, std::string_view after,
                                                               size_t bytes_max) const {
-  const lsm::ObjectState& state = impl_->StateOf(object);
+  const lsm::DirectoryEntry& state = impl_->StateOf(object);
   if (since > EntryId() && since < state.meta.known_since) {
     return absl::FailedPreconditionError("changes are known since entry " +
                                          ToString(state.meta.known_since) + " only");
@@ -203,12 +203,12 @@ absl::StatusOr<StorageEngine::Changes> LsmEngine::ReadChanges(std::string_view o
 }
 
 EntryId LsmEngine::ChangesKnownSince(std::string_view object) const {
-  const lsm::ObjectState* state = impl_->core.objects.Find(object);
+  const lsm::DirectoryEntry* state = impl_->core.objects.Find(object);
   return state == nullptr ? EntryId() : state->meta.known_since;
 }
 
 std::string LsmEngine::ImportProgress(std::string_view object) const {
-  const lsm::ObjectState* state = impl_->core.objects.Find(object);
+  const lsm::DirectoryEntry* state = impl_->core.objects.Find(object);
   return state == nullptr ? std::string() : state->meta.progress;
 }
 

@@ -16,7 +16,7 @@ void Core::CheckInvariants() const {
   CHECK_LE(Unflushed(), last);
 }
 
-void Core::CheckInvariants(const ObjectState& state) const {
+void Core::CheckInvariants(const DirectoryEntry& state) const {
   const ObjectMeta& meta = state.meta;
   CHECK_EQ(meta.applied == EntryId(), !meta.progress.empty());
   CHECK_LE(meta.known_since, meta.applied);

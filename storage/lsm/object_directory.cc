@@ -13,20 +13,20 @@ void SetMember(ObjectDirectory::Names& names, std::string_view object, bool memb
 
 }  // namespace
 
-const ObjectState* ObjectDirectory::FindEvenDropped(std::string_view object) const {
+const DirectoryEntry* ObjectDirectory::FindEvenDropped(std::string_view object) const {
   const auto it = map_.find(object);
   return it == map_.end() ? nullptr : &it->second;
 }
 
-const ObjectState* ObjectDirectory::Find(std::string_view object) const {
-  const ObjectState* state = FindEvenDropped(object);
+const DirectoryEntry* ObjectDirectory::Find(std::string_view object) const {
+  const DirectoryEntry* state = FindEvenDropped(object);
   return state == nullptr || state->dropped ? nullptr : state;
 }
 
-ObjectState& ObjectDirectory::Change(std::string_view object) {
+DirectoryEntry& ObjectDirectory::Change(std::string_view object) {
   auto it = map_.find(object);
   if (it == map_.end()) {
-    it = map_.emplace(std::string(object), ObjectState()).first;
+    it = map_.emplace(std::string(object), DirectoryEntry()).first;
     it->second.dropped = true;
   }
   return it->second;
@@ -40,7 +40,7 @@ void ObjectDirectory::Erase(std::string_view object) {
 
 // Views go on with the list that they hold.
 void ObjectDirectory::AddRange(std::string_view object, RangeDelete range) {
-  ObjectState& state = Change(object);
+  DirectoryEntry& state = Change(object);
   RangeDeletes ranges = state.ranges == nullptr ? RangeDeletes() : *state.ranges;
   ranges.push_back(std::move(range));
   SetRanges(object, std::move(ranges));

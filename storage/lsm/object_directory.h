@@ -20,7 +20,7 @@ using RangeDeletes = std::vector<RangeDelete>;  // oldest first
 // For one object. If it has more, the engine rewrites tables to remove them.
 inline constexpr size_t kRangesKept = 16;
 
-struct ObjectState {
+struct DirectoryEntry {
   ObjectMeta meta;
   // The object was dropped. It stays here until that is durable, so that its records do not count
   // as garbage before.
@@ -33,14 +33,14 @@ struct ObjectState {
 
 class ObjectDirectory {
  public:
-  using Map = absl::btree_map<std::string, ObjectState, std::less<>>;
+  using Map = absl::btree_map<std::string, DirectoryEntry, std::less<>>;
 
   // Null if the object does not exist or was dropped.
-  const ObjectState* Find(std::string_view object) const;
+  const DirectoryEntry* Find(std::string_view object) const;
   // Returns dropped objects too.
-  const ObjectState* FindEvenDropped(std::string_view object) const;
+  const DirectoryEntry* FindEvenDropped(std::string_view object) const;
   // The state, to be changed. If there is none, adds one that is marked as dropped.
-  ObjectState& Change(std::string_view object);
+  DirectoryEntry& Change(std::string_view object);
   void Erase(std::string_view object);
 
   void AddRange(std::string_view object, RangeDelete range);

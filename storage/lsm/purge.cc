@@ -29,7 +29,7 @@ bool Purge::Keeps(Family family, std::string_view key, const RecordView& record)
 bool Purge::KeepsMeta(std::string_view key, const RecordView& record, size_t prefix) const {
   if (record.deleted) return !Lowest(Family::kMeta, key);
   const bool is_range = key.size() > prefix && key[prefix] == '\x01';
-  const ObjectState* state = core_->objects.FindEvenDropped(object_);
+  const DirectoryEntry* state = core_->objects.FindEvenDropped(object_);
   // An object whose meta record was unreadable when the engine was opened has been dropped, so that
   // record is deleted too.
   if (!is_range) return state != nullptr || core_->unread.empty();
@@ -40,7 +40,7 @@ bool Purge::KeepsMeta(std::string_view key, const RecordView& record, size_t pre
 }
 
 bool Purge::KeepsElement(std::string_view key, const RecordView& record, size_t prefix) const {
-  const ObjectState* state = core_->objects.FindEvenDropped(object_);
+  const DirectoryEntry* state = core_->objects.FindEvenDropped(object_);
   if (state == nullptr) return false;
   const BatchSeq durable_upto = MUTATE(kLsmUndurableClearPurges, durable(), core_->last);
   if (record.seq < state->meta.cleared && state->meta.cleared <= durable_upto) return false;

@@ -115,7 +115,7 @@ absl::StatusOr<bool> Snapshot::GetFromTables(std::string_view key, std::string* 
   return false;
 }
 
-absl::StatusOr<bool> Snapshot::GetFromTable(const Table& table, std::string_view key, bool* found,
+absl::StatusOr<bool> Snapshot::GetFromTable(const SSTable& table, std::string_view key, bool* found,
                                             std::string* value) const {
   ASSIGN_OR_RETURN(const std::shared_ptr<TableReader> reader, state_.cache->Open(table));
   if (!reader->MayContain(key)) return false;

@@ -12,7 +12,7 @@
 #include "core/elements/element_view.h"
 #include "storage/lsm/memtable.h"
 #include "storage/lsm/object_directory.h"
-#include "storage/lsm/table.h"
+#include "storage/lsm/sstable.h"
 #include "storage/lsm/version.h"
 
 namespace paxosstore::storage::lsm {
@@ -30,7 +30,7 @@ struct SnapshotState {
   bool Counts(std::string_view name, const RecordView& record) const;
   // False if no record of the table counts. Do not read such a table. If it is damaged, an object
   // that was given up and copied again would be given up again, without end.
-  bool MayCount(const Table& table) const { return table.info().last >= cleared; }
+  bool MayCount(const SSTable& table) const { return table.info().last >= cleared; }
 };
 
 class Snapshot : public ElementView {
@@ -49,7 +49,7 @@ class Snapshot : public ElementView {
  private:
   absl::StatusOr<bool> GetFromTables(std::string_view key, std::string* value) const;
   // True if this table decides the result. Then `*found` and `*value` are set.
-  absl::StatusOr<bool> GetFromTable(const Table& table, std::string_view key, bool* found,
+  absl::StatusOr<bool> GetFromTable(const SSTable& table, std::string_view key, bool* found,
                                     std::string* value) const;
   bool Take(std::string_view key, const RecordView& record, std::string* value) const;
 

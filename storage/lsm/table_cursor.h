@@ -9,7 +9,7 @@
 
 #include "absl/functional/any_invocable.h"
 #include "storage/lsm/record.h"
-#include "storage/lsm/table.h"
+#include "storage/lsm/sstable.h"
 
 namespace paxosstore::storage::lsm {
 

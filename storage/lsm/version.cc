@@ -80,7 +80,7 @@ std::shared_ptr<const Version> Version::Make(const TableSet& tables, const Versi
   auto version = std::make_shared<Version>();
   for (const auto& [number, placed] : tables.tables) {
     TablePtr& table = kept[number];
-    if (table == nullptr) table = std::make_shared<Table>(placed.info, released);
+    if (table == nullptr) table = std::make_shared<SSTable>(placed.info, released);
     version->levels_[static_cast<size_t>(placed.info.family)][placed.level].push_back(table);
   }
   for (auto& levels : version->levels_) {

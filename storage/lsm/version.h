@@ -16,7 +16,7 @@
 #include "absl/container/btree_map.h"
 #include "absl/functional/function_ref.h"
 #include "storage/lsm/key.h"
-#include "storage/lsm/table.h"
+#include "storage/lsm/sstable.h"
 #include "storage/lsm/table_info.h"
 
 namespace paxosstore::storage::lsm {

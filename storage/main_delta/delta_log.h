@@ -14,9 +14,9 @@
 #include "core/runtime/disk.h"
 #include "core/runtime/executor.h"
 #include "storage/engine_log/group_writer.h"
+#include "storage/main_delta/delta_recovery.h"
 #include "storage/main_delta/log_record.h"
 #include "storage/main_delta/options.h"
-#include "storage/main_delta/recovery.h"
 
 namespace paxosstore::storage::main_delta {
 

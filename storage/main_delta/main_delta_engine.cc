@@ -15,15 +15,15 @@ MainDeltaEngine::~MainDeltaEngine() = default;
 
 // --- Changing ---
 
-const Table& MainDeltaEngine::Existing(std::string_view object) const {
-  const Table* table = tables_.Find(object);
+const ObjectTable& MainDeltaEngine::Existing(std::string_view object) const {
+  const ObjectTable* table = tables_.Find(object);
   CHECK(table != nullptr);
   CHECK_GT(table->applied, EntryId());
   return *table;
 }
 
 EntryId MainDeltaEngine::Applied(std::string_view object) const {
-  const Table* table = tables_.Find(object);
+  const ObjectTable* table = tables_.Find(object);
   return table == nullptr ? EntryId() : table->applied;
 }
 
@@ -31,7 +31,7 @@ absl::Status MainDeltaEngine::Apply(std::string_view object, EntryId entry,
                                     const ElementBatch& batch) {
   RETURN_IF_ERROR(log_.error());
   CHECK_GT(entry, Applied(object));
-  Table& table = tables_.FindOrAdd(object);
+  ObjectTable& table = tables_.FindOrAdd(object);
   if (HidesChanges(table.applied, entry, batch)) {
     table.known_since = entry;
     table.history.Reset(entry);
@@ -57,14 +57,14 @@ absl::Status MainDeltaEngine::Import(std::string_view object, const ElementBatch
 
 // Takes the batch into the log and into the delta. `table` may be gone afterwards: the merging that
 // is done on this occasion may find it damaged.
-void MainDeltaEngine::Change(Table& table, LogRecord record, const ElementBatch& batch) {
+void MainDeltaEngine::Change(ObjectTable& table, LogRecord record, const ElementBatch& batch) {
   record.object = table.name;
   record.before = table.head;
   record.batch = Encode(batch);
   table.applied = record.entry;
   table.progress = record.progress;
   table.head = log_.Append(record);
-  Table::Layer& layer = table.Writable();
+  ObjectTable::Layer& layer = table.Writable();
   CHECK_EQ(layer.delta.use_count(), 1);  // a snapshot does not change
   layer.delta->Apply(record.entry, batch);
   if (layer.log_file == 0) layer.log_file = table.head.file;
@@ -81,7 +81,7 @@ void MainDeltaEngine::Change(Table& table, LogRecord record, const ElementBatch&
 
 absl::Status MainDeltaEngine::Drop(std::string_view object) {
   RETURN_IF_ERROR(log_.error());
-  Table* table = tables_.Find(object);
+  ObjectTable* table = tables_.Find(object);
   if (table == nullptr) return absl::OkStatus();
   LogRecord record;
   record.kind = LogRecord::Kind::kDrop;
@@ -95,7 +95,7 @@ absl::Status MainDeltaEngine::Drop(std::string_view object) {
 
 // A damaged object is of no use to anybody: the host fetches it again.
 void MainDeltaEngine::DropDamaged(uint64_t number) {
-  const Table* table = tables_.FindNumber(number);
+  const ObjectTable* table = tables_.FindNumber(number);
   if (table == nullptr) return;
   ++counted_.damaged_objects;
   Drop(table->name).IgnoreError();  // that of a latched log, which everybody hears of
@@ -138,12 +138,12 @@ void MainDeltaEngine::Work() {
 
 absl::StatusOr<bool> MainDeltaEngine::Get(std::string_view object, std::string_view name,
                                           std::string* value) const {
-  const Table& table = Existing(object);
+  const ObjectTable& table = Existing(object);
   return TableView(table.main, table.Layers()).Get(name, value);
 }
 
 std::unique_ptr<ElementView> MainDeltaEngine::Snapshot(std::string_view object) const {
-  const Table& table = Existing(object);
+  const ObjectTable& table = Existing(object);
   return std::make_unique<TableView>(table.main, table.Layers());
 }
 
@@ -153,7 +153,7 @@ absl::StatusOr<StorageEngine::Changes> MainDeltaEngine::ReadChanges(std::string_
                                                                     EntryId since,
                                                                     std::string_view after,
                                                                     size_t bytes_max) const {
-  const Table& table = Existing(object);
+  const ObjectTable& table = Existing(object);
   const TableView view(table.main, table.Layers());
   if (since != EntryId() && since < table.history.since()) {
     return absl::FailedPreconditionError(absl::StrCat("deletions are known since entry ",
@@ -168,12 +168,12 @@ absl::StatusOr<StorageEngine::Changes> MainDeltaEngine::ReadChanges(std::string_
 }
 
 EntryId MainDeltaEngine::ChangesKnownSince(std::string_view object) const {
-  const Table* table = tables_.Find(object);
+  const ObjectTable* table = tables_.Find(object);
   return table == nullptr ? EntryId() : table->history.since();
 }
 
 std::string MainDeltaEngine::ImportProgress(std::string_view object) const {
-  const Table* table = tables_.Find(object);
+  const ObjectTable* table = tables_.Find(object);
   return table == nullptr ? std::string() : table->progress;
 }
 
@@ -193,7 +193,8 @@ EngineStats MainDeltaEngine::stats() const {
   stats.objects = tables_.all().size();
   stats.elements = tables_.main_elements();
   for (const auto& [name, table] : tables_.all()) {
-    for (const Table::Layer& layer : table->layers) stats.elements += layer.delta->points().size();
+    for (const ObjectTable::Layer& layer : table->layers)
+      stats.elements += layer.delta->points().size();
   }
   stats.file_bytes = log_.file_bytes() + mains_.file_bytes();
   stats.live_bytes = mains_.live_bytes() + tables_.delta_bytes();
@@ -205,12 +206,12 @@ EngineStats MainDeltaEngine::stats() const {
 }
 
 uint64_t MainDeltaEngine::DeltaBytes(std::string_view object) const {
-  const Table* table = tables_.Find(object);
+  const ObjectTable* table = tables_.Find(object);
   return table == nullptr ? 0 : table->delta_bytes();
 }
 
 uint64_t MainDeltaEngine::MainBytes(std::string_view object) const {
-  const Table* table = tables_.Find(object);
+  const ObjectTable* table = tables_.Find(object);
   return table == nullptr ? 0 : table->main_bytes();
 }
 

@@ -22,11 +22,11 @@
 #include "core/runtime/executor.h"
 #include "storage/log/alive.h"
 #include "storage/main_delta/delta_log.h"
+#include "storage/main_delta/delta_recovery.h"
 #include "storage/main_delta/main_store.h"
 #include "storage/main_delta/merger.h"
 #include "storage/main_delta/options.h"
 #include "storage/main_delta/reclaimer.h"
-#include "storage/main_delta/recovery.h"
 #include "storage/main_delta/tables.h"
 
 namespace paxosstore::storage::main_delta {
@@ -84,12 +84,12 @@ class MainDeltaEngine : public StorageEngine {
 
   // Opening: main_delta_opening.cc.
   void Adopt(const std::string& name, RecoveredTable& recovered);
-  bool Build(RecoveredTable& recovered, Table& table);
+  bool Build(RecoveredTable& recovered, ObjectTable& table);
   void OnStarted();
   void ReportRecovered(const std::string& from);
 
-  const Table& Existing(std::string_view object) const;
-  void Change(Table& table, LogRecord record, const ElementBatch& batch);
+  const ObjectTable& Existing(std::string_view object) const;
+  void Change(ObjectTable& table, LogRecord record, const ElementBatch& batch);
   void DropDamaged(uint64_t number);
   void WorkSoon();
   void Work();

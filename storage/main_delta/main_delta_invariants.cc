@@ -4,7 +4,7 @@
 
 namespace paxosstore::storage::main_delta {
 
-void Table::CheckInvariants() const {
+void ObjectTable::CheckInvariants() const {
   CHECK_EQ(applied == EntryId(), !progress.empty());
   CHECK_LE(known_since, applied);
   CHECK_LE(history.since(), known_since);

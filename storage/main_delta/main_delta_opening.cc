@@ -45,7 +45,7 @@ MainDeltaEngine::MainDeltaEngine(Disk* disk, Executor* executor, const MainDelta
 Merger::Events MainDeltaEngine::MergerEvents() {
   Merger::Events events;
   events.work = [this] { WorkSoon(); };
-  events.damaged = [this](Table& table) {
+  events.damaged = [this](ObjectTable& table) {
     table.damaged = true;
     executor_->Post(alive_.Guard([this, number = table.number] { DropDamaged(number); }));
   };
@@ -53,13 +53,13 @@ Merger::Events MainDeltaEngine::MergerEvents() {
 }
 
 void MainDeltaEngine::Adopt(const std::string& name, RecoveredTable& recovered) {
-  Table built;
+  ObjectTable built;
   if (recovered.rootless || !Build(recovered, built)) {
     ++counted_.damaged_objects;
     damaged_.push_back(name);
     return;
   }
-  Table& table = tables_.FindOrAdd(name);
+  ObjectTable& table = tables_.FindOrAdd(name);
   built.name = table.name;
   built.number = table.number;
   MainPartPtr main = std::exchange(built.main, nullptr);
@@ -71,7 +71,7 @@ void MainDeltaEngine::Adopt(const std::string& name, RecoveredTable& recovered) 
 }
 
 // False if something that it rests on is missing.
-bool MainDeltaEngine::Build(RecoveredTable& recovered, Table& table) {
+bool MainDeltaEngine::Build(RecoveredTable& recovered, ObjectTable& table) {
   table.applied = recovered.applied;
   table.progress = recovered.progress;
   if (table.applied == EntryId() && table.progress.empty()) return false;
@@ -88,7 +88,7 @@ bool MainDeltaEngine::Build(RecoveredTable& recovered, Table& table) {
   for (const RecoveredTable::Unmerged& change : recovered.unmerged) {
     const absl::StatusOr<ElementBatch> batch = DecodeElementBatch(change.batch);
     if (!batch.ok()) return false;
-    Table::Layer& layer = table.Writable();
+    ObjectTable::Layer& layer = table.Writable();
     layer.delta->Apply(change.entry, *batch);
     if (layer.log_file == 0) layer.log_file = change.lsn.file;
   }

@@ -21,7 +21,7 @@ constexpr uint64_t kHistoryPart = 16;
 
 // --- Which ---
 
-bool Merger::Due(const Table& table) const {
+bool Merger::Due(const ObjectTable& table) const {
   const uint64_t bytes = table.unmerged_bytes();
   if (bytes == 0) return false;
   if (BUGGIFY(kMergeAtOnce) || (table.main != nullptr && table.Cleared())) return true;
@@ -33,13 +33,13 @@ bool Merger::Due(const Table& table) const {
 
 // What a delta deletes or replaces goes on taking room in the main part. How much is not known
 // without reading; how many elements, is.
-bool Merger::DueForRoom(const Table& table) const {
+bool Merger::DueForRoom(const ObjectTable& table) const {
   if (!short_of_room_ || table.main == nullptr) return false;
   return table.unmerged_elements() * 100 > table.main->elements * mains_->GarbageMax();
 }
 
 // A deleted range takes a few bytes in the delta, however much it hides.
-bool Merger::DueByRanges(const Table& table) const {
+bool Merger::DueByRanges(const ObjectTable& table) const {
   if (table.main == nullptr || table.layers.empty()) return false;
   const DeltaLayers layers = table.Layers();
   uint64_t hidden = 0;
@@ -50,12 +50,12 @@ bool Merger::DueByRanges(const Table& table) const {
          table.main_bytes() * std::min(options_.delta_percent_max, mains_->GarbageMax());
 }
 
-void Merger::QueueIfDue(Table& table, bool new_ranges) {
+void Merger::QueueIfDue(ObjectTable& table, bool new_ranges) {
   if (table.Busy()) return;
   if (Due(table) || DueForRoom(table) || (new_ranges && DueByRanges(table))) Queue(table);
 }
 
-void Merger::Queue(Table& table) {
+void Merger::Queue(ObjectTable& table) {
   table.queued = true;
   queue_.push_back(table.number);
   events_.work();
@@ -76,7 +76,7 @@ void Merger::Assist(uint64_t bytes) {
 
 bool Merger::Step(uint64_t bytes) {
   if (!log_->error().ok() || awaiting_room_ || (active_ == 0 && !BeginNext())) return false;
-  Table& table = *tables_->FindNumber(active_);
+  ObjectTable& table = *tables_->FindNumber(active_);
   const absl::Status stepped = table.job->Step(bytes);
   if (!stepped.ok()) {
     OnError(table, stepped);
@@ -94,7 +94,7 @@ bool Merger::Step(uint64_t bytes) {
 
 // On a nearly full disk a merge that frees a file goes before all others: until it is done, each
 // makes the disk fuller.
-Table* Merger::NextForRoom() {
+ObjectTable* Merger::NextForRoom() {
   const MainFile* victim = short_of_room_ ? mains_->ChooseVictim() : nullptr;
   if (victim == nullptr) return nullptr;
   const Tables::ByFile& runs = tables_->by_run();
@@ -107,10 +107,10 @@ Table* Merger::NextForRoom() {
 
 // One that has no room goes to the end of the queue: the others may make some.
 bool Merger::BeginNext() {
-  Table* const for_room = NextForRoom();
+  ObjectTable* const for_room = NextForRoom();
   if (for_room != nullptr && Begin(*for_room)) return true;
   for (size_t left = queue_.size(); left > 0; --left) {
-    Table* const table = tables_->FindNumber(queue_.front());
+    ObjectTable* const table = tables_->FindNumber(queue_.front());
     queue_.pop_front();
     if (table == nullptr || !table->queued) continue;
     if (Begin(*table)) return true;
@@ -121,7 +121,7 @@ bool Merger::BeginNext() {
 }
 
 // False if the disk has no room for it.
-bool Merger::Begin(Table& table) {
+bool Merger::Begin(ObjectTable& table) {
   LogRecord record;
   record.kind = LogRecord::Kind::kSwitch;
   record.object = table.name;
@@ -141,7 +141,7 @@ bool Merger::Begin(Table& table) {
   return true;
 }
 
-void Merger::OnError(Table& table, const absl::Status& error) {
+void Merger::OnError(ObjectTable& table, const absl::Status& error) {
   if (absl::IsResourceExhausted(error) && !PLANTED_BUG(kFullDiskEndsEngine)) {
     Abandon(table);
     Queue(table);
@@ -160,7 +160,7 @@ void Merger::AwaitRoom() {
   }));
 }
 
-void Merger::Abandon(Table& table) {
+void Merger::Abandon(ObjectTable& table) {
   if (active_ == table.number) active_ = 0;
   if (table.job != nullptr) {
     for (const RunPlace& place : table.job->written()) mains_->Release(place, Lsn());
@@ -183,7 +183,7 @@ void Merger::Sync() {
     if (!log_->error().ok()) return;
     syncing_ = false;
     for (const uint64_t number : synced) {
-      Table* table = tables_->FindNumber(number);
+      ObjectTable* table = tables_->FindNumber(number);
       if (table != nullptr) Switch(*table);
     }
     events_.work();
@@ -193,7 +193,7 @@ void Merger::Sync() {
 }
 
 // The new runs are held already, by the job that wrote them.
-void Merger::Switch(Table& table) {
+void Merger::Switch(ObjectTable& table) {
   for (const RunPlace& written : table.job->written()) CHECK(mains_->Synced(written));
   LogRecord record = table.job->switch_record();
   if (PLANTED_BUG(kSwitchNamesHead)) record.before = table.head;

@@ -26,8 +26,8 @@ namespace paxosstore::storage::main_delta {
 class Merger {
  public:
   struct Events {
-    absl::AnyInvocable<void()> work;           // there is work: call Step and Sync soon
-    absl::AnyInvocable<void(Table&)> damaged;  // a merge cannot read the object
+    absl::AnyInvocable<void()> work;                 // there is work: call Step and Sync soon
+    absl::AnyInvocable<void(ObjectTable&)> damaged;  // a merge cannot read the object
   };
   Merger(Executor* executor, const MainDeltaOptions& options, Tables* tables, MainStore* mains,
          DeltaLog* log, Events events)
@@ -38,9 +38,9 @@ class Merger {
         log_(log),
         events_(std::move(events)) {}
 
-  void Queue(Table& table);
+  void Queue(ObjectTable& table);
   // Without `new_ranges` it saves looking at each run.
-  void QueueIfDue(Table& table, bool new_ranges = true);
+  void QueueIfDue(ObjectTable& table, bool new_ranges = true);
   // Merges about this many bytes. True if there is more to do now.
   bool Step(uint64_t bytes);
   // Lets a writer merge in proportion to what it writes. So the deltas stay limited, however fast
@@ -49,7 +49,7 @@ class Merger {
   // Syncs finished merges if it is time.
   void Sync();
   // Call it when the object is removed or damaged.
-  void Abandon(Table& table);
+  void Abandon(ObjectTable& table);
 
   // The disk was full a moment ago, so no merge begins.
   bool awaiting_room() const { return awaiting_room_; }
@@ -57,15 +57,15 @@ class Merger {
   uint64_t merges() const { return merges_; }
 
  private:
-  bool Due(const Table& table) const;
-  bool DueForRoom(const Table& table) const;
-  bool DueByRanges(const Table& table) const;
-  Table* NextForRoom();
+  bool Due(const ObjectTable& table) const;
+  bool DueForRoom(const ObjectTable& table) const;
+  bool DueByRanges(const ObjectTable& table) const;
+  ObjectTable* NextForRoom();
   bool BeginNext();
-  bool Begin(Table& table);
+  bool Begin(ObjectTable& table);
   void AwaitRoom();
-  void OnError(Table& table, const absl::Status& error);
-  void Switch(Table& table);
+  void OnError(ObjectTable& table, const absl::Status& error);
+  void Switch(ObjectTable& table);
 
   Executor* const executor_;
   const MainDeltaOptions options_;

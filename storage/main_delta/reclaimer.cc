@@ -49,7 +49,7 @@ bool Reclaimer::ReclaimLog() {
 }
 
 // A delta that is small beside its object is carried on; any other is better merged.
-void Reclaimer::MergeOrCarry(Table& table, uint64_t& bytes) {
+void Reclaimer::MergeOrCarry(ObjectTable& table, uint64_t& bytes) {
   const uint64_t delta = table.delta_bytes();
   const bool small = delta <= options_.carry_bytes_max && delta * 4 <= table.main_bytes();
   if (delta > 0 && !small) return merger_->Queue(table);
@@ -57,7 +57,7 @@ void Reclaimer::MergeOrCarry(Table& table, uint64_t& bytes) {
   Carry(table);
 }
 
-void Reclaimer::Carry(Table& table) {
+void Reclaimer::Carry(ObjectTable& table) {
   LogRecord record;
   record.kind = LogRecord::Kind::kState;
   record.object = table.name;
@@ -68,11 +68,11 @@ void Reclaimer::Carry(Table& table) {
     for (const auto& run : table.main->runs) record.runs.push_back(run->place());
   }
   DeltaLayer all;
-  for (const Table::Layer& layer : table.layers) all.Absorb(*layer.delta);
+  for (const ObjectTable::Layer& layer : table.layers) all.Absorb(*layer.delta);
   record.batch = Encode(all.AsBatch());
   table.head = log_->Append(record);
   table.base_file = table.head.file;
-  for (Table::Layer& layer : table.layers) layer.log_file = table.head.file;
+  for (ObjectTable::Layer& layer : table.layers) layer.log_file = table.head.file;
   tables_->Reweigh(table);
 }
 
@@ -87,7 +87,7 @@ bool Reclaimer::ReclaimMemory() {
        at != tables_->by_delta_file().end() && rest > options_.all_deltas_bytes_max &&
        looked_at < kObjectsAStep;
        ++at, ++looked_at) {
-    Table& table = *at->second;
+    ObjectTable& table = *at->second;
     rest -= table.weighed.delta_bytes;
     if (table.Busy()) continue;
     merger_->Queue(table);
@@ -107,7 +107,7 @@ bool Reclaimer::ReclaimMainFile() {
        at != tables_->by_run().end() && at->first.first == victim->number &&
        looked_at < kObjectsAStep;
        ++at, ++looked_at) {
-    Table& table = *at->second;
+    ObjectTable& table = *at->second;
     if (table.Busy()) continue;
     merger_->Queue(table);
     queued = true;

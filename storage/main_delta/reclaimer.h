@@ -27,8 +27,8 @@ class Reclaimer {
 
  private:
   bool LogTooLong() const;
-  void MergeOrCarry(Table& table, uint64_t& bytes);
-  void Carry(Table& table);
+  void MergeOrCarry(ObjectTable& table, uint64_t& bytes);
+  void Carry(ObjectTable& table);
 
   const MainDeltaOptions options_;
   Tables* const tables_;

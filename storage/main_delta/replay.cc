@@ -3,7 +3,7 @@
 
 #include "core/elements/element_batch.h"
 #include "storage/main_delta/changes.h"
-#include "storage/main_delta/recovery.h"
+#include "storage/main_delta/delta_recovery.h"
 
 namespace paxosstore::storage::main_delta {
 namespace {

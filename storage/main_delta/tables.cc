@@ -11,20 +11,20 @@ std::pair<uint64_t, uint64_t> PlaceOf(const Run& run) {
 
 }  // namespace
 
-Table* Tables::Find(std::string_view object) const {
+ObjectTable* Tables::Find(std::string_view object) const {
   const auto at = tables_.find(object);
   return at == tables_.end() ? nullptr : at->second.get();
 }
 
-Table* Tables::FindNumber(uint64_t number) const {
+ObjectTable* Tables::FindNumber(uint64_t number) const {
   const auto at = by_number_.find(number);
   return at == by_number_.end() ? nullptr : at->second;
 }
 
-Table& Tables::FindOrAdd(std::string_view object) {
-  std::unique_ptr<Table>& table = tables_[std::string(object)];
+ObjectTable& Tables::FindOrAdd(std::string_view object) {
+  std::unique_ptr<ObjectTable>& table = tables_[std::string(object)];
   if (table == nullptr) {
-    table = std::make_unique<Table>();
+    table = std::make_unique<ObjectTable>();
     table->name = object;
     table->number = next_number_++;
     by_number_[table->number] = table.get();
@@ -32,15 +32,15 @@ Table& Tables::FindOrAdd(std::string_view object) {
   return *table;
 }
 
-void Tables::Remove(Table& table) {
+void Tables::Remove(ObjectTable& table) {
   CHECK(table.main == nullptr);
   Reweigh(table, {});
   by_number_.erase(table.number);
   tables_.erase(tables_.find(table.name));
 }
 
-void Tables::Reweigh(Table& table, const Table::Weight& now) {
-  const Table::Weight was = std::exchange(table.weighed, now);
+void Tables::Reweigh(ObjectTable& table, const ObjectTable::Weight& now) {
+  const ObjectTable::Weight was = std::exchange(table.weighed, now);
   const auto move = [&table](ByFile& places, uint64_t from, uint64_t to) {
     if (from == to) return;
     if (from != 0) places.erase({from, table.number});
@@ -52,7 +52,7 @@ void Tables::Reweigh(Table& table, const Table::Weight& now) {
   log_bytes_needed_ += now.log_bytes - was.log_bytes;
 }
 
-void Tables::SetMain(Table& table, MainPartPtr main,
+void Tables::SetMain(ObjectTable& table, MainPartPtr main,
                      absl::FunctionRef<void(const RunPlace&)> unneeded) {
   const MainPartPtr old = std::exchange(table.main, std::move(main));
   if (old != nullptr) {

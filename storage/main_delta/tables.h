@@ -12,29 +12,30 @@
 
 #include "absl/container/btree_map.h"
 #include "absl/functional/function_ref.h"
-#include "storage/main_delta/table.h"
+#include "storage/main_delta/object_table.h"
 
 namespace paxosstore::storage::main_delta {
 
 class Tables {
  public:
-  using ByName = absl::btree_map<std::string, std::unique_ptr<Table>, std::less<>>;
+  using ByName = absl::btree_map<std::string, std::unique_ptr<ObjectTable>, std::less<>>;
   // Objects by a file that they need, and by a second number that makes the key unique.
-  using ByFile = absl::btree_map<std::pair<uint64_t, uint64_t>, Table*>;
+  using ByFile = absl::btree_map<std::pair<uint64_t, uint64_t>, ObjectTable*>;
 
   const ByName& all() const { return tables_; }
   // Null if there is none.
-  Table* Find(std::string_view object) const;
-  Table* FindNumber(uint64_t number) const;
-  Table& FindOrAdd(std::string_view object);
+  ObjectTable* Find(std::string_view object) const;
+  ObjectTable* FindNumber(uint64_t number) const;
+  ObjectTable& FindOrAdd(std::string_view object);
   // REQUIRES: the object has no main part.
-  void Remove(Table& table);
+  void Remove(ObjectTable& table);
 
   // Call this after each change of the object's delta or main part.
-  void Reweigh(Table& table) { Reweigh(table, table.Weigh()); }
+  void Reweigh(ObjectTable& table) { Reweigh(table, table.Weigh()); }
   // Calls `unneeded` for each run that is in the old main part but not in `main`. `main` may be
   // null.
-  void SetMain(Table& table, MainPartPtr main, absl::FunctionRef<void(const RunPlace&)> unneeded);
+  void SetMain(ObjectTable& table, MainPartPtr main,
+               absl::FunctionRef<void(const RunPlace&)> unneeded);
 
   // By the first log file that the object needs, and the object's number.
   const ByFile& by_log_file() const { return by_log_file_; }
@@ -48,11 +49,11 @@ class Tables {
   uint64_t main_elements() const { return main_elements_; }
 
  private:
-  void Reweigh(Table& table, const Table::Weight& now);
+  void Reweigh(ObjectTable& table, const ObjectTable::Weight& now);
 
   ByName tables_;
   uint64_t next_number_ = 1;
-  absl::btree_map<uint64_t, Table*> by_number_;
+  absl::btree_map<uint64_t, ObjectTable*> by_number_;
   ByFile by_log_file_;
   ByFile by_delta_file_;
   ByFile by_run_;

@@ -219,7 +219,7 @@ TEST_F(DamagedHint, NonsenseBehindSoundChecksumsLeavesNoTrace) {
   header.objects = 2;
   const auto promise = [&header](uint64_t round) {
     Directory directory;
-    ObjectState state;
+    ObjectLogState state;
     state.promised = {round, NodeId(1)};
     state.newest = {header.segment, header.last_group, 1};
     directory.Update(directory.FindOrAdd("stranger"), state);

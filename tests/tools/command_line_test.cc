@@ -62,7 +62,7 @@ TEST(CommandLine, WhatIsNoNumberOrOutOfBoundsIsRefused) {
 
 TEST(CommandLine, DoesWhatTheCommandThatWasGivenDoes) {
   CommandLine line("about", "program");
-  const Command log = line.Add("log", "about");
+  const CliCommand log = line.Add("log", "about");
   log.Add("dump", "about").Runs([] { return 3; });
   log.Add("verify", "about").Runs([] { return 4; });
   const char* verify[] = {"program", "log", "verify"};

@@ -64,33 +64,35 @@ Argument Argument::Or(const std::string& variable) const {
   return *this;
 }
 
-Argument Command::Flag(const std::string& name, bool* out, const std::string& help) const {
+Argument CliCommand::Flag(const std::string& name, bool* out, const std::string& help) const {
   return Argument(app_->add_flag(name, *out, help));
 }
 
-Argument Command::FlagOff(const std::string& name, bool* out, const std::string& help) const {
+Argument CliCommand::FlagOff(const std::string& name, bool* out, const std::string& help) const {
   return Argument(app_->add_flag_callback(
       name, [out] { *out = false; }, help));
 }
 
-Argument Command::Text(const std::string& name, std::string* out, const std::string& help) const {
+Argument CliCommand::Text(const std::string& name, std::string* out,
+                          const std::string& help) const {
   return Argument(app_->add_option(name, *out, help)->capture_default_str());
 }
 
-Argument Command::Text(const std::string& name, std::optional<std::string>* out,
-                       const std::string& help) const {
+Argument CliCommand::Text(const std::string& name, std::optional<std::string>* out,
+                          const std::string& help) const {
   return Argument(app_->add_option(name, *out, help));
 }
 
-Argument Command::Texts(const std::string& name, std::vector<std::string>* out,
-                        const std::string& help) const {
+Argument CliCommand::Texts(const std::string& name, std::vector<std::string>* out,
+                           const std::string& help) const {
   CLI::Option* option = app_->add_option(name, *out, help);
   if (name.starts_with("-")) option->delimiter(',');
   return Argument(option);
 }
 
-Argument Command::Whole(const std::string& name, const std::string& shown, const std::string& help,
-                        uint64_t least, uint64_t most, Take take) const {
+Argument CliCommand::Whole(const std::string& name, const std::string& shown,
+                           const std::string& help, uint64_t least, uint64_t most,
+                           Take take) const {
   const auto parse = [name, least, most, take = std::move(take)](const CLI::results_t& given) {
     take(Parse(name, given.at(0), least, most));
     return true;
@@ -98,8 +100,8 @@ Argument Command::Whole(const std::string& name, const std::string& shown, const
   return Argument(app_->add_option(name, parse, help)->type_name("N")->default_str(shown));
 }
 
-Argument Command::Wholes(const std::string& name, const std::string& shown, const std::string& help,
-                         uint64_t most, Take take) const {
+Argument CliCommand::Wholes(const std::string& name, const std::string& shown,
+                            const std::string& help, uint64_t most, Take take) const {
   const auto parse = [name, most, take = std::move(take)](const CLI::results_t& given) {
     for (const std::string& text : given) take(Parse(name, text, uint64_t{0}, most));
     return true;
@@ -111,8 +113,8 @@ Argument Command::Wholes(const std::string& name, const std::string& shown, cons
                       ->delimiter(','));
 }
 
-Argument Command::Real(const std::string& name, double* out, const std::string& help, double least,
-                       double most) const {
+Argument CliCommand::Real(const std::string& name, double* out, const std::string& help,
+                          double least, double most) const {
   const auto parse = [name, out, least, most](const CLI::results_t& given) {
     *out = Parse(name, given.at(0), least, most);
     return true;
@@ -123,20 +125,20 @@ Argument Command::Real(const std::string& name, double* out, const std::string& 
 }
 
 // The state that all commands of one command line share.
-struct Command::Parsed {
+struct CliCommand::Parsed {
   Parsed(const std::string& about, const std::string& program) : app(about, program) {}
   CLI::App app;
   std::vector<std::pair<const CLI::App*, std::function<int()>>> work;
 };
 
-Command Command::Add(const std::string& name, const std::string& about) const {
+CliCommand CliCommand::Add(const std::string& name, const std::string& about) const {
   app_->require_subcommand(1);
-  return Command(app_->add_subcommand(name, about), parsed_);
+  return CliCommand(app_->add_subcommand(name, about), parsed_);
 }
 
-void Command::Footer(const std::string& text) const { app_->footer(text); }
+void CliCommand::Footer(const std::string& text) const { app_->footer(text); }
 
-void Command::Runs(std::function<int()> work) const {
+void CliCommand::Runs(std::function<int()> work) const {
   parsed_->work.emplace_back(app_, std::move(work));
 }
 
@@ -144,7 +146,7 @@ CommandLine::CommandLine(const std::string& about, const std::string& program)
     : CommandLine(std::make_unique<Parsed>(about, program)) {}
 
 CommandLine::CommandLine(std::unique_ptr<Parsed> parsed)
-    : Command(&parsed->app, parsed.get()), parsed_(std::move(parsed)) {}
+    : CliCommand(&parsed->app, parsed.get()), parsed_(std::move(parsed)) {}
 
 CommandLine::~CommandLine() = default;
 

@@ -45,7 +45,7 @@ class Argument {
 // A program or one of its commands. All pointers must outlive the parsing. If an argument is not
 // given, its variable keeps its value, which --help shows as the default. A name that begins with
 // dashes is an option; other names are positional.
-class Command {
+class CliCommand {
  public:
   Argument Flag(const std::string& name, bool* out, const std::string& help) const;
   // Adds a flag that sets `*out` to false.
@@ -84,7 +84,7 @@ class Command {
                 double most) const;
 
   // Adds a subcommand. One of the subcommands must then be given.
-  Command Add(const std::string& name, const std::string& about) const;
+  CliCommand Add(const std::string& name, const std::string& about) const;
   // Sets the last part of --help. Commands that are added later inherit it.
   void Footer(const std::string& text) const;
   // Sets the function that executes this command. `work` returns the exit code.
@@ -92,7 +92,7 @@ class Command {
 
  protected:
   struct Parsed;
-  Command(CLI::App* app, Parsed* parsed) : app_(app), parsed_(parsed) {}
+  CliCommand(CLI::App* app, Parsed* parsed) : app_(app), parsed_(parsed) {}
 
  private:
   using Take = std::function<void(uint64_t)>;
@@ -105,7 +105,7 @@ class Command {
   Parsed* parsed_;
 };
 
-class CommandLine : public Command {
+class CommandLine : public CliCommand {
  public:
   static constexpr int kBadUsage = 2;
 

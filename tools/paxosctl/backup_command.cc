@@ -100,9 +100,10 @@ absl::StatusOr<int> Backup(const BackupFlags& flags) {
 
 }  // namespace
 
-void AddBackup(const Command& paxosctl) {
+void AddBackup(const CliCommand& paxosctl) {
   const auto flags = std::make_shared<BackupFlags>();
-  const Command command = paxosctl.Add("backup", "Writes all keys of a running cluster to a file");
+  const CliCommand command =
+      paxosctl.Add("backup", "Writes all keys of a running cluster to a file");
   AddBackupFlags(command, flags.get());
   command.Footer(kBackupFooter);
   command.Runs([flags] { return ExitCode(Backup(*flags)); });

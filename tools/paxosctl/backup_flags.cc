@@ -7,7 +7,7 @@
 
 namespace paxosstore::admin {
 
-void AddBackupFlags(const Command& command, BackupFlags* flags) {
+void AddBackupFlags(const CliCommand& command, BackupFlags* flags) {
   command.Text("ADDRESS", &flags->address, "The client address of any node, as host:port")
       .Required();
   command.Text("FILE", &flags->file, "The backup").Required();

@@ -16,7 +16,7 @@ struct BackupFlags {
   std::string file;
   uint32_t timeout_s = 30;
 };
-void AddBackupFlags(const Command& command, BackupFlags* flags);
+void AddBackupFlags(const CliCommand& command, BackupFlags* flags);
 
 // Returns the options for a client that tries the node at flags.address first, and then all other
 // nodes that this node knows. Returns the same errors as ClusterView::At.

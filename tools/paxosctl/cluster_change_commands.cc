@@ -70,7 +70,7 @@ std::string ShortSlots(const SlotSet& slots) {
 int PrintStatus(const Survey& survey) {
   const Layout layout = LayoutOf(survey);
   absl::PrintF("cluster '%s'\n", survey.first().cluster());
-  Table nodes({"node", "zone", "address", "slots", "objects", "state"});
+  TextTable nodes({"node", "zone", "address", "slots", "objects", "state"});
   bool complete = true;
   for (const NodeId id : survey.Members()) {
     const auto& [node, view] = survey[id];
@@ -90,7 +90,7 @@ int PrintStatus(const Survey& survey) {
     nodes.Add({ToString(id), node.zone.empty() ? "-" : node.zone, AddressOf(node), "0", "",
                "holds no slots, and forwards requests"});
   }
-  Table groups({"group", "nodes", "slots"});
+  TextTable groups({"group", "nodes", "slots"});
   for (size_t i = 0; i < layout.parts.size(); ++i)
     groups.Add(
         {std::to_string(i), ListOf(layout.parts[i].nodes), ShortSlots(layout.parts[i].slots)});
@@ -247,11 +247,11 @@ int ExitCodeOfChange(const absl::StatusOr<int>& ended) {
 
 }  // namespace
 
-void AddClusterChanges(const Command& cluster) {
+void AddClusterChanges(const CliCommand& cluster) {
   const auto order = std::make_shared<ChangeOrder>();
   const auto add = [&](const char* name, const char* about,
                        absl::StatusOr<int> (*run)(const ChangeOrder&)) {
-    const Command command = cluster.Add(name, about);
+    const CliCommand command = cluster.Add(name, about);
     command.Text("ADDRESS", &order->address, "The client address of any member, as host:port")
         .Required();
     if (run != ShowStatus) {
@@ -272,7 +272,7 @@ void AddClusterChanges(const Command& cluster) {
       RemoveNodes)
       .Numbers("NODE", &order->ids, "The ids of the nodes")
       .Required();
-  const Command move = add("move-slots", "Moves slots to other nodes", MoveSlots);
+  const CliCommand move = add("move-slots", "Moves slots to other nodes", MoveSlots);
   move.Texts("TO", &order->nodes,
              "Ids or addresses. One or two nodes replace those of their zones; three to five "
              "replace all")

@@ -153,7 +153,7 @@ absl::StatusOr<int> WriteFiles(const NewMachine& machine) {
   return kSound;
 }
 
-void AddNewMachine(const Command& command, bool replaces) {
+void AddNewMachine(const CliCommand& command, bool replaces) {
   const auto machine = std::make_shared<NewMachine>();
   machine->replaces = replaces;
   command.Text("ADDRESS", &machine->address, "The client address of any member, as host:port")
@@ -185,10 +185,10 @@ void AddNewMachine(const Command& command, bool replaces) {
 
 }  // namespace
 
-void AddClusterJoin(const Command& cluster) {
+void AddClusterJoin(const CliCommand& cluster) {
   const auto file = std::make_shared<std::string>(), out = std::make_shared<std::string>();
   const auto node = std::make_shared<std::optional<uint32_t>>();
-  const Command token = cluster.Add(
+  const CliCommand token = cluster.Add(
       "token", "Creates a join token. It contains the cluster's secret: treat it as a password");
   token.Text("FILE", file.get(), "The configuration file of a member").Required();
   token.Number("--node", node.get(), "Its id, if the file has no `self`");

@@ -35,7 +35,7 @@ bool SomebodyAgrees() {
   return answer == "yes";
 }
 
-void AddFlags(const Command& command, Flags* flags) {
+void AddFlags(const CliCommand& command, Flags* flags) {
   command
       .Text("PATH", &flags->path,
             "The data_dir of a node, the directory of a shard in it, or a file in that directory")
@@ -43,7 +43,8 @@ void AddFlags(const Command& command, Flags* flags) {
   command.Flag("--json", &flags->json, "Print JSON, one object per line");
 }
 
-int ForEachShard(const Flags& flags, absl::FunctionRef<absl::StatusOr<int>(const Shard&)> look) {
+int ForEachShard(const Flags& flags,
+                 absl::FunctionRef<absl::StatusOr<int>(const ShardFiles&)> look) {
   const absl::StatusOr<DataPath> path = ResolveDataPath(flags.path);
   if (!path.ok()) return Refuse(path.status());
   int worst = kSound;

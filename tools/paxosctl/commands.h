@@ -18,26 +18,26 @@ inline constexpr int kSound = 0;
 inline constexpr int kDamaged = 1;
 inline constexpr int kUnreadable = 2;  // Also used for bad usage.
 
-void AddClusterJoin(const Command& cluster);
-void AddClusterChanges(const Command& cluster);
-void AddLogDump(const Command& log);
-void AddLogVerify(const Command& log);
-void AddEngineStats(const Command& engine);
-void AddBackup(const Command& paxosctl);
-void AddRestore(const Command& paxosctl);
-void AddExport(const Command& paxosctl);
-void AddHealth(const Command& paxosctl);
-void AddRecover(const Command& paxosctl);
-void AddRecoverKeys(const Command& paxosctl);
+void AddClusterJoin(const CliCommand& cluster);
+void AddClusterChanges(const CliCommand& cluster);
+void AddLogDump(const CliCommand& log);
+void AddLogVerify(const CliCommand& log);
+void AddEngineStats(const CliCommand& engine);
+void AddBackup(const CliCommand& paxosctl);
+void AddRestore(const CliCommand& paxosctl);
+void AddExport(const CliCommand& paxosctl);
+void AddHealth(const CliCommand& paxosctl);
+void AddRecover(const CliCommand& paxosctl);
+void AddRecoverKeys(const CliCommand& paxosctl);
 
 // The flags that several commands share.
 struct Flags {
   std::string path;
   bool json = false;
 };
-void AddFlags(const Command& command, Flags* flags);
+void AddFlags(const CliCommand& command, Flags* flags);
 
-struct Shard {
+struct ShardFiles {
   std::string folder;
   std::string file;  // One file of the log, or empty for the whole log.
   Disk* disk;
@@ -48,7 +48,8 @@ bool SomebodyAgrees();
 int ExitCode(const absl::StatusOr<int>& code);
 // Calls `look` for each shard of flags.path, in order, and returns the worst exit code. Prints
 // errors to standard error and continues.
-int ForEachShard(const Flags& flags, absl::FunctionRef<absl::StatusOr<int>(const Shard&)> look);
+int ForEachShard(const Flags& flags,
+                 absl::FunctionRef<absl::StatusOr<int>(const ShardFiles&)> look);
 
 }  // namespace paxosstore::admin
 

@@ -90,12 +90,12 @@ std::string JsonText(const std::string& folder, const EngineReport& report) {
                    {"damaged_objects", report.stats.damaged_objects}});
 }
 
-absl::StatusOr<int> Stats(const Flags& flags, const Shard& shard) {
+absl::StatusOr<int> Stats(const Flags& flags, const ShardFiles& shard) {
   if (!shard.file.empty()) {
     return absl::InvalidArgumentError(flags.path +
                                       ": is a file; specify the directory that contains it");
   }
-  Table table({"engine", "objects", "elements", "files", "on disk", "live", "damaged objects"});
+  TextTable table({"engine", "objects", "elements", "files", "on disk", "live", "damaged objects"});
   int code = kSound;
   for (const EngineKind kind : {EngineKind::kBitcask, EngineKind::kLsm, EngineKind::kMainDelta}) {
     ASSIGN_OR_RETURN(const EngineReport report, Look(kind, shard.disk));
@@ -114,14 +114,14 @@ absl::StatusOr<int> Stats(const Flags& flags, const Shard& shard) {
 
 }  // namespace
 
-void AddEngineStats(const Command& engine) {
+void AddEngineStats(const CliCommand& engine) {
   const auto flags = std::make_shared<Flags>();
-  const Command stats =
+  const CliCommand stats =
       engine.Add("stats", "Shows what each storage engine holds, and how much space it takes");
   AddFlags(stats, flags.get());
   stats.Footer(kStatsFooter);
   stats.Runs([flags] {
-    return ForEachShard(*flags, [&](const Shard& shard) { return Stats(*flags, shard); });
+    return ForEachShard(*flags, [&](const ShardFiles& shard) { return Stats(*flags, shard); });
   });
 }
 

@@ -130,9 +130,9 @@ absl::StatusOr<int> Export(const ExportFlags& flags) {
 
 }  // namespace
 
-void AddExport(const Command& paxosctl) {
+void AddExport(const CliCommand& paxosctl) {
   const auto flags = std::make_shared<ExportFlags>();
-  const Command command =
+  const CliCommand command =
       paxosctl.Add("export", "Writes the keys of stopped nodes as commands for any Redis client");
   command.Texts("DATA_DIR", &flags->paths, "The data_dir of one or more nodes").Required();
   command.Flag(

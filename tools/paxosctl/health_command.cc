@@ -182,7 +182,7 @@ absl::StatusOr<int> Health(const std::string& file) {
   std::optional<Survey> survey;
   ASSIGN_OR_RETURN(const NodeConfig config, LoadCurrentConfig(file, &holdings, &survey));
   const std::vector<NodeHealth> nodes = AskAll(config);
-  Table table({"node", "votes", "keys", "to restore", "in quarantine", "trouble"});
+  TextTable table({"node", "votes", "keys", "to restore", "in quarantine", "trouble"});
   const uint64_t format_in_use = NewestFormatInUse(nodes);
   size_t whole = 0;
   std::set<NodeId> reach_all;
@@ -222,9 +222,9 @@ absl::StatusOr<int> Health(const std::string& file) {
 
 }  // namespace
 
-void AddHealth(const Command& paxosctl) {
+void AddHealth(const CliCommand& paxosctl) {
   const auto file = std::make_shared<std::string>();
-  const Command command = paxosctl.Add(
+  const CliCommand command = paxosctl.Add(
       "health", "Shows the health of a running cluster, and whether it is safe to stop a node now");
   command.Text("FILE", file.get(), "The configuration file of any node of the cluster").Required();
   command.Footer(kHealthFooter);

@@ -45,7 +45,7 @@ class Dump {
  public:
   Dump(const DumpFlags& flags, uint64_t* left) : flags_(flags), left_(left) {}
 
-  absl::StatusOr<int> Run(const Shard& shard) {
+  absl::StatusOr<int> Run(const ShardFiles& shard) {
     ASSIGN_OR_RETURN(const std::vector<LogFile> files, ReadLogFiles(shard.disk));
     std::vector<Segment> segments = SegmentsInUse(files);
     std::optional<LogFile> file;
@@ -62,7 +62,7 @@ class Dump {
   }
 
  private:
-  absl::Status Show(const Shard& shard, const Segment& segment) {
+  absl::Status Show(const ShardFiles& shard, const Segment& segment) {
     const auto on_record = [&](const storage::RecordView& record, storage::Sequence sequence) {
       if (*left_ == 0) return false;
       const RecordLine line = Describe(record, sequence);
@@ -87,14 +87,16 @@ class Dump {
 
 int Execute(const DumpFlags& flags) {
   uint64_t left = flags.limit.value_or(UINT64_MAX);
-  return ForEachShard(flags, [&](const Shard& shard) { return Dump(flags, &left).Run(shard); });
+  return ForEachShard(flags,
+                      [&](const ShardFiles& shard) { return Dump(flags, &left).Run(shard); });
 }
 
 }  // namespace
 
-void AddLogDump(const Command& log) {
+void AddLogDump(const CliCommand& log) {
   const auto flags = std::make_shared<DumpFlags>();
-  const Command dump = log.Add("dump", "Prints the records of a log, oldest first, one per line");
+  const CliCommand dump =
+      log.Add("dump", "Prints the records of a log, oldest first, one per line");
   AddFlags(dump, flags.get());
   dump.Text("--object", &flags->key, "Only records of the object that has this key").Named("KEY");
   dump.Number("--limit", &flags->limit, "Stop after this many records");

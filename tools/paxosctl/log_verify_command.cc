@@ -54,7 +54,7 @@ std::string SegmentVerdict(const LogReport& report, const SegmentReport& segment
 }
 
 void PrintSegments(const LogReport& report) {
-  Table table({"segment", "file", "records", "bytes", "verdict"});
+  TextTable table({"segment", "file", "records", "bytes", "verdict"});
   for (const SegmentReport& segment : report.segments) {
     table.Add({ToString(segment.segment), segment.file, std::to_string(segment.records),
                std::to_string(segment.end), SegmentVerdict(report, segment)});
@@ -130,7 +130,7 @@ void PrintJson(const std::string& folder, const LogReport& report) {
   absl::PrintF("%s", JsonLine(json));
 }
 
-absl::StatusOr<int> Verify(const Flags& flags, const Shard& shard) {
+absl::StatusOr<int> Verify(const Flags& flags, const ShardFiles& shard) {
   ASSIGN_OR_RETURN(const LogReport report, shard.file.empty()
                                                ? VerifyLog(shard.disk)
                                                : VerifySegment(shard.disk, shard.file));
@@ -144,13 +144,13 @@ absl::StatusOr<int> Verify(const Flags& flags, const Shard& shard) {
 
 }  // namespace
 
-void AddLogVerify(const Command& log) {
+void AddLogVerify(const CliCommand& log) {
   const auto flags = std::make_shared<Flags>();
-  const Command verify = log.Add("verify", "Reads a whole log and verifies its checksums");
+  const CliCommand verify = log.Add("verify", "Reads a whole log and verifies its checksums");
   AddFlags(verify, flags.get());
   verify.Footer(kVerifyFooter);
   verify.Runs([flags] {
-    return ForEachShard(*flags, [&](const Shard& shard) { return Verify(*flags, shard); });
+    return ForEachShard(*flags, [&](const ShardFiles& shard) { return Verify(*flags, shard); });
   });
 }
 

@@ -53,9 +53,9 @@ Exit codes: 0 done, 1 not finished or a node does not answer (try again), 2 refu
 int Main(int argc, char** argv) {
   CommandLine line(kAbout, "paxosctl");
   line.Version("paxosctl " + FullVersion());
-  const Command log = line.Add("log", "The log of a shard: dump, verify");
-  const Command engine = line.Add("engine", "The storage engines of a shard: stats");
-  const Command cluster = line.Add(
+  const CliCommand log = line.Add("log", "The log of a shard: dump, verify");
+  const CliCommand engine = line.Add("engine", "The storage engines of a shard: stats");
+  const CliCommand cluster = line.Add(
       "cluster", "Adds, removes and replaces nodes, and moves slots, while the cluster serves");
   cluster.Footer(kTeachCluster);
   AddClusterJoin(cluster);

@@ -30,7 +30,7 @@ Column ColumnOf(const Rows& rows, size_t index) {
 
 }  // namespace
 
-std::string Table::Text() const {
+std::string TextTable::Text() const {
   std::vector<std::string> lines(rows_.size());
   for (size_t c = 0; c < rows_.front().size(); ++c) {
     const Column column = ColumnOf(rows_, c);

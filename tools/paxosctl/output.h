@@ -12,9 +12,9 @@
 namespace paxosstore::admin {
 
 // A table whose columns are as wide as necessary. Columns of numbers are aligned to the right.
-class Table {
+class TextTable {
  public:
-  explicit Table(std::vector<std::string> titles) { rows_.push_back(std::move(titles)); }
+  explicit TextTable(std::vector<std::string> titles) { rows_.push_back(std::move(titles)); }
   // REQUIRES: one cell for each title.
   void Add(std::vector<std::string> cells) { rows_.push_back(std::move(cells)); }
   std::string Text() const;

@@ -203,9 +203,9 @@ absl::StatusOr<int> Recover(const Order& order) {
 
 }  // namespace
 
-void AddRecover(const Command& paxosctl) {
+void AddRecover(const CliCommand& paxosctl) {
   const auto order = std::make_shared<Order>();
-  const Command command =
+  const CliCommand command =
       paxosctl.Add("recover", "Creates a new cluster from the remaining data of an old one");
   command.Texts("DATA_DIR", &order->from, "The data_dir of each node whose data still exists")
       .Required();

@@ -110,9 +110,9 @@ absl::StatusOr<int> RecoverKeys(const KeysOrder& order) {
 
 }  // namespace
 
-void AddRecoverKeys(const Command& paxosctl) {
+void AddRecoverKeys(const CliCommand& paxosctl) {
   const auto order = std::make_shared<KeysOrder>();
-  const Command command =
+  const CliCommand command =
       paxosctl.Add("recover-keys",
                    "Forces a running cluster to serve keys again that most of its nodes have lost");
   command.Text("FILE", &order->file, "The configuration file of any node of the cluster")

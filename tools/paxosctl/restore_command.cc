@@ -112,9 +112,9 @@ absl::StatusOr<int> Restore(const BackupFlags& flags) {
 
 }  // namespace
 
-void AddRestore(const Command& paxosctl) {
+void AddRestore(const CliCommand& paxosctl) {
   const auto flags = std::make_shared<BackupFlags>();
-  const Command command = paxosctl.Add("restore", "Loads a backup into a running cluster");
+  const CliCommand command = paxosctl.Add("restore", "Loads a backup into a running cluster");
   AddBackupFlags(command, flags.get());
   command.Footer(kRestoreFooter);
   command.Runs([flags] { return ExitCode(Restore(*flags)); });

@@ -193,9 +193,9 @@ int Execute(const BugsFlags& flags, const Invocation& invocation) {
 
 }  // namespace
 
-void AddBugs(const Command& app, const Invocation& invocation) {
+void AddBugs(const CliCommand& app, const Invocation& invocation) {
   const auto flags = std::make_shared<BugsFlags>();
-  const Command bugs =
+  const CliCommand bugs =
       app.Add("bugs",
               "Measure which planted bugs the stock campaign finds in its first 2000 seeds. A\n"
               "planted bug is a deliberate mistake in the code, which only test builds contain.");

@@ -163,9 +163,9 @@ int Calibrate(const CalibrateFlags& flags) {
 
 }  // namespace
 
-void AddCalibrate(const Command& app) {
+void AddCalibrate(const CliCommand& app) {
   const auto flags = std::make_shared<CalibrateFlags>();
-  const Command calibrate = app.Add(
+  const CliCommand calibrate = app.Add(
       "calibrate",
       "Simulate power cuts under a real file system, and check that the simulated disk could have\n"
       "left the same files.");

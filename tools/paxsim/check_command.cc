@@ -130,9 +130,9 @@ int Execute(const CheckFlags& flags) {
 
 }  // namespace
 
-void AddCheck(const Command& app) {
+void AddCheck(const CliCommand& app) {
   const auto flags = std::make_shared<CheckFlags>();
-  const Command check = app.Add(
+  const CliCommand check = app.Add(
       "check",
       "Check whether a history is linearizable: the history of a run (paxsim run --history), or\n"
       "one that another system has recorded. Each key is checked separately. If a key is not\n"

@@ -17,16 +17,16 @@ struct Invocation {
   char** argv;
 };
 
-void AddRun(const Command& app, const Invocation& invocation);
-void AddReal(const Command& app, const Invocation& invocation);
-void AddCalibrate(const Command& app);
-void AddCampaign(const Command& app, const Invocation& invocation);
-void AddMerge(const Command& app);
-void AddReplay(const Command& app, const Invocation& invocation);
-void AddShrink(const Command& app, const Invocation& invocation);
-void AddBugs(const Command& app, const Invocation& invocation);
-void AddCheck(const Command& app);
-void AddExplore(const Command& app, const Invocation& invocation);
+void AddRun(const CliCommand& app, const Invocation& invocation);
+void AddReal(const CliCommand& app, const Invocation& invocation);
+void AddCalibrate(const CliCommand& app);
+void AddCampaign(const CliCommand& app, const Invocation& invocation);
+void AddMerge(const CliCommand& app);
+void AddReplay(const CliCommand& app, const Invocation& invocation);
+void AddShrink(const CliCommand& app, const Invocation& invocation);
+void AddBugs(const CliCommand& app, const Invocation& invocation);
+void AddCheck(const CliCommand& app);
+void AddExplore(const CliCommand& app, const Invocation& invocation);
 
 // Implements `replay` for a schedule that `explore` has stored. `path` ends in .schedule.textproto.
 int ReplaySchedule(const std::string& path, TraceOutput& trace, const Invocation& invocation);

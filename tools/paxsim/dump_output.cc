@@ -8,7 +8,7 @@
 
 namespace paxosstore::paxsim {
 
-void DumpOutput::AddTo(const Command& command) {
+void DumpOutput::AddTo(const CliCommand& command) {
   command.Text(
       "--dump", &flag_,
       "Print the state of this node (1, 2 ... or all) at the end of the run: process, clock, "

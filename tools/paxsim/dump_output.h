@@ -14,7 +14,7 @@ namespace paxosstore::paxsim {
 class DumpOutput {
  public:
   // Adds the flag to `command`. This object must outlive the command line.
-  void AddTo(const Command& command);
+  void AddTo(const CliCommand& command);
   bool wanted() const { return !flag_.empty(); }
   // Call this before a run with `nodes` nodes. If the flag names a node that does not exist, prints
   // the reason to standard error and returns false.

@@ -137,9 +137,9 @@ int ReplaySchedule(const std::string& path, TraceOutput& trace, const Invocation
   return kPassed;
 }
 
-void AddExplore(const Command& app, const Invocation& invocation) {
+void AddExplore(const CliCommand& app, const Invocation& invocation) {
   const auto flags = std::make_shared<ExploreFlags>();
-  const Command explore =
+  const CliCommand explore =
       app.Add("explore",
               "Try every order of messages, syncs and crashes of a few replicas. Exit code 0: all "
               "orders tried, 1: a promise is broken, 3: some orders not tried.");

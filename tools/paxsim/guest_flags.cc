@@ -7,7 +7,7 @@
 
 namespace paxosstore::paxsim {
 
-void AddGuestFlags(const Command& command, std::vector<std::string>* flags) {
+void AddGuestFlags(const CliCommand& command, std::vector<std::string>* flags) {
   command.Texts("--guest", flags,
                 "NODE=BINARY or all=BINARY: this node starts in a process of its own, which may be "
                 "built from another commit (its paxsim-guest)");

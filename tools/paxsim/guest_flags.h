@@ -12,7 +12,7 @@
 namespace paxosstore::paxsim {
 
 // Adds --guest to `command`. Each value is NODE=BINARY or all=BINARY.
-void AddGuestFlags(const Command& command, std::vector<std::string>* flags);
+void AddGuestFlags(const CliCommand& command, std::vector<std::string>* flags);
 // Configures `guests` from `flags`. An error names the flag and says what is wrong with it.
 [[nodiscard]] absl::Status SetGuests(const std::vector<std::string>& flags, sim::Guests* guests);
 

@@ -46,7 +46,7 @@ absl::Status WriteSelected(const HistoryFlags& flags, const sim::RecordedHistory
 
 }  // namespace
 
-void AddHistoryFlags(const Command& run, HistoryFlags* flags) {
+void AddHistoryFlags(const CliCommand& run, HistoryFlags* flags) {
   const Argument history =
       run.Text("--history", &flags->path,
                "Write what the clients saw to this file, also if the run fails: each operation "

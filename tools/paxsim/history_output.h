@@ -16,7 +16,7 @@ struct HistoryFlags {
 };
 
 // `flags` must outlive the command line.
-void AddHistoryFlags(const Command& run, HistoryFlags* flags);
+void AddHistoryFlags(const CliCommand& run, HistoryFlags* flags);
 
 // Writes the history and prints what was written. If the file cannot be written or the format does
 // not support the history, prints the reason to standard error, leaves no file, and returns false.

@@ -155,9 +155,9 @@ int Execute(RealFlags& flags, const Invocation& invocation) {
 
 }  // namespace
 
-void AddReal(const Command& app, const Invocation& invocation) {
+void AddReal(const CliCommand& app, const Invocation& invocation) {
   const auto flags = std::make_shared<RealFlags>();
-  const Command real = app.Add(
+  const CliCommand real = app.Add(
       "real",
       "Run the workload and the faults of a scenario with real nodes: processes, files and\n"
       "sockets. The same checker judges what the clients saw.");

@@ -77,9 +77,9 @@ int Execute(ReplayFlags& flags, const Invocation& invocation) {
 
 }  // namespace
 
-void AddReplay(const Command& app, const Invocation& invocation) {
+void AddReplay(const CliCommand& app, const Invocation& invocation) {
   const auto flags = std::make_shared<ReplayFlags>();
-  const Command replay =
+  const CliCommand replay =
       app.Add("replay", "Run a stored failure again. Exit code 1: it still fails, 0: it does not.");
   replay
       .Text("FILE", &flags->file,

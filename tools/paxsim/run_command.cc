@@ -137,9 +137,9 @@ int ExecuteWithBug(RunFlags& flags, const Invocation& invocation) {
 
 }  // namespace
 
-void AddRun(const Command& app, const Invocation& invocation) {
+void AddRun(const CliCommand& app, const Invocation& invocation) {
   const auto flags = std::make_shared<RunFlags>();
-  const Command run = app.Add("run", "Run one seed of one scenario and print what happened.");
+  const CliCommand run = app.Add("run", "Run one seed of one scenario and print what happened.");
   run.Text("SCENARIO", &flags->scenario,
            "A scenario file, or the name of a built-in scenario (steady, everything ...)")
       .Required();

@@ -105,9 +105,9 @@ int Execute(const ShrinkFlags& flags, const Invocation& invocation) {
 
 }  // namespace
 
-void AddShrink(const Command& app, const Invocation& invocation) {
+void AddShrink(const CliCommand& app, const Invocation& invocation) {
   const auto flags = std::make_shared<ShrinkFlags>();
-  const Command shrink = app.Add(
+  const CliCommand shrink = app.Add(
       "shrink",
       "Make a failure smaller: remove everything that it does not need, and store the rest.");
   shrink

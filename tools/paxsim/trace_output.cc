@@ -40,7 +40,7 @@ std::string Forms() {
 
 }  // namespace
 
-void TraceOutput::AddTo(const Command& command) {
+void TraceOutput::AddTo(const CliCommand& command) {
   command.Text(
       "--trace", &path_,
       "Write what happened to this file, also if the run fails. The name ends in " + Forms());

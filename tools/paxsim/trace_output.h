@@ -13,7 +13,7 @@ namespace paxosstore::paxsim {
 class TraceOutput {
  public:
   // Adds the flag to `command`. This object must outlive the command line.
-  void AddTo(const Command& command);
+  void AddTo(const CliCommand& command);
   // Call this before the run. If the file cannot be written, prints the reason to standard error
   // and returns false.
   [[nodiscard]] bool Prepare(sim::RunOptions* options);

@@ -10,19 +10,19 @@ namespace paxosstore::sim {
 namespace {
 
 // New moments lie just before an event of the history, in the order of `place`.
-struct Moment {
+struct EventPosition {
   static constexpr uint64_t kEventItself = Operation::kNever;
 
   uint64_t event = 0;
   uint64_t place = kEventItself;
-  friend bool operator<(const Moment& a, const Moment& b) {
+  friend bool operator<(const EventPosition& a, const EventPosition& b) {
     return std::tie(a.event, a.place) < std::tie(b.event, b.place);
   }
 };
 
 struct Narrowed {
   const Operation* operation;
-  Moment start, end;
+  EventPosition start, end;
 };
 
 // Returns the event before which each version begins. A version begins as late as possible: before
@@ -43,16 +43,17 @@ std::vector<Narrowed> Narrow(const std::vector<HintedVersion>& versions) {
   std::vector<Narrowed> narrowed;
   uint64_t place = 0;
   for (size_t i = 0; i < versions.size(); ++i) {
-    const Moment begin{begins[i], ++place};
+    const EventPosition begin{begins[i], ++place};
     for (const Operation* operation : versions[i].logged) {
-      const Moment start{begins[i], ++place};
+      const EventPosition start{begins[i], ++place};
       narrowed.push_back({operation, start, {begins[i], ++place}});
     }
     const bool last = i + 1 == versions.size();
-    const Moment next = last ? Moment{Operation::kNever} : Moment{begins[i + 1], ++place};
+    const EventPosition next =
+        last ? EventPosition{Operation::kNever} : EventPosition{begins[i + 1], ++place};
     for (const Operation* operation : versions[i].loose) {
-      narrowed.push_back({operation, std::max(begin, Moment{operation->start}),
-                          std::min(next, Moment{operation->end})});
+      narrowed.push_back({operation, std::max(begin, EventPosition{operation->start}),
+                          std::min(next, EventPosition{operation->end})});
     }
   }
   return narrowed;
@@ -66,7 +67,7 @@ std::optional<std::vector<Operation>> NarrowByVersions(const std::vector<Operati
   std::vector<Narrowed> narrowed = Narrow(versions);
   for (const Narrowed& one : narrowed) {
     const bool fits = one.operation->fate != Fate::kNotDone && one.start < one.end &&
-                      !(one.start < Moment{one.operation->start});
+                      !(one.start < EventPosition{one.operation->start});
     if (!fits) return std::nullopt;
   }
   for (const Operation& operation : operations) {
@@ -75,7 +76,7 @@ std::optional<std::vector<Operation>> NarrowByVersions(const std::vector<Operati
     }
   }
   // The search needs a distinct number for each event.
-  std::vector<std::pair<Moment, uint64_t*>> events;
+  std::vector<std::pair<EventPosition, uint64_t*>> events;
   std::vector<Operation> result;
   result.reserve(narrowed.size());
   for (const Narrowed& one : narrowed) {

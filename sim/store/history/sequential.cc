@@ -7,7 +7,7 @@
 namespace paxosstore::sim {
 namespace {
 
-reference::Command ForModel(const model::Command& command) {
+reference::CommandView ForModel(const model::Command& command) {
   return {command.spec->name, command.args};
 }
 

@@ -32,7 +32,7 @@ std::string Text(const SendReport& r) {
 }
 std::string Text(const AnswerReport& r) { return Who("answers", r.node, r.object, r.version); }
 
-struct Teller {
+struct ReportDispatcher {
   Watch& watch;
 
   void operator()(const StateReport& r) { watch.OnState(r.node, r.object, r.entry, r.state); }
@@ -51,6 +51,6 @@ std::string ToString(const Report& report) {
   return std::visit([](const auto& r) { return Text(r); }, report);
 }
 
-void Tell(Watch& watch, const Report& report) { std::visit(Teller{watch}, report); }
+void Tell(Watch& watch, const Report& report) { std::visit(ReportDispatcher{watch}, report); }
 
 }  // namespace paxosstore::sim

@@ -82,7 +82,7 @@ void DamageProbe::ProbeLog(const DamageSources& sources, RandomStream& random) {
   // The log on a suspect disk gives up its votes at each power cut, whatever its files say.
   if (world_->options().suspect_disk == node_.value()) return;
   const SimDirectory::Names& files = host().disk().directory().durable();
-  Recovery intact(ImageOfPlatters(files), world_->options().store);
+  ImageRecovery intact(ImageOfPlatters(files), world_->options().store);
   if (!intact.status().ok()) return;  // PowerCutProbe reports this.
   const Attested attested = host().WhatIsAttested();
   for (int i = 0; i < kDamagedLogImages; ++i) {
@@ -95,7 +95,7 @@ void DamageProbe::ProbeLog(const DamageSources& sources, RandomStream& random) {
                                  storage::ParseSlotName(damage->file).has_value() &&
                                  damage->offset < storage::kSegmentHeaderAt;
     const std::shared_ptr<ImageFile> kept = is_unidentified ? image.at(damage->file) : nullptr;
-    Recovery damaged(std::move(image), world_->options().store);
+    ImageRecovery damaged(std::move(image), world_->options().store);
     std::optional<std::string> wrong = JudgeLog(*damage, damaged, intact.store());
     const auto is_kept = [&kept](const auto& file) { return file.second == kept; };
     if (kept != nullptr && std::ranges::none_of(damaged.image(), is_kept)) {
@@ -107,7 +107,7 @@ void DamageProbe::ProbeLog(const DamageSources& sources, RandomStream& random) {
   }
 }
 
-std::optional<std::string> DamageProbe::JudgeLog(const ImageDamage& damage, Recovery& damaged,
+std::optional<std::string> DamageProbe::JudgeLog(const ImageDamage& damage, ImageRecovery& damaged,
                                                  EntryStore& intact) const {
   if (!damaged.status().ok()) {
     if (!world_->options().store.repair || damage.kind == ImageDamage::Kind::kForeignFile) {

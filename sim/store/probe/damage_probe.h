@@ -14,7 +14,7 @@
 
 #include "core/paxoslog/generations.h"
 #include "sim/store/probe/image_damage.h"
-#include "sim/store/probe/recovery.h"
+#include "sim/store/probe/image_recovery.h"
 #include "sim/store/world/world.h"
 
 namespace paxosstore::sim {
@@ -45,7 +45,7 @@ class DamageProbe {
   ReplicaHost& host() const { return world_->host(node_, shard_); }
   void ProbeLog(const DamageSources& sources, RandomStream& random);
   // Returns what is wrong with the store that was opened on the damaged image, or nullopt.
-  std::optional<std::string> JudgeLog(const ImageDamage& damage, Recovery& damaged,
+  std::optional<std::string> JudgeLog(const ImageDamage& damage, ImageRecovery& damaged,
                                       EntryStore& intact) const;
   std::optional<std::string> CompareLogs(const ImageDamage& damage, EntryStore& damaged,
                                          EntryStore& intact) const;

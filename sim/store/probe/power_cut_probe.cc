@@ -7,7 +7,7 @@
 #include "sim/store/probe/aside.h"
 #include "sim/store/probe/damage_probe.h"
 #include "sim/store/probe/engine_probe.h"
-#include "sim/store/probe/recovery.h"
+#include "sim/store/probe/image_recovery.h"
 #include "sim/store/shadow/store_shadow.h"
 
 namespace paxosstore::sim {
@@ -144,7 +144,7 @@ void PowerCutProbe::TryImage(const Machine& machine, Choices& choices) {
   ++images_;
   const DiskModel& disk = world_->host(machine.node, machine.shard).disk();
   CrashImage image = BuildCrashImage(disk.directory(), choices);
-  Recovery recovery(std::move(image.files), world_->options().store);
+  ImageRecovery recovery(std::move(image.files), world_->options().store);
   std::optional<std::string> wrong;
   if (!recovery.status().ok()) {
     wrong = "does not open: " + std::string(recovery.status().message());

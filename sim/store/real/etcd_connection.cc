@@ -4,15 +4,15 @@
 
 #include "net/client/etcd_session.h"
 #include "net/client/tcp_stream.h"
-#include "sim/store/real/connection.h"
 #include "sim/store/real/etcd_requests.h"
+#include "sim/store/real/node_connection.h"
 
 namespace paxosstore::paxsim::real {
 namespace {
 
 using google::protobuf::MessageLite;
 
-class EtcdConnection final : public Connection {
+class EtcdConnection final : public NodeConnection {
  public:
   explicit EtcdConnection(Address address) : address_(std::move(address)) {}
 
@@ -82,7 +82,7 @@ Answer EtcdConnection::Ask(const std::vector<std::string>& argv, Duration timeou
 
 }  // namespace
 
-std::unique_ptr<Connection> MakeEtcdConnection(const Address& address) {
+std::unique_ptr<NodeConnection> MakeEtcdConnection(const Address& address) {
   return std::make_unique<EtcdConnection>(address);
 }
 

@@ -11,7 +11,7 @@
 
 #include "core/replica/context/shard_stats.h"
 #include "sim/store/history/recorded_history.h"
-#include "sim/store/real/connection.h"
+#include "sim/store/real/node_connection.h"
 
 namespace paxosstore::paxsim::real {
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/store/real/connection.h"
+#include "sim/store/real/node_connection.h"
 #include "sim/store/real/shared_history.h"
 #include "sim/store/workload/command_maker.h"
 
@@ -38,7 +38,7 @@ class FinalReads {
   std::optional<Difference> Compare(uint32_t object, const model::Command& command,
                                     Instant deadline);
 
-  std::vector<std::unique_ptr<Connection>> connections_;
+  std::vector<std::unique_ptr<NodeConnection>> connections_;
   const sim::CommandMaker* const commands_;
   SharedHistory* const history_;
   const ClientId name_;

@@ -14,7 +14,7 @@ Load::Load(const sim::Scenario& scenario, uint64_t seed, const std::vector<Addre
       &scenario.workload, &commands_, &decisions_, nodes, FirstClientActor(scenario.world),
       &history_,          &stop_};
   for (uint32_t i = 1; i <= scenario.workload.clients; ++i) {
-    clients_.push_back(std::make_unique<Client>(context, i));
+    clients_.push_back(std::make_unique<RealClient>(context, i));
   }
   for (const auto& client : clients_) threads_.emplace_back([&client] { client->Run(); });
 }

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "sim/run/scenario.h"
-#include "sim/store/real/client.h"
+#include "sim/store/real/real_client.h"
 
 namespace paxosstore::paxsim::real {
 
@@ -37,7 +37,7 @@ class Load {
   const sim::CommandMaker commands_;
   SharedHistory history_;
   StopSignal stop_;
-  std::vector<std::unique_ptr<Client>> clients_;
+  std::vector<std::unique_ptr<RealClient>> clients_;
   std::vector<std::thread> threads_;
 };
 

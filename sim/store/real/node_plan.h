@@ -9,7 +9,7 @@
 
 #include "absl/status/statusor.h"
 #include "sim/run/scenario.h"
-#include "sim/store/real/connection.h"
+#include "sim/store/real/node_connection.h"
 
 namespace paxosstore::paxsim::real {
 

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "net/client/resp_client.h"
-#include "sim/store/real/connection.h"
+#include "sim/store/real/node_connection.h"
 
 namespace paxosstore::paxsim::real {
 namespace {
@@ -23,7 +23,7 @@ void SortMap(model::Reply* reply) {
   }
 }
 
-class RespConnection final : public Connection {
+class RespConnection final : public NodeConnection {
  public:
   explicit RespConnection(Address address) : address_(std::move(address)) {}
 
@@ -56,7 +56,7 @@ Answer RespConnection::Ask(const std::vector<std::string>& argv, Duration timeou
 
 }  // namespace
 
-std::unique_ptr<Connection> MakeRespConnection(const Address& address) {
+std::unique_ptr<NodeConnection> MakeRespConnection(const Address& address) {
   return std::make_unique<RespConnection>(address);
 }
 

@@ -26,9 +26,9 @@ constexpr std::chrono::milliseconds kStep{10};
 constexpr Duration kServeMax = Seconds(60);
 constexpr size_t kLogLinesShown = 15;
 
-class Run {
+class RealRun {
  public:
-  Run(const sim::Scenario& scenario, uint64_t seed, Testbed* room)
+  RealRun(const sim::Scenario& scenario, uint64_t seed, Testbed* room)
       : scenario_(scenario),
         testbed_(room),
         load_(scenario, seed, room->Addresses(room->cluster().nodes())),
@@ -58,13 +58,13 @@ class Run {
   RealReport report_;
 };
 
-void Run::ShowPhase(const std::string& phase) {
+void RealRun::ShowPhase(const std::string& phase) {
   if (std::exchange(phase_, phase) == phase && !progress_.IsDue()) return;
   const Duration whole = scenario_.fault_time + scenario_.grace + scenario_.calm_time;
   progress_.Show(phase, static_cast<double>(load_.now().ns) / static_cast<double>(whole.ns + 1));
 }
 
-void Run::PassUntil(Instant end, const char* what) {
+void RealRun::PassUntil(Instant end, const char* what) {
   while (load_.now() < end && !Interrupted()) {
     testbed_->Step(load_.now());
     ShowPhase(what);
@@ -72,9 +72,9 @@ void Run::PassUntil(Instant end, const char* what) {
   }
 }
 
-void Run::Faults() { PassUntil(Instant{} + scenario_.fault_time, "clients and faults"); }
+void RealRun::Faults() { PassUntil(Instant{} + scenario_.fault_time, "clients and faults"); }
 
-void Run::Calm() {
+void RealRun::Calm() {
   testbed_->Heal();
   WaitForChanges();
   WaitUntilAllServe();
@@ -86,7 +86,7 @@ void Run::Calm() {
   }
 }
 
-void Run::WaitForChanges() {
+void RealRun::WaitForChanges() {
   const Operator& changes = testbed_->injector().changes();
   const Instant deadline = load_.now() + kServeMax;
   while (!changes.idle() && load_.now() < deadline && !Interrupted()) {
@@ -96,7 +96,7 @@ void Run::WaitForChanges() {
   judge_.Fail(sim::Operator::kName, "paxosctl says:\n" + LastLines(changes.log(), kLogLinesShown));
 }
 
-void Run::JudgeSilence(const std::string& oracle, const std::string& what) {
+void RealRun::JudgeSilence(const std::string& oracle, const std::string& what) {
   // The judge keeps only one failure, and an allowed failure must not hide a wrong answer.
   if (MayFail(scenario_, oracle)) {
     report_.run.allowed_failure = sim::Failure{oracle, what, {load_.now()}};
@@ -108,7 +108,7 @@ void Run::JudgeSilence(const std::string& oracle, const std::string& what) {
   }
 }
 
-void Run::WaitUntilAllServe() {
+void RealRun::WaitUntilAllServe() {
   const Instant healed = load_.now();
   std::optional<NodeId> silent = testbed_->FindSilent();
   while (silent.has_value() && load_.now() < healed + kServeMax && !Interrupted()) {
@@ -126,7 +126,7 @@ void Run::WaitUntilAllServe() {
                    LastLines(testbed_->cluster().plan(*silent).log, kLogLinesShown));
 }
 
-void Run::ReadBack() {
+void RealRun::ReadBack() {
   if (judge_.failed() || !report_.serves_again.has_value()) return;
   FinalReads reads(Members(), &load_.commands(), &load_.history());
   const Instant deadline = load_.now() + std::max(scenario_.convergence_max, kServeMax);
@@ -146,7 +146,7 @@ void Run::ReadBack() {
   report_.reads_back = reads.reads();
 }
 
-RealReport Run::Finish(uint64_t seed, uint64_t budget) {
+RealReport RealRun::Finish(uint64_t seed, uint64_t budget) {
   sim::RunReport& run = report_.run;
   run.scenario = scenario_.name;
   run.seed = seed;
@@ -214,7 +214,7 @@ absl::StatusOr<RealReport> RunForReal(const sim::Scenario& scenario, uint64_t se
   ASSIGN_OR_RETURN(const std::unique_ptr<Testbed> room, PrepareTestbed(scenario, seed, options));
   const InterruptionGuard guard;
   RETURN_IF_ERROR(StartNodes(*room));
-  Run run(scenario, seed, room.get());
+  RealRun run(scenario, seed, room.get());
   run.Faults();
   run.Calm();
   run.ReadBack();

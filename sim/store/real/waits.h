@@ -9,7 +9,7 @@
 
 #include "sim/campaign/wait_row.h"
 #include "sim/store/real/applied_faults.h"
-#include "sim/store/real/client.h"
+#include "sim/store/real/real_client.h"
 
 namespace paxosstore::paxsim::real {
 

@@ -66,7 +66,7 @@ std::vector<Reply> RightReplies(const Step& step, const Possibilities& object) {
   return replies;
 }
 
-bool IsKnown(const Command& command) {
+bool IsKnown(const CommandView& command) {
   const TimeBounds any_time;
   Choices choices;
   Execution execution{State(), any_time, choices};
@@ -79,7 +79,7 @@ bool MayWrite(std::string_view name) {
   return row == nullptr || row->access == kWrites;
 }
 
-bool UsesTime(const Command& command) {
+bool UsesTime(const CommandView& command) {
   const std::string_view name = command.name;
   if (name == "set" || name == "getex") {
     const TimeBounds any_time;
@@ -98,6 +98,6 @@ bool UsesTime(const Command& command) {
   return std::ranges::find(kAlways, name) != std::end(kAlways);
 }
 
-bool MayBranch(const Command& command) { return command.name == "spop" || UsesTime(command); }
+bool MayBranch(const CommandView& command) { return command.name == "spop" || UsesTime(command); }
 
 }  // namespace paxosstore::sim::reference

@@ -20,14 +20,14 @@
 
 namespace paxosstore::sim::reference {
 
-struct Command {
+struct CommandView {
   std::string_view name;  // in lower case
   std::span<const std::string> args;
 };
 
 // Commands that are executed as one atomic step, and what is known about their execution.
 struct Step {
-  std::vector<Command> commands;
+  std::vector<CommandView> commands;
   // The replies that the client has seen, one for each command. Null if it got no answer.
   const std::vector<model::Reply>* replies = nullptr;
   Transport transport = Transport::kDirect;
@@ -58,13 +58,13 @@ std::vector<model::Reply> RightReplies(const Step& step, const Possibilities& ob
 
 // Returns false if the model lacks the command, its options or its script. The arguments for a
 // table depend on its columns, so only Apply can reject those.
-bool IsKnown(const Command& command);
+bool IsKnown(const CommandView& command);
 // Returns false if the command cannot change any state, except by removing expired keys.
 bool MayWrite(std::string_view name);
 // Returns true if the command may set a deadline, or otherwise needs the time.
-bool UsesTime(const Command& command);
+bool UsesTime(const CommandView& command);
 // Returns true if more than one state may be possible after the command.
-bool MayBranch(const Command& command);
+bool MayBranch(const CommandView& command);
 
 }  // namespace paxosstore::sim::reference
 

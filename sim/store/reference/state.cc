@@ -36,7 +36,7 @@ std::string Words(const SortedSet& set) {
   return "{" + Joined(set, member) + "}";
 }
 
-std::string Words(const Stream& stream) {
+std::string Words(const StreamValue& stream) {
   const auto entry = [](const auto& one) {
     return std::to_string(one.first.first) + "-" + std::to_string(one.first.second) + ": " +
            Words(one.second);
@@ -44,8 +44,8 @@ std::string Words(const Stream& stream) {
   return "{" + Joined(stream.entries, entry) + "}";
 }
 
-std::string Words(const Table& table) {
-  const auto cell = [](const Table::Cell& one) -> std::string {
+std::string Words(const TableValue& table) {
+  const auto cell = [](const TableValue::Cell& one) -> std::string {
     if (const auto* number = std::get_if<int64_t>(&one)) return std::to_string(*number);
     const auto* text = std::get_if<std::string>(&one);
     return text == nullptr ? "NULL" : Words(*text);

@@ -23,7 +23,7 @@ using Set = std::set<std::string>;
 // every machine.
 using SortedSet = std::map<std::string, double>;
 
-struct Stream {
+struct StreamValue {
   using Id = std::pair<int64_t, int64_t>;
   struct Group {
     Id delivered;                       // the last entry that a consumer has got
@@ -34,10 +34,10 @@ struct Stream {
   std::map<Id, std::vector<std::string>> entries;
   Id last;  // the greatest id that was ever added
   std::map<std::string, Group> groups;
-  friend auto operator<=>(const Stream&, const Stream&) = default;
+  friend auto operator<=>(const StreamValue&, const StreamValue&) = default;
 };
 
-struct Table {
+struct TableValue {
   struct Column {
     std::string name;
     bool is_number = false;
@@ -50,10 +50,10 @@ struct Table {
 
   std::vector<Column> columns;
   std::map<Cells, Cells> rows;  // maps the cells of the primary key to all cells
-  friend auto operator<=>(const Table&, const Table&) = default;
+  friend auto operator<=>(const TableValue&, const TableValue&) = default;
 };
 
-using Value = std::variant<std::string, Hash, List, Set, SortedSet, Stream, Table>;
+using Value = std::variant<std::string, Hash, List, Set, SortedSet, StreamValue, TableValue>;
 
 // A key expires at some time between these two, in Unix milliseconds. The exact time is unknown if
 // the time at which its time to live began is unknown.

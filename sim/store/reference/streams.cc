@@ -10,7 +10,7 @@
 namespace paxosstore::sim::reference {
 namespace {
 
-using Id = Stream::Id;
+using Id = StreamValue::Id;
 
 std::string TextOf(Id id) { return std::to_string(id.first) + "-" + std::to_string(id.second); }
 
@@ -37,20 +37,20 @@ size_t TakeCount(Call& call, size_t* index) {
 }
 
 // An entry that is pending but was deleted has no fields.
-Reply EntryReply(const Stream& stream, Id id) {
+Reply EntryReply(const StreamValue& stream, Id id) {
   const auto found = stream.entries.find(id);
   const bool exists = found != stream.entries.end();
   return Reply::Array({Reply::Bulk(TextOf(id)),
                        exists ? Reply::Array(AsBulks(found->second)) : Reply::NullArray()});
 }
 
-Reply EntriesReply(const Stream& stream, const std::vector<Id>& ids) {
+Reply EntriesReply(const StreamValue& stream, const std::vector<Id>& ids) {
   std::vector<Reply> items;
   for (const Id& id : ids) items.push_back(EntryReply(stream, id));
   return Reply::Array(std::move(items));
 }
 
-std::vector<Id> IdsAfter(const Stream& stream, Id after, size_t count) {
+std::vector<Id> IdsAfter(const StreamValue& stream, Id after, size_t count) {
   std::vector<Id> ids;
   for (const auto& [id, fields] : stream.entries) {
     if (id > after && ids.size() < count) ids.push_back(id);
@@ -58,7 +58,7 @@ std::vector<Id> IdsAfter(const Stream& stream, Id after, size_t count) {
   return ids;
 }
 
-size_t TrimTo(Stream& stream, int64_t length) {
+size_t TrimTo(StreamValue& stream, int64_t length) {
   size_t removed = 0;
   for (; std::ssize(stream.entries) > std::max<int64_t>(length, 0); ++removed) {
     stream.entries.erase(stream.entries.begin());
@@ -89,12 +89,12 @@ Reply Xadd(Call& call) {
   const int64_t length = call.Take(&at, "maxlen") ? call.Integer(at++) : INT64_MAX;
   const std::span<const std::string> fields = call.From(at + 1);
   call.Require(length >= 0 && !fields.empty() && fields.size() % 2 == 0);
-  const Id last = call.Get<Stream>(call[0]).last;
+  const Id last = call.Get<StreamValue>(call[0]).last;
   const Id id = NewId(call, call[at], last);
   if (id <= last) {
     call.Fail("ERR The ID specified in XADD is equal or smaller than the target stream top item");
   }
-  Stream& stream = call.Edit<Stream>(call[0]);
+  StreamValue& stream = call.Edit<StreamValue>(call[0]);
   stream.entries[id].assign(fields.begin(), fields.end());
   stream.last = id;
   TrimTo(stream, length);
@@ -104,21 +104,21 @@ Reply Xadd(Call& call) {
 Reply Xtrim(Call& call) {
   size_t at = 1;
   call.Require(call.Take(&at, "maxlen") && call.Integer(2) >= 0);
-  if (call.FindAs<Stream>(call[0]) == nullptr) return Count(0);
-  return Count(TrimTo(call.Edit<Stream>(call[0]), call.Integer(2)));
+  if (call.FindAs<StreamValue>(call[0]) == nullptr) return Count(0);
+  return Count(TrimTo(call.Edit<StreamValue>(call[0]), call.Integer(2)));
 }
 
 Reply Xdel(Call& call) {
   size_t removed = 0;
   for (const std::string& text : call.From(1)) {
     const Id id = ParseId(call, text);
-    if (call.FindAs<Stream>(call[0]) == nullptr) continue;
-    removed += call.Edit<Stream>(call[0]).entries.erase(id);
+    if (call.FindAs<StreamValue>(call[0]) == nullptr) continue;
+    removed += call.Edit<StreamValue>(call[0]).entries.erase(id);
   }
   return Count(removed);
 }
 
-Reply Xlen(Call& call) { return Count(call.Get<Stream>(call[0]).entries.size()); }
+Reply Xlen(Call& call) { return Count(call.Get<StreamValue>(call[0]).entries.size()); }
 
 template <bool kDescending>
 Reply Xrange(Call& call) {
@@ -129,7 +129,7 @@ Reply Xrange(Call& call) {
   size_t at = 3;
   const size_t count = TakeCount(call, &at);
   call.Require(at == call.size());
-  const Stream& stream = call.Get<Stream>(call[0]);
+  const StreamValue& stream = call.Get<StreamValue>(call[0]);
   std::vector<Id> ids = IdsAfter(stream, Id(), SIZE_MAX);
   std::erase_if(ids, [&](Id id) { return id < first || id > last; });
   if (kDescending) std::ranges::reverse(ids);
@@ -154,7 +154,7 @@ StreamRead ParseStreamRead(Call& call, size_t at) {
 
 Reply Xread(Call& call) {
   const StreamRead read = ParseStreamRead(call, 0);
-  const Stream& stream = call.Get<Stream>(read.key);
+  const StreamValue& stream = call.Get<StreamValue>(read.key);
   const Id after = read.id == "$" ? stream.last : ParseId(call, read.id);
   const std::vector<Id> ids = IdsAfter(stream, after, read.count);
   // A wait for "$" does not take effect at a single moment, so it cannot be linearized.
@@ -166,9 +166,9 @@ Reply Xread(Call& call) {
 Reply XgroupCreate(Call& call) {
   size_t subcommand = 0, option = 4;
   call.Require(call.Take(&subcommand, "create") && call.Take(&option, "mkstream"));
-  Stream& stream = call.Edit<Stream>(call[1]);
+  StreamValue& stream = call.Edit<StreamValue>(call[1]);
   const Id start = call[3] == "$" ? stream.last : ParseId(call, call[3]);
-  if (stream.groups.emplace(call[2], Stream::Group{start, {}}).second) return Reply::Ok();
+  if (stream.groups.emplace(call[2], StreamValue::Group{start, {}}).second) return Reply::Ok();
   return call.Fail("BUSYGROUP Consumer Group name already exists");
 }
 
@@ -197,9 +197,9 @@ Reply Xreadgroup(Call& call) {
   const Id after = read.id == ">" ? Id() : ParseId(call, read.id);
   call.NeedTime();
   if (call.error().has_value()) return *call.error();
-  if (!call.Get<Stream>(read.key).groups.contains(call[1])) return GroupIsMissing(call, read);
-  Stream& stream = call.Edit<Stream>(read.key);
-  Stream::Group& group = stream.groups.at(call[1]);
+  if (!call.Get<StreamValue>(read.key).groups.contains(call[1])) return GroupIsMissing(call, read);
+  StreamValue& stream = call.Edit<StreamValue>(read.key);
+  StreamValue::Group& group = stream.groups.at(call[1]);
   std::vector<Id> ids;
   if (read.id == ">") {
     ids = IdsAfter(stream, group.delivered, read.count);
@@ -218,14 +218,14 @@ Reply Xack(Call& call) {
   size_t acknowledged = 0;
   for (const std::string& text : call.From(2)) {
     const Id id = ParseId(call, text);
-    if (!call.Get<Stream>(call[0]).groups.contains(call[1])) continue;
-    acknowledged += call.Edit<Stream>(call[0]).groups.at(call[1]).pending.erase(id);
+    if (!call.Get<StreamValue>(call[0]).groups.contains(call[1])) continue;
+    acknowledged += call.Edit<StreamValue>(call[0]).groups.at(call[1]).pending.erase(id);
   }
   return Count(acknowledged);
 }
 
 Reply Xpending(Call& call) {
-  const Stream& stream = call.Get<Stream>(call[0]);
+  const StreamValue& stream = call.Get<StreamValue>(call[0]);
   if (!stream.groups.contains(call[1])) return call.Fail(NoGroupText(call[0], call[1]));
   const std::map<Id, std::string>& pending = stream.groups.at(call[1]).pending;
   if (pending.empty()) {

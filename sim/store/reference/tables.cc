@@ -10,41 +10,41 @@
 namespace paxosstore::sim::reference {
 namespace {
 
-using Cells = Table::Cells;
+using Cells = TableValue::Cells;
 
-const Table* FindTable(Call& call) {
-  const Table* const table = call.FindAs<Table>(call[0]);
+const TableValue* FindTable(Call& call) {
+  const TableValue* const table = call.FindAs<TableValue>(call[0]);
   if (table == nullptr) call.Fail("ERR no such table");
   return table;
 }
 
-size_t ParseColumn(Call& call, const Table& table, size_t index) {
-  const auto found = std::ranges::find(table.columns, call[index], &Table::Column::name);
+size_t ParseColumn(Call& call, const TableValue& table, size_t index) {
+  const auto found = std::ranges::find(table.columns, call[index], &TableValue::Column::name);
   call.Require(found != table.columns.end());
   return found == table.columns.end() ? 0 : static_cast<size_t>(found - table.columns.begin());
 }
 
-Table::Cell ParseCell(Call& call, const Table::Column& column, size_t index) {
-  return column.is_number ? Table::Cell(call.Integer(index)) : Table::Cell(call[index]);
+TableValue::Cell ParseCell(Call& call, const TableValue::Column& column, size_t index) {
+  return column.is_number ? TableValue::Cell(call.Integer(index)) : TableValue::Cell(call[index]);
 }
 
 // Parses the values of the first `count` columns of the primary key, from `*index` on.
-Cells TakeKey(Call& call, const Table& table, size_t* index, size_t count = SIZE_MAX) {
+Cells TakeKey(Call& call, const TableValue& table, size_t* index, size_t count = SIZE_MAX) {
   Cells key;
-  for (const Table::Column& column : table.columns) {
+  for (const TableValue::Column& column : table.columns) {
     if (column.is_key && key.size() < count) key.push_back(ParseCell(call, column, (*index)++));
   }
   return key;
 }
 
-Cells ParseWholeKey(Call& call, const Table& table) {
+Cells ParseWholeKey(Call& call, const TableValue& table) {
   size_t at = 1;
   Cells key = TakeKey(call, table, &at);
   call.Require(at == call.size());
   return key;
 }
 
-Reply RowReply(const Table& table, const Cells& row) {
+Reply RowReply(const TableValue& table, const Cells& row) {
   std::vector<Reply> items;
   for (size_t i = 0; i < row.size(); ++i) {
     items.push_back(Reply::Bulk(table.columns[i].name));
@@ -56,17 +56,17 @@ Reply RowReply(const Table& table, const Cells& row) {
 }
 
 Reply TableCreate(Call& call) {
-  Table table;
+  TableValue table;
   for (size_t at = 1; at < call.size();) {
-    Table::Column& column = table.columns.emplace_back();
+    TableValue::Column& column = table.columns.emplace_back();
     column.name = call[at++];
     column.is_number = call.Take(&at, "int64");
     call.Require(column.is_number || call.Take(&at, "text"));
     column.is_key = call.Take(&at, "key");
     column.has_index = call.Take(&at, "index");
   }
-  call.Require(std::ranges::any_of(table.columns, &Table::Column::is_key));
-  if (const Table* const old = call.FindAs<Table>(call[0])) {
+  call.Require(std::ranges::any_of(table.columns, &TableValue::Column::is_key));
+  if (const TableValue* const old = call.FindAs<TableValue>(call[0])) {
     const bool same = old->columns == table.columns;
     return call.Fail(std::string("ERR the table exists already") +
                      (same ? "" : ", with other columns"));
@@ -76,7 +76,7 @@ Reply TableCreate(Call& call) {
 }
 
 Reply TableGet(Call& call) {
-  const Table* const table = FindTable(call);
+  const TableValue* const table = FindTable(call);
   if (table == nullptr) return *call.error();
   const auto row = table->rows.find(ParseWholeKey(call, *table));
   return row == table->rows.end() ? Reply::Null() : RowReply(*table, row->second);
@@ -84,7 +84,7 @@ Reply TableGet(Call& call) {
 
 Reply TableDelete(Call& call) {
   if (FindTable(call) == nullptr) return *call.error();
-  Table& table = call.Edit<Table>(call[0]);
+  TableValue& table = call.Edit<TableValue>(call[0]);
   return Count(table.rows.erase(ParseWholeKey(call, table)));
 }
 
@@ -93,18 +93,18 @@ Reply TableDelete(Call& call) {
 template <bool kInserts, bool kUpdates>
 Reply TablePut(Call& call) {
   if (FindTable(call) == nullptr) return *call.error();
-  Table& table = call.Edit<Table>(call[0]);
-  std::map<size_t, Table::Cell> given;
+  TableValue& table = call.Edit<TableValue>(call[0]);
+  std::map<size_t, TableValue::Cell> given;
   for (size_t at = 1; at < call.size(); ++at) {
     const bool null = call.Take(&at, "null");
     const size_t column = ParseColumn(call, table, at);
-    given[column] = null ? Table::Cell() : ParseCell(call, table.columns[column], ++at);
+    given[column] = null ? TableValue::Cell() : ParseCell(call, table.columns[column], ++at);
   }
   Cells key;
   for (size_t i = 0; i < table.columns.size(); ++i) {
     if (table.columns[i].is_key) key.push_back(given[i]);
   }
-  call.Require(std::ranges::find(key, Table::Cell()) == key.end());
+  call.Require(std::ranges::find(key, TableValue::Cell()) == key.end());
   const bool is_new = !table.rows.contains(key);
   if (is_new ? !kInserts : !kUpdates) return Count(0);
   Cells& row = table.rows[key];
@@ -116,7 +116,7 @@ Reply TablePut(Call& call) {
 using RowFilter = std::function<bool(const Cells& key, const Cells& row)>;
 
 // Parses one of PREFIX, FROM, AFTER, TO and WHERE at `*at`. Returns null if none is there.
-RowFilter TakeFilter(Call& call, const Table& table, size_t* at) {
+RowFilter TakeFilter(Call& call, const TableValue& table, size_t* at) {
   if (call.Take(at, "prefix")) {
     const auto count = static_cast<size_t>(call.Integer((*at)++));
     return [prefix = TakeKey(call, table, at, count)](const Cells& key, const Cells&) {
@@ -138,12 +138,12 @@ RowFilter TakeFilter(Call& call, const Table& table, size_t* at) {
   return [column, accepted, wanted = ParseCell(call, table.columns[column], (*at)++)](
              const Cells&, const Cells& row) {
     const char order = row[column] < wanted ? '<' : row[column] == wanted ? '=' : '>';
-    return row[column] != Table::Cell() && accepted.find(order) != accepted.npos;
+    return row[column] != TableValue::Cell() && accepted.find(order) != accepted.npos;
   };
 }
 
 Reply TableScan(Call& call) {
-  const Table* const table = FindTable(call);
+  const TableValue* const table = FindTable(call);
   if (table == nullptr) return *call.error();
   size_t at = 1;
   std::vector<RowFilter> filters;

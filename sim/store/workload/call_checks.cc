@@ -12,7 +12,8 @@
 namespace paxosstore::sim {
 namespace {
 
-std::optional<std::string> FindWrongExec(World& world, const Call& watch, const Call& exec) {
+std::optional<std::string> FindWrongExec(World& world, const ClientCall& watch,
+                                         const ClientCall& exec) {
   const uint32_t object = exec.terms().handle.object;
   const SeenKey& seen = exec.terms().unchanged.at(0);
   const bool has_tag = seen.key != world.options().objects[object];
@@ -25,14 +26,15 @@ std::optional<std::string> FindWrongExec(World& world, const Call& watch, const 
 }
 
 // A connection takes new requests only while one is open, so its calls are the client's last ones.
-std::optional<std::string> FindWrongOrder(const std::deque<Call>& calls, const Call& call) {
+std::optional<std::string> FindWrongOrder(const std::deque<ClientCall>& calls,
+                                          const ClientCall& call) {
   const uint64_t connection = call.terms().connection;
   for (auto other = calls.rbegin();
        other != calls.rend() && other->terms().connection == connection; ++other) {
     if (&*other == &call) continue;
     const bool is_earlier = other->terms().number < call.terms().number;
-    const Call& earlier = is_earlier ? *other : call;
-    const Call& later = is_earlier ? call : *other;
+    const ClientCall& earlier = is_earlier ? *other : call;
+    const ClientCall& later = is_earlier ? call : *other;
     const bool are_adjacent = earlier.terms().number + 1 == later.terms().number &&
                               earlier.arrives_at() == later.arrives_at();
     auto wrong = FindOvertaking(earlier.operation(), later.operation(), are_adjacent);
@@ -43,7 +45,7 @@ std::optional<std::string> FindWrongOrder(const std::deque<Call>& calls, const C
 
 }  // namespace
 
-void CheckEndedCall(World& world, const std::deque<Call>& calls, const Call& call) {
+void CheckEndedCall(World& world, const std::deque<ClientCall>& calls, const ClientCall& call) {
   if (call.answer().outcome != Outcome::kOk) return;
   const auto report = [&](const char* oracle, const std::optional<std::string>& wrong) {
     if (wrong.has_value()) world.judge().Fail(oracle, *wrong);

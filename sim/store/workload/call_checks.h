@@ -4,13 +4,13 @@
 
 #include <deque>
 
-#include "sim/store/workload/call.h"
+#include "sim/store/workload/client_call.h"
 
 namespace paxosstore::sim {
 
 // Checks `call`, which has just ended. `calls` are all calls of its client, in the order in which
 // they began.
-void CheckEndedCall(World& world, const std::deque<Call>& calls, const Call& call);
+void CheckEndedCall(World& world, const std::deque<ClientCall>& calls, const ClientCall& call);
 
 }  // namespace paxosstore::sim
 

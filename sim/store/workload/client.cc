@@ -46,7 +46,7 @@ void Client::ExpectAnswers() {
 
 bool Client::Joins(const ScriptedOperation& next) const {
   if (next.kind != OperationKind::kPipelined || calls_.empty()) return false;
-  const Call& last = calls_.back();
+  const ClientCall& last = calls_.back();
   const std::vector<model::Command>& commands = last.operation().commands;
   const bool blocks = commands.size() == 1 && commands[0].WaitMs().has_value();
   return last.terms().kind == OperationKind::kPipelined && last.terms().number == operations_ &&
@@ -102,7 +102,7 @@ void Client::BeginNext() {
 }
 
 void Client::BeginCall(ScriptedOperation operation) {
-  Call::Terms terms;
+  ClientCall::Terms terms;
   terms.kind = operation.kind;
   terms.number = operation.number;
   terms.first_node = operation.node;
@@ -127,7 +127,7 @@ void Client::BeginCall(ScriptedOperation operation) {
     observer->OnBegin(session_.number, terms.handle);
   }
   ++open_;
-  calls_.emplace_back(&session_, std::move(terms), [this](Call& call) { OnCallEnded(call); })
+  calls_.emplace_back(&session_, std::move(terms), [this](ClientCall& call) { OnCallEnded(call); })
       .Begin();
   ScheduleNext();
 }
@@ -162,7 +162,7 @@ std::optional<SeenKey> Client::WatchedFor(const ScriptedOperation& exec) const {
                  watch.version};
 }
 
-void Client::OnCallEnded(const Call& call) {
+void Client::OnCallEnded(const ClientCall& call) {
   --open_;
   const uint32_t object = call.terms().handle.object;
   const std::optional<RequestId>& id = call.terms().id;

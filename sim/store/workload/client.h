@@ -1,6 +1,6 @@
 // One simulated client. It draws operations (client_plan.h), or takes them from a script
-// (WorkloadSpec::script), and carries out each one as a call (call.h) or a listing (listing.h). It
-// has one operation open at a time, except in a pipeline.
+// (WorkloadSpec::script), and carries out each one as a call (client_call.h) or a listing
+// (listing.h). It has one operation open at a time, except in a pipeline.
 #ifndef PAXOSSTORE_SIM_STORE_WORKLOAD_CLIENT_H_
 #define PAXOSSTORE_SIM_STORE_WORKLOAD_CLIENT_H_
 
@@ -9,7 +9,7 @@
 #include <optional>
 #include <vector>
 
-#include "sim/store/workload/call.h"
+#include "sim/store/workload/client_call.h"
 #include "sim/store/workload/client_plan.h"
 #include "sim/store/workload/client_session.h"
 #include "sim/store/workload/listing.h"
@@ -47,11 +47,11 @@ class Client {
   std::optional<RequestId> MakeId(const ScriptedOperation& operation) const;
   // Returns the key that the previous call has watched for this EXEC, or nothing.
   std::optional<SeenKey> WatchedFor(const ScriptedOperation& exec) const;
-  void OnCallEnded(const Call& call);
+  void OnCallEnded(const ClientCall& call);
 
   ClientSession session_;
   ClientPlan plan_;  // the next operations; with a script, all that are left
-  std::deque<Call> calls_;
+  std::deque<ClientCall> calls_;
   std::deque<Listing> listings_;
   uint32_t open_ = 0;          // the number of open calls and listings
   bool is_scheduled_ = false;  // True if a call of BeginNext is scheduled.

@@ -100,13 +100,13 @@ TEST(ReportBuilder, ARunThatIsToldTwiceCountsOnce) {
 TEST(ReportBuilder, WhatIsNotThereIsCounted) {
   ReportBuilder builder(SomeHeader(4));
   for (uint64_t task = 0; task < 20; ++task) {
-    if (!Shard{2, 4}.Holds(task) || task == 9) continue;
+    if (!CampaignShard{2, 4}.Holds(task) || task == 9) continue;
     ASSERT_TRUE(builder.Add(HonestRun(task + 1)).ok());
   }
   builder.AddShard(2, 5);
   const reports::CampaignReport report = builder.Finish();
   EXPECT_EQ(report.missing_shards, (std::vector<uint32_t>{1, 3, 4}));
-  EXPECT_EQ(report.missing_runs, Shard({2, 4}).Holds(9) ? 1u : 0u);
+  EXPECT_EQ(report.missing_runs, CampaignShard({2, 4}).Holds(9) ? 1u : 0u);
 }
 
 TEST(ReportBuilder, AWhenThatNeverFiresMakesTheCampaignRedOnceThereAreEnoughRuns) {

@@ -164,7 +164,8 @@ TEST(ResultsLines, WhatDecidesTheRunsHasToBeEqual) {
 }
 
 TEST(ResultsLines, AShardThatThereIsNotIsRefused) {
-  for (const Shard& shard : {Shard{0, 3}, Shard{4, 3}, Shard{1, 0}}) {
+  for (const CampaignShard& shard :
+       {CampaignShard{0, 3}, CampaignShard{4, 3}, CampaignShard{1, 0}}) {
     CampaignHeader header = HeaderOfFile();
     header.shard = shard;
     EXPECT_TRUE(absl::IsInvalidArgument(ParseLine(HeaderLine(header)).status())) << shard.index;

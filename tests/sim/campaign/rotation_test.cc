@@ -5,7 +5,7 @@
 #include <set>
 #include <vector>
 
-#include "sim/campaign/shard.h"
+#include "sim/campaign/campaign_shard.h"
 
 namespace paxosstore::paxsim {
 namespace {

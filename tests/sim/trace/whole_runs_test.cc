@@ -7,7 +7,7 @@
 
 #include "sim/run/run.h"
 #include "sim/store/probe/crash_image.h"
-#include "sim/store/probe/recovery.h"
+#include "sim/store/probe/image_recovery.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -216,8 +216,8 @@ TEST_P(WholeRun, ThePlatterIsWhatRecoveryFindsThere) {
       ReplicaHost& host = world.host(node, ShardId(0));
       if (host.shard() == nullptr) continue;
       Choices all_lost;
-      Recovery recovery(BuildCrashImage(host.disk().directory(), all_lost).files,
-                        world.options().store);
+      ImageRecovery recovery(BuildCrashImage(host.disk().directory(), all_lost).files,
+                             world.options().store);
       ASSERT_TRUE(recovery.status().ok()) << recovery.status();
       for (const std::string& object : world.options().objects) {
         const Shown told = last.Of(node, Where::kPlatter, object);

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/base/crc32c.h"
-#include "storage/main_delta/recovery.h"
+#include "storage/main_delta/delta_recovery.h"
 #include "tests/storage/format_page.h"
 #include "tests/storage/main_delta/damaged_disk.h"
 

@@ -17,11 +17,11 @@ namespace {
 
 constexpr int kNoMemory = 99;
 
-[[noreturn]] void Work(const Limits& limits, int pipe, absl::FunctionRef<void(Teller&)> work) {
+[[noreturn]] void Work(const Limits& limits, int pipe, absl::FunctionRef<void(PipeWriter&)> work) {
   const rlimit memory{limits.memory_bytes, limits.memory_bytes};
   setrlimit(RLIMIT_AS, &memory);
   std::set_new_handler([] { _exit(kNoMemory); });
-  Teller teller(pipe);
+  PipeWriter teller(pipe);
   teller.Rewind(limits);
   work(teller);
   _exit(0);
@@ -48,15 +48,16 @@ Ended HowItEnded(int status) {
 
 }  // namespace
 
-void Teller::Tell(std::string line) {
+void PipeWriter::Tell(std::string line) {
   line += '\n';
   // The line is short enough for a single write to the pipe.
   if (write(pipe_, line.data(), line.size()) != static_cast<ssize_t>(line.size())) _exit(1);
 }
 
-void Teller::Rewind(const Limits& limits) { alarm(limits.seconds); }
+void PipeWriter::Rewind(const Limits& limits) { alarm(limits.seconds); }
 
-absl::StatusOr<Isolated> RunIsolated(const Limits& limits, absl::FunctionRef<void(Teller&)> work) {
+absl::StatusOr<Isolated> RunIsolated(const Limits& limits,
+                                     absl::FunctionRef<void(PipeWriter&)> work) {
   int ends[2];
   if (pipe(ends) != 0) return absl::UnavailableError(std::strerror(errno));
   const pid_t child = fork();

@@ -26,9 +26,9 @@ struct Isolated {
 };
 
 // In the working process: sends lines to the process that waits for it.
-class Teller {
+class PipeWriter {
  public:
-  explicit Teller(int pipe) : pipe_(pipe) {}
+  explicit PipeWriter(int pipe) : pipe_(pipe) {}
   // Sends one line, given without its newline. It must be short enough for one write to a pipe.
   void Tell(std::string line);
   // Restarts the time limit.
@@ -38,7 +38,8 @@ class Teller {
   const int pipe_;
 };
 
-absl::StatusOr<Isolated> RunIsolated(const Limits& limits, absl::FunctionRef<void(Teller&)> work);
+absl::StatusOr<Isolated> RunIsolated(const Limits& limits,
+                                     absl::FunctionRef<void(PipeWriter&)> work);
 
 }  // namespace paxosstore::bench
 

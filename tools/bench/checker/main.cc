@@ -17,7 +17,7 @@ namespace {
 
 using nlohmann::json;
 
-struct Options {
+struct CheckerBenchOptions {
   RowOptions rows;
   MeasureOptions measure;
   std::string only, json_file, write_folder;
@@ -99,7 +99,7 @@ absl::Status Write(const std::vector<Row>& rows, const std::string& folder) {
   return absl::OkStatus();
 }
 
-int MeasureAll(const Options& options, const std::vector<Row>& rows) {
+int MeasureAll(const CheckerBenchOptions& options, const std::vector<Row>& rows) {
   json results = json::array();
   bool sound = true;
   PrintHead();
@@ -127,7 +127,7 @@ int MeasureAll(const Options& options, const std::vector<Row>& rows) {
 }
 
 int Main(int argc, char** argv) {
-  Options options;
+  CheckerBenchOptions options;
   options.measure.budget = 1'000'000'000;
   CommandLine line(
       "Measures the history checker on recorded histories with known verdicts, and made ones, each "

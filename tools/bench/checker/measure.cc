@@ -122,7 +122,7 @@ json FindEvidence(NamedHistories& named, uint64_t budget) {
 }
 
 // Sends each result as soon as it is known, because a limit may end the process at any time.
-void Work(const MeasureOptions& options, MakeHistories make, Teller& teller) {
+void Work(const MeasureOptions& options, MakeHistories make, PipeWriter& teller) {
   absl::StatusOr<std::vector<NamedHistories>> all = make();
   if (!all.ok()) return teller.Tell(json{{"error", std::string(all.status().message())}}.dump());
   teller.Tell(Describe(*all).dump());
@@ -151,9 +151,9 @@ const char* NameOf(Ended ended) {
 }  // namespace
 
 json Measure(const MeasureOptions& options, MakeHistories make) {
-  const absl::StatusOr<Isolated> idle = RunIsolated(options.limits, [](Teller&) {});
+  const absl::StatusOr<Isolated> idle = RunIsolated(options.limits, [](PipeWriter&) {});
   const absl::StatusOr<Isolated> run =
-      RunIsolated(options.limits, [&](Teller& teller) { Work(options, make, teller); });
+      RunIsolated(options.limits, [&](PipeWriter& teller) { Work(options, make, teller); });
   if (!idle.ok() || !run.ok()) return {{"error", "cannot start a process"}};
   json found = json::object();
   for (const std::string& line : run->lines) found.update(json::parse(line));

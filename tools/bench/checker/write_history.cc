@@ -10,24 +10,24 @@ namespace {
 using sim::RegisterOperation;
 using sim::RegisterVerb;
 
-struct Event {
+struct HistoryEvent {
   uint64_t number;
   const RegisterOperation* operation;
   bool end;
 };
 
-std::vector<Event> EventsOf(const sim::RegisterHistory& history) {
-  std::vector<Event> events;
+std::vector<HistoryEvent> EventsOf(const sim::RegisterHistory& history) {
+  std::vector<HistoryEvent> events;
   for (const RegisterOperation& operation : history.operations) {
     events.push_back({operation.span.start, &operation, false});
     if (operation.span.answered()) events.push_back({operation.span.end, &operation, true});
   }
   std::sort(events.begin(), events.end(),
-            [](const Event& a, const Event& b) { return a.number < b.number; });
+            [](const HistoryEvent& a, const HistoryEvent& b) { return a.number < b.number; });
   return events;
 }
 
-std::string EtcdArgument(const Event& event, const sim::Values& values) {
+std::string EtcdArgument(const HistoryEvent& event, const sim::Values& values) {
   const RegisterOperation& operation = *event.operation;
   if (operation.verb == RegisterVerb::kRead) return event.end ? values.Text(operation.seen) : "nil";
   if (operation.verb == RegisterVerb::kWrite) return values.Text(operation.argument);
@@ -45,7 +45,7 @@ absl::Status WriteFile(const std::string& path, const std::string& text) {
 
 std::string EtcdText(const sim::RegisterHistory& history, const sim::Values& values) {
   std::string text;
-  for (const Event& event : EventsOf(history)) {
+  for (const HistoryEvent& event : EventsOf(history)) {
     const RegisterOperation& operation = *event.operation;
     const char* verb = operation.verb == RegisterVerb::kRead    ? ":read"
                        : operation.verb == RegisterVerb::kWrite ? ":write"
@@ -63,7 +63,7 @@ std::string KvText(const sim::RegisterHistory& history, const sim::Values& value
     return "\"" + (value == sim::kAbsent ? std::string() : values.Text(value)) + "\"";
   };
   std::string text;
-  for (const Event& event : EventsOf(history)) {
+  for (const HistoryEvent& event : EventsOf(history)) {
     const RegisterOperation& operation = *event.operation;
     const bool read = operation.verb == RegisterVerb::kRead;
     text += "{:process " + operation.process + ", :type " + (event.end ? ":ok" : ":invoke") +

@@ -16,7 +16,7 @@ namespace {
 
 constexpr size_t kBlock = 4096;
 
-struct Options {
+struct DiskBenchOptions {
   std::string folder = ".";
   double seconds = 2;
   uint32_t objects = 10'000;
@@ -25,7 +25,7 @@ struct Options {
   std::vector<uint32_t> depths = {1, 16, 64, 256, 1024};
 };
 
-void Print(const std::string& what, const Recorder& r) {
+void Print(const std::string& what, const LatencyRecorder& r) {
   const double seconds = static_cast<double>(r.elapsed()) / 1e9;
   const auto micros = [&r](uint64_t permille_of_ten) {
     return static_cast<double>(r.latency().Percentile(permille_of_ten)) / 1e3;
@@ -34,7 +34,7 @@ void Print(const std::string& what, const Recorder& r) {
               static_cast<double>(r.completed()) / seconds, micros(5000), micros(9900));
 }
 
-absl::Status MeasureStart(const Options& options, const std::string& folder) {
+absl::Status MeasureStart(const DiskBenchOptions& options, const std::string& folder) {
   const absl::StatusOr<RestartTimes> times =
       MeasureRestart(folder, options.restart_objects, options.value_bytes);
   if (!times.ok()) return times.status();
@@ -47,9 +47,9 @@ absl::Status MeasureStart(const Options& options, const std::string& folder) {
   return absl::OkStatus();
 }
 
-absl::Status Measure(const Options& options, const std::string& folder) {
+absl::Status Measure(const DiskBenchOptions& options, const std::string& folder) {
   const Nanos length = static_cast<Nanos>(options.seconds * 1e9);
-  const absl::StatusOr<Recorder> raw = MeasureRawSync(folder, kBlock, length);
+  const absl::StatusOr<LatencyRecorder> raw = MeasureRawSync(folder, kBlock, length);
   if (!raw.ok()) return raw.status();
   Print("device: write 4 KiB and fdatasync", *raw);
   StoreWrites store(folder, options.objects, options.value_bytes);
@@ -62,7 +62,7 @@ absl::Status Measure(const Options& options, const std::string& folder) {
 }
 
 int Main(int argc, char** argv) {
-  Options options;
+  DiskBenchOptions options;
   CommandLine line(
       "Measures synced writes of one shard's store, beside the bare device's: what group commit\n"
       "makes of it. Nobody else writes to the disk meanwhile, or the figures say so.",

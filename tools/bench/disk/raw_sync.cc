@@ -23,7 +23,7 @@ absl::Status WriteZeros(int fd, const std::string& path) {
 }
 
 absl::Status SyncOften(int fd, const std::string& path, size_t bytes, Nanos length,
-                       Recorder& recorder) {
+                       LatencyRecorder& recorder) {
   const std::string block(bytes, 'b');
   const Nanos end = Now() + length;
   size_t at = 0;
@@ -40,11 +40,12 @@ absl::Status SyncOften(int fd, const std::string& path, size_t bytes, Nanos leng
 
 }  // namespace
 
-absl::StatusOr<Recorder> MeasureRawSync(const std::string& folder, size_t bytes, Nanos length) {
+absl::StatusOr<LatencyRecorder> MeasureRawSync(const std::string& folder, size_t bytes,
+                                               Nanos length) {
   const std::string path = folder + "/raw-sync";
   const int fd = open(path.c_str(), O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
   if (fd < 0) return Trouble(path);
-  Recorder recorder;
+  LatencyRecorder recorder;
   absl::Status status = WriteZeros(fd, path);
   if (status.ok()) status = SyncOften(fd, path, bytes, length, recorder);
   close(fd);

@@ -7,12 +7,13 @@
 #include <string>
 
 #include "absl/status/statusor.h"
-#include "tools/bench/load/recorder.h"
+#include "tools/bench/load/latency_recorder.h"
 
 namespace paxosstore::bench {
 
 // Writes `bytes` at a time for `length`, to its own file in `folder`, which is removed afterwards.
-absl::StatusOr<Recorder> MeasureRawSync(const std::string& folder, size_t bytes, Nanos length);
+absl::StatusOr<LatencyRecorder> MeasureRawSync(const std::string& folder, size_t bytes,
+                                               Nanos length);
 
 }  // namespace paxosstore::bench
 

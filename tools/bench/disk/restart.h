@@ -6,7 +6,7 @@
 #include <string>
 
 #include "absl/status/statusor.h"
-#include "tools/bench/load/recorder.h"
+#include "tools/bench/load/latency_recorder.h"
 
 namespace paxosstore::bench {
 

@@ -63,7 +63,7 @@ void StoreWrites::OnDurable(const absl::Status& status, Nanos start) {
     return executor_.Stop();
   }
   const Nanos now = Now();
-  Recorder& recorder = runs_[now_].recorder;
+  LatencyRecorder& recorder = runs_[now_].recorder;
   if (now < end_) {
     recorder.Answer(Outcome::kDone, {}, start, now);
     return WriteOne();

@@ -13,7 +13,7 @@
 #include "core/paxoslog/entry_store.h"
 #include "net/asio/asio_executor.h"
 #include "storage/posix/posix_disk.h"
-#include "tools/bench/load/recorder.h"
+#include "tools/bench/load/latency_recorder.h"
 
 namespace paxosstore::bench {
 
@@ -21,7 +21,7 @@ class StoreWrites {
  public:
   struct Run {
     uint32_t depth = 1;
-    Recorder recorder;
+    LatencyRecorder recorder;
   };
 
   // Opens a store in `folder`, which must exist and be empty.

@@ -35,7 +35,7 @@ constexpr Figure kFigures[] = {
     {"write ampl.", &Measured::write_amplification, false},
 };
 
-struct Options {
+struct EngineBenchOptions {
   std::string folder = ".";
   std::vector<std::string> systems;
   int rounds = 3;
@@ -45,7 +45,8 @@ struct Options {
 
 // Measures a system in a child process, so that it leaves no state for the next system and the
 // kernel's counters cover only this one.
-absl::Status MeasureApart(const SystemKind& kind, const Options& options, Measured* measured) {
+absl::Status MeasureApart(const SystemKind& kind, const EngineBenchOptions& options,
+                          Measured* measured) {
   std::string folder = options.folder + "/bench-engines-XXXXXX";
   if (mkdtemp(folder.data()) == nullptr) return absl::InternalError("cannot make " + folder);
   int ends[2];
@@ -105,7 +106,7 @@ void Print(const std::vector<SystemKind>& systems, const Medians& medians) {
   }
 }
 
-int Run(const Options& options) {
+int Run(const EngineBenchOptions& options) {
   std::vector<SystemKind> systems;
   for (const SystemKind& kind : AllSystems()) {
     const bool wanted = options.systems.empty() ||
@@ -140,7 +141,7 @@ int Run(const Options& options) {
 }
 
 int Main(int argc, char** argv) {
-  Options options;
+  EngineBenchOptions options;
   CommandLine line(
       "Measures our engines, each behind its log as a shard uses it, beside LevelDB and RocksDB: "
       "the\n"

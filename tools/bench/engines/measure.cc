@@ -10,7 +10,7 @@
 
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
-#include "tools/bench/load/recorder.h"
+#include "tools/bench/load/latency_recorder.h"
 
 namespace paxosstore::bench {
 namespace {

@@ -8,7 +8,7 @@
 
 #include "absl/functional/function_ref.h"
 #include "absl/status/status.h"
-#include "tools/bench/load/recorder.h"
+#include "tools/bench/load/latency_recorder.h"
 #include "tools/bench/load/workload.h"
 
 namespace paxosstore::bench {
@@ -22,7 +22,7 @@ class Dialect {
 
   // What a new connection sends before its first request; may be empty.
   virtual void Open(std::string& out) = 0;
-  virtual void Ask(Request request, std::string& out) = 0;
+  virtual void Ask(LoadRequest request, std::string& out) = 0;
   // Handles received bytes, which may end in the middle of an answer, and appends what the protocol
   // has to send back. After an error the connection is useless: the server speaks another protocol.
   virtual absl::Status Take(std::string_view bytes, std::string& out, Sink sink) = 0;

@@ -31,7 +31,7 @@ double CpuSeconds() {
   return seconds(usage.ru_utime) + seconds(usage.ru_stime);
 }
 
-std::vector<sockaddr_in> Endpoints(const Options& options) {
+std::vector<sockaddr_in> Endpoints(const LoadOptions& options) {
   std::vector<sockaddr_in> endpoints;
   for (const uint16_t port : options.ports) {
     sockaddr_in endpoint{};
@@ -45,7 +45,7 @@ std::vector<sockaddr_in> Endpoints(const Options& options) {
 
 }  // namespace
 
-Driver::Driver(const Options& options)
+Driver::Driver(const LoadOptions& options)
     : options_(options),
       values_(options.value_bytes),
       workload_(options.mix, options.keys, options.reads_percent, options.seed),
@@ -58,7 +58,8 @@ Driver::Driver(const Options& options)
   };
   for (uint32_t i = 0; i < options.clients; ++i) {
     const size_t first = options.spread ? i % endpoints_.size() : 0;
-    clients_.push_back(std::make_unique<Connection>(epoll_, endpoints_, first, make, recorder_));
+    clients_.push_back(
+        std::make_unique<LoadConnection>(epoll_, endpoints_, first, make, recorder_));
   }
 }
 
@@ -90,7 +91,7 @@ absl::Status Driver::Run() {
 absl::Status Driver::Connect() {
   const Nanos deadline = Now() + kConnectTimeout;
   const auto up = [](const auto& client) { return client->was_up(); };
-  Connection* refused = nullptr;
+  LoadConnection* refused = nullptr;
   Serve([](Nanos, Nanos&) { return false; },
         [&](Nanos now) {
           refused = DialAll(now);
@@ -104,8 +105,8 @@ absl::Status Driver::Connect() {
 }
 
 // Returns a client that could not even connect once, if there is one.
-Connection* Driver::DialAll(Nanos now) {
-  Connection* refused = nullptr;
+LoadConnection* Driver::DialAll(Nanos now) {
+  LoadConnection* refused = nullptr;
   for (auto& client : clients_) {
     if (!client->down()) continue;
     if (!client->was_up() && !client->last_trouble().empty()) refused = client.get();
@@ -120,7 +121,7 @@ absl::Status Driver::Fill() {
   recorder_.Begin(Now());
   const auto keys = [&](Nanos now, Nanos& start) {
     batch_.clear();
-    while (next < options_.keys && batch_.size() < size) batch_.push_back({Op::kSet, next++});
+    while (next < options_.keys && batch_.size() < size) batch_.push_back({LoadOp::kSet, next++});
     start = now;
     return !batch_.empty();
   };
@@ -197,7 +198,7 @@ void Driver::Feed(Source source, Nanos now) {
   while (!idle_.empty()) {
     // With --spread, take clients in FIFO order. Otherwise, at a low rate, the client that was
     // answered last would send all requests, to one node.
-    Connection* client = options_.spread ? idle_.front() : idle_.back();
+    LoadConnection* client = options_.spread ? idle_.front() : idle_.back();
     Nanos start = 0;
     if (client->idle()) {
       if (!source(now, start)) return;
@@ -218,7 +219,7 @@ void Driver::Poll(Source source) {
   const timespec timeout{.tv_sec = 0, .tv_nsec = PollTimeout(Now())};
   const int ready = epoll_pwait2(epoll_, events.data(), events.size(), &timeout, nullptr);
   for (int i = 0; i < ready; ++i) {
-    auto* client = static_cast<Connection*>(events[i].data.ptr);
+    auto* client = static_cast<LoadConnection*>(events[i].data.ptr);
     client->OnReady(events[i].events, scratch_);
     if (!client->idle()) continue;
     if (!client->listed()) idle_.push_back(client);

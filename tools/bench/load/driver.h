@@ -8,16 +8,16 @@
 
 #include "absl/functional/function_ref.h"
 #include "absl/status/status.h"
-#include "tools/bench/load/connection.h"
+#include "tools/bench/load/latency_recorder.h"
+#include "tools/bench/load/load_connection.h"
 #include "tools/bench/load/options.h"
-#include "tools/bench/load/recorder.h"
 #include "tools/bench/load/workload.h"
 
 namespace paxosstore::bench {
 
 class Driver {
  public:
-  explicit Driver(const Options& options);
+  explicit Driver(const LoadOptions& options);
   ~Driver();
   Driver(const Driver&) = delete;
   Driver& operator=(const Driver&) = delete;
@@ -26,7 +26,7 @@ class Driver {
   // after an error while writing the keys. Errors during the measurement are counted.
   absl::Status Run();
 
-  const Recorder& recorder() const { return recorder_; }
+  const LatencyRecorder& recorder() const { return recorder_; }
   uint64_t times_lost() const;
   // Seconds of processor time that this process used while it measured.
   double cpu_seconds() const { return cpu_seconds_; }
@@ -49,21 +49,21 @@ class Driver {
   // Waits a short time for answers and handles them.
   void Poll(Source source);
   Nanos PollTimeout(Nanos now) const;
-  Connection* DialAll(Nanos now);
+  LoadConnection* DialAll(Nanos now);
   // Counts requests that have been unanswered for a long time as errors. Without them the server
   // would look better than it is.
   void CountUnanswered(Nanos now);
 
-  const Options options_;
+  const LoadOptions options_;
   Values values_;
   Workload workload_;
-  Recorder recorder_;
+  LatencyRecorder recorder_;
   int epoll_;
   std::vector<sockaddr_in> endpoints_;
-  std::vector<std::unique_ptr<Connection>> clients_;
-  std::deque<Connection*> idle_;
+  std::vector<std::unique_ptr<LoadConnection>> clients_;
+  std::deque<LoadConnection*> idle_;
   size_t last_fed_ = 0;  // with --in-turn
-  std::vector<Request> batch_;
+  std::vector<LoadRequest> batch_;
   std::vector<char> scratch_;
   Nanos due_ = 0;  // the time of the next request, at a fixed rate
   double cpu_seconds_ = 0;

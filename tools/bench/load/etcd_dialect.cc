@@ -14,11 +14,11 @@ class EtcdDialect final : public Dialect {
 
   void Open(std::string& out) override { session_.Drain(out); }
 
-  void Ask(Request request, std::string& out) override {
+  void Ask(LoadRequest request, std::string& out) override {
     const auto done = [this, op = request.op](absl::StatusOr<std::string> response) {
       answers_.emplace_back(op, std::move(response));
     };
-    if (request.op == Op::kGet) {
+    if (request.op == LoadOp::kGet) {
       etcd::RangeRequest range;
       AppendKey(request, *range.mutable_key());
       session_.Call("Range", range, done);
@@ -38,10 +38,10 @@ class EtcdDialect final : public Dialect {
       etcd::RangeResponse range;
       if (!response.ok()) {
         sink(Outcome::kError, std::string(response.status().message()));
-      } else if (op == Op::kGet && !range.ParseFromString(*response)) {
+      } else if (op == LoadOp::kGet && !range.ParseFromString(*response)) {
         sink(Outcome::kError, "(wrong answer) not a RangeResponse");
       } else {
-        sink(op == Op::kGet && range.kvs().empty() ? Outcome::kAbsent : Outcome::kDone, {});
+        sink(op == LoadOp::kGet && range.kvs().empty() ? Outcome::kAbsent : Outcome::kDone, {});
       }
     }
     return status;
@@ -50,7 +50,7 @@ class EtcdDialect final : public Dialect {
  private:
   Values& values_;
   net::EtcdSession session_;
-  std::vector<std::pair<Op, absl::StatusOr<std::string>>> answers_;  // not yet passed to a sink
+  std::vector<std::pair<LoadOp, absl::StatusOr<std::string>>> answers_;  // not yet passed to a sink
 };
 
 }  // namespace

@@ -34,14 +34,14 @@ std::vector<std::string> NamesOf(const std::map<std::string, Value>& all) {
   return names;
 }
 
-void AddServer(const Command& line, Options* o, Names* names) {
+void AddServer(const CliCommand& line, LoadOptions* o, Names* names) {
   line.Text("--protocol", &names->protocol, "etcd's is gRPC").OneOf(NamesOf(kProtocols));
   line.Text("--host", &o->host, "an IPv4 address");
   line.Numbers("--ports", &o->ports, "one or more, with commas");
   line.Flag("--spread", &o->spread, "clients over all ports, not all at the first");
 }
 
-void AddLoad(const Command& line, Options* o, Names* names) {
+void AddLoad(const CliCommand& line, LoadOptions* o, Names* names) {
   line.Number("--clients", &o->clients, "connections", 1, 20'000);
   line.Flag("--in-turn", &o->in_turn,
             "one client after the other; with --spread, as one client behind a load balancer");
@@ -61,7 +61,7 @@ void AddLoad(const Command& line, Options* o, Names* names) {
   line.FlagOff("--no-fill", &o->fill, "do not write all keys before get or mix");
 }
 
-void AddRun(const Command& line, Options* o) {
+void AddRun(const CliCommand& line, LoadOptions* o) {
   line.Real("--seconds", &o->seconds, "how long to measure", 0.01, 86400);
   line.Number("--requests", &o->requests, "measure until so many were answered, not for a time");
   line.Real("--warmup", &o->warmup, "seconds before the measurement", 0, 3600);
@@ -77,8 +77,8 @@ const char* NameOf(Mix mix) {
   return "?";
 }
 
-std::optional<Options> ParseOptions(int argc, char** argv, int& exit_code) {
-  Options options;
+std::optional<LoadOptions> ParseOptions(int argc, char** argv, int& exit_code) {
+  LoadOptions options;
   Names names;
   CommandLine line(kAbout, "paxosstore-load");
   AddServer(line, &options, &names);

@@ -13,7 +13,7 @@ namespace paxosstore::bench {
 
 enum class Protocol : uint8_t { kResp, kEtcd };
 
-struct Options {
+struct LoadOptions {
   Protocol protocol = Protocol::kResp;
   std::string host = "127.0.0.1";
   std::vector<uint16_t> ports = {7001};
@@ -35,7 +35,7 @@ struct Options {
 };
 
 // Returns nullopt if the program should end now with `exit_code`.
-std::optional<Options> ParseOptions(int argc, char** argv, int& exit_code);
+std::optional<LoadOptions> ParseOptions(int argc, char** argv, int& exit_code);
 
 const char* NameOf(Mix mix);
 

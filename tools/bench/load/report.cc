@@ -15,7 +15,7 @@ constexpr std::array<std::pair<const char*, uint64_t>, 5> kPercentiles = {
 double Seconds(Nanos nanos) { return static_cast<double>(nanos) / 1e9; }
 double Micros(uint64_t nanos) { return static_cast<double>(nanos) / 1e3; }
 
-double PerSecond(const Recorder& recorder) {
+double PerSecond(const LatencyRecorder& recorder) {
   const double seconds = Seconds(recorder.elapsed());
   return seconds > 0 ? static_cast<double>(recorder.completed()) / seconds : 0;
 }
@@ -27,8 +27,8 @@ double CpuShare(const Driver& driver) {
 
 }  // namespace
 
-std::string TextReport(const Options& options, const Driver& driver) {
-  const Recorder& r = driver.recorder();
+std::string TextReport(const LoadOptions& options, const Driver& driver) {
+  const LatencyRecorder& r = driver.recorder();
   std::string text = absl::StrFormat(
       "%s  %u clients, pipeline %u: %.0f requests/s (%u in %.2f s)\n", NameOf(options.mix),
       options.clients, options.pipeline, PerSecond(r), r.completed(), Seconds(r.elapsed()));
@@ -48,8 +48,8 @@ std::string TextReport(const Options& options, const Driver& driver) {
   return text;
 }
 
-std::string JsonReport(const Options& options, const Driver& driver) {
-  const Recorder& r = driver.recorder();
+std::string JsonReport(const LoadOptions& options, const Driver& driver) {
+  const LatencyRecorder& r = driver.recorder();
   nlohmann::ordered_json json = {{"command", NameOf(options.mix)},
                                  {"clients", options.clients},
                                  {"pipeline", options.pipeline},
@@ -71,7 +71,7 @@ std::string JsonReport(const Options& options, const Driver& driver) {
   }
   latency["max"] = Micros(r.latency().max());
   latency["mean"] = r.latency().mean() / 1e3;
-  for (const Recorder::Interval& interval : r.intervals()) {
+  for (const LatencyRecorder::Interval& interval : r.intervals()) {
     json["every_100_ms"].push_back({{"completed", interval.completed},
                                     {"errors", interval.errors},
                                     {"slowest_ms", Seconds(interval.slowest) * 1e3}});

@@ -9,8 +9,8 @@
 
 namespace paxosstore::bench {
 
-std::string TextReport(const Options& options, const Driver& driver);
-std::string JsonReport(const Options& options, const Driver& driver);
+std::string TextReport(const LoadOptions& options, const Driver& driver);
+std::string JsonReport(const LoadOptions& options, const Driver& driver);
 
 }  // namespace paxosstore::bench
 

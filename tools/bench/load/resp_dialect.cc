@@ -18,9 +18,9 @@ class RespDialect final : public Dialect {
 
   void Open(std::string&) override {}
 
-  void Ask(Request request, std::string& out) override {
-    const bool sets = request.op == Op::kSet;
-    words_[0] = sets ? "SET" : request.op == Op::kGet ? "GET" : "INCR";
+  void Ask(LoadRequest request, std::string& out) override {
+    const bool sets = request.op == LoadOp::kSet;
+    words_[0] = sets ? "SET" : request.op == LoadOp::kGet ? "GET" : "INCR";
     words_[1].clear();
     AppendKey(request, words_[1]);
     if (sets) words_[2] = values_.Next();
@@ -34,7 +34,7 @@ class RespDialect final : public Dialect {
     net::ParseStatus status;
     while ((status = parser_.Next(bytes, reply)) == net::ParseStatus::kDone) {
       if (asked_.empty()) return absl::DataLossError("an answer that nobody asked for");
-      const Op op = asked_.front();
+      const LoadOp op = asked_.front();
       asked_.pop_front();
       Judge(op, reply, sink);
     }
@@ -45,15 +45,15 @@ class RespDialect final : public Dialect {
   }
 
  private:
-  void Judge(Op op, const Reply& reply, Sink sink) const {
+  void Judge(LoadOp op, const Reply& reply, Sink sink) const {
     using enum Reply::Kind;
     if (reply.kind == kError) {
       sink(Outcome::kError, reply.text);
-    } else if (op == Op::kGet && reply.kind == kNull) {
+    } else if (op == LoadOp::kGet && reply.kind == kNull) {
       sink(Outcome::kAbsent, {});
-    } else if ((op == Op::kGet && reply.kind == kBulk && reply.text.size() == values_.size()) ||
-               (op == Op::kSet && reply.kind == kSimple && reply.text == "OK") ||
-               (op == Op::kIncr && reply.kind == kInteger)) {
+    } else if ((op == LoadOp::kGet && reply.kind == kBulk && reply.text.size() == values_.size()) ||
+               (op == LoadOp::kSet && reply.kind == kSimple && reply.text == "OK") ||
+               (op == LoadOp::kIncr && reply.kind == kInteger)) {
       sink(Outcome::kDone, {});
     } else {
       // The report counts errors by their text, so the text must not contain a value.
@@ -65,7 +65,7 @@ class RespDialect final : public Dialect {
 
   Values& values_;
   std::array<std::string, 3> words_;  // reused, so that a request needs no allocation
-  std::deque<Op> asked_;
+  std::deque<LoadOp> asked_;
   net::ReplyParser parser_;
   std::string partial_;  // the start of an incomplete answer
 };

@@ -19,8 +19,8 @@ void WriteDigits(uint64_t number, char* end, size_t digits) {
 
 }  // namespace
 
-void AppendKey(Request request, std::string& out) {
-  out += request.op == Op::kIncr ? std::string_view("cnt:") : std::string_view("key:");
+void AppendKey(LoadRequest request, std::string& out) {
+  out += request.op == LoadOp::kIncr ? std::string_view("cnt:") : std::string_view("key:");
   out.append(kDigits, '0');
   WriteDigits(request.key, out.data() + out.size(), kDigits);
 }
@@ -41,23 +41,23 @@ uint64_t Workload::Draw() {
   return z ^ (z >> 31);
 }
 
-Op Workload::DrawOp() {
+LoadOp Workload::DrawOp() {
   switch (mix_) {
     case Mix::kGet:
-      return Op::kGet;
+      return LoadOp::kGet;
     case Mix::kSet:
     case Mix::kInsert:
-      return Op::kSet;
+      return LoadOp::kSet;
     case Mix::kIncr:
-      return Op::kIncr;
+      return LoadOp::kIncr;
     case Mix::kMixed:
       break;
   }
-  return Draw() % 100 < reads_percent_ ? Op::kGet : Op::kSet;
+  return Draw() % 100 < reads_percent_ ? LoadOp::kGet : LoadOp::kSet;
 }
 
-Request Workload::Next() {
-  const Op op = DrawOp();
+LoadRequest Workload::Next() {
+  const LoadOp op = DrawOp();
   if (mix_ == Mix::kInsert) return {op, first_new_key_ + inserted_++ * kStride % kKeysOfSeed};
   return {op, keys_ == 1 ? 0 : Draw() % keys_};
 }

@@ -8,16 +8,16 @@
 
 namespace paxosstore::bench {
 
-enum class Op : uint8_t { kGet, kSet, kIncr };
+enum class LoadOp : uint8_t { kGet, kSet, kIncr };
 
-struct Request {
-  Op op = Op::kGet;
+struct LoadRequest {
+  LoadOp op = LoadOp::kGet;
   uint64_t key = 0;
 };
 
 // Appends the name of the key: 16 bytes, as in redis-benchmark. Counters have separate names,
 // because INCR fails on a value from SET.
-void AppendKey(Request request, std::string& out);
+void AppendKey(LoadRequest request, std::string& out);
 
 // kInsert sets keys that nobody has set before: each seed below 9,999 has 100 million of its own.
 enum class Mix : uint8_t { kGet, kSet, kInsert, kIncr, kMixed };
@@ -27,11 +27,11 @@ class Workload {
   // REQUIRES: keys > 0, reads_percent <= 100 (used by Mix::kMixed).
   Workload(Mix mix, uint64_t keys, uint32_t reads_percent, uint64_t seed);
   // Returns the next request. Keys are drawn uniformly; the new keys of kInsert are not sorted.
-  Request Next();
+  LoadRequest Next();
 
  private:
   uint64_t Draw();
-  Op DrawOp();
+  LoadOp DrawOp();
 
   Mix mix_;
   uint64_t keys_;

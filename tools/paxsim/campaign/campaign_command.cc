@@ -43,9 +43,9 @@ int Execute(const CampaignFlags& flags, const Invocation& invocation) {
 
 }  // namespace
 
-void AddCampaign(const Command& app, const Invocation& invocation) {
+void AddCampaign(const CliCommand& app, const Invocation& invocation) {
   const auto flags = std::make_shared<CampaignFlags>();
-  const Command campaign = app.Add("campaign", "Run many seeds, spread over the scenarios.");
+  const CliCommand campaign = app.Add("campaign", "Run many seeds, spread over the scenarios.");
   campaign.Footer(
       "Ctrl-C stops the campaign and prints the report so far. --resume continues a campaign\n"
       "that has an --out directory. Shards can run on any machine. `paxsim merge` makes one "

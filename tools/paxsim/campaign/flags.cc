@@ -39,8 +39,8 @@ absl::Status FillShard(const CampaignFlags& flags, CampaignPlan* plan, CampaignH
   if (!flags.shard.empty()) {
     ASSIGN_OR_RETURN(plan->shard, ParseShard(flags.shard));
   } else {
-    ASSIGN_OR_RETURN(const std::optional<Shard> told, ShardFromEnvironment(&::getenv));
-    plan->shard = told.value_or(Shard());
+    ASSIGN_OR_RETURN(const std::optional<CampaignShard> told, ShardFromEnvironment(&::getenv));
+    plan->shard = told.value_or(CampaignShard());
     // Creating this file signals to GoogleTest runners that the program supports sharding.
     const char* heeded = ::getenv("GTEST_SHARD_STATUS_FILE");
     if (plan->shard.source == "GTEST_SHARD_INDEX" && heeded != nullptr) std::ofstream file(heeded);
@@ -91,7 +91,7 @@ std::string CommandOf(const CampaignFlags& flags, const CampaignPlan& plan) {
   return command;
 }
 
-void AddScopeOptions(const Command& campaign, CampaignFlags* flags) {
+void AddScopeOptions(const CliCommand& campaign, CampaignFlags* flags) {
   campaign.Texts("SCENARIO", &flags->scenarios,
                  "Scenario files, directories or names; default: all built-in scenarios");
   campaign.Number(
@@ -107,7 +107,7 @@ void AddScopeOptions(const Command& campaign, CampaignFlags* flags) {
                   1024);
 }
 
-void AddCheckOptions(const Command& campaign, CampaignFlags* flags) {
+void AddCheckOptions(const CliCommand& campaign, CampaignFlags* flags) {
   campaign.Number(
       "--canary", &flags->canary_one_in,
       "About one seed in N runs with a planted bug, to test that the campaign finds it; 0: none");
@@ -131,7 +131,7 @@ void AddCheckOptions(const Command& campaign, CampaignFlags* flags) {
                 "and without counting rare branches");
 }
 
-void AddOutputOptions(const Command& campaign, CampaignFlags* flags) {
+void AddOutputOptions(const CliCommand& campaign, CampaignFlags* flags) {
   const Argument out = campaign.Text("--out", &flags->out,
                                      "Directory for the results. At the end it also contains "
                                      "report.html, junit.xml, summary.json, and one stored failure "
@@ -158,7 +158,7 @@ absl::StatusOr<std::chrono::milliseconds> ParseTimeFlag(const std::string& flag,
   return absl::InvalidArgumentError(flag + ": " + std::string(time.status().message()));
 }
 
-void AddFlags(const Command& campaign, CampaignFlags* flags) {
+void AddFlags(const CliCommand& campaign, CampaignFlags* flags) {
   AddScopeOptions(campaign, flags);
   AddCheckOptions(campaign, flags);
   AddOutputOptions(campaign, flags);

@@ -48,7 +48,7 @@ struct CampaignFlags {
 absl::StatusOr<std::chrono::milliseconds> ParseTimeFlag(const std::string& flag,
                                                         const std::string& text);
 
-void AddFlags(const Command& campaign, CampaignFlags* flags);
+void AddFlags(const CliCommand& campaign, CampaignFlags* flags);
 
 // Fills `plan` and `header` from `flags`. An error names the invalid flag.
 absl::Status MakePlan(const CampaignFlags& flags, const std::string& program, CampaignPlan* plan,

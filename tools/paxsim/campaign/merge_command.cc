@@ -52,9 +52,9 @@ absl::StatusOr<std::vector<fs::path>> FindResults(const std::vector<std::string>
   return files;
 }
 
-class Merger {
+class ResultMerger {
  public:
-  explicit Merger(const MergeFlags& flags)
+  explicit ResultMerger(const MergeFlags& flags)
       : flags_(flags), folder_(flags.out.empty() ? flags.folders.front() : flags.out) {}
 
   absl::StatusOr<reports::CampaignReport> Merge();
@@ -71,7 +71,7 @@ class Merger {
   std::optional<ReportBuilder> builder_;
 };
 
-absl::Status Merger::Add(const fs::path& file, const CampaignHeader& header) {
+absl::Status ResultMerger::Add(const fs::path& file, const CampaignHeader& header) {
   uint64_t wall_ms = 0;
   absl::Status added;
   const auto add = [&](const reports::RunRecord& run) {
@@ -86,7 +86,7 @@ absl::Status Merger::Add(const fs::path& file, const CampaignHeader& header) {
 
 // Copies the file `name` from the shard that has stored it to the folder of the report. Returns the
 // name, or an empty string if no shard has the file.
-absl::StatusOr<std::string> Merger::Bring(const fs::path& name) const {
+absl::StatusOr<std::string> ResultMerger::Bring(const fs::path& name) const {
   for (const fs::path& results : files_) {
     const fs::path from = results.parent_path() / name;
     const fs::path to = fs::path(folder_) / name;
@@ -102,7 +102,7 @@ absl::StatusOr<std::string> Merger::Bring(const fs::path& name) const {
 }
 
 // The first failure of a kind is also the first of that kind in its shard, which has stored it.
-absl::Status Merger::BringFailures(reports::CampaignReport* report) const {
+absl::Status ResultMerger::BringFailures(reports::CampaignReport* report) const {
   for (reports::FailureGroup& group : report->groups) {
     const reports::RunRecord& first = group.runs.front();
     const std::string name =
@@ -117,7 +117,7 @@ absl::Status Merger::BringFailures(reports::CampaignReport* report) const {
   return absl::OkStatus();
 }
 
-absl::StatusOr<reports::CampaignReport> Merger::Merge() {
+absl::StatusOr<reports::CampaignReport> ResultMerger::Merge() {
   ASSIGN_OR_RETURN(files_, FindResults(flags_.folders));
   // The header of the lowest shard represents all shards, so the order of the files is irrelevant.
   std::vector<std::pair<CampaignHeader, fs::path>> shards;
@@ -170,7 +170,7 @@ int ExitCode(const reports::CampaignReport& report) {
 }
 
 int Execute(const MergeFlags& flags) {
-  Merger merger(flags);
+  ResultMerger merger(flags);
   const absl::StatusOr<reports::CampaignReport> report = merger.Merge();
   if (!report.ok()) {
     std::fprintf(stderr, "%s\n", std::string(report.status().message()).c_str());
@@ -187,9 +187,9 @@ int Execute(const MergeFlags& flags) {
 
 }  // namespace
 
-void AddMerge(const Command& app) {
+void AddMerge(const CliCommand& app) {
   const auto flags = std::make_shared<MergeFlags>();
-  const Command merge =
+  const CliCommand merge =
       app.Add("merge", "Make one report from the results of all shards of a campaign.");
   merge
       .Texts("DIR", &flags->folders,

@@ -10,8 +10,8 @@
 #include "core/cluster/placement.h"
 #include "core/model/command_table.h"
 #include "sim/store/history/file/bytes_json.h"
-#include "sim/store/history/file/field_reader.h"
 #include "sim/store/history/file/history_file.h"
+#include "sim/store/history/file/json_field_reader.h"
 #include "sim/store/history/file/json_line.h"
 #include "sim/store/history/file/reply_json.h"
 
@@ -24,7 +24,7 @@ std::string Numbered(const char* name, size_t index) {
   return std::string(name) + "[" + std::to_string(index) + "]";
 }
 
-void ReadTimeBounds(FieldReader& in, reference::TimeBounds& bounds) {
+void ReadTimeBounds(JsonFieldReader& in, reference::TimeBounds& bounds) {
   const Json& list = in.Take("time_ms");
   const auto is_time = [](const Json& json) {
     return json.is_number_unsigned() ? json.get<uint64_t>() <= uint64_t{reference::kFarMs}
@@ -50,15 +50,15 @@ class HistoryReader {
   absl::Status ReadHeader();
   absl::Status ReadOperation();
 
-  void ReadCommands(FieldReader& in, const std::string& object, Operation& operation);
-  void ReadCommand(FieldReader& in, size_t index, const Json& json, const std::string& object,
+  void ReadCommands(JsonFieldReader& in, const std::string& object, Operation& operation);
+  void ReadCommand(JsonFieldReader& in, size_t index, const Json& json, const std::string& object,
                    Operation& operation);
-  void ReadFate(FieldReader& in, Operation& operation);
-  void ReadEvents(FieldReader& in, Operation& operation);
-  void ReadTimes(FieldReader& in, Operation& operation);
-  void ReadAnswer(FieldReader& in, Operation& operation);
-  void ReadEffect(FieldReader& in, Operation& operation);
-  void ClaimEvent(FieldReader& in, const char* name, uint64_t event);
+  void ReadFate(JsonFieldReader& in, Operation& operation);
+  void ReadEvents(JsonFieldReader& in, Operation& operation);
+  void ReadTimes(JsonFieldReader& in, Operation& operation);
+  void ReadAnswer(JsonFieldReader& in, Operation& operation);
+  void ReadEffect(JsonFieldReader& in, Operation& operation);
+  void ClaimEvent(JsonFieldReader& in, const char* name, uint64_t event);
   void Add(std::string object, Operation operation);
 
   const std::string_view text_;
@@ -98,7 +98,7 @@ absl::StatusOr<Json> HistoryReader::NextLine() {
 
 absl::Status HistoryReader::ReadHeader() {
   ASSIGN_OR_RETURN(const Json line, NextLine());
-  FieldReader in(line, Place());
+  JsonFieldReader in(line, Place());
   if (in.Bytes("format") != kHistoryFormat) {
     in.Fail("format", "expected \"" + std::string(kHistoryFormat) + "\"");
   }
@@ -113,7 +113,7 @@ absl::Status HistoryReader::ReadHeader() {
 
 absl::Status HistoryReader::ReadOperation() {
   ASSIGN_OR_RETURN(const Json line, NextLine());
-  FieldReader in(line, Place());
+  JsonFieldReader in(line, Place());
   Operation operation;
   std::string object = in.Bytes("object");
   operation.client = ClientId(in.Number("client"));
@@ -130,7 +130,8 @@ absl::Status HistoryReader::ReadOperation() {
   return absl::OkStatus();
 }
 
-void HistoryReader::ReadCommands(FieldReader& in, const std::string& object, Operation& operation) {
+void HistoryReader::ReadCommands(JsonFieldReader& in, const std::string& object,
+                                 Operation& operation) {
   const Json& list = in.Take("commands");
   if (!list.is_array() || list.empty()) {
     return in.Fail("commands", "expected at least one: [[\"get\", \"k\"], ...]");
@@ -140,7 +141,7 @@ void HistoryReader::ReadCommands(FieldReader& in, const std::string& object, Ope
   }
 }
 
-void HistoryReader::ReadCommand(FieldReader& in, size_t index, const Json& json,
+void HistoryReader::ReadCommand(JsonFieldReader& in, size_t index, const Json& json,
                                 const std::string& object, Operation& operation) {
   const std::string name = Numbered("commands", index);
   if (!json.is_array() || json.empty()) return in.Fail(name, "expected [\"NAME\", ARGUMENT, ...]");
@@ -166,7 +167,7 @@ void HistoryReader::ReadCommand(FieldReader& in, size_t index, const Json& json,
   operation.commands.push_back(std::move(command));
 }
 
-void HistoryReader::ReadFate(FieldReader& in, Operation& operation) {
+void HistoryReader::ReadFate(JsonFieldReader& in, Operation& operation) {
   const std::string fate = in.Bytes("fate");
   if (fate == "ok") {
     operation.fate = Fate::kOk;
@@ -177,14 +178,14 @@ void HistoryReader::ReadFate(FieldReader& in, Operation& operation) {
   }
 }
 
-void HistoryReader::ClaimEvent(FieldReader& in, const char* name, uint64_t event) {
+void HistoryReader::ClaimEvent(JsonFieldReader& in, const char* name, uint64_t event) {
   const auto [at, added] = events_.try_emplace(event, line_);
   if (added) return;
   in.Fail(name, "event " + std::to_string(event) + " appears in line " +
                     std::to_string(at->second) + " already");
 }
 
-void HistoryReader::ReadEvents(FieldReader& in, Operation& operation) {
+void HistoryReader::ReadEvents(JsonFieldReader& in, Operation& operation) {
   operation.start = in.Number("start");
   if (operation.start == Operation::kNever) in.Fail("start", "is too large");
   ClaimEvent(in, "start", operation.start);
@@ -206,7 +207,7 @@ void HistoryReader::ReadEvents(FieldReader& in, Operation& operation) {
   ClaimEvent(in, "end", *end);
 }
 
-void HistoryReader::ReadTimes(FieldReader& in, Operation& operation) {
+void HistoryReader::ReadTimes(JsonFieldReader& in, Operation& operation) {
   constexpr uint64_t kMax = std::numeric_limits<int64_t>::max();
   const uint64_t started = in.Number("started_ns");
   const std::optional<uint64_t> ended = in.NumberOrNull("ended_ns");
@@ -223,7 +224,7 @@ void HistoryReader::ReadTimes(FieldReader& in, Operation& operation) {
   operation.ended_at = Instant{static_cast<int64_t>(ended.value_or(0))};
 }
 
-void HistoryReader::ReadAnswer(FieldReader& in, Operation& operation) {
+void HistoryReader::ReadAnswer(JsonFieldReader& in, Operation& operation) {
   const Json& replies = in.Take("replies");
   const std::optional<uint64_t> version = in.NumberOrNull("version");
   if (operation.fate != Fate::kOk) {
@@ -248,7 +249,7 @@ void HistoryReader::ReadAnswer(FieldReader& in, Operation& operation) {
   }
 }
 
-void HistoryReader::ReadEffect(FieldReader& in, Operation& operation) {
+void HistoryReader::ReadEffect(JsonFieldReader& in, Operation& operation) {
   const Json& effect = in.Take("effect");
   if (effect.is_null()) return;
   const bool both = effect.is_object() && effect.size() == 2 && effect.contains("entry") &&

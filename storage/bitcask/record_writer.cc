@@ -1,4 +1,4 @@
-#include "storage/bitcask/recorder.h"
+#include "storage/bitcask/record_writer.h"
 
 namespace paxosstore::storage::bitcask {
 namespace {
@@ -20,39 +20,40 @@ RecordFoot FootOf(const Object& object, RecordFoot::Type type) {
 
 }  // namespace
 
-void Recorder::Begin(uint64_t bytes_max) {
+void RecordWriter::Begin(uint64_t bytes_max) {
   group_ = &writer_->Room(bytes_max);
   begun_ = BeginRecord(group_->bytes);
   hint_entry_.offset = static_cast<uint32_t>(group_->offset + begun_);
   hint_entry_.ops.clear();
 }
 
-const PlacedOp& Recorder::Append(const Op& op) {
+const PlacedOp& RecordWriter::Append(const Op& op) {
   PlacedOp& placed = hint_entry_.ops.emplace_back(AppendOp(op, group_->base(), group_->bytes));
   placed.op.value = {};
   return placed;
 }
 
-void Recorder::Put(Object& object, Version version, std::string_view name, std::string_view value) {
+void RecordWriter::Put(Object& object, Version version, std::string_view name,
+                       std::string_view value) {
   const PlacedOp& op = Append({true, version, name, value, {}});
   directory_->Set(object, name,
                   {version, group_->segment, op.offset, op.length, true, group_->segment});
 }
 
-void Recorder::Delete(Object& object, Version version, std::string_view name,
-                      SegmentNumber origin) {
+void RecordWriter::Delete(Object& object, Version version, std::string_view name,
+                          SegmentNumber origin) {
   const PlacedOp& op = Append({false, version, name, {}, origin});
   directory_->Set(object, name,
                   {version, group_->segment, op.offset, op.length, false,
                    origin == SegmentNumber() ? group_->segment : origin});
 }
 
-void Recorder::CopyPut(Object& object, Element* element, std::string_view value) {
+void RecordWriter::CopyPut(Object& object, Element* element, std::string_view value) {
   const PlacedOp& op = Append({true, element->state().version, element->name(), value, {}});
   directory_->Move(object, element, group_->segment, op.offset, op.length);
 }
 
-uint64_t Recorder::Finish(Object& object, RecordFoot::Type type) {
+uint64_t RecordWriter::Finish(Object& object, RecordFoot::Type type) {
   const size_t foot_at = group_->bytes.size();
   hint_entry_.foot = FootOf(object, type);
   FinishRecord(hint_entry_.foot, begun_, group_->base(), group_->bytes);
@@ -70,7 +71,7 @@ uint64_t Recorder::Finish(Object& object, RecordFoot::Type type) {
 }
 
 // The deletion of what is not here matters to whoever may still ask what was deleted.
-uint64_t Recorder::RecordBatch(Object& object, const FoldedBatch& batch) {
+uint64_t RecordWriter::RecordBatch(Object& object, const FoldedBatch& batch) {
   const bool is_asked = object.known_since < object.applied;
   Begin(FootBytesMax(object) + batch.points.size() * kOpBytesMax + batch.bytes());
   for (const auto& [name, value] : batch.points) {
@@ -83,7 +84,7 @@ uint64_t Recorder::RecordBatch(Object& object, const FoldedBatch& batch) {
   return Finish(object, RecordFoot::Type::kBatch);
 }
 
-void Recorder::CopyFoot(Object& object) {
+void RecordWriter::CopyFoot(Object& object) {
   directory_->TakeFoot(object);
   Begin(FootBytesMax(object));
   Finish(object, object.present() ? RecordFoot::Type::kCopy : RecordFoot::Type::kDrop);

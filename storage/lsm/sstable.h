@@ -1,7 +1,7 @@
 // A table that versions refer to. Its file is removed when no version holds it any more and the
 // manifest durably says that it is obsolete. So readers can finish.
-#ifndef PAXOSSTORE_STORAGE_LSM_TABLE_H_
-#define PAXOSSTORE_STORAGE_LSM_TABLE_H_
+#ifndef PAXOSSTORE_STORAGE_LSM_SSTABLE_H_
+#define PAXOSSTORE_STORAGE_LSM_SSTABLE_H_
 
 #include <memory>
 #include <vector>
@@ -15,17 +15,17 @@
 
 namespace paxosstore::storage::lsm {
 
-class Table {
+class SSTable {
  public:
   // When nobody holds an obsolete table any more, its number is added to `released`, which must
   // outlive the table.
-  Table(TableInfo info, std::vector<FileNumber>* released)
+  SSTable(TableInfo info, std::vector<FileNumber>* released)
       : info_(std::move(info)), released_(released) {}
-  ~Table() {
+  ~SSTable() {
     if (obsolete_) released_->push_back(info_.number);
   }
-  Table(const Table&) = delete;
-  Table& operator=(const Table&) = delete;
+  SSTable(const SSTable&) = delete;
+  SSTable& operator=(const SSTable&) = delete;
 
   const TableInfo& info() const { return info_; }
   void MakeObsolete() const { obsolete_ = true; }
@@ -35,7 +35,7 @@ class Table {
   std::vector<FileNumber>* const released_;
   mutable bool obsolete_ = false;
 };
-using TablePtr = std::shared_ptr<const Table>;
+using TablePtr = std::shared_ptr<const SSTable>;
 
 // Caches open tables and blocks. Both caches are limited.
 class TableCache {
@@ -44,7 +44,7 @@ class TableCache {
       : disk_(disk), counters_(counters), readers_(open_tables), blocks_(block_bytes) {}
 
   // As TableReader::Open.
-  absl::StatusOr<std::shared_ptr<TableReader>> Open(const Table& table);
+  absl::StatusOr<std::shared_ptr<TableReader>> Open(const SSTable& table);
   absl::StatusOr<std::shared_ptr<const Block>> ReadBlock(const TableReader& reader, size_t i);
   void Forget(FileNumber number) { readers_.Erase(number); }
 
@@ -57,4 +57,4 @@ class TableCache {
 
 }  // namespace paxosstore::storage::lsm
 
-#endif  // PAXOSSTORE_STORAGE_LSM_TABLE_H_
+#endif  // PAXOSSTORE_STORAGE_LSM_SSTABLE_H_

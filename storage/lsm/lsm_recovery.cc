@@ -1,4 +1,4 @@
-#include "storage/lsm/recovery.h"
+#include "storage/lsm/lsm_recovery.h"
 
 #include <algorithm>
 #include <memory>
@@ -55,7 +55,7 @@ bool TakeMetaRecord(ObjectDirectory& objects, std::string_view key, const Record
     ObjectMeta meta;
     if (record.deleted) return true;
     if (!DecodeObjectMeta(record.value, meta)) return false;
-    ObjectState& state = objects.Change(*object);
+    DirectoryEntry& state = objects.Change(*object);
     state.dropped = false;
     state.last = record.seq;
     state.durable_known_since = meta.known_since;
@@ -63,7 +63,7 @@ bool TakeMetaRecord(ObjectDirectory& objects, std::string_view key, const Record
     return true;
   }
   RangeDelete range;
-  const ObjectState* state = objects.Find(*object);
+  const DirectoryEntry* state = objects.Find(*object);
   if (record.deleted || state == nullptr || place->first < state->meta.cleared) return true;
   if (!DecodeRange(record.value, range)) return false;
   std::tie(range.seq, range.index) = *place;

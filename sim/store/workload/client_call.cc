@@ -1,4 +1,4 @@
-#include "sim/store/workload/call.h"
+#include "sim/store/workload/client_call.h"
 
 #include <algorithm>
 #include <string>
@@ -25,29 +25,29 @@ void FailUnlessStallIsAllowed(World& world, const Operation& operation) {
 
 }  // namespace
 
-Call::Call(ClientSession* session, Terms terms, std::function<void(Call&)> on_end)
+ClientCall::ClientCall(ClientSession* session, Terms terms, std::function<void(ClientCall&)> on_end)
     : session_(session), terms_(std::move(terms)), on_end_(std::move(on_end)) {}
 
-void Call::Begin() {
+void ClientCall::Begin() {
   RenewAttempts();
   Send(terms_.first_node);
 }
 
-bool Call::Retries() const {
+bool ClientCall::Retries() const {
   return terms_.id.has_value() && !session_->spec().patient &&
          terms_.kind != OperationKind::kFutureToken;
 }
 
-void Call::RenewAttempts() {
+void ClientCall::RenewAttempts() {
   const auto made = static_cast<uint32_t>(attempts_.size());
   if (Retries()) attempts_limit_ = made + session_->spec().attempts_max;
 }
 
-ReplicaHost& Call::HostOf(uint32_t attempt) {
+ReplicaHost& ClientCall::HostOf(uint32_t attempt) {
   return session_->world().HostOf(At(attempt).node, session_->NameOf(terms_.handle.object));
 }
 
-void Call::Send(NodeId node) {
+void ClientCall::Send(NodeId node) {
   ++session_->context.counters->attempts;
   Attempt& sent = attempts_.emplace_back(Attempt{node, session_->attempts++});
   const auto attempt = static_cast<uint32_t>(attempts_.size());
@@ -71,11 +71,11 @@ void Call::Send(NodeId node) {
   }
 }
 
-void Call::ArmTimeout() {
+void ClientCall::ArmTimeout() {
   timeout_ = session_->After(session_->spec().attempt_timeout, [this] { OnTimeout(); });
 }
 
-Request Call::MakeRequest(uint32_t attempt, bool is_duplicate) {
+Request ClientCall::MakeRequest(uint32_t attempt, bool is_duplicate) {
   Request request;
   request.object = session_->NameOf(terms_.handle.object);
   request.commands = CommandsToSend(terms_.kind, operation().commands);
@@ -93,7 +93,7 @@ Request Call::MakeRequest(uint32_t attempt, bool is_duplicate) {
 }
 
 // Runs at the node.
-void Call::Arrive(uint32_t attempt, bool is_duplicate) {
+void ClientCall::Arrive(uint32_t attempt, bool is_duplicate) {
   // The checks at the end of a run need a cluster without requests.
   if (ended_ && session_->stopped) return;
   ClientObserver* const observer = session_->context.observer;
@@ -126,7 +126,7 @@ void Call::Arrive(uint32_t attempt, bool is_duplicate) {
 }
 
 // Runs at the node.
-void Call::Reply(uint32_t attempt, bool is_duplicate, Result result) {
+void ClientCall::Reply(uint32_t attempt, bool is_duplicate, Result result) {
   const NodeId node = At(attempt).node;
   ClientObserver* const observer = session_->context.observer;
   if (observer != nullptr && !is_duplicate) {
@@ -146,7 +146,7 @@ void Call::Reply(uint32_t attempt, bool is_duplicate, Result result) {
   });
 }
 
-void Call::OnAnswer(uint32_t attempt, Result result) {
+void ClientCall::OnAnswer(uint32_t attempt, Result result) {
   if (ClientObserver* observer = session_->context.observer) {
     observer->OnAnswer({session_->number, At(attempt).of_client});
   }
@@ -181,7 +181,7 @@ void Call::OnAnswer(uint32_t attempt, Result result) {
   if (is_newest) TryAgain();
 }
 
-void Call::OnOk() {
+void ClientCall::OnOk() {
   ++session_->context.counters->ok;
   if (attempts_.size() > 1) ++session_->context.counters->retries_answered;
   session_->unknown_in_a_row = 0;
@@ -206,7 +206,7 @@ void Call::OnOk() {
   End();
 }
 
-void Call::OnTimeout() {
+void ClientCall::OnTimeout() {
   const auto attempt = static_cast<uint32_t>(attempts_.size());
   const bool is_patient = session_->spec().patient || terms_.kind == OperationKind::kPipelined ||
                           terms_.kind == OperationKind::kLongWait;
@@ -222,7 +222,7 @@ void Call::OnTimeout() {
   TryAgain();
 }
 
-void Call::TryAgain() {
+void ClientCall::TryAgain() {
   session_->world().queue().Cancel(timeout_);
   const auto made = static_cast<uint32_t>(attempts_.size());
   if (made < attempts_limit_) {
@@ -242,7 +242,7 @@ void Call::TryAgain() {
   GiveUp();
 }
 
-void Call::GiveUp() {
+void ClientCall::GiveUp() {
   World& world = session_->world();
   if (maybe_done_) {
     ++session_->context.counters->unknown;
@@ -254,7 +254,7 @@ void Call::GiveUp() {
   End();
 }
 
-void Call::End() {
+void ClientCall::End() {
   World& world = session_->world();
   if (world.tracing()) world.Trace("answer: " + ToString(operation()));
   if (ClientObserver* observer = session_->context.observer) {

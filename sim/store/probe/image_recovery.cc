@@ -1,4 +1,4 @@
-#include "sim/store/probe/recovery.h"
+#include "sim/store/probe/image_recovery.h"
 
 #include <utility>
 
@@ -6,7 +6,7 @@
 
 namespace paxosstore::sim {
 
-Recovery::Recovery(DiskImage image, const storage::StoreOptions& options)
+ImageRecovery::ImageRecovery(DiskImage image, const storage::StoreOptions& options)
     : queue_(&hash_),
       executor_(&queue_, queue_.AddActor("recovery"), nullptr),
       disk_(std::move(image), &executor_),

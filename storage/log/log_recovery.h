@@ -11,8 +11,8 @@
 //
 // Recovery may skip any segment except the last one if a hint says what its replay results in. The
 // header of the next segment attests the whole skipped one.
-#ifndef PAXOSSTORE_STORAGE_LOG_RECOVERY_H_
-#define PAXOSSTORE_STORAGE_LOG_RECOVERY_H_
+#ifndef PAXOSSTORE_STORAGE_LOG_LOG_RECOVERY_H_
+#define PAXOSSTORE_STORAGE_LOG_LOG_RECOVERY_H_
 
 #include <cstdint>
 #include <optional>
@@ -77,4 +77,4 @@ absl::StatusOr<RecoveredLog> RecoverLog(Disk* disk, LogMark fallback_mark, const
 
 }  // namespace paxosstore::storage
 
-#endif  // PAXOSSTORE_STORAGE_LOG_RECOVERY_H_
+#endif  // PAXOSSTORE_STORAGE_LOG_LOG_RECOVERY_H_

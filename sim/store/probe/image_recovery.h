@@ -1,7 +1,7 @@
 // Runs only the recovery code on the image of a disk: with its own event queue, without network and
 // shard.
-#ifndef PAXOSSTORE_SIM_STORE_PROBE_RECOVERY_H_
-#define PAXOSSTORE_SIM_STORE_PROBE_RECOVERY_H_
+#ifndef PAXOSSTORE_SIM_STORE_PROBE_IMAGE_RECOVERY_H_
+#define PAXOSSTORE_SIM_STORE_PROBE_IMAGE_RECOVERY_H_
 
 #include <memory>
 #include <optional>
@@ -15,12 +15,12 @@
 
 namespace paxosstore::sim {
 
-class Recovery {
+class ImageRecovery {
  public:
   // Runs until the store is open and durable, or has failed.
-  Recovery(DiskImage image, const storage::StoreOptions& options);
-  Recovery(const Recovery&) = delete;
-  Recovery& operator=(const Recovery&) = delete;
+  ImageRecovery(DiskImage image, const storage::StoreOptions& options);
+  ImageRecovery(const ImageRecovery&) = delete;
+  ImageRecovery& operator=(const ImageRecovery&) = delete;
 
   const absl::Status& status() const { return status_; }
   // REQUIRES: status() is OK.
@@ -39,4 +39,4 @@ class Recovery {
 
 }  // namespace paxosstore::sim
 
-#endif  // PAXOSSTORE_SIM_STORE_PROBE_RECOVERY_H_
+#endif  // PAXOSSTORE_SIM_STORE_PROBE_IMAGE_RECOVERY_H_

@@ -1,4 +1,4 @@
-#include "storage/log/recovery.h"
+#include "storage/log/log_recovery.h"
 
 #include <algorithm>
 #include <iterator>
@@ -37,11 +37,11 @@ struct OtherSlot {
   Claims claims;
 };
 
-class Recovery {
+class LogRecovery {
  public:
   // `before`: the last record of what was salvaged before `whole_from`.
-  Recovery(SlotInventory inventory, SegmentNumber whole_from, Sequence before, ReplayFn replay,
-           ReplayWholeFn replay_whole, GapFn on_gap)
+  LogRecovery(SlotInventory inventory, SegmentNumber whole_from, Sequence before, ReplayFn replay,
+              ReplayWholeFn replay_whole, GapFn on_gap)
       : inventory_(std::move(inventory)),
         whole_from_(whole_from),
         before_(before),
@@ -96,7 +96,7 @@ class Recovery {
 };
 
 // The slots whose headers name the segments from the oldest live one on.
-absl::Status Recovery::FindChain() {
+absl::Status LogRecovery::FindChain() {
   for (FoundSlot& found : inventory_.slots) {
     if (!found.header.has_value()) {
       others_.push_back({std::move(found), {}});
@@ -122,7 +122,7 @@ absl::Status Recovery::FindChain() {
 
 // The slot of a free segment may be in use again, and the write of its new header lost: then what
 // follows there is heard like that of any other slot.
-void Recovery::PutFreedAside(SegmentNumber below) {
+void LogRecovery::PutFreedAside(SegmentNumber below) {
   while (chain_.size() > 1 && chain_.begin()->first < below) {
     SOMETIMES(kFreedSegmentFound);
     others_.push_back({std::move(chain_.begin()->second), {}});
@@ -132,7 +132,7 @@ void Recovery::PutFreedAside(SegmentNumber below) {
 
 // A segment that a later group declares free may be damaged at will (its slot was about to be used
 // again), so nothing is judged before the end has been seen.
-absl::Status Recovery::ReadChain() {
+absl::Status LogRecovery::ReadChain() {
   for (SegmentNumber number = floor_; !chain_.empty() && number <= newest();
        number = number.Next()) {
     const auto at = chain_.find(number);
@@ -156,7 +156,7 @@ absl::Status Recovery::ReadChain() {
   return absl::OkStatus();
 }
 
-bool Recovery::SkipSegment(const FoundSlot& found, std::optional<Sequence> limit) {
+bool LogRecovery::SkipSegment(const FoundSlot& found, std::optional<Sequence> limit) {
   if (!limit.has_value()) return false;
   const SegmentHeader& header = *found.header;
   const std::optional<SegmentSummary> summary =
@@ -167,7 +167,7 @@ bool Recovery::SkipSegment(const FoundSlot& found, std::optional<Sequence> limit
   return true;
 }
 
-absl::Status Recovery::HearOthers() {
+absl::Status LogRecovery::HearOthers() {
   for (OtherSlot& other : others_) {
     if (PLANTED_BUG(kFreedSlotNotHeard) && other.found.header.has_value()) continue;
     const Slot& slot = other.found.slot;
@@ -184,7 +184,7 @@ absl::Status Recovery::HearOthers() {
 }
 
 // Twice, since one read that goes astray must not silence a witness.
-absl::Status Recovery::Hear(const Slot& slot, uint64_t from, uint64_t until, Claims* claims) {
+absl::Status LogRecovery::Hear(const Slot& slot, uint64_t from, uint64_t until, Claims* claims) {
   for (int reading = 0; reading < 2; ++reading) {
     SegmentReader reader(&slot, inventory_.mark, inventory_.accepts_damage);
     RETURN_IF_ERROR(reader.ScanHeaders(
@@ -193,7 +193,7 @@ absl::Status Recovery::Hear(const Slot& slot, uint64_t from, uint64_t until, Cla
   return absl::OkStatus();
 }
 
-absl::Status Recovery::JudgeMiddle() {
+absl::Status LogRecovery::JudgeMiddle() {
   for (const Damage& damage : damages_) {
     if (damage.segment < chain_reader_.oldest()) continue;
     return damage.status.ok() ? MissingError(damage.segment) : damage.status;
@@ -201,7 +201,7 @@ absl::Status Recovery::JudgeMiddle() {
   return absl::OkStatus();
 }
 
-absl::Status Recovery::MissingError(SegmentNumber segment) const {
+absl::Status LogRecovery::MissingError(SegmentNumber segment) const {
   for (const OtherSlot& other : others_) {
     if (other.claims.segment != segment) continue;
     return DamageError(other.found.slot.name, kSegmentHeaderAt,
@@ -210,7 +210,7 @@ absl::Status Recovery::MissingError(SegmentNumber segment) const {
   return absl::DataLossError("segment " + ToString(segment) + " is missing");
 }
 
-absl::Status Recovery::JudgeTail() {
+absl::Status LogRecovery::JudgeTail() {
   if (PLANTED_BUG(kAttestedDamageCut)) return absl::OkStatus();
   const Sequence last = chain_.empty() ? before_ : chain_reader_.last();
   for (const OtherSlot& other : others_) {
@@ -227,7 +227,7 @@ absl::Status Recovery::JudgeTail() {
 
 // What looks like the log's end may be a read that went astray. Nothing is cut on one reading: the
 // next one, at once, has to say the same.
-absl::Status Recovery::LookAgain() {
+absl::Status LogRecovery::LookAgain() {
   if (chain_.empty()) return absl::OkStatus();
   const auto& [number, last] = *chain_.rbegin();
   SegmentReader reader(&last.slot, inventory_.mark);
@@ -239,7 +239,7 @@ absl::Status Recovery::LookAgain() {
                      "two reads of the same offset returned different data");
 }
 
-RecoveredLog Recovery::Result() {
+RecoveredLog LogRecovery::Result() {
   RecoveredLog log;
   log.mark = inventory_.mark;
   log.unfinished = std::move(inventory_.unfinished);
@@ -289,14 +289,14 @@ absl::StatusOr<RecoveredLog> RecoverLog(Disk* disk, LogMark fallback_mark, const
   const bool accept_damage = whole.from == kNothingIsWhole;
   ASSIGN_OR_RETURN(SlotInventory inventory, TakeInventory(disk, fallback_mark, accept_damage));
   if (whole.from == SegmentNumber()) {
-    return Recovery(std::move(inventory), {}, {}, replay, replay_whole, on_gap).Run();
+    return LogRecovery(std::move(inventory), {}, {}, replay, replay_whole, on_gap).Run();
   }
   ASSIGN_OR_RETURN(Salvaged old,
                    Salvage(&inventory.slots, inventory.mark, whole.from, whole.salvage));
   const SegmentNumber from = accept_damage ? old.newest.Next() : whole.from;
   ASSIGN_OR_RETURN(
       RecoveredLog log,
-      Recovery(std::move(inventory), from, old.last, replay, replay_whole, on_gap).Run());
+      LogRecovery(std::move(inventory), from, old.last, replay, replay_whole, on_gap).Run());
   log.next_segment = std::max(log.next_segment, from);
   AddSalvaged(std::move(old), &log);
   return log;

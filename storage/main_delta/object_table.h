@@ -1,7 +1,7 @@
 // One object in the engine's memory: its main part, its delta, and the first part of the log that
 // it needs.
-#ifndef PAXOSSTORE_STORAGE_MAIN_DELTA_TABLE_H_
-#define PAXOSSTORE_STORAGE_MAIN_DELTA_TABLE_H_
+#ifndef PAXOSSTORE_STORAGE_MAIN_DELTA_OBJECT_TABLE_H_
+#define PAXOSSTORE_STORAGE_MAIN_DELTA_OBJECT_TABLE_H_
 
 #include <cstdint>
 #include <memory>
@@ -17,7 +17,7 @@
 
 namespace paxosstore::storage::main_delta {
 
-struct Table {
+struct ObjectTable {
   // A part of the delta, and the first log file that contains something of it.
   struct Layer {
     std::shared_ptr<DeltaLayer> delta;
@@ -72,4 +72,4 @@ struct Table {
 
 }  // namespace paxosstore::storage::main_delta
 
-#endif  // PAXOSSTORE_STORAGE_MAIN_DELTA_TABLE_H_
+#endif  // PAXOSSTORE_STORAGE_MAIN_DELTA_OBJECT_TABLE_H_

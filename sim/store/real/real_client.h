@@ -3,14 +3,14 @@
 //
 // - Requests have no ids. A write whose outcome is unknown is not sent again; a read is.
 // - There are no transactions. Two commands that are one request in the simulator are two here.
-#ifndef PAXOSSTORE_SIM_STORE_REAL_CLIENT_H_
-#define PAXOSSTORE_SIM_STORE_REAL_CLIENT_H_
+#ifndef PAXOSSTORE_SIM_STORE_REAL_REAL_CLIENT_H_
+#define PAXOSSTORE_SIM_STORE_REAL_REAL_CLIENT_H_
 
 #include <cstdint>
 #include <memory>
 #include <vector>
 
-#include "sim/store/real/connection.h"
+#include "sim/store/real/node_connection.h"
 #include "sim/store/real/shared_history.h"
 #include "sim/store/real/stop_signal.h"
 #include "sim/store/workload/client.h"
@@ -37,10 +37,10 @@ struct Wait {
   NodeId node;  // the first node that the client asked
 };
 
-class Client {
+class RealClient {
  public:
   // `number` counts from 1.
-  Client(const ClientContext& context, uint32_t number);
+  RealClient(const ClientContext& context, uint32_t number);
 
   // Issues operations until the stop signal is given.
   void Run();
@@ -58,7 +58,7 @@ class Client {
 
   const ClientContext context_;
   const sim::ClientDraws draws_;
-  std::vector<std::unique_ptr<Connection>> connections_;  // by node
+  std::vector<std::unique_ptr<NodeConnection>> connections_;  // by node
   ClientId name_;
   uint64_t sequence_ = 0;
   uint64_t drawn_ = 0;       // requests under this name
@@ -72,4 +72,4 @@ class Client {
 
 }  // namespace paxosstore::paxsim::real
 
-#endif  // PAXOSSTORE_SIM_STORE_REAL_CLIENT_H_
+#endif  // PAXOSSTORE_SIM_STORE_REAL_REAL_CLIENT_H_

@@ -1,7 +1,7 @@
 // The answers during one measurement. Only answers that mean "done" count as completed. Other
 // outcomes are counted by their text.
-#ifndef PAXOSSTORE_TOOLS_BENCH_LOAD_RECORDER_H_
-#define PAXOSSTORE_TOOLS_BENCH_LOAD_RECORDER_H_
+#ifndef PAXOSSTORE_TOOLS_BENCH_LOAD_LATENCY_RECORDER_H_
+#define PAXOSSTORE_TOOLS_BENCH_LOAD_LATENCY_RECORDER_H_
 
 #include <cstdint>
 #include <map>
@@ -23,7 +23,7 @@ enum class Outcome : uint8_t {
   kError,   // an error, a wrong answer, or none
 };
 
-class Recorder {
+class LatencyRecorder {
  public:
   // The answers that arrived in one interval of length kInterval.
   static constexpr Nanos kInterval = 100'000'000;
@@ -63,4 +63,4 @@ class Recorder {
 
 }  // namespace paxosstore::bench
 
-#endif  // PAXOSSTORE_TOOLS_BENCH_LOAD_RECORDER_H_
+#endif  // PAXOSSTORE_TOOLS_BENCH_LOAD_LATENCY_RECORDER_H_

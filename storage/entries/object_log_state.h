@@ -1,6 +1,6 @@
 // An entry of the key directory: where one object's state is in the log.
-#ifndef PAXOSSTORE_STORAGE_ENTRIES_OBJECT_STATE_H_
-#define PAXOSSTORE_STORAGE_ENTRIES_OBJECT_STATE_H_
+#ifndef PAXOSSTORE_STORAGE_ENTRIES_OBJECT_LOG_STATE_H_
+#define PAXOSSTORE_STORAGE_ENTRIES_OBJECT_LOG_STATE_H_
 
 #include <cstdint>
 
@@ -21,7 +21,7 @@ struct ValueRef {
   bool present() const { return at.segment != SegmentNumber(); }
 };
 
-struct ObjectState {
+struct ObjectLogState {
   EntryId chosen;
   ValueRef chosen_value;
   // The acceptor state of chosen+1.
@@ -41,7 +41,7 @@ struct ObjectState {
 // empty. The record of a removal need not be kept: segments are freed oldest first, so it outlives
 // all that it replaces.
 template <typename Fn>
-void ForEachRecordOf(const ObjectState& state, Fn fn) {
+void ForEachRecordOf(const ObjectLogState& state, Fn fn) {
   if (state.removed()) return;
   const Location& chosen = state.chosen_value.at;
   const Location& accepted = state.accepted_value.at;
@@ -55,4 +55,4 @@ void ForEachRecordOf(const ObjectState& state, Fn fn) {
 
 }  // namespace paxosstore::storage
 
-#endif  // PAXOSSTORE_STORAGE_ENTRIES_OBJECT_STATE_H_
+#endif  // PAXOSSTORE_STORAGE_ENTRIES_OBJECT_LOG_STATE_H_

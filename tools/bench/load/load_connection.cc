@@ -1,4 +1,4 @@
-#include "tools/bench/load/connection.h"
+#include "tools/bench/load/load_connection.h"
 
 #include <netinet/tcp.h>
 #include <sys/epoll.h>
@@ -17,19 +17,19 @@ constexpr Nanos kDialAgainAfter = 20'000'000;
 
 }  // namespace
 
-Connection::Connection(int epoll, const std::vector<sockaddr_in>& endpoints, size_t first,
-                       MakeDialect make_dialect, Recorder& recorder)
+LoadConnection::LoadConnection(int epoll, const std::vector<sockaddr_in>& endpoints, size_t first,
+                               MakeDialect make_dialect, LatencyRecorder& recorder)
     : epoll_(epoll),
       endpoints_(endpoints),
       make_dialect_(std::move(make_dialect)),
       recorder_(recorder),
       next_endpoint_(first) {}
 
-Connection::~Connection() {
+LoadConnection::~LoadConnection() {
   if (fd_ >= 0) close(fd_);
 }
 
-void Connection::Dial(Nanos now) {
+void LoadConnection::Dial(Nanos now) {
   if (state_ != State::kDown || now < dial_at_) return;
   const sockaddr_in& endpoint = endpoints_[next_endpoint_ % endpoints_.size()];
   ++next_endpoint_;
@@ -47,7 +47,7 @@ void Connection::Dial(Nanos now) {
   if (epoll_ctl(epoll_, EPOLL_CTL_ADD, fd_, &event) != 0) Lose(std::strerror(errno));
 }
 
-void Connection::OnConnected() {
+void LoadConnection::OnConnected() {
   int error = 0;
   socklen_t size = sizeof(error);
   getsockopt(fd_, SOL_SOCKET, SO_ERROR, &error, &size);
@@ -59,15 +59,15 @@ void Connection::OnConnected() {
   Flush();
 }
 
-void Connection::Send(std::span<const Request> batch, Nanos start) {
+void LoadConnection::Send(std::span<const LoadRequest> batch, Nanos start) {
   CHECK(idle());
-  for (const Request& request : batch) dialect_->Ask(request, out_);
+  for (const LoadRequest& request : batch) dialect_->Ask(request, out_);
   outstanding_ = batch.size();
   batch_start_ = start;
   Flush();
 }
 
-void Connection::OnReady(uint32_t events, std::span<char> scratch) {
+void LoadConnection::OnReady(uint32_t events, std::span<char> scratch) {
   if (state_ == State::kConnecting && (events & (EPOLLOUT | EPOLLERR | EPOLLHUP)) != 0) {
     OnConnected();
   }
@@ -75,7 +75,7 @@ void Connection::OnReady(uint32_t events, std::span<char> scratch) {
   if (state_ == State::kUp && (events & ~static_cast<uint32_t>(EPOLLOUT)) != 0) Receive(scratch);
 }
 
-void Connection::Receive(std::span<char> scratch) {
+void LoadConnection::Receive(std::span<char> scratch) {
   for (;;) {
     const ssize_t size = recv(fd_, scratch.data(), scratch.size(), 0);
     if (size == 0) return Lose("the server closed the connection");
@@ -95,7 +95,7 @@ void Connection::Receive(std::span<char> scratch) {
   }
 }
 
-void Connection::Flush() {
+void LoadConnection::Flush() {
   while (out_sent_ < out_.size()) {
     const ssize_t size = send(fd_, out_.data() + out_sent_, out_.size() - out_sent_, MSG_NOSIGNAL);
     if (size < 0 && (errno == EAGAIN || errno == EINTR)) return;
@@ -106,7 +106,7 @@ void Connection::Flush() {
   out_sent_ = 0;
 }
 
-void Connection::Lose(const std::string& why) {
+void LoadConnection::Lose(const std::string& why) {
   if (fd_ >= 0) close(fd_);
   fd_ = -1;
   last_trouble_ = why;

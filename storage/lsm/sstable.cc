@@ -1,4 +1,4 @@
-#include "storage/lsm/table.h"
+#include "storage/lsm/sstable.h"
 
 #include <utility>
 
@@ -6,7 +6,7 @@
 
 namespace paxosstore::storage::lsm {
 
-absl::StatusOr<std::shared_ptr<TableReader>> TableCache::Open(const Table& table) {
+absl::StatusOr<std::shared_ptr<TableReader>> TableCache::Open(const SSTable& table) {
   const FileNumber number = table.info().number;
   std::shared_ptr<TableReader> reader = readers_.Find(number);
   if (reader != nullptr) return reader;

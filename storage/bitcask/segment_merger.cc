@@ -1,4 +1,4 @@
-#include "storage/bitcask/merger.h"
+#include "storage/bitcask/segment_merger.h"
 
 #include <algorithm>
 #include <utility>
@@ -18,9 +18,10 @@ constexpr uint64_t kWritesPendingMax = 8;
 
 }  // namespace
 
-Merger::Merger(Directory* directory, Segments* segments, GroupWriter* writer,
-               const ValueReader* reader, HintWriter* hints, Executor* executor,
-               const BitcaskOptions& options, absl::AnyInvocable<void(Object&)> give_up)
+SegmentMerger::SegmentMerger(Directory* directory, Segments* segments, GroupWriter* writer,
+                             const ValueReader* reader, HintWriter* hints, Executor* executor,
+                             const BitcaskOptions& options,
+                             absl::AnyInvocable<void(Object&)> give_up)
     : directory_(directory),
       segments_(segments),
       writer_(writer),
@@ -30,24 +31,24 @@ Merger::Merger(Directory* directory, Segments* segments, GroupWriter* writer,
       copier_(directory, segments, writer),
       salvager_(directory, writer, reader, std::move(give_up)) {}
 
-uint64_t Merger::GarbageMax() const {
+uint64_t SegmentMerger::GarbageMax() const {
   const uint64_t garbage_max = std::clamp(options_.garbage_percent_max, 1u, 100u);
   return short_of_room_ ? std::min(garbage_max, kGarbageWhenShort) : garbage_max;
 }
 
 // Little is saved up, unless nothing may be written any more that would go on with it.
-uint64_t Merger::OwedMax() const {
+uint64_t SegmentMerger::OwedMax() const {
   return short_of_room_ ? segments_->file_bytes() : kWritesPendingMax * options_.flush_bytes;
 }
 
 // Three merges of four free this part of what they look through, so twice its inverse is enough to
 // keep up.
-void Merger::Owe(uint64_t written, uint64_t garbage) {
+void SegmentMerger::Owe(uint64_t written, uint64_t garbage) {
   const uint64_t times = (200 + GarbageMax() - 1) / GarbageMax();
   owed_ = std::max(owed_, std::min(owed_, OwedMax()) + times * std::max(written, garbage));
 }
 
-void Merger::SetShortOfRoom(bool is_short) {
+void SegmentMerger::SetShortOfRoom(bool is_short) {
   short_of_room_ = is_short;
   segments_->KeepFree(is_short ? 0 : options_.free_files);
   if (!is_short) return;
@@ -55,7 +56,7 @@ void Merger::SetShortOfRoom(bool is_short) {
   Kick();
 }
 
-void Merger::Kick() {
+void SegmentMerger::Kick() {
   if (step_posted_ || !writer_->started() || !writer_->error().ok()) return;
   step_posted_ = true;
   executor_->Post(alive_.Guard([this] {
@@ -66,7 +67,7 @@ void Merger::Kick() {
   }));
 }
 
-void Merger::Step() {
+void SegmentMerger::Step() {
   switch (phase_) {
     case Phase::kResting:
       if (!Begin()) return;
@@ -91,7 +92,7 @@ void Merger::Step() {
 
 // A segment counts as a full one, so that many small ones are merged as well. Deletions and drops
 // are garbage, but such as only comes off when the segments that they are needed for have gone.
-SegmentNumber Merger::Choose() const {
+SegmentNumber SegmentMerger::Choose() const {
   uint64_t room = 0;
   uint64_t live = 0;
   SegmentNumber oldest;
@@ -119,7 +120,7 @@ SegmentNumber Merger::Choose() const {
   return oldest_next || garbage_percent < garbage_max ? oldest : emptiest;
 }
 
-bool Merger::Begin() {
+bool SegmentMerger::Begin() {
   victim_ = Choose();
   if (victim_ == SegmentNumber()) {
     owed_ = std::min(owed_, OwedMax());
@@ -134,7 +135,7 @@ bool Merger::Begin() {
   return true;
 }
 
-void Merger::Copy() {
+void SegmentMerger::Copy() {
   owed_ -= std::min(owed_, copier_.CopyGroup());
   if (!copier_.done()) return;
   if (!copier_.met_damage()) return AllCopied();
@@ -144,13 +145,13 @@ void Merger::Copy() {
 }
 
 // What made the rest of it dead may itself not be durable yet.
-void Merger::AllCopied() {
+void SegmentMerger::AllCopied() {
   free_after_ = writer_->last_added();
   writer_->Flush({});
   phase_ = Phase::kCopied;
 }
 
-void Merger::Free() {
+void SegmentMerger::Free() {
   phase_ = Phase::kFreeing;
   hints_->Remove(victim_);
   segments_->Free(victim_, [this](const absl::Status& durable) {

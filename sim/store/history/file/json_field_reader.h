@@ -1,7 +1,7 @@
 // Reads the fields of one line by name. It remembers the first error. After that every value is
 // empty, so the caller needs to check only once, at the end.
-#ifndef PAXOSSTORE_SIM_STORE_HISTORY_FILE_FIELD_READER_H_
-#define PAXOSSTORE_SIM_STORE_HISTORY_FILE_FIELD_READER_H_
+#ifndef PAXOSSTORE_SIM_STORE_HISTORY_FILE_JSON_FIELD_READER_H_
+#define PAXOSSTORE_SIM_STORE_HISTORY_FILE_JSON_FIELD_READER_H_
 
 #include <cstdint>
 #include <nlohmann/json_fwd.hpp>
@@ -14,10 +14,10 @@
 
 namespace paxosstore::sim {
 
-class FieldReader {
+class JsonFieldReader {
  public:
   // `place` is "FILE:LINE", the beginning of an error. `line` must outlive this.
-  FieldReader(const nlohmann::json& line, std::string place);
+  JsonFieldReader(const nlohmann::json& line, std::string place);
 
   // The value of the field; null if it is missing, which is an error.
   const nlohmann::json& Take(const std::string& name);
@@ -42,4 +42,4 @@ class FieldReader {
 
 }  // namespace paxosstore::sim
 
-#endif  // PAXOSSTORE_SIM_STORE_HISTORY_FILE_FIELD_READER_H_
+#endif  // PAXOSSTORE_SIM_STORE_HISTORY_FILE_JSON_FIELD_READER_H_

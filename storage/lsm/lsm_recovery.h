@@ -4,8 +4,8 @@
 // damaged range, as if the host had asked for it. These drops are not on the disk yet. If the
 // engine is opened again, it finds the same damage and does the same, or it finds the objects
 // whole.
-#ifndef PAXOSSTORE_STORAGE_LSM_RECOVERY_H_
-#define PAXOSSTORE_STORAGE_LSM_RECOVERY_H_
+#ifndef PAXOSSTORE_STORAGE_LSM_LSM_RECOVERY_H_
+#define PAXOSSTORE_STORAGE_LSM_LSM_RECOVERY_H_
 
 #include <vector>
 
@@ -24,4 +24,4 @@ absl::StatusOr<Recovered> Recover(Core* core, BatchWriter* writer);
 
 }  // namespace paxosstore::storage::lsm
 
-#endif  // PAXOSSTORE_STORAGE_LSM_RECOVERY_H_
+#endif  // PAXOSSTORE_STORAGE_LSM_LSM_RECOVERY_H_

@@ -1,4 +1,4 @@
-#include "tools/bench/load/recorder.h"
+#include "tools/bench/load/latency_recorder.h"
 
 #include <algorithm>
 #include <chrono>
@@ -18,7 +18,7 @@ Nanos Now() {
       .count();
 }
 
-void Recorder::Begin(Nanos now) {
+void LatencyRecorder::Begin(Nanos now) {
   latency_.Clear();
   errors_.clear();
   intervals_.clear();
@@ -28,7 +28,7 @@ void Recorder::Begin(Nanos now) {
   longest_gap_ = 0;
 }
 
-void Recorder::Answer(Outcome outcome, std::string_view text, Nanos start, Nanos now) {
+void LatencyRecorder::Answer(Outcome outcome, std::string_view text, Nanos start, Nanos now) {
   intervals_.resize(static_cast<size_t>((now - begin_) / kInterval) + 1);
   Interval& interval = intervals_.back();
   ++(outcome == Outcome::kError ? interval.errors : interval.completed);
@@ -43,7 +43,7 @@ void Recorder::Answer(Outcome outcome, std::string_view text, Nanos start, Nanos
   last_ = now;
 }
 
-void Recorder::Error(std::string_view text, uint64_t count) {
+void LatencyRecorder::Error(std::string_view text, uint64_t count) {
   if (count == 0) return;
   failed_ += count;
   const std::string key(text.substr(0, kTextMax));
@@ -51,7 +51,7 @@ void Recorder::Error(std::string_view text, uint64_t count) {
   errors_[full ? "(other errors)" : key] += count;
 }
 
-void Recorder::End(Nanos now) {
+void LatencyRecorder::End(Nanos now) {
   end_ = now;
   longest_gap_ = std::max(longest_gap_, now - last_);
 }

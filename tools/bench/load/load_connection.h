@@ -1,8 +1,8 @@
 // One client: a non-blocking socket, a dialect, and at most one batch of requests in progress. If
 // the server closes the connection, the batch counts as failed and the client connects to the next
 // endpoint.
-#ifndef PAXOSSTORE_TOOLS_BENCH_LOAD_CONNECTION_H_
-#define PAXOSSTORE_TOOLS_BENCH_LOAD_CONNECTION_H_
+#ifndef PAXOSSTORE_TOOLS_BENCH_LOAD_LOAD_CONNECTION_H_
+#define PAXOSSTORE_TOOLS_BENCH_LOAD_LOAD_CONNECTION_H_
 
 #include <netinet/in.h>
 
@@ -13,21 +13,21 @@
 #include <vector>
 
 #include "tools/bench/load/dialect.h"
-#include "tools/bench/load/recorder.h"
+#include "tools/bench/load/latency_recorder.h"
 
 namespace paxosstore::bench {
 
-class Connection {
+class LoadConnection {
  public:
   using MakeDialect = std::function<std::unique_ptr<Dialect>()>;
 
   // Starts with endpoint number `first` of `endpoints`, which must outlive this. `epoll` reports
   // the socket with `this`.
-  Connection(int epoll, const std::vector<sockaddr_in>& endpoints, size_t first,
-             MakeDialect make_dialect, Recorder& recorder);
-  ~Connection();
-  Connection(const Connection&) = delete;
-  Connection& operator=(const Connection&) = delete;
+  LoadConnection(int epoll, const std::vector<sockaddr_in>& endpoints, size_t first,
+                 MakeDialect make_dialect, LatencyRecorder& recorder);
+  ~LoadConnection();
+  LoadConnection(const LoadConnection&) = delete;
+  LoadConnection& operator=(const LoadConnection&) = delete;
 
   // Connects to the next endpoint when it is time. Does nothing while there is a connection.
   void Dial(Nanos now);
@@ -45,7 +45,7 @@ class Connection {
   void set_listed(bool listed) { listed_ = listed; }
 
   // REQUIRES: idle(). Latencies of the batch count from `start`.
-  void Send(std::span<const Request> batch, Nanos start);
+  void Send(std::span<const LoadRequest> batch, Nanos start);
   // Handles the events of epoll. `scratch` is for received bytes.
   void OnReady(uint32_t events, std::span<char> scratch);
 
@@ -60,7 +60,7 @@ class Connection {
   const int epoll_;
   const std::vector<sockaddr_in>& endpoints_;
   const MakeDialect make_dialect_;
-  Recorder& recorder_;
+  LatencyRecorder& recorder_;
 
   State state_ = State::kDown;
   int fd_ = -1;
@@ -80,4 +80,4 @@ class Connection {
 
 }  // namespace paxosstore::bench
 
-#endif  // PAXOSSTORE_TOOLS_BENCH_LOAD_CONNECTION_H_
+#endif  // PAXOSSTORE_TOOLS_BENCH_LOAD_LOAD_CONNECTION_H_

@@ -1,7 +1,7 @@
 // A shard is the part of a campaign that one process runs. Several shards share the work, on one or
 // more machines, without communication. Together they produce the same results as one process.
-#ifndef PAXOSSTORE_SIM_CAMPAIGN_SHARD_H_
-#define PAXOSSTORE_SIM_CAMPAIGN_SHARD_H_
+#ifndef PAXOSSTORE_SIM_CAMPAIGN_CAMPAIGN_SHARD_H_
+#define PAXOSSTORE_SIM_CAMPAIGN_CAMPAIGN_SHARD_H_
 
 #include <cstdint>
 #include <functional>
@@ -18,7 +18,7 @@ namespace paxosstore::paxsim {
 // shards get the same mix of scenarios.
 uint32_t ShardOf(uint64_t task, uint32_t count);
 
-struct Shard {
+struct CampaignShard {
   uint32_t index = 1;  // 1 ... count
   uint32_t count = 1;
   std::string source = {};  // The variable that defined the shard; empty for the command line.
@@ -29,7 +29,7 @@ struct Shard {
 };
 
 // Parses a text such as "3/8".
-absl::StatusOr<Shard> ParseShard(std::string_view text);
+absl::StatusOr<CampaignShard> ParseShard(std::string_view text);
 
 // Reads the shard from a scheduler's environment: GoogleTest (GTEST_SHARD_INDEX,
 // GTEST_TOTAL_SHARDS), a Slurm array (SLURM_ARRAY_TASK_ID, with _MIN, _COUNT and _STEP), an indexed
@@ -37,8 +37,8 @@ absl::StatusOr<Shard> ParseShard(std::string_view text);
 // Returns nullopt if none is set. Returns an error if one is set incompletely, because then every
 // task would run the same seeds.
 using Environment = std::function<const char*(const char* name)>;
-absl::StatusOr<std::optional<Shard>> ShardFromEnvironment(const Environment& get);
+absl::StatusOr<std::optional<CampaignShard>> ShardFromEnvironment(const Environment& get);
 
 }  // namespace paxosstore::paxsim
 
-#endif  // PAXOSSTORE_SIM_CAMPAIGN_SHARD_H_
+#endif  // PAXOSSTORE_SIM_CAMPAIGN_CAMPAIGN_SHARD_H_

@@ -1,4 +1,4 @@
-#include "sim/campaign/shard.h"
+#include "sim/campaign/campaign_shard.h"
 
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_format.h"
@@ -18,22 +18,22 @@ absl::StatusOr<uint32_t> Number(const Environment& get, const char* name) {
   return absl::InvalidArgumentError(absl::StrFormat("%s=%s is not a number", name, text));
 }
 
-absl::StatusOr<Shard> Checked(uint64_t index, uint64_t count, const std::string& source) {
+absl::StatusOr<CampaignShard> Checked(uint64_t index, uint64_t count, const std::string& source) {
   if (count >= 1 && count <= kShardsMax && index >= 1 && index <= count) {
-    return Shard{static_cast<uint32_t>(index), static_cast<uint32_t>(count), source};
+    return CampaignShard{static_cast<uint32_t>(index), static_cast<uint32_t>(count), source};
   }
   return absl::InvalidArgumentError(absl::StrFormat("there is no shard %d of %d%s", index, count,
                                                     source.empty() ? "" : " (" + source + ")"));
 }
 
-absl::StatusOr<Shard> FromGoogleTest(const Environment& get) {
+absl::StatusOr<CampaignShard> FromGoogleTest(const Environment& get) {
   ASSIGN_OR_RETURN(const uint32_t index, Number(get, "GTEST_SHARD_INDEX"));
   ASSIGN_OR_RETURN(const uint32_t count, Number(get, "GTEST_TOTAL_SHARDS"));
   return Checked(uint64_t{index} + 1, count, "GTEST_SHARD_INDEX");
 }
 
 // A Slurm array may start at any index and have a step: 10-40:10 has four tasks.
-absl::StatusOr<Shard> FromSlurm(const Environment& get) {
+absl::StatusOr<CampaignShard> FromSlurm(const Environment& get) {
   ASSIGN_OR_RETURN(const uint32_t id, Number(get, "SLURM_ARRAY_TASK_ID"));
   ASSIGN_OR_RETURN(const uint32_t first, Number(get, "SLURM_ARRAY_TASK_MIN"));
   ASSIGN_OR_RETURN(const uint32_t count, Number(get, "SLURM_ARRAY_TASK_COUNT"));
@@ -50,7 +50,7 @@ absl::StatusOr<Shard> FromSlurm(const Environment& get) {
   return Checked(uint64_t{(id - first) / step} + 1, count, "SLURM_ARRAY_TASK_ID");
 }
 
-absl::StatusOr<Shard> FromKubernetes(const Environment& get) {
+absl::StatusOr<CampaignShard> FromKubernetes(const Environment& get) {
   ASSIGN_OR_RETURN(const uint32_t index, Number(get, "JOB_COMPLETION_INDEX"));
   if (get("JOB_COMPLETIONS") == nullptr) {
     return absl::InvalidArgumentError(
@@ -67,9 +67,11 @@ uint32_t ShardOf(uint64_t task, uint32_t count) {
   return static_cast<uint32_t>(RotatedPosition(task, count, "campaign shard")) + 1;
 }
 
-std::string Shard::Folder() const { return absl::StrFormat("shard-%d-of-%d", index, count); }
+std::string CampaignShard::Folder() const {
+  return absl::StrFormat("shard-%d-of-%d", index, count);
+}
 
-absl::StatusOr<Shard> ParseShard(std::string_view text) {
+absl::StatusOr<CampaignShard> ParseShard(std::string_view text) {
   const size_t slash = text.find('/');
   uint32_t index = 0, count = 0;
   const bool numbers =
@@ -81,17 +83,17 @@ absl::StatusOr<Shard> ParseShard(std::string_view text) {
                                     "\" is not of the form INDEX/COUNT, such as 1/8 ... 8/8");
 }
 
-absl::StatusOr<std::optional<Shard>> ShardFromEnvironment(const Environment& get) {
-  using From = absl::StatusOr<Shard> (*)(const Environment&);
+absl::StatusOr<std::optional<CampaignShard>> ShardFromEnvironment(const Environment& get) {
+  using From = absl::StatusOr<CampaignShard> (*)(const Environment&);
   constexpr std::pair<const char*, From> kSources[] = {{"GTEST_SHARD_INDEX", FromGoogleTest},
                                                        {"SLURM_ARRAY_TASK_ID", FromSlurm},
                                                        {"JOB_COMPLETION_INDEX", FromKubernetes}};
   for (const auto& [name, from] : kSources) {
     if (get(name) == nullptr) continue;
-    ASSIGN_OR_RETURN(Shard shard, from(get));
-    return std::optional<Shard>(std::move(shard));
+    ASSIGN_OR_RETURN(CampaignShard shard, from(get));
+    return std::optional<CampaignShard>(std::move(shard));
   }
-  return std::optional<Shard>();
+  return std::optional<CampaignShard>();
 }
 
 }  // namespace paxosstore::paxsim

@@ -1,4 +1,4 @@
-#include "storage/main_delta/table.h"
+#include "storage/main_delta/object_table.h"
 
 #include <algorithm>
 
@@ -11,32 +11,32 @@ constexpr uint64_t kRecordBytes = 64;  // beside names, places and values, with 
 
 }  // namespace
 
-DeltaLayers Table::Layers() const {
+DeltaLayers ObjectTable::Layers() const {
   DeltaLayers shared;
   shared.reserve(layers.size());
   for (const Layer& layer : layers) shared.push_back(layer.delta);
   return shared;
 }
 
-uint64_t Table::delta_bytes() const {
+uint64_t ObjectTable::delta_bytes() const {
   uint64_t bytes = 0;
   for (const Layer& layer : layers) bytes += layer.delta->bytes();
   return bytes;
 }
 
-uint64_t Table::unmerged_bytes() const {
+uint64_t ObjectTable::unmerged_bytes() const {
   uint64_t bytes = 0;
   for (size_t i = frozen; i < layers.size(); ++i) bytes += layers[i].delta->bytes();
   return bytes;
 }
 
-uint64_t Table::unmerged_elements() const {
+uint64_t ObjectTable::unmerged_elements() const {
   uint64_t elements = 0;
   for (size_t i = frozen; i < layers.size(); ++i) elements += layers[i].delta->points().size();
   return elements;
 }
 
-Table::Layer& Table::Writable() {
+ObjectTable::Layer& ObjectTable::Writable() {
   const bool mine = layers.size() > frozen &&
                     (layers.back().delta.use_count() == 1 || PLANTED_BUG(kSnapshotLayerWritten));
   if (!mine) {
@@ -48,7 +48,7 @@ Table::Layer& Table::Writable() {
 
 // Each snapshot may leave a layer behind. So that they stay few, layers of like size become one:
 // an element is copied once for each doubling.
-void Table::Tier() {
+void ObjectTable::Tier() {
   while (layers.size() >= frozen + 2) {
     Layer& upper = layers[layers.size() - 1];
     Layer& lower = layers[layers.size() - 2];
@@ -59,7 +59,7 @@ void Table::Tier() {
   }
 }
 
-bool Table::Cleared() const {
+bool ObjectTable::Cleared() const {
   for (size_t i = frozen; i < layers.size(); ++i) {
     const DeltaLayer::Ranges& ranges = layers[i].delta->ranges();
     if (!ranges.empty() && ranges.begin()->first.empty() && ranges.begin()->second.to.empty()) {
@@ -69,7 +69,7 @@ bool Table::Cleared() const {
   return false;
 }
 
-Table::Weight Table::Weigh() const {
+ObjectTable::Weight ObjectTable::Weigh() const {
   Weight weight;
   if (!layers.empty()) weight.delta_file = layers.front().log_file;
   weight.log_file = base_file == 0 ? weight.delta_file : base_file;

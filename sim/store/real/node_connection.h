@@ -1,6 +1,6 @@
 // A connection of a client to a node, or to a server of another system. Every wait has a timeout.
-#ifndef PAXOSSTORE_SIM_STORE_REAL_CONNECTION_H_
-#define PAXOSSTORE_SIM_STORE_REAL_CONNECTION_H_
+#ifndef PAXOSSTORE_SIM_STORE_REAL_NODE_CONNECTION_H_
+#define PAXOSSTORE_SIM_STORE_REAL_NODE_CONNECTION_H_
 
 #include <cstdint>
 #include <memory>
@@ -30,9 +30,9 @@ struct Answer {
   model::Reply reply = {};
 };
 
-class Connection {
+class NodeConnection {
  public:
-  virtual ~Connection() = default;
+  virtual ~NodeConnection() = default;
 
   // Sends `argv`, a Redis command whatever the server's protocol, and waits for the reply with the
   // `timeout`. Connects first if necessary. After kLost the connection is closed, so a
@@ -40,15 +40,15 @@ class Connection {
   virtual Answer Ask(const std::vector<std::string>& argv, Duration timeout) = 0;
 };
 
-std::unique_ptr<Connection> MakeRespConnection(const Address& address);
+std::unique_ptr<NodeConnection> MakeRespConnection(const Address& address);
 // Returns a connection to an etcd member (etcd_requests.h).
-std::unique_ptr<Connection> MakeEtcdConnection(const Address& address);
+std::unique_ptr<NodeConnection> MakeEtcdConnection(const Address& address);
 
-inline std::unique_ptr<Connection> MakeConnection(const Address& address) {
+inline std::unique_ptr<NodeConnection> MakeConnection(const Address& address) {
   return address.protocol == Protocol::kEtcd ? MakeEtcdConnection(address)
                                              : MakeRespConnection(address);
 }
 
 }  // namespace paxosstore::paxsim::real
 
-#endif  // PAXOSSTORE_SIM_STORE_REAL_CONNECTION_H_
+#endif  // PAXOSSTORE_SIM_STORE_REAL_NODE_CONNECTION_H_

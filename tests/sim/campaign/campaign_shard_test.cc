@@ -1,4 +1,4 @@
-#include "sim/campaign/shard.h"
+#include "sim/campaign/campaign_shard.h"
 
 #include <gtest/gtest.h>
 
@@ -26,7 +26,7 @@ TEST(Shard, EachTaskHasExactlyOne) {
   for (uint32_t count = 1; count <= 7; ++count) {
     for (uint64_t task = 0; task < 500; ++task) {
       int holders = 0;
-      for (uint32_t i = 1; i <= count; ++i) holders += Shard{i, count}.Holds(task) ? 1 : 0;
+      for (uint32_t i = 1; i <= count; ++i) holders += CampaignShard{i, count}.Holds(task) ? 1 : 0;
       ASSERT_EQ(holders, 1) << task << " of " << count;
     }
   }
@@ -39,7 +39,7 @@ TEST(Shard, AllGetEquallyManyAndComeToEveryScenario) {
       uint64_t tasks = 0;
       std::set<uint64_t> seen;
       for (uint64_t task = 0; task < scenarios * 200; ++task) {
-        if (!Shard{i, 4}.Holds(task)) continue;
+        if (!CampaignShard{i, 4}.Holds(task)) continue;
         ++tasks;
         seen.insert(task % scenarios);
       }

@@ -1,4 +1,4 @@
-#include "sim/store/real/client.h"
+#include "sim/store/real/real_client.h"
 
 #include <utility>
 
@@ -12,7 +12,7 @@ using sim::Fate;
 
 }  // namespace
 
-Client::Client(const ClientContext& context, uint32_t number)
+RealClient::RealClient(const ClientContext& context, uint32_t number)
     : context_(context),
       draws_(context.decisions, context.spec, sim::ActorId(context.first_actor + number - 1),
              static_cast<uint32_t>(context.nodes.size())) {
@@ -20,12 +20,12 @@ Client::Client(const ClientContext& context, uint32_t number)
   TakeNewName();
 }
 
-void Client::TakeNewName() {
+void RealClient::TakeNewName() {
   name_ = context_.history->NewName();
   sequence_ = drawn_ = 0;
 }
 
-void Client::Run() {
+void RealClient::Run() {
   while (context_.stop->Sleep(draws_.Think(operations_ + 1))) {
     ++operations_;
     sim::RandomStream random = draws_.At(sim::Purpose::kCommand, operations_, 0);
@@ -38,7 +38,7 @@ void Client::Run() {
   }
 }
 
-Fate Client::Try(const model::Command& command, NodeId node, model::Reply* reply) {
+Fate RealClient::Try(const model::Command& command, NodeId node, model::Reply* reply) {
   ++counters_.attempts;
   Answer answer =
       connections_[node.value() - 1]->Ask(WordsOf(command), context_.spec->attempt_timeout);
@@ -48,7 +48,7 @@ Fate Client::Try(const model::Command& command, NodeId node, model::Reply* reply
   return FateOf(*reply);
 }
 
-void Client::Do(uint32_t object, const model::Command& command, NodeId node) {
+void RealClient::Do(uint32_t object, const model::Command& command, NodeId node) {
   const SharedHistory::Handle handle = context_.history->Start(object, name_, ++sequence_, command);
   if (!waiting_) wait_ = {context_.history->clock().now(), {}, node};
   waiting_ = true;
@@ -72,8 +72,8 @@ void Client::Do(uint32_t object, const model::Command& command, NodeId node) {
   if (all == Fate::kUnknown) TakeNewName();
 }
 
-void Client::OnOk(SharedHistory::Handle handle, model::Reply reply, NodeId node,
-                  uint32_t attempts) {
+void RealClient::OnOk(SharedHistory::Handle handle, model::Reply reply, NodeId node,
+                      uint32_t attempts) {
   context_.history->EndOk(handle, std::move(reply));
   ++counters_.ok;
   if (attempts > 1) ++counters_.retries_answered;

@@ -1,7 +1,7 @@
 // Makes records: appends operations to the current group, updates the directory, and ends each
 // record with the object's current state.
-#ifndef PAXOSSTORE_STORAGE_BITCASK_RECORDER_H_
-#define PAXOSSTORE_STORAGE_BITCASK_RECORDER_H_
+#ifndef PAXOSSTORE_STORAGE_BITCASK_RECORD_WRITER_H_
+#define PAXOSSTORE_STORAGE_BITCASK_RECORD_WRITER_H_
 
 #include <cstdint>
 #include <string_view>
@@ -12,9 +12,10 @@
 
 namespace paxosstore::storage::bitcask {
 
-class Recorder {
+class RecordWriter {
  public:
-  Recorder(Directory* directory, GroupWriter* writer) : directory_(directory), writer_(writer) {}
+  RecordWriter(Directory* directory, GroupWriter* writer)
+      : directory_(directory), writer_(writer) {}
 
   // Begins a record of at most this size. Do not use the writer for anything else until Finish.
   void Begin(uint64_t bytes_max);
@@ -50,4 +51,4 @@ class Recorder {
 
 }  // namespace paxosstore::storage::bitcask
 
-#endif  // PAXOSSTORE_STORAGE_BITCASK_RECORDER_H_
+#endif  // PAXOSSTORE_STORAGE_BITCASK_RECORD_WRITER_H_

@@ -1,4 +1,4 @@
-#include "storage/main_delta/recovery.h"
+#include "storage/main_delta/delta_recovery.h"
 
 #include <utility>
 

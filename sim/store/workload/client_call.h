@@ -3,8 +3,8 @@
 //
 // An answer may come after the call has ended, and a request may arrive after that. The store has
 // to cope with both, so a call lives to the end of the run.
-#ifndef PAXOSSTORE_SIM_STORE_WORKLOAD_CALL_H_
-#define PAXOSSTORE_SIM_STORE_WORKLOAD_CALL_H_
+#ifndef PAXOSSTORE_SIM_STORE_WORKLOAD_CLIENT_CALL_H_
+#define PAXOSSTORE_SIM_STORE_WORKLOAD_CLIENT_CALL_H_
 
 #include <cstdint>
 #include <functional>
@@ -19,7 +19,7 @@
 
 namespace paxosstore::sim {
 
-class Call {
+class ClientCall {
  public:
   struct Terms {
     OperationKind kind = OperationKind::kPlain;
@@ -36,9 +36,9 @@ class Call {
   };
 
   // `on_end` runs once, when the history has the outcome. `session` must outlive the call.
-  Call(ClientSession* session, Terms terms, std::function<void(Call&)> on_end);
-  Call(const Call&) = delete;
-  Call& operator=(const Call&) = delete;
+  ClientCall(ClientSession* session, Terms terms, std::function<void(ClientCall&)> on_end);
+  ClientCall(const ClientCall&) = delete;
+  ClientCall& operator=(const ClientCall&) = delete;
 
   // Sends the first attempt. Call it once.
   void Begin();
@@ -82,7 +82,7 @@ class Call {
 
   ClientSession* const session_;
   const Terms terms_;
-  const std::function<void(Call&)> on_end_;
+  const std::function<void(ClientCall&)> on_end_;
   std::vector<Attempt> attempts_;
   uint32_t attempts_limit_ = 1;
   bool maybe_done_ = false;  // True if some attempt may have taken effect.
@@ -97,4 +97,4 @@ class Call {
 
 }  // namespace paxosstore::sim
 
-#endif  // PAXOSSTORE_SIM_STORE_WORKLOAD_CALL_H_
+#endif  // PAXOSSTORE_SIM_STORE_WORKLOAD_CLIENT_CALL_H_

@@ -5,8 +5,8 @@
 // A deletion or drop is needed while there is a segment as old as the one in which it was first
 // written, because that segment may contain what it hides. So the merger sometimes takes the oldest
 // segment, whatever it contains.
-#ifndef PAXOSSTORE_STORAGE_BITCASK_MERGER_H_
-#define PAXOSSTORE_STORAGE_BITCASK_MERGER_H_
+#ifndef PAXOSSTORE_STORAGE_BITCASK_SEGMENT_MERGER_H_
+#define PAXOSSTORE_STORAGE_BITCASK_SEGMENT_MERGER_H_
 
 #include <cstdint>
 
@@ -20,12 +20,12 @@
 
 namespace paxosstore::storage::bitcask {
 
-class Merger {
+class SegmentMerger {
  public:
   // Calls `give_up` for each object whose elements are damaged. `give_up` drops the object.
-  Merger(Directory* directory, Segments* segments, GroupWriter* writer, const ValueReader* reader,
-         HintWriter* hints, Executor* executor, const BitcaskOptions& options,
-         absl::AnyInvocable<void(Object&)> give_up);
+  SegmentMerger(Directory* directory, Segments* segments, GroupWriter* writer,
+                const ValueReader* reader, HintWriter* hints, Executor* executor,
+                const BitcaskOptions& options, absl::AnyInvocable<void(Object&)> give_up);
 
   // Callers have written this many bytes, and this many have become garbage. The merger may then
   // read a multiple of that.
@@ -75,4 +75,4 @@ class Merger {
 
 }  // namespace paxosstore::storage::bitcask
 
-#endif  // PAXOSSTORE_STORAGE_BITCASK_MERGER_H_
+#endif  // PAXOSSTORE_STORAGE_BITCASK_SEGMENT_MERGER_H_

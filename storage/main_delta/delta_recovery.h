@@ -3,8 +3,8 @@
 // Damage never stops it: each sound record counts. If a later record shows that an earlier one is
 // missing, the object is *rootless* and is given up. If an object's last records are lost, the
 // object is as of an earlier entry. This is harmless, because an engine may be behind.
-#ifndef PAXOSSTORE_STORAGE_MAIN_DELTA_RECOVERY_H_
-#define PAXOSSTORE_STORAGE_MAIN_DELTA_RECOVERY_H_
+#ifndef PAXOSSTORE_STORAGE_MAIN_DELTA_DELTA_RECOVERY_H_
+#define PAXOSSTORE_STORAGE_MAIN_DELTA_DELTA_RECOVERY_H_
 
 #include <cstdint>
 #include <memory>
@@ -64,4 +64,4 @@ void Replay(const LogRecord& record, const Lsn& lsn,
 
 }  // namespace paxosstore::storage::main_delta
 
-#endif  // PAXOSSTORE_STORAGE_MAIN_DELTA_RECOVERY_H_
+#endif  // PAXOSSTORE_STORAGE_MAIN_DELTA_DELTA_RECOVERY_H_
