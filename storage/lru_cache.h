@@ -40,8 +40,6 @@ class LruCache {
     index_.erase(it);
   }
 
-  uint64_t used() const { return used_; }
-
  private:
   struct Entry {
     Key key;

@@ -2,7 +2,6 @@
 #ifndef PAXOSSTORE_STORAGE_OPEN_H_
 #define PAXOSSTORE_STORAGE_OPEN_H_
 
-#include <cstdint>
 #include <memory>
 
 #include "absl/status/statusor.h"

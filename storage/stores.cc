@@ -1,6 +1,5 @@
 #include "storage/stores.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "core/base/status_macros.h"
@@ -25,25 +24,6 @@ EngineHooks Share(const std::shared_ptr<EngineHooks>& hooks, EntryStore* entries
   return shared;
 }
 
-struct Engines {
-  std::unique_ptr<BitcaskEngine> bitcask;
-  std::unique_ptr<LsmEngine> lsm;
-  std::unique_ptr<MainDeltaEngine> main_delta;
-};
-
-absl::StatusOr<Engines> OpenEngines(Disk* disk, Executor* executor, const EngineOptions& options,
-                                    const std::shared_ptr<EngineHooks>& hooks,
-                                    EntryStore* entries) {
-  Engines engines;
-  ASSIGN_OR_RETURN(engines.bitcask,
-                   BitcaskEngine::Open(disk, executor, options.bitcask, Share(hooks, entries)));
-  ASSIGN_OR_RETURN(engines.lsm,
-                   LsmEngine::Open(disk, executor, options.lsm, Share(hooks, entries)));
-  ASSIGN_OR_RETURN(engines.main_delta, MainDeltaEngine::Open(disk, executor, options.main_delta,
-                                                             Share(hooks, entries)));
-  return engines;
-}
-
 }  // namespace
 
 absl::StatusOr<Stores> OpenStores(Disk* disk, Executor* executor, const StoreOptions& options,
@@ -54,10 +34,14 @@ absl::StatusOr<Stores> OpenStores(Disk* disk, Executor* executor, const StoreOpt
   // Nothing is written before all has been opened: an opening that fails leaves the disk as it was.
   ASSIGN_OR_RETURN(std::unique_ptr<LogEntryStore> entries,
                    LogEntryStore::Recover(disk, executor, options));
-  ASSIGN_OR_RETURN(Engines engines,
-                   OpenEngines(disk, executor, engine_options, shared, entries.get()));
-  const auto for_each = [bitcask = engines.bitcask.get(), lsm = engines.lsm.get(),
-                         main_delta = engines.main_delta.get()](auto act) {
+  ASSIGN_OR_RETURN(auto bitcask, BitcaskEngine::Open(disk, executor, engine_options.bitcask,
+                                                     Share(shared, entries.get())));
+  ASSIGN_OR_RETURN(
+      auto lsm, LsmEngine::Open(disk, executor, engine_options.lsm, Share(shared, entries.get())));
+  ASSIGN_OR_RETURN(auto main_delta, MainDeltaEngine::Open(disk, executor, engine_options.main_delta,
+                                                          Share(shared, entries.get())));
+  const auto for_each = [bitcask = bitcask.get(), lsm = lsm.get(),
+                         main_delta = main_delta.get()](auto act) {
     act(bitcask);
     act(lsm);
     act(main_delta);
@@ -71,8 +55,7 @@ absl::StatusOr<Stores> OpenStores(Disk* disk, Executor* executor, const StoreOpt
   });
   stores.entries = std::move(entries);
   stores.engine = std::make_unique<EngineSet>(
-      EngineSet::Engines{std::move(engines.bitcask), std::move(engines.lsm),
-                         std::move(engines.main_delta)},
+      EngineSet::Engines{std::move(bitcask), std::move(lsm), std::move(main_delta)},
       engine_options.rules, engine_options.otherwise);
   return stores;
 }

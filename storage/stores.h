@@ -4,7 +4,6 @@
 #define PAXOSSTORE_STORAGE_STORES_H_
 
 #include <memory>
-#include <string_view>
 
 #include "absl/status/statusor.h"
 #include "core/paxoslog/entry_store.h"

@@ -26,6 +26,18 @@ void PutBytes(std::string& out, std::string_view bytes) {
   out.append(bytes);
 }
 
+std::string ToBigEndian(uint64_t value) {
+  std::string bytes;
+  for (int shift = 56; shift >= 0; shift -= 8) bytes += static_cast<char>(value >> shift);
+  return bytes;
+}
+
+uint64_t FromBigEndian(std::string_view bytes) {
+  uint64_t value = 0;
+  for (const char c : bytes.substr(0, sizeof(value))) value = value << 8 | static_cast<uint8_t>(c);
+  return value;
+}
+
 Encoder::Encoder(std::string* out, size_t bytes_max) : out_(*out) {
   const size_t before = out_.size();
   out_.append(bytes_max, '\0');

@@ -21,6 +21,13 @@ void PutFixed64(std::string& out, uint64_t value);
 void PutVarint(std::string& out, uint64_t value);
 // Length as a varint, then the bytes.
 void PutBytes(std::string& out, std::string_view bytes);
+// Overwrites the four bytes at `out` with what PutFixed32 would append.
+inline void StoreFixed32(uint32_t value, char* out) { std::memcpy(out, &value, sizeof(value)); }
+
+// Returns the eight bytes of `value`, the most significant first, so that they sort like numbers.
+std::string ToBigEndian(uint64_t value);
+// Returns the big-endian number in the first eight bytes of `bytes`, or in all if there are fewer.
+uint64_t FromBigEndian(std::string_view bytes);
 
 inline constexpr size_t kVarintBytesMax = 10;
 
@@ -86,8 +93,16 @@ class Decoder {
     rest_.remove_prefix(1);
     return value;
   }
+  // Fails if the number does not fit into 32 bits.
+  uint32_t Varint32() {
+    const uint64_t value = Varint();
+    ok_ = ok_ && value <= UINT32_MAX;
+    return ok_ ? static_cast<uint32_t>(value) : 0;
+  }
   // A view into the bytes given to the constructor.
   std::string_view Bytes() { return Take(Varint()); }
+  // The same with a length of four bytes.
+  std::string_view BytesFixed32() { return Take(Fixed32()); }
   bool ok() const { return ok_; }
   // True if nothing failed and no bytes are left.
   bool Finished() const { return ok_ && rest_.empty(); }

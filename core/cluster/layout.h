@@ -8,7 +8,6 @@
 #ifndef PAXOSSTORE_CORE_CLUSTER_LAYOUT_H_
 #define PAXOSSTORE_CORE_CLUSTER_LAYOUT_H_
 
-#include <cstdint>
 #include <map>
 #include <optional>
 #include <set>

@@ -21,7 +21,6 @@
 
 #include "core/base/ids.h"
 #include "core/base/object_of_key.h"  // IWYU pragma: export
-#include "core/base/slots.h"          // IWYU pragma: export
 #include "core/paxoslog/configuration.h"
 
 namespace paxosstore {

@@ -23,11 +23,8 @@
 #include <map>
 #include <optional>
 #include <string>
-#include <utility>
-#include <vector>
 
 #include "absl/functional/function_ref.h"
-#include "core/cluster/placement.h"
 #include "core/cluster/route.h"
 #include "core/forward/fetches.h"
 #include "core/forward/forwarded_request.h"

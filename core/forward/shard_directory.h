@@ -10,7 +10,6 @@
 #include <memory>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "core/paxoslog/configuration.h"
 #include "core/runtime/disk.h"

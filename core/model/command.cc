@@ -1,6 +1,5 @@
 #include "core/model/command.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "absl/strings/ascii.h"

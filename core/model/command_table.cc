@@ -1,7 +1,6 @@
 #include "core/model/command_table.h"
 
 #include <algorithm>
-#include <cstdint>
 #include <string>
 #include <vector>
 

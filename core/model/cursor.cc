@@ -1,6 +1,5 @@
 #include "core/model/cursor.h"
 
-#include <charconv>
 #include <utility>
 
 #include "core/model/errors.h"
@@ -10,11 +9,7 @@ namespace paxosstore::model {
 
 std::optional<uint64_t> ParseCursor(std::string_view text) {
   if (text.empty()) return 0;
-  uint64_t cursor = 0;
-  const char* const end = text.data() + text.size();
-  const auto [stop, error] = std::from_chars(text.data(), end, cursor);
-  if (error != std::errc() || stop != end) return std::nullopt;
-  return cursor;
+  return ParseUint64(text);
 }
 
 CursorOptions ParseCursorOptions(const std::vector<std::string>& args, size_t from,

@@ -3,13 +3,14 @@
 #include <algorithm>
 
 #include "core/base/check.h"
+#include "core/base/codec.h"
 
 namespace paxosstore::model {
 
 std::string ElementName(uint64_t collection, std::string_view own_name) {
   std::string name;
   name.reserve(kCollectionPrefixBytes + own_name.size());
-  for (int shift = 56; shift >= 0; shift -= 8) name += static_cast<char>(collection >> shift);
+  name += ToBigEndian(collection);
   name += own_name;
   return name;
 }
@@ -23,6 +24,14 @@ std::string CollectionEnd(uint64_t collection) {
 
 std::string_view OwnName(std::string_view element_name) {
   return element_name.substr(std::min(kCollectionPrefixBytes, element_name.size()));
+}
+
+std::string PrefixEnd(std::string_view bytes) {
+  const size_t last = bytes.find_last_not_of('\xff');
+  if (last == std::string_view::npos) return {};
+  std::string end(bytes.substr(0, last + 1));
+  end.back() = static_cast<char>(static_cast<uint8_t>(end.back()) + 1);
+  return end;
 }
 
 }  // namespace paxosstore::model

@@ -22,6 +22,10 @@ std::string CollectionEnd(uint64_t collection);
 // Returns the part of the name after the collection id, or an empty view if the name is too short.
 std::string_view OwnName(std::string_view element_name);
 
+// Returns the smallest string that is greater than every string with the prefix `bytes`, or an
+// empty string if there is none.
+std::string PrefixEnd(std::string_view bytes);
+
 }  // namespace paxosstore::model
 
 #endif  // PAXOSSTORE_CORE_MODEL_ELEMENT_NAME_H_

@@ -1,7 +1,5 @@
 #include "core/model/errors.h"
 
-#include <algorithm>
-
 namespace paxosstore::model {
 namespace {
 
@@ -52,21 +50,9 @@ Reply NotAnIntegerError() { return Reply::Error("ERR value is not an integer or 
 
 Reply NotAFloatError() { return Reply::Error("ERR value is not a valid float"); }
 
-Reply HashNotAnIntegerError() { return Reply::Error("ERR hash value is not an integer"); }
-
-Reply HashNotAFloatError() { return Reply::Error("ERR hash value is not a float"); }
-
-Reply NanOrInfinityArgumentError() { return Reply::Error("ERR value is NaN or Infinity"); }
-
 Reply OverflowError() { return Reply::Error("ERR increment or decrement would overflow"); }
 
-Reply DecrementOverflowError() { return Reply::Error("ERR decrement would overflow"); }
-
 Reply NanOrInfinityError() { return Reply::Error("ERR increment would produce NaN or Infinity"); }
-
-Reply OffsetError() { return Reply::Error("ERR offset is out of range"); }
-
-Reply IndexRangeError() { return Reply::Error("ERR index out of range"); }
 
 Reply NoSuchKeyError() { return Reply::Error("ERR no such key"); }
 
@@ -74,12 +60,6 @@ Reply NotPositiveError() { return Reply::Error("ERR value is out of range, must 
 
 Reply NegativeError(std::string_view option) {
   return Reply::Error("ERR " + std::string(option) + " can't be negative");
-}
-
-Reply ZeroRankError() {
-  return Reply::Error(
-      "ERR RANK can't be zero: use 1 to start from the first match, 2 from the second ... or use "
-      "negative to start from the end of the list");
 }
 
 Reply OutOfRangeError() { return Reply::Error("ERR value is out of range"); }
@@ -128,14 +108,6 @@ Reply UnsupportedOptionError(std::string_view option) {
   // Redis strips trailing line breaks only from this kind of error.
   text.erase(text.find_last_not_of("\r\n") + 1);
   return Reply::Error(OneLine(std::move(text)));
-}
-
-Reply NxExcludesError() {
-  return Reply::Error("ERR NX and XX, GT or LT options at the same time are not compatible");
-}
-
-Reply GtExcludesLtError() {
-  return Reply::Error("ERR GT and LT options at the same time are not compatible");
 }
 
 }  // namespace paxosstore::model

@@ -22,18 +22,11 @@ Reply WrongTypeError();
 Reply SyntaxError();
 Reply NotAnIntegerError();
 Reply NotAFloatError();
-Reply HashNotAnIntegerError();
-Reply HashNotAFloatError();
-Reply NanOrInfinityArgumentError();
 Reply OverflowError();
-Reply DecrementOverflowError();
 Reply NanOrInfinityError();
-Reply OffsetError();
-Reply IndexRangeError();
 Reply NoSuchKeyError();
 Reply NotPositiveError();
 Reply NegativeError(std::string_view option);
-Reply ZeroRankError();
 Reply OutOfRangeError();
 Reply CursorError();
 Reply NoSuchGroupError(std::string_view key, std::string_view group);
@@ -48,8 +41,6 @@ Reply ExpireTimeError(std::string_view name);
 // Not a Redis error: the command has a relative time, and the current time is unknown.
 Reply NoTimeError();
 Reply UnsupportedOptionError(std::string_view option);
-Reply NxExcludesError();
-Reply GtExcludesLtError();
 
 }  // namespace paxosstore::model
 

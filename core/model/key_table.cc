@@ -3,6 +3,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/base/codec.h"
 #include "core/base/planted_bug.h"
 #include "core/model/element_name.h"
 
@@ -18,11 +19,7 @@ std::string ExpiryName(int64_t at_ms, std::string_view key) {
 }
 
 int64_t TimeIn(std::string_view expiry_name) {
-  uint64_t at_ms = 0;
-  for (const char byte : OwnName(expiry_name).substr(0, sizeof(at_ms))) {
-    at_ms = at_ms << 8 | static_cast<uint8_t>(byte);
-  }
-  return static_cast<int64_t>(at_ms);
+  return static_cast<int64_t>(FromBigEndian(OwnName(expiry_name)));
 }
 
 int64_t FirstExpiryMs(ElementOverlay& elements) {

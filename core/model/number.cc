@@ -1,5 +1,6 @@
 #include "core/model/number.h"
 
+#include <algorithm>
 #include <cerrno>
 #include <charconv>
 #include <cmath>
@@ -7,6 +8,7 @@
 #include <cstdlib>
 #include <cstring>
 
+#include "absl/strings/ascii.h"
 #include "core/base/check.h"
 #include "core/model/limits.h"
 
@@ -17,8 +19,6 @@ namespace {
 constexpr size_t kLongDoubleCharsMax = 5 * 1024;
 
 }  // namespace
-
-bool IsSpace(char c) { return c == ' ' || (c >= '\t' && c <= '\r'); }
 
 std::optional<int64_t> ParseInt64(std::string_view text) {
   if (text == "0") return 0;
@@ -31,8 +31,17 @@ std::optional<int64_t> ParseInt64(std::string_view text) {
   return value;
 }
 
+std::optional<uint64_t> ParseUint64(std::string_view text) {
+  uint64_t value = 0;
+  const char* const end = text.data() + text.size();
+  const auto [stop, error] = std::from_chars(text.data(), end, value);
+  if (error != std::errc() || stop != end) return std::nullopt;
+  return value;
+}
+
 std::optional<long double> ParseLongDouble(std::string_view text) {
-  if (text.empty() || text.size() >= kLongDoubleCharsMax || IsSpace(text[0])) return std::nullopt;
+  if (text.empty() || text.size() >= kLongDoubleCharsMax || absl::ascii_isspace(text[0]))
+    return std::nullopt;
   char buffer[kLongDoubleCharsMax];
   std::memcpy(buffer, text.data(), text.size());
   buffer[text.size()] = '\0';
@@ -63,13 +72,7 @@ std::string FormatLongDouble(long double value) {
 }
 
 bool EqualsIgnoreCase(std::string_view text, std::string_view lower) {
-  if (text.size() != lower.size()) return false;
-  for (size_t i = 0; i < text.size(); ++i) {
-    char c = text[i];
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-    if (c != lower[i]) return false;
-  }
-  return true;
+  return std::ranges::equal(text, lower, {}, [](char c) { return absl::ascii_tolower(c); });
 }
 
 }  // namespace paxosstore::model

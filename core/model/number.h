@@ -9,12 +9,11 @@
 
 namespace paxosstore::model {
 
-// Returns true for spaces, tabs and line breaks, like isspace.
-bool IsSpace(char c);
-
 // Parses a decimal integer: only digits after an optional minus. Rejects spaces, a plus sign,
 // leading zeros and "-0".
 std::optional<int64_t> ParseInt64(std::string_view text);
+// Parses a decimal number of one or more digits, without a sign. Accepts leading zeros.
+std::optional<uint64_t> ParseUint64(std::string_view text);
 
 // Parses everything that strtold accepts, except leading spaces and NaN: "1e3", "0x1p4" and "inf"
 // are numbers.

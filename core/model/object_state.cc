@@ -1,6 +1,7 @@
 #include "core/model/object_state.h"
 
 #include <algorithm>
+#include <bit>
 #include <utility>
 #include <vector>
 
@@ -91,11 +92,7 @@ bool DecodeEntry(Decoder& in, KeyEntry& entry) {
   return span.has_value() && Encode(*span) == entry.value;
 }
 
-size_t VarintBytes(uint64_t value) {
-  size_t bytes = 1;
-  for (; value >= 0x80; value >>= 7) ++bytes;
-  return bytes;
-}
+size_t VarintBytes(uint64_t value) { return (std::bit_width(value | 1) + 6) / 7; }
 
 size_t EncodedBytes(const KeyEntry& entry) {
   size_t bytes = VarintBytes(KindOf(entry));

@@ -6,7 +6,6 @@
 #include <optional>
 #include <set>
 #include <string_view>
-#include <utility>
 #include <variant>
 
 #include "core/model/element_name.h"
@@ -172,11 +171,7 @@ void RebuildEntries(const Stream& stream, const std::string& key,
 void VisitStream(Keyspace& keys, const std::string& key, Emit& emit) {
   Stream stream(keys, key);
   const StreamHead head = stream.head();
-  std::vector<std::string> groups;
-  ScanGroups(stream, [&](std::string_view name) {
-    groups.emplace_back(name);
-    return true;
-  });
+  const std::vector<std::string> groups = GroupsOf(stream);
   std::set<StreamId> placeholders = PendingWithoutEntry(stream, groups);
   if (head.length == 0 && placeholders.empty()) placeholders.insert({0, 1});
   RebuildEntries(stream, key, placeholders, emit);

@@ -4,6 +4,8 @@
 #include <string_view>
 #include <utility>
 
+#include "absl/strings/str_join.h"
+
 namespace paxosstore::model {
 namespace {
 
@@ -35,9 +37,7 @@ void AppendSorted(std::string& out, const Reply& reply) {
   std::vector<std::string> items;
   for (const Reply& item : reply.items) items.push_back(ToString(item));
   std::ranges::sort(items);
-  out += "~[";
-  for (size_t i = 0; i < items.size(); ++i) out.append(i > 0 ? ", " : "").append(items[i]);
-  out += ']';
+  out += "~[" + absl::StrJoin(items, ", ") + "]";
 }
 
 // [[a, b], [c, d]]

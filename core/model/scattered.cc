@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "absl/container/btree_set.h"
+#include "core/base/codec.h"
 #include "core/base/mix_seed.h"
 #include "core/base/place.h"
 
@@ -29,21 +30,9 @@ class Draws {
   uint64_t state_;
 };
 
-std::string Bytes(uint64_t place) {
-  std::string bytes;
-  for (int shift = 56; shift >= 0; shift -= 8) bytes += static_cast<char>(place >> shift);
-  return bytes;
-}
-
-uint64_t PlaceIn(std::string_view stored) {
-  uint64_t place = 0;
-  for (const char c : stored.substr(0, kPlaceBytes)) place = place << 8 | static_cast<uint8_t>(c);
-  return place;
-}
-
 }  // namespace
 
-std::string ScatteredName(std::string_view name) { return Bytes(PlaceOf(name)).append(name); }
+std::string ScatteredName(std::string_view name) { return ToBigEndian(PlaceOf(name)).append(name); }
 
 std::string_view FromScattered(std::string_view stored) {
   return stored.substr(std::min(kPlaceBytes, stored.size()));
@@ -66,7 +55,7 @@ void Scattered::Put(std::string_view name, std::string value, bool is_new) {
 bool Scattered::Delete(std::string_view name) { return items_.Delete(Stored(name)); }
 
 void Scattered::ScanStored(uint64_t place, Collection::Visit visit) const {
-  const std::string from = prefix_ + Bytes(place);
+  const std::string from = prefix_ + ToBigEndian(place);
   std::string end = prefix_;
   if (!end.empty()) ++end.back();
   Collection::Range range{.from = from, .to = {}};
@@ -87,7 +76,7 @@ bool Scattered::IsCursor(uint64_t number) { return number >> kCursorBits == 0; }
 uint64_t Scattered::ScanFrom(uint64_t cursor, uint64_t count, Visit visit) const {
   uint64_t visited = 0, last = 0, next = 0;
   ScanStored(cursor << (64 - kCursorBits), [&](std::string_view stored, std::string_view value) {
-    const uint64_t here = PlaceIn(stored) >> (64 - kCursorBits);
+    const uint64_t here = FromBigEndian(stored) >> (64 - kCursorBits);
     if (visited >= count && here != last) {
       next = here;
       return false;

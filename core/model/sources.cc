@@ -1,7 +1,6 @@
 #include "core/model/sources.h"
 
 #include <optional>
-#include <span>
 #include <utility>
 
 #include "core/base/codec.h"

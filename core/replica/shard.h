@@ -13,7 +13,6 @@
 
 #include "absl/functional/any_invocable.h"
 #include "core/cluster/member_change.h"
-#include "core/cluster/placement.h"
 #include "core/elements/storage_engine.h"
 #include "core/messages/message.h"
 #include "core/messages/shard_service.h"

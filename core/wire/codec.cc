@@ -236,9 +236,7 @@ void FrameWriter::AddPiece() {
   long_bytes_ -= bytes.size();
   packet.mutable_piece()->set_last(parts.empty());
   if (parts.empty()) long_.pop_front();
-  Open();
-  CHECK(packet.AppendToString(&frames_));
-  Seal();
+  AddAlone(packet);
 }
 
 void FrameWriter::Take(std::string* out) {

@@ -4,6 +4,7 @@
 #include <cstring>
 
 #include "core/base/check.h"
+#include "core/base/codec.h"
 #include "core/base/crc32c.h"
 
 namespace paxosstore {
@@ -24,11 +25,6 @@ constexpr size_t kHeaderCrcAt = 16;
 void Put16(char* at, uint16_t value) {
   at[0] = static_cast<char>(value);
   at[1] = static_cast<char>(value >> 8);
-}
-
-void Put32(char* at, uint32_t value) {
-  Put16(at, static_cast<uint16_t>(value));
-  Put16(at + 2, static_cast<uint16_t>(value >> 16));
 }
 
 uint16_t Get16(const char* at) {
@@ -69,12 +65,12 @@ void SealFrame(std::string& frame, size_t start, uint16_t version) {
   const size_t length = frame.size() - start - kFrameHeaderBytes;
   CHECK_LE(length, kFramePayloadMax);
   char* header = frame.data() + start;
-  Put32(header, kFrameMagic);
+  StoreFixed32(kFrameMagic, header);
   Put16(header + kVersionAt, version);
   Put16(header + kFlagsAt, 0);
-  Put32(header + kLengthAt, static_cast<uint32_t>(length));
-  Put32(header + kPayloadCrcAt, Crc32c({header + kFrameHeaderBytes, length}));
-  Put32(header + kHeaderCrcAt, Crc32c({header, kHeaderCrcAt}));
+  StoreFixed32(static_cast<uint32_t>(length), header + kLengthAt);
+  StoreFixed32(Crc32c({header + kFrameHeaderBytes, length}), header + kPayloadCrcAt);
+  StoreFixed32(Crc32c({header, kHeaderCrcAt}), header + kHeaderCrcAt);
 }
 
 FrameReader::FrameReader() : buffer_(new char[kBufferBytes]), capacity_(kBufferBytes) {}

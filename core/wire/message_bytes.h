@@ -11,7 +11,6 @@
 #include "absl/status/statusor.h"
 #include "core/messages/message.h"
 #include "core/wire/codec.h"
-#include "core/wire/frame.h"
 
 namespace paxosstore {
 

@@ -9,7 +9,6 @@
 #include <memory>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "core/elements/storage_engine.h"
 #include "core/runtime/executor.h"

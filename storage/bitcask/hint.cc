@@ -19,12 +19,11 @@ std::optional<std::string_view> NextBlock(std::string_view file, SegmentNumber s
                                           uint64_t* at) {
   Decoder in(file.substr(*at));
   const uint32_t crc = in.Fixed32();
-  const uint64_t length = in.Fixed32();
-  if (!in.ok() || length > in.rest().size()) return std::nullopt;
-  const std::string_view payload = in.rest().substr(0, length);
+  const std::string_view payload = in.BytesFixed32();
+  if (!in.ok()) return std::nullopt;
   const bool sound = crc == BlockCrc(segment, *at, payload);
   if (!sound && !PLANTED_BUG(kBitcaskHintUnchecked)) return std::nullopt;
-  *at += kBlockHeaderBytes + length;
+  *at += kBlockHeaderBytes + payload.size();
   return payload;
 }
 

@@ -8,7 +8,6 @@
 #include <string>
 #include <string_view>
 
-#include "storage/bitcask/log.h"
 #include "storage/bitcask/segment_scan.h"
 
 namespace paxosstore::storage::bitcask {

@@ -32,9 +32,8 @@ void AppendHintEntry(const HintEntry& entry, std::string& out) {
 
 bool ReadHintEntry(Decoder& in, HintEntry* entry) {
   if (!ReadFoot(in, &entry->foot)) return false;
-  bool fits = true;
-  entry->offset = ReadVarint32(in, &fits);
-  entry->foot_bytes = ReadVarint32(in, &fits);
+  entry->offset = in.Varint32();
+  entry->foot_bytes = in.Varint32();
   entry->ops.clear();
   for (uint64_t left = in.Varint(); left > 0; --left) {
     PlacedOp placed;
@@ -42,13 +41,13 @@ bool ReadHintEntry(Decoder& in, HintEntry* entry) {
     placed.op.put = put == 1;
     placed.op.version = in.Varint();
     placed.op.name = in.Bytes();
-    placed.op.origin = SegmentNumber(ReadVarint32(in, &fits));
-    placed.offset = ReadVarint32(in, &fits);
-    placed.length = ReadVarint32(in, &fits);
+    placed.op.origin = SegmentNumber(in.Varint32());
+    placed.offset = in.Varint32();
+    placed.length = in.Varint32();
     if (!in.ok() || put > 1 || placed.op.name.empty()) return false;
     entry->ops.push_back(placed);
   }
-  return in.ok() && fits;
+  return in.ok();
 }
 
 }  // namespace paxosstore::storage::bitcask

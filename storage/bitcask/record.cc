@@ -10,9 +10,6 @@ namespace {
 
 constexpr uint64_t kOpLeadBytes = 8;
 
-void Store32(uint32_t value, char* out) {
-  for (int i = 0; i < 4; ++i) out[i] = static_cast<char>(value >> (8 * i));
-}
 uint32_t Load32(std::string_view bytes) { return Decoder(bytes).Fixed32(); }
 
 // Of what an operation and a record say of their own lengths; 0 if that cannot be.
@@ -48,12 +45,6 @@ std::optional<Record> DecodeRecord(std::string_view bytes, Place place) {
 
 }  // namespace
 
-uint32_t ReadVarint32(Decoder& in, bool* fits) {
-  const uint64_t value = in.Varint();
-  *fits = *fits && value <= UINT32_MAX;
-  return static_cast<uint32_t>(value);
-}
-
 // --- Feet ---
 
 void AppendFoot(const RecordFoot& foot, std::string& out) {
@@ -82,10 +73,9 @@ bool ReadFoot(Decoder& in, RecordFoot* foot) {
   foot->known_since = EntryId(in.Varint());
   foot->digest = in.Fixed64();
   foot->deletions = in.Varint();
-  bool fits = true;
-  foot->origin = SegmentNumber(ReadVarint32(in, &fits));
+  foot->origin = SegmentNumber(in.Varint32());
   foot->progress = in.Bytes();
-  return in.ok() && fits && type >= 1 && type <= 3;
+  return in.ok() && type >= 1 && type <= 3;
 }
 
 // --- Operations ---
@@ -102,10 +92,10 @@ PlacedOp AppendOp(const Op& op, Place base, std::string& out) {
     PutVarint(out, op.origin.value());
   }
   const uint32_t length = static_cast<uint32_t>(out.size() - begun);
-  Store32(length, out.data() + begun + 4);
+  StoreFixed32(length, out.data() + begun + 4);
   const Place place{base.segment, base.offset + begun};
   const uint32_t crc = Crc32c(std::string_view(out).substr(begun + 4));
-  Store32(crc ^ PlaceNumber(place), out.data() + begun);
+  StoreFixed32(crc ^ PlaceNumber(place), out.data() + begun);
   return {op, static_cast<uint32_t>(place.offset), length};
 }
 
@@ -156,12 +146,12 @@ void FinishRecord(const RecordFoot& foot, size_t begun, Place base, std::string&
   const uint32_t ops = static_cast<uint32_t>(out.size() - begun - kRecordLeadBytes);
   const size_t foot_at = out.size();
   AppendFoot(foot, out);
-  Store32(ops, out.data() + begun + 4);
-  Store32(static_cast<uint32_t>(out.size() - foot_at), out.data() + begun + 8);
+  StoreFixed32(ops, out.data() + begun + 4);
+  StoreFixed32(static_cast<uint32_t>(out.size() - foot_at), out.data() + begun + 8);
   const std::string_view all = out;
   const uint32_t crc =
       RecordCrc(all.substr(begun + 4, 8), all.substr(foot_at), {base.segment, base.offset + begun});
-  Store32(crc, out.data() + begun);
+  StoreFixed32(crc, out.data() + begun);
 }
 
 bool ReadRecords(std::string_view payload, Place place,

@@ -20,9 +20,6 @@ namespace paxosstore::storage::bitcask {
 
 inline constexpr uint32_t kRecordLeadBytes = 12;
 
-// A number of 32 bits. Sets `*fits` to false if the number is larger.
-uint32_t ReadVarint32(Decoder& in, bool* fits);
-
 // Orders the changes of one object. Each batch, piece of an import and drop has a greater version
 // than the one before.
 using Version = uint64_t;

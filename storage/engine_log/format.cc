@@ -5,6 +5,7 @@
 #include "core/base/codec.h"
 #include "core/base/crc32c.h"
 #include "core/base/planted_bug.h"
+#include "storage/log/store_files.h"
 
 namespace paxosstore::storage::engine_log {
 uint32_t PlaceNumber(Place place) {
@@ -61,29 +62,14 @@ std::optional<GroupHeader> DecodeGroupHeader(std::string_view bytes, LogMark mar
 }
 
 std::string FileName(std::string_view prefix, std::string_view kind, SegmentNumber segment) {
-  const std::string digits = std::to_string(segment.value());
-  std::string name(prefix);
-  name += kind;
-  if (digits.size() < 6) name.append(6 - digits.size(), '0');
-  return name + digits;
+  return NumberedName(std::string(prefix).append(kind), segment.value());
 }
 
 std::optional<SegmentNumber> ParseFileName(std::string_view prefix, std::string_view kind,
                                            std::string_view name) {
-  if (!name.starts_with(prefix) || !name.substr(prefix.size()).starts_with(kind)) {
-    return std::nullopt;
-  }
-  const std::string_view digits = name.substr(prefix.size() + kind.size());
-  if (digits.empty() || digits.size() > 10) return std::nullopt;
-  uint64_t number = 0;
-  for (const char digit : digits) {
-    if (digit < '0' || digit > '9') return std::nullopt;
-    number = number * 10 + static_cast<uint64_t>(digit - '0');
-  }
-  if (number > UINT32_MAX) return std::nullopt;
-  const SegmentNumber segment(static_cast<uint32_t>(number));
-  if (FileName(prefix, kind, segment) != name) return std::nullopt;
-  return segment;
+  const auto number = ParseNumberedName(std::string(prefix).append(kind), name, UINT32_MAX);
+  if (!number.has_value()) return std::nullopt;
+  return SegmentNumber(static_cast<uint32_t>(*number));
 }
 
 }  // namespace paxosstore::storage::engine_log

@@ -6,70 +6,48 @@
 #include "core/base/planted_bug.h"
 
 namespace paxosstore::storage::engine_log {
-namespace {
-
-class Scan {
- public:
-  Scan(std::string_view bytes, LogMark mark, SegmentNumber segment, GroupReader& reader)
-      : bytes_(bytes), mark_(mark), segment_(segment), reader_(reader) {}
-
-  SegmentScan Run() {
-    for (uint64_t offset = kFirstGroup; offset < bytes_.size();) {
-      const std::optional<GroupHeader> header = HeaderAt(offset);
-      if (header.has_value() && Read(offset, header->end())) {
-        reader_.Take();
-        scan_.end = scan_.taken_end = header->end();
-        scan_.last_group = offset;
-        offset = AlignGroup(header->end());
-        continue;
-      }
-      const uint64_t next = NextHeader(header.has_value() ? header->end() : offset + 1);
-      const bool torn = next >= bytes_.size();
-      if (!torn) scan_.damaged = true;
-      if (!torn || PLANTED_BUG(kEngineTornTailAccepted)) {
-        Read(offset, next);
-        reader_.Take();
-        scan_.taken_end = next;
-      }
-      offset = next;
-    }
-    return scan_;
-  }
-
- private:
-  std::optional<GroupHeader> HeaderAt(uint64_t offset) const {
-    const auto header = DecodeGroupHeader(bytes_.substr(offset), mark_, {segment_, offset});
-    if (!header.has_value() || header->end() > bytes_.size()) return std::nullopt;
-    return header;
-  }
-
-  // At or behind `offset`; the end of the file if there is none.
-  uint64_t NextHeader(uint64_t offset) const {
-    offset = AlignGroup(offset);
-    while (offset < bytes_.size() && !HeaderAt(offset).has_value()) offset += kGroupAlignment;
-    return offset;
-  }
-
-  // What is between here and there is meant to be a group's header and its records.
-  bool Read(uint64_t begin, uint64_t end) {
-    const std::string_view before_end = bytes_.substr(0, std::min<uint64_t>(end, bytes_.size()));
-    const uint64_t at = begin + kGroupHeaderBytes;
-    return reader_.Read(before_end.substr(std::min<uint64_t>(at, before_end.size())),
-                        {segment_, at});
-  }
-
-  const std::string_view bytes_;
-  const LogMark mark_;
-  const SegmentNumber segment_;
-  GroupReader& reader_;
-  SegmentScan scan_;
-};
-
-}  // namespace
 
 SegmentScan ScanSegment(std::string_view bytes, LogMark mark, SegmentNumber segment,
                         GroupReader& reader) {
-  return Scan(bytes, mark, segment, reader).Run();
+  const auto header_at = [&](uint64_t offset) -> std::optional<GroupHeader> {
+    const auto header = DecodeGroupHeader(bytes.substr(offset), mark, {segment, offset});
+    if (!header.has_value() || header->end() > bytes.size()) return std::nullopt;
+    return header;
+  };
+  // Returns the first offset of a header at or after `offset`; the end of the file if there is
+  // none.
+  const auto next_header = [&](uint64_t offset) {
+    offset = AlignGroup(offset);
+    while (offset < bytes.size() && !header_at(offset).has_value()) offset += kGroupAlignment;
+    return offset;
+  };
+  // The bytes from `begin` to `end` are meant to be a group's header and its records.
+  const auto read = [&](uint64_t begin, uint64_t end) {
+    const std::string_view before_end = bytes.substr(0, std::min<uint64_t>(end, bytes.size()));
+    const uint64_t at = begin + kGroupHeaderBytes;
+    return reader.Read(before_end.substr(std::min<uint64_t>(at, before_end.size())), {segment, at});
+  };
+  SegmentScan scan;
+  for (uint64_t offset = kFirstGroup; offset < bytes.size();) {
+    const std::optional<GroupHeader> header = header_at(offset);
+    if (header.has_value() && read(offset, header->end())) {
+      reader.Take();
+      scan.end = scan.taken_end = header->end();
+      scan.last_group = offset;
+      offset = AlignGroup(header->end());
+      continue;
+    }
+    const uint64_t next = next_header(header.has_value() ? header->end() : offset + 1);
+    const bool torn = next >= bytes.size();
+    if (!torn) scan.damaged = true;
+    if (!torn || PLANTED_BUG(kEngineTornTailAccepted)) {
+      read(offset, next);
+      reader.Take();
+      scan.taken_end = next;
+    }
+    offset = next;
+  }
+  return scan;
 }
 
 }  // namespace paxosstore::storage::engine_log

@@ -17,7 +17,6 @@
 
 #include "absl/functional/any_invocable.h"
 #include "absl/status/status.h"
-#include "absl/status/statusor.h"
 #include "core/runtime/executor.h"
 #include "storage/entries/directory.h"
 #include "storage/log/alive.h"

@@ -7,12 +7,6 @@ namespace {
 
 constexpr uint64_t kFlagDropped = 1;
 
-uint32_t Varint32(Decoder& in, bool* fits) {
-  const uint64_t value = in.Varint();
-  *fits = *fits && value <= UINT32_MAX;
-  return static_cast<uint32_t>(value);
-}
-
 void PutKept(const KeptEntry& kept, std::string& out) {
   PutVarint(out, kept.entry.value());
   PutVarint(out, kept.at.segment.value());
@@ -20,14 +14,13 @@ void PutKept(const KeptEntry& kept, std::string& out) {
   PutVarint(out, kept.at.length);
 }
 
-KeptEntry GetKept(Decoder& in, bool* fits) {
-  KeptEntry kept;
+// Returns false if the bytes are not a valid entry.
+bool GetKept(Decoder& in, KeptEntry& kept) {
   kept.entry = EntryId(in.Varint());
-  kept.at.segment = SegmentNumber(Varint32(in, fits));
-  kept.at.offset = Varint32(in, fits);
-  kept.at.length = Varint32(in, fits);
-  *fits = *fits && kept.entry != EntryId() && kept.at.segment != SegmentNumber();
-  return kept;
+  kept.at.segment = SegmentNumber(in.Varint32());
+  kept.at.offset = in.Varint32();
+  kept.at.length = in.Varint32();
+  return in.ok() && kept.entry != EntryId() && kept.at.segment != SegmentNumber();
 }
 
 }  // namespace
@@ -50,16 +43,15 @@ std::optional<HintEntry> DecodeHintEntry(SegmentNumber segment, Decoder& in) {
   if (!state.has_value()) return std::nullopt;
   HintEntry entry;
   entry.state = *state;
-  bool fits = true;
-  entry.newest.offset = Varint32(in, &fits);
-  entry.newest.length = Varint32(in, &fits);
+  entry.newest.offset = in.Varint32();
+  entry.newest.length = in.Varint32();
   if (entry.newest.length > 0) entry.newest.segment = segment;
   const uint64_t flags = in.Varint();
   entry.dropped_earlier = (flags & kFlagDropped) != 0;
-  for (uint64_t left = flags >> 1; left > 0 && in.ok() && fits; --left) {
-    entry.kept.push_back(GetKept(in, &fits));
+  for (uint64_t left = flags >> 1; left > 0; --left) {
+    if (!GetKept(in, entry.kept.emplace_back())) return std::nullopt;
   }
-  if (!in.ok() || !fits) return std::nullopt;
+  if (!in.ok()) return std::nullopt;
   return entry;
 }
 

@@ -65,9 +65,7 @@ void SealHintBlock(const HintBlockId& id, std::string& block) {
   PutFixed32(header, id.index);
   PutFixed64(header, id.writer.value());
   block.replace(4, header.size(), header);
-  std::string crc;
-  PutFixed32(crc, Crc32c(std::string_view(block).substr(4)));
-  block.replace(0, 4, crc);
+  StoreFixed32(Crc32c(std::string_view(block).substr(4)), block.data());
 }
 
 std::optional<std::string_view> TakeHintBlock(const HintBlockId& id, std::string_view* bytes) {

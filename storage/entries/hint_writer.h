@@ -9,9 +9,7 @@
 
 #include <cstdint>
 #include <memory>
-#include <optional>
 #include <set>
-#include <string>
 
 #include "absl/status/status.h"
 #include "core/runtime/disk.h"

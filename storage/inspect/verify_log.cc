@@ -114,8 +114,7 @@ absl::StatusOr<LogReport> ReadTwiceIfDamaged(ReadFn read) {
       return before.file == damage.file && before.from == damage.from && before.what == damage.what;
     });
   };
-  second.damages.erase(std::remove_if(second.damages.begin(), second.damages.end(), only_now),
-                       second.damages.end());
+  std::erase_if(second.damages, only_now);
   return second;
 }
 

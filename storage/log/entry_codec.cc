@@ -64,58 +64,30 @@ size_t BytesMaxOf(const StoredValue& stored) {
   return kNumbersMax + kValueNumbersMax + StringBytes(*stored.value);
 }
 
-// Takes fields off the front; what does not fit its type makes the whole malformed.
-class StateReader {
- public:
-  explicit StateReader(std::string_view payload) : in_(payload) {}
+Ballot GetBallot(Decoder& in) { return {in.Varint(), NodeId(in.Varint32())}; }
 
-  std::string_view Bytes() { return in_.Bytes(); }
-  uint64_t Varint() { return in_.Varint(); }
-  uint32_t Varint32() {
-    const uint64_t value = in_.Varint();
-    fits_ = fits_ && value <= UINT32_MAX;
-    return static_cast<uint32_t>(value);
+// Returns false if the flags or the fields are invalid. The caller also has to check `in`.
+bool GetStoredValue(Decoder& in, uint64_t where, uint64_t elements, bool expires,
+                    StoredValue& stored) {
+  if (where > 2 || elements > 2) return false;
+  stored.where = static_cast<Where>(where);
+  stored.elements = static_cast<Value::Elements>(elements);
+  if (stored.where == Where::kAbsent) return stored.elements == Value::Elements::kNone && !expires;
+  stored.live_keys = in.Varint32();
+  if (expires) {
+    stored.expiry.keys = in.Varint32();
+    stored.expiry.first_s = in.Varint32();
+    if (stored.expiry.keys == 0) return false;
   }
-  Ballot GetBallot() {
-    Ballot ballot;
-    ballot.round = Varint();
-    ballot.replica = NodeId(Varint32());
-    return ballot;
+  if (stored.where == Where::kElsewhere) {
+    stored.elsewhere.segment = SegmentNumber(in.Varint32());
+    stored.elsewhere.offset = in.Varint32();
+    stored.elsewhere.length = in.Varint32();
+    return stored.elsewhere.segment != SegmentNumber();
   }
-  void GetStoredValue(uint64_t where, uint64_t elements, bool expires, StoredValue& stored) {
-    fits_ = fits_ && where <= 2 && elements <= 2;
-    stored.where = static_cast<Where>(where);
-    stored.elements = static_cast<Value::Elements>(elements);
-    if (stored.where == Where::kAbsent) {
-      fits_ = fits_ && stored.elements == Value::Elements::kNone && !expires;
-      return;
-    }
-    stored.live_keys = Varint32();
-    if (expires) {
-      stored.expiry.keys = Varint32();
-      stored.expiry.first_s = Varint32();
-      fits_ = fits_ && stored.expiry.keys > 0;
-    }
-    if (stored.where == Where::kElsewhere) {
-      stored.elsewhere.segment = SegmentNumber(Varint32());
-      stored.elsewhere.offset = Varint32();
-      stored.elsewhere.length = Varint32();
-      fits_ = fits_ && stored.elsewhere.segment != SegmentNumber();
-      return;
-    }
-    const uint32_t length = in_.Fixed32();
-    fits_ = fits_ && length <= in_.rest().size();
-    if (fits_ && in_.ok()) {
-      stored.bytes = in_.rest().substr(0, length);
-      in_ = Decoder(in_.rest().substr(length));
-    }
-  }
-  bool Finished() const { return fits_ && in_.Finished(); }
-
- private:
-  Decoder in_;
-  bool fits_ = true;
-};
+  stored.bytes = in.BytesFixed32();
+  return true;
+}
 
 bool KeepsInvariants(const StateRecord& state) {
   return state.accepted <= state.promised &&
@@ -173,21 +145,21 @@ void EncodeState(const StateRecord& state, std::string& bytes) {
 std::optional<StateRecord> DecodeState(std::string_view payload) {
   std::optional<StateRecord> decoded(std::in_place);
   StateRecord& state = *decoded;
-  StateReader in(payload);
+  Decoder in(payload);
   state.object = in.Bytes();
   state.chosen = EntryId(in.Varint());
   const uint64_t flags = in.Varint();
   const auto field = [flags](int at) { return (flags >> at) & 3; };
   state.previous_is_chosen = (flags & kFlagPreviousIsChosen) != 0;
   state.recovering = (flags & kFlagRecovering) != 0;
-  state.promised = in.GetBallot();
-  state.accepted = in.GetBallot();
+  state.promised = GetBallot(in);
+  state.accepted = GetBallot(in);
   if (PLANTED_BUG(kRecordFieldsSwapped)) std::swap(state.promised, state.accepted);
-  in.GetStoredValue(field(kChosenWhereAt), field(kChosenElementsAt),
-                    (flags & kFlagChosenExpires) != 0, state.chosen_value);
-  in.GetStoredValue(field(kAcceptedWhereAt), field(kAcceptedElementsAt),
-                    (flags & kFlagAcceptedExpires) != 0, state.accepted_value);
-  if (flags >= kFlagsEnd || !in.Finished() || !KeepsInvariants(state)) decoded.reset();
+  const bool valid = GetStoredValue(in, field(kChosenWhereAt), field(kChosenElementsAt),
+                                    (flags & kFlagChosenExpires) != 0, state.chosen_value) &&
+                     GetStoredValue(in, field(kAcceptedWhereAt), field(kAcceptedElementsAt),
+                                    (flags & kFlagAcceptedExpires) != 0, state.accepted_value);
+  if (!valid || flags >= kFlagsEnd || !in.Finished() || !KeepsInvariants(state)) decoded.reset();
   return decoded;
 }
 

@@ -1,7 +1,6 @@
 #include "storage/log/file_format.h"
 
 #include <algorithm>
-#include <optional>
 
 #include "core/base/codec.h"
 #include "core/base/crc32c.h"

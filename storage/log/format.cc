@@ -4,6 +4,7 @@
 
 #include "core/base/codec.h"
 #include "core/base/crc32c.h"
+#include "storage/log/store_files.h"
 
 namespace paxosstore::storage {
 namespace {
@@ -36,39 +37,18 @@ class HeaderWriter {
   uint32_t at_ = 0;
 };
 
-// What follows the checksum, or nullopt.
-std::optional<Decoder> CheckedBody(std::string_view bytes) {
+// Returns a decoder for what follows the checksum, or nullopt if the magic or the checksum is
+// wrong.
+std::optional<Decoder> CheckedBody(std::string_view bytes, uint64_t magic) {
   if (bytes.size() < kHeaderBytes) return std::nullopt;
-  Decoder crc(bytes.substr(8, 4));
-  std::string_view body = bytes.substr(12, kHeaderBytes - 12);
-  if (crc.Fixed32() != Crc32c(body)) return std::nullopt;
-  return Decoder(body);
+  Decoder in(bytes.substr(0, kHeaderBytes));
+  if (in.Fixed64() != magic) return std::nullopt;
+  const uint32_t crc = in.Fixed32();
+  return crc == Crc32c(in.rest()) ? std::optional(in) : std::nullopt;
 }
-
-uint64_t MagicOf(std::string_view bytes) { return Decoder(bytes.substr(0, 8)).Fixed64(); }
 
 // The segment header's own mark differs from the groups', so that neither passes for the other.
 uint64_t SegmentMagic(LogMark mark) { return ~mark.value(); }
-
-std::string Name(std::string_view prefix, uint64_t slot) {
-  std::string digits = std::to_string(slot);
-  std::string name(prefix);
-  if (digits.size() < 6) name.append(6 - digits.size(), '0');
-  return name + digits;
-}
-
-std::optional<uint64_t> ParseName(std::string_view prefix, std::string_view name) {
-  if (name.substr(0, prefix.size()) != prefix) return std::nullopt;
-  std::string_view digits = name.substr(prefix.size());
-  if (digits.size() < 6 || digits.size() > 18) return std::nullopt;
-  uint64_t slot = 0;
-  for (char c : digits) {
-    if (c < '0' || c > '9') return std::nullopt;
-    slot = slot * 10 + static_cast<uint64_t>(c - '0');
-  }
-  if (digits.size() > 6 && digits[0] == '0') return std::nullopt;  // Name pads to six only
-  return slot;
-}
 
 }  // namespace
 
@@ -83,8 +63,7 @@ void EncodeSlotHeader(const SlotHeader& header, char* out) {
 }
 
 std::optional<SlotHeader> DecodeSlotHeader(std::string_view bytes) {
-  if (bytes.size() < kHeaderBytes || MagicOf(bytes) != kSlotMagic) return std::nullopt;
-  std::optional<Decoder> in = CheckedBody(bytes);
+  std::optional<Decoder> in = CheckedBody(bytes, kSlotMagic);
   if (!in.has_value() || in->Fixed32() != kFormatVersion) return std::nullopt;
   SlotHeader header;
   header.mark = LogMark(in->Fixed64());
@@ -103,8 +82,7 @@ void EncodeSegmentHeader(const SegmentHeader& header, LogMark mark, char* out) {
 }
 
 std::optional<SegmentHeader> DecodeSegmentHeader(std::string_view bytes, LogMark mark) {
-  if (bytes.size() < kHeaderBytes || MagicOf(bytes) != SegmentMagic(mark)) return std::nullopt;
-  std::optional<Decoder> in = CheckedBody(bytes);
+  std::optional<Decoder> in = CheckedBody(bytes, SegmentMagic(mark));
   if (!in.has_value()) return std::nullopt;
   SegmentHeader header;
   header.segment = SegmentNumber(in->Fixed32());
@@ -130,8 +108,7 @@ void EncodeGroupHeader(const GroupHeader& header, LogMark mark, char* out) {
 }
 
 std::optional<GroupHeader> DecodeGroupHeader(std::string_view bytes, LogMark mark) {
-  if (bytes.size() < kHeaderBytes || MagicOf(bytes) != mark.value()) return std::nullopt;
-  std::optional<Decoder> in = CheckedBody(bytes);
+  std::optional<Decoder> in = CheckedBody(bytes, mark.value());
   if (!in.has_value()) return std::nullopt;
   GroupHeader header;
   header.payload_crc = in->Fixed32();
@@ -150,13 +127,17 @@ uint64_t AlignGroup(uint64_t offset) {
   return (offset + kGroupAlignment - 1) / kGroupAlignment * kGroupAlignment;
 }
 
-std::string SlotName(uint64_t slot) { return Name("log-", slot); }
-std::string UnfinishedSlotName(uint64_t slot) { return Name("new-", slot); }
-std::string HintName(uint64_t slot) { return Name("hint-", slot); }
-std::optional<uint64_t> ParseSlotName(std::string_view name) { return ParseName("log-", name); }
-std::optional<uint64_t> ParseUnfinishedSlotName(std::string_view name) {
-  return ParseName("new-", name);
+std::string SlotName(uint64_t slot) { return NumberedName("log-", slot); }
+std::string UnfinishedSlotName(uint64_t slot) { return NumberedName("new-", slot); }
+std::string HintName(uint64_t slot) { return NumberedName("hint-", slot); }
+std::optional<uint64_t> ParseSlotName(std::string_view name) {
+  return ParseNumberedName("log-", name);
 }
-std::optional<uint64_t> ParseHintName(std::string_view name) { return ParseName("hint-", name); }
+std::optional<uint64_t> ParseUnfinishedSlotName(std::string_view name) {
+  return ParseNumberedName("new-", name);
+}
+std::optional<uint64_t> ParseHintName(std::string_view name) {
+  return ParseNumberedName("hint-", name);
+}
 
 }  // namespace paxosstore::storage

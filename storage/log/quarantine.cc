@@ -1,8 +1,6 @@
 #include "storage/log/quarantine.h"
 
 #include <memory>
-#include <string_view>
-#include <utility>
 
 #include "absl/status/statusor.h"
 #include "core/base/planted_bug.h"

@@ -5,7 +5,6 @@
 #define PAXOSSTORE_STORAGE_LOG_QUARANTINE_H_
 
 #include <string>
-#include <vector>
 
 #include "core/paxoslog/entry_store.h"
 #include "core/runtime/disk.h"

@@ -12,10 +12,6 @@ bool KnownType(uint8_t type) {
          type <= static_cast<uint8_t>(RecordType::kKept);
 }
 
-void Store32(uint32_t value, char* out) {
-  for (int i = 0; i < 4; ++i) out[i] = static_cast<char>(value >> (8 * i));
-}
-
 // Different for any two places of one segment, and for neighbouring segments.
 uint32_t PlaceMask(SegmentNumber segment, uint64_t offset) {
   return segment.value() * 0x9E3779B1u + static_cast<uint32_t>(offset) * 0x85EBCA77u;
@@ -27,12 +23,12 @@ void AppendRecord(RecordType type, std::string_view payload, const GroupPlace& p
                   std::string& group) {
   const size_t begin = group.size();
   char header[kRecordHeaderBytes];
-  Store32(static_cast<uint32_t>(payload.size()), header + 4);
+  StoreFixed32(static_cast<uint32_t>(payload.size()), header + 4);
   header[8] = static_cast<char>(type);
   group.append(header, sizeof(header));
   group.append(payload);
   const uint32_t crc = Crc32c(std::string_view(group).substr(begin + 4));
-  Store32(crc ^ PlaceMask(place.segment, place.offset + begin), group.data() + begin);
+  StoreFixed32(crc ^ PlaceMask(place.segment, place.offset + begin), group.data() + begin);
 }
 
 std::optional<RecordView> RecordCursor::Next() {

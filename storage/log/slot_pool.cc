@@ -7,7 +7,6 @@
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
-#include "core/base/status_macros.h"
 #include "storage/log/quarantine.h"
 
 namespace paxosstore::storage {

@@ -1,6 +1,7 @@
 #include "storage/log/store_files.h"
 
 #include <algorithm>
+#include <charconv>
 
 namespace paxosstore::storage {
 namespace {
@@ -27,6 +28,22 @@ bool IsStoreFile(std::string_view name) {
   const std::string_view kind = WithoutDigits(name);
   return std::ranges::count(kSingle, name) > 0 ||
          (std::ranges::count(kNumbered, kind) > 0 && name.size() - kind.size() >= kDigitsMin);
+}
+
+std::string NumberedName(std::string_view prefix, uint64_t number) {
+  std::string digits = std::to_string(number);
+  if (digits.size() < kDigitsMin) digits.insert(0, kDigitsMin - digits.size(), '0');
+  return std::string(prefix) + digits;
+}
+
+std::optional<uint64_t> ParseNumberedName(std::string_view prefix, std::string_view name,
+                                          uint64_t most) {
+  if (!name.starts_with(prefix)) return std::nullopt;
+  // The comparison with the canonical name also rejects whatever from_chars cannot parse.
+  uint64_t number = 0;
+  std::from_chars(name.data() + prefix.size(), name.data() + name.size(), number);
+  if (number > most || NumberedName(prefix, number) != name) return std::nullopt;
+  return number;
 }
 
 }  // namespace paxosstore::storage

@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "absl/container/btree_map.h"
-#include "core/base/check.h"
 
 namespace paxosstore::storage::lsm {
 namespace {

@@ -2,7 +2,6 @@
 #ifndef PAXOSSTORE_STORAGE_LSM_BATCH_WRITER_H_
 #define PAXOSSTORE_STORAGE_LSM_BATCH_WRITER_H_
 
-#include <cstdint>
 #include <string_view>
 
 #include "core/elements/element_batch.h"

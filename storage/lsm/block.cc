@@ -10,9 +10,7 @@ namespace paxosstore::storage::lsm {
 namespace {
 
 size_t SharedPrefix(std::string_view a, std::string_view b) {
-  const size_t limit = std::min(a.size(), b.size());
-  return static_cast<size_t>(std::mismatch(a.begin(), a.begin() + limit, b.begin()).first -
-                             a.begin());
+  return static_cast<size_t>(std::ranges::mismatch(a, b).in1 - a.begin());
 }
 
 struct StoredRecord {

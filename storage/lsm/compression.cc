@@ -4,7 +4,6 @@
 #include <zstd.h>
 
 #include <climits>
-#include <cstdint>
 
 namespace paxosstore::storage::lsm {
 namespace {

@@ -5,7 +5,6 @@
 #define PAXOSSTORE_STORAGE_LSM_DAMAGE_H_
 
 #include <memory>
-#include <string>
 #include <vector>
 
 #include "absl/status/status.h"

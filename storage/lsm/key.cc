@@ -1,5 +1,7 @@
 #include "storage/lsm/key.h"
 
+#include "core/base/codec.h"
+
 namespace paxosstore::storage::lsm {
 namespace {
 
@@ -30,12 +32,7 @@ std::string PrefixEnd(std::string prefix) {
 std::string MetaKey(std::string_view object) { return ObjectPrefix(object) + '\x00'; }
 
 std::string RangeKey(std::string_view object, BatchSeq seq, uint32_t index) {
-  std::string key = ObjectPrefix(object) + '\x01';
-  for (int shift = 56; shift >= 0; shift -= 8) {
-    key.push_back(static_cast<char>(seq.value() >> shift));
-  }
-  for (int shift = 24; shift >= 0; shift -= 8) key.push_back(static_cast<char>(index >> shift));
-  return key;
+  return ObjectPrefix(object) + '\x01' + ToBigEndian(seq.value()) + ToBigEndian(index).substr(4);
 }
 
 std::optional<std::pair<BatchSeq, uint32_t>> ParseRangeKey(std::string_view key) {
@@ -43,11 +40,8 @@ std::optional<std::pair<BatchSeq, uint32_t>> ParseRangeKey(std::string_view key)
   if (!prefix.has_value() || key.size() != *prefix + 13 || key[*prefix] != '\x01') {
     return std::nullopt;
   }
-  uint64_t seq = 0;
-  uint32_t index = 0;
-  for (size_t i = 0; i < 8; ++i) seq = seq << 8 | static_cast<uint8_t>(key[*prefix + 1 + i]);
-  for (size_t i = 0; i < 4; ++i) index = index << 8 | static_cast<uint8_t>(key[*prefix + 9 + i]);
-  return std::pair(BatchSeq(seq), index);
+  return std::pair(BatchSeq(FromBigEndian(key.substr(*prefix + 1))),
+                   static_cast<uint32_t>(FromBigEndian(key.substr(*prefix + 9))));
 }
 
 std::optional<size_t> PrefixLength(std::string_view key) {

@@ -48,10 +48,6 @@ EditNumber NewestBehind(std::string_view bytes, uint32_t copy, uint64_t end) {
   return newest;
 }
 
-bool HeaderIsSound(std::string_view bytes, uint32_t copy) {
-  return bytes.substr(0, kManifestHeaderBytes) == EncodeManifestHeader(copy);
-}
-
 // nullopt if there is no such file.
 absl::StatusOr<std::optional<std::string>> ReadFile(Disk* disk, const std::string& name,
                                                     IoCounters* counters) {
@@ -120,7 +116,7 @@ std::string EncodeEdit(const VersionEdit& edit, EditNumber number, uint32_t copy
 
 ParsedManifest ParseManifest(std::string_view bytes, uint32_t copy) {
   ParsedManifest parsed;
-  if (HeaderIsSound(bytes, copy)) parsed.end = kManifestHeaderBytes;
+  if (bytes.starts_with(EncodeManifestHeader(copy))) parsed.end = kManifestHeaderBytes;
   while (parsed.end > 0 && parsed.end < bytes.size()) {
     const std::optional<EditHeader> edit = EditAt(bytes, copy, parsed.end);
     const bool first = parsed.last == EditNumber();

@@ -14,7 +14,6 @@
 #ifndef PAXOSSTORE_STORAGE_LSM_MANIFEST_FORMAT_H_
 #define PAXOSSTORE_STORAGE_LSM_MANIFEST_FORMAT_H_
 
-#include <array>
 #include <cstdint>
 #include <string>
 #include <string_view>

@@ -1,6 +1,5 @@
 #include "storage/lsm/merge_job.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "core/base/buggify.h"

@@ -14,23 +14,14 @@ bool MergingCursor::Damaged(const RecordCursor& child) {
 }
 
 // A view has few children, so a heap would cost more than it saves.
-void MergingCursor::FindSmallest() {
-  forward_ = true;
+void MergingCursor::FindNearest(bool forward) {
+  forward_ = forward;
   current_ = nullptr;
   for (const auto& child : children_) {
     if (Damaged(*child)) return;
-    if (child->Valid() && (current_ == nullptr || child->key() < current_->key())) {
-      current_ = child.get();
-    }
-  }
-}
-
-void MergingCursor::FindLargest() {
-  forward_ = false;
-  current_ = nullptr;
-  for (const auto& child : children_) {
-    if (Damaged(*child)) return;
-    if (child->Valid() && (current_ == nullptr || child->key() > current_->key())) {
+    if (!child->Valid()) continue;
+    if (current_ == nullptr ||
+        (forward ? child->key() < current_->key() : child->key() > current_->key())) {
       current_ = child.get();
     }
   }
@@ -38,55 +29,39 @@ void MergingCursor::FindLargest() {
 
 void MergingCursor::SeekToFirst() {
   for (const auto& child : children_) child->SeekToFirst();
-  FindSmallest();
+  FindNearest(/*forward=*/true);
 }
 
 void MergingCursor::SeekToLast() {
   for (const auto& child : children_) child->SeekToLast();
-  FindLargest();
+  FindNearest(/*forward=*/false);
 }
 
 void MergingCursor::Seek(std::string_view key) {
   for (const auto& child : children_) child->Seek(key);
-  FindSmallest();
+  FindNearest(/*forward=*/true);
 }
 
 void MergingCursor::SeekBack(std::string_view key) {
   for (const auto& child : children_) child->SeekBack(key);
-  FindLargest();
+  FindNearest(/*forward=*/false);
 }
 
-void MergingCursor::Next() {
-  if (!forward_) {
+void MergingCursor::Step(bool forward) {
+  if (forward != forward_) {
     const std::string key(current_->key());
     for (const auto& child : children_) {
-      if (child.get() != current_) child->Seek(key);
+      if (child.get() != current_) forward ? child->Seek(key) : child->SeekBack(key);
     }
   }
   // The one that counts moves last: the others are compared with its key.
   for (const auto& child : children_) {
     if (child.get() != current_ && child->Valid() && child->key() == current_->key()) {
-      child->Next();
+      forward ? child->Next() : child->Previous();
     }
   }
-  current_->Next();
-  FindSmallest();
-}
-
-void MergingCursor::Previous() {
-  if (forward_) {
-    const std::string key(current_->key());
-    for (const auto& child : children_) {
-      if (child.get() != current_) child->SeekBack(key);
-    }
-  }
-  for (const auto& child : children_) {
-    if (child.get() != current_ && child->Valid() && child->key() == current_->key()) {
-      child->Previous();
-    }
-  }
-  current_->Previous();
-  FindLargest();
+  forward ? current_->Next() : current_->Previous();
+  FindNearest(forward);
 }
 
 }  // namespace paxosstore::storage::lsm

@@ -19,16 +19,17 @@ class MergingCursor : public RecordCursor {
   void SeekToLast() override;
   void Seek(std::string_view key) override;
   void SeekBack(std::string_view key) override;
-  void Next() override;
-  void Previous() override;
+  void Next() override { Step(/*forward=*/true); }
+  void Previous() override { Step(/*forward=*/false); }
   bool Valid() const override { return current_ != nullptr; }
   std::string_view key() const override { return current_->key(); }
   const RecordView& record() const override { return current_->record(); }
   absl::Status status() const override { return status_; }
 
  private:
-  void FindSmallest();
-  void FindLargest();
+  // Makes the child with the smallest key the current one, or, going backward, the largest.
+  void FindNearest(bool forward);
+  void Step(bool forward);
   bool Damaged(const RecordCursor& child);
 
   std::vector<std::unique_ptr<RecordCursor>> children_;

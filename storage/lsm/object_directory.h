@@ -4,7 +4,6 @@
 #ifndef PAXOSSTORE_STORAGE_LSM_OBJECT_DIRECTORY_H_
 #define PAXOSSTORE_STORAGE_LSM_OBJECT_DIRECTORY_H_
 
-#include <cstdint>
 #include <memory>
 #include <string>
 #include <string_view>

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/base/check.h"
 #include "core/base/status_macros.h"
 #include "storage/lsm/merging_cursor.h"
 #include "storage/lsm/table_cursor.h"

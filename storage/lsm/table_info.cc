@@ -1,17 +1,13 @@
 #include "storage/lsm/table_info.h"
 
-#include <algorithm>
-
 #include "core/base/crc32c.h"
-#include "storage/lsm/stored_block.h"
+#include "storage/log/store_files.h"
 
 namespace paxosstore::storage::lsm {
 namespace {
 
 constexpr std::string_view kTableMagic = "\x89PXLSMT\n";
 constexpr std::string_view kNamePrefix = "lsm-";
-constexpr size_t kDigitsMin = 6;
-constexpr size_t kDigitsMax = 18;
 
 }  // namespace
 
@@ -72,23 +68,12 @@ std::optional<Footer> DecodeFooter(std::string_view bytes, FileNumber number) {
   return footer;
 }
 
-std::string TableName(FileNumber number) {
-  std::string digits = std::to_string(number.value());
-  if (digits.size() < kDigitsMin) digits.insert(0, kDigitsMin - digits.size(), '0');
-  return std::string(kNamePrefix) + digits;
-}
+std::string TableName(FileNumber number) { return NumberedName(kNamePrefix, number.value()); }
 
 std::optional<FileNumber> ParseTableName(std::string_view name) {
-  if (name.substr(0, kNamePrefix.size()) != kNamePrefix) return std::nullopt;
-  const std::string_view digits = name.substr(kNamePrefix.size());
-  const bool numeric =
-      std::all_of(digits.begin(), digits.end(), [](char c) { return '0' <= c && c <= '9'; });
-  if (!numeric || digits.size() > kDigitsMax) return std::nullopt;
-  uint64_t number = 0;
-  for (const char digit : digits) number = number * 10 + static_cast<uint64_t>(digit - '0');
-  // One number has one name.
-  if (TableName(FileNumber(number)) != name) return std::nullopt;
-  return FileNumber(number);
+  const std::optional<uint64_t> number = ParseNumberedName(kNamePrefix, name);
+  if (!number.has_value()) return std::nullopt;
+  return FileNumber(*number);
 }
 
 }  // namespace paxosstore::storage::lsm

@@ -1,6 +1,7 @@
 #include "storage/lsm/table_reader.h"
 
 #include <algorithm>
+#include <functional>
 
 #include "core/base/codec.h"
 #include "core/base/status_macros.h"
@@ -110,9 +111,7 @@ bool TableReader::DecodeIndex(std::string bytes) {
 bool TableReader::MayContain(std::string_view key) const { return FilterMayContain(filter_, key); }
 
 size_t TableReader::FindBlock(std::string_view key) const {
-  const auto it = std::lower_bound(
-      index_.begin(), index_.end(), key,
-      [](const IndexEntry& entry, std::string_view sought) { return entry.last_key < sought; });
+  const auto it = std::ranges::lower_bound(index_, key, std::less<>(), &IndexEntry::last_key);
   return static_cast<size_t>(it - index_.begin());
 }
 

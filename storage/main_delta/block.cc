@@ -11,10 +11,7 @@ namespace {
 constexpr size_t kOffsetBytes = 4;
 
 std::string_view CommonPrefix(std::string_view a, std::string_view b) {
-  const size_t most = std::min(a.size(), b.size());
-  size_t length = 0;
-  while (length < most && a[length] == b[length]) ++length;
-  return a.substr(0, length);
+  return {a.begin(), std::ranges::mismatch(a, b).in1};
 }
 
 }  // namespace

@@ -1,6 +1,5 @@
 #include "storage/main_delta/changes.h"
 
-#include <iterator>
 #include <optional>
 #include <string>
 #include <utility>

@@ -32,37 +32,18 @@ class RecordReader final : public engine_log::GroupReader {
   std::vector<std::pair<Lsn, LogRecord>> records_;
 };
 
-class LogReader {
- public:
-  LogReader(Disk* disk, const MainDeltaOptions& options) : disk_(disk), options_(options) {}
-
-  absl::StatusOr<RecoveredLog> Read() {
-    ASSIGN_OR_RETURN(Inventory inventory, engine_log::TakeInventory(disk_, LogOptions(options_)));
-    found_.log.next = inventory.next;
-    found_.log.segments =
-        std::make_unique<engine_log::Segments>(disk_, LogOptions(options_), std::move(inventory));
-    for (auto& [number, segment] : found_.log.segments->table()) ReadFile(number, segment);
-    return std::move(found_);
-  }
-
- private:
-  void ReadFile(SegmentNumber number, Segment& segment) {
-    const std::string bytes = engine_log::ReadCarefully(*segment.file, segment.bytes);
-    found_.read_bytes += bytes.size();
-    RecordReader reader(found_.tables);
-    const engine_log::SegmentScan scan =
-        engine_log::ScanSegment(bytes, found_.log.segments->mark(), number, reader);
-    segment.damaged = scan.damaged;
-    segment.end = scan.end;
-    found_.log.tail = {{number, scan.last_group}, {}};
-    if (scan.last_group == 0) return;
-    found_.log.tail.bytes = bytes.substr(scan.last_group, segment.end - scan.last_group);
-  }
-
-  Disk* const disk_;
-  const MainDeltaOptions& options_;
-  RecoveredLog found_;
-};
+void ReadLogFile(SegmentNumber number, Segment& segment, RecoveredLog& found) {
+  const std::string bytes = engine_log::ReadCarefully(*segment.file, segment.bytes);
+  found.read_bytes += bytes.size();
+  RecordReader reader(found.tables);
+  const engine_log::SegmentScan scan =
+      engine_log::ScanSegment(bytes, found.log.segments->mark(), number, reader);
+  segment.damaged = scan.damaged;
+  segment.end = scan.end;
+  found.log.tail = {{number, scan.last_group}, {}};
+  if (scan.last_group == 0) return;
+  found.log.tail.bytes = bytes.substr(scan.last_group, segment.end - scan.last_group);
+}
 
 }  // namespace
 
@@ -80,7 +61,13 @@ engine_log::Options LogOptions(const MainDeltaOptions& options) {
 }
 
 absl::StatusOr<RecoveredLog> RecoverLog(Disk* disk, const MainDeltaOptions& options) {
-  return LogReader(disk, options).Read();
+  ASSIGN_OR_RETURN(Inventory inventory, engine_log::TakeInventory(disk, LogOptions(options)));
+  RecoveredLog found;
+  found.log.next = inventory.next;
+  found.log.segments =
+      std::make_unique<engine_log::Segments>(disk, LogOptions(options), std::move(inventory));
+  for (auto& [number, segment] : found.log.segments->table()) ReadLogFile(number, segment, found);
+  return found;
 }
 
 }  // namespace paxosstore::storage::main_delta

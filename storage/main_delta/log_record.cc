@@ -87,9 +87,8 @@ bool ReadFramed(std::string_view bytes, engine_log::Place place, TellRecord tell
   while (!bytes.empty()) {
     Decoder in(bytes);
     const uint32_t crc = in.Fixed32();
-    const uint32_t length = in.Fixed32();
-    if (!in.ok() || length > in.rest().size()) return false;
-    const std::string_view record = in.rest().substr(0, length);
+    const std::string_view record = in.BytesFixed32();
+    if (!in.ok()) return false;
     std::optional<LogRecord> decoded;
     if ((Crc32c(record) ^ PlaceNumber(place)) == crc) decoded = DecodeLogRecord(record);
     if (decoded.has_value()) {
@@ -97,8 +96,8 @@ bool ReadFramed(std::string_view bytes, engine_log::Place place, TellRecord tell
     } else {
       sound = false;
     }
-    bytes.remove_prefix(kRecordLeadBytes + length);
-    place.offset += kRecordLeadBytes + length;
+    bytes.remove_prefix(kRecordLeadBytes + record.size());
+    place.offset += kRecordLeadBytes + record.size();
   }
   return sound;
 }

@@ -1,7 +1,6 @@
 #include "storage/main_delta/main_delta_engine.h"
 
 #include <algorithm>
-#include <optional>
 #include <utility>
 
 #include "absl/strings/str_cat.h"

@@ -1,6 +1,4 @@
 // MainDeltaEngine: opening, and what the log asks and tells.
-#include <algorithm>
-#include <optional>
 #include <utility>
 
 #include "core/base/buggify.h"

@@ -13,7 +13,6 @@
 #include "storage/main_delta/history.h"
 #include "storage/main_delta/main_part.h"
 #include "storage/main_delta/merge_job.h"
-#include "storage/main_delta/table_view.h"
 
 namespace paxosstore::storage::main_delta {
 

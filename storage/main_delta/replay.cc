@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <utility>
 
 #include "core/elements/element_batch.h"
 #include "storage/main_delta/changes.h"

@@ -1,6 +1,7 @@
 #include "storage/main_delta/run.h"
 
 #include <algorithm>
+#include <functional>
 #include <optional>
 #include <utility>
 
@@ -108,9 +109,7 @@ absl::Status Run::Malformed(size_t block) const {
 }
 
 size_t BlockOf(const RunIndex& index, std::string_view name) {
-  const auto after =
-      std::upper_bound(index.begin(), index.end(), name,
-                       [](std::string_view n, const BlockPlace& block) { return n < block.first; });
+  const auto after = std::ranges::upper_bound(index, name, std::less<>(), &BlockPlace::first);
   return after == index.begin() ? 0 : static_cast<size_t>(after - index.begin()) - 1;
 }
 

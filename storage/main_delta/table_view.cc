@@ -1,7 +1,5 @@
 #include "storage/main_delta/table_view.h"
 
-#include <utility>
-
 #include "core/base/planted_bug.h"
 #include "storage/main_delta/source.h"
 

@@ -40,8 +40,10 @@ std::optional<Reply> ParseConditions(const std::vector<std::string>& args, Expir
       return UnsupportedOptionError(args[i]);
     }
   }
-  if (out.if_none && (out.if_any || out.if_later || out.if_earlier)) return NxExcludesError();
-  if (out.if_later && out.if_earlier) return GtExcludesLtError();
+  if (out.if_none && (out.if_any || out.if_later || out.if_earlier))
+    return Reply::Error("ERR NX and XX, GT or LT options at the same time are not compatible");
+  if (out.if_later && out.if_earlier)
+    return Reply::Error("ERR GT and LT options at the same time are not compatible");
   return std::nullopt;
 }
 
@@ -56,7 +58,7 @@ bool Hold(const ExpireConditions& conditions, const KeyEntry& entry, int64_t at_
   return true;
 }
 
-Reply Expire(const Command& command, Keyspace& keys, TimeUnit unit) {
+Reply SetExpiry(const Command& command, Keyspace& keys, TimeUnit unit) {
   const std::string& key = command.args[0];
   ExpireConditions conditions;
   if (auto error = ParseConditions(command.args, conditions)) return std::move(*error);
@@ -94,14 +96,6 @@ Reply Remaining(const Command& command, Keyspace& keys, bool in_seconds) {
   return Reply::Integer(in_seconds ? ToSeconds(left_ms) : left_ms);
 }
 
-Reply EvaluateTtl(const Command& command, Keyspace& keys) {
-  return Remaining(command, keys, /*in_seconds=*/true);
-}
-
-Reply EvaluatePttl(const Command& command, Keyspace& keys) {
-  return Remaining(command, keys, /*in_seconds=*/false);
-}
-
 Reply EvaluateExpiretime(const Command& command, Keyspace& keys) {
   int64_t at_ms = ExpiresAt(command, keys);
   return Reply::Integer(at_ms < 0 ? at_ms : ToSeconds(at_ms));
@@ -109,18 +103,6 @@ Reply EvaluateExpiretime(const Command& command, Keyspace& keys) {
 
 Reply EvaluatePexpiretime(const Command& command, Keyspace& keys) {
   return Reply::Integer(ExpiresAt(command, keys));
-}
-
-Reply EvaluateExpire(const Command& command, Keyspace& keys) { return Expire(command, keys, kEx); }
-
-Reply EvaluatePexpire(const Command& command, Keyspace& keys) { return Expire(command, keys, kPx); }
-
-Reply EvaluateExpireat(const Command& command, Keyspace& keys) {
-  return Expire(command, keys, kExat);
-}
-
-Reply EvaluatePexpireat(const Command& command, Keyspace& keys) {
-  return Expire(command, keys, kPxat);
 }
 
 Reply EvaluatePersist(const Command& command, Keyspace& keys) {
@@ -135,23 +117,23 @@ Reply EvaluatePersist(const Command& command, Keyspace& keys) {
 std::span<const CommandSpec> ExpiryCommands() {
   static constexpr CommandSpec kRows[] = {
       {"expire", -3, kWriteFast, 1, 1, 1, CommandGroup::kGeneric, "1.0.0",
-       "Sets the time to live, in seconds", EvaluateExpire},
+       "Sets the time to live, in seconds", EvaluateWith<SetExpiry, kEx>},
       {"expireat", -3, kWriteFast, 1, 1, 1, CommandGroup::kGeneric, "1.2.0",
-       "Sets the expiry time, in Unix seconds", EvaluateExpireat},
+       "Sets the expiry time, in Unix seconds", EvaluateWith<SetExpiry, kExat>},
       {"expiretime", 2, kReadFast, 1, 1, 1, CommandGroup::kGeneric, "7.0.0",
        "Returns the expiry time, in Unix seconds", EvaluateExpiretime},
       {"persist", 2, kWriteFast, 1, 1, 1, CommandGroup::kGeneric, "2.2.0", "Removes the expiry",
        EvaluatePersist},
       {"pexpire", -3, kWriteFast, 1, 1, 1, CommandGroup::kGeneric, "2.6.0",
-       "Sets the time to live, in milliseconds", EvaluatePexpire},
+       "Sets the time to live, in milliseconds", EvaluateWith<SetExpiry, kPx>},
       {"pexpireat", -3, kWriteFast, 1, 1, 1, CommandGroup::kGeneric, "2.6.0",
-       "Sets the expiry time, in Unix milliseconds", EvaluatePexpireat},
+       "Sets the expiry time, in Unix milliseconds", EvaluateWith<SetExpiry, kPxat>},
       {"pexpiretime", 2, kReadFast, 1, 1, 1, CommandGroup::kGeneric, "7.0.0",
        "Returns the expiry time, in Unix milliseconds", EvaluatePexpiretime},
       {"pttl", 2, kReadFast, 1, 1, 1, CommandGroup::kGeneric, "2.6.0",
-       "Returns the time to live, in milliseconds", EvaluatePttl},
+       "Returns the time to live, in milliseconds", EvaluateWith<Remaining, /*in_seconds=*/false>},
       {"ttl", 2, kReadFast, 1, 1, 1, CommandGroup::kGeneric, "1.0.0",
-       "Returns the time to live, in seconds", EvaluateTtl},
+       "Returns the time to live, in seconds", EvaluateWith<Remaining, /*in_seconds=*/true>},
   };
   return kRows;
 }

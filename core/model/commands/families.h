@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <span>
+#include <string_view>
 
 #include "core/model/command_table.h"
 
@@ -52,6 +53,22 @@ inline constexpr uint8_t kWriteFast = kFlagWrite | kFlagFast;
 // The flags of commands that may add data.
 inline constexpr uint8_t kGrow = kFlagWrite | kFlagDenyOom;
 inline constexpr uint8_t kGrowFast = kFlagWrite | kFlagDenyOom | kFlagFast;
+
+// The evaluator that calls `kFunction` with `kArguments` after the command and the keys. It serves
+// commands that differ only in constants, such as LPUSH and RPUSH.
+template <auto kFunction, auto... kArguments>
+Reply EvaluateWith(const Command& command, Keyspace& keys) {
+  return kFunction(command, keys, kArguments...);
+}
+
+// Differences from Redis that several commands share (CommandSpec::differs).
+inline constexpr std::string_view kNotAtomicAcrossTags =
+    "Keys with different tags: one after the other, not atomic";
+inline constexpr std::string_view kTypeChangeIgnored =
+    "While a client is blocked, a key that changes its type is ignored and causes no error";
+inline constexpr std::string_view kScoreDigitsDiffer =
+    "A score has the digits that the client wrote: 0.1, where Redis 7.0 returns "
+    "0.10000000000000001";
 
 }  // namespace paxosstore::model
 

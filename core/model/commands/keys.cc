@@ -87,17 +87,15 @@ Command ClearObject(std::string object) {
 std::span<const CommandSpec> KeyCommands() {
   static constexpr CommandSpec kRows[] = {
       {"del", -2, kWrite, 1, -1, 1, CommandGroup::kGeneric, "1.0.0", "Removes keys", EvaluateDel, 0,
-       "Keys with different tags: one after the other, not atomic"},
+       kNotAtomicAcrossTags},
       {"exists", -2, kReadFast, 1, -1, 1, CommandGroup::kGeneric, "1.0.0",
-       "Counts those of the keys that exist", EvaluateExists, 0,
-       "Keys with different tags: one after the other, not atomic"},
+       "Counts those of the keys that exist", EvaluateExists, 0, kNotAtomicAcrossTags},
       {"touch", -2, kReadFast, 1, -1, 1, CommandGroup::kGeneric, "3.2.1",
-       "Counts those of the keys that exist", EvaluateExists, 0,
-       "Keys with different tags: one after the other, not atomic"},
+       "Counts those of the keys that exist", EvaluateExists, 0, kNotAtomicAcrossTags},
       {"type", 2, kReadFast, 1, 1, 1, CommandGroup::kGeneric, "1.0.0",
        "Returns the type of the value", EvaluateType},
       {"unlink", -2, kWriteFast, 1, -1, 1, CommandGroup::kGeneric, "4.0.0", "Removes keys",
-       EvaluateDel, 0, "Keys with different tags: one after the other, not atomic"},
+       EvaluateDel, 0, kNotAtomicAcrossTags},
   };
   return kRows;
 }

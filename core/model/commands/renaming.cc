@@ -1,7 +1,6 @@
 // RENAME, RENAMENX, COPY. The destination gets the expiry time of the source.
 #include <cstdint>
 #include <optional>
-#include <string>
 
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"

@@ -24,7 +24,7 @@ Reply BulkOrNull(std::optional<std::string> value) {
   return value.has_value() ? Reply::Bulk(*std::move(value)) : Reply::Null();
 }
 
-Reply Field(const Command& command, Keyspace& keys, Reply (*tell)(std::optional<std::string>)) {
+Reply OneField(const Command& command, Keyspace& keys, Reply (*tell)(std::optional<std::string>)) {
   const Collection hash(keys, command.args[0], KeyType::kHash);
   if (hash.wrong_type()) return WrongTypeError();
   return tell(hash.Get(command.args[1]));
@@ -34,7 +34,7 @@ struct Parts {
   bool fields, values;
 };
 
-Reply All(const Command& command, Keyspace& keys, Parts parts) {
+Reply AllFields(const Command& command, Keyspace& keys, Parts parts) {
   const Collection hash(keys, command.args[0], KeyType::kHash);
   if (hash.wrong_type()) return WrongTypeError();
   std::vector<Reply> items;
@@ -48,18 +48,14 @@ Reply All(const Command& command, Keyspace& keys, Parts parts) {
   return is_map ? Reply::Map(std::move(items)) : Reply::Array(std::move(items));
 }
 
-Reply EvaluateHget(const Command& command, Keyspace& keys) {
-  return Field(command, keys, BulkOrNull);
-}
-
 Reply EvaluateHexists(const Command& command, Keyspace& keys) {
-  return Field(command, keys, [](std::optional<std::string> value) {
+  return OneField(command, keys, [](std::optional<std::string> value) {
     return Reply::Integer(value.has_value() ? 1 : 0);
   });
 }
 
 Reply EvaluateHstrlen(const Command& command, Keyspace& keys) {
-  return Field(command, keys, [](std::optional<std::string> value) {
+  return OneField(command, keys, [](std::optional<std::string> value) {
     return Reply::Integer(value.has_value() ? static_cast<int64_t>(value->size()) : 0);
   });
 }
@@ -156,18 +152,6 @@ Reply EvaluateHlen(const Command& command, Keyspace& keys) {
   return Reply::Integer(static_cast<int64_t>(hash.size()));
 }
 
-Reply EvaluateHgetall(const Command& command, Keyspace& keys) {
-  return All(command, keys, {.fields = true, .values = true});
-}
-
-Reply EvaluateHkeys(const Command& command, Keyspace& keys) {
-  return All(command, keys, {.fields = true, .values = false});
-}
-
-Reply EvaluateHvals(const Command& command, Keyspace& keys) {
-  return All(command, keys, {.fields = false, .values = true});
-}
-
 }  // namespace
 
 Command FieldsFrom(std::string key, std::string from) {
@@ -189,12 +173,13 @@ std::span<const CommandSpec> HashReads() {
       {"hexists", 3, kReadFast, 1, 1, 1, CommandGroup::kHash, "2.0.0",
        "Returns whether a field exists", EvaluateHexists},
       {"hget", 3, kReadFast, 1, 1, 1, CommandGroup::kHash, "2.0.0", "Returns the value of a field",
-       EvaluateHget},
+       EvaluateWith<OneField, BulkOrNull>},
       {"hgetall", 2, kRead, 1, 1, 1, CommandGroup::kHash, "2.0.0",
-       "Returns all fields and their values", EvaluateHgetall, 0,
+       "Returns all fields and their values",
+       EvaluateWith<AllFields, Parts{.fields = true, .values = true}>, 0,
        "The order is that of the bytes of the fields"},
       {"hkeys", 2, kRead, 1, 1, 1, CommandGroup::kHash, "2.0.0", "Returns all fields",
-       EvaluateHkeys},
+       EvaluateWith<AllFields, Parts{.fields = true, .values = false}>},
       {"hlen", 2, kReadFast, 1, 1, 1, CommandGroup::kHash, "2.0.0", "Counts the fields",
        EvaluateHlen},
       {"hmget", -3, kReadFast, 1, 1, 1, CommandGroup::kHash, "2.0.0",
@@ -206,7 +191,7 @@ std::span<const CommandSpec> HashReads() {
       {"hstrlen", 3, kReadFast, 1, 1, 1, CommandGroup::kHash, "3.2.0",
        "Returns the length of a field's value", EvaluateHstrlen},
       {"hvals", 2, kRead, 1, 1, 1, CommandGroup::kHash, "2.0.0", "Returns the values of all fields",
-       EvaluateHvals},
+       EvaluateWith<AllFields, Parts{.fields = false, .values = true}>},
   };
   return kRows;
 }

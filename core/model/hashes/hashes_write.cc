@@ -3,7 +3,6 @@
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <variant>
 
 #include "core/base/planted_bug.h"
 #include "core/model/collection.h"
@@ -16,7 +15,7 @@ namespace paxosstore::model {
 namespace {
 
 // Sets the fields. Returns how many of them are new, or an error reply.
-std::variant<int64_t, Reply> SetFields(const Command& command, Keyspace& keys) {
+Reply EvaluateHset(const Command& command, Keyspace& keys) {
   if (command.args.size() % 2 == 0) return WrongArityError(command.spec->name);
   Collection hash(keys, command.args[0], KeyType::kHash);
   if (hash.wrong_type()) return WrongTypeError();
@@ -24,19 +23,12 @@ std::variant<int64_t, Reply> SetFields(const Command& command, Keyspace& keys) {
   for (size_t i = 1; i < command.args.size(); i += 2) {
     added += hash.Put(command.args[i], command.args[i + 1]) ? 1 : 0;
   }
-  return added;
-}
-
-Reply EvaluateHset(const Command& command, Keyspace& keys) {
-  auto added = SetFields(command, keys);
-  if (auto* error = std::get_if<Reply>(&added)) return std::move(*error);
-  return Reply::Integer(std::get<int64_t>(added));
+  return Reply::Integer(added);
 }
 
 Reply EvaluateHmset(const Command& command, Keyspace& keys) {
-  auto added = SetFields(command, keys);
-  if (auto* error = std::get_if<Reply>(&added)) return std::move(*error);
-  return Reply::Ok();
+  const Reply added = EvaluateHset(command, keys);
+  return added.kind == Reply::Kind::kError ? added : Reply::Ok();
 }
 
 Reply EvaluateHsetnx(const Command& command, Keyspace& keys) {
@@ -65,7 +57,7 @@ Reply EvaluateHincrby(const Command& command, Keyspace& keys) {
   std::optional<int64_t> value = 0;
   const auto before = hash.Get(command.args[1]);
   if (before.has_value()) value = ParseInt64(*before);
-  if (!value.has_value()) return HashNotAnIntegerError();
+  if (!value.has_value()) return Reply::Error("ERR hash value is not an integer");
   int64_t sum = 0;
   if (__builtin_add_overflow(*value, *amount, &sum)) return OverflowError();
   hash.Put(command.args[1], std::to_string(sum), !before.has_value());
@@ -75,13 +67,13 @@ Reply EvaluateHincrby(const Command& command, Keyspace& keys) {
 Reply EvaluateHincrbyfloat(const Command& command, Keyspace& keys) {
   std::optional<long double> amount = ParseLongDouble(command.args[2]);
   if (!amount.has_value()) return NotAFloatError();
-  if (!std::isfinite(*amount)) return NanOrInfinityArgumentError();
+  if (!std::isfinite(*amount)) return Reply::Error("ERR value is NaN or Infinity");
   Collection hash(keys, command.args[0], KeyType::kHash);
   if (hash.wrong_type()) return WrongTypeError();
   std::optional<long double> value = 0.0L;
   const auto before = hash.Get(command.args[1]);
   if (before.has_value()) value = ParseLongDouble(*before);
-  if (!value.has_value()) return HashNotAFloatError();
+  if (!value.has_value()) return Reply::Error("ERR hash value is not a float");
   const long double sum = *value + *amount;
   if (!std::isfinite(sum)) return NanOrInfinityError();
   std::string text = FormatLongDouble(sum);

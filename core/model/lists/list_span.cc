@@ -9,18 +9,6 @@ constexpr size_t kNumberBytes = 8;
 // Places start in the middle of the number range. No list grows by 2^63 elements on one side.
 constexpr uint64_t kMiddle = uint64_t{1} << 63;
 
-std::string Place(uint64_t number) {
-  std::string place;
-  for (int shift = 56; shift >= 0; shift -= 8) place += static_cast<char>(number >> shift);
-  return place;
-}
-
-uint64_t NumberOf(std::string_view place) {
-  uint64_t number = 0;
-  for (const char c : place.substr(0, kNumberBytes)) number = number << 8 | static_cast<uint8_t>(c);
-  return number;
-}
-
 std::string_view AfterNumber(std::string_view place) {
   return place.size() > kNumberBytes ? place.substr(kNumberBytes) : std::string_view();
 }
@@ -44,18 +32,18 @@ std::string BytesBetween(std::string_view low, std::optional<std::string_view> h
 
 }  // namespace
 
-std::string FirstPlace() { return Place(kMiddle); }
+std::string FirstPlace() { return ToBigEndian(kMiddle); }
 
 std::string PlaceAfter(std::string_view place, int64_t steps) {
-  return Place(NumberOf(place) + static_cast<uint64_t>(steps));
+  return ToBigEndian(FromBigEndian(place) + static_cast<uint64_t>(steps));
 }
 
 std::string PlaceBetween(std::string_view left, std::string_view right, End near) {
-  const uint64_t from = NumberOf(left), to = NumberOf(right);
-  if (to - from > 1) return Place(near == End::kLeft ? from + 1 : to - 1);
+  const uint64_t from = FromBigEndian(left), to = FromBigEndian(right);
+  if (to - from > 1) return ToBigEndian(near == End::kLeft ? from + 1 : to - 1);
   std::optional<std::string_view> high;
   if (to == from) high = AfterNumber(right);
-  return Place(from) + BytesBetween(AfterNumber(left), high, near);
+  return ToBigEndian(from) + BytesBetween(AfterNumber(left), high, near);
 }
 
 std::string Encode(const ListSpan& span) {
@@ -77,7 +65,7 @@ std::optional<ListSpan> DecodeListSpan(std::string_view bytes, uint64_t elements
   if (span.first.size() < kNumberBytes || span.last.size() < kNumberBytes) return std::nullopt;
   if ((elements == 1) != (span.first == span.last) || span.first > span.last) return std::nullopt;
   const bool consecutive = span.first.size() == kNumberBytes && span.last.size() == kNumberBytes &&
-                           NumberOf(span.last) - NumberOf(span.first) == elements - 1;
+                           FromBigEndian(span.last) - FromBigEndian(span.first) == elements - 1;
   if (!span.gaps && !consecutive) return std::nullopt;
   return span;
 }

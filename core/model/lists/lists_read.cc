@@ -1,6 +1,5 @@
 // LLEN, LINDEX, LRANGE, LPOS. The order of the checks is Redis's: LINDEX of a missing key is nil,
 // whatever the index.
-#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -30,7 +29,11 @@ std::optional<Reply> Parse(const Command& command, PosOptions& options) {
       return SyntaxError();
     const std::optional<int64_t> value = ParseInt64(args[i + 1]);
     if (rank && !value.has_value()) return NotAnIntegerError();
-    if (rank && *value == 0) return ZeroRankError();
+    if (rank && *value == 0)
+      return Reply::Error(
+          "ERR RANK can't be zero: use 1 to start from the first match, 2 from the second ... or "
+          "use "
+          "negative to start from the end of the list");
     if (value.value_or(-1) < 0 && !rank) return NegativeError(count ? "COUNT" : "MAXLEN");
     if (rank) options.rank = *value;
     if (count) options.count = *value;

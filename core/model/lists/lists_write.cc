@@ -18,7 +18,7 @@
 namespace paxosstore::model {
 namespace {
 
-Reply Push(const Command& command, Keyspace& keys, End end, bool only_if_there) {
+Reply PushAt(const Command& command, Keyspace& keys, End end, bool only_if_there) {
   List list(keys, command.args[0]);
   if (list.wrong_type()) return WrongTypeError();
   if (only_if_there && list.size() == 0) return Reply::Integer(0);
@@ -26,7 +26,7 @@ Reply Push(const Command& command, Keyspace& keys, End end, bool only_if_there) 
   return Reply::Integer(static_cast<int64_t>(list.size()));
 }
 
-Reply Pop(const Command& command, Keyspace& keys, End end) {
+Reply PopAt(const Command& command, Keyspace& keys, End end) {
   if (command.args.size() > 2) return WrongArityError(command.spec->name);
   const bool several = command.args.size() == 2;
   std::optional<int64_t> count = 1;
@@ -85,25 +85,6 @@ Reply Move(Keyspace& keys, const std::string& source, End from, const std::strin
   return Reply::Bulk(std::move(value));
 }
 
-Reply EvaluateLpush(const Command& command, Keyspace& keys) {
-  return Push(command, keys, End::kLeft, false);
-}
-Reply EvaluateRpush(const Command& command, Keyspace& keys) {
-  return Push(command, keys, End::kRight, false);
-}
-Reply EvaluateLpushx(const Command& command, Keyspace& keys) {
-  return Push(command, keys, End::kLeft, true);
-}
-Reply EvaluateRpushx(const Command& command, Keyspace& keys) {
-  return Push(command, keys, End::kRight, true);
-}
-Reply EvaluateLpop(const Command& command, Keyspace& keys) {
-  return Pop(command, keys, End::kLeft);
-}
-Reply EvaluateRpop(const Command& command, Keyspace& keys) {
-  return Pop(command, keys, End::kRight);
-}
-
 Reply EvaluateLmpop(const Command& command, Keyspace& keys) { return PopFirst(command.args, keys); }
 
 // The evaluators of blocking commands never block; they only take what is available now.
@@ -118,13 +99,6 @@ Reply PopOne(const Command& command, Keyspace& keys, End end) {
     if (list.size() > 0) return Reply::Array({Reply::Bulk(key), Reply::Bulk(list.Pop(end))});
   }
   return Reply::NullArray();
-}
-
-Reply EvaluateBlpop(const Command& command, Keyspace& keys) {
-  return PopOne(command, keys, End::kLeft);
-}
-Reply EvaluateBrpop(const Command& command, Keyspace& keys) {
-  return PopOne(command, keys, End::kRight);
 }
 
 Reply EvaluateBlmpop(const Command& command, Keyspace& keys) {
@@ -153,7 +127,7 @@ Reply EvaluateLset(const Command& command, Keyspace& keys) {
   const std::optional<int64_t> index = ParseInt64(command.args[1]);
   if (!index.has_value()) return NotAnIntegerError();
   const std::optional<uint64_t> rank = list.RankOf(*index);
-  if (!rank.has_value()) return IndexRangeError();
+  if (!rank.has_value()) return Reply::Error("ERR index out of range");
   list.Set(list.PlaceOf(*rank), command.args[2]);
   return Reply::Ok();
 }
@@ -216,20 +190,17 @@ std::span<const CommandSpec> ListWrites() {
   constexpr uint8_t kWaits = kFlagWaits;
   static constexpr CommandSpec kRows[] = {
       {"blmove", 6, kGrow | kWaits, 1, 2, 1, CommandGroup::kList, "6.2.0",
-       "LMOVE that waits for an element", EvaluateBlmove, 0,
-       "While a client is blocked, a key that changes its type is ignored and causes no error"},
+       "LMOVE that waits for an element", EvaluateBlmove, 0, kTypeChangeIgnored},
       {"blmpop", -5, kWrite | kWaits, 0, 0, 0, CommandGroup::kList, "7.0.0",
-       "LMPOP that waits for elements", EvaluateBlmpop, 2,
-       "While a client is blocked, a key that changes its type is ignored and causes no error"},
+       "LMPOP that waits for elements", EvaluateBlmpop, 2, kTypeChangeIgnored},
       {"blpop", -3, kWrite | kWaits, 1, -2, 1, CommandGroup::kList, "2.0.0",
-       "Removes the first element of the first list that has any; waits for one", EvaluateBlpop, 0,
-       "While a client is blocked, a key that changes its type is ignored and causes no error"},
+       "Removes the first element of the first list that has any; waits for one",
+       EvaluateWith<PopOne, End::kLeft>, 0, kTypeChangeIgnored},
       {"brpop", -3, kWrite | kWaits, 1, -2, 1, CommandGroup::kList, "2.0.0",
-       "Removes the last element of the first list that has any; waits for one", EvaluateBrpop, 0,
-       "While a client is blocked, a key that changes its type is ignored and causes no error"},
+       "Removes the last element of the first list that has any; waits for one",
+       EvaluateWith<PopOne, End::kRight>, 0, kTypeChangeIgnored},
       {"brpoplpush", 4, kGrow | kWaits, 1, 2, 1, CommandGroup::kList, "2.2.0",
-       "RPOPLPUSH that waits for an element", EvaluateBrpoplpush, 0,
-       "While a client is blocked, a key that changes its type is ignored and causes no error"},
+       "RPOPLPUSH that waits for an element", EvaluateBrpoplpush, 0, kTypeChangeIgnored},
       {"linsert", 5, kGrow, 1, 1, 1, CommandGroup::kList, "2.2.0",
        "Inserts an element before or after another", EvaluateLinsert},
       {"lmove", 5, kGrow, 1, 2, 1, CommandGroup::kList, "6.2.0",
@@ -237,11 +208,13 @@ std::span<const CommandSpec> ListWrites() {
       {"lmpop", -4, kWrite, 0, 0, 0, CommandGroup::kList, "7.0.0",
        "Removes elements from the first list that has any", EvaluateLmpop, 1},
       {"lpop", -2, kWriteFast, 1, 1, 1, CommandGroup::kList, "1.0.0",
-       "Removes and returns the first elements", EvaluateLpop},
+       "Removes and returns the first elements", EvaluateWith<PopAt, End::kLeft>},
       {"lpush", -3, kGrowFast, 1, 1, 1, CommandGroup::kList, "1.0.0",
-       "Adds elements on the left; creates the key", EvaluateLpush},
+       "Adds elements on the left; creates the key",
+       EvaluateWith<PushAt, End::kLeft, /*only_if_there=*/false>},
       {"lpushx", -3, kGrowFast, 1, 1, 1, CommandGroup::kList, "2.2.0",
-       "Adds elements on the left if the key exists", EvaluateLpushx},
+       "Adds elements on the left if the key exists",
+       EvaluateWith<PushAt, End::kLeft, /*only_if_there=*/true>},
       {"lrem", 4, kWrite, 1, 1, 1, CommandGroup::kList, "1.0.0", "Removes equal elements",
        EvaluateLrem},
       {"lset", 4, kGrow, 1, 1, 1, CommandGroup::kList, "1.0.0",
@@ -249,13 +222,15 @@ std::span<const CommandSpec> ListWrites() {
       {"ltrim", 4, kWrite, 1, 1, 1, CommandGroup::kList, "1.0.0",
        "Removes all but the elements from one index to another", EvaluateLtrim},
       {"rpop", -2, kWriteFast, 1, 1, 1, CommandGroup::kList, "1.0.0",
-       "Removes and returns the last elements", EvaluateRpop},
+       "Removes and returns the last elements", EvaluateWith<PopAt, End::kRight>},
       {"rpoplpush", 3, kGrow, 1, 2, 1, CommandGroup::kList, "1.2.0",
        "Moves the last element of a list to the left end of one", EvaluateRpoplpush},
       {"rpush", -3, kGrowFast, 1, 1, 1, CommandGroup::kList, "1.0.0",
-       "Adds elements on the right; creates the key", EvaluateRpush},
+       "Adds elements on the right; creates the key",
+       EvaluateWith<PushAt, End::kRight, /*only_if_there=*/false>},
       {"rpushx", -3, kGrowFast, 1, 1, 1, CommandGroup::kList, "2.2.0",
-       "Adds elements on the right if the key exists", EvaluateRpushx},
+       "Adds elements on the right if the key exists",
+       EvaluateWith<PushAt, End::kRight, /*only_if_there=*/true>},
   };
   return kRows;
 }

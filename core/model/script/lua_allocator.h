@@ -4,7 +4,6 @@
 
 #include <cstddef>
 #include <lua5.1/lua.hpp>
-#include <string>
 
 namespace paxosstore::model {
 

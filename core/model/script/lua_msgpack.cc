@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "core/base/codec.h"
 #include "core/model/script/lua_allocator.h"
 #include "core/model/script/lua_state.h"
 
@@ -153,9 +154,7 @@ class Unpacker {
   }
   template <typename T>
   T TakeNumber() {
-    uint64_t number = 0;
-    for (const char c : Take(sizeof(T))) number = number << 8 | static_cast<uint8_t>(c);
-    return static_cast<T>(number);
+    return static_cast<T>(FromBigEndian(Take(sizeof(T))));
   }
   template <typename T>
   void PushNumber() {

@@ -55,12 +55,9 @@ Reply Pop(lua_State* state, int depth) {
   LuaState::Of(state).Charge(state, sizeof(Reply) / 4 + BytesAt(state, -1) / 4);
   Reply reply;
   switch (lua_type(state, -1)) {
-    case LUA_TSTRING: {
-      size_t size = 0;
-      const char* const bytes = lua_tolstring(state, -1, &size);
-      reply = Reply::Bulk(std::string(bytes, size));
+    case LUA_TSTRING:
+      reply = Reply::Bulk(*TextAt(state, -1));
       break;
-    }
     case LUA_TBOOLEAN:
       if (lua_toboolean(state, -1) != 0) reply = Reply::Integer(1);
       break;

@@ -6,7 +6,6 @@
 #include <span>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "absl/container/btree_set.h"
@@ -97,25 +96,6 @@ Reply StoreSet(const Command& command, Keyspace& keys, Operation operation) {
   return Reply::Integer(std::ssize(result));
 }
 
-Reply EvaluateSinter(const Command& command, Keyspace& keys) {
-  return TellSet(command, keys, InterAll);
-}
-Reply EvaluateSunion(const Command& command, Keyspace& keys) {
-  return TellSet(command, keys, Union);
-}
-Reply EvaluateSdiff(const Command& command, Keyspace& keys) {
-  return TellSet(command, keys, Difference);
-}
-Reply EvaluateSinterstore(const Command& command, Keyspace& keys) {
-  return StoreSet(command, keys, InterAll);
-}
-Reply EvaluateSunionstore(const Command& command, Keyspace& keys) {
-  return StoreSet(command, keys, Union);
-}
-Reply EvaluateSdiffstore(const Command& command, Keyspace& keys) {
-  return StoreSet(command, keys, Difference);
-}
-
 Reply EvaluateSintercard(const Command& command, Keyspace& keys) {
   const std::optional<int64_t> count = ParseInt64(command.args[0]);
   if (count.value_or(0) < 1) return KeyCountError();
@@ -140,19 +120,19 @@ Reply EvaluateSintercard(const Command& command, Keyspace& keys) {
 std::span<const CommandSpec> SetAlgebra() {
   static constexpr CommandSpec kRows[] = {
       {"sdiff", -2, kRead, 1, -1, 1, CommandGroup::kSet, "1.0.0",
-       "Returns the members of the first set that no other has", EvaluateSdiff},
+       "Returns the members of the first set that no other has", EvaluateWith<TellSet, Difference>},
       {"sdiffstore", -3, kGrow, 1, -1, 1, CommandGroup::kSet, "1.0.0", "Stores the result of SDIFF",
-       EvaluateSdiffstore},
+       EvaluateWith<StoreSet, Difference>},
       {"sinter", -2, kRead, 1, -1, 1, CommandGroup::kSet, "1.0.0",
-       "Returns the members that all sets have", EvaluateSinter},
+       "Returns the members that all sets have", EvaluateWith<TellSet, InterAll>},
       {"sintercard", -3, kRead, 0, 0, 0, CommandGroup::kSet, "7.0.0",
        "Counts the members that all sets have", EvaluateSintercard, 1},
       {"sinterstore", -3, kGrow, 1, -1, 1, CommandGroup::kSet, "1.0.0",
-       "Stores the result of SINTER", EvaluateSinterstore},
+       "Stores the result of SINTER", EvaluateWith<StoreSet, InterAll>},
       {"sunion", -2, kRead, 1, -1, 1, CommandGroup::kSet, "1.0.0",
-       "Returns the members that any of the sets has", EvaluateSunion},
+       "Returns the members that any of the sets has", EvaluateWith<TellSet, Union>},
       {"sunionstore", -3, kGrow, 1, -1, 1, CommandGroup::kSet, "1.0.0",
-       "Stores the result of SUNION", EvaluateSunionstore},
+       "Stores the result of SUNION", EvaluateWith<StoreSet, Union>},
   };
   return kRows;
 }

@@ -6,7 +6,8 @@
 #include <cstdio>
 #include <cstdlib>
 
-#include "core/model/number.h"
+#include "absl/strings/ascii.h"
+#include "core/base/codec.h"
 
 namespace paxosstore::model {
 namespace {
@@ -29,7 +30,7 @@ double ToDouble(Score score) {
 }  // namespace
 
 std::optional<Score> ParseScore(std::string_view text) {
-  if (text.empty() || IsSpace(text[0])) return std::nullopt;
+  if (text.empty() || absl::ascii_isspace(text[0])) return std::nullopt;
   const std::string digits(text);
   char* end = nullptr;
   errno = 0;
@@ -53,16 +54,8 @@ std::optional<Score> Sum(Score a, Score b) { return FromDouble(ToDouble(a) + ToD
 
 std::optional<Score> Product(Score a, Score b) { return FromDouble(ToDouble(a) * ToDouble(b)); }
 
-std::string Encode(Score score) {
-  std::string bytes;
-  for (int shift = 56; shift >= 0; shift -= 8) bytes += static_cast<char>(score.order >> shift);
-  return bytes;
-}
+std::string Encode(Score score) { return ToBigEndian(score.order); }
 
-Score DecodeScore(std::string_view bytes) {
-  Score score{0};
-  for (const char c : bytes.substr(0, 8)) score.order = score.order << 8 | static_cast<uint8_t>(c);
-  return score;
-}
+Score DecodeScore(std::string_view bytes) { return Score{FromBigEndian(bytes)}; }
 
 }  // namespace paxosstore::model

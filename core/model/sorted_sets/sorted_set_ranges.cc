@@ -94,23 +94,12 @@ Reply TellRange(const Command& command, Keyspace& keys, RangeOptions options) {
   return options.scores ? Reply::Pairs(std::move(items)) : Reply::Array(std::move(items));
 }
 
+Reply TellRangeBy(const Command& command, Keyspace& keys, By by, bool reverse) {
+  return TellRange(command, keys, {.by = by, .reverse = reverse});
+}
+
 Reply EvaluateZrange(const Command& command, Keyspace& keys) {
   return TellRange(command, keys, {});
-}
-Reply EvaluateZrevrange(const Command& command, Keyspace& keys) {
-  return TellRange(command, keys, {.by = By::kRank, .reverse = true});
-}
-Reply EvaluateZrangebyscore(const Command& command, Keyspace& keys) {
-  return TellRange(command, keys, {.by = By::kScore, .reverse = false});
-}
-Reply EvaluateZrevrangebyscore(const Command& command, Keyspace& keys) {
-  return TellRange(command, keys, {.by = By::kScore, .reverse = true});
-}
-Reply EvaluateZrangebylex(const Command& command, Keyspace& keys) {
-  return TellRange(command, keys, {.by = By::kName, .reverse = false});
-}
-Reply EvaluateZrevrangebylex(const Command& command, Keyspace& keys) {
-  return TellRange(command, keys, {.by = By::kName, .reverse = true});
 }
 
 Reply EvaluateZrangestore(const Command& command, Keyspace& keys) {
@@ -146,42 +135,36 @@ Reply RemoveIn(const Command& command, Keyspace& keys, By by) {
   return Reply::Integer(std::ssize(gone));
 }
 
-Reply EvaluateZremrangebyrank(const Command& command, Keyspace& keys) {
-  return RemoveIn(command, keys, By::kRank);
-}
-Reply EvaluateZremrangebyscore(const Command& command, Keyspace& keys) {
-  return RemoveIn(command, keys, By::kScore);
-}
-Reply EvaluateZremrangebylex(const Command& command, Keyspace& keys) {
-  return RemoveIn(command, keys, By::kName);
-}
-
 }  // namespace
 
 std::span<const CommandSpec> SortedSetRanges() {
   static constexpr CommandSpec kRows[] = {
       {"zrange", -4, kRead, 1, 1, 1, CommandGroup::kSortedSet, "1.2.0",
        "Returns the members from one rank, score or name to another", EvaluateZrange, 0,
-       "A score has the digits that the client wrote: 0.1, where Redis 7.0 returns "
-       "0.10000000000000001"},
+       kScoreDigitsDiffer},
       {"zrangebylex", -4, kRead, 1, 1, 1, CommandGroup::kSortedSet, "2.8.9",
-       "Returns the members from one name to another", EvaluateZrangebylex},
+       "Returns the members from one name to another",
+       EvaluateWith<TellRangeBy, By::kName, /*reverse=*/false>},
       {"zrangebyscore", -4, kRead, 1, 1, 1, CommandGroup::kSortedSet, "1.0.5",
-       "Returns the members with scores from one to another", EvaluateZrangebyscore},
+       "Returns the members with scores from one to another",
+       EvaluateWith<TellRangeBy, By::kScore, /*reverse=*/false>},
       {"zrangestore", -5, kGrow, 1, 2, 1, CommandGroup::kSortedSet, "6.2.0",
        "Stores the result of ZRANGE", EvaluateZrangestore},
       {"zremrangebylex", 4, kWrite, 1, 1, 1, CommandGroup::kSortedSet, "2.8.9",
-       "Removes the members from one name to another", EvaluateZremrangebylex},
+       "Removes the members from one name to another", EvaluateWith<RemoveIn, By::kName>},
       {"zremrangebyrank", 4, kWrite, 1, 1, 1, CommandGroup::kSortedSet, "2.0.0",
-       "Removes the members from one rank to another", EvaluateZremrangebyrank},
+       "Removes the members from one rank to another", EvaluateWith<RemoveIn, By::kRank>},
       {"zremrangebyscore", 4, kWrite, 1, 1, 1, CommandGroup::kSortedSet, "1.2.0",
-       "Removes the members with scores from one to another", EvaluateZremrangebyscore},
+       "Removes the members with scores from one to another", EvaluateWith<RemoveIn, By::kScore>},
       {"zrevrange", -4, kRead, 1, 1, 1, CommandGroup::kSortedSet, "1.2.0",
-       "Returns the members from one rank to another, the highest score first", EvaluateZrevrange},
+       "Returns the members from one rank to another, the highest score first",
+       EvaluateWith<TellRangeBy, By::kRank, /*reverse=*/true>},
       {"zrevrangebylex", -4, kRead, 1, 1, 1, CommandGroup::kSortedSet, "2.8.9",
-       "Returns the members from one name back to another", EvaluateZrevrangebylex},
+       "Returns the members from one name back to another",
+       EvaluateWith<TellRangeBy, By::kName, /*reverse=*/true>},
       {"zrevrangebyscore", -4, kRead, 1, 1, 1, CommandGroup::kSortedSet, "2.2.0",
-       "Returns the members with scores from one back to another", EvaluateZrevrangebyscore},
+       "Returns the members with scores from one back to another",
+       EvaluateWith<TellRangeBy, By::kScore, /*reverse=*/true>},
   };
   return kRows;
 }

@@ -60,25 +60,13 @@ Reply RankIn(const Command& command, Keyspace& keys, bool reverse) {
   return Reply::Array({std::move(rank), Reply::Double(ToString(*score))});
 }
 
-Reply EvaluateZrank(const Command& command, Keyspace& keys) { return RankIn(command, keys, false); }
-Reply EvaluateZrevrank(const Command& command, Keyspace& keys) {
-  return RankIn(command, keys, true);
-}
-
-Reply CountIn(const Command& command, Keyspace& keys, MemberRange::By by) {
+Reply CountMembers(const Command& command, Keyspace& keys, MemberRange::By by) {
   std::optional<Reply> error;
   const MemberRange range(by, command.args[1], command.args[2], error);
   if (error.has_value()) return *std::move(error);
   const SortedSet set(keys, command.args[0]);
   if (set.wrong_type()) return WrongTypeError();
   return Reply::Integer(static_cast<int64_t>(range.In(set).count));
-}
-
-Reply EvaluateZcount(const Command& command, Keyspace& keys) {
-  return CountIn(command, keys, MemberRange::By::kScore);
-}
-Reply EvaluateZlexcount(const Command& command, Keyspace& keys) {
-  return CountIn(command, keys, MemberRange::By::kName);
 }
 
 Reply EvaluateZrandmember(const Command& command, Keyspace& keys) {
@@ -136,29 +124,27 @@ std::span<const CommandSpec> SortedSetReads() {
       {"zcard", 2, kReadFast, 1, 1, 1, CommandGroup::kSortedSet, "1.2.0", "Counts the members",
        EvaluateZcard},
       {"zcount", 4, kReadFast, 1, 1, 1, CommandGroup::kSortedSet, "2.0.0",
-       "Counts the members with scores from one to another", EvaluateZcount},
+       "Counts the members with scores from one to another",
+       EvaluateWith<CountMembers, MemberRange::By::kScore>},
       {"zlexcount", 4, kReadFast, 1, 1, 1, CommandGroup::kSortedSet, "2.8.9",
-       "Counts the members from one name to another", EvaluateZlexcount},
+       "Counts the members from one name to another",
+       EvaluateWith<CountMembers, MemberRange::By::kName>},
       {"zmscore", -3, kReadFast, 1, 1, 1, CommandGroup::kSortedSet, "6.2.0",
-       "Returns the scores of several members", EvaluateZmscore, 0,
-       "A score has the digits that the client wrote: 0.1, where Redis 7.0 returns "
-       "0.10000000000000001"},
+       "Returns the scores of several members", EvaluateZmscore, 0, kScoreDigitsDiffer},
       {"zrandmember", -2, kRead | kFlagRandom, 1, 1, 1, CommandGroup::kSortedSet, "6.2.0",
        "Returns members at random", EvaluateZrandmember, 0,
        "A final SEED n makes the choice repeatable; at most 1,000,000 repeats"},
       {"zrank", -3, kReadFast, 1, 1, 1, CommandGroup::kSortedSet, "2.0.0",
-       "Returns how many members come before one", EvaluateZrank, 0,
+       "Returns how many members come before one", EvaluateWith<RankIn, /*reverse=*/false>, 0,
        "Also WITHSCORE, as in Redis 7.2"},
       {"zrevrank", -3, kReadFast, 1, 1, 1, CommandGroup::kSortedSet, "2.0.0",
-       "Returns how many members come after one", EvaluateZrevrank, 0,
+       "Returns how many members come after one", EvaluateWith<RankIn, /*reverse=*/true>, 0,
        "Also WITHSCORE, as in Redis 7.2"},
       {"zscan", -3, kRead, 1, 1, 1, CommandGroup::kSortedSet, "2.8.0",
        "Returns some members with their scores, and the next cursor", EvaluateZscan, 0,
        "COUNT applies to small sets too"},
       {"zscore", 3, kReadFast, 1, 1, 1, CommandGroup::kSortedSet, "1.2.0",
-       "Returns the score of a member", EvaluateZscore, 0,
-       "A score has the digits that the client wrote: 0.1, where Redis 7.0 returns "
-       "0.10000000000000001"},
+       "Returns the score of a member", EvaluateZscore, 0, kScoreDigitsDiffer},
   };
   return kRows;
 }

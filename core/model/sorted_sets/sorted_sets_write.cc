@@ -127,7 +127,7 @@ std::vector<Reply> PopFrom(SortedSet& set, uint64_t count, bool highest) {
   return pairs;
 }
 
-Reply Pop(const Command& command, Keyspace& keys, bool highest) {
+Reply PopMembers(const Command& command, Keyspace& keys, bool highest) {
   if (command.args.size() > 2) return SyntaxError();
   const bool several = command.args.size() == 2;
   const std::optional<int64_t> count = several ? ParseInt64(command.args[1]) : 1;
@@ -137,9 +137,6 @@ Reply Pop(const Command& command, Keyspace& keys, bool highest) {
   std::vector<Reply> pairs = PopFrom(set, static_cast<uint64_t>(*count), highest);
   return several ? Reply::Pairs(std::move(pairs)) : Reply::Array(std::move(pairs));
 }
-
-Reply EvaluateZpopmin(const Command& command, Keyspace& keys) { return Pop(command, keys, false); }
-Reply EvaluateZpopmax(const Command& command, Keyspace& keys) { return Pop(command, keys, true); }
 
 // numkeys key [key ...] END [COUNT count]
 Reply PopFromAny(std::span<const std::string> args, Keyspace& keys) {
@@ -180,13 +177,6 @@ Reply PopScored(const Command& command, Keyspace& keys, bool highest) {
   return Reply::NullArray();
 }
 
-Reply EvaluateBzpopmin(const Command& command, Keyspace& keys) {
-  return PopScored(command, keys, false);
-}
-Reply EvaluateBzpopmax(const Command& command, Keyspace& keys) {
-  return PopScored(command, keys, true);
-}
-
 Reply EvaluateBzmpop(const Command& command, Keyspace& keys) {
   if (std::optional<Reply> error = CheckTimeout(command.args[0])) return *std::move(error);
   return PopFromAny(std::span(command.args).subspan(1), keys);
@@ -197,29 +187,26 @@ Reply EvaluateBzmpop(const Command& command, Keyspace& keys) {
 std::span<const CommandSpec> SortedSetWrites() {
   static constexpr CommandSpec kRows[] = {
       {"bzmpop", -5, kWrite | kFlagWaits, 0, 0, 0, CommandGroup::kSortedSet, "7.0.0",
-       "ZMPOP that waits for members", EvaluateBzmpop, 2,
-       "While a client is blocked, a key that changes its type is ignored and causes no error"},
+       "ZMPOP that waits for members", EvaluateBzmpop, 2, kTypeChangeIgnored},
       {"bzpopmax", -3, kWriteFast | kFlagWaits, 1, -2, 1, CommandGroup::kSortedSet, "5.0.0",
        "Removes the member with the highest score of the first set that has any; waits for one",
-       EvaluateBzpopmax, 0,
-       "While a client is blocked, a key that changes its type is ignored and causes no error"},
+       EvaluateWith<PopScored, /*highest=*/true>, 0, kTypeChangeIgnored},
       {"bzpopmin", -3, kWriteFast | kFlagWaits, 1, -2, 1, CommandGroup::kSortedSet, "5.0.0",
        "Removes the member with the lowest score of the first set that has any; waits for one",
-       EvaluateBzpopmin, 0,
-       "While a client is blocked, a key that changes its type is ignored and causes no error"},
+       EvaluateWith<PopScored, /*highest=*/false>, 0, kTypeChangeIgnored},
       {"zadd", -4, kGrowFast, 1, 1, 1, CommandGroup::kSortedSet, "1.2.0",
        "Adds members with their scores, or changes scores", EvaluateZadd},
       {"zincrby", 4, kGrowFast, 1, 1, 1, CommandGroup::kSortedSet, "1.2.0",
-       "Adds a number to the score of a member", EvaluateZincrby, 0,
-       "A score has the digits that the client wrote: 0.1, where Redis 7.0 returns "
-       "0.10000000000000001"},
+       "Adds a number to the score of a member", EvaluateZincrby, 0, kScoreDigitsDiffer},
       {"zmpop", -4, kWrite, 0, 0, 0, CommandGroup::kSortedSet, "7.0.0",
        "Removes members with the lowest or highest scores of the first set that has any",
        EvaluateZmpop, 1},
       {"zpopmax", -2, kWriteFast, 1, 1, 1, CommandGroup::kSortedSet, "5.0.0",
-       "Removes and returns the members with the highest scores", EvaluateZpopmax},
+       "Removes and returns the members with the highest scores",
+       EvaluateWith<PopMembers, /*highest=*/true>},
       {"zpopmin", -2, kWriteFast, 1, 1, 1, CommandGroup::kSortedSet, "5.0.0",
-       "Removes and returns the members with the lowest scores", EvaluateZpopmin},
+       "Removes and returns the members with the lowest scores",
+       EvaluateWith<PopMembers, /*highest=*/false>},
       {"zrem", -3, kWriteFast, 1, 1, 1, CommandGroup::kSortedSet, "1.2.0", "Removes members",
        EvaluateZrem},
   };

@@ -1,7 +1,6 @@
 #include "core/model/streams/stream.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "core/base/codec.h"
 #include "core/base/planted_bug.h"
@@ -110,9 +109,9 @@ void Stream::Scan(StreamId from, StreamId to, bool reverse, Visit visit) const {
               });
 }
 
-std::optional<StreamId> Stream::First() const {
+std::optional<StreamId> Stream::FirstOfScan(bool reverse) const {
   std::optional<StreamId> first;
-  Scan({}, kStreamIdMax, false, [&](StreamId id, const std::vector<std::string>&) {
+  Scan({}, kStreamIdMax, reverse, [&](StreamId id, const std::vector<std::string>&) {
     first = id;
     return false;
   });

@@ -62,11 +62,15 @@ class Stream {
   // Visits the entries in [from, to], ascending or descending, until `visit` returns false.
   using Visit = absl::FunctionRef<bool(StreamId id, std::vector<std::string> fields)>;
   void Scan(StreamId from, StreamId to, bool reverse, Visit visit) const;
-  std::optional<StreamId> First() const;
+  std::optional<StreamId> First() const { return FirstOfScan(/*reverse=*/false); }
+  // Returns the id of the newest entry that still exists.
+  std::optional<StreamId> Last() const { return FirstOfScan(/*reverse=*/true); }
   // Returns the number of entries after `id`, but at most `most`.
   uint64_t CountAfter(StreamId id, uint64_t most) const;
 
  private:
+  std::optional<StreamId> FirstOfScan(bool reverse) const;
+
   Keyspace& keys_;
   const std::string_view key_;
   Collection items_;

@@ -3,10 +3,10 @@
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
+#include "absl/strings/ascii.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
 #include "core/model/number.h"
@@ -44,10 +44,7 @@ std::optional<Reply> ParseClaimOptions(const std::vector<std::string>& args, siz
                              EqualsIgnoreCase(word, "retrycount"))) {
       const std::optional<int64_t> value = ParseInt64(args[++at]);
       if (!value.has_value()) {
-        std::string upper = word;
-        std::ranges::transform(upper, upper.begin(), [](char c) {
-          return c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
-        });
+        const std::string upper = absl::AsciiStrToUpper(word);
         return Reply::Error("ERR Invalid " + upper + " option argument for XCLAIM");
       }
       if (EqualsIgnoreCase(word, "idle")) claim.at_ms = now_ms - std::max<int64_t>(*value, 0);

@@ -5,6 +5,7 @@
 
 #include "core/base/codec.h"
 #include "core/base/planted_bug.h"
+#include "core/model/element_name.h"
 
 namespace paxosstore::model {
 namespace {
@@ -55,13 +56,6 @@ std::string WithLength(std::string_view name) {
   return bytes;
 }
 
-// Returns the smallest name that is greater than all names with the prefix `name`.
-std::string Behind(std::string name) {
-  while (!name.empty() && name.back() == '\xff') name.pop_back();
-  if (!name.empty()) ++name.back();
-  return name;
-}
-
 }  // namespace
 
 StreamGroup::StreamGroup(Stream& stream, std::string_view name) : stream_(stream), name_(name) {
@@ -92,7 +86,7 @@ void StreamGroup::Destroy() {
   for (const char kind : {kConsumer, kPending, kPendingOf}) {
     const std::string from = NameOf(kind);
     const uint64_t count = kind == kConsumer ? head_.consumers : head_.pending;
-    if (count > 0) stream_.items().RemoveRange(from, Behind(from), count);
+    if (count > 0) stream_.items().RemoveRange(from, PrefixEnd(from), count);
   }
   stream_.items().Remove(NameOf(kGroup));
   exists_ = false;
@@ -201,7 +195,7 @@ void StreamGroup::ScanPending(StreamId from, StreamId to, VisitPending visit) co
 
 void StreamGroup::ScanPendingOf(std::string_view consumer, StreamId from, VisitId visit) const {
   const std::string all = NameOf(kPendingOf, WithLength(consumer));
-  stream_.items().Scan({.from = all + Encode(from), .to = Behind(all)},
+  stream_.items().Scan({.from = all + Encode(from), .to = PrefixEnd(all)},
                        [&](std::string_view name, std::string_view) {
                          return visit(DecodeStreamId(name.substr(all.size())));
                        });
@@ -209,17 +203,20 @@ void StreamGroup::ScanPendingOf(std::string_view consumer, StreamId from, VisitI
 
 void StreamGroup::ScanConsumers(VisitConsumer visit) const {
   const std::string all = NameOf(kConsumer);
-  stream_.items().Scan({.from = all, .to = Behind(all)},
+  stream_.items().Scan({.from = all, .to = PrefixEnd(all)},
                        [&](std::string_view name, std::string_view value) {
                          return visit(name.substr(all.size()), DecodeConsumer(value));
                        });
 }
 
-void ScanGroups(const Stream& stream, VisitGroup visit) {
+std::vector<std::string> GroupsOf(const Stream& stream) {
   const std::string from(1, kGroup), to(1, kGroup + 1);
+  std::vector<std::string> names;
   stream.items().Scan({.from = from, .to = to}, [&](std::string_view name, std::string_view) {
-    return visit(name.substr(1));
+    names.emplace_back(name.substr(1));
+    return true;
   });
+  return names;
 }
 
 }  // namespace paxosstore::model

@@ -11,6 +11,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "absl/functional/function_ref.h"
 #include "core/model/streams/stream.h"
@@ -82,8 +83,8 @@ class StreamGroup {
   bool exists_ = false;
 };
 
-using VisitGroup = absl::FunctionRef<bool(std::string_view name)>;
-void ScanGroups(const Stream& stream, VisitGroup visit);
+// Returns the names of the consumer groups, in ascending order.
+std::vector<std::string> GroupsOf(const Stream& stream);
 
 }  // namespace paxosstore::model
 

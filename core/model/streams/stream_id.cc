@@ -1,20 +1,14 @@
 #include "core/model/streams/stream_id.h"
 
 #include <algorithm>
-#include <charconv>
+
+#include "core/base/codec.h"
+#include "core/model/number.h"
 
 namespace paxosstore::model {
 namespace {
 
 constexpr uint64_t kUint64Max = std::numeric_limits<uint64_t>::max();
-
-std::optional<uint64_t> ParseUint64(std::string_view text) {
-  uint64_t value = 0;
-  const char* const end = text.data() + text.size();
-  const auto [stop, error] = std::from_chars(text.data(), end, value);
-  if (text.empty() || error != std::errc() || stop != end) return std::nullopt;
-  return value;
-}
 
 }  // namespace
 
@@ -57,21 +51,10 @@ std::optional<StreamId> ParseRangeEnd(std::string_view text) {
   return *id == StreamId() ? std::nullopt : std::optional(id->Previous());
 }
 
-std::string Encode(StreamId id) {
-  std::string bytes;
-  for (const uint64_t part : {id.ms, id.sequence}) {
-    for (int shift = 56; shift >= 0; shift -= 8) bytes += static_cast<char>(part >> shift);
-  }
-  return bytes;
-}
+std::string Encode(StreamId id) { return ToBigEndian(id.ms) + ToBigEndian(id.sequence); }
 
 StreamId DecodeStreamId(std::string_view bytes) {
-  StreamId id;
-  for (size_t i = 0; i < std::min<size_t>(bytes.size(), 16); ++i) {
-    uint64_t& part = i < 8 ? id.ms : id.sequence;
-    part = part << 8 | static_cast<uint8_t>(bytes[i]);
-  }
-  return id;
+  return {FromBigEndian(bytes), FromBigEndian(bytes.substr(std::min<size_t>(bytes.size(), 8)))};
 }
 
 }  // namespace paxosstore::model

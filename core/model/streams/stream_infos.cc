@@ -58,15 +58,6 @@ Reply InfoOfStream(const Stream& stream) {
   return Reply::Map(std::move(info));
 }
 
-std::vector<std::string> GroupsOf(const Stream& stream) {
-  std::vector<std::string> names;
-  ScanGroups(stream, [&](std::string_view name) {
-    names.emplace_back(name);
-    return true;
-  });
-  return names;
-}
-
 // Both overloads return up to `count` pending entries, or all if `count` is 0.
 Reply PendingOf(const StreamGroup& group, const std::string& consumer, uint64_t count) {
   std::vector<Reply> pending;

@@ -1,9 +1,7 @@
 // XLEN, XRANGE, XREVRANGE, XREAD.
-#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -23,7 +21,7 @@ Reply EvaluateXlen(const Command& command, Keyspace& keys) {
   return Reply::Integer(static_cast<int64_t>(stream.head().length));
 }
 
-Reply Range(const Command& command, Keyspace& keys, bool reverse) {
+Reply EntriesInRange(const Command& command, Keyspace& keys, bool reverse) {
   const auto& args = command.args;
   const auto from = ParseRangeStart(args[reverse ? 2 : 1]),
              to = ParseRangeEnd(args[reverse ? 1 : 2]);
@@ -40,11 +38,6 @@ Reply Range(const Command& command, Keyspace& keys, bool reverse) {
   if (count.value_or(1) <= 0) return Reply::NullArray();
   return Reply::Array(
       StreamEntries(stream, *from, *to, static_cast<uint64_t>(count.value_or(0)), reverse));
-}
-
-Reply EvaluateXrange(const Command& command, Keyspace& keys) { return Range(command, keys, false); }
-Reply EvaluateXrevrange(const Command& command, Keyspace& keys) {
-  return Range(command, keys, true);
 }
 
 Reply EvaluateXread(const Command& command, Keyspace& keys) {
@@ -81,11 +74,13 @@ std::span<const CommandSpec> StreamReads() {
       {"xlen", 2, kReadFast, 1, 1, 1, CommandGroup::kStream, "5.0.0", "Counts the entries",
        EvaluateXlen},
       {"xrange", -4, kRead, 1, 1, 1, CommandGroup::kStream, "5.0.0",
-       "Returns the entries from one id to another", EvaluateXrange},
+       "Returns the entries from one id to another",
+       EvaluateWith<EntriesInRange, /*reverse=*/false>},
       {"xread", -4, kRead | kFlagWaits, 0, 0, 0, CommandGroup::kStream, "5.0.0",
        "Returns the entries after an id; may wait for one", EvaluateXread, kKeysAfterStreams},
       {"xrevrange", -4, kRead, 1, 1, 1, CommandGroup::kStream, "5.0.0",
-       "Returns the entries from one id back to another", EvaluateXrevrange},
+       "Returns the entries from one id back to another",
+       EvaluateWith<EntriesInRange, /*reverse=*/true>},
   };
   return kRows;
 }

@@ -53,16 +53,6 @@ std::variant<StreamId, Reply> NewId(std::string_view text, StreamId last,
   return *id;
 }
 
-// Returns the id of the last entry that still exists.
-std::optional<StreamId> TopOf(const Stream& stream) {
-  std::optional<StreamId> top;
-  stream.Scan({}, kStreamIdMax, true, [&](StreamId id, const std::vector<std::string>&) {
-    top = id;
-    return false;
-  });
-  return top;
-}
-
 Reply EvaluateXadd(const Command& command, Keyspace& keys) {
   const std::span<const std::string> args = command.args;
   TrimOptions trim;
@@ -83,7 +73,7 @@ Reply EvaluateXadd(const Command& command, Keyspace& keys) {
   if (stream.wrong_type()) return WrongTypeError();
   if (!stream.exists() && !may_create) return Reply::Null();
   const StreamId last =
-      MUTATE(kTrimmedIdsGivenAgain, stream.head().last, TopOf(stream).value_or(StreamId()));
+      MUTATE(kTrimmedIdsGivenAgain, stream.head().last, stream.Last().value_or(StreamId()));
   auto id = NewId(args[at], last, keys.now_ms());
   if (auto* refused = std::get_if<Reply>(&id)) return std::move(*refused);
   stream.Append(std::get<StreamId>(id), args.subspan(at + 1));
@@ -147,7 +137,7 @@ Reply EvaluateXsetid(const Command& command, Keyspace& keys) {
   if (stream.wrong_type()) return WrongTypeError();
   if (!stream.exists()) return NoSuchKeyError();
   StreamHead head = stream.head();
-  const std::optional<StreamId> top = TopOf(stream);
+  const std::optional<StreamId> top = stream.Last();
   if (top.has_value() && *last < *top) {
     return Reply::Error(
         "ERR The ID specified in XSETID is smaller than the target stream top item");

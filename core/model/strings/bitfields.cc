@@ -170,21 +170,15 @@ Reply RunFields(const Command& command, Keyspace& keys, bool read_only) {
   return Reply::Array(std::move(replies));
 }
 
-Reply EvaluateBitfield(const Command& command, Keyspace& keys) {
-  return RunFields(command, keys, false);
-}
-Reply EvaluateBitfieldRo(const Command& command, Keyspace& keys) {
-  return RunFields(command, keys, true);
-}
-
 }  // namespace
 
 std::span<const CommandSpec> Bitfields() {
   static constexpr CommandSpec kRows[] = {
       {"bitfield", -2, kGrow, 1, 1, 1, CommandGroup::kString, "3.2.0",
-       "Reads, sets and adds to integers of any number of bits", EvaluateBitfield},
+       "Reads, sets and adds to integers of any number of bits",
+       EvaluateWith<RunFields, /*read_only=*/false>},
       {"bitfield_ro", -2, kReadFast, 1, 1, 1, CommandGroup::kString, "6.0.0",
-       "Reads integers of any number of bits", EvaluateBitfieldRo},
+       "Reads integers of any number of bits", EvaluateWith<RunFields, /*read_only=*/true>},
   };
   return kRows;
 }

@@ -15,15 +15,12 @@ namespace {
 Reply Add(Keyspace& keys, const std::string& key, int64_t amount) {
   const KeyEntry* before = keys.Find(key);
   if (HoldsOther(before, KeyType::kString)) return WrongTypeError();
-  int64_t value = 0;
-  if (before != nullptr) {
-    std::optional<int64_t> parsed = ParseInt64(before->value);
-    if (!parsed.has_value()) return NotAnIntegerError();
-    value = *parsed;
-  }
-  if (__builtin_add_overflow(value, amount, &value)) return OverflowError();
-  keys.Put(key).value = std::to_string(value);
-  return Reply::Integer(value);
+  const std::optional<int64_t> value = before == nullptr ? 0 : ParseInt64(before->value);
+  if (!value.has_value()) return NotAnIntegerError();
+  int64_t sum = 0;
+  if (__builtin_add_overflow(*value, amount, &sum)) return OverflowError();
+  keys.Put(key).value = std::to_string(sum);
+  return Reply::Integer(sum);
 }
 
 Reply EvaluateIncr(const Command& command, Keyspace& keys) { return Add(keys, command.args[0], 1); }
@@ -42,7 +39,8 @@ Reply EvaluateDecrby(const Command& command, Keyspace& keys) {
   std::optional<int64_t> amount = ParseInt64(command.args[1]);
   if (!amount.has_value()) return NotAnIntegerError();
   // INT64_MIN cannot be negated.
-  if (*amount == std::numeric_limits<int64_t>::min()) return DecrementOverflowError();
+  if (*amount == std::numeric_limits<int64_t>::min())
+    return Reply::Error("ERR decrement would overflow");
   return Add(keys, command.args[0], -*amount);
 }
 

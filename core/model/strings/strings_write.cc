@@ -86,14 +86,6 @@ Reply EvaluateSetnx(const Command& command, Keyspace& keys) {
   return Reply::Integer(1);
 }
 
-Reply EvaluateSetex(const Command& command, Keyspace& keys) {
-  return SetWithTtl(command, keys, kEx);
-}
-
-Reply EvaluatePsetex(const Command& command, Keyspace& keys) {
-  return SetWithTtl(command, keys, kPx);
-}
-
 Reply EvaluateMset(const Command& command, Keyspace& keys) {
   if (command.args.size() % 2 != 0) return WrongArityError(command.spec->name);
   for (size_t i = 0; i < command.args.size(); i += 2) {
@@ -167,7 +159,7 @@ Reply EvaluateSetrange(const Command& command, Keyspace& keys) {
   const std::string& bytes = command.args[2];
   std::optional<int64_t> offset = ParseInt64(command.args[1]);
   if (!offset.has_value()) return NotAnIntegerError();
-  if (*offset < 0) return OffsetError();
+  if (*offset < 0) return Reply::Error("ERR offset is out of range");
 
   const KeyEntry* before = keys.Find(command.args[0]);
   if (HoldsOther(before, KeyType::kString)) return WrongTypeError();
@@ -194,15 +186,15 @@ std::span<const CommandSpec> StringWrites() {
       {"getset", 3, kGrowFast, 1, 1, 1, CommandGroup::kString, "1.0.0",
        "Sets the value and returns the previous one", EvaluateGetset},
       {"mset", -3, kGrow, 1, -1, 2, CommandGroup::kString, "1.0.1", "Sets several keys",
-       EvaluateMset, 0, "Keys with different tags: one after the other, not atomic"},
+       EvaluateMset, 0, kNotAtomicAcrossTags},
       {"msetnx", -3, kGrow, 1, -1, 2, CommandGroup::kString, "1.0.1",
        "Sets several keys unless one of them exists", EvaluateMsetnx},
       {"psetex", 4, kGrow, 1, 1, 1, CommandGroup::kString, "2.6.0",
-       "Sets the value and its time to live, in milliseconds", EvaluatePsetex},
+       "Sets the value and its time to live, in milliseconds", EvaluateWith<SetWithTtl, kPx>},
       {"set", -3, kGrow, 1, 1, 1, CommandGroup::kString, "1.0.0", "Sets the value", EvaluateSet, 0,
        "Also IFEQ and IFNE with a value to compare, as in Redis 8.4"},
       {"setex", 4, kGrow, 1, 1, 1, CommandGroup::kString, "2.0.0",
-       "Sets the value and its time to live, in seconds", EvaluateSetex},
+       "Sets the value and its time to live, in seconds", EvaluateWith<SetWithTtl, kEx>},
       {"setnx", 3, kGrowFast, 1, 1, 1, CommandGroup::kString, "1.0.0",
        "Sets the value unless the key exists", EvaluateSetnx},
       {"setrange", 4, kGrow, 1, 1, 1, CommandGroup::kString, "2.2.0",

@@ -5,6 +5,7 @@
 
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
+#include "core/model/element_name.h"
 #include "core/model/errors.h"
 #include "core/model/tables/table_errors.h"
 

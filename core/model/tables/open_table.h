@@ -9,11 +9,14 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <variant>
 
 #include "core/model/collection.h"
+#include "core/model/command.h"
 #include "core/model/tables/table_codec.h"
 #include "core/model/tables/table_schema.h"
 
@@ -59,6 +62,15 @@ class Table {
 };
 
 std::variant<Table, Reply> OpenTable(Keyspace& keys, std::string_view key);
+
+// The evaluator that opens the table at the command's key and calls `kFunction` with the table, the
+// arguments after the key, and `kArguments`.
+template <auto kFunction, auto... kArguments>
+Reply EvaluateOnTable(const Command& command, Keyspace& keys) {
+  auto opened = OpenTable(keys, command.args[0]);
+  if (auto* error = std::get_if<Reply>(&opened)) return std::move(*error);
+  return kFunction(std::get<Table>(opened), std::span(command.args).subspan(1), kArguments...);
+}
 
 }  // namespace paxosstore::model
 

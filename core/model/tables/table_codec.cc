@@ -48,8 +48,7 @@ std::optional<Datum> TakeBytes(std::string_view& rest) {
 
 std::optional<Datum> TakeNumber(size_t size, std::string_view& rest) {
   if (rest.size() < size) return std::nullopt;
-  uint64_t bits = 0;
-  for (size_t i = 0; i < size; ++i) bits = bits << 8 | static_cast<uint8_t>(rest[i]);
+  const uint64_t bits = FromBigEndian(rest.substr(0, size));
   rest.remove_prefix(size);
   if (size == 1) return bits > 1 ? std::nullopt : std::optional<Datum>(int64_t(bits));
   return static_cast<int64_t>(bits ^ kSignBit);
@@ -105,8 +104,7 @@ void AppendKeyColumn(ColumnType type, const Datum& datum, std::string& out) {
     out += static_cast<char>(number);
     return;
   }
-  const uint64_t bits = static_cast<uint64_t>(number) ^ kSignBit;
-  for (int shift = 56; shift >= 0; shift -= 8) out += static_cast<char>(bits >> shift);
+  out += ToBigEndian(static_cast<uint64_t>(number) ^ kSignBit);
 }
 
 std::string EncodeKey(const TableSchema& schema, const Row& row) {
@@ -115,14 +113,6 @@ std::string EncodeKey(const TableSchema& schema, const Row& row) {
     if (schema.columns[i].key) AppendKeyColumn(schema.columns[i].type, row[i], out);
   }
   return out;
-}
-
-std::string PrefixEnd(std::string_view bytes) {
-  const size_t last = bytes.find_last_not_of('\xff');
-  if (last == std::string_view::npos) return {};
-  std::string end(bytes.substr(0, last + 1));
-  end.back() = static_cast<char>(static_cast<uint8_t>(end.back()) + 1);
-  return end;
 }
 
 std::string EncodeRow(const TableSchema& schema, const Row& row) {

@@ -4,7 +4,6 @@
 #define PAXOSSTORE_CORE_MODEL_TABLES_TABLE_CODEC_H_
 
 #include <optional>
-#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -21,9 +20,6 @@ using Row = std::vector<Datum>;
 // encoded key is a prefix of another with the same columns. REQUIRES: `datum` is not NULL.
 void AppendKeyColumn(ColumnType type, const Datum& datum, std::string& out);
 std::string EncodeKey(const TableSchema& schema, const Row& row);
-// Returns the smallest string that is greater than every string with the prefix `bytes`, or an
-// empty string if there is none.
-std::string PrefixEnd(std::string_view bytes);
 
 // Encodes the columns that are not in the key and not NULL.
 std::string EncodeRow(const TableSchema& schema, const Row& row);

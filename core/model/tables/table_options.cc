@@ -4,6 +4,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/model/element_name.h"
 #include "core/model/errors.h"
 #include "core/model/number.h"
 #include "core/model/tables/table_errors.h"

@@ -85,39 +85,28 @@ Reply ColumnReply(const Column& column, bool indexed) {
                      Reply::Integer(indexed ? 1 : 0)});
 }
 
-Reply EvaluateTableGet(const Command& command, Keyspace& keys) {
-  auto opened = OpenTable(keys, command.args[0]);
-  if (auto* error = std::get_if<Reply>(&opened)) return std::move(*error);
-  const Table& table = std::get<Table>(opened);
-  auto options = ParseGetOptions(table.schema(), Words(command.args).subspan(1));
+Reply TableGet(const Table& table, Words words) {
+  auto options = ParseGetOptions(table.schema(), words);
   if (auto* error = std::get_if<Reply>(&options)) return std::move(*error);
   return Get(table, std::get<GetOptions>(options));
 }
 
-Reply EvaluateTableScan(const Command& command, Keyspace& keys) {
-  auto opened = OpenTable(keys, command.args[0]);
-  if (auto* error = std::get_if<Reply>(&opened)) return std::move(*error);
-  const Table& table = std::get<Table>(opened);
-  auto options = ParseScanOptions(table.schema(), Words(command.args).subspan(1));
+Reply TableScan(const Table& table, Words words) {
+  auto options = ParseScanOptions(table.schema(), words);
   if (auto* error = std::get_if<Reply>(&options)) return std::move(*error);
   return Scan(table, std::get<ScanOptions>(options));
 }
 
-Reply EvaluateTableCount(const Command& command, Keyspace& keys) {
-  auto opened = OpenTable(keys, command.args[0]);
-  if (auto* error = std::get_if<Reply>(&opened)) return std::move(*error);
-  const Table& table = std::get<Table>(opened);
-  if (command.args.size() == 1) return Reply::Integer(static_cast<int64_t>(table.size()));
-  auto options = ParseScanOptions(table.schema(), Words(command.args).subspan(1));
+Reply TableCount(const Table& table, Words words) {
+  if (words.empty()) return Reply::Integer(static_cast<int64_t>(table.size()));
+  auto options = ParseScanOptions(table.schema(), words);
   if (auto* error = std::get_if<Reply>(&options)) return std::move(*error);
   return Count(table, std::get<ScanOptions>(options));
 }
 
-Reply EvaluateTableDescribe(const Command& command, Keyspace& keys) {
-  auto opened = OpenTable(keys, command.args[0]);
-  if (auto* error = std::get_if<Reply>(&opened)) return std::move(*error);
+Reply TableDescribe(const Table& table, Words) {
   std::vector<Reply> columns;
-  const TableSchema& schema = std::get<Table>(opened).schema();
+  const TableSchema& schema = table.schema();
   for (const Column& column : schema.columns) {
     columns.push_back(ColumnReply(column, column.id == schema.index));
   }
@@ -129,13 +118,14 @@ Reply EvaluateTableDescribe(const Command& command, Keyspace& keys) {
 std::span<const CommandSpec> TableReads() {
   static constexpr CommandSpec kRows[] = {
       {"table.count", -2, kRead, 1, 1, 1, CommandGroup::kTable, "0.1.0",
-       "Counts the rows of a table, or of a range", EvaluateTableCount},
+       "Counts the rows of a table, or of a range", EvaluateOnTable<TableCount>},
       {"table.describe", 2, kReadFast, 1, 1, 1, CommandGroup::kTable, "0.1.0",
-       "Returns the columns of a table", EvaluateTableDescribe},
+       "Returns the columns of a table", EvaluateOnTable<TableDescribe>},
       {"table.get", -3, kReadFast, 1, 1, 1, CommandGroup::kTable, "0.1.0",
-       "Returns the row of a primary key", EvaluateTableGet},
+       "Returns the row of a primary key", EvaluateOnTable<TableGet>},
       {"table.scan", -2, kRead, 1, 1, 1, CommandGroup::kTable, "0.1.0",
-       "Returns the rows of a range, in the order of their primary keys", EvaluateTableScan},
+       "Returns the rows of a range, in the order of their primary keys",
+       EvaluateOnTable<TableScan>},
   };
   return kRows;
 }

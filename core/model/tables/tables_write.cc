@@ -53,14 +53,10 @@ Reply PutRow(Table& table, RowChange change, RowWrite write) {
   return Reply::Integer(is_new || write == RowWrite::kUpdate ? 1 : 0);
 }
 
-template <RowWrite kWrite>
-Reply EvaluateTablePut(const Command& command, Keyspace& keys) {
-  auto opened = OpenTable(keys, command.args[0]);
-  if (auto* error = std::get_if<Reply>(&opened)) return std::move(*error);
-  Table& table = std::get<Table>(opened);
-  auto change = ParseRowChange(table.schema(), Words(command.args).subspan(1));
+Reply TablePut(Table& table, Words words, RowWrite write) {
+  auto change = ParseRowChange(table.schema(), words);
   if (auto* error = std::get_if<Reply>(&change)) return std::move(*error);
-  return PutRow(table, std::get<RowChange>(std::move(change)), kWrite);
+  return PutRow(table, std::get<RowChange>(std::move(change)), write);
 }
 
 Reply EvaluateTableCreate(const Command& command, Keyspace& keys) {
@@ -74,11 +70,7 @@ Reply EvaluateTableCreate(const Command& command, Keyspace& keys) {
   return Reply::Ok();
 }
 
-Reply EvaluateTableDelete(const Command& command, Keyspace& keys) {
-  auto opened = OpenTable(keys, command.args[0]);
-  if (auto* error = std::get_if<Reply>(&opened)) return std::move(*error);
-  Table& table = std::get<Table>(opened);
-  const Words values = Words(command.args).subspan(1);
+Reply TableDelete(Table& table, Words values) {
   if (values.size() != table.schema().Key().size()) return KeyValuesError(table.schema());
   const auto parsed = ParseKey(table.schema(), values);
   if (const auto* error = std::get_if<Reply>(&parsed)) return *error;
@@ -103,18 +95,18 @@ std::span<const CommandSpec> TableWrites() {
       {"table.create", -5, kGrow, 1, 1, 1, CommandGroup::kTable, "0.1.0",
        "Creates a table with these columns", EvaluateTableCreate},
       {"table.delete", -3, kWriteFast, 1, 1, 1, CommandGroup::kTable, "0.1.0",
-       "Removes the row of a primary key", EvaluateTableDelete},
+       "Removes the row of a primary key", EvaluateOnTable<TableDelete>},
       {"table.drop", 2, kWriteFast, 1, 1, 1, CommandGroup::kTable, "0.3.0", "Removes a table",
        EvaluateTableDrop},
       {"table.insert", -4, kGrowFast, 1, 1, 1, CommandGroup::kTable, "0.3.0",
        "Inserts a row unless there is one with this primary key",
-       EvaluateTablePut<RowWrite::kInsert>},
+       EvaluateOnTable<TablePut, RowWrite::kInsert>},
       {"table.update", -4, kGrowFast, 1, 1, 1, CommandGroup::kTable, "0.3.0",
        "Changes columns of the row with this primary key, if there is one",
-       EvaluateTablePut<RowWrite::kUpdate>},
+       EvaluateOnTable<TablePut, RowWrite::kUpdate>},
       {"table.upsert", -4, kGrowFast, 1, 1, 1, CommandGroup::kTable, "0.1.0",
        "Inserts a row, or changes columns of the one with this primary key",
-       EvaluateTablePut<RowWrite::kUpsert>},
+       EvaluateOnTable<TablePut, RowWrite::kUpsert>},
   };
   return kRows;
 }

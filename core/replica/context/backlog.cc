@@ -1,6 +1,5 @@
 #include "core/replica/context/backlog.h"
 
-#include <utility>
 #include <variant>
 
 #include "core/base/check.h"

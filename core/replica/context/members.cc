@@ -1,7 +1,6 @@
 #include "core/replica/context/members.h"
 
 #include <memory>
-#include <optional>
 
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"

@@ -4,7 +4,6 @@
 #define PAXOSSTORE_CORE_REPLICA_CONTEXT_SHARD_CLOCK_H_
 
 #include <cstdint>
-#include <optional>
 
 #include "core/cluster/held_groups.h"
 #include "core/messages/message.h"

@@ -1,6 +1,5 @@
 #include "core/replica/elements/comparer.h"
 
-#include <algorithm>
 #include <memory>
 #include <utility>
 

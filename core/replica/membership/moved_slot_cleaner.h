@@ -9,7 +9,6 @@
 #ifndef PAXOSSTORE_CORE_REPLICA_MEMBERSHIP_MOVED_SLOT_CLEANER_H_
 #define PAXOSSTORE_CORE_REPLICA_MEMBERSHIP_MOVED_SLOT_CLEANER_H_
 
-#include <cstdint>
 #include <string>
 #include <utility>
 #include <vector>

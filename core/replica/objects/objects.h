@@ -3,7 +3,6 @@
 #ifndef PAXOSSTORE_CORE_REPLICA_OBJECTS_OBJECTS_H_
 #define PAXOSSTORE_CORE_REPLICA_OBJECTS_OBJECTS_H_
 
-#include <cstdint>
 #include <optional>
 #include <string_view>
 #include <utility>

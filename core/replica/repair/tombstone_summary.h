@@ -5,8 +5,6 @@
 #ifndef PAXOSSTORE_CORE_REPLICA_REPAIR_TOMBSTONE_SUMMARY_H_
 #define PAXOSSTORE_CORE_REPLICA_REPAIR_TOMBSTONE_SUMMARY_H_
 
-#include <cstdint>
-
 #include "core/model/object_state.h"
 #include "core/paxoslog/object_log.h"
 #include "core/paxoslog/request_window.h"

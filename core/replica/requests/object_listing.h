@@ -8,7 +8,6 @@
 #ifndef PAXOSSTORE_CORE_REPLICA_REQUESTS_OBJECT_LISTING_H_
 #define PAXOSSTORE_CORE_REPLICA_REQUESTS_OBJECT_LISTING_H_
 
-#include <cstddef>
 #include <functional>
 #include <map>
 #include <optional>

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "core/base/buggify.h"
-#include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/model/seed.h"

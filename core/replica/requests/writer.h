@@ -4,7 +4,6 @@
 #ifndef PAXOSSTORE_CORE_REPLICA_REQUESTS_WRITER_H_
 #define PAXOSSTORE_CORE_REPLICA_REQUESTS_WRITER_H_
 
-#include <cstdint>
 #include <vector>
 
 #include "core/replica/requests/fairness.h"

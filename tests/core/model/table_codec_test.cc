@@ -7,6 +7,7 @@
 #include <tuple>
 
 #include "core/base/codec.h"
+#include "core/model/element_name.h"
 
 namespace paxosstore::model {
 namespace {
