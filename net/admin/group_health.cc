@@ -15,7 +15,7 @@ void Mark(Slots slots, SlotBits& bits) {
 
 // A node is judged by the configuration that it uses for quorums, which may not be the newest one.
 void RecordVoters(NodeId node, const ShardView& own, SlotBits& served, GroupHealth& health) {
-  const std::vector<SlotGroup> groups = own.configuration.GroupsIn(SlotSet::All());
+  const std::vector<SlotGroup> groups = own.configuration.AllGroups();
   for (const SlotGroup& voters : *own.voters) {
     const SlotGroup* const group = FindGroup(groups, voters.slots.first);
     if (group == nullptr) continue;
@@ -44,7 +44,7 @@ GroupHealth JudgeGroups(const Survey& survey, const std::set<NodeId>& reach_all)
     }
     for (const SlotGroup& group : groups) {
       for (uint32_t slot = group.slots.first; slot <= group.slots.last; ++slot) {
-        const bool is_of_shard = slot % survey.Slices() == shard % survey.Slices();
+        const bool is_of_shard = slot % survey.shards().size() == shard;
         if (is_of_shard && !served[slot]) ++health.unserved[group.nodes];
       }
     }

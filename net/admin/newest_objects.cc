@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "core/base/status_macros.h"
 #include "core/cluster/members_object.h"
 #include "core/elements/element_batch.h"
+#include "core/paxos/adoption.h"
 #include "net/admin/data_directory.h"
 #include "net/node/data_identity.h"
 #include "net/node/shard_owner.h"
@@ -36,27 +38,6 @@ absl::Status ApplyEffects(const Value& value, ElementOverlay* elements) {
   return absl::OkStatus();
 }
 
-// The vote of one node for an entry that no copy knows to be chosen.
-struct Vote {
-  NodeId node;
-  const AcceptorState* state;
-};
-
-// Returns the vote whose value may have been chosen, by the rule of Instance::Adopted.
-// REQUIRES: `votes` is not empty.
-const AcceptorState& Adopted(const std::vector<Vote>& votes) {
-  const auto ballot = [](const Vote& vote) { return vote.state->accepted; };
-  const AcceptorState& highest = *std::ranges::max(votes, {}, ballot).state;
-  if (highest.accepted.IsOrdinary()) return highest;
-  for (const Vote& one : votes) {
-    for (const Vote& other : votes) {
-      if (ballot(one).IsUnanimous() && ballot(one) == ballot(other) && one.node != other.node)
-        return *one.state;
-    }
-  }
-  return highest;
-}
-
 // Returns the number of different replicas of the group that have a whole copy here.
 size_t CountWhole(const CopiesOfShard& copies, const SlotGroup& group) {
   return static_cast<size_t>(std::ranges::count_if(group.nodes, [&](NodeId node) {
@@ -68,7 +49,7 @@ size_t CountWhole(const CopiesOfShard& copies, const SlotGroup& group) {
 // Whether the object has three replicas or more, and there is a whole copy of each.
 bool HaveAllReplicas(const CopiesOfShard& copies, const Configuration& members,
                      std::string_view object) {
-  const std::vector<SlotGroup> groups = members.GroupsIn(SlotSet::All());
+  const std::vector<SlotGroup> groups = members.AllGroups();
   const SlotGroup* const group = FindGroup(groups, SlotOfObject(object));
   return group != nullptr && group->nodes.size() >= 3 &&
          CountWhole(copies, *group) == group->nodes.size();
@@ -112,10 +93,12 @@ class Finder {
       found_.entry = state.chosen;
       found_.value = state.chosen_value;
     }
-    std::vector<Vote> votes;
+    std::vector<AcceptorState> votes;           // for the entry that no copy knows to be chosen
+    std::map<Ballot, std::set<NodeId>> voters;  // several copies may be of the same node
     for (const auto& [node, state] : states) {
-      if (state.chosen == found_.entry && !state.pending.accepted.IsNone())
-        votes.push_back({node, &state.pending});
+      if (state.chosen != found_.entry || state.pending.accepted.IsNone()) continue;
+      votes.push_back(state.pending);
+      voters[state.pending.accepted].insert(node);
     }
     // A readable state may be older than a lost one, but it is the best that is available.
     found_.unreadable = is_lost_ && found_.value == nullptr && votes.empty();
@@ -123,7 +106,7 @@ class Finder {
                                 HaveAllReplicas(copies_, *members_, found_.name);
     if (votes.empty() || was_not_chosen) return absl::OkStatus();
     found_.entry = found_.entry.Next();
-    found_.value = Adopted(votes).value;
+    found_.value = ValueToAdopt({}, votes, [&](Ballot ballot) { return voters[ballot].size(); });
     found_.finished = true;
     return absl::OkStatus();
   }
@@ -217,8 +200,7 @@ std::map<std::string, bool> NamesAfter(const CopiesOfShard& copies, const std::s
 }
 
 bool AreOfOneCluster(const DataIdentity& a, const DataIdentity& b) {
-  return a.cluster == b.cluster && a.shards == b.shards && a.groups == b.groups &&
-         a.members == b.members;
+  return a.cluster == b.cluster && a.shards == b.shards && a.members == b.members;
 }
 
 // Copies from different bootstraps must not be merged: the entries of one would replace those of
@@ -242,8 +224,7 @@ SlotSet SlotsHeldOf(const SlotGroup& group, const ReplicaCopy& copy,
   if (!copy.held() || !group.Has(copy.node())) return {};
   const Configuration& known = copy.entries().generations().configuration;
   SlotSet held;
-  for (const SlotGroup& own :
-       (known.changed() ? known : initial_members).GroupsIn(SlotSet::All())) {
+  for (const SlotGroup& own : (known.changed() ? known : initial_members).AllGroups()) {
     if (own.Has(copy.node())) held = held | own.slots;
   }
   return held;
@@ -251,7 +232,6 @@ SlotSet SlotsHeldOf(const SlotGroup& group, const ReplicaCopy& copy,
 
 absl::Status CheckAllSlotsAreHere(const std::vector<CopiesOfShard>& shards,
                                   const std::optional<Placement>& placement) {
-  const bool is_spread = placement.has_value() && placement->sets() > 1;
   for (size_t i = 0; i < shards.size(); ++i) {
     const Configuration initial_members =
         placement.has_value() ? placement->InitialMembersOf(ShardId(static_cast<uint32_t>(i)))
@@ -263,7 +243,7 @@ absl::Status CheckAllSlotsAreHere(const std::vector<CopiesOfShard>& shards,
       if (!lacking.empty()) return HeldByOthers("slots " + ToString(lacking));
     }
     if (std::ranges::any_of(shards[i], &ReplicaCopy::held)) continue;
-    if (!is_spread && std::ranges::none_of(shards[i], &ReplicaCopy::has_moved))
+    if (std::ranges::none_of(shards[i], &ReplicaCopy::has_moved))
       continue;  // the shard was lost, not moved
     return HeldByOthers("shard " + std::to_string(i));
   }
@@ -284,14 +264,13 @@ bool AreWhole(const CopiesOfShard& copies, const Configuration& initial_members)
   if (std::ranges::all_of(copies, &ReplicaCopy::incomplete)) return false;
   const Configuration last = LastMembers(copies, initial_members);
   if (!last.changed() && last.groups.empty()) return true;
-  return std::ranges::all_of(last.GroupsIn(SlotSet::All()), [&copies](const SlotGroup& group) {
+  return std::ranges::all_of(last.AllGroups(), [&copies](const SlotGroup& group) {
     return std::ranges::any_of(copies, [&](const auto& copy) { return copy->IsWholeFor(group); });
   });
 }
 
 bool AreMajority(const CopiesOfShard& copies, const Configuration& initial_members) {
-  const std::vector<SlotGroup> groups =
-      LastMembers(copies, initial_members).GroupsIn(SlotSet::All());
+  const std::vector<SlotGroup> groups = LastMembers(copies, initial_members).AllGroups();
   return std::ranges::all_of(groups, [&](const SlotGroup& group) {
     return 2 * CountWhole(copies, group) > group.nodes.size();
   });
@@ -305,12 +284,11 @@ absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(const std::vector<std::str
     ASSIGN_OR_RETURN(const DataPath path, ResolveDataPath(data_dir));
     if (!path.file.empty()) return absl::InvalidArgumentError(data_dir + ": is not a directory");
     const absl::StatusOr<DataIdentity> identity = ReadDataIdentity(data_dir);
-    if (identity.ok() && identity->AllShards() != path.shards.size()) {
+    if (identity.ok() && identity->shards != path.shards.size()) {
       return absl::InvalidArgumentError(data_dir + ": has " + std::to_string(path.shards.size()) +
-                                        " of " + std::to_string(identity->AllShards()) +
+                                        " of " + std::to_string(identity->shards) +
                                         " shards: restore the missing shard directories first");
     }
-    if (identity.ok()) RETURN_IF_ERROR(CheckFormatIsKnown(data_dir));
     const NodeId node = identity.ok() ? identity->node : NodeId();
     if (identity.ok() && !first.has_value()) first = *identity;
     if (identity.ok() && !AreOfOneCluster(*identity, *first)) {

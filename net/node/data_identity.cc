@@ -16,13 +16,16 @@ namespace {
 
 constexpr const char* kFile = "IDENTITY";
 
-// The content of the identity file. Files from before format 4 name no format.
+// The content of the identity file. A file that names no format is of format 3.
 struct Identity {
   std::string whose;
-  uint32_t format = storage::kOldestDataFormat;
+  uint32_t format = 3;
 };
 
 constexpr std::string_view kFormatWords = ", format ";
+// An identity has this clause if and only if it has zones. Any other use of it marks a cluster with
+// several sets of shards, which is not supported.
+constexpr const char* kGroupsOfZones = ", groups '1'";
 
 std::string Whose(const DataIdentity& of) {
   std::string members;
@@ -30,11 +33,7 @@ std::string Whose(const DataIdentity& of) {
     if (of.zoned && i > 0 && i % (of.members.size() / Placement::kZones) == 0) members += " /";
     members += " " + ToString(of.members[i]);
   }
-  // An older version reads the "groups" clause as part of the cluster name, so it refuses the
-  // directory instead of reporting damage. An identity with zones but without the clause is from
-  // before format 11, and has a set of shards for each group.
-  const std::string groups =
-      of.zoned != (of.groups > 1) ? ", groups '" + std::to_string(of.groups) + "'" : "";
+  const std::string groups = of.zoned ? kGroupsOfZones : "";
   return "node " + ToString(of.node) + " of cluster '" + of.cluster + "'" + groups + ", members" +
          members + ", shards " + std::to_string(of.shards);
 }
@@ -64,14 +63,14 @@ bool HasShardDirectory(const std::string& folder) {
 // A cluster name may contain any character, so it ends where the rest of the pattern matches.
 std::optional<DataIdentity> ParseWhose(const std::string& text) {
   static const std::regex& form = *new std::regex(
-      "node (\\d+) of cluster '(.*?)'(?:, groups '(\\d{1,2})')?, members((?: \\d+| /)+), shards "
+      "node (\\d+) of cluster '(.*?)'(?:, groups '\\d{1,2}')?, members((?: \\d+| /)+), shards "
       "(\\d+)");
   std::smatch part;
   if (!std::regex_match(text, part, form)) return std::nullopt;
   DataIdentity identity;
   identity.node = NodeId(static_cast<uint32_t>(std::stoul(part[1])));
   identity.cluster = part[2];
-  std::istringstream members(part[4]);
+  std::istringstream members(part[3]);
   for (std::string word; members >> word;) {
     if (word == "/") {
       identity.zoned = true;
@@ -79,26 +78,41 @@ std::optional<DataIdentity> ParseWhose(const std::string& text) {
       identity.members.emplace_back(static_cast<uint32_t>(std::stoul(word)));
     }
   }
-  identity.shards = static_cast<uint32_t>(std::stoul(part[5]));
-  const auto of_zone = static_cast<uint32_t>(identity.members.size() / Placement::kZones);
-  if (identity.zoned) identity.groups = of_zone * of_zone * of_zone;
-  if (part[3].matched) identity.groups = static_cast<uint32_t>(std::stoul(part[3]));
+  identity.shards = static_cast<uint32_t>(std::stoul(part[4]));
   return identity;
+}
+
+// Returns OK also if the identity is damaged, because its content then means nothing.
+absl::Status CheckIdentity(const std::string& path, const Identity& found, uint32_t reads_upto) {
+  const std::optional<DataIdentity> identity = ParseWhose(found.whose);
+  if (!identity.has_value()) return absl::OkStatus();
+  const auto refuse = [&path](const std::string& why) {
+    return absl::FailedPreconditionError(
+        path + ": the data directory " + why +
+        ": start the version that wrote it; nothing has been changed");
+  };
+  const std::string is_of = "has data format " + std::to_string(found.format);
+  if (found.format < storage::kOldestDataFormat) {
+    return refuse(is_of + ", and the oldest supported format is " +
+                  std::to_string(storage::kOldestDataFormat));
+  }
+  if (found.format > reads_upto)
+    return refuse(is_of + ", and the newest supported format is " + std::to_string(reads_upto));
+  if (Whose(*identity) != found.whose)
+    return refuse("has several sets of shards (`groups`), which are no longer supported");
+  return absl::OkStatus();
 }
 
 }  // namespace
 
 std::string Whose(const NodeConfig& config) {
   return Whose(DataIdentity{config.self, config.cluster, config.InitialMembersByZone(),
-                            config.shards, config.BootstrappedInZones(), config.groups});
+                            config.shards, config.BootstrappedInZones()});
 }
 
-absl::Status CheckFormatIsKnown(const std::string& folder) {
+absl::Status CheckIsSupported(const std::string& folder) {
   const std::string path = folder + "/" + kFile;
-  const uint32_t format = Parse(ReadSmallFile(path).value_or("")).format;
-  if (format <= storage::kDataFormat) return absl::OkStatus();
-  return absl::FailedPreconditionError(path + ": the data directory has data format " +
-                                       std::to_string(format) + "; use the version that wrote it");
+  return CheckIdentity(path, Parse(ReadSmallFile(path).value_or("")), storage::kDataFormat);
 }
 
 absl::StatusOr<DataIdentity> ReadDataIdentity(const std::string& folder) {
@@ -117,7 +131,7 @@ absl::Status WriteDataIdentity(const std::string& folder, const DataIdentity& id
 absl::StatusOr<uint32_t> ClaimDataDirectory(const NodeConfig& config) {
   const std::string path = config.data_dir + "/" + kFile;
   const std::string ours = Whose(config);
-  const std::string text_if_new = TextOf(ours, storage::kOldestWrittenDataFormat);
+  const std::string text_if_new = TextOf(ours, storage::kOldestDataFormat);
   std::optional<std::string> text = ReadSmallFile(path);
   if (!text.has_value()) {
     if (HasShardDirectory(config.data_dir)) {
@@ -135,20 +149,14 @@ absl::StatusOr<uint32_t> ClaimDataDirectory(const NodeConfig& config) {
                                          "configured node, write this line into the file: " +
                                          text_if_new);
   }
+  RETURN_IF_ERROR(CheckIdentity(path, theirs, config.reads_upto));
   if (theirs.whose != ours) {
     const bool others = ParseWhose(theirs.whose)->members != config.InitialMembersByZone();
     return absl::FailedPreconditionError(
         path + ": the directory belongs to " + theirs.whose + "; the configuration says " + ours +
         (others ? ". To change members, use paxosctl cluster" : ""));
   }
-  if (theirs.format >= storage::kOldestDataFormat && theirs.format <= config.reads_upto) {
-    return theirs.format;
-  }
-  return absl::FailedPreconditionError(
-      path + ": the data directory has data format " + std::to_string(theirs.format) +
-      ", and this version reads " + std::to_string(storage::kOldestDataFormat) + " to " +
-      std::to_string(config.reads_upto) +
-      ": start the version that wrote it; nothing has been changed");
+  return theirs.format;
 }
 
 absl::Status SetDataFormat(const NodeConfig& config, uint32_t format) {

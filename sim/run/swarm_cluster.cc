@@ -7,18 +7,17 @@
 namespace paxosstore::sim {
 namespace {
 
-struct Shape {
+struct ClusterShape {
   uint32_t weight;
   uint32_t nodes;
   uint32_t initial_members =
       0;  // The number of initial members. If it is not 0, the members can change.
   uint32_t parts = 0;
-  uint32_t groups = 0;
   bool regions = false;
 };
 
 // Small clusters have most of the weight, because they do more for each event.
-constexpr Shape kShapes[] = {
+constexpr ClusterShape kShapes[] = {
     // The members are fixed.
     {.weight = 4, .nodes = 1},
     {.weight = 30, .nodes = 3},
@@ -37,14 +36,14 @@ constexpr Shape kShapes[] = {
     {.weight = 4, .nodes = 7, .initial_members = 6, .parts = 4},
     {.weight = 1, .nodes = 11, .initial_members = 9, .parts = 3},
     {.weight = 3, .nodes = 6, .initial_members = 3, .parts = 2, .regions = true},
-    // Whole sets of shards move, as in a cluster that was bootstrapped before data format 11.
-    {.weight = 3, .nodes = 6, .initial_members = 3, .groups = 2},
+    // Whole shards move.
+    {.weight = 3, .nodes = 6, .initial_members = 3, .parts = 1},
 };
 
-const Shape& DrawShape(RandomStream& random) {
+const ClusterShape& DrawShape(RandomStream& random) {
   uint64_t total = 0;
-  for (const Shape& shape : kShapes) total += shape.weight;
-  const Shape* shape = kShapes;
+  for (const ClusterShape& shape : kShapes) total += shape.weight;
+  const ClusterShape* shape = kShapes;
   for (uint64_t drawn = random.Below(total); drawn >= shape->weight; ++shape) {
     drawn -= shape->weight;
   }
@@ -55,13 +54,12 @@ const Shape& DrawShape(RandomStream& random) {
 
 void DrawCluster(RandomStream& random, Scenario* scenario) {
   WorldOptions& world = scenario->world;
-  const Shape& shape = DrawShape(random);
+  const ClusterShape& shape = DrawShape(random);
   world.nodes = shape.nodes;
   world.initial_members = shape.initial_members;
   world.parts = shape.parts;
-  world.groups = shape.groups;
   world.between_regions = shape.regions ? Milliseconds(5 << random.Below(3)) : Duration();
-  world.shards = shape.nodes <= 6 && shape.groups == 0 && random.Below(3) == 0 ? 2 : 1;
+  world.shards = shape.nodes <= 6 && random.Below(3) == 0 ? 2 : 1;
   // A change of members needs repair. A single node has no other replica to repair it from.
   world.store.repair = shape.initial_members > 0 || (shape.nodes > 1 && random.Below(8) != 0);
   world.wire = world.wire || random.Below(4) == 0;

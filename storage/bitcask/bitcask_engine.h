@@ -9,7 +9,6 @@
 #include <memory>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "core/elements/storage_engine.h"
 #include "core/runtime/executor.h"
@@ -17,9 +16,9 @@
 #include "storage/bitcask/hint_writer.h"
 #include "storage/bitcask/loader.h"
 #include "storage/bitcask/log.h"
-#include "storage/bitcask/merger.h"
 #include "storage/bitcask/options.h"
-#include "storage/bitcask/recorder.h"
+#include "storage/bitcask/record_writer.h"
+#include "storage/bitcask/segment_merger.h"
 #include "storage/bitcask/snapshot.h"
 
 namespace paxosstore::storage {
@@ -78,9 +77,9 @@ class BitcaskEngine : public StorageEngine {
   const std::unique_ptr<bitcask::Segments> segments_;
   bitcask::GroupWriter writer_;
   const bitcask::ValueReader reader_;
-  bitcask::Recorder recorder_;
+  bitcask::RecordWriter recorder_;
   bitcask::HintWriter hints_;
-  bitcask::Merger merger_;
+  bitcask::SegmentMerger merger_;
   bool burying_ = false;
   uint64_t buried_bytes_ = 0;  // of which the merger has not heard yet
   uint64_t applied_bytes_ = 0;

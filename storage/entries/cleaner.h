@@ -17,7 +17,6 @@
 
 #include "absl/functional/any_invocable.h"
 #include "absl/status/status.h"
-#include "absl/status/statusor.h"
 #include "core/runtime/executor.h"
 #include "storage/entries/directory.h"
 #include "storage/log/alive.h"
@@ -62,7 +61,7 @@ class Cleaner {
   absl::Status CopyObject(Directory::Object& object);
   absl::Status Inside(std::string_view object, EntryId entry, const ValueRef& ref,
                       std::string* bytes, StoredValue* stored);
-  bool RestsOn(const ObjectState& state, SegmentNumber segment) const;
+  bool RestsOn(const ObjectLogState& state, SegmentNumber segment) const;
 
   Directory* const directory_;
   SegmentLog* const log_;

@@ -9,7 +9,7 @@
 #include "storage/entries/memory_file.h"
 #include "storage/inspect/log_files.h"
 #include "storage/inspect/segment_walk.h"
-#include "storage/log/recovery.h"
+#include "storage/log/log_recovery.h"
 
 namespace paxosstore::admin {
 namespace {
@@ -114,8 +114,7 @@ absl::StatusOr<LogReport> ReadTwiceIfDamaged(ReadFn read) {
       return before.file == damage.file && before.from == damage.from && before.what == damage.what;
     });
   };
-  second.damages.erase(std::remove_if(second.damages.begin(), second.damages.end(), only_now),
-                       second.damages.end());
+  std::erase_if(second.damages, only_now);
   return second;
 }
 

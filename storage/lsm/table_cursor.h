@@ -4,12 +4,11 @@
 
 #include <memory>
 #include <optional>
-#include <string>
 #include <vector>
 
 #include "absl/functional/any_invocable.h"
 #include "storage/lsm/record.h"
-#include "storage/lsm/table.h"
+#include "storage/lsm/sstable.h"
 
 namespace paxosstore::storage::lsm {
 

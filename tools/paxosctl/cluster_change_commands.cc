@@ -70,7 +70,7 @@ std::string ShortSlots(const SlotSet& slots) {
 int PrintStatus(const Survey& survey) {
   const Layout layout = LayoutOf(survey);
   absl::PrintF("cluster '%s'\n", survey.first().cluster());
-  Table nodes({"node", "zone", "address", "slots", "objects", "state"});
+  TextTable nodes({"node", "zone", "address", "slots", "objects", "state"});
   bool complete = true;
   for (const NodeId id : survey.Members()) {
     const auto& [node, view] = survey[id];
@@ -90,7 +90,7 @@ int PrintStatus(const Survey& survey) {
     nodes.Add({ToString(id), node.zone.empty() ? "-" : node.zone, AddressOf(node), "0", "",
                "holds no slots, and forwards requests"});
   }
-  Table groups({"group", "nodes", "slots"});
+  TextTable groups({"group", "nodes", "slots"});
   for (size_t i = 0; i < layout.parts.size(); ++i)
     groups.Add(
         {std::to_string(i), ListOf(layout.parts[i].nodes), ShortSlots(layout.parts[i].slots)});
@@ -110,20 +110,12 @@ int PrintStatus(const Survey& survey) {
 // --- changes
 
 absl::StatusOr<int> CarryOut(const ChangeOrder& order, const Layout& target, Survey* survey) {
-  for (const NodeId node : survey->Members()) {
-    if (absl::IsUnimplemented((*survey)[node].view.status()))
-      return absl::FailedPreconditionError("node " + ToString(node) +
-                                           " runs an older version: upgrade it first");
+  const std::vector<Layout::Difference> ways = target.DifferencesOf(survey->shards()[0].Groups());
+  for (const Layout::Difference& way : ways) {
+    absl::PrintF("slots %s: nodes %s -> %s\n", ShortSlots(way.slots), ListOf(way.now),
+                 ListOf(way.wanted));
   }
-  bool moves = false;
-  for (size_t shard = 0; shard < survey->shards().size(); shard += survey->Slices()) {
-    for (const Layout::Difference& way : target.DifferencesOf(survey->shards()[shard].Groups())) {
-      absl::PrintF("slots %s: nodes %s -> %s\n", ShortSlots(way.slots), ListOf(way.now),
-                   ListOf(way.wanted));
-      moves = true;
-    }
-  }
-  if (!moves) absl::PrintF("No slots need to move.\n");
+  if (ways.empty()) absl::PrintF("No slots need to move.\n");
   if (order.dry_run) return kSound;
   std::fflush(stdout);
   const auto has_initial_layout = [survey] {
@@ -183,17 +175,7 @@ absl::StatusOr<std::set<NodeId>> MeetAll(const ChangeOrder& order, Survey* surve
     nodes.insert(node);
   }
   *layout = LayoutOf(*survey);
-  for (const NodeId node : nodes) {
-    layout->zones[node] = ZoneOf((*survey)[node].node);
-    layout->may_cut &= MayHoldParts((*survey)[node]);
-  }
-  std::set<NodeId> older = survey->Members();
-  older.insert(nodes.begin(), nodes.end());
-  std::erase_if(older, [survey](NodeId node) { return MayHoldParts((*survey)[node]); });
-  if (!older.empty()) {
-    absl::FPrintF(stderr, "Only whole groups can move: the program of node %s is older.\n",
-                  ListOf(older));
-  }
+  for (const NodeId node : nodes) layout->zones[node] = ZoneOf((*survey)[node].node);
   return nodes;
 }
 
@@ -265,11 +247,11 @@ int ExitCodeOfChange(const absl::StatusOr<int>& ended) {
 
 }  // namespace
 
-void AddClusterChanges(const Command& cluster) {
+void AddClusterChanges(const CliCommand& cluster) {
   const auto order = std::make_shared<ChangeOrder>();
   const auto add = [&](const char* name, const char* about,
                        absl::StatusOr<int> (*run)(const ChangeOrder&)) {
-    const Command command = cluster.Add(name, about);
+    const CliCommand command = cluster.Add(name, about);
     command.Text("ADDRESS", &order->address, "The client address of any member, as host:port")
         .Required();
     if (run != ShowStatus) {
@@ -290,7 +272,7 @@ void AddClusterChanges(const Command& cluster) {
       RemoveNodes)
       .Numbers("NODE", &order->ids, "The ids of the nodes")
       .Required();
-  const Command move = add("move-slots", "Moves slots to other nodes", MoveSlots);
+  const CliCommand move = add("move-slots", "Moves slots to other nodes", MoveSlots);
   move.Texts("TO", &order->nodes,
              "Ids or addresses. One or two nodes replace those of their zones; three to five "
              "replace all")

@@ -59,7 +59,6 @@ absl::Status CheckPlace(const NewMachine& machine, const NodeConfig& model, cons
     const NodeConfig::Node& node = survey[id].node;
     if (!machine.replaces)
       return refuse("is already a member: choose another id, or use paxosctl cluster replace");
-    // An older binary does not support CLUSTER MEMBERS, so use INFO to see if the node is running.
     const absl::StatusOr<NodeInfo> info = NodeInfo::Ask(node.host, node.resp_port);
     const bool lives = info.ok() && info->Number("node_id") == machine.id;
     return lives ? refuse("still answers at " + AddressOf(node) + ": stop it permanently first")
@@ -86,7 +85,6 @@ std::string ConfigOf(const NewMachine& machine, const NodeConfig& model, const s
   message.set_self(machine.id);
   message.set_data_dir(machine.data_dir);
   message.set_joins(true);
-  if (survey.first().sets() > 1) message.set_groups(survey.first().sets());
   message.clear_initial_members();
   for (const NodeId node : model.InitialMembersByZone()) message.add_initial_members(node.value());
   const auto is_any = [](const std::string& host) { return host == "0.0.0.0" || host == "::"; };
@@ -155,7 +153,7 @@ absl::StatusOr<int> WriteFiles(const NewMachine& machine) {
   return kSound;
 }
 
-void AddNewMachine(const Command& command, bool replaces) {
+void AddNewMachine(const CliCommand& command, bool replaces) {
   const auto machine = std::make_shared<NewMachine>();
   machine->replaces = replaces;
   command.Text("ADDRESS", &machine->address, "The client address of any member, as host:port")
@@ -187,10 +185,10 @@ void AddNewMachine(const Command& command, bool replaces) {
 
 }  // namespace
 
-void AddClusterJoin(const Command& cluster) {
+void AddClusterJoin(const CliCommand& cluster) {
   const auto file = std::make_shared<std::string>(), out = std::make_shared<std::string>();
   const auto node = std::make_shared<std::optional<uint32_t>>();
-  const Command token = cluster.Add(
+  const CliCommand token = cluster.Add(
       "token", "Creates a join token. It contains the cluster's secret: treat it as a password");
   token.Text("FILE", file.get(), "The configuration file of a member").Required();
   token.Number("--node", node.get(), "Its id, if the file has no `self`");

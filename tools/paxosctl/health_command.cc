@@ -80,9 +80,7 @@ std::string Trouble(const NodeConfig& config, const NodeHealth& node, const Hold
     return "down: node " + node.info->Text("node_id") + " answers at its address";
   // An old binary starts on an empty data directory even if it cannot read the format in use. The
   // other nodes send it nothing that it cannot read.
-  constexpr uint64_t kOfWhoDoesNotTell = 6;  // The format of binaries before release 0.2.0.
-  const uint64_t reads = node.info->Number("newest_data_format");
-  if ((reads == 0 ? kOfWhoDoesNotTell : reads) < format_in_use)
+  if (node.info->Number("newest_data_format") < format_in_use)
     return "its version does not read data format " + std::to_string(format_in_use) +
            ": upgrade it";
   // A node with an empty disk reports nothing missing until it learns which shards it should hold.
@@ -184,7 +182,7 @@ absl::StatusOr<int> Health(const std::string& file) {
   std::optional<Survey> survey;
   ASSIGN_OR_RETURN(const NodeConfig config, LoadCurrentConfig(file, &holdings, &survey));
   const std::vector<NodeHealth> nodes = AskAll(config);
-  Table table({"node", "votes", "keys", "to restore", "in quarantine", "trouble"});
+  TextTable table({"node", "votes", "keys", "to restore", "in quarantine", "trouble"});
   const uint64_t format_in_use = NewestFormatInUse(nodes);
   size_t whole = 0;
   std::set<NodeId> reach_all;
@@ -224,9 +222,9 @@ absl::StatusOr<int> Health(const std::string& file) {
 
 }  // namespace
 
-void AddHealth(const Command& paxosctl) {
+void AddHealth(const CliCommand& paxosctl) {
   const auto file = std::make_shared<std::string>();
-  const Command command = paxosctl.Add(
+  const CliCommand command = paxosctl.Add(
       "health", "Shows the health of a running cluster, and whether it is safe to stop a node now");
   command.Text("FILE", file.get(), "The configuration file of any node of the cluster").Required();
   command.Footer(kHealthFooter);

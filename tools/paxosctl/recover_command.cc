@@ -77,7 +77,7 @@ std::set<NodeId> WholeNodes(const std::vector<DataIdentity>& sources,
   for (size_t source = 0; source < sources.size(); ++source) {
     size_t held = 0, whole = 0;
     for (size_t i = 0; i < shards.size(); ++i) {
-      for (const SlotGroup& group : lasts[i].GroupsIn(SlotSet::All())) {
+      for (const SlotGroup& group : lasts[i].AllGroups()) {
         if (!group.Has(sources[source].node)) continue;
         ++held;
         if (shards[i][source]->IsWholeFor(group)) ++whole;
@@ -152,12 +152,11 @@ absl::StatusOr<int> Recover(const Order& order) {
   RETURN_IF_ERROR(CheckOrder(order));
   ASSIGN_OR_RETURN(const std::vector<DataIdentity> sources, WhoseData(order));
   ASSIGN_OR_RETURN(const std::vector<CopiesOfShard> shards, OpenCopies(order.from));
-  const Placement old = sources[0].MakePlacement();
-  const std::vector<Configuration> lasts = LastMembersOfAll(old, shards);
+  const std::vector<Configuration> lasts = LastMembersOfAll(sources[0].MakePlacement(), shards);
   const std::set<NodeId> whole = WholeNodes(sources, shards, lasts);
   std::set<std::vector<NodeId>> groups;
   for (const Configuration& one : lasts) {
-    for (const SlotGroup& group : one.GroupsIn(SlotSet::All())) groups.insert(group.nodes);
+    for (const SlotGroup& group : one.AllGroups()) groups.insert(group.nodes);
   }
   const auto count_whole = [&whole](const std::vector<NodeId>& nodes) {
     return std::ranges::count_if(nodes, [&](NodeId node) { return whole.contains(node); });
@@ -169,8 +168,7 @@ absl::StatusOr<int> Recover(const Order& order) {
     return absl::InvalidArgumentError(
         "--nodes: is required; the old cluster had four nodes, and a new one has 3 or 5");
   }
-  const bool is_spread = old.sets() > 1 || !lasts.front().groups.empty();
-  if (order.nodes.empty() && is_spread && groups.size() > 1) {
+  if (order.nodes.empty() && !lasts.front().groups.empty() && groups.size() > 1) {
     return absl::InvalidArgumentError(
         "--nodes: is required; the slots were on different nodes, and a new cluster has 3 or 5");
   }
@@ -180,7 +178,6 @@ absl::StatusOr<int> Recover(const Order& order) {
   for (const uint32_t node : order.nodes) identity.members.emplace_back(node);
   std::ranges::sort(identity.members);
   identity.zoned = false;
-  identity.groups = 1;
   ASSIGN_OR_RETURN(const uint64_t broken, CountBroken(shards));
   if (!Agrees(order, sources, last.size(), static_cast<size_t>(count_whole(last)), broken))
     return absl::CancelledError("nothing has been done");
@@ -197,7 +194,6 @@ absl::StatusOr<int> Recover(const Order& order) {
     absl::PrintF("%s/node-%u: the data_dir of node %u\n", order.to, node.value(), node.value());
   }
   absl::PrintF("Now set in all configuration files: cluster: \"%s\"\n", order.cluster);
-  if (old.sets() > 1) absl::PrintF("... and no `groups`.\n");
   if (std::ranges::any_of(lasts, &Configuration::changed) || sources[0].zoned)
     absl::PrintF("The files must list exactly these nodes, and no `initial_members`.\n");
   const bool all_there =
@@ -207,9 +203,9 @@ absl::StatusOr<int> Recover(const Order& order) {
 
 }  // namespace
 
-void AddRecover(const Command& paxosctl) {
+void AddRecover(const CliCommand& paxosctl) {
   const auto order = std::make_shared<Order>();
-  const Command command =
+  const CliCommand command =
       paxosctl.Add("recover", "Creates a new cluster from the remaining data of an old one");
   command.Texts("DATA_DIR", &order->from, "The data_dir of each node whose data still exists")
       .Required();

@@ -1,7 +1,6 @@
 #include "core/replica/context/members.h"
 
 #include <memory>
-#include <optional>
 
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
@@ -23,7 +22,7 @@ std::vector<std::string> RecordedBeside(const StoredObjects& store, std::string_
 Members::Members(ShardCore* core)
     : generations(core),
       health(core, &groups, &generations),
-      time(core->seam.clock, &groups),
+      wall_clock(core->seam.clock, &groups),
       core_(core) {
   const ShardContext& seam = core->seam;
   Configuration initial_members = seam.placement->InitialMembersOf(seam.shard);
@@ -62,7 +61,7 @@ void Members::BeginGeneration() {
 }
 
 bool Members::Receive(NodeId from, Generation generation, const Heartbeat& beat) {
-  time.Receive(from, beat);
+  wall_clock.Receive(from, beat);
   return health.Receive(from, generation, beat);
 }
 

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "core/base/buggify.h"
-#include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/model/seed.h"
@@ -18,14 +17,6 @@ namespace {
 bool MayGrow(const Request& request) {
   return std::any_of(request.commands.begin(), request.commands.end(),
                      [](const model::Command& command) { return command.MayGrow(); });
-}
-
-uint32_t NeedsDataFormat(const Request& request) {
-  uint32_t format = request.id.token == 0 ? 0 : kDataFormatOfTokens;
-  for (const model::Command& command : request.commands) {
-    format = std::max(format, command.NeedsDataFormat());
-  }
-  return format;
 }
 
 // Returns whether `holds` is true for any unanswered request for the object.
@@ -74,7 +65,7 @@ ObjectListing::Context ListingOf(ShardCore* core, Members* members) {
 
 Requests::Requests(ShardCore* core, Members* members, Objects* objects, Copier* copier,
                    std::function<void(Object&)> recover)
-    : queue(core, &members->time),
+    : queue(core, &members->wall_clock),
       deadlines(core, &queue),
       expiry(core, members, objects, &queue),
       listing(ListingOf(core, members)),
@@ -98,8 +89,9 @@ Requests::Requests(ShardCore* core, Members* members, Objects* objects, Copier* 
       recover_(std::move(recover)),
       evaluator_(core, objects, &queue),
       long_reads_(core, objects, &queue),
-      reader_(core, &members->time, objects, copier, &queue, &evaluator_, &long_reads_),
-      writer_(core, &members->time, objects, copier, &queue, &evaluator_, &reader_, &fairness) {
+      reader_(core, &members->wall_clock, objects, copier, &queue, &evaluator_, &long_reads_),
+      writer_(core, &members->wall_clock, objects, copier, &queue, &evaluator_, &reader_,
+              &fairness) {
   core->scheduler = this;
 }
 
@@ -153,9 +145,9 @@ void Requests::Queue(Request request, ResultFn done) {
       return queue.RefuseLater(std::move(done), "the disks of too many nodes are full");
     }
   }
-  if (core_->seam.store->data_format() < NeedsDataFormat(request)) {
-    return queue.RefuseLater(
-        std::move(done), "this data type needs a newer data format; upgrade and connect all nodes");
+  if (request.id.token != 0 && core_->seam.store->data_format() < kDataFormatOfTokens) {
+    return queue.RefuseLater(std::move(done),
+                             "tokens need data format 13; upgrade and connect all nodes");
   }
   Turn turn(core_);
   Object* object = objects_->Get(request.object);
@@ -249,8 +241,8 @@ bool Requests::Vacate(const SlotSet& slots) {
   const auto goes = [&slots](std::string_view name) { return slots.Contains(SlotOfObject(name)); };
   if (!waiting.Dismiss(kGivenAway, goes)) return false;
   // A replica that keeps no slot drops its long reads, and the answers that wait to be fetched.
-  const bool keeps_some = std::ranges::any_of(
-      members_->configuration.GroupsIn(SlotSet::All()), [&](const SlotGroup& group) {
+  const bool keeps_some =
+      std::ranges::any_of(members_->configuration.AllGroups(), [&](const SlotGroup& group) {
         return group.Has(core_->seam.self) && !(group.slots - slots).empty();
       });
   if (!keeps_some && !(long_reads_.empty() && answers.empty())) return false;

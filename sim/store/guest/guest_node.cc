@@ -66,7 +66,7 @@ Placement PlacementOf(const guest::Begin& begin) {
     std::ranges::stable_sort(initial_members, {},
                              [](NodeId node) { return (node.value() - 1) % Placement::kZones; });
   }
-  return Placement::Of(initial_members, begin.shards(), std::max(begin.groups(), 1u));
+  return Placement::Of(initial_members, begin.shards());
 }
 
 std::map<NodeId, std::string> ZonesOf(const guest::Begin& begin) {
@@ -329,7 +329,7 @@ void Guest::Greet(const guest::Hello& simulator) {
   hello->set_plays_many(true);
   hello->set_moves(true);
   hello->set_holds_parts(true);
-  hello->set_unanimous(role_.reads_upto >= kDataFormatOfUnanimity);
+  hello->set_unanimous(true);
   hello->set_bundles(role_.speaks_upto >= kProtocolOfBundles);
   hello->set_reads_upto(role_.reads_upto);
   hello->set_speaks_upto(role_.speaks_upto);

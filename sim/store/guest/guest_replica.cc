@@ -91,12 +91,9 @@ void GuestReplica::Start(const ReplicaOptions& options) {
   begin->set_node(seam_.self.value());
   begin->set_shard(seam_.shard.value());
   for (const NodeId node : seam_.placement->nodes()) begin->add_nodes(node.value());
-  begin->set_shards(seam_.placement->slices());
-  begin->set_groups(seam_.placement->sets());
+  begin->set_shards(seam_.placement->shards());
   for (const auto& [node, zone] : seam_.zones) begin->add_zones(zone);
   ReplicaOptions written = options;
-  // A default value is not written, so an older binary does not reject the unknown setting.
-  if (guest_->reads_upto() < kDataFormatOfUnanimity) written.shard.unanimous_writes = true;
   // Older binaries reject smaller sizes.
   for (uint64_t* bytes : {&written.store.segment_bytes, &written.engines.bitcask.segment_bytes,
                           &written.engines.main_delta.all_deltas_bytes_max}) {

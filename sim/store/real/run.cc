@@ -8,13 +8,13 @@
 #include <utility>
 
 #include "core/base/status_macros.h"
+#include "net/console/progress_line.h"
 #include "sim/run/run.h"
 #include "sim/store/oracles/convergence.h"
 #include "sim/store/real/final_reads.h"
 #include "sim/store/real/interruption.h"
 #include "sim/store/real/load.h"
 #include "sim/store/real/preparation.h"
-#include "sim/store/real/run_progress.h"
 #include "sim/store/real/verdict.h"
 #include "sim/store/world/operator.h"
 
@@ -26,12 +26,11 @@ constexpr std::chrono::milliseconds kStep{10};
 constexpr Duration kServeMax = Seconds(60);
 constexpr size_t kLogLinesShown = 15;
 
-class Run {
+class RealRun {
  public:
-  Run(const sim::Scenario& scenario, uint64_t seed, Testbed* room)
+  RealRun(const sim::Scenario& scenario, uint64_t seed, Testbed* room)
       : scenario_(scenario),
         testbed_(room),
-        progress_(scenario.fault_time + scenario.grace + scenario.calm_time),
         load_(scenario, seed, room->Addresses(room->cluster().nodes())),
         judge_([this] { return sim::Moment{load_.now()}; }) {}
 
@@ -41,6 +40,7 @@ class Run {
   RealReport Finish(uint64_t seed, uint64_t budget);
 
  private:
+  void ShowPhase(const std::string& phase);
   void PassUntil(Instant end, const char* what);
   void WaitForChanges();
   void WaitUntilAllServe();
@@ -51,23 +51,30 @@ class Run {
 
   const sim::Scenario& scenario_;
   Testbed* const testbed_;
-  RunProgress progress_;
+  ProgressLine progress_;
+  std::string phase_;  // the phase that was shown last
   Load load_;
   sim::Judge judge_;
   RealReport report_;
 };
 
-void Run::PassUntil(Instant end, const char* what) {
+void RealRun::ShowPhase(const std::string& phase) {
+  if (std::exchange(phase_, phase) == phase && !progress_.IsDue()) return;
+  const Duration whole = scenario_.fault_time + scenario_.grace + scenario_.calm_time;
+  progress_.Show(phase, static_cast<double>(load_.now().ns) / static_cast<double>(whole.ns + 1));
+}
+
+void RealRun::PassUntil(Instant end, const char* what) {
   while (load_.now() < end && !Interrupted()) {
     testbed_->Step(load_.now());
-    progress_.Show(what, load_.now());
+    ShowPhase(what);
     std::this_thread::sleep_for(kStep);
   }
 }
 
-void Run::Faults() { PassUntil(Instant{} + scenario_.fault_time, "clients and faults"); }
+void RealRun::Faults() { PassUntil(Instant{} + scenario_.fault_time, "clients and faults"); }
 
-void Run::Calm() {
+void RealRun::Calm() {
   testbed_->Heal();
   WaitForChanges();
   WaitUntilAllServe();
@@ -79,7 +86,7 @@ void Run::Calm() {
   }
 }
 
-void Run::WaitForChanges() {
+void RealRun::WaitForChanges() {
   const Operator& changes = testbed_->injector().changes();
   const Instant deadline = load_.now() + kServeMax;
   while (!changes.idle() && load_.now() < deadline && !Interrupted()) {
@@ -89,7 +96,7 @@ void Run::WaitForChanges() {
   judge_.Fail(sim::Operator::kName, "paxosctl says:\n" + LastLines(changes.log(), kLogLinesShown));
 }
 
-void Run::JudgeSilence(const std::string& oracle, const std::string& what) {
+void RealRun::JudgeSilence(const std::string& oracle, const std::string& what) {
   // The judge keeps only one failure, and an allowed failure must not hide a wrong answer.
   if (MayFail(scenario_, oracle)) {
     report_.run.allowed_failure = sim::Failure{oracle, what, {load_.now()}};
@@ -101,7 +108,7 @@ void Run::JudgeSilence(const std::string& oracle, const std::string& what) {
   }
 }
 
-void Run::WaitUntilAllServe() {
+void RealRun::WaitUntilAllServe() {
   const Instant healed = load_.now();
   std::optional<NodeId> silent = testbed_->FindSilent();
   while (silent.has_value() && load_.now() < healed + kServeMax && !Interrupted()) {
@@ -119,13 +126,13 @@ void Run::WaitUntilAllServe() {
                    LastLines(testbed_->cluster().plan(*silent).log, kLogLinesShown));
 }
 
-void Run::ReadBack() {
+void RealRun::ReadBack() {
   if (judge_.failed() || !report_.serves_again.has_value()) return;
   FinalReads reads(Members(), &load_.commands(), &load_.history());
   const Instant deadline = load_.now() + std::max(scenario_.convergence_max, kServeMax);
   for (uint32_t object = 0; object < load_.history().whole().objects(); ++object) {
     if (load_.history().whole().of(object).empty() || Interrupted()) continue;
-    progress_.Show("reading everything back from each node", load_.now());
+    ShowPhase("reading everything back from each node");
     testbed_->Step(load_.now());
     const std::optional<FinalReads::Difference> difference = reads.FindDifference(object, deadline);
     if (!difference.has_value()) continue;
@@ -139,7 +146,7 @@ void Run::ReadBack() {
   report_.reads_back = reads.reads();
 }
 
-RealReport Run::Finish(uint64_t seed, uint64_t budget) {
+RealReport RealRun::Finish(uint64_t seed, uint64_t budget) {
   sim::RunReport& run = report_.run;
   run.scenario = scenario_.name;
   run.seed = seed;
@@ -156,7 +163,7 @@ RealReport Run::Finish(uint64_t seed, uint64_t budget) {
   AddWallTimes(testbed_->injector().done(), began / std::chrono::milliseconds(1), &*run.history);
   run.history->scenario = scenario_.name;
   run.history->seed = seed;
-  progress_.Show("checking the history", run.ended_at);
+  ShowPhase("checking the history");
   report_.undecided = CheckHistory(*run.history, budget, &judge_);
   run.failure = judge_.failure();
   if (run.failure.has_value() && MayFail(scenario_, run.failure->oracle)) {
@@ -207,7 +214,7 @@ absl::StatusOr<RealReport> RunForReal(const sim::Scenario& scenario, uint64_t se
   ASSIGN_OR_RETURN(const std::unique_ptr<Testbed> room, PrepareTestbed(scenario, seed, options));
   const InterruptionGuard guard;
   RETURN_IF_ERROR(StartNodes(*room));
-  Run run(scenario, seed, room.get());
+  RealRun run(scenario, seed, room.get());
   run.Faults();
   run.Calm();
   run.ReadBack();

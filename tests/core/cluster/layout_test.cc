@@ -78,10 +78,10 @@ void ExpectEven(const Layout& layout) {
 
 // Makes all changes that lead to the layout.
 Configuration Follow(const Layout& layout, Configuration now) {
-  while (const std::optional<MemberChange> change = layout.NextChange(now, SlotSet::All())) {
+  while (const std::optional<MemberChange> change = layout.NextChange(now)) {
     now = AfterChange(now, *change).value();
     EXPECT_EQ(DecodeConfiguration(Encode(now)).value(), now);
-    for (const SlotGroup& group : now.GroupsIn(SlotSet::All())) {
+    for (const SlotGroup& group : now.AllGroups()) {
       EXPECT_LE(group.nodes.size(), 4u);
       EXPECT_EQ(CountZones(layout, group.nodes), 3u);
     }
@@ -117,13 +117,13 @@ TEST(Layouts, HardlyMoreMovesThanWhatANewNodeGets) {
     ASSERT_TRUE(layout.Balance(joining).ok());
     ExpectEven(layout);
     uint32_t needless = 0;
-    for (const Layout::Difference& way : layout.DifferencesOf(now.GroupsIn(SlotSet::All())))
+    for (const Layout::Difference& way : layout.DifferencesOf(now.AllGroups()))
       needless += way.wanted.contains(*joining.begin()) ? 0 : way.slots.size();
     EXPECT_LE(needless, kSlots / 20);
     now = Follow(layout, now);
     JoinEqualParts(layout);
     ASSERT_TRUE(layout.Balance().ok());
-    EXPECT_FALSE(layout.NextChange(now, SlotSet::All()).has_value()) << "it has come to rest";
+    EXPECT_FALSE(layout.NextChange(now).has_value()) << "it has come to rest";
     JoinEqualParts(layout);
   }
   for (uint32_t id = 1; id <= 18; ++id) {
@@ -149,12 +149,13 @@ TEST(Layouts, AGroupHasAReplicaInEachZoneAtEveryStep) {
   ASSERT_TRUE(layout.Move(SlotSet::All(), Ids({4, 5, 6})).ok());
   const Configuration moved = Follow(layout, kThree);
   EXPECT_EQ(moved.id, ConfigurationId(6));
-  EXPECT_EQ(moved.data_format, kDataFormatOfMoves) << "older programs can do this";
+  EXPECT_FALSE(moved.has_had_groups);
+  EXPECT_EQ(moved.data_format, 0u) << "older programs can do this";
 }
 
 // The next step towards the layout, as a node makes it: it knows the zones.
 std::optional<Configuration> StepWithZones(const Layout& layout, const Configuration& now) {
-  std::optional<MemberChange> change = layout.NextChange(now, SlotSet::All());
+  std::optional<MemberChange> change = layout.NextChange(now);
   if (!change.has_value()) return std::nullopt;
   for (const auto& [node, zone] : layout.zones) {
     if (node != change->member.id && zone == change->member.zone) change->same_zone.push_back(node);
@@ -183,7 +184,7 @@ TEST(Layouts, AnyZoneMayBeDownAtEveryStepAlsoAfterAMoveWasGivenUp) {
   ASSERT_EQ(ToString(half_way), "configuration 1: 1 2 3 4 [1 4] (0-99), 1 2 3 (100-16383)");
   for (const Configuration& from : {kThree, half_way}) {
     layout.parts.clear();
-    layout.Include(from.GroupsIn(SlotSet::All()));
+    layout.Include(from.AllGroups());
     for (const Nodes& to : {Ids({1}), Ids({4}), Ids({7}), Ids({5}), Ids({5, 6}), Ids({4, 5, 6}),
                             Ids({2, 3, 8}), Ids({1, 2, 3, 8}), Ids({5, 6, 7, 8})}) {
       Layout moved = layout;
@@ -224,7 +225,7 @@ TEST(Layouts, QuorumsOverlapAcrossEveryChange) {
         ASSERT_EQ(DecodeConfiguration(Encode(*next)).value(), *next);
         ASSERT_TRUE(AllQuorumsOverlap(now, *next) && AllQuorumsOverlap(*next, *next))
             << ToString(now) << ", then " << ToString(*next);
-        ASSERT_EQ(next->GroupsIn(SlotSet::All()).front().since, next->id) << "it is taken over";
+        ASSERT_EQ(next->AllGroups().front().since, next->id) << "it is taken over";
         if (seen.emplace(next->Nodes(), next->HandoverOf("k")).second) open.push_back(*next);
       }
     }
@@ -267,10 +268,10 @@ TEST(Layouts, SlotsStayInTheirRegion) {
 
 TEST(Layouts, WhatIsNotPossibleIsRefusedWithItsReason) {
   Layout layout = ThreeInitialMembers();
-  layout.may_cut = false;
-  const Nodes joining = Join(layout, 1);
-  EXPECT_THAT(Layout(layout).Balance(joining).message(),
-              HasSubstr("fewer groups of slots than nodes"));
+  Join(layout, 1);
+  Layout alone = layout;
+  alone.zones[NodeId(4)] = "elsewhere/a";
+  EXPECT_THAT(alone.Balance(Ids({4})).message(), HasSubstr("has no slots to share"));
   EXPECT_THAT(Layout(layout).Move(SlotSet::All(), Ids({1, 2, 4})).message(),
               HasSubstr("second target node in zone"));
   layout.leaving = Ids({2});
@@ -280,21 +281,15 @@ TEST(Layouts, WhatIsNotPossibleIsRefusedWithItsReason) {
 }
 
 TEST(Layouts, ClientsAreToldTheOrderThatNodesUse) {
-  const Placement placement(kThree.Nodes(), /*slices=*/2, /*sets=*/5);
-  const Member fourth{NodeId(4)};
-  const std::map<uint32_t, Configuration> moved = {
-      {1, AfterChange(kThree, {.member = fourth}, placement.SlotsOf(ShardId(2))).value()},
-      {3, AfterChange(kThree, {.member = fourth, .slots = Slots{0, 11'000}},
-                      placement.SlotsOf(ShardId(6)))
-              .value()}};
+  const Placement placement(kThree.Nodes(), /*shards=*/2);
+  const Configuration moved =
+      AfterChange(kThree, {.member = {NodeId(4)}, .slots = Slots{0, 11'000}}).value();
   const std::vector<Placement::SlotRange> ranges = placement.SlotRanges(moved);
   for (int i = 0; i < 5000; ++i) {
     const std::string object = std::to_string(i);
     const auto range = std::ranges::lower_bound(ranges, uint32_t{SlotOfObject(object)}, {},
                                                 &Placement::SlotRange::last);
-    const uint32_t set = placement.ShardOfObject(object).value() / 2;
-    ASSERT_EQ(range->order,
-              placement.OrderOf(object, moved.contains(set) ? moved.at(set) : kThree));
+    ASSERT_EQ(range->order, placement.OrderOf(object, moved));
   }
 }
 

@@ -8,7 +8,7 @@
 
 #include "absl/functional/function_ref.h"
 #include "absl/status/status.h"
-#include "tools/bench/load/recorder.h"
+#include "tools/bench/load/latency_recorder.h"
 #include "tools/bench/load/workload.h"
 
 namespace paxosstore::bench {
@@ -22,7 +22,7 @@ class Dialect {
 
   // What a new connection sends before its first request; may be empty.
   virtual void Open(std::string& out) = 0;
-  virtual void Ask(Request request, std::string& out) = 0;
+  virtual void Ask(LoadRequest request, std::string& out) = 0;
   // Handles received bytes, which may end in the middle of an answer, and appends what the protocol
   // has to send back. After an error the connection is useless: the server speaks another protocol.
   virtual absl::Status Take(std::string_view bytes, std::string& out, Sink sink) = 0;
@@ -31,7 +31,7 @@ class Dialect {
 // All connections share `values`, which must outlive them.
 std::unique_ptr<Dialect> MakeRespDialect(Values& values);
 // etcd's own protocol, gRPC over HTTP/2 without TLS; a pipeline is concurrent streams of one
-// connection. Null if this program was built without libnghttp2.
+// connection.
 std::unique_ptr<Dialect> MakeEtcdDialect(Values& values);
 
 }  // namespace paxosstore::bench

@@ -1,0 +1,73 @@
+#include "storage/main_delta/delta_recovery.h"
+
+#include <utility>
+
+#include "core/base/status_macros.h"
+#include "storage/engine_log/careful_read.h"
+#include "storage/engine_log/segment_scan.h"
+
+namespace paxosstore::storage::main_delta {
+namespace {
+
+using engine_log::Inventory;
+using engine_log::Segment;
+using RecoveredTables = absl::btree_map<std::string, RecoveredTable>;
+
+class RecordReader final : public engine_log::GroupReader {
+ public:
+  explicit RecordReader(RecoveredTables& tables) : tables_(tables) {}
+
+  bool Read(std::string_view payload, engine_log::Place place) override {
+    records_.clear();
+    return ReadFramed(payload, place, [&](const Lsn& lsn, LogRecord record) {
+      records_.emplace_back(lsn, std::move(record));
+    });
+  }
+  void Take() override {
+    for (const auto& [lsn, record] : records_) Replay(record, lsn, tables_);
+  }
+
+ private:
+  RecoveredTables& tables_;
+  std::vector<std::pair<Lsn, LogRecord>> records_;
+};
+
+void ReadLogFile(SegmentNumber number, Segment& segment, RecoveredLog& found) {
+  const std::string bytes = engine_log::ReadCarefully(*segment.file, segment.bytes);
+  found.read_bytes += bytes.size();
+  RecordReader reader(found.tables);
+  const engine_log::SegmentScan scan =
+      engine_log::ScanSegment(bytes, found.log.segments->mark(), number, reader);
+  segment.damaged = scan.damaged;
+  segment.end = scan.end;
+  found.log.tail = {{number, scan.last_group}, {}};
+  if (scan.last_group == 0) return;
+  found.log.tail.bytes = bytes.substr(scan.last_group, segment.end - scan.last_group);
+}
+
+}  // namespace
+
+engine_log::Options LogOptions(const MainDeltaOptions& options) {
+  engine_log::Options log;
+  log.prefix = "md-log-";
+  log.magic = "\x89PXSMDL2";
+  log.version = 2;
+  log.segment_bytes = options.log_file_bytes;
+  log.flush_bytes = options.flush_bytes;
+  log.flush_after = options.flush_after;
+  log.retry_after = options.retry_after;
+  log.salt = options.salt;
+  return log;
+}
+
+absl::StatusOr<RecoveredLog> RecoverLog(Disk* disk, const MainDeltaOptions& options) {
+  ASSIGN_OR_RETURN(Inventory inventory, engine_log::TakeInventory(disk, LogOptions(options)));
+  RecoveredLog found;
+  found.log.next = inventory.next;
+  found.log.segments =
+      std::make_unique<engine_log::Segments>(disk, LogOptions(options), std::move(inventory));
+  for (auto& [number, segment] : found.log.segments->table()) ReadLogFile(number, segment, found);
+  return found;
+}
+
+}  // namespace paxosstore::storage::main_delta
