@@ -1,7 +1,7 @@
 add_compile_options(${PAXOSSTORE_BUILT_SOON})
 paxosstore_library(sim_real
   SOURCES abilities.cc real_client.cc cluster.cc disks.cc etcd_connection.cc etcd_requests.cc figures.cc final_reads.cc injector.cc link_table.cc links.cc load.cc
-    machine_faults.cc machines.cc node_plan.cc outcome.cc packet.cc preparation.cc resp_connection.cc testbed.cc run.cc applied_faults.cc summary.cc
+    machine_faults.cc machines.cc node_plan.cc outcome.cc packet.cc preparation.cc resp_connection.cc testbed.cc run.cc applied_faults.cc
     operator.cc verdict.cc vitals.cc waits.cc
   LINK child_process net_client net_etcd net_node_config settings sim_run storage_log net_console nlohmann_json::nlohmann_json absl::str_format absl::strings)
 # The end-to-end tests start their nodes with this too.
