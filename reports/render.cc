@@ -13,10 +13,9 @@ namespace {
 namespace mustache = kainjow::mustache;
 
 std::string EscapeMarkup(const std::string& text) {
-  std::string shown;
-  for (const std::string_view character : sim::ShownCharacters(text)) shown += character;
   return absl::StrReplaceAll(
-      shown, {{"&", "&amp;"}, {"<", "&lt;"}, {">", "&gt;"}, {"\"", "&quot;"}, {"'", "&#39;"}});
+      Shown(text),
+      {{"&", "&amp;"}, {"<", "&lt;"}, {">", "&gt;"}, {"\"", "&quot;"}, {"'", "&#39;"}});
 }
 
 mustache::data ToMustache(const TemplateData& value) {
@@ -68,6 +67,12 @@ TemplateData TextLines(std::string_view text) {
   }
   lines.back()["newline"] = "";
   return lines;
+}
+
+std::string Shown(std::string_view text) {
+  std::string shown;
+  for (const std::string_view character : sim::ShownCharacters(text)) shown += character;
+  return shown;
 }
 
 }  // namespace paxosstore::reports

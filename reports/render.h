@@ -22,6 +22,9 @@ std::string Render(std::string_view text, const TemplateData& data);
 // template writes {{#list}}{{line}}{{{newline}}}{{/list}}.
 TemplateData TextLines(std::string_view text);
 
+// Returns `text` in full, with nothing in it that could steer a terminal.
+std::string Shown(std::string_view text);
+
 }  // namespace paxosstore::reports
 
 #endif  // PAXOSSTORE_REPORTS_RENDER_H_

@@ -10,14 +10,13 @@
 namespace paxosstore::reports {
 namespace {
 
-std::string BuggifyList(const BuggifyCounts& counts) {
-  std::string text;
-  for (const sim::BuggifyInfo& info : sim::BuggifyPoints()) {
-    const uint64_t count = counts[static_cast<size_t>(info.point)];
-    if (count == 0) continue;
-    text += (text.empty() ? "" : ", ") + std::to_string(count) + " " + std::string(info.name);
-  }
-  return text;
+using Counts = std::vector<std::pair<uint64_t, std::string_view>>;
+
+Counts BuggifyList(const BuggifyCounts& fired) {
+  Counts counts;
+  for (const sim::BuggifyInfo& info : sim::BuggifyPoints())
+    counts.emplace_back(fired[static_cast<size_t>(info.point)], info.name);
+  return counts;
 }
 
 std::string FaultList(const sim::FaultCounts& faults) {
@@ -31,14 +30,12 @@ std::string FaultList(const sim::FaultCounts& faults) {
   return text.empty() ? "none" : text;
 }
 
-using Counts = std::vector<std::pair<uint64_t, const char*>>;
-
 // A line of those counters that are not zero; empty if all are.
 std::string NonZero(const char* name, const Counts& counters) {
   std::string text;
   for (const auto& [count, what] : counters) {
     if (count == 0) continue;
-    text += (text.empty() ? "" : ", ") + std::to_string(count) + " " + what;
+    text += (text.empty() ? "" : ", ") + std::to_string(count) + " " + std::string(what);
   }
   return text.empty() ? text : absl::StrFormat("  %-9s %s\n", name, text);
 }
@@ -132,8 +129,7 @@ std::string RunSummary(const sim::RunReport& report, const std::string& replay) 
     text += absl::StrFormat("; %d nodes with damaged disks", report.damaged_nodes);
   }
   text += "\n";
-  const std::string buggify = BuggifyList(report.buggify);
-  if (!buggify.empty()) text += "  buggify   " + buggify + "\n";
+  text += NonZero("buggify", BuggifyList(report.buggify));
   text += absl::StrFormat("  trace     %d events, hash %016x\n", report.events, report.trace_hash);
   if (report.failure.has_value()) {
     return text + FailureText(*report.failure, report.seed, replay);

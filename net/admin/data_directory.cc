@@ -31,9 +31,8 @@ absl::StatusOr<bool> IsShard(const std::string& folder) {
   ASSIGN_OR_RETURN(const auto disk, ReadOnlyDisk::Open(folder));
   if (disk->Open(kLock, OpenMode::kExisting).ok()) return true;
   ASSIGN_OR_RETURN(const std::vector<std::string> names, disk->List());
-  return std::any_of(names.begin(), names.end(), [](const std::string& name) {
-    return storage::ParseSlotName(name).has_value();
-  });
+  return std::ranges::any_of(
+      names, [](const auto& name) { return storage::ParseSlotName(name).has_value(); });
 }
 
 }  // namespace

@@ -9,7 +9,6 @@
 #include "storage/log/store_files.h"
 #include "storage/lsm/lsm_engine.h"
 #include "storage/main_delta/main_delta_engine.h"
-#include "storage/stores.h"
 
 namespace paxosstore::admin {
 

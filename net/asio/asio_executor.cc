@@ -25,14 +25,7 @@ constexpr Duration kSocketsTurnMax = Milliseconds(10);
 thread_local AsioExecutor* loop_of_thread = nullptr;  // set during Run
 
 Instant SteadyNow() {
-  return {
-      std::chrono::duration_cast<std::chrono::nanoseconds>(SteadyClock::now().time_since_epoch())
-          .count()};
-}
-
-SteadyClock::time_point ToTimePoint(Instant at) {
-  return SteadyClock::time_point(
-      std::chrono::duration_cast<SteadyClock::duration>(std::chrono::nanoseconds(at.ns)));
+  return {std::chrono::nanoseconds(SteadyClock::now().time_since_epoch()).count()};
 }
 
 }  // namespace
@@ -135,7 +128,7 @@ void AsioExecutor::ArmTimer() {
   if (!earliest || (armed_ && armed_for_ <= *earliest)) return;
   armed_ = true;
   armed_for_ = *earliest;
-  timer_.expires_at(ToTimePoint(*earliest));
+  timer_.expires_at(SteadyClock::time_point(std::chrono::nanoseconds(earliest->ns)));
   timer_.async_wait([this](const boost::system::error_code& error) {
     if (!error) armed_ = false;
   });

@@ -25,20 +25,17 @@ using settings::FieldReader;
 constexpr uint32_t kShardsMax = 64;
 
 void ReadNode(const FieldReader& in, NodeConfig::Node* node) {
-  uint32_t id = 0, peer_port = 0, resp_port = 0, metrics_port = 0;
+  uint32_t id = 0;
   for (const char* required : {"id", "host", "peer_port", "resp_port"}) in.Require(required);
   in.Number("id", 1, 1'000'000, &id);
   in.Text("host", &node->host);
-  in.Number("peer_port", 1, 65'535, &peer_port);
-  in.Number("resp_port", 1, 65'535, &resp_port);
-  in.Number("metrics_port", 1, 65'535, &metrics_port);
+  in.Number("peer_port", 1, 65'535, &node->peer_port);
+  in.Number("resp_port", 1, 65'535, &node->resp_port);
+  in.Number("metrics_port", 1, 65'535, &node->metrics_port);
   in.Text("zone", &node->zone);
   in.Check(IsZoneName(node->zone), "zone",
            "is longer than 64 bytes or contains control characters");
   node->id = NodeId(id);
-  node->peer_port = static_cast<uint16_t>(peer_port);
-  node->resp_port = static_cast<uint16_t>(resp_port);
-  node->metrics_port = static_cast<uint16_t>(metrics_port);
 }
 
 // Two nodes on one machine must not share a port.
@@ -106,8 +103,7 @@ void ReadInitialMembers(const FieldReader& whole, NodeConfig& config) {
 
 void ReadNodes(const FieldReader& whole, NodeConfig& config) {
   whole.Each("nodes", &config.nodes, ReadNode);
-  std::sort(config.nodes.begin(), config.nodes.end(),
-            [](const auto& a, const auto& b) { return a.id < b.id; });
+  std::ranges::sort(config.nodes, {}, &NodeConfig::Node::id);
   const size_t count = config.nodes.size();
   const bool known_size = !config.initial_members.empty() || count == 1 || IsSizeOfCluster(count);
   whole.Check(
@@ -125,8 +121,7 @@ void ReadSelf(const FieldReader& whole, std::optional<uint32_t> override, NodeCo
   whole.Number("self", 1, 1'000'000, &self);
   self = override.value_or(self);
   config.self = NodeId(self);
-  const auto ids = config.NodeIds();
-  const bool known = std::find(ids.begin(), ids.end(), config.self) != ids.end();
+  const bool known = config.Find(config.self) != nullptr;
   whole.Check(self != 0, "self", "is missing; set it, or pass --node on the command line");
   whole.Check(self == 0 || known, "self",
               "there is no node " + std::to_string(self) + " among the nodes");

@@ -153,8 +153,8 @@ absl::StatusOr<uint32_t> ClaimDataDirectory(const NodeConfig& config) {
   if (theirs.whose != ours) {
     const bool others = ParseWhose(theirs.whose)->members != config.InitialMembersByZone();
     return absl::FailedPreconditionError(
-        path + ": the directory belongs to " + theirs.whose + "; the configuration says " + ours +
-        (others ? ". To change members, use paxosctl cluster" : ""));
+        path + ": the data directory belongs to " + theirs.whose + "; the configuration says " +
+        ours + (others ? ". To change members, use paxosctl cluster" : ""));
   }
   return theirs.format;
 }

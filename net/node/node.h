@@ -12,7 +12,6 @@
 #define PAXOSSTORE_NET_NODE_NODE_H_
 
 #include <boost/asio/signal_set.hpp>
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>

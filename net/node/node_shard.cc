@@ -1,6 +1,5 @@
 #include "net/node/node_shard.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "core/base/status_macros.h"

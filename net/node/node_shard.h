@@ -4,7 +4,6 @@
 #define PAXOSSTORE_NET_NODE_NODE_SHARD_H_
 
 #include <memory>
-#include <string>
 #include <vector>
 
 #include "absl/functional/any_invocable.h"
@@ -16,6 +15,7 @@
 #include "net/node/host/shard_host.h"
 #include "net/node/shard_log.h"
 #include "net/node/shard_owner.h"
+#include "net/server/node_facts.h"
 #include "net/server/shard_backend.h"
 #include "net/transport/tcp_network.h"
 #include "storage/posix/posix_disk.h"

@@ -16,20 +16,8 @@ int HexDigit(char c) {
 }
 
 char Unescaped(char c) {
-  switch (c) {
-    case 'n':
-      return '\n';
-    case 'r':
-      return '\r';
-    case 't':
-      return '\t';
-    case 'b':
-      return '\b';
-    case 'a':
-      return '\a';
-    default:
-      return c;
-  }
+  const size_t at = std::string_view("nrtba").find(c);
+  return at == std::string_view::npos ? c : "\n\r\t\b\a"[at];
 }
 
 // Moves one character of a double-quoted part from the front of `rest` to `word`.

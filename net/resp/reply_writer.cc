@@ -1,6 +1,5 @@
 #include "net/resp/reply_writer.h"
 
-#include <algorithm>
 #include <charconv>
 #include <string_view>
 #include <utility>

@@ -4,6 +4,7 @@
 #include <numeric>
 #include <utility>
 
+#include "absl/strings/ascii.h"
 #include "absl/strings/str_format.h"
 #include "core/model/errors.h"
 #include "net/server/loops.h"
@@ -44,9 +45,7 @@ Reply SumOfCounts(const std::vector<int64_t>& counts) {
   return Reply::Integer(std::reduce(counts.begin(), counts.end()));
 }
 
-bool IsPlain(std::string_view text) {
-  return std::all_of(text.begin(), text.end(), [](char c) { return c >= '!' && c <= '~'; });
-}
+bool IsPlain(std::string_view text) { return std::ranges::all_of(text, absl::ascii_isgraph); }
 
 Reply OnOrOff(const std::string& word, bool& setting) {
   const bool on = SameWord(word, "on");
@@ -181,7 +180,6 @@ struct KillFilter {
   TypeMatch type = TypeMatch::kAll;
   std::string user;
   bool skip_me = true;
-  std::optional<Reply> fault;
 
   bool Matches(const Session& s, uint64_t me) const {
     return !(skip_me && s.id == me) && (!id.has_value() || *id == s.id) &&
@@ -251,8 +249,7 @@ OptionalReply ClientKill(ServerCall& call) {
   }
   if (argv.size() % 2 != 0) return model::SyntaxError();
   for (size_t i = 2; i < argv.size(); i += 2) {
-    auto fault = ReadKillOption(argv[i], argv[i + 1], filter);
-    if (fault.has_value()) return fault;
+    if (auto fault = ReadKillOption(argv[i], argv[i + 1], filter)) return fault;
   }
   return kill(SumOfCounts);
 }

@@ -187,8 +187,7 @@ OptionalReply CommandList(ServerCall& call) {
   std::vector<Reply> names;
   for (const CommandInfoRow& row : AllRows()) {
     const bool in_category =
-        category.empty() || std::any_of(row.categories.begin(), row.categories.end(),
-                                        [&](const Reply& c) { return c.text == category; });
+        category.empty() || std::ranges::count(row.categories, category, &Reply::text) > 0;
     if (in_category && fnmatch(pattern.c_str(), row.name.c_str(), FNM_CASEFOLD) == 0) {
       names.push_back(Reply::Bulk(row.name));
     }

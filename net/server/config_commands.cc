@@ -178,9 +178,7 @@ OptionalReply ConfigGet(ServerCall& call) {
 
 OptionalReply ConfigSet(ServerCall& call) {
   const std::vector<std::string>& argv = call.argv;
-  if (argv.size() % 2 != 0) {
-    return Reply::Error("ERR wrong number of arguments for 'config|set' command");
-  }
+  if (argv.size() % 2 != 0) return model::WrongArityError("config|set");
   // Validate all names and value types before changing anything.
   for (size_t i = 2; i < argv.size(); i += 2) {
     if (auto fault = SetFault(call.core, argv[i], argv[i + 1])) return fault;

@@ -1,8 +1,10 @@
 // PING, ECHO, QUIT, HELLO, AUTH, SELECT and RESET: commands that set up, test and end a connection.
 #include <spdlog/logger.h>
 
+#include <algorithm>
 #include <utility>
 
+#include "absl/strings/ascii.h"
 #include "core/model/errors.h"
 #include "net/server/server_command.h"
 
@@ -81,13 +83,6 @@ void LogIn(ServerCall& call, const std::string& user, const std::string& passwor
       });
 }
 
-bool IsName(std::string_view text) {
-  for (char c : text) {
-    if (c < '!' || c > '~') return false;
-  }
-  return true;
-}
-
 // The options of HELLO. They are applied only if all of them are valid.
 struct HelloOptions {
   struct Login {
@@ -108,7 +103,7 @@ HelloOptions ParseHelloOptions(const std::vector<std::string>& argv) {
       i += 3;
     } else if (SameWord(argv[i], "setname") && left >= 1) {
       options.name = argv[i + 1];
-      if (!IsName(*options.name)) {
+      if (!std::ranges::all_of(*options.name, absl::ascii_isgraph)) {
         options.fault =
             Reply::Error("ERR Client names cannot contain spaces, newlines or special characters.");
       }

@@ -12,7 +12,6 @@
 #include <functional>
 #include <memory>
 #include <string>
-#include <string_view>
 
 #include "net/asio/asio_executor.h"
 #include "net/server/inbox.h"

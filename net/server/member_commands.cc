@@ -36,9 +36,7 @@ OptionalReply TakeStep(ServerCall& call, Backend::StepFn step) {
   uint32_t shard = 0;
   if (!absl::SimpleAtoi(call.argv[2], &shard) || shard >= call.core.backend->shards())
     return Reply::Error("ERR expected the number of a shard");
-  call.core.backend->TakeStep(
-      shard, std::move(step),
-      [answer = call.client.Defer()](Reply reply) mutable { std::move(answer)(std::move(reply)); });
+  call.core.backend->TakeStep(shard, std::move(step), call.client.Defer());
   return std::nullopt;
 }
 

@@ -3,7 +3,6 @@
 #define PAXOSSTORE_NET_SERVER_NODE_FACTS_H_
 
 #include <cstdint>
-#include <map>
 #include <set>
 #include <string>
 #include <string_view>

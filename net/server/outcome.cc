@@ -3,27 +3,19 @@
 #include <algorithm>
 #include <string>
 
+#include "absl/strings/str_replace.h"
 #include "core/base/check.h"
 
 namespace paxosstore::net {
 
 using model::Reply;
 
-namespace {
-
-// Replaces line breaks with spaces, because an error reply must be a single line.
-std::string OneLine(std::string text) {
-  for (char& c : text) {
-    if (c == '\r' || c == '\n') c = ' ';
-  }
-  return text;
-}
-
-}  // namespace
+namespace {}  // namespace
 
 Reply OutcomeError(const Result& result, bool quorum_reachable) {
   CHECK(result.outcome != Outcome::kOk);
-  const std::string reason = OneLine(result.reason);
+  // An error reply must be a single line.
+  const std::string reason = absl::StrReplaceAll(result.reason, {{"\r", " "}, {"\n", " "}});
   switch (result.outcome) {
     case Outcome::kRefused:
       if (result.for_good) return Reply::Error("ERR not done: " + reason);

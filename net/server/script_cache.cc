@@ -13,12 +13,6 @@ namespace {
 // The cache is bounded, because clients may generate a new script for each call.
 constexpr size_t kBytesMax = 16 << 20;
 
-std::string Lower(std::string_view name) {
-  std::string lower(name);
-  absl::AsciiStrToLower(&lower);
-  return lower;
-}
-
 }  // namespace
 
 std::string ScriptCache::Add(std::string source) {
@@ -42,7 +36,7 @@ std::string ScriptCache::Add(std::string source) {
 
 bool ScriptCache::Has(std::string_view name) const {
   const std::shared_lock lock(mutex_);
-  return sources_.contains(Lower(name));
+  return sources_.contains(absl::AsciiStrToLower(std::string(name)));
 }
 
 void ScriptCache::Clear() {
@@ -64,7 +58,7 @@ void ScriptCache::Resolve(std::vector<std::string>& argv) {
     Add(argv[1]);
     return;
   }
-  const auto found = sources_.find(Lower(argv[1]));
+  const auto found = sources_.find(absl::AsciiStrToLower(argv[1]));
   if (found == sources_.end()) return;
   argv[0].erase(4, 3);  // removes "sha"
   argv[1] = found->second;

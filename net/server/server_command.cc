@@ -15,14 +15,12 @@ using model::Reply;
 
 // Builds the reply to a HELP subcommand, such as CLIENT HELP, from the command table.
 Reply HelpOf(const ServerCommand& container) {
-  const std::string name =
-      absl::AsciiStrToUpper(absl::string_view(container.name.data(), container.name.size()));
+  const std::string name = absl::AsciiStrToUpper(std::string(container.name));
   std::vector<Reply> lines;
   lines.push_back(
       Reply::Simple(name + " <subcommand> [<arg> [value] [opt] ...]. Subcommands are:"));
   for (const ServerCommand& sub : container.subcommands) {
-    lines.push_back(
-        Reply::Simple(absl::AsciiStrToUpper(absl::string_view(sub.name.data(), sub.name.size()))));
+    lines.push_back(Reply::Simple(absl::AsciiStrToUpper(std::string(sub.name))));
     lines.push_back(Reply::Simple("    " + std::string(sub.summary)));
   }
   lines.push_back(Reply::Simple("HELP"));
@@ -40,10 +38,8 @@ OptionalReply RunSubcommand(const ServerCommand& container, ServerCall& call) {
     return sub.handler(call);
   }
   if (SameWord(word, "help") && call.argv.size() == 2) return HelpOf(container);
-  return Reply::Error(
-      "ERR unknown subcommand '" + word.substr(0, 128) + "'. Try " +
-      absl::AsciiStrToUpper(absl::string_view(container.name.data(), container.name.size())) +
-      " HELP.");
+  return Reply::Error("ERR unknown subcommand '" + word.substr(0, 128) + "'. Try " +
+                      absl::AsciiStrToUpper(std::string(container.name)) + " HELP.");
 }
 
 }  // namespace

@@ -1,4 +1,3 @@
-#include <array>
 
 #include "net/server/server_command.h"
 

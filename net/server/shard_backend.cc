@@ -11,8 +11,9 @@ namespace paxosstore::net {
 namespace {
 
 // Wraps `done` so that it runs on `home`, whichever thread calls the wrapper.
-ResultFn PostedTo(Executor* home, ResultFn done) {
-  return [home, done = std::move(done)](Result result) mutable {
+template <typename Fn>
+auto PostedTo(Executor* home, Fn done) {
+  return [home, done = std::move(done)](auto result) mutable {
     home->Post([done = std::move(done), result = std::move(result)]() mutable {
       std::move(done)(std::move(result));
     });
@@ -147,13 +148,9 @@ void ShardBackend::StopWaiting(const std::string& object, uint64_t waiter, bool 
 
 void ShardBackend::ListObjects(uint32_t shard, ListFrom from, uint32_t limit, ObjectPageFn done) {
   const Slice& slice = slices_.at(shard);
-  slice.executor->Post([router = slice.router, home = home_, from = std::move(from), limit,
-                        done = std::move(done)]() mutable {
-    router->ListObjects(from, limit, [home, done = std::move(done)](ObjectPage page) mutable {
-      home->Post([done = std::move(done), page = std::move(page)]() mutable {
-        std::move(done)(std::move(page));
-      });
-    });
+  slice.executor->Post([router = slice.router, from = std::move(from), limit,
+                        done = PostedTo(home_, std::move(done))]() mutable {
+    router->ListObjects(from, limit, std::move(done));
   });
 }
 
@@ -206,12 +203,9 @@ void ShardBackend::Memberships(MembershipsFn done) { AskAll(&MembershipOf, std::
 void ShardBackend::TakeStep(uint32_t shard, StepFn step,
                             absl::AnyInvocable<void(model::Reply) &&> done) {
   const Slice& slice = slices_.at(shard);
-  slice.executor->Post([router = slice.router, home = home_, step = std::move(step),
-                        done = std::move(done)]() mutable {
-    home->Post([done = std::move(done), reply = std::move(step)(*router)]() mutable {
-      std::move(done)(std::move(reply));
-    });
-  });
+  slice.executor->Post(
+      [router = slice.router, step = std::move(step),
+       done = PostedTo(home_, std::move(done))]() mutable { done(std::move(step)(*router)); });
 }
 
 void ShardBackend::Snapshot(SnapshotFn done) {

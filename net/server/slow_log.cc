@@ -23,8 +23,7 @@ SlowCommand* SlowLog::Add() {
 OptionalReply SlowLogGet(ServerCall& call) {
   constexpr int64_t kUsualCount = 10;
   int64_t count = kUsualCount;
-  if (call.argv.size() > 3)
-    return Reply::Error("ERR wrong number of arguments for 'slowlog|get' command");
+  if (call.argv.size() > 3) return model::WrongArityError("slowlog|get");
   if (call.argv.size() == 3) {
     const std::optional<int64_t> asked = ParseInteger(call.argv[2]);
     if (!asked.has_value() || *asked < -1) {

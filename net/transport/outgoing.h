@@ -26,7 +26,6 @@
 #include <set>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "core/runtime/executor.h"
 #include "core/runtime/random.h"

@@ -2,7 +2,6 @@
 
 #include <cmath>
 
-#include "absl/strings/str_format.h"
 #include "reports/units.h"
 
 namespace paxosstore::reports {

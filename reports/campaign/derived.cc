@@ -42,9 +42,7 @@ std::vector<const SometimesRow*> NeverReached(const CampaignReport& report) {
 }
 
 size_t FailingScenarios(const CampaignReport& report) {
-  return static_cast<size_t>(
-      std::count_if(report.scenarios.begin(), report.scenarios.end(),
-                    [](const ScenarioRow& row) { return row.failures > 0; }));
+  return static_cast<size_t>(std::ranges::count_if(report.scenarios, &ScenarioRow::failures));
 }
 
 std::optional<size_t> RowOf(const CampaignReport& report, const std::string& path) {

@@ -48,12 +48,6 @@ ordered_json Row(const ScenarioRow& row) {
           {"faults_by_kind", FaultsByKind(row.faults)}};
 }
 
-ordered_json Scenarios(const CampaignReport& report) {
-  ordered_json json = ordered_json::array();
-  for (const ScenarioRow& row : report.scenarios) json.push_back(Row(row));
-  return json;
-}
-
 ordered_json Group(const CampaignReport& report, const FailureGroup& group) {
   ordered_json scenarios = ordered_json::object();
   for (const auto& [name, runs] : ScenariosOf(report, group)) scenarios[name] = runs;
@@ -158,7 +152,8 @@ ordered_json LatenciesJson(const CampaignReport& report) {
 }
 
 ordered_json Head(const CampaignReport& report) {
-  ordered_json troubles = ordered_json::array();
+  ordered_json troubles = ordered_json::array(), scenarios = ordered_json::array();
+  for (const ScenarioRow& row : report.scenarios) scenarios.push_back(Row(row));
   for (const Trouble trouble : TroublesOf(report)) troubles.push_back(InWords(trouble, report));
   return {{"format", 1},
           {"title", report.title},
@@ -176,7 +171,7 @@ ordered_json Head(const CampaignReport& report) {
           {"missing_runs", report.missing_runs},
           {"trace_hash", Hash(report.trace_hash)},
           {"all", Row(report.all)},
-          {"scenarios", Scenarios(report)}};
+          {"scenarios", scenarios}};
 }
 
 }  // namespace

@@ -142,12 +142,6 @@ TemplateData CaseData(const Case& result) {
           {"text", TextLines(result.text)}};
 }
 
-size_t CasesOf(const std::vector<Case>& cases, Case::Outcome outcome) {
-  return static_cast<size_t>(
-      std::count_if(cases.begin(), cases.end(),
-                    [outcome](const Case& result) { return result.outcome == outcome; }));
-}
-
 }  // namespace
 
 std::string JUnitXml(const CampaignReport& report) {
@@ -157,8 +151,8 @@ std::string JUnitXml(const CampaignReport& report) {
   return Render(kJUnitTemplate.text,
                 {{"title", FirstLine(report.title)},
                  {"tests", cases.size()},
-                 {"failures", CasesOf(cases, Case::Outcome::kFailed)},
-                 {"skipped", CasesOf(cases, Case::Outcome::kSkipped)},
+                 {"failures", std::ranges::count(cases, Case::Outcome::kFailed, &Case::outcome)},
+                 {"skipped", std::ranges::count(cases, Case::Outcome::kSkipped, &Case::outcome)},
                  {"time", report.timing.cpu_us > 0 ? Seconds(report.timing.cpu_us) : ""},
                  {"cases", rows}});
 }

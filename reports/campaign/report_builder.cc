@@ -143,8 +143,7 @@ reports::Canaries ReportBuilder::FinishCanaries() const {
     reports::CanaryRow& row = canaries.rows.emplace_back(counted);
     row.bug = name;
     if (const auto info = sim::FindPlantedBug(name)) row.mechanism = info->mechanism;
-    const auto bug = std::find_if(bugs.begin(), bugs.end(),
-                                  [&name](const CanaryBug& b) { return b.name == name; });
+    const auto bug = std::ranges::find(bugs, name, &CanaryBug::name);
     if (bug != bugs.end()) row.expected_permille = bug->expected_permille;
     canaries.runs += row.runs;
     canaries.found += row.found;

@@ -6,6 +6,7 @@
 #include "absl/strings/str_format.h"
 #include "reports/campaign/derived.h"
 #include "reports/campaign/verdict.h"
+#include "reports/render.h"
 #include "reports/units.h"
 #include "sim/check/shown_text.h"
 
@@ -15,13 +16,6 @@ namespace {
 constexpr size_t kListedGroups = 8;
 constexpr size_t kListedBranches = 12;
 constexpr size_t kSignatureMax = 100;
-
-// Nothing in it steers the terminal. Commands are not shortened.
-std::string Shown(const std::string& text) {
-  std::string shown;
-  for (const std::string_view character : sim::ShownCharacters(text)) shown += character;
-  return shown;
-}
 
 std::string GroupText(const FailureGroup& group, const CampaignFiles& files) {
   if (group.runs.empty()) return "";

@@ -50,12 +50,8 @@ std::string NeverReachedInWords(const CampaignReport& report) {
 }
 
 std::string ShardsMissing(const CampaignReport& report) {
-  std::string text =
-      Grouped(report.missing_shards.size()) + " of " + Count(report.shards, "shard") + " missing: ";
-  for (size_t i = 0; i < report.missing_shards.size(); ++i) {
-    text += (i == 0 ? "" : ", ") + std::to_string(report.missing_shards[i]);
-  }
-  return text + ".";
+  return Grouped(report.missing_shards.size()) + " of " + Count(report.shards, "shard") +
+         " missing: " + absl::StrJoin(report.missing_shards, ", ") + ".";
 }
 
 std::string RunsMissing(const CampaignReport& report) {

@@ -49,8 +49,7 @@ void RealCampaign::Add(const real::RealReport& report, const std::string& replay
 
 void RealCampaign::AddWaits(const std::vector<reports::WaitRow>& waits) {
   for (const reports::WaitRow& row : waits) {
-    const auto known = std::find_if(waits_.begin(), waits_.end(),
-                                    [&row](const auto& one) { return one.fault == row.fault; });
+    const auto known = std::ranges::find(waits_, row.fault, &reports::WaitRow::fault);
     if (known == waits_.end()) {
       waits_.push_back(row);
       continue;

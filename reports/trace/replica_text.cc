@@ -1,8 +1,6 @@
 #include "reports/trace/replica_text.h"
 
 #include <optional>
-#include <utility>
-#include <vector>
 
 #include "sim/store/probe/aside.h"
 #include "sim/store/probe/crash_image.h"

@@ -7,19 +7,13 @@
 
 #include "absl/container/flat_hash_map.h"
 #include "nlohmann/json.hpp"
-#include "sim/check/shown_text.h"
+#include "reports/render.h"
 
 namespace paxosstore::reports {
 namespace {
 
 using nlohmann::json;
 using Column = std::vector<int64_t>;
-
-std::string Shown(std::string_view text) {
-  std::string shown;
-  for (const std::string_view character : sim::ShownCharacters(text)) shown += character;
-  return shown;
-}
 
 // Lines stay apart: what tells more than one thing is told in several.
 std::vector<std::string> ShownLines(std::string_view text) {
@@ -48,39 +42,9 @@ class Texts {
   std::vector<std::string> texts_;
 };
 
-// The two columns of the moments of a list.
-class Moments {
- public:
-  void Add(const sim::Moment& moment) {
-    times_.push_back(moment.time.ns - last_.time.ns);
-    events_.push_back(static_cast<int64_t>(moment.event - last_.event));
-    last_ = moment;
-  }
-  void WriteTo(json& list) && {
-    list["t"] = std::move(times_);
-    list["e"] = std::move(events_);
-  }
-
- private:
-  sim::Moment last_;
-  Column times_, events_;
-};
-
-// The two columns of the ends.
-class Ends {
- public:
-  void Add(const sim::Moment& began, const std::optional<sim::Moment>& ended) {
-    times_.push_back(ended.has_value() ? ended->time.ns - began.time.ns : -1);
-    events_.push_back(ended.has_value() ? static_cast<int64_t>(ended->event - began.event) : -1);
-  }
-  void WriteTo(json& list) && {
-    list["d"] = std::move(times_);
-    list["de"] = std::move(events_);
-  }
-
- private:
-  Column times_, events_;
-};
+int64_t After(const sim::Moment& began, const std::optional<sim::Moment>& then) {
+  return then.has_value() ? then->time.ns - began.time.ns : -1;
+}
 
 int64_t IndexOf(sim::ObjectIndex object) {
   return object == sim::kNoObject ? -1 : static_cast<int64_t>(object);
@@ -95,20 +59,26 @@ Column ColumnOf(const std::vector<Row>& rows, Field field) {
   return column;
 }
 
+// Returns the two columns of the moments of a list.
 template <typename Row>
 json MomentsOf(const std::vector<Row>& rows, sim::Moment Row::*moment) {
-  json list;
-  Moments moments;
-  for (const Row& row : rows) moments.Add(row.*moment);
-  std::move(moments).WriteTo(list);
-  return list;
+  Column times, events;
+  sim::Moment last;
+  for (const Row& row : rows) {
+    times.push_back((row.*moment).time.ns - last.time.ns);
+    events.push_back(static_cast<int64_t>((row.*moment).event - last.event));
+    last = row.*moment;
+  }
+  return {{"t", times}, {"e", events}};
 }
 
+// Adds the two columns of the ends.
 template <typename Row>
 void AddEnds(json& list, const std::vector<Row>& rows, sim::Moment Row::*began) {
-  Ends ends;
-  for (const Row& row : rows) ends.Add(row.*began, row.ended);
-  std::move(ends).WriteTo(list);
+  list["d"] = ColumnOf(rows, [&](const Row& row) { return After(row.*began, row.ended); });
+  list["de"] = ColumnOf(rows, [&](const Row& row) {
+    return row.ended.has_value() ? static_cast<int64_t>(row.ended->event - (row.*began).event) : -1;
+  });
 }
 
 json Messages(const std::vector<sim::TracedMessage>& rows, Texts& texts) {
@@ -191,10 +161,6 @@ json Values(const std::vector<sim::TracedValue>& rows, Texts& texts) {
   using V = sim::TracedValue;
   return {{"id", ColumnOf(rows, [&](const V& v) { return texts.Add(v.id); })},
           {"text", ColumnOf(rows, [&](const V& v) { return texts.Add(v.text); })}};
-}
-
-int64_t After(const sim::Moment& began, const std::optional<sim::Moment>& then) {
-  return then.has_value() ? then->time.ns - began.time.ns : -1;
 }
 
 // The attempts of all operations in one list; their times are those since the operation began.

@@ -20,12 +20,4 @@ absl::Status ForEachCommand(const NewestObject& object,
   return absl::OkStatus();
 }
 
-std::string InProtocol(const Words& words) {
-  std::string text = "*" + std::to_string(words.size()) + "\r\n";
-  for (const std::string& word : words) {
-    text += "$" + std::to_string(word.size()) + "\r\n" + word + "\r\n";
-  }
-  return text;
-}
-
 }  // namespace paxosstore::admin

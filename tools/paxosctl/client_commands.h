@@ -2,8 +2,6 @@
 #ifndef PAXOSSTORE_TOOLS_PAXOSCTL_CLIENT_COMMANDS_H_
 #define PAXOSSTORE_TOOLS_PAXOSCTL_CLIENT_COMMANDS_H_
 
-#include <string>
-
 #include "absl/functional/function_ref.h"
 #include "absl/status/status.h"
 #include "core/model/rebuild.h"
@@ -18,9 +16,6 @@ using model::Words;
 // if a row is malformed.
 absl::Status ForEachCommand(const NewestObject& object,
                             absl::FunctionRef<void(const Words&)> visit);
-
-// Encodes the command for the Redis protocol: "*1\r\n$4\r\nPING\r\n".
-std::string InProtocol(const Words& words);
 
 }  // namespace paxosstore::admin
 

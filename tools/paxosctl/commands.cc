@@ -57,7 +57,7 @@ int ForEachShard(const Flags& flags,
     const bool several = path->shards.size() > 1;
     if (several && !flags.json) absl::PrintF("%s\n", folder);
     const absl::StatusOr<int> code = look({folder, path->file, disk->get()});
-    worst = std::max(worst, code.ok() ? *code : Refuse(code.status()));
+    worst = std::max(worst, ExitCode(code));
     if (several && !flags.json) absl::PrintF("\n");
   }
   return worst;

@@ -3,7 +3,6 @@
 #ifndef PAXOSSTORE_TOOLS_PAXOSCTL_COMMANDS_H_
 #define PAXOSSTORE_TOOLS_PAXOSCTL_COMMANDS_H_
 
-#include <functional>
 #include <string>
 
 #include "absl/functional/function_ref.h"

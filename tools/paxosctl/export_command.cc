@@ -8,9 +8,9 @@
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
 #include "core/model/key_table.h"
-#include "net/admin/data_directory.h"
 #include "net/admin/newest_objects.h"
 #include "net/node/data_identity.h"
+#include "net/resp/request_writer.h"
 #include "tools/paxosctl/client_commands.h"
 #include "tools/paxosctl/commands.h"
 #include "tools/paxosctl/output.h"
@@ -83,7 +83,8 @@ absl::Status ExportObject(NewestObject object, Exported& exported) {
   ++exported.objects;
   if (object.state.stored.count > 0) MoveKeysToHead(object.state, object.elements);
   return ForEachCommand(object, [&](const Words& words) {
-    const std::string text = InProtocol(words);
+    std::string text;
+    net::AppendRequest(words, text);
     std::fwrite(text.data(), 1, text.size(), stdout);
     ++exported.commands;
   });

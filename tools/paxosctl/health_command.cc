@@ -39,8 +39,7 @@ constexpr int kMayTakeOneDown = 0, kServes = 1, kDoesNotServe = 2;
 
 struct NodeHealth {
   uint32_t id = 0;
-  std::optional<NodeInfo> info;
-  std::string error;  // Set if and only if `info` is missing.
+  absl::StatusOr<NodeInfo> info;
 
   uint64_t ToRestore() const {
     return info->Number("objects_recovering") + info->Number("objects_behind");
@@ -50,14 +49,7 @@ struct NodeHealth {
 std::vector<NodeHealth> AskAll(const NodeConfig& config) {
   std::vector<NodeHealth> nodes;
   for (const NodeConfig::Node& node : config.nodes) {
-    NodeHealth& health = nodes.emplace_back();
-    health.id = node.id.value();
-    absl::StatusOr<NodeInfo> info = NodeInfo::Ask(node.host, node.resp_port);
-    if (info.ok()) {
-      health.info = *std::move(info);
-    } else {
-      health.error = std::string(info.status().message());
-    }
+    nodes.push_back({node.id.value(), NodeInfo::Ask(node.host, node.resp_port)});
   }
   return nodes;
 }
@@ -65,7 +57,7 @@ std::vector<NodeHealth> AskAll(const NodeConfig& config) {
 uint64_t NewestFormatInUse(const std::vector<NodeHealth>& nodes) {
   uint64_t format = 0;
   for (const NodeHealth& node : nodes) {
-    if (node.info.has_value()) format = std::max(format, node.info->Number("data_format"));
+    if (node.info.ok()) format = std::max(format, node.info->Number("data_format"));
   }
   return format;
 }
@@ -73,7 +65,7 @@ uint64_t NewestFormatInUse(const std::vector<NodeHealth>& nodes) {
 // Returns why the node is not healthy, or an empty string if it is.
 std::string Trouble(const NodeConfig& config, const NodeHealth& node, const Holdings& holdings,
                     uint64_t format_in_use) {
-  if (!node.info.has_value()) return "down: " + node.error;
+  if (!node.info.ok()) return "down: " + std::string(node.info.status().message());
   const std::string cluster = node.info->Text("cluster_name");
   if (cluster != config.cluster) return "belongs to another cluster: '" + cluster + "'";
   if (node.info->Number("node_id") != node.id)
@@ -107,7 +99,7 @@ std::string TimeLeft(const NodeConfig& config, const std::vector<NodeHealth>& be
   const std::vector<NodeHealth> now = AskAll(config);
   uint64_t seconds = 0;
   for (size_t i = 0; i < now.size(); ++i) {
-    if (!now[i].info.has_value() || !before[i].info.has_value()) continue;
+    if (!now[i].info.ok() || !before[i].info.ok()) continue;
     const uint64_t left = now[i].ToRestore(), was = before[i].ToRestore();
     if (left == 0) continue;
     if (left >= was) return "the remaining time is not known yet";
@@ -119,7 +111,7 @@ std::string TimeLeft(const NodeConfig& config, const std::vector<NodeHealth>& be
 // Prints the nodes that wait for newer binaries on other nodes. This is normal during an upgrade.
 void PrintAwaitedPrograms(const std::vector<NodeHealth>& nodes) {
   for (const NodeHealth& node : nodes) {
-    if (!node.info.has_value()) continue;
+    if (!node.info.ok()) continue;
     const std::string awaited = node.info->Text("newest_data_format_awaits");
     if (awaited.empty()) continue;
     absl::PrintF("Node %u keeps data format %s until node %s runs a version that reads %s.\n",
@@ -132,7 +124,7 @@ void PrintAwaitedPrograms(const std::vector<NodeHealth>& nodes) {
 bool PrintDuplicates(const std::vector<NodeHealth>& nodes) {
   std::set<std::string> duplicates;
   for (const NodeHealth& node : nodes) {
-    if (!node.info.has_value()) continue;
+    if (!node.info.ok()) continue;
     const std::string text = node.info->Text("duplicate_nodes");
     for (const absl::string_view one : absl::StrSplit(text, ',', absl::SkipEmpty()))
       duplicates.emplace(one);
@@ -190,7 +182,7 @@ absl::StatusOr<int> Health(const std::string& file) {
   for (const NodeHealth& node : nodes) {
     const std::string trouble = Trouble(config, node, holdings[NodeId(node.id)], format_in_use);
     if (trouble.empty()) ++whole;
-    if (!node.info.has_value()) {
+    if (!node.info.ok()) {
       table.Add({std::to_string(node.id), "", "", "", "", trouble});
       continue;
     }

@@ -1,8 +1,8 @@
 // paxosctl log verify: checks that everything written to a log is readable.
+#include <algorithm>
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <string>
-#include <vector>
 
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
@@ -46,9 +46,7 @@ const char* VerdictOf(const LogReport& report) {
 }
 
 std::string SegmentVerdict(const LogReport& report, const SegmentReport& segment) {
-  for (const Damage& damage : report.damages) {
-    if (damage.file == segment.file) return "damaged";
-  }
+  if (std::ranges::count(report.damages, segment.file, &Damage::file) > 0) return "damaged";
   if (segment.damaged) return "given up";
   return segment.torn ? "torn tail" : "sound";
 }

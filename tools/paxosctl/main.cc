@@ -1,5 +1,4 @@
 // paxosctl: the tool for operators of a cluster. See `paxosctl --help`.
-#include <string>
 
 #include "net/node/version.h"
 #include "tools/paxosctl/commands.h"

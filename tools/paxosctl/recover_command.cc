@@ -8,7 +8,6 @@
 
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
-#include "net/admin/data_directory.h"
 #include "net/admin/new_cluster.h"
 #include "net/admin/newest_objects.h"
 #include "net/node/data_identity.h"

@@ -186,9 +186,8 @@ int Execute(const BugsFlags& flags, const Invocation& invocation) {
   const bool measures = flags.document.empty();
   if (measures && !sim::PlantedBugsAreCompiledIn()) return HandOverToPlanted(invocation);
   const absl::StatusOr<bool> passed = measures ? MeasureBugs(flags) : WriteBugDocument(flags);
-  if (passed.ok()) return *passed ? kPassed : kFailureFound;
-  std::fprintf(stderr, "%s\n", std::string(passed.status().message()).c_str());
-  return kBadUsage;
+  if (!passed.ok()) return Refuse(passed.status());
+  return *passed ? kPassed : kFailureFound;
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 #include <memory>
 #include <vector>
 
+#include "absl/strings/str_format.h"
 #include "net/console/progress_line.h"
 #include "sim/calibrate/disk_calibration.h"
 #include "sim/calibrate/link_trial.h"
@@ -41,11 +42,6 @@ have an outcome that the simulated network can produce. This needs network names
 
 Exit codes: 0 all files found are possible, 1 some are not, 2 not possible on this machine.)";
 
-int CannotCalibrate(const absl::Status& why) {
-  std::fprintf(stderr, "%s\n", std::string(why.message()).c_str());
-  return kBadUsage;
-}
-
 void Add(const calibrate::CalibrationResult& from, calibrate::CalibrationResult* to) {
   to->steps += from.steps;
   to->cuts += from.cuts;
@@ -57,14 +53,12 @@ void Add(const calibrate::CalibrationResult& from, calibrate::CalibrationResult*
 }
 
 void Print(const CalibrateFlags& flags, const calibrate::CalibrationResult& sum) {
-  const auto number = [](uint64_t n) { return static_cast<unsigned long long>(n); };
-  std::printf(
-      "%s: %llu operations, %llu power cuts; the simulated disk could have left all files found\n"
-      "  of pages not synced: %llu kept, %llu lost, %llu torn\n"
-      "  of names not synced: %llu kept, %llu lost\n",
-      flags.file_system.c_str(), number(sum.steps), number(sum.cuts), number(sum.pages.kept),
-      number(sum.pages.lost), number(sum.pages.torn), number(sum.names.kept),
-      number(sum.names.lost));
+  absl::PrintF(
+      "%s: %u operations, %u power cuts; the simulated disk could have left all files found\n"
+      "  of pages not synced: %u kept, %u lost, %u torn\n"
+      "  of names not synced: %u kept, %u lost\n",
+      flags.file_system, sum.steps, sum.cuts, sum.pages.kept, sum.pages.lost, sum.pages.torn,
+      sum.names.kept, sum.names.lost);
 }
 
 int PlayAll(const CalibrateFlags& flags, const std::string& folder) {
@@ -75,12 +69,11 @@ int PlayAll(const CalibrateFlags& flags, const std::string& folder) {
         seed % 4 == 0 ? calibrate::RecordStore(seed) : calibrate::DrawPlay(seed);
     const absl::StatusOr<calibrate::CalibrationResult> result = calibrate::CalibrateDisk(
         play, {.file_system = flags.file_system, .folder = folder, .seed = seed});
-    if (!result.ok()) return CannotCalibrate(result.status());
+    if (!result.ok()) return Refuse(result.status());
     if (!result->impossible.empty()) {
       progress.Clear();
-      std::printf("%s, seed %llu: the simulated disk cannot produce the files that were found: %s",
-                  flags.file_system.c_str(), static_cast<unsigned long long>(seed),
-                  result->impossible.c_str());
+      absl::PrintF("%s, seed %u: the simulated disk cannot produce the files that were found: %s",
+                   flags.file_system, seed, result->impossible);
       return kFailureFound;
     }
     Add(*result, &sum);
@@ -119,8 +112,7 @@ void Print(const calibrate::LinkFault& fault, const calibrate::Exchange& exchang
         latest = std::max(latest, *message.arrived - message.at);
       }
     }
-    std::printf(" %6zu %6zu %5lld ms", sent.size(), lost,
-                static_cast<long long>(latest.ns / 1'000'000));
+    absl::PrintF(" %6u %6u %5d ms", sent.size(), lost, latest.ns / 1'000'000);
   }
   std::printf("\n");
 }
@@ -129,7 +121,7 @@ int CalibrateLinks(const CalibrateFlags& flags) {
   constexpr uint64_t kSeeds = 200;
   const std::vector<calibrate::LinkFault> faults = FaultsOfLinks();
   const auto real = calibrate::RealExchanges(faults);
-  if (!real.ok()) return CannotCalibrate(real.status());
+  if (!real.ok()) return Refuse(real.status());
   std::printf("%38s %26s %26s\n%38s %6s %6s %8s %6s %6s %8s\n", "", "from the faulty node",
               "to the faulty node", "", "sent", "lost", "latest", "sent", "lost", "latest");
   const Duration slack = calibrate::SlackOf(*real);
@@ -153,10 +145,9 @@ int Calibrate(const CalibrateFlags& flags) {
   if (flags.links) return CalibrateLinks(flags);
   std::error_code error;
   std::string folder = (fs::temp_directory_path(error) / "paxsim-calibrate-XXXXXX").string();
-  if (::mkdtemp(folder.data()) == nullptr)
-    return CannotCalibrate(absl::InternalError("cannot create a temporary directory"));
+  if (::mkdtemp(folder.data()) == nullptr) return Refuse("cannot create a temporary directory");
   const absl::Status left = calibrate::LeaveMountsOfMachine();
-  const int code = left.ok() ? PlayAll(flags, folder) : CannotCalibrate(left);
+  const int code = left.ok() ? PlayAll(flags, folder) : Refuse(left);
   fs::remove_all(folder, error);
   return code;
 }

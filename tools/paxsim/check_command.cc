@@ -67,24 +67,14 @@ reports::CheckedKey CheckKey(const KeyToCheck& to_check) {
 
 [[nodiscard]] bool WritePage(const std::string& path, const std::string& page) {
   errno = 0;
-  std::ofstream file(path, std::ios::binary);
-  file << page;
-  file.close();
-  if (file.good()) return true;
+  if (WriteText(path, page)) return true;
   std::fprintf(stderr, "--html: %s cannot be written: %s\n", path.c_str(), std::strerror(errno));
   return false;
 }
 
 int ExitCode(sim::Verdict verdict) {
-  switch (verdict) {
-    case sim::Verdict::kLinearizable:
-      return kPassed;
-    case sim::Verdict::kViolation:
-      return kFailureFound;
-    case sim::Verdict::kUndecided:
-      break;
-  }
-  return kUndecided;
+  if (verdict == sim::Verdict::kLinearizable) return kPassed;
+  return verdict == sim::Verdict::kViolation ? kFailureFound : kUndecided;
 }
 
 // Returns an error message if the flags contradict each other, and otherwise an empty string.
@@ -99,16 +89,11 @@ std::string Contradiction(const CheckFlags& flags) {
   return "";
 }
 
-int Refuse(const std::string& why) {
-  std::fprintf(stderr, "%s\n", why.c_str());
-  return kBadUsage;
-}
-
 int Execute(const CheckFlags& flags) {
   if (const std::string why = Contradiction(flags); !why.empty()) return Refuse(why);
   const absl::StatusOr<HistoryToCheck> history =
       flags.format == "store" ? ReadStore(flags) : ReadRegisters(flags);
-  if (!history.ok()) return Refuse(std::string(history.status().message()));
+  if (!history.ok()) return Refuse(history.status());
   reports::CheckReport report;
   report.file = flags.file;
   report.format = flags.format;

@@ -1,6 +1,5 @@
 #include "tools/paxsim/check_registers.h"
 
-#include <map>
 #include <memory>
 #include <utility>
 
@@ -11,14 +10,6 @@
 
 namespace paxosstore::paxsim {
 namespace {
-
-using Parser = absl::StatusOr<sim::RegisterHistories> (*)(std::string_view, const std::string&);
-
-const std::map<std::string, Parser>& Parsers() {
-  static const std::map<std::string, Parser> parsers = {
-      {"etcd", sim::ParseEtcd}, {"jepsen", sim::ParseJepsen}, {"kv", sim::ParseKv}};
-  return parsers;
-}
 
 reports::CheckedKey Judge(sim::RegisterHistories& histories, size_t which, uint64_t budget) {
   const sim::RegisterHistory& history = histories.keys[which];
@@ -37,7 +28,10 @@ reports::CheckedKey Judge(sim::RegisterHistories& histories, size_t which, uint6
 
 absl::StatusOr<HistoryToCheck> ReadRegisters(const CheckFlags& flags) {
   ASSIGN_OR_RETURN(const std::string text, ReadWhole(flags.file));
-  ASSIGN_OR_RETURN(sim::RegisterHistories read, Parsers().at(flags.format)(text, flags.file));
+  const auto parse = flags.format == "etcd"     ? sim::ParseEtcd
+                     : flags.format == "jepsen" ? sim::ParseJepsen
+                                                : sim::ParseKv;
+  ASSIGN_OR_RETURN(sim::RegisterHistories read, parse(text, flags.file));
   const auto histories = std::make_shared<sim::RegisterHistories>(std::move(read));
   HistoryToCheck history;
   for (size_t i = 0; i < histories->keys.size(); ++i) {

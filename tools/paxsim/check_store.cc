@@ -11,17 +11,11 @@
 namespace paxosstore::paxsim {
 namespace {
 
-sim::HistoryVerdict Decide(const std::vector<sim::Operation>& operations, uint64_t budget,
-                           bool use_versions) {
-  sim::CheckOptions options;
-  options.search_budget = budget;
-  options.use_versions = use_versions;
-  return sim::DecideHistory(operations, options);
-}
-
 reports::CheckedKey Judge(const sim::ObjectHistory& object, const CheckFlags& flags) {
-  const sim::HistoryVerdict decided =
-      Decide(object.operations, flags.budget, !flags.ignore_versions);
+  sim::CheckOptions options;
+  options.search_budget = flags.budget;
+  options.use_versions = !flags.ignore_versions;
+  const sim::HistoryVerdict decided = sim::DecideHistory(object.operations, options);
   reports::CheckedKey key;
   key.name = object.object;
   key.operations = object.operations.size();

@@ -2,8 +2,11 @@
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_COMMANDS_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_COMMANDS_H_
 
+#include <cstdio>
+#include <fstream>
 #include <string>
 
+#include "absl/status/status.h"
 #include "sim/campaign/exit_codes.h"
 #include "sim/run/scenario.h"
 #include "tools/command_line/command_line.h"
@@ -38,6 +41,21 @@ int HandOverToPlanted(const Invocation& invocation);
 // Sets the chance of `--buggify`; "" leaves the scenario's value. If the chance is invalid, prints
 // the reason and returns false.
 [[nodiscard]] bool SetBuggify(const std::string& flag, sim::Scenario* scenario);
+
+// Prints `why` to standard error, and returns the exit code for bad usage.
+inline int Refuse(const std::string& why) {
+  std::fprintf(stderr, "%s\n", why.c_str());
+  return kBadUsage;
+}
+inline int Refuse(const absl::Status& why) { return Refuse(std::string(why.message())); }
+
+// Writes `text` to the file at `path`, in place. Returns false if that fails.
+[[nodiscard]] inline bool WriteText(const std::string& path, const std::string& text) {
+  std::ofstream file(path, std::ios::binary);
+  file << text;
+  file.close();
+  return file.good();
+}
 
 }  // namespace paxosstore::paxsim
 

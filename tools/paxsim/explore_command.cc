@@ -2,10 +2,8 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
-#include <fstream>
 #include <memory>
 #include <string>
-#include <vector>
 
 #include "absl/strings/str_format.h"
 #include "net/console/progress_line.h"
@@ -40,50 +38,28 @@ int Store(const ExploreFlags& flags, sim::Schedule schedule, const Invocation& i
   for (size_t i = 0; i < schedule.moves.size(); ++i) {
     std::printf("%3zu  %s\n", i + 1, schedule.moves[i].c_str());
   }
-  std::ofstream file(flags.out, std::ios::binary);
-  file << scenarios::WriteSchedule(schedule, {what, "", "  " + replay, ""});
-  file.close();
-  if (!file.good()) {
-    std::fprintf(stderr, "--out: %s: cannot be written\n", flags.out.c_str());
-    return kBadUsage;
-  }
+  if (!WriteText(flags.out, scenarios::WriteSchedule(schedule, {what, "", "  " + replay, ""})))
+    return Refuse("--out: " + flags.out + ": cannot be written");
   std::printf("\nreplay: %s --trace explored.html\n", replay.c_str());
   return kFailureFound;
 }
 
 int Execute(const ExploreFlags& flags, const Invocation& invocation) {
   if (flags.world.writers + flags.world.readers > flags.world.replicas ||
-      (flags.world.replicas % 2 == 0 && flags.world.changes() == 0)) {
-    std::fprintf(stderr,
-                 "--replicas: 1, 3 or 5, and as many as --writers and --readers at least\n");
-    return kBadUsage;
-  }
-  if (std::max(flags.world.added, flags.world.removed) >= flags.world.replicas) {
-    std::fprintf(stderr, "--added, --removed: fewer than --replicas\n");
-    return kBadUsage;
-  }
-  if (const char* const fault = flags.world.FaultOfReplacement()) {
-    std::fprintf(stderr, "--replaced: %s\n", fault);
-    return kBadUsage;
-  }
-  if (flags.world.skips > 0 && (flags.world.changes() > 0 || flags.world.writers == 0)) {
-    std::fprintf(stderr, "--skips: needs a writer, and cannot be used with changes of members\n");
-    return kBadUsage;
-  }
-  if (flags.world.returns && flags.world.removed == 0) {
-    std::fprintf(stderr, "--returns: needs --removed\n");
-    return kBadUsage;
-  }
-  if (flags.world.agrees && flags.world.changes() == 0) {
-    std::fprintf(stderr, "--agrees: needs --added or --removed\n");
-    return kBadUsage;
-  }
-  if (flags.world.agrees && flags.world.lost_disks > 0 && flags.world.MembersIn(0).count() == 1) {
-    std::fprintf(
-        stderr,
-        "--lost-disks: a single initial member does not start without its disk; lower --added\n");
-    return kBadUsage;
-  }
+      (flags.world.replicas % 2 == 0 && flags.world.changes() == 0))
+    return Refuse("--replicas: 1, 3 or 5, and as many as --writers and --readers at least");
+  if (std::max(flags.world.added, flags.world.removed) >= flags.world.replicas)
+    return Refuse("--added, --removed: fewer than --replicas");
+  if (const char* const fault = flags.world.FaultOfReplacement())
+    return Refuse(std::string("--replaced: ") + fault);
+  if (flags.world.skips > 0 && (flags.world.changes() > 0 || flags.world.writers == 0))
+    return Refuse("--skips: needs a writer, and cannot be used with changes of members");
+  if (flags.world.returns && flags.world.removed == 0) return Refuse("--returns: needs --removed");
+  if (flags.world.agrees && flags.world.changes() == 0)
+    return Refuse("--agrees: needs --added or --removed");
+  if (flags.world.agrees && flags.world.lost_disks > 0 && flags.world.MembersIn(0).count() == 1)
+    return Refuse(
+        "--lost-disks: a single initial member does not start without its disk; lower --added");
   if (const auto code = SwitchBugOn(flags.bug, "--bug", invocation)) return *code;
   ProgressLine progress(std::chrono::seconds(10));
   const sim::Exploration found = sim::Explore(flags.world, [&](const sim::Exploration& so_far) {
@@ -115,10 +91,7 @@ int Execute(const ExploreFlags& flags, const Invocation& invocation) {
 
 int ReplaySchedule(const std::string& path, TraceOutput& trace, const Invocation& invocation) {
   const absl::StatusOr<sim::Schedule> stored = scenarios::LoadSchedule(path);
-  if (!stored.ok()) {
-    std::fprintf(stderr, "%s\n", std::string(stored.status().message()).c_str());
-    return kBadUsage;
-  }
+  if (!stored.ok()) return Refuse(stored.status());
   if (const auto code = SwitchBugOn(stored->bug, path + ": bug", invocation)) return *code;
   sim::Trace* recording = nullptr;
   if (!trace.Prepare(&recording)) return kBadUsage;

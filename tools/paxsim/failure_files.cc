@@ -47,9 +47,8 @@ std::string SizeOf(const sim::FailureCase& failing) {
   std::string chance = std::to_string(kept) + " random choices";
   std::string free;
   for (const sim::Purpose purpose : sim::ByChance()) {
-    const auto& all = failing.scenario.only;
-    const bool bound = std::any_of(all.begin(), all.end(),
-                                   [purpose](const auto& r) { return r.purpose == purpose; });
+    const bool bound =
+        std::ranges::count(failing.scenario.only, purpose, &sim::Restriction::purpose) > 0;
     if (!bound) free += (free.empty() ? "" : ", ") + std::string(ToString(purpose));
   }
   if (!free.empty()) chance += " and all of: " + free;

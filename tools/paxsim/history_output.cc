@@ -1,37 +1,26 @@
 #include "tools/paxsim/history_output.h"
 
 #include <cstdio>
-#include <fstream>
-#include <map>
-#include <utility>
 
 #include "core/base/status_macros.h"
 #include "sim/store/history/export/export.h"
 #include "sim/store/history/file/history_file.h"
+#include "tools/paxsim/commands.h"
 
 namespace paxosstore::paxsim {
 namespace {
 
-const std::map<std::string, sim::ForeignFormat>& ForeignFormats() {
-  static const std::map<std::string, sim::ForeignFormat> formats = {
-      {"etcd", sim::ForeignFormat::kEtcd},
-      {"jepsen", sim::ForeignFormat::kJepsen},
-      {"kv", sim::ForeignFormat::kKv}};
-  return formats;
-}
-
 absl::StatusOr<sim::Exported> InFormat(const std::string& format,
                                        const sim::RecordedHistory& history) {
   if (format == "store") return sim::Exported{sim::WriteHistory(history), {}};
-  return sim::Export(history, ForeignFormats().at(format));
+  using enum sim::ForeignFormat;
+  return sim::Export(history, format == "etcd" ? kEtcd : format == "jepsen" ? kJepsen : kKv);
 }
 
 absl::Status Write(const HistoryFlags& flags, const sim::RecordedHistory& history) {
   ASSIGN_OR_RETURN(const sim::Exported exported, InFormat(flags.format, history));
-  std::ofstream file(flags.path, std::ios::binary);
-  file << exported.text;
-  file.close();
-  if (!file.good()) return absl::UnavailableError("cannot write " + flags.path);
+  if (!WriteText(flags.path, exported.text))
+    return absl::UnavailableError("cannot write " + flags.path);
   std::printf("history: %zu operations, in %s; see paxsim check %s --format %s\n",
               history.operations(), flags.path.c_str(), flags.path.c_str(), flags.format.c_str());
   for (const std::string& note : exported.notes) std::printf("  %s\n", note.c_str());

@@ -46,7 +46,8 @@ Exit codes: 0 passed, 1 a failure was found, 2 bad usage or no run, 3 the checke
 std::string MakeFolder(const std::string& wanted) {
   std::error_code error;
   if (wanted.empty()) {
-    std::string pattern = (fs::temp_directory_path(error) / "paxsim-real-XXXXXX").string();
+    std::string pattern =
+        (fs::temp_directory_path(error) / "paxsim-real-GiveUpGiveUpGiveUp").string();
     if (::mkdtemp(pattern.data()) != nullptr) return pattern;
   } else if (fs::exists(wanted, error) && !fs::is_empty(wanted, error)) {
     std::fprintf(stderr, "--dir: %s is not empty; give a new directory\n", wanted.c_str());
@@ -80,9 +81,9 @@ int ExitCode(const real::RealReport& report) {
   return report.undecided.empty() ? kPassed : kUndecided;
 }
 
-int Refuse(const absl::Status& why) {
-  std::fprintf(stderr, "%s\n", std::string(why.message()).c_str());
-  return absl::IsCancelled(why) ? 128 + SIGINT : kBadUsage;
+int GiveUp(const absl::Status& why) {
+  const int code = Refuse(why);
+  return absl::IsCancelled(why) ? 128 + SIGINT : code;
 }
 
 // Saves the history, so that `paxsim check` can check it again, perhaps with a larger budget.
@@ -101,7 +102,7 @@ int RunSeed(RealFlags& flags, const NamedScenario& named, const std::string& rep
   const sim::Scenario drawn = sim::DrawSwarm(named.scenario, flags.seed);
   const absl::StatusOr<real::RealReport> report =
       real::RunForReal(drawn, flags.seed, flags.options);
-  const int code = report.ok() ? ExitCode(*report) : Refuse(report.status());
+  const int code = report.ok() ? ExitCode(*report) : GiveUp(report.status());
   if (report.ok()) {
     campaign->Add(*report, repeat);
     std::printf("%s", real::Summary(*report, repeat).c_str());
@@ -120,14 +121,14 @@ int RunSeed(RealFlags& flags, const NamedScenario& named, const std::string& rep
 
 int WriteReport(const RealFlags& flags, const RealCampaign& campaign) {
   const absl::Status written = campaign.Write(flags.out);
-  if (!written.ok()) return Refuse(written);
+  if (!written.ok()) return GiveUp(written);
   std::printf("report: %s\n", FilesIn(flags.out).page.c_str());
   return kPassed;
 }
 
 int Execute(RealFlags& flags, const Invocation& invocation) {
   const absl::StatusOr<NamedScenario> named = ReadScenario(flags.scenario);
-  if (!named.ok()) return Refuse(named.status());
+  if (!named.ok()) return GiveUp(named.status());
   if (flags.options.binary.empty()) flags.options.binary = DefaultBinary();
   flags.options.binary = fs::absolute(flags.options.binary).string();
   if (!flags.options.other_binary.empty()) {

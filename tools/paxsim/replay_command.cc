@@ -3,6 +3,7 @@
 #include <memory>
 #include <string>
 
+#include "absl/strings/str_format.h"
 #include "reports/text_summary.h"
 #include "scenarios/failure_file.h"
 #include "scenarios/schedule_file.h"
@@ -30,12 +31,10 @@ int Judge(const sim::FailureCase& stored, const sim::RunReport& report) {
     return kPassed;
   }
   if (report.trace_hash == stored.trace_hash && report.failure->what == stored.failure.what) {
-    std::printf("As stored, bit for bit: trace hash %016llx\n",
-                static_cast<unsigned long long>(report.trace_hash));
+    absl::PrintF("As stored, bit for bit: trace hash %016x\n", report.trace_hash);
   } else if (report.failure->oracle == stored.failure.oracle) {
-    std::printf("The same oracle fails, on another trace: %016llx, the stored hash is %016llx\n",
-                static_cast<unsigned long long>(report.trace_hash),
-                static_cast<unsigned long long>(stored.trace_hash));
+    absl::PrintF("The same oracle fails, on another trace: %016x, the stored hash is %016x\n",
+                 report.trace_hash, stored.trace_hash);
   } else {
     std::printf("Another oracle fails; the stored one was: %s\n", stored.failure.oracle.c_str());
   }
@@ -45,18 +44,13 @@ int Judge(const sim::FailureCase& stored, const sim::RunReport& report) {
 int Execute(ReplayFlags& flags, const Invocation& invocation) {
   if (flags.file.ends_with(scenarios::kScheduleEnding)) {
     if (flags.story || flags.verbose || flags.dump.wanted()) {
-      std::fprintf(stderr,
-                   "%s: a schedule already lists what happens, move by move: read the file\n",
-                   flags.file.c_str());
-      return kBadUsage;
+      return Refuse(flags.file +
+                    ": a schedule already lists what happens, move by move: read the file");
     }
     return ReplaySchedule(flags.file, flags.trace, invocation);
   }
   const absl::StatusOr<sim::FailureCase> stored = scenarios::LoadFailure(flags.file);
-  if (!stored.ok()) {
-    std::fprintf(stderr, "%s\n", std::string(stored.status().message()).c_str());
-    return kBadUsage;
-  }
+  if (!stored.ok()) return Refuse(stored.status());
   if (const auto code = Prepare(*stored, flags.file, invocation)) return *code;
   sim::RunOptions options;
   if (flags.verbose) {

@@ -1,6 +1,5 @@
 // paxsim run: one seed of one scenario.
 #include <cstdio>
-#include <fstream>
 #include <memory>
 #include <sstream>
 #include <string>
@@ -69,15 +68,6 @@ int CompareRuns(const RunFlags& flags, const NamedScenario& named, const sim::Ru
   return kFailureFound;
 }
 
-[[nodiscard]] bool WriteTraceLog(const std::string& path, const std::string& log) {
-  std::ofstream file(path, std::ios::binary);
-  file << log;
-  file.close();
-  if (file.good()) return true;
-  std::fprintf(stderr, "--trace-log: cannot write %s\n", path.c_str());
-  return false;
-}
-
 // Prints what the seed draws from a swarm scenario: cluster, workload, faults and knobs.
 void PrintDraw(const sim::Scenario& drawn) {
   std::istringstream lines(scenarios::WriteScenario(drawn));
@@ -86,11 +76,9 @@ void PrintDraw(const sim::Scenario& drawn) {
 }
 
 int Execute(RunFlags& flags, const Invocation& invocation) {
+  if (const auto code = SwitchBugOn(flags.bug, "--bug", invocation)) return *code;
   absl::StatusOr<NamedScenario> named = ReadScenario(flags.scenario);
-  if (!named.ok()) {
-    std::fprintf(stderr, "%s\n", std::string(named.status().message()).c_str());
-    return kBadUsage;
-  }
+  if (!named.ok()) return Refuse(named.status());
   if (!SetBuggify(flags.buggify, &named->scenario)) return kBadUsage;
   const sim::Scenario drawn = sim::DrawSwarm(named->scenario, flags.seed);
   const bool buggify = drawn.buggify.value_or(sim::Ratio{}).numerator > 0;
@@ -100,20 +88,14 @@ int Execute(RunFlags& flags, const Invocation& invocation) {
   options.history = !flags.history.path.empty();
   if (!flags.until.empty()) {
     const absl::StatusOr<Duration> until = settings::ParseDuration(flags.until);
-    if (!until.ok()) {
-      std::fprintf(stderr, "--until: %s\n", std::string(until.status().message()).c_str());
-      return kBadUsage;
-    }
+    if (!until.ok()) return Refuse("--until: " + std::string(until.status().message()));
     options.until = Instant{} + *until;
   }
   if (flags.verbose) {
     options.trace = [](const std::string& line) { std::printf("%s\n", line.c_str()); };
   }
   sim::Guests guests;
-  if (const absl::Status set = SetGuests(flags.guests, &guests); !set.ok()) {
-    std::fprintf(stderr, "%s\n", std::string(set.message()).c_str());
-    return kBadUsage;
-  }
+  if (const absl::Status set = SetGuests(flags.guests, &guests); !set.ok()) return Refuse(set);
   options.guests = guests.empty() ? nullptr : &guests;
   if (!flags.trace.Prepare(&options)) return kBadUsage;
   if (!flags.dump.Prepare(drawn.world.nodes, &options)) return kBadUsage;
@@ -123,16 +105,12 @@ int Execute(RunFlags& flags, const Invocation& invocation) {
   const std::string replay = ReplayCommand(invocation, named->path, flags);
   std::printf("%s", reports::RunSummary(report, replay).c_str());
   flags.dump.Print();
-  if (options.record && !WriteTraceLog(flags.trace_log, report.trace_log)) return kBadUsage;
+  if (options.record && !WriteText(flags.trace_log, report.trace_log))
+    return Refuse("--trace-log: cannot write " + flags.trace_log);
   if (options.history && !WriteHistoryTo(flags.history, *report.history)) return kBadUsage;
   if (!flags.trace.Write(replay)) return kBadUsage;
   if (report.failure.has_value()) return kFailureFound;
   return flags.check_determinism ? CompareRuns(flags, *named, report, options.until) : kPassed;
-}
-
-int ExecuteWithBug(RunFlags& flags, const Invocation& invocation) {
-  if (const auto code = SwitchBugOn(flags.bug, "--bug", invocation)) return *code;
-  return Execute(flags, invocation);
 }
 
 }  // namespace
@@ -162,7 +140,7 @@ void AddRun(const CliCommand& app, const Invocation& invocation) {
            "Chance that each rare but legal choice is enabled, such as 25%");
   AddGuestFlags(run, &flags->guests);
   run.Text("--bug", &flags->bug, "Run with this planted bug (`paxsim bugs --list`)");
-  run.Runs([flags, invocation] { return ExecuteWithBug(*flags, invocation); });
+  run.Runs([flags, invocation] { return Execute(*flags, invocation); });
 }
 
 }  // namespace paxosstore::paxsim

@@ -11,10 +11,7 @@ namespace {
 
 // Returns the folders that are searched for a bare scenario name: first ./scenarios, then the one
 // in the source tree.
-const std::vector<std::string>& Folders() {
-  static const std::vector<std::string> folders = {"scenarios", PAXOSSTORE_SCENARIOS_DIR};
-  return folders;
-}
+std::vector<std::string> Folders() { return {"scenarios", PAXOSSTORE_SCENARIOS_DIR}; }
 
 absl::Status AddFile(const std::string& path, std::vector<NamedScenario>* scenarios) {
   ASSIGN_OR_RETURN(sim::Scenario scenario, scenarios::LoadScenario(path));

@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 
+#include "core/base/status_macros.h"
 #include "net/node/settings/units.h"
 #include "scenarios/failure_file.h"
 #include "scenarios/schedule_file.h"
@@ -25,16 +26,10 @@ struct ShrinkFlags {
   uint64_t runs = 3000;
 };
 
-int Fail(const absl::Status& status) {
-  std::fprintf(stderr, "%s\n", std::string(status.message()).c_str());
-  return kBadUsage;
-}
-
 // Runs the seed of the scenario and returns its failure.
 absl::StatusOr<sim::FailureCase> CaptureSeed(const ShrinkFlags& flags) {
-  absl::StatusOr<NamedScenario> named = ReadScenario(flags.source);
-  if (!named.ok()) return named.status();
-  if (!SetBuggify(flags.buggify, &named->scenario)) {
+  ASSIGN_OR_RETURN(NamedScenario named, ReadScenario(flags.source));
+  if (!SetBuggify(flags.buggify, &named.scenario)) {
     return absl::InvalidArgumentError("nothing was shrunk");
   }
   sim::RunOptions options;
@@ -45,9 +40,9 @@ absl::StatusOr<sim::FailureCase> CaptureSeed(const ShrinkFlags& flags) {
     }
     options.until = Instant{} + *until;
   }
-  std::optional<sim::FailureCase> failing = sim::Capture(named->scenario, *flags.seed, options);
+  std::optional<sim::FailureCase> failing = sim::Capture(named.scenario, *flags.seed, options);
   if (!failing.has_value()) {
-    return absl::NotFoundError(named->path + ": seed " + std::to_string(*flags.seed) +
+    return absl::NotFoundError(named.path + ": seed " + std::to_string(*flags.seed) +
                                " does not fail: there is nothing to shrink");
   }
   failing->bug = flags.bug;
@@ -84,20 +79,19 @@ int Execute(const ShrinkFlags& flags, const Invocation& invocation) {
     if (!sim::BuggifyIsCompiledIn()) return HandOverToPlanted(invocation);
     if (const auto code = SwitchBugOn(flags.bug, "--bug", invocation)) return *code;
     absl::StatusOr<sim::FailureCase> failing = CaptureSeed(flags);
-    if (!failing.ok()) return Fail(failing.status());
+    if (!failing.ok()) return Refuse(failing.status());
     return ShrinkAndWrite(flags, *std::move(failing), invocation);
   }
   if (flags.source.ends_with(scenarios::kScheduleEnding)) {
-    return Fail(absl::InvalidArgumentError(
-        flags.source +
-        ": `explore` has already removed every move that the schedule does not need"));
+    return Refuse(flags.source +
+                  ": `explore` has already removed every move that the schedule does not need");
   }
   absl::StatusOr<sim::FailureCase> stored = scenarios::LoadFailure(flags.source);
-  if (!stored.ok()) return Fail(stored.status());
+  if (!stored.ok()) return Refuse(stored.status());
   if (const auto code = Prepare(*stored, flags.source, invocation)) return *code;
   const sim::RunReport report = sim::Rerun(*stored);
   if (!report.failure.has_value()) {
-    return Fail(absl::NotFoundError(flags.source + ": does not fail any more"));
+    return Refuse(flags.source + ": does not fail any more");
   }
   stored->failure = *report.failure;
   return ShrinkAndWrite(flags, *std::move(stored), invocation);

@@ -1,12 +1,12 @@
 #include "tools/paxsim/trace_output.h"
 
 #include <cstdio>
-#include <fstream>
 #include <string_view>
 
 #include "reports/trace/page.h"
 #include "reports/trace/perfetto.h"
 #include "reports/units.h"
+#include "tools/paxsim/commands.h"
 
 namespace paxosstore::paxsim {
 namespace {
@@ -63,10 +63,7 @@ bool TraceOutput::Write(const std::string& replay) {
   if (path_.empty()) return true;
   trace_.replay = replay;
   const Form& form = *FormOf(path_);
-  std::ofstream file(path_, std::ios::binary);
-  file << form.write(trace_);
-  file.close();
-  if (!file.good()) {
+  if (!WriteText(path_, form.write(trace_))) {
     std::fprintf(stderr, "--trace: cannot write %s\n", path_.c_str());
     return false;
   }

@@ -6,7 +6,6 @@ const KIND = {node: 0, fault: 1, link: 2, operation: 3, message: 4, sync: 5, sta
 const MESSAGE_END = ["delivered", "lost", "blocked", "undeliverable", "corrupted", "reset", "overflowed", "in flight"];
 const NODE_STATE = ["down", "starting", "serving", "paused"];
 const SYNC_END = ["ok", "failed", "lied", "lost"];
-const OPERATION_END = ["ok", "unknown", "not done", "open"];
 const MEMORY = 0, PLATTER = 1;
 const DELIVERED = 0, IN_FLIGHT = 7;
 

@@ -8,7 +8,6 @@
 #include <csignal>
 #include <cstring>
 #include <new>
-#include <utility>
 
 #include "absl/strings/str_split.h"
 
@@ -73,9 +72,8 @@ absl::StatusOr<Isolated> RunIsolated(const Limits& limits,
   rusage usage{};
   while (wait4(child, &status, 0, &usage) < 0 && errno == EINTR) {
   }
-  Isolated isolated{HowItEnded(status), absl::StrSplit(text, '\n', absl::SkipEmpty()),
-                    usage.ru_maxrss};
-  return isolated;
+  return Isolated{HowItEnded(status), absl::StrSplit(text, '\n', absl::SkipEmpty()),
+                  usage.ru_maxrss};
 }
 
 }  // namespace paxosstore::bench

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/status_macros.h"
 #include "nlohmann/json.hpp"
 #include "tools/bench/checker/measure.h"
 #include "tools/bench/checker/rows.h"
@@ -29,9 +30,8 @@ absl::StatusOr<std::vector<NamedHistories>> HistoriesOf(const Row& row) {
     all.push_back({row.name, Generate(*row.plan), row.plan->ending == Ending::kRight});
   }
   for (const ListedHistory& listed : row.listed) {
-    absl::StatusOr<sim::RegisterHistories> read = ReadHistories(listed);
-    if (!read.ok()) return read.status();
-    all.push_back({listed.file, *std::move(read), listed.linearizable});
+    ASSIGN_OR_RETURN(sim::RegisterHistories read, ReadHistories(listed));
+    all.push_back({listed.file, std::move(read), listed.linearizable});
   }
   return all;
 }
@@ -91,8 +91,7 @@ absl::Status Write(const std::vector<Row>& rows, const std::string& folder) {
     std::string name = row.name;
     std::erase(name, ',');
     std::replace(name.begin(), name.end(), ' ', '_');
-    const absl::Status status = WriteHistory(folder, name, Generate(*row.plan));
-    if (!status.ok()) return status;
+    RETURN_IF_ERROR(WriteHistory(folder, name, Generate(*row.plan)));
     std::printf("%s/%s: %s\n", folder.c_str(), name.c_str(),
                 row.plan->ending == Ending::kRight ? "linearizable" : "not linearizable");
   }

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <utility>
 
 #include "sim/check/register_check.h"
 #include "sim/check/register_evidence.h"

@@ -3,7 +3,6 @@
 #define PAXOSSTORE_TOOLS_BENCH_CHECKER_MEASURE_H_
 
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <vector>
 

@@ -22,8 +22,7 @@ std::vector<HistoryEvent> EventsOf(const sim::RegisterHistory& history) {
     events.push_back({operation.span.start, &operation, false});
     if (operation.span.answered()) events.push_back({operation.span.end, &operation, true});
   }
-  std::sort(events.begin(), events.end(),
-            [](const HistoryEvent& a, const HistoryEvent& b) { return a.number < b.number; });
+  std::ranges::sort(events, {}, &HistoryEvent::number);
   return events;
 }
 
@@ -76,18 +75,14 @@ std::string KvText(const sim::RegisterHistory& history, const sim::Values& value
   return text;
 }
 
-bool HasCompareAndSet(const sim::RegisterHistory& history) {
-  return std::any_of(
-      history.operations.begin(), history.operations.end(),
-      [](const RegisterOperation& operation) { return operation.verb == RegisterVerb::kCas; });
-}
-
 absl::Status WriteHistory(const std::string& folder, const std::string& name,
                           const sim::RegisterHistories& histories) {
   const sim::RegisterHistory& history = histories.keys[0];
   const std::string path = folder + "/" + name;
   const absl::Status etcd = WriteFile(path + ".log", EtcdText(history, histories.values));
-  if (!etcd.ok() || HasCompareAndSet(history)) return etcd;
+  const bool has_cas =
+      std::ranges::count(history.operations, RegisterVerb::kCas, &RegisterOperation::verb) > 0;
+  if (!etcd.ok() || has_cas) return etcd;
   return WriteFile(path + ".txt", KvText(history, histories.values));
 }
 

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/status_macros.h"
 #include "tools/bench/disk/raw_sync.h"
 #include "tools/bench/disk/restart.h"
 #include "tools/bench/disk/store_writes.h"
@@ -35,27 +36,24 @@ void Print(const std::string& what, const LatencyRecorder& r) {
 }
 
 absl::Status MeasureStart(const DiskBenchOptions& options, const std::string& folder) {
-  const absl::StatusOr<RestartTimes> times =
-      MeasureRestart(folder, options.restart_objects, options.value_bytes);
-  if (!times.ok()) return times.status();
+  ASSIGN_OR_RETURN(const RestartTimes times,
+                   MeasureRestart(folder, options.restart_objects, options.value_bytes));
   const auto seconds = [](Nanos time) { return static_cast<double>(time) / 1e9; };
   std::printf("start with %u objects of %zu bytes: %.2f s from hints, %.2f s from segments\n",
-              options.restart_objects, options.value_bytes, seconds(times->from_hints),
-              seconds(times->from_segments));
+              options.restart_objects, options.value_bytes, seconds(times.from_hints),
+              seconds(times.from_segments));
   std::printf("memory: %s bytes an object, with its name\n",
-              std::to_string(times->heap_bytes / options.restart_objects).c_str());
+              std::to_string(times.heap_bytes / options.restart_objects).c_str());
   return absl::OkStatus();
 }
 
 absl::Status Measure(const DiskBenchOptions& options, const std::string& folder) {
   const Nanos length = static_cast<Nanos>(options.seconds * 1e9);
-  const absl::StatusOr<LatencyRecorder> raw = MeasureRawSync(folder, kBlock, length);
-  if (!raw.ok()) return raw.status();
-  Print("device: write 4 KiB and fdatasync", *raw);
+  ASSIGN_OR_RETURN(const LatencyRecorder raw, MeasureRawSync(folder, kBlock, length));
+  Print("device: write 4 KiB and fdatasync", raw);
   StoreWrites store(folder, options.objects, options.value_bytes);
-  const absl::StatusOr<std::vector<StoreWrites::Run>> runs = store.Measure(options.depths, length);
-  if (!runs.ok()) return runs.status();
-  for (const StoreWrites::Run& run : *runs) {
+  ASSIGN_OR_RETURN(const auto runs, store.Measure(options.depths, length));
+  for (const StoreWrites::Run& run : runs) {
     Print("store: " + std::to_string(run.depth) + " writers", run.recorder);
   }
   return absl::OkStatus();

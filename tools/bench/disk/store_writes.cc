@@ -2,21 +2,17 @@
 
 #include <utility>
 
+#include "core/base/status_macros.h"
 #include "storage/open.h"
 
 namespace paxosstore::bench {
 
 StoreWrites::StoreWrites(const std::string& folder, uint32_t objects, size_t value_bytes)
-    : folder_(folder), objects_(objects), value_bytes_(value_bytes) {
-  absl::StatusOr<std::unique_ptr<storage::PosixDisk>> disk =
-      storage::PosixDisk::Open(folder_, &executor_);
-  status_ = disk.status();
-  if (disk.ok()) disk_ = *std::move(disk);
-}
+    : folder_(folder), objects_(objects), value_bytes_(value_bytes) {}
 
 absl::StatusOr<std::vector<StoreWrites::Run>> StoreWrites::Measure(
     const std::vector<uint32_t>& depths, Nanos length) {
-  if (!status_.ok()) return status_;
+  ASSIGN_OR_RETURN(disk_, storage::PosixDisk::Open(folder_, &executor_));
   for (const uint32_t depth : depths) runs_.push_back({depth, {}});
   length_ = length;
   auto store = storage::Open(disk_.get(), &executor_, {}, [this](absl::Status opened) {

@@ -1,7 +1,6 @@
 #include "tools/bench/engines/measure.h"
 
 #include <algorithm>
-#include <cstdio>
 #include <filesystem>
 #include <fstream>
 #include <numeric>

@@ -1,6 +1,7 @@
 // Our own stores as a shard uses them: what is put is durable in the log, and visible in an engine.
 #include <optional>
 
+#include "core/base/status_macros.h"
 #include "net/asio/asio_executor.h"
 #include "storage/posix/posix_disk.h"
 #include "storage/stores.h"
@@ -21,37 +22,30 @@ class OwnSystem : public System {
   }
 
   absl::Status Open(const std::string& folder) override {
-    absl::StatusOr<std::unique_ptr<storage::PosixDisk>> disk =
-        storage::PosixDisk::Open(folder, &loop_);
-    if (!disk.ok()) return disk.status();
-    disk_ = *std::move(disk);
+    ASSIGN_OR_RETURN(disk_, storage::PosixDisk::Open(folder, &loop_));
     EngineHooks hooks;
     hooks.on_durable = [this](std::string_view object, EntryId entry) {
       stores_.entries->Release(object, entry);
     };
     hooks.on_failure = [this](const absl::Status& status) { failure_ = status; };
-    const absl::StatusOr<std::vector<std::string>> names = disk_->List();
-    if (!names.ok()) return names.status();
+    ASSIGN_OR_RETURN(const std::vector<std::string> names, disk_->List());
     const absl::Status opened = RunUntilDone([&](Done done) -> absl::Status {
-      absl::StatusOr<storage::Stores> stores =
-          storage::OpenStores(disk_.get(), &loop_, {}, engines_, std::move(hooks), std::move(done));
-      if (!stores.ok()) return stores.status();
-      stores_ = *std::move(stores);
+      ASSIGN_OR_RETURN(stores_, storage::OpenStores(disk_.get(), &loop_, {}, engines_,
+                                                    std::move(hooks), std::move(done)));
       return absl::OkStatus();
     });
     // In a new directory, wait until the log has created its first segments.
-    return opened.ok() && names->empty() ? Rest() : opened;
+    return opened.ok() && names.empty() ? Rest() : opened;
   }
 
  protected:
   // Calls `begin` with a completion and runs the loop until that has run.
   absl::Status RunUntilDone(absl::FunctionRef<absl::Status(Done)> begin) {
     std::optional<absl::Status> result;
-    const absl::Status begun = begin([&](absl::Status status) {
+    RETURN_IF_ERROR(begin([&](absl::Status status) {
       result = std::move(status);
       loop_.Stop();
-    });
-    if (!begun.ok()) return begun;
+    }));
     while (!result.has_value()) loop_.Run();
     return failure_.ok() ? *result : failure_;
   }
@@ -65,12 +59,11 @@ class OwnSystem : public System {
   absl::Status Rest() {
     for (uint64_t before = 0; before != BytesWritten();) {
       before = BytesWritten();
-      const absl::Status waited = RunUntilDone([this](Done done) {
+      RETURN_IF_ERROR(RunUntilDone([this](Done done) {
         loop_.After(Milliseconds(300),
                     [done = std::move(done)]() mutable { std::move(done)(absl::OkStatus()); });
         return absl::OkStatus();
-      });
-      if (!waited.ok()) return waited;
+      }));
     }
     return absl::OkStatus();
   }
@@ -106,10 +99,9 @@ class Strings final : public OwnSystem {
     });
   }
   absl::Status Get(const std::string& key, std::string* value) override {
-    absl::StatusOr<LogState> state = stores_.entries->Load(key);
-    if (!state.ok()) return state.status();
-    if (state->chosen_value == nullptr) return absl::NotFoundError("no such key");
-    *value = state->chosen_value->payload;
+    ASSIGN_OR_RETURN(const LogState state, stores_.entries->Load(key));
+    if (state.chosen_value == nullptr) return absl::NotFoundError("no such key");
+    *value = state.chosen_value->payload;
     return absl::OkStatus();
   }
   absl::Status Scan(const std::string&, size_t,
@@ -147,9 +139,8 @@ class OnEngine final : public OwnSystem {
     });
   }
   absl::Status Get(const std::string& key, std::string* value) override {
-    const absl::StatusOr<bool> found = stores_.engine->Get(kObject, key, value);
-    if (!found.ok()) return found.status();
-    return *found ? absl::OkStatus() : absl::NotFoundError("no such key");
+    ASSIGN_OR_RETURN(const bool found, stores_.engine->Get(kObject, key, value));
+    return found ? absl::OkStatus() : absl::NotFoundError("no such key");
   }
   absl::Status Scan(const std::string& from, size_t limit,
                     absl::FunctionRef<void(std::string_view, std::string_view)> visit) override {

@@ -13,9 +13,7 @@ constexpr size_t kTextsMax = 50;
 }  // namespace
 
 Nanos Now() {
-  return std::chrono::duration_cast<std::chrono::nanoseconds>(
-             std::chrono::steady_clock::now().time_since_epoch())
-      .count();
+  return std::chrono::nanoseconds(std::chrono::steady_clock::now().time_since_epoch()).count();
 }
 
 void LatencyRecorder::Begin(Nanos now) {

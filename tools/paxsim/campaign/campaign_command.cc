@@ -1,6 +1,5 @@
 // paxsim campaign: many seeds of many scenarios.
 #include <chrono>
-#include <cstdio>
 #include <memory>
 #include <string>
 #include <utility>
@@ -16,14 +15,10 @@ namespace paxosstore::paxsim {
 namespace {
 
 int Execute(const CampaignFlags& flags, const Invocation& invocation) {
-  if (flags.plain && flags.require_sometimes) {
-    std::fprintf(stderr, "--require-sometimes: nothing is counted with --plain\n");
-    return kBadUsage;
-  }
-  if (flags.plain && !flags.bug.empty()) {
-    std::fprintf(stderr, "--bug: the binary that --plain uses contains no planted bugs\n");
-    return kBadUsage;
-  }
+  if (flags.plain && flags.require_sometimes)
+    return Refuse("--require-sometimes: nothing is counted with --plain");
+  if (flags.plain && !flags.bug.empty())
+    return Refuse("--bug: the binary that --plain uses contains no planted bugs");
   if (!flags.plain && !sim::SometimesAreCounted()) return HandOverToPlanted(invocation);
   if (const auto code = SwitchBugOn(flags.bug, "--bug", invocation)) return *code;
   CampaignPlan plan;
@@ -33,10 +28,7 @@ int Execute(const CampaignFlags& flags, const Invocation& invocation) {
   if (filled.ok() && !shrink_time.ok()) {
     filled = absl::InvalidArgumentError("--shrink: " + std::string(shrink_time.status().message()));
   }
-  if (!filled.ok()) {
-    std::fprintf(stderr, "%s\n", std::string(filled.message()).c_str());
-    return kBadUsage;
-  }
+  if (!filled.ok()) return Refuse(filled);
   return CampaignRunner(flags, std::move(plan), std::move(header))
       .Execute(std::chrono::seconds(shrink_time->ns / 1'000'000'000));
 }

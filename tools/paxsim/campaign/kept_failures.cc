@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>
-#include <fstream>
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <utility>
@@ -16,6 +15,7 @@
 #include "sim/run/planted.h"
 #include "sim/shrink/shrink.h"
 #include "sim/trace/trace.h"
+#include "tools/paxsim/commands.h"
 #include "tools/paxsim/failure_files.h"
 
 namespace paxosstore::paxsim {
@@ -90,11 +90,9 @@ Kept Keeper::Keep(const reports::RunRecord& run) const {
   sim::Rerun(*failing, record);
   trace.replay = ShellQuoted(plan_.program) + " replay " + ShellQuoted(path);
   const std::string page = name + ".html";
-  std::ofstream out(fs::path(options_.folder) / page, std::ios::binary);
-  out << reports::TracePage(trace);
-  out.close();
-  if (out.good()) kept.trace = page;
-  if (!out.good()) kept.trouble = page + ": cannot be written";
+  const bool written = WriteText(fs::path(options_.folder) / page, reports::TracePage(trace));
+  if (written) kept.trace = page;
+  if (!written) kept.trouble = page + ": cannot be written";
   return kept;
 }
 

@@ -19,7 +19,6 @@
 #include "sim/campaign/results_file.h"
 #include "tools/paxsim/commands.h"
 #include "tools/paxsim/failure_files.h"
-#include "tools/paxsim/scenario_files.h"
 
 namespace paxosstore::paxsim {
 namespace {
@@ -126,8 +125,7 @@ absl::StatusOr<reports::CampaignReport> ResultMerger::Merge() {
                      ReadResults(file.string(), [](const reports::RunRecord&) {}));
     shards.emplace_back(std::move(header), file);
   }
-  std::sort(shards.begin(), shards.end(),
-            [](const auto& a, const auto& b) { return a.first.shard.index < b.first.shard.index; });
+  std::ranges::sort(shards, {}, [](const auto& shard) { return shard.first.shard.index; });
   const auto& [first, first_file] = shards.front();
   // A campaign may have been extended with more seeds in only some of its shards.
   CampaignHeader most = first;
@@ -172,10 +170,7 @@ int ExitCode(const reports::CampaignReport& report) {
 int Execute(const MergeFlags& flags) {
   ResultMerger merger(flags);
   const absl::StatusOr<reports::CampaignReport> report = merger.Merge();
-  if (!report.ok()) {
-    std::fprintf(stderr, "%s\n", std::string(report.status().message()).c_str());
-    return kBadUsage;
-  }
+  if (!report.ok()) return Refuse(report.status());
   if (flags.json) {
     std::printf("%s", reports::CampaignJson(*report).c_str());
   } else {

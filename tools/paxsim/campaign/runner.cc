@@ -172,40 +172,34 @@ int CampaignRunner::ExitCode(const reports::CampaignReport& report) const {
 }
 
 int CampaignRunner::Execute(std::chrono::seconds shrink_time) {
-  const auto fail = [](const absl::Status& why) {
-    std::fprintf(stderr, "%s\n", std::string(why.message()).c_str());
-    return kBadUsage;
-  };
   if (flags_.fail_on != "all" && flags_.fail_on != "new") {
-    return fail(
-        absl::InvalidArgumentError("--fail-on " + flags_.fail_on + ": expected all or new"));
+    return Refuse("--fail-on " + flags_.fail_on + ": expected all or new");
   }
   if (!flags_.known.empty()) {
     std::error_code ignored;
     if (std::filesystem::equivalent(flags_.known, folder_, ignored))
-      return fail(
-          absl::InvalidArgumentError("--known names the directory of this campaign itself"));
+      return Refuse("--known names the directory of this campaign itself");
     absl::StatusOr<KnownFailures> known = KnownFailures::Load(flags_.known);
-    if (!known.ok()) return fail(known.status());
+    if (!known.ok()) return Refuse(known.status());
     known_ = *std::move(known);
   }
   if (!folder_.empty()) {
-    if (const absl::Status opened = OpenResults(); !opened.ok()) return fail(opened);
+    if (const absl::Status opened = OpenResults(); !opened.ok()) return Refuse(opened);
   }
   if (!header_.shard.source.empty()) {
     std::fprintf(stderr, "shard %u of %u, as %s says\n", header_.shard.index, header_.shard.count,
                  header_.shard.source.c_str());
   }
   const bool whole = RunAll();
-  if (!trouble_.ok()) return fail(trouble_);
+  if (!trouble_.ok()) return Refuse(trouble_);
   reports::CampaignReport report = MakeReport();
   if (!folder_.empty()) {
     if (const absl::Status written = WriteFiles(shrink_time, &report); !written.ok()) {
-      return fail(written);
+      return Refuse(written);
     }
   }
   Print(report);
-  if (!whole) return fail(absl::UnavailableError("cut short: processes could not be started"));
+  if (!whole) return Refuse("cut short: processes could not be started");
   return ExitCode(report);
 }
 
