@@ -3,7 +3,6 @@
 #include <variant>
 
 #include "absl/strings/str_split.h"
-#include "core/cluster/placement.h"
 #include "core/model/command_table.h"
 #include "scenarios/bind.h"
 #include "sim/store/workload/command_maker.h"

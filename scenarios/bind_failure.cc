@@ -1,16 +1,12 @@
-#include <cstdio>
 #include <cstdlib>
 
+#include "absl/strings/str_format.h"
 #include "scenarios/bind.h"
 
 namespace paxosstore::scenarios {
 namespace {
 
-std::string Hex(uint64_t value) {
-  char text[17];
-  std::snprintf(text, sizeof(text), "%016llx", static_cast<unsigned long long>(value));
-  return text;
-}
+std::string Hex(uint64_t value) { return absl::StrFormat("%016x", value); }
 
 template <typename Io>
 void BindHash(const Io& io, uint64_t* hash) {

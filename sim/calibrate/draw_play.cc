@@ -1,4 +1,3 @@
-#include <algorithm>
 
 #include "sim/calibrate/play_sources.h"
 #include "sim/kernel/sim_random.h"

@@ -8,7 +8,6 @@
 #define PAXOSSTORE_SIM_CAMPAIGN_CANARY_H_
 
 #include <cstdint>
-#include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -46,7 +45,6 @@ class Canaries {
   // Returns the bug and the scenario that `seed` runs instead of its own scenario. The bug is null
   // if the seed is not a canary. The choice is the same in all campaigns.
   Canary Of(uint64_t seed) const;
-  uint64_t one_in() const { return one_in_; }
 
  private:
   uint64_t one_in_ = 0;

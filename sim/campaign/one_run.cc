@@ -4,7 +4,6 @@
 #include <ctime>
 #include <optional>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "core/base/shell_quoted.h"

@@ -3,8 +3,8 @@
 #include <boost/crc.hpp>
 #include <nlohmann/json.hpp>
 
-#include "absl/strings/numbers.h"
 #include "absl/strings/str_format.h"
+#include "core/base/status_macros.h"
 #include "sim/run/sometimes.h"
 
 namespace paxosstore::paxsim {
@@ -162,12 +162,9 @@ absl::StatusOr<ResultsLine> LineFrom(const Json& json) {
     return absl::InvalidArgumentError("campaign: has no such shard, or no scenario");
   }
   sim::RunRecord run = RunFrom(json);
-  if (absl::Status read = FromNamed(json, "faults", FaultName, &run.faults); !read.ok())
-    return read;
+  RETURN_IF_ERROR(FromNamed(json, "faults", FaultName, &run.faults));
   run.sometimes.resize(sim::SometimesPoints().size());
-  if (absl::Status read = FromNamed(json, "sometimes", SometimesName, &run.sometimes); !read.ok()) {
-    return read;
-  }
+  RETURN_IF_ERROR(FromNamed(json, "sometimes", SometimesName, &run.sometimes));
   return run;
 }
 
@@ -224,11 +221,10 @@ std::string RunLine(const sim::RunRecord& run) {
 }
 
 absl::StatusOr<ResultsLine> ParseLine(std::string_view line) {
-  const absl::StatusOr<Json> json = Unsealed(line);
-  if (!json.ok()) return json.status();
+  ASSIGN_OR_RETURN(const Json json, Unsealed(line));
   // The JSON library reports missing fields and wrong types with exceptions.
   try {
-    return LineFrom(*json);
+    return LineFrom(json);
   } catch (const std::exception& error) {
     return absl::InvalidArgumentError(error.what());
   }

@@ -10,7 +10,6 @@
 #ifndef PAXOSSTORE_SIM_CHECK_CHAIN_MONITOR_H_
 #define PAXOSSTORE_SIM_CHECK_CHAIN_MONITOR_H_
 
-#include <optional>
 #include <string>
 #include <vector>
 

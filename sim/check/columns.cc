@@ -1,6 +1,5 @@
 #include "sim/check/columns.h"
 
-#include <algorithm>
 #include <cstdint>
 #include <map>
 

@@ -3,7 +3,6 @@
 #define PAXOSSTORE_SIM_CHECK_REGISTER_CHECK_H_
 
 #include <cstdint>
-#include <string>
 #include <string_view>
 #include <vector>
 

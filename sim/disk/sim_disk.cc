@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/base/check.h"
 #include "core/base/status_macros.h"
 
 namespace paxosstore::sim {
@@ -194,7 +193,7 @@ class SimDisk::OpenFile : public File {
               return status;
             },
             [this](const PendingSyncs::Asked& asked) {
-              disk_->model_->EndSync(asked.number, SyncEnd::kDropped);
+              disk_->model_->EndSync(asked.number, SyncEnd::kLost);
             }) {}
 
   absl::Status WriteAt(uint64_t offset, std::string_view bytes) override {

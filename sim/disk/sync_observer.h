@@ -15,8 +15,8 @@ using SyncNumber = Id<struct SyncNumberTag, uint64_t>;
 enum class SyncEnd : uint8_t {
   kOk,
   kFailed,
-  kLied,     // reported success and did nothing
-  kDropped,  // its file was closed first, because the process died
+  kLied,  // reported success and did nothing
+  kLost,  // the process died first; in a trace, the run may also have ended first
 };
 
 class SyncObserver {

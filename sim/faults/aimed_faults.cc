@@ -67,64 +67,57 @@ Fault DrawAimedFault(const Spell& spell, const PlanFrame& frame, RandomStream& r
 
 }  // namespace
 
-void PlanAimedFaults(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                     FaultPlan& plan) {
-  const FaultRate& rate = spec.aimed_faults;
+void PlanAimedFaults(FamilyPlanner& family) {
   // This family may also disturb the first start and the bootstrap of the cluster, unless disks are
   // damaged too. One damaged disk beside empty ones looks like a cluster that has lost them all.
-  const bool damages = spec.wipes.on() || std::ranges::any_of(plan, [](const Fault& fault) {
-                         return DamagesStorage(fault.kind) ||
-                                fault.kind == FaultKind::kReadErrors ||
-                                fault.kind == FaultKind::kMisreads;
-                       });
-  if (random.Below(3) == 0 && !damages && rate.from == Duration() && rate.nodes == 0) {
-    const Spell spell{Instant(), Instant() + random.Between(rate.length_min, rate.length_max)};
-    plan.push_back(DrawAimedFault(spell, frame, random));
-    plan.back().when = DrawCondition(kStepsOfRejoining, random);
+  const bool damages =
+      family.spec.wipes.on() || std::ranges::any_of(family.plan, [](const Fault& fault) {
+        return DamagesStorage(fault.kind) || fault.kind == FaultKind::kReadErrors ||
+               fault.kind == FaultKind::kMisreads;
+      });
+  if (family.random.Below(3) == 0 && !damages && family.rate.from == Duration() &&
+      family.rate.nodes == 0) {
+    const Spell spell{Instant(), Instant() + family.random.Between(family.rate.length_min,
+                                                                   family.rate.length_max)};
+    family.plan.push_back(DrawAimedFault(spell, family.frame, family.random));
+    family.plan.back().when = DrawCondition(kStepsOfRejoining, family.random);
   }
-  Instant at = frame.begin;
-  for (Spell spell; NextSpell(rate, frame, random, at, spell);) {
-    Fault fault = DrawAimedFault(spell, frame, random);
-    fault.when = random.Below(2) == 0 ? DrawCondition(kCommonMilestones, random)
-                                      : DrawCondition(kRareMilestones, random);
-    if (rate.nodes != 0 && fault.kind == FaultKind::kCrashZone) fault.nodes = rate.nodes;
-    if (ConcernsOneNode(fault.kind) && (rate.nodes != 0 || random.Below(4) == 0))
-      fault.node = DrawNode(rate, frame, random);
-    plan.push_back(fault);
+  for (Spell spell; family.NextSpell(spell);) {
+    Fault fault = DrawAimedFault(spell, family.frame, family.random);
+    fault.when = family.random.Below(2) == 0 ? DrawCondition(kCommonMilestones, family.random)
+                                             : DrawCondition(kRareMilestones, family.random);
+    if (family.rate.nodes != 0 && fault.kind == FaultKind::kCrashZone)
+      fault.nodes = family.rate.nodes;
+    if (ConcernsOneNode(fault.kind) && (family.rate.nodes != 0 || family.random.Below(4) == 0))
+      fault.node = family.DrawNode();
+    family.plan.push_back(fault);
   }
 }
 
-void PlanCrashLoops(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                    FaultPlan& plan) {
-  Instant at = frame.begin;
-  for (Spell spell; NextSpell(spec.crash_loops, frame, random, at, spell);) {
-    Fault crash{.at = spell.begin,
-                .kind = random.Below(4) == 0 ? FaultKind::kKillProcess : FaultKind::kCrash,
-                .node = DrawNode(spec.crash_loops, frame, random),
-                .lasts = std::max(spell.end - spell.begin, Microseconds(1))};
-    // The first crash has no condition, so that all later ones count from the start of a life.
-    plan.push_back(crash);
-    crash.when = DrawCondition(kCommonMilestones, random);
-    crash.when.node = crash.node;
-    crash.when.repeats = static_cast<uint32_t>(1 + random.Below(4));
-    plan.push_back(crash);
-  }
+void PlanCrashLoop(FamilyPlanner& family, const Spell& spell) {
+  Fault crash{.at = spell.begin,
+              .kind = family.random.Below(4) == 0 ? FaultKind::kKillProcess : FaultKind::kCrash,
+              .node = family.DrawNode(),
+              .lasts = std::max(spell.end - spell.begin, Microseconds(1))};
+  // The first crash has no condition, so that all later ones count from the start of a life.
+  family.plan.push_back(crash);
+  crash.when = DrawCondition(kCommonMilestones, family.random);
+  crash.when.node = crash.node;
+  crash.when.repeats = static_cast<uint32_t>(1 + family.random.Below(4));
+  family.plan.push_back(crash);
 }
 
 // An event takes no virtual time, so a slow read or a slow processor is modelled as a short pause
 // after the event.
-void PlanSlowThreads(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                     FaultPlan& plan) {
-  Instant at = frame.begin;
-  for (Spell spell; NextSpell(spec.slow_threads, frame, random, at, spell);) {
-    const NodeId node = DrawNode(spec.slow_threads, frame, random);
-    const Duration each = Microseconds(500 << random.Below(7));
-    const Condition when{.milestone = random.Below(2) == 0 ? Milestone::kReads : Milestone::kSends,
-                         .node = node,
-                         .repeats = static_cast<uint32_t>((spell.end - spell.begin).ns / each.ns)};
-    plan.push_back(
-        {.at = spell.begin, .kind = FaultKind::kPause, .node = node, .when = when, .lasts = each});
-  }
+void PlanSlowThread(FamilyPlanner& family, const Spell& spell) {
+  const NodeId node = family.DrawNode();
+  const Duration each = Microseconds(500 << family.random.Below(7));
+  const Condition when{
+      .milestone = family.random.Below(2) == 0 ? Milestone::kReads : Milestone::kSends,
+      .node = node,
+      .repeats = static_cast<uint32_t>((spell.end - spell.begin).ns / each.ns)};
+  family.plan.push_back(
+      {.at = spell.begin, .kind = FaultKind::kPause, .node = node, .when = when, .lasts = each});
 }
 
 void PlanFaultsAtSteps(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,

@@ -1,4 +1,4 @@
-// Clock errors, stalled and slow disks, and failed syncs.
+// Clock errors, and stalled and slow disks.
 #include "sim/faults/planner.h"
 
 namespace paxosstore::sim {
@@ -9,68 +9,47 @@ int64_t Either(int64_t most, RandomStream& random) {
   return static_cast<int64_t>(random.Below(2 * static_cast<uint64_t>(most) + 1)) - most;
 }
 
-void PlanOneClockError(const FaultSpec& spec, Instant at, NodeId node, RandomStream& random,
-                       FaultPlan& plan) {
-  plan.push_back({.at = at,
-                  .kind = FaultKind::kDrift,
-                  .node = node,
-                  .amount = Either(spec.drift_max_ppm, random)});
-  plan.push_back({.at = at,
-                  .kind = FaultKind::kJumpWall,
-                  .node = node,
-                  .amount = Either(spec.jump_max.ns / 1'000'000, random)});
+void PlanOneClockError(FamilyPlanner& family, Instant at, NodeId node) {
+  family.plan.push_back({.at = at,
+                         .kind = FaultKind::kDrift,
+                         .node = node,
+                         .amount = Either(family.spec.drift_max_ppm, family.random)});
+  family.plan.push_back({.at = at,
+                         .kind = FaultKind::kJumpWall,
+                         .node = node,
+                         .amount = Either(family.spec.jump_max.ns / 1'000'000, family.random)});
 }
 
 }  // namespace
 
-void PlanClockErrors(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                     FaultPlan& plan) {
-  for (uint32_t i = 1; i <= frame.nodes; ++i) {
-    PlanOneClockError(spec, frame.begin, NodeId(i), random, plan);
+void PlanClockErrors(FamilyPlanner& family) {
+  for (uint32_t i = 1; i <= family.frame.nodes; ++i) {
+    PlanOneClockError(family, family.frame.begin, NodeId(i));
   }
-  Instant at = frame.begin;
-  for (Spell spell; NextSpell(spec.clocks, frame, random, at, spell);) {
-    const NodeId node = DrawNode(spec.clocks, frame, random);
-    PlanOneClockError(spec, spell.begin, node, random, plan);
+  for (Spell spell; family.NextSpell(spell);) {
+    const NodeId node = family.DrawNode();
+    PlanOneClockError(family, spell.begin, node);
   }
 }
 
-void PlanDiskStalls(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                    FaultPlan& plan) {
-  Instant at = frame.begin;
-  for (Spell spell; NextSpell(spec.disk_stalls, frame, random, at, spell);) {
-    const NodeId node = DrawNode(spec.disk_stalls, frame, random);
-    plan.push_back({.at = spell.begin,
-                    .kind = FaultKind::kStallDisk,
-                    .node = node,
-                    .length = spell.end - spell.begin});
-  }
+void PlanDiskStall(FamilyPlanner& family, const Spell& spell) {
+  const NodeId node = family.DrawNode();
+  family.plan.push_back({.at = spell.begin,
+                         .kind = FaultKind::kStallDisk,
+                         .node = node,
+                         .length = spell.end - spell.begin});
 }
 
-void PlanSlowDisks(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                   FaultPlan& plan) {
-  Instant at = frame.begin;
-  for (Spell spell; NextSpell(spec.slow_disks, frame, random, at, spell);) {
-    const NodeId node = DrawNode(spec.slow_disks, frame, random);
-    const Duration slow = random.Between(Microseconds(1), spec.slow_sync_max);
-    Fault fault{.at = spell.begin, .kind = FaultKind::kSlowDisk, .node = node, .length = slow};
-    // Some disks are slow for every sync, and some only for large writes.
-    const uint64_t manner = random.Below(4);
-    if (manner == 0) fault.least = fault.length = slow / 2;
-    if (manner == 1) fault.amount = int64_t{1} << (20 + random.Below(5));
-    plan.push_back(fault);
-    plan.push_back({.at = spell.end, .kind = FaultKind::kSlowDisk, .node = node});
-  }
-}
-
-void PlanSyncErrors(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                    FaultPlan& plan) {
-  Instant at = frame.begin;
-  for (Spell spell; NextSpell(spec.sync_errors, frame, random, at, spell);) {
-    plan.push_back({.at = spell.begin,
-                    .kind = FaultKind::kSyncError,
-                    .node = DrawNode(spec.sync_errors, frame, random)});
-  }
+void PlanSlowDisk(FamilyPlanner& family, const Spell& spell) {
+  const NodeId node = family.DrawNode();
+  const Duration slow = family.random.Between(Microseconds(1), family.spec.slow_sync_max);
+  Fault fault{.at = spell.begin, .kind = FaultKind::kSlowDisk, .node = node, .length = slow};
+  // Some disks are slow for every sync, and some only for large writes.
+  const uint64_t manner = family.random.Below(4);
+  if (manner == 0) fault.least = fault.length = slow / 2;
+  if (manner == 1) fault.amount = int64_t{1} << (20 + family.random.Below(5));
+  family.plan.push_back(fault);
+  family.plan.push_back({.at = spell.end, .kind = FaultKind::kSlowDisk, .node = node});
 }
 
 }  // namespace paxosstore::sim

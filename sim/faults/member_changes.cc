@@ -38,26 +38,24 @@ Fault DrawOrder(Instant at, const PlanFrame& frame, RandomStream& random) {
   return order;
 }
 
-void PlanMoves(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-               FaultPlan& plan) {
+void PlanMoves(FamilyPlanner& family) {
   // Some clusters first grow by their spare nodes, one after the other.
-  NodeId spare(random.Below(4) == 0 ? frame.initial_members + 1 : frame.nodes + 1);
-  Instant at = frame.begin;
+  NodeId spare(family.random.Below(4) == 0 ? family.frame.initial_members + 1
+                                           : family.frame.nodes + 1);
   size_t orders = 0;
-  for (Spell spell; orders < kMovesMax && NextSpell(spec.member_changes, frame, random, at, spell);
-       ++orders) {
-    if (spare.value() <= frame.nodes) {
-      plan.push_back({.at = spell.begin, .kind = FaultKind::kAddMember, .node = spare});
+  for (Spell spell; orders < kMovesMax && family.NextSpell(spell); ++orders) {
+    if (spare.value() <= family.frame.nodes) {
+      family.plan.push_back({.at = spell.begin, .kind = FaultKind::kAddMember, .node = spare});
       spare = spare.Next();
       continue;
     }
-    Fault order = DrawOrder(spell.begin, frame, random);
-    plan.push_back(order);
+    Fault order = DrawOrder(spell.begin, family.frame, family.random);
+    family.plan.push_back(order);
     // A node that has just given slots away gets them back, while it may still be deleting them.
     if (order.kind != FaultKind::kMoveSlots || order.nodes != 0) continue;
-    if (random.Below(order.amount == kAllSlots ? 2 : 3) != 0) continue;
+    if (family.random.Below(order.amount == kAllSlots ? 2 : 3) != 0) continue;
     order.node = NodeId(1 + (order.node.value() - 1) % Placement::kZones);
-    plan.push_back(order);
+    family.plan.push_back(order);
     ++orders;
   }
 }
@@ -65,69 +63,61 @@ void PlanMoves(const FaultSpec& spec, const PlanFrame& frame, RandomStream& rand
 }  // namespace
 
 // A random walk between three and five members, until no node is left to be added.
-void PlanMemberChanges(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                       FaultPlan& plan) {
-  if (frame.groups > 0) return PlanMoves(spec, frame, random, plan);
+void PlanMemberChanges(FamilyPlanner& family) {
+  if (family.frame.groups > 0) return PlanMoves(family);
   std::vector<NodeId> members;
   NodeId next(1);
-  for (; next.value() <= frame.initial_members; next = next.Next()) members.push_back(next);
-  Instant at = frame.begin;
-  for (Spell spell; NextSpell(spec.member_changes, frame, random, at, spell);) {
-    const bool may_add = members.size() < kReplicasMax && next.value() <= frame.nodes;
+  for (; next.value() <= family.frame.initial_members; next = next.Next()) members.push_back(next);
+  for (Spell spell; family.NextSpell(spell);) {
+    const bool may_add = members.size() < kReplicasMax && next.value() <= family.frame.nodes;
     const bool may_remove = members.size() > kMembersMin;
-    if (may_add && (!may_remove || random.Below(2) == 0)) {
-      plan.push_back({.at = spell.begin, .kind = FaultKind::kAddMember, .node = next});
+    if (may_add && (!may_remove || family.random.Below(2) == 0)) {
+      family.plan.push_back({.at = spell.begin, .kind = FaultKind::kAddMember, .node = next});
       members.push_back(next);
       next = next.Next();
     } else if (may_remove) {
-      const NodeId node = members[random.Below(members.size())];
-      plan.push_back({.at = spell.begin, .kind = FaultKind::kRemoveMember, .node = node});
+      const NodeId node = members[family.random.Below(members.size())];
+      family.plan.push_back({.at = spell.begin, .kind = FaultKind::kRemoveMember, .node = node});
       std::erase(members, node);
     }
   }
 }
 
-void PlanCompetingChanges(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                          FaultPlan& plan) {
-  Instant at = frame.begin;
+void PlanCompetingChanges(FamilyPlanner& family) {
   size_t orders = 0;
-  for (Spell spell;
-       orders < kCompetingMax && NextSpell(spec.competing_changes, frame, random, at, spell);) {
+  for (Spell spell; orders < kCompetingMax && family.NextSpell(spell);) {
     for (int rival = 0; rival < 2; ++rival, ++orders) {
-      Fault order = DrawOrder(spell.begin, frame, random);
+      Fault order = DrawOrder(spell.begin, family.frame, family.random);
       // Few other orders are possible before a spare node has been added.
-      if (order.kind != FaultKind::kMoveSlots && frame.initial_members < frame.nodes &&
-          orders < 2) {
+      if (order.kind != FaultKind::kMoveSlots &&
+          family.frame.initial_members < family.frame.nodes && orders < 2) {
         order.kind = FaultKind::kAddMember;
-        order.node = DrawNode({.every = {}, .nodes = ~0u << frame.initial_members}, frame, random);
+        order.node = DrawNode({.every = {}, .nodes = ~0u << family.frame.initial_members},
+                              family.frame, family.random);
       }
       order.lasts = std::max(spell.end - spell.begin, Microseconds(1));
-      plan.push_back(order);
+      family.plan.push_back(order);
     }
   }
 }
 
 // All steps of a run concern the same slots, so that they interfere with the handovers that earlier
 // steps began.
-void PlanArbitraryChanges(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                          FaultPlan& plan) {
+void PlanArbitraryChanges(FamilyPlanner& family) {
   using Kind = MemberChange::Kind;
   constexpr Kind kSteps[] = {Kind::kAdd,     Kind::kAdd,     Kind::kAdd,
                              Kind::kRelease, Kind::kRelease, Kind::kRemove};
-  const int64_t slots = frame.groups == 0 || random.Below(3) == 0
+  const int64_t slots = family.frame.groups == 0 || family.random.Below(3) == 0
                             ? kAllSlots
-                            : static_cast<int64_t>(random.Below(frame.groups));
-  Instant at = frame.begin;
+                            : static_cast<int64_t>(family.random.Below(family.frame.groups));
   size_t orders = 0;
-  for (Spell spell;
-       orders < kArbitraryMax && NextSpell(spec.arbitrary_changes, frame, random, at, spell);
-       ++orders) {
-    plan.push_back({.at = spell.begin,
-                    .kind = FaultKind::kAskChange,
-                    .node = DrawNode(spec.arbitrary_changes, frame, random),
-                    .amount = slots,
-                    .change = kSteps[random.Below(std::size(kSteps))],
-                    .lasts = spell.end - spell.begin});
+  for (Spell spell; orders < kArbitraryMax && family.NextSpell(spell); ++orders) {
+    family.plan.push_back({.at = spell.begin,
+                           .kind = FaultKind::kAskChange,
+                           .node = family.DrawNode(),
+                           .amount = slots,
+                           .change = kSteps[family.random.Below(std::size(kSteps))],
+                           .lasts = spell.end - spell.begin});
   }
 }
 

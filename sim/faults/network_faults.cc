@@ -17,39 +17,32 @@ Ratio UpTo(Ratio most, RandomStream& random) {
 
 }  // namespace
 
-void PlanPartitions(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                    FaultPlan& plan) {
-  if (frame.nodes < 2) return;
-  Instant at = frame.begin;
-  for (Spell spell; NextSpell(spec.partitions, frame, random, at, spell);) {
-    Fault fault{.at = spell.begin, .kind = FaultKind::kPartition};
-    const uint64_t shape = random.Below(3);
-    if (shape == 0) {
-      fault.kind = FaultKind::kIsolate;
-      fault.node = DrawNode(spec.partitions, frame, random);
-    } else {
-      if (shape == 1) fault.kind = FaultKind::kBlockOneWay;
-      fault.nodes = DrawSide(frame, random);
-    }
-    plan.push_back(fault);
-    plan.push_back({.at = spell.end, .kind = FaultKind::kUnblock});
+void PlanPartition(FamilyPlanner& family, const Spell& spell) {
+  if (family.frame.nodes < 2) return;
+  Fault fault{.at = spell.begin, .kind = FaultKind::kPartition};
+  const uint64_t shape = family.random.Below(3);
+  if (shape == 0) {
+    fault.kind = FaultKind::kIsolate;
+    fault.node = family.DrawNode();
+  } else {
+    if (shape == 1) fault.kind = FaultKind::kBlockOneWay;
+    fault.nodes = DrawSide(family.frame, family.random);
   }
+  family.plan.push_back(fault);
+  family.plan.push_back({.at = spell.end, .kind = FaultKind::kUnblock});
 }
 
-void PlanBadLinks(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                  FaultPlan& plan) {
-  Instant at = frame.begin;
-  for (Spell spell; NextSpell(spec.bad_links, frame, random, at, spell);) {
-    Fault fault{.at = spell.begin, .kind = FaultKind::kLinks};
-    fault.links.loss = UpTo(spec.loss_max, random);
-    fault.links.duplicate = UpTo(spec.duplicate_max, random);
-    fault.links.reorder = UpTo(spec.reorder_max, random);
-    fault.links.reorder_delay_max = random.Between({}, spec.latency_max);
-    fault.links.latency.base = frame.normal_links.latency.base;
-    fault.links.latency.jitter = random.Between({}, spec.latency_max);
-    plan.push_back(fault);
-    plan.push_back({.at = spell.end, .kind = FaultKind::kLinks, .links = frame.normal_links});
-  }
+void PlanBadLinks(FamilyPlanner& family, const Spell& spell) {
+  Fault fault{.at = spell.begin, .kind = FaultKind::kLinks};
+  fault.links.loss = UpTo(family.spec.loss_max, family.random);
+  fault.links.duplicate = UpTo(family.spec.duplicate_max, family.random);
+  fault.links.reorder = UpTo(family.spec.reorder_max, family.random);
+  fault.links.reorder_delay_max = family.random.Between({}, family.spec.latency_max);
+  fault.links.latency.base = family.frame.normal_links.latency.base;
+  fault.links.latency.jitter = family.random.Between({}, family.spec.latency_max);
+  family.plan.push_back(fault);
+  family.plan.push_back(
+      {.at = spell.end, .kind = FaultKind::kLinks, .links = family.frame.normal_links});
 }
 
 }  // namespace paxosstore::sim

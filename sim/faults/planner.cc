@@ -2,13 +2,13 @@
 
 #include <algorithm>
 #include <bit>
+#include <functional>
 
 #include "core/base/planted_bug.h"
 
 namespace paxosstore::sim {
 
-bool NextSpell(const FaultRate& rate, const PlanFrame& frame, RandomStream& random, Instant& at,
-               Spell& spell) {
+bool FamilyPlanner::NextSpell(Spell& spell) {
   // The gap between two starts is up to twice the mean. Spells of one family may overlap, because
   // the gap ignores their length.
   at = std::max(at, Instant{} + rate.from) + random.Between({}, rate.every * 2);
@@ -74,6 +74,24 @@ uint32_t DrawDamageNodes(const FaultSpec& spec, const PlanFrame& frame, RandomSt
   return nodes;
 }
 
+// Plans a fault of one node that needs no end.
+void PlanStart(FamilyPlanner& family, const Spell& spell, FaultKind start) {
+  family.plan.push_back({.at = spell.begin, .kind = start, .node = family.DrawNode()});
+}
+
+// Plans a fault of one node, and the event that ends it.
+void PlanStartAndEnd(FamilyPlanner& family, const Spell& spell, FaultKind start, FaultKind end) {
+  PlanStart(family, spell, start);
+  family.plan.push_back({.at = spell.end, .kind = end, .node = family.plan.back().node});
+}
+
+// Returns a function that plans a family by calling `plan_spell` for each of its spells.
+auto EachSpell(auto plan_spell, auto... arguments) {
+  return [=](FamilyPlanner& family) {
+    for (Spell spell; family.NextSpell(spell);) plan_spell(family, spell, arguments...);
+  };
+}
+
 }  // namespace
 
 void SortPlan(FaultPlan& plan) {
@@ -82,49 +100,54 @@ void SortPlan(FaultPlan& plan) {
 }
 
 FaultPlan DrawPlan(uint64_t seed, const FaultSpec& spec, const PlanFrame& whole_frame) {
-  using Family = void (*)(const FaultSpec&, const PlanFrame&, RandomStream&, FaultPlan&);
   struct Row {
     const FaultRate& rate;
     const char* stream;
-    Family plan;
+    std::function<void(FamilyPlanner&)> plan;
   };
   const Row rows[] = {
-      {spec.crashes, "crashes", PlanCrashes},
-      {spec.pauses, "pauses", PlanPauses},
-      {spec.partitions, "partitions", PlanPartitions},
-      {spec.bad_links, "bad links", PlanBadLinks},
+      {spec.crashes, "crashes", EachSpell(PlanCrash)},
+      {spec.pauses, "pauses", EachSpell(PlanStartAndEnd, FaultKind::kPause, FaultKind::kResume)},
+      {spec.partitions, "partitions", EachSpell(PlanPartition)},
+      {spec.bad_links, "bad links", EachSpell(PlanBadLinks)},
       {spec.clocks, "clocks", PlanClockErrors},
-      {spec.disk_stalls, "disk stalls", PlanDiskStalls},
-      {spec.slow_disks, "slow disks", PlanSlowDisks},
-      {spec.sync_errors, "sync errors", PlanSyncErrors},
-      {spec.zone_outages, "zone outages", PlanZoneOutages},
-      {spec.rings, "rings", PlanRings},
-      {spec.flapping, "flapping", PlanFlapping},
-      {spec.slow_links, "slow links", PlanSlowLinks},
-      {spec.bandwidth, "bandwidth", PlanBandwidth},
-      {spec.corruption, "corruption", PlanCorruption},
-      {spec.connection_resets, "connection resets", PlanConnectionResets},
-      {spec.read_errors, "read errors", PlanReadErrors},
-      {spec.misreads, "misreads", PlanMisreads},
-      {spec.full_disks, "full disks", PlanFullDisks},
-      {spec.bit_rot, "bit rot", PlanBitRot},
-      {spec.lost_writes, "lost writes", PlanLostWrites},
-      {spec.misdirected_writes, "misdirected writes", PlanMisdirectedWrites},
-      {spec.lost_tails, "lost tails", PlanLostTails},
-      {spec.lying_syncs, "lying syncs", PlanLyingSyncs},
-      {spec.rollbacks, "rollbacks", PlanRollbacks},
-      {spec.wipes, "wipes", PlanWipes},
-      {spec.lost_files, "lost files", PlanLostFiles},
+      {spec.disk_stalls, "disk stalls", EachSpell(PlanDiskStall)},
+      {spec.slow_disks, "slow disks", EachSpell(PlanSlowDisk)},
+      {spec.sync_errors, "sync errors", EachSpell(PlanStart, FaultKind::kSyncError)},
+      {spec.zone_outages, "zone outages", EachSpell(PlanZoneOutage)},
+      {spec.rings, "rings", EachSpell(PlanRing)},
+      {spec.flapping, "flapping", EachSpell(PlanFlapping)},
+      {spec.slow_links, "slow links", EachSpell(PlanSlowLink)},
+      {spec.bandwidth, "bandwidth", EachSpell(PlanBandwidth)},
+      {spec.corruption, "corruption", EachSpell(PlanCorruption)},
+      {spec.connection_resets, "connection resets",
+       EachSpell(PlanStart, FaultKind::kResetConnections)},
+      {spec.read_errors, "read errors",
+       EachSpell(PlanBadReads, FaultKind::kReadErrors, spec.read_error_percent_max)},
+      {spec.misreads, "misreads",
+       EachSpell(PlanBadReads, FaultKind::kMisreads, spec.misread_percent_max)},
+      {spec.full_disks, "full disks",
+       EachSpell(PlanStartAndEnd, FaultKind::kFullDisk, FaultKind::kFreeDisk)},
+      {spec.bit_rot, "bit rot", EachSpell(PlanDamage, FaultKind::kBitRot, 3u)},
+      {spec.lost_writes, "lost writes", EachSpell(PlanDamage, FaultKind::kLostWrite, 2u)},
+      {spec.misdirected_writes, "misdirected writes",
+       EachSpell(PlanDamage, FaultKind::kMisdirectedWrite, 1u)},
+      {spec.lost_tails, "lost tails", EachSpell(PlanDamage, FaultKind::kLostTail, 2u)},
+      {spec.lying_syncs, "lying syncs", EachSpell(PlanDamage, FaultKind::kLyingSync, 8u)},
+      {spec.rollbacks, "rollbacks", EachSpell(PlanRollback)},
+      {spec.wipes, "wipes", EachSpell(PlanWipe)},
+      {spec.lost_files, "lost files", EachSpell(PlanLostFile)},
       {spec.member_changes, "member changes", PlanMemberChanges},
       {spec.competing_changes, "competing changes", PlanCompetingChanges},
       {spec.arbitrary_changes, "arbitrary changes", PlanArbitraryChanges},
-      {spec.double_losses, "double losses", PlanDoubleLosses},
-      {spec.replacements, "replacements", PlanReplacements},
-      {spec.one_way_links, "one-way links", PlanOneWayLinks},
+      {spec.double_losses, "double losses", EachSpell(PlanDoubleLoss)},
+      {spec.replacements, "replacements", EachSpell(PlanReplacement)},
+      {spec.one_way_links, "one-way links", EachSpell(PlanOneWayLink)},
       {spec.aimed_faults, "aimed faults", PlanAimedFaults},
-      {spec.crash_loops, "crash loops", PlanCrashLoops},
-      {spec.slow_threads, "slow threads", PlanSlowThreads},
-      {spec.planned_stops, "planned stops", PlanStops},
+      {spec.crash_loops, "crash loops", EachSpell(PlanCrashLoop)},
+      {spec.slow_threads, "slow threads", EachSpell(PlanSlowThread)},
+      {spec.planned_stops, "planned stops",
+       EachSpell(PlanStartAndEnd, FaultKind::kStopProcess, FaultKind::kRestart)},
   };
   PlanFrame frame = whole_frame;
   RandomStream damage(SubSeed(seed, "damaged nodes"), nullptr);
@@ -133,7 +156,8 @@ FaultPlan DrawPlan(uint64_t seed, const FaultSpec& spec, const PlanFrame& whole_
   for (const Row& row : rows) {
     if (!row.rate.on()) continue;
     RandomStream random(SubSeed(seed, row.stream), nullptr);
-    row.plan(spec, frame, random, plan);
+    FamilyPlanner family{spec, row.rate, frame, random, plan};
+    row.plan(family);
   }
   RandomStream steps(SubSeed(seed, "faults at steps"), nullptr);
   PlanFaultsAtSteps(spec, frame, steps, plan);

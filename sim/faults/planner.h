@@ -30,79 +30,6 @@ FaultPlan DrawPlan(uint64_t seed, const FaultSpec& spec, const PlanFrame& frame)
 // Sorts by time; equal times keep their order.
 void SortPlan(FaultPlan& plan);
 
-// One function per family of faults. Each appends its faults to `plan` in any order.
-void PlanCrashes(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                 FaultPlan& plan);
-void PlanMemberChanges(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                       FaultPlan& plan);
-void PlanStops(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-               FaultPlan& plan);
-void PlanPauses(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                FaultPlan& plan);
-void PlanPartitions(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                    FaultPlan& plan);
-void PlanBadLinks(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                  FaultPlan& plan);
-void PlanClockErrors(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                     FaultPlan& plan);
-void PlanDiskStalls(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                    FaultPlan& plan);
-void PlanSyncErrors(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                    FaultPlan& plan);
-void PlanSlowDisks(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                   FaultPlan& plan);
-void PlanZoneOutages(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                     FaultPlan& plan);
-void PlanRings(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-               FaultPlan& plan);
-void PlanFlapping(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                  FaultPlan& plan);
-void PlanSlowLinks(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                   FaultPlan& plan);
-void PlanBandwidth(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                   FaultPlan& plan);
-void PlanCorruption(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                    FaultPlan& plan);
-void PlanConnectionResets(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                          FaultPlan& plan);
-void PlanReadErrors(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                    FaultPlan& plan);
-void PlanMisreads(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                  FaultPlan& plan);
-void PlanFullDisks(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                   FaultPlan& plan);
-void PlanBitRot(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                FaultPlan& plan);
-void PlanLostWrites(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                    FaultPlan& plan);
-void PlanMisdirectedWrites(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                           FaultPlan& plan);
-void PlanLostTails(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                   FaultPlan& plan);
-void PlanLyingSyncs(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                    FaultPlan& plan);
-void PlanRollbacks(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                   FaultPlan& plan);
-void PlanLostFiles(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                   FaultPlan& plan);
-void PlanWipes(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-               FaultPlan& plan);
-void PlanDoubleLosses(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                      FaultPlan& plan);
-void PlanReplacements(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                      FaultPlan& plan);
-void PlanOneWayLinks(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                     FaultPlan& plan);
-void PlanCompetingChanges(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                          FaultPlan& plan);
-void PlanArbitraryChanges(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                          FaultPlan& plan);
-void PlanAimedFaults(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                     FaultPlan& plan);
-void PlanCrashLoops(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                    FaultPlan& plan);
-void PlanSlowThreads(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                     FaultPlan& plan);
 // Adds faults at the steps of the changes of members and of the lost disks that `plan` has.
 void PlanFaultsAtSteps(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
                        FaultPlan& plan);
@@ -113,10 +40,6 @@ struct Spell {
   Instant begin;
   Instant end;
 };
-// Draws the next spell of a family. Returns false if no more spells may start. `at` is the start of
-// the previous spell, initially frame.begin, and is advanced.
-bool NextSpell(const FaultRate& rate, const PlanFrame& frame, RandomStream& random, Instant& at,
-               Spell& spell);
 // Draws one of the nodes that the family may hit.
 NodeId DrawNode(const FaultRate& rate, const PlanFrame& frame, RandomStream& random);
 // Like DrawNode for a family that damages disks: defaults to PlanFrame::damage_nodes.
@@ -125,6 +48,52 @@ NodeId DrawDamaged(const FaultRate& rate, const PlanFrame& frame, RandomStream& 
 uint32_t DrawOther(NodeId node, const PlanFrame& frame, RandomStream& random);
 // Draws a set of nodes that has at least one node, and fewer than half of any group of replicas.
 uint32_t DrawMinority(const PlanFrame& frame, RandomStream& random);
+
+// Holds the inputs and the progress of planning one family of faults.
+struct FamilyPlanner {
+  const FaultSpec& spec;
+  const FaultRate& rate;
+  const PlanFrame& frame;
+  RandomStream& random;
+  FaultPlan& plan;           // The faults are appended in any order.
+  Instant at = frame.begin;  // The start of the previous spell.
+
+  // Draws the next spell. Returns false if no more spells may start.
+  bool NextSpell(Spell& spell);
+  NodeId DrawNode() { return sim::DrawNode(rate, frame, random); }
+  NodeId DrawDamaged() { return sim::DrawDamaged(rate, frame, random); }
+};
+
+// Each of these functions plans the faults of one spell.
+void PlanCrash(FamilyPlanner& family, const Spell& spell);
+void PlanZoneOutage(FamilyPlanner& family, const Spell& spell);
+void PlanPartition(FamilyPlanner& family, const Spell& spell);
+void PlanBadLinks(FamilyPlanner& family, const Spell& spell);
+void PlanRing(FamilyPlanner& family, const Spell& spell);
+void PlanFlapping(FamilyPlanner& family, const Spell& spell);
+void PlanSlowLink(FamilyPlanner& family, const Spell& spell);
+void PlanOneWayLink(FamilyPlanner& family, const Spell& spell);
+void PlanBandwidth(FamilyPlanner& family, const Spell& spell);
+void PlanCorruption(FamilyPlanner& family, const Spell& spell);
+void PlanDiskStall(FamilyPlanner& family, const Spell& spell);
+void PlanSlowDisk(FamilyPlanner& family, const Spell& spell);
+void PlanDamage(FamilyPlanner& family, const Spell& spell, FaultKind kind, uint64_t amount_max);
+void PlanBadReads(FamilyPlanner& family, const Spell& spell, FaultKind kind, uint64_t percent_max);
+void PlanRollback(FamilyPlanner& family, const Spell& spell);
+void PlanLostFile(FamilyPlanner& family, const Spell& spell);
+void PlanWipe(FamilyPlanner& family, const Spell& spell);
+void PlanDoubleLoss(FamilyPlanner& family, const Spell& spell);
+void PlanReplacement(FamilyPlanner& family, const Spell& spell);
+void PlanCrashLoop(FamilyPlanner& family, const Spell& spell);
+void PlanSlowThread(FamilyPlanner& family, const Spell& spell);
+
+// Each of these functions plans a whole family, because the family has faults before its first
+// spell, or its spells depend on each other.
+void PlanClockErrors(FamilyPlanner& family);
+void PlanAimedFaults(FamilyPlanner& family);
+void PlanMemberChanges(FamilyPlanner& family);
+void PlanCompetingChanges(FamilyPlanner& family);
+void PlanArbitraryChanges(FamilyPlanner& family);
 
 }  // namespace paxosstore::sim
 

@@ -1,4 +1,4 @@
-// Crashes and pauses.
+// Crashes of nodes and of zones.
 #include "sim/faults/planner.h"
 
 namespace paxosstore::sim {
@@ -20,40 +20,20 @@ FaultKind DrawCrashKind(const FaultSpec& spec, RandomStream& random) {
   }
 }
 
-void CrashOne(const FaultSpec& spec, NodeId node, const Spell& spell, RandomStream& random,
-              FaultPlan& plan) {
-  plan.push_back({.at = spell.begin, .kind = DrawCrashKind(spec, random), .node = node});
-  const bool again = random.Chance(spec.crash_during_start);
-  const Duration after = random.Between({}, kStartTakes);
-  const Instant up = spell.end + after + random.Between({}, Milliseconds(200));
+void CrashOne(FamilyPlanner& family, NodeId node, const Spell& spell) {
+  family.plan.push_back(
+      {.at = spell.begin, .kind = DrawCrashKind(family.spec, family.random), .node = node});
+  const bool again = family.random.Chance(family.spec.crash_during_start);
+  const Duration after = family.random.Between({}, kStartTakes);
+  const Instant up = spell.end + after + family.random.Between({}, Milliseconds(200));
   if (again) {
-    plan.push_back(
+    family.plan.push_back(
         {.at = spell.end, .kind = FaultKind::kCrashDuringStart, .node = node, .length = after});
   }
-  plan.push_back({.at = spell.end, .kind = FaultKind::kRestart, .node = node});
+  family.plan.push_back({.at = spell.end, .kind = FaultKind::kRestart, .node = node});
   if (!again) return;
-  plan.push_back({.at = up, .kind = FaultKind::kRestart, .node = node});
+  family.plan.push_back({.at = up, .kind = FaultKind::kRestart, .node = node});
 }
-
-}  // namespace
-
-void PlanCrashes(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                 FaultPlan& plan) {
-  Instant at = frame.begin;
-  for (Spell spell; NextSpell(spec.crashes, frame, random, at, spell);) {
-    if (!random.Chance(spec.crash_all_nodes)) {
-      const NodeId node = DrawNode(spec.crashes, frame, random);
-      CrashOne(spec, node, spell, random, plan);
-      continue;
-    }
-    const uint32_t nodes = spec.crashes.nodes != 0 ? spec.crashes.nodes : ~0u;
-    for (uint32_t i = 0; i < frame.nodes; ++i) {
-      if (nodes >> i & 1) CrashOne(spec, NodeId(i + 1), spell, random, plan);
-    }
-  }
-}
-
-namespace {
 
 // Six or more nodes lie in three zones (World). With fewer nodes, each node counts as a zone.
 uint32_t DrawZones(const PlanFrame& frame, RandomStream& random) {
@@ -69,38 +49,23 @@ uint32_t DrawZones(const PlanFrame& frame, RandomStream& random) {
 
 }  // namespace
 
-void PlanZoneOutages(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                     FaultPlan& plan) {
-  Instant at = frame.begin;
-  for (Spell spell; NextSpell(spec.zone_outages, frame, random, at, spell);) {
-    const uint32_t nodes =
-        spec.zone_outages.nodes != 0 ? spec.zone_outages.nodes : DrawZones(frame, random);
-    plan.push_back({.at = spell.begin, .kind = FaultKind::kCrashZone, .nodes = nodes});
-    for (uint32_t i = 0; i < frame.nodes; ++i) {
-      if ((nodes >> i & 1) == 0) continue;
-      const Instant up = spell.end + random.Between({}, Milliseconds(50));
-      plan.push_back({.at = up, .kind = FaultKind::kRestart, .node = NodeId(i + 1)});
-    }
+void PlanCrash(FamilyPlanner& family, const Spell& spell) {
+  if (!family.random.Chance(family.spec.crash_all_nodes))
+    return CrashOne(family, family.DrawNode(), spell);
+  const uint32_t nodes = family.rate.nodes != 0 ? family.rate.nodes : ~0u;
+  for (uint32_t i = 0; i < family.frame.nodes; ++i) {
+    if (nodes >> i & 1) CrashOne(family, NodeId(i + 1), spell);
   }
 }
 
-void PlanStops(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-               FaultPlan& plan) {
-  Instant at = frame.begin;
-  for (Spell spell; NextSpell(spec.planned_stops, frame, random, at, spell);) {
-    const NodeId node = DrawNode(spec.planned_stops, frame, random);
-    plan.push_back({.at = spell.begin, .kind = FaultKind::kStopProcess, .node = node});
-    plan.push_back({.at = spell.end, .kind = FaultKind::kRestart, .node = node});
-  }
-}
-
-void PlanPauses(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                FaultPlan& plan) {
-  Instant at = frame.begin;
-  for (Spell spell; NextSpell(spec.pauses, frame, random, at, spell);) {
-    const NodeId node = DrawNode(spec.pauses, frame, random);
-    plan.push_back({.at = spell.begin, .kind = FaultKind::kPause, .node = node});
-    plan.push_back({.at = spell.end, .kind = FaultKind::kResume, .node = node});
+void PlanZoneOutage(FamilyPlanner& family, const Spell& spell) {
+  const uint32_t nodes =
+      family.rate.nodes != 0 ? family.rate.nodes : DrawZones(family.frame, family.random);
+  family.plan.push_back({.at = spell.begin, .kind = FaultKind::kCrashZone, .nodes = nodes});
+  for (uint32_t i = 0; i < family.frame.nodes; ++i) {
+    if ((nodes >> i & 1) == 0) continue;
+    const Instant up = spell.end + family.random.Between({}, Milliseconds(50));
+    family.plan.push_back({.at = up, .kind = FaultKind::kRestart, .node = NodeId(i + 1)});
   }
 }
 

@@ -54,27 +54,11 @@ std::string Describe(const std::optional<Item>& item, bool damaged, NameOf name_
 }  // namespace
 
 std::string_view ToString(EventKind kind) {
-  switch (kind) {
-    case EventKind::kPost:
-      return "post";
-    case EventKind::kTimer:
-      return "timer";
-    case EventKind::kFrame:
-      return "frame";
-    case EventKind::kSync:
-      return "sync";
-    case EventKind::kClient:
-      return "client";
-    case EventKind::kFault:
-      return "fault";
-    case EventKind::kWorld:
-      return "world";
-    case EventKind::kDraw:
-      return "draw";
-    case EventKind::kNote:
-      return "note";
-  }
-  return "unknown kind";
+  constexpr std::string_view kNames[] = {"post",  "timer", "frame", "sync", "client",
+                                         "fault", "world", "draw",  "note"};
+  static_assert(std::size(kNames) == static_cast<size_t>(EventKind::kNote) + 1);
+  const auto index = static_cast<size_t>(kind);
+  return index < std::size(kNames) ? kNames[index] : "unknown kind";
 }
 
 void DeterminismHash::StartRecording() {

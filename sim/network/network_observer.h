@@ -14,12 +14,13 @@ using FrameNumber = Id<struct FrameNumberTag, uint64_t>;
 
 enum class FrameEnd : uint8_t {
   kDelivered,
-  kLost,
-  kBlocked,
-  kUndeliverable,
-  kCorrupted,
-  kReset,
-  kOverflowed,
+  kLost,           // the link lost it
+  kBlocked,        // a partition blocked it, when it was sent or when it arrived
+  kUndeliverable,  // there was no receiver
+  kCorrupted,      // the receiver's checksum rejected it
+  kReset,          // its connection was reset
+  kOverflowed,     // the link's queue was full
+  kInFlight,       // only in a trace: the run ended first
 };
 
 class NetworkObserver {

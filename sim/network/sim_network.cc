@@ -355,9 +355,7 @@ void NetworkModel::Launch(Link& link, const Occasion& occasion, NodeId from, Sha
   latency = Read(to, frame, queue_->now() + latency) - queue_->now();
   const bool corrupt =
       corruption_.numerator > 0 && decisions_->At(Purpose::kCorrupt, occasion).Chance(corruption_);
-  Fly({std::move(frame), from, to, shard, queue_->life(port->actor), link.connection, corrupt,
-       number},
-      port->actor, latency);
+  Fly({std::move(frame), from, to, shard, link.connection, corrupt, number}, port->actor, latency);
 }
 
 void NetworkModel::Fly(InFlight flight, ActorId receiver, Duration latency) {
@@ -413,8 +411,7 @@ void NetworkModel::Arrive(uint32_t flight) {
   }
   const Port* port = FindPort(arrived.to, arrived.shard);
   SimNetwork* const endpoint = port->endpoint;
-  const bool reachable = endpoint != nullptr && !endpoint->stale() && endpoint->handler_ &&
-                         (across_restarts_ || endpoint->life_ == arrived.life);
+  const bool reachable = endpoint != nullptr && !endpoint->stale() && endpoint->handler_;
   if (!reachable) {
     return End(&link.counters.undeliverable, arrived.number, FrameEnd::kUndeliverable, true);
   }

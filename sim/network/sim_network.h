@@ -40,7 +40,7 @@ struct LinkCounters {
   uint64_t duplicated = 0;
   uint64_t reordered = 0;
   uint64_t blocked = 0;        // sent or arrived while the link was blocked
-  uint64_t undeliverable = 0;  // no receiver: node down, no handler, or a frame to an earlier life
+  uint64_t undeliverable = 0;  // no receiver: node down, or no handler
   uint64_t corrupted = 0;      // arrived with a bit flipped
   uint64_t reset = 0;          // in transit during a connection reset, or sent before the reconnect
   uint64_t overflowed = 0;     // dropped because the queue of a bandwidth-limited link was full
@@ -126,8 +126,6 @@ class NetworkModel {
   // delivered.
   using CarryFn = absl::AnyInvocable<Frame(const Frame&, FrameNumber, bool corrupt)>;
   void set_carry(CarryFn carry) { carry_ = std::move(carry); }
-  // Sets whether a frame to an earlier life of a shard still arrives. Default: true.
-  void SetDeliverAcrossRestarts(bool deliver) { across_restarts_ = deliver; }
 
   // Returns the number of bytes queued on a link with limited bandwidth, summed over all shards.
   uint64_t Underway(NodeId from, NodeId to);
@@ -149,7 +147,6 @@ class NetworkModel {
     NodeId from;
     NodeId to;
     ShardId shard;
-    Life life;  // the receiver's life when this was sent
     uint32_t connection;
     bool corrupt;
     FrameNumber number;
@@ -218,7 +215,6 @@ class NetworkModel {
   Ratio corruption_;
   SizeFn frame_size_;
   CarryFn carry_;
-  bool across_restarts_ = true;
   uint32_t nodes_ = 0;                    // rows and columns of the matrix
   std::vector<Link> links_;               // [from * nodes_ + to]
   std::vector<std::vector<Port>> ports_;  // [node][shard]

@@ -9,7 +9,6 @@
 #include <algorithm>
 #include <csignal>
 #include <cstring>
-#include <utility>
 
 // Only a coverage build defines this function, which writes the counts of the process.
 extern "C" [[gnu::weak]] void __gcov_dump();

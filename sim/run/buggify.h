@@ -7,7 +7,6 @@
 #include <array>
 #include <span>
 #include <string_view>
-#include <vector>
 
 #include "core/base/buggify.h"
 #include "sim/kernel/decisions.h"

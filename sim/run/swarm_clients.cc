@@ -1,5 +1,4 @@
 // A swarm draws how many clients there are and how they behave.
-#include <algorithm>
 
 #include "sim/run/swarm.h"
 

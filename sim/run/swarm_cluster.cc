@@ -1,5 +1,4 @@
 // A swarm draws the shape of the cluster and the speed of its links and disks.
-#include <algorithm>
 #include <cstdint>
 
 #include "sim/run/swarm.h"

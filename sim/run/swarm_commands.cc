@@ -1,5 +1,4 @@
 // A swarm draws the data types of the keys, the mix of commands, and the sizes of what they store.
-#include <algorithm>
 #include <set>
 #include <span>
 #include <string>

@@ -1,7 +1,5 @@
 #include "sim/shrink/failure_case.h"
 
-#include <utility>
-
 #include "absl/strings/ascii.h"
 
 namespace paxosstore::sim {

@@ -13,7 +13,7 @@
 #include "sim/store/oracles/one_value_per_ballot.h"
 #include "sim/store/oracles/promises_monotone.h"
 #include "sim/store/oracles/views_within_actual.h"
-#include "sim/trace/report_words.h"
+#include "sim/trace/report_subjects.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -42,7 +42,7 @@ uint64_t NumberAfter(std::string_view text, std::string_view word) {
 }
 
 bool BeginsWithWord(std::string_view text, std::string_view word) {
-  return text.substr(0, word.size()) == word &&
+  return text.starts_with(word) &&
          (text.size() == word.size() || text[word.size()] == ':' || text[word.size()] == ' ');
 }
 
@@ -75,7 +75,7 @@ void FailureRecorder::Finish(const Failure& failure) {
     traced.node = NodeOf(*last_);
     if (!subject.object.empty()) traced.object = book_->Number(subject.object);
     traced.entry = subject.entry;
-    traced.told = InWords(*last_);
+    traced.told = ToString(*last_);
   }
   ReadWords(&traced);
   MarkNamedOperations(&traced);

@@ -3,7 +3,6 @@
 #define PAXOSSTORE_SIM_TRACE_FAILURE_RECORDER_H_
 
 #include <optional>
-#include <string>
 
 #include "sim/store/oracles/report.h"
 #include "sim/trace/operation_recorder.h"

@@ -2,32 +2,9 @@
 
 #include <utility>
 
-#include "sim/trace/report_words.h"
+#include "sim/trace/report_subjects.h"
 
 namespace paxosstore::sim {
-namespace {
-
-TracedMessage::End EndOfMessage(FrameEnd end) {
-  switch (end) {
-    case FrameEnd::kDelivered:
-      return TracedMessage::End::kDelivered;
-    case FrameEnd::kLost:
-      return TracedMessage::End::kLost;
-    case FrameEnd::kBlocked:
-      return TracedMessage::End::kBlocked;
-    case FrameEnd::kUndeliverable:
-      return TracedMessage::End::kUndeliverable;
-    case FrameEnd::kCorrupted:
-      return TracedMessage::End::kCorrupted;
-    case FrameEnd::kReset:
-      return TracedMessage::End::kReset;
-    case FrameEnd::kOverflowed:
-      return TracedMessage::End::kOverflowed;
-  }
-  return TracedMessage::End::kInFlight;
-}
-
-}  // namespace
 
 MessageRecorder::MessageRecorder(TraceBook* book) : book_(book) {
   NetworkModel& network = book->world().network();
@@ -60,7 +37,7 @@ void MessageRecorder::OnFrame(FrameNumber number, NodeId from, NodeId to, const 
 void MessageRecorder::OnFrameEnd(FrameNumber number, FrameEnd end, bool travelled) {
   if (first_ == FrameNumber() || number < first_) return;  // sent before the recording began
   TracedMessage& traced = book_->trace().messages[number.value() - first_.value()];
-  traced.end = EndOfMessage(end);
+  traced.end = end;
   if (travelled) traced.ended = book_->Now();
 }
 

@@ -40,14 +40,6 @@ std::string CommandText(const Operation& operation) {
   return Shortened(text, kShownMax);
 }
 
-std::string ReplyText(const Operation& operation) {
-  std::string text;
-  for (const model::Reply& reply : operation.replies) {
-    text += (text.empty() ? "" : "; ") + ToString(reply);
-  }
-  return Shortened(text, kShownMax);
-}
-
 TracedOperation::End EndOf(Fate fate) {
   switch (fate) {
     case Fate::kOk:
@@ -107,7 +99,7 @@ void OperationRecorder::OnEnd(uint32_t, History::Handle operation) {
   traced->end = EndOf(ended.fate);
   traced->ended = book_->Now();
   if (ended.fate != Fate::kOk) return;
-  traced->reply = ReplyText(ended);
+  traced->reply = Shortened(RepliesInWords(ended.replies), kShownMax);
   traced->version = ended.version;
 }
 

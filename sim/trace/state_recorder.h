@@ -8,7 +8,6 @@
 
 #include <array>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "sim/store/oracles/ledger.h"

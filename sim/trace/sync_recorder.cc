@@ -1,23 +1,6 @@
 #include "sim/trace/sync_recorder.h"
 
 namespace paxosstore::sim {
-namespace {
-
-TracedSync::End EndOfSync(SyncEnd end) {
-  switch (end) {
-    case SyncEnd::kOk:
-      return TracedSync::End::kOk;
-    case SyncEnd::kFailed:
-      return TracedSync::End::kFailed;
-    case SyncEnd::kLied:
-      return TracedSync::End::kLied;
-    case SyncEnd::kDropped:
-      return TracedSync::End::kLost;
-  }
-  return TracedSync::End::kLost;
-}
-
-}  // namespace
 
 SyncRecorder::SyncRecorder(TraceBook* book) : book_(book) { Listen(this); }
 
@@ -47,7 +30,7 @@ void SyncRecorder::OnSyncEnded(ActorId disk, SyncNumber number, SyncEnd end) {
   if (it == open_.end()) return;  // requested before the recording began
   TracedSync& sync = book_->trace().syncs[it->second];
   sync.ended = book_->Now();
-  sync.end = EndOfSync(end);
+  sync.end = end;
   open_.erase(it);
 }
 

@@ -12,6 +12,8 @@
 #include <vector>
 
 #include "core/base/ids.h"
+#include "sim/disk/sync_observer.h"
+#include "sim/network/network_observer.h"
 #include "sim/store/oracles/judge.h"
 
 namespace paxosstore::sim {
@@ -22,16 +24,7 @@ inline constexpr ObjectIndex kNoObject = ~ObjectIndex{0};
 
 // One frame in transit; a duplicate is a second one.
 struct TracedMessage {
-  enum class End : uint8_t {
-    kDelivered,
-    kLost,           // the link lost it
-    kBlocked,        // a partition blocked it, when it was sent or when it arrived
-    kUndeliverable,  // there was no receiver
-    kCorrupted,      // the receiver's checksum rejected it
-    kReset,          // its connection was reset
-    kOverflowed,     // the link's queue was full
-    kInFlight,       // the run ended first
-  };
+  using End = FrameEnd;
   Moment sent;
   std::optional<Moment> ended;  // nullopt if it never left its sender, or is still in transit
   End end = End::kInFlight;
@@ -72,7 +65,7 @@ struct TracedFault {
 
 // A sync of a file, from its request to its end.
 struct TracedSync {
-  enum class End : uint8_t { kOk, kFailed, kLied, kLost };  // lost: its node died, or the run ended
+  using End = SyncEnd;
   Moment asked;
   std::optional<Moment> ended;
   End end = End::kLost;

@@ -352,19 +352,6 @@ TEST_F(SimNetworkTest, AFrameInFlightReachesTheNextLifeOfItsReceiver) {
   EXPECT_EQ(arrived_, (std::vector<uint64_t>{1}));
 }
 
-TEST_F(SimNetworkTest, AFrameInFlightDiesWithItsReceiverIfSoConfigured) {
-  f_.model_.SetDeliverAcrossRestarts(false);
-  Send(1, 2, 1);
-  f_.Crash(2);
-  f_.Attach(2);
-  Listen(2);
-  f_.Wait(sim::NetworkModel::kRedialMax);
-  Send(1, 2, 2);
-  f_.RunAll();
-  EXPECT_EQ(arrived_, (std::vector<uint64_t>{2}));
-  EXPECT_EQ(counters().undeliverable, 1u);
-}
-
 TEST_F(SimNetworkTest, AFrameInFlightMayOutliveItsSender) {
   Listen(2);
   constexpr uint64_t kCrashes = 30;

@@ -33,13 +33,6 @@ class EtcdReader {
   HistoryBuilder builder_;
 };
 
-std::optional<RegisterVerb> EtcdVerb(std::string_view name) {
-  if (name == "read") return RegisterVerb::kRead;
-  if (name == "write") return RegisterVerb::kWrite;
-  if (name == "cas") return RegisterVerb::kCas;
-  return std::nullopt;
-}
-
 absl::StatusOr<RegisterHistories> EtcdReader::Run() {
   for (size_t begin = 0; begin < text_.size();) {
     const size_t end = std::min(text_.find('\n', begin), text_.size());
@@ -64,7 +57,7 @@ absl::Status EtcdReader::ReadLine(size_t begin, size_t end) {
       words[5].kind != Edn::Kind::kKeyword) {
     return Error(begin, "wanted: INFO jepsen.util - PROCESS :TYPE :OPERATION ARGUMENT");
   }
-  const std::optional<RegisterVerb> verb = EtcdVerb(words[5].text);
+  const std::optional<RegisterVerb> verb = FindJepsenVerb(words[5].text);
   if (!verb.has_value()) {
     return Error(words[5].offset, ":" + words[5].text + " is no operation of a register");
   }

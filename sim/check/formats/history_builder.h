@@ -2,15 +2,24 @@
 #ifndef PAXOSSTORE_SIM_CHECK_FORMATS_HISTORY_BUILDER_H_
 #define PAXOSSTORE_SIM_CHECK_FORMATS_HISTORY_BUILDER_H_
 
+#include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
-#include <vector>
 
 #include "absl/container/flat_hash_map.h"
 #include "absl/status/statusor.h"
 #include "sim/check/register_history.h"
 
 namespace paxosstore::sim {
+
+// Returns the operation that has this name in Jepsen histories, including those of etcd.
+inline std::optional<RegisterVerb> FindJepsenVerb(std::string_view name) {
+  if (name == "read") return RegisterVerb::kRead;
+  if (name == "write") return RegisterVerb::kWrite;
+  if (name == "cas") return RegisterVerb::kCas;
+  return std::nullopt;
+}
 
 class HistoryBuilder {
  public:

@@ -1,8 +1,8 @@
 #include <algorithm>
-#include <cctype>
 #include <map>
 #include <optional>
 
+#include "absl/strings/ascii.h"
 #include "core/base/status_macros.h"
 #include "sim/check/formats/event_maps.h"
 #include "sim/check/formats/formats.h"
@@ -14,8 +14,7 @@ namespace {
 
 bool IsNumber(const Edn& value) {
   return value.kind == Edn::Kind::kAtom && !value.text.empty() &&
-         std::all_of(value.text.begin(), value.text.end(),
-                     [](char c) { return std::isdigit(static_cast<unsigned char>(c)) != 0; });
+         std::ranges::all_of(value.text, absl::ascii_isdigit);
 }
 
 class JepsenReader {
@@ -62,18 +61,11 @@ JepsenReader::Argument JepsenReader::ArgumentOf(const MapEvent& event) {
   return Argument{"", value};
 }
 
-std::optional<RegisterVerb> JepsenVerb(std::string_view name) {
-  if (name == "read") return RegisterVerb::kRead;
-  if (name == "write") return RegisterVerb::kWrite;
-  if (name == "cas") return RegisterVerb::kCas;
-  return std::nullopt;
-}
-
 absl::Status JepsenReader::Begin(const MapEvent& event) {
   RegisterOperation operation;
   operation.process = event.process->text;
   const Argument argument = ArgumentOf(event);
-  const std::optional<RegisterVerb> verb = JepsenVerb(event.verb->text);
+  const std::optional<RegisterVerb> verb = FindJepsenVerb(event.verb->text);
   if (!verb.has_value()) {
     return Error(*event.verb, event.verb->ToString() + " is not read, write or cas");
   }
@@ -94,14 +86,14 @@ absl::Status JepsenReader::Begin(const MapEvent& event) {
 
 absl::Status JepsenReader::Take(const MapEvent& event) {
   if (!IsNumber(*event.process)) {
-    if (!JepsenVerb(event.verb->text).has_value()) return absl::OkStatus();  // the nemesis
+    if (!FindJepsenVerb(event.verb->text).has_value()) return absl::OkStatus();  // the nemesis
     return Error(*event.process, "wanted: the number of a process");
   }
   if (event.type == "invoke") return Begin(event);
   const std::string& process = event.process->text;
   const absl::StatusOr<RegisterOperation*> pending = builder_.Pending(process);
   if (!pending.ok()) return Error(*event.whole, std::string(pending.status().message()));
-  if (JepsenVerb(event.verb->text) != (*pending)->verb) {
+  if (FindJepsenVerb(event.verb->text) != (*pending)->verb) {
     return Error(*event.verb, "process " + process + " has begun something else");
   }
   if (event.type == "info") {

@@ -1,7 +1,6 @@
 #include "sim/store/explore/explorer.h"
 
 #include <algorithm>
-#include <cstddef>
 #include <functional>
 #include <queue>
 #include <utility>

@@ -1,7 +1,6 @@
 #include "sim/store/explore/state_space.h"
 
 #include <algorithm>
-#include <span>
 #include <variant>
 
 #include "core/base/check.h"

@@ -1,9 +1,7 @@
 #include "sim/store/guest/guest_node.h"
 
 #include <algorithm>
-#include <optional>
 #include <utility>
-#include <vector>
 
 #include "absl/cleanup/cleanup.h"
 #include "core/base/check.h"

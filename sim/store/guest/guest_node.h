@@ -11,7 +11,6 @@
 #include <vector>
 
 #include "core/base/buggify.h"
-#include "core/cluster/placement.h"
 #include "core/wire/frame.h"
 #include "sim/store/guest/remote_runtime.h"
 #include "sim/store/guest/simulator_link.h"

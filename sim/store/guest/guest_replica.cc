@@ -352,8 +352,7 @@ Generations GuestReplica::generations() const {
 
 absl::StatusOr<LogState> GuestReplica::Load(const std::string& object) const {
   const guest::Done done = LookAt(guest::Look::STORED, object);
-  const absl::Status status = FromMessage(done.status());
-  if (!status.ok()) return status;
+  RETURN_IF_ERROR(FromMessage(done.status()));
   return FromMessage(done.object());
 }
 

@@ -1,7 +1,5 @@
 #include "sim/store/guest/guests.h"
 
-#include <utility>
-
 #include "core/base/check.h"
 #include "core/base/status_macros.h"
 #include "sim/store/guest/guest_replica.h"

@@ -4,7 +4,6 @@
 #define PAXOSSTORE_SIM_STORE_GUEST_SIMULATOR_LINK_H_
 
 #include <cstdint>
-#include <string_view>
 
 #include "absl/container/flat_hash_map.h"
 #include "absl/functional/any_invocable.h"

@@ -3,7 +3,6 @@
 #define PAXOSSTORE_SIM_STORE_GUEST_TERMS_H_
 
 #include "absl/status/status.h"
-#include "absl/status/statusor.h"
 #include "core/messages/request.h"
 #include "core/paxoslog/entry_store.h"
 #include "core/replica/context/shard_stats.h"

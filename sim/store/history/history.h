@@ -54,6 +54,8 @@ struct Operation {
 std::string ToString(const Operation& operation);
 // Returns a text such as "APPEND k "x" -> (integer) 4".
 std::string WhatHappened(const Operation& operation);
+// Returns a text such as "OK; (integer) 4".
+std::string RepliesInWords(const std::vector<model::Reply>& replies);
 
 class History {
  public:

@@ -1,7 +1,5 @@
 #include "sim/store/history/history_evidence.h"
 
-#include <string>
-
 #include "sim/check/wrong_part.h"
 #include "sim/store/history/state_table.h"
 

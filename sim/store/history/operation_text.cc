@@ -4,19 +4,12 @@
 #include "sim/store/history/history.h"
 
 namespace paxosstore::sim {
-namespace {
 
-std::string Answer(const Operation& operation) {
-  if (operation.fate == Fate::kUnknown) return "?";
-  if (operation.fate == Fate::kNotDone) return "not done";
+std::string RepliesInWords(const std::vector<model::Reply>& replies) {
   std::string text;
-  for (const model::Reply& reply : operation.replies) {
-    text += (text.empty() ? "" : "; ") + ToString(reply);
-  }
+  for (const model::Reply& reply : replies) text += (text.empty() ? "" : "; ") + ToString(reply);
   return text;
 }
-
-}  // namespace
 
 std::string WhatHappened(const Operation& operation) {
   std::string text;
@@ -24,7 +17,9 @@ std::string WhatHappened(const Operation& operation) {
     text += (text.empty() ? "" : "; ") + std::string(command.spec->name);
     for (const std::string& arg : command.args) text += " " + arg;
   }
-  return text + " -> " + Answer(operation);
+  if (operation.fate == Fate::kUnknown) return text + " -> ?";
+  if (operation.fate == Fate::kNotDone) return text + " -> not done";
+  return text + " -> " + RepliesInWords(operation.replies);
 }
 
 std::string ToString(const Operation& operation) {

@@ -131,10 +131,7 @@ bool Witness::TryVersion(HintedVersion version, bool reads_first) {
 
 std::string Witness::Obstacle() const {
   constexpr size_t kShownMax = 300;
-  std::string replies;
-  for (const model::Reply& reply : RightReplies(StepOf(*stuck_at_), state_)) {
-    replies += (replies.empty() ? "" : "; ") + ToString(reply);
-  }
+  const std::string replies = RepliesInWords(RightReplies(StepOf(*stuck_at_), state_));
   return "the order of the log fails at " + ToString(*stuck_at_).substr(0, kShownMax) +
          ", where the model has " + reference::InWords(state_.states[0]).substr(0, kShownMax) +
          " and replies " + replies.substr(0, kShownMax);

@@ -7,7 +7,6 @@
 //    by. The receiver answers as soon as it has stored them.
 #include <map>
 #include <set>
-#include <string>
 #include <variant>
 #include <vector>
 

@@ -13,12 +13,6 @@ void Advance(NodeTrack& node, uint64_t chosen) {
   node.held_accept = {};
 }
 
-uint64_t NewestChosen(const ObjectTrack& object) {
-  uint64_t entry = object.entries.size();
-  while (entry > 0 && !object.entries[entry - 1].chosen) --entry;
-  return entry;
-}
-
 bool Holds(const NodeTrack& node, uint64_t entry, const EntryTrack& track) {
   if (node.held_chosen >= entry) return true;
   // Only a prepare makes a higher ballot carry the chosen value.
@@ -57,7 +51,7 @@ void ChosenKept::OnNewMembers(const ObjectTrack& object, NodeId node) {
 }
 
 void ChosenKept::Check(const ObjectTrack& object, NodeId back, const char* occasion) {
-  const uint64_t entry = NewestChosen(object);
+  const uint64_t entry = object.NewestChosen();
   if (entry == 0) return;
   const EntryTrack& track = object.entries[entry - 1];
   const auto votes_without_it = [&](NodeId replica) {

@@ -1,6 +1,5 @@
 #include "sim/store/oracles/claims.h"
 
-#include <algorithm>
 #include <string>
 #include <utility>
 #include <variant>

@@ -10,17 +10,11 @@ struct KeyCountRange {
   uint64_t least = UINT32_MAX, most = 0;
 };
 
-uint64_t NewestChosenOf(const ObjectTrack& object) {
-  uint64_t entry = object.entries.size();
-  while (entry > 0 && !object.entries[entry - 1].chosen) --entry;
-  return entry;
-}
-
 // Returns how many keys the object has had from entry `first` on. Entry 0 has none.
 KeyCountRange KeysSince(const ObjectTrack& object, uint64_t first) {
   KeyCountRange range;
   if (first == 0) range.least = 0;
-  for (uint64_t entry = std::max<uint64_t>(first, 1); entry <= NewestChosenOf(object); ++entry) {
+  for (uint64_t entry = std::max<uint64_t>(first, 1); entry <= object.NewestChosen(); ++entry) {
     const EntryTrack& track = object.entries[entry - 1];
     // An entry that a skip value has passed over is not chosen, and has no keys.
     const bool may_have_any = track.chosen && track.skipped_from == 0;
@@ -45,7 +39,7 @@ CompleteListing::CompleteListing(Judge* judge, const Ledger* ledger,
     : judge_(judge), ledger_(ledger) {
   for (const uint32_t place : objects) {
     const ObjectTrack& object = ledger_->objects()[place];
-    const uint64_t chosen = NewestChosenOf(object);
+    const uint64_t chosen = object.NewestChosen();
     uint64_t known_to_all = chosen;
     for (const NodeId node : object.members.newest()) {
       known_to_all = std::min(known_to_all, object.nodes[IndexOf(node)].held_chosen);

@@ -27,6 +27,20 @@ AcceptTrack* EntryTrack::Find(Ballot ballot) {
   return nullptr;
 }
 
+Ballot EntryTrack::DurableAccept(NodeId node) const {
+  Ballot highest;
+  for (const AcceptTrack& accept : accepts) {
+    if (accept.durable_nodes >> IndexOf(node) & 1) highest = std::max(highest, accept.ballot);
+  }
+  return highest;
+}
+
+uint64_t ObjectTrack::NewestChosen() const {
+  uint64_t entry = entries.size();
+  while (entry > 0 && !entries[entry - 1].chosen) --entry;
+  return entry;
+}
+
 void MembersTrack::Add(std::vector<NodeId> holders, std::vector<NodeId> handover) {
   configurations.push_back(std::move(holders));
   handovers.push_back(std::move(handover));

@@ -21,7 +21,6 @@
 #include "boost/container/small_vector.hpp"
 #include "core/base/ids.h"
 #include "core/paxos/acceptor_state.h"
-#include "core/paxos/group.h"
 #include "core/paxoslog/configuration.h"
 
 namespace paxosstore::sim {
@@ -65,6 +64,8 @@ struct EntryTrack {
   std::optional<uint32_t> live_keys;
 
   AcceptTrack* Find(Ballot ballot);
+  // Returns the highest ballot at which the platter of `node` has held an accept.
+  Ballot DurableAccept(NodeId node) const;
 };
 
 // The state of one object at one node.
@@ -112,6 +113,8 @@ struct ObjectTrack {
   std::array<NodeTrack, kNodesMax> nodes{};
 
   EntryTrack& At(EntryId entry);  // Adds entries if necessary.
+  // Returns the newest chosen entry, or 0 if there is none.
+  uint64_t NewestChosen() const;
 };
 
 class Ledger {

@@ -12,19 +12,6 @@ void PromisesMonotone::Fail(const ObjectTrack& object, EntryId entry, NodeId nod
                           ": " + std::move(what));
 }
 
-namespace {
-
-// Returns the highest ballot at which the platter of `node` has held an accept.
-Ballot DurableAccept(const EntryTrack& track, NodeId node) {
-  Ballot highest;
-  for (const AcceptTrack& accept : track.accepts) {
-    if (accept.durable_nodes >> IndexOf(node) & 1) highest = std::max(highest, accept.ballot);
-  }
-  return highest;
-}
-
-}  // namespace
-
 void PromisesMonotone::OnMemory(ObjectTrack& object, EntryId entry, NodeId node,
                                 const AcceptorState& state) {
   NodeTrack& track = object.nodes[IndexOf(node)];
@@ -71,7 +58,7 @@ void PromisesMonotone::OnDurablePromise(const ObjectTrack& object, EntryId entry
 
 void PromisesMonotone::OnDurableAccept(const ObjectTrack& object, EntryId entry,
                                        const EntryTrack& track, NodeId node, Ballot accepted) {
-  const Ballot known = DurableAccept(track, node);
+  const Ballot known = track.DurableAccept(node);
   if (accepted < known) {
     Fail(object, entry, node,
          "the platter's accept went back from " + ToString(known) + " to " + ToString(accepted));

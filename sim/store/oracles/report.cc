@@ -5,32 +5,60 @@
 namespace paxosstore::sim {
 namespace {
 
-std::string Who(const char* what, NodeId node, const std::string& object, EntryId entry) {
-  return "n" + ToString(node) + " " + what + " " + object + "@" + ToString(entry);
+std::string NodeText(NodeId node) { return "n" + ToString(node); }
+
+std::string EntryText(const std::string& object, EntryId entry) {
+  return "entry " + ToString(entry) + " of " + object;
+}
+
+std::string ValueText(const ValuePtr& value) {
+  return value == nullptr ? "-" : ToString(value->id);
+}
+
+std::string Text(const AcceptorState& state) {
+  if (state == AcceptorState{}) return "nothing";
+  return "promised " + ToString(state.promised) + ", accepted " + ToString(state.accepted) +
+         ", value " + ValueText(state.value);
 }
 
 std::string Text(const StateReport& r) {
-  return Who("state", r.node, r.object, r.entry) + " " + ToString(r.state);
+  return NodeText(r.node) + " has in memory for " + EntryText(r.object, r.entry) + ": " +
+         Text(r.state);
 }
 std::string Text(const ChosenReport& r) {
-  return Who("learns", r.node, r.object, r.entry) + " v=" + ToString(r.value.id);
+  return NodeText(r.node) + " learns that " + EntryText(r.object, r.entry) + " is chosen: value " +
+         ToString(r.value.id);
 }
 std::string Text(const DurableReport& r) {
-  if (r.record.kind == EntryRecord::Kind::kRemoved)
-    return Who("durable removed", r.node, r.record.object, r.record.entry);
-  const AcceptorState state{r.record.promised, r.record.accepted, r.record.value};
-  const bool chosen = r.record.kind == EntryRecord::Kind::kChosen;
-  return Who(chosen ? "durable chosen" : "durable", r.node, r.record.object, r.record.entry) + " " +
-         ToString(state) + (r.record.previous_is_chosen ? " previous chosen" : "");
+  const std::string where = EntryText(r.record.object, r.record.entry);
+  const std::string who = "the disk of " + NodeText(r.node) + " now holds ";
+  if (IsMark(r.record))
+    return who + "that " + EntryText(r.record.object, r.record.entry.Previous()) + " is chosen";
+  switch (r.record.kind) {
+    case EntryRecord::Kind::kPromise:
+      return who + "the promise " + ToString(r.record.promised) + " for " + where;
+    case EntryRecord::Kind::kAccept:
+      return who + "the accept of value " + ValueText(r.record.value) + " at ballot " +
+             ToString(r.record.accepted) + " for " + where;
+    case EntryRecord::Kind::kRemoved:
+      return who + "that " + r.record.object + " is removed";
+    case EntryRecord::Kind::kChosen:
+      return who + "that " + where + " is chosen: value " + ValueText(r.record.value);
+  }
+  return who + "a record of " + where;
 }
 std::string Text(const RecoveredReport& r) {
-  return Who("recovered", r.node, r.object, r.state.chosen) + " pending " +
-         ToString(r.state.pending);
+  return NodeText(r.node) + " restarts with the durable state of " + r.object + ": version " +
+         ToString(r.state.chosen) + ", value " + ValueText(r.state.chosen_value) + "; pending " +
+         Text(r.state.pending);
 }
 std::string Text(const SendReport& r) {
-  return "n" + ToString(r.from) + " -> n" + ToString(r.to) + " " + ToString(r.message);
+  return NodeText(r.from) + " sends to " + NodeText(r.to) + ": " + ToString(r.message);
 }
-std::string Text(const AnswerReport& r) { return Who("answers", r.node, r.object, r.version); }
+std::string Text(const AnswerReport& r) {
+  return NodeText(r.node) + " answers a request on " + r.object + " as of version " +
+         ToString(r.version);
+}
 
 struct ReportDispatcher {
   Watch& watch;

@@ -49,7 +49,7 @@ struct AnswerReport {
 using Report = std::variant<StateReport, ChosenReport, DurableReport, RecoveredReport, SendReport,
                             AnswerReport>;
 
-// Formats the report as one line, for test failures.
+// Formats the report as one sentence, for traces and test failures.
 std::string ToString(const Report& report);
 
 // Calls the hook of `watch` that corresponds to `report`.

@@ -4,7 +4,6 @@
 #define PAXOSSTORE_SIM_STORE_ORACLES_RIGHT_TO_STALL_H_
 
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "core/base/ids.h"

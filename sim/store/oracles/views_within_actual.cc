@@ -1,7 +1,6 @@
 #include "sim/store/oracles/views_within_actual.h"
 
 #include <algorithm>
-#include <string>
 #include <utility>
 
 namespace paxosstore::sim {

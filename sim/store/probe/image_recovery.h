@@ -4,7 +4,6 @@
 #define PAXOSSTORE_SIM_STORE_PROBE_IMAGE_RECOVERY_H_
 
 #include <memory>
-#include <optional>
 
 #include "core/paxoslog/entry_store.h"
 #include "sim/kernel/determinism_hash.h"

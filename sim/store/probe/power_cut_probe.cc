@@ -11,18 +11,6 @@
 #include "sim/store/shadow/store_shadow.h"
 
 namespace paxosstore::sim {
-namespace {
-
-// Returns the highest ballot for which the platter of `node` holds an accept.
-Ballot DurableAccept(const EntryTrack& track, NodeId node) {
-  Ballot highest;
-  for (const AcceptTrack& accept : track.accepts) {
-    if (accept.durable_nodes >> IndexOf(node) & 1) highest = std::max(highest, accept.ballot);
-  }
-  return highest;
-}
-
-}  // namespace
 
 PowerCutProbe::PowerCutProbe(World* world, const ProbeOptions& options)
     : world_(world), options_(options) {
@@ -204,7 +192,7 @@ std::optional<std::string> PowerCutProbe::JudgeObject(const Machine& machine, si
   const EntryTrack& track = object.At(pending);
   const Ballot promise = track.durable_promise[IndexOf(node)];
   if (state.pending.promised < promise) return "promise " + ToString(promise) + " was durable";
-  const Ballot accept = DurableAccept(track, node);
+  const Ballot accept = track.DurableAccept(node);
   if (state.pending.accepted < accept) return "an accept at " + ToString(accept) + " was durable";
   for (uint64_t e = pending.value() + 1; e <= object.entries.size(); ++e) {
     if (!object.entries[e - 1].durable_promise[IndexOf(node)].IsNone()) {

@@ -1,6 +1,5 @@
 #include "sim/store/real/abilities.h"
 
-#include <algorithm>
 #include <map>
 #include <set>
 

@@ -1,6 +1,5 @@
 #include "sim/store/real/cluster.h"
 
-#include <algorithm>
 #include <csignal>
 #include <deque>
 #include <fstream>

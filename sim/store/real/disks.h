@@ -4,7 +4,6 @@
 
 #include <cstdint>
 #include <filesystem>
-#include <vector>
 
 #include "sim/kernel/sim_random.h"
 #include "sim/store/real/cluster.h"

@@ -2,8 +2,6 @@
 
 #include <utility>
 
-#include "sim/faults/planner.h"
-
 namespace paxosstore::paxsim::real {
 
 using sim::Fault;

@@ -2,8 +2,6 @@
 
 #include <netinet/in.h>
 
-#include <utility>
-
 namespace paxosstore::paxsim::real {
 namespace {
 

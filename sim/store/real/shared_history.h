@@ -5,7 +5,6 @@
 #include <cstdint>
 #include <mutex>
 #include <utility>
-#include <vector>
 
 #include "sim/store/history/history.h"
 #include "sim/store/real/stopwatch.h"

@@ -24,7 +24,6 @@ class StopSignal {
     std::unique_lock lock(mutex_);
     return !changed_.wait_for(lock, std::chrono::nanoseconds(length.ns), [this] { return given_; });
   }
-  bool given() const { return !Sleep({}); }
 
  private:
   mutable std::mutex mutex_;

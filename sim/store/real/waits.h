@@ -3,8 +3,6 @@
 #ifndef PAXOSSTORE_SIM_STORE_REAL_WAITS_H_
 #define PAXOSSTORE_SIM_STORE_REAL_WAITS_H_
 
-#include <cstdint>
-#include <string>
 #include <vector>
 
 #include "sim/campaign/wait_row.h"

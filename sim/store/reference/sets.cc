@@ -1,7 +1,5 @@
 // The commands for sets.
-#include <algorithm>
 #include <iterator>
-#include <optional>
 #include <string>
 #include <vector>
 

@@ -7,9 +7,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
-#include <string>
 #include <string_view>
-#include <vector>
 
 #include "core/elements/storage_engine.h"
 #include "core/runtime/executor.h"

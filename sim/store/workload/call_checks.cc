@@ -1,6 +1,5 @@
 #include "sim/store/workload/call_checks.h"
 
-#include <algorithm>
 #include <optional>
 #include <string>
 

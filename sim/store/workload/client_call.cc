@@ -1,7 +1,6 @@
 #include "sim/store/workload/client_call.h"
 
 #include <algorithm>
-#include <string>
 #include <utility>
 
 #include "core/base/planted_bug.h"

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 #include <utility>
-#include <variant>
 
 #include "core/base/check.h"
 #include "core/base/slots.h"
 #include "sim/store/workload/draw_weighted.h"
+#include "sim/store/workload/internal_commands.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -15,12 +15,6 @@ namespace {
 // objects.
 constexpr uint64_t kZipfOne = 1'000'000'000;
 constexpr size_t kUsualWords = 3;
-
-model::Command Parse(Words argv) {
-  std::variant<model::Command, model::Reply> parsed = model::ParseCommand(std::move(argv));
-  CHECK(std::holds_alternative<model::Command>(parsed));
-  return std::get<model::Command>(std::move(parsed));
-}
 
 bool IsTagged(const WorkloadSpec& spec, uint32_t object) {
   return object % 10 < spec.tagged_of_ten;
@@ -145,7 +139,7 @@ model::Command CommandMaker::DrawOne(uint32_t object, const std::string& unique,
   words.emplace_back(form.command);
   if (!form.places_key) words.push_back(at.key);
   if (form.add != nullptr) form.add(at, random, words);
-  return Parse(std::move(words));
+  return PublicCommand(std::move(words));
 }
 
 std::vector<model::Command> CommandMaker::Draw(uint32_t object, uint64_t unique,
@@ -161,7 +155,7 @@ std::vector<model::Command> CommandMaker::Draw(uint32_t object, uint64_t unique,
 std::vector<model::Command> CommandMaker::MakeRead(uint32_t object) const {
   std::vector<model::Command> commands;
   for (const Key& key : keys_[object]) {
-    commands.push_back(Parse(AllForms()[static_cast<size_t>(key.type)].read(key.name)));
+    commands.push_back(PublicCommand(AllForms()[static_cast<size_t>(key.type)].read(key.name)));
   }
   return commands;
 }

@@ -3,32 +3,16 @@
 namespace paxosstore::sim {
 namespace {
 
-std::string_view Verb(NodeChange change) {
-  switch (change) {
-    case NodeChange::kStarts:
-      return "starts";
-    case NodeChange::kServes:
-      return "serves";
-    case NodeChange::kLosesPower:
-      return "loses power";
-    case NodeChange::kIsKilled:
-      return "is killed";
-    case NodeChange::kStops:
-      return "stops";
-    case NodeChange::kRefusesToStart:
-      return "refuses to start";
-    case NodeChange::kPauses:
-      return "is paused";
-    case NodeChange::kResumes:
-      return "resumes";
-  }
-  return "?";
-}
+constexpr std::string_view kChangeVerbs[] = {"starts",    "serves", "loses power",
+                                             "is killed", "stops",  "refuses to start",
+                                             "is paused", "resumes"};
+static_assert(std::size(kChangeVerbs) == static_cast<size_t>(NodeChange::kResumes) + 1);
 
 }  // namespace
 
 std::string InWords(NodeChange change, std::string_view why) {
-  return std::string(Verb(change)) + (why.empty() ? "" : ": " + std::string(why));
+  return std::string(kChangeVerbs[static_cast<size_t>(change)]) +
+         (why.empty() ? "" : ": " + std::string(why));
 }
 
 }  // namespace paxosstore::sim

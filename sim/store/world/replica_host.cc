@@ -1,7 +1,6 @@
 #include "sim/store/world/replica_host.h"
 
 #include <algorithm>
-#include <optional>
 #include <string>
 #include <utility>
 

@@ -5,7 +5,6 @@
 #include <set>
 
 #include "core/messages/message.h"
-#include "sim/store/world/counters.h"
 #include "sim/store/world/data_formats.h"
 #include "sim/store/world/network_verbs.h"
 #include "sim/store/world/world_bounds.h"
@@ -395,9 +394,7 @@ void World::BlockOneWay(NodeId from, NodeId to) { network_.SetBlocked(from, to, 
 
 void World::Isolate(NodeId node) {
   for (const NodeId other : nodes()) {
-    if (other == node) continue;
-    network_.SetBlocked(node, other, true);
-    network_.SetBlocked(other, node, true);
+    if (other != node) SetLinkCut(*this, node, other, true);
   }
 }
 

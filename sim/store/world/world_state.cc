@@ -1,5 +1,4 @@
 // World: the functions that compare the replicas and sum up their counters.
-#include <algorithm>
 #include <optional>
 #include <string>
 #include <vector>

@@ -1,4 +1,3 @@
-#include <algorithm>
 
 #include "sim/store/history/export/export.h"
 

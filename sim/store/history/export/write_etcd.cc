@@ -1,8 +1,7 @@
 #include <algorithm>
-#include <cctype>
-#include <optional>
 
 #include "absl/container/flat_hash_map.h"
+#include "absl/strings/ascii.h"
 #include "sim/store/history/export/event_order.h"
 #include "sim/store/history/export/writers.h"
 
@@ -11,9 +10,7 @@ namespace {
 
 // Accepts at most nine digits, because readers of the format may store the number in 32 bits.
 bool IsPlainNumber(const std::string& text) {
-  const bool digits = std::all_of(text.begin(), text.end(), [](char c) {
-    return std::isdigit(static_cast<unsigned char>(c)) != 0;
-  });
+  const bool digits = std::ranges::all_of(text, absl::ascii_isdigit);
   return digits && !text.empty() && text.size() <= 9 && (text == "0" || text[0] != '0');
 }
 
@@ -40,17 +37,6 @@ class ValueNames {
   absl::flat_hash_map<std::string, size_t> numbers_;
   bool renamed_ = false;
 };
-
-const char* EtcdVerb(RegisterVerb verb) {
-  switch (verb) {
-    case RegisterVerb::kRead:
-      return "read";
-    case RegisterVerb::kCas:
-      return "cas";
-    default:
-      return "write";
-  }
-}
 
 std::string ArgumentOf(const CallEvent& event, const ValueNames& names) {
   const RegisterCall& call = *event.call;
@@ -83,7 +69,7 @@ std::string WriteEtcd(RegisterCalls calls, std::vector<std::string>* notes) {
   std::string text;
   for (const CallEvent& event : InOrder(calls.calls)) {
     text += "INFO  jepsen.util - " + std::to_string(event.process) + "\t" + EtcdType(event) +
-            "\t:" + EtcdVerb(event.call->verb) + "\t" + ArgumentOf(event, names) + "\n";
+            "\t:" + JepsenVerbOf(*event.call) + "\t" + ArgumentOf(event, names) + "\n";
   }
   return text;
 }

@@ -12,17 +12,6 @@ std::string ToEdn(const RegisterValue& value) {
   return model::ParseInt64(*value).has_value() ? *value : QuoteEdn(*value);
 }
 
-const char* JepsenVerb(RegisterVerb verb) {
-  switch (verb) {
-    case RegisterVerb::kRead:
-      return ":read";
-    case RegisterVerb::kCas:
-      return ":cas";
-    default:
-      return ":write";
-  }
-}
-
 // Keys are independent: a value is [key value].
 std::string JepsenValue(const CallEvent& event) {
   const RegisterCall& call = *event.call;
@@ -44,7 +33,7 @@ std::string WriteJepsen(const RegisterCalls& calls) {
   std::string text;
   for (const CallEvent& event : InOrder(calls.calls)) {
     text += "{:process " + std::to_string(event.process) + ", :type " + JepsenType(event) +
-            ", :f " + JepsenVerb(event.call->verb) + ", :value " + JepsenValue(event) + "}\n";
+            ", :f :" + JepsenVerbOf(*event.call) + ", :value " + JepsenValue(event) + "}\n";
   }
   return text;
 }

@@ -1,4 +1,3 @@
-#include <utility>
 
 #include "sim/store/history/export/event_order.h"
 #include "sim/store/history/export/writers.h"

@@ -18,6 +18,11 @@ std::string WriteJepsen(const RegisterCalls& calls);
 // Removes operations that were not done, for formats that cannot express them. They had no effect,
 // and their answers do not matter.
 void LeaveOutNotDone(RegisterCalls* calls, std::vector<std::string>* notes);
+// Returns the name of the call's operation in Jepsen histories, including those of etcd.
+inline const char* JepsenVerbOf(const RegisterCall& call) {
+  if (call.verb == RegisterVerb::kRead) return "read";
+  return call.verb == RegisterVerb::kCas ? "cas" : "write";
+}
 // Returns `text` in double quotes, with the escapes of EDN.
 std::string QuoteEdn(std::string_view text);
 

@@ -30,6 +30,14 @@ std::string DrawIndex(const Occurrence& at, RandomStream& random) {
                         static_cast<int64_t>(reach));
 }
 
+void AddMember(const Occurrence& at, RandomStream& random, Words& words) {
+  words.push_back(ElementName(at, 'm', random.Below(at.sizes.elements)));
+}
+
+void AddMembers(const Occurrence& at, RandomStream& random, Words& words) {
+  for (uint64_t i = DrawBatchSize(at, random); i > 0; --i) AddMember(at, random, words);
+}
+
 void AddOtherKey(const Occurrence& at, RandomStream&, Words& words) {
   words.push_back(at.other_key);
 }

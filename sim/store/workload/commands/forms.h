@@ -34,6 +34,9 @@ std::string DrawValue(const Occurrence& at, RandomStream& random);
 uint64_t DrawBatchSize(const Occurrence& at, RandomStream& random);
 // Draws an index into a collection, which is negative in half of the cases.
 std::string DrawIndex(const Occurrence& at, RandomStream& random);
+// These add one member, or a batch of members, of a set or a sorted set.
+void AddMember(const Occurrence& at, RandomStream& random, Words& words);
+void AddMembers(const Occurrence& at, RandomStream& random, Words& words);
 // Adds the other key, for commands with a source and a target.
 void AddOtherKey(const Occurrence& at, RandomStream& random, Words& words);
 // Adds a time-out in seconds: long enough to meet faults, and short enough for the client.
@@ -54,7 +57,6 @@ std::string NameOf(const CommandForm& form);
 
 struct TypeForms {
   model::KeyType type = model::KeyType::kString;
-  std::string_view noun;  // The name of the type, for example "hash".
   // Returns the read command that reveals the most about a key of this type.
   Words (*read)(const std::string& key);
   std::span<const CommandForm> commands;

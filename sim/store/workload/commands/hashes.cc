@@ -82,7 +82,7 @@ TypeForms HashForms() {
       {"hset", 0, AddOldFields, "old"},
       {"hmget", 0, AddSomeOldFields, "old"},
   };
-  return {model::KeyType::kHash, "hash",
+  return {model::KeyType::kHash,
           [](const std::string& key) {
             return Words{"hgetall", key};
           },

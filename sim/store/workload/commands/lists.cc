@@ -104,7 +104,7 @@ TypeForms ListForms() {
       {"lpos", 0, AddSearch},
       {"lmpop", 0, AddPopFromEither, "", /*places_key=*/true},
   };
-  return {model::KeyType::kList, "list",
+  return {model::KeyType::kList,
           [](const std::string& key) {
             return Words{"lrange", key, "0", "-1"};
           },

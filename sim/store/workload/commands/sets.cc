@@ -6,14 +6,6 @@
 namespace paxosstore::sim {
 namespace {
 
-void AddMember(const Occurrence& at, RandomStream& random, Words& words) {
-  words.push_back(ElementName(at, 'm', random.Below(at.sizes.elements)));
-}
-
-void AddMembers(const Occurrence& at, RandomStream& random, Words& words) {
-  for (uint64_t i = DrawBatchSize(at, random); i > 0; --i) AddMember(at, random, words);
-}
-
 // A node adds the seed to a client's command before it submits it to a shard.
 void AddChoice(const Occurrence&, RandomStream& random, Words& words) {
   if (random.Below(3) == 0) words.push_back(std::to_string(random.Below(3)));
@@ -53,7 +45,7 @@ TypeForms SetForms() {
       {"sinter", 0, AddOtherKey},
       {"sdiff", 0, AddOtherKey},
   };
-  return {model::KeyType::kSet, "set",
+  return {model::KeyType::kSet,
           [](const std::string& key) {
             return Words{"smembers", key};
           },

@@ -9,26 +9,18 @@ namespace {
 
 std::string DrawScore(RandomStream& random) { return std::to_string(random.Below(10)); }
 
-void AddRanked(const Occurrence& at, RandomStream& random, Words& words) {
-  words.push_back(ElementName(at, 'm', random.Below(at.sizes.elements)));
-}
-
-void AddRankedOnes(const Occurrence& at, RandomStream& random, Words& words) {
-  for (uint64_t i = DrawBatchSize(at, random); i > 0; --i) AddRanked(at, random, words);
-}
-
 void AddScored(const Occurrence& at, RandomStream& random, Words& words) {
   constexpr const char* kOptions[] = {"GT", "LT", "NX", "XX", "CH"};
   if (random.Below(3) == 0) words.push_back(kOptions[random.Below(5)]);
   for (uint64_t i = DrawBatchSize(at, random); i > 0; --i) {
     words.push_back(DrawScore(random));
-    AddRanked(at, random, words);
+    AddMember(at, random, words);
   }
 }
 
 void AddScoreIncrement(const Occurrence& at, RandomStream& random, Words& words) {
   words.push_back((random.Below(3) == 0 ? "-" : "") + DrawScore(random) + ".5");
-  AddRanked(at, random, words);
+  AddMember(at, random, words);
 }
 
 void AddLowestCount(const Occurrence&, RandomStream& random, Words& words) {
@@ -80,19 +72,19 @@ TypeForms SortedSetForms() {
   static constexpr CommandForm kForms[] = {
       {"zadd", 30, AddScored},
       {"zincrby", 15, AddScoreIncrement},
-      {"zrem", 8, AddRankedOnes},
+      {"zrem", 8, AddMembers},
       {"zpopmin", 8, AddLowestCount},
       {"zremrangebyscore", 3, AddFewScores},
       {"zunionstore", 3, AddUnited},
       {"zrange", 15, AddRanks},
       {"zrangebyscore", 5, AddScores},
       {"zcount", 5, AddScores},
-      {"zscore", 5, AddRanked},
-      {"zrevrank", 5, AddRanked},
+      {"zscore", 5, AddMember},
+      {"zrevrank", 5, AddMember},
       {"zcard", 3},
       {"bzpopmin", 4, AddWait},
       {"del", 2},
-      {"zrank", 0, AddRanked},
+      {"zrank", 0, AddMember},
       {"zrevrange", 0, AddRanks},
       {"zpopmax", 0, AddLowestCount},
       {"bzpopmax", 0, AddWait},
@@ -100,10 +92,10 @@ TypeForms SortedSetForms() {
       {"zinterstore", 0, AddUnited},
       {"zrangebyscore", 0, AddScoresWithLimit<false>, "limit"},
       {"zrevrangebyscore", 0, AddScoresWithLimit<true>},
-      {"zmscore", 0, AddRankedOnes},
+      {"zmscore", 0, AddMembers},
       {"zdiffstore", 0, AddTwoSources},
   };
-  return {model::KeyType::kSortedSet, "sorted set",
+  return {model::KeyType::kSortedSet,
           [](const std::string& key) {
             return Words{"zrange", key, "0", "-1", "withscores"};
           },

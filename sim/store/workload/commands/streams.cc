@@ -1,4 +1,3 @@
-#include <cstdint>
 #include <string>
 
 #include "sim/store/workload/commands/forms.h"
@@ -87,7 +86,7 @@ TypeForms StreamForms() {
       {"xack", 0, AddReceipt},
       {"xpending", 0, AddGroup},
   };
-  return {model::KeyType::kStream, "stream",
+  return {model::KeyType::kStream,
           [](const std::string& key) {
             return Words{"xrange", key, "-", "+"};
           },

@@ -81,7 +81,7 @@ TypeForms StringForms() {
       {"setbit", 0, AddBit},
       {"bitcount"},
   };
-  return {model::KeyType::kString, "string",
+  return {model::KeyType::kString,
           [](const std::string& key) {
             return Words{"get", key};
           },

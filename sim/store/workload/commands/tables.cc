@@ -86,7 +86,7 @@ TypeForms TableForms() {
       {"table.update", 0, AddChange},
       {"table.count", 0, AddRange, "range"},
   };
-  return {model::KeyType::kTable, "table",
+  return {model::KeyType::kTable,
           [](const std::string& key) {
             return Words{"table.scan", key};
           },

@@ -1,6 +1,6 @@
-// Formats the reports to the oracles as text, and extracts their subjects.
-#ifndef PAXOSSTORE_SIM_TRACE_REPORT_WORDS_H_
-#define PAXOSSTORE_SIM_TRACE_REPORT_WORDS_H_
+// Extracts the subjects of messages, and of the reports to the oracles.
+#ifndef PAXOSSTORE_SIM_TRACE_REPORT_SUBJECTS_H_
+#define PAXOSSTORE_SIM_TRACE_REPORT_SUBJECTS_H_
 
 #include <string>
 
@@ -18,9 +18,6 @@ Subject SubjectOf(const Report& report);
 // The node that did what is reported.
 NodeId NodeOf(const Report& report);
 
-// Returns a text such as "n2 sends to n3: paxos k0[4] ...".
-std::string InWords(const Report& report);
-
 }  // namespace paxosstore::sim
 
-#endif  // PAXOSSTORE_SIM_TRACE_REPORT_WORDS_H_
+#endif  // PAXOSSTORE_SIM_TRACE_REPORT_SUBJECTS_H_
