@@ -2,16 +2,16 @@ cmake_minimum_required(VERSION 3.25)
 project(paxosstore VERSION 0.3.0 LANGUAGES C CXX)
 
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_CURRENT_SOURCE_DIR}/cmake")
-include(Defaults)       # language level, output folders, linker
+include(Defaults)       # language standard, output directories, linker
 include(Profile)        # profile-guided optimisation, for the preset `fast`
 include(Coverage)       # paxosstore_count_coverage(): line counts, for tools/coverage
-include(Warnings)       # paxosstore::warnings, linked by every target of ours
+include(Warnings)       # paxosstore::warnings: the warning flags that all our targets use
 include(ProtobufTarget) # paxosstore_protobuf(): generated code as a target of its own
 include(Dependencies)   # Abseil, Boost, Protocol Buffers, test libraries
-include(Headers)        # paxosstore_precompile(): common headers, parsed once
+include(Headers)        # paxosstore_precompile(): precompiled common headers
 include(Library)        # paxosstore_library(): a library, and its variant with planted bugs
-include(Commit)         # paxosstore_commit(): which commit a program is of
-include(EmbedText)      # paxosstore_embed_text(): files as texts of a program
+include(Commit)         # paxosstore_commit(): records the commit that a binary is built from
+include(EmbedText)      # paxosstore_embed_text(): embeds files in a binary as strings
 include(Jemalloc)       # paxosstore_use_jemalloc(): a faster allocator
 include(GatedTest)      # paxosstore_test(): one test binary and its labels
 
@@ -21,7 +21,7 @@ add_subdirectory(core)
 add_subdirectory(storage)
 add_subdirectory(net)
 block()
-  # Parsing the simulator's headers takes seconds, so these sources are joined in larger batches (cmake/Defaults.cmake).
+  # Parsing the simulator's headers takes seconds, so these directories use larger unity batches (cmake/Defaults.cmake).
   math(EXPR CMAKE_UNITY_BUILD_BATCH_SIZE "${CMAKE_UNITY_BUILD_BATCH_SIZE} * 3")
   add_subdirectory(sim)
   add_subdirectory(scenarios)

@@ -10,7 +10,7 @@ add_subdirectory(main_delta)
 add_subdirectory(lsm)
 add_subdirectory(inspect)
 
-# The one door: opens a shard's stores on a Disk.
+# The entry point of storage/: this library opens a shard's stores on a Disk.
 paxosstore_library(storage PLANTED
   PLANTED_SOURCES open.cc stores.cc
   LINK storage_engines storage_bitcask storage_lsm storage_main_delta storage_entries storage_log core_elements

@@ -1,4 +1,4 @@
-# filled by its own targets
+# Each subdirectory defines its own targets.
 add_subdirectory(command_line)
 add_subdirectory(bench)
 add_subdirectory(paxosctl)

@@ -29,14 +29,16 @@ inline constexpr size_t kBuggifyPoints = 0
 #undef PAXOSSTORE_BUGGIFY
     ;
 
-// How often each point fired, indexed by the enumerator's value.
+// How often each BUGGIFY point made its rare choice, indexed by BuggifyPoint.
 using BuggifyCounts = std::array<uint64_t, kBuggifyPoints>;
 
-// Decides which points fire. The simulator implements it, deterministically.
+// Decides when a BUGGIFY point fires, that is, makes its rare but legal choice. The simulator
+// implements this interface deterministically.
 class BuggifySource {
  public:
+  // Returns whether the code at `point` should make its rare choice this time.
   virtual bool Fires(BuggifyPoint point) = 0;
-  // False: the point will not fire in this run.
+  // Returns false if the BUGGIFY point is disabled for this whole simulation run.
   virtual bool MayFire(BuggifyPoint) const { return true; }
 
  protected:
@@ -45,7 +47,8 @@ class BuggifySource {
 
 #ifdef PAXOSSTORE_PLANTED_BUGS
 namespace internal_buggify {
-// The source for the run of this thread; null: nothing fires.
+// The object that decides which BUGGIFY points fire in this thread's simulation run. If it is null,
+// no point fires.
 extern constinit thread_local BuggifySource* source;
 }  // namespace internal_buggify
 #define BUGGIFY(name)                                   \

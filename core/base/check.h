@@ -10,9 +10,10 @@
 
 namespace paxosstore {
 
-// Gets "file:line: condition detail". Must not return: it aborts or throws. The default prints and
-// aborts. The simulator installs a handler that throws, so that a campaign reports the failing seed
-// and continues with the next.
+// A function that is called when a CHECK fails, with the message "file:line: CHECK failed:
+// condition (detail)". It must abort or throw. The default prints the message and aborts. The
+// simulator installs a handler that throws, so that it can report the failing seed and continue
+// with the next.
 using CheckFailureHandler = void (*)(const std::string& message);
 
 // Installs `handler` for this thread and returns the previous one; nullptr means the default.
@@ -21,9 +22,10 @@ CheckFailureHandler SetCheckFailureHandler(CheckFailureHandler handler);
 namespace internal_check {
 [[noreturn]] void Fail(const char* file, int line, const char* condition,
                        const std::string& detail);
-// For a CHECK that has failed elsewhere, with that message.
+// Calls the failure handler with the complete `message` of a CHECK that has failed elsewhere.
 [[noreturn]] void FailWith(const std::string& message);
 
+// Formats an operand of a failed comparison for the error message; "?" if it is not printable.
 template <typename T>
 std::string Show(const T& value) {
   if constexpr (requires { ToString(value); }) {

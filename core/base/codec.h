@@ -1,5 +1,5 @@
 // Encodes and decodes numbers and strings of our own formats (disk records, values): fixed-width
-// little-endian numbers and LEB128 varints. Frames between nodes are Protocol Buffers, see net/.
+// little-endian numbers and LEB128 varints. Frames between nodes are Protocol Buffers (core/wire).
 // Each number has exactly one encoding, and overlong varints are refused. So equal contents have
 // equal bytes.
 #ifndef PAXOSSTORE_CORE_BASE_CODEC_H_
@@ -13,15 +13,15 @@
 
 namespace paxosstore {
 
-// Fixed-width numbers are copied as they lie in memory.
+// Fixed-width numbers are encoded with memcpy, so the machine must be little-endian.
 static_assert(std::endian::native == std::endian::little);
 
 void PutFixed32(std::string& out, uint32_t value);
 void PutFixed64(std::string& out, uint64_t value);
 void PutVarint(std::string& out, uint64_t value);
-// Length as a varint, then the bytes.
+// Appends the length of `bytes` as a varint, followed by the bytes.
 void PutBytes(std::string& out, std::string_view bytes);
-// Overwrites the four bytes at `out` with what PutFixed32 would append.
+// Writes `value` to the four bytes at `out`, in little-endian order.
 inline void StoreFixed32(uint32_t value, char* out) { std::memcpy(out, &value, sizeof(value)); }
 
 // Returns the eight bytes of `value`, the most significant first, so that they sort like numbers.
@@ -31,11 +31,12 @@ uint64_t FromBigEndian(std::string_view bytes);
 
 inline constexpr size_t kVarintBytesMax = 10;
 
-// The same for many fields in a row, several times faster: it makes room once.
+// Appends varints and strings to a string, in the same encoding as PutVarint and PutBytes. It is
+// several times faster for many fields in a row, because it grows the string only once.
 class Encoder {
  public:
-  // Appends to `*out`, which nobody else may use until this is destroyed. REQUIRES: no more than
-  // `bytes_max` are written.
+  // Creates an encoder that appends to `*out`. No other code may use `*out` until the encoder is
+  // destroyed. REQUIRES: at most `bytes_max` bytes are written.
   Encoder(std::string* out, size_t bytes_max);
   ~Encoder();
   Encoder(const Encoder&) = delete;
@@ -47,13 +48,15 @@ class Encoder {
     *at++ = static_cast<char>(value);
     at_ = at;
   }
+  // Appends `bytes` without a length prefix.
   void Raw(std::string_view bytes) { at_ += bytes.copy(at_, bytes.size()); }
+  // Appends the length of `bytes` as a varint, followed by the bytes.
   void Bytes(std::string_view bytes) {
     Varint(bytes.size());
     Raw(bytes);
   }
-  // The same as Bytes, of what `write` writes here. Its length gets as much room as `guess`
-  // needs; if that was wrong, the bytes are moved.
+  // Calls `write`, which appends to this encoder, and prefixes its output with the length as a
+  // varint. `guess` is the expected length in bytes; a wrong guess only costs moving the output.
   template <typename Write>
   void Nested(size_t guess, Write write) {
     char* const length = at_;
@@ -63,7 +66,8 @@ class Encoder {
     if (guess >= 0x80 || at_ - content >= 0x80) return SetLongLength(length, content);
     *length = static_cast<char>(at_ - content);
   }
-  // The same with a length of four bytes.
+  // Calls `write`, which appends to this encoder, and prefixes its output with the length as a
+  // four-byte little-endian number.
   template <typename Write>
   void NestedFixed32(Write write) {
     char* const length = at_;
@@ -79,9 +83,9 @@ class Encoder {
   char* at_;
 };
 
-// Reads from the front of a view. After the first failure every read fails and returns zero or an
-// empty view, so it is enough to check ok() at the end. Never reads outside the view, whatever the
-// bytes are.
+// Decodes numbers and strings from the front of a byte string. After the first failure every read
+// fails and returns zero or an empty view, so it is enough to check ok() at the end. It never reads
+// outside the input, whatever the bytes are.
 class Decoder {
  public:
   explicit Decoder(std::string_view bytes) : rest_(bytes) {}
@@ -93,18 +97,19 @@ class Decoder {
     rest_.remove_prefix(1);
     return value;
   }
-  // Fails if the number does not fit into 32 bits.
+  // Reads a varint. If it does not fit into 32 bits, returns 0 and makes ok() false.
   uint32_t Varint32() {
     const uint64_t value = Varint();
     ok_ = ok_ && value <= UINT32_MAX;
     return ok_ ? static_cast<uint32_t>(value) : 0;
   }
-  // A view into the bytes given to the constructor.
+  // Reads a string that is prefixed with its length as a varint. The result is a view into the
+  // decoder's input.
   std::string_view Bytes() { return Take(Varint()); }
-  // The same with a length of four bytes.
+  // Reads a string that is prefixed with its length as a four-byte little-endian number.
   std::string_view BytesFixed32() { return Take(Fixed32()); }
   bool ok() const { return ok_; }
-  // True if nothing failed and no bytes are left.
+  // Returns true if no read has failed and the whole input is consumed.
   bool Finished() const { return ok_ && rest_.empty(); }
   std::string_view rest() const { return rest_; }
 

@@ -1,5 +1,5 @@
-// Counters as data: a table for each struct of them, from which its sums, INFO and reports are
-// made.
+// Describes the fields of a struct of counters with a table of names and member pointers. Generic
+// code uses such tables to add up the structs and to print them for INFO and reports.
 #ifndef PAXOSSTORE_CORE_BASE_COUNTER_H_
 #define PAXOSSTORE_CORE_BASE_COUNTER_H_
 
@@ -11,17 +11,19 @@ namespace paxosstore {
 
 template <typename Counters>
 struct Counter {
-  const char* name;  // for whoever is shown it
+  const char* name;  // the counter's name in INFO and in reports
   uint64_t Counters::*value;
 };
 
-// Whether the struct has nothing that is not in one of its tables.
+// Returns whether `tables` together have as many rows as the struct Counters has fields. Used in a
+// static_assert, it detects a counter that is missing from the tables.
 template <typename Counters, size_t... N>
 constexpr bool AreWhole(const Counter<Counters> (&... tables)[N]) {
   return sizeof(Counters) == (std::size(tables) + ...) * sizeof(uint64_t);
 }
 
-// Row may be more than a Counter.
+// Adds each counter listed in `table` from `from` to `*to`. Row is Counter<Counters> or a type
+// derived from it.
 template <typename Counters, typename Row, size_t N>
 void AddAll(const Row (&table)[N], const Counters& from, Counters* to) {
   for (const Counter<Counters>& counter : table) to->*counter.value += from.*counter.value;

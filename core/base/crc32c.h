@@ -7,7 +7,7 @@
 
 namespace paxosstore {
 
-// Crc32c("123456789") is 0xE3069283.
+// Returns the CRC32C checksum of `bytes`. For example, Crc32c("123456789") is 0xE3069283.
 uint32_t Crc32c(std::string_view bytes);
 
 }  // namespace paxosstore

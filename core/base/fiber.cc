@@ -17,11 +17,11 @@ namespace paxosstore {
 namespace {
 
 constexpr size_t kStackBytes = size_t{1} << 20;
-// At the far end of the stack, where only one that overflows gets.
+// The size of the canary at the far end of the stack, which only a stack overflow overwrites.
 constexpr size_t kMarkBytes = 256;
 constexpr char kMark = 0x5a;
 
-// FiberStack frees it.
+// A stack allocator that frees nothing, because FiberStack owns the memory.
 struct LentStack {
   static void deallocate(boost::context::stack_context&) {}
 };

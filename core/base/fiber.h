@@ -1,5 +1,5 @@
-// A function on a stack of its own, which can stop in the middle and go on later. All on one
-// thread: it runs only while somebody resumes it.
+// A fiber runs a function on its own stack, so that the function can pause and be resumed later. It
+// uses no extra thread: the function runs only during calls of Resume.
 #ifndef PAXOSSTORE_CORE_BASE_FIBER_H_
 #define PAXOSSTORE_CORE_BASE_FIBER_H_
 
@@ -12,32 +12,37 @@
 
 namespace paxosstore {
 
-// The memory for a fiber's stack. Several can use it, one after the other.
+// The memory for a fiber's stack. It can be reused by another fiber once the first has finished.
 class FiberStack;
 using FiberStackPtr = std::shared_ptr<FiberStack>;
 
 class Fiber {
  public:
-  // Null: it makes a new one.
+  // Creates a fiber that will run `work` on `stack`, starting at the first Resume. If `stack` is
+  // null, a new stack is allocated.
   Fiber(FiberStackPtr stack, absl::AnyInvocable<void() &&> work);
-  // REQUIRES: done().
+  // Destroys the fiber. REQUIRES: its function has finished (done()).
   ~Fiber();
 
-  // Runs the work until it pauses or ends. What it throws leaves from here. REQUIRES: not done().
+  // Runs the fiber's function until it pauses or finishes. If the function throws, Resume rethrows
+  // the exception. REQUIRES: not done().
   void Resume();
-  // Only from inside the work: Resume returns now.
+  // Suspends the fiber, so that the current call of Resume returns. Only the fiber's own function
+  // may call this.
   void Pause();
   bool done() const { return done_; }
-  // REQUIRES: done().
+  // Gives up the fiber's stack, so that another fiber can reuse it. REQUIRES: done().
   FiberStackPtr TakeStack() { return std::move(stack_); }
 
  private:
-  class StackSwitch;  // tells the sanitizers
+  class StackSwitch;  // notifies the sanitizers when execution switches stacks
 
   absl::AnyInvocable<void() &&> work_;
   FiberStackPtr stack_;
   std::unique_ptr<StackSwitch> switch_;
-  boost::context::fiber inside_, outside_;  // where to go on; empty for the side that runs
+  // The saved execution contexts of the fiber and of the caller of Resume. The context of the side
+  // that is currently running is empty.
+  boost::context::fiber inside_, outside_;
   std::exception_ptr thrown_;
   bool done_ = false;
 };

@@ -1,4 +1,4 @@
-// Typed ids: the compiler finds out if a call mixes up two of them.
+// Strongly typed ids, so that the compiler rejects a call that mixes up two kinds of id.
 #ifndef PAXOSSTORE_CORE_BASE_IDS_H_
 #define PAXOSSTORE_CORE_BASE_IDS_H_
 
@@ -8,8 +8,8 @@
 
 namespace paxosstore {
 
-// A number with a tag. It is ordered, printable and hashable by Abseil. The only arithmetic is
-// Next() and Previous().
+// An integer id of type Rep, made a distinct type by Tag. It is ordered, printable and hashable by
+// Abseil. The only arithmetic is Next() and Previous().
 template <typename Tag, typename Rep>
 class Id {
  public:
@@ -29,22 +29,26 @@ class Id {
   Rep value_ = 0;
 };
 
-// A node of the cluster, from 1; 0 means none. It does not change over restarts.
+// Identifies a node of the cluster. Ids start at 1, and 0 means no node. A node keeps its id across
+// restarts.
 using NodeId = Id<struct NodeTag, uint32_t>;
-// A slice of the objects, from 0. The slices are the same on all nodes.
+// Identifies a shard, which is a partition of the objects. Ids start at 0, and mean the same
+// partition on all nodes.
 using ShardId = Id<struct ShardTag, uint32_t>;
-// An entry of an object's PaxosLog, from 1; 0 is before the first. The largest chosen entry is the
-// object's version.
+// The position of an entry in an object's replicated log (PaxosLog). Positions start at 1, and 0
+// means before the first entry. The position of the newest chosen entry is the object's version.
 using EntryId = Id<struct EntryTag, uint64_t>;
-// Counts the starts of a shard of a node, from 1. Durable before the shard does anything else.
+// Counts how often a node has started a shard, from 1. The new number is made durable before the
+// shard does anything else.
 using Incarnation = Id<struct IncarnationTag, uint64_t>;
-// Counts how often a shard of a node has forgotten what it had promised. After each time, the
-// others treat it as a new acceptor.
+// Counts how often a node's replica of a shard has lost its Paxos promises and votes, for example
+// with a disk. The other replicas treat each generation as a new acceptor.
 using Generation = Id<struct GenerationTag, uint32_t>;
-// Counts the changes of a shard's members. 0: those with which the cluster was bootstrapped.
+// Numbers the successive memberships of a shard. 0 is the membership with which the cluster was
+// bootstrapped, and each change increases the number.
 using ConfigurationId = Id<struct ConfigurationTag, uint32_t>;
-// The issuer of requests with sequence numbers of its own; 0 means anonymous (its requests are not
-// de-duplicated).
+// Identifies a client that numbers its requests, so that retries can be de-duplicated. 0 means an
+// anonymous client, whose requests are not de-duplicated.
 using ClientId = Id<struct ClientTag, uint64_t>;
 
 }  // namespace paxosstore

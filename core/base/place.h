@@ -12,14 +12,17 @@
 
 namespace paxosstore {
 
-// The data on disk depends on this function, so it must not change.
+// Returns the place of `name`: a 64-bit hash that determines its position in scan order. Data on
+// disk depends on this function, so it must not change.
 constexpr uint64_t PlaceOf(std::string_view name) { return MixSeed(HashOfName(name)); }
 
-// The place of an object is shorter, because a cursor of SCAN also holds a shard and a key's place.
-// It begins with the object's slot, so the objects of one slot are adjacent.
+// The number of bits in an object's place (its position in the order of SCAN). It is less than 64,
+// because a SCAN cursor must also hold a shard and the place of a key.
 inline constexpr int kObjectPlaceBits = 28;
 inline constexpr uint32_t kObjectPlaces = uint32_t{1} << kObjectPlaceBits;
 inline constexpr uint32_t kPlacesOfSlot = kObjectPlaces / kSlots;
+// Returns the position of `object` in the order of SCAN. The high bits are the object's hash slot,
+// so the objects of one slot are adjacent.
 inline uint32_t PlaceOfObject(std::string_view object) {
   return SlotOfObject(object) * kPlacesOfSlot +
          static_cast<uint32_t>(PlaceOf(object) % kPlacesOfSlot);

@@ -19,19 +19,23 @@ namespace paxosstore {
 
 enum class PlantedBug : uint64_t { kNone };
 
-// The bug with this name in the catalogue: BugNamed("kPromiseNotSynced").
+// Returns the id of the planted bug that has this name in planted_bugs.def, for example
+// BugNamed("kPromiseNotSynced").
 consteval PlantedBug BugNamed(std::string_view name) { return PlantedBug{HashOfName(name)}; }
 
 #ifdef PAXOSSTORE_PLANTED_BUGS
 namespace internal_planted_bug {
-// constinit avoids a wrapper function around each use. The undefined-behaviour sanitizer of g++ 12
-// wrongly takes the wrapper's result for null.
+// The planted bug that is switched on in this thread, or kNone. constinit avoids a wrapper function
+// around each use, whose result the undefined-behaviour sanitizer of g++ 12 wrongly takes for null.
 extern constinit thread_local PlantedBug active;
 
-// The state of one bug in this thread.
+// The per-thread state of one planted bug (a deliberate mistake that tests can switch on).
 struct BugState {
-  bool reached = false;   // The code has evaluated PLANTED_BUG for this bug.
-  bool in_group = false;  // The bug is on in addition to `active`, to search for many at once.
+  // Whether this thread has evaluated PLANTED_BUG for this bug.
+  bool reached = false;
+  // Whether this bug is switched on in addition to the bug in `active`. This lets one run test
+  // several bugs at once.
+  bool in_group = false;
 };
 template <PlantedBug bug>
 inline constinit thread_local BugState state;

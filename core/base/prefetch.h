@@ -1,5 +1,5 @@
-// Asks for the memory of a value that is about to be used. The processor then waits for all of its
-// cache lines at once, not for one after the other. It changes nothing, so `value` may be null.
+// Prefetches a value that is about to be used into the CPU cache, so that all its cache lines are
+// loaded in parallel. Prefetch has no other effect, and `value` may be null.
 #ifndef PAXOSSTORE_CORE_BASE_PREFETCH_H_
 #define PAXOSSTORE_CORE_BASE_PREFETCH_H_
 

@@ -1,5 +1,5 @@
-// An optional value that few of many objects have. Like std::optional, but an object without the
-// value pays only for a pointer.
+// Rare<T> is like std::optional<T>, but stores the value on the heap. It is meant for fields that
+// are usually absent, which then take only the space of a pointer.
 #ifndef PAXOSSTORE_CORE_BASE_RARE_H_
 #define PAXOSSTORE_CORE_BASE_RARE_H_
 
@@ -25,7 +25,7 @@ class Rare {
     return *value_;
   }
   void reset() { value_.reset(); }
-  // REQUIRES, for both operators: has_value().
+  // These two operators give access to the stored value. REQUIRES: has_value().
   T& operator*() const { return *value_; }
   T* operator->() const { return value_.get(); }
 

@@ -10,8 +10,8 @@
 namespace paxosstore {
 namespace {
 
-// CRC16 with polynomial 0x1021, start 0, no reflection: the XMODEM variant. Table n has the CRC of
-// a byte with n zeros behind it.
+// Lookup tables for CRC16 with polynomial 0x1021, initial value 0 and no reflection (the XMODEM
+// variant). Table n has the CRC of each byte followed by n zero bytes.
 constexpr auto kCrcTables = [] {
   std::array<std::array<uint16_t, 256>, 4> tables{};
   for (uint32_t byte = 0; byte < 256; ++byte) {

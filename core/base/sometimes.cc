@@ -11,7 +11,7 @@ namespace {
 
 struct Point {
   uint64_t name;
-  size_t place;  // in the catalogue
+  size_t place;  // the index of the point in the catalogue
 };
 
 constexpr auto kSorted = [] {

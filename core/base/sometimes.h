@@ -21,15 +21,16 @@
 
 namespace paxosstore {
 
-// How often each point was passed, in the order of the catalogue.
+// How often each SOMETIMES point (a marked rare branch) was reached, in the order of sometimes.def.
 using SometimesCounts = std::vector<uint64_t>;
 
 #ifdef PAXOSSTORE_PLANTED_BUGS
 namespace internal_sometimes {
-// The counts of this thread's run, in the order of the catalogue. The caller sets them to zero
-// before a run.
+// Returns how often this thread has reached each SOMETIMES point, in the order of sometimes.def.
+// The caller resets the counts to zero before a simulation run.
 std::span<uint64_t> Counts();
-// REQUIRES: the hash of a name in the catalogue.
+// Increments the count of a SOMETIMES point. REQUIRES: `name` is the HashOfName of a point in
+// sometimes.def.
 void Pass(uint64_t name);
 template <uint64_t hash>
 inline constexpr uint64_t kPoint = hash;
@@ -41,7 +42,8 @@ inline constexpr uint64_t kPoint = hash;
   (static_cast<bool>(condition) ? SOMETIMES(name) : static_cast<void>(0))
 #else
 #define SOMETIMES(name) static_cast<void>(0)
-// For a condition that only this point needs: other builds do not evaluate it.
+// SOMETIMES_IF counts the point `name` if `condition` is true. Outside the simulation build, as
+// here, the condition is not evaluated.
 #define SOMETIMES_IF(condition, name) static_cast<void>(sizeof((condition)))
 #endif
 

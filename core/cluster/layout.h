@@ -21,36 +21,40 @@ namespace paxosstore {
 
 // All errors are FailedPrecondition and give the reason. After an error the layout is unusable.
 struct Layout {
-  // Slots that have the same nodes, and move together.
+  // A set of hash slots that are assigned to the same nodes, and are moved as a unit.
   struct Part {
     SlotSet slots;
     std::set<NodeId> nodes;
     friend bool operator==(const Part&, const Part&) = default;
   };
   std::vector<Part> parts;
-  // The zone of each node in `parts`, and of each node that is to receive slots.
+  // Maps each node that holds slots, or is to receive some, to the name of its zone (failure
+  // domain).
   std::map<NodeId, std::string> zones;
   std::set<NodeId> leaving;  // nodes that are leaving the cluster
 
-  // Adds a part for each set of nodes among the groups of a shard.
+  // Adds a shard's current assignment of slots to nodes, `groups`, to the layout. Slots that are on
+  // the same nodes become one element of `parts`.
   void Include(const std::vector<SlotGroup>& groups);
-  // Spreads the slots of each zone evenly over its nodes, except those in `leaving`. A zone whose
-  // last node leaves loses its replicas. Nodes of `joining` that form a new zone get an additional
-  // replica of each slot of their region.
+  // Spreads the hash slots of each zone (failure domain) evenly over its nodes, except those in
+  // `leaving`. A zone whose last node leaves loses its replicas. `joining` lists the new nodes; if
+  // they form a new zone, it gets an additional replica of each slot of its region.
   [[nodiscard]] absl::Status Balance(const std::set<NodeId>& joining = {});
-  // Moves the slots `moved`. If `to` has three to five nodes, they become the only replicas. If it
-  // has one or two, each replaces the replica in its zone, or becomes the fifth replica.
+  // Assigns the hash slots `moved` to the nodes `to`. If `to` has three to five nodes, they become
+  // the only replicas. If it has one or two, each replaces the replica in its own zone (failure
+  // domain), or else becomes the fifth replica.
   [[nodiscard]] absl::Status Move(const SlotSet& moved, const std::set<NodeId>& to);
 
-  // Returns the next change that a shard has to make, or nullopt if the shard matches the layout.
-  // During a move, a slot has at most one replica more than before or after it. For a new member,
-  // only the id and the zone are filled in.
+  // Returns the next membership change that takes a shard from its configuration `now` towards this
+  // layout, or nullopt if it matches the layout already. During a move, a slot has at most one
+  // replica more than before or after it. For a new member, only the id and the zone are filled in.
   std::optional<MemberChange> NextChange(const Configuration& now) const;
   // Slots whose current nodes differ from the nodes that the layout assigns to them.
   struct Difference {
     SlotSet slots;
     std::set<NodeId> now, wanted;
   };
+  // Returns the slots whose current nodes, as listed in `groups`, differ from those in this layout.
   std::vector<Difference> DifferencesOf(const std::vector<SlotGroup>& groups) const;
 };
 

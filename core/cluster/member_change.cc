@@ -49,7 +49,8 @@ void AddOrRemove(const MemberChange& change, ConfigurationId next, SlotGroup& gr
   if (change.kind == Kind::kAdd || !PLANTED_BUG(kReleaseNeedsNoTakeover)) group.since = next;
 }
 
-// Cuts the slots that the change concerns out of their groups, and calls `alter` for each piece.
+// Cuts the slots that the change concerns out of their groups, and calls `alter` for each range
+// that was cut out.
 std::vector<SlotGroup> Altered(const std::vector<SlotGroup>& before, const MemberChange& change,
                                absl::FunctionRef<void(SlotGroup&)> alter) {
   std::vector<SlotGroup> groups;
@@ -69,7 +70,7 @@ std::vector<SlotGroup> Altered(const std::vector<SlotGroup>& before, const Membe
 }
 
 // Merges adjacent groups with the same nodes. A group that has just changed is not merged with an
-// unchanged one, because only the objects of the changed group have to be taken over.
+// unchanged one, because only the objects of the changed group need a state transfer.
 void JoinEqualGroups(Configuration& next) {
   std::vector<SlotGroup> joined;
   for (const SlotGroup& group : next.groups) {
@@ -133,7 +134,7 @@ absl::StatusOr<Configuration> AfterChange(const Configuration& now, const Member
   bool alters = false;
   for (SlotGroup& group : next.groups) {
     // An initial member that has lost a disk may lack elements, and nothing has checked that yet.
-    // So all initial members take over from each other before any of them is removed.
+    // So all initial members complete a state transfer before any of them is removed.
     if (!now.changed()) group.since = next.id;
     if (!change.Alters(group)) continue;
     alters = true;

@@ -17,24 +17,29 @@
 
 namespace paxosstore {
 
+// The name prefix of the internal object in which a shard stores its membership configuration.
 inline constexpr std::string_view kMembersObjectPrefix = "{members}";
 inline bool IsMembersObject(std::string_view name) {
   return name.starts_with(kMembersObjectPrefix);
 }
-// Whether the object belongs to the store itself, so that no client may see it.
+// Returns whether `name` is the name of an object that the store uses internally, and that no
+// client may see.
 inline bool IsInternalObject(std::string_view name) {
   return IsMembersObject(name) || IsDefaultObject(name);
 }
-// Returns the name of the shard's members object: the prefix, followed by the smallest number with
-// which the name hashes to this shard.
+// Returns the name of the internal object that stores the membership of `shard`. It is
+// kMembersObjectPrefix, followed by the smallest number with which the name hashes to this shard.
 std::string MembersObjectOf(const Placement& placement, ShardId shard);
+// Returns the nodes that replicate the shard's configuration under `now`, and so vote on its
+// changes.
 std::vector<NodeId> KeepersOf(const Placement& placement, ShardId shard, const Configuration& now);
 
-// Returns a request that writes `next` if the object still holds `now`.
+// Returns a compare-and-set request that replaces the membership configuration stored in `object`
+// with `next`, if it is still `now`.
 Request ReplaceConfiguration(const std::string& object, const Configuration& now,
                              const Configuration& next);
-// Decodes the configuration in a value of the members object. Returns nullopt for null and for a
-// skip value.
+// Decodes the membership configuration in `value`, a log value of the internal object that stores
+// it. Returns nullopt if `value` is null or is a placeholder without keys (Value::skips).
 std::optional<Configuration> ConfigurationIn(const ValuePtr& value);
 
 }  // namespace paxosstore

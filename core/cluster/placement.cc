@@ -82,8 +82,8 @@ ShardId Placement::ShardOfObject(std::string_view object) const {
   return ShardId(SlotOfObject(object) % shards_);
 }
 
-// Returns the position of the slot's preferred replica among the members of a shard without groups.
-// The shard and the preferred replica take different digits of the slot number, so that each
+// Returns the position of the slot's preferred replica among the members, if all of them hold all
+// slots. The shard and the preferred replica take different digits of the slot number, so that each
 // shard's load spreads over all nodes. The formula must never change, because nodes of all versions
 // have to agree on the owner of an object's first entry.
 size_t Placement::PreferredIndex(const Configuration& now, uint32_t slot) const {

@@ -29,38 +29,46 @@ class Placement {
  public:
   using Nodes = std::vector<NodeId>;
   static constexpr size_t kZones = 3;
-  // Larger zones would need more patterns than there are slots.
+  // The maximum number of initial members in one zone (failure domain). With more, there would be
+  // more possible orders of replicas than hash slots to spread over them.
   static constexpr size_t kNodesOfZoneMax = 52;
 
-  // Every node holds every object. REQUIRES: ascending nodes; shards > 0.
+  // Creates a placement in which every node holds every object.
+  // REQUIRES: `nodes` is in ascending order, and `shards` > 0.
   Placement(Nodes nodes, uint32_t shards);
-  // A mini-cluster. REQUIRES: zones of equal size C, at most kNodesOfZoneMax; shards > 0.
+  // Creates a placement in which every object has one replica in each of the three `zones` (failure
+  // domains).
+  // REQUIRES: the zones have equally many nodes, at most kNodesOfZoneMax, and `shards` > 0.
   Placement(const std::array<Nodes, kZones>& zones, uint32_t shards);
-  // Returns a mini-cluster if there are more than five `initial_members` (the initial members), and
-  // a fully replicated placement otherwise. `initial_members` is listed zone by zone for a
-  // mini-cluster, and in ascending order otherwise.
+  // Returns the placement of a new cluster. With up to five `initial_members`, listed in ascending
+  // order, every node holds every object. More nodes must be listed zone by zone; they are split
+  // into three equal zones (failure domains), and every object has one replica in each.
   static Placement Of(const Nodes& initial_members, uint32_t shards);
 
-  const Nodes& nodes() const { return nodes_; }  // all, ascending
+  // Returns all initial members of the cluster, in ascending order.
+  const Nodes& nodes() const { return nodes_; }
   uint32_t shards() const { return shards_; }
   // Returns the shard's initial configuration, which is the same for all shards.
   const Configuration& InitialMembersOf(ShardId) const { return initial_members_; }
 
   ShardId ShardOfObject(std::string_view object) const;
   // Returns the replicas of an object in the order in which they serve it. The first is the
-  // preferred replica, which owns the first entry and backs off least when proposers compete. `now`
-  // is the configuration of the object's shard.
+  // preferred replica, which may write the object's first log entry without a prepare, and backs
+  // off least when proposers compete. `now` is the configuration of the object's shard.
   Nodes OrderOf(std::string_view object, const Configuration& now) const;
+  // Returns the replica that is asked first for `object` under the configuration `now`.
   NodeId PreferredReplica(std::string_view object, const Configuration& now) const;
 
   // A range of slots with its nodes, in the order in which they should be asked. This is for
   // clients that choose nodes themselves.
   struct SlotRange {
-    uint32_t first, last;  // both included
+    // The first and the last hash slot of the range, both inclusive.
+    uint32_t first, last;
     Nodes order;
   };
-  // Returns all ranges in ascending order. `newest` is the configuration of one of the shards; it
-  // may be empty if the members have never changed.
+  // Returns all ranges of hash slots in ascending order, each with the nodes that serve it.
+  // `newest` is the latest configuration of any shard; it may be empty if the members have never
+  // changed.
   std::vector<SlotRange> SlotRanges(const Configuration& newest = {}) const;
 
  private:

@@ -15,9 +15,11 @@ struct Route {
   NodeId self;
   ShardId shard;
   const Placement* placement;
-  std::map<NodeId, std::string> zones = {};  // zones of this node and of the initial members
+  // Maps this node and the cluster's initial members to the names of their zones (failure domains).
+  std::map<NodeId, std::string> zones = {};
   Configuration members = placement->InitialMembersOf(shard);
 
+  // Returns whether this node is a member of the shard.
   bool NamesSelf() const { return members.Find(self) != nullptr; }
   // Returns the other replicas of the object in the order in which they are asked. For a read, a
   // replica in this node's zone comes first.

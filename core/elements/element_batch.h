@@ -1,5 +1,6 @@
-// A change of one object's elements by one entry of its PaxosLog. The proposer decides it, so
-// applying it gives the same result on every replica.
+// An ElementBatch holds the changes that one entry of an object's log makes to its elements (such
+// as hash fields or table rows). The proposer computes the batch, so applying it gives the same
+// result on every replica.
 //
 // An element has a name and a value; both are bytes, and the name is not empty. Elements are
 // ordered by the bytes of their names (unsigned; a shorter name comes first).
@@ -18,9 +19,10 @@ namespace paxosstore {
 struct ElementOp {
   enum class Kind : uint8_t {
     kPut = 0,
-    kDelete = 1,       // the element may be absent
-    kDeleteRange = 2,  // all elements with name <= element < value; an empty value means no upper
-                       // end
+    kDelete = 1,  // deletes the element, if it exists
+    // Deletes all elements from `name` (inclusive) to `value` (exclusive). An empty `value` means
+    // no upper bound.
+    kDeleteRange = 2,
   };
   Kind kind = Kind::kPut;
   std::string name;
@@ -29,8 +31,8 @@ struct ElementOp {
 };
 
 struct ElementBatch {
-  bool clear = false;          // first delete all elements of the object
-  std::vector<ElementOp> ops;  // then apply these in order
+  bool clear = false;          // whether to delete all elements of the object before `ops`
+  std::vector<ElementOp> ops;  // the operations, which are applied in order
   bool empty() const { return !clear && ops.empty(); }
   friend bool operator==(const ElementBatch&, const ElementBatch&) = default;
 };
@@ -38,9 +40,9 @@ struct ElementBatch {
 // Returns the total size of the names and values in `batch`.
 uint64_t BytesOf(const ElementBatch& batch);
 
-// An empty batch is encoded as the empty string.
+// Serializes `batch`. An empty batch is encoded as the empty string.
 std::string Encode(const ElementBatch& batch);
-// Returns InvalidArgument if `bytes` is not exactly one encoded batch.
+// Parses the output of Encode. Returns InvalidArgument if `bytes` is not exactly one encoded batch.
 absl::StatusOr<ElementBatch> DecodeElementBatch(std::string_view bytes);
 
 }  // namespace paxosstore

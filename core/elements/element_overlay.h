@@ -1,6 +1,6 @@
-// The elements of one object, as the commands of one proposal see and change them. The overlay puts
-// the changes so far over the content of the engine. All changes together become the effects of the
-// entry.
+// ElementOverlay buffers the changes that the commands of one proposal make to an object's
+// elements. Reads see these changes on top of the *base*, a read-only view of the storage engine.
+// All changes together become the effects of the log entry.
 //
 // An overlay can be copied and compared. Without a base it is a small store by itself, which
 // specifications and checkers use.
@@ -36,20 +36,25 @@ class ReadPace {
 
 class ElementOverlay {
  public:
-  ElementOverlay() = default;  // without a base
-  // `base` must outlive this; null means no base.
+  // Creates an empty overlay with no stored elements underneath it.
+  ElementOverlay() = default;
+  // Creates an overlay that buffers changes on top of the stored elements in `base`, which must
+  // outlive it. If `base` is null, the overlay starts without elements.
   explicit ElementOverlay(const ElementView* base) : base_(base) {}
 
-  // When reading the base has failed, every element reads as absent, and status() tells the reason.
-  // The caller must discard everything computed from it.
+  // Returns the error that has made the overlay fail, such as a failed read of the stored elements,
+  // or OK. After an error every element reads as absent, and the caller must discard everything
+  // computed from the overlay.
   const absl::Status& status() const { return status_; }
-  // Reports a malformed element. The overlay then behaves as if reading the base had failed.
+  // Puts the overlay into the error state `why`, for example because an element is malformed. From
+  // then on every element reads as absent, and status() returns `why`.
   void Fail(absl::Status why) { status_ = std::move(why); }
-  // Reports that the commands have produced too much data in memory. The overlay then behaves as if
-  // reading the base had failed.
+  // Makes the overlay fail with OutOfRange, because the commands have produced too much data in
+  // memory. An earlier error is kept.
   void GiveUp() {
     if (status_.ok()) Fail(absl::OutOfRangeError("the commands produce too much data"));
   }
+  // Returns whether the overlay has failed because the commands produced too much data (GiveUp).
   bool gave_up() const { return absl::IsOutOfRange(status_); }
 
   // Makes the overlay call `pace` each time it has read about `every` elements (a large one counts
@@ -72,22 +77,23 @@ class ElementOverlay {
   void Scan(std::string_view from, std::string_view to, Visit visit);
   void ScanBack(std::string_view from, std::string_view to, Visit visit);
 
-  // Begins to record how to undo changes. RollBack undoes all changes since then, but keeps the
-  // status. It and ReleaseSavepoint end the recording. REQUIRES: savepoints do not nest.
+  // Sets a savepoint. RollBack undoes all changes since then, but keeps status(). RollBack and
+  // ReleaseSavepoint both remove the savepoint. REQUIRES: no savepoint is set.
   void SetSavepoint();
   void RollBack();
   void ReleaseSavepoint() { savepoint_.reset(); }
 
   bool changed() const { return cleared_ || !ranges_.empty() || !changes_.empty(); }
-  // Returns the total number of bytes that Put has added to the changes. Deletions do not lower it.
+  // Returns the total number of bytes that Put has added to the overlay. Deletions do not lower it.
   uint64_t grown() const { return grown_; }
-  // Sets a limit on grown(). Once the limit is exceeded, Put calls GiveUp instead of writing.
+  // Limits the total bytes that Put may add (grown()). Once the limit is exceeded, Put makes the
+  // overlay fail (GiveUp) instead of writing.
   void set_grown_max(uint64_t bytes) { grown_max_ = bytes; }
   // Returns the changes so far as one batch, in a canonical order.
   ElementBatch Batch() const;
 
-  // Maps element names to their new values. If there is a base, it also holds deletions, as
-  // nullopt.
+  // Maps the names of changed elements to their new values. nullopt marks a deletion; such marks
+  // are kept only if the overlay lies on top of stored elements.
   using Changes = absl::btree_map<std::string, std::optional<std::string>, std::less<>>;
   const Changes& changes() const { return changes_; }
 
@@ -97,21 +103,25 @@ class ElementOverlay {
   }
 
  private:
-  // The state at SetSavepoint, as far as it has changed since.
+  // The information that RollBack needs to restore the state at the time of SetSavepoint.
   struct Savepoint {
     bool cleared;
     uint64_t grown;
     std::optional<NameRanges> ranges = {};
-    // The earlier entries of changes_. The value is empty for a name that had no entry.
+    // For each name changed since the savepoint, its previous entry in changes_, or nullopt if it
+    // had none.
     std::map<std::string, std::optional<Changes::mapped_type>, std::less<>> changes = {};
   };
 
-  // Must be called before the entry of `name` in changes_ is replaced or erased.
+  // Records the entry of `name` in changes_ in the savepoint, if one is set, so that RollBack can
+  // restore it. Must be called before that entry is replaced or erased.
   void Save(std::string_view name);
-  // Returns the base, or null if there is none or all its elements are deleted.
+  // Returns the stored elements underneath the overlay, or null if there are none or the overlay
+  // has deleted them all.
   const ElementView* beneath() const { return cleared_ ? nullptr : base_; }
   bool Failed(const absl::Status& status);
-  // Counts one element read against the pace. Returns false if the read must stop.
+  // Counts one element as read, and calls the ReadPace callback when that is due (see SetPace).
+  // Returns false if the read must stop.
   bool Count(std::string_view value);
   void ScanPart(std::string_view from, std::string_view to, bool back, Visit visit);
 
@@ -120,11 +130,14 @@ class ElementOverlay {
   ReadPace* pace_ = nullptr;
   uint32_t every_ = 0, left_ = 0;
   uint64_t grown_ = 0, grown_max_ = UINT64_MAX;
-  bool cleared_ = false;  // all elements of the base are deleted
-  // Ranges deleted from the base. Elements that were added to them later are in changes_.
+  bool cleared_ = false;  // whether the overlay has deleted all elements of `base_`
+  // The name ranges that the overlay has deleted from `base_`. Elements that were later added
+  // within these ranges are in changes_.
   NameRanges ranges_;
   Changes changes_;
-  NameRanges empty_;  // runs of deletions in changes_ that scans have passed (removed_run.h)
+  // Name ranges in which changes_ is known to hold only deletions, so that scans can skip them
+  // (removed_run.h).
+  NameRanges empty_;
   std::optional<Savepoint> savepoint_;
 };
 

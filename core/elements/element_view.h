@@ -1,4 +1,4 @@
-// Reads the elements of one object as of one moment.
+// Interfaces for reading a snapshot of one object's elements (such as hash fields or table rows).
 #ifndef PAXOSSTORE_CORE_ELEMENTS_ELEMENT_VIEW_H_
 #define PAXOSSTORE_CORE_ELEMENTS_ELEMENT_VIEW_H_
 
@@ -22,34 +22,36 @@ class ElementCursor {
   virtual void Seek(std::string_view name) = 0;
   // Moves to the last element at or before `name`.
   virtual void SeekBack(std::string_view name) = 0;
-  // REQUIRES: Valid().
+  // Next and Previous move to the adjacent element in name order. REQUIRES: Valid().
   virtual void Next() = 0;
   virtual void Previous() = 0;
-  // Returns false before the first seek, beyond either end, and after the cursor has found damage.
+  // Returns whether the cursor is positioned at an element. It is not before the first seek, beyond
+  // either end, or after it has found damaged data.
   virtual bool Valid() const = 0;
-  // REQUIRES: Valid(). The result is valid until the cursor moves.
+  // These return the name and the value of the current element. The result is valid until the
+  // cursor moves. REQUIRES: Valid().
   virtual std::string_view name() const = 0;
   virtual std::string_view value() const = 0;
-  // Returns whether the cursor is at an entry of a removed element, which has no value. Only a raw
-  // cursor stops at such entries. REQUIRES: Valid().
+  // Returns whether the cursor is at the tombstone of a removed element, which has no value. Only a
+  // cursor from NewRawCursor stops at tombstones. REQUIRES: Valid().
   virtual bool removed() const { return false; }
-  // Returns DataLoss if the data on disk is damaged; the message names file and offset. The cursor
-  // never returns wrong data.
+  // Returns OK, or DataLoss if the cursor has found damaged data on disk; the message names the
+  // file and offset. The cursor never returns wrong data.
   virtual absl::Status status() const = 0;
 };
 
 class ElementView {
  public:
   virtual ~ElementView() = default;
-  // Returns false if there is no such element; then `*value` is unspecified. Returns DataLoss if
-  // the data on disk is damaged.
+  // Reads the element `name` into `*value` and returns true. Returns false if there is no such
+  // element; `*value` is then unspecified. Returns DataLoss if the data on disk is damaged.
   [[nodiscard]] virtual absl::StatusOr<bool> Get(std::string_view name,
                                                  std::string* value) const = 0;
-  // Returns a cursor, which must not outlive the view.
+  // Returns a cursor over the elements of this view. The cursor must not outlive the view.
   virtual std::unique_ptr<ElementCursor> NewCursor() const = 0;
-  // Like NewCursor, but the cursor also stops at the entries that removed elements have left
-  // behind, possibly several times at one name. So no step takes long, and the caller decides how
-  // to skip them. It may change its direction only at a live element or by a seek.
+  // Like NewCursor, but the cursor also stops at the tombstones of removed elements, possibly
+  // several times at one name. So no step takes long, and the caller decides how to skip them. The
+  // cursor may change its direction only at a live element or by a seek.
   virtual std::unique_ptr<ElementCursor> NewRawCursor() const { return NewCursor(); }
 };
 

@@ -13,7 +13,8 @@ namespace paxosstore {
 
 class NameRanges {
  public:
-  // Maps `from` to `to` for the names with from <= name < to. An empty `to` means no upper end.
+  // Maps the start of each range (inclusive) to its end (exclusive). An empty end means that the
+  // range has no upper bound.
   using Map = absl::btree_map<std::string, std::string, std::less<>>;
 
   // Adds the names with from <= name < to. Ranges that overlap or touch become one.
@@ -25,7 +26,7 @@ class NameRanges {
 
   const Map& all() const { return ranges_; }
   bool empty() const { return ranges_.empty(); }
-  // Returns the approximate size in memory.
+  // Returns the approximate memory usage of the ranges, in bytes.
   uint64_t bytes() const { return bytes_; }
   friend bool operator==(const NameRanges&, const NameRanges&) = default;
 

@@ -18,23 +18,25 @@ namespace paxosstore {
 
 class RemovedRun {
  public:
-  // `empty` has the ranges that are known to hold no element, and must outlive this. `back` says
-  // that the scan moves in descending order.
+  // Creates a tracker of consecutive removed elements for one scan. It reads and extends `*empty`,
+  // the name ranges known to hold no live element, which must outlive it. `back` is true if the
+  // scan moves in descending order.
   RemovedRun(NameRanges* empty, bool back) : empty_(empty), back_(back) {}
 
   // Notes that the scan is at a removed element. Returns null if the scan should step to the next
   // entry. Otherwise the scan must continue at or after the returned name, or strictly before it if
   // it moves back. The result is valid until the next call.
   const std::string* Pass(std::string_view name);
-  // Notes that the scan has reached a live element or its end. The next Pass begins a new run.
+  // Notes that the scan has reached a live element or its end. If it has just passed a long run of
+  // removed elements, records their range as empty, so that later scans can skip it.
   void End();
 
  private:
   NameRanges* const empty_;
   const bool back_;
   uint64_t length_ = 0;
-  std::string first_;  // the first name of the run
-  std::string bound_;  // the bound of the run's range in the direction of the scan
+  std::string first_;  // the name of the first removed element in the current run
+  std::string bound_;  // how far the current run extends in the direction of the scan
 };
 
 }  // namespace paxosstore

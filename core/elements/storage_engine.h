@@ -31,32 +31,38 @@
 
 namespace paxosstore {
 
-// The engine calls these hooks on its executor, and never inside its own methods.
+// Callbacks from a storage engine to its owner. The engine calls them on its executor, and never
+// from inside its own methods.
 struct EngineHooks {
-  // The object survives a crash with at least `entry` applied. Called for every object whose
-  // durable entry has increased, when its newest batch is durable (one call for several batches).
-  // A Drop that followed the batch and is not durable yet still takes effect.
+  // Called when the changes to `object` up to log entry `entry` have become durable. One call may
+  // cover several batches. A later Drop of the object that is not durable yet still takes effect.
   absl::AnyInvocable<void(std::string_view object, EntryId entry)> on_durable;
-  // A write or sync has failed. From then on Apply, Import, Drop and Flush return the same error.
-  // Destroy the engine and open a new one.
+  // Called when a write or sync has failed. From then on Apply, Import, Drop and Flush return the
+  // same error. The owner must destroy the engine and open a new one.
   absl::AnyInvocable<void(absl::Status)> on_failure;
-  // Called before batches become durable. `ready` runs when the log entries of these batches are
-  // durable, so an engine's disk is never ahead of the log. If the hook is empty, the engine does
-  // not wait.
+  // Called before the engine makes batches durable. The owner must run `ready` once the log entries
+  // of these batches are durable, so that the engine's disk is never ahead of the log. If the hook
+  // is empty, the engine does not wait.
   absl::AnyInvocable<void(Done ready)> barrier;
 };
 
 struct EngineStats {
   uint64_t objects = 0;
-  uint64_t elements = 0;         // as far as known without reading; may include dead elements
+  // The number of stored elements, as far as it is known without reading files. It may include
+  // deleted or overwritten elements.
+  uint64_t elements = 0;
   uint64_t file_bytes = 0;       // total size of the engine's current files
-  uint64_t live_bytes = 0;       // names and values of live elements; an estimate
-  uint64_t unflushed_bytes = 0;  // applied, not durable
-  uint64_t applied_bytes = 0;    // since the start: names and values given to Apply and Import
-  uint64_t written_bytes = 0;    // to files since the start; written/applied: write amplification
-  uint64_t read_bytes = 0;       // read from files since the start
-  uint64_t merges = 0;           // finished since the start
-  uint64_t damaged_objects = 0;  // dropped since the start because a part of them was damaged
+  uint64_t live_bytes = 0;       // estimated size of the names and values of live elements
+  uint64_t unflushed_bytes = 0;  // bytes that were applied but are not durable yet
+  // Bytes of names and values passed to Apply and Import since the engine was opened.
+  uint64_t applied_bytes = 0;
+  // Bytes written to files since the engine was opened. Dividing this by `applied_bytes` gives the
+  // write amplification.
+  uint64_t written_bytes = 0;
+  uint64_t read_bytes = 0;  // bytes read from files since the engine was opened
+  uint64_t merges = 0;      // file merges finished since the engine was opened
+  // The number of objects that were dropped because of damaged data since the engine was opened.
+  uint64_t damaged_objects = 0;
 };
 
 // The fields of EngineStats, with the names under which INFO reports them.
@@ -80,38 +86,40 @@ class StorageEngine {
 
   // --- state of one object
 
-  // Returns the entry that the object's elements correspond to. Returns 0 if the engine has no data
-  // for the object, or if an import is in progress. An engine drops objects that it finds damaged
-  // when it opens; the result is 0 for those too.
+  // Returns the last log entry that was applied to the object's elements. Returns 0 if the engine
+  // has no data for the object, or if an import is in progress. An engine drops objects that it
+  // finds damaged when it opens; the result is 0 for those too.
   virtual EntryId Applied(std::string_view object) const = 0;
-  // Changes the object's elements to those of `entry`, atomically. The change is visible at once
-  // and becomes durable later. Ends an import in progress and keeps what was imported. REQUIRES:
-  // entry > Applied(object).
+  // Atomically applies `batch` to the object's elements, and records that they now reflect log
+  // entry `entry`. The change is visible at once and becomes durable later. Ends an import in
+  // progress and keeps what was imported. REQUIRES: entry > Applied(object).
   [[nodiscard]] virtual absl::Status Apply(std::string_view object, EntryId entry,
                                            const ElementBatch& batch) = 0;
-  // Deletes the object, including an import in progress: Applied is 0 again.
+  // Deletes all data of the object, including an import in progress. Applied(object) is then 0.
   [[nodiscard]] virtual absl::Status Drop(std::string_view object) = 0;
 
-  // --- reading; DataLoss (which names file and offset) if the bytes on disk are damaged
+  // --- reading
 
-  // REQUIRES: Applied(object) > 0 for both.
+  // Reads the element `name` of `object` into `*value`, and returns whether it exists. Returns
+  // DataLoss, with file and offset, if the data on disk is damaged. REQUIRES: Applied(object) > 0.
   [[nodiscard]] virtual absl::StatusOr<bool> Get(std::string_view object, std::string_view name,
                                                  std::string* value) const = 0;
   // Returns a view of the object's current elements. Later changes of the object do not affect the
-  // view. It must not outlive the engine.
+  // view. It must not outlive the engine. REQUIRES: Applied(object) > 0.
   virtual std::unique_ptr<ElementView> Snapshot(std::string_view object) const = 0;
 
-  // --- copying an object to another replica, piece by piece
+  // --- copying an object to another replica, in chunks ("pieces")
 
   struct Change {
     std::string name;
-    std::optional<std::string> value;  // nullopt if the element was deleted
+    std::optional<std::string> value;  // the new value; nullopt if the element was deleted
     friend bool operator==(const Change&, const Change&) = default;
   };
+  // One piece (chunk) of an object's changed elements, as ReadChanges returns it.
   struct Changes {
-    EntryId version;  // Applied(object) when this piece was read
+    EntryId version;  // the object's last applied log entry when these changes were read
     std::vector<Change> changes;
-    bool finished = false;  // this was the last piece
+    bool finished = false;  // true if no further changed elements follow these
   };
   // Returns the elements that changed after entry `since`, with their current values, in the order
   // of their names, starting after `after` (empty: from the start). Returns at least one element
@@ -128,17 +136,18 @@ class StorageEngine {
   [[nodiscard]] virtual absl::StatusOr<Changes> ReadChanges(std::string_view object, EntryId since,
                                                             std::string_view after,
                                                             size_t bytes_max) const = 0;
-  // Returns the entry since which the engine still knows all deletions. The result is at most
-  // Applied(object). It is never before a batch that skipped entries and began with a clear,
-  // because such a batch does not name the elements that were added and deleted in between.
+  // Returns the oldest `since` that ReadChanges accepts: the log entry after which the engine still
+  // knows all deletions. The result is at most Applied(object). It is never before a batch that
+  // skipped entries and began with a clear, because such a batch does not name the elements that
+  // were added and deleted in between.
   virtual EntryId ChangesKnownSince(std::string_view object) const = 0;
-  // Adds a piece of an image. Applied stays 0 until Apply ends the import. `progress` (not empty)
-  // is an opaque marker of the host, stored atomically with the piece. REQUIRES: Applied(object) =
-  // 0.
+  // Stores one chunk of a full copy of the object that comes from another replica. Applied(object)
+  // stays 0 until Apply ends the import. `progress` is a non-empty, opaque marker of the caller,
+  // which is stored atomically with the chunk. REQUIRES: Applied(object) == 0.
   [[nodiscard]] virtual absl::Status Import(std::string_view object, const ElementBatch& piece,
                                             std::string_view progress) = 0;
-  // Returns the `progress` of the last Import, or an empty string if no import is in progress. The
-  // value survives a crash in the same way as a batch.
+  // Returns the `progress` marker of the object's last Import, or an empty string if no import is
+  // in progress. The marker becomes durable together with the imported data.
   virtual std::string ImportProgress(std::string_view object) const = 0;
 
   // --- all objects

@@ -25,10 +25,12 @@ inline Duration TimeToCarry(uint64_t bytes) {
 
 class Fetches {
  public:
-  // At most this many bytes are requested from one replica at a time. The send queue of its
-  // connection must have room for them in addition to all other messages.
+  // The limit on the bytes of large answers that are requested from one replica and not yet
+  // received. The send queue of its connection must have room for them in addition to all other
+  // messages.
   static constexpr uint64_t kAskedBytesMax = 8 * kAnswerPieceBytesMax;
-  // A fetch fails after the same piece of the answer was requested this many times without a reply.
+  // A fetch fails after the same byte range of the answer was requested this many times without a
+  // reply.
   static constexpr int kTriesMax = 3;
 
   // Called when the fetch of a large answer ends. `number` identifies the forwarded request
@@ -51,14 +53,15 @@ class Fetches {
   // yet. Otherwise the replica `from` is told to drop the offered answer.
   // REQUIRES: reply.piece is set.
   void Receive(NodeId from, uint64_t number, const ForwardReply& reply, bool is_wanted);
+  // Fails all fetches from `node`. Call this when the connection to it breaks.
   void OnBreak(NodeId node);
   // Stops fetching the answer to the forwarded request `number`, and tells the replica to drop that
   // answer. Does not call the Ended callback. Does nothing if the request has no fetch.
   void Cancel(uint64_t number);
   bool Has(uint64_t number) const { return fetches_.contains(number); }
 
-  // Checks that each fetch is incomplete and has a timer exactly while a piece is requested, and
-  // that the requested bytes are counted and bounded.
+  // Checks that each fetch is incomplete and has a timer exactly while a byte range of its answer
+  // is requested, and that the requested bytes are counted and bounded.
   void CheckInvariants() const;
 
  private:

@@ -20,6 +20,7 @@ namespace paxosstore {
 inline constexpr size_t kDoublingsMax = 5;
 
 struct ForwardedRequest {
+  // Returns whether this node is connected to the next replica to try.
   bool CanAskNext(const Network& network) const {
     return network.Connected(order[position % order.size()]);
   }
@@ -28,17 +29,17 @@ struct ForwardedRequest {
   }
   // Returns whether the request is a write that some attempt may have executed.
   bool MayHaveActed() const { return writes && (maybe_done || in_doubt.any()); }
-  // Prepares to resend a write that was rejected as too old for the object's deduplication window.
-  // Marks it as a first attempt (RequestId::first), which the replica need not check against
-  // requests that the object has forgotten.
+  // Prepares to resend a write that was rejected because it is older than the object's record of
+  // recent request ids. Marks the write as a first attempt (RequestId::first), which replicas
+  // execute without that age check.
   // REQUIRES: no earlier attempt can have taken effect.
   void Restart();
   // Returns the timeout of the current attempt. `usual` is the normal timeout for the replica that
   // was asked. `timeout` is the timeout of the whole request.
   Duration Timeout(Duration usual, Duration timeout) const;
-  // Whether the asked replica is sent liveness probes, so that the request fails over as soon as
-  // one is missed. True for a small write that may be retried elsewhere, until it has reached the
-  // last replica in `order`. Reads are not probed, because they fail over quickly anyway.
+  // Returns whether liveness probes are sent to the replica that is handling this request, so that
+  // the request fails over as soon as a probe goes unanswered. This is so for a small write that
+  // may be retried elsewhere, until it has reached the last replica in `order`.
   bool IsProbed() const;
   // Returns the delay from `now` until the current attempt must be checked again: when the attempt
   // or a liveness probe times out. If IsProbed(), also probes the asked replica. `usual` is that
@@ -52,7 +53,8 @@ struct ForwardedRequest {
 
   ForwardQuery query;
   ResultFn done;
-  // When the request began, or when a replica last reported that it is working on it.
+  // When the request began, or when a replica last reported that it is working on it. The request's
+  // overall timeout counts from this time.
   Instant begun;
   // The membership configuration from which `order`, the list of replicas to try, was computed.
   ConfigurationId among;
@@ -61,9 +63,12 @@ struct ForwardedRequest {
   // it also shows how often the whole list of replicas has been tried.
   size_t position = 0;
   uint64_t attempts = 0;
-  NodeId asked;  // the replica whose answer is awaited; 0 if there is none
+  // The replica whose answer is awaited; 0 if there is none.
+  NodeId asked;
   Instant asked_at, timeout_at;
   bool writes = false;
+  // True if the request is a write without a client's request id, to which this node has assigned
+  // one.
   bool named_here = false;
   // True if an earlier attempt may have been executed: it timed out, lost its connection or its
   // answer, or was answered with Outcome::kUnknown.

@@ -47,7 +47,8 @@ namespace paxosstore {
 
 class Forwarder final : public ShardService {
  public:
-  // All pointers must outlive the forwarder. It sets the network's handlers.
+  // The forwarder's dependencies. All pointers must outlive the forwarder, which installs its own
+  // handlers on `network`.
   struct Context {
     const Route* route;
     Clock* clock;
@@ -60,8 +61,9 @@ class Forwarder final : public ShardService {
     // Returns whether a node has announced that it is shutting down. Such a node is asked last.
     std::function<bool(NodeId)> is_stopping = [](NodeId) { return false; };
   };
-  // A forwarded request is retried for up to `request_timeout`. The limit does not apply while a
-  // blocking command (BLPOP) waits for data, or while a replica reports progress on a long read.
+  // Creates a forwarder that retries each request for up to `request_timeout`. The limit does not
+  // apply while a blocking command (BLPOP) waits for data, or while a replica reports progress on a
+  // long read.
   Forwarder(Context context, Duration request_timeout);
   // Drops outstanding requests without running their callbacks.
   ~Forwarder() override;
@@ -71,8 +73,9 @@ class Forwarder final : public ShardService {
   void Submit(Request request, ResultFn done) override;
   bool StopWaiting(const std::string& object, uint64_t waiter, bool with_error) override;
   void ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done) override;
-  // For a clean shutdown: refuses the blocked requests (BLPOP and the like), and all new ones. One
-  // whose pop is already in flight still gets what it pops. Other requests are still forwarded.
+  // Refuses all current and future blocking requests (BLPOP and the like), for a clean shutdown. A
+  // request whose pop is already in flight still gets the popped item. Requests that do not block
+  // are still forwarded.
   void DismissWaiters();
   // Call this when the shard's membership (Route::members) has changed. Open listings and watches
   // for object changes are then directed to the new replicas.
@@ -83,10 +86,11 @@ class Forwarder final : public ShardService {
   // the returned function is called.
   // REQUIRES: !HasEarlier(request).
   Work Hold(const Request& request) { return ordering_.Hold(request); }
+  // Returns the number of forwarded requests that are not answered yet.
   uint64_t open() const { return forwarded_.size(); }
 
-  // Checks that no replica is asked while an answer is being fetched, and the invariants of the
-  // requests and the parts.
+  // Checks that no request is sent to another replica while its large answer is being fetched, and
+  // checks the invariants of each request and each component.
   void CheckInvariants() const;
 
  private:

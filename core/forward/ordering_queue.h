@@ -18,9 +18,9 @@ namespace paxosstore {
 
 class OrderingQueue {
  public:
-  // `begin` is called with each request when its turn comes. If a request fails, those behind it
-  // that have waited for `timeout` are refused. Otherwise each request of a long pipeline would
-  // have to time out separately.
+  // Creates a queue that calls `begin` with each request once the previous request of the same
+  // connection and object has ended. If a request fails, those behind it that have waited for
+  // `timeout` are refused, so that each request of a long pipeline need not time out separately.
   OrderingQueue(Clock* clock, Duration timeout, std::function<void(Request, ResultFn)> begin)
       : clock_(clock), timeout_(timeout), begin_(std::move(begin)) {}
 
@@ -38,7 +38,8 @@ class OrderingQueue {
   // returns its callback. Returns null if that request has already been started or is unknown.
   ResultFn Withdraw(const std::string& object, uint64_t waiter);
 
-  // Checks that only requests of a connection are queued, oldest first.
+  // Checks that each queued request has a connection id, and that each queue is in order of
+  // arrival.
   void CheckInvariants() const;
 
  private:

@@ -12,7 +12,8 @@
 
 namespace paxosstore {
 
-// The ForwardQuery::round of a probe and of its answer. No request uses this number.
+// The reserved query id (ForwardQuery::round) that marks a liveness probe and its answer. No client
+// request uses this id.
 inline constexpr uint64_t kProbeRound = 0;
 
 // The settings of a forwarder's failure detector.
@@ -22,9 +23,9 @@ inline constexpr FailureDetector::Options kForwarderDetection{
     .ignores_stalls = true,
     .pauses = {Milliseconds(50), Seconds(1)}};
 
-// Sends a probe to `node` if the detector needs one, unless the node is so far away that a probe
-// would hardly save time. `object` is any object that the node holds. `usual` is how long its
-// requests take.
+// Sends a liveness probe to `node` if `detector` needs one, unless the node is so far away that a
+// probe would hardly speed up a failover. `object` is any object that the node holds, and `usual`
+// is the time that the node normally needs for a request.
 void SendProbe(FailureDetector& detector, Network& network, NodeId node, const std::string& object,
                Duration usual, Instant now);
 
@@ -32,7 +33,7 @@ void SendProbe(FailureDetector& detector, Network& network, NodeId node, const s
 // for every message, even one for this node's own replica.
 void ReportMessage(FailureDetector& detector, NodeId from, const Message& message, Instant now);
 
-// Returns whether `node` has sent nothing since a probe, for as long as a probe may take.
+// Returns whether a liveness probe to `node` has timed out without any message from that node.
 bool HasMissedProbe(const FailureDetector& detector, NodeId node, Instant now);
 
 }  // namespace paxosstore

@@ -28,9 +28,10 @@ class ReplayGuard {
   // Beyond that, the oldest gap is forgotten, and its messages are rejected if they still arrive.
   static constexpr size_t kGapsMax = 256;
 
-  // `random` must outlive this object.
+  // Creates a guard that draws the random id of this process from `random`, which must outlive it.
   explicit ReplayGuard(Random* random) : random_(random) {}
 
+  // Returns whether `ticket` was issued by this process, and not before a restart.
   bool IsOfThisSession(const Ticket& ticket) const;
   // Returns the ticket from which `sender` must continue to number its writes: this process's
   // session id, and a serial number above all that `sender` can have used before a restart.
@@ -39,7 +40,8 @@ class ReplayGuard {
   // should be handled, which happens at most once for each sender and serial number.
   [[nodiscard]] bool Admit(NodeId sender, uint64_t serial);
 
-  // Checks that the gaps of each sender are few, disjoint, and below its highest serial number.
+  // Checks that each sender's ranges of missing serial numbers are disjoint, at most kGapsMax in
+  // number, and below the highest serial number received from it.
   void CheckInvariants() const;
 
  private:
@@ -75,7 +77,8 @@ class Tickets {
   // at most once per connection, and only while the session is unknown.
   bool ShouldAskForSession(NodeId node);
 
-  // Checks that a session is known only after a query of this process has asked for it.
+  // Checks that a peer's session (the id of its process) is known only if this process has sent a
+  // query.
   void CheckInvariants() const;
 
  private:

@@ -42,7 +42,9 @@ class ReplicaLifecycle {
     std::function<std::vector<NodeId>()> audience;
     ShardDirectory::IsReplicaFile is_replica_file;
   };
-  // All pointers must outlive this object.
+  // Creates the manager of this node's replica of the shard in `route`. Nodes that are not members
+  // are sent the configuration at least once per `notify_every`. All pointers must outlive this
+  // object.
   ReplicaLifecycle(Route route, Executor* executor, Network* network, Disk* disk,
                    Duration notify_every, Hooks hooks);
   ~ReplicaLifecycle();
@@ -52,6 +54,8 @@ class ReplicaLifecycle {
   void Start();
   // Returns `context` with the membership settings and callbacks that a new Shard needs.
   ShardContext Complete(ShardContext context);
+  // Registers the Shard that was created in response to Hooks::open.
+  // REQUIRES: opening().
   void Attach(Shard* shard);
   // Creates an empty replica so that this node can be added to the shard. Returns the random id of
   // the empty disk, which the membership change must record as Member::blank. Retry while the
@@ -66,9 +70,11 @@ class ReplicaLifecycle {
   // its state transfer. Returns false if the notice must not be delivered to the local replica: its
   // configuration is outdated, and this node has no replica that is a member.
   bool Receive(NodeId from, const MembersNotice& notice);
+  // Sends the shard's configuration to `node`, unless the members have never changed.
   void Notify(NodeId node);
 
   const Route& route() const { return route_; }
+  // Returns whether Hooks::open has been called and Attach has not followed yet.
   bool opening() const { return is_open_ && shard_ == nullptr; }
   // Returns this node's replica of the shard, or null if none is open.
   Shard* shard() const { return shard_; }
@@ -87,8 +93,9 @@ class ReplicaLifecycle {
   // (the members that vote on configuration changes) are filled in.
   Membership membership() const;
 
-  // Checks that no replica is open while its files are being deleted, that the route is at least as
-  // new as the replica's configuration, and that only members count as having taken over.
+  // Checks that no replica is open while its files are being deleted, that route() is at least as
+  // new as the replica's configuration, and that only members are recorded as having finished the
+  // state transfer.
   void CheckInvariants() const;
 
  private:

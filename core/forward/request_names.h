@@ -16,7 +16,7 @@ namespace paxosstore {
 
 class RequestNames {
  public:
-  // `clock` and `random` must outlive this object.
+  // Creates a generator of request ids. `clock` and `random` must outlive it.
   RequestNames(const Clock* clock, Random* random) : clock_(clock), random_(random) {}
 
   // Returns an id for a new request. Requests with the same client id must not overlap, so each
@@ -30,6 +30,8 @@ class RequestNames {
     return {last.client, last.sequence + 1, known == versions_.end() ? EntryId() : known->second,
             /*first=*/false, tokens_.At(clock_->Now())};
   }
+  // Releases the client id in `id` for reuse by Take. No attempt of its request may still be in
+  // flight.
   void GiveBack(const RequestId& id) { free_.push_back(id); }
 
   // Records the cluster timestamp (Result::token) and the version of `object` from a successful
@@ -43,7 +45,8 @@ class RequestNames {
     known = std::max(known, result.version);
   }
 
-  // Checks that the memory for versions is bounded, and that only ids from here are reused.
+  // Checks that the cache of object versions is within its size limit, and that only ids generated
+  // by this class are kept for reuse.
   void CheckInvariants() const;
 
  private:

@@ -22,7 +22,8 @@ namespace paxosstore {
 
 class Router final : public ShardService {
  public:
-  // All pointers must outlive the router. It sets the network's handlers.
+  // The router's dependencies. All pointers must outlive the router, which installs its own
+  // handlers on `network`.
   struct Context {
     Clock* clock;
     Executor* executor;
@@ -43,10 +44,10 @@ class Router final : public ShardService {
   bool StopWaiting(const std::string& object, uint64_t waiter, bool with_error) override;
   void ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done) override;
 
-  // Prepares the local replica to give away `slots` (hash slots; empty means all). Afterwards it
-  // could not learn the outcome of its open writes, so call this first, until it returns true: no
-  // request for the slots is then open at the replica. For one request timeout after each call, new
-  // requests for the slots are forwarded to other nodes. The replica still votes.
+  // Drains the local replica's requests for the hash slots `slots` (empty means all), before these
+  // move to another node. Returns true once no such request is open; call it until then. For one
+  // request timeout after each call, new requests for the slots are forwarded to other nodes. The
+  // replica still votes.
   bool DrainSlots(const SlotSet& slots);
   // The first step of a clean shutdown; call it once. From now on blocking requests (BLPOP) and
   // requests forwarded by other nodes are refused. Other requests of this node's clients are

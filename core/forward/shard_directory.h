@@ -48,7 +48,7 @@ class ShardDirectory {
   // error has interrupted that work.
   void Continue();
 
-  // Checks that a deletion is recorded together with a configuration.
+  // Checks that the replica's files are being deleted only if a membership configuration is stored.
   void CheckInvariants() const;
 
  private:

@@ -27,13 +27,14 @@ class StopNotices {
  public:
   static constexpr uint64_t kRound = 1;
 
-  // All pointers must outlive this object.
+  // The dependencies and settings of StopNotices. All pointers must outlive it.
   struct Context {
     NodeId self;
     Clock* clock;
     Executor* executor;
     Network* network;
-    std::function<std::vector<NodeId>()> audience;  // the nodes to which messages can be sent
+    // Returns the nodes to which messages can be sent, and thus those to notify of the shutdown.
+    std::function<std::vector<NodeId>()> audience;
     // An upper bound on the round-trip time to a peer. Stop notices are resent at this interval.
     Duration round_trip;
     // How long a peer is regarded as stopping after its stop notice has arrived.

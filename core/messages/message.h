@@ -18,44 +18,58 @@
 
 namespace paxosstore {
 
-// Consistent read: "What is your newest state of this object?" The answer never waits for a disk.
+// Asks another replica for its newest state of an object, for a consistent read. The replica
+// answers without waiting for a disk.
 struct ReadQuery {
   std::string object;
-  uint64_t round = 0;  // the asker's own number, echoed
-  EntryId chosen;      // the asker's version
-  // The ballot of a large value that the asker holds for the next entry. The value may not be
-  // durable yet, so this does not count as a vote.
+  // The id of the query, which the reply echoes.
+  uint64_t round = 0;
+  // The newest log entry of the object that the sender knows to be chosen.
+  EntryId chosen;
+  // The ballot at which the sender has accepted a large value for the entry after `chosen`, so that
+  // the reply can omit that value; the null ballot if there is none. The value may not be durable
+  // yet, so this does not count as a vote.
   Ballot holds = {};
 };
+// A replica's answer to a ReadQuery: its Paxos state of the object.
 struct ReadReply {
   std::string object;
   uint64_t round = 0;
-  EntryId chosen;           // the replier's version
-  SentState pending;        // durable state of the replier's entry chosen+1, never with a value
-  bool recovering = false;  // the replier may have voted there and forgotten it
-  // Set if and only if the replier's version is newer than the asker's. The value is omitted if the
-  // asker already holds it (ReadQuery::holds).
+  // The newest log entry of the object that the replier knows to be chosen.
+  EntryId chosen;
+  // The replier's durable promise and accepted ballot for the log entry after `chosen`. The
+  // accepted value is never included.
+  SentState pending;
+  // True if the replier has lost data and may have forgotten votes on the object, so that its reply
+  // cannot confirm a read.
+  bool recovering = false;
+  // The replier's newest chosen log entry, if that is newer than the asker's; otherwise nullopt.
+  // The entry's value is omitted if the asker already holds it (ReadQuery::holds).
   std::optional<SentChosen> newer;
-  bool writing = false;  // a large value for entry chosen+1 waits for the replier's disk
+  // True if the replier is still writing to disk a large value for the log entry after `chosen`.
+  bool writing = false;
 };
 
-// Several read queries in one message: "Has anything changed since these versions?"
+// Several read queries for the same replica, batched into one message.
 struct ReadBundle {
   std::vector<ReadQuery> queries;
 };
-// The queries of a ReadBundle whose objects have not changed. Each other query gets a ReadReply.
+// The batched reply to a ReadBundle. It lists the queries whose objects have not changed; each
+// other query gets a ReadReply of its own.
 struct UnchangedBundle {
   std::vector<ReadQuery> queries;
 };
-// Returns the reply for an unchanged object: the same version, and no promise or vote after it.
+// Returns the reply to `query` which says that the object has not changed: the replier has the same
+// newest chosen entry as the asker, and no promise or vote after it.
 inline ReadReply Unchanged(const ReadQuery& query) {
   return {query.object, query.round, query.chosen, {}, false, std::nullopt};
 }
 
-// Anti-entropy: the sender's versions of all its objects in (after, upto], ascending. An empty
-// `upto` means no upper end.
+// An anti-entropy message that lists the newest chosen entry of each of the sender's objects whose
+// name is in (after, upto], in ascending order. An empty `upto` means no upper bound.
 struct VersionDigest {
-  uint64_t round = 0;  // the sender's own number, echoed
+  // The id of this message, which the VersionDigestReply echoes.
+  uint64_t round = 0;
   std::string after;
   std::string upto;
   struct Item {
@@ -65,130 +79,178 @@ struct VersionDigest {
   std::vector<Item> items;
 };
 
-// Reports how many objects of a VersionDigest differ. If the digest's sender is behind, the newer
-// entries are sent to it before this reply.
+// The answer to a VersionDigest. `differ` is the number of listed objects whose versions differ. If
+// the digest's sender is behind, the newer log entries are sent to it before this reply.
 struct VersionDigestReply {
   uint64_t round = 0;
   uint32_t differ = 0;
-  std::string upto;  // if not empty: there were too many objects, and the comparison stopped here
+  // The name of the last object compared, if the replier stopped before the end of the digest's
+  // range. Empty if it compared the whole range.
+  std::string upto;
 };
 
-// "Which objects do you have after `after`?"
+// Asks a replica for one page of the names of its objects, starting after the name `after`.
 struct ListQuery {
   uint64_t round = 0;
   std::string after;
-  uint32_t limit = 0;      // 0: as many as one message holds
-  bool with_keys = false;  // omit objects that have no keys
-  // If set, `after` is empty, and the query asks for the objects from this place on
-  // (core/base/place.h). Binaries before protocol version 6 ignore this field.
+  // The approximate maximum number of names to return; 0 means as many as one message holds.
+  uint32_t limit = 0;
+  // If true, only objects that may have keys are listed, as needed for a client's KEYS or SCAN.
+  bool with_keys = false;
+  // If set, objects are listed in hash order, starting at this hash position (core/base/place.h),
+  // and `after` is empty. Binaries before protocol version 6 ignore this field.
   std::optional<uint32_t> from_place = {};
 };
+// One page of object names, in answer to a ListQuery.
 struct ListReply {
   uint64_t round = 0;
-  std::vector<std::string> objects;  // ascending
-  bool finished = false;             // no more objects follow
-  std::string upto;                  // the last object that the replier examined
-  uint64_t live_keys = 0;            // total over all objects, not only this page
-  // If the query set `with_keys`: the number of live keys in each of Configuration::groups.
+  // The object names of this page, in name order, or in hash order if `next_place` is set.
+  std::vector<std::string> objects;
+  // True if this is the last page of the listing.
+  bool finished = false;
+  // The name of the last object that the replier examined. The next page starts after it.
+  std::string upto;
+  // The number of keys in all of the replier's objects in this shard, not only in this page.
+  uint64_t live_keys = 0;
+  // The number of keys that the replier holds in each range of slots in Configuration::groups.
+  // Filled in only if the query set ListQuery::with_keys.
   std::vector<uint64_t> keys_by_group = {};
-  // Set if and only if the replier has listed by place. In that case it has examined all places
-  // before this one, `objects` is ordered by place, and `upto` is empty.
+  // The hash position (core/base/place.h) at which the next page starts, if the replier has listed
+  // in hash order; `upto` is then empty. Nullopt if it has listed in name order.
   std::optional<uint32_t> next_place = {};
 };
 
-// "My elements of this object are behind. Send me newer ones." The answer never waits for a disk.
+// Asks another replica for an object's elements (hash fields, table rows and so on), because the
+// sender's copy of them is out of date. The replica answers without waiting for a disk.
 struct ElementsQuery {
   std::string object;
-  uint64_t round = 0;  // the asker's own number, echoed
-  EntryId chosen;      // the asker's version
-  EntryId since;       // send what changed after this entry; 0: everything
-  EntryId at_least;    // an answer from an earlier version is useless
-  std::string after;   // start after this element; empty: with the first one
+  // The id of the query, which the reply echoes.
+  uint64_t round = 0;
+  // The newest log entry of the object that the sender knows to be chosen.
+  EntryId chosen;
+  // The query asks for the changes after this log entry; 0 asks for all of the object's data.
+  EntryId since;
+  // The oldest log entry that the returned data may reflect. Older data is useless to the asker.
+  EntryId at_least;
+  // The name of the element (such as a hash field) after which the reply starts; empty to start
+  // with the first one.
+  std::string after;
 };
-// The replier sends the cheapest form that it has: log entries, changes, or an image. It sends none
-// of them if it cannot help.
+// The answer to an ElementsQuery. It carries the cheapest form of the object's data that the
+// replier has: log entries, the changed elements (hash fields, table rows and so on), or part of a
+// full copy. It carries none of them if the replier cannot help.
 struct ElementsReply {
   std::string object;
   uint64_t round = 0;
-  EntryId since;  // echoed
-  // Set if and only if the replier's version is newer than the asker's.
+  // A copy of ElementsQuery::since: the log entry after which changes were requested.
+  EntryId since;
+  // The replier's newest chosen log entry, if that is newer than the asker's; otherwise nullopt.
   std::optional<SentChosen> newer;
-  // The entries after `since`, without gaps. The first may be a later one if it depends on no
-  // earlier entry.
+  // One chosen log entry of the object, with its value.
   struct Entry {
     EntryId entry;
     ValuePtr value;
   };
+  // The object's chosen log entries after `since`, without gaps. The first may be a later one if it
+  // replaces all of the object's data. Empty if the reply carries `changes` instead.
   std::vector<Entry> entries;
-  // Instead of entries, the reply may carry a piece of the elements, as StorageEngine::ReadChanges
-  // returns it.
-  EntryId version;    // 0: no piece
-  std::string after;  // echoed
-  // Whether the piece belongs to a full copy of the elements. The replier sends a full copy if it
-  // does not know all changes after `since`.
+  // The log entry as of which the elements (hash fields, table rows and so on) in `changes` were
+  // read; 0 if the reply carries no elements.
+  EntryId version;
+  // A copy of ElementsQuery::after: the name of the element after which `changes` starts.
+  std::string after;
+  // True if the replier no longer knows all changes after the log entry `since`, so that `changes`
+  // is the start of a full copy of the object's data.
   bool image = false;
   std::vector<StorageEngine::Change> changes;
   bool finished = false;
 };
 
-// "What do you have of these elements?" It asks for the elements after `after`, up to and including
-// `upto` (empty: no upper end), as of `entry`. A replica that has applied another entry does not
-// answer.
+// Asks another replica for a checksum of an object's elements (hash fields, table rows and so on)
+// whose names are in (after, upto], as of log entry `entry`. An empty `upto` means no upper bound.
+// A replica whose storage engine is at another entry does not answer.
 struct CompareQuery {
   std::string object;
-  uint64_t round = 0;  // the asker's own number, echoed
+  // The id of the query, which the reply echoes.
+  uint64_t round = 0;
   EntryId entry;
   std::string after;
   std::string upto;
 };
 struct CompareReply {
   uint64_t round = 0;
-  uint64_t digest = 0;  // core/replica/elements/element_digest.h
+  // The checksum of the replier's data in the range that the CompareQuery named
+  // (core/replica/elements/element_digest.h).
+  uint64_t digest = 0;
 };
 
-// "I am alive." Sent every second to each neighbour. See core/replica/context/heartbeats.h.
+// A periodic message that reports that its sender is alive, and its status. It goes to each node
+// that shares objects with the sender (core/replica/context/heartbeats.h).
 struct Heartbeat {
-  uint64_t log_upto = 0;  // the sender's log is durable up to this record
-  // What the sender remembers about the receiver: its newest generation, and how much of its log
-  // was durable.
+  // The number of the last durable record in the sender's log.
+  uint64_t log_upto = 0;
+  // The receiver's generation (its count of data losses), as the sender remembers it.
   Generation known;
+  // The number of the last durable record in the receiver's log, as the sender remembers it. The
+  // receiver uses it to detect that its own disk is outdated.
   uint64_t known_upto = 0;
-  bool hears = false;     // the sender has recently received a message from the receiver
-  bool votes = false;     // the others know about everything that the sender has forgotten
-  bool has_room = false;  // the sender's disk has free space
-  WallTime shown;         // the time on the sender's wall clock
-  bool first = false;     // the sender asks for an immediate heartbeat in reply
-  // See core/peers/repair_pace.h.
+  // True if the sender has recently received a message from the receiver.
+  bool hears = false;
+  // True if the sender is able to vote. It is false after a loss of data, until the sender has
+  // learned from the other replicas which objects exist.
+  bool votes = false;
+  // True if the sender's disk has free space.
+  bool has_room = false;
+  // The time on the sender's wall clock when it sent the heartbeat.
+  WallTime shown;
+  // True if the sender asks for an immediate heartbeat in reply.
+  bool first = false;
+  // The state that replicas exchange in order to throttle background repair while it slows clients
+  // down (core/peers/repair_pace.h).
   struct Repair {
-    bool is_under_way = false;  // the sender is repairing
-    uint32_t slowdown = 1;      // the sender's clients need repair slowed by this factor
+    // True if the sender is doing background repair work.
+    bool is_under_way = false;
+    // The factor by which repair should be slowed to protect the sender's clients; 1 is full speed.
+    uint32_t slowdown = 1;
     friend bool operator==(const Repair&, const Repair&) = default;
   } repair = {};
-  // A lower bound on the receiver's wall clock, derived from the receiver's earlier heartbeats.
+  // The sender's lower bound on the receiver's wall clock, derived from the receiver's earlier
+  // heartbeats; nullopt if it has received none.
   std::optional<WallTime> echo = {};
 };
 
-// "I have forgotten votes. Discard what I said before this generation." Generation 0 asks: "Which
-// one do you know?" See core/paxoslog/generations.h.
+// Announces that the sender has lost data and begins `generation`, its new count of data losses
+// (core/paxoslog/generations.h). The receiver must discard what the sender said in earlier
+// generations. If `generation` is 0, the query only asks which one the receiver knows.
 struct RejoinQuery {
-  uint64_t round = 0;  // the asker's own number, echoed
+  // The id of the query, which the reply echoes.
+  uint64_t round = 0;
   Generation generation;
-  uint64_t blank = 0;  // the asker's Generations::blank
-  // What the asker remembers about the receiver, as in a Heartbeat.
+  // The random id of the sender's disk if that started empty and has not joined yet, and otherwise
+  // 0 (Generations::blank).
+  uint64_t blank = 0;
+  // The receiver's generation (its count of data losses) and the last durable record of its log, as
+  // the sender remembers them.
   Generation known = {};
   uint64_t known_upto = 0;
 };
 struct RejoinReply {
   uint64_t round = 0;
-  Generation known;    // the asker's generation, as stored by the replier
-  Generation own;      // the replier's generation
-  uint64_t blank = 0;  // the replier's Generations::blank
-  // The asker's empty disk can be its first one, as far as the replier knows.
+  // The asker's generation (its count of data losses), as the replier has stored it.
+  Generation known;
+  // The replier's own generation (its count of data losses).
+  Generation own;
+  // The random id of the replier's disk if that started empty and has not joined yet, and otherwise
+  // 0 (Generations::blank).
+  uint64_t blank = 0;
+  // True if, as far as the replier knows, the asker's disk is empty because the cluster is new, and
+  // not because it replaces a lost disk.
   bool may_be_new = false;
-  // The replier is rejoining too, and is not yet the replica that the asker remembers. Another
-  // process may be running as its node.
+  // True if the replier's own state is older than the asker remembers it. The replier may then be a
+  // stale process that was replaced, so its reply does not count.
   bool outdated = false;
-  // What the replier remembers about the other members, as in Generations.
+  // What the replier remembers about one other member: its generation (count of data losses), and
+  // the number of the last durable record in its log.
   struct Remembered {
     NodeId node;
     Generation generation;
@@ -196,72 +258,96 @@ struct RejoinReply {
     friend bool operator==(const Remembered&, const Remembered&) = default;
   };
   std::vector<Remembered> others = {};
-  // The format of the replier's data directory. It is 0 in replies from older versions.
+  // The on-disk format version of the replier's data directory; 0 if an older binary has replied.
   uint32_t data_format = 0;
 };
 
-// The low bits of a ForwardQuery's round count the attempts of its request.
+// The number of attempts of one forwarded request that query ids can distinguish:
+// ForwardQuery::round is the request's number times this constant, plus the attempt's number.
 inline constexpr uint64_t kAttemptsMax = 256;
 // Forwards a client's request to a node that holds the object. See core/forward/forwarder.h.
 struct ForwardQuery {
-  uint64_t round = 0;  // the asker's own number, echoed
+  // The id of the query, which the reply echoes. Its low bits number the attempt (kAttemptsMax).
+  uint64_t round = 0;
   Request request;
-  // If set, the reply is delayed until the object has an entry newer than this one, or until a
-  // timeout.
+  // If set, the query is a long poll: the replica delays the request until the object has a chosen
+  // log entry newer than this one, or until a timeout.
   std::optional<EntryId> newer_than = {};
-  // If set, the query fetches a piece of a large answer that the replica has offered
-  // (core/replica/requests/held_answers.h). Only the field `forward_id` of `request` is used then.
+  // Requests the bytes from `offset` on of a large answer that the replica holds for the sender
+  // (core/replica/requests/held_answers.h). `answer` is the replica's id for that answer.
   struct Fetch {
-    static constexpr uint64_t kNoMore = UINT64_MAX;  // as offset: the answer can be dropped
+    // A special `offset` that requests no bytes, and lets the replica drop the answer that it
+    // holds.
+    static constexpr uint64_t kNoMore = UINT64_MAX;
     uint64_t answer = 0;
     uint64_t offset = 0;
     friend bool operator==(const Fetch&, const Fetch&) = default;
   };
+  // If set, the query only fetches part of a large answer, and `request` is not executed: only its
+  // `forward_id` is used.
   std::optional<Fetch> fetch = {};
-  // Set for writes, so that only one copy of this message is handled (core/forward/replay_guard.h).
+  // A unique stamp on a forwarded write, by which the receiver detects copies that the network has
+  // duplicated (core/forward/replay_guard.h).
   struct Ticket {
-    uint64_t session = 0;  // identifies the receiver's process; 0 if unknown to the sender
-    uint64_t serial = 0;   // unique among the sender's messages to this session
+    // The random id of the receiver's process; 0 if the sender does not know it yet.
+    uint64_t session = 0;
+    // A sequence number that is unique among the sender's writes to the same receiving process.
+    uint64_t serial = 0;
     friend bool operator==(const Ticket&, const Ticket&) = default;
   };
   std::optional<Ticket> ticket = {};
 };
+// The most bytes of a large answer to a forwarded request that one message carries.
 inline constexpr uint32_t kAnswerPieceBytesMax = 4 << 20;
 struct ForwardReply {
   uint64_t round = 0;
   Result result;
-  // Set if there is no result yet because the replica is still evaluating an earlier attempt.
+  // True if this reply has no result, and only reports that the replica is still evaluating an
+  // earlier attempt of the request.
   bool at_work = false;
-  // If set, the result's replies are encoded with EncodeReplies and transferred in pieces.
+  // One byte range of an answer that is too large for a single reply. The whole answer is the
+  // result's replies, encoded with model::EncodeReplies.
   struct Piece {
-    uint64_t answer = 0;  // identifies the answer; unique at the replica
-    uint64_t total = 0;   // size of the answer in bytes; 0 if the replica has dropped it
+    // The replica's unique id for the large answer to which these bytes belong.
+    uint64_t answer = 0;
+    // The size of the whole answer in bytes; 0 if the replica has dropped the answer.
+    uint64_t total = 0;
     uint64_t offset = 0;
-    std::string bytes = {};  // empty in the first reply, which only offers the answer
+    // The bytes of the answer from `offset` on. Empty in the first reply, which only announces the
+    // answer's size.
+    std::string bytes = {};
     friend bool operator==(const Piece&, const Piece&) = default;
   };
   std::optional<Piece> piece = {};
-  // If set, the query named another session and was not handled. The query's sender must use this
-  // ticket's session, and serials after this ticket's.
+  // If set, the query was not handled because its ticket lacked the current id of the replica's
+  // process (its session). The sender must use the session given here, and serial numbers after the
+  // one given here.
   std::optional<ForwardQuery::Ticket> ticket = {};
 };
 
-// Announces the sender's configuration. See core/replica/membership/reconfiguration.h.
+// Announces the shard's membership configuration as the sender knows it
+// (core/replica/membership/reconfiguration.h).
 struct MembersNotice {
   Configuration configuration;
-  bool taken_over = false;  // the sender has taken over all objects in this configuration
+  // True if the sender has finished the state transfer for `configuration`, that is, has durably
+  // copied the state of all objects whose replicas changed.
+  bool taken_over = false;
 };
 
 struct Message final : Payload {
-  Generation generation;          // the sender's generation
-  ConfigurationId configuration;  // the configuration that the sender uses for quorums
+  // The sender's generation (its count of data losses). Receivers ignore most messages of a
+  // generation other than the one that they know.
+  Generation generation;
+  // The id of the membership configuration that the sender uses for quorums.
+  ConfigurationId configuration;
   std::variant<PaxosMessage, ReadQuery, ReadReply, VersionDigest, ListQuery, ListReply,
                ElementsQuery, ElementsReply, RejoinQuery, RejoinReply, CompareQuery, CompareReply,
                Heartbeat, VersionDigestReply, ForwardQuery, ForwardReply, MembersNotice, ReadBundle,
                UnchangedBundle>
       body;
-  // In a message about a default object: the other objects of its slot that have a record at the
-  // sender. The message says nothing about them (core/paxoslog/default_object.h).
+  // The objects to which this message does not apply. Used only in a message about a slot's default
+  // object, whose state stands for all objects of the slot without a stored record; it lists those
+  // that do have a record at the sender (core/paxoslog/default_object.h).
   std::vector<std::string> excluded;
 
   Message() = default;
@@ -277,7 +363,8 @@ const std::string* ObjectOf(const Message& message);
 std::string ToString(const Message& message);
 
 bool IsBundle(const Message& message);
-// Splits a bundle into one message per object, for a receiver that does not support bundles.
+// Splits a batch of read queries or replies (ReadBundle, UnchangedBundle) into one message per
+// object, for a receiver whose binary does not support such batches.
 std::vector<Message> Unbundle(const Message& bundle);
 
 }  // namespace paxosstore

@@ -12,26 +12,33 @@
 
 namespace paxosstore {
 
-// Where a page begins. A listing that starts after a name is ordered by name. A listing that starts
-// from a place (core/base/place.h) is ordered by place, and never splits the objects of one place
-// across pages.
+// The start of a page of objects listed in hash order. `place` is a position in that order
+// (core/base/place.h). Objects with the same position are never split across pages.
 struct FromPlace {
   uint32_t place = 0;
 };
+// Where a page of a listing begins: after an object name, for a listing in name order, or at a hash
+// position, for a listing in hash order.
 using ListFrom = std::variant<std::string, FromPlace>;
 
-// The reason given when a listing by place is refused because the majority includes an older
-// binary.
+// The error text for a listing in hash order that is refused because the quorum includes a replica
+// with an older binary.
 inline constexpr char kListsOnlyByName[] =
     "a replica runs an older version that can list objects only by name";
 
 struct ObjectPage {
-  std::string refused;               // if not empty: why the listing was refused
-  std::vector<std::string> objects;  // sorted by name
-  std::string upto;                  // by name: the next page starts after this name
-  uint32_t next_place = 0;  // by place: start of the next page; kObjectPlaces if `finished`
+  // The reason why the listing was refused; empty on success.
+  std::string refused;
+  // The names of the objects on this page, in ascending order.
+  std::vector<std::string> objects;
+  // In a listing in name order, the name after which the next page starts.
+  std::string upto;
+  // In a listing in hash order, the hash position at which the next page starts; kObjectPlaces if
+  // this is the last page.
+  uint32_t next_place = 0;
   bool finished = false;
-  uint64_t live_keys = 0;  // total over all objects of the shard
+  // The number of keys in the whole shard, not only on this page.
+  uint64_t live_keys = 0;
 
   static ObjectPage Refused(std::string why) {
     ObjectPage page;

@@ -14,13 +14,15 @@ namespace paxosstore {
 class ShardService {
  public:
   virtual ~ShardService() = default;
+  // Executes `request` and passes its result to `done`, never inside this call.
   // REQUIRES: request.object belongs to this shard.
   virtual void Submit(Request request, ResultFn done) = 0;
-  // Ends the blocked request with this number (Request::waiter), either as if it had timed out or
-  // with an error. Returns false if no such request is waiting.
+  // Cancels the blocked request (such as BLPOP) whose Request::waiter id is `waiter`. It ends with
+  // an error if `with_error` is true, and otherwise as if it had timed out. Returns false if no
+  // such request is waiting.
   virtual bool StopWaiting(const std::string& object, uint64_t waiter, bool with_error) = 0;
-  // Lists about `limit` objects that may have keys, starting at `from`
-  // (core/replica/requests/object_listing.h).
+  // Passes to `done` a page with the names of about `limit` objects that may have keys, starting at
+  // the cursor `from` (core/replica/requests/object_listing.h).
   virtual void ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done) = 0;
 };
 

@@ -1,6 +1,7 @@
-// The elements of one collection as an evaluator sees them. It keeps the element count in the
-// object's head correct. A hash or list is created with its first element and removed with its last
-// one. Tables and streams are created explicitly, and stay when they are empty.
+// Gives a command access to the elements of one collection, such as the fields of a hash, and keeps
+// the element count in the key's entry up to date. A hash or list is created with its first element
+// and removed with its last one. Tables and streams are created explicitly, and stay when they are
+// empty.
 #ifndef PAXOSSTORE_CORE_MODEL_COLLECTION_H_
 #define PAXOSSTORE_CORE_MODEL_COLLECTION_H_
 
@@ -30,10 +31,10 @@ class Collection {
   uint64_t size() const { return entry_ == nullptr ? 0 : entry_->elements; }
 
   std::optional<std::string> Get(std::string_view name) const;
-  // Sets an element. Returns true if there was no element with that name. REQUIRES: a hash, or an
-  // existing table.
+  // Sets an element. Returns true if there was no element with that name. REQUIRES: the collection
+  // is a hash or an existing table.
   bool Put(std::string_view name, std::string value);
-  // Like Put above, for a caller that already knows whether the element is new. The element count
+  // Sets an element, for a caller that already knows whether the element is new. The element count
   // grows only if `is_new` is true.
   void Put(std::string_view name, std::string value, bool is_new);
   // Deletes an element. Returns false if it did not exist.
@@ -44,9 +45,11 @@ class Collection {
   // Removes the `count` elements that lie in from <= name < to.
   void RemoveRange(std::string_view from, std::string_view to, uint64_t count);
 
-  // Scans like ElementOverlay::Scan, but names do not include the collection id. Without `to` the
-  // range has no upper end.
+  // A callback that receives each scanned element, named without the collection id prefix. It
+  // returns false to stop the scan.
   using Visit = absl::FunctionRef<bool(std::string_view name, std::string_view value)>;
+  // The elements with from <= name < to. If `to` is nullopt, there is no upper bound. `reverse`
+  // selects descending order.
   struct Range {
     std::string_view from;
     std::optional<std::string_view> to;

@@ -47,8 +47,8 @@ std::span<const std::string> CountedKeys(const Command& command) {
   return args.subspan(at, static_cast<size_t>(count));
 }
 
-// Builds the reply to a HELP subcommand, such as XGROUP HELP. It has no key, so no evaluator sees
-// it.
+// Builds the reply to a HELP subcommand, such as XGROUP HELP. HELP has no key, so it is answered
+// during parsing.
 Reply HelpOf(const CommandSpec& spec, size_t argc) {
   if (argc != 2) return WrongArityError(std::string(spec.name) + "|help");
   const std::string name = absl::AsciiStrToUpper({spec.name.data(), spec.name.size()});

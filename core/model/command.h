@@ -1,5 +1,5 @@
-// Data commands: parsing and evaluation, pure. Redis 7.0 is the reference for replies and error
-// texts.
+// Parses and evaluates the commands that read and write keys. The code is pure: it does no I/O and
+// reads no clock. Replies and error texts follow Redis 7.0.
 #ifndef PAXOSSTORE_CORE_MODEL_COMMAND_H_
 #define PAXOSSTORE_CORE_MODEL_COMMAND_H_
 
@@ -16,26 +16,28 @@
 
 namespace paxosstore::model {
 
-struct CommandSpec;  // core/model/command_table.h: name, arity, flags, key positions, evaluator
+struct CommandSpec;  // the static description of a command; see command_table.h
 
 // A command with a valid name and number of arguments. Evaluate reports other errors (a bad
 // integer, a syntax error) as an error Reply, as Redis does.
 struct Command {
-  const CommandSpec* spec = nullptr;  // points into the static table; never null
-  std::vector<std::string> args;      // without the command's name
+  const CommandSpec* spec = nullptr;  // the command's row in the command table; never null
+  std::vector<std::string> args;      // the arguments, without the command's name
   // The seed of a script's random numbers. The node that runs the script draws it (seed.h).
   uint64_t seed = 0;
 
   // Returns the keys of the command, in the given order and with repetitions; at least one. All
   // must belong to one object when the command is submitted. The results are views into args.
   std::vector<std::string_view> Keys() const;
-  // These give access to the keys without allocating. REQUIRES: index < KeyCount().
+  // These return the number of the command's keys, and the key at `index`, without allocating.
+  // REQUIRES: index < KeyCount().
   size_t KeyCount() const;
   std::string_view Key(size_t index) const;
-  // Returns false if the command never changes state, whatever its arguments (GET, TTL ...), except
-  // for removing expired keys.
+  // Returns whether the command may change the state. It is false for read-only commands (GET, TTL
+  // ...), although these too remove expired keys that they find.
   bool MayWrite() const;
-  // Returns false if the command does not add data (DEL, EXPIRE ...).
+  // Returns whether the command may add data. It is false for reads and for DEL, EXPIRE and the
+  // like.
   bool MayGrow() const;
   // Returns the timeout of a blocking command (BLPOP ...) in milliseconds, where 0 means forever.
   // The caller does the blocking, if it can. Returns nullopt if the command does not block or its
@@ -43,15 +45,16 @@ struct Command {
   std::optional<int64_t> WaitMs() const;
 };
 
-// `argv` starts with the name of the command, in any case. The error texts are Redis's: unknown
-// command, wrong number of arguments, wrong number of keys. REQUIRES: argv is not empty.
+// Parses a client's command line, which starts with the command's name in upper or lower case.
+// Returns the command, or Redis's error reply for an unknown command or a wrong number of arguments
+// or keys. REQUIRES: `argv` is not empty.
 std::variant<Command, Reply> ParseCommand(std::vector<std::string> argv);
 
 // Like ParseCommand, for a request that another node has forwarded. It also accepts the internal
 // commands that clients cannot send (LookAt and the like).
 std::variant<Command, Reply> ParseForwarded(std::vector<std::string> argv);
 
-// The results of Evaluate.
+// The result of evaluating one command.
 struct Evaluation {
   Reply reply;
   // True if the state was changed, or written with an equal value. The replicas must then agree on
@@ -69,8 +72,8 @@ struct Evaluation {
 // computes with long double, which differs between machine types. Therefore only the proposer
 // evaluates it, and the log has the resulting string.)
 //
-// `elements` are the elements of the collections in `state`, and change with it. If their status()
-// is an error afterwards, discard the reply and both states.
+// `elements` holds the elements of the collections in `state`, and changes with it. If
+// elements.status() is an error afterwards, discard the reply, `state` and `elements`.
 Evaluation Evaluate(const Command& command, ObjectState& state, ElementOverlay& elements);
 
 // Returns an internal read command that lists up to `most` keys of the object in name order,
@@ -78,14 +81,17 @@ Evaluation Evaluate(const Command& command, ObjectState& state, ElementOverlay& 
 // that the listing stopped early and should be resumed from that name.
 Command ListKeys(std::string object, std::string from, uint64_t most);
 
+// The maximum number of hash fields in one reply of FieldsFrom.
+inline constexpr size_t kFieldsOfPiece = 16'384;
+// A reply of FieldsFrom ends once its fields and values reach this many bytes.
+inline constexpr size_t kBytesOfPiece = 8 << 20;
 // Returns an internal read command, used for HSCAN, that lists the fields of a hash in byte order,
 // starting at `from`. Its reply is: field, value, field ... It stops after kFieldsOfPiece fields,
 // or once the fields and values reach kBytesOfPiece.
-inline constexpr size_t kFieldsOfPiece = 16'384;
-inline constexpr size_t kBytesOfPiece = 8 << 20;
 Command FieldsFrom(std::string key, std::string from);
 
-// Returns an internal read command whose reply is the ContentOf `key`.
+// Returns an internal read command whose reply is the encoded entry of `key` (see ContentOf), or an
+// empty string if the key does not exist.
 Command LookAt(std::string key);
 bool IsLookAt(const Command& command);
 
@@ -93,12 +99,12 @@ bool IsLookAt(const Command& command);
 // and its last collection id are kept.
 Command ClearObject(std::string object);
 
-// Returns the encoded entry of a key, without its elements, or an empty string if the key is
-// missing or has expired. Equal strings give equal results. For a collection, an equal result means
-// only that it is the same collection with the same number of elements.
+// Returns the encoded KeyEntry of `key`, or an empty string if the key is missing or has expired.
+// Comparing two results shows whether a string key has changed. For a collection the elements are
+// not included, so an equal result means only the same collection with the same element count.
 std::string ContentOf(ObjectState& state, ElementOverlay& elements, std::string_view key);
-// Returns whether `content`, a result of ContentOf, describes the key completely. It does not for a
-// collection.
+// Returns whether `content`, an encoded key entry from ContentOf, describes the key completely.
+// This is false for a collection, because its elements are stored separately.
 bool TellsAll(std::string_view content);
 
 // Removes a batch of expired keys, which may not be all of them. Returns false if there were none.

@@ -21,8 +21,8 @@ enum CommandFlag : uint8_t {
   kFlagReadOnly = 2,
   kFlagDenyOom = 4,
   kFlagFast = 8,
-  kFlagRandom = 16,  // picks at random (seed.h); not reported to clients
-  kFlagWaits = 32,   // reported as "blocking"; the timeout is the first or last argument
+  kFlagRandom = 16,  // the command makes random choices (seed.h); not reported to clients
+  kFlagWaits = 32,   // the command may block; reported to clients as "blocking"
 };
 
 enum class CommandGroup : uint8_t {
@@ -41,7 +41,8 @@ enum class CommandGroup : uint8_t {
 // "keyspace" for generic).
 std::string_view ToString(CommandGroup group);
 
-// REQUIRES: the number of arguments fits the arity. See Evaluate for what it may do.
+// A function that executes one kind of command on `keys` and returns its reply. It must keep the
+// contract of Evaluate (command.h). REQUIRES: the number of arguments fits the command's arity.
 using EvaluateFn = Reply (*)(const Command& command, Keyspace& keys);
 
 // A special value of CommandSpec::key_count: the keys are the first half of the arguments after the
@@ -50,21 +51,29 @@ inline constexpr int kKeysAfterStreams = -1;
 // A special value of CommandSpec::key_count: the argument after the last word STORE is a key.
 inline constexpr int kKeyAfterStore = -2;
 
+// The static description of one command: a row of the command table.
 struct CommandSpec {
-  std::string_view name;  // lower case
-  int arity = 0;          // includes the name; -n means at least n
-  uint8_t flags = 0;      // CommandFlag bits
-  int first_key = 0;      // the command name is at position 0; 0 here means "none"
-  int last_key = 0;       // negative: counted from the end, -1 is the last argument
+  std::string_view name;  // the command's name in lower case
+  int arity = 0;          // number of words, including the name; -n means at least n
+  uint8_t flags = 0;      // a bitwise OR of CommandFlag values
+  // The position of the first key, where the command's name is at position 0. The value 0 means
+  // that no key has a fixed position.
+  int first_key = 0;
+  // The position of the last key. A negative value counts from the end: -1 is the last argument.
+  int last_key = 0;
   int key_step = 0;
   CommandGroup group = CommandGroup::kString;
   std::string_view
       since;  // the Redis version that introduced it; for our own commands, our version
   std::string_view summary;
   EvaluateFn evaluate = nullptr;
-  int key_count = 0;              // position of the numkeys argument, which the keys follow
-  std::string_view differs = {};  // differences from Redis 7.0, for docs/COMMANDS.md
-  std::string_view help = {};     // the lines of the HELP reply, if there are subcommands
+  // The position of the numkeys argument, which gives the number of keys that follow it, or 0 if
+  // there is none. May also be kKeysAfterStreams or kKeyAfterStore.
+  int key_count = 0;
+  // Describes how the command differs from Redis 7.0, for docs/COMMANDS.md; empty if it does not.
+  std::string_view differs = {};
+  // The lines of the reply to the HELP subcommand; empty if the command has no subcommands.
+  std::string_view help = {};
 };
 
 // Looks up a command by name, ignoring case. Returns null if there is none.

@@ -20,7 +20,8 @@ std::optional<uint64_t> ParseCursor(std::string_view text);
 struct CursorOptions {
   uint64_t count = 10;  // approximate number of elements to examine
   std::optional<std::string_view> pattern;
-  std::optional<std::string_view> type;  // only for SCAN
+  std::optional<std::string_view> type;  // the key type to filter by (TYPE); only for SCAN
+  // Returns whether `name` matches the MATCH pattern. Without a pattern, every name does.
   bool Wants(std::string_view name) const { return !pattern || MatchesGlob(name, *pattern); }
 };
 

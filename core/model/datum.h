@@ -24,12 +24,13 @@ std::string_view ToString(ColumnType type);
 // Parses the name of a type, ignoring case.
 std::optional<ColumnType> ParseColumnType(std::string_view name);
 
-// std::monostate represents NULL. An integer also represents a BOOL, as 0 or 1.
+// The value of one column in a table row: NULL (std::monostate), an INT64 or a BOOL as 0 or 1
+// (int64_t), or TEXT or BYTES (std::string).
 using Datum = std::variant<std::monostate, int64_t, std::string>;
 inline bool IsNull(const Datum& datum) { return std::holds_alternative<std::monostate>(datum); }
 
-// Returns nullopt if `text` is not a value of that type. An INT64 is as strict as for INCRBY. A
-// BOOL is 0, 1, true or false in any case.
+// Parses `text` as a column value of `type`, or returns nullopt if it is invalid. An INT64 is
+// parsed as strictly as by INCRBY. A BOOL is 0, 1, true or false, ignoring case.
 std::optional<Datum> ParseDatum(ColumnType type, std::string_view text);
 // Converts `datum` to a nil, integer or bulk string reply.
 Reply ToReply(const Datum& datum);

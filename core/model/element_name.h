@@ -13,7 +13,8 @@ namespace paxosstore::model {
 
 inline constexpr size_t kCollectionPrefixBytes = 8;
 
-// Returns the full name of an element. `own_name`, such as the field of a hash, may be empty.
+// Returns the name under which an element is stored: the 8-byte id of `collection`, followed by
+// `own_name`, such as the field of a hash. `own_name` may be empty.
 std::string ElementName(uint64_t collection, std::string_view own_name);
 // These return the bounds of the name range that holds all elements of `collection`.
 // REQUIRES for CollectionEnd: collection < UINT64_MAX.

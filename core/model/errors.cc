@@ -13,7 +13,7 @@ std::string OneLine(std::string text) {
   return text;
 }
 
-// Redis's bound on what it quotes back.
+// The maximum number of bytes of client input that an error quotes, as in Redis.
 constexpr size_t kQuotedMax = 128;
 
 }  // namespace

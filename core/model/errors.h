@@ -14,9 +14,11 @@ namespace paxosstore::model {
 // length, and without line breaks.
 std::string Quotable(std::string_view text);
 
-// `argv` starts with the name of the command. The error quotes the beginning of `argv`.
+// Returns the error for an unknown command. It quotes the beginning of `argv`, which starts with
+// the command's name.
 Reply UnknownCommandError(std::span<const std::string> argv);
-// `name` is in lower case, and has the form "config|get" for a subcommand.
+// Returns the error for a wrong number of arguments. `name` is the command's name in lower case,
+// and has the form "config|get" for a subcommand.
 Reply WrongArityError(std::string_view name);
 Reply WrongTypeError();
 Reply SyntaxError();
@@ -32,13 +34,14 @@ Reply CursorError();
 Reply NoSuchGroupError(std::string_view key, std::string_view group);
 Reply NoSuchKeyOrGroupError(std::string_view key, std::string_view group);
 Reply NoStreamForGroupError();
-// The error for a blocked client whose stream or consumer group no longer exists, whatever the key
-// holds now.
+// Returns the error for a blocked client whose stream or consumer group no longer exists, whatever
+// the key holds now.
 Reply GroupIsGoneError();
 Reply KeyCountError();
 Reply TooLongError();
 Reply ExpireTimeError(std::string_view name);
-// Not a Redis error: the command has a relative time, and the current time is unknown.
+// Returns the error for a command that needs the current time while that is unknown. Redis has no
+// such error.
 Reply NoTimeError();
 Reply UnsupportedOptionError(std::string_view option);
 

@@ -1,5 +1,5 @@
-// Patterns of names, as KEYS and the SCAN family take them: * ? [abc] [^a-z], and a backslash
-// before a character that stands for itself. Bytes are compared; there are no character sets.
+// Matches glob patterns as KEYS and the SCAN family use them: * ? [abc] [^a-z], and a backslash to
+// escape the next character. Matching is by bytes, without regard to character encoding.
 #ifndef PAXOSSTORE_CORE_MODEL_GLOB_H_
 #define PAXOSSTORE_CORE_MODEL_GLOB_H_
 

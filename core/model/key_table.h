@@ -1,6 +1,7 @@
-// The keys of an object, wherever they are stored. A single key is in the head of the state. When
-// there are more, a store keeps them as elements (MoveKeysToElements), as it keeps the fields of a
-// hash. So an entry of the log has only the keys that it changes.
+// KeyTable gives access to the keys of an object, wherever they are stored. A single key is kept in
+// ObjectState itself (the "head"). When there are more, a store keeps them as elements
+// (MoveKeysToElements), like the fields of a hash. So a log entry has only the keys that it
+// changes.
 //
 // These elements are named as if they were two more collections (element_name.h):
 //   id 0         key                                    the entry (object_state.h)
@@ -23,11 +24,11 @@ namespace paxosstore::model {
 
 class KeyTable {
  public:
-  // Both arguments must outlive this object.
+  // Opens the keys of the object that consists of `state` and `elements`. Both must outlive this.
   KeyTable(ObjectState& state, ElementOverlay& elements);
   KeyTable(const KeyTable&) = delete;
   KeyTable& operator=(const KeyTable&) = delete;
-  // Writes any remaining changes to the state and the elements.
+  // Writes the cached changes of keys back to the object's state and elements.
   ~KeyTable();
 
   // Returns the key's entry, or null if there is no such key. The result is valid until a key is
@@ -35,14 +36,14 @@ class KeyTable {
   const KeyEntry* Find(std::string_view key);
   // Like Find, but the caller may modify the entry.
   KeyEntry* FindForChange(std::string_view key);
-  // REQUIRES: there is no such key.
+  // Adds `key` and returns its new, empty entry. REQUIRES: the key does not exist.
   KeyEntry& Add(std::string_view key);
-  // REQUIRES: there is such a key.
+  // Removes the entry of `key`. REQUIRES: the key exists.
   void Erase(std::string_view key);
   // Removes all keys and all elements of the object.
   void Clear();
   bool empty();
-  // Discards the changes that have not reached the state and the elements yet.
+  // Discards the cached changes of keys that have not been written to the state and the elements.
   void DiscardChanges() { seen_.clear(); }
 
   // Visits the keys in name order, starting at `from`, until `visit` returns false. `visit` must
@@ -58,8 +59,10 @@ class KeyTable {
     KeyEntry entry;
     bool exists = false;
     bool changed = false;
-    bool stored = false;           // an element exists for the key
-    int64_t stored_expiry_ms = 0;  // the time in the key's expiry element; 0 if it has none
+    bool stored = false;  // whether the key is currently stored as an element
+    // The expiry time under which the key is stored in the expiry index, in Unix milliseconds, or 0
+    // if it is not in that index.
+    int64_t stored_expiry_ms = 0;
   };
 
   Seen& Look(std::string_view key);
@@ -72,10 +75,11 @@ class KeyTable {
   std::map<std::string, Seen, std::less<>> seen_;
 };
 
-// Moves the keys from the head of the state into elements. Commands see no difference.
-// REQUIRES: state.keys is not empty.
+// Moves the keys out of `state.keys` and stores each as a separate element, so that a write need
+// not carry all of them. Commands see no difference. REQUIRES: state.keys is not empty.
 void MoveKeysToElements(ObjectState& state, ElementOverlay& elements);
-// Moves the keys from the elements back into the head of the state.
+// Moves the keys that are stored as elements back into `state.keys`. This is the inverse of
+// MoveKeysToElements.
 void MoveKeysToHead(ObjectState& state, ElementOverlay& elements);
 
 }  // namespace paxosstore::model

@@ -1,6 +1,6 @@
-// The keys of one object, as one command sees them at the object's time. An expired key is removed
-// before a command sees it. A removed key takes its elements with it. Every change is recorded. So
-// evaluators cannot forget any of this.
+// Keyspace is the interface through which a command reads and changes the keys of one object. It
+// removes an expired key before the command sees it, deletes the elements of a removed key, and
+// records whether anything has changed. So the code of a command cannot forget any of this.
 #ifndef PAXOSSTORE_CORE_MODEL_KEYSPACE_H_
 #define PAXOSSTORE_CORE_MODEL_KEYSPACE_H_
 
@@ -25,8 +25,9 @@ inline constexpr size_t kExpiredAtOnce = 10'000;
 
 class Keyspace {
  public:
-  // Both arguments must outlive this object. During its lifetime, `elements` fails (see
-  // ElementOverlay::GiveUp) if it grows by more than kMadeBytesMax.
+  // Opens the keys of the object that consists of `state` and `elements`; both must outlive this.
+  // While the keyspace exists, `elements` fails (ElementOverlay::GiveUp) if it grows by more than
+  // kMadeBytesMax.
   Keyspace(ObjectState& state, ElementOverlay& elements);
   ~Keyspace() { elements_.set_grown_max(UINT64_MAX); }
 
@@ -41,14 +42,15 @@ class Keyspace {
   // through this keyspace before.
   void UndoUnless(absl::FunctionRef<bool()> work);
 
-  // Returns the object's time, or nullopt while it is unknown (kNoTime). Nothing expires then.
+  // Returns the time at which commands are evaluated, in Unix milliseconds, or nullopt while it is
+  // unknown (kNoTime). No key expires while the time is unknown.
   std::optional<int64_t> now_ms() const {
     if (state_.stamp_ms == kNoTime) return std::nullopt;
     return state_.stamp_ms;
   }
-  // Returns a time in Unix microseconds that is later than all earlier results for this object, and
-  // records a change, because the next script may run at another replica. Returns nullopt if the
-  // time is unknown.
+  // Returns the time for a script's TIME call, in Unix microseconds, or nullopt if the time is
+  // unknown. It is later than all earlier results for this object. The call counts as a change, so
+  // that this also holds if the next script runs at another replica.
   std::optional<int64_t> NextScriptTimeUs();
   bool changed() const { return changed_; }
 
@@ -60,12 +62,12 @@ class Keyspace {
   struct Found {
     std::vector<std::pair<std::string, KeyType>> keys;
     std::optional<std::string>
-        rest;  // where to resume, if the limit on removing expired keys ended the scan
+        rest;  // the key at which to resume if too many expired keys ended the scan early
   };
   Found FindFrom(std::string_view from, size_t most);
-  // Visits all keys in the order of their names until `visit` returns false, including expired keys
-  // that are not removed yet. `visit` may only read, and only through `stored`, where nothing
-  // expires.
+  // Visits all keys in name order until `visit` returns false, including expired keys that are not
+  // removed yet. `visit` must not write, and must read only through `stored`, a keyspace in which
+  // no key expires.
   void VisitAsStored(absl::FunctionRef<bool(Keyspace& stored, const std::string& key)> visit);
   // Returns the key's entry for modification and records a change. Returns null if there is no such
   // key.
@@ -76,7 +78,8 @@ class Keyspace {
   // Creates a collection without elements, with a new id, and replaces whatever was at `key`.
   // Records a change.
   KeyEntry& Create(std::string_view key, KeyType type);
-  // Both replace any existing key `to`. REQUIRES: the key `from` exists.
+  // Rename moves the key `from` to `to`, and Copy duplicates it there. Both replace any existing
+  // key `to`. REQUIRES: the key `from` exists.
   void Rename(const std::string& from, const std::string& to);
   void Copy(const std::string& from, const std::string& to);
   // Removes the key. Returns false if it did not exist.
@@ -104,7 +107,7 @@ class Keyspace {
   uint64_t strings_grown_ = 0;
 };
 
-// Returns whether an expiry time that a command gives has passed already.
+// Returns whether `at_ms` (Unix milliseconds) is at or before the current time of `keys`.
 inline bool IsPast(int64_t at_ms, const Keyspace& keys) {
   return at_ms <= keys.now_ms().value_or(kNoTime);
 }

@@ -12,7 +12,7 @@ namespace paxosstore::model {
 // The maximum size of a string, and of any argument of a command. It also limits the results of
 // APPEND and SETRANGE.
 inline constexpr uint64_t kValueBytesMax = 10 << 20;
-// The maximum size of an object: a key, or all keys that share a {tag}.
+// The maximum size in bytes of an object, which is a key, or all keys that share a {tag}.
 inline constexpr uint64_t kObjectBytesMax = 16 << 20;
 // The maximum length of the name of a new object: its key, or its {tag}. Nodes send each other
 // hundreds of names in one message, and an engine may store the name with each element.
@@ -23,10 +23,10 @@ inline constexpr uint64_t kObjectNameBytesMax = 16 << 10;
 // terabytes. The last reply may exceed the limit.
 inline constexpr uint64_t kMadeBytesMax = 192 << 20;
 
-// The maximum timeout of a blocking command: about thirty years.
+// The maximum timeout of a blocking command, in milliseconds: about thirty years.
 inline constexpr int64_t kWaitMsMax = 1'000'000'000'000;
 
-// The maximum nesting depth of the tables that a script returns.
+// The maximum nesting depth of the Lua tables that a script returns.
 inline constexpr int kReplyDepthMax = 32;
 
 // The maximum number of random picks with repetition (SRANDMEMBER with a negative count).

@@ -15,7 +15,7 @@
 namespace paxosstore::model {
 namespace {
 
-// Redis's buffer: more digits than any long double has before its point.
+// The size of Redis's buffer for a long double, which exceeds the digits before any decimal point.
 constexpr size_t kLongDoubleCharsMax = 5 * 1024;
 
 }  // namespace

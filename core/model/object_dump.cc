@@ -13,7 +13,7 @@
 namespace paxosstore::model {
 namespace {
 
-// Only a batch with a single command exceeds these.
+// The size limits of a batch. Only a batch with a single command may exceed them.
 constexpr size_t kBatchBytesMax = 1 << 20;
 constexpr size_t kBatchWordsMax = 4096;
 
@@ -59,7 +59,7 @@ class BatchCutter {
   uint64_t bytes_left_;
   uint64_t skipped_checksum_ = 0;
   std::string batch_;
-  size_t words_ = 0;  // in batch_
+  size_t words_ = 0;  // the number of words in batch_
   std::vector<Reply> kept_;
   bool is_full_ = false;
 };

@@ -16,11 +16,13 @@
 
 namespace paxosstore::model {
 
-// A node of an older version closes the connection if a DumpObject is forwarded to it.
+// The data format that the cluster must use before the DumpObject command may be sent. A node of an
+// older version closes the connection if that command is forwarded to it.
 inline constexpr uint32_t kDataFormatOfObjectDumps = 13;
 
-// Returns a read of the batches from number `first` on, as many as fit in `bytes_max` (possibly
-// none). Clients have no such command. The reply is an error if a table is malformed, or an array:
+// Returns an internal read command that dumps `object` as batches of commands that recreate it.
+// It reads the batches from index `first` on, as many as fit in `bytes_max` (possibly none).
+// The reply is an error if a table is malformed, or else an array of:
 //   an integer: 1 if more batches follow, else 0
 //   an integer: the checksum of the batches before `first`, as ExtendChecksum computes it from 0
 //   the batches
@@ -30,7 +32,8 @@ Command DumpObject(std::string object, uint64_t first, uint64_t bytes_max);
 // Returns the checksum of a sequence of strings, given the checksum of all but its last string.
 uint64_t ExtendChecksum(uint64_t checksum, std::string_view bytes);
 
-// Returns nullopt if `batch` is malformed, or has a command that no dump contains.
+// Decodes one batch of an object's dump into its commands, each a list of words. Returns nullopt if
+// `batch` is malformed, or has a command that no dump contains.
 std::optional<std::vector<std::vector<std::string>>> DecodeBatch(std::string_view batch);
 
 }  // namespace paxosstore::model

@@ -39,46 +39,52 @@ inline constexpr size_t kKeyTypes = 7;
 std::string_view ToString(KeyType type);
 
 struct KeyEntry {
-  // The value of a string, the schema of a table (table_schema.h), the ends of a list
-  // (list_span.h), the number of index levels of a sorted set (rank_index.h), or the head of a
-  // stream (stream.h).
+  // The type-specific content of the key: the value of a string, the schema of a table
+  // (table_schema.h), the positions of a list's ends (list_span.h), the number of index levels of a
+  // sorted set (rank_index.h), or the metadata of a stream (stream.h).
   std::string value;
-  int64_t expires_at_ms = 0;  // Unix milliseconds; 0 = never
+  int64_t expires_at_ms = 0;  // the expiry time in Unix milliseconds; 0 means never
   KeyType type = KeyType::kString;
-  // The id and element count of a collection. No two collections of an object ever share an id. So
-  // old elements of a deleted collection cannot appear in a new one.
-  uint64_t collection = 0;  // from 1; 0 for a string
-  uint64_t elements = 0;    // possibly 0 for a table or stream, otherwise at least 1
+  // The id of the collection, from 1; 0 for a string. An object never reuses an id, so old elements
+  // of a deleted collection cannot appear in a new one.
+  uint64_t collection = 0;
+  // The number of elements in the collection. Only a table or a stream can exist with 0 elements.
+  uint64_t elements = 0;
   friend bool operator==(const KeyEntry&, const KeyEntry&) = default;
 };
 
-// The data format since which a state may contain the time of its last script.
+// The first data format that can store ObjectState::script_time_us, the time last read by a script.
 inline constexpr uint32_t kDataFormatOfScriptTime = 13;
 
-// The stamp of a state while the current time is unknown.
+// The value of ObjectState::stamp_ms while the current time is unknown.
 inline constexpr int64_t kNoTime = -1;
 
-// The keys in the head of a state. There is usually only one, but a script may put very many into a
-// new object before they are moved to elements.
+// Maps the keys that are kept directly in an ObjectState to their entries. There is usually only
+// one, but a script may put very many into a new object before they are moved to elements.
 using KeyEntries = absl::btree_map<std::string, KeyEntry, std::less<>>;
 
-// Summarizes the keys that are stored as elements.
+// Counts of an object's keys and their expiry times. ObjectState keeps this summary for keys that
+// are stored separately, as elements.
 struct StoredKeys {
   uint64_t count = 0;
-  uint64_t expiring = 0;        // how many of these keys have an expiry time
-  int64_t first_expiry_ms = 0;  // the earliest expiry time; 0 if there is none
+  uint64_t expiring = 0;        // the number of keys that have an expiry time
+  int64_t first_expiry_ms = 0;  // the earliest expiry in Unix milliseconds; 0 if there is none
   friend bool operator==(const StoredKeys&, const StoredKeys&) = default;
 };
 
 struct ObjectState {
-  int64_t stamp_ms = 0;  // Unix milliseconds
-  KeyEntries keys;       // all keys; empty if they are stored as elements
+  // The object's current time, at which its commands are evaluated, in Unix milliseconds or
+  // kNoTime.
+  int64_t stamp_ms = 0;
+  // All keys of the object. Empty if the keys are stored separately, as elements (key_table.h).
+  KeyEntries keys;
   StoredKeys stored = {};
   uint64_t last_collection = 0;  // the newest collection id assigned; never decreases
   // The last time that a script has read with TIME, in Unix microseconds; 0 if none has.
   int64_t script_time_us = 0;
-  // How far the stamp may be ahead of the true time. A key expires only this long after its time.
-  // It belongs to the replica that evaluates, so it is neither encoded nor compared.
+  // The maximum clock error: how many milliseconds `stamp_ms` may be ahead of the true time. A key
+  // expires only this long after its expiry time. The value is local to the replica that evaluates
+  // commands, so it is neither encoded nor compared.
   int64_t margin_ms = 0;
 
   // Returns the time up to which keys have expired, in Unix milliseconds.
@@ -93,21 +99,21 @@ struct ObjectState {
 inline bool HasExpired(const KeyEntry& entry, const ObjectState& state) {
   return entry.expires_at_ms != 0 && entry.expires_at_ms <= state.expired_upto_ms();
 }
-// Returns true if the object has elements. Then the head alone is not the whole state.
+// Returns whether the object has elements (such as hash fields), which are stored outside `state`.
 bool HasElements(const ObjectState& state);
 // Returns how many keys the object has, how many of them will expire, and when the first one does.
 StoredKeys CountKeys(const ObjectState& state);
 
-// The encoding is canonical: equal states have equal bytes. The empty state (no keys, stamp 0,
-// never a collection) is the empty string.
+// Serializes a state or a key's entry. The encoding is canonical: equal states have equal bytes.
+// The empty state (no keys, time 0, never a collection) is the empty string.
 std::string Encode(const ObjectState& state);
 std::string Encode(const KeyEntry& entry);
-// Returns nullopt if `bytes` is not exactly one encoded entry.
+// Parses an encoded KeyEntry. Returns nullopt if `bytes` is not exactly one encoded entry.
 std::optional<KeyEntry> DecodeKeyEntry(std::string_view bytes);
 // Returns the data format (storage/FORMAT.md) that a node must support before it receives this
 // encoded state, or 0 if every format can hold it.
 uint32_t DataFormatOf(std::string_view bytes);
-// Returns InvalidArgument if `bytes` is not exactly one encoded state.
+// Parses the output of Encode. Returns InvalidArgument if `bytes` is not exactly one encoded state.
 absl::StatusOr<ObjectState> DecodeObjectState(std::string_view bytes);
 
 }  // namespace paxosstore::model

@@ -10,9 +10,10 @@
 
 namespace paxosstore::model {
 
-// How a command gives a time: EX, PX, EXAT, PXAT.
+// The unit of a time argument, and whether it is absolute or relative, as selected by the Redis
+// options EX, PX, EXAT and PXAT.
 struct TimeUnit {
-  int64_t ms = 1;  // 1000 for seconds
+  int64_t ms = 1;  // milliseconds per unit: 1, or 1000 for seconds
   bool absolute = false;
   friend bool operator==(const TimeUnit&, const TimeUnit&) = default;
 };
@@ -22,15 +23,19 @@ inline constexpr TimeUnit kExat{1000, true};
 inline constexpr TimeUnit kPxat{1, true};
 
 struct StringOptions {
-  bool if_absent = false;                        // NX
-  bool if_present = false;                       // XX
-  std::optional<std::string_view> if_equal;      // IFEQ
-  std::optional<std::string_view> if_different;  // IFNE; an absent key is different
+  // NX: write only if the key does not exist.
+  bool if_absent = false;
+  // XX: write only if the key exists.
+  bool if_present = false;
+  // IFEQ: write only if the key has this value.
+  std::optional<std::string_view> if_equal;
+  // IFNE: write only if the key does not have this value, or does not exist.
+  std::optional<std::string_view> if_different;
   bool get = false;
   bool keep_ttl = false;
   bool persist = false;
-  std::optional<TimeUnit> unit;  // set if there is an expiry time
-  std::string_view time;         // as the client wrote it; a view into the arguments
+  std::optional<TimeUnit> unit;  // the unit of `time`; nullopt if no expiry time was given
+  std::string_view time;         // the unparsed expiry time; a view into the arguments
 };
 
 // These parse the options in args[from...], and return nullopt if they are invalid or exclude each

@@ -14,13 +14,14 @@
 namespace paxosstore::model {
 
 struct PopFromFirst {
-  std::span<const std::string> keys;  // elements are popped from the first non-empty key
-  bool second_end = false;
+  std::span<const std::string> keys;  // the keys to try; the first non-empty one is popped from
+  bool second_end = false;            // true for RIGHT or MAX, false for LEFT or MIN
   uint64_t count = 1;
 };
 
-// Parses `args` into `out`. `first_end` and `second_end` are the names of the ends: left and right,
-// or min and max. Returns an error reply, or nullopt on success.
+// Parses the arguments of LMPOP or ZMPOP into `out`. `first_end` and `second_end` are the keywords
+// for the end to pop from: left and right, or min and max. Returns an error reply, or nullopt on
+// success.
 std::optional<Reply> ParsePopFromFirst(std::span<const std::string> args,
                                        std::string_view first_end, std::string_view second_end,
                                        PopFromFirst& out);

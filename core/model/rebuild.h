@@ -18,10 +18,12 @@ using VisitWords = absl::FunctionRef<bool(const Words&)>;
 // Visits the commands that recreate the value of `key` where no such key exists, without its
 // expiry. Returns false if a row of a table is malformed. REQUIRES: there is such a key.
 bool VisitRebuild(Keyspace& keys, const std::string& key, VisitWords visit);
-// Like VisitRebuild, but the commands replace whatever is at `key`, and set its expiry.
+// Visits the commands that replace whatever is at `key` with its current value and expiry time.
+// Otherwise it is like VisitRebuild.
 bool VisitReplacement(Keyspace& keys, const std::string& key, VisitWords visit);
 
-// Returns whether VisitRebuild can emit `command`, which is a name in lower case.
+// Returns whether `command`, a name in lower case, is one of the commands that VisitRebuild uses to
+// recreate keys.
 bool IsUsedToRebuild(std::string_view command);
 
 }  // namespace paxosstore::model

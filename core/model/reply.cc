@@ -32,7 +32,7 @@ void AppendQuoted(std::string& out, std::string_view bytes) {
 
 void Append(std::string& out, const Reply& reply);
 
-// ~[a, b, c]
+// Appends the items of a set in sorted order: ~[a, b, c]
 void AppendSorted(std::string& out, const Reply& reply) {
   std::vector<std::string> items;
   for (const Reply& item : reply.items) items.push_back(ToString(item));
@@ -40,7 +40,7 @@ void AppendSorted(std::string& out, const Reply& reply) {
   out += "~[" + absl::StrJoin(items, ", ") + "]";
 }
 
-// [[a, b], [c, d]]
+// Appends the items as pairs: [[a, b], [c, d]]
 void AppendPairs(std::string& out, const Reply& reply) {
   out += '[';
   for (size_t i = 0; i + 1 < reply.items.size(); i += 2) {
@@ -50,7 +50,7 @@ void AppendPairs(std::string& out, const Reply& reply) {
   out += ']';
 }
 
-// [a, b, c], {a: b, c: d}
+// Appends the items as an array, [a, b, c], or as a map, {a: b, c: d}.
 void AppendItems(std::string& out, const Reply& reply) {
   bool map = reply.kind != Reply::Kind::kArray;
   out += map ? '{' : '[';

@@ -25,7 +25,7 @@ struct Reply {
   };
   Kind kind = Kind::kNull;
   int64_t integer = 0;
-  // A simple string, the bytes of a bulk string, or the text of an error with its code ("WRONGTYPE
+  // The content of a simple or bulk string, or the text of an error with its code ("WRONGTYPE
   // Operation ...").
   std::string text;
   // The items of an array or set. For a map or pairs: key, value, key, value ... (RESP2 sends a
@@ -42,22 +42,25 @@ struct Reply {
   static Reply Integer(int64_t value) { return {Kind::kInteger, value, {}, {}}; }
   static Reply Bulk(std::string bytes) { return {Kind::kBulk, 0, std::move(bytes), {}}; }
   static Reply Array(std::vector<Reply> items) { return {Kind::kArray, 0, {}, std::move(items)}; }
-  // RESP2 has no sets, and gets an array.
+  // Returns a set reply. RESP2 has no set type, so it is sent there as an array.
   static Reply Set(std::vector<Reply> items) { return {Kind::kSet, 0, {}, std::move(items)}; }
-  // A floating-point number, already formatted for the client. RESP2 gets a string.
+  // Returns a floating-point reply from its formatted `text`. RESP2 sends it as a string.
   static Reply Double(std::string text) { return {Kind::kDouble, 0, std::move(text), {}}; }
-  // Members and their scores. RESP3 gets an array of pairs, RESP2 a flat array.
+  // Returns a reply of alternating members and scores. RESP3 sends it as an array of pairs, RESP2
+  // as a flat array.
   static Reply Pairs(std::vector<Reply> items) { return {Kind::kPairs, 0, {}, std::move(items)}; }
-  // Keys, each followed by its result. RESP3 gets a map, RESP2 an array of pairs.
+  // Returns a reply of keys, each followed by its result. RESP3 sends it as a map, RESP2 as an
+  // array of pairs.
   static Reply Keyed(std::vector<Reply> items) { return {Kind::kKeyed, 0, {}, std::move(items)}; }
   static Reply Map(std::vector<Reply> items) { return {Kind::kMap, 0, {}, std::move(items)}; }
 
   friend bool operator==(const Reply&, const Reply&) = default;
 };
 
-// Returns the approximate size of `reply` in memory.
+// Returns the approximate memory usage of `reply`, in bytes.
 uint64_t BytesOf(const Reply& reply);
 
+// Converts each text to a bulk string reply.
 std::vector<Reply> Bulks(std::vector<std::string> texts);
 // Returns the first text as a bulk string, or a null reply if `texts` is empty, which happens if
 // the elements could not be read.

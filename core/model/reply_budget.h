@@ -12,8 +12,8 @@ namespace paxosstore::model {
 
 class ReplyBudget {
  public:
-  // Counts an item of the reply. Returns false if the budget is exceeded; the caller must then stop
-  // and reply with Error().
+  // Adds an item with `text_bytes` bytes of text to the size of the reply. Returns false if the
+  // size limit is exceeded; the caller must then stop and reply with Error().
   bool Take(uint64_t text_bytes) {
     bytes_ += sizeof(Reply) + text_bytes;
     return !exceeded();

@@ -6,8 +6,8 @@
 namespace paxosstore::model {
 namespace {
 
-// This exceeds the depth of any valid reply. It keeps corrupt data from causing unbounded
-// recursion.
+// The maximum nesting depth when decoding. It exceeds the depth of any valid reply, and keeps
+// corrupt data from causing unbounded recursion.
 constexpr int kDepthMax = 2 * kReplyDepthMax;
 
 void Put(std::string& out, const std::vector<Reply>& replies) {

@@ -1,5 +1,5 @@
-// Encodes replies as bytes. The request window of an object stores them, so that a retry gets the
-// first answer.
+// Encodes replies as bytes. An object stores the replies to its recent requests in this form, so
+// that a retried request gets the original answer.
 #ifndef PAXOSSTORE_CORE_MODEL_REPLY_CODEC_H_
 #define PAXOSSTORE_CORE_MODEL_REPLY_CODEC_H_
 
@@ -13,7 +13,8 @@
 namespace paxosstore::model {
 
 std::string EncodeReplies(const std::vector<Reply>& replies);
-// Returns InvalidArgument if `bytes` is not exactly one encoded list.
+// Parses the output of EncodeReplies. Returns InvalidArgument if `bytes` is not exactly one encoded
+// list of replies.
 absl::StatusOr<std::vector<Reply>> DecodeReplies(std::string_view bytes);
 
 }  // namespace paxosstore::model

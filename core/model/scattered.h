@@ -1,5 +1,4 @@
-// The elements of a collection without an order of its own, as an evaluator sees them: the members
-// of a set.
+// Gives a command access to the elements of an unordered collection, such as the members of a set.
 //
 // Each element is stored at a place: an 8-byte hash of its name, followed by the name itself. So
 // seeking to a random place finds a random element, however many there are. A place also serves as
@@ -19,7 +18,8 @@
 
 namespace paxosstore::model {
 
-// These convert an element's name to its stored form, and back.
+// ScatteredName returns the stored form of an element's name: an 8-byte hash of the name, followed
+// by the name. FromScattered returns the original name.
 std::string ScatteredName(std::string_view name);
 std::string_view FromScattered(std::string_view stored);
 
@@ -28,8 +28,9 @@ class Scattered {
   // Opens the collection at `key`; both arguments must outlive this object. While it is in use,
   // change `keys` only through it.
   Scattered(Keyspace& keys, std::string_view key, KeyType type) : items_(keys, key, type) {}
-  // Like the constructor above, for a collection that also has other elements, which sort after the
-  // scattered ones. The names of the scattered elements begin with `prefix`.
+  // Opens a collection that also has other kinds of elements, such as a sorted set. This object
+  // handles only the elements whose stored names begin with `prefix`; the others must sort after
+  // them.
   Scattered(Keyspace& keys, std::string_view key, KeyType type, char prefix)
       : items_(keys, key, type), prefix_(1, prefix) {}
 
@@ -48,21 +49,23 @@ class Scattered {
   // Deletes an element. Returns false if it did not exist.
   bool Delete(std::string_view name);
 
-  // Visits the elements until `visit` returns false. They come in the order of their places, which
-  // is the same in all collections.
+  // A callback that receives an element's name and value, and returns false to stop.
   using Visit = Collection::Visit;
+  // Visits all elements until `visit` returns false. They come in the order of the hashes of their
+  // names, which is the same in all collections.
   void ScanAll(Visit visit) const;
-  // Visits `count` elements from a cursor on, and those that share the cursor of the last one.
-  // Returns the next cursor, or 0 at the end. A cursor is the first 52 bits of a place, since some
-  // clients keep it as a double. REQUIRES: IsCursor(cursor).
+  // Performs one step of SSCAN or ZSCAN: visits `count` elements starting at `cursor`, and any more
+  // that share the cursor of the last one. Returns the next cursor, or 0 at the end. A cursor is
+  // the first 52 bits of a name's hash, since some clients keep it as a double. REQUIRES:
+  // IsCursor(cursor).
   uint64_t ScanFrom(uint64_t cursor, uint64_t count, Visit visit) const;
   static bool IsCursor(uint64_t number);
 
-  // Returns the names of `count` distinct random elements, or of all if there are fewer. The choice
-  // is uniform; in large collections it is only approximately so.
+  // Returns the names of `count` distinct random elements, or of all if there are fewer. `random`
+  // is the seed. The choice is uniform; in large collections it is only approximately so.
   std::vector<std::string> Pick(uint64_t count, uint64_t random) const;
-  // Like Pick, but an element may be picked repeatedly. It stops when the budget is exceeded.
-  // REQUIRES: size() > 0.
+  // Returns the names of `count` random elements, which may repeat. `random` is the seed. It stops
+  // early when the reply size limit `budget` is exceeded. REQUIRES: size() > 0.
   std::vector<std::string> PickWithRepeats(uint64_t count, uint64_t random,
                                            ReplyBudget& budget) const;
 

@@ -16,12 +16,13 @@
 namespace paxosstore::model {
 
 struct SeededArgs {
-  std::span<const std::string> args;  // without the seed
+  std::span<const std::string> args;  // the command's arguments without the trailing "SEED n"
   uint64_t seed = 0;
 };
+// Separates a trailing "SEED n" from the command's other arguments. Without one, the seed is 0.
 SeededArgs SplitSeed(const Command& command);
 
-// Returns true for a command that picks at random and has no seed yet.
+// Returns whether the command is a script or makes random choices, and has no random seed yet.
 bool NeedsSeed(const Command& command);
 void AddSeed(Command& command, uint64_t seed);
 

@@ -28,8 +28,9 @@ SourceLevel LevelOfStream(const std::string& key, std::string_view group, std::s
                           Keyspace& keys) {
   Stream stream(keys, key);
   SourceLevel level{0, ToString(stream.head().last)};
-  if (!stream.exists()) return group.empty() ? level : SourceLevel{1, {}};  // fails at once
-  std::optional<StreamId> from = ParseStreamId(after, 0);                   // nullopt for $ or >
+  // XREADGROUP on a missing stream must fail at once, so report an item to keep it from blocking.
+  if (!stream.exists()) return group.empty() ? level : SourceLevel{1, {}};
+  std::optional<StreamId> from = ParseStreamId(after, 0);  // nullopt for $ or >
   if (!group.empty()) {
     // The command need not block if it reads a consumer's pending entries, or if the group is
     // missing, which is an error.

@@ -14,24 +14,30 @@
 
 namespace paxosstore::model {
 
-// Returns the encoded sources of `command`. Equal sources give equal strings, also across commands.
-// REQUIRES: `command` is a blocking command.
+// Returns the sources that a blocking command waits on (keys, or positions in streams), each
+// encoded as a string. Equal sources give equal strings, also across commands. REQUIRES: `command`
+// is a blocking command.
 std::vector<std::string> SourcesOf(const Command& command);
 // Returns whether the command consumes what it reads. XREAD does not, so its entries remain
 // available to others.
 bool TakesWhatItFinds(const Command& command);
 
-// Returns a read command whose reply has one item for each source (see ParseLevel).
-// REQUIRES: `sources` is not empty.
+// Returns an internal read command that counts the items available in each of `sources`, which come
+// from SourcesOf. Its reply has one item for each source (see ParseLevel). REQUIRES: `sources` is
+// not empty.
 Command LevelsOf(std::vector<std::string> sources);
 struct SourceLevel {
-  int64_t count = 0;    // available items (streams count up to 100); -1 for a wrong type
-  std::string last_id;  // the last id, if the source is a stream
+  // The number of items that a blocked command could take now, or -1 if the key has the wrong type.
+  // Stream entries are counted only up to 100.
+  int64_t count = 0;
+  std::string last_id;  // the stream's last entry id; empty if the key is not a stream
 };
+// Decodes one item of the reply to a LevelsOf command.
 SourceLevel ParseLevel(const Reply& item);
 
-// XREAD with $ reads the entries added after the command first arrived. PinStart replaces each $
-// with the last id that its stream had then. `levels` are the levels of SourcesOf(command).
+// Replaces each id "$" in an XREAD command with its stream's last id from `levels`, so that retries
+// read the entries added since the command first arrived. `levels` has one item for each of
+// SourcesOf(command). Other commands are left unchanged.
 void PinStart(Command& command, const std::vector<SourceLevel>& levels);
 
 }  // namespace paxosstore::model

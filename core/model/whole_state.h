@@ -13,14 +13,15 @@ namespace paxosstore::model {
 
 struct WholeState {
   ObjectState head;
-  ElementOverlay elements;  // without a base
+  ElementOverlay elements;  // all elements of the object, held in memory
   friend bool operator==(const WholeState&, const WholeState&) = default;
 };
 
 Evaluation Evaluate(const Command& command, WholeState& state);
 
-// Two states have equal bytes if and only if no command can distinguish them. The ids of
-// collections do not matter. For an object without collections these are the bytes of its head.
+// Returns an encoding of what clients can observe of `state`: two states have equal bytes if and
+// only if no command can distinguish them. The ids of collections do not matter. For an object
+// without collections the result is Encode(state.head).
 std::string ObservableBytes(const WholeState& state);
 
 // Returns a human-readable description, such as: k = "v", h = {a: "1"}. Returns "no key" if there

@@ -9,7 +9,8 @@
 namespace paxosstore {
 namespace {
 
-// False unless they are ascending, and of exactly the members.
+// Decodes the slot groups into `out`. Returns false unless they are valid, sorted by slot, and
+// together contain exactly the members.
 bool DecodeGroups(Decoder& in, Configuration& out) {
   std::set<NodeId> holders;
   for (uint64_t left = in.Varint(), next = 0; left > 0; --left) {
@@ -32,7 +33,8 @@ bool DecodeGroups(Decoder& in, Configuration& out) {
   return out.groups.empty() || std::ranges::equal(holders, out.Nodes());
 }
 
-// False unless each is of two different nodes of a group of four.
+// Decodes the handovers into `out`. Returns false unless each names two different nodes of a group
+// of four.
 bool DecodeHandovers(Decoder& in, Configuration& out) {
   for (uint64_t left = in.Varint(); left > 0; --left) {
     const uint64_t index = in.Varint();
@@ -199,7 +201,7 @@ absl::StatusOr<Configuration> DecodeConfiguration(std::string_view bytes) {
     if (!DecodeHandovers(in, out)) return malformed();
   }
   if (out.groups.empty() && count > kReplicasMax) return malformed();
-  // This also finds numbers that are too large for their fields.
+  // Encoding the result again also detects numbers that were too large for their fields.
   if (Encode(out) != bytes) return malformed();
   return out;
 }

@@ -28,26 +28,33 @@ namespace paxosstore {
 
 class ClusterTime {
  public:
-  // The largest allowed difference if only two clocks are known. The earlier clock is used then.
+  // The most milliseconds by which two wall clocks may differ if only these two are known. Within
+  // this limit the earlier one gives the cluster's time; beyond it the time is unknown.
   static constexpr int64_t kApartMaxMs = 10'000;
 
   // Records that `replica` has just reported the wall clock time `shown`.
   void Receive(NodeId replica, WallTime shown, Instant now);
-  // Returns the median of the known clocks. Returns nullopt if this replica has received no peer's
-  // clock since its start, or if the only two known clocks contradict each other. `own` is the
-  // local wall clock time.
+  // Returns the cluster's time: the median of the local wall clock time `own` and the known clocks
+  // of the replicas `others`. Returns nullopt if there are peers but none has reported its clock,
+  // or if only two clocks are known and they differ by more than kApartMaxMs.
   std::optional<WallTime> Now(std::span<const NodeId> others, WallTime own, Instant now) const;
 
   // Returns a lower bound on the wall clock of `replica`, or nullopt if it has reported no time.
   std::optional<WallTime> ClockOf(NodeId replica, Instant now) const;
-  // Two clocks at the moment at which a replica sent a heartbeat.
+  // The two times in a peer's heartbeat: the peer's own wall clock, and its estimate of this
+  // replica's wall clock at the same moment.
   struct Echo {
     WallTime sender;
-    std::optional<WallTime> receiver;  // the sender's ClockOf this replica; older binaries omit it
+    // The heartbeat sender's lower bound on this replica's wall clock; nullopt if it has none or
+    // runs an older binary.
+    std::optional<WallTime> receiver;
   };
+  // Derives an upper bound on the wall clock of `replica` from the times in its heartbeat, and
+  // records it. `own` is the local wall clock time.
   void ReceiveEcho(NodeId replica, const Echo& echo, WallTime own, Instant now);
-  // Returns `own`, or an upper bound of the median clock if that is earlier. With correct clocks
-  // the result is `own`. A heartbeat without an echo is assumed to take at most kApartMaxMs.
+  // Returns the time at which a new time to live should begin: the local wall clock time `own`, or
+  // an upper bound on the median of the replicas' clocks if that is earlier. A peer for which no
+  // upper bound is known is assumed to be at most kApartMaxMs ahead of its last report.
   WallTime Latest(std::span<const NodeId> others, WallTime own, Instant now) const;
 
  private:

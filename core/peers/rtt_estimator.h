@@ -17,6 +17,7 @@ class RttEstimator {
  public:
   RttEstimator(Duration least, Duration most) : least_(least), most_(most) {}
 
+  // Records that `node` has answered a request after the time `took`.
   void Note(NodeId node, Duration took) {
     Usual& usual = usual_[node];
     if (usual.mean.ns == 0) {
@@ -35,6 +36,8 @@ class RttEstimator {
       found->second.Count(/*late=*/true);
   }
 
+  // Returns the timeout for an answer from `node`, within the bounds given to the constructor. A
+  // node that was never measured gets the upper bound.
   Duration For(NodeId node) const {
     const auto found = usual_.find(node);
     if (found == usual_.end()) return most_;

@@ -25,7 +25,8 @@ namespace paxosstore {
 
 class Shard final : public ShardService {
  public:
-  // All pointers must outlive the shard. The shard sets the network's handler.
+  // Starts the replica of a shard on the storage and runtime in `context`, and installs its message
+  // handler on the network. All pointers in `context` must outlive the shard.
   Shard(ShardContext context, const ShardOptions& options);
   // Drops outstanding requests without running their callbacks.
   ~Shard() override;
@@ -74,8 +75,8 @@ class Shard final : public ShardService {
   // have been answered, so that the slots can move to another node.
   bool DismissWaiters(const SlotSet& slots);
 
-  // For a clean shutdown: refuses every new request, and runs `drained` when the current ones have
-  // ended.
+  // Begins a clean shutdown: refuses every new request, and runs `drained` when the current ones
+  // have ended.
   void Drain(absl::AnyInvocable<void() &&> drained);
 
   // Returns whether the replicas' clocks agree on the time (core/peers/cluster_time.h).
@@ -88,8 +89,9 @@ class Shard final : public ShardService {
   // Returns the number of keys that have a time to live.
   uint64_t expiring_keys() const;
   ShardStats stats() const;
-  // Returns ShardStats::backlog_bytes. Unlike stats(), this never makes the store check its disk
-  // for free space, so an oracle can call it without changing the run.
+  // Returns the bytes of data that this replica holds in memory because they are not on disk yet.
+  // Unlike stats(), this never makes the store check its disk for free space, so the simulator's
+  // checks can call it without changing the run.
   uint64_t backlog_bytes() const;
 
   // Checks the invariants of all parts, and of the objects that were used since the last call. The

@@ -27,13 +27,13 @@ using google::protobuf::io::ZeroCopyInputStream;
 
 // A frame takes no further message once it is this long: the receiver works on one frame at a time.
 constexpr size_t kFrameTarget = size_t{256} << 10;
-// Longer messages go in pieces of this size.
+// A message longer than this is sent in pieces of this size.
 constexpr size_t kPieceBytes = size_t{64} << 10;
-// Up to this size a frequent message takes the shortcut.
+// A frequent message (frequent_messages.h) up to this size uses the hand-written encoder.
 constexpr size_t kShortBytes = size_t{32} << 10;
 // A scratch object that held more than this is thrown away instead of kept.
 constexpr size_t kScratchKeptMax = size_t{1} << 20;
-// Tag and length of one message inside a packet.
+// The maximum size of the protobuf tag and length before each message in a packet.
 constexpr size_t kPrefixMax = 1 + 5;
 
 constexpr uint8_t kMessagesTag = WireFormatLite::MakeTag(wire::Packet::kMessagesFieldNumber,

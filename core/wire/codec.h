@@ -37,7 +37,7 @@ inline constexpr uint32_t kOldestPeerDataFormat = 12;
 // caller must not send the message to a node that cannot.
 bool IsReadableBy(const Message& message, uint32_t reads_upto);
 
-// The network address of a shard, as its node's configuration file gives it.
+// The network address of a shard on one node, as given in that node's configuration file.
 struct Place {
   std::string host;
   uint32_t peer_port = 0;  // the shard's port for other nodes; 0 if not announced
@@ -45,7 +45,7 @@ struct Place {
   friend bool operator==(const Place&, const Place&) = default;
 };
 
-// A node that the sender is connected to, with the address that this node has announced.
+// Reports the address of another node that the sender is connected to, as that node announced it.
 struct Sighting {
   NodeId node;
   std::string host;
@@ -53,23 +53,29 @@ struct Sighting {
   friend bool operator==(const Sighting&, const Sighting&) = default;
 };
 
-// Identifies one bootstrap of a shard. See net/transport/bootstrap.h.
+// A random id that a shard gets when its cluster is first started. It distinguishes the cluster
+// from an earlier one with the same name. See net/transport/bootstrap.h.
 struct BootstrapId {
-  uint64_t number = 0;  // 0 if the sender is an older binary
+  uint64_t number = 0;  // the random id; 0 if the sender is an older binary without one
   bool is_settled = false;
   friend bool operator==(const BootstrapId&, const BootstrapId&) = default;
 };
 
-// The identity of the sender: the first packet in each direction.
+// The handshake that identifies the sender. It is the first packet in each direction of a
+// connection.
 struct Hello {
   uint64_t cluster = 0;
   NodeId node;
   ShardId shard;
   Incarnation incarnation;
-  std::string refusal;   // not empty: the reason why the sender closes the connection
-  uint64_t process = 0;  // drawn at random when the sender started; 0: unknown
-  uint16_t speaks_upto = kProtocolVersion;      // the newest version that the sender knows
-  uint32_t reads_upto = kOldestPeerDataFormat;  // the newest data format that the sender reads
+  // If not empty, the sender refuses the connection and closes it, and this is the reason.
+  std::string refusal;
+  // A random id of the sender's process, drawn when it started; 0 if unknown.
+  uint64_t process = 0;
+  // The newest protocol version that the sender supports.
+  uint16_t speaks_upto = kProtocolVersion;
+  // The newest data format that the sender can read.
+  uint32_t reads_upto = kOldestPeerDataFormat;
   Place place = {};
   // These fields prove that the sender knows the cluster's secret (net/transport/cluster_secret.h).
   std::string challenge = {};
@@ -85,12 +91,13 @@ class FrameWriter {
   FrameWriter();
   ~FrameWriter();
 
-  // Returns false, and adds nothing, if the message is longer than a frame may be.
+  // Encodes `message` for sending. Returns false, and adds nothing, if the message exceeds the
+  // maximum frame size.
   [[nodiscard]] bool Add(const Message& message);
   void AddHello(const Hello& hello);
   void AddSightings(const std::vector<Sighting>& sightings);
   void AddRelay(const RelayMessage& message);
-  // Adds a frame with an empty packet.
+  // Adds a frame with an empty packet, which keeps the connection alive.
   void AddHeartbeat();
 
   // Sets the protocol version of later frames, which should be the newest that both ends know.
@@ -98,17 +105,17 @@ class FrameWriter {
   // versions.
   void Speak(uint16_t version) { version_ = version; }
 
-  // Returns the number of bytes that were added and not yet taken.
+  // Returns the number of encoded bytes that were added and not yet removed by Take.
   size_t bytes() const { return frames_.size() + long_bytes_; }
-  // Moves all frames to `*out`, followed by one piece of a long message if there is any. The old
-  // buffer of `*out` is reused for later frames.
+  // Moves all buffered frames to `*out`. If a long message is being sent in chunks, its next chunk
+  // follows them. The old buffer of `*out` is reused for later frames.
   void Take(std::string* out);
 
  private:
   static constexpr size_t kNone = static_cast<size_t>(-1);
 
-  // A message that is sent in pieces. Its long strings are not copied: `parts` holds the unsent
-  // bytes as views into `encoded` and into `message`.
+  // A long message that is sent in several chunks. Its long strings are not copied: `parts` holds
+  // the unsent bytes as views into `encoded` and into `message`.
   struct LongMessage {
     std::unique_ptr<wire::Message> message;
     std::deque<std::string> encoded;
@@ -124,7 +131,8 @@ class FrameWriter {
 
   uint16_t version_ = kOldestProtocolVersion;
   std::string frames_;
-  size_t open_at_ = kNone;  // start of the frame that still takes messages
+  // The offset in `frames_` of the frame to which messages are still being added, or kNone.
+  size_t open_at_ = kNone;
   std::deque<LongMessage> long_;
   size_t long_bytes_ = 0;
   std::unique_ptr<wire::Message> scratch_;
@@ -152,7 +160,7 @@ class PacketReader {
   absl::Status AddPiece(wire::Piece& piece, DecodedPacket* packet);
 
   std::unique_ptr<wire::Packet> scratch_;
-  std::vector<std::string> pieces_;  // the pieces received so far of an incomplete message
+  std::vector<std::string> pieces_;  // the chunks of a long message that have arrived so far
   size_t pieces_bytes_ = 0;
 };
 

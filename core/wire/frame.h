@@ -20,16 +20,18 @@
 
 namespace paxosstore {
 
-inline constexpr uint32_t kFrameMagic = 0x31585350;  // "PSX1" in the stream
-// The versions of the protocol that this build speaks. The handshake finds the newest one that both
-// ends know, and each frame names the version in which it is written.
+// The first four bytes of every frame, which read "PSX1" in the stream.
+inline constexpr uint32_t kFrameMagic = 0x31585350;
+// The newest and the oldest protocol version that this build supports. The handshake finds the
+// newest one that both ends know, and each frame names the version in which it is written.
 inline constexpr uint16_t kProtocolVersion = 6;
 inline constexpr uint16_t kOldestProtocolVersion = 4;
+// The first protocol version that can bundle many read queries or replies into one message.
 inline constexpr uint16_t kProtocolOfBundles = 5;
-// Returns the supported versions as text, such as "4" or "4 to 6".
+// Returns the supported protocol versions as text, such as "4" or "4 to 6".
 std::string SpokenVersions();
 inline constexpr size_t kFrameHeaderBytes = 20;
-// Writers and readers refuse longer payloads.
+// The maximum size of a frame's payload in bytes. Writers and readers reject longer payloads.
 inline constexpr size_t kFramePayloadMax = size_t{256} << 20;
 
 // Fills in the header of the frame that starts at `frame[start]`. The frame consists of
@@ -37,7 +39,7 @@ inline constexpr size_t kFramePayloadMax = size_t{256} << 20;
 // the payload is at most kFramePayloadMax long.
 void SealFrame(std::string& frame, size_t start, uint16_t version = kProtocolVersion);
 
-// Cuts a byte stream into payloads. Usage:
+// Splits a received byte stream into frames, verifies them, and returns their payloads. Usage:
 //
 //   size_t n = read(fd, reader.Space().data(), reader.Space().size());
 //   reader.Fill(n);
@@ -46,10 +48,11 @@ class FrameReader {
  public:
   FrameReader();
 
-  // Returns the buffer for the next bytes of the stream; it is never empty. Invalidates the
-  // payloads that Next() has returned.
+  // Returns the buffer into which the caller should read the next bytes of the stream; it is never
+  // empty. Invalidates the payloads that Next() has returned.
   std::span<char> Space();
-  // The first `n` bytes of Space() are filled now. REQUIRES: n <= Space().size().
+  // Notifies the reader that the caller has written `n` bytes to the start of Space(). REQUIRES: n
+  // <= Space().size().
   void Fill(size_t n);
 
   // Returns the next complete payload as a view that is valid until the next Space(), or nullopt if
@@ -57,7 +60,7 @@ class FrameReader {
   // stream cannot be read further, and every call returns the same error.
   absl::StatusOr<std::optional<std::string_view>> Next();
 
-  // The offset in the stream of the frame that Next() returned or refused last.
+  // Returns the byte offset in the stream of the frame that Next() last returned or rejected.
   uint64_t frame_offset() const { return frame_offset_; }
 
  private:
@@ -66,10 +69,10 @@ class FrameReader {
 
   std::unique_ptr<char[]> buffer_;
   size_t capacity_;
-  size_t begin_ = 0;     // first byte not consumed
-  size_t end_ = 0;       // first byte not filled
-  size_t wanted_ = 0;    // size of the next frame, if known
-  uint64_t offset_ = 0;  // offset of `begin_` in the stream
+  size_t begin_ = 0;     // offset in `buffer_` of the first unconsumed byte
+  size_t end_ = 0;       // offset in `buffer_` of the end of the received bytes
+  size_t wanted_ = 0;    // size of the next frame in bytes; 0 if not known yet
+  uint64_t offset_ = 0;  // offset in the whole stream of the first unconsumed byte
   uint64_t frame_offset_ = 0;
   absl::Status failed_;
 };

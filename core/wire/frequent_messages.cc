@@ -10,7 +10,7 @@
 namespace paxosstore {
 namespace {
 
-// The wire types of Protocol Buffers.
+// These return the protobuf tag of a varint field and of a length-delimited field.
 constexpr uint64_t TagOfNumber(int field) { return static_cast<uint64_t>(field) << 3; }
 constexpr uint64_t TagOfBytes(int field) { return static_cast<uint64_t>(field) << 3 | 2; }
 

@@ -16,13 +16,14 @@
 
 namespace paxosstore {
 
-// Returns whether the message is of one of these three types, and its names and values have at most
-// `bytes_max` bytes.
+// Returns whether the message is a PaxosMessage, ReadQuery or ReadReply whose names and values have
+// at most `bytes_max` bytes in total. Such a message can use the hand-written encoder.
 bool IsFrequent(const Message& message, size_t bytes_max);
-// Appends one element of Packet.messages. REQUIRES: IsFrequent.
+// Encodes `message` and appends it to `out` as one element of the protobuf field Packet.messages.
+// REQUIRES: IsFrequent is true for the message.
 void AppendFrequent(const Message& message, std::string& out);
-// Decodes `bytes`, which is one wire::Message. Returns null unless AppendFrequent could have
-// written it.
+// Decodes `bytes`, one serialized wire::Message, with the hand-written decoder. Returns null unless
+// AppendFrequent could have written it; the caller must then use the generated decoder.
 std::shared_ptr<const Message> ReadFrequent(std::string_view bytes);
 
 }  // namespace paxosstore

@@ -19,7 +19,8 @@ class MessageBytes {
   // Replaces `*frames` with the encoded message, in the oldest protocol version that supports the
   // message. REQUIRES: the message is not longer than a frame may be.
   void Encode(const Message& message, std::string* frames);
-  // Like Encode, but in protocol version `version`. REQUIRES: that version supports the message.
+  // Replaces `*frames` with the message encoded in protocol version `version`. REQUIRES: that
+  // version supports the message.
   void EncodeIn(uint16_t version, const Message& message, std::string* frames);
   // Decodes `frames`, which is the complete output of Encode for one message. An error says what is
   // damaged.

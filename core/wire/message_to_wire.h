@@ -10,9 +10,10 @@
 
 namespace paxosstore {
 
-// REQUIRES: `out` is clear.
+// Converts `message` to its protobuf form in `out`. REQUIRES: `out` is empty.
 void ToWire(const Message& message, wire::Message& out);
-// InvalidArgument if no correct node could have sent `in`, as far as the message itself shows.
+// Converts a protobuf message to a Message. Returns InvalidArgument if its content shows that no
+// correct node could have sent it.
 absl::StatusOr<std::shared_ptr<const Message>> FromWire(const wire::Message& in);
 // Returns the reason why no correct node could have sent the argument, or null if it is valid.
 const char* FaultOf(const SentState& state);

@@ -12,22 +12,25 @@
 
 namespace paxosstore {
 
-// The first protocol version that has these messages.
+// The first protocol version that has the pub/sub messages RelaySegment and RelayAck.
 inline constexpr uint16_t kProtocolOfRelay = 6;
 
-// A part of the sender's stream. The first segment on a connection, and the first one after the
-// sender has skipped bytes, begin with a record. They are sent even if they are empty.
+// A part of the byte stream of pub/sub messages published at the sender. The first segment on a
+// connection, and the first one after the sender has skipped bytes, begin at the start of a
+// published message. These two are sent even if they are empty.
 struct RelaySegment {
-  uint64_t stream = 0;  // drawn at random when the sender started; never 0
+  uint64_t stream = 0;  // the id of the stream, drawn at random when the sender started; never 0
   uint64_t offset = 0;  // offset of `bytes` in the stream
   uint64_t end = 0;     // the length of the whole stream so far
-  // The sender has dropped bytes before this offset that the receiver had not acknowledged.
+  // The stream offset before which the sender has dropped bytes that the receiver had not
+  // acknowledged.
   uint64_t dropped_upto = 0;
   std::string bytes;
   friend bool operator==(const RelaySegment&, const RelaySegment&) = default;
 };
 
-// The sender needs no byte of this stream before `upto` any more.
+// Acknowledges pub/sub data: the node that sends this no longer needs any byte before offset `upto`
+// of the stream with the id `stream`.
 struct RelayAck {
   uint64_t stream = 0;
   uint64_t upto = 0;

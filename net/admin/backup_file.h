@@ -27,22 +27,25 @@ namespace paxosstore::admin {
 struct BackupObject {
   std::string name;
   std::vector<std::string> batches;
-  bool missing = false;  // the backup could not read it; there are no batches
+  // True if the backup could not read the object; `batches` is then empty.
+  bool missing = false;
 };
 
 struct FileCloser {
   void operator()(std::FILE* file) const { std::fclose(file); }
 };
 
-// The file gets its name only when it is complete and durable. Only its owner may read it.
+// Writes a backup file. The file gets its final name only when it is complete and durable, and only
+// its owner may read it.
 class BackupWriter {
  public:
-  // AlreadyExists if there is a file at `path`. Other errors name the file and the cause.
+  // Starts a backup file that will be named `path`. Returns AlreadyExists if there is a file at
+  // `path`. Other errors name the file and the cause.
   static absl::StatusOr<std::unique_ptr<BackupWriter>> Create(const std::string& path);
   ~BackupWriter();
 
   [[nodiscard]] absl::Status Add(const BackupObject& object);
-  // Returns the checksum of the file.
+  // Completes the file, makes it durable and gives it its final name. Returns the file's checksum.
   absl::StatusOr<uint64_t> Finish();
 
  private:
@@ -56,7 +59,8 @@ class BackupWriter {
 
 class BackupReader {
  public:
-  // Returns InvalidArgument if the file is not a backup in a format that this binary reads.
+  // Opens the backup file at `path`. Returns InvalidArgument if the file is not a backup in a
+  // format that this binary reads.
   static absl::StatusOr<BackupReader> Open(const std::string& path);
 
   // Returns the next object, or nothing after the last one. DataLoss, with the offset, if the file
@@ -67,13 +71,14 @@ class BackupReader {
 
  private:
   BackupReader() = default;
-  // Returns the kind, and the content in `*content`.
+  // Reads the file's next record into `*content` and returns the byte that gives the record's kind.
   absl::StatusOr<char> ReadRecord(std::string* content);
   absl::Status Damaged(const std::string& what) const;
 
   std::string path_;
   std::unique_ptr<std::FILE, FileCloser> file_;
-  uint64_t offset_ = 0;  // offset of the record that was read last
+  // The byte offset in the file of the record that was read last.
+  uint64_t offset_ = 0;
   uint64_t checksum_ = 0;
   bool ended_ = false;
 };

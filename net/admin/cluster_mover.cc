@@ -144,8 +144,8 @@ class ShardMove {
     return absl::UnavailableError("node " + ToString(to) + " says: " + std::string(text));
   }
 
-  // Prepares the node to receive slots. Returns the number of its empty disk (Generations::blank),
-  // or "0" if it already holds slots of the shard.
+  // Prepares the node to receive slots. Returns the number that identifies its empty disk
+  // (Generations::blank), or "0" if it already holds slots of the shard.
   absl::StatusOr<std::string> Prepare(NodeId id) const {
     if (!now().Has(id)) return Say(id, "PREPARE");
     const NodeConfig::Node& node = (*survey_)[id].node;

@@ -12,12 +12,13 @@
 
 namespace paxosstore::admin {
 
-// Returns the current layout of the cluster. A node without a zone counts as a zone of its own.
+// Returns the cluster's current layout: its nodes, their zones and the slots that they hold. A node
+// without a zone counts as a zone of its own.
 Layout LayoutOf(const Survey& survey);
 std::string ZoneOf(const NodeConfig::Node& node);
 
-// Describes what this member of the shard still has to do after the last change. Returns an empty
-// string if it is done. REQUIRES: the node has answered the survey.
+// Describes what `node`, a member of `shard`, still has to do after the last membership change.
+// Returns an empty string if nothing is left. REQUIRES: `node` has answered the survey.
 std::string WorkLeft(const Survey& survey, size_t shard, NodeId node);
 
 // Moves the cluster to `target` and prints the progress. Returns when all members that are up hold

@@ -15,13 +15,21 @@
 
 namespace paxosstore::admin {
 
+// The membership of one shard, as one node reports it.
 struct ShardView {
-  Configuration configuration;  // its members have only their ids set
+  // The shard's members and their slots. Only the ids of the members are set, not their addresses.
+  Configuration configuration;
+  // The members that vote on changes of the shard's configuration.
   std::vector<NodeId> keepers;
-  // The state transfer progress of the reporting node.
+  // Whether the reporting node has finished its state transfer, in which it reads all objects that
+  // the last membership change affects.
   bool taken_over = false;
+  // The number of objects that the reporting node's state transfer has covered so far, and the
+  // number of objects that the node holds.
   uint64_t objects_taken = 0, objects = 0;
-  std::optional<std::vector<SlotGroup>> voters;  // Membership::voters; older versions omit it
+  // For each slot group that the reporting node holds, the replicas that are connected and able to
+  // vote. Nullopt if the node did not report them, as older versions do not.
+  std::optional<std::vector<SlotGroup>> voters;
 
   bool Has(NodeId node) const { return configuration.Find(node) != nullptr; }
   std::vector<SlotGroup> Groups() const { return configuration.AllGroups(); }
@@ -29,16 +37,17 @@ struct ShardView {
 
 // The cluster as one node reports it.
 struct ClusterView {
-  // Queries the node at `address`, its "host:port" for clients. InvalidArgument if the address is
-  // malformed; Unavailable if there is no answer.
+  // Asks the node whose client port is at `address` ("host:port") for its view of the cluster.
+  // Returns InvalidArgument if the address is malformed, and Unavailable if there is no answer.
   static absl::StatusOr<ClusterView> At(const std::string& address);
-  // Queries `node`. Unavailable if a node other than `node.id` answers, unless that id is 0.
+  // Asks `node` for its view of the cluster. Returns Unavailable if there is no answer, or if
+  // `node.id` is not 0 and a different node answers.
   static absl::StatusOr<ClusterView> At(const NodeConfig::Node& node);
 
   NodeId self() const { return NodeId(static_cast<uint32_t>(info.Number("node_id"))); }
   std::string cluster() const { return info.Text("cluster_name"); }
   // Returns the address and zone of `node`. The host is empty if the reporting node does not know
-  // it.
+  // the address.
   NodeConfig::Node Where(NodeId node) const;
   // Returns all nodes whose address the reporting node knows, including those that hold no data.
   std::set<NodeId> Known() const;
@@ -47,7 +56,7 @@ struct ClusterView {
   std::vector<ShardView> shards;
 };
 
-// The views of all members of a cluster.
+// Asks every member of a cluster for its view of the membership, and keeps the answers.
 class Survey {
  public:
   struct Asked {
@@ -59,17 +68,20 @@ class Survey {
   // errors are those of ClusterView::At.
   static absl::StatusOr<Survey> From(const std::string& address);
   explicit Survey(ClusterView first);
-  // Queries the node that reported `view`, now and in every later AskAgain.
+  // Adds the node that reported `view` to the survey: queries it now and in every later AskAgain.
   void Include(const ClusterView& view);
+  // Repeats the queries of all nodes, and also queries any newly discovered members.
   void AskAgain();
 
   const ClusterView& first() const { return first_; }
   // Returns the newest known configuration of each shard.
   const std::vector<ShardView>& shards() const { return shards_; }
-  // These return the current and the former members of any shard.
+  // Returns the nodes that are members of at least one shard.
   std::set<NodeId> Members() const;
+  // Returns the nodes that some shard lists as former members.
   std::set<NodeId> Former() const;
-  // Queries the non-members that members know, and returns those that answer.
+  // Queries the nodes that are known to a member but belong to no shard, and returns those that
+  // answer.
   std::map<NodeId, NodeConfig::Node> AskIdle() const;
   // Returns the result of querying `node`.
   // REQUIRES: `node` is or was a member, or was passed to Include.
@@ -83,18 +95,19 @@ class Survey {
   std::map<NodeId, Asked> asked_;
 };
 
-// The shards that one node should hold.
+// Summarizes the shards of which one node is a member.
 struct Holdings {
+  // The number of shards whose newest configuration lists the node as a member.
   uint64_t due = 0;
-  // The number of `due` shards for which the node has answered but does not know that it is a
-  // member.
+  // The number of shards that list the node as a member although the node's own answer does not.
   uint64_t unknown = 0;
-  size_t replicas = SIZE_MAX;  // the size of the node's smallest group
+  // The number of replicas in the smallest slot group that the node belongs to.
+  size_t replicas = SIZE_MAX;
 };
 
-// Like LoadConfig, but if any node answers, replaces the nodes with the current members at their
-// current addresses. In that case `holdings` gets the Holdings of each member, and `told` the
-// survey.
+// Loads the configuration `file` like LoadConfig. If any listed node answers, replaces the node
+// list with the cluster's current members and addresses, and fills the optional outputs: `holdings`
+// with each member's shard counts, and `told` with the members' answers.
 absl::StatusOr<NodeConfig> LoadCurrentConfig(const std::string& file,
                                              std::map<NodeId, Holdings>* holdings = nullptr,
                                              std::optional<Survey>* told = nullptr);

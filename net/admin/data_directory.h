@@ -13,10 +13,12 @@ namespace paxosstore::admin {
 
 struct DataPath {
   std::vector<std::string> shards;  // the directories of the shards, in order; at least one
-  std::string file;                 // for a single file: its name in the only directory
+  // If the path names a single file, its name within `shards[0]`; otherwise empty.
+  std::string file;
 };
 
-// Returns NotFound if `path` is none of these. The message says what is expected.
+// Finds the shard directories that `path` refers to. Returns NotFound unless `path` is a node's
+// data directory, a shard's directory or a file in a shard's directory.
 [[nodiscard]] absl::StatusOr<DataPath> ResolveDataPath(const std::string& path);
 
 // Returns the process id of the node that has locked this shard's directory, or nullopt if there is

@@ -17,14 +17,17 @@ struct GroupHealth {
   struct Votes {
     size_t counted, replicas;
   };
-  // For the nodes of each group, the number of its slots for which none of them has a quorum.
+  // The number of slots that are unavailable for lack of a quorum, keyed by the nodes that hold
+  // those slots.
   std::map<std::vector<NodeId>, uint32_t> unserved;
-  // The nodes that lack a replica's vote in some group, each with the counts of one such group.
+  // The nodes that see fewer voting replicas than some slot group has. The value gives both numbers
+  // for one such group.
   std::map<NodeId, Votes> incomplete;
 };
 
-// `reach_all` has the nodes that report reaching a quorum for all slots. It is used only for a node
-// that has not reported its voters, which older versions do not.
+// Determines from the survey which slots lack a quorum and which nodes miss a voting replica.
+// `reach_all` lists the nodes that report a quorum for all slots; it is the fallback for nodes that
+// do not report their voting replicas, such as older versions.
 GroupHealth JudgeGroups(const Survey& survey, const std::set<NodeId>& reach_all);
 
 }  // namespace paxosstore::admin

@@ -10,12 +10,14 @@ namespace paxosstore::admin {
 
 struct JoinToken {
   std::string config;  // the text of a configuration file
-  std::string secret;  // the text of cluster.secret; empty: there is none
+  // The contents of the file cluster.secret; empty if the cluster has no secret.
+  std::string secret;
 };
 
 // Encodes the token as one line. The line is not encrypted.
 std::string ToLine(const JoinToken& token);
-// Ignores white space. InvalidArgument if `line` is not a token, or is truncated or damaged.
+// Decodes a line that ToLine produced, ignoring white space. Returns InvalidArgument if `line` is
+// not a token, or is truncated or damaged.
 absl::StatusOr<JoinToken> ParseJoinToken(std::string line);
 
 }  // namespace paxosstore::admin

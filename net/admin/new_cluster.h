@@ -15,7 +15,9 @@ namespace paxosstore::admin {
 
 struct NewClusterReport {
   uint64_t objects = 0;
-  uint64_t finished = 0;                // objects with a value that may not have been chosen
+  // The number of objects that were copied with a value that a replica had accepted, but that Paxos
+  // may not have chosen.
+  uint64_t finished = 0;
   std::vector<std::string> incomplete;  // names of objects with missing elements
   std::vector<std::string> unreadable;  // names of objects without any readable data
 };

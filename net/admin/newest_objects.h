@@ -19,34 +19,42 @@
 
 namespace paxosstore::admin {
 
-// The copies of one shard, from any nodes.
+// The on-disk replicas of one shard, opened from the data directories of any number of nodes.
 using CopiesOfShard = std::vector<std::unique_ptr<ReplicaCopy>>;
-// Opens the copies of each shard in these data_dirs. FailedPrecondition if a node is running in one
-// of them. InvalidArgument if they belong to different clusters, if a shard is missing, or if only
-// other nodes hold it.
+// Opens the replicas in `data_dirs` read-only and returns them grouped by shard. Returns
+// FailedPrecondition if a node is running in one of the directories. Returns InvalidArgument if the
+// directories belong to different clusters, if a shard is missing, or if only other nodes hold a
+// shard.
 [[nodiscard]] absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(
     const std::vector<std::string>& data_dirs);
 
-// Returns false if, for some slots, every copy is incomplete or predates the slots' last move.
+// Returns whether every slot of the shard has at least one copy that is complete and does not
+// predate the slot's last move between nodes.
 bool AreWhole(const CopiesOfShard& copies, const Configuration& initial_members);
 
-// Returns false if, for some slots, fewer than a majority of the replicas have a whole copy here.
+// Returns whether `copies` contains, for every slot of the shard, complete copies from a majority
+// of the slot's replicas.
 bool AreMajority(const CopiesOfShard& copies, const Configuration& initial_members);
 
 struct NewestObject {
   std::string name;
   EntryId entry;
   ValuePtr value;
-  model::ObjectState state;  // decoded; the keys of a {tag} may be among the elements
-  ElementOverlay elements;   // all elements of the object
-  bool finished = false;     // the value was accepted, but it may not have been chosen
-  bool incomplete = false;   // no copy has all elements
-  bool unreadable = false;   // no copy has a readable state; only the name is known
+  // The object's decoded state. The keys of a {tag} object may be stored in `elements` instead.
+  model::ObjectState state;
+  // All separately stored parts of the object, such as the fields of a hash.
+  ElementOverlay elements;
+  // True if a replica had accepted `value`, but no copy knows that Paxos chose it.
+  bool finished = false;
+  // True if no replica's copy has all elements (such as hash fields) of the object.
+  bool incomplete = false;
+  // True if no replica's copy has a readable state of the object, so only `name` is known.
+  bool unreadable = false;
 };
 
-// Calls `visit` for each object that was ever written, in the order of names, until it returns an
-// error. If `members` is given, an accepted value is left out where the copies of all its replicas
-// prove that it was not chosen.
+// Calls `visit` with the newest state of each object that was ever written, in name order, until
+// `visit` returns an error. If `members` is given, an accepted value is left out where the copies
+// of all the object's replicas prove that it was not chosen.
 absl::Status ForEachNewest(const CopiesOfShard& copies,
                            absl::FunctionRef<absl::Status(NewestObject)> visit,
                            const Configuration* members = nullptr);

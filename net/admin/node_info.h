@@ -1,4 +1,4 @@
-// The INFO of a running node.
+// Sends commands to a running node and parses its reply to INFO.
 #ifndef PAXOSSTORE_NET_ADMIN_NODE_INFO_H_
 #define PAXOSSTORE_NET_ADMIN_NODE_INFO_H_
 
@@ -18,13 +18,15 @@ namespace paxosstore::admin {
 
 class NodeInfo {
  public:
-  // `words` is a command whose reply has the format of INFO.
+  // Sends the command `words` to the node at `host` and `port`, and parses the reply, which must
+  // consist of "name:value" lines like that of INFO.
   [[nodiscard]] static absl::StatusOr<NodeInfo> Ask(const std::string& host, uint16_t port,
                                                     const std::vector<std::string>& words = {
                                                         "INFO"});
 
-  // These return an empty string or 0 if the node does not report the field.
+  // Returns the value of `field`, or an empty string if the node did not report the field.
   std::string Text(const std::string& field) const;
+  // Returns the value of `field` as a number, or 0 if the node did not report the field.
   uint64_t Number(const std::string& field) const;
   const std::map<std::string, std::string>& fields() const { return fields_; }
 

@@ -19,17 +19,17 @@ namespace paxosstore::admin {
 
 class ReadOnlyDisk : public Disk {
  public:
-  // Returns NotFound if there is no such directory.
+  // Opens the directory `folder` for reading. Returns NotFound if there is no such directory.
   [[nodiscard]] static absl::StatusOr<std::unique_ptr<ReadOnlyDisk>> Open(
       const std::string& folder);
 
-  // Refuses to create files, like any other change: PermissionDenied.
+  // Opens an existing file for reading. An attempt to create a file returns PermissionDenied.
   [[nodiscard]] absl::StatusOr<std::unique_ptr<File>> Open(std::string_view name,
                                                            OpenMode mode) override;
   [[nodiscard]] absl::Status Rename(std::string_view from, std::string_view to) override;
   [[nodiscard]] absl::Status Remove(std::string_view name) override;
   [[nodiscard]] absl::StatusOr<std::vector<std::string>> List() const override;
-  // Nothing here can become durable: `done` is dropped. The same holds for files.
+  // Does nothing and never calls `done`, because this disk is read-only.
   void SyncDirectory(Done done) override;
 
  private:

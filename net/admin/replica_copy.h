@@ -15,8 +15,9 @@ namespace paxosstore::admin {
 
 class ReplicaCopy {
  public:
-  // Opens the copy, and reads everything that is still readable in damaged data. FailedPrecondition
-  // if this binary does not know its format. `node` is the owner of the data, if known.
+  // Opens the shard directory `folder` read-only, and salvages whatever is readable in damaged
+  // files. `node` is the node that wrote the data, if known. Returns FailedPrecondition if this
+  // binary does not know the data format.
   [[nodiscard]] static absl::StatusOr<std::unique_ptr<ReplicaCopy>> Open(const std::string& folder,
                                                                          NodeId node = {});
 
@@ -27,11 +28,14 @@ class ReplicaCopy {
   // Returns whether the replica lacked some data, or some of its data is unreadable. Another copy
   // may then be better.
   bool incomplete() const;
-  // Returns whether this copy is a replica of the group with all objects as of the group's last
-  // change. That excludes a copy from before the change, or from an unfinished state transfer.
+  // Returns whether this copy belongs to a replica of the slot group and has all of the group's
+  // objects as of its last membership change. Returns false for a copy from before that change, or
+  // from an unfinished state transfer.
   bool IsWholeFor(const SlotGroup& group) const;
-  // Returns false if the node never held the shard, or has handed it over.
+  // Returns whether the directory contains a replica: false if the node never held the shard, or
+  // has handed it over to other nodes.
   bool held() const { return held_; }
+  // Returns whether the directory records any change of the shard's membership.
   bool has_moved() const { return has_moved_; }
 
  private:

@@ -34,16 +34,17 @@ class AsioExecutor : public Executor {
   AsioExecutor(const AsioExecutor&) = delete;
   AsioExecutor& operator=(const AsioExecutor&) = delete;
 
-  // May be called from any thread. Needs no lock and no system call while the loop is awake.
+  // Queues `work` to run on the event loop. May be called from any thread, and needs no lock and no
+  // system call while the loop is awake.
   void Post(Work work) override;
   TimerId After(Duration delay, Work work) override;
   void Cancel(TimerId timer) override;
 
   // Runs the loop on this thread until Stop. May be called again afterwards.
   void Run();
-  // May be called from any thread and from work. Run returns when the current piece of work ends.
-  // If the loop is not running, the next Run returns at once. The remaining work waits for the Run
-  // after that.
+  // Makes Run return when the current callback ends; if the loop is not running, the next Run
+  // returns at once. Queued work is kept for a later Run. May be called from any thread, including
+  // the loop's own.
   void Stop();
 
   // Returns the io_context for sockets. Only one thread runs it.
@@ -61,17 +62,21 @@ class AsioExecutor : public Executor {
   std::atomic<bool> sleeps_ = false, stop_ = false;
   Mailbox mailbox_;
 
-  // Used only by the loop's thread.
-  std::vector<Work> posted_;   // the next batch
-  std::vector<Work> running_;  // the current batch, from next_running_ on
+  // Posted work that will run in the next batch. Only the loop's thread uses this field and those
+  // below it.
+  std::vector<Work> posted_;
+  // The batch of work that is being run. The items from index `next_running_` on have not run yet.
+  std::vector<Work> running_;
   size_t next_running_ = 0;
-  std::vector<std::pair<AsioExecutor*, std::vector<Work>>> for_others_;  // not handed over yet
+  // Work that this loop has posted to other loops but not handed over yet, by target loop.
+  std::vector<std::pair<AsioExecutor*, std::vector<Work>>> for_others_;
   Instant polled_at_;
   TimerHeap timers_;
   bool armed_ = false;
   Instant armed_for_;
 
-  // Destroyed first, because waiting handlers may own objects that call this executor.
+  // The Asio context that polls the sockets. It is destroyed before the fields above, because its
+  // waiting handlers may own objects that call this executor.
   boost::asio::io_context context_;
   boost::asio::executor_work_guard<boost::asio::io_context::executor_type> guard_;
   boost::asio::steady_timer timer_;

@@ -13,15 +13,15 @@ namespace paxosstore::net {
 class Mailbox {
  public:
   Mailbox() = default;
-  // Drops the work that was not taken.
+  // Destroys any queued work without running it.
   ~Mailbox();
   Mailbox(const Mailbox&) = delete;
   Mailbox& operator=(const Mailbox&) = delete;
 
-  // Any thread may call these.
+  // Adds a batch of work to the queue. Any thread may call Put and empty.
   void Put(std::vector<Work> work);
   bool empty() const { return newest_ == nullptr; }
-  // Appends all work to `taken`, in the order in which it was put.
+  // Moves all queued work to the end of `taken`, in the order in which it was added.
   void TakeAll(std::vector<Work>* taken);
 
  private:

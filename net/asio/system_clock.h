@@ -6,7 +6,8 @@
 
 namespace paxosstore::net {
 
-// Has no state, so one object can serve all threads.
+// A Clock that reads the operating system's clocks. It has no state, so one object can serve all
+// threads.
 class SystemClock : public Clock {
  public:
   Instant Now() const override;

@@ -10,10 +10,11 @@
 
 namespace paxosstore::net {
 
-// One for each shard; not thread-safe.
+// The non-cryptographic random number generator for production. It is not thread-safe, so each
+// shard has its own.
 class SystemRandom : public Random {
  public:
-  // Seeded by the system's entropy source; aborts if there is none.
+  // Seeds the generator from the system's entropy source, and aborts if there is none.
   SystemRandom();
   uint64_t Next(Draw purpose) override;
 

@@ -16,23 +16,26 @@ namespace paxosstore::net {
 class TimerHeap {
  public:
   TimerId Add(Instant at, Work work);
-  // Destroys the work unless it was already taken. Does nothing for an unknown or zero id.
+  // Cancels the timer `id` and destroys its callback. Does nothing if the id is zero or unknown, or
+  // if TakeDue has already returned the callback.
   void Cancel(TimerId id);
-  // The time of the earliest timer.
+  // Returns the time at which the earliest timer is due, or nullopt if there are no timers.
   std::optional<Instant> Earliest();
   // Removes and returns the earliest timer's work if its time is at most `now`.
   std::optional<Work> TakeDue(Instant now);
-  // Returns the number of timers that were neither taken nor cancelled.
+  // Returns the number of pending timers: those neither cancelled nor returned by TakeDue.
   size_t size() const { return live_; }
 
  private:
   struct Element {
     int64_t time;
-    uint64_t key;  // sequence << kSlotBits | slot; also the id
+    // The timer's id: its sequence number << kSlotBits | its index in `slots_`.
+    uint64_t key;
   };
   struct Slot {
     Work work;
-    uint64_t key = 0;  // 0: free
+    // The id of the timer that occupies this slot, or 0 if the slot is free.
+    uint64_t key = 0;
   };
   static constexpr int kSlotBits = 24;
   static constexpr uint64_t kSlotMask = (uint64_t{1} << kSlotBits) - 1;

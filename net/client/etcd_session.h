@@ -17,7 +17,8 @@ namespace paxosstore::net {
 
 class EtcdSession {
  public:
-  // Receives the encoded response. An error does not show whether a write has taken effect.
+  // A callback that receives the serialized response of an etcd call. After an error it is unknown
+  // whether a write has taken effect.
   using Done = absl::AnyInvocable<void(absl::StatusOr<std::string>)>;
 
   EtcdSession();
@@ -28,16 +29,18 @@ class EtcdSession {
   // Starts a call of `method`, such as "Range". Calls may overlap. `done` runs inside Take or
   // Drain.
   void Call(std::string_view method, const google::protobuf::MessageLite& request, Done done);
-  // Appends the bytes that have to be sent. Call it after Call and after Take.
+  // Appends to `out` the bytes that the caller must send to the etcd server. Call this after Call
+  // and after Take.
   void Drain(std::string& out);
-  // Handles received bytes. After an error the connection is useless.
+  // Processes bytes received from the etcd server. After an error the connection must be closed.
   absl::Status Take(std::string_view bytes);
 
  private:
   struct Stream;
 
   nghttp2_session* session_ = nullptr;
-  std::list<Stream> streams_;  // the calls that have not ended
+  // The gRPC calls that are in progress.
+  std::list<Stream> streams_;
 };
 
 }  // namespace paxosstore::net

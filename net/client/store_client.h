@@ -35,20 +35,23 @@ struct StoreClientOptions {
     std::string host;
     uint16_t port = 0;
   };
-  std::vector<Node> nodes;  // at least one; they are tried in turn
+  // The addresses of the cluster's nodes, which the client tries in turn. Must not be empty.
+  std::vector<Node> nodes;
   std::string user = "default";
-  std::string password;  // empty: no AUTH is sent
+  // The password for AUTH. If it is empty, the client does not authenticate.
+  std::string password;
   // The timeout of one attempt. A blocking command (BLPOP) must use a shorter timeout.
   Duration timeout = Seconds(2);
   uint32_t attempts_max = 20;
-  Duration pause = Milliseconds(50);  // between attempts
+  // The delay between two attempts of a command.
+  Duration pause = Milliseconds(50);
 };
 
 class StoreClient {
  public:
   using Words = std::vector<std::string>;
-  // Identifies a command. A program that saves the name before the command can call Finish with it
-  // after its own restart.
+  // The unique id of a command, by which the store recognizes a retry. A program that saves the
+  // name before it sends the command can pass it to Finish after a restart.
   struct Name {
     uint64_t client = 0;
     uint64_t sequence = 0;
@@ -60,16 +63,17 @@ class StoreClient {
   StoreClient(const StoreClient&) = delete;
   StoreClient& operator=(const StoreClient&) = delete;
 
-  // Returns the store's reply, which may be an error of the command itself (WRONGTYPE ...).
-  // Unavailable means that the command was not executed. Unknown means that it was or will be
-  // executed at most once.
+  // Executes `command` at most once, retrying at other nodes if necessary. Returns the store's
+  // reply, which may be an error reply (WRONGTYPE ...). The status Unavailable means that the
+  // command was not executed; Unknown means that it may have been executed, or may still be.
   absl::StatusOr<model::Reply> Do(const Words& command);
   // Executes the commands atomically, as one transaction. The reply is an array with one item for
   // each command, or an error if the transaction, or its only command, has failed.
   absl::StatusOr<model::Reply> DoAll(const std::vector<Words>& commands);
 
-  // Returns the name of the next Do or DoAll, which should follow soon. This pins the token: if it
-  // is too old for a busy object, that command fails as Unavailable instead of getting a newer one.
+  // Returns the Name (request id) that the next Do or DoAll will use. That call should follow soon:
+  // the name's token, a timestamp, is fixed from now on, and the command fails as Unavailable if
+  // the token is too old for a busy object.
   Name next();
   // Returns the result of the commands that were begun under `name`, possibly by an earlier
   // process, and executes them now if that has not happened yet. The reply has the form of DoAll's.
@@ -77,24 +81,29 @@ class StoreClient {
   absl::StatusOr<model::Reply> Finish(Name name, const std::vector<Words>& commands);
 
  private:
-  // What is known about a name before the first attempt.
+  // The origin of a request's Name: freshly created (kNew), handed out by next() but not sent yet
+  // (kNoted), or possibly sent before (kBegun).
   enum class Use : uint8_t { kNew, kNoted, kBegun };
 
-  // Executes the commands under the next name.
+  // Executes `commands` as a new request with the next sequence number.
   absl::StatusOr<model::Reply> Begin(const std::vector<Words>& commands);
   absl::StatusOr<model::Reply> Try(Name name, const std::vector<Words>& commands, Use use);
-  // Connects if necessary, and fetches a token if one is due. On an error no command was sent.
+  // Connects to the current node if necessary, and fetches a token (the cluster time that requests
+  // carry) if one is due. After an error, no command has been sent.
   absl::Status Prepare();
   void MoveOn();
 
   const StoreClientOptions options_;
   const uint64_t client_;
   uint64_t sequence_ = 0;
-  std::optional<Name> noted_;  // the name that next() has handed out
+  // The request id that next() has reserved for the next command, if any.
+  std::optional<Name> noted_;
   TokenClock tokens_;
-  std::optional<Instant> fetched_at_;      // when the last token was fetched; nullopt: one is due
-  size_t node_ = 0;                        // index of the current node in options_.nodes
-  std::unique_ptr<net::RespClient> wire_;  // the connection to that node; null: not connected
+  // When a token (the cluster's time) was last fetched; nullopt if one must be fetched now.
+  std::optional<Instant> fetched_at_;
+  size_t node_ = 0;  // index of the current node in options_.nodes
+  // The connection to the current node; null while disconnected.
+  std::unique_ptr<net::RespClient> wire_;
 };
 
 }  // namespace paxosstore

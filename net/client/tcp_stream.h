@@ -11,23 +11,25 @@
 
 namespace paxosstore::net {
 
-// After one operation has failed, all later ones fail too.
+// A blocking TCP connection with deadlines. After one operation has failed, all later ones fail
+// too.
 class TcpStream {
  public:
-  // Connects, and waits at most `timeout` for that. See ok().
+  // Connects to `host`, waiting at most `timeout`. ok() reports whether that succeeded.
   TcpStream(const std::string& host, uint16_t port, Duration timeout);
 
   // Sets one deadline, `timeout` from now, for all following operations.
   void ExpireAfter(Duration timeout);
-  // Returns ok().
+  // Writes all of `bytes` to the connection. Returns false if the stream has failed.
   bool Send(std::string_view bytes);
-  // Waits for the first byte, and appends all that came with it. Returns ok().
+  // Waits for at least one byte and appends all available bytes to `input`. Returns false if the
+  // stream has failed.
   bool Receive(std::string* input);
 
   // Returns false if connecting has failed, the connection has ended or a deadline has passed.
   bool ok() const { return socket_.good(); }
   bool timed_out() const { return socket_.error() == boost::asio::error::timed_out; }
-  // Returns why the stream is not ok.
+  // Returns the reason why the stream has failed.
   std::string error() const;
 
  private:

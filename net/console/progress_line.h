@@ -13,7 +13,8 @@ class ProgressLine {
  public:
   using Clock = std::chrono::steady_clock;
 
-  // `log_every` is the interval between lines if standard error is not a terminal.
+  // Creates a progress display. If standard error is not a terminal, a new line is due every
+  // `log_every`.
   explicit ProgressLine(Clock::duration log_every = std::chrono::seconds(5));
   ~ProgressLine() { Clear(); }
   ProgressLine(const ProgressLine&) = delete;
@@ -22,7 +23,8 @@ class ProgressLine {
   // Shows `text`. If `done`, the completed fraction of the job, is given, the line also has a bar
   // and an estimate of the remaining time.
   void Show(const std::string& text, std::optional<double> done = std::nullopt);
-  // Returns whether it is time for the next Show. Callers in a loop check this first.
+  // Returns whether the refresh interval has passed since the last Show. A caller in a loop checks
+  // this before it calls Show.
   bool IsDue() const { return Clock::now() - shown_ >= interval_; }
   // Erases the line from a terminal, so that other output can follow.
   void Clear() const;

@@ -1,5 +1,5 @@
-// Which nodes the cluster has, where they are, and which slots they hold, as far as this node
-// knows.
+// Tracks this node's knowledge of the cluster's nodes: their addresses and the slots that they
+// hold.
 #ifndef PAXOSSTORE_NET_NODE_ADDRESS_BOOK_H_
 #define PAXOSSTORE_NET_NODE_ADDRESS_BOOK_H_
 
@@ -18,10 +18,12 @@ class AddressBook {
  public:
   using Peer = net::NodeFacts::Peer;
 
-  // `config` must outlive the book.
+  // Starts with the addresses in `config` and the initial members in `placement`. `config` must
+  // outlive this object.
   AddressBook(const NodeConfig* config, const Placement* placement);
 
-  // Records the address that a node has announced. Returns false if it was already known.
+  // Records the address that the node `peer.id` has announced. Returns false if the address is
+  // unchanged.
   bool Move(Peer peer);
   void SetMembers(ShardId shard, const Configuration& now);
 
@@ -29,14 +31,17 @@ class AddressBook {
   std::set<NodeId> Members() const;
   // Returns whether `node` was permanently removed from some shard and is a member of no other.
   bool WasRemoved(NodeId node) const;
-  // Returns whether the members of every shard have changed since the bootstrap.
+  // Returns whether every shard has had a membership change since the cluster was created.
   bool HaveAllChanged() const;
-  // These return what clients are shown: NodeFacts::all, idle and holders.
+  // Returns this node and all members of any shard whose addresses are known.
   std::vector<Peer> Peers() const;
+  // Returns the other known nodes that are members of no shard and were not removed.
   std::vector<Peer> Idle() const;
+  // Returns the configuration of shard 0, from which clients are shown which nodes hold which
+  // slots.
   const Configuration& Holders() const { return shards_.front(); }
-  // Returns the nodes that shards dial: the members, and all other nodes in the configuration file
-  // that were not removed. Addresses in the file take precedence.
+  // Returns the nodes to connect to: the members of all shards, and all other nodes in the
+  // configuration file that were not removed. Addresses in the file take precedence.
   std::vector<Peer> ToDial() const;
 
  private:

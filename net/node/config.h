@@ -29,37 +29,46 @@ struct NodeConfig {
     uint16_t peer_port = 0;
     uint16_t resp_port = 0;
     std::string zone = {};
-    uint16_t metrics_port = 0;  // 0: none
+    // The port for Prometheus metrics, or 0 if the node serves none.
+    uint16_t metrics_port = 0;
   };
 
   std::string file;
   std::string cluster;
   NodeId self;
   std::string data_dir;
-  std::vector<Node> nodes;  // ascending by id
-  // The initial members, ordered as by InitialMembersByZone. If empty, all `nodes` are initial
-  // members.
+  // The nodes that the configuration file lists, in ascending order of id.
+  std::vector<Node> nodes;
+  // The nodes with which the cluster was created, grouped by zone. If this is empty, all `nodes`
+  // are initial members.
   std::vector<NodeId> initial_members;
+  // If true, this node only joins an existing cluster and never bootstraps a new one.
   bool joins = false;
   uint32_t shards = 1;
-  uint32_t threads = 0;  // 0: one per processor
+  // The number of event loop threads; 0 means one per processor.
+  uint32_t threads = 0;
   std::string resp_listen;
   std::string peer_listen;
-  std::string secret_file;    // empty: cluster.secret beside the configuration
-  net::ClusterSecret secret;  // loaded separately: see secret_file.h
+  // The path of the file with the cluster's secret. If it is empty, cluster.secret beside the
+  // configuration file is used.
+  std::string secret_file;
+  // The keys with which nodes authenticate each other. LoadSecret reads them from a separate file.
+  net::ClusterSecret secret;
   std::string log_level = "info";
   net::ServerOptions server;
   net::TcpNetworkOptions network;
   ShardOptions shard;
   storage::StoreOptions store;
   storage::EngineOptions engines;
-  uint32_t reads_upto = storage::kDataFormat;  // tests raise it to act as a later version
+  // The newest data format that this node reads. Tests raise it to imitate a later version.
+  uint32_t reads_upto = storage::kDataFormat;
 
   const Node& Self() const;
-  // Returns null if the configuration file does not list the node.
+  // Returns the configuration file's entry for the node `id`, or null if there is none.
   const Node* Find(NodeId id) const;
   std::vector<NodeId> NodeIds() const;
-  // Returns whether the cluster was bootstrapped as a mini-cluster of 6, 9, 12 ... nodes in zones.
+  // Returns whether the cluster was created with 6, 9, 12 ... nodes spread over three zones, as
+  // opposed to at most five nodes.
   bool BootstrappedInZones() const { return CountInitialMembers() > 5; }
   uint32_t CountInitialMembers() const {
     return static_cast<uint32_t>(initial_members.empty() ? nodes.size() : initial_members.size());
@@ -68,12 +77,13 @@ struct NodeConfig {
   // zone that has the smallest node id comes first, whatever the names of the zones are.
   std::vector<NodeId> InitialMembersByZone() const;
   Placement MakePlacement() const;
+  // Returns the number of initial members in each zone.
   uint32_t NodesOfZone() const { return CountInitialMembers() / Placement::kZones; }
 };
 
 // Reads and checks a configuration file. Returns InvalidArgument with one line for each error, or
-// NotFound if the file cannot be read. `self` overrides the value in the file. `any_size` allows
-// the sizes and times of a simulated node.
+// NotFound if the file cannot be read. `self` overrides the node id in the file. `any_size` relaxes
+// the limits on sizes and durations to those of a simulated node.
 absl::StatusOr<NodeConfig> LoadConfig(const std::string& file, std::optional<uint32_t> self,
                                       bool any_size = false);
 // Like LoadConfig, but parses `text`. Errors use `file` as its name.

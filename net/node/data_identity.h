@@ -23,28 +23,34 @@ namespace paxosstore {
 struct DataIdentity {
   NodeId node;
   std::string cluster;
-  std::vector<NodeId> members;  // the initial members
+  // The ids of the nodes with which the cluster was created.
+  std::vector<NodeId> members;
   uint32_t shards = 0;
-  bool zoned = false;  // whether `members` is grouped by zone
+  // Whether the cluster was created with zones, in which case `members` is ordered by zone.
+  bool zoned = false;
 
   Placement MakePlacement() const { return Placement::Of(members, shards); }
   friend bool operator==(const DataIdentity&, const DataIdentity&) = default;
 };
-// Returns the owner as the identity names it: "node 1 of cluster 'shop', members 1 2 3, shards 2".
+// Describes the configured node as the identity file of its data directory does, for example "node
+// 1 of cluster 'shop', members 1 2 3, shards 2".
 std::string Whose(const NodeConfig& config);
-// Reads the identity of a data directory of any format. FailedPrecondition if there is none.
+// Reads which node and cluster the data directory `folder` belongs to, whatever its data format.
+// Returns FailedPrecondition if the directory has no identity file.
 [[nodiscard]] absl::StatusOr<DataIdentity> ReadDataIdentity(const std::string& folder);
-// Returns FailedPrecondition if the identity names a data format or a placement that this binary
-// does not support. Returns OK if there is no readable identity.
+// Checks that this binary supports the data format and the placement of objects that the data
+// directory `folder` records. Returns FailedPrecondition if not, and OK if the directory has no
+// readable identity file.
 absl::Status CheckIsSupported(const std::string& folder);
-// Writes the identity of a data directory that has none. The file is durable on return.
+// Records which node and cluster the data directory `folder` belongs to. The directory must not
+// have an identity file yet. The file is durable on return.
 [[nodiscard]] absl::Status WriteDataIdentity(const std::string& folder,
                                              const DataIdentity& identity);
 
-// Claims config.data_dir, which must exist, and returns its data format. The claim is durable on
-// return. A new directory gets the oldest format that this binary writes. FailedPrecondition if the
-// directory belongs to another node, is not supported, or has data but no identity.
-// Unavailable if it cannot be read or written.
+// Checks that config.data_dir, which must exist, belongs to this node, and returns its data format.
+// A new directory is durably marked as this node's, with the oldest format that this binary writes.
+// Returns FailedPrecondition if the directory belongs to another node, is not supported, or has
+// data but no identity file, and Unavailable if it cannot be read or written.
 absl::StatusOr<uint32_t> ClaimDataDirectory(const NodeConfig& config);
 // Records durably that the data directory has this format from now on. Call it before anything is
 // written in the format.

@@ -26,21 +26,24 @@ class DirectoryFormat {
  public:
   using Announced = storage::AnnouncedFormats;
 
-  // `config` must outlive this object.
+  // Manages the format version of config->data_dir. `config` must outlive this object.
   DirectoryFormat(const NodeConfig* config, std::shared_ptr<spdlog::logger> log);
 
-  // Claims the data directory with ClaimDataDirectory. Call this first.
+  // Checks that the data directory belongs to this node, marks it so if it is new, and loads its
+  // data format. Call this before any other method.
   [[nodiscard]] absl::Status ClaimFolder();
 
   // Returns the newest format in which anything may be written now. Any thread may call this.
   uint32_t now() const { return now_; }
-  // Raises the format if all nodes read a newer one, and blocks until the change is durable. If the
-  // write fails, the format stays unchanged, and later calls try again.
+  // Upgrades the data format if this node and all `others` can read a newer one, and blocks until
+  // the change is durable. If the write fails, the format stays unchanged, and later calls try
+  // again.
   void Follow(const Announced& others, Instant time);
   // Raises the format to `format` regardless of what the other nodes have announced, because one of
   // them already uses it. Any thread may call this.
   [[nodiscard]] absl::Status Claim(uint32_t format);
-  // Returns the nodes that keep this node from switching to its newest format.
+  // Returns the nodes that delay the upgrade of the data format, because they have not announced
+  // that they can read this binary's newest format.
   std::vector<NodeId> Awaited(const Announced& others) const;
 
  private:
@@ -50,7 +53,8 @@ class DirectoryFormat {
   std::shared_ptr<spdlog::logger> log_;
   std::mutex raising_;
   std::atomic<uint32_t> now_ = 0;
-  Instant not_before_;  // the earliest retry after a failed write
+  // The earliest time at which a failed upgrade of the format is retried.
+  Instant not_before_;
 };
 
 }  // namespace paxosstore

@@ -38,7 +38,8 @@ std::vector<T*> PointersTo(const Owners& owners) {
   return pointers;
 }
 
-// Returns the twins in the form of NodeFacts::twins. Shard s listens on its node's peer port + s.
+// Returns the node ids that two processes use at once, in the form of NodeFacts::twins. Shard s
+// listens on its node's peer port + s.
 std::vector<std::string> TwinsOf(const net::TcpNetwork& network, ShardId shard) {
   const auto address = [shard](const Place& place) {
     return place.host + ":" + std::to_string(place.peer_port - shard.value());

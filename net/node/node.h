@@ -1,7 +1,7 @@
 // A production node: a host for each shard of the cluster, on a few threads. Each thread also
 // serves a part of the clients; the first one accepts them.
 //
-//   Prepare: folders, locks, ports      an error here or during recovery: exit 1
+//   Prepare: directories, locks, ports  an error here or during recovery: exit 1
 //   recover: all shards read their disks in parallel
 //   join:    wait until a majority is connected, for at most a second
 //   serve:   until SIGTERM or SIGINT, until it is removed from the cluster, or until a store fails
@@ -33,15 +33,17 @@ class Node {
   Node(NodeConfig config, std::shared_ptr<spdlog::logger> log);
 
   [[nodiscard]] absl::Status Prepare();
-  // Returns the exit code, or nullopt if the data directory is out of date. In that case, start
-  // again with StoreOptions::memory_lost.
+  // Runs the node until it stops, and returns the process's exit code. Returns nullopt if the data
+  // directory turns out to be out of date; the caller must then start the node again with
+  // StoreOptions::memory_lost.
   std::optional<int> Run();
 
  private:
   net::AsioExecutor& home() { return *loops_.front(); }
   void MakeHosts();
 
-  // All of these run on the home loop.
+  // Called when a shard has started. This method and those below run on the first event loop,
+  // home().
   void OnShardReady(Incarnation incarnation);
   void OnMoved(ShardId shard, NodeId node, const Place& place);
   void OnMembers(ShardId shard, const Configuration& now);
@@ -65,14 +67,17 @@ class Node {
   DirectoryFormat data_format_;
   net::SystemClock clock_;
   std::vector<std::unique_ptr<net::AsioExecutor>> loops_;
-  std::vector<std::unique_ptr<NodeShard>> hosts_;  // by shard
+  // The node's shards, indexed by shard id.
+  std::vector<std::unique_ptr<NodeShard>> hosts_;
   std::unique_ptr<boost::asio::signal_set> signals_;
-  std::vector<std::unique_ptr<net::ShardBackend>> backends_;  // by loop
+  // The server's interface to the shards, one for each event loop.
+  std::vector<std::unique_ptr<net::ShardBackend>> backends_;
   std::unique_ptr<net::Server> server_;
 
   struct {
     size_t ready = 0, drained = 0;
-    Incarnation incarnation;  // the highest among the shards
+    // The highest incarnation (count of starts) that any shard has reported.
+    Incarnation incarnation;
     bool have_moved = false;
   } shards_;
   Instant joining_since_;

@@ -24,40 +24,51 @@ namespace paxosstore {
 
 class NodeShard {
  public:
-  // These run on the shard's loop.
+  // Callbacks that report the shard's state to the node. They run on the shard's event loop.
   struct Events {
-    // Called when the shard has started. The incarnation is 0 if this node holds no replica of it.
+    // Called when the shard has started, with its incarnation (count of starts), which is 0 if this
+    // node holds no replica of the shard.
     absl::AnyInvocable<void(Incarnation) &&> ready;
-    absl::AnyInvocable<void(absl::Status)> failed;  // called instead of `ready`, or after it
-    absl::AnyInvocable<void(const Configuration&)> members;  // ReplicaLifecycle::Hooks::on_members
+    // Called when the shard cannot start or cannot continue, so either instead of `ready` or after
+    // it.
+    absl::AnyInvocable<void(absl::Status)> failed;
+    // Called when a newer membership configuration of the shard is learned.
+    absl::AnyInvocable<void(const Configuration&)> members;
   };
-  // The arguments of PeersOf.
+  // The nodes that the shard may connect to, and whether the shard may have moved to other nodes,
+  // in which case it connects to non-members too (see PeersOf).
   struct Nodes {
     std::vector<net::NodeFacts::Peer> all;
     bool may_have_moved = false;
   };
 
-  // All pointers must outlive this object. Create and destroy it while the loop is not running.
+  // Creates the shard `shard`, which will run on `loop`. All pointers must outlive this object.
+  // Create and destroy it while the loop is not running.
   NodeShard(const NodeConfig* config, ShardId shard, net::AsioExecutor* loop,
             std::shared_ptr<spdlog::logger> log, Events events);
   NodeShard(const NodeShard&) = delete;
   NodeShard& operator=(const NodeShard&) = delete;
 
   // Locks the shard's directory, checks that its formats are known, and binds the port. Call this
-  // before the loop runs. `first` is the route at bootstrap. `had_folder` says whether the
-  // directory existed at an earlier start.
+  // before the loop runs. `first` describes the shard's initial members. `had_folder` says whether
+  // the directory existed at an earlier start.
   [[nodiscard]] absl::Status Prepare(Route first, bool had_folder);
 
-  // These may be called from any thread. Start recovers the store, if there is one, and then
-  // serves.
+  // Recovers the shard's store, if there is one, connects to `nodes` and starts serving. May be
+  // called from any thread.
   void Start(Nodes nodes);
+  // Replaces the nodes that the shard may connect to. May be called from any thread.
   void SetNodes(Nodes nodes);
-  // These call the Router methods of the same names. `drained` runs on the shard's loop.
+  // Begins a clean shutdown: from now on, blocking requests and requests forwarded by other nodes
+  // are refused.
   void BeginStop();
+  // Completes the shutdown that BeginStop began: runs `drained` on the shard's loop when the shard
+  // has finished its requests.
   void Drain(Work drained);
 
   net::TcpNetwork& network() { return network_; }
-  // REQUIRES: Prepare has succeeded.
+  // Returns the pointers through which the RESP server uses this shard. REQUIRES: Prepare has
+  // succeeded.
   net::ShardBackend::Slice slice() {
     return {&host_.router(), &network_, loop_, &host_.stores(), &reach_};
   }
@@ -79,9 +90,11 @@ class NodeShard {
   Events events_;
   Nodes nodes_;
   bool is_connected_ = false;
-  bool opens_at_start_ = false;  // the latest opening of the stores is part of the start
+  // Whether the stores were last opened during the node's start-up, as opposed to later, to receive
+  // a replica.
+  bool opens_at_start_ = false;
 
-  // These are declared in dependency order.
+  // The shard's clock. This field and those below are declared in dependency order.
   net::SystemClock clock_;
   net::SystemRandom random_;
   std::unique_ptr<storage::PosixDisk> disk_;

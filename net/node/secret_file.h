@@ -16,8 +16,9 @@ namespace paxosstore {
 
 inline constexpr char kSecretFileName[] = "cluster.secret";
 
-// Reads the secret. Errors name the file and the line, never a key. A missing file is allowed if
-// the configuration names none and all other nodes have loopback addresses.
+// Reads the secret with which the cluster's nodes authenticate each other. Errors name the file and
+// the line, never a key. The file may be missing if the configuration names none and all other
+// nodes have loopback addresses.
 absl::StatusOr<net::ClusterSecret> LoadSecret(const NodeConfig& config);
 // Creates a file that only its owner can read. Fails if the file exists.
 absl::Status WriteNewPrivateFile(const std::string& path, const std::string& text);

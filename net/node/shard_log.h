@@ -26,11 +26,14 @@ class ShardLog {
 
   void Warn(const std::string& line);
   void OnOpening(Instant now) { opening_since_ = now; }
-  // `is_member` says whether this node is a member of the shard, as far as it knows.
+  // Logs what was recovered from the shard's newly opened `store`. `is_member` says whether this
+  // node is a member of the shard, as far as it knows.
   void OnOpened(const EntryStore& store, bool is_member, Instant now);
   void OnMembers(const Configuration& now);
+  // Logs that the shard has moved to other nodes and that the local replica is being deleted.
   void OnGivenAway();
-  // Logs changes in the stats since the last call. Call this every second while the store is open.
+  // Logs notable changes in the shard's statistics since the last call, such as a full or slow
+  // disk. Call this every second while the store is open.
   void Poll(const ShardStats& now);
 
  private:

@@ -19,36 +19,45 @@
 
 namespace paxosstore {
 
-// This file is created in the data directory once every shard has its directory there.
+// The name of a marker file that is created in the data directory once every shard has its
+// subdirectory. If the marker exists, a missing subdirectory means lost data.
 inline constexpr char kStartedFile[] = "STARTED";
 
-// Returns the bootstrap id in a shard's directory, or nullopt if no id is settled yet.
+// Returns the bootstrap id (the random id that a shard gets when its cluster is created) from the
+// shard directory `folder`, or nullopt if no final id is recorded there.
 std::optional<uint64_t> ReadBootstrapId(const std::string& folder);
 
 class ShardOwner {
  public:
-  // The content of the file.
+  // The contents of the file OWNER, which says which shard, node and cluster a directory belongs
+  // to.
   struct Record {
     std::string whose;
     BootstrapId bootstrap;
-    bool replaces_lost = false;  // the node had an earlier directory for this shard, and lost it
+    // True if this directory replaces an earlier one of the same shard that the node has lost.
+    bool replaces_lost = false;
   };
 
-  // `config` must outlive this object. `warn` gets lines for the log.
+  // Manages the file OWNER in the shard directory `folder`. `warn` is called with warnings to log.
+  // `config` must outlive this object.
   ShardOwner(const NodeConfig* config, std::string folder,
              absl::AnyInvocable<void(const std::string&)> warn)
       : config_(config), folder_(std::move(folder)), warn_(std::move(warn)) {}
 
-  // Checks whether the directory was lost. Call this before it is created. `had_folder` says
-  // whether it existed at an earlier start. FailedPrecondition if it is lost and no other node can
-  // restore its data.
+  // Checks whether the shard's directory was lost; call this before the directory is created.
+  // `had_folder` says whether it existed at an earlier start. Returns FailedPrecondition if it is
+  // lost and no other node can restore its data.
   absl::Status Inspect(bool had_folder);
-  // Reads or creates the file. Call this once the directory is locked. `proposal` is a random
-  // candidate for the bootstrap id. FailedPrecondition if the directory has another owner.
+  // Reads the file OWNER, or creates it for this node and `shard`. Call this once the directory is
+  // locked. `proposal` is a random candidate for the shard's bootstrap id. Returns
+  // FailedPrecondition if the directory belongs to another shard, node or cluster.
   absl::Status Claim(ShardId shard, uint64_t proposal);
 
-  // REQUIRES for both: Claim has succeeded.
+  // Returns whether this node may take part in bootstrapping the shard as a new, empty one: false
+  // if it is configured only to join, or has lost its directory. REQUIRES: Claim has succeeded.
   bool may_found() const { return !config_->joins && !record_.replaces_lost; }
+  // Returns the object that tracks the shard's bootstrap id, which tells this cluster from an
+  // earlier one with the same name. REQUIRES: Claim has succeeded.
   net::Bootstrap* bootstrap() { return &*bootstrap_; }
 
  private:

@@ -13,11 +13,14 @@
 
 namespace paxosstore {
 
-// Shard s uses the node's peer_port + s. For `process`, see net::Identity.
+// Returns the identity that `shard` announces when it connects to other nodes. Shard s uses the
+// node's peer_port + s. `process` is a random number that identifies this run of the process.
 net::Identity IdentityOf(const NodeConfig& config, ShardId shard, Incarnation incarnation,
                          uint64_t process);
-// `nodes` is the result of AddressBook::ToDial. A non-member connects to guests only to learn where
-// the shard has moved, and in shard 0, whose connections carry pub/sub between all nodes.
+// Returns the peers that the shard connects to: its members, and the other `nodes` as guests (nodes
+// that only forward requests). If this node is not a member, guests are included only if
+// `may_have_moved`, to learn where the shard is now, and in shard 0, whose connections carry
+// pub/sub between all nodes.
 std::vector<net::PeerAddress> PeersOf(const Route& route,
                                       const std::vector<net::NodeFacts::Peer>& nodes,
                                       bool may_have_moved);

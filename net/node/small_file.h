@@ -9,7 +9,8 @@
 
 namespace paxosstore {
 
-// Returns nullopt if the file cannot be opened. After a read error, returns the text up to there.
+// Returns the contents of the file at `path`, or nullopt if it cannot be opened. After a read
+// error, returns the text read so far.
 std::optional<std::string> ReadSmallFile(const std::string& path);
 // Replaces the file atomically, even across a power failure. The file is durable on return.
 absl::Status WriteSmallFile(const std::string& folder, const std::string& name,

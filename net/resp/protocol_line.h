@@ -9,14 +9,16 @@
 
 namespace paxosstore::net {
 
-// The result of a parser.
+// The result of one call to an incremental RESP parser.
 enum class ParseStatus : uint8_t {
-  kDone,      // one complete item
+  // One complete item was parsed.
+  kDone,
   kNeedMore,  // the bytes are valid but incomplete
   kError,     // the input is invalid: reply, then close the connection
 };
 
-// A longer line is an error, even if its terminator has not arrived yet.
+// The maximum length of a protocol line in bytes. A longer line is an error, even if its terminator
+// has not arrived yet.
 inline constexpr size_t kLineBytesMax = size_t{64} << 10;
 
 // Takes one line from the front of `bytes`. On kDone, `line` is the line without its terminator and

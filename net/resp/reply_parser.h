@@ -19,9 +19,9 @@ namespace paxosstore::net {
 
 class ReplyParser {
  public:
-  // Consumes bytes from the front of `bytes`. On kDone, `reply` is the next reply, and more may
-  // follow. On kNeedMore, pass the rest of `bytes` again, followed by new input; that rest may be
-  // most of a bulk string. On kError, see error(); all later calls fail too.
+  // Parses the next reply from the front of `bytes`, and consumes what it has parsed. On kDone,
+  // `reply` is set. On kNeedMore, pass the rest of `bytes` again, followed by new input; that rest
+  // may be most of a bulk string. On kError, see error(); all later calls fail too.
   ParseStatus Next(std::string_view& bytes, model::Reply& reply);
 
   // Returns why the input is not a valid reply. REQUIRES: Next has returned kError.
@@ -36,16 +36,19 @@ class ReplyParser {
 
   // Parses a reply without items, or the header of a reply with items, which is pushed onto open_.
   ParseStatus TakeOne(std::string_view& bytes, model::Reply& reply);
-  // Each of these parses one group of types. `text` is the line after its type byte, and `rest` is
-  // the input after that line.
+  // TakeScalar, TakeBulk and TakeHead parse a one-line reply, a bulk string, and the header of an
+  // array or map. The second argument is the line after its `type` byte, and `rest` is the input
+  // after that line.
   ParseStatus TakeScalar(char type, std::string_view text, model::Reply& reply);
   ParseStatus TakeBulk(char type, std::string_view length, std::string_view& rest,
                        model::Reply& reply);
   ParseStatus TakeHead(char type, std::string_view count, model::Reply& reply);
   ParseStatus Fail(std::string_view what);
 
-  std::string error_;       // empty unless parsing has failed
-  std::vector<Open> open_;  // outermost first
+  // The reason why parsing has failed; empty if it has not.
+  std::string error_;
+  // The nested arrays and maps that are still being parsed, outermost first.
+  std::vector<Open> open_;
 };
 
 }  // namespace paxosstore::net

@@ -20,7 +20,8 @@
 namespace paxosstore::net {
 
 struct RequestLimits {
-  size_t bulk_bytes_max = size_t{512} << 20;  // limit for one argument
+  // The maximum size of one argument of a request, in bytes.
+  size_t bulk_bytes_max = size_t{512} << 20;
   // The limit for all arguments of a request together, including their memory overhead.
   size_t request_bytes_max = size_t{1} << 30;
 };
@@ -28,20 +29,23 @@ struct RequestLimits {
 class RequestParser {
  public:
   explicit RequestParser(RequestLimits limits = {}) : limits_(limits) {}
-  // The new limits apply to the arguments that are parsed from now on.
+  // Replaces the request size limits. The new limits apply to arguments that are parsed from now
+  // on.
   void set_limits(RequestLimits limits) { limits_ = limits; }
 
-  // Consumes bytes from the front of `bytes`. On kDone, `argv` is the next request and is never
-  // empty. On kNeedMore, pass the rest of `bytes` (less than kLineBytesMax + 2) again, followed by
-  // new input. On kError, see error(); all later calls fail too. To read a pipeline, call this
-  // until the result is not kDone. Between calls you may reuse `argv` or move from it.
+  // Parses the next request from the front of `bytes`, and consumes what it has parsed. On kDone,
+  // `argv` is the request and is never empty. On kNeedMore, pass the rest of `bytes` (less than
+  // kLineBytesMax + 2) again, followed by new input. On kError, see error(); all later calls fail
+  // too. To read a pipeline, call this until the result is not kDone. Between calls you may reuse
+  // `argv` or move from it.
   ParseStatus Next(std::string_view& bytes, std::vector<std::string>& argv);
 
   // Returns the error reply to send before closing. REQUIRES: Next has returned kError.
   const model::Reply& error() const { return error_; }
 
  private:
-  // Each of these parses one part of a request, and returns kDone when that part is complete.
+  // Each Take function consumes one part of a request from `bytes`, and returns kDone when that
+  // part is complete.
   ParseStatus TakeInline(std::string_view& bytes);
   ParseStatus TakeCount(std::string_view& bytes);
   ParseStatus TakeArgument(std::string_view& bytes);
@@ -50,12 +54,14 @@ class RequestParser {
   ParseStatus Fail(std::string_view what);
 
   RequestLimits limits_;
-  model::Reply error_;  // null unless parsing has failed
-  // The first `args_taken_` strings belong to the current request. The others are kept so that
-  // their memory can be reused.
+  // The error reply for invalid input; a null reply unless parsing has failed.
+  model::Reply error_;
+  // The parsed arguments. The first `args_taken_` strings belong to the current request; the others
+  // are kept so that their memory can be reused.
   std::vector<std::string> args_;
   size_t args_taken_ = 0;
-  uint64_t args_missing_ = 0;  // includes the current argument while it is incomplete
+  // The number of arguments that the current request still lacks, including a partly received one.
+  uint64_t args_missing_ = 0;
   // The number of bytes that the current argument still lacks; nullopt between arguments.
   std::optional<size_t> bulk_left_;
   size_t request_bytes_ = 0;

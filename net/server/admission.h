@@ -30,10 +30,11 @@ namespace paxosstore::net {
 
 class Admission {
  public:
-  // The number of commands in one turn. With shorter turns, system calls would take much of the
-  // node's time.
+  // The number of commands that a connection may start each time it is admitted (one turn). With
+  // shorter turns, system calls would take much of the node's time.
   static constexpr uint32_t kTurn = 16;
-  // The longest time for which a long queue waits for more capacity when some is already free.
+  // The longest time for which admission from a long queue is delayed so that more capacity becomes
+  // free and connections can be admitted as a batch.
   static constexpr Duration kGatherMax = Milliseconds(20);
   // The commands and bytes that one connection has in flight.
   struct Share {
@@ -41,22 +42,27 @@ class Admission {
     uint64_t bytes = 0;
   };
 
-  // All arguments must outlive this object. `busy_loops` is shared by all loops and starts at 0.
+  // Creates the admission control of one event loop. `busy_loops` counts the loops with commands in
+  // flight; all loops share it, and it starts at 0. All arguments must outlive this object.
   Admission(Executor* executor, const ServerOptions* options, std::atomic<uint32_t>* busy_loops)
       : executor_(executor), options_(options), busy_loops_(*busy_loops) {}
   ~Admission() { executor_->Cancel(call_); }
 
-  // Call Begin when a command of size `bytes` is submitted to the store, and End when it is
-  // answered.
+  // Counts a command of size `bytes` as in flight for the connection that owns `share`. Call Begin
+  // when the command is submitted to the store, and End when it is answered.
   void Begin(Share& share, uint64_t bytes = 0);
   void End(Share& share, uint64_t bytes = 0);
+  // Returns whether a connection has its full share of the node's commands or bytes in flight.
   bool IsUsedUp(const Share& share) const;
 
-  // Whether a connection may take a turn without waiting.
+  // Returns whether a connection may start commands at once: none is queued and the node is not
+  // full.
   bool IsOpen() const { return line_.empty() && !IsFull(); }
-  // Whether a connection that joins the queue now is expected to wait longer than `wait_max`.
+  // Returns whether a connection that joins the admission queue now is expected to wait longer than
+  // ServerOptions::wait_max.
   bool IsOverdue(Instant now) const;
-  // Joins the queue. `turn` runs later, on the executor. REQUIRES: !IsOpen().
+  // Adds a connection to the admission queue. `turn` runs on the executor when the connection is
+  // admitted. REQUIRES: !IsOpen().
   void Join(Instant now, Work turn);
 
  private:
@@ -74,10 +80,13 @@ class Admission {
   const ServerOptions* options_;
   std::atomic<uint32_t>& busy_loops_;
   uint64_t in_turns_ = 0;  // commands in flight, counting at most kTurn per connection
-  uint64_t busy_ = 0;      // connections with commands in flight
+  // The number of this loop's connections that have commands in flight.
+  uint64_t busy_ = 0;
   std::deque<Waiting> line_;
   TimerId call_;
-  bool gathering_ = false;  // `call_` is delayed to wait for more capacity
+  // Whether the timer `call_`, which admits queued connections, is delayed until more capacity is
+  // free.
+  bool gathering_ = false;
 };
 
 }  // namespace paxosstore::net

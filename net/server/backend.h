@@ -24,42 +24,53 @@ namespace paxosstore::net {
 struct BackendSnapshot {
   uint64_t live_keys = 0;
   uint64_t expiring_keys = 0;
-  uint32_t peers_up_min = 0;  // connected peers of the shard that has the fewest
+  // The smallest number of connected peers that any shard has.
+  uint32_t peers_up_min = 0;
   ShardStats shards;
   TransportStats transport;
-  std::array<EngineStats, storage::EngineSet::kKinds> engines;  // in the order of EngineKind
+  // The statistics of each storage engine, indexed by EngineKind.
+  std::array<EngineStats, storage::EngineSet::kKinds> engines;
 };
 
+// The interface through which the RESP server uses the store. Each method with a callback runs it
+// once, on the caller's event loop, and never inside the call. The callback never runs if the node
+// is shut down first.
 class Backend {
  public:
   using SnapshotFn = absl::AnyInvocable<void(const BackendSnapshot&) &&>;
 
   virtual ~Backend() = default;
 
-  // Each function with a callback runs it once, on the caller's loop, and never inside the call.
-  // The callback never runs if the node is shut down first. The requests of one connection to one
-  // object take effect in the order of the calls.
+  // Executes `request` on the shard of its object and passes the result to `done`. The requests of
+  // one connection to one object take effect in the order of the calls.
   virtual void Submit(Request request, ResultFn done) = 0;
   virtual void Snapshot(SnapshotFn done) = 0;
-  // Counts the keys in the whole cluster. The result is nullopt if too few nodes answer.
+  // Receives the number of keys in the whole cluster, or nullopt if too few nodes have answered.
   using CountFn = absl::AnyInvocable<void(std::optional<uint64_t> keys) &&>;
   virtual void CountKeys(CountFn done) = 0;
-  // Reports the largest Shard::Token of the shards that this node holds, or 0 if it holds none.
+  // Receives a token for CLIENT ONCE: the cluster's time in Unix microseconds, as the largest
+  // Shard::Token of this node's shards. The token is 0 if the node holds no shard.
   using TokenFn = absl::AnyInvocable<void(uint64_t token) &&>;
   virtual void Token(TokenFn done) = 0;
-  // Calls Shard::ListObjects on one shard. Shards are numbered from 0.
+  // Lists about `limit` objects of `shard`, starting at `from`, and passes the page to `done`.
+  // Shards are numbered from 0.
   virtual void ListObjects(uint32_t shard, ListFrom from, uint32_t limit, ObjectPageFn done) = 0;
   virtual uint32_t shards() const = 0;
-  // Ends a blocking command; see Shard::StopWaiting.
+  // Ends the blocking command (such as BLPOP) with the id `waiter` that waits on `object`. If
+  // `with_error` is true, the command gets an error reply.
   virtual void StopWaiting(const std::string& object, uint64_t waiter, bool with_error) = 0;
-  // Forces the recovery of one object, or of all objects; see Shard::Recover.
+  // Receives the result of Recover: whether any of the objects is still recovering at this node.
   using RecoverFn = absl::AnyInvocable<void(bool recovering) &&>;
+  // Forces the recovery of `object`, or of all objects if it is nullopt, from the data that remains
+  // after too many replicas have lost their votes. See Shard::Recover.
   virtual void Recover(std::optional<std::string> object, RecoverFn done) = 0;
-  // Reports ReplicaLifecycle::membership for each shard.
+  // Receives the membership of each shard, as this node sees it.
   using MembershipsFn = absl::AnyInvocable<void(std::vector<Membership>) &&>;
   virtual void Memberships(MembershipsFn done) = 0;
-  // Runs a step of `paxosctl cluster` on the thread of this shard.
+  // One step of a membership change (`paxosctl cluster`), which acts on a shard's router and
+  // returns the reply for the client.
   using StepFn = absl::AnyInvocable<model::Reply(Router&) &&>;
+  // Runs `step` on the thread of `shard`, and passes its reply to `done`.
   virtual void TakeStep(uint32_t shard, StepFn step,
                         absl::AnyInvocable<void(model::Reply) &&> done) = 0;
 

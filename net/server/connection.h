@@ -23,13 +23,15 @@
 
 namespace paxosstore::net {
 
-// Has its own reference count instead of a shared_ptr. So a callback with a connection and a ticket
-// fits the inline buffer of its closure, and a command needs no allocation.
+// The server's side of one client connection: parses commands, runs them, and writes the replies in
+// order. It has an intrusive reference count, so that a callback that refers to it is small enough
+// to need no allocation.
 class Connection final
     : public ServerClient,
       public boost::intrusive_ref_counter<Connection, boost::thread_safe_counter> {
  public:
-  // Registers itself with `core`, which must outlive it.
+  // Takes over the accepted `socket` and registers the connection under `id` with `core`, which
+  // must outlive it.
   Connection(Socket socket, ServerCore* core, uint64_t id);
   ~Connection() override;
 
@@ -40,7 +42,8 @@ class Connection final
   void CheckIdle();
   // Sends the finished replies, as far as the socket accepts them, and closes the connection.
   void CloseFlushed();
-  // Called often while the server drains. Closes the connection as soon as no reply can be lost.
+  // Closes the connection if no reply can be lost by doing so. Called repeatedly while the server
+  // shuts down.
   void CheckDrained();
 
   Answer Defer() override { return Defer(/*bytes=*/0); }
@@ -59,7 +62,8 @@ class Connection final
     Instant at;
     std::string name;
     std::string key;
-    bool loads = true;  // whether the command counts in `share_`
+    // Whether the command puts load on the store, and so counts towards the admission limits.
+    bool loads = true;
     uint64_t bytes = 0;
   };
 
@@ -67,10 +71,10 @@ class Connection final
   void ReadAhead();
   void CountReadAhead(size_t bytes);
   void OnRead(boost::system::error_code error, size_t bytes);
-  // Executes the received commands until it needs more bytes or has to wait.
+  // Executes the received commands until more input is needed or the connection has to wait.
   void Pump();
   bool MustWait() const;
-  // Runs the command in argv_, either now or on this connection's next turn, or refuses it.
+  // Applies admission control to the command in `argv_`: runs it now, queues it, or refuses it.
   void Admit();
   void TakeTurn();
   void Run(std::vector<std::string>& argv);
@@ -97,7 +101,8 @@ class Connection final
   void CloseIfDone();
   void Close();
 
-  // These limit a client that has not logged in yet (connection_login.cc).
+  // Charges a command or a read of `bytes` bytes to the budget that clients share until they log in
+  // (LoginBudget). This method and the next four are in connection_login.cc.
   void ChargeUnauthenticated(size_t bytes);
   bool IsOverBudget() const;
   void WatchLogin();
@@ -108,21 +113,30 @@ class Connection final
   ServerCore* core_;
   RequestParser parser_;
   ByteQueue in_;
-  size_t read_ahead_ = 0;  // this connection's part of SharedState::read_ahead
+  // The number of bytes read while commands could not run; this connection's part of
+  // SharedState::read_ahead.
+  size_t read_ahead_ = 0;
   std::vector<std::string> argv_;
-  // The command that is waiting for all earlier ones to be answered (ServerCommand::barrier).
+  // The barrier command that waits until all earlier commands are answered; null if there is none.
   const ServerCommand* barrier_ = nullptr;
   std::vector<std::string> barrier_argv_;
-  // Whether a barrier command has started. Later commands wait until it is answered.
+  // Whether a barrier command (one that must run alone on its connection) has started. Later
+  // commands wait until it is answered.
   bool after_barrier_ = false;
 
   Admission::Share share_;
-  uint32_t turn_left_ = 0;    // commands left in the current turn
-  bool in_line_ = false;      // the command in argv_ waits in the admission queue
-  bool turned_away_ = false;  // the current command is refused because of overload
-  bool loads_ = false;        // the current command goes to the store
-  bool held_back_ = false;    // execution paused before all received commands had run
-  uint32_t pauses_ = 0;       // unfinished pauses that the LoginBudget has imposed
+  // The number of commands that may still start before the connection needs to be admitted again.
+  uint32_t turn_left_ = 0;
+  // Whether the command in `argv_` waits in the admission queue.
+  bool in_line_ = false;
+  // Whether the current command is being refused because of overload.
+  bool turned_away_ = false;
+  // Whether the current command puts load on the store.
+  bool loads_ = false;
+  // Whether execution has paused before all received commands had run.
+  bool held_back_ = false;
+  // The number of unfinished pauses that throttle this client before it has logged in.
+  uint32_t pauses_ = 0;
   ReplyQueue replies_;
   std::string out_;  // replies encoded since the last write started
   std::string writing_;
@@ -133,10 +147,14 @@ class Connection final
   bool pump_scheduled_ = false;
   bool flush_scheduled_ = false;
   bool waiting_writable_ = false;
-  bool silent_ = false;  // the reply to the current command is suppressed
+  // Whether the reply to the current command is suppressed (CLIENT REPLY).
+  bool silent_ = false;
   bool closed_ = false;
-  bool output_ended_ = false;  // set by CheckDrained; further input is discarded
-  Instant busy_at_;            // when CheckDrained last found a command or a reply in progress
+  // Whether the socket's sending side was closed for the server's shutdown. Further input is
+  // discarded.
+  bool output_ended_ = false;
+  // The last time during the server's shutdown at which a command or a reply was in progress.
+  Instant busy_at_;
 };
 
 }  // namespace paxosstore::net

@@ -40,7 +40,7 @@ class logger;
 
 namespace paxosstore::net {
 
-// Delivers a deferred reply. Runs at most once.
+// A callback that delivers the deferred reply to a client's command. It runs at most once.
 using Answer = absl::AnyInvocable<void(model::Reply) &&>;
 
 // The interface through which server commands use a connection.
@@ -51,8 +51,8 @@ class ServerClient {
   const Session& session() const { return session_; }
   // Defers the reply to the current command until the returned function is called.
   virtual Answer Defer() = 0;
-  // Delays all replies that are reserved after this call until the returned function is called. It
-  // must be called on the client's loop.
+  // Delays the replies that are reserved after this call until the returned function is called.
+  // That function must be called on the client's event loop.
   virtual Work Hold() = 0;
   // Sends a message that is not a reply to a command.
   virtual void Push(const model::Reply& message) = 0;
@@ -66,24 +66,32 @@ class ServerClient {
 };
 
 struct ServerCounters {
-  uint64_t connections = 0;           // accepted
-  uint64_t connections_rejected = 0;  // refused because of the connection limit
+  // The number of client connections that were accepted.
+  uint64_t connections = 0;
+  // The number of connections that were refused because of the connection limit.
+  uint64_t connections_rejected = 0;
   uint64_t connections_closed_slow = 0;
   uint64_t commands = 0;
-  uint64_t commands_refused = 0;  // because of overload
-  uint64_t errors = 0;            // error replies
+  // The number of commands that were refused because of overload.
+  uint64_t commands_refused = 0;
+  // The number of error replies.
+  uint64_t errors = 0;
   uint64_t protocol_errors = 0;
   uint64_t failed_logins = 0;
-  uint64_t connections_evicted = 0;  // unauthenticated, closed to make room for a new one
+  // The number of unauthenticated connections that were closed to make room for new ones.
+  uint64_t connections_evicted = 0;
   uint64_t bytes_in = 0;
   uint64_t bytes_out = 0;
-  // Losses of relayed messages that affected subscribers at this node, or at a node that runs an
-  // older version.
+  // How often pub/sub messages from another node were lost for subscribers at this node, or on
+  // their way to a node that runs an older version.
   uint64_t pubsub_gaps = 0;
-  uint64_t subscribers_disconnected = 0;  // because of a gap, or a lost majority
+  // The number of subscribers that were disconnected because pub/sub messages were lost, or because
+  // this node could not reach a majority.
+  uint64_t subscribers_disconnected = 0;
 };
 
-// Data that one thread writes often is aligned to this size to avoid false sharing.
+// The size of a CPU cache line in bytes. Data that one thread writes often is aligned to it to
+// avoid false sharing.
 inline constexpr size_t kCacheLine = 64;
 
 struct SharedState;
@@ -91,18 +99,22 @@ struct SharedState;
 // The state of one event loop. Only that loop may use it (see loops.h), except for the last group
 // of fields.
 struct alignas(kCacheLine) ServerCore {
-  ServerOptions options;  // the initial options; CONFIG SET changes values in `shared`
+  // The server's options as of its start. The values that CONFIG SET changes are in `shared`.
+  ServerOptions options;
   NodeFacts node;
   Backend* backend = nullptr;
   Clock* clock = nullptr;
   std::shared_ptr<spdlog::logger> log;
   Instant started;
-  std::optional<Instant> draining_since;  // see Server::Drain
+  // When the server began its clean shutdown (Server::Drain); nullopt until then.
+  std::optional<Instant> draining_since;
   ServerCounters counters;
   std::unique_ptr<Admission> admission;
-  absl::btree_map<uint64_t, ServerClient*> clients;  // by id
-  absl::btree_set<uint64_t> monitors;                // ids of the clients that ran MONITOR
-  KeyPosition random_from;                           // where the next RANDOMKEY starts
+  // The connections of this event loop, by client id.
+  absl::btree_map<uint64_t, ServerClient*> clients;
+  absl::btree_set<uint64_t> monitors;  // ids of the clients that ran MONITOR
+  // The position in the key space at which the next RANDOMKEY starts to read.
+  KeyPosition random_from;
 
   SharedState* shared = nullptr;
   size_t thread = 0;  // index of this core in SharedState::cores
@@ -110,8 +122,8 @@ struct alignas(kCacheLine) ServerCore {
   // The number of `clients`, plus the accepted sockets that are being handed to this loop.
   std::atomic<size_t> sockets = 0;
   std::atomic<bool> has_monitors = false;
-  // Other loops read the subscriptions, because inside MULTI a PUBLISH has to return its subscriber
-  // count synchronously.
+  // The pub/sub subscriptions of this loop's clients. They are locked because other loops read
+  // them: inside MULTI, a PUBLISH has to return its subscriber count synchronously.
   Locked<Subscriptions> subscriptions;
 };
 
@@ -119,22 +131,28 @@ struct alignas(kCacheLine) ServerCore {
 struct SharedState {
   explicit SharedState(size_t loops) : cores(loops) {}
 
-  std::vector<ServerCore> cores;  // one for each loop
-  std::unique_ptr<Relay> relay;   // used only on the first loop
+  // The state of each event loop.
+  std::vector<ServerCore> cores;
+  // Exchanges pub/sub messages with the other nodes. Only the first event loop may use it.
+  std::unique_ptr<Relay> relay;
   std::unique_ptr<Users> users;
   Locked<LoginBudget> login_budget;
   LogLimit failed_logins_log;
-  LogLimit unauthenticated_log;  // for the protocol errors of clients that have not logged in
+  // Limits the logging of protocol errors of clients that have not logged in.
+  LogLimit unauthenticated_log;
   std::atomic<size_t> monitors = 0;
 
-  // The settings that CONFIG SET can change.
+  // The maximum number of client connections. CONFIG SET can change it and the next two fields.
   std::atomic<uint32_t> clients_max = 0;
   std::atomic<Duration> idle_timeout;
-  // The threshold for `slow_log`. A negative value disables the log.
+  // Commands that take longer than this are recorded in `slow_log`. A negative value disables the
+  // log.
   std::atomic<Duration> slow_above = Milliseconds(10);
 
-  alignas(kCacheLine) std::atomic<uint32_t> busy_loops = 0;  // see Admission
-  alignas(kCacheLine) std::atomic<size_t> read_ahead = 0;    // bytes of commands read ahead
+  // The number of event loops with commands in flight, which share the admission limit equally.
+  alignas(kCacheLine) std::atomic<uint32_t> busy_loops = 0;
+  // The total bytes that connections have read ahead while their commands could not run.
+  alignas(kCacheLine) std::atomic<size_t> read_ahead = 0;
   std::atomic<uint64_t> next_waiter = 1;
   ScriptCache scripts;
   Locked<SlowLog> slow_log;

@@ -11,12 +11,14 @@
 
 namespace paxosstore::net {
 
-// Returns true for DEL, UNLINK, EXISTS, TOUCH, MGET and MSET.
+// Returns whether `command` may be split into one request per object, which is the case for DEL,
+// UNLINK, EXISTS, TOUCH, MGET and MSET.
 bool CanFanOut(const model::Command& command);
 
-// Submits the parts and merges their replies into one: a sum, the values in the order of the keys,
-// or OK. If a part fails, the error says how much may have been done. `connection` becomes
-// Request::connection. REQUIRES: CanFanOut(command).
+// Splits the multi-key `command` into one request per object, submits them, and passes the merged
+// reply to `answer`: a sum, the values in key order, or OK. If a part fails, the error says how
+// much may have been done. `connection` is the id of the client's connection. REQUIRES:
+// CanFanOut(command).
 void FanOut(Backend& backend, const model::Command& command, uint64_t connection, Answer answer);
 
 }  // namespace paxosstore::net

@@ -12,12 +12,15 @@ namespace paxosstore::net {
 struct ServerFigures {
   ServerCounters counters;
   size_t clients = 0;
-  size_t waiting = 0;    // clients in a blocking command
-  size_t in_flight = 0;  // commands in flight
+  // The number of clients that wait in a blocking command, such as BLPOP.
+  size_t waiting = 0;
+  // The number of commands that have started but are not answered yet.
+  size_t in_flight = 0;
 };
 
-// `done` runs later, on the loop of `core`.
+// Receives the statistics of the server and of the shards.
 using FiguresFn = absl::AnyInvocable<void(const ServerFigures&, const BackendSnapshot&) &&>;
+// Sums the statistics of all event loops and shards. `done` runs later, on the loop of `core`.
 void CollectFigures(ServerCore& core, FiguresFn done);
 
 }  // namespace paxosstore::net

@@ -6,9 +6,10 @@
 
 namespace paxosstore::net {
 
-// Writes an entry to each object that has keys. This is not atomic: keys that are written
-// concurrently may remain. The outcome kRefused means that nothing was cleared, and kUnknown that
-// some keys may not have been cleared. `backend` must stay alive until `done` runs.
+// Deletes all keys of the cluster, with one write for each object that has keys. This is not
+// atomic: keys that are written concurrently may remain. The outcome kRefused means that nothing
+// was cleared, and kUnknown that some keys may not have been cleared. `backend` must stay alive
+// until `done` runs.
 void ClearAllObjects(Backend& backend, ResultFn done);
 
 }  // namespace paxosstore::net

@@ -19,22 +19,30 @@ class Inbox {
     std::string message;
   };
   struct Received {
-    bool gap = false;  // publications are missing before these
+    // True if some of the peer's messages were lost before those in `publications`.
+    bool gap = false;
     std::vector<Publication> publications;
-    RelayAck ack;  // to send to the peer after the publications are delivered
+    // The acknowledgement to send to the peer after `publications` have been delivered.
+    RelayAck ack;
   };
 
-  // Returns the publications that this segment completes.
+  // Processes the next chunk of the peer's pub/sub byte stream, and returns the published messages
+  // that are now complete.
   Received Receive(const RelaySegment& segment);
-  // Whether the backlog that the peer had at the stream's first segment has arrived completely.
+  // Returns whether all messages have arrived that the peer had already published when it sent the
+  // first segment that this inbox received of its stream.
   bool caught_up() const { return stream_ != 0 && next_ >= first_end_; }
 
  private:
   uint64_t stream_ = 0;
-  uint64_t next_ = 0;       // the offset of the next byte that is expected
-  uint64_t first_end_ = 0;  // RelaySegment::end of the stream's first segment
-  uint64_t last_end_ = 0;   // RelaySegment::end of the stream's latest segment
-  std::string partial_;     // the beginning of an incomplete record
+  // The offset in the peer's stream of the next byte that is expected.
+  uint64_t next_ = 0;
+  // The length of the peer's stream in bytes, as the first received segment reported it.
+  uint64_t first_end_ = 0;
+  // The length of the peer's stream in bytes, as the latest segment reported it.
+  uint64_t last_end_ = 0;
+  // The bytes received so far of a published message that is still incomplete.
+  std::string partial_;
 };
 
 }  // namespace paxosstore::net

@@ -61,8 +61,8 @@ struct KeyPicker : std::enable_shared_from_this<KeyPicker> {
                  const uint64_t pick = SystemRandom().Next(Draw::kKnob) % page.keys.size();
                  return std::move(self->answer)(Reply::Bulk(std::move(page.keys[pick].name)));
                }
-               // Give up only at the second end, because the first pass may have begun after the
-               // last key.
+               // Give up only when the walk reaches the end for the second time, because the first
+               // pass may have begun after the last key.
                if (self->ends == 2) return std::move(self->answer)(Reply::Null());
                self->Continue();
              });

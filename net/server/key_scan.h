@@ -19,21 +19,24 @@
 
 namespace paxosstore::net {
 
-// Lists about `count` objects of a shard in scan order, starting at the position `from`. Unlike
-// Backend::ListObjects, this function also works while replicas run an older version, in which case
-// it reads all object names of the shard.
+// Lists about `count` objects of a shard in the order of their places (hashes of their names),
+// starting at `from`. Unlike Backend::ListObjects, this function also works while replicas run an
+// older version, in which case it reads all object names of the shard.
 void ListObjectsByPlace(Backend& backend, uint32_t shard, FromPlace from, uint32_t count,
                         ObjectPageFn done);
 
 struct ScanPage {
   std::vector<KeyPage::Key> keys;
-  ScanPosition next;                  // the argument for ScanCursorOf
-  std::optional<model::Reply> error;  // if set, the other fields are invalid
+  // The position at which the scan continues. ScanCursorOf turns it into the client's cursor.
+  ScanPosition next;
+  // The error reply if the scan failed, in which case the other fields are invalid.
+  std::optional<model::Reply> error;
 };
 using ScanPageFn = absl::AnyInvocable<void(ScanPage) &&>;
 
-// Reads the keys of about `count` objects. An object with many keys takes several calls
-// (page_selector.h). `backend` must stay alive until `done` runs.
+// Reads one page of SCAN, the keys of about `count` objects starting at `from`, and passes it to
+// `done`. An object with many keys takes several calls (page_selector.h). `backend` must stay alive
+// until `done` runs.
 void ScanKeys(Backend& backend, ScanPosition from, uint32_t count, ScanPageFn done);
 
 }  // namespace paxosstore::net

@@ -17,7 +17,8 @@ namespace paxosstore::net {
 // One read of an object returns at most this many keys.
 inline constexpr uint64_t kKeysOfObject = 1000;
 
-// A position in a shard: after `object`, or inside it if `key` is set.
+// The position at which an iteration over all keys continues: in `shard`, after `object`, or inside
+// `object` if `key` is set.
 struct KeyPosition {
   uint32_t shard = 0;
   std::string object;
@@ -27,11 +28,14 @@ struct KeyPosition {
 struct KeyPage {
   struct Key {
     std::string name;
-    std::string type;  // as TYPE reports it
+    // The key's data type, as the command TYPE reports it.
+    std::string type;
   };
   std::vector<Key> keys;
-  std::optional<KeyPosition> next;    // nullopt if this is the last page
-  std::optional<model::Reply> error;  // if set, the other fields are invalid
+  // The position of the next page; nullopt if this is the last page.
+  std::optional<KeyPosition> next;
+  // The error reply if the read failed, in which case the other fields are invalid.
+  std::optional<model::Reply> error;
 };
 using KeyPageFn = absl::AnyInvocable<void(KeyPage) &&>;
 

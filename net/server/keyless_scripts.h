@@ -10,9 +10,9 @@
 
 namespace paxosstore::net {
 
-// Like model::ParseCommand, but runs a script without keys and returns its reply. The script gets a
-// fresh random seed, and a wall-clock time that is later than that of all earlier such scripts in
-// this process. Thread-safe.
+// Parses `argv` into a command, or returns an error reply. A script without keys is run at once,
+// and its reply is returned instead. Such a script gets a fresh random seed, and a wall-clock time
+// later than that of all earlier ones in this process. Thread-safe.
 std::variant<model::Command, model::Reply> ParseClientCommand(std::vector<std::string> argv);
 
 }  // namespace paxosstore::net

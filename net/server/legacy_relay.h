@@ -24,19 +24,21 @@ namespace paxosstore::net {
 
 class LegacyRelay : public std::enable_shared_from_this<LegacyRelay> {
  public:
-  // Both hooks may run inside Send.
+  // Callbacks that report the progress of the relayed messages. Both may run inside Send.
   struct Hooks {
     std::function<void(const RelayAck& ack)> acked;
-    std::function<void(const std::string& reason)> lost;  // the node may have missed messages
+    // Called when the receiving node may have missed messages.
+    std::function<void(const std::string& reason)> lost;
   };
 
-  // `loop` must outlive this object.
+  // Creates a pub/sub relay to one node of an older version. `users` supplies the password for that
+  // node's client port. `loop` must outlive this object.
   LegacyRelay(AsioExecutor* loop, const Users& users, Hooks hooks);
 
-  // `peer` has the node's current address. The connection is opened when there is something to
-  // send.
+  // Sends the published messages in `segment` to the client port of `peer`, and connects first if
+  // necessary.
   void Send(const NodeFacts::Peer& peer, const RelaySegment& segment);
-  // No hook runs after this call.
+  // Closes the connection permanently. No hook runs after this call.
   void Stop();
 
  private:
@@ -51,14 +53,16 @@ class LegacyRelay : public std::enable_shared_from_this<LegacyRelay> {
 
   AsioExecutor* const loop_;
   const Hooks hooks_;
-  std::string login_;  // the first command on a connection; empty if there are no users
+  // The encoded AUTH command that is sent first on each connection; empty if no login is required.
+  std::string login_;
   NodeFacts::Peer peer_;
   NameLookup lookup_;
   Socket socket_;
   State state_ = State::kIdle;
   Inbox inbox_;
-  RelayAck received_;       // the acknowledgement to report when `waiting_` has been written
-  int64_t unanswered_ = 0;  // commands whose replies have not arrived
+  RelayAck received_;  // the acknowledgement to report when `waiting_` has been written
+  // The number of sent commands whose replies have not arrived.
+  int64_t unanswered_ = 0;
   std::string waiting_;
   std::string writing_;
   std::array<char, 4096> replies_;

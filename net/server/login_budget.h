@@ -27,30 +27,39 @@ class LoginBudget {
   // An unauthenticated connection reads at most this many bytes at once, and pauses while it has
   // this many bytes of unsent replies.
   static constexpr size_t kBufferBytes = 4 << 10;
-  // A command or a read costs kStepCost, plus kStepCost for each KiB. Up to kBurst of unused time
-  // accumulates as credit. No pause is longer than kPauseMax.
+  // The time charged to an unauthenticated connection for each command or read, and again for each
+  // KiB.
   static constexpr Duration kStepCost = Milliseconds(1);
+  // The most unused time that accumulates as credit for later work.
   static constexpr Duration kBurst = Seconds(1);
+  // The longest pause that is imposed on a connection.
   static constexpr Duration kPauseMax = Seconds(1);
 
   struct Holder {
-    uint64_t client;  // Session::id
-    size_t loop;      // ServerCore::thread
+    // The id of the client's connection (Session::id).
+    uint64_t client;
+    // The index of the event loop that serves the connection.
+    size_t loop;
   };
 
-  // Returns how long the next connection has to wait for a place; zero if it may be accepted now.
+  // Returns how long the server must wait before it accepts another connection, because too many
+  // recent ones have not logged in. Returns zero if a connection may be accepted now.
   Duration AcceptDelay(Instant now) const;
-  // Gives a place to a new connection. Returns the connection that must be evicted for it, if any.
-  // REQUIRES: AcceptDelay is zero, and client ids increase from call to call.
+  // Gives a new connection one of the kPlaces places for unauthenticated connections. Returns the
+  // connection that must be evicted to make room, if any. REQUIRES: AcceptDelay is zero, and client
+  // ids increase from call to call.
   std::optional<Holder> Enter(Holder holder, Instant now);
-  // Returns the oldest open connection that has a place, which the caller must close.
+  // Evicts the oldest open unauthenticated connection and returns it; the caller must close it.
+  // Returns nullopt if there is none.
   std::optional<Holder> EvictOldest();
-  // Both functions ignore a client that has no place.
+  // Stops counting `client` as an unauthenticated connection. Ignores an unknown client.
   void OnLoggedIn(uint64_t client) { places_.erase(client); }
+  // Records that the connection of `client` has closed. Ignores a client that is not counted as
+  // unauthenticated.
   void OnClosed(uint64_t client);
 
-  // Charges for a command, or for a read of `bytes` bytes. Returns how long the connection has to
-  // pause.
+  // Charges the shared budget for a command, or for a read of `bytes` bytes, of an unauthenticated
+  // connection. Returns how long that connection has to pause.
   Duration Charge(size_t bytes, Instant now);
 
  private:
@@ -60,7 +69,8 @@ class LoginBudget {
     bool open = true;
   };
 
-  absl::btree_map<uint64_t, Place> places_;  // by client, so the oldest is first
+  // The connections that have not logged in, by client id, so the oldest is first.
+  absl::btree_map<uint64_t, Place> places_;
   std::optional<Instant> paid_until_;
 };
 

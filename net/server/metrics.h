@@ -19,24 +19,24 @@ namespace paxosstore::net {
 std::string MetricsText(const ServerCore& core, const ServerFigures& figures,
                         const BackendSnapshot& snapshot);
 
-// Answers GET /metrics.
+// A small HTTP server that answers GET /metrics with the node's counters for Prometheus.
 class MetricsServer {
  public:
   // The maximum number of open connections. Accepting one more closes the oldest.
   static constexpr size_t kExchangesMax = 16;
 
-  // Both arguments must outlive this object. Destroy it on the loop, or while the loop is not
-  // running.
+  // Creates a server that runs on `loop` and reports the counters of `core`; both must outlive it.
+  // Destroy it on the loop, or while the loop is not running.
   MetricsServer(AsioExecutor* loop, ServerCore* core);
   ~MetricsServer();
   MetricsServer(const MetricsServer&) = delete;
   MetricsServer& operator=(const MetricsServer&) = delete;
 
-  // Port 0 selects a free port.
+  // Binds the HTTP port and listens on it. Port 0 selects a free port.
   [[nodiscard]] absl::Status Listen(const std::string& host, uint16_t port);
   uint16_t port() const { return acceptor_.local_endpoint().port(); }
-  // Starts accepting; does nothing unless Listen has opened a port. REQUIRES: the core has its
-  // backend.
+  // Starts accepting connections; does nothing unless Listen has opened a port. REQUIRES:
+  // ServerCore::backend is set.
   void Start() {
     if (acceptor_.is_open()) Accept();
   }
@@ -49,7 +49,8 @@ class MetricsServer {
   ServerCore* core_;
   Listener acceptor_;
   TimerId retry_;
-  std::deque<std::weak_ptr<Exchange>> exchanges_;  // the oldest first
+  // The HTTP connections, oldest first.
+  std::deque<std::weak_ptr<Exchange>> exchanges_;
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
 };
 

@@ -16,13 +16,15 @@ namespace paxosstore::net {
 // The data format of the node's data directory, and the nodes that delay an upgrade to the newest.
 struct DataFormats {
   uint32_t now = 0;
-  uint32_t newest = 0;          // the newest format that this node can read
-  std::vector<NodeId> awaited;  // nodes that have not yet announced support for `newest`
+  uint32_t newest = 0;  // the newest format that this node can read
+  // The nodes that have not yet announced that they can read the data format `newest`.
+  std::vector<NodeId> awaited;
 };
 
 struct NodeFacts {
   NodeId self;
-  const Placement* placement = nullptr;  // outlives the server
+  // Maps objects to shards and nodes. It outlives the server.
+  const Placement* placement = nullptr;
   Incarnation incarnation;
   std::string cluster;
   std::string data_dir;
@@ -33,7 +35,8 @@ struct NodeFacts {
   struct Peer {
     NodeId id;
     std::string host;
-    uint16_t port = 0;  // for clients
+    // The node's port for clients.
+    uint16_t port = 0;
     uint16_t peer_port = 0;
     std::string zone = {};
     friend auto operator<=>(const Peer&, const Peer&) = default;
@@ -41,23 +44,29 @@ struct NodeFacts {
   // This node and all nodes that hold data and whose addresses are known, in ascending order.
   std::vector<Peer> all;
   std::vector<Peer> idle;  // nodes that hold no data, but may have clients
-  std::set<NodeId> down;   // nodes that this node has been unable to reach for a short time
-  // One "ID=HOST:PORT/HOST:PORT" for each node id that two processes claim, with their peer ports.
+  // The nodes that this node cannot reach, once the outage has lasted longer than a short delay.
+  std::set<NodeId> down;
+  // The node ids that two processes use at once, each formatted as "ID=HOST:PORT/HOST:PORT" with
+  // the peer addresses of both processes.
   std::vector<std::string> twins;
-  Configuration holders;  // of shard 0; may be empty if the members have never changed
+  // The configuration of shard 0, which says which nodes hold which slots. It may be empty if the
+  // membership has never changed.
+  Configuration holders;
 
-  // Returns the nodes of `all` and `idle`.
+  // Returns all known nodes: those that hold data (`all`) and those that hold none (`idle`).
   std::vector<Peer> Everybody() const;
-  // Returns the entry of the node `id`. REQUIRES: that node is in the member `all`.
+  // Returns the address and zone of the node `id`. REQUIRES: the field `all` lists that node.
   const Peer& Find(NodeId id) const;
-  // Whether any quorum of `order`, the holders of a slot, can only be among the nodes that are
-  // `down`. `reaches_all` says whether this node reaches a majority for every slot
-  // (Backend::QuorumReachable).
+  // Returns whether this node cannot reach a quorum of `order`, the nodes that hold a slot. If
+  // exactly half of them are unreachable, `reaches_all` decides: it says whether this node reaches
+  // a quorum for every slot.
   bool IsCutOffFrom(const Placement::Nodes& order, bool reaches_all) const;
-  // Like the functions of Placement with the same names, but each order is non-empty and contains
-  // only nodes of `all`. Nodes that are `down` come last, or first if this node is cut off from the
-  // slots. If `reaches_all` is false, this node comes after the other nodes that it reaches.
+  // Returns the slot ranges, each with a non-empty list of its nodes in the order in which clients
+  // should try them. Unreachable nodes come last, or first if this node reaches no quorum for the
+  // range. If `reaches_all` is false (some slot has no reachable quorum), this node comes after the
+  // other nodes that it reaches.
   std::vector<Placement::SlotRange> SlotRanges(bool reaches_all = true) const;
+  // Returns the nodes that hold `object`, in the order in which clients should try them.
   Placement::Nodes OrderOf(std::string_view object) const;
 };
 

@@ -17,8 +17,8 @@ namespace paxosstore::net {
 
 class ObjectWalk {
  public:
-  // Like Backend::ListObjects, but `done` may run inside the call. `done` has to keep this object
-  // alive.
+  // Lists about `limit` objects of `shard` whose names follow `after`, and passes the page to
+  // `done`. `done` may run inside the call, and has to keep this object alive.
   void List(Backend& backend, uint32_t shard, std::string after, uint32_t limit, ObjectPageFn done);
 
  private:
@@ -27,7 +27,8 @@ class ObjectWalk {
   uint32_t shard_ = 0;
   std::optional<uint64_t> keys_at_first_;
   uint64_t passed_ = 0;
-  std::optional<std::vector<std::string>> rest_;  // the remaining objects, in ascending order
+  // The names of the remaining objects in ascending order, once they have been listed all at once.
+  std::optional<std::vector<std::string>> rest_;
 };
 
 }  // namespace paxosstore::net

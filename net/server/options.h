@@ -22,20 +22,20 @@ struct ServerOptions {
   // The largest `clients_max` that CONFIG SET accepts. The remaining file descriptors are reserved
   // for other uses.
   uint32_t clients_limit = 1'000'000;
-  // A connection's socket is not read while it has this many commands in flight.
+  // The maximum number of commands in flight per connection. At this limit its socket is not read.
   uint32_t pipeline_max = 1024;
-  // The limit on commands in flight for all connections together, and the longest wait for a turn
-  // before new arrivals are refused (admission.h).
+  // The maximum number of commands in flight for all connections together (admission.h).
   uint32_t in_flight_max = 1024;
+  // New commands are refused while the expected wait in the admission queue exceeds this duration.
   Duration wait_max = Milliseconds(250);
   // The limit on the argument bytes of all commands in flight. Connections share it equally, but
   // each may always have one command in flight.
   uint64_t in_flight_bytes_max = 32 << 20;
   // The maximum size of one argument of a command; at most model::kValueBytesMax.
   size_t bulk_bytes_max = model::kValueBytesMax;
-  // Limits on a client's unsent replies. Above the first its commands wait, and above the second
-  // its connection is closed.
+  // A client's commands are paused while its unsent replies exceed this many bytes.
   size_t output_pause_bytes = size_t{1} << 20;
+  // A client's connection is closed when its unsent replies exceed this many bytes.
   size_t output_bytes_max = size_t{256} << 20;
   // The limit, for all clients together, on the bytes of commands that are read ahead while a
   // client does not read its replies or is in a blocking command.
@@ -50,7 +50,8 @@ struct ServerOptions {
   // If true, requests for keys that this node does not hold are forwarded. If false, the client is
   // redirected with the error MOVED.
   bool forward = true;
-  // If there are any users, clients have to authenticate with AUTH.
+  // The accounts that may connect. If the list is not empty, clients have to authenticate with
+  // AUTH.
   std::vector<User> users;
 };
 

@@ -27,30 +27,37 @@ class Outbox {
   // The approximate limit on unacknowledged bytes per peer. Consensus messages share the
   // connection, and must not wait behind a burst.
   static constexpr uint64_t kWindowBytes = 1 << 20;
-  // A peer whose acknowledgement is outstanding for this long is unhealthy until it sends one.
+  // A peer whose acknowledgement is outstanding for this long counts as stalled: publishers no
+  // longer wait for it until it sends one.
   static constexpr Duration kStalledAfter = Milliseconds(500);
   static constexpr uint64_t kKeptBytesMax = 64 << 20;
   static constexpr Duration kKeptFor = Seconds(10);
 
-  // REQUIRES: `stream` is not 0.
+  // Creates an empty outbox. `stream` is the random id of this process's stream of published
+  // messages, and must not be 0.
   explicit Outbox(uint64_t stream) : stream_(stream) {}
 
-  // Keeps records for this node from now on. Adding a node again has no effect.
+  // Keeps published messages for `node` from now on. Adding a node again has no effect.
   void AddPeer(NodeId node) { peers_.try_emplace(node); }
   void RemovePeer(NodeId node) { peers_.erase(node); }
-  // Reports a new connection to this node. Its unacknowledged records are sent again.
+  // Records that a new connection to `node` is up, so that the messages it has not acknowledged are
+  // sent again.
   void OnConnected(NodeId node, Instant now);
   void OnDisconnected(NodeId node) { peers_[node].connected = false; }
-  // Ignores acknowledgements of other streams and of unknown nodes.
+  // Records how much of the stream `node` has acknowledged. Ignores acknowledgements of other
+  // streams and of unknown nodes.
   void OnAck(NodeId node, const RelayAck& ack, Instant now);
 
   void Append(std::string_view channel, std::string_view message, Instant now);
-  // Returns the next segment for this node, or nullopt if none may be sent now.
+  // Returns the next chunk of the stream of published messages to send to `node`, or nullopt if
+  // none may be sent now.
   std::optional<RelaySegment> Next(NodeId node);
-  // Drops the records that no peer needs, and those beyond the limits that no healthy peer needs.
+  // Drops the messages that all peers have acknowledged, and those beyond kKeptBytesMax or kKeptFor
+  // that only disconnected or stalled peers need.
   void Trim(Instant now);
 
-  // The number of bytes that the slowest healthy peer has not acknowledged.
+  // Returns the number of bytes that the slowest peer has not acknowledged, ignoring peers that are
+  // disconnected or stalled.
   uint64_t Lag(Instant now) const;
   bool empty() const { return records_.empty(); }
 
@@ -61,15 +68,19 @@ class Outbox {
     std::string bytes;
   };
   struct Peer {
-    uint64_t acked = 0;  // never above `sent`
+    // The stream offset up to which the peer has acknowledged; never above `sent`.
+    uint64_t acked = 0;
     uint64_t sent = 0;
-    uint64_t dropped_upto = 0;  // see RelaySegment
-    Instant owes_since;         // since when its next acknowledgement has been outstanding
+    // The stream offset before which bytes were dropped that the peer had not acknowledged.
+    uint64_t dropped_upto = 0;
+    // The time since which an acknowledgement from the peer has been outstanding.
+    Instant owes_since;
     bool connected = false;
-    bool must_send = false;  // a segment must be sent, even an empty one
+    // Whether a segment of the stream must be sent to the peer even if it is empty.
+    bool must_send = false;
   };
 
-  // The offset of the first byte that is kept.
+  // Returns the stream offset of the oldest byte that is still buffered.
   uint64_t begin() const { return records_.empty() ? end_ : records_.front().offset; }
   // Returns the record at this offset of the stream. REQUIRES: begin() <= offset < end_.
   std::deque<Record>::const_iterator RecordAt(uint64_t offset) const;

@@ -13,13 +13,15 @@
 
 namespace paxosstore::net {
 
+// Returns the error reply for a request that has failed. `quorum_reachable` selects between
+// OVERLOADED and CLUSTERDOWN for a refused request. REQUIRES: result.outcome is not kOk.
+//   kRefused with Result::for_good       ERR not done: ...
 //   kRefused, a majority connected       OVERLOADED not done: ...
 //   kRefused, no majority connected      CLUSTERDOWN not done: ...
 //   kUnknown, kExpired                   UNKNOWN ...
-// REQUIRES: result.outcome is not kOk.
 model::Reply OutcomeError(const Result& result, bool quorum_reachable);
 
-// The error for a command or a transaction on keys of several objects.
+// Returns the CROSSSLOT error, for a command or a transaction whose keys do not share one {tag}.
 model::Reply CrossSlotError();
 
 // Returns a redirection such as "MOVED 3999 10.0.0.2:7001" if ServerOptions::forward is false and
@@ -31,7 +33,7 @@ std::optional<model::Reply> MovedError(const ServerOptions& options, const NodeF
 model::Reply ClusterDownError();
 // The error for a command that admission control refuses (admission.h).
 model::Reply OverloadedError();
-// The error for a command that arrives during Server::Drain.
+// Returns the error for a command that arrives while the server is shutting down.
 model::Reply ShuttingDownError();
 
 }  // namespace paxosstore::net

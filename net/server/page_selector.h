@@ -21,13 +21,18 @@ class PageSelector {
  public:
   using PlaceFn = uint64_t (*)(std::string_view name);
   struct Options {
-    PlaceFn place_of;                 // returns the place of a name
-    uint64_t from;                    // the first place of the page
-    uint64_t count;                   // how many names the client has asked for; at least 1
-    uint64_t count_max = UINT64_MAX;  // upper bound on the growth of the page
+    // Returns the place of a name: the hash that gives its position in scan order.
+    PlaceFn place_of;
+    // The smallest place (hash of a name) that the page may contain.
+    uint64_t from;
+    // The number of names that the client has asked for; at least 1.
+    uint64_t count;
+    // The upper limit on the number of names in the page, which may otherwise grow beyond `count`.
+    uint64_t count_max = UINT64_MAX;
   };
   explicit PageSelector(Options options) : options_(options) {}
 
+  // Considers one name and its value for the page.
   void Offer(std::string name, std::string value);
 
   struct Item {
@@ -36,15 +41,17 @@ class PageSelector {
     std::string value;
   };
   struct Page {
-    // All offered items with a place in [from, next), sorted by name.
+    // All offered items whose place (hash of the name) is in [Options::from, next), sorted by name.
     std::vector<Item> items;
-    std::optional<uint64_t> next;  // greater than `from`; nullopt if this is the last page
+    // The place (hash of a name) at which the next page begins, which is greater than
+    // Options::from; nullopt if this is the last page.
+    std::optional<uint64_t> next;
   };
   Page Finish() &&;
 
  private:
-  // Keeps the first `count` items by place, within the byte limit, and all further items that have
-  // the same place as the last one kept.
+  // Shrinks the page to the `count` items with the smallest places (hashes of their names), within
+  // the byte limit. Further items with the same place as the last one are kept too.
   void Trim(uint64_t count);
 
   Options options_;

@@ -22,8 +22,8 @@ model::Reply NotAllowedError(const Session& session);
 // client cannot make the node use much memory.
 RequestLimits LimitsFor(const Session& session, const ServerOptions& options);
 
-// Whether a RESP2 subscriber may run this command. Most commands are forbidden, because the client
-// could not distinguish their replies from messages.
+// Returns whether a RESP2 client may run `command` while it subscribes to channels. Most commands
+// are forbidden, because the client could not distinguish their replies from published messages.
 bool IsForListeners(std::string_view command);
 model::Reply OnlyForListenersError(std::string_view command);
 

@@ -17,18 +17,18 @@ namespace paxosstore::net {
 
 class Reach {
  public:
-  // `network` must outlive this object.
+  // Tracks the reachability of a shard's replicas over `network`, which must outlive this object.
   explicit Reach(const TcpNetwork* network) : network_(network) {}
 
-  // Polls the shard's state. `has_met` says that the other replicas have had time to report whether
-  // they vote. A replica counts as not voting only after two consecutive polls, so that a transient
-  // state does not cause refusals.
+  // Refreshes which replicas are reachable and able to vote. `has_met` says that the other replicas
+  // have had time to report whether they vote. A replica counts as not voting only after two
+  // consecutive polls, so that a transient state does not cause refusals.
   void Poll(const ReplicaLifecycle& lifecycle, bool has_met);
 
-  // Whether a request for `object` can be served. A replica needs a quorum. A node that forwards
-  // the request needs only one replica, which then reports whether it reaches the others.
+  // Returns whether enough replicas are reachable to serve a request for `object`: a quorum if this
+  // node holds the object, or one replica if this node forwards the request.
   bool Reaches(std::string_view object) const;
-  // Whether a quorum of every group is reachable.
+  // Returns whether a quorum of replicas is reachable for every slot of the shard.
   bool ReachesAll() const;
 
  private:
@@ -36,16 +36,19 @@ class Reach {
   bool ReachesOfOneGroup(uint32_t replicas) const;
 
   const TcpNetwork* const network_;
-  std::vector<ReplicaSet> voters_before_;  // by group
+  // For each slot group, the replicas that were able to vote at the previous poll.
+  std::vector<ReplicaSet> voters_before_;
   std::atomic<uint32_t> members_ = 0;
-  // These are used while the shard has one group.
+  // Whether this node is a member of the shard. This field and `voters_` are used only while all
+  // slots of the shard are on the same nodes.
   std::atomic<bool> is_member_ = false;
   std::atomic<uint32_t> voters_ = UINT32_MAX;
-  // These are used if the shard has several groups. They reflect the last poll, so a connection
-  // that was established since then may have made them stale.
+  // Whether the shard is divided into slot groups, and whether each group had a reachable quorum at
+  // the last poll. This field and those below may be stale if a connection was established since.
   std::atomic<bool> has_groups_ = false, reaches_all_ = false;
   std::atomic<uint32_t> connected_ = 0;
-  std::array<std::atomic<uint64_t>, kSlots / 64> cut_off_ = {};  // a bit for each slot
+  // One bit for each slot, set if too few of the slot's replicas were reachable at the last poll.
+  std::array<std::atomic<uint64_t>, kSlots / 64> cut_off_ = {};
 };
 
 }  // namespace paxosstore::net

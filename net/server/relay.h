@@ -30,39 +30,46 @@ struct ServerCore;
 
 class Relay {
  public:
-  // Publishers wait while a healthy peer lags by more bytes than this.
+  // Publishers are throttled while a responsive peer has more unacknowledged bytes than this.
   static constexpr uint64_t kLagBytesMax = 4 << 20;
 
-  // `first` is the core of the first loop, and must outlive the relay.
+  // Creates the pub/sub relay. `first` is the state of the server's first event loop, and must
+  // outlive the relay.
   explicit Relay(ServerCore* first);
   ~Relay();
   Relay(const Relay&) = delete;
   Relay& operator=(const Relay&) = delete;
 
-  // Without this call nothing is relayed. REQUIRES: `network` runs on the first loop, has not been
-  // started yet, and outlives the relay.
+  // Makes the relay exchange messages over `network`; without this call nothing is relayed.
+  // REQUIRES: `network` runs on the first loop, has not been started yet, and outlives the relay.
   void Attach(TcpNetwork* network);
-  // Call this when the nodes in the core's NodeFacts have changed.
+  // Updates the relay's peers from ServerCore::node. Call this when the cluster's nodes have
+  // changed.
   void FollowNodes();
 
-  // Never blocks and never refuses. The caller must throttle the publisher while IsCongested.
+  // Queues a published message for all other nodes. Never blocks and never refuses, so the caller
+  // must throttle the publisher while IsCongested returns true.
   void Send(std::string_view channel, std::string_view message);
   bool IsCongested() const;
-  // Runs `go_on`, possibly inside the call, once no healthy peer lags by more than `bytes`.
+  // Runs `go_on`, possibly inside the call, once no responsive peer has more than `bytes` of
+  // unacknowledged pub/sub data.
   void AwaitLag(uint64_t bytes, Work go_on);
-  // Whether the backlog of every connected peer has arrived. A starting node waits for this, so
-  // that its first subscribers see neither old messages nor a gap that does not affect them. It is
-  // never true while a connected peer runs an older version, which needs up to a second to
-  // reconnect.
+  // Returns whether the pub/sub messages that the connected peers had queued for this node have all
+  // arrived. A starting node waits for this, so that its first subscribers get no old messages and
+  // are not disconnected for an earlier loss. Always false while a connected peer runs an older
+  // version, which needs up to a second to reconnect.
   bool IsCaughtUp() const;
 
  private:
   struct Peer {
-    // If this is nullopt, the peer is removed as soon as it is disconnected.
+    // The peer's address and zone. If this is nullopt, the peer is removed as soon as it is
+    // disconnected.
     std::optional<NodeFacts::Peer> facts;
     Inbox inbox;
     RelayAck delivered;
-    std::shared_ptr<LegacyRelay> legacy;  // set only while the peer runs an older version
+    // Delivers messages to the peer's client port while the peer runs an older version; otherwise
+    // null.
+    std::shared_ptr<LegacyRelay> legacy;
   };
   struct Waiter {
     uint64_t lag_bytes;
@@ -83,7 +90,8 @@ class Relay {
   std::map<NodeId, Peer> peers_;
   std::vector<Waiter> waiters_;
   TimerId timer_;
-  bool flush_is_due_ = false;  // `timer_` has no delay
+  // Whether `timer_` is set to run Flush without delay.
+  bool flush_is_due_ = false;
   LogLimit legacy_losses_;
 };
 

@@ -24,8 +24,8 @@ class ReplyQueue {
   // Stores the reply in the slot that `ticket` names.
   // REQUIRES: the slot is reserved and not filled yet.
   void Fill(Ticket ticket, model::Reply reply);
-  // Appends the replies that can be sent now, until `out` has about the size of one socket write.
-  // Call it again when `out` has been sent.
+  // Appends to `out` the encoded replies that are ready in command order, until `out` has about the
+  // size of one socket write. Call this again when `out` has been sent.
   void Write(std::string& out);
   // Adds a message that is not a reply to a command. It follows all replies that can be sent now.
   void Push(std::string message, std::string& out);
@@ -48,8 +48,9 @@ class ReplyQueue {
   bool Write(Slot& slot, std::string& out);
 
   std::deque<Slot> slots_;
-  Ticket first_ = 0;                   // the ticket of slots_.front()
-  std::optional<ReplyWriter> writer_;  // set while slots_.front() is partly written
+  Ticket first_ = 0;  // the ticket of slots_.front()
+  // The encoder of the first slot's reply; set only while that reply is partly written.
+  std::optional<ReplyWriter> writer_;
   size_t ready_bytes_ = 0;
 };
 

@@ -28,18 +28,22 @@ inline uint64_t PlaceOfField(std::string_view field) {
 struct ScanPosition {
   uint32_t shard = 0;
   uint32_t object_place = 0;
-  // In the objects at `object_place`, only the keys at or after this place remain to be scanned.
+  // The place (hash of a name) of the first key that remains to be scanned in the objects at
+  // `object_place`.
   uint32_t key_place = 0;
 };
 
-// Both functions return nullopt if `text` is not a valid cursor for their command. `shards` is the
-// number of shards.
+// Decodes a SCAN cursor for a cluster with `shards` shards. Returns nullopt if `text` is invalid.
 std::optional<ScanPosition> ParseScanCursor(std::string_view text, uint32_t shards);
+// Decodes an HSCAN cursor into the place (hash of a field name) at which the scan continues.
+// Returns nullopt if `text` is invalid.
 std::optional<uint64_t> ParseFieldCursor(std::string_view text);
 
-// An `object_place` of kObjectPlaces means the next shard. After the last shard the cursor is 0.
+// Encodes `next` as a SCAN cursor. An `object_place` of kObjectPlaces means the start of the next
+// shard. After the last shard, returns 0, which ends the scan.
 uint64_t ScanCursorOf(ScanPosition next, uint32_t shards);
-// The cursor is 0 if there is no next place.
+// Encodes the position at which an HSCAN continues as its cursor. Returns 0, which ends the scan,
+// if `next_place` is nullopt.
 uint64_t FieldCursorOf(std::optional<uint64_t> next_place);
 
 }  // namespace paxosstore::net

@@ -19,7 +19,7 @@ class ScriptCache {
  public:
   // Adds a script and returns its name, the SHA1 in 40 hexadecimal digits.
   std::string Add(std::string source);
-  // Whether the script is cached. `name` is case-insensitive.
+  // Returns whether the script whose SHA1 is `name` is cached. `name` is case-insensitive.
   bool Has(std::string_view name) const;
   void Clear();
   // Rewrites an EVALSHA of a cached script into an EVAL, and caches the script of an EVAL. Leaves
@@ -30,7 +30,8 @@ class ScriptCache {
   mutable std::shared_mutex mutex_;  // guards all fields below
   std::map<std::string, std::string> sources_;
   std::set<std::string_view> known_;  // the values of `sources_`, for lookup by source text
-  std::deque<std::string> names_;     // the oldest first
+  // The SHA1 names of the cached scripts, oldest first.
+  std::deque<std::string> names_;
   size_t bytes_ = 0;
 };
 

@@ -19,19 +19,19 @@ namespace paxosstore::net {
 
 class Server {
  public:
-  // All pointers must outlive the server. Use it on the first loop. Create and destroy it while no
-  // other loop runs.
+  // Creates a server that serves clients on the event loops `loops`. All pointers must outlive the
+  // server. Use the server on the first loop, and create and destroy it while no other loop runs.
   Server(const std::vector<AsioExecutor*>& loops, Clock* clock, std::shared_ptr<spdlog::logger> log,
          ServerOptions options, NodeFacts node);
   ~Server();
   Server(const Server&) = delete;
   Server& operator=(const Server&) = delete;
 
-  // Call this first, so that a port that is in use is reported early. Clients that connect wait
-  // until Start. Port 0 selects a free port.
+  // Binds the client port; port 0 selects a free one. Call this first, so that a port that is in
+  // use is reported early. Clients that connect wait until Start.
   [[nodiscard]] absl::Status Listen(const std::string& host, uint16_t port);
   uint16_t port() const { return first_.node.port; }
-  // Like Listen, but for the Prometheus port (metrics.h).
+  // Binds the HTTP port for Prometheus metrics (metrics.h); port 0 selects a free one.
   [[nodiscard]] absl::Status ListenForMetrics(const std::string& host, uint16_t port) {
     return metrics_.Listen(host, port);
   }
@@ -40,10 +40,13 @@ class Server {
   Relay& relay() { return *shared_.relay; }
   // Starts serving. `backends` has one backend for each loop; they must outlive the server.
   void Start(const std::vector<Backend*>& backends, Incarnation incarnation);
-  // Call this when nodes or slots have moved, or when nodes were added or removed.
+  // Updates the cluster topology that clients are shown: the nodes with data (`all`), those without
+  // (`idle`), and which nodes hold which slots. Call this whenever any of them changes.
   void SetNodes(std::vector<NodeFacts::Peer> all, std::vector<NodeFacts::Peer> idle,
                 Configuration holders);
+  // Sets the nodes that are reported to clients as unreachable.
   void SetDown(std::set<NodeId> down);
+  // Sets the reported node ids that two processes use at once, in the form of NodeFacts::twins.
   void SetTwins(std::vector<std::string> twins);
   void SetDataFormats(DataFormats formats);
 
@@ -62,8 +65,8 @@ class Server {
   void AcceptWaiting();
   Duration AcceptDelay();
   void OnAccept(Socket socket);
-  // Closes the connection of `holder` unless it has logged in. Returns false if `holder` is
-  // nullopt.
+  // Closes the connection that `holder` identifies, unless its client has logged in by then.
+  // Returns false if `holder` is nullopt.
   bool Evict(std::optional<LoginBudget::Holder> holder);
   void ScheduleTick();
   void CheckDrained(Work drained);

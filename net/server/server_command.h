@@ -17,26 +17,31 @@ namespace paxosstore::net {
 struct ServerCall {
   ServerCore& core;
   ServerClient& client;
-  const std::vector<std::string>& argv;  // the name of the command first
+  // The command's name, followed by its arguments.
+  const std::vector<std::string>& argv;
 };
 
-// A handler returns nullopt if the reply comes later (ServerClient::Defer) or never (CLIENT REPLY
-// OFF).
+// A function that executes a server command and returns its reply. It returns nullopt if the reply
+// comes later (ServerClient::Defer) or never (CLIENT REPLY OFF).
 using ServerHandler = std::optional<model::Reply> (*)(ServerCall& call);
 
 struct ServerCommand {
-  std::string_view name;  // lower case
+  // The command's name in lower case.
+  std::string_view name;
   // The number of arguments, including the names of the command and the subcommand. A negative
   // value -N means at least N.
   int arity;
-  std::string_view flags;  // as COMMAND INFO shows them, separated by spaces
+  // The command's flags as COMMAND INFO shows them, separated by spaces.
+  std::string_view flags;
   std::string_view group;
   std::string_view since;
   std::string_view summary;
-  ServerHandler handler;  // null for a command that only has subcommands
+  // The function that executes the command; null for a command that only has subcommands.
+  ServerHandler handler;
   std::span<const ServerCommand> subcommands = {};
-  // A barrier starts only when all earlier commands of its connection have been answered, and later
-  // commands start only after its own reply. Commands on more than one object need this.
+  // If true, the command starts only when all earlier commands of its connection have been
+  // answered, and later commands start only after its reply. Commands on more than one object need
+  // this.
   bool barrier = false;
 };
 
@@ -47,7 +52,8 @@ std::span<const ServerCommand> AllServerCommands();
 // Checks the number of arguments, finds the subcommand and runs it.
 std::optional<model::Reply> RunServerCommand(const ServerCommand& command, ServerCall& call);
 
-// Whether the command in `argv` is a barrier on this connection now.
+// Returns whether the command in `argv` must run alone on its connection: after all earlier
+// commands are answered, and before any later one starts.
 bool IsBarrier(const ServerCommand& command, const std::vector<std::string>& argv,
                const Session& session);
 
@@ -58,15 +64,15 @@ bool SameWord(std::string_view a, std::string_view b);
 // Parses a decimal integer. Returns nullopt if `text` contains anything else.
 std::optional<int64_t> ParseInteger(std::string_view text);
 
-// The handlers, grouped by file.
+// The result of a command handler: its reply, or nullopt if the reply is deferred or suppressed.
 using OptionalReply = std::optional<model::Reply>;
-// transaction_commands.cc
+// The handlers of the transaction commands (transaction_commands.cc).
 OptionalReply Multi(ServerCall& call);
 OptionalReply Exec(ServerCall& call);
 OptionalReply Discard(ServerCall& call);
 OptionalReply Watch(ServerCall& call);
 OptionalReply Unwatch(ServerCall& call);
-// channel_commands.cc
+// The handlers of the pub/sub commands (channel_commands.cc).
 OptionalReply Subscribe(ServerCall& call);
 OptionalReply Unsubscribe(ServerCall& call);
 OptionalReply PatternSubscribe(ServerCall& call);
@@ -76,25 +82,26 @@ OptionalReply PubsubChannels(ServerCall& call);
 OptionalReply PubsubNumpat(ServerCall& call);
 OptionalReply PubsubNumsub(ServerCall& call);
 OptionalReply ClusterDeliver(ServerCall& call);
-// monitoring.cc
+// The handlers of MONITOR and DEBUG, and their helpers (monitoring.cc).
 OptionalReply Monitor(ServerCall& call);
 OptionalReply DebugLog(ServerCall& call);
 void StopMonitoring(ServerCore& core, uint64_t client);
 void NotifyMonitors(ServerCore& core, ServerClient& from, const std::vector<std::string>& argv);
-// script_commands.cc
+// The handlers of the subcommands of SCRIPT (script_commands.cc).
 OptionalReply ScriptExists(ServerCall& call);
 OptionalReply ScriptFlush(ServerCall& call);
 OptionalReply ScriptKill(ServerCall& call);
 OptionalReply ScriptLoad(ServerCall& call);
-// key_commands.cc
+// The handlers of KEYS, RANDOMKEY, SCAN and HSCAN (key_commands.cc).
 OptionalReply Keys(ServerCall& call);
 OptionalReply RandomKey(ServerCall& call);
 OptionalReply Scan(ServerCall& call);
 OptionalReply HashScan(ServerCall& call);
-// backup_commands.cc
+// The handlers of CLUSTER BACKUP and CLUSTER DUMP, which read objects for a backup
+// (backup_commands.cc).
 OptionalReply ClusterBackup(ServerCall& call);
 OptionalReply ClusterDump(ServerCall& call);
-// connection_commands.cc
+// The handlers of the commands that set up, test and end a connection (connection_commands.cc).
 OptionalReply Ping(ServerCall& call);
 OptionalReply Echo(ServerCall& call);
 OptionalReply Quit(ServerCall& call);
@@ -104,7 +111,7 @@ OptionalReply Select(ServerCall& call);
 OptionalReply Reset(ServerCall& call);
 OptionalReply ReplyOk(ServerCall& call);
 OptionalReply WhoAmI(ServerCall& call);
-// client_commands.cc
+// The handlers of the subcommands of CLIENT, beginning with CLIENT ID (client_commands.cc).
 OptionalReply ClientIdentity(ServerCall& call);
 OptionalReply ClientGetName(ServerCall& call);
 OptionalReply ClientSetName(ServerCall& call);
@@ -118,18 +125,19 @@ OptionalReply ClientToken(ServerCall& call);
 OptionalReply ClientNoEvict(ServerCall& call);
 OptionalReply ClientNoTouch(ServerCall& call);
 OptionalReply ClientUnblock(ServerCall& call);
-// command_commands.cc
+// The handlers of COMMAND and its subcommands, which describe the supported commands
+// (command_commands.cc).
 OptionalReply CommandAll(ServerCall& call);
 OptionalReply CommandCount(ServerCall& call);
 OptionalReply CommandDocs(ServerCall& call);
 OptionalReply CommandInfo(ServerCall& call);
 OptionalReply CommandList(ServerCall& call);
 OptionalReply CommandGetKeys(ServerCall& call);
-// config_commands.cc
+// The handlers of the subcommands of CONFIG (config_commands.cc).
 OptionalReply ConfigGet(ServerCall& call);
 OptionalReply ConfigSet(ServerCall& call);
 OptionalReply ConfigResetStat(ServerCall& call);
-// keyspace_commands.cc
+// The handlers of the commands about the server as a whole, such as DBSIZE (keyspace_commands.cc).
 OptionalReply DbSize(ServerCall& call);
 OptionalReply FlushAll(ServerCall& call);
 OptionalReply Wait(ServerCall& call);
@@ -138,22 +146,23 @@ OptionalReply ClusterKeySlot(ServerCall& call);
 OptionalReply ClusterMyId(ServerCall& call);
 OptionalReply ClusterRecover(ServerCall& call);
 OptionalReply ClusterInfo(ServerCall& call);
-// member_commands.cc
+// The handlers of the CLUSTER subcommands that show and change the membership (member_commands.cc).
 OptionalReply ClusterChange(ServerCall& call);
 OptionalReply ClusterMembers(ServerCall& call);
 OptionalReply ClusterPrepare(ServerCall& call);
 OptionalReply ClusterStepBack(ServerCall& call);
 // Formats node ids as "1,2,3".
 std::string NodesText(const std::vector<NodeId>& nodes);
-// cluster_commands.cc
+// The handlers of the CLUSTER subcommands that show clients which nodes serve which slots
+// (cluster_commands.cc).
 OptionalReply ClusterNodes(ServerCall& call);
 OptionalReply ClusterShards(ServerCall& call);
 OptionalReply ClusterSlots(ServerCall& call);
-// slow_log.cc
+// The handlers of the subcommands of SLOWLOG (slow_log.cc).
 OptionalReply SlowLogGet(ServerCall& call);
 OptionalReply SlowLogLen(ServerCall& call);
 OptionalReply SlowLogReset(ServerCall& call);
-// info.cc
+// Handles INFO, which reports the node's state and statistics (info.cc).
 OptionalReply Info(ServerCall& call);
 
 }  // namespace paxosstore::net

@@ -17,35 +17,42 @@ struct Session {
   enum class Replies : uint8_t { kOn, kOff, kSkipNext };
 
   uint64_t id = 0;
-  std::string user;         // empty until AUTH succeeds, if AUTH is required
-  bool logging_in = false;  // the client's password is being checked
+  // The name of the authenticated user. If AUTH is required, this is empty until AUTH succeeds.
+  std::string user;
+  // Whether the client's password is being checked.
+  bool logging_in = false;
   uint32_t failed_logins = 0;
   std::string address;        // the client's address
   std::string local_address;  // the local address of the connection
   std::string name;
   std::string library_name;
   std::string library_version;
-  int protocol = 2;  // RESP 2 or 3
+  // The RESP version that the client uses: 2 or 3.
+  int protocol = 2;
   Replies replies = Replies::kOn;
   Transaction transaction;
-  // Set while the current command blocks waiting for elements. No other command starts until it
-  // ends.
+  // Identifies the blocking command (such as BLPOP) in which the client waits. No other command of
+  // the client starts until it ends.
   struct Waits {
     std::string object;
-    uint64_t number;  // Request::waiter
+    // The id of the blocked request (Request::waiter), by which it can be cancelled.
+    uint64_t number;
   };
   std::optional<Waits> waits;
-  // The id that CLIENT ONCE has set for the next command on keys, or for EXEC.
+  // The id, set by CLIENT ONCE, by which the store recognizes a retry of the next data command or
+  // EXEC; nullopt if none is set.
   std::optional<RequestId> request_id;
   size_t subscriptions = 0;  // number of subscribed channels and patterns
   bool no_evict = false;
   bool no_touch = false;
-  bool closing = false;  // reads no further command; closes when all replies are sent
+  // If true, the connection reads no further command, and closes when all replies are sent.
+  bool closing = false;
   Instant since;
   Instant last_command;
   std::string last_command_name;
   uint64_t commands = 0;
-  uint64_t writes = 0;  // commands that may write and were answered OK
+  // The number of this client's commands that may write and were answered successfully.
+  uint64_t writes = 0;
 
   // Restores the state of a new connection, for RESET.
   void Reset() {

@@ -21,13 +21,15 @@ class ShardBackend : public Backend {
   struct Slice {
     Router* router;
     const TcpNetwork* network;
-    Executor* executor;             // any thread may call Post
-    const storage::Stores* stores;  // empty while the node does not hold the shard
+    // The event loop on which the shard runs. Any thread may call its Post.
+    Executor* executor;
+    // The shard's log store and storage engine, which are null while the node holds no replica.
+    const storage::Stores* stores;
     const Reach* reach;
   };
-  // `slices` has one slice for each shard, in the order of their ids. The backend is used on the
-  // loop `home`. Everything that the arguments point to must outlive the backend, and may be
-  // destroyed only when no loop runs.
+  // Creates the backend for the event loop `home`. `slices` gives access to each shard, indexed by
+  // shard id. Everything that the arguments point to must outlive the backend, and may be destroyed
+  // only when no loop runs.
   ShardBackend(const Placement* placement, Executor* home, std::vector<Slice> slices);
 
   void Submit(Request request, ResultFn done) override;

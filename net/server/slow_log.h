@@ -15,7 +15,8 @@ namespace paxosstore::net {
 struct SlowCommand {
   uint64_t id = 0;
   int64_t unix_s = 0;
-  Duration took;                   // from arrival to reply, including consensus and disk time
+  // The time from the command's arrival to its reply, including consensus and disk time.
+  Duration took;
   std::vector<std::string> words;  // the command's name and first key
   std::string client;              // the client's address
   std::string client_name;

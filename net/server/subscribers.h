@@ -18,10 +18,10 @@ int64_t Deliver(ServerCore& core, const std::string& channel, const std::string&
 // they have missed messages. Adds their number to the counters and returns it.
 size_t DisconnectSubscribers(ServerCore& core);
 
-// Returns false if this node has lost its majority, so that subscribers would miss what most
-// clients publish. REQUIRES: the server has started.
+// Returns whether this node may serve pub/sub subscribers. It may not while it cannot reach a
+// majority, because they would miss what most clients publish. REQUIRES: the server has started.
 bool MayHaveSubscribers(const ServerCore& core);
-// If MayHaveSubscribers is false, disconnects the subscribers and logs a warning.
+// Disconnects the loop's subscribers and logs a warning if this node cannot reach a majority.
 void CheckSubscribers(ServerCore& core);
 
 }  // namespace paxosstore::net

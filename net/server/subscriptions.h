@@ -20,11 +20,12 @@ class Subscriptions {
  public:
   enum class Kind : uint8_t { kChannel, kPattern };
 
-  // `client` is the id of a connection (Session::id).
+  // Subscribes the connection with the id `client` to the channel or pattern `name`.
   void Add(Kind kind, const std::string& name, uint64_t client);
   void Remove(Kind kind, const std::string& name, uint64_t client);
   void RemoveAll(uint64_t client);
 
+  // Returns the channels or the patterns, according to `kind`, to which `client` subscribes.
   std::vector<std::string> Of(Kind kind, uint64_t client) const;
   // Returns the number of channels and patterns to which the client subscribes.
   size_t CountOf(uint64_t client) const;
@@ -41,9 +42,9 @@ class Subscriptions {
   const ByName& clients(Kind kind) const { return clients_[static_cast<size_t>(kind)]; }
 
  private:
-  // For each Kind, the subscribers of each name.
+  // The ids of the subscribers of each channel and of each pattern, indexed by Kind.
   std::array<ByName, 2> clients_;
-  // For each Kind, the names to which each client subscribes.
+  // The channels and the patterns to which each client subscribes, indexed by Kind.
   std::array<absl::btree_map<uint64_t, absl::btree_set<std::string>>, 2> names_;
 };
 

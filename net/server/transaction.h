@@ -18,22 +18,29 @@ namespace paxosstore::net {
 struct Transaction {
   struct Queued {
     std::optional<model::Command> data;
-    std::vector<std::string> argv;  // set for a server command
-    model::Reply reply;             // set for a script without keys, which has already run
+    // The name and arguments of a queued server command, such as PING; otherwise empty.
+    std::vector<std::string> argv;
+    // The reply of a queued script without keys, which has already run; otherwise unused.
+    model::Reply reply;
   };
 
-  bool open = false;    // after MULTI
-  bool broken = false;  // some command was refused, so EXEC does nothing
+  // Whether the client has sent MULTI, so that its commands are queued.
+  bool open = false;
+  // Whether a command was refused while it was being queued, so that EXEC executes nothing.
+  bool broken = false;
   std::vector<Queued> commands;
   size_t bytes = 0;  // size of the commands' arguments and replies
   std::vector<SeenKey> watched;
-  std::set<std::string> asked_to_watch;  // includes keys whose read is still in flight
+  // All keys that WATCH has named, including those whose read is still in flight.
+  std::set<std::string> asked_to_watch;
   size_t watched_bytes = 0;
-  bool watch_failed = false;  // a WATCH failed, so a change may go undetected
+  // Whether a WATCH has failed, so that a change of its keys may go undetected.
+  bool watch_failed = false;
 
   // Queues a command for EXEC. Returns QUEUED or an error.
   model::Reply Queue(std::vector<std::string> argv);
-  // Returns the object of all commands and watched keys, or nullopt if they span several objects.
+  // Returns the one object (a key, or the keys that share a {tag}) that all queued commands and
+  // watched keys belong to, or nullopt if they span several objects.
   std::optional<std::string> CommonObject() const;
 };
 

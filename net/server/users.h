@@ -29,21 +29,25 @@ class Users {
   struct Login {
     std::string name;
     std::string password;
-    uint64_t client = 0;    // Session::id
+    // The id of the client's connection (Session::id).
+    uint64_t client = 0;
     std::string host = {};  // the client's host
-    uint32_t failures = 0;  // earlier failed logins on its connection
+    // The number of earlier failed logins on the same connection.
+    uint32_t failures = 0;
   };
-  // kNotChecked means that the login was cancelled, or has waited behind others for kWaitMax.
+  // The result of a password check. kNotChecked means that the login was cancelled, or has waited
+  // behind others for kWaitMax.
   enum class Verdict : uint8_t { kRight, kWrong, kNotChecked };
   using Done = absl::AnyInvocable<void(Verdict) &&>;
   static constexpr std::chrono::seconds kWaitMax{5};
 
-  // Destroy this object only while no other loop runs.
+  // Sets up authentication for `users`. Destroy this object only while no other event loop runs.
   explicit Users(const std::vector<User>& users);
   ~Users();
   Users(const Users&) = delete;
   Users& operator=(const Users&) = delete;
 
+  // Returns whether clients have to authenticate, which is the case if any users are configured.
   bool needed() const { return !hashes_.empty(); }
   // Checks a password. `done` runs on `loop`, which must be the caller's loop, possibly inside the
   // call. REQUIRES: no other login of this client is pending.
@@ -73,22 +77,29 @@ class Users {
   std::string Fingerprint(const Login& login) const;
   bool IsRight(const Login& login) const;
   void RunHasher();
-  // These functions require that `mutex_` is held.
+  // Returns the waiting login to check next. This function and the next two require that `mutex_`
+  // is held.
   const Pending& NextPending() const;
   void Finish(Pending& pending, Verdict verdict);
   void FinishAll(const std::string& fingerprint, Verdict verdict);
 
-  std::map<std::string, std::string> hashes_;  // by name
+  // The password hash of each user, by user name.
+  std::map<std::string, std::string> hashes_;
   std::string node_password_;
-  std::string secret_;  // random salt of this process for fingerprints
+  // This process's random salt for password fingerprints, the fast hashes that recognize a repeated
+  // login.
+  std::string secret_;
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
   std::thread hasher_;
 
-  std::mutex mutex_;  // guards the rest
+  // Guards all fields below.
+  std::mutex mutex_;
   std::condition_variable wake_;
-  // The fingerprint of each user's last correct password.
+  // A fast salted hash of each user's last correct password, which lets a repeated login skip
+  // crypt(3).
   std::map<std::string, std::string> right_;
-  std::map<uint64_t, Pending> pending_;  // by client
+  // The logins that wait for their password check, by client id.
+  std::map<uint64_t, Pending> pending_;
   bool stopping_ = false;
 };
 

@@ -31,21 +31,23 @@ namespace paxosstore::net {
 
 class Bootstrap {
  public:
-  // `own` is the settled id, or a random proposal. `keep` makes the id durable when it is settled.
+  // Tracks the bootstrap id, the random id that a shard gets when its cluster is created. `own` is
+  // this node's final (settled) id, or a random proposal. `keep` is called to make the id durable
+  // when it becomes final.
   Bootstrap(NodeId self, BootstrapId own, absl::AnyInvocable<void(BootstrapId)> keep)
       : self_(self), id_(own), keep_(std::move(keep)) {}
 
   const BootstrapId& id() const { return id_; }
-  // Records the id that an authenticated node has announced, and adopts it if allowed. Returns the
-  // reason to refuse the node, or an empty string.
+  // Records the bootstrap id `its` that the authenticated `node` has announced, and adopts the id
+  // if allowed. Returns the reason to refuse the node, or an empty string to accept it.
   std::string Meet(NodeId node, BootstrapId its);
   // Sets the members of the shard, as far as this node knows them.
   void SetMembers(std::vector<NodeId> members, NodeId first_initial_member);
-  // Settles the id if this node is the first initial member and no other member has an id. Call
-  // this periodically while this node votes.
+  // Makes this node's proposed bootstrap id final if this node is the first initial member and no
+  // other member has a final id. Call this periodically while this node votes.
   void SettleIfFirst();
-  // Returns whether this node has a settled id and `node` has announced that it has none. The id
-  // should then be sent to `node` again.
+  // Returns whether this node has a final bootstrap id and `node` has announced that it has none.
+  // The id should then be sent to `node` again.
   bool IsLackedBy(NodeId node) const;
 
  private:
@@ -58,7 +60,8 @@ class Bootstrap {
   BootstrapId id_;
   std::vector<NodeId> members_;
   NodeId first_initial_member_;
-  // The id that each node has announced. Number 0 means an older version, which announces none.
+  // The bootstrap id that each node has announced. Number 0 means an older version, which announces
+  // none.
   std::map<NodeId, BootstrapId> told_;
   absl::AnyInvocable<void(BootstrapId)> keep_;
 };

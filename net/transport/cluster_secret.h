@@ -22,27 +22,32 @@
 
 namespace paxosstore::net {
 
-// The first hello of each end of one connection.
+// The first handshake message (hello) from each end of one connection: the end that connected and
+// the end that accepted.
 struct Greetings {
   Hello dialler, listener;
 };
 enum class Role : uint8_t { kDialler, kListener };
 
 struct ClusterSecret {
-  // Normally one key; two during a key rotation. Two nodes need at least one key in common.
+  // The shared secret keys: normally one, and two during a key rotation. Two nodes need at least
+  // one key in common.
   std::vector<std::string> keys;
-  // Whether nodes without a proof are accepted too. This is used while a secret is being rolled out
-  // to a running cluster.
+  // Whether nodes that do not prove knowledge of a key are accepted too. This is used while a
+  // secret is being rolled out to a running cluster.
   bool accepts_unproven = false;
 
   // Returns a new random challenge, or an empty string if there are no keys.
   std::string Challenge() const;
-  // Returns one proof for each key.
+  // Returns one HMAC of `prover` and `greetings` for each key, which proves knowledge of that key
+  // to the other end of the connection.
   std::vector<std::string> Proofs(Role prover, const Greetings& greetings) const;
-  // Returns the reason to refuse the other end, or an empty string if one of its `proofs` is valid.
+  // Verifies the other end's `proofs` that it knows a key. Returns an empty string if one is valid,
+  // and otherwise the reason to refuse the connection.
   std::string ProofFault(Role prover, const Greetings& greetings,
                          const std::vector<std::string>& proofs) const;
-  // Like ProofFault, for a connection on which at least one end has no keys.
+  // Decides on a connection that cannot be authenticated because at least one end has no keys.
+  // Returns the reason to refuse it, or an empty string to accept it.
   std::string UnprovenFault(bool on_loopback) const;
 };
 

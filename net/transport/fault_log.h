@@ -14,14 +14,15 @@ class FaultLog {
   // This many warnings may be logged in a burst. After that, one is allowed per heartbeat interval.
   static constexpr int kBurst = 16;
 
-  // Returns false if `fault` repeats the last warning, or if the rate limit is reached.
+  // Returns whether a warning about `fault` may be logged now, and if so counts it. Returns false
+  // if `fault` repeats the last warning, or if the rate limit is reached.
   bool MayWarn(std::string_view fault) {
     if (fault == last_ || warnings_left_ == 0) return false;
     last_ = fault;
     --warnings_left_;
     return true;
   }
-  // Call this at every heartbeat interval.
+  // Allows one more warning, up to kBurst. Call this at every heartbeat interval.
   void Tick() { warnings_left_ = std::min(warnings_left_ + 1, kBurst); }
 
  private:

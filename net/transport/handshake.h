@@ -15,26 +15,30 @@
 
 namespace paxosstore::net {
 
-// What a shard says about itself on every connection.
+// The identity that a shard announces in the handshake of every connection to another node.
 struct Identity {
   uint64_t cluster = 0;
   NodeId self;
   ShardId shard;
   Incarnation incarnation;
-  uint64_t process = 0;  // chosen at random when the process starts
+  // A random number, chosen at start-up, that distinguishes this process from others with the same
+  // node id.
+  uint64_t process = 0;
   uint32_t reads_upto = kOldestPeerDataFormat;
   Place place = {};
   ClusterSecret secret = {};
   // Whether to accept nodes of the cluster that this node does not know yet (TcpNetwork::SetPeers).
   bool members_change = false;
-  // Must outlive all connections. If null, this node announces no id, like an older version.
+  // Tracks the random id that the shard got when its cluster was created, and must outlive all
+  // connections. If null, this node announces no such id, like an older version.
   Bootstrap* bootstrap = nullptr;
 
   Hello ToHello() const { return ToRefusal({}); }
   Hello ToChallenge() const;
   Hello ToProof(Role mine, const Greetings& greetings) const;
   Hello ToRefusal(std::string why) const;
-  // Passes the hello of an authenticated node to Bootstrap::Meet. Returns the reason to refuse the
+  // Checks the bootstrap id in the hello of an authenticated node, which shows whether the node
+  // belongs to another cluster of the same name (Bootstrap::Meet). Returns the reason to refuse the
   // node, or an empty string.
   std::string Meet(const Hello& hello) const;
 };
@@ -45,8 +49,9 @@ struct Identity {
 // different addresses.
 uint64_t ClusterHash(std::string_view name, const std::vector<NodeId>& nodes, uint32_t shards);
 
-// Returns the reason why `hello` is not what `me` expects from one of the `expected` nodes, or an
-// empty string. A refusal by the other side is a fault too: "refused this node: ...".
+// Checks that the handshake message `hello` comes from one of the `expected` nodes, in the same
+// cluster and shard as `me`. Returns an empty string if so, and otherwise the reason. A refusal by
+// the other side gives "refused this node: ...".
 std::string HelloFault(const Hello& hello, const Identity& me, const std::vector<NodeId>& expected);
 
 }  // namespace paxosstore::net

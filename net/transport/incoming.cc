@@ -175,8 +175,8 @@ std::string Incoming::ElsewhereFault(const Hello& hello) {
   return TwinsText(hello.node, ", at " + there.host + ":" + std::to_string(there.peer_port));
 }
 
-// No node refuses twins that are on different sides of a partition, so only a sighting reveals
-// them.
+// If two processes with one node id are on different sides of a partition, no node is connected to
+// both. Only a third node's report of the address reveals them.
 void Incoming::Compare(const Sighting& sighting) {
   const auto connected = std::ranges::find(connections_, sighting.node, &Connection::peer);
   const Place seen{sighting.host, sighting.peer_port};

@@ -42,24 +42,30 @@ class Incoming : public Link::Owner {
   // shows that it is alive. `on_content` gets the packets that it sends afterwards. Both run on the
   // loop.
   void Start(const Identity& me, std::vector<NodeId> peers, OnContent on_content, OnHello on_hello);
+  // Sends heartbeats, and closes the connections that have been silent for `silent_ticks_max`
+  // calls. Call this at every heartbeat interval.
   void Tick(int silent_ticks_max);
   // Returns whether there is a connection from `node`.
   bool Has(NodeId node) const;
-  // If the sender of `hello` is already connected from another address, records the twins and
-  // returns the reason to refuse it. Otherwise returns an empty string.
+  // Detects two processes that use one node id. If the node that sent `hello` is already connected
+  // from another address, records the conflict and returns the reason to refuse the sender.
+  // Otherwise returns an empty string.
   std::string ElsewhereFault(const Hello& hello);
-  // Handles a third node's report of a node's address. Records twins if that node is connected here
-  // from a different address.
+  // Handles a third node's report of a node's address. If that node is connected here from a
+  // different address, records that two processes use its id.
   void Compare(const Sighting& sighting);
   const Twins& twins() const { return twins_; }
 
  private:
   struct Connection {
     std::shared_ptr<Link> link;
-    NodeId peer;  // 0: the handshake is not done yet
+    // The node at the other end; 0 until the handshake is done.
+    NodeId peer;
     int ticks_without_hello = 0;
-    std::optional<Greetings> challenged = {};  // set once the peer has been asked for its proof
-    Place place = {};                          // the peer's address, according to its hello
+    // The first hellos of both ends; set once the peer has been asked to prove that it knows the
+    // secret.
+    std::optional<Greetings> challenged = {};
+    Place place = {};  // the peer's address, according to its hello
   };
 
   void Accept();
@@ -87,7 +93,7 @@ class Incoming : public Link::Owner {
   FaultLog faults_;
   TimerId retry_timer_;
   TimerId quiet_timer_;  // suppresses repeated warnings about failed accepts
-  // Completion handlers that run after this object is destroyed check this.
+  // Lets a completion handler detect that this object has been destroyed.
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
 };
 

@@ -26,28 +26,31 @@ class Link : public std::enable_shared_from_this<Link> {
   class Owner {
    public:
     virtual ~Owner() = default;
-    // May close the link, and may move from the packet.
+    // Called for each packet that `link` receives. The callee may close the link, and may move from
+    // `packet`.
     virtual void OnPacket(Link& link, DecodedPacket& packet) = 0;
     // Reports that the link is about to close, for a reason that is worth logging. This is the last
-    // call to the owner. A hello that is sent during it is flushed before closing, if possible.
+    // call to the owner. A hello that is sent during the call is flushed before closing, if
+    // possible.
     virtual void OnClosed(Link& link, std::string_view reason) = 0;
   };
 
-  // REQUIRES: the socket is connected. Owner, executor and stats must outlive the link, unless it
-  // is closed before.
+  // Wraps the connected `socket`, and reports its packets to `owner`. `owner`, `executor` and
+  // `stats` must outlive the link, unless the link is closed first.
   Link(Socket socket, Executor* executor, TransportStats* stats, Owner* owner);
 
-  // Starts to read. Call once.
+  // Starts reading packets from the socket. Call this once.
   void Start();
   // Marks the handshake as done. Until then the other end may send only a few bytes.
   void Trust() { trusted_ = true; }
-  // Returns false if the message was dropped because the queue is full or the message is too long.
-  // Both cases are counted in the stats.
+  // Queues `message` for sending. Returns false, and counts the drop in the stats, if the queue
+  // already holds `queue_bytes_max` bytes or the message is too long.
   bool Send(const Message& message, size_t queue_bytes_max);
   void SendHello(const Hello& hello);
+  // Sends the addresses of the nodes to which this node is connected, unless other data is queued.
   void SendSightings(const std::vector<Sighting>& sightings);
-  // Queues a relay message even if the send queue is over its size limit. The relay's own flow
-  // control window bounds how much it can queue.
+  // Queues a pub/sub relay message even if the send queue is over its size limit. The relay's own
+  // flow control window bounds how much it can queue.
   void SendRelay(const RelayMessage& message);
 
   // Sends what the socket accepts at once, then closes without notifying the owner.
@@ -78,17 +81,21 @@ class Link : public std::enable_shared_from_this<Link> {
   Socket socket_;
   Executor* executor_;
   TransportStats* stats_;
-  Owner* owner_;  // null when the owner has closed the link
+  // The receiver of this link's packets; null once it has closed the link.
+  Owner* owner_;
   std::string remote_;
 
   FrameReader reader_;
   PacketReader decoder_;
   DecodedPacket packet_;
   bool trusted_ = false;
-  uint64_t received_ = 0;  // bytes
+  // The number of bytes received on this link.
+  uint64_t received_ = 0;
 
-  FrameWriter writer_;  // messages since the last write started
-  std::string out_;     // the current write
+  // The encoded messages that were queued since the last write started.
+  FrameWriter writer_;
+  // The bytes that are currently being written to the socket.
+  std::string out_;
   size_t written_ = 0;  // bytes of out_ that the socket has accepted
   bool flush_scheduled_ = false;
   bool waiting_writable_ = false;

@@ -15,7 +15,7 @@
 namespace paxosstore::net {
 
 using Endpoints = std::vector<boost::asio::ip::tcp::endpoint>;
-// A blocking resolver. It sets `*error` if nothing was found.
+// A blocking function that resolves `host` to its addresses. It sets `*error` if it finds none.
 using LookUpFn = Endpoints (*)(const std::string& host, uint16_t port, std::string* error);
 Endpoints SystemLookUp(const std::string& host, uint16_t port, std::string* error);
 
@@ -27,8 +27,9 @@ class NameLookup {
   NameLookup(const NameLookup&) = delete;
   NameLookup& operator=(const NameLookup&) = delete;
 
-  // `found` runs on the executor. REQUIRES: !running().
+  // Receives the addresses that a look-up has found, or the error if there are none.
   using Found = absl::AnyInvocable<void(Endpoints found, const std::string& error) &&>;
+  // Starts resolving `host` in the background. `found` runs on the executor. REQUIRES: !running().
   void Start(const std::string& host, uint16_t port, Found found);
   bool running() const { return running_; }
 

@@ -52,7 +52,9 @@ struct PeerAddress {
 struct OutgoingOptions {
   Duration redial_min = Milliseconds(10);
   Duration redial_max = Seconds(1);
-  Duration attempt_timeout = Seconds(2);  // from connecting to the other node's hello
+  // The time limit of one connection attempt, from the start of connecting to the other node's
+  // hello.
+  Duration attempt_timeout = Seconds(2);
   size_t queue_bytes_max = size_t{64} << 20;
   LookUpFn look_up = SystemLookUp;
 };
@@ -71,10 +73,12 @@ class Outgoing : public std::enable_shared_from_this<Outgoing>, public Link::Own
     std::function<void(NodeId node, const Place& place)> moved = {};
     // Called when a connection that was up is lost.
     std::function<void(NodeId node)> broken = {};
-    // Returns the reason to refuse the process that answered if it is not the one from which this
-    // node has an incoming connection. Otherwise returns an empty string.
+    // Detects two processes that use one node id. Returns the reason to refuse the sender of
+    // `hello` if that node already has an incoming connection from another address; otherwise
+    // returns an empty string.
     std::function<std::string(const Hello& hello)> twin_fault = {};
-    // Called when a new connection is up. `protocol` is the newest version that the node knows.
+    // Called when a new connection is up. `protocol` is the newest wire protocol version that
+    // `node` supports.
     std::function<void(NodeId node, uint16_t protocol)> connected = {};
   };
   Outgoing(Context context, const Identity& me, PeerAddress peer, OutgoingOptions options);
@@ -86,19 +90,23 @@ class Outgoing : public std::enable_shared_from_this<Outgoing>, public Link::Own
   // Returns the link, for sending anything other than a Message. REQUIRES: up().
   Link& link() { return *link_; }
   void Tick(int silent_ticks_max);
-  // Reports that the other node has connected to this one. It is alive, so it is dialled at once.
+  // Reports that the peer has connected to this node with `hello`. The peer is therefore alive, so
+  // a pending reconnection starts at once.
   void Nudge(const Hello& hello);
-  // Reports that a third node is connected to the other node. Dials at once if the address is new.
+  // Reports the address at which a third node is connected to the peer. If the address is new, a
+  // pending reconnection starts at once.
   void Nudge(const Sighting& sighting);
-  // Counts this connection in `peers_up` from now on, instead of in Context::peers_up.
+  // Replaces Context::peers_up, the counter of established connections in which this connection is
+  // counted while it is up.
   void CountIn(std::atomic<uint32_t>* peers_up);
 
   NodeId node() const { return node_; }
   bool up() const { return state_ == State::kUp; }
-  // The newest data format that the other node reads; 0 while it is not up.
+  // Returns the newest data format that the peer can read, or 0 while the connection is not up.
   uint32_t reads_upto() const { return up() ? greetings_.listener.reads_upto : 0; }
   // Returns the address that the other node has announced. REQUIRES: up().
   const Place& place() const { return greetings_.listener.place; }
+  // Returns the number of queued bytes that the socket has not accepted yet; 0 while disconnected.
   uint64_t underway() const { return up() ? link_->queued() : 0; }
 
  private:
@@ -113,7 +121,7 @@ class Outgoing : public std::enable_shared_from_this<Outgoing>, public Link::Own
   void OnPacket(Link& link, DecodedPacket& packet) override;
   void OnClosed(Link& link, std::string_view reason) override;
   void ComeUp();
-  // Ends the attempt or the connection. Connects again later.
+  // Ends the current connection or connection attempt, and schedules a new attempt.
   void GiveUp(std::string_view reason);
   Duration NextWait();
 
@@ -123,14 +131,17 @@ class Outgoing : public std::enable_shared_from_this<Outgoing>, public Link::Own
   Whereabouts places_;
   OutgoingOptions options_;
   State state_ = State::kWaiting;
-  uint64_t attempt_ = 0;  // completions of earlier attempts are ignored
+  // The number of the current connection attempt. Completions of earlier attempts are ignored.
+  uint64_t attempt_ = 0;
   Duration wait_;
   // The reasons for failed attempts that were logged since the node was last up.
   std::set<std::string> reasons_logged_;
-  Greetings greetings_;  // the first hellos of the current connection
+  // The first handshake message (hello) from each end of the current connection.
+  Greetings greetings_;
   TimerId timer_;
   NameLookup lookup_;
-  Endpoints addresses_;  // the last known addresses
+  // The IP addresses to which the peer's host name last resolved.
+  Endpoints addresses_;
   // The socket of the current attempt, shared with its completion handler.
   std::shared_ptr<Socket> dialling_;
   std::shared_ptr<Link> link_;

@@ -11,11 +11,13 @@ namespace paxosstore::net {
 struct TransportStats {
   uint64_t messages_sent = 0, messages_received = 0;
   uint64_t bytes_sent = 0, bytes_received = 0;
-  uint64_t writes = 0, reads = 0;  // system calls that moved bytes
-  uint64_t connects = 0;           // handshakes completed, in either direction
-  uint64_t refusals = 0;           // handshakes refused, by either side
-  uint64_t damaged = 0;            // connections that were closed because of invalid bytes
-  // These count the messages that were not sent, by the reason.
+  // The numbers of write and read system calls that transferred bytes.
+  uint64_t writes = 0, reads = 0;
+  uint64_t connects = 0;  // handshakes completed, in either direction
+  uint64_t refusals = 0;  // handshakes refused, by either side
+  uint64_t damaged = 0;   // connections that were closed because of invalid bytes
+  // The numbers of messages that were dropped because the peer was not connected, its send queue
+  // was full, or the message was too long.
   uint64_t dropped_unconnected = 0, dropped_queue_full = 0, dropped_too_long = 0;
 };
 

@@ -32,59 +32,66 @@ namespace paxosstore::net {
 struct TcpNetworkOptions {
   OutgoingOptions outgoing;
   Duration heartbeat_every = Milliseconds(500);
-  int silent_heartbeats_max = 6;  // a connection is dead after this many silent intervals
+  // A connection is closed after this many heartbeat intervals in which nothing was received.
+  int silent_heartbeats_max = 6;
 };
 
 class TcpNetwork : public Network {
  public:
-  // All pointers must outlive the network. `executor` runs its work on the thread that runs `io`.
+  // Creates a network whose sockets use `io`. `executor` must run its work on the thread that runs
+  // `io`. All pointers must outlive the network.
   TcpNetwork(boost::asio::io_context* io, Executor* executor, Random* random,
              std::shared_ptr<spdlog::logger> log, TcpNetworkOptions options);
   ~TcpNetwork() override;
 
-  // Call this first, so that a used port is reported before anything else is done. Port 0 selects a
-  // free port.
+  // Binds the port for other nodes; port 0 selects a free one. Call this first, so that a port that
+  // is in use is reported early.
   [[nodiscard]] absl::Status Listen(const std::string& host, uint16_t port);
   uint16_t port() const { return incoming_.port(); }
-  // `moved` is called with a node's address whenever the node connects, even if the address has not
-  // changed. Call OnMoved before Start.
+  // A callback that receives a node's address whenever the node connects, even if the address has
+  // not changed.
   using MovedFn = std::function<void(NodeId node, const Place& place)>;
+  // Sets the callback that receives the addresses of connecting nodes. Call this before Start.
   void OnMoved(MovedFn moved) { moved_ = std::move(moved); }
-  // Call this next, once: starts to accept connections and to connect.
+  // Starts accepting connections and connecting to `peers`. Call this once, after Listen.
   void Start(const Identity& me, const std::vector<PeerAddress>& peers);
   // Replaces the set of peers. A peer without a port is not dialled until it has connected to this
   // node. Any other node that connects is a visitor: it is answered, and forgotten when it
   // disconnects. A visitor may be about to be added, or may not know yet that it was removed.
   // REQUIRES: Identity::members_change.
   void SetPeers(const std::vector<PeerAddress>& peers);
-  // Returns the nodes to which a connection is up, including guests and visitors.
+  // Returns all nodes to which a connection is up, including those that are not members of the
+  // shard.
   std::vector<NodeId> Reachable() const;
 
-  // REQUIRES: `frame` is a core/messages/message.h Message.
+  // Sends `frame` to the node `to`, or drops it if there is no connection or the queue is full.
+  // REQUIRES: `frame` holds a Message (core/messages/message.h).
   void Send(NodeId to, Frame frame) override;
   bool Connected(NodeId to) const override;
   uint64_t Underway(NodeId to) const override;
   void SetHandler(Handler handler) override { handler_ = std::move(handler); }
   void SetBreakHandler(BreakHandler handler) override { on_.broken = std::move(handler); }
 
-  // Pub/sub shares the connections. On one connection its messages arrive in their order and
-  // without loss. SendRelay drops a message only if the node is not connected.
+  // The callbacks of the pub/sub relay, which shares the connections between nodes. On one
+  // connection, relay messages arrive in order and without loss. SendRelay drops a message only if
+  // the node is not connected.
   struct RelayHandlers {
-    // A new connection to this node is up. `protocol` is the newest version that the node knows.
+    // Called when a new connection to `node` is up. `protocol` is the newest wire protocol version
+    // that `node` supports.
     std::function<void(NodeId node, uint16_t protocol)> connected;
     std::function<void(NodeId from, const RelayMessage& message)> received;
   };
   void SetRelayHandlers(RelayHandlers handlers) { on_.relay = std::move(handlers); }
   void SendRelay(NodeId to, const RelayMessage& message);
 
-  // The number of nodes to which messages can be sent now, without guests and visitors. Any thread
-  // may call this.
+  // Returns the number of other members of the shard to which a connection is up. Any thread may
+  // call this.
   uint32_t peers_up() const { return peers_up_.load(std::memory_order_relaxed); }
   const TransportStats& stats() const { return stats_; }
   // Returns the newest data format that each peer has announced it reads; 0 if it is not connected.
   std::vector<std::pair<NodeId, uint32_t>> DataFormats() const;
-  // The nodes whose id a second process has claimed within the last `silent_heartbeats_max`
-  // heartbeats.
+  // Returns the nodes whose id a second process has used within the last `silent_heartbeats_max`
+  // heartbeat intervals, with the addresses of both processes.
   const std::map<NodeId, Twins::Pair>& twins() const { return incoming_.twins().seen(); }
 
  private:

@@ -22,7 +22,8 @@ class Twins {
     int age_ticks = 0;
   };
 
-  // In IsNewest, WasAdmitted and Admit, `process` is Hello::process.
+  // Returns whether `process` is the most recently admitted process of `node`. A process is
+  // identified by the random number in its handshake (Hello::process).
   bool IsNewest(NodeId node, uint64_t process) const {
     const auto known = processes_.find(node);
     return known != processes_.end() && known->second.back() == process;
@@ -45,7 +46,8 @@ class Twins {
   void Note(NodeId node, const Place& connected, const Place& other) {
     seen_[node] = {connected, other};
   }
-  // Forgets the twins that have not been noted during `ticks_max` calls.
+  // Ages the recorded conflicts (two processes with one node id), and forgets those that Note has
+  // not renewed during `ticks_max` calls.
   void Tick(int ticks_max) {
     for (auto& [node, pair] : seen_) ++pair.age_ticks;
     std::erase_if(seen_, [=](const auto& one) { return one.second.age_ticks > ticks_max; });
@@ -55,7 +57,8 @@ class Twins {
  private:
   static constexpr size_t kProcessesKept = 8;
 
-  // The admitted processes of each node, with the current one last. No vector is empty.
+  // The ids of the processes that were accepted as each node, with the current one last. No vector
+  // is empty.
   std::map<NodeId, std::vector<uint64_t>> processes_;
   std::map<NodeId, Pair> seen_;
 };

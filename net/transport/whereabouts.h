@@ -20,9 +20,10 @@ class Whereabouts {
  public:
   Whereabouts(std::string host, uint32_t port) : configured_{std::move(host), port, 0} {}
 
+  // Returns the address to dial now: either the configured one or the announced one.
   const Place& now() const { return moved_ ? told_ : configured_; }
-  // Returns whether the node was reached at the address that it announces. If not, `told` may be
-  // unreachable from here.
+  // Returns whether the address that is being dialled is the one that the node announces, `told`.
+  // If not, `told` may be unreachable from here.
   bool IsAt(const Place& told) const { return moved_ || IsSame(told, configured_); }
   // Records the address that the node announces. Returns true if the address is new.
   bool Receive(const Place& told) {
@@ -32,7 +33,8 @@ class Whereabouts {
     moved_ = false;
     return true;
   }
-  // Switches to the other address after a failed attempt. Returns false if there is no other.
+  // Switches between the node's configured and announced address after a failed connection attempt.
+  // Returns false if the node has announced no other address.
   bool TryOther() {
     if (told_.peer_port == 0) return false;
     moved_ = !moved_;
@@ -45,7 +47,8 @@ class Whereabouts {
   }
 
   Place configured_;
-  Place told_;  // the announced address; its port is 0 until there is one
+  // The address that the node has announced; its port is 0 until there is one.
+  Place told_;
   bool moved_ = false;
 };
 

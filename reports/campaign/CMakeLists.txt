@@ -1,4 +1,4 @@
-# What a campaign found: its page, its JUnit file, its JSON, its last words.
+# The reports of a campaign: an HTML page, a JUnit file, JSON, and the text summary.
 set(out "${CMAKE_CURRENT_BINARY_DIR}")
 paxosstore_embed_text(OUT "${out}/page_html.cc" NAME kCampaignTemplate FILES page.html)
 paxosstore_embed_text(OUT "${out}/page_css.cc" NAME kCampaignStyle FILES ../templates/verdict.css page.css)

@@ -1,5 +1,6 @@
 set(out "${CMAKE_CURRENT_BINARY_DIR}")
-# One after the other they are one script: what a file uses at its start stands in one before it.
+# These files are concatenated into one script in this order. What a file uses at load time must be defined in an
+# earlier file.
 set(script
   strict data intervals time_scale states words details events filter search led_here links lanes palette paint
   paint_nodes paint_messages paint_clients diagram overview camera panel panel_state table controls legend main)

@@ -1,5 +1,5 @@
-// Two nodes send each other a message every few milliseconds, and one fault is injected between
-// them. This happens over real TCP connections and over the simulated network.
+// An experiment for comparing the simulated network with real TCP connections: two nodes send each
+// other a message every few milliseconds, and one fault is injected between them.
 #ifndef PAXOSSTORE_SIM_CALIBRATE_LINK_TRIAL_H_
 #define PAXOSSTORE_SIM_CALIBRATE_LINK_TRIAL_H_
 
@@ -16,10 +16,10 @@ namespace paxosstore::paxsim::calibrate {
 
 struct LinkFault {
   enum class Kind : uint8_t {
-    kCut,        // nothing arrives, either way
-    kCutOneWay,  // nothing from node 1 arrives
-    kReset,      // all connections end
-    kSlow,       // node 1 sends more than the link carries
+    kCut,        // the link is blocked in both directions
+    kCutOneWay,  // the link from node 1 to node 2 is blocked
+    kReset,      // the connections between the nodes are reset
+    kSlow,       // the link from node 1 has less bandwidth than node 1 needs
     kPause,      // the process of node 1 is suspended
     kPowerLoss,  // node 1 vanishes without closing connections, then restarts
   };
@@ -32,7 +32,7 @@ std::string ToString(const LinkFault& fault);
 // The fault begins at kFaultAt. The trial ends kAftermath after the end of the fault.
 inline constexpr Instant kFaultAt = Instant{} + Milliseconds(500);
 inline constexpr Duration kAftermath = Seconds(4);
-// The nodes are connected by this time.
+// The time in a trial by which the two nodes have connected. Earlier messages are ignored.
 inline constexpr Instant kConnectedAt = Instant{} + Milliseconds(300);
 inline constexpr Duration kSendEvery = Milliseconds(5);
 inline constexpr uint64_t kMessageBytes = 200;
@@ -40,16 +40,18 @@ inline constexpr uint64_t kSlowBytesPerSecond = 30'000;
 
 struct SentMessage {
   Instant at;
-  std::optional<Instant> arrived;  // nullopt if the message was lost
+  std::optional<Instant> arrived;  // when the message arrived; nullopt if it was lost
 };
-// What node 1 sent to node 2, and what node 2 sent to node 1, in this order.
+// All messages of one trial. Element 0 has those from node 1 to node 2, and element 1 those from
+// node 2 to node 1.
 using Exchange = std::array<std::vector<SentMessage>, 2>;
 
+// Runs one trial with `fault` on the simulated network, and returns its messages.
 Exchange SimulateExchange(const LinkFault& fault, uint64_t seed);
 
-// Runs one trial per fault, all at the same time, each between two network namespaces of its own.
-// REQUIRES: this process has only one thread, and calls this once. Unavailable if this machine does
-// not allow it.
+// Runs one trial per fault over real TCP, and returns the messages of each trial. All trials run at
+// the same time, each between two network namespaces of its own. Returns Unavailable if this
+// machine does not allow that. REQUIRES: this process has only one thread, and calls this once.
 absl::StatusOr<std::vector<Exchange>> RealExchanges(const std::vector<LinkFault>& faults);
 
 }  // namespace paxosstore::paxsim::calibrate

@@ -1,4 +1,5 @@
-// Generates the sequences of disk operations that the calibration plays.
+// Generates the sequences of disk operations with which the simulated disk is compared to a real
+// one.
 #ifndef PAXOSSTORE_SIM_CALIBRATE_PLAY_SOURCES_H_
 #define PAXOSSTORE_SIM_CALIBRATE_PLAY_SOURCES_H_
 

@@ -19,10 +19,12 @@ Duration SlackOf(const std::vector<Exchange>& real);
 
 class PossibleFates {
  public:
+  // Adds the losses and delays of the messages in one simulated trial to the possible outcomes.
   void Learn(const Exchange& simulated);
 
-  // Describes the first message of `real` whose fate never occurs in the simulator. Returns an
-  // empty string if there is none. `slack` is the extra delay allowed for a busy machine.
+  // Describes the first message of `real` that was lost or delayed in a way that no simulated trial
+  // showed. Returns an empty string if there is none. `slack` is the extra delay allowed for a busy
+  // machine.
   std::string FindImpossible(const Exchange& real, Duration slack) const;
 
  private:
@@ -30,10 +32,13 @@ class PossibleFates {
     bool lost = false;
     Duration took_max = {};
   };
-  // Returns the combined fate of all messages that are sent within `slack` of `at`.
+  // Returns the worst simulated outcome (any loss, and the longest delay) of the messages that
+  // `sender` sent within `slack` of `at`.
   Fate Around(size_t sender, Instant at, Duration slack) const;
 
-  std::array<std::map<int64_t, Fate>, 2> fates_;  // by sender and milliseconds
+  // The worst simulated outcome of a message, indexed by its sender and its send time in
+  // milliseconds.
+  std::array<std::map<int64_t, Fate>, 2> fates_;
 };
 
 }  // namespace paxosstore::paxsim::calibrate

@@ -128,7 +128,8 @@ RecordedDevice::~RecordedDevice() {
   fuse_exit(recording_->session);
   std::thread waker([this] {
     struct statvfs ignored;
-    statvfs(recording_->folder.c_str(), &ignored);  // ends with the mount at the latest
+    // Returns at the latest when the file system is unmounted.
+    statvfs(recording_->folder.c_str(), &ignored);
   });
   recording_->server.join();
   fuse_unmount(recording_->session);

@@ -17,8 +17,8 @@ struct Recording;
 
 class RecordedDevice {
  public:
-  // Mounts a folder with one file in the empty folder `folder`. Unavailable if this machine does
-  // not allow it.
+  // Creates a device of `bytes` bytes, as the only file of a FUSE file system that is mounted at
+  // the empty directory `folder`. Returns Unavailable if this machine does not allow FUSE.
   [[nodiscard]] static absl::StatusOr<std::unique_ptr<RecordedDevice>> Mount(std::string folder,
                                                                              uint64_t bytes);
   ~RecordedDevice();
@@ -29,7 +29,7 @@ class RecordedDevice {
   std::string path() const;
   // Discards the recording so far. Power cuts can be reconstructed only from this moment on.
   void Begin();
-  // How many writes and flushes there were since Begin.
+  // Returns the number of writes and flushes since Begin.
   uint64_t position() const;
   // Returns the whole content after a power cut that follows the first `position` writes and
   // flushes: everything up to the last flush, and of each later write nothing, everything, or some

@@ -35,7 +35,7 @@ class Descriptor {
   const int fd_;
 };
 
-// Another process may take the free device first.
+// The number of attempts to get a loop device. Another process may take a free device first.
 constexpr int kAttempts = 100;
 
 // Returns mkfs flags that disable discards and lazy initialization, which would change the disk at

@@ -13,13 +13,14 @@ namespace paxosstore::paxsim::calibrate {
 // Unavailable without root privileges.
 [[nodiscard]] absl::Status LeaveMountsOfMachine();
 
-// `type` is ext4, xfs or btrfs. Unavailable if its mkfs binary is missing.
+// Formats the disk image `file` with a file system of `type`: ext4, xfs or btrfs. Returns
+// Unavailable if mkfs is missing or fails.
 [[nodiscard]] absl::Status MakeFileSystem(const std::string& type, const std::string& file);
 
 class Volume {
  public:
-  // Mounts `file` at the folder `at`, through a loop device. After a power cut, this is when the
-  // file system recovers.
+  // Mounts the disk image `file` at the directory `at`, through a loop device. If the image is from
+  // a power cut, mounting runs the file system's recovery.
   [[nodiscard]] static absl::StatusOr<std::unique_ptr<Volume>> Mount(const std::string& type,
                                                                      const std::string& file,
                                                                      const std::string& at);

@@ -25,6 +25,7 @@ namespace paxosstore::paxsim {
 
 // The oracle names reported for a run whose process died and for one that exceeded its time limit.
 inline constexpr char kProcessDied[] = "crash", kRunHung[] = "hang";
+// Returns true if the failed run came to an end, that is, its process neither died nor hung.
 inline bool HasEnded(const sim::Failure& failure) {
   return failure.oracle != kProcessDied && failure.oracle != kRunHung;
 }
@@ -33,25 +34,28 @@ struct CampaignPlan {
   std::string program = "paxsim";  // The program name used in replay commands.
   std::vector<NamedScenario> scenarios;
   uint64_t first_seed = 1;
-  // The number of runs over all shards; nullopt means no limit.
+  // The number of runs, summed over all processes that share the campaign; nullopt means no limit.
   std::optional<uint64_t> seeds = 1000;
-  // No new run starts after this time; nullopt means no limit.
+  // The campaign's wall-clock time budget, after which no new run starts; nullopt means no limit.
   std::optional<std::chrono::milliseconds> budget;
-  // A run that takes longer than this counts as hung.
+  // The wall-clock time after which a run is killed and reported as hung.
   std::chrono::milliseconds run_limit = std::chrono::minutes(20);
   CampaignShard shard;
   uint32_t jobs = 1;
   PlantedBug bug = PlantedBug::kNone;
   Canaries canaries;
-  // One in this many seeds of each scenario runs twice, the second time in another process
-  // (other_process.h). Both runs must be equal. 0 disables reruns.
+  // To check determinism, one in this many seeds of each scenario runs a second time, in another
+  // process (other_process.h). Both runs must be equal. 0 disables reruns.
   uint64_t rerun_one_in = 0;
-  // The program for the second run. If empty, a program from the folder of this one is used.
+  // The binary that repeats a run for the determinism check. If empty, paxsim or paxsim_planted
+  // from the directory of this binary is used.
   std::string rerun_with;
-  // Each worker process calls this once to start its guests. It is empty if there are no guests.
+  // Starts the guests: simulated nodes that run in separate processes, possibly from another build.
+  // Each worker process calls this function once. It is empty if there are no guests.
   std::function<std::unique_ptr<sim::ReplicaMaker>()> start_guests;
   std::vector<std::string> run_flags;  // the flags of `paxsim run` besides path and seed
-  // The seeds that an earlier process has already run, and the time that it took.
+  // When a campaign is resumed, the seeds that have already run and are skipped. `elapsed` is the
+  // time that they took.
   absl::flat_hash_set<uint64_t> done;
   std::chrono::milliseconds elapsed{0};
 };
@@ -65,16 +69,19 @@ struct CampaignEvents {
   std::function<bool()> stop;
 };
 
-// Returns the scenario that `seed` runs if the seed is not a canary.
+// Returns the scenario that the campaign assigns to `seed`. A canary seed, which runs with a
+// deliberate bug, uses another scenario instead.
 const NamedScenario& ScenarioOfSeed(const CampaignPlan& plan, uint64_t seed);
 
-// Returns whether the seed runs a second time, in another process.
+// Returns whether `seed` runs a second time, in another process, to check determinism.
 bool IsRerunSeed(const CampaignPlan& plan, uint64_t seed);
 
-// Returns how many runs of the plan belong to this shard. REQUIRES: the number of seeds is limited.
+// Returns how many of the campaign's runs belong to `plan.shard`, the part that this process runs.
+// REQUIRES: `plan.seeds` is set.
 uint64_t RunsOfShard(const CampaignPlan& plan);
 
-// Returns false if the campaign ended early because worker processes could not be started.
+// Runs the seeds of `plan` in worker processes, and reports each result to `events`. Returns false
+// if the campaign ended early because worker processes could not be started.
 [[nodiscard]] bool RunCampaign(const CampaignPlan& plan, const CampaignEvents& events);
 
 }  // namespace paxosstore::paxsim

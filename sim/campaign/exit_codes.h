@@ -7,7 +7,7 @@ namespace paxosstore::paxsim {
 inline constexpr int kPassed = 0;
 inline constexpr int kFailureFound = 1;
 inline constexpr int kBadUsage = 2;   // The arguments or a file are invalid.
-inline constexpr int kUndecided = 3;  // `paxsim check` has reached no verdict.
+inline constexpr int kUndecided = 3;  // `paxsim check` could not decide linearizability.
 
 }  // namespace paxosstore::paxsim
 

@@ -18,32 +18,37 @@ struct CampaignHeader {
     std::string digest;  // A digest of the whole scenario, including defaults.
     friend bool operator==(const Scenario&, const Scenario&) = default;
   };
-  // The following fields determine what a seed runs.
-  std::string build;  // Identifies the binary.
+  // This field and the following ones, down to `shard`, determine what a seed runs.
+  std::string build;  // the build id of the paxsim binary
   std::vector<Scenario> scenarios;
   uint64_t first_seed = 1;
   uint64_t rerun_one_in = 0;
   uint64_t canary_one_in = 0;
   std::string buggify;
-  std::string bug;     // The bug that is planted in all runs.
-  std::string guests;  // The --guest flags, with digests of their binaries.
+  std::string bug;  // the name of the planted (deliberate) bug active in all runs, or empty
+  // The --guest flags, which make nodes run other binaries, with digests of those binaries.
+  std::string guests;
   bool plain = false;
   CampaignShard shard;
-  // These two fields determine how many seeds run. A later process may raise them.
+  // The campaign's limits on the number of runs and, in `time_ms`, on its duration; nullopt means
+  // no limit. A process that resumes the campaign may raise them.
   std::optional<uint64_t> seeds;
   std::optional<uint64_t> time_ms;
-  // A time-limited campaign writes its header again, with this field set, when its time is used up.
-  // If no such header exists, the campaign was interrupted.
+  // Whether a time-limited campaign has used up its time. The campaign then writes its header again
+  // with this field set; if no such header exists, it was interrupted.
   bool ended = false;
   // The remaining fields are only used for the report.
-  std::vector<std::string> unjudged;  // Says which oracles cannot check which guests.
+
+  // Notes on which oracles cannot check which guests (nodes that run another binary).
+  std::vector<std::string> unjudged;
   std::string title;
   std::string command;
   bool require_sometimes = false;
 };
 
-// Returns why the results of `a` and `b` cannot be in one report, naming the field that differs, or
-// nullopt if they can. The shards of one campaign differ only in `shard`.
+// Checks whether the results of two campaigns can be merged into one report. Returns nullopt if
+// they can, and otherwise a message that names the setting that differs. The parts of one campaign
+// differ only in `shard.index`.
 std::optional<std::string> WhyNotTogether(const CampaignHeader& a, const CampaignHeader& b);
 
 // Returns the build id of this binary. Different binaries have different ids.

@@ -1,4 +1,4 @@
-// A scenario and its file.
+// A scenario together with the path of its file.
 #ifndef PAXOSSTORE_SIM_CAMPAIGN_NAMED_SCENARIO_H_
 #define PAXOSSTORE_SIM_CAMPAIGN_NAMED_SCENARIO_H_
 
@@ -9,7 +9,7 @@
 namespace paxosstore::paxsim {
 
 struct NamedScenario {
-  std::string path;  // The path as a user would type it.
+  std::string path;  // the path of the scenario file, as a user would type it
   sim::Scenario scenario;
 };
 

@@ -12,8 +12,9 @@
 
 namespace paxosstore::paxsim {
 
-// Runs the seed, as a canary if it is one. Runs it a second time in another process if the plan
-// says so. `guests` may be null.
+// Runs one seed of the campaign and returns its record. A canary seed runs with its deliberate bug,
+// and a seed chosen for the determinism check runs again in another process. `guests` creates the
+// nodes that run another binary; it may be null.
 sim::RunRecord RunOne(const CampaignPlan& plan, uint64_t seed, sim::ReplicaMaker* guests);
 
 // Returns the record that a campaign report keeps for a run of the scenario at `path`.

@@ -29,21 +29,24 @@ absl::StatusOr<CampaignHeader> ReadResults(const std::string& path,
 
 class ResultsFile {
  public:
-  // Creates the file and its folder if necessary. Returns FailedPrecondition if another process has
-  // the file open. Does not change an existing file yet.
+  // Opens and locks the results file at `path`, creating it and its directory if necessary. Returns
+  // FailedPrecondition if another process has the file open. Does not change an existing file yet.
   static absl::StatusOr<std::unique_ptr<ResultsFile>> Open(const std::string& path);
   ~ResultsFile();
   ResultsFile(const ResultsFile&) = delete;
   ResultsFile& operator=(const ResultsFile&) = delete;
 
-  // Reads the existing results. Returns the last header, or nullopt for a new file.
+  // Calls `visit` for each run that is already in the file. Returns the last header, or nullopt for
+  // a new file.
   absl::StatusOr<std::optional<CampaignHeader>> Read(
       absl::FunctionRef<void(const sim::RunRecord&)> visit);
-  // Truncates a torn end, and appends the header. REQUIRES: Read was called.
+  // Removes any partly written lines from the end of the file, appends `header`, and syncs.
+  // REQUIRES: Read was called.
   [[nodiscard]] absl::Status Begin(const CampaignHeader& header);
-  // The line is in the page cache when this returns, so a killed process loses nothing.
+  // Appends a line for `run`, without syncing. The line is in the page cache when this returns, so
+  // a killed process loses nothing.
   [[nodiscard]] absl::Status Append(const sim::RunRecord& run);
-  // Appends the header again, with `ended` set.
+  // Marks the campaign as finished by appending `header` again, with `ended` set.
   [[nodiscard]] absl::Status End(CampaignHeader header);
   // Syncs the file if the last sync was more than a second ago. Call it regularly.
   [[nodiscard]] absl::Status SyncIfDue();

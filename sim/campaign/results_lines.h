@@ -15,12 +15,14 @@ namespace paxosstore::paxsim {
 
 // Encodes `header` as a line, without the trailing newline.
 std::string HeaderLine(const CampaignHeader& header);
-// Encodes `run` in the same way. Invalid UTF-8 becomes U+FFFD.
+// Encodes `run` as a checksummed JSON line, without the trailing newline. Invalid UTF-8 becomes
+// U+FFFD.
 std::string RunLine(const sim::RunRecord& run);
 
 using ResultsLine = std::variant<CampaignHeader, sim::RunRecord>;
-// Returns DataLoss if the checksum does not match. Returns InvalidArgument, naming the field, if
-// the line is intact but not understood, for example because another version of paxsim wrote it.
+// Decodes one line of a results file into a header or a run record. Returns DataLoss if the
+// checksum does not match. Returns InvalidArgument, naming the field, if the line is intact but not
+// understood, for example because another version of paxsim wrote it.
 absl::StatusOr<ResultsLine> ParseLine(std::string_view line);
 
 }  // namespace paxosstore::paxsim

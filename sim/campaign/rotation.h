@@ -17,16 +17,18 @@
 
 namespace paxosstore::paxsim {
 
-// Maps each aligned range of `length` indices onto the positions 0 to length - 1. The range is
-// rotated by an amount that depends on its number and on `purpose`.
+// Returns a position in [0, length) for `index`: index % length, rotated by a pseudo-random amount
+// that depends on index / length and on `purpose`. So each aligned block of `length` indices gets
+// every position once.
 uint64_t RotatedPosition(uint64_t index, uint64_t length, std::string_view purpose);
 
+// The scenario that a campaign assigns to one seed.
 struct Turn {
-  size_t scenario = 0;   // The index in the list of scenarios.
-  uint64_t ordinal = 0;  // Numbers the seeds of this scenario, without gaps.
+  size_t scenario = 0;   // the index of the seed's scenario in the campaign's list
+  uint64_t ordinal = 0;  // the seed's number among the seeds of that scenario, from 0, without gaps
 };
 
-// REQUIRES: `scenarios` is not empty.
+// Returns which of `scenarios` a campaign runs with `seed`. REQUIRES: `scenarios` is not empty.
 Turn TurnOfSeed(std::span<const NamedScenario> scenarios, uint64_t seed);
 
 }  // namespace paxosstore::paxsim

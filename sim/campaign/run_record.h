@@ -16,26 +16,34 @@ namespace paxosstore::sim {
 
 struct RunRecord {
   uint64_t seed = 0;
-  std::string scenario;  // its path, as the campaign knows it
-  std::string canary;    // the planted bug of this run; empty: an ordinary run
+  std::string scenario;  // the path of the scenario file that was run
+  std::string canary;    // the name of the deliberate bug if this is a canary run; otherwise empty
   std::optional<sim::Failure> failure;
-  std::string allowed_failure;  // the oracle of a failure that the scenario allows, or empty
-  std::string replay;           // if the run failed: the command that repeats it
+  // The name of the oracle (check) that failed in a way that the scenario allows; empty if there
+  // was no such failure.
+  std::string allowed_failure;
+  std::string replay;  // the command that repeats the run; empty unless the run failed
   uint64_t trace_hash = 0;
   uint64_t events = 0;
   Duration virtual_time = {};
   uint64_t cpu_us = 0;
-  uint64_t answered = 0;  // operations
+  uint64_t answered = 0;  // the number of client operations that succeeded
   uint64_t unknown = 0;
   uint64_t not_done = 0;
-  uint64_t entries = 0;        // chosen
-  uint64_t probed_images = 0;  // of disks after possible power cuts
+  uint64_t entries = 0;  // the number of log entries that were chosen
+  // The number of disk states, each as a power cut could have left it, on which recovery was
+  // checked.
+  uint64_t probed_images = 0;
   sim::LatenciesByFault latencies = {};
-  bool rerun = false;     // the run was repeated in another process with the same result
-  uint64_t ended_ms = 0;  // its end, in the running time of its shard
+  // Whether the run was repeated in another process with the same result.
+  bool rerun = false;
+  // When the run ended, in wall-clock milliseconds of its campaign's running time.
+  uint64_t ended_ms = 0;
   sim::FaultCounts faults = {};
   SometimesCounts sometimes;
-  std::map<std::string, bool> conditions = {};  // See sim::RunReport::conditions.
+  // Maps the description of each fixed fault that has a trigger (Fault::when) to whether it was
+  // triggered.
+  std::map<std::string, bool> conditions = {};
 };
 
 }  // namespace paxosstore::sim

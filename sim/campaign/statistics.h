@@ -1,4 +1,5 @@
-// What a number of runs says about all possible runs.
+// Confidence bounds on the failure rate of all possible runs, estimated from the runs of a
+// campaign.
 #ifndef PAXOSSTORE_SIM_CAMPAIGN_STATISTICS_H_
 #define PAXOSSTORE_SIM_CAMPAIGN_STATISTICS_H_
 
@@ -6,16 +7,16 @@
 
 namespace paxosstore::sim {
 
-// Exact bounds (Clopper and Pearson) for the share of failing runs, if runs are independent.
-// REQUIRES: runs > 0.
+// An exact (Clopper-Pearson) confidence interval for the fraction of runs that fail, assuming
+// independent runs. The functions below require runs > 0.
 struct ShareBounds {
   double lower = 0;
   double upper = 1;
 };
-// The share is between these two with 95 % confidence.
+// Returns the 95 % confidence interval for the failure rate, given `failures` in `runs` runs.
 ShareBounds ShareBetween(uint64_t failures, uint64_t runs);
-// The share is below this with 95 % confidence. Without failures this is about 3 / runs, the rule
-// of three.
+// Returns an upper bound on the failure rate with 95 % confidence, given `failures` in `runs` runs.
+// Without failures this is about 3 / runs, the rule of three.
 double ShareBelow(uint64_t failures, uint64_t runs);
 
 // The probability that at most `found` of `runs` runs find something, if each does so with

@@ -1,4 +1,5 @@
-// The longest waits of clients of real nodes for an answer, while there was one fault of one kind.
+// One row of a report on real (not simulated) nodes: the longest times that clients waited for an
+// answer during one kind of fault.
 #ifndef PAXOSSTORE_SIM_CAMPAIGN_WAIT_ROW_H_
 #define PAXOSSTORE_SIM_CAMPAIGN_WAIT_ROW_H_
 
@@ -10,9 +11,11 @@
 namespace paxosstore::sim {
 
 struct WaitRow {
-  std::string fault;  // "no fault" and "several at once" are rows too
+  std::string fault;  // the name of the kind of fault, or "no fault", or "several at once"
   uint64_t times = 0;
-  Duration faulty = {};  // of clients that had asked an affected node first
+  // The longest wait of a client that first asked a node affected by the fault. `others` is the
+  // longest of all other waits.
+  Duration faulty = {};
   Duration others = {};
 };
 

@@ -1,4 +1,4 @@
-# Linearizability of whatever has a sequential specification. Knows nothing of the store.
+# A linearizability checker for any sequential specification. It does not depend on the store.
 paxosstore_library(sim_check PLANTED
   SOURCES chain_monitor.cc columns.cc drawing.cc register_check.cc register_evidence.cc register_history.cc
     register_steps.cc search.cc shown_text.cc usefulness.cc wrong_part.cc

@@ -1,5 +1,5 @@
-// The fast layer for registers in which each value identifies the write that made it. O(n log n)
-// for any number of clients.
+// The fast linearizability check, for registers in which each value identifies the write that made
+// it. It takes O(n log n) time for any number of clients.
 //
 // A *cluster* is the operation that wrote a value, together with all operations that saw it. A
 // compare-and-set or an append connects its cluster to the cluster of the value that it saw.
@@ -20,17 +20,19 @@ namespace paxosstore::sim {
 
 struct MonitorVerdict {
   Verdict verdict = Verdict::kUndecided;
-  // kViolation: the few operations that show it, in the order of their starts, and the reason.
+  // If the verdict is kViolation, the few operations that show the violation, in the order of their
+  // starts. `why` gives the reason.
   std::vector<RegisterOperation> guilty;
   std::string why;
-  // Only operations that started before this event were checked. An operation that ended later
-  // counts as unanswered.
+  // The event number at which the check cut off the history. Only operations that started before it
+  // were checked, and an operation that ended later counts as unanswered.
   uint64_t until = Span::kNever;
 };
 
-// Undecided if values repeat, if a refused compare-and-set would have to be placed, or if there are
-// both appends and compare-and-sets. It is still a violation if the other operations alone are
-// wrong.
+// Checks in O(n log n) time whether a register's history is linearizable, by tracing each value to
+// the write that made it. The verdict is undecided if values repeat, if a refused compare-and-set
+// would have to be placed, or if there are both appends and compare-and-sets. It is still a
+// violation if the other operations alone are not linearizable.
 MonitorVerdict MonitorChains(const std::vector<RegisterOperation>& operations,
                              const Values& values);
 

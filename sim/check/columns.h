@@ -1,4 +1,5 @@
-// The columns in which bars begin and end, for a drawing in which only the order of events matters.
+// Lays out operations as bars on a time line: assigns each start and end a column. Only the order
+// of the events matters, not their times.
 #ifndef PAXOSSTORE_SIM_CHECK_COLUMNS_H_
 #define PAXOSSTORE_SIM_CHECK_COLUMNS_H_
 
@@ -10,16 +11,18 @@
 namespace paxosstore::sim {
 
 struct Columns {
-  std::vector<Span> of;  // the columns of each bar, from 0; an unanswered operation has no end here
-                         // either
+  // The start and end column of each bar, counted from 0. The end is Span::kNever for an unanswered
+  // operation.
+  std::vector<Span> of;
   size_t count = 0;
 };
 
-// One column for each start and each end.
+// Lays out the bars on a time line, with a separate column for each start and each end.
 Columns ColumnsOf(const std::vector<Bar>& bars);
 
-// Consecutive starts share a column, and so do consecutive ends. This keeps which bar ended before
-// which other began, and linearizability depends on nothing else.
+// Lays out the bars on a time line in few columns: consecutive starts share a column, and so do
+// consecutive ends. This preserves which bar ended before which other began, and linearizability
+// depends on nothing else.
 Columns TightColumnsOf(const std::vector<Bar>& bars);
 
 }  // namespace paxosstore::sim

@@ -10,12 +10,13 @@
 
 namespace paxosstore::sim {
 
-// One line for each guilty operation, with its client and what it did, and one for `before` if it
-// is known. Only the order of the ends of the bars matters. An unanswered operation is dashed and
+// Draws the operations that show a linearizability violation as a text time line. Each operation
+// gets a line with its client and what it did, and Evidence::before gets one if it is known. Only
+// the order of the starts and ends is shown, not their times. An unanswered operation is dashed and
 // has an open end. Up to 40 operations fit into 120 columns; long texts are shortened.
 std::string DrawTimeLine(const Evidence& evidence);
 
-// Draws operations of a register.
+// Draws the operations of a register as a text time line, one line per operation.
 std::string DrawTimeLine(const std::vector<RegisterOperation>& operations, const Values& values);
 
 }  // namespace paxosstore::sim

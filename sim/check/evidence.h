@@ -10,17 +10,21 @@
 
 namespace paxosstore::sim {
 
-// One operation.
+// One operation of a history, as a labelled bar on a time line.
 struct Bar {
-  std::string who;   // its client or process
-  std::string what;  // what it did and saw: "write 3", "read: 7"
+  std::string who;   // the client or process that issued the operation
+  std::string what;  // the operation and its result, such as "write 3" or "read: 7"
   Span span;
 };
 
 struct Evidence {
-  std::string why;          // one sentence; may be empty: no order explains them
-  std::string before;       // the possible values of the register before them; may be empty
-  std::vector<Bar> guilty;  // in order of starts
+  // One sentence on why the operations are not linearizable. If it is empty, the reason is just
+  // that no order explains them.
+  std::string why;
+  // The values that the register may have had before these operations, as text; may be empty.
+  std::string before;
+  // The operations that show the violation, in the order of their starts.
+  std::vector<Bar> guilty;
 };
 
 }  // namespace paxosstore::sim

@@ -1,5 +1,5 @@
-// The set of possible situations that the search keeps after some events. It leaves out situations
-// that are no better than another one.
+// The set of situations (Standing) that the linearizability search considers possible after some
+// events of a history. A situation is left out if another one allows everything that it allows.
 #ifndef PAXOSSTORE_SIM_CHECK_FRONTIER_H_
 #define PAXOSSTORE_SIM_CHECK_FRONTIER_H_
 
@@ -15,11 +15,14 @@
 
 namespace paxosstore::sim {
 
+// One situation of the linearizability search: a state of the data type, and which of the
+// operations in progress have yet to take effect.
 struct Standing {
   uint32_t state = 0;
-  OpenSet must;  // open operations that still have to be done
-  OpenSet may;   // open operations that may still change something
-  // For each kind of unanswered operation: how many took effect. Missing numbers at the end are 0.
+  OpenSet must;  // operations in progress that still have to take effect
+  OpenSet may;   // operations in progress that may still change the state
+  // How many unanswered operations of each kind (StepTraits::kind) have taken effect. Missing
+  // numbers at the end are 0.
   absl::InlinedVector<uint32_t, 4> used;
 
   void Use(uint32_t kind) {
@@ -28,8 +31,9 @@ struct Standing {
   }
   uint32_t Used(uint32_t kind) const { return kind < used.size() ? used[kind] : 0; }
 
-  // True if everything that can follow `other` can follow this: it has no more to do, and may do no
-  // less.
+  // Returns true if every continuation of the history that is possible from `other` is also
+  // possible from this situation: the state is equal, no more operations are required, and no fewer
+  // are allowed.
   bool AsGoodAs(const Standing& other) const {
     if (state != other.state || !must.Within(other.must) || !other.may.Within(may)) return false;
     for (uint32_t kind = 0; kind < used.size(); ++kind) {
@@ -38,7 +42,8 @@ struct Standing {
     return true;
   }
 
-  // Makes this as good as both.
+  // Merges `other` into this situation, so that the result requires only what both require, and
+  // allows everything that either allows.
   void Join(const Standing& other) {
     must = must & other.must;
     may = may | other.may;
@@ -52,8 +57,9 @@ struct Standing {
 
 class Frontier {
  public:
-  // False if the frontier has a situation that is as good. (Situations that become superfluous
-  // stay. This only costs time.)
+  // Adds `standing` and returns true, unless the frontier already has a situation that allows
+  // everything that `standing` allows. Situations that the new one makes superfluous stay, which
+  // only costs time.
   bool Add(Standing standing) {
     uint32_t& chain = heads_[standing.state];
     for (uint32_t at = chain; at != 0; at = next_[at - 1]) {
@@ -64,7 +70,8 @@ class Frontier {
     chain = static_cast<uint32_t>(all_.size());
     return true;
   }
-  // In the order of addition. Grows during an iteration by index.
+  // Returns all situations in the order in which they were added. Add may be called during an
+  // iteration by index.
   const std::vector<Standing>& all() const { return all_; }
   std::vector<Standing> Take() {
     next_.clear();
@@ -74,7 +81,9 @@ class Frontier {
 
  private:
   std::vector<Standing> all_;
-  std::vector<uint32_t> next_;  // index + 1 of the previous one with the same state
+  // Links the situations that have the same state: next_[i] is 1 + the index in `all_` of the
+  // previous such situation, or 0 if there is none.
+  std::vector<uint32_t> next_;
   absl::flat_hash_map<uint32_t, uint32_t> heads_;
 };
 

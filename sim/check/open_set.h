@@ -1,4 +1,5 @@
-// A set of slots. Each operation that is open at the same moment has its own slot.
+// A bit set of operations that are in progress at one moment of a history. Each such operation is
+// identified by a small number, its slot.
 #ifndef PAXOSSTORE_SIM_CHECK_OPEN_SET_H_
 #define PAXOSSTORE_SIM_CHECK_OPEN_SET_H_
 
@@ -15,11 +16,13 @@ class OpenSet {
   void Insert(uint32_t slot) { words_[slot / 64] |= uint64_t{1} << (slot % 64); }
   void Erase(uint32_t slot) { words_[slot / 64] &= ~(uint64_t{1} << (slot % 64)); }
 
+  // Returns true if this set is a subset of `other`.
   bool Within(const OpenSet& other) const {
     uint64_t outside = 0;
     for (uint32_t i = 0; i < kWords; ++i) outside |= words_[i] & ~other.words_[i];
     return outside == 0;
   }
+  // Returns true if this set and `other` have a slot in common.
   bool Meets(const OpenSet& other) const {
     uint64_t common = 0;
     for (uint32_t i = 0; i < kWords; ++i) common |= words_[i] & other.words_[i];
@@ -45,7 +48,7 @@ class OpenSet {
     for (uint32_t i = 0; i < kWords; ++i) size += static_cast<uint32_t>(std::popcount(words_[i]));
     return size;
   }
-  // The smallest slot that is not in the set; kSlots if there is none.
+  // Returns the smallest slot number that is not in the set, or kSlots if the set is full.
   uint32_t FirstFree() const {
     for (uint32_t i = 0; i < kWords; ++i) {
       if (~words_[i] != 0) return i * 64 + static_cast<uint32_t>(std::countr_one(words_[i]));

@@ -1,4 +1,5 @@
-// Checks whether the history of a register is linearizable, and says which layer decided.
+// Checks whether the history of a register is linearizable: first with a fast check, then, if that
+// is undecided, with an exhaustive search.
 #ifndef PAXOSSTORE_SIM_CHECK_REGISTER_CHECK_H_
 #define PAXOSSTORE_SIM_CHECK_REGISTER_CHECK_H_
 
@@ -13,11 +14,14 @@ namespace paxosstore::sim {
 
 struct RegisterVerdict {
   Verdict verdict = Verdict::kUndecided;
-  std::string_view layer;  // the layer that decided: "values" (chain_monitor.h) or "search"
-  Shortage shortage = Shortage::kBudget;  // of kUndecided
+  // Which check gave the verdict: "values" for the fast one (chain_monitor.h), or "search".
+  std::string_view layer;
+  // The resource that the search ran out of, if the verdict is kUndecided.
+  Shortage shortage = Shortage::kBudget;
 };
 
-// `budget` limits the search. If it is not enough, the result is undecided, never a pass.
+// Checks whether the register's `operations` are linearizable. `budget` limits the number of
+// situations that the search examines. If it is not enough, the verdict is undecided, never a pass.
 RegisterVerdict CheckRegister(const std::vector<RegisterOperation>& operations, Values* values,
                               uint64_t budget);
 

@@ -12,20 +12,24 @@
 namespace paxosstore::sim {
 
 struct RegisterEvidence {
-  std::vector<RegisterOperation> guilty;  // in order of starts
-  // The possible values of the register before them, ascending. Empty: the register was new,
-  // because nothing was done earlier. Earlier operations that may still take effect are among the
-  // guilty ones, without an end.
+  // The operations that show the violation, in the order of their starts.
+  std::vector<RegisterOperation> guilty;
+  // The values that the register may have had before the operations in `guilty`, in ascending
+  // order. Empty if the register was still new. Earlier operations that may still take effect are
+  // included in `guilty`, without an end.
   std::vector<ValueId> before;
-  std::string why;  // may be empty: no order explains the operations
+  // The reason for the violation; if empty, just that no order fits the operations.
+  std::string why;
 };
 
-// For a history that is not linearizable. If the layer *values* decided: the few operations whose
-// values and times contradict each other. Otherwise: a part of the history that is not linearizable
-// either, and from which no operation can be removed. Nothing if `budget` ends first.
+// Returns a few operations that show that a history is not linearizable. If the fast check
+// (chain_monitor.h) finds the violation, these are operations whose values and times contradict
+// each other. Otherwise they are a part of the history that is not linearizable either, and from
+// which no operation can be removed. The result is empty if the search `budget` runs out first.
 RegisterEvidence FindEvidence(const std::vector<RegisterOperation>& operations, Values* values,
                               uint64_t budget);
 
+// Converts the evidence to texts that can be drawn.
 Evidence InWords(const RegisterEvidence& evidence, const Values& values);
 
 }  // namespace paxosstore::sim

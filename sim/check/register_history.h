@@ -14,19 +14,21 @@ namespace paxosstore::sim {
 
 enum class RegisterVerb : uint8_t { kRead, kWrite, kCas, kAppend };
 
-// The number of a value in a history; equal texts have equal numbers.
+// Identifies a register value in a history. Values with equal texts have equal ids.
 using ValueId = uint32_t;
 inline constexpr ValueId kAbsent = 0;
 
 class Values {
  public:
-  // `absent` is the text for a register that was never written.
+  // Creates a table that assigns ids to value texts. `absent` is the text of kAbsent, the value of
+  // a register that was never written.
   explicit Values(std::string absent) { Number(std::move(absent)); }
 
+  // Returns the id of the value `text`, assigning a new id if it has none.
   ValueId Number(std::string text);
   const std::string& Text(ValueId value) const { return texts_[value]; }
   size_t size() const { return texts_.size(); }
-  // For people.
+  // Returns the text of `value` for display. An empty text is shown as a pair of quotes.
   std::string Shown(ValueId value) const { return Text(value).empty() ? "\"\"" : Text(value); }
 
  private:
@@ -37,27 +39,31 @@ class Values {
 struct RegisterOperation {
   std::string process;
   RegisterVerb verb = RegisterVerb::kRead;
-  ValueId argument = kAbsent;  // what it writes or appends
-  ValueId expected = kAbsent;  // kCas
-  ValueId seen = kAbsent;      // kRead, answered
-  bool refused = false;        // kCas, answered: it found another value
+  ValueId argument = kAbsent;  // the value that the operation writes or appends
+  ValueId expected = kAbsent;  // the value that a kCas expects to find
+  ValueId seen = kAbsent;      // the value that an answered kRead returned
+  bool refused = false;        // whether an answered kCas failed because it found another value
   Span span;
 };
 
 struct RegisterHistory {
-  std::string key;                            // empty: the only key
-  std::vector<RegisterOperation> operations;  // in order of starts
+  // The name of the register; empty if the file has only one.
+  std::string key;
+  // The operations on this register, in the order of their starts.
+  std::vector<RegisterOperation> operations;
 };
 
 struct RegisterHistories {
   Values values;
-  std::vector<RegisterHistory> keys;  // in order of their first operation
+  // One history per register, in the order of their first operations.
+  std::vector<RegisterHistory> keys;
 };
 
-// "write 3", "cas 1 to 2: refused", "read: 7"
+// Describes the operation and its result, for example "write 3", "cas 1 to 2: refused" or "read:
+// 7".
 std::string ToString(const RegisterOperation& operation, const Values& values);
 
-// The operations as bars of a drawing.
+// Converts the operations to labelled bars for drawing on a time line.
 std::vector<Bar> BarsOf(const std::vector<RegisterOperation>& operations, const Values& values);
 
 }  // namespace paxosstore::sim

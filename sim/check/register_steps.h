@@ -1,4 +1,5 @@
-// A register for the search: its state is its value.
+// Presents the history of a register to the linearizability search. The search's state is the
+// register's value.
 #ifndef PAXOSSTORE_SIM_CHECK_REGISTER_STEPS_H_
 #define PAXOSSTORE_SIM_CHECK_REGISTER_STEPS_H_
 
@@ -13,7 +14,8 @@ namespace paxosstore::sim {
 
 class RegisterSteps : public Steps {
  public:
-  // Both must outlive this. The results of appends get numbers in `values`.
+  // Wraps a register's `operations` for the search. The values that appends produce are added to
+  // `*values`. Both arguments must outlive this object.
   RegisterSteps(const std::vector<RegisterOperation>& operations, Values* values)
       : operations_(operations), values_(values) {
     NumberKinds();
@@ -30,8 +32,10 @@ class RegisterSteps : public Steps {
 
   const std::vector<RegisterOperation>& operations_;
   Values* const values_;
-  std::vector<uint32_t> kinds_;                      // by operation
-  absl::flat_hash_map<uint64_t, StateId> appended_;  // by (state, argument)
+  // The StepTraits::kind of each operation. Operations that behave identically share a kind.
+  std::vector<uint32_t> kinds_;
+  // Caches the state that an append produces, keyed by the previous state and the appended value.
+  absl::flat_hash_map<uint64_t, StateId> appended_;
 };
 
 }  // namespace paxosstore::sim

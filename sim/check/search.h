@@ -1,5 +1,6 @@
-// The exact layer of the linearizability check: a just-in-time search (Wing and Gong, with Lowe's
-// memoisation). It goes through the events and keeps every possible situation.
+// The exact linearizability check: a just-in-time search (Wing and Gong, with Lowe's memoisation).
+// It goes through the events of a history and keeps every possible situation, that is, a state
+// together with the operations that have yet to take effect.
 //
 // The search does an operation only when the end of an operation forces it. Of two ways to the same
 // state, it keeps the one that has less to do and may do more (frontier.h). README.md explains why
@@ -25,46 +26,56 @@ namespace paxosstore::sim {
 
 enum class Verdict : uint8_t { kLinearizable, kViolation, kUndecided };
 
-// What makes a search give up.
+// The resource that a linearizability search ran out of when its verdict is undecided.
 enum class Shortage : uint8_t {
   kBudget,
-  kMemory,  // Steps::IsFull
-  kSlots,   // too many operations are open at once
+  kMemory,  // the states take too much memory (Steps::IsFull)
+  kSlots,   // more than OpenSet::kSlots operations are in progress at once
 };
-// For people.
+// Returns a human-readable description of what the search ran out of.
 std::string_view ToString(Shortage shortage);
 
 struct SearchResult {
   Verdict verdict = Verdict::kUndecided;
-  // kViolation: no order explains the history up to the end of this operation (its number).
-  // kUndecided: where the search stopped.
+  // The number of an operation. For kViolation, no order explains the history up to the end of this
+  // operation. For kUndecided, the search stopped at this operation.
   uint32_t culprit = 0;
-  size_t width = 0;                       // the largest width that was needed; see SweepOptions
-  uint64_t spent = 0;                     // the part of the budget that was used
-  Shortage shortage = Shortage::kBudget;  // of kUndecided
+  // The largest limit on the situations kept per event (SweepOptions::width) that the search
+  // needed.
+  size_t width = 0;
+  // How much of the budget was used, in situations checked.
+  uint64_t spent = 0;
+  // The resource that the search ran out of, if the verdict is kUndecided.
+  Shortage shortage = Shortage::kBudget;
 };
 
-// `budget` limits the number of situations that are checked. With more than OpenSet::kSlots
-// answered operations open at once, the result is undecided.
+// Decides whether the history in `steps` is linearizable. `budget` limits the number of situations
+// (candidate states) that are checked. The verdict is undecided if the budget runs out, or if more
+// than OpenSet::kSlots answered operations are in progress at once.
 SearchResult SearchLinearization(Steps& steps, uint64_t budget);
 
+// What a sweep does with the situations beyond SweepOptions::width: merge them or discard them.
 enum class Excess : uint8_t { kJoin, kDrop };
 
 struct SweepOptions {
   uint64_t budget = 0;
-  size_t width = 0;  // the number of situations to keep after an event
+  // The maximum number of situations (candidate states of the search) to keep after each event.
+  size_t width = 0;
   Excess excess = Excess::kJoin;
-  std::vector<Steps::StateId> first = {Steps::kFirst};  // the possible states at the start
-  // Gets all situations that are possible after the event with this number.
+  std::vector<Steps::StateId> first = {Steps::kFirst};  // possible initial states
+  // An optional callback that receives the number of an event of the history, and all situations
+  // that are possible after it.
   std::function<void(uint64_t event, const std::vector<Standing>& standings)> watch = {};
 };
 
-// One pass over the events. If joining or dropping makes the verdict doubtful, it is kUndecided.
+// The result of Sweep, which makes one pass of the linearizability search with a limited width. The
+// verdict is kUndecided if merging or discarding situations could have changed it.
 struct SweepResult {
   Verdict verdict = Verdict::kUndecided;
   uint32_t culprit = 0;
-  uint64_t spent = 0;       // the part of the budget that was used
-  bool too_narrow = false;  // kUndecided: a larger width may decide
+  uint64_t spent = 0;  // how much of the budget was used, in situations checked
+  // Whether the verdict is kUndecided only for lack of SweepOptions::width.
+  bool too_narrow = false;
 };
 SweepResult Sweep(Steps& steps, const SweepOptions& options);
 

@@ -9,15 +9,15 @@
 
 namespace paxosstore::sim {
 
-// The code points of the text. Replaced by U+FFFD: bytes that are not valid UTF-8, and characters
-// that control a terminal, change the direction of text, or are not allowed in XML. The views are
-// of `text`.
+// Splits `text` into code points that are safe to display. Invalid UTF-8, and characters that
+// control a terminal, change the direction of text or are not allowed in XML, become U+FFFD. The
+// other views point into `text`.
 std::vector<std::string_view> ShownCharacters(std::string_view text);
 
 // Shortens the text to `max` code points (at least 4) by leaving out a part of the middle.
 std::string Shortened(std::string_view text, size_t max);
 
-// The number of code points that Shortened() returns.
+// Returns the length of Shortened(text, max), in code points.
 size_t ShownLength(std::string_view text, size_t max);
 
 }  // namespace paxosstore::sim

@@ -1,4 +1,5 @@
-// The time during which an operation was open. Real-time order depends on nothing else.
+// The interval of a history from an operation's invocation to its answer. The real-time order of
+// operations depends on nothing else.
 #ifndef PAXOSSTORE_SIM_CHECK_SPAN_H_
 #define PAXOSSTORE_SIM_CHECK_SPAN_H_
 
@@ -10,8 +11,11 @@ namespace paxosstore::sim {
 struct Span {
   static constexpr uint64_t kNever = std::numeric_limits<uint64_t>::max();
 
-  uint64_t start = 0;     // event numbers: no two in a history are equal
-  uint64_t end = kNever;  // unanswered: it takes effect at some moment after its start, or never
+  // The event number of the operation's invocation. Event numbers are unique in a history.
+  uint64_t start = 0;
+  // The event number of the operation's answer. kNever means that it got no answer, so it takes
+  // effect at some moment after its start, or never.
+  uint64_t end = kNever;
 
   bool answered() const { return end != kNever; }
 };

@@ -1,4 +1,5 @@
-// A data type as the search sees it: states and operations are numbers.
+// The interface through which the linearizability search sees a history and its data type. States
+// and operations are identified by numbers.
 #ifndef PAXOSSTORE_SIM_CHECK_STEPS_H_
 #define PAXOSSTORE_SIM_CHECK_STEPS_H_
 
@@ -13,15 +14,25 @@ namespace paxosstore::sim {
 struct StepTraits {
   static constexpr uint32_t kAny = 0xffffffff;
 
-  bool counts = true;     // false: it certainly had no effect, and its answer does not matter
-  bool writes = true;     // false: it changes no state. If it is unanswered, it can then be ignored
-  bool always = false;    // it is possible in every state
-  uint32_t wants = kAny;  // the only state in which it is possible, or can change anything
-  uint32_t makes = kAny;  // the only state that it can produce, if it changes anything
-  // Operations of the same kind have the same effect and the same answer in every state.
-  uint32_t kind = kAny;  // kAny: unlike all others
+  // Whether the operation matters to the check. False if it certainly had no effect and its answer
+  // is irrelevant.
+  bool counts = true;
+  // Whether the operation may change the state. If it cannot and is unanswered, the search ignores
+  // it.
+  bool writes = true;
+  // Whether the operation, with the answer that it got, is possible in every state.
+  bool always = false;
+  // The only state in which the operation is possible or can change anything; kAny if there is no
+  // single such state.
+  uint32_t wants = kAny;
+  // The only state that the operation can produce when it changes the state; kAny if there is no
+  // single such state.
+  uint32_t makes = kAny;
+  // The operation's equivalence class: operations of the same kind have the same effect and the
+  // same answer in every state.
+  uint32_t kind = kAny;  // kAny: the operation is equivalent to no other
 
-  // It replaces the state without having seen it.
+  // Returns true if the operation overwrites the state regardless of its previous value.
   bool blind() const { return writes && always && makes != kAny; }
 };
 
@@ -36,14 +47,16 @@ class Steps {
   Steps(const Steps&) = delete;
   Steps& operator=(const Steps&) = delete;
 
-  // Operations are numbered from 0 in the order of their starts.
+  // Returns the number of operations in the history. They are numbered from 0 in the order of their
+  // starts.
   virtual uint32_t operations() const = 0;
   virtual Span SpanOf(uint32_t operation) const = 0;
   virtual StepTraits TraitsOf(uint32_t operation) const = 0;
 
-  // The state after the operation on `from`, or kMismatch if its answer would have been different.
+  // Returns the state after applying `operation` to the state `from`, or kMismatch if the
+  // operation's recorded answer is impossible in `from`.
   virtual StateId After(StateId from, uint32_t operation) = 0;
-  // The states take too much memory. The search ends as if its budget were used up.
+  // Returns true if the stored states take too much memory. The search then ends undecided.
   virtual bool IsFull() const { return false; }
 };
 

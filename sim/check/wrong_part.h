@@ -9,26 +9,31 @@
 
 namespace paxosstore::sim {
 
-// This part is wrong by itself: if the whole history had an order, this part would have one too.
+// A subset of a history's operations that is not linearizable by itself, and so proves that the
+// whole history is not.
 struct WrongPart {
   struct Piece {
     uint32_t operation;
-    Span span;  // without an end if it is left open what the operation had done by then
+    // The operation's start and end. The end is Span::kNever if this part treats the operation as
+    // unanswered.
+    Span span;
   };
-  std::vector<Piece> pieces;  // in the order of starts; empty: none was found
-  // The possible states before this part, ascending. Empty: the first state, because nothing was
-  // done earlier. Earlier operations that may still take effect are among the pieces, without an
-  // end.
+  // The operations of this part, in the order of their starts; empty if no such part was found.
+  std::vector<Piece> pieces;
+  // The states that are possible before this part, in ascending order. Empty means the initial
+  // state, because nothing was done earlier. Earlier operations that may still take effect are
+  // included in `pieces`, without an end.
   std::vector<Steps::StateId> before;
 };
 
-// For a history that is not linearizable. Every operation in the result is needed for the
-// violation. The part begins where the state that the last operation needs was still possible, so
-// it shows how that state was lost. If this would take many operations, it begins later. Nothing if
-// `budget` (search.h) ends first.
+// Returns a small part of a non-linearizable history that shows the violation. Every operation in
+// the result is needed for it. The part begins where the state that the last operation needs was
+// still possible, so it shows how that state was lost. If this would take many operations, it
+// begins later. The result is empty if `budget` (search.h) runs out first.
 WrongPart FindWrongPart(Steps& steps, uint64_t budget);
 
-// Makes a part smaller that was found in another way. Nothing if that part is not wrong by itself.
+// Removes from `part` the operations that its violation does not need. Returns an empty part if
+// `part` alone does not show a violation of linearizability.
 WrongPart MakeSmaller(Steps& steps, WrongPart part, uint64_t budget);
 
 }  // namespace paxosstore::sim

@@ -1,6 +1,6 @@
-// The disk of one shard: a platter that survives crashes, a page cache over it, and the view of
-// both that one incarnation has. The contract is core/runtime/disk.h; this disk behaves as badly as
-// the contract allows.
+// The simulated disk of one shard: a platter (the durable data, which survives crashes), a page
+// cache over it, and the view of both that one run of the node's process has. The contract is
+// core/runtime/disk.h; this disk behaves as badly as the contract allows.
 //
 // A write goes to the page cache and to a list of unsynced writes. When a sync completes,
 // everything that was written before its call moves to the platter, and no more. A crash decides
@@ -39,9 +39,11 @@ namespace paxosstore::sim {
 
 struct DiskOptions {
   LatencyModel sync_latency{Microseconds(100), Microseconds(100), {}, {}};
-  // If not 0, a sync also waits until the disk has written all earlier data at this rate.
+  // The disk's write throughput: a sync also waits until all earlier data has been written at this
+  // rate. 0 means no limit.
   uint64_t bytes_per_second = 0;
-  // The fraction of torn pages that are torn inside a sector. The others are torn between sectors.
+  // The fraction of torn pages (partly written at a crash) that are torn inside a sector. The
+  // others are torn between sectors.
   Ratio torn_inside_sector{1, 3};
   // The fraction of reads that fail, and the fraction that return the bytes of another place in the
   // file. After a wrong read the next two are right, so reading again detects it.
@@ -52,15 +54,16 @@ struct DiskOptions {
   Ratio bad_sectors;
   // The free space that the disk reports while it is not full. Writing does not reduce it.
   uint64_t free_bytes = UINT64_MAX;
-  // If not 0, SetFull leaves a random amount of room up to this, and the disk seems to have plenty
-  // until that is used up. So it fills in the middle of a write, without warning.
+  // If not 0, the disk does not become full at once on SetFull(true), but after a random number of
+  // further bytes below this limit. Until then it reports its usual free space, so it fills in the
+  // middle of a write, without warning.
   uint64_t fills_within_bytes = 0;
-  // The number of files other than the log that one bit rot fault damages, if the store repairs
-  // itself.
+  // The number of files, other than the log, that one bit rot fault damages. It applies only if the
+  // store repairs itself from other replicas (StoreOptions::repair).
   uint32_t other_files_per_rot = 1;
 };
 
-// Totals since the start of the run, for the report.
+// Counts the operations and faults of one simulated disk since the start of the run.
 struct DiskCounters {
   uint64_t writes = 0;
   uint64_t bytes_written = 0;
@@ -69,25 +72,25 @@ struct DiskCounters {
   uint64_t crashes = 0;
   uint64_t pages_kept = 0;  // unsynced pages that survived a crash
   uint64_t pages_lost = 0;
-  uint64_t pages_torn = 0;  // neither the old nor the new content
+  uint64_t pages_torn = 0;  // unsynced pages that a crash left only partly written
   uint64_t names_kept = 0;  // unsynced creations, renames and removals that survived a crash
   uint64_t names_lost = 0;
-  // Faults that happened.
+  // The number of reads that failed because of an injected fault.
   uint64_t failed_reads = 0;
   uint64_t misreads = 0;
-  uint64_t refused_writes = 0;  // no space
+  uint64_t refused_writes = 0;  // writes that failed because the disk was full
   uint64_t lost_writes = 0;
-  uint64_t late_writes = 0;  // lost writes that happened late after all: see SettleStrayWrites
+  uint64_t late_writes = 0;  // lost or misdirected writes that SettleStrayWrites restored
   uint64_t misdirected_writes = 0;
   uint64_t lying_syncs = 0;
-  uint64_t bytes_lied_away = 0;  // lost in crashes, although a sync had confirmed them
+  uint64_t bytes_lied_away = 0;  // bytes lost in crashes although a lying sync had confirmed them
   uint64_t flipped_bits = 0;
   uint64_t wipes = 0;
   uint64_t rollbacks = 0;
   uint64_t lost_files = 0;  // files that were removed or replaced by an old version
 };
 
-// The counters with their labels. A report prints each label after its number.
+// The counters of ordinary disk activity, each with the label that a report prints after its value.
 inline constexpr Counter<DiskCounters> kDiskWork[] = {
     {"writes", &DiskCounters::writes},         {"bytes written", &DiskCounters::bytes_written},
     {"syncs", &DiskCounters::syncs},           {"crashes", &DiskCounters::crashes},
@@ -120,92 +123,98 @@ struct DiskPlace {
 
 class SimDisk;
 
-// The platter and the cache. They belong to the machine and outlive every incarnation.
+// The simulated disk of one shard: its durable data (the platter) and its page cache. It belongs to
+// the machine, so it outlives restarts of the process.
 class DiskModel {
  public:
-  // Bytes of `file` from `offset` have just become durable. Called once for each contiguous range
-  // when a sync completes, before its completion runs. `file` is the name of the file in the cache.
-  // Zeros written in blocks of at least a page may be reported in several pieces. Not called for
-  // data that happens to survive a crash: read the platter after the crash.
+  // A callback that reports that `bytes` at `offset` of `file` have just become durable. It is
+  // called once for each contiguous range when a sync completes, before the sync's own callback.
+  // `file` is the file's current name. Zeros written in blocks of at least a page may be reported
+  // in several calls. It is not called for unsynced data that happens to survive a crash; use
+  // DurableContents for that.
   using DurableHook =
       absl::AnyInvocable<void(std::string_view file, uint64_t offset, std::string_view bytes)>;
 
-  // The random choices and the completion events belong to `actor`. `queue` and `decisions` must
-  // outlive the model.
+  // Creates an empty disk whose random choices and sync completion events belong to `actor`.
+  // `queue` and `decisions` must outlive the model.
   DiskModel(EventQueue* queue, ActorId actor, Decisions* decisions, DiskOptions options = {});
   DiskModel(const DiskModel&) = delete;
   DiskModel& operator=(const DiskModel&) = delete;
 
-  // Returns a view of the disk for the current life of the actor. When this life has ended, or
-  // after Crash or Wipe, the view is invalid and every call returns an error. The model must
-  // outlive the view, and the view its files.
+  // Returns the Disk interface through which the current process uses this disk. After the actor is
+  // killed, or after Crash or Wipe, this view is invalid and every call returns an error. The model
+  // must outlive the view, and the view must outlive its files.
   std::unique_ptr<SimDisk> Mount();
 
-  // The machine loses power: each unsynced write and name survives or not. Then the cache has the
-  // content of the platter. Call this after EventQueue::Kill(actor).
+  // Simulates a power loss: each unsynced write and directory operation randomly survives or not,
+  // and the page cache is reset to the durable data. Call this after EventQueue::Kill(actor).
   void Crash();
-  // The process dies and the machine continues: the cache stays, and unsynced writes stay unsynced.
+  // Simulates the death of the process without a power loss. Mounted views become invalid, the page
+  // cache stays, and unsynced writes stay unsynced.
   void ProcessKilled();
 
   // --- Faults ---
 
   void set_options(const DiskOptions& options) { options_ = options; }
   const DiskOptions& options() const { return options_; }
-  // No sync completes before `until`.
+  // Stalls the disk: syncs that are requested from now on do not complete before `until`.
   void StallUntil(Instant until);
   // Cancels faults that have not happened yet, ends a stall, and frees space. Existing damage
   // stays.
   void ClearFaults();
-  // The next `count` syncs of files fail. Some of their pages reach the platter. The others never
+  // Makes the next `count` file syncs fail. Some of their pages become durable. The others never
   // will, although the cache still shows them and a later sync reports success.
   void FailNextSyncs(uint32_t count) { armed_.failed_syncs += count; }
-  // The next `count` reads fail.
+  // Makes the next `count` reads fail.
   void FailNextReads(uint32_t count) { armed_.failed_reads += count; }
-  // The next `count` reads return the bytes of another place in the file.
+  // Makes the next `count` reads return the bytes of another place in the file.
   void MisdirectNextReads(uint32_t count) { armed_.misreads += count; }
-  // Each of the next `count` syncs loses its last write: it never reaches the platter, and the
-  // cache does not show it any more.
+  // Makes each of the next `count` syncs silently lose the last write that it covers. That write
+  // does not become durable, and reads no longer return it.
   void LoseNextWrites(uint32_t count) { armed_.lost_writes += count; }
-  // Like LoseNextWrites, but SettleStrayWrites cannot undo the loss.
+  // Makes each of the next `count` syncs silently lose the last write that it covers. Unlike with
+  // LoseNextWrites, the write is never restored, even if the store cannot detect the loss.
   void LoseNextTails(uint32_t count) { armed_.lost_tails += count; }
-  // Like LoseNextWrites, but the write lands in another place, in whole sectors, in one of
-  // `stray_targets`.
+  // Makes each of the next `count` syncs write its last write to a wrong place, in whole sectors.
+  // set_stray_targets limits the possible places.
   void MisdirectNextWrites(uint32_t count) { armed_.misdirected_writes += count; }
   // Sets the places where misdirected writes may land. By default they land anywhere in any file.
   void set_stray_targets(absl::AnyInvocable<std::vector<DiskPlace>()> targets) {
     stray_targets_ = std::move(targets);
   }
-  // Repairs lost and misplaced writes for which `attested` is false: they reach their own place
-  // after all. This is for runs that allow only damage that the store can detect. Call this when
-  // the process has ended, before Crash.
+  // Restores the lost and misdirected writes whose loss the store could not detect, for runs that
+  // allow only detectable damage. `attested` returns true if later data proves that a write
+  // existed; such a write stays lost. Call this when the process has ended, before Crash.
   using AttestedFn = absl::FunctionRef<bool(uint64_t offset, std::string_view bytes)>;
   void SettleStrayWrites(AttestedFn attested);
-  // The next `count` syncs of files report success and do nothing. The next crash loses everything
-  // that is not durable in that file, unless a real sync comes first.
+  // Makes the next `count` file syncs report success without making anything durable. The next
+  // crash loses all unsynced data of that file, unless a real sync comes first.
   void LieAboutNextSyncs(uint32_t count) { armed_.lying_syncs += count; }
-  // While the disk is full, no file can be created and no file can grow. The first write that would
-  // need more space is done as far as there is room.
+  // Makes the disk full, or frees its space again. While the disk is full, no file can be created
+  // and no file can grow. The first write that needs more space is done as far as there is room.
   void SetFull(bool full);
-  // Overrides DiskOptions::free_bytes.
+  // Sets the free space that the disk reports while it is not full, overriding
+  // DiskOptions::free_bytes.
   void set_free_bytes(uint64_t bytes) { free_bytes_ = bytes; }
-  // Replaces the disk with an empty one. All views become invalid, as after RollBack.
+  // Replaces the disk with an empty one. All views that Mount has returned become invalid.
   void Wipe();
   void TakeSnapshot();
-  // Sets the disk back to its state at TakeSnapshot. Returns false if there is no snapshot.
+  // Reverts the disk to its state at TakeSnapshot. Returns false if there is no snapshot.
   bool RollBack();
-  // These work like TakeSnapshot and RollBack, but on a copy of their own. REQUIRES for PutBack:
-  // SetAside was called.
+  // SetAside saves a copy of the durable files, and PutBack restores the disk from that copy. The
+  // copy is separate from that of TakeSnapshot. REQUIRES for PutBack: SetAside was called.
   void SetAside();
   void PutBack();
-  // Removes the file. If `old` is true, sets it back to its state at TakeSnapshot, if it existed
-  // then. A wiped disk is a new device, so it has no old state of a file from before the wipe.
+  // Simulates the loss of the file `name`. If `old` is true, the file reverts to its content at
+  // TakeSnapshot instead, provided that it existed then and the disk has not been wiped since.
   void LoseFile(const std::string& name, bool old);
-  // Bit rot: inverts bit `bit` (0-7) of the byte at `offset` on the platter, and in the cache
-  // unless that page has unsynced writes. Returns NotFound if there is no durable name `file`, or
-  // if the file is shorter.
+  // Simulates bit rot: inverts bit `bit` (0-7) of the durable byte at `offset`, and of the cached
+  // byte unless its page has unsynced writes. Returns NotFound if there is no durable file named
+  // `file`, or if the file is shorter.
   [[nodiscard]] absl::Status FlipBit(std::string_view file, uint64_t offset, uint32_t bit);
 
-  // The faults that will happen next, and how often.
+  // The injected faults that have yet to happen. Each count is the number of upcoming operations
+  // that will have that fault.
   struct Armed {
     uint32_t failed_syncs = 0;
     uint32_t failed_reads = 0;
@@ -215,7 +224,7 @@ class DiskModel {
     uint32_t misdirected_writes = 0;
     uint32_t lying_syncs = 0;
     bool full = false;
-    bool filling = false;  // The disk becomes full when `room` is used up.
+    bool filling = false;  // whether the disk will become full once `room` is used up
     uint64_t room = 0;     // the bytes that still fit while the disk is full or filling
   };
   const Armed& armed() const { return armed_; }
@@ -224,16 +233,16 @@ class DiskModel {
   // DiskOptions::bytes_per_second limits its rate.
   Instant busy_until() const { return busy_until_; }
 
-  // Whether data that was reported durable may have changed.
+  // Returns true if a fault may have changed or lost data that the disk had reported as durable.
   bool damaged() const;
-  // The number of errors and wrong reads so far.
+  // Returns the number of failed syncs, failed reads and misdirected reads so far.
   uint64_t errors_given() const {
     return counters_.failed_syncs + counters_.failed_reads + counters_.misreads;
   }
 
   // --- For oracles and tests ---
 
-  // While this object exists, reads have no faults.
+  // A scope guard that disables read faults, so that a check can read the disk undisturbed.
   class QuietReads {
    public:
     explicit QuietReads(DiskModel* disk) : disk_(disk) { ++disk_->quiet_; }
@@ -245,30 +254,32 @@ class DiskModel {
     DiskModel* const disk_;
   };
 
-  // Names on the platter, in ascending order.
+  // Returns the names of the files whose directory entries are durable, in ascending order.
   std::vector<std::string> DurableNames() const;
   [[nodiscard]] absl::StatusOr<uint64_t> DurableSize(std::string_view file) const;
-  // Returns up to `length` bytes from `offset` of the file with that name on the platter; fewer
-  // only at its end.
+  // Returns up to `length` bytes of the durable content of `file`, from `offset` on. Returns fewer
+  // only at the end of the file.
   [[nodiscard]] absl::StatusOr<std::string> DurableContents(std::string_view file, uint64_t offset,
                                                             uint64_t length) const;
-  // Returns an offset after which the file has only zeros on the platter.
+  // Returns an offset after which the durable content of `file` is all zeros; 0 if there is no such
+  // file.
   uint64_t DurableDataEnd(std::string_view file) const;
-  // A digest of all durable names and contents.
+  // Returns a hash of the names and contents of all durable files.
   uint64_t DurableDigest() const;
   void set_on_durable(DurableHook hook) { on_durable_ = std::move(hook); }
-  // Called when a file sync was requested, before any of its data is durable.
+  // Sets a hook that is called when a file sync is requested, before any of its data is durable.
   void set_on_sync_asked(absl::AnyInvocable<void()> hook) { on_sync_asked_ = std::move(hook); }
-  // Called when a sync of the directory was requested.
+  // Sets a hook that is called when a sync of the directory is requested.
   void set_on_directory_sync_asked(absl::AnyInvocable<void()> hook) {
     on_directory_sync_asked_ = std::move(hook);
   }
-  // Called before each read, except under QuietReads.
+  // Sets a hook that is called before each read, except while a QuietReads object exists.
   void set_on_read(absl::AnyInvocable<void()> hook) { on_read_ = std::move(hook); }
-  // `observer` may be null. Otherwise it must stay alive while it is set.
+  // Sets the observer that is notified when a file sync begins and ends; null removes it. The
+  // observer must stay alive while it is set.
   void set_sync_observer(SyncObserver* observer) { sync_observer_ = observer; }
-  // Called before and after each sync that completes, so that an oracle can inspect what a power
-  // cut would leave.
+  // A hook that is called just before and just after each sync completes, so that a check can
+  // inspect what a power cut would leave.
   using BoundaryHook = absl::AnyInvocable<void()>;
   void set_on_boundary(BoundaryHook hook) { on_boundary_ = std::move(hook); }
   const SimDirectory& directory() const { return directory_; }
@@ -287,7 +298,7 @@ class DiskModel {
     bool lost_for_good;
   };
 
-  // The completion time of a sync that is called now.
+  // Draws the time at which a sync that is requested now will complete.
   Instant SyncTime();
   SyncNumber BeginSync();
   void EndSync(SyncNumber number, SyncEnd end);
@@ -320,7 +331,7 @@ class DiskModel {
   BoundaryHook on_boundary_;
   SyncObserver* sync_observer_ = nullptr;
   SyncNumber syncs_asked_;
-  MountId mount_{1};  // only views with this id are valid
+  MountId mount_{1};  // the current mount id; a SimDisk with an older id is invalid
   uint64_t free_bytes_ = options_.free_bytes;
   Instant stalled_until_;
   Instant busy_until_;
@@ -331,14 +342,16 @@ class DiskModel {
   bool damaged_ = false;
   uint32_t quiet_ = 0;
   uint64_t reads_ = 0;
-  uint32_t reads_in_place_ = 0;  // this many upcoming reads are not misdirected by chance
+  // The number of upcoming reads that are exempt from DiskOptions::misreads.
+  uint32_t reads_in_place_ = 0;
   std::optional<SimDirectory::Names> snapshot_;
   bool wiped_since_snapshot_ = false;
   std::optional<SimDirectory::Names> set_aside_;
   SimDirectory directory_;
 };
 
-// The view of the disk that one incarnation has, created by DiskModel::Mount.
+// The Disk interface through which one run of a node's process uses a DiskModel. DiskModel::Mount
+// creates it.
 class SimDisk : public Disk {
  public:
   ~SimDisk() override;
@@ -358,7 +371,8 @@ class SimDisk : public Disk {
   class OpenFile;
 
   explicit SimDisk(DiskModel* model);
-  // Returns an error if this view is invalid.
+  // Returns an error if the process that mounted this disk has ended, or if the disk has crashed or
+  // been replaced since.
   absl::Status Check() const;
 
   DiskModel* const model_;

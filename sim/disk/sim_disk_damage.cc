@@ -76,7 +76,7 @@ void SimDiskFile::CountLiedAway() {
 
 namespace {
 
-// Devices write whole sectors.
+// Extends a written range to sector boundaries, because devices write whole sectors.
 SimDiskFile::Extent WholeSectors(const SimDiskFile::Extent& written) {
   const uint64_t begin = written.offset / kSectorBytes * kSectorBytes;
   const uint64_t end = written.offset + written.length;

@@ -1,6 +1,6 @@
-// The names of a simulated disk: those in the cache, those on the platter, and the operations
-// between the two. Renames are atomic: after a crash a renamed file has either its old or its new
-// name.
+// The directory of a simulated disk: the file names in the page cache, the durable names (on the
+// platter), and the unsynced operations between the two. Renames are atomic: after a crash a
+// renamed file has either its old or its new name.
 #ifndef PAXOSSTORE_SIM_DISK_SIM_DISK_DIRECTORY_H_
 #define PAXOSSTORE_SIM_DISK_SIM_DISK_DIRECTORY_H_
 
@@ -17,7 +17,7 @@
 
 namespace paxosstore::sim {
 
-// The effect of crashes on unsynced creations, renames and removals.
+// Counts how many unsynced file creations, renames and removals were kept or lost in crashes.
 struct NameFates {
   uint64_t kept = 0;
   uint64_t lost = 0;
@@ -30,23 +30,27 @@ class SimDirectory {
 
   // Returns the file with this name in the cache, or nullptr.
   FilePtr Find(std::string_view name) const;
-  // REQUIRES: no file has this name.
+  // Creates and returns an empty file. Its name is not durable until Commit. REQUIRES: no file has
+  // this name.
   FilePtr Create(std::string_view name);
-  // Returns false if `from` does not exist.
+  // Renames a file, replacing any file named `to`. Returns false if `from` does not exist.
   bool Rename(std::string_view from, std::string_view to);
-  // Returns false if `name` does not exist.
+  // Removes the file `name`. Returns false if it does not exist.
   bool Remove(std::string_view name);
 
   const Names& cached() const { return cached_; }
   const Names& durable() const { return durable_; }
 
-  // The number of the next operation. A sync that is called now covers all earlier ones.
+  // Returns the sequence number that the next creation, rename or removal will get. A sync that is
+  // requested now covers all operations with lower numbers.
   uint64_t next_operation() const { return first_ + operations_.size(); }
+  // Makes the operations with sequence numbers below `upto` durable.
   void Commit(uint64_t upto);
-  // Returns the names on the platter after a crash that keeps the unsynced operations for which
-  // `survives` returns true. `survives` is called once per operation, in order.
+  // Returns the files that would exist after a crash that keeps exactly the unsynced operations for
+  // which `survives` returns true. `survives` is called once per operation, in order.
   Names NamesAfterCrash(absl::FunctionRef<bool(std::string_view name)> survives) const;
-  // Each unsynced operation survives or not. Then the cache equals the platter.
+  // Simulates a power loss: randomly keeps or drops each unsynced creation, rename and removal, and
+  // counts the outcomes in `*fates`. Afterwards only the durable names exist.
   void Crash(RandomStream& stream, NameFates* fates);
   void Clear();
   // Replaces all names with `names` and makes them durable.
@@ -56,7 +60,7 @@ class SimDirectory {
   enum class OpKind : uint8_t { kCreate, kRename, kRemove };
   struct Operation {
     OpKind kind;
-    std::string name;  // kRename: the new name
+    std::string name;  // the name that is created or removed; for kRename, the new name
     FilePtr file;
   };
 
@@ -64,7 +68,7 @@ class SimDirectory {
 
   Names cached_;
   Names durable_;
-  uint64_t first_ = 0;  // number of operations_[0]
+  uint64_t first_ = 0;  // the sequence number of the oldest unsynced operation, operations_[0]
   std::vector<Operation> operations_;
 };
 

@@ -13,7 +13,8 @@ constexpr uint64_t kReportBytes = 64 << 10;
 // A range that was written with zeros is reported in pieces of this block.
 constexpr std::array<char, kReportBytes> kZeroBlock{};
 
-// Zeros are worth finding only where they save whole pages.
+// Returns true if `bytes` are all zeros and at least a page long. Shorter runs of zeros save no
+// memory.
 bool IsZeroBlock(std::string_view bytes) { return bytes.size() >= kPageBytes && AreZeros(bytes); }
 
 void ReadUpTo(const SparsePages& pages, uint64_t size, uint64_t offset, uint64_t length,

@@ -1,5 +1,5 @@
-// One simulated file (an inode, not a name): its platter, its cache, and the operations between the
-// two.
+// One simulated file (an inode, not a name): its durable content (the platter), its content in the
+// page cache, and the unsynced operations between the two.
 //
 // Invariant: cache = platter + unsynced operations in their order, except for what a failed sync
 // has dropped (then `diverged_`).
@@ -20,7 +20,8 @@
 
 namespace paxosstore::sim {
 
-// The effect of crashes on unsynced pages.
+// Counts how many unsynced pages were kept, lost or torn (partly written) in crashes and failed
+// syncs.
 struct PageFates {
   uint64_t kept = 0;
   uint64_t lost = 0;
@@ -33,7 +34,7 @@ class SimDiskFile {
  public:
   explicit SimDiskFile(std::string name) : name_(std::move(name)) {}
 
-  // The newest name in the cache's directory, for hooks and messages.
+  // Returns the file's most recent name, which may not be durable yet. For hooks and messages.
   const std::string& name() const { return name_; }
   void set_name(std::string_view name) { name_ = name; }
 
@@ -42,39 +43,41 @@ class SimDiskFile {
   void Write(uint64_t offset, std::string_view bytes);
   void Truncate(uint64_t size);
   uint64_t size() const { return size_; }
-  // Replaces *out with up to `length` bytes.
+  // Reads up to `length` bytes at `offset` from the page cache, replacing the content of `*out`.
   void Read(uint64_t offset, uint64_t length, std::string* out) const;
 
   // --- Durability ---
 
-  // The number of the next operation. A sync that is called now covers all earlier ones.
+  // Returns the sequence number that the next write or truncation will get. A sync that is
+  // requested now covers all operations with lower numbers.
   uint64_t next_operation() const { return first_ + operations_.size(); }
-  // Moves the operations before `upto` to the platter. Calls `durable` for each contiguous range of
-  // bytes that they wrote.
+  // Commit makes the operations with sequence numbers below `upto` durable. It calls a RangeFn for
+  // each contiguous range of bytes that they wrote.
   using RangeFn = absl::FunctionRef<void(uint64_t offset, std::string_view bytes)>;
   void Commit(uint64_t upto, RangeFn durable);
-  // Models a failed sync of the operations before `upto`: some pages reach the platter, the others
-  // never will, although the cache shows them.
+  // Models a failed sync of the operations numbered below `upto`: some pages become durable, and
+  // the others never will, although the cache shows them.
   void FailCommit(uint64_t upto, RandomStream& stream, Ratio torn_inside_sector, PageFates* fates);
-  // Models a lying sync of the operations before `upto`: calls `durable` like Commit, but the
-  // operations stay unsynced. A power cut before the next real sync loses all of them.
+  // Models a sync that falsely reports success for the operations numbered below `upto`. Calls
+  // `durable` for the written ranges, but the operations stay unsynced. A power cut before the next
+  // real sync loses all of them.
   void Lie(uint64_t upto, RangeFn durable);
-  // Models a power cut: some of the unsynced operations reach the platter. Then the cache equals
-  // the platter.
+  // Models a power cut: a random part of the unsynced operations becomes durable, and the cache is
+  // reset to the durable content. Counts the outcomes of the pages in `*fates`.
   void Crash(RandomStream& stream, Ratio torn_inside_sector, PageFates* fates);
 
   // --- The platter ---
 
   uint64_t platter_size() const { return platter_size_; }
   const SparsePages& platter() const { return platter_; }
-  // The operations between the platter and the cache, in their order. The views are valid until the
-  // next change.
+  // A write or truncation that is in the page cache but not durable yet. `bytes` is valid until the
+  // file changes.
   struct Unsynced {
     enum class Kind : uint8_t { kWrite, kZero, kTruncate };
     Kind kind;
-    uint64_t offset;         // kTruncate: the new size
-    uint64_t length;         // kTruncate: 0
-    std::string_view bytes;  // only for kWrite
+    uint64_t offset;         // where the write begins; for kTruncate, the new file size
+    uint64_t length;         // the number of bytes written; 0 for kTruncate
+    std::string_view bytes;  // the data of a kWrite; empty for the other kinds
 
     void ApplyTo(SparsePages* pages) const;
     uint64_t SizeAfter(uint64_t size) const {
@@ -83,17 +86,18 @@ class SimDiskFile {
   };
   void ForEachUnsynced(absl::FunctionRef<void(const Unsynced&)> fn) const;
   void ReadPlatter(uint64_t offset, uint64_t length, std::string* out) const;
-  // The end of the bytes on the platter that may be different from zero.
+  // Returns an offset after which the file's durable content is all zeros.
   uint64_t platter_data_end() const { return std::min(platter_.end(), platter_size_); }
-  // Changes the content of the platter without any operation. The cache shows the change too,
-  // except in pages with unsynced writes. Never grows the file.
+  // Overwrites the file's durable content directly, to simulate damage. The cache shows the change
+  // too, except in pages with unsynced writes. Never grows the file.
   void OverwritePlatter(uint64_t offset, std::string_view bytes);
-  // Applies a lost write to its intended place. Unsynced writes, which are newer, take precedence
-  // in the cache.
+  // Makes a lost write durable at its intended offset. Unsynced writes, which are newer, take
+  // precedence in the cache.
   void Restore(uint64_t offset, std::string_view bytes);
-  // Returns a file with the same name and platter, and without unsynced operations.
+  // Returns a copy of this file that has only the durable content, without the unsynced operations.
   std::shared_ptr<SimDiskFile> ClonePlatter() const;
-  // The range of the last write among the operations before `upto`; a length of 0 if there is none.
+  // A byte range of the file. LastWrite returns the range of the last unsynced write numbered below
+  // `upto`, or a length of 0 if there is none.
   struct Extent {
     uint64_t offset = 0;
     uint64_t length = 0;
@@ -103,10 +107,10 @@ class SimDiskFile {
   bool lied_to() const { return lied_upto_ > first_; }
   // The number of bytes that power cuts have destroyed although a sync had confirmed them.
   uint64_t lied_away() const { return lied_away_; }
-  // Inverts a bit on the platter, and in the cache unless that page has unsynced writes. REQUIRES:
-  // offset < platter_size().
+  // Inverts a bit of the durable content, and of the cache unless that page has unsynced writes.
+  // REQUIRES: offset < platter_size().
   void FlipBit(uint64_t offset, uint32_t bit);
-  // Reads of this byte fail until it is overwritten or truncated away.
+  // Makes reads of the byte at `offset` fail until it is overwritten or truncated away.
   void MakeUnreadable(uint64_t offset) { unreadable_.push_back(offset); }
   bool IsUnreadable(uint64_t offset, uint64_t length) const;
   uint64_t PlatterDigest() const;
@@ -115,10 +119,9 @@ class SimDiskFile {
   using OpKind = Unsynced::Kind;
   struct Operation {
     OpKind kind;
-    uint64_t offset;  // kTruncate: the new size
-    uint64_t length;  // kTruncate: 0
-    uint64_t
-        bytes_at;  // kWrite: the place in bytes_, counted from the first byte ever stored there
+    uint64_t offset;    // where the write begins; for kTruncate, the new file size
+    uint64_t length;    // the number of bytes written; 0 for kTruncate
+    uint64_t bytes_at;  // where a kWrite's data is: it begins at bytes_[bytes_at - bytes_base_]
   };
   struct Range {
     uint64_t offset;
@@ -140,7 +143,8 @@ class SimDiskFile {
   void Report(const Ranges& ranges, RangeFn durable) const;
   void ReportFromPlatter(Ranges ranges, RangeFn durable) const;
 
-  // Draws what reaches the platter without a sync. Defined in sim_disk_crash.cc.
+  // Randomly decides which parts of the unsynced operations in `*writeback` become durable at a
+  // crash or failed sync, and applies them. Defined in sim_disk_crash.cc.
   void ApplyByChance(Writeback* writeback, RandomStream& stream, Ratio torn_inside_sector,
                      PageFates* fates);
 
@@ -152,13 +156,14 @@ class SimDiskFile {
   bool diverged_ = false;
   std::vector<uint64_t> unreadable_;
 
-  uint64_t lied_upto_ = 0;  // a sync that lied has confirmed the operations before this one
+  // Operations numbered below this were confirmed by a sync that made nothing durable.
+  uint64_t lied_upto_ = 0;
   uint64_t lied_away_ = 0;
 
-  uint64_t first_ = 0;  // number of operations_[0]
+  uint64_t first_ = 0;  // the sequence number of the oldest unsynced operation, operations_[0]
   std::vector<Operation> operations_;
   std::string bytes_;        // the data of the kWrite operations, concatenated
-  uint64_t bytes_base_ = 0;  // the `bytes_at` position of bytes_[0]
+  uint64_t bytes_base_ = 0;  // the number of bytes dropped from the front of bytes_ so far
 };
 
 }  // namespace paxosstore::sim

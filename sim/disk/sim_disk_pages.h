@@ -35,25 +35,26 @@ void ForEachPagePiece(uint64_t offset, uint64_t length, Fn fn) {
 
 class SparsePages {
  public:
-  // Pages that are written as zeros stay absent: a log fills its files with zeros in advance.
+  // Writes `bytes` at `offset`. Whole pages of zeros are not stored, which saves memory because the
+  // log fills its files with zeros in advance.
   void Write(uint64_t offset, std::string_view bytes);
-  // Drops pages that become completely zero.
+  // Sets `length` bytes from `offset` to zero, and frees the pages that the range covers entirely.
   void Zero(uint64_t offset, uint64_t length);
-  // Fills out[0, length).
+  // Copies the `length` bytes at `offset` to `out`. Pages that are not stored read as zeros.
   void Read(uint64_t offset, uint64_t length, char* out) const;
-  // Sets everything from `size` on to zero.
+  // Truncates the content: all bytes from offset `size` on become zero.
   void Cut(uint64_t size);
   void Clear();
 
-  // Returns nullptr if the page is absent.
+  // Returns the page with index `page`, or nullptr if it is not stored (and so reads as zeros).
   const PageBytes* Find(uint64_t page) const;
-  // Returns the page. If it is absent, it is created with zeros.
+  // Returns the page with index `page`, creating it with zeros if it is not stored.
   PageBytes& Make(uint64_t page);
-  // Copies the page from `other`.
+  // Replaces the page with index `page` by the same page of `other`.
   void CopyPage(uint64_t page, const SparsePages& other);
   void CopyAll(const SparsePages& other);
 
-  // The end of the last present page.
+  // Returns the byte offset just past the last stored page, or 0 if no page is stored.
   uint64_t end() const { return pages_.empty() ? 0 : (pages_.rbegin()->first + 1) * kPageBytes; }
   // Calls `fn(index, bytes)` for each present page in [first, last], in ascending order.
   template <typename Fn>
@@ -69,7 +70,8 @@ class SparsePages {
   void Forget();
 
   absl::btree_map<uint64_t, std::unique_ptr<PageBytes>> pages_;
-  // The last page used is cached, because most writes append to it.
+  // The index of the page that was used last, or kNone. That page is cached in `last_`, because
+  // most writes append to it.
   mutable uint64_t last_index_ = kNone;
   mutable PageBytes* last_ = nullptr;
 };

@@ -12,8 +12,9 @@
 namespace paxosstore::sim {
 
 struct RemainsVerdict {
-  std::string impossible;  // why no crash can leave these files; empty if a crash can
-  // The fates of the unsynced pages and names. Set only if `impossible` is empty.
+  std::string impossible;  // why no simulated crash can leave the files; empty if one can
+  // How many unsynced pages (and, in `names`, directory operations) the crash kept or lost. Set
+  // only if `impossible` is empty.
   PageFates pages;
   NameFates names;
 };

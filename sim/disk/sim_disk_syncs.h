@@ -17,14 +17,16 @@ namespace paxosstore::sim {
 
 class PendingSyncs {
  public:
+  // One sync request.
   struct Asked {
-    uint64_t upto = 0;  // the sync covers the operations before this one
+    uint64_t upto = 0;  // the sync covers the disk operations with sequence numbers below this
     bool fails = false;
-    SyncNumber number = {};  // set only for syncs of files
+    SyncNumber number = {};  // the sync's id for SyncObserver; unset for directory syncs
   };
-  // Carries out the sync or its failure.
+  // A callback that makes the data of a due sync durable, or simulates the sync's failure, and
+  // returns the sync's status.
   using CompleteFn = absl::AnyInvocable<absl::Status(const Asked&)>;
-  // Called for a sync that will never complete.
+  // A callback for each sync that is still pending when the PendingSyncs is destroyed.
   using DropFn = absl::AnyInvocable<void(const Asked&)>;
 
   PendingSyncs(EventQueue* queue, ActorId actor, CompleteFn complete, DropFn drop = nullptr);
@@ -32,7 +34,8 @@ class PendingSyncs {
   PendingSyncs(const PendingSyncs&) = delete;
   PendingSyncs& operator=(const PendingSyncs&) = delete;
 
-  // Completes the sync and runs `done` at `at`, or after the previous sync if that is later.
+  // Schedules a sync to complete at `at`, or after the previous sync if that is later. `done` then
+  // receives its status.
   void Add(Instant at, const Asked& asked, Done done);
 
  private:
@@ -48,7 +51,7 @@ class PendingSyncs {
   CompleteFn complete_;
   DropFn drop_;
   Instant last_;
-  std::vector<Pending> pending_;  // rarely more than one
+  std::vector<Pending> pending_;  // the unfinished syncs, oldest first; rarely more than one
 };
 
 }  // namespace paxosstore::sim

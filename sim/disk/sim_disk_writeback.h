@@ -1,5 +1,5 @@
-// What reaches the platter of a file although no sync has succeeded: the rule for every power loss
-// and every failed sync.
+// Models which unsynced data of a file becomes durable (reaches the platter) at a power loss or a
+// failed sync.
 //
 // Data and size become durable independently: pages are written back one by one, at any time, in
 // any order, while the size and truncations go through a journal, in order. So the size is that of
@@ -23,24 +23,26 @@
 namespace paxosstore::sim {
 
 struct PageFate {
-  // The bytes up to `until` get the first `writes` of the unsynced writes to the page. The caller
-  // must fill `spans` so that they cover the whole page, in ascending order.
+  // A part of a page, which ends at byte `until` and begins where the previous span ends. Only the
+  // first `writes` unsynced writes to the page survive in this part. The caller must fill `spans`
+  // so that they cover the whole page, in ascending order.
   struct Span {
     uint64_t until;
     uint32_t writes;
   };
   std::vector<Span> spans;
   uint32_t writes = 0;                  // the number of unsynced writes to the page
-  uint64_t low = kPageBytes, high = 0;  // these writes lie in [low, high) of the page
+  uint64_t low = kPageBytes, high = 0;  // the unsynced writes lie in bytes [low, high) of the page
 };
 
-// How a file has grown since its last sync or truncation.
+// The size of a file, in bytes, at its last sync or truncation (`from`) and after the later writes
+// (`to`).
 struct Growth {
   uint64_t from;
   uint64_t to;
 
-  // The number of page boundaries strictly between `from` and `to`. The file may also end at any of
-  // them. PageEnd numbers them from 0.
+  // Returns the number of page boundaries strictly between the sizes `from` and `to`. After a crash
+  // the file may end at any of them. PageEnd numbers them from 0.
   uint64_t page_ends() const {
     return to > PageEnd(0) ? (to - 1) / kPageBytes - from / kPageBytes : 0;
   }
@@ -49,18 +51,21 @@ struct Growth {
 
 class Writeback {
  public:
-  // Covers the first `count` unsynced operations of `file`. `file` must keep them until the last
-  // Replay ends.
+  // Prepares the partial write-back of the first `count` unsynced operations of `file`. `file` must
+  // keep these operations until the last Replay ends.
   Writeback(const SimDiskFile& file, uint64_t count);
   explicit Writeback(const SimDiskFile& file) : Writeback(file, ~uint64_t{0}) {}
 
   uint64_t count() const { return operations_.size(); }
-  // The pages that the operations may change, by page index.
+  // Returns the pages that the unsynced operations may change, by page index. The caller fills in
+  // each PageFate::spans to choose which writes survive.
   std::map<uint64_t, PageFate>& pages() { return pages_; }
-  // Returns the growth of the file if the journal has committed the first `journal` operations.
+  // Returns the old and new size of the file if the file system's journal has committed the first
+  // `journal` unsynced operations.
   const Growth& growth(uint64_t journal) const { return growth_[journal]; }
 
-  // Calls `apply` for everything that reaches the platter, in order, if the file ends at `size`.
+  // Replay calls an ApplyFn, in order, for each write and truncation that becomes durable, given
+  // that the file system's journal has committed `journal` operations and the file ends at `size`.
   using ApplyFn = absl::FunctionRef<void(const SimDiskFile::Unsynced&)>;
   void Replay(uint64_t journal, uint64_t size, ApplyFn apply) const;
 

@@ -15,18 +15,18 @@ using SyncNumber = Id<struct SyncNumberTag, uint64_t>;
 enum class SyncEnd : uint8_t {
   kOk,
   kFailed,
-  kLied,  // reported success and did nothing
-  kLost,  // the process died first; in a trace, the run may also have ended first
+  kLied,  // the sync reported success but made nothing durable
+  kLost,  // the sync never completed: the process died or, in a trace, the run ended
 };
 
 class SyncObserver {
  public:
   virtual ~SyncObserver() = default;
 
-  // `disk` is the actor that owns the disk.
+  // Called when a file sync is requested. `disk` is the actor that owns the disk.
   virtual void OnSyncAsked(ActorId disk, SyncNumber number) = 0;
-  // Called once for each sync that ends: when its data is durable, and before the caller gets the
-  // result.
+  // Called once when a sync succeeds, fails or is lost; `end` says which. The call comes after the
+  // sync has taken effect, and before its requester gets the result.
   virtual void OnSyncEnded(ActorId disk, SyncNumber number, SyncEnd end) = 0;
 };
 

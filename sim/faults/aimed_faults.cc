@@ -8,7 +8,7 @@
 namespace paxosstore::sim {
 namespace {
 
-// Every busy node reaches these milestones in each of its lives.
+// Every busy node reaches these milestones after each of its starts.
 constexpr Milestone kCommonMilestones[] = {
     Milestone::kStarts,        Milestone::kAsksForSync, Milestone::kSyncs,
     Milestone::kChangesFiles,  Milestone::kSends,       Milestone::kPromises,
@@ -99,7 +99,7 @@ void PlanCrashLoop(FamilyPlanner& family, const Spell& spell) {
               .kind = family.random.Below(4) == 0 ? FaultKind::kKillProcess : FaultKind::kCrash,
               .node = family.DrawNode(),
               .lasts = std::max(spell.end - spell.begin, Microseconds(1))};
-  // The first crash has no condition, so that all later ones count from the start of a life.
+  // The first crash has no condition, so that all later ones count milestones from a restart.
   family.plan.push_back(crash);
   crash.when = DrawCondition(kCommonMilestones, family.random);
   crash.when.node = crash.node;
@@ -131,8 +131,8 @@ void PlanFaultsAtSteps(const FaultSpec& spec, const PlanFrame& frame, RandomStre
     Fault fault = DrawAimedFault(spell, frame, random);
     fault.when = is_change ? DrawCondition(kStepsOfChange, random)
                            : DrawCondition(kStepsOfRejoining, random);
-    // One order takes several changes, and may wait for earlier orders. So a short fault is
-    // injected repeatedly.
+    // One operator request takes several changes, and may wait for earlier requests. So a short
+    // fault is injected repeatedly.
     if (is_change && spell.end - spell.begin < Milliseconds(50))
       fault.when.repeats = static_cast<uint32_t>(random.Below(8));
     const uint64_t target = random.Below(8);

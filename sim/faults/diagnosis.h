@@ -11,16 +11,20 @@ namespace paxosstore::sim {
 
 class Diagnosis {
  public:
-  // `world` must outlive this.
+  // Creates an object that records in `world->health()` which nodes the injected faults affect.
+  // `world` must outlive this object.
   explicit Diagnosis(World* world) : world_(world) {}
 
-  // Call OnFault and OnHeal after the change has been applied to the world.
+  // OnFault marks the nodes that `fault` affects as faulty, or as recovering if it ends a fault.
+  // OnHeal ends all network, slow-disk and full-disk faults. Call each after the change has been
+  // applied to the world.
   void OnFault(const Fault& fault);
   void OnHeal();
 
  private:
   void OnFault(const Fault& fault, NodeId node);
-  // Returns the time at which `node_fault` is over if its cause ends now.
+  // Returns the time at which `node` will have recovered from `node_fault`, if the cause of that
+  // fault ends now.
   Instant EndOf(NodeId node, NodeFault node_fault) const;
 
   World* const world_;

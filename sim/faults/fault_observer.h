@@ -10,9 +10,9 @@ class FaultObserver {
  public:
   virtual ~FaultObserver() = default;
 
-  // Called before the fault takes effect.
+  // Called for each injected fault, just before it takes effect.
   virtual void OnFault(const Fault& fault) = 0;
-  // Called before all faults end.
+  // Called just before Injector::Heal ends all faults.
   virtual void OnHeal() = 0;
 };
 

@@ -7,95 +7,115 @@
 
 namespace paxosstore::sim {
 
-// A family of faults. `every` is the mean interval between the starts of two faults in the whole
-// cluster. A fault lasts a time drawn uniformly from [length_min, length_max]. A family may be
-// limited to a part of the run, and to some nodes.
+// The frequency and duration of one family (category) of random faults. `every` is the mean
+// interval between the starts of two faults in the whole cluster; zero disables the family. A fault
+// lasts a time drawn uniformly from [length_min, length_max]. A family may be limited to a part of
+// the run, and to some nodes.
 struct FaultRate {
   Duration every;
   Duration length_min = Milliseconds(50);
   Duration length_max = Milliseconds(1500);
   Duration from = {};   // no fault starts before this time of the run
   Duration until = {};  // no fault starts after this time; zero: no limit
-  uint32_t nodes = 0;   // bit i: may hit node i+1; 0: any node
+  uint32_t nodes = 0;   // the nodes that the faults may hit (bit i is node i+1); 0: any node
   bool on() const { return every.ns > 0; }
 };
 
 struct FaultSpec {
-  // Process faults. A crash hits one node, or every node at once with the chance `crash_all_nodes`.
-  // It happens at a random event, after the node's next message, or after its next sync. With the
-  // chance `crash_during_start`, the node crashes again during its restart.
+  // The rate of node crashes. A crash hits one node, or every node at once with the chance
+  // `crash_all_nodes`. It happens at a random event, after the node's next message, or after its
+  // next sync. With the chance `crash_during_start`, the node crashes again during its restart.
   FaultRate crashes;
   Ratio crash_all_nodes{1, 10};
   Ratio crash_during_start{1, 4};
-  Ratio crash_keeps_cache{1, 5};  // only the process dies
-  Ratio crash_before_sync{1, 4};  // the node crashes right after it has requested a sync
-  FaultRate zone_outages;         // a zone loses power, or fewer than half of the nodes
+  // The chance that a crash kills only the process, so that the page cache survives.
+  Ratio crash_keeps_cache{1, 5};
+  // The chance that a power loss comes right after the node has requested a sync.
+  Ratio crash_before_sync{1, 4};
+  // The rate of outages in which a whole zone loses power (with fewer than six nodes, a minority of
+  // the nodes).
+  FaultRate zone_outages;
   FaultRate pauses;
 
-  // Aimed faults wait for a milestone of some node.
+  // The next three families wait for a step of a node (a Milestone), such as storing a promise,
+  // rather than for a random time.
   FaultRate aimed_faults;   // a crash, a pause, a lost link or a disk fault at a random milestone
-  FaultRate crash_loops;    // a node crashes at the same point in several successive lives
+  FaultRate crash_loops;    // a node crashes at the same point after each of several restarts
   FaultRate slow_threads;   // a node pauses briefly after each read or each message
   FaultRate planned_stops;  // a node drains as after SIGTERM, exits, and starts again
-  // The chance that a change of members or a lost disk is followed by faults at its steps.
+  // The chance that a membership change or a damaged disk gets an extra fault, which is triggered
+  // by one of the steps of that change or of the disk's recovery.
   Ratio faults_at_steps;
 
-  // Changes of members. With zones, most of them move slots.
-  FaultRate member_changes;     // sequential, each runs until it is done; lengths have no effect
-  FaultRate competing_changes;  // two at once, by operators who give up after the length
-  FaultRate arbitrary_changes;  // single unplanned steps, legal or not; given up after the length
+  // Membership changes. If the nodes lie in zones, most of these changes move slots.
 
-  // Network faults.
-  FaultRate partitions;  // two sides, one direction, or one node alone
-  FaultRate bad_links;   // loss, duplication, reordering and latency, up to these limits
+  // Membership changes made one at a time, each until it is done. The lengths are unused.
+  FaultRate member_changes;
+  // Pairs of simultaneous membership changes. Each operator gives up after the fault's length.
+  FaultRate competing_changes;
+  // Single random steps of membership changes, legal or not. Each is abandoned after the fault's
+  // length.
+  FaultRate arbitrary_changes;
+
+  // Network partitions: between two sets of nodes, in one direction only, or around one node.
+  FaultRate partitions;
+  // Periods in which all links lose, duplicate, reorder and delay frames, up to the four limits
+  // below.
+  FaultRate bad_links;
   Ratio loss_max{1, 5};
   Ratio duplicate_max{1, 5};
   Ratio reorder_max{1, 2};
   Duration latency_max = Milliseconds(50);
   FaultRate one_way_links;  // one direction of one link is blocked, loses messages or is slow
-  FaultRate rings;          // each node reaches only its neighbours
+  FaultRate rings;          // the nodes form a ring in which each reaches only its neighbours
   FaultRate flapping;       // one link goes up and down
   Duration flap_max = Milliseconds(60);
   FaultRate slow_links;  // one link is slower by up to `slow_link_max`
   Duration slow_link_max = Milliseconds(400);
-  FaultRate bandwidth;  // the links of one node are limited to `bandwidth_min` bytes/s or more
+  // Periods in which the links from one node are limited to a random bandwidth of at least
+  // `bandwidth_min` bytes per second.
+  FaultRate bandwidth;
   uint64_t bandwidth_min = 20'000;
   FaultRate corruption;  // frames arrive damaged, and connections are reset
   Ratio corrupt_max{1, 20};
-  FaultRate connection_resets;  // lengths have no effect
+  // The rate at which one node's connections are reset. The lengths are unused.
+  FaultRate connection_resets;
 
-  // Clock faults. All nodes get a drift and a wall clock error at the start, and new ones during
-  // the run.
+  // The rate of clock faults. Every node gets a drift and a wall clock error at the start, and each
+  // fault gives one node new ones.
   FaultRate clocks;
   int64_t drift_max_ppm = 100'000;
   Duration jump_max = Seconds(3600);
 
-  // Disk faults.
+  // The rate of disk stalls, during which no sync of one node completes.
   FaultRate disk_stalls;
   FaultRate slow_disks;
   Duration slow_sync_max = Milliseconds(100);
-  FaultRate sync_errors;  // then the process restarts; lengths have no effect
-  FaultRate read_errors;  // some reads fail
+  FaultRate sync_errors;  // a sync fails, so the process restarts; lengths are unused
+  FaultRate read_errors;  // periods in which some disk reads of one node fail
   uint32_t read_error_percent_max = 40;
-  FaultRate misreads;  // some reads return the bytes of another place
+  FaultRate misreads;  // periods in which some disk reads return bytes from a wrong offset
   uint32_t misread_percent_max = 10;
   FaultRate full_disks;
 
-  // Damage on a disk that its store can detect. Lengths have no effect. It always hits the same
-  // minority of the nodes, drawn for each seed, unless `damage_anywhere`.
+  // Disk damage that the store can detect; the lengths in these rates are unused, except in
+  // `lost_files`. All damage in a run hits the same random minority of the nodes, except that with
+  // the chance `damage_anywhere` it may hit any node.
   FaultRate bit_rot;
   FaultRate lost_writes;
   FaultRate misdirected_writes;
   FaultRate lost_files;  // a file disappears, or reverts to its state at the start of the fault
   Ratio damage_anywhere{1, 8};
 
-  // Damage that a store alone cannot detect. Without repair it exceeds what the store promises.
+  // Disk damage that a node cannot detect by itself. Unless the store repairs itself from other
+  // replicas, such damage may lose acknowledged data.
   FaultRate lost_tails;
   FaultRate lying_syncs;
   FaultRate rollbacks;  // when the fault ends, the disk reverts to its state at the fault's start
   FaultRate wipes;
-  // A second disk is lost while the first node recovers. If the cluster tolerates only one damaged
-  // node, that node loses its disk twice, unless WorldOptions::majority_may_be_lost.
+  // The rate of double disk losses, in which a second node loses its disk while the first one
+  // recovers. If the cluster tolerates only one damaged node, the same node loses its disk twice,
+  // unless WorldOptions::majority_may_be_lost is set.
   FaultRate double_losses;
   FaultRate replacements;  // a new machine replaces a node; at the end the old machine comes back
 };

@@ -61,7 +61,7 @@ void Injector::Begin(const Fault& fault, const Fault* again) {
     return;
   }
   Later(fault.lasts, [this, again, ends = EndsOf(fault, world_->options().link)] {
-    // The fault waits again before the restart, so that it sees all of the node's next life.
+    // The fault is re-armed before the restart, so that the restart itself can trigger it.
     if (again != nullptr) waiting_.Add(again);
     for (const Fault& end : ends) Inject(end);
   });

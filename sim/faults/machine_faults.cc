@@ -4,7 +4,7 @@
 namespace paxosstore::sim {
 namespace {
 
-// Uniform in [-most, most].
+// Returns a uniformly distributed number in [-most, most].
 int64_t Either(int64_t most, RandomStream& random) {
   return static_cast<int64_t>(random.Below(2 * static_cast<uint64_t>(most) + 1)) - most;
 }

@@ -1,4 +1,5 @@
-// Changes of members and moves of slots. The operator drops the orders that are not possible.
+// Plans membership changes and moves of slots. The operator drops the requests that are not
+// possible.
 #include <algorithm>
 #include <vector>
 
@@ -20,8 +21,8 @@ NodeId DrawInZone(uint32_t zone, const PlanFrame& frame, RandomStream& random) {
   return NodeId(1 + zone + kZones * static_cast<uint32_t>(random.Below(count)));
 }
 
-// With zones, most orders move one group of slots to one node, so a group often returns to an
-// earlier node.
+// Draws a request to the operator. With zones, most requests move one group of slots to one node,
+// so a group often returns to an earlier node.
 Fault DrawOrder(Instant at, const PlanFrame& frame, RandomStream& random) {
   Fault order{.at = at, .kind = FaultKind::kMoveSlots, .node = DrawNode({}, frame, random)};
   const uint64_t choice = random.Below(10);
@@ -62,7 +63,7 @@ void PlanMoves(FamilyPlanner& family) {
 
 }  // namespace
 
-// A random walk between three and five members, until no node is left to be added.
+// Adds and removes members at random, keeping three to five, until no node is left to be added.
 void PlanMemberChanges(FamilyPlanner& family) {
   if (family.frame.groups > 0) return PlanMoves(family);
   std::vector<NodeId> members;

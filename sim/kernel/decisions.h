@@ -22,23 +22,24 @@
 
 namespace paxosstore::sim {
 
-// The purpose of a choice.
+// What a random choice decides, such as whether a frame is lost or how long a sync takes.
 enum class Purpose : uint8_t {
-  // Choices about a frame; the stream is its link.
+  // Choices about a network frame. Occasion::stream identifies the frame's link.
   kLoss,
   kDuplicate,
   kDelay,
   kReorder,
   kCorrupt,
-  // Choices about a disk; the stream is its actor.
+  // Choices about a disk. Occasion::stream is the disk's actor id.
   kSyncTime,
   kCrashNames,
   kCrashPages,
   kFailedSync,
   kDiskRead,    // whether a read fails, or returns the bytes of another place
-  kStrayWrite,  // where the write lands, or after how many bytes the disk is full
+  kStrayWrite,  // where a misdirected write lands, or after how many bytes a disk is full
   kRot,
-  // Choices of a client; the stream is its actor, the occasion one of its operations and attempts.
+  // Choices of a client. Occasion::stream is the client's actor id, and the rest of the Occasion
+  // identifies the operation and the attempt.
   kThink,
   kCommand,
   kNode,
@@ -46,9 +47,11 @@ enum class Purpose : uint8_t {
   kRetryPause,
   kClientLoss,
   kClientDelay,
-  // Whether a buggify point fires; the stream is an actor and the point.
+  // Whether a buggify point (a place where the code may make a rare but legal choice) fires.
+  // Occasion::stream identifies the actor and the point.
   kBuggify,
-  // Draws of a node: kNodeDraw + Draw; the stream is its actor.
+  // The first of the purposes for a node's own random numbers. Each value of Draw has the purpose
+  // kNodeDraw + value. Occasion::stream is the node's actor id.
   kNodeDraw,
 };
 inline constexpr size_t kPurposes =
@@ -56,11 +59,12 @@ inline constexpr size_t kPurposes =
 constexpr Purpose PurposeOf(Draw draw) {
   return static_cast<Purpose>(static_cast<size_t>(Purpose::kNodeDraw) + static_cast<size_t>(draw));
 }
-// "loss", "sync time" ...
+// Returns the name of the purpose, such as "loss" or "sync time".
 std::string_view ToString(Purpose purpose);
 std::optional<Purpose> FindPurpose(std::string_view name);
 
-// Numbers the occasions of one stream at the same instant.
+// Creates distinct Occasions (keys of random choices) by numbering the choices that one stream
+// makes at the same virtual time.
 class Moments {
  public:
   Occasion Next(uint32_t stream, Instant now) {
@@ -76,16 +80,17 @@ class Moments {
   uint64_t next_ = 0;
 };
 
-// Limits the random choices of one purpose to the occasions in `kept`. On all other occasions the
-// choice has its calm result (RandomStream::Calm).
+// Limits the random choices of one purpose to the occasions in `kept`. On all other occasions every
+// draw is 0 (RandomStream::Calm), so that, for example, no frame is lost.
 struct Restriction {
   Purpose purpose;
-  std::vector<Occasion> kept;  // ascending
+  std::vector<Occasion> kept;  // the occasions that stay random, in ascending order
 };
 
 class Decisions {
  public:
-  // Mixes each draw into `*hash`, which must outlive this object. `hash` may be null.
+  // Creates the source of all random choices for the run with `seed`. Each draw is mixed into
+  // `*hash`, which may be null and otherwise must outlive this object.
   Decisions(uint64_t seed, DeterminismHash* hash) : mixed_seed_(MixSeed(seed)), hash_(hash) {}
   Decisions(const Decisions&) = delete;
   Decisions& operator=(const Decisions&) = delete;
@@ -98,8 +103,11 @@ class Decisions {
     return RandomStream(SeedOf(purpose, occasion), hash_, actor);
   }
 
+  // From now on, choices of `restriction.purpose` are random only on the occasions that
+  // `restriction` lists.
   void Restrict(const Restriction& restriction);
-  // Starts recording the occasions on which the result is not calm; made() returns them.
+  // Starts recording the occasions on which a random choice has an effect, that is, a result other
+  // than that of RandomStream::Calm. made() returns these occasions.
   void Record();
   const std::vector<Occasion>& made(Purpose purpose) const {
     return made_[static_cast<size_t>(purpose)];
@@ -109,20 +117,21 @@ class Decisions {
   uint64_t SeedOf(Purpose purpose, const Occasion& occasion) const;
   RandomStream Special(Purpose purpose, const Occasion& occasion, ActorId actor);
 
-  // The seed is mixed before it is combined with a stream number. Otherwise seed 16 with stream 1
-  // would make the same choices as seed 17 with stream 0.
+  // The run's seed after MixSeed. It is mixed before it is combined with a stream number, since
+  // otherwise seed 16 with stream 1 would make the same choices as seed 17 with stream 0.
   const uint64_t mixed_seed_;
   DeterminismHash* const hash_;
-  bool extras_ = false;  // whether Restrict or Record has been called
+  bool extras_ = false;  // whether Restrict or Record was called, so At takes its slow path
   bool recording_ = false;
   std::array<std::optional<std::vector<Occasion>>, kPurposes> kept_;
   std::array<std::vector<Occasion>, kPurposes> made_;
 };
 
-// The random numbers of a node.
+// The Random of a simulated node. It takes its numbers from the run's Decisions.
 class SimRandom : public Random {
  public:
-  // `decisions` and `queue` must outlive this; one object serves all lives of the actor.
+  // Creates the random source of `actor`, which is kept across the actor's restarts. `decisions`
+  // and `queue` must outlive this object.
   SimRandom(Decisions* decisions, const EventQueue* queue, ActorId actor)
       : decisions_(decisions), queue_(queue), actor_(actor) {}
   uint64_t Next(Draw purpose) override;

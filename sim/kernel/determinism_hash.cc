@@ -22,7 +22,7 @@ class LogReader {
  public:
   explicit LogReader(std::string_view log) : decoder_(log) {}
 
-  // nullopt at the end, or if the rest is damaged (then damaged()).
+  // Returns the next item, or nullopt at the end of the log or if the rest is damaged.
   std::optional<Item> Next() {
     if (decoder_.Finished()) return std::nullopt;
     at_ = at_ + Nanoseconds(static_cast<int64_t>(decoder_.Varint()));

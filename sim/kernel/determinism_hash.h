@@ -18,22 +18,23 @@
 
 namespace paxosstore::sim {
 
-// The kind of an item of the hash, and of an event of the queue.
+// The kind of a simulator event, or of another item that is mixed into the DeterminismHash.
 enum class EventKind : uint8_t {
-  kPost,    // Executor::Post
-  kTimer,   // Executor::After
+  kPost,    // work posted with Executor::Post runs
+  kTimer,   // a timer set with Executor::After fires
   kFrame,   // a message arrives
   kSync,    // a sync of a file or directory completes
   kClient,  // a simulated client acts
   kFault,   // a fault begins or ends
-  kWorld,   // anything else that the world schedules for itself
+  kWorld,   // any other event that the simulator itself schedules
   kDraw,    // not an event: a random number was drawn
   kNote,    // not an event: something else to compare, such as the digest of a disk
 };
 std::string_view ToString(EventKind kind);
 
-// The owner of events and draws: one shard of one node, a client, a fault injector. The event queue
-// numbers actors in the order of AddActor; 0 is the world itself, which never dies.
+// Identifies an actor: the owner of events and random draws, such as one shard of one node, a
+// client or a fault injector. EventQueue::AddActor numbers actors from 1. Actor 0 is the simulator
+// itself, which is never killed.
 using ActorId = Id<struct ActorTag, uint32_t>;
 inline constexpr ActorId kWorld{0};
 
@@ -46,17 +47,18 @@ class DeterminismHash {
   }
   // Mixes in the `bits` that `actor` has just drawn.
   void MixDraw(ActorId actor, uint64_t bits) { Mix(EventKind::kDraw, actor, bits); }
-  // Mixes in a value that must be equal in equal runs.
+  // Mixes in an extra value, such as a disk digest, that must be equal in runs with the same seed.
   void MixNote(ActorId actor, uint64_t value) { Mix(EventKind::kNote, actor, value); }
 
   uint64_t value() const { return value_; }
   uint64_t items() const { return items_; }
 
-  // Starts keeping a log (about 6 bytes per event, 15 per draw). REQUIRES: nothing was mixed in
-  // yet.
+  // Starts logging every item that is mixed into the hash (about 6 bytes per event, 15 per draw).
+  // REQUIRES: nothing was mixed in yet.
   void StartRecording();
   bool recording() const { return recording_; }
-  // Returns the log, which is binary. It can be stored and compared in another process.
+  // Returns the binary log of all items that were mixed in since StartRecording. FirstDifference
+  // compares two such logs, which may come from different processes.
   const std::string& log() const { return log_; }
 
  private:

@@ -26,19 +26,20 @@
 
 namespace paxosstore::sim {
 
-// Counts how often an actor has been killed. The executor, disk view and network endpoint of an
-// earlier life are invalid: what they schedule is dropped.
+// Numbers the lives of an actor from 1; each EventQueue::Kill begins the next life. The executor,
+// disk view and network endpoint of an earlier life are invalid, and work that they schedule is
+// dropped.
 using Life = Id<struct LifeTag, uint32_t>;
 
 // What happens to an event if its actor is killed before its time.
 enum class OnKill : uint8_t {
   kDrop,
-  kKeep,  // the event still runs, in a later life; used for messages in transit
+  kKeep,  // the event still runs after the kill; used for messages in transit
 };
 
 class EventQueue {
  public:
-  // Mixes every event that runs into `*hash`, which must outlive the queue.
+  // Creates a queue that mixes every event that runs into `*hash`, which must outlive the queue.
   explicit EventQueue(DeterminismHash* hash);
   // Drops the remaining events without running them.
   ~EventQueue();
@@ -51,10 +52,10 @@ class EventQueue {
   ActorId AddActor(std::string name);
   const std::string& NameOf(ActorId actor) const;
   Life life(ActorId actor) const { return actors_[actor.value()].life; }
-  // Ends the actor's life. Its events are destroyed at once without running, except those with
-  // OnKill::kKeep. A pause ends. The next life begins immediately. An event of the same actor may
-  // call this, but everything that this event uses (shard, network handler) must live until it
-  // returns. So crash a node between events.
+  // Simulates a crash of the actor: destroys its pending events without running them, except those
+  // with OnKill::kKeep, ends its pause, and begins its next Life. An event of the same actor may
+  // call Kill, but everything that the event uses (shard, network handler) must live until the
+  // event returns. So crash a node between events.
   void Kill(ActorId actor);
   // Pause defers the actor's events. Resume runs them in their order, as soon as possible. The
   // current event runs to its end.
@@ -64,48 +65,52 @@ class EventQueue {
 
   // --- Events ---
 
-  // Runs `work` at `at` (now, if `at` is in the past), after everything that is already scheduled
-  // for that time. The id is not zero and is never used again.
+  // Schedules `work` as an event of `actor` at `at` (now, if `at` is in the past), after everything
+  // that is already scheduled for that time. Returns an id for Cancel, which is never zero and
+  // never reused.
   TimerId Schedule(Instant at, ActorId actor, EventKind kind, Work work,
                    OnKill on_kill = OnKill::kDrop);
-  // Destroys the event if it has not started. Otherwise, or if the id is zero, does nothing. O(1).
+  // Cancels the event `id` in O(1). Does nothing if the event has started, or if `id` is zero.
   void Cancel(TimerId id);
 
   // --- Running ---
 
-  // The current time; during an event, the time of this event. Starts at 0 and never goes back.
+  // Returns the current virtual time, which starts at 0 and never goes back. During an event, this
+  // is the time of that event.
   Instant now() const { return now_; }
   // Runs the next event. Returns false if there is none (events of paused actors do not count).
   bool RunOne();
-  // Like RunOne, but runs only an event with a time of at most `deadline`.
+  // Runs the next event if its time is at most `deadline`. Returns false if no event ran.
   bool RunOneBefore(Instant deadline);
   // Runs all events up to and including `deadline`, then sets the time to `deadline`. If an event
   // calls Stop, returns at once without advancing the time. Returns the number of events that ran.
   uint64_t RunUntil(Instant deadline);
   void Stop() { stop_ = true; }
-  // The time of the next event that would run; nullopt if there is none.
+  // Returns the time of the next event that would run; nullopt if there is none.
   std::optional<Instant> NextTime();
 
-  // The actor whose event is running, or ran last.
+  // Returns the actor whose event is running, or ran last.
   ActorId running() const { return running_; }
   // The number of events that have run, and the number that are waiting.
   uint64_t dispatched() const { return dispatched_; }
   size_t pending() const { return live_; }
-  // The number of elements, including those of cancelled events. Tests use it to check the size of
-  // the queue.
+  // Returns the number of entries in the queue, including those of cancelled events that have not
+  // been removed yet. For tests.
   size_t elements() const { return heap_.size() + due_.size() - next_due_; }
   DeterminismHash* hash() const { return hash_; }
 
  private:
-  // key = sequence << kSlotBits | slot. The key orders events with equal times and finds the
-  // callable.
+  // The queue's entry for one event. `key` is sequence << kSlotBits | slot index, so it orders
+  // events with equal times and locates the event's callable in `slots_`.
   struct Element {
     int64_t time;
     uint64_t key;
   };
   struct Slot {
     Work work;
-    uint64_t key = 0;  // 0: free. An element is invalid if its key differs from its slot's
+    // The Element::key of the event in this slot, or 0 if the slot is free. An Element with another
+    // key belongs to a cancelled event.
+    uint64_t key = 0;
     ActorId actor;
     EventKind kind = EventKind::kWorld;
     OnKill on_kill = OnKill::kDrop;
@@ -122,16 +127,17 @@ class EventQueue {
   static bool Earlier(const Element& a, const Element& b);
   Slot& SlotOf(uint64_t key) { return slots_[key & kSlotMask]; }
   uint32_t TakeSlot();
-  // Frees the slot and returns its work. The caller runs or destroys it when the queue is
-  // consistent again.
+  // Frees the slot of the event with `key` and returns the event's work. The caller runs or
+  // destroys the work once the queue is consistent again.
   Work Release(uint64_t key);
   void Push(Element element);
   void SiftDown(size_t hole, Element element);
-  // The earliest element, or nullptr.
+  // Returns the queue's earliest entry, which may be that of a cancelled event, or nullptr if the
+  // queue is empty.
   const Element* First() const;
   void Remove(const Element* first);
-  // Returns the earliest element that may run, or nullptr. Removes invalid elements before it, and
-  // defers those of paused actors.
+  // Returns the entry of the earliest event that may run, or nullptr if there is none. On the way,
+  // removes the entries of cancelled events and defers those of paused actors.
   const Element* Settle();
   void Dispatch(const Element* first);
   void CompactIfMostlyStale();
@@ -143,7 +149,7 @@ class EventQueue {
   uint64_t dispatched_ = 0;
   size_t live_ = 0;
   bool stop_ = false;
-  std::vector<Element> heap_;  // 4-ary
+  std::vector<Element> heap_;  // a 4-ary min-heap of events, ordered by time and key
   // A FIFO queue of the events that were already due when they were scheduled. Its head is at
   // next_due_.
   std::vector<Element> due_;

@@ -17,8 +17,8 @@ using PartsPerMillion = Id<struct PartsPerMillionTag, int64_t>;
 
 struct ClockError {
   Duration offset;        // the offset of the monotonic clock at virtual time 0
-  PartsPerMillion drift;  // in (-1,000,000, 1,000,000]
-  Duration wall_offset;   // the offset of the wall clock
+  PartsPerMillion drift;  // the clock's rate error, in (-1,000,000, 1,000,000]
+  Duration wall_offset;   // how far the wall clock is ahead of the correct time
 };
 
 class SimClock : public Clock {
@@ -26,7 +26,8 @@ class SimClock : public Clock {
   // The wall clock of a node without error shows this at virtual time 0 (2024-01-01 00:00 UTC).
   static constexpr WallTime kWallStart{1'704'067'200'000};
 
-  // `queue` must outlive the clock.
+  // Creates a clock that follows the virtual time of `queue`, with the offsets and drift of
+  // `error`. `queue` must outlive the clock.
   explicit SimClock(const EventQueue* queue, ClockError error = {});
 
   Instant Now() const override;
@@ -39,12 +40,14 @@ class SimClock : public Clock {
   // Moves the wall clock forward or back.
   void JumpWall(Duration by);
 
-  // The first virtual time at which Now() is `local` or later, if the rate does not change.
+  // Converts a reading of this clock to virtual time: returns the first virtual time at which Now()
+  // is `local` or later, if the drift does not change.
   Instant ToVirtual(Instant local) const;
 
  private:
   const EventQueue* const queue_;
-  // Now() = base_local_ + (virtual - base_virtual_) * (1 + drift), rounded down.
+  // The virtual time at which the drift was last set. Now() is base_local_ + (virtual time -
+  // base_virtual_) * (1 + drift), rounded down.
   Instant base_virtual_;
   Instant base_local_;
   PartsPerMillion drift_;

@@ -1,5 +1,5 @@
-// The event loop of one life of one shard. It passes everything to the event queue as events of one
-// actor.
+// The Executor of one simulated shard, from one start until the next crash. It schedules all work
+// in the event queue, as events of the shard's actor.
 //
 // The code that starts a node creates one actor per shard, and one executor per incarnation. A
 // crash is EventQueue::Kill(actor): then this executor is invalid and drops its work. Pause and
@@ -19,7 +19,8 @@ class SimExecutor : public Executor {
   // may be too fast or too slow; nullptr means virtual time. There may be one executor for each
   // actor and life.
   SimExecutor(EventQueue* queue, ActorId actor, const SimClock* clock);
-  // Kills the actor if this life has not ended.
+  // Kills the actor, which drops its pending events, unless the actor has already been killed since
+  // this executor was created.
   ~SimExecutor() override;
   SimExecutor(const SimExecutor&) = delete;
   SimExecutor& operator=(const SimExecutor&) = delete;
@@ -29,6 +30,7 @@ class SimExecutor : public Executor {
   void Cancel(TimerId timer) override;
 
   ActorId actor() const { return actor_; }
+  // Returns true if the actor has been killed since this executor was created.
   bool stale() const { return queue_->life(actor_) != life_; }
 
  private:

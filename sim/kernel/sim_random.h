@@ -23,14 +23,18 @@ struct Ratio {
   uint64_t denominator = 1;
 };
 
-// The seed of a sub-stream: a function of the run's seed, a purpose ("network") and an index.
+// Derives the seed of an independent random stream from the run's seed, a purpose such as
+// "network", and an index.
 uint64_t SubSeed(uint64_t seed, std::string_view purpose, uint64_t index = 0);
 
-// Identifies a choice: who makes it, and when. See sim/kernel/decisions.h.
+// The key of one random choice: who makes it, and when. Together with the run's seed and the
+// choice's purpose, it determines the result. See sim/kernel/decisions.h.
 struct Occasion {
-  uint32_t stream = 0;   // who decides; the meaning depends on the purpose
-  int64_t at = 0;        // the virtual time in ns, or the operation of a client
-  uint64_t ordinal = 0;  // distinguishes choices of one stream at the same time
+  // The link or actor that makes the choice; the encoding depends on the purpose.
+  uint32_t stream = 0;
+  // The virtual time of the choice in ns; for a client, its operation's number.
+  int64_t at = 0;
+  uint64_t ordinal = 0;  // distinguishes the choices that one stream makes at the same time
 
   friend auto operator<=>(const Occasion&, const Occasion&) = default;
 };
@@ -39,22 +43,23 @@ struct Occasion {
 // choice.
 class RandomStream {
  public:
-  // Draws go into `*hash` as draws of `actor`. `hash` is null for plans that are drawn before the
-  // run. `hash` must outlive the stream.
+  // Creates a stream from `seed`. Each draw is mixed into `*hash` as a draw of `actor`. `hash` must
+  // outlive the stream; it is null for plans that are drawn before the run.
   RandomStream(uint64_t seed, DeterminismHash* hash, ActorId actor = kWorld)
       : state_(seed), hash_(hash), actor_(actor) {}
-  // Returns a calm stream: every draw is 0, and Chance is true only for a ratio that means always.
+  // Returns a stream without randomness: every draw is 0, and Chance is true only for a probability
+  // of 1.
   static RandomStream Calm();
 
   uint64_t Next();
-  // Uniform in [0, bound). REQUIRES: bound > 0.
+  // Returns a uniformly distributed number in [0, bound). REQUIRES: bound > 0.
   uint64_t Below(uint64_t bound);
-  // Uniform in [low, high]. REQUIRES: low <= high.
+  // Returns a uniformly distributed duration in [low, high]. REQUIRES: low <= high.
   Duration Between(Duration low, Duration high);
   bool Chance(Ratio ratio);
 
-  // Appends `occasion` to `*made` if a draw has a different result than it would have in a calm
-  // stream.
+  // Makes this stream append `occasion` to `*made`, once, when a draw has an effect: a number is
+  // not 0, or a Chance comes true.
   void Record(const Occasion& occasion, std::vector<Occasion>* made) {
     occasion_ = occasion;
     made_ = made;
@@ -72,7 +77,8 @@ class RandomStream {
   Occasion occasion_;
 };
 
-// A duration: base, plus up to `jitter`, and sometimes up to `tail_max` more.
+// A distribution of latencies: `base`, plus a uniform amount up to `jitter`, plus, with probability
+// `tail`, a uniform amount up to `tail_max`.
 struct LatencyModel {
   Duration base;
   Duration jitter;

@@ -9,30 +9,32 @@
 
 namespace paxosstore::sim {
 
-// The number of a sent frame or a duplicate, from 1 in the order of sending.
+// Identifies a frame in the simulated network. Frames are numbered from 1 in the order of sending,
+// and a duplicate gets a number of its own.
 using FrameNumber = Id<struct FrameNumberTag, uint64_t>;
 
 enum class FrameEnd : uint8_t {
   kDelivered,
-  kLost,           // the link lost it
-  kBlocked,        // a partition blocked it, when it was sent or when it arrived
-  kUndeliverable,  // there was no receiver
-  kCorrupted,      // the receiver's checksum rejected it
-  kReset,          // its connection was reset
-  kOverflowed,     // the link's queue was full
-  kInFlight,       // only in a trace: the run ended first
+  kLost,           // the frame was dropped by the link's random loss
+  kBlocked,        // a partition blocked the frame when it was sent or when it arrived
+  kUndeliverable,  // the receiving node was down or had no handler
+  kCorrupted,      // the receiver's checksum rejected the frame
+  kReset,          // the frame's connection was reset
+  kOverflowed,     // the frame was dropped because the link's queue was full
+  kInFlight,       // the frame was still in transit when the run ended; used only in traces
 };
 
 class NetworkObserver {
  public:
   virtual ~NetworkObserver() = default;
 
-  // Called after the NetworkModel::SendHook, and before the fate of the frame is drawn.
+  // Called for each frame that is sent or duplicated, after the NetworkModel::SendHook and before
+  // the network decides whether to lose or delay the frame.
   virtual void OnFrame(FrameNumber number, NodeId from, NodeId to, const Frame& frame,
                        bool duplicate) = 0;
-  // Called at most once per frame, and not for frames that are still in transit when the run ends.
-  // `travelled` is false if the frame never left its sender. A delivered frame ends before its
-  // receiver gets it.
+  // Called when a frame is delivered (just before the receiver gets it) or dropped; `end` says
+  // which. `travelled` is false if the frame never left its sender. Not called for frames that are
+  // still in transit when the run ends.
   virtual void OnFrameEnd(FrameNumber number, FrameEnd end, bool travelled) = 0;
   // Called when a link changes between blocked and unblocked.
   virtual void OnBlocked(NodeId from, NodeId to, bool blocked) = 0;

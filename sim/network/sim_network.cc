@@ -53,7 +53,8 @@ std::unique_ptr<SimNetwork> NetworkModel::Attach(NodeId node, ShardId shard, Act
   return endpoint;
 }
 
-// Frames that the process has sent may still be buffered in its machine, and be lost with it.
+// Removes the shard's endpoint. Frames that the process has sent may still be buffered in its
+// machine, and be lost with it.
 void NetworkModel::Detach(NodeId node, ShardId shard) {
   FindPort(node, shard)->endpoint = nullptr;
   for (uint32_t other = 0; other < nodes_; ++other) {
@@ -127,7 +128,7 @@ void NetworkModel::Release(Link& link, NodeId from, NodeId to) {
   }
 }
 
-// A node that has started connects to the others, and they to it. Frames in transit to it may still
+// Reconnects a restarted node to all others, in both directions. Frames in transit to it may still
 // arrive.
 void NetworkModel::Reconnect(NodeId node) {
   for (uint32_t other = 0; other < nodes_; ++other) {
@@ -322,8 +323,8 @@ void NetworkModel::Send(NodeId from, ShardId shard, NodeId to, Frame frame) {
   }
 }
 
-// If the reverse link is slow, acknowledgements wait in its queue. So do heartbeats, which may
-// cause the connection to be reset.
+// Returns the extra delay of a frame whose reverse link is congested, since acknowledgements wait
+// in that link's queue. So do heartbeats, which may cause the connection to be reset.
 Duration NetworkModel::WaitForTheOtherWay(NodeId from, NodeId to, RandomStream& delay) {
   const Duration queued = std::min(LinkOf(to, from).free_at - queue_->now(), kBacklogMax);
   if (queued <= kQueueMax) return {};

@@ -22,12 +22,15 @@
 
 namespace paxosstore::sim {
 
-// The behaviour of one direction between two nodes.
+// The latency and the fault probabilities of a link, which is one direction between two nodes.
 struct LinkOptions {
   LatencyModel latency{Microseconds(100), Microseconds(100), {}, {}};
   Ratio loss;
-  Ratio duplicate;  // a second copy, with a latency of its own
-  Ratio reorder;    // delayed by up to reorder_delay_max more
+  // The probability that a frame is duplicated. The copy has a latency of its own.
+  Ratio duplicate;
+  // The probability that a frame is delayed by up to `reorder_delay_max` more, so that later frames
+  // may overtake it.
+  Ratio reorder;
   Duration reorder_delay_max = Milliseconds(5);
 };
 
@@ -39,12 +42,12 @@ struct LinkCounters {
   uint64_t lost = 0;
   uint64_t duplicated = 0;
   uint64_t reordered = 0;
-  uint64_t blocked = 0;        // sent or arrived while the link was blocked
-  uint64_t undeliverable = 0;  // no receiver: node down, or no handler
-  uint64_t corrupted = 0;      // arrived with a bit flipped
-  uint64_t reset = 0;          // in transit during a connection reset, or sent before the reconnect
-  uint64_t overflowed = 0;     // dropped because the queue of a bandwidth-limited link was full
-  uint64_t queued = 0;         // sent frames that had to wait on a link with limited bandwidth
+  uint64_t blocked = 0;          // frames dropped because the link was blocked
+  uint64_t undeliverable = 0;    // frames dropped because the receiver was down or had no handler
+  uint64_t corrupted = 0;        // frames dropped because they arrived with a flipped bit
+  uint64_t reset = 0;            // frames lost in a connection reset, or sent before the reconnect
+  uint64_t overflowed = 0;       // frames dropped because a bandwidth-limited link's queue was full
+  uint64_t queued = 0;           // sent frames that had to wait on a link with limited bandwidth
   uint64_t between_regions = 0;  // sent frames whose receiver is in another region
 };
 
@@ -52,28 +55,32 @@ class SimNetwork;
 
 class NetworkModel {
  public:
-  // Called for each frame at Send, before its fate is drawn.
+  // A callback for each frame that is sent. It runs before the network decides whether to lose or
+  // delay the frame.
   using SendHook = absl::AnyInvocable<void(NodeId from, ShardId shard, NodeId to, const Frame&)>;
   // Called for each frame before the receiver's handler gets it.
   using DeliverHook = absl::AnyInvocable<void(NodeId from, ShardId shard, NodeId to, const Frame&)>;
 
-  // `queue` and `decisions` must outlive the model.
+  // Creates a network whose deliveries are events of `queue` and whose random choices come from
+  // `decisions`. Both must outlive the model.
   NetworkModel(EventQueue* queue, Decisions* decisions);
   ~NetworkModel();
   NetworkModel(const NetworkModel&) = delete;
   NetworkModel& operator=(const NetworkModel&) = delete;
 
-  // Creates the network endpoint for the current life of `actor`. There may be one for each (node,
-  // shard) at a time. Destroying it makes the shard unreachable. The model must outlive it.
+  // Creates the network endpoint of (`node`, `shard`), which works until `actor` is killed. Only
+  // one endpoint per node and shard may exist at a time. Destroying the endpoint makes the shard
+  // unreachable. The model must outlive the endpoint.
   std::unique_ptr<SimNetwork> Attach(NodeId node, ShardId shard, ActorId actor);
 
   // Sets the options of all links, overriding earlier calls of SetLink.
   void SetAllLinks(const LinkOptions& options);
   void SetLink(NodeId from, NodeId to, const LinkOptions& options);
   const LinkOptions& link(NodeId from, NodeId to);
-  // While a link is blocked, nothing arrives. As with TCP, frames sent in the meantime are either
-  // lost or, by chance, delivered late if the link is unblocked within kHeldMax. The reverse
-  // direction may soon stall too, because its acknowledgements do not arrive.
+  // Blocks or unblocks the link from `from` to `to`. While it is blocked, nothing arrives. As with
+  // TCP, frames sent in the meantime are either lost or, by chance, delivered late if the link is
+  // unblocked within kHeldMax. The reverse direction may soon stall too, because its
+  // acknowledgements do not arrive.
   void SetBlocked(NodeId from, NodeId to, bool blocked);
   bool blocked(NodeId from, NodeId to);
   void UnblockAll();
@@ -83,22 +90,22 @@ class NetworkModel {
   // Returns the time from which all links of the node carry messages again, unless they are
   // blocked.
   Instant ConnectedFrom(NodeId node);
-  // Called when the node's process is paused. Frames that it has just sent may still be in the
-  // process; they then wait until it resumes.
+  // Notifies the network that the node's process is being paused. By chance, frames that the node
+  // has in transit count as not yet sent and wait until it resumes.
   void BeginSilence(NodeId node);
-  // Called when the node resumes after more than kHeldMax. By then the other nodes have closed
-  // their connections to it.
+  // Resets the node's connections, as its peers would have closed them. Call this when the node
+  // resumes from a pause longer than kHeldMax.
   void EndSilence(NodeId node);
-  // This ratio of frames arrives with a flipped bit. As in production, the receiver's checksum
-  // rejects them and the connection is reset. (tests/net tests that it does reject them.)
+  // Sets the fraction of frames that arrive with a flipped bit. As in production, the receiver's
+  // checksum rejects them and the connection is reset. (tests/net tests that it does reject them.)
   void SetCorruption(Ratio ratio) { corruption_ = ratio; }
   // Places the nodes in different regions: permanently adds `far` to the latency from `from` to
   // `to`.
   void SetDistance(NodeId from, NodeId to, Duration far) { LinkOf(from, to).distance = far; }
   // Adds `extra` to the latency from `from` to `to`.
   void SetExtraLatency(NodeId from, NodeId to, Duration extra);
-  // Frames from `from` to `to` are sent one after another, and each takes time according to its
-  // size. Frames that would wait longer than kBacklogMax are lost. A rate of 0 means no limit.
+  // Limits the bandwidth of the link from `from` to `to`; 0 means no limit. Frames then queue and
+  // are sent one after another. Frames that would wait longer than kBacklogMax are lost.
   void SetBandwidth(NodeId from, NodeId to, uint64_t bytes_per_second);
   // Models a slow processor: the node reads incoming frames one after another at this rate. Unlike
   // a slow link, this is not visible to the sender (Underway). A rate of 0 means no limit.
@@ -106,23 +113,26 @@ class NetworkModel {
   static constexpr Duration kBacklogMax = Seconds(3);
   // While the queueing delay of a link exceeds this, packets may be dropped and retransmitted.
   static constexpr Duration kQueueMax = Milliseconds(200);
-  // While the queueing delay of a link exceeds this, its sender may appear to be silent.
+  // While the queueing delay of a link exceeds this, the peer may miss heartbeats and reset its
+  // connection.
   static constexpr Duration kSilenceMin = Seconds(1);
-  // After a silence of this length a node closes its connection (net/transport/tcp_network.h) and
-  // drops everything that is queued in it.
+  // The timeout after which a node closes a connection on which nothing arrives
+  // (net/transport/tcp_network.h), and drops everything that is queued in it.
   static constexpr Duration kHeldMax = Seconds(3);
   // The minimum and maximum delay before a node tries to reconnect.
   static constexpr Duration kRedialMin = Milliseconds(10);
   static constexpr Duration kRedialMax = Seconds(1);
-  // The maximum time for which a connection keeps delivering without acknowledgements.
+  // When one direction of a connection is blocked and the reverse direction stalls for lack of TCP
+  // acknowledgements, it does so within this time.
   static constexpr Duration kUnacknowledgedMax = Milliseconds(200);
-  // The approximate size of a frame on the wire. Default: 100 bytes.
+  // A function that returns the approximate size of a frame on the wire, in bytes. Without one,
+  // every frame counts as 100 bytes.
   using SizeFn = absl::AnyInvocable<uint64_t(const Frame&) const>;
   void set_frame_size(SizeFn size) { frame_size_ = std::move(size); }
   // Ends corruption, extra latency, and the limits on bandwidth and read rate.
   void ClearModifiers();
-  // If set, this function is applied to each arriving frame, and the receiver gets the result: the
-  // frame encoded and decoded again. It is also called for corrupted frames, which are not
+  // A function that encodes and decodes each arriving frame, to exercise the wire format. The
+  // receiver gets the frame that it returns. It is also called for corrupted frames, which are not
   // delivered.
   using CarryFn = absl::AnyInvocable<Frame(const Frame&, FrameNumber, bool corrupt)>;
   void set_carry(CarryFn carry) { carry_ = std::move(carry); }
@@ -131,13 +141,14 @@ class NetworkModel {
   uint64_t Underway(NodeId from, NodeId to);
 
   const LinkCounters& counters(NodeId from, NodeId to);
-  // The sum over all links.
+  // Returns the frame counters summed over all links.
   LinkCounters total() const;
   uint64_t in_flight() const { return in_flight_; }
 
   void set_on_send(SendHook hook) { on_send_ = std::move(hook); }
   void set_on_deliver(DeliverHook hook) { on_deliver_ = std::move(hook); }
-  // `observer` may be null. Otherwise it must stay alive while it is set.
+  // Sets the observer that is notified of every frame and blocked link; null removes it. The
+  // observer must stay alive while it is set.
   void set_observer(NetworkObserver* observer) { observer_ = observer; }
 
  private:
@@ -157,14 +168,15 @@ class NetworkModel {
     LinkOptions options;
     LinkCounters counters;
     bool blocked = false;
-    // The link is stalled from this time on, because it or the reverse link is blocked.
+    // The time from which the link delivers nothing because it or the reverse link is blocked;
+    // kNever if it is not stalled.
     Instant stands_since = kNever;
-    bool holds = false;          // whether frames sent during a stall may arrive later
-    std::vector<InFlight> held;  // the frames that would have arrived during the stall
+    bool holds = false;          // whether a stall only delays frames instead of losing them
+    std::vector<InFlight> held;  // frames that wait for the end of the link's stall
     Moments moments;
-    uint32_t connection = 0;    // the number of resets so far
-    Instant connected_at = {};  // frames sent before this time are lost
-    Instant resumes_at = {};    // frames sent before this time are delayed by TCP's back-off
+    uint32_t connection = 0;    // identifies the current connection; each reset increments it
+    Instant connected_at = {};  // when the reconnect completes; frames sent earlier are lost
+    Instant resumes_at = {};    // when TCP's back-off ends; frames sent earlier are delayed
     Duration distance = {}, extra_latency = {};
     uint64_t bytes_per_second = 0;
     Instant free_at = {};  // when the link has sent everything, if its bandwidth is limited
@@ -173,7 +185,8 @@ class NetworkModel {
     uint64_t bytes_per_second = 0;
     Instant free_at = {};  // when the node will have read everything that was sent to it
   };
-  // The attachment point of one (node, shard). Ports are never removed.
+  // The actor and the current endpoint (null while there is none) of one shard of one node. Ports
+  // are never removed.
   struct Port {
     ActorId actor;
     SimNetwork* endpoint = nullptr;
@@ -184,8 +197,8 @@ class NetworkModel {
   void Launch(Link& link, const Occasion& occasion, NodeId from, ShardId shard, NodeId to,
               Frame frame, FrameNumber number);
   FrameNumber Begin(NodeId from, NodeId to, const Frame& frame, bool duplicate);
-  // Records the end of the frame with this number. `counter` is the link's counter for this kind of
-  // end.
+  // Records that a frame was delivered or dropped: increments `*counter`, the link's counter for
+  // this outcome, and notifies the observer.
   void End(uint64_t* counter, FrameNumber number, FrameEnd end, bool travelled);
   // Returns how long the frame takes on a link with limited bandwidth, including queueing, or
   // nullopt if the queue is full.
@@ -205,7 +218,8 @@ class NetworkModel {
   // Returns the random stream for a choice about the whole link rather than about one frame.
   RandomStream ChooseForLink(Purpose purpose, Link& link, NodeId from, NodeId to);
   void Detach(NodeId node, ShardId shard);
-  // Grows the matrix if necessary. The reference is valid until the next call with a larger node.
+  // Returns the link from `from` to `to`, growing `links_` if necessary. The reference is valid
+  // until a call with a larger node id.
   Link& LinkOf(NodeId from, NodeId to);
   Port* FindPort(NodeId node, ShardId shard);
 
@@ -215,9 +229,9 @@ class NetworkModel {
   Ratio corruption_;
   SizeFn frame_size_;
   CarryFn carry_;
-  uint32_t nodes_ = 0;                    // rows and columns of the matrix
-  std::vector<Link> links_;               // [from * nodes_ + to]
-  std::vector<std::vector<Port>> ports_;  // [node][shard]
+  uint32_t nodes_ = 0;                    // the number of rows, and of columns, of `links_`
+  std::vector<Link> links_;               // all links, indexed by from * nodes_ + to
+  std::vector<std::vector<Port>> ports_;  // the shards' endpoints, indexed by [node][shard]
   std::map<NodeId, SlowReader> slow_readers_;
   std::vector<InFlight> flights_;
   std::vector<uint32_t> free_flights_;
@@ -228,8 +242,8 @@ class NetworkModel {
   NetworkObserver* observer_ = nullptr;
 };
 
-// The network endpoint of one shard, created by NetworkModel::Attach. It sends nothing after its
-// actor's life has ended.
+// The simulated network endpoint of one shard, created by NetworkModel::Attach. It sends nothing
+// after the shard's actor has been killed.
 class SimNetwork : public Network {
  public:
   ~SimNetwork() override;
@@ -237,11 +251,12 @@ class SimNetwork : public Network {
   SimNetwork& operator=(const SimNetwork&) = delete;
 
   void Send(NodeId to, Frame frame) override;
-  // Returns 0 unless the link has limited bandwidth; other links send everything at once.
+  // Returns the number of bytes queued on the link to `to`. This is 0 unless the link has limited
+  // bandwidth.
   uint64_t Underway(NodeId to) const override;
   void SetHandler(Handler handler) override;
-  // The handler is notified of connection resets. It is not notified when a peer dies, since the
-  // peer's machine may have lost power.
+  // Sets the handler that is called when a connection to a peer is reset. It is not called when a
+  // peer dies, since the peer's machine may have lost power.
   void SetBreakHandler(BreakHandler handler) override { on_break_ = std::move(handler); }
 
  private:

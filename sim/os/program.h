@@ -15,7 +15,7 @@ struct ProcessOutcome {
   std::string output;  // Standard output and standard error together.
 };
 
-// Returns the path of the program `name` in the folder of this program.
+// Returns the path of the binary `name` in the directory of the running binary.
 std::string ProgramBeside(std::string_view name);
 
 // Starts `program` and waits until it exits. Returns an error if it cannot be started or is killed

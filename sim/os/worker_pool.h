@@ -18,9 +18,10 @@ namespace paxosstore::paxsim {
 
 class WorkerPool {
  public:
-  // Returns the next task, or nullopt if there are no more. It is called in the parent process.
+  // A callback that returns the number of the next task, or nullopt if there are no more. It is
+  // called in the parent process.
   using Next = std::function<std::optional<uint64_t>()>;
-  // Runs a task, in a worker process.
+  // A callback that runs a task in a worker process and returns its result.
   using Job = std::function<std::string(uint64_t task)>;
   // The result of a task or, if the worker died, the signal that killed it. Outcomes are reported
   // in the parent process, in the order of completion.
@@ -30,7 +31,7 @@ class WorkerPool {
     bool hung = false;  // The pool killed the worker because it exceeded the time limit.
   };
   using Sink = std::function<void(uint64_t task, const Outcome& outcome)>;
-  // Called about ten times a second.
+  // A callback that Run calls in the parent process about ten times a second.
   using Tick = std::function<void()>;
 
   WorkerPool(uint32_t workers, Job job) : count_(workers), job_(std::move(job)) {}
@@ -39,7 +40,8 @@ class WorkerPool {
   // process is suspended does not count.
   void LimitTasksTo(std::chrono::milliseconds limit) { limit_ = limit; }
 
-  // Returns when all tasks have ended. Returns false if no worker could be started.
+  // Runs all tasks that `next` yields in worker processes, passes each outcome to `sink`, and
+  // returns when all have ended. Returns false if no worker could be started.
   bool Run(const Next& next, const Sink& sink, const Tick& tick);
 
  private:

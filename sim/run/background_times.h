@@ -1,5 +1,5 @@
-// Upper bounds on the time that a healthy cluster needs for its background work. They follow from
-// the settings and from the amount of data, so that they hold for every seed of a swarm.
+// Upper bounds on the time that a healthy cluster needs for its background work. They are computed
+// from the settings and the amount of data, so that they also hold for randomly drawn settings.
 #ifndef PAXOSSTORE_SIM_RUN_BACKGROUND_TIMES_H_
 #define PAXOSSTORE_SIM_RUN_BACKGROUND_TIMES_H_
 
@@ -8,14 +8,23 @@
 
 namespace paxosstore::sim {
 
-// Each bound covers all objects that exist when the bound is computed.
+// Upper bounds on the duration of one full pass of each background task, over all objects that
+// exist when the bounds are computed.
 struct BackgroundTimes {
-  Duration anti_entropy_round;  // A replica sends a peer the versions of its objects.
-  Duration scrub_round;         // A replica reads its objects back from its log.
-  Duration compare_round;       // A replica compares its elements with those of the others.
-  Duration inventory;           // A replica lists the objects and recovers or takes over each.
-  Duration copy;                // A replica copies all elements from the others.
-  Duration collection;          // The tombstones are removed.
+  // The time for a replica to send a peer the versions of all its objects.
+  Duration anti_entropy_round;
+  // The time for a replica to read all its objects back from its log, to find damage.
+  Duration scrub_round;
+  // The time for a replica to compare its elements (such as hash fields) with those of the other
+  // replicas.
+  Duration compare_round;
+  // The time for a replica to list all objects and recover each one, after a lost disk or a
+  // membership change.
+  Duration inventory;
+  // The time for a replica to copy all elements (such as hash fields) from the other replicas.
+  Duration copy;
+  // The time until all tombstones (records of deleted objects) are removed.
+  Duration collection;
 
   // Returns a time in which every difference between the replicas is found and repaired. A replica
   // draws its partner for anti-entropy, and the partner may be behind too, so this takes some

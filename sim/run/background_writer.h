@@ -1,5 +1,6 @@
-// A writer for the repair phase (end_phases.h). It sends one request at a time, directly to one
-// node. Its objects are not those of the clients, and they have no history.
+// Generates write load for the repair phase (end_phases.h). It sends one request at a time,
+// directly to one node. It writes other objects than the clients do, and its writes are not
+// recorded in the history.
 #ifndef PAXOSSTORE_SIM_RUN_BACKGROUND_WRITER_H_
 #define PAXOSSTORE_SIM_RUN_BACKGROUND_WRITER_H_
 
@@ -15,16 +16,18 @@ namespace paxosstore::sim {
 
 class BackgroundWriter {
  public:
-  // A command with its arguments. The first argument is a key without a tag.
+  // One write command as a list of words, such as {"SET", key, value}. The key must not contain a
+  // `{tag}`.
   using Write = std::vector<std::string>;
-  // Returns the write with this number, from 0 on. An empty write ends the sequence.
+  // A generator that returns the write with the given number, counted from 0. An empty write ends
+  // the sequence.
   using Writes = std::function<Write(uint64_t number)>;
 
   // Starts to send the writes to `node`, which must not crash meanwhile. A write is repeated until
   // it succeeds. The writer waits for `pause` after each answer, and stops when it is destroyed.
   BackgroundWriter(World* world, NodeId node, Duration pause, Writes writes);
 
-  // Returns true once the sequence has ended.
+  // Returns true once all writes have succeeded.
   bool finished() const { return state_->finished; }
 
  private:
@@ -40,7 +43,9 @@ class BackgroundWriter {
   static void SendAfter(Duration delay, const std::shared_ptr<State>& state);
   static void Send(const std::shared_ptr<State>& state);
 
-  const std::shared_ptr<State> state_;  // Events and callbacks hold weak pointers to the state.
+  // The writer's state. Events and callbacks hold weak pointers to it, so they do nothing after the
+  // writer is destroyed.
+  const std::shared_ptr<State> state_;
 };
 
 }  // namespace paxosstore::sim

@@ -13,20 +13,23 @@ namespace paxosstore::sim {
 
 class EventBudget {
  public:
-  // The budget is checked at this interval of virtual time.
+  // The interval of virtual time at which a run checks whether its event budget ends the current
+  // phase.
   static constexpr Duration kCheckEvery = Milliseconds(10);
-  // The calm phase may end when every client has had this many operations answered in it.
+  // The calm phase (the fault-free phase after the grace period) may end early once every client
+  // has had this many operations answered in it.
   static constexpr uint32_t kCalmOperations = 3;
 
   EventBudget(const Scenario& scenario, uint64_t seed);
 
-  // Returns false if all phases have the lengths that the scenario gives.
+  // Returns true if the scenario has an event budget, so that phases may end before their
+  // configured lengths.
   bool applies() const { return events_ > 0; }
-  // Returns true if the fault phase ends at `now`, after `events` events of the run. The phase
-  // always outlasts the events that the scenario lists.
+  // Returns true if the fault phase should end at `now`, when the run has executed `events`
+  // simulator events. The phase never ends before the fixed faults in Scenario::events.
   bool EndsFaults(Instant now, uint64_t events) const;
-  // Returns true if the clients pause for the rest of the grace period, in which `events` events
-  // have happened so far. Until then the cluster recovers under load.
+  // Returns true if the grace period (the recovery time after the faults end) has used up its share
+  // of the budget with `events` events. The clients then pause for the rest of that period.
   bool PausesClients(uint64_t events) const { return applies() && events >= events_ / 6; }
 
  private:

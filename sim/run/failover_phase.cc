@@ -78,8 +78,8 @@ class FailoverPhase {
     return false;
   }
 
-  // All nodes restart first, so that no earlier fault affects their estimates. This function and
-  // the next one return nothing if the run is over.
+  // Returns how much longer the request takes when a node has stopped, or nullopt if the run is
+  // over. All nodes restart first, so that no earlier fault affects their round-trip estimates.
   std::optional<Duration> MeasureDelay(const Case& one) {
     for (const NodeId node : world_.nodes()) Inject(FaultKind::kKillProcess, node);
     for (const NodeId node : world_.nodes()) Inject(FaultKind::kRestart, node);
@@ -97,7 +97,8 @@ class FailoverPhase {
     return *took - *usual;
   }
 
-  // Returns how long the node takes to answer a request. The oracle "all requests end" bounds it.
+  // Returns how long the node takes to answer a request, or nullopt if the run is over. The oracle
+  // "all requests end" bounds this time.
   std::optional<Duration> Time(NodeId node, const std::string& key, bool writes) {
     std::vector<std::string> words = {writes ? "SET" : "GET", key};
     if (writes) words.push_back("value");

@@ -1,4 +1,5 @@
-// The faults of a run, drawn before it begins. Real nodes (sim/store/real) get the same ones.
+// Plans the faults of a run before it begins. Runs on real nodes (sim/store/real) use the same
+// plan.
 #ifndef PAXOSSTORE_SIM_RUN_FAULT_PLAN_H_
 #define PAXOSSTORE_SIM_RUN_FAULT_PLAN_H_
 
@@ -9,8 +10,8 @@
 
 namespace paxosstore::sim {
 
-// Returns the random faults and the events of the scenario, in order of time. REQUIRES: the
-// scenario is not a swarm.
+// Returns the scenario's random faults for `seed` together with its fixed faults, in order of time.
+// REQUIRES: Scenario::swarm is false (see DrawSwarm).
 FaultPlan PlanFaults(const Scenario& scenario, uint64_t seed);
 
 }  // namespace paxosstore::sim

@@ -23,7 +23,7 @@ constexpr Duration kIdleCheckEvery = Milliseconds(125);
 constexpr Duration kIdleSlack = Seconds(30);
 // Waiting for tombstones that live longer than this would cost too many events.
 constexpr Duration kAwaitedLifetimeMax = Seconds(1);
-// The store keeps the tombstones of a slot that has more than this many records for each of them.
+// The store keeps the tombstones of a slot that has more than this many records per tombstone.
 constexpr uint64_t kRecordsForEachTombstoneMax = 16;
 
 std::optional<std::string> FindInCounters(const ShardStats& stats, const ShardOptions& options) {

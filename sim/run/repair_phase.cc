@@ -217,7 +217,8 @@ void RepairPhase::AlterColdElement() {
   VictimOf(kColdHash).FalsifyElements(kColdHash, batch);
 }
 
-// The operator drops a change that is not possible.
+// Requests a membership change that affects the cold object. The operator drops a change that is
+// not possible.
 void RepairPhase::ChangeMembers() {
   for (const ShardId shard : world_.shards())
     configurations_[shard] = world_.ConfigurationOf(shard);
@@ -237,7 +238,8 @@ void RepairPhase::ChangeMembers() {
   injector_.Inject(change);
 }
 
-// A round that has just passed an object has to end, and the next one has to reach the object.
+// Returns the time limit for the repair. A round that has just passed an object has to end, and the
+// next one has to reach the object.
 Duration RepairPhase::RepairTimeMax() {
   const BackgroundTimes times = BackgroundTimesOf(world_);
   Duration rounds = times.anti_entropy_round;
@@ -260,8 +262,8 @@ RepairPhase::Problem RepairPhase::FindRejoining() {
 
 RepairPhase::Problem RepairPhase::FindUnrepaired() {
   if (spec_.damage == Damage::kMemberChange) {
-    // A second step shows that the first one was taken over. Each further step would have more
-    // objects to take over than the time limit allows for.
+    // A second step shows that the state transfer of the first one is complete. Each further step
+    // would have more objects to transfer than the time limit allows for.
     const bool took_two_steps = std::ranges::any_of(configurations_, [this](const auto& before) {
       return world_.ConfigurationOf(before.first) > before.second.Next();
     });

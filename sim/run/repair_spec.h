@@ -1,4 +1,5 @@
-// What happens in the repair phase of a run (end_phases.h).
+// Describes the damage and the write load of a run's repair phase (end_phases.h), which checks that
+// the cluster repairs itself.
 #ifndef PAXOSSTORE_SIM_RUN_REPAIR_SPEC_H_
 #define PAXOSSTORE_SIM_RUN_REPAIR_SPEC_H_
 
@@ -11,11 +12,13 @@ namespace paxosstore::sim {
 struct RepairSpec {
   enum class Damage : uint8_t {
     kNone,          // The run has no repair phase.
-    kMissedWrites,  // A replica is cut off while some objects are written for the last time.
+    kMissedWrites,  // A replica is disconnected and misses the last writes to some objects.
     kLogRot,        // A bit flips in a value that the log of a replica still needs.
-    kWrongElement,  // The engine of a replica holds a wrong element, with a valid checksum.
-    kLostDisk,      // A node restarts with an empty disk.
-    kMemberChange,  // The members change, so the replicas have to take over all objects.
+    // A replica's storage engine holds a wrong hash field, with a valid checksum.
+    kWrongElement,
+    kLostDisk,  // A node restarts with an empty disk.
+    // The members change, so the replicas must do a state transfer of all objects.
+    kMemberChange,
   };
   enum class Load : uint8_t {
     kNone,
@@ -25,7 +28,8 @@ struct RepairSpec {
 
   Damage damage = Damage::kNone;
   Load load = Load::kNone;
-  Duration pause = Milliseconds(10);  // The writer waits this long after each answer.
+  // How long the background writer waits after each answer before its next write.
+  Duration pause = Milliseconds(10);
 };
 
 }  // namespace paxosstore::sim

@@ -65,7 +65,7 @@ class Run {
   }
 
   void Execute();
-  // `given` is the scenario before the swarm has drawn anything.
+  // Fails the run if no operation was acknowledged. `given` is the scenario before DrawSwarm.
   void CheckAcknowledged(const Scenario& given);
   std::map<std::string, bool> Conditions(const Scenario& given);
   RunReport Report();
@@ -74,7 +74,8 @@ class Run {
   std::string NameOf(ActorId actor) { return world_.queue().NameOf(actor); }
 
  private:
-  // False: the run is over, for it failed or `until` is reached.
+  // Advances the simulation by `length`. Returns false if the run is over, because it has failed or
+  // reached RunOptions::until.
   bool Pass(Duration length);
   // Like Pass, but returns early once `done` is true, if the run has an event budget.
   bool PassUntil(Duration length, absl::FunctionRef<bool()> done);
@@ -91,7 +92,7 @@ class Run {
   void CheckHistory();
   void CheckBudgets();
   void EndPhases();
-  // The failure is one of which the scenario says that it may happen.
+  // Returns true if the run has failed in an oracle that Scenario::may_fail lists.
   bool IsAllowedFailure();
   Tape MakeTape();
 
@@ -101,14 +102,14 @@ class Run {
   Duration fault_time_ = scenario_.fault_time;  // The budget may shorten these two phases.
   Duration calm_time_ = scenario_.calm_time;
   World world_;
-  const std::unique_ptr<Recorder> recorder_;  // if the run is recorded
+  const std::unique_ptr<Recorder> recorder_;  // null unless the run is recorded
   const std::vector<std::unique_ptr<Monitor>> monitors_ = AttachMonitors(&world_);
   PowerCutProbe probe_;
   Injector injector_;
-  std::vector<ScriptedOperation> operations_;  // if there is to be a tape
+  std::vector<ScriptedOperation> operations_;  // filled only if RunOptions::tape is set
   ClientPool clients_;
   std::optional<Buggify> buggify_;
-  // The number of messages when the faults and the rare choices ended.
+  // The number of messages that had been sent when the faults and the buggify points were stopped.
   std::optional<uint64_t> messages_at_healing_;
 };
 
@@ -236,7 +237,8 @@ void Run::CheckHistory() {
   }
 }
 
-// Rare choices may repeat any message and retry at once, so what they have cost does not count.
+// Buggify points may repeat any message and retry at once, so the messages and rounds that they may
+// have caused do not count.
 void Run::CheckBudgets() {
   const WorldOptions& options = world_.options();
   Spent spent;
@@ -300,7 +302,7 @@ std::map<std::string, bool> Run::Conditions(const Scenario& given) {
   return conditions;
 }
 
-// What others want of a run that is over.
+// Completes the recording, and calls RunOptions::at_end.
 void Run::Finish() {
   if (recorder_ != nullptr) {
     recorder_->Finish();

@@ -19,23 +19,29 @@
 
 namespace paxosstore::sim {
 
-// The oracle that fails a run in which no operation was acknowledged.
+// The name of the oracle (check) that fails a run in which no client operation was acknowledged.
 inline constexpr char kSomethingAcknowledged[] = "something is acknowledged";
 
 struct RunOptions {
-  // Stop at this time and check what has happened until then.
+  // If set, the run stops at this virtual time, and only what has happened until then is checked.
   std::optional<Instant> until;
-  bool record = false;   // fill RunReport::trace_log
-  bool tape = false;     // fill RunReport::tape
-  bool history = false;  // fill RunReport::history
-  // If set, this callback receives every report that goes to the oracles. It slows the run down.
+  // Whether to log every event and random draw in RunReport::trace_log, for comparing two runs.
+  bool record = false;
+  // Whether to record the run's faults, client operations and random choices in RunReport::tape,
+  // for shrinking.
+  bool tape = false;
+  // Whether to return the clients' operations and their results in RunReport::history.
+  bool history = false;
+  // If set, this callback receives every report of a node's action (a promise, a sent message, an
+  // answer) that the oracles check. It slows the run down.
   std::function<void(Instant, const Report&)> hear;
-  // If set, this callback receives one line for every event.
+  // If set, this callback receives a human-readable log of the run, one line per event.
   std::function<void(const std::string&)> trace;
   // If not null, the run is recorded here for visualization, except for Trace::replay. The trace
   // must be empty at the start. Recording slows the run down.
   Trace* recording = nullptr;
-  // If not null, this creates the replicas of the guest nodes.
+  // Creates the replicas of guest nodes, which run in a separate process and may be another build.
+  // Null if the run has no guests.
   ReplicaMaker* guests = nullptr;
   // Called at the end of the run, passed or failed, with the final state of its world.
   std::function<void(World&)> at_end;
@@ -43,9 +49,9 @@ struct RunOptions {
 
 RunReport RunScenario(const Scenario& scenario, uint64_t seed, const RunOptions& options = {});
 
-// Returns the scenario with everything that this run has drawn written out: it has no random
-// faults, is not a swarm, and has a script for the clients. With the same seed it runs in the same
-// way. REQUIRES: the report has a tape.
+// Returns an explicit version of the scenario: the settings, faults and client operations that the
+// run in `report` drew at random are listed as fixed ones. With the same seed it runs in the same
+// way. REQUIRES: the report was made with RunOptions::tape.
 Scenario WrittenOut(const Scenario& scenario, const RunReport& report);
 
 // Returns the name of an actor in the run of `scenario` with `seed`, for FirstDifference.

@@ -22,47 +22,59 @@
 
 namespace paxosstore::sim {
 
-// Everything that was decided in a run, for shrinking.
+// A record of a run's faults, client operations and random choices, from which a failure is shrunk.
 struct Tape {
   FaultPlan plan;
-  Duration fault_time, calm_time;  // The event budget may have shortened these phases.
-  // the clients' operations, in the order of their starts
+  // The actual lengths of the fault phase and of the fault-free calm phase, which the event budget
+  // may have shortened.
+  Duration fault_time, calm_time;
+  // The clients' operations, in the order in which they started.
   std::vector<ScriptedOperation> operations;
-  // For each purpose, the random choices that had another result than the calm one.
+  // For each Purpose, the occasions on which a random choice had an effect, such as losing a frame.
   std::vector<Restriction> made;
 };
 
 struct RunReport {
   std::string scenario;
   uint64_t seed = 0;
-  std::optional<Failure> failure;          // nullopt if the run passed
-  std::optional<Failure> allowed_failure;  // a failure that the scenario allows
+  // The violation that failed the run; nullopt if it passed.
+  std::optional<Failure> failure;
+  // A violation that ended the run without failing it, because Scenario::may_fail lists its oracle.
+  std::optional<Failure> allowed_failure;
   uint64_t trace_hash = 0;
   uint64_t events = 0;
-  Instant ended_at;  // virtual time
+  Instant ended_at;  // the virtual time at which the run ended
   uint32_t nodes = 0;
   uint64_t starts = 0;         // the number of starts, summed over all nodes and shards
-  uint64_t refusals = 0;       // starts that failed because of a disk
-  uint32_t damaged_nodes = 0;  // the number of damaged nodes at the end of the run
+  uint64_t refusals = 0;       // how often a node refused to start because of its disk
+  uint32_t damaged_nodes = 0;  // the number of nodes with a damaged disk at the end of the run
   uint64_t entries_chosen = 0;
-  uint64_t probed_images = 0;  // disk images that were probed for possible power cuts
+  // The number of disk states, each as a power cut could have left it, on which recovery was
+  // checked.
+  uint64_t probed_images = 0;
   LatenciesByFault latencies;
   ClientCounters clients;
   FaultCounts faults{};
   LinkCounters network;
   DiskCounters disks;
   ShardStats shards;
-  BuggifyCounts buggify{};  // how often each point fired
-  // How often each rare branch was reached. All counts are 0 unless SometimesAreCounted().
+  // How often each buggify point made its rare but legal choice.
+  BuggifyCounts buggify{};
+  // How often the run reached each rare branch (a code location listed in core/base/sometimes.def).
+  // All counts are 0 unless SometimesAreCounted().
   SometimesCounts sometimes;
-  // Says for each event of the scenario that has a `when` whether it fired. The key describes the
-  // event. A run that ended early lists only the events that fired.
+  // Maps the description of each fixed fault that has a trigger (Fault::when) to whether it was
+  // triggered. A run that ended early lists only the triggered faults.
   std::map<std::string, bool> conditions;
-  std::optional<Tape> tape;  // set if RunOptions::tape is true
+  // The run's faults, client operations and random choices, for shrinking. Set only if
+  // RunOptions::tape is true.
+  std::optional<Tape> tape;
   // The operations as the clients saw them, even in a failed run. Set if RunOptions::history is
   // true.
   std::optional<RecordedHistory> history;
-  std::string trace_log;  // Set if RunOptions::record is true. See DeterminismHash::StartRecording.
+  // A binary log of all events and random draws, for finding where two runs differ. Empty unless
+  // RunOptions::record is true.
+  std::string trace_log;
 };
 
 }  // namespace paxosstore::sim

@@ -22,48 +22,55 @@ namespace paxosstore::sim {
 
 struct Scenario {
   std::string name;
-  WorldOptions world;  // The objects of the world are derived from the workload.
+  // The simulated cluster: its nodes, links, disks and settings. WorldOptions::objects is derived
+  // from `workload`.
+  WorldOptions world;
   WorkloadSpec workload;
   FaultSpec faults;
   FaultPlan events;  // Fixed faults, in any order. They occur in addition to the random faults.
-  // If true, each seed draws its own subset of the fault families, their rates, and the settings of
-  // the cluster, the workload and the storage.
+  // Whether this scenario uses swarm testing: each seed draws its own subset of the kinds of
+  // faults, their rates, and the settings of the cluster, the workload and the storage.
   bool swarm = false;
 
-  // The chance that a point with a rare but legal choice in core or storage is active in a run.
-  // If unset, no point is active, except that a swarm draws the chance. It has an effect only in
-  // the simulation build (BuggifyIsCompiledIn).
+  // The chance that each buggify point (a place where core or storage may make a rare but legal
+  // choice) is active in a run. If unset, no point is active, unless `swarm` draws the chance. It
+  // has an effect only if BuggifyIsCompiledIn().
   std::optional<Ratio> buggify;
 
-  // The phases, in order. First faults happen under load. Then all faults end, and after `grace`
-  // every operation of the clients must succeed. Then the clients stop, and the replicas must agree
-  // within `convergence_max`, or within the time that the settings explain if that is longer.
+  // The lengths of a run's phases. For `fault_time`, faults happen under load. Then all faults end,
+  // and the cluster has `grace` to recover. During `calm_time`, every client operation must
+  // succeed. Then the clients stop, and the replicas must agree within `convergence_max`, or within
+  // a bound derived from the settings if that is longer.
   Duration fault_time = Seconds(8);
   Duration grace = Seconds(3);
   Duration calm_time = Seconds(2);
   Duration convergence_max = Seconds(30);
-  // If not 0, the fault phase and the calm phase may end early, so that the run has about this many
-  // events (event_budget.h).
+  // The approximate number of simulator events that a run should take. Its phases end early to meet
+  // this budget (event_budget.h). 0 means that the phases have their full lengths.
   uint64_t event_budget = 0;
-  // A failover phase, an idle phase and a repair phase may follow, in this order (end_phases.h).
+  // Whether the run ends with a phase that measures the delay of requests after a node stops. The
+  // phases of `idle` and `repair` may follow it, in this order (end_phases.h).
   bool failover = false;
   bool idle = false;
   RepairSpec repair;
 
-  // Choices that have their calm result instead of a random one, because shrinking has removed
-  // them.
+  // Restrictions that shrinking has added. Each limits one kind of random choice, such as frame
+  // loss, to the listed occasions.
   std::vector<Restriction> only;
 
-  // Faults that damage the content of a disk may occur. An affected node may refuse to continue.
+  // Whether the scenario may contain faults that damage the content of a disk. An affected node may
+  // refuse to continue.
   bool storage_damage = false;
   // The names of the oracles that are allowed to fail. Such a failure ends the run, and the run
   // passes. This is for faults that the store does not promise to survive.
   std::vector<std::string> may_fail;
 
-  // For one in this many seeds, the exact search also checks histories that the witness has proven.
+  // One in this many seeds also runs the exhaustive linearizability search on short histories that
+  // the fast check (sim/store/history/witness.h) has already accepted. 0 means never.
   uint64_t search_one_seed_in = 16;
   LatencyBound latency;
-  // Probes for power cuts that could have happened.
+  // How often the run checks that a node could recover from a power cut at that moment, without
+  // actually crashing the node.
   ProbeOptions probe;
   // Whether a run may pass although no operation of a client was acknowledged.
   bool may_acknowledge_nothing = false;
@@ -73,8 +80,8 @@ struct Scenario {
   uint32_t campaign_weight = 0;
 };
 
-// Returns the scenario that this seed runs, which is `scenario` itself unless that is a swarm. The
-// result is never a swarm.
+// If Scenario::swarm is set, draws the settings and fault rates for `seed` and returns the
+// resulting scenario, with `swarm` cleared. Otherwise returns `scenario` unchanged.
 Scenario DrawSwarm(const Scenario& scenario, uint64_t seed);
 
 }  // namespace paxosstore::sim

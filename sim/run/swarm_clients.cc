@@ -18,7 +18,8 @@ void DrawObjects(RandomStream& random, WorkloadSpec* workload) {
       static_cast<uint32_t>(has_many ? 16 + random.Below(48) : 1 + random.Below(12));
   workload->hot = {random.Below(has_many ? 2 : 4), 4};
   workload->tagged_of_ten = static_cast<uint32_t>(random.Below(6));
-  // The lengths lie around the sizes of a word, of a short string and of a one-byte length.
+  // The lengths lie around the size of a machine word, the limit of a short string, and the largest
+  // length that fits in one byte.
   if (random.Below(4) == 0) {
     workload->name_prefix = static_cast<uint32_t>((8 << random.Below(6)) - random.Below(4));
   }

@@ -30,7 +30,7 @@ class MixDraws {
   MixDraws(RandomStream* random, std::vector<CommandWeight>* mix)
       : random_(random), mix_(mix), share_{1 + random->Below(3), 4} {}
 
-  // Adds the form, or replaces its weight.
+  // Adds the command form `name` to the mix, or replaces its weight.
   void Add(const std::string& name, uint32_t weight) {
     Remove(name);
     mix_->push_back({name, weight});

@@ -1,5 +1,5 @@
 // A swarm draws the settings and internal limits of the log and the engines, and how the disks and
-// the probes behave.
+// the power-cut probes behave.
 //
 // A run applies a few hundred small batches. So most sizes are drawn so small that segments, merges
 // and hints come and go many times.

@@ -11,17 +11,20 @@
 namespace paxosstore::sim {
 
 struct FailureCase {
-  Scenario scenario;  // written out: no swarm, no random faults, a script for the clients
+  // The failing scenario, normally with its settings, faults and client operations listed
+  // explicitly (see WrittenOut).
+  Scenario scenario;
   uint64_t seed = 0;
-  std::optional<Instant> until;  // the end of the run
-  std::string bug;               // the active planted bug; empty: none
+  std::optional<Instant> until;  // the virtual time at which the run stops; nullopt: no limit
+  // The name of the planted (deliberate) bug to activate; empty: none.
+  std::string bug;
   Failure failure;
   uint64_t trace_hash = 0;
 };
 
-// Runs the scenario with the seed, writes it out, and runs the result again. Returns nullopt if the
-// first run passes. If the written-out scenario does not fail in the same way, the case has the
-// original scenario.
+// Runs the scenario with `seed` and returns its failure as a repeatable case, or nullopt if the run
+// passes. The case lists the run's faults and client operations explicitly (WrittenOut) if a second
+// run shows that it then fails in the same oracle. Otherwise the case keeps them random.
 std::optional<FailureCase> Capture(const Scenario& scenario, uint64_t seed,
                                    const RunOptions& options = {});
 

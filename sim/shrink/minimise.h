@@ -17,7 +17,7 @@ std::vector<size_t> Minimise(size_t count,
                              absl::FunctionRef<bool(const std::vector<size_t>& kept)> fails,
                              size_t pairs_max = 0);
 
-// The elements of `list` at these indices.
+// Returns the elements of `list` at the indices `places`, in that order.
 template <typename T>
 std::vector<T> Pick(const std::vector<T>& list, const std::vector<size_t>& places) {
   std::vector<T> picked;

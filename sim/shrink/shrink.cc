@@ -10,8 +10,8 @@
 namespace paxosstore::sim {
 namespace {
 
-// The purposes whose choices can be made calm. The most exotic ones are tried first, so that the
-// choices that remain random are the most ordinary ones.
+// The purposes whose random choices shrinking can remove. The most exotic ones are tried first, so
+// that the choices that remain random are the most ordinary ones.
 constexpr Purpose kByChance[] = {
     Purpose::kReorder,      Purpose::kDuplicate,       Purpose::kLoss,
     Purpose::kClientLoss,   Purpose::kAbandon,         Purpose::kFailedSync,

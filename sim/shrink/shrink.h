@@ -17,8 +17,8 @@ namespace paxosstore::sim {
 
 struct ShrinkOptions {
   uint64_t runs_max = 3000;
-  // Called after each run with the current step and the best case so far. Returning false ends the
-  // search.
+  // An optional callback, called after each run with the name of the current shrinking step and the
+  // smallest failing case so far. Returning false ends the search.
   absl::AnyInvocable<bool(const std::string& step, uint64_t runs, const FailureCase& best)>
       progress;
 };
@@ -26,14 +26,17 @@ struct ShrinkOptions {
 struct ShrinkResult {
   FailureCase smallest;
   uint64_t runs = 0;
-  // Whether the search is complete: no single fault event and no single operation can be removed.
+  // Whether shrinking ran to completion, so that no single fault and no single operation can be
+  // removed. False if it was stopped early.
   bool finished = false;
 };
 
-// The purposes whose random choices shrinking tries to remove.
+// Returns the kinds of random choices, such as frame loss or reordering, that shrinking tries to
+// eliminate from a failing run.
 std::span<const Purpose> ByChance();
 
-// REQUIRES: the case fails (as returned by Capture).
+// Searches for a smaller case that fails in the same oracle as `failing`, and returns the smallest
+// one found. REQUIRES: the case fails (as returned by Capture).
 ShrinkResult Shrink(FailureCase failing, ShrinkOptions options = {});
 
 }  // namespace paxosstore::sim

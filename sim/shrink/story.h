@@ -11,8 +11,8 @@
 
 namespace paxosstore::sim {
 
-// Runs the case again and returns its story, one line per event, in the order of time. A long story
-// has only its last `lines_max` lines, and the first line says so. The last lines list the state
+// Runs the case again and describes it in words, one line per event, in the order of time. Only the
+// last `lines_max` events are kept, and then the first line says so. The final lines list the state
 // that a node had in memory but not on its disk.
 std::vector<std::string> TellStory(const FailureCase& failing, size_t lines_max = 60);
 

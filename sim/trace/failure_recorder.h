@@ -1,4 +1,4 @@
-// Records what the failure of a run is about: node, object and entry.
+// Records in the trace which node, object and log entry the failure of a run concerns.
 #ifndef PAXOSSTORE_SIM_TRACE_FAILURE_RECORDER_H_
 #define PAXOSSTORE_SIM_TRACE_FAILURE_RECORDER_H_
 
@@ -15,14 +15,16 @@ class FailureRecorder {
   FailureRecorder(TraceBook* book, OperationRecorder* operations)
       : book_(book), operations_(operations) {}
 
-  // Called before the report is judged.
+  // Remembers `report` as the possible cause of a failure. Call this before the oracles check the
+  // report.
   void Hear(const Report& report);
-  // Called at the end of the run. Fills the trace's failure, and marks the operations that show it.
+  // Fills Trace::failure from `failure`, and marks the client operations that show the violation.
+  // Call this at the end of a failed run.
   void Finish(const Failure& failure);
 
  private:
-  // Parses node, object and entry from the text of the failure. Failures that do not come from the
-  // Watch name their subject only there.
+  // Fills in the node, object and entry of `*traced` by parsing the failure's message. Failures
+  // that no single report caused name them only there.
   void ReadWords(TracedFailure* traced);
   void MarkNamedOperations(TracedFailure* traced);
   void ExplainHistory(TracedFailure* traced);

@@ -1,4 +1,4 @@
-// Records the faults of a plan when they happen.
+// Records each injected fault in the trace when it happens.
 #ifndef PAXOSSTORE_SIM_TRACE_FAULT_RECORDER_H_
 #define PAXOSSTORE_SIM_TRACE_FAULT_RECORDER_H_
 

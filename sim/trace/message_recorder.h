@@ -1,4 +1,4 @@
-// Records frames and blocked links.
+// Records in the trace every network frame, and each time that a link is blocked or unblocked.
 #ifndef PAXOSSTORE_SIM_TRACE_MESSAGE_RECORDER_H_
 #define PAXOSSTORE_SIM_TRACE_MESSAGE_RECORDER_H_
 
@@ -9,7 +9,8 @@ namespace paxosstore::sim {
 
 class MessageRecorder : public NetworkObserver {
  public:
-  // Links that are already blocked count as blocked from now on.
+  // Starts recording the network of the book's world. Links that are already blocked are recorded
+  // as becoming blocked now.
   explicit MessageRecorder(TraceBook* book);
   ~MessageRecorder() override;
 
@@ -20,7 +21,7 @@ class MessageRecorder : public NetworkObserver {
   void OnBlocked(NodeId from, NodeId to, bool blocked) override;
 
   TraceBook* const book_;
-  FrameNumber first_;  // the first recorded frame, which is trace.messages[0]
+  FrameNumber first_;  // the number of the first recorded frame, trace.messages[0]; 0: none yet
 };
 
 }  // namespace paxosstore::sim

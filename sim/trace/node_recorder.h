@@ -1,4 +1,4 @@
-// Records the state of the nodes at each change.
+// Records in the trace each change of a node's state: down, starting, serving or paused.
 #ifndef PAXOSSTORE_SIM_TRACE_NODE_RECORDER_H_
 #define PAXOSSTORE_SIM_TRACE_NODE_RECORDER_H_
 
@@ -13,19 +13,21 @@ namespace paxosstore::sim {
 
 class NodeRecorder {
  public:
-  // Records the current state of nodes that are not down.
+  // Starts the recording with the current state of each node that is running.
   explicit NodeRecorder(TraceBook* book);
 
-  // Records the change. Returns true if it ends a process that was running until now.
+  // Records that `node` starts, serves, pauses, resumes or stops, for the reason `why`. Returns
+  // true if the change ends a process that was running until now.
   bool OnNode(NodeId node, NodeChange change, std::string_view why);
 
  private:
-  // The state of a running node, according to the world.
+  // Returns whether a running node is currently starting, serving or paused.
   TracedNode::State StateOf(NodeId node);
   void Add(NodeId node, TracedNode::State state, std::string why);
 
   TraceBook* const book_;
-  std::vector<TracedNode::State> states_;  // by node
+  // The last recorded state of each node, indexed by IndexOf(node).
+  std::vector<TracedNode::State> states_;
 };
 
 }  // namespace paxosstore::sim

@@ -21,7 +21,7 @@ bool IsKey(const model::Command& command, std::string_view argument) {
                      [&](std::string_view key) { return key.data() == argument.data(); });
 }
 
-// APPEND k "x"
+// Returns the command as text, such as: APPEND k "x".
 std::string InWords(const model::Command& command) {
   std::string text(command.spec->name);
   for (char& c : text) c = static_cast<char>(std::toupper(static_cast<unsigned char>(c)));

@@ -25,20 +25,26 @@ class OperationRecorder : public ClientObserver {
   void OnArrival(Attempt attempt) override;
   void OnReply(Attempt attempt, const Result& result) override;
   void OnAnswer(Attempt attempt) override;
-  // Returns null if the attempt was sent before the recording.
+  // Returns the trace's record of `attempt` (one request sent to one node), or null if the attempt
+  // was sent before the recording began.
   TracedOperation::Attempt* Find(Attempt attempt);
 
+  // The recording state of one client.
   struct Lane {
-    size_t operation = 0;  // the client's newest, in trace.operations
-    uint32_t first = 0;    // the number of the first recorded attempt
-    // For each attempt: the index of its operation, and its index among that operation's attempts.
+    size_t operation = 0;  // the index in trace.operations of the client's newest operation
+    uint32_t first = 0;    // the number of the client's first recorded attempt
+    // Locates each of the client's recorded attempts: the index of its operation in
+    // trace.operations, and its index among that operation's attempts.
     std::vector<std::pair<size_t, size_t>> attempts;
   };
   Lane& LaneOf(uint32_t client);
 
   TraceBook* const book_;
-  std::vector<Lane> lanes_;                   // by client
-  std::vector<std::vector<size_t>> by_name_;  // [object][index]: index in trace.operations + 1
+  // The recording state of each client, indexed by client number.
+  std::vector<Lane> lanes_;
+  // Maps a History::Handle, as [object][index], to the operation's index in trace.operations plus
+  // 1. 0 means that the operation was not recorded.
+  std::vector<std::vector<size_t>> by_name_;
 };
 
 }  // namespace paxosstore::sim

@@ -27,8 +27,8 @@ namespace paxosstore::sim {
 
 class Recorder : private NodeObserver {
  public:
-  // `world` and `trace` must outlive the recorder; `trace` must be empty. The recorder uses hooks
-  // of the world and frees them when it is destroyed.
+  // Starts recording `world` into `trace`, which must be empty. Both must outlive the recorder. The
+  // recorder installs observers in the world, and removes them when it is destroyed.
   Recorder(World* world, Trace* trace);
   ~Recorder() override;
   Recorder(const Recorder&) = delete;
@@ -37,10 +37,11 @@ class Recorder : private NodeObserver {
   // The observers to pass to Injector::set_observer and ClientContext::observer.
   FaultObserver* faults() { return &faults_; }
   ClientObserver* clients() { return &operations_; }
-  // Pass every report of the watch's tap here.
+  // Records the change of replica state that `report` describes. The caller must pass every report
+  // that the oracles receive, from a callback set with Watch::set_tap.
   void Hear(const Report& report);
-  // Call this at the end of the run. It fills the remaining fields. The caller fills scenario,
-  // clients and replay.
+  // Completes the trace with the run's end time and its failure, if any. Call this at the end of
+  // the run. The caller must fill Trace::scenario, Trace::clients and Trace::replay.
   void Finish();
 
  private:

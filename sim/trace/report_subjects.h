@@ -1,4 +1,4 @@
-// Extracts the subjects of messages, and of the reports to the oracles.
+// Finds which object and log entry a message, or a node's report to the oracles, is about.
 #ifndef PAXOSSTORE_SIM_TRACE_REPORT_SUBJECTS_H_
 #define PAXOSSTORE_SIM_TRACE_REPORT_SUBJECTS_H_
 
@@ -10,12 +10,12 @@
 namespace paxosstore::sim {
 
 struct Subject {
-  std::string object;  // empty: not about a single object
-  EntryId entry;       // 0: not about a single entry
+  std::string object;  // the name of the object concerned; empty if there is no single one
+  EntryId entry;       // the log entry concerned; 0 if there is no single one
 };
 Subject SubjectOf(const Message& message);
 Subject SubjectOf(const Report& report);
-// The node that did what is reported.
+// Returns the node that performed the action that `report` describes.
 NodeId NodeOf(const Report& report);
 
 }  // namespace paxosstore::sim

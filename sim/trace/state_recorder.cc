@@ -8,7 +8,7 @@ namespace {
 
 std::string Text(Ballot ballot) { return ballot.IsNone() ? "" : ToString(ballot); }
 
-// Describes a record as an action of the platter.
+// Describes what a disk does when it stores `record`, such as "stores the promise 2.1".
 std::string WordsOf(const EntryRecord& record, const std::string& value) {
   if (IsMark(record))
     return "stores that entry " + ToString(record.entry.Previous()) + " is chosen";
@@ -165,7 +165,7 @@ void StateRecorder::OnEntryChosen(const ObjectTrack& object, EntryId entry,
                                   const EntryTrack& track) {
   book_->trace().chosen.push_back({book_->Now(), book_->Number(object.name), entry,
                                    ToString(track.chosen_id), ToString(track.chosen_at)});
-  // A skip value is also the value of the entry that it names.
+  // A skip value, which moves the log on to a later entry, is also the value of that later entry.
   for (const AcceptTrack& accept : track.accepts) {
     if (accept.ballot != track.chosen_at || accept.skip_to <= entry) continue;
     TracedChosen later = book_->trace().chosen.back();

@@ -1,5 +1,5 @@
-// Records what each replica holds of each object, in memory and on its platter, and which entries
-// become chosen. It is fed by the reports to the oracles.
+// Records each replica's Paxos state for each object, in memory and durably on its disk (the
+// platter), and which entries become chosen. Its input is the nodes' reports to the oracles.
 //
 // After a crash a platter may hold more than was reported; after damage, less. The recorder
 // corrects this from what the next start finds.
@@ -21,23 +21,24 @@ class StateRecorder {
   explicit StateRecorder(TraceBook* book);
   ~StateRecorder();
 
-  // Called before the report is judged.
+  // Records the change of replica state that `report` describes. Call this before the oracles check
+  // the report.
   void Hear(const Report& report);
   // Records that the node's process has ended and its memory is lost.
   void Forget(NodeId node);
 
  private:
   using Where = TracedState::Where;
-  // One object on one replica, in memory or on the platter.
+  // The Paxos state of one object on one replica, either in memory or durable on disk.
   struct Held {
     EntryId chosen;
     std::string chosen_value;
-    EntryId entry;  // the pending entry
+    EntryId entry;  // the undecided log entry that the ballots and `value` belong to; 0: none
     Ballot promised, accepted;
     std::string value;
     friend bool operator==(const Held&, const Held&) = default;
   };
-  using Places = std::array<Held, 2>;  // by Where
+  using Places = std::array<Held, 2>;  // a replica's state in memory and on disk, indexed by Where
 
   void Hear(const StateReport& report);
   void Hear(const ChosenReport& report);
@@ -49,12 +50,13 @@ class StateRecorder {
   Held& At(ObjectIndex object, NodeId node, Where where);
   // Sets the state of the replica to `held`, and records it if it has changed.
   void Become(ObjectIndex object, NodeId node, Where where, Held held, std::string what);
-  // Returns the state of a disk that had `held` and then stored `record`.
+  // Returns the durable state that results when a disk in the state `held` stores `record`.
   Held After(Held held, const EntryRecord& record);
   Held Of(const LogState& state);
 
   TraceBook* const book_;
-  std::vector<std::array<Places, kNodesMax>> held_;  // by object
+  // The last recorded state of each replica, indexed by [object][node].
+  std::vector<std::array<Places, kNodesMax>> held_;
 };
 
 }  // namespace paxosstore::sim

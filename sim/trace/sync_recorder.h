@@ -21,8 +21,9 @@ class SyncRecorder : public SyncObserver {
   void Listen(SyncObserver* observer);
 
   TraceBook* const book_;
-  std::map<ActorId, NodeId> nodes_;                        // the node of each disk
-  std::map<std::pair<ActorId, SyncNumber>, size_t> open_;  // index into trace.syncs
+  std::map<ActorId, NodeId> nodes_;  // the node of each disk
+  // Maps each unfinished sync, identified by its disk and number, to its index in trace.syncs.
+  std::map<std::pair<ActorId, SyncNumber>, size_t> open_;
 };
 
 }  // namespace paxosstore::sim

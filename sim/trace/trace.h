@@ -18,24 +18,28 @@
 
 namespace paxosstore::sim {
 
-// Index into Trace::objects.
+// Identifies an object by its index in Trace::objects.
 using ObjectIndex = uint32_t;
 inline constexpr ObjectIndex kNoObject = ~ObjectIndex{0};
 
-// One frame in transit; a duplicate is a second one.
+// One network frame between two nodes, with its send time and outcome. A duplicate of a frame is a
+// separate TracedMessage.
 struct TracedMessage {
   using End = FrameEnd;
   Moment sent;
-  std::optional<Moment> ended;  // nullopt if it never left its sender, or is still in transit
+  // When the frame was delivered or dropped; nullopt if it never left its sender or is still in
+  // transit.
+  std::optional<Moment> ended;
   End end = End::kInFlight;
   bool duplicate = false;
   NodeId from, to;
   ObjectIndex object = kNoObject;
   EntryId entry;
-  std::string text;  // ToString(Message)
+  std::string text;  // the message in readable form, from ToString(Message)
 };
 
-// The state of a node from `at` until its next state.
+// The state of a node (down, starting, serving or paused) from `at` until the node's next
+// TracedNode.
 struct TracedNode {
   enum class State : uint8_t {
     kDown,
@@ -46,10 +50,10 @@ struct TracedNode {
   Moment at;
   NodeId node;
   State state = State::kDown;
-  std::string why;  // "loses power", "refuses to start: segment 3: ..."
+  std::string why;  // the cause of the change, such as "loses power"
 };
 
-// Messages from one node to another are blocked, or pass again.
+// Records that the link from one node to another becomes blocked or unblocked at `at`.
 struct TracedLink {
   Moment at;
   NodeId from, to;
@@ -58,9 +62,9 @@ struct TracedLink {
 
 struct TracedFault {
   Moment at;
-  bool injects = true;  // false if this event ends a fault
-  uint32_t nodes = 0;   // affected nodes, bit i: node i+1; 0: the network, or all
-  std::string text;     // "crash n2"
+  bool injects = true;  // true if this event starts a fault, false if it ends one
+  uint32_t nodes = 0;   // the affected nodes (bit i is node i+1); 0: the network or all nodes
+  std::string text;     // a description of the fault, such as "crash n2"
 };
 
 // A sync of a file, from its request to its end.
@@ -72,36 +76,38 @@ struct TracedSync {
   NodeId node;
 };
 
-// What a replica holds of one object from this moment on.
+// The Paxos state of one object at one replica, in memory or on disk, from the moment `at` on.
 struct TracedState {
-  // Memory has what the replica believes; the platter has what survives a crash.
+  // Which copy of the state is meant: the one in memory, or the durable one on disk (the platter),
+  // which survives a crash.
   enum class Where : uint8_t { kMemory, kPlatter };
   Moment at;
   NodeId node;
   Where where = Where::kMemory;
   ObjectIndex object = kNoObject;
-  EntryId chosen;            // newest entry known to be chosen
-  std::string chosen_value;  // its proposal id
-  EntryId entry;             // the pending entry; 0: none is known
+  EntryId chosen;            // the newest log entry that the replica knows to be chosen
+  std::string chosen_value;  // the proposal id of the value of the entry `chosen`
+  EntryId entry;             // the undecided log entry that the replica votes on; 0: none is known
   std::string promised, accepted, value;
   // What has just happened, such as "promises 2.1" or "accepts 1/1/4 at 2.1".
   std::string what;
 };
 
-// An entry has become chosen: a majority of platters holds the accept at one ballot. Possibly no
-// replica knows it yet.
+// Records that a log entry has become chosen: a majority of the replicas has durably accepted its
+// value at one ballot. Possibly no replica knows this yet.
 struct TracedChosen {
   Moment at;
   ObjectIndex object = kNoObject;
   EntryId entry;
-  std::string value;   // its proposal id
-  std::string ballot;  // the ballot of this majority
+  std::string value;   // the proposal id of the chosen value
+  std::string ballot;  // the ballot at which the majority accepted the value
 };
 
-// The meaning of a proposal id: the object after the entry with this value.
+// Maps the id of a proposed value to a readable form of the object's content after that value is
+// applied.
 struct TracedValue {
   std::string id;
-  std::string text;  // "k0 = \"abc\""
+  std::string text;  // the object's content in readable form, such as: k0 = "abc"
 };
 
 struct TracedOperation {
@@ -110,39 +116,50 @@ struct TracedOperation {
     kUnknown,
     kNotDone,
     kOpen
-  };  // kOpen: unfinished at the end of the run
-  // One message to one node, and its answer if it came back.
+  };  // kOpen means that the operation was unfinished at the end of the run
+  // One attempt at the operation: a request sent to one node, and its answer if one came back.
   struct Attempt {
     Moment sent;
     NodeId node;
-    std::optional<Moment> arrived;   // at the node
-    std::optional<Moment> replied;   // the node sends the answer
-    std::optional<Moment> answered;  // the client gets it
-    std::string reply;               // "ok @12", "refused", "unknown", "expired"
+    // When the request reached the node; nullopt if it never did.
+    std::optional<Moment> arrived;
+    // When the node sent its answer; nullopt if it never did.
+    std::optional<Moment> replied;
+    // When the client received the answer; nullopt if it never did.
+    std::optional<Moment> answered;
+    // The outcome that the node answered, such as "ok @12" (with the version) or "refused".
+    std::string reply;
   };
-  uint32_t client = 0;  // 1, 2 ...
-  std::string name;     // "c3#17", as in texts; a client that gives up gets another number
+  uint32_t client = 0;  // the number of the client that issued the operation, from 1
+  // The operation's name in failure messages, such as "c3#17": client id and sequence number. A
+  // client that gives up on an operation continues under a new id.
+  std::string name;
   uint64_t sequence = 0;
   ObjectIndex object = kNoObject;
-  std::string command;  // "APPEND k \"x\""
-  std::string reply;    // if kOk
-  EntryId version;      // if kOk
+  std::string command;  // the command in readable form, such as: APPEND k "x"
+  std::string reply;    // the reply in readable form; set only if `end` is kOk
+  EntryId version;      // the object version in the answer; set only if `end` is kOk
   Moment started;
   std::optional<Moment> ended;
   End end = End::kOpen;
   std::vector<Attempt> attempts;
-  bool guilty = false;  // one of the operations that show the violation
+  bool guilty = false;  // whether this operation is part of the evidence for the run's failure
 };
 
-// The report of an oracle.
+// The failure of a run, with the node, object and log entry that it concerns, if they are known.
 struct TracedFailure {
   Failure failure;
-  // The subject of the last report to the oracle. Empty if there is no single subject.
+  // The node that the failure concerns, or 0 if there is no single one. `object` and `entry` are
+  // likewise unset if there is no single one.
   NodeId node;
   ObjectIndex object = kNoObject;
   EntryId entry;
-  std::string told;         // this report in words: "n2 sends ... to n3"
-  std::string explanation;  // extra detail; for a non-linearizable history, why no order fits
+  // The node's action that caused the failure, in words, such as "n2 sends ... to n3". Empty if it
+  // is not known.
+  std::string told;
+  // Extra detail about the failure, or empty. For a history that is not linearizable, it lists the
+  // operations that no order explains.
+  std::string explanation;
 };
 
 struct Trace {
@@ -161,7 +178,9 @@ struct Trace {
   std::vector<TracedSync> syncs;
   std::vector<TracedState> states;
   std::vector<TracedChosen> chosen;
-  std::vector<TracedValue> values;  // of all ids above, in the order in which they were first seen
+  // The contents of all proposal ids that the trace mentions, in the order in which they were first
+  // seen.
+  std::vector<TracedValue> values;
   std::vector<TracedOperation> operations;
 };
 

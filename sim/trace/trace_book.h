@@ -1,5 +1,5 @@
-// Shared by the parts of the recorder: the trace that they fill, the time, and the names of objects
-// and values.
+// The state that the parts of the Recorder share: the trace that they fill, the current time, and
+// the tables of objects and values.
 #ifndef PAXOSSTORE_SIM_TRACE_TRACE_BOOK_H_
 #define PAXOSSTORE_SIM_TRACE_TRACE_BOOK_H_
 
@@ -14,14 +14,14 @@
 
 namespace paxosstore::sim {
 
-// The maximum length of a shown name or value, in code points. Longer ones lose a part of their
-// middle.
+// The maximum length of a command, reply or value shown in a trace, in code points. Longer texts
+// are shortened in the middle.
 inline constexpr size_t kShownMax = 200;
 
 class TraceBook {
  public:
-  // `world` and `trace` must outlive the book. The book numbers the objects of the world in their
-  // order.
+  // Creates the shared state for recording `world` into `trace`, and adds the world's objects to
+  // Trace::objects. Both must outlive this object.
   TraceBook(World* world, Trace* trace);
   TraceBook(const TraceBook&) = delete;
   TraceBook& operator=(const TraceBook&) = delete;
@@ -29,22 +29,24 @@ class TraceBook {
   Trace& trace() { return *trace_; }
   World& world() { return *world_; }
   Moment Now() const;
-  // Gives the object a number when it is first seen.
+  // Returns the index of `object` in Trace::objects, adding the object if it is new.
   ObjectIndex Number(std::string_view object);
-  // Returns the id of the value as text, or "" for null. Records its meaning when it is first seen.
+  // Returns the proposal id of `value` as text, or "" for null. Adds the value's content to
+  // Trace::values if it is new.
   std::string See(const ValuePtr& value) { return value == nullptr ? "" : See(*value); }
   std::string See(const Value& value);
 
  private:
   World* const world_;
   Trace* const trace_;
-  // These containers are only used for look-ups and never iterated.
+  // The index of each object in Trace::objects, and (in `values_`) the ids that are already in
+  // Trace::values. Both containers are never iterated, so their order does not matter.
   absl::flat_hash_map<std::string, ObjectIndex> objects_;
   absl::flat_hash_set<std::string> values_;
 };
 
-// The content of an object after the entry with this payload: "k0 = \"abc\"". Shortened if it is
-// long.
+// Describes the object content that a Paxos value's `payload` encodes, such as: k0 = "abc". A long
+// description is shortened.
 std::string PayloadInWords(std::string_view payload);
 
 }  // namespace paxosstore::sim

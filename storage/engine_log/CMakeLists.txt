@@ -1,4 +1,4 @@
-# The log beneath the engines Bitcask and Main/Delta.
+# The append-only log on which the Bitcask and Main/Delta engines are built.
 paxosstore_library(storage_engine_log PLANTED
   SOURCES careful_read.cc inventory.cc
   PLANTED_SOURCES format.cc group_queue.cc group_writer.cc segment_scan.cc segments.cc

@@ -1,4 +1,4 @@
-# The Main/Delta engine: README.md and FORMAT.md in this folder.
+# The Main/Delta storage engine. See README.md and FORMAT.md in this directory.
 paxosstore_library(storage_main_delta PLANTED
   SOURCES block.cc changes.cc delta_layer.cc delta_log.cc format.cc history.cc log_record.cc main_delta_engine.cc
     main_delta_invariants.cc main_file.cc main_part.cc delta_recovery.cc replay.cc source.cc tables.cc

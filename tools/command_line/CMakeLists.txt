@@ -1,3 +1,3 @@
 add_compile_options(${PAXOSSTORE_BUILT_SOON})
-# Command lines of all programs; nothing else includes the library behind them.
+# The command-line parser of all binaries. No other code includes CLI11.
 paxosstore_library(tools_command_line SOURCES command_line.cc LINK CLI11::CLI11)

@@ -1,7 +1,7 @@
 // Parses the command line of a program, generates its --help, and reports bad arguments by name.
 //
-// It uses the library CLI11, which is large; only the .cc file includes it. Numbers are decimal.
-// Anything else, and any number out of its bounds, is refused.
+// The implementation uses CLI11, which is large, so only the .cc file includes it. A numeric
+// argument is refused unless it is decimal and within its bounds.
 #ifndef PAXOSSTORE_TOOLS_COMMAND_LINE_COMMAND_LINE_H_
 #define PAXOSSTORE_TOOLS_COMMAND_LINE_COMMAND_LINE_H_
 
@@ -22,7 +22,8 @@ class Option;
 
 namespace paxosstore {
 
-// An argument of a command. The functions add properties to it.
+// A handle to one argument of a command. Each method sets a property of the argument and returns
+// the handle, so that calls can be chained.
 class Argument {
  public:
   explicit Argument(CLI::Option* option) : option_(option) {}
@@ -42,9 +43,10 @@ class Argument {
   CLI::Option* option_;
 };
 
-// A program or one of its commands. All pointers must outlive the parsing. If an argument is not
-// given, its variable keeps its value, which --help shows as the default. A name that begins with
-// dashes is an option; other names are positional.
+// A program or one of its subcommands. Most methods add an argument, whose value is parsed into
+// `*out`; that variable must outlive the parsing. If an argument is not given, its variable keeps
+// its value, which --help shows as the default. A name that begins with dashes is an option; other
+// names are positional.
 class CliCommand {
  public:
   Argument Flag(const std::string& name, bool* out, const std::string& help) const;
@@ -80,12 +82,13 @@ class CliCommand {
     for (const Int value : *out) shown += (shown.empty() ? "" : ",") + std::to_string(value);
     return Wholes(name, shown, help, std::numeric_limits<Int>::max(), add);
   }
+  // Adds an argument that takes a floating-point number from `least` to `most`.
   Argument Real(const std::string& name, double* out, const std::string& help, double least,
                 double most) const;
 
-  // Adds a subcommand. One of the subcommands must then be given.
+  // Adds a subcommand and returns it. The user must then give one of this command's subcommands.
   CliCommand Add(const std::string& name, const std::string& about) const;
-  // Sets the last part of --help. Commands that are added later inherit it.
+  // Sets the text at the end of --help. Subcommands that are added later inherit it.
   void Footer(const std::string& text) const;
   // Sets the function that executes this command. `work` returns the exit code.
   void Runs(std::function<int()> work) const;
@@ -117,12 +120,12 @@ class CommandLine : public CliCommand {
   void Version(const std::string& text);
   // Adds a flag that prints `text` and ends the program, even if required flags are missing.
   void Prints(const std::string& name, const std::string& text, const std::string& help);
-  // Returns nullopt if the program should continue. Otherwise returns its exit code, which is 0
-  // after --help and --version.
+  // Parses the arguments. Returns nullopt if the program should continue. Otherwise returns its
+  // exit code: 0 after --help and --version, and kBadUsage after an error.
   std::optional<int> Parse(int argc, const char* const* argv);
-  // Parses, runs the given command, and returns the exit code of the program.
+  // Parses the arguments, runs the command that they select, and returns the program's exit code.
   int Run(int argc, const char* const* argv);
-  // Prints an error about an argument, as Parse does.
+  // Prints that `argument` is invalid because of `why`, as Parse would, and returns kBadUsage.
   int Refuse(const std::string& argument, const std::string& why);
 
  private:

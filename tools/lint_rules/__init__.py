@@ -1,4 +1,4 @@
-"""The house rules, each a small object: a name, a sentence that says what to write instead, and a check.
+"""The lint rules. Each is an object with a name, a one-sentence description (`about`) and a `check` method.
 
 ALL is what tools/lint runs. To add a rule, write it in one of the files here, add it to ALL, and show it firing in
 tests/tools/lint_test.py; the test fails for a rule that has no case there.

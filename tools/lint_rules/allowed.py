@@ -1,4 +1,4 @@
-"""The list of exceptions, in one place so that each of them is seen."""
+"""Applies the exceptions to the lint rules. They are all listed in one file, so that each of them is visible."""
 
 import os
 
@@ -8,7 +8,7 @@ LIST = "tools/lint_rules/allowed.txt"
 
 
 def _entries(tree):
-    """(line number, rule, path, reason) of each entry of the tree's own list."""
+    """Yields (line number, rule, path, reason) for each entry in the tree's list of exceptions."""
     if not os.path.exists(os.path.join(tree.root, LIST)):
         return
     for number, line in enumerate(tree.text(LIST).split("\n"), start=1):
@@ -18,7 +18,8 @@ def _entries(tree):
 
 
 def without_exceptions(tree, findings, whole):
-    """`findings` but the allowed ones; where `whole` (all rules ran), also entries that allow nothing."""
+    """Returns `findings` without the allowed ones. Adds a finding for each exception that gives no reason and, if
+    `whole` (all rules ran), for each exception that is unused."""
     left = list(findings)
     for number, rule, path, reason in _entries(tree):
         kept = [f for f in left if (f.rule, f.path) != (rule, path)]

@@ -1,15 +1,16 @@
-"""Names that the code uses by their hash alone (core/base/name_hash.h): no compiler sees whether they are listed."""
+"""Checks that planted bugs and rare branches match their catalogues. The code refers to them only by the hash of their
+names (core/base/name_hash.h), so the compiler cannot check this."""
 
 import re
 
 from lint_rules.tree import Finding, line_of
 
-# What is listed where, and how the code names it.
+# Maps each catalogue to two patterns: one for its entries, and one for their uses in the code.
 _CATALOGUES = {
     "core/base/planted_bugs.def": (r"\bPAXOSSTORE_BUG\((\w+)", r'\b(?:PLANTED_BUG|MUTATE)\(\s*(\w+)\b|\bBugNamed\("(\w+)"\)'),
     "core/base/sometimes.def": (r"\bPAXOSSTORE_SOMETIMES\((\w+)", r"\bSOMETIMES\((\w+)\)|\bSOMETIMES_IF\([^;]*?,\s*(\w+)\);"),
 }
-# They define the macros.
+# These headers define the macros, so a match in them is not a use.
 _HEADERS = {"core/base/planted_bug.h", "core/base/sometimes.h"}
 
 

@@ -1,4 +1,5 @@
-"""How much one class does. Counted roughly, by reading the declarations; structs are lists of facts and do not count."""
+"""Limits the number of methods and fields of a class. The counts are approximate. Structs are plain data and are
+exempt."""
 
 import re
 
@@ -12,7 +13,7 @@ _ARGUMENTS = re.compile(r"<[^<>]*>")
 
 
 def _declarations(text, begin):
-    """What stands in the braces that are open at `begin`, without what stands in braces of its own."""
+    """Returns the declarations in the class body that starts at `begin`, without the contents of nested braces."""
     depth, kept = 1, []
     for char in text[begin:]:
         depth += {"{": 1, "}": -1}.get(char, 0)
@@ -24,7 +25,7 @@ def _declarations(text, begin):
 
 
 def size_of_class(text, begin):
-    """(methods, fields) of the class whose body begins at `begin`."""
+    """Returns (number of methods, number of fields) of the class whose body starts at `begin`."""
     methods = fields = 0
     for declaration in _declarations(text, begin):
         if not declaration or re.match(r"(using|friend|enum|class|struct|template|static constexpr|typedef)\b", declaration):

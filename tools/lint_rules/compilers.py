@@ -1,4 +1,5 @@
-"""The slower checks, which need a compiler and a build folder: headers and sources alone, and clang-tidy."""
+"""The slower checks, which need a compiler and a build directory: compiling each header and source alone, and
+clang-tidy."""
 
 import json
 import os
@@ -22,7 +23,7 @@ def _in_parallel(work, items):
 
 
 def headers_alone(tree, preset):
-    """Findings of headers that do not compile as the only thing in a file."""
+    """Returns a finding for each header that does not compile on its own."""
     generated = os.path.join(_build_folder(tree, preset), "generated")
 
     def compile_one(path):
@@ -38,8 +39,8 @@ def headers_alone(tree, preset):
 
 
 def sources_alone(tree, preset):
-    """Findings of sources that compile only joined with others, or with the precompiled headers. `preset` has been built: the
-    generated headers are there."""
+    """Returns a finding for each source that compiles only in a unity build or with the precompiled headers. `preset`
+    must have been built, so that the generated headers exist."""
     subprocess.run(["cmake", "--preset", "alone"], cwd=tree.root, stdout=subprocess.DEVNULL, check=True)
     generated = os.path.join(_build_folder(tree, preset), "generated")
     with open(os.path.join(_build_folder(tree, "alone"), "compile_commands.json"), encoding="utf-8") as file:
@@ -59,8 +60,8 @@ def sources_alone(tree, preset):
 
 
 def tidy(tree, preset):
-    """Findings of clang-tidy with the tree's .clang-tidy, over the files of the compile database (but tests, whose
-    precompiled header is the other compiler's)."""
+    """Returns the findings of clang-tidy, with the tree's .clang-tidy, for the files in the compilation database. Tests
+    are skipped, because their precompiled header comes from another compiler."""
     folder = _build_folder(tree, preset)
     database = os.path.join(folder, "compile_commands.json")
     if not os.path.exists(database):

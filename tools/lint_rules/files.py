@@ -1,4 +1,4 @@
-"""The shape of a file: its guard, its first words, its length."""
+"""Rules for whole files: header guards, opening comments, length, READMEs, and markers of unfinished work."""
 
 import os
 import re

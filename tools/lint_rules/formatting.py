@@ -1,4 +1,4 @@
-"""Layout is clang-format's business; this rule only asks it."""
+"""Checks the formatting of C++ files by running clang-format."""
 
 import os
 import re
@@ -7,13 +7,13 @@ import subprocess
 
 from lint_rules.tree import Finding
 
-# Other versions lay out some lines differently, and two of them would never agree on a tree.
+# The version is pinned, because different versions of clang-format format some lines differently.
 VERSION = "14"
 _WARNING = re.compile(r"^(?P<path>[^:\n]+):(?P<line>\d+):\d+: error: code should be clang-formatted", re.MULTILINE)
 
 
 def find_clang_format():
-    """The program's name if the right version is installed, else None."""
+    """Returns the name of the clang-format binary if the required version is installed, and otherwise None."""
     for name in (f"clang-format-{VERSION}", "clang-format"):
         if shutil.which(name):
             said = subprocess.run([name, "--version"], capture_output=True, text=True, check=False).stdout

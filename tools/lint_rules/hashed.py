@@ -1,4 +1,5 @@
-"""Nothing goes through a hash table: Abseil seeds its order anew in every process, and a run must repeat."""
+"""Forbids iterating over hash tables. Abseil randomizes their order in every process, but simulated runs must be
+repeatable."""
 
 import os
 import re
@@ -10,7 +11,7 @@ _HASHED = r"(?:absl::(?:flat|node)_hash_(?:map|set)|std::unordered_(?:multi)?(?:
 
 
 def _after_template(text, position):
-    """The position after the template arguments that open at `position`."""
+    """Returns the position after the template argument list that opens at `position`."""
     depth = 0
     for i in range(position, len(text)):
         depth += (text[i] == "<") - (text[i] == ">")
@@ -20,7 +21,7 @@ def _after_template(text, position):
 
 
 def hashed_names(code):
-    """Names of variables and members of `code` whose type is a hashed container, also through an alias."""
+    """Returns the names of the variables and members in `code` whose type is a hashed container or an alias of one."""
     names, aliases = set(), set()
     for use in re.finditer(_HASHED + r"\s*(?=<)", code):
         alias = re.search(r"using\s+(\w+)\s*=\s*$", code[: use.start()])
@@ -41,7 +42,7 @@ class HashedIteration:
     def check(self, tree):
         for path in tree.cpp(*DETERMINISTIC):
             names = hashed_names(tree.code(path))
-            # Members live in the header of the same name, or of the class whose file this is a part of.
+            # Members are declared in a header of the same directory whose name is a prefix of this file's name.
             folder, stem = os.path.split(os.path.splitext(path)[0])
             for header in tree.cpp(folder, suffixes=(".h",)):
                 if stem.startswith(os.path.basename(header)[:-2]):

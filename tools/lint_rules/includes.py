@@ -1,10 +1,10 @@
-"""Who may include whom: DESIGN's layers, as a table."""
+"""Checks which directories may include which others. The table below encodes the layers of the design."""
 
 import re
 
 from lint_rules.tree import Finding
 
-# Longest prefix first wins; a folder may always include itself.
+# In MAY_INCLUDE, the longest directory that is a prefix of a path applies. A directory may always include itself.
 _CORE = ("core/base", "core/runtime", "core/paxos", "core/paxoslog")
 _DATA = (*_CORE, "core/elements", "core/model")
 _PEERS = (*_DATA, "core/messages", "core/cluster", "core/peers")
@@ -64,7 +64,7 @@ _TOPS = {folder.split("/")[0] for folder in MAY_INCLUDE}
 
 
 def layer_of(path):
-    """The folder of the table that `path` belongs to, "" if none."""
+    """Returns the key of MAY_INCLUDE that `path` belongs to, or "" if there is none."""
     owners = [folder for folder in MAY_INCLUDE if path.startswith(folder + "/")]
     return max(owners, key=len, default="")
 
@@ -114,7 +114,7 @@ class IndependentReference:
     # The model may use only the standard library and the plain data of a reply. The checker also reads commands.
     _MODEL_MAY_INCLUDE = re.compile(r'<\w+>|"sim/store/reference/\w+\.h"|"core/model/reply\.h"')
     _CHECKER_MAY_INCLUDE = re.compile(r'"core/model/(reply|command|command_table)\.h"|"(?!core/model/).*"|<.*>')
-    # These functions are declared in the headers that are allowed.
+    # The allowed headers also declare these evaluation functions, so calls to them are checked separately.
     _EVALUATES = re.compile(r"\b(Evaluate|ContentOf|RemoveExpired|Bulks|FirstBulk)\s*\(|(->|\.)evaluate\b")
     _ADVICE = "a mistake in shared code would be on both sides of the comparison: write it anew in sim/store/reference"
 

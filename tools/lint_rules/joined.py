@@ -1,4 +1,5 @@
-"""The sources of a target are compiled joined (cmake/Defaults.cmake), a few at a time: which ones changes with the next file."""
+"""Finds clashes between file-local names of one target. Its sources are compiled in unity batches
+(cmake/Defaults.cmake), and adding a file changes which sources share a batch."""
 
 import os
 import re
@@ -7,9 +8,9 @@ from lint_rules.tree import Finding, line_of
 
 _TARGET = re.compile(r"\b(?:paxosstore_(?:library|test|fuzz)|add_executable)\((\w[\w-]*)([^)]*)\)")
 _ALIAS = re.compile(r"^using (\w+) = ([^;]*);", re.MULTILINE)
-# Ends where a comment followed the brace, now blank.
+# Matches an unnamed namespace. Its closing brace is followed by spaces, because the comment there has been blanked.
 _UNNAMED = re.compile(r"^namespace \{$(.*?)^\} +$", re.MULTILINE | re.DOTALL)
-# What begins in the first column of an unnamed namespace: a type, a function with its parameters, a variable.
+# Matches a declaration that begins in the first column: a type, a function with its parameters, or a variable.
 _DECLARED = re.compile(
     r"""^(?:template\s*<[^\n]*>\s*)?(?:
       (?:struct|class|enum\s+class|enum)\s+(?P<type>\w+)
@@ -20,13 +21,14 @@ _DECLARED = re.compile(
 
 
 def _types(parameters):
-    """Parameters without their names, up to the first that may be left out."""
+    """Returns the types of the parameters that precede the first one with a default value."""
     needed = " ".join(parameters.split("=")[0].split()).split(",")
     return ",".join(re.sub(r"\s*\b\w+$", "", parameter.strip()) for parameter in (needed[:-1] if "=" in parameters else needed))
 
 
 def _hidden(code):
-    """(name, (its kind, what it means or takes), position) of each declaration in unnamed namespaces, and each alias."""
+    """Yields (name, (kind, aliased type or parameter types), position) for each alias and each declaration in an
+    unnamed namespace."""
     for found in _ALIAS.finditer(code):
         yield found[1], ("alias", " ".join(found[2].split())), found.start()
     for namespace in _UNNAMED.finditer(code):
@@ -36,7 +38,8 @@ def _hidden(code):
 
 
 def _agree(one, other):
-    """Equal aliases do; functions with other parameters are overloads."""
+    """Returns whether two declarations of one name can coexist: as identical aliases, or as overloads with different
+    parameters."""
     if one[0] != other[0] or one[0] == "type":
         return False
     return one == other if one[0] == "alias" else one[1] != other[1]

@@ -1,4 +1,5 @@
-"""Which layer of core/replica may name which fields of an object in memory (core/replica/objects/object_parts.h)."""
+"""Checks that only the owning layer of core/replica uses the fields of each part of an Object
+(core/replica/objects/object_parts.h)."""
 
 import re
 

@@ -1,4 +1,4 @@
-"""Which sources are compiled a second time, with the planted bugs: those that would come out differently, and no others."""
+"""Checks that exactly those sources are compiled a second time, with planted bugs, whose code differs in that build."""
 
 import functools
 import os
@@ -9,12 +9,12 @@ from lint_rules.tree import Finding, line_of
 _LIBRARY = re.compile(r"paxosstore_library\((\w+)\s+PLANTED\b([^)]*)\)")
 _USES = re.compile(r"\b(?:PLANTED_BUG|MUTATE|BUGGIFY\w*|SOMETIMES\w*)\s*\(|\bPAXOSSTORE_PLANTED_BUGS\b")
 _INCLUDE = re.compile(r'^\s*#\s*include\s*"([^"]+)"', re.MULTILINE)
-# They define the macros; whoever only includes them is compiled alike.
+# These headers only define the macros. Including them does not make a file differ between the two builds.
 _DEFINE = {"core/base/planted_bug.h", "core/base/buggify.h", "core/base/sometimes.h"}
 
 
 def libraries(tree):
-    """(file, line, name, sources, planted sources) of each library that has a planted variant."""
+    """Yields (file, line, name, sources, planted sources) for each library that has a variant with planted bugs."""
     for path in tree.files:
         if os.path.basename(path) != "CMakeLists.txt":
             continue
@@ -31,7 +31,7 @@ def libraries(tree):
 
 
 class Differing:
-    """Whether a file depends on whether the bugs are planted, through what it includes."""
+    """A predicate that tells whether a file, or any file that it includes, compiles differently with planted bugs."""
 
     def __init__(self, tree):
         self._tree = tree

@@ -1,13 +1,14 @@
-"""What decides may not touch the world: no thread, file, clock, environment or chance but through core/runtime."""
+"""Checks that deterministic code uses threads, files, clocks, the environment and randomness only through
+core/runtime."""
 
 import re
 
 from lint_rules.tree import Finding
 
-# All of core/ and storage/ but the one folder that is the world's side of the seam.
+# The rules cover core/ and storage/ (SEAM), except for the directory that calls the operating system (WORLD).
 SEAM = ("core", "storage")
 WORLD = ("storage/posix/",)
-# The simulator may open files and measure time, but chance and order must come from its seed.
+# The simulator may open files and measure time, but its randomness and iteration order must depend only on its seed.
 DETERMINISTIC = SEAM + ("sim",)
 
 _EXECUTOR = "a shard is one thread: post to core/runtime/executor.h"
@@ -19,7 +20,7 @@ _ORDER = "take absl::flat_hash_map for look-ups alone, boost::container::flat_ma
 _WORDS = "return a Status or tell the observer; logging belongs to net/ and tools/"
 _OPTIONS = "pass it in an options struct"
 
-# (folders, what is included, what to do instead)
+# Each entry is (directories, pattern of the forbidden headers, what to do instead).
 _HEADERS = [
     (SEAM, r"thread|mutex|shared_mutex|atomic|stdatomic\.h|condition_variable|future|stop_token|semaphore|latch|barrier"
            r"|pthread\.h|absl/synchronization/.*|boost/(thread|lockfree|atomic)[/.].*", _EXECUTOR),
@@ -31,7 +32,7 @@ _HEADERS = [
     (DETERMINISTIC, r"unordered_map|unordered_set", _ORDER),
 ]
 
-# (folders, a name used as a free function or a type, what to do instead)
+# Each entry is (directories, pattern of the forbidden free functions and types, what to do instead).
 _CALLS = [
     (SEAM, r"std::(thread|jthread|mutex|atomic|async|this_thread)|pthread_\w+|fork|sleep|usleep|nanosleep", _EXECUTOR),
     (SEAM, r"time|clock|clock_gettime|gettimeofday|localtime|gmtime|mktime|absl::Now|std::chrono", _CLOCK),
@@ -70,7 +71,7 @@ class ForbiddenCall:
     about = "core/ and storage/ call nothing of the operating system; sim/ has no chance but its seed's"
 
     def check(self, tree):
-        # Free functions only: x.time() and T::open() are somebody's own, and so is what `Type name(` declares.
+        # Match only free functions. x.time() and T::open() are members, and `Type name(` is a declaration.
         table = [
             (folders, re.compile(rf"(?<![\w.:>])(?:(?:std)?::)?({names})\b"), advice) for folders, names, advice in _CALLS
         ]

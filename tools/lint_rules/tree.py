@@ -1,4 +1,4 @@
-"""A source tree as the rules see it: which files there are, and their text with comments and strings taken out."""
+"""Gives the lint rules the files of a source tree, and their text with comments and string literals blanked out."""
 
 import functools
 import os
@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 CPP = (".h", ".cc")
 
-# What is no source of ours, at the top of the tree.
+# Matches the top-level directories that contain no sources of ours.
 _NOT_SOURCE = re.compile(r"^(\.git|build.*|out)$")
 
 _TOKEN = re.compile(
@@ -24,7 +24,7 @@ _TOKEN = re.compile(
 
 @dataclass(frozen=True)
 class Finding:
-    """One violation. `advice` ends the sentence that `message` begins: what to do instead."""
+    """One violation of a rule. `message` says what is wrong, and `advice` says what to do instead."""
 
     path: str
     line: int
@@ -37,11 +37,12 @@ class Finding:
 
 
 def blank(text):
-    """`text` with comments and the insides of literals replaced by spaces: equal length, equal lines."""
+    """Returns `text` with comments and with string and character literals replaced by spaces. Positions and line
+    numbers are preserved."""
 
     def spaces(match):
         token = match.group(0)
-        # Include paths are wanted by the rules about includes.
+        # Keep include paths, because the rules about includes need them.
         start = text.rfind("\n", 0, match.start()) + 1
         if match.lastgroup == "string" and text[start : match.start()].lstrip().startswith("#include"):
             return token
@@ -56,7 +57,7 @@ class Tree:
 
     @functools.cached_property
     def files(self):
-        """Paths of all files, relative to the root, in order."""
+        """The sorted paths of all files, relative to the root."""
         found = []
         for folder, folders, names in os.walk(self.root):
             if folder == self.root:
@@ -66,7 +67,8 @@ class Tree:
         return sorted(found)
 
     def cpp(self, *below, suffixes=CPP):
-        """The C++ files of the tree, or only those below the folders given ("core", "storage/log")."""
+        """Returns the C++ files of the tree, or only those under the directories `below`, such as "core" or
+        "storage/log"."""
         under = tuple(folder + "/" for folder in below)
         return [f for f in self.files if f.endswith(suffixes) and (not below or f.startswith(under))]
 
@@ -80,7 +82,7 @@ class Tree:
         return blank(self.text(path))
 
     def lines(self, path):
-        """(number, line) of the code, comments and literals blanked."""
+        """Returns (line number, line) for each line of the file, with comments and literals blanked out."""
         return enumerate(self.code(path).split("\n"), start=1)
 
 

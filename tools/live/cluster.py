@@ -1,4 +1,4 @@
-"""A cluster in a folder: its nodes' configurations, data, logs and pid files, and the steps from stopped to answering."""
+"""Starts and stops a local cluster. One directory holds the configurations, data, logs and pid files of its nodes."""
 
 import fcntl
 import json
@@ -11,13 +11,13 @@ from contextlib import contextmanager
 from live import config, ports, resp
 from live.process import Process
 
-START_TIMEOUT = 60.0  # a node reads back all of its data first
+START_TIMEOUT = 60.0  # In seconds. A starting node first reads back its data.
 STOP_TIMEOUT = 10.0
 LOG_TAIL = 15
 
 
 class ClusterError(Exception):
-    """For people: what went wrong and what to do."""
+    """An operation on the cluster failed. The message tells the user what went wrong and what to do."""
 
 
 class Node:
@@ -49,7 +49,7 @@ class Node:
             return False
 
     def serves(self):
-        """Reaches the others that it needs."""
+        """Returns whether the node reports that it can reach a quorum."""
         try:
             return resp.info(self.port).get("quorum_reachable", "1") == "1"
         except (OSError, resp.RespError):
@@ -64,7 +64,8 @@ class Node:
 
 
 class Cluster:
-    """REQUIRES for all but start: the folder holds a cluster that was started once."""
+    """The local cluster in `folder`. It has no nodes until `create` has been called for that directory, in this process
+    or an earlier one."""
 
     def __init__(self, folder):
         self.folder = os.path.abspath(folder)
@@ -96,7 +97,8 @@ class Cluster:
 
     @contextmanager
     def alone(self):
-        """Nobody else starts, stops or restarts nodes of this folder meanwhile."""
+        """Locks the cluster's directory for a `with` block, so that no other tools/cluster starts or stops its nodes.
+        Raises ClusterError if the directory is already locked."""
         os.makedirs(self.folder, exist_ok=True)
         with open(os.path.join(self.folder, "lock"), "w", encoding="utf-8") as lock:
             try:
@@ -122,7 +124,7 @@ class Cluster:
             node.configure(self.nodes, settings)
 
     def wipe(self):
-        """Forgets the stopped cluster and all of its data."""
+        """Deletes the cluster and all of its data. The cluster must be stopped."""
         for node in self.nodes:
             shutil.rmtree(node.folder, ignore_errors=True)
         if self.exists():
@@ -130,8 +132,8 @@ class Cluster:
         self.nodes = []
 
     def start(self, nodes):
-        """Starts those of `nodes` that do not run and returns once all of `nodes` answer, and serve keys if no node of the
-        cluster is missing. On failure, stops what it started."""
+        """Starts those of `nodes` that are not running, and returns them. Waits until all of `nodes` answer and, if the
+        whole cluster is running, reach a quorum. On failure, stops the nodes that it started."""
         asleep = [node for node in nodes if node.process.pid() is None]
         for node in asleep:
             self._check_ports(node)
@@ -169,19 +171,21 @@ class Cluster:
                 time.sleep(0.05)
 
     def kill(self, node):
-        """SIGKILL; False if it did not run."""
+        """Kills the node with SIGKILL and waits for it to exit. Returns False if it was not running or did not exit in
+        time."""
         return node.process.send(signal.SIGKILL) and node.process.wait_gone(STOP_TIMEOUT)
 
     def replace(self, node, port):
-        """Starts a new machine in the place of the stopped `node`: with an empty disk, and an address that only its own
-        configuration names."""
+        """Replaces the stopped `node` as if by a new machine: restarts it with an empty disk and on new ports, which
+        only its own configuration file names."""
         shutil.rmtree(node.folder)
         node.port, node.peer_port = port, port + config.PEER_PORT_OFFSET + len(self.nodes)
         node.configure(self.nodes)
         self.start([node])
 
     def stop(self, nodes=None, timeout=None):
-        """Asks `nodes` (all of them) to end, at once, and waits; {node number: "stopped", "killed" or "not running"}."""
+        """Sends SIGTERM to `nodes` (default: all) and waits for them; a node that exceeds the timeout is killed.
+        Returns {node number: "stopped", "killed" or "not running"}."""
         nodes = self.nodes if nodes is None else nodes
         asked = {node.number for node in nodes if node.process.send(signal.SIGTERM)}
         return {n.number: n.process.end(timeout or STOP_TIMEOUT) if n.number in asked else "not running" for n in nodes}

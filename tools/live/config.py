@@ -1,14 +1,15 @@
-"""A node's configuration file, as net/node/config.proto has it."""
+"""Generates a node's configuration file, in the format that net/node/config.proto defines."""
 
 HOST = "127.0.0.1"
-# Where the nodes speak to each other: far enough above the clients' ports to stay clear of them.
+# Peer ports are this far above the client ports, so that the two ranges do not overlap.
 PEER_PORT_OFFSET = 1000
 # A node fills each segment with zeros in advance, so small segments suit a disk that holds all nodes.
 SMALL_SEGMENTS = 'store { segment_size: "16MiB" }\n'
 
 
 def zones(nodes):
-    """The name of each node's zone; None where a cluster of so many nodes has no zones."""
+    """Returns the zone name of each node of a cluster with `nodes` nodes. Up to five nodes have no zones, so each name
+    is None."""
     return ["abc"[i % 3] if nodes > 5 else None for i in range(nodes)]
 
 

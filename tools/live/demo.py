@@ -24,16 +24,18 @@ from live.routed import Load, missing  # noqa: E402
 
 COLOUR = sys.stdout.isatty() and not os.environ.get("NO_COLOR")
 NODES, CLIENTS = 6, 4
-USUAL, DOWN, AFTER = 3.0, 4.0, 2.0  # seconds of load: all nodes, some dead, all again
-# A wait is a gap if it is longer than this, and much longer than what the machine's disks do to the writes anyway.
+# Seconds of load: USUAL with all nodes up, DOWN with some nodes dead, and AFTER for the warm-up.
+USUAL, DOWN, AFTER = 3.0, 4.0, 2.0
+# A client's wait counts as an outage if it exceeds both WAIT_MAX seconds and WAIT_TIMES_USUAL times the longest wait
+# with all nodes up.
 WAIT_MAX = 1.0
 WAIT_TIMES_USUAL = 5
 COMPLETE_WITHIN = 60.0
-UNEVEN_MAX = 3.0  # percentage points
+UNEVEN_MAX = 3.0  # The shares of the load may differ by less than this many percentage points.
 
 
 class Failed(Exception):
-    """A step did not do what it says."""
+    """A step of the demonstration did not have the announced result."""
 
 
 def expect(condition, text):
@@ -46,7 +48,7 @@ def _paint(code, text):
 
 
 class Stage:
-    """Where the lines go: above the picture, if there is one."""
+    """Prints the text of the demonstration, above the live picture if there is one."""
 
     def __init__(self):
         self.say = lambda text: print(text, flush=True)
@@ -61,7 +63,7 @@ class Stage:
         self.say(f"    {_paint('32', '✓')} {text}")
 
     def redis_cli(self, node, *words):
-        """Runs and shows a redis-cli command; its answer."""
+        """Runs a redis-cli command, prints it with its answer, and returns the answer."""
         said = subprocess.run(["redis-cli", "-p", str(node.port), *words], capture_output=True, text=True, timeout=20, check=False)
         answer = (said.stdout + said.stderr).strip()
         self.say(f"    $ redis-cli -p {node.port} {shlex.join(words)}\n    {_paint('1', answer)}")
@@ -77,7 +79,7 @@ def write_and_read(stage, nodes):
 
 
 def shares(load, nodes):
-    """By node: how much of the load it served, in percent."""
+    """Returns {node number: percentage of the writes that the node served}."""
     served = dict(load.served)
     total = max(1, sum(served.values()))
     return {node.number: 100.0 * served.get(node.port, 0) / total for node in nodes}
@@ -90,7 +92,7 @@ class Demonstration:
 
     def usual_load(self):
         self.stage.step(f"{CLIENTS} clients write without pause; each asks the node that serves the key first")
-        pause(AFTER, self.load)  # the first writes find cold caches and open connections
+        pause(AFTER, self.load)  # Warm up: the first writes find cold caches and have to open connections.
         self.load.fresh()
         pause(USUAL, self.load)
         self.usual = self.load.longest
@@ -98,7 +100,7 @@ class Demonstration:
                         f"longest wait {self.usual * 1000:.0f} ms")
 
     def without(self, victims, what):
-        """Kills nodes, and looks at the load for a while."""
+        """Kills the nodes `victims`, and checks for a while that no client waits too long."""
         self.stage.step(f"kill -9 of {what}")
         self.load.fresh()
         for victim in victims:
@@ -131,7 +133,8 @@ class Demonstration:
         self.complete("they have found it, and given it all of its keys", began)
 
     def complete(self, what, began):
-        """Reads are answered by consensus; this looks at what the nodes themselves hold."""
+        """Waits until every node reports that it holds all of its keys. Reads cannot show this, because a quorum
+        answers them."""
         while not all(complete(node) for node in self.cluster.nodes):
             expect(time.monotonic() - began < COMPLETE_WITHIN, f"some node lacks keys after {COMPLETE_WITHIN:.0f} s")
             pause(0.2, self.load)

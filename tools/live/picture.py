@@ -5,7 +5,7 @@ import threading
 import time
 
 _EVERY = 0.2
-_WIDTH = 22  # of a node's bar
+_WIDTH = 22  # The width of a node's bar, in characters.
 _HISTORY = 60
 _LEVELS = " ▁▂▃▄▅▆▇█"
 
@@ -14,7 +14,7 @@ class Picture:
     def __init__(self, cluster, load):
         self._cluster, self._load = cluster, load
         self._lock = threading.Lock()
-        self._lines = 0  # on the screen now
+        self._lines = 0  # The number of lines that the picture occupies on the screen now.
         self._before, self._rates, self._history = dict(load.served), {}, []
         self._over = threading.Event()
         self._thread = threading.Thread(target=self._run, daemon=True)
@@ -67,7 +67,7 @@ class Picture:
 
 
 def pause(seconds, load):
-    """Lets the load go on; raises RuntimeError once a client has given up."""
+    """Sleeps for `seconds` while the load runs. Raises RuntimeError as soon as a client has given up."""
     deadline = time.monotonic() + seconds
     while time.monotonic() < deadline:
         if load.gave_up:

@@ -11,13 +11,14 @@ import time
 
 
 def _began(pid):
-    """When the process began, in the kernel's ticks; None if it is gone, or dead and only not yet waited for."""
+    """Returns the start time of the process in kernel ticks, or None if the process has exited or is a zombie."""
     try:
         with open(f"/proc/{pid}/stat", encoding="utf-8", errors="replace") as file:
             fields = file.read().rsplit(")", 1)[1].split()
     except (OSError, IndexError):
         return None
-    # While a thread lives on, such as one that waits for a sync, files and ports are still open.
+    # A zombie counts as running while another of its threads lives, for example in a sync, because its files and ports
+    # are still open.
     state, threads, began = fields[0], int(fields[17]), fields[19]
     return None if state in "ZX" and threads <= 1 else began
 
@@ -27,7 +28,7 @@ class Process:
         self._pid_file = pid_file
 
     def pid(self):
-        """Of the running process; None if there is none, whatever the file says."""
+        """Returns the pid of the process, or None if it is not running, even if the pid file still exists."""
         try:
             with open(self._pid_file, encoding="utf-8") as file:
                 pid, began = file.read().split()
@@ -49,7 +50,7 @@ class Process:
         return child
 
     def send(self, number):
-        """Sends a signal; False if nothing runs."""
+        """Sends the signal `number` to the process. Returns False if the process is not running."""
         pid = self.pid()
         if pid is None:
             return False
@@ -60,7 +61,7 @@ class Process:
         return True
 
     def wait_gone(self, seconds):
-        """True once it has ended, False if it runs on after `seconds`."""
+        """Waits for the process to exit. Returns False if it is still running after `seconds`."""
         deadline = time.monotonic() + seconds
         while self.pid() is not None:
             if time.monotonic() > deadline:
@@ -69,7 +70,8 @@ class Process:
         return True
 
     def end(self, timeout):
-        """For a process that was asked to end: SIGKILL if it has not after `timeout` seconds. "stopped" or "killed"."""
+        """Waits for a process that was asked to exit, and kills it after `timeout` seconds. Returns "stopped" or
+        "killed"."""
         if self.wait_gone(timeout):
             return "stopped"
         self.send(signal.SIGKILL)

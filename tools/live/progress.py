@@ -18,7 +18,8 @@ def bar(done, total):
 
 
 def left(done, total, seconds):
-    """Steps differ: no finer than it can be known."""
+    """Returns the estimated remaining time as text, or "". The estimate is rounded coarsely, because steps differ in
+    length."""
     if seconds < 5 or done == total:
         return ""
     rest = seconds * (total - done) / done

@@ -80,13 +80,14 @@ class Client:
 
 
 def ask(port, *words, timeout=2.0):
-    """One command on a connection of its own."""
+    """Sends one command on a new connection and returns the reply."""
     with Client(port, timeout=timeout) as client:
         return client.call(*words)
 
 
 def info(port, timeout=2.0):
-    """INFO as a dictionary, with the number of live keys that the node knows of as "keys"."""
+    """Returns the node's INFO as a dictionary. The added entry "keys" is the number of live keys that the node knows
+    of."""
     lines = ask(port, "INFO", timeout=timeout).split("\r\n")
     said = dict(line.split(":", 1) for line in lines if ":" in line and not line.startswith("#"))
     said["keys"] = dict(pair.split("=") for pair in said.get("db0", "keys=0").split(","))["keys"]

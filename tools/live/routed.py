@@ -1,4 +1,4 @@
-"""Clients that know from CLUSTER SLOTS which nodes hold a key, as cluster-aware Redis clients do, and never stop writing."""
+"""Clients that write continuously, and route each write by CLUSTER SLOTS, as cluster-aware Redis clients do."""
 
 import binascii
 import collections
@@ -11,18 +11,19 @@ from live import resp
 
 SLOTS = 16384
 _TIMEOUT = 2.0
-_REST = 0.2  # so long a node that cannot be reached is asked last
-_REFRESH = 0.5  # a node that is back gets its slots again
+_REST = 0.2  # An unreachable node is tried last for this many seconds.
+_REFRESH = 0.5  # Seconds between reloads of the slot map, so that a restarted node is used again.
 _ACK_TIMEOUT = 20.0
 
 
 def slot(key):
-    """Of a key without a {tag}."""
+    """Returns the slot of a key that has no {tag}."""
     return binascii.crc_hqx(key.encode(), 0) % SLOTS
 
 
 def orders(port):
-    """By slot: the ports of the nodes that hold its keys, in the order in which they are to be asked."""
+    """Asks the node at `port` for the slot map. Returns, for each slot, the ports of its nodes in the order in which to
+    try them."""
     by_slot = [None] * SLOTS
     with resp.Client(port, timeout=_TIMEOUT) as client:
         for first, last, *nodes in client.call("CLUSTER", "SLOTS"):
@@ -31,24 +32,24 @@ def orders(port):
 
 
 class Load:
-    """`clients` threads, each with one write at a time. A write whose outcome is unknown is repeated at the next node (setting
-    twice is setting once)."""
+    """Runs `clients` threads, each with one write in progress at a time. A write with an unknown outcome is repeated at
+    the next node, which is safe because SET is idempotent."""
 
     def __init__(self, port, clients):
         self._orders = orders(port)
         self._stop = threading.Event()
-        self._looked = 0.0  # when `orders` was asked for the last time
-        self._resting = {}  # port: until when
-        self.served = collections.Counter()  # writes by port
-        self.longest = 0.0  # of a write, in seconds, since the last call of `fresh`
-        self.acknowledged = [0] * clients  # keys 0 to that are there
+        self._looked = 0.0  # When the slot map was last reloaded.
+        self._resting = {}  # Maps an unreachable port to the time until which it is tried last.
+        self.served = collections.Counter()  # The number of acknowledged writes at each port.
+        self.longest = 0.0  # The longest latency of a write since the last call of `fresh`, in seconds.
+        self.acknowledged = [0] * clients  # The number of acknowledged writes of each client.
         self.gave_up = None
         self._threads = [threading.Thread(target=self._run, args=(i,), daemon=True) for i in range(clients)]
         for thread in self._threads:
             thread.start()
 
     def fresh(self):
-        """Counts anew from now on."""
+        """Resets `served` and `longest`."""
         self.served, self.longest = collections.Counter(), 0.0
 
     def stop(self):
@@ -97,7 +98,8 @@ class Load:
         return False
 
     def _look_again(self, gone):
-        """The node may be somewhere else now."""
+        """Reloads the slot map from any port except `gone`, because a node may have a new address. Reloads are
+        rate-limited."""
         now = time.monotonic()
         if now < self._looked + _REST:
             return
@@ -111,7 +113,8 @@ class Load:
 
 
 def missing(load, port, sample=20000):
-    """Acknowledged writes that the node at `port` does not show; of very many a random part."""
+    """Returns the acknowledged writes that cannot be read at `port`. Checks at most `sample` writes, chosen at
+    random."""
     steps = [(client, step) for client, count in enumerate(load.acknowledged) for step in range(count)]
     if len(steps) > sample:
         steps = random.sample(steps, sample)

@@ -1,8 +1,8 @@
-"""The table of tools/cluster status."""
+"""Prints the table that `tools/cluster status` shows."""
 
 from live import resp, table
 
-# (what a node's INFO calls it, the title). There is no leader, so no column for one.
+# Each column is (field of a node's INFO, title).
 _COLUMNS = [
     ("incarnation", "starts"),
     ("uptime_in_seconds", "up s"),

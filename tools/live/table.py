@@ -1,10 +1,11 @@
-"""Tables of text."""
+"""Formats text tables and the numbers in them."""
 
 import math
 
 
 def text(rows, right_from=1):
-    """Columns as wide as their widest cell; those from number `right_from` on are aligned to the right."""
+    """Formats `rows` as a table whose first row holds the titles. The columns from index `right_from` on are aligned to
+    the right."""
     rows = [[str(cell) for cell in row] for row in rows]
     widths = [max(len(row[i]) for row in rows) for i in range(len(rows[0]))]
     lines = []

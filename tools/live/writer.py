@@ -9,17 +9,18 @@ _TIMEOUT = 2.0
 
 
 class Writer:
-    """Writes on a thread of its own: to the first of `ports` while that answers, else to the next. Each step sets a key
-    of its own and one hot key; a step whose outcome is unknown is repeated elsewhere (setting twice is setting once)."""
+    """Writes in a background thread to the first of `ports`, and moves to the next port after an error. Each step sets
+    a new key and one hot key. A step with an unknown outcome is repeated at the next port, which is safe because SET is
+    idempotent."""
 
     def __init__(self, name, ports):
         self.name = name
         self._ports = list(ports)
         self._stop = threading.Event()
         self._thread = threading.Thread(target=self._run, daemon=True)
-        self.times = []  # of the acknowledgements, monotonic
-        self.steps = 0  # acknowledged ones: keys 0..steps-1 must all be there
-        self.errors = []  # what failed on the way, for people
+        self.times = []  # The monotonic time at which each step was acknowledged.
+        self.steps = 0  # The number of acknowledged steps. The keys 0..steps-1 must all exist.
+        self.errors = []  # A message for each failed attempt.
         self.gave_up = None
 
     def key(self, step):
@@ -62,11 +63,12 @@ class Writer:
         return None
 
     def pause_before(self, moment, seconds):
-        """The longest time between two acknowledgements in the `seconds` before `moment`."""
+        """Returns the longest time without an acknowledgement in the `seconds` before `moment`."""
         return self._longest_pause(moment - seconds, moment)
 
     def pause_after(self, moment, seconds):
-        """The same for the `seconds` after it, the step under way at `moment` included."""
+        """Returns the longest time without an acknowledgement in the `seconds` after `moment`, including the step in
+        progress at `moment`."""
         last = max((t for t in self.times if t <= moment), default=moment)
         return self._longest_pause(last, moment + seconds)
 
@@ -76,7 +78,7 @@ class Writer:
 
 
 def lost(writer, port):
-    """Keys of the writes acknowledged until now that the node at `port` does not show, or shows older than acknowledged."""
+    """Returns the keys of the acknowledged writes that are missing or stale when read at `port`."""
     acknowledged = writer.steps
     missing = []
     with resp.Client(port, timeout=10.0) as client:

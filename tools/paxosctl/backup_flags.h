@@ -1,4 +1,5 @@
-// The arguments that `backup` and `restore` share, and the client that they describe.
+// The arguments that `paxosctl backup` and `paxosctl restore` share, and the client options that
+// are derived from them.
 #ifndef PAXOSSTORE_TOOLS_PAXOSCTL_BACKUP_FLAGS_H_
 #define PAXOSSTORE_TOOLS_PAXOSCTL_BACKUP_FLAGS_H_
 
@@ -19,7 +20,7 @@ struct BackupFlags {
 void AddBackupFlags(const CliCommand& command, BackupFlags* flags);
 
 // Returns the options for a client that tries the node at flags.address first, and then all other
-// nodes that this node knows. Returns the same errors as ClusterView::At.
+// nodes that this node knows. Fails if the address is invalid or that node cannot be queried.
 absl::StatusOr<StoreClientOptions> ClientOptionsFor(const BackupFlags& flags);
 
 }  // namespace paxosstore::admin

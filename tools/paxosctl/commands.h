@@ -12,10 +12,10 @@
 
 namespace paxosstore::admin {
 
-// The exit codes, in ascending order of severity.
+// The exit codes of paxosctl, in ascending order of severity. kSound means that all is well.
 inline constexpr int kSound = 0;
 inline constexpr int kDamaged = 1;
-inline constexpr int kUnreadable = 2;  // Also used for bad usage.
+inline constexpr int kUnreadable = 2;  // A file or node cannot be read, or the usage is bad.
 
 void AddClusterJoin(const CliCommand& cluster);
 void AddClusterChanges(const CliCommand& cluster);
@@ -29,24 +29,27 @@ void AddHealth(const CliCommand& paxosctl);
 void AddRecover(const CliCommand& paxosctl);
 void AddRecoverKeys(const CliCommand& paxosctl);
 
-// The flags that several commands share.
+// The arguments of the commands that inspect stored files: the path to inspect, and --json.
 struct Flags {
   std::string path;
   bool json = false;
 };
 void AddFlags(const CliCommand& command, Flags* flags);
 
+// The files of one shard that a command inspects.
 struct ShardFiles {
   std::string folder;
-  std::string file;  // One file of the log, or empty for the whole log.
+  std::string file;  // The name of the one file to inspect, or empty for the whole shard.
   Disk* disk;
 };
-// Asks the operator for a confirmation.
+// Asks for confirmation on the terminal, and returns whether the operator answered "yes". Returns
+// false if standard input is not a terminal.
 bool SomebodyAgrees();
-// Returns the exit code in `code`. If `code` is an error, prints it to standard error.
+// Returns the exit code in `code`. If `code` is an error, prints it to standard error and returns
+// kUnreadable.
 int ExitCode(const absl::StatusOr<int>& code);
-// Calls `look` for each shard of flags.path, in order, and returns the worst exit code. Prints
-// errors to standard error and continues.
+// Calls `look` for each shard under flags.path, in order, and returns the highest exit code. If a
+// shard yields an error, prints it to standard error and continues with the next shard.
 int ForEachShard(const Flags& flags,
                  absl::FunctionRef<absl::StatusOr<int>(const ShardFiles&)> look);
 

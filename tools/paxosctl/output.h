@@ -1,4 +1,4 @@
-// Formats output for people and programs.
+// Formats the output of paxosctl: text tables, sizes, names and lines of JSON.
 #ifndef PAXOSSTORE_TOOLS_PAXOSCTL_OUTPUT_H_
 #define PAXOSSTORE_TOOLS_PAXOSCTL_OUTPUT_H_
 
@@ -15,7 +15,7 @@ namespace paxosstore::admin {
 class TextTable {
  public:
   explicit TextTable(std::vector<std::string> titles) { rows_.push_back(std::move(titles)); }
-  // REQUIRES: one cell for each title.
+  // Appends a row. REQUIRES: `cells` has one cell for each title.
   void Add(std::vector<std::string> cells) { rows_.push_back(std::move(cells)); }
   std::string Text() const;
 

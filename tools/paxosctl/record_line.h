@@ -15,16 +15,19 @@ struct RecordLine {
   storage::Location location;
   storage::Sequence sequence;
   std::string type;
-  std::optional<std::string> object;  // Unset for an incarnation record.
-  EntryId entry;                      // 0 if the record has no entry.
-  Ballot promised;                    // The promise for the pending entry.
+  // The object's name. Unset if the record is malformed or only notes a start of the node.
+  std::optional<std::string> object;
+  EntryId entry;    // The entry of the object's log that the record is about, or 0.
+  Ballot promised;  // The ballot promised for the object's undecided entry.
   Ballot accepted;
-  bool recovering = false;  // The node may have forgotten votes on the object.
-  Incarnation incarnation;  // 0 unless this is an incarnation record.
+  bool recovering = false;  // Whether the node may have lost votes on the object.
+  Incarnation incarnation;  // The number of a node's start; 0 unless the record notes a start.
 };
 
+// Decodes `record`, whose number in the log is `sequence`, into the fields that are printed.
 RecordLine Describe(const storage::RecordView& record, storage::Sequence sequence);
 
+// Returns the column titles for the lines that ToText returns.
 std::string RecordTitles();
 std::string ToText(const RecordLine& line);
 nlohmann::ordered_json ToJson(const RecordLine& line, const std::string& folder);

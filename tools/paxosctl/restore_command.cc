@@ -57,7 +57,8 @@ absl::StatusOr<BackupSummary> VerifyBackup(const std::string& path) {
   }
 }
 
-// Each batch is one named transaction, so the client can repeat it after a lost answer.
+// Writes `object` to the cluster. Each batch is one transaction with a request id, so the client
+// can safely repeat it after a lost answer.
 absl::Status RestoreObject(StoreClient& store, const BackupObject& object) {
   const auto failed = [&](const std::string& why) {
     return absl::AbortedError("object " + Printable(object.name) + ": " + why +
@@ -76,7 +77,8 @@ absl::Status RestoreObject(StoreClient& store, const BackupObject& object) {
   return absl::OkStatus();
 }
 
-// Returns the first error of any client. The others stop after their current objects.
+// Restores all objects with concurrent clients, and returns the first error. After an error, the
+// other clients stop when they have finished their current objects.
 absl::Status RestoreAll(BackupReader& reader, const StoreClientOptions& options) {
   std::mutex mutex;  // guards `reader` and `status`
   absl::Status status;

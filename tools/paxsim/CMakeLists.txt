@@ -1,13 +1,15 @@
 add_compile_options(${PAXOSSTORE_BUILT_SOON})
-# The command line, and the program twice: as users run it, and with the planted bugs compiled in. `paxsim campaign` and
-# `paxsim bugs` hand over to the second, and tools/run builds only that one before its first campaign.
+# The commands are a library, and the binary is built twice: paxsim without planted bugs, and paxsim_planted with them.
+# `paxsim campaign` and `paxsim bugs` execute paxsim_planted, so tools/run builds only that binary before its first
+# campaign.
 paxosstore_library(tools_paxsim PLANTED
   SOURCES bugs_command.cc dump_output.cc explore_command.cc failure_files.cc guest_flags.cc history_output.cc planted_sibling.cc
      replay_command.cc run_command.cc scenario_files.cc shrink_command.cc trace_output.cc
     campaign/campaign_command.cc campaign/flags.cc campaign/kept_failures.cc campaign/merge_command.cc campaign/runner.cc
   LINK reports reports_campaign reports_trace scenarios sim_bugs sim_campaign sim_guest sim_history_export sim_history_file sim_shrink
     tools_command_line net_console nlohmann_json::nlohmann_json absl::flat_hash_map absl::flat_hash_set absl::str_format)
-# These commands have no use for planted bugs. Their libraries are built without, and must not get into a binary that has some.
+# These commands do not need planted bugs. Their libraries are built without them, and must not be linked into
+# paxsim_planted.
 paxosstore_library(tools_paxsim_plain
   SOURCES calibrate_command.cc check_command.cc check_registers.cc check_store.cc real_command.cc
   LINK tools_paxsim reports_real sim_calibrate sim_check_formats sim_real)
@@ -22,7 +24,7 @@ add_dependencies(paxsim paxsim_planted)
 if(TARGET paxsim-machine)
   add_dependencies(paxsim paxsim-machine)
 endif()
-# With planted bugs and rare choices, so that a run may ask for them here too.
+# paxsim-guest is built with planted bugs and buggify points, so that a run can enable them in guest nodes too.
 add_executable(paxsim-guest guest_main.cc)
 target_link_libraries(paxsim-guest PRIVATE sim_guest_planted net_node_version paxosstore::warnings)
 add_dependencies(paxsim paxsim-guest)

@@ -61,7 +61,7 @@ absl::Status SaveBugTable(const BugTable& table, const std::string& path) {
   return path.empty() ? absl::OkStatus() : ReplaceFile(path, BugTableJson(table));
 }
 
-// Returns the names of the bugs that the command is about.
+// Returns the names of the bugs that `flags` selects.
 absl::StatusOr<std::vector<std::string>> SelectBugs(const BugsFlags& flags, const BugTable& table) {
   for (const std::string& name : flags.bugs) {
     if (sim::FindPlantedBug(name).has_value()) continue;
@@ -76,7 +76,8 @@ absl::StatusOr<std::vector<std::string>> SelectBugs(const BugsFlags& flags, cons
   return names;
 }
 
-// Leaves out the bugs that no campaign can find. In a group, they would hide the other bugs.
+// Returns the bugs of `names` without those in the simulator itself, which no campaign can find.
+// Activated together with other bugs, they would hide those.
 std::vector<PlantedBug> FindableBugs(const std::vector<std::string>& names, const BugTable& table) {
   std::vector<PlantedBug> bugs;
   for (const std::string& name : names) {
@@ -85,12 +86,14 @@ std::vector<PlantedBug> FindableBugs(const std::vector<std::string>& names, cons
   return bugs;
 }
 
-// A bug that half of the runs find is nearly always found by one of the first seeds.
+// Returns whether the bug may be found often enough to be a canary. A bug that half of the runs
+// find is nearly always found by one of the first seeds.
 bool MayBeCanary(const BugRow& row) {
   return row.hits > 0 || (row.found() && row.seeds.front() <= kCanarySeedMax);
 }
 
-// Returns the number of seeds that fail without a bug.
+// Searches for `bugs` and records the results in `table`. Returns the number of seeds that fail
+// without a planted bug.
 absl::StatusOr<uint64_t> SearchForBugs(const BugsFlags& flags, const std::vector<PlantedBug>& bugs,
                                        BugTable* table) {
   BugSearchOptions options = flags.search;
@@ -116,7 +119,7 @@ absl::StatusOr<uint64_t> SearchForBugs(const BugsFlags& flags, const std::vector
   return measurement.clean_failures();
 }
 
-// Returns the number of missed bugs.
+// Prints the bugs of `names` that were not found, and returns their number.
 size_t PrintMissedBugs(const std::vector<std::string>& names, const BugTable& table) {
   size_t missed = 0;
   for (const std::string& name : names) {
@@ -142,7 +145,7 @@ bool TableStillHolds(const BugTable& before, const BugTable& after, uint64_t las
   return found >= wanted && lost_canaries == 0;
 }
 
-// Returns whether the result is good enough.
+// Runs the measurement that `flags` selects, and returns whether its result meets the requirements.
 absl::StatusOr<bool> MeasureBugs(const BugsFlags& flags) {
   ASSIGN_OR_RETURN(const BugTable before, LoadBugTable(flags.data));
   ASSIGN_OR_RETURN(const std::vector<std::string> names, SelectBugs(flags, before));

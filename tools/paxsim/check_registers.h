@@ -1,4 +1,5 @@
-// Reads the register formats of `paxsim check`: histories of other systems, by key.
+// Reads the input of `paxsim check` in the formats that other systems record, in which each key is
+// an independent register.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_CHECK_REGISTERS_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_CHECK_REGISTERS_H_
 
@@ -6,7 +7,8 @@
 
 namespace paxosstore::paxsim {
 
-// REQUIRES: flags.format is etcd, jepsen or kv.
+// Reads the history in flags.file and splits it by key. REQUIRES: flags.format is etcd, jepsen or
+// kv.
 absl::StatusOr<HistoryToCheck> ReadRegisters(const CheckFlags& flags);
 
 }  // namespace paxosstore::paxsim

@@ -1,4 +1,5 @@
-// Reads the format `store` of `paxsim check`: histories of our own runs, by object.
+// Reads the input of `paxsim check` in the format `store`, which `paxsim run --history` writes. The
+// history is split by object.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_CHECK_STORE_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_CHECK_STORE_H_
 

@@ -14,7 +14,8 @@
 
 namespace paxosstore::paxsim {
 
-// How this program was called: its name for replay commands, and its arguments for paxsim_planted.
+// How this program was called. `program` is its name in printed replay commands. `argv` is kept for
+// restarting as paxsim_planted, the build that contains the planted (deliberate) bugs.
 struct Invocation {
   std::string program;
   char** argv;
@@ -31,15 +32,16 @@ void AddBugs(const CliCommand& app, const Invocation& invocation);
 void AddCheck(const CliCommand& app);
 void AddExplore(const CliCommand& app, const Invocation& invocation);
 
-// Implements `replay` for a schedule that `explore` has stored. `path` ends in .schedule.textproto.
+// Implements `paxsim replay` for a schedule (a sequence of moves) that `paxsim explore` has stored,
+// and returns the exit code. `path` ends in .schedule.textproto.
 int ReplaySchedule(const std::string& path, TraceOutput& trace, const Invocation& invocation);
 
-// Replaces this process with paxsim_planted from the same folder, with the same arguments. Returns
-// only if this fails, with the exit code.
+// Replaces this process with paxsim_planted, the build with planted bugs, from the same directory
+// and with the same arguments. Returns only if this fails, with the exit code.
 int HandOverToPlanted(const Invocation& invocation);
 
-// Sets the chance of `--buggify`; "" leaves the scenario's value. If the chance is invalid, prints
-// the reason and returns false.
+// Sets the chance that `scenario` enables each rare but legal choice to `flag`, the value of
+// --buggify. An empty `flag` changes nothing. If `flag` is invalid, prints why and returns false.
 [[nodiscard]] bool SetBuggify(const std::string& flag, sim::Scenario* scenario);
 
 // Prints `why` to standard error, and returns the exit code for bad usage.
@@ -49,7 +51,7 @@ inline int Refuse(const std::string& why) {
 }
 inline int Refuse(const absl::Status& why) { return Refuse(std::string(why.message())); }
 
-// Writes `text` to the file at `path`, in place. Returns false if that fails.
+// Overwrites the file at `path` with `text`, not atomically. Returns false if that fails.
 [[nodiscard]] inline bool WriteText(const std::string& path, const std::string& text) {
   std::ofstream file(path, std::ios::binary);
   file << text;

@@ -1,4 +1,5 @@
-// `--dump` of run and replay: prints the state of nodes at the end of the run.
+// Implements --dump of `paxsim run` and `paxsim replay`, which prints the state of the nodes at the
+// end of the run.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_DUMP_OUTPUT_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_DUMP_OUTPUT_H_
 
@@ -13,19 +14,19 @@ namespace paxosstore::paxsim {
 
 class DumpOutput {
  public:
-  // Adds the flag to `command`. This object must outlive the command line.
+  // Adds the flag --dump to `command`. This object must outlive the command line.
   void AddTo(const CliCommand& command);
   bool wanted() const { return !flag_.empty(); }
-  // Call this before a run with `nodes` nodes. If the flag names a node that does not exist, prints
-  // the reason to standard error and returns false.
+  // Sets `options` so that a run with `nodes` nodes captures their state at its end. If --dump
+  // names a node that does not exist, prints the reason to standard error and returns false.
   [[nodiscard]] bool Prepare(uint32_t nodes, sim::RunOptions* options);
-  // Call this after the run.
+  // Prints the state of the nodes that was captured at the end of the run, if any.
   void Print() const;
 
  private:
   void LookAt(sim::World& world);
 
-  std::string flag_;  // Empty if no dump was requested.
+  std::string flag_;  // The value of --dump: a node id, "all", or empty for no dump.
   std::optional<NodeId> only_;
   std::string text_;
 };

@@ -11,25 +11,28 @@
 
 namespace paxosstore::paxsim {
 
-// Writes `failing` to `path`. `shrunk` means that every remaining fault and operation is necessary.
-// If the file cannot be written, prints the reason to standard error and returns false.
+// Writes the failure `failing` to `path`, with a replay command for the binary `program`. `shrunk`
+// means that every remaining fault and operation is necessary for the failure. If the file cannot
+// be written, prints that to standard error and returns false.
 bool WriteFailureFile(const sim::FailureCase& failing, bool shrunk, const std::string& path,
                       const std::string& program);
 
-// Returns a text such as "2 fault events, 3 operations of clients, 1 choice by chance ...".
+// Describes the size of `failing`, as in "2 fault events, 3 operations of clients, 3 nodes, ...".
 std::string SizeOf(const sim::FailureCase& failing);
 
-// Shrinks `failing`, and shows the progress on standard error.
+// Shrinks (minimizes) `failing` in at most `runs_max` runs, and shows the progress on standard
+// error.
 sim::ShrinkResult ShrinkShowing(sim::FailureCase failing, uint64_t runs_max);
 
-// Activates the planted bug and everything else that `failing` needs. The result has the same
-// meaning as that of SwitchBugOn.
+// Prepares this process to replay `failing`: activates its planted bug, and restarts as
+// paxsim_planted if this binary lacks a feature that it needs. Returns nullopt on success, and
+// otherwise an exit code. `source` names the origin of `failing` in error messages.
 std::optional<int> Prepare(const sim::FailureCase& failing, const std::string& source,
                            const Invocation& invocation);
 
-// Activates the planted bug in this process and returns nullopt. If this binary has no planted
-// bugs, replaces the process with paxsim_planted. Returns an exit code if that fails or if the name
-// is unknown.
+// Activates the planted (deliberate) bug named `bug`, unless the name is empty, and returns
+// nullopt. If this binary has no planted bugs, replaces the process with paxsim_planted. Returns an
+// exit code if that fails or the name is unknown. `source` is the prefix of the error message.
 std::optional<int> SwitchBugOn(const std::string& bug, const std::string& source,
                                const Invocation& invocation);
 

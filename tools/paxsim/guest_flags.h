@@ -1,4 +1,5 @@
-// The --guest flags of `run` and `campaign`.
+// The --guest flags of `paxsim run` and `paxsim campaign`. A guest is a simulated node that runs in
+// a process of its own, so that it can be another build.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_GUEST_FLAGS_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_GUEST_FLAGS_H_
 
@@ -11,9 +12,11 @@
 
 namespace paxosstore::paxsim {
 
-// Adds --guest to `command`. Each value is NODE=BINARY or all=BINARY.
+// Adds --guest to `command`. Each value, NODE=BINARY or all=BINARY, names the binary that runs a
+// simulated node in a separate process.
 void AddGuestFlags(const CliCommand& command, std::vector<std::string>* flags);
-// Configures `guests` from `flags`. An error names the flag and says what is wrong with it.
+// Records in `guests` which binary runs which node, from the values of --guest in `flags`. An error
+// names the invalid value and says what is wrong with it.
 [[nodiscard]] absl::Status SetGuests(const std::vector<std::string>& flags, sim::Guests* guests);
 
 }  // namespace paxosstore::paxsim

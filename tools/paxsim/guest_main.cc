@@ -1,4 +1,5 @@
-// paxsim-guest: the store as a guest of another build's simulator. See sim/store/guest/README.md.
+// paxsim-guest: runs simulated nodes in a separate process, for the simulator of another build. See
+// sim/store/guest/README.md.
 #include <unistd.h>
 
 #include <cstdio>

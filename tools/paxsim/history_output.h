@@ -10,16 +10,17 @@
 namespace paxosstore::paxsim {
 
 struct HistoryFlags {
-  std::string path;  // Empty if no history was requested.
+  std::string path;  // The file to write the history to; empty if none was requested.
   std::string format = "store";
-  std::string key;  // Empty selects all keys.
+  std::string key;  // Only operations on this key are written. Empty selects all keys.
 };
 
-// `flags` must outlive the command line.
+// Adds --history, --history-format and --history-key to the command `run`. `flags` receives their
+// values and must outlive the command line.
 void AddHistoryFlags(const CliCommand& run, HistoryFlags* flags);
 
-// Writes the history and prints what was written. If the file cannot be written or the format does
-// not support the history, prints the reason to standard error, leaves no file, and returns false.
+// Writes `history` to flags.path and prints a summary. If the file cannot be written or the format
+// cannot express the history, prints the reason to standard error and returns false.
 [[nodiscard]] bool WriteHistoryTo(const HistoryFlags& flags, const sim::RecordedHistory& history);
 
 }  // namespace paxosstore::paxsim

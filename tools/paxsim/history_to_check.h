@@ -1,4 +1,5 @@
-// The input of `paxsim check`, ready to be checked by key.
+// The input of `paxsim check`: a history split into keys, each of which is checked for
+// linearizability separately.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_HISTORY_TO_CHECK_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_HISTORY_TO_CHECK_H_
 
@@ -20,13 +21,16 @@ struct CheckFlags {
   bool ignore_versions = false;
 };
 
-// The budget for finding the small part that shows a violation. The verdict is already known then.
+// The maximum number of search steps for finding the evidence of a violation, which is a small set
+// of operations that proves it.
 inline constexpr uint64_t kEvidenceBudget = 2'000'000;
 
 struct KeyToCheck {
-  // Checks the key. The result lacks only the elapsed time and the evidence.
+  // Checks whether the key's history is linearizable. The caller adds the elapsed time and the
+  // evidence of a violation to the result.
   std::function<reports::CheckedKey()> judge;
-  std::function<sim::Evidence()> find_evidence;  // Finds the evidence for a violation.
+  // Returns a small set of operations that proves that the key's history is not linearizable.
+  std::function<sim::Evidence()> find_evidence;
 };
 
 struct HistoryToCheck {

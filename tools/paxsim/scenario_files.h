@@ -10,11 +10,11 @@
 
 namespace paxosstore::paxsim {
 
-// `name` is a path, or the name of a built-in scenario.
+// Loads one scenario. `name` is a path, or the name of a built-in scenario.
 absl::StatusOr<NamedScenario> ReadScenario(const std::string& name);
 
-// Each of `names` is a file, a folder or the name of a built-in scenario. If `names` is empty,
-// returns all built-in scenarios.
+// Loads the scenarios in `names`. Each name is a file, a directory or the name of a built-in
+// scenario. If `names` is empty, returns all built-in scenarios.
 absl::StatusOr<std::vector<NamedScenario>> ReadScenarios(const std::vector<std::string>& names);
 
 }  // namespace paxosstore::paxsim

@@ -75,7 +75,7 @@ int ShrinkAndWrite(const ShrinkFlags& flags, sim::FailureCase failing,
 
 int Execute(const ShrinkFlags& flags, const Invocation& invocation) {
   if (flags.seed.has_value()) {
-    // Campaigns run in the simulation build, so a seed that they report must run in it too.
+    // Campaigns run in paxsim_planted, so a seed that they report must run in that binary too.
     if (!sim::BuggifyIsCompiledIn()) return HandOverToPlanted(invocation);
     if (const auto code = SwitchBugOn(flags.bug, "--bug", invocation)) return *code;
     absl::StatusOr<sim::FailureCase> failing = CaptureSeed(flags);

@@ -1,4 +1,5 @@
-// `--trace` of run and replay: writes the run as a page or for Perfetto.
+// Implements --trace of `paxsim run` and `paxsim replay`, which writes the events of the run as an
+// HTML page or as a Perfetto trace.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_TRACE_OUTPUT_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_TRACE_OUTPUT_H_
 
@@ -12,20 +13,20 @@ namespace paxosstore::paxsim {
 
 class TraceOutput {
  public:
-  // Adds the flag to `command`. This object must outlive the command line.
+  // Adds the flag --trace to `command`. This object must outlive the command line.
   void AddTo(const CliCommand& command);
-  // Call this before the run. If the file cannot be written, prints the reason to standard error
-  // and returns false.
+  // Sets `options` so that the run records a trace, if one was requested. If the file name has an
+  // unknown extension, prints the reason to standard error and returns false.
   [[nodiscard]] bool Prepare(sim::RunOptions* options);
-  // Like the overload above, for callers that have no RunOptions. `*recording` is null if no file
-  // was requested.
+  // Sets `*recording` to the trace that the run should fill, or leaves it unchanged if no trace was
+  // requested. Prints an error and returns false if the file name has an unknown extension.
   [[nodiscard]] bool Prepare(sim::Trace** recording);
-  // Call this after the run. Writes the file, if one was requested, and prints its name. Reports
-  // errors as Prepare does.
+  // Writes the recorded trace, if one was requested, and prints the file's name. `replay` is the
+  // command that repeats the run. Prints an error and returns false if the write fails.
   [[nodiscard]] bool Write(const std::string& replay);
 
  private:
-  std::string path_;  // Empty if no trace was requested.
+  std::string path_;  // The file to write the trace to; empty if none was requested.
   sim::Trace trace_;
 };
 

@@ -45,7 +45,8 @@ std::span<const CommandSpec> StringWrites();
 std::span<const CommandSpec> TableReads();
 std::span<const CommandSpec> TableWrites();
 
-// The usual flags of a row. "Fast" has Redis's meaning: the cost does not grow with the object.
+// Common combinations of CommandFlag bits for the rows of the command table. "Fast" has Redis's
+// meaning: the cost does not grow with the object.
 inline constexpr uint8_t kRead = kFlagReadOnly;
 inline constexpr uint8_t kReadFast = kFlagReadOnly | kFlagFast;
 inline constexpr uint8_t kWrite = kFlagWrite;
@@ -54,14 +55,15 @@ inline constexpr uint8_t kWriteFast = kFlagWrite | kFlagFast;
 inline constexpr uint8_t kGrow = kFlagWrite | kFlagDenyOom;
 inline constexpr uint8_t kGrowFast = kFlagWrite | kFlagDenyOom | kFlagFast;
 
-// The evaluator that calls `kFunction` with `kArguments` after the command and the keys. It serves
-// commands that differ only in constants, such as LPUSH and RPUSH.
+// Adapts `kFunction` to an EvaluateFn by passing the constants `kArguments` after the command and
+// the keys. Commands that differ only in constants, such as LPUSH and RPUSH, can so share code.
 template <auto kFunction, auto... kArguments>
 Reply EvaluateWith(const Command& command, Keyspace& keys) {
   return kFunction(command, keys, kArguments...);
 }
 
-// Differences from Redis that several commands share (CommandSpec::differs).
+// Documentation texts for CommandSpec::differs. Each describes a difference from Redis that several
+// commands share.
 inline constexpr std::string_view kNotAtomicAcrossTags =
     "Keys with different tags: one after the other, not atomic";
 inline constexpr std::string_view kTypeChangeIgnored =

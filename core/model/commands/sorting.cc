@@ -27,7 +27,7 @@ struct SortOptions {
   bool descending = false;
   bool as_text = false;
   int64_t offset = 0;
-  int64_t count = -1;  // all
+  int64_t count = -1;  // the LIMIT count; negative means all elements
 
   // A BY pattern without a star means that the elements are not sorted.
   bool keeps_order() const { return !by.empty() && by.find('*') == std::string_view::npos; }

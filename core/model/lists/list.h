@@ -1,4 +1,5 @@
-// The elements of one list as an evaluator sees them (list_span.h describes where they are stored).
+// Gives a command access to the elements of one list. Each element has a *rank*, its index from the
+// left, and a *place*, the sort key under which it is stored (list_span.h).
 #ifndef PAXOSSTORE_CORE_MODEL_LISTS_LIST_H_
 #define PAXOSSTORE_CORE_MODEL_LISTS_LIST_H_
 
@@ -31,39 +32,44 @@ class List {
   // size() > 0.
   std::string Pop(End end);
 
-  // Converts a client's index, where -1 is the last element, to a rank. Returns nullopt if the
-  // index is out of range.
+  // Converts a client's index, where -1 is the last element, to a zero-based index from the left (a
+  // rank). Returns nullopt if the index is out of range.
   std::optional<uint64_t> RankOf(int64_t index) const;
+  // A range of `count` consecutive elements that starts at the zero-based index `rank`.
   struct Part {
     uint64_t rank = 0;
     uint64_t count = 0;
   };
-  // Converts an inclusive range of client indexes to ranks, clamped to the list.
+  // Converts an inclusive range of client indexes, where -1 is the last element, to a start index
+  // and a count. The range is clamped to the list.
   Part PartOf(int64_t from, int64_t to) const;
 
-  // Returns the place of the element at `rank`, counted from the left. REQUIRES: rank < size().
+  // Returns the place (the sort key in storage) of the element at the zero-based index `rank`,
+  // counted from the left. REQUIRES: rank < size().
   std::string PlaceOf(uint64_t rank) const;
   std::string Get(std::string_view place) const { return items_.Get(place).value_or(""); }
   void Set(std::string_view place, std::string value);
   void Erase(std::string_view place);
-  // Inserts an element on the given side of the element at `place`.
+  // Inserts `value` to the left or right (`side`) of the element whose sort key is `place`.
   void Insert(End side, std::string_view place, std::string value);
-  // Removes all elements outside `part`.
+  // Trims the list to the range `part`, removing all other elements.
   void Keep(Part part);
 
-  // Visits elements in the direction of `to` until `visit` returns false. Starts at `place`, or by
-  // default at the opposite end.
+  // A callback that receives an element's place (its sort key) and value, and returns false to
+  // stop.
   using Visit = absl::FunctionRef<bool(std::string_view place, std::string_view value)>;
+  // Visits elements towards the end `to` until `visit` returns false. Starts at the element whose
+  // sort key is `place`, or by default at the opposite end.
   void Scan(End to, Visit visit, std::optional<std::string_view> place = std::nullopt) const;
 
  private:
   const std::string& PlaceAt(End end) const { return end == End::kLeft ? span_.first : span_.last; }
-  // Returns the place next to `place` in `direction`, or an empty string if a read has failed.
-  // REQUIRES: `place` is not at that end of the list.
+  // Returns the place (sort key) of the element next to `place` in `direction`, or an empty string
+  // if a read has failed. REQUIRES: `place` is not at that end of the list.
   std::string Neighbour(std::string_view place, End direction) const;
   // Removes `count` elements from one end. REQUIRES: count < size().
   void Cut(End end, uint64_t count);
-  // Stores the current span in the key's entry.
+  // Writes `span_`, the positions of the list's two ends, to the key's entry.
   void Note();
 
   Keyspace& keys_;

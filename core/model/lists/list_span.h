@@ -1,4 +1,4 @@
-// The places of a list's elements.
+// The places of a list's elements: the sort keys under which they are stored.
 //
 // Each element has a place, which is also its name in the engine: a number in 8 bytes, big-endian,
 // that grows from left to right. So a new element at an end gets the next number, and no other
@@ -20,25 +20,29 @@ namespace paxosstore::model {
 enum class End : uint8_t { kLeft, kRight };
 
 struct ListSpan {
-  std::string first, last;  // the places of the first and the last element
-  // Whether elements were inserted or removed in the middle. Without gaps, the places are
-  // consecutive numbers, so a place can be computed from its rank. With gaps, finding a rank takes
-  // a scan.
+  // The places (sort keys in storage) of the list's first and last element.
+  std::string first, last;
+  // Whether elements were inserted or removed in the middle of the list. If not, the elements' sort
+  // keys are consecutive numbers, and an element can be found directly by its index. Otherwise that
+  // takes a scan.
   bool gaps = false;
   friend bool operator==(const ListSpan&, const ListSpan&) = default;
 };
 
-// Returns the place that the first element of a new list gets.
+// Returns the place (sort key) for the first element of a new list.
 std::string FirstPlace();
-// Returns the place `steps` numbers further to the right.
+// Returns the place (sort key of a list element) whose number is that of `place` plus `steps`. A
+// negative `steps` moves to the left.
 std::string PlaceAfter(std::string_view place, int64_t steps);
-// Returns a place between `left` and `right`. It lies close to the `near` side, which leaves the
-// most room for later insertions on the other side. REQUIRES: left < right.
+// Returns a place (sort key) for a new list element between the places `left` and `right`. It lies
+// close to the `near` side, which leaves the most room for later insertions on the other side.
+// REQUIRES: left < right.
 std::string PlaceBetween(std::string_view left, std::string_view right, End near);
 
-// Encodes the span for KeyEntry::value.
+// Serializes `span`, the positions of a list's two ends, for storage in KeyEntry::value.
 std::string Encode(const ListSpan& span);
-// Returns nullopt if `bytes` is not exactly the encoded span of a list with `elements` elements.
+// Parses the output of Encode. Returns nullopt if `bytes` is malformed or does not fit a list with
+// `elements` elements.
 std::optional<ListSpan> DecodeListSpan(std::string_view bytes, uint64_t elements);
 
 }  // namespace paxosstore::model

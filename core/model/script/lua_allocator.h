@@ -16,7 +16,8 @@ class LuaAllocator {
   template <typename U>
   explicit LuaAllocator(const LuaAllocator<U>& other) : state_(other.state()) {}
 
-  // Raises a Lua error in the script if memory runs out.
+  // Allocates room for `count` objects from the script's memory. Raises a Lua error if that runs
+  // out.
   T* allocate(size_t count) {
     void* const block = Resize(nullptr, 0, count * sizeof(T));
     if (block == nullptr) luaL_error(state_, "not enough memory");

@@ -34,7 +34,7 @@ void __wrap_strbuf_free(void* buffer) {
 namespace paxosstore::model {
 namespace {
 
-// The library's own default.
+// The maximum nesting depth, which is also cjson's default.
 constexpr int kNestedMax = 1000;
 // The limit on the output of `encode`, whose buffer does not count toward the script's memory. A
 // longer result would not fit into that memory anyway.

@@ -15,8 +15,8 @@ namespace paxosstore::model {
 
 class LuaMatcher {
  public:
-  // REQUIRES: `pattern` is zero-terminated (it ends at its first zero byte); `subject` and
-  // `pattern` outlive this object.
+  // Creates a matcher of the Lua pattern `pattern` against `subject`. REQUIRES: `pattern` is
+  // zero-terminated (it ends at its first zero byte); `subject` and `pattern` outlive this object.
   LuaMatcher(lua_State* state, std::string_view subject, const char* pattern)
       : state_(state),
         bounds_(LuaState::Of(state)),
@@ -28,8 +28,9 @@ class LuaMatcher {
   // Returns the end of the match that begins at `from`, or null if there is none.
   const char* Match(const char* from);
 
-  // These refer to the last match, which was [from, to). The Push methods push Lua values.
+  // Returns the number of captures in the last match.
   int captures() const { return count_; }
+  // Pushes capture number `index` of the last match, which was [from, to), onto the Lua stack.
   void PushCapture(int index, const char* from, const char* to);
   // Pushes all captures, or the whole match if the pattern has none. Returns the number of values
   // pushed.
@@ -47,12 +48,12 @@ class LuaMatcher {
   // A backtracking point: where to resume if the rest of the pattern after a quantified item does
   // not match.
   struct Choice {
-    const char* item;  // the lazy item to extend by one character; null for a greedy item
-    const char* rest;  // the pattern after the item
-    const char* at;
-    const char* least;  // a greedy item does not backtrack beyond this point
-    int count;          // count_ to restore; `open` restores open_
-    uint32_t open;
+    const char* item;   // the lazy item to extend by one character; null for a greedy item
+    const char* rest;   // the rest of the pattern after the quantified item
+    const char* at;     // the position in the subject at which to resume
+    const char* least;  // the earliest subject position a greedy item may backtrack to
+    int count;          // the number of captures (count_) to restore on backtracking
+    uint32_t open;      // the unclosed captures (open_) to restore on backtracking
   };
 
   [[noreturn]] void Fail(const char* text) const;

@@ -247,7 +247,7 @@ void Unpacker::PushValue(int depth) {
   }
 }
 
-// Several values may follow each other.
+// Implements cmsgpack.unpack. The input may hold several values in a row.
 int Unpack(lua_State* state) {
   size_t size = 0;
   const char* const bytes = luaL_checklstring(state, 1, &size);

@@ -1,5 +1,5 @@
-// string.find, match, gmatch and gsub, with their work counted. Lua's own versions can run for an
-// unbounded time.
+// Replacements for Lua's string.find, match, gmatch and gsub that count toward the script's work
+// limit. Lua's own versions can run for an unbounded time.
 #ifndef PAXOSSTORE_CORE_MODEL_SCRIPT_LUA_PATTERNS_H_
 #define PAXOSSTORE_CORE_MODEL_SCRIPT_LUA_PATTERNS_H_
 
@@ -7,7 +7,8 @@
 
 namespace paxosstore::model {
 
-// REQUIRES: the library `string` is open.
+// Replaces string.find, match, gmatch and gsub with versions that count toward the script's work
+// limit. REQUIRES: the library `string` is open.
 void OpenPatterns(lua_State* state);
 
 }  // namespace paxosstore::model

@@ -1,4 +1,4 @@
-// The library `redis` of scripts, through which they run commands, and their random numbers.
+// The Lua library `redis`, through which scripts run commands, and a deterministic math.random.
 #ifndef PAXOSSTORE_CORE_MODEL_SCRIPT_LUA_REDIS_H_
 #define PAXOSSTORE_CORE_MODEL_SCRIPT_LUA_REDIS_H_
 
@@ -17,14 +17,19 @@ inline constexpr char kRestriction[] = " (a restriction of this store)";
 
 struct ScriptRun {
   Keyspace& keys;
-  std::string_view object;  // the object of the script's keys; empty if it has none
+  // The name of the object (the key or {tag}) that all the script's keys belong to; empty if the
+  // script has no keys.
+  std::string_view object;
   bool has_keys;
   bool read_only;
-  uint64_t random;                      // the state of the script's random numbers
-  std::optional<int64_t> time_us = {};  // the answer to TIME, once the script has asked
+  // The state of the script's pseudo-random number generator.
+  uint64_t random;
+  // The time that TIME returns in this run, in Unix microseconds; nullopt until the first call.
+  std::optional<int64_t> time_us = {};
 };
 
-// REQUIRES: `run` outlives the state.
+// Installs the library `redis` in `state`. Its functions run commands in the context `run`, which
+// must outlive `state`.
 void OpenRedis(lua_State* state, ScriptRun& run);
 
 }  // namespace paxosstore::model

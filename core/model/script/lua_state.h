@@ -22,8 +22,10 @@ class LuaState {
 
   lua_State* get() const { return state_; }
 
-  static constexpr size_t kBytesEach = 16;     // bytes copied or compared per unit of work
-  static constexpr uint64_t kErrorWork = 500;  // the cost of raising and catching an error
+  // Copying or comparing this many bytes costs one unit of work, the same as one Lua instruction.
+  static constexpr size_t kBytesEach = 16;
+  // The units of work charged for raising and catching a Lua error.
+  static constexpr uint64_t kErrorWork = 500;
   // Instructions are counted in batches of this size. It is small, as a single instruction can take
   // long.
   static constexpr int kInstructionsEach = 1000;
@@ -34,13 +36,15 @@ class LuaState {
     lua_getallocf(state, &self);
     return *static_cast<LuaState*>(self);
   }
-  // Counts work, and stops the script if it has done too much.
+  // Adds `work` units (about one per Lua instruction) to the script's total. Raises a Lua error if
+  // the total exceeds the work limit.
   void Charge(lua_State* state, uint64_t work) {
     work_ += work;
     if (exhausted()) Stop(state);
   }
   bool exhausted() const { return work_ > kWorkMax; }
-  // Raises an error for a limit other than the work limit. `text` must be a literal.
+  // Records that the script has exceeded a limit other than the work limit, and raises a Lua error
+  // with `text`, which must be a string literal.
   void Exceed(lua_State* state, const char* text) {
     exceeded_ = text;
     luaL_error(state, "%s", text);
@@ -50,7 +54,8 @@ class LuaState {
   const char* exceeded() const { return exhausted() ? "the script takes too long" : exceeded_; }
 
  private:
-  // The work limit, which corresponds to about a quarter of a second.
+  // The maximum units of work (about one per Lua instruction) for one script run. It corresponds to
+  // about a quarter of a second.
   static constexpr uint64_t kWorkMax = 50'000'000;
 
   [[noreturn]] static void Stop(lua_State* state);

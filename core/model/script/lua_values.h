@@ -21,7 +21,7 @@ std::optional<std::string> TextAt(lua_State* state, int index);
 // Returns the length of the string at `index`, or 0 for any other type. (lua_objlen would convert a
 // number to a string.)
 size_t BytesAt(lua_State* state, int index);
-// Returns a field of the table on top of the stack, or nullopt if the field is not a string.
+// Returns the field `name` of the Lua table on top of the stack, or nullopt if it is not a string.
 std::optional<std::string> FieldOf(lua_State* state, const char* name);
 
 }  // namespace paxosstore::model

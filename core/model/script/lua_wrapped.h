@@ -6,7 +6,8 @@
 
 namespace paxosstore::model {
 
-// Calls `kBefore`, which may inspect and change the arguments, and then the original function.
+// A Lua C function that calls `kBefore`, which may inspect and change the arguments, and then the
+// original library function that Wrap has replaced.
 template <void (*kBefore)(lua_State*)>
 int Wrapped(lua_State* state) {
   kBefore(state);

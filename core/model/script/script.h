@@ -21,7 +21,7 @@ namespace paxosstore::model {
 
 struct Script {
   std::string_view source;
-  std::span<const std::string> keys;  // all belong to one object
+  std::span<const std::string> keys;  // the script's KEYS, which all belong to one object
   std::span<const std::string> args;
   bool read_only = false;
   uint64_t seed = 0;  // the seed of the script's random numbers

@@ -11,7 +11,7 @@ struct Shebang {
   // The source after the shebang. It includes the line break, so line numbers stay the same.
   std::string_view body;
   bool read_only = false;
-  std::string error;  // empty if there is none
+  std::string error;  // why the shebang line is invalid; empty if it is valid or absent
 };
 Shebang ParseShebang(std::string_view source);
 

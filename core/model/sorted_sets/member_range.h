@@ -19,7 +19,8 @@ class MemberRange {
     kScore,  // "1 (5" selects 1 <= score < 5
     kName,   // "[a (c" or "- +": by the bytes of the names, if all scores are equal
   };
-  // Sets `error` if `min` or `max` is invalid. The range must not be used then.
+  // Parses the range from `min` to `max`, in the syntax that `by` selects. Sets `error` if a bound
+  // is invalid; the range must not be used then.
   MemberRange(By by, std::string_view min, std::string_view max, std::optional<Reply>& error);
 
   // Returns the part of `set` that lies in this range. With `reverse`, the client's ranks count
@@ -29,21 +30,22 @@ class MemberRange {
  private:
   // A bound between two members: the first member after it has at least this score and name.
   struct Bound {
-    std::optional<Score> score;  // nullopt means the score of the first member
+    std::optional<Score> score;  // nullopt stands for the lowest score in the set
     std::string name;
   };
   std::optional<Reply> ParseScores(std::string_view min, std::string_view max);
   std::optional<Reply> ParseNames(std::string_view min, std::string_view max);
 
   const By by_;
-  // A range by rank has these first and last ranks.
+  // The first and the last rank, both inclusive. They are used only for a range by rank.
   int64_t first_ = 0, last_ = 0;
-  // A range by score or by name has these bounds. nullopt stands for the end of the set.
+  // The lower and the upper bound of a range by score or by name. nullopt stands for the end of the
+  // set.
   std::optional<Bound> from_, to_;
 };
 
-// Applies LIMIT offset count to `part`, counting in the order of the reply. A negative count means
-// no limit.
+// Returns what remains of the rank range `part` after the option LIMIT `offset` `count`. With
+// `reverse`, the offset counts from the highest rank. A negative count means no limit.
 SortedSet::Part Limited(SortedSet::Part part, bool reverse, int64_t offset, int64_t count);
 
 }  // namespace paxosstore::model

@@ -18,21 +18,23 @@ namespace paxosstore::model {
 
 class RankIndex {
  public:
-  // The elements are those of `items` whose names begin with `elements`; the rest of the name is
-  // the position. Markers get names that begin with `markers`. `levels` is what levels() was after
-  // the last change; 0 for a new collection. `items` must outlive this object.
+  // Opens the index over those elements of `items` whose names begin with the byte `elements`. The
+  // rest of such a name is the element's position (sort key). The index stores its own entries in
+  // `items`, under names that begin with the byte `markers`. `levels` is the value of levels()
+  // after the last change, or 0 for a new collection. `items` must outlive this object.
   RankIndex(Collection& items, char elements, char markers, uint32_t levels)
       : items_(items), elements_(elements), markers_(markers), levels_(levels) {}
   uint32_t levels() const { return levels_; }
 
-  // Call these when an element has just been added or removed. `size` includes the new element.
+  // These update the index after the element with the sort key `position` was added or removed.
+  // `size` is the number of elements, including the new one.
   void Added(std::string_view position, uint64_t size);
   void Removed(std::string_view position);
 
-  // Returns the number of elements before `position`.
+  // Returns the number of elements that sort before the sort key `position`.
   uint64_t RankOf(std::string_view position) const;
-  // Returns the position of the element at `rank`, or an empty string if a read has failed.
-  // REQUIRES: there is an element with that rank.
+  // Returns the position (sort key) of the element at the zero-based `rank`, or an empty string if
+  // a read has failed. REQUIRES: there is an element with that rank.
   std::string PositionAt(uint64_t rank) const;
 
  private:
@@ -50,7 +52,8 @@ class RankIndex {
   uint32_t levels_;
 };
 
-// Returns whether `bytes` is a valid encoding of levels(): one byte, or the empty string for 0.
+// Returns whether `bytes` is a valid encoding of the number of levels of a RankIndex: one byte, or
+// the empty string for 0.
 bool AreRankLevels(std::string_view bytes);
 
 }  // namespace paxosstore::model

@@ -15,7 +15,9 @@
 namespace paxosstore::model {
 
 struct Score {
-  uint64_t order = uint64_t{1} << 63;  // the default is the score 0, which also stands for -0
+  // The bits of the double, transformed so that integer order equals numeric order. The default is
+  // the score 0, which also stands for -0.
+  uint64_t order = uint64_t{1} << 63;
   friend auto operator<=>(const Score&, const Score&) = default;
 };
 

@@ -1,4 +1,4 @@
-// The members of one sorted set as an evaluator sees them.
+// Gives a command access to the members of one sorted set.
 //
 // Each member is stored twice: by its name with its score, and by its position in the order, which
 // is its score and then its name. An index (rank_index.h) maps ranks to positions and back.
@@ -62,10 +62,10 @@ class SortedSet {
   RankIndex ranks_;
 };
 
-// Returns whether the element named `stored` is a member by name, as opposed to a position or a
-// marker of the rank index.
+// Returns whether the stored element name `stored` is a sorted set's member-to-score entry, as
+// opposed to an entry of its score order or of its rank index.
 bool IsMember(std::string_view stored);
-// Returns the member that the element name contains. REQUIRES: IsMember(stored).
+// Extracts the member's name from the stored element name `stored`. REQUIRES: IsMember(stored).
 std::string_view MemberIn(std::string_view stored);
 
 }  // namespace paxosstore::model

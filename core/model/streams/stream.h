@@ -1,4 +1,4 @@
-// The entries of one stream as an evaluator sees them. Its consumer groups are in stream_group.h.
+// Gives a command access to the entries of one stream. Its consumer groups are in stream_group.h.
 #ifndef PAXOSSTORE_CORE_MODEL_STREAMS_STREAM_H_
 #define PAXOSSTORE_CORE_MODEL_STREAMS_STREAM_H_
 
@@ -22,7 +22,7 @@ struct StreamHead {
   uint64_t length = 0;
   StreamId last;  // the greatest id ever assigned
   StreamId greatest_deleted;
-  uint64_t added = 0;  // entries ever added
+  uint64_t added = 0;  // the number of entries ever added, including deleted ones
   uint64_t groups = 0;
   friend bool operator==(const StreamHead&, const StreamHead&) = default;
 };
@@ -42,20 +42,21 @@ class Stream {
   bool wrong_type() const { return items_.wrong_type(); }
   bool exists() const { return items_.entry() != nullptr; }
   const StreamHead& head() const { return head_; }
-  // Replaces the head. Creates the stream if it does not exist.
+  // Replaces the stream's metadata. Creates the stream if it does not exist.
   void SetHead(const StreamHead& head);
-  // Returns all elements of the stream, including those of its groups.
+  // Returns the collection that stores the stream's entries and the data of its consumer groups.
   Collection& items() { return items_; }
   const Collection& items() const { return items_; }
   // Returns true if the command has produced too much data. Its further changes are then dropped.
   bool gave_up() const { return keys_.elements().gave_up(); }
 
-  // REQUIRES: `id` is greater than head().last.
+  // Appends an entry with `id` and the alternating field names and values in `fields`. REQUIRES:
+  // `id` is greater than head().last.
   void Append(StreamId id, std::span<const std::string> fields);
   // Deletes an entry. Returns false if it did not exist.
   bool Delete(StreamId id);
-  // Deletes the oldest entry, `id`. This leaves no gap, so greatest_deleted does not change.
-  // REQUIRES: the entry exists.
+  // Deletes the oldest entry, whose id is `id`. Unlike Delete, this leaves no gap between entries,
+  // so StreamHead::greatest_deleted does not change. REQUIRES: the entry exists.
   void Trim(StreamId id);
   // Returns the entry's fields and values, or nullopt if there is no such entry.
   std::optional<std::vector<std::string>> Get(StreamId id) const;

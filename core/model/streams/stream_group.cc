@@ -160,7 +160,7 @@ void StreamGroup::SetPending(std::span<const StreamId> ids, const Delivery& deli
   const size_t id_at = name.size();
   int64_t gained = 0;
   for (const StreamId id : ids) {
-    if (stream_.gave_up()) return;  // each further one would copy the names again
+    if (stream_.gave_up()) return;  // each further id would copy the names again
     const std::optional<Delivery> before = FindPending(id);
     stream_.items().Put(NameOf(kPending, Encode(id)), bytes, !before.has_value());
     if (before.has_value() && before->consumer == delivery.consumer) continue;

@@ -19,18 +19,19 @@
 namespace paxosstore::model {
 
 struct GroupHead {
-  StreamId last;                         // the id of the last entry delivered
-  std::optional<uint64_t> entries_read;  // since the stream began; nullopt if unknown
+  StreamId last;  // the id of the last entry delivered
+  // How many entries the group has read since the stream was created; nullopt if unknown.
+  std::optional<uint64_t> entries_read;
   uint64_t pending = 0;
   uint64_t consumers = 0;
 };
 
 struct Consumer {
-  int64_t seen_ms = 0;  // when the consumer was last active
+  int64_t seen_ms = 0;  // when the consumer was last active, in Unix milliseconds
   uint64_t pending = 0;
 };
 
-// An entry that was delivered and is not acknowledged.
+// Describes a stream entry that was delivered to a consumer and is not acknowledged yet.
 struct Delivery {
   std::string consumer;
   int64_t at_ms = 0;
@@ -39,20 +40,21 @@ struct Delivery {
 
 class StreamGroup {
  public:
-  // `stream` must outlive this.
+  // Opens the consumer group `name` of `stream`. The group need not exist. `stream` must outlive
+  // this.
   StreamGroup(Stream& stream, std::string_view name);
 
   bool exists() const { return exists_; }
   const GroupHead& head() const { return head_; }
-  // Creates the group if there is none.
+  // Replaces the group's metadata. Creates the group if it does not exist.
   void SetHead(const GroupHead& head);
   // Deletes the group with its consumers and pending entries.
   // REQUIRES for this method and all below: exists().
   void Destroy();
 
   std::optional<Consumer> FindConsumer(std::string_view name) const;
-  // Sets the consumer's seen_ms, and creates the consumer if necessary. Returns true if it was
-  // created.
+  // Records `now_ms` as the time when the consumer was last active, and creates the consumer if
+  // necessary. Returns true if it was created.
   bool TouchConsumer(std::string_view name, int64_t now_ms);
   // Deletes the consumer and its pending entries. Returns the number of those entries.
   uint64_t DeleteConsumer(std::string_view name);

@@ -16,7 +16,8 @@ struct StreamId {
   uint64_t sequence = 0;
   friend auto operator<=>(const StreamId&, const StreamId&) = default;
 
-  // REQUIRES: this is not the greatest id (for Next) or the least id (for Previous).
+  // These return the next greater and the next smaller possible id. REQUIRES: this is not the
+  // greatest id (for Next) or the least id (for Previous).
   StreamId Next() const;
   StreamId Previous() const;
 };
@@ -24,10 +25,11 @@ inline constexpr StreamId kStreamIdMax{std::numeric_limits<uint64_t>::max(),
                                        std::numeric_limits<uint64_t>::max()};
 
 std::string ToString(StreamId id);
-// Parses "5-1", or "5", which gets `sequence_if_missing`. Returns nullopt for anything else.
+// Parses a stream id such as "5-1". An id without a sequence number, such as "5", gets
+// `sequence_if_missing`. Returns nullopt if `text` is malformed.
 std::optional<StreamId> ParseStreamId(std::string_view text, uint64_t sequence_if_missing);
-// These parse a bound of a range. They also accept "-" and "+", and a leading "(" excludes the id
-// itself.
+// These parse the start and the end of an id range, as in XRANGE, and return nullopt if it is
+// invalid. "-" and "+" are the least and the greatest id, and a leading "(" excludes the id itself.
 std::optional<StreamId> ParseRangeStart(std::string_view text);
 std::optional<StreamId> ParseRangeEnd(std::string_view text);
 

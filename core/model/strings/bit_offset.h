@@ -1,4 +1,4 @@
-// The place of a bit in a string, as SETBIT and BITFIELD name it.
+// Parses and checks the offset of a bit in a string, as given to SETBIT and BITFIELD.
 #ifndef PAXOSSTORE_CORE_MODEL_STRINGS_BIT_OFFSET_H_
 #define PAXOSSTORE_CORE_MODEL_STRINGS_BIT_OFFSET_H_
 
@@ -12,7 +12,7 @@
 
 namespace paxosstore::model {
 
-// Redis's limit: 512 MiB.
+// The exclusive upper limit of a bit offset. As in Redis, it is the number of bits in 512 MiB.
 inline constexpr int64_t kBitOffsetMax = int64_t{1} << 32;
 
 inline std::optional<uint64_t> ParseBitOffset(std::string_view text) {

@@ -22,22 +22,25 @@
 
 namespace paxosstore::model {
 
-// Returns the key of the row that `element` names, or nullopt if it names an index entry.
+// Returns the encoded primary key of the row that is stored under the name `element`, or nullopt if
+// that name belongs to an index entry.
 std::optional<std::string_view> RowKeyIn(const TableSchema& schema, std::string_view element);
 
 class Table {
  public:
-  // REQUIRES: `schema` is the schema of the table in `elements`.
+  // Opens the table whose rows are stored in `elements`. REQUIRES: `schema` is that table's schema.
   Table(Collection elements, TableSchema schema);
 
   const TableSchema& schema() const { return schema_; }
   uint64_t size() const { return elements_.size(); }
 
-  // Keys and rows are encoded (table_codec.h).
+  // Returns the encoded row with the encoded primary key `key` (table_codec.h), or nullopt if there
+  // is no such row.
   std::optional<std::string> Get(std::string_view key) const {
     return elements_.Get(row_prefix_ + std::string(key));
   }
-  // Writes `row`. `before` is the current row with this key, or null if there is none.
+  // Writes `row` under the encoded primary key `key`, and updates the index. `before` is the
+  // current row with this key, or null if there is none.
   void Put(std::string_view key, const Row* before, const Row& row);
   void Delete(std::string_view key, const Row& before);
 
@@ -47,8 +50,8 @@ class Table {
     bool reverse = false;
   };
   void Scan(const Range& range, Collection::Visit visit) const;
-  // Visits only the rows whose indexed column equals `value`.
-  // REQUIRES: the table has an index, and `value` is not NULL.
+  // Uses the index to visit the rows in `range` whose indexed column equals `value`. REQUIRES: the
+  // table has an index, and `value` is not NULL.
   void ScanEqual(const Datum& value, const Range& range, Collection::Visit visit) const;
 
  private:
@@ -63,8 +66,8 @@ class Table {
 
 std::variant<Table, Reply> OpenTable(Keyspace& keys, std::string_view key);
 
-// The evaluator that opens the table at the command's key and calls `kFunction` with the table, the
-// arguments after the key, and `kArguments`.
+// Evaluates a table command: opens the table at the command's key, and calls `kFunction` with the
+// table, the arguments after the key, and `kArguments`.
 template <auto kFunction, auto... kArguments>
 Reply EvaluateOnTable(const Command& command, Keyspace& keys) {
   auto opened = OpenTable(keys, command.args[0]);

@@ -13,18 +13,20 @@
 
 namespace paxosstore::model {
 
-// The values in the order of the schema's columns.
+// A row of a table: one value for each column, in the order of the schema.
 using Row = std::vector<Datum>;
 
-// Adds one column of a primary key. Encoded keys compare like their columns, one after another. No
-// encoded key is a prefix of another with the same columns. REQUIRES: `datum` is not NULL.
+// Appends the encoding of one primary key column to `out`. Encoded keys sort by their first column,
+// then by the second, and so on. No encoded key is a prefix of another with the same columns.
+// REQUIRES: `datum` is not NULL.
 void AppendKeyColumn(ColumnType type, const Datum& datum, std::string& out);
 std::string EncodeKey(const TableSchema& schema, const Row& row);
 
 // Encodes the columns that are not in the key and not NULL.
 std::string EncodeRow(const TableSchema& schema, const Row& row);
-// Ignores columns that the schema does not have any more. Columns that the row does not have are
-// NULL. Returns nullopt if `key` or `value` is malformed.
+// Decodes a row from its encoded primary key and its encoded other columns (`value`). Stored
+// columns that the schema no longer has are ignored, and missing ones are NULL. Returns nullopt if
+// `key` or `value` is malformed.
 std::optional<Row> DecodeRow(const TableSchema& schema, std::string_view key,
                              std::string_view value);
 

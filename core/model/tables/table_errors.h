@@ -11,7 +11,8 @@
 namespace paxosstore::model {
 
 Reply NoSuchTableError();
-// `same` says whether the existing table has the same columns.
+// Returns the error for creating a table that already exists. `same` says whether the existing
+// table has the same columns.
 Reply TableExistsError(bool same);
 
 // Errors in the column definitions of a new table.
@@ -27,12 +28,13 @@ Reply BadValueError(const Column& column);
 Reply NoValueError(std::string_view column);
 Reply KeyColumnMissingError(const Column& column);
 Reply NullError(const Column& column);
-// The client gave too few or too many values for the primary key.
+// Returns the error for too few or too many values for the primary key.
 Reply KeyValuesError(const TableSchema& schema);
 Reply LimitError();
 Reply OperatorError(std::string_view word);
 
-// An element in the engine is not a row of this table: a bug, or undetected damage.
+// Returns the error for a stored row that cannot be decoded, which means a bug or undetected
+// damage.
 Reply MalformedRowError();
 
 }  // namespace paxosstore::model

@@ -1,4 +1,4 @@
-// The columns of a table. The head of the object's state stores them as bytes (KeyEntry::value).
+// The schema of a table. It is stored in encoded form in the table's KeyEntry::value.
 #ifndef PAXOSSTORE_CORE_MODEL_TABLES_TABLE_SCHEMA_H_
 #define PAXOSSTORE_CORE_MODEL_TABLES_TABLE_SCHEMA_H_
 
@@ -15,19 +15,19 @@
 namespace paxosstore::model {
 
 struct Column {
-  // Rows refer to the column by this id. No other column of the table ever gets it. So columns can
-  // be added and removed without rewriting rows.
-  uint64_t id = 0;  // from 1
+  // The id by which stored rows refer to the column, from 1. A table never reuses an id, so columns
+  // can be added and removed without rewriting rows.
+  uint64_t id = 0;
   std::string name;
   ColumnType type = ColumnType::kInt64;
-  bool key = false;  // part of the primary key; then it cannot be NULL
+  bool key = false;  // whether the column is part of the primary key, and so never NULL
   bool not_null = false;
   friend bool operator==(const Column&, const Column&) = default;
 };
 
 struct TableSchema {
-  // In the order of their ids. The key columns in this order form the primary key; there is at
-  // least one.
+  // The table's columns, in the order of their ids. The key columns in this order form the primary
+  // key; there is at least one.
   std::vector<Column> columns;
   uint64_t last_id = 0;  // the newest column id assigned
   uint64_t index = 0;    // the id of the indexed column; 0 if there is no index
@@ -41,7 +41,8 @@ struct TableSchema {
   std::optional<size_t> IndexedColumn() const;
 };
 
-inline constexpr size_t kColumnsMax = 256;  // each log entry repeats them
+// The maximum number of columns in a table. It is small, because each log entry repeats the schema.
+inline constexpr size_t kColumnsMax = 256;
 inline constexpr size_t kColumnNameBytesMax = 64;
 // Returns whether `name` is a valid column name: a letter or _, then letters, digits and _ (all
 // ASCII), and not a keyword of the table commands.
@@ -50,8 +51,8 @@ bool IsColumnName(std::string_view name);
 std::string Encode(const TableSchema& schema);
 // Returns whether the table has an index.
 bool HasIndex(std::string_view encoded_schema);
-// Returns InvalidArgument if `bytes` is not exactly one encoded schema that could have been
-// created.
+// Parses the output of Encode. Returns InvalidArgument if `bytes` is not exactly one encoded schema
+// that TABLE.CREATE could have produced.
 absl::StatusOr<TableSchema> DecodeTableSchema(std::string_view bytes);
 
 }  // namespace paxosstore::model

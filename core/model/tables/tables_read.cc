@@ -17,7 +17,7 @@
 namespace paxosstore::model {
 namespace {
 
-// {column: value, ...}
+// Returns the selected columns of `row` as a map: {column: value, ...}
 Reply RowReply(const TableSchema& schema, const Projection& columns, const Row& row) {
   std::vector<Reply> items;
   items.reserve(2 * columns.size());

@@ -24,10 +24,12 @@ class Backlog {
  public:
   explicit Backlog(ShardCore* core) : core_(core) {}
 
-  // Counts a record that is being written to the log. Returns the bytes to pass to OnDurable.
+  // Adds a log record that is being written to the backlog of data that is not on disk yet. Returns
+  // the bytes counted, which the caller passes to OnDurable when the write has finished.
   [[nodiscard]] uint64_t OnWrite(const EntryRecord& record);
   void OnDurable(uint64_t bytes);
-  // Counts changes that were applied to the storage engine and may not be durable yet.
+  // Adds changes that were applied to the storage engine to the backlog of data that is not on disk
+  // yet.
   void OnApplied(std::string_view object, const ElementBatch& batch);
 
   bool IsHalfFull() const;
@@ -35,14 +37,18 @@ class Backlog {
   // Returns true if no new write may begin, because the data that is not on disk yet exceeds half
   // of its limit. RequestScheduler::RescheduleAll is called when writes may resume.
   bool HoldsBackWrites();
+  // Returns true if `message` must be dropped, because it may cause writes and the data that is not
+  // on disk yet exceeds its limit.
   bool Ignores(const Message& message);
 
   uint64_t bytes() const { return of_log_ + of_engine_; }
-  // Returns whether pending log writes have made no progress for `request_timeout`, or a message
-  // was dropped within that time.
+  // Returns whether the disk cannot keep up: pending log writes have made no progress for
+  // ShardOptions::request_timeout, or a peer's message was dropped within that time because too
+  // much data was waiting for the disk.
   bool IsStalled() const;
 
-  // Checks that the engine is being flushed whenever its share exceeds a quarter of the limit.
+  // Checks that the storage engine is being flushed whenever its unflushed data exceeds a quarter
+  // of ShardOptions::backlog_bytes_max.
   void CheckInvariants() const;
 
  private:
@@ -56,7 +62,8 @@ class Backlog {
   uint64_t of_engine_ = 0;
   bool flushing_ = false;
   bool has_held_back_ = false;
-  Instant awaited_since_;  // since when log writes are pending without any becoming durable
+  // When the pending log writes last made progress: when the first began, or one became durable.
+  Instant awaited_since_;
   std::optional<Instant> ignored_at_;
 };
 

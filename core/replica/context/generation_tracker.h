@@ -1,6 +1,7 @@
-// Owns what this replica remembers about lost votes (core/paxoslog/generations.h). All parts of the
-// shard may read it, but it changes only through the transitions of this class. A transition takes
-// effect in memory; the caller makes it durable with Write before it lets anything depend on it.
+// Owns this replica's record of generations, which count how often each member has lost data
+// (core/paxoslog/generations.h). All parts of the shard may read it, but it changes only through
+// the transitions of this class. A transition takes effect in memory; the caller makes it durable
+// with Write before it lets anything depend on it.
 //
 //   votes --BeginRejoining--> rejoining --Rejoin or Bootstrap, Write, EndRejoining--> votes
 #ifndef PAXOSSTORE_CORE_REPLICA_CONTEXT_GENERATION_TRACKER_H_
@@ -34,49 +35,52 @@ class GenerationTracker {
   void NumberEmptyDisk() { state_.NumberBlank(*core_->seam.random); }
   // Records that this replica may have forgotten votes, and has to announce that to the others.
   void BeginRejoining();
-  // Records that this replica is about to announce `generation`, so that it can later distinguish
-  // that generation from one of a replacement disk.
+  // Records that this replica is about to announce `generation` as its new count of data losses, so
+  // that after a restart it can tell that generation from one begun by a replacement disk.
   void Announce(Generation generation);
-  // Enters `generation`, which all other replicas have acknowledged. If `lost_more` is set, more
-  // data was lost meanwhile, and that loss is still to be announced.
+  // Makes `generation` this replica's count of data losses, after all other replicas have
+  // acknowledged it. If `lost_more` is true, more data was lost meanwhile and is still to be
+  // announced.
   void Rejoin(Generation generation, bool lost_more);
-  // Makes this replica, whose disk is empty, a member of a new cluster. `lost_more` is as in
-  // Rejoin.
+  // Makes this replica, whose disk is empty, a member of a new cluster. If `lost_more` is true, it
+  // has lost data meanwhile and still has to announce that to the others.
   void Bootstrap(bool lost_more);
-  // Records that the result of Rejoin or Bootstrap is durable.
+  // Records that this replica has finished announcing a loss of data, or joining a new cluster.
+  // Call it when the state set by Rejoin or Bootstrap is durable.
   void EndRejoining();
   // Records that this replica again has a record of every object on which it may have voted.
   void EndInventory();
 
   // --- The other replicas.
 
-  // Records the id of the empty disk of `node`, if both disks are empty.
+  // Records that `node` has an empty disk with the random id `id`, if this replica's disk is empty
+  // too. Such records later prove that the cluster is new.
   void MeetEmptyDisk(NodeId node, uint64_t id) { state_.Meet(node, id); }
-  // Records that `node` has begun `generation`, which is newer than the one known so far.
+  // Records `generation` as the new count of data losses of `node`. It must exceed the known one.
   void LearnGeneration(NodeId node, Generation generation);
   // Records that the log of `node` is durable up to record number `upto`.
   void LearnLogLength(NodeId node, uint64_t upto) { state_.HearLog(node, upto); }
 
   // --- Membership changes.
 
-  // Makes this replica a voting member in `generation`, because its empty disk was added to a
-  // shard.
+  // Makes this replica a voting member, because a membership change has added it with its empty
+  // disk. `generation` is the initial value of its count of data losses.
   void JoinAsNew(Generation generation);
-  // Records a configuration that is newer than the recorded one.
+  // Records the membership configuration `newer`, which must be newer than the recorded one.
   void Adopt(const Configuration& newer);
   // Records that the state transfer for the configuration `id` is complete.
   void EndStateTransfer(ConfigurationId id);
 
-  // Makes the current state durable. Then `durable` runs, unless the store fails.
+  // Writes the tracked state (counts of data losses, configuration) to the store, and runs
+  // `durable` when it is on disk. If the write fails, the shard fails and `durable` does not run.
   template <typename F>
   void Write(F durable) {
     if (core_->seam.observer != nullptr) core_->seam.observer->OnGenerations(state_);
     core_->seam.store->WriteGenerations(state_, core_->IfDurable(std::move(durable)));
   }
 
-  // Checks that an empty disk never counts as complete, that a bootstrap is part of rejoining, that
-  // no state transfer is ahead of the configuration, and that nothing is older than what was
-  // written.
+  // Checks that the tracked state is consistent and not older than its copy in the store. For
+  // example, a replica with an empty disk never claims to know all objects.
   void CheckInvariants() const;
 
  private:

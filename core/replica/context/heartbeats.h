@@ -41,7 +41,7 @@ class Heartbeats {
   // than the local disk holds. The host then restarts the shard as if its disk had been lost.
   void StopAsOutdated(NodeId witness);
 
-  // Checks that this replica neither polls itself nor reports that it does not receive from itself.
+  // Checks that this node does not appear in its own lists of polled or unresponsive peers.
   void CheckInvariants() const;
 
  private:
@@ -58,7 +58,8 @@ class Heartbeats {
   Members* members_;
   // The delay until the next heartbeats. It doubles up to ShardOptions::heartbeat_every.
   Duration pause_ = Milliseconds(10);
-  // The nodes that this replica last notified that it receives no messages from them.
+  // The nodes whose last heartbeat from this replica said that their messages are not arriving
+  // here.
   std::set<NodeId> told_unheard_;
   std::map<NodeId, Polled> polled_;
 };

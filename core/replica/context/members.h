@@ -1,6 +1,5 @@
-// The members of a shard as this replica counts them, and the way to send messages to them. It also
-// holds the three parts that know more about them: their generations, their health and their
-// clocks.
+// This replica's view of the members of its shard: the configuration, and each member's generation
+// (count of data losses), health and clock. Messages to members are sent through this class.
 #ifndef PAXOSSTORE_CORE_REPLICA_CONTEXT_MEMBERS_H_
 #define PAXOSSTORE_CORE_REPLICA_CONTEXT_MEMBERS_H_
 
@@ -22,9 +21,9 @@ class Members {
 
   // Makes `next` the configuration used for quorums. REQUIRES: `next` is durable.
   void Regroup(Configuration next);
-  // The member that backs off least when proposers compete for the object.
+  // Returns the object's preferred replica, which backs off least when proposers compete.
   NodeId Preferred(std::string_view object) const;
-  // Sends a frame, or drops it if `to` is no longer a member.
+  // Sends the message `frame` to the member `to`, or drops it if `to` is no longer a member.
   void Send(NodeId to, Frame frame);
   void SendToOthers(const Group& group, const Frame& frame);
   // Derives a new incarnation number and new query numbers from `generations.own`, this replica's
@@ -34,8 +33,9 @@ class Members {
   // Returns true if `from` is able to vote and that generation is the one known here.
   bool Receive(NodeId from, Generation generation, const Heartbeat& beat);
 
-  // Checks that this replica is in every group that it holds, and that neither the configuration
-  // nor the incarnation in use is ahead of `generations`. Also checks the parts below.
+  // Checks that this node is in every replica group that it holds, and that it uses no
+  // configuration or incarnation number newer than `generations` records. Also checks `generations`
+  // and `health`.
   void CheckInvariants() const;
 
   // The members and slot placement used for quorums. If `generations` has a newer configuration,

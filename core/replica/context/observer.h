@@ -1,5 +1,5 @@
 // The shard calls this interface for observers: the simulator's checks and traces, the node's
-// counters. Observing changes nothing.
+// counters. An observer does not affect the shard.
 #ifndef PAXOSSTORE_CORE_REPLICA_CONTEXT_OBSERVER_H_
 #define PAXOSSTORE_CORE_REPLICA_CONTEXT_OBSERVER_H_
 
@@ -32,7 +32,8 @@ class ShardObserver {
                            const std::vector<model::Reply>& /*replies*/) {}
   // This replica has learnt that `value` is chosen at `entry`.
   virtual void OnChosen(std::string_view object, EntryId entry, const Value& value) = 0;
-  // The acceptor state of `entry` has changed in memory (not durable yet).
+  // Called when this replica's Paxos acceptor state for the object's `entry` has changed in memory.
+  // The new `state` is not durable yet.
   virtual void OnState(std::string_view object, EntryId entry, const AcceptorState& state) = 0;
   // This replica may have forgotten its votes on the object. It knows only that entry `chosen` is
   // chosen.
@@ -46,21 +47,22 @@ class ShardObserver {
   // The storage engine is about to drop all of the object's data (its elements).
   virtual void OnElementsDropped(std::string_view object) = 0;
 
-  // --- Claims, reported at the moment when the replica makes them. An observer may ignore them.
+  // --- Protocol decisions, reported as the replica makes them. An observer may ignore them.
 
-  // The replica begins a Paxos attempt at `entry` with this ballot. `previous` is the value chosen
-  // at the entry before, or null if there is none.
+  // Called when the replica begins a Paxos attempt at a log entry with the given ballot. `previous`
+  // is the value chosen at the entry before, or null if there is none.
   virtual void OnBallot(std::string_view /*object*/, EntryId /*entry*/, Ballot /*ballot*/,
                         const Value* /*previous*/) {}
-  // A consistent read begins. Its queries carry the number `round`.
+  // Called when a consistent read of the object begins. `round` is the id of its queries.
   virtual void OnReadBegun(std::string_view /*object*/, uint64_t /*round*/) {}
-  // The read ends: a quorum has confirmed that `version` is the newest entry.
+  // Called when a consistent read ends: a quorum has confirmed that `version` is the object's
+  // newest log entry.
   virtual void OnReadEnded(std::string_view /*object*/, EntryId /*version*/) {}
-  // The replica begins to write `generations` to its disk. They say whether it has announced its
-  // last loss of data, whether it knows which objects exist, and for which configuration it has
-  // finished its state transfer.
+  // Called when the replica begins to write `generations`, its record of data losses and
+  // membership, to disk. The record says whether it has announced its last loss, whether it knows
+  // which objects exist, and for which configuration it has finished its state transfer.
   virtual void OnGenerations(const Generations& /*generations*/) {}
-  // The replica proposes this configuration as the successor of its current one.
+  // Called when the replica proposes `next` as the shard's next membership configuration.
   virtual void OnChangeProposed(const Configuration& /*next*/) {}
   // The replica begins to remove its copy of an object whose slot has moved to other nodes.
   virtual void OnLeftoverRemoved(std::string_view /*object*/) {}

@@ -17,13 +17,15 @@ class PeerHealth {
  public:
   // The bounds of the timeout for a read query.
   static constexpr Duration kAnswerTimeLeast = Microseconds(500), kAnswerTimeMost = Milliseconds(5);
-  // After a replica's vote was late, writes that need all three votes are avoided for such a pause.
+  // How long writes avoid the unanimous path, which skips the prepare but needs all three votes,
+  // after a replica's vote was late. The time grows while its votes keep being late.
   static constexpr ExponentialBackoff kLateVotePauses{Milliseconds(20), Seconds(30), /*factor=*/4};
 
   PeerHealth(ShardCore* core, const HeldGroups* groups, const GenerationTracker* generations)
       : core_(core), groups_(groups), generations_(generations) {}
 
-  // Switches to the members of `next`. Call it before the held groups are switched.
+  // Starts to track the health of the members of the new configuration `next`. Call it before
+  // HeldGroups::Regroup.
   void Regroup(const Configuration& next);
   // Records a heartbeat that the member `from` sent under `generation` (its count of data losses).
   // Returns true if `from` is able to vote and that generation is the one known here.
@@ -32,9 +34,9 @@ class PeerHealth {
   // minimum timeout, so that they do not wait for that replica again.
   void Suspect() { suspects_until_ = core_->TimeOfTurn() + kAnswerTimeLeast; }
 
-  // Returns the replicas that have not answered in their usual time, are not connected, or have
-  // lost their disk and do not vote yet. Also includes replicas that send messages but do not seem
-  // to receive any from this one.
+  // Returns the unresponsive replicas of `group`: those that have not answered in their usual time,
+  // are not connected, have lost their disk and do not vote yet, or seem not to receive this
+  // replica's messages.
   ReplicaSet Silent(const Group& group) const;
   // Returns whether `node` is overdue with an answer, is not connected, or cannot vote after a lost
   // disk. An answer is overdue after both the node's usual response time and `queue_time`. Returns
@@ -70,10 +72,11 @@ class PeerHealth {
   // of a lost message. The replica catches up when it has space again.
   bool LeftToOthers(const ObjectLog& log, const PaxosMessage& message) const;
 
-  // Checks that every neighbour is tracked, and that this replica is not its own peer.
+  // Checks that every node that shares objects with this one is tracked, and that this node is not.
   void CheckInvariants() const;
 
-  // The parts of the shard report their queries and the peers' messages here.
+  // Decides which peers are dead or slow. The components of the shard report to it the queries that
+  // they send and the messages that they receive.
   FailureDetector detector{
       {.timeout_min = kAnswerTimeLeast, .timeout_max = kAnswerTimeMost, .pauses = kLateVotePauses}};
 

@@ -19,11 +19,12 @@ class ReadQueries {
 
   ReadQueries(ShardCore* core, Members* members) : core_(core), members_(members) {}
 
+  // Queues `query` for the replica `whom`. It is sent by the end of the current executor task.
   void Ask(NodeId whom, ReadQuery query);
   // Sends all collected queries. Call it at the end of each task of the shard's executor.
   void Send();
 
-  // Checks that no query is left unsent after a turn.
+  // Checks that no query is left unsent between two tasks of the shard's executor.
   void CheckInvariants() const;
 
  private:

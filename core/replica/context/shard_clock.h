@@ -19,7 +19,8 @@ class ShardClock {
 
   // Records what the clock of `from` showed when it sent this heartbeat.
   void Receive(NodeId from, const Heartbeat& beat);
-  // Returns what the clock of `node` is believed to show now, for Heartbeat::echo.
+  // Returns a lower bound on the current wall clock time of `node`, or nullopt if it has reported
+  // none.
   auto ClockOf(NodeId node) const { return time_.ClockOf(node, clock_->Now()); }
   // Returns the cluster's time in Unix milliseconds, or model::kNoTime while the replicas' clocks
   // do not agree on one.

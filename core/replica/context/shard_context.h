@@ -31,9 +31,9 @@ struct ShardContext {
   // reopen everything. The code kAborted means that the disk is in an older state than the other
   // replicas remember: reopen it with StoreOptions::memory_lost.
   absl::AnyInvocable<void(absl::Status)> on_failure;
-  // Reports a configuration other than the initial one. Called at the start and after each change,
-  // before anything is sent to the new members. It must not call the shard. A shard that has left
-  // the configuration no longer answers anything.
+  // Called with the shard's membership configuration at the start, unless it is the initial one,
+  // and after each change, before anything is sent to the new members. It must not call the shard.
+  // A shard that has left the configuration no longer answers anything.
   absl::AnyInvocable<void(const Configuration&)> on_members = nullptr;
   // Whether this replica may bootstrap a new cluster. It is false if the cluster is known to exist;
   // initial members with empty disks then do not form a new one.

@@ -19,8 +19,8 @@ ShardCore::ShardCore(ShardContext context, const ShardOptions& settings, ShardEv
       alive(std::make_shared<bool>(true)) {}
 
 Duration ShardCore::RestAfterRepair(Duration took, Duration least) {
-  // A long piece has mostly waited for a disk or a node, so at most kPieceMax of `took` counts as
-  // work.
+  // A long repair step has mostly waited for a disk or a node, so at most kPieceMax of `took`
+  // counts as work.
   const Duration work = std::max(std::min(took, kPieceMax), least);
   const Duration more = repair.TimeFor(Now(), work) - work;
   if (more > Duration()) ++stats.repairs_slowed;

@@ -20,11 +20,12 @@ namespace paxosstore {
 
 struct Object;
 
-// The rare events that concern the whole shard. The shard forwards each to the parts that it
-// concerns.
+// The interface through which a shard's components report rare events that concern the whole shard,
+// such as a storage failure. The shard dispatches each event to the affected components.
 class ShardEvents {
  public:
-  // The outermost Turn has ended, so no object is in the middle of a step.
+  // Called at the end of each task of the shard's executor (the outermost Turn), when no object is
+  // in the middle of an update.
   virtual void OnTurnEnd() = 0;
   // The store has failed, and no request is served any more.
   virtual void OnFailure() = 0;
@@ -41,7 +42,8 @@ class ShardEvents {
 // requests/requests.h implements it.
 class RequestScheduler {
  public:
-  // A request has started to wait for the object, or may have stopped waiting.
+  // Called when a request for the object may have begun or ended, so that the scheduler can update
+  // its tracking of timeouts.
   virtual void OnActivity(Object& object) = 0;
   // Starts or continues, right now, the reads and writes that wait for the object, or the recovery
   // of its forgotten votes.
@@ -68,7 +70,8 @@ struct ShardCore {
     if (turn_depth == 0 || !time_of_turn.has_value()) time_of_turn = Now();
     return *time_of_turn;
   }
-  // Returns a query number that was never used before, not even by an earlier incarnation.
+  // Returns a new id for matching a query with its replies. Ids are never reused, not even after a
+  // restart.
   uint64_t NextRound() { return ++last_round; }
   // Returns how long to pause after a step of background repair that lasted `took`. The step and
   // the pause together last at least `least`, and longer while repair is throttled for clients.
@@ -77,33 +80,41 @@ struct ShardCore {
   // no state in memory may be trusted or sent any more.
   void Fail(absl::Status status);
 
-  // Returns a callback that runs `work` inside a Turn, so that results are delivered after it. The
-  // callback does nothing if the shard has been destroyed or has failed by then.
+  // Returns a callback that runs `work` as one task of the shard (a Turn, at whose end client
+  // results are delivered). The callback does nothing if the shard has been destroyed or has
+  // failed.
   template <typename F>
   auto Guarded(F work);
-  // Returns a completion callback for a write. It runs `work` inside a Turn if the write succeeded,
-  // and fails the shard otherwise. It does nothing if the shard has been destroyed or has failed.
+  // Returns a completion callback for a write. It runs `work` as one task of the shard (a Turn) if
+  // the write succeeded, and fails the shard otherwise. It does nothing if the shard has been
+  // destroyed or has failed.
   template <typename F>
   auto IfDurable(F work);
 
-  // Checks that no turn is open, and the invariants of the backlog.
+  // Checks that no task of the shard (Turn) is in progress, and the invariants of `backlog`.
   void CheckInvariants() const;
 
   ShardContext seam;
   const ShardOptions options;
   const ObjectProtocol::Pace pace;
   ShardEvents* const events;
-  RequestScheduler* scheduler = nullptr;  // The implementation sets this when it is constructed.
-  ShardStats stats;                       // only the counters; Shard::stats() fills in the gauges
+  // Resumes the requests that wait for an object. Requests sets this pointer in its constructor.
+  RequestScheduler* scheduler = nullptr;
+  // The shard's cumulative counters. Shard::stats() adds the fields that describe the current
+  // state.
+  ShardStats stats;
   RepairPace repair{options.repair_slowdown_max, options.heartbeat_every * 2};
   Backlog backlog{this};
   uint64_t last_round = 0;
-  // The sequence number of the last proposal since the shard started.
+  // The sequence number of this replica's latest Paxos proposal; 0 if it has made none since the
+  // start.
   uint64_t last_proposal = 0;
   bool failed = false;
   int turn_depth = 0;
   std::optional<Instant> time_of_turn;
-  std::shared_ptr<bool> alive;  // false after the shard is destroyed: late completions check this
+  // Points to true until the shard is destroyed. Callbacks that may run later hold a copy and check
+  // it.
+  std::shared_ptr<bool> alive;
 };
 
 // Marks the scope of one task of the shard's executor. Turns may nest. Results for clients are
@@ -114,8 +125,8 @@ class Turn {
   explicit Turn(ShardCore* core) : core_(core) {
     if (core_->turn_depth++ == 0) core_->time_of_turn.reset();
   }
-  // Under a simulator a failed CHECK throws (SetCheckFailureHandler), also in here. If an exception
-  // is already in flight, the shard is broken and does nothing more.
+  // Calls ShardEvents::OnTurnEnd if this is the outermost turn, unless an exception is in flight.
+  // May throw, because a failed CHECK throws in the simulator (SetCheckFailureHandler).
   ~Turn() noexcept(false) {
     if (--core_->turn_depth == 0 && std::uncaught_exceptions() == 0) core_->events->OnTurnEnd();
   }

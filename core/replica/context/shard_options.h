@@ -17,8 +17,11 @@ struct ShardOptions {
   Duration request_timeout = Seconds(3);
   // The delay before an unanswered message is resent. It doubles up to 16 times this value.
   Duration resend_after = Milliseconds(60);
-  Duration backoff = Milliseconds(4);  // mean wait after losing to another proposer; doubles
-  // After this time a replica finishes an entry that another replica has left pending.
+  // The mean delay before a proposal that lost to another proposer is retried. It doubles with each
+  // further conflict.
+  Duration backoff = Milliseconds(4);
+  // How long a replica waits before it runs Paxos itself to decide a log entry that another replica
+  // has proposed and left undecided.
   Duration settle_after = Milliseconds(500);
   // Whether a write may skip the prepare by collecting the votes of all three replicas.
   bool unanimous_writes = true;
@@ -26,14 +29,17 @@ struct ShardOptions {
   Duration heartbeat_every = Seconds(1);
   // A peer counts as unreachable after this many heartbeat intervals without a message.
   int64_t silent_heartbeats_max = 5;
-  // The interval between background comparisons with another replica.
+  // The interval between steps of anti-entropy, the background comparison of objects with another
+  // replica.
   Duration anti_entropy_every = Seconds(1);
   // The number of objects whose newest entries are compared with a peer's in each background step.
   uint32_t anti_entropy_objects = 256;
   // The number of objects read back from disk in each background step, to find damage.
   uint32_t scrub_objects = 64;
-  uint32_t expire_objects = 2000;  // expired objects checked every tenth of a second
-  // A deleted key keeps its record, and the answers of its last requests, for about this long.
+  // The most objects with expired keys that are examined in each check. A check runs every 100 ms.
+  uint32_t expire_objects = 2000;
+  // About how long the record of a deleted key, with the answers to its last requests, is kept
+  // before it is garbage-collected.
   Duration tombstone_lifetime = Seconds(30);
   // The most objects per second that are checked against the other replicas after a lost disk or a
   // membership change.
@@ -47,9 +53,12 @@ struct ShardOptions {
   uint32_t batch_commands_max = 1024;
   // A read yields to other requests after this many elements (hash fields, table rows and so on).
   uint32_t read_elements_max = 2000;
-  uint64_t object_bytes_max = model::kObjectBytesMax;  // larger objects are refused
-  // Limits for unused objects in memory, by bytes and by number.
+  // The maximum size in bytes of the log value that a write produces for an object. A write that
+  // would grow the value beyond this is refused.
+  uint64_t object_bytes_max = model::kObjectBytesMax;
+  // Idle objects are evicted from memory while all loaded objects together exceed this many bytes.
   uint64_t resident_bytes_max = uint64_t{1} << 30;
+  // Idle objects are evicted from memory while more than this many objects are loaded.
   uint32_t resident_objects_max = UINT32_MAX;
   // The limit on data in memory that is not on disk yet. Above half of it, new writes wait. Above
   // all of it, peers' messages that would cause writes are dropped.

@@ -16,8 +16,8 @@ struct ShardStats {
 #include "core/replica/context/shard_counters.def"
 #undef PAXOSSTORE_COUNTER
 
-  // The remaining fields describe the current state and are not cumulative.
-  bool disk_full = false;  // this replica's disk has no space for new data
+  // True if this replica's disk currently has no space for new data.
+  bool disk_full = false;
   // The number of replicas that can vote, in the held group (slots on the same nodes) that has the
   // fewest. A peer counts if messages have recently arrived in both directions and it is not
   // restoring a lost disk.

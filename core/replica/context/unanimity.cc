@@ -19,7 +19,8 @@ bool Unanimity::IsPaused(NodeId node) const {
 }
 
 bool Unanimity::Suits(const ObjectLog& log, const Value& value) const {
-  // The owner needs only a majority. But at entry 1 it has to sync before it sends.
+  // The owner of the entry skips the prepare and needs only a majority. But at entry 1 it has to
+  // sync before it sends.
   if (log.MayGoFast() && !log.IsUnwritten()) return false;
   if (!core_->options.unanimous_writes || unanswered_ || !log.MayGoUnanimous()) return false;
   if (StringBytes(value) > core_->options.CappedBytes(kValueBytesMax)) return false;

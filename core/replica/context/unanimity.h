@@ -20,12 +20,13 @@ class Unanimity {
 
   Unanimity(ShardCore* core, PeerHealth* health) : core_(core), health_(health) {}
 
-  // Returns whether `value` should be proposed without a prepare, needing all three votes. It
-  // should if it is small, all replicas are healthy, and the previous writer's fast path does not
-  // apply.
+  // Returns whether `value` should be proposed on the unanimous path, which skips the prepare but
+  // needs the votes of all three replicas. It should if it is small, all replicas are healthy, and
+  // this replica cannot skip the prepare anyway as the writer of the previous entry.
   bool Suits(const ObjectLog& log, const Value& value) const;
-  // Returns how long to wait for the third vote, given that the first two needed `took`. This is
-  // twice the recent lag of third votes, capped at `took`, plus a millisecond.
+  // Returns how long a proposal that needs all three votes waits for the third, given that the
+  // first two needed `took`. This is twice the recent delay of third votes, capped at `took`, plus
+  // 1 ms.
   Duration Timeout(Duration took) const;
   // Records that an attempt that needs all three votes still lacks one, `took` after it began. Such
   // attempts are then avoided for a while.
@@ -33,13 +34,14 @@ class Unanimity {
   // Records that a request was forwarded here instead of to `node`, presumably because `node` is
   // slow or down. Attempts that need its vote are then avoided briefly.
   void OnPassedBy(NodeId node);
-  // Records that an attempt has not reached a majority and is being resent.
+  // Records that the current proposal in `log` is being resent for lack of answers. If it needs all
+  // three votes, no more such proposals are made until a value of this replica is chosen.
   void OnUnanswered(const ObjectLog& log);
-  // Records that the newest entry has just been chosen. `two_voted_at` is the time of the second
-  // vote, or zero if the attempt did not wait for a third vote.
+  // Updates the estimate of how late third votes arrive, after the newest entry of `log` was
+  // chosen. `two_voted_at` is the time of the second vote, or zero if no third vote was awaited.
   void OnChosen(const ObjectLog& log, Instant two_voted_at);
 
-  // Checks that the measured lag of third votes is not negative.
+  // Checks that the measured delay between the second and the third vote is not negative.
   void CheckInvariants() const;
 
  private:

@@ -36,6 +36,7 @@ class Applier {
   // Writes `batch`, which brings the object up to log entry `entry`, to the storage engine. Returns
   // kFailed on an error, and otherwise kCurrent.
   Level Give(Object& object, EntryId entry, const ElementBatch& batch);
+  // Deletes all of the object's data from the storage engine. An error fails the shard.
   void Drop(Object& object);
   // Returns how many times an object's data was dropped from the storage engine.
   uint64_t drops() const { return drops_; }

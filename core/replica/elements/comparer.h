@@ -23,15 +23,16 @@ class Comparer {
   Comparer(ShardCore* core, Members* members, Objects* objects, Applier* applier, Copier* copier)
       : core_(core), members_(members), objects_(objects), applier_(applier), copier_(copier) {}
 
-  // Asks the other replicas for their digest of the next range of an object's data in the storage
-  // engine, about ShardOptions::compare_bytes long.
+  // Starts to compare the next range of an object's data in the storage engine, about
+  // ShardOptions::compare_bytes long, by asking the other replicas for their checksums of it.
   void CompareSome();
   void Receive(NodeId from, const CompareQuery& query);
   void Receive(NodeId from, const CompareReply& reply);
   // Abandons the current comparison. Call this after a change of members.
   void Regroup() { piece_.round = 0; }
 
-  // Checks that a comparison in progress refers to an entry, and counts only digests that differ.
+  // Checks that a comparison in progress refers to a log entry, and has recorded only those
+  // checksums of other replicas that differ from the local one.
   void CheckInvariants() const;
 
  private:
@@ -49,7 +50,8 @@ class Comparer {
     uint64_t round = 0;
     EntryId entry;
     uint64_t digest = 0;
-    // For each replica index, the digest that it has reported, if that differs from the local one.
+    // For each replica index, the checksum that the replica has reported for the compared data;
+    // nullopt if it has not replied, or agrees with the local checksum.
     std::array<std::optional<uint64_t>, kReplicasMax> told;
   };
   ShardCore* core_;

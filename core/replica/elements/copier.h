@@ -28,14 +28,16 @@ class Copier {
   // DataLoss its data is dropped and copied from the other replicas. Any other error fails the
   // shard.
   void Replace(Object& object, const absl::Status& status);
+  // Starts to copy the object's data from other replicas, unless a copy is running. `wanted` means
+  // that a request waits for the object, so the copy is not throttled.
   void Start(Object& object, bool wanted);
   void Receive(NodeId from, const ElementsReply& reply);
   // Ends the copies of objects that have moved away, and resends the queries of the others. Call
   // this after a change of members, and after Objects::Regroup.
   void Regroup();
 
-  // Checks that each copy has a donor in its group and a running timer, and that each copy that
-  // waits for a flush is counted.
+  // Checks that each running copy has a timer and reads from a replica of its object, and that each
+  // finished copy that waits for a flush of the storage engine is counted in its object.
   void CheckInvariants() const;
 
  private:

@@ -26,8 +26,8 @@ class Donor {
   Objects* objects_;
   Applier* applier_;
   Copier* copier_;
-  // The time at which other work will have had as much time as the answers took. Queries are
-  // dropped while it is more than 50 ms away.
+  // Limits the answering of lagging replicas to half of the shard's time. Each answer advances this
+  // time by twice its duration, and queries are dropped while it is more than 50 ms in the future.
   Instant rested_at_;
 };
 

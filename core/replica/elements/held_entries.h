@@ -12,7 +12,8 @@
 
 namespace paxosstore {
 
-// Loads the value of `entry` from the store. Returns null if the entry is gone or damaged.
+// Loads the value of the object's chosen log entry `entry` from the store. Returns null if the
+// entry is no longer kept, or is damaged.
 ValuePtr LoadKept(ShardCore* core, const Object& object, EntryId entry);
 
 // Returns whether the store lacks a log entry that is needed to bring the object's data from entry

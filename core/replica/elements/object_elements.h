@@ -39,8 +39,8 @@ class ObjectElements final : public ObjectListener {
   // to be copied from other replicas.
   uint64_t CountLacking() const;
 
-  // Checks that a timer runs while entries wait to be applied or a queued copy could start, and the
-  // invariants of the parts.
+  // Checks that a timer runs while log entries wait to be applied to the storage engine, or while a
+  // queued copy from other replicas could start. Also checks the invariants of the components.
   void CheckInvariants() const;
 
   OpenCopies copies;
@@ -55,7 +55,8 @@ class ObjectElements final : public ObjectListener {
 
   ShardCore* core_;
   Objects* objects_;
-  ObjectList<ApplyTag> unapplied_;  // objects with entries that the engine does not have yet
+  // The objects with chosen log entries that are not yet applied to the storage engine.
+  ObjectList<ApplyTag> unapplied_;
   bool armed_ = false, copies_next_ = false;
   Instant rested_at_;
 };

@@ -18,8 +18,8 @@ namespace paxosstore {
 
 class OpenCopies {
  public:
-  // `may_go_on` is called when an object is waiting and another copy may start. It must only
-  // schedule work, and not start the copy itself.
+  // Creates an empty set of copies. `may_go_on` is called when a queued object could start to be
+  // copied from other replicas. It must only schedule that work, and not start the copy itself.
   OpenCopies(ShardCore* core, std::function<void()> may_go_on)
       : core_(core), may_go_on_(std::move(may_go_on)) {}
 
@@ -49,12 +49,14 @@ class OpenCopies {
     CHECK(!waiting_.empty());
     return std::move(waiting_.extract(waiting_.begin()).value());
   }
+  // Returns the number of objects that are being copied from other replicas, or are queued for it.
   uint64_t lacking() const { return count_ + waiting_.size(); }
   // Returns whether another background copy (one that no request waits for) may start.
   bool HasRoom() const { return count_ < core_->options.copies_max; }
   ObjectList<CopyTag>& list() { return list_; }
 
-  // Checks that the count matches the list, and that no object is both queued and being copied.
+  // Checks that `count_` equals the number of objects being copied, and that none of them is also
+  // queued.
   void CheckInvariants() const;
 
  private:

@@ -102,7 +102,8 @@ void MovedSlotCleaner::RemoveRecord(const std::string& name) {
 void MovedSlotCleaner::RemoveFromLog(const std::vector<std::string>& names, bool last) {
   if (!MayGoOn()) return;
   for (const std::string& name : names) {
-    // The default object goes first. It would otherwise claim that the removed object has no keys.
+    // The default object is removed first. It would otherwise claim that the removed object has no
+    // keys.
     const uint32_t slot = SlotOfObject(name);
     if (!PLANTED_BUG(kDefaultOutlivesLeftovers)) RemoveRecord(DefaultObjectOf(slot));
     RemoveRecord(name);

@@ -32,8 +32,8 @@ class MovedSlotCleaner {
   // Whether deletions of objects have been written to the log but are not durable yet.
   bool in_flight() const { return in_flight_; }
 
-  // Checks that deletions are in flight only during a sweep, and that no sweep is for a future
-  // configuration.
+  // Checks that deletions are in flight only during a sweep over the objects, and that no sweep was
+  // begun under a configuration newer than the current one.
   void CheckInvariants() const;
 
  private:

@@ -82,8 +82,8 @@ class Reconfiguration final : public ObjectListener {
   void OnLoaded(Object& object) override { Inspect(object); }
   void OnChosen(Object& object) override { Inspect(object); }
 
-  // Checks that a member offers no empty disk, that buffered messages are newer than the
-  // configuration, and the invariants of the parts.
+  // Checks that a member does not advertise the id of an empty disk, and that buffered messages
+  // belong to a configuration newer than the current one. Also checks the components.
   void CheckInvariants() const;
 
  private:
@@ -114,7 +114,8 @@ class Reconfiguration final : public ObjectListener {
   MovedSlotCleaner cleaner_;
   // For each other node, the configuration for which it has reported a finished state transfer.
   std::map<NodeId, ConfigurationId> taken_over_;
-  // For each node with an older configuration, the earliest time for the next notice to it.
+  // For each node that uses an outdated configuration, the earliest time at which the current one
+  // may be sent to it again.
   std::map<NodeId, Instant> quiet_until_;
   // Messages, with their senders, whose configuration is newer than this replica's. They are
   // delivered again when this replica has adopted a new configuration.

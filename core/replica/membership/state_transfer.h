@@ -30,8 +30,8 @@ namespace paxosstore {
 
 class StateTransfer {
  public:
-  // `ended` runs each time this replica has durably finished copying the state that it needs after
-  // a membership change.
+  // Creates an idle state transfer. `ended` runs each time this replica has durably finished
+  // copying the state that it needs after a membership change.
   StateTransfer(ShardCore* core, Members* members, Objects* objects, Requests* requests,
                 std::function<void()> ended)
       : core_(core),

@@ -17,7 +17,8 @@ class Alarms {
   Alarms(ShardCore* core, Members* members, Objects* objects, Unanimity* unanimity)
       : core_(core), members_(members), objects_(objects), unanimity_(unanimity) {}
 
-  // Starts the object's timer for the alarm in `set`, in place of a running one.
+  // Starts the object's protocol timer with the purpose and the delay that `set` specifies. Cancels
+  // the previous timer, if any.
   void Set(Object& object, const ProtocolStep::SetAlarm& set);
   // Cancels the object's timer.
   void Stop(Object& object);

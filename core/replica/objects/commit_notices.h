@@ -13,16 +13,19 @@ class CommitNotices {
  public:
   CommitNotices(ShardCore* core, Members* members) : core_(core), members_(members) {}
 
+  // Queues a notice to the other replicas that the object's newest entry is chosen. It is sent
+  // after a short delay.
   void Owe(Object& object);
   // Notifies the other replicas at once that the object's newest entry is chosen. Does nothing
   // unless Owe has queued such a notice.
   void Send(Object& object);
-  // Sends the object's queued commit notice at once, unless it could overtake a large value that is
-  // still in transit.
+  // Sends at once the queued notice that the object's newest entry is chosen, unless it could
+  // overtake a large value that is still in transit.
   void Hurry(Object& object);
+  // Cancels the object's queued commit notice, if it has one.
   void Forget(Object& object) { Unlink<NoticeTag>(object); }
 
-  // Checks that a timer runs while a notice is queued.
+  // Checks that the timer that sends commit notices is running whenever one is queued.
   void CheckInvariants() const;
 
  private:

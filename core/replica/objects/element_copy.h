@@ -27,9 +27,10 @@ class ElementCopy {
  public:
   static constexpr uint64_t kGatheredMax = 8 << 20;
 
-  // `applied` is the object's last log entry in the storage engine, and `progress` is the engine's
-  // resume point of an unfinished import, or empty. The copy buffers at most `gathered_max` bytes;
-  // with more it drops the old data and writes each reply to the engine directly.
+  // Starts or resumes copying one object's data from other replicas. `applied` is the object's last
+  // log entry in the storage engine, and `progress` is the engine's resume point of an unfinished
+  // import, or empty. The copy buffers at most `gathered_max` bytes; with more it drops the old
+  // data and writes each reply to the engine directly.
   ElementCopy(EntryId applied, std::string_view progress, uint64_t gathered_max = kGatheredMax);
   // Returns whether the storage engine's last applied entry and import resume point for the object
   // are still those that this copy expects. The engine may have dropped a damaged object in the
@@ -48,10 +49,13 @@ class ElementCopy {
 
   struct Step {
     enum class Kind : uint8_t {
-      kNothing,  // the reply was useless: ask another replica
+      // The reply did not advance the copy: ask another replica.
+      kNothing,
       // Nothing has to be written to the storage engine yet: send the next query.
       kMore,
-      kImport,  // pass `batch` and `progress` to the engine's Import, and ask for more
+      // Write the partial data to the storage engine by passing `batch` and `progress` to
+      // StorageEngine::Import, and then send the next query.
+      kImport,
       // Pass `batch` to the engine's Apply: it brings the object's data up to log entry `entry`.
       kApply,
       // Drop the object from the engine, and send the next query. The copy starts over, because the
@@ -67,8 +71,8 @@ class ElementCopy {
   // log entry beyond this replica's newest chosen one.
   Step Receive(const ElementsReply& reply);
 
-  // Checks that a pass begins no later than it ends, and that memory holds only what the limit
-  // allows.
+  // Checks that the oldest log entry reflected by the replies is not after the newest one, and that
+  // the data buffered in memory is within its limit.
   void CheckInvariants() const;
 
  private:
@@ -80,9 +84,9 @@ class ElementCopy {
   void Restart();
 
   uint64_t gathered_max_;
-  // If false, the engine holds an old state, which must stay complete until the new one is
-  // complete. Then the changes or a full copy are gathered in memory. If true, the engine holds
-  // nothing or a partial import, and each reply is written to the engine directly.
+  // True if each reply is written to the storage engine directly, because the engine holds nothing
+  // of the object or only a partial import. False if replies are buffered in memory, because the
+  // engine's old state must stay intact until the new one is complete.
   bool importing_ = false;
   // The object's last log entry that the storage engine has applied.
   EntryId applied_;
@@ -93,7 +97,8 @@ class ElementCopy {
   // The oldest log entry that a reply reflected in the current pass over the object's data; 0
   // before the first reply of the pass.
   EntryId base_;
-  // The newest log entry that any reply has reflected.
+  // The newest log entry of the object as of which any received data was read; 0 before the first
+  // reply.
   EntryId top_;
   // The name of the last element (such as a hash field) received. The next query resumes after it.
   std::string after_;

@@ -1,4 +1,4 @@
-// The elements of one object in the engine, as the base of an overlay.
+// Read access to one object's data in the storage engine.
 #ifndef PAXOSSTORE_CORE_REPLICA_OBJECTS_ENGINE_ELEMENTS_H_
 #define PAXOSSTORE_CORE_REPLICA_OBJECTS_ENGINE_ELEMENTS_H_
 
@@ -21,7 +21,8 @@ class EngineElements final : public ElementView {
   [[nodiscard]] absl::StatusOr<bool> Get(std::string_view name, std::string* value) const override {
     return engine_->Get(object_, name, value);
   }
-  // The cursor is valid until Forget is called.
+  // Returns a cursor over a snapshot of the object's data in the storage engine. The cursor is
+  // valid until Forget is called.
   std::unique_ptr<ElementCursor> NewCursor() const override {
     if (snapshot_ == nullptr) snapshot_ = engine_->Snapshot(object_);
     return snapshot_->NewCursor();

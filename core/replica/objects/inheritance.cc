@@ -76,7 +76,8 @@ void Inheritance::Record(Object& object) {
   }));
 }
 
-// Idle objects of other slots in the same list leave too, so that the list is short next time.
+// Idle objects of other slots in the same list are evicted too, so that the list is short next
+// time.
 void Inheritance::Detach(uint32_t slot) {
   ObjectList<UnrecordedTag>& list = ListOf(slot);
   for (auto next = list.begin(); next != list.end() && !core_->failed;) {

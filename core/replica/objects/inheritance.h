@@ -31,8 +31,9 @@ class Inheritance {
   // Call this before each log record of the object is written. It first stores any state that the
   // object has only inherited. For a slot's default object it calls Detach.
   void BeforeWrite(Object& object);
-  // Gives each of these objects a record in the store, unless it has one, so that it no longer
-  // follows the state of its slot's default object.
+  // Gives each object in `names` a record in the store, unless it has one. It then no longer
+  // inherits the Paxos state of its slot's default object, which stands for all objects without a
+  // record.
   void Exclude(const std::vector<std::string>& names);
   // Makes sure that the store has a record with the object's current state.
   void Record(Object& object);

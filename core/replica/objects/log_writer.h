@@ -1,5 +1,6 @@
-// Writes the log records of a shard's objects to the store, and tells their protocol when the
-// records are durable. It also counts the keys that only the objects in memory know of.
+// Writes the log records of a shard's objects to the store, and notifies their protocol when the
+// records are durable. It also corrects the store's key count for chosen entries that are known
+// only in memory.
 #ifndef PAXOSSTORE_CORE_REPLICA_OBJECTS_LOG_WRITER_H_
 #define PAXOSSTORE_CORE_REPLICA_OBJECTS_LOG_WRITER_H_
 
@@ -16,14 +17,18 @@ class LogWriter {
  public:
   LogWriter(ShardCore* core, Objects* objects) : core_(core), objects_(objects) {}
 
-  // Starts a write that the object's protocol has asked for. A store error fails the shard.
+  // Starts to write to the store a log record that the object's Paxos protocol has produced, and
+  // notifies the protocol when it is durable. A store error fails the shard.
   void Write(Object& object, Effects::Write& write);
-  // Records in the store that the newest entry is chosen. REQUIRES: log().needs_mark().
+  // Records in the store that the object's newest log entry is chosen.
+  // REQUIRES: the store does not know that yet (ObjectLog::needs_mark).
   void MarkChosen(Object& object);
-  // Returns the record that MarkChosen would write, and treats it as written.
-  // REQUIRES: log().needs_mark().
+  // Returns the log record which says that the object's newest entry is chosen, and treats that
+  // record as written.
+  // REQUIRES: the store does not know yet that the entry is chosen (ObjectLog::needs_mark).
   EntryRecord TakeMark(Object& object);
-  // Updates the key count after a step of the object's protocol.
+  // Updates the shard's key count with the number of keys in the object's newest chosen value. Call
+  // this whenever that value may have changed.
   void CountLive(Object& object);
   // Returns the number of keys in `slots`, including changes that are known only in memory.
   uint64_t CountKeys(Slots slots) const;

@@ -55,16 +55,17 @@ struct Object : ListHook<RecencyTag>,
   bool IsClaimed() const { return IsContended() && !requests.contention->others.empty(); }
   // Returns whether the object's data is being copied from other replicas into the storage engine.
   bool IsCopying() const { return engine.copying.has_value(); }
-  // Returns whether requests wait for such a copy to end.
+  // Returns whether requests wait for the object's data to be copied from other replicas.
   bool AwaitsCopy() const { return IsCopying() && engine.copying->wanted; }
   // Returns whether the storage engine holds any data of the object.
   bool IsInEngine() const { return engine.has_data; }
-  // Returns whether the object has no record in the store, and has the state of its slot's default
-  // object.
+  // Returns whether the object has no record in the store and has inherited the state of its slot's
+  // default object, which stands for all such objects.
   bool IsInherited() const { return host.inherited.has_value(); }
   // Returns whether no entry has been chosen since the object was loaded from the store.
   bool IsAsLoaded() const { return host.recovered; }
-  // Returns when this replica learned of the newest entry; long ago if the entry was loaded.
+  // Returns when this replica learned that the object's newest entry is chosen. The time is far in
+  // the past if the entry was loaded from the store.
   Instant chosen_at() const { return host.chosen_at; }
   // Returns the number of the object's log records that are not durable yet.
   uint32_t writes_in_flight() const { return host.writes_in_flight; }
@@ -87,12 +88,12 @@ struct Object : ListHook<RecencyTag>,
     return bytes;
   }
 
-  // Makes the next request decode the newest chosen value again.
+  // Invalidates the cached, decoded form of the object's newest chosen value, so that the next
+  // request decodes it again.
   void ForgetDecoded() { decoded.entry.reset(); }
 
-  // Checks that the parts agree with the protocol: a timer runs for each alarm, a batch belongs to
-  // the pending entry, no part is ahead of the log, and the object is on the lists that its state
-  // requires.
+  // Checks that the object's timer, requests, decoded value, storage engine state and list
+  // memberships are consistent with its Paxos state.
   void CheckInvariants() const;
 
   const std::string name;

@@ -26,18 +26,20 @@ namespace paxosstore {
 // The state of a transfer that fetches an object's storage engine data from other replicas.
 struct Copying {
   ElementCopy copy;
-  // The number that identifies the latest query; 0 while the copy pauses between queries.
+  // The id of the latest query for the object's data; 0 while the copy pauses between queries.
   uint64_t round = 0;
+  // The replica from which the data is currently requested.
   ReplicaIndex donor = 0;
   // When to send the next query, or to give up on the replica that was asked and try the next one.
   Instant ask_at;
-  // True if a request waits for the copy. Otherwise the copy is throttled.
+  // True if a client request waits for the object's data, so that it is copied at full speed.
+  // Otherwise the copy is rate-limited.
   bool wanted = false;
-  // The timeout after which a copy that a request waits for asks the next replica. It doubles with
-  // each retry, because a large reply may take long to arrive.
+  // How long to wait for a reply before the next replica is asked for the data, if a client request
+  // waits for it. It doubles with each retry, because a large reply may take long to arrive.
   Duration timeout = {};
-  // The number under which the current query was first sent. Retries use higher numbers, and a
-  // reply to any of them counts.
+  // The id under which the current query for data was first sent. Retries use higher ids, and a
+  // reply to any of them is accepted.
   uint64_t first_round = 0;
   // True if the copy has dropped the object's old data from the storage engine, in order to import
   // a full copy.
@@ -50,7 +52,8 @@ struct Contention {
   struct Own {
     // The first log entry that another replica won while this one was waiting to write.
     EntryId since;
-    // When this replica first lost an entry to another proposer.
+    // When this replica first lost one of the object's log entries to another proposer, in its
+    // current wait to write.
     Instant at;
     // How many entries other replicas have won while this one was waiting to write.
     uint32_t passed_over = 0;
@@ -68,7 +71,8 @@ struct Contention {
   std::vector<Other> others;
 };
 
-// Owned by objects/: what is needed to keep the object in memory and to carry out its protocol.
+// The per-object state that the layer objects/ needs to keep the object in memory, write its log
+// records and run its protocol timer.
 struct HostPart {
   // The store's handle for the object, which saves a lookup with each write.
   StoreHandle in_store;
@@ -84,9 +88,11 @@ struct HostPart {
 
   // The timer for the protocol's next resend, retry or other timeout.
   TimerId timer;
-  // When the last attempt that needs all three votes was proposed, and when it had two of them.
+  // When the object's last proposal that needs the votes of all three replicas was made, and when
+  // it got its second vote.
   Instant proposed_at, two_voted_at;
-  // When this replica will finish the entry that another replica has left pending.
+  // When this replica will run Paxos itself to decide the entry that another replica has proposed
+  // and left undecided.
   Instant settle_at;
   // When the other replicas should have finished writing the large value that was sent last.
   Instant written_by;
@@ -96,7 +102,9 @@ struct HostPart {
   // When this replica learned that the newest entry is chosen. The time is far in the past if the
   // entry was loaded from the store.
   Instant chosen_at = Instant() - Seconds(3600);
-  NodeId last_writer;  // The proposer of the entry that was last found chosen.
+  // The node that proposed the object's newest chosen entry; 0 if none was chosen since the object
+  // was loaded.
+  NodeId last_writer;
   // True if no entry has been chosen since the object was loaded from the store.
   bool recovered = true;
   // True if the object was used since it was last considered for eviction.
@@ -104,11 +112,12 @@ struct HostPart {
   size_t weight = 0;  // The object's memory in bytes, as last measured.
 };
 
-// Owned by requests/: the requests for the object. Each is queued, proposed or waiting for a read.
+// The unfinished requests for one object. Each is queued, proposed, or waiting for a quorum read.
+// Only the layer requests/ may access the fields.
 struct RequestsPart {
   // The requests that have not been started, in the order of arrival.
   absl::InlinedVector<OpPtr, 1> queued;
-  // The requests in this replica's undecided proposal, if there is one.
+  // The requests in this replica's undecided proposal for the object; nullopt if it has none.
   std::optional<Batch> batch;
   // The requests that wait for a quorum to confirm the current read.
   std::vector<OpPtr> reading;
@@ -121,8 +130,9 @@ struct RequestsPart {
   bool scheduled = false;
 };
 
-// Owned by requests/: the value on which commands are evaluated. It is the newest chosen value or,
-// while a proposal is undecided, the proposed one.
+// The decoded form of an object's value, on which commands are evaluated: the newest chosen value
+// or, while a proposal is undecided, the proposed one. Only the layer requests/ may access the
+// fields.
 struct DecodedPart {
   // The chosen entry from which the fields below were decoded; nullopt if they do not reflect one.
   std::optional<EntryId> entry;
@@ -134,13 +144,15 @@ struct DecodedPart {
   bool changed = false;
 };
 
-// Owned by elements/: how far the storage engine is behind the object's log.
+// Tracks how far the storage engine lags behind an object's log. Only the layer elements/ may
+// access the fields.
 struct EnginePart {
   // Chosen entries that the engine does not have yet, ascending; the last one is the newest.
   std::vector<std::pair<EntryId, ValuePtr>> unapplied;
   // Set while the object's data is being copied from other replicas.
   Rare<Copying> copying;
-  // The number of finished copies that the engine has not made durable yet.
+  // The number of completed transfers of this object's data from other replicas that the storage
+  // engine has not made durable yet.
   uint32_t unflushed_copies = 0;
   // True if the engine holds any data of the object, even if only a partial import.
   bool has_data = false;

@@ -61,8 +61,9 @@ void Objects::Notify(void (ObjectListener::*event)(Object&), Object& object) {
   }
 }
 
-// A replica that has forgotten something may already have used its right to the first entry. After
-// a change of members, so may the replica that was preferred before.
+// Returns the replica that may write the object's first entry without a prepare, or 0 for none. A
+// replica that has lost data may already have used that right. After a change of members, so may
+// the replica that was preferred before.
 NodeId Objects::OwnerOfFirstEntry(std::string_view name) const {
   // The objects that inherit from a default object have owners of their own.
   if (IsDefaultObject(name)) return NodeId();

@@ -22,7 +22,8 @@
 
 namespace paxosstore {
 
-// A part of the shard that follows what happens to objects. No method is called after a failure.
+// The interface through which a shard's components are notified when an object is loaded, gets a
+// new chosen entry or moves away. No method is called after the shard has failed.
 class ObjectListener {
  public:
   // The object has just been loaded from the store.
@@ -48,7 +49,8 @@ class Objects {
         unanimity_(core, &members->health),
         alarms_(core, members, this, &unanimity_) {}
 
-  // Sets the parts that are notified of events, in this order. Call it before any object is loaded.
+  // Sets the listeners that are notified of object events, in the order given. Call it before any
+  // object is loaded.
   void SetListeners(std::vector<ObjectListener*> listeners) { listeners_ = std::move(listeners); }
 
   // Returns the object, and loads it from the store if it is not in memory. Returns null if the
@@ -62,8 +64,9 @@ class Objects {
   void ForEach(absl::FunctionRef<void(Object&)> visit) { resident_.ForEach(visit); }
   const ResidentObjects& resident() const { return resident_; }
 
-  // Performs the writes, sends and timer changes in `step`. Then handles its results: processes a
-  // newly chosen entry, queues commit notices, and resumes waiting requests.
+  // Performs the writes, sends and timer changes that the object's Paxos protocol has requested in
+  // `step`. Then processes a newly chosen entry, queues commit notices, and resumes waiting
+  // requests.
   void CarryOut(Object& object, ProtocolStep&& step);
   // Performs only the writes, sends and timer changes in `step`. Unlike CarryOut, it does not
   // process a newly chosen entry or resume waiting requests.
@@ -80,11 +83,13 @@ class Objects {
   void StartRead(Object& object, bool settles);
   // Handles another replica's reply to a read query about the object.
   void Receive(Object& object, NodeId from, const ReadReply& reply);
-  // Finishes the object's pending entry, which another replica may have abandoned.
+  // Starts to drive the object's undecided log entry to a decision, because the replica that
+  // proposed it may have failed.
   void Settle(Object& object);
   // Returns the state that the disk should hold for the object, or nullopt if the object is not in
   // memory.
   std::optional<LogState> Recall(std::string_view name);
+  // Measures the object's memory again. Call this when it may have changed.
   void Weigh(Object& object) { resident_.Weigh(object); }
   // Call this at the end of each task of the shard's executor. Sends the collected read queries,
   // and evicts unused objects if there are too many.
@@ -99,10 +104,11 @@ class Objects {
   // Takes the object out of memory. Returns false if it is still in use.
   bool Evict(std::string_view name);
 
-  // Records that the object may have changed, so that CheckInvariants examines it.
+  // Marks the object as possibly changed, so that the next CheckInvariants examines it.
   void Touch(Object& object) { resident_.Touch(object); }
-  // Checks the invariants of the parts and of the objects that were touched since the last call.
-  // Such an object uses its current group, and the storage engine is not ahead of its log.
+  // Checks the invariants of the components and of each object used since the last call. Such an
+  // object must refer to its current replica group, and the storage engine must not be ahead of its
+  // log.
   void CheckInvariants();
 
   Inheritance inheritance;

@@ -14,8 +14,8 @@ namespace paxosstore {
 // One request in progress.
 struct Op {
   Request request;
-  // Null once the request is answered. A request that has timed out stays while its proposal is
-  // undecided.
+  // The callback that receives the request's result. It is null once the request is answered; a
+  // request that has timed out is kept while its proposal is undecided.
   ResultFn done;
   Instant deadline;
   // True for an internal request that removes expired keys. It has no commands and no client.
@@ -25,15 +25,16 @@ struct Op {
   bool takes_over = false;
   // True if the request may change the object, so that it is proposed without a read first.
   bool writes = false;
-  bool proposed = false;  // was proposed, and the outcome is not known yet
+  // True if the request is part of a Paxos proposal whose outcome is not known yet.
+  bool proposed = false;
   // How a read is evaluated. kIfLong: in one go, unless it turns out to exceed
   // ShardOptions::read_elements_max. kSeveral: it did, so it runs in several steps between other
   // requests. kOne: in one go, without that limit.
   enum class Pieces : uint8_t { kIfLong, kSeveral, kOne } pieces = Pieces::kIfLong;
-  // A write that is too large for the local state may fit the newest state, or another replica may
-  // have executed it already. So the write is retried alone, and once more after a read. kNo: it
-  // was never too large. kSuspected: it is retried alone. kReading: it waits for the read.
-  // kOnNewestState: the read is done, so it is refused if it is still too large.
+  // The progress of a write that exceeded a size limit on the local state. Such a write may fit the
+  // newest state, or another replica may have executed it already, so it is not refused at once.
+  // kNo: it was never too large. kSuspected: it is retried without batching. kReading: it waits for
+  // a quorum read. kOnNewestState: the read is done, so it is refused if it is still too large.
   enum class TooLarge : uint8_t { kNo, kSuspected, kReading, kOnNewestState };
   TooLarge too_large = TooLarge::kNo;
 };
@@ -43,16 +44,20 @@ using OpPtr = std::unique_ptr<Op>;
 // result of this one is known.
 struct Batch {
   ProposalId id;
-  EntryId entry;  // the entry at which it was proposed; every retry uses the same entry
+  // The log entry for which the batch was proposed. Every retry of the proposal uses the same
+  // entry.
+  EntryId entry;
   std::vector<OpPtr> ops;
-  std::vector<std::vector<model::Reply>> replies;  // one list for each op
+  // For each request in `ops`, the replies that it gets if the proposal is chosen.
+  std::vector<std::vector<model::Reply>> replies;
   // The number of client requests that the batch adds to those remembered for detecting retries.
   uint32_t remembered = 0;
   // The most client requests that the object remembers for detecting retries.
   uint32_t window = 0;
   // The approximate size in bytes of the batch's changes and replies.
   uint64_t made = 0;
-  uint64_t bytes = 0;  // size of the proposed value
+  // The size in bytes of the proposed value.
+  uint64_t bytes = 0;
 };
 
 }  // namespace paxosstore

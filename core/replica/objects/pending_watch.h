@@ -16,7 +16,8 @@ class PendingWatch {
   // when it has accepted a new value of another replica there.
   void Watch(Object& object);
 
-  // Checks that a timer runs while an object is watched, and that the first object is due first.
+  // Checks that a timer runs while any object with an undecided entry is watched, and that the
+  // watched objects are ordered by deadline.
   void CheckInvariants() const;
 
  private:

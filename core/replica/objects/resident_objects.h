@@ -29,7 +29,8 @@ class ResidentObjects {
   void Shrink(size_t keep, uint64_t keep_bytes, absl::FunctionRef<void(Object&)> leaving);
   // Visits all objects, the most recently added or spared from eviction first.
   void ForEach(absl::FunctionRef<void(Object&)> visit);
-  // Records that the object may have changed. Find and Add do so too.
+  // Marks the object as possibly changed, so that the next CheckInvariants examines it. Find and
+  // Add do so too.
   void Touch(Object& object) {
     if (!IsLinked<UncheckedTag>(object)) unchecked_.push_back(object);
   }

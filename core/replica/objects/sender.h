@@ -15,10 +15,11 @@ class Sender {
   Sender(ShardCore* core, Members* members)
       : core_(core), members_(members), queries_(core, members) {}
 
-  // Sends a Paxos message that the object's protocol has produced, unless it would be a needless
-  // copy.
+  // Sends a Paxos message that the object's protocol has produced. Drops it if it repeats a large
+  // value whose earlier copy may still be in transit or being written.
   void Send(Object& object, ProtocolStep::Send& send);
-  // Asks the replicas in `ask` for their state of the object. The queries leave with EndTurn.
+  // Queues read queries that ask the replicas `ask.whom` for their state of the object. EndTurn
+  // sends them.
   void Ask(Object& object, const ProtocolStep::Ask& ask);
   // Answers the read query of `to` with the object's Paxos state, unless the reply would repeat a
   // large value that `to` may not have received yet.

@@ -12,8 +12,9 @@
 namespace paxosstore {
 
 struct SentValues {
-  // Records the values in `message`. Returns false if each is the one last sent in the same role:
-  // as the chosen value, as the sender's accepted value, or in an accept request.
+  // Records the values in `message` as sent. Returns true if any of them is new, that is, differs
+  // from the one last sent in the same role: as the chosen value, as the sender's accepted value,
+  // or in an accept request.
   bool Add(const PaxosMessage& message) {
     const SentValues before = *this;
     if (message.chosen.has_value() && message.chosen->value != nullptr)
@@ -27,8 +28,8 @@ struct SentValues {
 
   EntryId chosen;
   std::pair<EntryId, Ballot> accepted, requested;
-  // The number of the first query sent to the receiver after the last value; 0 if none. A reply to
-  // it shows that the value has arrived or is lost.
+  // The id of the first query sent to the other replica after the last large value; 0 if none. A
+  // reply to that query shows that the value has arrived or is lost.
   uint64_t asked = 0;
   // True if the receiver's last reply said that it is still writing a large value to its disk.
   bool writing = false;

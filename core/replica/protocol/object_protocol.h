@@ -29,13 +29,17 @@ class ObjectProtocol {
   // The initial delays before a resend and before a retried proposal. They grow with each
   // repetition.
   struct Pace {
-    Duration answer;   // before an unanswered message is resent; doubles up to 16 times this value
-    Duration backoff;  // after losing to another proposer; doubles up to 256 times this value
+    // The initial delay before an unanswered message is resent. It doubles up to 16 times this
+    // value.
+    Duration answer;
+    // The initial delay before a proposal that lost to another proposer is retried. It doubles up
+    // to 256 times this value.
+    Duration backoff;
   };
 
-  // `group` (the object's replicas) and `pace` must outlive this. `recovered` is the state loaded
-  // from the store. `fixed_owner` may skip the prepare while the object has never been written;
-  // NodeId(0) if no replica may.
+  // Creates the protocol of an object from `recovered`, its state as loaded from the store. `group`
+  // (the object's replicas) and `pace` must outlive it. `fixed_owner` is the replica that may skip
+  // the prepare while the object has never been written; NodeId(0) if no replica may.
   ObjectProtocol(const Group* group, const Pace* pace, LogState recovered, NodeId fixed_owner)
       : group_(group), pace_(pace), log_(group, std::move(recovered), fixed_owner) {}
 
@@ -48,13 +52,14 @@ class ObjectProtocol {
   // Returns the number that matches replies to the queries of the current read. REQUIRES:
   // reading().
   uint64_t read_round() const { return read_->number; }
+  // Returns whether this replica is querying the others about votes that it may have forgotten.
   bool asks_witnesses() const { return recovery_.has_value(); }
   bool idle() const {
     return !reading() && !asks_witnesses() && !log_.attempting() && alarm_ == Alarm::kNone;
   }
 
-  // Appends the state to `words`, so that states can be compared. Omits the retry delays, which
-  // affect no protocol rule.
+  // Appends a canonical encoding of the protocol state to `words`, so that two states can be
+  // compared. Omits the retry delays, which affect no protocol rule.
   void AppendTo(StateWords* words) const;
 
   // --- reading
@@ -64,7 +69,8 @@ class ObjectProtocol {
   // and are skipped at first if a quorum remains. If `settles` is set, the read serves no request
   // and only finishes an undecided entry.
   void StartRead(uint64_t round, bool settles, ReplicaSet silent, ProtocolStep& step);
-  // Returns whether this replica's newest entry was the newest of all replicas at some moment since
+  // Returns whether the current read may be answered from the local state, because a quorum has
+  // confirmed that this replica's newest entry was the newest anywhere at some moment since
   // StartRead. If so, the read ends. REQUIRES: reading().
   bool MayRead(ProtocolStep& step);
   // Marks the read that has just started as part of the state transfer after a membership change.
@@ -79,9 +85,9 @@ class ObjectProtocol {
 
   // --- writing. REQUIRES: not log().recovering().
 
-  // Returns whether Propose may be called now. It is false while an attempt of this replica is
-  // settling the next entry, and briefly while another replica's value is pending there. A later
-  // step then sets ProtocolStep::progress.
+  // Returns whether Propose may be called now. It is false while this replica is already running a
+  // ballot to decide the next entry, and briefly while another replica's value is undecided there.
+  // When it is worth calling again, a later step sets ProtocolStep::progress.
   bool MayPropose(ProtocolStep& step);
   // Tries to get `value` chosen at the entry after the newest chosen one, until some value is
   // chosen there. With `unanimous` it skips the prepare but needs the votes of all three replicas.
@@ -96,21 +102,21 @@ class ObjectProtocol {
   // Learns a chosen entry that another replica has reported. Does nothing if `chosen` is empty or
   // not newer than the local log.
   void ReceiveChosen(const std::optional<SentChosen>& chosen, ProtocolStep& step);
-  // Learns that the value accepted at the next entry is chosen. REQUIRES:
-  // log().HoldsPendingValue().
+  // Marks as chosen the value that this replica has accepted at the entry after its newest chosen
+  // one. REQUIRES: log().HoldsPendingValue().
   void LearnPending(ProtocolStep& step);
   // Reports that the acceptor state `state` of `entry` has reached the disk.
   void MarkDurable(EntryId entry, const AcceptorState& state, ProtocolStep& step);
-  // Declares that only `state` is durable so far, of the acceptor state given to the constructor.
-  // Call it before any other step.
+  // Declares that the acceptor state given to the constructor is not fully on disk yet, and that
+  // only `state` is. Call it before any other method that changes the protocol.
   void SetDurable(const AcceptorState& state) { log_.SetDurable(state); }
   // Promises the ballot `promised` at the next entry, unless this replica's promise is higher.
   void Promise(Ballot promised, ProtocolStep& step);
   // Returns the record that tells the store that the newest entry is chosen, and clears
   // log().needs_mark(). REQUIRES: log().needs_mark().
   EntryRecord ChosenMark() { return log_.ChosenMark(); }
-  // Discards all earlier reports of `replica`, because it has lost data and may have forgotten
-  // them.
+  // Discards the promises and votes that `replica` has reported for this object, because it has
+  // lost data and may have forgotten them.
   void Disregard(ReplicaIndex replica);
   // Switches to the replicas of `group` after a membership change, and resends all open queries to
   // them. `fixed_owner` may skip the prepare while the object has never been written.
@@ -161,8 +167,11 @@ class ObjectProtocol {
   std::optional<ReadRound> read_;
   Rare<VoteRecovery> recovery_;
   Alarm alarm_ = Alarm::kNone;
-  uint8_t resends_ = 0;    // resends of the current attempt or round; each doubles the delay
-  uint8_t conflicts_ = 0;  // preemptions since an entry was chosen; each doubles the backoff
+  // How often the current proposal or query was resent. Each resend doubles the next delay.
+  uint8_t resends_ = 0;
+  // How often a higher ballot has preempted this replica since an entry was last chosen. Each time
+  // doubles the backoff.
+  uint8_t conflicts_ = 0;
   // True if this replica has already delayed its proposal once for another replica's pending value.
   bool held_back_ = false;
 };

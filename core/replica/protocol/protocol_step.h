@@ -1,4 +1,5 @@
-// What a step of an object's protocol asks its host to do.
+// The output of one step of an object's Paxos protocol: the I/O and timer changes that its caller
+// must perform.
 #ifndef PAXOSSTORE_CORE_REPLICA_PROTOCOL_PROTOCOL_STEP_H_
 #define PAXOSSTORE_CORE_REPLICA_PROTOCOL_PROTOCOL_STEP_H_
 
@@ -54,12 +55,14 @@ struct ProtocolStep {
   struct Send {
     NodeId to;
     PaxosMessage message;
-    bool again = false;  // the message was sent before and may still be in transit
+    // True if this is a resend, so that an earlier copy of the message may still be in transit.
+    bool again = false;
   };
   struct Ask {
     ReplicaSet whom;
     uint64_t round = 0;
-    // True if the query belongs to a read. Later reads skip a replica that answers it late.
+    // True if the query belongs to a consistent read. Later reads then avoid a replica that answers
+    // it late.
     bool for_read = false;
   };
   // Starts the object's timer, replacing any earlier one.

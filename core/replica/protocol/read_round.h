@@ -18,7 +18,8 @@ struct ReadRound {
     EntryId chosen;
     // True if the replica has accepted a value at the entry after `chosen`.
     bool pending = false;
-    // The replica's promise at the entry after `chosen`. Only a state transfer's read uses it.
+    // The ballot that the replica has promised for the entry after `chosen`. Only the reads of the
+    // state transfer after a membership change use it.
     Ballot promised = {};
   };
   uint64_t number = 0;
@@ -29,9 +30,9 @@ struct ReadRound {
   bool takes_over = false;
   std::array<Report, kReplicasMax> reports;
   bool all_asked = false;
-  // Whether a trial (a ballot without a value of its own) has begun during this round. A trial of
-  // an earlier round may have collected its promises before this round started, so it proves
-  // nothing for this round.
+  // True if this replica has begun a trial during this read: a Paxos ballot without a value of its
+  // own, which decides a pending value or shows that there is none. A trial begun before the read
+  // proves nothing for it, because its promises may be older than the read.
   bool trial_begun = false;
   // If set, a prepare during this read found that no value was accepted after this chosen entry.
   std::optional<EntryId> clear_at;

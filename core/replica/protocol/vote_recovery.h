@@ -42,7 +42,8 @@ struct VoteRecovery {
     // The reporting replica's promise and accepted ballot at the entry after `chosen`.
     SentState pending;
   };
-  uint64_t round = 0;  // the number of the query that the reports answer
+  // The id of the query about forgotten votes whose replies are collected in `reports`.
+  uint64_t round = 0;
   std::array<Report, kReplicasMax> reports;
   // True if the operator accepts a possible loss of data in order to end the recovery.
   bool forced = false;

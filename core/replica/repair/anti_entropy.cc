@@ -17,11 +17,12 @@ namespace {
 constexpr int64_t kRestPerPiece = 2;
 // The pause is capped, because a stall of the process looks like a long piece of work.
 constexpr Duration kRestMax = Milliseconds(100);
-// This many differing objects cannot be explained by writes in progress alone.
+// The number of differing objects from which anti-entropy speeds up, because writes in progress
+// cannot explain that many.
 constexpr uint32_t kMuch = 16;
 // The statistics name at most this many recovering objects, for diagnosis.
 constexpr ptrdiff_t kNamed = 5;
-// This many objects are read, or answered for, before clients get a turn.
+// Anti-entropy yields to client requests after it has read, or sent repairs for, this many objects.
 constexpr size_t kReadAtOnce = 32;
 constexpr size_t kAnsweredAtOnce = 16;
 // No value is sent while the peer's send queue exceeds this size, because votes would be delayed or
@@ -32,6 +33,7 @@ constexpr Duration kForQueue = Milliseconds(1);
 // that it may compare.
 constexpr size_t kPassedOverMax = 16;
 
+// Returns the number of objects in an accelerated step, which shrinks while repair is throttled.
 // Pauses between steps reduce how many clients wait. Only smaller steps reduce how long they wait.
 size_t ObjectsOfHurriedStep(ShardCore& core) {
   const size_t most = size_t{core.options.anti_entropy_objects} * 2;

@@ -44,8 +44,8 @@ class AntiEntropy {
   // differ.
   bool found_little() const { return round_.found_little; }
 
-  // Checks that no reply is awaited before a step has sent its digest, and the invariants of the
-  // scrubber.
+  // Checks that no reply is awaited while the object versions to compare are still being read, and
+  // checks the scrubber's invariants.
   void CheckInvariants() const;
 
  private:
@@ -59,7 +59,8 @@ class AntiEntropy {
     std::vector<std::string> pending;
     // The objects whose data in the storage engine does not match their newest chosen entry.
     std::vector<std::string> behind;
-    std::vector<std::string> recovering;  // objects with votes that this replica may have forgotten
+    // The objects on which this replica may have forgotten votes.
+    std::vector<std::string> recovering;
     bool last = false;
   };
 
@@ -75,7 +76,8 @@ class AntiEntropy {
     VersionDigestReply reply;
     std::deque<Difference> left;
     Instant begun;
-    std::string last = {};  // The last object that was handled.
+    // The name of the last differing object that was handled; empty before the first.
+    std::string last = {};
   };
 
   void SettleAlone();
@@ -110,24 +112,34 @@ class AntiEntropy {
   // The name of the last object offered to a peer for comparison. Empty if the next step starts
   // again at the first object.
   std::string cursor_;
+  // The state of the latest step, which compares one page of objects with other replicas.
   struct {
     Instant begun;
     uint64_t number = 0;
-    // The objects in which the step found an entry that may still be undecided.
+    // The scanned objects whose last log entry may still be undecided. They are decided with Paxos
+    // after the peer has replied.
     std::vector<std::string> unsettled;
-    uint32_t awaited = 0;    // the number of outstanding replies
-    uint32_t differing = 0;  // differing objects, according to the replies so far
+    // The number of peers that have not yet replied to this step's list of object versions.
+    uint32_t awaited = 0;
+    // The number of objects whose versions differ from a peer's, in this step's replies so far.
+    uint32_t differing = 0;
     // True if the step started ahead of the regular interval, to speed up repair.
     bool hurried = false;
     // True while the step is still reading the object versions that it will send.
     bool reading = false;
-  } step_;  // the latest step
+  } step_;
+  // The state of the current pass over all objects.
   struct {
-    uint64_t differing = 0;  // differing objects since the start of the round
-    int64_t expected = 0;    // objects at the start of the round, minus those seen since
+    // The number of objects found to differ from a peer's in the current pass over all objects.
+    uint64_t differing = 0;
+    // The number of objects at the start of the current pass, minus those scanned since. It becomes
+    // negative if new objects prolong the pass.
+    int64_t expected = 0;
     bool found_little = false;
-    bool has_gaps = true;  // a step got no reply, so the round cannot show that little differs
-  } round_;                // the round over all objects
+    // True if a peer failed to reply during the current pass over all objects, so that the pass
+    // cannot prove that few objects differ.
+    bool has_gaps = true;
+  } round_;
 };
 
 }  // namespace paxosstore

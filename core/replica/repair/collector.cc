@@ -10,7 +10,7 @@
 namespace paxosstore {
 namespace {
 
-// While there is work, a step follows after this time, and looks at about this many objects.
+// While there is work, a step follows after this time, and examines about this many objects.
 constexpr Duration kCollectEvery = Milliseconds(10);
 constexpr size_t kCollectedAtOnce = 256;
 // No further slot is visited while this many proposals are undecided.
@@ -31,8 +31,9 @@ bool HasOpenRound(const Object& object) {
   return promised || log.recovering() || !object.protocol.idle();
 }
 
-// Reports of other replicas about the default object count too: they did not speak for the object
-// while it had a record.
+// Returns whether `object` has the same state as the default object. Promises that other replicas
+// have reported for the default object count too: they did not apply to `object` while it had a
+// record.
 bool HasStateOfDefault(const Object& object, const Object& default_object) {
   return object.log().chosen_value() != nullptr &&
          SameValue(object.log().chosen_value(), default_object.log().chosen_value()) &&

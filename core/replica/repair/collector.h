@@ -38,18 +38,20 @@ class Collector final : public ObjectListener {
   void Stop() { stopped_ = true; }
   void OnChosen(Object& object) override;
 
-  // Checks that each slot with a plan is scheduled exactly once.
+  // Checks that each slot whose tombstones await removal (`plans_`) has exactly one entry in the
+  // schedule (`by_due_`).
   void CheckInvariants() const;
 
  private:
   struct Plan {
     // When the slot's tombstones are examined next.
     Instant due;
-    // What must be preserved of the tombstones that the last examination of the slot could not
-    // remove.
+    // The state, such as versions and recent request ids, that must be preserved before the slot's
+    // remaining tombstones (records of deleted keys) can be removed; nullopt if there is none.
     std::optional<TombstoneSummary> summary;
-    // True while a value that preserves `summary` is being proposed to the slot's default object,
-    // whose state stands for all objects without a record.
+    // True while this replica proposes a log value that preserves the state of the slot's
+    // tombstones (`summary`). The value goes to the slot's default object, which stands for all
+    // objects without a record.
     bool proposed = false;
   };
 
@@ -57,7 +59,8 @@ class Collector final : public ObjectListener {
   // The scan runs after each start and each loss of data.
   struct Sweep {
     Generation generation;
-    std::optional<std::string> after = "";  // The last object seen; nullopt if the pass has ended.
+    // The name of the last object that the scan has examined; nullopt if the scan has ended.
+    std::optional<std::string> after = "";
   };
 
   void Step();
@@ -69,8 +72,10 @@ class Collector final : public ObjectListener {
   // Takes the next step in removing the tombstones of `slot`. Returns about how many objects it has
   // examined.
   size_t Visit(uint32_t slot);
-  // Examines the tombstones of `slot`: proposes the default object's value to those whose state it
-  // preserves, and summarizes the others. Returns about how many objects it has examined.
+  // Examines the tombstones (records of deleted keys) of `slot`. If `default_object`, which stands
+  // for all objects without a record, already preserves a tombstone's state, its value is proposed
+  // to the tombstone to make that removable. Other tombstones are summarized for a later step.
+  // Returns about how many objects were examined.
   size_t VisitTombstones(uint32_t slot, const Object& default_object);
   void VisitTombstone(Object& object, const Object& default_object, Plan& plan);
   void Propose(Object& object, ValuePtr value);
@@ -83,14 +88,15 @@ class Collector final : public ObjectListener {
   Applier* applier_;
   // Maps each slot that has tombstones to the progress of their removal.
   std::map<uint32_t, Plan> plans_;
-  std::set<std::pair<Instant, uint32_t>> by_due_;  // The slots of `plans_`, by due time.
+  // The slots that have tombstones, ordered by the time at which each is examined next.
+  std::set<std::pair<Instant, uint32_t>> by_due_;
   // The objects for which a proposal of this collector is still undecided.
   std::vector<std::string> proposing_;
   // These map each object whose record is to be removed to its newest chosen entry. An object moves
   // from `removable_` to `flushed_` once the deletion of its data in the engine is durable.
   std::map<std::string, EntryId> removable_, flushed_;
-  // The value of Applier::drops() when the last completed flush of the engine began. No flush is
-  // needed while it is unchanged.
+  // How many objects had been dropped from the storage engine (Applier::drops) when its last
+  // completed flush began. No flush is needed until that count grows.
   uint64_t drops_flushed_ = 0;
   Instant find_at_, remove_at_, step_at_;
   TimerId timer_;

@@ -17,16 +17,19 @@ class DamagedFiles {
   DamagedFiles(ShardCore* core, Members* members, Objects* objects)
       : core_(core), members_(members), objects_(objects) {}
 
-  // Call this when anti-entropy begins a round. Starts to track the damaged files that the store
-  // has set aside, if there are any.
+  // Starts to track the damaged files that the store has quarantined, unless some are tracked
+  // already. Fails the shard if they exceed their size limit. Call this when anti-entropy begins a
+  // pass over all objects.
   void Poll();
-  // Call this when anti-entropy finds that an object lacks its votes or its storage engine data.
-  // `chosen` is the object's newest chosen entry.
+  // Records that the object `name` lacks its votes or its storage engine data, so that the damaged
+  // files are kept until it is restored. `chosen` is the object's newest chosen entry.
   void NoteMissing(std::string_view name, EntryId chosen);
+  // Deletes the damaged files if everything that they may have contained is restored. `all_seen` is
+  // true if anti-entropy has just finished a pass over all objects.
   void Check(bool all_seen);
   const Quarantine& files() const { return files_; }
 
-  // Checks that objects are tracked only while there are damaged files.
+  // Checks that objects are tracked as awaiting restoration only while there are damaged files.
   void CheckInvariants() const;
 
  private:

@@ -112,7 +112,7 @@ void Inventory::BeginPage(const ListReply& reply) {
   const bool can_wait = listed > round_->keys_at_first && round_->asked != core_->seam.self &&
                         !PLANTED_BUG(kInventoryChasesNewKeys);
   listed += reply.objects.size();
-  // Most names of the second list are in the first one as well: those need not be loaded.
+  // Most names in a later peer's list were in an earlier peer's too, and need not be loaded again.
   for (const std::string& name : reply.objects) {
     const auto stored = core_->seam.store->SummaryOf(name);
     if (stored.has_value() && (!stored->recovering || can_wait)) round_->open.erase(name);

@@ -47,27 +47,34 @@ class Inventory {
     has_begun_own_ = false;
   }
 
-  // Checks that a page is not requested while another is being checked, and that this replica never
-  // counts as its own witness.
+  // Checks that no page of object names is requested while another is being processed, and that
+  // this replica's own list never counts towards the quorum of lists.
   void CheckInvariants() const;
 
  private:
   struct Round {
     // The number that identifies the outstanding query for a page of names; 0 if there is none.
     uint64_t question = 0;
-    bool resting = false;  // true while it pauses to give clients priority
-    Instant answer_by;     // after this time, ask another replica
-    NodeId asked;          // the replica whose objects are being checked
+    // True while the inventory pauses, to keep to its rate limit or to wait for the disk.
+    bool resting = false;
+    // The deadline for the requested page of names, after which another replica is asked.
+    Instant answer_by;
+    // The replica whose list of object names is being fetched and checked.
+    NodeId asked;
     // Maps each replica to the object name after which its next page starts.
     std::map<NodeId, std::string> cursors;
-    std::map<NodeId, uint64_t> listed;  // how many names each replica has listed
+    // Maps each replica to the number of object names that it has sent so far.
+    std::map<NodeId, uint64_t> listed;
     // The number of keys that the first replying replica held when the listing began.
     uint64_t keys_at_first = 0;
     bool last_page = false;
-    std::set<std::string> open;  // objects of the page that are not checked, or not recovered yet
+    // The objects of the current page of names whose forgotten votes are not checked or recovered
+    // yet.
+    std::set<std::string> open;
     // The last object name of the current page whose check has started.
     std::string begun;
-    std::set<NodeId> done;  // replicas whose objects were all seen
+    // The replicas whose lists of objects have been checked to the end.
+    std::set<NodeId> done;
   };
   bool LacksWitnesses(const Group& group) const;
   void AskNext();
@@ -83,7 +90,9 @@ class Inventory {
   Members* members_;
   Objects* objects_;
   Recovery* recovery_;
-  std::unique_ptr<Round> round_;  // Null unless an inventory is in progress.
+  // The progress of listing and checking all objects after a loss of data; null if that is not
+  // running.
+  std::unique_ptr<Round> round_;
   bool has_begun_own_ = false;
 };
 

@@ -78,7 +78,8 @@ void Rejoining::Receive(NodeId from, const RejoinReply& reply) {
   CheckReplies();
 }
 
-// All of this is durable before the replica votes again: Finish writes it.
+// Adopts what `reply` says about the other members. Finish makes it durable before this replica
+// votes again.
 void Rejoining::LearnOfOthers(NodeId from, const RejoinReply& reply) {
   const Generations& generations = *members_->generations;
   if (reply.own > generations.Of(from)) PutAside(from, reply.own);
@@ -153,7 +154,7 @@ void Rejoining::Finish() {
     SOMETIMES(kRejoined);
     const bool again = End();
     members_->BeginGeneration();
-    // Members that were not asked follow when they become neighbours.
+    // Members that were not asked adopt the new generation when they become neighbours (Follow).
     for (auto& [node, known] : members_->spoken_as) known = members_->generations->own;
     if (again) return Begin();
     heartbeats_->SendAll();  // From now on this replica's vote counts.

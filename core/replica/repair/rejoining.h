@@ -71,8 +71,8 @@ class Rejoining {
   // Returns the nodes that have yet to acknowledge this replica's loss of data.
   std::vector<NodeId> Awaited() const;
 
-  // Checks that an attempt runs exactly while the replica rejoins, that a member with an
-  // unannounced loss is rejoining, and that only a proposed generation is confirmed.
+  // Checks that an announcement is in progress exactly while this member has a loss of data to
+  // announce, and that it counts as confirmed only after its new generation number was sent.
   void CheckInvariants() const;
 
  private:
@@ -96,11 +96,12 @@ class Rejoining {
     };
     // Maps each node to its reply to the current round of queries.
     std::map<NodeId, Reply> replies;
-    // True once all others have confirmed `generation`, even if some replies are stale. From then
-    // on the answers of this replica count. Otherwise two replicas that rejoin would wait for each
-    // other.
+    // True once all other replicas have acknowledged the announced `generation`, even if some of
+    // the replies may come from stale processes. This replica's replies to others then use that
+    // generation, so that two replicas that rejoin at the same time do not wait for each other.
     bool confirmed = false;
-    bool finished = false;  // all others know the generation, which is being made durable
+    // True once the announcement has succeeded, while its result is being written to disk.
+    bool finished = false;
     // True if more data was lost during this attempt, so that another attempt must follow.
     bool again = false;
   };

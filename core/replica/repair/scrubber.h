@@ -15,11 +15,11 @@ class Scrubber {
  public:
   Scrubber(ShardCore* core, const HeldGroups* groups) : core_(core), groups_(groups) {}
 
-  // Reads up to ShardOptions::scrub_objects objects, each in a separate task of the executor,
-  // because some are large.
+  // Reads the next ShardOptions::scrub_objects objects back from disk to detect corruption, within
+  // a byte budget. Each is read in a separate task of the executor, because some are large.
   void Step();
 
-  // Checks that a step reads no more objects than the settings allow.
+  // Checks that no more than ShardOptions::scrub_objects objects remain to be read in this step.
   void CheckInvariants() const;
 
  private:
@@ -29,7 +29,8 @@ class Scrubber {
   const HeldGroups* groups_;
   ObjectRound round_;
   uint32_t left_ = 0;  // The number of objects that this step may still read.
-  // The bytes read so far. Each step subtracts its budget, and reads only if nothing remains.
+  // The bytes read from disk and not yet covered by the per-step byte budget. Each step subtracts
+  // its budget, and reads more only if this reaches 0.
   uint64_t bytes_ = 0;
 };
 

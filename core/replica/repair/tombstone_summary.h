@@ -13,7 +13,8 @@ namespace paxosstore {
 
 class TombstoneSummary {
  public:
-  // Adds the newest chosen entry of `log`. Returns false, and adds nothing, if it is malformed.
+  // Merges the state of the newest chosen entry of `log` into this summary. Returns false, and
+  // changes nothing, if the entry is malformed.
   [[nodiscard]] bool Add(const ObjectLog& log);
   void Add(const TombstoneSummary& other);
 

@@ -25,7 +25,7 @@ class ChangeWatch {
   void Await(const std::string& object, EntryId newer_than, Work work);
   void OnChosen(const Object& object);
 
-  // Checks that an object is listed only while it has a watch.
+  // Checks that `watches_` has entries only for objects whose change some node is waiting for.
   void CheckInvariants() const;
 
  private:

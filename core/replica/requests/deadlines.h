@@ -24,7 +24,8 @@ class Deadlines {
   void Update(Object& object);
   ObjectList<ActiveTag>& active() { return active_; }
   bool empty() const { return active_.empty(); }
-  // Returns whether so many proposals of the group have timed out that new writes must be refused.
+  // Returns whether new writes to the replica group `group` must be refused, because its proposals
+  // that have timed out but are still undecided use too much memory.
   bool Hangs(const Group& group) const;
 
   // Checks that a timer runs while any object has requests.

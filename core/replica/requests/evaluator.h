@@ -33,6 +33,7 @@ class Evaluator {
   // grown.
   bool Run(Object& object, const Op& op, std::vector<model::Reply>& replies,
            uint64_t* grown = nullptr);
+  // Returns whether the last Run was aborted because it exceeded ShardOptions::read_elements_max.
   static bool ReadsTooMuch(const Object& object);
   static bool RunCommands(const Request& request, model::ObjectState& state,
                           ElementOverlay& elements, std::vector<model::Reply>& replies,

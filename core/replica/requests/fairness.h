@@ -30,8 +30,9 @@ class Fairness {
   Fairness(ShardCore* core, Members* members, Objects* objects)
       : core_(core), members_(members), objects_(objects) {}
 
-  // Call this when the object has a newer chosen entry. `won` is true if this replica's last
-  // proposal took effect. If its writes keep losing, asks the other replicas to pause theirs.
+  // Updates the record of which replicas wait to write the object, after a new entry was chosen.
+  // `won` is true if this replica's last proposal took effect. If its writes keep losing, asks the
+  // other replicas to pause theirs.
   void OnChosen(Object& object, bool won);
   void Receive(NodeId from, const std::string& name, const EntryClaim& claim);
   // Returns true if this replica must not propose for the object now, because another replica whose

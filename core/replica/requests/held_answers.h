@@ -37,7 +37,7 @@ class HeldAnswers {
   void DropAll();
   bool empty() const { return held_.empty(); }
 
-  // Checks that the byte count matches the answers, and that each answer will be dropped some time.
+  // Checks that `bytes_` is the total size of the held answers, and that each has an expiry timer.
   void CheckInvariants() const;
 
  private:

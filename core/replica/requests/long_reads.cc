@@ -12,7 +12,8 @@
 namespace paxosstore {
 namespace {
 
-// The pause between two pieces. It lets other requests finish without waiting for the next piece.
+// The pause between two pieces (evaluation steps) of long reads. It lets other requests finish
+// without waiting for the next piece.
 constexpr Duration kBetweenPieces = Microseconds(20);
 // At most this many long reads take turns. Further ones wait, because each read keeps its partial
 // result in memory.

@@ -61,7 +61,8 @@ class ObjectListing {
   void Regroup(Groups groups, NodeId self);
   void RefuseAll(const std::string& why);
 
-  // Checks that each listing still owes its page, and has a timer that will resend or end it.
+  // Checks that each listing in progress still has its callback, and a timer that will resend its
+  // query or end it.
   void CheckInvariants() const;
 
  private:

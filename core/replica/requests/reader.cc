@@ -11,7 +11,7 @@
 namespace paxosstore {
 namespace {
 
-// After this many bytes of replies, other objects get their turn.
+// After this many bytes of replies, the reader yields to the requests for other objects.
 constexpr size_t kToldAtOnce = 256 << 10;
 
 // Returns whether the request names an expired key. If so, that key is removed from the decoded

@@ -20,12 +20,15 @@ class RequestQueue {
   // Queues a request. The requests of one turn of the event loop are processed together at its end,
   // so requests that arrive together are batched.
   void Add(Object& object, OpPtr op);
+  // Schedules the object's queued requests to be processed in a later task of the executor.
   void Reschedule(Object& object);
   // Puts requests back at the front of the object's queue, in their order, for example because
   // their proposal lost to another value. A request whose client has already received
   // Outcome::kUnknown (a timeout) is dropped instead of retried.
   void PutBack(Object& object, std::vector<OpPtr> ops);
 
+  // Ends the request `op`. Its client gets `result` at the end of the current executor task, unless
+  // it was answered already.
   void Finish(OpPtr op, Result result);
   void Refuse(OpPtr op, Outcome outcome, std::string reason);
   // Posts a task that calls `done` with Outcome::kRefused and `reason`. For requests that were

@@ -24,8 +24,9 @@ inline constexpr char kGivenAway[] = "the key is on its way to other nodes";
 
 class Requests final : public RequestScheduler, public ObjectListener {
  public:
-  // `recover` is called with an object whose requests wait until this replica has recovered the
-  // votes on it that it may have forgotten.
+  // Creates the shard's request handler. It calls `recover` with an object that has waiting
+  // requests but cannot be served until this replica has recovered the votes on it that it may have
+  // forgotten.
   Requests(ShardCore* core, Members* members, Objects* objects, Copier* copier,
            std::function<void(Object&)> recover);
 
@@ -69,7 +70,8 @@ class Requests final : public RequestScheduler, public ObjectListener {
            answers.empty();
   }
 
-  // Checks that no request is counted that no part holds, and the invariants of the parts.
+  // Checks that the count of open requests is nonzero only if some component holds a request, and
+  // checks the invariants of the components.
   void CheckInvariants() const;
 
   RequestQueue queue;

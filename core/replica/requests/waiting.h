@@ -80,8 +80,8 @@ class Waiting {
   // returns true. A request whose pop is in flight gets Outcome::kUnknown.
   void Refuse(const std::string& why, absl::FunctionRef<bool(std::string_view object)> concerns);
 
-  // Checks that each waiter is unanswered, that an object with a pop in flight or an unseen change
-  // has work under way, and that the majorities are being checked.
+  // Checks that each blocked request is still unanswered, that an object with a pop in flight or an
+  // unexamined change has work under way, and that the periodic quorum check is scheduled.
   void CheckInvariants() const;
 
  private:
@@ -89,7 +89,8 @@ class Waiting {
     Request request;
     ResultFn done;
     TimerId timer;
-    bool named = false;  // the client set the request id, and may retry elsewhere with it
+    // True if the client has set the request id, and so may retry the request at another node.
+    bool named = false;
     // True if an earlier pop with this request id has an unknown outcome, and may have taken an
     // item.
     bool unknown = false;

@@ -52,7 +52,8 @@ std::string EncodeFor(uint32_t data_format, model::ObjectState& state) {
 }
 
 // A later proposal of this replica can be in the window only if the window comes from a skip value,
-// which has the newest proposals of all removed objects of the slot. Ours may be hidden behind it.
+// which has the newest proposals of all removed objects of the slot. The batch's proposal may have
+// been chosen before that later one.
 bool MayHaveWonBeforeRemoval(const Object& object, const Batch& batch) {
   const ProposalId* newest = object.decoded.window.FindProposer(batch.id.proposer);
   return newest != nullptr && *newest > batch.id;
@@ -257,7 +258,8 @@ void Writer::RefuseTooLarge(Object& object, Batch batch) {
   Refuse(object, std::move(batch), {Outcome::kRefused, {}, EntryId(), why, /*for_good=*/true});
 }
 
-// See Op::too_large.
+// Handles a batch that exceeds a size limit. Its requests are retried separately and after a read,
+// and only then end with `refusal` (Op::too_large).
 void Writer::Refuse(Object& object, Batch batch, Result refusal) {
   object.ForgetDecoded();
   Op::TooLarge& too_large = batch.ops[0]->too_large;

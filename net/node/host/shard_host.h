@@ -24,24 +24,27 @@ class ShardHost {
     storage::StoreOptions store;
     storage::EngineOptions engines;
   };
-  // The callbacks of the owner. Each opening calls the first three in their order.
+  // Callbacks into the code that runs the shard. Whenever the replica is opened, on_opening,
+  // on_opened and on_started are called in this order.
   struct Hooks {
     // Called before the stores are opened. Returns their options.
     std::function<StorageOptions()> on_opening;
-    // Called when the stores are open. It may change the context of the replica. After an error the
-    // replica is not started.
+    // Called when the stores are open, before the replica starts. The callback may change the
+    // replica's context. If it returns an error, the replica is not started.
     std::function<absl::Status(ShardContext*)> on_opened;
-    // Called when the replica runs.
+    // Called once the shard's local replica has started.
     std::function<void()> on_started;
     // Called before the replica and its stores are destroyed, because the shard has moved away.
     std::function<void()> on_closing;
     // Called when the shard cannot continue. `refused` is false if the recovery of the stores or
     // the running replica has failed, and true for any other error before the replica runs.
     std::function<void(absl::Status, bool refused)> on_failure;
-    // See ReplicaLifecycle::Hooks for these two.
+    // Called when a newer membership configuration of the shard is learned.
     std::function<void(const Configuration&)> on_members;
+    // Returns the nodes to which messages can be sent now.
     std::function<std::vector<NodeId>()> audience;
-    // Called with each EngineHooks::on_durable, before the replica is notified. It may be null.
+    // Called when a storage engine has made `object` durable up to log entry `entry`, before the
+    // replica is notified. May be null.
     std::function<void(std::string_view object, EntryId entry)> on_engine_durable = nullptr;
   };
 
@@ -52,15 +55,17 @@ class ShardHost {
   // Creates the router. Nothing is opened before lifecycle().Start(). Call this once. `options` and
   // the interfaces in `runtime` must outlive the host.
   void Init(Route route, Router::Context runtime, const ShardOptions* options, Hooks hooks);
-  // Takes ownership of objects that Hooks::on_opened has put between the replica and its stores.
-  // They are destroyed after the replica and before the stores.
+  // Takes ownership of any objects with which Hooks::on_opened has wrapped the replica's stores.
+  // The wrappers are destroyed after the replica and before the stores.
   void OwnWrappers(std::shared_ptr<void> wrappers) { wrappers_ = std::move(wrappers); }
 
+  // Returns the router, which passes each request to the local replica or to another node.
   // REQUIRES: Init has been called.
   Router& router() { return *router_; }
   ReplicaLifecycle& lifecycle() { return router_->lifecycle(); }
   const ReplicaLifecycle& lifecycle() const { return router_->lifecycle(); }
-  // The stores are null while the node holds no replica.
+  // Returns the shard's log store and storage engine. Both are null while the node holds no
+  // replica.
   const storage::Stores& stores() const { return stores_; }
   // Returns the replica, or null if none runs.
   Shard* shard() const { return shard_.get(); }
@@ -73,7 +78,7 @@ class ShardHost {
   Router::Context runtime_{};
   const ShardOptions* options_ = nullptr;
   Hooks hooks_;
-  // These are declared in dependency order.
+  // Routes the shard's requests. This field and those below are declared in dependency order.
   std::optional<Router> router_;
   storage::Stores stores_;
   std::shared_ptr<void> wrappers_;

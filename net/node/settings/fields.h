@@ -2,7 +2,7 @@
 //
 // A Bind function names each field of a message once, with its variable. With a FieldReader it
 // checks and stores the fields; with a FieldWriter it fills the message. So everything that can be
-// read can be written: the defaults of a node, a drawn scenario, a shrunk failure.
+// read can be written: the defaults of a node, or a generated or minimized test scenario.
 #ifndef PAXOSSTORE_NET_NODE_SETTINGS_FIELDS_H_
 #define PAXOSSTORE_NET_NODE_SETTINGS_FIELDS_H_
 
@@ -21,13 +21,14 @@
 namespace paxosstore::settings {
 
 using LocationTree = google::protobuf::TextFormat::ParseInfoTree;
-// Line and column count from 0; -1: not in the text.
+// A position in a settings file. Line and column count from 0, and are -1 if the position is
+// unknown.
 using Location = google::protobuf::TextFormat::ParseLocation;
 using Words = std::vector<std::string_view>;
 
 inline constexpr Duration kLongest{std::numeric_limits<int64_t>::max()};
 
-// Returns null if the message has no field with that name.
+// Returns the descriptor of the field named `field`, or null if `message` has no such field.
 const google::protobuf::FieldDescriptor* FieldOf(const google::protobuf::Message& message,
                                                  const char* field);
 
@@ -50,17 +51,20 @@ class FieldReader {
  public:
   static constexpr bool kReads = true;
 
-  // `path` is the name of the message, such as "workload.", and `at` is where the message begins.
-  // All pointers must outlive the reader.
+  // Creates a reader for `message` that reports to `errors`. `path` is the prefix of field names in
+  // errors, such as "workload.", and `at` is where the message begins in the file. All pointers
+  // must outlive the reader.
   FieldReader(const google::protobuf::Message* message, const LocationTree* tree, std::string path,
               Location at, Errors* errors)
       : message_(message), tree_(tree), path_(std::move(path)), at_(at), errors_(errors) {}
 
   void Time(const char* field, Duration* out) const { Time(field, {}, kLongest, out); }
   void Time(const char* field, Duration least, Duration most, Duration* out) const;
+  // Reads a point in time, which the file gives as a duration since time zero.
   void At(const char* field, Instant* out) const;
   void Flag(const char* field, bool* out) const;
   void Text(const char* field, std::string* out) const;
+  // Reads a string field whose value must be one of `known`.
   void Word(const char* field, const Words& known, std::string* out) const;
   void Signed(const char* field, int64_t* out) const;
   template <typename Int>
@@ -77,7 +81,8 @@ class FieldReader {
   void Texts(const char* field, std::vector<std::string>* out) const;
 
   bool Has(const char* field) const;
-  // Calls `bind` for the sub-message if there is one.
+  // Calls `bind` with a reader for the sub-message `field`, if the file sets it. `present` is
+  // ignored.
   void Sub(const char* field, bool present, absl::FunctionRef<void(const FieldReader&)> bind) const;
   // For each sub-message, appends an element to `*list` and calls `bind` with it.
   template <typename T, typename Bind>
@@ -129,7 +134,7 @@ class FieldWriter {
   void Texts(const char* field, const std::vector<std::string>* in) const;
 
   bool Has(const char*) const { return true; }
-  // Calls `bind` for the sub-message if it should be written.
+  // If `present` is true, calls `bind` with a writer for the sub-message `field`.
   void Sub(const char* field, bool present, absl::FunctionRef<void(const FieldWriter&)> bind) const;
   template <typename T, typename Bind>
   void Each(const char* field, std::vector<T>* list, Bind bind) const {

@@ -9,9 +9,9 @@
 
 namespace paxosstore::settings {
 
-// `error` is the error of the parser for a file of type `file`. If it is about an unknown field
-// that now has another name or place, returns for example " It is store.segment_size". If the field
-// was removed, says so. Otherwise returns an empty string.
+// Returns a hint to append to the parser's `error` about an unknown field in a file of message type
+// `file`: the field's new name or place, such as " It is store.segment_size", or that the field was
+// removed. Returns an empty string if there is no hint.
 std::string WhereItIsNow(const std::string& error, const google::protobuf::Descriptor& file);
 
 }  // namespace paxosstore::settings

@@ -29,7 +29,7 @@ void BindRequests(const Io& io, const Host& host, ShardOptions* shard) {
   io.Time("resend_after", least, Seconds(60), &shard->resend_after);
   io.Time("backoff", host.Bound(Microseconds(10), {}), Seconds(60), &shard->backoff);
   io.Time("settle_after", least, Seconds(3600), &shard->settle_after);
-  // The default is not written: older versions, such as simulator guests, do not know the field.
+  // The default is not written: older versions, which the simulator can run, do not know the field.
   if (Io::kReads || !shard->unanimous_writes) io.Flag("unanimous_writes", &shard->unanimous_writes);
   io.Number("queue_per_object_max", 1, 100 * kMillion, &shard->queue_per_object_max);
   io.Number("queue_total_max", 1, 100 * kMillion, &shard->queue_total_max);
@@ -83,7 +83,7 @@ void BindAntiEntropy(const Io& io, const Host& host, ShardOptions* shard) {
   io.Number("scrub_objects", 1, kMillion, &shard->scrub_objects);
   io.Size("compare_size", host.Bound(4 * kKiB, uint64_t{1}), 64 * kMiB, &shard->compare_bytes);
   io.Number("inventory_rate", 1, 100 * kMillion, &shard->inventory_rate);
-  // The default is not written: older versions, such as simulator guests, do not know the field.
+  // The default is not written: older versions, which the simulator can run, do not know the field.
   if (Io::kReads || shard->repair_slowdown_max != ShardOptions().repair_slowdown_max)
     io.Number("repair_slowdown_max", 1, 1000, &shard->repair_slowdown_max);
 }

@@ -12,12 +12,14 @@
 
 namespace paxosstore::settings {
 
-// The node that the shards belong to. A real node refuses values that make no sense on a machine. A
-// simulated node accepts all values that work, so that a short run covers many events.
+// Describes the node whose shard settings are being checked. A real node refuses values that make
+// no sense on a machine. A simulated node accepts all values that work, so that a short run covers
+// many events.
 struct Host {
   uint32_t shards = 1;
   bool simulated = false;
 
+  // Returns the limit that applies to this node: `of_simulated` if it is simulated, else `of_node`.
   template <typename T>
   T Bound(T of_node, T of_simulated) const {
     return simulated ? of_simulated : of_node;
@@ -30,7 +32,8 @@ struct ShardParts {
   storage::EngineOptions* engines;
 };
 
-// Binds the fields `consensus`, `store` and `engines` of the message.
+// Reads the settings `consensus`, `store` and `engines` into `parts` if `io` is a FieldReader, or
+// writes them from `parts` if `io` is a FieldWriter.
 template <typename Io>
 void BindShard(const Io& io, const Host& host, const ShardParts& parts);
 

@@ -16,8 +16,8 @@ namespace paxosstore::settings {
 // Reads the whole file. NotFound with the path if it does not exist.
 absl::StatusOr<std::string> ReadText(const std::string& path);
 
-// Parses `text` into `*message`, then calls `bind` to read the fields. InvalidArgument lists all
-// errors, one a line; `file` is the name of the text in them.
+// Parses `text` into `*message`, then calls `bind` to read the fields. Returns InvalidArgument with
+// one line for each error; those lines use `file` as the file name.
 absl::Status ReadFields(std::string_view text, const std::string& file,
                         google::protobuf::Message* message,
                         absl::FunctionRef<void(const FieldReader&)> bind);

@@ -1,4 +1,4 @@
-// Durations and sizes as people write them.
+// Parses and formats durations and sizes with units, such as "1.5s" and "64MiB".
 #ifndef PAXOSSTORE_NET_NODE_SETTINGS_UNITS_H_
 #define PAXOSSTORE_NET_NODE_SETTINGS_UNITS_H_
 
@@ -18,18 +18,19 @@ absl::StatusOr<Duration> ParseDuration(std::string_view text);
 // Parses a number of bytes, "4096", or a number with KiB, MiB or GiB.
 absl::StatusOr<uint64_t> ParseSize(std::string_view text);
 
-// These return the shortest text with a whole number that ParseDuration or ParseSize reads back.
-// REQUIRES: the value is not negative.
+// Formats a duration as a whole number with the largest unit that divides it, such as "250ms".
+// REQUIRES: `duration` is not negative.
 std::string DurationText(Duration duration);
+// Formats a size as a whole number with the largest unit that divides it, such as "64MiB".
 std::string SizeText(uint64_t bytes);
 
-// The number digits / scale. For example, 0.25 is 25 / 100.
+// A decimal number, stored as the fraction `digits` / `scale`. For example, 0.25 is 25 / 100.
 struct Decimal {
   uint64_t digits = 0;
   uint64_t scale = 1;
 };
-// Removes a number from the beginning of `text`. nullopt if there is none, or if it has more than
-// 15 digits.
+// Parses a decimal number at the beginning of `text` and removes it from `text`. Returns nullopt if
+// there is no number, or if it has more than 15 digits.
 std::optional<Decimal> TakeDecimal(std::string_view& text);
 
 }  // namespace paxosstore::settings

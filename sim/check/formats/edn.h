@@ -1,4 +1,4 @@
-// Extensible Data Notation, as far as histories use it.
+// A parser for the subset of Extensible Data Notation (EDN) that Jepsen histories use.
 #ifndef PAXOSSTORE_SIM_CHECK_FORMATS_EDN_H_
 #define PAXOSSTORE_SIM_CHECK_FORMATS_EDN_H_
 
@@ -15,20 +15,26 @@ struct Edn {
   enum class Kind { kNil, kAtom, kKeyword, kString, kVector, kMap };
 
   Kind kind = Kind::kNil;
-  std::string text;        // an atom (number, symbol, true) as written; a keyword without ':'
-  std::vector<Edn> items;  // keys and values of a map alternate; lists and sets count as vectors
-  size_t offset = 0;       // where it begins in the text
+  // The content of a scalar: an atom (number, symbol, true) as written, a string, or a keyword
+  // without its ':'.
+  std::string text;
+  // The elements of a vector, list or set, or the alternating keys and values of a map.
+  std::vector<Edn> items;
+  // The byte offset at which this value begins in the parsed text.
+  size_t offset = 0;
 
-  // The value of a keyword in a map; nullptr if there is none.
+  // Returns the value that this map has for the key `keyword`, or nullptr if there is none.
   const Edn* Find(std::string_view keyword) const;
-  // For people, and to name a value: nil, 3, "x", [1 2].
+  // Returns this value as text, such as nil, 3, "x" or [1 2]. The text is shown to users and also
+  // identifies a register value.
   std::string ToString() const;
 };
 
-// Reads one value at `*offset` and moves behind it. Skips tags. After an error, `*offset` is its
-// place and the message says what was expected.
+// Parses one value at `*offset` of `text`, skipping tags, and advances `*offset` past it. On an
+// error, `*offset` is the position of the error, and the message says what was expected.
 absl::StatusOr<Edn> ReadEdn(std::string_view text, size_t* offset);
-// Moves over white space, commas and comments. False at the end.
+// Advances `*offset` past white space, commas and comments. Returns false if it reaches the end of
+// `text`.
 bool SkipToEdn(std::string_view text, size_t* offset);
 
 }  // namespace paxosstore::sim

@@ -1,4 +1,4 @@
-// Code for kv and Jepsen histories, in which each event is a map.
+// Parsing code shared by the kv and Jepsen history formats, in which each event is an EDN map.
 #ifndef PAXOSSTORE_SIM_CHECK_FORMATS_EVENT_MAPS_H_
 #define PAXOSSTORE_SIM_CHECK_FORMATS_EVENT_MAPS_H_
 
@@ -14,12 +14,13 @@ namespace paxosstore::sim {
 struct MapEvent {
   const Edn* whole = nullptr;
   const Edn* process = nullptr;
-  std::string_view type;       // invoke, ok, fail or info
-  const Edn* verb = nullptr;   // a keyword
-  const Edn* value = nullptr;  // nullptr: there is none
+  std::string_view type;       // the event's :type, which is invoke, ok, fail or info
+  const Edn* verb = nullptr;   // the event's :f, which names the operation, such as :read
+  const Edn* value = nullptr;  // the event's :value; nullptr if it has none
 };
 
-// Calls `visit` for each map, in order. The maps may be in a vector.
+// Parses `text` as a sequence of EDN maps, which may be inside a vector, and calls `visit` for each
+// event in order. `file` is the name used in error messages.
 absl::Status ForEachMap(std::string_view text, const std::string& file,
                         absl::FunctionRef<absl::Status(const MapEvent&)> visit);
 

@@ -27,18 +27,23 @@ class HistoryBuilder {
 
   Values& values() { return histories_.values; }
 
-  // The process begins an operation. An error if its last one has not ended.
+  // Records that `operation.process` begins `operation` on `key`. Returns an error if the previous
+  // operation of that process has not ended.
   absl::Status Invoke(const std::string& key, RegisterOperation operation);
-  // The current operation of the process; an error if there is none.
+  // Returns the operation that `process` has begun and not ended, or an error if there is none.
   absl::StatusOr<RegisterOperation*> Pending(const std::string& process);
-  // The operation ends with an answer, as *Pending() says now.
+  // Ends the pending operation of `process` as answered. The caller first stores the answer in the
+  // operation that Pending returns.
   void Answer(const std::string& process);
-  // The operation had no effect, and its answer does not matter.
+  // Removes the pending operation of `process` from the history, because it had no effect and its
+  // answer does not matter.
   void Forget(const std::string& process);
-  // The result of the operation is unknown.
+  // Ends the pending operation of `process` with an unknown result. It stays in the history as
+  // unanswered, so it may take effect at any later time.
   void LeaveOpen(const std::string& process);
 
-  // Operations without an end become unanswered.
+  // Returns the finished histories. Operations that are still pending count as unanswered, and
+  // unanswered reads are dropped.
   RegisterHistories Finish() &&;
 
  private:
@@ -50,7 +55,8 @@ class HistoryBuilder {
 
   RegisterHistories histories_;
   absl::flat_hash_map<std::string, uint32_t> keys_;
-  absl::flat_hash_map<std::string, Place> open_;  // by process
+  // The location of each process's pending operation.
+  absl::flat_hash_map<std::string, Place> open_;
   uint64_t events_ = 0;
 };
 

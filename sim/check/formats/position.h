@@ -10,7 +10,8 @@
 
 namespace paxosstore::sim {
 
-// "FILE:LINE:COLUMN: what"; both numbers start at 1.
+// Returns an error with the message "FILE:LINE:COLUMN: what" for the byte `offset` of `text`. Lines
+// and columns start at 1.
 absl::Status ErrorAt(const std::string& file, std::string_view text, size_t offset,
                      std::string_view what);
 

@@ -1,5 +1,6 @@
 add_compile_options(${PAXOSSTORE_BUILT_SOON})
-# The table of planted bugs is compiled in, because canaries need its rates.
+# The table of planted bugs is compiled in, because a campaign needs the detection rates of the bugs that it uses as
+# canaries.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS table.json)
 file(READ table.json PAXOSSTORE_BUG_TABLE)
 configure_file(table_json.cc.in bug_table_json.cc @ONLY)

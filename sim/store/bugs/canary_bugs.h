@@ -1,4 +1,5 @@
-// The planted bugs that campaigns use as canaries, from the table that is compiled in.
+// The canaries of a campaign: planted bugs that it switches on in a few runs to verify that it
+// still finds bugs. They come from the compiled-in bug table.
 #ifndef PAXOSSTORE_SIM_STORE_BUGS_CANARY_BUGS_H_
 #define PAXOSSTORE_SIM_STORE_BUGS_CANARY_BUGS_H_
 
@@ -8,7 +9,8 @@
 
 namespace paxosstore::paxsim {
 
-// Returns the bugs that have a measured hit rate, in the order of the catalogue.
+// Returns the planted bugs that campaigns use as a self-test (canaries): those with a measured
+// detection rate, in the order of planted_bugs.def.
 std::vector<CanaryBug> CanaryBugs();
 
 }  // namespace paxosstore::paxsim

@@ -8,7 +8,8 @@
 
 namespace paxosstore::paxsim {
 
-// REQUIRES: The table has a row for each bug of the catalogue, as ParseBugTable ensures.
+// Returns the Markdown text of docs/PLANTED_BUGS.md. REQUIRES: `table` has a row for each planted
+// bug, as ParseBugTable ensures.
 std::string BugDocument(const BugTable& table);
 
 }  // namespace paxosstore::paxsim

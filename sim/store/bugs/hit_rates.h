@@ -1,4 +1,5 @@
-// Selects the canaries: the planted bugs that at least half of the swarm's runs find.
+// Selects the canaries, with which a campaign tests itself: the planted bugs that at least half of
+// the runs of a randomized (swarm) scenario find.
 #ifndef PAXOSSTORE_SIM_STORE_BUGS_HIT_RATES_H_
 #define PAXOSSTORE_SIM_STORE_BUGS_HIT_RATES_H_
 
@@ -11,9 +12,9 @@
 
 namespace paxosstore::paxsim {
 
-// Sets BugRow::hits of each bug by runs of `scenario`, in `jobs` processes. It becomes 0 for a bug
-// that is found too seldom, or that crashes or hangs a run. REQUIRES:
-// sim::PlantedBugsAreCompiledIn().
+// Measures how many runs of `scenario` find each of `bugs`, using `jobs` processes, and stores the
+// count in BugRow::hits. The count is 0 for a bug that fewer than half of the runs find, or that
+// crashes or hangs a run. REQUIRES: sim::PlantedBugsAreCompiledIn().
 absl::Status MeasureHitRates(const NamedScenario& scenario, const std::vector<PlantedBug>& bugs,
                              uint32_t jobs, BugTable* table);
 

@@ -33,7 +33,8 @@ std::span<SoughtBug> MapSharedBugs(size_t count) {
   return {static_cast<SoughtBug*>(memory), count};
 }
 
-// The stock campaign runs something else on these seeds, so they can find nothing.
+// Returns true if the stock campaign runs a canary on this seed, which therefore finds no other
+// bug.
 bool IsStockCanary(uint64_t seed) { return IsCanarySeed(seed, kCanaryOneInByDefault); }
 
 }  // namespace

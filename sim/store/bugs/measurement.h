@@ -1,4 +1,5 @@
-// Measures which planted bugs the stock campaign finds, and updates their table.
+// Measures which planted bugs the stock campaign (`paxsim campaign` with all built-in scenarios)
+// finds, and updates the bug table.
 #ifndef PAXOSSTORE_SIM_STORE_BUGS_MEASUREMENT_H_
 #define PAXOSSTORE_SIM_STORE_BUGS_MEASUREMENT_H_
 
@@ -20,21 +21,26 @@ namespace paxosstore::paxsim {
 struct BugSearchOptions {
   uint64_t first_seed = 1;
   uint64_t last_seed = kMeasuredSeeds;
-  std::optional<std::chrono::milliseconds> time;  // The search starts no seed after this time.
+  // The time limit of the search, after which no further seed is started; nullopt means no limit.
+  std::optional<std::chrono::milliseconds> time;
   std::string scenario;  // If not empty, the search skips the seeds of all other scenarios.
-  bool alone = false;    // Each bug runs alone on every seed that reaches it.
-  std::chrono::milliseconds run_limit = std::chrono::seconds(10);  // See SeedSearch::Options.
+  // If true, each bug is tried alone, instead of in groups, on every seed that executes its code.
+  bool alone = false;
+  // The CPU time after which a run counts as hung (see SeedSearch::Options::run_limit).
+  std::chrono::milliseconds run_limit = std::chrono::seconds(10);
 };
 
-// Runs the measurement, and prints the bugs found, the failing seeds and the progress. REQUIRES:
-// sim::PlantedBugsAreCompiledIn().
+// Searches for seeds that find planted bugs and records them in a BugTable. Prints the bugs found,
+// the failing seeds and the progress. REQUIRES: sim::PlantedBugsAreCompiledIn().
 class BugMeasurement {
  public:
-  // Stores the table. It is called every few seconds and at the end of each step.
+  // A callback that persists the bug table. It is called every few seconds, and at the end of
+  // TryKeptSeeds and of Search.
   using Save = std::function<absl::Status()>;
 
-  // `stock` is the plan of the stock campaign, without canaries. It must outlive this object, and
-  // so must the table. Only the rows of `bugs` change. REQUIRES: `bugs` is not empty.
+  // Prepares the measurement of `bugs`, which must not be empty; only their rows in `*table`
+  // change. `stock` is the plan of the stock campaign, without its self-test runs (canaries).
+  // `stock` and `table` must outlive this object.
   BugMeasurement(const CampaignPlan& stock, const BugSearchOptions& options,
                  const std::vector<PlantedBug>& bugs, BugTable* table, Save save);
   ~BugMeasurement();
@@ -43,10 +49,11 @@ class BugMeasurement {
 
   // Runs each bug on the seeds that have found it before, and marks it as missed if none fails.
   absl::Status TryKeptSeeds();
-  // Searches the range of seeds for the bugs that are not found yet, until none is left.
+  // Runs the seeds from first_seed to last_seed to find the bugs that are not found yet. Stops
+  // early when all are found or the time limit is reached.
   absl::Status Search();
 
-  // The number of seeds that have failed without a planted bug.
+  // Returns the number of seeds whose run failed although no planted bug was active.
   uint64_t clean_failures() const { return clean_failures_.size(); }
 
  private:
@@ -64,10 +71,12 @@ class BugMeasurement {
   const BugSearchOptions options_;
   BugTable* const table_;
   const Save save_;
-  const std::span<SoughtBug> bugs_;  // This memory is shared with the workers.
+  // The search state of each bug, in memory that is shared with the worker processes.
+  const std::span<SoughtBug> bugs_;
   std::vector<uint64_t> clean_failures_;
   bool searching_ = false;
-  uint64_t seeds_done_ = 0;  // The count starts again with each step.
+  // The number of seeds finished so far. Search resets it to 0 when it begins.
+  uint64_t seeds_done_ = 0;
   uint64_t runs_ = 0;
 };
 

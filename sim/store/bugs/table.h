@@ -13,59 +13,71 @@
 
 namespace paxosstore::paxsim {
 
-// A bug counts as found if one of the seeds from 1 to this number finds it.
+// The number of seeds in the measurement. A planted bug counts as found if one of the seeds from 1
+// to this number finds it.
 inline constexpr uint64_t kMeasuredSeeds = 2000;
-// The stock campaign must find this percentage of the bugs in core and storage.
+// The minimum percentage of the planted bugs in core and storage that the stock campaign (`paxsim
+// campaign` with all built-in scenarios) must find.
 inline constexpr uint64_t kFoundPercentMin = 90;
-// The number of runs over which BugRow::hits is measured.
+// The number of runs with which a bug's detection rate (BugRow::hits) is measured.
 inline constexpr uint64_t kHitRateRuns = 20;
 
 enum class BugKind : uint8_t {
   kStore,        // The bug is in core or storage.
   kDeterminism,  // The bug is in core or storage, and shows only when a seed runs twice.
   kClient,       // The bug is in the simulated clients.
-  kSimulator,    // The bug makes the simulator find less. No campaign can find it.
+  kSimulator,    // The bug weakens the simulator's checks or faults, so no campaign finds it.
 };
 
+// What is known about one planted bug. `kind`, `test` and `reason` are written by hand. The command
+// `paxsim bugs` measures the other fields.
 struct BugRow {
-  // These three fields are written by hand.
+  // The part of the code that contains the bug.
   BugKind kind = BugKind::kStore;
-  std::string test;    // A hand-written ctest test that finds the bug, or empty.
+  std::string test;    // The name of a hand-written ctest test that finds the bug, or empty.
   std::string reason;  // Why the stock campaign misses the bug, or empty.
 
-  // `paxsim bugs` measures the other fields.
-  std::vector<uint64_t> seeds;  // The seeds that have found the bug, the most recent first.
-  std::string scenario;         // The scenario of the first of them, if the bug is found.
-  std::string oracle;           // The oracle that fails there. It is empty if the bug is missed.
-  uint64_t searched = 0;        // For a missed bug: the number of seeds in the last search,
-  uint64_t reached = 0;         // and how many of them reach the bug's line.
-  uint64_t hits = 0;  // For a canary: how many of kHitRateRuns swarm runs find it. Otherwise 0.
+  // The last few seeds that have found the bug, the most recent first.
+  std::vector<uint64_t> seeds;
+  // The scenario in which seeds[0] finds the bug. Empty if the bug is missed.
+  std::string scenario;
+  std::string oracle;  // The oracle that detects the bug with seeds[0]. Empty if the bug is missed.
+  // The number of seeds that the last search tried in vain. It is 0 if the bug is found.
+  uint64_t searched = 0;
+  // How many of the `searched` seeds executed the bug's code. It is 0 if the bug is found.
+  uint64_t reached = 0;
+  // How many of kHitRateRuns runs find the bug, if campaigns use it as a self-test (a canary).
+  // Otherwise 0.
+  uint64_t hits = 0;
 
   bool found() const { return !oracle.empty(); }
   bool in_store() const { return kind == BugKind::kStore || kind == BugKind::kDeterminism; }
 };
 
-// The key is the name of the bug. A bug that was deleted from the catalogue keeps its row.
+// Maps the name of each planted bug to its row. A bug that was deleted from planted_bugs.def keeps
+// its row.
 using BugTable = std::map<std::string, BugRow>;
 
-// Adds an empty row for each bug of the catalogue that has none, and marks deleted bugs as missed.
-// Returns InvalidArgument if the text is not a table.
+// Parses the text of table.json. Adds an empty row for each planted bug that has none, and marks
+// deleted bugs as missed. Returns InvalidArgument if the text is not a valid table.
 absl::StatusOr<BugTable> ParseBugTable(std::string_view json);
 std::string BugTableJson(const BugTable& table);
 
 // Returns the table that was compiled into this program.
 BugTable BuiltInBugTable();
 
-// Counts the bugs in core and storage, including deleted ones.
+// How many of the planted bugs in core and storage were found, and how many there are. The total
+// includes deleted bugs.
 struct BugScore {
   uint64_t found = 0;
   uint64_t total = 0;
 
   bool sufficient() const { return found * 100 >= total * kFoundPercentMin; }
 };
-// Counts a bug as found only if its seed is at most `last_seed`.
+// Counts the found and all bugs of core and storage in `table`. A bug counts as found only if its
+// most recent seed is at most `last_seed`.
 BugScore ScoreOf(const BugTable& table, uint64_t last_seed = kMeasuredSeeds);
-// Returns a text such as "290 of 317 planted bugs in core and storage (91.4 %)".
+// Formats `score`, as in "290 of 317 planted bugs in core and storage (91.4 %)".
 std::string ScoreText(const BugScore& score);
 
 }  // namespace paxosstore::paxsim

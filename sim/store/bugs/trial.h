@@ -16,25 +16,27 @@ namespace paxosstore::paxsim {
 struct Trial {
   uint64_t seed = 0;
   std::vector<PlantedBug> bugs;
-  // The limit is processor time, so that the load of the machine does not change the result.
+  // The CPU time after which the run counts as hung. CPU time is used so that the load of the
+  // machine does not change the result.
   std::chrono::microseconds cpu_limit{0};
-  // Whether the run is repeated in another program, as with --rerun. REQUIRES: exactly one bug.
+  // If true, the run is repeated in another process to check determinism, as with --rerun.
+  // REQUIRES: `bugs` has exactly one element.
   bool rerun = false;
 };
 
 struct TrialResult {
-  // The oracle that failed, kProcessDied, or kRunHung if the limit was exceeded. It is empty if the
-  // run passed.
+  // The name of the oracle that failed, kProcessDied after a crash, or kRunHung if the CPU limit
+  // was exceeded. It is empty if the run passed.
   std::string oracle;
   uint64_t trace_hash = 0;
   std::chrono::microseconds cpu{0};
-  std::vector<PlantedBug> reached;  // The bugs whose lines the run has executed.
+  std::vector<PlantedBug> reached;  // The planted bugs, active or not, whose code the run executed.
 
   bool failed() const { return !oracle.empty(); }
 };
 
-// Runs the scenario that `plan` assigns to the seed. REQUIRES: sim::PlantedBugsAreCompiledIn(), and
-// the plan has no canaries.
+// Runs `trial` in a child process, with the scenario that `plan` assigns to its seed. REQUIRES:
+// sim::PlantedBugsAreCompiledIn(), and the plan has no self-test runs (canaries).
 TrialResult RunTrial(const CampaignPlan& plan, const Trial& trial);
 
 }  // namespace paxosstore::paxsim

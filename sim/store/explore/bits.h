@@ -16,6 +16,7 @@ inline void Insert(uint32_t number, Bits* bits) {
   (*bits)[number / 64] |= uint64_t{1} << number % 64;
 }
 
+// Returns true if `some` is a subset of `all`.
 inline bool IsWithin(const Bits& some, const Bits& all) {
   if (some.size() > all.size()) return false;
   for (size_t i = 0; i < some.size(); ++i) {

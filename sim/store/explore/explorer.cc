@@ -172,8 +172,8 @@ class WideSearch final : public Search {
 Exploration Explore(const SmallWorldLimits& limits, GoesOn goes_on) {
   Exploration wide = WideSearch(limits, WideSearch::Replies::kMixed).Run(goes_on);
   if (wide.failure.has_value() && limits.lost_disks > 0) {
-    // The replica that recovers may have got each witness's reply from a schedule in which only the
-    // other witness has voted.
+    // The failure may be spurious: the recovering replica may have got the reply of each peer from
+    // a schedule in which only the other peer has voted.
     Exploration apart = WideSearch(limits, WideSearch::Replies::kApart).Run(goes_on);
     if (apart.complete) return apart;
   }

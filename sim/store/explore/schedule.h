@@ -15,18 +15,18 @@ namespace paxosstore::sim {
 
 struct Schedule {
   SmallWorldLimits world;
-  std::string bug;                 // the planted bug of the run, or empty
-  std::vector<std::string> moves;  // as StateSpace::Text writes them
+  std::string bug;                 // the name of the planted bug that was active, or empty
+  std::vector<std::string> moves;  // the events in order, in the format of StateSpace::Text
   Failure failure;
 };
 
-// Makes the moves until an oracle fails, and returns that failure. Returns nullopt if no oracle
-// fails, or if a move is not possible; in that case `*impossible` gets the text of the move. If
-// `recording` is not null, it gets the trace to be drawn.
+// Replays the moves (events) of `schedule` until an oracle fails, and returns that failure. Returns
+// nullopt if no oracle fails, or if a move is not possible; in the latter case `*impossible` gets
+// the text of the move. If `recording` is not null, it gets a trace for visualization.
 std::optional<Failure> Play(const Schedule& schedule, std::string* impossible = nullptr,
                             Trace* recording = nullptr);
 
-// Removes the moves that the failure does not need.
+// Returns `schedule` without the moves (events) that are not needed to make the same oracle fail.
 Schedule Shorten(Schedule schedule);
 
 }  // namespace paxosstore::sim

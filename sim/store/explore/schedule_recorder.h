@@ -17,10 +17,10 @@ namespace paxosstore::sim {
 
 class ScheduleRecorder {
  public:
-  // The recorder fills `*trace`. It does nothing if `trace` is null.
+  // Creates a recorder that writes to `*trace`, or that does nothing if `trace` is null.
   ScheduleRecorder(const SmallWorldLimits& world, Trace* trace);
 
-  // Records that `move` led from `before` to `after`.
+  // Adds the event `move`, which led from the state `before` to the state `after`, to the trace.
   void Record(StateSpace& space, const StateSpace::State& before, const Move& move,
               const StateSpace::State& after);
   void Finish(const std::optional<Failure>& failure);
@@ -38,7 +38,8 @@ class ScheduleRecorder {
   // Maps the receiver and text of a message to its index in the trace.
   std::map<std::string, size_t> sent_;
   std::array<std::deque<size_t>, kReplicasMax> unsynced_;
-  std::array<std::optional<size_t>, kReplicasMax> operations_;  // each client's current operation
+  // For each replica's client, the index of its open operation in the trace, or nullopt.
+  std::array<std::optional<size_t>, kReplicasMax> operations_;
   std::map<std::pair<NodeId, TracedState::Where>, TracedState> states_;
 };
 

@@ -2,8 +2,8 @@
 // to a SmallReplica, and follows the rules of core/paxoslog/default_object.h as core/replica does
 // with Inheritance and Collector. Every value counts as a tombstone.
 //
-// The oracles hear only of the one object. A record of the default object is reported as a record
-// of that object on a disk that has no other.
+// The oracles are notified only about the one ordinary object. While a disk has no record of that
+// object, a record of the default object is reported as one of the ordinary object.
 #ifndef PAXOSSTORE_SIM_STORE_EXPLORE_SMALL_COLLECTOR_H_
 #define PAXOSSTORE_SIM_STORE_EXPLORE_SMALL_COLLECTOR_H_
 
@@ -11,7 +11,9 @@
 
 namespace paxosstore::sim {
 
-// A view of a replica for the time of one event. REQUIRES: the world has skips.
+// Adds tombstone removal to a SmallReplica; an instance lives for one event. A replica without a
+// record of the object uses the state of the default object instead. REQUIRES:
+// SmallWorldLimits::skips is not 0.
 class SmallCollector {
  public:
   using Output = SmallReplica::Output;
@@ -20,21 +22,31 @@ class SmallCollector {
 
   // --- Moves, and whether they are possible.
   static bool MaySkip(const SmallReplica& replica);
-  // Proposes a skip value to the object if the default object covers it, and otherwise to the
-  // default object.
+  // Proposes a skip value, which advances a log without storing keys. It goes to the ordinary
+  // object if the default object (the state of objects without a record) is ahead of that object
+  // and includes its writes, and otherwise to the default object.
   void Skip();
   static bool MayRemove(const SmallReplica& replica);
   void Remove();
 
-  // --- Parts of the replica's own events. Those that return true have handled the event.
+  // --- Parts of the replica's own events.
+  // Handles `sent` and returns true if it is about the default object. Otherwise returns false.
   bool Receive(const SentMessage& sent);
+  // Starts recovering the lost votes on the default object, if necessary. Returns true if the
+  // ordinary object has no record, and so needs no recovery of its own.
   bool Recover();
-  // Call this before the object's protocol is used, and before each of its records is written.
+  // Gives the ordinary object its own record if its acceptor state is not durable yet. Call this
+  // before the object's protocol is used.
   void BeforeUse();
+  // Gives the ordinary object its own record, a copy of the default object's state, if it has none.
+  // Call this before each write of the object.
   void BeforeWrite();
-  // Applies a write that has reached the disk. `synced` is true if the replica knows that it has.
+  // Applies a write that has reached the disk. `synced` is true if the sync has completed, and
+  // false if the write merely survived a crash. Returns false if the caller still has to apply the
+  // write.
   bool Persist(const Effects::Write& write, bool synced);
-  // Call this when the replica has started, with its own disk or with an empty one.
+  // Reloads the default object (the state of objects without a record) after the replica has
+  // restarted. `disk_lost` is true if the replica restarted with an empty disk.
   void Start(bool disk_lost);
   static void AppendTo(const SmallReplica& replica, StateWords* words);
 

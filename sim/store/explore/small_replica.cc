@@ -29,7 +29,7 @@ std::shared_ptr<const Group> MakeGroup(const SmallWorldLimits& limits, NodeId se
 // A value contains a mark for each proposal chosen before it, like a real request window.
 std::string Mark(ProposalId id) { return ToString(id) + ";"; }
 
-// If the members agree, a value ends with its configuration, as one digit.
+// With SmallWorldLimits::agrees, a value ends with the number of its configuration, as one digit.
 uint32_t ConfigurationIn(const ValuePtr& value) {
   return value == nullptr ? 0 : static_cast<uint32_t>(value->payload.back() - '0');
 }

@@ -15,7 +15,8 @@
 namespace paxosstore::sim {
 namespace {
 
-// The node whose turn is running in this process. Failed checks and rare choices belong to it.
+// The node whose turn is running in this process. Failed CHECKs and buggify decisions are
+// attributed to this node.
 struct Actor {
   SimulatorLink* link = nullptr;
   BuggifySource* choices = nullptr;

@@ -1,5 +1,6 @@
-// The guest's side of the simulation. It runs the successive processes of a shard as the simulator
-// directs, and can do so for several shards at once.
+// The code that runs inside a guest, which is a separate process that runs simulated nodes with
+// another build. A GuestNode runs one replica of a shard across its restarts, as the simulator
+// directs. A Guest serves several GuestNodes.
 #ifndef PAXOSSTORE_SIM_STORE_GUEST_GUEST_NODE_H_
 #define PAXOSSTORE_SIM_STORE_GUEST_GUEST_NODE_H_
 
@@ -25,6 +26,7 @@ class GuestNode final : private ReplicaEvents, private BuggifySource {
   GuestNode(Pipe* pipe, OthersFn others);
   ~GuestNode();
 
+  // Executes one request of the simulator (a turn) and sends the response.
   void Take(const guest::Turn& turn) { link_.Take(turn); }
 
  private:
@@ -52,25 +54,28 @@ class GuestNode final : private ReplicaEvents, private BuggifySource {
   bool Fires(BuggifyPoint point) override;
 
   SimulatorLink link_;
-  BuggifyCounts rare_choices_{};  // if not 0, the simulator decides whether that point fires
+  // For each buggify point, nonzero if the point is enabled in this run. The guest then asks the
+  // simulator each time whether the point fires.
+  BuggifyCounts rare_choices_{};
   std::unique_ptr<Life> life_;
 };
 
 // Options with which tests make a guest behave like another build.
 struct GuestRole {
-  std::vector<guest::Look::At> cannot_tell = {};  // questions that the guest refuses to answer
+  // The queries about a replica's state that the guest declares unsupported to the oracles.
+  std::vector<guest::Look::At> cannot_tell = {};
   uint32_t reads_upto = storage::kDataFormat;
   uint16_t speaks_upto = kProtocolVersion;
 };
 
 class Guest {
  public:
-  // `build` is a human-readable description of this build. `in` and `out` are the file descriptors
-  // that connect to the simulator.
+  // Creates the server loop of a guest process. `build` is a human-readable description of this
+  // build. `in` and `out` are the file descriptors that connect to the simulator.
   Guest(std::string build, int in, int out, GuestRole role = {})
       : build_(std::move(build)), pipe_(in, out), role_(std::move(role)) {}
 
-  // Serves turns until the simulator disconnects.
+  // Executes the simulator's requests (turns) until the simulator disconnects.
   void Serve();
 
  private:

@@ -1,4 +1,4 @@
-// A guest's process, at the simulator's end of the pipe.
+// The simulator's handle for a guest: a child process that runs simulated nodes with another build.
 #ifndef PAXOSSTORE_SIM_STORE_GUEST_GUEST_PROCESS_H_
 #define PAXOSSTORE_SIM_STORE_GUEST_GUEST_PROCESS_H_
 
@@ -25,12 +25,13 @@ class GuestProcess {
   GuestProcess(const GuestProcess&) = delete;
   GuestProcess& operator=(const GuestProcess&) = delete;
 
-  // These return false if the guest has exited.
+  // Sends a request (a turn) to the guest. Returns false if the guest has exited.
   [[nodiscard]] bool Write(const guest::Turn& turn) { return pipe_.Write(turn); }
+  // Waits for the guest's next batch of actions. Returns false if the guest has exited.
   [[nodiscard]] bool Read(guest::Acts* acts) { return pipe_.Read(acts); }
 
-  // Marks that the run has ended in the middle of a turn. The guest gets no more requests, and is
-  // not reused in another run.
+  // Marks the guest as unusable, because the run ended while the guest was executing a request. The
+  // guest gets no more requests, and is not reused in another run.
   void Abandon() { abandoned_ = true; }
   bool abandoned() const { return abandoned_; }
 
@@ -40,15 +41,16 @@ class GuestProcess {
   bool moves() const { return moves_; }
   // Returns the newest data format that the guest reads.
   uint32_t reads_upto() const { return reads_upto_; }
-  // Returns false for an older guest, which writes format reads_upto() regardless of the format of
-  // its data directory.
+  // Returns true if the guest writes the data format that its data directory is set to. An older
+  // guest always writes the format reads_upto().
   bool negotiates() const { return negotiates_; }
   // Returns the newest version of core/wire that both the guest and this build support.
   uint16_t wire_version() const { return wire_version_; }
   const std::string& program() const { return program_; }
   // Returns the guest's own description of its build.
   const std::string& build() const { return build_; }
-  // Returns true if the guest answers this question of an oracle.
+  // Returns true if the guest supports `question`, a query about a replica's state that oracles
+  // use.
   bool Tells(guest::Look::At question) const;
   // Returns the names of the oracles that cannot check the guest, because it does not answer their
   // questions.
@@ -63,7 +65,7 @@ class GuestProcess {
   const int out_;
   Pipe pipe_;
   std::string build_;
-  std::vector<int> cannot_tell_;  // values of guest::Look::At
+  std::vector<int> cannot_tell_;  // the queries (guest::Look::At) that the guest does not support
   bool plays_many_ = false, moves_ = false, negotiates_ = false;
   uint32_t reads_upto_ = 0;
   uint16_t wire_version_ = 0;

@@ -1,4 +1,5 @@
-// A replica that a guest plays. It carries out the guest's acts on the simulated machine.
+// The simulator's proxy for a replica that runs in a guest process. It applies the guest's actions
+// (sends, writes, timers) to the simulated machine.
 #ifndef PAXOSSTORE_SIM_STORE_GUEST_GUEST_REPLICA_H_
 #define PAXOSSTORE_SIM_STORE_GUEST_GUEST_REPLICA_H_
 
@@ -17,8 +18,9 @@ namespace paxosstore::sim {
 
 class GuestReplica final : public Replica {
  public:
-  // `guest` must outlive this, and must run no other replica meanwhile unless its plays_many() is
-  // true. `planted_bug` is the name of a bug to activate in the guest, or empty.
+  // Creates a proxy for a replica that runs in the process `guest`. That process must outlive the
+  // proxy, and must run no other replica meanwhile unless its plays_many() is true. `planted_bug`
+  // is the name of a bug to activate in the guest, or empty.
   GuestReplica(GuestProcess* guest, std::string planted_bug, const ReplicaSeam& seam,
                ReplicaEvents* events);
   ~GuestReplica() override;
@@ -42,8 +44,8 @@ class GuestReplica final : public Replica {
 
  private:
   guest::Turn MakeTurn() const;
-  // Sends the turn to the guest, then carries out its acts and answers its questions until the turn
-  // is done.
+  // Sends the request `turn` to the guest, then performs the guest's actions and answers its
+  // queries until it reports completion. Returns that final report.
   guest::Done Play(const guest::Turn& turn);
   guest::Done LookAt(guest::Look::At at, const std::string& object = "", EntryId after = {}) const;
   void CarryOut(const guest::Act& act);
@@ -56,12 +58,14 @@ class GuestReplica final : public Replica {
   const std::string planted_bug_;
   const ReplicaSeam seam_;
   ReplicaEvents* const events_;
-  storage::StoreOptions store_;  // used to read and raise the format of the data directory
+  // The store's options. Only their callbacks that read and raise the data format are used.
+  storage::StoreOptions store_;
   mutable MessageBytes bytes_;
   bool serves_ = false, is_open_ = false;
   absl::flat_hash_map<uint64_t, std::unique_ptr<File>> files_;
   uint64_t last_file_ = 0;
-  absl::flat_hash_map<uint64_t, TimerId> timers_;  // keyed by the guest's work numbers
+  // The pending timers, keyed by the number under which the guest registered their callbacks.
+  absl::flat_hash_map<uint64_t, TimerId> timers_;
   absl::flat_hash_map<uint64_t, ResultFn> requests_;
   uint64_t last_request_ = 0;
 };

@@ -1,4 +1,5 @@
-// Tracks which nodes are run by guests, and by which binaries.
+// Tracks which simulated nodes are run by guests (separate processes of other builds), and by which
+// binaries.
 #ifndef PAXOSSTORE_SIM_STORE_GUEST_GUESTS_H_
 #define PAXOSSTORE_SIM_STORE_GUEST_GUESTS_H_
 
@@ -20,11 +21,13 @@ namespace paxosstore::sim {
 
 class Guests final : public ReplicaMaker {
  public:
-  // Makes `program` run the node from the next start of its process on. If `program` is empty, no
-  // guest runs the node. An error explains why the binary is not a guest.
+  // Makes the guest binary `program` run `node` from the node's next start on. If `program` is
+  // empty, the simulator runs the node itself. Returns an error if the binary is not a compatible
+  // guest.
   [[nodiscard]] absl::Status Set(NodeId node, const std::string& program);
   bool empty() const { return programs_.empty(); }
-  // Lists which oracles cannot check which binaries, as in "old/paxsim-guest: replicas converge".
+  // Returns one line for each guest binary and each oracle that cannot check it, as in
+  // "old/paxsim-guest: replicas converge". Binaries that could not be used are listed too.
   std::vector<std::string> Unjudged() const;
   // Activates a planted bug, such as "kPromiseNotSynced", in the guests but not in the other nodes.
   // An empty name means no bug.
@@ -40,14 +43,16 @@ class Guests final : public ReplicaMaker {
   using Part = std::tuple<std::string, NodeId, ShardId>;
 
   absl::StatusOr<GuestProcess*> Find(const Part& part);
-  // Returns null if no guest runs the replica.
+  // Returns the guest process for the replica that `seam` identifies, starting it if necessary.
+  // Returns null if the simulator runs that replica itself.
   GuestProcess* PlayerOf(const ReplicaSeam& seam);
 
   std::string planted_bug_;
   std::map<NodeId, std::string> programs_;
   std::set<std::string>
-      left_out_;  // binaries that were skipped because they do not support the cluster
-  // The processes are kept for the next run, because starting one takes longer than many runs do.
+      left_out_;  // binaries skipped because they support no zones or membership changes
+  // The running guest processes. They are reused in later runs, because starting one takes longer
+  // than many runs do.
   std::map<Part, std::unique_ptr<GuestProcess>> processes_;
 };
 

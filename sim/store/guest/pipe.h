@@ -15,14 +15,16 @@ namespace paxosstore::sim {
 
 class Pipe {
  public:
-  // The pipe does not close the file descriptors.
+  // Creates a pipe that reads from the file descriptor `in` and writes to `out`. It closes neither.
   Pipe(int in, int out) : in_(in), out_(out) {}
 
-  // From the next message on, all messages that fit are sent through `boxes`.
+  // Switches to the shared memory `boxes` for all later messages that fit into it.
   void Share(std::unique_ptr<SharedBoxes> boxes) { boxes_ = std::move(boxes); }
 
-  // These return false if the other end has exited or has sent an invalid message.
+  // Sends `message`. Returns false if the other process has exited.
   [[nodiscard]] bool Write(const google::protobuf::MessageLite& message);
+  // Waits for the next message. Returns false if the other process has exited, or if the message is
+  // invalid.
   [[nodiscard]] bool Read(google::protobuf::MessageLite* message);
 
  private:

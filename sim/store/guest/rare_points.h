@@ -1,5 +1,5 @@
-// The rare choices of core/base/buggify.h. They are identified by name, because other builds have
-// different sets of them.
+// The buggify points of core/base/buggify.h, at which the code makes a rare but legal choice. Guest
+// and simulator identify them by name, because builds have different sets of them.
 #ifndef PAXOSSTORE_SIM_STORE_GUEST_RARE_POINTS_H_
 #define PAXOSSTORE_SIM_STORE_GUEST_RARE_POINTS_H_
 

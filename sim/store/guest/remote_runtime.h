@@ -1,4 +1,5 @@
-// core/runtime for a guest: each call becomes an act or a question to the simulator.
+// Implements the interfaces of core/runtime inside a guest process. Each call becomes a one-way
+// action (an act) or a query (a question) to the simulator.
 #ifndef PAXOSSTORE_SIM_STORE_GUEST_REMOTE_RUNTIME_H_
 #define PAXOSSTORE_SIM_STORE_GUEST_REMOTE_RUNTIME_H_
 
@@ -60,7 +61,7 @@ class RemoteNetwork final : public Network {
   uint64_t Underway(NodeId to) const override;
   void SetHandler(Handler handler) override;
   void SetBreakHandler(BreakHandler handler) override;
-  // Passes a received message to the handler.
+  // Decodes `frames`, an encoded message from node `from`, and passes it to the registered handler.
   void Deliver(NodeId from, std::string_view frames);
   void OnBroken(NodeId node) { on_break_(node); }
 

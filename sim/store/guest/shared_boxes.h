@@ -20,7 +20,8 @@ class SharedBoxes {
   // Creates the shared memory and returns its file descriptor, or a negative number on failure.
   static int MakeMemory();
 
-  // `fd` was made by MakeMemory, here or in the other process. It may be closed afterwards.
+  // Maps the shared memory `fd` for the side `end`. `fd` comes from MakeMemory in either process,
+  // and may be closed afterwards. usable() is false if the mapping failed.
   SharedBoxes(int fd, End end);
   ~SharedBoxes();
   SharedBoxes(const SharedBoxes&) = delete;

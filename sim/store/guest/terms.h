@@ -14,8 +14,9 @@ namespace paxosstore::sim {
 // with a newer guest, or the other way round.
 inline constexpr uint32_t kGuestProtocol = 1;
 
-// The newest version of core/wire that this build and the other end know, given the fields
-// `speaks_upto` and `bundles` of the other end.
+// Returns the newest version of the wire protocol (core/wire) that both this build and the other
+// process support. `speaks_upto` is the newest version that the other process reports. An older
+// build reports only `bundles`: whether it supports bundled read messages.
 uint16_t CommonWireVersion(uint32_t speaks_upto, bool bundles);
 
 void ToMessage(const absl::Status& status, guest::Status* out);
@@ -28,14 +29,16 @@ void ToMessage(const Request& request, guest::Submit* out);
 void ToMessage(const ShardStats& stats, guest::Done* out);
 std::string BytesOf(const Configuration& members);
 
-// These CHECK that the input is well-formed, because the other end is one of our own binaries.
+// The following functions decode the messages of guest.proto into the store's types. They CHECK
+// that the input is well-formed, because it comes from one of our own binaries.
 ValuePtr ValueFrom(const std::string& bytes);
 Configuration MembersFrom(const std::string& bytes, Configuration initial_members = {});
 AcceptorState FromMessage(const guest::State& in);
 LogState FromMessage(const guest::Object& in);
 Result FromMessage(const guest::Result& in);
 Request FromMessage(const guest::Submit& in);
-// Counters that this build does not know are left out.
+// Extracts the shard's counters from a guest's response, omitting those that this build does not
+// know.
 ShardStats StatsFrom(const guest::Done& in);
 
 }  // namespace paxosstore::sim

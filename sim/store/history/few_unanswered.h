@@ -1,9 +1,9 @@
 // The third layer of the linearizability check: guesses which unanswered writes took effect.
 //
-// Any of them may never take effect. So if a history is linearizable without some of them, it is
-// with them. The search is fast where few are left. So this begins without any, and adds one where
-// no order explains the answers: the latest that helps, as what takes effect mostly does so soon.
-// If none helps, this proves nothing.
+// An unanswered write may never take effect. So a history that is linearizable without some of
+// these writes is also linearizable with them, and the search is much faster without them. This
+// layer starts with none, and adds one whenever no order explains the answers. It picks the latest
+// write that helps, because writes usually take effect soon. If none helps, nothing is proven.
 #ifndef PAXOSSTORE_SIM_STORE_HISTORY_FEW_UNANSWERED_H_
 #define PAXOSSTORE_SIM_STORE_HISTORY_FEW_UNANSWERED_H_
 
@@ -14,9 +14,9 @@
 
 namespace paxosstore::sim {
 
-// Returns true if the history was proven linearizable. False proves nothing: the budget (search.h)
-// ran out, no write helped, or there are no unanswered writes. `operations` are those of one
-// object, in the order of their starts.
+// Tries to prove a history linearizable with as few of its unanswered writes as possible, and
+// returns true on success. False proves nothing: the search `budget` (search.h) ran out, no write
+// helped, or there are no unanswered writes. `operations` are those of one object, sorted by start.
 bool ProvenWithFewUnanswered(const std::vector<Operation>& operations, uint64_t budget);
 
 }  // namespace paxosstore::sim

@@ -9,21 +9,21 @@
 
 namespace paxosstore::sim {
 
-// All operations that name one version.
+// The operations that took effect at, or were answered with, one version (log entry) of an object.
 struct HintedVersion {
-  // The operations that the log names, in log order.
+  // The operations whose request ids appear in this version's log entry, in the order of the entry.
   std::vector<const Operation*> logged;
-  // The operations that the log does not name, in the order of their starts. They changed nothing
-  // (reads, a SETNX of a present key), or their requests had no names.
+  // The operations that were answered with this version but do not appear in its log entry, sorted
+  // by start. They changed nothing (reads, a SETNX of a present key), or their requests had no ids.
   std::vector<const Operation*> loose;
 };
 
-// Groups the operations by ascending version. Unanswered operations that the log does not name are
-// omitted.
+// Groups the operations of one object by the version at which they took effect, in ascending order.
+// Unanswered operations that do not appear in the log are omitted.
 std::vector<HintedVersion> SortByHints(const std::vector<Operation>& operations);
 
-// Returns true for an unanswered write that the log does not name. It may still have taken effect
-// if its request had no name.
+// Returns true if `operation` is an unanswered write that does not appear in the log. It may still
+// have taken effect if its request had no id.
 bool IsUnseenWrite(const Operation& operation);
 
 }  // namespace paxosstore::sim

@@ -21,10 +21,11 @@
 
 namespace paxosstore::sim {
 
+// The outcome of an operation, as far as its client knows.
 enum class Fate : uint8_t {
-  kOk,       // took effect between start and end, with these replies
-  kUnknown,  // takes effect at some moment after the start, or never
-  kNotDone,  // never takes effect
+  kOk,       // The operation was answered, and took effect between its start and its end.
+  kUnknown,  // The operation takes effect at some moment after its start, or never.
+  kNotDone,  // The operation certainly never takes effect.
 };
 
 struct Operation {
@@ -32,34 +33,43 @@ struct Operation {
 
   ClientId client;
   uint64_t sequence = 0;
-  std::vector<model::Command> commands;  // executed as one atomic step
+  std::vector<model::Command> commands;  // the commands, which the store executes atomically
   Fate fate = Fate::kUnknown;
-  std::vector<model::Reply> replies;  // one for each command if kOk
-  EntryId version;                    // the version in the answer, if kOk
-  uint64_t start = 0;                 // event numbers
-  uint64_t end = kNever;              // kNever unless kOk
-  Instant started_at, ended_at;       // virtual time, for display only
+  std::vector<model::Reply> replies;  // one reply per command; empty unless `fate` is kOk
+  // The object's version (newest chosen log entry) in the answer. It is 0 unless `fate` is kOk, and
+  // in histories of real nodes.
+  EntryId version;
+  // The position of the operation's start in the total order of all starts and answers, from 1.
+  uint64_t start = 0;
+  // The position of the answer in the order of all starts and answers; kNever unless `fate` is kOk.
+  uint64_t end = kNever;
+  // The virtual times at which the operation began and ended. The linearizability check orders
+  // operations by `start` and `end` instead.
+  Instant started_at, ended_at;
 
-  // The log entry in which the operation took effect, or 0 if the log does not name it. This is
-  // only a hint; no proof depends on it.
+  // The log entry in which the operation took effect, or 0 if its request id was not seen in the
+  // log. This is only a hint for the checker; no proof depends on it.
   EntryId effect_entry;
   uint32_t effect_position = 0;
-  // Another hint: the replies that an unanswered operation has in that entry. Empty if unknown.
+  // For an unanswered operation, the replies that the log entry `effect_entry` stores for it, or
+  // empty if they are unknown. Like `effect_entry`, this is only a hint for the checker.
   std::vector<model::Reply> logged_replies = {};
-  // The time by which the store has evaluated the operation (sim/store/oracles/request_log.h).
+  // Bounds on the wall-clock time that the store used when it evaluated the operation. They decide
+  // which keys may have expired (sim/store/oracles/request_log.h).
   reference::TimeBounds time = {};
 };
 
-// Returns a text such as "c3#17 APPEND k "x" -> (integer) 4 @12 [1.250000s..1.251000s]".
+// Describes the operation with its client, sequence number, commands, replies, version and times,
+// as in "c3#17 append k x -> (integer) 4 @12 [1.250000s..1.251000s]".
 std::string ToString(const Operation& operation);
-// Returns a text such as "APPEND k "x" -> (integer) 4".
+// Describes the operation's commands and outcome, as in "append k x -> (integer) 4".
 std::string WhatHappened(const Operation& operation);
-// Returns a text such as "OK; (integer) 4".
+// Formats `replies` on one line, as in "OK; (integer) 4".
 std::string RepliesInWords(const std::vector<model::Reply>& replies);
 
 class History {
  public:
-  // Identifies an operation; valid as long as the history.
+  // Identifies an operation in a History, and stays valid for the lifetime of that History.
   struct Handle {
     uint32_t object = 0;
     uint32_t index = 0;
@@ -67,14 +77,15 @@ class History {
 
   explicit History(uint32_t objects) : by_object_(objects) {}
 
-  // REQUIRES: clients are numbered without gaps, and the sequence numbers of a client ascend.
+  // Records the start of an operation on `object` and returns its handle. REQUIRES: clients are
+  // numbered without gaps, and the sequence numbers of a client ascend.
   Handle Start(uint32_t object, ClientId client, uint64_t sequence,
                std::vector<model::Command> commands, Instant now);
   void EndOk(Handle handle, std::vector<model::Reply> replies, EntryId version, Instant now);
   void EndUnknown(Handle handle, Instant now);
   void EndNotDone(Handle handle, Instant now);
 
-  // Returns the operation of this request, or nullopt if there is none.
+  // Returns the operation with this client id and sequence number, or nullopt if there is none.
   std::optional<Handle> Find(ClientId client, uint64_t sequence) const;
   // Records the log entry in which the operation took effect. Returns the entry that was recorded
   // before, or 0.

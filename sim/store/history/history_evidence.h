@@ -1,5 +1,5 @@
-// Finds the few operations that show that an object's history is not linearizable, ready to be
-// drawn.
+// Finds the few operations that show that an object's history is not linearizable, in a form that
+// can be drawn as a diagram.
 #ifndef PAXOSSTORE_SIM_STORE_HISTORY_HISTORY_EVIDENCE_H_
 #define PAXOSSTORE_SIM_STORE_HISTORY_HISTORY_EVIDENCE_H_
 
@@ -11,8 +11,9 @@
 
 namespace paxosstore::sim {
 
-// `operations` are those of one object, in the order of their starts. The result is empty if
-// `budget` (search.h) ends first, or if they are linearizable.
+// Returns a few operations that show why a history is not linearizable. `operations` are those of
+// one object, sorted by start. The result is empty if they are linearizable, or if the search
+// `budget` (search.h) runs out.
 Evidence FindEvidence(const std::vector<Operation>& operations, uint64_t budget);
 
 }  // namespace paxosstore::sim

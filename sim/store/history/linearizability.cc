@@ -30,7 +30,8 @@ bool ProvenByNarrowing(const std::vector<Operation>& operations, uint64_t budget
   return narrowed.has_value() && SearchHistory(*narrowed, budget).verdict == Verdict::kLinearizable;
 }
 
-// Describes the culprit, the operations that overlap it, and the last one that ended before it.
+// Describes the operation at which the search failed, and the last few operations that started
+// before it ended.
 std::string Explain(const std::vector<Operation>& operations, const SearchResult& result) {
   constexpr size_t kShown = 8;
   const Operation& culprit = operations[result.culprit];

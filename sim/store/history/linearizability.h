@@ -1,5 +1,6 @@
-// Checks whether the history of one object is linearizable: first with the witness, then with the
-// search, on the narrowed history, with few of the unanswered writes, and at last on the whole one.
+// Checks whether the history of one object is linearizable. It tries these layers in turn: the
+// order that the log suggests (witness.h), a search constrained by versions (narrowed_history.h), a
+// search with few of the unanswered writes (few_unanswered.h), and a search of the whole history.
 #ifndef PAXOSSTORE_SIM_STORE_HISTORY_LINEARIZABILITY_H_
 #define PAXOSSTORE_SIM_STORE_HISTORY_LINEARIZABILITY_H_
 
@@ -15,32 +16,35 @@
 namespace paxosstore::sim {
 
 struct CheckOptions {
-  // Also search histories that the witness has proven, unless more than this many writes are
-  // unanswered. This finds faults that the log and the answers have in common.
+  // If true, a history that the log's order has proven linearizable is also searched, as a
+  // cross-check of the checker, unless it has more than `always_search_unanswered_max` unanswered
+  // writes.
   bool always_search = false;
   uint32_t always_search_unanswered_max = 8;
   uint64_t search_budget = 2'000'000;
-  // If false, versions and the log's hints are ignored, and the search alone decides.
+  // If false, the checker ignores the versions in answers and the order of the log, and decides by
+  // search alone.
   bool use_versions = true;
 };
 
 struct HistoryVerdict {
   Verdict verdict = Verdict::kUndecided;
-  // The layer that decided: "versions" (witness.h, narrowed_history.h), "search", or "nobody" after
-  // an unknown command.
+  // The part of the checker that reached the verdict: "versions" (witness.h, narrowed_history.h),
+  // "search", or "nobody" if the reference model does not know one of the commands.
   std::string_view layer;
   std::string why;  // a human-readable explanation; empty if linearizable
 };
 
-// `operations` are those of one object, in the order of their starts.
+// Decides whether a history is linearizable. `operations` are those of one object, sorted by start.
 HistoryVerdict DecideHistory(const std::vector<Operation>& operations, const CheckOptions& options);
 
-// Like DecideHistory, but returns only the violation, or nullopt if the history is linearizable. An
-// undecided history counts as a violation.
+// Returns an explanation of why `operations` are not linearizable, or nullopt if they are. A
+// history that DecideHistory cannot decide counts as a violation.
 std::optional<std::string> FindViolation(const std::vector<Operation>& operations,
                                          const CheckOptions& options);
 
-// Runs only the search, without the other layers.
+// Searches for a linearization of `operations` without using versions or the log. `budget` limits
+// the number of search states that are checked.
 SearchResult SearchHistory(const std::vector<Operation>& operations, uint64_t budget);
 
 }  // namespace paxosstore::sim

@@ -9,7 +9,8 @@
 namespace paxosstore::sim {
 namespace {
 
-// New moments lie just before an event of the history, in the order of `place`.
+// A position in the order of events. Inserted positions lie just before `event`, ordered by
+// `place`.
 struct EventPosition {
   static constexpr uint64_t kEventItself = Operation::kNever;
 

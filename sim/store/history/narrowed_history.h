@@ -1,10 +1,10 @@
 // The second layer of the linearizability check: a history that is much faster to search.
 //
-// A write without an answer whose request had no name may have taken effect at any time, or never.
-// Only a search finds its place. But the search also tries all orders of what was under way at
-// once, although the versions tell this order. Here each operation keeps only the part of its span
-// in which its version was the current one. No span grows, so every order that explains the
-// narrowed history also explains the whole one. If there is none, this proves nothing.
+// An unanswered write without a request id may have taken effect at any time, or never, so only a
+// search can place it. But the search also tries all orders of concurrent operations, although
+// their versions already give the order. So this layer shrinks the time span of each operation to
+// the part in which its version was current. No span grows, so every order that explains the
+// narrowed history also explains the original. If no order does, nothing is proven.
 #ifndef PAXOSSTORE_SIM_STORE_HISTORY_NARROWED_HISTORY_H_
 #define PAXOSSTORE_SIM_STORE_HISTORY_NARROWED_HISTORY_H_
 
@@ -15,9 +15,10 @@
 
 namespace paxosstore::sim {
 
-// Returns nullopt if the versions contradict real time, or if there are fewer than two. The result
-// is only suitable for a search: the events have new numbers, and an unanswered operation that the
-// log names has an end.
+// Returns a copy of `operations` in which the time span of each one is shrunk to the period in
+// which its version was current. Returns nullopt if the versions contradict real time, or if there
+// are fewer than two. The result is only suitable for a search: its events are renumbered, and
+// unanswered operations that appear in the log get an end.
 std::optional<std::vector<Operation>> NarrowByVersions(const std::vector<Operation>& operations);
 
 }  // namespace paxosstore::sim

@@ -1,5 +1,5 @@
-// The history of one run in a form that outlives the run: objects have names, and it names its
-// scenario and seed.
+// A self-contained copy of the history of one run, with its scenario, its seed and the names of its
+// objects.
 #ifndef PAXOSSTORE_SIM_STORE_HISTORY_RECORDED_HISTORY_H_
 #define PAXOSSTORE_SIM_STORE_HISTORY_RECORDED_HISTORY_H_
 
@@ -13,18 +13,20 @@ namespace paxosstore::sim {
 
 struct ObjectHistory {
   std::string object;
-  std::vector<Operation> operations;  // in order of starts; not empty
+  std::vector<Operation> operations;  // the object's operations, sorted by start; never empty
 };
 
 struct RecordedHistory {
   std::string scenario;
   uint64_t seed = 0;
-  std::vector<ObjectHistory> objects;  // in order of their first operation
+  // one history per object, sorted by the start of its first operation
+  std::vector<ObjectHistory> objects;
 
   size_t operations() const;
 };
 
-// `objects` are the names, by number. Leaves out objects without operations.
+// Copies `history` into a RecordedHistory, omitting objects without operations. `objects[i]` is the
+// name of object number i.
 RecordedHistory Record(const History& history, const std::vector<std::string>& objects);
 
 // One operation and the name of its object.
@@ -32,7 +34,7 @@ struct NamedOperation {
   const std::string* object;
   const Operation* operation;
 };
-// The operations of all objects, in the order of starts. The pointers point into `history`.
+// Returns the operations of all objects, sorted by start. The pointers point into `history`.
 std::vector<NamedOperation> InOrderOfStarts(const RecordedHistory& history);
 
 }  // namespace paxosstore::sim

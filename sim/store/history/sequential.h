@@ -12,22 +12,24 @@
 
 namespace paxosstore::sim {
 
-// Returns the operation as the model takes it. The result points into `operation`.
+// Converts `operation` into the input of the reference model. The result points into `operation`.
 reference::Step StepOf(const Operation& operation);
 
-// Executes the operation's commands on `object`, one after another. Returns true if the operation
-// can have got its replies; an unanswered operation accepts any. After false `object` is unchanged.
+// Executes the operation's commands on `object`, the possible states in the reference model.
+// Returns true if the recorded replies are possible; an unanswered operation accepts any replies.
+// If the result is false, `object` is unchanged.
 bool Replay(const Operation& operation, reference::Possibilities& object);
 
-// Returns false if none of the operation's commands can change any state.
+// Returns true if at least one of the operation's commands can modify the object.
 bool MayWrite(const Operation& operation);
 // Returns true if one of the operation's commands may set an expiry, or otherwise needs the time.
 bool UsesTime(const Operation& operation);
-// Returns true if more than one state may be possible after the operation.
+// Returns true if the operation may be nondeterministic, like SPOP or a command that sets an
+// expiry, so that several states of the object are possible afterwards.
 bool MayBranch(const Operation& operation);
 
-// Describes the first command that the reference model does not know. Returns nothing if it knows
-// all commands of the operations.
+// Describes the first operation with a command that the reference model does not support. Returns
+// nullopt if there is none.
 std::optional<std::string> FindUnknownCommand(const std::vector<Operation>& operations);
 
 }  // namespace paxosstore::sim

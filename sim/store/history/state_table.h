@@ -1,6 +1,6 @@
-// The states of one object that a search has met, each with a small number, and the steps between
-// them. Each step is computed once. One number stands for all states that the reference model
-// considers possible at that point, which makes each step deterministic.
+// Numbers the states of one object that the linearizability search has visited, and caches the
+// transitions between them. One number stands for the whole set of states that the reference model
+// considers possible at that point, which makes each transition deterministic.
 #ifndef PAXOSSTORE_SIM_STORE_HISTORY_STATE_TABLE_H_
 #define PAXOSSTORE_SIM_STORE_HISTORY_STATE_TABLE_H_
 
@@ -17,9 +17,9 @@ namespace paxosstore::sim {
 
 class StateTable : public Steps {
  public:
-  // `operations` must outlive the table. The first state is that of an object that was never
-  // written. The table is full when its states take about `bytes_max`, and are far more than one
-  // order of the operations needs.
+  // Creates the table for `operations`, which must outlive it. The first state is that of an object
+  // that was never written. IsFull() becomes true when the states take about `bytes_max` bytes and
+  // far outnumber the operations.
   explicit StateTable(const std::vector<Operation>& operations, uint64_t bytes_max = 512 << 20);
 
   uint32_t operations() const override { return static_cast<uint32_t>(operations_.size()); }
@@ -37,11 +37,16 @@ class StateTable : public Steps {
   const std::vector<Operation>& operations_;
   const uint64_t bytes_max_;
   uint64_t bytes_ = 0;
-  std::vector<StepTraits> traits_;  // by operation
-  bool undecidable_ = false;        // a step had more outcomes than the model can list
+  // the properties of each operation that the search uses, by index
+  std::vector<StepTraits> traits_;
+  // True if some operation had more possible outcomes than the reference model can enumerate.
+  bool undecidable_ = false;
   std::map<reference::Possibilities, StateId> ids_;
-  std::vector<const reference::Possibilities*> states_;  // the keys of `ids_`, by number
-  absl::flat_hash_map<uint64_t, StateId> after_;         // by (state, operation)
+  // Maps each StateId to its set of states. The pointers point to the keys of `ids_`.
+  std::vector<const reference::Possibilities*> states_;
+  // Caches the results of After(). The key has the state in its upper half, and the index of the
+  // operation in its lower half.
+  absl::flat_hash_map<uint64_t, StateId> after_;
 };
 
 }  // namespace paxosstore::sim

@@ -64,8 +64,8 @@ void Witness::PlaceLoose(HintedVersion& version, size_t logged_done) {
   version.loose = std::move(rest);
 }
 
-// Places the operation if it fits on what has been placed. The replies in the log tell which of
-// several possible effects an unanswered operation has had.
+// Appends the operation to the order if it is consistent with the operations placed so far. The
+// replies in the log tell which of several possible effects an unanswered operation has had.
 bool Witness::PlaceNext(const Operation& next) {
   reference::Step step = StepOf(next);
   if (step.replies == nullptr && !next.logged_replies.empty()) step.replies = &next.logged_replies;

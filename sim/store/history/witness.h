@@ -2,11 +2,11 @@
 // itself suggests.
 //
 // Answers contain versions, and the log contains request ids. So the order in which operations took
-// effect is nearly known. The witness builds a full order from these hints, runs the model in this
-// order, and checks that it respects real time. Success is a proof, whatever the source of the
-// hints. Failure proves nothing: then narrowed_history.h helps the search. One reason to fail are
-// unanswered writes whose place in the log is unknown, as in histories of guests and real nodes.
-// O(n log n), except for many operations with one version.
+// effect is nearly known. This layer builds a full order (the witness) from these hints, runs the
+// model in this order, and checks that it respects real time. Success is a proof, whatever the
+// source of the hints. Failure proves nothing: then narrowed_history.h helps the search. One cause
+// of failure is an unanswered write whose place in the log is unknown, as in histories of guests
+// and real nodes. The cost is O(n log n), unless many operations share one version.
 #ifndef PAXOSSTORE_SIM_STORE_HISTORY_WITNESS_H_
 #define PAXOSSTORE_SIM_STORE_HISTORY_WITNESS_H_
 
@@ -17,8 +17,9 @@
 
 namespace paxosstore::sim {
 
-// Returns true if it proves that the operations (of one object, in the order of their starts) are
-// linearizable. Otherwise `*obstacle`, unless null, describes the operation that did not fit.
+// Returns true if the order that versions and the log suggest is a valid linearization of
+// `operations` (those of one object, sorted by start). False proves nothing; `*obstacle`, unless
+// null, then describes the operation that did not fit.
 bool ProvenByWitness(const std::vector<Operation>& operations, std::string* obstacle = nullptr);
 
 }  // namespace paxosstore::sim

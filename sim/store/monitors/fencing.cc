@@ -1,5 +1,5 @@
-// Oracle "old generations are fenced". A replica that has lost its disk may vote again only when
-// nobody counts what it said before (core/replica/repair/rejoining.h).
+// Oracle "old generations are fenced". A replica that has lost its disk may vote again only when no
+// replica counts its earlier messages any more (core/replica/repair/rejoining.h).
 //
 // 1. A replica does not answer a message from a generation that it has discarded.
 // 2. A replica does not help another one to rejoin while it has voted for a change of members. The

@@ -4,7 +4,7 @@
 // 1. A process handles no write that was addressed to an earlier process of its node.
 // 2. After a refusal, a request goes to a node that holds its object now.
 // 3. No request begins at a node that has announced its stop.
-// 4. A write leaves a replica early only if nothing at all comes from that replica.
+// 4. A write is retried early at another replica only if the first replica is completely silent.
 // 5. A request that can be repeated does not spend half of its time on one replica.
 // 6. Some seconds after the last fault, writes begin at the preferred replica again.
 #include <algorithm>
@@ -91,7 +91,7 @@ class ForwardingMonitor final : public Monitor {
     std::map<std::pair<ShardId, uint64_t>, Attempt> unanswered;  // by the number of the request
     std::map<std::pair<ShardId, NodeId>, Instant> heard_at;
     std::map<std::pair<ShardId, NodeId>, Avoidance> avoided;
-    // The process has told its peers to address forwarded writes to these sessions.
+    // For each shard, the session id that the process has given its peers for forwarded writes.
     std::map<ShardId, uint64_t> sessions;
     std::optional<Instant> stopping_since;
     Instant next_look;

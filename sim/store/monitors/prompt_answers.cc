@@ -1,10 +1,10 @@
 // Oracle "answers are prompt". In two situations a missing answer is compensated for by a timer, so
 // it costs a second or a resend interval, and nothing else shows it:
 //
-// 1. A node that was told that it is not heard may be refusing its clients. When its next heartbeat
-//    arrives, the receiver says at once that it hears the node again.
-// 2. A read query may arrive just before its receiver has stored the new members that it counts
-//    by. The receiver answers as soon as it has stored them.
+// 1. A node that was notified that its messages do not arrive may be refusing its clients. When its
+//    next heartbeat does arrive, the receiver confirms that at once.
+// 2. A read query may arrive just before its receiver has stored the new configuration that the
+//    query uses. The receiver answers as soon as it has stored that configuration.
 #include <map>
 #include <set>
 #include <variant>
@@ -83,7 +83,7 @@ class PromptAnswersMonitor final : public Monitor {
   void OnHeartbeat(const Hop& hop, const Message& message) {
     if (!nodes_[hop.to].told_unheard.contains(hop.Back().Key())) return;
     if (world_.NewestOf(hop.shard).changed() || !IsCurrent(world_, hop, message)) return;
-    // A replica whose store has failed answers nobody.
+    // A replica whose store has failed sends no answers.
     const DiskModel& disk = world_.host(hop.to, hop.shard).disk();
     if (disk.damaged() || disk.errors_given() > 0) return;
     owes_heartbeat_ = true;
@@ -97,9 +97,9 @@ class PromptAnswersMonitor final : public Monitor {
 
   World& world_;
   std::map<NodeId, Node> nodes_;
-  // The answers that the current event still has to send. A query is identified by its sender and
-  // round.
+  // True while the current event still has to answer a heartbeat.
   bool owes_heartbeat_ = false;
+  // The read queries that the current event still has to answer, as (sender, round).
   std::set<std::pair<NodeId, uint64_t>> due_;
 };
 

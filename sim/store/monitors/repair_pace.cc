@@ -4,7 +4,8 @@
 // 1. Each step of anti-entropy reaches another member of every group of the replica.
 // 2. While any member asks for a slowdown, no step is larger than a usual one.
 // 3. A replica that has had no requests for some seconds asks for no slowdown.
-// 4. While a replica fetches all objects at `inventory_rate`, anti-entropy does not hurry past it.
+// 4. While a replica fetches all objects at `inventory_rate`, anti-entropy does not speed up and
+//    overtake that fetch.
 #include <algorithm>
 #include <map>
 #include <optional>
@@ -68,7 +69,8 @@ class RepairPaceMonitor final : public Monitor {
   struct Peer {
     Instant heard_at;
     uint32_t slowdown = 1;
-    // Since this time, all heartbeats of the member have said that it votes and hears this replica.
+    // Since this time, all heartbeats of the member have said that it votes and receives this
+    // replica's messages.
     std::optional<Instant> helps_since;
   };
   struct Replica {

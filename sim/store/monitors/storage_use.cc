@@ -2,8 +2,8 @@
 // replica what they hold, each time that it learns an entry.
 //
 // 1. The changes that an engine keeps only in memory stay in proportion to `backlog_bytes_max`.
-// 2. On a nearly full disk the log is told at once which entry is chosen, so that it can free the
-//    value before that entry.
+// 2. On a nearly full disk the replica stores at once which entry is chosen, so that the log can
+//    free the value before that entry.
 #include <algorithm>
 #include <string>
 
@@ -68,7 +68,7 @@ class StorageUseMonitor final : public Monitor {
   }
 
   World& world_;
-  uint64_t largest_entry_ = 0;  // This is the maximum of BytesInEngine over all chosen entries.
+  uint64_t largest_entry_ = 0;  // The maximum of BytesInEngine over all chosen entries.
   const WorldOptions& options_;
 };
 

@@ -1,6 +1,6 @@
-// Oracle "writers take turns": what a replica owes to a write that waits while others write the
-// same object (core/replica/requests/fairness.h). It judges named writes of strings, while the
-// members are the initial members and nothing fails.
+// Oracle "writers take turns": how a replica must treat a write that waits while other replicas
+// write the same object (core/replica/requests/fairness.h). It checks writes of strings that have a
+// client's request id, while the members are the initial members and nothing fails.
 //
 // 1. A write does not expire while it waits, unless its replica has skipped an entry.
 // 2. A replica whose write is passed over for `resend_after` claims the next entry.
@@ -149,7 +149,7 @@ class TurnsMonitor final : public Monitor {
   };
   struct Object {
     std::map<NodeId, Replica> replicas;
-    // These are the highest entries that any replica has learnt, and that any replica has proposed.
+    // The highest entries that any replica has learnt, and that any replica has proposed.
     EntryId chosen, proposed;
     Instant active_at;  // the time of the last Paxos message
     bool has_elements = false;
@@ -198,7 +198,7 @@ class TurnsMonitor final : public Monitor {
   World& world_;
   const ShardOptions& settings_;
   std::map<std::string, Object, std::less<>> objects_;
-  // This holds the sequence number of each client's last write.
+  // The sequence number of each client's last write.
   std::map<ClientId, uint64_t> sequences_;
 };
 

@@ -46,7 +46,7 @@ ResultFn BacklogLimit::Checked(const Request& request, std::function<Instant()> 
                                      ", although it kept " + std::to_string(waiting) +
                                      " proposals that had timed out");
     }
-    // A rare choice may time a request out early, while the others of its proposal still wait.
+    // Buggify may time a request out early, while the other requests of its proposal still wait.
     const bool timed_out = result.reason.starts_with("timed out") && now() >= due;
     if (result.outcome == Outcome::kUnknown && timed_out) timed_out_.insert(object);
     std::move(done)(std::move(result));

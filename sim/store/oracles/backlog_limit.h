@@ -23,30 +23,34 @@
 
 namespace paxosstore::sim {
 
-// One instance watches one incarnation of one shard.
+// Checks that a replica limits the data that waits in its memory for the disk or for a quorum. One
+// instance watches one incarnation (one start) of one shard.
 class BacklogLimit {
  public:
-  // `judge` must outlive the oracle.
+  // Creates the oracle for the replica on `node`. Failures go to `judge`, which must outlive it.
   BacklogLimit(Judge* judge, NodeId node, const ShardOptions& options)
       : judge_(judge),
         node_(node),
         bytes_max_(options.backlog_bytes_max),
         request_timeout_(options.request_timeout) {}
 
-  // The replica has written this state to its log. No sync can complete before `stalled_until`,
-  // which lies in the future.
+  // Reports that the replica has written `state` to its log while its disk is stalled until
+  // `stalled_until`. Fails if the replica keeps accepting values beyond its backlog limit.
   void OnStalledWrite(std::string_view object, EntryId entry, const AcceptorState& state,
                       Instant stalled_until);
 
-  // Returns a callback that checks the result of `request` and then runs `done`.
-  // REQUIRES: the replica serves the request itself, and its members never change.
+  // Wraps `done` in a check that the replica refuses the write `request` if too many timed-out
+  // proposals are still in its memory. `now` returns the virtual time. REQUIRES: the replica serves
+  // the request itself, and its members never change.
   ResultFn Checked(const Request& request, std::function<Instant()> now, ResultFn done);
+  // Reports that an entry of `object` is chosen, which frees a timed-out proposal of that object.
   void OnChosen(std::string_view object);
 
  private:
   struct Accepted {
     EntryId newest;
-    uint32_t beyond_limit = 0;  // This many entries were accepted after the limit was reached.
+    // The number of entries of the object that were accepted after the limit was reached.
+    uint32_t beyond_limit = 0;
   };
 
   Judge* const judge_;
@@ -54,9 +58,11 @@ class BacklogLimit {
   const uint64_t bytes_max_;
   const Duration request_timeout_;
   std::set<std::string, std::less<>> timed_out_;  // The objects whose proposal has timed out.
-  // These three members describe the current stall.
+  // The time at which the current disk stall ends.
   Instant stalled_until_;
+  // The estimated size of the records that the replica has accepted during the current stall.
   uint64_t bytes_ = 0;
+  // The entries accepted during the current stall, by object name.
   std::map<std::string, Accepted, std::less<>> objects_;
 };
 

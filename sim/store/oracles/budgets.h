@@ -17,26 +17,32 @@ namespace paxosstore::sim {
 
 inline constexpr char kBudgetsName[] = "budgets kept";
 
+// The size of a run and the resources that it has used. OverBudget compares the two.
 struct Spent {
-  uint64_t operations = 0;  // The number of attempts by clients.
+  // The number of requests that clients have sent, including retries.
+  uint64_t operations = 0;
   uint64_t objects = 0;
-  uint64_t starts = 0;  // The number of shard starts.
+  // The number of times that a shard was started, summed over all nodes.
+  uint64_t starts = 0;
   uint64_t shards = 0;  // The number of shards, summed over all nodes.
   uint64_t nodes = 0;
-  // This is the number of membership changes, summed over all shards.
+  // The number of membership changes, summed over all shards.
   uint64_t changes = 0;
   Duration time;
-  Duration backoff = Seconds(1);  // This is ShardOptions::backoff.
+  // The mean wait of a proposer after it has lost to another one (ShardOptions::backoff).
+  Duration backoff = Seconds(1);
   uint64_t messages = 0;
-  uint64_t highest_round = 0;  // The highest round of any ballot.
+  // The highest round number of any Paxos ballot in the run.
+  uint64_t highest_round = 0;
   // The largest number of objects by which a shard has exceeded its limit of objects in memory.
   uint64_t resident_beyond = 0;
 };
 
-// Describes the limit that was exceeded, and by how much. Returns nullopt if all limits were kept.
+// Checks the messages, ballot rounds and objects in memory of a run against limits that follow from
+// its size. Describes the first exceeded limit, or returns nullopt if all were kept.
 std::optional<std::string> OverBudget(const Spent& spent);
 
-// Returns the highest round at which a platter has promised or accepted anything.
+// Returns the highest round number of any ordinary ballot that a node has durably promised.
 uint64_t HighestRound(const Ledger& ledger);
 
 }  // namespace paxosstore::sim

@@ -24,22 +24,25 @@ class ChosenAgreement {
 
   explicit ChosenAgreement(Judge* judge) : judge_(judge) {}
 
-  // Called when an entry has just become chosen, at `track.chosen_at`.
+  // A callback that runs when a quorum first holds a value for `entry` durably. `track.chosen_at`
+  // is the ballot of that value.
   using ChosenHook =
       absl::AnyInvocable<void(const ObjectTrack&, EntryId entry, const EntryTrack& track)>;
   void set_on_chosen(ChosenHook hook) { on_chosen_ = std::move(hook); }
 
-  // The platter of `node` now holds this accept.
+  // Records that the vote `accept` has become durable on `node`, and marks the entry as chosen if
+  // that completes a quorum. Fails if another value was chosen before.
   void OnDurableAccept(const ObjectTrack& object, EntryId entry, EntryTrack& track, NodeId node,
                        AcceptTrack& accept);
   // Counts the votes again after a change of members. Votes that were no quorum before may be one
   // in the newest configuration.
   void OnNewMembers(ObjectTrack& object);
-  // `node` treats the value `stamp` as chosen. `how` is the verb for the failure message, such as
-  // "learnt" or "recovered".
+  // Checks that the value `stamp`, which `node` treats as chosen at `entry`, really is chosen
+  // there. `how` is the verb for the failure message, such as "learnt" or "recovered".
   void OnClaim(const ObjectTrack& object, EntryId entry, EntryTrack& track, NodeId node,
                const ValueStamp& stamp, std::string_view how);
-  // Like OnClaim, for cases in which only the id of the value is available.
+  // Checks that the value with this `id`, which `node` treats as chosen at `entry`, really is
+  // chosen there. Unlike OnClaim, it does not compare the content of the value.
   void OnClaimId(const ObjectTrack& object, EntryId entry, const EntryTrack& track, NodeId node,
                  ProposalId id, std::string_view how);
 

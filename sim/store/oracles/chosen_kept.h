@@ -24,11 +24,14 @@ class ChosenKept {
 
   explicit ChosenKept(Judge* judge) : judge_(judge) {}
 
-  // The platter of `node` now holds the record.
+  // Records that `record` has become durable on `node`. Checks the object if the record removes it
+  // or ends its recovery.
   void OnDurable(ObjectTrack& object, NodeId node, const EntryRecord& record);
-  // `node` has restarted and holds exactly this.
+  // Records that `node` has restarted with `state`, and checks that no quorum lacks the object's
+  // newest chosen value.
   void OnRecovered(ObjectTrack& object, NodeId node, const LogState& state);
-  // `node` is the first node to use the newest configuration for quorums.
+  // Checks that no quorum of the newest configuration lacks the object's newest chosen value.
+  // `node` is the first node to use that configuration.
   void OnNewMembers(const ObjectTrack& object, NodeId node);
 
  private:

@@ -1,5 +1,6 @@
-// What the replicas of one shard have said and claimed during a run. The oracles that check claims
-// (claims.h) share it. The ledger has what the disks hold.
+// The record of the claims that the replicas of one shard have made during a run. A claim is a
+// statement of a replica about its own state, such as "I have voted" or "I have rejoined". The
+// oracles of claims.h share this record. What the disks really hold is in the ledger (ledger.h).
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_CLAIM_BOOK_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_CLAIM_BOOK_H_
 
@@ -22,105 +23,124 @@
 
 namespace paxosstore::sim {
 
-// A set of nodes. The bit of a node is IndexOf(node).
+// A set of nodes, in which bit IndexOf(node) stands for `node`.
 using NodeMask = std::bitset<kNodesMax>;
 
-// What the oracles may ask about the machine and the process of one replica.
+// An interface through which oracles query the true state of one replica's disk and process.
 class ReplicaFacts {
  public:
-  // Returns the generations on the platter, or nullopt if the disk is damaged.
+  // Returns the replica's durable Generations (its record of data losses and of the members), or
+  // nullopt if the disk is damaged.
   virtual std::optional<Generations> StoredGenerations() const = 0;
-  // Returns the number of the last log record on the platter.
+  // Returns the sequence number of the last log record that is durable on the replica's disk.
   virtual uint64_t StoredLogEnd() const = 0;
-  // Returns an entry up to which a finished flush has made the object's elements durable. The
-  // engine may report this only later.
+  // Returns the log entry up to which the storage engine has flushed the object's data to disk,
+  // even if the engine has not reported that yet. Returns 0 if nothing is known to be flushed.
   virtual EntryId FlushedElements(std::string_view /*object*/) const { return EntryId(); }
   // Whether the disk has neither been damaged nor returned an error.
   virtual bool DiskIsSound() const = 0;
-  // Whether the disk has confirmed a write that it did not make.
+  // Whether the disk has ever confirmed a write or a sync that it did not perform correctly.
   virtual bool DiskHasLied() const = 0;
-  // Whether the replica's statistics say that it is behind in some object.
+  // Whether the replica's own statistics say that it lacks data of at least one object.
   virtual bool ReportsMissingData() const = 0;
 
  protected:
   ~ReplicaFacts() = default;
 };
 
-// A promise, and possibly a vote, that a replica has shown to another one.
+// A Paxos promise, and possibly an accept, that a replica has sent to another replica.
 struct ShownVote {
-  EntryId entry = {};  // 0 if it has shown none.
+  // The log entry that the vote is for, or 0 if the replica has sent no vote.
+  EntryId entry = {};
   Ballot promised = {}, accepted = {};
-  ConfigurationId shown_in = {};  // The configuration in which the vote was first shown.
+  // The configuration that the replica used when it first sent this vote.
+  ConfigurationId shown_in = {};
 };
 
-// One object on one replica.
+// What one replica has reported about one object: its votes, its open read and its last attempt.
 struct ReplicaClaims {
   struct Read {
     uint64_t round = 0;
-    EntryId learnt;  // The newest entry that any replica had learnt when the read began.
+    // The newest entry that any replica had learnt to be chosen when the read began.
+    EntryId learnt;
     // For each replica that has answered since, the last entry that it had accepted or learnt.
     boost::container::flat_map<NodeId, EntryId> answers = {};
   };
   using Votes = boost::container::flat_map<NodeId, ShownVote>;
 
-  ShownVote shown;  // The highest vote that the replica has shown and not forgotten.
-  // The votes that the other replicas had shown when this replica started without its votes on the
-  // object. It is set from that start until the replica may vote again.
+  // The highest vote that the replica has sent to others. It is cleared if the replica loses it.
+  ShownVote shown;
+  // Set while the replica recovers from the loss of its votes on the object. It holds the votes
+  // that the other replicas had sent when this replica restarted.
   std::optional<Votes> to_recover;
+  // The consistent read of the object that the replica is running, or nullopt if there is none.
   std::optional<Read> read;
-  // The following fields describe the current life of the replica.
-  EntryId attempted;         // The entry of its last attempt.
-  EntryId unanimous_vote;    // The entry at which its current vote has a unanimous ballot.
-  EntryId durable_elements;  // The entry as of which its engine holds the elements durably.
+  // The entry of the replica's last Paxos attempt since its store was opened, or 0 if there is
+  // none.
+  EntryId attempted;
+  // The entry at which the replica's current vote has a unanimous ballot (one that needs the votes
+  // of all replicas), or 0 if there is none.
+  EntryId unanimous_vote;
+  // The entry as of which the replica's storage engine holds the object's data durably, or 0.
+  EntryId durable_elements;
 };
 
 struct ObjectClaims {
   size_t in_ledger = 0;
-  EntryId learnt;             // The newest entry that any replica has learnt.
-  bool has_elements = false;  // Whether the object has elements at entry `learnt`.
-  // For each configuration, the newest entry that was first learnt by a replica in that
-  // configuration.
+  // The newest entry of the object that any replica has learnt to be chosen.
+  EntryId learnt;
+  // Whether the object has data in the storage engine (elements) at entry `learnt`.
+  bool has_elements = false;
+  // For each configuration, the object's newest entry that was first learnt to be chosen by a
+  // replica that used this configuration.
   boost::container::flat_map<ConfigurationId, EntryId> learnt_in;
   boost::container::flat_map<NodeId, ReplicaClaims> replicas;
 };
 
-// The replica of one node.
+// What the replica on one node has reported about the shard as a whole.
 struct NodeClaims {
   const ReplicaFacts* facts = nullptr;
-  uint64_t life = 0;  // How often its store has been opened.
+  // The number of times that the replica's store has been opened.
+  uint64_t life = 0;
   ConfigurationId counts_by;
-  // The newest configuration that the replica has used in any life.
+  // The newest configuration that the replica has ever used, even before a restart or a data loss.
   ConfigurationId newest_known;
-  // The newest configuration in which the replica has announced that it has taken over.
+  // The newest configuration for which the replica has announced that its state transfer is done.
   ConfigurationId taken_over;
-  Generations generations;  // The generations as the replica last read or wrote them.
-  // False from a start that follows a loss until the replica has rejoined.
+  // The replica's record of data losses and of the members, as it last read or wrote it.
+  Generations generations;
+  // False if the replica has started after a data loss and has not yet notified all others of it.
   bool has_rejoined = true;
-  // The nodes that have sent this replica the last page of an object list, in its current life and
-  // configuration.
+  // The nodes that have sent this replica the last page of their list of objects, since its store
+  // was opened or its configuration last changed.
   NodeMask listed_by;
-  // The nodes that have ever reported to this replica in a heartbeat that they vote.
+  // The nodes that have ever sent this replica a heartbeat which says that the sender votes.
   NodeMask told_voting_by;
 };
 
+// Stores what the replicas of one shard have stated about their own state (their claims), by node
+// and by object, together with the shard's configurations.
 class ClaimBook {
  public:
-  // All pointers must outlive the book.
+  // Creates an empty record for `shard`. All pointers must outlive it.
   ClaimBook(Judge* judge, Ledger* ledger, const Placement* placement, ShardId shard);
 
-  // Reports a false claim, unless the replicas may have lost data without knowing it (see Exempt
-  // and DiskHasLied).
+  // Reports that `node` has violated `oracle`; `what` describes how. Does nothing if a replica may
+  // have lost data without knowing it (see Exempt and ReplicaFacts::DiskHasLied).
   void Fail(const char* oracle, NodeId node, const std::string& what) const;
-  // Like Fail, but reports the claim even after such a loss.
+  // Reports that `node` has violated `oracle`. Unlike Fail, it does so even if a replica may have
+  // lost data without knowing it.
   void FailAlways(const char* oracle, NodeId node, const std::string& what) const;
-  // Makes Fail ignore all later claims, because a replica has lost data without knowing it.
+  // Disables Fail for the rest of the run. Call it if a replica may have lost data without knowing
+  // it, because its statements may then be false without a bug.
   void Exempt() { exempt_ = true; }
 
   NodeClaims& Of(NodeId node) { return nodes_[IndexOf(node)]; }
-  // The reference stays valid as long as the book does.
+  // Returns the record of `object`, and creates it if necessary. The reference stays valid as long
+  // as the book does.
   ObjectClaims& Of(std::string_view object);
   std::deque<ObjectClaims>& objects() { return objects_; }
-  // Returns the objects that have the same slot as `object`, including itself.
+  // Returns the known objects in the same hash slot as `object`, including `object` itself.
   const std::vector<ObjectClaims*>& SlotOf(const ObjectClaims& object);
   const ObjectTrack& TrackOf(const ObjectClaims& object) const {
     return ledger_->objects()[object.in_ledger];
@@ -129,14 +149,14 @@ class ClaimBook {
   const Placement& placement() const { return *placement_; }
   ShardId shard() const { return shard_; }
 
-  // `node` uses `configuration` for quorums from now on.
-  // REQUIRES: the previous configuration is known.
+  // Records that `node` uses `configuration` for quorums from now on. REQUIRES: the preceding
+  // configuration was recorded before.
   void CountBy(NodeId node, const Configuration& configuration);
   const Configuration& ConfigurationOf(NodeId node) { return known_[Of(node).counts_by.value()]; }
   // Returns the newest configuration that any node has used for quorums.
   ConfigurationId newest() const { return known_.back().id; }
-  // Returns the holders of each range of slots, in the configurations up to `last` and then in
-  // `next`, if that is not null. All slots of a range have always had the same holders.
+  // Returns one membership history for each range of hash slots that have always been on the same
+  // nodes. A history covers the configurations 0 to `last`, and then `next` if that is not null.
   std::vector<MembersTrack> HistoriesUpTo(ConfigurationId last,
                                           const Configuration* next = nullptr) const;
 
@@ -146,16 +166,18 @@ class ClaimBook {
   const Placement* const placement_;
   const ShardId shard_;
   bool exempt_ = false;
-  std::vector<Configuration> known_;  // Indexed by configuration id.
+  // All configurations of the shard so far, indexed by configuration id.
+  std::vector<Configuration> known_;
   std::vector<NodeClaims> nodes_;
   std::deque<ObjectClaims> objects_;
-  absl::flat_hash_map<std::string, ObjectClaims*> by_name_;  // Never iterated.
+  // Maps an object's name to its element of `objects_`. Never iterated, as its order is random.
+  absl::flat_hash_map<std::string, ObjectClaims*> by_name_;
   std::map<uint32_t, std::vector<ObjectClaims*>> by_slot_;
 };
 
-// Whether `node` is a holder in that configuration.
+// Whether `node` has a replica in `configuration`, according to the history `members`.
 bool IsHolder(const MembersTrack& members, ConfigurationId configuration, NodeId node);
-// Whether `nodes` include a quorum of that configuration.
+// Whether `nodes` include a quorum of `configuration`, according to the history `members`.
 bool HasQuorum(const MembersTrack& members, ConfigurationId configuration, NodeMask nodes);
 
 }  // namespace paxosstore::sim

@@ -10,7 +10,8 @@ struct KeyCountRange {
   uint64_t least = UINT32_MAX, most = 0;
 };
 
-// Returns how many keys the object has had from entry `first` on. Entry 0 has none.
+// Returns the least and the greatest number of keys that the object has had from entry `first` on.
+// Entry 0 has none.
 KeyCountRange KeysSince(const ObjectTrack& object, uint64_t first) {
   KeyCountRange range;
   if (first == 0) range.least = 0;

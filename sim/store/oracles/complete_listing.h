@@ -19,14 +19,16 @@ class CompleteListing {
  public:
   static constexpr char kName[] = "listings are complete";
 
-  // Construct the oracle when the walk begins. `objects` are the ledger indexes of all objects that
-  // clients use in the shard. Both pointers must outlive this object.
+  // Creates the oracle for one paged listing of a shard's objects; call it when the listing begins.
+  // `objects` are the indexes in `ledger` of all objects that clients use in the shard. Both
+  // pointers must outlive this object.
   CompleteListing(Judge* judge, const Ledger* ledger, const std::vector<uint32_t>& objects);
 
-  // The shard has answered with `page` when it was asked for the objects from `from` on.
-  // REQUIRES: the page is not refused.
+  // Checks `page`, the shard's answer to a request for the objects from the cursor `from` on.
+  // REQUIRES: the shard has not refused the request.
   void OnPage(const ListFrom& from, const ObjectPage& page);
-  // Judges ObjectPage::live_keys. REQUIRES: no replica has lost data or changed its slots.
+  // Checks that `live_keys`, the number of keys that the shard reports, is one that its replicas
+  // can have had during the listing. REQUIRES: no replica has lost data or changed its slots.
   void CheckCount(uint64_t live_keys) const;
   // Returns the ledger indexes of the objects that the pages have named.
   std::vector<uint32_t> Listed() const;
@@ -34,8 +36,10 @@ class CompleteListing {
  private:
   struct Tracked {
     uint32_t place;
-    uint64_t chosen;        // The newest chosen entry when the walk began.
-    uint64_t known_to_all;  // The version of the replica that was furthest behind then.
+    // The object's newest chosen entry when the listing began.
+    uint64_t chosen;
+    // The object's newest entry that all replicas had stored as chosen when the listing began.
+    uint64_t known_to_all;
   };
 
   void CheckNothingIsMissing() const;

@@ -25,27 +25,35 @@ class CompleteRepair {
 
   explicit CompleteRepair(ClaimBook* book) : book_(book) {}
 
+  // Reports that `node` has opened its store, and has read `stored` from it.
   void OnOpened(NodeId node, const Generations& stored);
+  // Records that `from` confirms the new generation (count of data losses) of `to`.
   void OnRejoinReply(NodeId from, NodeId to, const RejoinReply& reply);
-  // `node` claims that all others know its generation `now.own`.
+  // Checks the claim of `node` that it has rejoined after a data loss: the other replicas must have
+  // durably confirmed its new generation (count of losses), `now.own`.
   void OnRejoined(NodeId node, const Generations& now);
+  // Checks the claim of `node` that it knows which objects exist: a quorum must have listed them.
   void OnKnowsAll(NodeId node);
+  // Checks that `node`, which asks a peer for an object's data, also reports that it lacks data.
   void OnAsksForElements(NodeId node, const ElementsQuery& query);
 
  private:
-  // For each node, its generation and the length of its log in that generation.
+  // Maps a node to its generation (count of data losses) and the length of its log in that
+  // generation. Replicas use the pair to reject the node if it returns with an older disk.
   using Fences = std::map<NodeId, std::pair<Generation, uint64_t>>;
-  // For each sender and each generation that it has confirmed, the fences that all of these
-  // confirmations include. Any one of them may be the one that arrives.
+  // The rejoin replies sent to one node, by sender and confirmed generation. If a sender has
+  // replied several times, the value is the minimum of their Fences, because any one reply may be
+  // the one that arrives.
   using Confirmations = std::map<std::pair<NodeId, Generation>, Fences>;
 
   void CheckConfirmedBy(NodeId other, NodeId node, const Generations& now);
 
   ClaimBook* const book_;
-  // The confirmations sent to each node in its current life.
+  // For each node, the rejoin replies that were sent to it since its store was last opened.
   std::array<Confirmations, kNodesMax> confirmations_;
   std::array<Generation, kNodesMax> last_rejoined_{};
-  // The nodes that run on a disk that looks intact, but that another disk has replaced.
+  // The nodes that have restarted on an old disk that looks intact, although they had already
+  // rejoined with a newer disk.
   NodeMask replaced_;
 };
 

@@ -19,7 +19,8 @@ inline constexpr char kConvergenceName[] = "replicas converge";
 struct ReplicaState {
   NodeId node;
   LogState log;
-  Shard::Elements held;  // The elements in the replica's engine.
+  // The object's data (its elements) in the replica's storage engine.
+  Shard::Elements held;
 };
 
 // Compares one object at all replicas, which may be in any order. Returns the difference as text,

@@ -20,10 +20,12 @@ class DurableBeforeVisible {
 
   explicit DurableBeforeVisible(Judge* judge) : judge_(judge) {}
 
-  // `node` sends `state` as its own state of `entry`.
+  // Checks that the promise and the accept in `state`, which `node` sends as its own state of
+  // `entry`, are durable on its disk.
   void OnSentState(const ObjectTrack& object, EntryId entry, EntryTrack& track, NodeId node,
                    const SentState& state);
-  // A request on `object` was answered OK as of `version`.
+  // Checks that entry `version` of `object`, on which `node` bases an answer, is durable on a
+  // quorum. Version 0 needs no check.
   void OnAnswer(ObjectTrack& object, NodeId node, EntryId version);
 
  private:

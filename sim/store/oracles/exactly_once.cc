@@ -20,7 +20,7 @@ void ExactlyOnce::OnChosen(uint32_t object, EntryId entry, const Value& value) {
   uint32_t position = 0;
   for (const RequestWindow::ClientSlot& slot : window->clients()) {
     if (slot.entry != entry) continue;
-    // Skip requests that a replica has named because their client has no name.
+    // Skip requests whose id a replica has assigned because the client gave none.
     if ((slot.client.value() & RequestId::kByReplica) != 0) continue;
     if (slot.answer == model::EncodeReplies({})) continue;  // An aborted EXEC has no effect.
     const std::optional<History::Handle> handle = history_->Find(slot.client, slot.sequence);

@@ -21,7 +21,8 @@ GapBounds BoundsOf(const Timing& timing) {
   const Duration resend_max = settings.resend_after * 16;
   // The backoff doubles five times, and proposers may collide several times more after that.
   const Duration duel = settings.backoff * 240;
-  // Each of the other replicas may have several entries before it yields to a claim.
+  // Each of the other replicas may write several entries before it yields to a replica that claims
+  // the next one.
   const Duration turns = (timing.round_trip + timing.sync) * 90;
   // A replica with a long backlog drops messages and claims no entries. With a backoff far below
   // the time of a sync, most duels of proposers continue.

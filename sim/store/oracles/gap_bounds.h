@@ -10,7 +10,7 @@
 
 namespace paxosstore::sim {
 
-// The conditions of a run without its faults.
+// The latencies and settings of a run when no fault is active. The time bounds follow from them.
 struct Timing {
   Duration round_trip = {};  // The longest round trip between any two nodes.
   Duration sync = {};        // The longest time that a disk sync takes.
@@ -21,18 +21,21 @@ struct Timing {
 struct GapBounds {
   // A node counts as healthy when its last fault has been over for this long.
   Duration healthy_for;
-  // The longest time between two answers of a node while clients wait, whatever the contention.
+  // The longest time for which a node may answer no request while clients wait, even under
+  // contention.
   Duration silence;
   // The longest time that one request may take, whatever the contention.
   Duration request;
-  // The longest time for which a request may wait while nothing happens to its object (waits.h). If
-  // it is not set, the oracle checks neither idle times nor refusals.
+  // The longest time for which a request may wait while no message shows progress on its object
+  // (waits.h). If nullopt, the oracle "no gap" checks neither such waits nor refused requests.
   std::optional<Duration> idle = {};
-  // If this is true, most reads have to take one round trip and most writes two.
+  // If true, most reads must finish within one round trip, and most writes within two and their
+  // syncs.
   bool full_pace = false;
   Timing timing = {};
 };
 
+// Computes the time bounds of the oracle "no gap" for a run with this timing.
 GapBounds BoundsOf(const Timing& timing);
 
 }  // namespace paxosstore::sim

@@ -15,7 +15,7 @@ class Health {
  public:
   static constexpr Instant kForEver{INT64_MAX / 2};
 
-  // Tracks the nodes 1 to `nodes`.
+  // Creates a record for the nodes 1 to `nodes`, all of which start healthy.
   explicit Health(size_t nodes) : spells_(nodes + 1), full_since_(nodes + 1, kForEver) {}
 
   // Records a fault that lasts until `until`. `cause` distinguishes faults of the same kind that
@@ -43,9 +43,10 @@ class Health {
     uint64_t cause;
     Instant until;
   };
-  // The latest fault of each kind and cause, indexed by node.
+  // For each node id, the end time of the node's latest fault of each kind and cause.
   std::vector<std::vector<Spell>> spells_;
-  std::vector<Instant> full_since_;  // Indexed by node.
+  // For each node id, the time since which the node's disk is completely full, or kForEver.
+  std::vector<Instant> full_since_;
 };
 
 }  // namespace paxosstore::sim

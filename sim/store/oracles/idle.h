@@ -22,11 +22,14 @@ class Idle {
  public:
   static constexpr char kName[] = "an idle cluster is quiet";
 
-  // The measurement begins at `now`.
+  // Starts to measure at `now` for how long the cluster is quiet. `options` gives the timer
+  // periods.
   Idle(const ShardOptions& options, Instant now) : options_(options), quiet_since_(now) {}
 
+  // Reports a sent message. It ends the quiet period unless it is periodic and within its rate.
   void OnSend(const Hop& hop, const Message& message, Instant now);
-  // Reports any other activity, such as a write. `what` describes it.
+  // Ends the current quiet period because of an activity, such as a disk write. `what` describes
+  // the activity for the failure message.
   void OnActivity(std::string what, Instant now);
 
   // Returns true if nothing has happened for longer than any retry or periodic task may wait.
@@ -38,7 +41,8 @@ class Idle {
   const ShardOptions options_;
   Instant quiet_since_;
   std::string last_activity_;
-  // The periodic messages of the current quiet period, by hop and by type of message.
+  // The number of periodic messages sent in the current quiet period, by route (Hop::Key) and
+  // message type.
   std::map<std::pair<uint64_t, size_t>, int64_t> sent_;
 };
 

@@ -27,9 +27,11 @@ struct Failure {
 
 class Judge {
  public:
-  // `now` is called only after a failure.
+  // Creates a judge without a failure. `now` returns the current moment of the run, and is called
+  // only to timestamp the first failure.
   explicit Judge(absl::AnyInvocable<Moment() const> now) : now_(std::move(now)) {}
 
+  // Records that `oracle` has found the violation `what`, unless a failure was recorded before.
   void Fail(std::string oracle, std::string what) {
     if (failure_.has_value()) return;
     failure_ = Failure{std::move(oracle), std::move(what), now_()};

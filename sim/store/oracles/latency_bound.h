@@ -13,11 +13,13 @@ class Judge;
 
 struct LatencyBound {
   static constexpr char kName[] = "latency bound";
-  Duration within;  // Zero means that there is no bound.
+  // The time within which `share` of all operations must be answered. Zero disables the check.
+  Duration within;
   Ratio share{1, 1};
 };
 
-// Reports a violation to `judge`. An operation without an answer counts as too slow.
+// Reports a failure to `judge` if too few operations of `history` were answered within `bound`. An
+// operation without an answer counts as too slow.
 void CheckLatency(const LatencyBound& bound, const History& history, Judge* judge);
 
 }  // namespace paxosstore::sim

@@ -19,23 +19,28 @@ class LayoutRules {
   static constexpr char kName[] = "layout rules";
   using Groups = std::vector<SlotGroup>;
 
-  // `zones` has the zone of every node. The zone "east/a" lies in the region "east".
+  // Creates the oracle. `zones` maps every node to its zone (failure domain). A zone name such as
+  // "east/a" begins with the name of its region, "east".
   LayoutRules(Judge* judge, std::map<NodeId, std::string> zones)
       : judge_(judge), zones_(std::move(zones)) {}
 
-  // Whatever operators ask for, a group has three to five nodes, and a removed node never returns.
+  // Checks the rules that hold whatever operators request: each replica group of `now` has three to
+  // five nodes, and contains no node that was removed from `shard` earlier.
   void CheckLegal(ShardId shard, const Configuration& now);
-  // At every step of a planned change, each group has replicas in three zones at least.
+  // Checks that each replica group of `now` spans at least three zones, as it must at every step of
+  // a planned change.
   void CheckZones(const Configuration& now);
-  // While slots move within a zone, the two nodes of that zone count as one, so that the group
-  // survives the loss of the zone. Older versions and groups of five do not promise this.
+  // Checks that a group of four with two nodes in one zone uses a joint quorum for these two, so
+  // that it survives the loss of that zone. Older versions and groups of five do not promise this.
   void CheckJointQuorums(const Configuration& now);
-  // Adding or removing a node moves no slot to another region.
+  // Checks that no hash slot has reached a new region between the layouts `before` and `after`.
+  // Adding or removing a node must not cause that.
   void CheckRegionsKept(const Groups& before, const Groups& after);
-  // After a node was added or removed, the nodes of a zone hold about equally many slots.
+  // Checks that the nodes of each zone hold about equally many hash slots, as they must after a
+  // node was added or removed.
   void CheckEven(const Groups& groups);
-  // In a cluster that has only grown, any two nodes of different zones share slots, so that they
-  // all take a part of the load of a node that fails.
+  // Checks that any two nodes of different zones share a hash slot, so that the load of a failed
+  // node is spread over all of them. This holds only in a cluster that has only grown.
   void CheckPartners(const Groups& groups);
 
  private:

@@ -43,7 +43,8 @@ struct Latencies {
   }
   friend bool operator==(const Latencies&, const Latencies&) = default;
 };
-// The latencies at healthy nodes, indexed by the NodeFault of the other nodes.
+// The request latencies at healthy nodes, indexed by the kind of fault (NodeFault) that other
+// replicas had at the time.
 using LatenciesByFault = std::array<Latencies, kNodeFaultNames.size()>;
 
 }  // namespace paxosstore::sim

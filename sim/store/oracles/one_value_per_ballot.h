@@ -14,9 +14,9 @@ class OneValuePerBallot {
 
   explicit OneValuePerBallot(Judge* judge) : judge_(judge) {}
 
-  // Reports that `id` was accepted or proposed at `ballot`. Returns the track of this ballot, and
-  // creates it if necessary. The reference is valid until another track is added to the entry.
-  // REQUIRES: `ballot` is not none.
+  // Records that the value `id` was accepted or proposed at `ballot`, and fails if that ballot
+  // already has another value. Returns the record of the ballot, which is valid until another
+  // ballot is added to `track`. REQUIRES: `ballot` is not none.
   AcceptTrack& See(const ObjectTrack& object, EntryId entry, EntryTrack& track, Ballot ballot,
                    ProposalId id);
 

@@ -12,8 +12,9 @@ namespace paxosstore::sim {
 
 inline constexpr char kPipelineOrderName[] = "pipelines keep their order";
 
-// Checks two requests of one connection for one object. Returns the violation, or nullopt.
-// `are_adjacent` means that no other request can have reached the node between the two.
+// Checks that two requests of one connection for one object took effect in the order in which they
+// were sent. Describes the violation, or returns nullopt if there is none. `are_adjacent` means
+// that no other request can have reached the node between the two.
 std::optional<std::string> FindOvertaking(const Operation& earlier, const Operation& later,
                                           bool are_adjacent);
 

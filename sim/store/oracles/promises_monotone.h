@@ -15,19 +15,25 @@ class PromisesMonotone {
 
   explicit PromisesMonotone(Judge* judge) : judge_(judge) {}
 
-  // The acceptor state in the memory of `node` has changed to `state`.
+  // Reports that the acceptor state of `entry` in the memory of `node` has changed to `state`.
+  // Fails if the entry or a ballot has decreased.
   void OnMemory(ObjectTrack& object, EntryId entry, NodeId node, const AcceptorState& state);
-  // `node` has learnt that `entry` is chosen.
+  // Reports that `node` has learnt that `entry` is chosen. Fails unless the entry is newer than the
+  // last one that the node learnt.
   void OnChosen(ObjectTrack& object, EntryId entry, NodeId node);
-  // A record with a higher promise for `entry` has become durable on `node`.
+  // Records that the promise `promised` for `entry` has become durable on `node`. Fails if it is
+  // lower than the node's previous durable promise.
   void OnDurablePromise(const ObjectTrack& object, EntryId entry, EntryTrack& track, NodeId node,
                         Ballot promised);
-  // An accept has become durable on `node`. Call this before the ledger marks the accept.
+  // Checks that the ballot `accepted`, which has become durable on `node`, is not lower than its
+  // earlier durable accepts. Call this before the accept is recorded in `track`.
   void OnDurableAccept(const ObjectTrack& object, EntryId entry, const EntryTrack& track,
                        NodeId node, Ballot accepted);
-  // `node` has restarted with this state, which must include everything that its platter held.
+  // Reports that `node` has restarted at version `chosen`, with `pending` as its acceptor state of
+  // the next entry. Fails if that is less than the node had made durable.
   void OnRecovered(ObjectTrack& object, NodeId node, EntryId chosen, const AcceptorState& pending);
-  // `node` has restarted at version `chosen`, and knows that it may have forgotten its votes.
+  // Resets the tracked state of `node` to version `chosen` without votes, because the node knows
+  // that it may have lost its votes.
   void OnRecovering(ObjectTrack& object, NodeId node, EntryId chosen);
 
  private:

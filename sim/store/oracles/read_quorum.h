@@ -23,13 +23,16 @@ class ReadQuorum {
 
   explicit ReadQuorum(ClaimBook* book) : book_(book) {}
 
+  // Reports that `node` begins a consistent read with the number `round`, which must be new.
   void OnBegun(NodeId node, ObjectClaims& object, uint64_t round);
+  // Checks that the read of `node` may end at `version`.
   void OnEnded(NodeId node, ObjectClaims& object, EntryId version);
-  // `from` sends `reader` its state of the object. `round` is that of the query, or 0 if this is
-  // the answer to a prepare.
+  // Records that `from` sends `reader` its state of the object, which may confirm an open read.
+  // `round` is the number of that read, or 0 if the message answers a prepare.
   void OnAnswer(NodeId from, NodeId reader, ObjectClaims& object, const ShownVote& state,
                 uint64_t round);
-  // `node` begins with an empty disk as a replica that has never taken part.
+  // Forgets the read numbers that `node` has used, because it starts with an empty disk as a new
+  // replica.
   void OnNewReplica(NodeId node) { last_read_[IndexOf(node)] = {}; }
 
  private:

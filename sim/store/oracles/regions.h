@@ -3,8 +3,8 @@
 // messages to another region:
 //
 // - Replies to requests that were forwarded from there, and membership notices.
-// - Forwarded requests for other groups of its shard, and the messages to rejoin with their
-//   keepers.
+// - Forwarded requests for other groups of its shard, and the messages to rejoin with their keepers
+//   (the members that vote on the configuration).
 // - The heartbeats with which a keeper polls the members before a change, and their answers.
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_REGIONS_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_REGIONS_H_
@@ -26,14 +26,17 @@ class Regions {
   static constexpr char kName[] = "requests stay in their region";
   using AreApart = std::function<bool(NodeId, NodeId)>;
 
-  // `judge` must outlive this object.
+  // Creates the oracle. `are_apart` returns whether two nodes are in different regions. `judge`
+  // must outlive this object.
   Regions(Judge* judge, AreApart are_apart) : judge_(judge), are_apart_(std::move(are_apart)) {}
 
-  // The replica uses this configuration for quorums from now on.
+  // Reports that the replica of `shard` on `node` uses `configuration` for quorums from now on.
   void OnMembers(NodeId node, ShardId shard, const Configuration& configuration);
-  // The node starts. It may have lost its disk, and then does not know its groups.
+  // Reports that `node` starts. Its shards whose members have changed are not checked until the
+  // next OnMembers, because the node may have lost its disk and with it the configuration.
   void OnStart(NodeId node);
-  // Checks a message. `newest` is the newest configuration that any replica of the shard uses.
+  // Fails if `message` goes to another region although it should not. `newest` is the newest
+  // configuration that any replica of the shard uses.
   void OnSend(NodeId from, NodeId to, ShardId shard, ConfigurationId newest,
               const Message& message);
 
@@ -44,7 +47,8 @@ class Regions {
   const AreApart are_apart_;
   // The configuration of each replica whose groups all lie in its own region.
   std::map<std::pair<NodeId, ShardId>, Configuration> at_home_;
-  // The last poll between each pair of nodes, as (shard, polling node, polled node).
+  // Records for each pair of nodes which one last sent the other a heartbeat that asks for an
+  // answer (a poll), as (shard, polling node, polled node).
   std::set<std::tuple<ShardId, NodeId, NodeId>> polls_;
 };
 

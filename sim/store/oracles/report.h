@@ -15,7 +15,8 @@ namespace paxosstore::sim {
 
 class Watch;
 
-// Each struct corresponds to the hook of Watch with its name.
+// The arguments of one call of Watch::OnState. Likewise, each XReport below holds the arguments of
+// Watch::OnX.
 struct StateReport {
   NodeId node;
   std::string object;
@@ -52,7 +53,7 @@ using Report = std::variant<StateReport, ChosenReport, DurableReport, RecoveredR
 // Formats the report as one sentence, for traces and test failures.
 std::string ToString(const Report& report);
 
-// Calls the hook of `watch` that corresponds to `report`.
+// Delivers `report` to the oracles, by calling the method of `watch` that corresponds to it.
 void Tell(Watch& watch, const Report& report);
 
 }  // namespace paxosstore::sim

@@ -69,7 +69,8 @@ void RequestLog::OnChosen(std::string_view name, EntryId entry, const Value& val
   }
 }
 
-// Operations without names and with equal commands cannot be told apart, and need not be.
+// Returns true if `operation` can be the `request` that was chosen at `entry`. Operations without
+// ids and with equal commands are indistinguishable, and either one may be matched.
 bool RequestLog::CanBe(const Operation& operation, const Proposed& request, EntryId entry) {
   const bool named = request.id.IsNamedByClient();
   const bool same =
@@ -131,7 +132,8 @@ void RequestLog::AddHints(History* history) const {
   }
 }
 
-// The operation was evaluated by one of the evaluations between its start and its end.
+// Returns the range of times used by all evaluations between the operation's start and its end. One
+// of them has evaluated the operation.
 reference::TimeBounds RequestLog::BoundsOf(const Operation& operation, const Object& object) {
   const std::vector<Evaluation>& all = object.evaluations;
   const auto begin = std::ranges::lower_bound(all, operation.started_at, {}, &Evaluation::at);

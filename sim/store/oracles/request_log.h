@@ -2,8 +2,8 @@
 // the end of a run.
 //
 // - The place of each request in the log, and its replies there. These are only hints: they let the
-//   witness (sim/store/history/witness.h) prove a history without a search, also if requests have
-//   no name or no answer.
+//   linearizability check (sim/store/history/witness.h) prove a history without a search, even if
+//   requests have no id or no answer.
 // - The times by which an object's keys were expired. The checker relies on these, so the oracle in
 //   store_time.h compares each of them with the true time.
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_REQUEST_LOG_H_
@@ -25,36 +25,44 @@ namespace paxosstore::sim {
 
 class RequestLog {
  public:
-  // `objects` are the names of the history's objects, by number. Other objects are ignored.
+  // Creates an empty log. `objects[i]` is the name of object number i of the history. Events of
+  // other objects are ignored.
   explicit RequestLog(const std::vector<std::string>& objects);
 
-  // These are the calls of ShardObserver, from any replica, at the virtual time `now`.
+  // These three functions record the ShardObserver events of the same names, from any replica.
+  // `now` is the virtual time.
   void OnEvaluating(std::string_view object, const model::ObjectState& state, Instant now);
   void OnProposing(const Value& value, const Request& request,
                    const std::vector<model::Reply>& replies, Instant now);
   void OnChosen(std::string_view object, EntryId entry, const Value& value);
 
-  // Sets the hints of the operations. Call it after the oracle "exactly once" has checked them.
+  // Stores in each operation of `history` the log entry and the position at which it took effect,
+  // as hints for the linearizability check. Call it after the oracle "exactly once" has run.
   void AddHints(History* history) const;
-  // Sets Operation::time for the objects whose commands use the time.
-  // REQUIRES: all replicas have reported their evaluations. Guests do not.
+  // Sets Operation::time, the range of clock values with which an operation may have been
+  // evaluated, for all objects whose commands depend on the time. REQUIRES: no replica runs as a
+  // guest (in another process), because guests do not report their evaluations.
   void AddTimes(History* history) const;
 
  private:
   struct Evaluation {
     Instant at;
-    int64_t now_ms;  // model::kNoTime if the replica did not know the time.
+    // The Unix time in ms that the replica used, or model::kNoTime if it did not know the time.
+    int64_t now_ms;
     int64_t expired_upto_ms;
-    int64_t expired_ever_ms;  // The greatest `expired_upto_ms` so far.
+    // The greatest `expired_upto_ms` of this and all earlier evaluations of the object.
+    int64_t expired_ever_ms;
   };
   struct Proposed {
     Instant at;
     RequestId id;
-    std::vector<model::Command> commands;  // Empty if a guest has proposed the request.
+    // The commands of the request. Empty if its proposer runs in another process (a guest).
+    std::vector<model::Command> commands;
     std::vector<model::Reply> replies;
   };
   struct Object {
-    std::vector<Evaluation> evaluations;  // Sorted by time.
+    // Each time that a replica evaluated commands on the object, oldest first.
+    std::vector<Evaluation> evaluations;
     std::map<ProposalId, std::vector<Proposed>> undecided;
     std::map<EntryId, std::vector<Proposed>> chosen;
   };
@@ -63,7 +71,8 @@ class RequestLog {
   static bool CanBe(const Operation& operation, const Proposed& request, EntryId entry);
   static reference::TimeBounds BoundsOf(const Operation& operation, const Object& object);
 
-  absl::flat_hash_map<std::string, uint32_t> numbers_;  // Used for look-ups; never iterated.
+  // Maps an object's name to its index in `objects_`. Never iterated.
+  absl::flat_hash_map<std::string, uint32_t> numbers_;
   std::vector<Object> objects_;
 };
 

@@ -15,28 +15,29 @@
 
 namespace paxosstore::sim {
 
-// Returns true if the sender has received a piece of a large answer, and asks for the next one.
+// Returns true if `message` asks for a further piece of a large answer to a forwarded request,
+// which shows that the transfer makes progress.
 bool AsksForNextPiece(const Message& message);
 
-// The requests of one incarnation of one shard. It is destroyed with the incarnation: requests that
-// a crash ends need no answer.
+// Checks that one shard answers each request exactly once and in time. It is destroyed with the
+// shard's process, because requests that a crash ends need no answer.
 class RequestsEnd {
  public:
   static constexpr char kName[] = "all requests end";
 
-  // `bound` is the longest time that a request may take.
+  // Creates the oracle for a shard of `node`. `bound` is the longest time that a request may take.
   RequestsEnd(Judge* judge, NodeId node, Duration bound)
       : judge_(judge), node_(node), bound_(bound) {}
 
-  // A request for `object` was submitted. Returns its ticket.
+  // Records that a request for `object` was submitted. Returns a ticket to pass to End.
   uint64_t Begin(Instant now, std::string object = {});
-  // The callback of the request ran. A second call is a failure.
+  // Records that the request with this ticket was answered. A second answer is a failure.
   void End(uint64_t ticket);
-  // The shard was paused for this long.
+  // Extends the deadline of all open requests by `length`, for which the shard was paused.
   void Paused(Duration length) { allowance_ = allowance_ + length; }
-  // The shard sends `message`. The transfer of a large answer has no time-out as long as it makes
-  // progress, and the transfers of a shard may wait for each other. So each piece restarts the
-  // bound for the objects whose requests the shard forwards.
+  // Reports that the shard sends `message`. If it asks for the next piece of a large answer, the
+  // time bound restarts for all objects whose requests the shard forwards: such a transfer has no
+  // timeout while it makes progress, and transfers may wait for each other.
   void OnSend(const Message& message, Instant now);
   // Fails if any request is overdue.
   void Check(Instant now);
@@ -45,7 +46,8 @@ class RequestsEnd {
  private:
   struct Entry {
     Instant begun;
-    Duration allowance;  // The value of `allowance_` at `begun`.
+    // The total time for which the shard had been paused when the request began.
+    Duration allowance;
     std::string object = {};
     bool ended = false;
   };
@@ -56,7 +58,8 @@ class RequestsEnd {
   Duration allowance_;
   Entry last_piece_;
   std::set<std::string> forwarded_;  // The objects for which the shard has forwarded a request.
-  std::deque<Entry> entries_;        // The first element has the ticket `first_`.
+  // The requests from the oldest open one on, in ticket order. The first has the ticket `first_`.
+  std::deque<Entry> entries_;
   uint64_t first_ = 1;
   uint64_t open_ = 0;
 };

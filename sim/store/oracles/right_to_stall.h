@@ -10,7 +10,7 @@
 
 namespace paxosstore::sim {
 
-// The state of one replica as the simulator knows it, not as the store believes.
+// Whether a replica is able to vote, according to the simulator and not to the store's own view.
 enum class Ability : uint8_t {
   kVotes,    // The replica runs on an intact disk, so it has to vote.
   kDown,     // The replica was not restarted.
@@ -26,7 +26,7 @@ struct ReplicaAbility {
 // Returns true if fewer than a majority of `replicas`, which belong to one object, can vote.
 bool MayStall(const std::vector<ReplicaAbility>& replicas);
 
-// Returns a text such as "n1, n3 could have voted; n2 is down".
+// Describes which replicas were able to vote, such as "n1, n3 could have voted; n2 is down".
 std::string WhoCouldVote(const std::vector<ReplicaAbility>& replicas);
 
 }  // namespace paxosstore::sim

@@ -16,7 +16,8 @@ ConfigurationId LastChange(const MembersTrack& members, ConfigurationId id) {
   return id;
 }
 
-// Tries every subset of the holders in `id` against the nodes outside it.
+// Returns true if every quorum of configuration `id` overlaps every quorum of the next one. It
+// tries each subset of the replicas against the nodes outside that subset.
 bool OverlapsWithNext(const MembersTrack& members, ConfigurationId id) {
   const std::vector<NodeId>& holders = members.configurations[id.value()];
   for (uint32_t subset = 0; subset < 1u << holders.size(); ++subset) {

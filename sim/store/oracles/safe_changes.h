@@ -1,4 +1,5 @@
-// Oracle "changes of members are safe". It works out by itself which slots a change concerns.
+// Oracle "changes of members are safe". It works out by itself which slots a change concerns. A
+// replica has "taken over" when it has finished its state transfer after a change.
 //
 // - A change is proposed only if all quorums before and after it overlap, a quorum has taken over
 //   since the previous change of these slots, and a quorum of the new holders has said that it
@@ -21,16 +22,21 @@ class SafeChanges {
 
   explicit SafeChanges(ClaimBook* book) : book_(book) {}
 
+  // Checks that it is safe for `node` to propose `next` as the successor of its configuration.
   void OnProposed(NodeId node, const Configuration& next);
-  // `node` claims to have taken over in its current configuration. It last did so in `before`.
+  // Checks the claim of `node` that it has finished the state transfer for its current
+  // configuration. `before` is the last configuration for which it had finished one.
   void OnTakenOver(NodeId node, ConfigurationId before);
-  // `node` deletes `what`, whose holders are `members`.
+  // Checks that `node` may delete data that it has given away: a quorum must have finished its
+  // state transfer since. `members` is the data's membership history, and `what` names the data.
   void OnDeletes(NodeId node, const MembersTrack& members, const std::string& what);
 
  private:
-  // Returns the nodes that have announced a completed takeover in `configuration` or later.
+  // Returns the nodes that have announced the end of their state transfer in `configuration` or
+  // later.
   NodeMask TakenOverSince(ConfigurationId configuration);
-  // Returns what `node` lacks of the decisions before configuration `changed_in`, or "".
+  // Describes what the disk of `node` lacks of the object's state from before configuration
+  // `changed_in`. Returns an empty string if it lacks nothing.
   std::string FindMissing(NodeId node, ObjectClaims& object, ConfigurationId changed_in);
 
   ClaimBook* const book_;

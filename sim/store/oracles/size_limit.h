@@ -19,12 +19,15 @@ class SizeLimit {
  public:
   static constexpr char kName[] = "size limit";
 
-  // The oracle does nothing if `bytes_max` is the default, which simulated clients never reach.
+  // Creates the oracle for objects of at most `bytes_max` bytes. It checks nothing if that is the
+  // store's default limit, which simulated clients never reach.
   SizeLimit(Judge* judge, uint64_t bytes_max);
 
-  // Some replica has learnt that `value` is chosen.
+  // Records the size of `value`, which is chosen at `entry`, and fails if the object has just grown
+  // beyond the limit.
   void OnChosen(std::string_view object, EntryId entry, const Value& value);
-  // Returns `done` with a check of the result. Call it when the request arrives at a node.
+  // Wraps `done` in a check that `request` is refused as too large only if it really is. Call it
+  // when the request arrives at a node.
   ResultFn Checked(const Request& request, ResultFn done);
 
  private:

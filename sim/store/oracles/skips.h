@@ -18,10 +18,11 @@ class Skips {
 
   explicit Skips(Judge* judge) : judge_(judge) {}
 
-  // If a skip value is chosen at `entry`, notes that it is also chosen at the entry that it names.
-  // This may add entries to the object.
+  // If the value chosen at `entry` is a skip value (one that advances the log to a later entry),
+  // marks that later entry as chosen too. This may grow `object.entries`.
   void Follow(ObjectTrack& object, EntryId entry);
-  // `node` has durably stored the removal of `object`, and a record of `default_object`.
+  // Checks that the durable removal of `object` on `node` changes nothing: the node must hold the
+  // same state for `default_object`, which stands for all objects of the slot without a record.
   void OnRemoved(const ObjectTrack& object, const ObjectTrack& default_object, NodeId node);
 
  private:

@@ -1,5 +1,6 @@
-// Every state that each node has ever had for an entry. Its disk may return no other state. Entries
-// that the platter knows to be chosen are removed.
+// Records every acceptor state that each node has had for each log entry, so that a probe can check
+// that recovery returns no other state. Entries that the node has durably stored as chosen are
+// dropped from the record.
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_STATE_BOOK_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_STATE_BOOK_H_
 

@@ -28,9 +28,11 @@ class StoreTime {
 
   struct Cluster {
     uint32_t nodes = 0;
-    WallTime start;      // The time that a correct wall clock shows at virtual time 0.
-    Duration lag_max;    // The longest delay until a healthy node receives the other clocks.
-    bool alone = false;  // Whether a node may be the only replica, whose own clock then decides.
+    WallTime start;  // The time that a correct wall clock shows at virtual time 0.
+    // The longest delay until a healthy node receives the clock readings of the other nodes.
+    Duration lag_max;
+    // True if the cluster has a single node, whose own clock then decides the time.
+    bool alone = false;
     // Returns true if all nodes have been healthy for long enough to have received each other's
     // clock readings. It is called only when a time looks wrong.
     std::function<bool()> is_settled;
@@ -38,12 +40,13 @@ class StoreTime {
 
   StoreTime(Judge* judge, Cluster cluster);
 
-  // These functions report clock faults. A drift is in parts per million, and affects only the
-  // monotonic clock.
+  // Reports that the wall clock of `node` has jumped by `by`.
   void OnJump(NodeId node, Duration by);
+  // Reports that the monotonic clock of some node now drifts by `drift` parts per million.
   void OnDrift(int64_t drift);
 
-  // `node` evaluates commands on `state` at the virtual time `now`.
+  // Checks the times in `state`, with which `node` evaluates commands, against the true time. `now`
+  // is the virtual time.
   void OnEvaluating(NodeId node, std::string_view object, const model::ObjectState& state,
                     Instant now);
 
@@ -53,15 +56,18 @@ class StoreTime {
  private:
   struct WallError {
     Duration offset;
-    // The greatest offset of the whole run. It matters because the other nodes remember the clock
-    // readings that they have received.
+    // The furthest that this node's wall clock has ever been ahead. It matters because the other
+    // nodes remember the clock readings that they have received.
     Duration offset_max;
   };
 
   Judge* const judge_;
   const Cluster cluster_;
-  std::vector<WallError> errors_;  // Indexed by node, starting at 1.
-  Duration ahead_max_;             // The greatest `offset_max` that may determine the store's time.
+  // The error of each node's wall clock, indexed by node id. Element 0 is unused.
+  std::vector<WallError> errors_;
+  // How far the store's time may be ahead of the true time: the second greatest `offset_max` of all
+  // nodes, or the greatest if a node may be the only replica.
+  Duration ahead_max_;
   int64_t drift_max_ = 0;
   bool wrong_ = false;  // Whether there has been any clock fault.
 };

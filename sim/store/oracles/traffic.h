@@ -38,23 +38,26 @@ class Traffic {
  public:
   static constexpr char kName[] = "no needless transfers";
 
-  // `judge` must outlive the oracle.
+  // Creates the oracle for shards with these options. `judge` must outlive it.
   Traffic(Judge* judge, const ShardOptions& options);
 
-  // The receiver handles `message` in the event with the number `event`. `queued_back` is the
-  // number of bytes that wait in its connection to the sender.
+  // Reports that `message` is delivered over `hop` in the simulator event with the number `event`.
+  // `queued_back` is the number of bytes queued in the opposite direction.
   void OnDeliver(const Hop& hop, std::shared_ptr<const Message> message, uint64_t event,
                  uint64_t queued_back);
-  // A message that is sent back in the event of a delivery counts as a reply.
+  // Checks a message that is sent over `hop` in the simulator event `event`. It counts as a reply
+  // if the same event has delivered a message in the opposite direction.
   void OnSend(const Hop& hop, const Message& message, uint64_t event);
 
  private:
-  // The copies of its newest large proposal that one replica has sent to another.
+  // Counts how often one replica has sent its newest large proposal for an object to another one.
   struct Copies {
     std::tuple<EntryId, Ballot, ConfigurationId> proposal;
     uint32_t unanswered = 0;
-    uint64_t heard = 0;    // The value of heard_ when the last copy was sent.
-    bool writing = false;  // The receiver's last answer said that it is writing a large value.
+    // The number of messages that had arrived from the receiver when the last copy was sent.
+    uint64_t heard = 0;
+    // True if the receiver's last answer said that it is still writing a large value to its disk.
+    bool writing = false;
   };
   struct Delivery {
     uint64_t event = 0;
@@ -72,9 +75,9 @@ class Traffic {
   const uint64_t small_bytes_max_;
   const uint64_t queued_bytes_max_;
   Delivery last_;
-  // These two maps are never iterated. The first counts the delivered messages of each hop, other
-  // than heartbeats. The second has the hop and the object as its key.
+  // The number of delivered messages other than heartbeats, by Hop::Key. Never iterated.
   absl::flat_hash_map<uint64_t, uint64_t> heard_;
+  // The repetitions of large proposals, by Hop::Key and object name. Never iterated.
   absl::flat_hash_map<std::pair<uint64_t, std::string>, Copies> copies_;
 };
 

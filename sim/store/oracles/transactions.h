@@ -17,14 +17,17 @@ namespace paxosstore::sim {
 
 inline constexpr char kWatchIsolatesName[] = "WATCH isolates";
 
-// Checks an EXEC that has run. Returns the violation, or nullopt. `has_tag` is true if the key
-// shares its object with others. REQUIRES: both operations are kOk and begin with the same read.
+// Checks that the watched key did not change between `watch` and `exec`, an EXEC that has run.
+// Describes the violation, or returns nullopt. `has_tag` is true if the key has a {tag}, and so
+// shares its object with other keys. REQUIRES: both operations are kOk and begin with the same
+// read.
 std::optional<std::string> FindMissedChange(const Operation& watch, const Operation& exec,
                                             bool has_tag);
 
-// Judges an EXEC that has just been aborted. `operations` is the history of its object so far.
-// REQUIRES: the key has no tag, and WATCH saw it present and without an expiry. Otherwise the store
-// may write the object by itself.
+// Checks that some write since `watch` explains why `exec` was aborted. Describes the violation, or
+// returns nullopt. `operations` is the history of the object so far. REQUIRES: the key has no
+// {tag}, and WATCH saw it present and without an expiry. Otherwise the store may write the object
+// by itself.
 std::optional<std::string> FindNeedlessAbort(const std::vector<Operation>& operations,
                                              const Operation& watch, const Operation& exec);
 

@@ -24,26 +24,33 @@ class ViewsWithinActual {
 
   explicit ViewsWithinActual(Judge* judge) : judge_(judge) {}
 
-  // `node` sends `view` as its view of `of`.
+  // Checks `view`, the acceptor state that `node` believes node `of` to have at `entry`. It must
+  // not exceed what `of` has made durable.
   void OnSentView(const ObjectTrack& object, EntryId entry, EntryTrack& track, NodeId node,
                   NodeId of, const SentState& view);
-  // Call this before the votes of `node` are taken out of `object`.
+  // Reports that `node` has announced the loss of its votes on `object`. Former members do not get
+  // the announcement, so they may keep their view. Call this before the votes are erased from
+  // `object`.
   void OnForgotten(NodeId node, const ObjectTrack& object);
-  // Call this instead of OnForgotten if `node` has deleted its votes because it is no longer a
-  // member.
+  // Reports that `node` has deleted its votes on `object` because it is no longer a member. Nodes
+  // in older configurations may keep their view. Call this before the votes are erased from
+  // `object`.
   void OnDeleted(NodeId node, const ObjectTrack& object);
-  // Call this before the votes of `node` are taken out of `object` because it has restarted from an
-  // old copy of its disk. No other node knows of that, so each may keep its earlier view of `node`.
+  // Reports that `node` has restarted from an old copy of its disk. No other node knows that, so
+  // all may keep their view of `node`. Call this before the votes are erased from `object`.
   void OnOldDisk(NodeId node, const ObjectTrack& object);
 
  private:
+  // Votes that the node `forgetful` has lost, and that some other nodes may still believe in
+  // because they were not notified.
   struct Untold {
     std::string object;
     NodeId forgetful;
     std::vector<NodeId> removed;
-    std::vector<EntryTrack> entries;  // The entries as they were before the votes were removed.
-    // A node whose configuration is older than this one may keep its view. SIZE_MAX allows that for
-    // all nodes.
+    // A copy of the object's entries from before the lost votes were erased.
+    std::vector<EntryTrack> entries;
+    // A node whose configuration id is lower than this may still believe in the lost votes.
+    // SIZE_MAX allows that for all nodes.
     size_t left_in = 0;
   };
 

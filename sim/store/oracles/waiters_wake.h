@@ -15,17 +15,17 @@ namespace paxosstore::sim {
 
 inline constexpr char kWaitersWakeName[] = "waiters wake";
 
-// A blocking request without an id that its node has answered.
+// A blocking request, such as BLPOP, that has no request id and that its node has answered.
 struct EndedWait {
   Instant arrived_at, answered_at;
-  // The entry in which the request took an element, or else the last entry that it read. It is 0 if
-  // there is neither.
+  // The log entry in which the request popped an element, or else the last entry that it read. It
+  // is 0 if there is neither.
   EntryId version;
   bool took = false;
 };
 
-// Returns a write to which the waiter has not reacted within `bound`, or null. `operations` is the
-// history of its object so far.
+// Returns a write to which the blocking request `wait` has not reacted within `bound`, or null if
+// there is none. `operations` is the history of the request's object so far.
 const Operation* FindOverslept(const std::vector<Operation>& operations, const EndedWait& wait,
                                Duration bound);
 

@@ -105,7 +105,7 @@ void Waits::OnForward(NodeId from, const ForwardQuery& query, Instant now) {
 
 void Waits::OnTurn(Activity& object, NodeId node, uint32_t entries, Instant now) {
   for (Wait* wait : object.open) {
-    // A replica with a long backlog claims no turn.
+    // A replica with a long backlog does not ask the others to leave the next entry to it.
     const bool may_be_own = node == wait->node || node == NodeId() || wait->summary.forwarded ||
                             HasSmallBacklog(timing_.settings);
     wait->overtaken = may_be_own ? 0 : wait->overtaken + entries;

@@ -27,32 +27,37 @@ inline bool HasSmallBacklog(const ShardOptions& settings) {
 }
 
 struct WaitSummary {
-  Duration idle;  // The longest idle time of the request.
+  // The longest time for which the request waited while no message showed progress on its object.
+  Duration idle;
   // The number of open requests in the cluster at the start or at the end of this request,
   // whichever is larger.
   size_t crowd = 0;
-  bool alone = true;       // No other request was open on its object.
-  bool forwarded = false;  // Its node has forwarded a request for the object meanwhile.
+  // True if no other request for the same object was open at the same time.
+  bool alone = true;
+  // True if the request's node forwarded a request for the object while this one was open.
+  bool forwarded = false;
 };
 
 class Waits {
  public:
-  // Other nodes may propose this many entries in a row before a request has its turn, or its node
-  // claims one. Further entries do not justify a wait.
+  // The number of consecutive entries that other nodes may propose while a request waits. Further
+  // entries of other nodes no longer count as progress for that request.
   static constexpr uint32_t kOvertakenMax = 8;
 
   explicit Waits(const Timing& timing) : timing_(timing) {}
 
   // Reports that `node` has received a request. Returns the ticket of the request.
   uint64_t Begin(const std::string& object, NodeId node, Instant now);
-  // The request has ended.
+  // Reports that the request with this ticket was answered. Returns how it has waited.
   WaitSummary End(uint64_t ticket, Instant now);
-  // The process that had the request has ended.
+  // Forgets the request with this ticket, for example because its process has ended.
   void Drop(uint64_t ticket);
+  // Reports a sent message, which may show progress for the requests on its object.
   void OnSend(NodeId from, const Message& message, Instant now);
   // The number of open requests in the cluster.
   size_t open() const { return waits_.size(); }
-  // The last time that any node asked for a further piece of an answer or of an object's elements.
+  // Returns the last time that any node asked for a further piece of a large transfer (an answer or
+  // an object's data), or zero if none has.
   Instant last_piece_at() const { return last_piece_at_; }
   // The number of objects that requests or messages have named.
   size_t objects() const { return objects_.size(); }
@@ -62,34 +67,38 @@ class Waits {
   struct Wait {
     Activity* object;
     NodeId node;
-    Instant idle_from;  // This may lie in the future.
+    // The time from which the request's wait counts as idle. It may lie in the future.
+    Instant idle_from;
     uint32_t overtaken = 0;
     WaitSummary summary;
   };
   struct Activity {
     std::vector<Wait*> open;
-    std::vector<std::pair<EntryId, Ballot>> ballots;  // The ballots sent for the last few entries.
+    // The ballots that proposers have sent for the object's last few entries.
+    std::vector<std::pair<EntryId, Ballot>> ballots;
     EntryId entry;      // The highest entry for which a ballot was sent.
     Instant opened_at;  // The time of the first ballot of `entry`.
     Instant exempt_until;
   };
 
   void OnPaxos(NodeId from, const PaxosMessage& message, Instant now);
-  // `node` has proposed `entries` new entries, or has ended a request if that is 0. NodeId() stands
-  // for an unknown node.
+  // Counts as progress on `object` that `node` has proposed `entries` new entries, or has ended a
+  // request if `entries` is 0. NodeId() stands for an unknown node.
   void OnTurn(Activity& object, NodeId node, uint32_t entries, Instant now);
-  // A message about the object carries this many bytes of values.
+  // Reports a message with `bytes` bytes of the object's values. A large value justifies a wait.
   void OnValues(Activity& object, size_t bytes, Instant now);
   void OnForward(NodeId from, const ForwardQuery& query, Instant now);
-  // The object may have to wait until a message is sent again.
+  // Allows the object's requests to wait for a retransmission without that counting as idle time.
   void AllowResend(Activity& object, Instant now);
-  // The object's requests have a reason to wait from `from` to `until`.
+  // Excludes the time from `from` to `until` from the idle time of the object's requests, or of one
+  // request.
   static void Exempt(Activity& object, Instant from, Instant until);
   static void Exempt(Wait& wait, Instant from, Instant until);
 
   const Timing timing_;
   absl::node_hash_map<std::string, Activity> objects_;
-  std::map<uint64_t, Wait> waits_;  // The key is the ticket.
+  // The open requests, by the ticket that Begin has returned.
+  std::map<uint64_t, Wait> waits_;
   uint64_t last_ticket_ = 0;
   Instant last_piece_at_;
 };

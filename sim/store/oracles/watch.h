@@ -30,21 +30,24 @@ namespace paxosstore::sim {
 
 class Watch {
  public:
-  // Object number i of the history must be the i-th name that the ledger gets: pass all names to
-  // Intern first. All pointers must outlive the watch.
-  // Without `replicas_of` every node holds every object.
+  // Creates the oracles for a cluster of `nodes` nodes. If `replicas_of` is null, every node holds
+  // every object. Before any report, call Intern for the history's objects in the order of their
+  // numbers. All pointers must outlive this object.
   Watch(Judge* judge, History* history, size_t nodes, Ledger::ReplicasOf replicas_of = nullptr);
 
+  // Adds `object` to the ledger, which numbers the objects in the order in which they are added.
   void Intern(std::string_view object) { ledger_.Of(object); }
   Ledger& ledger() { return ledger_; }
 
-  // Records the states of the nodes in `book`, which must be null or outlive its use here.
+  // Makes OnState record every acceptor state in `book`. Null stops the recording. `book` must stay
+  // valid until then.
   void set_state_book(StateBook* book) { book_ = book; }
-  // A tap receives each report before the oracles do. It is slow, and meant for tests.
+  // A callback that receives each reported event before the oracles do. It is slow, and meant for
+  // tests.
   using Tap = absl::AnyInvocable<void(const Report&)>;
   void set_tap(Tap tap) { tap_ = std::move(tap); }
 
-  // Called when a majority of platters holds a value.
+  // Sets a callback that runs when a quorum first holds a value for an entry durably.
   void set_on_chosen(ChosenAgreement::ChosenHook hook) {
     agreement_.set_on_chosen(std::move(hook));
   }
@@ -52,32 +55,35 @@ class Watch {
   // --- From the replicas (ShardObserver) ---
   void OnState(NodeId node, std::string_view object, EntryId entry, const AcceptorState& state);
   void OnChosen(NodeId node, std::string_view object, EntryId entry, const Value& value);
-  // `node` uses this configuration for quorums from now on.
+  // Reports that `node` uses `configuration` for the quorums of `object` from now on.
   void OnMembers(NodeId node, ObjectTrack& object, const Configuration& configuration);
 
-  // --- From the platters ---
+  // --- From the disks, when data has become durable ---
   void OnDurable(NodeId node, const EntryRecord& record);
-  // `node` has durably stored a record that says only that the object is recovering.
+  // Reports that `node` has durably stored a record without votes, which says only that the node
+  // may have lost its votes on the object.
   void OnDurableEmpty(NodeId node, std::string_view object);
-  // `node` restarts, and its open and durable store holds `state` of the object. This must be
-  // everything that its platter held, and nothing else.
+  // Reports that `node` has restarted and found `state` of the object in its store. Fails unless
+  // that is exactly what the node had made durable.
   void OnRecovered(NodeId node, ObjectTrack& object, const LogState& state);
 
-  // `node` has found out that it may have forgotten votes on the object, and continues from
-  // `chosen`.
+  // Reports that `node` has detected that it may have lost votes on the object, and continues from
+  // version `chosen`.
   void OnRecovering(NodeId node, std::string_view object, EntryId chosen);
-  // All other replicas have discarded what `node` had sent about the object, because `node` has
-  // forgotten it.
+  // Erases the votes of `node` on the object from the ledger. Call it when the node has lost them
+  // and all other replicas have discarded its earlier messages.
   void OnForgotten(NodeId node, ObjectTrack& object);
-  // `node` has given the object's shard away, and has deleted it.
+  // Reports that `node` has deleted its copy of the object, for example after giving the shard
+  // away. Erases its votes from the ledger.
   void OnDeleted(NodeId node, ObjectTrack& object);
 
-  // `node` continues from an earlier state of its disk and does not know it. `state` is null if
-  // the object's record is damaged.
+  // Reports that `node` has restarted from an old copy of its disk without knowing it. `state` is
+  // what it has found of the object, or null if that record is damaged.
   void OnOldDisk(NodeId node, ObjectTrack& object, const LogState* state);
 
   // --- From the network and the clients ---
   void OnSend(NodeId from, NodeId to, const Message& message);
+  // Reports that `node` has answered a client as of entry `version`, which must be chosen.
   void OnAnswer(NodeId node, std::string_view object, EntryId version);
   ExactlyOnce& exactly_once() { return exactly_once_; }
 

@@ -1,5 +1,6 @@
-// While this object exists, store code runs outside the run: it makes no rare choices, and the rare
-// branches that it reaches do not count. Otherwise a probe would change the choices of the run.
+// A scope guard that lets a probe run store code without affecting the simulated run. While it
+// exists, buggify (core/base/buggify.h) is disabled, and the rare branches that the code reaches do
+// not count for coverage.
 #ifndef PAXOSSTORE_SIM_STORE_PROBE_ASIDE_H_
 #define PAXOSSTORE_SIM_STORE_PROBE_ASIDE_H_
 

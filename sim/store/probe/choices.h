@@ -21,7 +21,8 @@ namespace paxosstore::sim {
 
 class Choices {
  public:
-  // Returns a number in [0, options). In the first outcome it is 0. REQUIRES: options > 0.
+  // Makes the next choice of the current outcome, and returns it as a number in [0, options). In
+  // the first outcome every choice is 0. REQUIRES: options > 0.
   uint32_t Choose(uint32_t options) {
     CHECK_GT(options, 0u);
     if (depth_ == taken_.size()) {
@@ -31,7 +32,7 @@ class Choices {
     return taken_[depth_++].option;
   }
 
-  // Advances to the next outcome. Returns false if there are no more.
+  // Moves on to the next combination of choices. Returns false if all have been enumerated.
   bool Advance() {
     taken_.resize(depth_);
     depth_ = 0;
@@ -42,8 +43,8 @@ class Choices {
     return false;
   }
 
-  // Draws the next outcome from `random`, which must stay valid while Choose is called. Do not call
-  // Advance afterwards.
+  // Starts a new outcome whose choices are drawn from `random` instead of being enumerated.
+  // `random` must stay valid while Choose is called. Do not call Advance afterwards.
   void Sample(RandomStream* random) {
     random_ = random;
     taken_.clear();

@@ -20,7 +20,8 @@ struct CrashImage {
   std::string story;  // A readable description of what was lost. Empty if nothing was lost.
 };
 
-// `directory` must not change while the image exists.
+// Returns one state in which a power cut at this moment could leave `directory`. `choices` selects
+// which unsynced changes survive. `directory` must not change while the image exists.
 CrashImage BuildCrashImage(const SimDirectory& directory, Choices& choices);
 
 }  // namespace paxosstore::sim

@@ -79,7 +79,7 @@ void DamageProbe::Probe(RandomStream& random) {
 }
 
 void DamageProbe::ProbeLog(const DamageSources& sources, RandomStream& random) {
-  // The log on a suspect disk gives up its votes at each power cut, whatever its files say.
+  // The log on a suspect disk discards its votes at each power cut, whatever its files say.
   if (world_->options().suspect_disk == node_.value()) return;
   const SimDirectory::Names& files = host().disk().directory().durable();
   ImageRecovery intact(ImageOfPlatters(files), world_->options().store);

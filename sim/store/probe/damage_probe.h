@@ -19,23 +19,24 @@
 
 namespace paxosstore::sim {
 
-// Probes the disk of one shard of one node.
+// Damages copies of the disk of one shard of one node, and checks that the store detects it.
 class DamageProbe {
  public:
   static constexpr char kName[] = "damage is noticed";
 
-  // The world must outlive the probe.
+  // Creates a probe for the disk of `shard` on `node`. `world` must outlive it.
   DamageProbe(World* world, NodeId node, ShardId shard)
       : world_(world), node_(node), shard_(shard) {}
 
-  // Call this at every boundary of a sync. It remembers earlier states of the disk.
+  // Samples the state of the disk, which Probe later uses as a source of outdated data. Call it
+  // before and after every sync.
   void Observe(RandomStream& random);
-  // Tries a few kinds of damage. Does nothing unless the disk is undamaged and the shard runs in
-  // this process.
+  // Applies a few random kinds of damage to copies of the disk, and checks the stores opened on
+  // them. Does nothing unless the real disk is undamaged and the shard runs in this process.
   void Probe(RandomStream& random);
 
  private:
-  // What the log held durably at some time.
+  // The last durable record and the Generations of the log at the time `at`.
   struct Sample {
     Instant at;
     uint64_t last_record;
@@ -49,7 +50,8 @@ class DamageProbe {
                                       EntryStore& intact) const;
   std::optional<std::string> CompareLogs(const ImageDamage& damage, EntryStore& damaged,
                                          EntryStore& intact) const;
-  // Returns the newest sample that the store has had the time to record in a second file, or null.
+  // Returns the newest sample that is so old that the log must also have recorded it in its file
+  // `memory`. Returns null if there is none.
   const Sample* Settled() const;
 
   World* const world_;

@@ -24,7 +24,7 @@ namespace {
 
 // A probe reads at most this many objects.
 constexpr size_t kProbedObjectsMax = 4;
-// Engines that run more events than this without being asked for anything never come to rest.
+// Engines that run more events than this without any request are assumed to loop forever.
 constexpr uint64_t kEventsUntilRestMax = 1'000'000;
 
 // The three engines on an image, with an event queue of their own.
@@ -59,7 +59,7 @@ class ImageEngines {
   // REQUIRES, for all functions below: Open has succeeded.
   storage::EngineSet* engine() { return set_.get(); }
   void StartShortOfRoom() { start_(); }
-  // Returns false if the engines do not come to rest.
+  // Runs the engines' background work to its end. Returns false if it does not end.
   bool RunUntilRest() {
     for (uint64_t events = 0; events < kEventsUntilRestMax; ++events) {
       if (!queue_.RunOne()) return true;

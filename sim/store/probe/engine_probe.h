@@ -13,14 +13,14 @@ namespace paxosstore::sim {
 
 inline constexpr char kSpaceGivenBackName[] = "space is given back";
 
-// Checks that the engines open, that each object is in a state that a crash may leave, and that its
-// elements are those of that state.
+// Opens the storage engines on `image`, and checks them against the model `shadow`: each object
+// must be in a state that a crash may leave, and have the data of that state.
 void ProbeEngines(DiskImage image, const storage::EngineOptions& options, EngineShadow shadow,
                   const ShadowContext& context, RandomStream& random);
 
-// Oracle "space is given back": drops all objects while the engines are short of disk space. Then
-// the engines must come to rest, and must have removed the files that held the elements. REQUIRES:
-// the image is undamaged.
+// Checks the oracle "space is given back": opens the engines on `image` as if the disk were nearly
+// full, and drops all objects. The engines must then finish their background work and delete the
+// files that held the data. REQUIRES: the image is undamaged.
 void ProbeEngineSpace(DiskImage image, const storage::EngineOptions& options, EngineShadow shadow,
                       const ShadowContext& context);
 

@@ -54,7 +54,8 @@ std::string DrawWrongBytes(const ImageDamage& damage, std::string right, const D
       earlier->second->ReadPlatter(damage.offset, right.size(), &wrong);
     }
   } else {
-    // The same place in a similar file is the hardest to tell from the right one.
+    // Bytes from the same offset of a similar file are the hardest to distinguish from correct
+    // ones.
     const auto is_similar = [&damage](std::string_view name) {
       return NameWithoutNumber(name) == NameWithoutNumber(damage.file);
     };

@@ -16,36 +16,41 @@ namespace paxosstore::sim {
 struct ImageDamage {
   enum class Kind : uint8_t {
     kFlippedBit,
-    kLostWrite,         // A range has its earlier content, or zeros.
-    kMisdirectedWrite,  // A range has the content of another place.
+    // A byte range of the file reverts to its earlier content, or to zeros.
+    kLostWrite,
+    // A byte range of the file is overwritten with bytes from another offset or a similar file.
+    kMisdirectedWrite,
     kLostFile,
     kOldFile,
     kForeignFile,  // A file of the log is replaced by that of another replica.
   };
   Kind kind;
   std::string file;
-  // The offset of the first changed byte. Only the first three kinds have one.
+  // The file offset of the first changed byte. It is 0 for the kinds that affect a whole file.
   uint64_t offset = 0;
 };
 
 // Returns a description such as "a flipped bit in log-000002 at offset 17".
 std::string ToString(const ImageDamage& damage);
 
-// The sources of the wrong bytes. They must outlive the damaged image.
+// The files from which injected damage takes its wrong bytes. They must outlive the damaged image.
 struct DamageSources {
-  const SimDirectory::Names& earlier;  // an earlier state of the same disk
-  const SimDirectory::Names& foreign;  // the disk of another replica
+  // The files of the same disk at an earlier time.
+  const SimDirectory::Names& earlier;
+  // The files of another replica's disk.
+  const SimDirectory::Names& foreign;
 };
 
-// Returns an image of the platters of these files, which must outlive it.
+// Returns a disk image with the durable content of `files`, which must outlive it.
 DiskImage ImageOfPlatters(const SimDirectory::Names& files);
 
-// Damages a file of an engine. This function and DamageLogFile return nullopt if the damage that
-// they have drawn is not possible, or changes nothing.
+// Applies random damage to one storage engine file of `*image`, and returns what was done. Returns
+// nullopt if the drawn damage is not possible or changes nothing.
 std::optional<ImageDamage> DamageEngineFile(const DamageSources& sources, RandomStream& random,
                                             DiskImage* image);
-// Damages a slot, a hint or the file `memory`. In a slot, it changes only ranges that are
-// attested, because other damage looks like a torn tail.
+// Applies random damage to a log segment file, a hint file or the file `memory` of `*image`. Within
+// a segment it changes only the ranges in `attested`, because other damage looks like a torn tail.
+// Returns what was done, or nullopt if the drawn damage is not possible or changes nothing.
 std::optional<ImageDamage> DamageLogFile(const DamageSources& sources, const Attested& attested,
                                          RandomStream& random, DiskImage* image);
 

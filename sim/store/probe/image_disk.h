@@ -17,20 +17,21 @@
 
 namespace paxosstore::sim {
 
-// A file of an image. It consists of the pages of the platter, overlaid with changed pages.
+// An in-memory, copy-on-write view of the durable pages of a simulated file.
 class ImageFile {
  public:
   ImageFile() = default;
-  // `platter` must outlive the file and must not change.
+  // Creates a file of `size` bytes whose content is `platter`, the durable pages of a simulated
+  // file. `platter` must outlive the file and must not change.
   ImageFile(const SparsePages* platter, uint64_t size)
       : platter_(platter), platter_end_(size), size_(size) {}
 
   uint64_t size() const { return size_; }
-  // Grows the file as needed.
+  // Writes `bytes` at `offset`, and grows the file if necessary.
   void Write(uint64_t offset, std::string_view bytes);
   void Zero(uint64_t offset, uint64_t length);
   void SetSize(uint64_t size);
-  // Replaces *out with up to `length` bytes.
+  // Replaces *out with up to `length` bytes of the file, starting at `offset`.
   void Read(uint64_t offset, uint64_t length, std::string* out) const;
 
  private:
@@ -39,7 +40,8 @@ class ImageFile {
   PageBytes& Make(uint64_t page);
 
   const SparsePages* platter_ = nullptr;
-  uint64_t platter_end_ = 0;  // The platter's content from this offset on is hidden.
+  // The offset from which `platter_` is ignored, because the file ends or was truncated there.
+  uint64_t platter_end_ = 0;
   SparsePages over_;
   uint64_t size_ = 0;
 };
@@ -48,7 +50,8 @@ using DiskImage = std::map<std::string, std::shared_ptr<ImageFile>, std::less<>>
 
 class ImageDisk : public Disk {
  public:
-  // Completions run on `executor`, which must outlive this.
+  // Creates a disk with the files of `image`. Completion callbacks run on `executor`, which must
+  // outlive the disk.
   ImageDisk(DiskImage image, Executor* executor)
       : image_(std::move(image)), executor_(executor), alive_(std::make_shared<char>()) {}
 

@@ -16,13 +16,14 @@ namespace paxosstore::sim {
 
 class ImageRecovery {
  public:
-  // Runs until the store is open and durable, or has failed.
+  // Opens a log store on `image`, and runs its recovery until the store is open and durable, or has
+  // failed. status() has the result.
   ImageRecovery(DiskImage image, const storage::StoreOptions& options);
   ImageRecovery(const ImageRecovery&) = delete;
   ImageRecovery& operator=(const ImageRecovery&) = delete;
 
   const absl::Status& status() const { return status_; }
-  // REQUIRES: status() is OK.
+  // Returns the recovered store. REQUIRES: status() is OK.
   EntryStore& store() { return *store_; }
   // Returns the files as recovery has left them.
   const DiskImage& image() const { return disk_.image(); }

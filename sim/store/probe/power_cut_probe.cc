@@ -33,7 +33,7 @@ PowerCutProbe::~PowerCutProbe() {
   }
 }
 
-// A node that has left deletes its replica.
+// Only members are probed, because a node that has left the shard deletes its replica.
 bool PowerCutProbe::MayProbe(const Machine& machine) const {
   return !world_->judge().failed() &&
          std::ranges::count(world_->MembersOf(machine.shard), machine.node) > 0;
@@ -116,7 +116,6 @@ void PowerCutProbe::Probe(const Machine& machine, RandomStream& random) {
   }
 }
 
-// Returns the number of possible crash images. It stops counting at `images_max` + 1.
 uint32_t PowerCutProbe::CountImages(const Machine& machine) const {
   const DiskModel& disk = world_->host(machine.node, machine.shard).disk();
   Choices choices;

@@ -34,18 +34,20 @@ class PowerCutProbe {
  public:
   static constexpr char kName[] = "power-cut recoverable";
 
-  // The world must outlive the probe and must not run yet.
+  // Attaches the probe to all disks of `world`, which must outlive it and must not have run yet.
   PowerCutProbe(World* world, const ProbeOptions& options);
   ~PowerCutProbe();
   PowerCutProbe(const PowerCutProbe&) = delete;
   PowerCutProbe& operator=(const PowerCutProbe&) = delete;
 
-  // Probes one disk once more, if the options ask for the engine or the damage probe. Call
-  // it at the end of a run, when the disks have the longest history.
+  // Runs the damage probe and the check that engines free their space on one random undamaged disk,
+  // if the options enable them. Call it at the end of a run, when the disks have the longest
+  // history.
   void Finish();
 
-  // Returns the number of sync boundaries that were probed.
+  // Returns the number of moments (just before or after a sync) at which a log was probed.
   uint64_t boundaries() const { return boundaries_; }
+  // Returns the number of crash images that were tried.
   uint64_t images() const { return images_; }
 
  private:
@@ -53,13 +55,16 @@ class PowerCutProbe {
     NodeId node;
     ShardId shard;
     std::unique_ptr<DamageProbe> damage;
-    uint64_t engine_reports = 0;  // StoreShadow::engine_reports() at the last boundary
+    // The number of durability reports that the shard's engines had made when the probe last
+    // checked.
+    uint64_t engine_reports = 0;
   };
 
   bool MayProbe(const Machine& machine) const;
   void AtBoundary(Machine& machine);
   void MaybeProbeEngines(Machine& machine, RandomStream& random);
   void Probe(const Machine& machine, RandomStream& random);
+  // Returns the number of possible crash images of the disk, but at most `images_max` + 1.
   uint32_t CountImages(const Machine& machine) const;
   void TryImage(const Machine& machine, Choices& choices);
   // Returns what is wrong with the store that was opened on an image, or nullopt if it is correct.

@@ -4,9 +4,10 @@ paxosstore_library(sim_real
     machine_faults.cc machines.cc node_plan.cc outcome.cc packet.cc preparation.cc resp_connection.cc testbed.cc run.cc applied_faults.cc
     operator.cc verdict.cc vitals.cc waits.cc
   LINK child_process net_client net_etcd net_node_config settings sim_run storage_log net_console nlohmann_json::nlohmann_json absl::str_format absl::strings)
-# The end-to-end tests start their nodes with this too.
+# This is a separate library because the end-to-end tests also use it to start their nodes.
 paxosstore_library(child_process SOURCES process.cc)
-# Loaded into the nodes. Sanitizers want to be the first library themselves.
+# paxsim-machine.so is preloaded into the real nodes. Sanitizer builds omit it, because a sanitizer's runtime must be
+# the first library loaded.
 if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   add_library(paxsim-machine MODULE preloaded/preloaded.cc)
   set_target_properties(paxsim-machine PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")

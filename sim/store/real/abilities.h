@@ -13,11 +13,14 @@ namespace paxosstore::paxsim::real {
 
 // The means of fault injection that are available in this run.
 struct Means {
-  bool network = false;    // links between the nodes can be cut, slowed, damaged
-  bool disks = false;      // each node has a small disk of its own, which can be filled
-  bool preloaded = false;  // the library of machine_faults.h is there
+  bool network = false;  // true if links between nodes can be cut, slowed and corrupted
+  bool disks = false;    // true if each node has a small disk of its own that can be filled
+  // True if the LD_PRELOAD library that injects clock and disk faults (machine_faults.h) exists.
+  bool preloaded = false;
   bool other_system = false;
-  bool without_libc = false;  // the nodes call the kernel themselves, as Go programs do
+  // True if the nodes make system calls without the C library, as Go programs do, so that
+  // LD_PRELOAD has no effect on them.
+  bool without_libc = false;
 };
 
 // Returns true if the preloaded library (machine_faults.h) injects this kind of fault.
@@ -28,10 +31,12 @@ std::string_view WhyNot(const sim::Fault& fault, const Means& means);
 // Returns how the real fault differs from the simulated one, or an empty string if it does not.
 std::string_view HowElse(sim::FaultKind kind);
 
-// Removes the faults that cannot be injected from the plan. Returns the removed and the differing
-// faults, one line for each reason: "not done: sync error: ...".
+// Removes the faults that cannot be injected into real nodes from `*plan`. Returns messages for the
+// user, such as "not done: sync error: ...", about the removed faults and about those that differ
+// from their simulated form.
 std::vector<std::string> Adapt(const Means& means, sim::FaultPlan* plan);
-// Returns such lines for the rest of the scenario, so that no setting is skipped silently.
+// Returns one message for each setting of `scenario`, other than its faults, that a run with real
+// nodes ignores or implements differently.
 std::vector<std::string> Differences(const sim::Scenario& scenario, const Means& means);
 
 }  // namespace paxosstore::paxsim::real

@@ -1,4 +1,5 @@
-// The faults that really happened, with their times.
+// The faults that were injected during a run with real nodes, with the times at which they began
+// and ended.
 #ifndef PAXOSSTORE_SIM_STORE_REAL_APPLIED_FAULTS_H_
 #define PAXOSSTORE_SIM_STORE_REAL_APPLIED_FAULTS_H_
 
@@ -16,9 +17,9 @@ struct AppliedFault {
   Instant end;
 };
 
-// Returns the faults of a plan that was executed until `end`, without the steps that only end other
-// faults. A fault ends when the plan ends it; a fault that only kills a process ends with the next
-// start of that process.
+// Returns each fault of the executed plan `done` with its duration. A fault lasts until the later
+// step that ends it, such as the restart after a kill, or else until `end`. Steps that only end
+// other faults are omitted. `nodes` is the size of the cluster.
 std::vector<AppliedFault> AppliedFaultsOf(const sim::FaultPlan& done, uint32_t nodes, Instant end);
 
 }  // namespace paxosstore::paxsim::real

@@ -16,8 +16,9 @@ namespace paxosstore::paxsim::real {
 
 class Cluster {
  public:
-  // `networks` has the network namespace of each node. If it is empty, all nodes share that of
-  // paxsim. The thread that calls Start and Supervise has to outlive the nodes.
+  // Creates a cluster with one node for each plan, without starting any. `networks` has the file
+  // descriptor of each node's network namespace; if it is empty, all nodes share that of paxsim.
+  // The thread that calls Start and Supervise must outlive the nodes.
   Cluster(std::vector<NodePlan> plans, std::vector<int> networks);
 
   // Starts the node, unless it is already running.
@@ -35,11 +36,12 @@ class Cluster {
   void Supervise(Instant now);
   // Resets the restart backoff of all nodes.
   void Forgive();
-  // Makes the node's next start use --disk-restored.
+  // Adds the flag --disk-restored to the node's next start, to declare that its disk was rolled
+  // back.
   void TellRestored(NodeId node) { At(node).restored = true; }
 
   const NodePlan& plan(NodeId node) const { return At(node).plan; }
-  // Returns 0 if the node is not running.
+  // Returns the process id of the node, or 0 if the node is not running.
   pid_t pid(NodeId node) const { return running(node) ? At(node).process->pid() : 0; }
   std::vector<NodeId> nodes() const;
   uint64_t starts() const { return starts_; }
@@ -58,7 +60,7 @@ class Cluster {
     bool paused = false;
     bool restored = false;
     uint64_t starts = 0;
-    bool waits = false;  // the node will be restarted at start_at
+    bool waits = false;  // true if the node has exited and will be restarted at `start_at`
     Instant start_at = {};
     sim::Supervisor supervisor = {};
     Ends ends = {};

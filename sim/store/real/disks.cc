@@ -49,8 +49,8 @@ void Replace(const fs::path& folder, const fs::path& by) {
   fs::copy(by, folder, fs::copy_options::recursive, ignored);
 }
 
-// Flips one bit of a byte that is not 0, because much of a log is not written yet. False if it
-// finds none.
+// Flips one bit of a byte that is not 0, because much of a log is not written yet. Returns false if
+// it finds no such byte.
 bool FlipBit(int fd, uint64_t size, sim::RandomStream& random) {
   for (int i = 0; i < kTries; ++i) {
     const auto at = static_cast<off_t>(random.Below(size));

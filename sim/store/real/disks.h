@@ -12,23 +12,28 @@ namespace paxosstore::paxsim::real {
 
 class Disks {
  public:
-  // `cluster` must outlive this.
+  // Creates an injector for the disks of `cluster`, which must outlive it. `seed` determines which
+  // bits are flipped.
   Disks(Cluster* cluster, uint64_t seed)
       : cluster_(cluster), random_(sim::SubSeed(seed, "folders"), nullptr) {}
 
-  // REQUIRES for Fill: the node has a disk of its own.
+  // Fills the node's disk with a ballast file. REQUIRES: the node has a disk of its own.
   void Fill(NodeId node);
+  // Removes the ballast file that Fill wrote.
   void Free(NodeId node);
-  // Flips bits in one file that the node has not written recently, because damage to the newest
-  // writes cannot be distinguished from a torn write.
+  // Flips up to `bits` random bits in one file of the node. Recently written files are spared,
+  // because damage to the newest writes cannot be distinguished from a torn write.
   void Rot(NodeId node, uint64_t bits);
   void Snapshot(NodeId node);
 
-  // The following methods kill the node first. `which` selects the file.
+  // Kills the node and restores its data directory from the last Snapshot, if there is one.
   void RollBack(NodeId node);
+  // Kills the node and deletes its data directory.
   void Wipe(NodeId node);
+  // Kills the node and deletes one of its files, which `which` selects.
   void LoseFile(NodeId node, uint64_t which);
-  // Restores one file to its state at the last Snapshot.
+  // Kills the node and restores one file, which `which` selects, to its state at the last Snapshot.
+  // Log files are never selected.
   void ReturnOldFile(NodeId node, uint64_t which);
 
  private:

@@ -16,24 +16,29 @@ namespace paxosstore::paxsim::real {
 // Returns why etcd cannot serve this workload, or "" if it can.
 std::string WhyNotEtcd(const sim::WorkloadSpec& workload);
 
-// The state of a key.
+// The value and revision of a key, as read from etcd.
 struct EtcdKey {
-  int64_t revision = 0;  // of its last change; 0: there is no such key
+  int64_t revision = 0;  // the etcd revision of the key's last change; 0 if the key is absent
   std::string value = {};
 };
 
-// Returns false if the command does not depend on the current value (a plain SET).
+// Returns true if the key must be read from etcd before `command` can be executed. This holds for
+// all commands except a plain SET.
 bool ReadsFirst(const model::Command& command);
 // Returns the request that reads the command's key.
 etcd::RangeRequest RangeRequest(const model::Command& command);
 // Returns the state of the key from the answer to a RangeRequest.
 EtcdKey KeyIn(const etcd::RangeResponse& answer);
 
+// The translation of one Redis command for etcd.
 struct EtcdStep {
-  model::Reply reply;  // valid if the transaction succeeds, or if there is none
-  std::optional<etcd::TxnRequest> transaction;  // nullopt: the command changes nothing
+  // The Redis reply to the command. It is valid if `transaction` succeeds or is nullopt.
+  model::Reply reply;
+  // The etcd transaction that applies the command, or nullopt if the command changes nothing.
+  std::optional<etcd::TxnRequest> transaction;
 };
-// REQUIRES: `key` has a value if ReadsFirst(command).
+// Evaluates `command` on the state `key`. Returns the reply, and a transaction that writes the
+// result unless the key has changed. REQUIRES: `key` has a value if ReadsFirst(command).
 EtcdStep StepOf(const model::Command& command, const std::optional<EtcdKey>& key);
 
 }  // namespace paxosstore::paxsim::real

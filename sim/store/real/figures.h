@@ -16,16 +16,19 @@
 namespace paxosstore::paxsim::real {
 
 struct Figures {
-  ShardStats shards;           // summed counters; real nodes count from their last start
-  uint64_t syncs = 0;          // syncs of files and directories in the same period
+  // The counters of all shards, summed. Real nodes count only since their last start.
+  ShardStats shards;
+  // The number of syncs of files and directories, over the same period as `shards`.
+  uint64_t syncs = 0;
   std::vector<Duration> took;  // latencies of the answered operations, ascending
 };
 
 // Returns the sum of the nodes' INFO counters, or nullopt if a node does not answer or is not a
 // paxosstored.
 std::optional<ShardStats> AskForCounters(const std::vector<Address>& nodes);
+// Returns the latencies of the answered operations in `history`, in ascending order.
 std::vector<Duration> TimesOf(const sim::RecordedHistory& history);
-// Formats both sets of figures as a human-readable table.
+// Formats the statistics of a real run and of a simulated run as a human-readable table.
 std::string SideBySide(const Figures& real, const Figures& simulated);
 
 }  // namespace paxosstore::paxsim::real

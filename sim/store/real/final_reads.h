@@ -18,21 +18,23 @@ class FinalReads {
  public:
   struct Difference {
     std::string text;      // a human-readable description
-    bool silence = false;  // a node did not answer at all
+    bool silence = false;  // true if a node did not answer, false if two answers differ
   };
 
-  // The reads are operations of the history too, so the checker judges them with all others. The
-  // pointers must outlive this.
+  // Creates a reader for the nodes at the addresses `nodes`. Its reads are added to `history`, so
+  // the linearizability check covers them. The pointers must outlive this object.
   FinalReads(const std::vector<Address>& nodes, const sim::CommandMaker* commands,
              SharedHistory* history);
 
-  // Compares the keys of one object on all nodes. A write of unknown outcome may still take effect,
-  // so different answers count only if they stay different until `deadline`.
+  // Reads the keys of `object` from all nodes, and returns a difference between the answers, or
+  // nullopt if they agree. A write of unknown outcome may still take effect, so a difference counts
+  // only if it lasts until `deadline`.
   std::optional<Difference> FindDifference(uint32_t object, Instant deadline);
   uint64_t reads() const { return reads_; }
 
  private:
-  // Returns nullopt if the node does not answer before `deadline`.
+  // Sends the read `command` to the node with index `node`, with retries, and records it in the
+  // history. Returns nullopt if the node does not answer before `deadline`.
   std::optional<model::Reply> Read(size_t node, uint32_t object, const model::Command& command,
                                    Instant deadline);
   std::optional<Difference> Compare(uint32_t object, const model::Command& command,

@@ -19,12 +19,13 @@ struct Targets {
   Cluster* cluster;
   Disks* disks;
   MachineFaults* machines;
-  Links* links;  // null: the nodes share one network
+  Links* links;  // null if the nodes share one network, so that links cannot be faulted
 };
 
 class Injector {
  public:
-  // REQUIRES: the plan is sorted by time and has only supported faults (abilities.h).
+  // Creates an injector that applies `plan` to `targets`. REQUIRES: the plan is sorted by time and
+  // has only supported faults (abilities.h).
   Injector(const Targets& targets, sim::FaultPlan plan);
 
   // Injects the faults that are due.
@@ -39,7 +40,8 @@ class Injector {
 
  private:
   void Apply(const sim::Fault& fault, Instant now);
-  // Each returns false if the fault is not of its kind.
+  // Each of these injects `fault` and returns true if the fault targets a process, a disk or a
+  // machine respectively. Otherwise it returns false.
   bool ApplyToProcess(const sim::Fault& fault, Instant now);
   bool ApplyToDisk(const sim::Fault& fault);
   bool ApplyToMachine(const sim::Fault& fault);
@@ -53,7 +55,8 @@ class Injector {
   Operator operator_{cluster_};
   sim::FaultPlan plan_;
   size_t next_ = 0;
-  std::vector<std::optional<Duration>> dies_after_start_;  // by node
+  // Indexed by node id: if set, the node is killed this long after its next start.
+  std::vector<std::optional<Duration>> dies_after_start_;
   sim::FaultCounts counts_{};
   sim::FaultPlan done_;
 };

@@ -12,11 +12,12 @@
 
 namespace paxosstore::paxsim::real {
 
-// The fate of one packet. It is delivered once for each delay in `arrivals`.
+// What the network does with one packet. The packet is delivered once after each delay in
+// `arrivals`, so an empty list means that it is dropped.
 struct PacketFate {
   std::vector<Duration> arrivals;
   bool damaged = false;
-  bool resets = false;  // the packet is turned into a TCP reset
+  bool resets = false;  // true if the packet is turned into a TCP reset
 };
 
 class LinkTable {
@@ -24,6 +25,7 @@ class LinkTable {
   LinkTable(uint64_t seed, uint32_t nodes, const sim::LinkOptions& between_nodes,
             const sim::LinkOptions& of_clients);
 
+  // Draws what happens to a packet of `bytes` bytes that machine `from` sends to machine `to`.
   PacketFate Decide(uint32_t from, uint32_t to, size_t bytes, Instant now);
 
   void SetAllLinks(const sim::LinkOptions& options);
@@ -47,7 +49,7 @@ class LinkTable {
     sim::LinkOptions options;
     bool blocked = false;
     Duration distance = {}, extra = {};
-    uint64_t bytes_per_second = 0;  // 0: no limit
+    uint64_t bytes_per_second = 0;  // the bandwidth limit; 0 means unlimited
     Instant free_at = {};
     Instant resets_until = {};
   };

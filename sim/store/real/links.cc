@@ -119,7 +119,7 @@ void Links::UnblockAll() {
       [](LinkTable& table, uint32_t from, uint32_t to) { table.SetBlocked(from, to, false); });
 }
 
-// The rings of sim/store/world/network_verbs.h.
+// Builds the same rings as MakeRing in sim/store/world/network_verbs.h.
 void Links::MakeRing(uint32_t variant) {
   ForEachPair([variant](LinkTable& table, uint32_t from, uint32_t to) {
     const uint32_t nodes = table.nodes();

@@ -21,20 +21,25 @@ namespace paxosstore::paxsim::real {
 
 class Links {
  public:
-  // `interfaces` has the interface of the clients' machine, followed by those of the nodes in
-  // order.
+  // Starts the thread that forwards packets as `table` decides. `interfaces` has the file
+  // descriptors of the TUN interfaces: first that of the clients' machine, then those of the nodes
+  // in order.
   Links(std::vector<int> interfaces, LinkTable table);
   ~Links();
   Links(const Links&) = delete;
   Links& operator=(const Links&) = delete;
 
-  // Bit i of `nodes` is node i+1.
+  // Sets the latency, loss and other options of all links between nodes.
   void SetAllLinks(const sim::LinkOptions& options);
-  void Partition(uint32_t nodes);  // separates these nodes from the others
+  // Separates `nodes` from the other nodes. In this and the other bit masks, bit i is node i+1.
+  void Partition(uint32_t nodes);
+  // Drops the packets from the nodes in the bit mask `nodes` to all other nodes.
   void BlockOneWay(uint32_t nodes);
   void Isolate(NodeId node);
   void UnblockAll();
+  // Cuts links so that the nodes form a ring (sim/store/world/network_verbs.h).
   void MakeRing(uint32_t variant);
+  // Cuts or restores the links between `node` and the nodes in the bit mask `others`.
   void SetCut(NodeId node, uint32_t others, bool cut);
   void SlowDown(NodeId node, uint32_t others, Duration extra);
   void SetBandwidth(NodeId node, uint64_t bytes_per_second);
@@ -47,7 +52,7 @@ class Links {
  private:
   struct Underway {
     Instant due;
-    uint64_t order;  // breaks ties between equal times
+    uint64_t order;  // a sequence number that orders packets with the same `due` time
     uint32_t to;
     std::string packet;
     bool operator<(const Underway& other) const {

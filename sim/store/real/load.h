@@ -12,8 +12,8 @@
 
 namespace paxosstore::paxsim::real {
 
-// Returns the simulator's actor number of the first client; the world and the shards of all nodes
-// come before it. The clients' random draws depend on this number.
+// Returns the actor id that the simulator gives its first client. Real clients use the same ids,
+// because their random choices are derived from them.
 uint32_t FirstClientActor(const sim::WorldOptions& world);
 
 class Load {
@@ -22,14 +22,15 @@ class Load {
   Load(const sim::Scenario& scenario, uint64_t seed, const std::vector<Address>& nodes);
   ~Load() { Stop(); }
 
-  // Returns when each client has ended its last operation.
+  // Stops the clients, and blocks until each has finished its current operation.
   void Stop();
 
   Instant now() const { return history_.clock().now(); }
   SharedHistory& history() { return history_; }
   const sim::CommandMaker& commands() const { return commands_; }
-  // REQUIRES for both accessors: Stop has returned.
+  // Returns the sum of all clients' counters. REQUIRES: Stop has returned.
   sim::ClientCounters counters() const;
+  // Returns the periods in which clients waited for an answer. REQUIRES: Stop has returned.
   std::vector<Wait> waits() const;
 
  private:

@@ -16,8 +16,8 @@ namespace paxosstore::paxsim::real {
 
 class MachineFaults {
  public:
-  // Adds the environment variables that load `library` to the plans. If `library` is "", no fault
-  // has any effect.
+  // Adds the environment variables that preload the shared library `library` to each plan in
+  // `*nodes`. If `library` is empty, no fault has any effect.
   MachineFaults(const std::string& library, std::vector<NodePlan>* nodes);
   ~MachineFaults();
   MachineFaults(const MachineFaults&) = delete;
@@ -26,12 +26,12 @@ class MachineFaults {
   void SetDrift(NodeId node, int64_t parts_per_million);
   void JumpWall(NodeId node, Duration by) { At(node).wall_ahead += by.ns; }
   void StallDisk(NodeId node, Duration length);
-  // Delays each sync by up to `most`. Zero ends the fault.
+  // Delays each sync of the node by a random time of up to `most`. Zero ends the fault.
   void SlowDisk(NodeId node, Duration most) { At(node).sync_takes_max = most.ns; }
   void FailNextSync(NodeId node) { ++At(node).syncs_to_fail; }
   void SetReadErrors(NodeId node, int64_t percent) { At(node).read_errors = percent; }
   void SetMisreads(NodeId node, int64_t percent) { At(node).misreads = percent; }
-  // How many syncs all nodes have done since their last start.
+  // Returns the total number of syncs that the nodes have done, each since its last start.
   uint64_t CountSyncs() const;
   // Ends all clock drift and disk faults. The clocks keep their offsets.
   void Heal();

@@ -1,6 +1,6 @@
-// Separate machines for nodes and clients, as far as the host allows. Each is a network namespace
-// with one interface, whose packets this program carries (links.h). Mounts are visible only to this
-// program and its nodes. All of it is gone when the program ends.
+// Gives each node, and the clients, a separate "machine" as far as the host allows. Such a machine
+// is a network namespace with one interface, whose packets paxsim forwards (links.h). Mounts are
+// visible only to paxsim and its nodes. Everything disappears when paxsim exits.
 #ifndef PAXOSSTORE_SIM_STORE_REAL_MACHINES_H_
 #define PAXOSSTORE_SIM_STORE_REAL_MACHINES_H_
 
@@ -13,7 +13,7 @@
 
 namespace paxosstore::paxsim::real {
 
-// The last byte of an address is the number of the node; the clients use this value.
+// The last byte of the clients' IP address. The address of a node ends with the node's number.
 inline constexpr uint8_t kClientsHost = 100;
 
 struct Machines {
@@ -21,24 +21,28 @@ struct Machines {
   Machines(Machines&&) = default;
   ~Machines();  // closes the file descriptors below
 
-  std::vector<std::string> hosts;  // addresses of the nodes
-  std::vector<int> networks;       // their namespaces; empty: they share one network
-  std::vector<int> interfaces;  // the clients' interface, then the nodes'; empty if `networks` is
+  std::vector<std::string> hosts;  // the IP address of each node
+  // The file descriptor of each node's network namespace. Empty if the nodes share one network.
+  std::vector<int> networks;
+  // The file descriptors of the TUN interfaces: first the clients', then those of the nodes. Empty
+  // if the nodes share one network.
+  std::vector<int> interfaces;
 };
 
-// Creates the namespaces. Does not need root if the user may create a user namespace. An error says
-// what is not allowed. REQUIRES: this process has only one thread. Afterwards that thread is on the
-// clients' machine.
+// Creates a network namespace for each node and one for the clients, and moves the calling thread
+// into the latter. Does not need root if the user may create a user namespace. An error says what
+// is not permitted. REQUIRES: this process has only one thread.
 absl::StatusOr<Machines> MakeMachines(uint32_t nodes);
 
 // Returns machines that share the host's network. Each node gets its own loopback address.
 Machines OneMachine(uint32_t nodes);
 
-// Mounts a disk of this size, in memory, at `folder`. REQUIRES: MakeMachines has succeeded.
+// Mounts an in-memory file system of `bytes` bytes at `folder`. REQUIRES: MakeMachines has
+// succeeded.
 [[nodiscard]] absl::Status MountSmallDisk(const std::string& folder, uint64_t bytes);
 
-// Unmounts the small disks of the nodes in `folder`. With `keep`, their files are then in the
-// folder itself.
+// Unmounts the in-memory disks of the nodes under the directory `folder`. If `keep` is true, their
+// files are preserved at the same paths.
 void ReleaseSmallDisks(const std::string& folder, bool keep);
 
 }  // namespace paxosstore::paxsim::real

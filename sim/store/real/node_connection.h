@@ -23,7 +23,7 @@ struct Address {
 struct Answer {
   enum class Kind : uint8_t {
     kReply,
-    kNotSent,  // certainly not executed; usually the connection was refused
+    kNotSent,  // the command was certainly not executed; usually the connection was refused
     kLost,     // disconnected or timed out; the command may take effect, now or later
   };
   Kind kind = Kind::kNotSent;
@@ -34,9 +34,9 @@ class NodeConnection {
  public:
   virtual ~NodeConnection() = default;
 
-  // Sends `argv`, a Redis command whatever the server's protocol, and waits for the reply with the
-  // `timeout`. Connects first if necessary. After kLost the connection is closed, so a
-  // late reply is not taken for that of another request.
+  // Sends the Redis command `argv`, translated to the server's protocol, and waits up to `timeout`
+  // for the reply. Connects first if necessary. After kLost the connection is closed, so a late
+  // reply is not mistaken for that of another request.
   virtual Answer Ask(const std::vector<std::string>& argv, Duration timeout) = 0;
 };
 

@@ -14,21 +14,26 @@
 namespace paxosstore::paxsim::real {
 
 struct NodePlan {
-  std::string folder;  // holds the node's configuration and log
-  std::string data;    // the data directory, inside `folder`
+  std::string folder;  // the directory with the node's configuration file, log and `data`
+  std::string data;    // the subdirectory of `folder` that holds the node's data directory
   std::string log;
   std::vector<std::string> argv;
-  std::string other_binary;              // if not empty, used for every second start
-  std::vector<std::string> environment;  // additional variables: "NAME=value"
-  Address address;                       // for clients
-  bool is_initial_member = true;         // an initial member; others wait to be added
-  std::set<NodeId> receivers = {};       // sim::ReceiversWith
-  std::vector<SlotSet> movables;         // sim::SlotsOfMovable
+  // If not empty, the path of a binary that replaces argv[0] at every second start of the node.
+  std::string other_binary;
+  std::vector<std::string> environment;  // additional environment variables, as "NAME=value"
+  Address address;                       // the address at which the node serves clients
+  // True if the node is a member from the start. Other nodes wait to be added to the cluster.
+  bool is_initial_member = true;
+  // The nodes that together receive slots which are moved to this node: all nodes of its region, or
+  // only this node if there are no regions.
+  std::set<NodeId> receivers = {};
+  // The sets of slots that a fault of the kind kMoveSlots can move, indexed by the fault's amount.
+  std::vector<SlotSet> movables;
 };
 
-// Makes the folders `folder`/node-1 ... and writes the configurations. Node i has the address
-// hosts[i - 1]. The nodes' settings are those of the scenario.
-// `other_binary`: see NodePlan.
+// Creates the directories `folder`/node-1 ..., writes a configuration file with the scenario's
+// settings into each, and returns how to start the nodes. Node i has the address hosts[i - 1]. If
+// `other_binary` is not empty, it replaces `binary` at every second start of a node.
 absl::StatusOr<std::vector<NodePlan>> PlanNodes(const sim::Scenario& scenario,
                                                 const std::string& binary,
                                                 const std::string& other_binary,
@@ -37,8 +42,9 @@ absl::StatusOr<std::vector<NodePlan>> PlanNodes(const sim::Scenario& scenario,
 
 inline constexpr char kEtcd[] = "etcd";
 
-// Like PlanNodes, but for another system. `system` is kEtcd, or the command of any server that
-// speaks RESP, in which {node}, {host}, {port} and {folder} stand for those of the node.
+// Creates the directories and command lines for nodes of a system other than PaxosStore. `system`
+// is kEtcd, or the command line of any RESP server, in which {node}, {host}, {port} and {folder}
+// are replaced for each node.
 absl::StatusOr<std::vector<NodePlan>> PlanOtherSystem(const std::string& system,
                                                       const std::string& folder,
                                                       const std::vector<std::string>& hosts);

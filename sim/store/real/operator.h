@@ -1,4 +1,5 @@
-// Adds and removes nodes, and moves slots, with the paxosctl in the directory of the nodes' binary.
+// Adds and removes nodes, and moves slots, by running the paxosctl that lies next to the nodes'
+// binary.
 #ifndef PAXOSSTORE_SIM_STORE_REAL_OPERATOR_H_
 #define PAXOSSTORE_SIM_STORE_REAL_OPERATOR_H_
 
@@ -18,8 +19,8 @@ class Operator {
  public:
   explicit Operator(const Cluster* cluster);
 
-  // Queues a change. Changes run in order, and each is retried until it succeeds or is refused.
-  // REQUIRES: its kind is kAddMember, kRemoveMember or kMoveSlots.
+  // Queues a membership change or a move of slots. Changes run in order, and each is retried until
+  // it succeeds or is refused. REQUIRES: change.kind is kAddMember, kRemoveMember or kMoveSlots.
   void Order(const sim::Fault& change) { orders_.push_back(change); }
   // Starts paxosctl for the next change, or checks whether it has exited. Call it often.
   void Tick();

@@ -1,4 +1,4 @@
-// What a reply says about the fate of its command.
+// Derives from a reply whether its command was executed.
 #ifndef PAXOSSTORE_SIM_STORE_REAL_OUTCOME_H_
 #define PAXOSSTORE_SIM_STORE_REAL_OUTCOME_H_
 

@@ -11,9 +11,9 @@ namespace paxosstore::paxsim::real {
 // Returns the last byte of the destination address, or nullopt if the packet is not IPv4.
 std::optional<uint8_t> DestinationOf(const std::string& packet);
 
-// Swaps two pairs of bytes of the payload. TCP's checksum is the same afterwards, so only the
-// receiving program can notice. `which` selects the pairs. Returns false if the payload has no two
-// pairs that differ.
+// Corrupts the TCP payload by swapping two adjacent 16-bit words, which `which` selects. The TCP
+// checksum stays valid, so only the receiving program can notice. Returns false if the payload has
+// no adjacent words that differ.
 bool Damage(uint64_t which, std::string* packet);
 
 // Turns a TCP segment into one that resets its connection.

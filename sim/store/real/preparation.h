@@ -12,8 +12,9 @@
 
 namespace paxosstore::paxsim::real {
 
-// Creates the testbed. Prints the parts of the scenario that are skipped or differ from the
-// simulator. REQUIRES: this process has only one thread.
+// Sets up the network, directories and fault plan for running `scenario` with real nodes, without
+// starting them. Prints the parts of the scenario that are skipped or differ from the simulator.
+// REQUIRES: this process has only one thread.
 absl::StatusOr<std::unique_ptr<Testbed>> PrepareTestbed(const sim::Scenario& scenario,
                                                         uint64_t seed, const RealOptions& options);
 

@@ -29,7 +29,7 @@ std::vector<char*> Pointers(const std::vector<std::string>& words, char** more) 
 // Runs in the child after fork, so it must use only system calls.
 [[noreturn]] void Become(const ProgramStart& start, char* const* argv, char* const* environment) {
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-  ::setpgid(0, 0);  // Ctrl-C is for paxsim
+  ::setpgid(0, 0);  // Only paxsim must receive Ctrl-C.
   const int log = ::open(start.log.c_str(), O_WRONLY | O_CREAT | O_APPEND, 0644);
   ::dup2(log, STDOUT_FILENO);
   ::dup2(log, STDERR_FILENO);

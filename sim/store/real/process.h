@@ -12,17 +12,18 @@ namespace paxosstore::paxsim::real {
 
 struct ProgramStart {
   std::vector<std::string> argv;
-  std::vector<std::string> environment;  // in addition to that of paxsim: "NAME=value"
-  std::string folder;                    // the working directory
-  std::string log;                       // the file to which its output is appended
-  int network = -1;                      // its network namespace; -1: that of paxsim
+  std::vector<std::string> environment;  // variables added to paxsim's environment, as "NAME=value"
+  std::string folder;                    // the working directory of the process
+  std::string log;                       // the file to which stdout and stderr are appended
+  // The file descriptor of the network namespace to run in, or -1 for that of paxsim.
+  int network = -1;
 };
 
 class Process {
  public:
-  // Returns after the child has called exec, so that measurements do not see a forked copy of
-  // paxsim. REQUIRES: the calling thread outlives the process, which is killed when that thread
-  // exits.
+  // Starts the child process. Returns after the child has called exec, so that measurements do not
+  // see a forked copy of paxsim. REQUIRES: the calling thread outlives the process, which is killed
+  // when that thread exits.
   explicit Process(const ProgramStart& start);
   // Kills the process.
   ~Process();
@@ -34,13 +35,14 @@ class Process {
   void Kill();
   // Returns the exit status as text, such as "exit code 1", or nullopt while the process runs.
   std::optional<std::string> HowItEnded();
-  // Returns the exit code if HowItEnded has seen the process exit, and no signal has killed it.
+  // Returns the exit code of the process. Returns nullopt if a signal killed it, or if HowItEnded
+  // has not yet seen it exit.
   std::optional<int> exit_code() const;
   pid_t pid() const { return pid_; }
 
  private:
   pid_t pid_ = -1;
-  std::optional<int> status_;  // from waitpid; nullopt while the process runs
+  std::optional<int> status_;  // the exit status from waitpid; nullopt while the process runs
 };
 
 }  // namespace paxosstore::paxsim::real

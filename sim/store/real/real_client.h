@@ -25,7 +25,7 @@ struct ClientContext {
   const sim::CommandMaker* commands;
   sim::Decisions* decisions;
   std::vector<Address> nodes;
-  uint32_t first_actor;  // the simulator's number of the first client
+  uint32_t first_actor;  // the simulator's actor id for client 1; it keys the random choices
   SharedHistory* history;
   const StopSignal* stop;
 };
@@ -39,14 +39,15 @@ struct Wait {
 
 class RealClient {
  public:
-  // `number` counts from 1.
+  // Creates client number `number`, counted from 1. The client sends nothing until Run is called.
   RealClient(const ClientContext& context, uint32_t number);
 
   // Issues operations until the stop signal is given.
   void Run();
 
-  // REQUIRES for both accessors: Run has returned.
+  // Returns the client's counts of operations and attempts. REQUIRES: Run has returned.
   const sim::ClientCounters& counters() const { return counters_; }
+  // Returns the periods in which the client waited for an answer. REQUIRES: Run has returned.
   const std::vector<Wait>& waits() const { return waits_; }
 
  private:
@@ -58,11 +59,12 @@ class RealClient {
 
   const ClientContext context_;
   const sim::ClientDraws draws_;
-  std::vector<std::unique_ptr<NodeConnection>> connections_;  // by node
+  // one connection per node, indexed by node id - 1
+  std::vector<std::unique_ptr<NodeConnection>> connections_;
   ClientId name_;
   uint64_t sequence_ = 0;
-  uint64_t drawn_ = 0;       // requests under this name
-  uint64_t operations_ = 0;  // operations drawn under all names
+  uint64_t drawn_ = 0;       // the number of operations drawn under the current client id, `name_`
+  uint64_t operations_ = 0;  // the number of operations drawn under all client ids
   NodeId last_good_;
   Wait wait_;
   bool waiting_ = false;

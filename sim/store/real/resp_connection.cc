@@ -9,7 +9,8 @@
 namespace paxosstore::paxsim::real {
 namespace {
 
-// Redis promises no order of a hash's fields. The checker's model has one.
+// Sorts a map reply by field. Redis promises no order of a hash's fields, but the final reads
+// compare the replies of different nodes.
 void SortMap(model::Reply* reply) {
   if (reply->kind != model::Reply::Kind::kMap) return;
   std::map<std::string, model::Reply> sorted;

@@ -22,7 +22,8 @@ namespace paxosstore::paxsim::real {
 namespace {
 
 constexpr std::chrono::milliseconds kStep{10};
-// Nodes read back all of their data first, and this machine may be slow.
+// How long a node may take to serve after a start. It first reads all of its data, and the host may
+// be slow.
 constexpr Duration kServeMax = Seconds(60);
 constexpr size_t kLogLinesShown = 15;
 

@@ -1,4 +1,4 @@
-// The history of a run whose clients have a thread each.
+// A thread-safe wrapper of History, for runs in which each client has its own thread.
 #ifndef PAXOSSTORE_SIM_STORE_REAL_SHARED_HISTORY_H_
 #define PAXOSSTORE_SIM_STORE_REAL_SHARED_HISTORY_H_
 
@@ -17,7 +17,7 @@ class SharedHistory {
 
   explicit SharedHistory(uint32_t objects) : history_(objects) {}
 
-  // Returns an unused client id. A client takes a new name after each request of unknown outcome.
+  // Returns an unused client id. A client takes a new id after each request of unknown outcome.
   ClientId NewName() {
     const std::lock_guard lock(mutex_);
     return ClientId(++names_);
@@ -30,13 +30,14 @@ class SharedHistory {
     const std::lock_guard lock(mutex_);
     history_.EndOk(handle, {std::move(reply)}, EntryId(), clock_.now());
   }
+  // Ends an operation that got no successful answer. `fate` is kUnknown or kNotDone.
   void EndWithout(Handle handle, sim::Fate fate) {
     const std::lock_guard lock(mutex_);
     fate == sim::Fate::kUnknown ? history_.EndUnknown(handle, clock_.now())
                                 : history_.EndNotDone(handle, clock_.now());
   }
   const Stopwatch& clock() const { return clock_; }
-  // REQUIRES: no client is running.
+  // Returns the underlying history, without locking. REQUIRES: no client is running.
   const sim::History& whole() const { return history_; }
 
  private:

@@ -19,7 +19,7 @@ class StopSignal {
     }
     changed_.notify_all();
   }
-  // Sleeps for `length`. Returns false, without sleeping on, once the signal is given.
+  // Sleeps for `length` and returns true. Returns false at once if Give is or has been called.
   bool Sleep(Duration length) const {
     std::unique_lock lock(mutex_);
     return !changed_.wait_for(lock, std::chrono::nanoseconds(length.ns), [this] { return given_; });

@@ -18,14 +18,17 @@ struct TestbedPlan {
   uint64_t seed;
   std::vector<NodePlan> nodes;
   Machines machines;
-  LinkTable links;        // used only if the nodes have machines of their own
-  std::string preloaded;  // the library of machine_faults.h; "": none
+  // The latency and loss of the links. It is used only if the nodes have their own network
+  // namespaces.
+  LinkTable links;
+  // The path of the LD_PRELOAD library that injects clock and disk faults, or empty for none.
+  std::string preloaded;
   sim::FaultPlan faults;
 };
 
 class Testbed {
  public:
-  // The nodes do not run yet.
+  // Sets up the links and the fault injection that `plan` describes, without starting the nodes.
   explicit Testbed(TestbedPlan plan);
   ~Testbed();
   Testbed(const Testbed&) = delete;
@@ -35,7 +38,7 @@ class Testbed {
   void Step(Instant now);
   // Ends all faults, and starts the nodes that are not running.
   void Heal() { injector_.Heal(); }
-  // Returns the first member that does not serve reads, or nullopt if all do.
+  // Sends a read to each member node. Returns the first one that fails it, or nullopt if none does.
   std::optional<NodeId> FindSilent() const;
   std::vector<Address> Addresses(const std::vector<NodeId>& nodes) const;
 
@@ -50,11 +53,11 @@ class Testbed {
  private:
   const Machines machines_;
   MachineFaults machine_faults_;
-  const std::unique_ptr<Links> links_;  // null: the nodes share one network
+  const std::unique_ptr<Links> links_;  // the packet forwarder; null if the nodes share one network
   Cluster cluster_;
   Disks disks_;
   Injector injector_;
-  std::vector<Vitals> vitals_;  // by node, from 0
+  std::vector<Vitals> vitals_;  // the peak resource usage of each node, indexed by node id - 1
   Instant looked_at_;
 };
 

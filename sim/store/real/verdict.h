@@ -13,23 +13,23 @@
 
 namespace paxosstore::paxsim::real {
 
-// Returns the same history with an entry for each key instead of each object. A history is
-// linearizable if that of each key is, and two small ones are decided sooner than one large one.
-// Objects with requests on several keys stay whole.
+// Splits the history of each object into one history per key, because small histories are faster to
+// check and linearizability holds if it holds for each key. An object with a request on several
+// keys is not split.
 sim::RecordedHistory SplitByKey(sim::RecordedHistory history);
 
-// Tells the checker that no key may expire before its time to live is over, unless `done` has a
-// clock fault. `began_ms` is the Unix time in milliseconds at the start of the run.
+// Adds wall-clock bounds to the operations in `*history`, so that the checker detects keys that
+// expire early. Does nothing if the injected faults `done` include a clock fault. `began_ms` is the
+// Unix time in milliseconds at the start of the run.
 void AddWallTimes(const sim::FaultPlan& done, int64_t began_ms, sim::RecordedHistory* history);
 
-// Checks the history with the simulator's checker. RESP answers have no versions, so the checker
-// needs its search more often. Returns the keys on which the checker gave up. A command that the
-// model lacks is a failure.
+// Checks that `history` is linearizable, and reports violations and commands that the reference
+// model lacks to `judge`. Returns the keys that could not be decided within the search `budget`.
 std::vector<std::string> CheckHistory(const sim::RecordedHistory& history, uint64_t budget,
                                       sim::Judge* judge);
 
-// Returns false if too many disks were damaged to guarantee progress. Wrong answers are not allowed
-// even then. As in the simulator, damage does not count where nodes repair it.
+// Returns true if the injected faults `done` left the disks of a majority of nodes undamaged, or if
+// the scenario's nodes repair damage. Only then is the cluster required to make progress.
 bool MajorityUndamaged(const sim::FaultPlan& done, const sim::Scenario& scenario);
 
 // Returns true if the scenario allows this oracle to fail.

@@ -13,7 +13,8 @@ namespace paxosstore::paxsim::real {
 
 using sim::WaitRow;
 
-// Returns a row for no fault, one for each kind that occurs, and one for several at once.
+// Returns the clients' longest waits for an answer, grouped by the fault that overlapped them: one
+// row for no fault, one for each kind in `faults`, and one for several faults at once, if any.
 std::vector<WaitRow> LongestWaits(const std::vector<AppliedFault>& faults,
                                   const std::vector<Wait>& waits);
 

@@ -1,4 +1,4 @@
-// Commands as a Redis client sends them.
+// Converts parsed commands back to the words that a Redis client sends.
 #ifndef PAXOSSTORE_SIM_STORE_REAL_WORDS_H_
 #define PAXOSSTORE_SIM_STORE_REAL_WORDS_H_
 

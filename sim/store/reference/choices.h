@@ -1,4 +1,5 @@
-// Enumerates all ways through code that makes choices, by running the code once for each way:
+// Enumerates all paths through code that makes nondeterministic choices, by running the code once
+// for each path:
 //
 //   Choices choices;
 //   do {
@@ -14,8 +15,8 @@ namespace paxosstore::sim::reference {
 
 class Choices {
  public:
-  // Returns a number below `count`. After the same earlier choices, the code must ask with the same
-  // `count`, which must not be 0.
+  // Returns this run's choice among `count` alternatives, from 0. `count` must not be 0, and must
+  // be the same in all runs whose earlier choices were the same.
   size_t Choose(size_t count) {
     if (used_ == path_.size()) path_.push_back({0, count});
     return path_[used_++].taken;

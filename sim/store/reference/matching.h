@@ -11,12 +11,14 @@ namespace paxosstore::sim::reference {
 // How a reply has reached the client.
 enum class Transport : uint8_t {
   kDirect,
-  // It was encoded as RESP3 and parsed by net/resp/reply_parser.h, which knows fewer kinds.
+  // The reply was encoded as RESP3 and parsed by net/resp/reply_parser.h, which distinguishes fewer
+  // kinds of replies than the model does.
   kResp3,
 };
 
-// Returns true if the replies differ at most in what no specification fixes: the order of a set or
-// map, the number of digits of a score, and the place in a script that an error names.
+// Returns true if the client's reply `seen` equals the model's reply `expected`, apart from
+// unspecified details: the order of a set or map, the number of digits of a score, and the position
+// in a script that an error names.
 bool Matches(const model::Reply& expected, const model::Reply& seen, Transport transport);
 
 }  // namespace paxosstore::sim::reference

@@ -21,7 +21,7 @@
 namespace paxosstore::sim::reference {
 
 struct CommandView {
-  std::string_view name;  // in lower case
+  std::string_view name;  // the command's name, in lower case
   std::span<const std::string> args;
 };
 
@@ -34,9 +34,10 @@ struct Step {
   TimeBounds time = {};
 };
 
-// The states in which an object may be, in ascending order.
+// The set of all states in which an object may be after the replies so far, sorted.
 struct Possibilities {
-  std::vector<State> states = {State()};  // by default an object that was never written
+  // The possible states. The default is the single state of an object that was never written.
+  std::vector<State> states = {State()};
 
   friend bool operator==(const Possibilities&, const Possibilities&) = default;
 };
@@ -44,26 +45,30 @@ bool operator<(const Possibilities& a, const Possibilities& b);
 
 enum class Fit : uint8_t {
   kFits,
-  // No possible state gives these replies, or the model does not know one of the commands.
+  // The step's replies are impossible in every possible state of the object, or the model does not
+  // support one of the commands.
   kContradicts,
   // The step has more possible outcomes than the model can list.
   kUndecidable,
 };
 
-// Executes `step` in each state of `*object`. If it fits, `*object` gets the states that are
-// possible afterwards; otherwise it is unchanged.
+// Executes the commands of `step` in each possible state in `*object`, and checks their replies. If
+// the result is kFits, `*object` becomes the set of states that are possible afterwards; otherwise
+// it is unchanged.
 Fit Apply(const Step& step, Possibilities* object);
-// Returns replies that `step` could rightly have got, for the explanation of a contradiction.
+// Returns one correct list of replies to `step`, for the error message about wrong replies.
 std::vector<model::Reply> RightReplies(const Step& step, const Possibilities& object);
 
-// Returns false if the model lacks the command, its options or its script. The arguments for a
-// table depend on its columns, so only Apply can reject those.
+// Returns true if the model supports the command with these options, or this script. The arguments
+// of a table command depend on the table's columns, so only Apply can reject those.
 bool IsKnown(const CommandView& command);
-// Returns false if the command cannot change any state, except by removing expired keys.
+// Returns true if the command `name` can modify keys, other than by removing expired ones. An
+// unknown command counts as a write.
 bool MayWrite(std::string_view name);
-// Returns true if the command may set a deadline, or otherwise needs the time.
+// Returns true if the command may set an expiry time, or otherwise needs the current time.
 bool UsesTime(const CommandView& command);
-// Returns true if more than one state may be possible after the command.
+// Returns true if the command may be nondeterministic, like SPOP or a command that sets an expiry,
+// so that several states are possible afterwards.
 bool MayBranch(const CommandView& command);
 
 }  // namespace paxosstore::sim::reference

@@ -26,7 +26,7 @@ using SortedSet = std::map<std::string, double>;
 struct StreamValue {
   using Id = std::pair<int64_t, int64_t>;
   struct Group {
-    Id delivered;                       // the last entry that a consumer has got
+    Id delivered;                       // the id of the last entry delivered to any consumer
     std::map<Id, std::string> pending;  // maps unacknowledged entries to their consumers
     friend auto operator<=>(const Group&, const Group&) = default;
   };
@@ -45,18 +45,19 @@ struct TableValue {
     bool has_index = false;
     friend auto operator<=>(const Column&, const Column&) = default;
   };
-  using Cell = std::variant<std::monostate, int64_t, std::string>;  // the first one is NULL
+  // the value of one column in a row; std::monostate stands for NULL
+  using Cell = std::variant<std::monostate, int64_t, std::string>;
   using Cells = std::vector<Cell>;
 
   std::vector<Column> columns;
-  std::map<Cells, Cells> rows;  // maps the cells of the primary key to all cells
+  std::map<Cells, Cells> rows;  // maps the primary key of each row to all cells of that row
   friend auto operator<=>(const TableValue&, const TableValue&) = default;
 };
 
 using Value = std::variant<std::string, Hash, List, Set, SortedSet, StreamValue, TableValue>;
 
-// A key expires at some time between these two, in Unix milliseconds. The exact time is unknown if
-// the time at which its time to live began is unknown.
+// The earliest and the latest possible expiry time of a key, in Unix milliseconds. They differ if
+// the checker does not know exactly when the key's time to live began.
 struct Deadline {
   int64_t min = 0;
   int64_t max = 0;
@@ -64,23 +65,25 @@ struct Deadline {
 };
 
 struct Entry {
-  // Never null. Copies of a state share their values until one of them changes (Call::Edit).
+  // The key's value; never null. Copies of a State share it until one of them modifies it
+  // (Call::Edit).
   std::shared_ptr<Value> value;
   std::optional<Deadline> deadline;
 };
-// These compare the values, not their addresses.
+// Entries are compared by the content of their values and their deadlines, not by pointers.
 bool operator==(const Entry& a, const Entry& b);
 std::partial_ordering operator<=>(const Entry& a, const Entry& b);
 
 using State = std::map<std::string, Entry>;
 
-// Returns the answer of TYPE for such a value.
+// Returns the name of the value's data type, as the command TYPE reports it.
 std::string TypeOf(const Value& value);
 // Returns true for a hash, list, set or sorted set without elements. No key holds such a value.
 bool IsEmptyCollection(const Value& value);
-// Estimates the memory of a state that shares nothing. The result is the same in every build.
+// Estimates the memory of `state` in bytes, as if it shared no values with other states. The result
+// is the same in every build.
 uint64_t BytesOf(const State& state);
-// Returns a description for people, such as `k = "a", h = {f: "1"}`.
+// Returns a human-readable description of `state`, such as `k = "a", h = {f: "1"}`.
 std::string InWords(const State& state);
 
 }  // namespace paxosstore::sim::reference

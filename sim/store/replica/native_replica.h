@@ -21,7 +21,8 @@ namespace paxosstore::sim {
 class StoreShadow;
 struct CheckedStores;
 
-// All pointers outlive the replica.
+// The identity of a replica and the runtime interfaces on which it runs. All pointers must outlive
+// the replica.
 struct ReplicaSeam {
   NodeId self;
   ShardId shard;
@@ -33,14 +34,17 @@ struct ReplicaSeam {
   Random* random;
   // The zone of every node. If the map is empty, only the initial members exist.
   std::map<NodeId, std::string> zones = {};
-  StoreShadow* shadow = nullptr;  // The shadow checks the stores. It may be null.
+  // The model against which the replica's log and storage engines are checked. Null disables these
+  // checks.
+  StoreShadow* shadow = nullptr;
 };
 
-// Makes replicas that do not run in this process.
+// A factory of guests: replicas that run in another process, and so can be of another build.
 class ReplicaMaker {
  public:
   virtual ~ReplicaMaker() = default;
-  // Returns null if this replica runs in this process.
+  // Creates the replica that `seam` describes in another process. Returns null if that replica
+  // should run in this process instead.
   virtual std::unique_ptr<Replica> Make(const ReplicaSeam& seam, ReplicaEvents* events) = 0;
   // Returns the newest data format that the binary of this replica reads, or nullopt if the replica
   // runs in this process. The interfaces in `seam` may be null.
@@ -84,7 +88,9 @@ class NativeReplica final : public Replica {
   ReplicaEvents* const events_;
   ReplicaOptions options_;
   bool serves_ = false;
-  const CheckedStores* checked_ = nullptr;  // Owned by host_. Null if there is no shadow.
+  // The wrappers that check the log and the engines against a model, or null if there is no model
+  // (ReplicaSeam::shadow) or no open store. Owned by host_.
+  const CheckedStores* checked_ = nullptr;
   ShardHost host_;
 };
 

@@ -1,5 +1,4 @@
-// Storage engines that are so small that they flush, merge and compact within a run. All three are
-// in use; the name of an object selects its engine.
+// Storage engine options for simulated runs.
 #ifndef PAXOSSTORE_SIM_STORE_REPLICA_SMALL_ENGINES_H_
 #define PAXOSSTORE_SIM_STORE_REPLICA_SMALL_ENGINES_H_
 
@@ -7,6 +6,8 @@
 
 namespace paxosstore::sim {
 
+// Returns options with such small buffers and files that the engines flush, merge and compact
+// within a run. All three kinds of engine are used; the name of an object selects its engine.
 storage::EngineOptions SmallEngines();
 
 }  // namespace paxosstore::sim

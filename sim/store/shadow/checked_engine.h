@@ -1,6 +1,7 @@
 // Oracle "an engine returns what it was given": a StorageEngine that forwards every call to a real
-// one, and compares the answer with the shadow. So a wrong answer is a failure at once, even if the
-// other replicas would repair it or no client would see it.
+// one, and compares the answer with the shadow, a simple model of the engine (engine_shadow.h). So
+// a wrong answer is a failure at once, even if the other replicas would repair it or no client
+// would see it.
 #ifndef PAXOSSTORE_SIM_STORE_SHADOW_CHECKED_ENGINE_H_
 #define PAXOSSTORE_SIM_STORE_SHADOW_CHECKED_ENGINE_H_
 
@@ -18,14 +19,15 @@ namespace paxosstore::sim {
 
 class CheckedEngine final : public StorageEngine {
  public:
-  // Both hooks may be empty.
+  // Callbacks that run after each successful Apply and before each Drop. Either may be empty.
   struct Hooks {
     std::function<void(std::string_view object, const ElementBatch& batch)> after_apply;
     std::function<void(std::string_view object)> before_drop;
   };
 
-  // `engine` must have just been opened. Checks that a crash could have left each object as it is
-  // now, without reading the disk. All pointers must outlive this object and its snapshots.
+  // Wraps `engine`, which must have just been opened. Checks against the model `shadow`, without
+  // reading the disk, that a crash could have left each object as it is now. All pointers must
+  // outlive this object and its snapshots.
   CheckedEngine(StorageEngine* engine, EngineShadow* shadow, const ShadowContext* context,
                 Hooks hooks = {});
 
@@ -50,8 +52,9 @@ class CheckedEngine final : public StorageEngine {
   EngineStats stats() const override { return engine_->stats(); }
 
  private:
-  // Returns what the engine says about the object, after comparing it with the shadow. If the
-  // engine has given the object up because of damage, the shadow follows.
+  // Returns the engine's applied entry and import progress for the object, and fails if the model
+  // `shadow_` expects others. If the engine has dropped the object because of disk damage, the
+  // model drops it too.
   EngineShadow::Label CheckLabel(std::string_view object) const;
   ExpectedElements Expected(std::string_view object) const;
   void CheckChanges(const ExpectedElements& expected, EntryId since, std::string_view after,

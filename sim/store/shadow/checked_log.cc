@@ -30,7 +30,7 @@ class CheckedLog final : public EntryStore {
   void Write(const EntryRecord& record, Done durable) override {
     shadow_->Write(record);
     store_->Write(record, NoteWhenDurable(std::move(durable)));
-    // The check looks at every object, so it is made less often the more objects there are.
+    // The check looks at every object, so it runs less often the more objects there are.
     if (++unchecked_writes_ > 32 + 4 * shadow_->objects().size()) CheckListing();
   }
   void WriteState(std::string_view object, const LogState& state, Done durable) override {

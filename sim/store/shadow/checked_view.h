@@ -12,22 +12,26 @@
 
 namespace paxosstore::sim {
 
-// The elements that the reads of one object must return.
+// The elements that a storage engine should hold for one object, with functions that check the
+// results of reads against them.
 struct ExpectedElements {
   const ShadowContext* context;
   std::string object;
   std::shared_ptr<const ElementMap> elements;
 
   void Fail(const std::string& what) const;
-  // Reports a failure unless the disk is harmed (ShadowContext::harmed), which allows errors.
+  // Reports the read error `error` as a failure, unless the disk has lost, damaged or misread data
+  // (ShadowContext::harmed).
   void CheckError(const absl::Status& error) const;
-  // `value` is what a read has returned for the element; null means that there is none.
+  // Checks that `value`, which a read has returned for the element `name`, is the expected one.
+  // Null means that the read found no such element.
   void CheckElement(std::string_view name, const std::string* value) const;
   void CheckGet(std::string_view name, const absl::StatusOr<bool>& found,
                 const std::string& value) const;
 };
 
-// Returns a view that forwards all calls to `view`. The context must outlive it.
+// Returns a view that forwards all calls to `view`, and checks the answers against `expected`.
+// `expected.context` must outlive the result.
 std::unique_ptr<ElementView> NewCheckedView(std::unique_ptr<ElementView> view,
                                             ExpectedElements expected);
 

@@ -15,15 +15,17 @@
 
 namespace paxosstore::sim {
 
-// Reads the object now: scans in both directions, seeks, gets, an image and the changes since some
-// entry. Does nothing if the engine has no elements of the object.
+// Reads `object` from `engine` in every way: scans in both directions, seeks, gets, a full copy and
+// the changes since a random entry. Does nothing if the engine has no data of the object.
 void ReadObject(const StorageEngine& engine, std::string_view object, RandomStream& random);
 
-// Reads an object after some of its batches, and reads a snapshot of it some time later. This
-// changes a run, because reads fill caches and snapshots delay the removal of files.
+// Adds reads to a storage engine's workload: after some write batches it reads the object at once,
+// and a snapshot of it some time later. This affects the run, because reads fill caches and
+// snapshots delay the removal of files.
 class EngineReader {
  public:
-  // Reads after one batch in `one_batch_in`. The pointers must outlive the reader.
+  // Creates a reader that reads from `engine` after one in `one_batch_in` write batches, at random.
+  // The pointers must outlive the reader.
   EngineReader(const StorageEngine* engine, Executor* executor, uint64_t seed,
                uint32_t one_batch_in)
       : engine_(engine), executor_(executor), random_(seed, nullptr), one_batch_in_(one_batch_in) {}
@@ -31,6 +33,7 @@ class EngineReader {
   EngineReader(const EngineReader&) = delete;
   EngineReader& operator=(const EngineReader&) = delete;
 
+  // Reports that the engine has applied `batch` to `object`, which may trigger the reads.
   void OnApplied(std::string_view object, const ElementBatch& batch);
 
  private:
@@ -44,7 +47,8 @@ class EngineReader {
   RandomStream random_;
   const uint32_t one_batch_in_;
   uint64_t snapshots_ = 0;
-  std::map<uint64_t, Held> held_;  // by the number of the snapshot
+  // The snapshots that wait to be read, by serial number.
+  std::map<uint64_t, Held> held_;
 };
 
 }  // namespace paxosstore::sim

@@ -28,22 +28,25 @@ using ElementMap = std::map<std::string, std::string, std::less<>>;
 
 class EngineShadow {
  public:
-  // The state that an engine reports for an object without reading it. The default value means that
-  // the object does not exist.
+  // Identifies the state of an object in an engine by its applied log entry and its import
+  // progress. The default value means that the object does not exist.
   struct Label {
     EntryId applied;
-    std::string progress;  // the progress of an import
+    // The progress marker of an unfinished copy from another replica (StorageEngine::Import), or
+    // empty.
+    std::string progress;
     friend bool operator==(const Label&, const Label&) = default;
   };
 
-  // Records an Apply or an Import.
+  // Records that an Apply or an Import has written `batch` to the object, whose state is now
+  // `label`.
   void Change(std::string_view object, Label label, const ElementBatch& batch);
   void Drop(std::string_view object);
 
   Label LabelOf(std::string_view object) const;
-  // Returns the current elements. Later changes do not affect the result.
+  // Returns the elements that the object should have now. Later changes do not affect the result.
   std::shared_ptr<const ElementMap> ElementsOf(std::string_view object) const;
-  // Returns a hash of the current elements.
+  // Returns a hash of the elements that the object should have now.
   uint64_t DigestOf(std::string_view object) const;
   // Returns the names of the elements that have changed after entry `since`. Returns nullopt if the
   // batches do not determine them, because the object was recreated or a batch replaced several
@@ -53,36 +56,45 @@ class EngineShadow {
   // empty `after` means from the first one.
   std::vector<std::string> Objects(std::string_view after = {}, size_t limit = SIZE_MAX) const;
 
-  // Returns the number of versions so far, summed over all objects.
+  // Returns the number of object versions recorded so far. Each Apply, Import and Drop adds one.
   uint64_t versions() const { return versions_->size(); }
-  // Records that the first `count` versions are durable.
+  // Records that a flush has made the first `count` changes durable. `count` is the result of
+  // versions() when the flush began.
   void OnFlushed(uint64_t count);
   // Records that the object is durable with at least `entry` applied. Returns false if the object
   // never had that entry.
   [[nodiscard]] bool OnDurable(std::string_view object, EntryId entry);
   // Returns the highest entry that was ever passed to OnDurable for the object.
   EntryId HighestDurable(std::string_view object) const;
-  // Returns the label of the oldest version that a crash may leave.
+  // Returns the oldest state in which a crash may leave the object: the newest one that is known to
+  // be durable.
   Label OldestPossible(std::string_view object) const;
 
-  // Makes the version that a restarted engine has found the current one. Returns false if a crash
-  // cannot leave that version. With `any_version`, every version that ever existed is possible.
+  // Makes `found`, the state in which a restarted engine has found the object, the current one.
+  // Returns false if a crash cannot leave that state. If `any_version` is true, as after disk
+  // damage, every state that the object has ever had is allowed.
   [[nodiscard]] bool OnRecovered(std::string_view object, const Label& found, bool any_version);
 
  private:
   struct Version {
-    const Version* base;      // the version that `batch` has changed; null: no elements
-    const Version* previous;  // the version that was made before; a crash may have undone it
-    uint64_t number;          // from 1, among the versions of all objects
+    // The version to which `batch` was applied, or null if the object starts empty at this version.
+    const Version* base;
+    // The object's version that was recorded just before this one. Unlike `base`, it may have been
+    // undone by a crash.
+    const Version* previous;
+    // The position of this version among the versions of all objects, starting at 1.
+    uint64_t number;
     Label label;
     ElementBatch batch;
     std::vector<std::string> changed;
   };
   struct Object {
-    // The versions that a crash may leave, oldest first. The last one is the current one.
+    // The versions in which a crash may leave the object, oldest first. The last is the current
+    // one.
     std::deque<const Version*> possible;
     const Version* newest = nullptr;
-    // Versions that may stand for another one with the same label, and so with another history.
+    // The recovered versions whose label matched several versions, so that the engine may really be
+    // in another one, with another history of changes.
     std::vector<const Version*> ambiguous;
     std::shared_ptr<ElementMap> elements = std::make_shared<ElementMap>();
     uint64_t digest = 0;
@@ -100,7 +112,7 @@ class EngineShadow {
   std::map<std::string, Object, std::less<>> objects_;
 };
 
-// Returns "entry 17", "an import" or "nothing".
+// Formats `label` for a failure message, as "entry 17", "an import" or "nothing".
 std::string ToString(const EngineShadow::Label& label);
 
 }  // namespace paxosstore::sim

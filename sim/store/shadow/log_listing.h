@@ -11,8 +11,9 @@
 
 namespace paxosstore::sim {
 
-// Returns the first difference, in words. Takes time in proportion to the number of objects, and
-// compares nothing while the shadow does not know the state of one of them.
+// Compares the object lists, summaries and counts of `store` with the model `shadow`, and describes
+// the first difference. Returns nullopt if there is none, or if the model does not know the state
+// of some object. Takes time in proportion to the number of objects.
 std::optional<std::string> FindWrongListing(const StoredObjects& store, const LogShadow& shadow);
 
 }  // namespace paxosstore::sim

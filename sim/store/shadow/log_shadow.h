@@ -20,44 +20,52 @@ class LogShadow {
  public:
   struct State {
     LogState log = {{}, nullptr, {}, false, /*unrecorded=*/true};
-    // The oldest chosen entry that the newest one depends on.
+    // The oldest chosen entry that is needed to rebuild the object's data, because all later
+    // entries only change it.
     EntryId base;
-    uint64_t write = 0;  // the number of the write that has led to this state
+    // The serial number of the log write that has produced this state (see writes()).
+    uint64_t write = 0;
   };
   struct Object {
-    // The states that a crash may leave, oldest first. The last one is the current one.
+    // The states in which a crash may leave the object, oldest first. The last is the current one.
     std::vector<State> possible = {State()};
-    std::map<EntryId, ValuePtr> chosen;  // the chosen values, from the oldest possible base on
-    EntryId released;                    // the log may forget the entries up to this one
-    EntryId highest;                     // the highest entry that was ever written as chosen
-    bool known = true;  // False if damage has kept the shadow from reading the state.
+    // The chosen values by entry, from the oldest entry that a state in `possible` needs.
+    std::map<EntryId, ValuePtr> chosen;
+    // The log is allowed to discard the object's entries up to and including this one.
+    EntryId released;
+    // The highest entry of the object that was ever written to the log as chosen.
+    EntryId highest;
+    // False if the object's state is unknown, because its record was unreadable after disk damage.
+    bool known = true;
 
     const LogState& log() const { return possible.back().log; }
   };
   using Objects = std::map<std::string, Object, std::less<>>;
 
-  // Returns the shadow of the object. If the log was never given anything for the object, the
-  // result has no record.
+  // Returns the model's state of the object. For an object that was never written, the state is
+  // marked as LogState::unrecorded.
   const Object& Of(std::string_view object) const;
   const Objects& objects() const { return objects_; }
 
+  // Records that `record` was written to the log, which gives its object a new state.
   void Write(const EntryRecord& record);
-  // Replaces the whole state of the object.
+  // Records a log write that replaces the whole state of the object by `state`.
   void Set(std::string_view object, const LogState& state);
   void Release(std::string_view object, EntryId upto);
 
   // Returns the number of calls of Write and Set so far.
   uint64_t writes() const { return writes_; }
-  // Records that the first `count` writes are durable.
+  // Records that the log has made its first `count` writes (as counted by writes()) durable.
   void OnDurable(uint64_t count) { durable_ = std::max(durable_, count); }
 
   // Makes the state that a restarted log has found the current one. Returns false if a crash cannot
   // leave that state.
   [[nodiscard]] bool OnRecovered(std::string_view object, const LogState& found);
-  // Adopts the state that a log has found after it has lost data. `found` is nullopt if the log
-  // cannot read the object.
+  // Takes `found` as the object's state without checking it, because the log has restarted after a
+  // data loss. `found` is nullopt if the log cannot read the object.
   void Adopt(std::string_view object, const std::optional<LogState>& found);
-  // Returns whether Adopt was ever called. Then the log may lack earlier entries.
+  // Returns true if the log has ever restarted after a possible data loss (see Adopt). It may then
+  // lack earlier entries.
   bool has_lost() const { return has_lost_; }
 
  private:
@@ -71,9 +79,10 @@ class LogShadow {
   bool has_lost_ = false;
 };
 
-// Both overloads compare all fields of the values, not only their ids.
+// Returns true if both values are null, or are equal in all fields and not only in their ids.
 bool HaveSameContent(const ValuePtr& a, const ValuePtr& b);
-// A state without a record equals an empty one.
+// Returns true if both states have the same chosen and pending content. The state of an object
+// without a record equals an empty state.
 bool HaveSameContent(const LogState& a, const LogState& b);
 
 // Returns a description such as "version 7, pending m=3.2 n=1.1 v=1/1/4".

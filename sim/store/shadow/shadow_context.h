@@ -16,7 +16,7 @@ struct ShadowContext {
   // Reports a failure of the oracle with this name.
   std::function<void(const char* oracle, const std::string& what)> fail;
   // Returns whether the disk has ever lost, damaged or misread data. A store on such a disk may
-  // report errors, give up objects and restart in any earlier state. It still must not return data
+  // report errors, drop objects and restart in any earlier state. It still must not return data
   // that it was never given. Power cuts, failed syncs and a full disk do not count.
   std::function<bool()> harmed;
 };

@@ -1,4 +1,5 @@
-// The shadows of one shard's log and engines, and the oracles that need both of them.
+// The shadows (simple reference models) of one shard's log and engines, and the oracles that need
+// both of them.
 //
 // Oracle "log and engine keep the elements": at any moment, a replica on an undamaged disk can
 // restore an object's elements from its own disk if it could do so before. So
@@ -29,11 +30,13 @@
 
 namespace paxosstore::sim {
 
-// The stores of one process, for the shard to use in place of the real ones.
+// Wrappers around a shard's log and storage engine that check every answer against a model. The
+// shard uses them in place of the real stores.
 struct CheckedStores {
   std::unique_ptr<EntryStore> entries;
   std::unique_ptr<StorageEngine> engine;
-  std::unique_ptr<EngineReader> reader;  // may be null
+  // Makes extra reads from `engine` to check it. Null if Options::read_one_batch_in is 0.
+  std::unique_ptr<EngineReader> reader;
 };
 
 class StoreShadow {
@@ -42,13 +45,14 @@ class StoreShadow {
   // first.
   using Digests = std::map<std::pair<std::string, EntryId>, uint64_t>;
 
-  // All pointers must outlive the shadow.
+  // The parameters of a StoreShadow. All pointers must outlive the StoreShadow.
   struct Options {
     std::string name;  // the name of the replica, for failure messages
     Judge* judge;
     DiskModel* disk;
-    Digests* digests;  // shared by all replicas
-    // The EngineReader reads after one batch in this many. If 0, there is no reader.
+    // The hashes of the objects' data, shared by all replicas to check that they agree.
+    Digests* digests;
+    // An object is read back from the engine after one in this many write batches. 0 disables that.
     uint32_t read_one_batch_in;
     uint64_t seed;
   };
@@ -57,32 +61,33 @@ class StoreShadow {
   StoreShadow(const StoreShadow&) = delete;
   StoreShadow& operator=(const StoreShadow&) = delete;
 
-  // Checks what the stores have recovered. They must have just been opened, and must outlive the
-  // result.
+  // Checks what `entries` and `engine` have recovered, and returns wrappers that check all their
+  // later answers. Both must have just been opened, and must outlive the result.
   std::unique_ptr<CheckedStores> Wrap(EntryStore* entries, StorageEngine* engine,
                                       Executor* executor);
 
-  // Called when this record has reached the platter. `sequence` is its number in the log.
+  // Called when `record` has become durable on the disk. `sequence` is its number in the log.
   void OnLogDurable(const EntryRecord& record, uint64_t sequence);
-  // Implements EngineHooks::on_durable.
+  // Called when the engine reports that it holds the object durably as of `entry`. Fails if the
+  // engine was never given that entry, or the entry is not yet durable in the log.
   void OnEngineDurable(std::string_view object, EntryId entry);
   // Called when the node deletes the stores. Any part of them may be left after a crash.
   void OnDeleted() { deleted_ = true; }
 
-  // Called when the simulator puts wrong elements into the engine, to see whether the replicas
-  // repair them. From now on the elements need not agree, and the entry of an object does not
-  // identify them.
+  // Called when the simulator writes wrong data into the engine on purpose, to test repair.
+  // Disables the checks that replicas have the same data at the same log entry.
   void OnFalsified() { falsified_ = true; }
   bool falsified() const { return falsified_; }
 
-  // See ShadowContext::harmed.
+  // Returns true if the disk has ever lost, damaged or misread data, or the node has deleted the
+  // stores. They may then report errors and restart in an earlier state.
   bool harmed() const;
   const std::string& name() const { return options_.name; }
   const EngineShadow& engine() const { return engine_; }
   const LogShadow& log() const { return log_; }
-  // These return the number of calls of OnEngineDurable, and the `sequence` of the last
-  // OnLogDurable.
+  // Returns the number of calls of OnEngineDurable so far.
   uint64_t engine_reports() const { return engine_reports_; }
+  // Returns the sequence number of the last log record that has become durable.
   uint64_t last_log_record() const { return last_log_record_; }
 
  private:
@@ -94,7 +99,7 @@ class StoreShadow {
   const ShadowContext context_;
   EngineShadow engine_;
   LogShadow log_;
-  // For each object, the highest entry whose value the platter of the log has ever held.
+  // For each object, the highest entry whose value has ever been durable in the log.
   std::map<std::string, EntryId, std::less<>> on_platter_;
   uint64_t engine_reports_ = 0;
   uint64_t last_log_record_ = 0;

@@ -24,7 +24,8 @@ std::optional<std::string> FindWrongExec(World& world, const ClientCall& watch,
   return FindNeedlessAbort(world.history().of(object), watch.operation(), exec.operation());
 }
 
-// A connection takes new requests only while one is open, so its calls are the client's last ones.
+// Checks the order of `call` against the other calls of its pipeline. A connection takes new
+// requests only while one is open, so these are the client's most recent calls.
 std::optional<std::string> FindWrongOrder(const std::deque<ClientCall>& calls,
                                           const ClientCall& call) {
   const uint64_t connection = call.terms().connection;

@@ -8,8 +8,8 @@
 
 namespace paxosstore::sim {
 
-// Checks `call`, which has just ended. `calls` are all calls of its client, in the order in which
-// they began.
+// Runs the oracles for EXEC, pipelines and future tokens on `call`, which has just ended, and
+// reports violations to the world's judge. `calls` are all calls of the same client, oldest first.
 void CheckEndedCall(World& world, const std::deque<ClientCall>& calls, const ClientCall& call);
 
 }  // namespace paxosstore::sim

@@ -14,9 +14,9 @@ namespace {
 constexpr Duration kWaitTick = Milliseconds(100);
 constexpr Duration kLongTimeoutMax = Seconds(6);
 
-// A replica that has missed a commit notice finishes the entry by itself after `settle_after`. A
-// node without a replica asks again after ChangeWatch::kMost. Its read may be behind other
-// requests.
+// Returns how long a waiter may take to wake up after a write. A replica that has missed a commit
+// notice finishes the entry by itself after `settle_after`. A node without a replica asks again
+// after ChangeWatch::kMost. Its read may be behind other requests.
 Duration WakeBound(const WorldOptions& options) {
   return options.shard.settle_after * 2 + ChangeWatch::kMost + LongestRoundTrip(options) * 64;
 }
@@ -32,7 +32,7 @@ CancelledWait::CancelledWait(const ClientSession* session, const Target& target)
           ConfigurationOfObject(session->world(), session->NameOf(target.handle.object))),
       ticked_at_(session->world().clock(target.node).Now()),
       heard_(CountHeard()) {
-  // Short times race with the first read and with a pop. Long ones outlast faults.
+  // Short timeouts race with the request's first read and with its pop. Long ones outlast faults.
   RandomStream random = session_->draws().At(Purpose::kCommand, target_.number, 2);
   const bool is_long = !target_.is_pipelined && random.Below(2) == 0;
   timeout_ = random.Between(
@@ -82,8 +82,8 @@ bool CancelledWait::IsCancellation(const Result& result) const {
          (reply.kind == model::Reply::Kind::kError && reply.text.starts_with("UNBLOCKED"));
 }
 
-// A replica misses the others when their heartbeats stop, and any other node when its request to
-// them times out. The waiters are refused within two seconds after that.
+// A replica detects its isolation when heartbeats stop. A node without a replica detects it when
+// its forwarded request times out. The waiters are refused within two seconds after that.
 std::optional<Duration> CancelledWait::IsolationBound() const {
   World& world = session_->world();
   const auto& groups =
@@ -108,7 +108,7 @@ void CancelledWait::OnReply(const Result& result) {
     world.judge().Fail(kWaitersWakeName,
                        "node " + ToString(target_.node) + " " + what + ": " + ToString(waiter));
   };
-  // A request whose pop is under way rightly stays, and is not answered at once.
+  // A request whose pop is in flight may keep waiting. Its cancellation is not answered at once.
   if (IsCancellation(result) && cancelled_at_ == world.now() &&
       isolated_for_ > IsolationBound().value_or(isolated_for_)) {
     fail("has received nothing from any other node for " + ToString(isolated_for_) +

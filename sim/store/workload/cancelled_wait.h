@@ -1,5 +1,5 @@
-// Tracks a blocking request at its node, and cancels the request after a drawn time, as
-// CLIENT UNBLOCK or a closed connection does, and has the oracle "waiters wake" judge the answer.
+// Tracks a blocking request, such as BLPOP, at its node and cancels it after a random time, as
+// CLIENT UNBLOCK or a closed connection does. The oracle "waiters wake" checks the answer.
 #ifndef PAXOSSTORE_SIM_STORE_WORKLOAD_CANCELLED_WAIT_H_
 #define PAXOSSTORE_SIM_STORE_WORKLOAD_CANCELLED_WAIT_H_
 
@@ -14,15 +14,19 @@ namespace paxosstore::sim {
 
 class CancelledWait {
  public:
+  // Identifies the blocking request to track.
   struct Target {
-    uint64_t number;  // the number of the operation among those of its client
+    uint64_t number;  // the operation's sequence number within its client
     History::Handle handle;
     NodeId node;
-    uint64_t waiter;    // Request::waiter
-    bool is_pipelined;  // The request may be behind others, so its time is not judged.
+    uint64_t waiter;  // the id by which the node can cancel the request (Request::waiter)
+    // True if the request is part of a pipeline. It may then queue behind other requests, so its
+    // waiting time is not checked.
+    bool is_pipelined;
   };
 
-  // Construct this object when the request arrives. It must live to the end of the run.
+  // Starts tracking the request, which has just arrived at its node, and draws its timeout. This
+  // object must live to the end of the run.
   CancelledWait(const ClientSession* session, const Target& target);
   CancelledWait(const CancelledWait&) = delete;
   CancelledWait& operator=(const CancelledWait&) = delete;
@@ -30,7 +34,8 @@ class CancelledWait {
   // Returns the timeout after which the request is cancelled at the latest. Pauses of the node do
   // not count.
   Duration timeout() const { return timeout_; }
-  // Called when the node answers the request.
+  // Called when the node answers the request. Stops the timer, and fails the run if the node kept
+  // the request waiting for too long or wrongly refused it.
   void OnReply(const Result& result);
   // Returns true if the answer only confirms the cancellation, and so says nothing about the
   // object.
@@ -38,18 +43,18 @@ class CancelledWait {
 
  private:
   ReplicaHost& host() const;
-  // Returns the number of messages that the node has received from other nodes.
+  // Returns the number of messages that the request's node has received from other nodes.
   uint64_t CountHeard() const;
   void TickLater();
   void Tick(Duration step);
-  // Returns how long the request may stay at a node that receives no messages, by the node's clock.
-  // Returns nothing if the node may be a majority by itself.
+  // Returns how long a node that receives no messages may keep the request waiting before it must
+  // refuse it, by the node's clock. Returns nullopt if one node alone may be a majority.
   std::optional<Duration> IsolationBound() const;
 
   const ClientSession* const session_;
   const Target target_;
   const Instant arrived_at_;
-  // The number of requests that all nodes had refused when this request arrived.
+  // The total number of requests that the nodes had refused when this request arrived.
   const uint64_t refused_before_;
   const ConfigurationId configuration_;
   Duration timeout_;

@@ -10,7 +10,7 @@
 namespace paxosstore::sim {
 namespace {
 
-// In Unix microseconds. No clock fault reaches this time.
+// A token in Unix microseconds that lies beyond any time that a clock fault can produce.
 constexpr uint64_t kFarFutureToken = uint64_t{1} << 60;
 
 // Half of the requests of a pipeline are sent together with the one before.

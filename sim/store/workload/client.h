@@ -24,42 +24,46 @@ class Client {
 
   // Starts issuing operations, and continues until Stop is called.
   void Begin() { ScheduleNext(); }
-  // Finishes the open operations and starts no new one.
+  // Stops the client from starting new operations. Open operations still finish.
   void Stop() { session_.stopped = true; }
-  // The client draws no new operation before `until`.
+  // Keeps the client from starting an operation before `until`. A scripted client ignores this.
   void PauseUntil(Instant until) { paused_until_ = until; }
   // Returns the number of operations that were answered since ResetProgress.
   uint64_t progress() const { return progress_; }
   void ResetProgress() { progress_ = 0; }
   bool idle() const { return open_ == 0; }
-  // Call this when all nodes are up and the network has healed. From then on it is a liveness
-  // failure if the outcome of an operation is unknown after all its attempts. An open operation
-  // gets its full number of attempts from now on, and a long wait is cancelled.
+  // Makes it a liveness failure if an operation is still unanswered after all its attempts. An open
+  // operation gets its full number of attempts from now on, and a long blocking wait is cancelled.
+  // Call this when all nodes are up and the network has healed.
   void ExpectAnswers();
 
  private:
   void TakeNewName();
-  // Returns true if `next` may be sent on the connection of the open calls.
+  // Returns true if `next` can be pipelined behind the open calls, on the same connection.
   bool Joins(const ScriptedOperation& next) const;
   void ScheduleNext();
   void BeginNext();
   void BeginCall(ScriptedOperation operation);
   std::optional<RequestId> MakeId(const ScriptedOperation& operation) const;
-  // Returns the key that the previous call has watched for this EXEC, or nothing.
+  // Returns the state of the key that the previous call, a WATCH, saw for this EXEC. Returns
+  // nullopt if that call was not a successful WATCH that matches `exec`.
   std::optional<SeenKey> WatchedFor(const ScriptedOperation& exec) const;
   void OnCallEnded(const ClientCall& call);
 
   ClientSession session_;
-  ClientPlan plan_;  // the next operations; with a script, all that are left
+  // The operations to issue next. With a script, these are all of the client's remaining ones.
+  ClientPlan plan_;
   std::deque<ClientCall> calls_;
   std::deque<Listing> listings_;
   uint32_t open_ = 0;          // the number of open calls and listings
   bool is_scheduled_ = false;  // True if a call of BeginNext is scheduled.
-  uint64_t operations_ = 0;    // the number of the last operation
+  uint64_t operations_ = 0;    // the number of the operation that began last, from 1
   ClientId name_;
   uint64_t sequence_ = 0;
-  std::vector<EntryId> known_;  // For each object, a version that was current at some time.
-  // For each object, whether the version in known_ is too old for a write.
+  // For each object, the newest version that the client has seen in an answer.
+  std::vector<EntryId> known_;
+  // For each object, true if the client must read it before writing, because the store has rejected
+  // the version in known_ as too old.
   std::vector<bool> must_read_;
   NodeId last_good_;
   Instant paused_until_;

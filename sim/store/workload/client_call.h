@@ -21,28 +21,36 @@ namespace paxosstore::sim {
 
 class ClientCall {
  public:
+  // The parameters of a call, which are the same for all its attempts.
   struct Terms {
     OperationKind kind = OperationKind::kPlain;
-    uint64_t number = 0;  // the number of the operation among those of its client
+    uint64_t number = 0;  // the operation's sequence number within its client
     History::Handle handle;
     NodeId first_node;
-    // The id of the request, or nullopt if it has none. RequestId::first is set for each attempt.
+    // The id by which the store recognizes retries of the request, or nullopt if the request has
+    // none. RequestId::first is filled in separately for each attempt.
     std::optional<RequestId> id;
+    // For an EXEC, the watched keys in the state that WATCH saw. Otherwise empty.
     std::vector<SeenKey> unchanged;
-    // For a pipelined request: its connection, and how many earlier requests are open there.
+    // The id of the connection that a pipelined request uses, or 0 if it is not pipelined.
     uint64_t connection = 0;
+    // The number of earlier requests that are still open on the same connection.
     uint32_t behind = 0;
-    Instant arrives_from;  // A connection delivers its requests in order.
+    // The earliest time at which the request may reach its node. This keeps a pipelined request
+    // from overtaking the previous one.
+    Instant arrives_from;
   };
 
-  // `on_end` runs once, when the history has the outcome. `session` must outlive the call.
+  // Creates a call without sending it. `on_end` runs once, after the outcome has been recorded in
+  // the history. `session` must outlive the call.
   ClientCall(ClientSession* session, Terms terms, std::function<void(ClientCall&)> on_end);
   ClientCall(const ClientCall&) = delete;
   ClientCall& operator=(const ClientCall&) = delete;
 
   // Sends the first attempt. Call it once.
   void Begin();
-  // Gives a request with an id its full number of attempts from now on.
+  // Resets the retry limit, so that WorkloadSpec::attempts_max more attempts are allowed. Does
+  // nothing for a request that is never retried.
   void RenewAttempts();
 
   const Terms& terms() const { return terms_; }
@@ -50,21 +58,24 @@ class ClientCall {
   bool ended() const { return ended_; }
   // Returns when the last attempt reaches its node, unless the attempt is lost.
   Instant arrives_at() const { return arrives_at_; }
-  // These return the node that gave the last answer, and that answer. The answer contains replies
-  // only for a WATCH.
+  // Returns the node that sent the last answer, or 0 if no answer has arrived.
   NodeId answered_by() const { return answered_by_; }
+  // Returns the last answer. Except for a WATCH, its replies have been moved to the history.
   const Result& answer() const { return answer_; }
 
  private:
   struct Attempt {
     NodeId node;
-    uint32_t of_client = 0;  // the number of the attempt, as in ClientObserver::Attempt
+    // The index of this attempt among all attempts of the client, from 0
+    // (ClientObserver::Attempt::number).
+    uint32_t of_client = 0;
     bool lost = false;
-    // The life of the node while it works on the attempt.
+    // The incarnation of the node's process that accepted the attempt. It is nullopt if no node has
+    // accepted the attempt, or if the answer was lost.
     std::optional<Life> open_in = {};
   };
 
-  // Attempts are identified by their number, from 1.
+  // Returns the attempt with this number. The attempts of a call are numbered from 1.
   Attempt& At(uint32_t attempt) { return attempts_[attempt - 1]; }
   ReplicaHost& HostOf(uint32_t attempt);
   bool Retries() const;
@@ -91,7 +102,8 @@ class ClientCall {
   Instant arrives_at_;
   NodeId answered_by_;
   Result answer_;
-  // Set when a blocking request that the client will cancel arrives at its node.
+  // Cancels a blocking request after a random time. It is null until such a request has reached its
+  // node, and for all other requests.
   std::unique_ptr<CancelledWait> wait_;
 };
 

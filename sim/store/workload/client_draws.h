@@ -13,17 +13,19 @@ namespace paxosstore::sim {
 
 class ClientDraws {
  public:
-  // `actor` identifies the client. The cluster has the nodes 1 to `nodes`. The pointers must
-  // outlive this object.
+  // Creates the source of random choices for the client `actor`, in a cluster with the nodes 1 to
+  // `nodes`. The pointers must outlive this object.
   ClientDraws(Decisions* decisions, const WorkloadSpec* spec, ActorId actor, uint32_t nodes)
       : decisions_(decisions), spec_(spec), actor_(actor), nodes_(nodes) {}
 
+  // Returns the random stream for one choice about operation number `operation`. `ordinal`
+  // distinguishes several choices with the same purpose.
   RandomStream At(Purpose purpose, uint64_t operation, uint64_t ordinal) const {
     return decisions_->At(purpose, {actor_.value(), static_cast<int64_t>(operation), ordinal},
                           actor_);
   }
 
-  // Returns the pause before this operation.
+  // Returns the random pause (think time) before the operation with this number.
   Duration Think(uint64_t operation) const;
   // Returns the node for the first attempt. `last_good` is the node that answered the client's last
   // successful operation, or 0 if there is none.

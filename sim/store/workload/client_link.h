@@ -11,15 +11,16 @@ namespace paxosstore::sim {
 
 // A request of a client, or its answer.
 struct ClientMessage {
-  uint64_t operation = 0;  // the number of the operation for its client
-  uint32_t attempt = 0;    // the number of the attempt for its operation, from 1
+  uint64_t operation = 0;  // the operation's sequence number within its client
+  uint32_t attempt = 0;    // which attempt of the operation this is, from 1
   NodeId node;
   bool is_answer = false;
 };
 
-// Returns how long the message takes if it is sent now, or nothing if it is lost.
+// Draws the latency of `message` if it is sent now. Returns nullopt if the message is lost.
 std::optional<Duration> DrawTravel(const ClientSession& session, const ClientMessage& message);
-// Returns when a second copy of the request arrives, counted from now, or nothing if there is none.
+// Decides whether the network duplicates `request`. Returns the delay from now until the copy
+// arrives, or nullopt if there is no copy.
 std::optional<Duration> DrawDuplicate(const ClientSession& session, const ClientMessage& request);
 
 }  // namespace paxosstore::sim

@@ -14,7 +14,7 @@ using Commands = std::vector<model::Command>;
 constexpr uint64_t kPipelineLengthMax = 8;
 // A client draws at most this many times in search of a blocking command.
 constexpr int kDrawsForWaitMax = 24;
-// KEYS reads at most this many of the objects that a listing has found.
+// On average, KEYS reads at most this many of the objects that a listing has found.
 constexpr size_t kObjectsReadMax = 4;
 
 ScriptedOperation Planned(OperationKind kind, uint32_t object, Commands commands) {

@@ -13,9 +13,10 @@ namespace paxosstore::sim {
 
 class ClientPool {
  public:
-  // REQUIRES: the world's objects are ObjectNames(spec). The world must outlive the pool, and none
-  // of its events may run after the pool is gone. If `record` is not null, each operation is
-  // appended to it when it begins. If `observer` is not null, it must outlive the pool.
+  // Creates the clients that `spec` describes. REQUIRES: the world's objects are ObjectNames(spec).
+  // The world must outlive the pool, and none of its events may run after the pool is gone. If
+  // `record` is not null, each operation is appended to it when it begins. If `observer` is not
+  // null, it must outlive the pool.
   ClientPool(World* world, const WorkloadSpec& spec,
              std::vector<ScriptedOperation>* record = nullptr, ClientObserver* observer = nullptr)
       : spec_(spec), commands_(&spec_) {
@@ -32,7 +33,7 @@ class ClientPool {
   void Stop() {
     for (auto& client : clients_) client->Stop();
   }
-  // No client draws a new operation before `until`.
+  // Keeps all clients from starting an operation before `until`. Scripted clients ignore this.
   void PauseUntil(Instant until) {
     for (auto& client : clients_) client->PauseUntil(until);
   }
@@ -48,8 +49,9 @@ class ClientPool {
   bool idle() const {
     return std::all_of(clients_.begin(), clients_.end(), [](const auto& c) { return c->idle(); });
   }
-  // See Client::ExpectAnswers. Also ends all faults of the clients' links; clients do not give up
-  // early any more.
+  // Makes it a liveness failure from now on if an operation stays unanswered (see
+  // Client::ExpectAnswers). Also ends all faults of the clients' links, and stops clients from
+  // giving up early.
   void ExpectAnswers() {
     spec_.loss = {};
     spec_.links = {};

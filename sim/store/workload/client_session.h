@@ -15,23 +15,23 @@
 
 namespace paxosstore::sim {
 
-// The sums over all clients of a run.
+// Counts operations by outcome, and their attempts, summed over all clients of a run.
 struct ClientCounters {
   uint64_t ok = 0;
   uint64_t unknown = 0;
   uint64_t not_done = 0;
   uint64_t attempts = 0;
-  uint64_t retries_answered = 0;  // operations that ended OK at a later attempt
+  uint64_t retries_answered = 0;  // operations that succeeded after more than one attempt
 };
 
-// What the clients of a run share.
+// Pointers to the objects that all simulated clients of a run share.
 struct ClientContext {
   World* world;
   const WorkloadSpec* spec;
   const CommandMaker* commands;
   ClientCounters* counters;
-  uint64_t* client_ids;  // the last id that was given out
-  // If not null, each operation is appended here when it begins.
+  uint64_t* client_ids;  // the last ClientId that was assigned to any client
+  // If not null, each client appends its operations to this list as they begin.
   std::vector<ScriptedOperation>* record = nullptr;
   ClientObserver* observer = nullptr;
 };
@@ -59,12 +59,17 @@ struct ClientSession {
   const ClientContext context;
   const uint32_t number;  // the number of the client, from 1
   const ActorId actor;
-  uint32_t attempts = 0;     // The number of attempts, summed over all operations.
-  uint64_t known_token = 0;  // the token of the last answer that had one
-  // The number of consecutive operations with an unknown outcome since answers are expected.
+  // The number of attempts that this client has sent, over all its operations.
+  uint32_t attempts = 0;
+  // The newest token that the client has received in an answer, or 0. A token is a timestamp from
+  // the store that a request carries so that retries are recognized (WorkloadSpec::once).
+  uint64_t known_token = 0;
+  // The number of consecutive operations that ended with an unknown outcome after
+  // Client::ExpectAnswers was called. It is counted only with WorkloadSpec::patient.
   uint32_t unknown_in_a_row = 0;
-  bool answers_expected = false;  // see Client::ExpectAnswers
-  bool stopped = false;           // see Client::Stop
+  // True once faults have ended, so that an unanswered operation is a liveness failure.
+  bool answers_expected = false;
+  bool stopped = false;  // True once the client must not start new operations.
 };
 
 }  // namespace paxosstore::sim

@@ -1,6 +1,6 @@
-// Draws the commands of simulated clients. Keys have types. There are two kinds of strings:
-// counters have numbers, and texts get unique values, so that wrong answers show. Objects with a
-// tag have several keys.
+// Draws the commands of simulated clients. Each key has an intended data type. A string key is
+// either a counter, which holds numbers, or a text, which gets unique values so that wrong answers
+// are detectable. An object with a {tag} has several keys.
 #ifndef PAXOSSTORE_SIM_STORE_WORKLOAD_COMMAND_MAKER_H_
 #define PAXOSSTORE_SIM_STORE_WORKLOAD_COMMAND_MAKER_H_
 
@@ -24,16 +24,17 @@ std::vector<std::string> ObjectNames(const WorkloadSpec& spec);
 
 class CommandMaker {
  public:
-  // `spec` must outlive the maker.
+  // Creates a generator of commands for the workload `spec`, which must outlive it.
   explicit CommandMaker(const WorkloadSpec* spec);
 
+  // Draws the index of the object that the next operation uses.
   uint32_t DrawObject(RandomStream& random) const;
-  // Draws the commands of one request on object number `object`. `unique` must differ for each
-  // request.
+  // Draws the commands of one request on object number `object`. `unique` goes into the written
+  // values, and must differ for each request.
   std::vector<model::Command> Draw(uint32_t object, uint64_t unique, RandomStream& random) const;
-  // Returns commands that read the object.
+  // Returns one read command for each key of object number `object`.
   std::vector<model::Command> MakeRead(uint32_t object) const;
-  // Returns the types that the keys are meant to hold.
+  // Returns the set of the intended data types of all keys in the workload.
   std::set<model::KeyType> TypesOfKeys() const;
 
  private:
@@ -49,7 +50,8 @@ class CommandMaker {
   std::vector<std::vector<Key>> keys_;  // the keys of each object
   // Element i is the sum of the Zipf weights of objects 0..i. Empty if objects are drawn uniformly.
   std::vector<uint64_t> zipf_sums_;
-  // For each key type, the weights of its commands in AllForms.
+  // For each key type, the relative probability of each of its commands, in the order of
+  // AllForms().
   std::array<std::vector<uint32_t>, model::kKeyTypes> weights_;
 };
 

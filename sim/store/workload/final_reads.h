@@ -8,9 +8,9 @@
 
 namespace paxosstore::sim {
 
-// Runs the world while it reads each object that has a history, and adds the reads to that history
-// as operations of client 0. It stops at the first read that gets no answer: other oracles judge
-// whether the store makes progress. Call it between events, when the clients have stopped.
+// Reads all keys of each object that clients have used, running the simulation meanwhile, and adds
+// the reads to the history as operations of client 0. Stops at the first read that gets no answer,
+// because other oracles check liveness. Call it between events, when the clients have stopped.
 void ReadAllKeys(World* world, const WorkloadSpec& spec);
 
 }  // namespace paxosstore::sim

@@ -14,16 +14,17 @@
 
 namespace paxosstore::sim {
 
-// Returns the commands that are sent for an operation with the public `commands`.
+// Translates the Redis `commands` of an operation into the commands that the store receives. They
+// differ only for kWatch, kKeys and kClear, which use internal commands.
 std::vector<model::Command> CommandsToSend(OperationKind kind,
                                            const std::vector<model::Command>& commands);
-// Returns the replies to the public `commands` that follow from the `replies` to CommandsToSend.
-// Returns nothing if a list of keys is incomplete.
+// Translates the store's `replies` to the result of CommandsToSend back into replies to the Redis
+// `commands`, for the history. Returns nullopt if the store's list of keys is incomplete.
 std::optional<std::vector<model::Reply>> RepliesToRecord(
     OperationKind kind, const std::vector<model::Command>& commands,
     std::vector<model::Reply> replies);
 
-// Parses a public command. REQUIRES: it is valid.
+// Parses `words`, a Redis command name and its arguments. REQUIRES: the command is valid.
 model::Command PublicCommand(std::vector<std::string> words);
 
 }  // namespace paxosstore::sim

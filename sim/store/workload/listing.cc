@@ -17,7 +17,8 @@ std::vector<uint32_t> ObjectsOfShard(const World& world, ShardId shard) {
   return objects;
 }
 
-// Returns true if all nodes know the newest configuration and its members have taken over.
+// Returns true if all nodes know the newest configuration and its members have completed their
+// state transfer.
 bool AreMembersSettled(World& world, ShardId shard) {
   if (!world.NewestOf(shard).changed()) return true;
   return std::ranges::all_of(world.nodes(), [&](NodeId node) {

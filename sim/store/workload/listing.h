@@ -1,5 +1,5 @@
-// One walk of a simulated client over the objects of a shard, by name or by place. Like KEYS in the
-// server, the whole walk runs at one node. It is not retried.
+// One scan by a simulated client over all objects of a shard, page by page, in name order or in
+// hash order. Like KEYS in the server, the whole scan runs at one node. It is not retried.
 #ifndef PAXOSSTORE_SIM_STORE_WORKLOAD_LISTING_H_
 #define PAXOSSTORE_SIM_STORE_WORKLOAD_LISTING_H_
 
@@ -15,11 +15,12 @@ namespace paxosstore::sim {
 
 class Listing {
  public:
-  // Receives the numbers of the objects that were found, even if the walk did not finish.
+  // The callback for the end of a scan. It gets the indexes of the objects that were found, even if
+  // the scan did not finish.
   using OnEnd = std::function<void(const std::vector<uint32_t>&)>;
 
-  // Begins the walk over the shard of `operation.object` at `operation.node`. `on_end` runs once,
-  // at the client. The listing must live to the end of the run.
+  // Starts scanning the shard of `operation.object` at `operation.node`. `on_end` runs once, in an
+  // event of the client. The listing must live to the end of the run.
   Listing(const ClientSession* session, const ScriptedOperation& operation, OnEnd on_end);
   Listing(const Listing&) = delete;
   Listing& operator=(const Listing&) = delete;
@@ -28,7 +29,7 @@ class Listing {
   void Ask(const ListFrom& from);
   void OnPage(const ListFrom& from, const ObjectPage& page);
   bool AreAllDisksIntact() const;
-  // Ends the walk if the node's process has ended, and otherwise polls again later.
+  // Ends the scan if the node's process has exited, and otherwise polls again later.
   void WatchNode();
   void End();
 

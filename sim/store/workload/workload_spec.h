@@ -1,4 +1,4 @@
-// What the simulated clients do.
+// The description of a workload: what the simulated clients send, and how they time out and retry.
 #ifndef PAXOSSTORE_SIM_STORE_WORKLOAD_WORKLOAD_SPEC_H_
 #define PAXOSSTORE_SIM_STORE_WORKLOAD_WORKLOAD_SPEC_H_
 
@@ -16,68 +16,79 @@
 
 namespace paxosstore::sim {
 
-// A command and its weight among those of its type.
+// A command and its relative probability among the commands for the same data type.
 struct CommandWeight {
-  std::string command;  // the name that NameOf returns (sim/store/workload/commands/forms.h)
+  // The name of a command form, such as "set" or "set/px" (NameOf in commands/forms.h).
+  std::string command;
   uint32_t weight = 1;
   friend bool operator==(const CommandWeight&, const CommandWeight&) = default;
 };
 
-// For each model::KeyType other than string, how many out of ten keys have that type.
+// For each model::KeyType other than string, how many out of ten keys have that type. The remaining
+// keys are strings.
 using TypesOfTen = std::array<uint32_t, model::kKeyTypes>;
 
-// How a client uses the interface of a shard. The history always has the commands of the operation.
-// For some kinds the request has other commands with the same meaning (internal_commands.h).
+// The way in which a client submits an operation to a shard. The history always records the
+// operation's Redis commands; for some kinds the request carries equivalent internal commands
+// instead (internal_commands.h).
 enum class OperationKind : uint8_t {
   kPlain,
-  // WATCH of one key. The only command is a read of that key.
+  // A WATCH of one key. The operation's only command is a read of that key.
   kWatch,
-  // EXEC. The first command repeats the read of the client's previous operation, a kWatch. Without
-  // such an operation, the commands are sent unconditionally.
+  // An EXEC, which takes effect only if the watched key is unchanged. Its first command repeats the
+  // read of the client's previous operation, a kWatch. Without such an operation, the commands are
+  // sent unconditionally.
   kExec,
-  // A request without an id that does not wait for the client's previous operation, if that one is
-  // also pipelined and has the same object. The two then share a connection.
+  // A pipelined request, which has no request id. If the client's previous operation is also
+  // pipelined and uses the same object, this one is sent on the same connection without waiting.
   kPipelined,
-  // A blocking command without an id, which the client cancels after a drawn time.
+  // A blocking command without a request id, which the client cancels after a random time.
   kLongWait,
-  // A walk over all objects of the object's shard. It has no commands and is not in the history.
+  // A scan that lists all objects in the shard of the operation's object. It has no commands and is
+  // not recorded in the history.
   kList,
-  // The step of KEYS for one object. The commands are a TYPE for each of its keys.
+  // The part of a KEYS command that lists the keys of one object. The history records it as one
+  // TYPE for each key.
   kKeys,
-  // The step of FLUSHALL for one object. The only command is a DEL of all its keys.
+  // The part of a FLUSHALL that clears one object. The history records it as a DEL of all its keys.
   kClear,
-  // A write with a token from the far future, which the store must reject.
+  // A write whose retry token (a timestamp) lies in the far future. The store must reject it.
   kFutureToken,
 };
-// The names of the kinds in scenario files.
+// The name of each OperationKind in scenario files, in the order of the enum.
 inline constexpr std::array<std::string_view, 9> kOperationKindNames = {
     "plain", "watch", "exec", "pipelined", "long wait", "list", "keys", "clear", "future token"};
 
-// One operation of a script. It starts at `at`, or when the client's previous operation has ended,
-// if that is later. `number` identifies the random choices about it (sim/kernel/decisions.h). It
-// must be greater than that of the client's previous operation.
+// One client operation, fixed in advance by a script or a plan. It starts at `at`, or when the
+// client's previous operation has ended, if that is later. `number` keys the random choices about
+// it (sim/kernel/decisions.h), and must be greater than that of the client's previous operation.
 struct ScriptedOperation {
   uint32_t client = 1;
   uint64_t number = 1;
   Instant at;
   uint32_t object = 0;
   std::vector<model::Command> commands;
-  NodeId node;  // the first node that the client asks; 0: drawn
+  NodeId node;  // the node that gets the first attempt; 0 means a random node
   OperationKind kind = OperationKind::kPlain;
 };
 
-// The chances that a client does something other than a plain operation next. In the calm phase,
-// and in runs with guests, all operations are plain.
+// The probabilities with which a client's next operation is of a special kind instead of kPlain.
+// After faults have ended, and in runs where other builds (guests) run nodes, all operations are
+// plain.
 struct InterfaceUse {
-  Ratio transactions;  // WATCH, and then EXEC
-  Ratio pipelines;     // several requests on one connection
-  Ratio long_waits;    // Only every second client does this, so that the others can wake it.
-  Ratio listings;      // KEYS or FLUSHALL on one shard
-  Ratio flushes;       // the share of FLUSHALL among the listings
+  Ratio transactions;  // the chance of a WATCH followed by an EXEC
+  Ratio pipelines;     // the chance of several pipelined requests on one connection
+  // The chance of a long blocking command. Only clients with even numbers block like this, so that
+  // the others can wake them.
+  Ratio long_waits;
+  Ratio listings;  // the chance of a KEYS or FLUSHALL on one shard
+  Ratio flushes;   // the chance that a listing is a FLUSHALL rather than a KEYS
+  // The chance that a write is sent as an OperationKind::kFutureToken.
   Ratio future_tokens;
 };
 
-// Faults between clients and nodes, in addition to WorkloadSpec::loss. They end in the calm phase.
+// Faults between clients and nodes, in addition to WorkloadSpec::loss. They end when the run's
+// fault phase ends.
 struct ClientLinkFaults {
   // The chance that the link between one client and one node is bad for a quarter of a second: it
   // blocks one or both directions, loses half of the messages, or delays them.
@@ -91,21 +102,23 @@ struct ClientLinkFaults {
 struct WorkloadSpec {
   uint32_t clients = 5;
   uint32_t objects = 8;
-  // This many out of ten objects have several keys under one tag. Requests on these objects may
-  // have two commands.
+  // This many out of ten objects have several keys that share a {tag}. A request on such an object
+  // may have two commands.
   uint32_t tagged_of_ten = 2;
-  // The chance that an operation uses object 0 instead of a drawn one.
+  // The chance that an operation uses the hot object, number 0, instead of a random one.
   Ratio hot{1, 4};
   // If true, object number i (from 1) is drawn in proportion to 1/i. Otherwise objects are drawn
   // uniformly.
   bool zipf = false;
   // If not 0, the objects get names that put them into only this many hash slots.
   uint32_t slots = 0;
+  // How many out of ten keys have each data type. By default all keys are strings.
   TypesOfTen of_ten = {};
-  // The chance of a command for another type than the intended type of the key. A SET may change
-  // the type.
+  // The chance that a command is meant for another data type than its key's. Such a command usually
+  // fails with WRONGTYPE, but a SET changes the type of the key.
   Ratio wrong_type{1, 100};
-  // If the mix names commands of a type, keys of that type get only those commands.
+  // The commands to send, with their weights. If this list names any command for a data type, keys
+  // of that type get only the named commands; other types use their default weights.
   std::vector<CommandWeight> mix = {};
   Sizes sizes = {};
   // If true, every key is read once more after the replicas have converged, so that no wrong state
@@ -118,29 +131,32 @@ struct WorkloadSpec {
   // The latency between a client and a node, in each direction.
   LatencyModel latency{Microseconds(100), Microseconds(200), {}, {}};
   Ratio loss = {};  // the chance that a request or an answer is lost
-  // After this time without an answer, the next attempt starts at another replica.
+  // The timeout of one attempt. After it the client retries at another node, or gives up.
   Duration attempt_timeout = Milliseconds(800);
-  // After this many attempts, the operation ends as unknown or as not done.
+  // The maximum number of attempts of one operation. After them the operation ends as unknown or as
+  // not done.
   uint32_t attempts_max = 6;
-  Ratio abandon{1, 20};  // the chance to give up after a time-out
+  // The chance that a client gives up an operation, instead of retrying, after a timeout.
+  Ratio abandon{1, 20};
   // The chance that a request has no id, like those of Redis clients. The store cannot recognise a
   // retry of such a request, so it is sent only once.
   Ratio nameless = {};
-  // If true, requests are identified as with CLIENT ONCE: all attempts carry the token of the
-  // client's last answer, and no version. A client that has not got a token yet uses versions.
+  // If true, the store recognizes retries by a token, as with the command CLIENT ONCE: all attempts
+  // carry the token (a timestamp) from the client's last answer. Otherwise, and until a client has
+  // a token, requests carry the newest version of the object that the client has seen.
   bool once = false;
-  // If true, clients send each request once, and wait for as long as the node works on it. A retry
-  // at another node could hide a stall, because it makes that node finish the pending entry.
+  // If true, clients send each request once, and wait without a timeout while the node works on it.
+  // This exposes stalls that a retry would hide by making another node finish the pending entry.
   bool patient = false;
-  // If not 0, this many clients only read, and avoid node 1. The other clients send all their
-  // operations to node 1 first, so the readers never see the objects at rest.
+  // The number of clients that only read, at nodes other than node 1. If it is not 0, the other
+  // clients send all their operations to node 1 first, so that reads always race with writes.
   uint32_t readers = 0;
   // The names of all objects begin with the same prefix of this many bytes.
   uint32_t name_prefix = 0;
   InterfaceUse use = {};
   ClientLinkFaults links = {};
-  // If not empty, this is the script with the operations of all clients, in order of time. Nothing
-  // else is drawn.
+  // If not empty, the clients issue exactly these operations instead of random ones. The list is
+  // ordered by time.
   std::vector<ScriptedOperation> script = {};
 };
 

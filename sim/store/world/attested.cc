@@ -92,7 +92,7 @@ std::vector<DiskPlace> Attested::Runs() const {
 bool Attested::Covers(uint64_t offset, std::string_view bytes) const {
   for (uint64_t at = std::max<uint64_t>(offset, kFirstGroupAt); at < offset + bytes.size();) {
     const std::optional<GroupHeader> header = DecodeGroupHeader(bytes.substr(at - offset), mark_);
-    // A write without a group header initializes a slot. The slot's header reveals its loss.
+    // A write without a group header initializes a log file. The file's header reveals its loss.
     if (!header.has_value()) return true;
     if (header->last() > durable_) return false;
     at = AlignGroup(header->end());

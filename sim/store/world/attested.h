@@ -1,6 +1,7 @@
-// Finds the bytes of a log on the platter that cannot be damaged without detection: those of commit
-// groups that a later group reports as durable. It uses only the bytes and its own decoder. It
-// judges how recovery handles damage, so it must not use recovery code.
+// Finds the durable bytes of a log that cannot be damaged without detection. A commit group (the
+// records of one log write) is *attested* if a later header says that it is durable. This class
+// uses only the bytes and its own decoder. It judges how recovery handles damage, so it must not
+// use recovery code.
 #ifndef PAXOSSTORE_SIM_STORE_WORLD_ATTESTED_H_
 #define PAXOSSTORE_SIM_STORE_WORLD_ATTESTED_H_
 
@@ -17,20 +18,24 @@ namespace paxosstore::sim {
 
 class Attested {
  public:
+  // Scans the durable log files of `disk`. `mark` identifies the headers of this log.
   Attested(const DiskModel& disk, storage::LogMark mark);
 
-  // Returns the attested commit groups in the segments that are in use, with header and payload.
+  // Returns the file range, with header and payload, of each attested commit group (a log write
+  // that a later header confirms as durable) in the live segments.
   const std::vector<DiskPlace>& groups() const { return groups_; }
-  // Returns the longest contiguous file ranges that consist only of attested groups.
+  // Returns the file ranges of groups(), with adjacent ranges merged.
   std::vector<DiskPlace> Runs() const;
-  // Returns true if a write of `bytes` at `offset` of a slot contains only attested data, whether
-  // or not the write has reached the platter.
+  // Returns true if a write of `bytes` at `offset` of a log file contains only records that a
+  // header on the disk confirms as durable, whether or not the write itself has reached the disk.
   bool Covers(uint64_t offset, std::string_view bytes) const;
 
-  // The last record of the log, and the newest incarnation seen in it.
+  // Returns the sequence number of the last readable record of the log, or 0 if there is none.
   storage::Sequence last() const { return last_; }
+  // Returns the highest incarnation (start count of the node) in any commit group header.
   Incarnation incarnation() const { return incarnation_; }
-  const std::string& last_file() const { return last_file_; }  // The file with the last record.
+  // Returns the name of the file with the last readable record, or "" if there is none.
+  const std::string& last_file() const { return last_file_; }
   // Returns true if the log may end in `file`: it holds the last readable record, or later commit
   // groups that are damaged.
   bool MayEndIn(const std::string& file) const;
@@ -44,7 +49,8 @@ class Attested {
 
   void ReadSlot(const std::string& name, std::string_view bytes, std::vector<Found>* found);
   void Hear(const storage::GroupHeader& header);
-  // Uses the information in valid headers after `at`, wherever they are.
+  // Scans the file from offset `at` to its end for valid commit group headers, and records what
+  // they say about durability.
   void HearRest(const std::string& name, std::string_view bytes, uint64_t at);
 
   const storage::LogMark mark_;

@@ -14,7 +14,8 @@ namespace paxosstore::sim {
 
 class ClaimReporter : public ReplicaEvents, public ReplicaFacts {
  protected:
-  // Both pointers must outlive this object. The disk need not have been constructed yet.
+  // Creates a reporter that forwards the events of the replica on `node` to the oracles `claims`.
+  // Both pointers must outlive it. `disk` need not have been constructed yet.
   ClaimReporter(Claims* claims, NodeId node, const DiskModel* disk)
       : claims_(claims), claimant_(node), claimed_disk_(disk) {
     claims->Attach(node, this);

@@ -31,7 +31,7 @@ StoreTime::Cluster ClocksOf(World* world) {
 
 }  // namespace
 
-// A guest does not get the size limit.
+// The size limit is not checked in runs with guests, because a guest does not receive that option.
 CommandWatch::CommandWatch(World* world)
     : requests(world->options().objects),
       store_time(&world->judge(), ClocksOf(world)),

@@ -16,11 +16,13 @@ namespace paxosstore::sim {
 class World;
 
 struct CommandWatch {
-  // Only the options and the judge of `world` need to be constructed at this point.
+  // Creates the oracles that check how the replicas of `world` evaluate commands. Only the options
+  // and the judge of `world` need to be constructed at this point.
   explicit CommandWatch(World* world);
 
-  // With correct clocks, the store removes expired keys although no client asks for them. Returns a
-  // text if a replica still has a key of the object whose deadline is before `now`.
+  // Describes a key of `object` that the replicas still store although it expired before `now`. The
+  // store must remove such keys by itself. Returns nullopt if there is none, or if a clock has ever
+  // been wrong.
   std::optional<std::string> FindExpiredKey(const std::string& object,
                                             const std::vector<ReplicaState>& replicas,
                                             Instant now) const;

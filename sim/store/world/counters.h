@@ -6,7 +6,7 @@
 
 namespace paxosstore::sim {
 
-// Adds the counters since the start, but not the current values.
+// Adds the cumulative counters of `from` to `*to`. Skips the gauges (CounterGroup::kNow).
 inline void AddSinceStart(const ShardStats& from, ShardStats* to) {
   for (const ShardCounter& counter : kShardCounters) {
     if (counter.group != CounterGroup::kNow) to->*counter.value += from.*counter.value;

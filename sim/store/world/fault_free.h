@@ -13,12 +13,12 @@ namespace paxosstore::sim {
 // and the members may change.
 bool IsFaultFreeSince(World& world, Instant since);
 
-// Returns true if IsFaultFreeSince holds, no node is stopping, and the store has made no rare
-// choice (core/base/buggify.h) since then.
+// Returns true if, since `since`, the cluster has had no fault (IsFaultFreeSince) and the store has
+// taken no rare action on purpose (core/base/buggify.h), and if all nodes serve now.
 bool IsUndisturbedSince(World& world, Instant since);
 
-// Returns true if the cluster has bootstrapped, and the run has had neither a fault nor a rare
-// choice.
+// Returns true if the cluster has bootstrapped, no node has ever had a fault, and the store has
+// never taken a rare action on purpose (core/base/buggify.h).
 bool WasNeverDisturbed(World& world);
 
 // Returns the longest time that a message, a sync and the answer take without faults.

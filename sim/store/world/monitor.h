@@ -11,24 +11,25 @@
 
 namespace paxosstore::sim {
 
-// The world calls these functions inside the events of its nodes. A monitor must not draw random
-// numbers, schedule events or change a node.
+// An oracle that observes the messages and requests of a whole simulated cluster. The world calls
+// its methods inside the events of the nodes, so they must not draw random numbers, schedule events
+// or change a node.
 class Monitor {
  public:
   virtual ~Monitor() = default;
 
-  // A new process of the node starts. It remembers nothing of the earlier one.
+  // Called when a new process of the node starts, without the memory of the previous process.
   virtual void OnStart(NodeId /*node*/) {}
   virtual void OnSend(const Hop& /*hop*/, const Message& /*message*/) {}
-  // The receiver is about to handle the message.
+  // Called just before the receiver of `hop` handles the message.
   virtual void OnDeliver(const Hop& /*hop*/, const Message& /*message*/) {}
-  // The replica begins to use this configuration for quorums.
+  // Called when the node's replica of the shard begins to use the configuration for quorums.
   virtual void OnMembers(NodeId /*node*/, ShardId /*shard*/, const Configuration& /*members*/) {}
-  // The replica has learnt that `value` is chosen at `entry`.
+  // Called when the node's replica learns that `value` is chosen at `entry` of the object.
   virtual void OnChosen(NodeId /*node*/, std::string_view /*object*/, EntryId /*entry*/,
                         const Value& /*value*/) {}
-  // A client's request arrives at the node. `ticket` identifies it among the open requests of that
-  // process and shard. OnResult is not called if the process ends first.
+  // Called when a client's request arrives at the node. `ticket` identifies it among the open
+  // requests of that process and shard. OnResult follows, unless the process ends first.
   virtual void OnRequest(NodeId /*node*/, uint64_t /*ticket*/, const Request& /*request*/) {}
   virtual void OnResult(NodeId /*node*/, uint64_t /*ticket*/, std::string_view /*object*/,
                         const Result& /*result*/) {}

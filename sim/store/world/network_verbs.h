@@ -17,9 +17,9 @@ void ResetConnections(World& world, NodeId node);
 void SlowLink(World& world, NodeId a, NodeId b, Duration extra);
 // Limits the bandwidth of each link from the node. A value of 0 removes the limit.
 void LimitBandwidth(World& world, NodeId node, uint64_t bytes_per_second);
-// Each node reaches only its two neighbours in a ring. So each sees a majority, and with five nodes
-// no two see the same one. In a cluster of three, two nodes do not reach each other. `variant`
-// selects the ring.
+// Cuts links so that each node reaches only its two neighbours in a ring. With five nodes, each
+// then sees a different majority. With three nodes, one link is cut instead. `variant` selects the
+// ring or the link.
 void MakeRing(World& world, uint32_t variant);
 
 // Returns the approximate size of the message on the wire, in bytes.

@@ -12,7 +12,8 @@ namespace paxosstore::sim {
 
 enum class NodeChange : uint8_t {
   kStarts,
-  kServes,  // All shards of the node serve.
+  // All shards of the node have begun to accept requests.
+  kServes,
   kLosesPower,
   kIsKilled,
   kStops,           // The node's store has failed.
@@ -25,11 +26,12 @@ class NodeObserver {
  public:
   virtual ~NodeObserver() = default;
 
-  // `why` is the store's error, for kStops and kRefusesToStart.
+  // Called when the process of `node` changes its state. For kStops and kRefusesToStart, `why` is
+  // the store's error message; otherwise it is empty.
   virtual void OnNode(NodeId node, NodeChange change, std::string_view why) = 0;
 };
 
-// Returns a text such as "refuses to start: segment 3: ...".
+// Describes `change` and its reason for a trace, such as "refuses to start: segment 3: ...".
 std::string InWords(NodeChange change, std::string_view why);
 
 }  // namespace paxosstore::sim

@@ -19,22 +19,25 @@ class Operator {
  public:
   static constexpr char kName[] = "changes of members end";
 
-  // No event of the world may run after the operator is destroyed.
+  // Creates a simulated operator that changes the members of `world`. No event of the world may run
+  // after the operator is destroyed.
   explicit Operator(World* world);
 
-  // An order without `timeout` is carried out after the earlier orders. An order
-  // with it begins at once, competes with all others, and is abandoned after that time. An order
-  // that is not possible when it begins is dropped.
+  // Add and Remove order that `node` joins or leaves the cluster. With a zero `timeout`, the order
+  // runs after the earlier ones. Otherwise it begins at once, competes with all others, and is
+  // abandoned after `timeout`. An order that is impossible when it begins is dropped.
   void Add(NodeId node, Duration timeout = {});
   void Remove(NodeId node, Duration timeout = {});
-  // `node` and `others` take the places of the nodes of their zones for these slots
-  // (SlotsOfMovable, ReceiversWith).
+  // Orders that part number `movable` of the hash slots (SlotsOfMovable; kAllSlots for all) moves
+  // to `node` and `others`, each of which replaces the replica in its zone. With regions, all nodes
+  // of the region of `node` receive the slots. `timeout` is as for Add.
   void Move(int64_t movable, NodeId node, std::vector<NodeId> others = {}, Duration timeout = {});
-  // Requests a single step at once and without a plan, until the step is made or refused or the
-  // `timeout` expires. The store has to refuse an illegal step.
+  // Requests the single membership change `step` for `node` and part `movable` of the hash slots,
+  // without checking that it is legal. Retries until the store makes or refuses the change, or
+  // `timeout` expires.
   void AskFor(MemberChange::Kind step, int64_t movable, NodeId node, Duration timeout);
-  // Describes a change that is not made yet, a member that has not taken over, or a replica that
-  // was given away and still exists. Returns nullopt if there is none.
+  // Describes unfinished work: an open order, a member that has not finished its state transfer, or
+  // a replica that was given away and still exists. Returns nullopt if there is none.
   std::optional<std::string> FindUnfinished() const;
 
  private:
@@ -47,18 +50,20 @@ class Operator {
     MemberChange::Kind step = MemberChange::Kind::kAdd;
     std::optional<Layout> target = {};
     Instant give_up_at = {};
-    uint64_t rounds = 0;  // This counter selects the keeper that is asked next.
+    // A counter of attempts. It selects the member to which the next request for a change is sent.
+    uint64_t rounds = 0;
   };
 
   void Take(Order order, Duration timeout);
   void WorkLater();
-  // Asks for the next step of each shard. Returns true if the order has ended.
+  // Requests the next membership change of `order` in each shard. Returns true if the order has
+  // ended.
   bool Work(Order& order);
   std::optional<Layout> Plan(const Order& order) const;
   std::optional<MemberChange> NextChange(const Order& order, ShardId shard) const;
   absl::Status Ask(const Order& order, ShardId shard, MemberChange change);
   SlotSet SlotsOf(int64_t movable) const;
-  // Returns the groups of the newest configurations, from the first shard of each set.
+  // Returns the replica groups of the newest configuration of shard 0.
   std::vector<SlotGroup> Groups() const;
   std::optional<std::string> FindLeftover() const;
   // Returns the node's replica of the shard, or null if it does not serve or is paused.
@@ -66,13 +71,17 @@ class Operator {
 
   World* const world_;
   LayoutRules rules_;
-  std::deque<Order> orders_;       // These orders are carried out one after the other.
-  std::vector<Order> rivals_;      // These orders are carried out concurrently.
-  std::vector<SlotGroup> before_;  // The groups when the first of `orders_` began.
+  // The open orders without a timeout, which are carried out one after the other.
+  std::deque<Order> orders_;
+  // The open orders with a timeout, which are carried out concurrently.
+  std::vector<Order> rivals_;
+  // The replica groups at the time when the most recently planned order began.
+  std::vector<SlotGroup> before_;
   // Whether any order has competed with others. If so, groups may be left halfway through a move,
   // or in any zones.
   bool has_competed_ = false;
-  bool has_only_grown_;  // All orders so far have added nodes.
+  // True if all membership changes so far have only added nodes.
+  bool has_only_grown_;
   uint64_t rounds_ = 0;
   std::string last_answer_;
 };

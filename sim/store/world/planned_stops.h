@@ -18,10 +18,12 @@ class PlannedStops {
  public:
   static constexpr char kName[] = "planned changes are clean";
 
-  // No event of the world may run after this object is destroyed.
+  // Creates an object that stops nodes of `world` gracefully. No event of the world may run after
+  // it is destroyed.
   explicit PlannedStops(World* world) : world_(world) {}
 
-  // Begins to stop the node. A node that does not serve, or that runs as a guest, is killed.
+  // Begins a graceful stop of the node. A node that is paused, does not serve, or runs in another
+  // process (as a guest) is killed instead.
   void Stop(NodeId node);
   // Starts the node. If it is stopping, it starts after it has exited.
   void Start(NodeId node);
@@ -41,10 +43,12 @@ class PlannedStops {
   void Poll(NodeId node);
 
   World* const world_;
-  std::map<NodeId, Stopping> stops_;  // The last stop of each node.
+  // The state of the most recent graceful stop of each node.
+  std::map<NodeId, Stopping> stops_;
 };
 
-// Checks the `result` that `node` returns now for a request that arrived at `arrived`.
+// Fails if `result` leaves the outcome of a request unknown only because of a planned stop or a
+// change of members, although there was no fault. The request reached `node` at `arrived`.
 void CheckOutcomeIsKnown(World& world, NodeId node, Instant arrived, const Result& result);
 
 }  // namespace paxosstore::sim

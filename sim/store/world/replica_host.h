@@ -38,7 +38,7 @@
 
 namespace paxosstore::sim {
 
-// Shared by all hosts of a world. All pointers outlive the hosts.
+// The parts of a world that all its ReplicaHosts use. All pointers must outlive the hosts.
 struct HostContext {
   EventQueue* queue;
   NetworkModel* network;
@@ -51,14 +51,15 @@ struct HostContext {
   CommandWatch* commands;
   const std::vector<Monitor*>* monitors;
   uint64_t seed;
-  // See World::set_on_milestone.
+  // Called when a node performs an action that can trigger a fault. See World::set_on_milestone.
   std::function<void(NodeId, Milestone)> on_milestone;
   // Called when a shard of the node starts to serve.
   std::function<void(NodeId)> on_serving;
   // Called when a shard of the node uses a configuration other than the initial one.
   std::function<void(NodeId, ShardId, const Configuration&)> on_members;
 
-  // The StoreShadow::Digests that all hosts share.
+  // A hash of each object's data at each log entry, shared by all hosts so that they can check that
+  // the replicas agree (StoreShadow::Digests).
   std::shared_ptr<std::map<std::pair<std::string, EntryId>, uint64_t>> element_digests =
       std::make_shared<std::map<std::pair<std::string, EntryId>, uint64_t>>();
 
@@ -68,29 +69,31 @@ struct HostContext {
 
 class ReplicaHost final : private ClaimReporter {
  public:
-  // The incarnation of `node` cannot continue: its store has failed, or could not be opened
-  // (`refused`). The process must end.
+  // A callback that reports that the shard's store has failed with `why`, or could not be opened if
+  // `refused` is true. The callee must end the node's process.
   using OnFailure = absl::AnyInvocable<void(const absl::Status& why, bool refused)>;
 
   ReplicaHost(HostContext context, NodeId node, ShardId shard, const SimClock* clock,
               Claims* claims, OnFailure on_failure);
   ~ReplicaHost() override;
 
-  // Starts an incarnation: opens the store and serves when it is durable. If the store does not
-  // open, this is a failure of "storage recovers", unless its disk was damaged or returned errors.
-  // REQUIRES: !running().
+  // Starts the shard's process, which opens the store and then serves. If the store reports a data
+  // loss although the disk had no fault, the oracle "storage recovers" fails. REQUIRES: !running().
   void Start();
-  // Ends the incarnation. A power cut also loses unsynced data, as the disk model draws it.
-  // REQUIRES: not called from an event of this host.
+  // Crash ends the shard's process with a power cut, which may lose unsynced data. KillProcess ends
+  // it and keeps the page cache. REQUIRES: not called from an event of this host.
   void Crash();
   void KillProcess();
-  // From the next start on, the shard runs in this process if it ran as a guest, and vice versa.
+  // Switches the build that the shard runs from its next start on: from the guest build (another
+  // version, in its own process) to this one, or back.
   void ExchangeBuild();
-  // The newest data format that the shard's binary reads, and the format of its data directory. An
-  // empty directory has the oldest supported format; see data_formats.h.
+  // Returns the newest data format that the shard's binary can read.
   uint32_t reads_upto() const { return reads_upto_; }
+  // Returns the format of the shard's data directory. An empty directory has the oldest supported
+  // format; see data_formats.h.
   uint32_t data_format() const { return data_format_; }
-  // Implements StoreOptions::raise_format. The new format is durable at once.
+  // Raises the format of the data directory to `format`, durably and at once. Returns an error if
+  // the binary does not support it. Implements StoreOptions::raise_format.
   [[nodiscard]] absl::Status RaiseDataFormat(uint32_t format);
   void Pause();
   void Resume();
@@ -100,69 +103,83 @@ class ReplicaHost final : private ClaimReporter {
   // Returns true if the shard accepts requests, either for its open store or to forward them.
   // Returns false during a planned stop.
   bool serves() const;
+  // Returns true if the shard runs and has a store on this node, and so does not just forward.
   bool holds() const { return running() && replica().holds(); }
-  // REQUIRES: running().
+  // Returns the replica of the running process. REQUIRES: running().
   const Replica& replica() const;
   Replica& replica();
-  // For tests. Returns null unless the shard serves and runs in this process.
+  // Returns the shard's request router, or null unless the shard serves and runs in this process.
   Router* router() const;
-  // For tests. Returns null unless the node holds the shard and runs it in this process.
+  // Returns the production Shard, or null unless the node holds the shard and runs it in this
+  // process.
   Shard* shard() const;
-  // For tests that change the engine without the shard. REQUIRES: shard() != nullptr.
+  // Returns the shard's storage engine, for direct access by tests. REQUIRES: shard() != nullptr.
   StorageEngine& engine() const;
-  // REQUIRES for both: shard() != nullptr.
+  // Returns the shard's log store. REQUIRES: shard() != nullptr.
   const EntryStore& entries() const { return native()->entries(); }
-  // Replaces the object's elements in the engine without notifying the shard. It is then no failure
-  // if the replicas find a difference in this object.
+  // Replaces the object's data in the storage engine by `elements` without notifying the shard, to
+  // test repair. A difference in this object is then no failure. REQUIRES: shard() != nullptr.
   void FalsifyElements(const std::string& object, const ElementBatch& elements);
   Generations generations() const;
-  // The oracles observe client requests that are submitted here. `extra` is how much longer than
-  // request_bound() this one may take. REQUIRES: serves().
+  // Submits a client request to the shard, under the observation of the oracles, and passes the
+  // result to `done`. The request may take `extra` longer than request_bound(). REQUIRES: serves().
   void Submit(Request request, ResultFn done, Duration extra = {});
-  // See Router::ListObjects. REQUIRES: router() != nullptr.
+  // Lists about `limit` objects from the cursor `from` on, and passes the page to `done`. REQUIRES:
+  // router() != nullptr.
   void ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done);
   Duration request_bound() const { return context_.RequestBound(); }
   // Returns the number of unanswered requests, including those for pages of a listing.
   // REQUIRES: running().
   uint64_t open_requests() const;
-  // The two steps of a planned stop, as in Router. REQUIRES: router() != nullptr before the first.
+  // Begins a graceful stop: the shard refuses blocking and forwarded requests from now on.
+  // REQUIRES: router() != nullptr.
   void BeginStop();
+  // Finishes a graceful stop, and runs `drained` when the process may exit. Call it after
+  // BeginStop.
   void Drain(Work drained);
   bool stopping() const;
+  // Reports a failure if the shard has left a request unanswered for too long.
   void CheckRequests();
-  // The shard sends this message.
+  // Notifies the oracle "all requests end" that the shard sends `message`.
   void OnSend(const Message& message);
 
-  // Flips `bits` bits of one attested commit group. Returns false if there is none.
+  // Flips `bits` bits in one log write that a later write confirms as durable (attested.h). Returns
+  // false if there is no such write.
   bool RotAttested(uint32_t bits);
   // Flips bits of durable data outside the log (DiskOptions::other_files_per_rot): in an engine's
-  // file, a hint, or the record of lost votes. Returns false if there is no such file. Use it only
-  // for replicas that repair themselves.
+  // file, a hint file, or the record of lost votes. Returns false if there is no such file. Use it
+  // only for replicas that repair themselves.
   bool RotBesideLog(uint32_t bits);
-  // WipeDisk replaces the disk with an empty one. RollBackDisk restores its state at TakeSnapshot.
-  // REQUIRES: !running().
+  // WipeDisk replaces the disk with an empty one. RollBackDisk restores its last snapshot, and
+  // notifies the store of the loss at its next start. REQUIRES: !running().
   void WipeDisk();
   void RollBackDisk();
-  // Like RollBackDisk, but the store is not notified. This simulates an old data directory.
+  // Restores the disk to its last snapshot without notifying the store, as if the node were started
+  // on an old copy of its data directory.
   void ReturnOldDisk();
-  // See disk_verbs.h for these three. REQUIRES: !running().
+  // Sets the disk aside and continues with an empty one. REQUIRES: !running().
   void ReplaceMachine();
+  // Puts back the disk that ReplaceMachine has set aside, if any. REQUIRES: !running().
   void ReturnOldMachine();
+  // Deletes file number `which` (modulo the number of files), or reverts it to the last snapshot if
+  // `old` is true. REQUIRES: !running().
   void LoseFile(uint32_t which, bool old);
 
   ActorId actor() const { return actor_; }
   DiskModel& disk() { return disk_; }
   const DiskModel& disk() const { return disk_; }
-  // Returns true if the disk is damaged, or if it is the only one and has failed a read. An engine
-  // drops an object that it cannot read, and a single node has no peer to copy it from.
+  // Returns true if the disk is damaged, or if a read has failed in a cluster of one node. An
+  // engine drops an object that it cannot read, and a single node has no peer to copy it from.
   bool HasLostData() const {
     return disk_.damaged() || (context_.options->nodes == 1 && disk_.counters().failed_reads > 0);
   }
+  // Returns the parts of the log on disk whose damage the store must be able to detect.
   Attested WhatIsAttested() const;
-  // Null once a guest has run this shard, because the simulator does not see what guests store.
+  // Returns the model against which the shard's log and engines are checked. Returns null once the
+  // shard has run in another process (as a guest), whose writes the simulator does not see.
   const StoreShadow* shadow() const { return shadow_.get(); }
   uint64_t starts() const { return starts_; }
-  // The sums over all incarnations, including the current one.
+  // Returns the shard's cumulative counters, summed over all its starts, including the current one.
   ShardStats stats() const;
 
  private:
@@ -198,7 +215,8 @@ class ReplicaHost final : private ClaimReporter {
   // Returns true if the disk has never lost data or returned an error.
   bool IsUnharmed() const;
   std::unique_ptr<Replica> MakeReplica(Process* process);
-  // Without a process, the seam has no executor, disk or network.
+  // Returns the simulated interfaces on which the replica of `process` runs. If `process` is null,
+  // the executor, the disk and the network are null.
   ReplicaSeam SeamOf(Process* process);
   uint32_t FindReadsUpto();
   NativeReplica* native() const;
@@ -207,7 +225,8 @@ class ReplicaHost final : private ClaimReporter {
   void FollowNewLog();
   std::vector<DiskPlace> FilesBesideLog() const;
   storage::Sequence EndThatMemoryNames() const;
-  // Flips bits in one of these places.
+  // Flips `bits` random bits in one of `places`. `ordinal` distinguishes the random draws of calls
+  // at the same time. Returns false if `places` is empty.
   bool Rot(const std::vector<DiskPlace>& places, uint32_t bits, uint64_t ordinal);
   void SettleStrayWrites();
   void OnDurableBytes(std::string_view file, uint64_t offset, std::string_view bytes);
@@ -228,30 +247,37 @@ class ReplicaHost final : private ClaimReporter {
   uint32_t reads_upto_ = FindReadsUpto();
   uint32_t data_format_ = storage::kOldestDataFormat;
   uint64_t starts_ = 0;
-  // What the engine has reported about one object.
+  // What the storage engine has reported about the durability of one object.
   struct EngineReport {
     EntryId durable;  // The entry that the engine last reported as durable.
-    EntryId dropped;  // The highest entry at which this process has dropped the object.
+    // The highest entry at which the current process has dropped the object's data from the engine.
+    EntryId dropped;
   };
   std::map<std::string, EngineReport, std::less<>> engine_told_;
-  bool memory_lost_ = false;  // The disk was rolled back, and the store must be notified.
-  bool old_disk_ = false;     // The disk was rolled back, and the store is not notified.
-  // The other replicas have detected that the disk is outdated, and this replica cannot repair
-  // itself.
+  // True if the disk may have lost durable data, and the store must be notified at its next start.
+  bool memory_lost_ = false;
+  // True if the disk was rolled back without notifying the store, until the next start is checked.
+  bool old_disk_ = false;
+  // True if the other replicas have detected that the disk is outdated and repair is disabled. The
+  // shard then refuses to start.
   bool found_old_ = false;
-  // The replica has been given away since an empty store was last opened.
+  // True from when the node gives the shard away until it next opens an empty store.
   bool given_away_ = false;
-  // This is true from the loss of the disk until the replica has rejoined or was added again.
+  // True from when the disk is wiped until the replica has rejoined or was added again.
   bool emptied_ = false;
-  // A node draws a random number for its empty disk, and the configuration that adds the node
-  // records it (Member::blank). This is the number last seen for this node. It changes if the node
-  // is removed and added again.
+  // The random id of the empty disk with which this node was last added to the shard
+  // (Member::blank). It changes if the node is removed and added again.
   uint64_t joined_with_ = 0;
-  uint64_t left_with_ = 0;      // The value of `joined_with_` when a replica was last deleted.
-  uint64_t errors_before_ = 0;  // The number of disk errors before this incarnation.
-  std::optional<std::string> falsified_;  // The object that was passed to FalsifyElements.
+  // The disk id (`joined_with_`) that the node had when it last deleted its replica.
+  uint64_t left_with_ = 0;
+  // The number of errors that the disk had returned before the current process started.
+  uint64_t errors_before_ = 0;
+  // The object whose data FalsifyElements has corrupted on purpose, or nullopt if there is none.
+  std::optional<std::string> falsified_;
   ConfigurationId counted_by_;
-  ConfigurationId newest_counted_by_;  // The deletion of the replica does not reset this one.
+  // The newest configuration that the replica has ever used for quorums. Unlike `counted_by_`, it
+  // is not reset when the replica is deleted.
+  ConfigurationId newest_counted_by_;
   std::optional<OldMachine> old_machine_;
   Instant paused_at_;
   ShardStats ended_;

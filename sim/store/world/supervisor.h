@@ -14,7 +14,7 @@ class Supervisor {
  public:
   static constexpr int kRefusalsMax = 5;
 
-  // Reports that the process has stopped. `refused` means that it never served, and gave a reason.
+  // Reports that the process has stopped. `refused` means that its store could not be opened.
   // Returns the delay before the next start, or nullopt if the process stays down.
   std::optional<Duration> OnStopped(Instant now, bool refused) {
     if (now - last_ > kCalm) stops_ = refusals_ = 0;
@@ -24,7 +24,7 @@ class Supervisor {
     const int stops = stops_++;
     return stops == 0 ? Duration{} : std::min(kFirstPause * (int64_t{1} << (stops - 1)), kPauseMax);
   }
-  // An operator has repaired the machine.
+  // Forgets all earlier stops, as after a repair by an operator, so the next restart is immediate.
   void Reset() { stops_ = refusals_ = 0; }
 
  private:

@@ -60,14 +60,15 @@ class World {
   // down). ---
   void StartAll();
   void Start(NodeId node);
-  // The machine with all its shards loses power.
+  // Cuts the power of the node's machine: its process ends, and its disks may lose unsynced data.
   void Crash(NodeId node);
-  // The process is killed. The machine and its page cache continue.
+  // Kills the node's process. The machine keeps its page cache, so no written data is lost.
   void KillProcess(NodeId node);
   // Crashes the node and starts it again.
   void Restart(NodeId node);
-  // Kills the process and restarts it with the other build: as its guest (WorldOptions::guests) if
-  // it ran natively, and vice versa. Every node that has a guest begins as one.
+  // Kills the node's process and restarts it with the other build, as in an upgrade or a downgrade:
+  // the guest build (WorldOptions::guests) if it ran this one, and vice versa. A node that has a
+  // guest build starts with it.
   void ExchangeBuild(NodeId node);
   void Pause(NodeId node);
   void Resume(NodeId node);
@@ -75,20 +76,22 @@ class World {
   bool paused(NodeId node) const;
   // Returns true if all shards of the node serve.
   bool serving(NodeId node) const;
-  // Returns true if no data that the node's disk has reported as durable was damaged since. With
-  // StoreOptions::repair this is always true.
+  // Returns false if the node's disk has lost durable data and the store cannot repair that. With
+  // StoreOptions::repair it always returns true.
   bool undamaged(NodeId node) const;
-  // Returns false if so many disks of some group of replicas have lost data that the store does not
-  // promise progress any more. It must still give no wrong answer.
+  // Returns false if at least half of some replica group may have lost data. The store then no
+  // longer promises progress, but must still give no wrong answer.
   bool majority_undamaged() const;
-  // Returns the abilities of all nodes, assuming that each has a replica of every object.
+  // Returns for each node whether it is able to vote, or else why not. This assumes that each node
+  // has a replica of every object.
   std::vector<ReplicaAbility> Abilities() const;
   // Returns how often a process could not start because of its disk.
   uint64_t refusals() const { return refusals_; }
 
   // --- Network ---
   //
-  // Only nodes on the same side reach each other. A node that is on no side is isolated.
+  // Splits the network so that only nodes in the same element of `sides` reach each other. A node
+  // that is in none of them is isolated.
   void Partition(const std::vector<std::vector<NodeId>>& sides);
   // Blocks messages from `from` to `to`. The other direction still works.
   void BlockOneWay(NodeId from, NodeId to);
@@ -103,21 +106,22 @@ class World {
   void SetDisk(NodeId node, const DiskOptions& options);
   void FailNextSync(NodeId node);
 
-  // Ends all of the above faults: links are restored, clocks stop drifting, disks are fast, and all
-  // nodes run.
+  // Ends the process, network, clock and disk faults: links are restored, clocks stop drifting,
+  // disks are fast, and all nodes run.
   void HealAll();
 
   // --- Observing ---
   //
-  // The hook is called for kSends and for the milestones from kSwitchesMembers on; the others
-  // follow from the reports to the oracles. It is called inside the node's event, so it may only
-  // schedule events.
+  // A callback for the actions of a node that can trigger a fault. It is called for kSends and for
+  // the milestones from kSwitchesMembers on; the others follow from the reports to the oracles. It
+  // runs inside the node's event, so it may only schedule events.
   using MilestoneHook = absl::AnyInvocable<void(NodeId, Milestone)>;
   void set_on_milestone(MilestoneHook hook) { on_milestone_ = std::move(hook); }
-  // This hook is called for each message that a node sends.
+  // A callback that runs for each message that a node sends.
   using MessageHook = absl::AnyInvocable<void(const Hop&, const Message&)>;
   void set_on_message(MessageHook hook) { on_message_ = std::move(hook); }
-  // The monitor must outlive the events of this world. REQUIRES: there are no guests.
+  // Registers an oracle that observes all messages and requests. It must outlive the events of this
+  // world. REQUIRES: no replica runs in another process (WorldOptions::guests).
   void AddMonitor(Monitor* monitor) { monitors_.push_back(monitor); }
   // Runs `check` when the current event has ended. It must not schedule events or draw random
   // numbers.
@@ -127,9 +131,10 @@ class World {
   const Message* RepliedTo(const Hop& hop) const;
   // Returns the message that the current event has delivered, or null.
   const Message* delivered() const;
-  // `observer` must be null or outlive its use here.
+  // Sets the observer that is notified when a node starts, stops or pauses. Null removes it. The
+  // observer must stay valid until then.
   void set_node_observer(NodeObserver* observer) { node_observer_ = observer; }
-  // This hook receives one line of text about every event. Tracing is slow.
+  // A callback that receives one line of text about every event. Tracing is slow.
   using TraceHook = absl::AnyInvocable<void(const std::string&)>;
   void set_trace(TraceHook hook) { trace_ = std::move(hook); }
   bool tracing() const { return static_cast<bool>(trace_); }
@@ -151,7 +156,8 @@ class World {
   const Placement& placement() const { return placement_; }
   // Returns all nodes, including those that are not members.
   const std::vector<NodeId>& nodes() const { return ids_; }
-  // These functions return the newest configuration that any node has used, and its members.
+  // Returns the newest configuration of `shard` that any node has used. ConfigurationOf returns its
+  // id, and MembersOf its members.
   const Configuration& NewestOf(ShardId shard) const {
     return members_[shard.value()].configurations.back();
   }
@@ -170,26 +176,27 @@ class World {
   Watch& watch() { return watch_; }
   CommandWatch& command_watch() { return command_watch_; }
   History& history() { return history_; }
-  // Every node has a host for every shard, whether it holds its objects or not.
+  // Returns the host that runs `shard` on `node`. Every node has one for every shard, even if it
+  // stores none of the shard's objects.
   ReplicaHost& host(NodeId node, ShardId shard) { return *NodeAt(node).shards[shard.value()]; }
   ReplicaHost& HostOf(NodeId node, const std::string& object) {
     return host(node, placement_.ShardOfObject(object));
   }
   std::vector<ShardId> shards() const;
   const SimClock& clock(NodeId node) const { return *NodeAt(node).clock; }
-  // Describes a shard on an undamaged disk that has not answered all requests. Returns nullopt if
-  // there is none, or if too few disks are undamaged to answer any request.
+  // Describes a shard on an undamaged disk that still has unanswered requests. Returns nullopt if
+  // there is none, or if so many disks are damaged that the store need not answer.
   std::optional<std::string> FindOpenRequest() const;
-  // Returns the replicas of `object` on all nodes with undamaged disks, except those that cannot be
-  // compared. Returns nullopt if one of these nodes does not serve.
+  // Returns the state of `object` at each of its replicas that has an undamaged disk and supports
+  // inspection. Returns nullopt if a replica with an undamaged disk does not serve.
   std::optional<std::vector<ReplicaState>> Replicas(const std::string& object);
   // Describes the first object whose replicas differ, or another problem that remains after all
   // faults have ended. Returns nullopt if there is none.
   std::optional<std::string> FindDivergence();
   ShardStats stats() const;
   DiskCounters disk_counters() const;
-  // Returns the largest number of objects that any shard has had in memory beyond its limit and its
-  // queued requests.
+  // Returns the largest excess of objects in memory that any shard has had. A shard may keep
+  // ShardOptions::resident_objects_max objects, plus one for each queued request.
   uint64_t resident_beyond() const { return resident_beyond_; }
   uint64_t starts() const;
 
@@ -197,13 +204,17 @@ class World {
   struct Node {
     std::unique_ptr<SimClock> clock;
     Supervisor supervisor;
-    uint64_t lives = 0;  // This counter increases whenever the process starts or ends.
+    // The number of times that the node's process has started or ended. A scheduled restart uses it
+    // to detect that it is stale.
+    uint64_t lives = 0;
     std::vector<std::unique_ptr<ReplicaHost>> shards;
   };
   struct ShardMembers {
-    std::vector<Configuration> configurations;  // Indexed by configuration id.
+    // All configurations of the shard that any node has used, indexed by configuration id.
+    std::vector<Configuration> configurations;
     std::array<uint16_t, kNodesMax> counts_by = {};
-    // For each node, the newest configuration in which it has announced that it has taken over.
+    // For each node, the newest configuration for which it has announced the end of its state
+    // transfer.
     std::array<ConfigurationId, kNodesMax> taken_over = {};
   };
   MembersTrack TrackOf(std::string_view object) const;
@@ -225,7 +236,8 @@ class World {
   void Tell(NodeId node, NodeChange change, std::string_view why = {});
   void NoteStats(NodeId node, const ReplicaHost& host);
   void CheckRequestsLater();
-  // A store of the node has failed, or could not be opened.
+  // Handles a store of `node` that has failed, or could not be opened if `refused` is true:
+  // schedules the end of the process and its restart.
   void OnStopped(NodeId node, const absl::Status& why, bool refused);
   void EndAndRestart(NodeId node, bool refused);
 
@@ -237,18 +249,22 @@ class World {
   NetworkModel network_;
   const Placement placement_;
   std::vector<NodeId> ids_;
-  std::vector<ShardMembers> members_;  // Indexed by shard.
+  // The membership history of each shard, indexed by shard id.
+  std::vector<ShardMembers> members_;
   MessageBytes bytes_;
   Judge judge_;
   Health health_;
   NoGap no_gap_;
-  std::optional<Regions> regions_;  // Set only if there are two regions.
+  // The oracle "requests stay in their region". It is set only if the world has two regions.
+  std::optional<Regions> regions_;
   History history_;
   Watch watch_;
-  std::deque<Claims> claims_;  // Indexed by shard.
+  // The oracles that check what replicas state about themselves, indexed by shard id.
+  std::deque<Claims> claims_;
   CommandWatch command_watch_{this};
   MilestoneHook on_milestone_;
-  std::optional<Traffic> traffic_;  // Not set if guests run older binaries.
+  // The oracle "no needless transfers". It is not set if some replicas run other builds (guests).
+  std::optional<Traffic> traffic_;
   MessageHook on_message_;
   std::vector<Monitor*> monitors_;
   std::vector<Work> after_event_;
@@ -257,7 +273,7 @@ class World {
     uint64_t event = 0;
     Hop hop;
     std::shared_ptr<const Message> message;
-  } delivery_;  // This is the message that was delivered last.
+  } delivery_;  // The most recently delivered message, with its route and event number.
   NodeObserver* node_observer_ = nullptr;
   TraceHook trace_;
   uint64_t resident_beyond_ = 0;

@@ -100,7 +100,8 @@ void Generator::Begin(Client& client) {
   if (give_up && MayBeGivenUp()) GiveUp(client);
 }
 
-// Only answered operations write the largest value: see Ending::kStale.
+// Returns a value to write. Unanswered operations never write the largest value, so that they
+// cannot explain the read that Ending::kStale appends.
 ValueId Generator::NewValue(bool given_up) {
   if (plan_.values == 0) return Value(++written_);
   return Value(random_.Below(plan_.values - (given_up ? 1 : 0)));

@@ -13,7 +13,7 @@ absl::StatusOr<std::vector<ListedHistory>> ListHistories(const std::string& fold
   if (!list.good()) return absl::NotFoundError(path + ": cannot be read");
   std::vector<ListedHistory> histories;
   std::string line;
-  std::getline(list, line);  // the names of the columns
+  std::getline(list, line);  // Skip the header line.
   for (size_t number = 2; std::getline(list, line); ++number) {
     std::istringstream fields(line);
     ListedHistory listed;

@@ -1,5 +1,6 @@
-// Folders of recorded histories with known verdicts: expected.csv has the file, format and verdict
-// of each. For the benchmark and the tests of the checker.
+// Reads directories of recorded histories with known verdicts, for the benchmark and the tests of
+// the checker. In such a directory, expected.csv lists the file, format and verdict of each
+// history.
 #ifndef PAXOSSTORE_TOOLS_BENCH_CHECKER_LISTED_HISTORIES_H_
 #define PAXOSSTORE_TOOLS_BENCH_CHECKER_LISTED_HISTORIES_H_
 
@@ -13,12 +14,12 @@ namespace paxosstore::bench {
 
 struct ListedHistory {
   std::string path;
-  std::string file;    // its name in the list
-  std::string format;  // etcd or kv
+  std::string file;    // The file name as expected.csv gives it.
+  std::string format;  // The format of the file: "etcd" or "kv".
   bool linearizable = false;
 };
 
-// NotFound if the folder has no list.
+// Returns the histories listed in `folder`/expected.csv, or NotFound if that file is unreadable.
 absl::StatusOr<std::vector<ListedHistory>> ListHistories(const std::string& folder);
 absl::StatusOr<sim::RegisterHistories> ReadHistories(const ListedHistory& listed);
 

@@ -1,5 +1,5 @@
-// paxosstore-bench-check: exit 0 measured, 1 a verdict was mistaken or nothing could be measured, 2
-// usage.
+// paxosstore-bench-check: benchmarks the linearizability checker. Exit codes: 0 measured, 1 a
+// verdict was mistaken or the measurement failed, 2 bad usage.
 #include <cstdio>
 #include <cstdlib>
 #include <fstream>

@@ -1,4 +1,5 @@
-// Measures the checker on some histories: verdicts, time, memory, and the counterexample.
+// Measures the linearizability checker on a set of histories: its verdicts, time and memory, and
+// the size of its counterexample.
 #ifndef PAXOSSTORE_TOOLS_BENCH_CHECKER_MEASURE_H_
 #define PAXOSSTORE_TOOLS_BENCH_CHECKER_MEASURE_H_
 
@@ -17,19 +18,23 @@ namespace paxosstore::bench {
 struct NamedHistories {
   std::string name;
   sim::RegisterHistories histories;
-  bool linearizable = false;  // the known verdict
+  bool linearizable = false;  // The known, correct verdict for `histories`.
 };
 
 using MakeHistories = absl::FunctionRef<absl::StatusOr<std::vector<NamedHistories>>()>;
 
 struct MeasureOptions {
   Limits limits;
-  uint32_t rounds = 5;  // the median is reported; slow histories get fewer rounds
-  uint64_t budget = 0;  // the search budget of CheckRegister
+  // How often the histories are checked. The median time is reported. Slow checks get fewer rounds.
+  uint32_t rounds = 5;
+  // The number of search steps after which CheckRegister gives up on a key.
+  uint64_t budget = 0;
+  // Whether to also measure the search for a counterexample, if exactly one history is wrong.
   bool evidence = false;
 };
 
-// Returns a JSON object. It has the field "error" if nothing could be measured, otherwise these:
+// Checks the histories that `make` returns, in a child process, and returns the measurements as a
+// JSON object. It has the field "error" if nothing could be measured, and otherwise these fields:
 //
 //   ended            "done", "out of time", "out of memory" or "failed"
 //   histories, operations, unanswered
@@ -40,7 +45,7 @@ struct MeasureOptions {
 //   history_kb, peak_kb                 resident memory after making the histories, and the maximum
 //   evidence, evidence_ms               operations in the counterexample, if requested
 //
-// Memory is the difference to a process that does nothing.
+// The memory of an idle process is subtracted from the memory figures.
 nlohmann::json Measure(const MeasureOptions& options, MakeHistories make);
 
 }  // namespace paxosstore::bench

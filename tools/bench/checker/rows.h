@@ -1,4 +1,5 @@
-// The rows of the benchmark's table, each with its target.
+// The rows of the table that the checker benchmark prints. Each row names the histories to check
+// and a performance target.
 #ifndef PAXOSSTORE_TOOLS_BENCH_CHECKER_ROWS_H_
 #define PAXOSSTORE_TOOLS_BENCH_CHECKER_ROWS_H_
 
@@ -11,19 +12,20 @@
 
 namespace paxosstore::bench {
 
+// One row of the table. Only one of `listed`, `plan` and `skipped` is set.
 struct Row {
   std::string name;
   std::string aim;
-  std::vector<ListedHistory> listed;  // recorded histories, or
-  std::optional<HistoryPlan> plan;    // a generated history, or
-  std::string skipped;                // the reason why the row is skipped
-  bool evidence = false;              // also measure the counterexample
+  std::vector<ListedHistory> listed;  // The recorded histories to check.
+  std::optional<HistoryPlan> plan;    // The history to generate and check.
+  std::string skipped;                // Why the row is skipped; empty if it is measured.
+  bool evidence = false;              // Whether to also measure the counterexample search.
 };
 
 struct RowOptions {
-  std::string histories;  // the directory of recorded histories; may be absent
-  std::string data;       // tests/data/histories
-  bool quick = false;     // leave out everything that takes long
+  std::string histories;  // The directory of third-party recorded histories. It need not exist.
+  std::string data;       // The directory of our own recorded histories: tests/data/histories.
+  bool quick = false;     // Whether to omit or shorten the rows that take long.
 };
 
 std::vector<Row> AllRows(const RowOptions& options);

@@ -1,4 +1,5 @@
-// paxosstore-bench-disk: exit 0 measured, 1 could not, 2 usage.
+// paxosstore-bench-disk: benchmarks the store of one shard against the raw device. Exit codes: 0
+// measured, 1 the measurement failed, 2 bad usage.
 #include <stdlib.h>  // mkdtemp
 
 #include <cstdio>

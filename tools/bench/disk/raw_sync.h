@@ -1,5 +1,5 @@
-// Measures the device itself: one write and one fdatasync after another, in zeroed space, without
-// our code. Nothing above it can be faster.
+// Measures the raw device as a baseline for the store: a loop of one write and one fdatasync, on a
+// file that was filled with zeros beforehand.
 #ifndef PAXOSSTORE_TOOLS_BENCH_DISK_RAW_SYNC_H_
 #define PAXOSSTORE_TOOLS_BENCH_DISK_RAW_SYNC_H_
 
@@ -11,7 +11,8 @@
 
 namespace paxosstore::bench {
 
-// Writes `bytes` at a time for `length`, to its own file in `folder`, which is removed afterwards.
+// Writes and syncs `bytes` bytes at a time for the duration `length`, and returns the latencies.
+// Uses a temporary file in `folder`.
 absl::StatusOr<LatencyRecorder> MeasureRawSync(const std::string& folder, size_t bytes,
                                                Nanos length);
 

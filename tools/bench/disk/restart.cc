@@ -17,7 +17,7 @@ namespace {
 
 constexpr uint32_t kFlying = 256;
 
-// A store from its opening to its closing.
+// An open store with its disk and event loop. The destructor closes the store.
 class Life {
  public:
   absl::Status Open(const std::string& folder, bool hints) {

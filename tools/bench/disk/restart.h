@@ -1,4 +1,5 @@
-// Measures how long a start with many objects takes, with and without hint files.
+// Measures how long it takes to open a store with many objects, with and without hint files (the
+// summaries of log segments that a starting node reads instead of the segments).
 #ifndef PAXOSSTORE_TOOLS_BENCH_DISK_RESTART_H_
 #define PAXOSSTORE_TOOLS_BENCH_DISK_RESTART_H_
 
@@ -13,12 +14,12 @@ namespace paxosstore::bench {
 struct RestartTimes {
   Nanos from_hints = 0;
   Nanos from_segments = 0;
-  uint64_t heap_bytes = 0;  // of the open store
+  uint64_t heap_bytes = 0;  // The heap memory that the process uses while the store is open.
 };
 
-// Writes `objects` objects once to `folder`, which must exist and be empty. Then opens the store
-// twice in each way and takes the shorter time. Data in the kernel's cache is not read from the
-// disk.
+// Writes `objects` objects to a new store in `folder`, which must exist and be empty. Then opens
+// the store twice with hint files and twice without, and returns the shorter time of each pair. The
+// kernel's page cache is not dropped in between.
 absl::StatusOr<RestartTimes> MeasureRestart(const std::string& folder, uint32_t objects,
                                             size_t value_bytes);
 

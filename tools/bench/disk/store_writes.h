@@ -1,6 +1,6 @@
-// Measures the store of one shard on this device. `depth` writers write records; each waits until
-// its last record is durable. This uses the production disk and loop, without consensus, network
-// and clients.
+// Measures durable writes to the store of one shard. Concurrent writers each write a record and
+// wait until it is durable before they write the next. The measurement uses the production disk and
+// event loop, without consensus, network and clients.
 #ifndef PAXOSSTORE_TOOLS_BENCH_DISK_STORE_WRITES_H_
 #define PAXOSSTORE_TOOLS_BENCH_DISK_STORE_WRITES_H_
 
@@ -19,15 +19,18 @@ namespace paxosstore::bench {
 
 class StoreWrites {
  public:
+  // The latencies of one measurement with `depth` concurrent writers.
   struct Run {
     uint32_t depth = 1;
     LatencyRecorder recorder;
   };
 
-  // Opens a store in `folder`, which must exist and be empty.
+  // Prepares to write values of `value_bytes` bytes to `objects` objects in turn. Measure creates
+  // the store in `folder`, which must exist and be empty.
   StoreWrites(const std::string& folder, uint32_t objects, size_t value_bytes);
 
-  // Does one run of duration `length` for each depth.
+  // Opens the store and measures for the duration `length` with each number of concurrent writers
+  // in `depths`.
   absl::StatusOr<std::vector<Run>> Measure(const std::vector<uint32_t>& depths, Nanos length);
 
  private:
@@ -47,7 +50,7 @@ class StoreWrites {
   uint32_t flying_ = 0;
 
   std::vector<Run> runs_;
-  size_t now_ = 0;  // the current run
+  size_t now_ = 0;  // The index in runs_ of the run in progress.
   Nanos length_ = 0;
   Nanos end_ = 0;
 };

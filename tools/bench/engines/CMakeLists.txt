@@ -1,4 +1,5 @@
-# Beside LevelDB and RocksDB where they are installed (tools/setup --bench); without them, our engines alone.
+# The benchmark includes LevelDB and RocksDB if both are installed (tools/setup --bench). Otherwise it measures only our
+# engines.
 find_library(PAXOSSTORE_LEVELDB_LIBRARY leveldb)
 find_library(PAXOSSTORE_ROCKSDB_LIBRARY rocksdb)
 

@@ -1,4 +1,5 @@
-// paxosstore-bench-engines: exit 0 measured, 1 could not, 2 usage.
+// paxosstore-bench-engines: benchmarks our storage engines against LevelDB and RocksDB. Exit codes:
+// 0 measured, 1 the measurement failed, 2 bad usage.
 #include <stdlib.h>  // mkdtemp
 #include <sys/wait.h>
 #include <unistd.h>

@@ -1,4 +1,5 @@
-// Our own stores as a shard uses them: what is put is durable in the log, and visible in an engine.
+// Adapters for our own stores, used as a shard uses them: a put is made durable in the log, and
+// applied to an engine if it consists of elements.
 #include <optional>
 
 #include "core/base/status_macros.h"
@@ -39,7 +40,7 @@ class OwnSystem : public System {
   }
 
  protected:
-  // Calls `begin` with a completion and runs the loop until that has run.
+  // Calls `begin` with a completion callback, and runs the event loop until that callback has run.
   absl::Status RunUntilDone(absl::FunctionRef<absl::Status(Done)> begin) {
     std::optional<absl::Status> result;
     RETURN_IF_ERROR(begin([&](absl::Status status) {

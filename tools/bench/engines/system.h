@@ -1,5 +1,5 @@
-// The compared systems: stores of keys and values in one process, on one folder. Each has a small
-// adapter, so that all do the same work.
+// The systems that the engine benchmark compares. Each is an embedded key-value store in one
+// directory, behind a small adapter, so that all do the same work.
 #ifndef PAXOSSTORE_TOOLS_BENCH_ENGINES_SYSTEM_H_
 #define PAXOSSTORE_TOOLS_BENCH_ENGINES_SYSTEM_H_
 
@@ -17,25 +17,25 @@ namespace paxosstore::bench {
 // The size of the block cache, if a system has one.
 inline constexpr size_t kCacheBytes = 64 << 20;
 
-// The bytes that this process has written with system calls.
+// Returns the number of bytes that this process has written with system calls so far.
 uint64_t BytesWritten();
 
 class System {
  public:
   virtual ~System() = default;
-  // The folder exists. It is empty, or was left by an earlier System of the same kind. Returns when
-  // the one-time work for a new folder is done.
+  // Opens the store in `folder`, which exists and is either empty or was left by a System of the
+  // same kind. Returns when the initialization of a new store is complete.
   virtual absl::Status Open(const std::string& folder) = 0;
   using Batch = std::vector<std::pair<std::string, std::string>>;
-  // Returns when the whole batch is durable.
+  // Writes the keys and values of `batch`, and returns when all of them are durable.
   virtual absl::Status Put(const Batch& batch) = 0;
-  // NotFound if the key is absent.
+  // Reads the value of `key` into `*value`. Returns NotFound if the key is absent.
   virtual absl::Status Get(const std::string& key, std::string* value) = 0;
-  // Visits up to `limit` keys starting at `from`, in their order. UnimplementedError if the system
-  // has no scans.
+  // Calls `visit` with the key and value of up to `limit` keys, in ascending order, starting at
+  // `from`. Returns Unimplemented if the system has no scans.
   virtual absl::Status Scan(const std::string& from, size_t limit,
                             absl::FunctionRef<void(std::string_view, std::string_view)> visit) = 0;
-  // Returns when all background work has ended.
+  // Waits until all background work, such as flushes and compactions, has ended.
   virtual absl::Status Settle() = 0;
 };
 
@@ -44,11 +44,13 @@ struct SystemKind {
   const char* what;
   std::unique_ptr<System> (*make)();
 };
-// The systems that this program was built with.
+// Returns the systems that are compiled into this binary.
 const std::vector<SystemKind>& AllSystems();
 
-std::unique_ptr<System> MakeStrings();    // one object per key: the log is the storage
-std::unique_ptr<System> MakeOnBitcask();  // elements of objects, in one of our engines
+// Returns our store with one object for each key. The values are in the log, not in an engine.
+std::unique_ptr<System> MakeStrings();
+// These three return our store with all keys as elements of one object, in the named engine.
+std::unique_ptr<System> MakeOnBitcask();
 std::unique_ptr<System> MakeOnLsm();
 std::unique_ptr<System> MakeOnMainDelta();
 std::unique_ptr<System> MakeLevelDb();

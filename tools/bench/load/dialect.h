@@ -1,4 +1,5 @@
-// The protocol of one connection, as bytes in and out. It uses no socket and no time.
+// The wire protocol of one connection of the load generator. A Dialect encodes requests and decodes
+// answers. It uses no socket and no clock.
 #ifndef PAXOSSTORE_TOOLS_BENCH_LOAD_DIALECT_H_
 #define PAXOSSTORE_TOOLS_BENCH_LOAD_DIALECT_H_
 
@@ -20,18 +21,21 @@ class Dialect {
 
   virtual ~Dialect() = default;
 
-  // What a new connection sends before its first request; may be empty.
+  // Appends to `out` the bytes, if any, that a new connection sends before its first request.
   virtual void Open(std::string& out) = 0;
+  // Appends the encoded `request` to `out`.
   virtual void Ask(LoadRequest request, std::string& out) = 0;
-  // Handles received bytes, which may end in the middle of an answer, and appends what the protocol
-  // has to send back. After an error the connection is useless: the server speaks another protocol.
+  // Decodes the received `bytes`, which may end in the middle of an answer, and calls `sink` for
+  // each complete answer. Appends to `out` what the protocol has to send back. Returns an error if
+  // the server violates the protocol; the connection is then unusable.
   virtual absl::Status Take(std::string_view bytes, std::string& out, Sink sink) = 0;
 };
 
-// All connections share `values`, which must outlive them.
+// Returns a dialect for RESP, the Redis protocol. `values` supplies the values to write, may be
+// shared, and must outlive the dialect.
 std::unique_ptr<Dialect> MakeRespDialect(Values& values);
-// etcd's own protocol, gRPC over HTTP/2 without TLS; a pipeline is concurrent streams of one
-// connection.
+// Returns a dialect for etcd's protocol, gRPC over HTTP/2 without TLS. Pipelined requests are
+// concurrent streams of one connection.
 std::unique_ptr<Dialect> MakeEtcdDialect(Values& values);
 
 }  // namespace paxosstore::bench

@@ -103,7 +103,8 @@ absl::Status Driver::Connect() {
   return absl::OkStatus();
 }
 
-// Returns a client that could not even connect once, if there is one.
+// Dials all disconnected clients. Returns a client that has failed without ever connecting, or null
+// if there is none.
 LoadConnection* Driver::DialAll(Nanos now) {
   LoadConnection* refused = nullptr;
   for (auto& client : clients_) {

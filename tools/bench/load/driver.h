@@ -1,4 +1,4 @@
-// Creates the load: one thread, one epoll loop, all clients.
+// The main loop of the load generator. It runs all client connections on one thread, with epoll.
 #ifndef PAXOSSTORE_TOOLS_BENCH_LOAD_DRIVER_H_
 #define PAXOSSTORE_TOOLS_BENCH_LOAD_DRIVER_H_
 
@@ -22,17 +22,19 @@ class Driver {
   Driver(const Driver&) = delete;
   Driver& operator=(const Driver&) = delete;
 
-  // Connects, writes all keys, warms up, and measures. Fails if a client could never connect, or
-  // after an error while writing the keys. Errors during the measurement are counted.
+  // Connects, writes the keys that will be read, warms up, and measures. Fails if a client could
+  // never connect, or if writing the keys fails. Errors during the measurement are only counted.
   absl::Status Run();
 
   const LatencyRecorder& recorder() const { return recorder_; }
+  // Returns how many established connections were lost, summed over all clients.
   uint64_t times_lost() const;
-  // Seconds of processor time that this process used while it measured.
+  // Returns the seconds of processor time that this process used during the measurement.
   double cpu_seconds() const { return cpu_seconds_; }
 
  private:
-  // Puts the next batch into batch_ and its start time into `start`. False if none is due.
+  // A function that supplies requests. It puts the next batch into batch_ and the time from which
+  // its latency counts into `start`. It returns false if no batch is due.
   using Source = absl::FunctionRef<bool(Nanos now, Nanos& start)>;
 
   absl::Status Connect();
@@ -41,17 +43,17 @@ class Driver {
   bool NextBatch(Nanos now, Nanos& start);
   bool NextDue(Nanos now, Nanos& start);
 
-  // Gives work to the clients and handles their events until `done`.
+  // Sends the batches of `source` and handles the answers until `done` returns true.
   void Serve(Source source, absl::FunctionRef<bool(Nanos now)> done);
-  // Gives idle clients the batches of the source.
+  // Sends batches from `source` on idle clients, until no client is idle or no batch is due.
   void Feed(Source source, Nanos now);
   void FeedNext(Source source, Nanos now);
-  // Waits a short time for answers and handles them.
+  // Waits briefly for answers and handles them. Clients that become idle get batches from `source`.
   void Poll(Source source);
   Nanos PollTimeout(Nanos now) const;
   LoadConnection* DialAll(Nanos now);
-  // Counts requests that have been unanswered for a long time as errors. Without them the server
-  // would look better than it is.
+  // Counts requests that have been unanswered for over a second as errors. Otherwise a server that
+  // hangs would look better than it is.
   void CountUnanswered(Nanos now);
 
   const LoadOptions options_;
@@ -62,10 +64,10 @@ class Driver {
   std::vector<sockaddr_in> endpoints_;
   std::vector<std::unique_ptr<LoadConnection>> clients_;
   std::deque<LoadConnection*> idle_;
-  size_t last_fed_ = 0;  // with --in-turn
+  size_t last_fed_ = 0;  // With --in-turn, the index of the client that had the last turn.
   std::vector<LoadRequest> batch_;
   std::vector<char> scratch_;
-  Nanos due_ = 0;  // the time of the next request, at a fixed rate
+  Nanos due_ = 0;  // With --rate, the time at which the next batch is due.
   double cpu_seconds_ = 0;
 };
 

@@ -1,4 +1,4 @@
-// GET and SET as the calls Range and Put of etcd's KV service.
+// The etcd dialect sends GET and SET as the calls Range and Put of etcd's KV service.
 #include <utility>
 #include <vector>
 

@@ -19,8 +19,8 @@ class Histogram {
   uint64_t count() const { return count_; }
   uint64_t max() const { return max_; }
   double mean() const;
-  // The smallest recorded value (within the error above) that at least `permille_of_ten` / 10,000
-  // of all values do not exceed: 5000 is the median, 9990 is p99.9. 0 if nothing was recorded.
+  // Returns a percentile of the recorded values, with a relative error under 0.1 %. The argument is
+  // in units of 1/10,000: 5000 is the median, 9990 is p99.9. Returns 0 if nothing was recorded.
   uint64_t Percentile(uint64_t permille_of_ten) const;
 
  private:

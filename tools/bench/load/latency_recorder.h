@@ -1,5 +1,5 @@
-// The answers during one measurement. Only answers that mean "done" count as completed. Other
-// outcomes are counted by their text.
+// Records the latencies and errors of the requests of one measurement. Only successful requests
+// count as completed. Errors are counted by their text.
 #ifndef PAXOSSTORE_TOOLS_BENCH_LOAD_LATENCY_RECORDER_H_
 #define PAXOSSTORE_TOOLS_BENCH_LOAD_LATENCY_RECORDER_H_
 
@@ -13,29 +13,31 @@
 
 namespace paxosstore::bench {
 
-// Nanoseconds of the monotonic clock.
+// A duration, or a reading of the monotonic clock, in nanoseconds.
 using Nanos = int64_t;
 Nanos Now();
 
 enum class Outcome : uint8_t {
-  kDone,    // acknowledged, or read
-  kAbsent,  // a read of a missing key: completed too, and also counted separately
-  kError,   // an error, a wrong answer, or none
+  kDone,    // A write was acknowledged, or a read returned a value.
+  kAbsent,  // A read found no key. It counts as completed, and also as absent.
+  kError,   // The request got an error, a wrong answer, or no answer.
 };
 
 class LatencyRecorder {
  public:
-  // The answers that arrived in one interval of length kInterval.
+  // Answers are also counted in consecutive intervals of this length (100 ms), one Interval each.
   static constexpr Nanos kInterval = 100'000'000;
   struct Interval {
     uint64_t completed = 0, errors = 0;
     Nanos slowest = 0;
   };
 
-  // Deletes everything and starts to measure at `now`.
+  // Discards everything recorded so far and starts a measurement at `now`.
   void Begin(Nanos now);
-  // `start` is when the request was sent, or at a fixed rate, when it should have been sent.
+  // Records an answer that arrived at `now`. `text` is the message of an error. `start` is when the
+  // request was sent or, under a fixed request rate, when it was due.
   void Answer(Outcome outcome, std::string_view text, Nanos start, Nanos now);
+  // Counts `count` failed requests under the error message `text`.
   void Error(std::string_view text, uint64_t count);
   void End(Nanos now);
 
@@ -43,7 +45,7 @@ class LatencyRecorder {
   uint64_t absent() const { return absent_; }
   uint64_t failed() const { return failed_; }
   Nanos elapsed() const { return end_ - begin_; }
-  // The longest time without a completed request.
+  // Returns the longest time during the measurement in which no request completed.
   Nanos longest_gap() const { return longest_gap_; }
   const Histogram& latency() const { return latency_; }
   const std::map<std::string, uint64_t>& errors() const { return errors_; }

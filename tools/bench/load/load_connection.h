@@ -1,6 +1,6 @@
-// One client: a non-blocking socket, a dialect, and at most one batch of requests in progress. If
-// the server closes the connection, the batch counts as failed and the client connects to the next
-// endpoint.
+// One client of the load generator: a non-blocking socket, a Dialect that encodes its protocol, and
+// at most one batch of requests in progress. If the connection is lost, the unanswered requests
+// count as failed and the client connects to the next endpoint.
 #ifndef PAXOSSTORE_TOOLS_BENCH_LOAD_LOAD_CONNECTION_H_
 #define PAXOSSTORE_TOOLS_BENCH_LOAD_LOAD_CONNECTION_H_
 
@@ -21,32 +21,33 @@ class LoadConnection {
  public:
   using MakeDialect = std::function<std::unique_ptr<Dialect>()>;
 
-  // Starts with endpoint number `first` of `endpoints`, which must outlive this. `epoll` reports
-  // the socket with `this`.
+  // Creates a client that first connects to `endpoints[first]`. `endpoints` must outlive the
+  // client. Its socket is registered with `epoll`, with `this` as the event data.
   LoadConnection(int epoll, const std::vector<sockaddr_in>& endpoints, size_t first,
                  MakeDialect make_dialect, LatencyRecorder& recorder);
   ~LoadConnection();
   LoadConnection(const LoadConnection&) = delete;
   LoadConnection& operator=(const LoadConnection&) = delete;
 
-  // Connects to the next endpoint when it is time. Does nothing while there is a connection.
+  // Starts to connect to the next endpoint, if the client is disconnected and its retry delay has
+  // passed.
   void Dial(Nanos now);
-  // Whether the client can accept a batch.
+  // Returns whether the client is connected and has no unanswered request, so it can send a batch.
   bool idle() const { return state_ == State::kUp && outstanding_ == 0; }
   bool down() const { return state_ == State::kDown; }
-  // Whether there was ever a connection.
+  // Returns whether the client has ever been connected.
   bool was_up() const { return was_up_; }
   const std::string& last_trouble() const { return last_trouble_; }
   uint64_t outstanding() const { return outstanding_; }
   Nanos batch_start() const { return batch_start_; }
   uint64_t times_lost() const { return times_lost_; }
-  // For the driver: this client is in its list of idle clients.
+  // Returns whether the Driver has this client in its list of idle clients. The Driver sets this.
   bool listed() const { return listed_; }
   void set_listed(bool listed) { listed_ = listed; }
 
-  // REQUIRES: idle(). Latencies of the batch count from `start`.
+  // Sends the requests of `batch`. Their latencies count from `start`. REQUIRES: idle().
   void Send(std::span<const LoadRequest> batch, Nanos start);
-  // Handles the events of epoll. `scratch` is for received bytes.
+  // Handles the `events` that epoll reported for the socket. `scratch` is a receive buffer.
   void OnReady(uint32_t events, std::span<char> scratch);
 
  private:

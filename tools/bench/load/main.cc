@@ -1,4 +1,5 @@
-// paxosstore-load: exit 0 measured, 1 could not (or nothing was answered), 2 usage.
+// paxosstore-load: a load generator for RESP servers and etcd. Exit codes: 0 measured, 1 the
+// measurement failed or no request completed, 2 bad usage.
 #include <cstdio>
 #include <string>
 

@@ -18,23 +18,27 @@ struct LoadOptions {
   std::string host = "127.0.0.1";
   std::vector<uint16_t> ports = {7001};
   bool spread = false;
-  bool in_turn = false;  // only one client has a batch under way, then the next one
+  // If true, the clients take turns, so that only one batch is in progress at a time.
+  bool in_turn = false;
   uint32_t clients = 64;
   uint32_t pipeline = 1;
   double seconds = 5;
-  uint64_t requests = 0;  // 0: limited by `seconds`
+  // The measurement ends after this many requests. With 0, it ends after `seconds` instead.
+  uint64_t requests = 0;
   double warmup = 1;
   uint64_t keys = 10'000;
   uint32_t value_bytes = 100;
   Mix mix = Mix::kSet;
   uint32_t reads_percent = 50;
   bool fill = true;
-  double rate = 0;  // requests a second; 0: as fast as the answers come
+  // Requests per second over all clients. With 0, a client sends as soon as it has its answers.
+  double rate = 0;
   uint64_t seed = 1;
   bool json = false;
 };
 
-// Returns nullopt if the program should end now with `exit_code`.
+// Parses the command line. After --help or bad usage, sets `exit_code` and returns nullopt; the
+// program should then exit.
 std::optional<LoadOptions> ParseOptions(int argc, char** argv, int& exit_code);
 
 const char* NameOf(Mix mix);

@@ -1,4 +1,4 @@
-// GET, SET and INCR in RESP.
+// The RESP dialect sends GET, SET and INCR in the Redis protocol.
 #include <array>
 #include <deque>
 #include <span>
@@ -39,7 +39,7 @@ class RespDialect final : public Dialect {
       Judge(op, reply, sink);
     }
     if (status == net::ParseStatus::kError) return absl::DataLossError(parser_.error());
-    // A long answer must not be copied again with each of its pieces.
+    // Keep the unparsed rest. Erasing in place avoids copying a long answer again on every read.
     partial_.empty() ? partial_.assign(bytes) : partial_.erase(0, partial_.size() - bytes.size());
     return absl::OkStatus();
   }

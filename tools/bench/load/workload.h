@@ -1,5 +1,5 @@
-// Chooses the next request. A seeded stream draws commands and keys, so two systems get the same
-// sequence.
+// Generates the requests of the load generator. Commands and keys are drawn from a seeded random
+// stream, so two systems get the same sequence.
 #ifndef PAXOSSTORE_TOOLS_BENCH_LOAD_WORKLOAD_H_
 #define PAXOSSTORE_TOOLS_BENCH_LOAD_WORKLOAD_H_
 
@@ -15,16 +15,18 @@ struct LoadRequest {
   uint64_t key = 0;
 };
 
-// Appends the name of the key: 16 bytes, as in redis-benchmark. Counters have separate names,
-// because INCR fails on a value from SET.
+// Appends the name of the request's key to `out`. It has 16 bytes, as in redis-benchmark. Counters
+// have separate names, because INCR fails on a value from SET.
 void AppendKey(LoadRequest request, std::string& out);
 
-// kInsert sets keys that nobody has set before: each seed below 9,999 has 100 million of its own.
+// The commands that a workload sends. kMixed sends GET and SET. kInsert sends SET with new keys:
+// each seed below 9,999 has its own range of 100 million keys.
 enum class Mix : uint8_t { kGet, kSet, kInsert, kIncr, kMixed };
 
 class Workload {
  public:
-  // REQUIRES: keys > 0, reads_percent <= 100 (used by Mix::kMixed).
+  // Creates a workload on `keys` distinct keys. `reads_percent` is the share of GET in Mix::kMixed.
+  // REQUIRES: keys > 0, reads_percent <= 100.
   Workload(Mix mix, uint64_t keys, uint32_t reads_percent, uint64_t seed);
   // Returns the next request. Keys are drawn uniformly; the new keys of kInsert are not sorted.
   LoadRequest Next();
@@ -41,7 +43,8 @@ class Workload {
   uint64_t inserted_ = 0;
 };
 
-// Values of one size. Two consecutive values always differ, so a server cannot skip a write.
+// Generates the values to write, all of one size. Two consecutive values always differ, so a server
+// cannot skip a write.
 class Values {
  public:
   explicit Values(size_t size);

@@ -1,1 +1,2 @@
-"""What the benchmark scripts share: systems to load, the load, and the machine they run on."""
+"""Code that the benchmark scripts share: the systems under test, the load generators, and measurements of the
+machine."""

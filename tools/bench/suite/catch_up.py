@@ -10,12 +10,14 @@ from live.cluster import ClusterError
 
 TIMEOUT = 120
 KEY = "hash"
-FIELDS_A_WRITE = 100  # 12 KB
-# Writes that the node misses. Entries are sent while they fit into one piece (`copy_piece_size`, 128 KiB). The engine knows
-# the changes of 1,024 entries. For an image the node loses its disk; without these writes a small hash would come as entries.
+FIELDS_A_WRITE = 100  # One write then has about 12 KB.
+# The number of writes that the node misses, for each way to catch up. Log entries are sent only if they fit into one
+# piece of a copy (`copy_piece_size`, 128 KiB). The engine remembers the changes of 1,024 entries. For a full image the
+# node also loses its disk; without the missed writes, a small hash would still arrive as entries.
 MISSED = {"entries": 5, "changes": 100, "image": 100}
 
-# In seconds: until the node answers, from then until the copy begins, and from then until it is on the disk.
+# The result of one catch-up. `starting` is the time until the node answers, `waiting` from then until the copy begins,
+# and `copying` from then until the copy is on disk, all in seconds. `bytes` is what the node received from its peers.
 Return = collections.namedtuple("Return", "starting waiting copying total bytes")
 
 
@@ -24,12 +26,12 @@ def field(number):
 
 
 def value(number, version):
-    """100 bytes, different for each."""
+    """Returns a value of 100 bytes that differs for each field number and version."""
     return hashlib.shake_128(f"{number} {version}".encode()).hexdigest(50)
 
 
 def counters(port):
-    """The numbers in INFO, with those of the engine that keeps the hash."""
+    """Returns the numeric fields of the node's INFO, including those of the LSM engine, which stores the hash."""
     said = resp.info(port, timeout=TIMEOUT)
     said.update(pair.split("=") for pair in said["engine_lsm"].split(","))
     return {name: int(text) for name, text in said.items() if text.isdigit()}
@@ -46,7 +48,8 @@ class Hash:
                 self._write(client, range(first, min(first + 1000, size)))
 
     def catch_up(self, way):
-        """Raises ClusterError if the node takes another way, or does not hold the hash afterwards."""
+        """Makes node 3 miss writes and catch up by `way`, a key of MISSED, and returns a Return. Raises ClusterError if
+        the node catches up in another way, or does not hold the hash afterwards."""
         self._nodes.crash(3, lose_disk=way == "image")
         with resp.Client(self._nodes.ports()[0], timeout=TIMEOUT) as client:
             for _ in range(MISSED[way]):
@@ -65,11 +68,12 @@ class Hash:
         return ClusterError(f"{self._size:,} fields by {way}: node 3 {what}")
 
     def _watch(self, way, began, restart):
-        """Counters begin at 0 with the process."""
+        """Polls node 3 until its copy is on disk, and returns a Return and the node's counters. The counters start at 0
+        when the process starts."""
         up = copying = None
         while time.monotonic() < began + TIMEOUT:
             if restart.done():
-                restart.result()  # raises why it did not start
+                restart.result()  # Raises the error if the node failed to start.
             time.sleep(0.002 if copying is None else min(0.002 + (time.monotonic() - began - copying) / 100, 0.05))
             try:
                 now = counters(self._port)
@@ -92,8 +96,9 @@ class Hash:
             raise self._failure(way, f"took another way: it counts the copies {taken}")
 
     def _check_data(self, way, before):
-        """A read would fetch what is missing. So the engine is asked first, and the read must not copy anything."""
-        if before["elements"] < self._size:  # it counts overwritten ones too
+        """Checks that node 3 holds the current hash. A read would fetch missing data, so the engine's counters are
+        checked first, and the reads must not cause a copy."""
+        if before["elements"] < self._size:  # The counter includes overwritten elements.
             raise self._failure(way, f"has only {before['elements']:,} fields in its engine")
         numbers = range(self._size) if way == "image" else self._changing
         with resp.Client(self._port, timeout=TIMEOUT) as client:

@@ -1,4 +1,5 @@
-"""Three members of etcd on this machine, as Debian packages it, with its own defaults: every write synced."""
+"""Runs three members of etcd on this machine. It uses Debian's package with etcd's defaults, so every write is
+synced."""
 
 import ctypes
 import json
@@ -15,7 +16,7 @@ _PR_SET_PDEATHSIG = 1
 
 
 class EtcdError(Exception):
-    """For people: what went wrong and what to do."""
+    """etcd failed to start. The message tells the user what went wrong and where to look."""
 
 
 def installed():
@@ -48,8 +49,9 @@ class Etcd:
         for i, (url, peer) in enumerate(zip(urls, peers)):
             data = os.path.join(self._folder, f"m{i}")
             os.makedirs(data, mode=0o700)
-            # A run writes more revisions than the default quota holds; its size changes nothing else. A session of its own, as our
-            # nodes have: the scheduler shares the processor between sessions.
+            # The quota is raised because a run writes more revisions than the default allows; this has no other effect.
+            # Each member gets its own session, as our nodes do, because the scheduler divides processor time between
+            # sessions.
             words = ["etcd", "--name", f"m{i}", "--data-dir", data, "--listen-client-urls", url, "--advertise-client-urls", url,
                      "--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer, "--initial-cluster", cluster,
                      "--initial-cluster-state", "new", "--quota-backend-bytes", str(8 << 30), "--log-level", "error"]
@@ -66,7 +68,7 @@ class Etcd:
             time.sleep(0.1)
 
     def _leader(self):
-        """The leader's port; None while there is none that all members agree on."""
+        """Returns the leader's client port, or None while the members do not agree on a leader."""
         said = [self._status(port) for port in self._clients]
         leaders = {s["leader"] for s in said if s and s.get("leader", "0") != "0"}
         if None in said or len(leaders) != 1:
@@ -83,7 +85,7 @@ class Etcd:
             return None
 
     def ports(self):
-        """The leader first: clients that all go there get the best that etcd has."""
+        """Returns the client ports, the leader's first, because etcd is fastest when all clients use the leader."""
         leader = self._leader()
         return sorted(self._clients, key=lambda port: port != leader)
 

@@ -9,7 +9,7 @@ from suite import machine
 
 
 class LoadError(Exception):
-    """For people: what went wrong."""
+    """A measurement failed. The message is for the user."""
 
 
 class Generator:
@@ -19,7 +19,8 @@ class Generator:
 
     def run(self, system, command, clients, seconds, pipeline=1, keys=10000, value_bytes=100, spread=False, warmup=0.3, fill=False,
             rate=0, reads=50, in_turn=False):
-        """One measurement of `system`: what the generator said, and who used the machine meanwhile."""
+        """Runs one measurement of `system`. Returns the generator's JSON report, extended by the processor usage of the
+        servers and of other programs."""
         words = [self.binary, "--json", "--protocol", system.protocol, "--ports", ",".join(map(str, system.ports())),
                  "--command", command, "--clients", str(clients), "--pipeline", str(pipeline), "--keys", str(keys),
                  "--value-bytes", str(value_bytes), "--seconds", str(seconds), "--warmup", str(warmup),
@@ -34,7 +35,8 @@ class Generator:
         if not out.stdout.strip():
             raise LoadError(f"{' '.join(words)}: {out.stderr.strip()}")
         result = json.loads(out.stdout)
-        # Over warm-up and measurement alike: close enough, and a figure that a busy machine disturbs little.
+        # The processor time includes the warm-up, which is accurate enough. Other load on the machine affects this
+        # figure little.
         requests = result["per_second"] * usage.seconds
         result["server_cpu_us_per_request"] = usage.own * usage.seconds / requests * 1e6 if requests else None
         result["server_cores"] = usage.own
@@ -43,8 +45,8 @@ class Generator:
 
 
 def redis_benchmark(port, requests, clients=64, pipeline=1, value_bytes=100, tests=("-t", "set,get,incr"), keys=10000):
-    """redis-benchmark's own words: {command: {"per_second": .., "p50_ms": .., "p99_ms": ..}}. `tests`: its -t with a list, or the
-    words of one command."""
+    """Runs redis-benchmark and returns {its name for the command: {"per_second": .., "p50_ms": .., "p99_ms": ..}}.
+    `tests` is either "-t" with a list of tests, or the words of one command."""
     words = ["redis-benchmark", "-p", str(port), "-c", str(clients), "-n", str(requests), "-P", str(pipeline),
              "-d", str(value_bytes), "-r", str(keys), "--csv", *tests]
     out = subprocess.run(words, capture_output=True, text=True, check=False, timeout=300)

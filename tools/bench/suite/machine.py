@@ -1,4 +1,4 @@
-"""The machine: what it is and what it is busy with."""
+"""Describes this machine, and measures its processor and memory usage."""
 
 import contextlib
 import os
@@ -10,7 +10,7 @@ _TICKS = os.sysconf("SC_CLK_TCK")
 
 
 def cpu_of(pids):
-    """Processor seconds that these processes have used; those that are gone count nothing."""
+    """Returns the processor seconds that these processes have used. Processes that have exited count as 0."""
     seconds = 0.0
     for pid in pids:
         try:
@@ -23,26 +23,28 @@ def cpu_of(pids):
 
 
 def memory_of(pid):
-    """Resident bytes."""
+    """Returns the resident memory of the process, in bytes."""
     with open(f"/proc/{pid}/statm", encoding="utf-8") as file:
         return int(file.read().split()[1]) * os.sysconf("SC_PAGE_SIZE")
 
 
 def cpu_busy():
-    """Processor seconds that anybody has used since the machine started, the kernel's own included."""
+    """Returns the processor seconds that all processes and the kernel have used since the machine started."""
     with open("/proc/stat", encoding="utf-8") as file:
         user, nice, system, _, _, irq, soft = (int(n) for n in file.readline().split()[1:8])
     return (user + nice + system + irq + soft) / _TICKS
 
 
 def cpu_stolen():
-    """Processor seconds in which this virtual machine had work, and its host ran something else."""
+    """Returns the steal time in seconds: the time in which this virtual machine had work, but its host ran something
+    else."""
     with open("/proc/stat", encoding="utf-8") as file:
         return int(file.readline().split()[8]) / _TICKS
 
 
 class Usage:
-    """Who used how many cores between the beginning and the end of a `with`."""
+    """Measures the average number of cores used during a `with` block: by the processes `pids` (`own`), by the whole
+    machine (`all`), and withheld by the hypervisor (`stolen`)."""
 
     def __init__(self, pids):
         self._pids = pids
@@ -63,7 +65,7 @@ class Usage:
 
 @contextlib.contextmanager
 def on_cores(cores):
-    """Programs that are started within the `with` stay on these cores."""
+    """Pins this thread, and the programs that it starts within the `with` block, to `cores`."""
     before = os.sched_getaffinity(0)
     os.sched_setaffinity(0, cores)
     try:

@@ -1,4 +1,4 @@
-"""A PaxosStore cluster as a system that the benchmarks load. Its nodes have the default settings."""
+"""A PaxosStore cluster as a system under test. Its nodes have the default settings unless others are given."""
 
 import shutil
 

@@ -1,5 +1,5 @@
-"""Figures of RedisRaft, for orientation only: three nodes, log synced, values of 100 bytes, measured by the authors of this
-project on another two-core machine. Operations a second."""
+"""The throughput of RedisRaft in operations per second, as a rough reference only. The authors of this project measured
+it on another two-core machine, with three nodes, a synced log and values of 100 bytes."""
 
 from suite.plan import Row
 

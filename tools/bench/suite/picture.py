@@ -1,4 +1,4 @@
-"""Curves as an SVG file, drawn by gnuplot."""
+"""Draws curves into an SVG file with gnuplot."""
 
 import subprocess
 
@@ -6,7 +6,8 @@ COLOURS = ("#0b6bcb", "#d9480f", "#2b8a3e")
 
 
 def draw(path, title, x_label, panels, marks=(), logarithmic=False):
-    """`panels`: {label of the y axis: {name of a curve: [(x, y)]}}, one below the other. `marks`: [(x, what happens there)]."""
+    """Writes a chart to `path`. `panels` is {label of the y axis: {name of a curve: [(x, y)]}}; the panels are stacked
+    vertically. `marks` is [(x, label)], drawn as vertical lines."""
     lines = [f'set terminal svg size 760,{130 + 170 * len(panels)} background "white" font "sans,12"',
              f'set multiplot layout {len(panels)},1 title "{title}"', f'set xlabel "{x_label}"', "set yrange [0:*]", "set lmargin 11",
              'set grid lc "#cccccc"', "set border 3", "set tics nomirror", "set key above right", "set offsets 0,0,graph 0.1,0"]

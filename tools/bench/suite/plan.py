@@ -23,13 +23,14 @@ class Row:
         return ", ".join(words)
 
     def suits(self, system):
-        """etcd has no pipelines and no INCR; of a server that somebody names only SET and GET at one port are expected."""
+        """Returns whether `system` can run this row. etcd has no pipelines and no INCR. A server given with --server is
+        only expected to serve SET and GET on one port."""
         if self.pipeline > 1 and system.protocol != "resp":
             return False
         return self.command in system.commands and (not self.spread or len(system.ports()) > 1)
 
 
-# New keys come last: the nodes go on comparing them in the background.
+# The rows that insert new keys come last, because anti-entropy keeps comparing those keys in the background afterwards.
 ROWS = (
     *(Row(command, clients, pipeline) for command in ("set", "get") for clients, pipeline in ((1, 1), (16, 1), (64, 1), (256, 1), (64, 16))),
     Row("incr", 64), Row("incr", 64, keys=1),

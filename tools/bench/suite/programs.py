@@ -1,4 +1,4 @@
-"""Where the programs are that a benchmark runs."""
+"""Finds or builds the binaries that a benchmark runs."""
 
 import os
 import subprocess
@@ -8,7 +8,8 @@ TOOLS = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__
 
 
 def binaries(given, rivals=False):
-    """The folder of paxosstored and paxosstore-load: the given one, or else they are built. `rivals`: installs those too."""
+    """Returns the directory of paxosstored and paxosstore-load. If `given` is empty, builds them first, and with
+    `rivals` also installs the systems that they are compared with."""
     if given:
         return os.path.abspath(given)
     if rivals:

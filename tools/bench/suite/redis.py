@@ -1,4 +1,4 @@
-"""redis-server, syncing every write: one alone, or a Redis Cluster."""
+"""Runs redis-server with every write synced, as a single server or as a Redis Cluster."""
 
 import os
 import subprocess
@@ -17,7 +17,8 @@ class Redis(Server):
 
 
 class RedisCluster:
-    """Three masters with two replicas each, so three copies of each key. A write is answered before a replica has it."""
+    """A Redis Cluster of three masters with two replicas each, so each key has three copies. A write is acknowledged
+    before a replica has it."""
 
     def __init__(self, folder, first_port):
         self._servers = [Redis(os.path.join(folder, f"r{i}"), first_port + i,

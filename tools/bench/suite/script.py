@@ -43,7 +43,7 @@ def exit_on(*errors):
 @contextlib.contextmanager
 def folder_in(parent):
     """Yields a new folder, and removes it afterwards."""
-    # A plain kill ends this as ^C does: through `finally`.
+    # Turn SIGTERM into an exception, like ^C, so that `finally` blocks clean up.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     os.makedirs(parent, exist_ok=True)
     folder = tempfile.mkdtemp(prefix="run-", dir=parent)

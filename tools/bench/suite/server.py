@@ -39,7 +39,7 @@ class Server:
         return [self._port]
 
     def pids(self):
-        """The command and all that it has started."""
+        """Returns the pids of the command and of all processes in its session."""
         found = []
         for path in glob.glob("/proc/[0-9]*"):
             with contextlib.suppress(OSError):

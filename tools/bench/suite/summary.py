@@ -1,4 +1,4 @@
-"""From the measurements of all rounds to the table of tools/bench/store."""
+"""Turns the measurements of all rounds into the tables that tools/bench/store prints."""
 
 import dataclasses
 import statistics
@@ -13,7 +13,7 @@ def _median(values):
 
 
 def medians(results):
-    """Of each figure over the rounds of one row and system."""
+    """Summarizes the rounds of one row and system, mostly as the median of each figure."""
     return {
         "per_second": _median([r["per_second"] for r in results]),
         "per_second_lowest": min(r["per_second"] for r in results),
@@ -29,7 +29,8 @@ def medians(results):
 
 
 def _ratio(ours, theirs):
-    """The median of the rounds' ratios, with the least and the greatest: within a round both saw the same machine."""
+    """Formats the median, minimum and maximum of the throughput ratios. Ratios are taken per round, because within a
+    round both systems ran under the same conditions."""
     ratios = [a["per_second"] / b["per_second"] for a, b in zip(ours, theirs) if b["per_second"]]
     return f"{statistics.median(ratios):.2f} ({min(ratios):.2f}-{max(ratios):.2f})" if ratios else "-"
 
@@ -69,7 +70,8 @@ def _errors(measured):
 
 
 def text(measured, names, redis_runs):
-    """`measured`: {row: {name of a system: [result of each round]}}. The first of `names` is compared with the others."""
+    """Returns all tables as text. `measured` is {row: {name of a system: [result of each round]}}. The first of `names`
+    is compared with the others."""
     parts = [_rates(measured, names), _costs(measured, names), _redis_benchmark(redis_runs), _errors(measured)]
     return "\n\n".join(part for part in parts if part)
 

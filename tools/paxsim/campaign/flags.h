@@ -1,4 +1,5 @@
-// The flags of `paxsim campaign`, and the plan that they describe.
+// The flags of `paxsim campaign`, which runs many seeds of many scenarios, and their conversion to
+// a CampaignPlan.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_CAMPAIGN_FLAGS_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_CAMPAIGN_FLAGS_H_
 
@@ -18,6 +19,7 @@
 
 namespace paxosstore::paxsim {
 
+// By default, one seed in this many runs a second time, to check that runs are deterministic.
 inline constexpr uint64_t kRerunOneInByDefault = 50;
 
 struct CampaignFlags {
@@ -44,13 +46,14 @@ struct CampaignFlags {
   std::string fail_on = "all";
 };
 
-// Parses a duration such as "10m". The error names `flag`.
+// Parses `text` as a duration such as "10m". `flag` is the flag's name, for the error message.
 absl::StatusOr<std::chrono::milliseconds> ParseTimeFlag(const std::string& flag,
                                                         const std::string& text);
 
 void AddFlags(const CliCommand& campaign, CampaignFlags* flags);
 
-// Fills `plan` and `header` from `flags`. An error names the invalid flag.
+// Fills `plan` (what to run) and `header` (the description stored with the results) from `flags`.
+// `program` is the name of this binary in replay commands. An error names the invalid flag.
 absl::Status MakePlan(const CampaignFlags& flags, const std::string& program, CampaignPlan* plan,
                       CampaignHeader* header);
 

@@ -1,5 +1,5 @@
-// Stores the first run of each kind of failure, both as a small file that can be replayed anywhere
-// and as an HTML page.
+// Stores the first run of each kind of failure that a campaign found, both as a small file that can
+// be replayed anywhere and as an HTML page.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_CAMPAIGN_KEPT_FAILURES_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_CAMPAIGN_KEPT_FAILURES_H_
 
@@ -13,15 +13,16 @@ namespace paxosstore::paxsim {
 
 struct KeepOptions {
   std::string folder;
-  // The total time for shrinking all kinds of failure. Failures that are not shrunk by then are
-  // stored as they are. 0 disables shrinking.
+  // The total time for shrinking (minimizing) the failures. Failures that are not shrunk by then
+  // are stored as they are. 0 disables shrinking.
   std::chrono::seconds shrink_time{60};
   uint32_t jobs = 1;
 };
 
-// Writes the files for the first twenty kinds of failure and records their names in `report`. Skips
-// failures that cannot be replayed, such as a process that died or a trace that differs. If a file
-// cannot be written, prints the reason to standard error and returns false.
+// Writes a replay file and an HTML trace for each of the first twenty kinds of failure in `report`,
+// and records the file names there. Skips failures that cannot be replayed, such as a process that
+// died or a nondeterministic run. If a file cannot be written, prints the reason to standard error
+// and returns false.
 [[nodiscard]] bool KeepFailures(const CampaignPlan& plan, const KeepOptions& options,
                                 reports::CampaignReport* report);
 

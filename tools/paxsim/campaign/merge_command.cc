@@ -100,7 +100,8 @@ absl::StatusOr<std::string> ResultMerger::Bring(const fs::path& name) const {
   return std::string();
 }
 
-// The first failure of a kind is also the first of that kind in its shard, which has stored it.
+// Copies the stored failures from the shards to the report's directory. The first failure of a kind
+// is also the first of that kind in its shard, so that shard has stored it.
 absl::Status ResultMerger::BringFailures(reports::CampaignReport* report) const {
   for (reports::FailureGroup& group : report->groups) {
     const reports::RunRecord& first = group.runs.front();

@@ -1,5 +1,5 @@
-// One process of a campaign from start to end: it continues earlier results, runs seeds, stores
-// results, and writes the report.
+// Runs this process's part of a campaign from start to end: loads earlier results if it resumes,
+// runs the seeds, stores their results, and writes the report.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_CAMPAIGN_RUNNER_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_CAMPAIGN_RUNNER_H_
 
@@ -30,7 +30,8 @@ class CampaignRunner {
         builder_(header_),
         folder_(Folder()) {}
 
-  // Runs the campaign and returns the exit code.
+  // Runs the campaign and returns the exit code. Spends at most `shrink_time` on minimizing the
+  // failures that it stores.
   int Execute(std::chrono::seconds shrink_time);
 
  private:
@@ -38,7 +39,8 @@ class CampaignRunner {
   absl::Status OpenResults();
   bool RunAll();
   void OnEnded(const reports::RunRecord& run, const ProgressLine& progress);
-  // `runs` is the number of runs that this process has to do, if the plan limits it.
+  // Updates the progress line. `runs` is the number of runs that this process has to do, or nullopt
+  // if only time limits the campaign.
   void ShowProgress(std::optional<uint64_t> runs, ProgressLine* progress) const;
   reports::CampaignReport MakeReport() const;
   absl::Status WriteFiles(std::chrono::seconds shrink_time, reports::CampaignReport* report) const;
@@ -50,11 +52,11 @@ class CampaignRunner {
   CampaignPlan plan_;
   const CampaignHeader header_;
   ReportBuilder builder_;
-  const std::string folder_;  // If empty, no files are written.
+  const std::string folder_;  // The output directory. If empty, no files are written.
   std::unique_ptr<ResultsFile> results_;
   std::optional<KnownFailures> known_;
   uint64_t elapsed_ms_ = 0;
-  // The totals of this process, without the runs of a campaign that it resumes.
+  // The counts of the runs that this process did itself, without those loaded by --resume.
   struct {
     uint64_t runs = 0, failures = 0, events = 0;
   } totals_;

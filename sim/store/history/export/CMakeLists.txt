@@ -1,7 +1,7 @@
 add_compile_options(${PAXOSSTORE_BUILT_SOON})
-# Histories of our own runs in the formats of other checkers.
+# Exports the histories of our runs in the formats of other checkers.
 paxosstore_library(sim_history_export PLANTED
   SOURCES event_order.cc export.cc only_key.cc register_call.cc write_etcd.cc write_jepsen.cc write_kv.cc
   LINK sim_history sim_history_file absl::flat_hash_map absl::status absl::statusor)
-# With precompiled headers g++ 12 warns falsely about what it inlines here.
+# With precompiled headers, g++ 12 emits false warnings about code that it inlines in this file.
 set_source_files_properties(write_etcd.cc PROPERTIES SKIP_PRECOMPILE_HEADERS ON)

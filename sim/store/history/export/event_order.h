@@ -9,18 +9,19 @@
 
 namespace paxosstore::sim {
 
+// The start (if `begins` is true) or the end of a call, and the Jepsen process that makes it.
 struct CallEvent {
   const RegisterCall* call = nullptr;
   bool begins = false;
   uint64_t process = 0;
 };
 
-// Two events for each call. Starts and answers are in the order of their numbers. The end of an
-// unanswered call has no number; its place follows from its time, or it is last. Any place after
-// its start is correct.
+// Returns the start and the end of each call, in one order. Starts and answers are ordered by their
+// event numbers. The end of an unanswered call has no number; its place follows from its time, or
+// it is last. Any place after its start is correct.
 //
-// A process does one thing at a time. After an operation with an unknown result its process does
-// nothing more: the client continues with the next free number.
+// A Jepsen process has one call open at a time, and makes no more calls after one with an unknown
+// result. The client then continues under a new process number.
 std::vector<CallEvent> InOrder(const std::vector<RegisterCall>& calls);
 
 }  // namespace paxosstore::sim

@@ -19,16 +19,18 @@ enum class ForeignFormat : uint8_t { kKv, kEtcd, kJepsen };
 
 struct Exported {
   std::string text;
-  std::vector<std::string> notes;  // information that the text does not have, for people
+  // Human-readable notes on the information that was lost in the export.
+  std::vector<std::string> notes;
 };
 
-// Each operation must be one command on one key. kv: GET, SET, APPEND on any number of keys. etcd:
-// GET, SET, SETNX, DEL of one key. jepsen: the same on any number of keys. FailedPrecondition if
-// the format does not support an operation or its answer.
+// Converts `history` to text in `format`. Each operation must be one command on one key. kKv
+// supports GET, SET and APPEND on any number of keys; kEtcd supports GET, SET, SETNX and DEL on a
+// single key; kJepsen supports those four on any number of keys. Returns FailedPrecondition if the
+// format cannot express an operation or its answer.
 absl::StatusOr<Exported> Export(const RecordedHistory& history, ForeignFormat format);
 
-// Only the operations on this Redis key. FailedPrecondition if one of them uses another key too,
-// NotFound if there are none.
+// Returns the part of `history` with the operations on the Redis key `key`. Returns
+// FailedPrecondition if one of them also uses another key, and NotFound if there are none.
 absl::StatusOr<RecordedHistory> OnlyKey(const RecordedHistory& history, std::string_view key);
 
 }  // namespace paxosstore::sim

@@ -1,5 +1,5 @@
-// An operation of the store as an operation of a register: read, write, compare-and-set from
-// absent, append.
+// Represents an operation of the store as an operation on a register: a read, a write, an append,
+// or a compare-and-set that expects an absent key.
 #ifndef PAXOSSTORE_SIM_STORE_HISTORY_EXPORT_REGISTER_CALL_H_
 #define PAXOSSTORE_SIM_STORE_HISTORY_EXPORT_REGISTER_CALL_H_
 
@@ -20,21 +20,22 @@ struct RegisterCall {
   const Operation* operation = nullptr;
   std::string key;
   RegisterVerb verb = RegisterVerb::kRead;
-  RegisterValue value;   // the value that the call writes or appends
-  RegisterValue seen;    // the result of an answered kRead
-  bool refused = false;  // true if an answered kCas failed; kCas always expects an absent key
+  RegisterValue value;  // the value that the call writes or appends
+  RegisterValue seen;   // the value that a kRead returned, if it was answered
+  // True if the call is a compare-and-set (kCas) that failed because the key already existed.
+  bool refused = false;
 
   bool answered() const { return operation->fate == Fate::kOk; }
   bool unknown() const { return operation->fate == Fate::kUnknown; }
 };
 
 struct RegisterCalls {
-  std::vector<RegisterCall> calls;  // in order of starts
+  std::vector<RegisterCall> calls;  // sorted by start
   std::vector<std::string> notes;
 };
 
-// FailedPrecondition if `format` does not support an operation. The message names the operation and
-// what to do.
+// Translates all operations of `history` into register calls. Returns FailedPrecondition, naming
+// the operation and a remedy, if `format` cannot express one of them.
 absl::StatusOr<RegisterCalls> ToRegisterCalls(const RecordedHistory& history, ForeignFormat format);
 
 }  // namespace paxosstore::sim

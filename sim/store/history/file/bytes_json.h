@@ -1,5 +1,5 @@
-// Bytes in JSON, which has only text. Valid UTF-8 is a string; other bytes are an object with
-// hexadecimal digits, {"hex": "00ff"}. Each value has one form, so equal bytes are equal JSON.
+// Encodes arbitrary bytes in JSON. Valid UTF-8 becomes a string; other bytes become an object with
+// hexadecimal digits, {"hex": "00ff"}. Each value has one encoding, so equal bytes give equal JSON.
 #ifndef PAXOSSTORE_SIM_STORE_HISTORY_FILE_BYTES_JSON_H_
 #define PAXOSSTORE_SIM_STORE_HISTORY_FILE_BYTES_JSON_H_
 
@@ -13,7 +13,8 @@ namespace paxosstore::sim {
 bool IsUtf8(std::string_view bytes);
 
 nlohmann::ordered_json BytesToJson(const std::string& bytes);
-// Returns nullopt if the JSON has neither form, or is the hexadecimal form of valid UTF-8.
+// Decodes the result of BytesToJson. Returns nullopt unless `json` is a string, or a {"hex": ...}
+// object whose bytes are not valid UTF-8.
 std::optional<std::string> BytesFromJson(const nlohmann::json& json);
 
 }  // namespace paxosstore::sim

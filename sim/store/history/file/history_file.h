@@ -22,8 +22,8 @@ inline constexpr uint64_t kHistoryVersion = 1;
 
 std::string WriteHistory(const RecordedHistory& history);
 
-// Returns InvalidArgument, naming `file`, the line, and the column or field, if WriteHistory could
-// not have written `text`.
+// Parses the `text` of a history file. Returns InvalidArgument if WriteHistory could not have
+// written it. The error names `file`, the line, and the column or field.
 absl::StatusOr<RecordedHistory> ReadHistory(std::string_view text, const std::string& file);
 
 }  // namespace paxosstore::sim

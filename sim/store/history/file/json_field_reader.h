@@ -1,5 +1,5 @@
-// Reads the fields of one line by name. It remembers the first error. After that every value is
-// empty, so the caller needs to check only once, at the end.
+// Reads the fields of one JSON object by name, and remembers the first error. After an error every
+// value is empty, so the caller needs to check only once, at the end.
 #ifndef PAXOSSTORE_SIM_STORE_HISTORY_FILE_JSON_FIELD_READER_H_
 #define PAXOSSTORE_SIM_STORE_HISTORY_FILE_JSON_FIELD_READER_H_
 
@@ -16,21 +16,25 @@ namespace paxosstore::sim {
 
 class JsonFieldReader {
  public:
-  // `place` is "FILE:LINE", the beginning of an error. `line` must outlive this.
+  // Creates a reader for the JSON object `line`, which must outlive it. `place` is the "FILE:LINE"
+  // prefix for error messages.
   JsonFieldReader(const nlohmann::json& line, std::string place);
 
-  // The value of the field; null if it is missing, which is an error.
+  // Returns the field `name` and marks it as read. If the field is missing, records an error and
+  // returns a JSON null.
   const nlohmann::json& Take(const std::string& name);
-  // Returns true if the line has the field, which is optional.
+  // Returns true if the object has the field `name`. Use it for optional fields.
   bool Has(const std::string& name) const;
   uint64_t Number(const std::string& name);
   std::optional<uint64_t> NumberOrNull(const std::string& name);
   std::string Bytes(const std::string& name);
 
-  // Records the error "FILE:LINE: NAME: WHAT".
+  // Records the error "FILE:LINE: NAME: WHAT" for the field `name`, unless there is an earlier
+  // error.
   void Fail(std::string_view name, std::string_view what);
   bool failed() const { return !status_.ok(); }
-  // Returns the first error. If there was none, a field that was never read is an error.
+  // Returns the first recorded error. If there is none, returns an error for a field that was never
+  // read, or else OK.
   absl::Status Finish();
 
  private:

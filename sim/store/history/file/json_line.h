@@ -11,7 +11,8 @@
 
 namespace paxosstore::sim {
 
-// An error begins with `place` ("FILE:LINE"), and with the column if there is one.
+// Parses `line` as exactly one JSON value, without duplicate names or very deep nesting. An error
+// message begins with `place` ("FILE:LINE"), followed by the column if it is known.
 absl::StatusOr<nlohmann::json> ParseJsonLine(std::string_view line, const std::string& place);
 
 }  // namespace paxosstore::sim

@@ -1,5 +1,6 @@
-// Replies in JSON: null, or an object with the kind as its only name: {"simple": "OK"}, {"error":
-// "ERR ..."}, {"integer": 3}, {"bulk": "x"}, {"array": [...]}, {"map": [key, value, ...]}.
+// Encodes Redis replies in JSON, as null or as an object whose only name is the kind of the reply.
+// Examples are {"simple": "OK"}, {"error": "ERR ..."}, {"integer": 3}, {"bulk": "x"}, {"array":
+// [...]} and {"map": [key, value, ...]}.
 #ifndef PAXOSSTORE_SIM_STORE_HISTORY_FILE_REPLY_JSON_H_
 #define PAXOSSTORE_SIM_STORE_HISTORY_FILE_REPLY_JSON_H_
 
@@ -11,7 +12,7 @@
 namespace paxosstore::sim {
 
 nlohmann::ordered_json ReplyToJson(const model::Reply& reply);
-// Returns nullopt if the JSON is not a reply.
+// Decodes the result of ReplyToJson. Returns nullopt if `json` does not encode a reply.
 std::optional<model::Reply> ReplyFromJson(const nlohmann::json& json);
 
 }  // namespace paxosstore::sim

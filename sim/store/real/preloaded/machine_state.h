@@ -7,26 +7,32 @@
 
 namespace paxosstore::paxsim::real {
 
-// The environment variable that names the file with the state.
+// The environment variable with the path of the file that holds a node's MachineState.
 inline constexpr char kMachineStateVariable[] = "PAXSIM_MACHINE_STATE";
 
-// If all fields are zero, there are no faults. Times are in nanoseconds.
+// The clock and disk faults that are active at one node, in memory that paxsim shares with the
+// node. If all fields are zero, there are no faults. Times are in nanoseconds.
 struct MachineState {
-  // Both clocks of the node are ahead by `gained`, and by `drift` parts per million of the time
-  // elapsed since `drifts_since`. `changes` is odd while these three change.
+  // A sequence lock for `gained`, `drift` and `drifts_since`. It is odd while they are being
+  // updated.
   std::atomic<uint64_t> changes;
+  // The node's monotonic and wall clocks are ahead by `gained` nanoseconds, plus `drift` parts per
+  // million of the time since `drifts_since`.
   std::atomic<int64_t> gained, drift, drifts_since;
-  std::atomic<int64_t> wall_ahead;  // the wall clock only
+  std::atomic<int64_t> wall_ahead;  // an additional offset of the wall clock only, in nanoseconds
 
-  std::atomic<int64_t> syncs_stall_until;  // by this machine's monotonic clock
-  std::atomic<int64_t> sync_takes_max;     // the maximum delay added to a sync
+  // The node's syncs block until the host's monotonic clock reaches this time, in nanoseconds.
+  std::atomic<int64_t> syncs_stall_until;
+  std::atomic<int64_t> sync_takes_max;  // the maximum random delay added to a sync, in nanoseconds
   std::atomic<int64_t> syncs_to_fail;
-  std::atomic<int64_t> read_errors, misreads;  // in percent of all reads
+  // The percentages of disk reads that fail with EIO, and that return data from a wrong offset.
+  std::atomic<int64_t> read_errors, misreads;
 
-  std::atomic<uint64_t> syncs;  // done by the node since its process started
+  std::atomic<uint64_t> syncs;  // the number of syncs since the node's process started
 };
 
-// How far the clocks are ahead at `now` of this machine's monotonic clock.
+// Returns by how many nanoseconds the node's clocks are ahead when the host's monotonic clock shows
+// `now`.
 inline int64_t AheadAt(const MachineState& state, int64_t now) {
   for (;;) {
     const uint64_t before = state.changes;

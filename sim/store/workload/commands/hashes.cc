@@ -44,8 +44,8 @@ void AddFailingHashScript(const Occurrence& at, RandomStream& random, Words& wor
 }
 
 // These fields are many and large, and all have the same text. They are set so rarely that they
-// grow old while the others change. They are more than an engine keeps in memory, and no merge may
-// lose them.
+// grow old while the others change. Together they exceed what a storage engine keeps in memory,
+// which tests that merges preserve them.
 constexpr uint64_t kOldFields = 40;
 constexpr size_t kOldBytes = 200;
 

@@ -6,7 +6,8 @@
 namespace paxosstore::sim {
 namespace {
 
-// A node adds the seed to a client's command before it submits it to a shard.
+// Appends an optional count and a SEED. A real node adds the SEED to a client's command before it
+// submits the command to a shard.
 void AddChoice(const Occurrence&, RandomStream& random, Words& words) {
   if (random.Below(3) == 0) words.push_back(std::to_string(random.Below(3)));
   words.insert(words.end(), {"SEED", std::to_string(random.Below(1000))});
