@@ -61,7 +61,8 @@ class Fetches {
   bool Has(uint64_t number) const { return fetches_.contains(number); }
 
   // Checks that each fetch is incomplete and has a timer exactly while a byte range of its answer
-  // is requested, and that the requested bytes are counted and bounded.
+  // is requested, and that the requested bytes are counted and bounded. A fetch waits only while
+  // another one from its replica is running.
   void CheckInvariants() const;
 
  private:

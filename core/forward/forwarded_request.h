@@ -82,7 +82,7 @@ struct ForwardedRequest {
   TimerId timer;
 
   // Checks that the request is unanswered and was sent, that it waits only for a replica of its
-  // object, and that a write has an id with which it can be retried.
+  // object, and that a write has an id with which it can be retried and is no long poll.
   void CheckInvariants() const;
 };
 

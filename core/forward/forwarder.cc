@@ -376,7 +376,7 @@ void Forwarder::Receive(NodeId from, const ForwardReply& reply) {
 void Forwarder::OnAtWork(uint64_t number, NodeId replica) {
   ForwardedRequest& forwarded = forwarded_.at(number);
   const auto place = std::ranges::find(forwarded.order, replica);
-  if (place == forwarded.order.end() || PLANTED_BUG(kLongReadTimesOut)) return;
+  if (place == forwarded.order.end() || forwarded.writes || PLANTED_BUG(kLongReadTimesOut)) return;
   if (!forwarded.had_setback) forwarded.begun = context_.clock->Now();
   detector_.OnServed(replica, forwarded.service(), context_.clock->Now());
   forwarded.position = static_cast<size_t>(place - forwarded.order.begin());

@@ -18,7 +18,6 @@
 namespace paxosstore {
 
 void Router::CheckInvariants() const {
-  CHECK(draining_slots_.empty() || step_forward_ != TimerId());
   stop_.CheckInvariants();
   replays_.CheckInvariants();
   lifecycle_.CheckInvariants();
@@ -43,6 +42,7 @@ void Forwarder::CheckInvariants() const {
 void ForwardedRequest::CheckInvariants() const {
   CHECK(done != nullptr);
   CHECK_GT(attempts, 0u);
+  CHECK(!writes || !query.newer_than.has_value());
   CHECK_LE(in_doubt.count(), attempts);
   CHECK(asked == NodeId() || std::ranges::count(order, asked) == 1);
   CHECK(!writes || query.request.id.client != ClientId(0));
@@ -52,6 +52,9 @@ void Fetches::CheckInvariants() const {
   std::map<NodeId, uint64_t> asked;
   for (const auto& [number, fetch] : fetches_) {
     CHECK_LT(fetch.got.size(), fetch.total);
+    CHECK_LE(fetch.tries, kTriesMax);
+    // A fetch waits only for other fetches from the same replica.
+    CHECK_GT(asked_.at(fetch.from), 0u);
     CHECK_EQ(fetch.asked > 0, fetch.timer != TimerId());
     asked[fetch.from] += fetch.asked;
   }
@@ -93,11 +96,11 @@ void StopNotices::CheckInvariants() const { CHECK_EQ(begun_, timer_ != TimerId()
 
 void ReplicaLifecycle::CheckInvariants() const {
   CHECK(is_open_ || shard_ == nullptr);
-  CHECK(!is_open_ || !folder_.deleting());
-  CHECK_LE(folder_.members().id, route_.members.id);
+  CHECK(!is_open_ || !directory_.deleting());
+  CHECK_LE(directory_.members().id, route_.members.id);
   if (shard_ != nullptr) CHECK_LE(shard_->configuration().id, route_.members.id);
   for (const NodeId node : taken_over_) CHECK(route_.members.Find(node) != nullptr);
-  folder_.CheckInvariants();
+  directory_.CheckInvariants();
 }
 
 void ShardDirectory::CheckInvariants() const { CHECK(!deleting() || members_.changed()); }

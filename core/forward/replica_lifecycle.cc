@@ -27,21 +27,21 @@ ReplicaLifecycle::ReplicaLifecycle(Route route, Executor* executor, Network* net
       network_(network),
       notify_every_(notify_every),
       hooks_(std::move(hooks)),
-      folder_(disk, hooks_.is_replica_file) {}
+      directory_(disk, hooks_.is_replica_file) {}
 
 ReplicaLifecycle::~ReplicaLifecycle() { executor_->Cancel(timer_); }
 
 void ReplicaLifecycle::Start() {
-  Learn(Configuration(folder_.members()));
-  if (route_.NamesSelf() || folder_.HasReplica()) Open();
+  Learn(Configuration(directory_.members()));
+  if (route_.NamesSelf() || directory_.HasReplica()) Open();
 }
 
 void ReplicaLifecycle::Open() {
-  if (!folder_.deleting() && !std::exchange(is_open_, true)) hooks_.open();
+  if (!directory_.deleting() && !std::exchange(is_open_, true)) hooks_.open();
 }
 
 ShardContext ReplicaLifecycle::Complete(ShardContext context) {
-  context.may_found &= !folder_.had_file() && !route_.members.changed();
+  context.may_bootstrap &= !directory_.had_file() && !route_.members.changed();
   // A node that has left and come back is no longer an initial member.
   const Member* const own = route_.members.Find(route_.self);
   context.waits_to_be_added =
@@ -67,7 +67,7 @@ absl::StatusOr<uint64_t> ReplicaLifecycle::Prepare() {
       shard_ == nullptr ? Generations::kBlankWithoutNumber : shard_->membership().blank;
   if (blank == 0 && !route_.members.changed())
     return kNumberOfNoDisk;  // the empty replica was damaged while it waited to be added
-  if (folder_.deleting() || blank == 0)
+  if (directory_.deleting() || blank == 0)
     return absl::UnavailableError("it has not deleted its earlier replica yet");
   if (shard_ != nullptr && shard_->stats().disk_full)
     return absl::UnavailableError("its disk is full");
@@ -108,7 +108,7 @@ void ReplicaLifecycle::Learn(const Configuration& members) {
   if (members.id <= route_.members.id) return;
   route_.members = members;
   taken_over_.clear();
-  folder_.Remember(members);
+  directory_.Remember(members);
   hooks_.on_members(members);
   PollAfter(Duration());
 }
@@ -145,9 +145,9 @@ void ReplicaLifecycle::Poll() {
     shard_ = nullptr;
     is_open_ = false;
     hooks_.close();
-    folder_.Delete();
+    directory_.Delete();
   }
-  folder_.Continue();
+  directory_.Continue();
   // A member without an open replica has lost its disk, and needs a new replica.
   if (route_.NamesSelf() && !PLANTED_BUG(kLostReplicaNotMade)) Open();
 }

@@ -110,7 +110,7 @@ class ReplicaLifecycle {
   Network* const network_;
   const Duration notify_every_;
   const Hooks hooks_;
-  ShardDirectory folder_;
+  ShardDirectory directory_;
   bool is_open_ = false;
   // True if the last periodic check found that the replica is no longer needed. Its files are
   // deleted when two checks in a row find this.

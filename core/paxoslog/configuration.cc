@@ -191,7 +191,10 @@ absl::StatusOr<Configuration> DecodeConfiguration(std::string_view bytes) {
     out.former.emplace_back(static_cast<uint32_t>(in.Varint()));
     if (out.Find(out.former.back()) != nullptr) return malformed();
   }
-  for (Member& member : out.members) member.zone = in.Bytes();
+  // A configuration keeps its encoding through upgrades, and the earliest ones had no zones.
+  if (!in.Finished()) {
+    for (Member& member : out.members) member.zone = in.Bytes();
+  }
   if (!in.Finished()) {
     out.has_had_groups = true;
     if (!DecodeGroups(in, out)) return malformed();

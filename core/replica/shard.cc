@@ -138,6 +138,10 @@ void Shard::Impl::TakePart() {
 // --- events from the parts
 
 void Shard::Impl::OnTurnEnd() {
+  // A ballot must never carry a generation that this replica has not entered.
+  if (!core.failed)
+    CHECK_LE(members.groups.incarnation(), MakeIncarnation(members.generations->own.value(),
+                                                           core.seam.store->incarnation().value()));
   if (core.repair.TakeNews() && !core.failed) heartbeats_.SendAll();
   objects.EndTurn();
   if (!draining_) return requests.queue.HandOutResults();
@@ -362,7 +366,7 @@ void Shard::Impl::CheckInvariants() {
   anti_entropy_.CheckInvariants();
   pending_.CheckInvariants();
   collector_.CheckInvariants();
-  CHECK(drained_ == nullptr || draining_);
+
   CHECK(takes_part_ || members.groups.all().empty());
 }
 

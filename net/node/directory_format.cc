@@ -17,7 +17,7 @@ constexpr Duration kRetryAfter = Seconds(60);
 DirectoryFormat::DirectoryFormat(const NodeConfig* config, std::shared_ptr<spdlog::logger> log)
     : config_(config), log_(std::move(log)) {}
 
-absl::Status DirectoryFormat::ClaimFolder() {
+absl::Status DirectoryFormat::ClaimDirectory() {
   ASSIGN_OR_RETURN(now_, ClaimDataDirectory(*config_));
   return absl::OkStatus();
 }

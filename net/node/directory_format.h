@@ -31,7 +31,7 @@ class DirectoryFormat {
 
   // Checks that the data directory belongs to this node, marks it so if it is new, and loads its
   // data format. Call this before any other method.
-  [[nodiscard]] absl::Status ClaimFolder();
+  [[nodiscard]] absl::Status ClaimDirectory();
 
   // Returns the newest format in which anything may be written now. Any thread may call this.
   uint32_t now() const { return now_; }

@@ -22,10 +22,10 @@ namespace {
 constexpr Duration kJoinMax = Seconds(1);
 constexpr Duration kJoinPoll = Milliseconds(2);
 // A removed node keeps running this long, because the members may not know of the removal yet.
-constexpr Duration kTellOfRemovalFor = Milliseconds(2500);
+constexpr Duration kAnnounceRemovalFor = Milliseconds(2500);
 // How long a removed node waits to learn the members of all shards. Members redial and identify
 // themselves once a second.
-constexpr Duration kHearOfAllShards = Seconds(5);
+constexpr Duration kAwaitAllShardsFor = Seconds(5);
 constexpr Duration kLookForNewerPrograms = Seconds(1);
 // Clients are redirected away from a node that has been unreachable for kDownAfter, or that was
 // never reached within kFirstContactMax.
@@ -96,7 +96,7 @@ absl::Status Node::Prepare() {
     return absl::UnavailableError("cannot create the data directory " + config_.data_dir + ": " +
                                   error.message());
   }
-  RETURN_IF_ERROR(data_format_.ClaimFolder());
+  RETURN_IF_ERROR(data_format_.ClaimDirectory());
   const bool has_started = std::filesystem::exists(config_.data_dir + "/" + kStartedFile, error);
   for (uint32_t s = 0; s < hosts_.size(); ++s)
     RETURN_IF_ERROR(hosts_[s]->Prepare({config_.self, ShardId(s), &placement_}, has_started));
@@ -197,7 +197,7 @@ void Node::OnMembers(ShardId shard, const Configuration& now) {
 // have read its directory first. After a lost disk, only the other nodes know the members.
 void Node::LeaveIfRemoved() {
   if (shards_.ready < hosts_.size() || !book_.WasRemoved(config_.self)) return;
-  home().After(book_.HaveAllChanged() ? Duration() : kHearOfAllShards, [this] {
+  home().After(book_.HaveAllChanged() ? Duration() : kAwaitAllShardsFor, [this] {
     if (book_.WasRemoved(config_.self))
       BeginShutdown("this node was removed from the cluster, and cannot serve again");
   });
@@ -264,7 +264,7 @@ void Node::OnDrained() {
   if (++shards_.drained < placement_.shards()) return;
   log_->info("stopped");
   if (!book_.WasRemoved(config_.self)) return StopAll();
-  home().After(kTellOfRemovalFor, [this] { StopAll(); });
+  home().After(kAnnounceRemovalFor, [this] { StopAll(); });
 }
 
 void Node::Fail(const absl::Status& status) {

@@ -24,17 +24,18 @@ NodeShard::NodeShard(const NodeConfig* config, ShardId shard, net::AsioExecutor*
                      std::shared_ptr<spdlog::logger> log, Events events)
     : config_(config),
       loop_(loop),
-      news_(shard, config->data_dir + "/shard-" + ToString(shard), log),
+      shard_log_(shard, config->data_dir + "/shard-" + ToString(shard), log),
       events_(std::move(events)),
-      owner_(config, news_.folder(), [this](const std::string& line) { news_.Warn(line); }),
+      owner_(config, shard_log_.folder(),
+             [this](const std::string& line) { shard_log_.Warn(line); }),
       network_(&loop->context(), loop, &random_, log, config->network) {}
 
-absl::Status NodeShard::Prepare(Route first, bool had_folder) {
+absl::Status NodeShard::Prepare(Route first, bool had_directory) {
   for (const NodeConfig::Node& node : config_->nodes) first.zones[node.id] = node.zone;
-  RETURN_IF_ERROR(owner_.Inspect(had_folder));
-  ASSIGN_OR_RETURN(disk_, storage::PosixDisk::Open(news_.folder(), loop_));
+  RETURN_IF_ERROR(owner_.Inspect(had_directory));
+  ASSIGN_OR_RETURN(disk_, storage::PosixDisk::Open(shard_log_.folder(), loop_));
   if (absl::Status known = storage::CheckFormats(disk_.get()); !known.ok()) {
-    return storage::WithFile(news_.folder(), known);
+    return storage::WithFile(shard_log_.folder(), known);
   }
   RETURN_IF_ERROR(owner_.Claim(first.shard, random_.Next(Draw::kKnob)));
   ShardHost::Hooks hooks;
@@ -42,14 +43,14 @@ absl::Status NodeShard::Prepare(Route first, bool had_folder) {
   hooks.on_opened = [this](ShardContext* context) {
     opens_at_start_ = !is_connected_;
     if (opens_at_start_) Connect(entries().incarnation());
-    context->may_found = owner_.may_found();
+    context->may_bootstrap = owner_.may_bootstrap();
     return absl::OkStatus();
   };
   hooks.on_started = [this] { OnStarted(); };
-  hooks.on_closing = [this] { news_.OnGivenAway(); };
+  hooks.on_closing = [this] { shard_log_.OnGivenAway(); };
   hooks.on_failure = [this](absl::Status why, bool) { events_.failed(std::move(why)); };
   hooks.on_members = [this](const Configuration& now) {
-    news_.OnMembers(now);
+    shard_log_.OnMembers(now);
     FollowRoute();
     events_.members(now);
   };
@@ -89,7 +90,7 @@ void NodeShard::Drain(Work drained) {
 // --- the replica
 
 ShardHost::StorageOptions NodeShard::OnOpening() {
-  news_.OnOpening(clock_.Now());
+  shard_log_.OnOpening(clock_.Now());
   storage::StoreOptions options = config_->store;
   options.salt = random_.Next(Draw::kKnob);
   options.repair = config_->CountInitialMembers() > 1;
@@ -102,8 +103,8 @@ ShardHost::StorageOptions NodeShard::OnOpening() {
 
 void NodeShard::OnStarted() {
   reach_.Poll(host_.lifecycle(), /*has_met=*/false);
-  news_.OnOpened(entries(), route().NamesSelf(), clock_.Now());
-  news_.Poll(host_.shard()->stats());
+  shard_log_.OnOpened(entries(), route().NamesSelf(), clock_.Now());
+  shard_log_.Poll(host_.shard()->stats());
   if (opens_at_start_) AwaitOthers(clock_.Now() + kAwaitMax);
 }
 
@@ -117,12 +118,12 @@ void NodeShard::AwaitOthers(Instant deadline) {
   loop_->After(kAwaitPoll, [this, deadline] { AwaitOthers(deadline); });
 }
 
-void NodeShard::WatchNews() {
+void NodeShard::WatchShardLog() {
   if (host_.shard() != nullptr) {
     entries().LookForRoom();  // a replica that waits to be added writes nothing
-    news_.Poll(host_.shard()->stats());
+    shard_log_.Poll(host_.shard()->stats());
   }
-  loop_->After(kLookForNews, [this] { WatchNews(); });
+  loop_->After(kLookForNews, [this] { WatchShardLog(); });
 }
 
 // --- the other nodes
@@ -135,7 +136,7 @@ void NodeShard::Connect(Incarnation incarnation) {
   network_.Start(me, {});
   FollowRoute();
   WatchVoters(0, clock_.Now());
-  WatchNews();
+  WatchShardLog();
 }
 
 void NodeShard::FollowRoute() {

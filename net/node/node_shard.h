@@ -50,9 +50,9 @@ class NodeShard {
   NodeShard& operator=(const NodeShard&) = delete;
 
   // Locks the shard's directory, checks that its formats are known, and binds the port. Call this
-  // before the loop runs. `first` describes the shard's initial members. `had_folder` says whether
-  // the directory existed at an earlier start.
-  [[nodiscard]] absl::Status Prepare(Route first, bool had_folder);
+  // before the loop runs. `first` describes the shard's initial members. `had_directory` says
+  // whether the directory existed at an earlier start.
+  [[nodiscard]] absl::Status Prepare(Route first, bool had_directory);
 
   // Recovers the shard's store, if there is one, connects to `nodes` and starts serving. May be
   // called from any thread.
@@ -80,13 +80,13 @@ class NodeShard {
   void FollowRoute();
   void AwaitOthers(Instant deadline);
   void WatchVoters(uint32_t connected, Instant since);
-  void WatchNews();
+  void WatchShardLog();
   const Route& route() { return host_.lifecycle().route(); }
   EntryStore& entries() { return *host_.stores().entries; }
 
   const NodeConfig* const config_;
   net::AsioExecutor* const loop_;
-  ShardLog news_;
+  ShardLog shard_log_;
   Events events_;
   Nodes nodes_;
   bool is_connected_ = false;

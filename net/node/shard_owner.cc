@@ -50,8 +50,8 @@ std::optional<uint64_t> ReadBootstrapId(const std::string& folder) {
   return record->bootstrap.number;
 }
 
-absl::Status ShardOwner::Inspect(bool had_folder) {
-  record_.replaces_lost = had_folder && IsEmpty(folder_);
+absl::Status ShardOwner::Inspect(bool had_directory) {
+  record_.replaces_lost = had_directory && IsEmpty(folder_);
   if (record_.replaces_lost && config_->CountInitialMembers() == 1) {
     return absl::FailedPreconditionError(folder_ +
                                          " is missing or empty, and no other node has its keys: "

@@ -45,9 +45,9 @@ class ShardOwner {
       : config_(config), folder_(std::move(folder)), warn_(std::move(warn)) {}
 
   // Checks whether the shard's directory was lost; call this before the directory is created.
-  // `had_folder` says whether it existed at an earlier start. Returns FailedPrecondition if it is
-  // lost and no other node can restore its data.
-  absl::Status Inspect(bool had_folder);
+  // `had_directory` says whether it existed at an earlier start. Returns FailedPrecondition if it
+  // is lost and no other node can restore its data.
+  absl::Status Inspect(bool had_directory);
   // Reads the file OWNER, or creates it for this node and `shard`. Call this once the directory is
   // locked. `proposal` is a random candidate for the shard's bootstrap id. Returns
   // FailedPrecondition if the directory belongs to another shard, node or cluster.
@@ -55,7 +55,7 @@ class ShardOwner {
 
   // Returns whether this node may take part in bootstrapping the shard as a new, empty one: false
   // if it is configured only to join, or has lost its directory. REQUIRES: Claim has succeeded.
-  bool may_found() const { return !config_->joins && !record_.replaces_lost; }
+  bool may_bootstrap() const { return !config_->joins && !record_.replaces_lost; }
   // Returns the object that tracks the shard's bootstrap id, which tells this cluster from an
   // earlier one with the same name. REQUIRES: Claim has succeeded.
   net::Bootstrap* bootstrap() { return &*bootstrap_; }

@@ -139,7 +139,7 @@ OptionalReply ClusterPrepare(ServerCall& call) {
 }
 
 // CLUSTER STEPBACK shard [slots]
-OptionalReply ClusterStepBack(ServerCall& call) {
+OptionalReply ClusterDrainSlots(ServerCall& call) {
   const std::optional<SlotSet> slots = SlotsAfter(3, call);
   if (!slots.has_value()) return Reply::Error("ERR expected slots, such as 0-99,200");
   return TakeStep(

@@ -150,7 +150,7 @@ OptionalReply ClusterInfo(ServerCall& call);
 OptionalReply ClusterChange(ServerCall& call);
 OptionalReply ClusterMembers(ServerCall& call);
 OptionalReply ClusterPrepare(ServerCall& call);
-OptionalReply ClusterStepBack(ServerCall& call);
+OptionalReply ClusterDrainSlots(ServerCall& call);
 // Formats node ids as "1,2,3".
 std::string NodesText(const std::vector<NodeId>& nodes);
 // The handlers of the CLUSTER subcommands that show clients which nodes serve which slots

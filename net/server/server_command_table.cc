@@ -101,7 +101,7 @@ constexpr ServerCommand kClusterCommands[] = {
     {"stepback", -3, kAdmin, "cluster", "0.3.0",
      "A step of `paxosctl cluster`: this node forwards the requests of a shard that it is about to "
      "leave.",
-     ClusterStepBack},
+     ClusterDrainSlots},
 };
 
 constexpr ServerCommand kScriptCommands[] = {

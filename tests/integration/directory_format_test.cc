@@ -50,7 +50,7 @@ class DirectoryFormatTest : public testing::Test {
 
 TEST_F(DirectoryFormatTest, RisesToWhatAllNodesReadAndNoFurther) {
   DirectoryFormat format(&config_, log_);
-  ASSERT_TRUE(format.ClaimFolder().ok());
+  ASSERT_TRUE(format.ClaimDirectory().ok());
   EXPECT_EQ(format.now(), storage::kOldestDataFormat) << "others may have an older program";
   const auto down = Others(kDataFormat + 2, 0);
   format.Follow(down, Instant());
@@ -70,7 +70,7 @@ TEST_F(DirectoryFormatTest, RisesToWhatAllNodesReadAndNoFurther) {
 
 TEST_F(DirectoryFormatTest, NothingIsWrittenInAFormatThatIsNotDurable) {
   DirectoryFormat format(&config_, log_);
-  ASSERT_TRUE(format.ClaimFolder().ok());
+  ASSERT_TRUE(format.ClaimDirectory().ok());
   const auto all = Others(kDataFormat + 2, kDataFormat + 2);
   std::filesystem::create_directory(folder_ + "/IDENTITY.new");  // in the way
   format.Follow(all, Instant());

@@ -46,8 +46,7 @@ Exit codes: 0 passed, 1 a failure was found, 2 bad usage or no run, 3 the checke
 std::string MakeFolder(const std::string& wanted) {
   std::error_code error;
   if (wanted.empty()) {
-    std::string pattern =
-        (fs::temp_directory_path(error) / "paxsim-real-GiveUpGiveUpGiveUp").string();
+    std::string pattern = (fs::temp_directory_path(error) / "paxsim-real-XXXXXX").string();
     if (::mkdtemp(pattern.data()) != nullptr) return pattern;
   } else if (fs::exists(wanted, error) && !fs::is_empty(wanted, error)) {
     std::fprintf(stderr, "--dir: %s is not empty; give a new directory\n", wanted.c_str());

@@ -41,7 +41,7 @@ class Heartbeats {
   // than the local disk holds. The host then restarts the shard as if its disk had been lost.
   void StopAsOutdated(NodeId witness);
 
-  // Checks that this node does not appear in its own lists of polled or unresponsive peers.
+  // Checks that only members that share no objects with this node are being polled.
   void CheckInvariants() const;
 
  private:

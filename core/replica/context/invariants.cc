@@ -24,6 +24,7 @@ void Backlog::CheckInvariants() const {
 
 void GenerationTracker::CheckInvariants() const {
   CHECK(state_.blank == 0 || !state_.knows_all);
+  CHECK(state_.blank == 0 || !state_.announced);
   CHECK(rejoining_ || !bootstrapping_);
   CHECK_LE(state_.taken_over, state_.configuration.id);
   const Generations& written = core_->seam.store->generations();
@@ -37,9 +38,7 @@ void Members::CheckInvariants() const {
     CHECK_EQ(group->SelfId(), core_->seam.self);
     CHECK(configuration.changed() || group->size % 2 == 1);
   }
-  // A new generation or configuration counts only once it is durable.
-  CHECK_LE(groups.incarnation(),
-           MakeIncarnation(generations->own.value(), core_->seam.store->incarnation().value()));
+  // A new configuration counts only once it is durable.
   CHECK_LE(configuration.id, generations->configuration.id);
   for (const NodeId node : groups.neighbours()) CHECK(spoken_as.contains(node));
   CHECK(!spoken_as.contains(core_->seam.self));
@@ -54,8 +53,11 @@ void PeerHealth::CheckInvariants() const {
 }
 
 void Heartbeats::CheckInvariants() const {
-  CHECK(!polled_.contains(core_->seam.self));
-  CHECK(!told_unheard_.contains(core_->seam.self));
+  for (const auto& [node, polled] : polled_) {
+    if (polled.in != members_->configuration.id) continue;
+    CHECK(members_->spoken_as.contains(node));
+    CHECK(!members_->groups.IsNeighbour(node));
+  }
 }
 
 void ReadQueries::CheckInvariants() const {

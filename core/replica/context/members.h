@@ -34,7 +34,7 @@ class Members {
   bool Receive(NodeId from, Generation generation, const Heartbeat& beat);
 
   // Checks that this node is in every replica group that it holds, and that it uses no
-  // configuration or incarnation number newer than `generations` records. Also checks `generations`
+  // configuration newer than `generations` records. Also checks `generations`
   // and `health`.
   void CheckInvariants() const;
 

@@ -37,7 +37,7 @@ struct ShardContext {
   absl::AnyInvocable<void(const Configuration&)> on_members = nullptr;
   // Whether this replica may bootstrap a new cluster. It is false if the cluster is known to exist;
   // initial members with empty disks then do not form a new one.
-  bool may_found = true;
+  bool may_bootstrap = true;
   // Set if the node is known not to be a member of the shard. With an empty disk it then waits for
   // a membership change to add it, even if the initial configuration lists it.
   bool waits_to_be_added = false;

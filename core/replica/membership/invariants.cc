@@ -24,6 +24,7 @@ void StateTransfer::CheckInvariants() const {
 void MovedSlotCleaner::CheckInvariants() const {
   CHECK(sweeping_ || !in_flight_);
   CHECK_LE(begun_in_.first, members_->configuration.id);
+  CHECK_LE(done_in_.first, begun_in_.first);
 }
 
 }  // namespace paxosstore

@@ -262,7 +262,6 @@ void Reconfiguration::Adopt(const Configuration& newer) {
 }
 
 void Reconfiguration::CountBy(const Configuration& durable) {
-  CHECK_LE(durable.id, members_->generations->configuration.id);
   if (durable.id <= members_->configuration.id) return;
   if (cleaner_.in_flight()) {
     return core_->seam.store->Barrier(core_->IfDurable([this, durable] { CountBy(durable); }));

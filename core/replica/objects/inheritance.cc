@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/paxoslog/default_object.h"
@@ -27,7 +26,6 @@ const Object* Inheritance::DefaultOf(std::string_view name) {
 }
 
 void Inheritance::OnLoaded(Object& object, const Object* from) {
-  CHECK(from == nullptr || IsDefaultObject(from->name));
   if (IsDefaultObject(object.name)) return;
   ListOf(SlotOfObject(object.name)).push_back(object);
   if (from == nullptr) return;

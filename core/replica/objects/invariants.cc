@@ -40,6 +40,7 @@ void Object::CheckInvariants() const {
     CHECK_EQ(requests.batch->ops.size(), requests.batch->replies.size());
     CHECK(requests.reading.empty());
     CHECK(!decoded.entry.has_value());
+    CHECK(log().attempting());
     CHECK_EQ(requests.batch->id.proposer, log().group().SelfId());
     CHECK_LE(requests.batch->remembered, requests.batch->ops.size());
     for (const OpPtr& op : requests.batch->ops) CHECK(op->proposed);
@@ -79,6 +80,10 @@ void Objects::CheckInvariants() {
     const EntryId applied = core_->seam.engine->Applied(object.name);
     CHECK_LE(applied, object.log().chosen());
     CHECK(applied == EntryId() || object.IsInEngine());
+    const auto stored = core_->seam.store->SummaryOf(object.name);
+    if (!stored.has_value()) return;
+    CHECK_LE(stored->chosen, object.log().chosen());
+    CHECK(!object.IsInherited());
   });
   notices_.CheckInvariants();
   unanimity_.CheckInvariants();

@@ -178,21 +178,19 @@ void Objects::OnChosen(Object& object) {
 }
 
 void Objects::Do(Object& object, ProtocolStep& step) {
+  struct Dispatch {
+    Objects* parts;
+    Object& object;
+    void operator()(Effects::Write& write) const { parts->writer.Write(object, write); }
+    void operator()(ProtocolStep::Send& send) const { parts->sender.Send(object, send); }
+    void operator()(ProtocolStep::Ask& ask) const { parts->sender.Ask(object, ask); }
+    void operator()(ProtocolStep::SetAlarm& set) const { parts->alarms_.Set(object, set); }
+    void operator()(ProtocolStep::StopAlarm&) const { parts->alarms_.Stop(object); }
+  };
   Touch(object);
   for (ProtocolStep::Action& action : step.actions) {
     if (core_->failed) return;
-    if (auto* write = std::get_if<Effects::Write>(&action)) {
-      writer.Write(object, *write);
-    } else if (auto* send = std::get_if<ProtocolStep::Send>(&action)) {
-      sender.Send(object, *send);
-    } else if (const auto* ask = std::get_if<ProtocolStep::Ask>(&action)) {
-      sender.Ask(object, *ask);
-    } else if (const auto* set = std::get_if<ProtocolStep::SetAlarm>(&action)) {
-      alarms_.Set(object, *set);
-    } else {
-      CHECK(std::holds_alternative<ProtocolStep::StopAlarm>(action));
-      alarms_.Stop(object);
-    }
+    std::visit(Dispatch{this, object}, action);
   }
   writer.CountLive(object);
 }

@@ -1,6 +1,7 @@
 // The invariants of the classes in this folder. They hold between any two events of a shard that
 // has not failed. The headers state them in words.
 #include "core/base/check.h"
+#include "core/cluster/members_object.h"
 #include "core/replica/repair/anti_entropy.h"
 #include "core/replica/repair/collector.h"
 #include "core/replica/repair/damaged_files.h"
@@ -16,6 +17,8 @@ void Rejoining::CheckInvariants() const {
   CHECK(attempt_ != nullptr || generations->announced || members_->groups.all().empty());
   if (attempt_ == nullptr) return;
   CHECK(!attempt_->confirmed || attempt_->generation != Generation());
+  CHECK(attempt_->finished || attempt_->generation == Generation() ||
+        attempt_->generation > generations->own);
   CHECK(attempt_->finished || !generations.bootstrapping());
   for (const auto& [node, reply] : attempt_->replies) CHECK(members_->spoken_as.contains(node));
 }
@@ -25,6 +28,7 @@ void Inventory::CheckInvariants() const {
   CHECK(round_->question == 0 || round_->open.empty());
   CHECK(round_->question == 0 || !round_->resting);
   CHECK(!round_->done.contains(core_->seam.self));
+  CHECK_EQ(round_->asked == core_->seam.self, members_->generations->knows_all);
 }
 
 void AntiEntropy::CheckInvariants() const {
@@ -41,6 +45,7 @@ void DamagedFiles::CheckInvariants() const {
 
 void Collector::CheckInvariants() const {
   CHECK_EQ(plans_.size(), by_due_.size());
+  if (!removable_.empty()) CHECK(!IsInternalObject(removable_.begin()->first));
   if (by_due_.empty()) return;
   const auto& [due, slot] = *by_due_.begin();
   CHECK_EQ(plans_.at(slot).due, due);

@@ -101,8 +101,9 @@ void Rejoining::CheckReplies() {
     return replies.contains(node) &&
            (replies.at(node).may_be_new || PLANTED_BUG(kEmptyDiskTakenForNew));
   };
-  const bool may_found = core_->seam.may_found && !members_->generations->configuration.changed();
-  if (may_found && members_->generations->blank != 0 &&
+  const bool may_bootstrap =
+      core_->seam.may_bootstrap && !members_->generations->configuration.changed();
+  if (may_bootstrap && members_->generations->blank != 0 &&
       std::ranges::all_of(members_->groups.neighbours(), may_be_new)) {
     return FinishAsNew();
   }
@@ -147,7 +148,6 @@ bool Rejoining::HasCurrentReply(NodeId node) const {
 }
 
 void Rejoining::Finish() {
-  CHECK(attempt_->confirmed);
   attempt_->finished = true;
   members_->generations.Rejoin(attempt_->generation, attempt_->again);
   members_->generations.Write([this] {

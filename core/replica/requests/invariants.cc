@@ -60,6 +60,7 @@ void HeldAnswers::CheckInvariants() const {
   uint64_t bytes = 0;
   for (const auto& [name, held] : held_) {
     CHECK(held.timer != TimerId());
+    CHECK_LT(held.sent_from.value_or(0), held.replies.size());
     bytes += held.replies.size();
   }
   CHECK_EQ(bytes, bytes_);

@@ -139,7 +139,7 @@ void LongReads::Finish(Read& read) {
   // the read must not see the effects of requests that arrived after it.
   Object* const object = objects_->Get(read.name);
   if (object == nullptr || object->log().chosen() != read.version || object->HasQueued() ||
-      object->HasBatch()) {
+      object->HasBatch() || !object->requests.reading.empty()) {
     return queue_->Refuse(std::move(read.op), Outcome::kRefused,
                           "the object has changed during this read, try again");
   }

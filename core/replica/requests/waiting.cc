@@ -323,6 +323,8 @@ bool Waiting::Dismiss(const std::string& why,
   if (PLANTED_BUG(kDismissedWhileTaking)) Refuse(why, concerns);
   bool all_ended = true;
   for (const WaiterPtr& waiter : WaitersOf(concerns)) {
+    // The attempt of an earlier waiter may have found that the store has failed, which ends all.
+    if (waiter->done == nullptr) continue;
     if (!waiter->taking && !waiter->unknown) {
       End(waiter->request.object, waiter, Refusal(why));
       continue;

@@ -75,14 +75,16 @@ std::string KvText(const sim::RegisterHistory& history, const sim::Values& value
   return text;
 }
 
+bool HasCompareAndSet(const sim::RegisterHistory& history) {
+  return std::ranges::count(history.operations, RegisterVerb::kCas, &RegisterOperation::verb) > 0;
+}
+
 absl::Status WriteHistory(const std::string& folder, const std::string& name,
                           const sim::RegisterHistories& histories) {
   const sim::RegisterHistory& history = histories.keys[0];
   const std::string path = folder + "/" + name;
   const absl::Status etcd = WriteFile(path + ".log", EtcdText(history, histories.values));
-  const bool has_cas =
-      std::ranges::count(history.operations, RegisterVerb::kCas, &RegisterOperation::verb) > 0;
-  if (!etcd.ok() || has_cas) return etcd;
+  if (!etcd.ok() || HasCompareAndSet(history)) return etcd;
   return WriteFile(path + ".txt", KvText(history, histories.values));
 }
 
