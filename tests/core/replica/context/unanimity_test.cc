@@ -155,8 +155,8 @@ TEST_F(UnanimityTest, IsNotForLargeValues) {
 TEST(Unanimity, CanBeSwitchedOff) {
   LoneReplica replica({.shard = {.unanimous_writes = false}});
   replica.HearHealthyOthers();
-  EXPECT_FALSE(
-      Unanimity(&replica.core, &replica.members).Suits(replica.objects.Get("k")->log(), Value()));
+  EXPECT_FALSE(Unanimity(&replica.core, &replica.members.health)
+                   .Suits(replica.objects.Get("k")->log(), Value()));
 }
 
 }  // namespace

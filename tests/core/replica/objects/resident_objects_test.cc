@@ -52,8 +52,8 @@ TEST_F(ResidentObjectsTest, UnusedOnesLeaveFirst) {
 }
 
 TEST_F(ResidentObjectsTest, ThoseInUseStay) {
-  Add("busy").writes_in_flight = 1;
-  Add("dirty").dirty = true;
+  Add("busy").host.writes_in_flight = 1;
+  Add("dirty").requests.scheduled = true;
   Add("idle");
   EXPECT_EQ(Shrink(0), (std::vector<std::string>{"idle"}));
   EXPECT_EQ(objects_.size(), 2u);
@@ -66,7 +66,7 @@ TEST_F(ResidentObjectsTest, HeavyOnesLeaveBeforeTheyAreMany) {
   log.chosen = EntryId(1);
   log.chosen_value = value;
   for (int i = 0; i < 5; ++i) {
-    Add(std::to_string(i), log).used = false;
+    Add(std::to_string(i), log).host.used = false;
   }
   EXPECT_GT(objects_.bytes(), 5u << 20);
   objects_.Shrink(SIZE_MAX, 3 << 20, [](Object&) {});
@@ -75,7 +75,7 @@ TEST_F(ResidentObjectsTest, HeavyOnesLeaveBeforeTheyAreMany) {
 }
 
 TEST_F(ResidentObjectsTest, OneCallDoesBoundedWork) {
-  for (int i = 0; i < 100; ++i) Add(std::to_string(i)).dirty = true;
+  for (int i = 0; i < 100; ++i) Add(std::to_string(i)).requests.scheduled = true;
   Add("idle");
   EXPECT_TRUE(Shrink(0).empty()) << "it is the newest, behind a hundred that may not leave";
 }

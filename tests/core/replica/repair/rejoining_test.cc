@@ -204,7 +204,7 @@ TEST(Rejoining, ARepairThatARestartInterruptsIsNotTakenForAReplacement) {
   EXPECT_EQ(before.Asked().generation, Generation(1));
 
   RejoiningReplica after;
-  after.members.generations = before.store().generations();
+  GenerationTrackerPeer{after.members.generations}.state() = before.store().generations();
   after.Answer(n2, after.BeginAndAsk(), 1);
   after.Sync();
   EXPECT_FALSE(after.failure.has_value());
