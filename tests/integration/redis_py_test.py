@@ -88,13 +88,12 @@ class RedisPy(RealNodesTest):
         self.assertEqual(self.one.xpending("jobs", "workers")["pending"], 0)
 
     def test_a_message_reaches_who_listens_at_any_node(self):
-        listeners = [client.pubsub(ignore_subscribe_messages=True) for client in (self.one, self.other)]
+        listeners = [client.pubsub() for client in (self.one, self.other)]
         for listener in listeners:
             self.addCleanup(listener.close)
             listener.subscribe("news")
             listener.psubscribe("ne*")
-            while listener.get_message() is not None or not listener.subscribed:
-                pass
+            self.assertEqual([listener.get_message(timeout=TIMEOUT)["type"] for _ in range(2)], ["subscribe", "psubscribe"])
         self.assertEqual(self.one.pubsub_numsub("news"), [("news", 1)])
         self.one.publish("news", "hello")
         for listener in listeners:

@@ -191,8 +191,9 @@ TEST_F(TransportTest, AProcessAtAnotherAddressWaitsUntilTheConnectedOneIsGone) {
   Connect(a, *one);
   other.Listen();
   other.network->Start(other.me, {a.address()});
-  ASSERT_TRUE(RunUntil(loop_, [&] { return other.Logged("node 2 too, at 127.0.0.1:1: one of"); }))
-      << other.lines.str();
+  ASSERT_TRUE(RunUntil(loop_, [&] {
+    return other.Logged("node 2 too, at 127.0.0.1:1: stop one of");
+  })) << other.lines.str();
   EXPECT_EQ(one->network->peers_up(), 1u);
   EXPECT_EQ(other.network->peers_up(), 0u);
   EXPECT_EQ(a.network->twins().at(NodeId(2)).other, other.me.place);

@@ -48,7 +48,7 @@ void ObjectElements::OnTimer() {
 }
 
 void ObjectElements::CopyNextSoon() {
-  if (PLANTED_BUG(kBehindUntilAsked) || std::exchange(copies_next_, true)) return;
+  if (std::exchange(copies_next_, true) || PLANTED_BUG(kBehindUntilAsked)) return;
   core_->seam.executor->After(
       std::max(rested_at_ - core_->Now(), kRestLeast), core_->Guarded([this] {
         if (copies.HasNext()) rested_at_ = core_->Now() + core_->RestAfterRepair({}, kRestLeast);

@@ -1,7 +1,7 @@
 // The invariants of the classes in this folder. They hold between any two events of a shard that
 // has not failed. The headers state them in words.
 #include "core/base/check.h"
-#include "core/cluster/members_object.h"
+#include "core/paxoslog/default_object.h"
 #include "core/replica/repair/anti_entropy.h"
 #include "core/replica/repair/collector.h"
 #include "core/replica/repair/damaged_files.h"
@@ -45,7 +45,7 @@ void DamagedFiles::CheckInvariants() const {
 
 void Collector::CheckInvariants() const {
   CHECK_EQ(plans_.size(), by_due_.size());
-  if (!removable_.empty()) CHECK(!IsInternalObject(removable_.begin()->first));
+  if (!removable_.empty()) CHECK(!IsDefaultObject(removable_.begin()->first));
   if (by_due_.empty()) return;
   const auto& [due, slot] = *by_due_.begin();
   CHECK_EQ(plans_.at(slot).due, due);

@@ -104,7 +104,7 @@ TEST(Objects, AnAnswerWithoutItsValueCountsOnlyIfThatIsStillHeld) {
   for (const bool held : {true, false}) {
     LoneReplica replica;
     Object& object = *replica.objects.Get("k");
-    replica.objects.StartRead(object, /*settles=*/true);
+    replica.objects.StartRead(object, /*settles=*/false);
     replica.Accept("k", 1, storage::MakeValue(1, std::string(20 << 10, 'x')));
     replica.Run(Seconds(1));  // it asks again
     const ReadQuery query = replica.network.Take<ReadQuery>().back().second;

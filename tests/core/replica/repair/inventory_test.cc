@@ -15,7 +15,9 @@ using ListQueries = std::vector<std::pair<NodeId, ListQuery>>;
 // Has lost its disk, and the others know. It does not know which objects there are.
 struct ListingReplica : LoneReplica {
   explicit ListingReplica(const ShardOptions& options = {})
-      : LoneReplica({.shard = options, .empty_disk = true, .nodes = 3}) {}
+      : LoneReplica({.shard = options, .empty_disk = true, .nodes = 3}) {
+    GenerationTrackerPeer{members.generations}.state().blank = 0;
+  }
 
   void OnRecovered(Object& object) override { inventory.OnRecovered(object); }
 
