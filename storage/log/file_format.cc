@@ -69,6 +69,10 @@ absl::Status CheckFormat(std::string_view name, std::string_view bytes) {
   if (kind == std::end(kKinds) || bytes.size() < std::max(kind->header_bytes, kCheckedFrom + 4)) {
     return absl::OkStatus();
   }
+  // The checksum does not cover the magic, and one flipped bit turns that of a main part into that
+  // of
+  // an old delta log. The name shows that this is damage.
+  if (name.starts_with("md-main-") && kind->what == "delta log") return absl::OkStatus();
   if (kind->header_bytes != kWholeFile) bytes = bytes.substr(0, kind->header_bytes);
   Decoder in(bytes.substr(kMagicBytes));
   if (in.Fixed32() != Crc32c(bytes.substr(kCheckedFrom))) return absl::OkStatus();

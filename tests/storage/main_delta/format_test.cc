@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/crc32c.h"
+#include "storage/log/file_format.h"
 #include "storage/main_delta/delta_recovery.h"
 #include "tests/storage/format_page.h"
 #include "tests/storage/main_delta/damaged_disk.h"
@@ -38,6 +39,15 @@ TEST(MainDeltaFormat, ALogFileOfFormat1IsRefused) {
   const absl::Status opened = disk.Open({});
   EXPECT_TRUE(absl::IsFailedPrecondition(opened)) << opened;
   EXPECT_NE(opened.ToString().find("is a delta log of format 1"), std::string::npos) << opened;
+}
+
+TEST(MainDeltaFormat, NoFlippedBitMakesAMainPartLookLikeAnotherFormat) {
+  const std::string header = EncodeMainHeader(1) + std::string(64, '\0');
+  for (size_t bit = 0; bit < header.size() * 8; ++bit) {
+    std::string damaged = header;
+    damaged[bit / 8] = static_cast<char>(damaged[bit / 8] ^ 1 << bit % 8);
+    EXPECT_EQ(CheckFormat("md-main-000001", damaged), absl::OkStatus()) << "bit " << bit;
+  }
 }
 
 TEST(MainDeltaFormat, ARecordComesBackOnlyWhereItBelongs) {
