@@ -125,7 +125,8 @@ class Connection final
   bool after_barrier_ = false;
 
   Admission::Share share_;
-  // The number of commands that may still start before the connection needs to be admitted again.
+  // The number of commands that may still start before the connection has to ask the overload
+  // control (admission.h) for another turn.
   uint32_t turn_left_ = 0;
   // Whether the command in `argv_` waits in the admission queue.
   bool in_line_ = false;

@@ -41,7 +41,8 @@ class Heartbeats {
   // than the local disk holds. The host then restarts the shard as if its disk had been lost.
   void StopAsOutdated(NodeId witness);
 
-  // Checks that only members that share no objects with this node are being polled.
+  // Checks that heartbeats are requested (Poll) only from members that share no objects with this
+  // node. The other members send them unasked.
   void CheckInvariants() const;
 
  private:

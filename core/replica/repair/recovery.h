@@ -23,9 +23,9 @@ class Recovery {
   // Handles a read reply. If it answers a query about forgotten votes and completes the evidence
   // needed, this replica votes on the object again.
   void Receive(Object& object, NodeId from, const ReadReply& reply);
-  // Checks the replies received so far again, because the entry that they were waiting for may be
-  // chosen now. Asking again would not help: under continuous writes, new replies would always name
-  // a later entry.
+  // Lets this replica vote on the object again if the replies to its query about forgotten votes
+  // now allow that, because an entry that they showed as pending has been chosen. Asking again
+  // would not help: under continuous writes, new replies would always name a later entry.
   void CheckAgain(Object& object);
 
   // Forces recovery of the object from the state that the replicas have left, accepting a possible

@@ -38,7 +38,9 @@ class ObjectListing {
   struct Context {
     Clock* clock;
     Executor* executor;
-    Groups groups;  // all groups that hold objects of the shard
+    // The sets of replicas among which the shard's slots are divided. Each must answer with a
+    // quorum.
+    Groups groups;
     std::function<void(NodeId to, const ListQuery& query)> ask;
     Duration resend_after;
     Duration timeout;

@@ -46,7 +46,8 @@ class RequestsEnd {
  private:
   struct Entry {
     Instant begun;
-    // The total time for which the shard had been paused when the request began.
+    // The total time for which the shard had been paused when the request began. Only the pauses
+    // since then extend the deadline of the request.
     Duration allowance;
     std::string object = {};
     bool ended = false;
