@@ -276,7 +276,8 @@ bool Monitor::CheckBlocks() {
   for (const uint32_t i : used_) {
     const Cluster cluster = i + 1;
     if (!Writes(i) || before_[cluster] != kNobody) continue;
-    if (!SpanOf(i).answered() && !IsSeen(cluster)) continue;  // it need not have happened
+    // An unanswered write whose value no read has seen need not have taken effect.
+    if (!SpanOf(i).answered() && !IsSeen(cluster)) continue;
     Zone zone;
     if (!WalkBlock(cluster, &zone)) return false;
     zones.push_back(zone);

@@ -40,10 +40,13 @@ class Search {
   };
 
   std::vector<SearchEvent> Events() const;
-  bool Begin(uint32_t index);  // false: too many are open
+  // Begins the operation `index`. Returns false if too many operations are open at once.
+  bool Begin(uint32_t index);
   void BeginUnanswered(uint32_t index);
   void ForgetCrowds();
-  bool End(uint32_t index);  // false: nothing left, or the budget is used up
+  // Ends the operation `index`. Returns false if no valid order remains, or if the budget of the
+  // search is used up.
+  bool End(uint32_t index);
   void Open(uint32_t index, uint32_t slot);
   void Close(uint32_t slot);
   // The operation is done on `to`; false if it cannot be. True in `seen` if an open read agrees.
@@ -61,12 +64,14 @@ class Search {
   Steps& steps_;
   const SweepOptions& options_;
   uint64_t budget_;
-  std::vector<StepTraits> traits_;  // by operation
+  // The traits of each operation, indexed like the operations.
+  std::vector<StepTraits> traits_;
   const Usefulness usefulness_;
-  std::vector<uint16_t> slot_of_;        // by operation, while open
-  uint32_t open_[OpenSet::kSlots] = {};  // by slot: the operation
-  OpenSet earlier_[OpenSet::kSlots];     // by slot: those alike that end before it
-  OpenSet taken_, readers_, always_;     // slots
+  std::vector<uint16_t> slot_of_;  // by operation, while open
+  // For each slot of an OpenSet, the index of the open operation that occupies it.
+  uint32_t open_[OpenSet::kSlots] = {};
+  OpenSet earlier_[OpenSet::kSlots];  // by slot: those alike that end before it
+  OpenSet taken_, readers_, always_;  // slots
   std::vector<Crowd> crowds_;
   absl::flat_hash_map<uint32_t, uint32_t> crowd_of_kind_;
   size_t crowds_max_ = 16;  // before those that are of no use any more are looked for

@@ -10,7 +10,8 @@ constexpr std::string_view kReplacement = "\xEF\xBF\xBD";
 constexpr std::string_view kGap = "...";
 
 struct Decoded {
-  size_t length = 0;  // 0: not well-formed
+  // The length in bytes, or 0 if the text is not well-formed here.
+  size_t length = 0;
   uint32_t code_point = 0;
 };
 

@@ -58,9 +58,9 @@ class SimDiskFile {
   // Models a failed sync of the operations numbered below `upto`: some pages become durable, and
   // the others never will, although the cache shows them.
   void FailCommit(uint64_t upto, RandomStream& stream, Ratio torn_inside_sector, PageFates* fates);
-  // Models a sync that falsely reports success for the operations numbered below `upto`. Calls
-  // `durable` for the written ranges, but the operations stay unsynced. A power cut before the next
-  // real sync loses all of them.
+  // Models a sync that falsely reports success for this file's unsynced operations numbered below
+  // `upto`. Calls `durable` with each byte range that the sync claims to have made durable. The
+  // operations stay unsynced, and a power cut before the next real sync loses all of them.
   void Lie(uint64_t upto, RangeFn durable);
   // Models a power cut: a random part of the unsynced operations becomes durable, and the cache is
   // reset to the durable content. Counts the outcomes of the pages in `*fates`.

@@ -34,7 +34,8 @@ absl::StatusOr<Edn> Reader::Read() {
   if (!SkipToEdn(text_, &at_)) return absl::InvalidArgumentError("a value is missing");
   while (text_[at_] == '#' && !text_.substr(at_).starts_with("#{")) {
     ++at_;
-    ReadAtom();  // a tag
+    // The name of an EDN tag is skipped.
+    ReadAtom();
     if (!SkipToEdn(text_, &at_)) return absl::InvalidArgumentError("a value is missing");
   }
   Edn value;
@@ -43,7 +44,8 @@ absl::StatusOr<Edn> Reader::Read() {
   switch (c) {
     case '#':
       ++at_;
-      value.kind = Edn::Kind::kVector;  // a set
+      // An EDN set is represented as a vector.
+      value.kind = Edn::Kind::kVector;
       return ReadItems(std::move(value), '}');
     case '"':
       value.kind = Edn::Kind::kString;

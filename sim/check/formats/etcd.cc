@@ -45,7 +45,8 @@ absl::StatusOr<RegisterHistories> EtcdReader::Run() {
 absl::Status EtcdReader::ReadLine(size_t begin, size_t end) {
   const std::string_view until_end = text_.substr(0, end);
   size_t at = begin;
-  if (!SkipToEdn(until_end, &at)) return absl::OkStatus();  // an empty line
+  // An empty line holds no event.
+  if (!SkipToEdn(until_end, &at)) return absl::OkStatus();
   std::vector<Edn> words;
   while (SkipToEdn(until_end, &at)) {
     absl::StatusOr<Edn> word = ReadEdn(until_end, &at);

@@ -45,7 +45,8 @@ class JepsenReader {
   const std::string_view text_;
   const std::string& file_;
   HistoryBuilder builder_;
-  std::map<std::string, std::string> keys_;  // by process: of its last operation
+  // Maps each client process to the key of its last operation.
+  std::map<std::string, std::string> keys_;
 };
 
 // [k v] is a tuple of independent keys, unless it is what a compare-and-set takes; [k [a b]] is
@@ -86,7 +87,9 @@ absl::Status JepsenReader::Begin(const MapEvent& event) {
 
 absl::Status JepsenReader::Take(const MapEvent& event) {
   if (!IsNumber(*event.process)) {
-    if (!FindJepsenVerb(event.verb->text).has_value()) return absl::OkStatus();  // the nemesis
+    // An event with an unknown verb, such as one of Jepsen's fault injector (the nemesis), is no
+    // operation on a register.
+    if (!FindJepsenVerb(event.verb->text).has_value()) return absl::OkStatus();
     return Error(*event.process, "wanted: the number of a process");
   }
   if (event.type == "invoke") return Begin(event);
