@@ -95,7 +95,7 @@ class Dealer {
   std::map<std::pair<NodeId, NodeId>, int64_t> shared_;
 };
 
-// Balances one zone. The result is that of Dealer::Deal.
+// Balances one zone. Returns false if smaller parts would give a more even distribution.
 bool BalanceZone(Layout& layout, const std::string& zone, Nodes nodes, const Nodes& joining) {
   const bool is_new = std::ranges::includes(joining, nodes);
   const auto in_zone = [&](NodeId node) { return layout.zones.at(node) == zone; };
@@ -197,7 +197,7 @@ absl::Status Layout::Balance(const Nodes& joining) {
     largest = std::max(largest, static_cast<uint32_t>(by_zone[zone].size()));
   }
   const std::vector<Part> before = parts;
-  // With fewer parts, some nodes of different zones would share none.
+  // Start with small enough parts that any two nodes of different zones can share one.
   for (uint32_t most = kSlots / (largest * largest) + 1;; most /= 2) {
     parts = CutTo(std::max(most, kPartLeast), before);
     bool is_even = true;

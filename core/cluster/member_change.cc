@@ -25,8 +25,9 @@ const char* WhyNot(const MemberChange& change, const SlotGroup& group) {
   return size < kReplicasMax ? nullptr : "cannot join: there are five members; remove one first";
 }
 
-// The two nodes that stay during a handover are a quorum. They overlap with every majority of
-// three that includes them, and of the same four, but not of five or of any other three.
+// Returns whether the group's handover has to end before `change` is applied. The two nodes that
+// stay during a handover form a quorum. That quorum overlaps with every majority of the same four
+// nodes, or of three nodes that include both, but not of five nodes or of any other three.
 bool NeedsPlainMajorityFirst(const MemberChange& change, const SlotGroup& group) {
   return change.Alters(group) && !group.handover.empty() &&
          std::ranges::count(group.handover, change.member.id) == 0 &&

@@ -20,7 +20,8 @@ Placement::Nodes InTurn(Placement::Nodes nodes, size_t turn) {
   return nodes;
 }
 
-// Each order covers consecutive slots, so clients need to know only a few ranges.
+// Returns which of the group's node orders (see InTurn) applies to `slot`. Each order covers
+// consecutive slots, so clients need to know only a few ranges.
 size_t TurnIn(const SlotGroup& group, uint32_t slot) {
   return group.slots.PartOf(slot, 2 * static_cast<uint32_t>(group.nodes.size()));
 }

@@ -5,7 +5,7 @@
 
 #include "core/base/codec.h"
 
-// The bytes:
+// An ElementBatch is encoded as follows:
 //   varint  format, 1
 //   varint  1 if all elements are deleted first, else 0
 //   varint  number of operations, then for each:

@@ -19,10 +19,10 @@ constexpr uint64_t kLargeBytes = 16 << 10;
 
 }  // namespace
 
-// A replica that timed out may just be slow, because an answer can be large. So the timeout grows
-// with every pass over the replicas. It grows slowly once a replica has refused, because that one
-// may accept soon while the silent one is dead. It stays small enough to ask all replicas within
-// the timeout of the request.
+// Returns the timeout of the current attempt. A replica that timed out may just be slow, because an
+// answer can be large. So the timeout grows with every pass over the replicas. It grows slowly once
+// a replica has refused, because that replica may accept soon while the silent one is dead. It
+// stays small enough to ask all replicas within the timeout of the request.
 Duration ForwardedRequest::Timeout(Duration usual, Duration timeout) const {
   CHECK_GT(position, 0u);
   const size_t replicas = order.size();
@@ -54,8 +54,9 @@ Duration ForwardedRequest::Await(FailureDetector& detector, Network& network, In
   return std::min(timeout_at - now, detector.Timeout(asked));
 }
 
-// A large value may be in transit for long, and sending another copy would delay it further. Also,
-// replicas that propose the same write compete with each other, and send each other its value.
+// Returns whether to keep waiting for the replica that was asked. A large value may be in transit
+// for long, and sending another copy would delay it further. Also, replicas that propose the same
+// write compete with each other, and send each other its value.
 bool ForwardedRequest::MayBeAtWork(const Network& network, Instant now, Duration timeout) const {
   if (now >= begun + timeout) return false;
   const Request& request = query.request;

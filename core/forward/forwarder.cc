@@ -336,7 +336,8 @@ void Forwarder::Receive(NodeId from, const ForwardReply& reply) {
       detector_.OnServed(from, forwarded.service(), context_.clock->Now());
   }
   const Result& result = reply.result;
-  forwarded.had_setback = true;  // irrelevant if the request ends now
+  // The request ends below unless this reply is a failure, so the flag can be set in any case.
+  forwarded.had_setback = true;
   switch (result.outcome) {
     case Outcome::kOk:
       return End(number, result);

@@ -89,8 +89,9 @@ void Router::Submit(Request request, ResultFn done) {
                              });
 }
 
-// The request must not overtake earlier ones at the replica. It must not join them either, or a
-// pipeline that never pauses would keep the replica from giving its slots away.
+// Forwards a request in order. It must not overtake earlier requests at the local replica. It must
+// not join them either, or a pipeline that never pauses would keep the replica from giving its
+// slots away.
 void Router::Forward(Request request, ResultFn done) {
   if (!forwarder().HasEarlier(request) && ReplicaHasEarlier(request) &&
       !PLANTED_BUG(kMoveOvertakes)) {

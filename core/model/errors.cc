@@ -3,10 +3,11 @@
 namespace paxosstore::model {
 namespace {
 
-// Redis prints what a client sent as a C string: up to the first zero byte.
+// Truncates `text` at its first zero byte, because Redis prints client input as a C string.
 std::string_view UpToZero(std::string_view text) { return text.substr(0, text.find('\0')); }
 
-// A line break inside an error line would end it early and desynchronise the connection.
+// Replaces line breaks with spaces. They would end an error line early and desynchronise the
+// connection.
 std::string OneLine(std::string text) {
   std::replace_if(
       text.begin(), text.end(), [](char c) { return c == '\r' || c == '\n'; }, ' ');

@@ -178,7 +178,7 @@ void Keyspace::VisitAsStored(absl::FunctionRef<bool(Keyspace&, const std::string
       names.emplace_back(key);
       return names.size() < kNamesAtOnce;
     });
-    // A Keyspace keeps each entry that it has read in memory, so each key gets a new one.
+    // A Keyspace caches every entry that it reads, so a new Keyspace per key bounds the memory.
     const bool wanted = std::ranges::all_of(names, [&](const std::string& key) {
       Keyspace stored(state_, elements_);
       return stored.Find(key) != nullptr && visit(stored, key);

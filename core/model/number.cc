@@ -15,7 +15,7 @@
 namespace paxosstore::model {
 namespace {
 
-// The size of Redis's buffer for a long double, which exceeds the digits before any decimal point.
+// The size of Redis's text buffer for a long double. The integer part of any long double fits.
 constexpr size_t kLongDoubleCharsMax = 5 * 1024;
 
 }  // namespace

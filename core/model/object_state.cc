@@ -11,7 +11,7 @@
 #include "core/model/streams/stream.h"
 #include "core/model/tables/table_schema.h"
 
-// The bytes:
+// An ObjectState is encoded as follows:
 //   only if a script has read the time: varint 5, and varint that time in microseconds, never 0
 //   varint  format: 4 if the keys are elements; else 1 if the object never had a collection, 2 if
 //           it has only hashes and tables beside strings, else 3
@@ -180,7 +180,8 @@ bool IdsAreSound(const ObjectState& state) {
   return std::adjacent_find(ids.begin(), ids.end()) == ids.end();
 }
 
-// Returns false if the counts are inconsistent.
+// Decodes the counts of the keys that are stored as elements. Returns false if they are
+// inconsistent.
 bool DecodeStoredKeys(Decoder& in, StoredKeys& stored) {
   stored.count = in.Varint();
   stored.expiring = in.Varint();

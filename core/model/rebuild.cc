@@ -112,7 +112,8 @@ Words CreateTable(const std::string& key, const TableSchema& schema) {
   return words;
 }
 
-// A client can set a count so high that the next increase takes it beyond what commands accept.
+// Formats a count, capped at INT64_MAX. A client can set a count so high that the next increase
+// takes it beyond what commands accept.
 std::string CountText(uint64_t count) {
   return std::to_string(std::min<uint64_t>(count, INT64_MAX));
 }
@@ -131,7 +132,7 @@ void RebuildGroup(Stream& stream, const std::string& key, const std::string& nam
                  std::to_string(pending.at_ms), "RETRYCOUNT", CountText(pending.times), "FORCE",
                  "JUSTID"});
   });
-  // This comes last, because XCLAIM sets the time too.
+  // The consumers' seen times are set last, because XCLAIM overwrites them.
   group.ScanConsumers([&](std::string_view consumer, const Consumer& about) {
     return emit(
         {"XGROUP", "SETSEEN", key, name, std::string(consumer), std::to_string(about.seen_ms)});
@@ -166,8 +167,9 @@ void RebuildEntries(const Stream& stream, const std::string& key,
   add_placeholders_upto(kStreamIdMax);
 }
 
-// Only XADD creates a stream with any last id, and XCLAIM takes only ids that have entries. So
-// placeholders stand in for missing entries until the groups are complete.
+// Emits the commands that recreate a stream. Only XADD creates a stream with any last id, and
+// XCLAIM takes only ids that have entries. So placeholders stand in for missing entries until the
+// groups are complete.
 void VisitStream(Keyspace& keys, const std::string& key, Emit& emit) {
   Stream stream(keys, key);
   const StreamHead head = stream.head();
@@ -187,7 +189,7 @@ void VisitStream(Keyspace& keys, const std::string& key, Emit& emit) {
   if (head.last < head.greatest_deleted) emit({"XSETID", key, ToString(head.last)});
 }
 
-// Returns false if a row is malformed.
+// Emits the commands that recreate a table. Returns false if its schema or a row is malformed.
 bool VisitTable(Keyspace& keys, const std::string& key, const KeyEntry& entry, Emit& emit) {
   const absl::StatusOr<TableSchema> schema = DecodeTableSchema(entry.value);
   if (!schema.ok()) return false;

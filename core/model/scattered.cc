@@ -97,7 +97,8 @@ std::string Scattered::NearRandomPlace(uint64_t random) const {
     return left-- > 0;
   };
   ScanStored(draws.Next(), visit);
-  if (left != ~uint64_t{0}) ScanStored(0, visit);  // the places form a ring
+  // Wrap around to the first element if the scan has reached the end.
+  if (left != ~uint64_t{0}) ScanStored(0, visit);
   return found;
 }
 

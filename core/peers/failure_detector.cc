@@ -53,7 +53,7 @@ void FailureDetector::OnAnswer(NodeId peer, uint64_t id, Instant now) {
   const Duration before = state.measurements++ == 0 ? options_.timeout_max : state.round_trips[0];
   state.round_trips = {took, state.round_trips[0]};
   if (options_.ignores_stalls) {
-    // The shorter of two times hardly varies, so the timeout needs a margin of its own.
+    // The minimum of two round-trip times hardly varies, so a margin is added for the timeout.
     took = std::min(took, before);
     took = took + std::min(took, options_.timeout_min) / 2;
   }
@@ -111,7 +111,8 @@ void FailureDetector::OnLate(NodeId peer, Service service, Instant now, Duration
 }
 
 void FailureDetector::OnFailure(NodeId peer, Service service, Instant asked_at, Instant now) {
-  // If the peer was late before, Arrange has already begun the next pause with this trial.
+  // If the peer was late before, this request was a trial, and Arrange has already begun the
+  // circuit breaker's next pause.
   const Breaker& breaker = Of(peer).breakers[Index(service)];
   if (breaker.served_at > asked_at || breaker.pause != Duration()) return;
   if (!PLANTED_BUG(kPassedOnToSilent)) OnLate(peer, service, now);

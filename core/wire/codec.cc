@@ -218,7 +218,8 @@ void FrameWriter::AddLong(size_t size) {
   out.EnableAliasing(true);
   CHECK(added.message->SerializeToCodedStream(&out));
   out.Trim();
-  while (added.parts.back().empty()) added.parts.pop_back();  // a block not needed after all
+  // Drop trailing blocks that the encoder requested but did not use.
+  while (added.parts.back().empty()) added.parts.pop_back();
   long_bytes_ += size;
 }
 

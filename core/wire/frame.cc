@@ -15,7 +15,7 @@ constexpr size_t kBufferBytes = size_t{64} << 10;
 // A buffer that grew past this size for a large frame is released once it is empty.
 constexpr size_t kBufferKeptMax = size_t{1} << 20;
 
-// Offsets in the header.
+// These are the byte offsets of the fields in a frame header.
 constexpr size_t kVersionAt = 4;
 constexpr size_t kFlagsAt = 6;
 constexpr size_t kLengthAt = 8;

@@ -29,7 +29,8 @@ Reply EvaluateType(const Command& command, Keyspace& keys) {
   return Reply::Simple(entry == nullptr ? "none" : std::string(ToString(entry->type)));
 }
 
-// An expired key is removed first, as by any other command.
+// Evaluates the internal command LookAt (command.h). Like any command, it first removes the key if
+// it has expired.
 Reply EvaluateLookAt(const Command& command, Keyspace& keys) {
   const KeyEntry* const entry = keys.Find(command.args[0]);
   return Reply::Bulk(entry == nullptr ? "" : Encode(*entry));

@@ -126,7 +126,7 @@ Reply EvaluateHrandfield(const Command& command, Keyspace& keys) {
   return values ? Reply::Pairs(std::move(items)) : Reply::Array(std::move(items));
 }
 
-// See FieldsFrom.
+// Evaluates the internal command FieldsFrom (command.h), which lists a hash's fields for HSCAN.
 Reply EvaluateFieldsFrom(const Command& command, Keyspace& keys) {
   const Collection hash(keys, command.args[0], KeyType::kHash);
   if (hash.wrong_type()) return WrongTypeError();

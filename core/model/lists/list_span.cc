@@ -26,7 +26,8 @@ std::string BytesBetween(std::string_view low, std::optional<std::string_view> h
     const int to = high.has_value() ? ByteAt(*high, i) : 256;
     if (to - from > 1) return out += static_cast<char>(near == End::kLeft ? from + 1 : to - 1);
     out += static_cast<char>(from);
-    if (to > from) high.reset();  // whatever follows is before `high`
+    // `out` now sorts before `high`, whatever bytes follow.
+    if (to > from) high.reset();
   }
 }
 

@@ -41,7 +41,7 @@ Reply PopAt(const Command& command, Keyspace& keys, End end) {
   return Reply::Array(std::move(items));
 }
 
-// numkeys key [key ...] END [COUNT count]: pops from the first non-empty list.
+// Pops from the first non-empty list. `args` is: numkeys key [key ...] END [COUNT count]
 Reply PopFirst(std::span<const std::string> args, Keyspace& keys) {
   PopFromFirst pop;
   if (std::optional<Reply> error = ParsePopFromFirst(args, "left", "right", pop))
@@ -66,8 +66,8 @@ std::optional<End> ParseEnd(std::string_view word) {
   return std::nullopt;
 }
 
-// `source` and `target` may be the same list. Each is looked up again before use, because key
-// entries move in memory when one is added.
+// Moves one element from `source` to `target`, which may be the same list. Each is looked up again
+// before use, because key entries move in memory when one is added.
 Reply Move(Keyspace& keys, const std::string& source, End from, const std::string& target, End to) {
   const uint64_t elements = List(keys, source).size();
   if (HoldsOther(keys.Find(source), KeyType::kList)) return WrongTypeError();
@@ -89,7 +89,7 @@ Reply EvaluateLmpop(const Command& command, Keyspace& keys) { return PopFirst(co
 
 // The evaluators of blocking commands never block; they only take what is available now.
 
-// key [key ...] timeout
+// Pops one element from the first non-empty list. The arguments are: key [key ...] timeout
 Reply PopOne(const Command& command, Keyspace& keys, End end) {
   const std::span<const std::string> args = command.args;
   if (std::optional<Reply> error = CheckTimeout(args.back())) return *std::move(error);

@@ -29,7 +29,8 @@ int64_t IntAt(lua_State* state, int index, int64_t otherwise) {
   return static_cast<int>(luaL_optinteger(state, index, otherwise));
 }
 
-// The library counts the results in an int, and writes beyond the stack if that overflows.
+// Rejects a call of `unpack` with too many results. The Lua library counts them in an int, and
+// writes beyond the stack if that overflows.
 void BeforeUnpack(lua_State* state) {
   const int64_t length = Length(state);
   const int64_t count = IntAt(state, 3, length) - IntAt(state, 2, 1) + 1;

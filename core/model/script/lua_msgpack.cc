@@ -31,7 +31,8 @@ class Packer {
       bytes_ += static_cast<char>(static_cast<uint64_t>(number) >> (shift -= 8));
     }
   }
-  // `code` is the type code for a 16-bit size; code + 1 is the one for a 32-bit size.
+  // Writes a size header. `code` is the type code for a 16-bit size, and code + 1 for a 32-bit
+  // size.
   void PutSize(size_t size, size_t short_max, uint8_t short_code, uint8_t code);
   void PutNumber(lua_Number number);
   void PackTable(int index, int depth);
@@ -73,7 +74,7 @@ void Packer::PutNumber(lua_Number number) {
   }
 }
 
-// A table whose keys are 1, 2, 3 ... is an array.
+// Packs a table as an array if its keys are 1, 2, 3 ..., and otherwise as a map.
 void Packer::PackTable(int index, int depth) {
   luaL_checkstack(state_, 3, "the value is nested too deeply");
   const size_t length = lua_objlen(state_, index);

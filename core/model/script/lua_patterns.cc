@@ -105,7 +105,7 @@ void AppendTop(lua_State* state, LuaText& result) {
   lua_pop(state, 1);
 }
 
-// In `text`, %0 is the match, %1 the first capture, and so on.
+// Appends gsub's replacement string, in which %0 is the match, %1 the first capture, and so on.
 void AppendText(lua_State* state, LuaMatcher& matcher, const char* from, const char* to,
                 LuaText& result) {
   const std::string_view text = StringAt(state, 3);

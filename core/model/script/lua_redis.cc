@@ -213,7 +213,8 @@ int SetProtocol(lua_State* state) {
   return Fail(state, (std::string("ERR RESP version must be 2") + kRestriction).c_str());
 }
 
-// These two have no effect, because all effects of a script are always replicated.
+// ReplicateCommands and SetReplication have no effect, because all effects of a script are always
+// replicated.
 int ReplicateCommands(lua_State* state) {
   lua_pushboolean(state, 1);
   return 1;

@@ -22,7 +22,8 @@ void PushField(lua_State* state, const char* name, const std::string& text) {
   lua_setfield(state, -2, name);
 }
 
-// As in RESP2, maps and pairs become flat arrays. Only kKeyed replies become arrays of pairs.
+// Pushes the items of `reply` as a Lua table. As in RESP2, maps and pairs become flat arrays. Only
+// kKeyed replies become arrays of pairs.
 void PushItems(lua_State* state, const Reply& reply) {
   const bool nested = reply.kind == Reply::Kind::kKeyed;
   luaL_checkstack(state, 4, "the reply is nested too deeply");

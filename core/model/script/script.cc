@@ -68,7 +68,8 @@ void SetGlobal(lua_State* state, const char* name, std::span<const std::string> 
 
 // The error handler. It runs before the stack is unwound, and adds the line number to the error.
 int AddLine(lua_State* state) {
-  if (LuaState::Of(state).exhausted()) {  // this is the real cause, whatever the error says
+  // An exceeded work limit is the real cause, whatever the error says.
+  if (LuaState::Of(state).exhausted()) {
     lua_pushliteral(state, "the script takes too long");
     lua_replace(state, 1);
   }
@@ -81,7 +82,8 @@ int AddLine(lua_State* state) {
   lua_Debug where;
   for (int level = 1; lua_getstack(state, level, &where) != 0; ++level) {
     lua_getinfo(state, "Sl", &where);
-    if (where.currentline < 0) continue;  // a C function
+    // Skip C functions, which have no line numbers.
+    if (where.currentline < 0) continue;
     lua_pushfstring(state, "%d", where.currentline);
     lua_setfield(state, -2, "line");
     break;
@@ -123,7 +125,7 @@ int Do(lua_State* state) {
   CloseGlobals(state);
   if (luaL_loadbuffer(state, job.code.data(), job.code.size(), kChunk) != 0) lua_error(state);
   const bool failed = lua_pcall(state, 0, 1, handler) != 0;
-  // Too much work can look like a lack of memory.
+  // An exceeded work limit can surface as an out-of-memory error, so check the limit again.
   if (failed && lua_type(state, -1) != LUA_TTABLE) LuaState::Of(state).Charge(state, 0);
   if (failed) {
     job.reply = Failure(state, job.script.source);

@@ -27,8 +27,8 @@ bool AnyOther(Keyspace& keys, Sources sources) {
   });
 }
 
-// REQUIRES: AnyOther has looked up all sources, so no expired key is removed while the sets are in
-// use.
+// Opens the source sets. REQUIRES: AnyOther has looked up all sources, so no expired key is removed
+// while the sets are in use.
 std::vector<Scattered> Open(Keyspace& keys, Sources sources) {
   std::vector<Scattered> sets;
   sets.reserve(sources.size());

@@ -44,7 +44,8 @@ std::optional<Reply> MemberRange::ParseNames(std::string_view min, std::string_v
     if (text == "+" || text == "-") return true;
     if (!text.starts_with('(') && !text.starts_with('[')) return false;
     out = Bound{std::nullopt, std::string(text.substr(1))};
-    if (text.starts_with('(') != upper) out->name += '\0';  // the next name
+    // Appending a zero byte gives the smallest name after this one.
+    if (text.starts_with('(') != upper) out->name += '\0';
     return true;
   };
   if (parse(min, false, from_) && parse(max, true, to_)) return std::nullopt;

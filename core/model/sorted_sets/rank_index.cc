@@ -104,7 +104,8 @@ uint64_t RankIndex::RankOf(std::string_view position) const {
   uint64_t rank = 0;
   std::string reached;
   for (uint32_t level = levels_; level > 0; --level) {
-    uint64_t count = 0;  // from `reached` to the next marker
+    // `count` is the number of elements from `reached` to the next marker.
+    uint64_t count = 0;
     const std::string from = NameOf(level, reached);
     const std::string to = NameOf(level, position) + '\0';
     items_.Scan({.from = from, .to = to}, [&](std::string_view name, std::string_view value) {

@@ -9,7 +9,7 @@
 namespace paxosstore::model {
 namespace {
 
-// The first bytes of the elements' names.
+// The first byte of an element's name identifies its kind.
 constexpr char kMember = 'm', kPosition = 'p', kMarker = 'r';
 constexpr size_t kScoreBytes = 8;
 

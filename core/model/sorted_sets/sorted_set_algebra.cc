@@ -61,7 +61,8 @@ size_t ParseMerging(std::span<const std::string> words, Request& request,
   return 2;
 }
 
-// `args` begin with the number of keys.
+// Parses `args`, which begin with the number of keys. Returns an error reply, or nullopt on
+// success.
 std::optional<Reply> ParseCombination(std::string_view name, std::span<const std::string> args,
                                       Combination operation, Use use, Request& request) {
   request.merge = AddScores;
@@ -125,7 +126,8 @@ std::vector<size_t> OrderOf(Keyspace& keys, Combination operation, const Request
   return order;
 }
 
-// Returns nullopt if a key holds another type.
+// Returns the union, intersection or difference of the sources, or nullopt if a key holds another
+// type.
 std::optional<ScoredMembers> Combine(Keyspace& keys, Combination operation,
                                      const Request& request) {
   ScoredMembers result;

@@ -138,7 +138,7 @@ Reply PopMembers(const Command& command, Keyspace& keys, bool highest) {
   return several ? Reply::Pairs(std::move(pairs)) : Reply::Array(std::move(pairs));
 }
 
-// numkeys key [key ...] END [COUNT count]
+// Pops from the first non-empty sorted set. `args` is: numkeys key [key ...] END [COUNT count]
 Reply PopFromAny(std::span<const std::string> args, Keyspace& keys) {
   PopFromFirst pop;
   if (std::optional<Reply> error = ParsePopFromFirst(args, "min", "max", pop))
@@ -162,7 +162,7 @@ Reply EvaluateZmpop(const Command& command, Keyspace& keys) {
 
 // The evaluators of blocking commands never block; they only take what is available now.
 
-// key [key ...] timeout
+// Pops one member from the first non-empty sorted set. The arguments are: key [key ...] timeout
 Reply PopScored(const Command& command, Keyspace& keys, bool highest) {
   const std::span<const std::string> args = command.args;
   if (std::optional<Reply> error = CheckTimeout(args.back())) return *std::move(error);

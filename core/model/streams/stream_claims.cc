@@ -83,7 +83,7 @@ std::optional<Reply> TakeOver(const Stream& stream, StreamGroup& group, StreamId
   return claim.only_id ? Reply::Bulk(ToString(id)) : StreamEntry(id, *std::move(fields));
 }
 
-// key group consumer min-idle-time id [id ...] [options]
+// Evaluates XCLAIM key group consumer min-idle-time id [id ...] [options].
 Reply EvaluateXclaim(const Command& command, Keyspace& keys) {
   const auto& args = command.args;
   Claim claim{.consumer = args[2], .at_ms = {}, .times = {}, .last = {}};
@@ -123,7 +123,7 @@ Reply EvaluateXclaim(const Command& command, Keyspace& keys) {
   return Reply::Array(std::move(taken));
 }
 
-// key group consumer min-idle-time start [COUNT count] [JUSTID]
+// Evaluates XAUTOCLAIM key group consumer min-idle-time start [COUNT count] [JUSTID].
 Reply EvaluateXautoclaim(const Command& command, Keyspace& keys) {
   const auto& args = command.args;
   Claim claim{.consumer = args[2], .at_ms = {}, .times = {}, .last = {}};

@@ -160,7 +160,9 @@ void StreamGroup::SetPending(std::span<const StreamId> ids, const Delivery& deli
   const size_t id_at = name.size();
   int64_t gained = 0;
   for (const StreamId id : ids) {
-    if (stream_.gave_up()) return;  // each further id would copy the names again
+    // Stop once the evaluation is aborted, because each further id would copy the group and
+    // consumer names again.
+    if (stream_.gave_up()) return;
     const std::optional<Delivery> before = FindPending(id);
     stream_.items().Put(NameOf(kPending, Encode(id)), bytes, !before.has_value());
     if (before.has_value() && before->consumer == delivery.consumer) continue;

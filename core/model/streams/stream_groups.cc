@@ -21,13 +21,13 @@
 namespace paxosstore::model {
 namespace {
 
-// "$" is the last id of the stream. SETID also takes "-" and "+".
+// Parses the id at which a group starts. "$" is the stream's last id; SETID also takes "-" and "+".
 std::optional<StreamId> ParseGroupStart(std::string_view text, const Stream& stream, bool create) {
   if (!create && (text == "-" || text == "+")) return ParseRangeStart(text);
   return text == "$" ? stream.head().last : ParseStreamId(text, 0);
 }
 
-// CREATE key group id [MKSTREAM] [ENTRIESREAD n], or SETID without MKSTREAM.
+// Evaluates XGROUP CREATE key group id [MKSTREAM] [ENTRIESREAD n], or SETID without MKSTREAM.
 Reply CreateOrSet(const std::vector<std::string>& args, Keyspace& keys, bool create) {
   if (args.size() < 4) return WrongArityError(create ? "xgroup|create" : "xgroup|setid");
   bool make_stream = false;
@@ -62,7 +62,8 @@ Reply CreateOrSet(const std::vector<std::string>& args, Keyspace& keys, bool cre
   return Reply::Ok();
 }
 
-// SETSEEN key group consumer unix-ms. Redis has no such command; a restore needs it.
+// Evaluates XGROUP SETSEEN key group consumer unix-ms, which sets when the consumer was last seen.
+// Redis has no such command; a restore needs it.
 Reply SetSeen(const std::vector<std::string>& args, Keyspace& keys) {
   if (args.size() != 5) return WrongArityError("xgroup|setseen");
   const std::optional<int64_t> seen_ms = ParseInt64(args[4]);
@@ -246,7 +247,7 @@ Reply SummaryOf(const StreamGroup& group) {
                        Reply::Array(std::move(consumers))});
 }
 
-// key group [[IDLE ms] start end count [consumer]]
+// Evaluates XPENDING key group [[IDLE ms] start end count [consumer]].
 Reply EvaluateXpending(const Command& command, Keyspace& keys) {
   const auto& args = command.args;
   size_t at = 2;

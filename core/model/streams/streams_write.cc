@@ -108,7 +108,7 @@ Reply EvaluateXtrim(const Command& command, Keyspace& keys) {
   return Reply::Integer(stream.exists() ? static_cast<int64_t>(Trim(stream, trim)) : 0);
 }
 
-// key last-id [ENTRIESADDED n MAXDELETEDID id]
+// Evaluates XSETID key last-id [ENTRIESADDED n MAXDELETEDID id].
 Reply EvaluateXsetid(const Command& command, Keyspace& keys) {
   const auto& args = command.args;
   const std::optional<StreamId> last = ParseStreamId(args[1], 0);

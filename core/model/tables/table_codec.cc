@@ -5,13 +5,13 @@
 #include "core/base/check.h"
 #include "core/base/codec.h"
 
-// A key: its columns, one after the other:
+// A row's key is encoded as its key columns, one after the other:
 //   INT64        8 bytes, big-endian, the sign bit flipped
 //   BOOL         1 byte, 0 or 1
 //   TEXT, BYTES  the bytes, each zero followed by ff, then 00 00
 // Examples: 5 is 80 00 00 00 00 00 00 05; "a" is 61 00 00; "a\0" is 61 00 ff 00 00, greater.
 //
-// A row's other columns, in ascending order of ids, NULL ones left out:
+// The other columns are encoded in ascending order of ids, and NULL columns are omitted:
 //   varint          twice the column's id, plus 1 for TEXT and BYTES
 //   varint          INT64, BOOL: twice the number, or -1 - twice the number if that is negative
 //   varint + bytes  TEXT, BYTES
@@ -59,7 +59,7 @@ std::optional<Datum> TakeKeyColumn(ColumnType type, std::string_view& rest) {
   return TakeNumber(type == ColumnType::kBool ? 1 : 8, rest);
 }
 
-// Returns false if `value` is malformed.
+// Decodes the non-key columns in `value` into `row`. Returns false if `value` is malformed.
 bool DecodeColumns(const TableSchema& schema, std::string_view value, Row& row) {
   Decoder in(value);
   uint64_t before = 0;

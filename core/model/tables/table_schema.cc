@@ -7,7 +7,7 @@
 #include "core/base/codec.h"
 #include "core/model/number.h"
 
-// The bytes:
+// A TableSchema is encoded as follows:
 //   varint  format, 1, or 2 with an index; also says how rows are encoded (table_codec.cc)
 //   varint  the newest column id given
 //   varint  only in format 2: the id of the indexed column

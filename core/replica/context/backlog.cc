@@ -48,8 +48,9 @@ void Backlog::OnApplied(std::string_view object, const ElementBatch& batch) {
   FlushIfDue();
 }
 
-// Engines also flush by themselves, but only the completion of this flush shows how much is
-// durable. Up to a quarter of the limit needs no flush, because it holds no write back.
+// Flushes the engine once its backlog exceeds a quarter of the limit; less than that holds no write
+// back. Engines also flush by themselves, but only the completion of this flush shows how much is
+// durable.
 void Backlog::FlushIfDue() {
   if (flushing_ || of_engine_ <= core_->options.backlog_bytes_max / 4) return;
   flushing_ = true;
@@ -61,7 +62,8 @@ void Backlog::FlushIfDue() {
   }));
 }
 
-// On a full disk an engine may be waiting for the very deletions that would be held back.
+// Returns the bytes that count towards the limit. The engine's backlog is left out on a full disk,
+// because the engine may be waiting for the very deletions that would be held back.
 uint64_t Backlog::Counted() const {
   const bool engine_counts = of_engine_ > 0 && !core_->seam.store->ShortOfRoom();
   return of_log_ + (engine_counts ? of_engine_ : 0);

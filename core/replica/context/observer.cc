@@ -7,7 +7,7 @@ void ObserveWrite(ShardObserver& observer, std::string_view object, const Object
   if (!write.state.has_value()) return;
   const EntryRecord& record = write.record;
   const Ballot ballot = log.attempt_ballot();
-  // An ordinary attempt begins with its promise, and any other with its vote.
+  // The first record of an attempt is a promise if its ballot is ordinary, and otherwise a vote.
   const auto first = ballot.IsOrdinary() ? EntryRecord::Kind::kPromise : EntryRecord::Kind::kAccept;
   if (!ballot.IsNone() && record.promised == ballot && record.kind == first &&
       record.entry == log.pending_entry()) {

@@ -27,7 +27,8 @@ void ShardClock::Stamp(model::ObjectState& state) const {
   if (!earliest.has_value()) return;
   state.stamp_ms = std::max(*earliest, time_.Latest(others, own, now)).ms;
   if (PLANTED_BUG(kLifeBeginsAtHeardTime)) state.stamp_ms = earliest->ms;
-  // Clocks show whole milliseconds, so a time to live may have begun almost one after its stamp.
+  // Clocks show whole milliseconds, so a time to live may have begun almost a millisecond after its
+  // stamp.
   state.margin_ms = std::max<int64_t>(state.stamp_ms - earliest->ms, 1);
 }
 

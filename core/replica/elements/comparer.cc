@@ -11,8 +11,8 @@
 namespace paxosstore {
 namespace {
 
-// Read stops after this many pieces. Equal elements need about the same number of pieces in any
-// engine, so a range that needs more differs anyway.
+// Comparer::Read stops after this many pieces. Equal elements need about the same number of pieces
+// in any engine, so a range that needs more differs anyway.
 constexpr int kPiecesMax = 4;
 // One step skips at most this many objects without elements.
 constexpr int kWithoutElementsMax = 1024;

@@ -167,8 +167,9 @@ void Copier::OnTimer() {
   if (!copies_->list().empty()) Arm(next - now);
 }
 
-// Donors forget old changes, and the changes may never fit into one piece. So a copy that relied
-// only on donors could chase the writers forever.
+// Advances the copy with entries from the local log. Returns false if a donor has to be asked
+// instead. Donors forget old changes, and the changes may never fit into one piece, so a copy that
+// relied only on donors might never catch up with the writers.
 bool Copier::TakeOwnEntries(Object& object) {
   Copying& copying = *object.engine.copying;
   if (!copying.copy.between_passes() || !HasElements(object.log().chosen_value())) return false;
@@ -257,7 +258,8 @@ void Copier::Finish(Object& object, const ElementsReply& reply, const ElementCop
   if (!reply.entries.empty()) {
     ++core_->stats.copied_by_entries;
   } else {
-    // An image of several pieces ends with the changes since its first one.
+    // A full copy (image) of several pieces ends with the changes made since its first piece, so
+    // the last reply alone does not show which kind of copy this was.
     const bool had_none = core_->seam.engine->Applied(object.name) == EntryId();
     ++(had_none || step.batch.clear ? core_->stats.copied_by_image
                                     : core_->stats.copied_by_changes);

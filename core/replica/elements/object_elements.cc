@@ -8,7 +8,8 @@
 namespace paxosstore {
 namespace {
 
-// The minimum pause before more queued copies start, and how many objects are examined at a time.
+// Queued copies start after a pause of at least kRestLeast. At most kLookedAtOnce objects are
+// examined at a time.
 constexpr Duration kRestLeast = Milliseconds(2);
 constexpr int kLookedAtOnce = 32;
 

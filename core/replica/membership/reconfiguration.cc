@@ -40,7 +40,8 @@ void Reconfiguration::Start() {
   if (core_->failed) return;
   if (is_member()) {
     state_transfer_.Start();
-    ChangeMayBeChosen();  // loads the members object, which may have a newer configuration
+    // This call loads the members object, which may hold a newer configuration.
+    ChangeMayBeChosen();
     return;
   }
   members_->generations.NumberEmptyDisk();
@@ -129,8 +130,9 @@ absl::Status Reconfiguration::MayChangeNow(const MemberChange& change,
   return CheckNextCanVote(change, next);
 }
 
-// This check is not needed for safety, but a group without a quorum could not even undo the change.
-// A node that is not a member yet does not count, because it has never reported that it votes.
+// Returns an error unless each changed group of `next` has a quorum of voting nodes. This is not
+// needed for safety, but a group without a quorum could not even undo the change. A node that is
+// not a member yet does not count, because it has never reported that it votes.
 absl::Status Reconfiguration::CheckNextCanVote(const MemberChange& change,
                                                const Configuration& next) const {
   std::vector<SlotGroup> changed = next.AllGroups();
@@ -239,7 +241,8 @@ void Reconfiguration::Adopt(const Configuration& newer) {
   const Member* const own = newer.Find(self);
   const bool concerns_it = own != nullptr || is_member() || adopting();
   if (newer.id <= generations.configuration.id || !concerns_it) return;
-  blank_ = Generations::kBlankWithoutNumber;  // the disk's number is used up
+  // The number that identifies this empty disk must not be used to join again.
+  blank_ = Generations::kBlankWithoutNumber;
   if (EntryStore& store = *core_->seam.store; store.data_format() < newer.data_format) {
     absl::Status raised = store.RaiseDataFormat(newer.data_format);
     if (!raised.ok()) return core_->Fail(std::move(raised));

@@ -45,8 +45,9 @@ void Alarms::Set(Object& object, const ProtocolStep::SetAlarm& set) {
       TimeFor(object, set), core_->Guarded([this, &object] { OnAlarm(object); }));
 }
 
-// If a majority is far away, the backoff is barely random: three proposers would wake in turn and
-// preempt each other. So a rival that has started in the meantime gets its full time too.
+// Waits for a backoff before the next attempt. If a majority is far away, the backoff is barely
+// random: three proposers would wake in turn and preempt each other. So a rival proposer that has
+// started in the meantime gets its full time too.
 void Alarms::BackOff(Object& object, const ProtocolStep::SetAlarm& set) {
   const auto on_end = [this, &object, set, awaited = HighestPromise(object.log())] {
     const bool has_new_rival =
@@ -64,7 +65,8 @@ void Alarms::Stop(Object& object) {
   object.host.timer = TimerId();
 }
 
-// Measures the round-trip times for the backoff. A replica that has only written lacks them.
+// Sends queries to measure the round-trip times that the backoff needs. A replica that has only
+// written has no such measurements.
 void Alarms::AskHowFar(Object& object) {
   const Group& group = object.log().group();
   const Instant overdue = core_->Now() - core_->options.resend_after;

@@ -50,9 +50,10 @@ ElementsQuery ElementCopy::Query() const {
 
 ElementCopy::Step ElementCopy::Receive(const ElementsReply& reply) {
   if (!reply.entries.empty()) return ReceiveEntries(reply);
-  // The piece has to be the one asked for: another answer may come late, or twice.
+  // Only the requested piece is accepted. Other replies may be late or duplicated.
   if (reply.version == EntryId() || reply.version < top_) return {};
-  if (reply.version <= applied_) return {};  // not newer than the engine's state
+  // A piece is useless unless it is newer than the engine's state.
+  if (reply.version <= applied_) return {};
   if (reply.image && since_ != EntryId()) return BeginImage();
   if (reply.since != since_ || reply.after != after_) return {};
   return ReceivePiece(reply);

@@ -52,7 +52,8 @@ void LogWriter::Write(Object& object, Effects::Write& write) {
                            }));
 }
 
-// The store counts the keys of the entries that it knows to be chosen; we may know of a newer one.
+// Corrects the store's count of live keys for this object. The store counts the keys of the entries
+// that it knows to be chosen, but the object in memory may have a newer chosen entry.
 void LogWriter::CountLive(Object& object) {
   const ValuePtr& value = object.log().chosen_value();
   const int64_t now = value == nullptr ? 0 : int64_t{value->live_keys} - object.host.live_in_store;

@@ -19,7 +19,8 @@ bool IsAskedFor(const ListQuery& query, const EntryStore::Summary& s) {
   return !query.with_keys || may_have_keys;
 }
 
-// A reply never ends between two objects of one place, because the asker could not resume there.
+// Lists object names in the order of their places (PlaceOfObject). A reply never ends between two
+// objects of one place, because the asker could not resume there.
 ListReply NamesHeldByPlace(const EntryStore& store, const ListQuery& query,
                            absl::FunctionRef<bool(std::string_view object)> counts,
                            size_t looked_at_max) {

@@ -110,7 +110,7 @@ void Objects::EndTurn() {
   });
 }
 
-// --- what the protocol asks for
+// --- carrying out protocol steps
 
 void Objects::Propose(Object& object, ValuePtr value) {
   CHECK(value != nullptr);
@@ -131,7 +131,8 @@ void Objects::Propose(Object& object, ValuePtr value) {
   CarryOut(object, std::move(step));
 }
 
-// The request would have been forwarded to the preferred replica if that replica were healthy.
+// Treats a forwarded request as a hint about the health of the peers: it would have been sent to
+// the preferred replica if that replica were healthy.
 void Objects::OnForwarded(const ForwardQuery& query) {
   if (query.round % kAttemptsMax > 0 && !PLANTED_BUG(kReadAwaitsDeadTwice))
     members_->health.Suspect();
@@ -152,7 +153,8 @@ void Objects::CarryOut(Object& object, ProtocolStep&& step) {
   const bool changed_hands = writer_before != NodeId() && writer_before != object.host.last_writer;
   Weigh(object);
   if (step.progress) core_->scheduler->Advance(object);
-  // The next write will likely reach another replica again, and wait there for the notice.
+  // The writer has changed, so the next write will likely arrive at another replica again, and wait
+  // there for the commit notice.
   if (step.notice && changed_hands && !core_->failed) notices_.Hurry(object);
   core_->scheduler->OnActivity(object);
   if (!core_->failed) object.protocol.CheckInvariants();
@@ -222,7 +224,8 @@ void Objects::Settle(Object& object) {
 std::optional<LogState> Objects::Recall(std::string_view name) {
   Object* object = Find(name);
   if (object == nullptr) return std::nullopt;
-  if (object->log().needs_mark()) writer.TakeMark(*object);  // The store gets the state below.
+  // No chosen mark has to be written, because the store receives the state returned below.
+  if (object->log().needs_mark()) writer.TakeMark(*object);
   return StateOf(object->log());
 }
 

@@ -38,7 +38,7 @@ void ReadAnswers::Receive(NodeId from, const ReadBundle& bundle) {
 // Returns whether the full answer would be Unchanged(query). An object leaves memory only when its
 // votes are durable, so the store never reveals a vote too early.
 bool ReadAnswers::IsUnchanged(const ReadQuery& query) const {
-  // Only the full answer lists the objects that the default object does not stand for.
+  // Only the full answer lists the objects that do not inherit from the default object.
   if (IsDefaultObject(query.object)) return false;
   EntryId chosen;
   bool pending = false;

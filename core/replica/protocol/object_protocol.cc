@@ -138,7 +138,8 @@ ReadReply ObjectProtocol::Answer(const ReadQuery& query) const {
 
 bool ObjectProtocol::MayPropose(ProtocolStep& step) {
   CHECK(!log_.recovering());
-  if (!log_.MayPropose()) return false;  // a trial of ours is about to settle the pending entry
+  // A trial round of this replica may be about to settle the pending entry.
+  if (!log_.MayPropose()) return false;
   if (alarm_ == Alarm::kHoldBack) return false;
   const bool foreign = log_.HoldsPendingValue() && !log_.attempting();
   if (!foreign || held_back_ || BUGGIFY(kCompeteAtOnce)) return true;
@@ -170,8 +171,8 @@ void ObjectProtocol::Receive(NodeId from, const ReadReply& reply, ProtocolStep& 
   // The state in the reply is useful even if its query is no longer current.
   Effects fx;
   if (reply.newer.has_value() && reply.newer->entry > log_.chosen()) {
-    // A later ballot may have replaced the one that was held. The answer must not count then: the
-    // read would return the older version.
+    // The reply may refer to a value that this replica held, but that a later ballot has replaced.
+    // The reply must not count then, because the read would return the older version.
     if (!log_.ReceiveChosen(*reply.newer, fx) && !PLANTED_BUG(kAnswerCountsUnlearned)) return;
     SOMETIMES(kReadCaughtUp);
     step.caught_up = true;
@@ -313,7 +314,8 @@ bool ObjectProtocol::TrustIfWitnessed(bool forced, ProtocolStep& step) {
   if (!promise.has_value() && (forced || recovery_->forced)) {
     promise = recovery_->PromiseIfForced(*group_, log_.chosen());
   }
-  if (!promise.has_value()) return false;  // the alarm repeats the queries
+  // Without enough reports, recovery continues, and the alarm repeats the queries.
+  if (!promise.has_value()) return false;
   SOMETIMES(kRecoveryEnded);
   recovery_.reset();
   StopAlarm(step);
@@ -332,7 +334,7 @@ void ObjectProtocol::Trust(ProtocolStep& step) {
   Add(std::move(fx), /*again=*/false, step);
 }
 
-// --- waiting. Correctness depends on none of it.
+// --- timeouts and backoff (correctness does not depend on them)
 
 bool ObjectProtocol::OnAlarm(ProtocolStep& step) {
   const Alarm alarm = std::exchange(alarm_, Alarm::kNone);
@@ -366,7 +368,8 @@ bool ObjectProtocol::OnAlarm(ProtocolStep& step) {
       step.progress = true;
       return true;
     case Alarm::kNone:
-    case Alarm::kRecovery:  // see AskAgain
+    // AskAgain handles the recovery alarm.
+    case Alarm::kRecovery:
       return false;
   }
   Add(std::move(fx), /*again=*/true, step);

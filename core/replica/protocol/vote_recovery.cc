@@ -15,7 +15,8 @@ std::optional<Ballot> VoteRecovery::PromiseToTrust(const Group& group, EntryId v
     const Report& report = reports[i];
     if (!report.here || report.chosen > version) return std::nullopt;
     witnesses[i] = !report.recovering;
-    if (report.chosen < version) continue;  // it had not opened the entry after ours
+    // A replica with an older version has no state for this replica's pending entry.
+    if (report.chosen < version) continue;
     if (!report.pending.accepted.IsNone() && !PLANTED_BUG(kRecoveryIgnoresAccepted)) {
       SOMETIMES(kRecoveryWaitedForPending);
       return std::nullopt;

@@ -17,8 +17,8 @@ namespace {
 constexpr int64_t kRestPerPiece = 2;
 // The pause is capped, because a stall of the process looks like a long piece of work.
 constexpr Duration kRestMax = Milliseconds(100);
-// The number of differing objects from which anti-entropy speeds up, because writes in progress
-// cannot explain that many.
+// Anti-entropy speeds up once this many objects differ, because writes in progress cannot explain
+// that many.
 constexpr uint32_t kMuch = 16;
 // The statistics name at most this many recovering objects, for diagnosis.
 constexpr ptrdiff_t kNamed = 5;
@@ -255,7 +255,7 @@ void AntiEntropy::Receive(NodeId from, const VersionDigest& digest) {
   Compare(from, digest, std::move(nothing_yet));
 }
 
-// Reads more of what this replica has in the range of the digest, some at a time, and then answers.
+// Reads this replica's versions in the range of the digest, in batches, and then answers.
 void AntiEntropy::Compare(NodeId from, VersionDigest digest, Page page) {
   const Instant begun = core_->Now();
   // The peer may lack any number of objects in this range.
@@ -279,7 +279,8 @@ void AntiEntropy::Compare(NodeId from, VersionDigest digest, Page page) {
   };
   auto mine = ours.begin();
   for (const VersionDigest::Item& item : digest.items) {
-    if (!reply.upto.empty() && item.object > reply.upto) break;  // not looked at
+    // This replica has not read its own objects beyond `reply.upto`.
+    if (!reply.upto.empty() && item.object > reply.upto) break;
     for (; mine != ours.end() && mine->object < item.object; ++mine) {
       answer(mine->object, EntryId(), mine->chosen);
     }
@@ -312,7 +313,8 @@ void AntiEntropy::Answer(Answers answers) {
           core_->Guarded([this, rest = std::move(answers)]() mutable { Answer(std::move(rest)); }));
       return;
     }
-    // A later reply would be ignored. The next step continues from here, or the next round does.
+    // Reply now, because the peer would ignore a later reply. The remaining differences are left to
+    // the next step or the next round.
     if (!answers.last.empty()) answers.reply.upto = answers.last;
     answers.reply.differ += static_cast<uint32_t>(std::exchange(answers.left, {}).size());
   }

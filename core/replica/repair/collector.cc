@@ -20,7 +20,8 @@ constexpr size_t kTombstonesPerVisitMax = 4096;
 // Messages about a default object name all records of the slot. To bound that cost, a slot is left
 // alone while it has more than this many records for each tombstone.
 constexpr size_t kRecordsPerTombstoneMax = 16;
-// New tombstones are looked for, and records removed, this many times in each lifetime.
+// The collector checks for new tombstones, and removes records, this many times per tombstone
+// lifetime.
 constexpr int64_t kLooksPerLifetime = 16;
 
 bool HasOpenRound(const Object& object) {
@@ -177,7 +178,8 @@ size_t Collector::VisitTombstones(uint32_t slot, const Object& default_object) {
     default_is_open |= s.tombstone && s.object == default_object.name;
     if (IsInternalObject(s.object)) return;
     ++records;
-    // Such a record is probably redundant already, and its removal needs no message.
+    // A tombstone at the default object's version is probably redundant already, and its removal
+    // needs no message.
     if (s.tombstone && s.chosen == default_object.log().chosen() && !s.pending)
       removable_.emplace(s.object, s.chosen);
     if (s.tombstone && ++tombstones <= core_->options.Capped(kTombstonesPerVisitMax))

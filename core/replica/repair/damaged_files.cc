@@ -44,7 +44,8 @@ void DamagedFiles::Check(bool all_seen) {
 }
 
 bool DamagedFiles::IsBack(const std::string& name, EntryId chosen) {
-  if (members_->groups.Of(name) == nullptr) return true;  // it was given away meanwhile
+  // The object's slot may have moved to other nodes in the meantime.
+  if (members_->groups.Of(name) == nullptr) return true;
   const Object* object = objects_->Get(name);
   if (object == nullptr || object->log().recovering()) return false;
   const ValuePtr& value = object->log().chosen_value();

@@ -49,7 +49,8 @@ bool Recovery::ForceRecovery(const std::string& name) {
   Object* object = objects_->Get(name);
   if (object == nullptr) return true;
   if (!object->log().recovering()) return false;
-  if (generations_->rejoining()) return true;  // as in Start
+  // Recovery cannot start while the replica is rejoining.
+  if (generations_->rejoining()) return true;
   ProtocolStep step;
   object->protocol.StartRecovery(core_->NextRound(), /*forced=*/true, step);
   objects_->Do(*object, step);

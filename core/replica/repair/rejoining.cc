@@ -171,7 +171,8 @@ void Rejoining::FinishAsNew() {
   members_->generations.Bootstrap(attempt_->again);
   members_->generations.Write([this] {
     SOMETIMES(kBeganAsNew);
-    if (End()) return Begin();  // what was lost meanwhile may have been voted on
+    // The replica may have voted on data that it lost in the meantime, and then has to rejoin.
+    if (End()) return Begin();
     heartbeats_->SendAll();
     objects_->ForEach([this](Object& object) {
       if (!object.log().recovering()) return;

@@ -53,8 +53,8 @@ void Deadlines::Poll() {
   if (!active_.empty() && !PLANTED_BUG(kDeadlinesAskedOnce)) Arm();
 }
 
-// A proposed request may still be chosen, so its outcome is unknown. All other requests have
-// certainly not taken effect.
+// Ends the object's requests that have timed out. A proposed request may still be chosen, so its
+// outcome is unknown. All other requests have certainly not taken effect.
 void Deadlines::Expire(Object& object) {
   const Instant now = core_->Now();
   const auto late = [now](const OpPtr& op) {

@@ -90,7 +90,8 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
       put_back(op);
       return true;
     }
-    if (evaluator_->AnswerRepeated(object, *op)) continue;  // another attempt was decided meanwhile
+    // Another attempt of the same request may have been decided in the meantime.
+    if (evaluator_->AnswerRepeated(object, *op)) continue;
     if ((*op)->too_large == Op::TooLarge::kReading) {
       (*op)->too_large = Op::TooLarge::kOnNewestState;
       put_back(op);
@@ -101,9 +102,11 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
     bool changed = evaluator_->Run(object, **op, replies);
     if (Evaluator::ReadsTooMuch(object)) {
       object.ForgetDecoded();
-      CHECK(evaluator_->Decode(object));  // as just before
+      // The same state was decoded successfully before.
+      CHECK(evaluator_->Decode(object));
       clock_->Stamp(object.decoded.state);
-      // A snapshot cannot put an expiry into the log.
+      // A long read runs on a snapshot, so it cannot write the removal of an expired key to the
+      // log.
       changed = changed || NamesExpiredKey(object, (*op)->request);
       if (!changed) {
         long_reads_->Start(object, std::move(*op));
@@ -115,7 +118,8 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
     if (object.decoded.elements.gave_up()) {
       queue_->Finish(std::move(*op), Evaluator::TooMuchMade());
       object.ForgetDecoded();
-      CHECK(evaluator_->Decode(object));  // as just before
+      // The same state was decoded successfully before.
+      CHECK(evaluator_->Decode(object));
       continue;
     }
     if (!object.decoded.elements.status().ok()) {

@@ -84,7 +84,8 @@ void RequestQueue::Finish(OpPtr op, Result result) {
   if (result.outcome == Outcome::kOk) ++(op->writes ? stats.writes : stats.reads);
   if (result.outcome == Outcome::kUnknown) ++stats.unknown;
   if (result.outcome == Outcome::kRefused) ++stats.refused;
-  if (op->done != nullptr) Answer(*op, std::move(result));  // otherwise it has timed out
+  // A request without a callback has timed out and was answered already.
+  if (op->done != nullptr) Answer(*op, std::move(result));
 }
 
 void RequestQueue::Answer(Op& op, Result result) {

@@ -199,7 +199,8 @@ void Requests::Advance(Object& object) {
 void Requests::Serve(Object& object) {
   if (object.protocol.reading()) reader_.Check(object);
   if (core_->failed || object.protocol.reading() || object.HasBatch()) return;
-  if (object.AwaitsCopy()) return;  // resumed when the copy ends
+  // The object is served again when the copy of its elements ends.
+  if (object.AwaitsCopy()) return;
   if (object.requests.queued.empty()) return;
   if (core_->backlog.HoldsBackWrites() && std::ranges::any_of(object.requests.queued, &Op::writes))
     return;

@@ -117,7 +117,8 @@ void Waiting::OnChosen(const std::string& object) {
   if (found->second.open == 0) ServeAfter({}, object);
 }
 
-// Never serves synchronously, because an entry may be chosen in the middle of a protocol step.
+// Schedules the object's waiters to be served after `pause`. They are never served synchronously,
+// because an entry may be chosen in the middle of a protocol step.
 void Waiting::ServeAfter(Duration pause, const std::string& object) {
   Crowd& crowd = crowds_[object];
   crowd.changed = true;
@@ -323,7 +324,8 @@ bool Waiting::Dismiss(const std::string& why,
   if (PLANTED_BUG(kDismissedWhileTaking)) Refuse(why, concerns);
   bool all_ended = true;
   for (const WaiterPtr& waiter : WaitersOf(concerns)) {
-    // The attempt of an earlier waiter may have found that the store has failed, which ends all.
+    // The attempt of an earlier waiter may have found that the store has failed, which ends all
+    // waiters.
     if (waiter->done == nullptr) continue;
     if (!waiter->taking && !waiter->unknown) {
       End(waiter->request.object, waiter, Refusal(why));

@@ -34,7 +34,8 @@ bool GoesAlone(const OpPtr& op) {
 
 bool Writes(const OpPtr& op) { return op->writes; }
 
-// An object that was created before the limit existed can still be changed and deleted.
+// Returns whether the object's name is too long, either for a new object or when it is repeated for
+// each changed element. An existing object with a long name can still be changed and deleted.
 bool IsNameTooLong(const Object& object) {
   const size_t bytes = object.name.size();
   return (bytes > model::kObjectNameBytesMax && object.log().IsUnwritten()) ||
@@ -237,7 +238,8 @@ ValuePtr Writer::MakeValue(Object& object) {
   return value;
 }
 
-// A value that does not grow is always allowed, because the limit may have been lowered.
+// Returns whether `value` exceeds the size limit. A value that does not grow is always allowed,
+// because the limit may have been lowered.
 bool Writer::TooLarge(const Object& object, const Value& value) const {
   const size_t bytes = value.payload.size() + value.effects.size();
   const ValuePtr& before = object.log().chosen_value();
@@ -245,9 +247,8 @@ bool Writer::TooLarge(const Object& object, const Value& value) const {
   return bytes > core_->options.object_bytes_max && grows && !PLANTED_BUG(kObjectsGrowForEver);
 }
 
-// An object that grows without bound would become too large to send, and would crash its node. If
-// the batch has several requests, they are retried one by one to find the one that exceeds the
-// limit.
+// Refuses a batch whose object would grow too large to send, which would crash its node. If the
+// batch has several requests, they are retried one by one to find the one that exceeds the limit.
 void Writer::RefuseTooLarge(Object& object, Batch batch) {
   SOMETIMES(kObjectTooLarge);
   const std::string why = IsNameTooLong(object)
@@ -311,7 +312,8 @@ bool Writer::Settle(Object& object) {
 bool Writer::Won(Object& object, const Batch& batch) {
   if (object.log().chosen_value()->id == batch.id) {
     object.decoded.entry = object.log().chosen();
-    Evaluator::ForgetChanges(object);  // the entry has them now
+    // The chosen entry now contains the changes.
+    Evaluator::ForgetChanges(object);
     return true;
   }
   if (!evaluator_->Decode(object)) return false;
