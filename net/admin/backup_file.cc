@@ -19,7 +19,7 @@ namespace {
 constexpr std::string_view kBackupMagic = "paxosstore backup 1\n";
 constexpr char kBatchRecord = 'b', kObjectRecord = 'o', kMissingRecord = 'm', kEndRecord = 'e';
 constexpr size_t kRecordHeadBytes = 5, kRecordChecksumBytes = 8;
-// No batch is that long. A damaged length must not make the reader allocate gigabytes.
+// No valid record is this long. A damaged length must not make the reader allocate gigabytes.
 constexpr uint32_t kRecordBytesMax = 256 << 20;
 
 absl::Status FileError(const std::string& path) {

@@ -32,7 +32,7 @@ std::set<NodeId> MayHaveBeenAdded(const Layout::Difference& way, const Layout& t
                                              [&](NodeId node) { return target.zones.at(node); });
     if (successor != way.wanted.end()) {
       added.insert(*successor);
-    } else if (way.wanted.size() <= 3) {  // otherwise three copies remain without it
+    } else if (way.wanted.size() <= 3) {  // a larger group keeps three copies if one is down
       return way.wanted;
     }
   }

@@ -46,7 +46,7 @@ size_t CountWhole(const CopiesOfShard& copies, const SlotGroup& group) {
   }));
 }
 
-// Whether the object has three replicas or more, and there is a whole copy of each.
+// Returns true if the object has three replicas or more, and there is a whole copy of each.
 bool HaveAllReplicas(const CopiesOfShard& copies, const Configuration& members,
                      std::string_view object) {
   const std::vector<SlotGroup> groups = members.AllGroups();
@@ -93,8 +93,10 @@ class Finder {
       found_.entry = state.chosen;
       found_.value = state.chosen_value;
     }
-    std::vector<AcceptorState> votes;           // for the entry that no copy knows to be chosen
-    std::map<Ballot, std::set<NodeId>> voters;  // several copies may be of the same node
+    // The votes for the first entry that no copy knows to be chosen.
+    std::vector<AcceptorState> votes;
+    // The voters of each ballot. They are a set because several copies may come from the same node.
+    std::map<Ballot, std::set<NodeId>> voters;
     for (const auto& [node, state] : states) {
       if (state.chosen != found_.entry || state.pending.accepted.IsNone()) continue;
       votes.push_back(state.pending);
@@ -279,7 +281,8 @@ bool AreMajority(const CopiesOfShard& copies, const Configuration& initial_membe
 absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(const std::vector<std::string>& data_dirs) {
   std::vector<CopiesOfShard> shards;
   std::optional<DataIdentity> first;
-  std::map<size_t, std::string> bootstrapped;  // by shard: the first directory with a bootstrap id
+  // For each shard, the first data directory that has a bootstrap id.
+  std::map<size_t, std::string> bootstrapped;
   for (const std::string& data_dir : data_dirs) {
     ASSIGN_OR_RETURN(const DataPath path, ResolveDataPath(data_dir));
     if (!path.file.empty()) return absl::InvalidArgumentError(data_dir + ": is not a directory");

@@ -135,7 +135,7 @@ void StoreClient::MoveOn() {
   node_ = (node_ + 1) % options_.nodes.size();
 }
 
-// The token of a new name may change only while it is certain that no attempt was executed.
+// The token of a new request id may change only while it is certain that no attempt was executed.
 absl::StatusOr<Reply> StoreClient::Try(Name name, const std::vector<Words>& commands, Use use) {
   bool again = use == Use::kBegun;  // an earlier attempt may have run, or may still run
   uint64_t offered = 0;             // the token in the reply to the last attempt
@@ -168,7 +168,7 @@ absl::StatusOr<Reply> StoreClient::Try(Name name, const std::vector<Words>& comm
     if (!unknown && !refused) return reply;
     again |= unknown;
     why = reply.ok() ? reply->text : std::string(reply.status().message());
-    MoveOn();  // another node may do better
+    MoveOn();  // another node may succeed
   }
   return again ? absl::UnknownError("no answer: " + why)
                : absl::UnavailableError("not done: " + why);

@@ -60,7 +60,8 @@ ParseStatus RequestParser::Next(std::string_view& bytes, std::vector<std::string
                          : bytes[0] == '*' ? TakeCount(bytes)
                                            : TakeInline(bytes);
     if (status != ParseStatus::kDone) return status;
-    // No request is complete after a count line. Empty lines and empty arrays are skipped.
+    // Continue while arguments are missing, as after a count line. Empty lines and empty arrays are
+    // skipped.
     if (args_missing_ > 0 || args_taken_ == 0) continue;
     args_.resize(std::exchange(args_taken_, 0));
     std::swap(argv, args_);

@@ -31,7 +31,7 @@ std::string Line(const ServerCore& core, const ServerClient& client) {
       s.protocol, s.library_name, s.library_version, client.in_flight(), s.commands, core.thread);
 }
 
-// Runs `ask` on all loops, and replies with the result of `say` on their answers.
+// Runs `ask` on all event loops, and replies with the result of `say` on their answers.
 template <typename Ask, typename Say>
 OptionalReply FromAllLoops(ServerCall& call, Ask ask, Say say) {
   if (call.core.shared->cores.size() == 1) return say({ask(call.core)});
@@ -153,7 +153,7 @@ OptionalReply ClientList(ServerCall& call) {
   } else if (argv.size() > 2) {
     return model::SyntaxError();
   }
-  using Lines = std::map<uint64_t, std::string>;  // by id, so in the order of connecting
+  using Lines = std::map<uint64_t, std::string>;  // sorted by id, so in the order of connecting
   const auto list = [type, ids = std::move(ids)](const ServerCore& core) {
     Lines lines;
     for (const auto& [id, client] : core.clients) {

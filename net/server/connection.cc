@@ -189,8 +189,8 @@ void Connection::Pump() {
   CloseIfDone();
 }
 
-// Reads on while commands cannot run. A blocked client's disconnect shows only after its pending
-// commands are read, and many clients send a whole pipeline before they read any reply.
+// Keeps reading while commands cannot run. A blocked client's disconnect shows only after its
+// pending commands are read, and many clients send a whole pipeline before they read any reply.
 void Connection::ReadAhead() {
   if (closed_ || session_.closing) return;
   if (session_.user.empty()) return WatchLogin();

@@ -12,7 +12,8 @@
 namespace paxosstore::net {
 namespace {
 
-// Builds a page in place order from a listing of the whole shard in name order.
+// Builds a page of a scan, ordered by PlaceOfObject, from a listing of the whole shard in name
+// order.
 struct ListingByName : std::enable_shared_from_this<ListingByName> {
   static constexpr uint32_t kNamesAtOnce = 8192;
   static constexpr uint64_t kObjectsOfPageMax = 1024;  // the caller reads them all at once

@@ -13,7 +13,7 @@ int64_t Deliver(ServerCore& core, const std::string& channel, const std::string&
   const auto listeners = core.subscriptions.Lock()->ListenersTo(channel);
   for (const Subscriptions::Listener& listener : listeners) {
     const auto client = core.clients.find(listener.client);
-    if (client == core.clients.end()) continue;  // closed as too slow by an earlier Push
+    if (client == core.clients.end()) continue;  // an earlier Push closed it as too slow
     const std::vector<std::string> words =
         listener.pattern.has_value()
             ? std::vector<std::string>{"pmessage", *listener.pattern, channel, message}

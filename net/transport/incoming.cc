@@ -15,7 +15,8 @@ namespace {
 using boost::asio::ip::tcp;
 using boost::system::error_code;
 
-// The limit on unidentified connections, beyond one per peer. More suggest random probing.
+// The limit on unidentified connections, beyond one per peer. A higher number of them suggests
+// random probing.
 constexpr ptrdiff_t kStrangersMax = 64;
 constexpr Duration kAcceptRetry = Milliseconds(100);
 constexpr Duration kWarnEvery = Seconds(60);

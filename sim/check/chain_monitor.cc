@@ -12,11 +12,11 @@ namespace {
 
 constexpr uint32_t kNobody = 0xffffffff;
 
-// The cluster of what was never written has number 0, that of operation i number i + 1.
+// The cluster of the initial value has number 0. The cluster of operation i has number i + 1.
 using Cluster = uint32_t;
 constexpr Cluster kInitial = 0;
 
-// Of a block: the least end and the greatest start, and whose they are.
+// The earliest end and the latest start in a block, and the operations that they belong to.
 struct Zone {
   uint64_t end = Span::kNever;
   uint64_t start = 0;
@@ -44,7 +44,7 @@ class Monitor {
 
  private:
   bool Writes(uint32_t i) const { return all_[i].verb != RegisterVerb::kRead && !all_[i].refused; }
-  // As of the part that is looked at.
+  // Returns the span of operation `i`. It counts as unanswered if it ends after the checked prefix.
   Span SpanOf(uint32_t i) const {
     const Span& span = all_[i].span;
     return {span.start, span.end < verdict_.until ? span.end : Span::kNever};
@@ -70,17 +70,19 @@ class Monitor {
   const std::vector<RegisterOperation>& all_;
   const Values& values_;
   bool weakened_ = false;
-  std::vector<uint32_t> used_;  // the operations looked at
+  std::vector<uint32_t> used_;  // the indexes of the operations that are checked
   bool appends_ = false;
-  std::vector<Cluster> writer_of_;                          // by value
-  absl::flat_hash_map<std::string_view, Cluster> writers_;  // by text, if there are appends
-  std::set<size_t> lengths_;                                // of what was appended or written
-  std::vector<Cluster> before_, after_;  // by cluster: its neighbours in the block
-  std::vector<uint32_t> last_reader_;    // by cluster
-  std::vector<uint32_t> reader_before_;  // by operation: another one of that cluster
-  std::vector<bool> walked_;             // by cluster
-  std::vector<uint32_t> glued_by_;       // by cluster: who tells what it came right behind
-  std::vector<Cluster> seen_;            // by operation that reads
+  std::vector<Cluster> writer_of_;  // the cluster of each value
+  // The cluster of each written text. It is filled only if there are appends.
+  absl::flat_hash_map<std::string_view, Cluster> writers_;
+  std::set<size_t> lengths_;             // the lengths of the appended or written texts
+  std::vector<Cluster> before_, after_;  // each cluster's neighbours in its block
+  std::vector<uint32_t> last_reader_;    // for each cluster, the read that was added last
+  std::vector<uint32_t> reader_before_;  // for each read, the previous read of its cluster
+  std::vector<bool> walked_;             // for each cluster, whether WalkBlock has visited it
+  // For each cluster, the operation that shows which cluster comes right before it.
+  std::vector<uint32_t> glued_by_;
+  std::vector<Cluster> seen_;  // for each read, the cluster of the value that it saw
   MonitorVerdict verdict_;
 };
 
@@ -88,7 +90,7 @@ bool Monitor::Fail(std::set<uint32_t> guilty, std::string why) {
   verdict_.verdict = Verdict::kViolation;
   verdict_.why = std::move(why);
   guilty.erase(kNobody);
-  // With what wrote that which was seen.
+  // Add the writers of the values that the guilty operations saw.
   for (const uint32_t i : std::vector<uint32_t>(guilty.begin(), guilty.end())) {
     if (seen_[i] != kInitial) guilty.insert(seen_[i] - 1);
   }
@@ -99,8 +101,8 @@ bool Monitor::Fail(std::set<uint32_t> guilty, std::string why) {
   return false;
 }
 
-// Up to the first value that somebody has written before. Whatever is wrong with the beginning of a
-// history, or with it when some that only looked are left out, is wrong with all of it.
+// Selects the prefix of the history up to the first write of a repeated value. A violation in a
+// prefix, even with some read-only operations left out, is a violation of the whole history.
 void Monitor::TakeUniquePart() {
   for (uint32_t i = 0; i < all_.size(); ++i) {
     if (!Writes(i)) continue;
@@ -124,7 +126,8 @@ void Monitor::TakeUniquePart() {
   }
 }
 
-// `second` took effect right after `first`, says `observer`.
+// Records that `second` took effect right after `first`, as the operation `observer` shows. Returns
+// false if this contradicts an earlier observation.
 bool Monitor::Glue(uint32_t observer, Cluster first, Cluster second) {
   if (before_[second] == first) return true;
   const auto operation = [](Cluster cluster) { return cluster == 0 ? kNobody : cluster - 1; };
@@ -158,7 +161,8 @@ bool Monitor::Observe(uint32_t reader) {
   return true;
 }
 
-// A text is what somebody wrote, or nothing, and what was appended to it one after the other.
+// Splits the `text` that `reader` saw into a written (or empty) value and the appends that followed
+// it, and connects their clusters. Returns false on a violation.
 bool Monitor::ObserveText(uint32_t reader, std::string_view text) {
   Cluster last = kInitial;
   for (size_t at = 0; at < text.size();) {
@@ -167,7 +171,7 @@ bool Monitor::ObserveText(uint32_t reader, std::string_view text) {
     for (const size_t candidate : lengths_) {
       const auto writer = writers_.find(text.substr(at, candidate));
       if (candidate > text.size() - at || writer == writers_.end()) continue;
-      if (found != kNobody) {  // it can be read in two ways
+      if (found != kNobody) {  // the text can be split in two ways
         weakened_ = true;
         return true;
       }
@@ -193,7 +197,8 @@ bool Monitor::ReadClusters() {
                        (all_[i].verb == RegisterVerb::kRead || all_[i].verb == RegisterVerb::kCas);
     if (looks && !Observe(i)) return false;
   }
-  // Without an answer, it saw what it expected if its own value was seen, perhaps by another such.
+  // An unanswered compare-and-set saw its expected value if its own value was seen, possibly by
+  // another unanswered compare-and-set.
   for (bool more = true; more;) {
     more = false;
     for (const uint32_t i : used_) {
@@ -206,7 +211,8 @@ bool Monitor::ReadClusters() {
   return true;
 }
 
-// The operation is next in the block: it must not have ended before anything earlier began.
+// Adds operation `i` as the next one of a block. It must not end before `least_end`, the start of
+// the operation `cause` that precedes it in the block.
 bool Monitor::Include(uint32_t i, uint64_t least_end, uint32_t cause, Zone* zone) {
   const Span span = SpanOf(i);
   if (span.end < least_end) {
@@ -231,7 +237,7 @@ bool Monitor::WalkBlock(Cluster first, Zone* zone) {
     if (cluster != kInitial) {
       if (!Include(cluster - 1, zone->start, zone->last_to_start, zone)) return false;
     }
-    // Those of one cluster may overlap as they like, once it is written.
+    // The reads of one cluster may take effect in any order after its write.
     const uint64_t start = zone->start;
     const uint32_t cause = zone->last_to_start;
     for (uint32_t reader = last_reader_[cluster]; reader != kNobody;
@@ -290,7 +296,8 @@ bool Monitor::CheckBlocks() {
   return CompareBlocks(initial, std::move(zones));
 }
 
-// What a compare-and-set expects is compared with one written value, not with parts of a text.
+// Returns true if there are both appends and compare-and-sets. The monitor cannot check this mix,
+// because it matches an expected value with one written value, not with parts of a text.
 bool MixesTextAndCas(const std::vector<RegisterOperation>& operations) {
   bool appends = false, cas = false;
   for (const RegisterOperation& operation : operations) {

@@ -7,13 +7,13 @@ namespace paxosstore::sim {
 namespace {
 
 Columns Place(const std::vector<Bar>& bars, bool tight) {
-  std::map<uint64_t, bool> is_end;  // by event
+  std::map<uint64_t, bool> is_end;  // keyed by event number
   for (const Bar& bar : bars) {
     is_end[bar.span.start] = false;
     if (bar.span.answered()) is_end[bar.span.end] = true;
   }
   Columns columns;
-  std::map<uint64_t, uint64_t> column;  // by event
+  std::map<uint64_t, uint64_t> column;  // keyed by event number
   const bool* last = nullptr;
   for (const auto& [event, end] : is_end) {
     if (!tight || last == nullptr || *last != end) ++columns.count;

@@ -9,11 +9,11 @@ namespace paxosstore::sim {
 namespace {
 
 constexpr size_t kWidth = 120;
-constexpr size_t kBarsWidth = 80;  // two events each of 40 operations
+constexpr size_t kBarsWidth = 80;  // enough for the start and end of 40 operations
 constexpr size_t kWhoMax = 12;
 constexpr size_t kWhatMax = 48;
-constexpr size_t kOpenEnd = 3;  // an open end shows behind all that was answered
-constexpr size_t kGaps = 6;     // two each: before who, what and bar
+constexpr size_t kOpenEnd = 3;  // an open end extends this far past the last column
+constexpr size_t kGaps = 6;     // two spaces each before the client, the operation and the bar
 
 std::string Padded(const std::string& text, size_t max, size_t width) {
   return Shortened(text, max) + std::string(width - ShownLength(text, max), ' ');

@@ -21,7 +21,7 @@ Operations Resolved(const Operations& operations, const WrongPart& part) {
   return guilty;
 }
 
-// Whether the operation could have been told apart by that text.
+// Returns true if the observed value `text` shows the value that `operation` wrote.
 bool ShowsIn(const RegisterOperation& operation, const std::string& text, const Values& values) {
   const std::string& own = values.Text(operation.argument);
   const bool looks = operation.verb == RegisterVerb::kRead || operation.refused;
@@ -35,14 +35,15 @@ const std::string* SeenText(const RegisterOperation& operation, const Values& va
   return saw ? &values.Text(operation.seen) : nullptr;
 }
 
-// As the chain monitor looks at it.
+// Returns true if the chain monitor considers `operation` when it cuts off the history at `until`.
 bool IsLookedAt(const RegisterOperation& operation, uint64_t until) {
   const bool open_read = operation.span.end >= until && operation.verb == RegisterVerb::kRead;
   return operation.span.start < until && !operation.refused && !open_read;
 }
 
-// The guilty; who wrote what they saw; who saw what those without an answer wrote, and first saw
-// what was appended. Nothing if they are too many.
+// Returns the guilty operations together with their witnesses: the writers of the values that they
+// saw, the readers of the values of unanswered writes, and the first reader of each append. Returns
+// an empty part if these are too many.
 WrongPart WithWitnesses(const Operations& operations, const MonitorVerdict& found,
                         const Values& values) {
   constexpr size_t kPiecesMax = 16;
@@ -86,7 +87,8 @@ WrongPart WithWitnesses(const Operations& operations, const MonitorVerdict& foun
 
 RegisterEvidence FindEvidence(const std::vector<RegisterOperation>& operations, Values* values,
                               uint64_t budget) {
-  constexpr size_t kShownMax = 8;  // more explain less than the two that contradict each other
+  // A part with more operations than this explains less than the monitor's own evidence.
+  constexpr size_t kShownMax = 8;
   RegisterSteps steps(operations, values);
   MonitorVerdict quick = MonitorChains(operations, *values);
   if (quick.verdict != Verdict::kViolation) {

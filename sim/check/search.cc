@@ -9,11 +9,11 @@
 namespace paxosstore::sim {
 namespace {
 
-constexpr uint64_t kTriedAtLeast = 10'000;  // situations
+constexpr uint64_t kTriedAtLeast = 10'000;  // the least budget of a sweep, in situations
 
 struct SearchEvent {
   uint64_t number;
-  uint32_t index;  // of the operation
+  uint32_t index;  // the index of the operation
   bool end;
 };
 
@@ -23,17 +23,18 @@ class Search {
   SweepResult Run();
 
  private:
-  // Operations without an answer that are alike.
+  // A group of equivalent unanswered operations.
   struct Crowd {
-    uint32_t operation;  // one of them
+    uint32_t operation;  // the index of one operation of the group
     uint32_t kind;
     uint32_t size = 0;
-    OpenSet like;  // open ones of that kind: they go first
+    OpenSet like;  // the open answered operations of this kind, which take effect first
   };
-  // A way on which the operation that ends is not done yet.
+  // The intermediate situations in which the ending operation has not yet taken effect.
   struct Detours {
     Frontier standings;
-    std::vector<bool> idle;  // just made by a blind write, and nobody saw it
+    // For each situation, whether a blind write has just produced it and no read saw that write.
+    std::vector<bool> idle;
     void Add(Standing standing, bool is_idle) {
       if (standings.Add(std::move(standing))) idle.push_back(is_idle);
     }
@@ -49,7 +50,8 @@ class Search {
   bool End(uint32_t index);
   void Open(uint32_t index, uint32_t slot);
   void Close(uint32_t slot);
-  // The operation is done on `to`; false if it cannot be. True in `seen` if an open read agrees.
+  // Applies the operation `index` to `*to`. Returns false if it is impossible there. Sets `*seen`
+  // to whether an open read agrees with the new state.
   bool Do(uint32_t index, Standing* to, bool* seen);
   bool Settle(Standing* standing);
   void Continue(const Standing& from, bool idle, uint32_t slot, Detours* detours, Frontier* kept);
@@ -67,14 +69,17 @@ class Search {
   // The traits of each operation, indexed like the operations.
   std::vector<StepTraits> traits_;
   const Usefulness usefulness_;
-  std::vector<uint16_t> slot_of_;  // by operation, while open
+  std::vector<uint16_t> slot_of_;  // the slot of each open operation
   // For each slot of an OpenSet, the index of the open operation that occupies it.
   uint32_t open_[OpenSet::kSlots] = {};
-  OpenSet earlier_[OpenSet::kSlots];  // by slot: those alike that end before it
-  OpenSet taken_, readers_, always_;  // slots
+  // For each slot, the slots of the equivalent operations that end earlier.
+  OpenSet earlier_[OpenSet::kSlots];
+  // The slots of all open operations, of those that only read, and of the writes that are possible
+  // in every state.
+  OpenSet taken_, readers_, always_;
   std::vector<Crowd> crowds_;
   absl::flat_hash_map<uint32_t, uint32_t> crowd_of_kind_;
-  size_t crowds_max_ = 16;  // before those that are of no use any more are looked for
+  size_t crowds_max_ = 16;  // ForgetCrowds runs when there are this many crowds
   uint64_t now_ = 0;
   std::vector<Standing> standings_;
   bool exact_ = true;
@@ -92,7 +97,8 @@ Search::Search(Steps& steps, const SweepOptions& options)
   }
 }
 
-// Drops what says nothing: operations that were not done, and unanswered ones that cannot write.
+// Returns the starts and ends of the operations in order. Leaves out operations that are
+// irrelevant: those that had no effect, and unanswered ones that cannot write.
 std::vector<SearchEvent> Search::Events() const {
   std::vector<SearchEvent> events;
   for (uint32_t i = 0; i < traits_.size(); ++i) {
@@ -169,7 +175,8 @@ void Search::BeginUnanswered(uint32_t index) {
   });
 }
 
-// Those that are all used on every way, and those that nobody needs any more.
+// Removes the crowds that are used up in every situation, and those whose effect no later operation
+// can observe.
 void Search::ForgetCrowds() {
   std::vector<uint32_t> kept;
   for (uint32_t i = 0; i < crowds_.size(); ++i) {
@@ -216,7 +223,8 @@ bool Search::Do(uint32_t index, Standing* to, bool* seen) {
   return true;
 }
 
-// Before anything is tried: what has to come out of it must be there to be made.
+// Returns false if `from` is not in `state` and none of its remaining operations can produce that
+// state. This prunes a situation before any operation is tried on it.
 bool Search::CanStillMake(const Standing& from, Steps::StateId state) const {
   if (state == StepTraits::kAny || from.state == state) return true;
   const auto makes = [&](uint32_t operation) {
@@ -230,12 +238,14 @@ bool Search::CanStillMake(const Standing& from, Steps::StateId state) const {
   return found;
 }
 
-// All that can be done next on the way to the operation in `ending`.
+// Tries each operation that can take effect next in `from`. A result goes to `kept` if the
+// operation in the slot `ending` is then done, and to `detours` otherwise.
 void Search::Continue(const Standing& from, bool idle, uint32_t ending, Detours* detours,
                       Frontier* kept) {
   from.may.ForEach([&](uint32_t slot) {
     const uint32_t index = open_[slot];
-    // One alike that ends earlier goes first; unless it may have been done, and this one was not.
+    // An equivalent operation that ends earlier goes first, unless that one may already have taken
+    // effect while this one has not.
     const OpenSet& undone = from.must.Has(slot) ? from.must : from.may;
     if ((idle && traits_[index].blind()) || undone.Meets(earlier_[slot])) return;
     Standing next = from;
@@ -256,8 +266,9 @@ void Search::Continue(const Standing& from, bool idle, uint32_t ending, Detours*
     Standing next = from;
     bool seen = false;
     if (!Do(crowd.operation, &next, &seen)) continue;
-    if (next.state == from.state && next.must == from.must) continue;  // for nothing
-    // As if there were more of it; of what makes ever new states there had better not be.
+    if (next.state == from.state && next.must == from.must) continue;  // it changes nothing
+    // To save situations, pretend that the crowd is unlimited. This is not done for operations that
+    // can produce ever new states, such as appends.
     const bool as_if_more = too_many && options_.excess == Excess::kJoin &&
                             traits_[crowd.operation].makes != StepTraits::kAny;
     if (as_if_more) {
@@ -316,7 +327,8 @@ void Search::Limit() {
   options_.excess == Excess::kJoin ? Join() : Drop();
 }
 
-// First those that differ only in what they have used; if they are still too many, all of a state.
+// Joins the situations that differ only in the unanswered operations that they have used. If too
+// many remain, joins all situations that have the same state.
 void Search::Join() {
   for (const bool only_used : {true, false}) {
     absl::flat_hash_map<Steps::StateId, std::vector<size_t>> by_state;
@@ -338,7 +350,8 @@ void Search::Join() {
   }
 }
 
-// The best of each state stay first, then the second best, and so on.
+// Drops the situations beyond the width. Keeps the best situation of each state first, then the
+// second best, and so on.
 void Search::Drop() {
   const auto cost = [](const Standing& s) { return std::pair(s.UsedInAll(), s.must.Size()); };
   std::stable_sort(standings_.begin(), standings_.end(),
@@ -392,8 +405,8 @@ SweepResult Sweep(Steps& steps, const SweepOptions& options) {
   return Search(steps, options).Run();
 }
 
-// Nobody knows beforehand which way decides, and how wide it has to be. So neither may spend much
-// more than the other.
+// It is not known in advance whether dropping or joining decides, or at which width. So they
+// alternate, and neither may spend much more of the budget than the other.
 SearchResult SearchLinearization(Steps& steps, uint64_t budget) {
   struct Track {
     Excess excess;

@@ -15,7 +15,8 @@ struct Decoded {
   uint32_t code_point = 0;
 };
 
-// The first character (the Unicode standard, table 3-7: no overlong forms, no surrogates).
+// Decodes the first character of `text`. Overlong forms and surrogates are invalid (the Unicode
+// standard, table 3-7).
 Decoded DecodeFirst(std::string_view text) {
   const auto byte = [&text](size_t i) { return static_cast<uint8_t>(text[i]); };
   const uint8_t first = byte(0);
@@ -58,7 +59,7 @@ std::vector<std::string_view> ShownCharacters(std::string_view text) {
 std::string Shortened(std::string_view text, size_t max) {
   const std::vector<std::string_view> characters = ShownCharacters(text);
   const bool cut = characters.size() > max;
-  // Values that grow differ at their ends, and what was done stands at the beginning.
+  // Keep both ends: the beginning names the operation, and values that grow differ at their ends.
   const size_t tail = cut ? (max - kGap.size()) / 2 : 0;
   const size_t head = cut ? max - kGap.size() - tail : characters.size();
   std::string shown;

@@ -9,13 +9,13 @@
 namespace paxosstore::sim {
 namespace {
 
-// Up to so many operations one looks through.
+// A part with at most this many operations is easy to read.
 constexpr size_t kReadable = 6;
 
 using Piece = WrongPart::Piece;
 using Pieces = std::vector<Piece>;
 
-// A part of a history as a history.
+// Presents a part of a history to the search as a history of its own.
 class PartSteps : public Steps {
  public:
   PartSteps(Steps& whole, const Pieces& pieces) : whole_(whole), pieces_(pieces) {}
@@ -32,14 +32,15 @@ class PartSteps : public Steps {
   const Pieces& pieces_;
 };
 
-// What may have stood there after an event.
+// The states that are possible after an event.
 struct StatesAtEvent {
   uint64_t event;
   std::vector<Steps::StateId> held;
 };
 
-// A true history stays one without some of its operations if none that stays could see that they
-// are gone: either what is seen has to stay, or those that see it have to go as well.
+// A linearizable history stays linearizable without some operations if no remaining operation could
+// observe that they are missing. To ensure this, either the observed operation stays (kLetStay), or
+// its observers are removed too (kLeaveOut).
 enum class Mend : uint8_t { kLetStay, kLeaveOut };
 
 class Finder {
@@ -69,8 +70,8 @@ class Finder {
   WrongPart found_;
 };
 
-// What had been seen by `end`. Of what was open then, the rest of the history tells which had no
-// effect: they may go.
+// Returns the history up to the event `end`. Operations that are open at `end` count as unanswered,
+// and are left out if the rest of the history shows that they had no effect.
 Pieces Finder::Prefix(uint64_t end) const {
   Pieces pieces;
   for (uint32_t i = 0; i < steps_.operations(); ++i) {
@@ -83,7 +84,8 @@ Pieces Finder::Prefix(uint64_t end) const {
   return pieces;
 }
 
-// What came after `cut`. Of what was open then it is not asked whether it had been done.
+// Returns the history after the event `cut`. Writes that are open at `cut` count as unanswered,
+// because they may already have taken effect. Open reads are left out.
 Pieces Finder::Suffix(Pieces pieces, uint64_t cut) const {
   std::erase_if(pieces, [&](const Piece& piece) {
     return piece.span.end <= cut || (piece.span.start <= cut && Looks(piece));
@@ -94,7 +96,7 @@ Pieces Finder::Suffix(Pieces pieces, uint64_t cut) const {
   return pieces;
 }
 
-// Whether the operation could tell that the other one is missing.
+// Returns true if `piece` could observe that `gone` is missing.
 bool Finder::Misses(const Piece& piece, const Piece& gone) const {
   const StepTraits traits = steps_.TraitsOf(piece.operation);
   const Steps::StateId made = steps_.TraitsOf(gone.operation).makes;
@@ -117,7 +119,8 @@ void Finder::MakeUnseen(Mend mend, std::vector<bool>* out) const {
   }
 }
 
-// To be wrong beyond doubt, at the width that has shown it once.
+// Returns true if `pieces` is certainly not linearizable from any of the states in `before`. It
+// uses the search width that found the original violation.
 bool Finder::IsWrong(const Pieces& pieces, const std::vector<Steps::StateId>& before) {
   PartSteps part(steps_, pieces);
   SweepOptions options = {.budget = budget_, .width = width_};
@@ -142,16 +145,17 @@ std::vector<StatesAtEvent> Finder::LastMoments(const Pieces& pieces) {
   return {moments.begin(), moments.end()};
 }
 
-// If so, what follows tells how that was lost.
+// Returns true if the answer of `culprit` was possible at `moment`. The operations after that
+// moment then show how the state that it needs was lost.
 bool Finder::WasPossible(const Piece& culprit, const StatesAtEvent& moment) {
   return std::any_of(moment.held.begin(), moment.held.end(), [&](Steps::StateId held) {
     return steps_.After(held, culprit.operation) != Steps::kMismatch;
   });
 }
 
-// What follows one of the moments, without what it does not need; nothing if that is never wrong.
-// As late as possible: step by step, for what is open at a cut may hide it, and then twice as far
-// back each time.
+// Returns the minimized history after one of the `moments`, or an empty part if no such suffix
+// shows a violation. It tries the latest moments first: one by one, because operations that are
+// open at a cut may hide the violation, and then twice as far back each time.
 WrongPart Finder::Cut(const Pieces& pieces, const std::vector<StatesAtEvent>& moments) {
   constexpr size_t kSteps = 64;
   for (size_t back = 1; back <= moments.size(); back < kSteps ? ++back : back *= 2) {
@@ -178,7 +182,7 @@ bool Finder::TryWithout(size_t begin, size_t end, Mend mend) {
   return true;
 }
 
-// The last that has ended.
+// Returns the index of the answered operation that ends last.
 size_t Finder::Culprit() const {
   const auto end = [](const Piece& piece) { return piece.span.answered() ? piece.span.end : 0; };
   const auto last =

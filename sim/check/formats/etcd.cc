@@ -93,7 +93,7 @@ absl::Status EtcdReader::Begin(RegisterOperation operation, const Edn& argument)
   return begun.ok() ? begun : Error(argument.offset, std::string(begun.message()));
 }
 
-// `process` has begun that operation.
+// Ends the pending operation of `process`. REQUIRES: `process` has begun that operation.
 absl::Status EtcdReader::End(const std::string& process, std::string_view type,
                              std::string_view verb, const Edn& argument) {
   RegisterOperation& operation = **builder_.Pending(process);

@@ -5,7 +5,7 @@
 namespace paxosstore::sim {
 namespace {
 
-// Only while a history is being made.
+// A forgotten operation has this Span::start until it is erased from the finished history.
 constexpr uint64_t kForgotten = 0;
 
 }  // namespace

@@ -29,7 +29,8 @@ class JepsenReader {
   }
 
  private:
-  // The value of one register: with independent keys, that in [key value].
+  // The register that an event refers to, and its value. With independent keys, the event gives
+  // both as [key value]; otherwise `key` is empty.
   struct Argument {
     std::string key;
     const Edn* value = nullptr;
@@ -49,8 +50,8 @@ class JepsenReader {
   std::map<std::string, std::string> keys_;
 };
 
-// [k v] is a tuple of independent keys, unless it is what a compare-and-set takes; [k [a b]] is
-// one.
+// A pair [k v] is a key and its value, except for a compare-and-set, where it is the expected and
+// the new value. A compare-and-set with a key has the form [k [a b]].
 JepsenReader::Argument JepsenReader::ArgumentOf(const MapEvent& event) {
   static const Edn kNil;
   const Edn* value = event.value == nullptr ? &kNil : event.value;

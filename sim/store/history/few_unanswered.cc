@@ -69,7 +69,7 @@ class Guess {
 
   const std::vector<Operation>& operations_;
   uint64_t budget_;
-  std::vector<bool> used_;  // by operation
+  std::vector<bool> used_;  // whether each operation is included in the search
 };
 
 }  // namespace

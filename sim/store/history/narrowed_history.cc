@@ -64,7 +64,7 @@ std::vector<Narrowed> Narrow(const std::vector<HintedVersion>& versions) {
 
 std::optional<std::vector<Operation>> NarrowByVersions(const std::vector<Operation>& operations) {
   const std::vector<HintedVersion> versions = SortByHints(operations);
-  if (versions.size() < 2) return std::nullopt;  // nothing gets narrower
+  if (versions.size() < 2) return std::nullopt;  // no span would get narrower
   std::vector<Narrowed> narrowed = Narrow(versions);
   for (const Narrowed& one : narrowed) {
     const bool fits = one.operation->fate != Fate::kNotDone && one.start < one.end &&

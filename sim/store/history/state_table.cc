@@ -64,8 +64,8 @@ StateTable::StateTable(const std::vector<Operation>& operations, uint64_t bytes_
 
 void StateTable::FindTraits() {
   absl::flat_hash_map<std::string, uint32_t> kinds;
-  // Where several states can be possible, the answer to a read may rule some of them out. For the
-  // search that is a change.
+  // If the model allows several states at once, the answer to a read may rule some of them out. The
+  // search has to treat such a read as a write.
   const bool branches = std::ranges::any_of(operations_, MayBranch);
   const bool is_register = !branches && IsRegister(operations_);
   for (uint32_t i = 0; i < operations_.size(); ++i) {

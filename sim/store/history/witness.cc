@@ -51,8 +51,8 @@ bool Witness::FitsHere(const Operation& operation) {
   return Replay(operation, copy) && copy == state_;
 }
 
-// Places every loose operation that fits here, as early as real time allows. A later position is
-// never better, because it can only follow more starts.
+// Places every loose operation (one whose position the log does not give) that fits here, as early
+// as real time allows. A later position is never better, because it can only follow more starts.
 void Witness::PlaceLoose(HintedVersion& version, size_t logged_done) {
   uint64_t least_end = LeastEnd(version, logged_done);
   std::vector<const Operation*> rest;

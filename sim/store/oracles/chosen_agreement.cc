@@ -15,9 +15,10 @@ bool HasVoted(const AcceptTrack& accept, NodeId node) {
   return ((accept.durable_nodes | accept.replaced_nodes) >> IndexOf(node) & 1) != 0;
 }
 
-// A vote counts in the configuration in which it was given, and in later ones. After the
-// configuration in which a value was chosen, a vote counts only while the platter still holds it,
-// because the outvoted replicas may be a majority in a later configuration.
+// Returns the first configuration in which the votes for `accept` form a quorum, if any. A vote
+// counts in the configuration in which it was given, and in later ones. After the configuration in
+// which a value was chosen, a vote counts only while it is still on disk, because the outvoted
+// replicas may be a majority in a later configuration.
 std::optional<uint16_t> FirstWithQuorum(const ObjectTrack& object, EntryId entry,
                                         const EntryTrack& track, const AcceptTrack& accept) {
   for (uint16_t id = 0; id < object.members.configurations.size(); ++id) {

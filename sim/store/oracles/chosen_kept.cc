@@ -15,7 +15,7 @@ void Advance(NodeTrack& node, uint64_t chosen) {
 
 bool Holds(const NodeTrack& node, uint64_t entry, const EntryTrack& track) {
   if (node.held_chosen >= entry) return true;
-  // Only a prepare makes a higher ballot carry the chosen value.
+  // A vote at a higher ballot carries the chosen value only if that ballot had a prepare.
   return node.held_chosen + 1 == (track.skipped_from != 0 ? track.skipped_from : entry) &&
          (node.held_accept == track.chosen_at ||
           (node.held_accept.IsOrdinary() && node.held_accept > track.chosen_at));

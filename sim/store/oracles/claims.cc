@@ -165,7 +165,7 @@ void Claims::OnSend(NodeId from, NodeId to, const Message& message) {
 
 void Claims::OnPaxosMessage(NodeId from, NodeId to, const PaxosMessage& message,
                             ConfigurationId in) {
-  // An empty state claims nothing here, because a recovering replica sends that too.
+  // An empty state asserts nothing about votes, because a recovering replica sends one too.
   if (message.entry == EntryId() || message.state.promised.IsNone()) return;
   ObjectClaims& object = book_.Of(message.object);
   const ShownVote state{message.entry, message.state.promised, message.state.accepted, in};

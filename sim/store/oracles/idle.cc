@@ -15,7 +15,7 @@ bool IsOneOf(const Message& message) {
   return (std::holds_alternative<Bodies>(message.body) || ...);
 }
 
-// Returns the period of such a message, or nullopt if an idle cluster does not send it.
+// Returns the interval at which an idle cluster sends `message`, or nullopt if it never does.
 std::optional<Duration> PeriodOf(const Message& message, const ShardOptions& options) {
   if (IsOneOf<Heartbeat, MembersNotice>(message)) return options.heartbeat_every;
   if (IsOneOf<VersionDigest, VersionDigestReply, CompareQuery, CompareReply>(message))

@@ -77,7 +77,8 @@ void LayoutRules::CheckEven(const Groups& groups) {
   const std::map<NodeId, uint32_t> held = CountSlotsByNode(groups);
   for (const auto& [node, many] : held) {
     for (const auto& [other, few] : held) {
-      // The planner stops at a difference of a twentieth, or of a few of its smallest parts.
+      // The planner stops balancing when two nodes differ by a twentieth, or by a few of the
+      // smallest slot ranges that it moves.
       if (zones_.at(node) != zones_.at(other) || many <= few + std::max(many / 20, 16u)) continue;
       judge_->Fail(kName, "node " + ToString(node) + " holds " + std::to_string(many) +
                               " slots, and node " + ToString(other) + " of its zone only " +

@@ -46,7 +46,8 @@ void MembersTrack::Add(std::vector<NodeId> holders, std::vector<NodeId> handover
   handovers.push_back(std::move(handover));
 }
 
-// The old members are all but one node of the handover, and the new ones all but the other.
+// During a handover between two nodes, a quorum needs a majority of the old members (all but the
+// receiving node) and of the new members (all but the giving node).
 bool MembersTrack::IsQuorum(size_t configuration, absl::FunctionRef<bool(NodeId)> counts) const {
   const auto is_majority_without = [&](NodeId left_out) {
     size_t members = 0, counted = 0;

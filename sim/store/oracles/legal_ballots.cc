@@ -51,7 +51,7 @@ const char* LegalBallots::CheckOrdinary(NodeId node, const ObjectClaims& object,
 
 void LegalBallots::OnState(NodeId node, ObjectClaims& object, EntryId entry,
                            const AcceptorState& state) {
-  // Only a new vote makes the two ballots equal.
+  // Check only new votes. Only a new vote makes the accepted and the promised ballot equal.
   if (state.accepted.IsNone() || state.accepted != state.promised) return;
   const auto fail = [&](const std::string& why) {
     book_->Fail(kName, node,

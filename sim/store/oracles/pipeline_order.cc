@@ -7,7 +7,7 @@
 namespace paxosstore::sim {
 namespace {
 
-// Whether the operation only adds to its key, and is answered with the new length.
+// Returns true if the operation only appends to its key, and its reply is the new length.
 bool TellsNewLength(const Operation& operation) {
   const std::string_view name = operation.commands[0].spec->name;
   return operation.commands.size() == 1 &&
@@ -15,7 +15,8 @@ bool TellsNewLength(const Operation& operation) {
          operation.replies.at(0).kind == model::Reply::Kind::kInteger;
 }
 
-// Versions do not show the order within an entry, but lengths do.
+// Returns true if `later` reports a smaller length of the same key than `earlier`. Versions do not
+// show the order of operations within an entry, but these lengths do.
 bool HasShrunk(const Operation& earlier, const Operation& later) {
   return TellsNewLength(earlier) && TellsNewLength(later) &&
          earlier.commands[0].Key(0) == later.commands[0].Key(0) &&

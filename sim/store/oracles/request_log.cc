@@ -58,7 +58,8 @@ void RequestLog::OnChosen(std::string_view name, EntryId entry, const Value& val
     requests = std::move(proposal.mapped());
     return;
   }
-  // A guest does not report its proposals, but the value has the replies to its named requests.
+  // A guest (a node simulated in its own process) does not report its proposals. But the value
+  // holds the replies to the requests that have client ids.
   const absl::StatusOr<RequestWindow> window = RequestWindow::Decode(value.window);
   if (!window.ok()) return;
   for (const RequestWindow::ClientSlot& slot : window->clients()) {
@@ -83,7 +84,7 @@ bool RequestLog::CanBe(const Operation& operation, const Proposed& request, Entr
   }
   if (operation.fate == Fate::kNotDone || !same || !MayWrite(operation)) return false;
   if (named) return operation.effect_entry == entry;
-  // An attempt of a waiter that has found nothing may be followed by one that takes an element.
+  // A blocking request may find nothing in one attempt, and take an element in a later one.
   return !request.replies.empty() && request.replies != std::vector{model::Reply::NullArray()};
 }
 

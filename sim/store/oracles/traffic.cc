@@ -127,7 +127,7 @@ void Traffic::CheckReply(const Hop& hop, const Message& reply) {
     return Fail(hop, "sends a value that the receiver holds", reply);
   const auto* asked = std::get_if<PaxosMessage>(&request.body);
   const auto* answer = std::get_if<PaxosMessage>(&reply.body);
-  // A message without an entry is a notice. The sender may have owed it since an earlier request.
+  // A message without an entry is a commit notice, which may belong to an earlier request.
   if (asked == nullptr || answer == nullptr || answer->entry == EntryId() ||
       !HasChosenValue(*answer)) {
     return;

@@ -10,7 +10,7 @@ bool MayHaveWrittenSince(const Operation& operation, const Operation& watch) {
   if (operation.fate == Fate::kUnknown) {
     return operation.effect_entry == EntryId() || operation.effect_entry > watch.version;
   }
-  // A blocking request that took nothing may have tried to, and such an attempt is an entry.
+  // A blocking request that took no element may have tried to, which also creates a log entry.
   const bool blocks = operation.commands.size() == 1 && operation.commands[0].WaitMs().has_value();
   return (operation.fate == Fate::kOk || blocks) && operation.ended_at >= watch.started_at;
 }

@@ -37,7 +37,7 @@ void Waits::OnSend(NodeId from, const Message& message, Instant now) {
   if (const auto* paxos = std::get_if<PaxosMessage>(&message.body)) {
     OnPaxos(from, *paxos, now);
   } else if (const auto* copy = std::get_if<ElementsQuery>(&message.body)) {
-    // A copy may pause for this long before and after each piece.
+    // The copy of an object may pause for `resend` before and after each piece.
     Exempt(objects_[copy->object], now - resend, now + resend);
     if (!copy->after.empty()) last_piece_at_ = now;
     if (HasSmallBacklog(timing_.settings)) AllowResend(objects_[copy->object], now);

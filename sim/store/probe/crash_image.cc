@@ -61,7 +61,8 @@ class FileCrash {
   uint64_t ChooseJournal(std::string* story) {
     const uint64_t count = writeback_.count();
     std::vector<uint64_t> moments = {count};
-    for (uint64_t i = 0; i < count; ++i) {  // up to just before the size changes
+    // Each moment just before a change of size is a candidate.
+    for (uint64_t i = 0; i < count; ++i) {
       if (writeback_.growth(i).to != writeback_.growth(i + 1).to) moments.push_back(i);
     }
     const uint64_t moment = moments[choices_.Choose(static_cast<uint32_t>(moments.size()))];

@@ -48,7 +48,7 @@ void DamageProbe::Observe(RandomStream& random) {
 const DamageProbe::Sample* DamageProbe::Settled() const {
   const DiskModel& disk = host().disk();
   if (!host().holds() || life_ != host().starts()) return nullptr;
-  // If the write of that file fails, the log tries again only after its next record.
+  // If the write of the file `memory` fails, the log tries again only after its next record.
   if (disk.errors_given() + disk.counters().refused_writes > 0) return nullptr;
   const Instant healthy_from = world_->health().HealthyFrom(node_).value_or(Instant());
   const Sample* settled = nullptr;

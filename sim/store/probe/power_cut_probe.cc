@@ -57,8 +57,9 @@ void PowerCutProbe::AtBoundary(Machine& machine) {
   }
 }
 
-// The platter changes only at boundaries. So at the first one after an engine has reported
-// something as durable, the platter is still what it was at the time of the report.
+// The durable content of a disk changes only at boundaries. So at the first boundary after an
+// engine has reported something as durable, that content is still what it was at the time of the
+// report.
 void PowerCutProbe::MaybeProbeEngines(Machine& machine, RandomStream& random) {
   const ReplicaHost& host = world_->host(machine.node, machine.shard);
   const StoreShadow* const shadow = host.shadow();

@@ -54,7 +54,7 @@ FaultKind EndOf(FaultKind kind) {
     case FaultKind::kSlowDisk:
     case FaultKind::kReadErrors:
     case FaultKind::kMisreads:
-      return kind;  // the same kind, with its normal values
+      return kind;  // a fault of the same kind restores the normal values
     default:
       return FaultKind::kRestart;
   }
@@ -75,7 +75,7 @@ bool IsOver(const Fault& fault) {
   }
 }
 
-// No later fault ends these kinds: they are over at once, or after their length.
+// Returns true if no later fault ends this kind: it is over at once, or after its duration.
 bool EndsByItself(FaultKind kind) {
   switch (kind) {
     case FaultKind::kResetConnections:

@@ -15,7 +15,8 @@ namespace {
 constexpr Duration kLook = Milliseconds(20);  // how often to poll for the end of the run
 constexpr size_t kPacketMax = 2048;           // the interfaces carry 1500 bytes
 constexpr int kPacketsAtOnce = 64;
-// Packets become resets for this long. It is short so that the reconnections are not reset too.
+// Packets are turned into TCP resets for this long. The time is short so that the reconnections are
+// not reset too.
 constexpr Duration kResetTime = Milliseconds(50);
 
 bool IsIn(uint32_t nodes, uint32_t node) { return (nodes >> (node - 1) & 1) != 0; }

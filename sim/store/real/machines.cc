@@ -143,7 +143,7 @@ void ReleaseSmallDisks(const std::string& folder, bool keep) {
     struct stat inside {};
     struct stat outside {};
     if (::stat(data.c_str(), &inside) != 0 || ::stat(node.path().c_str(), &outside) != 0) continue;
-    if (inside.st_dev == outside.st_dev) continue;  // not a disk of its own
+    if (inside.st_dev == outside.st_dev) continue;  // no separate disk is mounted here
     if (keep) fs::copy(data, copy, fs::copy_options::recursive, ignored);
     ::umount2(data.c_str(), MNT_DETACH);
     if (!keep) continue;

@@ -15,7 +15,7 @@ bool HaveSameContent(const ValuePtr& a, const ValuePtr& b) {
 }
 
 bool HaveSameContent(const LogState& a, const LogState& b) {
-  // Whether an object without a record is recovering follows from the generations.
+  // `recovering` is ignored for an object without a record, where it follows from the generations.
   return a.chosen == b.chosen && HaveSameContent(a.chosen_value, b.chosen_value) &&
          a.pending == b.pending && HaveSameContent(a.pending.value, b.pending.value) &&
          (a.recovering && !a.unrecorded) == (b.recovering && !b.unrecorded);
@@ -38,7 +38,8 @@ LogShadow::Object& LogShadow::FindOrAdd(std::string_view object) {
   return at != objects_.end() ? at->second : objects_[std::string(object)];
 }
 
-// Forgets the states that a durable one has replaced, and the entries that only they have needed.
+// Forgets the states that a durable state has replaced, and the entries that only those states
+// needed.
 void LogShadow::ForgetOverwritten(Object& object) const {
   std::vector<State>& possible = object.possible;
   size_t oldest = 0;

@@ -12,7 +12,7 @@ std::string ToEdn(const RegisterValue& value) {
   return model::ParseInt64(*value).has_value() ? *value : QuoteEdn(*value);
 }
 
-// Keys are independent: a value is [key value].
+// Formats the value of an event as [key value], Jepsen's form for independent keys.
 std::string JepsenValue(const CallEvent& event) {
   const RegisterCall& call = *event.call;
   std::string value = ToEdn(call.value);
