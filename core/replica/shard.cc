@@ -355,9 +355,11 @@ void Shard::Impl::CheckInvariants() {
   if (core.failed) return;
   core.CheckInvariants();
   members.CheckInvariants();
-  objects.CheckInvariants();
+  objects.CheckInvariants(
+      [this](const Object& object) { elements.applier.CheckInvariants(object); });
   elements.CheckInvariants();
   requests.CheckInvariants();
+  recovery.CheckInvariants();
   reconfiguration.CheckInvariants();
   heartbeats_.CheckInvariants();
   rejoining_.CheckInvariants();

@@ -41,6 +41,12 @@ class Applier {
   // Returns how many times an object's data was dropped from the storage engine.
   uint64_t drops() const { return drops_; }
 
+  // Checks that the storage engine is not ahead of the object's log, and that the object knows if
+  // the engine has data of it. The entries that wait in memory to be applied must be chosen, in
+  // ascending order, and not older than the engine's state. REQUIRES: this replica holds the
+  // object.
+  void CheckInvariants(const Object& object) const;
+
  private:
   bool Gather(Object& object, EntryId applied, ElementBatch* batch);
   void GiveUpToGap(Object& object, EntryId applied);

@@ -12,11 +12,6 @@
 namespace paxosstore {
 namespace {
 
-// Queries are dropped once the donor owes other work more than this much time. Until then, short
-// answers may follow each other without a pause.
-constexpr Duration kOwedMax = Milliseconds(50);
-// An answer is charged at most this long, because a pause of the process looks like a long answer.
-constexpr Duration kAnswerMax = Seconds(1);
 // Queries are dropped while the send queue to the asker exceeds this size, because the previous
 // answer may still be in it.
 constexpr uint64_t kUnderwayMax = 1 << 20;

@@ -16,7 +16,18 @@ class Donor {
   // more than half of the shard's time, or if the send queue to `from` is long.
   void Receive(NodeId from, const ElementsQuery& query);
 
+  // Checks that the donor drops queries for at most twice kAnswerMax to make up for the time that
+  // its answers took, even if the process was paused during an answer.
+  void CheckInvariants() const;
+
  private:
+  // Queries are dropped once the donor owes other work more than this much time. Until then, short
+  // answers may follow each other without a pause.
+  static constexpr Duration kOwedMax = Milliseconds(50);
+  // An answer is charged at most this long, because a pause of the process looks like a long
+  // answer.
+  static constexpr Duration kAnswerMax = Seconds(1);
+
   void Answer(NodeId from, const ElementsQuery& query);
   void Give(Object& object, const ElementsQuery& query, ElementsReply* reply);
   bool AddPiece(Object& object, const ElementsQuery& query, ElementsReply* reply);

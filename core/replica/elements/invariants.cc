@@ -1,8 +1,12 @@
 // The invariants of the classes in this folder. They hold between any two events of a shard that
 // has not failed. The headers state them in words.
+#include <utility>
+
 #include "core/base/check.h"
+#include "core/replica/elements/applier.h"
 #include "core/replica/elements/comparer.h"
 #include "core/replica/elements/copier.h"
+#include "core/replica/elements/donor.h"
 #include "core/replica/elements/object_elements.h"
 #include "core/replica/elements/open_copies.h"
 
@@ -13,7 +17,22 @@ void ObjectElements::CheckInvariants() const {
   CHECK(copies_next_ || !copies.HasNext());
   copies.CheckInvariants();
   copier.CheckInvariants();
+  donor.CheckInvariants();
   comparer.CheckInvariants();
+}
+
+void Applier::CheckInvariants(const Object& object) const {
+  const EntryId applied = core_->seam.engine->Applied(object.name);
+  CHECK_LE(applied, object.log().chosen());
+  CHECK(applied == EntryId() || object.IsInEngine());
+  CHECK(!IsLinked<ApplyTag>(object) || !object.engine.unapplied.empty());
+  EntryId previous;
+  for (const auto& [entry, value] : object.engine.unapplied) {
+    // The two are equal if the engine has shown, after a restart, that the entry is chosen.
+    CHECK_LE(applied, entry);
+    CHECK_LT(std::exchange(previous, entry), entry);
+  }
+  CHECK_LE(previous, object.log().chosen());
 }
 
 void OpenCopies::CheckInvariants() const {
@@ -27,6 +46,10 @@ void Copier::CheckInvariants() const {
     CHECK(timer_ != TimerId());
   }
   for (const Object* object : copied_) CHECK_GT(object->engine.unflushed_copies, 0u);
+}
+
+void Donor::CheckInvariants() const {
+  CHECK_LE(rested_at_, core_->Now() + kOwedMax + kAnswerMax * 2);
 }
 
 void Comparer::CheckInvariants() const {

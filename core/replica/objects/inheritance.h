@@ -42,6 +42,10 @@ class Inheritance {
   // leaves memory, or gets a record if it is in use.
   void Detach(uint32_t slot);
 
+  // Checks that the object is listed as having no record if its state is only inherited. A listed
+  // object must not be a default object, and must have no record in the store or on its way there.
+  void CheckInvariants(const Object& object) const;
+
  private:
   ObjectList<UnrecordedTag>& ListOf(uint32_t slot) { return lists_[slot % lists_.size()]; }
 

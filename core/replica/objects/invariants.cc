@@ -1,10 +1,10 @@
 // The invariants of the classes in this folder. They hold between any two events of a shard that
 // has not failed. The headers state them in words.
-#include <utility>
-
 #include "core/base/check.h"
+#include "core/paxoslog/default_object.h"
 #include "core/replica/objects/commit_notices.h"
 #include "core/replica/objects/element_copy.h"
+#include "core/replica/objects/inheritance.h"
 #include "core/replica/objects/object.h"
 #include "core/replica/objects/objects.h"
 #include "core/replica/objects/pending_watch.h"
@@ -15,7 +15,6 @@ namespace paxosstore {
 void Object::CheckInvariants() const {
   protocol.CheckInvariants();
   CHECK_EQ(protocol.alarm() != Alarm::kNone, host.timer != TimerId());
-  CHECK(!IsInherited() || IsLinked<UnrecordedTag>(*this));
   CHECK(!IsLinked<NoticeTag>(*this) || log().chosen_value() != nullptr);
   // A replica that may have forgotten votes proposes nothing.
   CHECK(log().recovering() || !protocol.asks_witnesses());
@@ -53,11 +52,6 @@ void Object::CheckInvariants() const {
     CHECK(engine.copying->round == 0 || engine.copying->first_round <= engine.copying->round);
     engine.copying->copy.CheckInvariants();
   }
-  CHECK(!IsLinked<ApplyTag>(*this) || !engine.unapplied.empty());
-  EntryId previous;
-  for (const auto& [entry, value] : engine.unapplied)
-    CHECK_LT(std::exchange(previous, entry), entry);
-  CHECK_LE(previous, log().chosen());
 }
 
 void ResidentObjects::CheckInvariants(absl::FunctionRef<void(const Object&)> also) {
@@ -72,22 +66,27 @@ void ResidentObjects::CheckInvariants(absl::FunctionRef<void(const Object&)> als
   }
 }
 
-void Objects::CheckInvariants() {
-  resident_.CheckInvariants([this](const Object& object) {
+void Objects::CheckInvariants(absl::FunctionRef<void(const Object&)> also) {
+  resident_.CheckInvariants([this, also](const Object& object) {
     const Group* const group = members_->groups.Of(object.name);
     if (group == nullptr) return;
     CHECK(&object.log().group() == group);
-    const EntryId applied = core_->seam.engine->Applied(object.name);
-    CHECK_LE(applied, object.log().chosen());
-    CHECK(applied == EntryId() || object.IsInEngine());
     const auto stored = core_->seam.store->SummaryOf(object.name);
-    if (!stored.has_value()) return;
-    CHECK_LE(stored->chosen, object.log().chosen());
-    CHECK(!object.IsInherited());
+    if (stored.has_value()) CHECK_LE(stored->chosen, object.log().chosen());
+    inheritance.CheckInvariants(object);
+    also(object);
   });
   notices_.CheckInvariants();
   unanimity_.CheckInvariants();
   sender.CheckInvariants();
+}
+
+void Inheritance::CheckInvariants(const Object& object) const {
+  CHECK(!object.IsInherited() || IsLinked<UnrecordedTag>(object));
+  if (!IsLinked<UnrecordedTag>(object)) return;
+  CHECK(!IsDefaultObject(object.name));
+  CHECK_EQ(object.writes_in_flight(), 0u);
+  CHECK(!core_->seam.store->SummaryOf(object.name).has_value());
 }
 
 void CommitNotices::CheckInvariants() const { CHECK(armed_ || owed_.empty()); }

@@ -106,10 +106,10 @@ class Objects {
 
   // Marks the object as possibly changed, so that the next CheckInvariants examines it.
   void Touch(Object& object) { resident_.Touch(object); }
-  // Checks the invariants of the components and of each object used since the last call. Such an
-  // object must refer to its current replica group, and the storage engine must not be ahead of its
-  // log.
-  void CheckInvariants();
+  // Checks the invariants of the components and of each object used since the last call. If this
+  // replica still holds such an object, the object must refer to its current replica group, the
+  // store must not be ahead of its log, and `also` is called with it for further checks.
+  void CheckInvariants(absl::FunctionRef<void(const Object&)> also);
 
   Inheritance inheritance;
   LogWriter writer;

@@ -6,6 +6,7 @@
 #include "core/replica/repair/collector.h"
 #include "core/replica/repair/damaged_files.h"
 #include "core/replica/repair/inventory.h"
+#include "core/replica/repair/recovery.h"
 #include "core/replica/repair/rejoining.h"
 #include "core/replica/repair/scrubber.h"
 
@@ -29,6 +30,10 @@ void Inventory::CheckInvariants() const {
   CHECK(round_->question == 0 || !round_->resting);
   CHECK(!round_->done.contains(core_->seam.self));
   CHECK_EQ(round_->asked == core_->seam.self, members_->generations->knows_all);
+}
+
+void Recovery::CheckInvariants() const {
+  CHECK_LE(forced_until_, core_->Now() + kForcedRecoveryFor);
 }
 
 void AntiEntropy::CheckInvariants() const {

@@ -7,12 +7,6 @@
 #include "core/paxoslog/default_object.h"
 
 namespace paxosstore {
-namespace {
-
-// The operator's command to force the recovery of all objects stays in effect for this long.
-constexpr Duration kForcedRecoveryFor = Seconds(5);
-
-}  // namespace
 
 void Recovery::Start(Object& object) {
   CHECK(object.log().recovering());

@@ -37,7 +37,14 @@ class Recovery {
   // Returns true while forced recovery of all objects is in effect.
   bool IsForced() const { return core_->Now() < forced_until_; }
 
+  // Checks that forced recovery of all objects, which may lose data, ends within
+  // kForcedRecoveryFor, however often the operator has asked for it.
+  void CheckInvariants() const;
+
  private:
+  // The operator's command to force the recovery of all objects stays in effect for this long.
+  static constexpr Duration kForcedRecoveryFor = Seconds(5);
+
   void End(Object& object, ProtocolStep step);
 
   ShardCore* core_;
