@@ -52,8 +52,8 @@ void Alarms::BackOff(Object& object, const ProtocolStep::SetAlarm& set) {
   const auto on_end = [this, &object, set, awaited = HighestPromise(object.log())] {
     const bool has_new_rival =
         HighestPromise(object.log()) > awaited && !PLANTED_BUG(kNewRivalNotAwaited);
-    if (has_new_rival &&
-        TimeForWinner(*core_, members_->health.RoundTrip(object.log().group())) > Duration())
+    if (has_new_rival && TimeForWinner(core_->options, members_->health.RoundTrip(
+                                                           object.log().group())) > Duration())
       return BackOff(object, set);
     OnAlarm(object);
   };
@@ -140,8 +140,8 @@ Duration Alarms::TimeFor(const Object& object, const ProtocolStep::SetAlarm& set
     return {};
   }
   const bool preferred = members_->Preferred(object.name) == core_->seam.self;
-  return BackoffDelay(*core_, object, preferred, set.wait.mean) +
-         TimeForWinner(*core_, members_->health.RoundTrip(object.log().group()));
+  return BackoffDelay(core_->options, *core_->seam.random, object, preferred, set.wait.mean) +
+         TimeForWinner(core_->options, members_->health.RoundTrip(object.log().group()));
 }
 
 }  // namespace paxosstore

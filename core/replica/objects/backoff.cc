@@ -8,19 +8,19 @@
 #include "core/replica/objects/planted_jitter.h"
 
 namespace paxosstore {
-Duration BackoffDelay(const ShardCore& core, const Object& object, bool preferred, Duration mean) {
-  if (PLANTED_BUG(kFixedBackoff)) return core.options.backoff;
+Duration BackoffDelay(const ShardOptions& options, Random& random, const Object& object,
+                      bool preferred, Duration mean) {
+  if (PLANTED_BUG(kFixedBackoff)) return options.backoff;
   if (BUGGIFY(kNoBackoff)) return {};
-  const ShardContext& seam = core.seam;
   if (preferred) mean = mean / 4;
   mean = mean + PlantedJitter(object);
   const auto spread = static_cast<uint64_t>(std::max<int64_t>(mean.ns, 1));
-  return mean / 2 + Nanoseconds(static_cast<int64_t>(seam.random->Below(Draw::kBackoff, spread)));
+  return mean / 2 + Nanoseconds(static_cast<int64_t>(random.Below(Draw::kBackoff, spread)));
 }
 
-Duration TimeForWinner(const ShardCore& core, Duration round_trip) {
-  if (round_trip <= core.options.backoff || PLANTED_BUG(kBackoffIgnoresDistance)) return {};
-  return std::min(round_trip, core.options.resend_after) * 2;
+Duration TimeForWinner(const ShardOptions& options, Duration round_trip) {
+  if (round_trip <= options.backoff || PLANTED_BUG(kBackoffIgnoresDistance)) return {};
+  return std::min(round_trip, options.resend_after) * 2;
 }
 
 }  // namespace paxosstore

@@ -79,7 +79,7 @@ void Fairness::Receive(NodeId from, const std::string& name, const EntryClaim& c
       std::max(members_->health.RoundTrip(object->log().group()),
                members_->health.detector.RoundTrip(from, overdue).value_or(Duration()));
   const Duration under_way =
-      MUTATE(kClaimIgnoresDistance, TimeForWinner(*core_, round_trip), Duration());
+      MUTATE(kClaimIgnoresDistance, TimeForWinner(core_->options, round_trip), Duration());
   const Duration pause = std::min(Microseconds(claim.pause_us), PauseMax()) + under_way;
   const Instant until = core_->Now() + pause;
   std::vector<Contention::Other>& others = ContentionOf(*object).others;

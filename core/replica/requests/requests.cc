@@ -35,12 +35,11 @@ bool OwesAnswer(const Object& object) {
   return AnyUnanswered(object, [](const Request& request) { return !request.commands.empty(); });
 }
 
-bool HasMajority(const ShardCore& core, const Members& members, std::string_view object) {
+bool HasMajority(const Network& network, const Members& members, std::string_view object) {
   const Group* const group = members.groups.Of(object);
   if (group == nullptr) return false;
-  const ReplicaSet connected = group->Where([&](ReplicaIndex i) {
-    return i == group->self || core.seam.network->Connected(group->nodes[i]);
-  });
+  const ReplicaSet connected = group->Where(
+      [&](ReplicaIndex i) { return i == group->self || network.Connected(group->nodes[i]); });
   return group->IsQuorum(connected & members.health.Voters(*group));
 }
 
@@ -78,7 +77,7 @@ Requests::Requests(ShardCore* core, Members* members, Objects* objects, Copier* 
              work();
            },
            [core, members](const std::string& object) {
-             return HasMajority(*core, *members, object);
+             return HasMajority(*core->seam.network, *members, object);
            }}),
       changes(core, objects),
       fairness(core, members, objects),
