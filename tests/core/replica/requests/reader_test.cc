@@ -163,6 +163,29 @@ TEST(Reader, ALongReadOfABusyObjectMayMeetAnExpiredKey) {
   EXPECT_EQ(read.replies.at(1), model::Reply::Null());
 }
 
+// The script reads an expired key that it has not declared. The long read notices that only at its
+// end, and has to be repeated as an ordinary request. That must not put it behind a later read.
+TEST(Reader, ALongReadIsRepeatedOnlyIfNoLaterReadHasBegun) {
+  for (const bool later_read : {false, true}) {
+    SCOPED_TRACE(later_read);
+    ShardOptions options;
+    options.read_elements_max = 4;
+    ServingReplica replica(options);
+    replica.AskAndExchange("HSET long f1 1 f2 1 f3 1 f4 1 f5 1 f6 1 f7 1 f8 1");
+    replica.HearHealthyOthers();
+    replica.AskAndExchange("SET {long}t v PX 10");
+    replica.Run(Milliseconds(10));
+    const std::string& first = replica.Ask(
+        "EVAL_RO redis.call('HVALS','long');return(redis.call('GET','{long}t')) 1 long");
+    replica.Run(Microseconds(1));
+    ASSERT_TRUE(replica.DeliverSent()) << "the quorum confirms the read, and its pieces begin";
+    if (later_read) replica.Ask("HGET long f1");
+    replica.Run(Milliseconds(1));
+    replica.Exchange();
+    EXPECT_EQ(first, later_read ? "refused" : "(nil)");
+  }
+}
+
 TEST(Reader, ALargeValueIsNotReadAsOftenAsItIsNamed) {
   ServingReplica replica;
   replica.HearHealthyOthers();

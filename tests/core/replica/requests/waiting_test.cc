@@ -4,6 +4,8 @@
 
 #include <deque>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "absl/strings/str_split.h"
 #include "tests/core/replica/requests/serving_replica.h"
@@ -221,6 +223,43 @@ TEST(Waiting, ALateAnswerForRefusedWaitersDoesNotHoldUpNewOnes) {
   EXPECT_EQ(refused, "refused");
   replica.Push("RPUSH l a");
   EXPECT_EQ(replica.Wait("BLPOP l 0", 2), "[\"l\", \"a\"]");
+}
+
+// The dismissal repeats a pop whose outcome is unknown. If that pop finds that the store has
+// failed, the shard ends all waiters, including those that the dismissal has not reached yet.
+TEST(Waiting, AStoreFailureDuringADismissalEndsEachWaiterOnce) {
+  PatientReplica replica;
+  replica.AskAndExchange("RPUSH a x");
+  std::deque<ResultFn> pops;
+  bool store_fails = false;
+  Waiting waiting({replica.core.seam.executor, &replica.random,
+                   [&](Request request, ResultFn done) {
+                     if (store_fails) return waiting.RefuseAll("the store has failed");
+                     if (MayWrite(request)) return pops.push_back(std::move(done));
+                     replica.requests.Queue(std::move(request), std::move(done));
+                   },
+                   [](absl::FunctionRef<void()> work) { work(); },
+                   /*has_majority=*/[](const std::string&) { return true; }});
+  std::vector<Outcome> outcomes;
+  for (const char* list : {"a", "b"}) {
+    Request request{
+        list, {std::get<model::Command>(model::ParseCommand({"BLPOP", list, "0"}))}, {}};
+    request.waiter = 1;
+    waiting.Start(std::move(request),
+                  [&](const Result& result) { outcomes.push_back(result.outcome); });
+  }
+  replica.Settle();
+  // After these two outcomes, the first waiter pauses without knowing whether it took the element.
+  for (const Outcome outcome : {Outcome::kUnknown, Outcome::kRefused}) {
+    ASSERT_EQ(pops.size(), 1u);
+    std::move(pops.front())(Result{outcome, {}, EntryId(), {}});
+    pops.pop_front();
+  }
+  ASSERT_TRUE(pops.empty());
+  store_fails = true;
+  waiting.Dismiss("given away", [](std::string_view) { return true; });
+  replica.Settle();
+  EXPECT_EQ(outcomes, (std::vector{Outcome::kUnknown, Outcome::kRefused}));
 }
 
 TEST(Waiting, ATransactionNeverWaits) {
