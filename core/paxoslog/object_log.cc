@@ -332,7 +332,7 @@ bool ObjectLog::ReceiveChosen(const SentChosen& chosen, Effects& fx) {
     Learn(chosen.entry, chosen.value, chosen.ballot, fx);
     return true;
   }
-  // Value-id-only: good for those who hold what was accepted at that ballot.
+  // A notice without its value helps only a replica that holds the value accepted at that ballot.
   if (chosen.entry != pending_entry()) return false;
   ValuePtr held =
       MUTATE(kNoticeTakesWhatIsHeld, pending_.ValueAt(chosen.ballot), pending_.actual().value);

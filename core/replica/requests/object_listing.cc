@@ -110,8 +110,8 @@ void ObjectListing::EndIfComplete(uint64_t round) {
   End(round, std::move(page));
 }
 
-// Returns the total number of keys. A replica may still be in its state transfer, so the largest
-// count of each group is used.
+// Returns the total number of keys. A replica may still be in its state transfer, so each group
+// counts by the replica `listing.has_all`, or else by its largest count.
 uint64_t ObjectListing::CountKeys(const Listing& listing) const {
   uint64_t keys = 0;
   for (size_t i = 0; i < context_.groups.size(); ++i) {
