@@ -5,21 +5,21 @@
 #include <vector>
 
 #include "absl/strings/str_format.h"
-#include "sim/run/buggify.h"
+#include "sim/store/run/code_points.h"
 
 namespace paxosstore::reports {
 namespace {
 
 using Counts = std::vector<std::pair<uint64_t, std::string_view>>;
 
-Counts BuggifyList(const BuggifyCounts& fired) {
+Counts BuggifyList(const Counts& fired) {
   Counts counts;
-  for (const sim::BuggifyInfo& info : sim::BuggifyPoints())
+  for (const sim::PointInfo& info : sim::BuggifyPoints())
     counts.emplace_back(fired[static_cast<size_t>(info.point)], info.name);
   return counts;
 }
 
-std::string FaultList(const sim::FaultCounts& faults) {
+std::string FaultList(const sim::Counts& faults) {
   std::string text;
   for (size_t i = 0; i < faults.size(); ++i) {
     const auto kind = static_cast<sim::FaultKind>(i);
@@ -72,7 +72,7 @@ std::string ShardLines(const ShardStats& shards, uint64_t entries_chosen) {
 
 double Seconds(int64_t ns) { return static_cast<double>(ns) / 1e9; }
 
-uint64_t FaultsInjected(const sim::FaultCounts& faults) {
+uint64_t FaultsInjected(const sim::Counts& faults) {
   uint64_t sum = 0;
   for (size_t i = 0; i < faults.size(); ++i) {
     if (sim::Injects(static_cast<sim::FaultKind>(i))) sum += faults[i];

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "reports/campaign/campaign_report.h"
-#include "sim/run/run_report.h"
+#include "sim/store/run/run_report.h"
 
 namespace paxosstore::reports {
 

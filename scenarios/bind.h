@@ -4,8 +4,8 @@
 #define PAXOSSTORE_SCENARIOS_BIND_H_
 
 #include "net/node/settings/fields.h"
-#include "sim/run/scenario.h"
 #include "sim/shrink/failure_case.h"
+#include "sim/store/run/scenario.h"
 
 namespace paxosstore::scenarios {
 

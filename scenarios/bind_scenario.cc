@@ -10,8 +10,8 @@
 #include "net/node/settings/shard_settings.h"
 #include "scenarios/bind.h"
 #include "scenarios/chance.h"
-#include "sim/run/end_phases.h"
 #include "sim/store/oracles/ledger.h"
+#include "sim/store/run/end_phases.h"
 #include "sim/store/workload/commands/forms.h"
 #include "storage/log/file_format.h"
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "sim/run/scenario.h"
+#include "sim/store/run/scenario.h"
 
 namespace paxosstore::scenarios {
 

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "sim/run/scenario.h"
+#include "sim/store/run/scenario.h"
 
 namespace paxosstore::scenarios {
 

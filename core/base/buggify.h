@@ -4,33 +4,18 @@
 // must cope with them, but would meet them in one run of a million. In the simulation build
 // (PAXOSSTORE_PLANTED_BUGS defined, targets `*_planted`) each run activates some of the points. An
 // active point fires by chance at each visit. In every other build the macro is the constant false.
-// The catalogue is core/base/buggify.def. Every promise must hold with every choice: a failure is a
-// real one. Usage:
+// The store's points are listed in core/base/buggify.def. Every promise must hold with every
+// choice: a failure is a real one. Usage:
 //
 //   if (BUGGIFY(kNoBackoff)) return {};
 #ifndef PAXOSSTORE_CORE_BASE_BUGGIFY_H_
 #define PAXOSSTORE_CORE_BASE_BUGGIFY_H_
 
-#include <array>
-#include <cstddef>
-#include <cstdint>
+#include "core/base/named.h"
 
 namespace paxosstore {
 
-enum class BuggifyPoint : uint8_t {
-#define PAXOSSTORE_BUGGIFY(name, what) name,
-#include "core/base/buggify.def"
-#undef PAXOSSTORE_BUGGIFY
-};
-
-inline constexpr size_t kBuggifyPoints = 0
-#define PAXOSSTORE_BUGGIFY(name, what) +1
-#include "core/base/buggify.def"
-#undef PAXOSSTORE_BUGGIFY
-    ;
-
-// How often each BUGGIFY point made its rare choice, indexed by BuggifyPoint.
-using BuggifyCounts = std::array<uint64_t, kBuggifyPoints>;
+using BuggifyPoint = Named<struct BuggifyTag>;
 
 // Decides when a BUGGIFY point fires, that is, makes its rare but legal choice. The simulator
 // implements this interface deterministically.
@@ -39,21 +24,23 @@ class BuggifySource {
   // Returns whether the code at `point` should make its rare choice this time.
   virtual bool Fires(BuggifyPoint point) = 0;
   // Returns false if the BUGGIFY point is disabled for this whole simulation run.
-  virtual bool MayFire(BuggifyPoint) const { return true; }
+  virtual bool MayFire(BuggifyPoint) { return true; }
 
  protected:
   ~BuggifySource() = default;
 };
 
-#ifdef PAXOSSTORE_PLANTED_BUGS
 namespace internal_buggify {
 // The object that decides which BUGGIFY points fire in this thread's simulation run. If it is null,
 // no point fires.
-extern constinit thread_local BuggifySource* source;
+inline constinit thread_local BuggifySource* source = nullptr;
+inline bool Fires(BuggifyPoint point) { return source != nullptr && source->Fires(point); }
 }  // namespace internal_buggify
-#define BUGGIFY(name)                                   \
-  (::paxosstore::internal_buggify::source != nullptr && \
-   ::paxosstore::internal_buggify::source->Fires(::paxosstore::BuggifyPoint::name))
+
+#ifdef PAXOSSTORE_PLANTED_BUGS
+#define BUGGIFY(name)                     \
+  (::paxosstore::internal_buggify::Fires( \
+      ::paxosstore::NamedAfterConstant<::paxosstore::BuggifyPoint>(#name)))
 #else
 #define BUGGIFY(name) false
 #endif

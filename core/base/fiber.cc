@@ -7,6 +7,7 @@
 #include "core/base/check.h"
 
 #ifdef __SANITIZE_ADDRESS__
+#include <sanitizer/asan_interface.h>
 #include <sanitizer/common_interface_defs.h>
 #endif
 #ifdef __SANITIZE_THREAD__
@@ -113,6 +114,15 @@ void Fiber::Resume() {
   switch_->Left();
   CHECK(stack_->IsWhole());
   if (thrown_ != nullptr) std::rethrow_exception(std::exchange(thrown_, nullptr));
+}
+
+void Fiber::Abandon() {
+  // The destructor of a suspended context would unwind its stack, so the context is overwritten.
+  std::construct_at(&inside_);
+#ifdef __SANITIZE_ADDRESS__
+  __asan_unpoison_memory_region(stack_->begin(), kStackBytes);
+#endif
+  done_ = true;
 }
 
 void Fiber::Pause() {

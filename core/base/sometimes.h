@@ -2,7 +2,7 @@
 //
 // A campaign counts how often each point was passed, and names those that never were: no oracle has
 // checked what no run reaches. In the simulation build (PAXOSSTORE_PLANTED_BUGS defined, targets
-// `*_planted`) a point is one increment; in every other build it is nothing. It never affects a
+// `*_planted`) a point is counted; in every other build it is nothing. It never affects a
 // decision. core/base/sometimes.def describes each point. Usage:
 //
 //   if (slot->sequence == id.sequence) {
@@ -10,34 +10,33 @@
 #ifndef PAXOSSTORE_CORE_BASE_SOMETIMES_H_
 #define PAXOSSTORE_CORE_BASE_SOMETIMES_H_
 
-#include <cstdint>
-#include <vector>
-
-#ifdef PAXOSSTORE_PLANTED_BUGS
-#include <span>
-
-#include "core/base/name_hash.h"
-#endif
+#include "core/base/named.h"
 
 namespace paxosstore {
 
-// How often each SOMETIMES point (a marked rare branch) was reached, in the order of sometimes.def.
-using SometimesCounts = std::vector<uint64_t>;
+using RareBranch = Named<struct RareBranchTag>;
+
+// Receives the rare branches that the code reaches. The simulator implements this interface.
+class SometimesSink {
+ public:
+  virtual void Reach(RareBranch branch) = 0;
+
+ protected:
+  ~SometimesSink() = default;
+};
+
+namespace internal_sometimes {
+// The object that counts the rare branches of this thread. If it is null, nothing is counted.
+inline constinit thread_local SometimesSink* sink = nullptr;
+inline void Reach(RareBranch branch) {
+  if (sink != nullptr) sink->Reach(branch);
+}
+}  // namespace internal_sometimes
 
 #ifdef PAXOSSTORE_PLANTED_BUGS
-namespace internal_sometimes {
-// Returns how often this thread has reached each SOMETIMES point, in the order of sometimes.def.
-// The caller resets the counts to zero before a simulation run.
-std::span<uint64_t> Counts();
-// Increments the count of a SOMETIMES point. REQUIRES: `name` is the HashOfName of a point in
-// sometimes.def.
-void Pass(uint64_t name);
-template <uint64_t hash>
-inline constexpr uint64_t kPoint = hash;
-}  // namespace internal_sometimes
-#define SOMETIMES(name)                    \
-  (::paxosstore::internal_sometimes::Pass( \
-      ::paxosstore::internal_sometimes::kPoint<::paxosstore::HashOfName(#name)>))
+#define SOMETIMES(name)                     \
+  (::paxosstore::internal_sometimes::Reach( \
+      ::paxosstore::NamedAfterConstant<::paxosstore::RareBranch>(#name)))
 #define SOMETIMES_IF(condition, name) \
   (static_cast<bool>(condition) ? SOMETIMES(name) : static_cast<void>(0))
 #else

@@ -36,7 +36,7 @@ struct ScenarioRow {
   uint64_t entries = 0;
   uint64_t probed_images = 0;
   uint64_t reruns = 0;
-  sim::FaultCounts faults = {};
+  sim::Counts faults = {};
   std::map<std::string, ConditionCounts> conditions = {};  // The key describes the event.
 };
 

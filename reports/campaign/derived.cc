@@ -13,7 +13,7 @@ std::optional<double> Ratio(double amount, uint64_t time, double units_per_secon
 
 }  // namespace
 
-uint64_t CountOf(const sim::FaultCounts& faults, sim::FaultKind kind) {
+uint64_t CountOf(const sim::Counts& faults, sim::FaultKind kind) {
   return faults[static_cast<size_t>(kind)];
 }
 
@@ -27,7 +27,7 @@ std::vector<sim::FaultKind> InjectingKinds() {
   return kinds;
 }
 
-uint64_t FaultsInjected(const sim::FaultCounts& faults) {
+uint64_t FaultsInjected(const sim::Counts& faults) {
   uint64_t sum = 0;
   for (const sim::FaultKind kind : InjectingKinds()) sum += CountOf(faults, kind);
   return sum;

@@ -13,10 +13,10 @@
 namespace paxosstore::reports {
 
 // The number of faults, without events that end one.
-uint64_t FaultsInjected(const sim::FaultCounts& faults);
+uint64_t FaultsInjected(const sim::Counts& faults);
 // Kinds that begin a fault, in the catalogue's order.
 std::vector<sim::FaultKind> InjectingKinds();
-uint64_t CountOf(const sim::FaultCounts& faults, sim::FaultKind kind);
+uint64_t CountOf(const sim::Counts& faults, sim::FaultKind kind);
 
 std::vector<const SometimesRow*> NeverReached(const CampaignReport& report);
 

@@ -22,7 +22,7 @@ ordered_json OrNull(const std::string& text) {
   return text.empty() ? ordered_json(nullptr) : ordered_json(text);
 }
 
-ordered_json FaultsByKind(const sim::FaultCounts& faults) {
+ordered_json FaultsByKind(const sim::Counts& faults) {
   ordered_json json = ordered_json::object();
   for (const sim::FaultKind kind : InjectingKinds()) {
     json[std::string(sim::ToString(kind))] = CountOf(faults, kind);

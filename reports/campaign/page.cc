@@ -224,7 +224,7 @@ TemplateData ScenariosSection(const CampaignReport& report) {
       {"excused", all.allowed_failures > 0}, {"images", all.probed_images > 0}, {"parts", parts}};
 }
 
-TemplateData FaultsSection(const sim::FaultCounts& faults) {
+TemplateData FaultsSection(const sim::Counts& faults) {
   if (FaultsInjected(faults) == 0) return nullptr;
   const uint64_t most = std::ranges::max(faults);
   TemplateData families;
@@ -288,7 +288,7 @@ TemplateData MatrixCell(const ScenarioRow& row, sim::FaultKind kind) {
           {"shade", std::min(digits, kShades)}};
 }
 
-TemplateData MatrixData(std::span<const ScenarioRow> scenarios, const sim::FaultCounts& all) {
+TemplateData MatrixData(std::span<const ScenarioRow> scenarios, const sim::Counts& all) {
   constexpr size_t kNameMax = 30;
   TemplateData columns, families;
   for (const ScenarioRow& row : scenarios) {

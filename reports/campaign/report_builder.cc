@@ -6,10 +6,10 @@
 
 #include "absl/strings/str_format.h"
 #include "sim/campaign/campaign.h"
-#include "sim/run/planted.h"
-#include "sim/run/sometimes.h"
 #include "sim/shrink/failure_case.h"
 #include "sim/store/bugs/canary_bugs.h"
+#include "sim/store/run/code_points.h"
+#include "sim/store/run/planted.h"
 
 namespace paxosstore::paxsim {
 namespace {
@@ -164,7 +164,7 @@ reports::CampaignReport ReportBuilder::Finish() const {
   }
   std::sort(report.groups.begin(), report.groups.end(),
             [](const auto& a, const auto& b) { return BySeed(a.runs.front(), b.runs.front()); });
-  for (const sim::SometimesInfo& point : sim::SometimesPoints()) {
+  for (const sim::PointInfo& point : sim::SometimesPoints()) {
     if (!report.sometimes_counted) break;
     report.sometimes.push_back(
         {std::string(point.name), std::string(point.what), sim::CountOf(sometimes_, point.name)});

@@ -39,7 +39,7 @@ class ReportBuilder {
   std::map<std::string, size_t> rows_;  // Maps a scenario's path to its row.
   std::map<std::string, reports::FailureGroup> groups_;
   std::map<std::string, reports::CanaryRow> canaries_;
-  SometimesCounts sometimes_;
+  Counts sometimes_;
   std::map<uint32_t, uint64_t> shards_;  // Maps a shard's index to its wall time in ms.
   // Maps a seed to the digest of its result. This map is never iterated.
   absl::flat_hash_map<uint64_t, uint64_t> results_;

@@ -5,7 +5,7 @@
 #include "sim/store/probe/aside.h"
 #include "sim/store/probe/crash_image.h"
 #include "sim/store/probe/image_recovery.h"
-#include "sim/trace/trace_book.h"
+#include "sim/store/trace/trace_book.h"
 
 namespace paxosstore::reports {
 namespace {

@@ -18,8 +18,8 @@
 #include "sim/campaign/canary.h"
 #include "sim/campaign/named_scenario.h"
 #include "sim/campaign/run_record.h"
-#include "sim/run/run_report.h"
 #include "sim/store/replica/native_replica.h"
+#include "sim/store/run/run_report.h"
 
 namespace paxosstore::paxsim {
 

@@ -10,8 +10,8 @@
 #include "sim/campaign/exit_codes.h"
 #include "sim/campaign/other_process.h"
 #include "sim/os/program.h"
-#include "sim/run/planted.h"
-#include "sim/run/run.h"
+#include "sim/store/run/planted.h"
+#include "sim/store/run/run.h"
 
 namespace paxosstore::paxsim {
 namespace {

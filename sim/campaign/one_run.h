@@ -7,8 +7,8 @@
 
 #include "sim/campaign/campaign.h"
 #include "sim/campaign/run_record.h"
-#include "sim/run/run_report.h"
 #include "sim/store/replica/native_replica.h"
+#include "sim/store/run/run_report.h"
 
 namespace paxosstore::paxsim {
 

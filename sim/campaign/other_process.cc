@@ -13,9 +13,9 @@
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
 #include "sim/os/program.h"
-#include "sim/run/buggify.h"
-#include "sim/run/planted.h"
-#include "sim/run/run.h"
+#include "sim/store/run/code_points.h"
+#include "sim/store/run/planted.h"
+#include "sim/store/run/run.h"
 
 namespace paxosstore::paxsim {
 namespace {
@@ -59,7 +59,7 @@ std::string OtherBuild(const SeedRun& run) {
   const std::string planted = ProgramBeside("paxsim_planted");
   // The determinism check repeats a seed of paxsim in paxsim_planted, and the other way round. It
   // uses the same program twice if the other one is not installed or cannot run the seed.
-  const bool use_plain = sim::BuggifyIsCompiledIn() ? fs::exists(plain) : !fs::exists(planted);
+  const bool use_plain = sim::PlantedBugsAreCompiledIn() ? fs::exists(plain) : !fs::exists(planted);
   return use_plain && !planted_only ? plain : planted;
 }
 

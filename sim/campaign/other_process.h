@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/run/scenario.h"
+#include "sim/store/run/scenario.h"
 
 namespace paxosstore::paxsim {
 

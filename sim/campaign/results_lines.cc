@@ -5,7 +5,7 @@
 
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
-#include "sim/run/sometimes.h"
+#include "sim/store/run/code_points.h"
 
 namespace paxosstore::paxsim {
 namespace {

@@ -9,7 +9,7 @@
 
 #include "core/base/sometimes.h"
 #include "sim/faults/injector.h"
-#include "sim/store/oracles/judge.h"
+#include "sim/kernel/judge.h"
 #include "sim/store/oracles/node_fault.h"
 
 namespace paxosstore::sim {
@@ -39,8 +39,8 @@ struct RunRecord {
   bool rerun = false;
   // When the run ended, in wall-clock milliseconds of its campaign's running time.
   uint64_t ended_ms = 0;
-  sim::FaultCounts faults = {};
-  SometimesCounts sometimes;
+  sim::Counts faults = {};
+  Counts sometimes;
   // Maps the description of each fixed fault that has a trigger (Fault::when) to whether it was
   // triggered.
   std::map<std::string, bool> conditions = {};

@@ -31,7 +31,7 @@ void DiskModel::Crash() {
   mount_ = mount_.Next();
   ++counters_.crashes;
   NameFates names;
-  RandomStream stream = Choose(Purpose::kCrashNames);
+  RandomStream stream = Choose(purposes::kCrashNames);
   directory_.Crash(stream, &names);
   counters_.names_kept += names.kept;
   counters_.names_lost += names.lost;
@@ -40,7 +40,7 @@ void DiskModel::Crash() {
     // The choice is keyed by the file name, so that the fate of one file does not depend on the
     // others.
     RandomStream fates = decisions_->At(
-        Purpose::kCrashPages, {actor_.value(), queue_->now().ns, SubSeed(0, name)}, actor_);
+        purposes::kCrashPages, {actor_.value(), queue_->now().ns, SubSeed(0, name)}, actor_);
     const uint64_t lied_away = file->lied_away();
     file->Crash(fates, options_.torn_inside_sector, &pages);
     counters_.bytes_lied_away += file->lied_away() - lied_away;
@@ -67,7 +67,7 @@ void DiskModel::SetFull(bool full) {
   if (full && options_.fills_within_bytes > 0) {
     if (armed_.full || armed_.filling) return;
     armed_.filling = true;
-    armed_.room = Choose(Purpose::kStrayWrite).Below(options_.fills_within_bytes);
+    armed_.room = Choose(purposes::kStrayWrite).Below(options_.fills_within_bytes);
     return;
   }
   armed_.full = full;
@@ -86,7 +86,7 @@ uint64_t DiskModel::TakeRoom(uint64_t bytes) {
 void DiskModel::StallUntil(Instant until) { stalled_until_ = std::max(stalled_until_, until); }
 
 Instant DiskModel::SyncTime() {
-  RandomStream stream = Choose(Purpose::kSyncTime);
+  RandomStream stream = Choose(purposes::kSyncTime);
   const uint64_t bytes = counters_.bytes_written - bytes_at_last_sync_;
   bytes_at_last_sync_ = counters_.bytes_written;
   Instant begin = queue_->now();
@@ -120,7 +120,7 @@ absl::Status DiskModel::CompleteFileSync(const SimDirectory::FilePtr& file,
   if (asked.fails) {
     ++counters_.failed_syncs;
     PageFates fates;
-    RandomStream stream = Choose(Purpose::kFailedSync);
+    RandomStream stream = Choose(purposes::kFailedSync);
     file->FailCommit(upto, stream, options_.torn_inside_sector, &fates);
     Count(fates);
     EndSync(asked.number, SyncEnd::kFailed);

@@ -37,6 +37,25 @@
 
 namespace paxosstore::sim {
 
+// The random choices about a disk. Occasion::stream is the disk's actor id.
+namespace purposes {
+inline constexpr Purpose kSyncTime("sync time", 5);
+inline constexpr Purpose kCrashNames("crash names", 6);
+inline constexpr Purpose kCrashPages("crash pages", 7);
+inline constexpr Purpose kFailedSync("failed sync", 8);
+// Whether a read fails, or returns the bytes of another place.
+inline constexpr Purpose kDiskRead("disk read", 9);
+// Where a misdirected write lands, or after how many bytes a disk is full.
+inline constexpr Purpose kStrayWrite("stray write", 10);
+inline constexpr Purpose kRot("rot", 11);
+}  // namespace purposes
+
+// The file system whose behaviour at a power cut a disk imitates.
+enum class DiskProfile : uint8_t {
+  kStrict,  // everything that POSIX allows may happen
+  kExt4,    // only what ext4 does in its default mode (data=ordered) happens
+};
+
 struct DiskOptions {
   LatencyModel sync_latency{Microseconds(100), Microseconds(100), {}, {}};
   // The disk's write throughput: a sync also waits until all earlier data has been written at this
@@ -61,6 +80,7 @@ struct DiskOptions {
   // The number of files, other than the log, that one bit rot fault damages. It applies only if the
   // store repairs itself from other replicas (StoreOptions::repair).
   uint32_t other_files_per_rot = 1;
+  DiskProfile profile = DiskProfile::kStrict;
 };
 
 // Counts the operations and faults of one simulated disk since the start of the run.

@@ -111,7 +111,8 @@ absl::Status DiskModel::FlipBit(std::string_view file, uint64_t offset, uint32_t
     return absl::NotFoundError(std::string(file) + ": shorter than " + std::to_string(offset));
   }
   found->FlipBit(offset, bit);
-  if (options_.bad_sectors.numerator > 0 && Choose(Purpose::kDiskRead).Chance(options_.bad_sectors))
+  if (options_.bad_sectors.numerator > 0 &&
+      Choose(purposes::kDiskRead).Chance(options_.bad_sectors))
     found->MakeUnreadable(offset);
   ++counters_.flipped_bits;
   damaged_ = true;
@@ -136,7 +137,7 @@ std::optional<DiskPlace> DiskModel::DrawStrayPlace(uint64_t length) {
     return place.length < length;
   });
   if (places.empty()) return std::nullopt;
-  RandomStream stream = Choose(Purpose::kStrayWrite);
+  RandomStream stream = Choose(purposes::kStrayWrite);
   DiskPlace place = places[stream.Below(places.size())];
   place.offset += stream.Below((place.length - length) / kSectorBytes + 1) * kSectorBytes;
   return place;
@@ -271,7 +272,7 @@ absl::Status DiskModel::BeforeRead(const SimDiskFile& file, uint64_t* offset, ui
   }
   const bool by_chance = options_.read_errors.numerator > 0 || options_.misreads.numerator > 0;
   if (armed_.failed_reads == 0 && armed_.misreads == 0 && !by_chance) return absl::OkStatus();
-  RandomStream stream = Choose(Purpose::kDiskRead);
+  RandomStream stream = Choose(purposes::kDiskRead);
   const bool fails = armed_.failed_reads > 0 || stream.Chance(options_.read_errors);
   if (fails) {
     if (armed_.failed_reads > 0) --armed_.failed_reads;

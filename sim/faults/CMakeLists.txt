@@ -1,5 +1,5 @@
 paxosstore_library(sim_faults PLANTED
-  SOURCES condition.cc fault.cc link_faults.cc machine_faults.cc network_faults.cc process_faults.cc storage_faults.cc
-    aimed_faults.cc diagnosis.cc injector.cc member_changes.cc
+  SOURCES aimed_faults.cc condition.cc families.cc fault.cc injector.cc link_faults.cc machine_faults.cc network_faults.cc
+    process_faults.cc storage_faults.cc
   PLANTED_SOURCES planner.cc
-  LINK sim_world)
+  LINK sim_machines)

@@ -1,25 +1,29 @@
 // Holds faults until their trigger condition is met, that is, until a node reaches a given
-// milestone (a step such as sending a message or storing a promise).
+// milestone (a step such as sending a message or asking for a sync).
 #ifndef PAXOSSTORE_SIM_FAULTS_CONDITION_H_
 #define PAXOSSTORE_SIM_FAULTS_CONDITION_H_
 
 #include <cstdint>
+#include <string_view>
 #include <utility>
 #include <vector>
 
 #include "absl/functional/any_invocable.h"
-#include "absl/functional/function_ref.h"
 #include "sim/faults/fault.h"
-#include "sim/store/oracles/report.h"
 
 namespace paxosstore::sim {
 
-// Returns true if `report` shows the milestone that `when` waits for, with a matching node, object
-// and entry.
-bool Meets(const Report& report, const Condition& when);
-// Returns true if the milestone that `when` waits for can be seen only in the nodes' reports to the
-// oracles, and not through World::set_on_milestone.
-bool NeedsReports(const Condition& when);
+// The fact that a node has reached a milestone. An entry of 0 or an empty object means that the
+// action concerns none.
+struct MilestoneEvent {
+  Milestone milestone;
+  NodeId node;
+  std::string_view object = {};
+  EntryId entry = {};
+  Milestone special = {};  // a more specific milestone that is reached too
+};
+// Returns true if `event` counts towards the condition `when`. REQUIRES: when.on().
+bool Matches(const MilestoneEvent& event, const Condition& when);
 
 class WaitingFaults {
  public:
@@ -31,17 +35,16 @@ class WaitingFaults {
   // Makes `fault` wait until its condition, Fault::when, is met. `fault` must outlive this object.
   void Add(const Fault* fault) { waiting_.push_back({fault, fault->when.times}); }
   void Clear() { waiting_.clear(); }
-  // Counts a report or a milestone towards the conditions of the waiting faults. Calls OnMet for
-  // each fault whose condition is now met, and removes that fault.
-  void Hear(const Report& report);
-  void Hear(NodeId node, Milestone milestone);
+  bool empty() const { return waiting_.empty(); }
+  // Counts `event` towards the conditions of the waiting faults. Calls OnMet for each fault whose
+  // condition is now met, and removes that fault.
+  void Count(const MilestoneEvent& event);
 
  private:
   struct Waiting {
     const Fault* fault;
     uint32_t times;  // how often the condition still has to be met
   };
-  void Count(NodeId node, absl::FunctionRef<bool(const Condition&)> is_met);
 
   OnMet on_met_;
   std::vector<Waiting> waiting_;

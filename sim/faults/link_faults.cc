@@ -6,21 +6,21 @@ namespace paxosstore::sim {
 void PlanRing(FamilyPlanner& family, const Spell& spell) {
   if (family.frame.nodes < 3) return;
   const auto variant = static_cast<int64_t>(family.random.Below(6));
-  family.plan.push_back({.at = spell.begin, .kind = FaultKind::kRing, .amount = variant});
-  family.plan.push_back({.at = spell.end, .kind = FaultKind::kUnblock});
+  family.plan.push_back({.at = spell.begin, .kind = faults::kRing, .amount = variant});
+  family.plan.push_back({.at = spell.end, .kind = faults::kUnblock});
 }
 
 void PlanFlapping(FamilyPlanner& family, const Spell& spell) {
   if (family.frame.nodes < 2) return;
-  Fault fault{.kind = FaultKind::kCutLink, .node = family.DrawNode()};
+  Fault fault{.kind = faults::kCutLink, .node = family.DrawNode()};
   fault.nodes = DrawOther(fault.node, family.frame, family.random);
-  const auto flap = [&] { return family.random.Between(Milliseconds(1), family.spec.flap_max); };
+  const auto flap = [&] { return family.random.Between(Milliseconds(1), family.limits.flap_max); };
   for (Instant when = spell.begin; when < spell.end;) {
     fault.at = when;
-    fault.kind = FaultKind::kCutLink;
+    fault.kind = faults::kCutLink;
     family.plan.push_back(fault);
     fault.at = when = when + flap();
-    fault.kind = FaultKind::kRestoreLink;
+    fault.kind = faults::kRestoreLink;
     family.plan.push_back(fault);
     when = when + flap();
   }
@@ -28,9 +28,9 @@ void PlanFlapping(FamilyPlanner& family, const Spell& spell) {
 
 void PlanSlowLink(FamilyPlanner& family, const Spell& spell) {
   if (family.frame.nodes < 2) return;
-  Fault fault{.at = spell.begin, .kind = FaultKind::kSlowLink, .node = family.DrawNode()};
+  Fault fault{.at = spell.begin, .kind = faults::kSlowLink, .node = family.DrawNode()};
   fault.nodes = DrawOther(fault.node, family.frame, family.random);
-  fault.length = family.random.Between(Milliseconds(1), family.spec.slow_link_max);
+  fault.length = family.random.Between(Milliseconds(1), family.limits.slow_link_max);
   family.plan.push_back(fault);
   fault.at = spell.end;
   fault.length = {};
@@ -40,14 +40,14 @@ void PlanSlowLink(FamilyPlanner& family, const Spell& spell) {
 void PlanOneWayLink(FamilyPlanner& family, const Spell& spell) {
   if (family.frame.nodes < 2) return;
   Fault fault{.at = spell.begin,
-              .kind = FaultKind::kBadLink,
+              .kind = faults::kBadLink,
               .node = family.DrawNode(),
               .links = family.frame.normal_links,
               .lasts = spell.end - spell.begin};
   fault.nodes = DrawOther(fault.node, family.frame, family.random);
   switch (family.random.Below(3)) {
     case 0:
-      fault.kind = FaultKind::kBlockLink;
+      fault.kind = faults::kBlockLink;
       break;
     case 1:
       fault.links.loss = {1 + family.random.Below(9), 10};
@@ -62,8 +62,8 @@ void PlanOneWayLink(FamilyPlanner& family, const Spell& spell) {
 }
 
 void PlanBandwidth(FamilyPlanner& family, const Spell& spell) {
-  Fault fault{.at = spell.begin, .kind = FaultKind::kBandwidth, .node = family.DrawNode()};
-  fault.amount = static_cast<int64_t>(family.spec.bandwidth_min << family.random.Below(6));
+  Fault fault{.at = spell.begin, .kind = faults::kBandwidth, .node = family.DrawNode()};
+  fault.amount = static_cast<int64_t>(family.limits.bandwidth_min << family.random.Below(6));
   family.plan.push_back(fault);
   fault.at = spell.end;
   fault.amount = 0;
@@ -72,11 +72,10 @@ void PlanBandwidth(FamilyPlanner& family, const Spell& spell) {
 
 void PlanCorruption(FamilyPlanner& family, const Spell& spell) {
   const uint64_t most =
-      1000 * family.spec.corrupt_max.numerator / family.spec.corrupt_max.denominator;
+      1000 * family.limits.corrupt_max.numerator / family.limits.corrupt_max.denominator;
   const auto of_thousand = static_cast<int64_t>(1 + family.random.Below(most + 1));
-  family.plan.push_back(
-      {.at = spell.begin, .kind = FaultKind::kCorruptFrames, .amount = of_thousand});
-  family.plan.push_back({.at = spell.end, .kind = FaultKind::kCorruptFrames});
+  family.plan.push_back({.at = spell.begin, .kind = faults::kCorruptFrames, .amount = of_thousand});
+  family.plan.push_back({.at = spell.end, .kind = faults::kCorruptFrames});
 }
 
 }  // namespace paxosstore::sim

@@ -11,13 +11,13 @@ int64_t Either(int64_t most, RandomStream& random) {
 
 void PlanOneClockError(FamilyPlanner& family, Instant at, NodeId node) {
   family.plan.push_back({.at = at,
-                         .kind = FaultKind::kDrift,
+                         .kind = faults::kDrift,
                          .node = node,
-                         .amount = Either(family.spec.drift_max_ppm, family.random)});
+                         .amount = Either(family.limits.drift_max_ppm, family.random)});
   family.plan.push_back({.at = at,
-                         .kind = FaultKind::kJumpWall,
+                         .kind = faults::kJumpWall,
                          .node = node,
-                         .amount = Either(family.spec.jump_max.ns / 1'000'000, family.random)});
+                         .amount = Either(family.limits.jump_max.ns / 1'000'000, family.random)});
 }
 
 }  // namespace
@@ -35,21 +35,21 @@ void PlanClockErrors(FamilyPlanner& family) {
 void PlanDiskStall(FamilyPlanner& family, const Spell& spell) {
   const NodeId node = family.DrawNode();
   family.plan.push_back({.at = spell.begin,
-                         .kind = FaultKind::kStallDisk,
+                         .kind = faults::kStallDisk,
                          .node = node,
                          .length = spell.end - spell.begin});
 }
 
 void PlanSlowDisk(FamilyPlanner& family, const Spell& spell) {
   const NodeId node = family.DrawNode();
-  const Duration slow = family.random.Between(Microseconds(1), family.spec.slow_sync_max);
-  Fault fault{.at = spell.begin, .kind = FaultKind::kSlowDisk, .node = node, .length = slow};
+  const Duration slow = family.random.Between(Microseconds(1), family.limits.slow_sync_max);
+  Fault fault{.at = spell.begin, .kind = faults::kSlowDisk, .node = node, .length = slow};
   // Some disks are slow for every sync, and some only for large writes.
   const uint64_t manner = family.random.Below(4);
   if (manner == 0) fault.least = fault.length = slow / 2;
   if (manner == 1) fault.amount = int64_t{1} << (20 + family.random.Below(5));
   family.plan.push_back(fault);
-  family.plan.push_back({.at = spell.end, .kind = FaultKind::kSlowDisk, .node = node});
+  family.plan.push_back({.at = spell.end, .kind = faults::kSlowDisk, .node = node});
 }
 
 }  // namespace paxosstore::sim

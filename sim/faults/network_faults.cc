@@ -19,30 +19,30 @@ Ratio UpTo(Ratio most, RandomStream& random) {
 
 void PlanPartition(FamilyPlanner& family, const Spell& spell) {
   if (family.frame.nodes < 2) return;
-  Fault fault{.at = spell.begin, .kind = FaultKind::kPartition};
+  Fault fault{.at = spell.begin, .kind = faults::kPartition};
   const uint64_t shape = family.random.Below(3);
   if (shape == 0) {
-    fault.kind = FaultKind::kIsolate;
+    fault.kind = faults::kIsolate;
     fault.node = family.DrawNode();
   } else {
-    if (shape == 1) fault.kind = FaultKind::kBlockOneWay;
+    if (shape == 1) fault.kind = faults::kBlockOneWay;
     fault.nodes = DrawSide(family.frame, family.random);
   }
   family.plan.push_back(fault);
-  family.plan.push_back({.at = spell.end, .kind = FaultKind::kUnblock});
+  family.plan.push_back({.at = spell.end, .kind = faults::kUnblock});
 }
 
 void PlanBadLinks(FamilyPlanner& family, const Spell& spell) {
-  Fault fault{.at = spell.begin, .kind = FaultKind::kLinks};
-  fault.links.loss = UpTo(family.spec.loss_max, family.random);
-  fault.links.duplicate = UpTo(family.spec.duplicate_max, family.random);
-  fault.links.reorder = UpTo(family.spec.reorder_max, family.random);
-  fault.links.reorder_delay_max = family.random.Between({}, family.spec.latency_max);
+  Fault fault{.at = spell.begin, .kind = faults::kLinks};
+  fault.links.loss = UpTo(family.limits.loss_max, family.random);
+  fault.links.duplicate = UpTo(family.limits.duplicate_max, family.random);
+  fault.links.reorder = UpTo(family.limits.reorder_max, family.random);
+  fault.links.reorder_delay_max = family.random.Between({}, family.limits.latency_max);
   fault.links.latency.base = family.frame.normal_links.latency.base;
-  fault.links.latency.jitter = family.random.Between({}, family.spec.latency_max);
+  fault.links.latency.jitter = family.random.Between({}, family.limits.latency_max);
   family.plan.push_back(fault);
   family.plan.push_back(
-      {.at = spell.end, .kind = FaultKind::kLinks, .links = family.frame.normal_links});
+      {.at = spell.end, .kind = faults::kLinks, .links = family.frame.normal_links});
 }
 
 }  // namespace paxosstore::sim

@@ -4,9 +4,10 @@
 #define PAXOSSTORE_SIM_FAULTS_PLANNER_H_
 
 #include <cstdint>
+#include <span>
 
+#include "sim/faults/families.h"
 #include "sim/faults/fault.h"
-#include "sim/faults/fault_spec.h"
 #include "sim/kernel/sim_random.h"
 
 namespace paxosstore::sim {
@@ -20,35 +21,29 @@ struct PlanFrame {
   LinkOptions normal_links;
   // The nodes whose disks may be damaged. Bit i stands for node i+1; 0 means any node.
   uint32_t damage_nodes = 0;
-  // The number of nodes that are members at the start, while the others wait to be added. 0 means
-  // that all nodes are members.
-  uint32_t initial_members = 0;
-  // The number of groups of hash slots that can be moved between nodes; 0 if slots cannot move.
-  uint32_t groups = 0;
-  // Whether nodes repair damaged data from other replicas (StoreOptions::repair).
-  bool repair = false;
-  // Whether disk damage may hit one node more than the cluster tolerates.
-  bool majority_may_be_lost = false;
+  // Whether node i+1 lies in zone i mod 3, and each object has one replica in each zone.
+  bool zones = false;
+  // Whether as few as three of the nodes may be members, so that a minority is one node.
+  bool members_change = false;
+  // Whether a node discards what it cannot read, so that bad reads count as damage.
+  bool bad_reads_damage = false;
 };
 
-// Draws the random faults that `spec` describes, and returns them sorted by time. The result is a
-// pure function of the arguments.
-FaultPlan DrawPlan(uint64_t seed, const FaultSpec& spec, const PlanFrame& frame);
+// Draws the random faults of `families`, and returns them family by family; see SortPlan. The
+// result is a pure function of the arguments.
+FaultPlan DrawFamilies(uint64_t seed, std::span<const FaultFamily> families,
+                       const FaultLimits& limits, const PlanFrame& frame);
 
 // Sorts the faults by time. Faults with equal times keep their order.
 void SortPlan(FaultPlan& plan);
-
-// For each membership change and each disk damage in `plan`, adds with the chance
-// FaultSpec::faults_at_steps a fault that is triggered by a step of that change or of the disk's
-// recovery.
-void PlanFaultsAtSteps(const FaultSpec& spec, const PlanFrame& frame, RandomStream& random,
-                       FaultPlan& plan);
 
 // The time interval of one random fault. It starts in [frame.begin, frame.end) and may end later.
 struct Spell {
   Instant begin;
   Instant end;
 };
+// Draws one of `nodes` (bit i is node i+1), or any node if that is 0.
+NodeId DrawAmong(uint32_t nodes, const PlanFrame& frame, RandomStream& random);
 // Draws the target of a fault from the nodes in `rate.nodes`, or from all nodes if that is 0.
 NodeId DrawNode(const FaultRate& rate, const PlanFrame& frame, RandomStream& random);
 // Draws the target of a fault that damages a disk: from the nodes in `rate.nodes`, or from
@@ -63,7 +58,7 @@ uint32_t DrawMinority(const PlanFrame& frame, RandomStream& random);
 
 // Holds the inputs and the progress of planning one family (category) of faults, such as crashes.
 struct FamilyPlanner {
-  const FaultSpec& spec;
+  const FaultLimits& limits;
   const FaultRate& rate;
   const PlanFrame& frame;
   RandomStream& random;
@@ -77,8 +72,20 @@ struct FamilyPlanner {
   NodeId DrawDamaged() { return sim::DrawDamaged(rate, frame, random); }
 };
 
+// Returns a function that plans a family by calling `plan_spell` for each of its spells.
+inline auto EachSpell(auto plan_spell, auto... arguments) {
+  return [=](FamilyPlanner& family) {
+    for (Spell spell; family.NextSpell(spell);) plan_spell(family, spell, arguments...);
+  };
+}
+
+// Draws a condition that waits for one of `milestones`.
+Condition DrawCondition(std::span<const Milestone> milestones, RandomStream& random);
+
 // Each of these functions appends to `family.plan` the events of one fault that lasts for the
 // interval `spell`.
+void PlanStart(FamilyPlanner& family, const Spell& spell, FaultKind start);
+void PlanStartAndEnd(FamilyPlanner& family, const Spell& spell, FaultKind start, FaultKind end);
 void PlanCrash(FamilyPlanner& family, const Spell& spell);
 void PlanZoneOutage(FamilyPlanner& family, const Spell& spell);
 void PlanPartition(FamilyPlanner& family, const Spell& spell);
@@ -92,23 +99,17 @@ void PlanCorruption(FamilyPlanner& family, const Spell& spell);
 void PlanDiskStall(FamilyPlanner& family, const Spell& spell);
 void PlanSlowDisk(FamilyPlanner& family, const Spell& spell);
 void PlanDamage(FamilyPlanner& family, const Spell& spell, FaultKind kind, uint64_t amount_max);
-void PlanBadReads(FamilyPlanner& family, const Spell& spell, FaultKind kind, uint64_t percent_max);
+void PlanBadReads(FamilyPlanner& family, const Spell& spell, FaultKind kind,
+                  uint32_t FaultLimits::*percent_max);
 void PlanRollback(FamilyPlanner& family, const Spell& spell);
 void PlanLostFile(FamilyPlanner& family, const Spell& spell);
 void PlanWipe(FamilyPlanner& family, const Spell& spell);
-void PlanDoubleLoss(FamilyPlanner& family, const Spell& spell);
-void PlanReplacement(FamilyPlanner& family, const Spell& spell);
-void PlanCrashLoop(FamilyPlanner& family, const Spell& spell);
+void PlanCrashLoop(FamilyPlanner& family, const Spell& spell,
+                   std::span<const Milestone> milestones);
 void PlanSlowThread(FamilyPlanner& family, const Spell& spell);
 
-// Each of these functions appends all faults of one family to `family.plan`. These families cannot
-// be planned one fault at a time, because they begin with special faults or their faults depend on
-// each other.
+// Appends all faults of the family ClockErrors, which begins with a fault for every node.
 void PlanClockErrors(FamilyPlanner& family);
-void PlanAimedFaults(FamilyPlanner& family);
-void PlanMemberChanges(FamilyPlanner& family);
-void PlanCompetingChanges(FamilyPlanner& family);
-void PlanArbitraryChanges(FamilyPlanner& family);
 
 }  // namespace paxosstore::sim
 

@@ -7,35 +7,35 @@ namespace {
 // The approximate duration of a node's start. A crash within this time interrupts the recovery.
 constexpr Duration kStartTakes = Milliseconds(3);
 
-FaultKind DrawCrashKind(const FaultSpec& spec, RandomStream& random) {
-  if (random.Chance(spec.crash_keeps_cache)) return FaultKind::kKillProcess;
-  if (random.Chance(spec.crash_before_sync)) return FaultKind::kCrashBeforeSync;
+FaultKind DrawCrashKind(const FaultLimits& limits, RandomStream& random) {
+  if (random.Chance(limits.crash_keeps_cache)) return faults::kKillProcess;
+  if (random.Chance(limits.crash_before_sync)) return faults::kCrashBeforeSync;
   switch (random.Below(3)) {
     case 0:
-      return FaultKind::kCrashAfterSend;
+      return faults::kCrashAfterSend;
     case 1:
-      return FaultKind::kCrashAfterSync;
+      return faults::kCrashAfterSync;
     default:
-      return FaultKind::kCrash;
+      return faults::kCrash;
   }
 }
 
 void CrashOne(FamilyPlanner& family, NodeId node, const Spell& spell) {
   family.plan.push_back(
-      {.at = spell.begin, .kind = DrawCrashKind(family.spec, family.random), .node = node});
-  const bool again = family.random.Chance(family.spec.crash_during_start);
+      {.at = spell.begin, .kind = DrawCrashKind(family.limits, family.random), .node = node});
+  const bool again = family.random.Chance(family.limits.crash_during_start);
   const Duration after = family.random.Between({}, kStartTakes);
   const Instant up = spell.end + after + family.random.Between({}, Milliseconds(200));
   if (again) {
     family.plan.push_back(
-        {.at = spell.end, .kind = FaultKind::kCrashDuringStart, .node = node, .length = after});
+        {.at = spell.end, .kind = faults::kCrashDuringStart, .node = node, .length = after});
   }
-  family.plan.push_back({.at = spell.end, .kind = FaultKind::kRestart, .node = node});
+  family.plan.push_back({.at = spell.end, .kind = faults::kRestart, .node = node});
   if (!again) return;
-  family.plan.push_back({.at = up, .kind = FaultKind::kRestart, .node = node});
+  family.plan.push_back({.at = up, .kind = faults::kRestart, .node = node});
 }
 
-// Six or more nodes lie in three zones (World). With fewer nodes, each node counts as a zone.
+// Six or more nodes lie in three zones. With fewer nodes, each node counts as a zone.
 uint32_t DrawZones(const PlanFrame& frame, RandomStream& random) {
   constexpr uint32_t kZones = 3;
   if (frame.nodes < 2 * kZones) return DrawMinority(frame, random);
@@ -50,7 +50,7 @@ uint32_t DrawZones(const PlanFrame& frame, RandomStream& random) {
 }  // namespace
 
 void PlanCrash(FamilyPlanner& family, const Spell& spell) {
-  if (!family.random.Chance(family.spec.crash_all_nodes))
+  if (!family.random.Chance(family.limits.crash_all_nodes))
     return CrashOne(family, family.DrawNode(), spell);
   const uint32_t nodes = family.rate.nodes != 0 ? family.rate.nodes : ~0u;
   for (uint32_t i = 0; i < family.frame.nodes; ++i) {
@@ -61,11 +61,11 @@ void PlanCrash(FamilyPlanner& family, const Spell& spell) {
 void PlanZoneOutage(FamilyPlanner& family, const Spell& spell) {
   const uint32_t nodes =
       family.rate.nodes != 0 ? family.rate.nodes : DrawZones(family.frame, family.random);
-  family.plan.push_back({.at = spell.begin, .kind = FaultKind::kCrashZone, .nodes = nodes});
+  family.plan.push_back({.at = spell.begin, .kind = faults::kCrashZone, .nodes = nodes});
   for (uint32_t i = 0; i < family.frame.nodes; ++i) {
     if ((nodes >> i & 1) == 0) continue;
     const Instant up = spell.end + family.random.Between({}, Milliseconds(50));
-    family.plan.push_back({.at = up, .kind = FaultKind::kRestart, .node = NodeId(i + 1)});
+    family.plan.push_back({.at = up, .kind = faults::kRestart, .node = NodeId(i + 1)});
   }
 }
 

@@ -3,27 +3,8 @@
 #include <algorithm>
 
 namespace paxosstore::sim {
-namespace {
 
-constexpr std::string_view kNames[kPurposes] = {
-    "loss",        "duplicate",   "delay",       "reorder",      "corrupt",
-    "sync time",   "crash names", "crash pages", "failed sync",  "disk read",
-    "stray write", "rot",         "think",       "command",      "node",
-    "abandon",     "retry pause", "client loss", "client delay", "buggify",
-    "back-off",    "peer choice", "sweep",       "client id",    "knob"};
-
-}  // namespace
-
-std::string_view ToString(Purpose purpose) { return kNames[static_cast<size_t>(purpose)]; }
-
-std::optional<Purpose> FindPurpose(std::string_view name) {
-  for (size_t i = 0; i < kPurposes; ++i) {
-    if (kNames[i] == name) return static_cast<Purpose>(i);
-  }
-  return std::nullopt;
-}
-
-uint64_t Decisions::SeedOf(Purpose purpose, const Occasion& occasion) const {
+uint64_t Decisions::SeedOf(uint32_t purpose, const Occasion& occasion) const {
   const uint64_t who = static_cast<uint64_t>(purpose) << 32 | occasion.stream;
   return MixSeed(MixSeed(MixSeed(mixed_seed_ ^ who) ^ static_cast<uint64_t>(occasion.at)) ^
                  occasion.ordinal);
@@ -31,7 +12,7 @@ uint64_t Decisions::SeedOf(Purpose purpose, const Occasion& occasion) const {
 
 void Decisions::Restrict(const Restriction& restriction) {
   extras_ = true;
-  kept_[static_cast<size_t>(restriction.purpose)] = restriction.kept;
+  kept_[HashOfName(restriction.purpose)] = restriction.kept;
 }
 
 void Decisions::Record() {
@@ -39,13 +20,23 @@ void Decisions::Record() {
   recording_ = true;
 }
 
-RandomStream Decisions::Special(Purpose purpose, const Occasion& occasion, ActorId actor) {
-  const auto& kept = kept_[static_cast<size_t>(purpose)];
-  if (kept.has_value() && !std::binary_search(kept->begin(), kept->end(), occasion)) {
+std::vector<Restriction> Decisions::made() const {
+  std::vector<Restriction> all;
+  for (const auto& [hash, one] : made_) std::ranges::sort(all.emplace_back(one).kept);
+  std::ranges::sort(all, {}, &Restriction::purpose);
+  return all;
+}
+
+RandomStream Decisions::Special(const Purpose& purpose, const Occasion& occasion, ActorId actor) {
+  const auto kept = kept_.find(purpose.hash());
+  if (kept != kept_.end() && !std::ranges::binary_search(kept->second, occasion)) {
     return RandomStream::Calm();
   }
-  RandomStream stream(SeedOf(purpose, occasion), hash_, actor);
-  if (recording_) stream.Record(occasion, &made_[static_cast<size_t>(purpose)]);
+  RandomStream stream(SeedOf(purpose.number, occasion), hash_, actor);
+  if (!recording_) return stream;
+  const auto [made, is_new] = made_.try_emplace(purpose.hash());
+  if (is_new) made->second.purpose = purpose.name();
+  stream.Record(occasion, &made->second.kept);
   return stream;
 }
 

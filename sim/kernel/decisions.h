@@ -10,10 +10,12 @@
 #include <array>
 #include <compare>
 #include <cstdint>
-#include <optional>
+#include <map>
+#include <string>
 #include <string_view>
 #include <vector>
 
+#include "core/base/named.h"
 #include "core/runtime/random.h"
 #include "core/runtime/time.h"
 #include "sim/kernel/determinism_hash.h"
@@ -22,46 +24,23 @@
 
 namespace paxosstore::sim {
 
-// What a random choice decides, such as whether a frame is lost or how long a sync takes.
-enum class Purpose : uint8_t {
-  // Choices about a network frame. Occasion::stream identifies the frame's link.
-  kLoss,
-  kDuplicate,
-  kDelay,
-  kReorder,
-  kCorrupt,
-  // Choices about a disk. Occasion::stream is the disk's actor id.
-  kSyncTime,
-  kCrashNames,
-  kCrashPages,
-  kFailedSync,
-  kDiskRead,    // whether a read fails, or returns the bytes of another place
-  kStrayWrite,  // where a misdirected write lands, or after how many bytes a disk is full
-  kRot,
-  // Choices of a client. Occasion::stream is the client's actor id, and the rest of the Occasion
-  // identifies the operation and the attempt.
-  kThink,
-  kCommand,
-  kNode,
-  kAbandon,
-  kRetryPause,
-  kClientLoss,
-  kClientDelay,
-  // Whether a buggify point (a place where the code may make a rare but legal choice) fires.
-  // Occasion::stream identifies the actor and the point.
-  kBuggify,
-  // The first of the purposes for a node's own random numbers. Each value of Draw has the purpose
-  // kNodeDraw + value. Occasion::stream is the node's actor id.
-  kNodeDraw,
+// What a random choice decides, such as whether a frame is lost or how long a sync takes. Each
+// module defines its own purposes, in the namespace `purposes`.
+struct Purpose : Named<Purpose> {
+  constexpr explicit Purpose(std::string_view text)
+      : Named(text), number(static_cast<uint32_t>(hash())) {}
+  // Creates a purpose with a given number, which must differ from those of all other purposes.
+  // Numbers below 32 are taken.
+  constexpr Purpose(std::string_view text, uint32_t key) : Named(text), number(key) {}
+
+  uint32_t number;  // enters the seed of each choice, so stored seeds depend on it
 };
-inline constexpr size_t kPurposes =
-    static_cast<size_t>(Purpose::kNodeDraw) + static_cast<size_t>(Draw::kKnob) + 1;
-constexpr Purpose PurposeOf(Draw draw) {
-  return static_cast<Purpose>(static_cast<size_t>(Purpose::kNodeDraw) + static_cast<size_t>(draw));
-}
-// Returns the name of the purpose, such as "loss" or "sync time".
-std::string_view ToString(Purpose purpose);
-std::optional<Purpose> FindPurpose(std::string_view name);
+
+// The purposes of the numbers that a node draws through Random, indexed by Draw. Occasion::stream
+// is the node's actor id.
+inline constexpr Purpose kPurposesOfDraws[] = {
+    {"back-off", 20}, {"peer choice", 21}, {"sweep", 22}, {"client id", 23}, {"knob", 24}};
+constexpr Purpose PurposeOf(Draw draw) { return kPurposesOfDraws[static_cast<size_t>(draw)]; }
 
 // Creates distinct Occasions (keys of random choices) by numbering the choices that one stream
 // makes at the same virtual time.
@@ -83,7 +62,7 @@ class Moments {
 // Limits the random choices of one purpose to the occasions in `kept`. On all other occasions every
 // draw is 0 (RandomStream::Calm), so that, for example, no frame is lost.
 struct Restriction {
-  Purpose purpose;
+  std::string purpose;         // the name of the Purpose
   std::vector<Occasion> kept;  // the occasions that stay random, in ascending order
 };
 
@@ -97,25 +76,25 @@ class Decisions {
 
   // Returns the random stream for `purpose` on this occasion. Its draws are attributed to `actor`.
   // Equal arguments give equal choices.
-  RandomStream At(Purpose purpose, const Occasion& occasion, ActorId actor = kWorld) {
+  RandomStream At(const Purpose& purpose, const Occasion& occasion, ActorId actor = kWorld) {
     if (extras_) [[unlikely]]
       return Special(purpose, occasion, actor);
-    return RandomStream(SeedOf(purpose, occasion), hash_, actor);
+    return RandomStream(SeedOf(purpose.number, occasion), hash_, actor);
   }
 
   // From now on, choices of `restriction.purpose` are random only on the occasions that
   // `restriction` lists.
   void Restrict(const Restriction& restriction);
   // Starts recording the occasions on which a random choice has an effect, that is, a result other
-  // than that of RandomStream::Calm. made() returns these occasions.
+  // than that of RandomStream::Calm.
   void Record();
-  const std::vector<Occasion>& made(Purpose purpose) const {
-    return made_[static_cast<size_t>(purpose)];
-  }
+  // Returns the recorded occasions of each purpose that has been drawn for, in the order of the
+  // names.
+  std::vector<Restriction> made() const;
 
  private:
-  uint64_t SeedOf(Purpose purpose, const Occasion& occasion) const;
-  RandomStream Special(Purpose purpose, const Occasion& occasion, ActorId actor);
+  uint64_t SeedOf(uint32_t purpose, const Occasion& occasion) const;
+  RandomStream Special(const Purpose& purpose, const Occasion& occasion, ActorId actor);
 
   // The run's seed after MixSeed. It is mixed before it is combined with a stream number, since
   // otherwise seed 16 with stream 1 would make the same choices as seed 17 with stream 0.
@@ -123,8 +102,9 @@ class Decisions {
   DeterminismHash* const hash_;
   bool extras_ = false;  // whether Restrict or Record was called, so At takes its slow path
   bool recording_ = false;
-  std::array<std::optional<std::vector<Occasion>>, kPurposes> kept_;
-  std::array<std::vector<Occasion>, kPurposes> made_;
+  // Both maps are keyed by the hash of the purpose's name.
+  std::map<uint64_t, std::vector<Occasion>> kept_;
+  std::map<uint64_t, Restriction> made_;
 };
 
 // The Random of a simulated node. It takes its numbers from the run's Decisions.
@@ -140,7 +120,7 @@ class SimRandom : public Random {
   Decisions* const decisions_;
   const EventQueue* const queue_;
   const ActorId actor_;
-  std::array<Moments, static_cast<size_t>(Draw::kKnob) + 1> moments_;
+  std::array<Moments, std::size(kPurposesOfDraws)> moments_;
 };
 
 }  // namespace paxosstore::sim

@@ -60,7 +60,7 @@ void NetworkModel::Detach(NodeId node, ShardId shard) {
   for (uint32_t other = 0; other < nodes_; ++other) {
     if (NodeId(other) == node) continue;
     Link& link = LinkOf(node, NodeId(other));
-    if (ChooseForLink(Purpose::kLoss, link, node, NodeId(other)).Chance({1, 4})) ++link.connection;
+    if (ChooseForLink(purposes::kLoss, link, node, NodeId(other)).Chance({1, 4})) ++link.connection;
   }
 }
 
@@ -86,7 +86,7 @@ void NetworkModel::SetBlocked(NodeId from, NodeId to, bool blocked) {
     if (!back.blocked) Release(back, to, from);
     return;
   }
-  RandomStream chance = ChooseForLink(Purpose::kLoss, link, from, to);
+  RandomStream chance = ChooseForLink(purposes::kLoss, link, from, to);
   link.stands_since = std::min(link.stands_since, queue_->now());
   link.holds = chance.Chance({1, 2});
   if (back.stands_since != kNever || chance.Chance({1, 2})) return;
@@ -105,7 +105,7 @@ void NetworkModel::Release(Link& link, NodeId from, NodeId to) {
   const Instant now = queue_->now();
   const Instant since = std::exchange(link.stands_since, kNever);
   if (since > now) return;  // the link never stalled
-  RandomStream wait = ChooseForLink(Purpose::kDelay, link, from, to);
+  RandomStream wait = ChooseForLink(purposes::kDelay, link, from, to);
   const Instant given_up = since + kHeldMax;
   const Instant resumes = now + wait.Between({}, link.holds ? now - since : Duration{});
   in_flight_ -= link.held.size();
@@ -120,7 +120,7 @@ void NetworkModel::Release(Link& link, NodeId from, NodeId to) {
   for (InFlight& flight : std::exchange(link.held, {})) {
     const Occasion occasion =
         link.moments.Next(StreamOf(flight.from, flight.shard, flight.to), now);
-    RandomStream delay = decisions_->At(Purpose::kDelay, occasion);
+    RandomStream delay = decisions_->At(purposes::kDelay, occasion);
     const Duration latency =
         link.resumes_at - now + link.distance + Sample(link.options.latency, delay);
     const ActorId receiver = FindPort(flight.to, flight.shard)->actor;
@@ -145,7 +145,7 @@ void NetworkModel::BeginSilence(NodeId node) {
       return flight.frame != nullptr && flight.from == node && flight.to == to;
     };
     if (std::ranges::none_of(flights_, is_there) ||
-        !ChooseForLink(Purpose::kDelay, LinkOf(node, to), node, to).Chance({1, 2})) {
+        !ChooseForLink(purposes::kDelay, LinkOf(node, to), node, to).Chance({1, 2})) {
       continue;
     }
     for (InFlight& flight : flights_) flight.unsent = flight.unsent || is_there(flight);
@@ -158,7 +158,7 @@ void NetworkModel::EndSilence(NodeId node) {
     ResetConnection(node, NodeId(other));
     // Frames that had already reached the node may still be in its receive buffer.
     Link& link = LinkOf(NodeId(other), node);
-    const bool lost = ChooseForLink(Purpose::kLoss, link, NodeId(other), node).Chance({1, 2});
+    const bool lost = ChooseForLink(purposes::kLoss, link, NodeId(other), node).Chance({1, 2});
     if (lost) ResetConnection(NodeId(other), node);
   }
 }
@@ -190,7 +190,7 @@ Instant NetworkModel::ConnectedFrom(NodeId node) {
 
 void NetworkModel::Dial(NodeId from, NodeId to) {
   Link& link = LinkOf(from, to);
-  RandomStream wait = ChooseForLink(Purpose::kDelay, link, from, to);
+  RandomStream wait = ChooseForLink(purposes::kDelay, link, from, to);
   const Duration longest = wait.Chance({1, 4}) ? kRedialMax : kRedialMin;  // the first try may fail
   link.connected_at = queue_->now() + wait.Between(kRedialMin / 2, longest);
 }
@@ -206,7 +206,7 @@ void NetworkModel::SetBandwidth(NodeId from, NodeId to, uint64_t bytes_per_secon
   link.free_at = {};
   if (queued <= Duration{}) return;
   // TCP does not notice at once that more bandwidth is available.
-  RandomStream wait = ChooseForLink(Purpose::kDelay, link, from, to);
+  RandomStream wait = ChooseForLink(purposes::kDelay, link, from, to);
   link.resumes_at = queue_->now() + wait.Between({}, queued);
 }
 
@@ -311,10 +311,10 @@ void NetworkModel::Send(NodeId from, ShardId shard, NodeId to, Frame frame) {
     End(&link.counters.blocked, number, FrameEnd::kBlocked, false);
   } else if (queue_->now() < link.connected_at) {
     End(&link.counters.reset, number, FrameEnd::kReset, false);
-  } else if (decisions_->At(Purpose::kLoss, occasion).Chance(link.options.loss)) {
+  } else if (decisions_->At(purposes::kLoss, occasion).Chance(link.options.loss)) {
     End(&link.counters.lost, number, FrameEnd::kLost, false);
   } else {
-    if (decisions_->At(Purpose::kDuplicate, occasion).Chance(link.options.duplicate)) {
+    if (decisions_->At(purposes::kDuplicate, occasion).Chance(link.options.duplicate)) {
       ++link.counters.duplicated;
       const FrameNumber second = Begin(from, to, frame, true);
       Launch(link, link.moments.Next(stream, queue_->now()), from, shard, to, frame, second);
@@ -338,7 +338,7 @@ void NetworkModel::Launch(Link& link, const Occasion& occasion, NodeId from, Sha
   if (port == nullptr) {
     return End(&link.counters.undeliverable, number, FrameEnd::kUndeliverable, false);
   }
-  RandomStream delay = decisions_->At(Purpose::kDelay, occasion);
+  RandomStream delay = decisions_->At(purposes::kDelay, occasion);
   const std::optional<Duration> transmission = Transmit(link, frame, delay);
   if (!transmission.has_value()) {
     return End(&link.counters.overflowed, number, FrameEnd::kOverflowed, false);
@@ -347,7 +347,7 @@ void NetworkModel::Launch(Link& link, const Occasion& occasion, NodeId from, Sha
       *transmission + link.distance + link.extra_latency + Sample(link.options.latency, delay);
   if (PLANTED_BUG(kNetworkKeepsOrder)) latency = *transmission + link.options.latency.base;
   latency = latency + WaitForTheOtherWay(from, to, delay);
-  RandomStream reorder = decisions_->At(Purpose::kReorder, occasion);
+  RandomStream reorder = decisions_->At(purposes::kReorder, occasion);
   if (reorder.Chance(link.options.reorder) && !PLANTED_BUG(kNetworkKeepsOrder)) {
     ++link.counters.reordered;
     latency = latency + reorder.Between({}, link.options.reorder_delay_max);
@@ -355,7 +355,7 @@ void NetworkModel::Launch(Link& link, const Occasion& occasion, NodeId from, Sha
   if (queue_->now() < link.resumes_at) latency = latency + (link.resumes_at - queue_->now());
   latency = Read(to, frame, queue_->now() + latency) - queue_->now();
   const bool corrupt =
-      corruption_.numerator > 0 && decisions_->At(Purpose::kCorrupt, occasion).Chance(corruption_);
+      corruption_.numerator > 0 && decisions_->At(purposes::kCorrupt, occasion).Chance(corruption_);
   Fly({std::move(frame), from, to, shard, link.connection, corrupt, number}, port->actor, latency);
 }
 

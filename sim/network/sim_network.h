@@ -22,6 +22,15 @@
 
 namespace paxosstore::sim {
 
+// The random choices about a frame. Occasion::stream identifies the frame's link.
+namespace purposes {
+inline constexpr Purpose kLoss("loss", 0);
+inline constexpr Purpose kDuplicate("duplicate", 1);
+inline constexpr Purpose kDelay("delay", 2);
+inline constexpr Purpose kReorder("reorder", 3);
+inline constexpr Purpose kCorrupt("corrupt", 4);
+}  // namespace purposes
+
 // The latency and the fault probabilities of a link, which is one direction between two nodes.
 struct LinkOptions {
   LatencyModel latency{Microseconds(100), Microseconds(100), {}, {}};

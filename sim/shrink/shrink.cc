@@ -13,11 +13,11 @@ namespace {
 // The purposes whose random choices shrinking can remove. The most exotic ones are tried first, so
 // that the choices that remain random are the most ordinary ones.
 constexpr Purpose kByChance[] = {
-    Purpose::kReorder,      Purpose::kDuplicate,       Purpose::kLoss,
-    Purpose::kClientLoss,   Purpose::kAbandon,         Purpose::kFailedSync,
-    Purpose::kCrashNames,   Purpose::kCrashPages,      Purpose::kDiskRead,
-    Purpose::kRetryPause,   Purpose::kClientDelay,     Purpose::kSyncTime,
-    Purpose::kDelay,        PurposeOf(Draw::kBackoff), PurposeOf(Draw::kPeerChoice),
+    purposes::kReorder,     purposes::kDuplicate,      purposes::kLoss,
+    purposes::kClientLoss,  purposes::kAbandon,        purposes::kFailedSync,
+    purposes::kCrashNames,  purposes::kCrashPages,     purposes::kDiskRead,
+    purposes::kRetryPause,  purposes::kClientDelay,    purposes::kSyncTime,
+    purposes::kDelay,       PurposeOf(Draw::kBackoff), PurposeOf(Draw::kPeerChoice),
     PurposeOf(Draw::kSweep)};
 // A list of choices longer than this explains nothing, so all choices of that purpose then stay
 // random.

@@ -1,60 +1,68 @@
-// Records a run in a Trace. It observes the world and everything in it, and the injector and the
-// clients, if there are any. A recorded run has the same trace hash as one that is not recorded.
-//
-//   World world(seed, options);
-//   Trace trace;
-//   Recorder recorder(&world, &trace);
-//   world.watch().set_tap([&](const Report& report) { recorder.Hear(report); });
-//   ...
-//   recorder.Finish();
-//
-// Things that began before the recorder was created are not in the trace.
+// Records in a Trace what the machines of a Simulation do: messages, blocked links, syncs, starts
+// and stops, and faults. A recorded run has the same trace hash as one that is not recorded. Things
+// that began before the recorder was created are not in the trace.
 #ifndef PAXOSSTORE_SIM_TRACE_RECORDER_H_
 #define PAXOSSTORE_SIM_TRACE_RECORDER_H_
 
+#include <map>
+#include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
-#include "sim/trace/failure_recorder.h"
-#include "sim/trace/fault_recorder.h"
-#include "sim/trace/message_recorder.h"
-#include "sim/trace/node_recorder.h"
-#include "sim/trace/operation_recorder.h"
-#include "sim/trace/state_recorder.h"
-#include "sim/trace/sync_recorder.h"
-#include "sim/trace/trace_book.h"
+#include "sim/faults/fault_observer.h"
+#include "sim/machines/simulation.h"
+#include "sim/trace/trace.h"
 
 namespace paxosstore::sim {
 
-class Recorder : private NodeObserver {
+class Recorder : private NetworkObserver,
+                 private SyncObserver,
+                 private NodeObserver,
+                 private FaultObserver {
  public:
-  // Starts recording `world` into `trace`, which must be empty. Both must outlive the recorder. The
-  // recorder installs observers in the world, and removes them when it is destroyed.
-  Recorder(World* world, Trace* trace);
+  // Starts recording `simulation` into `trace`. Both must outlive the recorder. The recorder
+  // installs observers in the simulation, and removes them when it is destroyed. REQUIRES: all
+  // nodes have their hosts.
+  Recorder(Simulation* simulation, Trace* trace);
   ~Recorder() override;
   Recorder(const Recorder&) = delete;
   Recorder& operator=(const Recorder&) = delete;
 
-  // The observers to pass to Injector::set_observer and ClientContext::observer.
-  FaultObserver* faults() { return &faults_; }
-  ClientObserver* clients() { return &operations_; }
-  // Records the change of replica state that `report` describes. The caller must pass every report
-  // that the oracles receive, from a callback set with Watch::set_tap.
-  void Hear(const Report& report);
-  // Completes the trace with the run's end time and its failure, if any. Call this at the end of
-  // the run. The caller must fill Trace::scenario, Trace::clients and Trace::replay.
-  void Finish();
+  // Returns the observer to pass to Injector::set_observer.
+  FaultObserver* faults() { return this; }
+
+ protected:
+  // Fills in the text of `*message`, and whatever else only the program knows about `frame`.
+  virtual void Describe(const Frame& frame, TracedMessage* message) = 0;
+  // Called when a process of `node` that was running has ended.
+  virtual void OnProcessEnded(NodeId) {}
 
  private:
+  void OnFrame(FrameNumber number, NodeId from, NodeId to, const Frame& frame,
+               bool duplicate) override;
+  void OnFrameEnd(FrameNumber number, FrameEnd end, bool travelled) override;
+  void OnBlocked(NodeId from, NodeId to, bool blocked) override;
+  void OnSyncAsked(ActorId disk, SyncNumber number) override;
+  void OnSyncEnded(ActorId disk, SyncNumber number, SyncEnd end) override;
   void OnNode(NodeId node, NodeChange change, std::string_view why) override;
+  void OnFault(const Fault& fault) override;
+  void OnHeal() override;
 
-  TraceBook book_;
-  MessageRecorder messages_;
-  SyncRecorder syncs_;
-  NodeRecorder nodes_;
-  StateRecorder states_;
-  FaultRecorder faults_;
-  OperationRecorder operations_;
-  FailureRecorder failure_;
+  // Makes `recorder`, which may be null, the observer of the network, the disks and the nodes.
+  void Install(Recorder* recorder);
+  void AddState(NodeId node, TracedNode::State state, std::string why);
+  bool AreNodes(NodeId one, NodeId other) const {
+    return one.value() <= trace_->nodes && other.value() <= trace_->nodes;
+  }
+
+  Simulation* const simulation_;
+  Trace* const trace_;
+  // The frames and syncs that have not ended, with their indexes in the trace.
+  std::map<FrameNumber, size_t> open_frames_;
+  std::map<std::pair<ActorId, SyncNumber>, size_t> open_syncs_;
+  std::map<ActorId, NodeId> owners_;            // the node of each disk
+  std::map<NodeId, TracedNode::State> states_;  // the last recorded state of each node
 };
 
 }  // namespace paxosstore::sim

@@ -1,5 +1,5 @@
 // A run as data for drawing: what nodes, links, disks and clients did, with times.
-// sim/trace/recorder.h fills it, and reports/trace/ draws it.
+// A Recorder fills it, and reports/trace/ draws it.
 //
 // Each item has the moment at which it began. `event` is the number of the queue's event, so items
 // at the same time keep their order. Lists are in this order. Texts are for people.
@@ -13,8 +13,8 @@
 
 #include "core/base/ids.h"
 #include "sim/disk/sync_observer.h"
+#include "sim/kernel/judge.h"
 #include "sim/network/network_observer.h"
-#include "sim/store/oracles/judge.h"
 
 namespace paxosstore::sim {
 
@@ -35,7 +35,10 @@ struct TracedMessage {
   NodeId from, to;
   ObjectIndex object = kNoObject;
   EntryId entry;
-  std::string text;  // the message in readable form, from ToString(Message)
+  std::string text;  // the message in readable form
+  // The kind of the message, such as "AppendEntries", by which the page colours and filters
+  // messages.
+  std::string family;
 };
 
 // The state of a node (down, starting, serving or paused) from `at` until the node's next
@@ -91,6 +94,14 @@ struct TracedState {
   std::string promised, accepted, value;
   // What has just happened, such as "promises 2.1" or "accepts 1/1/4 at 2.1".
   std::string what;
+};
+
+// Free text about a node: its state from `at` on, or a remark on something that it has just done.
+struct TracedNote {
+  Moment at;
+  NodeId node;
+  bool is_state = false;
+  std::string text;
 };
 
 // Records that a log entry has become chosen: a majority of the replicas has durably accepted its
@@ -160,6 +171,8 @@ struct TracedFailure {
   // Extra detail about the failure, or empty. For a history that is not linearizable, it lists the
   // operations that no order explains.
   std::string explanation;
+  // The promise that the failed oracle checks, in one sentence; may be empty.
+  std::string promise;
 };
 
 struct Trace {
@@ -177,6 +190,7 @@ struct Trace {
   std::vector<TracedFault> faults;
   std::vector<TracedSync> syncs;
   std::vector<TracedState> states;
+  std::vector<TracedNote> notes;
   std::vector<TracedChosen> chosen;
   // The contents of all proposal ids that the trace mentions, in the order in which they were first
   // seen.

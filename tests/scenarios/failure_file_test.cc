@@ -13,7 +13,7 @@ sim::FailureCase Some() {
   failing.scenario.name = "lossy";
   failing.scenario.world.nodes = 5;
   failing.scenario.events.push_back(
-      {.at = Instant{5'000}, .kind = sim::FaultKind::kCrash, .node = NodeId(3)});
+      {.at = Instant{5'000}, .kind = sim::faults::kCrash, .node = NodeId(3)});
   failing.seed = ~uint64_t{0};
   failing.bug = "PromiseNotSynced";
   failing.until = Instant{1'500'000};

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "scenarios/loader.h"
-#include "sim/run/run.h"
+#include "sim/store/run/run.h"
 
 namespace paxosstore::scenarios {
 namespace {

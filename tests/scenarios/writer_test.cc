@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "scenarios/loader.h"
-#include "sim/run/run.h"
+#include "sim/store/run/run.h"
 
 namespace paxosstore::scenarios {
 namespace {
@@ -45,7 +45,7 @@ TEST(Writer, EveryKindOfEventIsReadAsItWasWritten) {
     fault.nodes = 5;
     fault.length = Microseconds(1500);
     const bool either_way =
-        fault.kind == sim::FaultKind::kDrift || fault.kind == sim::FaultKind::kJumpWall;
+        fault.kind == sim::faults::kDrift || fault.kind == sim::faults::kJumpWall;
     fault.amount = either_way ? -77 : 77;
     scenario.storage_damage = true;
     scenario.world.initial_members = 3;

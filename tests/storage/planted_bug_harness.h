@@ -52,7 +52,7 @@ class RandomChoices final : public BuggifySource {
     if (fires) ++counts[static_cast<size_t>(point)];
     return fires;
   }
-  static inline BuggifyCounts counts{};  // how often each point has fired, in all instances
+  static inline Counts counts{};  // how often each point has fired, in all instances
 
  private:
   const uint64_t active_;

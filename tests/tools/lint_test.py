@@ -74,7 +74,7 @@ BAD = {
         ("net/a.cc", '#include "sim/store/world.h"\n', 1),
         ("sim/a.cc", '#include "net/wire.h"\n', 1),
         ("sim/a.cc", '#include "scenarios/scenario.h"\n', 1),
-        ("sim/run/a.cc", '#include "sim/os/program.h"\n', 1),
+        ("sim/store/run/a.cc", '#include "sim/os/program.h"\n', 1),
         ("sim/store/world/a.cc", '#include "sim/store/real/run.h"\n', 1),
         ("sim/store/guest/a.cc", '#include "sim/campaign/campaign.h"\n', 1),
         ("sim/campaign/a.cc", '#include "sim/store/bugs/table.h"\n', 1),

@@ -8,15 +8,16 @@ from lint_rules.tree import Finding, line_of
 # Maps each catalogue to two patterns: one for its entries, and one for their uses in the code.
 _CATALOGUES = {
     "core/base/planted_bugs.def": (r"\bPAXOSSTORE_BUG\((\w+)", r'\b(?:PLANTED_BUG|MUTATE)\(\s*(\w+)\b|\bBugNamed\("(\w+)"\)'),
+    "core/base/buggify.def": (r"\bPAXOSSTORE_BUGGIFY\((\w+)", r"\bBUGGIFY\((\w+)\)"),
     "core/base/sometimes.def": (r"\bPAXOSSTORE_SOMETIMES\((\w+)", r"\bSOMETIMES\((\w+)\)|\bSOMETIMES_IF\([^;]*?,\s*(\w+)\);"),
 }
 # These headers define the macros, so a match in them is not a use.
-_HEADERS = {"core/base/planted_bug.h", "core/base/sometimes.h"}
+_HEADERS = {"core/base/planted_bug.h", "core/base/buggify.h", "core/base/sometimes.h"}
 
 
 class Catalogues:
     name = "catalogue"
-    about = "planted bugs and rare branches that the code names are in their catalogue, and the other way round"
+    about = "planted bugs, buggify points and rare branches that the code names are in their catalogue, and the other way round"
 
     def check(self, tree):
         for catalogue, (entry, use) in _CATALOGUES.items():

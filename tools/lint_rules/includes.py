@@ -11,6 +11,8 @@ _PEERS = (*_DATA, "core/messages", "core/cluster", "core/peers")
 _CONTEXT = (*_PEERS, "core/replica/protocol", "core/replica/context")
 _ELEMENTS = (*_CONTEXT, "core/replica/objects", "core/replica/elements")
 _KERNEL = ("core/base", "core/runtime", "sim/kernel")
+_MACHINES = (*_KERNEL, "sim/network", "sim/disk", "sim/machines")
+_RUN = (*_MACHINES, "sim/faults", "sim/trace", "sim/run")
 _SIM = ("core", "storage", "sim")
 # These folders use processes, sockets or real time. Within sim/, only a layer that names one of them may include it.
 _OUTSIDE_RUNS = ("sim/os", "sim/campaign", "sim/store/bugs", "sim/store/real", "sim/calibrate")
@@ -44,6 +46,12 @@ MAY_INCLUDE = {
     "sim/kernel": _KERNEL,
     "sim/network": _KERNEL,
     "sim/disk": _KERNEL,
+    "sim/machines": _MACHINES,
+    "sim/streams": _MACHINES,
+    "sim/faults": _MACHINES,
+    "sim/trace": _RUN,
+    "sim/run": _RUN,
+    "sim/shrink": _RUN,
     "sim/check": ("core/base",),
     "sim/os": ("core/base",),
     "sim": ("core", "storage"),

@@ -8,7 +8,7 @@
 
 #include "absl/status/status.h"
 #include "sim/campaign/exit_codes.h"
-#include "sim/run/scenario.h"
+#include "sim/store/run/scenario.h"
 #include "tools/command_line/command_line.h"
 #include "tools/paxsim/trace_output.h"
 

@@ -4,7 +4,7 @@
 
 #include "absl/strings/numbers.h"
 #include "reports/trace/node_text.h"
-#include "sim/run/check_guard.h"
+#include "sim/kernel/check_guard.h"
 
 namespace paxosstore::paxsim {
 

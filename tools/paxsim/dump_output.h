@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-#include "sim/run/run.h"
+#include "sim/store/run/run.h"
 #include "tools/command_line/command_line.h"
 
 namespace paxosstore::paxsim {

@@ -10,9 +10,9 @@
 #include "net/console/progress_line.h"
 #include "scenarios/failure_file.h"
 #include "sim/os/replace_file.h"
-#include "sim/run/buggify.h"
-#include "sim/run/planted.h"
 #include "sim/shrink/story.h"
+#include "sim/store/run/code_points.h"
+#include "sim/store/run/planted.h"
 
 namespace paxosstore::paxsim {
 namespace {
@@ -97,7 +97,7 @@ std::optional<int> SwitchBugOn(const std::string& bug, const std::string& source
 std::optional<int> Prepare(const sim::FailureCase& failing, const std::string& source,
                            const Invocation& invocation) {
   const bool buggify = failing.scenario.buggify.value_or(sim::Ratio{}).numerator > 0;
-  if (buggify && !sim::BuggifyIsCompiledIn()) return HandOverToPlanted(invocation);
+  if (buggify && !sim::PlantedBugsAreCompiledIn()) return HandOverToPlanted(invocation);
   return SwitchBugOn(failing.bug, source + ": bug", invocation);
 }
 

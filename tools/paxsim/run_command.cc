@@ -9,8 +9,9 @@
 #include "reports/text_summary.h"
 #include "scenarios/writer.h"
 #include "sim/campaign/other_process.h"
-#include "sim/run/buggify.h"
-#include "sim/run/run.h"
+#include "sim/store/run/code_points.h"
+#include "sim/store/run/planted.h"
+#include "sim/store/run/run.h"
 #include "tools/paxsim/commands.h"
 #include "tools/paxsim/dump_output.h"
 #include "tools/paxsim/failure_files.h"
@@ -82,7 +83,7 @@ int Execute(RunFlags& flags, const Invocation& invocation) {
   if (!SetBuggify(flags.buggify, &named->scenario)) return kBadUsage;
   const sim::Scenario drawn = sim::DrawSwarm(named->scenario, flags.seed);
   const bool buggify = drawn.buggify.value_or(sim::Ratio{}).numerator > 0;
-  if (buggify && !sim::BuggifyIsCompiledIn()) return HandOverToPlanted(invocation);
+  if (buggify && !sim::PlantedBugsAreCompiledIn()) return HandOverToPlanted(invocation);
   sim::RunOptions options;
   options.record = !flags.trace_log.empty();
   options.history = !flags.history.path.empty();

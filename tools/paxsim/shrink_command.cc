@@ -8,7 +8,8 @@
 #include "net/node/settings/units.h"
 #include "scenarios/failure_file.h"
 #include "scenarios/schedule_file.h"
-#include "sim/run/buggify.h"
+#include "sim/store/run/code_points.h"
+#include "sim/store/run/planted.h"
 #include "tools/paxsim/commands.h"
 #include "tools/paxsim/failure_files.h"
 #include "tools/paxsim/scenario_files.h"
@@ -76,7 +77,7 @@ int ShrinkAndWrite(const ShrinkFlags& flags, sim::FailureCase failing,
 int Execute(const ShrinkFlags& flags, const Invocation& invocation) {
   if (flags.seed.has_value()) {
     // Campaigns run in paxsim_planted, so a seed that they report must run in that binary too.
-    if (!sim::BuggifyIsCompiledIn()) return HandOverToPlanted(invocation);
+    if (!sim::PlantedBugsAreCompiledIn()) return HandOverToPlanted(invocation);
     if (const auto code = SwitchBugOn(flags.bug, "--bug", invocation)) return *code;
     absl::StatusOr<sim::FailureCase> failing = CaptureSeed(flags);
     if (!failing.ok()) return Refuse(failing.status());

@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "sim/run/run.h"
+#include "sim/store/run/run.h"
 #include "sim/trace/trace.h"
 #include "tools/command_line/command_line.h"
 

@@ -3,8 +3,8 @@
 #include <string>
 
 #include "sim/campaign/statistics.h"
-#include "sim/run/planted.h"
 #include "sim/store/bugs/table.h"
+#include "sim/store/run/planted.h"
 
 namespace paxosstore::paxsim {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "absl/strings/str_format.h"
-#include "sim/run/planted.h"
+#include "sim/store/run/planted.h"
 
 namespace paxosstore::paxsim {
 namespace {

@@ -5,8 +5,8 @@
 
 #include "absl/strings/str_format.h"
 #include "sim/os/worker_pool.h"
-#include "sim/run/planted.h"
 #include "sim/store/bugs/trial.h"
+#include "sim/store/run/planted.h"
 
 namespace paxosstore::paxsim {
 namespace {

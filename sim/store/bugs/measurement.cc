@@ -12,7 +12,7 @@
 #include "core/base/check.h"
 #include "core/base/status_macros.h"
 #include "sim/os/worker_pool.h"
-#include "sim/run/planted.h"
+#include "sim/store/run/planted.h"
 
 namespace paxosstore::paxsim {
 

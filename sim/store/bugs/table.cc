@@ -7,8 +7,8 @@
 #include "absl/strings/str_format.h"
 #include "core/base/check.h"
 #include "core/base/status_macros.h"
-#include "sim/run/planted.h"
 #include "sim/store/bugs/table_json.h"
+#include "sim/store/run/planted.h"
 
 namespace paxosstore::paxsim {
 namespace {

@@ -13,8 +13,8 @@
 #include "core/base/check.h"
 #include "sim/campaign/one_run.h"
 #include "sim/os/worker_pool.h"
-#include "sim/run/planted.h"
-#include "sim/run/run.h"
+#include "sim/store/run/planted.h"
+#include "sim/store/run/run.h"
 
 namespace paxosstore::paxsim {
 namespace {

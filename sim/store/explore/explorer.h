@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "absl/functional/function_ref.h"
+#include "sim/kernel/judge.h"
 #include "sim/store/explore/small_replica.h"
-#include "sim/store/oracles/judge.h"
 
 namespace paxosstore::sim {
 

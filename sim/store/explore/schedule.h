@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "sim/kernel/judge.h"
 #include "sim/store/explore/small_replica.h"
-#include "sim/store/oracles/judge.h"
 #include "sim/trace/trace.h"
 
 namespace paxosstore::sim {

@@ -20,8 +20,8 @@
 
 #include "absl/container/flat_hash_map.h"
 #include "absl/functional/function_ref.h"
+#include "sim/kernel/judge.h"
 #include "sim/store/explore/small_replica.h"
-#include "sim/store/oracles/judge.h"
 #include "sim/store/oracles/watch.h"
 
 namespace paxosstore::sim {

@@ -56,7 +56,7 @@ class GuestNode final : private ReplicaEvents, private BuggifySource {
   SimulatorLink link_;
   // For each buggify point, nonzero if the point is enabled in this run. The guest then asks the
   // simulator each time whether the point fires.
-  BuggifyCounts rare_choices_{};
+  Counts rare_choices_{};
   std::unique_ptr<Life> life_;
 };
 

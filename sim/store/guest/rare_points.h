@@ -14,7 +14,7 @@ struct RarePoint {
   BuggifyPoint point;
 };
 inline constexpr RarePoint kRarePoints[] = {
-#define PAXOSSTORE_BUGGIFY(name, what) {#name, BuggifyPoint::name},
+#define PAXOSSTORE_BUGGIFY(name, what) {#name, NamedAfterConstant<BuggifyPoint>(#name)},
 #include "core/base/buggify.def"
 #undef PAXOSSTORE_BUGGIFY
 };

@@ -2,7 +2,7 @@
 // is written to, and the only messages are the periodic ones, at their usual rate.
 //
 // This class measures for how long the cluster has been quiet. The idle phase of a run
-// (sim/run/idle_phase.cc) demands a quiet period that is longer than every timer of a shard.
+// (sim/store/run/idle_phase.cc) demands a quiet period that is longer than every timer of a shard.
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_IDLE_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_IDLE_H_
 

@@ -3,8 +3,8 @@
 #include <cstdint>
 #include <string>
 
+#include "sim/kernel/judge.h"
 #include "sim/store/history/history.h"
-#include "sim/store/oracles/judge.h"
 
 namespace paxosstore::sim {
 

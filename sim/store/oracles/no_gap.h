@@ -30,9 +30,9 @@
 #include "core/messages/message.h"
 #include "core/messages/request.h"
 #include "core/runtime/time.h"
+#include "sim/kernel/judge.h"
 #include "sim/store/oracles/gap_bounds.h"
 #include "sim/store/oracles/health.h"
-#include "sim/store/oracles/judge.h"
 
 namespace paxosstore::sim {
 

@@ -17,7 +17,7 @@
 
 #include "core/base/ids.h"
 #include "core/messages/message.h"
-#include "sim/store/oracles/judge.h"
+#include "sim/kernel/judge.h"
 
 namespace paxosstore::sim {
 

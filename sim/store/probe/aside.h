@@ -4,7 +4,6 @@
 #ifndef PAXOSSTORE_SIM_STORE_PROBE_ASIDE_H_
 #define PAXOSSTORE_SIM_STORE_PROBE_ASIDE_H_
 
-#include <algorithm>
 #include <utility>
 
 #include "core/base/buggify.h"
@@ -14,25 +13,19 @@ namespace paxosstore::sim {
 
 class Aside {
  public:
-#ifdef PAXOSSTORE_PLANTED_BUGS
   Aside()
       : source_(std::exchange(internal_buggify::source, nullptr)),
-        counts_(internal_sometimes::Counts().begin(), internal_sometimes::Counts().end()) {}
+        sink_(std::exchange(internal_sometimes::sink, nullptr)) {}
   ~Aside() {
     internal_buggify::source = source_;
-    std::ranges::copy(counts_, internal_sometimes::Counts().begin());
+    internal_sometimes::sink = sink_;
   }
-#else
-  Aside() {}
-#endif
   Aside(const Aside&) = delete;
   Aside& operator=(const Aside&) = delete;
 
  private:
-#ifdef PAXOSSTORE_PLANTED_BUGS
   BuggifySource* const source_;
-  const SometimesCounts counts_;
-#endif
+  SometimesSink* const sink_;
 };
 
 }  // namespace paxosstore::sim

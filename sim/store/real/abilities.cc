@@ -12,47 +12,47 @@ enum class Needs : uint8_t { kNothing, kNetwork, kSmallDisk, kOurFiles, kLibrary
 
 Needs NeedsOf(FaultKind kind) {
   switch (kind) {
-    case FaultKind::kPartition:
-    case FaultKind::kBlockOneWay:
-    case FaultKind::kIsolate:
-    case FaultKind::kUnblock:
-    case FaultKind::kLinks:
-    case FaultKind::kRing:
-    case FaultKind::kCutLink:
-    case FaultKind::kRestoreLink:
-    case FaultKind::kSlowLink:
-    case FaultKind::kBandwidth:
-    case FaultKind::kCorruptFrames:
-    case FaultKind::kResetConnections:
+    case faults::kPartition:
+    case faults::kBlockOneWay:
+    case faults::kIsolate:
+    case faults::kUnblock:
+    case faults::kLinks:
+    case faults::kRing:
+    case faults::kCutLink:
+    case faults::kRestoreLink:
+    case faults::kSlowLink:
+    case faults::kBandwidth:
+    case faults::kCorruptFrames:
+    case faults::kResetConnections:
       return Needs::kNetwork;
-    case FaultKind::kFullDisk:
-    case FaultKind::kFreeDisk:
+    case faults::kFullDisk:
+    case faults::kFreeDisk:
       return Needs::kSmallDisk;
-    case FaultKind::kBitRot:
-    case FaultKind::kSnapshotDisk:
-    case FaultKind::kRollBackDisk:
-    case FaultKind::kWipeDisk:
-    case FaultKind::kLoseFile:
-    case FaultKind::kOldFile:
-    case FaultKind::kAddMember:
-    case FaultKind::kRemoveMember:
-    case FaultKind::kMoveSlots:
+    case faults::kBitRot:
+    case faults::kSnapshotDisk:
+    case faults::kRollBackDisk:
+    case faults::kWipeDisk:
+    case faults::kLoseFile:
+    case faults::kOldFile:
+    case faults::kAddMember:
+    case faults::kRemoveMember:
+    case faults::kMoveSlots:
       return Needs::kOurFiles;
-    case FaultKind::kDrift:
-    case FaultKind::kJumpWall:
-    case FaultKind::kStallDisk:
-    case FaultKind::kSlowDisk:
-    case FaultKind::kSyncError:
-    case FaultKind::kReadErrors:
-    case FaultKind::kMisreads:
+    case faults::kDrift:
+    case faults::kJumpWall:
+    case faults::kStallDisk:
+    case faults::kSlowDisk:
+    case faults::kSyncError:
+    case faults::kReadErrors:
+    case faults::kMisreads:
       return Needs::kLibrary;
-    case FaultKind::kLostWrite:
-    case FaultKind::kMisdirectedWrite:
-    case FaultKind::kLostTail:
-    case FaultKind::kLyingSync:
-    case FaultKind::kStopProcess:
-    case FaultKind::kReplaceMachine:
-    case FaultKind::kReturnOldMachine:
+    case faults::kLostWrite:
+    case faults::kMisdirectedWrite:
+    case faults::kLostTail:
+    case faults::kLyingSync:
+    case faults::kStopProcess:
+    case faults::kReplaceMachine:
+    case faults::kReturnOldMachine:
       return Needs::kSimulator;
     default:
       return Needs::kNothing;
@@ -77,8 +77,8 @@ bool IsOfMachine(FaultKind kind) { return NeedsOf(kind) == Needs::kLibrary; }
 
 std::string_view WhyNot(const sim::Fault& fault, const Means& means) {
   if (fault.when.on()) return "its trigger cannot be observed in a real node";
-  if (fault.lasts.ns > 0 || fault.kind == FaultKind::kBlockLink ||
-      fault.kind == FaultKind::kBadLink || fault.kind == FaultKind::kAskChange) {
+  if (fault.lasts.ns > 0 || fault.kind == faults::kBlockLink || fault.kind == faults::kBadLink ||
+      fault.kind == faults::kAskChange) {
     return "only the simulator can inject it";
   }
   switch (NeedsOf(fault.kind)) {
@@ -101,17 +101,17 @@ std::string_view WhyNot(const sim::Fault& fault, const Means& means) {
 
 std::string_view HowElse(FaultKind kind) {
   switch (kind) {
-    case FaultKind::kCrash:
-    case FaultKind::kCrashZone:
-    case FaultKind::kCrashDuringStart:
+    case faults::kCrash:
+    case faults::kCrashZone:
+    case faults::kCrashDuringStart:
       return "kill -9; what was written and not synced survives";
-    case FaultKind::kCrashAfterSend:
-    case FaultKind::kCrashAfterSync:
-    case FaultKind::kCrashBeforeSync:
+    case faults::kCrashAfterSend:
+    case faults::kCrashAfterSync:
+    case faults::kCrashBeforeSync:
       return "kill -9 at the planned time, not at that step of the node";
-    case FaultKind::kLinks:
+    case faults::kLinks:
       return "applied to IP packets, which TCP retransmits";
-    case FaultKind::kSyncError:
+    case faults::kSyncError:
       return "the call fails; no data is lost";
     default:
       return "";

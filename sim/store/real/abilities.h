@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "sim/faults/fault.h"
-#include "sim/run/scenario.h"
+#include "sim/store/run/scenario.h"
 
 namespace paxosstore::paxsim::real {
 

@@ -15,18 +15,18 @@ uint32_t Bit(NodeId node) { return node.value() == 0 ? 0 : 1u << (node.value() -
 uint32_t FaultyNodes(const Fault& fault, uint32_t nodes) {
   const uint32_t all = (1u << nodes) - 1;
   switch (fault.kind) {
-    case FaultKind::kPartition:
+    case faults::kPartition:
       return 2 * std::popcount(fault.nodes & all) <= static_cast<int>(nodes) ? fault.nodes & all
                                                                              : all & ~fault.nodes;
-    case FaultKind::kBlockOneWay:
-    case FaultKind::kCrashZone:
+    case faults::kBlockOneWay:
+    case faults::kCrashZone:
       return fault.nodes;
-    case FaultKind::kLinks:
-    case FaultKind::kRing:
-    case FaultKind::kCorruptFrames:
+    case faults::kLinks:
+    case faults::kRing:
+    case faults::kCorruptFrames:
       return all;
-    case FaultKind::kCutLink:
-    case FaultKind::kSlowLink:
+    case faults::kCutLink:
+    case faults::kSlowLink:
       return fault.nodes | Bit(fault.node);
     default:
       return Bit(fault.node);
@@ -36,39 +36,39 @@ uint32_t FaultyNodes(const Fault& fault, uint32_t nodes) {
 // Returns the kind of the later fault that ends one of this kind.
 FaultKind EndOf(FaultKind kind) {
   switch (kind) {
-    case FaultKind::kPause:
-      return FaultKind::kResume;
-    case FaultKind::kPartition:
-    case FaultKind::kBlockOneWay:
-    case FaultKind::kIsolate:
-    case FaultKind::kRing:
-      return FaultKind::kUnblock;
-    case FaultKind::kCutLink:
-      return FaultKind::kRestoreLink;
-    case FaultKind::kFullDisk:
-      return FaultKind::kFreeDisk;
-    case FaultKind::kLinks:
-    case FaultKind::kSlowLink:
-    case FaultKind::kBandwidth:
-    case FaultKind::kCorruptFrames:
-    case FaultKind::kSlowDisk:
-    case FaultKind::kReadErrors:
-    case FaultKind::kMisreads:
+    case faults::kPause:
+      return faults::kResume;
+    case faults::kPartition:
+    case faults::kBlockOneWay:
+    case faults::kIsolate:
+    case faults::kRing:
+      return faults::kUnblock;
+    case faults::kCutLink:
+      return faults::kRestoreLink;
+    case faults::kFullDisk:
+      return faults::kFreeDisk;
+    case faults::kLinks:
+    case faults::kSlowLink:
+    case faults::kBandwidth:
+    case faults::kCorruptFrames:
+    case faults::kSlowDisk:
+    case faults::kReadErrors:
+    case faults::kMisreads:
       return kind;  // a fault of the same kind restores the normal values
     default:
-      return FaultKind::kRestart;
+      return faults::kRestart;
   }
 }
 
 bool IsOver(const Fault& fault) {
   switch (fault.kind) {
-    case FaultKind::kSlowLink:
-    case FaultKind::kSlowDisk:
+    case faults::kSlowLink:
+    case faults::kSlowDisk:
       return fault.length.ns == 0;
-    case FaultKind::kBandwidth:
-    case FaultKind::kCorruptFrames:
-    case FaultKind::kReadErrors:
-    case FaultKind::kMisreads:
+    case faults::kBandwidth:
+    case faults::kCorruptFrames:
+    case faults::kReadErrors:
+    case faults::kMisreads:
       return fault.amount == 0;
     default:
       return false;
@@ -78,12 +78,12 @@ bool IsOver(const Fault& fault) {
 // Returns true if no later fault ends this kind: it is over at once, or after its duration.
 bool EndsByItself(FaultKind kind) {
   switch (kind) {
-    case FaultKind::kResetConnections:
-    case FaultKind::kStallDisk:
-    case FaultKind::kSyncError:
-    case FaultKind::kBitRot:
-    case FaultKind::kDrift:
-    case FaultKind::kJumpWall:
+    case faults::kResetConnections:
+    case faults::kStallDisk:
+    case faults::kSyncError:
+    case faults::kBitRot:
+    case faults::kDrift:
+    case faults::kJumpWall:
       return true;
     default:
       return false;

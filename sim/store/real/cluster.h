@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "core/base/ids.h"
+#include "sim/machines/supervisor.h"
 #include "sim/store/real/node_plan.h"
 #include "sim/store/real/process.h"
-#include "sim/store/world/supervisor.h"
 
 namespace paxosstore::paxsim::real {
 

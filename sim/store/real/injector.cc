@@ -36,7 +36,7 @@ void Injector::Start(NodeId node, Instant now) {
   cluster_->Start(node);
   std::optional<Duration>& dies = dies_after_start_[node.value()];
   if (!dies.has_value()) return;
-  const Fault end{.at = now + *dies, .kind = FaultKind::kKillProcess, .node = node};
+  const Fault end{.at = now + *dies, .kind = faults::kKillProcess, .node = node};
   dies.reset();
   auto place = plan_.begin() + static_cast<ptrdiff_t>(next_);
   while (place != plan_.end() && place->at <= end.at) ++place;
@@ -45,28 +45,28 @@ void Injector::Start(NodeId node, Instant now) {
 
 bool Injector::ApplyToProcess(const Fault& fault, Instant now) {
   switch (fault.kind) {
-    case FaultKind::kCrash:
-    case FaultKind::kCrashAfterSend:
-    case FaultKind::kCrashAfterSync:
-    case FaultKind::kCrashBeforeSync:
-    case FaultKind::kKillProcess:
+    case faults::kCrash:
+    case faults::kCrashAfterSend:
+    case faults::kCrashAfterSync:
+    case faults::kCrashBeforeSync:
+    case faults::kKillProcess:
       return cluster_->Kill(fault.node), true;
-    case FaultKind::kCrashZone:
+    case faults::kCrashZone:
       for (const NodeId node : cluster_->nodes()) {
         if ((fault.nodes >> (node.value() - 1) & 1) != 0) cluster_->Kill(node);
       }
       return true;
-    case FaultKind::kCrashDuringStart:
+    case faults::kCrashDuringStart:
       return dies_after_start_[fault.node.value()] = fault.length, true;
-    case FaultKind::kRestart:
+    case faults::kRestart:
       return Start(fault.node, now), true;
-    case FaultKind::kAddMember:
-    case FaultKind::kRemoveMember:
-    case FaultKind::kMoveSlots:
+    case faults::kAddMember:
+    case faults::kRemoveMember:
+    case faults::kMoveSlots:
       return operator_.Order(fault), true;
-    case FaultKind::kPause:
+    case faults::kPause:
       return cluster_->Pause(fault.node), true;
-    case FaultKind::kResume:
+    case faults::kResume:
       return cluster_->Resume(fault.node), true;
     default:
       return false;
@@ -77,21 +77,21 @@ bool Injector::ApplyToDisk(const Fault& fault) {
   const NodeId node = fault.node;
   const auto amount = static_cast<uint64_t>(fault.amount);
   switch (fault.kind) {
-    case FaultKind::kFullDisk:
+    case faults::kFullDisk:
       return disks_->Fill(node), true;
-    case FaultKind::kFreeDisk:
+    case faults::kFreeDisk:
       return disks_->Free(node), true;
-    case FaultKind::kBitRot:
+    case faults::kBitRot:
       return disks_->Rot(node, amount), true;
-    case FaultKind::kSnapshotDisk:
+    case faults::kSnapshotDisk:
       return disks_->Snapshot(node), true;
-    case FaultKind::kRollBackDisk:
+    case faults::kRollBackDisk:
       return disks_->RollBack(node), true;
-    case FaultKind::kWipeDisk:
+    case faults::kWipeDisk:
       return disks_->Wipe(node), true;
-    case FaultKind::kLoseFile:
+    case faults::kLoseFile:
       return disks_->LoseFile(node, amount), true;
-    case FaultKind::kOldFile:
+    case faults::kOldFile:
       return disks_->ReturnOldFile(node, amount), true;
     default:
       return false;
@@ -101,19 +101,19 @@ bool Injector::ApplyToDisk(const Fault& fault) {
 bool Injector::ApplyToMachine(const Fault& fault) {
   const NodeId node = fault.node;
   switch (fault.kind) {
-    case FaultKind::kDrift:
+    case faults::kDrift:
       return machines_->SetDrift(node, fault.amount), true;
-    case FaultKind::kJumpWall:
+    case faults::kJumpWall:
       return machines_->JumpWall(node, Milliseconds(fault.amount)), true;
-    case FaultKind::kStallDisk:
+    case faults::kStallDisk:
       return machines_->StallDisk(node, fault.length), true;
-    case FaultKind::kSlowDisk:
+    case faults::kSlowDisk:
       return machines_->SlowDisk(node, fault.length), true;
-    case FaultKind::kSyncError:
+    case faults::kSyncError:
       return machines_->FailNextSync(node), true;
-    case FaultKind::kReadErrors:
+    case faults::kReadErrors:
       return machines_->SetReadErrors(node, fault.amount), true;
-    case FaultKind::kMisreads:
+    case faults::kMisreads:
       return machines_->SetMisreads(node, fault.amount), true;
     default:
       return false;
@@ -122,28 +122,28 @@ bool Injector::ApplyToMachine(const Fault& fault) {
 
 void Injector::ApplyToLinks(const Fault& fault) {
   switch (fault.kind) {
-    case FaultKind::kLinks:
+    case faults::kLinks:
       return links_->SetAllLinks(fault.links);
-    case FaultKind::kPartition:
+    case faults::kPartition:
       return links_->Partition(fault.nodes);
-    case FaultKind::kBlockOneWay:
+    case faults::kBlockOneWay:
       return links_->BlockOneWay(fault.nodes);
-    case FaultKind::kIsolate:
+    case faults::kIsolate:
       return links_->Isolate(fault.node);
-    case FaultKind::kUnblock:
+    case faults::kUnblock:
       return links_->UnblockAll();
-    case FaultKind::kRing:
+    case faults::kRing:
       return links_->MakeRing(static_cast<uint32_t>(fault.amount));
-    case FaultKind::kCutLink:
-    case FaultKind::kRestoreLink:
-      return links_->SetCut(fault.node, fault.nodes, fault.kind == FaultKind::kCutLink);
-    case FaultKind::kSlowLink:
+    case faults::kCutLink:
+    case faults::kRestoreLink:
+      return links_->SetCut(fault.node, fault.nodes, fault.kind == faults::kCutLink);
+    case faults::kSlowLink:
       return links_->SlowDown(fault.node, fault.nodes, fault.length);
-    case FaultKind::kBandwidth:
+    case faults::kBandwidth:
       return links_->SetBandwidth(fault.node, static_cast<uint64_t>(fault.amount));
-    case FaultKind::kCorruptFrames:
+    case faults::kCorruptFrames:
       return links_->SetCorruption({static_cast<uint64_t>(fault.amount), 1000});
-    case FaultKind::kResetConnections:
+    case faults::kResetConnections:
       return links_->ResetConnections(fault.node);
     default:
       return;

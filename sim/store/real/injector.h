@@ -33,7 +33,7 @@ class Injector {
   // Drops the rest of the plan and ends all faults.
   void Heal();
 
-  const sim::FaultCounts& counts() const { return counts_; }
+  const sim::Counts& counts() const { return counts_; }
   // Returns the faults injected so far, with their actual times.
   const sim::FaultPlan& done() const { return done_; }
   const Operator& changes() const { return operator_; }
@@ -57,7 +57,7 @@ class Injector {
   size_t next_ = 0;
   // Indexed by node id: if set, the node is killed this long after its next start.
   std::vector<std::optional<Duration>> dies_after_start_;
-  sim::FaultCounts counts_{};
+  sim::Counts counts_;
   sim::FaultPlan done_;
 };
 

@@ -7,8 +7,8 @@
 #include <thread>
 #include <vector>
 
-#include "sim/run/scenario.h"
 #include "sim/store/real/real_client.h"
+#include "sim/store/run/scenario.h"
 
 namespace paxosstore::paxsim::real {
 

@@ -23,7 +23,7 @@ void Operator::Tick() {
   const bool made = how == "exit code 0", refused = how == "exit code 2";
   if (made) {
     std::erase(members_, orders_.front().node);
-    const bool has_left = orders_.front().kind == sim::FaultKind::kRemoveMember;
+    const bool has_left = orders_.front().kind == sim::faults::kRemoveMember;
     (has_left ? removed_ : members_).push_back(orders_.front().node);
   }
   if (made || refused) orders_.pop_front();
@@ -43,7 +43,7 @@ std::vector<NodeId> Operator::ReceiversOf(const sim::Fault& move) const {
 // node has exited, so paxosctl would treat it as down instead.
 bool Operator::NeedsRemoved(const sim::Fault& order) const {
   const auto was_removed = [this](NodeId node) { return std::ranges::count(removed_, node) > 0; };
-  return order.kind == sim::FaultKind::kMoveSlots
+  return order.kind == sim::faults::kMoveSlots
              ? std::ranges::any_of(ReceiversOf(order), was_removed)
              : was_removed(order.node);
 }
@@ -58,9 +58,9 @@ void Operator::Begin() {
   const NodePlan& plan = cluster_->plan(asked);
   std::vector<std::string> words = {
       std::filesystem::path(plan.argv[0]).replace_filename("paxosctl"), "cluster"};
-  if (order.kind == sim::FaultKind::kAddMember) {
+  if (order.kind == sim::faults::kAddMember) {
     words.insert(words.end(), {"add", address(asked), address(order.node)});
-  } else if (order.kind == sim::FaultKind::kRemoveMember) {
+  } else if (order.kind == sim::faults::kRemoveMember) {
     words.insert(words.end(), {"remove", address(asked), ToString(order.node)});
   } else {
     words.insert(words.end(), {"move-slots", address(asked)});

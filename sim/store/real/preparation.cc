@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "core/base/status_macros.h"
-#include "sim/run/fault_plan.h"
 #include "sim/store/real/abilities.h"
 #include "sim/store/real/etcd_requests.h"
+#include "sim/store/run/fault_plan.h"
 
 namespace paxosstore::paxsim::real {
 namespace {
@@ -39,7 +39,7 @@ Machines SeparateNodes(uint32_t nodes, const RealOptions& options) {
 
 bool FillsDisks(const sim::FaultPlan& plan) {
   return std::any_of(plan.begin(), plan.end(),
-                     [](const auto& fault) { return fault.kind == sim::FaultKind::kFullDisk; });
+                     [](const auto& fault) { return fault.kind == sim::faults::kFullDisk; });
 }
 
 // Called only if the plan fills disks, because a disk in memory syncs faster than a real one.

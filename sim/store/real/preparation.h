@@ -6,9 +6,9 @@
 #include <memory>
 
 #include "absl/status/statusor.h"
-#include "sim/run/scenario.h"
 #include "sim/store/real/run.h"
 #include "sim/store/real/testbed.h"
+#include "sim/store/run/scenario.h"
 
 namespace paxosstore::paxsim::real {
 

@@ -28,7 +28,7 @@ void RealClient::TakeNewName() {
 void RealClient::Run() {
   while (context_.stop->Sleep(draws_.Think(operations_ + 1))) {
     ++operations_;
-    sim::RandomStream random = draws_.At(sim::Purpose::kCommand, operations_, 0);
+    sim::RandomStream random = draws_.At(sim::purposes::kCommand, operations_, 0);
     const uint32_t object = context_.commands->DrawObject(random);
     const uint64_t unique = name_.value() * 100'000 + ++drawn_;
     const NodeId node = draws_.FirstNode(operations_, last_good_);

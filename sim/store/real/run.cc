@@ -9,13 +9,13 @@
 
 #include "core/base/status_macros.h"
 #include "net/console/progress_line.h"
-#include "sim/run/run.h"
 #include "sim/store/oracles/convergence.h"
 #include "sim/store/real/final_reads.h"
 #include "sim/store/real/interruption.h"
 #include "sim/store/real/load.h"
 #include "sim/store/real/preparation.h"
 #include "sim/store/real/verdict.h"
+#include "sim/store/run/run.h"
 #include "sim/store/world/operator.h"
 
 namespace paxosstore::paxsim::real {

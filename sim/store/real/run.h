@@ -11,12 +11,12 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "sim/run/run_report.h"
-#include "sim/run/scenario.h"
 #include "sim/store/real/cluster.h"
 #include "sim/store/real/figures.h"
 #include "sim/store/real/vitals.h"
 #include "sim/store/real/waits.h"
+#include "sim/store/run/run_report.h"
+#include "sim/store/run/scenario.h"
 
 namespace paxosstore::paxsim::real {
 

@@ -50,7 +50,7 @@ void AddWallTimes(const sim::FaultPlan& done, int64_t began_ms, sim::RecordedHis
   // This covers rounding, and the corrections of the machine's wall clock during a run.
   constexpr int64_t kSlackMs = 20;
   const auto is_clock_fault = [](const sim::Fault& fault) {
-    return fault.kind == sim::FaultKind::kDrift || fault.kind == sim::FaultKind::kJumpWall;
+    return fault.kind == sim::faults::kDrift || fault.kind == sim::faults::kJumpWall;
   };
   if (std::ranges::any_of(done, is_clock_fault)) return;
   for (sim::ObjectHistory& object : history->objects) {

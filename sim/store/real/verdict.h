@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "sim/faults/fault.h"
-#include "sim/run/scenario.h"
+#include "sim/kernel/judge.h"
 #include "sim/store/history/recorded_history.h"
-#include "sim/store/oracles/judge.h"
+#include "sim/store/run/scenario.h"
 
 namespace paxosstore::paxsim::real {
 

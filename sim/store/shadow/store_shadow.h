@@ -22,7 +22,7 @@
 #include "core/paxoslog/entry_store.h"
 #include "core/runtime/executor.h"
 #include "sim/disk/sim_disk.h"
-#include "sim/store/oracles/judge.h"
+#include "sim/kernel/judge.h"
 #include "sim/store/shadow/engine_reader.h"
 #include "sim/store/shadow/engine_shadow.h"
 #include "sim/store/shadow/log_shadow.h"

@@ -33,7 +33,7 @@ CancelledWait::CancelledWait(const ClientSession* session, const Target& target)
       ticked_at_(session->world().clock(target.node).Now()),
       heard_(CountHeard()) {
   // Short timeouts race with the request's first read and with its pop. Long ones outlast faults.
-  RandomStream random = session_->draws().At(Purpose::kCommand, target_.number, 2);
+  RandomStream random = session_->draws().At(purposes::kCommand, target_.number, 2);
   const bool is_long = !target_.is_pipelined && random.Below(2) == 0;
   timeout_ = random.Between(
       {}, is_long ? kLongTimeoutMax : Microseconds(int64_t{200} << random.Below(11)));

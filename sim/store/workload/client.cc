@@ -15,7 +15,7 @@ constexpr uint64_t kFarFutureToken = uint64_t{1} << 60;
 
 // Half of the requests of a pipeline are sent together with the one before.
 Duration DrawPipelineGap(const ClientDraws& draws, uint64_t operation) {
-  RandomStream random = draws.At(Purpose::kThink, operation, 0);
+  RandomStream random = draws.At(purposes::kThink, operation, 0);
   if (random.Below(2) == 0) return {};
   return random.Between({}, Microseconds(int64_t{50} << random.Below(8)));
 }
@@ -141,7 +141,7 @@ std::optional<RequestId> Client::MakeId(const ScriptedOperation& operation) cons
   }
   // A client that expects an answer must be able to ask again.
   if (!session_.answers_expected && session_.draws()
-                                        .At(Purpose::kCommand, operation.number, 1)
+                                        .At(purposes::kCommand, operation.number, 1)
                                         .Chance(session_.spec().nameless)) {
     return std::nullopt;
   }

@@ -11,6 +11,18 @@
 
 namespace paxosstore::sim {
 
+// The random choices of a client. Occasion::stream is the client's actor id, and the rest of the
+// Occasion identifies the operation and the attempt.
+namespace purposes {
+inline constexpr Purpose kThink("think", 12);
+inline constexpr Purpose kCommand("command", 13);
+inline constexpr Purpose kNode("node", 14);
+inline constexpr Purpose kAbandon("abandon", 15);
+inline constexpr Purpose kRetryPause("retry pause", 16);
+inline constexpr Purpose kClientLoss("client loss", 17);
+inline constexpr Purpose kClientDelay("client delay", 18);
+}  // namespace purposes
+
 class ClientDraws {
  public:
   // Creates the source of random choices for the client `actor`, in a cluster with the nodes 1 to

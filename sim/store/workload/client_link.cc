@@ -12,7 +12,7 @@ constexpr uint64_t kBadLinkStates = 5;
 // that number identifies these choices.
 LinkState StateOfLink(const ClientSession& session, NodeId node) {
   const auto period = static_cast<uint64_t>(session.world().now().ns / kLinkStateLasts.ns);
-  RandomStream random = session.draws().At(Purpose::kClientLoss, 0, period << 8 | node.value());
+  RandomStream random = session.draws().At(purposes::kClientLoss, 0, period << 8 | node.value());
   if (!random.Chance(session.spec().links.bad)) return LinkState::kGood;
   return static_cast<LinkState>(1 + random.Below(kBadLinkStates));
 }
@@ -29,18 +29,18 @@ std::optional<Duration> DrawTravel(const ClientSession& session, const ClientMes
   const LinkState state = StateOfLink(session, message.node);
   const LinkState one_way = message.is_answer ? LinkState::kNoAnswers : LinkState::kNoRequests;
   if (state == LinkState::kBlocked || state == one_way) return std::nullopt;
-  RandomStream loss = session.draws().At(Purpose::kClientLoss, message.operation, ordinal);
+  RandomStream loss = session.draws().At(purposes::kClientLoss, message.operation, ordinal);
   if (loss.Chance(state == LinkState::kLossy ? Ratio{1, 2} : session.spec().loss)) {
     return std::nullopt;
   }
-  RandomStream delay = session.draws().At(Purpose::kClientDelay, message.operation, ordinal);
+  RandomStream delay = session.draws().At(purposes::kClientDelay, message.operation, ordinal);
   const Duration usual = Sample(session.spec().latency, delay);
   return state == LinkState::kSlow ? usual + DrawLinkDelay(session, delay) : usual;
 }
 
 std::optional<Duration> DrawDuplicate(const ClientSession& session, const ClientMessage& request) {
   RandomStream random =
-      session.draws().At(Purpose::kClientLoss, request.operation, uint64_t{request.attempt} << 32);
+      session.draws().At(purposes::kClientLoss, request.operation, uint64_t{request.attempt} << 32);
   if (!random.Chance(session.spec().links.duplicate)) return std::nullopt;
   return session.spec().latency.base + DrawLinkDelay(session, random);
 }

@@ -83,7 +83,7 @@ ScriptedOperation PlanLongWait(const CommandMaker& maker, ScriptedOperation usua
 ClientPlan DrawPlan(const ClientSession& session, uint64_t number, uint64_t unique,
                     const std::vector<bool>& must_read) {
   const CommandMaker& maker = *session.context.commands;
-  RandomStream random = session.draws().At(Purpose::kCommand, number, 0);
+  RandomStream random = session.draws().At(purposes::kCommand, number, 0);
   const uint32_t object = maker.DrawObject(random);
   if (must_read[object]) return {Planned(OperationKind::kPlain, object, maker.MakeRead(object))};
   ScriptedOperation next =
@@ -112,7 +112,7 @@ ClientPlan DrawPlan(const ClientSession& session, uint64_t number, uint64_t uniq
 
 ClientPlan DrawAfterListing(const ClientSession& session, uint64_t number,
                             const std::vector<uint32_t>& objects) {
-  RandomStream random = session.draws().At(Purpose::kCommand, number, 3);
+  RandomStream random = session.draws().At(purposes::kCommand, number, 3);
   const bool flushes = random.Chance(session.spec().use.flushes);
   ClientPlan plan;
   for (const uint32_t object : objects) {

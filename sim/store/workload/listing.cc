@@ -39,7 +39,7 @@ Listing::Listing(const ClientSession* session, const ScriptedOperation& operatio
       on_end_(std::move(on_end)),
       oracle_(&session->world().judge(), &session->world().watch().ledger(),
               ObjectsOfShard(session->world(), shard_)) {
-  RandomStream random = session_->draws().At(Purpose::kCommand, operation.number, 2);
+  RandomStream random = session_->draws().At(purposes::kCommand, operation.number, 2);
   page_size_ = 1u << random.Below(6);
   const bool by_place = random.Below(2) == 0;
   session_->AfterAt(host_, session_->spec().latency.base,

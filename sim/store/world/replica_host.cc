@@ -34,17 +34,11 @@ bool HasStoredVote(const HostContext& context, NodeId node, ShardId shard) {
 // The members are destroyed in reverse order, so the replica is destroyed before its dependencies.
 struct ReplicaHost::Process {
   Process(ReplicaHost* host)
-      : executor(host->context_.queue, host->actor_, host->clock_),
-        disk(host->disk_.Mount()),
-        network(host->context_.network->Attach(host->node_, host->shard_, host->actor_)),
-        requests(host->context_.judge, host->node_, host->context_.RequestBound()),
+      : requests(host->context_.judge, host->node_, host->context_.RequestBound()),
         answers(host->context_.no_gap, host->node_, host->shard_),
         backlog(host->context_.judge, host->node_, host->context_.options->shard),
-        replica(host->MakeReplica(this)) {}
+        replica(host->MakeReplica()) {}
 
-  SimExecutor executor;
-  std::unique_ptr<SimDisk> disk;
-  std::unique_ptr<SimNetwork> network;
   RequestsEnd requests;
   Answers answers;
   BacklogLimit backlog;
@@ -52,31 +46,21 @@ struct ReplicaHost::Process {
   bool stopping = false;
 };
 
-ReplicaHost::ReplicaHost(HostContext context, NodeId node, ShardId shard, const SimClock* clock,
-                         Claims* claims, OnFailure on_failure)
-    : ClaimReporter(claims, node, &disk_),
+ReplicaHost::ReplicaHost(HostContext context, NodeId node, ShardId shard, Claims* claims)
+    : Host(context.simulation, node, ActorName(node, shard)),
+      ClaimReporter(claims, node, &disk_),
       context_(context),
-      node_(node),
-      shard_(shard),
-      clock_(clock),
-      on_failure_(std::move(on_failure)),
-      actor_(context.queue->AddActor(ActorName(node, shard))),
-      disk_(context.queue, actor_, context.decisions, context.options->disk),
-      random_(context.decisions, context.queue, actor_),
       platter_(Salt()) {
   disk_.set_on_durable([this](std::string_view file, uint64_t offset, std::string_view bytes) {
     OnDurableBytes(file, offset, bytes);
   });
   platter_.set_on_empty(
       [this](std::string_view object) { context_.watch->OnDurableEmpty(node_, object); });
-  disk_.set_on_sync_asked([this] { context_.on_milestone(node_, Milestone::kAsksForSync); });
   disk_.set_on_directory_sync_asked([this] {
-    context_.on_milestone(node_, Milestone::kChangesFiles);
+    simulation_->Reach(node_, milestones::kChangesFiles);
     // A replica is deleted file by file, and a fault may wait for any of these steps.
-    if (given_away_ && serves() && !holds())
-      context_.on_milestone(node_, Milestone::kClosesReplica);
+    if (given_away_ && serves() && !holds()) simulation_->Reach(node_, milestones::kClosesReplica);
   });
-  disk_.set_on_read([this] { context_.on_milestone(node_, Milestone::kReads); });
   disk_.set_stray_targets([this] {
     std::vector<DiskPlace> targets = WhatIsAttested().Runs();
     if (context_.options->store.repair)
@@ -97,7 +81,7 @@ ReplicaHost::~ReplicaHost() = default;
 
 // The salt is the same each time that the store on this disk is opened.
 uint64_t ReplicaHost::Salt() const {
-  return SubSeed(context_.seed, "salt", node_.value() * 1000 + shard_.value());
+  return SubSeed(simulation_->seed(), "salt", node_.value() * 1000 + shard_.value());
 }
 
 // A node's clock may run at up to twice or half the true rate; a request that waits for a stalled
@@ -106,9 +90,7 @@ Duration HostContext::RequestBound() const {
   return options->shard.request_timeout * 2 + Seconds(1);
 }
 
-void ReplicaHost::Start() {
-  CHECK(!running());
-  ++starts_;
+void ReplicaHost::StartProcess() {
   errors_before_ = disk_.errors_given();
   process_ = std::make_unique<Process>(this);
   if (found_old_) return OnStopped(absl::AbortedError("the data directory is outdated"), true);
@@ -140,7 +122,7 @@ uint32_t ReplicaHost::FindReadsUpto() {
     const uint32_t old_format = context_.options->old_data_format;
     return old_format != 0 && node_ == NodeId(1) ? old_format : storage::kDataFormat;
   }
-  return guests->ReadsUpto(SeamOf(nullptr)).value_or(storage::kDataFormat);
+  return guests->ReadsUpto(Seam()).value_or(storage::kDataFormat);
 }
 
 absl::Status ReplicaHost::RaiseDataFormat(uint32_t format) {
@@ -149,11 +131,12 @@ absl::Status ReplicaHost::RaiseDataFormat(uint32_t format) {
   return absl::OkStatus();
 }
 
-ReplicaSeam ReplicaHost::SeamOf(Process* process) {
+ReplicaSeam ReplicaHost::Seam() {
+  Runtime* const process = runtime();
   return {node_,
           shard_,
           context_.placement,
-          const_cast<SimClock*>(clock_),
+          clock_,
           process == nullptr ? nullptr : &process->executor,
           process == nullptr ? nullptr : process->disk.get(),
           process == nullptr ? nullptr : process->network.get(),
@@ -161,8 +144,8 @@ ReplicaSeam ReplicaHost::SeamOf(Process* process) {
           ZonesOf(*context_.options)};
 }
 
-std::unique_ptr<Replica> ReplicaHost::MakeReplica(Process* process) {
-  ReplicaSeam seam = SeamOf(process);
+std::unique_ptr<Replica> ReplicaHost::MakeReplica() {
+  ReplicaSeam seam = Seam();
   ReplicaEvents* const events = this;
   std::unique_ptr<Replica> guest;
   const bool may = may_be_guest_ && context_.options->guests != nullptr;
@@ -200,7 +183,7 @@ void ReplicaHost::OnStopped(const absl::Status& status, bool refused) {
                                                  std::string(status.message()));
     return;
   }
-  on_failure_(status, refused);
+  simulation_->Exit(node_, std::string(status.message()), refused);
 }
 
 absl::Status ReplicaHost::OnOpened() {
@@ -261,7 +244,7 @@ void ReplicaHost::OnClosed() {
   claims().OnClosed(node_);
   given_away_ = true;
   left_with_ = joined_with_;
-  context_.on_milestone(node_, Milestone::kClosesReplica);
+  simulation_->Reach(node_, milestones::kClosesReplica);
   AddSinceStart(process_->replica->stats(), &ended_);
 }
 
@@ -279,41 +262,23 @@ EntryId ReplicaHost::FlushedElements(std::string_view object) const {
   return shadow_ == nullptr ? EntryId() : shadow_->engine().OldestPossible(object).applied;
 }
 
-void ReplicaHost::EndProcess() {
-  context_.queue->Kill(actor_);
+void ReplicaHost::StopProcess() {
   if (process_ != nullptr) AddSinceStart(process_->replica->stats(), &ended_);
   process_.reset();
+  SettleStrayWrites();
 }
 
 void ReplicaHost::Crash() {
-  EndProcess();
-  SettleStrayWrites();
-  disk_.Crash();
+  Host::Crash();
   memory_lost_ = memory_lost_ || context_.options->suspect_disk == node_.value();
 }
 
-void ReplicaHost::KillProcess() {
-  EndProcess();
-  SettleStrayWrites();
-  disk_.ProcessKilled();
-}
+void ReplicaHost::OnResumed(Duration length) { process_->requests.Paused(length); }
 
-void ReplicaHost::Pause() {
-  if (paused() || !running()) return;
-  paused_at_ = context_.queue->now();
-  context_.queue->Pause(actor_);
+bool ReplicaHost::serves() const {
+  return process_ != nullptr && !stopping() && process_->replica->serves();
 }
-
-void ReplicaHost::Resume() {
-  if (!paused()) return;
-  context_.queue->Resume(actor_);
-  const Duration paused = context_.queue->now() - paused_at_;
-  if (paused > NetworkModel::kHeldMax) context_.network->EndSilence(node_);
-  process_->requests.Paused(paused);
-}
-
-bool ReplicaHost::serves() const { return running() && !stopping() && process_->replica->serves(); }
-bool ReplicaHost::stopping() const { return running() && process_->stopping; }
+bool ReplicaHost::stopping() const { return process_ != nullptr && process_->stopping; }
 
 const Replica& ReplicaHost::replica() const { return *process_->replica; }
 Replica& ReplicaHost::replica() { return *process_->replica; }
@@ -459,9 +424,9 @@ void ReplicaHost::OnDurableBytes(std::string_view file, uint64_t offset, std::st
                          shadow_->OnLogDurable(record, origin.sequence.value());
                        context_.watch->OnDurable(node_, record);
                      });
-  context_.on_milestone(node_, Milestone::kSyncs);
+  simulation_->Reach(node_, milestones::kSyncs);
   if (file.starts_with(ShardDirectory::kFile))
-    context_.on_milestone(node_, Milestone::kStoresMembers);
+    simulation_->Reach(node_, milestones::kStoresMembers);
 }
 
 }  // namespace paxosstore::sim

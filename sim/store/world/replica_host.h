@@ -1,8 +1,5 @@
-// One shard of one simulated node. The machine part survives crashes (the disk, the random source,
-// the clock). The process part does not; it is one incarnation at a time.
-//
-// A crash destroys exactly the process part, at the end of the event that asks for it. The process
-// part is production code on simulated interfaces, and the oracles observe all of these.
+// The Host that runs one shard of a PaxosStore node. Its process is production code on simulated
+// interfaces, and the oracles observe all of these.
 #ifndef PAXOSSTORE_SIM_STORE_WORLD_REPLICA_HOST_H_
 #define PAXOSSTORE_SIM_STORE_WORLD_REPLICA_HOST_H_
 
@@ -17,11 +14,7 @@
 #include "core/elements/storage_engine.h"
 #include "core/replica/shard.h"
 #include "sim/disk/sim_disk.h"
-#include "sim/kernel/decisions.h"
-#include "sim/kernel/event_queue.h"
-#include "sim/kernel/sim_clock.h"
-#include "sim/kernel/sim_executor.h"
-#include "sim/network/sim_network.h"
+#include "sim/machines/simulation.h"
 #include "sim/store/oracles/no_gap.h"
 #include "sim/store/oracles/requests_end.h"
 #include "sim/store/oracles/watch.h"
@@ -30,8 +23,8 @@
 #include "sim/store/world/attested.h"
 #include "sim/store/world/claim_reporter.h"
 #include "sim/store/world/command_watch.h"
-#include "sim/store/world/milestone.h"
 #include "sim/store/world/monitor.h"
+#include "sim/store/world/store_milestones.h"
 #include "sim/store/world/world_options.h"
 #include "storage/log/file_format.h"
 #include "storage/log/group_reader.h"
@@ -40,9 +33,8 @@ namespace paxosstore::sim {
 
 // The parts of a world that all its ReplicaHosts use. All pointers must outlive the hosts.
 struct HostContext {
+  Simulation* simulation;
   EventQueue* queue;
-  NetworkModel* network;
-  Decisions* decisions;
   const Placement* placement;
   const WorldOptions* options;
   Judge* judge;
@@ -50,9 +42,6 @@ struct HostContext {
   NoGap* no_gap;
   CommandWatch* commands;
   const std::vector<Monitor*>* monitors;
-  uint64_t seed;
-  // Called when a node performs an action that can trigger a fault. See World::set_on_milestone.
-  std::function<void(NodeId, Milestone)> on_milestone;
   // Called when a shard of the node starts to serve.
   std::function<void(NodeId)> on_serving;
   // Called when a shard of the node uses a configuration other than the initial one.
@@ -67,23 +56,12 @@ struct HostContext {
   Duration RequestBound() const;
 };
 
-class ReplicaHost final : private ClaimReporter {
+class ReplicaHost final : public Host, private ClaimReporter {
  public:
-  // A callback that reports that the shard's store has failed with `why`, or could not be opened if
-  // `refused` is true. The callee must end the node's process.
-  using OnFailure = absl::AnyInvocable<void(const absl::Status& why, bool refused)>;
-
-  ReplicaHost(HostContext context, NodeId node, ShardId shard, const SimClock* clock,
-              Claims* claims, OnFailure on_failure);
+  ReplicaHost(HostContext context, NodeId node, ShardId shard, Claims* claims);
   ~ReplicaHost() override;
 
-  // Starts the shard's process, which opens the store and then serves. If the store reports a data
-  // loss although the disk had no fault, the oracle "storage recovers" fails. REQUIRES: !running().
-  void Start();
-  // Crash ends the shard's process with a power cut, which may lose unsynced data. KillProcess ends
-  // it and keeps the page cache. REQUIRES: not called from an event of this host.
-  void Crash();
-  void KillProcess();
+  void Crash() override;
   // Switches the build that the shard runs from its next start on: from the guest build (another
   // version, in its own process) to this one, or back.
   void ExchangeBuild();
@@ -95,16 +73,12 @@ class ReplicaHost final : private ClaimReporter {
   // Raises the format of the data directory to `format`, durably and at once. Returns an error if
   // the binary does not support it. Implements StoreOptions::raise_format.
   [[nodiscard]] absl::Status RaiseDataFormat(uint32_t format);
-  void Pause();
-  void Resume();
 
-  bool running() const { return process_ != nullptr; }
-  bool paused() const { return context_.queue->paused(actor_); }
   // Returns true if the shard accepts requests, either for its open store or to forward them.
   // Returns false during a planned stop.
-  bool serves() const;
+  bool serves() const override;
   // Returns true if the shard runs and has a store on this node, and so does not just forward.
-  bool holds() const { return running() && replica().holds(); }
+  bool holds() const { return process_ != nullptr && replica().holds(); }
   // Returns the replica of the running process. REQUIRES: running().
   const Replica& replica() const;
   Replica& replica();
@@ -152,8 +126,8 @@ class ReplicaHost final : private ClaimReporter {
   bool RotBesideLog(uint32_t bits);
   // WipeDisk replaces the disk with an empty one. RollBackDisk restores its last snapshot, and
   // notifies the store of the loss at its next start. REQUIRES: !running().
-  void WipeDisk();
-  void RollBackDisk();
+  void WipeDisk() override;
+  void RollBackDisk() override;
   // Restores the disk to its last snapshot without notifying the store, as if the node were started
   // on an old copy of its data directory.
   void ReturnOldDisk();
@@ -163,11 +137,8 @@ class ReplicaHost final : private ClaimReporter {
   void ReturnOldMachine();
   // Deletes file number `which` (modulo the number of files), or reverts it to the last snapshot if
   // `old` is true. REQUIRES: !running().
-  void LoseFile(uint32_t which, bool old);
+  void LoseFile(uint32_t which, bool old) override;
 
-  ActorId actor() const { return actor_; }
-  DiskModel& disk() { return disk_; }
-  const DiskModel& disk() const { return disk_; }
   // Returns true if the disk is damaged, or if a read has failed in a cluster of one node. An
   // engine drops an object that it cannot read, and a single node has no peer to copy it from.
   bool HasLostData() const {
@@ -178,7 +149,6 @@ class ReplicaHost final : private ClaimReporter {
   // Returns the model against which the shard's log and engines are checked. Returns null once the
   // shard has run in another process (as a guest), whose writes the simulator does not see.
   const StoreShadow* shadow() const { return shadow_.get(); }
-  uint64_t starts() const { return starts_; }
   // Returns the shard's cumulative counters, summed over all its starts, including the current one.
   ShardStats stats() const;
 
@@ -214,10 +184,10 @@ class ReplicaHost final : private ClaimReporter {
   void CheckJoinAfterLoss(const Configuration& configuration);
   // Returns true if the disk has never lost data or returned an error.
   bool IsUnharmed() const;
-  std::unique_ptr<Replica> MakeReplica(Process* process);
-  // Returns the simulated interfaces on which the replica of `process` runs. If `process` is null,
-  // the executor, the disk and the network are null.
-  ReplicaSeam SeamOf(Process* process);
+  std::unique_ptr<Replica> MakeReplica();
+  // Returns the simulated interfaces on which the replica runs. While there is no process, the
+  // executor, the disk and the network are null.
+  ReplicaSeam Seam();
   uint32_t FindReadsUpto();
   NativeReplica* native() const;
   void CheckEngine(const ObjectTrack& object);
@@ -225,28 +195,21 @@ class ReplicaHost final : private ClaimReporter {
   void FollowNewLog();
   std::vector<DiskPlace> FilesBesideLog() const;
   storage::Sequence EndThatMemoryNames() const;
-  // Flips `bits` random bits in one of `places`. `ordinal` distinguishes the random draws of calls
-  // at the same time. Returns false if `places` is empty.
-  bool Rot(const std::vector<DiskPlace>& places, uint32_t bits, uint64_t ordinal);
   void SettleStrayWrites();
   void OnDurableBytes(std::string_view file, uint64_t offset, std::string_view bytes);
-  void EndProcess();
+  // If the store reports a data loss although the disk had no fault, the oracle "storage recovers"
+  // fails.
+  void StartProcess() override;
+  void StopProcess() override;
+  void OnResumed(Duration length) override;
   uint64_t Salt() const;
 
   const HostContext context_;
-  const NodeId node_;
-  const ShardId shard_;
-  const SimClock* const clock_;
-  OnFailure on_failure_;
-  const ActorId actor_;
-  DiskModel disk_;
-  SimRandom random_;
   storage::GroupReader platter_;
   std::unique_ptr<StoreShadow> shadow_;
   bool may_be_guest_ = true;
   uint32_t reads_upto_ = FindReadsUpto();
   uint32_t data_format_ = storage::kOldestDataFormat;
-  uint64_t starts_ = 0;
   // What the storage engine has reported about the durability of one object.
   struct EngineReport {
     EntryId durable;  // The entry that the engine last reported as durable.
@@ -279,7 +242,6 @@ class ReplicaHost final : private ClaimReporter {
   // is not reset when the replica is deleted.
   ConfigurationId newest_counted_by_;
   std::optional<OldMachine> old_machine_;
-  Instant paused_at_;
   ShardStats ended_;
   std::unique_ptr<Process> process_;
 };

@@ -24,18 +24,6 @@ void ReplicaHost::SettleStrayWrites() {
   });
 }
 
-bool ReplicaHost::Rot(const std::vector<DiskPlace>& places, uint32_t bits, uint64_t ordinal) {
-  if (places.empty()) return false;
-  RandomStream random = context_.decisions->At(
-      Purpose::kRot, {actor_.value(), context_.queue->now().ns, ordinal}, actor_);
-  const DiskPlace& place = places[random.Below(places.size())];
-  for (uint32_t i = 0; i < bits; ++i) {
-    const uint64_t offset = place.offset + random.Below(place.length);
-    CHECK(disk_.FlipBit(place.file, offset, static_cast<uint32_t>(random.Below(8))).ok());
-  }
-  return true;
-}
-
 bool ReplicaHost::RotAttested(uint32_t bits) { return Rot(WhatIsAttested().groups(), bits, 0); }
 
 std::vector<DiskPlace> ReplicaHost::FilesBesideLog() const {

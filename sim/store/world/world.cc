@@ -6,7 +6,7 @@
 
 #include "core/messages/message.h"
 #include "sim/store/world/data_formats.h"
-#include "sim/store/world/network_verbs.h"
+#include "sim/store/world/wire_size.h"
 #include "sim/store/world/world_bounds.h"
 
 namespace paxosstore::sim {
@@ -31,20 +31,14 @@ constexpr Duration kRequestCheckEvery = Seconds(1);
 }  // namespace
 
 World::World(uint64_t seed, WorldOptions options)
-    : seed_(seed),
+    : Simulation(seed, options.link, options.disk),
       options_(std::move(options)),
-      queue_(&hash_),
-      decisions_(seed, &hash_),
-      network_(&queue_, &decisions_),
       placement_(PlacementOf(options_)),
-      judge_([this] {
-        return Moment{queue_.now(), queue_.dispatched()};
-      }),
       health_(options_.nodes),
       no_gap_(&judge_, &placement_, &health_, GapBoundsOf(options_)),
       history_(static_cast<uint32_t>(options_.objects.size())),
       watch_(&judge_, &history_, options_.nodes, std::bind_front(&World::TrackOf, this)) {
-  for (uint32_t i = 1; i <= options_.nodes; ++i) ids_.emplace_back(i);
+  for (uint32_t i = 1; i <= options_.nodes; ++i) AddNode();
   for (uint32_t s = 0; s < placement_.shards(); ++s)
     members_.push_back({{placement_.InitialMembersOf(ShardId(s))}});
   for (const std::string& object : options_.objects) watch_.Intern(object);
@@ -55,23 +49,19 @@ World::World(uint64_t seed, WorldOptions options)
   if (options_.guests == nullptr && options_.old_data_format == 0 &&
       placement_.nodes().size() != kReplicasMax)
     no_gap_.SetZones(ZonesOf(options_));
-  network_.SetAllLinks(options_.link);
+
   if (options_.between_regions > Duration()) SeparateRegions();
   network_.set_frame_size(
       [](const Frame& frame) { return WireSize(static_cast<const Message&>(*frame)); });
   if (options_.record) hash_.StartRecording();
-  network_.set_on_send([this](NodeId from, ShardId shard, NodeId to, const Frame& frame) {
-    OnSend(from, shard, to, static_cast<const Message&>(*frame));
-  });
   if (options_.guests == nullptr) WatchTraffic();
   if (options_.wire) {
     network_.set_carry([this](const Frame& frame, FrameNumber number, bool corrupt) {
       return CarryByWire(frame, number, corrupt);
     });
   }
-  const HostContext context{&queue_,
-                            &network_,
-                            &decisions_,
+  const HostContext context{this,
+                            &queue_,
                             &placement_,
                             &options_,
                             &judge_,
@@ -79,21 +69,16 @@ World::World(uint64_t seed, WorldOptions options)
                             &no_gap_,
                             &command_watch_,
                             &monitors_,
-                            seed_,
-                            std::bind_front(&World::Reach, this),
                             [this](NodeId node) {
-                              if (serving(node)) Tell(node, NodeChange::kServes);
+                              if (serving(node)) Notify(node, NodeChange::kServes);
                               NegotiateDataFormat(*this, node);
                             },
                             std::bind_front(&World::OnMembers, this)};
   for (const NodeId node : nodes()) {
-    Node& made = nodes_.emplace_back();
-    made.clock = std::make_unique<SimClock>(&queue_);
     for (const ShardId shard : shards()) {
-      made.shards.push_back(std::make_unique<ReplicaHost>(
-          context, node, shard, made.clock.get(), &claims_[shard.value()],
-          [this, node](const absl::Status& why, bool refused) { OnStopped(node, why, refused); }));
-      by_actor_[made.shards.back()->actor()] = made.shards.back().get();
+      hosts_.push_back(
+          std::make_unique<ReplicaHost>(context, node, shard, &claims_[shard.value()]));
+      by_actor_[hosts_.back()->actor()] = hosts_.back().get();
     }
   }
   AgreeOnFirstDataFormat(*this);
@@ -133,7 +118,8 @@ const Message* World::RepliedTo(const Hop& hop) const {
   return delivery_.hop.Back().Key() == hop.Key() ? delivered() : nullptr;
 }
 
-void World::OnSend(NodeId from, ShardId shard, NodeId to, const Message& message) {
+void World::OnSend(NodeId from, ShardId shard, NodeId to, const Frame& frame) {
+  const auto& message = static_cast<const Message&>(*frame);
   // Trace the message first, so that the trace shows it even if an oracle rejects it.
   if (tracing()) Trace("n" + ToString(from) + " -> n" + ToString(to) + "  " + ToString(message));
   watch_.OnSend(from, to, message);
@@ -144,17 +130,13 @@ void World::OnSend(NodeId from, ShardId shard, NodeId to, const Message& message
   if (traffic_.has_value()) traffic_->OnSend({from, shard, to}, message, queue_.dispatched());
   for (Monitor* monitor : monitors_) monitor->OnSend({from, shard, to}, message);
   if (on_message_) on_message_({from, shard, to}, message);
-  Reach(from, Milestone::kSends);
+  Reach(from, milestones::kSends);
   const auto* const notice = std::get_if<MembersNotice>(&message.body);
   ConfigurationId& taken_over = members_[shard.value()].taken_over[IndexOf(from)];
   if (notice != nullptr && notice->taken_over && notice->configuration.id > taken_over) {
     taken_over = notice->configuration.id;
-    Reach(from, Milestone::kTakesOver);
+    Reach(from, milestones::kTakesOver);
   }
-}
-
-void World::Reach(NodeId node, Milestone milestone) {
-  if (on_milestone_) on_milestone_(node, milestone);
 }
 
 MembersTrack World::TrackOf(std::string_view object) const {
@@ -169,7 +151,7 @@ void World::OnMembers(NodeId node, ShardId shard, const Configuration& configura
   if (tracing()) Trace("n" + ToString(node) + " uses the configuration " + ToString(configuration));
   auto& [known, counts_by, taken_over] = members_[shard.value()];
   const auto id = static_cast<uint16_t>(configuration.id.value());
-  if (id > counts_by[IndexOf(node)]) Reach(node, Milestone::kSwitchesMembers);
+  if (id > counts_by[IndexOf(node)]) Reach(node, milestones::kSwitchesMembers);
   counts_by[IndexOf(node)] = std::max(counts_by[IndexOf(node)], id);
   if (id == known.size()) no_gap_.OnMembers(shard, known.emplace_back(configuration), now());
   CHECK_MSG(id < known.size() && ToString(known[id]) == ToString(configuration),
@@ -200,13 +182,14 @@ Frame World::CarryByWire(const Frame& frame, FrameNumber number, bool corrupt) {
   return decoded.ok() ? Frame(*std::move(decoded)) : frame;
 }
 
-void World::Tell(NodeId node, NodeChange change, std::string_view why) {
-  if (tracing()) Trace("n" + ToString(node) + " " + InWords(change, why));
-  if (node_observer_ != nullptr) node_observer_->OnNode(node, change, why);
-  if (change == NodeChange::kServes) {
+void World::OnNodeChange(NodeId node, NodeChange change) {
+  if (change == NodeChange::kStarts) {
+    if (regions_.has_value()) regions_->OnStart(node);
+    for (Monitor* monitor : monitors_) monitor->OnStart(node);
+  } else if (change == NodeChange::kServes) {
     health_.EndFault(node, NodeFault::kPaused, now());
     health_.EndFault(node, NodeFault::kDown, network_.ConnectedFrom(node));
-  } else if (change != NodeChange::kStarts && change != NodeChange::kResumes) {
+  } else if (change != NodeChange::kResumes) {
     health_.BeginFault(node, change == NodeChange::kPauses ? NodeFault::kPaused : NodeFault::kDown);
   }
 }
@@ -215,7 +198,7 @@ void World::CheckRequestsLater() {
   queue_.Schedule(now() + kRequestCheckEvery, kWorld, EventKind::kWorld, [this] {
     for (const NodeId node : nodes()) {
       NegotiateDataFormat(*this, node);
-      for (auto& shard : NodeAt(node).shards) {
+      for (auto& shard : HostsOf(node)) {
         shard->CheckRequests();
         NoteStats(node, *shard);
       }
@@ -237,96 +220,21 @@ void World::NoteStats(NodeId node, const ReplicaHost& host) {
   resident_beyond_ = std::max(resident_beyond_, stats.resident_objects - may_stay);
 }
 
-void World::OnStopped(NodeId node, const absl::Status& why, bool refused) {
-  if (refused) ++refusals_;
-  Tell(node, refused ? NodeChange::kRefusesToStart : NodeChange::kStops,
-       {why.message().data(), why.message().size()});
-  queue_.Schedule(now(), kWorld, EventKind::kWorld,
-                  [this, node, refused, life = NodeAt(node).lives] {
-                    if (NodeAt(node).lives == life) EndAndRestart(node, refused);
-                  });
-}
-
-// Acts as the supervisor of a process that has stopped because of its disk.
-void World::EndAndRestart(NodeId node, bool refused) {
-  KillProcess(node);
-  const std::optional<Duration> pause = NodeAt(node).supervisor.OnStopped(now(), refused);
-  if (!pause.has_value()) return;
-  if (pause->ns == 0) return Start(node);
-  queue_.Schedule(now() + *pause, kWorld, EventKind::kWorld,
-                  [this, node, life = NodeAt(node).lives] {
-                    if (NodeAt(node).lives == life) Start(node);
-                  });
-}
-
-// --- processes
-
-void World::StartAll() {
-  for (const NodeId node : nodes()) Start(node);
-}
-
-void World::Start(NodeId node) {
-  if (running(node)) return;
-  Tell(node, NodeChange::kStarts);
-  Reach(node, Milestone::kStarts);
-  if (regions_.has_value()) regions_->OnStart(node);
-  for (Monitor* monitor : monitors_) monitor->OnStart(node);
-  ++NodeAt(node).lives;
-  ForEachShard(node, [](ReplicaHost& shard) { shard.Start(); });
-}
-
-void World::Crash(NodeId node) {
-  if (!running(node)) return;
-  Tell(node, NodeChange::kLosesPower);
-  ++NodeAt(node).lives;
-  ForEachShard(node, [](ReplicaHost& shard) { shard.Crash(); });
-}
-
-void World::KillProcess(NodeId node) {
-  if (!running(node)) return;
-  Tell(node, NodeChange::kIsKilled);
-  ++NodeAt(node).lives;
-  ForEachShard(node, [](ReplicaHost& shard) { shard.KillProcess(); });
-}
-
-void World::Restart(NodeId node) {
-  Crash(node);
-  Start(node);
-}
-
 void World::ExchangeBuild(NodeId node) {
   KillProcess(node);
-  ForEachShard(node, [](ReplicaHost& shard) { shard.ExchangeBuild(); });
+  for (const auto& host : HostsOf(node)) host->ExchangeBuild();
   Start(node);
-}
-
-void World::Pause(NodeId node) {
-  if (!running(node) || paused(node)) return;
-  Tell(node, NodeChange::kPauses);
-  ForEachShard(node, [](ReplicaHost& shard) { shard.Pause(); });
-  network_.BeginSilence(node);
 }
 
 void World::Resume(NodeId node) {
   if (!paused(node)) return;
-  Tell(node, NodeChange::kResumes);
-  ForEachShard(node, [](ReplicaHost& shard) { shard.Resume(); });
+  Simulation::Resume(node);
   health_.EndFault(node, NodeFault::kPaused, network_.ConnectedFrom(node));
-}
-
-bool World::running(NodeId node) const { return NodeAt(node).shards.front()->running(); }
-
-bool World::paused(NodeId node) const { return NodeAt(node).shards.front()->paused(); }
-
-bool World::serving(NodeId node) const {
-  const auto& shards = NodeAt(node).shards;
-  return std::all_of(shards.begin(), shards.end(),
-                     [](const auto& shard) { return shard->serves(); });
 }
 
 bool World::undamaged(NodeId node) const {
   if (options_.store.repair) return true;  // The store must repair itself from the other replicas.
-  const auto& shards = NodeAt(node).shards;
+  const auto& shards = HostsOf(node);
   return std::none_of(shards.begin(), shards.end(),
                       [](const auto& shard) { return shard->HasLostData(); });
 }
@@ -342,7 +250,7 @@ bool World::majority_undamaged() const {
     return true;
   const auto has_lost_data = [&](NodeId node) {
     if (was_added_twice(node)) return true;
-    return std::ranges::any_of(NodeAt(node).shards, [&](const auto& shard) {
+    return std::ranges::any_of(HostsOf(node), [&](const auto& shard) {
       // A store that repairs itself discards what it cannot read.
       const DiskCounters& counters = shard->disk().counters();
       return shard->HasLostData() || (repairs && counters.failed_reads + counters.misreads > 0);
@@ -372,102 +280,21 @@ std::vector<ReplicaAbility> World::Abilities() const {
   return abilities;
 }
 
-// --- network
-
-void World::Partition(const std::vector<std::vector<NodeId>>& sides) {
-  const auto side_of = [&sides](NodeId node) {
-    for (size_t i = 0; i < sides.size(); ++i) {
-      if (std::find(sides[i].begin(), sides[i].end(), node) != sides[i].end()) return i + 1;
-    }
-    return size_t{0};
-  };
-  for (const NodeId from : nodes()) {
-    for (const NodeId to : nodes()) {
-      if (from == to) continue;
-      const bool together = side_of(from) != 0 && side_of(from) == side_of(to);
-      network_.SetBlocked(from, to, !together);
-    }
-  }
-}
-
-void World::BlockOneWay(NodeId from, NodeId to) { network_.SetBlocked(from, to, true); }
-
-void World::Isolate(NodeId node) {
-  for (const NodeId other : nodes()) {
-    if (other != node) SetLinkCut(*this, node, other, true);
-  }
-}
-
-void World::SetAllLinks(const LinkOptions& options) { network_.SetAllLinks(options); }
-
-void World::HealNetwork() {
-  network_.UnblockAll();
-  network_.ClearModifiers();
-  network_.SetAllLinks(options_.link);
-}
-
-// --- clocks and disks
-
 void World::SetDrift(NodeId node, PartsPerMillion drift) {
-  NodeAt(node).clock->SetDrift(drift);
+  Simulation::SetDrift(node, drift);
   command_watch_.store_time.OnDrift(drift.value());
 }
 
 void World::JumpWall(NodeId node, Duration by) {
-  NodeAt(node).clock->JumpWall(by);
+  Simulation::JumpWall(node, by);
   command_watch_.store_time.OnJump(node, by);
 }
 
-void World::StallDisk(NodeId node, Duration length) {
-  const Instant until = now() + length;
-  ForEachShard(node, [until](ReplicaHost& shard) { shard.disk().StallUntil(until); });
-}
-
-void World::SetDisk(NodeId node, const DiskOptions& options) {
-  ForEachShard(node, [&options](ReplicaHost& shard) { shard.disk().set_options(options); });
-}
-
-void World::FailNextSync(NodeId node) {
-  ForEachShard(node, [](ReplicaHost& shard) { shard.disk().FailNextSyncs(1); });
-}
-
-void World::HealAll() {
-  HealNetwork();
-  for (const NodeId node : nodes()) {
-    SetDrift(node, PartsPerMillion(0));
-    SetDisk(node, options_.disk);
-    ForEachShard(node, [](ReplicaHost& shard) { shard.disk().ClearFaults(); });
-    NodeAt(node).supervisor.Reset();
-    Resume(node);
-    Start(node);
-  }
-}
-
-// --- running
-
-bool World::RunOneBefore(Instant deadline) {
-  if (!queue_.RunOneBefore(deadline)) return false;
+void World::OnEventEnded() {
   if (const auto host = by_actor_.find(queue_.running()); host != by_actor_.end()) {
     if (const Router* router = host->second->router()) router->CheckInvariants();
   }
   for (Work& check : std::exchange(after_event_, {})) std::move(check)();
-  return true;
-}
-
-bool World::RunTo(Instant deadline) {
-  while (!judge_.failed() && RunOneBefore(deadline)) {
-  }
-  if (judge_.failed()) return false;
-  queue_.RunUntil(deadline);  // No earlier event is left, so this only advances the time.
-  return true;
-}
-
-bool World::RunUntil(absl::FunctionRef<bool()> condition, Duration limit) {
-  const Instant deadline = now() + limit;
-  while (!condition()) {
-    if (judge_.failed() || !RunOneBefore(deadline)) return false;
-  }
-  return !judge_.failed();
 }
 
 }  // namespace paxosstore::sim

@@ -31,7 +31,7 @@ std::optional<std::string> World::FindOpenRequest() const {
   if (!majority_undamaged()) return std::nullopt;
   for (const NodeId node : nodes()) {
     if (!undamaged(node)) continue;
-    for (const auto& host : NodeAt(node).shards) {
+    for (const auto& host : HostsOf(node)) {
       const uint64_t queued = host->serves() ? host->replica().stats().queued : 0;
       if (queued > 0) {
         return "n" + ToString(node) + " still counts " + std::to_string(queued) + " requests";
@@ -54,28 +54,7 @@ std::optional<std::string> World::FindDivergence() {
 
 ShardStats World::stats() const {
   ShardStats sum;
-  for (const Node& node : nodes_) {
-    for (const auto& shard : node.shards) AddSinceStart(shard->stats(), &sum);
-  }
-  return sum;
-}
-
-DiskCounters World::disk_counters() const {
-  DiskCounters sum;
-  for (const Node& node : nodes_) {
-    for (const auto& shard : node.shards) {
-      AddAll(kDiskWork, shard->disk().counters(), &sum);
-      AddAll(kDiskFaults, shard->disk().counters(), &sum);
-    }
-  }
-  return sum;
-}
-
-uint64_t World::starts() const {
-  uint64_t sum = 0;
-  for (const Node& node : nodes_) {
-    for (const auto& shard : node.shards) sum += shard->starts();
-  }
+  for (const auto& host : hosts_) AddSinceStart(host->stats(), &sum);
   return sum;
 }
 

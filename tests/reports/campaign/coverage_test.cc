@@ -36,10 +36,10 @@ std::string RowOf(const std::string& page, const std::string& kind) {
 }
 
 TEST(Coverage, ACellIsTheNumberOfDigits) {
-  const std::string page = CampaignPage(WithFaults({{FaultKind::kCrash, 9},
-                                                    {FaultKind::kCrash, 10},
-                                                    {FaultKind::kCrash, 0},
-                                                    {FaultKind::kCrash, 123'456'789}}));
+  const std::string page = CampaignPage(WithFaults({{faults::kCrash, 9},
+                                                    {faults::kCrash, 10},
+                                                    {faults::kCrash, 0},
+                                                    {faults::kCrash, 123'456'789}}));
   const std::string row = RowOf(page, "crash");
   EXPECT_THAT(row, HasSubstr(">1</td><td class=\"m2\""));
   EXPECT_THAT(row, HasSubstr(">2</td><td class=\"zero\">·</td><td class=\"m7\""));
@@ -47,35 +47,32 @@ TEST(Coverage, ACellIsTheNumberOfDigits) {
 }
 
 TEST(Coverage, EveryKindThatBeginsAFaultHasARowAndNoOther) {
-  const std::string page =
-      CampaignPage(WithFaults({{FaultKind::kCrash, 9}, {FaultKind::kRestart, 10}}));
+  const std::string page = CampaignPage(WithFaults({{faults::kCrash, 9}, {faults::kRestart, 10}}));
   EXPECT_EQ(Occurrences(Between(page, "<table class=\"matrix\">", "</table>"), "scope=\"row\""),
             InjectingKinds().size());
   EXPECT_THAT(page, Not(HasSubstr("<th scope=\"row\">restart</th>")));
 }
 
 TEST(Coverage, AKindThatWasNeverInjectedIsMarkedAndNamed) {
-  const std::string page =
-      CampaignPage(WithFaults({{FaultKind::kCrash, 9}, {FaultKind::kPause, 10}}));
+  const std::string page = CampaignPage(WithFaults({{faults::kCrash, 9}, {faults::kPause, 10}}));
   EXPECT_THAT(RowOf(page, "wipe disk"), HasSubstr("○ never"));
   EXPECT_THAT(RowOf(page, "pause"), Not(HasSubstr("never")));
   EXPECT_THAT(Section(page, "faults"), AllOf(HasSubstr("never injected"), HasSubstr("wipe disk")));
 }
 
 TEST(Coverage, AScenarioWithoutFaultsIsMarkedAndNamed) {
-  const CampaignReport report = WithFaults({{FaultKind::kCrash, 9}, {FaultKind::kCrash, 0}});
+  const CampaignReport report = WithFaults({{faults::kCrash, 9}, {faults::kCrash, 0}});
   const std::string section = Section(CampaignPage(report), "coverage");
   EXPECT_THAT(section, HasSubstr("1 scenario without any fault"));
   EXPECT_THAT(section, HasSubstr("class=\"none\"><span>○ " + report.scenarios[1].name));
 }
 
 TEST(Coverage, OneScenarioNeedsNoMatrix) {
-  EXPECT_THAT(Section(CampaignPage(WithFaults({{FaultKind::kCrash, 9}})), "coverage"), IsEmpty());
+  EXPECT_THAT(Section(CampaignPage(WithFaults({{faults::kCrash, 9}})), "coverage"), IsEmpty());
 }
 
 TEST(Coverage, WithoutAnyFaultTheWeatherWasFair) {
-  const std::string page =
-      CampaignPage(WithFaults({{FaultKind::kCrash, 0}, {FaultKind::kCrash, 0}}));
+  const std::string page = CampaignPage(WithFaults({{faults::kCrash, 0}, {faults::kCrash, 0}}));
   EXPECT_THAT(Section(page, "faults"), HasSubstr("fair weather"));
   EXPECT_THAT(Section(page, "coverage"), IsEmpty());
 }

@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "sim/run/planted.h"
+#include "sim/store/run/planted.h"
 #include "tests/reports/campaign/page_of.h"
 #include "tests/reports/campaign/samples.h"
 

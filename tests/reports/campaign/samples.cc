@@ -5,9 +5,9 @@
 
 #include "core/base/sometimes.h"
 #include "reports/campaign/derived.h"
-#include "sim/run/planted.h"
-#include "sim/run/sometimes.h"
 #include "sim/shrink/failure_case.h"
+#include "sim/store/run/code_points.h"
+#include "sim/store/run/planted.h"
 
 namespace paxosstore::reports {
 namespace {
@@ -33,12 +33,12 @@ uint64_t Mixed(uint64_t a, uint64_t b) {
 }
 
 // Most scenarios know few kinds, two know nearly all, and one none.
-void FillFaults(size_t index, uint64_t runs, sim::FaultCounts* faults) {
+void FillFaults(size_t index, uint64_t runs, sim::Counts* faults) {
   for (const sim::FaultKind kind : InjectingKinds()) {
     const auto k = static_cast<size_t>(kind);
     const uint64_t draw = Mixed(index, k);
     const bool everything = index % 11 == 10;
-    if (index % 13 == 2 || kind == sim::FaultKind::kWipeDisk) continue;
+    if (index % 13 == 2 || kind == sim::faults::kWipeDisk) continue;
     if (everything ? draw % 9 == 0 : draw % 6 != 0) continue;
     (*faults)[k] = runs * (1 + draw / 7 % 40) / (everything ? 12 : 1 + draw / 911 % 30);
   }
@@ -178,7 +178,7 @@ CampaignReport Passed(size_t scenarios, uint64_t runs_each) {
     report.timing.scenario_cpu_us.push_back(runs_each * 23'456);
   }
   report.sometimes_counted = true;
-  for (const sim::SometimesInfo& point : sim::SometimesPoints()) {
+  for (const sim::PointInfo& point : sim::SometimesPoints()) {
     const size_t i = report.sometimes.size();
     const uint64_t count = 1 + report.all.runs * (Mixed(i, 8) % 1'000) / (1 + Mixed(i, 9) % 5'000);
     report.sometimes.push_back({std::string(point.name), std::string(point.what), count});

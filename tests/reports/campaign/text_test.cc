@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "sim/run/sometimes.h"
+#include "sim/store/run/code_points.h"
 #include "tests/reports/campaign/page_of.h"
 #include "tests/reports/campaign/samples.h"
 

@@ -92,9 +92,9 @@ TEST(Derived, EveryKindThatBeginsAFaultIsInOneFamily) {
 }
 
 TEST(Derived, WhatEndsAFaultIsNotCounted) {
-  sim::FaultCounts faults = {};
-  faults[static_cast<size_t>(sim::FaultKind::kCrash)] = 3;
-  faults[static_cast<size_t>(sim::FaultKind::kRestart)] = 100;
+  sim::Counts faults = {};
+  faults[static_cast<size_t>(sim::faults::kCrash)] = 3;
+  faults[static_cast<size_t>(sim::faults::kRestart)] = 100;
   EXPECT_EQ(FaultsInjected(faults), 3);
 }
 

@@ -6,7 +6,7 @@
 #include <fstream>
 #include <sstream>
 
-#include "sim/run/sometimes.h"
+#include "sim/store/run/code_points.h"
 
 namespace paxosstore::paxsim {
 namespace {

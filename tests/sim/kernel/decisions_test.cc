@@ -14,20 +14,20 @@ constexpr Ratio kHalf{1, 2};
 TEST(Decisions, EqualOccasionsGiveEqualChoicesWhateverWasDrawnBefore) {
   Decisions a(3, nullptr);
   Decisions b(3, nullptr);
-  for (uint64_t i = 0; i < 10; ++i) b.At(Purpose::kDelay, {1, 100, i}).Next();
-  EXPECT_EQ(a.At(Purpose::kDelay, {1, 100, 4}).Next(), b.At(Purpose::kDelay, {1, 100, 4}).Next());
+  for (uint64_t i = 0; i < 10; ++i) b.At(purposes::kDelay, {1, 100, i}).Next();
+  EXPECT_EQ(a.At(purposes::kDelay, {1, 100, 4}).Next(), b.At(purposes::kDelay, {1, 100, 4}).Next());
 }
 
 TEST(Decisions, EachPartOfTheKeyCounts) {
   std::set<uint64_t> drawn;
   Decisions decisions(3, nullptr);
   Decisions other(4, nullptr);
-  drawn.insert(decisions.At(Purpose::kDelay, {1, 100, 0}).Next());
-  drawn.insert(decisions.At(Purpose::kLoss, {1, 100, 0}).Next());
-  drawn.insert(decisions.At(Purpose::kDelay, {2, 100, 0}).Next());
-  drawn.insert(decisions.At(Purpose::kDelay, {1, 101, 0}).Next());
-  drawn.insert(decisions.At(Purpose::kDelay, {1, 100, 1}).Next());
-  drawn.insert(other.At(Purpose::kDelay, {1, 100, 0}).Next());
+  drawn.insert(decisions.At(purposes::kDelay, {1, 100, 0}).Next());
+  drawn.insert(decisions.At(purposes::kLoss, {1, 100, 0}).Next());
+  drawn.insert(decisions.At(purposes::kDelay, {2, 100, 0}).Next());
+  drawn.insert(decisions.At(purposes::kDelay, {1, 101, 0}).Next());
+  drawn.insert(decisions.At(purposes::kDelay, {1, 100, 1}).Next());
+  drawn.insert(other.At(purposes::kDelay, {1, 100, 0}).Next());
   EXPECT_EQ(drawn.size(), 6u);
 }
 
@@ -37,7 +37,7 @@ TEST(Decisions, NeighbouringSeedsShareNoStream) {
   for (uint64_t seed = 16; seed < 16 + kSeeds; ++seed) {
     Decisions decisions(seed, nullptr);
     for (uint32_t stream = 0; stream < kStreams; ++stream) {
-      drawn.insert(decisions.At(Purpose::kCommand, {stream, 1, 0}).Next());
+      drawn.insert(decisions.At(purposes::kCommand, {stream, 1, 0}).Next());
       drawn.insert(RandomStream(SubSeed(seed, "client", stream), nullptr).Next());
     }
   }
@@ -55,15 +55,15 @@ TEST(Decisions, EveryPurposeHasANameOfItsOwn) {
 TEST(Decisions, WhatIsNotKeptComesOutCalmAndTheRestAsBefore) {
   Decisions free(3, nullptr);
   Decisions bound(3, nullptr);
-  bound.Restrict({Purpose::kLoss, {{1, 100, 7}}});
+  bound.Restrict({purposes::kLoss, {{1, 100, 7}}});
   for (uint64_t i = 0; i < 20; ++i) {
     const Occasion occasion{1, 100, i};
-    const bool lost = free.At(Purpose::kLoss, occasion).Chance(kHalf);
-    EXPECT_EQ(bound.At(Purpose::kLoss, occasion).Chance(kHalf), i == 7 && lost) << i;
-    EXPECT_EQ(bound.At(Purpose::kDelay, occasion).Next(),
-              free.At(Purpose::kDelay, occasion).Next());
+    const bool lost = free.At(purposes::kLoss, occasion).Chance(kHalf);
+    EXPECT_EQ(bound.At(purposes::kLoss, occasion).Chance(kHalf), i == 7 && lost) << i;
+    EXPECT_EQ(bound.At(purposes::kDelay, occasion).Next(),
+              free.At(purposes::kDelay, occasion).Next());
   }
-  EXPECT_EQ(bound.At(Purpose::kLoss, {1, 100, 8}).Below(10), 0u);
+  EXPECT_EQ(bound.At(purposes::kLoss, {1, 100, 8}).Below(10), 0u);
 }
 
 TEST(Decisions, TheRecordNamesExactlyWhatWasNotCalm) {
@@ -72,23 +72,23 @@ TEST(Decisions, TheRecordNamesExactlyWhatWasNotCalm) {
   std::vector<Occasion> lost;
   for (uint64_t i = 0; i < 50; ++i) {
     const Occasion occasion{1, 100, i};
-    if (decisions.At(Purpose::kLoss, occasion).Chance(kHalf)) lost.push_back(occasion);
+    if (decisions.At(purposes::kLoss, occasion).Chance(kHalf)) lost.push_back(occasion);
   }
   EXPECT_GT(lost.size(), 10u);
   EXPECT_LT(lost.size(), 40u);
-  EXPECT_EQ(decisions.made(Purpose::kLoss), lost);
-  EXPECT_TRUE(decisions.made(Purpose::kDelay).empty());
+  EXPECT_EQ(decisions.made(purposes::kLoss), lost);
+  EXPECT_TRUE(decisions.made(purposes::kDelay).empty());
 }
 
 TEST(Decisions, WithAllThatWasMadeKeptNothingChanges) {
   Decisions free(5, nullptr);
   free.Record();
   std::vector<uint64_t> before;
-  for (uint64_t i = 0; i < 50; ++i) before.push_back(free.At(Purpose::kDelay, {1, 1, i}).Below(9));
+  for (uint64_t i = 0; i < 50; ++i) before.push_back(free.At(purposes::kDelay, {1, 1, i}).Below(9));
   Decisions bound(5, nullptr);
-  bound.Restrict({Purpose::kDelay, free.made(Purpose::kDelay)});
+  bound.Restrict({purposes::kDelay, free.made(purposes::kDelay)});
   for (uint64_t i = 0; i < 50; ++i) {
-    EXPECT_EQ(bound.At(Purpose::kDelay, {1, 1, i}).Below(9), before[i]);
+    EXPECT_EQ(bound.At(purposes::kDelay, {1, 1, i}).Below(9), before[i]);
   }
 }
 

@@ -3,8 +3,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "sim/run/planted.h"
 #include "sim/shrink/story.h"
+#include "sim/store/run/planted.h"
 
 namespace paxosstore::sim {
 namespace {

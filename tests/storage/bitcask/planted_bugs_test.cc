@@ -37,8 +37,8 @@ INSTANTIATE_TEST_SUITE_P(
 
 TEST(BitcaskWithoutBug, RareChoicesBreakNothing) {
   ExpectRareChoicesBreakNothing(
-      FailureOf, {BuggifyPoint::kEngineFlushAtOnce, BuggifyPoint::kEngineSegmentEarly,
-                  BuggifyPoint::kBitcaskMergeAtOnce});
+      FailureOf, {BuggifyPoint("EngineFlushAtOnce"), BuggifyPoint("EngineSegmentEarly"),
+                  BuggifyPoint("BitcaskMergeAtOnce")});
 }
 
 // Power cuts seldom leave a hint in pieces; so each byte of one is flipped. A hint that is not

@@ -41,8 +41,8 @@ INSTANTIATE_TEST_SUITE_P(
 
 TEST(LsmWithoutBug, RareChoicesBreakNothing) {
   ExpectRareChoicesBreakNothing(FailureOf,
-                                {BuggifyPoint::kLsmTinyMemtable, BuggifyPoint::kLsmTinyBlock,
-                                 BuggifyPoint::kLsmCompactAtOnce, BuggifyPoint::kLsmTinyStep});
+                                {BuggifyPoint("LsmTinyMemtable"), BuggifyPoint("LsmTinyBlock"),
+                                 BuggifyPoint("LsmCompactAtOnce"), BuggifyPoint("LsmTinyStep")});
 }
 
 // --- Bugs that need a moment which the engine suite seldom meets ---

@@ -36,9 +36,9 @@ INSTANTIATE_TEST_SUITE_P(All, MainDeltaBug,
 
 TEST(MainDeltaWithoutBug, RareChoicesBreakNothing) {
   ExpectRareChoicesBreakNothing(
-      FailureOf, {BuggifyPoint::kMergeAtOnce, BuggifyPoint::kTinyDelta, BuggifyPoint::kTinyBlock,
-                  BuggifyPoint::kTinyRun, BuggifyPoint::kEngineFlushAtOnce,
-                  BuggifyPoint::kEngineSegmentEarly});
+      FailureOf, {BuggifyPoint("MergeAtOnce"), BuggifyPoint("TinyDelta"), BuggifyPoint("TinyBlock"),
+                  BuggifyPoint("TinyRun"), BuggifyPoint("EngineFlushAtOnce"),
+                  BuggifyPoint("EngineSegmentEarly")});
 }
 
 // The suite's disks do not rot; this bug needs it.

@@ -5,7 +5,8 @@
 #include <utility>
 
 #include "net/node/settings/units.h"
-#include "sim/run/sometimes.h"
+#include "sim/store/run/code_points.h"
+#include "sim/store/run/planted.h"
 #include "tools/paxsim/campaign/flags.h"
 #include "tools/paxsim/campaign/runner.h"
 #include "tools/paxsim/commands.h"
@@ -19,7 +20,7 @@ int Execute(const CampaignFlags& flags, const Invocation& invocation) {
     return Refuse("--require-sometimes: nothing is counted with --plain");
   if (flags.plain && !flags.bug.empty())
     return Refuse("--bug: the binary that --plain uses contains no planted bugs");
-  if (!flags.plain && !sim::SometimesAreCounted()) return HandOverToPlanted(invocation);
+  if (!flags.plain && !sim::PlantedBugsAreCompiledIn()) return HandOverToPlanted(invocation);
   if (const auto code = SwitchBugOn(flags.bug, "--bug", invocation)) return *code;
   CampaignPlan plan;
   CampaignHeader header;

@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
-#include "sim/run/planted.h"
 #include "sim/store/bugs/document.h"
+#include "sim/store/run/planted.h"
 
 namespace paxosstore::paxsim {
 namespace {

@@ -6,7 +6,7 @@
 #include <cstdlib>
 #include <string>
 
-#include "sim/run/run.h"
+#include "sim/store/run/run.h"
 
 namespace paxosstore::sim {
 namespace {

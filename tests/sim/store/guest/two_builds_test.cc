@@ -6,9 +6,9 @@
 #include <string>
 
 #include "scenarios/loader.h"
-#include "sim/run/planted.h"
-#include "sim/run/run.h"
 #include "sim/store/guest/guests.h"
+#include "sim/store/run/planted.h"
+#include "sim/store/run/run.h"
 #include "sim/store/world/world.h"
 
 namespace paxosstore::sim {

@@ -8,10 +8,10 @@
 #include "scenarios/loader.h"
 #include "sim/check/formats/formats.h"
 #include "sim/check/register_check.h"
-#include "sim/run/run.h"
 #include "sim/store/history/export/export.h"
 #include "sim/store/history/file/history_file.h"
 #include "sim/store/history/linearizability.h"
+#include "sim/store/run/run.h"
 
 namespace paxosstore::sim {
 namespace {

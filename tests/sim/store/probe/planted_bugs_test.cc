@@ -3,10 +3,10 @@
 
 #include <string>
 
-#include "sim/run/planted.h"
-#include "sim/run/run.h"
 #include "sim/store/probe/damage_probe.h"
 #include "sim/store/probe/power_cut_probe.h"
+#include "sim/store/run/planted.h"
+#include "sim/store/run/run.h"
 
 namespace paxosstore::sim {
 namespace {

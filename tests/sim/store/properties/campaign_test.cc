@@ -6,7 +6,7 @@
 #include <set>
 #include <sstream>
 
-#include "sim/run/run.h"
+#include "sim/store/run/run.h"
 #include "tests/sim/store/properties/generators.h"
 
 namespace paxosstore::sim {

@@ -9,21 +9,21 @@ namespace {
 
 // Those that end by themselves, or by another fault, or when all is healed.
 const std::vector<FaultKind> kKinds = {
-    FaultKind::kCrash,         FaultKind::kCrashAfterSend,  FaultKind::kCrashAfterSync,
-    FaultKind::kKillProcess,   FaultKind::kRestart,         FaultKind::kPause,
-    FaultKind::kResume,        FaultKind::kPartition,       FaultKind::kBlockOneWay,
-    FaultKind::kIsolate,       FaultKind::kUnblock,         FaultKind::kLinks,
-    FaultKind::kDrift,         FaultKind::kJumpWall,        FaultKind::kStallDisk,
-    FaultKind::kSlowDisk,      FaultKind::kSyncError,       FaultKind::kCrashBeforeSync,
-    FaultKind::kCorruptFrames, FaultKind::kResetConnections};
+    faults::kCrash,         faults::kCrashAfterSend,  faults::kCrashAfterSync,
+    faults::kKillProcess,   faults::kRestart,         faults::kPause,
+    faults::kResume,        faults::kPartition,       faults::kBlockOneWay,
+    faults::kIsolate,       faults::kUnblock,         faults::kLinks,
+    faults::kDrift,         faults::kJumpWall,        faults::kStallDisk,
+    faults::kSlowDisk,      faults::kSyncError,       faults::kCrashBeforeSync,
+    faults::kCorruptFrames, faults::kResetConnections};
 
 int64_t AmountOf(FaultKind kind, int64_t draw) {
   switch (kind) {
-    case FaultKind::kDrift:
+    case faults::kDrift:
       return draw * 1000 - 50'000;  // parts per million
-    case FaultKind::kJumpWall:
+    case faults::kJumpWall:
       return (draw - 50) * 1000;  // ms
-    case FaultKind::kCorruptFrames:
+    case faults::kCorruptFrames:
       return draw;  // of a thousand
     default:
       return 0;
@@ -54,7 +54,7 @@ rc::Gen<Fault> AnyFault(Duration length) {
         fault.nodes = 1u << (node - 1);
         fault.length = Milliseconds(10 + 5 * draw);
         fault.amount = AmountOf(kind, draw);
-        if (kind == FaultKind::kLinks) fault.links = LinksOf(draw);
+        if (kind == faults::kLinks) fault.links = LinksOf(draw);
         return fault;
       });
 }

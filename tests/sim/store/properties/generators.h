@@ -8,7 +8,7 @@
 
 #include <ostream>
 
-#include "sim/run/scenario.h"
+#include "sim/store/run/scenario.h"
 
 namespace paxosstore::sim {
 

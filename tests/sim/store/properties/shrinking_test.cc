@@ -4,8 +4,8 @@
 
 #include <optional>
 
-#include "sim/run/planted.h"
-#include "sim/run/run.h"
+#include "sim/store/run/planted.h"
+#include "sim/store/run/run.h"
 #include "tests/sim/store/properties/generators.h"
 
 namespace paxosstore::sim {

@@ -11,22 +11,22 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 
 TEST(Abilities, WhatCannotBeDoneIsNamedAndLeftOut) {
-  sim::FaultPlan plan = {{.kind = FaultKind::kIsolate, .node = NodeId(1)},
-                         {.kind = FaultKind::kUnblock},
-                         {.kind = FaultKind::kLyingSync, .node = NodeId(1), .amount = 1},
-                         {.kind = FaultKind::kPause, .node = NodeId(2)},
-                         {.kind = FaultKind::kCrash, .node = NodeId(2)}};
+  sim::FaultPlan plan = {{.kind = faults::kIsolate, .node = NodeId(1)},
+                         {.kind = faults::kUnblock},
+                         {.kind = faults::kLyingSync, .node = NodeId(1), .amount = 1},
+                         {.kind = faults::kPause, .node = NodeId(2)},
+                         {.kind = faults::kCrash, .node = NodeId(2)}};
   const std::vector<std::string> lines = Adapt(Means(), &plan);
   EXPECT_THAT(lines, ElementsAre(HasSubstr("not done: lying sync: "),
                                  HasSubstr("not done: isolate: the nodes share"),
                                  HasSubstr("done as: crash: kill -9")));
   ASSERT_EQ(plan.size(), 2u);
-  EXPECT_EQ(plan[0].kind, FaultKind::kPause);
-  EXPECT_EQ(plan[1].kind, FaultKind::kCrash);
+  EXPECT_EQ(plan[0].kind, faults::kPause);
+  EXPECT_EQ(plan[1].kind, faults::kCrash);
 }
 
 TEST(Abilities, ASystemWithoutTheCLibraryHasNoFaultsOfItsCalls) {
-  const sim::Fault stall{.kind = FaultKind::kStallDisk, .node = NodeId(1)};
+  const sim::Fault stall{.kind = faults::kStallDisk, .node = NodeId(1)};
   Means means{.preloaded = true};
   EXPECT_EQ(WhyNot(stall, means), "");
   means.without_libc = true;

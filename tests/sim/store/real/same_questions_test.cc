@@ -2,8 +2,8 @@
 #include <gtest/gtest.h>
 
 #include "core/model/command_table.h"
-#include "sim/run/run.h"
 #include "sim/store/real/load.h"
+#include "sim/store/run/run.h"
 #include "sim/store/workload/client_draws.h"
 #include "sim/store/workload/command_maker.h"
 
@@ -25,7 +25,7 @@ TEST(SameQuestions, AsASimulatedClient) {
   for (const sim::ScriptedOperation& asked : report.tape->operations) {
     const sim::ActorId actor(FirstClientActor(scenario.world) + asked.client - 1);
     const sim::ClientDraws draws(&decisions, &scenario.workload, actor, scenario.world.nodes);
-    sim::RandomStream random = draws.At(sim::Purpose::kCommand, asked.number, 0);
+    sim::RandomStream random = draws.At(sim::purposes::kCommand, asked.number, 0);
     ASSERT_EQ(commands.DrawObject(random), asked.object);
     const std::vector<model::Command> drawn = commands.Draw(asked.object, 1, random);
     ASSERT_EQ(drawn.size(), asked.commands.size());

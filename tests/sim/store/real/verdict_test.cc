@@ -64,7 +64,7 @@ TEST_F(VerdictTest, EachKeyIsAHistoryOfItsOwn) {
 TEST(Verdict, DamageExcusesSilenceOnlyWhereNobodyRepairsIt) {
   sim::Scenario scenario;
   scenario.world.store.repair = false;
-  sim::FaultPlan done(2, {.at = {}, .kind = sim::FaultKind::kBitRot, .node = NodeId(1)});
+  sim::FaultPlan done(2, {.at = {}, .kind = sim::faults::kBitRot, .node = NodeId(1)});
   EXPECT_TRUE(MajorityUndamaged(done, scenario));
   done.back().node = NodeId(2);
   EXPECT_FALSE(MajorityUndamaged(done, scenario));

@@ -1,6 +1,6 @@
 // The verbs that harm links, each by itself.
-#include "sim/store/world/network_verbs.h"
-
+#include "sim/machines/network_faults.h"
+#include "sim/store/world/wire_size.h"
 #include "tests/sim/store/world/cluster.h"
 
 namespace paxosstore::sim {

@@ -4,9 +4,9 @@
 #include <map>
 
 #include "core/base/planted_bug.h"
-#include "sim/run/sometimes.h"
+#include "sim/machines/network_faults.h"
+#include "sim/store/run/code_points.h"
 #include "sim/store/world/disk_verbs.h"
-#include "sim/store/world/network_verbs.h"
 #include "storage/entries/memory_file.h"
 #include "tests/sim/store/world/cluster.h"
 
@@ -351,7 +351,7 @@ std::string RotIsLookedFor(uint64_t seed) {
     EXPECT_TRUE(RotDisk(cluster, n3, 3));
     cluster.RunFor(Seconds(5));
   }
-  const SometimesCounts passed = CurrentSometimes();
+  const Counts passed = CurrentSometimes();
   const uint64_t found = CountOf(passed, "ObjectRecalled") + CountOf(passed, "ObjectForgotten");
   return found > 0 ? "" : "nobody has found any";
 }

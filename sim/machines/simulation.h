@@ -1,0 +1,189 @@
+// A cluster in one thread: machines, their clocks and the network between them on one event queue.
+// It knows nothing of the programs on the machines, which are subclasses of Host.
+//
+// The seed and the function calls decide everything that happens. Call the functions between
+// events, or from events of the simulator itself (a fault plan), never from inside a node.
+#ifndef PAXOSSTORE_SIM_MACHINES_SIMULATION_H_
+#define PAXOSSTORE_SIM_MACHINES_SIMULATION_H_
+
+#include <cstdint>
+#include <deque>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "absl/functional/any_invocable.h"
+#include "absl/functional/function_ref.h"
+#include "sim/kernel/decisions.h"
+#include "sim/kernel/determinism_hash.h"
+#include "sim/kernel/event_queue.h"
+#include "sim/kernel/judge.h"
+#include "sim/kernel/sim_clock.h"
+#include "sim/machines/host.h"
+#include "sim/machines/milestone.h"
+#include "sim/machines/node_observer.h"
+#include "sim/machines/supervisor.h"
+#include "sim/network/sim_network.h"
+
+namespace paxosstore::sim {
+
+class Simulation {
+ public:
+  // Creates a simulation without machines. `link` and `disk` describe the links and disks while
+  // they have no fault.
+  Simulation(uint64_t seed, const LinkOptions& link, const DiskOptions& disk);
+  virtual ~Simulation();
+  Simulation(const Simulation&) = delete;
+  Simulation& operator=(const Simulation&) = delete;
+
+  // AddNode adds a machine of the cluster. AddClientMachine adds one that is outside nodes(), so
+  // that faults do not hit it. Ids are assigned from 1. Create at least one Host for each machine.
+  // REQUIRES for AddNode: there is no client machine yet.
+  NodeId AddNode();
+  NodeId AddClientMachine();
+
+  // --- Processes. A function that does not apply has no effect (such as a crash of a node that is
+  // down). ---
+  void StartAll();
+  void Start(NodeId node);
+  // Cuts the power of the node's machine: its process ends, and its disks may lose unsynced data.
+  void Crash(NodeId node);
+  // Kills the node's process. The machine keeps its page cache, so no written data is lost.
+  void KillProcess(NodeId node);
+  // Crashes the node and starts it again.
+  void Restart(NodeId node);
+  void Pause(NodeId node);
+  virtual void Resume(NodeId node);
+  // Reports that the node's process exits by itself for the reason `why`, during its start-up if
+  // `refused` is true. The process ends after the current event, and a Supervisor restarts it. A
+  // node may call this.
+  void Exit(NodeId node, std::string_view why, bool refused);
+  bool running(NodeId node) const { return hosts(node).front()->running(); }
+  bool paused(NodeId node) const { return hosts(node).front()->paused(); }
+  // Returns true if all hosts of the node serve.
+  bool serving(NodeId node) const;
+
+  // --- Network. network_faults.h has more functions. ---
+  //
+  // Splits the network so that only nodes in the same element of `sides` reach each other. A node
+  // that is in none of them is isolated.
+  void Partition(const std::vector<std::vector<NodeId>>& sides);
+  // Blocks messages from `from` to `to`. The other direction still works.
+  void BlockOneWay(NodeId from, NodeId to) { network_.SetBlocked(from, to, true); }
+  void Isolate(NodeId node);
+  void SetAllLinks(const LinkOptions& options) { network_.SetAllLinks(options); }
+  void HealNetwork();
+
+  // --- Clocks and disks ---
+  virtual void SetDrift(NodeId node, PartsPerMillion drift) { clock(node).SetDrift(drift); }
+  virtual void JumpWall(NodeId node, Duration by) { clock(node).JumpWall(by); }
+  void StallDisk(NodeId node, Duration length);
+  void SetDisk(NodeId node, const DiskOptions& options);
+  void FailNextSync(NodeId node);
+
+  // Ends the process, network, clock and disk faults: links are restored, clocks stop drifting,
+  // disks are fast, and all nodes run.
+  void HealAll();
+
+  // --- Observing ---
+  //
+  // Reports an action of a node that can trigger a fault. A node may call this.
+  void Reach(NodeId node, Milestone milestone) {
+    if (on_milestone_) on_milestone_(node, milestone);
+  }
+  // A callback for each call of Reach. It runs inside the node's event, so it may only schedule
+  // events.
+  using MilestoneHook = absl::AnyInvocable<void(NodeId, Milestone)>;
+  void set_on_milestone(MilestoneHook hook) { on_milestone_ = std::move(hook); }
+  // Reports a change of the node's process to the trace, the observer and OnNodeChange.
+  void Notify(NodeId node, NodeChange change, std::string_view why = {});
+  // Sets the observer that is notified when a node starts, stops or pauses. Null removes it. The
+  // observer must stay valid until then.
+  void set_node_observer(NodeObserver* observer) { node_observer_ = observer; }
+  // A callback that receives one line of text about every event. Tracing is slow.
+  using TraceHook = absl::AnyInvocable<void(const std::string&)>;
+  void set_trace(TraceHook hook) { trace_ = std::move(hook); }
+  bool tracing() const { return static_cast<bool>(trace_); }
+  void Trace(const std::string& line) { trace_(ToString(now()) + " " + line); }
+
+  // --- Running. All functions return early when an oracle has failed. ---
+  //
+  // Runs up to and including `deadline`. Returns false if an oracle has failed.
+  bool RunTo(Instant deadline);
+  bool RunFor(Duration length) { return RunTo(now() + length); }
+  // Runs until `condition` is true; it is checked after each event. Returns false if this takes
+  // longer than `limit`.
+  bool RunUntil(absl::FunctionRef<bool()> condition, Duration limit);
+
+  // --- State ---
+  Instant now() const { return queue_.now(); }
+  Moment moment() const { return {queue_.now(), queue_.dispatched()}; }
+  uint64_t seed() const { return seed_; }
+  const LinkOptions& normal_link() const { return normal_link_; }
+  const DiskOptions& normal_disk() const { return normal_disk_; }
+  // Returns the machines of the cluster, without those of clients.
+  const std::vector<NodeId>& nodes() const { return ids_; }
+  // Returns the hosts of a machine, indexed by shard id.
+  std::span<Host* const> hosts(NodeId node) const { return MachineOf(node).hosts; }
+  SimClock& clock(NodeId node) { return MachineOf(node).clock; }
+  const SimClock& clock(NodeId node) const { return MachineOf(node).clock; }
+  EventQueue& queue() { return queue_; }
+  Decisions& decisions() { return decisions_; }
+  DeterminismHash& hash() { return hash_; }
+  NetworkModel& network() { return network_; }
+  Judge& judge() { return judge_; }
+  // Returns the counters of all disks, and the number of starts of all hosts, of the cluster.
+  DiskCounters disk_counters() const;
+  uint64_t starts() const;
+  // Returns how often a process has exited during its start-up.
+  uint64_t refusals() const { return refusals_; }
+
+ protected:
+  // Called after each change of a node's process has been announced, and before it takes effect.
+  virtual void OnNodeChange(NodeId, NodeChange) {}
+  // Called for each frame that a node sends. An override must report milestones::kSends.
+  virtual void OnSend(NodeId from, ShardId, NodeId, const Frame&) {
+    Reach(from, milestones::kSends);
+  }
+  // Called after each event.
+  virtual void OnEventEnded() {}
+
+  const uint64_t seed_;
+  DeterminismHash hash_;
+  EventQueue queue_{&hash_};
+  Decisions decisions_{seed_, &hash_};
+  NetworkModel network_{&queue_, &decisions_};
+  Judge judge_{[this] { return moment(); }};
+
+ private:
+  friend class Host;
+  struct Machine {
+    SimClock clock;
+    Supervisor supervisor = {};
+    // The number of times that the machine's process has started or ended. A scheduled restart uses
+    // it to detect that it is stale.
+    uint64_t lives = 0;
+    std::vector<Host*> hosts = {};
+  };
+  // Registers a new host of the machine, and returns its shard id.
+  ShardId Attach(NodeId node, Host* host);
+  Machine& MachineOf(NodeId node) { return machines_.at(node.value() - 1); }
+  const Machine& MachineOf(NodeId node) const { return machines_.at(node.value() - 1); }
+  // Runs `work` after `delay`, unless the node's process has started or ended by then.
+  void InThisLife(NodeId node, Duration delay, Work work);
+  bool RunOneBefore(Instant deadline);
+
+  const LinkOptions normal_link_;
+  const DiskOptions normal_disk_;
+  std::deque<Machine> machines_;
+  std::vector<NodeId> ids_;
+  MilestoneHook on_milestone_;
+  NodeObserver* node_observer_ = nullptr;
+  TraceHook trace_;
+  uint64_t refusals_ = 0;
+};
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_MACHINES_SIMULATION_H_

@@ -1,7 +1,0 @@
-paxosstore_library(sim_run PLANTED
-  SOURCES event_budget.cc fault_plan.cc run.cc swarm.cc swarm_clients.cc swarm_cluster.cc swarm_commands.cc
-    swarm_faults.cc swarm_focus.cc swarm_focus_members.cc swarm_focus_repair.cc swarm_focus_requests.cc
-    swarm_settings.cc swarm_stalls.cc swarm_storage.cc
-    background_times.cc background_writer.cc failover_phase.cc idle_phase.cc repair_phase.cc swarm_end_phases.cc
-  PLANTED_SOURCES buggify.cc planted.cc sometimes.cc
-  LINK sim_faults sim_history sim_monitors sim_probe sim_trace sim_workload sim_world absl::cleanup)

@@ -1,0 +1,111 @@
+// The kinds of faults that PaxosStore adds to the built-in ones.
+#ifndef PAXOSSTORE_SIM_STORE_FAULTS_STORE_FAULTS_H_
+#define PAXOSSTORE_SIM_STORE_FAULTS_STORE_FAULTS_H_
+
+#include <string_view>
+
+#include "core/cluster/member_change.h"
+#include "sim/faults/fault.h"
+#include "sim/store/world/store_milestones.h"
+
+namespace paxosstore::sim {
+
+namespace faults {
+// The process finishes its requests and exits (sim/store/world/planned_stops.h).
+inline constexpr FaultKind kStopProcess("stop process", FaultKind::kEndedByRestart);
+// The node stops and gets a new machine with an empty disk. The old disk is kept for
+// kReturnOldMachine.
+inline constexpr FaultKind kReplaceMachine("replace machine", FaultKind::kUndetectable);
+// The node stops, and gets back the disk it had before kReplaceMachine.
+inline constexpr FaultKind kReturnOldMachine("return old machine", FaultKind::kUndetectable);
+
+// The node stops and restarts with its other binary, such as an older version, if it has one
+// (sim/store/guest).
+inline constexpr FaultKind kExchangeBuild("exchange build");
+
+// Membership changes. A simulated operator repeats the request until the change is done, or gives
+// up after Fault::lasts (sim/store/world/operator.h).
+inline constexpr FaultKind kAddMember("add member", FaultKind::kEndsItself);
+inline constexpr FaultKind kRemoveMember("remove member", FaultKind::kEndsItself);
+// Moves the hash slots of group number `amount` (or kAllSlots) to the node and to `nodes`. Each
+// of these nodes takes them over from a node in its own zone.
+inline constexpr FaultKind kMoveSlots("move slots", FaultKind::kEndsItself);
+// Requests one step of a membership change (Fault::detail, see NameOfStep) for the node and the
+// slot group number `amount`, whether or not that step is legal.
+inline constexpr FaultKind kAskChange("ask for a change", FaultKind::kEndsItself);
+}  // namespace faults
+
+// All kinds of faults that the store's scenarios can contain.
+inline constexpr FaultKind kStoreFaultKinds[] = {faults::kCrash,
+                                                 faults::kCrashAfterSend,
+                                                 faults::kCrashAfterSync,
+                                                 faults::kKillProcess,
+                                                 faults::kStopProcess,
+                                                 faults::kRestart,
+                                                 faults::kPause,
+                                                 faults::kResume,
+                                                 faults::kPartition,
+                                                 faults::kBlockOneWay,
+                                                 faults::kIsolate,
+                                                 faults::kUnblock,
+                                                 faults::kLinks,
+                                                 faults::kDrift,
+                                                 faults::kJumpWall,
+                                                 faults::kStallDisk,
+                                                 faults::kSlowDisk,
+                                                 faults::kSyncError,
+                                                 faults::kCrashBeforeSync,
+                                                 faults::kCrashDuringStart,
+                                                 faults::kCrashZone,
+                                                 faults::kRing,
+                                                 faults::kCutLink,
+                                                 faults::kRestoreLink,
+                                                 faults::kSlowLink,
+                                                 faults::kBandwidth,
+                                                 faults::kCorruptFrames,
+                                                 faults::kResetConnections,
+                                                 faults::kBlockLink,
+                                                 faults::kBadLink,
+                                                 faults::kReadErrors,
+                                                 faults::kMisreads,
+                                                 faults::kFullDisk,
+                                                 faults::kFreeDisk,
+                                                 faults::kBitRot,
+                                                 faults::kLostWrite,
+                                                 faults::kMisdirectedWrite,
+                                                 faults::kLostTail,
+                                                 faults::kLyingSync,
+                                                 faults::kSnapshotDisk,
+                                                 faults::kRollBackDisk,
+                                                 faults::kWipeDisk,
+                                                 faults::kLoseFile,
+                                                 faults::kOldFile,
+                                                 faults::kReplaceMachine,
+                                                 faults::kReturnOldMachine,
+                                                 faults::kExchangeBuild,
+                                                 faults::kAddMember,
+                                                 faults::kRemoveMember,
+                                                 faults::kMoveSlots,
+                                                 faults::kAskChange};
+
+// Returns true for the kinds that make the simulated operator change the members or move slots.
+inline bool ChangesMembers(FaultKind kind) {
+  return kind == faults::kAddMember || kind == faults::kRemoveMember ||
+         kind == faults::kMoveSlots || kind == faults::kAskChange;
+}
+
+// Returns "add", "remove" or "release": the Fault::detail of a kAskChange that requests this step.
+inline std::string NameOfStep(MemberChange::Kind step) {
+  if (step == MemberChange::Kind::kAdd) return "add";
+  return step == MemberChange::Kind::kRemove ? "remove" : "release";
+}
+
+// Returns the step that a fault of the kind kAskChange requests.
+inline MemberChange::Kind StepOf(const Fault& fault) {
+  if (fault.detail == "remove") return MemberChange::Kind::kRemove;
+  return fault.detail == "release" ? MemberChange::Kind::kRelease : MemberChange::Kind::kAdd;
+}
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_FAULTS_STORE_FAULTS_H_

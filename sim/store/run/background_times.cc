@@ -1,0 +1,86 @@
+#include "sim/store/run/background_times.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <string>
+
+#include "storage/log/format.h"
+
+namespace paxosstore::sim {
+namespace {
+
+// One step of the scrubber reads about this many bytes at most.
+constexpr uint64_t kScrubbedBytesPerStep = 4 << 20;
+
+// Returns the number of steps of a round, including the step that finds its end.
+int64_t StepsFor(uint64_t amount, uint64_t per_step) {
+  return static_cast<int64_t>(amount / std::max<uint64_t>(per_step, 1)) + 1;
+}
+
+// Returns the largest value of each counter over all engines, except those of guests.
+EngineStats LargestEngine(World& world) {
+  EngineStats largest;
+  for (const NodeId node : world.nodes()) {
+    for (const ShardId shard : world.shards()) {
+      const ReplicaHost& host = world.host(node, shard);
+      if (host.shard() == nullptr) continue;
+      const EngineStats stats = host.engine().stats();
+      largest.objects = std::max(largest.objects, stats.objects);
+      largest.live_bytes = std::max(largest.live_bytes, stats.live_bytes + stats.unflushed_bytes);
+    }
+  }
+  return largest;
+}
+
+// Returns the size of the largest log, in bytes.
+uint64_t LargestLog(World& world) {
+  uint64_t largest = 0;
+  for (const NodeId node : world.nodes()) {
+    for (const ShardId shard : world.shards()) {
+      const DiskModel& disk = world.host(node, shard).disk();
+      uint64_t bytes = 0;
+      for (const std::string& file : disk.DurableNames()) {
+        if (storage::ParseSlotName(file).has_value()) bytes += disk.DurableSize(file).value_or(0);
+      }
+      largest = std::max(largest, bytes);
+    }
+  }
+  return largest;
+}
+
+}  // namespace
+
+Duration ExchangeTime(const WorldOptions& options) {
+  const auto longest = [](const LatencyModel& model) { return model.base + model.jitter; };
+  return (longest(options.link.latency) + options.between_regions) * 2 +
+         longest(options.disk.sync_latency);
+}
+
+BackgroundTimes BackgroundTimesOf(World& world) {
+  const ShardOptions& shard = world.options().shard;
+  const uint64_t objects = world.watch().ledger().objects().size();
+  const EngineStats engine = LargestEngine(world);
+  const auto collections = static_cast<int64_t>(engine.objects);
+  const Duration exchange = ExchangeTime(world.options());
+  // An internal limit may end a step after this many objects.
+  const int64_t capped_steps = StepsFor(objects, shard.internal_limit_max);
+  const Duration per_object = Seconds(1) / std::max(shard.inventory_rate, 1u) + exchange;
+  const auto bytes = static_cast<int64_t>(engine.live_bytes);
+  const auto bytes_per_ms = std::max<int64_t>(shard.copy_bytes_per_second / 1000, 1);
+  BackgroundTimes times;
+  times.anti_entropy_round =
+      shard.anti_entropy_every * StepsFor(objects, shard.anti_entropy_objects);
+  times.scrub_round = shard.anti_entropy_every *
+                      (StepsFor(objects, shard.scrub_objects) +
+                       StepsFor(LargestLog(world), shard.CappedBytes(kScrubbedBytesPerStep)));
+  times.compare_round = shard.anti_entropy_every *
+                        (capped_steps + collections + StepsFor(bytes, shard.compare_bytes));
+  times.inventory = per_object * static_cast<int64_t>(objects);
+  times.copy = Milliseconds(bytes / bytes_per_ms) +
+               exchange * (collections + StepsFor(bytes, shard.copy_piece_bytes));
+  // A collector visits a slot twice for each batch, and may wait for two lifetimes each time.
+  times.collection = shard.tombstone_lifetime * 4 * (capped_steps + 1);
+  return times;
+}
+
+}  // namespace paxosstore::sim

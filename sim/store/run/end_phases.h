@@ -1,0 +1,51 @@
+// The optional last phases of a run, which follow once the replicas have converged: failover, idle
+// and repair. They test the work that a cluster does by itself, and that the clients of a run would
+// otherwise hide or never wait for.
+#ifndef PAXOSSTORE_SIM_STORE_RUN_END_PHASES_H_
+#define PAXOSSTORE_SIM_STORE_RUN_END_PHASES_H_
+
+#include "absl/functional/function_ref.h"
+#include "core/runtime/time.h"
+#include "sim/store/faults/store_injector.h"
+#include "sim/store/run/repair_spec.h"
+#include "sim/store/world/world.h"
+
+namespace paxosstore::sim {
+
+inline constexpr char kBackgroundWorkEndsName[] = "background work ends";
+inline constexpr char kFailoverName[] = "failover is quick";
+inline constexpr char kRepairEndsName[] = "repair ends under load";
+
+// A function that advances the simulation by the given time. It returns false if the run is over,
+// because it has failed or reached RunOptions::until.
+using PassFn = absl::FunctionRef<bool(Duration)>;
+
+// Returns true if the failover, idle and repair phases can be run on `world`: no node runs another
+// build in a separate process, the links lose nothing, and no node has damage that it may be unable
+// to repair.
+bool IsFitForEndPhases(World& world);
+
+// Returns true if the cluster allows failover times to be measured: there are at least three fixed
+// members, links and disks have no jitter, and a round trip takes at most 4 ms.
+bool SuitsFailoverPhase(const WorldOptions& options);
+
+// Measures how much longer a request takes just after a node has stopped without closing its
+// connections. The run fails if that is more than the round trips of the slower path. Returns false
+// if the run is over. REQUIRES: the clients have stopped.
+bool RunFailoverPhase(World& world, StoreInjector& injector, PassFn pass);
+
+// Leaves the cluster without load until it has finished its background work and is quiet
+// (sim/store/oracles/idle.h). The run fails if that exceeds a time limit derived from the settings.
+// Returns false if the run is over. REQUIRES: the clients have stopped, and the replicas have
+// converged.
+bool RunIdlePhase(World& world, PassFn pass);
+
+// Damages one replica while a writer keeps the cluster busy. No client reads the damaged objects.
+// The run fails unless the cluster finds and repairs the damage within a time limit derived from
+// the settings. Returns false if the run is over. Otherwise the last writes may still be in
+// progress. REQUIRES: the idle phase has passed.
+bool RunRepairPhase(World& world, StoreInjector& injector, const RepairSpec& spec, PassFn pass);
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_RUN_END_PHASES_H_

@@ -1,0 +1,303 @@
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/base/check.h"
+#include "sim/store/run/background_times.h"
+#include "sim/store/run/background_writer.h"
+#include "sim/store/run/end_phases.h"
+#include "storage/log/format.h"
+
+namespace paxosstore::sim {
+namespace {
+
+using Damage = RepairSpec::Damage;
+using Load = RepairSpec::Load;
+using Write = BackgroundWriter::Write;
+
+constexpr Duration kRepairCheckEvery = Milliseconds(25);
+// This time is allowed in addition to the background rounds, for connections and retries.
+constexpr Duration kRepairSlack = Seconds(5);
+
+// The objects that are damaged. Nobody uses them after the damage.
+constexpr char kColdString[] = "cold:string";
+constexpr char kColdHash[] = "cold:hash";
+// No other value on a disk contains this text.
+constexpr char kColdValue[] = "nobody reads this value";
+constexpr char kHotHash[] = "hot:hash";
+constexpr uint64_t kHotFields = 24;
+
+Write HotWrite(uint64_t number) {
+  return {"HSET", kHotHash, "field" + std::to_string(number % kHotFields), std::to_string(number)};
+}
+
+Write NewKeyWrite(uint64_t number) {
+  constexpr uint64_t kEqualLength = 10'000'000;
+  return {"SET", "~new" + std::to_string(kEqualLength + number), "1"};
+}
+
+class RepairPhase {
+ public:
+  RepairPhase(World& world, StoreInjector& injector, const RepairSpec& spec, PassFn pass)
+      : world_(world), injector_(injector), spec_(spec), pass_(pass) {}
+
+  ~RepairPhase() { world_.set_on_message(nullptr); }
+
+  bool Run();
+
+ private:
+  using Problem = std::optional<std::string>;
+
+  // The bool functions return false if the run is over.
+  bool Await(Duration limit, absl::FunctionRef<Problem()> find_problem);
+  bool WriteAll(const std::vector<Write>& writes);
+  bool WriteColdObjects();
+  bool StartLoad();
+  bool InflictDamage();
+  void LoseFirstQueries();
+  void RotColdValue();
+  void AlterColdElement();
+  void ChangeMembers();
+  Duration RepairTimeMax();
+  Problem FindDifference(const std::string& object);
+  Problem FindRejoining();
+  Problem FindUnrepaired();
+  Problem FindRecovering();
+  ReplicaHost& VictimOf(const std::string& object) { return world_.HostOf(victim_, object); }
+
+  World& world_;
+  StoreInjector& injector_;
+  const RepairSpec& spec_;
+  const PassFn pass_;
+  RandomStream random_{SubSeed(world_.seed(), "repair phase"), nullptr};
+  const std::string cold_ = spec_.damage == Damage::kWrongElement ? kColdHash : kColdString;
+  // The phase damages or removes `victim_`, and submits its background writes at `writer_`. Both
+  // nodes hold a replica of `cold_`, the object that no client reads.
+  NodeId victim_, writer_;
+  std::optional<BackgroundWriter> load_;
+  std::map<ShardId, ConfigurationId> configurations_;  // the configurations before the damage
+  EntryId hot_version_;  // the version of the hot key before the damage
+};
+
+bool RepairPhase::Run() {
+  std::vector<NodeId> holders = world_.HoldersOf(cold_);
+  const uint64_t drawn = random_.Below(holders.size());
+  victim_ = holders[drawn];
+  writer_ = holders[(drawn + 1) % holders.size()];
+  if (!WriteColdObjects() || !Await(RepairTimeMax(), [&] { return world_.FindDivergence(); }) ||
+      !StartLoad() || !InflictDamage()) {
+    return false;
+  }
+  // A node that has lost its disk must fetch every key that exists when it rejoins. So the time
+  // limit for its repair is computed only after it has rejoined.
+  if (spec_.damage == Damage::kLostDisk && !Await(RepairTimeMax(), [&] { return FindRejoining(); }))
+    return false;
+  if (!Await(RepairTimeMax(), [&] { return FindUnrepaired(); })) return false;
+  // The objects that were created during an inventory are recovered right after it. The bound
+  // leaves no time to wait for anti-entropy, whose rounds may take minutes.
+  const BackgroundTimes times = BackgroundTimesOf(world_);
+  const Duration after_inventory =
+      Seconds(1) +
+      (times.inventory + times.copy) * 4 * int64_t{world_.options().shard.repair_slowdown_max};
+  return Await(spec_.damage == Damage::kLostDisk ? after_inventory : RepairTimeMax(),
+               [&] { return FindRecovering(); });
+}
+
+bool RepairPhase::Await(Duration limit, absl::FunctionRef<Problem()> find_problem) {
+  const Instant deadline = world_.now() + limit;
+  for (Problem problem; (problem = find_problem()).has_value();) {
+    if (world_.now() >= deadline) {
+      world_.judge().Fail(kRepairEndsName, "after " + ToString(limit) + ", " + *problem);
+      return false;
+    }
+    if (!pass_(kRepairCheckEvery)) return false;
+  }
+  return true;
+}
+
+bool RepairPhase::WriteAll(const std::vector<Write>& writes) {
+  const BackgroundWriter writer(&world_, writer_, Duration(), [&writes](uint64_t number) {
+    return number < writes.size() ? writes[number] : Write();
+  });
+  return Await(kRepairSlack + world_.options().shard.request_timeout * 4, [&] {
+    return writer.finished() ? Problem() : "a healthy majority accepts no write";
+  });
+}
+
+bool RepairPhase::WriteColdObjects() {
+  std::vector<Write> writes = {{"SET", kColdString, kColdValue},
+                               {"HSET", kColdHash, "first", "1", "second", "2"}};
+  for (uint64_t field = 0; spec_.load == Load::kHotKey && field < kHotFields; ++field)
+    writes.push_back(HotWrite(field));
+  return WriteAll(writes);
+}
+
+// With new keys, the damage comes after the background rounds have passed the old objects. A round
+// that chased the new keys would never return to them.
+bool RepairPhase::StartLoad() {
+  if (spec_.load == Load::kNone) return true;
+  load_.emplace(&world_, writer_, spec_.pause,
+                spec_.load == Load::kHotKey ? HotWrite : NewKeyWrite);
+  if (spec_.load == Load::kHotKey) return true;
+  const BackgroundTimes times = BackgroundTimesOf(world_);
+  if (spec_.damage == Damage::kMissedWrites) return pass_(times.anti_entropy_round);
+  return spec_.damage != Damage::kLogRot || pass_(times.scrub_round);
+}
+
+bool RepairPhase::InflictDamage() {
+  const auto inject = [this](FaultKind kind, NodeId node) {
+    injector_.Inject({.at = world_.now(), .kind = kind, .node = node});
+  };
+  switch (spec_.damage) {
+    case Damage::kMissedWrites:
+      inject(faults::kIsolate, victim_);
+      if (!WriteAll({{"SET", kColdString, "missed"}, {"HSET", kColdHash, "third", "3"}}))
+        return false;
+      // Without a reset, messages that are queued in a connection would still arrive.
+      inject(faults::kResetConnections, victim_);
+      inject(faults::kUnblock, NodeId());
+      break;
+    case Damage::kLogRot:
+      RotColdValue();
+      break;
+    case Damage::kWrongElement:
+      AlterColdElement();
+      break;
+    case Damage::kLostDisk:
+      if (VictimOf(kHotHash).holds()) hot_version_ = VictimOf(kHotHash).replica().Applied(kHotHash);
+      inject(faults::kWipeDisk, victim_);
+      inject(faults::kRestart, victim_);
+      if (spec_.load == Load::kHotKey && random_.Below(2) == 0) LoseFirstQueries();
+      break;
+    case Damage::kMemberChange:
+      ChangeMembers();
+      break;
+    case Damage::kNone:
+      break;
+  }
+  return true;
+}
+
+// Resets the victim's connections when it sends its first read query. It then has to repeat the
+// query, although each write to the hot key could postpone its timer.
+void RepairPhase::LoseFirstQueries() {
+  world_.set_on_message([this, lost = false](const Hop& hop, const Message& message) mutable {
+    const bool asks = std::holds_alternative<ReadQuery>(message.body) ||
+                      std::holds_alternative<ReadBundle>(message.body);
+    if (!asks || hop.from != victim_ || std::exchange(lost, true)) return;
+    world_.queue().Schedule(world_.now(), kWorld, EventKind::kFault,
+                            [injector = &injector_, node = victim_] {
+                              injector->Inject({.kind = faults::kResetConnections, .node = node});
+                            });
+  });
+}
+
+void RepairPhase::RotColdValue() {
+  world_.health().BeginFault(victim_, NodeFault::kDamagedDisk);
+  DiskModel& disk = VictimOf(kColdString).disk();
+  for (const std::string& file : disk.DurableNames()) {
+    if (!storage::ParseSlotName(file).has_value()) continue;
+    const std::string bytes = *disk.DurableContents(file, 0, disk.DurableDataEnd(file));
+    for (size_t at = 0; (at = bytes.find(kColdValue, at)) != std::string::npos; ++at)
+      CHECK(disk.FlipBit(file, at, 0).ok());
+  }
+}
+
+// Changes the name or the value of the last element.
+void RepairPhase::AlterColdElement() {
+  world_.health().BeginFault(victim_, NodeFault::kDamagedDisk);
+  ElementBatch batch{.clear = true, .ops = {}};
+  for (auto& [name, value] : VictimOf(kColdHash).replica().InspectElements(kColdHash).elements)
+    batch.ops.push_back({ElementOp::Kind::kPut, name, *value});
+  (random_.Below(2) == 0 ? batch.ops.back().name : batch.ops.back().value) += '!';
+  VictimOf(kColdHash).FalsifyElements(kColdHash, batch);
+}
+
+// Requests a membership change that affects the cold object. The operator drops a change that is
+// not possible.
+void RepairPhase::ChangeMembers() {
+  for (const ShardId shard : world_.shards())
+    configurations_[shard] = world_.ConfigurationOf(shard);
+  const Configuration& members = world_.NewestOf(world_.placement().ShardOfObject(cold_));
+  std::vector<NodeId> others = world_.nodes();
+  std::erase_if(
+      others, [&](NodeId node) { return members.Holds(node, cold_) || members.WasRemoved(node); });
+  Fault change{.at = world_.now(), .kind = faults::kRemoveMember, .node = victim_};
+  const uint32_t movables = CountMovables(world_.options());
+  if (!others.empty() && (movables > 0 || members.members.size() < kReplicasMax)) {
+    change.kind = movables > 0 ? faults::kMoveSlots : faults::kAddMember;
+    change.node = others[random_.Below(others.size())];
+    change.amount = static_cast<int64_t>(random_.Below(std::max(movables, 1u)));
+  } else if (movables > 0 || members.members.size() == kMembersMin) {
+    return;
+  }
+  injector_.Inject(change);
+}
+
+// Returns the time limit for the repair. A round that has just passed an object has to end, and the
+// next one has to reach the object.
+Duration RepairPhase::RepairTimeMax() {
+  const BackgroundTimes times = BackgroundTimesOf(world_);
+  Duration rounds = times.anti_entropy_round;
+  if (spec_.damage == Damage::kLogRot) rounds = rounds + times.scrub_round;
+  if (spec_.damage == Damage::kWrongElement) rounds = rounds + times.compare_round;
+  const int64_t slowdown = world_.options().shard.repair_slowdown_max;
+  return kRepairSlack + rounds * 2 + (times.inventory + times.copy) * 4 * slowdown;
+}
+
+RepairPhase::Problem RepairPhase::FindDifference(const std::string& object) {
+  const auto replicas = world_.Replicas(object);
+  return replicas.has_value() ? FindDivergence(object, *replicas) : "a node does not serve";
+}
+
+RepairPhase::Problem RepairPhase::FindRejoining() {
+  const ReplicaHost& host = VictimOf(cold_);
+  if (host.holds() && host.generations().announced) return std::nullopt;
+  return "n" + ToString(victim_) + " has not rejoined";
+}
+
+RepairPhase::Problem RepairPhase::FindUnrepaired() {
+  if (spec_.damage == Damage::kMemberChange) {
+    // A second step shows that the state transfer of the first one is complete. Each further step
+    // would have more objects to transfer than the time limit allows for.
+    const bool took_two_steps = std::ranges::any_of(configurations_, [this](const auto& before) {
+      return world_.ConfigurationOf(before.first) > before.second.Next();
+    });
+    return took_two_steps ? Problem() : injector_.FindUnfinishedChange();
+  }
+  if (auto difference = FindDifference(kColdString)) return difference;
+  if (auto difference = FindDifference(kColdHash)) return difference;
+  const std::string victim = "n" + ToString(victim_);
+  if (!VictimOf(cold_).holds()) return victim + " does not serve";
+  if (!VictimOf(cold_).replica().Load(cold_).ok())
+    return victim + " has not repaired its damaged record of " + cold_;
+  for (const ShardId shard : world_.shards()) {
+    if (world_.NewestOf(shard).Find(victim_) == nullptr) continue;
+    const ReplicaHost& host = world_.host(victim_, shard);
+    if (!host.holds() || !host.generations().knows_all) return victim + " does not vote";
+  }
+  if (hot_version_ != EntryId() && VictimOf(kHotHash).replica().Applied(kHotHash) < hot_version_)
+    return victim + " has not copied the elements of " + kHotHash;
+  return std::nullopt;
+}
+
+RepairPhase::Problem RepairPhase::FindRecovering() {
+  for (const ShardId shard : world_.shards()) {
+    const ReplicaHost& host = world_.host(victim_, shard);
+    if (host.holds() && host.replica().stats().objects_recovering > 0)
+      return "n" + ToString(victim_) + " still has recovering objects";
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+bool RunRepairPhase(World& world, StoreInjector& injector, const RepairSpec& spec, PassFn pass) {
+  return RepairPhase(world, injector, spec, pass).Run();
+}
+
+}  // namespace paxosstore::sim

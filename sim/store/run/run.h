@@ -1,0 +1,60 @@
+// Runs one seed of one scenario from start to end, with all oracles.
+//
+// Deterministic: the same scenario, seed and options give the same report, whatever ran before in
+// this process. A failed CHECK ends the run as a failure. It does not end the process.
+#ifndef PAXOSSTORE_SIM_STORE_RUN_RUN_H_
+#define PAXOSSTORE_SIM_STORE_RUN_RUN_H_
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "core/runtime/time.h"
+#include "sim/run/run_result.h"
+#include "sim/store/oracles/report.h"
+#include "sim/store/run/run_report.h"
+#include "sim/store/run/scenario.h"
+#include "sim/store/world/world.h"
+#include "sim/trace/trace.h"
+
+namespace paxosstore::sim {
+
+struct RunOptions {
+  // If set, the run stops at this virtual time, and only what has happened until then is checked.
+  std::optional<Instant> until;
+  // Whether to log every event and random draw in RunReport::trace_log, for comparing two runs.
+  bool record = false;
+  // Whether to record the run's faults, client operations and random choices in RunReport::tape,
+  // for shrinking.
+  bool tape = false;
+  // Whether to return the clients' operations and their results in RunReport::history.
+  bool history = false;
+  // If set, this callback receives every report of a node's action (a promise, a sent message, an
+  // answer) that the oracles check. It slows the run down.
+  std::function<void(Instant, const Report&)> hear;
+  // If set, this callback receives a human-readable log of the run, one line per event.
+  std::function<void(const std::string&)> trace;
+  // If not null, the run is recorded here for visualization, except for Trace::replay. The trace
+  // must be empty at the start. Recording slows the run down.
+  Trace* recording = nullptr;
+  // Creates the replicas of guest nodes, which run in a separate process and may be another build.
+  // Null if the run has no guests.
+  ReplicaMaker* guests = nullptr;
+  // Called at the end of the run, passed or failed, with the final state of its world.
+  std::function<void(World&)> at_end;
+};
+
+RunReport RunScenario(const Scenario& scenario, uint64_t seed, const RunOptions& options = {});
+
+// Returns an explicit version of the scenario: the settings, faults and client operations that the
+// run in `report` drew at random are listed as fixed ones. With the same seed it runs in the same
+// way. REQUIRES: the report was made with RunOptions::tape.
+Scenario WrittenOut(const Scenario& scenario, const RunReport& report);
+
+// Returns the name of an actor in the run of `scenario` with `seed`, for FirstDifference.
+std::string ActorName(const Scenario& scenario, uint64_t seed, ActorId actor);
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_RUN_RUN_H_

@@ -1,0 +1,89 @@
+// Everything that defines a run, except its seed: cluster, workload, faults, phases. People write
+// scenarios as text (scenarios/); tests build them in code.
+#ifndef PAXOSSTORE_SIM_STORE_RUN_SCENARIO_H_
+#define PAXOSSTORE_SIM_STORE_RUN_SCENARIO_H_
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/runtime/time.h"
+#include "sim/kernel/decisions.h"
+#include "sim/store/faults/fault_spec.h"
+#include "sim/store/faults/store_faults.h"
+#include "sim/store/oracles/latency_bound.h"
+#include "sim/store/probe/probe_options.h"
+#include "sim/store/run/repair_spec.h"
+#include "sim/store/workload/workload_spec.h"
+#include "sim/store/world/world_options.h"
+
+namespace paxosstore::sim {
+
+struct Scenario {
+  std::string name;
+  // The simulated cluster: its nodes, links, disks and settings. WorldOptions::objects is derived
+  // from `workload`.
+  WorldOptions world;
+  WorkloadSpec workload;
+  FaultSpec faults;
+  FaultPlan events;  // Fixed faults, in any order. They occur in addition to the random faults.
+  // Whether this scenario uses swarm testing: each seed draws its own subset of the kinds of
+  // faults, their rates, and the settings of the cluster, the workload and the storage.
+  bool swarm = false;
+
+  // The chance that each buggify point (a place where core or storage may make a rare but legal
+  // choice) is active in a run. If unset, no point is active, unless `swarm` draws the chance. It
+  // has an effect only if PlantedBugsAreCompiledIn().
+  std::optional<Ratio> buggify;
+
+  // The lengths of a run's phases. For `fault_time`, faults happen under load. Then all faults end,
+  // and the cluster has `grace` to recover. During `calm_time`, every client operation must
+  // succeed. Then the clients stop, and the replicas must agree within `convergence_max`, or within
+  // a bound derived from the settings if that is longer.
+  Duration fault_time = Seconds(8);
+  Duration grace = Seconds(3);
+  Duration calm_time = Seconds(2);
+  Duration convergence_max = Seconds(30);
+  // The approximate number of simulator events that a run should take. Its phases end early to meet
+  // this budget (event_budget.h). 0 means that the phases have their full lengths.
+  uint64_t event_budget = 0;
+  // Whether the run ends with a phase that measures the delay of requests after a node stops. The
+  // phases of `idle` and `repair` may follow it, in this order (end_phases.h).
+  bool failover = false;
+  bool idle = false;
+  RepairSpec repair;
+
+  // Restrictions that shrinking has added. Each limits one kind of random choice, such as frame
+  // loss, to the listed occasions.
+  std::vector<Restriction> only;
+
+  // Whether the scenario may contain faults that damage the content of a disk. An affected node may
+  // refuse to continue.
+  bool storage_damage = false;
+  // The names of the oracles that are allowed to fail. Such a failure ends the run, and the run
+  // passes. This is for faults that the store does not promise to survive.
+  std::vector<std::string> may_fail;
+
+  // One in this many seeds also runs the exhaustive linearizability search on short histories that
+  // the fast check (sim/store/history/witness.h) has already accepted. 0 means never.
+  uint64_t search_one_seed_in = 16;
+  LatencyBound latency;
+  // How often the run checks that a node could recover from a power cut at that moment, without
+  // actually crashing the node.
+  ProbeOptions probe;
+  // Whether a run may pass although no operation of a client was acknowledged.
+  bool may_acknowledge_nothing = false;
+
+  // If not 0, a campaign gives this scenario this many seeds for each seed that it gives to a
+  // scenario without a weight. The weight has no effect on a run.
+  uint32_t campaign_weight = 0;
+};
+
+// If Scenario::swarm is set, draws the settings and fault rates for `seed` and returns the
+// resulting scenario, with `swarm` cleared. Otherwise returns `scenario` unchanged.
+Scenario DrawSwarm(const Scenario& scenario, uint64_t seed);
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_RUN_SCENARIO_H_

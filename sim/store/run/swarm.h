@@ -1,0 +1,28 @@
+// Functions that each draw one part of a scenario at random, for swarm testing (Groce et al.,
+// "Swarm Testing", ISSTA 2012). Most bugs need a few features and faults together, at unusual rates
+// and with unusual settings. A fixed mixture would hardly ever produce such a run.
+//
+// DrawSwarm calls these functions in the order of their declarations, each with a random stream of
+// its own. A function may depend on what the earlier ones have drawn.
+#ifndef PAXOSSTORE_SIM_STORE_RUN_SWARM_H_
+#define PAXOSSTORE_SIM_STORE_RUN_SWARM_H_
+
+#include "sim/kernel/sim_random.h"
+#include "sim/store/run/scenario.h"
+
+namespace paxosstore::sim {
+
+void DrawCluster(RandomStream& random, Scenario* scenario);
+void DrawClients(RandomStream& random, Scenario* scenario);
+void DrawCommands(RandomStream& random, Scenario* scenario);
+void DrawSettings(RandomStream& random, Scenario* scenario);
+void DrawStorage(RandomStream& random, Scenario* scenario);
+void DrawFaults(RandomStream& random, Scenario* scenario);
+// For about half of the seeds, changes the scenario so that it stresses one part of the store
+// (swarm_focus.h).
+void DrawFocus(RandomStream& random, Scenario* scenario);
+void DrawEndPhases(RandomStream& random, Scenario* scenario);
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_RUN_SWARM_H_

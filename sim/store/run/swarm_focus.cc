@@ -1,0 +1,82 @@
+#include "sim/store/run/swarm_focus.h"
+
+#include "sim/store/run/swarm.h"
+
+namespace paxosstore::sim {
+namespace {
+
+struct Focus {
+  uint64_t percent;  // the share of the seeds that have this focus
+  void (*draw)(RandomStream&, Scenario*);
+};
+
+constexpr Focus kFocuses[] = {
+    {10, DrawQuietRun},
+    {5, DrawPacedRun},
+    {5, DrawContendedRun},
+    {5, DrawForwardingRun},
+    {2, DrawFailoverRun},
+    {5, DrawPlannedChangesRun},
+    {4, DrawInterruptedChangesRun},
+    {2, DrawWaitersRun},
+    {2, DrawReadersRun},
+    {2, DrawBacklogRun},
+    {2, DrawLargeValuesRun},
+    {1, DrawBusyRepairRun},
+    {2, DrawLostDiskRun},
+    {3, DrawDamageRun},
+};
+
+// Removes all faults except planned membership changes, during which the store has to keep serving.
+void RemoveFaults(Scenario* scenario) {
+  const FaultRate member_changes = scenario->faults.member_changes;
+  scenario->faults = {};
+  scenario->faults.member_changes = member_changes;
+  scenario->world.majority_may_be_lost = false;
+  scenario->buggify = Ratio{0, 100};
+}
+
+}  // namespace
+
+void SetShape(Scenario* scenario, uint32_t nodes, uint32_t initial_members, uint32_t parts) {
+  WorldOptions& world = scenario->world;
+  world.nodes = nodes;
+  world.initial_members = initial_members;
+  world.parts = parts;
+  world.shards = 1;
+  world.between_regions = {};
+  world.store.repair = true;
+  scenario->faults = {};
+  scenario->faults.damage_anywhere = {};
+}
+
+void UseQueues(RandomStream& random, WorkloadSpec* workload) {
+  *workload = {};
+  workload->clients = static_cast<uint32_t>(4 + random.Below(5));
+  workload->objects = static_cast<uint32_t>(1 + random.Below(3));
+  workload->tagged_of_ten = 0;
+  workload->of_ten[static_cast<size_t>(model::KeyType::kList)] = 10;
+  workload->wrong_type = {};
+  workload->mix = {{"rpush", 2}, {"blpop", 3}, {"lpop", 1}};
+  workload->use.long_waits = {1, 1};
+  workload->final_reads = true;
+}
+
+FaultRate RateOf(int64_t every_ms, int64_t length_max_ms) {
+  return {.every = Milliseconds(every_ms),
+          .length_min = Milliseconds(length_max_ms) / 8,
+          .length_max = Milliseconds(length_max_ms)};
+}
+
+void DrawFocus(RandomStream& random, Scenario* scenario) {
+  uint64_t drawn = random.Below(100);
+  for (const Focus& focus : kFocuses) {
+    if (drawn < focus.percent) {
+      RemoveFaults(scenario);
+      return focus.draw(random, scenario);
+    }
+    drawn -= focus.percent;
+  }
+}
+
+}  // namespace paxosstore::sim

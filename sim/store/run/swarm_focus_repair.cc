@@ -1,0 +1,87 @@
+// These functions turn a randomly drawn scenario into one that stresses disk damage and its repair.
+// See swarm_focus.h.
+#include <algorithm>
+
+#include "sim/store/run/swarm_focus.h"
+
+namespace paxosstore::sim {
+
+// A node restarts again and again and catches up, while the disks of the others become slow. There
+// are enough requests before that for the replicas to learn how long one usually takes.
+void DrawBusyRepairRun(RandomStream& random, Scenario* scenario) {
+  SetShape(scenario, 3);
+  WorldOptions& world = scenario->world;
+  world.shard = {.heartbeat_every = Milliseconds(250),
+                 .anti_entropy_objects = 32u << random.Below(2)};
+  world.link.latency = LinkOptions().latency;
+  world.disk.sync_latency = DiskOptions().sync_latency;
+  scenario->workload = {.clients = 8,
+                        .objects = 300,
+                        .hot = {},
+                        .mix = {{"set", 1}, {"get", 1}},
+                        .think = Milliseconds(2),
+                        .sticky = {},
+                        .attempt_timeout = Milliseconds(50)};
+  const Duration slow_from = Milliseconds(700);
+  for (const NodeId node : {NodeId(1), NodeId(2)}) {
+    scenario->events.push_back({.at = Instant() + slow_from,
+                                .kind = faults::kSlowDisk,
+                                .node = node,
+                                .least = Milliseconds(4)});
+  }
+  for (int i = 0; i < 5; ++i) {
+    scenario->events.push_back({.at = Instant() + slow_from + Milliseconds(250) * i,
+                                .kind = faults::kCrash,
+                                .node = NodeId(3),
+                                .lasts = random.Between(Milliseconds(50), Milliseconds(150))});
+  }
+  scenario->fault_time = Seconds(2);
+  scenario->grace = Milliseconds(100);
+  scenario->idle = true;
+}
+
+// A node loses its disk in the repair phase, under a load that its repair has to keep up with.
+void DrawLostDiskRun(RandomStream& random, Scenario* scenario) {
+  SetShape(scenario, random.Below(4) == 0 ? 6 : 3);
+  WorldOptions& world = scenario->world;
+  ShardOptions& shard = world.shard = {.repair_slowdown_max = 1};
+  scenario->workload = {.clients = 4, .objects = 30, .hot = {}};
+  scenario->fault_time = Milliseconds(600);
+  scenario->idle = true;
+  world.disk.sync_latency = {Microseconds(20), {}, {}, {}};
+  if (random.Below(2) == 0) {
+    // The writer's next entry is pending nearly all the time.
+    scenario->repair = {RepairSpec::Damage::kLostDisk, RepairSpec::Load::kHotKey, Duration()};
+    world.link.latency = {Microseconds(2560 << random.Below(3)), {}, {}, {}};
+    if (random.Below(2) == 0) return;
+    shard.copy_piece_bytes = 16;
+    shard.copy_bytes_per_second = 16'000;
+    return;
+  }
+  scenario->repair = {RepairSpec::Damage::kLostDisk, RepairSpec::Load::kNewKeys};
+  world.link.latency = LinkOptions().latency;
+  shard.inventory_rate = 200;
+  shard.anti_entropy_every = Seconds(1 << random.Below(4));
+  if (shard.anti_entropy_every == Seconds(1)) shard.anti_entropy_objects = 4;
+}
+
+// One node's disk is damaged again and again, while objects come and go.
+void DrawDamageRun(RandomStream& random, Scenario* scenario) {
+  SetShape(scenario, 3);
+  WorkloadSpec& workload = scenario->workload;
+  workload.objects = std::clamp(workload.objects, 4u, 12u);
+  std::erase_if(workload.mix, [](const CommandWeight& one) { return one.command == "del"; });
+  workload.mix.push_back({"del", 20});
+  FaultSpec& faults = scenario->faults;
+  faults.bit_rot = RateOf(50 << random.Below(3), 1);
+  faults.crashes = RateOf(400, 50);
+  for (FaultRate* rate : {&faults.lost_files, &faults.rollbacks, &faults.replacements,
+                          &faults.misdirected_writes, &faults.slow_links}) {
+    if (random.Below(3) == 0) *rate = RateOf(500, 400);
+  }
+  if (random.Below(2) == 0) return;
+  scenario->world.shard.tombstone_lifetime = Milliseconds(10);
+  workload.slots = 1;
+}
+
+}  // namespace paxosstore::sim

@@ -1,0 +1,106 @@
+// These functions turn a randomly drawn scenario into one that stresses a single kind of request:
+// blocking commands, reads of a busy key, writes beyond the backlog limit, or large values. See
+// swarm_focus.h.
+#include <algorithm>
+
+#include "sim/store/run/swarm_focus.h"
+
+namespace paxosstore::sim {
+
+// Blocked requests wait for rare writes. Either nothing fails, or two nodes are cut off for long.
+void DrawWaitersRun(RandomStream& random, Scenario* scenario) {
+  SetShape(scenario, random.Below(2) == 0 ? 3 : 6);
+  UseQueues(random, &scenario->workload);
+  scenario->workload.clients += 4;
+  scenario->workload.think = Milliseconds(50 << random.Below(4));
+  scenario->workload.mix = {{"rpush", 2u << random.Below(2)}, {"blpop", 3}};
+  ShardOptions& shard = scenario->world.shard;
+  shard.queue_per_object_max = shard.queue_total_max = 100;
+  shard.heartbeat_every = Milliseconds(125);
+  if (random.Below(2) == 0) return;
+  scenario->workload.mix = {{"rpush", 1}, {"blpop", 8}};
+  const Instant at = Instant() + random.Between(Milliseconds(300), Seconds(1));
+  for (const NodeId node : {NodeId(1), NodeId(2)})
+    scenario->events.push_back({.at = at, .kind = faults::kIsolate, .node = node});
+}
+
+// One node writes an object without a pause, and the others read it.
+void DrawReadersRun(RandomStream& random, Scenario* scenario) {
+  SetShape(scenario, random.Below(4) == 0 ? 5 : 3);
+  LatencyModel& link = scenario->world.link.latency;
+  link = {Microseconds(1280 << random.Below(2)), Microseconds(20 << random.Below(4)), {}, {}};
+  scenario->world.shard = {.backoff = Milliseconds(4 << random.Below(3))};
+  scenario->workload = {.clients = 5,
+                        .objects = 1,
+                        .tagged_of_ten = 0,
+                        .mix = {{"incrby", 1}},
+                        .think = Microseconds(200),
+                        .patient = true,
+                        .readers = 2};
+  if (random.Below(2) == 0) scenario->faults.connection_resets = RateOf(1500, 1);
+  if (random.Below(2) == 0) scenario->faults.one_way_links = RateOf(1000, 20);
+  scenario->fault_time = Seconds(4);
+  scenario->event_budget = 0;
+}
+
+// The clients write more than the backlog limit allows, and some disks stall.
+void DrawBacklogRun(RandomStream& random, Scenario* scenario) {
+  SetShape(scenario, 3);
+  WorldOptions& world = scenario->world;
+  world.shard = {.request_timeout = Milliseconds(400),
+                 .backlog_bytes_max = 4096u << random.Below(3)};
+  world.link.latency.base = std::min(world.link.latency.base, Milliseconds(2));
+  world.disk.free_bytes = UINT64_MAX;
+  WorkloadSpec& workload = scenario->workload;
+  workload = {.clients = 8, .objects = 40, .hot = {}, .think = Milliseconds(10), .sticky = {1, 1}};
+  workload.sizes.value_bytes = 2048;
+  if (random.Below(2) == 0) {
+    // The engines would keep everything in memory for long, if nobody asked them to flush.
+    workload.of_ten[static_cast<size_t>(model::KeyType::kHash)] = 10;
+    world.engines.lsm.memtable_bytes = 1 << 20;
+    world.engines.bitcask.flush_bytes = world.engines.main_delta.flush_bytes = 1 << 20;
+    return;
+  }
+  workload.nameless = {1, 1};
+  const Instant at = Instant() + random.Between(Milliseconds(200), Milliseconds(400));
+  const Duration length = Milliseconds(100 << random.Below(6));
+  for (const NodeId node : {NodeId(1), NodeId(2)})
+    scenario->events.push_back(
+        {.at = at, .kind = faults::kStallDisk, .node = node, .length = length});
+}
+
+// The values are so large that they take a noticeable time on the links and disks.
+void DrawLargeValuesRun(RandomStream& random, Scenario* scenario) {
+  SetShape(scenario, 3);
+  WorldOptions& world = scenario->world;
+  world.shard = {.backoff = Microseconds(250 << random.Below(5)),
+                 .anti_entropy_every = Milliseconds(60 << random.Below(2)),
+                 .small_value_bytes_max = 1024,
+                 .internal_limit_max = random.Below(2) == 0 ? 16 : UINT32_MAX};
+  world.link.latency.base = std::min(world.link.latency.base, Milliseconds(5));
+  world.store.segment_bytes = 256 << 10;
+  WorkloadSpec& workload = scenario->workload;
+  workload = {.clients = 4,
+              .objects = 2u << random.Below(3),
+              .tagged_of_ten = 0,
+              .mix = {{"set", 3}, {"get", 1}}};
+  workload.sizes.value_bytes = 8192u << random.Below(5);
+  scenario->fault_time = Seconds(3);
+  FaultSpec& faults = scenario->faults;
+  faults.bandwidth_min = 100'000;
+  if (random.Below(3) == 0) {
+    // The links are fast, but a value is often still in them when the one before it is chosen.
+    faults.bandwidth_min = 4'000'000;
+    world.link.latency = LinkOptions().latency;
+    world.disk.sync_latency = DiskOptions().sync_latency;
+    workload.think = Milliseconds(2);
+    workload.sizes.value_bytes = 128 << 10;
+    scenario->fault_time = Milliseconds(600);
+  }
+  faults.bandwidth = RateOf(400, 1000);
+  for (FaultRate* rate : {&faults.disk_stalls, &faults.crashes, &faults.one_way_links}) {
+    if (random.Below(2) == 0) *rate = RateOf(500, 600);
+  }
+}
+
+}  // namespace paxosstore::sim

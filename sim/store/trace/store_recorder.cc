@@ -1,0 +1,32 @@
+#include "sim/store/trace/store_recorder.h"
+
+#include "sim/store/trace/report_subjects.h"
+
+namespace paxosstore::sim {
+
+StoreRecorder::StoreRecorder(World* world, Trace* trace)
+    : Recorder(world, trace),
+      book_(world, trace),
+      states_(&book_),
+      operations_(&book_),
+      failure_(&book_, &operations_) {}
+
+void StoreRecorder::Hear(const Report& report) {
+  failure_.Hear(report);
+  states_.Hear(report);
+}
+
+void StoreRecorder::Describe(const Frame& frame, TracedMessage* traced) {
+  const auto& message = static_cast<const Message&>(*frame);
+  const ReportSubject subject = SubjectOf(message);
+  if (!subject.object.empty()) traced->object = book_.Number(subject.object);
+  traced->entry = subject.entry;
+  traced->text = ToString(message);
+}
+
+void StoreRecorder::Finish() {
+  book_.trace().end = book_.Now();
+  if (const auto& failure = book_.world().judge().failure()) failure_.Finish(*failure);
+}
+
+}  // namespace paxosstore::sim

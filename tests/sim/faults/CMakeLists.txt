@@ -1,3 +1,0 @@
-paxosstore_test(sim_faults_test
-  SOURCES injector_test.cc planner_test.cc
-  LIBRARIES sim_faults LABELS unit)

@@ -1,0 +1,73 @@
+#include <gtest/gtest.h>
+
+#include <set>
+
+#include "sim/store/run/code_points.h"
+#include "sim/store/run/run.h"
+
+namespace paxosstore::sim {
+namespace {
+
+Scenario ShortRun(Ratio buggify) {
+  Scenario scenario;
+  scenario.name = "short";
+  scenario.buggify = buggify;
+  scenario.world.store.segment_bytes = 32 << 10;
+  scenario.world.store.syncs_in_flight_max = 2;
+  scenario.world.shard.anti_entropy_every = Milliseconds(100);
+  scenario.faults.crashes.every = Milliseconds(700);
+  scenario.faults.partitions.every = Milliseconds(500);
+  scenario.workload.of_ten[static_cast<size_t>(model::KeyType::kHash)] = 4;
+  scenario.world.shard.kept_entries = 2;
+  scenario.fault_time = Seconds(3);
+  scenario.grace = Seconds(1);
+  scenario.calm_time = Milliseconds(500);
+  return scenario;
+}
+
+TEST(Buggify, EachPointFiresInSomeRunAndBreaksNoPromise) {
+  Counts fired;
+  for (uint64_t seed = 1; seed <= 48; ++seed) {
+    const RunReport report = RunScenario(ShortRun({1, 2}), seed);
+    EXPECT_FALSE(report.failure.has_value())
+        << "seed " << seed << ": " << report.failure->oracle << ": " << report.failure->what;
+    for (size_t i = 0; i < fired.size(); ++i) fired[i] += report.buggify[i];
+  }
+  for (const PointInfo& info : BuggifyPoints()) {
+    EXPECT_GT(fired[static_cast<size_t>(info.point)], 0u) << info.name << ": " << info.choice;
+  }
+}
+
+TEST(Buggify, TheSameSeedMakesTheSameChoices) {
+  const RunReport first = RunScenario(ShortRun({1, 2}), 3);
+  RunScenario(ShortRun({1, 1}), 4);
+  const RunReport second = RunScenario(ShortRun({1, 2}), 3);
+  EXPECT_EQ(first.buggify, second.buggify);
+  EXPECT_EQ(first.trace_hash, second.trace_hash);
+}
+
+TEST(Buggify, NothingFiresWhereItIsNotAskedFor) {
+  RunScenario(ShortRun({1, 1}), 5);
+  const RunReport report = RunScenario(ShortRun({}), 5);
+  EXPECT_EQ(report.buggify, Counts{});
+  Scenario silent = ShortRun({});
+  silent.buggify.reset();
+  EXPECT_EQ(RunScenario(silent, 5).trace_hash, report.trace_hash);
+}
+
+// What a point does can be told from what the run then passes, or does not pass.
+TEST(Buggify, AnOwnerThatAlwaysPreparesNeverGoesFast) {
+  const auto index = static_cast<size_t>(BuggifyPoint("PrepareAnyway"));
+  uint64_t fired = 0, fast_with = 0, fast_without = 0;
+  for (uint64_t seed = 1; seed <= 20; ++seed) {
+    const RunReport with = RunScenario(ShortRun({1, 1}), seed);
+    fired += with.buggify[index];
+    fast_with += CountOf(with.sometimes, "FastPathAsOwner");
+    fast_without += CountOf(RunScenario(ShortRun({}), seed).sometimes, "FastPathAsOwner");
+  }
+  EXPECT_GT(fired, 0u);
+  EXPECT_LT(fast_with, fast_without);
+}
+
+}  // namespace
+}  // namespace paxosstore::sim

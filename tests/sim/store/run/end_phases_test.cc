@@ -1,0 +1,112 @@
+#include "sim/store/run/end_phases.h"
+
+#include <gtest/gtest.h>
+
+#include <string>
+#include <string_view>
+
+#include "sim/store/run/planted.h"
+#include "sim/store/run/run.h"
+
+namespace paxosstore::sim {
+namespace {
+
+class EndPhases : public testing::Test {
+ protected:
+  EndPhases() {
+    scenario_.world.store.repair = true;
+    scenario_.world.shard.repair_slowdown_max = 1;
+    scenario_.workload.clients = 2;
+    scenario_.workload.objects = 6;
+    scenario_.workload.think = Milliseconds(50);
+    scenario_.fault_time = Milliseconds(300);
+    scenario_.grace = Milliseconds(100);
+    scenario_.calm_time = Milliseconds(200);
+    scenario_.idle = true;
+  }
+  ~EndPhases() override { ActivatePlantedBug(PlantedBug::kNone); }
+
+  // Returns the oracle of the first failure in a few seeds, or an empty string.
+  std::string FirstFailure() const {
+    for (uint64_t seed = 1; seed <= 4; ++seed) {
+      const RunReport report = RunScenario(scenario_, seed);
+      if (report.failure.has_value()) return report.failure->oracle;
+    }
+    return "";
+  }
+  void ExpectFailsOnlyWith(std::string_view bug, const char* oracle = kRepairEndsName) {
+    EXPECT_EQ(FirstFailure(), "");
+    ActivatePlantedBug(FindPlantedBug(bug)->bug);
+    EXPECT_EQ(FirstFailure(), oracle) << bug;
+  }
+  void DamageWhileKeysAreCreated(RepairSpec::Damage damage) {
+    scenario_.repair = {damage, RepairSpec::Load::kNewKeys, Milliseconds(16)};
+  }
+  void MakeRoundsSlow() {
+    shard_.anti_entropy_every = Milliseconds(125);
+    shard_.anti_entropy_objects = shard_.scrub_objects = 2;
+  }
+  void MakeInventoriesSlow() {
+    shard_.inventory_rate = 20;
+    shard_.internal_limit_max = 2;
+  }
+
+  Scenario scenario_;
+  ShardOptions& shard_ = scenario_.world.shard;
+};
+
+TEST_F(EndPhases, AnIdleClusterRemovesItsTombstones) {
+  shard_.tombstone_lifetime = Milliseconds(500);
+  scenario_.workload.mix = {{"set", 1}, {"del", 3}};
+  ExpectFailsOnlyWith("TombstonesStay", kBackgroundWorkEndsName);
+}
+
+TEST_F(EndPhases, MissedWritesAreRepairedWhileKeysAreCreated) {
+  MakeRoundsSlow();
+  DamageWhileKeysAreCreated(RepairSpec::Damage::kMissedWrites);
+  ExpectFailsOnlyWith("AntiEntropyChasesNewKeys");
+}
+
+TEST_F(EndPhases, ARottenRecordIsRepairedWhileKeysAreCreated) {
+  MakeRoundsSlow();
+  DamageWhileKeysAreCreated(RepairSpec::Damage::kLogRot);
+  ExpectFailsOnlyWith("RoundChasesNewKeys");
+}
+
+TEST_F(EndPhases, AWrongElementIsReplaced) {
+  scenario_.repair.damage = RepairSpec::Damage::kWrongElement;
+  ExpectFailsOnlyWith("ElementsNotCompared");
+}
+
+TEST_F(EndPhases, ALostDiskIsRestoredWhileKeysAreCreated) {
+  MakeInventoriesSlow();
+  DamageWhileKeysAreCreated(RepairSpec::Damage::kLostDisk);
+  ExpectFailsOnlyWith("InventoryChasesNewKeys");
+}
+
+TEST_F(EndPhases, AFailoverTakesTwoRoundTrips) {
+  scenario_.world.link.latency = {Microseconds(1500), {}, {}, {}};
+  scenario_.world.disk.sync_latency.jitter = {};
+  scenario_.idle = false;
+  scenario_.failover = true;
+  ExpectFailsOnlyWith("ThirdVoteGetsRoundTrip", kFailoverName);
+}
+
+TEST_F(EndPhases, AHashIsCopiedWhileItIsWritten) {
+  scenario_.world.link.latency.base = Microseconds(2560);
+  shard_.copy_piece_bytes = 16;
+  shard_.copy_bytes_per_second = 16 << 10;
+  scenario_.repair = {RepairSpec::Damage::kLostDisk, RepairSpec::Load::kHotKey, Duration()};
+  ExpectFailsOnlyWith("CopyChasesWrites");
+}
+
+TEST_F(EndPhases, AChangeOfMembersEndsWhileKeysAreCreated) {
+  scenario_.world.nodes = 5;
+  scenario_.world.initial_members = 3;
+  MakeInventoriesSlow();
+  DamageWhileKeysAreCreated(RepairSpec::Damage::kMemberChange);
+  ExpectFailsOnlyWith("TakeoverChasesNewKeys");
+}
+
+}  // namespace
+}  // namespace paxosstore::sim
