@@ -117,8 +117,9 @@ void Fiber::Resume() {
 }
 
 void Fiber::Abandon() {
-  // The destructor of a suspended context would unwind its stack, so the context is overwritten.
+  // The destructor of a suspended context would unwind its stack, so the contexts are overwritten.
   std::construct_at(&inside_);
+  std::construct_at(&outside_);
 #ifdef __SANITIZE_ADDRESS__
   __asan_unpoison_memory_region(stack_->begin(), kStackBytes);
 #endif

@@ -30,8 +30,8 @@ class Fiber {
   // Suspends the fiber, so that the current call of Resume returns. Only the fiber's own function
   // may call this.
   void Pause();
-  // Ends a fiber that is paused or has not started, without running any more of its code. Not even
-  // the destructors of its local variables run. REQUIRES: the fiber is not running.
+  // Ends a fiber without running any more of its code. Not even the destructors of its local
+  // variables run. REQUIRES: the fiber has not started, is paused, or was left by a long jump.
   void Abandon();
   bool done() const { return done_; }
   // Gives up the fiber's stack, so that another fiber can reuse it. REQUIRES: done().

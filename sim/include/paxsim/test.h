@@ -1,0 +1,65 @@
+// The header of a simulated test. sim/README.md is the guide.
+//
+//   PAXSIM_TEST(Suite, Name, {.seeds = 200}) {  // The Options may be left out.
+//     ... describe nodes, clients, faults and oracles to `sim` ...
+//     sim.Run();
+//   }
+//
+// The macro defines a GoogleTest test that runs the body once for each seed, and the scenario
+// "Suite.Name" for the commands of paxsim::main. A failed EXPECT or ASSERT in the body, in a node
+// or in an oracle fails the run.
+#ifndef PAXOSSTORE_SIM_INCLUDE_PAXSIM_TEST_H_
+#define PAXOSSTORE_SIM_INCLUDE_PAXSIM_TEST_H_
+
+#include <gtest/gtest-spi.h>
+#include <gtest/gtest.h>
+
+#include <string>
+#include <utility>
+
+#include "sim/include/paxsim/check.h"
+#include "sim/test/registry.h"
+#include "sim/test/seed_search.h"
+
+namespace paxsim {
+
+// While this object exists, a failed GoogleTest assertion fails the run of `sim` instead of the
+// test. The run may be in another process than the test.
+class AssertionsFailRun final : public ::testing::ScopedFakeTestPartResultReporter {
+ public:
+  explicit AssertionsFailRun(Sim* sim) : ScopedFakeTestPartResultReporter(nullptr), sim_(sim) {}
+
+  void ReportTestPartResult(const ::testing::TestPartResult& result) override {
+    if (!result.failed()) return;
+    const std::string file = result.file_name() == nullptr ? "" : result.file_name();
+    sim_->Fail("expectation at " + file.substr(file.rfind('/') + 1) + ":" +
+                   std::to_string(result.line_number()),
+               result.summary());
+  }
+
+ private:
+  Sim* const sim_;
+};
+
+// Returns a body that runs `body` with AssertionsFailRun.
+inline Body WithAssertions(Body body) {
+  return [body = std::move(body)](Sim& sim) {
+    AssertionsFailRun assertions(&sim);
+    body(sim);
+  };
+}
+
+}  // namespace paxsim
+
+#define PAXSIM_TEST(Suite, Name, ...)                                                             \
+  static void PaxsimBody##Suite##Name(::paxsim::Sim& sim);                                        \
+  static const ::paxsim::TestCase& kPaxsimTest##Suite##Name =                                     \
+      ::paxsim::RegisterTest(#Suite "." #Name, ::paxsim::WithAssertions(PaxsimBody##Suite##Name), \
+                             ::paxsim::Options(__VA_OPT__(::paxsim::Options) __VA_ARGS__));       \
+  TEST(Suite, Name) {                                                                             \
+    const std::string report = ::paxsim::SearchSeeds(kPaxsimTest##Suite##Name);                   \
+    if (!report.empty()) FAIL() << report;                                                        \
+  }                                                                                               \
+  static void PaxsimBody##Suite##Name(::paxsim::Sim& sim)
+
+#endif  // PAXOSSTORE_SIM_INCLUDE_PAXSIM_TEST_H_

@@ -1,0 +1,45 @@
+// The names that the namespace paxsim takes over from the runtime interfaces and from the
+// simulator.
+#ifndef PAXOSSTORE_SIM_PROCESS_NAMES_H_
+#define PAXOSSTORE_SIM_PROCESS_NAMES_H_
+
+#include "core/runtime/clock.h"
+#include "core/runtime/disk.h"
+#include "core/runtime/executor.h"
+#include "core/runtime/network.h"
+#include "core/runtime/random.h"
+#include "core/runtime/stream.h"
+#include "sim/kernel/decisions.h"
+
+namespace paxsim {
+
+using paxosstore::Clock;
+using paxosstore::Disk;
+using paxosstore::Done;
+using paxosstore::Duration;
+using paxosstore::Executor;
+using paxosstore::File;
+using paxosstore::Frame;
+using paxosstore::Instant;
+using paxosstore::Listener;
+using paxosstore::Microseconds;
+using paxosstore::Milliseconds;
+using paxosstore::Nanoseconds;
+using paxosstore::Network;
+using paxosstore::NodeId;
+using paxosstore::OpenMode;
+using paxosstore::Payload;
+using paxosstore::Random;
+using paxosstore::Seconds;
+using paxosstore::Stream;
+using paxosstore::Streams;
+using paxosstore::TimerId;
+using paxosstore::WallTime;
+using paxosstore::Work;
+
+// Everything in sim/kernel, sim/machines, sim/faults and sim/run can be used as paxsim::Name.
+using namespace paxosstore::sim;  // NOLINT(google-build-using-namespace)
+
+}  // namespace paxsim
+
+#endif  // PAXOSSTORE_SIM_PROCESS_NAMES_H_

@@ -1,0 +1,161 @@
+// A program on a simulated machine, whose code runs on fibers and so may block.
+//
+// A fiber is a simulated thread. It runs until it blocks, and takes no virtual time until then.
+// When the process ends, by a crash or otherwise, none of its code runs any more: not the rest of a
+// blocked function, and no destructor. Its memory is leaked, which is why each seed runs in its own
+// process.
+#ifndef PAXOSSTORE_SIM_PROCESS_PROCESS_H_
+#define PAXOSSTORE_SIM_PROCESS_PROCESS_H_
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <typeindex>
+#include <utility>
+
+#include "absl/functional/any_invocable.h"
+#include "absl/functional/function_ref.h"
+#include "sim/machines/simulation.h"
+#include "sim/process/names.h"
+
+namespace paxsim {
+
+// A timeout that never expires.
+inline constexpr Duration kForever{INT64_MAX};
+
+class Process : protected Host {
+ public:
+  // Creates the only host of the machine `id`. Each start of the machine calls `main` on a new
+  // fiber.
+  Process(Simulation* simulation, NodeId id, std::string name, std::function<void()> main);
+  ~Process() override;
+
+  // Returns the process whose code is running, or null if the simulator or an oracle is running.
+  static Process* Current();
+
+  NodeId id() const { return node_; }
+  // Returns the name of the machine in traces, such as "n2" or "c1".
+  const std::string& name() const { return simulation_->queue().NameOf(actor_); }
+  Simulation& simulation() const { return *simulation_; }
+  using Host::paused;
+  using Host::running;
+  using Host::starts;
+  // Returns true if the process runs and its main function has returned.
+  bool serves() const override;
+
+  // --- The interfaces of core/runtime, for code that is written against them. Their callbacks do
+  // not run on fibers. REQUIRES: running(). ---
+  Clock& clock() { return *clock_; }
+  Executor& executor() { return runtime()->executor; }
+  Disk& disk() { return *runtime()->disk; }
+  Network& network() { return *runtime()->network; }
+  Streams& streams();
+  Random& random() { return random_; }
+  // Returns the model of the machine's disk, with which an oracle can read the durable data at any
+  // time.
+  DiskModel& disk_model() { return disk_; }
+
+  // --- Fibers and time. Durations are measured by the machine's clock. ---
+
+  // Runs `work` on a new fiber after `delay`. Does nothing if the process is not running. Returns
+  // an id for Cancel.
+  TimerId After(Duration delay, absl::AnyInvocable<void()> work);
+  void Spawn(absl::AnyInvocable<void()> work) { After({}, std::move(work)); }
+  // Runs `work` again and again on one fiber, with `interval` before each call.
+  void Every(Duration interval, absl::AnyInvocable<void()> work);
+  // Drops the work of a timer that has not fired.
+  void Cancel(TimerId timer);
+  // The next three functions block. REQUIRES: they are called on a fiber of this process.
+  void Sleep(Duration length);
+  // Blocks until `condition` is true, and returns false if `timeout` expires first. The condition
+  // is evaluated after every event of the simulation, and must have no side effects.
+  bool WaitUntil(absl::FunctionRef<bool()> condition, Duration timeout = kForever);
+  // Calls `start` with a callback, blocks until the callback is called, and returns its argument:
+  //   absl::Status synced = node.Await<absl::Status>([&](auto done) { file->Sync(std::move(done));
+  //   });
+  template <typename T, typename Start>
+  T Await(Start start) {
+    std::optional<T> result;
+    start([&result](T value) { result.emplace(std::move(value)); });
+    WaitUntil([&result] { return result.has_value(); });
+    return *std::move(result);
+  }
+  // Returns true if the caller runs on a fiber of this process.
+  bool CanBlock() const;
+  // Ends the process for the reason `why`. It is restarted, with growing delays if this happens
+  // often. On a fiber, this function does not return.
+  void Exit(const std::string& why);
+
+  // Returns random numbers for `purpose`, which must be a string literal. The draws of one purpose
+  // do not change those of another.
+  RandomStream Draw(const char* purpose);
+
+  // --- State that lasts until the process ends ---
+
+  // Creates an object that lives as long as this process, and that Find<T> returns.
+  template <typename T, typename... Arguments>
+  T& Make(Arguments&&... arguments) {
+    return Keep(std::make_unique<T>(std::forward<Arguments>(arguments)...));
+  }
+  template <typename T>
+  T& Keep(std::unique_ptr<T> object) {
+    T* const kept = object.release();
+    KeepAs(typeid(T), kept);
+    return *kept;
+  }
+  // Returns the T that the running process has made last, or null.
+  template <typename T>
+  T* Find() const {
+    return static_cast<T*>(FindAs(typeid(T)));
+  }
+
+  // --- For the code that runs the simulation ---
+
+  // EnterEvent declares that events of `simulation` run from now on, so that Current() can find
+  // their process. LeaveEvent ends this.
+  static void EnterEvent(Simulation* simulation);
+  static void LeaveEvent() { EnterEvent(nullptr); }
+  // Schedules the fibers whose conditions have become true. Call this after each event.
+  void WakeFibers();
+
+ protected:
+  void StartProcess() override;
+  void StopProcess() override;
+  void Crash() override;
+  // Runs `work` on a new fiber at once, until it blocks. REQUIRES: called from an event of this
+  // process.
+  void RunOnFiber(absl::AnyInvocable<void()> work);
+
+ private:
+  struct Task;
+  struct Life;
+  struct Kernel;
+  void KeepAs(std::type_index type, void* object);
+  void* FindAs(std::type_index type) const;
+  void Resume(Task* task);
+
+  const std::function<void()> main_;
+  const std::unique_ptr<Kernel> kernel_;  // the part of the machine that outlives its processes
+  Life* life_ = nullptr;                  // null while the process is down; never deleted
+};
+
+// A lock for the fibers of one process, for use with std::lock_guard. Fibers get it in the order in
+// which they asked for it. So handlers that all hold one Mutex run like the callbacks of one event
+// loop.
+class Mutex {
+ public:
+  void lock() {
+    const uint64_t ticket = next_++;
+    if (ticket != serving_) Process::Current()->WaitUntil([&] { return ticket == serving_; });
+  }
+  void unlock() { ++serving_; }
+
+ private:
+  uint64_t next_ = 0, serving_ = 0;
+};
+
+}  // namespace paxsim
+
+#endif  // PAXOSSTORE_SIM_PROCESS_PROCESS_H_

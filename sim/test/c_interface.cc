@@ -1,0 +1,28 @@
+// The functions behind the macros of paxsim/check.h.
+#include <cassert>
+
+#include "sim/include/paxsim/check.h"
+#include "sim/test/sim.h"
+
+extern "C" {
+
+// The C library declares this function only if NDEBUG is not defined; sim/process/guard.cc defines
+// it.
+[[noreturn]] void __assert_fail(const char*, const char*, unsigned, const char*) noexcept;
+
+void paxsim_assertion_failed(const char* condition, const char* file, unsigned line) {
+  __assert_fail(condition, file, line, "");
+}
+
+void paxsim_sometimes(const char* name) {
+  paxosstore::internal_sometimes::Reach(paxosstore::RareBranch(name));
+}
+
+int paxsim_buggify(const char* name) {
+  return paxosstore::internal_buggify::Fires(paxosstore::BuggifyPoint(name));
+}
+
+void paxsim_count(const char* name, uint64_t amount) {
+  if (paxsim::Sim* const sim = paxsim::Sim::Current()) sim->Count(name, amount);
+}
+}
