@@ -55,7 +55,7 @@ struct Process::Life {
 struct Process::Kernel {
   StreamStack streams;
   std::map<uint32_t, Moments> moments = {};  // keyed by the number of the purpose
-  bool loses_power = false;
+  
 };
 
 Process::Process(Simulation* simulation, NodeId id, std::string name, std::function<void()> main)
@@ -99,14 +99,12 @@ void Process::StopProcess() {
     task.fiber->Abandon();
     spare_stacks.push_back(task.fiber->TakeStack());
   }
-  if (!kernel_->loses_power) kernel_->streams.OnProcessKilled();
+   kernel_->streams.OnProcessKilled();
 }
 
 void Process::Crash() {
-  kernel_->loses_power = true;
-  Host::Crash();
-  kernel_->loses_power = false;
   kernel_->streams.OnPowerCut();
+ Host::Crash();
 }
 
 TimerId Process::After(Duration delay, absl::AnyInvocable<void()> work) {

@@ -1,7 +1,7 @@
 // The functions behind the macros of paxsim/check.h.
 #include <cassert>
 
-#include "sim/include/paxsim/check.h"
+#include <paxsim/check.h>
 #include "sim/test/sim.h"
 
 extern "C" {

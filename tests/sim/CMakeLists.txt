@@ -3,6 +3,7 @@ paxosstore_test(sim_base_test
     disk/sim_disk_remains_test.cc disk/sim_disk_test.cc
   LIBRARIES sim_base rapidcheck LABELS unit)
 add_subdirectory(check)
+add_subdirectory(test)
 add_subdirectory(store/history)
 add_subdirectory(store/oracles)
 add_subdirectory(store/world)

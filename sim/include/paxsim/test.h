@@ -17,7 +17,7 @@
 #include <string>
 #include <utility>
 
-#include "sim/include/paxsim/check.h"
+#include <paxsim/check.h>
 #include "sim/test/registry.h"
 #include "sim/test/seed_search.h"
 

@@ -1,0 +1,45 @@
+#include <gmock/gmock.h>
+#include <paxsim/test.h>
+
+#include "tests/sim/test/support.h"
+
+namespace paxsim {
+namespace {
+
+PAXSIM_TEST(History, ADurableRegisterIsLinearizable, {.seeds = 50}) {
+  DescribeRegister(sim, /*durable=*/true);
+  sim.Run();
+}
+
+PAXSIM_TEST(History, AnAnswerBeforeTheSyncIsFound, {.seeds = 50, .expect_failure = "linearizability: no order"}) {
+  DescribeRegister(sim, /*durable=*/false);
+  sim.Run();
+}
+
+// Runs "write 1" with the given outcome, and then a read that returns `seen`.
+std::string WriteAndRead(std::function<std::optional<int>(Client&)> outcome, int seen) {
+  return FailureOf([=](Sim& sim) {
+    sim.Nodes(1, [](Node&) {});
+    auto& history = sim.Linearizable<Register>("key");
+    sim.Do(sim.AddClient(), [&](Client& client) {
+      history.Record(client, {1}, [&] { return outcome(client); });
+      history.Record(client, {}, [&] { return seen; });
+    });
+    sim.Run();
+  });
+}
+
+TEST(History, OnlyAnUnknownWriteMayOrMayNotTakeEffect) {
+  const auto answered = [](Client&) { return 1; };
+  const auto unknown = [](Client&) { return std::nullopt; };
+  const auto refused = [](Client& client) { return client.Refused(); };
+  EXPECT_EQ(WriteAndRead(answered, 1), "");
+  EXPECT_THAT(WriteAndRead(answered, 0), testing::AllOf(testing::StartsWith("linearizability: key: "), testing::HasSubstr("write 1: 1"), testing::HasSubstr("read: 0")));
+  EXPECT_EQ(WriteAndRead(unknown, 1), "");
+  EXPECT_EQ(WriteAndRead(unknown, 0), "");
+  EXPECT_NE(WriteAndRead(refused, 1), "");
+  EXPECT_EQ(WriteAndRead(refused, 0), "");
+}
+
+}  // namespace
+}  // namespace paxsim

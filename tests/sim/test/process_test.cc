@@ -1,0 +1,117 @@
+#include <gmock/gmock.h>
+#include <paxsim/test.h>
+
+#include <mutex>
+#include <vector>
+
+#include "tests/sim/test/support.h"
+
+namespace paxsim {
+namespace {
+
+struct SetsOnDestruction {
+  bool* flag;
+  ~SetsOnDestruction() { *flag = true; }
+};
+
+TEST(Process, ACrashedLifeRunsNoMoreCode) {
+  bool ran = false;
+  Sim sim(1);
+  sim.Nodes(1, [&](Node& node) {
+    if (node.starts() > 1) return;
+    node.Make<SetsOnDestruction>(&ran);
+    node.After(Seconds(2), [held = std::make_shared<SetsOnDestruction>(&ran)] {});
+    const SetsOnDestruction local{&ran};
+    node.Sleep(Seconds(2));
+    ran = true;
+  });
+  sim.RunFor(Seconds(1));
+  EXPECT_FALSE(sim.node(n1).serves());
+  sim.Restart(n1);
+  sim.Run();
+  EXPECT_FALSE(ran);
+  EXPECT_EQ(sim.Find<SetsOnDestruction>(n1), nullptr);
+}
+
+TEST(Process, WaitUntilEndsWithItsConditionOrItsTimeout) {
+  std::vector<std::pair<bool, Instant>> ends;
+  bool flag = false;
+  Sim sim(1);
+  sim.Nodes(1, [&](Node& node) {
+    node.After(Seconds(3), [&] { flag = true; });
+    for (int i = 0; i < 2; ++i) {
+      const bool met = node.WaitUntil([&] { return flag; }, Seconds(2));
+      ends.emplace_back(met, sim.now());
+    }
+    node.Sleep(Seconds(5));  // The timeout of the second wait must not end this sleep.
+    ends.emplace_back(true, sim.now());
+  });
+  sim.Run();
+  const auto at = [](bool met, int seconds) { return std::pair(met, Instant() + Seconds(seconds)); };
+  EXPECT_THAT(ends, testing::ElementsAre(at(false, 2), at(true, 3), at(true, 8)));
+}
+
+TEST(Process, APausedProcessDoesNotRunAndACancelledTimerNeverFires) {
+  int ticks = 0;
+  Sim sim(1);
+  sim.Nodes(1, [&](Node& node) {
+    node.Every(Milliseconds(100), [&] { ++ticks; });
+    node.Cancel(node.After(Milliseconds(1), [&] { ticks = 1000; }));
+  });
+  sim.RunFor(Seconds(1));
+  sim.Pause(n1);
+  sim.RunFor(Seconds(1));
+  EXPECT_EQ(ticks, 10);
+}
+
+TEST(Process, AMutexIsGrantedInTheOrderOfAsking) {
+  std::vector<int> order;
+  Sim sim(1);
+  sim.Nodes(1, [&](Node& node) {
+    Mutex& mutex = node.Make<Mutex>();
+    for (int i = 0; i < 3; ++i) {
+      node.Spawn([&, i] {
+        const std::lock_guard lock(mutex);
+        order.push_back(i);
+        node.Sleep(Seconds(3 - i));
+        order.push_back(i);
+      });
+    }
+  });
+  sim.Run();
+  EXPECT_THAT(order, testing::ElementsAre(0, 0, 1, 1, 2, 2));
+}
+
+TEST(Process, AProcessThatExitsIsRestarted) {
+  Sim sim(1);
+  sim.Nodes(1, [](Node& node) {
+    if (node.starts() < 3) node.Exit("not yet");
+    EXPECT_EQ(node.starts(), 3u);
+  });
+  sim.Run();
+  EXPECT_TRUE(sim.node(n1).serves());
+  EXPECT_EQ(sim.refusals(), 2u);
+}
+
+TEST(Process, StreamsEndWithAKilledProcess) {
+  std::vector<std::string> read;
+  Sim sim(1);
+  sim.Nodes(1, [](Node& node) {
+    Listener& listener = node.Keep(*node.streams().Listen(80));
+    Stream& stream = node.Keep(*node.Await<absl::StatusOr<std::unique_ptr<Stream>>>([&](auto done) { listener.Accept(done); }));
+    stream.Write("x", [](absl::Status) {});
+  });
+  Client& client = sim.AddClient();
+  sim.RunFor(Seconds(1));
+  sim.Do(client, [&](Client&) {
+    const auto stream = client.Await<absl::StatusOr<std::unique_ptr<Stream>>>([&](auto done) { client.streams().Connect(n1, 80, done); });
+    for (int i = 0; i < 2; ++i) {
+      read.push_back(client.Await<absl::StatusOr<std::string>>([&](auto done) { (*stream)->Read(10, done); }).value());
+      sim.KillProcess(n1);
+    }
+  });
+  EXPECT_THAT(read, testing::ElementsAre("x", ""));
+}
+
+}  // namespace
+}  // namespace paxsim

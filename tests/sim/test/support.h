@@ -1,0 +1,50 @@
+// Helpers for the tests of the library.
+#ifndef PAXOSSTORE_TESTS_SIM_TEST_SUPPORT_H_
+#define PAXOSSTORE_TESTS_SIM_TEST_SUPPORT_H_
+
+#include <mutex>
+#include <string>
+
+#include "sim/test/test_case.h"
+
+namespace paxsim {
+
+inline constexpr NodeId n1(1), n2(2);
+
+// Returns "oracle: what" of the failure of one forked run of `body`, or "" if it passes.
+inline std::string FailureOf(Body body, Options options = {}, uint64_t seed = 1) {
+  const RunResult result = TestCase("test", std::move(body), std::move(options)).Run(seed, {});
+  return result.failure.has_value() ? result.failure->oracle + ": " + result.failure->what : "";
+}
+
+// Returns a body with one node that runs `main`.
+template <typename Main>
+Body OneNode(Main main) {
+  return [main](Sim& sim) {
+    sim.Nodes(1, main);
+    sim.Run();
+  };
+}
+
+// Describes a register on one node, with three clients. If `durable` is false, the node answers a write
+// before its disk holds it.
+inline void DescribeRegister(Sim& sim, bool durable) {
+  sim.Nodes(1, [durable](Node& node) {
+    Register& state = node.Make<Register>(std::stoi(node.ReadFile("value").value_or("0")));
+    node.Serve<Register::Op>([&node, &state, durable, &mutex = node.Make<Mutex>()](const Register::Op& op) {
+      const std::lock_guard lock(mutex);
+      const auto store = [&node, op] { node.WriteFile("value", std::to_string(op.write)); };
+      if (!op.IsRead()) durable ? store() : node.Spawn(store);
+      return state.Apply(op);
+    });
+  });
+  sim.Clients(3, [&history = sim.Linearizable<Register>()](Client& client) {
+    const Register::Op op{client.Chance(1, 2) ? client.Unique() : 0};
+    history.Record(client, op, [&] { return client.Call<int>(n1, op); });
+  });
+  sim.Faults({Crashes(), BadLinks(), SlowDisks()}, Seconds(6), {.crash_keeps_cache = {}});
+}
+
+}  // namespace paxsim
+
+#endif  // PAXOSSTORE_TESTS_SIM_TEST_SUPPORT_H_
