@@ -37,6 +37,9 @@ template <typename Io>
 void BindOperation(const Io& io, const sim::Scenario& scenario, sim::ScriptedOperation* operation);
 template <typename Io>
 void BindRestriction(const Io& io, sim::Restriction* restriction);
+// Reports an error at `field` unless `name` is the name of one of sim::kStorePurposes.
+template <typename Io>
+void CheckPurpose(const Io& io, const char* field, const std::string& name);
 
 }  // namespace paxosstore::scenarios
 

@@ -5,6 +5,8 @@
 #include "absl/strings/str_split.h"
 #include "core/model/command_table.h"
 #include "scenarios/bind.h"
+#include "sim/store/faults/store_faults.h"
+#include "sim/store/run/store_purposes.h"
 #include "sim/store/workload/command_maker.h"
 
 namespace paxosstore::scenarios {
@@ -35,57 +37,57 @@ struct EventRow {
 };
 
 constexpr EventRow kRows[] = {
-    {"crash", faults::kCrash, ArgumentShape::kNode},
-    {"crash_after_send", faults::kCrashAfterSend, ArgumentShape::kNode},
-    {"crash_after_sync", faults::kCrashAfterSync, ArgumentShape::kNode},
-    {"kill_process", faults::kKillProcess, ArgumentShape::kNode},
-    {"stop_process", faults::kStopProcess, ArgumentShape::kNode},
-    {"start", faults::kRestart, ArgumentShape::kNode},
-    {"pause", faults::kPause, ArgumentShape::kNode},
-    {"resume", faults::kResume, ArgumentShape::kNode},
-    {"isolate", faults::kIsolate, ArgumentShape::kNode},
-    {"partition", faults::kPartition, ArgumentShape::kNodes},
-    {"block_one_way", faults::kBlockOneWay, ArgumentShape::kNodes},
-    {"unblock", faults::kUnblock, ArgumentShape::kNothing},
-    {"links", faults::kLinks, ArgumentShape::kLinks},
-    {"clock_drift", faults::kDrift, ArgumentShape::kPartsPerMillion},
-    {"clock_jump", faults::kJumpWall, ArgumentShape::kMillis},
-    {"stall_disk", faults::kStallDisk, ArgumentShape::kLength},
-    {"slow_disk", faults::kSlowDisk, ArgumentShape::kSlowDisk},
-    {"sync_error", faults::kSyncError, ArgumentShape::kNode},
-    {"crash_before_sync", faults::kCrashBeforeSync, ArgumentShape::kNode},
-    {"crash_during_start", faults::kCrashDuringStart, ArgumentShape::kLength},
-    {"crash_zone", faults::kCrashZone, ArgumentShape::kNodes},
-    {"ring", faults::kRing, ArgumentShape::kNumber},
-    {"cut_link", faults::kCutLink, ArgumentShape::kLink},
-    {"restore_link", faults::kRestoreLink, ArgumentShape::kLink},
-    {"slow_link", faults::kSlowLink, ArgumentShape::kLink},
-    {"bandwidth", faults::kBandwidth, ArgumentShape::kCount},
-    {"corrupt_frames", faults::kCorruptFrames, ArgumentShape::kNumber},
-    {"reset_connections", faults::kResetConnections, ArgumentShape::kNode},
-    {"read_errors", faults::kReadErrors, ArgumentShape::kCount},
-    {"misreads", faults::kMisreads, ArgumentShape::kCount},
-    {"full_disk", faults::kFullDisk, ArgumentShape::kNode},
-    {"free_disk", faults::kFreeDisk, ArgumentShape::kNode},
-    {"bit_rot", faults::kBitRot, ArgumentShape::kCount},
-    {"lost_write", faults::kLostWrite, ArgumentShape::kCount},
-    {"misdirected_write", faults::kMisdirectedWrite, ArgumentShape::kCount},
-    {"lost_tail", faults::kLostTail, ArgumentShape::kCount},
-    {"lying_sync", faults::kLyingSync, ArgumentShape::kCount},
-    {"snapshot_disk", faults::kSnapshotDisk, ArgumentShape::kNode},
-    {"roll_back_disk", faults::kRollBackDisk, ArgumentShape::kNode},
-    {"wipe_disk", faults::kWipeDisk, ArgumentShape::kNode},
-    {"lose_file", faults::kLoseFile, ArgumentShape::kCount},
-    {"old_file", faults::kOldFile, ArgumentShape::kCount},
-    {"exchange_build", faults::kExchangeBuild, ArgumentShape::kNode},
-    {"add_member", faults::kAddMember, ArgumentShape::kNode},
-    {"remove_member", faults::kRemoveMember, ArgumentShape::kNode},
-    {"move_slots", faults::kMoveSlots, ArgumentShape::kChange},
-    {"ask_change", faults::kAskChange, ArgumentShape::kChange},
-    {"block_link", faults::kBlockLink, ArgumentShape::kLink},
-    {"bad_link", faults::kBadLink, ArgumentShape::kLink},
-    {"replace_machine", faults::kReplaceMachine, ArgumentShape::kNode},
-    {"return_old_machine", faults::kReturnOldMachine, ArgumentShape::kNode},
+    {"crash", sim::faults::kCrash, ArgumentShape::kNode},
+    {"crash_after_send", sim::faults::kCrashAfterSend, ArgumentShape::kNode},
+    {"crash_after_sync", sim::faults::kCrashAfterSync, ArgumentShape::kNode},
+    {"kill_process", sim::faults::kKillProcess, ArgumentShape::kNode},
+    {"stop_process", sim::faults::kStopProcess, ArgumentShape::kNode},
+    {"start", sim::faults::kRestart, ArgumentShape::kNode},
+    {"pause", sim::faults::kPause, ArgumentShape::kNode},
+    {"resume", sim::faults::kResume, ArgumentShape::kNode},
+    {"isolate", sim::faults::kIsolate, ArgumentShape::kNode},
+    {"partition", sim::faults::kPartition, ArgumentShape::kNodes},
+    {"block_one_way", sim::faults::kBlockOneWay, ArgumentShape::kNodes},
+    {"unblock", sim::faults::kUnblock, ArgumentShape::kNothing},
+    {"links", sim::faults::kLinks, ArgumentShape::kLinks},
+    {"clock_drift", sim::faults::kDrift, ArgumentShape::kPartsPerMillion},
+    {"clock_jump", sim::faults::kJumpWall, ArgumentShape::kMillis},
+    {"stall_disk", sim::faults::kStallDisk, ArgumentShape::kLength},
+    {"slow_disk", sim::faults::kSlowDisk, ArgumentShape::kSlowDisk},
+    {"sync_error", sim::faults::kSyncError, ArgumentShape::kNode},
+    {"crash_before_sync", sim::faults::kCrashBeforeSync, ArgumentShape::kNode},
+    {"crash_during_start", sim::faults::kCrashDuringStart, ArgumentShape::kLength},
+    {"crash_zone", sim::faults::kCrashZone, ArgumentShape::kNodes},
+    {"ring", sim::faults::kRing, ArgumentShape::kNumber},
+    {"cut_link", sim::faults::kCutLink, ArgumentShape::kLink},
+    {"restore_link", sim::faults::kRestoreLink, ArgumentShape::kLink},
+    {"slow_link", sim::faults::kSlowLink, ArgumentShape::kLink},
+    {"bandwidth", sim::faults::kBandwidth, ArgumentShape::kCount},
+    {"corrupt_frames", sim::faults::kCorruptFrames, ArgumentShape::kNumber},
+    {"reset_connections", sim::faults::kResetConnections, ArgumentShape::kNode},
+    {"read_errors", sim::faults::kReadErrors, ArgumentShape::kCount},
+    {"misreads", sim::faults::kMisreads, ArgumentShape::kCount},
+    {"full_disk", sim::faults::kFullDisk, ArgumentShape::kNode},
+    {"free_disk", sim::faults::kFreeDisk, ArgumentShape::kNode},
+    {"bit_rot", sim::faults::kBitRot, ArgumentShape::kCount},
+    {"lost_write", sim::faults::kLostWrite, ArgumentShape::kCount},
+    {"misdirected_write", sim::faults::kMisdirectedWrite, ArgumentShape::kCount},
+    {"lost_tail", sim::faults::kLostTail, ArgumentShape::kCount},
+    {"lying_sync", sim::faults::kLyingSync, ArgumentShape::kCount},
+    {"snapshot_disk", sim::faults::kSnapshotDisk, ArgumentShape::kNode},
+    {"roll_back_disk", sim::faults::kRollBackDisk, ArgumentShape::kNode},
+    {"wipe_disk", sim::faults::kWipeDisk, ArgumentShape::kNode},
+    {"lose_file", sim::faults::kLoseFile, ArgumentShape::kCount},
+    {"old_file", sim::faults::kOldFile, ArgumentShape::kCount},
+    {"exchange_build", sim::faults::kExchangeBuild, ArgumentShape::kNode},
+    {"add_member", sim::faults::kAddMember, ArgumentShape::kNode},
+    {"remove_member", sim::faults::kRemoveMember, ArgumentShape::kNode},
+    {"move_slots", sim::faults::kMoveSlots, ArgumentShape::kChange},
+    {"ask_change", sim::faults::kAskChange, ArgumentShape::kChange},
+    {"block_link", sim::faults::kBlockLink, ArgumentShape::kLink},
+    {"bad_link", sim::faults::kBadLink, ArgumentShape::kLink},
+    {"replace_machine", sim::faults::kReplaceMachine, ArgumentShape::kNode},
+    {"return_old_machine", sim::faults::kReturnOldMachine, ArgumentShape::kNode},
 };
 
 template <typename Io>
@@ -139,14 +141,10 @@ void BindChange(const Io& io, uint32_t nodes, sim::Fault* fault) {
     fault->amount = sim::kAllSlots;
   }
   if (Io::kReads ? io.Has("with") : fault->nodes != 0) BindNodes(io, "with", nodes, &fault->nodes);
-  if (fault->kind != faults::kAskChange) return;
-  using Step = MemberChange::Kind;
-  std::string name(sim::NameOfStep(fault->change));
+  if (fault->kind != sim::faults::kAskChange) return;
+  fault->detail = sim::NameOfStep(sim::StepOf(*fault));
   io.Require("step");
-  io.Word("step", {"add", "release", "remove"}, &name);
-  for (const Step step : {Step::kAdd, Step::kRelease, Step::kRemove}) {
-    if (name == sim::NameOfStep(step)) fault->change = step;
-  }
+  io.Word("step", {"add", "release", "remove"}, &fault->detail);
 }
 
 template <typename Io>
@@ -189,7 +187,7 @@ void BindShape(const Io& io, const EventRow& row, uint32_t nodes, sim::Fault* fa
         BindNode(sub, "node", nodes, fault);
         BindNodes(sub, "to", nodes, &fault->nodes);
         sub.Time("length", &fault->length);
-        sub.Sub("network", row.kind == faults::kBadLink,
+        sub.Sub("network", row.kind == sim::faults::kBadLink,
                 [&](const Io& in) { BindLinks(in, &fault->links); });
       });
     case ArgumentShape::kSlowDisk:
@@ -290,9 +288,10 @@ void BindCondition(const Io& io, uint32_t nodes, sim::Condition* when) {
   std::string does(ToString(when->milestone));
   io.Require("does");
   io.Text("does", &does);
-  const auto milestone = sim::FindMilestone(does);
-  io.Check(milestone.has_value(), "does", does + " is not a milestone that a fault can wait for");
-  if (milestone.has_value()) when->milestone = *milestone;
+  const auto milestone = std::ranges::find(sim::kStoreMilestones, does, &sim::Milestone::name);
+  const bool is_known = milestone != std::end(sim::kStoreMilestones);
+  io.Check(is_known, "does", does + " is not a milestone that a fault can wait for");
+  if (is_known) when->milestone = *milestone;
   uint32_t node = when->node.value();
   io.Number("node", 0, nodes, &node);
   when->node = NodeId(node);
@@ -347,12 +346,16 @@ void BindOperation(const Io& io, const sim::Scenario& scenario, sim::ScriptedOpe
 }
 
 template <typename Io>
+void CheckPurpose(const Io& io, const char* field, const std::string& name) {
+  io.Check(std::ranges::count(sim::kStorePurposes, name, &sim::Purpose::name) > 0, field,
+           name + " is not the purpose of any random choice");
+}
+
+template <typename Io>
 void BindRestriction(const Io& io, sim::Restriction* restriction) {
-  std::string purpose(ToString(restriction->purpose));
-  io.Text("purpose", &purpose);
-  const auto found = sim::FindPurpose(purpose);
-  io.Check(found.has_value(), "purpose", purpose + " is not the purpose of any random choice");
-  if (found.has_value()) restriction->purpose = *found;
+  io.Require("purpose");
+  io.Text("purpose", &restriction->purpose);
+  CheckPurpose(io, "purpose", restriction->purpose);
   io.Each("kept", &restriction->kept, BindOccasion<Io>);
   std::sort(restriction->kept.begin(), restriction->kept.end());
 }
@@ -360,6 +363,7 @@ void BindRestriction(const Io& io, sim::Restriction* restriction) {
 #define PAXOSSTORE_INSTANTIATE(Io)                                                       \
   template void BindEvent(const Io&, uint32_t, sim::Fault*);                             \
   template void BindOperation(const Io&, const sim::Scenario&, sim::ScriptedOperation*); \
+  template void CheckPurpose(const Io&, const char*, const std::string&);                \
   template void BindRestriction(const Io&, sim::Restriction*);
 PAXOSSTORE_INSTANTIATE(FieldReader)
 PAXOSSTORE_INSTANTIATE(FieldWriter)

@@ -10,6 +10,7 @@
 #include "net/node/settings/shard_settings.h"
 #include "scenarios/bind.h"
 #include "scenarios/chance.h"
+#include "sim/store/faults/store_faults.h"
 #include "sim/store/oracles/ledger.h"
 #include "sim/store/run/end_phases.h"
 #include "sim/store/workload/commands/forms.h"
@@ -265,7 +266,7 @@ void BindRestrictions(const Io& io, std::vector<sim::Restriction>* all) {
   std::vector<sim::Restriction> some;
   for (const sim::Restriction& one : *all) {
     if (one.kept.empty()) {
-      calm.emplace_back(ToString(one.purpose));
+      calm.push_back(one.purpose);
     } else {
       some.push_back(one);
     }
@@ -274,9 +275,8 @@ void BindRestrictions(const Io& io, std::vector<sim::Restriction>* all) {
   io.Each("only", &some, BindRestriction<Io>);
   if constexpr (Io::kReads) *all = some;
   for (const std::string& name : calm) {
-    const auto purpose = sim::FindPurpose(name);
-    io.Check(purpose.has_value(), "calm", name + " is not the purpose of any random choice");
-    if (Io::kReads && purpose.has_value()) all->push_back({*purpose, {}});
+    CheckPurpose(io, "calm", name);
+    if (Io::kReads) all->push_back({name, {}});
   }
 }
 

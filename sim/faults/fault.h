@@ -40,18 +40,24 @@ struct FaultKind : Named<FaultKind> {
   uint8_t traits;
 };
 
+// In these comments, "the node" is Fault::node, and `nodes`, `length`, `least` and `amount` are the
+// other fields of the Fault.
 namespace faults {
+// --- Processes, partitions, clocks and slow disks ---
+
 // The node loses power.
 inline constexpr FaultKind kCrash("crash", FaultKind::kEndedByRestart);
 // The node loses power right after its next message.
 inline constexpr FaultKind kCrashAfterSend("crash after send");
 // The node loses power right after something has become durable.
 inline constexpr FaultKind kCrashAfterSync("crash after sync");
-// The process dies, the page cache survives.
+// The process dies, and the page cache survives.
 inline constexpr FaultKind kKillProcess("kill process", FaultKind::kEndedByRestart);
 // The node starts if it is down.
 inline constexpr FaultKind kRestart("restart", FaultKind::kEndsFault);
+// The node's process does not run until kResume.
 inline constexpr FaultKind kPause("pause");
+// The node's process continues if it is paused.
 inline constexpr FaultKind kResume("resume", FaultKind::kEndsFault);
 // `nodes` and the other nodes cannot reach each other.
 inline constexpr FaultKind kPartition("partition", FaultKind::kManyNodes);
@@ -75,7 +81,8 @@ inline constexpr FaultKind kSlowDisk("slow disk");
 // The node's next sync fails, and part of its data never becomes durable.
 inline constexpr FaultKind kSyncError("sync error");
 
-// Crashes that hit at a particular moment, or several nodes at once.
+// --- Crashes that hit at a particular moment, or several nodes at once ---
+
 // The node loses power right after it has asked for its next sync.
 inline constexpr FaultKind kCrashBeforeSync("crash before sync");
 // The node loses power `length` after its next start has begun.
@@ -83,19 +90,19 @@ inline constexpr FaultKind kCrashDuringStart("crash during start");
 // All of `nodes` lose power.
 inline constexpr FaultKind kCrashZone("crash zone", FaultKind::kManyNodes);
 
-// Network faults. In these, Fault::nodes holds the peers at the other ends of the target node's
-// links.
+// --- Faults of links. `nodes` holds the peers at the other ends of the node's links. ---
+
 // Each node reaches only its two ring neighbours; `amount` selects the ring.
 inline constexpr FaultKind kRing("ring", FaultKind::kManyNodes);
 // No message passes between the node and `nodes`.
 inline constexpr FaultKind kCutLink("cut link");
-// Unblocks the links that kCutLink or kBlockLink has blocked.
+// The links that kCutLink or kBlockLink has blocked are unblocked.
 inline constexpr FaultKind kRestoreLink("mend link", FaultKind::kEndsFault);
-// Messages between the node and `nodes` take `length` longer; zero: normal.
+// Messages between the node and `nodes` take `length` longer. Zero ends the fault.
 inline constexpr FaultKind kSlowLink("slow link");
-// Links from the node carry `amount` bytes per second; 0: no limit.
+// Links from the node carry `amount` bytes per second. Zero removes the limit.
 inline constexpr FaultKind kBandwidth("bandwidth");
-// `amount` in 1000 frames arrive damaged; 0: none.
+// `amount` in 1000 frames arrive damaged. Zero ends the fault.
 inline constexpr FaultKind kCorruptFrames("corrupt frames", FaultKind::kManyNodes);
 // Frames in transit from and to the node are lost.
 inline constexpr FaultKind kResetConnections("reset connections");
@@ -105,30 +112,31 @@ inline constexpr FaultKind kBlockLink("block link");
 // direction only.
 inline constexpr FaultKind kBadLink("bad link");
 
-// Disk faults that a store can detect: it may refuse to work, but must not be wrong.
-// `amount` percent of the node's reads fail; 0: none.
+// --- Disk faults that a program can detect. It may refuse to work, but must not be wrong. ---
+
+// `amount` percent of the node's reads fail. Zero ends the fault.
 inline constexpr FaultKind kReadErrors("read errors");
 // `amount` percent of the node's reads return bytes from a wrong offset.
 inline constexpr FaultKind kMisreads("misdirected reads");
-// No file can be created and no file can grow.
+// The node can neither create a file nor make one grow.
 inline constexpr FaultKind kFullDisk("full disk");
 // The node's full disk has free space again.
 inline constexpr FaultKind kFreeDisk("free disk", FaultKind::kEndsFault);
-// Flips `amount` bits in a commit group (a batch of log records) of the node. The group is one
-// that later groups prove was written, so the damage is detectable.
+// `amount` bits of the durable data on each disk of the node flip (Host::RotDisk).
 inline constexpr FaultKind kBitRot("bit rot", FaultKind::kDamages);
 // The disk confirms `amount` writes of the node but drops them.
 inline constexpr FaultKind kLostWrite("lost write", FaultKind::kDamages);
 // `amount` writes of the node land in a wrong place on its disk.
 inline constexpr FaultKind kMisdirectedWrite("misdirected write", FaultKind::kDamages);
 
-// Disk faults that a store alone cannot detect.
+// --- Disk faults that a node alone may be unable to detect ---
+
 // The disk confirms `amount` writes of the node but drops them, even if no later data lets the
-// store detect the loss.
+// program detect the loss.
 inline constexpr FaultKind kLostTail("lost tail", FaultKind::kUndetectable);
 // `amount` syncs of the node report success and do nothing.
 inline constexpr FaultKind kLyingSync("lying sync", FaultKind::kUndetectable);
-// Saves a copy of the node's disk for kRollBackDisk and kOldFile.
+// A copy of the node's disk is saved for kRollBackDisk and kOldFile.
 inline constexpr FaultKind kSnapshotDisk("snapshot disk", FaultKind::kEndsFault);
 // The node stops, and its disk reverts to the copy from kSnapshotDisk.
 inline constexpr FaultKind kRollBackDisk("roll back disk",
@@ -150,8 +158,9 @@ bool Injects(FaultKind kind);
 // Whether this kind damages stored data, so that the node may refuse to continue. Then progress and
 // agreement are required only while a majority of the nodes is not hit.
 bool DamagesStorage(FaultKind kind);
-// Whether this kind exceeds what the protocol promises to survive: acknowledged data may be lost
-// without any node knowing. Such kinds are only for scenarios that list their allowed failures.
+// Whether this kind exceeds what a program can be expected to survive: acknowledged data may be
+// lost without any node knowing. Such kinds are only for scenarios that list their allowed
+// failures.
 bool ExceedsPromise(FaultKind kind);
 
 // The trigger of a fault that waits for a node to reach a milestone.
@@ -165,7 +174,7 @@ struct Condition {
   uint32_t repeats = 0;     // how often the fault is re-armed after it has ended
   bool on() const { return milestone != Milestone(); }
 };
-// Describes the condition, for example "when n2 stores accept, entry 3 of k0".
+// Describes the condition, for example "when n2 syncs, 3 times".
 std::string ToString(const Condition& when);
 
 struct Fault {

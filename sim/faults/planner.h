@@ -21,7 +21,7 @@ struct PlanFrame {
   LinkOptions normal_links;
   // The nodes whose disks may be damaged. Bit i stands for node i+1; 0 means any node.
   uint32_t damage_nodes = 0;
-  // Whether node i+1 lies in zone i mod 3, and each object has one replica in each zone.
+  // Whether node i+1 lies in zone i mod 3, and the program tolerates the loss of one zone.
   bool zones = false;
   // Whether as few as three of the nodes may be members, so that a minority is one node.
   bool members_change = false;
@@ -52,8 +52,8 @@ NodeId DrawDamaged(const FaultRate& rate, const PlanFrame& frame, RandomStream& 
 // Draws one node other than `node`, and returns it as a bit mask (bit i is node i+1). REQUIRES:
 // there are at least two nodes.
 uint32_t DrawOther(NodeId node, const PlanFrame& frame, RandomStream& random);
-// Draws a non-empty set of nodes that holds fewer than half of the replicas of any object. Returns
-// it as a bit mask (bit i is node i+1).
+// Draws a non-empty set of nodes whose loss the cluster tolerates: a minority, or nodes of one
+// zone. Returns it as a bit mask (bit i is node i+1).
 uint32_t DrawMinority(const PlanFrame& frame, RandomStream& random);
 
 // Holds the inputs and the progress of planning one family (category) of faults, such as crashes.

@@ -19,14 +19,14 @@ Buggify::Buggify(uint64_t seed, Ratio active, Decisions* decisions, const EventQ
 Buggify::~Buggify() { internal_buggify::source = nullptr; }
 
 Buggify::Point& Buggify::Find(BuggifyPoint point) {
-  const auto [found, is_new] = points_.try_emplace(point.hash());
-  if (!is_new) return found->second;
-  found->second = {point.name(), static_cast<uint32_t>(point.hash())};
+  const auto [found, is_new] = positions_.try_emplace(point.hash(), points_.size());
+  if (!is_new) return points_[found->second];
+  points_.push_back({point.name(), static_cast<uint32_t>(point.hash())});
   RandomStream draws(SubSeed(seed_, point.name()), nullptr);
   const bool on = draws.Chance(active_);
   const uint64_t rarity = draws.Below(kRarities);
-  if (on) found->second.chance = {1, uint64_t{2} << rarity};
-  return found->second;
+  if (on) points_.back().chance = {1, uint64_t{2} << rarity};
+  return points_.back();
 }
 
 bool Buggify::Fires(BuggifyPoint point) {
@@ -42,7 +42,7 @@ bool Buggify::Fires(BuggifyPoint point) {
 
 Counts Buggify::counts() const {
   Counts counts;
-  for (const auto& [hash, point] : points_) {
+  for (const Point& point : points_) {
     if (point.fired > 0) counts.emplace(point.name, point.fired);
   }
   return counts;

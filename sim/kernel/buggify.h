@@ -6,6 +6,7 @@
 #define PAXOSSTORE_SIM_KERNEL_BUGGIFY_H_
 
 #include <span>
+#include <vector>
 
 #include "absl/container/flat_hash_map.h"
 #include "core/base/buggify.h"
@@ -45,9 +46,8 @@ class Buggify final : public BuggifySource {
  private:
   struct Point {
     std::string_view name;
-    uint32_t key = 0;  // distinguishes the random choices of this point from those of others
-    Ratio chance =
-        {};  // the chance that the point fires when it is reached; zero if it is inactive
+    uint32_t key = 0;   // distinguishes the random choices of this point from those of others
+    Ratio chance = {};  // the chance that the point fires at a visit; zero if it is inactive
     Moments moments = {};
     uint64_t fired = 0;
   };
@@ -58,7 +58,8 @@ class Buggify final : public BuggifySource {
   const Ratio active_;
   Decisions* const decisions_;
   const EventQueue* const queue_;
-  absl::flat_hash_map<uint64_t, Point> points_;  // keyed by the hash of the name
+  std::vector<Point> points_;
+  absl::flat_hash_map<uint64_t, size_t> positions_;  // indexes into points_, by the name's hash
   bool stopped_ = false;
 };
 

@@ -28,15 +28,15 @@ std::vector<Restriction> Decisions::made() const {
 }
 
 RandomStream Decisions::Special(const Purpose& purpose, const Occasion& occasion, ActorId actor) {
+  // A purpose is recorded even if all its choices are calm, so that its restriction is not lost.
+  Restriction* const made = recording_ ? &made_[purpose.hash()] : nullptr;
+  if (made != nullptr && made->purpose.empty()) made->purpose = purpose.name();
   const auto kept = kept_.find(purpose.hash());
   if (kept != kept_.end() && !std::ranges::binary_search(kept->second, occasion)) {
     return RandomStream::Calm();
   }
   RandomStream stream(SeedOf(purpose.number, occasion), hash_, actor);
-  if (!recording_) return stream;
-  const auto [made, is_new] = made_.try_emplace(purpose.hash());
-  if (is_new) made->second.purpose = purpose.name();
-  stream.Record(occasion, &made->second.kept);
+  if (made != nullptr) stream.Record(occasion, &made->kept);
   return stream;
 }
 

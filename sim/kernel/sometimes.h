@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "absl/container/flat_hash_map.h"
 #include "core/base/sometimes.h"
@@ -29,18 +30,20 @@ class SometimesCounter final : private SometimesSink {
 
   Counts counts() const {
     Counts counts;
-    for (const auto& [hash, reached] : reached_) counts.emplace(reached);
+    for (const auto& reached : reached_) counts.emplace(reached);
     return counts;
   }
 
  private:
   void Reach(RareBranch branch) override {
-    ++reached_.try_emplace(branch.hash(), branch.name(), 0).first->second.second;
+    const auto [position, is_new] = positions_.try_emplace(branch.hash(), reached_.size());
+    if (is_new) reached_.emplace_back(branch.name(), 0);
+    ++reached_[position->second].second;
   }
 
   SometimesSink* const previous_;
-  // The name and the count of each branch, keyed by the hash of the name.
-  absl::flat_hash_map<uint64_t, std::pair<std::string_view, uint64_t>> reached_;
+  std::vector<std::pair<std::string_view, uint64_t>> reached_;  // each branch's name and count
+  absl::flat_hash_map<uint64_t, size_t> positions_;  // indexes into reached_, by the name's hash
 };
 
 }  // namespace paxosstore::sim

@@ -1,4 +1,4 @@
-// Observes the processes of a world. Observing changes nothing.
+// Observes the processes of a simulation. Observing changes nothing.
 #ifndef PAXOSSTORE_SIM_MACHINES_NODE_OBSERVER_H_
 #define PAXOSSTORE_SIM_MACHINES_NODE_OBSERVER_H_
 
@@ -12,7 +12,7 @@ namespace paxosstore::sim {
 
 enum class NodeChange : uint8_t {
   kStarts,
-  // All shards of the node have begun to accept requests.
+  // All hosts of the node have begun to accept requests.
   kServes,
   kLosesPower,
   kIsKilled,

@@ -3,8 +3,11 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <set>
+
 #include "scenarios/loader.h"
 #include "sim/store/run/run.h"
+#include "sim/store/run/store_purposes.h"
 
 namespace paxosstore::scenarios {
 namespace {
@@ -38,9 +41,9 @@ TEST(Writer, AnArgumentMayHaveSpacesOrBeEmpty) {
 }
 
 TEST(Writer, EveryKindOfEventIsReadAsItWasWritten) {
-  for (size_t i = 0; i < sim::kFaultKinds; ++i) {
+  for (const sim::FaultKind kind : sim::kStoreFaultKinds) {
     sim::Scenario scenario;
-    sim::Fault fault{.at = Instant{12'345'678}, .kind = static_cast<sim::FaultKind>(i)};
+    sim::Fault fault{.at = Instant{12'345'678}, .kind = kind};
     fault.node = NodeId(2);
     fault.nodes = 5;
     fault.length = Microseconds(1500);
@@ -108,6 +111,16 @@ TEST(Writer, ScriptsAndRestrictionsAreReadAsTheyWereWritten) {
       "only { purpose: \"loss\" kept { stream: 65792 at: 1000 ordinal: 2 } }\n"
       "calm: \"sync time\" calm: \"delay\"\n";
   EXPECT_EQ(WriteScenario(Parse(text)), text);
+}
+
+TEST(Writer, EveryPurposeHasANameAndANumberOfItsOwn) {
+  std::set<std::string_view> names;
+  for (const sim::Purpose& purpose : sim::kStorePurposes) {
+    EXPECT_EQ(purpose.number, names.size()) << purpose.name();
+    EXPECT_TRUE(names.insert(purpose.name()).second) << purpose.name();
+    const std::string text = "calm: \"" + std::string(purpose.name()) + "\"\n";
+    EXPECT_EQ(Parse(text).only.at(0).purpose, purpose.name());
+  }
 }
 
 TEST(Loader, AScriptNamesItsErrors) {

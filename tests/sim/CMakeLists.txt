@@ -1,7 +1,10 @@
 paxosstore_test(sim_base_test
-  SOURCES kernel/decisions_test.cc kernel/determinism_hash_test.cc kernel/event_queue_test.cc disk/sim_disk_crash_test.cc disk/sim_disk_damage_test.cc
+  SOURCES kernel/buggify_test.cc kernel/judge_test.cc
+    kernel/decisions_test.cc kernel/determinism_hash_test.cc kernel/event_queue_test.cc disk/sim_disk_crash_test.cc disk/sim_disk_damage_test.cc
     disk/sim_disk_remains_test.cc disk/sim_disk_test.cc
   LIBRARIES sim_base rapidcheck LABELS unit)
+add_subdirectory(machines)
+add_subdirectory(faults)
 add_subdirectory(check)
 add_subdirectory(test)
 add_subdirectory(store/history)

@@ -5,6 +5,7 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <cstdio>
 #include <initializer_list>
@@ -15,6 +16,7 @@
 #include "core/base/buggify.h"
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
+#include "sim/kernel/counts.h"
 #include "sim/kernel/sim_random.h"
 
 namespace paxosstore {
@@ -47,14 +49,24 @@ class RandomChoices final : public BuggifySource {
   }
   ~RandomChoices() { internal_buggify::source = nullptr; }
   bool Fires(BuggifyPoint point) override {
-    if ((active_ >> (static_cast<uint64_t>(point) % 64) & 1) == 0) return false;
+    if ((active_ >> (PositionOf(point) % 64) & 1) == 0) return false;
     const bool fires = stream_.Below(8) == 0;
-    if (fires) ++counts[static_cast<size_t>(point)];
+    if (fires) ++counts[std::string(point.name())];
     return fires;
   }
-  static inline Counts counts{};  // how often each point has fired, in all instances
+  static inline sim::Counts counts;  // how often each point has fired, in all instances
 
  private:
+  // Returns the position of `point` in core/base/buggify.def.
+  static size_t PositionOf(BuggifyPoint point) {
+    static constexpr BuggifyPoint kPoints[] = {
+#define PAXOSSTORE_BUGGIFY(name, what) NamedAfterConstant<BuggifyPoint>(#name),
+#include "core/base/buggify.def"
+#undef PAXOSSTORE_BUGGIFY
+    };
+    return static_cast<size_t>(std::ranges::find(kPoints, point) - kPoints);
+  }
+
   const uint64_t active_;
   sim::RandomStream stream_;
 };
@@ -94,7 +106,7 @@ inline void ExpectFound(const BugCase& one, uint64_t seeds, SeedRun run) {
 inline void ExpectRareChoicesBreakNothing(SeedRun run, std::initializer_list<BuggifyPoint> points) {
   for (uint64_t seed = 0; seed < 40; ++seed) ASSERT_EQ(run(seed), "") << "seed " << seed;
   for (const BuggifyPoint point : points) {
-    EXPECT_GT(RandomChoices::counts[static_cast<size_t>(point)], 0u);
+    EXPECT_GT(sim::CountOf(RandomChoices::counts, point.name()), 0u) << point.name();
   }
 }
 

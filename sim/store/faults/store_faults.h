@@ -2,7 +2,7 @@
 #ifndef PAXOSSTORE_SIM_STORE_FAULTS_STORE_FAULTS_H_
 #define PAXOSSTORE_SIM_STORE_FAULTS_STORE_FAULTS_H_
 
-#include <string_view>
+#include <string>
 
 #include "core/cluster/member_change.h"
 #include "sim/faults/fault.h"
@@ -23,70 +23,75 @@ inline constexpr FaultKind kReturnOldMachine("return old machine", FaultKind::kU
 // (sim/store/guest).
 inline constexpr FaultKind kExchangeBuild("exchange build");
 
-// Membership changes. A simulated operator repeats the request until the change is done, or gives
-// up after Fault::lasts (sim/store/world/operator.h).
+// --- Membership changes. A simulated operator repeats the request until the change is done, or
+// gives up after Fault::lasts (sim/store/world/operator.h). ---
+
+// The node joins the cluster.
 inline constexpr FaultKind kAddMember("add member", FaultKind::kEndsItself);
+// The node leaves the cluster.
 inline constexpr FaultKind kRemoveMember("remove member", FaultKind::kEndsItself);
-// Moves the hash slots of group number `amount` (or kAllSlots) to the node and to `nodes`. Each
+// The hash slots of group number `amount` (or kAllSlots) move to the node and to `nodes`. Each
 // of these nodes takes them over from a node in its own zone.
 inline constexpr FaultKind kMoveSlots("move slots", FaultKind::kEndsItself);
-// Requests one step of a membership change (Fault::detail, see NameOfStep) for the node and the
-// slot group number `amount`, whether or not that step is legal.
+// The operator requests one step of a membership change (Fault::detail, see NameOfStep) for the
+// node and the slot group number `amount`, whether or not that step is legal.
 inline constexpr FaultKind kAskChange("ask for a change", FaultKind::kEndsItself);
 }  // namespace faults
 
 // All kinds of faults that the store's scenarios can contain.
-inline constexpr FaultKind kStoreFaultKinds[] = {faults::kCrash,
-                                                 faults::kCrashAfterSend,
-                                                 faults::kCrashAfterSync,
-                                                 faults::kKillProcess,
-                                                 faults::kStopProcess,
-                                                 faults::kRestart,
-                                                 faults::kPause,
-                                                 faults::kResume,
-                                                 faults::kPartition,
-                                                 faults::kBlockOneWay,
-                                                 faults::kIsolate,
-                                                 faults::kUnblock,
-                                                 faults::kLinks,
-                                                 faults::kDrift,
-                                                 faults::kJumpWall,
-                                                 faults::kStallDisk,
-                                                 faults::kSlowDisk,
-                                                 faults::kSyncError,
-                                                 faults::kCrashBeforeSync,
-                                                 faults::kCrashDuringStart,
-                                                 faults::kCrashZone,
-                                                 faults::kRing,
-                                                 faults::kCutLink,
-                                                 faults::kRestoreLink,
-                                                 faults::kSlowLink,
-                                                 faults::kBandwidth,
-                                                 faults::kCorruptFrames,
-                                                 faults::kResetConnections,
-                                                 faults::kBlockLink,
-                                                 faults::kBadLink,
-                                                 faults::kReadErrors,
-                                                 faults::kMisreads,
-                                                 faults::kFullDisk,
-                                                 faults::kFreeDisk,
-                                                 faults::kBitRot,
-                                                 faults::kLostWrite,
-                                                 faults::kMisdirectedWrite,
-                                                 faults::kLostTail,
-                                                 faults::kLyingSync,
-                                                 faults::kSnapshotDisk,
-                                                 faults::kRollBackDisk,
-                                                 faults::kWipeDisk,
-                                                 faults::kLoseFile,
-                                                 faults::kOldFile,
-                                                 faults::kReplaceMachine,
-                                                 faults::kReturnOldMachine,
-                                                 faults::kExchangeBuild,
-                                                 faults::kAddMember,
-                                                 faults::kRemoveMember,
-                                                 faults::kMoveSlots,
-                                                 faults::kAskChange};
+inline constexpr FaultKind kStoreFaultKinds[] = {
+    faults::kCrash,
+    faults::kCrashAfterSend,
+    faults::kCrashAfterSync,
+    faults::kKillProcess,
+    faults::kStopProcess,
+    faults::kRestart,
+    faults::kPause,
+    faults::kResume,
+    faults::kPartition,
+    faults::kBlockOneWay,
+    faults::kIsolate,
+    faults::kUnblock,
+    faults::kLinks,
+    faults::kDrift,
+    faults::kJumpWall,
+    faults::kStallDisk,
+    faults::kSlowDisk,
+    faults::kSyncError,
+    faults::kCrashBeforeSync,
+    faults::kCrashDuringStart,
+    faults::kCrashZone,
+    faults::kRing,
+    faults::kCutLink,
+    faults::kRestoreLink,
+    faults::kSlowLink,
+    faults::kBandwidth,
+    faults::kCorruptFrames,
+    faults::kResetConnections,
+    faults::kBlockLink,
+    faults::kBadLink,
+    faults::kReadErrors,
+    faults::kMisreads,
+    faults::kFullDisk,
+    faults::kFreeDisk,
+    faults::kBitRot,
+    faults::kLostWrite,
+    faults::kMisdirectedWrite,
+    faults::kLostTail,
+    faults::kLyingSync,
+    faults::kSnapshotDisk,
+    faults::kRollBackDisk,
+    faults::kWipeDisk,
+    faults::kLoseFile,
+    faults::kOldFile,
+    faults::kReplaceMachine,
+    faults::kReturnOldMachine,
+    faults::kExchangeBuild,
+    faults::kAddMember,
+    faults::kRemoveMember,
+    faults::kMoveSlots,
+    faults::kAskChange,
+};
 
 // Returns true for the kinds that make the simulated operator change the members or move slots.
 inline bool ChangesMembers(FaultKind kind) {

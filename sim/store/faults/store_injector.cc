@@ -37,8 +37,8 @@ bool StoreInjector::listens() const {
 void StoreInjector::Hear(const Report& report) {
   if (!waits()) return;
   MilestoneEvent event = EventOf(report);
-  if (event.milestone == milestones::kSends)
-    event.milestone = {};  // The world reports each send itself.
+  // The world reports each send itself, so only the kind of the message counts here.
+  if (event.milestone == milestones::kSends) event.milestone = {};
   OnMilestone(event);
 }
 

@@ -133,10 +133,10 @@ void GuestNode::OnTurn(const guest::Turn& turn, guest::Done* done) {
 }
 
 void GuestNode::Begin(const guest::Begin& begin) {
-  rare_choices_.fill(0);
+  rare_choices_.clear();
   for (const std::string& name : begin.rare_choices()) {
     for (const RarePoint& known : kRarePoints) {
-      if (known.name == name) rare_choices_[static_cast<size_t>(known.point)] = 1;
+      if (known.name == name) rare_choices_.push_back(known);
     }
   }
   Plant(begin.planted_bug());
@@ -290,12 +290,11 @@ void GuestNode::OnMembers(const Configuration& configuration) {
 void GuestNode::OnClosed() { link_.Ask(guest::Question::CLOSING); }
 
 bool GuestNode::Fires(BuggifyPoint point) {
-  if (rare_choices_[static_cast<size_t>(point)] == 0) return false;
+  const auto enabled = std::ranges::find(rare_choices_, point, &RarePoint::point);
+  if (enabled == rare_choices_.end()) return false;
   guest::Question question;
   question.set_about(guest::Question::RARE_CHOICE);
-  for (const RarePoint& known : kRarePoints) {
-    if (known.point == point) question.set_name(std::string(known.name));
-  }
+  question.set_name(std::string(enabled->name));
   return link_.Ask(std::move(question)).number() != 0;
 }
 

@@ -13,6 +13,7 @@
 
 #include "core/base/buggify.h"
 #include "core/wire/frame.h"
+#include "sim/store/guest/rare_points.h"
 #include "sim/store/guest/remote_runtime.h"
 #include "sim/store/guest/simulator_link.h"
 #include "sim/store/replica/native_replica.h"
@@ -54,9 +55,9 @@ class GuestNode final : private ReplicaEvents, private BuggifySource {
   bool Fires(BuggifyPoint point) override;
 
   SimulatorLink link_;
-  // For each buggify point, nonzero if the point is enabled in this run. The guest then asks the
-  // simulator each time whether the point fires.
-  Counts rare_choices_{};
+  // The buggify points that are enabled in this run. The guest asks the simulator each time whether
+  // one of them fires.
+  std::vector<RarePoint> rare_choices_;
   std::unique_ptr<Life> life_;
 };
 

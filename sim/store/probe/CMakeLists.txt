@@ -1,4 +1,3 @@
 paxosstore_library(sim_probe PLANTED
-  SOURCES crash_image.cc damage_probe.cc engine_probe.cc image_damage.cc image_disk.cc image_recovery.cc
-  PLANTED_SOURCES power_cut_probe.cc
+  SOURCES crash_image.cc damage_probe.cc engine_probe.cc image_damage.cc image_disk.cc image_recovery.cc power_cut_probe.cc
   LINK sim_world storage)

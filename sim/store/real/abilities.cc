@@ -3,6 +3,8 @@
 #include <map>
 #include <set>
 
+#include "sim/store/faults/store_faults.h"
+
 namespace paxosstore::paxsim::real {
 namespace {
 
@@ -12,47 +14,47 @@ enum class Needs : uint8_t { kNothing, kNetwork, kSmallDisk, kOurFiles, kLibrary
 
 Needs NeedsOf(FaultKind kind) {
   switch (kind) {
-    case faults::kPartition:
-    case faults::kBlockOneWay:
-    case faults::kIsolate:
-    case faults::kUnblock:
-    case faults::kLinks:
-    case faults::kRing:
-    case faults::kCutLink:
-    case faults::kRestoreLink:
-    case faults::kSlowLink:
-    case faults::kBandwidth:
-    case faults::kCorruptFrames:
-    case faults::kResetConnections:
+    case sim::faults::kPartition:
+    case sim::faults::kBlockOneWay:
+    case sim::faults::kIsolate:
+    case sim::faults::kUnblock:
+    case sim::faults::kLinks:
+    case sim::faults::kRing:
+    case sim::faults::kCutLink:
+    case sim::faults::kRestoreLink:
+    case sim::faults::kSlowLink:
+    case sim::faults::kBandwidth:
+    case sim::faults::kCorruptFrames:
+    case sim::faults::kResetConnections:
       return Needs::kNetwork;
-    case faults::kFullDisk:
-    case faults::kFreeDisk:
+    case sim::faults::kFullDisk:
+    case sim::faults::kFreeDisk:
       return Needs::kSmallDisk;
-    case faults::kBitRot:
-    case faults::kSnapshotDisk:
-    case faults::kRollBackDisk:
-    case faults::kWipeDisk:
-    case faults::kLoseFile:
-    case faults::kOldFile:
-    case faults::kAddMember:
-    case faults::kRemoveMember:
-    case faults::kMoveSlots:
+    case sim::faults::kBitRot:
+    case sim::faults::kSnapshotDisk:
+    case sim::faults::kRollBackDisk:
+    case sim::faults::kWipeDisk:
+    case sim::faults::kLoseFile:
+    case sim::faults::kOldFile:
+    case sim::faults::kAddMember:
+    case sim::faults::kRemoveMember:
+    case sim::faults::kMoveSlots:
       return Needs::kOurFiles;
-    case faults::kDrift:
-    case faults::kJumpWall:
-    case faults::kStallDisk:
-    case faults::kSlowDisk:
-    case faults::kSyncError:
-    case faults::kReadErrors:
-    case faults::kMisreads:
+    case sim::faults::kDrift:
+    case sim::faults::kJumpWall:
+    case sim::faults::kStallDisk:
+    case sim::faults::kSlowDisk:
+    case sim::faults::kSyncError:
+    case sim::faults::kReadErrors:
+    case sim::faults::kMisreads:
       return Needs::kLibrary;
-    case faults::kLostWrite:
-    case faults::kMisdirectedWrite:
-    case faults::kLostTail:
-    case faults::kLyingSync:
-    case faults::kStopProcess:
-    case faults::kReplaceMachine:
-    case faults::kReturnOldMachine:
+    case sim::faults::kLostWrite:
+    case sim::faults::kMisdirectedWrite:
+    case sim::faults::kLostTail:
+    case sim::faults::kLyingSync:
+    case sim::faults::kStopProcess:
+    case sim::faults::kReplaceMachine:
+    case sim::faults::kReturnOldMachine:
       return Needs::kSimulator;
     default:
       return Needs::kNothing;
@@ -77,8 +79,8 @@ bool IsOfMachine(FaultKind kind) { return NeedsOf(kind) == Needs::kLibrary; }
 
 std::string_view WhyNot(const sim::Fault& fault, const Means& means) {
   if (fault.when.on()) return "its trigger cannot be observed in a real node";
-  if (fault.lasts.ns > 0 || fault.kind == faults::kBlockLink || fault.kind == faults::kBadLink ||
-      fault.kind == faults::kAskChange) {
+  if (fault.lasts.ns > 0 || fault.kind == sim::faults::kBlockLink ||
+      fault.kind == sim::faults::kBadLink || fault.kind == sim::faults::kAskChange) {
     return "only the simulator can inject it";
   }
   switch (NeedsOf(fault.kind)) {
@@ -101,17 +103,17 @@ std::string_view WhyNot(const sim::Fault& fault, const Means& means) {
 
 std::string_view HowElse(FaultKind kind) {
   switch (kind) {
-    case faults::kCrash:
-    case faults::kCrashZone:
-    case faults::kCrashDuringStart:
+    case sim::faults::kCrash:
+    case sim::faults::kCrashZone:
+    case sim::faults::kCrashDuringStart:
       return "kill -9; what was written and not synced survives";
-    case faults::kCrashAfterSend:
-    case faults::kCrashAfterSync:
-    case faults::kCrashBeforeSync:
+    case sim::faults::kCrashAfterSend:
+    case sim::faults::kCrashAfterSync:
+    case sim::faults::kCrashBeforeSync:
       return "kill -9 at the planned time, not at that step of the node";
-    case faults::kLinks:
+    case sim::faults::kLinks:
       return "applied to IP packets, which TCP retransmits";
-    case faults::kSyncError:
+    case sim::faults::kSyncError:
       return "the call fails; no data is lost";
     default:
       return "";

@@ -15,18 +15,18 @@ uint32_t Bit(NodeId node) { return node.value() == 0 ? 0 : 1u << (node.value() -
 uint32_t FaultyNodes(const Fault& fault, uint32_t nodes) {
   const uint32_t all = (1u << nodes) - 1;
   switch (fault.kind) {
-    case faults::kPartition:
+    case sim::faults::kPartition:
       return 2 * std::popcount(fault.nodes & all) <= static_cast<int>(nodes) ? fault.nodes & all
                                                                              : all & ~fault.nodes;
-    case faults::kBlockOneWay:
-    case faults::kCrashZone:
+    case sim::faults::kBlockOneWay:
+    case sim::faults::kCrashZone:
       return fault.nodes;
-    case faults::kLinks:
-    case faults::kRing:
-    case faults::kCorruptFrames:
+    case sim::faults::kLinks:
+    case sim::faults::kRing:
+    case sim::faults::kCorruptFrames:
       return all;
-    case faults::kCutLink:
-    case faults::kSlowLink:
+    case sim::faults::kCutLink:
+    case sim::faults::kSlowLink:
       return fault.nodes | Bit(fault.node);
     default:
       return Bit(fault.node);
@@ -36,39 +36,39 @@ uint32_t FaultyNodes(const Fault& fault, uint32_t nodes) {
 // Returns the kind of the later fault that ends one of this kind.
 FaultKind EndOf(FaultKind kind) {
   switch (kind) {
-    case faults::kPause:
-      return faults::kResume;
-    case faults::kPartition:
-    case faults::kBlockOneWay:
-    case faults::kIsolate:
-    case faults::kRing:
-      return faults::kUnblock;
-    case faults::kCutLink:
-      return faults::kRestoreLink;
-    case faults::kFullDisk:
-      return faults::kFreeDisk;
-    case faults::kLinks:
-    case faults::kSlowLink:
-    case faults::kBandwidth:
-    case faults::kCorruptFrames:
-    case faults::kSlowDisk:
-    case faults::kReadErrors:
-    case faults::kMisreads:
+    case sim::faults::kPause:
+      return sim::faults::kResume;
+    case sim::faults::kPartition:
+    case sim::faults::kBlockOneWay:
+    case sim::faults::kIsolate:
+    case sim::faults::kRing:
+      return sim::faults::kUnblock;
+    case sim::faults::kCutLink:
+      return sim::faults::kRestoreLink;
+    case sim::faults::kFullDisk:
+      return sim::faults::kFreeDisk;
+    case sim::faults::kLinks:
+    case sim::faults::kSlowLink:
+    case sim::faults::kBandwidth:
+    case sim::faults::kCorruptFrames:
+    case sim::faults::kSlowDisk:
+    case sim::faults::kReadErrors:
+    case sim::faults::kMisreads:
       return kind;  // a fault of the same kind restores the normal values
     default:
-      return faults::kRestart;
+      return sim::faults::kRestart;
   }
 }
 
 bool IsOver(const Fault& fault) {
   switch (fault.kind) {
-    case faults::kSlowLink:
-    case faults::kSlowDisk:
+    case sim::faults::kSlowLink:
+    case sim::faults::kSlowDisk:
       return fault.length.ns == 0;
-    case faults::kBandwidth:
-    case faults::kCorruptFrames:
-    case faults::kReadErrors:
-    case faults::kMisreads:
+    case sim::faults::kBandwidth:
+    case sim::faults::kCorruptFrames:
+    case sim::faults::kReadErrors:
+    case sim::faults::kMisreads:
       return fault.amount == 0;
     default:
       return false;
@@ -78,12 +78,12 @@ bool IsOver(const Fault& fault) {
 // Returns true if no later fault ends this kind: it is over at once, or after its duration.
 bool EndsByItself(FaultKind kind) {
   switch (kind) {
-    case faults::kResetConnections:
-    case faults::kStallDisk:
-    case faults::kSyncError:
-    case faults::kBitRot:
-    case faults::kDrift:
-    case faults::kJumpWall:
+    case sim::faults::kResetConnections:
+    case sim::faults::kStallDisk:
+    case sim::faults::kSyncError:
+    case sim::faults::kBitRot:
+    case sim::faults::kDrift:
+    case sim::faults::kJumpWall:
       return true;
     default:
       return false;

@@ -2,10 +2,11 @@
 
 #include <utility>
 
+#include "sim/store/faults/store_faults.h"
+
 namespace paxosstore::paxsim::real {
 
 using sim::Fault;
-using sim::FaultKind;
 
 Injector::Injector(const Targets& targets, sim::FaultPlan plan)
     : cluster_(targets.cluster),
@@ -19,7 +20,7 @@ void Injector::Tick(Instant now) {
   while (next_ < plan_.size() && plan_[next_].at <= now) {
     Fault fault = plan_[next_++];
     fault.at = now;
-    ++counts_[static_cast<size_t>(fault.kind)];
+    ++counts_[std::string(fault.kind.name())];
     done_.push_back(fault);
     Apply(fault, now);
   }
@@ -36,7 +37,7 @@ void Injector::Start(NodeId node, Instant now) {
   cluster_->Start(node);
   std::optional<Duration>& dies = dies_after_start_[node.value()];
   if (!dies.has_value()) return;
-  const Fault end{.at = now + *dies, .kind = faults::kKillProcess, .node = node};
+  const Fault end{.at = now + *dies, .kind = sim::faults::kKillProcess, .node = node};
   dies.reset();
   auto place = plan_.begin() + static_cast<ptrdiff_t>(next_);
   while (place != plan_.end() && place->at <= end.at) ++place;
@@ -45,28 +46,28 @@ void Injector::Start(NodeId node, Instant now) {
 
 bool Injector::ApplyToProcess(const Fault& fault, Instant now) {
   switch (fault.kind) {
-    case faults::kCrash:
-    case faults::kCrashAfterSend:
-    case faults::kCrashAfterSync:
-    case faults::kCrashBeforeSync:
-    case faults::kKillProcess:
+    case sim::faults::kCrash:
+    case sim::faults::kCrashAfterSend:
+    case sim::faults::kCrashAfterSync:
+    case sim::faults::kCrashBeforeSync:
+    case sim::faults::kKillProcess:
       return cluster_->Kill(fault.node), true;
-    case faults::kCrashZone:
+    case sim::faults::kCrashZone:
       for (const NodeId node : cluster_->nodes()) {
         if ((fault.nodes >> (node.value() - 1) & 1) != 0) cluster_->Kill(node);
       }
       return true;
-    case faults::kCrashDuringStart:
+    case sim::faults::kCrashDuringStart:
       return dies_after_start_[fault.node.value()] = fault.length, true;
-    case faults::kRestart:
+    case sim::faults::kRestart:
       return Start(fault.node, now), true;
-    case faults::kAddMember:
-    case faults::kRemoveMember:
-    case faults::kMoveSlots:
+    case sim::faults::kAddMember:
+    case sim::faults::kRemoveMember:
+    case sim::faults::kMoveSlots:
       return operator_.Order(fault), true;
-    case faults::kPause:
+    case sim::faults::kPause:
       return cluster_->Pause(fault.node), true;
-    case faults::kResume:
+    case sim::faults::kResume:
       return cluster_->Resume(fault.node), true;
     default:
       return false;
@@ -77,21 +78,21 @@ bool Injector::ApplyToDisk(const Fault& fault) {
   const NodeId node = fault.node;
   const auto amount = static_cast<uint64_t>(fault.amount);
   switch (fault.kind) {
-    case faults::kFullDisk:
+    case sim::faults::kFullDisk:
       return disks_->Fill(node), true;
-    case faults::kFreeDisk:
+    case sim::faults::kFreeDisk:
       return disks_->Free(node), true;
-    case faults::kBitRot:
+    case sim::faults::kBitRot:
       return disks_->Rot(node, amount), true;
-    case faults::kSnapshotDisk:
+    case sim::faults::kSnapshotDisk:
       return disks_->Snapshot(node), true;
-    case faults::kRollBackDisk:
+    case sim::faults::kRollBackDisk:
       return disks_->RollBack(node), true;
-    case faults::kWipeDisk:
+    case sim::faults::kWipeDisk:
       return disks_->Wipe(node), true;
-    case faults::kLoseFile:
+    case sim::faults::kLoseFile:
       return disks_->LoseFile(node, amount), true;
-    case faults::kOldFile:
+    case sim::faults::kOldFile:
       return disks_->ReturnOldFile(node, amount), true;
     default:
       return false;
@@ -101,19 +102,19 @@ bool Injector::ApplyToDisk(const Fault& fault) {
 bool Injector::ApplyToMachine(const Fault& fault) {
   const NodeId node = fault.node;
   switch (fault.kind) {
-    case faults::kDrift:
+    case sim::faults::kDrift:
       return machines_->SetDrift(node, fault.amount), true;
-    case faults::kJumpWall:
+    case sim::faults::kJumpWall:
       return machines_->JumpWall(node, Milliseconds(fault.amount)), true;
-    case faults::kStallDisk:
+    case sim::faults::kStallDisk:
       return machines_->StallDisk(node, fault.length), true;
-    case faults::kSlowDisk:
+    case sim::faults::kSlowDisk:
       return machines_->SlowDisk(node, fault.length), true;
-    case faults::kSyncError:
+    case sim::faults::kSyncError:
       return machines_->FailNextSync(node), true;
-    case faults::kReadErrors:
+    case sim::faults::kReadErrors:
       return machines_->SetReadErrors(node, fault.amount), true;
-    case faults::kMisreads:
+    case sim::faults::kMisreads:
       return machines_->SetMisreads(node, fault.amount), true;
     default:
       return false;
@@ -122,28 +123,28 @@ bool Injector::ApplyToMachine(const Fault& fault) {
 
 void Injector::ApplyToLinks(const Fault& fault) {
   switch (fault.kind) {
-    case faults::kLinks:
+    case sim::faults::kLinks:
       return links_->SetAllLinks(fault.links);
-    case faults::kPartition:
+    case sim::faults::kPartition:
       return links_->Partition(fault.nodes);
-    case faults::kBlockOneWay:
+    case sim::faults::kBlockOneWay:
       return links_->BlockOneWay(fault.nodes);
-    case faults::kIsolate:
+    case sim::faults::kIsolate:
       return links_->Isolate(fault.node);
-    case faults::kUnblock:
+    case sim::faults::kUnblock:
       return links_->UnblockAll();
-    case faults::kRing:
+    case sim::faults::kRing:
       return links_->MakeRing(static_cast<uint32_t>(fault.amount));
-    case faults::kCutLink:
-    case faults::kRestoreLink:
-      return links_->SetCut(fault.node, fault.nodes, fault.kind == faults::kCutLink);
-    case faults::kSlowLink:
+    case sim::faults::kCutLink:
+    case sim::faults::kRestoreLink:
+      return links_->SetCut(fault.node, fault.nodes, fault.kind == sim::faults::kCutLink);
+    case sim::faults::kSlowLink:
       return links_->SlowDown(fault.node, fault.nodes, fault.length);
-    case faults::kBandwidth:
+    case sim::faults::kBandwidth:
       return links_->SetBandwidth(fault.node, static_cast<uint64_t>(fault.amount));
-    case faults::kCorruptFrames:
+    case sim::faults::kCorruptFrames:
       return links_->SetCorruption({static_cast<uint64_t>(fault.amount), 1000});
-    case faults::kResetConnections:
+    case sim::faults::kResetConnections:
       return links_->ResetConnections(fault.node);
     default:
       return;

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "sim/faults/injector.h"
+#include "sim/kernel/counts.h"
 #include "sim/store/real/cluster.h"
 #include "sim/store/real/disks.h"
 #include "sim/store/real/links.h"

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
+#include "sim/store/faults/store_faults.h"
 #include "sim/store/real/node_connection.h"
 #include "sim/store/run/scenario.h"
 

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <optional>
 
+#include "sim/store/faults/store_faults.h"
 #include "sim/store/world/world_options.h"
 
 namespace paxosstore::paxsim::real {

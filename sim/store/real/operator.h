@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "sim/faults/fault.h"
+#include "sim/store/faults/store_faults.h"
 #include "sim/store/real/cluster.h"
 #include "sim/store/real/process.h"
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <map>
 
+#include "sim/store/faults/store_faults.h"
+
 namespace paxosstore::paxsim::real {
 namespace {
 
@@ -47,7 +49,9 @@ std::vector<WaitRow> LongestWaits(const std::vector<AppliedFault>& faults,
     longest = std::max(longest, wait.to - wait.from);
   }
   std::vector<WaitRow> all{calm};
-  for (const auto& [kind, row] : rows) all.push_back(row);
+  for (const sim::FaultKind kind : sim::kStoreFaultKinds) {
+    if (rows.contains(kind)) all.push_back(rows[kind]);
+  }
   if (mixed.others.ns > 0) all.push_back(mixed);
   return all;
 }

@@ -17,6 +17,7 @@
 #include "sim/store/run/end_phases.h"
 #include "sim/store/run/event_budget.h"
 #include "sim/store/run/fault_plan.h"
+#include "sim/store/run/store_purposes.h"
 #include "sim/store/trace/store_recorder.h"
 #include "sim/store/workload/client_pool.h"
 #include "sim/store/workload/final_reads.h"
@@ -319,8 +320,15 @@ void Run::Finish() {
 }
 
 Tape Run::MakeTape() {
-  return {injector_.plan(), fault_time_, calm_time_, std::move(operations_),
-          world_.decisions().made()};
+  Tape tape{injector_.plan(), fault_time_, calm_time_, std::move(operations_), {}};
+  // A purpose without any draw is listed too, so that it stays calm in a shrunk run.
+  const std::vector<Restriction> made = world_.decisions().made();
+  for (const Purpose& purpose : kStorePurposes) {
+    const auto found = std::ranges::find(made, purpose.name(), &Restriction::purpose);
+    tape.made.push_back(found != made.end() ? *found
+                                            : Restriction{std::string(purpose.name()), {}});
+  }
+  return tape;
 }
 
 bool Run::IsAllowedFailure() {
@@ -368,7 +376,6 @@ RunReport Run::Report() {
 RunReport RunScenario(const Scenario& scenario, uint64_t seed, const RunOptions& options) {
   const Scenario drawn = DrawSwarm(scenario, seed);
   const CheckGuard guard;
-
   Run run(drawn, seed, options);
   try {
     run.Execute();

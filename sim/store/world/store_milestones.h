@@ -7,21 +7,24 @@
 namespace paxosstore::sim {
 
 namespace milestones {
-// The node promises a ballot in memory. This value and the next ones are the steps of Paxos for
+// The node promises a ballot in memory. This milestone and the next ones are the steps of Paxos for
 // one entry of one object.
 inline constexpr Milestone kPromises("promises");
-inline constexpr Milestone kAccepts(
-    "accepts");  // The node accepts a value in memory.
-                 // A promise of the node becomes durable on its disk.
+// The node accepts a value in memory.
+inline constexpr Milestone kAccepts("accepts");
+// A promise of the node becomes durable on its disk.
 inline constexpr Milestone kStoresPromise("stores promise");
 inline constexpr Milestone kStoresAccept("stores accept");
 inline constexpr Milestone kStoresChosen("stores chosen");
-inline constexpr Milestone kLearns("learns");      // The node learns that an entry is chosen.
-inline constexpr Milestone kRecovers("recovers");  // The node recovers an object when it starts.
-inline constexpr Milestone kAnswers("answers");    // The node answers a client.
+// The node learns that an entry is chosen.
+inline constexpr Milestone kLearns("learns");
+// The node recovers an object when it starts.
+inline constexpr Milestone kRecovers("recovers");
+// The node answers a client.
+inline constexpr Milestone kAnswers("answers");
 inline constexpr Milestone kRemovesObject("removes an object");
 
-// The node forwards a client's request. This value and the next ones each stand for sending one
+// The node forwards a client's request. This milestone and the next ones each stand for sending one
 // kind of message.
 inline constexpr Milestone kForwards("forwards");
 inline constexpr Milestone kAnswersForwarded("answers a forwarded request");
@@ -33,53 +36,53 @@ inline constexpr Milestone kAsksForList("asks for a list");
 inline constexpr Milestone kGivesList("gives a list");
 inline constexpr Milestone kComparesVersions("compares versions");
 
-// The node promises or accepts a proposal for a new configuration. This value and the next ones
+// The node promises or accepts a proposal for a new configuration. This milestone and the next ones
 // are the steps of a change of members, in their order.
 inline constexpr Milestone kProposesMembers("proposes members");
 // The node's vote on a new configuration, or the configuration itself, becomes durable.
 inline constexpr Milestone kStoresMembers("stores members");
 inline constexpr Milestone kLearnsMembers("learns members");
-inline constexpr Milestone kSwitchesMembers(
-    "switches members");  // The node begins to use a new configuration for quorums.
-                          // The node announces that it has finished its state transfer for a new
-                          // configuration.
+// The node begins to use a new configuration for quorums.
+inline constexpr Milestone kSwitchesMembers("switches members");
+// The node announces that it has finished its state transfer for a new configuration.
 inline constexpr Milestone kTakesOver("takes over");
-inline constexpr Milestone kClosesReplica(
-    "closes its replica");  // The node begins to delete a replica that it has given away.
-
+// The node begins to delete a replica that it has given away.
+inline constexpr Milestone kClosesReplica("closes its replica");
 }  // namespace milestones
 
-// All milestones that a node of the store reaches.
-inline constexpr Milestone kStoreMilestones[] = {milestones::kSends,
-                                                 milestones::kPromises,
-                                                 milestones::kAccepts,
-                                                 milestones::kStoresPromise,
-                                                 milestones::kStoresAccept,
-                                                 milestones::kStoresChosen,
-                                                 milestones::kLearns,
-                                                 milestones::kRecovers,
-                                                 milestones::kAnswers,
-                                                 milestones::kRemovesObject,
-                                                 milestones::kForwards,
-                                                 milestones::kAnswersForwarded,
-                                                 milestones::kAsksForElements,
-                                                 milestones::kGivesElements,
-                                                 milestones::kAsksToRejoin,
-                                                 milestones::kAnswersRejoin,
-                                                 milestones::kAsksForList,
-                                                 milestones::kGivesList,
-                                                 milestones::kComparesVersions,
-                                                 milestones::kProposesMembers,
-                                                 milestones::kStoresMembers,
-                                                 milestones::kLearnsMembers,
-                                                 milestones::kSwitchesMembers,
-                                                 milestones::kTakesOver,
-                                                 milestones::kClosesReplica,
-                                                 milestones::kStarts,
-                                                 milestones::kReads,
-                                                 milestones::kAsksForSync,
-                                                 milestones::kSyncs,
-                                                 milestones::kChangesFiles};
+// All milestones that a node of the store reaches. NeedsReports depends on their order.
+inline constexpr Milestone kStoreMilestones[] = {
+    milestones::kSends,
+    milestones::kPromises,
+    milestones::kAccepts,
+    milestones::kStoresPromise,
+    milestones::kStoresAccept,
+    milestones::kStoresChosen,
+    milestones::kLearns,
+    milestones::kRecovers,
+    milestones::kAnswers,
+    milestones::kRemovesObject,
+    milestones::kForwards,
+    milestones::kAnswersForwarded,
+    milestones::kAsksForElements,
+    milestones::kGivesElements,
+    milestones::kAsksToRejoin,
+    milestones::kAnswersRejoin,
+    milestones::kAsksForList,
+    milestones::kGivesList,
+    milestones::kComparesVersions,
+    milestones::kProposesMembers,
+    milestones::kStoresMembers,
+    milestones::kLearnsMembers,
+    milestones::kSwitchesMembers,
+    milestones::kTakesOver,
+    milestones::kClosesReplica,
+    milestones::kStarts,
+    milestones::kReads,
+    milestones::kAsksForSync,
+    milestones::kSyncs,
+    milestones::kChangesFiles,
+};
 
 }  // namespace paxosstore::sim
 

@@ -71,5 +71,37 @@ TEST(FiberTest, OneAfterTheOtherCanUseAStack) {
   EXPECT_EQ(runs, 3);
 }
 
+TEST(FiberTest, AnAbandonedFiberRunsNoMoreCodeAndItsStackCanBeReused) {
+  struct Local {
+    ~Local() { *log += "destroyed "; }
+    std::string* log;
+  };
+  std::string log;
+  FiberStackPtr stack;
+  {
+    Fiber* inside = nullptr;
+    Fiber fiber(nullptr, [&] {
+      const Local local{&log};
+      log += "paused ";
+      inside->Pause();
+      log += "resumed ";
+    });
+    inside = &fiber;
+    fiber.Resume();
+    fiber.Abandon();
+    EXPECT_TRUE(fiber.done());
+    stack = fiber.TakeStack();
+  }
+  Fiber next(std::move(stack), [&] { log += "next"; });
+  next.Resume();
+  EXPECT_EQ(log, "paused next");
+}
+
+TEST(FiberTest, AFiberThatIsAbandonedBeforeItsStartNeverRuns) {
+  Fiber fiber(nullptr, [] { ADD_FAILURE() << "the fiber has run"; });
+  fiber.Abandon();
+  EXPECT_TRUE(fiber.done());
+}
+
 }  // namespace
 }  // namespace paxosstore

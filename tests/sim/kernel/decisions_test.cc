@@ -10,6 +10,7 @@ namespace paxosstore::sim {
 namespace {
 
 constexpr Ratio kHalf{1, 2};
+constexpr Purpose kElection("election");
 
 TEST(Decisions, EqualOccasionsGiveEqualChoicesWhateverWasDrawnBefore) {
   Decisions a(3, nullptr);
@@ -37,25 +38,43 @@ TEST(Decisions, NeighbouringSeedsShareNoStream) {
   for (uint64_t seed = 16; seed < 16 + kSeeds; ++seed) {
     Decisions decisions(seed, nullptr);
     for (uint32_t stream = 0; stream < kStreams; ++stream) {
-      drawn.insert(decisions.At(purposes::kCommand, {stream, 1, 0}).Next());
+      drawn.insert(decisions.At(kElection, {stream, 1, 0}).Next());
       drawn.insert(RandomStream(SubSeed(seed, "client", stream), nullptr).Next());
     }
   }
   EXPECT_EQ(drawn.size(), 2 * kSeeds * kStreams);
 }
 
-TEST(Decisions, EveryPurposeHasANameOfItsOwn) {
-  for (size_t i = 0; i < kPurposes; ++i) {
-    const auto purpose = static_cast<Purpose>(i);
-    EXPECT_EQ(FindPurpose(ToString(purpose)), purpose);
-  }
-  EXPECT_EQ(FindPurpose("no such"), std::nullopt);
+TEST(Decisions, AProgramsOwnPurposeIsDrawnRecordedAndRestrictedLikeAnyOther) {
+  Decisions free(3, nullptr);
+  free.Record();
+  const uint64_t drawn = free.At(kElection, {1, 100, 0}).Next();
+  EXPECT_EQ(Decisions(3, nullptr).At(Purpose("election"), {1, 100, 0}).Next(), drawn);
+  EXPECT_NE(free.At(Purpose("compaction"), {1, 100, 0}).Next(), drawn);
+  ASSERT_EQ(free.made().size(), 2u);
+  EXPECT_EQ(free.made()[0].purpose, "compaction");
+  EXPECT_EQ(free.made()[1].purpose, "election");
+
+  Decisions bound(3, nullptr);
+  bound.Restrict({"election", {{1, 100, 0}}});
+  EXPECT_EQ(bound.At(kElection, {1, 100, 0}).Next(), drawn);
+  EXPECT_EQ(bound.At(kElection, {1, 100, 1}).Below(1000), 0u);
+}
+
+TEST(Decisions, APurposeThatIsKeptCalmStaysInTheRecord) {
+  Decisions decisions(3, nullptr);
+  decisions.Restrict({"election", {}});
+  decisions.Record();
+  decisions.At(kElection, {1, 100, 0}).Below(1000);
+  ASSERT_EQ(decisions.made().size(), 1u);
+  EXPECT_EQ(decisions.made()[0].purpose, "election");
+  EXPECT_TRUE(decisions.made()[0].kept.empty());
 }
 
 TEST(Decisions, WhatIsNotKeptComesOutCalmAndTheRestAsBefore) {
   Decisions free(3, nullptr);
   Decisions bound(3, nullptr);
-  bound.Restrict({purposes::kLoss, {{1, 100, 7}}});
+  bound.Restrict({"loss", {{1, 100, 7}}});
   for (uint64_t i = 0; i < 20; ++i) {
     const Occasion occasion{1, 100, i};
     const bool lost = free.At(purposes::kLoss, occasion).Chance(kHalf);
@@ -76,8 +95,9 @@ TEST(Decisions, TheRecordNamesExactlyWhatWasNotCalm) {
   }
   EXPECT_GT(lost.size(), 10u);
   EXPECT_LT(lost.size(), 40u);
-  EXPECT_EQ(decisions.made(purposes::kLoss), lost);
-  EXPECT_TRUE(decisions.made(purposes::kDelay).empty());
+  ASSERT_EQ(decisions.made().size(), 1u);
+  EXPECT_EQ(decisions.made()[0].purpose, "loss");
+  EXPECT_EQ(decisions.made()[0].kept, lost);
 }
 
 TEST(Decisions, WithAllThatWasMadeKeptNothingChanges) {
@@ -86,7 +106,7 @@ TEST(Decisions, WithAllThatWasMadeKeptNothingChanges) {
   std::vector<uint64_t> before;
   for (uint64_t i = 0; i < 50; ++i) before.push_back(free.At(purposes::kDelay, {1, 1, i}).Below(9));
   Decisions bound(5, nullptr);
-  bound.Restrict({purposes::kDelay, free.made(purposes::kDelay)});
+  bound.Restrict(free.made().at(0));
   for (uint64_t i = 0; i < 50; ++i) {
     EXPECT_EQ(bound.At(purposes::kDelay, {1, 1, i}).Below(9), before[i]);
   }

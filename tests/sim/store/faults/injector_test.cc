@@ -1,7 +1,7 @@
 // What each kind of fault does to a world, when the injector carries it out.
-#include "sim/faults/injector.h"
-
 #include <gtest/gtest.h>
+
+#include "sim/store/faults/store_injector.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -27,7 +27,7 @@ class FaultyRun {
   ~FaultyRun() { EXPECT_FALSE(world_.judge().failed()) << world_.judge().failure()->what; }
 
   World& world() { return world_; }
-  uint64_t count(FaultKind kind) const { return injector_->counts()[static_cast<size_t>(kind)]; }
+  uint64_t count(FaultKind kind) const { return CountOf(injector_->counts(), kind.name()); }
   void Write(NodeId node) {
     Request request;
     request.commands.push_back(
@@ -127,8 +127,8 @@ TEST(Injector, APlannedStopFinishesAnOpenWriteAndPutsOffTheRestart) {
 
 TEST(Injector, EveryDiskAndLinkFaultIsCarriedOutUnderItsOwnName) {
   FaultPlan plan;
-  for (size_t i = 0; i < kFaultKinds; ++i) {
-    const auto kind = static_cast<FaultKind>(i);
+  for (size_t i = 0; i < std::size(kStoreFaultKinds); ++i) {
+    const FaultKind kind = kStoreFaultKinds[i];
     if (ExceedsPromise(kind)) continue;
     plan.push_back({.at = At(static_cast<int64_t>(i + 1)),
                     .kind = kind,

@@ -1,9 +1,9 @@
-#include "sim/faults/planner.h"
-
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <set>
+
+#include "sim/store/faults/store_planner.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -104,8 +104,7 @@ TEST(Planner, DamageStaysWithinAMinorityUnlessItMayBeAnywhere) {
 }
 
 TEST(Planner, WhatExceedsThePromiseIsDamageAndBeginsSomething) {
-  for (size_t i = 0; i < kFaultKinds; ++i) {
-    const auto kind = static_cast<FaultKind>(i);
+  for (const FaultKind kind : kStoreFaultKinds) {
     EXPECT_FALSE(ToString(kind).empty());
     EXPECT_TRUE(!ExceedsPromise(kind) || (DamagesStorage(kind) && Injects(kind))) << ToString(kind);
   }
@@ -141,9 +140,9 @@ TEST(Planner, DoubleLossesHitOnlyAsManyNodesAsTheFrameAllows) {
   const auto count_victims = [&](uint32_t nodes, bool majority_may_be_lost) {
     PlanFrame frame = kFrame;
     frame.nodes = nodes;
-    frame.majority_may_be_lost = majority_may_be_lost;
+    const ClusterTraits cluster{.majority_may_be_lost = majority_may_be_lost};
     std::set<NodeId> faulty;
-    for (const Fault& fault : DrawPlan(1, spec, frame)) faulty.insert(fault.node);
+    for (const Fault& fault : DrawPlan(1, spec, frame, cluster)) faulty.insert(fault.node);
     return faulty.size();
   };
   EXPECT_EQ(count_victims(3, false), 1u);

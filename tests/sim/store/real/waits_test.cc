@@ -5,16 +5,14 @@
 namespace paxosstore::paxsim::real {
 namespace {
 
-using sim::FaultKind;
-
 Instant At(int64_t ms) { return Instant{} + Milliseconds(ms); }
 
 TEST(AppliedFaults, EndWhereThePlanEndsThem) {
   const sim::FaultPlan done = {
-      {.at = At(100), .kind = faults::kKillProcess, .node = NodeId(1)},
-      {.at = At(150), .kind = faults::kRestart, .node = NodeId(2)},
-      {.at = At(200), .kind = faults::kRestart, .node = NodeId(1)},
-      {.at = At(300), .kind = faults::kPartition, .nodes = 0b011},
+      {.at = At(100), .kind = sim::faults::kKillProcess, .node = NodeId(1)},
+      {.at = At(150), .kind = sim::faults::kRestart, .node = NodeId(2)},
+      {.at = At(200), .kind = sim::faults::kRestart, .node = NodeId(1)},
+      {.at = At(300), .kind = sim::faults::kPartition, .nodes = 0b011},
   };
   const std::vector<AppliedFault> faults = AppliedFaultsOf(done, 3, At(1000));
   ASSERT_EQ(faults.size(), 2u);
@@ -25,9 +23,9 @@ TEST(AppliedFaults, EndWhereThePlanEndsThem) {
 }
 
 TEST(Waits, TellTheStruckNodesClientsFromOthers) {
-  const std::vector<AppliedFault> faults = {{faults::kPause, 0b001, At(100), At(200)},
-                                            {faults::kPause, 0b001, At(500), At(700)},
-                                            {faults::kIsolate, 0b010, At(600), At(800)}};
+  const std::vector<AppliedFault> faults = {{sim::faults::kPause, 0b001, At(100), At(200)},
+                                            {sim::faults::kPause, 0b001, At(500), At(700)},
+                                            {sim::faults::kIsolate, 0b010, At(600), At(800)}};
   const std::vector<Wait> waits = {{At(110), At(190), NodeId(1)},
                                    {At(120), At(125), NodeId(2)},
                                    {At(610), At(650), NodeId(2)},

@@ -31,10 +31,10 @@ TEST(Buggify, EachPointFiresInSomeRunAndBreaksNoPromise) {
     const RunReport report = RunScenario(ShortRun({1, 2}), seed);
     EXPECT_FALSE(report.failure.has_value())
         << "seed " << seed << ": " << report.failure->oracle << ": " << report.failure->what;
-    for (size_t i = 0; i < fired.size(); ++i) fired[i] += report.buggify[i];
+    AddCounts(report.buggify, &fired);
   }
   for (const PointInfo& info : BuggifyPoints()) {
-    EXPECT_GT(fired[static_cast<size_t>(info.point)], 0u) << info.name << ": " << info.choice;
+    EXPECT_GT(CountOf(fired, info.name), 0u) << info.name << ": " << info.what;
   }
 }
 
@@ -57,11 +57,10 @@ TEST(Buggify, NothingFiresWhereItIsNotAskedFor) {
 
 // What a point does can be told from what the run then passes, or does not pass.
 TEST(Buggify, AnOwnerThatAlwaysPreparesNeverGoesFast) {
-  const auto index = static_cast<size_t>(BuggifyPoint("PrepareAnyway"));
   uint64_t fired = 0, fast_with = 0, fast_without = 0;
   for (uint64_t seed = 1; seed <= 20; ++seed) {
     const RunReport with = RunScenario(ShortRun({1, 1}), seed);
-    fired += with.buggify[index];
+    fired += CountOf(with.buggify, "PrepareAnyway");
     fast_with += CountOf(with.sometimes, "FastPathAsOwner");
     fast_without += CountOf(RunScenario(ShortRun({}), seed).sometimes, "FastPathAsOwner");
   }

@@ -49,8 +49,7 @@ Seen Watch(const Condition& when) {
 
 TEST(Condition, StrikesAtTheMomentItHasComeAbout) {
   size_t met = 0;
-  for (size_t i = 1; i < kMilestones; ++i) {
-    const auto milestone = static_cast<Milestone>(i);
+  for (const Milestone milestone : kStoreMilestones) {
     const Seen seen = Watch({.milestone = milestone, .node = NodeId(2)});
     // Nobody starts before the crash, and what is chosen is seldom stored as such.
     if (!seen.met.has_value() || *seen.met >= Instant{} + Seconds(2)) continue;
@@ -58,7 +57,7 @@ TEST(Condition, StrikesAtTheMomentItHasComeAbout) {
     ASSERT_TRUE(seen.crash.has_value()) << ToString(milestone);
     EXPECT_EQ(seen.crash->ns / 1000, seen.met->ns / 1000) << ToString(milestone);
     EXPECT_FALSE(seen.report.failure.has_value()) << seen.report.failure->what;
-    EXPECT_EQ(seen.report.faults[static_cast<size_t>(faults::kCrash)], 1u);
+    EXPECT_EQ(CountOf(seen.report.faults, faults::kCrash.name()), 1u);
   }
   EXPECT_GE(met, 6u);
 }
@@ -79,7 +78,7 @@ TEST(Condition, MayNameObjectEntryAndHowOften) {
 TEST(Condition, WhatNeverComesAboutNeverStrikes) {
   const Seen seen = Watch({.milestone = milestones::kLearns, .node = NodeId(1), .object = "none"});
   EXPECT_FALSE(seen.crash.has_value());
-  EXPECT_EQ(seen.report.faults[static_cast<size_t>(faults::kCrash)], 0u);
+  EXPECT_EQ(CountOf(seen.report.faults, faults::kCrash.name()), 0u);
 }
 
 TEST(Condition, ListeningChangesNothing) {

@@ -108,11 +108,10 @@ TEST(Run, EveryFaultFamilyOccursSomewhere) {
                                                       : AllBearableFaults(),
                                          seed);
     EXPECT_FALSE(report.failure.has_value()) << seed << ": " << report.failure->what;
-    for (size_t i = 0; i < sum.size(); ++i) sum[i] += report.faults[i];
+    AddCounts(report.faults, &sum);
   }
-  for (size_t i = 0; i < sum.size(); ++i) {
-    const auto kind = static_cast<FaultKind>(i);
-    EXPECT_EQ(sum[i] > 0, !ExceedsPromise(kind)) << ToString(kind);
+  for (const FaultKind kind : kStoreFaultKinds) {
+    EXPECT_EQ(CountOf(sum, kind.name()) > 0, !ExceedsPromise(kind)) << ToString(kind);
   }
 }
 

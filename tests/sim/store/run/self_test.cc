@@ -4,7 +4,7 @@
 
 #include <set>
 
-#include "sim/faults/planner.h"
+#include "sim/store/faults/store_planner.h"
 #include "sim/store/history/linearizability.h"
 #include "sim/store/run/planted.h"
 #include "sim/store/run/run.h"

@@ -1,5 +1,6 @@
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <set>
 
 #include "sim/store/run/code_points.h"
@@ -25,6 +26,7 @@ TEST(Sometimes, ARunCountsTheBranchesItPasses) {
                 CountOf(report.sometimes, "FastPathAtFirstEntry"),
             report.shards.fast_proposals);
   EXPECT_GT(CountOf(report.sometimes, "TailRewritten"), 0u);
+  ASSERT_EQ(std::ranges::count(SometimesPoints(), "StoreFailed", &PointInfo::name), 1);
   EXPECT_EQ(CountOf(report.sometimes, "StoreFailed"), 0u);
 }
 

@@ -1,6 +1,4 @@
 // What becomes of frames.
-#include "sim/trace/message_recorder.h"
-
 #include <gmock/gmock.h>
 
 #include <algorithm>
@@ -225,8 +223,7 @@ TEST(MessageRecorder, OneThatWasSentBeforeAnybodyLookedIsNotInTheTrace) {
   ASSERT_TRUE(world.RunUntil([&] { return sent_since() >= 2; }, Seconds(1)));
   Trace late;
   {
-    TraceBook book(&world, &late);
-    MessageRecorder recorder(&book);
+    StoreRecorder recorder(&world, &late);
     world.Send(n1, "SET j b");  // while the first two are on their way
     ASSERT_TRUE(world.RunUntil([&] { return late.messages.size() >= 2; }, Milliseconds(10)));
     world.RunFor(Milliseconds(200));

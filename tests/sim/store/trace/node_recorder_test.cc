@@ -1,9 +1,7 @@
 // What nodes are, from change to change; blocked links; faults of a plan.
-#include "sim/trace/node_recorder.h"
-
 #include <gmock/gmock.h>
 
-#include "sim/faults/injector.h"
+#include "sim/store/faults/store_injector.h"
 #include "sim/store/world/disk_verbs.h"
 #include "tests/sim/store/trace/recorded_world.h"
 

@@ -1,6 +1,4 @@
 // The syncs of all disks.
-#include "sim/trace/sync_recorder.h"
-
 #include <algorithm>
 
 #include "sim/store/world/disk_verbs.h"

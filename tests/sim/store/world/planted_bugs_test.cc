@@ -4,8 +4,8 @@
 #include <map>
 
 #include "core/base/planted_bug.h"
+#include "sim/kernel/sometimes.h"
 #include "sim/machines/network_faults.h"
-#include "sim/store/run/code_points.h"
 #include "sim/store/world/disk_verbs.h"
 #include "storage/entries/memory_file.h"
 #include "tests/sim/store/world/cluster.h"
@@ -342,7 +342,7 @@ std::string TwoFullDisksOfThreeCanBeEmptied(uint64_t seed) {
 // Rot in the log of an object that nobody asks for. Some hits something that is not needed any
 // more.
 std::string RotIsLookedFor(uint64_t seed) {
-  ResetSometimes();
+  const SometimesCounter sometimes;
   for (uint64_t i = 0; i < 30; ++i) {
     Cluster cluster(3, seed * 30 + i, kRepair);
     EXPECT_EQ(cluster.Ask(n1, "SET k v"), "OK");
@@ -351,7 +351,7 @@ std::string RotIsLookedFor(uint64_t seed) {
     EXPECT_TRUE(RotDisk(cluster, n3, 3));
     cluster.RunFor(Seconds(5));
   }
-  const Counts passed = CurrentSometimes();
+  const Counts passed = sometimes.counts();
   const uint64_t found = CountOf(passed, "ObjectRecalled") + CountOf(passed, "ObjectForgotten");
   return found > 0 ? "" : "nobody has found any";
 }

@@ -1,0 +1,26 @@
+// The purposes of all random choices that a run of the store makes.
+#ifndef PAXOSSTORE_SIM_STORE_RUN_STORE_PURPOSES_H_
+#define PAXOSSTORE_SIM_STORE_RUN_STORE_PURPOSES_H_
+
+#include "sim/disk/sim_disk.h"
+#include "sim/kernel/buggify.h"
+#include "sim/kernel/decisions.h"
+#include "sim/network/sim_network.h"
+#include "sim/store/workload/client_draws.h"
+
+namespace paxosstore::sim {
+
+// The purposes that a scenario can restrict (Scenario::only), in the order of their numbers.
+inline constexpr Purpose kStorePurposes[] = {
+    purposes::kLoss,       purposes::kDuplicate,  purposes::kDelay,       purposes::kReorder,
+    purposes::kCorrupt,    purposes::kSyncTime,   purposes::kCrashNames,  purposes::kCrashPages,
+    purposes::kFailedSync, purposes::kDiskRead,   purposes::kStrayWrite,  purposes::kRot,
+    purposes::kThink,      purposes::kCommand,    purposes::kNode,        purposes::kAbandon,
+    purposes::kRetryPause, purposes::kClientLoss, purposes::kClientDelay, purposes::kBuggify,
+    kPurposesOfDraws[0],   kPurposesOfDraws[1],   kPurposesOfDraws[2],    kPurposesOfDraws[3],
+    kPurposesOfDraws[4],
+};
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_RUN_STORE_PURPOSES_H_

@@ -1,0 +1,1 @@
+paxosstore_test(sim_faults_test SOURCES own_faults_test.cc LIBRARIES sim_faults LABELS unit)
