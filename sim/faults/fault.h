@@ -39,6 +39,7 @@ struct FaultKind : Named<FaultKind> {
 
   uint8_t traits;
 };
+constexpr std::string_view ToString(const FaultKind& kind) { return kind.name(); }
 
 // In these comments, "the node" is Fault::node, and `nodes`, `length`, `least` and `amount` are the
 // other fields of the Fault.

@@ -19,7 +19,7 @@ constexpr Duration kRestAfterRequest = Milliseconds(20);
 
 // One failover case. The node `asked` receives a request just after the node `dead` has stopped.
 // The node `writer` has written the key before.
-struct Case {
+struct FailoverCase {
   std::string key;
   NodeId asked, dead, writer;
   bool writes = false;
@@ -38,8 +38,8 @@ class FailoverPhase {
   }
 
  private:
-  Case DrawCase(int number) {
-    Case drawn;
+  FailoverCase DrawCase(int number) {
+    FailoverCase drawn;
     drawn.key = "failover:" + std::to_string(number);
     const std::vector<NodeId> holders = world_.HoldersOf(drawn.key);
     drawn.dead = holders[random_.Below(holders.size())];
@@ -55,7 +55,7 @@ class FailoverPhase {
   // only asks one more replica. Any other request may need one round trip to notice the silence,
   // and one to prepare or to reach a second replica. The store never times out in less than a
   // millisecond.
-  Duration DelayMax(const Case& one) {
+  Duration DelayMax(const FailoverCase& one) {
     const Duration round_trip = world_.options().link.latency.base * 2;
     const LatencyModel& sync = world_.options().disk.sync_latency;
     if (!one.writes && std::ranges::count(world_.HoldersOf(one.key), one.asked) > 0)
@@ -63,7 +63,7 @@ class FailoverPhase {
     return round_trip * 2 + Milliseconds(1) + (sync.base + sync.jitter) * 4;
   }
 
-  bool Check(const Case& one) {
+  bool Check(const FailoverCase& one) {
     std::optional<Duration> delay;
     for (int trial = 0; trial < kTrials; ++trial) {
       delay = MeasureDelay(one);
@@ -80,7 +80,7 @@ class FailoverPhase {
 
   // Returns how much longer the request takes when a node has stopped, or nullopt if the run is
   // over. All nodes restart first, so that no earlier fault affects their round-trip estimates.
-  std::optional<Duration> MeasureDelay(const Case& one) {
+  std::optional<Duration> MeasureDelay(const FailoverCase& one) {
     for (const NodeId node : world_.nodes()) Inject(faults::kKillProcess, node);
     for (const NodeId node : world_.nodes()) Inject(faults::kRestart, node);
     if (!pass_(random_.Between(Seconds(1), Seconds(2)))) return std::nullopt;

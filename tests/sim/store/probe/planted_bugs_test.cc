@@ -29,12 +29,12 @@ Scenario Uneventful() {
   return scenario;
 }
 
-struct Case {
+struct ProbedBug {
   PlantedBug bug;
   const char* oracle;  // that fails first
 };
 
-class ProbedBugs : public testing::TestWithParam<Case> {
+class ProbedBugs : public testing::TestWithParam<ProbedBug> {
  protected:
   ~ProbedBugs() override { ActivatePlantedBug(PlantedBug::kNone); }
 };
@@ -53,15 +53,16 @@ TEST_P(ProbedBugs, AreFoundWithoutACrash) {
   FAIL() << "not found in " << kSeeds << " seeds";
 }
 
-INSTANTIATE_TEST_SUITE_P(All, ProbedBugs,
-                         testing::Values(Case{BugNamed("kTornTailAccepted"), PowerCutProbe::kName},
-                                         Case{BugNamed("kSlotReusedAtOnce"), PowerCutProbe::kName},
-                                         Case{BugNamed("kNameNotSynced"), PowerCutProbe::kName},
-                                         // An assertion is quicker.
-                                         Case{BugNamed("kStaleGroupAccepted"), "check"},
-                                         Case{BugNamed("kGroupAttestsItself"), "check"},
-                                         Case{BugNamed("kCleanerFreesEarly"), "check"}),
-                         [](const auto& c) { return std::string(InfoOf(c.param.bug).name); });
+INSTANTIATE_TEST_SUITE_P(
+    All, ProbedBugs,
+    testing::Values(ProbedBug{BugNamed("kTornTailAccepted"), PowerCutProbe::kName},
+                    ProbedBug{BugNamed("kSlotReusedAtOnce"), PowerCutProbe::kName},
+                    ProbedBug{BugNamed("kNameNotSynced"), PowerCutProbe::kName},
+                    // An assertion is quicker.
+                    ProbedBug{BugNamed("kStaleGroupAccepted"), "check"},
+                    ProbedBug{BugNamed("kGroupAttestsItself"), "check"},
+                    ProbedBug{BugNamed("kCleanerFreesEarly"), "check"}),
+    [](const auto& c) { return std::string(InfoOf(c.param.bug).name); });
 
 TEST(ProbedBugs, NoneIsFoundWhereThereIsNone) {
   for (uint64_t seed = 1; seed <= 3; ++seed) {
@@ -77,9 +78,10 @@ TEST(ProbedBugs, ThoseOfEnginesAndOfDamageAreFoundWithoutAFault) {
   scenario.workload.of_ten[static_cast<size_t>(model::KeyType::kHash)] = 10;
   scenario.fault_time = Milliseconds(400);
   scenario.probe = {.engines_one_in = 1, .damage_one_in = 20};
-  for (const Case& planted : {Case{BugNamed("kLsmBlockNotCompared"), DamageProbe::kName},
-                              Case{BugNamed("kLogEndNotMissed"), DamageProbe::kName},
-                              Case{BugNamed("kLsmNamesNotSynced"), PowerCutProbe::kName}}) {
+  for (const ProbedBug& planted :
+       {ProbedBug{BugNamed("kLsmBlockNotCompared"), DamageProbe::kName},
+        ProbedBug{BugNamed("kLogEndNotMissed"), DamageProbe::kName},
+        ProbedBug{BugNamed("kLsmNamesNotSynced"), PowerCutProbe::kName}}) {
     ActivatePlantedBug(planted.bug);
     bool found = false;
     for (uint64_t seed = 1; seed <= 16 && !found; ++seed) {
