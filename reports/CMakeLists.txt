@@ -12,3 +12,4 @@ paxosstore_library(reports PLANTED
 add_subdirectory(campaign)
 add_subdirectory(trace)
 add_subdirectory(real)
+add_subdirectory(store/dump)

@@ -2,8 +2,8 @@ set(out "${CMAKE_CURRENT_BINARY_DIR}")
 # These files are concatenated into one script in this order. What a file uses at load time must be defined in an
 # earlier file.
 set(script
-  strict data intervals time_scale states words details events filter search led_here links lanes palette paint
-  paint_nodes paint_messages paint_clients diagram overview camera panel panel_state table controls legend main)
+  strict data notes intervals time_scale states words details events filter search led_here links lanes palette paint
+  paint_nodes paint_notes paint_messages paint_clients diagram overview camera panel panel_state table controls legend main)
 list(TRANSFORM script PREPEND script/)
 list(TRANSFORM script APPEND .js)
 paxosstore_embed_text(OUT "${out}/script.cc" NAME kTraceScript SCRIPT FILES ${script})
@@ -11,7 +11,6 @@ paxosstore_embed_text(OUT "${out}/style.cc" NAME kTraceStyle FILES page.css)
 paxosstore_embed_text(OUT "${out}/body.cc" NAME kTraceBody FILES body.html)
 
 paxosstore_library(reports_trace PLANTED
-  SOURCES disk_text.cc node_text.cc oracle_promises.cc page.cc perfetto.cc trace_events.cc trace_json.cc trace_words.cc
+  SOURCES note_ends.cc page.cc perfetto.cc trace_events.cc trace_json.cc trace_words.cc
     "${out}/script.cc" "${out}/style.cc" "${out}/body.cc"
-  PLANTED_SOURCES replica_text.cc
-  LINK reports nlohmann_json::nlohmann_json absl::flat_hash_map absl::str_format absl::strings)
+  LINK reports sim_trace nlohmann_json::nlohmann_json absl::flat_hash_map absl::str_format absl::strings)

@@ -5,8 +5,8 @@
 #include "absl/strings/str_format.h"
 #include "reports/html.h"
 #include "reports/render.h"
-#include "reports/trace/oracle_promises.h"
 #include "reports/trace/trace_json.h"
+#include "reports/trace/trace_words.h"
 #include "reports/units.h"
 
 namespace paxosstore::reports {
@@ -31,7 +31,7 @@ TemplateData FailureData(const sim::TracedFailure& failed) {
     notes.push_back({{"name", "That is"}, {"lines", TextLines(failed.explanation)}});
   }
   return {{"oracle", failed.failure.oracle},
-          {"promise", PromiseOf(failed.failure.oracle)},
+          {"promise", failed.promise},
           {"seen", seen},
           {"folded", folded},
           {"notes", notes}};
@@ -51,7 +51,11 @@ std::string TracePage(const sim::Trace& trace) {
                                {"clients", Count(trace.clients, "client")},
                                {"ms", absl::StrFormat("%s.%03d", Grouped(us / 1000), us % 1000)},
                                {"event", Grouped(end.event)},
-                               {"replay", trace.replay}});
+                               {"replay", trace.replay},
+                               {"objects", !trace.objects.empty()},
+                               {"paxos", HasPaxosState(trace)},
+                               {"noted", !trace.notes.empty()},
+                               {"attempts", HasPaxosState(trace) || HasAttempts(trace)}});
   const std::string title = (failed ? "✗ " + trace.failure->failure.oracle : "✓ passed") + ": " +
                             trace.scenario + ", seed " + std::to_string(trace.seed);
   return ToHtml({title, kTraceStyle.text, body, &kTraceScript, TraceJson(trace)});

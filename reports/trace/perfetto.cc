@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "reports/trace/note_ends.h"
 #include "reports/trace/trace_events.h"
 #include "reports/trace/trace_words.h"
 
@@ -16,7 +17,17 @@ namespace {
 using Args = TraceEvents::Args;
 
 // Threads of a node.
-enum Thread : uint32_t { kProcess = 1, kSyncs, kMemory, kPlatter, kSends, kGets, kRequests };
+enum Thread : uint32_t {
+  kProcess = 1,
+  kSyncs,
+  kMemory,
+  kPlatter,
+  kSends,
+  kGets,
+  kRequests,
+  kState,
+  kRemarks
+};
 // Threads of the cluster.
 enum ClusterThread : uint32_t { kFaults = 1, kLinks, kChosen, kFailure };
 
@@ -42,6 +53,7 @@ class Drawing {
   void DrawLinks();
   void DrawSyncs();
   void DrawStates();
+  void DrawNotes();
   void DrawMessages();
   void DrawOperation(const sim::TracedOperation& operation);
   void DrawAttempt(const sim::TracedOperation& operation,
@@ -55,15 +67,28 @@ class Drawing {
 
 void Drawing::NameTracks() {
   events_.NameProcess(1, "cluster");
-  const char* const cluster[] = {"faults", "blocked links", "chosen", "failure"};
-  for (uint32_t i = 0; i < std::size(cluster); ++i) events_.NameThread({1, i + 1}, cluster[i]);
-  const char* const threads[] = {"process", "syncs", "memory",  "platter",
-                                 "sends",   "gets",  "requests"};
+  const bool paxos = HasPaxosState(trace_);
+  const bool messages = !trace_.messages.empty();
+  const bool notes = !trace_.notes.empty();
+  const bool attempts = HasAttempts(trace_);
+  events_.NameThread(Cluster(kFaults), "faults");
+  events_.NameThread(Cluster(kLinks), "blocked links");
+  if (paxos) events_.NameThread(Cluster(kChosen), "chosen");
+  events_.NameThread(Cluster(kFailure), "failure");
   for (uint32_t n = 1; n <= trace_.nodes; ++n) {
     events_.NameProcess(1 + n, "n" + std::to_string(n));
-    for (uint32_t i = 0; i < std::size(threads); ++i) {
-      events_.NameThread({1 + n, i + 1}, threads[i]);
-    }
+    const auto name = [&](Thread thread, std::string_view text, bool used) {
+      if (used) events_.NameThread(Of(NodeId(n), thread), text);
+    };
+    name(kProcess, "process", true);
+    name(kSyncs, "syncs", true);
+    name(kMemory, "memory", paxos);
+    name(kPlatter, "platter", paxos);
+    name(kSends, "sends", messages);
+    name(kGets, "gets", messages);
+    name(kRequests, "requests", attempts);
+    name(kState, "state", notes);
+    name(kRemarks, "remarks", notes);
   }
   events_.NameProcess(2 + trace_.nodes, "clients");
   for (uint32_t c = 1; c <= trace_.clients; ++c) {
@@ -129,6 +154,16 @@ void Drawing::DrawStates() {
   }
 }
 
+void Drawing::DrawNotes() {
+  const std::vector<std::optional<sim::Moment>> ends = NoteEnds(trace_);
+  for (size_t i = 0; i < ends.size(); ++i) {
+    const sim::TracedNote& note = trace_.notes[i];
+    if (note.text.empty()) continue;
+    events_.Slice(Of(note.node, note.is_state ? kState : kRemarks), note.text, note.at.time,
+                  EndOr(ends[i]), {});
+  }
+}
+
 void Drawing::DrawMessages() {
   for (const sim::TracedMessage& message : trace_.messages) {
     const Track sender = Of(message.from, kSends);
@@ -137,11 +172,12 @@ void Drawing::DrawMessages() {
     const std::string fate = delivered ? "" : std::string(EndName(message.end)) + ": ";
     Args args{{"to", "n" + ToString(message.to)}, {"end", std::string(EndName(message.end))}};
     if (message.duplicate) args.push_back({"duplicate", "yes"});
-    events_.Moment(sender, fate + message.text, message.sent.time, args);
+    if (!message.family.empty()) args.push_back({"family", message.family});
+    const std::string name = fate + (message.text.empty() ? message.family : message.text);
+    events_.Moment(sender, name, message.sent.time, args);
     if (!message.ended.has_value()) continue;
     const uint64_t arrow = events_.BeginArrow(sender, message.sent.time);
-    events_.Moment(receiver, fate + message.text, message.ended->time,
-                   {{"from", "n" + ToString(message.from)}});
+    events_.Moment(receiver, name, message.ended->time, {{"from", "n" + ToString(message.from)}});
     events_.EndArrow(arrow, receiver, message.ended->time);
   }
 }
@@ -166,12 +202,13 @@ void Drawing::DrawAttempt(const sim::TracedOperation& operation,
 }
 
 void Drawing::DrawOperation(const sim::TracedOperation& operation) {
-  Args args{{"name", operation.name},
-            {"object", Object(operation.object)},
-            {"end", std::string(EndName(operation.end))}};
+  Args args{{"name", operation.name}, {"end", std::string(EndName(operation.end))}};
+  if (operation.object != sim::kNoObject) args.push_back({"object", Object(operation.object)});
   if (operation.end == sim::TracedOperation::End::kOk) {
     args.push_back({"reply", operation.reply});
-    args.push_back({"version", ToString(operation.version)});
+    if (HasPaxosState(trace_) || operation.version != EntryId()) {
+      args.push_back({"version", ToString(operation.version)});
+    }
   }
   if (operation.guilty) args.push_back({"shows the failure", "yes"});
   events_.Slice(Client(operation.client), operation.command, operation.started.time,
@@ -206,6 +243,7 @@ std::string Drawing::Draw() {
   DrawLinks();
   DrawSyncs();
   DrawStates();
+  DrawNotes();
   DrawMessages();
   for (const sim::TracedOperation& operation : trace_.operations) DrawOperation(operation);
   DrawMoments();

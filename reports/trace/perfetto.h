@@ -2,7 +2,8 @@
 //
 // The first process is the cluster: faults, blocked links, chosen entries, the failure. Each node
 // is a process. Its threads show the state of its process, its syncs, what its replicas hold in
-// memory and on the platter, and what it sends and receives. The last process has the clients, one
+// memory and on the platter, what it sends and receives, its state text and its remarks. A thread
+// for something that the trace does not have is left out. The last process has the clients, one
 // thread each. Messages, requests and answers are arrows. Times are in microseconds of virtual
 // time.
 #ifndef PAXOSSTORE_REPORTS_TRACE_PERFETTO_H_

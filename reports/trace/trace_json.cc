@@ -8,6 +8,8 @@
 #include "absl/container/flat_hash_map.h"
 #include "nlohmann/json.hpp"
 #include "reports/render.h"
+#include "reports/trace/note_ends.h"
+#include "reports/trace/trace_words.h"
 
 namespace paxosstore::reports {
 namespace {
@@ -92,6 +94,7 @@ json Messages(const std::vector<sim::TracedMessage>& rows, Texts& texts) {
   list["object"] = ColumnOf(rows, [](const M& m) { return IndexOf(m.object); });
   list["entry"] = ColumnOf(rows, [](const M& m) { return m.entry.value(); });
   list["text"] = ColumnOf(rows, [&](const M& m) { return texts.Add(m.text); });
+  list["family"] = ColumnOf(rows, [&](const M& m) { return texts.Add(m.family); });
   return list;
 }
 
@@ -144,6 +147,22 @@ json States(const std::vector<sim::TracedState>& rows, Texts& texts) {
   list["accepted"] = ColumnOf(rows, [&](const S& s) { return texts.Add(s.accepted); });
   list["value"] = ColumnOf(rows, [&](const S& s) { return texts.Add(s.value); });
   list["what"] = ColumnOf(rows, [&](const S& s) { return texts.Add(s.what); });
+  return list;
+}
+
+json Notes(const sim::Trace& trace, Texts& texts) {
+  struct Span {
+    sim::Moment began;
+    std::optional<sim::Moment> ended;
+  };
+  std::vector<Span> spans;
+  for (const auto& end : NoteEnds(trace)) spans.push_back({trace.notes[spans.size()].at, end});
+  using N = sim::TracedNote;
+  json list = MomentsOf(spans, &Span::began);
+  AddEnds(list, spans, &Span::began);
+  list["node"] = ColumnOf(trace.notes, [](const N& n) { return n.node.value(); });
+  list["isState"] = ColumnOf(trace.notes, [](const N& n) { return n.is_state; });
+  list["text"] = ColumnOf(trace.notes, [&](const N& n) { return texts.Add(n.text); });
   return list;
 }
 
@@ -222,6 +241,7 @@ std::string TraceJson(const sim::Trace& trace) {
   page["end"] = trace.end.time.ns;
   page["lastEvent"] = trace.end.event;
   page["failure"] = FailureOf(trace.failure);
+  page["paxos"] = HasPaxosState(trace);
   page["objects"] = json::array();
   for (const std::string& object : trace.objects) page["objects"].push_back(Shown(object));
   page["messages"] = Messages(trace.messages, texts);
@@ -230,6 +250,7 @@ std::string TraceJson(const sim::Trace& trace) {
   page["faults"] = Faults(trace.faults, texts);
   page["syncs"] = Syncs(trace.syncs);
   page["states"] = States(trace.states, texts);
+  page["notes"] = Notes(trace, texts);
   page["chosen"] = Chosen(trace.chosen, texts);
   page["values"] = Values(trace.values, texts);
   page["operations"] = Operations(trace.operations, texts);

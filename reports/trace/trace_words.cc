@@ -1,5 +1,7 @@
 #include "reports/trace/trace_words.h"
 
+#include <algorithm>
+
 namespace paxosstore::reports {
 
 std::string_view EndName(sim::TracedMessage::End end) {
@@ -72,6 +74,15 @@ std::string_view StateName(sim::TracedNode::State state) {
 
 std::string ObjectName(const sim::Trace& trace, sim::ObjectIndex object) {
   return object < trace.objects.size() ? trace.objects[object] : "";
+}
+
+bool HasPaxosState(const sim::Trace& trace) {
+  return !trace.states.empty() || !trace.chosen.empty();
+}
+
+bool HasAttempts(const sim::Trace& trace) {
+  return std::ranges::any_of(trace.operations,
+                             [](const auto& one) { return !one.attempts.empty(); });
 }
 
 }  // namespace paxosstore::reports

@@ -9,3 +9,4 @@ add_test(NAME check_page_xml_test
 set_tests_properties(check_page_xml_test PROPERTIES LABELS "unit;reports" TIMEOUT ${SECONDS_120})
 add_subdirectory(campaign)
 add_subdirectory(trace)
+add_subdirectory(store/dump)

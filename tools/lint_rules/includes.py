@@ -63,6 +63,7 @@ MAY_INCLUDE = {
     "sim/calibrate": (*_SIM, "sim/os", "sim/store/real", "net"),
     "scenarios": ("core", "storage", "net", "sim"),
     "reports": ("core", "storage", "net", "sim", "scenarios"),
+    "reports/trace": (*_RUN, "reports"),
     "tools/command_line": ("core/base",),
     "tools/paxosstored": ("core", "storage", "net", "tools/command_line"),
     "tools": ("core", "storage", "net", "sim", "scenarios", "reports"),

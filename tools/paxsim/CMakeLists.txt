@@ -6,7 +6,7 @@ paxosstore_library(tools_paxsim PLANTED
   SOURCES bugs_command.cc dump_output.cc explore_command.cc failure_files.cc guest_flags.cc history_output.cc planted_sibling.cc
      replay_command.cc run_command.cc scenario_files.cc shrink_command.cc trace_output.cc
     campaign/campaign_command.cc campaign/flags.cc campaign/kept_failures.cc campaign/merge_command.cc campaign/runner.cc
-  LINK reports reports_campaign reports_trace scenarios sim_bugs sim_campaign sim_guest sim_history_export sim_history_file sim_shrink
+  LINK reports reports_campaign reports_store_dump reports_trace scenarios sim_bugs sim_campaign sim_guest sim_history_export sim_history_file sim_shrink
     tools_command_line net_console nlohmann_json::nlohmann_json absl::flat_hash_map absl::flat_hash_set absl::str_format)
 # These commands do not need planted bugs. Their libraries are built without them, and must not be linked into
 # paxsim_planted.

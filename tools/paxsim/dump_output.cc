@@ -3,7 +3,7 @@
 #include <cstdio>
 
 #include "absl/strings/numbers.h"
-#include "reports/trace/node_text.h"
+#include "reports/store/dump/node_text.h"
 #include "sim/kernel/check_guard.h"
 
 namespace paxosstore::paxsim {

@@ -41,7 +41,8 @@ class Controls {
   }
 
   makeKinds() {
-    for (const {id, name} of SHOWN_KINDS) {
+    this.kinds = shownKinds(this.app.run);
+    for (const {id, name} of this.kinds) {
       const box = el("input", {type: "checkbox", id: "kind-" + id});
       box.checked = true;
       box.addEventListener("change", () => {
@@ -51,6 +52,12 @@ class Controls {
         this.app.setFilter({off});
       });
       this.by("kinds").append(el("label", {class: "check"}, box, name));
+    }
+  }
+
+  colourFamilies(palette) {
+    for (const {id, family} of this.kinds) {
+      if (family !== undefined) this.by("kind-" + id).style.accentColor = familyColour(this.app.run, palette, family);
     }
   }
 
@@ -75,7 +82,7 @@ class Controls {
     this.by("entry").disabled = filter.object < 0;
     this.by("hide").checked = filter.hide;
     this.by("hide").disabled = filter.object < 0;
-    for (const {id} of SHOWN_KINDS) this.by("kind-" + id).checked = !filter.off.has(id);
+    for (const {id} of this.kinds) this.by("kind-" + id).checked = !filter.off.has(id);
   }
 
   showHits() {

@@ -2,7 +2,7 @@
 // lasts. A column has an element for each row; texts stay numbers until they are shown.
 
 // What there is to see, each a number: in the order in which things of one event are told.
-const KIND = {node: 0, fault: 1, link: 2, operation: 3, message: 4, sync: 5, state: 6, chosen: 7, failure: 8};
+const KIND = {node: 0, fault: 1, link: 2, operation: 3, note: 4, message: 5, sync: 6, state: 7, chosen: 8, failure: 9};
 const MESSAGE_END = ["delivered", "lost", "blocked", "undeliverable", "corrupted", "reset", "overflowed", "in flight"];
 const NODE_STATE = ["down", "starting", "serving", "paused"];
 const SYNC_END = ["ok", "failed", "lied", "lost"];
@@ -68,10 +68,13 @@ function firstAttempts(counts) {
   return first;
 }
 
-// Consensus, reads, and what keeps replicas equal: 0, 1, 2.
-function messageFamily(text) {
-  if (text.startsWith("paxos")) return 0;
-  return text.startsWith("read") ? 1 : 2;
+// Sets `run.families` to the sorted names of the families of messages, and makes each message's family an index into them.
+function readFamilies(run) {
+  const {messages, texts} = run;
+  const places = [...new Set(messages.family)].sort((a, b) => (texts[a] < texts[b] ? -1 : 1));
+  const indexes = new Map(places.map((place, k) => [place, k]));
+  run.families = places.map((place) => texts[place]);
+  messages.family = Uint32Array.from(messages.family, (place) => indexes.get(place));
 }
 
 function readRun(json) {
@@ -87,13 +90,18 @@ function readRun(json) {
   run.chosen = readList(json.chosen);
   run.operations = readLasting(json.operations, () => end);
   run.operations.firstAttempt = firstAttempts(json.operations.attempts);
-  run.messages.family = Uint8Array.from(json.messages.text, (text) => messageFamily(json.texts[text]));
+  run.notes = readNotes(json.notes, json.nodes, end);
+  readFamilies(run);
   run.values.byId = new Map(json.values.id.map((id, i) => [json.texts[id], json.texts[json.values.text[i]]]));
-  run.lists = [run.nodeStates, run.faults, run.links, run.operations, run.messages, run.syncs, run.states, run.chosen,
-    {count: run.failure ? 1 : 0, t: [run.failure?.t], e: [run.failure?.e]}];
+  run.lists = [run.nodeStates, run.faults, run.links, run.operations, run.notes, run.messages, run.syncs, run.states,
+    run.chosen, {count: run.failure ? 1 : 0, t: [run.failure?.t], e: [run.failure?.e]}];
   return run;
 }
 
 const nodeName = (node) => "n" + node;
 const clientName = (client) => "c" + client;
+const familyOf = (run, i) => run.families[run.messages.family[i]];
+const familyName = (run, family) => run.families[family] || (run.families.length > 1 ? "other messages" : "messages");
+const isPaxosMessage = (run, i) => run.paxos && familyOf(run, i) === "consensus";
+const hasVersion = (run, i) => run.paxos || run.operations.version[i] > 0;
 const objectName = (run, object) => (object < 0 ? "" : run.objects[object]);

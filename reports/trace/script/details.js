@@ -12,10 +12,15 @@ const DETAILS = {
     const m = run.messages, text = run.texts[m.text[i]];
     d.title = `Message ${nodeName(m.from[i])} → ${nodeName(m.to[i])}` + (m.duplicate[i] ? " (a duplicate)" : "");
     d.quote = text;
-    d.facts.push(["Says", messageSays(text, m.family[i])]);
+    if (run.paxos) d.facts.push(["Says", isPaxosMessage(run, i) ? messageSays(text) : "see above"]);
+    else if (familyOf(run, i)) d.facts.push(["Family", familyOf(run, i)]);
     if (m.object[i] >= 0) d.facts.push(["About", aboutWords(run, m.object[i], m.entry[i])]);
     d.facts.push(["Sent", timeText(m.t[i])]);
     d.facts.push(["Fate", messageFate(m, i)]);
+    if (run.notes.hasStates && m.end[i] === DELIVERED) {
+      d.facts.push([nodeName(m.to[i]) + " before", nodeWordsAfter(run, m.to[i], m.endEvent[i] - 1)]);
+      d.facts.push([nodeName(m.to[i]) + " after", nodeWordsAfter(run, m.to[i], m.endEvent[i])]);
+    }
     if (m.object[i] < 0) return;
     d.moments.push({label: `${nodeName(m.from[i])}, the sender, when it was sent`, node: m.from[i], object: m.object[i], event: m.e[i]});
     if (m.end[i] === DELIVERED) {
@@ -26,7 +31,7 @@ const DETAILS = {
     const o = run.operations;
     d.title = `Operation ${run.texts[o.name[i]]} of client ${o.client[i]}` + (o.guilty[i] ? " ✗ shows the violation" : "");
     d.quote = run.texts[o.command[i]];
-    d.facts.push(["Object", objectName(run, o.object[i])]);
+    if (o.object[i] >= 0) d.facts.push(["Object", objectName(run, o.object[i])]);
     d.facts.push(["Called", timeText(o.t[i])]);
     d.facts.push(["Answer", operationAnswer(run, i)]);
     d.facts.push(...attemptFacts(run, i));
@@ -39,6 +44,13 @@ const DETAILS = {
     d.facts.push(["About", aboutWords(run, s.object[i], s.entry[i] || s.chosen[i])]);
     d.facts.push(["When", timeText(s.t[i])]);
     d.moments.push({label: nodeName(s.node[i]), node: s.node[i], object: s.object[i], event: s.e[i]});
+  },
+  [KIND.note](run, filter, i, d) {
+    const n = run.notes;
+    d.title = (n.isState[i] ? "State of " : "Remark of ") + nodeName(n.node[i]);
+    d.quote = run.texts[n.text[i]];
+    if (n.isState[i]) d.facts.push(["From", timeText(n.t[i])], ["Until", timeText(n.until[i])]);
+    else d.facts.push(["When", timeText(n.t[i])]);
   },
   [KIND.sync](run, filter, i, d) {
     const s = run.syncs;
@@ -92,8 +104,7 @@ function aboutWords(run, object, entry) {
   return objectName(run, object) + (entry > 0 ? `, entry ${entry}` : "");
 }
 
-function messageSays(text, family) {
-  if (family !== 0) return "see above";
+function messageSays(text) {
   const lines = [];
   const add = (name, words, show = (t) => t) => { if (words) lines.push(name + show(words)); };
   add("the sender holds: ", partOf(text, "state"), stateWords);
@@ -112,7 +123,7 @@ function operationAnswer(run, i) {
   const o = run.operations;
   if (o.end[i] === 3) return "none when the run ended: it may still take effect";
   const when = ` at ${timeText(o.until[i])}, after ${spanText(o.until[i] - o.t[i])}`;
-  if (o.end[i] === 0) return `${run.texts[o.reply[i]]}, of version ${o.version[i]},${when}`;
+  if (o.end[i] === 0) return run.texts[o.reply[i]] + (hasVersion(run, i) ? `, of version ${o.version[i]},` : ",") + when;
   return (o.end[i] === 1 ? "unknown: it may have taken effect, or may yet," : "certainly not done,") + when;
 }
 

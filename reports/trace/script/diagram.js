@@ -58,12 +58,15 @@ class Diagram {
     reserveFlag(scene);
     paintAxis(scene);
     paintNodeStates(scene);
+    const noteStates = placeNoteStates(scene);
     paintLinks(scene);
     paintMessages(scene);
+    paintNoteStates(scene, noteStates);
     paintOperations(scene);
     paintSyncs(scene);
     paintStates(scene);
     paintStateLabels(scene);
+    paintRemarks(scene);
     paintFaults(scene);
     paintChosen(scene);
     paintGuiltyAttempts(scene);

@@ -1,17 +1,23 @@
 // What one wants to see: an object, an entry of it, kinds of events. What is about the object and entry is in focus, the rest
 // is dimmed or hidden; kinds that are off are not there at all.
 
-const SHOWN_KINDS = [
-  {id: "consensus", name: "consensus"}, {id: "reads", name: "reads"}, {id: "upkeep", name: "upkeep"},
-  {id: "operations", name: "operations"}, {id: "memory", name: "memory"}, {id: "platter", name: "platter"},
-  {id: "chosen", name: "chosen"}, {id: "syncs", name: "syncs"}, {id: "faults", name: "faults, nodes"},
-];
+// Returns the kinds of events that can be switched off, as {id, name}; a family of messages also has `family`, its index.
+function shownKinds(run) {
+  const kind = (id, present, name = id) => (present ? [{id, name}] : []);
+  return [
+    ...run.families.map((_, family) => ({id: "family-" + family, name: familyName(run, family), family})),
+    ...kind("operations", run.paxos || run.operations.count > 0), ...kind("states", run.notes.hasStates),
+    ...kind("remarks", run.notes.hasRemarks), ...kind("memory", run.paxos), ...kind("platter", run.paxos),
+    ...kind("chosen", run.paxos), ...kind("syncs", run.paxos || run.syncs.count > 0), ...kind("faults", true, "faults, nodes"),
+  ];
+}
 
 const newFilter = () => ({object: -1, entry: 0, off: new Set(), hide: false});
 
 function shownKindOf(run, kind, i) {
   switch (kind) {
-    case KIND.message: return ["consensus", "reads", "upkeep"][run.messages.family[i]];
+    case KIND.message: return "family-" + run.messages.family[i];
+    case KIND.note: return run.notes.isState[i] ? "states" : "remarks";
     case KIND.operation: return "operations";
     case KIND.state: return run.states.where[i] === PLATTER ? "platter" : "memory";
     case KIND.chosen: return "chosen";
@@ -67,6 +73,8 @@ class Focus {
     const {object, entry} = this.filter;
     if (object < 0) return true;
     const list = this.run.lists[kind];
+    // A program that does not attribute its messages to objects may carry any object in them.
+    if (!this.run.paxos && kind === KIND.message && list.object[i] < 0) return true;
     switch (kind) {
       case KIND.message: return list.object[i] === object && (entry === 0 || this.messageNames(i));
       case KIND.state: return list.object[i] === object && (entry === 0 || list.entry[i] === entry || this.endsHolding(i));
@@ -101,7 +109,7 @@ class Focus {
   makesDurable(i) {
     const {syncs, states} = this.run;
     const {object} = this.filter;
-    if (object < 0) return true;
+    if (object < 0 || !this.run.paxos) return true;
     const ended = syncs.endEvent[i] >= 0, event = ended ? syncs.endEvent[i] : syncs.e[i];
     const state = this.book.after(syncs.node[i], ended ? PLATTER : MEMORY, object, event);
     return state >= 0 && states.e[state] === event && this.about[KIND.state][state] === 1;

@@ -27,8 +27,8 @@ class Lanes {
     y += BAND_HEIGHT;
     this.links = run.links.count > 0 ? y : -1;
     if (this.links >= 0) y += BAND_HEIGHT;
-    this.chosen = y;
-    y += BAND_HEIGHT + 4;
+    this.chosen = run.paxos ? y : -1;
+    y += (run.paxos ? BAND_HEIGHT : 0) + 4;
     this.bodyTop = y;
     const left = height - y - 6;
     const forNodes = NODE_HEIGHT + (run.nodes - 1) * NODE_GAP_MIN + CLIENTS_GAP;
@@ -38,13 +38,16 @@ class Lanes {
     this.nodeGap = run.nodes < 2 ? 0 : Math.max(NODE_GAP_MIN, Math.min(150, (left - forClients - NODE_HEIGHT) / (run.nodes - 1)));
     this.firstNode = y;
     this.clientsTop = y + (run.nodes - 1) * this.nodeGap + NODE_HEIGHT + CLIENTS_GAP;
+    // A single node leaves room for the texts of its remarks.
+    if (run.nodes === 1 && run.notes.hasRemarks) this.clientsTop += Math.max(0, Math.min(130, left - NODE_HEIGHT - CLIENTS_GAP - forClients));
     this.bottom = this.clientsTop + clients.length * this.clientHeight;
     this.row = new Map(clients.map((client, k) => [client, k]));
   }
 
   // How high the picture must be to hold all lanes.
   static heightFor(run, clients) {
-    return AXIS_HEIGHT + BAND_HEIGHT * (run.links.count > 0 ? 3 : 2) + 4 + NODE_HEIGHT + (run.nodes - 1) * NODE_GAP_MIN + CLIENTS_GAP + 6 +
+    const bands = 1 + (run.links.count > 0 ? 1 : 0) + (run.paxos ? 1 : 0);
+    return AXIS_HEIGHT + BAND_HEIGHT * bands + 4 + NODE_HEIGHT + (run.nodes - 1) * NODE_GAP_MIN + CLIENTS_GAP + 6 +
       clients.length * clientMin(clients);
   }
 

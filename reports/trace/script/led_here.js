@@ -4,9 +4,27 @@
 
 const LED_MAX = {holds: 50, chosen: 8, undelivered: 12, operations: 10, faults: 14};
 const LED_MAX_WITHOUT_ENTRY = {...LED_MAX, faults: 12};
+const LED_MAX_WITHOUT_PAXOS = {states: 3, remarks: 10, messages: 6, undelivered: 4, syncs: 4, operations: 5, faults: 12};
+
+// Returns the class of a thing in a trace without Paxos state, or "". Nothing says which events of such a trace concern the
+// failure, so the last ones of each class are told. The states of each node are a class of their own.
+function ledClassWithoutPaxos(run, kind, i) {
+  const {failure} = run, list = run.lists[kind];
+  switch (kind) {
+    case KIND.note: return list.isState[i] ? "states " + list.node[i] : "remarks";
+    case KIND.operation: return "operations";
+    case KIND.sync: return list.end[i] === 0 || isSyncOpen(run, i) ? "" : "syncs";
+    case KIND.node: case KIND.fault: return "faults";
+    case KIND.message:
+      if (list.end[i] !== DELIVERED) return list.end[i] === IN_FLIGHT ? "" : "undelivered";
+      return failure.node === 0 || list.to[i] === failure.node || list.from[i] === failure.node ? "messages" : "";
+    default: return "";
+  }
+}
 
 // The class of a thing, or "" if it does not belong here. `matter` is {from, to}, the time that matters.
 function ledClass(run, kind, i, matter) {
+  if (!run.paxos) return ledClassWithoutPaxos(run, kind, i);
   const {failure} = run, list = run.lists[kind];
   switch (kind) {
     case KIND.state: return failure.entry > 0 ? "holds" : "";
@@ -46,7 +64,7 @@ function timeThatMatters(run, focus) {
 // Positions among all events, in order, the failure last; and how many others are left out.
 function whatLedHere(run, events, focus) {
   if (!run.failure) return {positions: [], leftOut: 0};
-  const most = run.failure.entry > 0 ? LED_MAX : LED_MAX_WITHOUT_ENTRY;
+  const most = !run.paxos ? LED_MAX_WITHOUT_PAXOS : run.failure.entry > 0 ? LED_MAX : LED_MAX_WITHOUT_ENTRY;
   const matter = timeThatMatters(run, focus), classes = new Map(), positions = [];
   for (let k = 0; k < events.count; ++k) {
     const {kind, i} = events.at(k), list = run.lists[kind];
@@ -60,7 +78,7 @@ function whatLedHere(run, events, focus) {
   classes.delete("");
   let leftOut = 0;
   for (const [name, found] of classes) {
-    const kept = found.slice(-(most[name] ?? 100));
+    const kept = found.slice(-(most[name.split(" ")[0]] ?? 100));
     leftOut += found.length - kept.length;
     positions.push(...kept);
   }
@@ -71,7 +89,7 @@ function whatLedHere(run, events, focus) {
 function windowOfFailure(run, events, led) {
   const {from, to} = led.matter, {failure} = run;
   let first = from;
-  if (failure.entry > 0) first = events.timeAt(led.positions[Math.max(0, led.positions.length - 14)]);
+  if (failure.entry > 0 || (!run.paxos && guiltyOperations(run).length === 0)) first = events.timeAt(led.positions[Math.max(0, led.positions.length - 14)]);
   else if (guiltyOperations(run).length === 0 && failure.node > 0) first = to - 1e7;
   const span = Math.max(to - Math.min(first, to), 2e5);
   return windowWithin(to - span * 1.06, to + span * 0.12, run.end);

@@ -21,11 +21,17 @@ class App {
 
   // Opens with the failure, if there is one, else with all.
   open() {
-    paintLegend(document.getElementById("signs"), this.diagram.palette);
+    this.paintKeys();
     if (this.run.failure) this.showFailure();
     else this.setFilter({});
     if (this.run.failure) this.showLed();
     if (!this.run.failure) this.select(null);
+  }
+
+  // Paints what explains the colours: the legend, and the boxes of the families.
+  paintKeys() {
+    paintLegend(document.getElementById("signs"), this.run, this.diagram.palette);
+    this.controls.colourFamilies(this.diagram.palette);
   }
 
   refocus() {
@@ -147,7 +153,7 @@ class App {
   followScheme() {
     const repaintAll = () => {
       this.diagram.readColours();
-      paintLegend(document.getElementById("signs"), this.diagram.palette);
+      this.paintKeys();
       this.overview.paintGround();
       this.paint();
     };

@@ -111,7 +111,7 @@ function paintNames(scene) {
   };
   name("faults", lanes.faults + BAND_HEIGHT / 2, palette.muted);
   if (lanes.links >= 0) name("blocked", lanes.links + BAND_HEIGHT / 2, palette.muted);
-  name("chosen", lanes.chosen + BAND_HEIGHT / 2, palette.muted);
+  if (lanes.chosen >= 0) name("chosen", lanes.chosen + BAND_HEIGHT / 2, palette.muted);
   for (let node = 1; node <= lanes.nodes; ++node) name("node " + node, lanes.middle(node), palette.text, 12, true);
   lanes.clients.forEach((client, k) => {
     if (lanes.clientHeight < 12 && k % 2) return;

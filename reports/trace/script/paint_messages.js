@@ -27,12 +27,12 @@ function paintArrows(scene, messages, dim) {
   const arrows = [];
   messages.forEach(view.from, view.to, (i) => arrows.push({i, ...arrowOf(scene, i)}));
   const heads = arrows.length < 700;
-  const stroke = (ends, colour, dash) => {
+  const stroke = (some, ends, colour, dash) => {
     ctx.strokeStyle = colour;
     ctx.lineWidth = dim ? 1 : 1.2;
     ctx.setLineDash(dash);
     ctx.beginPath();
-    for (const a of arrows) {
+    for (const a of some) {
       if (!ends(run.messages.end[a.i])) continue;
       ctx.moveTo(a.x0, a.y0);
       ctx.lineTo(a.x1, a.y1);
@@ -42,9 +42,17 @@ function paintArrows(scene, messages, dim) {
     ctx.setLineDash([]);
   };
   const isCut = (end) => end !== DELIVERED && end !== IN_FLIGHT;
-  stroke((end) => end === DELIVERED, palette.barEdge, []);
-  stroke((end) => end === IN_FLIGHT, palette.barEdge, [5, 4]);
-  stroke(isCut, palette.bad, [5, 4]);
+  const byColour = new Map();
+  for (const a of arrows) {
+    const colour = familyColour(run, palette, run.messages.family[a.i]);
+    if (!byColour.has(colour)) byColour.set(colour, []);
+    byColour.get(colour).push(a);
+  }
+  for (const [colour, some] of byColour) {
+    stroke(some, (end) => end === DELIVERED, colour, []);
+    stroke(some, (end) => end === IN_FLIGHT, colour, [5, 4]);
+  }
+  stroke(arrows, isCut, palette.bad, [5, 4]);
   for (const a of arrows) {
     hitLine(scene, KIND.message, a.i, a.x0, a.y0, a.x1, a.y1);
     if (isCut(run.messages.end[a.i])) paintCut(scene, a, dim || arrows.length > 200);
@@ -78,8 +86,9 @@ function paintCut(scene, a, bare) {
 // Half a line, beside the arrow.
 function shortWords(run, i) {
   const text = run.texts[run.messages.text[i]];
-  if (run.messages.family[i] === 1) return text.startsWith("read?") ? "read?" : "read!";
-  if (run.messages.family[i] === 2) return text.split(" ")[0];
+  if (!run.paxos) return familyOf(run, i) || text.split(" ")[0];
+  if (familyOf(run, i) === "reads") return text.startsWith("read?") ? "read?" : "read!";
+  if (!isPaxosMessage(run, i)) return text.split(" ")[0];
   const request = /n=(\S+) v=(\S+)/.exec(partOf(text, "accept request"));
   if (request) return `propose ${request[2]} at ${request[1]}`;
   const state = /^m=(\S+) n=(\S+)/.exec(partOf(text, "state"));
@@ -96,12 +105,13 @@ function paintArrowLabel(scene, a) {
   }
 }
 
-// Of each node, above its lane what it sends, as a row of columns; below, in the warning colour, what does not arrive.
+// Of each node, above its lane what it sends, as a row of columns in the colours of the families; below, in the warning colour, what does not arrive.
 function paintDensity(scene, messages) {
   const {ctx, run, palette, lanes, scale, view} = scene;
   const columns = Math.ceil((lanes.right - LEFT) / DENSITY_STEP);
   const sent = new Uint32Array((lanes.nodes + 1) * columns), cut = new Uint32Array((lanes.nodes + 1) * columns);
   const m = run.messages;
+  const byColour = new Map();  // This maps a place to the number of its messages in each colour.
   let most = 1;
   messages.forEach(view.from, view.to, (i) => {
     const column = Math.floor((scale.x(m.t[i]) - LEFT) / DENSITY_STEP);
@@ -109,6 +119,9 @@ function paintDensity(scene, messages) {
     const place = m.from[i] * columns + column;
     if (++sent[place] > most) most = sent[place];
     if (m.end[i] !== DELIVERED) ++cut[place];
+    if (!byColour.has(place)) byColour.set(place, new Map());
+    const counts = byColour.get(place), colour = familyColour(run, palette, m.family[i]);
+    counts.set(colour, (counts.get(colour) ?? 0) + 1);
   });
   const room = Math.min(CLIENTS_GAP - 4, (lanes.nodeGap || 2 * CLIENTS_GAP) - NODE_HEIGHT - 4);
   for (let node = 1; node <= lanes.nodes; ++node) {
@@ -116,8 +129,13 @@ function paintDensity(scene, messages) {
       const place = node * columns + column, x = LEFT + column * DENSITY_STEP;
       if (sent[place] === 0) continue;
       const height = Math.max(1, Math.sqrt(sent[place] / most) * room), y = lanes.foot(node);
-      ctx.fillStyle = palette.barEdge;
-      ctx.fillRect(x, y, DENSITY_STEP - 1, height);
+      let top = y;
+      for (const [colour, count] of [...byColour.get(place)].sort()) {
+        const part = height * count / sent[place];
+        ctx.fillStyle = colour;
+        ctx.fillRect(x, top, DENSITY_STEP - 1, part);
+        top += part;
+      }
       ctx.fillStyle = palette.bad;
       const lost = Math.sqrt(cut[place] / most) * room;
       if (lost > 0) ctx.fillRect(x, y + height - Math.max(2, lost), DENSITY_STEP - 1, Math.max(2, lost));

@@ -8,7 +8,16 @@ function readPalette() {
   const palette = {};
   for (const name of COLOURS) palette[name.replace(/-(.)/g, (_, c) => c.toUpperCase())] = style.getPropertyValue("--" + name).trim();
   palette.font = getComputedStyle(document.body).fontFamily;
+  palette.families = style.getPropertyValue("--families").trim().split(" ");
+  palette.familyLightness = style.getPropertyValue("--family-lightness").trim();
   return palette;
+}
+
+// Returns the colour of a family of messages. Families beyond those of the style sheet get hues that avoid red. A trace with
+// Paxos state has one colour for all, because its arrows are told apart by object and entry.
+function familyColour(run, palette, family) {
+  if (run.paxos) return palette.barEdge;
+  return palette.families[family] ?? `hsl(${50 + (family * 103) % 270} 65% ${palette.familyLightness})`;
 }
 
 // Stripes, so that a shade can be told without its colour: one canvas pattern for each kind of line.

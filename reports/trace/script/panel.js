@@ -25,15 +25,18 @@ class Panel {
       facts.append(el("dt", {}, name), el("dd", {}, ...text.split("\n").map((line) => el("span", {class: "line"}, line))));
     }
     parts.push(facts);
-    for (const moment of details.moments) parts.push(...beforeAfter(run, book, moment));
-    if (details.everyone) parts.push(...everyoneTable(run, book, details.everyone));
+    if (run.paxos) {
+      for (const moment of details.moments) parts.push(...beforeAfter(run, book, moment));
+      if (details.everyone) parts.push(...everyoneTable(run, book, details.everyone));
+    }
+    if (run.notes.hasStates) parts.push(...stateTexts(run, thing));
     parts.push(...this.values(parts), ...this.links(thing));
     this.place.replaceChildren(...parts);
   }
 
   nothing() {
     const parts = [el("p", {class: "muted"}, "Nothing. Click something in the picture, or choose a line of the list: here it is told " +
-      "in words, with what the node held before and after.")];
+      (this.app.run.paxos ? "in words, with what the node held before and after." : "in words."))];
     if (this.app.run.failure) {
       const button = el("button", {type: "button"}, "Show the violation");
       button.addEventListener("click", () => this.app.showFailure());
@@ -66,7 +69,7 @@ class Panel {
       return button;
     };
     const buttons = [only(`Only ${objectName(run, object)}`, {object, entry: 0})];
-    if (entry > 0) buttons.push(only(`Only its entry ${entry}`, {object, entry}));
+    if (run.paxos && entry > 0) buttons.push(only(`Only its entry ${entry}`, {object, entry}));
     return [el("p", {class: "actions"}, ...buttons)];
   }
 }

@@ -31,6 +31,17 @@ function stateCell(before, after) {
   return el("td", {class: "changed"}, el("span", {"aria-label": "changed to"}, "▸"), after);
 }
 
+// Lists the state text of each node after the event in which a thing begins, and marks those that this event changes.
+function stateTexts(run, {kind, i}) {
+  const event = run.lists[kind].e[i], list = el("dl", {class: "about nodes"});
+  for (let node = 1; node <= run.nodes; ++node) {
+    const before = nodeWordsAfter(run, node, event - 1), after = nodeWordsAfter(run, node, event);
+    list.append(el("dt", {}, nodeName(node)), before === after ? el("dd", {}, after)
+      : el("dd", {}, el("span", {class: "changed"}, "▸ " + after), el("span", {class: "line muted"}, "before: " + before)));
+  }
+  return [el("h4", {}, "State at " + timeText(run.lists[kind].t[i])), list];
+}
+
 // After the event.
 function everyoneTable(run, book, {object, event}) {
   const head = el("thead", {}, el("tr", {}, ...["node", "", "chosen", "promised", "accepted", "value"].map((name) =>

@@ -43,7 +43,8 @@ function messageWords(run, i) {
   const {object, entry, end, text, duplicate} = run.messages;
   const told = run.texts[text[i]];
   const place = object[i] < 0 ? "" : objectName(run, object[i]) + (entry[i] > 0 ? `[${entry[i]}]` : "") + " ";
-  const words = run.messages.family[i] === 0 ? place + paxosWords(told) : told;
+  const family = run.paxos || told.includes(familyOf(run, i)) ? "" : familyOf(run, i);
+  const words = isPaxosMessage(run, i) ? place + paxosWords(told) : family + (family && told ? ": " : "") + told;
   return words + (duplicate[i] ? " (duplicate)" : "") + (end[i] === DELIVERED ? "" : " — " + FATE[end[i]]);
 }
 
@@ -70,7 +71,8 @@ function answeringNode(run, i) {
 function operationWords(run, i) {
   const {operations, texts} = run;
   const end = operations.end[i], node = end === 0 ? answeringNode(run, i) : 0;
-  const answer = end === 0 ? "→ " + texts[operations.reply[i]] + (node > 0 ? ` from ${nodeName(node)}` : "") + ` @${operations.version[i]}`
+  const version = hasVersion(run, i) ? ` @${operations.version[i]}` : "";
+  const answer = end === 0 ? "→ " + texts[operations.reply[i]] + (node > 0 ? ` from ${nodeName(node)}` : "") + version
     : end === 3 ? "→ no answer when the run ended" : end === 1 ? "→ unknown: perhaps done" : "→ certainly not done";
   return texts[operations.command[i]] + " " + answer;
 }
@@ -88,6 +90,7 @@ function whoOf(run, kind, i) {
     case KIND.link: return nodeName(run.links.from[i]) + " → " + nodeName(run.links.to[i]);
     case KIND.operation: return clientName(run.operations.client[i]);
     case KIND.node: return nodeName(run.nodeStates.node[i]);
+    case KIND.note: return nodeName(run.notes.node[i]);
     case KIND.sync: return nodeName(run.syncs.node[i]);
     case KIND.state: return nodeName(run.states.node[i]);
     case KIND.fault: return faultNodes(run.faults.nodes[i]);
@@ -114,6 +117,7 @@ function summary(run, kind, i) {
     }
     case KIND.sync: return `sync, ${syncWords(run, i)}` + (run.syncs.endEvent[i] < 0 ? "" :
       ` after ${spanText(run.syncs.until[i] - run.syncs.t[i])}`);
+    case KIND.note: return run.notes.isState[i] ? "state: " + (run.texts[run.notes.text[i]] || "none") : run.texts[run.notes.text[i]];
     case KIND.state: return stateLine(run, i);
     case KIND.fault: return (run.faults.injects[i] ? "fault: " : "fault ends: ") + run.texts[run.faults.text[i]];
     case KIND.chosen: return chosenLine(run, i);

@@ -1,8 +1,21 @@
 #include "sim/store/trace/store_recorder.h"
 
+#include <variant>
+
 #include "sim/store/trace/report_subjects.h"
 
 namespace paxosstore::sim {
+namespace {
+
+// Returns the family under which the page of a run lists `message`.
+const char* TracedFamilyOf(const Message& message) {
+  if (std::holds_alternative<PaxosMessage>(message.body)) return "consensus";
+  const bool reads = std::holds_alternative<ReadQuery>(message.body) ||
+                     std::holds_alternative<ReadReply>(message.body) || IsBundle(message);
+  return reads ? "reads" : "upkeep";
+}
+
+}  // namespace
 
 StoreRecorder::StoreRecorder(World* world, Trace* trace)
     : Recorder(world, trace),
@@ -22,6 +35,7 @@ void StoreRecorder::Describe(const Frame& frame, TracedMessage* traced) {
   if (!subject.object.empty()) traced->object = book_.Number(subject.object);
   traced->entry = subject.entry;
   traced->text = ToString(message);
+  traced->family = TracedFamilyOf(message);
 }
 
 void StoreRecorder::Finish() {

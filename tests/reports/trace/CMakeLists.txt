@@ -1,6 +1,6 @@
-paxosstore_library(reports_made_trace SOURCES made_trace.cc LINK core_runtime)
+paxosstore_library(reports_made_trace SOURCES made_trace.cc program_traces.cc LINK core_runtime)
 paxosstore_test(trace_page_test
-  SOURCES node_text_test.cc oracle_promises_test.cc page_test.cc perfetto_test.cc trace_json_test.cc
+  SOURCES note_ends_test.cc page_test.cc perfetto_test.cc trace_json_test.cc
   LIBRARIES reports_trace reports_made_trace LABELS unit)
 
 add_executable(write_trace_pages write_pages.cc)
@@ -15,7 +15,9 @@ add_test(NAME trace_page_xml_test
 set_tests_properties(trace_page_xml_test PROPERTIES LABELS "unit;reports" TIMEOUT ${SECONDS_120})
 
 # In headless Chromium; skipped where there is none (tools/setup --browser).
-add_test(NAME trace_page_browser_test
-  COMMAND Python3::Interpreter "${CMAKE_CURRENT_SOURCE_DIR}/page_browser_test.py" $<TARGET_FILE:write_trace_pages>
-  WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
-set_tests_properties(trace_page_browser_test PROPERTIES LABELS "unit;reports" TIMEOUT ${SECONDS_300} SKIP_RETURN_CODE 77)
+foreach(name IN ITEMS page_browser_test program_browser_test)
+  add_test(NAME trace_${name}
+    COMMAND Python3::Interpreter "${CMAKE_CURRENT_SOURCE_DIR}/${name}.py" $<TARGET_FILE:write_trace_pages>
+    WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
+  set_tests_properties(trace_${name} PROPERTIES LABELS "unit;reports" TIMEOUT ${SECONDS_300} SKIP_RETURN_CODE 77)
+endforeach()

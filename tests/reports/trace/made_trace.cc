@@ -77,6 +77,9 @@ void Maker::Say(NodeId from, NodeId to, std::string text, int64_t us, TracedMess
   message.object = object_;
   message.entry = entry_;
   message.end = end;
+  message.family = text.starts_with("paxos")  ? "consensus"
+                   : text.starts_with("read") ? "reads"
+                                              : "upkeep";
   message.text = std::move(text);
   message.ended = Moment{{now_ + us * 1000}, event_};
   if (end == TracedMessage::End::kBlocked) message.ended.reset();
@@ -299,6 +302,7 @@ void Maker::WrongEnd() {
   failed.object = object_;
   failed.entry = entry_;
   failed.told = "the platter of n2 holds the accept of " + other + " at 1.3";
+  failed.promise = "No other value is ever chosen there.";
   trace_.failure = failed;
 }
 

@@ -1,48 +1,9 @@
 #!/usr/bin/env python3
 """Trace pages in headless Chromium, by keyboard and mouse: page_browser_test.py WRITE_TRACE_PAGES. Exit code 77: no browser."""
 
-import os
-import subprocess
-import sys
-import tempfile
-import unittest
+from page_case import PageTest, main
 
-from browser import Browser, find_browser
-
-WRITER = os.path.abspath(sys.argv.pop())
 EVIL = "</script><script>window.broken = 1</script>"
-
-
-class PageTest(unittest.TestCase):
-    @classmethod
-    def setUpClass(cls):
-        cls.folder = tempfile.TemporaryDirectory()
-        cls.addClassCleanup(cls.folder.cleanup)
-        subprocess.run([WRITER, cls.folder.name], check=True)
-        cls.browser = Browser(find_browser())
-        cls.addClassCleanup(cls.browser.close)
-
-    def open(self, name):
-        self.browser.resize(1280, 800)
-        self.browser.scheme("light")
-        self.browser.open(os.path.join(self.folder.name, name + ".html"))
-        self.ask = self.browser.ask
-        self.key = self.browser.key
-
-    def tearDown(self):
-        self.assertEqual(self.browser.errors(), [])
-
-    def text(self, selector):
-        return self.ask(f"document.querySelector({selector!r}).textContent")
-
-    def selected(self):
-        """Kind and row, or None."""
-        return self.ask("app.selected && [Object.keys(KIND).find((k) => KIND[k] === app.selected.kind), app.selected.i]")
-
-    def choose(self, selector, value):
-        self.ask(f"(() => {{ const s = document.querySelector({selector!r}); s.value = {value!r}; "
-                 "s.dispatchEvent(new Event('change')); })()")
-        self.browser.frame()
 
 
 class OpeningTest(PageTest):
@@ -219,9 +180,11 @@ class LookingTest(PageTest):
 
     def test_a_kind_can_be_left_out(self):
         self.open("passed")
+        self.assertEqual(self.ask("[...document.querySelectorAll('#kinds label')].map((l) => l.textContent)"),
+                         ["consensus", "reads", "upkeep", "operations", "memory", "platter", "chosen", "syncs", "faults, nodes"])
         drawn = "app.diagram.hits.some((h) => h.kind === KIND.message && app.run.messages.family[h.i] === {})"
         self.assertTrue(self.ask(drawn.format(0)) and self.ask(drawn.format(1)))
-        self.ask("document.getElementById('kind-consensus').click()")
+        self.ask("document.getElementById('kind-family-0').click()")
         self.browser.frame()
         self.assertFalse(self.ask(drawn.format(0)))
         self.assertTrue(self.ask(drawn.format(1)))
@@ -447,7 +410,4 @@ class PurePartsTest(PageTest):
 
 
 if __name__ == "__main__":
-    if find_browser() is None:
-        print("skipped: there is no chromium here; tools/setup --browser installs it")
-        sys.exit(77)
-    unittest.main()
+    main()

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "tests/reports/trace/made_trace.h"
+#include "tests/reports/trace/program_traces.h"
 
 namespace paxosstore::reports {
 namespace {
@@ -44,6 +45,18 @@ TEST(TracePage, OfManyLinesTheFirstIsOnTopAndTheOthersAreFolded) {
       TracePage(trace),
       HasSubstr("<strong><span class=\"line\">first</span></strong><details><summary>3 more "
                 "lines</summary><span class=\"line\">second</span>"));
+}
+
+TEST(TracePage, AFailureWithoutAPromiseShowsNone) {
+  sim::Trace trace = Make({.entries = 10, .fails = true});
+  EXPECT_THAT(TracePage(trace), HasSubstr("Promised</dt>"));
+  trace.failure->promise.clear();
+  EXPECT_THAT(TracePage(trace), Not(HasSubstr("Promised</dt>")));
+}
+
+TEST(TracePage, PaxosIsExplainedOnlyIfTheTraceHasItsState) {
+  EXPECT_THAT(TracePage(Make({.entries = 1})), HasSubstr("<dt>ballot</dt>"));
+  EXPECT_THAT(TracePage(RaftTrace(1)), Not(HasSubstr("<dt>ballot</dt>")));
 }
 
 TEST(TracePage, WithoutAFailureTheTopSaysSo) {

@@ -8,6 +8,7 @@
 #include <set>
 
 #include "tests/reports/trace/made_trace.h"
+#include "tests/reports/trace/program_traces.h"
 
 namespace paxosstore::reports {
 namespace {
@@ -171,6 +172,8 @@ TEST(Perfetto, DocumentsAreSound) {
   ExpectSound(Trace());
   ExpectSound(OneOfEverything());
   ExpectSound(Failing());
+  ExpectSound(RaftTrace(5));
+  ExpectSound(DatabaseTrace());
   ExpectSound(Make({}));
   ExpectSound(Make({.nodes = 5, .clients = 2, .entries = 200, .fails = true}));
 }
@@ -351,6 +354,28 @@ TEST(Perfetto, FaultsChosenEntriesAndTheFailureAreMarked) {
   EXPECT_EQ(failure["args"]["told"], "n2 sends it");
   EXPECT_EQ(failure["args"]["explanation"], "because");
   EXPECT_EQ(Named(events, "SET k0 \"abc\"").at(0)["args"]["shows the failure"], "yes");
+}
+
+TEST(Perfetto, AStateTextLastsAndARemarkIsAMoment) {
+  Trace trace = OneOfEverything();
+  trace.notes = {{At(1'000'000), kOne, true, "leader"}, {At(2'000'000), kOne, false, "writes"}};
+  trace.messages[0].family = "Greeting";
+  const json events = EventsOf(trace);
+  const json state = Named(events, "leader").at(0);
+  EXPECT_EQ(TrackOf(events, state), "n1/state");
+  EXPECT_DOUBLE_EQ(state["dur"], 7000) << "until the node goes down";
+  const json remark = Named(events, "writes").at(0);
+  EXPECT_EQ(TrackOf(events, remark), "n1/remarks");
+  EXPECT_DOUBLE_EQ(remark["dur"], 0);
+  EXPECT_EQ(Named(events, "hello").at(0)["args"]["family"], "Greeting");
+}
+
+TEST(Perfetto, TheTraceOfAnotherProgramHasNoWordsOfTheStore) {
+  for (const Trace& trace : {RaftTrace(5), DatabaseTrace()}) {
+    for (const char* word : {"object", "version", "chosen", "platter", "ballot"}) {
+      EXPECT_THAT(PerfettoTrace(trace), Not(HasSubstr(word)));
+    }
+  }
 }
 
 // --- what a text may be

@@ -1,11 +1,13 @@
 // Pages for the browser: write_trace_pages FOLDER writes passed.html, failed.html, hostile.html,
-// empty.html and large.html.
+// empty.html and large.html of the store, and raft.html, families.html and database.html of other
+// programs.
 #include <fstream>
 #include <iostream>
 #include <string>
 
 #include "reports/trace/page.h"
 #include "tests/reports/trace/made_trace.h"
+#include "tests/reports/trace/program_traces.h"
 
 namespace {
 
@@ -29,6 +31,17 @@ paxosstore::sim::Trace Hostile() {
   return trace;
 }
 
+// Returns a run with many messages in 40 families, one of which has no name and one a hostile name.
+paxosstore::sim::Trace ManyFamilies() {
+  paxosstore::sim::Trace trace = paxosstore::reports::RaftTrace(600);
+  size_t count = 0;
+  for (auto& message : trace.messages) message.family = "Family" + std::to_string(count++ % 38);
+  trace.messages[0].family = "";
+  trace.messages[1].family = trace.notes[0].text = "</script><script>window.broken = 1</script>";
+  trace.failure.reset();
+  return trace;
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -43,6 +56,9 @@ int main(int argc, char** argv) {
   write("passed.html", Make({}));
   write("failed.html", Make({.entries = 200, .fails = true}));
   write("hostile.html", Hostile());
+  write("raft.html", paxosstore::reports::RaftTrace(20));
+  write("families.html", ManyFamilies());
+  write("database.html", paxosstore::reports::DatabaseTrace());
   write("empty.html", {});
   write("large.html", Make({.nodes = 5, .clients = 32, .entries = 2000, .fails = true}));
 }

@@ -177,6 +177,8 @@ TEST_P(Recording, EveryIdHasItsWords) {
   for (const TracedChosen& chosen : trace.chosen) EXPECT_TRUE(known.contains(chosen.value));
   for (const TracedMessage& message : trace.messages) {
     EXPECT_TRUE(message.object == kNoObject || message.object < trace.objects.size());
+    const char* other = message.text.starts_with("read") ? "reads" : "upkeep";
+    EXPECT_EQ(message.family, message.text.starts_with("paxos") ? "consensus" : other);
   }
 }
 

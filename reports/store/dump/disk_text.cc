@@ -1,4 +1,4 @@
-#include "reports/trace/disk_text.h"
+#include "reports/store/dump/disk_text.h"
 
 #include <set>
 

@@ -1,4 +1,4 @@
-#include "reports/trace/replica_text.h"
+#include "reports/store/dump/replica_text.h"
 
 #include <optional>
 

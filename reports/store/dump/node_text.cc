@@ -1,10 +1,10 @@
-#include "reports/trace/node_text.h"
+#include "reports/store/dump/node_text.h"
 
 #include <vector>
 
 #include "absl/strings/str_format.h"
-#include "reports/trace/disk_text.h"
-#include "reports/trace/replica_text.h"
+#include "reports/store/dump/disk_text.h"
+#include "reports/store/dump/replica_text.h"
 #include "reports/units.h"
 
 namespace paxosstore::reports {

@@ -1,6 +1,6 @@
 // The content and the faults of a simulated disk, as text.
-#ifndef PAXOSSTORE_REPORTS_TRACE_DISK_TEXT_H_
-#define PAXOSSTORE_REPORTS_TRACE_DISK_TEXT_H_
+#ifndef PAXOSSTORE_REPORTS_STORE_DUMP_DISK_TEXT_H_
+#define PAXOSSTORE_REPORTS_STORE_DUMP_DISK_TEXT_H_
 
 #include <string>
 
@@ -13,4 +13,4 @@ std::string DiskText(const sim::DiskModel& disk, Instant now);
 
 }  // namespace paxosstore::reports
 
-#endif  // PAXOSSTORE_REPORTS_TRACE_DISK_TEXT_H_
+#endif  // PAXOSSTORE_REPORTS_STORE_DUMP_DISK_TEXT_H_

@@ -1,7 +1,7 @@
 // The current state of a node, as text: its process, clock and links, its disk, and every object in
 // memory and on the platter.
-#ifndef PAXOSSTORE_REPORTS_TRACE_NODE_TEXT_H_
-#define PAXOSSTORE_REPORTS_TRACE_NODE_TEXT_H_
+#ifndef PAXOSSTORE_REPORTS_STORE_DUMP_NODE_TEXT_H_
+#define PAXOSSTORE_REPORTS_STORE_DUMP_NODE_TEXT_H_
 
 #include <string>
 
@@ -14,4 +14,4 @@ std::string NodeText(sim::World& world, NodeId node);
 
 }  // namespace paxosstore::reports
 
-#endif  // PAXOSSTORE_REPORTS_TRACE_NODE_TEXT_H_
+#endif  // PAXOSSTORE_REPORTS_STORE_DUMP_NODE_TEXT_H_

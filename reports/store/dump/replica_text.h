@@ -1,6 +1,6 @@
 // The objects of one shard of one node, in its memory and on its platter.
-#ifndef PAXOSSTORE_REPORTS_TRACE_REPLICA_TEXT_H_
-#define PAXOSSTORE_REPORTS_TRACE_REPLICA_TEXT_H_
+#ifndef PAXOSSTORE_REPORTS_STORE_DUMP_REPLICA_TEXT_H_
+#define PAXOSSTORE_REPORTS_STORE_DUMP_REPLICA_TEXT_H_
 
 #include <string>
 
@@ -14,4 +14,4 @@ std::string ReplicaText(sim::World& world, NodeId node, ShardId shard);
 
 }  // namespace paxosstore::reports
 
-#endif  // PAXOSSTORE_REPORTS_TRACE_REPLICA_TEXT_H_
+#endif  // PAXOSSTORE_REPORTS_STORE_DUMP_REPLICA_TEXT_H_

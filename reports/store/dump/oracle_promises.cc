@@ -1,4 +1,4 @@
-#include "reports/trace/oracle_promises.h"
+#include "reports/store/dump/oracle_promises.h"
 
 #include <array>
 

@@ -1,6 +1,6 @@
 // The promise of each oracle in one sentence, for people who see it fail.
-#ifndef PAXOSSTORE_REPORTS_TRACE_ORACLE_PROMISES_H_
-#define PAXOSSTORE_REPORTS_TRACE_ORACLE_PROMISES_H_
+#ifndef PAXOSSTORE_REPORTS_STORE_DUMP_ORACLE_PROMISES_H_
+#define PAXOSSTORE_REPORTS_STORE_DUMP_ORACLE_PROMISES_H_
 
 #include <string_view>
 
@@ -11,4 +11,4 @@ std::string_view PromiseOf(std::string_view oracle);
 
 }  // namespace paxosstore::reports
 
-#endif  // PAXOSSTORE_REPORTS_TRACE_ORACLE_PROMISES_H_
+#endif  // PAXOSSTORE_REPORTS_STORE_DUMP_ORACLE_PROMISES_H_

@@ -1,4 +1,4 @@
-#include "reports/trace/oracle_promises.h"
+#include "reports/store/dump/oracle_promises.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -54,7 +54,8 @@ TEST(OraclePromises, NoOracleOfTheSimulatorIsMissing) {
   const Oracles oracles = InTheSources();
   EXPECT_GE(oracles.names.size(), 14);
   for (const std::string& oracle : oracles.names) {
-    EXPECT_NE(PromiseOf(oracle), "") << oracle << ": add a row to reports/trace/oracle_promises.cc";
+    EXPECT_NE(PromiseOf(oracle), "")
+        << oracle << ": add a row to reports/store/dump/oracle_promises.cc";
   }
 }
 

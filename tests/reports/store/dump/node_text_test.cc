@@ -1,4 +1,4 @@
-#include "reports/trace/node_text.h"
+#include "reports/store/dump/node_text.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

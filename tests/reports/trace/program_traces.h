@@ -1,0 +1,18 @@
+// Invented traces of programs other than the store. They have notes, and no objects or Paxos state.
+#ifndef PAXOSSTORE_TESTS_REPORTS_TRACE_PROGRAM_TRACES_H_
+#define PAXOSSTORE_TESTS_REPORTS_TRACE_PROGRAM_TRACES_H_
+
+#include "sim/trace/trace.h"
+
+namespace paxosstore::reports {
+
+// Returns a run of three Raft nodes. Node 1 commits `commands` commands and crashes; node 2 is
+// elected and fails an invariant. No operation is guilty.
+sim::Trace RaftTrace(int commands);
+
+// Returns a run of one node without messages or attempts, which loses a write in a power cut.
+sim::Trace DatabaseTrace();
+
+}  // namespace paxosstore::reports
+
+#endif  // PAXOSSTORE_TESTS_REPORTS_TRACE_PROGRAM_TRACES_H_
