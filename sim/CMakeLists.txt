@@ -6,6 +6,7 @@ paxosstore_library(sim_base PLANTED
   LINK core_runtime absl::btree absl::flat_hash_map absl::function_ref absl::inlined_vector absl::status absl::statusor
     paxosstore::isal)
 add_subdirectory(machines)
+add_subdirectory(streams)
 add_subdirectory(faults)
 add_subdirectory(trace)
 add_subdirectory(check)

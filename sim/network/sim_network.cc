@@ -5,6 +5,7 @@
 
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
+#include "sim/network/described_payload.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -62,6 +63,11 @@ void NetworkModel::Detach(NodeId node, ShardId shard) {
     Link& link = LinkOf(node, NodeId(other));
     if (ChooseForLink(purposes::kLoss, link, node, NodeId(other)).Chance({1, 4})) ++link.connection;
   }
+}
+
+void NetworkModel::set_ordered(bool ordered) {
+  CHECK_MSG(in_flight_ == 0, "set_ordered must be called while no frame is in transit");
+  ordered_ = ordered;
 }
 
 void NetworkModel::SetAllLinks(const LinkOptions& options) {
@@ -155,26 +161,36 @@ void NetworkModel::BeginSilence(NodeId node) {
 void NetworkModel::EndSilence(NodeId node) {
   for (uint32_t other = 0; other < nodes_; ++other) {
     if (NodeId(other) == node) continue;
-    ResetConnection(node, NodeId(other));
+    ResetSilentConnection(node, NodeId(other));
     // Frames that had already reached the node may still be in its receive buffer.
     Link& link = LinkOf(NodeId(other), node);
     const bool lost = ChooseForLink(purposes::kLoss, link, NodeId(other), node).Chance({1, 2});
-    if (lost) ResetConnection(NodeId(other), node);
+    if (lost) ResetSilentConnection(NodeId(other), node);
   }
 }
 
 bool NetworkModel::blocked(NodeId from, NodeId to) { return LinkOf(from, to).blocked; }
 
 void NetworkModel::ResetConnection(NodeId from, NodeId to) {
+  ResetSilentConnection(from, to);
+  NotifyOfBreak(from, kStreamShard, to);
+}
+
+void NetworkModel::ResetSilentConnection(NodeId from, NodeId to) {
   ++LinkOf(from, to).connection;
   Dial(from, to);
-  for (uint32_t shard = 0; const Port* port = FindPort(from, ShardId(shard)); ++shard) {
-    if (port->endpoint == nullptr || port->endpoint->on_break_ == nullptr) continue;
-    queue_->Schedule(queue_->now(), port->actor, EventKind::kWorld, [this, from, shard, to] {
-      SimNetwork* const endpoint = FindPort(from, ShardId(shard))->endpoint;
-      if (endpoint != nullptr && endpoint->on_break_ != nullptr) endpoint->on_break_(to);
-    });
+  for (ShardId shard(0); shard != kStreamShard && FindPort(from, shard); shard = shard.Next()) {
+    NotifyOfBreak(from, shard, to);
   }
+}
+
+void NetworkModel::NotifyOfBreak(NodeId from, ShardId shard, NodeId to) {
+  const Port* const port = FindPort(from, shard);
+  if (port == nullptr || port->endpoint == nullptr || port->endpoint->on_break_ == nullptr) return;
+  queue_->Schedule(queue_->now(), port->actor, EventKind::kWorld, [this, from, shard, to] {
+    SimNetwork* const endpoint = FindPort(from, shard)->endpoint;
+    if (endpoint != nullptr && endpoint->on_break_ != nullptr) endpoint->on_break_(to);
+  });
 }
 
 Instant NetworkModel::ConnectedFrom(NodeId node) {
@@ -240,7 +256,12 @@ std::optional<Duration> NetworkModel::Transmit(Link& link, const Frame& frame,
 }
 
 Duration NetworkModel::TimeAtRate(const Frame& frame, uint64_t bytes_per_second) const {
-  const uint64_t bytes = frame_size_ ? frame_size_(frame) : 100;
+  uint64_t bytes = 100;
+  if (frame_size_) {
+    bytes = frame_size_(frame);
+  } else if (const auto* described = dynamic_cast<const DescribedPayload*>(frame.get())) {
+    bytes = described->bytes();
+  }
   return Nanoseconds(static_cast<int64_t>(bytes * 1'000'000'000 / bytes_per_second));
 }
 
@@ -314,7 +335,8 @@ void NetworkModel::Send(NodeId from, ShardId shard, NodeId to, Frame frame) {
   } else if (decisions_->At(purposes::kLoss, occasion).Chance(link.options.loss)) {
     End(&link.counters.lost, number, FrameEnd::kLost, false);
   } else {
-    if (decisions_->At(purposes::kDuplicate, occasion).Chance(link.options.duplicate)) {
+    if (!ordered_ &&
+        decisions_->At(purposes::kDuplicate, occasion).Chance(link.options.duplicate)) {
       ++link.counters.duplicated;
       const FrameNumber second = Begin(from, to, frame, true);
       Launch(link, link.moments.Next(stream, queue_->now()), from, shard, to, frame, second);
@@ -328,7 +350,7 @@ void NetworkModel::Send(NodeId from, ShardId shard, NodeId to, Frame frame) {
 Duration NetworkModel::WaitForTheOtherWay(NodeId from, NodeId to, RandomStream& delay) {
   const Duration queued = std::min(LinkOf(to, from).free_at - queue_->now(), kBacklogMax);
   if (queued <= kQueueMax) return {};
-  if (queued > kSilenceMin && delay.Chance({1, 200})) ResetConnection(from, to);
+  if (queued > kSilenceMin && delay.Chance({1, 200})) ResetSilentConnection(from, to);
   return delay.Between({}, queued);
 }
 
@@ -348,7 +370,7 @@ void NetworkModel::Launch(Link& link, const Occasion& occasion, NodeId from, Sha
   if (PLANTED_BUG(kNetworkKeepsOrder)) latency = *transmission + link.options.latency.base;
   latency = latency + WaitForTheOtherWay(from, to, delay);
   RandomStream reorder = decisions_->At(purposes::kReorder, occasion);
-  if (reorder.Chance(link.options.reorder) && !PLANTED_BUG(kNetworkKeepsOrder)) {
+  if (!ordered_ && reorder.Chance(link.options.reorder) && !PLANTED_BUG(kNetworkKeepsOrder)) {
     ++link.counters.reordered;
     latency = latency + reorder.Between({}, link.options.reorder_delay_max);
   }
@@ -367,6 +389,7 @@ void NetworkModel::Fly(InFlight flight, ActorId receiver, Duration latency) {
     index = free_flights_.back();
     free_flights_.pop_back();
   }
+  if (ordered_) turns_[{StreamOf(flight.from, flight.shard, flight.to), flight.number}] = {};
   flights_[index] = std::move(flight);
   ++in_flight_;
   queue_->Schedule(
@@ -389,8 +412,27 @@ void NetworkModel::SendAfterPause(uint32_t flight) {
   queue_->Schedule(queue_->now(), sender, EventKind::kFrame, go_on, OnKill::kKeep);
 }
 
+bool NetworkModel::WaitsForItsTurn(uint32_t flight) {
+  const InFlight& arrived = flights_[flight];
+  const uint32_t stream = StreamOf(arrived.from, arrived.shard, arrived.to);
+  const auto first = turns_.lower_bound({stream, FrameNumber()});
+  if (first->first.second != arrived.number) {
+    turns_.at({stream, arrived.number}) = flight;
+    return true;
+  }
+  const auto next = turns_.erase(first);
+  if (next != turns_.end() && next->first.first == stream && next->second.has_value()) {
+    const uint32_t waiting = *std::exchange(next->second, std::nullopt);
+    queue_->Schedule(
+        queue_->now(), FindPort(arrived.to, arrived.shard)->actor, EventKind::kFrame,
+        [this, waiting] { Arrive(waiting); }, OnKill::kKeep);
+  }
+  return false;
+}
+
 void NetworkModel::Arrive(uint32_t flight) {
   if (std::exchange(flights_[flight].unsent, false)) return SendAfterPause(flight);
+  if (ordered_ && WaitsForItsTurn(flight)) return;
   InFlight arrived = std::move(flights_[flight]);
   free_flights_.push_back(flight);
   --in_flight_;

@@ -12,6 +12,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "absl/functional/any_invocable.h"
@@ -82,6 +83,13 @@ class NetworkModel {
   // unreachable. The model must outlive the endpoint.
   std::unique_ptr<SimNetwork> Attach(NodeId node, ShardId shard, ActorId actor);
 
+  // The shard id that is reserved for the segments of byte streams (sim/streams).
+  static constexpr ShardId kStreamShard{0xFE};
+
+  // Makes all links behave like TCP connections: the frames of one link and shard may still be
+  // lost, but they are never duplicated and never overtake each other. A frame that arrives early
+  // waits for those before it. REQUIRES: no frame is in transit.
+  void set_ordered(bool ordered);
   // Sets the options of all links, overriding earlier calls of SetLink.
   void SetAllLinks(const LinkOptions& options);
   void SetLink(NodeId from, NodeId to, const LinkOptions& options);
@@ -103,7 +111,7 @@ class NetworkModel {
   // has in transit count as not yet sent and wait until it resumes.
   void BeginSilence(NodeId node);
   // Resets the node's connections, as its peers would have closed them. Call this when the node
-  // resumes from a pause longer than kHeldMax.
+  // resumes from a pause longer than kHeldMax. Byte streams only lose their segments in transit.
   void EndSilence(NodeId node);
   // Sets the fraction of frames that arrive with a flipped bit. As in production, the receiver's
   // checksum rejects them and the connection is reset. (tests/net tests that it does reject them.)
@@ -135,7 +143,7 @@ class NetworkModel {
   // acknowledgements, it does so within this time.
   static constexpr Duration kUnacknowledgedMax = Milliseconds(200);
   // A function that returns the approximate size of a frame on the wire, in bytes. Without one,
-  // every frame counts as 100 bytes.
+  // a DescribedPayload gives its own size, and every other frame counts as 100 bytes.
   using SizeFn = absl::AnyInvocable<uint64_t(const Frame&) const>;
   void set_frame_size(SizeFn size) { frame_size_ = std::move(size); }
   // Ends corruption, extra latency, and the limits on bandwidth and read rate.
@@ -218,7 +226,14 @@ class NetworkModel {
   Duration WaitForTheOtherWay(NodeId from, NodeId to, RandomStream& delay);
   void Fly(InFlight flight, ActorId receiver, Duration latency);
   void Arrive(uint32_t flight);
+  // Returns true if an earlier frame of the same link and shard is in transit, in which case this
+  // frame arrives again after it. Otherwise, lets the next frame arrive if it is waiting.
+  bool WaitsForItsTurn(uint32_t flight);
   void SendAfterPause(uint32_t flight);
+  // Resets the connection as a node does that misses heartbeats. Byte streams have no heartbeats,
+  // so their break handler is not called.
+  void ResetSilentConnection(NodeId from, NodeId to);
+  void NotifyOfBreak(NodeId from, ShardId shard, NodeId to);
   bool Stands(const Link& link) const { return queue_->now() >= link.stands_since; }
   void Release(Link& link, NodeId from, NodeId to);
   void Reconnect(NodeId node);
@@ -244,6 +259,10 @@ class NetworkModel {
   std::map<NodeId, SlowReader> slow_readers_;
   std::vector<InFlight> flights_;
   std::vector<uint32_t> free_flights_;
+  bool ordered_ = false;
+  // If links are ordered: the frames in `flights_`, by link and shard and then in the order of
+  // sending. The value is the frame's index there once it waits for an earlier frame.
+  std::map<std::pair<uint32_t, FrameNumber>, std::optional<uint32_t>> turns_;
   uint64_t in_flight_ = 0;
   FrameNumber frames_;  // the number of the last frame sent
   SendHook on_send_;

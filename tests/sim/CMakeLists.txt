@@ -5,6 +5,7 @@ paxosstore_test(sim_base_test
   LIBRARIES sim_base rapidcheck LABELS unit)
 add_subdirectory(machines)
 add_subdirectory(faults)
+add_subdirectory(streams)
 add_subdirectory(check)
 add_subdirectory(test)
 add_subdirectory(store/history)

@@ -1,0 +1,51 @@
+// The byte streams of one simulated machine: the part of its kernel that implements TCP.
+//
+// The stack outlives the machine's processes. It never calls or destroys an object of a process
+// that has died, and does not depend on the destructors of such objects. They may be leaked, or
+// destroyed at any time before the stack.
+#ifndef PAXOSSTORE_SIM_STREAMS_STREAM_STACK_H_
+#define PAXOSSTORE_SIM_STREAMS_STREAM_STACK_H_
+
+#include <cstddef>
+#include <optional>
+
+#include "core/runtime/stream.h"
+#include "sim/machines/simulation.h"
+#include "sim/streams/process_streams.h"
+#include "sim/streams/socket_table.h"
+#include "sim/streams/stream_options.h"
+
+namespace paxosstore::sim {
+
+class StreamStack {
+ public:
+  // Creates the only stack of the machine `node`, which may be a client machine. It refuses
+  // connections until a process listens. `simulation` must outlive the stack.
+  StreamStack(Simulation* simulation, NodeId node, StreamOptions options = {});
+
+  // Returns the Streams of a process that starts, which is valid until the process ends. Its
+  // completions are events of `process`. REQUIRES: the previous process has ended.
+  Streams& Open(ActorId process);
+  // Ends the process, if there is one, and closes its sockets as ~Stream and ~Listener do.
+  void OnProcessKilled();
+  // Ends the process, if there is one, and forgets all connections without telling the peers. The
+  // machine answers nothing until the next Open. To simulate a power cut, call this before any
+  // stream of the process is destroyed.
+  void OnPowerCut();
+
+  // Return the number of connections that the kernel keeps, and the bytes in their buffers.
+  size_t connections() const { return sockets_.connections(); }
+  size_t buffered_bytes() const { return sockets_.buffered_bytes(); }
+
+ private:
+  void EndProcess();
+
+  Simulation* const simulation_;
+  SocketTable sockets_;
+  Moments splits_;
+  std::optional<ProcessStreams> process_;
+};
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STREAMS_STREAM_STACK_H_
