@@ -8,7 +8,8 @@
 
 namespace paxsim {
 
-// Runs the seeds that the test's Options name, until one fails. Returns "" if the test passes.
+// Runs the seeds that the test's Options name, until one fails. The first seed runs twice, to check
+// determinism. Returns "" if the test passes.
 // Otherwise returns a report with the failure, its shrunk story, and the commands that replay it.
 // The environment variables PAXSIM_SEEDS and PAXSIM_FIRST_SEED override the options of the same
 // names.

@@ -84,10 +84,6 @@ Sim::Sim(uint64_t seed, Options options, Plan plan, RunSettings settings)
   known.insert(known.end(), settings_.continue_past.begin(), settings_.continue_past.end());
   judge_.ContinuePast(std::move(known));
   network_.set_ordered(options_.ordered_links);
-  network_.set_frame_size([](const Frame& frame) {
-    const auto* const described = dynamic_cast<const DescribedPayload*>(frame.get());
-    return described == nullptr ? 100 : described->bytes();
-  });
   // The random choices of disks and nodes depend on their actor ids.
   for (uint32_t i = 0; i < plan_.variation; ++i) queue_.AddActor("unused");
 }

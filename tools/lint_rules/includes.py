@@ -13,6 +13,7 @@ _ELEMENTS = (*_CONTEXT, "core/replica/objects", "core/replica/elements")
 _KERNEL = ("core/base", "core/runtime", "sim/kernel")
 _MACHINES = (*_KERNEL, "sim/network", "sim/disk", "sim/machines")
 _RUN = (*_MACHINES, "sim/faults", "sim/trace", "sim/run")
+_LIBRARY = (*_RUN, "sim/streams", "sim/shrink", "sim/check", "sim/process", "sim/test")
 _SIM = ("core", "storage", "sim")
 # These folders use processes, sockets or real time. Within sim/, only a layer that names one of them may include it.
 _OUTSIDE_RUNS = ("sim/os", "sim/campaign", "sim/store/bugs", "sim/store/real", "sim/calibrate")
@@ -52,6 +53,9 @@ MAY_INCLUDE = {
     "sim/trace": _RUN,
     "sim/run": _RUN,
     "sim/shrink": _RUN,
+    "sim/process": (*_RUN, "sim/streams"),
+    "sim/test": _LIBRARY,
+    "sim/include": _LIBRARY,
     "sim/check": ("core/base",),
     "sim/os": ("core/base",),
     "sim": ("core", "storage"),

@@ -1,0 +1,92 @@
+#include "sim/test/seed_search.h"
+
+#include <cerrno>
+#include <cstdlib>
+#include <utility>
+
+#include "absl/strings/numbers.h"
+#include "absl/strings/str_format.h"
+#include "absl/strings/str_join.h"
+#include "core/base/shell_quoted.h"
+#include "sim/process/guard.h"
+
+namespace paxsim {
+namespace {
+
+[[maybe_unused]] constexpr uint64_t kShrinkRunsMax = 500;
+constexpr size_t kStoryLines = 60;
+
+std::string command_program;
+
+uint64_t NumberFromEnvironment(const char* name, uint64_t otherwise) {
+  const char* const text = std::getenv(name);
+  uint64_t number = otherwise;
+  if (text != nullptr && !absl::SimpleAtoi(text, &number))
+    Die(name, std::string(text) + " is not a number");
+  return number;
+}
+
+std::string TextOf(const Failure& failure) { return failure.oracle + ": " + failure.what; }
+
+std::string ReplayCommands(const TestCase& test, uint64_t seed) {
+  if (command_program.empty()) {
+    return absl::StrFormat("replay: PAXSIM_FIRST_SEED=%d PAXSIM_SEEDS=1 %s --gtest_filter=%s\n",
+                           seed, paxosstore::ShellQuoted(program_invocation_name), test.name());
+  }
+  return absl::StrFormat(
+      "replay: %1$s run %2$s --seed %3$d --trace run.html\nshrink: %1$s shrink %2$s --seed %3$d\n",
+      paxosstore::ShellQuoted(command_program), test.name(), seed);
+}
+
+std::string Report(const TestCase& test, uint64_t seed, const Failure& failure) {
+  std::string report = absl::StrFormat("seed %d fails at %s\n%s\n\n", seed,
+                                       ToString(failure.moment.time), TextOf(failure));
+  // SHRINK
+  report += absl::StrJoin(test.TellStory(seed, {}, kStoryLines), "\n") + "\n";
+  return report + ReplayCommands(test, seed);
+}
+
+// Returns "" if `first`, which is the result of `seed`, comes out again in a second run.
+std::string CheckRepeats(const TestCase& test, uint64_t seed, const RunResult& first) {
+  const RunResult second = test.Run(seed, {});
+  if (second.trace_hash == first.trace_hash &&
+      TextOf(second.failure.value_or(Failure())) == TextOf(first.failure.value_or(Failure())))
+    return "";
+  return absl::StrFormat(
+      "seed %d is not deterministic: two runs differ, with the trace hashes %016x and %016x. Does "
+      "the code use real time, "
+      "real randomness, addresses or uninitialized memory?\n%s",
+      seed, first.trace_hash, second.trace_hash, ReplayCommands(test, seed));
+}
+
+}  // namespace
+
+void SetCommandProgram(std::string program) { command_program = std::move(program); }
+
+std::string SearchSeeds(const TestCase& test) {
+  const uint64_t first = NumberFromEnvironment("PAXSIM_FIRST_SEED", test.options.first_seed);
+  const uint64_t count = NumberFromEnvironment("PAXSIM_SEEDS", test.options.seeds);
+  const std::string& expected = test.options.expect_failure;
+  std::string other;  // the first failure that is not the expected one
+  for (uint64_t seed = first; seed - first < count; ++seed) {
+    const RunResult result = test.Run(seed, {});
+    if (!result.failure.has_value()) {
+      if (seed != first) continue;
+      if (std::string difference = CheckRepeats(test, seed, result); !difference.empty())
+        return difference;
+    } else if (expected.empty()) {
+      return CheckRepeats(test, seed, result) + Report(test, seed, *result.failure);
+    } else if (TextOf(*result.failure).find(expected) != std::string::npos) {
+      absl::PrintF("seed %d fails as expected: %s\n%s", seed, TextOf(*result.failure),
+                   ReplayCommands(test, seed));
+      return CheckRepeats(test, seed, result);
+    } else if (other.empty()) {
+      other = absl::StrFormat("; seed %d fails with %s", seed, TextOf(*result.failure));
+    }
+  }
+  return expected.empty()
+             ? ""
+             : absl::StrFormat("none of %d seeds fails with \"%s\"%s", count, expected, other);
+}
+
+}  // namespace paxsim
