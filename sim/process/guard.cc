@@ -90,15 +90,13 @@ std::string FunctionAt(void* address) {
     if (file.starts_with(runtime)) return "";
   }
   char buffer[512];
-  // A return address may already belong to the next function.
-  if (!absl::Symbolize(static_cast<char*>(address) - 1, buffer, sizeof(buffer)) &&
-      !absl::Symbolize(address, buffer, sizeof(buffer))) {
+  if (!absl::Symbolize(address, buffer, sizeof(buffer))) {
     return absl::StrFormat("%s+%#x", std::string(file),
                            static_cast<char*>(address) - static_cast<char*>(module.dli_fbase));
   }
   std::string_view name = buffer;
-  for (const char* own :
-       {"paxsim", "paxosstore::", "absl::", "boost::", "std::", "__", "make_fcontext"}) {
+  for (const char* own : {"paxsim::", "paxsim_assertion_failed",
+                          "paxosstore::", "absl::", "boost::", "std::", "__", "make_fcontext"}) {
     if (name.starts_with(own)) return "";
   }
   if (name.ends_with("()")) name.remove_suffix(2);
@@ -108,7 +106,12 @@ std::string FunctionAt(void* address) {
 Death Describe() {
   std::vector<std::string> stack;
   for (int i = 0; i < last.depth && stack.size() < kFramesShown; ++i) {
-    std::string function = FunctionAt(last.frames[static_cast<size_t>(i)]);
+    // After a signal, the frames are the handler, the kernel's return code and the faulting
+    // instruction.
+    // All other frames are return addresses, which may already belong to the next function.
+    const bool is_exact = last.signal != 0 && i == 2;
+    std::string function =
+        FunctionAt(static_cast<char*>(last.frames[static_cast<size_t>(i)]) - (is_exact ? 0 : 1));
     if (!function.empty()) stack.push_back(std::move(function));
   }
   Death death = std::move(last.death);

@@ -6,7 +6,7 @@
 #include "absl/strings/str_split.h"
 
 // The linker defines the bounds of the section in which PAXSIM_SOMETIMES lists its names.
-extern "C" __attribute__((weak)) const char __start_paxsim_sometimes[], __stop_paxsim_sometimes[];
+extern "C" __attribute__((weak)) const char __start_paxsim_branches[], __stop_paxsim_branches[];
 
 namespace paxsim {
 namespace {
@@ -44,8 +44,8 @@ absl::StatusOr<std::vector<NamedCase>> RegisteredTests::Find(
 
 std::vector<PointInfo> RegisteredTests::RareBranches() const {
   const absl::string_view section(
-      __start_paxsim_sometimes,
-      static_cast<size_t>(__stop_paxsim_sometimes - __start_paxsim_sometimes));
+      __start_paxsim_branches,
+      static_cast<size_t>(__stop_paxsim_branches - __start_paxsim_branches));
   const std::set<absl::string_view> names = absl::StrSplit(section, '\0', absl::SkipEmpty());
   std::vector<PointInfo> branches;
   for (const absl::string_view name : names) branches.push_back({{name.data(), name.size()}, ""});

@@ -61,7 +61,7 @@ struct Sim::Description {
 };
 
 struct Sim::Running {
-  std::optional<PayloadRecorder> recorder;
+  std::unique_ptr<Recorder> recorder;
   std::optional<Injector> injector;
   std::optional<Buggify> buggify;
   std::map<uint32_t, uint64_t> operations_done;  // the number of calls of Do for each client
@@ -160,10 +160,6 @@ void Sim::Faults(std::vector<FaultFamily> families, Duration time, FaultLimits l
   description.limits = limits;
 }
 
-void Sim::Faults(Swarm swarm, Duration time, FaultLimits limits) {
-  Faults(DrawSwarmOf(std::move(swarm), seed_), time, limits);
-}
-
 void Sim::OnFault(FaultKind kind, std::function<void(const Fault&)> handler) {
   Describe("OnFault").handlers.emplace_back(kind, std::move(handler));
 }
@@ -192,8 +188,10 @@ void Sim::Begin() {
   SortPlan(faults);
   Injector& injector = running_->injector.emplace(this, std::move(faults));
   for (const auto& [kind, handler] : description_->handlers) injector.Handle(kind, handler);
-  if (settings_.recording != nullptr)
-    injector.set_observer(running_->recorder.emplace(this, settings_.recording).faults());
+  if (settings_.recording != nullptr) {
+    running_->recorder = std::make_unique<PayloadRecorder>(this, settings_.recording);
+    injector.set_observer(running_->recorder->faults());
+  }
   running_->buggify.emplace(seed_, options_.buggify, &decisions_, &queue_);
   for (const auto& machine : machines_) Start(machine->id());
   for (const auto& workload : description_->workloads) workload();

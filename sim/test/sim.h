@@ -12,6 +12,7 @@
 #ifndef PAXOSSTORE_SIM_TEST_SIM_H_
 #define PAXOSSTORE_SIM_TEST_SIM_H_
 
+#include <concepts>
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -107,7 +108,10 @@ class Sim final : public Simulation {
   // Makes the first phase last for `time` (otherwise 10 s), with random faults of these families.
   void Faults(std::vector<FaultFamily> families, Duration time = Seconds(10),
               FaultLimits limits = {});
-  void Faults(Swarm swarm, Duration time = Seconds(10), FaultLimits limits = {});
+  void Faults(const std::same_as<Swarm> auto& swarm, Duration time = Seconds(10),
+              FaultLimits limits = {}) {
+    Faults(DrawSwarmOf(swarm, seed_), time, limits);
+  }
   // Makes `handler` carry out the faults of a kind that the test defines; see FaultsOfKind. The
   // handler runs between the events of the nodes. It can give a node work with Process::Spawn.
   void OnFault(FaultKind kind, std::function<void(const Fault&)> handler);

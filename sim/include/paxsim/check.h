@@ -32,10 +32,10 @@ void paxsim_count(const char* name, uint64_t amount);
   ((condition) ? (void)0 : paxsim_assertion_failed(#condition, __FILE__, __LINE__))
 // The name is also stored in a section of the executable, so that a campaign knows the points that
 // no run reaches.
-#define PAXSIM_SOMETIMES(name)                                                       \
-  do {                                                                               \
-    __asm__(".pushsection paxsim_sometimes, \"aR\"\n.asciz " #name "\n.popsection"); \
-    paxsim_sometimes(name);                                                          \
+#define PAXSIM_SOMETIMES(name)                                                      \
+  do {                                                                              \
+    __asm__(".pushsection paxsim_branches, \"aR\"\n.asciz " #name "\n.popsection"); \
+    paxsim_sometimes(name);                                                         \
   } while (0)
 #define PAXSIM_BUGGIFY(name) paxsim_buggify("" name)
 #define PAXSIM_COUNT(name, amount) paxsim_count("" name, amount)

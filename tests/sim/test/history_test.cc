@@ -11,7 +11,8 @@ PAXSIM_TEST(History, ADurableRegisterIsLinearizable, {.seeds = 50}) {
   sim.Run();
 }
 
-PAXSIM_TEST(History, AnAnswerBeforeTheSyncIsFound, {.seeds = 50, .expect_failure = "linearizability: no order"}) {
+PAXSIM_TEST(History, AnAnswerBeforeTheSyncIsFound,
+            {.seeds = 50, .expect_failure = "linearizability: no order"}) {
   DescribeRegister(sim, /*durable=*/false);
   sim.Run();
 }
@@ -34,7 +35,10 @@ TEST(History, OnlyAnUnknownWriteMayOrMayNotTakeEffect) {
   const auto unknown = [](Client&) { return std::nullopt; };
   const auto refused = [](Client& client) { return client.Refused(); };
   EXPECT_EQ(WriteAndRead(answered, 1), "");
-  EXPECT_THAT(WriteAndRead(answered, 0), testing::AllOf(testing::StartsWith("linearizability: key: "), testing::HasSubstr("write 1: 1"), testing::HasSubstr("read: 0")));
+  EXPECT_THAT(
+      WriteAndRead(answered, 0),
+      testing::AllOf(testing::StartsWith("linearizability: key: "),
+                     testing::HasSubstr("before: Register{1}"), testing::HasSubstr("read: 0")));
   EXPECT_EQ(WriteAndRead(unknown, 1), "");
   EXPECT_EQ(WriteAndRead(unknown, 0), "");
   EXPECT_NE(WriteAndRead(refused, 1), "");
