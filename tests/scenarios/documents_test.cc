@@ -96,7 +96,7 @@ TEST(Documents, DefaultsAreThoseOfTheCode) {
 }
 
 TEST(Documents, TheTableOfOraclesHasTheNamesThatAScenarioMayUse) {
-  std::ifstream file("sim/README.md");
+  std::ifstream file("sim/store/README.md");
   const std::regex row("\\| `[^|]*`, \"([^|\"]+)\" \\|.*");
   std::set<std::string> documented;
   for (std::string line; std::getline(file, line);) {

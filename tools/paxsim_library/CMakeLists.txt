@@ -1,0 +1,72 @@
+# Packs the general parts of the simulator into the archives that users link, and installs them with their headers:
+#
+#   cmake --build --preset dev --target paxsim_library
+#   cmake --install build/dev --component paxsim --prefix PREFIX
+#
+# The archives consist of the same object files that the store's own simulator links.
+find_package(GTest)
+if(NOT GTest_FOUND)
+  return()
+endif()
+include(GNUInstallDirs)
+include(CMakePackageConfigHelpers)
+
+# Appends the object files of `target`, and of all our libraries that it links, to the list `objects`.
+function(paxsim_collect target)
+  if(NOT TARGET ${target} OR "$<TARGET_OBJECTS:${target}>" IN_LIST objects)
+    return()
+  endif()
+  get_target_property(imported ${target} IMPORTED)
+  get_target_property(type ${target} TYPE)
+  if(imported OR NOT type STREQUAL STATIC_LIBRARY)
+    return()
+  endif()
+  list(APPEND objects $<TARGET_OBJECTS:${target}>)
+  if(TARGET ${target}_objects)
+    list(APPEND objects $<TARGET_OBJECTS:${target}_objects>)
+  endif()
+  get_target_property(libraries ${target} LINK_LIBRARIES)
+  foreach(library IN LISTS libraries)
+    paxsim_collect(${library})
+  endforeach()
+  set(objects ${objects} PARENT_SCOPE)
+endfunction()
+
+# paxsim_archive(NAME OBJECT...) makes and installs libNAME.a.
+function(paxsim_archive name)
+  add_library(${name}_archive STATIC ${ARGN})
+  set_target_properties(${name}_archive PROPERTIES OUTPUT_NAME ${name} LINKER_LANGUAGE CXX)
+  install(TARGETS ${name}_archive ARCHIVE COMPONENT paxsim)
+  add_dependencies(paxsim_library ${name}_archive)
+endfunction()
+
+add_custom_target(paxsim_library)
+set(objects "")
+foreach(target sim_test_cases paxsim_commands sim_properties)
+  paxsim_collect(${target})
+endforeach()
+paxsim_archive(paxsim ${objects})
+paxsim_archive(paxsim_posix $<TARGET_OBJECTS:sim_posix>)
+paxsim_archive(paxsim_main main.cc)
+target_link_libraries(paxsim_main_archive PRIVATE sim_test GTest::gtest paxosstore::warnings)
+target_compile_options(paxsim_main_archive PRIVATE ${PAXOSSTORE_BUILT_SOON})
+
+set(include "${CMAKE_INSTALL_INCLUDEDIR}/paxsim")
+install(DIRECTORY "${CMAKE_SOURCE_DIR}/sim/include/paxsim/" DESTINATION "${include}" COMPONENT paxsim)
+foreach(folder core/runtime sim/campaign sim/check sim/disk sim/faults sim/kernel sim/machines sim/network sim/os sim/posix
+    sim/process sim/properties sim/run sim/shrink sim/streams sim/test sim/trace reports/campaign reports/trace
+    tools/command_line tools/paxsim_commands)
+  file(GLOB headers CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/${folder}/*.h")
+  install(FILES ${headers} DESTINATION "${include}/${folder}" COMPONENT paxsim)
+endforeach()
+foreach(name buggify check codec counter fiber ids mix_seed name_hash named shell_quoted sometimes status_macros)
+  install(FILES "${CMAKE_SOURCE_DIR}/core/base/${name}.h" DESTINATION "${include}/core/base" COMPONENT paxsim)
+endforeach()
+install(FILES "${CMAKE_SOURCE_DIR}/net/console/progress_line.h" DESTINATION "${include}/net/console" COMPONENT paxsim)
+
+set(package "${CMAKE_INSTALL_LIBDIR}/cmake/paxsim")
+configure_package_config_file(paxsimConfig.cmake.in paxsimConfig.cmake INSTALL_DESTINATION "${package}"
+  PATH_VARS CMAKE_INSTALL_INCLUDEDIR CMAKE_INSTALL_LIBDIR)
+write_basic_package_version_file(paxsimConfigVersion.cmake COMPATIBILITY SameMinorVersion)
+install(FILES "${CMAKE_CURRENT_BINARY_DIR}/paxsimConfig.cmake" "${CMAKE_CURRENT_BINARY_DIR}/paxsimConfigVersion.cmake"
+  DESTINATION "${package}" COMPONENT paxsim)
