@@ -8,8 +8,9 @@ paxosstore_embed_text(OUT "${out}/time_line.cc" NAME kTimeLineTemplate FILES tem
 paxosstore_library(reports PLANTED
   SOURCES check_page.cc check_report.cc check_text.cc html.cc render.cc time_line_svg.cc units.cc text_summary.cc
     "${out}/page_html.cc" "${out}/page_css.cc" "${out}/check_html.cc" "${out}/check_css.cc" "${out}/time_line.cc"
-  LINK sim_check sim_store_run nlohmann_json::nlohmann_json absl::str_format absl::strings)
+  LINK sim_check sim_trace nlohmann_json::nlohmann_json absl::str_format absl::strings)
 add_subdirectory(campaign)
+add_subdirectory(store)
 add_subdirectory(trace)
 add_subdirectory(real)
 add_subdirectory(store/dump)

@@ -4,7 +4,7 @@
 #define PAXOSSTORE_SCENARIOS_BIND_H_
 
 #include "net/node/settings/fields.h"
-#include "sim/shrink/failure_case.h"
+#include "scenarios/failure_file.h"
 #include "sim/store/run/scenario.h"
 
 namespace paxosstore::scenarios {
@@ -21,7 +21,7 @@ void RejectInertParts(const FieldReader& in, const sim::Scenario& scenario);
 
 // Binds a StoredFailure message, except for the name of its scenario.
 template <typename Io>
-void BindFailure(const Io& io, sim::FailureCase* failing);
+void BindFailure(const Io& io, FailureFile* failing);
 
 // These bind the parts of a scenario. References to nodes and objects are resolved against the
 // parts that are already bound.

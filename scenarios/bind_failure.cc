@@ -19,7 +19,7 @@ void BindHash(const Io& io, uint64_t* hash) {
 }  // namespace
 
 template <typename Io>
-void BindFailure(const Io& io, sim::FailureCase* failing) {
+void BindFailure(const Io& io, FailureFile* failing) {
   io.Require("seed");
   io.Number("seed", 0, ~uint64_t{0}, &failing->seed);
   if (Io::kReads || !failing->bug.empty()) io.Text("bug", &failing->bug);
@@ -28,6 +28,7 @@ void BindFailure(const Io& io, sim::FailureCase* failing) {
     io.At("until", &until);
     failing->until = until;
   }
+  io.Texts("continue_past", &failing->continue_past);
   io.Require("expected");
   io.Sub("expected", true, [failing](const Io& in) {
     in.Require("oracle");
@@ -41,7 +42,7 @@ void BindFailure(const Io& io, sim::FailureCase* failing) {
   io.Sub("scenario", true, [failing](const Io& in) { BindScenario(in, &failing->scenario); });
 }
 
-template void BindFailure(const FieldReader&, sim::FailureCase*);
-template void BindFailure(const FieldWriter&, sim::FailureCase*);
+template void BindFailure(const FieldReader&, FailureFile*);
+template void BindFailure(const FieldWriter&, FailureFile*);
 
 }  // namespace paxosstore::scenarios

@@ -27,10 +27,10 @@ std::string NameOf(const std::string& file) {
 
 }  // namespace
 
-std::string WriteFailure(const sim::FailureCase& failing, const std::vector<std::string>& remarks) {
+std::string WriteFailure(const FailureFile& failing, const std::vector<std::string>& remarks) {
   std::string text;
   for (const std::string& remark : remarks) text += remark.empty() ? "#\n" : "# " + remark + "\n";
-  sim::FailureCase copy = failing;
+  FailureFile copy = failing;
   StoredFailure message;
   BindFailure(FieldWriter(&message), &copy);
   message.clear_scenario();
@@ -38,16 +38,16 @@ std::string WriteFailure(const sim::FailureCase& failing, const std::vector<std:
          Indented(WriteScenario(failing.scenario)) + "}\n";
 }
 
-absl::StatusOr<sim::FailureCase> ParseFailure(std::string_view text, const std::string& file) {
+absl::StatusOr<FailureFile> ParseFailure(std::string_view text, const std::string& file) {
   StoredFailure message;
-  sim::FailureCase failing;
+  FailureFile failing;
   failing.scenario.name = NameOf(file);
   RETURN_IF_ERROR(settings::ReadFields(text, file, &message,
                                        [&](const FieldReader& in) { BindFailure(in, &failing); }));
   return failing;
 }
 
-absl::StatusOr<sim::FailureCase> LoadFailure(const std::string& path) {
+absl::StatusOr<FailureFile> LoadFailure(const std::string& path) {
   ASSIGN_OR_RETURN(const std::string text, settings::ReadText(path));
   return ParseFailure(text, path);
 }

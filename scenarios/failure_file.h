@@ -2,23 +2,37 @@
 #ifndef PAXOSSTORE_SCENARIOS_FAILURE_FILE_H_
 #define PAXOSSTORE_SCENARIOS_FAILURE_FILE_H_
 
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "sim/shrink/failure_case.h"
+#include "sim/kernel/judge.h"
+#include "sim/store/run/scenario.h"
 
 namespace paxosstore::scenarios {
 
 inline constexpr char kFailureEnding[] = ".failure.textproto";
 
+// The contents of a stored failure: a sim::FailureCase (sim/run/subject.h) of the store.
+struct FailureFile {
+  sim::Scenario scenario;
+  uint64_t seed = 0;
+  std::optional<Instant> until;  // the virtual time at which the run stops; nullopt: no limit
+  std::vector<std::string> continue_past;  // as in sim::RunSettings
+  std::string bug;  // the name of the planted (deliberate) bug to activate; empty: none
+  sim::Failure failure;
+  uint64_t trace_hash = 0;
+};
+
 // Returns the text of the file: `remarks` as comment lines, then the part that ParseFailure reads.
-std::string WriteFailure(const sim::FailureCase& failing, const std::vector<std::string>& remarks);
+std::string WriteFailure(const FailureFile& failing, const std::vector<std::string>& remarks);
 
 // Errors name `file`, the line and the field.
-absl::StatusOr<sim::FailureCase> ParseFailure(std::string_view text, const std::string& file);
-absl::StatusOr<sim::FailureCase> LoadFailure(const std::string& path);
+absl::StatusOr<FailureFile> ParseFailure(std::string_view text, const std::string& file);
+absl::StatusOr<FailureFile> LoadFailure(const std::string& path);
 
 }  // namespace paxosstore::scenarios
 

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/campaign/catalogue.h"
 #include "sim/campaign/run_record.h"
 #include "sim/campaign/wait_row.h"
 
@@ -33,8 +34,7 @@ struct ScenarioRow {
   uint64_t events = 0;
   Duration virtual_time = {};
   uint64_t answered = 0, unknown = 0, not_done = 0;
-  uint64_t entries = 0;
-  uint64_t probed_images = 0;
+  sim::Counts counters = {};
   uint64_t reruns = 0;
   sim::Counts faults = {};
   std::map<std::string, ConditionCounts> conditions = {};  // The key describes the event.
@@ -61,7 +61,8 @@ struct CanaryRow {
   uint64_t expected_permille = 0;
 };
 struct Canaries {
-  uint64_t one_in = 0;  // one in this many seeds is a canary; 0: none requested
+  bool available = false;  // whether the program has bugs that can be canaries
+  uint64_t one_in = 0;     // one in this many seeds is a canary; 0: none requested
   uint64_t runs = 0;
   uint64_t found = 0;
   double expected = 0;          // of `runs`
@@ -74,6 +75,19 @@ struct SometimesRow {
   std::string name;
   std::string what;  // what has happened when the branch is passed
   uint64_t count = 0;
+};
+
+// The runs that continued past a violation that contains `text` (--continue-past). A run counts
+// only for the first such violation.
+struct KnownFailureRow {
+  std::string text;
+  uint64_t runs = 0;
+};
+
+// The latencies at healthy nodes while the other nodes were in the state `others`.
+struct LatencyRow {
+  std::string others;
+  sim::Latencies latencies;
 };
 
 // The only part that differs between equal campaigns.
@@ -104,7 +118,11 @@ struct CampaignReport {
   bool sometimes_required = false;      // then the campaign is red if a branch was never reached
   std::vector<SometimesRow> sometimes;  // in the catalogue's order
   std::vector<WaitRow> waits;           // only of runs with real nodes (`paxsim real`)
-  sim::LatenciesByFault latencies;      // only of simulated runs
+  std::vector<LatencyRow> latencies;    // only of simulated runs
+  std::vector<KnownFailureRow> known_failures;
+  // The kinds of faults that the program has, including all that were injected.
+  std::vector<sim::Catalogue::Kind> fault_kinds;
+  std::vector<sim::Catalogue::Counter> counters;  // the counters that have their own column
   Timing timing;
 
   // No failure, canaries found, every `when` fired, no run missing, and all rare branches reached

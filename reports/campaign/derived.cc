@@ -13,24 +13,16 @@ std::optional<double> Ratio(double amount, uint64_t time, double units_per_secon
 
 }  // namespace
 
-uint64_t CountOf(const sim::Counts& faults, sim::FaultKind kind) {
-  return faults[static_cast<size_t>(kind)];
-}
-
-std::vector<sim::FaultKind> InjectingKinds() {
-  std::vector<sim::FaultKind> kinds;
-  for (size_t i = 0; i < sim::kFaultKinds; ++i) {
-    if (sim::Injects(static_cast<sim::FaultKind>(i))) {
-      kinds.push_back(static_cast<sim::FaultKind>(i));
-    }
-  }
-  return kinds;
-}
-
 uint64_t FaultsInjected(const sim::Counts& faults) {
   uint64_t sum = 0;
-  for (const sim::FaultKind kind : InjectingKinds()) sum += CountOf(faults, kind);
+  for (const auto& [kind, count] : faults) sum += count;
   return sum;
+}
+
+sim::Counts OtherCounters(const CampaignReport& report, const ScenarioRow& row) {
+  sim::Counts others = row.counters;
+  for (const sim::Catalogue::Counter& counter : report.counters) others.erase(counter.name);
+  return others;
 }
 
 std::vector<const SometimesRow*> NeverReached(const CampaignReport& report) {

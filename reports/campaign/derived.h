@@ -12,11 +12,10 @@
 
 namespace paxosstore::reports {
 
-// The number of faults, without events that end one.
+// The number of faults of all kinds.
 uint64_t FaultsInjected(const sim::Counts& faults);
-// Kinds that begin a fault, in the catalogue's order.
-std::vector<sim::FaultKind> InjectingKinds();
-uint64_t CountOf(const sim::Counts& faults, sim::FaultKind kind);
+// The counters of `row` that are not among CampaignReport::counters.
+sim::Counts OtherCounters(const CampaignReport& report, const ScenarioRow& row);
 
 std::vector<const SometimesRow*> NeverReached(const CampaignReport& report);
 

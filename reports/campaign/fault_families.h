@@ -2,20 +2,22 @@
 #ifndef PAXOSSTORE_REPORTS_CAMPAIGN_FAULT_FAMILIES_H_
 #define PAXOSSTORE_REPORTS_CAMPAIGN_FAULT_FAMILIES_H_
 
+#include <string>
 #include <string_view>
 #include <vector>
 
-#include "sim/faults/fault.h"
+#include "reports/campaign/campaign_report.h"
 
 namespace paxosstore::reports {
 
 struct FaultFamily {
   std::string_view name;  // "Process"
-  std::vector<sim::FaultKind> kinds;
+  std::vector<std::string> kinds;
 };
 
-// All kinds that start a fault, each once, in the order of the catalogue within a family.
-std::vector<FaultFamily> FaultFamilies();
+// The report's kinds of faults, each once, in the order of the catalogue within a family. No family
+// is empty.
+std::vector<FaultFamily> FaultFamilies(const CampaignReport& report);
 
 }  // namespace paxosstore::reports
 

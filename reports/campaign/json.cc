@@ -22,30 +22,33 @@ ordered_json OrNull(const std::string& text) {
   return text.empty() ? ordered_json(nullptr) : ordered_json(text);
 }
 
-ordered_json FaultsByKind(const sim::Counts& faults) {
+ordered_json FaultsByKind(const CampaignReport& report, const sim::Counts& faults) {
   ordered_json json = ordered_json::object();
-  for (const sim::FaultKind kind : InjectingKinds()) {
-    json[std::string(sim::ToString(kind))] = CountOf(faults, kind);
+  for (const sim::Catalogue::Kind& kind : report.fault_kinds) {
+    json[kind.name] = sim::CountOf(faults, kind.name);
   }
   return json;
 }
 
-ordered_json Row(const ScenarioRow& row) {
-  return {{"scenario", row.path},
-          {"name", row.name},
-          {"runs", row.runs},
-          {"failures", row.failures},
-          {"excused", row.allowed_failures},
-          {"events", row.events},
-          {"virtual_ms", row.virtual_time.ns / 1'000'000},
-          {"answered", row.answered},
-          {"unknown", row.unknown},
-          {"not_done", row.not_done},
-          {"entries", row.entries},
-          {"probed_images", row.probed_images},
-          {"reruns", row.reruns},
-          {"faults", FaultsInjected(row.faults)},
-          {"faults_by_kind", FaultsByKind(row.faults)}};
+ordered_json Row(const CampaignReport& report, const ScenarioRow& row) {
+  ordered_json json = {{"scenario", row.path},
+                       {"name", row.name},
+                       {"runs", row.runs},
+                       {"failures", row.failures},
+                       {"excused", row.allowed_failures},
+                       {"events", row.events},
+                       {"virtual_ms", row.virtual_time.ns / 1'000'000},
+                       {"answered", row.answered},
+                       {"unknown", row.unknown},
+                       {"not_done", row.not_done}};
+  for (const sim::Catalogue::Counter& counter : report.counters) {
+    json[counter.name] = sim::CountOf(row.counters, counter.name);
+  }
+  for (const auto& [name, count] : OtherCounters(report, row)) json["counters"][name] = count;
+  json["reruns"] = row.reruns;
+  json["faults"] = FaultsInjected(row.faults);
+  json["faults_by_kind"] = FaultsByKind(report, row.faults);
+  return json;
 }
 
 ordered_json Group(const CampaignReport& report, const FailureGroup& group) {
@@ -80,6 +83,11 @@ void AddFailures(const CampaignReport& report, ordered_json* json) {
   }
   (*json)["groups"] = std::move(groups);
   (*json)["failures"] = std::move(failures);
+  ordered_json known = ordered_json::array();
+  for (const KnownFailureRow& row : report.known_failures) {
+    known.push_back({{"text", row.text}, {"runs", row.runs}});
+  }
+  (*json)["continued_past"] = std::move(known);
 }
 
 ordered_json CanariesJson(const Canaries& canaries) {
@@ -139,10 +147,8 @@ ordered_json WaitsJson(const CampaignReport& report) {
 
 ordered_json LatenciesJson(const CampaignReport& report) {
   ordered_json rows = ordered_json::array();
-  for (size_t i = 0; i < report.latencies.size(); ++i) {
-    const sim::Latencies& row = report.latencies[i];
-    if (row == sim::Latencies()) continue;
-    rows.push_back({{"others", sim::kNodeFaultNames[i]},
+  for (const auto& [others, row] : report.latencies) {
+    rows.push_back({{"others", others},
                     {"answers", row.answers},
                     {"mean_us", row.mean().ns / 1000},
                     {"slowest_us", row.slowest.ns / 1000},
@@ -153,7 +159,7 @@ ordered_json LatenciesJson(const CampaignReport& report) {
 
 ordered_json Head(const CampaignReport& report) {
   ordered_json troubles = ordered_json::array(), scenarios = ordered_json::array();
-  for (const ScenarioRow& row : report.scenarios) scenarios.push_back(Row(row));
+  for (const ScenarioRow& row : report.scenarios) scenarios.push_back(Row(report, row));
   for (const Trouble trouble : TroublesOf(report)) troubles.push_back(InWords(trouble, report));
   return {{"format", 1},
           {"title", report.title},
@@ -170,7 +176,7 @@ ordered_json Head(const CampaignReport& report) {
           {"missing_shards", report.missing_shards},
           {"missing_runs", report.missing_runs},
           {"trace_hash", Hash(report.trace_hash)},
-          {"all", Row(report.all)},
+          {"all", Row(report, report.all)},
           {"scenarios", scenarios}};
 }
 

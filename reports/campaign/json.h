@@ -24,13 +24,15 @@ namespace paxosstore::reports {
 //   trace_hash       of all runs, 16 hexadecimal digits
 //   all              the sums, like a scenario
 //   scenarios[]      scenario (its path), name, runs, failures, excused, events, virtual_ms,
-//                    answered, unknown, not_done, entries, probed_images, reruns, faults (their
-//                    number), faults_by_kind {kind: number}
+//                    answered, unknown, not_done, each counter of the catalogue by its name,
+//                    counters {name: number} if there are others, reruns, faults (their number),
+//                    faults_by_kind {kind: number}
 //   groups[]         failures by signature: signature, oracle, runs, first_seed, scenarios
 //                    {name: runs}, stored and trace (paths relative to the report's folder, or
 //                    null), small_size (or null)
 //   failures[]       all runs that failed, by signature: scenario, seed, oracle, signature, what,
 //                    time_us, event, trace_hash, replay
+//   continued_past[] text (of --continue-past), runs (that met such a failure)
 //   canaries         null, or one_in, runs, found, expected, probability, too_few, and bugs[]: bug,
 //                    scenario, runs, found, expected_permille
 //   sometimes        null if not counted, or {branch: number}

@@ -56,6 +56,14 @@ std::string Href(std::string_view path) {
   return href;
 }
 
+// Returns the counters of the catalogue that some run has counted.
+std::vector<sim::Catalogue::Counter> ShownCounters(const CampaignReport& report) {
+  std::vector<sim::Catalogue::Counter> shown = report.counters;
+  std::erase_if(shown,
+                [&](const auto& c) { return sim::CountOf(report.all.counters, c.name) == 0; });
+  return shown;
+}
+
 TemplateData HeaderSection(const CampaignReport& report) {
   const std::vector<Trouble> troubles = TroublesOf(report);
   const bool good = troubles.empty();
@@ -64,6 +72,7 @@ TemplateData HeaderSection(const CampaignReport& report) {
   TemplateData paragraphs;
   if (good) paragraphs.push_back(PassedInWords(report));
   for (const Trouble trouble : troubles) paragraphs.push_back(InWords(trouble, report));
+  for (const KnownFailureRow& row : report.known_failures) paragraphs.push_back(InWords(row));
   for (const std::string& caveat : CaveatsOf(report)) paragraphs.push_back(caveat);
   return {{"style", good ? "good" : (bad ? "bad" : "unsure")},
           {"sign", good ? "✓" : (bad ? "✗" : "?")},
@@ -94,8 +103,10 @@ TemplateData TilesSection(const CampaignReport& report) {
   add("events", amount(all.events));
   add("faults injected", amount(FaultsInjected(all.faults)));
   add("operations checked", amount(all.answered + all.unknown));
-  add("entries chosen", amount(all.entries));
-  if (all.probed_images > 0) add("power cuts tried", amount(all.probed_images));
+  for (const sim::Catalogue::Counter& counter : ShownCounters(report)) {
+    add(counter.title.c_str(), amount(sim::CountOf(all.counters, counter.name)));
+  }
+  for (const auto& [name, count] : OtherCounters(report, all)) add(name.c_str(), amount(count));
   if (report.timing.wall_ms > 0) {
     add(report.shards > 1 ? "wall time, all shards" : "wall time", LongTime(report.timing.wall_ms));
   }
@@ -126,6 +137,7 @@ TemplateData ConfidenceSection(const CampaignReport& report) {
           {"bound", OneIn(ShareBelow(0, all.runs))},
           {"failed", failed},
           {"least_run", least_run},
+          {"no_canaries", report.canaries.available && report.canaries.runs == 0},
           {"unjudged", report.unjudged}};
 }
 
@@ -193,16 +205,18 @@ std::string PassRate(const ScenarioRow& row) {
   return absl::StrFormat("%d.%02d %%", hundredths / 100, hundredths % 100);
 }
 
-TemplateData ScenarioData(const ScenarioRow& row, const ScenarioRow& all) {
+TemplateData ScenarioData(const CampaignReport& report, const ScenarioRow& row) {
   constexpr size_t kNameMax = 40;
   TemplateData cells;
-  if (all.allowed_failures > 0) cells.push_back(AmountIfAny(row.allowed_failures));
+  if (report.all.allowed_failures > 0) cells.push_back(AmountIfAny(row.allowed_failures));
   cells.push_back(AmountIfAny(row.events));
   cells.push_back(VirtualTime(row));
-  for (const uint64_t n : {row.answered, row.unknown, row.entries, FaultsInjected(row.faults)}) {
+  for (const uint64_t n : {row.answered, row.unknown, FaultsInjected(row.faults)}) {
     cells.push_back(AmountIfAny(n));
   }
-  if (all.probed_images > 0) cells.push_back(AmountIfAny(row.probed_images));
+  for (const sim::Catalogue::Counter& counter : ShownCounters(report)) {
+    cells.push_back(AmountIfAny(sim::CountOf(row.counters, counter.name)));
+  }
   return {{"name", sim::Shortened(row.name, kNameMax)},
           {"runs", Grouped(row.runs)},
           {"rate", PassRate(row)},
@@ -217,23 +231,28 @@ TemplateData ScenariosSection(const CampaignReport& report) {
   std::vector<ScenarioRow> sorted = report.scenarios;
   std::ranges::stable_sort(sorted, std::greater(), &ScenarioRow::failures);
   TemplateData rows, parts;
-  for (const ScenarioRow& row : sorted) rows.push_back(ScenarioData(row, all));
+  for (const ScenarioRow& row : sorted) rows.push_back(ScenarioData(report, row));
   parts.push_back({{"total", false}, {"rows", rows}});
-  if (rows.size() > 1) parts.push_back({{"total", true}, {"rows", ScenarioData(all, all)}});
-  return {
-      {"excused", all.allowed_failures > 0}, {"images", all.probed_images > 0}, {"parts", parts}};
+  if (rows.size() > 1) parts.push_back({{"total", true}, {"rows", ScenarioData(report, all)}});
+  TemplateData counters;
+  for (const sim::Catalogue::Counter& counter : ShownCounters(report)) {
+    counters.push_back({{"column", counter.column}, {"meaning", counter.meaning}});
+  }
+  return {{"excused", all.allowed_failures > 0}, {"counters", counters}, {"parts", parts}};
 }
 
-TemplateData FaultsSection(const sim::Counts& faults) {
+TemplateData FaultsSection(const CampaignReport& report) {
+  const sim::Counts& faults = report.all.faults;
   if (FaultsInjected(faults) == 0) return nullptr;
-  const uint64_t most = std::ranges::max(faults);
+  uint64_t most = 0;
+  for (const auto& [kind, count] : faults) most = std::max(most, count);
   TemplateData families;
-  for (const FaultFamily& family : FaultFamilies()) {
+  for (const FaultFamily& family : FaultFamilies(report)) {
     TemplateData rows;
-    for (const sim::FaultKind kind : family.kinds) {
-      const uint64_t count = CountOf(faults, kind);
+    for (const std::string& kind : family.kinds) {
+      const uint64_t count = sim::CountOf(faults, kind);
       if (count == 0) continue;
-      rows.push_back({{"kind", sim::ToString(kind)},
+      rows.push_back({{"kind", kind},
                       {"percent", OneDecimal(Fraction(100 * count, most))},
                       {"count", Grouped(count)}});
     }
@@ -241,9 +260,9 @@ TemplateData FaultsSection(const sim::Counts& faults) {
   }
   std::string never;
   size_t never_count = 0;
-  for (const sim::FaultKind kind : InjectingKinds()) {
-    if (CountOf(faults, kind) > 0) continue;
-    never += (never_count++ == 0 ? "" : ", ") + std::string(sim::ToString(kind));
+  for (const sim::Catalogue::Kind& kind : report.fault_kinds) {
+    if (sim::CountOf(faults, kind.name) > 0) continue;
+    never += (never_count++ == 0 ? "" : ", ") + kind.name;
   }
   return {{"families", families}, {"never", never}, {"never_count", Count(never_count, "kind")}};
 }
@@ -265,21 +284,19 @@ TemplateData WaitsSection(const CampaignReport& report) {
 TemplateData LatenciesSection(const CampaignReport& report) {
   const auto cell = [](Duration time) { return Elapsed(static_cast<uint64_t>(time.ns / 1000)); };
   TemplateData rows;
-  for (size_t i = 0; i < report.latencies.size(); ++i) {
-    const sim::Latencies& row = report.latencies[i];
-    if (row == sim::Latencies()) continue;
+  for (const auto& [others, row] : report.latencies) {
     const TemplateData cells = {Grouped(row.answers), cell(row.mean()), cell(row.slowest),
                                 cell(row.longest_gap)};
-    rows.push_back({{"fault", sim::kNodeFaultNames[i]}, {"cells", cells}});
+    rows.push_back({{"fault", others}, {"cells", cells}});
   }
   if (rows.empty()) return nullptr;
   return {{"rows", rows}};
 }
 
 // A cell shows the number of digits of its count, and is null for 0.
-TemplateData MatrixCell(const ScenarioRow& row, sim::FaultKind kind) {
+TemplateData MatrixCell(const ScenarioRow& row, const std::string& kind) {
   constexpr size_t kShades = 7;
-  const uint64_t count = CountOf(row.faults, kind);
+  const uint64_t count = sim::CountOf(row.faults, kind);
   if (count == 0) return nullptr;
   const size_t digits = std::to_string(count).size();
   return {{"scenario", row.name},
@@ -288,20 +305,20 @@ TemplateData MatrixCell(const ScenarioRow& row, sim::FaultKind kind) {
           {"shade", std::min(digits, kShades)}};
 }
 
-TemplateData MatrixData(std::span<const ScenarioRow> scenarios, const sim::Counts& all) {
+TemplateData MatrixData(const CampaignReport& report, std::span<const ScenarioRow> scenarios) {
   constexpr size_t kNameMax = 30;
   TemplateData columns, families;
   for (const ScenarioRow& row : scenarios) {
     columns.push_back(
         {{"name", sim::Shortened(row.name, kNameMax)}, {"none", FaultsInjected(row.faults) == 0}});
   }
-  for (const FaultFamily& family : FaultFamilies()) {
+  for (const FaultFamily& family : FaultFamilies(report)) {
     TemplateData rows;
-    for (const sim::FaultKind kind : family.kinds) {
+    for (const std::string& kind : family.kinds) {
       TemplateData cells;
       for (const ScenarioRow& row : scenarios) cells.push_back(MatrixCell(row, kind));
-      const std::string total = AmountIfAny(CountOf(all, kind));
-      rows.push_back({{"kind", sim::ToString(kind)}, {"total", total}, {"cells", cells}});
+      const std::string total = AmountIfAny(sim::CountOf(report.all.faults, kind));
+      rows.push_back({{"kind", kind}, {"total", total}, {"cells", cells}});
     }
     families.push_back({{"name", family.name}, {"rows", rows}});
   }
@@ -322,7 +339,7 @@ TemplateData CoverageSection(const CampaignReport& report) {
   const size_t columns = (rows.size() + tables - 1) / tables;
   for (size_t at = 0; at < rows.size(); at += columns) {
     const size_t count = std::min(columns, rows.size() - at);
-    matrices.push_back(MatrixData(rows.subspan(at, count), report.all.faults));
+    matrices.push_back(MatrixData(report, rows.subspan(at, count)));
   }
   return {{"faultless", faultless},
           {"faultless_count", CountIfAny(faultless.size(), "scenario")},
@@ -424,7 +441,7 @@ std::string CampaignPage(const CampaignReport& report) {
                              {"confidence", ConfidenceSection(report)},
                              {"failures", FailuresSection(report)},
                              {"scenarios", ScenariosSection(report)},
-                             {"faults", FaultsSection(report.all.faults)},
+                             {"faults", FaultsSection(report)},
                              {"waits", WaitsSection(report)},
                              {"latencies", LatenciesSection(report)},
                              {"coverage", CoverageSection(report)},

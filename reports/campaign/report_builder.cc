@@ -7,9 +7,6 @@
 #include "absl/strings/str_format.h"
 #include "sim/campaign/campaign.h"
 #include "sim/shrink/failure_case.h"
-#include "sim/store/bugs/canary_bugs.h"
-#include "sim/store/run/code_points.h"
-#include "sim/store/run/planted.h"
 
 namespace paxosstore::paxsim {
 namespace {
@@ -31,10 +28,9 @@ void AddRun(const reports::RunRecord& run, reports::ScenarioRow* row) {
   row->answered += run.answered;
   row->unknown += run.unknown;
   row->not_done += run.not_done;
-  row->entries += run.entries;
-  row->probed_images += run.probed_images;
+  sim::AddCounts(run.counters, &row->counters);
   row->reruns += run.rerun ? 1 : 0;
-  for (size_t i = 0; i < row->faults.size(); ++i) row->faults[i] += run.faults[i];
+  sim::AddCounts(run.faults, &row->faults);
   for (const auto& [event, fired] : run.conditions) {
     ++row->conditions[event].runs;
     row->conditions[event].fired += fired ? 1 : 0;
@@ -68,15 +64,19 @@ ReportBuilder::ReportBuilder(CampaignHeader header) : header_(std::move(header))
   report_.seeds = header_.seeds;
   report_.asked_time_ms = header_.time_ms;
   report_.shards = header_.shard.count;
-  sometimes_.resize(sim::SometimesPoints().size());
-  report_.sometimes_counted = !header_.plain;
+  report_.fault_kinds = header_.catalogue.fault_kinds;
+  report_.counters = header_.catalogue.counters;
+  for (const std::string& text : header_.continue_past) report_.known_failures.push_back({text});
+  report_.canaries.available = !header_.catalogue.canaries.empty();
+  report_.sometimes_counted = header_.counts_rare_branches;
   report_.sometimes_required = header_.require_sometimes;
   report_.canaries.one_in = header_.canary_one_in;
   report_.all.name = "all";
   for (const CampaignHeader::Scenario& scenario : header_.scenarios) {
     rows_[scenario.path] = report_.scenarios.size();
+    const std::string stem = std::filesystem::path(scenario.path).stem().string();
     report_.scenarios.push_back(
-        {.name = std::filesystem::path(scenario.path).stem().string(), .path = scenario.path});
+        {.name = scenario.name.empty() ? stem : scenario.name, .path = scenario.path});
   }
   report_.timing.scenario_cpu_us.resize(report_.scenarios.size());
 }
@@ -108,8 +108,11 @@ void ReportBuilder::AddHonest(const reports::RunRecord& run) {
     AddRun(run, &report_.scenarios[row->second]);
     report_.timing.scenario_cpu_us[row->second] += run.cpu_us;
   }
-  for (size_t i = 0; i < run.latencies.size(); ++i) report_.latencies[i].Add(run.latencies[i]);
-  sim::AddSometimes(run.sometimes, &sometimes_);
+  for (const auto& [others, latencies] : run.latencies) latencies_[others].Add(latencies);
+  sim::AddCounts(run.sometimes, &sometimes_);
+  for (reports::KnownFailureRow& row : report_.known_failures) {
+    if (row.text == run.known_failure) ++row.runs;
+  }
   if (!run.failure.has_value()) return;
   const std::string signature = sim::SignatureOf(*run.failure);
   groups_[signature].signature = signature;
@@ -138,13 +141,15 @@ reports::Canaries ReportBuilder::FinishCanaries() const {
   reports::Canaries canaries = report_.canaries;
   uint64_t expected_permille = 0;
   std::vector<uint64_t> chances;
-  const std::vector<CanaryBug> bugs = CanaryBugs();
+  const std::vector<sim::Catalogue::Bug>& bugs = header_.catalogue.canaries;
   for (const auto& [name, counted] : canaries_) {
     reports::CanaryRow& row = canaries.rows.emplace_back(counted);
     row.bug = name;
-    if (const auto info = sim::FindPlantedBug(name)) row.mechanism = info->mechanism;
-    const auto bug = std::ranges::find(bugs, name, &CanaryBug::name);
-    if (bug != bugs.end()) row.expected_permille = bug->expected_permille;
+    const auto bug = std::ranges::find(bugs, name, &sim::Catalogue::Bug::name);
+    if (bug != bugs.end()) {
+      row.mechanism = bug->mechanism;
+      row.expected_permille = bug->expected_permille;
+    }
     canaries.runs += row.runs;
     canaries.found += row.found;
     expected_permille += row.expected_permille * row.runs;
@@ -156,6 +161,26 @@ reports::Canaries ReportBuilder::FinishCanaries() const {
   return canaries;
 }
 
+void ReportBuilder::FinishCounts(reports::CampaignReport* report) const {
+  for (const auto& [name, count] : report->all.faults) {
+    if (std::ranges::count(report->fault_kinds, name, &sim::Catalogue::Kind::name) > 0) continue;
+    report->fault_kinds.push_back({name, sim::kOtherFaults});
+  }
+  std::map<std::string, sim::Latencies> latencies = latencies_;
+  for (const std::string& others : header_.catalogue.latencies) {
+    const auto found = latencies.extract(others);
+    if (!found.empty()) report->latencies.push_back({others, found.mapped()});
+  }
+  for (const auto& [others, row] : latencies) report->latencies.push_back({others, row});
+  if (!report->sometimes_counted) return;
+  sim::Counts unlisted = sometimes_;
+  for (const auto& [name, what] : header_.catalogue.rare_branches) {
+    report->sometimes.push_back({name, what, sim::CountOf(sometimes_, name)});
+    unlisted.erase(name);
+  }
+  for (const auto& [name, count] : unlisted) report->sometimes.push_back({name, "", count});
+}
+
 reports::CampaignReport ReportBuilder::Finish() const {
   reports::CampaignReport report = report_;
   for (const auto& [signature, group] : groups_) {
@@ -164,11 +189,7 @@ reports::CampaignReport ReportBuilder::Finish() const {
   }
   std::sort(report.groups.begin(), report.groups.end(),
             [](const auto& a, const auto& b) { return BySeed(a.runs.front(), b.runs.front()); });
-  for (const sim::PointInfo& point : sim::SometimesPoints()) {
-    if (!report.sometimes_counted) break;
-    report.sometimes.push_back(
-        {std::string(point.name), std::string(point.what), sim::CountOf(sometimes_, point.name)});
-  }
+  FinishCounts(&report);
   report.canaries = FinishCanaries();
   report.missing_runs = MissingRuns();
   for (const auto& [index, time] : shards_) report.timing.wall_ms += time;

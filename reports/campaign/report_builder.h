@@ -32,6 +32,8 @@ class ReportBuilder {
  private:
   void AddHonest(const reports::RunRecord& run);
   reports::Canaries FinishCanaries() const;
+  // Lists what the runs have counted by name: first the names of the catalogue, then the others.
+  void FinishCounts(reports::CampaignReport* report) const;
   uint64_t MissingRuns() const;
 
   const CampaignHeader header_;
@@ -39,7 +41,8 @@ class ReportBuilder {
   std::map<std::string, size_t> rows_;  // Maps a scenario's path to its row.
   std::map<std::string, reports::FailureGroup> groups_;
   std::map<std::string, reports::CanaryRow> canaries_;
-  Counts sometimes_;
+  sim::Counts sometimes_;
+  std::map<std::string, sim::Latencies> latencies_;
   std::map<uint32_t, uint64_t> shards_;  // Maps a shard's index to its wall time in ms.
   // Maps a seed to the digest of its result. This map is never iterated.
   absl::flat_hash_map<uint64_t, uint64_t> results_;

@@ -7,6 +7,7 @@
 #include "reports/campaign/derived.h"
 #include "reports/campaign/verdict.h"
 #include "reports/render.h"
+#include "reports/text_summary.h"
 #include "reports/units.h"
 #include "sim/check/shown_text.h"
 
@@ -46,7 +47,7 @@ std::string CanariesLine(const Canaries& canaries) {
 
 // All of them where nothing else lists them, or where they are why the campaign is red.
 std::string Branches(const CampaignReport& report, const CampaignFiles& files) {
-  if (!report.sometimes_counted) return "";
+  if (!report.sometimes_counted || report.sometimes.empty()) return "";
   const std::vector<const SometimesRow*> never = NeverReached(report);
   std::string text =
       absl::StrFormat("%d of %d rare branches reached\n", report.sometimes.size() - never.size(),
@@ -66,6 +67,12 @@ std::string Unjudged(const CampaignReport& report) {
   return text;
 }
 
+std::string KnownLines(const CampaignReport& report) {
+  std::string text;
+  for (const KnownFailureRow& row : report.known_failures) text += Shown(InWords(row)) + "\n";
+  return text;
+}
+
 std::string File(const char* name, const std::string& path) {
   return path.empty() ? "" : absl::StrFormat("%-6s %s\n", name, Shown(path));
 }
@@ -79,12 +86,37 @@ std::string Verdict(const CampaignReport& report) {
   return Shown(text) + "\n";
 }
 
+double InSeconds(int64_t ns) { return static_cast<double>(ns) / 1e9; }
+
+std::string TableRow(const ScenarioRow& row, uint64_t cpu_us) {
+  const double cpu = static_cast<double>(std::max<uint64_t>(cpu_us, 1)) / 1e6;
+  return absl::StrFormat("%-24s %7d %6d %9s %10.0fs %9s %9s %11s\n", row.name, row.runs,
+                         row.failures, Thousands(row.events), InSeconds(row.virtual_time.ns),
+                         Thousands(row.answered), Thousands(FaultsInjected(row.faults)),
+                         Thousands(static_cast<uint64_t>(static_cast<double>(row.events) / cpu)));
+}
+
 }  // namespace
+
+std::string CampaignTable(const CampaignReport& report) {
+  std::string text =
+      absl::StrFormat("%-24s %7s %6s %9s %11s %9s %9s %11s\n", "scenario", "runs", "failed",
+                      "events", "virtual", "answered", "faults", "events/cpu-s");
+  for (size_t i = 0; i < report.scenarios.size(); ++i) {
+    text += TableRow(report.scenarios[i], report.timing.scenario_cpu_us[i]);
+  }
+  text += TableRow(report.all, report.timing.cpu_us);
+  const double wall = static_cast<double>(std::max<uint64_t>(report.timing.wall_ms, 1)) / 1e3;
+  text += absl::StrFormat("%.1f s: %.1f runs/s, %.0f times real time\n", wall,
+                          static_cast<double>(report.all.runs) / wall,
+                          InSeconds(report.all.virtual_time.ns) / wall);
+  return text;
+}
 
 std::string CampaignText(const CampaignReport& report, const CampaignFiles& files) {
   return Branches(report, files) + CanariesLine(report.canaries) +
          absl::StrFormat("hash of all traces %016x\n", report.trace_hash) + Groups(report, files) +
-         Unjudged(report) + Verdict(report) + File("page", files.page) +
+         KnownLines(report) + Unjudged(report) + Verdict(report) + File("page", files.page) +
          File("JUnit", files.junit) + File("JSON", files.json);
 }
 

@@ -1,4 +1,4 @@
-// The last lines of a campaign on a terminal, below the table of its scenarios.
+// A campaign on a terminal: the table of its scenarios, and the lines below it.
 #ifndef PAXOSSTORE_REPORTS_CAMPAIGN_TEXT_H_
 #define PAXOSSTORE_REPORTS_CAMPAIGN_TEXT_H_
 
@@ -15,6 +15,9 @@ struct CampaignFiles {
   std::string junit = {};
   std::string json = {};
 };
+
+// The table at the end of a campaign: a line for each scenario, the sums, and the speed.
+std::string CampaignTable(const CampaignReport& report);
 
 // Failures by signature with their replay commands, canaries, branches that were never reached, the
 // verdict, and the files. If there is a page, shows only the first of each. Never more than a few

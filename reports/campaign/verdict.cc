@@ -119,6 +119,11 @@ std::string InWords(Trouble trouble, const CampaignReport& report) {
   return "There is no run to judge by.";
 }
 
+std::string InWords(const KnownFailureRow& known) {
+  return (known.runs == 0 ? "No run" : Count(known.runs, "run")) + " met the known failure \"" +
+         known.text + "\".";
+}
+
 std::string PassedInWords(const CampaignReport& report) {
   std::string text = report.all.runs == 1 ? "The one run passed"
                                           : "All " + Count(report.all.runs, "run") + " passed";

@@ -29,6 +29,7 @@ std::string Headline(const CampaignReport& report);
 
 // Complete sentences, not escaped.
 std::string InWords(Trouble trouble, const CampaignReport& report);
+std::string InWords(const KnownFailureRow& known);
 // For a campaign without any trouble.
 std::string PassedInWords(const CampaignReport& report);
 // What the campaign was too short to test, in complete sentences. This does not make it red.

@@ -9,6 +9,8 @@
 #include "scenarios/writer.h"
 #include "sim/campaign/digest.h"
 #include "sim/campaign/one_run.h"
+#include "sim/store/subject/store_case.h"
+#include "sim/store/subject/store_catalogue.h"
 
 namespace paxosstore::paxsim {
 namespace {
@@ -22,7 +24,8 @@ CampaignHeader HeaderOf(const NamedScenario& named, uint64_t first_seed, uint64_
   header.seeds = seeds;
   header.title = named.scenario.name + ", real nodes";
   header.command = command;
-  header.plain = true;  // Real nodes do not count rare branches.
+  header.catalogue = sim::StoreCatalogue();
+  header.counts_rare_branches = false;  // Real nodes do not count rare branches.
   return header;
 }
 
@@ -33,7 +36,7 @@ RealCampaign::RealCampaign(const NamedScenario& scenario, uint64_t first_seed, u
     : path_(scenario.path), builder_(HeaderOf(scenario, first_seed, seeds, command)) {}
 
 void RealCampaign::Add(const real::RealReport& report, const std::string& replay) {
-  reports::RunRecord run = RecordOf(report.run, path_);
+  reports::RunRecord run = RecordOf(sim::ResultOf(report.run), report.run.seed, path_);
   // An undecided run counts as a failure.
   if (!run.failure.has_value() && !report.undecided.empty()) {
     run.failure = sim::Failure{"undecided",

@@ -64,11 +64,8 @@ void Campaign::Collect(uint64_t task, const WorkerPool::Outcome& outcome) {
 }
 
 bool Campaign::Run() {
-  std::unique_ptr<sim::ReplicaMaker> guests;  // Each worker process has its own copy.
-  WorkerPool pool(plan_.jobs, [this, &guests](uint64_t task) {
-    if (guests == nullptr && plan_.start_guests) guests = plan_.start_guests();
-    return RunLine(RunOne(plan_, SeedOf(task), guests.get()));
-  });
+  WorkerPool pool(plan_.jobs,
+                  [this](uint64_t task) { return RunLine(RunOne(plan_, SeedOf(task))); });
   pool.LimitTasksTo(plan_.run_limit);
   const bool ran = pool.Run(
       [this] { return Next(); },
@@ -80,7 +77,7 @@ bool Campaign::Run() {
 
 }  // namespace
 
-const NamedScenario& ScenarioOfSeed(const CampaignPlan& plan, uint64_t seed) {
+const sim::NamedCase& ScenarioOfSeed(const CampaignPlan& plan, uint64_t seed) {
   return plan.scenarios[TurnOfSeed(plan.scenarios, seed).scenario];
 }
 

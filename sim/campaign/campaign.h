@@ -7,32 +7,37 @@
 #include <chrono>
 #include <cstdint>
 #include <functional>
-#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "absl/container/flat_hash_set.h"
-#include "core/base/planted_bug.h"
 #include "sim/campaign/campaign_shard.h"
-#include "sim/campaign/canary.h"
-#include "sim/campaign/named_scenario.h"
 #include "sim/campaign/run_record.h"
-#include "sim/store/replica/native_replica.h"
-#include "sim/store/run/run_report.h"
+#include "sim/run/subject.h"
 
 namespace paxosstore::paxsim {
 
-// The oracle names reported for a run whose process died and for one that exceeded its time limit.
-inline constexpr char kProcessDied[] = "crash", kRunHung[] = "hang";
+using sim::kProcessDied;
+using sim::kRunHung;
+
 // Returns true if the failed run came to an end, that is, its process neither died nor hung.
 inline bool HasEnded(const sim::Failure& failure) {
   return failure.oracle != kProcessDied && failure.oracle != kRunHung;
 }
 
+// A canary is a run with a deliberate bug, which the oracles must find. It shows that the campaign
+// is able to find failures, and it never counts as a failure of the program.
+struct CanaryPlan {
+  std::string bug;  // a name from Catalogue::canaries
+  sim::NamedCase scenario;
+  std::vector<std::string> flags;  // the flags of `run` that activate the bug
+  std::string binary;              // the binary that contains the bug; empty: the running one
+};
+
 struct CampaignPlan {
   std::string program = "paxsim";  // The program name used in replay commands.
-  std::vector<NamedScenario> scenarios;
+  std::vector<sim::NamedCase> scenarios;
   uint64_t first_seed = 1;
   // The number of runs, summed over all processes that share the campaign; nullopt means no limit.
   std::optional<uint64_t> seeds = 1000;
@@ -42,18 +47,16 @@ struct CampaignPlan {
   std::chrono::milliseconds run_limit = std::chrono::minutes(20);
   CampaignShard shard;
   uint32_t jobs = 1;
-  PlantedBug bug = PlantedBug::kNone;
-  Canaries canaries;
+  // Returns what `seed` runs if it is a canary, and otherwise nullopt. The function may be empty.
+  std::function<std::optional<CanaryPlan>(uint64_t seed)> canary_of;
   // To check determinism, one in this many seeds of each scenario runs a second time, in another
   // process (other_process.h). Both runs must be equal. 0 disables reruns.
   uint64_t rerun_one_in = 0;
-  // The binary that repeats a run for the determinism check. If empty, paxsim or paxsim_planted
-  // from the directory of this binary is used.
+  // The binary that repeats a run for the determinism check; empty: Case::SecondBinary.
   std::string rerun_with;
-  // Starts the guests: simulated nodes that run in separate processes, possibly from another build.
-  // Each worker process calls this function once. It is empty if there are no guests.
-  std::function<std::unique_ptr<sim::ReplicaMaker>()> start_guests;
-  std::vector<std::string> run_flags;  // the flags of `paxsim run` besides path and seed
+  std::vector<std::string> continue_past;  // as in RunSettings
+  // The flags with which `run` repeats a seed, besides path and seed. They include --continue-past.
+  std::vector<std::string> run_flags;
   // When a campaign is resumed, the seeds that have already run and are skipped. `elapsed` is the
   // time that they took.
   absl::flat_hash_set<uint64_t> done;
@@ -71,7 +74,7 @@ struct CampaignEvents {
 
 // Returns the scenario that the campaign assigns to `seed`. A canary seed, which runs with a
 // deliberate bug, uses another scenario instead.
-const NamedScenario& ScenarioOfSeed(const CampaignPlan& plan, uint64_t seed);
+const sim::NamedCase& ScenarioOfSeed(const CampaignPlan& plan, uint64_t seed);
 
 // Returns whether `seed` runs a second time, in another process, to check determinism.
 bool IsRerunSeed(const CampaignPlan& plan, uint64_t seed);

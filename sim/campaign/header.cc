@@ -7,6 +7,7 @@
 
 #include "absl/strings/escaping.h"
 #include "absl/strings/str_format.h"
+#include "absl/strings/str_join.h"
 
 namespace paxosstore::paxsim {
 namespace {
@@ -27,6 +28,16 @@ std::optional<std::string> ScenariosDiffer(const CampaignHeader& a, const Campai
       return Differ("scenario", a.scenarios[i].path, b.scenarios[i].path);
     }
     return a.scenarios[i].path + ": the scenario has changed since";
+  }
+  return std::nullopt;
+}
+
+std::optional<std::string> SettingsDiffer(const CampaignHeader& a, const CampaignHeader& b) {
+  std::map<std::string, std::pair<std::string, std::string>> both;
+  for (const auto& [flag, value] : a.settings) both[flag].first = value;
+  for (const auto& [flag, value] : b.settings) both[flag].second = value;
+  for (const auto& [flag, values] : both) {
+    if (values.first != values.second) return Differ(flag.c_str(), values.first, values.second);
   }
   return std::nullopt;
 }
@@ -65,10 +76,11 @@ std::optional<std::string> WhyNotTogether(const CampaignHeader& a, const Campaig
   if (a.canary_one_in != b.canary_one_in) {
     return Differ("--canary", std::to_string(a.canary_one_in), std::to_string(b.canary_one_in));
   }
-  if (a.buggify != b.buggify) return Differ("--buggify", a.buggify, b.buggify);
-  if (a.bug != b.bug) return Differ("--bug", a.bug, b.bug);
-  if (a.guests != b.guests) return Differ("--guest", a.guests, b.guests);
-  if (a.plain != b.plain) return "--plain: only one of the campaigns uses it";
+  if (a.continue_past != b.continue_past) {
+    return Differ("--continue-past", absl::StrJoin(a.continue_past, "; "),
+                  absl::StrJoin(b.continue_past, "; "));
+  }
+  if (auto difference = SettingsDiffer(a, b)) return difference;
   if (a.shard.count != b.shard.count) {
     return Differ("shards", std::to_string(a.shard.count), std::to_string(b.shard.count));
   }

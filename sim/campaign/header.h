@@ -4,18 +4,21 @@
 #define PAXOSSTORE_SIM_CAMPAIGN_HEADER_H_
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "sim/campaign/campaign_shard.h"
+#include "sim/campaign/catalogue.h"
 
 namespace paxosstore::paxsim {
 
 struct CampaignHeader {
   struct Scenario {
     std::string path;
-    std::string digest;  // A digest of the whole scenario, including defaults.
+    std::string digest;     // A digest of the whole scenario, including defaults.
+    std::string name = {};  // Case::name. If it is empty, reports use the stem of `path`.
     friend bool operator==(const Scenario&, const Scenario&) = default;
   };
   // This field and the following ones, down to `shard`, determine what a seed runs.
@@ -24,11 +27,9 @@ struct CampaignHeader {
   uint64_t first_seed = 1;
   uint64_t rerun_one_in = 0;
   uint64_t canary_one_in = 0;
-  std::string buggify;
-  std::string bug;  // the name of the planted (deliberate) bug active in all runs, or empty
-  // The --guest flags, which make nodes run other binaries, with digests of those binaries.
-  std::string guests;
-  bool plain = false;
+  std::vector<std::string> continue_past;  // as in RunSettings
+  // The values of the program's own flags that change its runs, keyed by the name of the flag.
+  std::map<std::string, std::string> settings;
   CampaignShard shard;
   // The campaign's limits on the number of runs and, in `time_ms`, on its duration; nullopt means
   // no limit. A process that resumes the campaign may raise them.
@@ -39,7 +40,9 @@ struct CampaignHeader {
   bool ended = false;
   // The remaining fields are only used for the report.
 
-  // Notes on which oracles cannot check which guests (nodes that run another binary).
+  sim::Catalogue catalogue;
+  bool counts_rare_branches = true;
+  // Notes on which oracles cannot check which nodes, because these run another binary.
   std::vector<std::string> unjudged;
   std::string title;
   std::string command;

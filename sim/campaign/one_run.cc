@@ -1,5 +1,7 @@
 #include "sim/campaign/one_run.h"
 
+#include <sys/resource.h>
+
 #include <cstring>
 #include <ctime>
 #include <optional>
@@ -10,48 +12,39 @@
 #include "sim/campaign/exit_codes.h"
 #include "sim/campaign/other_process.h"
 #include "sim/os/program.h"
-#include "sim/store/run/planted.h"
-#include "sim/store/run/run.h"
 
 namespace paxosstore::paxsim {
 namespace {
 
+// Returns the CPU time of this process and of its ended children, because a case may fork its runs.
 uint64_t CpuMicroseconds() {
   timespec now{};
   ::clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &now);
-  return static_cast<uint64_t>(now.tv_sec) * 1'000'000 + static_cast<uint64_t>(now.tv_nsec) / 1000;
+  rusage children{};
+  ::getrusage(RUSAGE_CHILDREN, &children);
+  const int64_t seconds = now.tv_sec + children.ru_utime.tv_sec + children.ru_stime.tv_sec;
+  return static_cast<uint64_t>(seconds * 1'000'000 + now.tv_nsec / 1000 +
+                               children.ru_utime.tv_usec + children.ru_stime.tv_usec);
 }
 
-// The scenario and the bug that a seed runs, and the flags with which a user would run them.
-struct Assignment {
-  const NamedScenario* scenario;
-  PlantedBug bug;
-  std::string canary;  // The name of the canary's bug, or empty.
-  std::vector<std::string> flags;
-};
-
-Assignment AssignmentOf(const CampaignPlan& plan, uint64_t seed) {
-  const Canaries::Canary canary = plan.canaries.Of(seed);
-  if (canary.bug == nullptr) return {&ScenarioOfSeed(plan, seed), plan.bug, "", plan.run_flags};
-  const std::string name(canary.bug->name);
-  return {canary.scenario, canary.bug->bug, name, {"--bug", name}};
+// Returns what `seed` runs. CanaryPlan::bug is empty for an ordinary seed.
+CanaryPlan AssignmentOf(const CampaignPlan& plan, uint64_t seed) {
+  std::optional<CanaryPlan> canary = plan.canary_of ? plan.canary_of(seed) : std::nullopt;
+  if (canary.has_value()) return *std::move(canary);
+  return {"", ScenarioOfSeed(plan, seed), plan.run_flags, ""};
 }
 
-std::string ReplayOf(const CampaignPlan& plan, const Assignment& assignment, uint64_t seed) {
+std::string ReplayOf(const CampaignPlan& plan, const CanaryPlan& assignment, uint64_t seed) {
   std::string command = ShellQuoted(plan.program) + " run " +
-                        ShellQuoted(assignment.scenario->path) + " --seed " + std::to_string(seed);
+                        ShellQuoted(assignment.scenario.path) + " --seed " + std::to_string(seed);
   for (const std::string& flag : assignment.flags) command += " " + ShellQuoted(flag);
   return command;
 }
 
-void Rerun(const CampaignPlan& plan, const Assignment& assignment, const sim::RunReport& first,
-           sim::RunRecord* run) {
-  SeedRun again;
-  again.path = assignment.scenario->path;
-  again.scenario = &assignment.scenario->scenario;
-  again.seed = first.seed;
-  again.flags = assignment.flags;
-  again.trace_hash = first.trace_hash;
+void CheckDeterminism(const CampaignPlan& plan, const CanaryPlan& assignment,
+                      const sim::RunSettings& settings, const sim::RunResult& first,
+                      sim::RunRecord* run) {
+  const SeedRun again{assignment.scenario, run->seed, assignment.flags, settings, first.trace_hash};
   const std::optional<std::string> difference = DifferenceInOtherProcess(again, plan.rerun_with);
   run->rerun = !difference.has_value();
   if (run->rerun) return;
@@ -60,17 +53,16 @@ void Rerun(const CampaignPlan& plan, const Assignment& assignment, const sim::Ru
   if (!plan.rerun_with.empty()) run->replay += " --rerun-with " + ShellQuoted(plan.rerun_with);
 }
 
-// Runs a canary in paxsim_planted, because this binary has no planted bugs. The exit code shows
+// Runs a canary in the binary that contains its bug. The exit code shows
 // whether the bug was found.
-sim::RunRecord RunCanaryBeside(const Assignment& assignment, uint64_t seed) {
+sim::RunRecord RunCanaryBeside(const CanaryPlan& assignment, uint64_t seed) {
   sim::RunRecord run;
   run.seed = seed;
-  run.scenario = assignment.scenario->path;
-  run.canary = assignment.canary;
+  run.scenario = assignment.scenario.path;
+  run.canary = assignment.bug;
   std::vector<std::string> arguments = {"run", run.scenario, "--seed", std::to_string(seed)};
   arguments.insert(arguments.end(), assignment.flags.begin(), assignment.flags.end());
-  const absl::StatusOr<ProcessOutcome> outcome =
-      RunProgram(ProgramBeside("paxsim_planted"), arguments);
+  const absl::StatusOr<ProcessOutcome> outcome = RunProgram(assignment.binary, arguments);
   if (outcome.ok() && outcome->exit_code == kFailureFound) {
     run.failure = sim::Failure{"found by the other build", outcome->output, {}};
   } else if (!outcome.ok() && !absl::IsNotFound(outcome.status())) {
@@ -79,45 +71,56 @@ sim::RunRecord RunCanaryBeside(const Assignment& assignment, uint64_t seed) {
   return run;
 }
 
+// Returns the first of `texts` that `failure` contains, as in Judge::ContinuePast, or "".
+std::string MatchingText(const sim::Failure& failure, const std::vector<std::string>& texts) {
+  const std::string whole = failure.oracle + ": " + failure.what;
+  for (const std::string& text : texts) {
+    if (whole.find(text) != std::string::npos) return text;
+  }
+  return "";
+}
+
 }  // namespace
 
-sim::RunRecord RecordOf(const sim::RunReport& report, const std::string& path) {
+sim::RunRecord RecordOf(const sim::RunResult& result, uint64_t seed, const std::string& path) {
   sim::RunRecord run;
-  run.seed = report.seed;
+  run.seed = seed;
   run.scenario = path;
-  run.failure = report.failure;
-  if (report.allowed_failure.has_value()) run.allowed_failure = report.allowed_failure->oracle;
-  run.trace_hash = report.trace_hash;
-  run.events = report.events;
-  run.virtual_time = report.ended_at - Instant{};
-  run.answered = report.clients.ok;
-  run.unknown = report.clients.unknown;
-  run.not_done = report.clients.not_done;
-  run.entries = report.entries_chosen;
-  run.probed_images = report.probed_images;
-  run.latencies = report.latencies;
-  run.faults = report.faults;
-  run.conditions = report.conditions;
-  run.sometimes = report.sometimes;
+  run.failure = result.failure;
+  if (result.allowed_failure.has_value()) run.allowed_failure = result.allowed_failure->oracle;
+  run.trace_hash = result.trace_hash;
+  run.events = result.events;
+  run.virtual_time = result.ended_at - Instant{};
+  run.answered = result.answered;
+  run.unknown = result.unknown;
+  run.not_done = result.not_done;
+  run.counters = result.counters;
+  run.latencies = result.latencies;
+  run.faults = result.faults;
+  run.conditions = result.conditions;
+  run.sometimes = result.sometimes;
   return run;
 }
 
-sim::RunRecord RunOne(const CampaignPlan& plan, uint64_t seed, sim::ReplicaMaker* guests) {
-  const Assignment assignment = AssignmentOf(plan, seed);
+sim::RunRecord RunOne(const CampaignPlan& plan, uint64_t seed) {
+  const CanaryPlan assignment = AssignmentOf(plan, seed);
   const uint64_t before = CpuMicroseconds();
   sim::RunRecord run;
-  if (!assignment.canary.empty() && !sim::PlantedBugsAreCompiledIn()) {
+  if (!assignment.binary.empty()) {
     run = RunCanaryBeside(assignment, seed);
   } else {
-    sim::ActivatePlantedBug(assignment.bug);
-    sim::RunOptions options;
-    if (assignment.canary.empty()) options.guests = guests;
-    const sim::RunReport report = sim::RunScenario(assignment.scenario->scenario, seed, options);
-    run = RecordOf(report, assignment.scenario->path);
-    run.canary = assignment.canary;
+    sim::RunSettings settings;
+    if (assignment.bug.empty()) settings.continue_past = plan.continue_past;
+    const sim::RunResult result = assignment.scenario.scenario->Run(seed, settings);
+    run = RecordOf(result, seed, assignment.scenario.path);
+    run.canary = assignment.bug;
     run.cpu_us = CpuMicroseconds() - before;
+    if (result.allowed_failure.has_value()) {
+      run.known_failure = MatchingText(*result.allowed_failure, settings.continue_past);
+      if (!run.known_failure.empty()) run.allowed_failure.clear();
+    }
     if (IsRerunSeed(plan, seed) && !run.failure.has_value() && run.canary.empty()) {
-      Rerun(plan, assignment, report, &run);
+      CheckDeterminism(plan, assignment, settings, result, &run);
     }
   }
   if (run.failure.has_value()) run.replay.insert(0, ReplayOf(plan, assignment, seed));
@@ -125,11 +128,11 @@ sim::RunRecord RunOne(const CampaignPlan& plan, uint64_t seed, sim::ReplicaMaker
 }
 
 sim::RunRecord DeadRun(const CampaignPlan& plan, uint64_t seed, int signal) {
-  const Assignment assignment = AssignmentOf(plan, seed);
+  const CanaryPlan assignment = AssignmentOf(plan, seed);
   sim::RunRecord run;
   run.seed = seed;
-  run.scenario = assignment.scenario->path;
-  run.canary = assignment.canary;
+  run.scenario = assignment.scenario.path;
+  run.canary = assignment.bug;
   run.failure =
       sim::Failure{kProcessDied, std::string("the process died: ") + ::strsignal(signal), {}};
   run.replay = ReplayOf(plan, assignment, seed);

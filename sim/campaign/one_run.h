@@ -7,18 +7,16 @@
 
 #include "sim/campaign/campaign.h"
 #include "sim/campaign/run_record.h"
-#include "sim/store/replica/native_replica.h"
-#include "sim/store/run/run_report.h"
+#include "sim/run/run_result.h"
 
 namespace paxosstore::paxsim {
 
 // Runs one seed of the campaign and returns its record. A canary seed runs with its deliberate bug,
-// and a seed chosen for the determinism check runs again in another process. `guests` creates the
-// nodes that run another binary; it may be null.
-sim::RunRecord RunOne(const CampaignPlan& plan, uint64_t seed, sim::ReplicaMaker* guests);
+// and a seed chosen for the determinism check runs again in another process.
+sim::RunRecord RunOne(const CampaignPlan& plan, uint64_t seed);
 
 // Returns the record that a campaign report keeps for a run of the scenario at `path`.
-sim::RunRecord RecordOf(const sim::RunReport& report, const std::string& path);
+sim::RunRecord RecordOf(const sim::RunResult& result, uint64_t seed, const std::string& path);
 
 // Returns the record for a run whose process was killed by `signal`.
 sim::RunRecord DeadRun(const CampaignPlan& plan, uint64_t seed, int signal);

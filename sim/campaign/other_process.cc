@@ -13,9 +13,6 @@
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
 #include "sim/os/program.h"
-#include "sim/store/run/code_points.h"
-#include "sim/store/run/planted.h"
-#include "sim/store/run/run.h"
 
 namespace paxosstore::paxsim {
 namespace {
@@ -52,15 +49,9 @@ class TemporaryFile {
 };
 
 std::string OtherBuild(const SeedRun& run) {
-  const sim::Scenario drawn = sim::DrawSwarm(*run.scenario, run.seed);
-  const bool planted_only = drawn.buggify.value_or(sim::Ratio{}).numerator > 0 ||
-                            sim::ActivePlantedBug() != PlantedBug::kNone;
-  const std::string plain = ProgramBeside("paxsim");
-  const std::string planted = ProgramBeside("paxsim_planted");
-  // The determinism check repeats a seed of paxsim in paxsim_planted, and the other way round. It
-  // uses the same program twice if the other one is not installed or cannot run the seed.
-  const bool use_plain = sim::PlantedBugsAreCompiledIn() ? fs::exists(plain) : !fs::exists(planted);
-  return use_plain && !planted_only ? plain : planted;
+  const std::string chosen = run.scenario.scenario->SecondBinary(run.seed);
+  std::error_code ignored;
+  return chosen.empty() ? fs::read_symlink("/proc/self/exe", ignored).string() : chosen;
 }
 
 // Runs `program` and returns the trace hash that it prints. `passed` is the hash of the run that
@@ -86,7 +77,8 @@ absl::StatusOr<uint64_t> AskHash(const std::string& program,
 std::optional<std::string> DifferenceInOtherProcess(const SeedRun& run,
                                                     const std::string& program) {
   const std::string other = program.empty() ? OtherBuild(run) : program;
-  std::vector<std::string> arguments = {"run", run.path, "--seed", std::to_string(run.seed)};
+  std::vector<std::string> arguments = {"run", run.scenario.path, "--seed",
+                                        std::to_string(run.seed)};
   arguments.insert(arguments.end(), run.flags.begin(), run.flags.end());
   const absl::StatusOr<uint64_t> hash = AskHash(other, arguments, run.trace_hash);
   if (!hash.ok()) return std::string(hash.status().message());
@@ -97,13 +89,12 @@ std::optional<std::string> DifferenceInOtherProcess(const SeedRun& run,
   arguments.insert(arguments.end(), {"--trace-log", log.path()});
   const absl::StatusOr<uint64_t> again = AskHash(other, arguments, run.trace_hash);
   if (!again.ok()) return std::string(again.status().message());
-  sim::RunOptions options;
-  options.record = true;
-  options.until = run.until;
-  const sim::RunReport here = sim::RunScenario(*run.scenario, run.seed, options);
+  sim::RunSettings settings = run.settings;
+  settings.record = true;
+  const sim::Case& scenario = *run.scenario.scenario;
   const auto difference = sim::FirstDifference(
-      here.trace_log, log.Contents(),
-      [&](sim::ActorId actor) { return sim::ActorName(*run.scenario, run.seed, actor); });
+      scenario.Run(run.seed, settings).trace_log, log.Contents(),
+      [&](sim::ActorId actor) { return scenario.NameOfActor(run.seed, actor); });
   return hashes + "; " +
          difference.value_or("the two runs were equal when they were repeated with a log");
 }

@@ -5,7 +5,6 @@
 
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
-#include "sim/store/run/code_points.h"
 
 namespace paxosstore::paxsim {
 namespace {
@@ -22,26 +21,55 @@ std::string Crc32c(std::string_view bytes) {
   return absl::StrFormat("%08x", crc.checksum());
 }
 
-// Encodes [answers, sum, slowest, longest gap] for each NodeFault. Times are in nanoseconds.
-Json LatenciesJson(const sim::LatenciesByFault& all) {
+// Encodes [answers, sum, slowest, longest gap] for each name. Times are in nanoseconds.
+Json LatenciesJson(const std::map<std::string, sim::Latencies>& all) {
   Json json = Json::object();
-  for (size_t i = 0; i < all.size(); ++i) {
-    if (all[i] == sim::Latencies()) continue;
-    json[std::string(sim::kNodeFaultNames[i])] = {all[i].answers, all[i].sum.ns, all[i].slowest.ns,
-                                                  all[i].longest_gap.ns};
+  for (const auto& [name, row] : all) {
+    json[name] = {row.answers, row.sum.ns, row.slowest.ns, row.longest_gap.ns};
   }
   return json;
 }
 
-sim::LatenciesByFault LatenciesFrom(const Json& json) {
-  sim::LatenciesByFault all;
-  for (size_t i = 0; i < all.size(); ++i) {
-    const auto row = json.find(std::string(sim::kNodeFaultNames[i]));
-    if (row == json.end()) continue;
-    all[i] = {row->at(0), Nanoseconds(row->at(1)), Nanoseconds(row->at(2)),
-              Nanoseconds(row->at(3))};
+std::map<std::string, sim::Latencies> LatenciesFrom(const Json& json) {
+  std::map<std::string, sim::Latencies> all;
+  for (const auto& [name, row] : json.items()) {
+    all[name] = {row.at(0), Nanoseconds(row.at(1)), Nanoseconds(row.at(2)), Nanoseconds(row.at(3))};
   }
   return all;
+}
+
+// Each entry of a list is encoded as an array of its fields.
+Json CatalogueJson(const sim::Catalogue& catalogue) {
+  Json kinds = Json::array(), branches = kinds, counters = kinds, bugs = kinds;
+  for (const auto& k : catalogue.fault_kinds) kinds.push_back(Json::array({k.name, k.family}));
+  for (const auto& b : catalogue.rare_branches) branches.push_back(Json::array({b.name, b.what}));
+  for (const auto& c : catalogue.counters) {
+    counters.push_back(Json::array({c.name, c.title, c.column, c.meaning}));
+  }
+  for (const auto& b : catalogue.canaries) {
+    bugs.push_back(Json::array({b.name, b.mechanism, b.expected_permille}));
+  }
+  return {{"fault_kinds", kinds},
+          {"rare_branches", branches},
+          {"counters", counters},
+          {"latencies", catalogue.latencies},
+          {"canaries", bugs}};
+}
+
+sim::Catalogue CatalogueFrom(const Json& json) {
+  sim::Catalogue catalogue;
+  for (const Json& k : json.at("fault_kinds")) catalogue.fault_kinds.push_back({k.at(0), k.at(1)});
+  for (const Json& b : json.at("rare_branches")) {
+    catalogue.rare_branches.push_back({b.at(0), b.at(1)});
+  }
+  for (const Json& c : json.at("counters")) {
+    catalogue.counters.push_back({c.at(0), c.at(1), c.at(2), c.at(3)});
+  }
+  json.at("latencies").get_to(catalogue.latencies);
+  for (const Json& b : json.at("canaries")) {
+    catalogue.canaries.push_back({b.at(0), b.at(1), b.at(2)});
+  }
+  return catalogue;
 }
 
 std::string Sealed(const Json& json) {
@@ -67,32 +95,20 @@ absl::StatusOr<Json> Unsealed(std::string_view line) {
 std::string Hex(uint64_t number) { return absl::StrFormat("%016x", number); }
 
 // Returns the nonzero counters, keyed by name.
-template <typename Counts, typename NameOf>
-Json Named(const Counts& counts, NameOf name_of) {
+Json CountsJson(const sim::Counts& counts) {
   Json json = Json::object();
-  for (size_t i = 0; i < counts.size(); ++i) {
-    if (counts[i] > 0) json[std::string(name_of(i))] = counts[i];
+  for (const auto& [name, count] : counts) {
+    if (count > 0) json[name] = count;
   }
   return json;
 }
 
-template <typename Counts, typename NameOf>
-absl::Status FromNamed(const Json& json, const char* field, NameOf name_of, Counts* counts) {
+sim::Counts CountsFrom(const Json& json, const char* field) {
   const Json named = json.value(field, Json::object());
-  size_t known = 0;
-  for (size_t i = 0; i < counts->size(); ++i) {
-    const auto found = named.find(std::string(name_of(i)));
-    if (found == named.end()) continue;
-    (*counts)[i] = found->template get<uint64_t>();
-    ++known;
-  }
-  if (known == named.size()) return absl::OkStatus();
-  return absl::InvalidArgumentError(std::string(field) +
-                                    ": has a name that this binary does not know");
+  sim::Counts counts;
+  for (const auto& [name, count] : named.items()) counts[name] = count.get<uint64_t>();
+  return counts;
 }
-
-std::string_view FaultName(size_t i) { return sim::ToString(static_cast<sim::FaultKind>(i)); }
-std::string_view SometimesName(size_t i) { return sim::SometimesPoints()[i].name; }
 
 Json FailureJson(const sim::Failure& failure) {
   return {{"oracle", failure.oracle},
@@ -112,6 +128,7 @@ sim::RunRecord RunFrom(const Json& json) {
                                {Instant{found->at("time_ns")}, found->at("event")}};
   }
   run.allowed_failure = json.value("excused", "");
+  run.known_failure = json.value("known", "");
   run.replay = json.value("replay", "");
   run.trace_hash = std::stoull(json.at("hash").get<std::string>(), nullptr, 16);
   run.events = json.at("events");
@@ -121,8 +138,9 @@ sim::RunRecord RunFrom(const Json& json) {
   run.answered = json.at("answered");
   run.unknown = json.value("unknown", uint64_t{0});
   run.not_done = json.value("not_done", uint64_t{0});
-  run.entries = json.value("entries", uint64_t{0});
-  run.probed_images = json.value("probed_images", uint64_t{0});
+  run.counters = CountsFrom(json, "counters");
+  run.faults = CountsFrom(json, "faults");
+  run.sometimes = CountsFrom(json, "sometimes");
   run.latencies = LatenciesFrom(json.value("latencies", Json::object()));
   run.rerun = json.value("rerun", false);
   run.conditions = json.value("conditions", run.conditions);
@@ -133,15 +151,15 @@ CampaignHeader HeaderFrom(const Json& json) {
   CampaignHeader header;
   header.build = json.at("build");
   for (const Json& scenario : json.at("scenarios")) {
-    header.scenarios.push_back({scenario.at("path"), scenario.at("digest")});
+    header.scenarios.push_back({scenario.at("path"), scenario.at("digest"), scenario.at("name")});
   }
   header.first_seed = json.at("first_seed");
   header.rerun_one_in = json.at("rerun_one_in");
   header.canary_one_in = json.at("canary_one_in");
-  header.buggify = json.at("buggify");
-  header.bug = json.at("bug");
-  header.guests = json.value("guests", "");
-  header.plain = json.at("plain");
+  json.at("continue_past").get_to(header.continue_past);
+  json.at("settings").get_to(header.settings);
+  header.catalogue = CatalogueFrom(json.at("catalogue"));
+  header.counts_rare_branches = json.at("counts_rare_branches");
   header.shard.index = json.at("shard");
   header.shard.count = json.at("shards");
   if (json.contains("seeds")) header.seeds = json["seeds"].get<uint64_t>();
@@ -161,11 +179,7 @@ absl::StatusOr<ResultsLine> LineFrom(const Json& json) {
     if (shard.index >= 1 && shard.index <= shard.count && !header.scenarios.empty()) return header;
     return absl::InvalidArgumentError("campaign: has no such shard, or no scenario");
   }
-  sim::RunRecord run = RunFrom(json);
-  RETURN_IF_ERROR(FromNamed(json, "faults", FaultName, &run.faults));
-  run.sometimes.resize(sim::SometimesPoints().size());
-  RETURN_IF_ERROR(FromNamed(json, "sometimes", SometimesName, &run.sometimes));
-  return run;
+  return RunFrom(json);
 }
 
 }  // namespace
@@ -173,7 +187,8 @@ absl::StatusOr<ResultsLine> LineFrom(const Json& json) {
 std::string HeaderLine(const CampaignHeader& header) {
   Json scenarios = Json::array();
   for (const CampaignHeader::Scenario& scenario : header.scenarios) {
-    scenarios.push_back({{"path", scenario.path}, {"digest", scenario.digest}});
+    scenarios.push_back(
+        {{"path", scenario.path}, {"digest", scenario.digest}, {"name", scenario.name}});
   }
   Json json = {{"title", header.title},
                {"command", header.command},
@@ -181,15 +196,15 @@ std::string HeaderLine(const CampaignHeader& header) {
                {"first_seed", header.first_seed},
                {"rerun_one_in", header.rerun_one_in},
                {"canary_one_in", header.canary_one_in},
-               {"buggify", header.buggify},
-               {"bug", header.bug},
-               {"guests", header.guests},
+               {"continue_past", header.continue_past},
+               {"settings", header.settings},
                {"unjudged", header.unjudged},
-               {"plain", header.plain},
+               {"counts_rare_branches", header.counts_rare_branches},
                {"require_sometimes", header.require_sometimes},
                {"shard", header.shard.index},
                {"shards", header.shard.count},
-               {"scenarios", scenarios}};
+               {"scenarios", scenarios},
+               {"catalogue", CatalogueJson(header.catalogue)}};
   if (header.seeds.has_value()) json["seeds"] = *header.seeds;
   if (header.time_ms.has_value()) json["time_ms"] = *header.time_ms;
   if (header.ended) json["ended"] = true;
@@ -201,6 +216,7 @@ std::string RunLine(const sim::RunRecord& run) {
   if (!run.canary.empty()) json["canary"] = run.canary;
   if (run.failure.has_value()) json["failure"] = FailureJson(*run.failure);
   if (!run.allowed_failure.empty()) json["excused"] = run.allowed_failure;
+  if (!run.known_failure.empty()) json["known"] = run.known_failure;
   if (!run.replay.empty()) json["replay"] = run.replay;
   json["hash"] = Hex(run.trace_hash);
   json["events"] = run.events;
@@ -210,13 +226,12 @@ std::string RunLine(const sim::RunRecord& run) {
   json["answered"] = run.answered;
   json["unknown"] = run.unknown;
   json["not_done"] = run.not_done;
-  json["entries"] = run.entries;
-  json["probed_images"] = run.probed_images;
+  json["counters"] = CountsJson(run.counters);
   json["latencies"] = LatenciesJson(run.latencies);
   json["rerun"] = run.rerun;
   if (!run.conditions.empty()) json["conditions"] = run.conditions;
-  json["faults"] = Named(run.faults, FaultName);
-  json["sometimes"] = Named(run.sometimes, SometimesName);
+  json["faults"] = CountsJson(run.faults);
+  json["sometimes"] = CountsJson(run.sometimes);
   return Sealed(json);
 }
 

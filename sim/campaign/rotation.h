@@ -13,7 +13,7 @@
 #include <span>
 #include <string_view>
 
-#include "sim/campaign/named_scenario.h"
+#include "sim/run/subject.h"
 
 namespace paxosstore::paxsim {
 
@@ -29,7 +29,7 @@ struct Turn {
 };
 
 // Returns which of `scenarios` a campaign runs with `seed`. REQUIRES: `scenarios` is not empty.
-Turn TurnOfSeed(std::span<const NamedScenario> scenarios, uint64_t seed);
+Turn TurnOfSeed(std::span<const sim::NamedCase> scenarios, uint64_t seed);
 
 }  // namespace paxosstore::paxsim
 

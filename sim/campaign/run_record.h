@@ -7,21 +7,23 @@
 #include <optional>
 #include <string>
 
-#include "core/base/sometimes.h"
-#include "sim/faults/injector.h"
+#include "sim/kernel/counts.h"
 #include "sim/kernel/judge.h"
-#include "sim/store/oracles/node_fault.h"
+#include "sim/run/latencies.h"
 
 namespace paxosstore::sim {
 
 struct RunRecord {
   uint64_t seed = 0;
-  std::string scenario;  // the path of the scenario file that was run
+  std::string scenario;  // the NamedCase::path of what was run
   std::string canary;    // the name of the deliberate bug if this is a canary run; otherwise empty
   std::optional<sim::Failure> failure;
   // The name of the oracle (check) that failed in a way that the scenario allows; empty if there
   // was no such failure.
   std::string allowed_failure;
+  // The text of --continue-past that matches the first violation that the run continued past;
+  // empty if there was none.
+  std::string known_failure;
   std::string replay;  // the command that repeats the run; empty unless the run failed
   uint64_t trace_hash = 0;
   uint64_t events = 0;
@@ -30,11 +32,8 @@ struct RunRecord {
   uint64_t answered = 0;  // the number of client operations that succeeded
   uint64_t unknown = 0;
   uint64_t not_done = 0;
-  uint64_t entries = 0;  // the number of log entries that were chosen
-  // The number of disk states, each as a power cut could have left it, on which recovery was
-  // checked.
-  uint64_t probed_images = 0;
-  sim::LatenciesByFault latencies = {};
+  Counts counters;  // this field and the next are as in RunResult
+  std::map<std::string, Latencies> latencies;
   // Whether the run was repeated in another process with the same result.
   bool rerun = false;
   // When the run ended, in wall-clock milliseconds of its campaign's running time.

@@ -27,8 +27,27 @@ class Case {
   // Returns a short name that can be part of a file name.
   virtual std::string name() const = 0;
   virtual RunResult Run(uint64_t seed, const RunSettings& settings) const = 0;
+  // Returns the number of nodes, or 0 if it is not known before a run.
+  virtual uint32_t node_count() const { return 0; }
+
+  // --- Campaigns ---
+
+  // Returns how many seeds a campaign gives this case for each seed that it gives to a case whose
+  // weight is 0.
+  virtual uint32_t campaign_weight() const { return 0; }
+  // Returns the path of the binary that repeats the run with this seed to check determinism. An
+  // empty path stands for the running binary.
+  virtual std::string SecondBinary(uint64_t /*seed*/) const { return ""; }
+  // Returns the name of an actor of the run with this seed, for FirstDifference.
+  virtual std::string NameOfActor(uint64_t /*seed*/, ActorId actor) const {
+    return "actor " + std::to_string(actor.value());
+  }
 
   // --- Shrinking ---
+
+  // Returns a version with the settings that this seed draws, whose faults and operations are still
+  // random. It is stored for a failure that the result of WrittenOut does not repeat.
+  virtual std::unique_ptr<Case> Drawn(uint64_t /*seed*/) const { return Clone(); }
 
   // Runs the case, and returns a version that lists the faults and client operations of that run
   // explicitly, each operation with the time at which it began. With the same seed it runs in the
@@ -51,6 +70,8 @@ class Case {
   // Returns the changes that shrinking tries once, one after the other, for a run that ends in
   // `failure`.
   virtual std::vector<Simplification> Simplifications(const Failure& failure) const = 0;
+  // Like Simplifications, but shrinking tries these changes before it removes anything.
+  virtual std::vector<Simplification> Preparations(const Failure& /*failure*/) const { return {}; }
   // Returns true if `failure` is one of liveness, which an earlier end of the run would only hide.
   virtual bool IsCheckedAtTheEnd(const Failure& failure) const = 0;
   // Runs the case again and describes it in words, one line per event, with at most the last

@@ -12,6 +12,7 @@
 #include "sim/kernel/counts.h"
 #include "sim/kernel/decisions.h"
 #include "sim/kernel/judge.h"
+#include "sim/run/latencies.h"
 #include "sim/trace/trace.h"
 
 namespace paxosstore::sim {
@@ -35,6 +36,8 @@ struct RunSettings {
   // If not null, the run is recorded here for visualization, except for Trace::replay. The trace
   // must be empty at the start. Recording slows the run down.
   Trace* recording = nullptr;
+  // Whether the run may pass without an acknowledged operation, whatever the case demands.
+  bool may_acknowledge_nothing = false;
 };
 
 struct RunResult {
@@ -59,6 +62,9 @@ struct RunResult {
   std::vector<Restriction> choices;
   // A binary log of all events and random draws; see RunSettings::record.
   std::string trace_log;
+  // The latencies at healthy nodes, keyed by the state of the other nodes, such as "paused". It is
+  // empty if the program does not measure them.
+  std::map<std::string, Latencies> latencies;
 };
 
 }  // namespace paxosstore::sim

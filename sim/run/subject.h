@@ -40,6 +40,9 @@ class Subject {
       const std::vector<std::string>& names) const = 0;
   // Returns the code locations that some run of a campaign should reach.
   virtual std::vector<PointInfo> RareBranches() const = 0;
+  // Returns a text that changes whenever the case changes without a change of the binary. A
+  // campaign is resumed or merged only if the texts of its cases are the same.
+  virtual std::string DefinitionOf(const Case& scenario) const { return scenario.name(); }
 
   // Returns the ending of the names of stored failures, such as ".failure.json".
   virtual std::string FailureEnding() const = 0;

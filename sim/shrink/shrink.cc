@@ -1,24 +1,14 @@
 #include "sim/shrink/shrink.h"
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 
 #include "sim/shrink/minimise.h"
-#include "sim/store/oracles/convergence.h"
-#include "sim/store/probe/power_cut_probe.h"
 
 namespace paxosstore::sim {
 namespace {
 
-// The purposes whose random choices shrinking can remove. The most exotic ones are tried first, so
-// that the choices that remain random are the most ordinary ones.
-constexpr Purpose kByChance[] = {
-    purposes::kReorder,     purposes::kDuplicate,      purposes::kLoss,
-    purposes::kClientLoss,  purposes::kAbandon,        purposes::kFailedSync,
-    purposes::kCrashNames,  purposes::kCrashPages,     purposes::kDiskRead,
-    purposes::kRetryPause,  purposes::kClientDelay,    purposes::kSyncTime,
-    purposes::kDelay,       PurposeOf(Draw::kBackoff), PurposeOf(Draw::kPeerChoice),
-    PurposeOf(Draw::kSweep)};
 // A list of choices longer than this explains nothing, so all choices of that purpose then stay
 // random.
 constexpr size_t kKeptMax = 40;
@@ -37,21 +27,15 @@ class Shrinker {
  private:
   // Runs the candidate. If the same oracle fails, makes it the best case and returns true.
   bool Try(const FailureCase& candidate);
-  template <typename Change>
-  bool TryWith(Change change) {
-    FailureCase candidate = best_;
-    change(candidate);
-    return Try(candidate);
-  }
+  // Tries the best case with `change` applied to a copy of its scenario.
+  bool TryWith(const Case::Simplification& change);
+  void TryEach(const std::string& step, const std::vector<Case::Simplification>& changes);
   void Shorten();
-  void SmallSegments();
-  void ProbeEverywhere();
   void DropWhatComesAfter();
   void DropEvents();
   void Retime();
   void DropOperations(size_t pairs_max = 0);
   void Calm(Purpose purpose);
-  void Plain();
   size_t Size() const;
 
   FailureCase best_;
@@ -67,7 +51,7 @@ bool Shrinker::Try(const FailureCase& candidate) {
     return false;
   }
   ++runs_;
-  const RunReport report = Rerun(candidate);
+  const RunResult report = Rerun(candidate);
   const bool same = report.failure.has_value() && report.failure->oracle == best_.failure.oracle;
   if (same) {
     best_ = candidate;
@@ -78,6 +62,19 @@ bool Shrinker::Try(const FailureCase& candidate) {
   return same;
 }
 
+bool Shrinker::TryWith(const Case::Simplification& change) {
+  std::unique_ptr<Case> changed = best_.scenario->Clone();
+  change(*changed);
+  FailureCase candidate = best_;
+  candidate.scenario = std::move(changed);
+  return Try(candidate);
+}
+
+void Shrinker::TryEach(const std::string& step, const std::vector<Case::Simplification>& changes) {
+  step_ = step;
+  for (const Case::Simplification& change : changes) TryWith(change);
+}
+
 // Searches for the earliest end time at which the run still fails, in steps of 1/32 of the run.
 void Shrinker::Shorten() {
   step_ = "duration";
@@ -85,42 +82,31 @@ void Shrinker::Shorten() {
   int64_t low = 0, high = 32;
   while (high - low > 1) {
     const int64_t middle = (low + high) / 2;
-    const Instant until = Instant{} + (whole - Instant{}) * middle / 32;
-    (TryWith([&](FailureCase& c) { c.until = until; }) ? high : low) = middle;
+    FailureCase candidate = best_;
+    candidate.until = Instant{} + (whole - Instant{}) * middle / 32;
+    (Try(candidate) ? high : low) = middle;
   }
-}
-
-// A failure that needs the log to fill its segments takes fewer operations if they are small.
-void Shrinker::SmallSegments() {
-  step_ = "segments";
-  for (const uint64_t kib : {8, 32}) {
-    const uint64_t bytes = kib << 10;
-    if (best_.scenario.world.store.segment_bytes <= bytes) return;
-    if (TryWith([bytes](FailureCase& c) { c.scenario.world.store.segment_bytes = bytes; })) return;
-  }
-}
-
-// A sync boundary that was probed by chance is no longer probed once shrinking moves it, so probe
-// every boundary.
-void Shrinker::ProbeEverywhere() {
-  step_ = "probes";
-  TryWith([](FailureCase& c) { c.scenario.probe = {1, 8}; });
 }
 
 void Shrinker::DropWhatComesAfter() {
   step_ = "what comes after";
   const Instant end = best_.failure.moment.time;
-  TryWith([end](FailureCase& c) {
-    std::erase_if(c.scenario.events, [end](const Fault& f) { return f.at > end; });
-    std::erase_if(c.scenario.workload.script, [end](const auto& o) { return o.at > end; });
+  TryWith([end](Case& c) {
+    std::erase_if(c.faults(), [end](const Fault& f) { return f.at > end; });
+    const std::vector<Instant> times = c.OperationTimes();
+    std::vector<size_t> kept;
+    for (size_t i = 0; i < times.size(); ++i) {
+      if (times[i] <= end) kept.push_back(i);
+    }
+    if (!kept.empty()) c.KeepOperations(kept);
   });
 }
 
 void Shrinker::DropEvents() {
   step_ = "faults";
-  const FaultPlan all = best_.scenario.events;
+  const FaultPlan all = best_.scenario->Clone()->faults();
   Minimise(all.size(), [&](const std::vector<size_t>& kept) {
-    return TryWith([&](FailureCase& c) { c.scenario.events = Pick(all, kept); });
+    return TryWith([&](Case& c) { c.faults() = Pick(all, kept); });
   });
 }
 
@@ -129,103 +115,66 @@ void Shrinker::DropEvents() {
 // shrinker removes that one.
 void Shrinker::Retime() {
   step_ = "operations";
-  RunOptions options;
-  options.tape = true;
-  const std::optional<Tape> tape = Rerun(best_, std::move(options)).tape;
-  if (tape->operations.empty()) return;
-  TryWith([&](FailureCase& c) { c.scenario.workload.script = tape->operations; });
+  if (stopped_) return;
+  FailureCase candidate = best_;
+  candidate.scenario = best_.scenario->WrittenOut(best_.seed, SettingsOf(best_));
+  if (!candidate.scenario->OperationTimes().empty()) Try(candidate);
 }
 
 void Shrinker::DropOperations(size_t pairs_max) {
   Retime();
-  const std::vector<ScriptedOperation> all = best_.scenario.workload.script;
+  const FailureCase all = best_;
   const auto fails = [&](const std::vector<size_t>& kept) {
-    if (kept.empty()) return false;  // an empty script means random operations
-    return TryWith([&](FailureCase& c) { c.scenario.workload.script = Pick(all, kept); });
+    if (kept.empty()) return false;  // Case::KeepOperations needs at least one operation.
+    std::unique_ptr<Case> fewer = all.scenario->Clone();
+    fewer->KeepOperations(kept);
+    FailureCase candidate = best_;
+    candidate.scenario = std::move(fewer);
+    return Try(candidate);
   };
-  Minimise(all.size(), fails, pairs_max);
+  Minimise(all.scenario->OperationTimes().size(), fails, pairs_max);
 }
 
 void Shrinker::Calm(Purpose purpose) {
-  step_ = std::string(ToString(purpose));
-  for (const Restriction& only : best_.scenario.only) {
-    if (only.purpose == purpose && only.kept.empty()) return;
+  step_ = std::string(purpose.name());
+  if (stopped_) return;
+  const auto concerns = [&](const Restriction& only) { return only.purpose == purpose.name(); };
+  const std::vector<Restriction> restrictions = best_.scenario->Clone()->restrictions();
+  for (const Restriction& only : restrictions) {
+    if (concerns(only) && only.kept.empty()) return;
   }
-  RunOptions options;
-  options.tape = true;
-  const std::optional<Tape> tape = Rerun(best_, std::move(options)).tape;
-  const std::vector<Occasion> made = tape->made[static_cast<size_t>(purpose)].kept;
+  RunSettings settings;
+  settings.choices = true;
+  const std::vector<Restriction> choices = Rerun(best_, std::move(settings)).choices;
+  const auto made = std::ranges::find_if(choices, concerns);
   const FailureCase before = best_;
-  const auto restricted = [&](std::vector<Occasion> kept) {
-    return TryWith([&](FailureCase& c) {
-      std::erase_if(c.scenario.only, [&](const Restriction& r) { return r.purpose == purpose; });
-      c.scenario.only.push_back({purpose, std::move(kept)});
+  const auto restricted = [&](const std::vector<Occasion>& kept) {
+    return TryWith([&](Case& c) {
+      std::erase_if(c.restrictions(), concerns);
+      c.restrictions().push_back({std::string(purpose.name()), kept});
     });
   };
-  if (made.empty()) {
+  if (made == choices.end() || made->kept.empty()) {
     restricted({});
     return;
   }
-  const std::vector<size_t> kept = Minimise(made.size(), [&](const std::vector<size_t>& places) {
-    return restricted(Pick(made, places));
-  });
-  if (kept.size() > kKeptMax) best_ = before;
-}
-
-// Tries to reset the settings that the scenario or the swarm chose, one group at a time.
-void Shrinker::Plain() {
-  step_ = "settings";
-  const Scenario usual;
-  const auto set = [this](auto change) { TryWith([&](FailureCase& c) { change(c.scenario); }); };
-  set([](Scenario& s) { s.world.shards = 1; });
-  set([](Scenario& s) { s.buggify.reset(); });
-  set([](Scenario& s) { s.probe = {}; });
-  set([](Scenario& s) { s.failover = false; });
-  if (best_.scenario.world.nodes > 3) {
-    set([](Scenario& s) {
-      s.world.nodes = 3;
-      s.world.parts = 0;
-      s.world.between_regions = {};
-      s.world.initial_members = std::min(s.world.initial_members, 3u);
-      std::erase_if(s.events, [](const Fault& f) {
-        return f.node.value() > 3 || f.when.node.value() > 3 || (f.nodes != 0 && f.nodes % 8 == 0);
-      });
-      for (Fault& fault : s.events) fault.nodes &= 7;
-      for (ScriptedOperation& o : s.workload.script) {
-        if (o.node.value() > 3) o.node = NodeId((o.node.value() - 1) % 3 + 1);
-      }
-    });
-  }
-  set([&](Scenario& s) { s.world.shard = usual.world.shard; });
-  set([&](Scenario& s) {
-    const storage::StoreOptions its_own = std::exchange(s.world.store, usual.world.store);
-    s.world.store.segment_bytes = its_own.segment_bytes;  // the default is slow to recover
-    s.world.store.repair = its_own.repair;                // else a lost disk may lose data
-  });
-  set([&](Scenario& s) { s.world.disk = usual.world.disk; });
-  set([&](Scenario& s) { s.world.link = usual.world.link; });
-  set([&](Scenario& s) { s.workload.latency = usual.workload.latency; });
-  set([&](Scenario& s) { s.workload.loss = {}; });
-  set([&](Scenario& s) { s.workload.links = {}; });
-  set([&](Scenario& s) { s.workload.attempt_timeout = usual.workload.attempt_timeout; });
-  set([&](Scenario& s) { s.workload.mix = usual.workload.mix; });
+  const auto fails = [&](const std::vector<size_t>& places) {
+    return restricted(Pick(made->kept, places));
+  };
+  if (Minimise(made->kept.size(), fails).size() > kKeptMax) best_ = before;
 }
 
 size_t Shrinker::Size() const {
-  size_t size = best_.scenario.events.size() + best_.scenario.workload.script.size();
-  for (const Restriction& only : best_.scenario.only) size += only.kept.size();
-  return size;
+  const CaseSize size = SizeOf(*best_.scenario);
+  return size.faults + size.operations + size.choices;
 }
 
 ShrinkResult Shrinker::Run() {
   // Removing operations would keep this failure and lose its cause.
   if (best_.failure.oracle == kSomethingAcknowledged) return {std::move(best_), runs_, true};
-  const bool at_the_probe = best_.failure.oracle == PowerCutProbe::kName;
-  if (at_the_probe || best_.failure.oracle == "storage recovers") SmallSegments();
-  if (at_the_probe) ProbeEverywhere();
-  // Liveness is checked at the end of the phases, so an earlier end would only hide the failure.
-  const bool at_the_end =
-      best_.failure.oracle == kConvergenceName || best_.failure.oracle == "progress after healing";
+  const std::shared_ptr<const Case> given = best_.scenario;
+  TryEach("preparations", given->Preparations(best_.failure));
+  const bool at_the_end = given->IsCheckedAtTheEnd(best_.failure);
   for (size_t round = 0; round < kRoundsMax && !stopped_; ++round) {
     const size_t before = Size();
     if (!at_the_end) {
@@ -234,8 +183,11 @@ ShrinkResult Shrinker::Run() {
     }
     DropOperations();
     DropEvents();
-    for (const Purpose purpose : kByChance) Calm(purpose);
-    if (round == 0) Plain();
+    for (const Purpose& purpose : given->RemovableChoices()) Calm(purpose);
+    if (round == 0) {
+      const std::shared_ptr<const Case> scenario = best_.scenario;
+      TryEach("settings", scenario->Simplifications(best_.failure));
+    }
     DropOperations();
     DropEvents();
     if (round > 0 && Size() == before) break;
@@ -251,8 +203,6 @@ ShrinkResult Shrinker::Run() {
 }
 
 }  // namespace
-
-std::span<const Purpose> ByChance() { return kByChance; }
 
 ShrinkResult Shrink(FailureCase failing, ShrinkOptions options) {
   return Shrinker(std::move(failing), std::move(options)).Run();

@@ -7,7 +7,6 @@
 #define PAXOSSTORE_SIM_SHRINK_SHRINK_H_
 
 #include <cstdint>
-#include <span>
 #include <string>
 
 #include "absl/functional/any_invocable.h"
@@ -30,10 +29,6 @@ struct ShrinkResult {
   // removed. False if it was stopped early.
   bool finished = false;
 };
-
-// Returns the kinds of random choices, such as frame loss or reordering, that shrinking tries to
-// eliminate from a failing run.
-std::span<const Purpose> ByChance();
 
 // Searches for a smaller case that fails in the same oracle as `failing`, and returns the smallest
 // one found. REQUIRES: the case fails (as returned by Capture).

@@ -8,14 +8,15 @@ namespace {
 
 using testing::HasSubstr;
 
-sim::FailureCase Some() {
-  sim::FailureCase failing;
+FailureFile Some() {
+  FailureFile failing;
   failing.scenario.name = "lossy";
   failing.scenario.world.nodes = 5;
   failing.scenario.events.push_back(
       {.at = Instant{5'000}, .kind = sim::faults::kCrash, .node = NodeId(3)});
   failing.seed = ~uint64_t{0};
   failing.bug = "PromiseNotSynced";
+  failing.continue_past = {"one, two", "a \"known\" text"};
   failing.until = Instant{1'500'000};
   failing.failure = {"an oracle", "several\n\"words\"", {Instant{77}, 12}};
   failing.trace_hash = 0x0123456789abcdefu;
@@ -25,11 +26,12 @@ sim::FailureCase Some() {
 TEST(FailureFile, IsReadAsItWasWritten) {
   const std::string text = WriteFailure(Some(), {"a remark", "", "another"});
   EXPECT_THAT(text, HasSubstr("# a remark\n#\n# another\n"));
-  const absl::StatusOr<sim::FailureCase> read = ParseFailure(text, "dir/lossy.failure.textproto");
+  const absl::StatusOr<FailureFile> read = ParseFailure(text, "dir/lossy.failure.textproto");
   ASSERT_TRUE(read.ok()) << read.status().message();
   EXPECT_EQ(read->scenario.name, "lossy");
   EXPECT_EQ(read->seed, Some().seed);
   EXPECT_EQ(read->bug, Some().bug);
+  EXPECT_EQ(read->continue_past, Some().continue_past);
   EXPECT_EQ(read->until, Some().until);
   EXPECT_EQ(read->failure.oracle, Some().failure.oracle);
   EXPECT_EQ(read->failure.what, Some().failure.what);
@@ -39,10 +41,10 @@ TEST(FailureFile, IsReadAsItWasWritten) {
 }
 
 TEST(FailureFile, WhatIsOptionalMayBeMissing) {
-  sim::FailureCase failing = Some();
+  FailureFile failing = Some();
   failing.bug.clear();
   failing.until.reset();
-  const absl::StatusOr<sim::FailureCase> read = ParseFailure(WriteFailure(failing, {}), "f");
+  const absl::StatusOr<FailureFile> read = ParseFailure(WriteFailure(failing, {}), "f");
   ASSERT_TRUE(read.ok());
   EXPECT_TRUE(read->bug.empty());
   EXPECT_FALSE(read->until.has_value());

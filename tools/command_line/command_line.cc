@@ -90,6 +90,11 @@ Argument CliCommand::Texts(const std::string& name, std::vector<std::string>* ou
   return Argument(option);
 }
 
+Argument CliCommand::RepeatedText(const std::string& name, std::vector<std::string>* out,
+                                  const std::string& help) const {
+  return Argument(app_->add_option(name, *out, help)->allow_extra_args(false));
+}
+
 Argument CliCommand::Whole(const std::string& name, const std::string& shown,
                            const std::string& help, uint64_t least, uint64_t most,
                            Take take) const {

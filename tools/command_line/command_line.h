@@ -58,6 +58,10 @@ class CliCommand {
   // Adds an argument that takes several values, given separately or separated by commas.
   Argument Texts(const std::string& name, std::vector<std::string>* out,
                  const std::string& help) const;
+  // Adds an option that may be given several times, each time with one value. A value may contain
+  // commas.
+  Argument RepeatedText(const std::string& name, std::vector<std::string>* out,
+                        const std::string& help) const;
   template <typename Int>
   Argument Number(const std::string& name, Int* out, const std::string& help, uint64_t least = 0,
                   uint64_t most = std::numeric_limits<Int>::max()) const {

@@ -5,6 +5,7 @@ import re
 from lint_rules.tree import Finding
 
 # In MAY_INCLUDE, the longest directory that is a prefix of a path applies. A directory may always include itself.
+# The values name directories or single headers.
 _CORE = ("core/base", "core/runtime", "core/paxos", "core/paxoslog")
 _DATA = (*_CORE, "core/elements", "core/model")
 _PEERS = (*_DATA, "core/messages", "core/cluster", "core/peers")
@@ -16,7 +17,9 @@ _RUN = (*_MACHINES, "sim/faults", "sim/trace", "sim/run")
 _LIBRARY = (*_RUN, "sim/streams", "sim/shrink", "sim/check", "sim/process", "sim/test")
 _SIM = ("core", "storage", "sim")
 # These folders use processes, sockets or real time. Within sim/, only a layer that names one of them may include it.
-_OUTSIDE_RUNS = ("sim/os", "sim/campaign", "sim/store/bugs", "sim/store/real", "sim/calibrate")
+_OUTSIDE_RUNS = ("sim/os", "sim/campaign", "sim/store/subject", "sim/store/bugs", "sim/store/real", "sim/calibrate")
+_CAMPAIGN = (*_RUN, "sim/check", "sim/os", "sim/shrink", "sim/campaign")
+_REPORTS = tuple(f"reports/{name}.h" for name in ("embedded_text", "html", "render", "text_summary", "units"))
 MAY_INCLUDE = {
     "core/base": (),
     "core/runtime": ("core/base",),
@@ -58,17 +61,20 @@ MAY_INCLUDE = {
     "sim/include": _LIBRARY,
     "sim/check": ("core/base",),
     "sim/os": ("core/base",),
+    "sim/campaign": (*_RUN, "sim/os"),
     "sim": ("core", "storage"),
     "sim/store/replica": ("core", "storage", "sim", "net/node/host"),
     "sim/store/guest": ("core", "storage", "sim", "net/node/settings"),
-    "sim/campaign": (*_SIM, "sim/os"),
-    "sim/store/bugs": (*_SIM, "sim/os", "sim/campaign"),
+    "sim/store/subject": (*_SIM, "sim/os", "sim/campaign"),
+    "sim/store/bugs": (*_SIM, "sim/os", "sim/campaign", "sim/store/subject"),
     "sim/store/real": (*_SIM, "sim/os", "sim/campaign", "net"),
     "sim/calibrate": (*_SIM, "sim/os", "sim/store/real", "net"),
     "scenarios": ("core", "storage", "net", "sim"),
     "reports": ("core", "storage", "net", "sim", "scenarios"),
     "reports/trace": (*_RUN, "reports"),
+    "reports/campaign": (*_CAMPAIGN, *_REPORTS),
     "tools/command_line": ("core/base",),
+    "tools/paxsim_commands": (*_CAMPAIGN, *_REPORTS, "reports/campaign", "reports/trace", "net/console", "tools/command_line"),
     "tools/paxosstored": ("core", "storage", "net", "tools/command_line"),
     "tools": ("core", "storage", "net", "sim", "scenarios", "reports"),
     "tests": ("core", "storage", "net", "sim", "scenarios", "reports", "tools"),
@@ -85,7 +91,7 @@ def layer_of(path):
 def _allowed(layer, included):
     if layer.split("/")[0] == "sim" and layer_of(included) in _OUTSIDE_RUNS:
         return layer_of(included) in (layer, *MAY_INCLUDE[layer])
-    return any(included.startswith(folder + "/") for folder in (layer, *MAY_INCLUDE[layer]))
+    return any((included + "/").startswith(folder + "/") for folder in (layer, *MAY_INCLUDE[layer]))
 
 
 class IncludeDirection:

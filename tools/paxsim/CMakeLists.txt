@@ -3,11 +3,11 @@ add_compile_options(${PAXOSSTORE_BUILT_SOON})
 # `paxsim campaign` and `paxsim bugs` execute paxsim_planted, so tools/run builds only that binary before its first
 # campaign.
 paxosstore_library(tools_paxsim PLANTED
-  SOURCES bugs_command.cc dump_output.cc explore_command.cc failure_files.cc guest_flags.cc history_output.cc planted_sibling.cc
-     replay_command.cc run_command.cc scenario_files.cc shrink_command.cc trace_output.cc
-    campaign/campaign_command.cc campaign/flags.cc campaign/kept_failures.cc campaign/merge_command.cc campaign/runner.cc
-  LINK reports reports_campaign reports_store_dump reports_trace scenarios sim_bugs sim_campaign sim_guest sim_history_export sim_history_file sim_shrink
-    tools_command_line net_console nlohmann_json::nlohmann_json absl::flat_hash_map absl::flat_hash_set absl::str_format)
+  SOURCES bugs_command.cc dump_output.cc explore_command.cc guest_flags.cc history_output.cc planted_sibling.cc
+    scenario_files.cc store_hooks.cc store_subject.cc
+  LINK paxsim_commands reports_store reports_store_dump scenarios sim_bugs sim_guest sim_history_export sim_history_file
+    sim_store_subject tools_command_line net_console nlohmann_json::nlohmann_json absl::flat_hash_map absl::flat_hash_set
+    absl::str_format)
 # These commands do not need planted bugs. Their libraries are built without them, and must not be linked into
 # paxsim_planted.
 paxosstore_library(tools_paxsim_plain

@@ -12,13 +12,15 @@
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
 #include "sim/os/replace_file.h"
+#include "sim/store/bugs/canary.h"
 #include "sim/store/bugs/document.h"
 #include "sim/store/bugs/hit_rates.h"
 #include "sim/store/bugs/measurement.h"
 #include "sim/store/run/planted.h"
-#include "tools/paxsim/campaign/flags.h"
 #include "tools/paxsim/commands.h"
 #include "tools/paxsim/scenario_files.h"
+#include "tools/paxsim/store_subject.h"
+#include "tools/paxsim_commands/campaign/flags.h"
 
 namespace paxosstore::paxsim {
 namespace {
@@ -103,9 +105,9 @@ absl::StatusOr<uint64_t> SearchForBugs(const BugsFlags& flags, const std::vector
   }
   if (bugs.empty()) return 0;
   CampaignPlan stock;
-  ASSIGN_OR_RETURN(stock.scenarios, ReadScenarios({}));
-  const auto is_named = [&](const NamedScenario& named) {
-    return named.scenario.name == options.scenario;
+  ASSIGN_OR_RETURN(stock.scenarios, StoreSubject().Find({}));
+  const auto is_named = [&](const sim::NamedCase& named) {
+    return named.scenario->name() == options.scenario;
   };
   if (!options.scenario.empty() && std::ranges::none_of(stock.scenarios, is_named)) {
     return absl::NotFoundError("--scenario: no built-in scenario is called " + options.scenario);

@@ -1,16 +1,15 @@
-// The commands of paxsim. Each has its own file and adds itself to the command line.
+// The commands that the store adds to those of tools/paxsim_commands. Each has its own file and
+// adds itself to the command line.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_COMMANDS_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_COMMANDS_H_
 
-#include <cstdio>
-#include <fstream>
+#include <optional>
 #include <string>
 
-#include "absl/status/status.h"
-#include "sim/campaign/exit_codes.h"
 #include "sim/store/run/scenario.h"
 #include "tools/command_line/command_line.h"
-#include "tools/paxsim/trace_output.h"
+#include "tools/paxsim_commands/commands.h"
+#include "tools/paxsim_commands/trace_output.h"
 
 namespace paxosstore::paxsim {
 
@@ -21,13 +20,8 @@ struct Invocation {
   char** argv;
 };
 
-void AddRun(const CliCommand& app, const Invocation& invocation);
 void AddReal(const CliCommand& app, const Invocation& invocation);
 void AddCalibrate(const CliCommand& app);
-void AddCampaign(const CliCommand& app, const Invocation& invocation);
-void AddMerge(const CliCommand& app);
-void AddReplay(const CliCommand& app, const Invocation& invocation);
-void AddShrink(const CliCommand& app, const Invocation& invocation);
 void AddBugs(const CliCommand& app, const Invocation& invocation);
 void AddCheck(const CliCommand& app);
 void AddExplore(const CliCommand& app, const Invocation& invocation);
@@ -40,24 +34,11 @@ int ReplaySchedule(const std::string& path, TraceOutput& trace, const Invocation
 // and with the same arguments. Returns only if this fails, with the exit code.
 int HandOverToPlanted(const Invocation& invocation);
 
-// Sets the chance that `scenario` enables each rare but legal choice to `flag`, the value of
-// --buggify. An empty `flag` changes nothing. If `flag` is invalid, prints why and returns false.
-[[nodiscard]] bool SetBuggify(const std::string& flag, sim::Scenario* scenario);
-
-// Prints `why` to standard error, and returns the exit code for bad usage.
-inline int Refuse(const std::string& why) {
-  std::fprintf(stderr, "%s\n", why.c_str());
-  return kBadUsage;
-}
-inline int Refuse(const absl::Status& why) { return Refuse(std::string(why.message())); }
-
-// Overwrites the file at `path` with `text`, not atomically. Returns false if that fails.
-[[nodiscard]] inline bool WriteText(const std::string& path, const std::string& text) {
-  std::ofstream file(path, std::ios::binary);
-  file << text;
-  file.close();
-  return file.good();
-}
+// Activates the planted (deliberate) bug named `bug`, unless the name is empty, and returns
+// nullopt. If this binary has no planted bugs, replaces the process with paxsim_planted. Returns an
+// exit code if that fails or the name is unknown. `source` is the prefix of the error message.
+std::optional<int> SwitchBugOn(const std::string& bug, const std::string& source,
+                               const Invocation& invocation);
 
 }  // namespace paxosstore::paxsim
 

@@ -42,6 +42,4 @@ void DumpOutput::LookAt(sim::World& world) {
   }
 }
 
-void DumpOutput::Print() const { std::printf("%s", text_.c_str()); }
-
 }  // namespace paxosstore::paxsim

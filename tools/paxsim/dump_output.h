@@ -20,8 +20,8 @@ class DumpOutput {
   // Sets `options` so that a run with `nodes` nodes captures their state at its end. If --dump
   // names a node that does not exist, prints the reason to standard error and returns false.
   [[nodiscard]] bool Prepare(uint32_t nodes, sim::RunOptions* options);
-  // Prints the state of the nodes that was captured at the end of the run, if any.
-  void Print() const;
+  // Returns the state of the nodes that was captured at the end of the run, or "".
+  const std::string& text() const { return text_; }
 
  private:
   void LookAt(sim::World& world);

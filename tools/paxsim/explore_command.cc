@@ -11,7 +11,6 @@
 #include "scenarios/schedule_file.h"
 #include "sim/store/explore/explorer.h"
 #include "tools/paxsim/commands.h"
-#include "tools/paxsim/failure_files.h"
 
 namespace paxosstore::paxsim {
 namespace {

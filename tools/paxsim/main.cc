@@ -1,8 +1,8 @@
 // paxsim: runs the store in the simulator. See `paxsim --help`.
-#include <cstdio>
 #include <string_view>
 
 #include "tools/paxsim/commands.h"
+#include "tools/paxsim/store_hooks.h"
 
 // jemalloc reads this variable. Freed memory is kept because the next run needs it again, and the
 // kernel would have to clear pages that were returned to it. Huge pages save 10 to 20 % of the
@@ -19,15 +19,17 @@ int main(int argc, char** argv) {
       "Oracles check that the store keeps its promises.",
       "paxsim");
   const Invocation invocation{argv[0], argv};
-  AddRun(line, invocation);
+  StoreHooks hooks(invocation);
+  const Program program{invocation.program, &hooks.subject(), &hooks};
+  AddRun(line, program);
 #ifndef PAXOSSTORE_PLANTED_BUGS
   AddReal(line, invocation);
   AddCalibrate(line);
 #endif
-  AddCampaign(line, invocation);
-  AddMerge(line);
-  AddReplay(line, invocation);
-  AddShrink(line, invocation);
+  AddCampaign(line, program);
+  AddMerge(line, program);
+  AddReplay(line, program);
+  AddShrink(line, program);
   AddBugs(line, invocation);
   AddExplore(line, invocation);
 #ifndef PAXOSSTORE_PLANTED_BUGS
@@ -39,8 +41,5 @@ int main(int argc, char** argv) {
   if (argc > 1 && argv[1] == std::string_view("mutants")) {
     return line.Refuse("mutants", "this command is now called bugs");
   }
-  const int code = line.Run(argc, argv);
-  if (code != kPassed || (std::fflush(stdout) == 0 && std::ferror(stdout) == 0)) return code;
-  std::fputs("the standard output cannot be written\n", stderr);
-  return kBadUsage;
+  return RunCommandLine(line, argc, argv);
 }

@@ -5,8 +5,8 @@
 #include <cstring>
 #include <string>
 
-#include "scenarios/chance.h"
 #include "sim/os/program.h"
+#include "sim/store/run/planted.h"
 #include "tools/paxsim/commands.h"
 
 namespace paxosstore::paxsim {
@@ -19,15 +19,18 @@ int HandOverToPlanted(const Invocation& invocation) {
   return kBadUsage;
 }
 
-bool SetBuggify(const std::string& flag, sim::Scenario* scenario) {
-  if (flag.empty()) return true;
-  const absl::StatusOr<sim::Ratio> chance = scenarios::ParseChance(flag);
-  if (chance.ok()) {
-    scenario->buggify = *chance;
-  } else {
-    std::fprintf(stderr, "--buggify: %s\n", std::string(chance.status().message()).c_str());
+std::optional<int> SwitchBugOn(const std::string& bug, const std::string& source,
+                               const Invocation& invocation) {
+  if (bug.empty()) return std::nullopt;
+  if (!sim::PlantedBugsAreCompiledIn()) return HandOverToPlanted(invocation);
+  const auto info = sim::FindPlantedBug(bug);
+  if (!info.has_value()) {
+    std::fprintf(stderr, "%s: no planted bug is called %s; see `bugs --list`\n", source.c_str(),
+                 bug.c_str());
+    return kBadUsage;
   }
-  return chance.ok();
+  sim::ActivatePlantedBug(info->bug);
+  return std::nullopt;
 }
 
 }  // namespace paxosstore::paxsim

@@ -21,4 +21,13 @@ std::vector<CanaryBug> CanaryBugs() {
   return bugs;
 }
 
+std::vector<sim::Catalogue::Bug> CanaryCatalogue() {
+  std::vector<sim::Catalogue::Bug> bugs;
+  for (const CanaryBug& bug : CanaryBugs()) {
+    bugs.push_back({std::string(bug.name), std::string(sim::InfoOf(bug.bug).mechanism),
+                    bug.expected_permille});
+  }
+  return bugs;
+}
+
 }  // namespace paxosstore::paxsim

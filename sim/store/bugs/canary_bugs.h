@@ -5,13 +5,16 @@
 
 #include <vector>
 
-#include "sim/campaign/canary.h"
+#include "sim/campaign/catalogue.h"
+#include "sim/store/bugs/canary.h"
 
 namespace paxosstore::paxsim {
 
 // Returns the planted bugs that campaigns use as a self-test (canaries): those with a measured
 // detection rate, in the order of planted_bugs.def.
 std::vector<CanaryBug> CanaryBugs();
+// Returns the same bugs for Catalogue::canaries.
+std::vector<sim::Catalogue::Bug> CanaryCatalogue();
 
 }  // namespace paxosstore::paxsim
 

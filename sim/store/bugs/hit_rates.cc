@@ -7,6 +7,7 @@
 #include "sim/os/worker_pool.h"
 #include "sim/store/bugs/trial.h"
 #include "sim/store/run/planted.h"
+#include "sim/store/subject/store_case.h"
 
 namespace paxosstore::paxsim {
 namespace {
@@ -30,7 +31,7 @@ uint64_t CountHits(const CampaignPlan& swarm, PlantedBug bug) {
 absl::Status MeasureHitRates(const NamedScenario& scenario, const std::vector<PlantedBug>& bugs,
                              uint32_t jobs, BugTable* table) {
   CampaignPlan swarm;
-  swarm.scenarios = {scenario};
+  swarm.scenarios = {sim::CaseOf(scenario)};
   WorkerPool pool(jobs, [&](uint64_t i) { return std::to_string(CountHits(swarm, bugs[i])); });
   uint64_t started = 0, measured = 0;
   const auto ended = [&](uint64_t i, const WorkerPool::Outcome& outcome) {

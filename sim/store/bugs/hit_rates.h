@@ -7,8 +7,8 @@
 
 #include "absl/status/status.h"
 #include "core/base/planted_bug.h"
-#include "sim/campaign/named_scenario.h"
 #include "sim/store/bugs/table.h"
+#include "sim/store/subject/named_scenario.h"
 
 namespace paxosstore::paxsim {
 

@@ -12,6 +12,7 @@
 #include "core/base/check.h"
 #include "core/base/status_macros.h"
 #include "sim/os/worker_pool.h"
+#include "sim/store/bugs/canary.h"
 #include "sim/store/run/planted.h"
 
 namespace paxosstore::paxsim {
@@ -75,7 +76,7 @@ SeedSearch BugMeasurement::SearchOf(uint64_t seed, const SeedSearch::Bugs& bugs)
 void BugMeasurement::Record(uint64_t seed, const SeedFindings& findings) {
   ++seeds_done_;
   runs_ += findings.runs;
-  const std::string& scenario = ScenarioOfSeed(stock_, seed).scenario.name;
+  const std::string scenario = ScenarioOfSeed(stock_, seed).scenario->name();
   if (!findings.clean_failure.empty() && std::ranges::count(clean_failures_, seed) == 0) {
     clean_failures_.push_back(seed);
     absl::PrintF("FAILS WITHOUT A BUG  %s: paxsim run %s --seed %d\n", findings.clean_failure,
@@ -163,7 +164,7 @@ absl::Status BugMeasurement::Search() {
   std::vector<uint64_t> seeds;
   for (uint64_t seed = options_.first_seed; seed <= options_.last_seed; ++seed) {
     const bool wanted = options_.scenario.empty() ||
-                        options_.scenario == ScenarioOfSeed(stock_, seed).scenario.name;
+                        options_.scenario == ScenarioOfSeed(stock_, seed).scenario->name();
     if (wanted && !IsStockCanary(seed)) seeds.push_back(seed);
   }
   const auto search = [this](uint64_t seed) {

@@ -14,7 +14,6 @@
 #include "sim/campaign/one_run.h"
 #include "sim/os/worker_pool.h"
 #include "sim/store/run/planted.h"
-#include "sim/store/run/run.h"
 
 namespace paxosstore::paxsim {
 namespace {
@@ -44,18 +43,18 @@ std::string RunTrialInThisProcess(CampaignPlan plan, const Trial& trial) noexcep
   LimitThisProcess(trial.cpu_limit);
   plan.rerun_one_in = trial.rerun ? 1 : 0;
   if (trial.bugs.size() == 1) {
-    plan.bug = trial.bugs.front();
-    plan.run_flags = {"--bug", std::string(sim::InfoOf(plan.bug).name)};
+    sim::ActivatePlantedBug(trial.bugs.front());
+    plan.run_flags = {"--bug", std::string(sim::InfoOf(trial.bugs.front()).name)};
   } else {
+    sim::ActivatePlantedBug(PlantedBug::kNone);
     sim::ActivatePlantedBugGroup(trial.bugs);
   }
   if (trial.rerun) {
     // A worker of a campaign has done other runs before, whose state may leak into this one.
-    sim::ActivatePlantedBug(plan.bug);
-    sim::RunScenario(ScenarioOfSeed(plan, trial.seed).scenario, trial.seed);
+    ScenarioOfSeed(plan, trial.seed).scenario->Run(trial.seed, {});
   }
   sim::TakeReachedPlantedBugs();
-  const sim::RunRecord run = RunOne(plan, trial.seed, nullptr);
+  const sim::RunRecord run = RunOne(plan, trial.seed);
   return nlohmann::json::array({run.failure.has_value() ? run.failure->oracle : "", run.trace_hash,
                                 run.cpu_us, sim::TakeReachedPlantedBugs()})
       .dump();

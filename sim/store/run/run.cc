@@ -50,6 +50,7 @@ class Run {
         injector_(&world_, PlanFaults(scenario, seed)),
         clients_(&world_, scenario.workload, options.tape ? &operations_ : nullptr,
                  recorder_ == nullptr ? nullptr : recorder_->clients()) {
+    judge().ContinuePast(options_.continue_past);
     if (options_.trace) world_.set_trace(options_.trace);
     if (options_.tape) world_.decisions().Record();
     if (recorder_ != nullptr) injector_.set_observer(recorder_->faults());
@@ -70,7 +71,8 @@ class Run {
   void Execute();
   // Fails the run if no operation was acknowledged. `given` is the scenario before DrawSwarm.
   void CheckAcknowledged(const Scenario& given);
-  std::map<std::string, bool> Conditions(const Scenario& given);
+  // `aborted` is true if a failed CHECK has ended the run.
+  std::map<std::string, bool> Conditions(const Scenario& given, bool aborted);
   RunReport Report();
   void Finish();
   Judge& judge() { return world_.judge(); }
@@ -293,7 +295,7 @@ void Run::CheckAcknowledged(const Scenario& given) {
 }
 
 // The conditions that a swarm draws are left out, because many of them are not expected to fire.
-std::map<std::string, bool> Run::Conditions(const Scenario& given) {
+std::map<std::string, bool> Run::Conditions(const Scenario& given, bool aborted) {
   const FaultPlan never_fired = injector_.NeverFired();
   std::map<std::string, bool> conditions;
   for (const Fault& event : given.events) {
@@ -301,7 +303,7 @@ std::map<std::string, bool> Run::Conditions(const Scenario& given) {
     const std::string text = ToString(event);
     const bool fired = std::ranges::none_of(
         never_fired, [&text](const Fault& fault) { return ToString(fault) == text; });
-    if (fired || !EndedEarly()) conditions[text] = fired;
+    if (fired || !(aborted || EndedEarly())) conditions[text] = fired;
   }
   return conditions;
 }
@@ -344,6 +346,7 @@ RunReport Run::Report() {
   report.seed = world_.seed();
   report.failure = judge().failure();
   if (IsAllowedFailure()) std::swap(report.failure, report.allowed_failure);
+  if (judge().known_failure().has_value()) report.allowed_failure = judge().known_failure();
   report.trace_hash = world_.hash().value();
   report.events = world_.queue().dispatched();
   report.ended_at = world_.now();
@@ -377,14 +380,16 @@ RunReport RunScenario(const Scenario& scenario, uint64_t seed, const RunOptions&
   const Scenario drawn = DrawSwarm(scenario, seed);
   const CheckGuard guard;
   Run run(drawn, seed, options);
+  bool aborted = false;
   try {
     run.Execute();
   } catch (const CheckFailed& failed) {
     run.judge().Fail("check", failed.message);
+    aborted = true;
   }
-  run.CheckAcknowledged(scenario);
+  if (!aborted) run.CheckAcknowledged(scenario);
   RunReport report = run.Report();
-  report.conditions = run.Conditions(scenario);
+  report.conditions = run.Conditions(scenario, aborted);
   run.Finish();
   return report;
 }

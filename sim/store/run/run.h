@@ -9,6 +9,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "core/runtime/time.h"
 #include "sim/run/run_result.h"
@@ -23,6 +24,9 @@ namespace paxosstore::sim {
 struct RunOptions {
   // If set, the run stops at this virtual time, and only what has happened until then is checked.
   std::optional<Instant> until;
+  // The run continues past violations that contain one of these texts (Judge::ContinuePast). A
+  // failed CHECK that contains one ends the run without failing it.
+  std::vector<std::string> continue_past;
   // Whether to log every event and random draw in RunReport::trace_log, for comparing two runs.
   bool record = false;
   // Whether to record the run's faults, client operations and random choices in RunReport::tape,

@@ -38,7 +38,8 @@ struct RunReport {
   uint64_t seed = 0;
   // The violation that failed the run; nullopt if it passed.
   std::optional<Failure> failure;
-  // A violation that ended the run without failing it, because Scenario::may_fail lists its oracle.
+  // The first violation that did not fail the run, because it matches RunOptions::continue_past or
+  // because Scenario::may_fail lists its oracle.
   std::optional<Failure> allowed_failure;
   uint64_t trace_hash = 0;
   uint64_t events = 0;

@@ -1,5 +1,5 @@
 add_library(campaign_samples STATIC samples.cc)
-target_link_libraries(campaign_samples PUBLIC reports_campaign PRIVATE sim_shrink paxosstore::warnings)
+target_link_libraries(campaign_samples PUBLIC reports_campaign PRIVATE sim_shrink sim_store_subject paxosstore::warnings)
 add_executable(write_campaign_samples write_samples.cc)
 target_link_libraries(write_campaign_samples PRIVATE campaign_samples paxosstore::warnings)
 add_dependencies(tests_reports write_campaign_samples)
@@ -7,7 +7,7 @@ add_dependencies(tests_reports write_campaign_samples)
 paxosstore_test(reports_campaign_test
   SOURCES confidence_test.cc coverage_test.cc failures_test.cc json_test.cc junit_test.cc page_test.cc text_test.cc
     report_builder_test.cc verdict_test.cc
-  LIBRARIES campaign_samples nlohmann_json::nlohmann_json sim_store_run LABELS unit)
+  LIBRARIES campaign_samples nlohmann_json::nlohmann_json sim_bugs sim_store_subject LABELS unit)
 
 # Every page and every JUnit file of the samples, by a strict parser.
 add_test(NAME campaign_xml_test

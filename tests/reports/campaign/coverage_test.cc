@@ -2,14 +2,18 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
 #include "reports/campaign/derived.h"
 #include "reports/campaign/page.h"
+#include "sim/store/faults/store_faults.h"
 #include "tests/reports/campaign/page_of.h"
 #include "tests/reports/campaign/samples.h"
 
 namespace paxosstore::reports {
 namespace {
 
+namespace faults = sim::faults;
 using sim::FaultKind;
 using testing::AllOf;
 using testing::HasSubstr;
@@ -21,7 +25,7 @@ CampaignReport WithFaults(std::vector<std::pair<FaultKind, uint64_t>> of_each) {
   CampaignReport report = Passed(of_each.size(), 10);
   report.all.faults = {};
   for (size_t i = 0; i < of_each.size(); ++i) {
-    const auto kind = static_cast<size_t>(of_each[i].first);
+    const std::string kind(of_each[i].first.name());
     report.scenarios[i].faults = {};
     report.scenarios[i].faults[kind] = of_each[i].second;
     report.all.faults[kind] += of_each[i].second;
@@ -49,7 +53,7 @@ TEST(Coverage, ACellIsTheNumberOfDigits) {
 TEST(Coverage, EveryKindThatBeginsAFaultHasARowAndNoOther) {
   const std::string page = CampaignPage(WithFaults({{faults::kCrash, 9}, {faults::kRestart, 10}}));
   EXPECT_EQ(Occurrences(Between(page, "<table class=\"matrix\">", "</table>"), "scope=\"row\""),
-            InjectingKinds().size());
+            static_cast<size_t>(std::ranges::count_if(sim::kStoreFaultKinds, sim::Injects)));
   EXPECT_THAT(page, Not(HasSubstr("<th scope=\"row\">restart</th>")));
 }
 

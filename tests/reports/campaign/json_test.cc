@@ -57,8 +57,7 @@ TEST(CampaignJson, EveryRunThatFailedIsThere) {
 
 TEST(CampaignJson, LatenciesAreToldByAilment) {
   CampaignReport report = Passed(2, 10);
-  report.latencies[static_cast<size_t>(sim::NodeFault::kPaused)] = {
-      4, Microseconds(40), Microseconds(30), Microseconds(20)};
+  report.latencies = {{"paused", {4, Microseconds(40), Microseconds(30), Microseconds(20)}}};
   EXPECT_EQ(Parsed(report)["latencies"], json::parse(R"([{"others": "paused", "answers": 4,
       "mean_us": 10, "slowest_us": 30, "longest_gap_us": 20}])"));
 }

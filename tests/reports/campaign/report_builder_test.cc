@@ -18,6 +18,8 @@ CampaignHeader SomeHeader(uint32_t shards = 1) {
   header.first_seed = 1;
   header.canary_one_in = 100;
   header.shard.count = shards;
+  header.catalogue.rare_branches = {{"Never", ""}, {"Twice", ""}};
+  header.catalogue.canaries = CanaryCatalogue();
   return header;
 }
 
@@ -27,8 +29,8 @@ reports::RunRecord HonestRun(uint64_t seed, const std::string& oracle = "") {
   run.scenario = seed % 2 == 1 ? "s/a.textproto" : "s/b.textproto";
   run.trace_hash = seed * 1000 + 7;
   run.events = seed;
-  run.faults[0] = seed;
-  run.sometimes = {0, 2};
+  run.faults["crash"] = seed;
+  run.sometimes = {{"Twice", 2}};
   if (!oracle.empty()) run.failure = sim::Failure{oracle, "entry " + std::to_string(seed), {}};
   return run;
 }
@@ -53,7 +55,7 @@ std::string Digest(const reports::CampaignReport& report) {
                      std::to_string(report.missing_runs);
   for (const auto& row : report.scenarios) {
     text += " " + row.name + ":" + std::to_string(row.runs) + ":" + std::to_string(row.events) +
-            ":" + std::to_string(row.faults[0]);
+            ":" + std::to_string(sim::CountOf(row.faults, "crash"));
   }
   for (const auto& group : report.groups) {
     text += " " + group.signature;

@@ -6,8 +6,10 @@
 #include "core/base/sometimes.h"
 #include "reports/campaign/derived.h"
 #include "sim/shrink/failure_case.h"
+#include "sim/store/faults/store_faults.h"
 #include "sim/store/run/code_points.h"
 #include "sim/store/run/planted.h"
+#include "sim/store/subject/store_catalogue.h"
 
 namespace paxosstore::reports {
 namespace {
@@ -34,13 +36,15 @@ uint64_t Mixed(uint64_t a, uint64_t b) {
 
 // Most scenarios know few kinds, two know nearly all, and one none.
 void FillFaults(size_t index, uint64_t runs, sim::Counts* faults) {
-  for (const sim::FaultKind kind : InjectingKinds()) {
-    const auto k = static_cast<size_t>(kind);
+  for (size_t k = 0; k < std::size(sim::kStoreFaultKinds); ++k) {
+    const sim::FaultKind kind = sim::kStoreFaultKinds[k];
+    if (!sim::Injects(kind)) continue;
     const uint64_t draw = Mixed(index, k);
     const bool everything = index % 11 == 10;
     if (index % 13 == 2 || kind == sim::faults::kWipeDisk) continue;
     if (everything ? draw % 9 == 0 : draw % 6 != 0) continue;
-    (*faults)[k] = runs * (1 + draw / 7 % 40) / (everything ? 12 : 1 + draw / 911 % 30);
+    (*faults)[std::string(kind.name())] =
+        runs * (1 + draw / 7 % 40) / (everything ? 12 : 1 + draw / 911 % 30);
   }
 }
 
@@ -54,8 +58,7 @@ ScenarioRow Row(const std::string& name, size_t index, uint64_t runs) {
   row.answered = runs * (300 + Mixed(index, 2) % 500);
   row.unknown = index % 3 == 0 ? 0 : runs * (Mixed(index, 3) % 20);
   row.not_done = runs * (Mixed(index, 4) % 3);
-  row.entries = runs * 210;
-  row.probed_images = runs * 4;
+  row.counters = {{sim::kEntriesCounter, runs * 210}, {sim::kProbedImagesCounter, runs * 4}};
   row.reruns = runs / 50;
   FillFaults(index, runs, &row.faults);
   return row;
@@ -68,10 +71,9 @@ void Add(const ScenarioRow& row, ScenarioRow* sum) {
   sum->answered += row.answered;
   sum->unknown += row.unknown;
   sum->not_done += row.not_done;
-  sum->entries += row.entries;
-  sum->probed_images += row.probed_images;
+  sim::AddCounts(row.counters, &sum->counters);
   sum->reruns += row.reruns;
-  for (size_t i = 0; i < row.faults.size(); ++i) sum->faults[i] += row.faults[i];
+  sim::AddCounts(row.faults, &sum->faults);
 }
 
 RunRecord Failed(const ScenarioRow& row, uint64_t seed, const std::string& what) {
@@ -134,8 +136,8 @@ CampaignReport WithRareSections() {
   report.scenarios[1].runs = 0;
   report.unjudged = {"old/paxsim-guest: elements agree"};
   report.waits = {{"no fault", 0, {}, Seconds(1)}, {"crash", 12, Seconds(2), Seconds(1)}};
-  report.latencies[0].answers = 1'000;
-  report.latencies[0].slowest = report.latencies[0].longest_gap = Seconds(1);
+  report.latencies = {{"no fault", {1'000, {}, Seconds(1), Seconds(1)}}};
+  report.known_failures = {{"a known text", 3}};
   AddCanaries(&report, 4 * sim::PlantedBugs().size(), 6);
   return report;
 }
@@ -171,6 +173,10 @@ CampaignReport Passed(size_t scenarios, uint64_t runs_each) {
   report.seeds = scenarios * runs_each;
   report.trace_hash = 0x0123456789abcdef;
   report.all.name = "all";
+  const sim::Catalogue catalogue = sim::StoreCatalogue();
+  report.fault_kinds = catalogue.fault_kinds;
+  report.counters = catalogue.counters;
+  report.canaries.available = true;
   const std::vector<std::string> names = ScenarioNames();
   for (size_t i = 0; i < scenarios; ++i) {
     report.scenarios.push_back(Row(names[i % names.size()], i, runs_each));

@@ -5,6 +5,7 @@
 
 #include "reports/campaign/derived.h"
 #include "reports/campaign/fault_families.h"
+#include "sim/store/faults/store_faults.h"
 #include "tests/reports/campaign/samples.h"
 
 namespace paxosstore::reports {
@@ -84,18 +85,15 @@ TEST(Verdict, MissingShardsAreNamed) {
 }
 
 TEST(Derived, EveryKindThatBeginsAFaultIsInOneFamily) {
-  std::vector<sim::FaultKind> kinds;
-  for (const FaultFamily& family : FaultFamilies()) {
+  std::vector<std::string> kinds, injecting;
+  for (const FaultFamily& family : FaultFamilies(Passed(1, 1))) {
+    EXPECT_NE(family.name, sim::kOtherFaults);
     kinds.insert(kinds.end(), family.kinds.begin(), family.kinds.end());
   }
-  EXPECT_THAT(kinds, testing::UnorderedElementsAreArray(InjectingKinds()));
-}
-
-TEST(Derived, WhatEndsAFaultIsNotCounted) {
-  sim::Counts faults = {};
-  faults[static_cast<size_t>(sim::faults::kCrash)] = 3;
-  faults[static_cast<size_t>(sim::faults::kRestart)] = 100;
-  EXPECT_EQ(FaultsInjected(faults), 3);
+  for (const sim::FaultKind& kind : sim::kStoreFaultKinds) {
+    if (sim::Injects(kind)) injecting.emplace_back(kind.name());
+  }
+  EXPECT_THAT(kinds, testing::UnorderedElementsAreArray(injecting));
 }
 
 TEST(Derived, TheLastSeedIsKnownOnlyIfTheirNumberIs) {

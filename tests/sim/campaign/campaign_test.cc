@@ -5,22 +5,28 @@
 #include <map>
 
 #include "sim/store/bugs/canary_bugs.h"
+#include "sim/store/subject/store_case.h"
 
 namespace paxosstore::paxsim {
 namespace {
 
-CampaignPlan SmallPlan(uint32_t jobs) {
+sim::Scenario SmallScenario() {
   sim::Scenario scenario;
   scenario.name = "small";
   scenario.world.store.segment_bytes = 64 << 10;
   scenario.faults.partitions.every = Milliseconds(500);
   scenario.fault_time = Seconds(1);
   scenario.grace = Seconds(1);
-  sim::Scenario other = scenario;
+  return scenario;
+}
+
+CampaignPlan SmallPlan(uint32_t jobs, const sim::Scenario& first = SmallScenario()) {
+  sim::Scenario other = SmallScenario();
   other.name = "other";
   other.workload.clients = 2;
   CampaignPlan plan;
-  plan.scenarios = {{"small.textproto", scenario}, {"other.textproto", other}};
+  plan.scenarios = {sim::CaseOf({"small.textproto", first}),
+                    sim::CaseOf({"other.textproto", other})};
   plan.seeds = 6;
   plan.first_seed = 11;
   plan.jobs = jobs;
@@ -97,11 +103,12 @@ TEST(Campaign, TheTimeThatIsUsedUpIsNotGivenAgain) {
 }
 
 TEST(Campaign, AFailureIsReportedWithItsSeed) {
-  CampaignPlan plan = SmallPlan(2);
-  plan.scenarios.pop_back();
+  sim::Scenario hopeless = SmallScenario();
   // Clients too far away for their patience: no operation succeeds, whatever the store does.
-  plan.scenarios[0].scenario.workload.latency.base = Seconds(60);
-  plan.scenarios[0].scenario.workload.attempt_timeout = Microseconds(1);
+  hopeless.workload.latency.base = Seconds(60);
+  hopeless.workload.attempt_timeout = Microseconds(1);
+  CampaignPlan plan = SmallPlan(2, hopeless);
+  plan.scenarios.pop_back();
   plan.run_flags = {"--buggify", "0"};
   const Runs runs = RunAll(plan);
   ASSERT_EQ(runs.size(), 6u);
@@ -117,17 +124,19 @@ TEST(Campaign, AFailureIsReportedWithItsSeed) {
 TEST(Campaign, ACanaryThatIsNotFoundIsNoFailure) {
   CampaignPlan plan = SmallPlan(1);
   plan.seeds = 1;
-  plan.canaries = Canaries(1, CanaryBugs(), plan.scenarios[0]);
+  const Canaries canaries(1, CanaryBugs(), {"small.textproto", SmallScenario()});
+  plan.canary_of = [&canaries](uint64_t seed) { return canaries.RunOf(seed); };
   const Runs runs = RunAll(plan);
   ASSERT_EQ(runs.size(), 1u);
   const sim::RunRecord& run = runs.begin()->second;
-  EXPECT_EQ(run.canary, plan.canaries.Of(11).bug->name);
+  EXPECT_EQ(run.canary, canaries.Of(11).bug->name);
   EXPECT_FALSE(run.failure.has_value()) << "no such program is beside this test";
 }
 
 TEST(Campaign, EachScenarioRepeatsItsShareOfSeeds) {
-  CampaignPlan plan = SmallPlan(1);
-  plan.scenarios[0].scenario.campaign_weight = 4;
+  sim::Scenario weighted = SmallScenario();
+  weighted.campaign_weight = 4;
+  CampaignPlan plan = SmallPlan(1, weighted);
   plan.rerun_one_in = 5;
   std::map<std::string, int> reruns;
   for (uint64_t seed = 1; seed <= 250; ++seed) {

@@ -1,4 +1,4 @@
-#include "sim/campaign/canary.h"
+#include "sim/store/bugs/canary.h"
 
 #include <gtest/gtest.h>
 

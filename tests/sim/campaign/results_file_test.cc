@@ -6,8 +6,6 @@
 #include <fstream>
 #include <sstream>
 
-#include "sim/store/run/code_points.h"
-
 namespace paxosstore::paxsim {
 namespace {
 
@@ -20,8 +18,13 @@ CampaignHeader HeaderOfFile() {
   header.first_seed = 7;
   header.rerun_one_in = 50;
   header.canary_one_in = 100;
-  header.buggify = "25%";
-  header.bug = "AcceptNotSynced";
+  header.settings = {{"--buggify", "25%"}, {"--bug", "AcceptNotSynced"}};
+  header.continue_past = {"one", "two"};
+  header.catalogue = {{{"crash", "Process"}},
+                      {{"Rare", "what"}},
+                      {{"a", "b", "c", "d"}},
+                      {"down"},
+                      {{"Bug", "how", 500}}};
   header.shard = {2, 3};
   header.seeds = 1000;
   header.time_ms = 60'000;
@@ -46,14 +49,13 @@ sim::RunRecord SomeRun(uint64_t seed) {
   run.answered = 5;
   run.unknown = 6;
   run.not_done = 7;
-  run.entries = 8;
-  run.probed_images = 9;
-  run.latencies[2] = {3, Milliseconds(12), Milliseconds(11), Milliseconds(10)};
+  run.counters = {{"entries", 8}, {"probed_images", 9}};
+  run.latencies["paused"] = {3, Milliseconds(12), Milliseconds(11), Milliseconds(10)};
   run.rerun = true;
   run.ended_ms = 10;
-  for (size_t i = 0; i < run.faults.size(); ++i) run.faults[i] = i;
-  run.sometimes.resize(sim::SometimesPoints().size());
-  for (size_t i = 0; i < run.sometimes.size(); ++i) run.sometimes[i] = i * i;
+  run.faults = {{"crash", 2}, {"a kind of the program", 3}};
+  run.sometimes = {{"Rare", 4}, {"Rarer", 1}};
+  run.known_failure = "known";
   return run;
 }
 
@@ -157,9 +159,13 @@ TEST(ResultsLines, WhatDecidesTheRunsHasToBeEqual) {
             std::string::npos);
   EXPECT_NE(differs([](auto& h) { h.canary_one_in = 0; }).find("--canary"), std::string::npos);
   EXPECT_NE(differs([](auto& h) { h.rerun_one_in = 0; }).find("--rerun"), std::string::npos);
-  EXPECT_NE(differs([](auto& h) { h.buggify = ""; }).find("--buggify"), std::string::npos);
-  EXPECT_NE(differs([](auto& h) { h.bug = ""; }).find("--bug"), std::string::npos);
-  EXPECT_NE(differs([](auto& h) { h.plain = true; }).find("--plain"), std::string::npos);
+  EXPECT_NE(differs([](auto& h) { h.settings["--buggify"] = ""; }).find("--buggify"),
+            std::string::npos);
+  EXPECT_NE(differs([](auto& h) { h.settings.erase("--bug"); }).find("--bug"), std::string::npos);
+  EXPECT_NE(differs([](auto& h) { h.settings["--plain"] = "given"; }).find("--plain"),
+            std::string::npos);
+  EXPECT_NE(differs([](auto& h) { h.continue_past.pop_back(); }).find("--continue-past"),
+            std::string::npos);
   EXPECT_NE(differs([](auto& h) { h.shard.count = 4; }).find("shards: 3"), std::string::npos);
 }
 

@@ -6,19 +6,26 @@
 #include <vector>
 
 #include "sim/campaign/campaign_shard.h"
+#include "sim/store/subject/store_case.h"
 
 namespace paxosstore::paxsim {
 namespace {
 
+sim::NamedCase WithWeight(uint32_t weight) {
+  sim::Scenario scenario;
+  scenario.campaign_weight = weight;
+  return sim::CaseOf({"", scenario});
+}
+
 // Scenario 4 has the weight 3, and the ten others have none. A round has 40 seeds.
-std::vector<NamedScenario> OneWeightedOfEleven() {
-  std::vector<NamedScenario> scenarios(11);
-  scenarios[4].scenario.campaign_weight = 3;
+std::vector<sim::NamedCase> OneWeightedOfEleven() {
+  std::vector<sim::NamedCase> scenarios(11, WithWeight(0));
+  scenarios[4] = WithWeight(3);
   return scenarios;
 }
 
 TEST(Rotation, EachScenarioGetsItsShareOfEveryRound) {
-  const std::vector<NamedScenario> scenarios = OneWeightedOfEleven();
+  const std::vector<sim::NamedCase> scenarios = OneWeightedOfEleven();
   std::vector<std::set<uint64_t>> ordinals(scenarios.size());
   for (uint64_t seed = 1; seed <= 400; ++seed) {
     const Turn turn = TurnOfSeed(scenarios, seed);
@@ -32,13 +39,12 @@ TEST(Rotation, EachScenarioGetsItsShareOfEveryRound) {
 }
 
 TEST(Rotation, AWeightedScenarioAloneGetsAllSeeds) {
-  std::vector<NamedScenario> scenarios(1);
-  scenarios[0].scenario.campaign_weight = 3;
+  std::vector<sim::NamedCase> scenarios = {WithWeight(3)};
   for (uint64_t seed = 0; seed < 10; ++seed) EXPECT_EQ(TurnOfSeed(scenarios, seed).scenario, 0u);
 }
 
 TEST(Rotation, ShortCampaignsFromRoundFirstSeedsSkipDifferentScenarios) {
-  const std::vector<NamedScenario> scenarios = OneWeightedOfEleven();
+  const std::vector<sim::NamedCase> scenarios = OneWeightedOfEleven();
   std::set<size_t> seen;
   for (uint64_t first = 1; first < 40'000'000; first += 1'000'000) {
     for (uint64_t seed = first; seed < first + 8; ++seed) {
@@ -49,7 +55,7 @@ TEST(Rotation, ShortCampaignsFromRoundFirstSeedsSkipDifferentScenarios) {
 }
 
 TEST(Rotation, EachShardGivesTheWeightedScenarioItsShare) {
-  const std::vector<NamedScenario> scenarios = OneWeightedOfEleven();
+  const std::vector<sim::NamedCase> scenarios = OneWeightedOfEleven();
   std::vector<int> weighted(4);
   for (uint64_t task = 0; task < 4000; ++task) {
     weighted[ShardOf(task, 4) - 1] += TurnOfSeed(scenarios, task + 1).scenario == 4 ? 1 : 0;

@@ -3,8 +3,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "sim/shrink/story.h"
+#include "core/base/check.h"
 #include "sim/store/run/planted.h"
+#include "sim/store/subject/store_case.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -22,14 +23,20 @@ class ShrinkTest : public testing::Test {
                           const std::string& oracle = "") {
     ActivatePlantedBug(bug);
     for (uint64_t seed = 1; seed <= seeds; ++seed) {
-      auto failing = Capture(scenario, seed);
+      auto failing = Capture(StoreCase(scenario), seed);
       if (failing && (oracle.empty() || failing->failure.oracle == oracle))
         return *std::move(failing);
     }
     ADD_FAILURE() << "the bug was not found";
-    return {};
+    FailureCase none;
+    none.scenario = std::make_shared<StoreCase>(scenario);
+    return none;
   }
 };
+
+const Scenario& ScenarioOf(const FailureCase& failing) {
+  return StoreCase::Of(*failing.scenario).scenario();
+}
 
 Scenario Crashes() {
   Scenario scenario;
@@ -43,9 +50,9 @@ Scenario Crashes() {
 
 TEST_F(ShrinkTest, ACapturedRunFailsAgainInTheSameWay) {
   const FailureCase failing = Find(BugNamed("kAcceptNotSynced"), Crashes(), 20);
-  EXPECT_FALSE(failing.scenario.workload.script.empty());
-  EXPECT_FALSE(failing.scenario.faults.crashes.on());
-  const RunReport again = Rerun(failing);
+  EXPECT_FALSE(ScenarioOf(failing).workload.script.empty());
+  EXPECT_FALSE(ScenarioOf(failing).faults.crashes.on());
+  const RunResult again = Rerun(failing);
   ASSERT_TRUE(again.failure.has_value());
   EXPECT_EQ(again.failure->what, failing.failure.what);
   EXPECT_EQ(again.trace_hash, failing.trace_hash);
@@ -53,7 +60,7 @@ TEST_F(ShrinkTest, ACapturedRunFailsAgainInTheSameWay) {
 
 TEST_F(ShrinkTest, ARunThatPassesIsNotCaptured) {
   ActivatePlantedBug(PlantedBug::kNone);
-  EXPECT_FALSE(Capture(Crashes(), 1).has_value());
+  EXPECT_FALSE(Capture(StoreCase(Crashes()), 1).has_value());
 }
 
 // One that needs no fault, one that needs a crash, one that needs competing proposers.
@@ -63,8 +70,8 @@ TEST_F(ShrinkTest, TypicalBugsShrinkToAHandful) {
     const FailureCase failing = Find(bug, Crashes(), 60);
     const ShrinkResult result = Shrink(failing);
     EXPECT_TRUE(result.finished);
-    EXPECT_LE(result.smallest.scenario.events.size(), 10u) << InfoOf(bug).name;
-    EXPECT_LE(result.smallest.scenario.workload.script.size(), 5u) << InfoOf(bug).name;
+    EXPECT_LE(ScenarioOf(result.smallest).events.size(), 10u) << InfoOf(bug).name;
+    EXPECT_LE(ScenarioOf(result.smallest).workload.script.size(), 5u) << InfoOf(bug).name;
     EXPECT_EQ(result.smallest.failure.oracle, failing.failure.oracle);
     EXPECT_EQ(Rerun(result.smallest).trace_hash, result.smallest.trace_hash);
   }
@@ -79,8 +86,8 @@ TEST_F(ShrinkTest, WhatTheProbeFoundShrinksLikeTheRest) {
       Find(BugNamed("kTornTailAccepted"), scenario, 20, "power-cut recoverable");
   ASSERT_EQ(failing.failure.oracle, "power-cut recoverable");
   const ShrinkResult result = Shrink(failing);
-  EXPECT_LE(result.smallest.scenario.events.size(), 10u);
-  EXPECT_LE(result.smallest.scenario.workload.script.size(), 5u);
+  EXPECT_LE(ScenarioOf(result.smallest).events.size(), 10u);
+  EXPECT_LE(ScenarioOf(result.smallest).workload.script.size(), 5u);
 }
 
 // Without repair a lost disk may break promises: that would be another failure.
@@ -89,24 +96,27 @@ TEST_F(ShrinkTest, ReplicasThatRepairThemselvesStillDo) {
   scenario.world.store.repair = true;
   scenario.faults.wipes.every = Seconds(1);
   const FailureCase failing = Find(BugNamed("kEmptyDiskTakenForNew"), scenario, 20);
-  EXPECT_TRUE(Shrink(failing).smallest.scenario.world.store.repair);
+  EXPECT_TRUE(ScenarioOf(Shrink(failing).smallest).world.store.repair);
 }
 
 TEST_F(ShrinkTest, WhatIsLeftIsNecessary) {
   const FailureCase failing = Find(BugNamed("kBallotReusedAfterRestart"), Crashes(), 60);
   const FailureCase smallest = Shrink(failing).smallest;
-  for (size_t i = 0; i < smallest.scenario.events.size(); ++i) {
+  for (size_t i = 0; i < ScenarioOf(smallest).events.size(); ++i) {
     FailureCase without = smallest;
-    without.scenario.events.erase(without.scenario.events.begin() + static_cast<ptrdiff_t>(i));
-    const RunReport report = Rerun(without);
+    Scenario rest = ScenarioOf(smallest);
+    rest.events.erase(rest.events.begin() + static_cast<ptrdiff_t>(i));
+    without.scenario = std::make_shared<StoreCase>(rest);
+    const RunResult report = Rerun(without);
     EXPECT_TRUE(!report.failure.has_value() || report.failure->oracle != smallest.failure.oracle);
   }
-  const auto& script = smallest.scenario.workload.script;
+  const auto& script = ScenarioOf(smallest).workload.script;
   for (size_t i = 0; script.size() > 1 && i < script.size(); ++i) {
     FailureCase without = smallest;
-    auto& rest = without.scenario.workload.script;
-    rest.erase(rest.begin() + static_cast<ptrdiff_t>(i));
-    const RunReport report = Rerun(without);
+    Scenario rest = ScenarioOf(smallest);
+    rest.workload.script.erase(rest.workload.script.begin() + static_cast<ptrdiff_t>(i));
+    without.scenario = std::make_shared<StoreCase>(rest);
+    const RunResult report = Rerun(without);
     EXPECT_TRUE(!report.failure.has_value() || report.failure->oracle != smallest.failure.oracle);
   }
 }
@@ -131,6 +141,38 @@ TEST_F(ShrinkTest, TheStorySaysWhatWasNotDurable) {
 TEST_F(ShrinkTest, ALongStorySaysThatItBeginsLate) {
   const FailureCase failing = Find(BugNamed("kReadWithoutMajority"), Crashes(), 60);
   EXPECT_THAT(TellStory(failing, 5).front(), HasSubstr("earlier lines are left out"));
+}
+
+TEST_F(ShrinkTest, ARunContinuesPastAKnownViolation) {
+  const FailureCase failing = Find(BugNamed("kAcceptNotSynced"), Crashes(), 20);
+  RunSettings settings;
+  settings.continue_past = {failing.failure.oracle + ": "};
+  const RunResult result = Rerun(failing, settings);
+  ASSERT_TRUE(result.allowed_failure.has_value());
+  EXPECT_EQ(result.allowed_failure->what, failing.failure.what);
+  EXPECT_NE(result.failure.value_or(Failure{}).oracle, failing.failure.oracle);
+  EXPECT_GT(result.events, Rerun(failing).events);
+}
+
+TEST(StoreCaseTest, ARunThatAKnownFailedCheckEndsPasses) {
+  RunOptions options;
+  int reports = 0;
+  options.hear = [&reports](Instant, const Report&) {
+    const bool first = ++reports == 1;
+    CHECK(!first);
+  };
+  RunSettings settings;
+  settings.continue_past = {"check: "};
+  const RunReport report = StoreCase(Crashes()).RunWith(1, settings, options);
+  EXPECT_EQ(report.clients.ok, 0u);
+  EXPECT_FALSE(report.failure.has_value());
+  EXPECT_EQ(report.allowed_failure.value_or(Failure{}).oracle, "check");
+}
+
+TEST(StoreCaseTest, EventsThatEndAFaultAreNotCounted) {
+  RunReport report;
+  report.faults = {{"crash", 3}, {"restart", 100}};
+  EXPECT_EQ(ResultOf(report).faults, (Counts{{"crash", 3}}));
 }
 
 TEST(Signature, NumbersDoNotCount) {

@@ -44,6 +44,8 @@ expect AndACampaignFail 1 '^events never fired: .*crash n1' campaign "$work/neve
 expect AShortCampaignSaysSo 0 '^passed: .*too short for all scenarios: 1 of 2' campaign "$work/short.textproto" "$work/crashing.textproto" --seeds 1 --canary 0
 printf 'workload { latency: "100ms" abandon: "1" attempt_timeout: "1ms" }\nphases { faults: "500ms" grace: "500ms" calm: "0s" }\n' >"$work/unanswered.textproto"
 expect ARunWithoutAnAcknowledgementFails 1 'something is acknowledged' run "$work/unanswered.textproto"
+expect AKnownFailureIsOnlyNoted 0 'allowed +something is acknowledged' run --continue-past 'acknowledged, so' "$work/unanswered.textproto"
+expect ACampaignCountsKnownFailures 0 '^2 runs met the known failure' campaign "$work/unanswered.textproto" --seeds 2 --canary 0 --continue-past 'acknowledged, so'
 expect UnlessItIsStoppedEarly 0 '^passed' run "$work/unanswered.textproto" --until 400ms
 echo 'checks { may_acknowledge_nothing: true }' >>"$work/unanswered.textproto"
 expect OrItsScenarioAllowsIt 0 '^passed' run "$work/unanswered.textproto"

@@ -1,0 +1,90 @@
+// The parts of StoreCase that tell the shrinker what to try.
+#include <algorithm>
+#include <utility>
+
+#include "sim/store/oracles/convergence.h"
+#include "sim/store/probe/power_cut_probe.h"
+#include "sim/store/subject/store_case.h"
+
+namespace paxosstore::sim {
+namespace {
+
+// The purposes whose random choices shrinking can remove. The most exotic ones are tried first, so
+// that the choices that remain random are the most ordinary ones.
+constexpr Purpose kByChance[] = {
+    purposes::kReorder,     purposes::kDuplicate,      purposes::kLoss,
+    purposes::kClientLoss,  purposes::kAbandon,        purposes::kFailedSync,
+    purposes::kCrashNames,  purposes::kCrashPages,     purposes::kDiskRead,
+    purposes::kRetryPause,  purposes::kClientDelay,    purposes::kSyncTime,
+    purposes::kDelay,       PurposeOf(Draw::kBackoff), PurposeOf(Draw::kPeerChoice),
+    PurposeOf(Draw::kSweep)};
+
+void KeepThreeNodes(Scenario& s) {
+  s.world.nodes = 3;
+  s.world.parts = 0;
+  s.world.between_regions = {};
+  s.world.initial_members = std::min(s.world.initial_members, 3u);
+  std::erase_if(s.events, [](const Fault& f) {
+    return f.node.value() > 3 || f.when.node.value() > 3 || (f.nodes != 0 && f.nodes % 8 == 0);
+  });
+  for (Fault& fault : s.events) fault.nodes &= 7;
+  for (ScriptedOperation& o : s.workload.script) {
+    if (o.node.value() > 3) o.node = NodeId((o.node.value() - 1) % 3 + 1);
+  }
+}
+
+}  // namespace
+
+Case::Simplification StoreCase::Changing(std::function<void(Scenario&)> change) {
+  return [change = std::move(change)](Case& c) { change(static_cast<StoreCase&>(c).scenario_); };
+}
+
+std::span<const Purpose> StoreCase::RemovableChoices() const { return kByChance; }
+
+// Each change resets one group of the settings that the scenario or the swarm chose.
+std::vector<Case::Simplification> StoreCase::Simplifications(const Failure&) const {
+  std::vector<Simplification> all;
+  const auto set = [&all](void (*change)(Scenario&)) { all.push_back(Changing(change)); };
+  set([](Scenario& s) { s.world.shards = 1; });
+  set([](Scenario& s) { s.buggify.reset(); });
+  set([](Scenario& s) { s.probe = {}; });
+  set([](Scenario& s) { s.failover = false; });
+  if (scenario_.world.nodes > 3) set(KeepThreeNodes);
+  set([](Scenario& s) { s.world.shard = Scenario().world.shard; });
+  set([](Scenario& s) {
+    const storage::StoreOptions its_own = std::exchange(s.world.store, Scenario().world.store);
+    s.world.store.segment_bytes = its_own.segment_bytes;  // the default is slow to recover
+    s.world.store.repair = its_own.repair;                // else a lost disk may lose data
+  });
+  set([](Scenario& s) { s.world.disk = Scenario().world.disk; });
+  set([](Scenario& s) { s.world.link = Scenario().world.link; });
+  set([](Scenario& s) { s.workload.latency = Scenario().workload.latency; });
+  set([](Scenario& s) { s.workload.loss = {}; });
+  set([](Scenario& s) { s.workload.links = {}; });
+  set([](Scenario& s) { s.workload.attempt_timeout = Scenario().workload.attempt_timeout; });
+  set([](Scenario& s) { s.workload.mix = Scenario().workload.mix; });
+  return all;
+}
+
+std::vector<Case::Simplification> StoreCase::Preparations(const Failure& failure) const {
+  const bool at_the_probe = failure.oracle == PowerCutProbe::kName;
+  std::vector<Simplification> all;
+  if (!at_the_probe && failure.oracle != "storage recovers") return all;
+  // A failure that needs the log to fill its segments takes fewer operations if they are small.
+  for (const uint64_t bytes : {8 << 10, 32 << 10}) {
+    if (scenario_.world.store.segment_bytes <= bytes) break;
+    all.push_back(Changing([bytes](Scenario& s) {
+      if (s.world.store.segment_bytes > bytes) s.world.store.segment_bytes = bytes;
+    }));
+  }
+  // A sync boundary that was probed by chance is no longer probed once shrinking moves it, so every
+  // boundary is probed.
+  if (at_the_probe) all.push_back(Changing([](Scenario& s) { s.probe = {1, 8}; }));
+  return all;
+}
+
+bool StoreCase::IsCheckedAtTheEnd(const Failure& failure) const {
+  return failure.oracle == kConvergenceName || failure.oracle == "progress after healing";
+}
+
+}  // namespace paxosstore::sim

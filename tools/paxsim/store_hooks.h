@@ -1,0 +1,63 @@
+// What the store adds to the general commands: planted bugs and canaries, buggify points, guests,
+// dumps, histories, schedules, and the hand-over to paxsim_planted.
+#ifndef PAXOSSTORE_TOOLS_PAXSIM_STORE_HOOKS_H_
+#define PAXOSSTORE_TOOLS_PAXSIM_STORE_HOOKS_H_
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "sim/store/bugs/canary.h"
+#include "tools/paxsim/commands.h"
+#include "tools/paxsim/dump_output.h"
+#include "tools/paxsim/history_output.h"
+#include "tools/paxsim/store_subject.h"
+#include "tools/paxsim_commands/hooks.h"
+
+namespace paxosstore::paxsim {
+
+// A process executes one command, so the commands share the variables of their flags.
+class StoreHooks final : public CommandHooks {
+ public:
+  explicit StoreHooks(Invocation invocation) : invocation_(std::move(invocation)) {}
+
+  // Returns the subject, to which Begin passes the flags.
+  const StoreSubject& subject() const { return subject_; }
+
+  void AddRunFlags(const CliCommand& run) override;
+  void AddCampaignFlags(const CliCommand& campaign) override;
+  void AddShrinkFlags(const CliCommand& shrink, const Argument& seed) override;
+  void AddReplayFlags(const CliCommand& replay) override { dump_.AddTo(replay); }
+  std::vector<std::string> FlagsToRepeat(Command command) const override;
+  std::optional<int> Begin(Command command) override;
+  std::optional<int> Prepare(const sim::Case& scenario, uint64_t seed,
+                             const std::string& source) override;
+  std::optional<ShownRun> Show(const sim::Case& scenario, uint64_t seed,
+                               const sim::RunSettings& settings,
+                               const std::string& replay) override;
+  bool WriteRunFiles() override;
+  void CompleteTrace(sim::Trace* trace) const override;
+  absl::Status CompleteCampaign(CampaignPlan* plan, CampaignHeader* header) override;
+  std::optional<int> ReplayOtherFile(const std::string& file, bool in_words,
+                                     TraceOutput& trace) override;
+  std::optional<int> ShrinkOtherFile(const std::string& file) override;
+
+ private:
+  // Returns the chance of buggify points that the runs get; --plain turns them off.
+  std::string BuggifyOfRuns() const { return plain_ ? "0" : flags_.buggify; }
+
+  const Invocation invocation_;
+  StoreSubject subject_;
+  CaseFlags flags_;
+  bool plain_ = false;
+  uint64_t canary_one_in_ = kCanaryOneInByDefault;
+  DumpOutput dump_;
+  HistoryFlags history_flags_;
+  std::optional<sim::RecordedHistory> history_;  // of the run of Show, if --history was given
+};
+
+}  // namespace paxosstore::paxsim
+
+#endif  // PAXOSSTORE_TOOLS_PAXSIM_STORE_HOOKS_H_

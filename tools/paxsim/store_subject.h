@@ -1,0 +1,45 @@
+// The store as the program under test: its scenario files and its stored failures.
+#ifndef PAXOSSTORE_TOOLS_PAXSIM_STORE_SUBJECT_H_
+#define PAXOSSTORE_TOOLS_PAXSIM_STORE_SUBJECT_H_
+
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "sim/run/subject.h"
+
+namespace paxosstore::paxsim {
+
+// The values of the flags that change every run of a scenario. An empty value changes nothing.
+struct CaseFlags {
+  std::string buggify;
+  std::string bug;
+  std::vector<std::string> guests;
+};
+
+// All cases of this subject are of the class sim::StoreCase.
+class StoreSubject final : public sim::Subject {
+ public:
+  // Sets the flags that Find applies to its cases. Before such a case runs, the caller must check
+  // that the bug exists and that the guests can start.
+  void set_flags(CaseFlags flags) { flags_ = std::move(flags); }
+
+  // Each name is a file, a directory or the name of a built-in scenario.
+  absl::StatusOr<std::vector<sim::NamedCase>> Find(
+      const std::vector<std::string>& names) const override;
+  std::vector<sim::PointInfo> RareBranches() const override;
+  std::string DefinitionOf(const sim::Case& scenario) const override;
+  std::string FailureEnding() const override;
+  std::string WriteFailure(const sim::FailureCase& failing,
+                           const std::vector<std::string>& remarks) const override;
+  absl::StatusOr<sim::FailureCase> ParseFailure(std::string_view text,
+                                                const std::string& file) const override;
+
+ private:
+  CaseFlags flags_;
+};
+
+}  // namespace paxosstore::paxsim
+
+#endif  // PAXOSSTORE_TOOLS_PAXSIM_STORE_SUBJECT_H_

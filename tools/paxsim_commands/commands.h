@@ -1,0 +1,52 @@
+// The commands that every program under test has. Each has its own file and adds itself to the
+// command line.
+#ifndef PAXOSSTORE_TOOLS_PAXSIM_COMMANDS_COMMANDS_H_
+#define PAXOSSTORE_TOOLS_PAXSIM_COMMANDS_COMMANDS_H_
+
+#include <cstdio>
+#include <fstream>
+#include <string>
+
+#include "absl/status/status.h"
+#include "sim/campaign/exit_codes.h"
+#include "sim/run/subject.h"
+#include "tools/command_line/command_line.h"
+#include "tools/paxsim_commands/hooks.h"
+
+namespace paxosstore::paxsim {
+
+// The program under test. `subject` and `hooks` must outlive the command line.
+struct Program {
+  std::string name;  // the name of the binary in printed commands
+  const sim::Subject* subject;
+  CommandHooks* hooks;
+};
+
+void AddRun(const CliCommand& app, const Program& program);
+void AddCampaign(const CliCommand& app, const Program& program);
+void AddMerge(const CliCommand& app, const Program& program);
+void AddReplay(const CliCommand& app, const Program& program);
+void AddShrink(const CliCommand& app, const Program& program);
+
+// Runs the command that the arguments select, and returns its exit code. Returns kBadUsage instead
+// of kPassed if the standard output could not be written.
+int RunCommandLine(CommandLine& line, int argc, char** argv);
+
+// Prints `why` to standard error, and returns the exit code for bad usage.
+inline int Refuse(const std::string& why) {
+  std::fprintf(stderr, "%s\n", why.c_str());
+  return kBadUsage;
+}
+inline int Refuse(const absl::Status& why) { return Refuse(std::string(why.message())); }
+
+// Overwrites the file at `path` with `text`, not atomically. Returns false if that fails.
+[[nodiscard]] inline bool WriteText(const std::string& path, const std::string& text) {
+  std::ofstream file(path, std::ios::binary);
+  file << text;
+  file.close();
+  return file.good();
+}
+
+}  // namespace paxosstore::paxsim
+
+#endif  // PAXOSSTORE_TOOLS_PAXSIM_COMMANDS_COMMANDS_H_

@@ -1,0 +1,76 @@
+#include "tools/paxsim_commands/failure_files.h"
+
+#include <cstdio>
+#include <filesystem>
+#include <fstream>
+#include <sstream>
+#include <utility>
+#include <vector>
+
+#include "absl/strings/str_format.h"
+#include "net/console/progress_line.h"
+#include "sim/os/replace_file.h"
+
+namespace paxosstore::paxsim {
+namespace {
+
+void AddLines(const std::string& text, std::vector<std::string>* lines) {
+  std::istringstream in(text);
+  for (std::string line; std::getline(in, line);) lines->push_back(line);
+}
+
+std::vector<std::string> Remarks(const sim::FailureCase& failing, bool shrunk,
+                                 const std::string& path, const std::string& program) {
+  std::vector<std::string> remarks;
+  AddLines(failing.failure.oracle + ": " + failing.failure.what, &remarks);
+  remarks.push_back("");
+  remarks.push_back("  " + ShellQuoted(program) + " replay " + ShellQuoted(path));
+  remarks.push_back("");
+  remarks.push_back("It takes " + sim::DescribeSize(*failing.scenario) + ".");
+  if (shrunk)
+    remarks.push_back("Each event and operation is necessary: without it, the run does not fail.");
+  remarks.push_back("");
+  remarks.push_back("What happened:");
+  for (const std::string& line : sim::TellStory(failing)) remarks.push_back("  " + line);
+  remarks.push_back("");
+  return remarks;
+}
+
+}  // namespace
+
+absl::StatusOr<sim::FailureCase> ReadFailureFile(const std::string& path,
+                                                 const sim::Subject& subject) {
+  std::ifstream file(path, std::ios::binary);
+  std::error_code ignored;
+  if (!file.good() || std::filesystem::is_directory(path, ignored)) {
+    return absl::NotFoundError(path + ": cannot be read");
+  }
+  std::ostringstream text;
+  text << file.rdbuf();
+  return subject.ParseFailure(text.str(), path);
+}
+
+bool WriteFailureFile(const sim::FailureCase& failing, bool shrunk, const std::string& path,
+                      const Program& program) {
+  const std::string text =
+      program.subject->WriteFailure(failing, Remarks(failing, shrunk, path, program.name));
+  if (ReplaceFile(path, text).ok()) return true;
+  std::fprintf(stderr, "%s: cannot be written\n", path.c_str());
+  return false;
+}
+
+sim::ShrinkResult ShrinkShowing(sim::FailureCase failing, uint64_t runs_max) {
+  ProgressLine progress;
+  sim::ShrinkOptions options;
+  options.runs_max = runs_max;
+  options.progress = [&](const std::string& step, uint64_t runs, const sim::FailureCase& best) {
+    if (!progress.IsDue()) return true;
+    const sim::CaseSize size = sim::SizeOf(*best.scenario);
+    progress.Show(absl::StrFormat("%d runs, %d faults, %d operations; now: %s", runs, size.faults,
+                                  size.operations, step));
+    return true;
+  };
+  return sim::Shrink(std::move(failing), std::move(options));
+}
+
+}  // namespace paxosstore::paxsim

@@ -1,0 +1,75 @@
+// The places where a program can extend the commands, for example with its own flags. The defaults
+// are right for a program that needs no more than its Subject.
+#ifndef PAXOSSTORE_TOOLS_PAXSIM_COMMANDS_HOOKS_H_
+#define PAXOSSTORE_TOOLS_PAXSIM_COMMANDS_HOOKS_H_
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "absl/status/status.h"
+#include "sim/campaign/campaign.h"
+#include "sim/campaign/header.h"
+#include "sim/run/case.h"
+#include "tools/command_line/command_line.h"
+
+namespace paxosstore::paxsim {
+
+class TraceOutput;
+
+// A hook that returns std::optional<int> returns nullopt to let the command continue, and otherwise
+// the exit code with which it ends.
+class CommandHooks {
+ public:
+  enum class Command : uint8_t { kRun, kCampaign, kShrink };
+  struct ShownRun {
+    sim::RunResult result;
+    std::string summary;  // lines that end with reports::OutcomeText
+  };
+
+  virtual ~CommandHooks() = default;
+
+  virtual void AddRunFlags(const CliCommand& /*run*/) {}
+  virtual void AddCampaignFlags(const CliCommand& /*campaign*/) {}
+  // `seed` is the flag --seed, without which `shrink` reads a stored failure.
+  virtual void AddShrinkFlags(const CliCommand& /*shrink*/, const Argument& /*seed*/) {}
+  virtual void AddReplayFlags(const CliCommand& /*replay*/) {}
+  // Returns the arguments that repeat the program's own flags in a printed `command`.
+  virtual std::vector<std::string> FlagsToRepeat(Command /*command*/) const { return {}; }
+
+  // Is called before `command` asks the subject for cases.
+  virtual std::optional<int> Begin(Command /*command*/) { return std::nullopt; }
+  // Is called before `run` runs its case, and before the case of a stored failure runs. `source`
+  // names the origin of the case in error messages.
+  virtual std::optional<int> Prepare(const sim::Case& /*scenario*/, uint64_t /*seed*/,
+                                     const std::string& /*source*/) {
+    return std::nullopt;
+  }
+  // Carries out the run of `run` or `replay`. `replay` is the command that repeats it. Returns
+  // nullopt, after printing why, if a flag of the program is invalid.
+  virtual std::optional<ShownRun> Show(const sim::Case& scenario, uint64_t seed,
+                                       const sim::RunSettings& settings, const std::string& replay);
+  // Writes the program's own files about the run of Show. Returns false, after printing why, if
+  // that fails.
+  [[nodiscard]] virtual bool WriteRunFiles() { return true; }
+  // Adds what only the program knows to a recorded trace, before the trace is written.
+  virtual void CompleteTrace(sim::Trace* /*trace*/) const {}
+  // Adds canaries, the program's settings and its own catalogue to a campaign. An error names the
+  // invalid flag.
+  virtual absl::Status CompleteCampaign(CampaignPlan* /*plan*/, CampaignHeader* /*header*/) {
+    return absl::OkStatus();
+  }
+
+  // These two can take over `replay` and `shrink` for a file that is not a stored failure.
+  // `in_words` is true if --story or --verbose was given.
+  virtual std::optional<int> ReplayOtherFile(const std::string& /*file*/, bool /*in_words*/,
+                                             TraceOutput& /*trace*/) {
+    return std::nullopt;
+  }
+  virtual std::optional<int> ShrinkOtherFile(const std::string& /*file*/) { return std::nullopt; }
+};
+
+}  // namespace paxosstore::paxsim
+
+#endif  // PAXOSSTORE_TOOLS_PAXSIM_COMMANDS_HOOKS_H_

@@ -1,0 +1,31 @@
+#include "tools/paxsim_commands/main.h"
+
+#include <cstdio>
+#include <filesystem>
+
+#include "tools/paxsim_commands/commands.h"
+
+namespace paxosstore::paxsim {
+
+int RunCommandLine(CommandLine& line, int argc, char** argv) {
+  const int code = line.Run(argc, argv);
+  if (code != kPassed || (std::fflush(stdout) == 0 && std::ferror(stdout) == 0)) return code;
+  return Refuse("the standard output cannot be written");
+}
+
+int RunCommands(int argc, char** argv, const sim::Subject& subject, const std::string& about) {
+  CommandHooks hooks;
+  const Program program{argv[0], &subject, &hooks};
+  CommandLine line(about, std::filesystem::path(program.name).filename().string());
+  AddRun(line, program);
+  AddCampaign(line, program);
+  AddMerge(line, program);
+  AddReplay(line, program);
+  AddShrink(line, program);
+  line.Footer(
+      "Exit codes: 0 passed, 1 a failure was found, 2 bad usage or a bad file,\n"
+      "128 + N ended early by signal N (campaign).");
+  return RunCommandLine(line, argc, argv);
+}
+
+}  // namespace paxosstore::paxsim
