@@ -76,7 +76,7 @@ struct Copier {
   }
   PAXSIM_COPY_FIELDS(TestOutcome, result, written_out, lost_unsynced_data, log, trace)
   PAXSIM_COPY_FIELDS(RunResult, failure, allowed, hash, events, ended_at, answered, unknown,
-                     not_done, faults, sometimes, counters, conditions, choices, log)
+                     not_done, faults, sometimes, counters, conditions, choices, log, latencies)
   PAXSIM_COPY_FIELDS(Failure, oracle, what, moment)
   PAXSIM_COPY_FIELDS(Restriction, purpose, kept)
   PAXSIM_COPY_FIELDS(Plan, faults, operations, restrictions, calm_time, variation)

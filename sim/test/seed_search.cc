@@ -9,12 +9,12 @@
 #include "absl/strings/str_join.h"
 #include "core/base/shell_quoted.h"
 #include "sim/process/guard.h"
+#include "sim/shrink/shrink.h"
 
 namespace paxsim {
 namespace {
 
-[[maybe_unused]] constexpr uint64_t kShrinkRunsMax = 500;
-constexpr size_t kStoryLines = 60;
+constexpr uint64_t kShrinkRunsMax = 500;
 
 std::string command_program;
 
@@ -41,8 +41,13 @@ std::string ReplayCommands(const TestCase& test, uint64_t seed) {
 std::string Report(const TestCase& test, uint64_t seed, const Failure& failure) {
   std::string report = absl::StrFormat("seed %d fails at %s\n%s\n\n", seed,
                                        ToString(failure.moment.time), TextOf(failure));
-  // SHRINK
-  report += absl::StrJoin(test.TellStory(seed, {}, kStoryLines), "\n") + "\n";
+  if (std::optional<FailureCase> failing = Capture(test, seed)) {
+    ShrinkOptions options;
+    options.runs_max = kShrinkRunsMax;
+    const FailureCase small = Shrink(*std::move(failing), std::move(options)).smallest;
+    absl::StrAppendFormat(&report, "Shrunk to %s:\n  %s\n%s\n\n", DescribeSize(*small.scenario),
+                          absl::StrJoin(TellStory(small), "\n  "), TextOf(small.failure));
+  }
   return report + ReplayCommands(test, seed);
 }
 

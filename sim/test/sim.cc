@@ -277,7 +277,7 @@ void Sim::RunCalmPhase() {
       Fail(kProgressAfterHealing, "no operation was acknowledged in the " +
                                       std::to_string(kRecoveryMax.ns / Seconds(1).ns) +
                                       " s after the faults had ended");
-    if (totals_.answered == 0)
+    if (totals_.answered == 0 && !settings_.may_acknowledge_nothing)
       Fail(kSomethingAcknowledged,
            "no operation was acknowledged, so the run has tested nothing\nClients report their "
            "requests with "
