@@ -64,14 +64,21 @@ FaultPlan EndsOf(const Fault& fault, const LinkOptions& normal) {
     case faults::kPartition:
     case faults::kBlockOneWay:
     case faults::kIsolate:
+    case faults::kRing:
       return {Fault{.kind = faults::kUnblock}};
     case faults::kCutLink:
     case faults::kBlockLink:
       return end(faults::kRestoreLink);
     case faults::kFullDisk:
       return end(faults::kFreeDisk);
+    case faults::kLinks:
     case faults::kBadLink:
     case faults::kSlowLink:
+    case faults::kBandwidth:
+    case faults::kCorruptFrames:
+    case faults::kDrift:
+    case faults::kReadErrors:
+    case faults::kMisreads:
     case faults::kSlowDisk:
       return end(fault.kind);  // The same kind with the normal values ends it.
     default:

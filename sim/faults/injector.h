@@ -37,8 +37,10 @@ class Injector {
   void set_observer(FaultObserver* observer) { observer_ = observer; }
   // Drops the rest of the plan and ends all faults.
   void Heal();
-  // Injects `fault` now. The fault need not be in the plan.
+  // Injects `fault` now, without its end. The fault need not be in the plan.
   void Inject(const Fault& fault);
+  // Injects `fault` now, and ends it after Fault::lasts if that is set.
+  void Begin(const Fault& fault) { Begin(fault, nullptr); }
   // Returns how many events of each kind have been injected.
   const Counts& counts() const { return counts_; }
   const FaultPlan& plan() const { return plan_; }

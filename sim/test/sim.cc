@@ -262,7 +262,7 @@ void Sim::Do(Client& client, std::function<void(Client&)> operation) {
 
 void Sim::Inject(const Fault& fault) {
   Begin();
-  running_->injector->Inject(fault);
+  running_->injector->Begin(fault);
 }
 
 void Sim::RunCalmPhase() {

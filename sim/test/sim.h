@@ -148,7 +148,7 @@ class Sim final : public Simulation {
   bool RunUntil(absl::FunctionRef<bool()> condition, Duration limit);
   // Runs until `client` has performed `operation`. Fails the run if that takes more than a minute.
   void Do(Client& client, std::function<void(Client&)> operation);
-  // Injects `fault` now.
+  // Injects `fault` now, and ends it after Fault::lasts if that is set.
   void Inject(const Fault& fault);
 
   // --- Results ---
