@@ -84,6 +84,18 @@ jobs:
           path: paxsim.tar.gz
           retention-days: 2
 
+  properties:
+    if: github.event_name == 'schedule' || (github.event_name == 'workflow_dispatch' && inputs.long)
+    runs-on: ubuntu-latest
+    container: debian:12
+    timeout-minutes: 150
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
+      - uses: actions/checkout@v6
+      - run: tools/build dev sim_properties_test
+      - name: The store's properties, with new seeds
+        run: tools/ci/properties 3600 build/dev/tests/sim_properties_test '--gtest_filter=StoreProperty.*'
+
   shard:
     needs: build
     runs-on: ubuntu-latest

@@ -55,6 +55,16 @@ shard:
     - build/dev/bin/paxsim campaign scenarios --time 5h --first-seed "$first" --shard "$CI_NODE_INDEX/$CI_NODE_TOTAL"
       --out out/campaign
 
+properties:
+  stage: campaign
+  needs: []
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "schedule"
+  timeout: 2h 30m
+  script:
+    - tools/build dev sim_properties_test
+    - tools/ci/properties 3600 build/dev/tests/sim_properties_test '--gtest_filter=StoreProperty.*'
+
 merge:
   stage: report
   rules:

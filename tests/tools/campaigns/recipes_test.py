@@ -138,6 +138,27 @@ class ShellTest(unittest.TestCase):
                 self.assertTrue(os.access(os.path.join(ROOT, tool), os.X_OK), f"{where}: {tool}")
 
 
+class PropertiesTest(unittest.TestCase):
+    def check(self, seconds, script):
+        return subprocess.run([os.path.join(CI, "properties"), seconds, "sh", "-c", script], capture_output=True, text=True,
+                              check=False)
+
+    def test_it_passes_when_the_time_is_up(self):
+        done = self.check("0", "true")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertIn("passed with 1 seed", done.stdout)
+
+    def test_it_tries_seeds_until_one_fails_and_says_how_to_repeat_that(self):
+        done = self.check("100", 'echo "tried $RC_PARAMS"; case "$RC_PARAMS" in *7) exit 3; esac')
+        self.assertEqual(done.returncode, 1, done.stderr)
+        tried, command = done.stdout.splitlines()[0], done.stdout.splitlines()[-1]
+        again = subprocess.run(["bash", "-c", command], capture_output=True, text=True, check=False)
+        self.assertEqual((again.returncode, again.stdout.strip()), (3, tried))
+
+    def test_it_refuses_a_time_that_is_no_number(self):
+        self.assertEqual(self.check("1h", "true").returncode, 2)
+
+
 class GitHubTest(unittest.TestCase):
     def setUp(self):
         self.workflow = yaml.safe_load(read("tools/ci/github.yml"))

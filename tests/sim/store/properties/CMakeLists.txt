@@ -1,6 +1,11 @@
 paxosstore_test(sim_properties_test
-  SOURCES campaign_test.cc generators.cc
-  LIBRARIES sim_store_run rapidcheck LABELS property)
+  SOURCES campaign_test.cc generators.cc model_test.cc
+  LIBRARIES sim_generators sim_store_run rapidcheck LABELS property)
+# The seed is fixed, so the suite does the same everywhere. The nightly test takes new seeds for ten minutes.
+set_tests_properties(sim_properties_test PROPERTIES ENVIRONMENT "RC_PARAMS=seed=20 max_success=400")
+add_test(NAME sim_properties_nightly CONFIGURATIONS Nightly WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}"
+  COMMAND "${CMAKE_SOURCE_DIR}/tools/ci/properties" 600 $<TARGET_FILE:sim_properties_test> "--gtest_filter=StoreProperty.*")
+set_tests_properties(sim_properties_nightly PROPERTIES LABELS "nightly;property;sim" TIMEOUT ${SECONDS_1800})
 paxosstore_test(sim_shrinking_test
   SOURCES generators.cc shrinking_test.cc
-  LIBRARIES sim_store_run_planted rapidcheck LABELS property)
+  LIBRARIES sim_generators_planted sim_store_run_planted rapidcheck LABELS property)

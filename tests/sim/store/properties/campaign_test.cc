@@ -1,10 +1,10 @@
 // Whatever faults strike, and whatever the clients do: every run passes.
 #include <gtest/gtest.h>
 #include <rapidcheck.h>
+#include <rapidcheck/gtest.h>
 
 #include <algorithm>
 #include <set>
-#include <sstream>
 
 #include "sim/store/run/run.h"
 #include "tests/sim/store/properties/generators.h"
@@ -14,26 +14,13 @@ namespace {
 
 constexpr Duration kLength = Seconds(2);
 
-// From a fixed seed: the suite does the same everywhere. Longer campaigns are the scenarios' part.
-TEST(Campaign, EveryRunPasses) {
-  rc::detail::TestParams params;
-  params.seed = 20;
-  params.maxSuccess = 400;
-  const auto result = rc::detail::checkTestable(
-      [] {
-        const FaultPlan plan = *AnyPlan(kLength);
-        const WorkloadSpec workload = *AnyWorkload();
-        const uint64_t seed = *rc::gen::inRange<uint64_t>(1, 1000);
-        const RunReport report = RunScenario(MakeScenario(plan, workload, kLength), seed);
-        if (report.failure.has_value()) {
-          RC_FAIL(report.failure->oracle + ": " + report.failure->what);
-        }
-        RC_ASSERT(report.clients.ok > 0u);
-      },
-      rc::detail::TestMetadata(), params);
-  std::ostringstream text;
-  rc::detail::printResultMessage(result, text);
-  EXPECT_TRUE(result.is<rc::detail::SuccessResult>()) << text.str();
+RC_GTEST_PROP(StoreProperty, EveryRunPasses, ()) {
+  const FaultPlan plan = *AnyPlan(kLength);
+  const WorkloadSpec workload = *AnyWorkload();
+  const uint64_t seed = *AnySeed();
+  const RunReport report = RunScenario(MakeScenario(plan, workload, kLength), seed);
+  if (report.failure.has_value()) RC_FAIL(report.failure->oracle + ": " + report.failure->what);
+  RC_ASSERT(report.clients.ok > 0u);
 }
 
 // The generators reach what they are for.

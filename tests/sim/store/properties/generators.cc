@@ -1,78 +1,32 @@
 #include "tests/sim/store/properties/generators.h"
 
-#include <vector>
-
-#include "sim/faults/planner.h"
+#include <tuple>
 
 namespace paxosstore::sim {
-namespace {
-
-// Those that end by themselves, or by another fault, or when all is healed.
-const std::vector<FaultKind> kKinds = {
-    faults::kCrash,         faults::kCrashAfterSend,  faults::kCrashAfterSync,
-    faults::kKillProcess,   faults::kRestart,         faults::kPause,
-    faults::kResume,        faults::kPartition,       faults::kBlockOneWay,
-    faults::kIsolate,       faults::kUnblock,         faults::kLinks,
-    faults::kDrift,         faults::kJumpWall,        faults::kStallDisk,
-    faults::kSlowDisk,      faults::kSyncError,       faults::kCrashBeforeSync,
-    faults::kCorruptFrames, faults::kResetConnections};
-
-int64_t AmountOf(FaultKind kind, int64_t draw) {
-  switch (kind) {
-    case faults::kDrift:
-      return draw * 1000 - 50'000;  // parts per million
-    case faults::kJumpWall:
-      return (draw - 50) * 1000;  // ms
-    case faults::kCorruptFrames:
-      return draw;  // of a thousand
-    default:
-      return 0;
-  }
-}
-
-LinkOptions LinksOf(int64_t draw) {
-  LinkOptions links;
-  links.loss = {static_cast<uint64_t>(draw) / 5, 100};
-  links.duplicate = {static_cast<uint64_t>(draw) / 4, 100};
-  links.reorder = {static_cast<uint64_t>(draw), 200};
-  return links;
-}
-
-// Small numbers are early moments, short spells and mild faults: where shrinking goes.
-rc::Gen<Fault> AnyFault(Duration length) {
-  const int64_t milliseconds = length.ns / Milliseconds(1).ns;
-  return rc::gen::map(
-      rc::gen::tuple(rc::gen::inRange<int64_t>(100, milliseconds), rc::gen::elementOf(kKinds),
-                     rc::gen::inRange<uint32_t>(1, kPropertyNodes + 1),
-                     rc::gen::inRange<int64_t>(0, 100)),
-      [](const std::tuple<int64_t, FaultKind, uint32_t, int64_t>& drawn) {
-        const auto [at, kind, node, draw] = drawn;
-        Fault fault;
-        fault.at = Instant{} + Milliseconds(at);
-        fault.kind = kind;
-        fault.node = NodeId(node);
-        fault.nodes = 1u << (node - 1);
-        fault.length = Milliseconds(10 + 5 * draw);
-        fault.amount = AmountOf(kind, draw);
-        if (kind == faults::kLinks) fault.links = LinksOf(draw);
-        return fault;
-      });
-}
-
-}  // namespace
-
-void showValue(const Fault& fault, std::ostream& out) { out << ToString(fault); }
 
 void showValue(const WorkloadSpec& spec, std::ostream& out) {
   out << spec.clients << " clients on " << spec.objects << " objects, pause "
       << ToString(spec.think);
 }
 
+FaultSpace ToleratedFaults() {
+  return {.kinds = {faults::kCrash, faults::kKillProcess, faults::kPause, faults::kIsolate,
+                    faults::kPartition, faults::kBlockOneWay, faults::kCutLink, faults::kBlockLink,
+                    faults::kRing, faults::kLinks, faults::kBadLink, faults::kSlowLink,
+                    faults::kCorruptFrames, faults::kResetConnections, faults::kDrift,
+                    faults::kJumpWall, faults::kStallDisk, faults::kSlowDisk, faults::kSyncError,
+                    faults::kCrashZone,
+                    // Crashes are listed again, because they test the most code.
+                    faults::kCrash, faults::kCrash, faults::kCrash},
+          .nodes = kPropertyNodes,
+          .count_max = 100,
+          .milestones = {milestones::kAsksForSync, milestones::kSyncs, milestones::kSends}};
+}
+
 rc::Gen<FaultPlan> AnyPlan(Duration length) {
-  return rc::gen::map(rc::gen::container<FaultPlan>(AnyFault(length)), [](FaultPlan plan) {
-    SortPlan(plan);
-    return plan;
-  });
+  FaultSpace space = ToleratedFaults();
+  space.until = length;
+  return AnyFaultPlan(space);
 }
 
 rc::Gen<WorkloadSpec> AnyWorkload() {

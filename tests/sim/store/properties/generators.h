@@ -8,18 +8,19 @@
 
 #include <ostream>
 
+#include "sim/properties/generators.h"
 #include "sim/store/run/scenario.h"
 
 namespace paxosstore::sim {
 
 // Found by RapidCheck, to print a counterexample.
-void showValue(const Fault& fault, std::ostream& out);
 void showValue(const WorkloadSpec& spec, std::ostream& out);
 
 inline constexpr uint32_t kPropertyNodes = 3;
 
-// Faults of all kinds that damage no disk, within `length`; each comes to its end by itself, or
-// with the healing after it.
+// Returns the faults that the store must tolerate. None of them damages stored data.
+FaultSpace ToleratedFaults();
+// Generates a plan of such faults that start within `length`.
 rc::Gen<FaultPlan> AnyPlan(Duration length);
 // A few clients on a few objects; smaller is fewer of both, and longer pauses.
 rc::Gen<WorkloadSpec> AnyWorkload();
