@@ -13,11 +13,11 @@
 
 #include <gtest/gtest-spi.h>
 #include <gtest/gtest.h>
+#include <paxsim/check.h>
 
 #include <string>
 #include <utility>
 
-#include <paxsim/check.h>
 #include "sim/test/registry.h"
 #include "sim/test/seed_search.h"
 
@@ -49,13 +49,16 @@ inline Body WithAssertions(Body body) {
   };
 }
 
+// Converts the last argument of PAXSIM_TEST, which is a braced list, an expression or absent.
+inline Options OptionsOfTest(Options options = {}) { return options; }
+
 }  // namespace paxsim
 
 #define PAXSIM_TEST(Suite, Name, ...)                                                             \
   static void PaxsimBody##Suite##Name(::paxsim::Sim& sim);                                        \
   static const ::paxsim::TestCase& kPaxsimTest##Suite##Name =                                     \
       ::paxsim::RegisterTest(#Suite "." #Name, ::paxsim::WithAssertions(PaxsimBody##Suite##Name), \
-                             ::paxsim::Options(__VA_OPT__(::paxsim::Options) __VA_ARGS__));       \
+                             ::paxsim::OptionsOfTest(__VA_ARGS__));                               \
   TEST(Suite, Name) {                                                                             \
     const std::string report = ::paxsim::SearchSeeds(kPaxsimTest##Suite##Name);                   \
     if (!report.empty()) FAIL() << report;                                                        \
