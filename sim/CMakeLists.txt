@@ -1,5 +1,5 @@
 paxosstore_library(sim_base PLANTED
-  SOURCES kernel/buggify.cc kernel/decisions.cc kernel/determinism_hash.cc kernel/event_queue.cc kernel/sim_clock.cc disk/sim_disk.cc disk/sim_disk_damage.cc
+  SOURCES kernel/buggify.cc kernel/decisions.cc kernel/determinism_hash.cc kernel/event_queue.cc kernel/sim_clock.cc disk/ext4_journal.cc disk/sim_disk.cc disk/sim_disk_damage.cc
     disk/sim_disk_directory.cc disk/sim_disk_file.cc disk/sim_disk_pages.cc disk/sim_disk_remains.cc disk/sim_disk_syncs.cc disk/sim_disk_writeback.cc
     kernel/sim_executor.cc kernel/sim_random.cc
   PLANTED_SOURCES disk/sim_disk_crash.cc network/sim_network.cc

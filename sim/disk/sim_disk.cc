@@ -32,7 +32,12 @@ void DiskModel::Crash() {
   ++counters_.crashes;
   NameFates names;
   RandomStream stream = Choose(purposes::kCrashNames);
-  directory_.Crash(stream, &names);
+  if (is_ext4()) {
+    journal_.Crash(stream, &names);
+    directory_.DropUnsynced();
+  } else {
+    directory_.Crash(stream, &names);
+  }
   counters_.names_kept += names.kept;
   counters_.names_lost += names.lost;
   PageFates pages;
@@ -42,7 +47,11 @@ void DiskModel::Crash() {
     RandomStream fates = decisions_->At(
         purposes::kCrashPages, {actor_.value(), queue_->now().ns, SubSeed(0, name)}, actor_);
     const uint64_t lied_away = file->lied_away();
-    file->Crash(fates, options_.torn_inside_sector, &pages);
+    if (is_ext4()) {
+      file->CrashOnExt4(fates, &pages);
+    } else {
+      file->Crash(fates, options_.torn_inside_sector, &pages);
+    }
     counters_.bytes_lied_away += file->lied_away() - lied_away;
     damaged_ = damaged_ || file->lied_away() > lied_away;
   }
@@ -121,7 +130,7 @@ absl::Status DiskModel::CompleteFileSync(const SimDirectory::FilePtr& file,
     ++counters_.failed_syncs;
     PageFates fates;
     RandomStream stream = Choose(purposes::kFailedSync);
-    file->FailCommit(upto, stream, options_.torn_inside_sector, &fates);
+    file->FailCommit(upto, stream, is_ext4() ? Ratio() : options_.torn_inside_sector, &fates);
     Count(fates);
     EndSync(asked.number, SyncEnd::kFailed);
     return absl::DataLossError(file->name() + ": sync: input/output error");
@@ -136,6 +145,7 @@ absl::Status DiskModel::CompleteFileSync(const SimDirectory::FilePtr& file,
     EndSync(asked.number, SyncEnd::kLied);
     return absl::OkStatus();
   }
+  journal_.Commit(asked.journal);
   const bool astray =
       armed_.lost_writes > 0 || armed_.lost_tails > 0 || armed_.misdirected_writes > 0;
   if (!astray || !CommitAstray(file, upto)) Commit(file.get(), upto);
@@ -196,6 +206,10 @@ class SimDisk::OpenFile : public File {
               disk_->model_->EndSync(asked.number, SyncEnd::kLost);
             }) {}
 
+  ~OpenFile() override {
+    if (emptied_ && disk_->Check().ok()) Journal(Ext4Journal::Change::kAllocation);
+  }
+
   absl::Status WriteAt(uint64_t offset, std::string_view bytes) override {
     RETURN_IF_ERROR(disk_->Check());
     const uint64_t end = offset + bytes.size();
@@ -205,6 +219,7 @@ class SimDisk::OpenFile : public File {
     ++disk_->model_->counters_.writes;
     disk_->model_->counters_.bytes_written += bytes.size();
     if (!bytes.empty()) file_->Write(offset, bytes);
+    if (!bytes.empty() && grows > lacks) Journal(Ext4Journal::Change::kAppend);
     return lacks == 0 ? absl::OkStatus() : disk_->model_->CheckNotFull(file_->name());
   }
 
@@ -226,7 +241,10 @@ class SimDisk::OpenFile : public File {
   absl::Status Truncate(uint64_t size) override {
     RETURN_IF_ERROR(disk_->Check());
     RETURN_IF_ERROR(CheckSpace(size));
+    if (size == file_->size()) return absl::OkStatus();
     file_->Truncate(size);
+    Journal(Ext4Journal::Change::kTruncation);
+    emptied_ = emptied_ || (size == 0 && disk_->model_->is_ext4());
     return absl::OkStatus();
   }
 
@@ -237,11 +255,13 @@ class SimDisk::OpenFile : public File {
     PendingSyncs::Asked asked{file_->next_operation(), model.armed_.failed_syncs > 0};
     if (asked.fails) --model.armed_.failed_syncs;
     asked.number = model.BeginSync();
+    asked.journal = model.journal_.EndOf(*file_);
     syncs_.Add(model.SyncTime(), asked, std::move(done));
   }
 
  private:
   uint64_t size() const { return file_->size(); }
+  void Journal(Ext4Journal::Change change) { disk_->model_->Journal(change, file_); }
   // A full disk refuses only operations that grow the file.
   absl::Status CheckSpace(uint64_t end) {
     if (end <= file_->size()) return absl::OkStatus();
@@ -251,6 +271,7 @@ class SimDisk::OpenFile : public File {
   SimDisk* const disk_;
   const SimDirectory::FilePtr file_;
   PendingSyncs syncs_;
+  bool emptied_ = false;  // whether ext4 allocates the file's blocks when it is closed
 };
 
 SimDisk::SimDisk(DiskModel* model)
@@ -260,6 +281,7 @@ SimDisk::SimDisk(DiskModel* model)
       directory_syncs_(model->queue_, model->actor_, [model](const PendingSyncs::Asked& asked) {
         model->AtBoundary();
         ++model->counters_.syncs;
+        model->journal_.Commit(asked.journal);
         model->directory_.Commit(asked.upto);
         model->AtBoundary();
         return absl::OkStatus();
@@ -284,6 +306,7 @@ absl::StatusOr<std::unique_ptr<File>> SimDisk::Open(std::string_view name, OpenM
     if (mode == OpenMode::kExisting) return NotFound(name);
     RETURN_IF_ERROR(model_->CheckNotFull(name));
     file = model_->directory_.Create(name);
+    model_->Journal(Ext4Journal::Change::kName, file);
   } else if (mode == OpenMode::kCreate) {
     return absl::AlreadyExistsError(std::string(name) + ": file exists");
   }
@@ -293,12 +316,22 @@ absl::StatusOr<std::unique_ptr<File>> SimDisk::Open(std::string_view name, OpenM
 absl::Status SimDisk::Rename(std::string_view from, std::string_view to) {
   RETURN_IF_ERROR(Check());
   if (!ValidName(to)) return absl::InvalidArgumentError(std::string(to) + ": not a file name");
-  return model_->directory_.Rename(from, to) ? absl::OkStatus() : NotFound(from);
+  const SimDirectory::FilePtr file = model_->directory_.Find(from);
+  if (file == nullptr) return NotFound(from);
+  if (from == to) return absl::OkStatus();
+  if (model_->directory_.Find(to) != nullptr)
+    model_->Journal(Ext4Journal::Change::kAllocation, file);
+  model_->directory_.Rename(from, to);
+  model_->Journal(Ext4Journal::Change::kName, file);
+  return absl::OkStatus();
 }
 
 absl::Status SimDisk::Remove(std::string_view name) {
   RETURN_IF_ERROR(Check());
-  return model_->directory_.Remove(name) ? absl::OkStatus() : NotFound(name);
+  const SimDirectory::FilePtr file = model_->directory_.Find(name);
+  if (!model_->directory_.Remove(name)) return NotFound(name);
+  model_->Journal(Ext4Journal::Change::kName, file);
+  return absl::OkStatus();
 }
 
 absl::StatusOr<std::vector<std::string>> SimDisk::List() const {
@@ -310,7 +343,9 @@ absl::StatusOr<std::vector<std::string>> SimDisk::List() const {
 
 void SimDisk::SyncDirectory(Done done) {
   if (!Check().ok()) return;
-  directory_syncs_.Add(model_->SyncTime(), {model_->directory_.next_operation()}, std::move(done));
+  const PendingSyncs::Asked asked{.upto = model_->directory_.next_operation(),
+                                  .journal = model_->journal_.end()};
+  directory_syncs_.Add(model_->SyncTime(), asked, std::move(done));
   if (model_->on_directory_sync_asked_) model_->on_directory_sync_asked_();
 }
 

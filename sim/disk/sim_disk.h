@@ -9,6 +9,7 @@
 //   sector (512 bytes), or one moment before some byte and another after it;
 // - of a file's size: its value at some moment since the last sync;
 // - of the names: any subset of the creations, renames and removals.
+// DiskProfile::kExt4 allows only some of these outcomes; README.md lists its guarantees.
 //
 // All of these are choices of the run (sim/kernel/decisions.h): the same seed gives the same crash.
 //
@@ -29,6 +30,7 @@
 #include "absl/status/statusor.h"
 #include "core/base/counter.h"
 #include "core/runtime/disk.h"
+#include "sim/disk/ext4_journal.h"
 #include "sim/disk/sim_disk_directory.h"
 #include "sim/disk/sim_disk_file.h"
 #include "sim/disk/sim_disk_syncs.h"
@@ -80,6 +82,7 @@ struct DiskOptions {
   // The number of files, other than the log, that one bit rot fault damages. It applies only if the
   // store repairs itself from other replicas (StoreOptions::repair).
   uint32_t other_files_per_rot = 1;
+  // The profile must not change during a run.
   DiskProfile profile = DiskProfile::kStrict;
 };
 
@@ -336,6 +339,10 @@ class DiskModel {
     if (on_boundary_) on_boundary_();
   }
   void Count(const PageFates& fates);
+  bool is_ext4() const { return options_.profile == DiskProfile::kExt4; }
+  void Journal(Ext4Journal::Change change, const SimDirectory::FilePtr& file) {
+    if (is_ext4()) journal_.Add(change, file);
+  }
   absl::StatusOr<SimDirectory::FilePtr> FindDurable(std::string_view file) const;
 
   EventQueue* const queue_;
@@ -368,6 +375,7 @@ class DiskModel {
   bool wiped_since_snapshot_ = false;
   std::optional<SimDirectory::Names> set_aside_;
   SimDirectory directory_;
+  Ext4Journal journal_{&directory_};  // empty unless the profile is kExt4
 };
 
 // The Disk interface through which one run of a node's process uses a DiskModel. DiskModel::Mount

@@ -77,6 +77,23 @@ void SimDiskFile::ApplyByChance(Writeback* writeback, RandomStream& stream,
   platter_size_ = size;
 }
 
+void SimDiskFile::ApplyInOrder(Writeback* writeback, RandomStream& stream, PageFates* fates) {
+  const auto index = [&](uint64_t number) {
+    return std::clamp(number, first_, next_operation()) - first_;
+  };
+  const uint64_t least = index(journaled_.at_least), most = index(journaled_.at_most);
+  const uint64_t journal = stream.Chance({1, 2}) ? most : least + stream.Below(most - least + 1);
+  const Growth growth{std::max(writeback->growth(least).to, writeback->growth(journal).from),
+                      writeback->growth(journal).to};
+  const bool in_part = growth.page_ends() > 0 && stream.Chance({1, 4});
+  const uint64_t size = in_part ? growth.PageEnd(stream.Below(growth.page_ends())) : growth.to;
+  for (auto& [page, fate] : writeback->pages()) fate.spans = DrawSpans(fate, stream, {});
+  writeback->OrderData(journal, index(journaled_.allocated));
+  for (const auto& [page, fate] : writeback->pages()) Count(fate, fates);
+  writeback->Replay(journal, size, [this](const Unsynced& op) { op.ApplyTo(&platter_); });
+  platter_size_ = size;
+}
+
 void SimDiskFile::FailCommit(uint64_t upto, RandomStream& stream, Ratio torn_inside_sector,
                              PageFates* fates) {
   if (upto <= first_) return;
@@ -93,6 +110,15 @@ void SimDiskFile::FailCommit(uint64_t upto, RandomStream& stream, Ratio torn_ins
 }
 
 void SimDiskFile::Crash(RandomStream& stream, Ratio torn_inside_sector, PageFates* fates) {
+  LosePower([&](Writeback* all) { ApplyByChance(all, stream, torn_inside_sector, fates); });
+}
+
+void SimDiskFile::CrashOnExt4(RandomStream& stream, PageFates* fates) {
+  LosePower([&](Writeback* all) { ApplyInOrder(all, stream, fates); });
+  journaled_ = {};
+}
+
+void SimDiskFile::LosePower(absl::FunctionRef<void(Writeback*)> apply) {
   const bool truncated =
       std::any_of(operations_.begin(), operations_.end(),
                   [](const Operation& op) { return op.kind == OpKind::kTruncate; });
@@ -100,7 +126,7 @@ void SimDiskFile::Crash(RandomStream& stream, Ratio torn_inside_sector, PageFate
   if (lied_upto_ > first_) {
     CountLiedAway();  // all later writes are lost too
   } else if (writeback.count() > 0) {
-    ApplyByChance(&writeback, stream, torn_inside_sector, fates);
+    apply(&writeback);
   }
   DropOperations(writeback.count());
   if (truncated || diverged_) {

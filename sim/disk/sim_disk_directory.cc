@@ -74,6 +74,10 @@ void SimDirectory::Crash(RandomStream& stream, NameFates* fates) {
     ++(survives ? fates->kept : fates->lost);
     return survives;
   });
+  DropUnsynced();
+}
+
+void SimDirectory::DropUnsynced() {
   first_ += operations_.size();
   operations_.clear();
   for (const auto& [name, file] : durable_) file->set_name(name);

@@ -52,6 +52,8 @@ class SimDirectory {
   // Simulates a power loss: randomly keeps or drops each unsynced creation, rename and removal, and
   // counts the outcomes in `*fates`. Afterwards only the durable names exist.
   void Crash(RandomStream& stream, NameFates* fates);
+  // Drops the unsynced operations. Afterwards only the durable names exist.
+  void DropUnsynced();
   void Clear();
   // Replaces all names with `names` and makes them durable.
   void Reset(Names names);

@@ -65,6 +65,16 @@ class SimDiskFile {
   // Models a power cut: a random part of the unsynced operations becomes durable, and the cache is
   // reset to the durable content. Counts the outcomes of the pages in `*fates`.
   void Crash(RandomStream& stream, Ratio torn_inside_sector, PageFates* fates);
+  // What the journal of ext4 has decided about this file's operations. Each field is a sequence
+  // number, and speaks of the operations below it.
+  struct Journaled {
+    uint64_t at_least = 0;            // their changes of the size survive a power cut
+    uint64_t at_most = ~uint64_t{0};  // no later change of the size survives
+    uint64_t allocated = 0;           // their writes to new pages survive
+  };
+  Journaled& journaled() { return journaled_; }
+  // Like Crash, but within the guarantees of ext4 and the limits of journaled().
+  void CrashOnExt4(RandomStream& stream, PageFates* fates);
 
   // --- The platter ---
 
@@ -147,6 +157,9 @@ class SimDiskFile {
   // crash or failed sync, and applies them. Defined in sim_disk_crash.cc.
   void ApplyByChance(Writeback* writeback, RandomStream& stream, Ratio torn_inside_sector,
                      PageFates* fates);
+  void ApplyInOrder(Writeback* writeback, RandomStream& stream, PageFates* fates);
+  // Lets `apply` write a part of the unsynced operations, drops them all, and resets the cache.
+  void LosePower(absl::FunctionRef<void(Writeback*)> apply);
 
   std::string name_;
   uint64_t size_ = 0;
@@ -159,6 +172,7 @@ class SimDiskFile {
   // Operations numbered below this were confirmed by a sync that made nothing durable.
   uint64_t lied_upto_ = 0;
   uint64_t lied_away_ = 0;
+  Journaled journaled_;
 
   uint64_t first_ = 0;  // the sequence number of the oldest unsynced operation, operations_[0]
   std::vector<Operation> operations_;

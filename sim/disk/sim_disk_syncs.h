@@ -22,6 +22,7 @@ class PendingSyncs {
     uint64_t upto = 0;  // the sync covers the disk operations with sequence numbers below this
     bool fails = false;
     SyncNumber number = {};  // the sync's id for SyncObserver; unset for directory syncs
+    uint64_t journal = 0;    // the sync commits the Ext4Journal up to this position
   };
   // A callback that makes the data of a due sync durable, or simulates the sync's failure, and
   // returns the sync's status.

@@ -56,6 +56,26 @@ Writeback::Writeback(const SimDiskFile& file, uint64_t count)
   }
 }
 
+void Writeback::OrderData(uint64_t journal, uint64_t allocated) {
+  std::map<uint64_t, uint32_t> seen;  // the number of writes so far, per page
+  uint64_t freed_from = ~uint64_t{0};
+  for (uint64_t i = 0; i < count(); ++i) {
+    const Unsynced& op = operations_[i];
+    if (op.kind == Unsynced::Kind::kTruncate && i >= journal) {
+      freed_from = std::min(freed_from, op.offset);
+    }
+    ForEachPageOf(op, pages_, [&](PageFate& fate, uint64_t start, uint64_t, uint64_t to) {
+      const uint32_t earlier = seen[start]++;
+      const bool survives = (i < journal && start + to > growth_[i].to) ||
+                            (i < allocated && start >= growth_[i].from);
+      for (PageFate::Span& span : fate.spans) {
+        if (survives) span.writes = std::max(span.writes, earlier + 1);
+        if (start >= freed_from) span.writes = std::min(span.writes, earlier);
+      }
+    });
+  }
+}
+
 void Writeback::Replay(uint64_t journal, uint64_t size, ApplyFn apply) const {
   std::map<uint64_t, uint32_t> replayed;  // the number of writes replayed so far, per page
   for (uint64_t i = 0; i < count(); ++i) {

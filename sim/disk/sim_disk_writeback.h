@@ -64,6 +64,11 @@ class Writeback {
   // `journal` unsynced operations.
   const Growth& growth(uint64_t journal) const { return growth_[journal]; }
 
+  // Corrects the chosen spans for ext4 with data=ordered, whose journal has committed `journal`
+  // operations. The appends among them survive, and so do the first `allocated` operations in pages
+  // that had no block. A write to a page that an uncommitted truncation has freed is lost.
+  void OrderData(uint64_t journal, uint64_t allocated);
+
   // Replay calls an ApplyFn, in order, for each write and truncation that becomes durable, given
   // that the file system's journal has committed `journal` operations and the file ends at `size`.
   using ApplyFn = absl::FunctionRef<void(const SimDiskFile::Unsynced&)>;

@@ -93,10 +93,11 @@ inline void Write(File& file, uint64_t offset, std::string_view bytes) {
 
 // What `observe` finds after `act` and a crash, over many seeds.
 inline std::set<std::string> Outcomes(const std::function<void(Machine&)>& act,
-                                      const std::function<std::string(Machine&)>& observe) {
+                                      const std::function<std::string(Machine&)>& observe,
+                                      DiskOptions options = {}) {
   std::set<std::string> outcomes;
   for (uint64_t seed = 0; seed < kSeeds; ++seed) {
-    Machine machine(seed);
+    Machine machine(seed, options);
     act(machine);
     machine.Crash();
     outcomes.insert(observe(machine));
