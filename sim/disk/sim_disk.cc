@@ -27,6 +27,13 @@ RandomStream DiskModel::Choose(Purpose purpose) {
 
 std::unique_ptr<SimDisk> DiskModel::Mount() { return std::unique_ptr<SimDisk>(new SimDisk(this)); }
 
+std::unique_ptr<SimDisk> DiskModel::MountWithFolders() {
+  directory_.DropOrphans();
+  std::unique_ptr<SimDisk> disk = Mount();
+  disk->has_folders_ = true;
+  return disk;
+}
+
 void DiskModel::Crash() {
   mount_ = mount_.Next();
   ++counters_.crashes;
@@ -282,7 +289,11 @@ SimDisk::SimDisk(DiskModel* model)
         model->AtBoundary();
         ++model->counters_.syncs;
         model->journal_.Commit(asked.journal);
-        model->directory_.Commit(asked.upto);
+        if (asked.folder.has_value()) {
+          model->directory_.CommitFolder(*asked.folder, asked.upto);
+        } else {
+          model->directory_.Commit(asked.upto);
+        }
         model->AtBoundary();
         return absl::OkStatus();
       }) {}
@@ -298,7 +309,7 @@ absl::Status SimDisk::Check() const {
 
 absl::StatusOr<std::unique_ptr<File>> SimDisk::Open(std::string_view name, OpenMode mode) {
   RETURN_IF_ERROR(Check());
-  if (!ValidName(name)) {
+  if (!has_folders_ && !ValidName(name)) {
     return absl::InvalidArgumentError(std::string(name) + ": not a file name");
   }
   SimDirectory::FilePtr file = model_->directory_.Find(name);
@@ -315,7 +326,8 @@ absl::StatusOr<std::unique_ptr<File>> SimDisk::Open(std::string_view name, OpenM
 
 absl::Status SimDisk::Rename(std::string_view from, std::string_view to) {
   RETURN_IF_ERROR(Check());
-  if (!ValidName(to)) return absl::InvalidArgumentError(std::string(to) + ": not a file name");
+  if (!has_folders_ && !ValidName(to))
+    return absl::InvalidArgumentError(std::string(to) + ": not a file name");
   const SimDirectory::FilePtr file = model_->directory_.Find(from);
   if (file == nullptr) return NotFound(from);
   if (from == to) return absl::OkStatus();
@@ -329,7 +341,12 @@ absl::Status SimDisk::Rename(std::string_view from, std::string_view to) {
 absl::Status SimDisk::Remove(std::string_view name) {
   RETURN_IF_ERROR(Check());
   const SimDirectory::FilePtr file = model_->directory_.Find(name);
-  if (!model_->directory_.Remove(name)) return NotFound(name);
+  if (file == nullptr) return NotFound(name);
+  // The old contents of a folder must not reappear in a later folder of the same name.
+  if (name.ends_with('/') && !model_->is_ext4()) {
+    model_->directory_.CommitFolder(name, model_->directory_.next_operation());
+  }
+  model_->directory_.Remove(name);
   model_->Journal(Ext4Journal::Change::kName, file);
   return absl::OkStatus();
 }
@@ -341,10 +358,17 @@ absl::StatusOr<std::vector<std::string>> SimDisk::List() const {
   return names;
 }
 
-void SimDisk::SyncDirectory(Done done) {
+void SimDisk::SyncDirectory(Done done) { SyncNames(std::nullopt, std::move(done)); }
+
+void SimDisk::SyncFolder(std::string_view folder, Done done) {
+  SyncNames(std::string(folder), std::move(done));
+}
+
+void SimDisk::SyncNames(std::optional<std::string> folder, Done done) {
   if (!Check().ok()) return;
   const PendingSyncs::Asked asked{.upto = model_->directory_.next_operation(),
-                                  .journal = model_->journal_.end()};
+                                  .journal = model_->journal_.end(),
+                                  .folder = std::move(folder)};
   directory_syncs_.Add(model_->SyncTime(), asked, std::move(done));
   if (model_->on_directory_sync_asked_) model_->on_directory_sync_asked_();
 }

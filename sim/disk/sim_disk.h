@@ -168,6 +168,9 @@ class DiskModel {
   // killed, or after Crash or Wipe, this view is invalid and every call returns an error. The model
   // must outlive the view, and the view must outlive its files.
   std::unique_ptr<SimDisk> Mount();
+  // Like Mount, but the view accepts names with slashes. A folder is an empty file whose name ends
+  // with a slash; the caller creates it before its contents and removes it after them.
+  std::unique_ptr<SimDisk> MountWithFolders();
 
   // Simulates a power loss: each unsynced write and directory operation randomly survives or not,
   // and the page cache is reset to the durable data. Call this after EventQueue::Kill(actor).
@@ -392,6 +395,9 @@ class SimDisk : public Disk {
   [[nodiscard]] absl::Status Remove(std::string_view name) override;
   [[nodiscard]] absl::StatusOr<std::vector<std::string>> List() const override;
   void SyncDirectory(Done done) override;
+  // Makes the names in `folder` ("a/b/", or "" for the top) durable. With DiskProfile::kStrict,
+  // those in other folders stay unsynced.
+  void SyncFolder(std::string_view folder, Done done);
   uint64_t FreeBytes() const override { return model_->armed_.full ? 0 : model_->free_bytes_; }
 
  private:
@@ -402,11 +408,13 @@ class SimDisk : public Disk {
   // Returns an error if the process that mounted this disk has ended, or if the disk has crashed or
   // been replaced since.
   absl::Status Check() const;
+  void SyncNames(std::optional<std::string> folder, Done done);
 
   DiskModel* const model_;
   const DiskModel::MountId mount_;
   const Life life_;
   PendingSyncs directory_syncs_;
+  bool has_folders_ = false;
 };
 
 }  // namespace paxosstore::sim

@@ -1,10 +1,16 @@
 #include "sim/disk/sim_disk_directory.h"
 
+#include <set>
 #include <utility>
 
 #include "core/base/check.h"
 
 namespace paxosstore::sim {
+
+std::string_view FolderOf(std::string_view name) {
+  if (name.ends_with('/')) name.remove_suffix(1);
+  return name.substr(0, name.rfind('/') + 1);
+}
 
 SimDirectory::FilePtr SimDirectory::Find(std::string_view name) const {
   const auto it = cached_.find(name);
@@ -23,7 +29,7 @@ bool SimDirectory::Rename(std::string_view from, std::string_view to) {
   const FilePtr file = Find(from);
   if (file == nullptr) return false;
   if (from == to) return true;
-  operations_.push_back({OpKind::kRename, std::string(to), file});
+  operations_.push_back({OpKind::kRename, std::string(to), file, std::string(FolderOf(from))});
   Apply(operations_.back(), &cached_);
   file->set_name(to);
   return true;
@@ -54,16 +60,51 @@ void SimDirectory::Apply(const Operation& op, Names* names) {
 void SimDirectory::Commit(uint64_t upto) {
   if (upto <= first_) return;
   const uint64_t count = upto - first_;
-  for (uint64_t i = 0; i < count; ++i) Apply(operations_[i], &durable_);
+  for (uint64_t i = 0; i < count; ++i) {
+    if (!operations_[i].committed) Apply(operations_[i], &durable_);
+  }
   operations_.erase(operations_.begin(), operations_.begin() + static_cast<ptrdiff_t>(count));
   first_ = upto;
+}
+
+void SimDirectory::CommitFolder(std::string_view folder, uint64_t upto) {
+  std::set<std::string_view> folders = {folder};
+  std::vector<Operation*> covered;  // the newest first
+  for (uint64_t number = upto; number > first_; --number) {
+    Operation& op = operations_[number - 1 - first_];
+    const std::string_view to = FolderOf(op.name);
+    const std::string_view from = op.kind == OpKind::kRename ? op.old_folder : to;
+    if (op.committed || (!folders.contains(from) && !folders.contains(to))) continue;
+    folders.insert({from, to});
+    covered.push_back(&op);
+  }
+  for (auto op = covered.rbegin(); op != covered.rend(); ++op) {
+    Apply(**op, &durable_);
+    (*op)->committed = true;
+  }
+  for (; !operations_.empty() && operations_.front().committed; ++first_) {
+    operations_.erase(operations_.begin());
+  }
+}
+
+void SimDirectory::DropOrphans() {
+  // A folder sorts before its contents, so one pass suffices.
+  for (auto it = cached_.begin(); it != cached_.end();) {
+    const std::string_view folder = FolderOf(it->first);
+    if (folder.empty() || cached_.contains(folder)) {
+      ++it;
+    } else {
+      durable_.erase(it->first);
+      it = cached_.erase(it);
+    }
+  }
 }
 
 SimDirectory::Names SimDirectory::NamesAfterCrash(
     absl::FunctionRef<bool(std::string_view name)> survives) const {
   Names names = durable_;
   for (const Operation& op : operations_) {
-    if (survives(op.name)) Apply(op, &names);
+    if (!op.committed && survives(op.name)) Apply(op, &names);
   }
   return names;
 }

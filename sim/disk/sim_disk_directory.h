@@ -23,6 +23,9 @@ struct NameFates {
   uint64_t lost = 0;
 };
 
+// Returns the folder that holds `name`: "a/" for "a/b" and for the folder "a/b/", and "" for "a".
+std::string_view FolderOf(std::string_view name);
+
 class SimDirectory {
  public:
   using FilePtr = std::shared_ptr<SimDiskFile>;
@@ -46,6 +49,11 @@ class SimDirectory {
   uint64_t next_operation() const { return first_ + operations_.size(); }
   // Makes the operations with sequence numbers below `upto` durable.
   void Commit(uint64_t upto);
+  // Like Commit, but only for the operations in `folder` (see FolderOf). A rename between two
+  // folders belongs to both, and takes the earlier operations of both with it.
+  void CommitFolder(std::string_view folder, uint64_t upto);
+  // Erases the files and folders whose own folder a crash has lost.
+  void DropOrphans();
   // Returns the files that would exist after a crash that keeps exactly the unsynced operations for
   // which `survives` returns true. `survives` is called once per operation, in order.
   Names NamesAfterCrash(absl::FunctionRef<bool(std::string_view name)> survives) const;
@@ -64,6 +72,8 @@ class SimDirectory {
     OpKind kind;
     std::string name;  // the name that is created or removed; for kRename, the new name
     FilePtr file;
+    std::string old_folder = {};  // for kRename, the folder of the old name
+    bool committed = false;       // whether CommitFolder has made it durable
   };
 
   static void Apply(const Operation& op, Names* names);

@@ -5,6 +5,8 @@
 #define PAXOSSTORE_SIM_DISK_SIM_DISK_SYNCS_H_
 
 #include <cstdint>
+#include <optional>
+#include <string>
 #include <vector>
 
 #include "absl/functional/any_invocable.h"
@@ -23,6 +25,8 @@ class PendingSyncs {
     bool fails = false;
     SyncNumber number = {};  // the sync's id for SyncObserver; unset for directory syncs
     uint64_t journal = 0;    // the sync commits the Ext4Journal up to this position
+    // The only folder that a directory sync covers, if it does not cover all.
+    std::optional<std::string> folder = {};
   };
   // A callback that makes the data of a due sync durable, or simulates the sync's failure, and
   // returns the sync's status.

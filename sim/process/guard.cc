@@ -14,11 +14,16 @@
 #include <utility>
 #include <vector>
 
+#include "absl/base/config.h"
 #include "absl/debugging/symbolize.h"
 #include "absl/strings/str_format.h"
 #include "core/base/check.h"
 #include "sim/process/process.h"
 #include "sim/run/run_result.h"
+
+#ifdef ABSL_HAVE_ADDRESS_SANITIZER
+#include <sanitizer/asan_interface.h>
+#endif
 
 namespace paxsim {
 namespace {
@@ -33,6 +38,39 @@ struct {
   std::array<void*, 32> frames;
   int depth = 0;
 } last;
+
+#ifdef ABSL_HAVE_ADDRESS_SANITIZER
+// The stack on which this object is created. AddressSanitizer must be told of a long jump to it
+// from a fiber.
+class GuardedStack {
+ public:
+  GuardedStack() {
+    Switch(&bottom_, &size_);  // Only a switch reveals the bounds of the current stack.
+    Switch(nullptr, nullptr);
+  }
+  // Declares that this stack is in use again, and that the frames below the caller are gone.
+  __attribute__((noinline)) void Reenter() const {
+    Switch(nullptr, nullptr);
+    const auto* const top = static_cast<const char*>(__builtin_frame_address(0));
+    __asan_unpoison_memory_region(bottom_,
+                                  static_cast<size_t>(top - static_cast<const char*>(bottom_)));
+  }
+
+ private:
+  void Switch(const void** old_bottom, size_t* old_size) const {
+    void* fake_stack = nullptr;
+    __sanitizer_start_switch_fiber(&fake_stack, bottom_, size_);
+    __sanitizer_finish_switch_fiber(fake_stack, old_bottom, old_size);
+  }
+
+  const void* bottom_ = nullptr;
+  size_t size_ = 0;
+};
+#else
+struct GuardedStack {
+  void Reenter() const {}
+};
+#endif
 
 struct Guard;
 const Guard* innermost = nullptr;
@@ -67,6 +105,7 @@ struct Guard {
 
   const Guard* const outer;
   mutable sigjmp_buf target;
+  GuardedStack own_stack;
   stack_t old_stack;
   struct sigaction old_actions[std::size(kSignals)];
   paxosstore::CheckFailureHandler old_check_handler = nullptr;
@@ -128,13 +167,19 @@ Death Describe() {
   return death;
 }
 
+// Calls `code`, and returns false if it dies. This function has no variables that the long jump
+// could clobber.
+__attribute__((noinline)) bool Survives(const Guard& guard, absl::FunctionRef<void()> code) {
+  if (sigsetjmp(guard.target, /*savemask=*/0) != 0) return guard.own_stack.Reenter(), false;
+  return code(), true;
+}
+
 }  // namespace
 
 std::optional<Death> RunGuarded(absl::FunctionRef<void()> code) {
   const Guard guard;
-  if (sigsetjmp(guard.target, /*savemask=*/0) != 0) return Describe();
   try {
-    code();
+    if (!Survives(guard, code)) return Describe();
   } catch (const std::exception& error) {
     return Death{"exception", error.what()};
   }

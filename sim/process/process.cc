@@ -154,6 +154,8 @@ bool Process::CanBlock() const {
   return Current() == this && life_ != nullptr && life_->current != nullptr;
 }
 
+const void* Process::fiber_id() const { return life_ == nullptr ? nullptr : life_->current; }
+
 void Process::Sleep(Duration length) {
   RequireFiber(*this);
   Task* const task = life_->current;

@@ -118,6 +118,10 @@ class Process : protected Host {
   // their process. LeaveEvent ends this.
   static void EnterEvent(Simulation* simulation);
   static void LeaveEvent() { EnterEvent(nullptr); }
+  // These addresses identify the running life of the process, and its running fiber. They are null
+  // if there is none. No two lives have the same address.
+  const void* life_id() const { return life_; }
+  const void* fiber_id() const;
   // Schedules the fibers whose conditions have become true. Call this after each event.
   void WakeFibers();
 

@@ -15,7 +15,9 @@ Set FilesOnExt4(const std::function<void(Machine&)>& act) {
     for (std::string& name : names) name += "=" + m.Read(name);
     return absl::StrJoin(names, " ");
   };
-  return Outcomes(act, files, {.profile = DiskProfile::kExt4});
+  DiskOptions options;
+  options.profile = DiskProfile::kExt4;
+  return Outcomes(act, files, options);
 }
 
 TEST(Ext4Test, NamesSurviveAsAPrefix) {
