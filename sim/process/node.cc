@@ -111,6 +111,10 @@ absl::Status Node::Sync(File& file) {
   return Await<absl::Status>([&file](auto done) { file.Sync(done); });
 }
 
+absl::Status Node::SyncDirectory() {
+  return Await<absl::Status>([this](auto done) { disk().SyncDirectory(done); });
+}
+
 void Node::WriteFile(std::string_view name, std::string_view contents) {
   // The caller's strings may change while this fiber is blocked.
   const std::string target(name), temporary = target + ".tmp", bytes(contents);
@@ -121,7 +125,7 @@ void Node::WriteFile(std::string_view name, std::string_view contents) {
     RETURN_IF_ERROR(file->WriteAt(0, bytes));
     RETURN_IF_ERROR(Sync(*file));
     RETURN_IF_ERROR(disk().Rename(temporary, target));
-    return Await<absl::Status>([this](auto done) { disk().SyncDirectory(done); });
+    return SyncDirectory();
   }();
   if (!written.ok()) Exit(std::string(written.message()));
 }

@@ -97,6 +97,8 @@ class Node : public Process {
   void WriteFile(std::string_view name, std::string_view contents);
   // Blocks until the earlier writes to `file` are durable, or the sync has failed.
   [[nodiscard]] absl::Status Sync(File& file);
+  // Blocks until the earlier creations, renames and removals of files are durable.
+  [[nodiscard]] absl::Status SyncDirectory();
 
   // --- The trace. These functions do not change the run. ---
 

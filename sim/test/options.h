@@ -27,6 +27,8 @@ struct Options {
   LatencyModel sync_latency = {Microseconds(200), Milliseconds(1), {}, {}};
   // The chance that each PAXSIM_BUGGIFY point is active in a run.
   Ratio buggify = {1, 4};
+  // The clients continue for at least this long after the faults have ended.
+  Duration calm_time = Seconds(2);
   // If true, a run with clients fails unless they get an operation acknowledged after the faults
   // have ended.
   bool require_progress = true;

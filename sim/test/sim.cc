@@ -12,9 +12,8 @@ namespace {
 
 // The nodes get this long to start before the first random fault.
 constexpr Duration kFaultsBegin = Milliseconds(200);
-// The clients continue for at least kCalmTime after the faults have ended. The system then has up
-// to kRecoveryMax more to answer them.
-constexpr Duration kCalmTime = Seconds(2), kRecoveryMax = Seconds(30);
+// After Options::calm_time, the system has up to this much longer to answer its clients.
+constexpr Duration kRecoveryMax = Seconds(30);
 constexpr uint64_t kEventsMax = 50'000'000;
 
 Sim* newest_sim = nullptr;
@@ -268,8 +267,8 @@ void Sim::Inject(const Fault& fault) {
 void Sim::RunCalmPhase() {
   const Instant healed = now();
   const bool is_listed = plan_.operations.has_value();
-  running_->calm_time = is_listed ? plan_.calm_time : kRecoveryMax;
-  RunFor(is_listed ? plan_.calm_time : kCalmTime);
+  running_->calm_time = is_listed ? plan_.calm_time : options_.calm_time + kRecoveryMax;
+  RunFor(is_listed ? plan_.calm_time : options_.calm_time);
   if (is_listed) return;
   const bool must_progress = options_.require_progress && !description_->workloads.empty();
   if (must_progress && !RunUntil([&] { return totals_.newest_answered >= healed; }, kRecoveryMax)) {

@@ -99,7 +99,7 @@ class Sim final : public Simulation {
   // before each call whose mean is `think`. Shrinking removes single calls.
   void Clients(uint32_t count, std::function<void(Client&)> operation,
                Duration think = Milliseconds(50));
-  // Adds a client that performs only what Do or Process::Spawn gives it. This may be called during
+  // Adds a client that performs only what Do gives it. This may be called during
   // the run.
   Client& AddClient();
 

@@ -21,7 +21,7 @@ sys.dont_write_bytecode = True
 sys.path[:0] = ["tools", "tests", os.path.dirname(os.path.abspath(__file__))]
 
 from ports import free_port  # noqa: E402
-from shown_commands import PROGRAM, all_sessions, documents  # noqa: E402
+from shown_commands import PROGRAM, abridged, all_sessions, documents, rewrite  # noqa: E402
 
 ROOT = os.getcwd()
 PORT = free_port()  # of node 1, where a transcript starts a cluster; only README.md does
@@ -80,14 +80,6 @@ def as_run_here(command):
     return re.sub(r"redis-cli -p 700(\d)", lambda node: f"redis-cli --no-raw -p {PORT - 1 + int(node[1])}", command)
 
 
-def abridged(printed, shown):
-    """Of what was printed what the document shows: its first lines, "...", and its last, or all."""
-    if "..." not in shown:
-        return printed
-    before, after = shown.index("..."), len(shown) - shown.index("...") - 1
-    return printed[:before] + ["..."] + printed[len(printed) - after:]
-
-
 def give_files(folder):
     """What commands in documents take for given."""
     os.symlink(f"{ROOT}/scenarios", f"{folder}/scenarios")
@@ -127,13 +119,6 @@ def in_pieces(sessions):
         explorations += [dataclasses.replace(session, steps=[step]) for step in alone]
         others.append(dataclasses.replace(session, steps=[step for step in session.steps if step not in alone]))
     return explorations + others
-
-
-def rewrite(document, command, old, new):
-    with open(document, encoding="utf-8") as file:
-        before, after = re.split(rf"(?m)(?<=^\$ ){re.escape(command)}", file.read(), maxsplit=1)
-    with open(document, "w", encoding="utf-8") as file:
-        file.write(before + command + after.replace("\n".join(old), "\n".join(new), 1))
 
 
 def scenarios():

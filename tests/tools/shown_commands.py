@@ -65,5 +65,21 @@ def documents():
 
 
 def all_sessions():
-    found = [session for path, text in documents() for session in sessions_of(path, text)]
+    """Returns the sessions of all documents, except that of the tutorial, which tests/sim/examples repeats."""
+    found = [session for path, text in documents() for session in sessions_of(path, text) if not path.startswith("sim/examples/tutorial/")]
     return [session for session in found if session.steps]
+
+
+def abridged(printed, shown):
+    """Of what was printed what the document shows: its first lines, "...", and its last, or all."""
+    if "..." not in shown:
+        return printed
+    before, after = shown.index("..."), len(shown) - shown.index("...") - 1
+    return printed[:before] + ["..."] + printed[len(printed) - after:]
+
+
+def rewrite(document, command, old, new):
+    with open(document, encoding="utf-8") as file:
+        before, after = re.split(rf"(?m)(?<=^\$ ){re.escape(command)}", file.read(), maxsplit=1)
+    with open(document, "w", encoding="utf-8") as file:
+        file.write(before + command + after.replace("\n".join(old), "\n".join(new), 1))

@@ -1,7 +1,7 @@
 add_compile_options(${PAXOSSTORE_BUILT_SOON})
 # The commands are a library, and the binary is built twice: paxsim without planted bugs, and paxsim_planted with them.
-# `paxsim campaign` and `paxsim bugs` execute paxsim_planted, so tools/run builds only that binary before its first
-# campaign.
+# `paxsim campaign` and `paxsim bugs` execute paxsim_planted, so tools/run builds only that binary before the store's
+# first campaign.
 paxosstore_library(tools_paxsim PLANTED
   SOURCES bugs_command.cc dump_output.cc explore_command.cc guest_flags.cc history_output.cc planted_sibling.cc
     scenario_files.cc store_hooks.cc store_subject.cc

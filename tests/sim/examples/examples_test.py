@@ -1,0 +1,133 @@
+#!/usr/bin/env python3
+"""usage: examples_test.py BUILD_DIRECTORY COMPILER COMPILER_FLAGS [UNITTEST ARGUMENT...]
+
+Installs the simulator library into an empty prefix, builds copies of the examples against it outside the source tree, and uses them
+as a user would. REWRITE_GOLDEN=1 writes what the tutorial's commands print now into its README.md. Runs from the source root.
+"""
+
+import glob
+import json
+import os
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+import xml.etree.ElementTree as xml
+
+sys.dont_write_bytecode = True
+sys.path[:0] = ["tests/tools"]
+
+from shown_commands import abridged, rewrite, sessions_of  # noqa: E402
+
+TUTORIAL = "sim/examples/tutorial/README.md"
+FOREIGN = ("libraft", "sqlite", "leveldb")
+
+
+def read(path):
+    with open(path, encoding="utf-8") as file:
+        return file.read()
+
+
+def run(command, folder=".", expect=0):
+    """Runs a shell command in a folder of the temporary directory, and returns what it prints."""
+    ran = subprocess.run(["bash", "-c", command], cwd=os.path.join(TOP, folder), stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+                         stderr=subprocess.STDOUT, text=True, check=False)
+    if expect is not None and ran.returncode != expect:
+        raise AssertionError(f"{command} exits with {ran.returncode}:\n{ran.stdout[-6000:]}")
+    return ran.stdout
+
+
+def build(source, folder, targets=""):
+    run(f"cmake -S {source} -B {folder} -G Ninja -DCMAKE_PREFIX_PATH={TOP}/prefix -DCMAKE_CXX_COMPILER={COMPILER} "
+        f"'-DCMAKE_CXX_FLAGS=-Wall -Wextra -Werror {FLAGS}' && ninja -C {folder} {targets}")
+
+
+def setUpModule():
+    run(f"cmake --install {BUILD} --component paxsim --prefix prefix")
+    shutil.copytree("sim/examples", f"{TOP}/source")
+
+
+class Library(unittest.TestCase):
+    def test_the_installed_headers_are_complete(self):
+        root = f"{TOP}/prefix/include/paxsim"
+        for header in glob.glob(f"{root}/**/*.h", recursive=True):
+            for included in re.findall(r'#include "(.*)"', read(header)):
+                self.assertTrue(os.path.exists(f"{root}/{included}"), f"{header} includes {included}")
+
+    def test_the_store_includes_only_installed_headers_of_the_library(self):
+        for path in glob.glob("sim/store/**/*.[ch]*", recursive=True) + glob.glob("tools/paxsim/*.[ch]*"):
+            for included in re.findall(r'#include "((?:sim/(?!store|calibrate)|tools/paxsim_commands).*)"', read(path)):
+                self.assertTrue(os.path.exists(f"{TOP}/prefix/include/paxsim/{included}"), f"{path} includes {included}")
+
+    def test_the_library_contains_nothing_of_the_store(self):
+        symbols = run("nm --demangle prefix/lib*/libpaxsim*.a")
+        self.assertIn("paxosstore::sim::Simulation::Crash", symbols)
+        self.assertEqual(re.findall(r"\b(?:paxosstore::(?:model|storage|Shard|Router|Ballot|sim::World)|google::protobuf)\b", symbols), [])
+
+    def test_the_guide_shows_the_first_test_and_the_examples_are_short(self):
+        first = read("sim/examples/tutorial/step1.cc")
+        self.assertIn(first, read("sim/README.md"))
+        self.assertLessEqual(first.count("\n"), 40)
+        for name in FOREIGN:
+            self.assertLessEqual(sum(read(path).count("\n") for path in glob.glob(f"sim/examples/{name}/*.[ch]*")), 400, name)
+
+
+class Tutorial(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        build("source/tutorial", "tutorial")
+
+    def test_its_commands_print_what_it_shows(self):
+        for session in sessions_of(TUTORIAL, read(TUTORIAL)):
+            for step in session.steps if session.transcript else []:
+                printed = run(step.command, "tutorial", expect=None)
+                lines = abridged(printed.splitlines(), step.output)
+                if "REWRITE_GOLDEN" in os.environ:
+                    rewrite(TUTORIAL, step.command, step.output, lines)
+                else:
+                    self.assertEqual(lines, step.output, f"{step.command} prints\n{printed}")
+
+    def test_a_failing_test_prints_a_command_that_repeats_it(self):
+        printed = run("./tutorial --gtest_filter=Tutorial.Step1", "tutorial", expect=1)
+        self.assertIn("linearizability", run(re.search(r"replay: (.*)", printed)[1], "tutorial", expect=1))
+        self.assertIn("linearizability", read(f"{TOP}/tutorial/run.html"))
+
+    def test_the_last_step_passes(self):
+        run("./tutorial --gtest_filter=Tutorial.Step3", "tutorial")
+
+    def test_shards_of_a_campaign_merge_into_one_report(self):
+        for shard in (1, 2):
+            run(f"./tutorial campaign Tutorial.Step1 --seeds 100 --shard {shard}/2 --out shards", "tutorial", expect=None)
+        run("./tutorial merge shards", "tutorial", expect=1)
+        self.assertIn("linearizability", json.dumps(json.loads(read(f"{TOP}/tutorial/shards/summary.json"))))
+        self.assertTrue(xml.parse(f"{TOP}/tutorial/shards/junit.xml").findall(".//failure"))
+        self.assertNotIn("Paxos", read(f"{TOP}/tutorial/shards/report.html"))
+
+
+class OtherPeoplesCode(unittest.TestCase):
+    """Each find is a test with a signature and a budget of seeds, which also checks that its seed repeats bit for bit."""
+
+    @classmethod
+    def setUpClass(cls):
+        build("source", "examples", " ".join(FOREIGN))
+
+    def test_leveldb(self):
+        run("bin/leveldb", "examples")
+
+    def test_sqlite(self):
+        run("bin/sqlite", "examples")
+
+    def test_libraft_and_its_lost_write_shrunk_and_drawn(self):
+        test, seed = re.search(r"replay: \S+ run (\S+Replaced) --seed (\d+)", run("bin/libraft", "examples")).groups()
+        run(f"bin/libraft shrink {test} --seed {seed} --out lost.failure.json", "examples")
+        self.assertLessEqual(len(json.loads(read(f"{TOP}/examples/lost.failure.json"))["faults"]), 20)
+        self.assertIn("bit for bit", run("bin/libraft replay lost.failure.json --trace lost.html", "examples", expect=1))
+        self.assertIn("AppendEntries", read(f"{TOP}/examples/lost.html"))
+
+
+if __name__ == "__main__":
+    BUILD, COMPILER, FLAGS = os.path.abspath(sys.argv.pop(1)), sys.argv.pop(1), sys.argv.pop(1)
+    with tempfile.TemporaryDirectory() as TOP:
+        unittest.main()
