@@ -36,9 +36,13 @@ Oracles InTheSources() {
   Oracles oracles;
   for (const auto& entry : std::filesystem::recursive_directory_iterator("sim")) {
     if (entry.path().extension() != ".h" && entry.path().extension() != ".cc") continue;
-    // These folders drive runs from outside, and name no oracles of their own.
+    // These folders drive runs from outside or run other programs, and name no oracles of the
+    // store.
     const std::string path = entry.path().string();
-    if (path.starts_with("sim/campaign/") || path.starts_with("sim/store/real/")) continue;
+    if (path.starts_with("sim/campaign/") || path.starts_with("sim/store/real/") ||
+        path.starts_with("sim/test/") || path.starts_with("sim/examples/") ||
+        path.starts_with("sim/properties/"))
+      continue;
     const std::string text = Read(entry.path());
     AddMatches(text, R"re(constexpr char k\w*Name\[\] = "([^"]+)")re", &oracles.names);
     AddMatches(text, R"re(constexpr char kSomethingAcknowledged\[\] = "([^"]+)")re",
