@@ -58,6 +58,7 @@ MAY_INCLUDE = {
     "sim/shrink": _RUN,
     "sim/process": (*_RUN, "sim/streams"),
     "sim/test": _LIBRARY,
+    "sim/posix": _LIBRARY,
     "sim/properties": _LIBRARY,
     "sim/include": (*_LIBRARY, "sim/properties"),
     "sim/check": ("core/base",),
