@@ -8,6 +8,7 @@ namespace paxsim {
 namespace {
 
 constexpr uint64_t kSearchBudget = 200'000'000;
+constexpr size_t kDerivationStepsMax = 2'000'000;
 
 }  // namespace
 
@@ -21,9 +22,48 @@ void HistoryBase::End(uint32_t operation, bool answered, bool refused) {
   entries_[operation].refused = refused;
 }
 
+StepTraits HistoryBase::TraitsOf(uint32_t operation) const {
+  if (!traits_.empty()) return traits_[operation];
+  return {.counts = !entries_[operation].refused, .writes = !IsRead(operation)};
+}
+
+void HistoryBase::DeriveTraits() {
+  struct Seen {
+    size_t possible = 0;       // the number of states in which the operation is possible
+    StateId from = 0, to = 0;  // the last such state, and the state after it
+    bool writes = false, one_result = true;
+  };
+  std::vector<Seen> seen(operations());
+  for (StateId from = 0; from < states(); ++from) {
+    if (states() * operations() > kDerivationStepsMax) return;
+    for (uint32_t i = 0; i < operations(); ++i) {
+      const StateId to = entries_[i].refused ? kMismatch : After(from, i);
+      if (to == kMismatch) continue;
+      Seen& one = seen[i];
+      one = {one.possible + 1, from, to, one.writes || to != from,
+             one.one_result && (one.possible == 0 || to == one.to)};
+    }
+  }
+  for (uint32_t i = 0; i < operations(); ++i) {
+    const Seen& one = seen[i];
+    traits_.push_back({.counts = !entries_[i].refused,
+                       .writes = one.writes,
+                       .always = one.possible == states(),
+                       .wants = one.possible == 1 ? one.from : StepTraits::kAny,
+                       .makes = one.writes && one.one_result ? one.to : StepTraits::kAny});
+  }
+}
+
 void HistoryBase::Check(Judge& judge, Trace* trace) {
   const std::string prefix = name_.empty() ? "" : name_ + ": ";
-  const SearchResult result = SearchLinearization(*this, kSearchBudget);
+  traits_.clear();
+  SearchResult result = SearchLinearization(*this, kSearchBudget);
+  if (result.verdict == Verdict::kLinearizable) return;
+  // Exact traits take time to find, but they decide hard histories and make the evidence much
+  // shorter.
+  DeriveTraits();
+  if (result.verdict == Verdict::kUndecided && !traits_.empty())
+    result = SearchLinearization(*this, kSearchBudget);
   if (result.verdict == Verdict::kLinearizable) return;
   if (result.verdict == Verdict::kUndecided) {
     return judge.Fail("linearizability is undecided",

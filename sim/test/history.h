@@ -40,9 +40,13 @@ class HistoryBase : protected Steps {
   // Starts the record of an operation of `client`, and returns its number.
   uint32_t Begin(const Client& client);
   void End(uint32_t operation, bool answered, bool refused);
-  bool refused(uint32_t operation) const { return entries_[operation].refused; }
+
   uint32_t operations() const override { return static_cast<uint32_t>(entries_.size()); }
   Span SpanOf(uint32_t operation) const override { return entries_[operation].span; }
+  StepTraits TraitsOf(uint32_t operation) const override;
+  virtual bool IsRead(uint32_t operation) const = 0;
+  // Returns the number of states that After has produced so far.
+  virtual size_t states() const = 0;
   virtual std::string ShowOperation(uint32_t operation, bool with_answer) const = 0;
   virtual std::string ShowState(StateId state) const = 0;
 
@@ -54,7 +58,13 @@ class HistoryBase : protected Steps {
     bool refused = false;
   };
 
+  // Finds the exact traits of all operations by applying each to every reachable state. Does
+  // nothing if
+  // there are too many states.
+  void DeriveTraits();
+
   const std::string name_;
+  std::vector<StepTraits> traits_;  // the result of DeriveTraits, or empty
   std::vector<Entry> entries_;
   uint64_t steps_ = 0;  // the number of starts and ends so far
 };
@@ -86,12 +96,12 @@ class History final : public HistoryBase {
   }
 
  private:
-  StepTraits TraitsOf(uint32_t number) const override {
-    StepTraits traits{.counts = !refused(number)};
+  bool IsRead(uint32_t number) const override {
     if constexpr (requires(Operation operation) { operation.IsRead(); })
-      traits.writes = !calls_[number].first.IsRead();
-    return traits;
+      return calls_[number].first.IsRead();
+    return false;
   }
+  size_t states() const override { return states_.size(); }
   StateId After(StateId from, uint32_t number) override {
     Model state = *states_[from];
     const auto& [operation, recorded] = calls_[number];
