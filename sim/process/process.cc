@@ -55,7 +55,6 @@ struct Process::Life {
 struct Process::Kernel {
   StreamStack streams;
   std::map<uint32_t, Moments> moments = {};  // keyed by the number of the purpose
-  
 };
 
 Process::Process(Simulation* simulation, NodeId id, std::string name, std::function<void()> main)
@@ -99,12 +98,12 @@ void Process::StopProcess() {
     task.fiber->Abandon();
     spare_stacks.push_back(task.fiber->TakeStack());
   }
-   kernel_->streams.OnProcessKilled();
+  kernel_->streams.OnProcessKilled();
 }
 
 void Process::Crash() {
   kernel_->streams.OnPowerCut();
- Host::Crash();
+  Host::Crash();
 }
 
 TimerId Process::After(Duration delay, absl::AnyInvocable<void()> work) {

@@ -1,7 +1,8 @@
 // The functions behind the macros of paxsim/check.h.
+#include <paxsim/check.h>
+
 #include <cassert>
 
-#include <paxsim/check.h>
 #include "sim/test/sim.h"
 
 extern "C" {

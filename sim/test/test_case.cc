@@ -126,7 +126,7 @@ std::vector<std::string> TestCase::TellStory(uint64_t seed, const RunSettings& s
   }
   if (story.size() < outcome.log.size())
     story.push_back("(" + std::to_string(outcome.log.size() - story.size()) +
-                    "  earlier events are left out)");
+                    " earlier events are left out)");
   std::ranges::reverse(story);
   if (!outcome.result.failure.has_value()) return story;
   if (outcome.lost_unsynced_data)

@@ -1,11 +1,13 @@
-// The main function of paxsim::main: GoogleTest without arguments, and the simulator's commands otherwise.
+// The main function of paxsim::main: GoogleTest without arguments, and the simulator's commands
+// otherwise.
+#include "tools/paxsim_commands/main.h"
+
 #include <gtest/gtest.h>
 
 #include <string_view>
 
 #include "sim/test/registry.h"
 #include "sim/test/seed_search.h"
-#include "tools/paxsim_commands/main.h"
 
 int main(int argc, char** argv) {
   if (argc > 1 && !std::string_view(argv[1]).starts_with("--gtest_")) {

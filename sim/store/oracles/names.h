@@ -1,4 +1,5 @@
-// The names under which oracles report failures. The table in sim/store/README.md describes each of them.
+// The names under which oracles report failures. The table in sim/store/README.md describes each of
+// them.
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_NAMES_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_NAMES_H_
 

@@ -122,7 +122,8 @@ class OtherPeoplesCode(unittest.TestCase):
     def test_libraft_and_its_lost_write_shrunk_and_drawn(self):
         test, seed = re.search(r"replay: \S+ run (\S+Replaced) --seed (\d+)", run("bin/libraft", "examples")).groups()
         run(f"bin/libraft shrink {test} --seed {seed} --out lost.failure.json", "examples")
-        self.assertLessEqual(len(json.loads(read(f"{TOP}/examples/lost.failure.json"))["faults"]), 20)
+        kinds = [event["kind"] for event in json.loads(read(f"{TOP}/examples/lost.failure.json"))["faults"]]
+        self.assertLessEqual(len([kind for kind in kinds if kind not in ("restart", "unblock")]), 15)
         self.assertIn("bit for bit", run("bin/libraft replay lost.failure.json --trace lost.html", "examples", expect=1))
         self.assertIn("AppendEntries", read(f"{TOP}/examples/lost.html"))
 

@@ -18,19 +18,25 @@ PAXSIM_TEST(Macro, WorksWithoutOptions) {
   sim.Run();
 }
 
-PAXSIM_TEST(Macro, AFailedExpectationInANodeFailsTheRun, {.seeds = 1, .expect_failure = "expectation at failures_test.cc"}) {
+PAXSIM_TEST(Macro, AFailedExpectationInANodeFailsTheRun,
+            {.seeds = 1, .expect_failure = "expectation at failures_test.cc"}) {
   sim.Nodes(1, [](Node&) { EXPECT_EQ(1, 2); });
   sim.Run();
 }
 
-extern "C" __attribute__((noinline, no_sanitize("undefined"))) void WriteThrough(volatile int* pointer) { *pointer = 1; }
+extern "C" __attribute__((noinline, no_sanitize("undefined"))) void WriteThrough(
+    volatile int* pointer) {
+  *pointer = 1;
+}
 extern "C" __attribute__((noinline)) void GiveUp() { std::abort(); }
 int* volatile no_pointer = nullptr;
 
 TEST(Failures, EveryWayToDieIsAFailureWithItsPlace) {
-  EXPECT_THAT(FailureOf(OneNode([](Node&) { WriteThrough(no_pointer); })), StartsWith("SIGSEGV in WriteThrough: n1: "));
+  EXPECT_THAT(FailureOf(OneNode([](Node&) { WriteThrough(no_pointer); })),
+              StartsWith("SIGSEGV in WriteThrough: n1: "));
   EXPECT_THAT(FailureOf(OneNode([](Node&) { GiveUp(); })), StartsWith("SIGABRT in GiveUp: n1: "));
-  EXPECT_THAT(FailureOf(OneNode([](Node& node) { assert(node.starts() == 0); })), StartsWith("assert(node.starts() == 0): n1: failures_test.cc:"));
+  EXPECT_THAT(FailureOf(OneNode([](Node& node) { assert(node.starts() == 0); })),
+              StartsWith("assert(node.starts() == 0): n1: failures_test.cc:"));
   EXPECT_EQ(FailureOf(OneNode([](Node&) { throw std::runtime_error("oh"); })), "exception: n1: oh");
   EXPECT_EQ(FailureOf(OneNode([](Node&) { _Exit(3); })), "crash: the process exited with status 3");
   EXPECT_THAT(FailureOf(OneNode([](Node&) { std::raise(SIGALRM); })), StartsWith("hang: "));
@@ -63,9 +69,18 @@ TEST(Failures, OraclesFailAtTheirTimes) {
       sim.Run();
     });
   };
-  EXPECT_EQ(with([](Sim& sim, auto after) { sim.Always("early", [=] { return after(5) ? "too late" : ""; }); }), "early: too late");
-  EXPECT_EQ(with([](Sim& sim, auto after) { sim.AfterHealing("late", Seconds(9), [=] { return after(20); }); }), "");
-  EXPECT_THAT(with([](Sim& sim, auto after) { sim.AfterHealing("late", Seconds(7), [=] { return after(20); }); }), StartsWith("late"));
+  EXPECT_EQ(with([](Sim& sim, auto after) {
+              sim.Always("early", [=] { return after(5) ? "too late" : ""; });
+            }),
+            "early: too late");
+  EXPECT_EQ(with([](Sim& sim, auto after) {
+              sim.AfterHealing("late", Seconds(9), [=] { return after(20); });
+            }),
+            "");
+  EXPECT_THAT(with([](Sim& sim, auto after) {
+                sim.AfterHealing("late", Seconds(7), [=] { return after(20); });
+              }),
+              StartsWith("late"));
 }
 
 TEST(Failures, ProgressIsRequiredByDefault) {
@@ -73,7 +88,9 @@ TEST(Failures, ProgressIsRequiredByDefault) {
     return [=](Sim& sim) {
       sim.Nodes(1, [](Node&) {});
       sim.Clients(1, [&](Client& client) {
-        client.Record("ask", [&] { return sim.now() < Instant() + Seconds(seconds) ? std::optional(1) : std::nullopt; });
+        client.Record("ask", [&] {
+          return sim.now() < Instant() + Seconds(seconds) ? std::optional(1) : std::nullopt;
+        });
       });
       sim.Run();
     };
@@ -86,13 +103,18 @@ TEST(Failures, ProgressIsRequiredByDefault) {
 
 TEST(Failures, MisuseIsExplained) {
   EXPECT_THAT(FailureOf([](Sim&) {}), HasSubstr("has not called sim.Run()"));
-  EXPECT_THAT(FailureOf(OneNode([](Node& node) { node.executor().Post([&node] { node.Sleep({}); }); })), HasSubstr("outside a fiber of n1"));
-  EXPECT_THAT(FailureOf(OneNode([](Node& node) { node.Send(n1, 1); })), HasSubstr("no handler for messages of the type int"));
-  EXPECT_THAT(FailureOf(OneNode([](Node& node) { node.Send(n2, 1); })), HasSubstr("there is no node 2"));
+  EXPECT_THAT(
+      FailureOf(OneNode([](Node& node) { node.executor().Post([&node] { node.Sleep({}); }); })),
+      HasSubstr("outside a fiber of n1"));
+  EXPECT_THAT(FailureOf(OneNode([](Node& node) { node.Send(n1, 1); })),
+              HasSubstr("no handler for messages of the type int"));
+  EXPECT_THAT(FailureOf(OneNode([](Node& node) { node.Send(n2, 1); })),
+              HasSubstr("there is no node 2"));
   EXPECT_THAT(FailureOf(OneNode([](Node& node) {
-    node.Serve<int>([](int) { return true; });
-    node.Call<int>(n1, 1);
-  })), HasSubstr("has the type bool, but Call expects int"));
+                node.Serve<int>([](int) { return true; });
+                node.Call<int>(n1, 1);
+              })),
+              HasSubstr("has the type bool, but Call expects int"));
 }
 
 }  // namespace

@@ -30,8 +30,10 @@ TEST(Node, ADuplicatedRequestIsServedOnceButADatagramArrivesTwice) {
 
 TEST(Node, ACallWithoutAReplyTimesOut) {
   Sim sim(1);
-  sim.Nodes(1, [](Node& node) { node.Serve<Ping>([](const Ping&) { return std::optional<int>(); }); });
-  sim.Do(sim.AddClient(), [](Client& client) { EXPECT_EQ(client.Call<int>(n1, Ping{}, Seconds(3)), std::nullopt); });
+  sim.Nodes(1,
+            [](Node& node) { node.Serve<Ping>([](const Ping&) { return std::optional<int>(); }); });
+  sim.Do(sim.AddClient(),
+         [](Client& client) { EXPECT_EQ(client.Call<int>(n1, Ping{}, Seconds(3)), std::nullopt); });
   EXPECT_EQ(sim.now(), Instant() + Seconds(3));
 }
 
@@ -42,7 +44,8 @@ TEST(Node, RunOnTellsARefusalFromACrash) {
   sim.Do(sim.AddClient(), [&](Client& client) {
     EXPECT_EQ(client.RunOn(node, [&] { return Process::Current() == &node; }), true);
     client.After(Seconds(1), [&] { sim.Crash(n1); });
-    client.Record("interrupted", [&] { return client.RunOn(node, [&] { return node.Sleep(Seconds(2)), 1; }); });
+    client.Record("interrupted",
+                  [&] { return client.RunOn(node, [&] { return node.Sleep(Seconds(2)), 1; }); });
     EXPECT_FALSE(client.refused());
     client.Record("down", [&] { return client.RunOn(node, [] { return 1; }); });
     EXPECT_TRUE(client.refused());
@@ -56,9 +59,13 @@ TEST(Node, ATraceShowsMessagesStatesAndOperationsAndChangesNothing) {
     sim.Nodes(2, [](Node& node) {
       node.SetState("ready");
       node.SetState("ready");
-      node.Serve<Ping>([&node](const Ping& ping) { return node.id() == n2 ? ping.number : node.Call<int>(n2, ping); });
+      node.Serve<Ping>([&node](const Ping& ping) {
+        return node.id() == n2 ? ping.number : node.Call<int>(n2, ping);
+      });
     });
-    sim.Clients(1, [](Client& client) { client.Record("ping", [&] { return client.Call<int>(n1, Ping{7}); }); });
+    sim.Clients(1, [](Client& client) {
+      client.Record("ping", [&] { return client.Call<int>(n1, Ping{7}); });
+    });
     sim.Run();
   });
   Trace trace;

@@ -47,7 +47,9 @@ TEST(Process, WaitUntilEndsWithItsConditionOrItsTimeout) {
     ends.emplace_back(true, sim.now());
   });
   sim.Run();
-  const auto at = [](bool met, int seconds) { return std::pair(met, Instant() + Seconds(seconds)); };
+  const auto at = [](bool met, int seconds) {
+    return std::pair(met, Instant() + Seconds(seconds));
+  };
   EXPECT_THAT(ends, testing::ElementsAre(at(false, 2), at(true, 3), at(true, 8)));
 }
 
@@ -98,15 +100,19 @@ TEST(Process, StreamsEndWithAKilledProcess) {
   Sim sim(1);
   sim.Nodes(1, [](Node& node) {
     Listener& listener = node.Keep(*node.streams().Listen(80));
-    Stream& stream = node.Keep(*node.Await<absl::StatusOr<std::unique_ptr<Stream>>>([&](auto done) { listener.Accept(done); }));
+    Stream& stream = node.Keep(*node.Await<absl::StatusOr<std::unique_ptr<Stream>>>(
+        [&](auto done) { listener.Accept(done); }));
     stream.Write("x", [](absl::Status) {});
   });
   Client& client = sim.AddClient();
   sim.RunFor(Seconds(1));
   sim.Do(client, [&](Client&) {
-    const auto stream = client.Await<absl::StatusOr<std::unique_ptr<Stream>>>([&](auto done) { client.streams().Connect(n1, 80, done); });
+    const auto stream = client.Await<absl::StatusOr<std::unique_ptr<Stream>>>(
+        [&](auto done) { client.streams().Connect(n1, 80, done); });
     for (int i = 0; i < 2; ++i) {
-      read.push_back(client.Await<absl::StatusOr<std::string>>([&](auto done) { (*stream)->Read(10, done); }).value());
+      read.push_back(
+          client.Await<absl::StatusOr<std::string>>([&](auto done) { (*stream)->Read(10, done); })
+              .value());
       sim.KillProcess(n1);
     }
   });

@@ -3,7 +3,6 @@
 
 #include <map>
 
-
 namespace paxsim {
 namespace {
 
@@ -22,7 +21,8 @@ struct Outer {
 };
 
 TEST(Show, PrintsNestedValuesWithoutAddresses) {
-  const Outer outer{{"a", Colour::kGreen}, {NodeId(1), NodeId(2)}, std::nullopt, {{3, true}}, std::make_shared<int>(4), Seconds(1)};
+  const Outer outer{{"a", Colour::kGreen}, {NodeId(1), NodeId(2)},   std::nullopt,
+                    {{3, true}},           std::make_shared<int>(4), Seconds(1)};
   EXPECT_EQ(Show(outer), R"(Outer{Inner{"a", 1}, [1, 2], none, [3: true], 4, 1.000000s})");
 }
 

@@ -26,17 +26,18 @@ Body OneNode(Main main) {
   };
 }
 
-// Describes a register on one node, with three clients. If `durable` is false, the node answers a write
-// before its disk holds it.
+// Describes a register on one node, with three clients. If `durable` is false, the node answers a
+// write before its disk holds it.
 inline void DescribeRegister(Sim& sim, bool durable) {
   sim.Nodes(1, [durable](Node& node) {
     Register& state = node.Make<Register>(std::stoi(node.ReadFile("value").value_or("0")));
-    node.Serve<Register::Op>([&node, &state, durable, &mutex = node.Make<Mutex>()](const Register::Op& op) {
-      const std::lock_guard lock(mutex);
-      const auto store = [&node, op] { node.WriteFile("value", std::to_string(op.write)); };
-      if (!op.IsRead()) durable ? store() : node.Spawn(store);
-      return state.Apply(op);
-    });
+    node.Serve<Register::Op>(
+        [&node, &state, durable, &mutex = node.Make<Mutex>()](const Register::Op& op) {
+          const std::lock_guard lock(mutex);
+          const auto store = [&node, op] { node.WriteFile("value", std::to_string(op.write)); };
+          if (!op.IsRead()) durable ? store() : node.Spawn(store);
+          return state.Apply(op);
+        });
   });
   sim.Clients(3, [&history = sim.Linearizable<Register>()](Client& client) {
     const Register::Op op{client.Chance(1, 2) ? client.Unique() : 0};
